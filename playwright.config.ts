@@ -1,6 +1,6 @@
 import { createServer } from 'node:net';
 import { defineConfig } from '@playwright/test';
-import { chromium } from './scripts/chromium.mjs';
+import { chromium } from './tools/test/chromium.mjs';
 
 const executablePath = chromium();
 const asRoot = process.getuid?.() === 0;
@@ -10,7 +10,7 @@ process.env.ORRERY_PORT ??= String(await freePort());
 const port = process.env.ORRERY_PORT;
 
 export default defineConfig({
-  testDir: 'tests/browser',
+  testDir: 'tests/e2e',
   // Neighbours in a file mostly open the same run, which their page then has already.
   fullyParallel: false,
   workers: 2,
@@ -39,7 +39,7 @@ export default defineConfig({
         '--disable-sync',
         '--no-first-run',
         '--font-render-hinting=none',
-        // As in scripts/thrift.mjs: no core is idle, so only what is very hot is worth the dear optimiser.
+        // As in tools/test/v8Flags.mjs: no core is idle, so only what is very hot is worth the dear optimiser.
         '--js-flags=--invocation-count-for-turbofan=30000 --single-threaded-gc --min-semi-space-size=16',
       ],
     },

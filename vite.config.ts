@@ -1,10 +1,10 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
-import { createChunking, PAGE_CHUNK } from './scripts/viteChunks.ts';
-import { licensesPlugins } from './scripts/viteLicences.ts';
-import { notFoundPlugin } from './scripts/viteLostLinks.ts';
-import { offlinePlugin } from './scripts/viteOffline.ts';
-import { scenariosPlugin } from './scripts/viteScenarios.ts';
+import { createChunking, PAGE_CHUNK } from './tools/build/viteChunks.ts';
+import { licensesPlugins } from './tools/build/viteLicenses.ts';
+import { notFoundPlugin } from './tools/build/viteNotFound.ts';
+import { offlinePlugin } from './tools/build/viteOffline.ts';
+import { scenariosPlugin } from './tools/build/viteScenarios.ts';
 
 /** No request leaves the origin, no script but ours runs; relaxed only while developing, where Vite injects its client. */
 const POLICY = [
@@ -37,7 +37,7 @@ function contentSecurityPolicy(): Plugin {
 /** Of what a component is made of, page and worker each take what they use. */
 const TREESHAKE = {
   moduleSideEffects: [
-    { test: /\/src\/(?:actions|components|explain|i18n|kernel)\/.*\.ts$/, sideEffects: false },
+    { test: /\/src\/(?:actions|explain|i18n|sim|views)\/.*\.ts$/, sideEffects: false },
   ],
 };
 

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { THRIFT as execArgv } from './scripts/thrift.mjs';
+import { V8_FLAGS as execArgv } from './tools/test/v8Flags.mjs';
 
 /** The full counts take as long as they take: a slow machine is no failed test. */
 const testTimeout = process.env.ORRERY_FULL === '1' ? 900_000 : 120_000;
@@ -40,7 +40,7 @@ export default defineConfig({
           include: ['tests/**/*.test.{ts,tsx}'],
           exclude: MOUNTED,
           sequence: { groupOrder: 1 },
-          setupFiles: ['tests/setup/properties.ts', 'tests/setup/throwing.ts'],
+          setupFiles: ['tests/setup/properties.ts', 'tests/setup/determinismGuard.ts'],
           testTimeout,
         },
       },

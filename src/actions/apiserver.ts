@@ -7,20 +7,20 @@ import {
   type FlagChanges,
   flagChangesSchema,
   tokenFile,
-} from '../components/apiserver/commandLine';
-import { CLOUD_ONLY_FLAGS } from '../components/cloud/schema';
-import { CLOUD_MANAGER } from '../components/cloud/types';
+} from '../sim/apiserver/commandLine';
+import { CLOUD_ONLY_FLAGS } from '../sim/cloud-controller-manager/schema';
+import { CLOUD_MANAGER } from '../sim/cloud-controller-manager/types';
 import {
   CONTROLLER_MANAGER,
   MANAGER_FLAGS,
   type TargetedAction,
   targetsManager,
-} from '../components/controllers/flagNames';
-import type { ActionContext } from '../components/dispatch';
-import type { KubeSpec } from '../components/spec';
-import { formatSuggestion } from '../components/suggest';
-import { name } from '../components/values';
-import type { Body } from '../kernel/types';
+} from '../sim/controller-manager/flagNames';
+import type { ActionContext } from '../sim/dispatch';
+import type { Body } from '../sim/kernel/types';
+import type { KubeSpec } from '../sim/spec';
+import { formatSuggestion } from '../sim/suggest';
+import { name } from '../sim/valueSchemas';
 import { defineAction } from './definition';
 
 function validateServerTarget({ target }: TargetedAction, _lab: unknown, kube: KubeSpec | null) {

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { type ClientBody, type ClientView, VIEWER_CLIENT } from '../components/client/types';
-import type { ActionContext } from '../components/dispatch';
-import type { Operation } from '../components/etcd/types';
 import { withParticle } from '../i18n/korean';
+import { type ClientBody, type ClientView, VIEWER_CLIENT } from '../sim/client/types';
+import type { ActionContext } from '../sim/dispatch';
+import type { Operation } from '../sim/etcd/types';
 import {
   type AvailableAction,
   buildEntityActions,

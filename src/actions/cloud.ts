@@ -1,8 +1,8 @@
-import { choiceSchema, providerSettingFields } from '../components/cloud/schema';
-import { PROVIDER_ID, type ProviderView } from '../components/cloud/types';
-import type { AnyAction } from '../components/dispatch';
-import { name, serializeDuration } from '../components/values';
 import type { LocalizedText } from '../i18n/text';
+import { choiceSchema, providerSettingFields } from '../sim/cloud-controller-manager/schema';
+import { PROVIDER_ID, type ProviderView } from '../sim/cloud-controller-manager/types';
+import type { AnyAction } from '../sim/dispatch';
+import { name, serializeDuration } from '../sim/valueSchemas';
 import { type ActionScene, type AvailableAction, defineAction } from './definition';
 
 /** Actions that change machines and settings at the provider, without the cluster's knowledge. */

@@ -1,17 +1,17 @@
 import * as v from 'valibot';
+import type { LocalizedText } from '../i18n/text';
+import type { LabSpec } from '../sim/consistency/types';
 import type {
   ActionContext,
   ActionValidationError,
   AddressedMessage,
   AnyAction,
-} from '../components/dispatch';
-import type { InvariantLampView, MemberView } from '../components/etcd/types';
-import type { LabSpec } from '../components/laboratory/types';
-import type { NetworkView } from '../components/network/types';
-import type { KubeSpec } from '../components/spec';
-import { durationOrNone, name } from '../components/values';
-import type { LocalizedText } from '../i18n/text';
-import type { EntityId } from '../kernel/types';
+} from '../sim/dispatch';
+import type { InvariantLampView, MemberView } from '../sim/etcd/types';
+import type { EntityId } from '../sim/kernel/types';
+import type { NetworkView } from '../sim/network/types';
+import type { KubeSpec } from '../sim/spec';
+import { durationOrNone, name } from '../sim/valueSchemas';
 
 /**
  * Defines one kind of action: its requirements, its field schemas, the messages that it sends, its

@@ -1,10 +1,10 @@
 import * as v from 'valibot';
-import type { ActionContext } from '../components/dispatch';
-import type { MemberRequest } from '../components/etcd/kv/types';
-import { toMemberId } from '../components/etcd/members';
-import type { FireableEvent, MemberBody, RuleName } from '../components/etcd/types';
-import { integer, parseDuration, positiveDuration, serializeDuration } from '../components/values';
 import { withParticle } from '../i18n/korean';
+import type { ActionContext } from '../sim/dispatch';
+import type { MemberRequest } from '../sim/etcd/kv/types';
+import { toMemberId } from '../sim/etcd/members';
+import type { FireableEvent, MemberBody, RuleName } from '../sim/etcd/types';
+import { integer, parseDuration, positiveDuration, serializeDuration } from '../sim/valueSchemas';
 import type { ActionPhrase } from './definition';
 import {
   type ActionScene,
@@ -15,7 +15,7 @@ import {
   formatTargetKo,
   targetSchema,
 } from './definition';
-import { getNonVoterReason } from './process';
+import { getNonVoterReason } from './processActions';
 
 /** Actions that apply only to members of an etcd cluster. */
 

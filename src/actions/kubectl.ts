@@ -1,18 +1,18 @@
 import * as v from 'valibot';
-import type { ListedObjectView, ObjectView, WorkloadView } from '../components/apiserver/objects';
-import type { AddressedMessage } from '../components/dispatch';
-import { identitySchema, manifests } from '../components/kubectl/schema';
-import { lowercaseHeaders, withIdentity } from '../components/kubectl/speaker';
-import { formatApplyFlags, formatCommandLine, STDIN } from '../components/kubectl/typedLine';
+import type { ListedObjectView, ObjectView, WorkloadView } from '../sim/apiserver/objectViews';
+import type { AddressedMessage } from '../sim/dispatch';
+import type { Pod } from '../sim/kube/types';
+import { formatApplyFlags, formatCommandLine, STDIN } from '../sim/kubectl/formatCommand';
+import { identitySchema, manifests } from '../sim/kubectl/schema';
+import { lowercaseHeaders, withIdentity } from '../sim/kubectl/speaker';
 import type {
   ClientIdentity,
   KubectlBody,
   KubectlOperation,
   Manifest,
   ObjectSelector,
-} from '../components/kubectl/types';
-import { integer } from '../components/values';
-import type { Pod } from '../kube/types';
+} from '../sim/kubectl/types';
+import { integer } from '../sim/valueSchemas';
 import {
   type ActionScene,
   type AvailableAction,

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import type { NodeView } from '../components/apiserver/objects';
-import { identitySchema } from '../components/kubectl/schema';
-import { formatCommandLine } from '../components/kubectl/typedLine';
-import { integer } from '../components/values';
+import type { NodeView } from '../sim/apiserver/objectViews';
+import { formatCommandLine } from '../sim/kubectl/formatCommand';
+import { identitySchema } from '../sim/kubectl/schema';
+import { integer } from '../sim/valueSchemas';
 import { type ActionScene, defineAction } from './definition';
 import { createObjectAction, runOperation, toObjectTarget } from './kubectl';
 

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import type { ListedObjectView, WorkloadView } from '../components/apiserver/objects';
-import { identitySchema } from '../components/kubectl/schema';
-import { formatCommandLine } from '../components/kubectl/typedLine';
-import type { ObjectSelector } from '../components/kubectl/types';
-import { integer } from '../components/values';
+import type { ListedObjectView, WorkloadView } from '../sim/apiserver/objectViews';
+import { formatCommandLine } from '../sim/kubectl/formatCommand';
+import { identitySchema } from '../sim/kubectl/schema';
+import type { ObjectSelector } from '../sim/kubectl/types';
+import { integer } from '../sim/valueSchemas';
 import { type ActionScene, defineAction } from './definition';
 import { createObjectAction, objectSelectorFields, runOperation, toObjectTarget } from './kubectl';
 

@@ -1,12 +1,12 @@
 /** Actions on hosts and on the programs that run on them. */
 
 import * as v from 'valibot';
-import type { ListedObjectView, PodView, WorkloadView } from '../components/apiserver/objects';
-import { label, quantity } from '../components/kubelet/schema';
-import { type KubeletView, type Load, POD_FAULTS, ZONE_LABEL } from '../components/kubelet/types';
-import { name } from '../components/values';
-import { toMilliValue } from '../kube/quantity';
-import type { Node } from '../kube/types';
+import type { ListedObjectView, PodView, WorkloadView } from '../sim/apiserver/objectViews';
+import { toMilliValue } from '../sim/kube/quantity';
+import type { Node } from '../sim/kube/types';
+import { label, quantity } from '../sim/kubelet/schema';
+import { type KubeletView, type Load, POD_FAULTS, ZONE_LABEL } from '../sim/kubelet/types';
+import { name } from '../sim/valueSchemas';
 import { type ActionScene, type AvailableAction, defineAction } from './definition';
 
 interface ZonePowerFields {

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import type { ActionContext } from '../components/dispatch';
-import { FLAPPER_ID, type FlapperBody } from '../components/network/flapper';
-import type { NetworkAction } from '../components/network/types';
-import { linkFields, linkQualityFields, positiveDuration } from '../components/values';
 import { withParticle } from '../i18n/korean';
+import type { ActionContext } from '../sim/dispatch';
+import { FLAPPER_ID, type FlapperBody } from '../sim/network/flapper';
+import type { NetworkAction } from '../sim/network/types';
+import { linkFields, linkQualityFields, positiveDuration } from '../sim/valueSchemas';
 import {
   type ActionScene,
   buildProcessActions,

@@ -1,8 +1,9 @@
-import type { Dispatch } from '../components/dispatch';
-import { assert } from '../kernel/assert';
+import type { Dispatch } from '../sim/dispatch';
+import { assert } from '../sim/kernel/assert';
 import { apiserverActions } from './apiserver';
 import { clientActions } from './client';
 import { cloudActions } from './cloud';
+import { LAB_FIRE_EVENTS, labActions } from './consistency';
 import type {
   ActionDefinition,
   TypedAction as ActionOf,
@@ -15,9 +16,8 @@ import { kubectlActions } from './kubectl';
 import { nodeActions } from './kubectlNodes';
 import { rolloutActions } from './kubectlRollout';
 import { kubeletActions } from './kubelet';
-import { LAB_FIRE_EVENTS, labActions } from './laboratory';
 import { networkActions } from './network';
-import { defineFireAction, processActions } from './process';
+import { defineFireAction, processActions } from './processActions';
 import { schedulerActions } from './scheduler';
 
 /** All action definitions, in toolbar and palette order. */

@@ -5,15 +5,15 @@ import {
   applyProfileChanges,
   getPluginNamesForPoint,
   validateProfile,
-} from '../components/scheduler/profileConfig';
+} from '../sim/scheduler/profileConfig';
 import {
   getSchedulerName,
   type ProfileChanges,
   SCORING_STRATEGIES,
-} from '../components/scheduler/schedulerConfig';
-import { expression, MAX_PLUGIN_WEIGHT } from '../components/scheduler/scoringLimits';
-import { formatSuggestion } from '../components/suggest';
-import { integer, name } from '../components/values';
+} from '../sim/scheduler/schedulerConfig';
+import { expression, MAX_PLUGIN_WEIGHT } from '../sim/scheduler/scoringLimits';
+import { formatSuggestion } from '../sim/suggest';
+import { integer, name } from '../sim/valueSchemas';
 import { defineAction } from './definition';
 
 const reconfigureAction = defineAction('reconfigure', {

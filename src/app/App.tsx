@@ -1,10 +1,10 @@
 /** The root component: picks the page for the current route and renders the dialogs above it. */
 
-import '../ui/dialog.css';
+import '../components/dialog.css';
 import { type MouseEvent, type ReactNode, useCallback } from 'react';
-import { changeView } from '../store/store';
-import { DIALOGS_CLOSED } from '../store/view';
-import { useTranslate } from '../ui/i18n';
+import { Modal } from '../components/Modal';
+import { runCommand } from '../features/playback/runCommand';
+import { reloadAtCurrentMoment } from '../features/share/restoreAfterReload';
 import {
   type Command,
   type CommandFinder,
@@ -12,58 +12,69 @@ import {
   findGlobalCommand,
   findLessonCommand,
   useKeyboard,
-} from '../ui/keymap';
-import { lazyComponent, ReloadContext } from '../ui/later';
-import { Modal } from '../ui/Modal';
-import { type Orrery, OrreryContext, useOrrery, useOrreryState } from '../ui/orrery';
-import { hasInspectorColumn, useLayout } from '../ui/pageLayout';
-import { runCommand } from './playback/runCommand';
-import { reloadAtCurrentMoment } from './sharing/comeBack';
-import { CrashBoundary } from './shell/Crash';
+} from '../hooks/keymap';
+import { lazyComponent, ReloadContext } from '../hooks/lazyModule';
+import { hasInspectorColumn, useLayout } from '../hooks/pageLayout';
+import { type Orrery, OrreryContext, useOrrery, useOrreryState } from '../hooks/useOrrery';
+import { useTranslate } from '../hooks/useTexts';
+import { changeView } from '../store/store';
+import { DIALOGS_CLOSED } from '../store/view';
+import { CrashBoundary } from './shell/CrashBoundary';
 
 // Pages load lazily, so a scenario link does not wait for the home page's code, or vice versa.
-const Home = lazyComponent(async () => ({ default: (await import('./gallery/Home')).Home }), {
-  isPage: true,
-});
+const Home = lazyComponent(
+  async () => ({ default: (await import('../features/home/Home')).Home }),
+  {
+    isPage: true,
+  },
+);
 const ExplorePage = lazyComponent(
-  async () => ({ default: (await import('./stage/Stage')).ExplorePage }),
+  async () => ({ default: (await import('../features/explore/ExplorePage')).ExplorePage }),
   {
     isPage: true,
   },
 );
 
 const Lesson = lazyComponent(
-  async () => ({ default: (await import('./lesson/LessonPage')).LessonPage }),
+  async () => ({ default: (await import('../features/lesson/LessonPage')).LessonPage }),
   {
     isPage: true,
   },
 );
 
-const Pending = lazyComponent(() => import('./pending/PendingPage'), { isPage: true });
-const Builder = lazyComponent(() => import('./building/BuilderPage'), { isPage: true });
+const Pending = lazyComponent(() => import('../features/pending/PendingPage'), { isPage: true });
+const Builder = lazyComponent(() => import('../features/builder/BuilderPage'), { isPage: true });
 
-const Embed = lazyComponent(() => import('./embed/Embed'), { isPage: true });
-const Classroom = lazyComponent(() => import('./classroom/Classroom'));
+const Embed = lazyComponent(() => import('../features/embed/Embed'), { isPage: true });
+const Classroom = lazyComponent(() => import('../features/classroom/Classroom'));
 
 // Loaded lazily, because there is nothing to announce until something changes.
 const Announcer = lazyComponent(() => import('./shell/Announcer'));
 
 // Each dialog is fetched when it is opened for the first time.
-const Keys = lazyComponent(() => import('./shell/Keys'), { Frame: DialogErrorFrame });
-const Palette = lazyComponent(() => import('./palette/Palette'), { Frame: DialogErrorFrame });
-const OpenDialog = lazyComponent(() => import('./sharing/OpenDialog'), { Frame: DialogErrorFrame });
-const ManifestsDialog = lazyComponent(() => import('./manifests/ManifestsDialog'), {
+const Keys = lazyComponent(() => import('./shell/KeysDialog'), { Frame: DialogErrorFrame });
+const Palette = lazyComponent(() => import('../features/palette/PaletteDialog'), {
   Frame: DialogErrorFrame,
 });
-const ShareDialog = lazyComponent(() => import('./sharing/ShareDialog'), {
+const OpenDialog = lazyComponent(() => import('../features/share/OpenDialog'), {
   Frame: DialogErrorFrame,
 });
-const MomentCode = lazyComponent(() => import('./sharing/MomentCode'), { Frame: DialogErrorFrame });
-const OfflineDialog = lazyComponent(() => import('./offline/OfflineDialog'), {
+const ManifestsDialog = lazyComponent(() => import('../features/manifests/ManifestsDialog'), {
   Frame: DialogErrorFrame,
 });
-const FindDialog = lazyComponent(() => import('./finding/FindDialog'), { Frame: DialogErrorFrame });
-const Presenting = lazyComponent(() => import('./shell/Presenting'));
+const ShareDialog = lazyComponent(() => import('../features/share/ShareDialog'), {
+  Frame: DialogErrorFrame,
+});
+const MomentCode = lazyComponent(() => import('../features/share/MomentQrCode'), {
+  Frame: DialogErrorFrame,
+});
+const OfflineDialog = lazyComponent(() => import('../features/offline/OfflineDialog'), {
+  Frame: DialogErrorFrame,
+});
+const FindDialog = lazyComponent(() => import('../features/search/FindDialog'), {
+  Frame: DialogErrorFrame,
+});
+const Presenting = lazyComponent(() => import('./shell/PresentationMode'));
 
 export function App({ orrery }: { orrery: Orrery }) {
   const { store, address } = orrery;

@@ -1,12 +1,12 @@
-import '../ui/styles/tokens.css';
-import '../ui/styles/base.css';
-import '../ui/styles/controls.css';
+import '../styles/tokens.css';
+import '../styles/base.css';
+import '../styles/controls.css';
+import { bundledScenarios, fetchHeadStart } from '../features/home/bundledScenarios';
+import { FIRST_LESSON } from '../features/home/lessonPath';
 import { prestartWorker } from '../player/workerPlayer';
 import { findFigure } from '../scenario/figures';
 import { FIGURE_LOADERS } from '../views/figureLoaders';
-import { prefetchPanels } from '../views/panelCode';
-import { FIRST_LESSON } from './gallery/lessonPath';
-import { bundledScenarios, fetchHeadStart } from './gallery/shipped';
+import { prefetchPanels } from '../views/panelLoader';
 
 /**
  * The entry point, kept small so that it can prefetch what the URL needs and start the worker
@@ -20,7 +20,7 @@ const startRunEarly = prestartWorker();
 if (id === undefined) {
   void import('./main');
   if (window.location.hash === '') {
-    prefetch(import('./gallery/Home'));
+    prefetch(import('../features/home/Home'));
     prefetch(bundledScenarios.entries());
     prefetch(bundledScenarios.picture(FIRST_LESSON));
   }
@@ -42,11 +42,11 @@ async function prefetchScenario(id: string): Promise<void> {
     ? null
     : findFigure(scenario.figure ?? '');
   if (figure !== null) {
-    prefetch(import('./lesson/LessonPage'));
+    prefetch(import('../features/lesson/LessonPage'));
     prefetch(FIGURE_LOADERS[figure.name]());
     return;
   }
-  prefetch(import('./stage/Stage'));
+  prefetch(import('../features/explore/ExplorePage'));
   prefetchPanels(scenario.panels);
 }
 

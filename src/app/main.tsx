@@ -1,8 +1,19 @@
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
+import { readWindowRole } from '../features/classroom/windowRole';
+import { bundledScenarios, fetchHeadStart } from '../features/home/bundledScenarios';
+import { createLibrary } from '../features/home/library';
+import { browserClock } from '../features/playback/drawingLoop';
+import { recordLessonStop, trackLessonProgress } from '../features/playback/lessonProgress';
+import { createSession } from '../features/playback/session';
+import { createAddressBar } from '../features/share/addressBar';
+import { listenForDropAndPaste } from '../features/share/dropAndPaste';
+import { restoreAfterReload } from '../features/share/restoreAfterReload';
+import { lazyImport, prefetchLazyModules } from '../hooks/lazyModule';
+import { computePageZoom, detectBrowserZoom, subscribeToResize } from '../hooks/pageLayout';
 import { withHeadStart } from '../player/headStart';
 import { createPlayer } from '../player/workerPlayer';
-import { readProgress, writeProgress } from '../store/done';
+import { readProgress, writeProgress } from '../store/lessonProgress';
 import { type AppLocation, BUILDER_PAGE, PENDING_PAGE } from '../store/place';
 import { isPlaying } from '../store/playback';
 import { getPreferenceChanges, readPreferences, writePreferences } from '../store/preferences';
@@ -10,26 +21,15 @@ import { formatSelection } from '../store/selection';
 import type { Session } from '../store/services/session';
 import { changeView, createOrreryStore, type State, type Store } from '../store/store';
 import type { View } from '../store/view';
-import { lazyImport, prefetchLazyModules } from '../ui/later';
-import { computePageZoom, detectBrowserZoom, subscribeToResize } from '../ui/pageLayout';
-import { prefetchPanels } from '../views/panelCode';
+import { prefetchPanels } from '../views/panelLoader';
 import { App } from './App';
-import { readWindowRole } from './classroom/role';
-import { createLibrary } from './gallery/library';
-import { bundledScenarios, fetchHeadStart } from './gallery/shipped';
-import { browserClock } from './playback/drawingLoop';
-import { recordLessonStop, trackLessonProgress } from './playback/remembering';
-import { createSession } from './playback/session';
-import { createAddressBar } from './sharing/address';
-import { listenForDropAndPaste } from './sharing/arrivals';
-import { restoreAfterReload } from './sharing/comeBack';
 import { createTestHooks } from './shell/testHooks';
 
 /** Creates the store, session and router, wires them together, and renders the app. */
 
 /** Delay before background work starts, so that the user's first actions are not slowed. */
 const STARTUP_GRACE_MS = 1_500;
-const loadOfflineCache = lazyImport(() => import('./offline/keeping'));
+const loadOfflineCache = lazyImport(() => import('../features/offline/offlineCache'));
 const getStorage = () => window.localStorage;
 const store = createOrreryStore(
   { ...getInitialView(), ...readWindowRole(window) },
@@ -101,9 +101,9 @@ void window.orrery.ready.then(async () => {
   // slower.
   await waitForLessonFigure();
   await waitForIdle();
-  void import('../ui/styles/fonts');
+  void import('../styles/fonts');
   if (!isEmbed)
-    void import('./sharing/leaving').then(
+    void import('../features/share/savePositionOnLeave').then(
       ({ savePositionOnLeave }) => savePositionOnLeave(store, address),
       () => undefined,
     );

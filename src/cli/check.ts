@@ -2,15 +2,15 @@
 
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { checkHistory, type HistoryVerdict } from '../components/laboratory/checker/judge';
-import { parseHistoryFile } from '../components/laboratory/checker/parseHistory';
-import { DEFAULT_SEARCH_BUDGET } from '../components/laboratory/checker/search';
+import { checkHistory, type HistoryVerdict } from '../sim/consistency/checker/checkHistory';
+import { parseHistoryFile } from '../sim/consistency/checker/parseHistory';
+import { DEFAULT_SEARCH_BUDGET } from '../sim/consistency/checker/search';
 import type {
   Certificate,
   KeyVerdict,
   Linearizability,
   LinearizationPoint,
-} from '../components/laboratory/checker/types';
+} from '../sim/consistency/checker/types';
 import type { Io } from './io';
 
 const USAGE = `usage: npm run sim -- check HISTORY|- [--json] [--budget N]

@@ -18,9 +18,9 @@ import {
   runToCompletion,
 } from '../explain/pending/dump';
 import { decodeDumpBytes } from '../explain/pending/dumpText';
-import { parseFailedMessage } from '../explain/pending/failedLine';
+import { parseFailedMessage } from '../explain/pending/failedMessage';
+import type { SuggestedFix } from '../explain/pending/fixSuggesters';
 import { explainReason } from '../explain/pending/knownReasons';
-import type { SuggestedFix } from '../explain/pending/menders';
 import {
   canEvictionHelp,
   describeEvictionOptions,
@@ -40,10 +40,10 @@ import {
   pendingTexts,
   SHORT_DUMP_COMMAND,
   shouldCountReplicas,
-} from '../explain/pending/pendingWords';
+} from '../explain/pending/pendingTexts';
 import { computeReplicaFit, type ReplicaFit } from '../explain/pending/remedies';
-import { getObjectKey } from '../kube/api';
-import { formatReleaseVersion, type Release } from '../kube/release';
+import { getObjectKey } from '../sim/kube/api';
+import { formatReleaseVersion, type Release } from '../sim/kube/release';
 import type { Io } from './io';
 
 const USAGE = `usage: npm run sim -- explain POD --cluster DUMP|- [--cluster MORE] [--release 1.33.5] [--json]

@@ -2,24 +2,24 @@ import { writeFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { parse, stringify } from 'yaml';
 import { serializeWithActions } from '../scenario/savedFile';
-import type { BatchReport } from '../search/expedition';
-import { compareResults, mergeWarnings } from '../search/finds';
+import type { BatchReport } from '../search/batch';
 import { SearchRequestError } from '../search/grammar';
-import { type ResolvedSearch, resolveSearch, type SearchRequest } from '../search/question';
-import {
-  countUsableCores,
-  createThreadWorker,
-  isMatch,
-  runBatches,
-  type SearchWorker,
-} from './find/crew';
+import { type ResolvedSearch, resolveSearch, type SearchRequest } from '../search/request';
+import { compareResults, mergeWarnings } from '../search/results';
 import { FIND_USAGE, type FindOptions, readFindOptions } from './find/options';
 import {
   createJsonReporter,
   createTextReporter,
   pluralize,
   type ShardTotals,
-} from './find/telling';
+} from './find/reporters';
+import {
+  countUsableCores,
+  createThreadWorker,
+  isMatch,
+  runBatches,
+  type SearchWorker,
+} from './find/workerPool';
 import { loadInput } from './input';
 import type { Io } from './io';
 

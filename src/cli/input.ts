@@ -1,16 +1,16 @@
 /** Loads the scenario for a CLI command from a file, standard input, a link or a bundled id. */
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { formatSuggestion } from '../components/suggest';
-import type { Route } from '../link/link';
-import { parseLink } from '../link/link';
-import { containsLink } from '../link/repair';
 import type { ProofClaim } from '../player/types';
+import type { Route } from '../protocols/link/link';
+import { parseLink } from '../protocols/link/link';
+import { containsLink } from '../protocols/link/repair';
 import type { Finding } from '../scenario/findings';
-import { type UnpackedBranch, unpackBranches } from '../scenario/packedBranches';
 import { formatPath, readDocument } from '../scenario/read';
 import type { Problem, RunInput, Scenario, UserAction } from '../scenario/types';
+import { type UnpackedBranch, unpackBranches } from '../scenario/unpackBranches';
 import { locateFindings, parseScenario } from '../scenario/yaml';
+import { formatSuggestion } from '../sim/suggest';
 import type { Io } from './io';
 import { processIo } from './io';
 

@@ -22,3 +22,13 @@ export const processIo: Io = {
   bytes: () => readFileSync(0),
   isTerminal: process.stderr.isTTY,
 };
+
+/** Runs a command on this process's streams and sets the exit code. */
+export async function runAsProcess(command: CliCommand, args: readonly string[]): Promise<void> {
+  // A reader such as `head` closes the pipe early, which is not an error.
+  process.stdout.on('error', (error: NodeJS.ErrnoException) => {
+    if (error.code !== 'EPIPE') throw error;
+    process.exit();
+  });
+  process.exitCode = await command(args, processIo);
+}

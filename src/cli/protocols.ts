@@ -2,10 +2,10 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { formatRecordedHistory } from '../components/laboratory/inquiries';
-import { type LaneReport, reportLanes } from '../components/laboratory/measure/report';
-import { ENGINE } from '../link/link';
 import type { History } from '../player/history';
+import { ENGINE } from '../protocols/link/link';
+import { type LaneReport, reportLanes } from '../sim/consistency/measure/report';
+import { formatRecordedHistory } from '../sim/consistency/queries';
 
 interface ProtocolReport extends LaneReport {
   /** The file that the history was written to; null if none was requested. */

@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { findUnmodeledSettings } from '../components/unmodelled';
-import { serializeDuration } from '../components/values';
 import { serializeWithActions } from '../scenario/savedFile';
+import { findUnmodeledSettings } from '../sim/unmodeled';
+import { serializeDuration } from '../sim/valueSchemas';
 import { loadInput } from './input';
 import type { Io } from './io';
-import { createRealTimePacer } from './serve/pace';
+import { createRealTimePacer } from './serve/pacer';
 import { buildKubeconfig, openSession, type ServeSession } from './serve/session';
 
 /**

@@ -1,11 +1,11 @@
 import { parseArgs } from 'node:util';
-import { findUnmodeledSettings } from '../components/unmodelled';
-import { parseDuration } from '../components/values';
-import { formatLink, type Route } from '../link/link';
-import { findScenarioWarnings } from '../scenario/doubts';
-import { packActions } from '../scenario/packing';
+import { formatLink, type Route } from '../protocols/link/link';
+import { packActions } from '../scenario/packBranches';
 import { MAX_RUN_US } from '../scenario/schema';
 import type { RunInput } from '../scenario/types';
+import { findScenarioWarnings } from '../scenario/warnings';
+import { findUnmodeledSettings } from '../sim/unmodeled';
+import { parseDuration } from '../sim/valueSchemas';
 import { runCheckCommand } from './check';
 import { loadInput } from './input';
 import type { Io } from './io';

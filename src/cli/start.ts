@@ -6,7 +6,7 @@ import { parseArgs } from 'node:util';
 import { Aedes } from 'aedes';
 import { renderUnicodeCompact } from 'uqr';
 import { createWebSocketStream, WebSocketServer } from 'ws';
-import { generateSecret, getRoomId } from '../following/classProtocol';
+import { generateSecret, getRoomId } from '../protocols/classroom/classProtocol';
 import type { Io } from './io';
 
 const USAGE =

@@ -1,11 +1,11 @@
+import { withParticle } from '../i18n/korean';
+import type { Lang } from '../i18n/text';
 import type {
   Consequence,
   FactKind,
   FactSummary,
   ValueSample,
-} from '../components/controllers/views/consequences';
-import { withParticle } from '../i18n/korean';
-import type { Lang } from '../i18n/text';
+} from '../sim/controller-manager/view-models/consequences';
 
 /** The sentences that describe a consequence; '' if it consists only of actions. */
 export function describeConsequence({ summaries }: Consequence, lang: Lang): string {

@@ -1,5 +1,5 @@
-import type { CausalChainView, EventView } from '../components/contract';
-import type { SimEvent } from '../kernel/types';
+import type { CausalChainView, EventView } from '../sim/contract';
+import type { SimEvent } from '../sim/kernel/types';
 import type { History } from './history';
 import { toEventView } from './viewEvent';
 

@@ -1,14 +1,14 @@
-import { KINDS } from '../components/apiserver/kinds';
-import { listStoredObjects } from '../components/apiserver/objects';
-import type { ClusterWorld } from '../components/contract';
-import { CTL_COMMANDS } from '../components/etcd/ctl/commands';
-import { getNewestStore, listMembers } from '../components/etcd/members';
-import { getKeysAt, toPrefixInterval } from '../components/etcd/mvcc/keys';
-import { KUBECTL_COMMANDS } from '../components/kubectl/cli/kubectlCommands';
-import { findCommand, GLOBAL_FLAGS } from '../components/kubectl/cli/kubectlLine';
-import { CONTEXT_NAMESPACE_FILE } from '../components/kubectl/cli/program';
-import { matchKindName } from '../components/kubectl/sim/errands';
-import type { KubectlState } from '../components/kubectl/types';
+import { KINDS } from '../sim/apiserver/kinds';
+import { listStoredObjects } from '../sim/apiserver/objectViews';
+import type { ClusterWorld } from '../sim/contract';
+import { CTL_COMMANDS } from '../sim/etcd/ctl/commands';
+import { getNewestStore, listMembers } from '../sim/etcd/members';
+import { getKeysAt, toPrefixInterval } from '../sim/etcd/mvcc/keys';
+import { KUBECTL_COMMANDS } from '../sim/kubectl/cli/kubectlCommands';
+import { CONTEXT_NAMESPACE_FILE } from '../sim/kubectl/cli/program';
+import { findCommand, GLOBAL_FLAGS } from '../sim/kubectl/cli/runKubectl';
+import { matchKindName } from '../sim/kubectl/tasks';
+import type { KubectlState } from '../sim/kubectl/types';
 import type { Queries } from './types';
 
 /**

@@ -1,5 +1,5 @@
-import { addToDigest, EMPTY_DIGEST } from '../kernel/traceDigest';
-import { EVENTS_PER_PAGE, type EventPages } from './pages';
+import { addToDigest, EMPTY_DIGEST } from '../sim/kernel/traceDigest';
+import { EVENTS_PER_PAGE, type EventPages } from './eventPages';
 
 /** Keeps the trace digest at the start of each page, so that a fingerprint reads at most one page again. */
 export class DigestCache {

@@ -1,4 +1,4 @@
-import { formatFingerprint } from '../kernel/traceDigest';
+import { formatFingerprint } from '../sim/kernel/traceDigest';
 import type { History } from './history';
 import {
   CAN_REPRODUCE_STATE_HASH,

@@ -1,5 +1,8 @@
 /** `History`: the events and checkpoints of one run. */
 
+import { compileRun, withExtraAction } from '../scenario/compile';
+import { getRunEnd } from '../scenario/runEnd';
+import type { RunInput, UserAction } from '../scenario/types';
 import type {
   ClusterSystem,
   ClusterWorld,
@@ -11,28 +14,25 @@ import type {
   RunContext,
   TimelineView,
   TransitionRecorder,
-} from '../components/contract';
-import { loadComponents } from '../components/list';
-import { getVisibleHosts } from '../components/machines';
-import { toNetworkView } from '../components/network/observe';
-import type { NetworkView } from '../components/network/types';
-import { runUntil, type StopCondition } from '../kernel/run';
-import { getNextEventTime, ModelError } from '../kernel/step';
-import type { CurrentEvent, Micros, SimEvent } from '../kernel/types';
-import { compileRun, withExtraAction } from '../scenario/compile';
-import { getRunEnd } from '../scenario/runEnd';
-import type { RunInput, UserAction } from '../scenario/types';
-import type { LimitReport, RunLimits } from './bounds';
+} from '../sim/contract';
+import { getVisibleHosts } from '../sim/hosts';
+import { runUntil, type StopCondition } from '../sim/kernel/run';
+import { getNextEventTime, ModelError } from '../sim/kernel/step';
+import type { CurrentEvent, Micros, SimEvent } from '../sim/kernel/types';
+import { toNetworkView } from '../sim/network/observer';
+import type { NetworkView } from '../sim/network/types';
+import { loadComponents } from '../sim/registry';
+import { DigestCache } from './digestCache';
+import { EVENTS_PER_PAGE, EventPages } from './eventPages';
+import type { LimitReport, RunLimits } from './runLimits';
 import {
   createLimitReport,
   DEFAULT_RUN_LIMITS,
   exceedsLimits,
   formatLimitReport,
   isLongRun,
-} from './bounds';
-import { DigestCache } from './digestCache';
-import { EVENTS_PER_PAGE, EventPages } from './pages';
-import { TimelineBuilder, truncateIntervals } from './timeline';
+} from './runLimits';
+import { TimelineBuilder, truncateIntervals } from './timelineBuilder';
 import { toEventView } from './viewEvent';
 
 /** How far a live run appears to extend beyond its current time. */

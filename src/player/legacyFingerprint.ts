@@ -1,7 +1,7 @@
-import type { ClusterWorld } from '../components/contract';
-import { canonicalJson } from '../kernel/json';
-import { createLineHasher } from '../kernel/sha256';
-import { RENAMED_STATE_FIELDS } from '../link/aliases';
+import { RENAMED_STATE_FIELDS } from '../protocols/aliases';
+import type { ClusterWorld } from '../sim/contract';
+import { canonicalJson } from '../sim/kernel/json';
+import { createLineHasher } from '../sim/kernel/sha256';
 import { nextTask } from './nextTask';
 
 /** Verifies links whose `h=` is eight bare hex digits: a hash of the world's state, field names included. */

@@ -3,9 +3,10 @@
  * breakpoints.
  */
 
-import { toMemberId } from '../components/etcd/members';
-import type { SimEvent } from '../kernel/types';
 import type { MomentRef, RunInput, UserAction } from '../scenario/types';
+import { toMemberId } from '../sim/etcd/members';
+import type { SimEvent } from '../sim/kernel/types';
+import type { BranchCache } from './branchCache';
 import type { History } from './history';
 import {
   isFullyResolved,
@@ -13,8 +14,7 @@ import {
   MAX_FLIGHT_US,
   resolveFacts,
   resolveMoment,
-} from './lesson';
-import type { BranchCache } from './runs';
+} from './lessonResolver';
 import type { BreakHit, BreakSpec, OpenOptions, RunFailure, RunView, SeekTarget } from './types';
 import { toEventView } from './viewEvent';
 

@@ -3,16 +3,16 @@
  * significant instants. Screen timing is computed separately.
  */
 
-import type { QueryContext, QueryHandlers } from '../components/contract';
-import type { FlightView } from '../components/network/types';
-import { observeWorld, toPastMessageView } from '../components/observe';
-import type { ViewObject } from '../components/viewObject';
 import type { FlightPattern, LessonStep, MomentRef } from '../scenario/types';
+import type { QueryContext, QueryHandlers } from '../sim/contract';
+import type { FlightView } from '../sim/network/types';
+import { observeWorld, toPastMessageView } from '../sim/observer';
+import type { ViewObject } from '../sim/viewObject';
+import type { PlayerQueryContext } from './branchCache';
 import type { History } from './history';
-import { MAX_FLIGHT_US, resolveFacts, resolveMoment } from './lesson';
-import type { SceneOutline } from './paced';
+import { MAX_FLIGHT_US, resolveFacts, resolveMoment } from './lessonResolver';
 import { diffViews } from './patch';
-import type { PlayerQueryContext } from './runs';
+import type { SceneOutline } from './sceneTiming';
 import type { LessonScene, SceneFlight, ScenePoint } from './types';
 
 /** A position in a run. */

@@ -1,14 +1,14 @@
-import { type ClientBody, type ClientState, VIEWER_CLIENT } from '../components/client/types';
-import { formatCtlCall } from '../components/etcd/ctl/dialogues';
-import { parseCtl } from '../components/etcd/ctl/parseCtl';
-import { isCtlProblem } from '../components/etcd/ctl/types';
-import type { WatchResponseBody } from '../components/etcd/kv/types';
-import type { KubectlBody, KubectlState, OutputChunk } from '../components/kubectl/types';
-import { createRunIndex } from '../components/noted';
-import type { SimEvent } from '../kernel/types';
+import { type ClientBody, type ClientState, VIEWER_CLIENT } from '../sim/client/types';
+import { parseCtl } from '../sim/etcd/ctl/parseCtl';
+import { formatCtlCall } from '../sim/etcd/ctl/programs';
+import { isCtlProblem } from '../sim/etcd/ctl/types';
+import type { WatchResponseBody } from '../sim/etcd/kv/types';
+import { createRunIndex } from '../sim/eventIndex';
+import type { SimEvent } from '../sim/kernel/types';
+import type { KubectlBody, KubectlState, OutputChunk } from '../sim/kubectl/types';
+import type { PlayerQueryContext } from './branchCache';
 import type { History } from './history';
 import { nextTask } from './nextTask';
-import type { PlayerQueryContext } from './runs';
 import type { ConsoleTool, Queries, TranscriptEntry } from './types';
 
 /**

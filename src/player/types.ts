@@ -1,19 +1,19 @@
+import type { Finding } from '../scenario/findings';
+import type { RunInput, UserAction } from '../scenario/types';
 import type {
   CausalChainView,
   ChartView,
   EventView,
   RefusedInput,
   TimelineView,
-} from '../components/contract';
-import type { Explanation } from '../components/explanation';
-import type { AnyExplanation, QueryMap } from '../components/list';
-import type { FlightView } from '../components/network/types';
-import type { ViewObject } from '../components/viewObject';
-import type { Note } from '../kernel/types';
-import type { Finding } from '../scenario/findings';
-import type { RunInput, UserAction } from '../scenario/types';
-import type { LimitReport, PeriodicSetting } from './bounds';
+} from '../sim/contract';
+import type { Explanation } from '../sim/explanation';
+import type { Note } from '../sim/kernel/types';
+import type { FlightView } from '../sim/network/types';
+import type { AnyExplanation, QueryMap } from '../sim/registry';
+import type { ViewObject } from '../sim/viewObject';
 import type { Change } from './patch';
+import type { LimitReport, PeriodicSetting } from './runLimits';
 
 /** The `Player` interface and its data types, shared by the in-process and worker players. */
 

@@ -1,9 +1,9 @@
 import { getActionDefinition } from '../actions/registry';
-import type { ActionBody, EventDescription, EventView } from '../components/contract';
-import { getEntityKind } from '../components/machines';
-import { getObserver } from '../components/observe';
-import type { ScriptBody } from '../kernel/script';
-import type { SimEvent } from '../kernel/types';
+import type { ActionBody, EventDescription, EventView } from '../sim/contract';
+import { getEntityKind } from '../sim/hosts';
+import type { ScriptBody } from '../sim/kernel/script';
+import type { SimEvent } from '../sim/kernel/types';
+import { getObserver } from '../sim/observer';
 
 /** Describes a trace event for the timeline. */
 export function toEventView(event: SimEvent): EventView {

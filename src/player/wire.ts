@@ -6,7 +6,7 @@
 /** A call from the page to the worker. */
 
 import type { RunInput, UserAction } from '../scenario/types';
-import type { SearchRequest } from '../search/question';
+import type { SearchRequest } from '../search/request';
 import { applyPatch, createPatch, type Patch } from './patch';
 import type { CursorMove, Frame, OpenOptions, OpenResult, QueryName, RunView } from './types';
 

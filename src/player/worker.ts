@@ -1,7 +1,7 @@
-import { COMPONENTS, loadQueryHandlersForCluster } from '../components/list';
-import type { ClusterSpec } from '../components/spec';
+import { COMPONENTS, loadQueryHandlersForCluster } from '../sim/registry';
+import type { ClusterSpec } from '../sim/spec';
 import { History } from './history';
-import { InProcessPlayer } from './inProcess';
+import { InProcessPlayer } from './inProcessPlayer';
 import type { Queries, QueryName } from './types';
 import {
   getTransferables,
@@ -61,12 +61,14 @@ async function handleRequest(request: WorkerRequest): Promise<unknown> {
     case 'explore':
       // A search worker never opens another scenario.
       clearTimeout(prefetchTimer);
-      return (await import('./scouting')).runSearchBatch(request.request, request.batch, (answer) =>
-        reply({ id: -1, answer }),
+      return (await import('./searchWorker')).runSearchBatch(
+        request.request,
+        request.batch,
+        (answer) => reply({ id: -1, answer }),
       );
     case 'paths':
       clearTimeout(prefetchTimer);
-      return (await import('./scouting')).listOutcomePaths(request.request);
+      return (await import('./searchWorker')).listOutcomePaths(request.request);
     case 'ping':
       return null;
     default:
@@ -89,20 +91,20 @@ async function prefetchModules(): Promise<void> {
     prefetchQueries(),
     import('./transcript'),
     import('./completion'),
-    import('./lessonDoubts'),
-    import('./scouting'),
-    import('./supposing'),
-    import('../components/kubectl/cli/rehearsal'),
-    import('../components/scheduler/board'),
-    import('../components/scheduler/sim/cel'),
-    import('../components/apiserver/cel/programs'),
+    import('./lessonWarnings'),
+    import('./searchWorker'),
+    import('./whatIf'),
+    import('../sim/kubectl/cli/editorQueries'),
+    import('../sim/scheduler/boardQueries'),
+    import('../sim/scheduler/framework/cel'),
+    import('../sim/apiserver/cel/programs'),
   ]);
 }
 
 async function prefetchQueries(cluster?: ClusterSpec): Promise<void> {
   await Promise.allSettled([
     loadQueryHandlersForCluster(cluster),
-    import('./inquiry'),
-    import('./eventPace'),
+    import('./lazyQueries'),
+    import('./eventPacer'),
   ]);
 }

@@ -1,13 +1,13 @@
-import type { Condition } from '../components/contract';
-import { getAddedMembers } from '../components/etcd/names';
+import type { Condition } from '../sim/contract';
 import {
   getClusterLanes,
   listEntityIds,
   listEventTypes,
   listHostNames,
   listParticipantNames,
-} from '../components/names';
-import { formatSuggestion } from '../components/suggest';
+} from '../sim/entityNames';
+import { getAddedMembers } from '../sim/etcd/names';
+import { formatSuggestion } from '../sim/suggest';
 import { checkLesson } from './checkLesson';
 import {
   checkAction,

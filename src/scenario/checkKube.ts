@@ -1,7 +1,7 @@
-import { listEntityIds, listHostNames } from '../components/names';
-import { validateSchedulers } from '../components/scheduler/schema';
-import { kubernetesFields, kubeSettingsFields, toClusterSpec } from '../components/schema';
-import type { ClusterSpec } from '../components/spec';
+import { listEntityIds, listHostNames } from '../sim/entityNames';
+import { validateSchedulers } from '../sim/scheduler/schema';
+import { kubernetesFields, kubeSettingsFields, toClusterSpec } from '../sim/schema';
+import type { ClusterSpec } from '../sim/spec';
 import { createFinding, type DocumentPath, type Finding } from './findings';
 import type { RawDocument } from './schema';
 

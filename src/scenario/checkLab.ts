@@ -1,8 +1,8 @@
-import { STORE_PRESETS } from '../components/laboratory/presets';
-import type { RawLab } from '../components/laboratory/schema';
-import { READ_MODES } from '../components/laboratory/types';
-import { formatSuggestion } from '../components/suggest';
-import { parseDuration } from '../components/values';
+import { STORE_PRESETS } from '../sim/consistency/presets';
+import type { RawLab } from '../sim/consistency/schema';
+import { READ_MODES } from '../sim/consistency/types';
+import { formatSuggestion } from '../sim/suggest';
+import { parseDuration } from '../sim/valueSchemas';
 import { createFinding, type Finding } from './findings';
 
 /**

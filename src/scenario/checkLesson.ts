@@ -1,4 +1,4 @@
-import { formatSuggestion } from '../components/suggest';
+import { formatSuggestion } from '../sim/suggest';
 import { findFigure } from './figures';
 import { createFinding, type DocumentPath, type Finding } from './findings';
 import type {

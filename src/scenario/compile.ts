@@ -2,13 +2,8 @@
 
 import type { Action } from '../actions/registry';
 import { dispatchAction } from '../actions/registry';
-import { createClusterSystem, createInitialWorld } from '../components/cluster';
-import type {
-  ClusterScript,
-  ClusterSystem,
-  ClusterWorld,
-  ComponentModules,
-} from '../components/contract';
+import { createClusterSystem, createInitialWorld } from '../sim/cluster';
+import type { ClusterScript, ClusterSystem, ClusterWorld, ComponentModules } from '../sim/contract';
 import { compileCondition } from './conditions';
 import type { RunInput, UserAction } from './types';
 

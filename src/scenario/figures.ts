@@ -1,4 +1,4 @@
-import { FLAG_NAMES } from '../components/apiserver/optionNames';
+import { FLAG_NAMES } from '../sim/apiserver/flagNames';
 
 /**
  * A drawing used by lessons. It is the panel's drawing with fewer layers: Explore shows them all, a

@@ -1,10 +1,10 @@
-import type { ObjectOutcome } from '../components/apiserver/objectOutcome';
-import type { ClientOutcome } from '../components/client/observe';
-import type { ClusterWorld, ComponentModule, RunContext } from '../components/contract';
-import type { EtcdOutcome } from '../components/etcd/part';
-import type { KubectlOutcome } from '../components/kubectl/observe';
-import type { LaneOutcome } from '../components/laboratory/measure/laneOutcome';
-import type { SimEvent } from '../kernel/types';
+import type { ObjectOutcome } from '../sim/apiserver/objectOutcome';
+import type { ClientOutcome } from '../sim/client/observer';
+import type { LaneOutcome } from '../sim/consistency/measure/laneOutcome';
+import type { ClusterWorld, ComponentModule, RunContext } from '../sim/contract';
+import type { EtcdOutcome } from '../sim/etcd/component';
+import type { SimEvent } from '../sim/kernel/types';
+import type { KubectlOutcome } from '../sim/kubectl/observer';
 import type { Expectation } from './types';
 
 /**

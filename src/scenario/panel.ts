@@ -1,5 +1,5 @@
-import type { ClusterSpec } from '../components/spec';
-import type { ViewObject } from '../components/viewObject';
+import type { ClusterSpec } from '../sim/spec';
+import type { ViewObject } from '../sim/viewObject';
 
 /**
  * A panel's placement and size requirements. Explore lays out any set of panels, so no panel knows

@@ -4,11 +4,11 @@ import * as v from 'valibot';
 import { checkScenario } from './checkDocument';
 import { checkKube, explainUnknownComponent } from './checkKube';
 import { checkLab } from './checkLab';
-import { findScenarioWarnings } from './doubts';
 import { createFinding, type DocumentPath, type Finding, toFindings } from './findings';
-import { normalizeScenario } from './normalise';
+import { normalizeScenario } from './normalize';
 import { API_VERSION, documentSchema } from './schema';
 import type { Scenario } from './types';
+import { findScenarioWarnings } from './warnings';
 
 /** A scenario, or all its problems. */
 type ReadResult = { readonly scenario: Scenario } | { readonly findings: readonly Finding[] };

@@ -3,7 +3,7 @@
 import { Document, isMap, isSeq } from 'yaml';
 import { serializeActionFields } from '../actions/definition';
 import { getActionDefinition } from '../actions/registry';
-import { serializeDuration } from '../components/values';
+import { serializeDuration } from '../sim/valueSchemas';
 import type { UserAction } from './types';
 import { parseScenarioFile } from './yaml';
 

@@ -2,8 +2,8 @@
 
 import * as v from 'valibot';
 import { ACTIONS } from '../actions/registry';
-import { getLaneIds, getStaticEntityKinds } from '../components/names';
-import { clusterSchema, kubernetesFields } from '../components/schema';
+import { getLaneIds, getStaticEntityKinds } from '../sim/entityNames';
+import { clusterSchema, kubernetesFields } from '../sim/schema';
 import {
   bilingual,
   duration,
@@ -13,7 +13,7 @@ import {
   positiveDuration,
   serializeDuration,
   signedDuration,
-} from '../components/values';
+} from '../sim/valueSchemas';
 import { FIGURES } from './figures';
 import { PANELS } from './panels';
 

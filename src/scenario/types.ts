@@ -1,7 +1,7 @@
 import type { Action } from '../actions/registry';
-import type { Condition, EventPattern } from '../components/contract';
-import type { ClusterSpec } from '../components/spec';
-import type { Micros } from '../kernel/types';
+import type { Condition, EventPattern } from '../sim/contract';
+import type { Micros } from '../sim/kernel/types';
+import type { ClusterSpec } from '../sim/spec';
 import type { FigureName } from './figures';
 import type { PanelName } from './panels';
 import type { FAULT_KINDS, OPTIONAL_RAFT_RULES } from './schema';

@@ -11,9 +11,9 @@ import {
 } from 'yaml';
 import type { Finding } from './findings';
 import { formatPath, readDocument } from './read';
-import type { SyntaxDiagnosis } from './syntax';
-import { diagnoseCurlyQuotes, diagnoseYamlError } from './syntax';
 import type { Problem, Scenario } from './types';
+import type { SyntaxDiagnosis } from './yamlErrors';
+import { diagnoseCurlyQuotes, diagnoseYamlError } from './yamlErrors';
 
 /**
  * Parses a scenario file from YAML into a complete scenario, or into all its problems with their

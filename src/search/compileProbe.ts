@@ -1,7 +1,7 @@
-import { assert } from '../kernel/assert';
-import type { Micros } from '../kernel/types';
 import { compileCondition } from '../scenario/conditions';
 import { createPathReader, getByPath, type PathReader } from '../scenario/outcome';
+import { assert } from '../sim/kernel/assert';
+import type { Micros } from '../sim/kernel/types';
 import type { Criterion } from './grammar';
 import type { Probe } from './probes';
 import * as probes from './probes';

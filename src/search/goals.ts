@@ -1,5 +1,5 @@
-import type { ClusterSpec } from '../components/spec';
 import type { Bilingual, SearchSpec } from '../scenario/types';
+import type { ClusterSpec } from '../sim/spec';
 
 /** The preset search goals, and the default clusters in which they are searched. */
 

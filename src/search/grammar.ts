@@ -1,8 +1,8 @@
-import { needsKubernetes } from '../components/names';
-import { findClosestMatch, formatSuggestion } from '../components/suggest';
-import { parseDuration } from '../components/values';
-import type { Micros } from '../kernel/types';
 import type { Bilingual } from '../scenario/types';
+import { needsKubernetes } from '../sim/entityNames';
+import type { Micros } from '../sim/kernel/types';
+import { findClosestMatch, formatSuggestion } from '../sim/suggest';
+import { parseDuration } from '../sim/valueSchemas';
 import {
   ETCD_DOMAIN,
   KUBERNETES_DOMAIN,

@@ -1,7 +1,7 @@
-import { canonicalJson } from '../kernel/json';
 import { getByPath } from '../scenario/outcome';
-import { getAvailableFaults } from './mischief';
-import type { ResolvedSearch } from './question';
+import { canonicalJson } from '../sim/kernel/json';
+import { getAvailableFaults } from './faults';
+import type { ResolvedSearch } from './request';
 import type { PlannedFault, SearchPlan, Trial } from './trials';
 
 /** Identifies, modifies and simplifies search plans. */

@@ -3,25 +3,25 @@
  * from any instant.
  */
 
-import type { ClientState } from '../components/client/types';
-import type { ClusterWorld, RunContext } from '../components/contract';
-import { listMembers } from '../components/etcd/members';
-import { formatEntry } from '../components/etcd/observe';
-import { getQuorumSize } from '../components/etcd/raft/commit';
-import type { RaftInvariantState, Violation } from '../components/etcd/raft/invariants';
-import { getTermAt, isUpToDate, lastIndex, lastTerm } from '../components/etcd/raft/log';
-import type { RaftLog } from '../components/etcd/raft/types';
-import type { MemberState } from '../components/etcd/types';
-import { getShortName } from '../components/explanation';
-import type { KubeletState } from '../components/kubelet/types';
-import { isCutBetween } from '../components/network/sim/state';
-import { getNodeAllocatable, getPodRequests } from '../components/scheduler/sim/podRequests';
-import type { Micros, SimEvent } from '../kernel/types';
-import { getObjectKey } from '../kube/api';
-import { selectorMatches } from '../kube/labelSelectors';
-import type { Deployment, KubeObject, Node, Pod } from '../kube/types';
 import { getOutcome } from '../scenario/outcome';
 import type { Bilingual } from '../scenario/types';
+import type { ClientState } from '../sim/client/types';
+import type { ClusterWorld, RunContext } from '../sim/contract';
+import { listMembers } from '../sim/etcd/members';
+import { formatEntry } from '../sim/etcd/observer';
+import { getQuorumSize } from '../sim/etcd/raft/commit';
+import type { RaftInvariantState, Violation } from '../sim/etcd/raft/invariants';
+import { getTermAt, isUpToDate, lastIndex, lastTerm } from '../sim/etcd/raft/log';
+import type { RaftLog } from '../sim/etcd/raft/types';
+import type { MemberState } from '../sim/etcd/types';
+import { getShortName } from '../sim/explanation';
+import type { Micros, SimEvent } from '../sim/kernel/types';
+import { getObjectKey } from '../sim/kube/api';
+import { selectorMatches } from '../sim/kube/labelSelectors';
+import type { Deployment, KubeObject, Node, Pod } from '../sim/kube/types';
+import type { KubeletState } from '../sim/kubelet/types';
+import { isCutBetween } from '../sim/network/state';
+import { getNodeAllocatable, getPodRequests } from '../sim/scheduler/framework/podRequests';
 import { STEADY_CLIENTS } from './goals';
 
 /** A probe's result after one event. */

@@ -1,12 +1,14 @@
-import type { ComponentModules } from '../components/contract';
-import { serializeDuration } from '../components/values';
 import type { Lang } from '../i18n/text';
-import { runUntil } from '../kernel/run';
-import { addToDigest, EMPTY_DIGEST, formatFingerprint } from '../kernel/traceDigest';
-import type { Micros } from '../kernel/types';
 import { compileRun } from '../scenario/compile';
 import { getByPath } from '../scenario/outcome';
 import type { Bilingual } from '../scenario/types';
+import type { ComponentModules } from '../sim/contract';
+import { runUntil } from '../sim/kernel/run';
+import { addToDigest, EMPTY_DIGEST, formatFingerprint } from '../sim/kernel/traceDigest';
+import type { Micros } from '../sim/kernel/types';
+import { serializeDuration } from '../sim/valueSchemas';
+import type { PlainDocument, PresetGoal } from './goals';
+import { buildPlanDocument, parseScenarioOrThrow, type ResolvedSearch } from './request';
 import {
   describeRun,
   describeSetup,
@@ -14,9 +16,7 @@ import {
   MAX_READABLE_ACTIONS,
   type SearchResult,
   texts,
-} from './finds';
-import type { PlainDocument, PresetGoal } from './goals';
-import { buildPlanDocument, parseScenarioOrThrow, type ResolvedSearch } from './question';
+} from './results';
 import type { Trial } from './trials';
 
 /** Turns a trial into the document, link position and lesson that show it. */

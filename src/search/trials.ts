@@ -2,22 +2,17 @@
 
 import * as v from 'valibot';
 import type { Action } from '../actions/registry';
-import type {
-  ClusterSystem,
-  ClusterWorld,
-  ComponentModules,
-  RunContext,
-} from '../components/contract';
-import { serializeDuration } from '../components/values';
-import { ModelError, step } from '../kernel/step';
-import type { Micros, SimEvent } from '../kernel/types';
 import { compileRun, withExtraAction } from '../scenario/compile';
 import { actionSchema } from '../scenario/schema';
 import type { Bilingual, Scenario } from '../scenario/types';
+import type { ClusterSystem, ClusterWorld, ComponentModules, RunContext } from '../sim/contract';
+import { ModelError, step } from '../sim/kernel/step';
+import type { Micros, SimEvent } from '../sim/kernel/types';
+import { serializeDuration } from '../sim/valueSchemas';
 import { compileProbe, type PathProbeMemory } from './compileProbe';
+import { createFaultEntry, detectTrigger, type FaultDefinition } from './faults';
 import type { PlainDocument } from './goals';
 import type { Goal } from './grammar';
-import { createFaultEntry, detectTrigger, type FaultDefinition } from './mischief';
 import type { Probe, ProbeReading } from './probes';
 
 /**

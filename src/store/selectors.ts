@@ -1,10 +1,10 @@
 import type { ActionScene, EntityView } from '../actions/definition';
-import type { ClientView } from '../components/client/types';
-import type { EventView, TimelineView } from '../components/contract';
-import type { MemberView } from '../components/etcd/types';
-import type { NetworkView } from '../components/network/types';
-import type { ViewObject } from '../components/viewObject';
-import type { Instant } from './frame';
+import type { ClientView } from '../sim/client/types';
+import type { EventView, TimelineView } from '../sim/contract';
+import type { MemberView } from '../sim/etcd/types';
+import type { NetworkView } from '../sim/network/types';
+import type { ViewObject } from '../sim/viewObject';
+import type { Instant } from './instant';
 
 /** Small selectors that read objects and events from an instant. */
 

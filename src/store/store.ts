@@ -1,17 +1,17 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { CausalChainView, TimelineView } from '../components/contract';
 import type { Frame } from '../player/types';
 import type { UserAction } from '../scenario/types';
-import type { ComparedBranch } from './beside';
+import type { CausalChainView, TimelineView } from '../sim/contract';
 import { type Branches, getCurrentBranch, INITIAL_BRANCHES } from './branches';
-import { type LessonProgress, NO_PROGRESS } from './done';
-import { applyFrame, EMPTY_INSTANT, type Instant } from './frame';
+import type { ComparedBranch } from './comparedBranch';
 import { findOpenQuestion, type Guesses } from './guesses';
-import { NO_MARKS, type TimelineMarks } from './marks';
+import { applyFrame, EMPTY_INSTANT, type Instant } from './instant';
+import { type LessonProgress, NO_PROGRESS } from './lessonProgress';
+import type { LoadedRun } from './loadedRun';
 import type { AppLocation } from './place';
 import { LOADING_PLAYBACK, type Playback, type PlaybackEvent, reducePlayback } from './playback';
 import type { Selection } from './selection';
-import type { LoadedRun } from './shownRun';
+import { NO_MARKS, type TimelineMarks } from './timelineMarks';
 import { DEFAULT_VIEW, type View } from './view';
 
 /** The page's single store. It holds only what cannot be derived. */

@@ -4,7 +4,7 @@
  */
 
 import type { Lang } from '../i18n/text';
-import type { PlaybackRate } from '../player/pace';
+import type { PlaybackRate } from '../player/playbackRate';
 
 export type Theme = 'light' | 'dark' | 'projector';
 

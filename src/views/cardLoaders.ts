@@ -1,23 +1,23 @@
 import type { ComponentType } from 'react';
 
-const loadObjectCard = () => import('../components/apiserver/page/ObjectCard');
+const loadObjectCard = () => import('./apiserver/ObjectCard');
 
 /** The inspector card for a selected entity, by the kind in its id (`etcd` in `etcd/e1`). */
 export const INSPECTOR_CARDS: Readonly<
   Record<string, () => Promise<{ readonly default: ComponentType<{ readonly id: string }> }>>
 > = {
-  etcd: () => import('../components/etcd/page/MemberCard'),
-  client: () => import('../components/client/page/ClientCard'),
-  lab: () => import('../components/laboratory/page/LaboratoryCard'),
-  link: () => import('../components/network/page/LinkCard'),
-  apiserver: () => import('../components/apiserver/page/ApiServerCard'),
-  scheduler: () => import('../components/scheduler/page/SchedulerCard'),
-  controllers: () => import('../components/controllers/page/ControllersCard'),
-  cloud: () => import('../components/cloud/page/CloudManagerCard'),
-  provider: () => import('../components/cloud/page/ProviderCard'),
-  storage: () => import('../components/storage/page/DriverCard'),
-  kubelet: () => import('../components/kubelet/page/KubeletCard'),
-  kubectl: () => import('../components/kubectl/page/KubectlCard'),
+  etcd: () => import('./etcd/MemberCard'),
+  client: () => import('./client/ClientCard'),
+  lab: () => import('./consistency/LabCard'),
+  link: () => import('./network/LinkCard'),
+  apiserver: () => import('./apiserver/ApiServerCard'),
+  scheduler: () => import('./scheduler/SchedulerCard'),
+  controllers: () => import('./controller-manager/ControllersCard'),
+  cloud: () => import('./cloud-controller-manager/CloudManagerCard'),
+  provider: () => import('./cloud-controller-manager/ProviderCard'),
+  storage: () => import('./storage/DriverCard'),
+  kubelet: () => import('./kubelet/KubeletCard'),
+  kubectl: () => import('./kubectl/KubectlCard'),
   pod: loadObjectCard,
   deployment: loadObjectCard,
   replicaset: loadObjectCard,

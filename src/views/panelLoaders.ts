@@ -1,6 +1,6 @@
 import type { ComponentType } from 'react';
+import type { PanelProps } from '../hooks/viewProps';
 import type { PanelName } from '../scenario/panels';
-import type { PanelProps } from '../ui/viewProps';
 
 export type PanelLoader = () => Promise<{ readonly default: ComponentType<PanelProps> }>;
 
@@ -9,47 +9,46 @@ export type PanelLoaders = Readonly<Partial<Record<string, PanelLoader>>>;
 
 /** Imports the component of each panel in `PANELS`. The compiler reports a panel that has no line here. */
 export const PANEL_LOADERS: PanelLoaders = {
-  cluster: () => import('../components/apiserver/page/ClusterPanel'),
-  raft: () => import('../components/etcd/page/RaftPanel'),
-  'raft/foot': () => import('../components/etcd/page/LogPanel'),
-  network: () => import('../components/network/page/NetworkPanel'),
-  cap: () => import('../components/laboratory/page/LaboratoryPanel'),
-  etcd: () => import('../components/etcd/page/StoreBrowser'),
-  latency: () => import('../components/client/page/LatencyPanel'),
-  workload: () => import('../components/controllers/page/WorkloadPanel'),
-  services: () => import('../components/controllers/page/services/ServicesPanel'),
+  cluster: () => import('./apiserver/ClusterPanel'),
+  raft: () => import('./etcd/RaftPanel'),
+  'raft/foot': () => import('./etcd/LogPanel'),
+  network: () => import('./network/NetworkPanel'),
+  cap: () => import('./consistency/LabPanel'),
+  etcd: () => import('./etcd/StoreBrowser'),
+  latency: () => import('./client/LatencyPanel'),
+  workload: () => import('./controller-manager/WorkloadPanel'),
+  services: () => import('./controller-manager/services/ServicesPanel'),
   namespace: async () => ({
-    default: (await import('../components/controllers/page/services/NamespaceFigure'))
-      .NamespacePanel,
+    default: (await import('./controller-manager/services/NamespaceFigure')).NamespacePanel,
   }),
-  scheduler: () => import('../components/scheduler/page/board/BoardPanel'),
-  placement: () => import('../components/scheduler/page/placement/PlacementPanel'),
-  pipeline: () => import('../components/apiserver/page/gate/PipelinePanel'),
-  disks: () => import('../components/storage/page/DisksPanel'),
-  controllers: () => import('../components/controllers/page/lanes/LanesPanel'),
+  scheduler: () => import('./scheduler/board/BoardPanel'),
+  placement: () => import('./scheduler/placement/PlacementPanel'),
+  pipeline: () => import('./apiserver/gate/PipelinePanel'),
+  disks: () => import('./storage/DisksPanel'),
+  controllers: () => import('./controller-manager/lanes/LanesPanel'),
   heartbeats: async () => ({
-    default: (await import('../components/kubelet/page/HeartbeatsFigure')).HeartbeatsPanel,
+    default: (await import('./kubelet/HeartbeatsFigure')).HeartbeatsPanel,
   }),
-  cloud: () => import('../components/cloud/page/CloudPanel'),
+  cloud: () => import('./cloud-controller-manager/CloudPanel'),
   zones: async () => ({
-    default: (await import('../components/network/page/ZonesFigure')).ZonesPanel,
+    default: (await import('./network/ZonesFigure')).ZonesPanel,
   }),
   queue: async () => ({
-    default: (await import('../components/controllers/page/lanes/QueueFigure')).QueuePanel,
+    default: (await import('./controller-manager/lanes/QueueFigure')).QueuePanel,
   }),
   managers: async () => ({
-    default: (await import('../components/controllers/page/lanes/ManagersFigure')).ManagersPanel,
+    default: (await import('./controller-manager/lanes/ManagersFigure')).ManagersPanel,
   }),
   gate: async () => ({
-    default: (await import('../components/apiserver/page/gate/GateFigure')).GatePanel,
+    default: (await import('./apiserver/gate/GateFigure')).GatePanel,
   }),
   owners: async () => ({
-    default: (await import('../components/controllers/page/OwnersFigure')).OwnersPanel,
+    default: (await import('./controller-manager/OwnersFigure')).OwnersPanel,
   }),
   jobs: async () => ({
-    default: (await import('../components/controllers/page/JobsFigure')).JobsPanel,
+    default: (await import('./controller-manager/JobsFigure')).JobsPanel,
   }),
   copies: async () => ({
-    default: (await import('../components/kubectl/page/CopiesFigure')).CopiesPanel,
+    default: (await import('./kubectl/CopiesFigure')).CopiesPanel,
   }),
 } satisfies Record<PanelName, PanelLoader> & Partial<Record<`${PanelName}/foot`, PanelLoader>>;

@@ -3,8 +3,8 @@ import type { CliCommand } from '../../src/cli/io';
 import { runServeCommand } from '../../src/cli/serve';
 import { runSimCommand } from '../../src/cli/sim';
 import { runStartCommand } from '../../src/cli/start';
-import { runBatch } from '../../src/search/expedition';
-import { resolveSearch } from '../../src/search/question';
+import { runBatch } from '../../src/search/batch';
+import { resolveSearch } from '../../src/search/request';
 
 /** Runs the commands behind `npm run` in this process, because a process or a worker would load the simulation again. */
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { loadInput } from '../../src/cli/input';
-import { parseLink } from '../../src/link/link';
 import { checkProof, computeFingerprint } from '../../src/player/fingerprint';
 import { createHistory } from '../../src/player/history';
 import { CAN_REPRODUCE_STATE_HASH } from '../../src/player/legacyFingerprint';
 import type { ProofClaim } from '../../src/player/types';
+import { parseLink } from '../../src/protocols/link/link';
 import { readRecorded } from './recorded';
 
 interface RecordedMoment {

@@ -1,11 +1,11 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { parseHostCommand } from '../../src/app/embed/hostProtocol';
 import {
   type PresenterState,
   startFollowing,
   startPresenting,
   type Tally,
-} from '../../src/following/classProtocol';
+} from '../../src/protocols/classroom/classProtocol';
+import { parseHostCommand } from '../../src/protocols/embed/hostProtocol';
 import { startBroker } from './classroom';
 import { readRecorded } from './recorded';
 

@@ -1,8 +1,8 @@
-import { createSession } from '../../src/app/playback/session';
-import { createAddressBar } from '../../src/app/sharing/address';
-import { InProcessPlayer } from '../../src/player/inProcess';
+import { createSession } from '../../src/features/playback/session';
+import { createAddressBar } from '../../src/features/share/addressBar';
+import { InProcessPlayer } from '../../src/player/inProcessPlayer';
 import { createOrreryStore } from '../../src/store/store';
-import { createTestLibrary } from '../app/support/stage';
+import { createTestLibrary } from '../support/testApp';
 
 const library = createTestLibrary('minority-leader', 'first-election', 'split-vote');
 

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readProgress, writeProgress } from '../../src/store/done';
+import { readProgress, writeProgress } from '../../src/store/lessonProgress';
 import { readPreferences, writePreferences } from '../../src/store/preferences';
 import { readRecorded } from './recorded';
 

@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util';
 import type { Io } from '../../src/cli/io';
-import { type CaseResult, getVectorArea, listVectorFiles, loadVectorCases } from './play';
+import { type CaseResult, getVectorArea, listVectorFiles, loadVectorCases } from './vectorCases';
 
 /**
  * `npm run conformance -- [DIR…] [--area NAME] [--console] [--json]`: runs test vectors taken from

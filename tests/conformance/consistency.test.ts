@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { consistencyDriver } from './drivers/consistency';
-import { listVectorFiles } from './play';
+import { listVectorFiles } from './vectorCases';
 
 /**
  * Checks that the consistency driver can fail: it must reject a case whose expected verdict is

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { randomInteger } from '../../src/kernel/draw';
+import { randomInteger } from '../../src/sim/kernel/random';
 import { raftDriver } from './drivers/raft';
-import { listVectorFiles } from './play';
+import { listVectorFiles } from './vectorCases';
 
 /**
  * Reruns every Raft vector with `stabilize` choosing links in random order. Messages on one link

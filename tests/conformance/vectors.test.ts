@@ -1,5 +1,5 @@
-import { declareVectorTests } from './declare';
-import { getVectorArea, listVectorFiles } from './play';
+import { declareVectorTests } from './declareVectorTests';
+import { getVectorArea, listVectorFiles } from './vectorCases';
 
 /**
  * Runs every vector taken from the real systems once, as `npm run conformance` does. The kubectl

@@ -1,26 +1,22 @@
 /** A simulated Kubernetes cluster for tests, and builders for common objects. */
 
 import { getActionDefinition } from '../../src/actions/registry';
-import { decodeStoredObject } from '../../src/components/apiserver/sim/etcd';
-import type { AnyAction } from '../../src/components/dispatch';
-import { listMembers } from '../../src/components/etcd/members';
-import { getKeysAt, toPrefixInterval } from '../../src/components/etcd/mvcc/keys';
-import { withIdentity } from '../../src/components/kubectl/speaker';
-import type {
-  ClientIdentity,
-  KubectlState,
-  RunningCommand,
-} from '../../src/components/kubectl/types';
-import { createActionContext } from '../../src/components/machines';
-import { getProcessKinds } from '../../src/components/names';
-import type { ClusterSpec } from '../../src/components/spec';
-import { step } from '../../src/kernel/step';
-import type { Component, SimEvent } from '../../src/kernel/types';
-import type { ApiResponse } from '../../src/kube/api';
-import type { RequestOptions } from '../../src/kube/client/apiClient';
-import type { KubeObject, Status } from '../../src/kube/types';
 import { readDocument } from '../../src/scenario/read';
-import { compileRun, getComponentModules } from './parts';
+import { decodeStoredObject } from '../../src/sim/apiserver/server/etcdClient';
+import type { AnyAction } from '../../src/sim/dispatch';
+import { getProcessKinds } from '../../src/sim/entityNames';
+import { listMembers } from '../../src/sim/etcd/members';
+import { getKeysAt, toPrefixInterval } from '../../src/sim/etcd/mvcc/keys';
+import { createActionContext } from '../../src/sim/hosts';
+import { step } from '../../src/sim/kernel/step';
+import type { Component, SimEvent } from '../../src/sim/kernel/types';
+import type { ApiResponse } from '../../src/sim/kube/api';
+import type { RequestOptions } from '../../src/sim/kube/client/apiClient';
+import type { KubeObject, Status } from '../../src/sim/kube/types';
+import { withIdentity } from '../../src/sim/kubectl/speaker';
+import type { ClientIdentity, KubectlState, RunningCommand } from '../../src/sim/kubectl/types';
+import type { ClusterSpec } from '../../src/sim/spec';
+import { compileRun, getComponentModules } from './components';
 
 const SECOND = 1_000_000;
 

@@ -1,5 +1,5 @@
-import type { FlightView } from '../../src/components/network/types';
 import type { LessonScene, SceneFlight } from '../../src/player/types';
+import type { FlightView } from '../../src/sim/network/types';
 
 /**
  * An in-flight message of a test scene. It travels between two of the scene's points, which are

@@ -1,17 +1,17 @@
 /** Announces changes in Explore to screen readers. */
 
 import { useCallback, useEffect, useState } from 'react';
-import type { EventShape, EventView } from '../../components/contract';
-import { findBreakHitAt } from '../../store/marks';
+import { MarkTables } from '../../components/MarkTables';
+import { getStepPosition } from '../../features/lesson/trackSegments';
+import { useChangeOutlines } from '../../hooks/useChangeOutlines';
+import { useOrrery } from '../../hooks/useOrrery';
+import { type Translate, useTranslate } from '../../hooks/useTexts';
+import { formatRunTime } from '../../player/narration';
+import type { EventShape, EventView } from '../../sim/contract';
+import { findLessonStepAt } from '../../store/lessonSteps';
 import { isPlaying } from '../../store/playback';
-import { findLessonStepAt } from '../../store/steps';
 import { isGuided, type State } from '../../store/store';
-import { type Translate, useTranslate } from '../../ui/i18n';
-import { MarkTables } from '../../ui/MarkTables';
-import { formatRunTime } from '../../ui/narration';
-import { useOrrery } from '../../ui/orrery';
-import { useChangeOutlines } from '../../ui/outlines';
-import { getStepPosition } from '../lesson/segments';
+import { findBreakHitAt } from '../../store/timelineMarks';
 
 const MIN_INTERVAL_MS = 2000;
 

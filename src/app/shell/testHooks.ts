@@ -1,6 +1,6 @@
-import type { CausalChainView } from '../../components/contract';
 import { nextTask } from '../../player/nextTask';
 import type { Queries, SeekTarget } from '../../player/types';
+import type { CausalChainView } from '../../sim/contract';
 import { formatSelection } from '../../store/selection';
 import type { AddressBar } from '../../store/services/address';
 import type { Session } from '../../store/services/session';

@@ -2,12 +2,12 @@ import { accessSync, constants, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { parseArgs } from 'node:util';
 import { parse } from 'yaml';
-import { formatSuggestion } from '../../components/suggest';
-import { parseDuration, serializeDuration } from '../../components/values';
 import { FAULT_KINDS, OPTIONAL_RAFT_RULES, SEARCH_LIMITS } from '../../scenario/schema';
 import { PRESET_GOALS, type SearchSettings } from '../../search/goals';
 import { COMPARISONS } from '../../search/grammar';
-import type { SearchRequest } from '../../search/question';
+import type { SearchRequest } from '../../search/request';
+import { formatSuggestion } from '../../sim/suggest';
+import { parseDuration, serializeDuration } from '../../sim/valueSchemas';
 
 /** The options of `npm run find`. */
 

@@ -1,13 +1,13 @@
 /** The simulation behind `npm run serve`, which advances in real time and accepts requests. */
 
 import type { Action } from '../../actions/registry';
-import type { ClusterSystem, ClusterWorld, ComponentModules } from '../../components/contract';
-import { runUntil } from '../../kernel/run';
-import { getNextEventTime } from '../../kernel/step';
-import type { Micros, SimEvent } from '../../kernel/types';
-import type { ApiResponse, ApiWatch } from '../../kube/api';
 import { compileRun, withExtraAction } from '../../scenario/compile';
 import type { RunInput, UserAction } from '../../scenario/types';
+import type { ClusterSystem, ClusterWorld, ComponentModules } from '../../sim/contract';
+import { runUntil } from '../../sim/kernel/run';
+import { getNextEventTime } from '../../sim/kernel/step';
+import type { Micros, SimEvent } from '../../sim/kernel/types';
+import type { ApiResponse, ApiWatch } from '../../sim/kube/api';
 
 /** Receives the simulated response to an HTTP request. */
 export interface Responder {

@@ -7,10 +7,10 @@ import { createSecureServer } from 'node:http2';
 import { createServer as createPort, type Server, type Socket } from 'node:net';
 import { generate } from 'selfsigned';
 import sirv from 'sirv';
-import { handleApiRequest, sendErrorStatus } from './door';
-import type { RunBroadcaster } from './follower';
 import type { LiveRun } from './liveRun';
-import type { Pacer } from './pace';
+import type { Pacer } from './pacer';
+import { handleApiRequest, sendErrorStatus } from './requestHandler';
+import type { RunBroadcaster } from './runBroadcaster';
 import { authenticate } from './tokens';
 
 interface ServerDeps {

@@ -1,12 +1,12 @@
 import { randomBytes } from 'node:crypto';
 import { stringify } from 'yaml';
-import { loadAdmissionCel } from '../../components/apiserver/cel';
-import { loadComponents } from '../../components/list';
 import { readDocument } from '../../scenario/read';
 import type { UserAction } from '../../scenario/types';
-import { createRunBroadcaster } from './follower';
+import { loadAdmissionCel } from '../../sim/apiserver/cel';
+import { loadComponents } from '../../sim/registry';
 import { LiveRun } from './liveRun';
-import type { Pacer } from './pace';
+import type { Pacer } from './pacer';
+import { createRunBroadcaster } from './runBroadcaster';
 import { createApiPort } from './server';
 
 /** A simulated cluster that is served on a local port. */

@@ -1,17 +1,8 @@
 /** Finds a cause that affects all nodes alike. */
 
-import type { ExplanationValues } from '../../components/explanation';
-import { createNodeFilter } from '../../components/scheduler/sim/algorithm';
-import { findUntoleratedTaint } from '../../components/scheduler/sim/plugins/taintToleration';
-import type {
-  NodeInfo,
-  NodeReview,
-  PluginRefusal,
-  SchedulingReview,
-} from '../../components/scheduler/types';
-import { findClosestMatch } from '../../components/suggest';
-import { selectorMatches, toRequirements } from '../../kube/labelSelectors';
-import { toMilliValue } from '../../kube/quantity';
+import type { ExplanationValues } from '../../sim/explanation';
+import { selectorMatches, toRequirements } from '../../sim/kube/labelSelectors';
+import { toMilliValue } from '../../sim/kube/quantity';
 import {
   findDefaultClassName,
   getExplicitStorageClass,
@@ -19,14 +10,22 @@ import {
   type PersistentVolume,
   type PersistentVolumeClaim,
   type StorageClass,
-} from '../../kube/storage';
-import type { Pod } from '../../kube/types';
-import { formatResourceAmount, shortenLabelKey } from '../refusalWords';
+} from '../../sim/kube/storage';
+import type { Pod } from '../../sim/kube/types';
+import { createNodeFilter } from '../../sim/scheduler/framework/algorithm';
+import { findUntoleratedTaint } from '../../sim/scheduler/plugins/taintToleration';
+import type {
+  NodeInfo,
+  NodeReview,
+  PluginRefusal,
+  SchedulingReview,
+} from '../../sim/scheduler/types';
+import { findClosestMatch } from '../../sim/suggest';
+import { formatResourceAmount, shortenLabelKey } from '../refusalTexts';
 import { type Dump, filterByKind, isKindComplete } from './dump';
 import { toYamlLines } from './dumpText';
 import { createEdit, formatEditsAsDiff, formatKubectlCommand } from './edits';
-import { recognizeReason } from './failedLine';
-import { FILTER_STAGES, KNOWN_REASONS, type RecognizedReason } from './knownReasons';
+import { recognizeReason } from './failedMessage';
 import {
   classifyTaint,
   findAbsentLabels,
@@ -34,7 +33,8 @@ import {
   getContainersWithPaths,
   getDaemonPodNode,
   isNodeReservedForOthers,
-} from './menders';
+} from './fixSuggesters';
+import { FILTER_STAGES, KNOWN_REASONS, type RecognizedReason } from './knownReasons';
 import type { SchedulingSearch } from './remedies';
 
 /**

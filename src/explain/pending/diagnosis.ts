@@ -1,24 +1,24 @@
 /** Diagnoses why a pod in a cluster dump is pending. */
 
-import { buildSnapshotFromObjects, reviewScheduling } from '../../components/scheduler/review';
-import { DEFAULT_SCHEDULER, getSchedulerName } from '../../components/scheduler/schedulerConfig';
-import { findFeasibleNodes } from '../../components/scheduler/sim/algorithm';
-import { joinMessageParts } from '../../components/scheduler/sim/fitError';
-import { getPodPriority } from '../../components/scheduler/sim/nodeCache';
-import { buildProfile } from '../../components/scheduler/sim/profile';
-import type { SchedulingReview, Snapshot } from '../../components/scheduler/types';
-import { findClosestMatch } from '../../components/suggest';
-import { getObjectKey } from '../../kube/api';
-import type { Release } from '../../kube/release';
+import { getObjectKey } from '../../sim/kube/api';
+import type { Release } from '../../sim/kube/release';
 import {
   getPodClaims,
   getStorageClassName,
   type PersistentVolumeClaim,
   SELECTED_NODE_ANNOTATION,
   type StorageClass,
-} from '../../kube/storage';
-import { parseTime } from '../../kube/time';
-import type { Node, Pod } from '../../kube/types';
+} from '../../sim/kube/storage';
+import { parseTime } from '../../sim/kube/time';
+import type { Node, Pod } from '../../sim/kube/types';
+import { findFeasibleNodes } from '../../sim/scheduler/framework/algorithm';
+import { joinMessageParts } from '../../sim/scheduler/framework/fitError';
+import { getPodPriority } from '../../sim/scheduler/framework/nodeCache';
+import { buildProfile } from '../../sim/scheduler/framework/profile';
+import { buildSnapshotFromObjects, reviewScheduling } from '../../sim/scheduler/review';
+import { DEFAULT_SCHEDULER, getSchedulerName } from '../../sim/scheduler/schedulerConfig';
+import type { SchedulingReview, Snapshot } from '../../sim/scheduler/types';
+import { findClosestMatch } from '../../sim/suggest';
 import {
   type CommonCause,
   findCommonCause,
@@ -34,9 +34,9 @@ import {
   type ProgressTask,
   runToCompletion,
 } from './dump';
-import { parseFailedMessage, recognizeReason } from './failedLine';
+import { parseFailedMessage, recognizeReason } from './failedMessage';
+import { getDaemonPodNode, getVolumeClaimName } from './fixSuggesters';
 import { type FilterStage, KNOWN_REASONS, type RecognizedReason } from './knownReasons';
-import { getDaemonPodNode, getVolumeClaimName } from './menders';
 import {
   findRemedies,
   groupIdenticalRemedies,

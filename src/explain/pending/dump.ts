@@ -1,28 +1,24 @@
 /** Reads a cluster dump from a user's files. */
 
 import * as v from 'valibot';
-import { KINDS } from '../../components/apiserver/kinds';
-import { podKind } from '../../components/apiserver/kinds/podKind';
-import { SYSTEM_PRIORITY_CLASSES } from '../../components/apiserver/kinds/priorityClassKind';
-import { decodeAs } from '../../components/apiserver/sim/decoding';
-import {
-  EXPRESSION_PLUGIN,
-  getScoreExpression,
-  type ProfileConfig,
-} from '../../components/scheduler/schedulerConfig';
-import {
-  compileSchedulerSpec,
-  scheduler,
-  validateSchedulers,
-} from '../../components/scheduler/schema';
-import { getObjectKey } from '../../kube/api';
-import type { Release } from '../../kube/release';
+import { KINDS } from '../../sim/apiserver/kinds';
+import { podKind } from '../../sim/apiserver/kinds/podKind';
+import { SYSTEM_PRIORITY_CLASSES } from '../../sim/apiserver/kinds/priorityClassKind';
+import { decodeAs } from '../../sim/apiserver/server/decoding';
+import { getObjectKey } from '../../sim/kube/api';
+import type { Release } from '../../sim/kube/release';
 import {
   findDefaultClassName,
   getExplicitStorageClass,
   type PersistentVolumeClaim,
-} from '../../kube/storage';
-import type { KubeObject, Node, Pod, PodTemplate, PriorityClass } from '../../kube/types';
+} from '../../sim/kube/storage';
+import type { KubeObject, Node, Pod, PodTemplate, PriorityClass } from '../../sim/kube/types';
+import {
+  EXPRESSION_PLUGIN,
+  getScoreExpression,
+  type ProfileConfig,
+} from '../../sim/scheduler/schedulerConfig';
+import { compileSchedulerSpec, scheduler, validateSchedulers } from '../../sim/scheduler/schema';
 import { normalizePastedText, splitDump } from './dumpText';
 
 /**

@@ -4,13 +4,11 @@
  * image or annotation.
  */
 
-import { SYSTEM_PRIORITY_CLASSES } from '../../components/apiserver/kinds/priorityClassKind';
-import { DEFAULT_SCHEDULER, getSchedulerName } from '../../components/scheduler/schedulerConfig';
-import { UNSCHEDULABLE_TAINT } from '../../components/scheduler/sim/plugins/nodeUnschedulable';
-import { getObjectKey } from '../../kube/api';
-import { toWholeUnits } from '../../kube/quantity';
-import { formatReleaseVersion, type Release } from '../../kube/release';
-import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../kube/storage';
+import { SYSTEM_PRIORITY_CLASSES } from '../../sim/apiserver/kinds/priorityClassKind';
+import { getObjectKey } from '../../sim/kube/api';
+import { toWholeUnits } from '../../sim/kube/quantity';
+import { formatReleaseVersion, type Release } from '../../sim/kube/release';
+import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../sim/kube/storage';
 import type {
   Container,
   KubeObject,
@@ -18,10 +16,12 @@ import type {
   Pod,
   PodDisruptionBudget,
   Taint,
-} from '../../kube/types';
+} from '../../sim/kube/types';
+import { UNSCHEDULABLE_TAINT } from '../../sim/scheduler/plugins/nodeUnschedulable';
+import { DEFAULT_SCHEDULER, getSchedulerName } from '../../sim/scheduler/schedulerConfig';
 import { withoutUncheckableVolumes } from './diagnosis';
 import { type Dump, filterByKind } from './dump';
-import { getVolumeClaimName } from './menders';
+import { getVolumeClaimName } from './fixSuggesters';
 
 /** The scenario document, or the sizes if the dump is too large to run. */
 export type DumpScenarioResult =

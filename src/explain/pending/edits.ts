@@ -1,7 +1,7 @@
 /** Edits to Kubernetes objects that can be displayed and applied. */
 
-import { getObjectKey } from '../../kube/api';
-import type { KubeObject } from '../../kube/types';
+import { getObjectKey } from '../../sim/kube/api';
+import type { KubeObject } from '../../sim/kube/types';
 import { toYamlLines } from './dumpText';
 
 /** A change to one field of one object. */

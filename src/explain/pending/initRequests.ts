@@ -1,5 +1,5 @@
-import { getPodRequests } from '../../components/scheduler/sim/podRequests';
-import type { Container, Pod } from '../../kube/types';
+import type { Container, Pod } from '../../sim/kube/types';
+import { getPodRequests } from '../../sim/scheduler/framework/podRequests';
 
 /**
  * Returns the init container that determines the pod's request for a resource, with that request

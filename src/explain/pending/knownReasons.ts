@@ -4,8 +4,8 @@
  * placeholder for a name.
  */
 
-import { getPluginNamesForPoint } from '../../components/scheduler/profileConfig';
-import type { ByPlugin } from '../../components/scheduler/sim/plugins';
+import type { ByPlugin } from '../../sim/scheduler/plugins';
+import { getPluginNamesForPoint } from '../../sim/scheduler/profileConfig';
 
 const STAGE_BY_PLUGIN = {
   NodeUnschedulable: 'open',

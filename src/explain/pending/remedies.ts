@@ -3,13 +3,15 @@
  * replicas of the pod.
  */
 
-import { reviewScheduling } from '../../components/scheduler/review';
+import { getObjectKey } from '../../sim/kube/api';
+import type { Release } from '../../sim/kube/release';
+import type { Pod } from '../../sim/kube/types';
 import {
   createNodeFilter as filterFor,
   type Profile,
   runPreFilterPlugins,
-} from '../../components/scheduler/sim/algorithm';
-import { joinMessageParts } from '../../components/scheduler/sim/fitError';
+} from '../../sim/scheduler/framework/algorithm';
+import { joinMessageParts } from '../../sim/scheduler/framework/fitError';
 import {
   createSnapshot,
   dropPod,
@@ -17,20 +19,18 @@ import {
   placePod,
   putNode,
   withoutPod,
-} from '../../components/scheduler/sim/nodeCache';
+} from '../../sim/scheduler/framework/nodeCache';
+import { reviewScheduling } from '../../sim/scheduler/review';
 import type {
   NodeCache,
   NodeInfo,
   PluginRefusal,
   SchedulingReview,
   Snapshot,
-} from '../../components/scheduler/types';
-import { getObjectKey } from '../../kube/api';
-import type { Release } from '../../kube/release';
-import type { Pod } from '../../kube/types';
+} from '../../sim/scheduler/types';
 import type { ProgressTask } from './dump';
 import { applyEditsToObject, type FieldEdit } from './edits';
-import { FIX_SUGGESTERS, getDaemonPodNode, type SuggestedFix } from './menders';
+import { FIX_SUGGESTERS, getDaemonPodNode, type SuggestedFix } from './fixSuggesters';
 
 /** The inputs of one scheduling search. */
 

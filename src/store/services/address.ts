@@ -1,4 +1,4 @@
-import type { Link } from '../../link/link';
+import type { Link } from '../../protocols/link/link';
 import type { View } from '../view';
 
 export interface AddressBar {

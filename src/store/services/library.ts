@@ -1,6 +1,6 @@
-import type { MemberAppearance } from '../../components/etcd/types';
 import type { Lang } from '../../i18n/text';
 import type { Bilingual, Scenario } from '../../scenario/types';
+import type { MemberAppearance } from '../../sim/etcd/types';
 
 /** Access to the bundled scenarios: a sorted list, and each scenario by id. */
 

@@ -1,10 +1,10 @@
 import type { Action } from '../../actions/registry';
-import type { AnyAction } from '../../components/dispatch';
 import type { BreakSpec, Player, ProofClaim, SeekTarget } from '../../player/types';
 import type { RunInput, UserAction } from '../../scenario/types';
+import type { AnyAction } from '../../sim/dispatch';
 import type { BranchSet } from '../branches';
-import type { Bookmark } from '../marks';
 import type { Selection } from '../selection';
+import type { Bookmark } from '../timelineMarks';
 
 export interface Session extends LessonSteps, Branching {
   open(openPromise: OpenRunOptions): Promise<void>;

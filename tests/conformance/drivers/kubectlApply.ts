@@ -1,9 +1,9 @@
-import { createPatchForManifest } from '../../../src/components/kubectl/sim/errands';
-import type { KubectlState, Manifest } from '../../../src/components/kubectl/types';
-import type { EntitySlot } from '../../../src/kernel/types';
-import type { KubeObject } from '../../../src/kube/types';
+import type { EntitySlot } from '../../../src/sim/kernel/types';
+import type { KubeObject } from '../../../src/sim/kube/types';
+import { createPatchForManifest } from '../../../src/sim/kubectl/tasks';
+import type { KubectlState, Manifest } from '../../../src/sim/kubectl/types';
 import { KubeCluster } from '../../support/kubeCluster';
-import { compareExactly } from './differ';
+import { compareExactly } from './compare';
 import type { Driver } from './types';
 
 /**

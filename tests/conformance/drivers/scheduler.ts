@@ -1,5 +1,9 @@
 /** Conformance driver for the scheduler's plugins, preemption and scheduling cycle. */
 
+import { SortedMap } from '../../../src/sim/kernel/sortedMap';
+import { getObjectKey } from '../../../src/sim/kube/api';
+import type { Release } from '../../../src/sim/kube/release';
+import type { KubeObject, LabelSelector, Node, Pod } from '../../../src/sim/kube/types';
 import {
   createNodeFilter,
   findFeasibleNodes,
@@ -7,35 +11,31 @@ import {
   runPostFilter,
   runPreEnqueuePlugins,
   scoreNodes,
-} from '../../../src/components/scheduler/sim/algorithm';
-import { joinMessageParts } from '../../../src/components/scheduler/sim/fitError';
-import type { PluginFactory } from '../../../src/components/scheduler/sim/framework';
+} from '../../../src/sim/scheduler/framework/algorithm';
+import { joinMessageParts } from '../../../src/sim/scheduler/framework/fitError';
+import type { PluginFactory } from '../../../src/sim/scheduler/framework/framework';
 import {
   createSnapshot,
   EMPTY_NODE_CACHE,
   placePod,
   putNode,
-} from '../../../src/components/scheduler/sim/nodeCache';
-import { REGISTRY } from '../../../src/components/scheduler/sim/plugins';
+} from '../../../src/sim/scheduler/framework/nodeCache';
+import { buildProfile, type EnabledPlugin } from '../../../src/sim/scheduler/framework/profile';
+import { REGISTRY } from '../../../src/sim/scheduler/plugins';
 import {
   defaultPreemption,
   findCandidates,
   getIneligibilityReason,
   pickOneNodeForPreemption,
-} from '../../../src/components/scheduler/sim/plugins/defaultPreemption';
-import { buildProfile, type EnabledPlugin } from '../../../src/components/scheduler/sim/profile';
+} from '../../../src/sim/scheduler/plugins/defaultPreemption';
 import type {
   NodeInfo,
   NodeRefusal,
   PreemptionCandidate,
   SchedulingAttempt,
   Snapshot,
-} from '../../../src/components/scheduler/types';
-import { SortedMap } from '../../../src/kernel/sortedMap';
-import { getObjectKey } from '../../../src/kube/api';
-import type { Release } from '../../../src/kube/release';
-import type { KubeObject, LabelSelector, Node, Pod } from '../../../src/kube/types';
-import { compareLoosely } from './differ';
+} from '../../../src/sim/scheduler/types';
+import { compareLoosely } from './compare';
 import type { CaseFailure, Driver } from './types';
 
 /** The Kubernetes release whose messages the vectors contain. */

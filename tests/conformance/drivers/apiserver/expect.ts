@@ -1,7 +1,7 @@
 /** Compares an API server response with the `expect` block of a vector. */
 
-import type { ApiResponse, WatchedChange } from '../../../../src/kube/api';
-import type { KubeList, KubeObject, Status } from '../../../../src/kube/types';
+import type { ApiResponse, WatchedChange } from '../../../../src/sim/kube/api';
+import type { KubeList, KubeObject, Status } from '../../../../src/sim/kube/types';
 import type { CaseFailure } from '../types';
 
 /** The `expect` block as the vectors' README defines it. Every field that is present must match. */

@@ -1,10 +1,10 @@
 /** Conformance driver for the API server. */
 
-import { KINDS } from '../../../../src/components/apiserver/kinds';
-import { formatGroupResource } from '../../../../src/components/apiserver/sim/status';
-import type { ApiWatch, Method } from '../../../../src/kube/api';
-import { buildApiPath } from '../../../../src/kube/api';
-import type { KubeList, KubeObject, Status } from '../../../../src/kube/types';
+import { KINDS } from '../../../../src/sim/apiserver/kinds';
+import { formatGroupResource } from '../../../../src/sim/apiserver/server/status';
+import type { ApiWatch, Method } from '../../../../src/sim/kube/api';
+import { buildApiPath } from '../../../../src/sim/kube/api';
+import type { KubeList, KubeObject, Status } from '../../../../src/sim/kube/types';
 import { KubeCluster } from '../../../support/kubeCluster';
 import type { CaseFailure, Driver } from '../types';
 import {

@@ -5,7 +5,7 @@ import {
   type LegDistribution,
   type PbsSetting,
   samplePbs,
-} from '../../../../src/components/laboratory/quorums';
+} from '../../../../src/sim/consistency/quorums';
 import type { CaseFailure, Driver } from '../types';
 
 type JsonObject = Record<string, unknown>;

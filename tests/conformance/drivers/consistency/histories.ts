@@ -1,8 +1,8 @@
-import { checkHistory } from '../../../../src/components/laboratory/checker/judge';
-import { parseHistories } from '../../../../src/components/laboratory/checker/parseHistory';
-import { checkSequential as judgeSequential } from '../../../../src/components/laboratory/checker/sequential';
-import type { OperationHistory } from '../../../../src/components/laboratory/checker/types';
-import { compareLoosely } from '../differ';
+import { checkHistory } from '../../../../src/sim/consistency/checker/checkHistory';
+import { parseHistories } from '../../../../src/sim/consistency/checker/parseHistory';
+import { checkSequential as judgeSequential } from '../../../../src/sim/consistency/checker/sequential';
+import type { OperationHistory } from '../../../../src/sim/consistency/checker/types';
+import { compareLoosely } from '../compare';
 import type { CaseFailure, Driver } from '../types';
 
 interface Expected {

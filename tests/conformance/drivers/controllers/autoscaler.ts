@@ -1,12 +1,12 @@
 /** Runs the HorizontalPodAutoscaler vectors through the controller's sync function. */
 
-import type { AutoscalerStates } from '../../../../src/components/controllers/autoscaling';
-import { parseManagerFlags } from '../../../../src/components/controllers/managerFlags';
-import type { SyncContext } from '../../../../src/components/controllers/sim/machinery/syncing';
-import { autoscalerController } from '../../../../src/components/controllers/sim/podautoscaler';
-import { SortedMap } from '../../../../src/kernel/sortedMap';
-import type { Autoscaler } from '../../../../src/kube/autoscalers';
-import { formatTimestamp } from '../../../../src/kube/time';
+import type { AutoscalerStates } from '../../../../src/sim/controller-manager/autoscaling';
+import { autoscalerController } from '../../../../src/sim/controller-manager/controllers/podautoscaler';
+import { parseManagerFlags } from '../../../../src/sim/controller-manager/managerFlags';
+import type { SyncContext } from '../../../../src/sim/controller-manager/runtime/syncRunner';
+import { SortedMap } from '../../../../src/sim/kernel/sortedMap';
+import type { Autoscaler } from '../../../../src/sim/kube/autoscalers';
+import { formatTimestamp } from '../../../../src/sim/kube/time';
 
 export interface AutoscalerInput {
   readonly minReplicas: number;

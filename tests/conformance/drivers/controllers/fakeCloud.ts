@@ -1,9 +1,16 @@
-import { needsCleanup, needsUpdate } from '../../../../src/components/cloud/sim/serviceBalancers';
-import type { CloudCall, CloudMachine, CloudRoute } from '../../../../src/components/cloud/types';
-import { canonicalJson, isSameJson } from '../../../../src/kernel/json';
-import type { Component } from '../../../../src/kernel/types';
-import type { Service } from '../../../../src/kube/types';
-import { compareLoosely } from '../differ';
+import {
+  needsCleanup,
+  needsUpdate,
+} from '../../../../src/sim/cloud-controller-manager/serviceController';
+import type {
+  CloudCall,
+  CloudMachine,
+  CloudRoute,
+} from '../../../../src/sim/cloud-controller-manager/types';
+import { canonicalJson, isSameJson } from '../../../../src/sim/kernel/json';
+import type { Component } from '../../../../src/sim/kernel/types';
+import type { Service } from '../../../../src/sim/kube/types';
+import { compareLoosely } from '../compare';
 import type { CaseFailure } from '../types';
 
 interface Instance extends Partial<CloudMachine> {

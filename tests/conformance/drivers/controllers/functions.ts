@@ -1,9 +1,8 @@
-import { validateLeaseTimes } from '../../../../src/components/controllers/managerFlags';
 import {
   checkNodeFit,
   countUnavailableNodes,
   getDaemonUpdateLimits,
-} from '../../../../src/components/controllers/sim/daemonset/posts';
+} from '../../../../src/sim/controller-manager/controllers/daemonset/planning';
 import {
   type Clock,
   calculateRolloutStatus,
@@ -13,11 +12,11 @@ import {
   isDeploymentComplete,
   isProgressing,
   isTimedOut,
-} from '../../../../src/components/controllers/sim/deployment/progress';
+} from '../../../../src/sim/controller-manager/controllers/deployment/progress';
 import {
   areTemplatesEqual,
   getReplicaSetsToCleanUp,
-} from '../../../../src/components/controllers/sim/deployment/revisions';
+} from '../../../../src/sim/controller-manager/controllers/deployment/revisions';
 import {
   areOldPodsRunning,
   DESIRED_REPLICAS_ANNOTATION,
@@ -30,9 +29,31 @@ import {
   planScaling,
   planUnhealthyCleanup,
   resolveFenceposts,
-} from '../../../../src/components/controllers/sim/deployment/rollout';
-import { shouldPodBeInEndpoints } from '../../../../src/components/controllers/sim/endpoints/backing';
-import { packEndpoints } from '../../../../src/components/controllers/sim/endpoints/slices';
+} from '../../../../src/sim/controller-manager/controllers/deployment/rollout';
+import { packEndpoints } from '../../../../src/sim/controller-manager/controllers/endpoints/endpointSlices';
+import { shouldPodBeInEndpoints } from '../../../../src/sim/controller-manager/controllers/endpoints/shared';
+import { updateDeletionConditions } from '../../../../src/sim/controller-manager/controllers/namespace';
+import {
+  computeZoneState,
+  getDesiredNoScheduleTaints,
+  getEvictionRate,
+} from '../../../../src/sim/controller-manager/controllers/nodeLifecycle';
+import { findBestMatchForClaim } from '../../../../src/sim/controller-manager/controllers/persistentVolume';
+import { getExcessTerminatedPods } from '../../../../src/sim/controller-manager/controllers/podGc';
+import {
+  compareForDeletion,
+  getPodsToDelete,
+  rankPodsByNodeDensity,
+} from '../../../../src/sim/controller-manager/controllers/replicaSet';
+import {
+  getParentNameAndOrdinal,
+  getStatefulClaimName,
+} from '../../../../src/sim/controller-manager/controllers/statefulset/podControl';
+import {
+  getMinTolerationSeconds,
+  getNoExecuteTaints,
+} from '../../../../src/sim/controller-manager/controllers/taintEviction';
+import { validateLeaseTimes } from '../../../../src/sim/controller-manager/managerFlags';
 import {
   areExpectationsSatisfied,
   type Expectations,
@@ -41,34 +62,13 @@ import {
   lowerExpectations,
   observeDeletion,
   slowStartBatch,
-} from '../../../../src/components/controllers/sim/machinery/pods';
+} from '../../../../src/sim/controller-manager/runtime/pods';
 import {
   runConcurrently,
   type SyncTask,
-} from '../../../../src/components/controllers/sim/machinery/syncing';
-import { updateDeletionConditions } from '../../../../src/components/controllers/sim/namespace';
-import {
-  computeZoneState,
-  getDesiredNoScheduleTaints,
-  getEvictionRate,
-} from '../../../../src/components/controllers/sim/nodelifecycle';
-import { findBestMatchForClaim } from '../../../../src/components/controllers/sim/persistentvolume';
-import { getExcessTerminatedPods } from '../../../../src/components/controllers/sim/podgc';
-import {
-  compareForDeletion,
-  getPodsToDelete,
-  rankPodsByNodeDensity,
-} from '../../../../src/components/controllers/sim/replicaset';
-import {
-  getParentNameAndOrdinal,
-  getStatefulClaimName,
-} from '../../../../src/components/controllers/sim/statefulset/identity';
-import {
-  getMinTolerationSeconds,
-  getNoExecuteTaints,
-} from '../../../../src/components/controllers/sim/tainteviction';
-import { SortedMap } from '../../../../src/kernel/sortedMap';
-import { buildLeaseRecord } from '../../../../src/kube/client/leaderElection';
+} from '../../../../src/sim/controller-manager/runtime/syncRunner';
+import { SortedMap } from '../../../../src/sim/kernel/sortedMap';
+import { buildLeaseRecord } from '../../../../src/sim/kube/client/leaderElection';
 import {
   addKey,
   countRequeues,
@@ -78,13 +78,13 @@ import {
   type RateLimiter,
   recordFailure,
   takeKey,
-} from '../../../../src/kube/client/workqueue';
+} from '../../../../src/sim/kube/client/workqueue';
 import {
   hasAccessModes,
   type PersistentVolume,
   type PersistentVolumeClaim,
-} from '../../../../src/kube/storage';
-import { parseTime } from '../../../../src/kube/time';
+} from '../../../../src/sim/kube/storage';
+import { parseTime } from '../../../../src/sim/kube/time';
 import type {
   Condition,
   DaemonSet,
@@ -93,7 +93,7 @@ import type {
   Node,
   Pod,
   ReplicaSet,
-} from '../../../../src/kube/types';
+} from '../../../../src/sim/kube/types';
 import { type AutoscalerInput, desiredReplicas } from './autoscaler';
 
 /**

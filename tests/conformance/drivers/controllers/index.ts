@@ -1,4 +1,4 @@
-import { compareLoosely } from '../differ';
+import { compareLoosely } from '../compare';
 import type { CaseFailure, Driver } from '../types';
 import { CLOUD_FUNCTIONS } from './fakeCloud';
 import { CONTROLLER_FUNCTIONS } from './functions';

@@ -3,23 +3,23 @@
 import {
   getJobsBeyondHistoryLimit,
   getScheduledJobName,
-} from '../../../../src/components/controllers/sim/cronjob';
+} from '../../../../src/sim/controller-manager/controllers/cronjob';
 import {
   formatZonedTime,
   getMostRecentScheduleTime,
   parseCronJobSchedule,
   parseUnixSeconds,
-} from '../../../../src/components/controllers/sim/cronjob/calendar';
-import * as job from '../../../../src/components/controllers/sim/job/rules';
-import { summarizeJobPods } from '../../../../src/components/controllers/sim/job/tally';
-import { getRemainingTtl } from '../../../../src/components/controllers/sim/ttlafterfinished';
-import type { BatchJob, CronJob } from '../../../../src/kube/jobs';
-import { formatTimestamp, parseTime } from '../../../../src/kube/time';
-import type { KubeEvent, Pod } from '../../../../src/kube/types';
+} from '../../../../src/sim/controller-manager/controllers/cronjob/schedule';
+import { summarizeJobPods } from '../../../../src/sim/controller-manager/controllers/job/podSummary';
+import * as job from '../../../../src/sim/controller-manager/controllers/job/rules';
+import { getRemainingTtl } from '../../../../src/sim/controller-manager/controllers/ttlAfterFinished';
+import type { BatchJob, CronJob } from '../../../../src/sim/kube/jobs';
+import { formatTimestamp, parseTime } from '../../../../src/sim/kube/time';
+import type { KubeEvent, Pod } from '../../../../src/sim/kube/types';
+import { writeStored } from '../../../support/fakePods';
 import { batchJob, KubeCluster } from '../../../support/kubeCluster';
-import { writeStored } from '../../../support/playPods';
 import recording from '../../vectors/controllers/recorded-traces-134.json';
-import { compareLoosely } from '../differ';
+import { compareLoosely } from '../compare';
 
 type IndexedPods = readonly { readonly index: string; readonly phase: string }[];
 const buildIndexedPods = (pods: IndexedPods) =>

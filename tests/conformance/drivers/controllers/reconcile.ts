@@ -1,14 +1,19 @@
 /** Runs the reconcile cases of the controller vectors and checks their expectations. */
 
-import { isReady } from '../../../../src/components/controllers/sim/machinery/pods';
-import type { NodeLifecycleMemory } from '../../../../src/components/controllers/sim/nodelifecycle';
-import { canonicalJson } from '../../../../src/kernel/json';
-import type { CronJob } from '../../../../src/kube/jobs';
-import type { KubeEvent, KubeObject, Node, Pod, ReplicaSet } from '../../../../src/kube/types';
-import { compareLoosely } from '../differ';
+import type { NodeLifecycleMemory } from '../../../../src/sim/controller-manager/controllers/nodeLifecycle';
+import { isReady } from '../../../../src/sim/controller-manager/runtime/pods';
+import { canonicalJson } from '../../../../src/sim/kernel/json';
+import type { CronJob } from '../../../../src/sim/kube/jobs';
+import type { KubeEvent, KubeObject, Node, Pod, ReplicaSet } from '../../../../src/sim/kube/types';
+import { compareLoosely } from '../compare';
 import type { CaseFailure } from '../types';
+import {
+  ControllerHarness,
+  getObjectRef,
+  type PodsBecome,
+  type StoreChange,
+} from './controllerHarness';
 import { type CloudFixture, FakeCloud } from './fakeCloud';
-import { ControllerHarness, getObjectRef, type PodsBecome, type StoreChange } from './room';
 
 /** A case of `kind` reconcile, as the vectors' README describes it. */
 export interface ReconcileCase {

@@ -3,7 +3,7 @@
  * 1.20.
  */
 
-import type { PersistentVolumeClaim } from '../../../../src/kube/storage';
+import type { PersistentVolumeClaim } from '../../../../src/sim/kube/storage';
 import type {
   Deployment,
   KubeEvent,
@@ -11,12 +11,12 @@ import type {
   Node,
   Pod,
   ReplicaSet,
-} from '../../../../src/kube/types';
-import { compareLoosely } from '../differ';
+} from '../../../../src/sim/kube/types';
+import { compareLoosely } from '../compare';
 import type { CaseFailure, Driver } from '../types';
+import { ControllerHarness } from './controllerHarness';
 import { JOB_INVARIANTS, JOB_INVARIANTS_1_20 } from './jobs';
 import { CONTROLLERS_BY_VECTOR_NAME } from './reconcile';
-import { ControllerHarness } from './room';
 
 /**
  * A property that held in every recorded run of the real controllers and must hold in the

@@ -1,12 +1,12 @@
 import { dispatchAction } from '../../../../src/actions/registry';
-import { createClusterSystem, createInitialWorld } from '../../../../src/components/cluster';
-import type { ClusterWorld } from '../../../../src/components/contract';
-import type { WatchResponseBody } from '../../../../src/components/etcd/kv/types';
-import type { Operation, ResponseBody } from '../../../../src/components/etcd/types';
-import { step } from '../../../../src/kernel/step';
-import type { Body, SimEvent } from '../../../../src/kernel/types';
 import { readDocument } from '../../../../src/scenario/read';
-import { getComponentModules } from '../../../support/parts';
+import { createClusterSystem, createInitialWorld } from '../../../../src/sim/cluster';
+import type { ClusterWorld } from '../../../../src/sim/contract';
+import type { WatchResponseBody } from '../../../../src/sim/etcd/kv/types';
+import type { Operation, ResponseBody } from '../../../../src/sim/etcd/types';
+import { step } from '../../../../src/sim/kernel/step';
+import type { Body, SimEvent } from '../../../../src/sim/kernel/types';
+import { getComponentModules } from '../../../support/components';
 
 const SECOND = 1_000_000;
 const CLIENT = 'client/probe';

@@ -1,9 +1,9 @@
-import type { ResponseBody } from '../../../../src/components/etcd/types';
-import { compareLoosely, omitZeroValues } from '../differ';
+import type { ResponseBody } from '../../../../src/sim/etcd/types';
+import { compareLoosely, omitZeroValues } from '../compare';
 import type { CaseFailure, Driver } from '../types';
-import { toVectorError, toVectorResponse, toVectorWatchResponse } from './answers';
 import { EtcdVectorCluster } from './cluster';
 import { toKvRequest, type VectorOp } from './requests';
+import { toVectorError, toVectorResponse, toVectorWatchResponse } from './responses';
 
 type VectorResponse = Record<string, unknown>;
 

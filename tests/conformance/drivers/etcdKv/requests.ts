@@ -1,9 +1,9 @@
 /** Converts the operations of the etcd-kv vectors to simulated etcd requests. */
 
-import { hashPassword } from '../../../../src/components/etcd/kv/passwordDigest';
-import type { KvRequest, LocalRequest, Permission } from '../../../../src/components/etcd/kv/types';
-import { toPrefixInterval } from '../../../../src/components/etcd/mvcc/keys';
-import type { Compare, KeyInterval, TxnOp } from '../../../../src/components/etcd/mvcc/types';
+import { hashPassword } from '../../../../src/sim/etcd/kv/passwordDigest';
+import type { KvRequest, LocalRequest, Permission } from '../../../../src/sim/etcd/kv/types';
+import { toPrefixInterval } from '../../../../src/sim/etcd/mvcc/keys';
+import type { Compare, KeyInterval, TxnOp } from '../../../../src/sim/etcd/mvcc/types';
 
 /** An operation as the vectors write it; see their README. */
 export interface VectorOp {

@@ -1,7 +1,7 @@
 /** Conformance driver for recorded kubectl and helm sessions. */
 
-import { KINDS as SERVED } from '../../../../src/components/apiserver/kinds';
-import type { KubeObject } from '../../../../src/kube/types';
+import { KINDS as SERVED } from '../../../../src/sim/apiserver/kinds';
+import type { KubeObject } from '../../../../src/sim/kube/types';
 import { findHelm, findKubectl } from '../../../support/kubectl';
 import type { CaseFailure, Driver } from '../types';
 import { getCompareMode, isSameOutput, normalizeOutput } from './compare';
@@ -11,7 +11,7 @@ import {
   replayInConsole,
   replayWithClients,
   type SessionReplay,
-} from './conversation';
+} from './replay';
 
 const KINDS = new Set(SERVED.map(({ kind }) => kind));
 

@@ -1,16 +1,16 @@
-import { EMPTY_CONFIGURATION } from '../../../../src/components/etcd/raft/configuration';
+import { EMPTY_CONFIGURATION } from '../../../../src/sim/etcd/raft/configuration';
 import {
   checkInvariants,
   createInvariantState,
   type RaftInvariantState,
-} from '../../../../src/components/etcd/raft/invariants';
+} from '../../../../src/sim/etcd/raft/invariants';
 import {
   createRaft,
   getEntriesToApply,
   hasReady,
   step,
   takeReady,
-} from '../../../../src/components/etcd/raft/raft';
+} from '../../../../src/sim/etcd/raft/raft';
 import {
   compareIds,
   type Message,
@@ -18,8 +18,8 @@ import {
   type RaftOptions,
   type RaftRefusal,
   type RaftState,
-} from '../../../../src/components/etcd/raft/types';
-import { AppendList } from '../../../../src/kernel/appendList';
+} from '../../../../src/sim/etcd/raft/types';
+import { AppendList } from '../../../../src/sim/kernel/appendList';
 import { type JsonObject, parseConfiguration, parseEntry } from './format';
 
 /**

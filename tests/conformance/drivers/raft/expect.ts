@@ -1,8 +1,8 @@
-import { lastIndex } from '../../../../src/components/etcd/raft/log';
-import { isPaused } from '../../../../src/components/etcd/raft/replicate';
-import type { MemberId, RaftState } from '../../../../src/components/etcd/raft/types';
-import { canonicalJson } from '../../../../src/kernel/json';
-import { compareLoosely, omitZeroValues } from '../differ';
+import { lastIndex } from '../../../../src/sim/etcd/raft/log';
+import { isPaused } from '../../../../src/sim/etcd/raft/replicate';
+import type { MemberId, RaftState } from '../../../../src/sim/etcd/raft/types';
+import { canonicalJson } from '../../../../src/sim/kernel/json';
+import { compareLoosely, omitZeroValues } from '../compare';
 import type { CaseFailure } from '../types';
 import { getRunningNode, type VectorCluster } from './cluster';
 import { formatEntry, formatMessage, type JsonObject } from './format';

@@ -5,8 +5,8 @@ import type {
   Message,
   MessageType,
   SingleChange,
-} from '../../../../src/components/etcd/raft/types';
-import { omitZeroValues } from '../differ';
+} from '../../../../src/sim/etcd/raft/types';
+import { omitZeroValues } from '../compare';
 
 /**
  * Converts entries, configuration changes and messages to and from the vectors' format. IDs are

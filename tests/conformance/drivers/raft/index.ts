@@ -1,12 +1,12 @@
-import { getCommittedIndex, getVoteResult } from '../../../../src/components/etcd/raft/commit';
+import { getCommittedIndex, getVoteResult } from '../../../../src/sim/etcd/raft/commit';
 import {
   applySimpleChange,
   EMPTY_CONFIGURATION,
   enterJoint,
   leaveJoint,
   type TrackerConfig,
-} from '../../../../src/components/etcd/raft/configuration';
-import { compareLoosely } from '../differ';
+} from '../../../../src/sim/etcd/raft/configuration';
+import { compareLoosely } from '../compare';
 import type { CaseFailure, Driver } from '../types';
 import { createCluster } from './cluster';
 import { checkExpectations } from './expect';

@@ -1,4 +1,4 @@
-import type { ConfChange, Message, RaftInput } from '../../../../src/components/etcd/raft/types';
+import type { ConfChange, Message, RaftInput } from '../../../../src/sim/etcd/raft/types';
 import {
   applyInput,
   deliverMessage,

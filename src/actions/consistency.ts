@@ -1,0 +1,99 @@
+import * as v from 'valibot';
+import { getReadModes, READ_MODES } from '../sim/consistency/types';
+import { formatSuggestion } from '../sim/suggest';
+import { name, positiveDuration } from '../sim/valueSchemas';
+import type { ActionPhrase } from './definition';
+import { defineAction } from './definition';
+
+/** Actions that apply only to the consistency lab's clients. */
+
+const clients = defineAction('clients', {
+  requires: 'laboratory',
+  description: 'How often each client of the laboratory sends an operation.',
+  example: { every: '50ms' },
+  fields: {
+    every: v.pipe(
+      positiveDuration,
+      v.minValue(10_000, 'a client sends at most once in 10ms'),
+      v.maxValue(10_000_000, 'a client sends at least once in 10s'),
+    ),
+  },
+  dispatch: ({ every }, context) =>
+    context
+      .findEntities(/^lab\/[^/]+\/[cr]\d+$/)
+      .map((to) => ({ to, body: { type: 'PACE', every } })),
+  label: ({ every }) => `clients: one op per ${every / 1_000} ms`,
+  phrases: {
+    en: ({ every }) => `let each client send once in ${every / 1_000} ms`,
+    ko: ({ every }) => `클라이언트 요청 간격 ${every / 1_000} ms`,
+  },
+});
+
+const ALL_READ_MODES = [...new Set(Object.values(READ_MODES).flat())];
+
+const reads = defineAction('reads', {
+  requires: 'laboratory',
+  description: 'What kind of read the clients of one lane of the laboratory ask for.',
+  example: { lane: 'etcd', mode: 'serializable' },
+  fields: {
+    lane: name,
+    mode: v.picklist(ALL_READ_MODES, `write one of ${ALL_READ_MODES.join(', ')}`),
+  },
+  validate({ lane, mode }, lab) {
+    if (lab === null) return null;
+    const laneSpec = lab.lanes.find((candidate) => candidate.name === lane);
+    const names = lab.lanes.map((candidate) => candidate.name);
+    if (laneSpec === undefined)
+      return {
+        field: 'lane',
+        message: `there is no lane ${lane}`,
+        remedy: formatSuggestion(lane, names) || `write one of ${names.join(', ')}`,
+      };
+    const modes = getReadModes(laneSpec.protocol.kind);
+    if (modes.includes(mode)) return null;
+    return modes.length === 0
+      ? {
+          field: 'lane',
+          message: `${lane} has only one kind of read`,
+          remedy: 'leave the action out',
+        }
+      : {
+          field: 'mode',
+          message: `${lane} has no ${mode} reads`,
+          remedy: `write one of ${modes.join(', ')}`,
+        };
+  },
+  dispatch: ({ lane, mode }, context) =>
+    context
+      .findEntities(new RegExp(`^lab/${lane}/n\\d+$`))
+      .map((to) => ({ to, body: { type: 'READS', mode } })),
+  label: ({ lane, mode }) => `${lane}: ${mode} reads`,
+  phrases: {
+    en: ({ lane, mode }) => `ask ${lane} for ${mode} reads`,
+    ko: ({ lane, mode }) => `${lane} 읽기를 ${mode}로`,
+  },
+});
+
+export const labActions = [clients, reads] as const;
+
+/** Statechart events of a lab's processes that `fire` can trigger, with their descriptions. */
+export const LAB_FIRE_EVENTS: Readonly<Record<string, ActionPhrase>> = {
+  GIVE_UP: { en: (whom) => `let ${whom} give up`, ko: (whom) => `${whom} 기다림 중단` },
+  OUT_OF_TIME: { en: (whom) => `let ${whom} run out of time`, ko: (whom) => `${whom} 시간 초과` },
+  REPLAY_SENT: {
+    en: (whom) => `let ${whom} hand its hints over`,
+    ko: (whom) => `${whom} 힌트 넘기기`,
+  },
+  DIGEST_SENT: {
+    en: (whom) => `let ${whom} compare with the next node`,
+    ko: (whom) => `${whom} 다음 노드와 비교`,
+  },
+  ELECTION_DUE: {
+    en: (whom) => `let ${whom} stand for election`,
+    ko: (whom) => `${whom} 선거 출마`,
+  },
+  TIMED_OUT: {
+    en: (whom) => `let ${whom} stop waiting for votes`,
+    ko: (whom) => `${whom} 투표 대기 중단`,
+  },
+};

@@ -1,0 +1,285 @@
+import * as v from 'valibot';
+import { withParticle } from '../i18n/korean';
+import { parseActorAddress } from '../sim/consistency/runtime/actor';
+import type { LabSpec } from '../sim/consistency/types';
+import type { MemberView } from '../sim/etcd/types';
+import { getEntityKind } from '../sim/hosts';
+import { formatSuggestion } from '../sim/suggest';
+import {
+  type ActionPhrase,
+  buildMemberActions,
+  buildProcessActions,
+  type DisabledReason,
+  defineAction,
+  formatTargetEn,
+  formatTargetKo,
+  type ProcessView,
+  targetSchema,
+} from './definition';
+
+/**
+ * Actions on the processes that components list in their metadata: restart, resume, crash, pause
+ * and fire.
+ */
+
+const isRunning = ({ status }: ProcessView) => status === 'running';
+const isLeader = ({ role }: MemberView) => role === 'leader';
+
+/** Explains why a member cannot campaign or become leader; null for a voter. */
+export function getNonVoterReason({ membership, name }: MemberView): DisabledReason | null {
+  if (membership === 'voter') return null;
+  return membership === 'learner'
+    ? {
+        code: 'learner',
+        en: `${name} is a learner: it has no vote and never campaigns. Promote it first.`,
+        ko: `${withParticle(name, '은/는')} 러너라서 표가 없고 출마하지 않아요. 먼저 승격하세요.`,
+      }
+    : {
+        code: 'noMember',
+        en: `${name} is no member of the cluster.`,
+        ko: `${withParticle(name, '은/는')} 클러스터의 멤버가 아니에요.`,
+      };
+}
+
+const restart = defineAction('restart', {
+  requires: 'process',
+  description: 'Starts a stopped process again from what its disk holds.',
+  example: { target: 'e1' },
+  fields: { target: targetSchema },
+  processes: (action) => [action.target],
+  dispatch: (action, context) => sendToAll(context.findProcesses(action.target), { type: 'START' }),
+  phrases: {
+    en: (action) => `restart ${formatTargetEn(action.target)}`,
+    ko: (action) => `${formatTargetKo(action.target)} 재시작`,
+  },
+  label: (action) => `restart ${action.target}`,
+  getAvailable: (scene) =>
+    buildProcessActions(scene, {
+      name: 'restart',
+      label: { en: 'Restart', ko: '재시작' },
+      paletteLabel: (name) => ({ en: `Restart ${name}`, ko: `${name} 재시작` }),
+      tooltip: (name) => ({
+        en: `${name} starts again from what its disk holds`,
+        ko: `${withParticle(name, '이/가')} 디스크에 있는 것에서 다시 시작해요`,
+      }),
+      replaces: 'stop',
+      getAvailability: ({ status }) => status === 'stopped',
+      action: (name) => ({ do: 'restart', target: name }),
+    }),
+});
+
+const resume = defineAction('resume', {
+  requires: 'process',
+  description: 'Lets a paused process go on.',
+  example: { target: 'e2' },
+  fields: { target: targetSchema },
+  processes: (action) => [action.target],
+  dispatch: (action, context) =>
+    sendToAll(context.findProcesses(action.target), { type: 'RESUME' }),
+  phrases: {
+    en: (action) => `resume ${formatTargetEn(action.target)}`,
+    ko: (action) => `${formatTargetKo(action.target)} 재개`,
+  },
+  label: (action) => `resume ${action.target}`,
+  getAvailable: (scene) =>
+    buildProcessActions(scene, {
+      name: 'resume',
+      label: { en: 'Resume', ko: '재개' },
+      paletteLabel: (name) => ({ en: `Resume ${name}`, ko: `${name} 재개` }),
+      tooltip: (name) => ({
+        en: `${name} goes on and handles what has piled up`,
+        ko: `${withParticle(name, '이/가')} 다시 움직이며 쌓인 것을 처리해요`,
+      }),
+      replaces: 'pause',
+      getAvailability: ({ status }) => status === 'paused',
+      action: (name) => ({ do: 'resume', target: name }),
+    }),
+});
+
+const crash = defineAction('crash', {
+  requires: 'process',
+  description: 'Stops a process: KILL at once, TERM after it has handed its leadership over.',
+  example: { target: 'leader', signal: 'TERM' },
+  fields: {
+    target: targetSchema,
+    signal: v.optional(v.picklist(['KILL', 'TERM'], 'write KILL or TERM'), 'KILL'),
+  },
+  processes: (action) => [action.target],
+  dispatch: (action, context) =>
+    sendToAll(context.findProcesses(action.target), { type: 'STOP', signal: action.signal }),
+  phrases: {
+    en: ({ target, signal }) =>
+      signal === 'KILL' ? `stop ${formatTargetEn(target)}` : `shut ${formatTargetEn(target)} down`,
+    ko: ({ target, signal }) =>
+      `${formatTargetKo(target)} ${signal === 'KILL' ? '정지' : '정상 종료'}`,
+  },
+  label: ({ target, signal }) => `${signal === 'TERM' ? 'stop' : 'kill'} ${target}`,
+  getAvailable: (scene) => [
+    ...buildProcessActions(scene, {
+      name: 'stop',
+      id: 'crash',
+      label: { en: 'Stop', ko: '정지' },
+      paletteLabel: (name) => ({ en: `Stop ${name} at once (crash)`, ko: `${name} 정지(crash)` }),
+      tooltip: (name) => ({
+        en: `${name} dies at once: what is not on its disk is gone`,
+        ko: `${withParticle(name, '이/가')} 바로 죽어요. 디스크에 없는 것은 사라져요`,
+      }),
+      keywords: 'crash kill',
+      getAvailability: ({ status }) => status !== 'stopped',
+      action: (name) => ({ do: 'crash', target: name, signal: 'KILL' }),
+    }),
+    ...buildMemberActions(scene, {
+      name: 'shutDown',
+      id: 'shut-down',
+      label: { en: 'Shut down', ko: '정상 종료' },
+      paletteLabel: (name) => ({ en: `Shut ${name} down in order`, ko: `${name} 정상 종료` }),
+      tooltip: (name) => ({
+        en: `${name} hands its leadership over, then it stops`,
+        ko: `${withParticle(name, '이/가')} 리더 자리를 넘기고 멈춰요`,
+      }),
+      keywords: 'term shut down',
+      getAvailability: (member) => isRunning(member) && isLeader(member),
+      action: (name) => ({ do: 'crash', target: name, signal: 'TERM' }),
+    }),
+  ],
+});
+
+const pause = defineAction('pause', {
+  requires: 'process',
+  description: 'Freezes a process; what arrives waits.',
+  example: { target: 'follower' },
+  fields: { target: targetSchema },
+  processes: (action) => [action.target],
+  dispatch: (action, context) => sendToAll(context.findProcesses(action.target), { type: 'PAUSE' }),
+  phrases: {
+    en: (action) => `pause ${formatTargetEn(action.target)}`,
+    ko: (action) => `${formatTargetKo(action.target)} 일시 정지`,
+  },
+  label: (action) => `pause ${action.target}`,
+  getAvailable: (scene) =>
+    buildProcessActions(scene, {
+      name: 'pause',
+      label: { en: 'Pause', ko: '일시 정지' },
+      paletteLabel: (name) => ({ en: `Pause ${name}`, ko: `${name} 일시 정지` }),
+      tooltip: (name) => ({
+        en: `${name} freezes: what arrives waits`,
+        ko: `${withParticle(name, '이/가')} 얼어붙어요. 도착하는 것은 기다려요`,
+      }),
+      getAvailability: isRunning,
+      action: (name) => ({ do: 'pause', target: name }),
+    }),
+});
+
+const FIRE_HELP =
+  'write a member, or what runs in a laboratory: lab/etcd/n1, lab/always/n1/operation/c1#4';
+
+/**
+ * Defines the `fire` action for every process that runs a statechart, from the events in the
+ * components' metadata.
+ */
+export function defineFireAction(
+  eventsByKind: Readonly<Record<string, Readonly<Record<string, ActionPhrase>>>>,
+) {
+  const manualEvents: Readonly<Record<string, ActionPhrase>> = Object.assign(
+    {},
+    ...Object.values(eventsByKind),
+  );
+  const events = Object.keys(manualEvents);
+  const getEventsForKinds = (kinds: readonly string[]) =>
+    kinds.flatMap((kind) => Object.keys(eventsByKind[kind] ?? {}));
+  const kinds = Object.keys(eventsByKind);
+  // Consistency lab processes are targeted by address, not by name.
+  const namedProcessEvents = getEventsForKinds(kinds.filter((kind) => kind !== 'lab'));
+  return defineAction('fire', {
+    requires: 'process',
+    description:
+      'Sets a transition of a statechart off by hand; where its guard refuses, nothing happens.',
+    example: { target: 'e3', event: 'TIMER_FIRED' },
+    fields: {
+      target: v.union(
+        [
+          targetSchema,
+          v.pipe(v.string(), v.regex(/^lab\/[\w-]+\/[crsnw]\d+(\/\w+\/[crs]\d+#\d+)?$/, FIRE_HELP)),
+        ],
+        FIRE_HELP,
+      ),
+      event: v.picklist(events, `write one of ${events.join(', ')}`),
+    },
+    processes: (action) => [getLabHost(action.target)],
+    validate({ target: targetName, event }, lab) {
+      if (parseActorAddress(targetName) === null && !namedProcessEvents.includes(event))
+        return {
+          message: `${targetName} does not know ${event}`,
+          remedy: `write one of ${namedProcessEvents.join(', ')}`,
+        };
+      return validateLabTarget(targetName, lab);
+    },
+    dispatch: ({ target: targetName, event }, context) => {
+      const address = parseActorAddress(targetName);
+      if (address === null)
+        // A process accepts only the events of its own statechart.
+        return sendToAll(
+          context
+            .findProcesses(targetName)
+            .filter((id) => getEventsForKinds([getEntityKind(id)]).includes(event)),
+          { type: 'FIRE', event },
+        );
+      const { entity, machine, request } = address;
+      // Nothing is sent to a target that does not exist.
+      return context.has(entity)
+        ? sendToAll([entity], { type: 'FIRE', machine, request, event })
+        : [];
+    },
+    label: ({ target: targetName, event }) => `${targetName} ${event}`,
+    phrases: {
+      en: ({ target: targetName, event }) =>
+        manualEvents[event]?.en(formatTargetEn(targetName)) ?? event,
+      ko: ({ target: targetName, event }) =>
+        manualEvents[event]?.ko(formatTargetKo(targetName)) ?? event,
+    },
+    getAvailable: (scene) =>
+      buildMemberActions(scene, {
+        name: 'timeout',
+        label: { en: 'Timeout', ko: '타임아웃' },
+        paletteLabel: (name) => ({
+          en: `Force the election timeout of ${name}`,
+          ko: `${name} 선거 타임아웃 강제`,
+        }),
+        tooltip: (name) => ({
+          en: `The election timer of ${name} fires now`,
+          ko: `${name}의 선거 타이머가 지금 울려요`,
+        }),
+        getAvailability: (member) =>
+          isRunning(member) && !isLeader(member) && (getNonVoterReason(member) ?? true),
+        action: (name) => ({ do: 'fire', target: name, event: 'TIMER_FIRED' }),
+      }),
+  });
+}
+
+export const processActions = [restart, resume, crash, pause] as const;
+
+function sendToAll<B extends { readonly type: string }>(ids: readonly string[], body: B) {
+  return ids.map((to) => ({ to, body }));
+}
+
+/** Returns the host of a consistency lab target. Clients and watchers share their host's number. */
+function getLabHost(targetName: string): string {
+  const entity = parseActorAddress(targetName)?.entity;
+  return entity === undefined ? targetName : `n${entity.slice(entity.lastIndexOf('/') + 2)}`;
+}
+
+/**
+ * In a consistency lab, each host runs one process per store, so a target must also name the store.
+ */
+function validateLabTarget(targetName: string, lab: LabSpec | null) {
+  const lane = parseActorAddress(targetName)?.entity.split('/')[1];
+  const createRefusal = (message: string, remedy: string) => ({ field: 'target', message, remedy });
+  if (lab === null)
+    return lane === undefined ? null : createRefusal('this run has no laboratory', 'name a member');
+  const lanes = lab.lanes.map(({ name }) => name);
+  if (lane === undefined)
+    return createRefusal('this names no store', `write lab/${lanes[0] ?? ''}/${targetName}`);
+  return lanes.includes(lane)
+    ? null
+    : createRefusal(`there is no store ${lane}`, formatSuggestion(lane, lanes));
+}

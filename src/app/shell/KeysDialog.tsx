@@ -1,0 +1,239 @@
+import './keys.css';
+import { Modal } from '../../components/Modal';
+import { useLicenses } from '../../features/licenses/useLicenses';
+import { groupKeyRows, isCharacterKey, type KeyGroup } from '../../hooks/keyCaps';
+import {
+  GLOBAL_KEY_ROWS,
+  type KeyDescriptionId,
+  type KeyRow,
+  LESSON_KEY_ROWS,
+} from '../../hooks/keymap';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import type { Lang } from '../../i18n/text';
+import { changeView } from '../../store/store';
+
+/** Lists the keyboard shortcuts, generated from the key map. */
+export default function KeysDialog() {
+  const { store } = useOrrery();
+  const labels = keysTexts[useOrreryState(({ view }) => view.lang)];
+  const isLesson = useOrreryState(({ place }) => place.page === 'lesson');
+  const licenses = useLicenses();
+  const groups = isLesson
+    ? ([
+        ['lesson', LESSON_KEY_ROWS],
+        ['page', GLOBAL_KEY_ROWS],
+      ] as const)
+    : groupKeyRows();
+  return (
+    <Modal
+      className="keys-dialog"
+      labelledBy="keys-title"
+      onClose={() => changeView(store, { keysOpen: false })}
+    >
+      {(close) => (
+        <>
+          {/* Focus the heading, so that the list starts at the top even if it scrolls. */}
+          <h2 id="keys-title" tabIndex={-1} data-first-focus="">
+            {labels.keys.title}
+          </h2>
+          <div className="key-groups">
+            {groups.map(([group, rows]) => (
+              <section key={group}>
+                <h3 className="label">{labels.groups[group]}</h3>
+                <dl className="keys">
+                  {rows.map((row) => (
+                    <ShortcutRow key={row.text} row={row} />
+                  ))}
+                </dl>
+              </section>
+            ))}
+          </div>
+          <SingleKeySwitch />
+          <footer>
+            <span className="look">{labels.keys.hint}</span>
+            <button type="button" className="link" aria-haspopup="dialog" onClick={licenses.open}>
+              {licenses.title}
+            </button>
+            <button type="button" className="btn" onClick={close}>
+              {labels.keys.close}
+            </button>
+          </footer>
+          {licenses.dialog}
+        </>
+      )}
+    </Modal>
+  );
+}
+
+function ShortcutRow({ row }: { row: Pick<KeyRow, 'text' | 'caps'> }) {
+  const { lang, letterKeys } = useOrreryState(({ view }) => view);
+  return (
+    <div>
+      <dt>
+        {row.caps.map((cap) =>
+          letterKeys || !isCharacterKey(cap) ? (
+            <kbd key={cap}>{cap}</kbd>
+          ) : (
+            <del key={cap}>
+              <kbd>{cap}</kbd>
+              <span className="unseen">{keysTexts[lang].off}</span>
+            </del>
+          ),
+        )}
+      </dt>
+      <dd>{keysTexts[lang].keys[row.text]}</dd>
+    </div>
+  );
+}
+
+/**
+ * WCAG 2.1.4: single-key shortcuts can be turned off, so that dictation or a resting hand triggers
+ * nothing.
+ */
+function SingleKeySwitch() {
+  const { store } = useOrrery();
+  const { lang, letterKeys } = useOrreryState(({ view }) => view);
+  const labels = keysTexts[lang];
+  return (
+    <label className="switch">
+      <input
+        type="checkbox"
+        role="switch"
+        checked={letterKeys}
+        aria-checked={letterKeys}
+        onChange={(event) => changeView(store, { letterKeys: event.currentTarget.checked })}
+      />
+      <span>
+        <b>{labels.single}</b>
+        <span className="look">{labels.singleHint}</span>
+      </span>
+    </label>
+  );
+}
+
+interface KeysTexts {
+  /** The description of each shortcut. */
+  readonly keys: Readonly<Record<KeyDescriptionId | 'title' | 'close' | 'hint', string>>;
+  readonly groups: Readonly<Record<KeyGroup | 'lesson', string>>;
+  readonly single: string;
+  /** Explains the switch and which keys always work. */
+  readonly singleHint: string;
+  readonly off: string;
+}
+
+const en: KeysTexts = {
+  keys: {
+    title: 'Keyboard',
+    close: 'Close',
+    hint: 'Letters are off while you type in a field.',
+    playPause: 'Play, pause',
+    step: 'Previous, next event',
+    raw: 'Previous, next event of any kind',
+    lesson: 'Previous, next lesson step',
+    ends: 'Start, end of the run',
+    rate: 'Slower, faster',
+    inspector: 'Inspector',
+    table: 'Drawing as a table',
+    motion: 'Reduce motion',
+    compress: 'Pass idle time quickly',
+    panel: 'Go to the panel; at a question, answer',
+    cause: 'To the cause, to the effect',
+    why: 'Why, in a sentence',
+    undo: 'Undo, redo what you did',
+    split: 'Two branches side by side',
+    bookmark: 'Bookmark this moment',
+    marks: 'Bookmarks and breakpoints',
+    cut: 'Cut the network',
+    propose: 'Write to etcd',
+    console: 'Console: kubectl and etcdctl',
+    maximize: 'First panel alone',
+    palette: 'Every action, entity and scenario',
+    share: 'Share this moment',
+    present: 'Present in full screen, and back',
+    qr: 'QR code of this moment',
+    escape: 'Close, or let go of the selection',
+    help: 'This list',
+    depth: 'Explore this instant, and back to the lesson',
+    next: 'Next',
+    back: 'Back',
+    again: 'Play again',
+    answer: 'Answer',
+    card: 'Why a thing is as it is',
+    unfold: 'Unfold the numbers',
+    language: 'Korean',
+    black: 'Black screen, and back',
+    speaker: 'Speaker view, in a second window',
+    class: 'Let a class follow on its phones',
+  },
+  groups: {
+    lesson: 'Lesson',
+    time: 'Time',
+    causes: 'Why',
+    acting: 'Acting',
+    view: 'View',
+    page: 'Page',
+  },
+  single: 'Single-key shortcuts',
+  singleHint:
+    'Off: only Space, arrows, Page keys, Home, End, Esc and Ctrl combinations do something.',
+  off: 'off',
+};
+
+const ko: KeysTexts = {
+  keys: {
+    title: '단축키',
+    close: '닫기',
+    hint: '입력란에 쓰는 동안에는 글자 키가 꺼져요.',
+    playPause: '재생, 일시 정지',
+    step: '이전, 다음 사건',
+    raw: '모든 종류의 이전, 다음 사건',
+    lesson: '이전, 다음 해설 단계',
+    ends: '실행의 처음, 끝',
+    rate: '느리게, 빠르게',
+    inspector: '인스펙터',
+    table: '그림을 표로',
+    motion: '움직임 줄이기',
+    compress: '빈 시간 빠르게 넘기기',
+    panel: '패널로 이동, 질문에서는 답하기',
+    cause: '원인으로, 결과로',
+    why: '이유를 한 문장으로',
+    undo: '실행 취소, 다시 실행',
+    split: '두 갈래 나란히 보기',
+    bookmark: '이 순간에 책갈피',
+    marks: '책갈피와 중단점',
+    cut: '네트워크 끊기',
+    propose: 'etcd에 쓰기',
+    console: '콘솔: kubectl과 etcdctl',
+    maximize: '첫 패널만 크게',
+    palette: '모든 동작, 개체, 시나리오',
+    share: '이 순간 공유',
+    present: '전체 화면으로 발표, 끝내기',
+    qr: '이 순간의 QR 코드',
+    escape: '닫기, 선택 해제',
+    help: '이 목록',
+    depth: '이 순간 탐색하기, 레슨으로 돌아가기',
+    next: '다음',
+    back: '뒤로',
+    again: '다시 보기',
+    answer: '답하기',
+    card: '왜 그런지 보기',
+    unfold: '숫자 펼치기',
+    language: '영어',
+    black: '검은 화면, 되돌리기',
+    speaker: '발표자 화면을 새 창에 열기',
+    class: '학생들이 휴대폰으로 함께 보기',
+  },
+  groups: {
+    lesson: '레슨',
+    time: '시간',
+    causes: '이유',
+    acting: '조작',
+    view: '보기',
+    page: '페이지',
+  },
+  single: '한 글자 단축키',
+  singleHint: '끄면 스페이스, 화살표, Page 키, Home, End, Esc와 Ctrl 조합만 동작해요.',
+  off: '꺼짐',
+};
+
+export const keysTexts: Readonly<Record<Lang, KeysTexts>> = { en, ko };

@@ -1,0 +1,151 @@
+import { getActionDefinition } from '../../actions/registry';
+import { ENGINE, formatLink } from '../../protocols/link/link';
+import type { BatchReport } from '../../search/batch';
+import type { ResolvedSearch } from '../../search/request';
+import {
+  createResultLink,
+  describeRun,
+  describeSetup,
+  formatCaveats,
+  formatClockTime,
+  type SearchResult,
+  type SearchWarnings,
+} from '../../search/results';
+import type { FindOptions } from './options';
+
+/**
+ * Formats the output of `npm run find`. It contains no timings or worker ids, so the same call
+ * always prints the same text.
+ */
+
+/**
+ * The sum of a shard's reports. The field names appear in `--json` output: `expeditions` counts
+ * batches, and `finds` counts matches.
+ */
+export interface ShardTotals extends SearchWarnings {
+  readonly expeditions: number;
+  readonly runs: number;
+  readonly shrinking: number;
+  readonly finds: number;
+  /** The simplest match, else the nearest run. Null if no batch has finished. */
+  readonly best: BatchReport | null;
+}
+
+export interface Reporter {
+  formatMatch(report: BatchReport): Promise<string>;
+  formatSummary(totals: ShardTotals, isInterrupted: boolean): Promise<string>;
+}
+
+const buildMatchUrl = async (match: SearchResult, base: string) =>
+  base + (await formatLink(createResultLink(match)));
+
+export function pluralize(count: number, noun: string): string {
+  return `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`;
+}
+
+const listActions = ({ addedActions }: SearchResult) =>
+  addedActions.map(({ at, action }) => ({
+    at,
+    words: getActionDefinition(action).phrases.en(action),
+  }));
+
+export function createJsonReporter(
+  search: ResolvedSearch,
+  { base, shard, shards }: FindOptions,
+): Reporter {
+  const toJsonLine = (fields: object) => `${JSON.stringify(fields)}\n`;
+  async function getMatchFields({ expedition, best }: BatchReport) {
+    const { fingerprint, near, at, step, settings, document } = best;
+    const [actions, link] = [listActions(best), await buildMatchUrl(best, base)];
+    return {
+      expedition,
+      fingerprint,
+      near,
+      at,
+      step,
+      seed: document.seed,
+      settings,
+      deeds: actions,
+      link,
+    };
+  }
+  return {
+    async formatMatch(report) {
+      const { countRuns, shrinking, deedsBefore } = report;
+      return toJsonLine({
+        kind: 'find',
+        ...(await getMatchFields(report)),
+        runs: countRuns,
+        shrinking,
+        deedsBefore,
+      });
+    },
+    formatSummary: async ({ best, ...counts }, interrupted) =>
+      toJsonLine({
+        kind: 'shard',
+        ...{ shard, shards, condition: search.sentence, budget: search.budget, engine: ENGINE },
+        ...counts,
+        interrupted,
+        nearest: best && (await getMatchFields(best)),
+      }),
+  };
+}
+
+export function createTextReporter(
+  search: ResolvedSearch,
+  { base, shard, shards }: FindOptions,
+): Reporter {
+  async function formatRun(match: SearchResult): Promise<string> {
+    // An event id would mean nothing here; the link selects the event.
+    const where = /^(event\/|$)/.test(match.about) ? '' : ` (${match.about})`;
+    const goalPrefix = match.near < 1 ? '' : `${goalText}: `;
+    const lines = [
+      ...describeSetup(match, 'en'),
+      ...describeRun(match, 'en').map(
+        ({ at, kind, words }) =>
+          `${formatClockTime(at).padStart(9)}  ${kind === 'end' ? `→ ${goalPrefix}${words}${where}` : words}`,
+      ),
+      await buildMatchUrl(match, base),
+    ];
+    return lines.map((textLine) => `  ${textLine}\n`).join('');
+  }
+  const { parts, presets, lasts } = search.goal;
+  const goalText =
+    parts
+      .map(({ text }) => presets.find(({ name }) => name === text)?.phrase.en ?? text)
+      .join(' and ') + (lasts > 0 ? `, for ${lasts / 1_000_000} s` : '');
+  const shardSuffix = shards > 1 ? ` of shard ${shard}/${shards}` : '';
+  /** Different batches often shrink to the same run. */
+  const firstBatchByFingerprint = new Map<string, number>();
+  return {
+    async formatMatch({ expedition, countRuns, deedsBefore, best }) {
+      const head = `Expedition ${expedition} found one in ${pluralize(countRuns, 'run')}`;
+      const earlier = firstBatchByFingerprint.get(best.fingerprint);
+      if (earlier !== undefined) return `${head}: the same as expedition ${earlier}.\n\n`;
+      firstBatchByFingerprint.set(best.fingerprint, expedition);
+      const { length } = best.addedActions;
+      const shrunk = deedsBefore > length ? `, shrunk from ${deedsBefore}` : '';
+      return `${head}, with ${pluralize(length, 'deed')}${shrunk}:\n${await formatRun(best)}\n`;
+    },
+    async formatSummary({ runs, finds, best, ...warnings }, isInterrupted) {
+      if (best === null)
+        return isInterrupted
+          ? 'Interrupted before any expedition had ended.\n'
+          : `Shard ${shard}/${shards} has nothing to do: the budget makes only ${pluralize(search.batchSizes.length, 'expedition')}.\n`;
+      const start = isInterrupted ? 'Interrupted; only expeditions that had ended count.\n' : '';
+      const runCount = `in ${pluralize(runs, 'run')}${shardSuffix}`;
+      if (finds > 0) {
+        const variety = `, ${firstBatchByFingerprint.size} of them different; the simplest is that of expedition ${best.expedition}`;
+        return `${start}${pluralize(finds, 'find')} ${runCount}${firstBatchByFingerprint.size > 1 ? variety : ''}.\n`;
+      }
+      return [
+        start,
+        best.best.near > 0
+          ? `None ${runCount}; here is the nearest one:\n${await formatRun(best.best)}`
+          : `None ${runCount}, and none came near.\n`,
+        ...formatCaveats(search, warnings, 'en').map((line) => `${line}\n`),
+        'That is no proof that there is none: a larger --budget, another --seed, more --deeds or a later --until may find one.\n',
+      ].join('');
+    },
+  };
+}

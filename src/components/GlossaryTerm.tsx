@@ -1,0 +1,84 @@
+/** A glossary term in a sentence, with a popover that defines it. */
+
+import './term.css';
+import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
+import { useOrrery, useOrreryState } from '../hooks/useOrrery';
+import { getCssZoom, getLayoutRect } from '../hooks/useSize';
+import type { Bilingual } from '../scenario/types';
+import { GLOSSARY } from './glossary';
+
+interface GlossaryTermProps {
+  /** The term's English name in the glossary. */
+  readonly name: string;
+  /** The term as it appears in the sentence. */
+  readonly text: string;
+  readonly lang: 'en' | 'ko';
+}
+
+/** The minimum space between the popover and the window's edge. */
+const WINDOW_MARGIN = 16;
+
+/** A tap, click or Enter opens the definition. The browser handles closing it. */
+export function GlossaryTerm({ name, text, lang }: GlossaryTermProps) {
+  const id = useId();
+  const [isOpen, setOpen] = useState(false);
+  const button = useRef<HTMLButtonElement>(null);
+  const card = useRef<HTMLSpanElement>(null);
+  useLayoutEffect(() => {
+    if (!isOpen || button.current === null || card.current === null) return;
+    const { left, bottom } = getLayoutRect(button.current);
+    const maxLeft =
+      window.innerWidth / getCssZoom(button.current) - card.current.offsetWidth - WINDOW_MARGIN;
+    card.current.style.left = `${Math.max(WINDOW_MARGIN, Math.min(left, maxLeft))}px`;
+    card.current.style.top = `${bottom + 8}px`;
+  }, [isOpen]);
+  useEffect(() => {
+    if (!isOpen) return;
+    // The page's Escape handler would prevent the browser from closing the popover.
+    const onKey = (event: KeyboardEvent) => event.key === 'Escape' && event.stopPropagation();
+    document.addEventListener('keydown', onKey);
+    return () => document.removeEventListener('keydown', onKey);
+  }, [isOpen]);
+  const term = GLOSSARY.find((entry) => entry.name.en === name);
+  if (term === undefined) return text;
+  return (
+    <>
+      <button ref={button} type="button" className="term" popoverTarget={id}>
+        {text}
+      </button>
+      <span
+        ref={card}
+        id={id}
+        popover="auto"
+        className="term-card"
+        onToggle={({ newState }) => setOpen(newState === 'open')}
+      >
+        {isOpen && (
+          <>
+            <b>{term.name[lang]}</b> {term.definition[lang]}
+            <LessonLink id={term.lesson} lang={lang} />
+          </>
+        )}
+      </span>
+    </>
+  );
+}
+
+/** Links to the lesson that shows the term, unless that is the current lesson or does not exist. */
+function LessonLink({ id, lang }: { readonly id: string; readonly lang: 'en' | 'ko' }) {
+  const { library } = useOrrery();
+  const currentId = useOrreryState(({ run }) => run?.input.scenario.id);
+  const [title, setTitle] = useState<Bilingual | null>(null);
+  useEffect(() => {
+    let isCurrent = true;
+    library.list().then(
+      (entries) => isCurrent && setTitle(entries.find((entry) => entry.id === id)?.title ?? null),
+      // The definition is shown even without the catalog.
+      () => undefined,
+    );
+    return () => {
+      isCurrent = false;
+    };
+  }, [library, id]);
+  return title === null || id === currentId ? null : <a href={`#/s/${id}`}>{title[lang]}</a>;
+}

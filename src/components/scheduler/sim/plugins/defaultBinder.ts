@@ -1,8 +1,0 @@
-import type { PluginDefinition } from '../pluginDefinition';
-
-/** Binds a pod to its node. It has no hooks, because `../binding.ts` sends the request itself. */
-export const defaultBinderDefinition = {
-  name: 'DefaultBinder',
-  isDefault: true,
-  points: ['bind'],
-} as const satisfies PluginDefinition;

@@ -1,0 +1,137 @@
+import type { Lang } from '../i18n/text';
+import type { InertKind } from '../sim/apiserver/objectViews';
+import { CRD_KIND, type GapText, type GapTranslations } from '../sim/unmodeled';
+
+/** Translations of the warnings about fields that the simulation does not model. */
+
+const IDLE_KIND_REMEDIES_KO: Readonly<Record<InertKind, string>> = {
+  Ingress: '실제로는 인그레스 컨트롤러가 이것을 보고 요청을 보내요',
+  IngressClass: '여기에 적힌 컨트롤러는 이곳에서 돌지 않아요',
+  NetworkPolicy: '실제로는 네트워크 플러그인이 이것을 보고 트래픽을 걸러요',
+  CustomResourceDefinition: '그 오브젝트에 따라 움직이는 오퍼레이터는 없어요',
+};
+
+function describeGuessKo(assumption: string, remedy: string): GapText {
+  return (statement) => [
+    `프로그램을 실제로 실행하지 않아서 "${statement}" 명령은 ${assumption} 것으로 쳐요`,
+    remedy,
+  ];
+}
+
+const ko: GapTranslations = {
+  idleKind: (kind) => [
+    kind === CRD_KIND
+      ? '새 종류는 제공되고 스키마로 검증돼요'
+      : `이 ${kind} 오브젝트는 저장되지만 아무 효과가 없어요`,
+    IDLE_KIND_REMEDIES_KO[kind as InertKind], // the gap matches only these kinds
+  ],
+  runs: describeGuessKo('끝없이 도는', '실제로는 끝나거나, 실패하거나, 없는 명령일 수 있어요'),
+  idles: describeGuessKo(
+    'CPU, 메모리, 디스크를 쓰지 않고 끝없이 도는',
+    '사용량은 시나리오의 cluster.images에서 그 이미지의 uses에 적으세요',
+  ),
+  succeeds: describeGuessKo(
+    '바로 성공하는',
+    "실제로는 실패할 수 있어요. 실패하게 하려면 sh -c 'exit 1'을 쓰세요",
+  ),
+  exists: describeGuessKo(
+    '있는',
+    'busybox와 alpine에는 sh만 있어서 실제 컨테이너는 시작하지 못할 수 있어요',
+  ),
+  webhookService: (name) => [
+    `프로그램을 실제로 실행하지 않아서 "${name}"의 준비된 파드는 모든 요청을 허용해요`,
+    '다르게 하려면 Service에 orrery/deny, orrery/label, orrery/silent 어노테이션을 붙이세요',
+  ],
+  webhookUrl: (url) => [
+    `클러스터 바깥은 모델에 없어서 ${url} 호출은 늘 실패해요`,
+    '대신 Service를 지정하세요',
+  ],
+  webhookCaBundle: () => [
+    '인증서를 검증하지 않아서 caBundle은 PEM이기만 하면 돼요',
+    'x509 오류를 보려면 Service에 orrery/untrusted=true 어노테이션을 붙이세요',
+  ],
+  autoscalerWithoutMetrics: () => [
+    '이 클러스터에는 메트릭이 없어서 오토스케일러는 최솟값과 최댓값만 지켜요',
+    '시나리오에 cluster.metrics: true를 적고 타임라인에 load를 넣으세요',
+  ],
+  customMetric: (name) => [
+    `cpu와 memory만 측정해서 "${name}" 값은 알 수 없어요`,
+    '실제 클러스터에서도 어댑터가 필요해요',
+  ],
+  misplacedLoad: () => [
+    'orrery/load는 이 자리에서는 효과가 없어요',
+    '파드나 파드 템플릿에 붙이세요',
+  ],
+  invalidLoad: (cpu) => [`"${cpu}" 값은 CPU 양이 아니라서 부하가 없어요`, '600m처럼 적으세요'],
+  tokenSecret: () => [
+    '토큰 컨트롤러는 아직 모델에 없어서 이 Secret에 토큰이 채워지지 않아요',
+    '대신 kubectl create token을 쓰세요',
+  ],
+  topologyHints: () => [
+    '존의 비중에 따른 힌트는 모델에 없어서 엔드포인트에 힌트가 붙지 않아요',
+    'spec.trafficDistribution을 쓰면 힌트가 붙어요',
+  ],
+  aggregatedApi: (name) => [
+    `프로그램을 실제로 실행하지 않아서 "${name}"에는 리소스가 없어요`,
+    '사용 가능한지만 모델에 있어요',
+  ],
+  volumeDataSource: (name) => [
+    `스냅샷과 복제는 모델에 없어서 "${name}"에서 아무것도 복사하지 않고 빈 볼륨을 만들어요`,
+    '실제 클레임은 원본이 없는 동안 Pending이에요',
+  ],
+  unknownProvisioner: (name) => [
+    `"${name}" 프로비저너는 여기서 돌지 않아서 볼륨을 만들거나 지우지 않아요`,
+    'PersistentVolume을 직접 만들거나, 시나리오에 cluster.storage: local을 적고 standard 클래스를 쓰세요',
+  ],
+  csiAttachment: (name) => [
+    `cluster.storage: csi가 없으면 연결(attach)을 건너뛰어서 "${name}" 볼륨이 노드 두 곳에서도 바로 마운트돼요`,
+    '실제 ReadWriteOnce 디스크라면 두 번째 파드는 Multi-Attach 오류로 기다려요',
+  ],
+  recyclePolicy: () => [
+    'Recycle은 모델에 없어서 볼륨이 Released에 머물러요',
+    '실제 볼륨은 비워진 뒤 다시 Available이 돼요',
+  ],
+  volumeExpansion: () => [
+    '크기 조정은 아직 모델에 없어서 클레임이 더 요청해도 용량은 그대로예요',
+    '실제 드라이버는 볼륨을 키워요',
+  ],
+  definitionRules: () => [
+    '정의의 CEL 규칙, 조합 스키마, 변환 웹훅은 모델에 없어서 아무것도 거절하거나 바꾸지 않아요',
+    '타입, required, enum, 범위, 패턴, 기본값은 적용돼요',
+  ],
+  databasePassword: (image) => [
+    `프로그램을 실제로 실행하지 않아서 "${image}" 컨테이너가 비밀번호 없이도 계속 돌아요`,
+    '실제로는 데이터가 아직 없고 env에 비밀번호도 없으면 종료돼요',
+  ],
+  interpreterInput: (image) => [
+    `프로그램을 실제로 실행하지 않아서 "${image}" 컨테이너가 명령 없이도 계속 돌아요`,
+    '실제 인터프리터는 입력이 없으면 바로 끝나요',
+  ],
+  nginxPermissions: () => [
+    '프로그램을 실제로 실행하지 않아서 root나 쓰기 가능한 파일 시스템 없이도 nginx가 시작돼요',
+    '실제 이미지는 /var/cache/nginx와 /run에 쓸 수 없으면 죽어요',
+  ],
+  hostPathType: (type) => [
+    `노드에는 파일이 없어서 hostPath가 ${type} 유형으로 존재한다고 쳐요`,
+    '실제 kubelet은 없는 경로를 마운트하지 않아요',
+  ],
+  runAsNonRoot: () => [
+    'runAsNonRoot는 아직 모델에 없어서 컨테이너가 시작돼요',
+    '실제 kubelet은 root로 실행될 컨테이너를 거절해요',
+  ],
+  tinyMemoryLimit: (limit) => [
+    `이미지에 uses가 없으면 메모리를 쓰지 않는 것으로 보아 ${limit} 제한도 충분한 것으로 쳐요`,
+    '실제 컨테이너는 더 필요하면 OOMKilled 되거나 시작하지 못해요',
+  ],
+  postStartHook: () => [
+    'postStart는 아직 모델에 없어서 훅을 건너뛰어요',
+    '실제 kubelet은 훅을 기다리고, 실패하면 컨테이너를 종료해요',
+  ],
+  unknownImage: (image) => [
+    `레지스트리에 묻지 않아서 "${image}" 이미지도 있는 것으로 쳐요`,
+    `없는 이미지라면 :broken 태그를 쓰거나 시나리오에 cluster.images: {"${image}": {missing: true}}를 적으세요(있다면 false)`,
+  ],
+};
+
+/** English has no entry: its messages are beside the rules. */
+export const GAP_TRANSLATIONS: Readonly<Partial<Record<Lang, GapTranslations>>> = { ko };

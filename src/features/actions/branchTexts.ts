@@ -1,0 +1,242 @@
+/** Texts for the branch bar and comparison, and functions that describe branches and edits. */
+
+import { type Action, describeActions } from '../../actions/registry';
+import { withParticle } from '../../i18n/korean';
+import type { Lang } from '../../i18n/text';
+import type { RunInput, Scenario, UserAction } from '../../scenario/types';
+import { canonicalJson, isSameJson } from '../../sim/kernel/json';
+import type { Branch, BranchEdit } from '../../store/branches';
+import type { State } from '../../store/store';
+
+interface BranchTexts {
+  readonly branches: string;
+  readonly original: string;
+  readonly youChanged: (actions: string) => string;
+  readonly missed: (actions: string) => string;
+  readonly meanwhile: (actions: string) => string;
+  readonly back: string;
+  readonly rename: string;
+  readonly renameTitle: (name: string) => string;
+  readonly nameLabel: (name: string) => string;
+  readonly drop: string;
+  readonly dropTitle: (name: string) => string;
+  readonly undo: (description: string) => string;
+  readonly redo: (description: string) => string;
+  readonly dropped: (title: string) => string;
+  readonly renamed: (name: string, label: string) => string;
+  readonly compare: string;
+  readonly compareWith: (title: string) => string;
+  readonly singleBranch: string;
+  readonly evicted: (name: string) => string;
+  readonly onlyOne: string;
+  readonly split: string;
+  readonly comparedBranch: string;
+  readonly pod: string;
+  readonly node: string;
+  readonly absent: string;
+  readonly statuses: Readonly<Record<string, string>>;
+  readonly sameReadyCounts: string;
+  readonly more: (count: number) => string;
+  readonly changed: string;
+  readonly same: string;
+  readonly hidden: string;
+  readonly divergeAt: (time: string) => string;
+  readonly differs: (names: string) => string;
+  readonly membersEqual: string;
+  readonly nothingMore: string;
+}
+
+const en: BranchTexts = {
+  branches: 'Branches',
+  original: 'original run',
+  youChanged: (actions) => `You changed the run: ${actions}.`,
+  missed: (actions) => `Planned, but no longer coming: ${actions}.`,
+  meanwhile: (actions) => `The scenario goes on: ${actions}.`,
+  back: 'Back to the original',
+  rename: 'Rename',
+  renameTitle: (name) => `Give branch ${name} a name of your own`,
+  nameLabel: (name) => `Name of branch ${name}`,
+  drop: 'Drop',
+  dropTitle: (name) => `Let branch ${name} go; undo brings it back`,
+  undo: (description) => `Undo: ${description}`,
+  redo: (description) => `Redo: ${description}`,
+  dropped: (title) => `drop ${title}`,
+  renamed: (name, label) =>
+    label === '' ? `take the name of ${name} off` : `name ${name} “${label}”`,
+  compare: 'Compare',
+  compareWith: (title) => `Side by side with ${title}`,
+  singleBranch: 'One branch',
+  evicted: (name) => `Four branches at most: the oldest, ${name}, gave way. Undo brings it back.`,
+  onlyOne:
+    'There is nothing to compare yet. Act on the cluster: the future that you leave stays here.',
+  split: 'Two branches side by side',
+  comparedBranch: 'Branch beside',
+  pod: 'Pod',
+  node: 'Node',
+  absent: 'none',
+  statuses: { running: 'running', stopped: 'stopped', paused: 'paused' },
+  sameReadyCounts: 'At this moment as many pods and nodes are ready in both.',
+  more: (count) => `And ${count} more.`,
+  changed: 'What changed?',
+  same: 'The same so far: up to the end of the run both branches go the same way.',
+  hidden: 'The two part behind the open question.',
+  divergeAt: (time) => `They go different ways from ${time} on.`,
+  differs: (names) => `Now ≠ ${names}.`,
+  membersEqual: 'At this moment every member is the same.',
+  nothingMore: 'nothing more happens',
+};
+
+const ko: BranchTexts = {
+  branches: '갈래',
+  original: '원래 실행',
+  youChanged: (actions) => `실행을 직접 바꿨어요: ${actions}.`,
+  missed: (actions) => `예정됐지만 이제 일어나지 않는 일: ${actions}.`,
+  meanwhile: (actions) => `시나리오가 이어져요: ${actions}.`,
+  back: '원래대로 돌아가기',
+  rename: '이름 변경',
+  renameTitle: (name) => `갈래 ${name}에 이름 붙이기`,
+  nameLabel: (name) => `갈래 ${name}의 이름`,
+  drop: '버리기',
+  dropTitle: (name) => `갈래 ${withParticle(name, '을/를')} 버려요. 실행 취소로 되살릴 수 있어요`,
+  undo: (description) => `실행 취소: ${description}`,
+  redo: (description) => `다시 실행: ${description}`,
+  dropped: (title) => `${title} 버리기`,
+  renamed: (name, label) => (label === '' ? `${name} 이름 지우기` : `${name} 이름 “${label}”`),
+  compare: '비교',
+  compareWith: (title) => `${title} 갈래와 나란히 보기`,
+  singleBranch: '하나만 보기',
+  evicted: (name) =>
+    `갈래는 넷까지예요. 가장 오래된 ${withParticle(name, '이/가')} 자리를 비켰고, 실행 취소로 되살릴 수 있어요.`,
+  onlyOne: '아직 비교할 것이 없어요. 클러스터에 무언가 해 보면, 떠나온 미래가 여기 남아요.',
+  split: '나란한 두 갈래',
+  comparedBranch: '옆에 둘 갈래',
+  pod: '파드',
+  node: '노드',
+  absent: '없음',
+  statuses: { running: '실행 중', stopped: '중지', paused: '일시 정지' },
+  sameReadyCounts: '이 순간에는 준비된 파드와 노드의 수가 양쪽에서 같아요.',
+  more: (count) => `그 밖에 ${count}개.`,
+  changed: '무엇이 달라졌나요?',
+  same: '아직 같아요. 실행이 끝날 때까지 두 갈래가 같은 길을 가요.',
+  hidden: '두 갈래는 열린 질문 뒤에서 갈라져요.',
+  divergeAt: (time) => `${time}부터 서로 다른 길을 가요.`,
+  differs: (names) => `지금 ≠ ${names}.`,
+  membersEqual: '이 순간에는 모든 멤버가 같아요.',
+  nothingMore: '더 일어나는 일이 없어요',
+};
+
+export const branchTexts: Readonly<Record<Lang, BranchTexts>> = { en, ko };
+
+type ChallengeButtons = NonNullable<Scenario['closing']>['deeds'] | undefined;
+
+export function selectChallengeButtons({ run }: State): ChallengeButtons {
+  return run?.input.scenario.closing?.deeds;
+}
+
+/** Whether the run's last action came from one of the lesson's challenge buttons. */
+export function isLastActionFromChallenge(state: State): boolean {
+  const last = state.run?.input.actions.at(-1)?.action;
+  return (
+    selectChallengeButtons(state)?.some(({ actions }) => isSameJson(actions.at(-1), last)) === true
+  );
+}
+
+/** Returns the explanation for the challenge button pressed last, once its result is visible. */
+export function getChallengeExplanation(
+  { scenario: { closing, until }, actions }: RunInput,
+  now: number,
+) {
+  const last = actions.at(-1);
+  const button = closing?.deeds.find((candidate) =>
+    isSameJson(candidate.actions.at(-1), last?.action),
+  );
+  if (!last || !button || now < Math.min(until, last.at + (button.after ?? 0))) return null;
+  return button.because ?? closing?.because ?? null;
+}
+
+/**
+ * Describes actions, using a challenge button's label where they match it: a user who pressed "let
+ * a node join" has never seen `restart`.
+ */
+export function describeUserActions(
+  actions: readonly Action[],
+  lang: Lang,
+  buttons: ChallengeButtons,
+): string {
+  for (const i of actions.keys())
+    for (const { label, actions: buttonActions } of buttons ?? []) {
+      const end = i + buttonActions.length;
+      if (end === i || canonicalJson(actions.slice(i, end)) !== canonicalJson(buttonActions))
+        continue;
+      const describePart = (slice: readonly Action[]) =>
+        slice.length > 0 ? describeUserActions(slice, lang, buttons) : [];
+      return [
+        describePart(actions.slice(0, i)),
+        `“${label[lang]}”`,
+        describePart(actions.slice(end)),
+      ]
+        .flat()
+        .join(', ');
+    }
+  return describeActions(actions, lang);
+}
+
+/** Returns the branch's label if it has one, otherwise its actions since the fork. */
+export function describeBranch(
+  branch: Branch,
+  list: readonly Branch[],
+  lang: Lang,
+  buttons?: ChallengeButtons,
+): string {
+  if (branch.label !== '') return branch.label;
+  if (branch.parent === null) return branchTexts[lang].original;
+  return describeUserActions(getActionsSinceFork(branch, list), lang, buttons);
+}
+
+/** The letter plus the description, such as `B stop e4`. */
+export function formatBranchTitle(
+  branch: Branch,
+  list: readonly Branch[],
+  lang: Lang,
+  buttons?: ChallengeButtons,
+): string {
+  return `${branch.name} ${describeBranch(branch, list, lang, buttons)}`;
+}
+
+function getActionsSinceFork(branch: Branch, list: readonly Branch[]) {
+  const parent = list.find(({ name }) => name === branch.parent)?.actions ?? [];
+  const sharedCount = branch.actions.findIndex((action, i) => !isSameAction(action, parent[i]));
+  const sinceFork = branch.actions.slice(Math.max(0, sharedCount));
+  return sinceFork.map(({ action }) => action);
+}
+
+function isSameAction(a: UserAction, b: UserAction | undefined): boolean {
+  return a === b || JSON.stringify(a) === JSON.stringify(b);
+}
+
+/** Describes an edit for the "Undo:" and "Redo:" buttons. */
+export function describeBranchEdit(
+  edit: BranchEdit,
+  list: readonly Branch[],
+  lang: Lang,
+  buttons?: ChallengeButtons,
+): string {
+  const labels = branchTexts[lang];
+  switch (edit.kind) {
+    case 'act':
+      return describeUserActions(
+        edit.actions.map(({ action }) => action),
+        lang,
+        buttons,
+      );
+    case 'drop':
+      return labels.dropped(formatBranchTitle(edit.branch, list, lang, buttons));
+    case 'rename':
+      return labels.renamed(edit.name, edit.label);
+  }
+}
+
+/** Sorting by letter keeps each branch in place when another is dropped. */
+export function sortByLetter(list: readonly Branch[]): readonly Branch[] {
+  return list.toSorted((a, b) => (a.name < b.name ? -1 : 1));
+}

@@ -1,0 +1,507 @@
+/** The scenario builder page. */
+
+import '../home/home.css';
+import './builder.css';
+import { useDeferredValue, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import CodeEditor, { type CodeEditorHandle } from '../../components/CodeEditor';
+import { Menu } from '../../components/Menu';
+import { saveFile } from '../../components/saveFile';
+import { useCopy } from '../../hooks/useCopy';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { formatLink, type LinkViewState } from '../../protocols/link/link';
+import type { Problem } from '../../scenario/types';
+import { locateFindings, parseScenario } from '../../scenario/yaml';
+import { BUILDER_PAGE, NEW_LESSON_PAGE } from '../../store/place';
+import type { CatalogEntry } from '../../store/services/library';
+import { changeView } from '../../store/store';
+import { HeaderActions } from '../home/HomeBar';
+import { isManifestText } from '../manifests/documents';
+import { Notice } from '../notices/Notice';
+import { addRunToSource } from '../share/runAsFile';
+import { getLinkReach } from '../share/sharedLink';
+import { useBuilderTexts } from './builderTexts';
+import { ClusterForm } from './ClusterForm';
+import { ClusterSketch } from './ClusterSketch';
+import {
+  addManifests,
+  createBlankDraft,
+  type Draft,
+  deleteOpenDraft,
+  importDraft,
+  importDraftText,
+  openDraft,
+  reloadDrafts,
+  renameDraft,
+  restoreDeletedDraft,
+  resumeLastDraft,
+  saveDraft,
+  saveDraftCopy,
+  trackDraftRun,
+  useDrafts,
+} from './drafts';
+import { applyDraftChanges, type DraftChange, findStepAtOffset, parseDraft } from './draftText';
+import { usePreview } from './preview';
+import { LessonBox, SidePane } from './SidePane';
+
+/** Detects a lesson by its top-level key, which works even while the YAML is invalid. */
+const LESSON_KEY_PATTERN = /^(?:\s*"lesson"|lesson)\s*:/m;
+
+/** Edits a custom scenario: its text, next to a lesson preview or the cluster form. */
+export default function BuilderPage() {
+  const labels = useBuilderTexts();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const isReady = useInitialDraft();
+  const open = useDrafts((state) => state.open);
+  const hasLesson = LESSON_KEY_PATTERN.test(open.text);
+  return (
+    <div className="page home bd">
+      <header className="home-bar">
+        <a className="quiet" href="#/">
+          <span aria-hidden="true">◂&nbsp;</span>
+          {labels.home}
+        </a>
+        <h1>{(hasLesson ? NEW_LESSON_PAGE : BUILDER_PAGE).title[lang]}</h1>
+        <HeaderActions />
+      </header>
+      <Notice />
+      {isReady && <DraftEditor draft={open} hasLesson={hasLesson} />}
+    </div>
+  );
+}
+
+/** Opens the last draft, or the text passed in by a fork or a link. */
+function useInitialDraft(): boolean {
+  const { store } = useOrrery();
+  const { blank, template } = useBuilderTexts();
+  const incoming = useOrreryState(({ view }) => view.handed);
+  const [isReady, setReady] = useState(false);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another language opens no other draft
+  useLayoutEffect(() => {
+    resumeLastDraft(blank);
+    setReady(true);
+    // A page in the back/forward cache misses storage events from other tabs.
+    const eventTypes = ['storage', 'pageshow'];
+    for (const type of eventTypes) window.addEventListener(type, reloadDrafts);
+    return () => {
+      for (const type of eventTypes) window.removeEventListener(type, reloadDrafts);
+    };
+  }, []);
+  useLayoutEffect(() => {
+    if (incoming === null) return;
+    changeView(store, { handed: null });
+    if (incoming.files !== undefined) return void addManifests(incoming.files);
+    importDraftText(incoming.text || template);
+    // Otherwise a reload would restore the link's text over the user's edits.
+    if (window.location.hash !== BUILDER_PAGE.link) window.location.replace(BUILDER_PAGE.link);
+  }, [incoming, store, template]);
+  return isReady;
+}
+
+/**
+ * Editor state per draft, so that the cursor and undo history survive a run and never leak into
+ * another draft.
+ */
+const editorStates = new Map<string, object>();
+const NO_PROBLEMS: readonly Problem[] = [];
+
+function DraftEditor({ draft, hasLesson }: { readonly draft: Draft; readonly hasLesson: boolean }) {
+  const { store, session, address } = useOrrery();
+  const labels = useBuilderTexts();
+  const { name, text } = draft;
+  const draftKey = useDrafts((state) => state.draftKey);
+  const editor = useRef<CodeEditorHandle>(null);
+  const [rejectedDraft, setRejectedDraft] = useState<Draft | null>(null);
+  const draftDocument = useMemo(() => parseDraft(text), [text]);
+  // Validation is deferred so that it does not block typing.
+  const deferredDraft = useDeferredValue(draft);
+  const parsed = useMemo(() => parseScenario(deferredDraft.text), [deferredDraft.text]);
+  const problems = 'problems' in parsed ? parsed.problems : NO_PROBLEMS;
+  const lastValid = useLastNonNull(deferredDraft.name, 'scenario' in parsed ? parsed : null);
+  const scenario = lastValid?.scenario ?? null;
+  const { preview, doubts, answers, isTrying } = usePreview(
+    draftKey,
+    lastValid,
+    (view) => void run(view),
+  );
+  const isValid = problems.length === 0;
+  const marks = useMemo(
+    () =>
+      (isValid ? locateFindings(deferredDraft.text, doubts) : problems)
+        .map((finding) => ({
+          ...finding,
+          message: `${finding.message}; ${finding.remedy}`,
+          isWarning: isValid,
+        }))
+        .sort((a, b) => a.line - b.line),
+    [isValid, deferredDraft.text, doubts, problems],
+  );
+  const notes = useMemo(
+    () =>
+      locateFindings(deferredDraft.text, isValid ? answers : []).map((finding) => ({
+        ...finding,
+        message: labels.answer(finding.message),
+      })),
+    [isValid, deferredDraft.text, answers, labels],
+  );
+  const lastDocument = useLastNonNull(name, draftDocument);
+  const editorState = editorStates.get(name) ?? {};
+  editorStates.set(name, editorState);
+
+  function change(...changes: DraftChange[]): void {
+    const next = applyDraftChanges(useDrafts.getState().open.text, changes);
+    if (next === null) setRejectedDraft(draft);
+    else saveDraft({ name, text: next });
+  }
+
+  /** Adds a browser history entry, so that Back returns to the builder. */
+  async function run(view: LinkViewState = {}): Promise<void> {
+    const { text: source } = useDrafts.getState().open;
+    const current = parseScenario(source);
+    if ('problems' in current)
+      return editor.current?.goTo(current.problems[0]?.line ?? 1, current.problems[0]?.column);
+    saveDraft({ name, text: source });
+    changeView(store, { source, built: source });
+    trackDraftRun(store, source);
+    window.location.hash = await formatLink({
+      route: { kind: 'custom', document: current.document },
+      view,
+    });
+    // Start playing, because a cluster shows nothing at time zero.
+    await address.waitUntilOpened();
+    if (current.scenario.lesson.length === 0 && !store.getState().view.reducedMotion)
+      session.play();
+  }
+
+  return (
+    <main id="stage" tabIndex={-1}>
+      <DraftBar draft={draft} onRun={() => void run()} />
+      <RunActionsNotice draft={draft} />
+      <div className={hasLesson ? 'bd-sides with-lesson' : 'bd-sides'}>
+        <SidePane
+          draftKey={draftKey}
+          hasLesson={hasLesson}
+          lesson={<LessonBox preview={preview} scenario={scenario} />}
+          isStale={problems.length > 0 && scenario !== null}
+          cluster={
+            <div className="bd-left">
+              <div className="bd-scroll">
+                <ClusterForm
+                  key={draftKey}
+                  draftDocument={lastDocument ?? {}}
+                  isLocked={draftDocument === null}
+                  problems={draftDocument === null ? NO_PROBLEMS : problems}
+                  onChange={change}
+                />
+              </div>
+              <ClusterSketch scenario={scenario} isStale={problems.length > 0} />
+            </div>
+          }
+        />
+        <section className="bd-right" aria-label={labels.text}>
+          <header>
+            <h2>{labels.text}</h2>
+            <ManifestsMenu />
+            <button type="button" className="quiet" onClick={() => editor.current?.undo()}>
+              {labels.undo}
+            </button>
+            <button type="button" className="quiet" onClick={() => editor.current?.redo()}>
+              {labels.redo}
+            </button>
+          </header>
+          <CodeEditor
+            ref={editor}
+            value={text}
+            label={labels.text}
+            problems={marks}
+            stateKey={editorState}
+            onChange={(editedText) => saveDraft({ name, text: editedText })}
+            onCursor={(editedText, at) => preview?.goTo(findStepAtOffset(editedText, at))}
+            onSubmit={() => void run()}
+          />
+          <div className="bd-problems">
+            <p role="status">
+              {!isValid && <b>{labels.problems(problems.length)}</b>}
+              {isValid && marks.length > 0 && <strong>{labels.warnings(marks.length)}</strong>}
+              {isValid && marks.length === 0 && (isTrying ? labels.checking : labels.noProblems)}{' '}
+              {draftDocument === null && !hasLesson && labels.broken}{' '}
+              {rejectedDraft === draft && <b>{labels.cannotWrite}</b>}
+            </p>
+            <ul>
+              {[...marks, ...notes].map(({ line, column, message }, i) => (
+                <li key={`${line} ${column} ${message}`}>
+                  <button
+                    type="button"
+                    className="link"
+                    onClick={() => editor.current?.goTo(line, column)}
+                  >
+                    {labels.line(line)}
+                  </button>
+                  {i < marks.length ? (
+                    <span lang="en">{message}</span>
+                  ) : (
+                    <span className="look">{message}</span>
+                  )}
+                </li>
+              ))}
+            </ul>
+          </div>
+        </section>
+      </div>
+    </main>
+  );
+}
+
+/** Offers to add the actions that the user performed in the draft's run to the draft. */
+function RunActionsNotice({ draft }: { readonly draft: Draft }) {
+  const labels = useBuilderTexts();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const lastRun = useDrafts((state) => state.lastRun);
+  if (lastRun?.text !== draft.text || lastRun.input.actions.length === 0) return null;
+  const { input } = lastRun;
+  const addActionsToDraft = async () =>
+    saveDraft({ ...draft, text: await addRunToSource(draft.text, input, lang) });
+  return (
+    <p className="bd-note" role="status">
+      {labels.actionsInRun(input.actions.length)}{' '}
+      <button type="button" className="link" onClick={() => void addActionsToDraft()}>
+        {labels.addActionsToDraft}
+      </button>
+    </p>
+  );
+}
+
+/** Returns the latest non-null value for this draft. */
+function useLastNonNull<T>(name: string, value: T | null): T | null {
+  const [last, setLast] = useState({ name, value });
+  if (last.name !== name || (value !== null && value !== last.value)) setLast({ name, value });
+  return value ?? (last.name === name ? last.value : null);
+}
+
+/** The scenario parser's size limit. */
+const MAX_FILE_BYTES = 2 * 1024 * 1024;
+
+/** The draft's name and save status, with buttons to download, link and run it. */
+function DraftBar({ draft, onRun }: { readonly draft: Draft; readonly onRun: () => void }) {
+  const { address } = useOrrery();
+  const labels = useBuilderTexts();
+  const { all, unsaved, deleted, skippedFiles } = useDrafts();
+  const [copied, copy] = useCopy();
+  const [link, setLink] = useState({ of: '', url: '' });
+  const [unreadableFile, setUnreadableFile] = useState('');
+  const url = link.of === draft.text ? link.url : '';
+  const reach = getLinkReach(url.length);
+  const [needsManualCopy, setNeedsManualCopy] = useState(false);
+  useEffect(() => {
+    if (copied !== 'idle') setNeedsManualCopy(copied === 'failed');
+  }, [copied]);
+
+  async function copyLink(): Promise<void> {
+    const { text } = draft;
+    const newUrl = await address.toUrl({ route: { kind: 'build', text }, view: {} });
+    setLink({ of: text, url: newUrl });
+    if (getLinkReach(newUrl.length) !== 'fileOnly') copy(newUrl);
+  }
+
+  async function openFile(file: File): Promise<void> {
+    const text = file.size > MAX_FILE_BYTES ? null : await file.text().catch(() => null);
+    const isText = text !== null && !text.includes('\0');
+    setUnreadableFile(isText ? '' : file.name);
+    if (isText && isManifestText(text)) await addManifests([file]);
+    else if (isText) importDraft({ name: file.name.replace(/(?<=.)\.\w+$/, ''), text });
+  }
+
+  return (
+    <>
+      <div className="bd-bar">
+        <label className="bd-name">
+          <span className="unseen">{labels.draft}</span>
+          <input
+            key={draft.name}
+            type="text"
+            maxLength={63}
+            spellCheck={false}
+            defaultValue={draft.name}
+            onBlur={({ target }) => {
+              renameDraft(target.value.trim());
+              target.value = draft.name;
+            }}
+            onKeyDown={({ key, currentTarget }) => key === 'Enter' && currentTarget.blur()}
+          />
+        </label>
+        <DraftMenu draft={draft} onFile={(file) => void openFile(file)} />
+        <p className="look" role="status">
+          {!unsaved.includes(draft.name) && (all.has(draft.name) ? labels.saved : labels.untouched)}
+          {deleted !== null && (
+            <>
+              {' · '}
+              {labels.deleted(deleted.name)}{' '}
+              <button type="button" className="link" onClick={restoreDeletedDraft}>
+                {labels.restore}
+              </button>
+            </>
+          )}
+        </p>
+        <button
+          type="button"
+          className="btn"
+          onClick={() => saveFile(`${draft.name}.yaml`, draft.text, 'application/yaml')}
+        >
+          {labels.download}
+        </button>
+        <button type="button" className="btn" aria-live="polite" onClick={() => void copyLink()}>
+          {copied === 'copied' ? labels.copied : labels.copyLink}
+        </button>
+        <button type="button" className="btn primary" onClick={onRun}>
+          {labels.run}
+        </button>
+      </div>
+      {skippedFiles.length > 0 && (
+        <p className="bd-note" role="status">
+          {labels.skippedFiles(skippedFiles.slice(0, 5).join(', '))}
+        </p>
+      )}
+      <div className="bd-alerts" role="alert">
+        {unsaved.length > 0 && <p>{labels.unsaved(unsaved.join(', '))}</p>}
+        {unreadableFile !== '' && <p>{labels.unreadable(unreadableFile)}</p>}
+        {reach !== 'everywhere' && <p>{reach === 'fileOnly' ? labels.tooLong : labels.longLink}</p>}
+        {needsManualCopy && url !== '' && (
+          <p>
+            {labels.failed}
+            <input
+              readOnly
+              className="mono"
+              aria-label={labels.link}
+              value={url}
+              onFocus={({ target }) => target.select()}
+            />
+          </p>
+        )}
+      </div>
+    </>
+  );
+}
+
+function ManifestsMenu() {
+  const labels = useBuilderTexts();
+  const [isOpen, setOpen] = useState(false);
+  function choose(isFolder: boolean): void {
+    const fileInput = Object.assign(document.createElement('input'), {
+      type: 'file',
+      multiple: true,
+      accept: '.yaml,.yml,.json',
+      webkitdirectory: isFolder,
+      onchange: () => void addManifests([...(fileInput.files ?? [])]),
+    }) as HTMLInputElement;
+    fileInput.click();
+    setOpen(false);
+  }
+  return (
+    <Menu
+      label={labels.addManifests}
+      title={labels.manifestsTitle}
+      isOpen={isOpen}
+      onOpen={setOpen}
+    >
+      <div className="menu-list">
+        <button type="button" onClick={() => choose(false)}>
+          {labels.files}
+        </button>
+        <button type="button" onClick={() => choose(true)}>
+          {labels.folder}
+        </button>
+      </div>
+    </Menu>
+  );
+}
+
+/** Copies a bundled scenario into a new draft. */
+function StartFrom({ onChosen }: { readonly onChosen: () => void }) {
+  const { library } = useOrrery();
+  const labels = useBuilderTexts();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const [entries, setEntries] = useState<readonly CatalogEntry[]>([]);
+  useEffect(() => void library.list().then(setEntries), [library]);
+  async function fork(name: string): Promise<void> {
+    const text = await library.text(name);
+    if (text !== null) importDraft({ name, text });
+    onChosen();
+  }
+  return (
+    <select
+      aria-label={labels.startFrom}
+      value=""
+      onChange={({ target }) => void fork(target.value)}
+    >
+      <option value="" disabled>
+        {labels.startFrom}
+      </option>
+      {entries.map(({ id, title }) => (
+        <option key={id} value={id}>
+          {title[lang]}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+function DraftMenu({
+  draft,
+  onFile,
+}: {
+  readonly draft: Draft;
+  readonly onFile: (file: File) => void;
+}) {
+  const labels = useBuilderTexts();
+  const all = useDrafts((state) => state.all);
+  const [isOpen, setOpen] = useState(false);
+  const fileInput = useRef<HTMLInputElement>(null);
+  const renderItem = (text: string, onSelect: () => void, isPressed?: boolean) => (
+    <button
+      key={text}
+      type="button"
+      aria-pressed={isPressed}
+      onClick={({ currentTarget }) => {
+        currentTarget.closest('details')?.querySelector('summary')?.focus();
+        setOpen(false);
+        onSelect();
+      }}
+    >
+      {text}
+    </button>
+  );
+  return (
+    <>
+      <Menu label={labels.drafts} title={labels.draftsTitle} isOpen={isOpen} onOpen={setOpen}>
+        {all.size > 0 && (
+          <div className="menu-list">
+            {[...all.keys()]
+              .sort()
+              .map((name) => renderItem(name, () => openDraft(name), name === draft.name))}
+          </div>
+        )}
+        <div className="menu-list">
+          {renderItem(labels.newDraft, () => createBlankDraft(labels.blank))}
+          {renderItem(labels.newLesson, () =>
+            saveDraftCopy({ name: 'my-lesson', text: labels.template }),
+          )}
+          <StartFrom onChosen={() => setOpen(false)} />
+          {renderItem(labels.duplicate, () => saveDraftCopy(draft))}
+          {renderItem(labels.openFile, () => fileInput.current?.click())}
+          {all.has(draft.name) && renderItem(labels.remove, () => deleteOpenDraft(labels.blank))}
+        </div>
+      </Menu>
+      <input
+        ref={fileInput}
+        hidden
+        type="file"
+        accept=".yaml,.yml,.json,.txt"
+        onChange={({ target }) => {
+          const file = target.files?.[0];
+          if (file !== undefined) onFile(file);
+          // Reset the input so that the same file can be chosen again.
+          target.value = '';
+        }}
+      />
+    </>
+  );
+}

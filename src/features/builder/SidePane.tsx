@@ -1,0 +1,101 @@
+/** The builder's side pane and the lesson preview in it. */
+
+import './sidePane.css';
+import { type ReactNode, useState } from 'react';
+import { useStore } from 'zustand';
+import { lazyComponent } from '../../hooks/lazyModule';
+import { OrreryContext } from '../../hooks/useOrrery';
+import { useSize } from '../../hooks/useSize';
+import type { Scenario } from '../../scenario/types';
+import { hasScenes } from '../../store/lessonSteps';
+import { useBuilderTexts } from './builderTexts';
+import type { Preview } from './preview';
+
+const Lesson = lazyComponent(async () => ({
+  default: (await import('../lesson/LessonPage')).LessonPage,
+}));
+const Guide = lazyComponent(() => import('./Guide'));
+
+const PANES = ['lesson', 'cluster', 'guide'] as const;
+type Pane = (typeof PANES)[number];
+
+interface Props {
+  /** Identifies the open draft. Opening another draft resets the pane. */
+  readonly draftKey: number;
+  readonly hasLesson: boolean;
+  /** The text has errors, so the preview shows its last valid version. */
+  readonly isStale: boolean;
+  readonly lesson: ReactNode;
+  readonly cluster: ReactNode;
+}
+
+/** The pane next to the editor: the running lesson, the cluster form, or the guide. */
+export function SidePane({ draftKey, hasLesson, isStale, lesson, cluster }: Props) {
+  const labels = useBuilderTexts();
+  const [chosen, choose] = useState<{ readonly turn: number; readonly pane: Pane } | null>(null);
+  const panes = PANES.filter((candidate) => hasLesson || candidate !== 'lesson');
+  const pane =
+    panes.find((candidate) => chosen?.turn === draftKey && candidate === chosen.pane) ?? panes[0];
+  return (
+    <section className="bd-beside" aria-label={labels.panes}>
+      <header>
+        {panes.map((candidate) => (
+          <button
+            key={candidate}
+            type="button"
+            className="quiet"
+            aria-pressed={candidate === pane}
+            onClick={() => choose({ turn: draftKey, pane: candidate })}
+          >
+            {labels.pane[candidate]}
+          </button>
+        ))}
+        {pane === 'lesson' && isStale && <p className="look">{labels.lastValid}</p>}
+      </header>
+      {pane === 'lesson' && lesson}
+      {pane === 'cluster' && cluster}
+      {pane === 'guide' && <Guide onOpened={() => choose(null)} />}
+    </section>
+  );
+}
+
+/**
+ * The minimum size for a lesson with its options beside the figure. In less space it is scaled
+ * down.
+ */
+const MIN_LESSON_SIZE = { width: 760, height: 592 };
+/** Narrower windows use the phone layout. */
+const PHONE_MAX_WIDTH = 640;
+
+/** Renders the real lesson page inside a box. */
+export function LessonBox({
+  preview,
+  scenario,
+}: {
+  readonly preview: Preview | null;
+  readonly scenario: Scenario | null;
+}) {
+  const labels = useBuilderTexts();
+  if (scenario === null || preview === null) return <p className="bd-empty">{labels.nothingYet}</p>;
+  if (!hasScenes(scenario)) return <p className="bd-empty">{labels.noFigure}</p>;
+  return <RunningLesson preview={preview} />;
+}
+
+function RunningLesson({ preview: { orrery } }: { readonly preview: Preview }) {
+  const [containerRef, size] = useSize<HTMLDivElement>();
+  const isLoaded = useStore(orrery.store, ({ place }) => place.page !== 'opening');
+  const zoom =
+    size === null || window.innerWidth < PHONE_MAX_WIDTH
+      ? 1
+      : Math.min(1, size.width / MIN_LESSON_SIZE.width, size.height / MIN_LESSON_SIZE.height);
+  return (
+    <div ref={containerRef} className="bd-lesson">
+      <div
+        ref={(element) => void Object.assign(orrery.box ?? {}, { current: element })}
+        style={{ zoom }}
+      >
+        <OrreryContext value={orrery}>{isLoaded && size !== null && <Lesson />}</OrreryContext>
+      </div>
+    </div>
+  );
+}

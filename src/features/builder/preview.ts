@@ -1,0 +1,278 @@
+import { createRef, useEffect, useMemo, useRef, useState } from 'react';
+import { type Orrery, useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import type { Lang } from '../../i18n/text';
+import type { QuestionAnswer } from '../../player/types';
+import { createPlayer } from '../../player/workerPlayer';
+import type { LinkViewState } from '../../protocols/link/link';
+import { createFinding, type Finding } from '../../scenario/findings';
+import type { Bilingual, LessonQuestion, Scenario } from '../../scenario/types';
+import { parseGoal, SearchRequestError } from '../../search/grammar';
+import { changeView, createOrreryStore, type State } from '../../store/store';
+import { collectDocumentWarnings, collectRunWarnings } from '../notices/collectWarnings';
+import { browserClock } from '../playback/drawingLoop';
+import { createSession } from '../playback/session';
+import { buildLink } from '../share/addressBar';
+import { resolveLink } from '../share/resolveLink';
+
+/**
+ * Previews a draft's lesson in its own store and session, so that the builder page keeps its URL
+ * and keyboard shortcuts.
+ */
+
+interface ParsedDraft {
+  readonly scenario: Scenario;
+  readonly document: object;
+}
+
+/** What playing the whole run revealed. */
+interface RunReport {
+  readonly warnings: readonly Finding[];
+  /** Each question's correct answer, as the `message` of a finding at its position. */
+  readonly answers: readonly Finding[];
+}
+
+export interface Preview {
+  readonly orrery: Orrery;
+  /**
+   * Replaces the previewed document, staying at the same step. Resolves to null if a newer document
+   * arrived before the run finished.
+   */
+  show(parsed: ParsedDraft): Promise<RunReport | null>;
+  /** Goes to the 0-based step being edited. Null leaves the lesson where it is. */
+  goTo(step: number | null): void;
+  close(): void;
+}
+
+function createPreview(page: Orrery): Preview {
+  const store = createOrreryStore();
+  const session = createSession({ store, createPlayer, clock: browserClock, onLessonStop() {} });
+  let latestTicket = 0;
+  /** May be a step that has been typed but is not in the run yet. */
+  let editedStep: number | null = null;
+
+  function showStep(scenario: Scenario, step: number, isReturn: boolean, route = getRoute()): void {
+    if (route === null) return;
+    const last = scenario.lesson.length - (scenario.closing === null ? 1 : 0);
+    const explicit = { lang: false, theme: false, rate: false };
+    const place = { page: 'lesson', route, explicit, notice: null } as const;
+    store.setState({
+      place: { ...place, step: Math.min(step, last), ...(isReturn && { isReturn }) },
+      selection: null,
+    });
+  }
+  function getRoute() {
+    const { place } = store.getState();
+    return place.page === 'lesson' ? place.route : null;
+  }
+  function getStep(): number | null {
+    const { place } = store.getState();
+    return place.page === 'lesson' ? place.step : null;
+  }
+  // Navigating in the preview itself overrides the step being edited.
+  store.subscribe(({ place, run }, before) => {
+    if (place !== before.place && run === before.run && getStep() !== editedStep) editedStep = null;
+  });
+
+  async function buildRunReport({ run, instant, playback, view }: State): Promise<RunReport> {
+    const failure = playback.state === 'broken' ? playback : instant.failure;
+    const setting = instant.failure?.excess?.setting?.path.split('.');
+    const remedy = setting ? 'make this time longer' : 'let the run be shorter, or do less in it';
+    if (failure !== null)
+      return {
+        warnings: [createFinding(setting ?? ['until'], failure.message, remedy)],
+        answers: [],
+      };
+    if (run === null) return EMPTY_REPORT;
+    const answers = run.input.scenario.lesson.map(async ({ ask: question }, step) => {
+      const answer = question && (await session.query('answer', { step }).catch(() => null));
+      return question && answer ? toAnswerFinding(step, question, answer, view.lang) : [];
+    });
+    return {
+      warnings: await collectRunWarnings(run, session.query, view.lang),
+      answers: (await Promise.all(answers)).flat(),
+    };
+  }
+
+  return {
+    orrery: { ...page, store, session, box: createRef() },
+    async show({ scenario, document }) {
+      const ticket = ++latestTicket;
+      const route = { kind: 'custom', document } as const;
+      const { opening } = await resolveLink(
+        { link: { route, view: {} }, problems: [] },
+        '',
+        page.library,
+      );
+      if (ticket !== latestTicket || opening === null) return null;
+      const step = getStep();
+      const { playback, instant, run } = store.getState();
+      // Replace a player that has crashed or grown too large.
+      if (playback.state === 'broken' || instant.failure !== null) session.close();
+      else if (
+        run?.isComplete &&
+        serializeWithoutText(run.input.scenario) === serializeWithoutText(scenario)
+      )
+        store.setState({ run: { ...run, input: opening.input }, guesses: {} });
+      if (store.getState().run?.input !== opening.input)
+        await session.open({ ...opening, beside: null, moment: 'start' });
+      if (ticket !== latestTicket) return null;
+      // After an edit, show the end of the step with its question instead of replaying the
+      // animation.
+      showStep(scenario, editedStep ?? step ?? 0, step !== null, route);
+      await session.computed();
+      const report = ticket === latestTicket ? await buildRunReport(store.getState()) : null;
+      return ticket === latestTicket ? report : null;
+    },
+    goTo(step) {
+      const scenario = store.getState().run?.input.scenario;
+      if (step !== null && scenario !== undefined && step !== getStep())
+        showStep(scenario, step, false);
+      editedStep = step;
+    },
+    close() {
+      latestTicket += 1;
+      session.close();
+      store.setState({ place: { page: 'opening' } });
+      editedStep = null;
+    },
+  };
+}
+
+/** Text changes do not affect the run, which takes seconds to recompute for a whole cluster. */
+function serializeWithoutText({
+  title,
+  summary,
+  question,
+  lesson,
+  closing,
+  ...rest
+}: Scenario): string {
+  const lessonJson = JSON.stringify([lesson, closing], (key, value) =>
+    key === 'en' || key === 'ko' ? '' : value,
+  );
+  return lessonJson + JSON.stringify(rest);
+}
+
+function toAnswerFinding(
+  step: number,
+  question: LessonQuestion,
+  answer: QuestionAnswer,
+  lang: Lang,
+): Finding {
+  const path = ['lesson', step, 'ask'];
+  const getOptionText = (option: number) =>
+    ('options' in question && question.options[option]?.text[lang]) || '';
+  switch (answer.kind) {
+    case 'choice':
+      return createFinding([...path, 'options', answer.option], getOptionText(answer.option), '');
+    case 'order':
+      return createFinding(path, answer.order.map(getOptionText).join(' → '), '');
+    case 'entity':
+      return createFinding(path, answer.entity, '');
+    case 'number':
+      return createFinding(path, `${answer.value} ${answer.unit}`, '');
+  }
+}
+
+const EMPTY_REPORT: RunReport = { warnings: [], answers: [] };
+/** Time without changes before the run is recomputed. */
+const DEBOUNCE_MS = 350;
+/** One preview per page, so that its worker is reused when the builder is reopened. */
+const previews = new WeakMap<Orrery, Preview>();
+
+/**
+ * Keeps a draft's lesson running. `draftKey` identifies the draft, and `parsed` is its last valid
+ * version. `onExplore` is called when the user switches to Explore, which does not fit in the
+ * preview box.
+ */
+export function usePreview(
+  draftKey: number,
+  parsed: ParsedDraft | null,
+  onExplore: (view: LinkViewState) => void,
+) {
+  const page = useOrrery();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const hasLesson = (parsed?.scenario.lesson.length ?? 0) > 0;
+  if (hasLesson && !previews.has(page)) previews.set(page, createPreview(page));
+  const preview = (hasLesson && previews.get(page)) || null;
+  // Comments and blank lines do not affect the run.
+  const documentJson = useMemo(() => JSON.stringify(parsed?.document), [parsed]);
+  const [lastResult, setLastResult] = useState({ documentJson: '', verdict: EMPTY_REPORT });
+  const latest = useRef({ read: parsed, onExplore });
+  latest.current = { read: parsed, onExplore };
+
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another draft begins at its first step
+  useEffect(() => {
+    if (preview === null) return;
+    const { store, session } = preview.orrery;
+    const copyViewSettings = ({ view }: State) => {
+      const { lang, theme, reducedMotion, bothLanguages, letterKeys } = view;
+      changeView(store, { lang, theme, reducedMotion, bothLanguages, letterKeys });
+    };
+    copyViewSettings(page.store.getState());
+    const cleanups = [
+      page.store.subscribe(copyViewSettings),
+      store.subscribe(async ({ place, view }, before) => {
+        if (view.lang !== page.store.getState().view.lang)
+          changeView(page.store, { lang: view.lang });
+        if (place.page !== 'stage' || before.place.page === 'stage') return;
+        await session.settled();
+        const link = await buildLink(store.getState());
+        // If the text is invalid, the builder stays open, so the preview returns to its lesson.
+        store.setState({ place: before.place });
+        latest.current.onExplore(link.view);
+      }),
+      preview.close,
+    ];
+    return () => {
+      for (const cleanup of cleanups) cleanup();
+    };
+  }, [preview, page, draftKey]);
+
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `said` stands for the document, and the verdict is in `lang`
+  useEffect(() => {
+    if (preview === null) return;
+    async function show(): Promise<void> {
+      const { read: latestDraft } = latest.current;
+      const report = latestDraft && (await preview?.show(latestDraft));
+      if (report) setLastResult({ documentJson, verdict: report });
+    }
+    const isFirst = preview.orrery.store.getState().run === null;
+    const timer = setTimeout(() => void show(), isFirst ? 0 : DEBOUNCE_MS);
+    return () => clearTimeout(timer);
+  }, [preview, documentJson, draftKey, lang]);
+
+  const isChecking = preview !== null && lastResult.documentJson !== documentJson;
+  const hasReport = preview !== null && !isChecking;
+  const doubts = useMemo(() => {
+    const all = hasReport
+      ? lastResult.verdict.warnings
+      : parsed
+        ? collectDocumentWarnings(parsed.scenario, lang)
+        : [];
+    // A run's assumptions are not problems of the document.
+    return [
+      ...all.filter((warning) => !('isAssumed' in warning)),
+      ...getSearchGoalWarnings(parsed?.scenario, lang),
+    ];
+  }, [hasReport, lastResult, parsed, lang]);
+  return {
+    preview,
+    doubts,
+    answers: (hasReport ? lastResult.verdict : EMPTY_REPORT).answers,
+    isTrying: isChecking,
+  };
+}
+
+/** The scenario parser accepts any goal sentence; only the search can validate it. */
+function getSearchGoalWarnings(scenario: Scenario | undefined, lang: keyof Bilingual): Finding[] {
+  const goal = scenario?.closing?.find?.goal;
+  try {
+    if (goal !== undefined) parseGoal(goal);
+    return [];
+  } catch (error) {
+    if (!(error instanceof SearchRequestError)) throw error;
+    const { problem, remedy } = error.refusal;
+    return [createFinding(['closing', 'find', 'goal'], problem[lang], remedy[lang])];
+  }
+}

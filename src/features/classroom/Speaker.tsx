@@ -1,0 +1,285 @@
+import './speaker.css';
+import { type MouseEvent, type RefObject, useEffect, useMemo, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useSize } from '../../hooks/useSize';
+import { chooseVariant, renderNarration } from '../../player/narration';
+import { findFigure } from '../../scenario/figures';
+import { changeView } from '../../store/store';
+import { Controls } from '../lesson/Controls';
+import { LessonFigure } from '../lesson/LessonFigure';
+import { useLessonPlayback, useNextLesson } from '../lesson/LessonPage';
+import {
+  LessonContext,
+  useActiveQuestion,
+  useLessonContext,
+  useLessonPlaybackState,
+} from '../lesson/lessonContext';
+import { layoutLessonAreas } from '../lesson/lessonLayout';
+import { createLessonPlayback } from '../lesson/lessonPlayback';
+import { lessonTexts } from '../lesson/lessonTexts';
+import { Sentence } from '../lesson/Sentence';
+import { useLessonKeys } from '../lesson/useLessonKeys';
+import { browserClock } from '../playback/drawingLoop';
+import { switchToLesson } from '../playback/switchMode';
+import { useClassTexts } from './classTexts';
+import { buildPageUrl, type Room } from './room';
+import { formatMinutesSeconds, Notes, useNow, Votes } from './SpeakerNotes';
+import { accessTabStorage } from './tabStorage';
+
+/**
+ * The speaker view. It mirrors the projector by loading the page again in an iframe of the
+ * projector's size.
+ */
+export default function Speaker({ room }: { readonly room: Room }) {
+  const labels = useClassTexts();
+  const page = useOrreryState(({ place }) => place.page);
+  const frame = useRef<HTMLIFrameElement>(null);
+  return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: it only takes the focus away, so that Space never repeats a button
+    <div className="speaker" data-shows={page} onMouseDown={keepFocusAway}>
+      <SpeakerHeader room={room} />
+      <section className="speaker-wall">
+        <h2>{labels.classSees}</h2>
+        <ProjectorMirror room={room} frame={frame} />
+      </section>
+      {page === 'lesson' && <LessonControls room={room} frame={frame} />}
+      {page === 'stage' && <ExploreControls />}
+    </div>
+  );
+}
+
+function keepFocusAway(event: MouseEvent): void {
+  if (!(event.target instanceof Element) || event.target.closest('button') === null) return;
+  event.preventDefault();
+  if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
+}
+
+function SpeakerHeader({ room }: { readonly room: Room }) {
+  const labels = useClassTexts();
+  const { store } = useOrrery();
+  const wall = useStore(room.state, (state) => state.projector);
+  const isGarbled = useStore(room.state, (state) => state.isGarbled);
+  const title = useOrreryState(({ run, view }) => run?.input.scenario.title[view.lang]);
+  const isBlack = useOrreryState(({ view }) => view.isBlack);
+  const step = useOrreryState(({ place }) => (place.page === 'lesson' ? place.step : -1));
+  const now = useNow();
+  const [startedAt, setStartedAt] = useState(() =>
+    Number(accessTabStorage('began') ?? accessTabStorage('began', `${Date.now()}`)),
+  );
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another step begins
+  const stepStartedAt = useMemo(() => Date.now(), [step, title]);
+  const [plannedMinutes, setPlannedMinutes] = useState(accessTabStorage('planned') ?? '45');
+  const projectorStatus =
+    wall === null ? labels.projectorClosed : isBlack ? labels.isBlack : labels.projectorConnected;
+  return (
+    <header>
+      <h1>{title ?? labels.speaker}</h1>
+      <p role="status" data-line={wall === null || isBlack || isGarbled ? 'lost' : 'connected'}>
+        {isGarbled ? labels.garbled : projectorStatus}
+      </p>
+      {wall !== null && (
+        <button
+          type="button"
+          className="link"
+          onClick={() => changeView(store, { classroom: 'class' })}
+        >
+          {wall.line === null
+            ? labels.class
+            : wall.line === 'connected'
+              ? labels.following(wall.tally?.present ?? 0)
+              : labels.noConnection}
+        </button>
+      )}
+      <span className="step">{labels.thisStep(formatMinutesSeconds(now - stepStartedAt))}</span>
+      <button
+        type="button"
+        className="clock"
+        data-over={Number(plannedMinutes) > 0 && now - startedAt > Number(plannedMinutes) * 60_000}
+        title={labels.restart}
+        onClick={() => setStartedAt(Number(accessTabStorage('began', `${Date.now()}`)))}
+      >
+        {formatMinutesSeconds(now - startedAt)} <span className="unseen">{labels.restart}</span>
+      </button>
+      <label>
+        {labels.of}
+        <input
+          inputMode="numeric"
+          maxLength={3}
+          value={plannedMinutes}
+          onChange={({ target }) =>
+            setPlannedMinutes(accessTabStorage('planned', target.value.replace(/\D/g, '')) ?? '')
+          }
+          onKeyDown={({ key, currentTarget }) =>
+            /^(?:Enter|Page)/.test(key) && currentTarget.blur()
+          }
+        />
+        {labels.minutes}
+      </label>
+    </header>
+  );
+}
+
+interface ProjectorFrameProps {
+  readonly room: Room;
+  readonly frame: RefObject<HTMLIFrameElement | null>;
+}
+
+const DEFAULT_PROJECTOR_SIZE = { width: 1_280, height: 720 };
+
+function ProjectorMirror({ room, frame }: ProjectorFrameProps) {
+  const labels = useClassTexts();
+  const { width, height } =
+    useStore(room.state, (state) => state.projector) ?? DEFAULT_PROJECTOR_SIZE;
+  const [box, size] = useSize<HTMLDivElement>();
+  const [address] = useState(
+    () => `${buildPageUrl({ mode: 'mirror', room: room.joinWindows() })}${location.hash}`,
+  );
+  const scale = Math.min(1, (size?.width ?? 0) / width, (size?.height ?? 0) / height);
+  return (
+    <div ref={box}>
+      <div style={{ width: width * scale, height: height * scale }}>
+        <iframe
+          ref={frame}
+          title={labels.classSees}
+          src={address}
+          style={{ width, height, scale }}
+        />
+      </div>
+    </div>
+  );
+}
+
+function LessonControls({ room, frame }: ProjectorFrameProps) {
+  const next = useNextLesson();
+  const lang = useOrreryState(({ view }) => view.lang);
+  // Take the keyboard focus back after Explore, which is operated inside the iframe.
+  useEffect(() => {
+    frame.current?.blur();
+    window.focus();
+  }, [frame]);
+  return (
+    <LessonContext value={useLessonPlayback(next)}>
+      <LessonKeys />
+      <NextStepPreview nextLesson={next?.title[lang] ?? null} />
+      <main className="speaker-side" id="stage">
+        <Notes />
+        <Votes room={room} frame={frame} />
+      </main>
+      <Controls />
+    </LessonContext>
+  );
+}
+
+/** The lesson's shortcuts, except that digits count raised hands here. */
+function LessonKeys() {
+  useLessonKeys();
+  return null;
+}
+
+/** The size of a lesson's figure on a desktop. */
+const FIGURE_SIZE = { width: 1_200, height: 620 };
+
+/** Shows the final state of the next step. */
+function NextStepPreview({ nextLesson }: { readonly nextLesson: string | null }) {
+  const labels = useClassTexts();
+  const { store, session } = useOrrery();
+  const { lessonNavigation } = useLessonContext();
+  const input = useOrreryState(({ run }) => run?.input);
+  const lang = useOrreryState(({ view }) => view.lang);
+  const lessonLabels = lessonTexts[lang];
+  const step = useLessonPlaybackState((screen) => screen.step) + 1;
+  const facts =
+    useOrreryState(({ run }) => run?.lesson.steps[step]?.facts ?? run?.lesson.closing) ?? {};
+  const isAsking = useActiveQuestion()?.state === 'open';
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `input` stands for the run that is asked.
+  const previewContext = useMemo(
+    () => ({
+      lessonNavigation,
+      lessonPlayback: createLessonPlayback({
+        store,
+        scene: (step) => session.query('scene', { step }),
+        clock: browserClock,
+      }),
+    }),
+    [lessonNavigation, store, session, input],
+  );
+  useEffect(() => {
+    if (step > 0) previewContext.lessonPlayback.showStep(step, 'ended');
+    return previewContext.lessonPlayback.close;
+  }, [previewContext, step]);
+  if (input === undefined || step === 0) return null;
+  const { lesson, closing, figure } = input.scenario;
+  const isPastEnd = step >= lesson.length + (closing === null ? 0 : 1);
+  const nextStep = lesson[step];
+  const texts = (
+    nextStep ? [chooseVariant(nextStep, facts)?.text, nextStep.ask?.question] : [closing?.takeaway]
+  ).filter((text) => text !== undefined);
+  const { bounds } = layoutLessonAreas(
+    FIGURE_SIZE,
+    findFigure(figure ?? '')?.choicesPlacement ?? 'beside',
+  );
+  return (
+    <section className="speaker-next">
+      <h2>
+        {labels.nextShows(
+          isAsking ? lessonLabels.showMe : isPastEnd ? lessonLabels.nextLesson : lessonLabels.next,
+        )}
+      </h2>
+      {isPastEnd ? (
+        <p>{closing === null ? labels.lastStep : (nextLesson ?? lessonLabels.lessons)}</p>
+      ) : (
+        <LessonContext value={previewContext}>
+          <div className="small" inert>
+            <div className="lesson-stage" style={FIGURE_SIZE}>
+              <LessonFigure size={FIGURE_SIZE} room={bounds} still={null} />
+            </div>
+          </div>
+          <div>
+            {texts.map((text) => (
+              <Sentence
+                key={text.en}
+                segments={renderNarration(text[lang], facts, lang)}
+                lang={lang}
+              />
+            ))}
+          </div>
+        </LessonContext>
+      )}
+    </section>
+  );
+}
+
+/** In Explore the presenter works directly in the iframe. */
+function ExploreControls() {
+  const labels = useClassTexts();
+  const { store, session } = useOrrery();
+  const lessonLabels = lessonTexts[useOrreryState(({ view }) => view.lang)];
+  const hasLesson = useOrreryState(({ run }) => run?.input.scenario.figure != null);
+  const isPlaying = useOrreryState(({ playback }) => playback.state === 'playing');
+  return (
+    <footer className="control">
+      <p>{labels.workInFrame}</p>
+      <div className="steps">
+        {hasLesson && (
+          <button
+            type="button"
+            className="btn wide"
+            onClick={() => void switchToLesson(store, session)}
+          >
+            {labels.toLesson}
+          </button>
+        )}
+        <button type="button" className="btn back" onClick={session.previousLessonStep}>
+          {lessonLabels.back}
+        </button>
+        <button type="button" className="btn again" onClick={session.toggle}>
+          {isPlaying ? lessonLabels.pause : lessonLabels.play}
+        </button>
+        <button type="button" className="btn next" onClick={session.nextLessonStep}>
+          {lessonLabels.next}
+        </button>
+      </div>
+    </footer>
+  );
+}

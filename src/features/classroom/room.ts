@@ -1,0 +1,329 @@
+import { createStore } from 'zustand/vanilla';
+import { lazyImport } from '../../hooks/lazyModule';
+import type { Orrery } from '../../hooks/useOrrery';
+import type { FollowState, PresenterState, Tally } from '../../protocols/classroom/classProtocol';
+import type { AppLocation } from '../../store/place';
+import { changeView } from '../../store/store';
+import type { BrokerCommand, BrokerEvent } from './brokerWorker';
+import threadUrl from './brokerWorker?worker&url';
+import {
+  createMirror,
+  NO_RUN_LINK,
+  publishSharedState,
+  type SharedWindowState,
+  type StatePublisher,
+} from './stateSync';
+import { accessTabStorage } from './tabStorage';
+import { type ProjectorState, parseWindowMessage, type WindowMessage } from './windowMessages';
+
+/** Synchronizes this window with the presenter's other windows and with the phones of a class. */
+
+export interface RoomState {
+  /** The projector window's last reported state, or null if there is none. */
+  readonly projector: ProjectorState | null;
+  /** The last message on some topic from another presenter window could not be parsed. */
+  readonly isGarbled: boolean;
+  /** The first vote on a question, or the second vote after discussion. */
+  readonly round: 1 | 2;
+  /** The connection state of the class that this window leads or follows. */
+  readonly connection: FollowState | null;
+  readonly joinLink: string;
+  readonly tally: Tally;
+  /** This follower has stopped following and navigates independently. */
+  readonly isDetached: boolean;
+  /** The presenter is showing a run. */
+  readonly hasBegun: boolean;
+}
+
+export interface ClassConfig {
+  readonly broker: string;
+  /** The page's URL for phones, if it differs from this window's. */
+  readonly page?: string | undefined;
+  /** The secret of an existing room to lead. */
+  readonly secret?: string | undefined;
+}
+
+/** A change within this time after user input is attributed to the user. */
+const USER_INPUT_WINDOW_MS = 2_000;
+
+const EMPTY_TALLY: Tally = { present: 0, polls: {} };
+
+lazyImport(() => fetch(threadUrl).then((response) => response.blob()));
+
+function getOrCreateTabId(name: string): string {
+  return (
+    accessTabStorage(name) ??
+    accessTabStorage(name, crypto.getRandomValues(new Uint32Array(2)).join('-')) ??
+    ''
+  );
+}
+
+/** Returns the page's URL with the given query parameters, which survive hash navigation. */
+export function buildPageUrl(parameters: Record<string, string>, page = location.href): string {
+  const query = new URLSearchParams(parameters)
+    .toString()
+    .replace(/%(?:2F|3A)/g, decodeURIComponent);
+  return `${page.replace(/[?#].*/s, '')}${query === '' ? '' : '?'}${query}`;
+}
+
+/**
+ * Resolves a broker address; a path refers to the page's own server. Returns null if it is invalid.
+ */
+export function parseBrokerUrl(address: string): URL | null {
+  const isAddress = /^(?:wss?:\/\/|\/(?!\/))/i.test(address);
+  const base = location.href.replace(/^http/, 'ws');
+  return isAddress && URL.canParse(address, base) ? new URL(address, base) : null;
+}
+
+export type Room = ReturnType<typeof createRoom>;
+
+export function createRoom(orrery: Orrery) {
+  const { store } = orrery;
+  const { role } = store.getState().view;
+  const params = new URLSearchParams(location.search);
+  const state = createStore<RoomState>()(() => ({
+    projector: null,
+    isGarbled: false,
+    round: 1,
+    connection: null,
+    joinLink: '',
+    tally: EMPTY_TALLY,
+    isDetached: false,
+    hasBegun: false,
+  }));
+  const mirror = createMirror(orrery);
+  const round = () => state.getState().round;
+  let channel: BroadcastChannel | null = null;
+  let worker: Worker | null = null;
+  /** Only the window used last publishes its state; otherwise windows would echo each other. */
+  let windowPublisher: StatePublisher | null = null;
+  let classPublisher: StatePublisher | null = null;
+  let latestMessage: Extract<WindowMessage, { type: 'shown' }> | null = null;
+  let receivedState: PresenterState | null = null;
+  /** Topics whose last message could not be parsed. */
+  const unreadableTopics = new Set<string>();
+  const post = (message: WindowMessage) => channel?.postMessage(message);
+  const postToWorker = (command: BrokerCommand) => worker?.postMessage(command);
+
+  function takeControl(): void {
+    if (windowPublisher !== null || (latestMessage === null && role !== 'own')) return;
+    mirror.cancel();
+    // The initial state came from the other windows and may be stale, so do not send it back.
+    let isEcho = latestMessage !== null;
+    windowPublisher = publishSharedState(orrery, { round }, (shown) => {
+      if (isEcho && isSameState(shown, latestMessage?.shown)) return;
+      isEcho = false;
+      const isOtherQuestion = shown.poll.slice(1) !== latestMessage?.shown.poll.slice(1);
+      if (isOtherQuestion && round() === 2) return setRound(1);
+      latestMessage = { type: 'shown', shown, lang: store.getState().view.lang, round: round() };
+      post(latestMessage);
+    });
+  }
+
+  function applyLatestMessage(): void {
+    if (latestMessage === null) return;
+    const { lang, theme } = store.getState().view;
+    const targetTheme = role === 'mirror' ? (state.getState().projector?.theme ?? theme) : theme;
+    void mirror.show(latestMessage.shown, {
+      ...(latestMessage.lang !== lang && { lang: latestMessage.lang }),
+      ...(targetTheme !== theme && { theme: targetTheme }),
+    });
+  }
+
+  function postProjectorState(): void {
+    const { connection, tally } = state.getState();
+    const size = { width: innerWidth, height: innerHeight, theme: store.getState().view.theme };
+    if (role === 'own')
+      post({ type: 'wall', wall: { ...size, line: connection, tally: connection && tally } });
+  }
+
+  function onMessage({ data }: MessageEvent<unknown>): void {
+    const message = parseWindowMessage(data);
+    // Track each topic separately, or a good message on the other topic would make the notice
+    // flicker.
+    if (message === null) unreadableTopics.add(Object(data).type === 'wall' ? 'wall' : 'shown');
+    else if (message.type === 'gone') unreadableTopics.clear();
+    else unreadableTopics.delete(message.type);
+    if (unreadableTopics.size > 0 !== state.getState().isGarbled)
+      state.setState({ isGarbled: unreadableTopics.size > 0 });
+    switch (message?.type) {
+      case 'hello':
+        postProjectorState();
+        windowPublisher?.republish();
+        if (latestMessage !== null) post(latestMessage);
+        break;
+      case 'gone':
+        state.setState({ projector: null });
+        break;
+      case 'class':
+        if (role === 'own') changeView(store, { classroom: 'class' });
+        break;
+      case 'wall':
+        state.setState({ projector: message.wall });
+        if (role !== 'mirror' || message.wall.theme === store.getState().view.theme) break;
+        mirror.cancel();
+        applyLatestMessage();
+        break;
+      case 'shown':
+        if (message.shown.cue < (latestMessage?.shown.cue ?? 0)) break;
+        windowPublisher?.stop();
+        windowPublisher = null;
+        latestMessage = message;
+        state.setState({ round: message.round });
+        applyLatestMessage();
+    }
+  }
+
+  /** Joins the channel between the presenter's windows and returns its name. */
+  function joinWindows(): string {
+    const name = role === 'own' ? getOrCreateTabId('windows') : (params.get('room') ?? '');
+    if (channel !== null) return name;
+    channel = new BroadcastChannel(`orrery:${name}`);
+    channel.onmessage = onMessage;
+    channel.onmessageerror = onMessage;
+    for (const type of ['keydown', 'pointerdown', 'hashchange'])
+      addEventListener(type, takeControl, { capture: true });
+    if (role !== 'own') post({ type: 'hello' });
+    else {
+      addEventListener('resize', postProjectorState);
+      addEventListener('pagehide', () => post({ type: 'gone' }));
+      addEventListener('pageshow', postProjectorState);
+      store.subscribe(
+        (current, before) => current.view.theme !== before.view.theme && postProjectorState(),
+      );
+      state.subscribe(postProjectorState);
+      postProjectorState();
+      takeControl();
+    }
+    return name;
+  }
+
+  function setRound(to: RoomState['round']): void {
+    state.setState({ round: to });
+    windowPublisher?.republish();
+  }
+
+  function startWorker(onWorkerEvent: (workerEvent: BrokerEvent) => void): void {
+    postToWorker({ type: 'end' });
+    const newWorker = new Worker(threadUrl, { type: 'module', name: 'orrery-class' });
+    worker = newWorker;
+    state.setState({ connection: 'connecting', tally: EMPTY_TALLY });
+    newWorker.onerror = () => state.setState({ connection: 'lost' });
+    newWorker.onmessage = ({ data: workerEvent }: MessageEvent<BrokerEvent>) => {
+      if (worker !== newWorker) return;
+      if (workerEvent.type === 'line') state.setState({ connection: workerEvent.state });
+      else onWorkerEvent(workerEvent);
+    };
+  }
+
+  function end(): void {
+    postToWorker({ type: 'end' });
+    worker = null;
+    classPublisher?.stop();
+    accessTabStorage('led', null);
+    state.setState({ connection: null, joinLink: '', tally: EMPTY_TALLY });
+  }
+
+  function lead(config: ClassConfig): void {
+    const { broker, page, secret = null } = config;
+    startWorker((workerEvent) => {
+      if (workerEvent.type === 'tally') state.setState({ tally: workerEvent.tally });
+      if (workerEvent.type !== 'room') return;
+      accessTabStorage('led', JSON.stringify({ ...config, secret: workerEvent.secret }));
+      state.setState({ joinLink: buildPageUrl({ follow: broker, room: workerEvent.room }, page) });
+    });
+    changeView(store, { pageForAll: page ?? '' });
+    postToWorker({ type: 'lead', broker: String(parseBrokerUrl(broker)), secret });
+    classPublisher?.stop();
+    classPublisher = publishSharedState(
+      orrery,
+      { round, addsFingerprint: true },
+      ({ guesses: _guesses, view: _view, ...showing }) => postToWorker({ type: 'show', showing }),
+    );
+  }
+
+  function follow(broker: URL): void {
+    startWorker((workerEvent) => {
+      if (workerEvent.type !== 'show' || workerEvent.showing.link === NO_RUN_LINK) return;
+      clearFirstRoundGuess(workerEvent.showing);
+      receivedState = workerEvent.showing;
+      state.setState({ hasBegun: true });
+      if (!state.getState().isDetached) void mirror.show(receivedState);
+    });
+    const room = params.get('room') ?? '';
+    postToWorker({
+      type: 'follow',
+      broker: String(broker),
+      room,
+      voter: getOrCreateTabId('voter'),
+    });
+    let touchedAt = Number.NEGATIVE_INFINITY;
+    const onTouch = () => {
+      touchedAt = performance.now();
+    };
+    for (const type of ['keydown', 'pointerdown', 'click', 'hashchange'])
+      addEventListener(type, onTouch, true);
+    store.subscribe(({ guesses, place, playback }, before) => {
+      if (receivedState === null || state.getState().isDetached) return;
+      const step = Number(receivedState.poll.split('/')[1]);
+      const ownGuess = guesses[step];
+      if (
+        ownGuess?.state === 'guessed' &&
+        ownGuess !== before.guesses[step] &&
+        !receivedState.passed.includes(step)
+      )
+        postToWorker({
+          type: 'vote',
+          poll: receivedState.poll,
+          choice: JSON.stringify(ownGuess.guess),
+        });
+      // A student who changes step or seeks is not pulled back.
+      const hasMoved =
+        getPosition(place) !== getPosition(before.place) ||
+        (playback.state === 'seeking' && before.playback.state !== 'seeking');
+      if (hasMoved && !mirror.isBusy() && performance.now() - touchedAt < USER_INPUT_WINDOW_MS)
+        setDetached(true);
+    });
+  }
+
+  /** The second round of voting starts without the first round's guess. */
+  function clearFirstRoundGuess({ poll }: PresenterState): void {
+    if (!poll.startsWith('2') || receivedState?.poll !== `1${poll.slice(1)}`) return;
+    const { [Number(poll.split('/')[1])]: _gone, ...guesses } = store.getState().guesses;
+    store.setState({ guesses });
+  }
+
+  function setDetached(isAlone: boolean): void {
+    if (isAlone === state.getState().isDetached) return;
+    state.setState({ isDetached: isAlone });
+    changeView(store, { isLed: !isAlone });
+    mirror.cancel();
+    if (!isAlone && receivedState !== null) void mirror.show(receivedState);
+  }
+
+  state.subscribe(
+    (current, before) => current.round !== before.round && classPublisher?.republish(),
+  );
+
+  return {
+    state,
+    joinWindows,
+    setRound,
+    lead,
+    end,
+    follow,
+    setDetached,
+    /** Asks the projector window to show how to join. */
+    askForClass: () => post({ type: 'class' }),
+  };
+}
+
+function isSameState(a: SharedWindowState, b: SharedWindowState | undefined): boolean {
+  const toKey = ({ cue: _cue, millis, ...rest }: SharedWindowState) =>
+    JSON.stringify([rest, rest.isPlaying || millis]);
+  return b !== undefined && toKey(a) === toKey(b);
+}
+
+function getPosition(place: AppLocation): unknown {
+  return place.page === 'lesson' ? place.step : place.page;
+}

@@ -1,0 +1,315 @@
+import type { Orrery } from '../../hooks/useOrrery';
+import type { PresenterState } from '../../protocols/classroom/classProtocol';
+import { formatLink, type LinkViewState, parseLink } from '../../protocols/link/link';
+import { clearAnswers, type Guesses } from '../../store/guesses';
+import { isPlaying } from '../../store/playback';
+import type { State } from '../../store/store';
+import type { View } from '../../store/view';
+import { getLessonContextStore } from '../lesson/lessonContext';
+import { getFigureQuestion } from '../lesson/trackSegments';
+import { buildLink, getMomentKey } from '../share/addressBar';
+import { getInitialSeekTarget } from '../share/resolveLink';
+
+/**
+ * Describes what a window shows, as a link plus playback state, and applies such a description in
+ * another window.
+ */
+
+/** The presenter's windows share more state with each other than with a class. */
+export interface SharedWindowState extends PresenterState {
+  readonly guesses: Guesses;
+  readonly view: Partial<View>;
+}
+
+/** View settings that are mirrored although links do not contain them. */
+export const SYNCED_VIEW_KEYS = [
+  'isBlack',
+  'qrOpen',
+  'maximized',
+  'tableView',
+  'inspectorOpen',
+  'networkOpen',
+  'consoleOpen',
+  'whyOpen',
+  'compress',
+] as const;
+
+function pickSyncedView(view: View): Partial<View> {
+  return Object.fromEntries(SYNCED_VIEW_KEYS.map((name) => [name, view[name]]));
+}
+
+/** The link that is sent while no run is shown. */
+export const NO_RUN_LINK = '#/';
+
+/** Time between reports during playback. */
+const REPORT_INTERVAL_MS = 1_000;
+
+/**
+ * Returns the animation position of the current step. A step that has not loaded yet counts as at
+ * its start, or at its end if it will not play.
+ */
+function getPlaybackPosition({ store }: Orrery): Pick<PresenterState, 'isPlaying' | 'millis'> {
+  const { place, playback, view } = store.getState();
+  if (place.page !== 'lesson') return { isPlaying: isPlaying(playback), millis: null };
+  const screen = getLessonContextStore(store).getState()?.lessonPlayback.playbackStore.getState();
+  if (screen?.step !== place.step) {
+    const plays = place.isReturn !== true && !view.reducedMotion;
+    return { isPlaying: plays, millis: plays ? 0 : null };
+  }
+  const { state, millis } = screen;
+  return { isPlaying: state === 'playing', millis: state === 'over' ? null : Math.round(millis) };
+}
+
+/**
+ * Returns `round/step/seed/lesson` for this step's question or the question that it answers; '' if
+ * there is none.
+ */
+export function getPollId({ place, run }: State, round: number): string {
+  if (place.page !== 'lesson' || run === null) return '';
+  const { id, lesson } = run.input.scenario;
+  const step = [place.step, place.step - 1].find(
+    (candidate) => getFigureQuestion(lesson[candidate]) !== null,
+  );
+  return step === undefined ? '' : [round, step, run.input.seed, id.slice(0, 60)].join('/');
+}
+
+/** A key that stays the same while only time passes. Null during a transition. */
+function getStateKey(orrery: Orrery): string | null {
+  const state = orrery.store.getState();
+  const { place, run, playback, guesses, view } = state;
+  if (place.page === 'opening') return null;
+  if (!('route' in place)) return NO_RUN_LINK;
+  if (run === null || playback.state === 'loading') return null;
+  const film = getPlaybackPosition(orrery);
+  const moment =
+    place.page === 'stage' && playback.state === 'playing'
+      ? [
+          playback.until,
+          getMomentKey({
+            ...state,
+            playback: { state: 'paused' },
+            instant: { ...state.instant, at: 0, step: 0 },
+          }),
+        ]
+      : getMomentKey(state);
+  if (moment === null) return null;
+  const pageKey = [place.page, run.input.scenario.id, place.page === 'lesson' && state.selection];
+  const position = film.isPlaying || film.millis;
+  return JSON.stringify([pageKey, moment, position, clearAnswers(guesses), pickSyncedView(view)]);
+}
+
+async function buildSharedState(
+  orrery: Orrery,
+  cue: number,
+  round: number,
+  withFingerprint: boolean,
+): Promise<SharedWindowState> {
+  const state = orrery.store.getState();
+  const { place, playback, guesses, view, selection } = state;
+  const film = getPlaybackPosition(orrery);
+  const { route, view: linkView } = await (withFingerprint
+    ? orrery.address.getMomentLink()
+    : buildLink(state));
+  const { lang: _lang, theme: _theme, ...moment } = linkView;
+  const card = place.page === 'lesson' && selection?.kind === 'entity' && { focus: selection.id };
+  // Never share a live run's link, which contains its token.
+  const isRun = route.kind === 'scenario' || route.kind === 'custom';
+  return {
+    link: isRun ? await formatLink({ route, view: { ...moment, ...card } }) : NO_RUN_LINK,
+    cue,
+    ...film,
+    until: playback.state === 'playing' ? playback.until : null,
+    passed: Object.keys(guesses).map(Number),
+    poll: getPollId(state, round),
+    guesses: clearAnswers(guesses),
+    view: pickSyncedView(view),
+    ...(place.page === 'stage' && place.cameFrom !== undefined && { cameFrom: place.cameFrom }),
+  };
+}
+
+export interface StatePublisher {
+  /** Publishes the state again even though it has not changed. */
+  republish(): void;
+  stop(): void;
+}
+
+/**
+ * Publishes the window's state on every change, and once a second during playback. `round` is the
+ * voting round. With `addsFingerprint`, a paused state in Explore is published a second time with
+ * its fingerprint, which is slow to compute.
+ */
+export function publishSharedState(
+  orrery: Orrery,
+  {
+    round,
+    addsFingerprint = false,
+  }: { readonly round: () => number; readonly addsFingerprint?: boolean },
+  publish: (shown: SharedWindowState) => void,
+): StatePublisher {
+  const { store, session } = orrery;
+  let lastKey: string | null = null;
+  let cue = 0;
+  let millis = 0;
+  let ticket = 0;
+  let cursorKey = '';
+  let unsubscribeFromFilm: (() => void) | undefined;
+
+  async function report(withFingerprint = false): Promise<void> {
+    const ownTicket = ++ticket;
+    // Building the link fails if the run has been closed in the meantime.
+    const shown = await buildSharedState(orrery, cue, round(), withFingerprint).catch(() => null);
+    if (shown === null || ownTicket !== ticket) return;
+    publish(shown);
+    const { place, playback } = store.getState();
+    const isStill = playback.state === 'paused' || playback.state === 'atEnd';
+    if (!addsFingerprint || withFingerprint || place.page !== 'stage' || !isStill) return;
+    cue += 1;
+    await report(true);
+  }
+
+  /**
+   * A lesson plays animations without moving the cursor. Followers put theirs at the step, so this
+   * window does too.
+   */
+  function moveCursorToStep({ place, run, guesses }: State): void {
+    if (place.page !== 'lesson' || run === null) cursorKey = '';
+    else {
+      const name = [run.input.scenario.id, run.input.seed, place.step, Object.keys(guesses)].join();
+      if (name === cursorKey) return;
+      cursorKey = name;
+      session.step(getInitialSeekTarget({ step: place.step + 1 }, run.input.scenario));
+    }
+  }
+
+  function checkForChange(): void {
+    const name = getStateKey(orrery);
+    const film = getPlaybackPosition(orrery).millis ?? 0;
+    const isRewound = film < millis;
+    millis = film;
+    const isSame = name === lastKey && !isRewound;
+    // Store null too: a seek during playback ends with the same key and must still be reported.
+    lastKey = name;
+    if (name === null || isSame) return;
+    cue = Math.max(cue + 1, Date.now());
+    void report();
+    moveCursorToStep(store.getState());
+  }
+
+  // Batch changes, which often come in quick succession.
+  let isScheduled = false;
+  function scheduleCheck(): void {
+    if (isScheduled) return;
+    isScheduled = true;
+    queueMicrotask(() => {
+      if (isScheduled) checkForChange();
+      isScheduled = false;
+    });
+  }
+
+  function onFilm(): void {
+    unsubscribeFromFilm?.();
+    unsubscribeFromFilm = getLessonContextStore(store)
+      .getState()
+      ?.lessonPlayback.playbackStore.subscribe(scheduleCheck);
+  }
+  const unsubscribers = [
+    store.subscribe(scheduleCheck),
+    getLessonContextStore(store).subscribe(onFilm),
+  ];
+  const interval = setInterval(
+    () => lastKey !== null && getPlaybackPosition(orrery).isPlaying && void report(),
+    REPORT_INTERVAL_MS,
+  );
+  onFilm();
+  scheduleCheck();
+  return {
+    republish() {
+      lastKey = null;
+      scheduleCheck();
+    },
+    stop() {
+      ticket += 1;
+      isScheduled = false;
+      clearInterval(interval);
+      for (const unsubscribe of [...unsubscribers, unsubscribeFromFilm]) unsubscribe?.();
+    },
+  };
+}
+
+export interface StateMirror {
+  /** `view` holds this window's overrides of the link's settings. */
+  show(shown: PresenterState | SharedWindowState, view?: LinkViewState): Promise<void>;
+  /** Cancels any pending update, and treats the next one as new. */
+  cancel(): void;
+  /** Whether the last update is still being applied. */
+  isBusy(): boolean;
+}
+
+/** Shows the state that another window published. Followers in a class keep their own guesses. */
+export function createMirror(orrery: Orrery): StateMirror {
+  const { store, session, address } = orrery;
+  let last: { readonly cue: number; readonly at: number } | null = null;
+  let ticket = 0;
+  let completedTicket = 0;
+  let unsubscribeFromFilm: (() => void) | undefined;
+
+  function syncGuesses(shown: PresenterState | SharedWindowState): void {
+    const localGuesses = store.getState().guesses;
+    const skipped = shown.passed.map((step) => [step, { state: 'skipped', answer: null }]);
+    const guesses: Guesses =
+      'guesses' in shown ? shown.guesses : { ...Object.fromEntries(skipped), ...localGuesses };
+    if (JSON.stringify(clearAnswers(guesses)) !== JSON.stringify(clearAnswers(localGuesses)))
+      store.setState({ guesses });
+  }
+
+  async function show(
+    shown: PresenterState | SharedWindowState,
+    view: LinkViewState,
+    ownTicket: number,
+  ): Promise<void> {
+    const { link } = await parseLink(shown.link);
+    if (ownTicket !== ticket) return;
+    const before = last;
+    last = { cue: shown.cue, at: link.view.t ?? 0 };
+    const { place, instant } = store.getState();
+    // Catch up only when behind the previous report, because a jump is worse than a second's delay.
+    if (before?.cue === shown.cue && (place.page !== 'stage' || instant.at >= before.at)) return;
+    const step = (link.view.step ?? 1) - 1;
+    const cueFilm = () =>
+      getLessonContextStore(store)
+        .getState()
+        ?.lessonPlayback.syncTo({ ...shown, step });
+    unsubscribeFromFilm?.();
+    unsubscribeFromFilm = getLessonContextStore(store).subscribe(cueFilm);
+    cueFilm();
+    // Sync guesses first so that an open question does not block the seek. Opening another run
+    // clears them anyway.
+    const isSameLesson =
+      'route' in place && JSON.stringify(place.route) === JSON.stringify(link.route);
+    if (isSameLesson) syncGuesses(shown);
+    const hash = await formatLink({ ...link, view: { ...link.view, ...view } });
+    await address.open(hash, { cameFrom: shown.cameFrom, view: 'view' in shown ? shown.view : {} });
+    if (ownTicket !== ticket) return;
+    syncGuesses(shown);
+    if (!shown.isPlaying || store.getState().place.page !== 'stage') return;
+    if (shown.until !== null) session.playTo(shown.until);
+    else if (!store.getState().view.reducedMotion) session.play();
+  }
+
+  return {
+    async show(shown, view = {}) {
+      // A repeated report must not cancel the update in progress.
+      if (last?.cue === shown.cue && completedTicket !== ticket) return;
+      const ownTicket = ++ticket;
+      await show(shown, view, ownTicket);
+      if (ownTicket === ticket) completedTicket = ownTicket;
+    },
+    cancel() {
+      completedTicket = ++ticket;
+      last = null;
+      unsubscribeFromFilm?.();
+      getLessonContextStore(store).getState()?.lessonPlayback.syncTo(null);
+    },
+    isBusy: () => completedTicket !== ticket,
+  };
+}

@@ -1,0 +1,195 @@
+/** The console's input line. */
+
+import { type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import type { ConsoleTool } from '../../player/types';
+import { isPlaying } from '../../store/playback';
+import { changeView } from '../../store/store';
+import { applyCompletion, splitCommands } from './commandLines';
+import {
+  advanceTime,
+  clearTranscript,
+  consoleStore,
+  DEFAULT_WAIT_SECONDS,
+  submitLines,
+} from './consoleController';
+import { consoleTexts } from './consoleTexts';
+
+interface Props {
+  readonly tool: ConsoleTool;
+  /** One of the user's commands is still running. */
+  readonly isRunning: boolean;
+  readonly isNarrow: boolean;
+  readonly onInterrupt: () => void;
+}
+
+const MAX_LISTED_COMPLETIONS = 60;
+
+/** The input line, with shell-style history, completion and shortcuts. */
+export function CommandLine({ tool, isRunning, isNarrow, onInterrupt }: Props) {
+  const orrery = useOrrery();
+  const { store, session } = orrery;
+  const labels = consoleTexts[useOrreryState(({ view }) => view.lang)];
+  const isRunPlaying = useOrreryState(({ playback }) => isPlaying(playback));
+  const prefilledLine = useOrreryState(({ view }) => view.consoleLine);
+  const isBusy = useStore(consoleStore, (state) => state.isBusy);
+  const field = useRef<HTMLTextAreaElement>(null);
+  const [text, setText] = useState('');
+  const [completions, setCompletions] = useState<readonly string[]>([]);
+  /** How far ↑ has gone back in the history, and what the field held before. */
+  const recalled = useRef({ back: 0, draft: '' });
+  const caret = useRef<number | null>(null);
+
+  function setLine(next: string, at = next.length): void {
+    caret.current = at;
+    setText(next);
+    setCompletions([]);
+  }
+  useLayoutEffect(() => {
+    if (caret.current !== null) field.current?.setSelectionRange(caret.current, caret.current);
+    caret.current = null;
+  });
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only what is handed over matters
+  useEffect(() => {
+    if (prefilledLine === null) return;
+    if (prefilledLine !== '') setLine(prefilledLine);
+    field.current?.focus();
+    changeView(store, { consoleLine: null });
+  }, [prefilledLine]);
+  // Focus a console that opens automatically: it invites typing, and elsewhere each letter is a
+  // shortcut.
+  useEffect(() => {
+    const { view, run } = store.getState();
+    // An iframe would steal keys from its host, and a touch screen would raise its keyboard.
+    const isEmbedded = window.top !== window || view.role !== 'own';
+    if (view.consoleOpen !== null || isEmbedded || matchMedia('(pointer: coarse)').matches) return;
+    // Do not take the focus from a user who is typing elsewhere or whose action opened the console.
+    const focusKeepers = run?.input.actions.length ? 'body *' : 'input, textarea, dialog *';
+    if (!document.activeElement?.matches(focusKeepers))
+      field.current?.focus({ preventScroll: true });
+  }, [store]);
+
+  /** Replaces the word before the caret. */
+  function replaceWord(change: (word: string) => string): void {
+    const { value = '', selectionStart = 0 } = field.current ?? {};
+    const before = value.slice(0, selectionStart).replace(/\S*$/, change);
+    setLine(before + value.slice(selectionStart), before.length);
+  }
+
+  async function complete({ value, selectionStart }: HTMLTextAreaElement): Promise<void> {
+    const before = value.slice(0, selectionStart);
+    const matches = await session.query('completions', { tool, before }).catch(() => []);
+    // Drop the completions if the user has kept typing.
+    if (field.current?.value !== value) return;
+    replaceWord((word) => applyCompletion(word, matches));
+    if (matches.length > 1) setCompletions(matches);
+  }
+
+  function recall(direction: 1 | -1): void {
+    const { history } = consoleStore.getState();
+    const { back, draft } = recalled.current;
+    const next = Math.min(Math.max(0, back + direction), history.length);
+    recalled.current = { back: next, draft: back === 0 ? text : draft };
+    setLine(next === 0 ? recalled.current.draft : (history.at(-next) ?? ''));
+  }
+
+  /** Returns false if the command is incomplete, so that Enter starts a new line. */
+  function submit(): boolean {
+    const lines = splitCommands(text, tool);
+    if (lines === null) return false;
+    if (text !== '') void submitLines(orrery, lines);
+    else if (!isRunPlaying && !isBusy) void advanceTime(orrery, DEFAULT_WAIT_SECONDS);
+    recalled.current.back = 0;
+    setLine('');
+    return true;
+  }
+
+  /** Returns whether the console handled the key. */
+  function handleKey({
+    key,
+    code,
+    ctrlKey,
+    shiftKey,
+    currentTarget: textarea,
+  }: KeyboardEvent<HTMLTextAreaElement>): boolean {
+    const { selectionStart: from, selectionEnd: to } = textarea;
+    // Use the physical key when the keyboard layout produces Hangul.
+    const letter = /^[a-z]$/.test(key) ? key : code.slice(3).toLowerCase();
+    if (shiftKey) return false;
+    if (key === 'Enter') return submit();
+    // On an empty line, Tab moves the focus as usual.
+    if (key === 'Tab' && text !== '') void complete(textarea);
+    else if (key === 'ArrowUp' && !text.slice(0, from).includes('\n')) recall(1);
+    else if (key === 'ArrowDown' && !text.slice(to).includes('\n')) recall(-1);
+    else if (key === 'Escape' && completions.length > 0) setCompletions([]);
+    else if (key === 'Escape') document.getElementById('stage')?.focus();
+    else if (key === '`' && text === '') {
+      changeView(store, { consoleOpen: false });
+      document.getElementById('stage')?.focus();
+    } else if (ctrlKey && letter === 'l') void clearTranscript(orrery, tool).catch(() => undefined);
+    else if (ctrlKey && letter === 'u') setLine(text.slice(from), 0);
+    else if (ctrlKey && letter === 'c' && from === to) {
+      if (isRunning && text === '') onInterrupt();
+      setLine('');
+    } else return false;
+    return true;
+  }
+
+  const hint = isRunning
+    ? labels.runningHint
+    : isRunPlaying
+      ? labels.playingHint
+      : labels.pausedHint(DEFAULT_WAIT_SECONDS);
+  return (
+    <>
+      <div className="dock-line dock-prompt">
+        <textarea
+          ref={field}
+          className="mono"
+          rows={text.split('\n').length}
+          value={text}
+          aria-label={labels.field(tool)}
+          placeholder={isBusy ? '' : isNarrow ? labels.shortHint : hint}
+          spellCheck={false}
+          autoCapitalize="off"
+          autoComplete="off"
+          autoCorrect="off"
+          enterKeyHint="send"
+          onChange={({ target }) => {
+            setText(target.value);
+            setCompletions([]);
+          }}
+          onKeyDown={(event) => {
+            if (!event.nativeEvent.isComposing && handleKey(event)) event.preventDefault();
+          }}
+        />
+        {isRunning && !isBusy && (
+          <span className="dock-margin">
+            <button type="button" className="link" onClick={onInterrupt}>
+              {labels.stop}
+            </button>
+          </span>
+        )}
+      </div>
+      <div className="dock-offered mono" role="status" lang="en">
+        {completions.slice(0, MAX_LISTED_COMPLETIONS).map((completion) => (
+          <button
+            key={completion}
+            type="button"
+            tabIndex={-1}
+            onClick={() => {
+              replaceWord((word) => applyCompletion(word, [completion]));
+              field.current?.focus();
+            }}
+          >
+            {completion}
+          </button>
+        ))}
+        {completions.length > MAX_LISTED_COMPLETIONS && (
+          <span>{labels.more(completions.length - MAX_LISTED_COMPLETIONS)}</span>
+        )}
+      </div>
+    </>
+  );
+}

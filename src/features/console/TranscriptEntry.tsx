@@ -1,0 +1,142 @@
+import { memo, type ReactNode } from 'react';
+import { useCopy } from '../../hooks/useCopy';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { formatRunTime } from '../../player/narration';
+import type { TranscriptEntry as Typed } from '../../player/types';
+import { changeView, type State, select } from '../../store/store';
+import { goToEvent } from '../inspector/chainNavigation';
+import { consoleTexts } from './consoleTexts';
+
+/**
+ * One command in the transcript. Each query returns all commands as new objects, so the memo
+ * compares them by value.
+ */
+export const TranscriptEntry = memo(
+  function TranscriptEntry({ typed }: { typed: Typed }) {
+    const { store, session } = useOrrery();
+    const labels = consoleTexts[useOrreryState(({ view }) => view.lang)];
+    const [copyState, copy] = useCopy();
+    const { event, since, source, member, line, stdin, chunks, hasChanged } = typed;
+    const time = formatRunTime(since);
+    const names =
+      member === '' ? getObjectIdsByName(store.getState()) : new Map<string, string[]>();
+    const pick = (id: string) => {
+      select(store, { kind: 'entity', id });
+      changeView(store, { inspectorOpen: true });
+    };
+    return (
+      <div className="dock-entry" data-command={line} data-running={typed.isRunning || undefined}>
+        <div className="dock-line">
+          <code lang="en">{line}</code>
+          <span className="dock-margin">
+            {typed.isRunning && <b>{labels.isRunning}</b>}
+            {chunks.length > 0 && (
+              <button
+                type="button"
+                className={`dock-copy ${copyState}`}
+                title={labels.copyLabel}
+                onClick={() => copy(chunks.map(({ text }) => text).join(''))}
+              >
+                {{ idle: labels.copy, copied: labels.copied, failed: labels.notCopied }[copyState]}
+              </button>
+            )}
+            {member !== '' && (
+              <span lang="en">{source === '' ? member : `${source} → ${member}`}</span>
+            )}
+            <button
+              type="button"
+              title={`${hasChanged ? labels.changed : labels.unchanged}. ${labels.goTo(time)}`}
+              data-changed={hasChanged}
+              onClick={() => goToEvent(store, session, event)}
+            >
+              <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true">
+                <path d="M7 2 12.5 12h-11z" />
+              </svg>
+              <time>{time}</time>
+            </button>
+          </span>
+        </div>
+        {stdin !== '' && (
+          <details>
+            <summary>{labels.input(stdin.trimEnd().split('\n').length)}</summary>
+            <pre lang="en">{stdin}</pre>
+          </details>
+        )}
+        <pre lang="en" data-output="">
+          {chunks.map(({ text, isError }, i) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: what was printed only grows at its end
+            <span key={i} className={!isError ? undefined : getStderrClassName(text)}>
+              {isError ? text : linkObjectNames(text, line, names, pick)}
+            </span>
+          ))}
+          {typed.isInterrupted && '^C'}
+        </pre>
+      </div>
+    );
+  },
+  (previous, next) => JSON.stringify(previous.typed) === JSON.stringify(next.typed),
+);
+
+/** Not everything on stderr is an error. */
+function getStderrClassName(text: string): string {
+  return /^(Warning: |No resources found)/.test(text) ? 'dock-warning' : 'dock-error';
+}
+
+const namesCache = new WeakMap<object, Map<string, string[]>>();
+
+/** Maps the names of the current Kubernetes objects to their ids. */
+function getObjectIdsByName({ instant: { objects } }: State): Map<string, string[]> {
+  const names = namesCache.get(objects) ?? new Map<string, string[]>();
+  if (namesCache.has(objects)) return names;
+  namesCache.set(objects, names);
+  for (const [id, { kind }] of objects) {
+    if (!['pod', 'workload', 'node', 'listed'].includes(kind)) continue;
+    const name = id.slice(id.lastIndexOf('/') + 1);
+    names.set(name, [...(names.get(name) ?? []), id]);
+  }
+  return names;
+}
+
+/**
+ * Makes object names clickable, in tables or after their kind (`deployment.apps/web`). Keyboard
+ * users find them through the palette.
+ */
+function linkObjectNames(
+  text: string,
+  line: string,
+  names: ReadonlyMap<string, readonly string[]>,
+  pick: (id: string) => void,
+): ReactNode {
+  const parts: ReactNode[] = [];
+  let from = 0;
+  const namespace = / (?:-n|--namespace)[ =](\S+)/.exec(line)?.[1] ?? 'default';
+  for (const match of text.matchAll(
+    /(?<!\S)(?:([a-z]+)[a-z0-9.]*\/)?([a-z0-9][a-z0-9.-]*)(?!\S)/g,
+  )) {
+    const [word, kind, name = ''] = match;
+    const startsLine = match.index === 0 || text[match.index - 1] === '\n';
+    const matchingIds = (names.get(name) ?? []).filter((id) => {
+      const [idKind = '', idNamespace, idName] = id.split('/');
+      if (idName !== undefined && idNamespace !== namespace && !/ -A\b|--all-namespaces/.test(line))
+        return false;
+      if (kind !== undefined) return idKind === kind;
+      // `web` could be a Deployment, a Service or a label; only the command disambiguates it.
+      return (
+        idKind === 'node' ||
+        idKind === 'pod' ||
+        (startsLine && line.includes(` ${idKind.slice(0, 5)}`))
+      );
+    });
+    const [id] = matchingIds;
+    if (id === undefined || matchingIds.length > 1) continue;
+    parts.push(
+      text.slice(from, match.index),
+      // biome-ignore lint/a11y: a stop of Tab for each name would bury the field
+      <span key={match.index} data-names={id} onClick={() => pick(id)}>
+        {word}
+      </span>,
+    );
+    from = match.index + word.length;
+  }
+  return [...parts, text.slice(from)];
+}

@@ -1,0 +1,289 @@
+import { createStore } from 'zustand/vanilla';
+import { CLIENT_TIMEOUT_US } from '../../actions/definition';
+import type { Action } from '../../actions/registry';
+import type { Orrery } from '../../hooks/useOrrery';
+import type { ConsoleTool } from '../../player/types';
+import { checkAction, getKnownNames } from '../../scenario/checkTimeline';
+import { VIEWER_CLIENT } from '../../sim/client/types';
+import { tryOpenKubectlEdit } from '../../store/kubectlEdit';
+import { isPlaying } from '../../store/playback';
+import type { ConsoleLine } from './commandLines';
+import { consoleTexts } from './consoleTexts';
+
+/** Turns console lines into actions, one at a time, and advances the clock for them. */
+
+/**
+ * A line that was rejected and never became an action. It stays in the transcript until the next
+ * line is entered.
+ */
+interface RejectedLine {
+  readonly line: string;
+  readonly message: string;
+  readonly remedy: string;
+}
+
+/** Console state that is not part of the run. It persists while the console is closed. */
+interface ConsoleState {
+  /** Identifies the run that the next four fields belong to. */
+  readonly runKey: string;
+  /** Null selects the run's first tool. */
+  readonly tool: ConsoleTool | null;
+  readonly member: string | null;
+  /** Event ids of the commands hidden by Ctrl+L. */
+  readonly cleared: readonly number[];
+  readonly refused: RejectedLine | null;
+  /** Lines that were entered but have not started. */
+  readonly waiting: readonly ConsoleLine[];
+  readonly isBusy: boolean;
+  /** Oldest first. */
+  readonly history: readonly string[];
+  readonly isTall: boolean;
+}
+
+const PER_RUN_DEFAULTS = {
+  tool: null,
+  member: null,
+  cleared: [],
+  refused: null,
+  waiting: [],
+} as const;
+export const consoleStore = createStore<ConsoleState>()(() => ({
+  ...PER_RUN_DEFAULTS,
+  runKey: '',
+  isBusy: false,
+  history: [],
+  isTall: false,
+}));
+
+/** Resets the per-run state if the run has changed. */
+export function resetConsoleForRun(runKey: string): void {
+  if (consoleStore.getState().runKey !== runKey)
+    consoleStore.setState({ ...PER_RUN_DEFAULTS, runKey });
+}
+
+const SECOND = 1_000_000;
+/** If a command ends within this time, jump to its end instead of playing it. */
+const QUICK_COMMAND_MICROS = 2 * SECOND;
+/** Simulated typing time, so that `get pods` after `create` sees what the controllers did. */
+const TYPING_DELAY_MICROS = 2 * SECOND;
+const NO_TIME_LIMIT = Number.MAX_SAFE_INTEGER;
+/** How far an empty line advances the clock. */
+export const DEFAULT_WAIT_SECONDS = 10;
+/** The limits of the action schemas, and so of what a link can restore. */
+const MAX_CHARS = { command: 16_384, stdin: 4_000_000 };
+
+export async function submitLines(orrery: Orrery, lines: readonly ConsoleLine[]): Promise<void> {
+  const written = lines.map((line) => line.source);
+  consoleStore.setState(({ waiting, history }) => ({
+    waiting: [...waiting, ...lines],
+    history: [...history.filter((entry) => !written.includes(entry)), ...written].slice(-500),
+  }));
+  if (consoleStore.getState().isBusy) return;
+  consoleStore.setState({ isBusy: true });
+  for (let line = dequeueLine(); line !== undefined; line = dequeueLine())
+    // Queries fail if the run is closed or crashes meanwhile; a crashed run shows its own error.
+    await executeLine(orrery, line, line === lines[0]).catch(() =>
+      consoleStore.setState({ waiting: [] }),
+    );
+  consoleStore.setState({ isBusy: false });
+}
+
+function dequeueLine(): ConsoleLine | undefined {
+  const [line, ...waiting] = consoleStore.getState().waiting;
+  if (line !== undefined) consoleStore.setState({ waiting, refused: null });
+  return line;
+}
+
+async function executeLine(orrery: Orrery, line: ConsoleLine, isTyped: boolean): Promise<void> {
+  const { store, session } = orrery;
+  const { tool, command, stdin } = line;
+  const { run, view, playback } = store.getState();
+  if (run === null) return;
+  const labels = consoleTexts[view.lang];
+  // Playback that only follows a running command does not count as the user playing. Read this
+  // first, because waiting ends the following.
+  const wasPlaying = playback.state === 'playing' && playback.until === null && !isFollowing;
+  // Lines pasted after a rejected line depend on it, so they are dropped.
+  const refuse = (message: string, remedy: string) =>
+    consoleStore.setState({
+      refused: { line: command.slice(0, 500), message, remedy },
+      waiting: [],
+    });
+  if (command === 'clear') return clearTranscript(orrery, tool);
+  const [, sleepSeconds] = /^sleep +(\d{1,4})$/.exec(command) ?? [];
+  if (tool === 'etcdctl' && sleepSeconds !== undefined)
+    return advanceTime(orrery, Number(sleepSeconds));
+  if (playback.state === 'broken') return refuse(labels.broken, labels.brokenRemedy);
+  if (command.length > MAX_CHARS.command || (stdin?.length ?? 0) > MAX_CHARS.stdin)
+    return refuse(labels.tooLong, labels.tooLongRemedy);
+
+  const { scenario, actions } = run.input;
+  const known = getKnownNames(
+    scenario.cluster,
+    [...scenario.timeline, ...actions].map(({ action }) => action),
+  );
+  const member = consoleStore.getState().member ?? known.members[0] ?? 'leader';
+  const action: Action =
+    tool === 'kubectl'
+      ? { do: 'kubectl', command, ...(stdin !== undefined && { stdin }) }
+      : {
+          do: 'etcdctl',
+          client: VIEWER_CLIENT,
+          member,
+          command: command.replace(/^(ETCDCTL_API=3 +)?etcdctl +/, ''),
+          timeout: CLIENT_TIMEOUT_US,
+        };
+  // Validate as a link would, so that every action created here can be restored from a link.
+  const [finding] = checkAction(action, known, []);
+  if (finding !== undefined) return refuse(finding.message, finding.remedy);
+  const blocking = tool === 'kubectl' ? await waitForRunningCommand(orrery) : null;
+  if (blocking !== null) return refuse(labels.blocks(blocking), labels.blocksRemedy);
+  // Future events may reuse the ids of commands that were cleared in another branch.
+  const { step } = store.getState().instant;
+  consoleStore.setState(({ cleared }) => ({
+    tool,
+    cleared: cleared.filter((event) => event < step),
+  }));
+  if (stdin === undefined && tryOpenKubectlEdit(store, command)) return waitForEditor(orrery);
+
+  isFollowing = false;
+  const { at } = store.getState().instant;
+  if (tool === 'kubectl' && isTyped && (at === 0 || at === lastCommandEnd))
+    await seekTo(orrery, at + TYPING_DELAY_MICROS);
+  await performAction(orrery, action);
+  staleHash = window.location.hash;
+  const isAwaited = /\bsleep\b/.test(command) || consoleStore.getState().waiting.length > 0;
+  const end = await session.query('ending', {
+    tool,
+    within: isAwaited ? NO_TIME_LIMIT : QUICK_COMMAND_MICROS,
+  });
+  if (end === null) return playUntilCommandEnds(orrery, tool);
+  await seekTo(orrery, end);
+  lastCommandEnd = end;
+  if (wasPlaying) session.play();
+}
+
+/**
+ * Waits for the previous command as a terminal does, unless it is a watch. Otherwise `rollout
+ * status` would report the success of a later command. Returns the command if it does not end in
+ * this run.
+ */
+async function waitForRunningCommand(orrery: Orrery): Promise<string | null> {
+  const { store, session } = orrery;
+  if ((await getRunningCommand(orrery)) === null) return null;
+  const [wasPlaying, wasFollowing] = [isPlaying(store.getState().playback), isFollowing];
+  // Pause before asking for the end. If the command finished meanwhile, the query would return its
+  // start, and the clock would jump back to where it is still running.
+  session.pause();
+  await session.settled();
+  const line = await getRunningCommand(orrery);
+  if (line === null) return null;
+  const end = await session.query('ending', { tool: 'kubectl', within: NO_TIME_LIMIT });
+  if (end !== null) return seekTo(orrery, end).then(() => null);
+  if (wasFollowing) playUntilCommandEnds(orrery, 'kubectl');
+  else if (wasPlaying) session.play();
+  return line;
+}
+
+/** Returns the user's last kubectl command if it is still running and is not a watch. */
+async function getRunningCommand({ session }: Orrery): Promise<string | null> {
+  const last = (await session.query('transcript', { tool: 'kubectl' })).at(-1);
+  const isWatch = /\s(-[A-Za-z]*w|--watch\S*)(\s|$)/.test(last?.line ?? '');
+  return last?.isRunning && last.source === '' && !isWatch ? last.line : null;
+}
+
+/**
+ * The URL hash from before the last command. The URL is updated only after a short pause; until
+ * then a reload would lose the command.
+ */
+let staleHash: string | null = null;
+globalThis.window?.addEventListener('beforeunload', (event) => {
+  if (window.location.hash === staleHash) event.preventDefault();
+});
+
+/** The editor performs the action, if any. Later lines wait, as in a terminal. */
+async function waitForEditor({ store, session }: Orrery): Promise<void> {
+  await new Promise<void>((resolve) => {
+    const unsubscribe = store.subscribe(({ view }) => {
+      if (view.manifests !== null) return;
+      unsubscribe();
+      resolve();
+    });
+  });
+  await session.settled();
+}
+
+/** The simulated time at which the last command ended. */
+let lastCommandEnd: number | null = null;
+/** Whether the run is playing only because a command has not ended. */
+let isFollowing = false;
+
+/** Starts playback, and stops at the command's end once that is known. */
+function playUntilCommandEnds({ store, session }: Orrery, tool: ConsoleTool): void {
+  const { branches } = store.getState();
+  isFollowing = true;
+  session.query('ending', { tool, within: NO_TIME_LIMIT }).then(
+    (end) => {
+      const current = store.getState();
+      if (end === null || current.branches !== branches || !isPlaying(current.playback)) return;
+      if (end > current.instant.at) session.playTo(end);
+      else session.pause();
+    },
+    () => undefined,
+  );
+  session.play();
+  const unsubscribe = store.subscribe(({ playback }) => {
+    if (isPlaying(playback)) return;
+    isFollowing = false;
+    unsubscribe();
+  });
+}
+
+async function seekTo({ session }: Orrery, at: number): Promise<void> {
+  session.step({ at });
+  await session.settled();
+}
+
+async function performAction(orrery: Orrery, action: Action): Promise<void> {
+  const { store, session } = orrery;
+  session.pause();
+  await session.settled();
+  const { at, end } = store.getState().instant;
+  // No action is possible at the last instant; just before it, a command extends the run.
+  const isAtEnd = at >= end.at;
+  if (isAtEnd) await seekTo(orrery, end.at - 2);
+  await session.act([action], isAtEnd);
+  // A branch that is slow to compute opens at its start and then seeks here.
+  await session.settled();
+}
+
+/** Ctrl+C. */
+export async function interruptCommand(orrery: Orrery, tool: ConsoleTool): Promise<void> {
+  consoleStore.setState({ waiting: [] });
+  const action: Action =
+    tool === 'kubectl' ? { do: 'interrupt' } : { do: 'quit', client: VIEWER_CLIENT, signal: 'INT' };
+  await performAction(orrery, action);
+  // The command releases any lock before it ends.
+  const end = await orrery.session.query('ending', { tool, within: NO_TIME_LIMIT });
+  if (end !== null && end > orrery.store.getState().instant.at) await seekTo(orrery, end);
+}
+
+/** Ctrl+L. Running commands stay visible. */
+export async function clearTranscript({ session }: Orrery, tool: ConsoleTool): Promise<void> {
+  const transcript = await session.query('transcript', { tool });
+  const finishedEvents = transcript.filter(({ isRunning }) => !isRunning).map(({ event }) => event);
+  consoleStore.setState(({ cleared }) => ({
+    cleared: [...new Set([...cleared, ...finishedEvents])],
+    refused: null,
+  }));
+}
+
+/** Records no action, unless the run would end first; then `sleep` extends it. */
+export async function advanceTime(orrery: Orrery, seconds: number): Promise<void> {
+  await orrery.session.settled();
+  const { instant, run } = orrery.store.getState();
+  const at = instant.at + seconds * SECOND;
+  if (at >= instant.end.at && run?.input.scenario.cluster.kube != null)
+    await performAction(orrery, { do: 'kubectl', command: `sleep ${seconds}` });
+  await seekTo(orrery, at);
+}

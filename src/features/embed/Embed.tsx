@@ -1,0 +1,206 @@
+/** The page shown when Orrery is embedded in an iframe. */
+
+import '../lesson/lessonPage.css';
+import './embed.css';
+import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { lazyComponent } from '../../hooks/lazyModule';
+import { OrreryContext, useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useSize } from '../../hooks/useSize';
+import { parseEmbedOptions } from '../../protocols/embed/hostProtocol';
+import type { Figure } from '../../scenario/figures';
+import { findFigure } from '../../scenario/figures';
+import type { Size } from '../../scenario/panel';
+import { formatSelection } from '../../store/selection';
+import { AnswerOptions } from '../lesson/AnswerOptions';
+import { Candidates } from '../lesson/Candidates';
+import { Controls } from '../lesson/Controls';
+import { LessonFigure } from '../lesson/LessonFigure';
+import { useLessonPlayback } from '../lesson/LessonPage';
+import { LessonContext } from '../lesson/lessonContext';
+import { StepNarration } from '../lesson/StepNarration';
+import { useLessonKeys } from '../lesson/useLessonKeys';
+import { Notice } from '../notices/Notice';
+import { buildLink, getMomentKey } from '../share/addressBar';
+import { useEmbedTexts } from './embedTexts';
+import { type EmbedViewProps, fitFigure, isShortFrame } from './fitToFrame';
+import { connectHost } from './hostConnection';
+
+const LessonCard = lazyComponent(() => import('../lesson/LessonCard'));
+const Explored = lazyComponent(() => import('./EmbeddedExplore'));
+
+/** Shows the figure, its narration and the controls (docs/embedding.md). */
+export default function Embed() {
+  const page = useOrrery();
+  // With `box` set, a lesson stores no guesses and does not link to the next lesson.
+  const orrery = useMemo(() => ({ ...page, box: { current: document.body } }), [page]);
+  const [{ ui, origin, invalidParams }] = useState(() => parseEmbedOptions(location.search));
+  const labels = useEmbedTexts();
+  const currentPage = useOrreryState((state) => state.place.page);
+  const [frame, size] = useSize<HTMLDivElement>();
+  useEffect(
+    () => (origin === null || parent === window ? undefined : connectHost(orrery, origin)),
+    [orrery, origin],
+  );
+  useLinksInNewWindow();
+  const renderFooter = (controls: ReactNode) =>
+    ui !== 'none' && (
+      <div className="embed-foot">
+        {controls}
+        <FullWindowLink />
+      </div>
+    );
+  const shape = size !== null && isShortFrame(size) ? 'low' : 'upright';
+  return (
+    <OrreryContext value={orrery}>
+      <div ref={frame} className={`lesson-page embed ${shape}`} data-ui={ui} tabIndex={-1}>
+        <div className="embed-notices">
+          {invalidParams.map((name) => (
+            <p key={name} role="alert">
+              {labels.unread[name]}
+            </p>
+          ))}
+          {(currentPage === 'lesson' || currentPage === 'stage') && <Notice />}
+        </div>
+        {currentPage === 'lesson' ? (
+          <EmbeddedLesson renderFooter={renderFooter} />
+        ) : currentPage === 'stage' ? (
+          <Explored renderFooter={renderFooter} />
+        ) : (
+          currentPage !== 'opening' && (
+            <p className="embed-nothing" role="alert">
+              {labels.nothing}{' '}
+              <a
+                className="link"
+                href={location.pathname + location.hash}
+                target="_blank"
+                rel="noopener"
+              >
+                {labels.open}
+              </a>
+            </p>
+          )
+        )}
+      </div>
+    </OrreryContext>
+  );
+}
+
+function EmbeddedLesson({ renderFooter }: EmbedViewProps) {
+  const { store } = useOrrery();
+  // An embed does not autoplay: it shows the end of the step.
+  useLayoutEffect(() => {
+    const { place } = store.getState();
+    if (place.page === 'lesson') store.setState({ place: { ...place, isReturn: true } });
+  }, [store]);
+  return (
+    <LessonContext value={useLessonPlayback(null)}>
+      <LessonScene />
+      {renderFooter(<Controls />)}
+    </LessonContext>
+  );
+}
+
+function LessonScene() {
+  const labels = useEmbedTexts();
+  const selection = useOrreryState((state) => formatSelection(state.selection));
+  const [pictureRef, box] = useSize<HTMLDivElement>();
+  const stage = useRef<HTMLElement>(null);
+  const { size, zoom } = useMemo(() => fitFigure(box ?? { width: 0, height: 0 }), [box]);
+  const asks = useOrreryState(
+    ({ run }) => findFigure(run?.input.scenario.figure ?? '')?.choicesPlacement,
+  );
+  const figureBounds = useMemo(() => getFigureBounds(size, asks), [size, asks]);
+  useLessonKeys(useOrrery().box);
+  return (
+    <>
+      <div className="embed-words">
+        <StepNarration />
+        <div className="embed-options">
+          <AnswerOptions stage={stage} size={size} aside={figureBounds} asks="below" />
+        </div>
+      </div>
+      <div ref={pictureRef} className="embed-picture">
+        <main
+          ref={stage}
+          id="stage"
+          className="lesson-stage"
+          aria-label={labels.picture}
+          style={{ ...size, zoom }}
+        >
+          {box !== null && (
+            <>
+              <LessonFigure size={size} room={figureBounds} still={null} />
+              <Candidates stage={stage} size={size} />
+              {selection !== null && (
+                <LessonCard key={selection} selection={selection} stage={stage} size={size} />
+              )}
+            </>
+          )}
+        </main>
+      </div>
+    </>
+  );
+}
+
+const MARGIN = 16;
+
+/**
+ * A figure with its options beside it is designed for this width, and would sit off-center in a
+ * wider area.
+ */
+const MAX_BESIDE_FIGURE_WIDTH = 640;
+
+function getFigureBounds({ width, height }: Size, asks: Figure['choicesPlacement'] | undefined) {
+  const figureWidth = Math.min(
+    width - 2 * MARGIN,
+    asks === 'beside' ? MAX_BESIDE_FIGURE_WIDTH : width,
+  );
+  return { x: (width - figureWidth) / 2, y: 0, width: figureWidth, height };
+}
+
+/** Opens the current moment in the full app. It is a real link, so pop-up blockers allow it. */
+function FullWindowLink() {
+  const { store, session, address } = useOrrery();
+  const labels = useEmbedTexts();
+  const moment = useOrreryState(getMomentKey);
+  const [url, setUrl] = useState(location.pathname + location.hash);
+  useEffect(() => {
+    if (moment === null) return;
+    let isCurrent = true;
+    const state = store.getState();
+    void buildLink(state)
+      .then(({ route, view }) => address.toUrl({ route, view: { ...view, lang: state.view.lang } }))
+      .then((newUrl) => isCurrent && setUrl(newUrl));
+    return () => {
+      isCurrent = false;
+    };
+  }, [store, address, moment]);
+  return (
+    <a
+      className="embed-out"
+      href={url}
+      target="_blank"
+      title={labels.open}
+      aria-label={labels.open}
+      // Pause before the link is followed, so that it points to a definite moment.
+      onPointerDown={session.pause}
+      onFocus={session.pause}
+      rel="noopener"
+    >
+      <span>Orrery</span> ↗
+    </a>
+  );
+}
+
+/** An iframe shares its history with the host page, so internal links open in a new window. */
+function useLinksInNewWindow(): void {
+  useEffect(() => {
+    function onClick({ target }: MouseEvent): void {
+      const link = target instanceof Element ? target.closest('a[href^="#/"]') : null;
+      link?.setAttribute('href', location.pathname + link.getAttribute('href'));
+      link?.setAttribute('target', '_blank');
+    }
+    addEventListener('click', onClick, true);
+    return () => removeEventListener('click', onClick, true);
+  }, []);
+}

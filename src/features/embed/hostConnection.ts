@@ -1,0 +1,265 @@
+import type { Orrery } from '../../hooks/useOrrery';
+import {
+  type FrameMessage,
+  type FrameState,
+  type HostCommand,
+  type HostCommandError,
+  parseHostCommand,
+} from '../../protocols/embed/hostProtocol';
+import { formatLink } from '../../protocols/link/link';
+import { type Guess, isCorrectGuess } from '../../store/guesses';
+import { findLessonStepAt, hasScenes } from '../../store/lessonSteps';
+import { isPlaying } from '../../store/playback';
+import { changeView, type Store } from '../../store/store';
+import { getLessonContextStore } from '../lesson/lessonContext';
+import { switchToLesson } from '../playback/switchMode';
+import { buildLink } from '../share/addressBar';
+import { getPreferredHeight } from './fitToFrame';
+
+/** The connection to the host page: executes its commands in order and notifies it of changes. */
+
+const SECOND = 1_000_000;
+
+/**
+ * Returns the current position, with time in microseconds and a 0-based step. Null while loading or
+ * seeking.
+ */
+function getPosition(store: Store) {
+  const { place, run, instant, playback } = store.getState();
+  if (run === null || playback.state === 'loading') return null;
+  const { scenario } = run.input;
+  const steps = scenario.lesson.length + (hasScenes(scenario) && scenario.closing !== null ? 1 : 0);
+  if (place.page === 'stage') {
+    if (playback.state === 'seeking') return null;
+    const step = steps === 0 ? -1 : findLessonStepAt(run.lesson.steps, instant.at);
+    return { scenario, steps, step, at: instant.at, k: instant.step, playing: isPlaying(playback) };
+  }
+  const screen = getLessonContextStore(store).getState()?.lessonPlayback.playbackStore.getState();
+  if (place.page !== 'lesson' || screen?.step !== place.step) return null;
+  const { at, step: k } = screen.shot ?? instant;
+  return { scenario, steps, step: place.step, at, k, playing: screen.state === 'playing' };
+}
+
+/**
+ * Calls the listener whenever the store or a lesson's animation changes. Returns an unsubscribe
+ * function.
+ */
+function onAnyChange(store: Store, listener: () => void): () => void {
+  let unsubscribeFromFilm: (() => void) | undefined;
+  function onFilm(): void {
+    unsubscribeFromFilm?.();
+    unsubscribeFromFilm = getLessonContextStore(store)
+      .getState()
+      ?.lessonPlayback.playbackStore.subscribe(listener);
+  }
+  const unsubscribers = [store.subscribe(listener), getLessonContextStore(store).subscribe(onFilm)];
+  onFilm();
+  return () => {
+    for (const unsubscribe of [...unsubscribers, unsubscribeFromFilm]) unsubscribe?.();
+  };
+}
+
+/** Resolves once a run is shown, or to null if the URL names no run. */
+function waitForPosition(store: Store): Promise<ReturnType<typeof getPosition>> {
+  return new Promise((resolve) => {
+    const stop = onAnyChange(store, check);
+    function check(): void {
+      const { place, playback } = store.getState();
+      const hasNoRun =
+        playback.state === 'broken' || !('route' in place || place.page === 'opening');
+      const position = getPosition(store);
+      if (position === null && !hasNoRun) return;
+      stop();
+      resolve(hasNoRun ? null : position);
+    }
+    check();
+  });
+}
+
+const NO_RUN_ERROR: HostCommandError = {
+  path: 'address',
+  message: 'the frame shows no run',
+  remedy: 'copy the address from Share, with all that follows the #',
+};
+
+function toCommandError(error: unknown): HostCommandError {
+  const message = error instanceof Error ? error.message : String(error);
+  return { path: '', message, remedy: 'send it again, or load the frame anew' };
+}
+
+/**
+ * Exchanges messages with the parent window, but only while it has the given origin. Returns a
+ * disconnect function.
+ */
+export function connectHost({ store, session, address }: Orrery, origin: string): () => void {
+  let isOpen = true;
+  const post = (message: FrameMessage) =>
+    isOpen && parent.postMessage({ orrery: 1, ...message }, origin);
+
+  async function getFrameState(): Promise<FrameState | null> {
+    const position = await waitForPosition(store);
+    if (position === null) return null;
+    const state = store.getState();
+    const { scenario, step, steps, at, playing } = position;
+    return {
+      scenario: scenario.id,
+      view: state.place.page === 'lesson' ? 'lesson' : 'explore',
+      step: step + 1,
+      steps,
+      t: at / SECOND,
+      end: scenario.until / SECOND,
+      playing,
+      lang: state.view.lang,
+      theme: state.view.theme,
+      url: await address.toUrl(await buildLink(state)),
+    };
+  }
+
+  /** In Explore an open question blocks the run, so seeking past one marks it as skipped. */
+  async function seekTime(getTime: () => number): Promise<void> {
+    await session.computed();
+    const t = getTime();
+    const { run, guesses } = store.getState();
+    const passed = (run?.input.scenario.lesson ?? []).flatMap(({ ask }, i) =>
+      ask !== null && (run?.lesson.steps[i]?.at ?? t) < t
+        ? [[i, { state: 'skipped', answer: null }]]
+        : [],
+    );
+    store.setState({ guesses: { ...Object.fromEntries(passed), ...guesses } });
+    const { route, view } = await buildLink(store.getState());
+    const { k: _k, step: _step, ...rest } = view;
+    await address.open(await formatLink({ route, view: { ...rest, t } }), {});
+  }
+
+  async function seekStep(step: number): Promise<void> {
+    const { place, run } = store.getState();
+    if (place.page === 'lesson') {
+      store.setState({ place: { ...place, step, isReturn: true }, selection: null });
+      if (place.step === step) getLessonContextStore(store).getState()?.lessonPlayback.finish();
+    } else if (run !== null && hasScenes(run.input.scenario))
+      await switchToLesson(store, session, step);
+    else await seekTime(() => store.getState().run?.lesson.steps[step]?.at ?? 0);
+  }
+
+  async function executeCommand(command: HostCommand): Promise<HostCommandError | undefined> {
+    const position = await waitForPosition(store);
+    if (position === null) return NO_RUN_ERROR;
+    const film =
+      store.getState().place.page === 'lesson' ? getLessonContextStore(store).getState() : null;
+    const { steps, scenario, playing } = position;
+    switch (command.type) {
+      case 'play':
+        if (!playing) (film?.lessonPlayback.toggle ?? session.play)();
+        return;
+      case 'pause':
+        (film?.lessonPlayback ?? session).pause();
+        return;
+      case 'step':
+        if (command.by === 1) (film?.lessonNavigation.next ?? session.nextLessonStep)();
+        else (film?.lessonNavigation.back ?? session.previousLessonStep)();
+        return;
+      case 'seek': {
+        if ('t' in command) {
+          const end = scenario.until / SECOND;
+          if (command.t > end)
+            return { path: 't', message: 'the run is over by then', remedy: `write 0 to ${end}` };
+          await seekTime(() => Math.round(command.t * SECOND));
+        } else if (command.step > steps) {
+          const remedy = steps === 0 ? 'seek by t' : `write 1 to ${steps}`;
+          return { path: 'step', message: 'there is no such step', remedy };
+        } else await seekStep(command.step - 1);
+        return;
+      }
+      case 'setLang':
+        changeView(store, { lang: command.lang });
+        return;
+      case 'setTheme':
+        changeView(store, { theme: command.theme });
+        return;
+      case 'getState': {
+        const state = await getFrameState();
+        if (state !== null) post({ type: 'state', ...state, ...pickCommandId(command) });
+        return;
+      }
+    }
+  }
+
+  let lastPosted = { step: -1, k: -1 };
+  function postChanges(): void {
+    const position = getPosition(store);
+    if (position === null) return;
+    const { step, steps, k, playing } = position;
+    if (step !== lastPosted.step) post({ type: 'step', step: step + 1, steps });
+    if (!playing && k !== lastPosted.k && k > 0)
+      session.query('event', { id: k - 1 }).then(
+        (result) =>
+          result &&
+          post({ type: 'event', t: result.event.at / SECOND, k, label: result.event.label }),
+        // The query fails if the run has been closed.
+        () => undefined,
+      );
+    lastPosted = { step, k: playing ? lastPosted.k : k };
+  }
+
+  async function postAnswer(scenario: string, step: number, guess: Guess): Promise<void> {
+    const answer = await session.query('answer', { step }).catch(() => null);
+    const right = answer && isCorrectGuess(guess, answer);
+    post({ type: 'answer', scenario, step: step + 1, guess, right });
+  }
+
+  let height = 0;
+  function postHeight(): void {
+    const preferred = getPreferredHeight(innerWidth);
+    if (preferred !== height) post({ type: 'height', height: preferred });
+    height = preferred;
+  }
+
+  const unsubscribers = [
+    store.subscribe(({ guesses, run }, before) => {
+      if (guesses === before.guesses) return;
+      for (const [key, current] of Object.entries(guesses)) {
+        const old = before.guesses[Number(key)];
+        if (
+          current.state === 'guessed' &&
+          (old?.state !== 'guessed' || old.guess !== current.guess)
+        )
+          void postAnswer(run?.input.scenario.id ?? '', Number(key), current.guess);
+      }
+    }),
+  ];
+  let queue = getFrameState().then(
+    (state) => {
+      if (!isOpen) return;
+      post(state === null ? { type: 'error', ...NO_RUN_ERROR } : { type: 'ready', ...state });
+      unsubscribers.push(onAnyChange(store, postChanges));
+      postChanges();
+    },
+    (error: unknown) => void post({ type: 'error', ...toCommandError(error) }),
+  );
+
+  function onMessage({ source, origin: from, data }: MessageEvent): void {
+    // Messages from other sources are ignored without a reply.
+    const parsed = source === parent && from === origin ? parseHostCommand(data) : null;
+    if (parsed === null) return;
+    queue = queue.then(async () => {
+      if ('refusal' in parsed) return void post({ type: 'error', ...parsed.refusal });
+      const refusal = await executeCommand(parsed.command).catch(toCommandError);
+      if (refusal !== undefined)
+        post({ type: 'error', ...refusal, ...pickCommandId(parsed.command) });
+    });
+  }
+
+  addEventListener('message', onMessage);
+  addEventListener('resize', postHeight);
+  postHeight();
+  return () => {
+    isOpen = false;
+    removeEventListener('message', onMessage);
+    removeEventListener('resize', postHeight);
+    for (const unsubscribe of unsubscribers) unsubscribe();
+  };
+}
+
+function pickCommandId({ id }: HostCommand): Pick<HostCommand, 'id'> {
+  return id === undefined ? {} : { id };
+}

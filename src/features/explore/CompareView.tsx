@@ -1,0 +1,128 @@
+/** Shows two branches side by side. */
+
+import './compare.css';
+import { type CSSProperties, useRef, useState } from 'react';
+import type { PageLayout } from '../../hooks/pageLayout';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useSize } from '../../hooks/useSize';
+import { useTranslate } from '../../hooks/useTexts';
+import { getCurrentBranch } from '../../store/branches';
+import { type ComparedBranch, findDifferingIds } from '../../store/comparedBranch';
+import type { Instant } from '../../store/instant';
+import { getVisiblePanels } from '../../store/panelSelectors';
+import { branchTexts } from '../actions/branchTexts';
+import { CompareHeader, WhatChanged } from '../actions/CompareHeader';
+import { ExploreToolbar } from './ExploreToolbar';
+import { PanelGrid } from './Panels';
+
+/** The gap between the two branches, in pixels. */
+const GAP = 24;
+/** On a projector everything is 1.5 times as large, plus some spacing. */
+const PROJECTOR_SCALE = 1.65;
+/** Both sides are scaled down to fit, but not so far that their text is unreadable. */
+const MIN_ZOOM = 0.76;
+
+/** Shows the current branch and another at the same time, with differences marked in both. */
+export default function CompareView({ layout }: { layout: PageLayout }) {
+  const translate = useTranslate();
+  const { session } = useOrrery();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const beside = useOrreryState((state) => state.beside);
+  const branches = useOrreryState((state) => state.branches);
+  const instant = useOrreryState((state) => state.instant);
+  // With less width than this, the branches are shown one at a time.
+  const neededWidth = useOrreryState(
+    (state) =>
+      2 * Math.max(...getVisiblePanels(state).map(({ minHalfSize }) => minHalfSize.width)) + GAP,
+  );
+  const isCluster = useOrreryState(({ run }) => run?.input.scenario.cluster.kube != null);
+  const [ref, size] = useSize<HTMLElement>();
+  const [isOtherShown, setOtherShown] = useState(false);
+  const tab = useState<string | null>(null);
+  const differingIds = useDifferingIds(instant, beside);
+  const other = branches.list.find(({ name }) => name === beside?.name);
+  if (beside === null || other === undefined) return null;
+  const widthRatio = (size?.width ?? 0) / neededWidth;
+  const hasBoth = widthRatio >= MIN_ZOOM;
+  const isSmall = layout === 'projector' && widthRatio < PROJECTOR_SCALE;
+  const shared = { layout, isHalf: hasBoth, isSmall, tab, differing: differingIds };
+  // On a phone the branches are stacked, so that the second is not hidden behind a tab.
+  const isStacked = !hasBoth && isCluster && layout === 'article';
+  const headerProps = { list: branches.list, isTab: !hasBoth && !isStacked };
+  const ownHeader = (
+    <CompareHeader
+      {...headerProps}
+      branch={getCurrentBranch(branches)}
+      side="own"
+      at={instant.at}
+      isShown={hasBoth || !isOtherShown}
+      onShow={() => setOtherShown(false)}
+    />
+  );
+  const otherHeader = (
+    <CompareHeader
+      {...headerProps}
+      branch={other}
+      side="other"
+      at={beside.at}
+      isShown={hasBoth || isOtherShown}
+      onShow={() => setOtherShown(true)}
+      onChoose={(name) => void session.compareWith(name)}
+    />
+  );
+  const ownSide = <PanelGrid {...shared} instant={instant} side="own" />;
+  const otherSide = <PanelGrid {...shared} instant={beside} side="other" />;
+  return (
+    <section
+      ref={ref}
+      className={hasBoth ? 'split both' : 'split'}
+      aria-label={branchTexts[lang].split}
+      style={{ '--waiting': JSON.stringify(translate('stage.loading')) } as CSSProperties}
+      data-split={hasBoth ? 'both' : isStacked ? 'stacked' : isOtherShown ? 'other' : 'own'}
+    >
+      <WhatChanged beside={beside} differingIds={differingIds} />
+      {layout !== 'projector' && <ExploreToolbar layout={layout} />}
+      {isStacked ? (
+        <div>
+          {ownHeader}
+          {ownSide}
+          {otherHeader}
+          {otherSide}
+        </div>
+      ) : (
+        <>
+          <div className="split-heads">
+            {ownHeader}
+            {otherHeader}
+          </div>
+          <div
+            className="split-sides"
+            style={hasBoth && widthRatio < 1 ? { zoom: widthRatio } : undefined}
+          >
+            {(hasBoth || !isOtherShown) && ownSide}
+            {(hasBoth || isOtherShown) && otherSide}
+          </div>
+        </>
+      )}
+    </section>
+  );
+}
+
+/**
+ * Returns the ids of the objects that differ. While the other side lags during playback, the last
+ * result is kept.
+ */
+function useDifferingIds(instant: Instant, beside: ComparedBranch | null): ReadonlySet<string> {
+  const cache = useRef<{ readonly key: unknown[]; readonly differingIds: ReadonlySet<string> }>({
+    key: [],
+    differingIds: new Set(),
+  });
+  if (beside === null || beside.at !== instant.at) return cache.current.differingIds;
+  const key = [instant.objects, beside.objects];
+  if (key.some((item, i) => item !== cache.current.key[i])) {
+    const differingIds = findDifferingIds(instant.objects, beside.objects);
+    const isSame = [...differingIds].join() === [...cache.current.differingIds].join();
+    cache.current = { key, differingIds: isSame ? cache.current.differingIds : differingIds };
+  }
+  return cache.current.differingIds;
+}

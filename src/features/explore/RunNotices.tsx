@@ -1,0 +1,75 @@
+import './runNotices.css';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { formatRunTime } from '../../player/narration';
+import type { RunFailure } from '../../player/types';
+import { runNoticeTexts } from './runNoticeTexts';
+
+/**
+ * Notices about the run itself: it grew too large, the player was restarted, or it is still being
+ * computed.
+ */
+
+/** A limit ended the run. The part that was computed can still be explored. */
+function TooLargeNotice({ failure }: { failure: RunFailure }) {
+  const labels = runNoticeTexts[useOrreryState(({ view }) => view.lang)];
+  if (failure.excess === null) return null;
+  const { setting } = failure.excess;
+  return (
+    <section className="notice" role="status" data-excess={setting?.path ?? ''}>
+      <p>
+        <b>{labels.endsAt(formatRunTime(failure.at))}</b> {labels.tooLarge(failure.excess)}{' '}
+        {setting !== null && (
+          <>
+            {labels.remedy} <code>{setting.path}</code>
+          </>
+        )}
+      </p>
+    </section>
+  );
+}
+
+/** The player stopped responding and was replaced at the same position. */
+function RestartedNotice({ at }: { at: number }) {
+  const { store } = useOrrery();
+  const labels = runNoticeTexts[useOrreryState(({ view }) => view.lang)];
+  return (
+    <p className="notice run-restarted" role="status">
+      {labels.restarted(formatRunTime(at))}{' '}
+      <button type="button" className="link" onClick={() => store.setState({ restartedAt: null })}>
+        {labels.dismiss}
+      </button>
+    </p>
+  );
+}
+
+/** The user is seeking to a time that has not been computed yet. */
+function ComputingNotice({ until }: { until: number }) {
+  const { session } = useOrrery();
+  const labels = runNoticeTexts[useOrreryState(({ view }) => view.lang)];
+  const computed = useOrreryState(({ run }) => run?.computedUntil ?? 0);
+  const text = labels.computing(formatRunTime(until));
+  return (
+    <div className="run-ahead" role="status">
+      <span>{text}</span>
+      <progress value={Math.min(1, computed / until)} aria-label={text} />
+      <button type="button" className="link" onClick={() => session.cancelSeek()}>
+        {labels.stay}
+      </button>
+    </div>
+  );
+}
+
+export default function RunNotices() {
+  const failure = useOrreryState(({ instant }) => instant.failure);
+  const restartedAt = useOrreryState((state) => state.restartedAt);
+  const ahead = useOrreryState(({ playback }) =>
+    playback.state === 'seeking' ? (playback.ahead ?? null) : null,
+  );
+  return (
+    <>
+      {failure !== null && <TooLargeNotice failure={failure} />}
+      {restartedAt !== null && <RestartedNotice at={restartedAt} />}
+      {ahead !== null && <ComputingNotice until={ahead} />}
+    </>
+  );
+}

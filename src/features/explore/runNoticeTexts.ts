@@ -1,0 +1,87 @@
+/** English and Korean texts for notices about the run. */
+
+import { withParticle } from '../../i18n/korean';
+import type { Lang } from '../../i18n/text';
+import { formatFactDuration, formatGroupedNumber } from '../../player/narration';
+import type { LimitReport, PeriodicSetting } from '../../player/runLimits';
+
+interface RunNoticeTexts {
+  readonly computing: (until: string) => string;
+  readonly stay: string;
+  /** Explains why a run was too large. The responsible setting is named after it. */
+  readonly tooLarge: (excess: LimitReport) => string;
+  readonly endsAt: (at: string) => string;
+  readonly remedy: string;
+  readonly restarted: (at: string) => string;
+  readonly dismiss: string;
+}
+
+/**
+ * Uses microseconds for short spans, because settings can be written that way and 0.001 ms is hard
+ * to read.
+ */
+function formatSpan(micros: number): string {
+  return micros < 1_000 ? `${micros}\u00a0µs` : formatFactDuration(micros);
+}
+
+export const SETTING_LABELS: Readonly<
+  Record<Lang, Readonly<Record<PeriodicSetting['kind'], string>>>
+> = {
+  en: {
+    heartbeat: 'A heartbeat',
+    election: 'An election timeout',
+    client: 'A request',
+    laboratory: 'A request of every client',
+  },
+  ko: {
+    heartbeat: '하트비트가',
+    election: '선거 타임아웃이',
+    client: '요청이',
+    laboratory: '클라이언트마다 요청이',
+  },
+};
+
+const en: RunNoticeTexts = {
+  computing: (until) => `The run is being computed up to ${until}.`,
+  stay: 'Stay here',
+  tooLarge({ events, within, most, asked, setting }) {
+    const eventRate = `${formatGroupedNumber(events)} events in ${formatSpan(within)}`;
+    const why =
+      setting === null
+        ? `This run makes ${eventRate}`
+        : `${SETTING_LABELS.en[setting.kind]} each ${formatSpan(setting.every)} makes ${eventRate}`;
+    const request =
+      asked === null
+        ? ''
+        : ` What the API server is asked for most is ${asked.request}, by a ${asked.by}.`;
+    return `${why}, most of them ${most.type} at ${most.entity}.${request}`;
+  },
+  endsAt: (at) => `The run ends here, at ${at}.`,
+  remedy: 'A longer time is written at',
+  restarted: (at) =>
+    `The simulation did not answer and was started again. It stands at ${at}, as before.`,
+  dismiss: 'Hide this message',
+};
+
+const ko: RunNoticeTexts = {
+  computing: (until) => `${until}까지 실행을 계산하고 있어요.`,
+  stay: '여기 있기',
+  tooLarge({ events, within, most, asked, setting }) {
+    const eventRate = `${formatSpan(within)} 동안 이벤트가 ${formatGroupedNumber(events)}개 생겼어요`;
+    const why =
+      setting === null
+        ? eventRate
+        : `${SETTING_LABELS.ko[setting.kind]} ${formatSpan(setting.every)}마다 있어서 ${eventRate}`;
+    const request =
+      asked === null
+        ? ''
+        : ` API 서버가 가장 많이 받은 요청은 ${withParticle(asked.by, '이/가')} 보낸 ${asked.request}예요.`;
+    return `${why}. 가장 많은 것은 ${most.entity}의 ${most.type}예요.${request}`;
+  },
+  endsAt: (at) => `그래서 실행은 ${at}에서 끝나요.`,
+  remedy: '더 긴 시간은 여기에 적어요:',
+  restarted: (at) => `시뮬레이션이 답하지 않아 다시 시작했어요. 전과 같이 ${at}에 있어요.`,
+  dismiss: '이 메시지 숨기기',
+};
+
+export const runNoticeTexts: Readonly<Record<Lang, RunNoticeTexts>> = { en, ko };

@@ -1,0 +1,303 @@
+/** The export section of the Share dialog. */
+
+import './exportList.css';
+import { Fragment, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { saveFile } from '../../components/saveFile';
+import { lazyImport } from '../../hooks/lazyModule';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { formatRunTime } from '../../player/narration';
+import { changeView, getQuestionHorizon } from '../../store/store';
+import { getStepPosition } from '../lesson/trackSegments';
+import { shareTexts } from '../share/texts';
+import {
+  type ExportTarget,
+  type FileExporter,
+  getClusterTargets,
+  getLessonTargets,
+  getPanelTargets,
+  getRunTargets,
+  loadExploreSlides,
+} from './exportTargets';
+import { buildLessonScript, createLessonVideo, type LessonScript } from './lessonSlides';
+import { GIF, type VideoSource } from './offscreen';
+import { exportTexts } from './texts';
+
+const loadEncoders = lazyImport(() => import('./videoEncoders'));
+
+const MIME_TYPES: Readonly<Record<string, string>> = {
+  svg: 'image/svg+xml',
+  png: 'image/png',
+  csv: 'text/csv',
+  json: 'application/json',
+  jsonl: 'application/jsonl',
+  html: 'text/html',
+  webm: 'video/webm',
+  gif: 'image/gif',
+};
+
+/** Lists the files that can be exported from the current view, its lesson and its run. */
+export default function ExportList() {
+  const orrery = useOrrery();
+  const { store } = orrery;
+  const { lang, tab, tableView, shareOpen } = useOrreryState(({ view }) => view);
+  const input = useOrreryState(({ run }) => run?.input);
+  const at = useOrreryState(({ instant }) => instant.at);
+  // A lesson plays an animation, during which the run's cursor is elsewhere.
+  const step = useOrreryState(({ place }) => (place.page === 'lesson' ? place.step : null));
+  const labels = exportTexts[lang];
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `input` stands for the run that is asked.
+  const getScript = useMemo(
+    () => memoizeAsync(() => buildLessonScript(orrery, lang)),
+    [orrery, lang, input],
+  );
+  const { parts, hasTableViews, hasNumbers } = useExportablePanels();
+  const video = useVideoExport(getScript, step);
+  const [pixelRatio, setPixelRatio] = useState(2);
+  const { progress, status, startExport, cancel } = useExportJob(pixelRatio);
+  const list = useRef<HTMLUListElement>(null);
+  // Focus the file type that the user chose in the palette.
+  useEffect(() => {
+    list.current?.querySelector<HTMLElement>(`[data-file="${shareOpen}"]`)?.focus();
+  }, [shareOpen]);
+  if (input === undefined) return null;
+
+  const { id, title, cluster } = input.scenario;
+  const moment =
+    step === null ? [tab, `${at / 1e6}s`] : [`step${getStepPosition(input.scenario, step).number}`];
+  const heading = `${title[lang]} · ${formatRunTime(at)}`;
+  const targets: readonly ExportTarget[] = [
+    ...(step === null
+      ? parts.flatMap((part) => getPanelTargets(part, lang, heading))
+      : getLessonTargets(orrery, { script: getScript, lang, step, hasNumbers })),
+    video.target,
+    ...(step === null && cluster.kube != null ? getClusterTargets(orrery, lang) : []),
+    ...getRunTargets(orrery, lang),
+  ];
+  const getFormatLabel = (extension: string) =>
+    ({ print: labels.print, webm: 'WebM' })[extension] ?? extension.toUpperCase();
+  return (
+    <>
+      <ul className="share-wares" ref={list} aria-busy={progress !== null}>
+        {targets.map((target) => (
+          <Fragment key={target === video.target ? 'video' : target.name}>
+            <li className={target.isSubItem && 'part'}>
+              <span>
+                {target.title} {target === video.target && video.choice}
+              </span>
+              {Object.entries(target.files).map(([extension, make]) => {
+                const name = [id, target.name, ...(target.isTimeIndependent ? [] : moment)]
+                  .filter(Boolean)
+                  .join('-');
+                return (
+                  <button
+                    key={extension}
+                    type="button"
+                    className="btn"
+                    data-file={extension}
+                    aria-label={`${target.title}: ${getFormatLabel(extension)}`}
+                    onClick={() =>
+                      void startExport(
+                        extension in MIME_TYPES ? `${name}.${extension}` : name,
+                        extension,
+                        make,
+                      )
+                    }
+                  >
+                    {getFormatLabel(extension)}
+                  </button>
+                );
+              })}
+            </li>
+            {target === video.target && video.note !== '' && <li className="note">{video.note}</li>}
+          </Fragment>
+        ))}
+      </ul>
+      <div className="share-include share-wares">
+        <label>
+          {labels.pngSize}
+          <select
+            value={pixelRatio}
+            onChange={(event) => setPixelRatio(Number(event.currentTarget.value))}
+          >
+            {[1, 2, 3].map((ratio) => (
+              <option key={ratio} value={ratio}>{`${ratio}×`}</option>
+            ))}
+          </select>
+        </label>
+        {hasTableViews && (
+          <label>
+            <input
+              type="checkbox"
+              checked={tableView}
+              onChange={() => changeView(store, { tableView: !tableView })}
+            />
+            {labels.showAsTables}
+          </label>
+        )}
+      </div>
+      <div className="share-making">
+        <p className="look" role="status">
+          {status}
+        </p>
+        {progress !== null && (
+          <>
+            <progress aria-label={status} value={progress.share} />
+            <button type="button" className="btn" onClick={cancel}>
+              {labels.cancel}
+            </button>
+          </>
+        )}
+      </div>
+    </>
+  );
+}
+
+/** Caches the result; a failed call is retried next time. */
+function memoizeAsync<T>(make: () => Promise<T>): () => Promise<T> {
+  let cached: Promise<T> | null = null;
+  return () => {
+    cached ??= make().catch((error: unknown) => {
+      cached = null;
+      throw error;
+    });
+    return cached;
+  };
+}
+
+/** Exports one file at a time. Unmounting cancels the export. */
+function useExportJob(pixelRatio: number) {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const [progress, setProgress] = useState<{ readonly share?: number } | null>(null);
+  const [status, setStatus] = useState('');
+  const controller = useRef<AbortController | null>(null);
+  useEffect(() => () => controller.current?.abort(), []);
+
+  async function startExport(name: string, extension: string, make: FileExporter): Promise<void> {
+    if (progress !== null) return;
+    controller.current?.abort();
+    controller.current = new AbortController();
+    const open = controller.current.signal;
+    const work = new AbortController();
+    const { signal } = work;
+    // Cancel takes effect immediately, even while waiting for the run or the network.
+    const cancelled = new Promise<never>((_, reject) =>
+      open.addEventListener('abort', () => reject(open.reason)),
+    );
+    const tell = (done: number, all: number) =>
+      signal.aborted || setProgress({ share: done / all });
+    const trigger = document.activeElement;
+    setProgress({});
+    setStatus(exportTexts[lang].exporting(name));
+    try {
+      const file = await Promise.race([
+        make({ signal, reportProgress: tell, pixelRatio, listSignal: open }),
+        cancelled,
+      ]);
+      if (file !== null) saveFile(name, file, MIME_TYPES[extension] ?? '');
+      setStatus(file === null ? exportTexts[lang].printed : shareTexts[lang].saved(name));
+    } catch (error) {
+      const reason = error instanceof Error ? error.message : '';
+      setStatus(
+        open.aborted ? exportTexts[lang].cancelled : `${shareTexts[lang].fileFailed} ${reason}`,
+      );
+    }
+    work.abort();
+    // The focused Cancel button is about to disappear.
+    if (document.activeElement?.closest('.share-making') && trigger instanceof HTMLElement)
+      trigger.focus();
+    setProgress(null);
+  }
+  return { progress, status, startExport, cancel: () => controller.current?.abort() };
+}
+
+/** The video lengths offered in Explore. */
+const VIDEO_DURATIONS_SECONDS = [5, 10, 30, 60];
+
+/** The video row: the choice of content, and notes on this browser's limits. */
+function useVideoExport(
+  getScript: () => Promise<LessonScript>,
+  step: number | null,
+): { target: ExportTarget; choice: ReactNode; note: string } {
+  const orrery = useOrrery();
+  const labels = exportTexts[useOrreryState(({ view }) => view.lang)];
+  // The video stops at an open question, like playback. At the end of the run it starts from the
+  // beginning.
+  const until = useOrreryState((state) => getQuestionHorizon(state) ?? Number.POSITIVE_INFINITY);
+  const from = useOrreryState(({ instant: { at, end } }) =>
+    at < Math.min(until, end.at) ? at : 0,
+  );
+  const [chosen, setChosen] = useState(0);
+  const [loadedScript, setLoadedScript] = useState<LessonScript | null>(null);
+  useEffect(() => {
+    // Errors are reported when the user requests a file.
+    if (step !== null) getScript().then(setLoadedScript, () => undefined);
+  }, [getScript, step]);
+  const choices =
+    step === null
+      ? VIDEO_DURATIONS_SECONDS.map((seconds) => ({
+          label: labels.from(formatRunTime(from)),
+          seconds,
+          reel: async (): Promise<VideoSource> =>
+            (await loadExploreSlides()).createExploreVideo(orrery, from, until, seconds),
+        }))
+      : [step, null].map((onlyStep) => ({
+          label: onlyStep === null ? labels.wholeLesson : labels.thisStep,
+          seconds: loadedScript === null ? 0 : createLessonVideo(loadedScript, onlyStep).seconds,
+          reel: async () => createLessonVideo(await getScript(), onlyStep),
+        }));
+  const { seconds = 0, reel } = choices[chosen] ?? {};
+  const canEncode = 'VideoEncoder' in window;
+  const webm: FileExporter = async (job) => {
+    const file = reel && (await (await loadEncoders()).encodeWebm(await reel(), job));
+    if (!file) throw new Error(labels.noEncoder);
+    return file;
+  };
+  const gif: FileExporter = async (job) =>
+    reel ? (await loadEncoders()).encodeGif(await reel(), job) : null;
+  const notes = [
+    !canEncode && (isSecureContext ? labels.noEncoder : labels.insecure),
+    seconds > GIF.seconds && labels.gifTruncated(GIF.seconds),
+  ];
+  return {
+    target: {
+      title: labels.video,
+      name: 'video',
+      ...(step !== null && chosen === 1 && { isTimeIndependent: true }),
+      files: { ...(canEncode && { webm }), gif },
+    },
+    note: notes.filter(Boolean).join(' '),
+    choice: (
+      <select
+        aria-label={labels.videoRange}
+        data-file="film"
+        value={chosen}
+        onChange={(event) => setChosen(Number(event.currentTarget.value))}
+      >
+        {choices.map(({ label, seconds: duration }, i) => (
+          <option key={step === null ? duration : label} value={i}>
+            {duration === 0
+              ? label
+              : `${label}, ${(step === null ? labels.atMost : labels.seconds)(duration)}`}
+          </option>
+        ))}
+      </select>
+    ),
+  };
+}
+
+/** Panels and their tables appear as their code loads, even behind the dialog. */
+function useExportablePanels() {
+  const [, setChanges] = useState(0);
+  useEffect(() => {
+    const observer = new MutationObserver(() => setChanges((count) => count + 1));
+    const stage = document.getElementById('stage');
+    if (stage !== null) observer.observe(stage, { childList: true, subtree: true });
+    return () => observer.disconnect();
+  }, []);
+  return {
+    parts: [...document.querySelectorAll<HTMLElement>('#root .panel-space')],
+    hasTableViews: document.querySelector('#root .panel-space [data-turns-table]') !== null,
+    // Only the lesson knows whether its numbers would reveal an answer.
+    hasNumbers: document.querySelector('.lesson-stage > .numbers') !== null,
+  };
+}

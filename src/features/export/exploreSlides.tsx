@@ -1,0 +1,161 @@
+/** Renders Explore's panels off screen, for video and table exports. */
+
+import { createRef } from 'react';
+import { flushSync } from 'react-dom';
+import { type Orrery, OrreryContext, useOrreryState } from '../../hooks/useOrrery';
+import { formatRunTime } from '../../player/narration';
+import { nextTask } from '../../player/nextTask';
+import { advanceTime } from '../../player/playbackRate';
+import { createPlayer } from '../../player/workerPlayer';
+import { getVisibleTimes } from '../../store/loadedRun';
+import type { Session } from '../../store/services/session';
+import { createOrreryStore, type State, type Store, showFrame } from '../../store/store';
+import { Panels } from '../explore/Panels';
+import { browserClock } from '../playback/drawingLoop';
+import { createSession } from '../playback/session';
+import { captureSvgImage, type SvgImage } from './domToSvg';
+import { createOffscreenRenderer, type ExportJob, SLIDE_SIZE, type VideoSource } from './offscreen';
+import { type Rows, readTableRows, waitForFrames } from './tableRows';
+
+/** A second copy of Explore's panels, backed by a separate store. */
+
+function ExploreSlide() {
+  const title = useOrreryState(({ run, view }) => run?.input.scenario.title[view.lang]);
+  const at = useOrreryState(({ instant }) => instant.at);
+  return (
+    <div className="slide explored" style={SLIDE_SIZE}>
+      <p className="slide-foot">
+        <span>{title}</span>
+        <span>{formatRunTime(at)}</span>
+      </p>
+      <Panels layout="wide" hasTools={false} />
+    </div>
+  );
+}
+
+function cloneStore(state: State): Store {
+  const store = createOrreryStore();
+  store.setState({ ...state, beside: null, view: { ...state.view, cutting: null } });
+  return store;
+}
+
+/** How many animation frames to wait for a panel's code and size. */
+const MAX_WAIT_FRAMES = 600;
+
+/** `waitUntilDrawn` resolves when all of the panels' queries have been answered. */
+async function renderOffscreenPanels(
+  page: Orrery,
+  store: Store,
+  session: Session,
+  { signal }: ExportJob,
+) {
+  const pendingQueries = new Set<Promise<unknown>>();
+  const query: Session['query'] = (name, request) => {
+    const answer = session.query(name, request);
+    pendingQueries.add(answer);
+    return answer;
+  };
+  const slide = createOffscreenRenderer(
+    signal,
+    store.getState().view.lang,
+  )(
+    <OrreryContext value={{ ...page, store, session: { ...session, query }, box: createRef() }}>
+      <ExploreSlide />
+    </OrreryContext>,
+  );
+  async function waitUntilDrawn(): Promise<void> {
+    do {
+      const waiting = [...pendingQueries];
+      pendingQueries.clear();
+      await Promise.allSettled(waiting);
+      // One task for React to render the response, and one for the queries that follow.
+      await nextTask();
+      await nextTask();
+      signal.throwIfAborted();
+    } while (pendingQueries.size > 0);
+  }
+  const isLoading = () =>
+    !slide.querySelector('.panel-space') || slide.querySelector('.panel-space:empty');
+  for (let waited = 0; isLoading() && waited < MAX_WAIT_FRAMES && !signal.aborted; waited += 1)
+    await waitForFrames(1);
+  for (let pass = 0; pass < 2; pass += 1) {
+    await waitUntilDrawn();
+    await waitForFrames(2);
+  }
+  return { slide, waitUntilDrawn };
+}
+
+/**
+ * Returns the verdicts and scores that the scheduler board would show now, or null if no pod has
+ * been attempted.
+ */
+export async function readSchedulerVerdicts(page: Orrery, job: ExportJob): Promise<Rows | null> {
+  const store = cloneStore(page.store.getState());
+  store.setState(({ place, view }) => ({
+    place: place.page === 'stage' ? { ...place, panels: ['scheduler'] } : place,
+    view: { ...view, tab: '', networkOpen: false },
+  }));
+  const { slide } = await renderOffscreenPanels(page, store, page.session, job);
+  const table = slide.querySelector('.ng-matrix, .ng-brief');
+  return table && readTableRows(table);
+}
+
+/**
+ * Plays the run at the user's speed between two simulated times (microseconds). It uses a separate
+ * player, so the user's cursor does not move.
+ */
+export function createExploreVideo(
+  page: Orrery,
+  from: number,
+  until: number,
+  seconds: number,
+): VideoSource {
+  return {
+    seconds,
+    async *frames(rate, job) {
+      const state = page.store.getState();
+      const { run, view, branches, selection, workload } = state;
+      if (run === null) return;
+      const store = cloneStore(state);
+      job.signal.throwIfAborted();
+      const player = createPlayer();
+      job.signal.addEventListener('abort', () => player.close());
+      const session = createSession({
+        store,
+        createPlayer: () => player,
+        clock: browserClock,
+        onLessonStop() {},
+      });
+      const opening = { input: run.input, forest: branches, selection, workload, bookmarks: [] };
+      await session.open({ ...opening, beside: null, proof: null, moment: 'start' });
+      await session.computed();
+      await session.settled();
+      const { playback, run: whole } = store.getState();
+      if (playback.state === 'broken') throw new Error(playback.message);
+      store.setState({ guesses: state.guesses });
+      showFrame(store, await player.seek({ at: from }), null);
+      const { slide, waitUntilDrawn } = await renderOffscreenPanels(page, store, session, job);
+      const times = getVisibleTimes((whole ?? run).timeline);
+      let finalImage: SvgImage | null = null;
+      for (let frame = 0; frame < seconds * rate; frame += 1) {
+        if (finalImage !== null && frame % rate === 0) return;
+        const image: SvgImage = finalImage ?? (await captureSvgImage(slide, ''));
+        yield image;
+        const { at, end: ending } = store.getState().instant;
+        const end = Math.min(until, ending.at);
+        if (at >= end) {
+          finalImage = image;
+          continue;
+        }
+        const pace = { at: from, wallSeconds: (frame + 1) / rate, compress: view.compress, end };
+        const next = await player.seek(
+          view.rate === 'events'
+            ? { watch: 1_000 / rate, until: end }
+            : { at: Math.floor(advanceTime({ ...pace, rate: view.rate, visibleTimes: times })) },
+        );
+        flushSync(() => showFrame(store, next, null));
+        await waitUntilDrawn();
+      }
+    },
+  };
+}

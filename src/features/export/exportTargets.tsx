@@ -1,0 +1,260 @@
+/** Defines what can be exported from a lesson, a panel, the cluster and the run. */
+
+import { lazyImport } from '../../hooks/lazyModule';
+import type { Orrery } from '../../hooks/useOrrery';
+import type { Lang } from '../../i18n/text';
+import { findPanel } from '../../scenario/panels';
+import { NUMBERS_LOADERS } from '../../views/figureLoaders';
+import { getLessonContextStore } from '../lesson/lessonContext';
+import { buildSharedLink } from '../share/sharedLink';
+import { captureSvgImage, type SvgImage, toPng } from './domToSvg';
+import { buildHandout, printHandout, toStandaloneHtml } from './handout';
+import { type LessonScript, LessonSlide } from './lessonSlides';
+import { createOffscreenRenderer, type ExportJob } from './offscreen';
+import {
+  type Rows,
+  readMarkRows,
+  readTableRows,
+  TABLE_SELECTOR,
+  toCsv,
+  toJson,
+  waitForFrames,
+} from './tableRows';
+import { exportTexts } from './texts';
+
+/** One row of the export list, with an exporter for each file extension. */
+export interface ExportTarget {
+  readonly title: string;
+  /** Used in the file names. */
+  readonly name: string;
+  /** The row belongs to the row above. */
+  readonly isSubItem?: true;
+  /** The content does not depend on the current time. */
+  readonly isTimeIndependent?: true;
+  readonly files: Readonly<Record<string, FileExporter>>;
+}
+
+/**
+ * Resolves to null if the result was printed. `pixelRatio` applies to PNGs. `listSignal` is aborted
+ * when the list closes or starts another export.
+ */
+export type FileExporter = (
+  job: ExportJob & { readonly pixelRatio: number; readonly listSignal: AbortSignal },
+) => Promise<string | Blob | null>;
+
+// Loaded on demand, because it imports Explore, which a lesson page has not loaded.
+export const loadExploreSlides = lazyImport(() => import('./exploreSlides'));
+
+function createImageExporters(
+  getImage: (job: ExportJob) => Promise<SvgImage>,
+): ExportTarget['files'] {
+  return {
+    svg: async (job) => (await getImage(job)).svg,
+    png: async (job) => toPng(await getImage(job), job.pixelRatio),
+  };
+}
+
+function createTableExporters(getRows: (job: ExportJob) => Promise<Rows>): ExportTarget['files'] {
+  return {
+    csv: async (job) => toCsv(await getRows(job)),
+    json: async (job) => toJson(await getRows(job)),
+  };
+}
+
+interface LessonExportOptions {
+  readonly script: () => Promise<LessonScript>;
+  readonly lang: Lang;
+  /** 0-based. */
+  readonly step: number;
+  /** The figure has numbers, and they would not reveal the answer to an open question. */
+  readonly hasNumbers: boolean;
+}
+
+/** The handout, and the step as a slide: at its paused position, otherwise at its end. */
+export function getLessonTargets(
+  { store, address }: Orrery,
+  { script, lang, step, hasNumbers }: LessonExportOptions,
+): ExportTarget[] {
+  const labels = exportTexts[lang];
+  function getMillis(): number {
+    const screen = getLessonContextStore(store).getState()?.lessonPlayback.playbackStore.getState();
+    return screen?.state === 'paused' ? screen.millis : Number.POSITIVE_INFINITY;
+  }
+  async function renderSlide({ signal }: ExportJob): Promise<HTMLElement> {
+    const element = (
+      <LessonSlide script={await script()} index={step} millis={getMillis()} isSingleStep={true} />
+    );
+    return createOffscreenRenderer(signal, lang)(element);
+  }
+  async function createHandout(job: ExportJob) {
+    const linkOptions = { what: 'run', changes: false, lang, theme: null } as const;
+    const url = await address.toUrl(buildSharedLink(await address.getMomentLink(), linkOptions));
+    return buildHandout(await script(), url, job);
+  }
+  async function getNumberRows(): Promise<Rows> {
+    const { figure, steps, scenario } = await script();
+    const instant = steps[step]?.film?.getFrame(getMillis());
+    const show = new Set(scenario.lesson[step]?.scene?.show);
+    const table = instant && (await NUMBERS_LOADERS[figure.name]?.())?.({ instant, show, lang });
+    return table ? [table.columns, ...table.rows] : [];
+  }
+  return [
+    {
+      title: labels.handout,
+      name: 'handout',
+      isTimeIndependent: true,
+      files: {
+        print: async (job) =>
+          printHandout(await createHandout(job), job.listSignal).then(() => null),
+        html: async (job) => toStandaloneHtml(await createHandout(job)),
+      },
+    },
+    {
+      title: labels.step,
+      name: 'picture',
+      files: {
+        ...createImageExporters(async (job) =>
+          captureSvgImage(await renderSlide(job), (await script()).scenario.title[lang]),
+        ),
+        ...createTableExporters(async (job) => readMarkRows(await renderSlide(job))),
+      },
+    },
+    ...(hasNumbers
+      ? [
+          {
+            title: labels.numbers,
+            name: 'numbers',
+            isSubItem: true,
+            files: createTableExporters(getNumberRows),
+          } as const,
+        ]
+      : []),
+  ];
+}
+
+/** A visible panel and the tables in it. `heading` names the run and the time. */
+export function getPanelTargets(
+  panelElement: HTMLElement,
+  lang: Lang,
+  heading: string,
+): ExportTarget[] {
+  const labels = exportTexts[lang];
+  const { panel, foot, side } = panelElement.dataset;
+  const definition = foot === undefined ? findPanel(panel ?? '') : findPanel(foot)?.footer;
+  const isBeside = side === 'other';
+  const title = `${definition?.title[lang] ?? labels.picture}${isBeside ? ` (${labels.comparedBranch})` : ''}`;
+  const name = `${foot ? `${foot}-below` : panel}${isBeside ? '-beside' : ''}`;
+  const visibleTables = [...panelElement.querySelectorAll(TABLE_SELECTOR)].filter((table) =>
+    table.checkVisibility(),
+  );
+  const isSlide =
+    panel !== undefined && findPanel(panel)?.area === 'main' && !findPanel(panel)?.isScrollable;
+  const files = {
+    ...createImageExporters(() =>
+      withExportLayout(panelElement, isSlide, () => captureSvgImage(panelElement, title, heading)),
+    ),
+    ...(visibleTables.length === 0 && createTableExporters(async () => readMarkRows(panelElement))),
+  };
+  return [
+    { title, name, files },
+    ...visibleTables.map(
+      (table, i): ExportTarget => ({
+        title: getTableName(table) || labels.table(i + 1),
+        name: `${name}-${i + 1}`,
+        isSubItem: true,
+        files: createTableExporters(() => readTableRows(table)),
+      }),
+    ),
+  ];
+}
+
+/** The current Kubernetes state, regardless of which panel is open. */
+export function getClusterTargets(orrery: Orrery, lang: Lang): ExportTarget[] {
+  const labels = exportTexts[lang];
+  async function getVerdictRows(job: ExportJob): Promise<Rows> {
+    const rows = await (await loadExploreSlides()).readSchedulerVerdicts(orrery, job);
+    if (rows === null) throw new Error(labels.noVerdicts);
+    return rows;
+  }
+  return [
+    ...(['pods', 'nodes', 'events'] as const).map((name) => ({
+      title: labels[name],
+      name,
+      files: createTableExporters(
+        async () => (await orrery.session.query('schedulingSheets', {}))[name],
+      ),
+    })),
+    { title: labels.verdicts, name: 'verdicts', files: createTableExporters(getVerdictRows) },
+  ];
+}
+
+/** The targets that every run has. */
+export function getRunTargets({ store, session }: Orrery, lang: Lang): ExportTarget[] {
+  const labels = exportTexts[lang];
+  async function getTimelineRows(): Promise<Rows> {
+    await session.computed();
+    const rows = (store.getState().run?.timeline.events ?? [])
+      .filter(({ visible }) => visible)
+      .map(({ at, lane, entities: [object], label }) => [
+        String(at / 1e6),
+        lane ?? '',
+        object ?? '',
+        label,
+      ]);
+    return [['seconds', 'lane', 'object', 'what'], ...rows];
+  }
+  /** Fetched in chunks, because a worker that is silent for seconds is considered dead. */
+  async function exportTrace({ signal, reportProgress }: ExportJob): Promise<Blob> {
+    const input = store.getState().run?.input;
+    const chunks: Blob[] = [];
+    for (let from = 0; ; ) {
+      const { lines, next, events } = await session.query('trace', { from });
+      signal.throwIfAborted();
+      if (store.getState().run?.input !== input) throw new Error(labels.changed);
+      chunks.push(new Blob([lines]));
+      if (next >= events) return new Blob(chunks);
+      reportProgress(next, events);
+      from = next;
+    }
+  }
+  return [
+    {
+      title: labels.timeline,
+      name: 'timeline',
+      isTimeIndependent: true,
+      files: createTableExporters(getTimelineRows),
+    },
+    { title: labels.trace, name: 'trace', isTimeIndependent: true, files: { jsonl: exportTrace } },
+  ];
+}
+
+/**
+ * Captures a panel without its controls. A panel that fills its area is redrawn at 1280×720,
+ * regardless of the window size.
+ */
+async function withExportLayout<T>(
+  panelElement: HTMLElement,
+  isSlide: boolean,
+  capture: () => Promise<T>,
+): Promise<T> {
+  panelElement.dataset.posed = isSlide ? 'slide' : '';
+  try {
+    // A panel reports the width that it was drawn for.
+    const isDrawn = () =>
+      !isSlide || Number(panelElement.dataset.width) === panelElement.clientWidth;
+    for (let waited = 0; !isDrawn() && waited < 300; waited += 1) await waitForFrames(1);
+    await waitForFrames(2);
+    await Promise.allSettled(
+      panelElement
+        .getAnimations({ subtree: true })
+        .flatMap((animation) => (animation instanceof CSSTransition ? animation.finished : [])),
+    );
+    return await capture();
+  } finally {
+    delete panelElement.dataset.posed;
+  }
+}
+
+function getTableName(table: Element): string {
+  return table.getAttribute('aria-label') ?? table.querySelector('caption')?.textContent ?? '';
+}

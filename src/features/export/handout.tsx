@@ -1,0 +1,317 @@
+/** Builds a printable handout from a lesson. */
+
+import { findMatchingVariant } from '../../player/narration';
+import { nextTask } from '../../player/nextTask';
+import { escapeHtml } from '../../viz/escapeHtml';
+import { getKeyframeTimes } from '../lesson/lessonPlayback';
+import { lessonTexts } from '../lesson/lessonTexts';
+import { getStepPosition } from '../lesson/trackSegments';
+import { encodeQrPath } from '../share/QrCode';
+import { isLocalUrl, MAX_QR_CHARS } from '../share/sharedLink';
+import { renderTag } from './boxToSvg';
+import { captureSvgContent, embedFonts } from './domToSvg';
+import looks from './handout.css?inline';
+import { type LessonScript, type ScriptQuestion, SlideFigure } from './lessonSlides';
+import { createOffscreenRenderer, type ExportJob } from './offscreen';
+import { exportTexts } from './texts';
+
+/**
+ * A printed lesson has one picture per clause; clauses that become true together share one. A page
+ * ends with a question and the next opens with the run's answer; explanations are on the last page.
+ * The markup is a string, shared by printing and the HTML file, and all scenario text goes through
+ * `escaped`.
+ */
+export interface Handout {
+  readonly title: string;
+  readonly lang: string;
+  readonly markup: string;
+  readonly styles: string;
+  /** The characters used, by font-family list. */
+  readonly charsByFont: Map<string, string>;
+}
+
+/**
+ * Two pictures per row, or one across the page. With the projector style, 18 px text prints at 6 or
+ * 8 pt.
+ */
+const PICTURE_SIZES = {
+  beside: { width: 700, height: 520 },
+  below: { width: 1024, height: 440 },
+} as const;
+const PICTURE_PADDING = 24;
+
+interface HandoutPanel {
+  /** The step number shown to the user. */
+  readonly number: number;
+  readonly picture: string;
+  /** The clauses that were already true, and those that this picture adds. */
+  readonly earlierText: string;
+  readonly currentText: string;
+}
+
+/** `url` is the link to the lesson. */
+export async function buildHandout(
+  script: LessonScript,
+  url: string,
+  job: ExportJob,
+): Promise<Handout> {
+  const { scenario, lang, steps, figure } = script;
+  const labels = exportTexts[lang].paper;
+  const { panels, styles, charsByFont } = await renderPanels(script, job);
+  const questions = steps.flatMap(({ asked, film }) => (film && asked) ?? []);
+  const getQuestionTitle = (asked: ScriptQuestion) => labels.question(questions.indexOf(asked) + 1);
+  const allPanels = panels.flat();
+  /** The step number, with a letter if several pictures share it: 4a, 4b. */
+  function getPanelLabel(panel: HandoutPanel): string {
+    const sameStep = allPanels.filter(({ number }) => number === panel.number);
+    return `${panel.number}${sameStep.length > 1 ? String.fromCharCode(97 + sameStep.indexOf(panel)) : ''}`;
+  }
+
+  const pages: string[][] = [[]];
+  for (const { index, asked } of steps.filter(({ film }) => film !== null)) {
+    const page = pages.at(-1) ?? [];
+    page.push(
+      ...(panels[index] ?? []).map((stepPanel) => renderPanel(getPanelLabel(stepPanel), stepPanel)),
+    );
+    if (asked === null) continue;
+    // Keep a question with the last row of pictures: beside one, or below two.
+    const row = page.splice(
+      figure.choicesPlacement === 'beside' && page.length % 2 === 0 ? -2 : -1,
+    );
+    page.push(html('div.asking', ...row, renderQuestion(getQuestionTitle(asked), asked, script)));
+    pages.push([]);
+  }
+  const title = scenario.title[lang];
+  const sections = pages
+    .filter((page) => page.length > 0)
+    .map((page) => html('section', html(`div.stills ${figure.choicesPlacement}`, ...page)));
+  const answerKey = questions.map((asked) => renderAnswer(getQuestionTitle(asked), asked, script));
+  const markup = [
+    html('header', text('h1', title), text('p', questions.length > 0 ? labels.how : 'Orrery')),
+    ...sections,
+    answerKey.length > 0
+      ? html('section', text('h2', labels.answers), ...answerKey, renderFooter(script, url))
+      : renderFooter(script, url),
+  ].join('\n');
+  const { fontFamily } = getComputedStyle(document.body);
+  charsByFont.set(fontFamily, (charsByFont.get(fontFamily) ?? '') + markup.replace(/<[^>]*>/g, ''));
+  return {
+    title,
+    lang,
+    charsByFont,
+    markup: renderTag('main', { class: 'handout', lang }, markup),
+    styles: `${looks}\n.handout{font-family:${fontFamily}}\n${styles}`,
+  };
+}
+
+/**
+ * Renders each step's pictures. Inline styles become classes, because the page's CSP forbids them
+ * in markup.
+ */
+async function renderPanels(script: LessonScript, job: ExportJob) {
+  const draw = createOffscreenRenderer(job.signal, script.lang, true);
+  const size = PICTURE_SIZES[script.figure.choicesPlacement];
+  const room = {
+    x: PICTURE_PADDING,
+    y: 0,
+    width: size.width - 2 * PICTURE_PADDING,
+    height: size.height,
+  };
+  const total = script.steps.flatMap(({ film }) =>
+    film === null ? [] : getKeyframeTimes(film),
+  ).length;
+  // Crop slightly, because printers draw a hairline where backgrounds share an edge.
+  const viewBox = `2 2 ${size.width - 4} ${size.height - 4}`;
+  const charsByFont = new Map<string, string>();
+  const classes = new Map<string, string>();
+  const styleToClass = (_: string, style: string) =>
+    ` class="${classes.get(style) ?? classes.set(style, `s${classes.size}`).get(style)}"`;
+  const panels = script.steps.map((): HandoutPanel[] => []);
+  let done = 0;
+  for (const { index, film, clauses } of script.steps) {
+    let clauseCount = 0;
+    for (const shot of film === null
+      ? []
+      : getKeyframeTimes(film).map((millis) => film.getFrame(millis))) {
+      done += 1;
+      job.reportProgress(done, total);
+      if (shot.shownClauses === clauseCount && !shot.isOver) continue;
+      await nextTask();
+      const drawn = await captureSvgContent(
+        draw(
+          <div className="slide">
+            <SlideFigure
+              script={script}
+              index={index}
+              shot={shot}
+              size={size}
+              bounds={room}
+              variant="projector"
+              reducedMotion={true}
+            />
+          </div>,
+        ),
+      );
+      for (const [family, chars] of drawn.charsByFont)
+        charsByFont.set(family, (charsByFont.get(family) ?? '') + chars);
+      const marks = drawn.marks.replace(/<[^>]*>/g, (startTag) =>
+        startTag
+          .replace(/( id="|url\(#)d/g, `$1p${done}d`)
+          .replace(/ style="([^"]*)"/, styleToClass),
+      );
+      const now = clauses.slice(clauseCount, shot.shownClauses).join(' ');
+      const head = { viewBox, role: 'img', 'aria-label': now };
+      panels[index]?.push({
+        number: getStepPosition(script.scenario, index).number,
+        picture: renderTag('svg', head, marks),
+        earlierText: clauses.slice(0, clauseCount).join(' '),
+        currentText: now,
+      });
+      ({ shownClauses: clauseCount } = shot);
+    }
+  }
+  const styles = [...classes].map(([style, name]) => `.${name}{${style}}`).join('\n');
+  return { panels, styles, charsByFont };
+}
+
+function renderPanel(label: string, { picture, earlierText, currentText }: HandoutPanel): string {
+  const sentence = html('p', text('span.before', earlierText), ' ', escapeHtml(currentText));
+  return html('figure', html('figcaption', text('b', label), sentence), picture);
+}
+
+function renderQuestion(
+  name: string,
+  { question, options }: ScriptQuestion,
+  { lang }: LessonScript,
+): string {
+  const items = options.map((option, i) =>
+    html('li', text('b', String(i + 1)), text('span', option)),
+  );
+  return html(
+    'div.question',
+    text('h3', name),
+    text('p', question),
+    options.length > 0 ? html('ol', ...items) : text('p.blank', exportTexts[lang].paper.mark),
+  );
+}
+
+/** Lists the correct answer and explains each option. */
+function renderAnswer(
+  name: string,
+  { ask, question, options, answer, formatText }: ScriptQuestion,
+  { lang }: LessonScript,
+): string {
+  const renderLine = (kind: string, mark: string, what: string, why = '') =>
+    html(
+      `li.${kind}`,
+      text('b', mark),
+      html('p', text('span', what), ' ', escapeHtml(formatText(why))),
+    );
+  const explanation = findMatchingVariant(ask.explain, answer?.facts ?? {})?.text[lang];
+  const lines: string[] = [];
+  if (ask.kind === 'choice' && answer?.kind === 'choice')
+    ask.options.forEach(({ because }, i) => {
+      const what = options[i] ?? '';
+      if (i === answer.option) lines.unshift(renderLine('right', `✓ ${i + 1}`, what, explanation));
+      else lines.push(renderLine('wrong', `✗ ${i + 1}`, what, (because ?? ask.because)?.[lang]));
+    });
+  else if (ask.kind === 'entity' && answer?.kind === 'entity') {
+    const right = answer.entity.slice(answer.entity.lastIndexOf('/') + 1);
+    const formatEntity = (entityName: string) =>
+      ask.among === 'zone' ? `${lessonTexts[lang].zone} ${entityName}` : entityName;
+    lines.push(renderLine('right', '✓', formatEntity(right), explanation));
+    for (const [other, because] of Object.entries(ask.others))
+      if (other !== right) lines.push(renderLine('wrong', '✗', formatEntity(other), because[lang]));
+    if (ask.because !== null)
+      lines.push(renderLine('wrong', '✗', exportTexts[lang].paper.others, ask.because[lang]));
+  } else lines.push(renderLine('wrong', '–', exportTexts[lang].paper.noAnswer));
+  return html('div.answer', text('h3', `${name} · ${question}`), html('ol', ...lines));
+}
+
+/** A link too long for a QR code is also too long to type, so it is only clickable. */
+function renderFooter({ takeaway, lang }: LessonScript, url: string): string {
+  const labels = exportTexts[lang].paper;
+  const isShort = url.length <= MAX_QR_CHARS;
+  const { size, path } = encodeQrPath(isShort ? url : '');
+  const head = { class: 'code', viewBox: `0 0 ${size} ${size}`, role: 'img', 'aria-label': 'QR' };
+  return html(
+    'footer',
+    html(
+      'div',
+      text('p.takeaway', takeaway),
+      text('p', isShort ? labels.watch : labels.tooLong),
+      renderTag('a', { href: url }, escapeHtml(isShort ? url : `${url.slice(0, 60)}…`)),
+      isLocalUrl(url) ? text('p', labels.local) : '',
+    ),
+    isShort ? renderTag('svg', head, renderTag('path', { d: path })) : '',
+  );
+}
+
+/** `selector` has the form `name.class`. The children are markup and are not escaped. */
+function html(selector: string, ...children: readonly string[]): string {
+  const [name = '', className] = selector.split('.');
+  // HTML has no self-closing form for these elements.
+  return renderTag(name, { class: className }, children.join('') || ' ');
+}
+
+function text(selector: string, content: string): string {
+  return html(selector, escapeHtml(content));
+}
+
+/** No paper size is set; the margins suit both A4 and Letter. */
+const PAGE_RULE = '@page{margin:14mm 15mm}';
+
+/** Returns a single HTML file with embedded fonts, which fetches nothing and runs no scripts. */
+export async function toStandaloneHtml({
+  title,
+  lang,
+  markup,
+  styles,
+  charsByFont,
+}: Handout): Promise<string> {
+  const policy = "default-src 'none'; style-src 'unsafe-inline'; font-src data:; img-src data:";
+  const head = [
+    renderTag('meta', { charset: 'utf-8' }),
+    renderTag('meta', { 'http-equiv': 'Content-Security-Policy', content: policy }),
+    renderTag('meta', { name: 'viewport', content: 'width=device-width, initial-scale=1' }),
+    text('title', title),
+    html('style', PAGE_RULE, 'body{margin:0}', styles, await embedFonts(charsByFont)),
+  ];
+  return `<!doctype html>\n${renderTag('html', { lang }, html('head', ...head) + html('body', markup))}\n`;
+}
+
+/**
+ * Opens the print dialog. The page prints the handout until `signal` is aborted, because
+ * `window.print()` does not block in every browser.
+ */
+export async function printHandout(
+  { markup, styles, charsByFont }: Handout,
+  signal: AbortSignal,
+): Promise<void> {
+  // Hidden content does not trigger font loading.
+  await Promise.all(
+    [...charsByFont].map(([family, chars]) => document.fonts.load(`1em ${family}`, chars)),
+  );
+  signal.throwIfAborted();
+  const createStyleSheet = (rules: string) => {
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync(rules);
+    return sheet;
+  };
+  const container = Object.assign(document.createElement('div'), { id: 'handout' });
+  const shadowRoot = container.attachShadow({ mode: 'open' });
+  shadowRoot.adoptedStyleSheets = [createStyleSheet(styles)];
+  shadowRoot.innerHTML = markup;
+  const printOnlySheet = createStyleSheet(
+    `${PAGE_RULE}@media screen{#handout{display:none}}@media print{:root,:root body{zoom:1;background:none;color-scheme:light}body>:not(#handout){display:none}}`,
+  );
+  document.adoptedStyleSheets.push(printOnlySheet);
+  document.body.append(container);
+  signal.addEventListener('abort', () => {
+    container.remove();
+    document.adoptedStyleSheets = document.adoptedStyleSheets.filter(
+      (adopted) => adopted !== printOnlySheet,
+    );
+  });
+  window.print();
+}

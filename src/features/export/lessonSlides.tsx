@@ -1,0 +1,269 @@
+/** Renders lesson steps as slides and video frames. */
+
+import type { ComponentType } from 'react';
+import type { Orrery } from '../../hooks/useOrrery';
+import type { FigureProps } from '../../hooks/viewProps';
+import type { Lang } from '../../i18n/text';
+import {
+  type Facts,
+  findMatchingVariant,
+  renderNarration,
+  toPlainText,
+} from '../../player/narration';
+import { type SceneFrame, ScenePlayback } from '../../player/sceneTiming';
+import type { QuestionAnswer } from '../../player/types';
+import type { Figure, FigureName } from '../../scenario/figures';
+import { findFigure } from '../../scenario/figures';
+import type { Size } from '../../scenario/panel';
+import type { Scenario } from '../../scenario/types';
+import { FIGURE_LOADERS } from '../../views/figureLoaders';
+import { layoutLessonAreas } from '../lesson/lessonLayout';
+import { getLeadInMillis } from '../lesson/lessonPlayback';
+import { type FigureQuestion, getFigureQuestion, getStepPosition } from '../lesson/trackSegments';
+import { captureSvgImage, type SvgImage } from './domToSvg';
+import { createOffscreenRenderer, SLIDE_SIZE, type VideoSource } from './offscreen';
+
+/**
+ * A lesson's resolved narration, questions and animations, for rendering outside the lesson page.
+ */
+
+export interface LessonScript {
+  readonly scenario: Scenario;
+  readonly lang: Lang;
+  readonly figure: Figure<FigureName>;
+  readonly FigureComponent: ComponentType<FigureProps>;
+  readonly steps: readonly ScriptStep[];
+  /** Empty if the lesson has no summary. */
+  readonly takeaway: string;
+}
+
+export interface ScriptStep {
+  readonly index: number;
+  /** Null if the step's events did not occur in this run. */
+  readonly film: ScenePlayback | null;
+  readonly clauses: readonly string[];
+  readonly asked: ScriptQuestion | null;
+}
+
+export interface ScriptQuestion {
+  readonly ask: FigureQuestion;
+  readonly question: string;
+  /** Empty if the answer is an entity in the figure. */
+  readonly options: readonly string[];
+  /** Null if the run yields no answer. */
+  readonly answer: QuestionAnswer | null;
+  /** Simulated time from which the figure shows the answer, in microseconds. */
+  readonly reveal: number;
+  /** Fills the run's facts into one of the question's texts. */
+  formatText(text: string): string;
+}
+
+/** Waits for the current run to be computed. The user's guesses are neither read nor changed. */
+export async function buildLessonScript(
+  { store, session }: Orrery,
+  lang: Lang,
+): Promise<LessonScript> {
+  await session.computed();
+  const { run } = store.getState();
+  const figure = findFigure(run?.input.scenario.figure ?? '');
+  if (run === null || figure === null) throw new Error('this run has no lesson with a figure');
+  const { scenario } = run.input;
+  const renderText = (text: string, facts: Facts = {}) =>
+    toPlainText(renderNarration(text, facts, lang));
+  const steps = scenario.lesson.map(async (step, index): Promise<ScriptStep> => {
+    const { facts = {}, reveal } = run.lesson.steps[index] ?? {};
+    const scene = await session.query('scene', { step: index });
+    const ask = getFigureQuestion(step);
+    const answer = ask && (await session.query('answer', { step: index }));
+    return {
+      index,
+      film: scene && new ScenePlayback(scene, getLeadInMillis(scenario.lesson, index)),
+      clauses: (step.scene?.clauses ?? []).map(({ say }) =>
+        renderText(findMatchingVariant(say, facts)?.text[lang] ?? '', facts),
+      ),
+      asked: ask && {
+        ask,
+        question: renderText(ask.question[lang], facts),
+        options:
+          ask.kind === 'choice' ? ask.options.map(({ text }) => renderText(text[lang], facts)) : [],
+        answer: answer && { ...answer, facts: { ...facts, ...answer.facts } },
+        reveal: reveal ?? Number.POSITIVE_INFINITY,
+        formatText: (text) => renderText(text, { ...facts, ...answer?.facts }),
+      },
+    };
+  });
+  return {
+    scenario,
+    lang,
+    figure,
+    steps: await Promise.all(steps),
+    FigureComponent: (await FIGURE_LOADERS[figure.name]()).default,
+    takeaway: renderText(scenario.closing?.takeaway[lang] ?? '', run.lesson.closing ?? {}),
+  };
+}
+
+interface SlideFigureProps
+  extends Pick<FigureProps, 'size' | 'bounds' | 'variant' | 'reducedMotion'> {
+  readonly script: LessonScript;
+  readonly index: number;
+  readonly shot: SceneFrame;
+}
+
+/** The figure without text or options. */
+export function SlideFigure({ script, index, shot, ...rest }: SlideFigureProps) {
+  const { lesson, titles } = script.scenario;
+  const getLayers = (step: number) => lesson[step]?.scene?.show;
+  const show = new Set(getLayers(index));
+  const { transition } = shot;
+  const previousLayers = transition?.isFirst ? new Set(getLayers(index - 1) ?? show) : show;
+  return (
+    <div className="slide-stage" style={rest.size}>
+      <script.FigureComponent
+        {...rest}
+        instant={shot}
+        show={show}
+        allLayers={new Set(lesson.flatMap(({ scene }) => scene?.show ?? []))}
+        transition={
+          transition === null || rest.reducedMotion
+            ? null
+            : { ...transition, shown: previousLayers }
+        }
+        arrivedMessages={shot.arrivedMessages}
+        lang={script.lang}
+        titles={titles}
+        questionAnchor=""
+        selection={null}
+        onSelect={() => undefined}
+      />
+    </div>
+  );
+}
+
+const FIGURE_SIZE: Size = { width: SLIDE_SIZE.width, height: 536 };
+/** Longer narration uses a smaller font. Korean characters count double. */
+const LONG_TEXT_CHARS = 190;
+
+interface LessonSlideProps {
+  readonly script: LessonScript;
+  /** An index past the last step means the summary. */
+  readonly index: number;
+  readonly millis: number;
+  /** The step is exported alone, so it needs no space for other steps' options. */
+  readonly isSingleStep: boolean;
+}
+
+/** As on the lesson page, a question stays until the first clause of its answer is true. */
+export function LessonSlide({ script, index, millis, isSingleStep }: LessonSlideProps) {
+  const { scenario, steps, figure, lang } = script;
+  const isEnd = index >= steps.length;
+  const step = isEnd ? steps.findLast(({ film }) => film !== null) : steps[index];
+  const shot = step?.film?.getFrame(isEnd ? Number.POSITIVE_INFINITY : millis);
+  if (step === undefined || shot === undefined)
+    throw new Error('this step does not come in the run');
+  const previousStep = isEnd || isSingleStep ? undefined : steps[index - 1];
+  const isAnswering = previousStep?.asked != null && shot.shownClauses === 0;
+  const narratedStep = isAnswering ? previousStep : step;
+  const clauses = isEnd ? [script.takeaway] : narratedStep.clauses;
+  const question = isEnd ? undefined : narratedStep.asked?.question;
+  const openQuestion = !isEnd && shot.isOver ? step.asked : null;
+  const asked = openQuestion ?? previousStep?.asked ?? null;
+  const isAnswerShown =
+    openQuestion === null && asked !== null && (shot.isOver || shot.at >= asked.reveal);
+  const correctOption =
+    isAnswerShown && asked.answer?.kind === 'choice' ? asked.answer.option : null;
+  const { bounds, aside } = layoutLessonAreas(FIGURE_SIZE, figure.choicesPlacement);
+  const isCentered = isSingleStep && (isEnd || !step.asked?.options.length);
+  const { number, total } = getStepPosition(scenario, index);
+  const length = `${clauses.join(' ')}${question ?? ''}`.replace(/[가-힣]/g, '..').length;
+  return (
+    <div className="slide" style={SLIDE_SIZE}>
+      <div className={length > LONG_TEXT_CHARS ? 'slide-words wordy' : 'slide-words'}>
+        <p>
+          {clauses.map((clause, i) => (
+            <span
+              key={clause}
+              className={isEnd || isAnswering || i < shot.shownClauses ? '' : 'later'}
+            >
+              {`${clause} `}
+            </span>
+          ))}
+        </p>
+        {question && <b className={isAnswering || shot.isOver ? '' : 'later'}>{question}</b>}
+      </div>
+      <div className="slide-stage">
+        <SlideFigure
+          script={script}
+          index={step.index}
+          shot={shot}
+          size={FIGURE_SIZE}
+          bounds={isCentered ? { ...bounds, x: (FIGURE_SIZE.width - bounds.width) / 2 } : bounds}
+          variant="study"
+          reducedMotion={false}
+        />
+        <ol
+          className={`slide-options ${figure.choicesPlacement}`}
+          style={{ left: aside.x, top: aside.y, width: aside.width, height: aside.height }}
+        >
+          {asked?.options.map((option, i) => (
+            <li
+              key={option}
+              className={correctOption === null ? '' : i === correctOption ? 'was' : 'not'}
+            >
+              <span>{i === correctOption ? '✓' : i + 1}</span>
+              <span>{option}</span>
+            </li>
+          ))}
+        </ol>
+      </div>
+      <p className="slide-foot">
+        <span>{`${scenario.title[lang]} · ${number}/${total}`}</span>
+        <span>Orrery</span>
+      </p>
+    </div>
+  );
+}
+
+/** A video has no Next button, so each picture stays long enough to be read. */
+const READING_TIME_MS = { after: 700, min: 3_000, perChar: 45, question: 4_000 };
+
+function getStepSeconds({ steps, takeaway }: LessonScript, index: number): number {
+  const { film, clauses, asked } = steps[index] ?? { clauses: [takeaway] };
+  if (film === null) return 0;
+  const readingMs = clauses.join(' ').replace(/[가-힣]/g, '..').length * READING_TIME_MS.perChar;
+  const narrationMs = Math.max(
+    (film?.timing.total ?? 0) + READING_TIME_MS.after,
+    readingMs,
+    READING_TIME_MS.min,
+  );
+  return Math.ceil((narrationMs + (asked ? READING_TIME_MS.question : 0)) / 1_000);
+}
+
+/** `step` is 0-based; null means the whole lesson with its takeaway. */
+export function createLessonVideo(script: LessonScript, step: number | null): VideoSource {
+  const count = script.steps.length + (script.takeaway === '' ? 0 : 1);
+  const indices = step === null ? Array.from({ length: count }, (_, index) => index) : [step];
+  return {
+    seconds: indices.reduce((sum, index) => sum + getStepSeconds(script, index), 0),
+    async *frames(rate, { signal }) {
+      const draw = createOffscreenRenderer(signal, script.lang);
+      for (const index of indices) {
+        const total = script.steps[index]?.film?.timing.total ?? 0;
+        let finalImage: SvgImage | null = null;
+        for (let frame = 0; frame < getStepSeconds(script, index) * rate; frame += 1) {
+          const millis = (frame * 1_000) / rate;
+          const slide = (
+            <LessonSlide
+              script={script}
+              index={index}
+              millis={millis}
+              isSingleStep={step !== null}
+            />
+          );
+          const still: SvgImage = finalImage ?? (await captureSvgImage(draw(slide), ''));
+          if (millis >= total) finalImage = still;
+          yield still;
+        }
+      }
+    },
+  };
+}

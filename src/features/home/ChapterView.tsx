@@ -1,0 +1,78 @@
+import { useOrreryState } from '../../hooks/useOrrery';
+import { isLessonFinished, type LessonProgress } from '../../store/lessonProgress';
+import { BeginButton, FirstPicture } from './FirstPicture';
+import type { HomeChapter, HomeLesson } from './homeChapters';
+import { getLessonLink, getLessonToResume } from './lessonPath';
+import { useHomeTranslate } from './texts';
+
+/** Lists a chapter's lessons in place of the first picture, with a button for the next lesson. */
+export function ChapterView({ chapter }: { readonly chapter: HomeChapter }) {
+  const translate = useHomeTranslate();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const done = useOrreryState((state) => state.done);
+  const id = getLessonToResume(done, chapter.lessons);
+  const next = chapter.lessons.find((lesson) => lesson.id === id) ?? null;
+  const featured = next ?? chapter.lessons[0];
+  return (
+    <>
+      <div className="home-say">
+        <p>{chapter.promise[lang]}</p>
+        <p>
+          <b>
+            {next === null
+              ? translate('home.allDone')
+              : translate('home.next', { question: next.question?.[lang] ?? next.title[lang] })}
+          </b>
+        </p>
+      </div>
+      <div className="home-stage home-chapter">
+        <ul className="home-lessons">
+          {chapter.lessons.map((lesson) => (
+            <LessonRow key={lesson.id} lesson={lesson} isNext={lesson.id === id} done={done} />
+          ))}
+        </ul>
+        {featured !== undefined && (
+          <div className="home-offer">
+            <FirstPicture lesson={featured} sizeName="narrow" />
+            <BeginButton lesson={featured} caption="lesson" />
+          </div>
+        )}
+      </div>
+    </>
+  );
+}
+
+interface LessonRowProps {
+  readonly lesson: HomeLesson;
+  readonly isNext: boolean;
+  readonly done: LessonProgress;
+}
+
+function LessonRow({ lesson, isNext, done }: LessonRowProps) {
+  const translate = useHomeTranslate();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const { id, title, minutes, question, isOptional } = lesson;
+  const isDone = isLessonFinished(done, id);
+  const facts = [
+    translate('lesson.minutes', { count: minutes }),
+    ...(isOptional ? [translate('lesson.beside')] : []),
+    ...(question === null ? [] : [question[lang]]),
+  ];
+  return (
+    <li data-scenario={id} className={isDone ? 'done' : isNext ? 'next' : ''}>
+      <a href={getLessonLink(id, done)}>
+        <svg width="24" height="24" aria-hidden="true">
+          {isDone ? (
+            <path d="M4 11l5 6l9 -12" className="home-check" />
+          ) : (
+            <circle cx="11" cy="11" r="7" className={isOptional ? 'beside' : ''} />
+          )}
+        </svg>
+        <span className="lesson-title">{title[lang]}</span>
+        {isDone && <span className="unseen">, {translate('lesson.done')}</span>}
+        {isNext && <span className="unseen">, {translate('lesson.next')}</span>}
+        <small>{facts.join(' · ')}</small>
+      </a>
+    </li>
+  );
+}

@@ -1,0 +1,155 @@
+/** The home page's header. */
+
+import { useLicenses } from '../licenses/useLicenses';
+import '../../styles/actions.css';
+import { useState } from 'react';
+import { Menu } from '../../components/Menu';
+import { lazyComponent } from '../../hooks/lazyModule';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { FIND_DIALOG } from '../../store/place';
+import { changeView } from '../../store/store';
+import { getOtherLang, type Theme } from '../../store/view';
+import { useHomeTranslate } from './texts';
+
+/**
+ * The offline status. It sits in the header, where it can grow without shifting the layout, or in
+ * the footer on a phone.
+ */
+export const Readiness = lazyComponent(() => import('../offline/OfflineStatus'));
+
+export function HomeBar() {
+  const translate = useHomeTranslate();
+  const { store } = useOrrery();
+  return (
+    <header className="home-bar">
+      <h1>
+        <Logo />
+        Orrery
+      </h1>
+      <Readiness opensDialog />
+      <button
+        type="button"
+        className="home-find"
+        aria-haspopup="dialog"
+        onClick={() => changeView(store, { paletteOpen: true })}
+      >
+        <svg width="24" height="24" viewBox="0 0 24 24" aria-hidden="true">
+          <circle cx="10" cy="10" r="6.5" />
+          <path d="M15 15l6 6" />
+        </svg>
+        <span>{translate('home.search')}</span>
+        <kbd>/</kbd>
+      </button>
+      <HeaderActions />
+    </header>
+  );
+}
+
+/** The language switch and the More menu. */
+export function HeaderActions() {
+  const translate = useHomeTranslate();
+  const { store } = useOrrery();
+  const nextLang = getOtherLang(useOrreryState(({ view }) => view.lang));
+  return (
+    <>
+      <button
+        type="button"
+        className="quiet"
+        lang={nextLang}
+        onClick={() => changeView(store, { lang: nextLang })}
+      >
+        {translate('home.otherLang')}
+      </button>
+      <MoreMenu />
+    </>
+  );
+}
+
+const THEMES: readonly Theme[] = ['light', 'dark', 'projector'];
+
+/** Rarely needed commands. */
+function MoreMenu() {
+  const translate = useHomeTranslate();
+  const { store } = useOrrery();
+  const theme = useOrreryState(({ view }) => view.theme);
+  const [isOpen, setOpen] = useState(false);
+  const lang = useOrreryState(({ view }) => view.lang);
+  const label = translate('more.label');
+  const licenses = useLicenses();
+  const closeAndOpen = (changes: Parameters<typeof changeView>[1]) => {
+    setOpen(false);
+    changeView(store, changes);
+  };
+  return (
+    <>
+      <Menu label={label} title={label} isOpen={isOpen} onOpen={setOpen}>
+        <fieldset className="menu-list">
+          <legend className="label">{translate('more.theme')}</legend>
+          {THEMES.map((option) => (
+            <button
+              key={option}
+              type="button"
+              aria-pressed={option === theme}
+              onClick={() => changeView(store, { theme: option })}
+            >
+              {translate(`more.${option}`)}
+            </button>
+          ))}
+        </fieldset>
+        <div className="menu-list">
+          <button
+            type="button"
+            aria-haspopup="dialog"
+            onClick={() => closeAndOpen({ keysOpen: true })}
+          >
+            {translate('more.keys')}
+          </button>
+          <button
+            type="button"
+            aria-haspopup="dialog"
+            onClick={() => closeAndOpen({ incoming: { name: '', text: '' } })}
+          >
+            {translate('more.open')}
+          </button>
+          <button
+            type="button"
+            aria-haspopup="dialog"
+            onClick={() => closeAndOpen({ findOpen: true })}
+          >
+            {FIND_DIALOG.title[lang]}…
+          </button>
+          <button
+            type="button"
+            aria-haspopup="dialog"
+            onClick={() => closeAndOpen({ offlineOpen: true })}
+          >
+            {translate('more.classroom')}
+          </button>
+          <button
+            type="button"
+            aria-haspopup="dialog"
+            onClick={() => {
+              setOpen(false);
+              licenses.open();
+            }}
+          >
+            {licenses.title}
+          </button>
+        </div>
+      </Menu>
+      {licenses.dialog}
+    </>
+  );
+}
+
+/** The logo: a body, its orbit and a moon. */
+function Logo() {
+  return (
+    <svg className="home-mark" width="24" height="24" viewBox="0 0 30 30" aria-hidden="true">
+      <circle cx="15" cy="15" r="12.5" className="line" />
+      <ellipse cx="15" cy="15" rx="12.5" ry="5" transform="rotate(-28 15 15)" className="line" />
+      <circle cx="15" cy="15" r="3.4" className="core" />
+      <circle cx="25.4" cy="8.6" r="2.6" className="moon" />
+    </svg>
+  );
+}

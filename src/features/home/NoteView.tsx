@@ -1,0 +1,65 @@
+/** The home page's index of the study note. */
+
+import { useOrreryState } from '../../hooks/useOrrery';
+import type { CatalogEntry } from '../../store/services/library';
+import { noteChapters as note } from './claims';
+import type { HomeChapter } from './homeChapters';
+import { useHomeTranslate } from './texts';
+
+interface Props {
+  readonly entries: readonly CatalogEntry[];
+  readonly chapters: readonly HomeChapter[];
+}
+
+/** Returns a link to the step at which a lesson demonstrates a claim. */
+export function getClaimLink({ id, notes }: CatalogEntry, code: string): string {
+  const step = notes[code] ?? 1;
+  return step > 1 ? `#/s/${id}?step=${step}` : `#/s/${id}`;
+}
+
+/**
+ * Lists each claim of the study note with the lessons that demonstrate it, then the lessons that
+ * are in no chapter.
+ */
+export function NoteView({ entries, chapters }: Props) {
+  const translate = useHomeTranslate();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const onPath = new Set(chapters.flatMap(({ lessons }) => lessons.map(({ id }) => id)));
+  const orderedLessons = chapters.flatMap(({ lessons }): readonly CatalogEntry[] => lessons);
+  const lines = note
+    .flatMap(({ claims }) => claims)
+    .map(({ code, topic }) => ({
+      key: code,
+      title: topic[lang],
+      shownBy: orderedLessons.filter(({ notes }) => code in notes),
+    }));
+  const others = {
+    key: 'others',
+    title: translate('note.others'),
+    shownBy: entries.filter(({ id }) => !onPath.has(id)),
+  };
+  return (
+    <>
+      <div className="home-say">
+        <p>{translate('note.title')}</p>
+        <p>
+          <b>{translate('note.question')}</b>
+        </p>
+      </div>
+      <dl className="home-stage home-note">
+        {[...lines, others]
+          .filter(({ shownBy }) => shownBy.length > 0)
+          .map(({ key, title, shownBy }) => (
+            <div key={key}>
+              <dt>{title}</dt>
+              {shownBy.map((entry) => (
+                <dd key={entry.id}>
+                  <a href={getClaimLink(entry, key)}>{entry.title[lang]}</a>
+                </dd>
+              ))}
+            </div>
+          ))}
+      </dl>
+    </>
+  );
+}

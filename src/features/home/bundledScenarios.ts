@@ -1,0 +1,52 @@
+import { lazyImport } from '../../hooks/lazyModule';
+import type { HeadStart } from '../../player/headStart';
+import type { Scenario } from '../../scenario/types';
+import type { CompiledScenarioModule } from './catalog';
+import type { ScenarioSource } from './library';
+
+/**
+ * The files in public/scenarios and public/examples, compiled at build time and fetched when
+ * opened.
+ */
+
+const scenarioLoaders = toLazyLoaders(
+  import.meta.glob<CompiledScenarioModule>('../../../public/scenarios/*.yaml'),
+);
+/** Keyed by object, because a user's scenario may have the same id as a bundled one. */
+const headStarts = new WeakMap<Scenario, string | Promise<HeadStart>>();
+const loadCatalog = lazyImport(() => import('./catalog'));
+const loadExamples = lazyImport(async () => toLazyLoaders((await loadCatalog()).exampleLoaders));
+const loadSources = lazyImport(async () => toLazyLoaders((await loadCatalog()).sourceLoaders));
+const loadPictures = lazyImport(async () => toLazyLoaders((await loadCatalog()).pictureLoaders));
+
+export const bundledScenarios: ScenarioSource = {
+  entries: async () => (await loadCatalog()).catalog,
+  async read(id) {
+    const file = await (scenarioLoaders.get(id) ?? (await loadExamples()).get(id))?.();
+    if (file?.headStart !== undefined && !headStarts.has(file.default))
+      headStarts.set(file.default, file.headStart);
+    return file?.default ?? null;
+  },
+  picture: async (id) => (await (await loadPictures()).get(id)?.()) ?? null,
+  text: async (id) => (await (await loadSources()).get(id)?.()) ?? null,
+};
+
+/** Returns null if the scenario has no head start or the browser is offline. */
+export function fetchHeadStart(scenario: Scenario): Promise<HeadStart> | null {
+  const cached = headStarts.get(scenario) ?? null;
+  if (typeof cached !== 'string') return cached;
+  if (!navigator.onLine) return null;
+  const pending = fetch(cached).then((response) => response.json());
+  headStarts.set(scenario, pending);
+  return pending;
+}
+
+/** Returns the loaders keyed by scenario id. */
+function toLazyLoaders<T>(loads: Readonly<Record<string, () => Promise<T>>>) {
+  return new Map(
+    Object.entries(loads).map(([path, load]) => [
+      path.replace(/.*\/|\.yaml$/g, ''),
+      lazyImport(load),
+    ]),
+  );
+}

@@ -1,0 +1,94 @@
+/** The inspector card for an event. */
+
+import { lazyComponent } from '../../hooks/lazyModule';
+import { usePlayerQuery } from '../../hooks/queryHooks';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { formatRunTime } from '../../player/narration';
+import type { Queries } from '../../player/types';
+import type { EventView } from '../../sim/contract';
+import { useCardTranslate } from '../../views/cards/cardLabels';
+import { CardHead, EntityLinks, EventLinks, LazyWhyCard } from '../../views/cards/cardParts';
+import { cardTexts } from '../../views/cards/cardTexts';
+import { selectVisibleChain } from './chainNavigation';
+
+// Loaded when the first consistency lab event is shown.
+const OperationPart = lazyComponent(() => import('../../views/consistency/OperationSection'));
+
+/** Shows an event's raw body and the decisions that it led to. */
+export default function EventCard({ id }: { id: number }) {
+  const translate = useCardTranslate();
+  const answer = usePlayerQuery('event', { id }, String(id));
+  if (answer === undefined) return <p aria-busy="true">{translate('event.loading')}</p>;
+  if (answer === null) return <p>{translate('event.gone', { id })}</p>;
+  return <EventBody {...answer} />;
+}
+
+function EventBody({ event, causes, body, notes }: NonNullable<Queries['event']['answer']>) {
+  const translate = useCardTranslate();
+  const { session } = useOrrery();
+  return (
+    <article data-event={event.id}>
+      <CardHead
+        glyph={null}
+        name={event.label}
+        sentence={`${translate('event.title', { id: event.id })}, ${translate('event.at', { time: formatRunTime(event.at) })}`}
+      />
+      <button type="button" className="btn" onClick={() => session.step({ step: event.id + 1 })}>
+        {translate('event.go')}
+      </button>
+      <section>
+        <h3>{translate('event.entities')}</h3>
+        <EntityLinks ids={event.entities} />
+      </section>
+      {event.entities.some((entity) => entity.startsWith('lab/')) && (
+        <OperationPart event={event.id} />
+      )}
+      <LazyWhyCard selection={`event/${event.id}`} />
+      <EventChain event={event} causes={causes} />
+      {notes.length > 0 && (
+        <section>
+          <h3>{translate('event.notes')}</h3>
+          <pre>{notes.map(formatValue).join('\n')}</pre>
+        </section>
+      )}
+      <section>
+        <h3>{translate('event.body')}</h3>
+        <pre>{formatValue(body)}</pre>
+      </section>
+    </article>
+  );
+}
+
+function formatValue(value: unknown): string {
+  return typeof value === 'string' ? value : (JSON.stringify(value, null, 2) ?? String(value));
+}
+
+/** Lists an event's direct causes and effects, except those hidden by an open question. */
+function EventChain(props: { readonly event: EventView; readonly causes: readonly EventView[] }) {
+  const { event, causes } = props;
+  const labels = cardTexts[useOrreryState(({ view }) => view.lang)];
+  const chain = useOrreryState(selectVisibleChain);
+  // The store may briefly still hold the previous selection's chain.
+  const currentChain = chain?.event === event.id ? chain : null;
+  return (
+    <>
+      <section data-causes={event.id}>
+        <h3>{labels.causes}</h3>
+        {causes.length === 0 ? <p>{labels.noCauses}</p> : <EventLinks events={causes} />}
+      </section>
+      {currentChain !== null && (
+        <section data-effects={event.id}>
+          <h3>{labels.effects}</h3>
+          {currentChain.effects.length === 0 ? (
+            <p>{labels.noEffects}</p>
+          ) : (
+            <EventLinks events={currentChain.effects} />
+          )}
+          {currentChain.downstream.length > currentChain.effects.length && (
+            <p>{labels.allEffects(currentChain.downstream.length)}</p>
+          )}
+        </section>
+      )}
+    </>
+  );
+}

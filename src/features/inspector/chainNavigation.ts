@@ -1,0 +1,78 @@
+/** Moves the selection along an event's causal chain. */
+
+import type { CausalChainView } from '../../sim/contract';
+import { findEventById } from '../../store/selectors';
+import type { Session } from '../../store/services/session';
+import { getQuestionHorizon, type State, type Store, select } from '../../store/store';
+
+/** The events visited with `[`, so that `]` retraces the same path. */
+let trail: number[] = [];
+
+/** `[` selects the cause of the selected event; `]` selects its effect. */
+export function walkToCause(store: Store, session: Session): void {
+  const chain = selectVisibleChain(store.getState());
+  // The latest upstream event is always a direct cause.
+  const hiddenCause = isLab(store) ? chain?.upstream.at(-1) : undefined;
+  const cause = chain?.path.at(-2)?.id ?? hiddenCause;
+  if (chain === null || cause === undefined) return;
+  trail = [...trail, chain.event];
+  goToEvent(store, session, cause);
+}
+
+export function walkToEffect(store: Store, session: Session): void {
+  const chain = selectVisibleChain(store.getState());
+  if (chain === null) return;
+  const back = trail.at(-1);
+  const isBack = back !== undefined && chain.downstream.includes(back);
+  const next = isBack ? back : findNextEffect(store, chain.effects[0]?.id, chain.downstream);
+  trail = isBack ? trail.slice(0, -1) : [];
+  if (next !== undefined) goToEvent(store, session, next);
+}
+
+/** Falls back to indirect effects if the direct ones are invisible bookkeeping. */
+function findNextEffect(
+  store: Store,
+  direct: number | undefined,
+  downstream: readonly number[],
+): number | undefined {
+  const timeline = store.getState().run?.timeline;
+  if (timeline === undefined) return direct;
+  const visibleEffect =
+    direct ?? downstream.find((id) => findEventById(timeline, id)?.visible === true);
+  return visibleEffect ?? (isLab(store) ? downstream[0] : undefined);
+}
+
+/** A consistency lab's timeline hides most events, but they can still be navigated to. */
+function isLab(store: Store): boolean {
+  return store.getState().run?.input.scenario.cluster.lab != null;
+}
+
+export function goToEvent(store: Store, session: Session, id: number): void {
+  select(store, { kind: 'event', id });
+  session.step({ step: id + 1 });
+}
+
+let cache: {
+  readonly chain: CausalChainView;
+  readonly horizon: number | null;
+  readonly shown: CausalChainView;
+} | null = null;
+
+/** Returns the causal chain without the events that an open question hides. */
+export function selectVisibleChain(state: State): CausalChainView | null {
+  const { chain, run } = state;
+  if (chain === null || run === null) return null;
+  const horizon = getQuestionHorizon(state);
+  if (cache?.chain === chain && cache.horizon === horizon) return cache.shown;
+  const { events } = run.timeline;
+  const isRevealed = (id: number) => horizon === null || (events[id]?.at ?? 0) <= horizon;
+  const shown = isRevealed(chain.event)
+    ? {
+        ...chain,
+        downstream: chain.downstream.filter(isRevealed),
+        effects: chain.effects.filter(({ id }) => isRevealed(id)),
+      }
+    : { event: chain.event, upstream: [], downstream: [], path: [], effects: [] };
+  cache = { chain, horizon, shown };
+  return shown;
+}

@@ -1,0 +1,388 @@
+/**
+ * The answer options of a lesson question, positioned next to the part of the figure that will
+ * answer it.
+ */
+
+import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { getLayoutRect } from '../../hooks/useSize';
+import type { Lang } from '../../i18n/text';
+import { findMatchingVariant, renderNarration } from '../../player/narration';
+import type { QuestionAnswer } from '../../player/types';
+import type { Figure } from '../../scenario/figures';
+import type { Size } from '../../scenario/panel';
+import { type Guess, isCorrectGuess } from '../../store/guesses';
+import {
+  type ActiveQuestion,
+  useActiveQuestion,
+  useLessonContext,
+  useStepFacts,
+} from './lessonContext';
+import { getFigureVariant, type LessonAreas } from './lessonLayout';
+import { lessonTexts } from './lessonTexts';
+import { layoutOptions, type OptionsPlacement, type Rect } from './optionsLayout';
+import { fetchAnswer } from './questionState';
+import { InlineNarration } from './Sentence';
+import { getFigureQuestion } from './trackSegments';
+
+interface Props {
+  readonly stage: RefObject<HTMLElement | null>;
+  readonly size: Size;
+  readonly aside: LessonAreas['aside'];
+  readonly asks: Figure['choicesPlacement'];
+}
+
+/** One click submits the answer and resumes playback. */
+export function AnswerOptions(props: Props) {
+  const asked = useActiveQuestion();
+  if (asked === null) return null;
+  return (
+    <>
+      {asked.state === 'open' && <PreviousVerdict index={asked.index - 1} aside={props.aside} />}
+      <AnchoredOptions key={asked.index} asked={asked} {...props} />
+    </>
+  );
+}
+
+/**
+ * A step that answers one question and asks the next keeps the verdict visible, because its
+ * animation is too short to read it.
+ */
+function PreviousVerdict({ index, aside }: { index: number; aside: LessonAreas['aside'] }) {
+  const { store, session } = useOrrery();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const ask = getFigureQuestion(useOrreryState(({ run }) => run?.input.scenario.lesson[index]));
+  const guessed = useOrreryState(({ guesses }) => guesses[index]);
+  const stepFacts = useStepFacts(index);
+  const needsAnswer = guessed?.state === 'guessed' && guessed.answer === null;
+  useEffect(() => {
+    if (needsAnswer) void fetchAnswer(store, session, index);
+  }, [needsAnswer, store, session, index]);
+  if (ask === null || guessed?.state !== 'guessed' || guessed.answer === null) return null;
+  const { guess, answer } = guessed;
+  const chosenOption = listOptions(ask, guess, answer, lang).find((item) =>
+    isSameGuess(item.guess, guess),
+  );
+  if (chosenOption === undefined) return null;
+  const isCorrect = isCorrectGuess(guess, answer);
+  const { yourGuess, correctAnswer } = lessonTexts[lang];
+  const verdictText = `${chosenOption.text} (${yourGuess}): ${isCorrect ? correctAnswer : (chosenOption.because ?? '')}`;
+  return (
+    <p className="earlier-guess" lang={lang} style={{ left: aside.x, width: aside.width }}>
+      <b data-right={isCorrect} aria-hidden="true">
+        {isCorrect ? '✓' : '✗'}
+      </b>{' '}
+      <InlineNarration
+        segments={renderNarration(verdictText, { ...stepFacts, ...answer.facts }, lang)}
+        lang={lang}
+      />
+    </p>
+  );
+}
+
+/** One row of the list: an option, or the entity picked in the figure. */
+interface AnswerOption {
+  readonly key: string;
+  readonly text: string;
+  readonly guess: Guess;
+  /** Why the option is wrong, shown to a user who chose it. */
+  readonly because: string | null;
+}
+
+function AnchoredOptions({ asked, stage, size, aside, asks }: Props & { asked: ActiveQuestion }) {
+  const { store, session } = useOrrery();
+  const { lessonNavigation } = useLessonContext();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const guessed = useOrreryState(({ guesses }) => guesses[asked.index]);
+  const stepFacts = useStepFacts(asked.index);
+  const { index, ask, state } = asked;
+  const answer = state === 'answered' ? (guessed?.answer ?? null) : null;
+  const needsAnswer = state === 'answered' && guessed !== undefined && answer === null;
+  useEffect(() => {
+    if (needsAnswer) void fetchAnswer(store, session, index);
+  }, [needsAnswer, store, session, index]);
+  const guess = guessed?.state === 'guessed' ? guessed.guess : null;
+  // After a wrong guess, options that were neither chosen nor correct make way for the explanation.
+  const options = listOptions(ask, guess, answer, lang).filter(
+    (item) =>
+      answer === null ||
+      guess === null ||
+      isCorrectGuess(guess, answer) ||
+      isCorrectGuess(item.guess, answer) ||
+      isSameGuess(item.guess, guess),
+  );
+  const list = useRef<HTMLOListElement>(null);
+  const isPhone = aside.y > 0 && asks === 'beside';
+  const key = `${lang} ${answer === null} ${options.length} ${size.width} ${size.height}`;
+  const isAnswered = answer !== null;
+  const placement = useOptionsPlacement(
+    stage,
+    list,
+    ask.at,
+    { stage: size, aside, isPhone },
+    key,
+    isAnswered,
+  );
+  const labels = lessonTexts[lang];
+  const facts = answer === null ? stepFacts : { ...stepFacts, ...answer.facts };
+  return (
+    <>
+      {asks === 'beside' && (
+        <ConnectorLines placement={placement} options={options} answer={answer} size={size} />
+      )}
+      <ol
+        ref={list}
+        className={`options ${asks} ${state}`}
+        aria-label={labels.options}
+        style={
+          asks === 'below'
+            ? { left: aside.x, width: aside.width, ...getRowPosition(aside, size) }
+            : {
+                left: placement?.left ?? aside.x,
+                top: placement?.top ?? aside.y,
+                width: aside.width,
+              }
+        }
+      >
+        {ask.kind === 'entity' && state === 'open' && <li className="pick">{labels.pick}</li>}
+        {options.map((option, i) => {
+          const isChosen = guess !== null && isSameGuess(option.guess, guess);
+          const isCorrect = answer !== null && isCorrectGuess(option.guess, answer);
+          const outcomeClass = answer === null ? '' : isCorrect ? 'was' : 'not';
+          const explanation = isCorrect
+            ? (findMatchingVariant(ask.explain, facts)?.text[lang] ?? null)
+            : null;
+          const reason = answer !== null && isChosen && !isCorrect ? option.because : explanation;
+          return (
+            <li key={option.key}>
+              <button
+                type="button"
+                className={`option ${outcomeClass}`}
+                data-option={ask.kind === 'choice' ? i + 1 : undefined}
+                disabled={state !== 'open'}
+                aria-pressed={state === 'open' ? isChosen : undefined}
+                onClick={() => lessonNavigation.answer(option.guess)}
+              >
+                {isCorrect || (isChosen && isAnswered) ? (
+                  <b className="verdict" aria-hidden="true">
+                    {isCorrect ? '✓' : '✗'}
+                  </b>
+                ) : (
+                  ask.kind === 'choice' && <kbd>{i + 1}</kbd>
+                )}
+                <span lang={lang}>
+                  <InlineNarration
+                    segments={renderNarration(option.text, facts, lang)}
+                    lang={lang}
+                  />
+                  {isChosen && (
+                    <>
+                      <span className="unseen">, </span>
+                      <em>{labels.yourGuess}</em>
+                    </>
+                  )}
+                  {isAnswered && (
+                    <span className="unseen">
+                      {isCorrect ? `, ${labels.correctAnswer}. ` : '. '}
+                    </span>
+                  )}
+                  {reason !== null && (
+                    <small>
+                      <InlineNarration
+                        segments={renderNarration(reason, facts, lang)}
+                        lang={lang}
+                      />
+                    </small>
+                  )}
+                </span>
+              </button>
+            </li>
+          );
+        })}
+      </ol>
+    </>
+  );
+}
+
+/**
+ * A row grows upward, away from the edge, when it shows an explanation. A phone's list grows
+ * downward.
+ */
+function getRowPosition({ y, height }: LessonAreas['aside'], stage: Size) {
+  return getFigureVariant(stage.width, false) === 'article'
+    ? { top: y }
+    : { bottom: stage.height - y - height };
+}
+
+/**
+ * For an entity question, lists only the picked and the correct entity, because the candidates are
+ * in the figure.
+ */
+function listOptions(
+  ask: ActiveQuestion['ask'],
+  guess: Guess | null,
+  answer: QuestionAnswer | null,
+  lang: Lang,
+): readonly AnswerOption[] {
+  if (ask.kind === 'choice')
+    return ask.options.map(({ text, because }, option) => ({
+      key: text.en,
+      text: text[lang],
+      guess: { kind: 'choice', option },
+      because: because?.[lang] ?? null,
+    }));
+  const picked = guess?.kind === 'entity' ? [guess.entity] : [];
+  const correct = answer?.kind === 'entity' ? [answer.entity] : [];
+  return [...new Set([...correct, ...picked])].map((entity) => {
+    const name = entity.slice(entity.lastIndexOf('/') + 1);
+    const text = ask.among === 'zone' ? `${lessonTexts[lang].zone} ${name}` : name;
+    const because = (ask.others[name] ?? ask.because)?.[lang] ?? null;
+    return { key: entity, text, guess: { kind: 'entity', entity }, because };
+  });
+}
+
+function isSameGuess(a: Guess, b: Guess): boolean {
+  return JSON.stringify(a) === JSON.stringify(b);
+}
+
+interface ConnectorLinesProps {
+  readonly placement: OptionsPlacement | null;
+  readonly options: readonly AnswerOption[];
+  readonly answer: QuestionAnswer | null;
+  readonly size: Size;
+}
+
+/** Connects every option to the figure, and after the reveal only the correct one. */
+function ConnectorLines({ placement, options, answer, size }: ConnectorLinesProps) {
+  if (placement === null || placement.lines.length === 0) return null;
+  return (
+    <svg className="lines" width={size.width} height={size.height} aria-hidden="true">
+      {placement.lines.map((line, i) => {
+        const option = options[i];
+        const isCorrect =
+          answer !== null && option !== undefined && isCorrectGuess(option.guess, answer);
+        return answer === null || isCorrect ? (
+          <path key={option?.key ?? line} d={line} className={isCorrect ? 'was' : 'may'} />
+        ) : null;
+      })}
+    </svg>
+  );
+}
+
+type PlacementBounds = Pick<Parameters<typeof layoutOptions>[0], 'stage' | 'aside' | 'isPhone'>;
+
+/** Measures once the figure is drawn. `key` covers everything that affects the sizes. */
+function useOptionsPlacement(
+  stage: RefObject<HTMLElement | null>,
+  list: RefObject<HTMLOListElement | null>,
+  anchor: string,
+  bounds: PlacementBounds,
+  key: string,
+  isAnswered: boolean,
+): OptionsPlacement | null {
+  const [placement, setPlacement] = useState<OptionsPlacement | null>(null);
+  /** The anchor was not drawn yet when the options were placed. */
+  const isUnanchored = useRef(true);
+  /** The size of the lesson area when the options were placed. */
+  const placedFor = useRef('');
+  const latest = useRef(bounds);
+  latest.current = bounds;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` stands for everything that is measured.
+  useLayoutEffect(() => {
+    let frame = 0;
+    const { width, height } = latest.current.stage;
+    const isResized = placedFor.current !== `${width} ${height}`;
+    placedFor.current = `${width} ${height}`;
+    function measure(): void {
+      const target = anchor === '' ? null : findFigureRect(stage.current, anchor);
+      // The figure's code may still be loading.
+      if (anchor !== '' && target === null) frame = requestAnimationFrame(measure);
+      const items = [...(list.current?.children ?? [])];
+      const heights = items.map((item) => getLayoutRect(item).height);
+      const gap = Number.parseFloat(getComputedStyle(list.current ?? document.body).rowGap) || 0;
+      const otherLayers = measureElements(
+        stage.current,
+        `[data-layer]:not([data-layer="${anchor}"])`,
+      );
+      const entityRects = measureElements(
+        stage.current,
+        `[data-entity*="/"]:not([data-entity="${anchor}"], [data-entity^="event"], [data-entity^="flight"])`,
+      );
+      const isEntity = anchor.includes('/');
+      const next = layoutOptions({
+        ...latest.current,
+        target,
+        isEntity,
+        others: otherLayers,
+        entityRects,
+        heights,
+        gap,
+      });
+      const keepsPosition = isAnswered && !isUnanchored.current && !isResized;
+      isUnanchored.current = anchor !== '' && target === null;
+      // An explanation makes the list taller.
+      const maxTop =
+        latest.current.stage.height - heights.reduce((sum, item) => sum + item + gap, 0);
+      setPlacement((before) =>
+        keepsPosition && before !== null ? keepPosition(before, next, maxTop) : next,
+      );
+    }
+    measure();
+    return () => cancelAnimationFrame(frame);
+  }, [stage, list, anchor, key]);
+  return placement;
+}
+
+/** The figure shows more after the reveal, so the options stay where they were. */
+function keepPosition(
+  before: OptionsPlacement,
+  next: OptionsPlacement,
+  maxTop: number,
+): OptionsPlacement {
+  const isUnmoved = before.left === next.left && before.top === next.top;
+  return isUnmoved
+    ? next
+    : { ...before, top: Math.max(0, Math.min(before.top, maxTop)), lines: [] };
+}
+
+/**
+ * Returns the bounds of an entity or layer relative to the lesson area, or null if it is not drawn.
+ */
+export function findFigureRect(stage: HTMLElement | null, name: string): Rect | null {
+  const [entityRect] = measureElements(stage, `[data-entity="${name}"]`);
+  return entityRect ?? getBoundingRect(measureElements(stage, `[data-layer="${name}"]`));
+}
+
+function getBoundingRect(rects: readonly Rect[]): Rect | null {
+  if (rects.length === 0) return null;
+  const x = Math.min(...rects.map((item) => item.x));
+  const y = Math.min(...rects.map((item) => item.y));
+  const width = Math.max(...rects.map((item) => item.x + item.width)) - x;
+  const height = Math.max(...rects.map((item) => item.y + item.height)) - y;
+  return { x, y, width, height };
+}
+
+function measureElements(stage: HTMLElement | null, selectors: string): readonly Rect[] {
+  if (stage === null) return [];
+  const stageRect = getLayoutRect(stage);
+  return [...stage.querySelectorAll(selectors)].flatMap((element) => {
+    const shapes = getVisibleShapes(element).map((shape) => getLayoutRect(shape));
+    const visible = shapes.filter(({ width, height }) => width > 0 && height > 0);
+    if (visible.length === 0) return [];
+    const bounds = getBoundingRect(visible);
+    return bounds === null
+      ? []
+      : [{ ...bounds, x: bounds.x - stageRect.x, y: bounds.y - stageRect.y }];
+  });
+}
+
+/**
+ * Uses an entity's body, or else the leaf shapes: empty elements in a group would enlarge its
+ * bounds.
+ */
+function getVisibleShapes(element: Element): readonly Element[] {
+  const body = element.querySelector('.body, .plate, rect');
+  if (element.hasAttribute('data-entity') && body !== null) return [body];
+  const leaves = [...element.querySelectorAll('*')].filter((item) => item.childElementCount === 0);
+  return leaves.length === 0 ? [element] : leaves;
+}

@@ -1,0 +1,92 @@
+import './summary.css';
+import { useEffect, useRef } from 'react';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { renderNarration } from '../../player/narration';
+import { getActionObstacle } from '../../store/acting';
+import { getUserActions } from '../../store/store';
+import { getChallengeExplanation } from '../actions/branchTexts';
+import { useNextLesson } from './LessonPage';
+import { LessonSearchButton } from './LessonSearchButton';
+import { lessonTexts } from './lessonTexts';
+import { InlineNarration } from './Sentence';
+
+/** Shows the challenge from a lesson's summary above Explore. Loaded on demand. */
+export default function Challenge() {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const challenge = useOrreryState(({ run }) => run?.input.scenario.closing?.challenge);
+  const buttons = useOrreryState(({ run }) => run?.input.scenario.closing?.deeds);
+  const canAct = useOrreryState(getActionObstacle) === 'none';
+  const facts = useOrreryState(({ run }) => run?.lesson.closing) ?? {};
+  const { session, store } = useOrrery();
+  const hasActed = useOrreryState((state) => getUserActions(state).length > 0);
+  // An action has no visible effect until time advances.
+  const needsResume = useOrreryState(
+    ({ playback, run, instant }) =>
+      hasActed &&
+      playback.state === 'paused' &&
+      !(run && getChallengeExplanation(run.input, instant.at)),
+  );
+  const bar = useRef<HTMLParagraphElement>(null);
+  // Focus the bar, which would otherwise be a dozen Tab stops away.
+  useEffect(() => bar.current?.focus({ preventScroll: true }), []);
+  if (challenge === undefined) return null;
+  async function runChallengeButton({
+    at,
+    actions,
+    after = 0,
+    rests,
+  }: NonNullable<typeof buttons>[number]): Promise<void> {
+    if (at !== null) {
+      // Discard earlier attempts, or another button's actions at the same instant would apply too.
+      if ((getUserActions(store.getState())[0]?.at ?? -1) >= at)
+        await session.returnToOriginalRun();
+      session.step({ at });
+      await session.settled();
+    }
+    await session.act(actions);
+    // After an event, an action is recorded one microsecond past the cursor, and its explanation is
+    // timed from the action.
+    const shownAt = (store.getState().run?.input.actions.at(-1)?.at ?? 0) + after;
+    if (rests) session.playTo(shownAt);
+    else session.play();
+  }
+  return (
+    <p className="challenge" role="status" lang={lang} ref={bar} tabIndex={-1}>
+      <strong>{lessonTexts[lang].tryIt}</strong>{' '}
+      <InlineNarration segments={renderNarration(challenge[lang], facts, lang)} lang={lang} />
+      {buttons?.map((button, i) => (
+        <button
+          key={button.label.en}
+          type="button"
+          className="btn deed"
+          // A button without a time that follows a timed one is a follow-up, so it needs an earlier
+          // action.
+          disabled={button.at === null && (!canAct || (!hasActed && buttons[i - 1]?.at != null))}
+          onClick={() => void runChallengeButton(button)}
+        >
+          {button.label[lang]}
+        </button>
+      ))}
+      <LessonSearchButton className="btn deed" />
+      <span className={needsResume ? 'go-on' : 'go-on unneeded'}>
+        {lessonTexts[lang].paused}{' '}
+        <button type="button" className="btn primary" onClick={() => session.play()}>
+          {lessonTexts[lang].play}
+        </button>
+      </span>
+    </p>
+  );
+}
+
+/** A link to the next lesson, shown once a challenge has shown its result. */
+export function NextLesson() {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const next = useNextLesson();
+  return (
+    next !== null && (
+      <a className="btn primary" href={`#/s/${next.id}`}>
+        {lessonTexts[lang].nextLesson}
+      </a>
+    )
+  );
+}

@@ -1,0 +1,148 @@
+import { useEffect, useMemo, useState } from 'react';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { getNextLessonId } from '../home/lessonPath';
+import { isSearchResult } from '../playback/lessonSteps';
+import { useActiveQuestion, useLessonContext, useLessonPlaybackState } from './lessonContext';
+import { lessonTexts } from './lessonTexts';
+import { buildSegments, findSegmentIndex } from './trackSegments';
+
+/** The lesson's progress track and three buttons, which keep their position and size throughout. */
+export function Controls() {
+  return (
+    <footer className="control">
+      <StepTrack />
+      <StepButtons />
+    </footer>
+  );
+}
+
+function StepTrack() {
+  const labels = lessonTexts[useOrreryState(({ view }) => view.lang)];
+  const scenario = useOrreryState(({ run }) => run?.input.scenario);
+  const step = useLessonPlaybackState((screen) => screen.step);
+  const { lessonNavigation } = useLessonContext();
+  const segments = useMemo(
+    () => buildSegments(scenario?.lesson ?? [], scenario?.closing != null),
+    [scenario],
+  );
+  const currentSegment = findSegmentIndex(segments, step);
+  return (
+    <>
+      <span className="place">
+        {step >= 0 && labels.position(currentSegment + 1, segments.length)}
+      </span>
+      <nav className="track" aria-label={labels.track}>
+        {segments.map((segment, i) => (
+          <button
+            key={segment.step}
+            type="button"
+            className={i < currentSegment ? 'done' : i === currentSegment ? 'now' : ''}
+            aria-current={i === currentSegment ? 'step' : undefined}
+            aria-label={labels.goTo(i + 1, segment.hasQuestion)}
+            onClick={() => lessonNavigation.goTo(segment.step)}
+          >
+            {i === currentSegment ? <StepProgress /> : <i />}
+            {segment.hasQuestion && <em aria-hidden="true">?</em>}
+          </button>
+        ))}
+      </nav>
+    </>
+  );
+}
+
+/** Shows how much of the step has played. */
+function StepProgress() {
+  const fraction = useLessonPlaybackState(({ film, millis, state }) =>
+    film === null || state === 'over' ? 1 : Math.min(1, millis / film.timing.total),
+  );
+  return <i style={{ '--passed': `${100 * fraction}%` } as React.CSSProperties} />;
+}
+
+/**
+ * Whether the user has been waiting for the requested step or its verdict, because the run is still
+ * being computed.
+ */
+function useIsLate(): boolean {
+  const shownStep = useLessonPlaybackState((screen) => screen.step);
+  const isUnmarked = useLessonPlaybackState((screen) => screen.awaitingVerdictAt === screen.step);
+  const isBehind =
+    useOrreryState(({ place }) => place.page === 'lesson' && place.step !== shownStep) ||
+    isUnmarked;
+  const [isLate, setLate] = useState(false);
+  useEffect(() => {
+    if (!isBehind) return;
+    const timer = setTimeout(() => setLate(true), 700);
+    return () => {
+      clearTimeout(timer);
+      setLate(false);
+    };
+  }, [isBehind]);
+  return isLate;
+}
+
+function StepButtons() {
+  const isLate = useIsLate();
+  const labels = lessonTexts[useOrreryState(({ view }) => view.lang)];
+  const { lessonNavigation, lessonPlayback } = useLessonContext();
+  const state = useLessonPlaybackState((screen) => screen.state);
+  const isFirst = useLessonPlaybackState((screen) => screen.step <= 0);
+  const isLast =
+    useOrreryState(({ run }) => run?.input.scenario.lesson.length) ===
+    useLessonPlaybackState((screen) => screen.step);
+  const step = useLessonPlaybackState((screen) => screen.step);
+  const isEmbedded = useOrrery().box !== undefined;
+  const isAtEnd = useOrreryState(
+    ({ run }) =>
+      run?.input.scenario.closing === null && step === run.input.scenario.lesson.length - 1,
+  );
+  // After a search result, Next returns to where the search started.
+  const leadsBack = useOrreryState(isSearchResult) && isAtEnd;
+  const hasNoNext = (isEmbedded && isLast) || (isAtEnd && !leadsBack);
+  const asked = useActiveQuestion();
+  const isGuessed = useOrreryState(
+    ({ guesses }) => asked !== null && guesses[asked.index]?.state === 'guessed',
+  );
+  const isAsking = asked?.state === 'open' && !isGuessed;
+  // After the last lesson on the path, Next opens the list of lessons.
+  const isFinal = useOrreryState(
+    ({ run }) => getNextLessonId(run?.input.scenario.id ?? '') === null,
+  );
+  const lastStepLabel = isFinal ? labels.lessons : labels.nextLesson;
+  const nextLabel =
+    isLast && !isEmbedded
+      ? lastStepLabel
+      : isAsking
+        ? labels.showMe
+        : leadsBack
+          ? labels.done
+          : labels.next;
+  return (
+    <div className="steps">
+      <button type="button" className="btn back" disabled={isFirst} onClick={lessonNavigation.back}>
+        {labels.back}
+      </button>
+      <button type="button" className="btn again" onClick={lessonPlayback.toggle}>
+        {state === 'playing' ? (
+          labels.pause
+        ) : state === 'paused' ? (
+          labels.play
+        ) : (
+          <>
+            <span className="long">{labels.again}</span>
+            <span className="short">{labels.againShort}</span>
+          </>
+        )}
+      </button>
+      <button
+        type="button"
+        className={`btn next ${state === 'over' && !isAsking && !hasNoNext ? 'primary' : ''}`}
+        disabled={state === 'coming' || (hasNoNext && state === 'over')}
+        onClick={lessonNavigation.next}
+        aria-label={nextLabel}
+        aria-busy={isLate}
+      >
+        {isLate ? labels.computing : nextLabel}
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,91 @@
+/** Draws a lesson's figure. */
+
+import { type ComponentType, useCallback, useMemo } from 'react';
+import { lazyComponent } from '../../hooks/lazyModule';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import type { FigureProps } from '../../hooks/viewProps';
+import { FIGURES, type FigureName } from '../../scenario/figures';
+import type { Size } from '../../scenario/panel';
+import { formatSelection, parseSelection } from '../../store/selection';
+import { select } from '../../store/store';
+import { FIGURE_LOADERS } from '../../views/figureLoaders';
+import type { FigureScale } from './LessonSummary';
+import { useActiveQuestion, useLessonPlaybackState } from './lessonContext';
+import { getFigureVariant, type LessonAreas } from './lessonLayout';
+
+const FIGURE_COMPONENTS = Object.fromEntries(
+  FIGURES.map(({ name }) => [name, lazyComponent(FIGURE_LOADERS[name])]),
+) as Readonly<Record<FigureName, ComponentType<FigureProps>>>;
+
+const NO_LAYERS: readonly string[] = [];
+const NO_TITLES: FigureProps['titles'] = {};
+
+/** Rerendered for every animation frame. Clicking an entity opens its explanation. */
+export function LessonFigure(props: {
+  readonly size: Size;
+  readonly room: LessonAreas['bounds'];
+  /** Scales the figure down above the summary text; null for full size. */
+  readonly still: FigureScale | null;
+  /** Layers that a what-if adds to the step's. A what-if has no questions and no selection. */
+  readonly whatIfLayers?: readonly string[];
+}) {
+  const { size, room, still: figureScale, whatIfLayers } = props;
+  const { store } = useOrrery();
+  const name = useOrreryState(({ run }) => run?.input.scenario.figure ?? null);
+  const lang = useOrreryState(({ view }) => view.lang);
+  const still = useOrreryState(({ view }) => view.reducedMotion);
+  const isProjector = useOrreryState(({ view }) => view.theme === 'projector');
+  const selection = useOrreryState((state) => formatSelection(state.selection));
+  const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson);
+  const titles = useOrreryState(({ run }) => run?.input.scenario.titles) ?? NO_TITLES;
+  const shot = useLessonPlaybackState((screen) => screen.shot);
+  const step = useLessonPlaybackState((screen) => screen.step);
+  const layers = lesson?.[Math.min(step, lesson.length - 1)]?.scene?.show ?? NO_LAYERS;
+  const show = useMemo(() => new Set([...layers, ...(whatIfLayers ?? [])]), [layers, whatIfLayers]);
+  const ever = useMemo(() => new Set(lesson?.flatMap(({ scene }) => scene?.show ?? [])), [lesson]);
+  const asked = useActiveQuestion();
+  const isAsking = asked?.state === 'open' && !whatIfLayers;
+  const isSelectionDisabled = isAsking || whatIfLayers !== undefined;
+  const onSelect = useCallback(
+    (id: string | null) => {
+      // Any explanation would reveal the answer.
+      if (!isSelectionDisabled) select(store, parseSelection(id));
+    },
+    [isSelectionDisabled, store],
+  );
+  if (name === null || shot === null) return null;
+  const FigureComponent = FIGURE_COMPONENTS[name];
+  const { transition } = shot;
+  // New layers appear with the step's first movement.
+  const previousLayers =
+    transition?.isFirst && !whatIfLayers
+      ? new Set(lesson?.[step - 1]?.scene?.show ?? layers)
+      : show;
+  return (
+    <div
+      className={`picture${isSelectionDisabled ? ' asking' : ''}${figureScale === null ? '' : ' small'}`}
+      style={
+        figureScale === null
+          ? undefined
+          : { transform: `translateY(${figureScale.top}px) scale(${figureScale.scale})` }
+      }
+    >
+      <FigureComponent
+        instant={shot}
+        size={size}
+        bounds={room}
+        variant={getFigureVariant(size.width, isProjector)}
+        show={show}
+        allLayers={ever}
+        transition={transition === null || still ? null : { ...transition, shown: previousLayers }}
+        arrivedMessages={shot.arrivedMessages}
+        lang={lang}
+        titles={titles}
+        questionAnchor={isAsking ? asked.ask.at : ''}
+        reducedMotion={still}
+        selection={selection}
+        onSelect={onSelect}
+      />
+    </div>
+  );
+}

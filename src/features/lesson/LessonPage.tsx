@@ -1,0 +1,233 @@
+/** The lesson page. */
+
+import './lessonPage.css';
+import './scrolling.css';
+import { type MouseEvent, useEffect, useMemo, useRef, useState } from 'react';
+import { lazyComponent } from '../../hooks/lazyModule';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { SLIDE_HEIGHT, useSize, useSlideScale } from '../../hooks/useSize';
+import { formatLink } from '../../protocols/link/link';
+import { findFigure } from '../../scenario/figures';
+import { formatSelection } from '../../store/selection';
+import type { CatalogEntry } from '../../store/services/library';
+import { changeView } from '../../store/store';
+import { getNextLessonId } from '../home/lessonPath';
+import { Notice } from '../notices/Notice';
+import { browserClock } from '../playback/drawingLoop';
+import { buildLink } from '../share/addressBar';
+import { AnswerOptions } from './AnswerOptions';
+import { Candidates } from './Candidates';
+import { Controls } from './Controls';
+import { FigureNumbers } from './FigureNumbers';
+import { LessonBar } from './LessonBar';
+import { LessonFigure } from './LessonFigure';
+import type { FigureScale } from './LessonSummary';
+import {
+  getLessonContextStore,
+  LessonContext,
+  type LessonContextValue,
+  useLessonPlaybackState,
+} from './lessonContext';
+import { getFigureVariant, layoutLessonAreas, layoutSummaryAreas } from './lessonLayout';
+import { createLessonNavigation, persistGuesses } from './lessonNavigation';
+import { createLessonPlayback } from './lessonPlayback';
+import { lessonTexts } from './lessonTexts';
+import { StepNarration } from './StepNarration';
+import { useLessonKeys } from './useLessonKeys';
+
+// Loaded lazily, because it includes the texts of all explanations.
+const LessonCard = lazyComponent(() => import('./LessonCard'));
+// Used only on phones.
+const Unknown = lazyComponent(() => import('./QuestionMarker'));
+// Loaded after the first picture, because it includes the study note.
+const End = lazyComponent(() => import('./LessonSummary'));
+const WhatIf = lazyComponent(() => import('./WhatIf'));
+
+/**
+ * Shows one sentence and one animated figure at a time, with the controls always in the same place.
+ */
+export function LessonPage() {
+  const next = useNextLesson();
+  return (
+    <LessonContext value={useLessonPlayback(next)}>
+      <LessonFrame next={next} />
+    </LessonContext>
+  );
+}
+
+/** Plays the step that the URL names. The last step leads to the `next` lesson. */
+export function useLessonPlayback(next: CatalogEntry | null): LessonContextValue {
+  const orrery = useOrrery();
+  const { store, session } = orrery;
+  const onEnd = useRef(() => {});
+  onEnd.current = async () => {
+    if (orrery.box) return;
+    const currentLink = await formatLink(await buildLink(store.getState()));
+    if (next !== null)
+      changeView(store, { ledFrom: { ...store.getState().view.ledFrom, [next.id]: currentLink } });
+    window.location.hash = next === null ? '/' : `/s/${next.id}`;
+  };
+  const input = useOrreryState(({ run }) => run?.input);
+  // A different run needs new playback state, because its scenes differ.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `input` stands for the run that is asked.
+  const lessonContext = useMemo(() => {
+    const scene = (step: number) => session.query('scene', { step });
+    const screening = createLessonPlayback({ store, scene, clock: browserClock });
+    return {
+      lessonPlayback: screening,
+      lessonNavigation: createLessonNavigation(orrery, screening, () => onEnd.current()),
+    };
+  }, [orrery, store, session, input]);
+  useStepFromRoute(lessonContext, input !== undefined);
+  useEffect(() => {
+    getLessonContextStore(store).setState(lessonContext, true);
+    return () => getLessonContextStore(store).setState(null, true);
+  }, [store, lessonContext]);
+  return lessonContext;
+}
+
+/** Shows the step that the URL names, and pauses while the tab is hidden. */
+function useStepFromRoute(
+  { lessonPlayback, lessonNavigation }: LessonContextValue,
+  isRunning: boolean,
+): void {
+  const { store, box } = useOrrery();
+  const step = useOrreryState(({ place }) => (place.page === 'lesson' ? place.step : 0));
+  const isReturn = useOrreryState(
+    ({ place }) => place.page === 'lesson' && place.isReturn === true,
+  );
+  useEffect(() => (isRunning && !box ? persistGuesses(store) : undefined), [store, isRunning, box]);
+  useEffect(() => {
+    if (!isRunning) return;
+    lessonNavigation.arrive(step);
+    lessonPlayback.showStep(step, isReturn ? 'ended' : 'playing');
+  }, [lessonPlayback, lessonNavigation, isRunning, step, isReturn]);
+  useEffect(() => {
+    const onHidden = () =>
+      document.hidden && store.getState().view.classroom === null && lessonPlayback.pause();
+    document.addEventListener('visibilitychange', onHidden);
+    return () => {
+      document.removeEventListener('visibilitychange', onHidden);
+      lessonPlayback.close();
+    };
+  }, [lessonPlayback, store]);
+}
+
+function LessonFrame({ next }: { readonly next: CatalogEntry | null }) {
+  const { box } = useOrrery();
+  const slideZoom = useSlideScale();
+  const zoom = box ? 1 : slideZoom;
+  const supposed = useLessonPlaybackState((screen) => screen.whatIf ?? null);
+
+  /**
+   * Moves focus off clicked buttons, so that Space does not repeat them and the arrow keys control
+   * the lesson.
+   */
+  function moveFocusAfterClick({ detail, target, currentTarget }: MouseEvent): void {
+    const isMouse = detail > 0 && target instanceof Element;
+    if (isMouse && target.closest('.menu, dialog, input, select') === null)
+      currentTarget.querySelector<HTMLElement>('.lesson-stage')?.focus({ preventScroll: true });
+    // A chosen option is disabled, so move the focus to Next.
+    else if (target instanceof Element && target.matches('[data-option]:focus'))
+      document.querySelector<HTMLElement>('.steps .next')?.focus();
+  }
+
+  return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: it only moves the focus after a click on something inside
+    // biome-ignore lint/a11y/useKeyWithClickEvents: keys keep the focus where it is
+    <div
+      className={zoom ? 'lesson-page' : 'lesson-page overlong'}
+      style={zoom > 0 && zoom < 1 ? { zoom, height: SLIDE_HEIGHT } : undefined}
+      onClick={moveFocusAfterClick}
+    >
+      {supposed === null ? <LessonStep next={next} /> : <WhatIf what={supposed} />}
+    </div>
+  );
+}
+
+function LessonStep({ next }: { readonly next: CatalogEntry | null }) {
+  const { box } = useOrrery();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const isLed = useOrreryState(({ view }) => view.isLed);
+  const figure = useOrreryState(({ run }) => run?.input.scenario.figure ?? null);
+  const selection = useOrreryState((state) => formatSelection(state.selection));
+  const [stage, size] = useSize<HTMLElement>();
+  const [figureScale, setFigureScale] = useState<FigureScale | null>(null);
+  const asks = (figure === null ? null : findFigure(figure))?.choicesPlacement ?? 'beside';
+  const steps = useOrreryState(({ run }) => run?.input.scenario.lesson.length ?? 0);
+  const isEnd = useLessonPlaybackState((screen) => steps > 0 && screen.step >= steps);
+  const hasBegun = useLessonPlaybackState((screen) => screen.step >= 0);
+  const isProjector = useOrreryState(({ view }) => view.theme === 'projector');
+  const areas = useMemo(() => {
+    if (size === null) return null;
+    return isEnd
+      ? layoutSummaryAreas(size, asks, isProjector)
+      : { ...layoutLessonAreas(size, asks, isProjector), size };
+  }, [size, asks, isEnd, isProjector]);
+  const labels = lessonTexts[lang];
+
+  useLessonKeys(stage);
+
+  return (
+    <>
+      {!box && <LessonBar />}
+      <Notice />
+      <StepNarration />
+      <main
+        ref={stage}
+        className="lesson-stage"
+        id={box ? undefined : 'stage'}
+        role={box && 'group'}
+        tabIndex={-1}
+        aria-label={labels.picture}
+      >
+        {size !== null && areas !== null && (
+          <>
+            <LessonFigure size={areas.size} room={areas.bounds} still={figureScale} />
+            <AnswerOptions stage={stage} size={size} aside={areas.aside} asks={asks} />
+            <Candidates stage={stage} size={size} />
+            {getFigureVariant(size.width, false) === 'article' && (
+              <Unknown stage={stage} size={size} aside={areas.aside} />
+            )}
+            {selection !== null && (
+              <LessonCard key={selection} selection={selection} stage={stage} size={size} />
+            )}
+            <FigureNumbers />
+            {hasBegun && (
+              <End
+                next={next}
+                stage={stage}
+                size={size}
+                aside={areas.aside}
+                onFigureScale={setFigureScale}
+              />
+            )}
+          </>
+        )}
+      </main>
+      {!isLed && <Controls />}
+    </>
+  );
+}
+
+/** Returns null after the last lesson or while loading. */
+export function useNextLesson(): CatalogEntry | null {
+  const { library } = useOrrery();
+  const id = useOrreryState(({ run }) => run?.input.scenario.id);
+  const [next, setNext] = useState<CatalogEntry | null>(null);
+  useEffect(() => {
+    let isCurrent = true;
+    library.list().then(
+      (entries) => {
+        const nextId = getNextLessonId(id ?? '');
+        if (isCurrent) setNext(entries.find((entry) => entry.id === nextId) ?? null);
+      },
+      // Without a network, Next falls back to the list of lessons.
+      () => undefined,
+    );
+    return () => {
+      isCurrent = false;
+    };
+  }, [library, id]);
+  return next;
+}

@@ -1,0 +1,116 @@
+/** Marks the subject of a question in the figure on phones. */
+
+import { type RefObject, useLayoutEffect, useState } from 'react';
+import { getLayoutRect } from '../../hooks/useSize';
+import type { Size } from '../../scenario/panel';
+import { findFigureRect } from './AnswerOptions';
+import { useActiveQuestion } from './lessonContext';
+import type { LessonAreas } from './lessonLayout';
+import type { Rect } from './optionsLayout';
+
+interface Props {
+  readonly stage: RefObject<HTMLElement | null>;
+  readonly size: Size;
+  readonly aside: LessonAreas['aside'];
+}
+
+/**
+ * On a phone the options are below the figure, too far for connector lines, so a "?" box marks the
+ * entity that will answer.
+ */
+export default function QuestionMarker(props: Props) {
+  const asked = useActiveQuestion();
+  if (asked?.state !== 'open' || !asked.ask.at.includes('/')) return null;
+  return <MarkerBox key={asked.index} at={asked.ask.at} {...props} />;
+}
+
+function MarkerBox({ at, stage, size, aside }: Props & { at: string }) {
+  const [placement, setPlacement] = useState<MarkerPlacement | null>(null);
+  const { width } = size;
+  const height = aside.y;
+  useLayoutEffect(() => {
+    let frame = 0;
+    function measure(): void {
+      const target = findFigureRect(stage.current, at);
+      // The figure's code may still be loading.
+      if (target === null) frame = requestAnimationFrame(measure);
+      else
+        setPlacement(placeMarker(target, { width, height }, measureOccupiedRects(stage.current)));
+    }
+    measure();
+    return () => cancelAnimationFrame(frame);
+  }, [stage, at, width, height]);
+  if (placement === null) return null;
+  const { line, ...box } = placement;
+  return (
+    <svg className="lines unknown" width={width} height={size.height} aria-hidden="true">
+      <path d={line} className="may" />
+      <rect {...box} rx="4" className="may" />
+      <text x={box.x + box.width / 2} y={box.y + box.height / 2 + 7}>
+        ?
+      </text>
+    </svg>
+  );
+}
+
+/**
+ * Measures what the marker must not cover: text, entities, and the bar that shows a client's
+ * response.
+ */
+function measureOccupiedRects(stage: HTMLElement | null): readonly Rect[] {
+  const stageRect = stage === null ? undefined : getLayoutRect(stage);
+  const marks = stage?.querySelectorAll('.picture svg :is(text, .body, .plate, .bar)') ?? [];
+  return [...marks].flatMap((mark) => {
+    const { x, y, width, height } = getLayoutRect(mark);
+    return width === 0 || stageRect === undefined
+      ? []
+      : [{ x: x - stageRect.x, y: y - stageRect.y, width, height }];
+  });
+}
+
+interface MarkerPlacement extends Rect {
+  /** The SVG path from the target to the box. */
+  readonly line: string;
+}
+
+const MARKER_SIZE = { width: 48, height: 32, edge: 4 };
+/** Nearer positions come first. */
+const CANDIDATE_OFFSETS = [14, 32].flatMap((distance) => [
+  { dx: 0, dy: 1, distance },
+  { dx: 1, dy: 0, distance },
+  { dx: 0, dy: -1, distance },
+  { dx: -1, dy: 0, distance },
+]);
+
+/**
+ * Places the box below the target, or else on another side. Null if every position would cover
+ * something.
+ */
+export function placeMarker(
+  target: Rect,
+  bounds: Size,
+  occupied: readonly Rect[],
+): MarkerPlacement | null {
+  const [x, y] = [target.x + target.width / 2, target.y + target.height / 2];
+  for (const { dx, dy, distance } of CANDIDATE_OFFSETS) {
+    const edge = { x: x + (dx * target.width) / 2, y: y + (dy * target.height) / 2 };
+    const near = { x: edge.x + dx * distance, y: edge.y + dy * distance };
+    const box = {
+      x: near.x + ((dx - 1) * MARKER_SIZE.width) / 2,
+      y: near.y + ((dy - 1) * MARKER_SIZE.height) / 2,
+      width: MARKER_SIZE.width,
+      height: MARKER_SIZE.height,
+    };
+    const isInside =
+      Math.min(box.x, box.y) >= MARKER_SIZE.edge &&
+      box.x + box.width <= bounds.width - MARKER_SIZE.edge &&
+      box.y + box.height <= bounds.height;
+    if (isInside && !occupied.some((rect) => overlaps(rect, box)))
+      return { ...box, line: `M${edge.x} ${edge.y}L${near.x} ${near.y}` };
+  }
+  return null;
+}
+
+function overlaps(a: Rect, b: Rect): boolean {
+  return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+}

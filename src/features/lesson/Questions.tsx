@@ -1,0 +1,115 @@
+/** Lesson questions as Explore shows them. */
+
+import './question.css';
+import { useState } from 'react';
+import { findLessonCommand, useKeyboard } from '../../hooks/keymap';
+import { lazyComponent } from '../../hooks/lazyModule';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import type { Lang } from '../../i18n/text';
+import { type Facts, renderNarration } from '../../player/narration';
+import type { ChoiceOption } from '../../scenario/types';
+import type { Guess } from '../../store/guesses';
+import {
+  type ExploreQuestion,
+  questionTexts,
+  skipQuestion,
+  submitGuess,
+  useQuestions,
+} from './questionState';
+import { Sentence, Sentences } from './Sentence';
+
+// Loaded after the first guess.
+const Answered = lazyComponent(() => import('./AnsweredQuestion'));
+
+/** Shows the current questions below their narration. */
+export default function Questions() {
+  const asked = useQuestions();
+  const seed = useOrreryState(({ run }) => run?.input.seed);
+  return (
+    <>
+      {asked.map((question) =>
+        question.state === 'open' ? (
+          <OpenQuestion key={`${seed} ${question.index}`} asked={question} />
+        ) : (
+          <Answered key={`${seed} ${question.index}`} asked={question} />
+        ),
+      )}
+    </>
+  );
+}
+
+// Most questions are multiple choice; the other fields load on first use.
+const EntityField = lazyComponent(() => import('./EntityField'));
+const NumberField = lazyComponent(() => import('./NumberField'));
+const OrderField = lazyComponent(() => import('./OrderField'));
+
+/** A question that blocks the run. It cannot leak the answer, which has not been queried yet. */
+function OpenQuestion({ asked: { index, ask } }: { asked: ExploreQuestion }) {
+  const { store, session } = useOrrery();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const facts = useOrreryState(({ run }) => run?.lesson.steps[index]?.facts);
+  const [isSent, setSent] = useState(false);
+  const labels = questionTexts[lang];
+  const send = (guess: Guess) => {
+    if (isSent) return;
+    setSent(true);
+    submitGuess(store, session, index, guess);
+  };
+  return (
+    <section className="question" data-question={index} aria-label={labels.predict}>
+      <h3>{labels.predict}</h3>
+      <Sentences text={ask.question} facts={facts ?? {}} />
+      {ask.kind === 'choice' && (
+        <ChoiceField options={ask.options} facts={facts ?? {}} lang={lang} onGuess={send} />
+      )}
+      {ask.kind === 'entity' && <EntityField among={ask.among} onGuess={send} />}
+      {ask.kind === 'order' && (
+        <OrderField options={ask.options} facts={facts ?? {}} lang={lang} onGuess={send} />
+      )}
+      {ask.kind === 'number' && <NumberField unit={ask.unit} onGuess={send} />}
+      <p className="question-foot">
+        <span>{labels.waits}</span>
+        <button
+          type="button"
+          className="skip-question"
+          onClick={() => skipQuestion(store, session, index)}
+        >
+          {labels.skip}
+        </button>
+      </p>
+    </section>
+  );
+}
+
+interface Props {
+  readonly options: readonly ChoiceOption[];
+  readonly facts: Facts;
+  readonly lang: Lang;
+  onGuess(guess: Guess): void;
+}
+
+function ChoiceField({ options, facts, lang, onGuess }: Props) {
+  useKeyboard(
+    (keystroke, characters) => {
+      const option = options.findIndex(
+        (_, i) => findLessonCommand(keystroke, characters) === `answer${i + 1}`,
+      );
+      return option < 0 ? null : option;
+    },
+    (option) => onGuess({ kind: 'choice', option }),
+    useOrreryState(({ view }) => view.letterKeys && !view.isBlack),
+    'first',
+  );
+  return (
+    <ol className="choices">
+      {options.map(({ text }, option) => (
+        <li key={text.en}>
+          <button type="button" onClick={() => onGuess({ kind: 'choice', option })}>
+            <b aria-hidden="true">{option + 1}</b>
+            <Sentence segments={renderNarration(text[lang], facts, lang)} lang={lang} />
+          </button>
+        </li>
+      ))}
+    </ol>
+  );
+}

@@ -1,0 +1,111 @@
+/** Components that render narration segments. */
+
+import { GlossaryTerm } from '../../components/GlossaryTerm';
+import { useOrreryState } from '../../hooks/useOrrery';
+import { useTranslateIn } from '../../hooks/useTexts';
+import type { Lang } from '../../i18n/text';
+import { type Facts, renderNarration, type Segment } from '../../player/narration';
+import type { Bilingual } from '../../scenario/types';
+import { getSecondLang } from '../../store/view';
+
+interface SentenceProps {
+  readonly segments: readonly Segment[];
+  readonly lang: Lang;
+}
+
+/** A narration paragraph. Facts get a dotted underline to show that they come from the run. */
+export function Sentence({ segments, lang }: SentenceProps) {
+  return (
+    <p lang={lang}>
+      <InlineNarration segments={segments} lang={lang} />
+    </p>
+  );
+}
+
+/** Renders a text in the user's language, and in the other one if both are enabled. */
+export function Sentences(props: {
+  readonly text: Bilingual;
+  readonly facts?: Facts;
+  /** Pre-rendered segments, if available. */
+  readonly rendered?: Readonly<Record<Lang, readonly Segment[]>>;
+}) {
+  const { text, facts = {}, rendered } = props;
+  const primaryLang = useOrreryState(({ view }) => view.lang);
+  const second = useOrreryState(({ view }) => getSecondLang(view, text));
+  return (second === null ? [primaryLang] : [primaryLang, second]).map((lang) => (
+    <Sentence
+      key={lang}
+      segments={rendered?.[lang] ?? renderNarration(text[lang], facts, lang)}
+      lang={lang}
+    />
+  ));
+}
+
+/** Renders narration without a paragraph around it. */
+export function InlineNarration({ segments, lang }: SentenceProps) {
+  const translate = useTranslateIn(lang);
+  const isComplete = useOrreryState(({ run }) => run?.isComplete ?? true);
+  return (
+    <>
+      {segments.map((segment, index) => {
+        // Segments have no ids and are never reordered.
+        const key = `${index} ${segment.kind}`;
+        switch (segment.kind) {
+          case 'text':
+            return (
+              <Unbroken
+                key={key}
+                text={segment.text.slice(getTermSuffix(segments, index - 1).length)}
+              />
+            );
+          case 'code':
+            return <code key={key}>{segment.text}</code>;
+          case 'fact':
+            return (
+              <b key={key} className="fact" data-fact={segment.name}>
+                {segment.text}
+              </b>
+            );
+          case 'term':
+            return (
+              <span key={key} className="unbroken">
+                <GlossaryTerm name={segment.name} text={segment.text} lang={lang} />
+                {getTermSuffix(segments, index)}
+              </span>
+            );
+          case 'missing':
+            return (
+              <i key={key} data-missing={segment.name}>
+                {translate(isComplete ? 'narration.missing' : 'narration.pending')}
+              </i>
+            );
+        }
+        return null;
+      })}
+    </>
+  );
+}
+
+/**
+ * Returns the period or Korean particle after a term. A term is a button, so the browser could
+ * otherwise break the line before it.
+ */
+function getTermSuffix(segments: readonly Segment[], index: number): string {
+  const next = segments[index + 1];
+  return segments[index]?.kind === 'term' && next?.kind === 'text'
+    ? (next.text.split(/\s/)[0] ?? '')
+    : '';
+}
+
+/** Prevents line breaks within names such as node-2. */
+function Unbroken({ text }: { readonly text: string }) {
+  const match = /[a-z]+-[a-z]?\d+[가-힣]*/.exec(text);
+  if (match === null) return text;
+  return (
+    <>
+      {text.slice(0, match.index)}
+      <span className="unbroken">{match[0]}</span>
+      <Unbroken text={text.slice(match.index + match[0].length)} />
+    </>
+  );
+}

@@ -1,0 +1,149 @@
+/** The narration above a lesson's figure. */
+
+import { Fragment, type RefObject, useLayoutEffect, useMemo, useRef } from 'react';
+import { findTermsInText, getTermsBeforeStep, markTerms } from '../../components/glossary';
+import { lazyComponent } from '../../hooks/lazyModule';
+import { useOrreryState } from '../../hooks/useOrrery';
+import type { Lang } from '../../i18n/text';
+import {
+  type Facts,
+  findMatchingVariant,
+  renderNarration,
+  type Segment,
+  toPlainText,
+} from '../../player/narration';
+import type { Clause, LessonStep, Topic } from '../../scenario/types';
+import { getSecondLang } from '../../store/view';
+import { useActiveQuestion, useLessonPlaybackState, useStepFacts } from './lessonContext';
+import { InlineNarration } from './Sentence';
+import { getFigureQuestion } from './trackSegments';
+
+// It is invisible, so the first picture does not wait for it.
+const LessonAnnouncer = lazyComponent(() => import('./LessonAnnouncer'));
+
+/**
+ * Each clause is gray until the run reaches its moment; the color change causes no layout shift. A
+ * question stays until the first clause of its answer is true, because gray text can be read too.
+ */
+export function StepNarration() {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const showsBothLanguages = useOrreryState(({ view }) => view.bothLanguages);
+  const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson);
+  const summary = useOrreryState(({ run }) => run?.input.scenario.closing ?? null);
+  const summaryFacts = useOrreryState(({ run }) => run?.lesson.closing);
+  const step = useLessonPlaybackState((screen) => screen.step);
+  const trueClauseCount = useLessonPlaybackState(
+    ({ shot }) => shot?.shownClauses ?? Number.POSITIVE_INFINITY,
+  );
+  const isOver = useLessonPlaybackState(({ state }) => state === 'over');
+  const isAnswering = useActiveQuestion()?.state === 'answering' && trueClauseCount === 0;
+  const shownStep = isAnswering ? step - 1 : step;
+  const facts = useStepFacts(shownStep);
+  const clauses = lesson?.[shownStep]?.scene?.clauses ?? [];
+  const topic = useOrreryState(({ run }) => run?.input.scenario.topic) ?? 'etcd';
+  const segmentsByLang = useMemo(() => {
+    const steps = lesson ?? [];
+    return {
+      en: renderClauses(steps, shownStep, facts, 'en', topic),
+      ko: renderClauses(steps, shownStep, facts, 'ko', topic),
+    };
+  }, [lesson, shownStep, facts, topic]);
+  const question = getFigureQuestion(lesson?.[shownStep]);
+  const isAsking = isAnswering || isOver;
+  const box = useRef<HTMLDivElement>(null);
+  useClauseLineBreaks(box, `${shownStep} ${lang} ${showsBothLanguages}`);
+  const second = getSecondLang(
+    { lang, bothLanguages: showsBothLanguages },
+    lesson?.[shownStep]?.say[0]?.text ?? summary?.takeaway,
+  );
+  const langs = second === null ? [lang] : [lang, second];
+  return (
+    <div id="narration" aria-live="polite">
+      {/* `LessonAnnouncer` announces this text. */}
+      <div ref={box} className="say" aria-live="off">
+        {langs.map((textLang, i) => (
+          // A new element per sentence, so that it is announced once and not on each color change.
+          <p
+            key={`${shownStep} ${textLang}`}
+            lang={textLang}
+            className={i > 0 ? 'second' : ''}
+            data-step={shownStep + 1}
+          >
+            {shownStep === lesson?.length
+              ? toPlainText(
+                  renderNarration(summary?.takeaway[textLang] ?? '', summaryFacts ?? {}, textLang),
+                )
+              : clauses.map((clause, index) => (
+                  <Fragment key={getClauseKey(clause)}>
+                    <span className={isAnswering || index < trueClauseCount ? '' : 'later'}>
+                      <InlineNarration
+                        segments={segmentsByLang[textLang][index] ?? []}
+                        lang={textLang}
+                      />
+                    </span>{' '}
+                  </Fragment>
+                ))}
+            {question !== null && (
+              // A new element when the question is asked, so that it is announced then.
+              <b key={String(isAsking)} className={isAsking ? 'asks' : 'asks later'}>
+                <InlineNarration
+                  segments={renderNarration(question.question[textLang], facts, textLang)}
+                  lang={textLang}
+                />
+              </b>
+            )}
+          </p>
+        ))}
+      </div>
+      {step >= 0 && <LessonAnnouncer />}
+    </div>
+  );
+}
+
+/** In pixels. A taller sentence gets a smaller font, so the figure keeps its size. */
+const TWO_LINES_HEIGHT = 96;
+
+/** Breaks lines at clause boundaries, unless that takes more lines. */
+function useClauseLineBreaks(box: RefObject<HTMLDivElement | null>, key: string): void {
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` stands for the sentence.
+  useLayoutEffect(() => {
+    function measure(): void {
+      const { current } = box;
+      if (current === null) return;
+      const measureHeight = () =>
+        [...current.children].reduce((sum, { clientHeight }) => sum + clientHeight, 0);
+      current.classList.remove('whole', 'wordy');
+      current.classList.toggle(
+        'wordy',
+        (current.firstElementChild?.clientHeight ?? 0) > TWO_LINES_HEIGHT,
+      );
+      const minHeight = measureHeight();
+      current.classList.add('whole');
+      if (measureHeight() > minHeight) current.classList.remove('whole');
+    }
+    measure();
+    window.addEventListener('resize', measure);
+    return () => window.removeEventListener('resize', measure);
+  }, [box, key]);
+}
+
+function getClauseKey({ say }: Clause): string {
+  return say.map(({ text }) => text.en).join();
+}
+
+/** Renders a step's clauses, marking each glossary term where the lesson first uses it. */
+function renderClauses(
+  lesson: readonly LessonStep[],
+  step: number,
+  facts: Facts,
+  lang: Lang,
+  topic: Topic,
+): readonly (readonly Segment[])[] {
+  const explainedTerms = new Set(getTermsBeforeStep(lesson, step, lang, topic));
+  return (lesson[step]?.scene?.clauses ?? []).map(({ say }) => {
+    const text = findMatchingVariant(say, facts)?.text[lang] ?? '';
+    const segments = markTerms(renderNarration(text, facts, lang), lang, topic, explainedTerms);
+    for (const name of findTermsInText(text, lang, topic)) explainedTerms.add(name);
+    return segments;
+  });
+}

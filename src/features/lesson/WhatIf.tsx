@@ -1,0 +1,339 @@
+/** Shows a what-if run in place of a lesson step. */
+
+import './whatIf.css';
+import { useCallback, useEffect, useMemo, useState } from 'react';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useSize } from '../../hooks/useSize';
+import { formatFactDuration, renderNarration, toPlainText } from '../../player/narration';
+import type { Queries } from '../../player/types';
+import { findFigure } from '../../scenario/figures';
+import type { Bilingual, LessonSummary } from '../../scenario/types';
+import { describeUserActions } from '../actions/branchTexts';
+import { browserClock } from '../playback/drawingLoop';
+import { LessonBar } from './LessonBar';
+import { LessonFigure } from './LessonFigure';
+import {
+  LessonContext,
+  type LessonContextValue,
+  useLessonContext,
+  useLessonPlaybackState,
+} from './lessonContext';
+import { layoutLessonAreas } from './lessonLayout';
+import type { LessonNavigation } from './lessonNavigation';
+import { createLessonPlayback } from './lessonPlayback';
+import { lessonTexts } from './lessonTexts';
+import { getStepPosition } from './trackSegments';
+import { useLessonKeys } from './useLessonKeys';
+import { describeWhatIf, whatIfTexts } from './whatIfTexts';
+
+type WhatIfResult = Queries['whatIf']['answer'];
+type Side = 'stopped' | 'lesson';
+
+/**
+ * `what` is a member to stop now, or the index of a challenge button. The lesson's own animation
+ * stays paused. The what-if is only queried; it becomes a real branch if the user opens it in
+ * Explore.
+ */
+export default function WhatIf({ what }: { readonly what: string | number }) {
+  const { store, session } = useOrrery();
+  const member = String(what);
+  const button = useOrreryState(({ run }) =>
+    typeof what === 'number' ? run?.input.scenario.closing?.deeds[what] : undefined,
+  );
+  const lessonContext = useLessonContext();
+  const [originState] = useState(() => lessonContext.lessonPlayback.playbackStore.getState());
+  const [question, setQuestion] = useState(() => {
+    const { run, guesses } = store.getState();
+    const next = (run?.input.scenario.lesson ?? []).findIndex(
+      ({ ask }, i) => ask !== null && i >= originState.step && guesses[i]?.state !== 'guessed',
+    );
+    return next < 0 ? null : next;
+  });
+  const [futures, setFutures] = useState<WhatIfResult | 'failed' | null>(null);
+  const [side, setSide] = useState<Side>('stopped');
+  useEffect(() => {
+    let isCurrent = true;
+    const { at = 0, step = 0 } = originState.shot ?? {};
+    const request =
+      typeof what === 'number'
+        ? session.query('tried', { actionIndex: what })
+        : session.query('whatIf', { at, step, member: what, question });
+    request.then(
+      (result) => isCurrent && setFutures(result),
+      () => isCurrent && setFutures('failed'),
+    );
+    return () => {
+      isCurrent = false;
+    };
+  }, [session, originState, what, question]);
+
+  const playOn = useCallback(() => {
+    setFutures(null);
+    setSide('stopped');
+    setQuestion(null);
+  }, []);
+
+  const whatIfContext = useMemo((): LessonContextValue => {
+    const scene = futures === null || futures === 'failed' ? null : futures[side].scene;
+    const screening = createLessonPlayback({
+      store,
+      scene: async () => scene,
+      clock: browserClock,
+    });
+    // Keep showing the lesson's frame until the what-if is computed.
+    screening.playbackStore.setState({ step: originState.step, shot: originState.shot });
+    function back(): void {
+      lessonContext.lessonPlayback.playbackStore.setState({ whatIf: null });
+      requestAnimationFrame(() => document.getElementById('stage')?.focus({ preventScroll: true }));
+    }
+    async function explore(): Promise<void> {
+      const { at = 0, step = 0 } = screening.playbackStore.getState().shot ?? {};
+      const labels = whatIfTexts[store.getState().view.lang];
+      lessonContext.lessonNavigation.explore();
+      // Explore shows the challenge with its own buttons.
+      if (button !== undefined) return;
+      await session.settled();
+      if (side === 'stopped') {
+        await session.act([{ do: 'crash', target: member, signal: 'KILL' }]);
+        const { current } = store.getState().branches;
+        if (current !== 'A') session.renameBranch(current, labels.ifStops(member));
+        await session.computed();
+      }
+      if (at > (originState.shot?.at ?? 0)) session.step({ at, step });
+    }
+    const moves: LessonNavigation = {
+      ...lessonContext.lessonNavigation,
+      // A clicker has only Next and Back, and neither may lose the presenter's place.
+      next() {
+        if (screening.playbackStore.getState().state === 'playing') screening.finish();
+        else if (futures !== 'failed' && futures?.isHeld && side === 'stopped') playOn();
+        else back();
+      },
+      back,
+      explore: () => void explore(),
+    };
+    return { lessonPlayback: screening, lessonNavigation: moves };
+  }, [store, session, lessonContext, originState, member, button, futures, side, playOn]);
+  useEffect(() => {
+    const { lessonPlayback } = whatIfContext;
+    // The summary has no animation, so the what-if plays as the last step.
+    const last = (store.getState().run?.input.scenario.lesson.length ?? 1) - 1;
+    if (futures !== null && futures !== 'failed')
+      lessonPlayback.showStep(Math.min(originState.step, last), 'playing');
+    return lessonPlayback.close;
+  }, [store, whatIfContext, futures, originState]);
+
+  return (
+    <LessonContext value={whatIfContext}>
+      <LessonBar />
+      {button === undefined ? (
+        <StopNarration member={member} futures={futures} side={side} />
+      ) : (
+        <ChallengeNarration button={button} futures={futures} side={side} />
+      )}
+      <WhatIfFigure
+        futures={futures === 'failed' ? null : futures}
+        side={side}
+        hasNote={button === undefined}
+        onPlayOn={playOn}
+      />
+      <WhatIfControls
+        step={originState.step}
+        member={member}
+        label={button?.label}
+        side={side}
+        onSide={setSide}
+      />
+    </LessonContext>
+  );
+}
+
+/**
+ * As in a step, text is gray until the animation reaches it. Text about the run that is not shown
+ * is gray too.
+ */
+function StopNarration(props: {
+  readonly member: string;
+  readonly futures: WhatIfResult | 'failed' | null;
+  readonly side: Side;
+}) {
+  const { member, futures, side } = props;
+  const lang = useOrreryState(({ view }) => view.lang);
+  const isOver = useLessonPlaybackState(({ state }) => state === 'over');
+  const labels = whatIfTexts[lang];
+  const result = futures === 'failed' ? null : futures;
+  const narration = result && describeWhatIf(result, lang);
+  const waiting = futures === null ? lessonTexts[lang].computing : labels.failed;
+  return (
+    <div className="say what-if" id="narration" lang={lang} aria-live="polite">
+      <p>
+        <b className={side === 'stopped' ? '' : 'later'}>{labels.stops(member)}</b>{' '}
+        <span className={side === 'stopped' && (isOver || futures === 'failed') ? '' : 'later'}>
+          {narration?.stopped ?? waiting}
+        </span>{' '}
+        <span className={isOver ? 'otherwise' : 'otherwise later'}>{narration?.lesson}</span>
+      </p>
+    </div>
+  );
+}
+
+/** Uses the explanation that the author wrote for the challenge button. */
+function ChallengeNarration(props: {
+  readonly button: LessonSummary['deeds'][number];
+  readonly futures: WhatIfResult | 'failed' | null;
+  readonly side: Side;
+}) {
+  const { button, futures, side } = props;
+  const lang = useOrreryState(({ view }) => view.lang);
+  const facts = useOrreryState(({ run }) => run?.lesson.closing) ?? {};
+  const isOver = useLessonPlaybackState(({ state }) => state === 'over');
+  const labels = whatIfTexts[lang];
+  const because = toPlainText(renderNarration(button.because?.[lang] ?? '', facts, lang));
+  const narration =
+    futures === null ? lessonTexts[lang].computing : futures === 'failed' ? labels.failed : because;
+  return (
+    <div className="say what-if" id="narration" lang={lang} aria-live="polite">
+      <p>
+        <b>{side === 'stopped' ? button.label[lang] : labels.asInLesson}.</b>{' '}
+        {side === 'stopped' && <span className={isOver ? '' : 'later'}>{narration}</span>}
+      </p>
+    </div>
+  );
+}
+
+function WhatIfFigure(props: {
+  readonly futures: WhatIfResult | null;
+  readonly hasNote: boolean;
+  readonly side: Side;
+  readonly onPlayOn: () => void;
+}) {
+  const { futures, side, hasNote, onPlayOn } = props;
+  const { lessonNavigation } = useLessonContext();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const isProjector = useOrreryState(({ view }) => view.theme === 'projector');
+  const figure = useOrreryState(({ run }) => run?.input.scenario.figure ?? '');
+  const [stage, size] = useSize<HTMLElement>();
+  const asks = findFigure(figure)?.choicesPlacement ?? 'beside';
+  const areas = useMemo(
+    () => size && layoutLessonAreas(size, asks, isProjector),
+    [size, asks, isProjector],
+  );
+  const finalLayers = useOrreryState(({ run }) => run?.input.scenario.lesson.at(-1)?.scene?.show);
+  const step = useLessonPlaybackState((screen) => screen.step);
+  const hasVotes = useOrreryState(({ run }) =>
+    run?.input.scenario.lesson[step]?.scene?.show.includes('votes'),
+  );
+  // Draw the layers that the narration mentions, even if the step has not introduced them.
+  const extraLayers = useMemo(() => {
+    const both = futures === null ? [] : [futures.stopped, futures.lesson];
+    const hasPods = futures?.isHeld === false && both.some(({ pods }) => pods.all > 0);
+    const hasClients = both.some(({ requests }) => requests.length > 0);
+    return ['leader', ...(hasClients ? ['clients'] : []), ...((hasPods && finalLayers) || [])];
+  }, [futures, finalLayers]);
+  const labels = whatIfTexts[lang];
+  const { scene, actions = [] } = futures?.[side] ?? {};
+  const span = (scene?.points.at(-1)?.at ?? 0) - (scene?.points[0]?.at ?? 0);
+  useLessonKeys();
+  useEffect(() => stage.current?.focus({ preventScroll: true }), [stage]);
+  useEffect(() => {
+    function onKey(event: KeyboardEvent): void {
+      if (event.key !== 'Escape' || document.querySelector('dialog[open], .menu[open]')) return;
+      // Close only the what-if, not what is behind it.
+      event.preventDefault();
+      lessonNavigation.back();
+    }
+    document.addEventListener('keydown', onKey);
+    return () => document.removeEventListener('keydown', onKey);
+  }, [lessonNavigation]);
+  return (
+    <main
+      ref={stage}
+      className="lesson-stage"
+      id="stage"
+      tabIndex={-1}
+      aria-label={lessonTexts[lang].picture}
+    >
+      {size !== null && areas !== null && (
+        <>
+          <LessonFigure size={size} room={areas.bounds} still={null} whatIfLayers={extraLayers} />
+          {futures !== null && hasNote && (
+            <div
+              className={`what-if-note ${hasVotes ? 'under-votes' : asks}`}
+              lang={lang}
+              style={{
+                left: areas.aside.x,
+                top: areas.aside.y,
+                width: areas.aside.width,
+                height: areas.aside.height,
+              }}
+            >
+              <p>
+                {labels.shown(formatFactDuration(span))}{' '}
+                {actions.length > 0 &&
+                  labels.meanwhile(describeUserActions(actions, lang, undefined))}
+              </p>
+              {futures.isHeld && (
+                <p>
+                  {labels.stopsAtQuestion}{' '}
+                  <button
+                    type="button"
+                    className="link"
+                    onClick={() => {
+                      onPlayOn();
+                      stage.current?.focus({ preventScroll: true });
+                    }}
+                  >
+                    {labels.playOn}
+                  </button>
+                </p>
+              )}
+            </div>
+          )}
+        </>
+      )}
+    </main>
+  );
+}
+
+function WhatIfControls(props: {
+  /** The lesson step to return to. */
+  readonly step: number;
+  readonly member: string;
+  /** The challenge button's label, if any. */
+  readonly label: Bilingual | undefined;
+  readonly side: Side;
+  readonly onSide: (side: Side) => void;
+}) {
+  const { step, member, label, side, onSide } = props;
+  const { lessonNavigation, lessonPlayback } = useLessonContext();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const number = useOrreryState(({ run }) =>
+    run ? getStepPosition(run.input.scenario, step).number : 1,
+  );
+  const labels = whatIfTexts[lang];
+  const names = { stopped: label?.[lang] ?? labels.ifStops(member), lesson: labels.asInLesson };
+  return (
+    <footer className="control what-if">
+      <fieldset aria-label={labels.futures}>
+        {(['stopped', 'lesson'] as const).map((sideName) => (
+          <button
+            key={sideName}
+            type="button"
+            aria-pressed={sideName === side}
+            onClick={() => (sideName === side ? lessonPlayback.replay() : onSide(sideName))}
+          >
+            {names[sideName]}
+          </button>
+        ))}
+      </fieldset>
+      <div className="steps">
+        <button type="button" className="btn" onClick={() => lessonNavigation.explore()}>
+          {lessonTexts[lang].exploreHere}
+        </button>
+        <button type="button" className="btn primary" onClick={lessonNavigation.back}>
+          {labels.back(number)}
+        </button>
+      </div>
+    </footer>
+  );
+}

@@ -1,0 +1,174 @@
+import type { StoreApi } from 'zustand/vanilla';
+import type { Orrery } from '../../hooks/useOrrery';
+import type { Guess, Guesses } from '../../store/guesses';
+import { clearAnswers, parseGuesses } from '../../store/guesses';
+import { parseSelection } from '../../store/selection';
+import { type Store, select } from '../../store/store';
+import { goToPreviousPage, isSearchResult } from '../playback/lessonSteps';
+import { switchToExplore } from '../playback/switchMode';
+import type { LessonPlayback, LessonPlaybackState } from './lessonPlayback';
+import { fetchAnswer } from './questionState';
+import { getFigureQuestion } from './trackSegments';
+
+/** Navigation within a lesson. Buttons, keys and clicks on the figure all go through it. */
+export interface LessonNavigation {
+  /** Goes to the next step. At an open question this is "Show me". */
+  next(): void;
+  back(): void;
+  /** Goes to any step and plays it. */
+  goTo(step: number): void;
+  answer(guess: Guess): void;
+  /** Called on arrival at a step by any route. Earlier questions count as skipped. */
+  arrive(step: number): void;
+  /** Opens Explore at the current instant, optionally with a new selection. */
+  explore(selection?: string): void;
+}
+
+export function createLessonNavigation(
+  { store, session, address }: Orrery,
+  lessonPlayback: LessonPlayback,
+  onEnd: () => void,
+): LessonNavigation {
+  const playbackStore: StoreApi<LessonPlaybackState> = lessonPlayback.playbackStore;
+  const getScenario = () => store.getState().run?.input.scenario ?? null;
+
+  /** The step that is shown or loading. */
+  function getCurrentStep(): number {
+    const { place } = store.getState();
+    return place.page === 'lesson' ? place.step : 0;
+  }
+
+  function showStep(step: number, isReturn = false): void {
+    const scenario = getScenario();
+    const { place } = store.getState();
+    if (place.page !== 'lesson' || scenario === null) return;
+    const last = scenario.lesson.length - (scenario.closing === null ? 1 : 0);
+    if (step > last) {
+      // Only a summary tells the user that Next will leave the lesson.
+      if (isSearchResult(store.getState())) goToPreviousPage(store);
+      else if (scenario.closing === null) lessonPlayback.finish();
+      else onEnd();
+      return;
+    }
+    const { isReturn: _before, ...rest } = place;
+    const to = Math.max(0, step);
+    store.setState({
+      place: { ...rest, step: to, ...(isReturn && { isReturn }) },
+      selection: null,
+    });
+  }
+
+  /** Marks unanswered earlier questions as skipped, so that they do not block Explore. */
+  function skipEarlierQuestions(guesses: Guesses, step: number): Guesses {
+    const unansweredSteps = (getScenario()?.lesson ?? []).flatMap(({ ask }, index) =>
+      ask !== null && index < step && guesses[index] === undefined ? [index] : [],
+    );
+    const skipped = { state: 'skipped', answer: null } as const;
+    return unansweredSteps.length === 0
+      ? guesses
+      : { ...guesses, ...Object.fromEntries(unansweredSteps.map((index) => [index, skipped])) };
+  }
+
+  /**
+   * Guesses whose answer was already queried, so that one that cannot be checked does not block
+   * Next.
+   */
+  const queriedGuesses = new WeakSet<object>();
+
+  /** Returns whether the previous step's guess still needs its verdict, and if so requests it. */
+  function awaitVerdict(step: number): boolean {
+    const guess = store.getState().guesses[step - 1];
+    if (guess?.state !== 'guessed' || guess.answer !== null || queriedGuesses.has(guess))
+      return false;
+    playbackStore.setState({ awaitingVerdictAt: step });
+    void fetchAnswer(store, session, step - 1).then(() => {
+      queriedGuesses.add(guess);
+      playbackStore.setState({ awaitingVerdictAt: null });
+    });
+    return true;
+  }
+
+  return {
+    next() {
+      const step = getCurrentStep();
+      const { step: shownStep, state } = playbackStore.getState();
+      // Ignore Next until the requested step has appeared, so that extra presses do not skip steps.
+      if (shownStep !== step) return;
+      const lessonStep = getScenario()?.lesson[step];
+      const isAwaitingVerdict = lessonStep !== undefined && awaitVerdict(step);
+      const isAnswer =
+        lessonStep !== undefined && getFigureQuestion(getScenario()?.lesson[step - 1]) !== null;
+      const hasPendingReveal = isAnswer || getFigureQuestion(lessonStep) !== null;
+      // Next first finishes the animation if it ends in a question, an answer or a verdict.
+      if (isAwaitingVerdict || (hasPendingReveal && state !== 'over')) lessonPlayback.finish();
+      else showStep(step + 1);
+    },
+    back() {
+      if (getCurrentStep() === 0) goToPreviousPage(store);
+      showStep(getCurrentStep() - 1, true);
+    },
+    goTo: (step) => showStep(step),
+    answer(guess) {
+      const step = getCurrentStep();
+      // The previous step's options stay visible until the next step has loaded; ignore them.
+      if (playbackStore.getState().step !== step) return;
+      store.setState(({ guesses }) => ({
+        guesses: { ...guesses, [step]: { state: 'guessed', guess, answer: null } },
+      }));
+      // In a class the answer is a vote, and the presenter decides when to reveal.
+      if (!store.getState().view.isLed) showStep(step + 1);
+    },
+    arrive: (step) =>
+      store.setState(({ guesses }) => ({ guesses: skipEarlierQuestions(guesses, step) })),
+    explore(selection) {
+      const { step, shot } = playbackStore.getState();
+      if (shot === null) return;
+      lessonPlayback.pause();
+      if (selection !== undefined) select(store, parseSelection(selection));
+      const isTask = selection === undefined && step === getScenario()?.lesson.length;
+      switchToExplore(store, session, {
+        step,
+        at: shot.at,
+        events: shot.step,
+        isChallenge: isTask,
+      });
+      address.pushMoment();
+    },
+  };
+}
+
+const GUESSES_KEY = 'orrery.guesses';
+
+/**
+ * Keeps guesses in sessionStorage across reloads. They are private, so links do not contain them.
+ */
+export function persistGuesses(store: Store): () => void {
+  const { run } = store.getState();
+  const name = run === null ? '' : `${run.input.scenario.id} ${run.input.seed}`;
+  if (Object.keys(store.getState().guesses).length === 0) {
+    const stored = readStoredGuesses(name);
+    if (stored !== null) store.setState({ guesses: stored });
+  }
+  return store.subscribe(({ guesses }, before) => {
+    if (guesses === before.guesses || Object.keys(guesses).length === 0) return;
+    // Correct answers are not stored; they are queried from the run each time.
+    const withoutAnswers = clearAnswers(guesses);
+    try {
+      window.sessionStorage.setItem(GUESSES_KEY, JSON.stringify({ name, guesses: withoutAnswers }));
+    } catch {
+      // Without storage, the questions are asked again after a reload.
+    }
+  });
+}
+
+function readStoredGuesses(name: string): Guesses | null {
+  try {
+    const stored = JSON.parse(window.sessionStorage.getItem(GUESSES_KEY) ?? 'null') as {
+      readonly name: string;
+      readonly guesses: unknown;
+    } | null;
+    return stored?.name === name ? parseGuesses(stored.guesses) : null;
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,198 @@
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import { LEAD_IN_MS, type SceneFrame, ScenePlayback } from '../../player/sceneTiming';
+import type { LessonScene } from '../../player/types';
+import type { LessonStep } from '../../scenario/types';
+import type { Store } from '../../store/store';
+import { createDrawingLoop, type FrameClock } from '../playback/drawingLoop';
+
+/** Plays one lesson step at a time as an animation. The run's cursor does not move meanwhile. */
+export interface LessonPlaybackState {
+  /** 0-based, or −1 before the first step has loaded. One past the last step is the summary. */
+  readonly step: number;
+  /** Null if the scene's events did not occur in the run. */
+  readonly film: ScenePlayback | null;
+  /** Milliseconds since the step appeared. */
+  readonly millis: number;
+  readonly shot: SceneFrame | null;
+  readonly state: 'coming' | 'playing' | 'paused' | 'over';
+  /** The step that Next cannot leave until the previous guess has been checked. */
+  readonly awaitingVerdictAt?: number | null;
+  /**
+   * The what-if shown in place of the step: the member to stop, or the index of a challenge button.
+   */
+  readonly whatIf?: string | number | null;
+}
+
+export interface LessonPlayback {
+  readonly playbackStore: StoreApi<LessonPlaybackState>;
+  /** Plays a step from its start, or shows its end. */
+  showStep(step: number, start: StepStart): void;
+  /** Replays the step. With reduced motion, shows its next keyframe. */
+  replay(): void;
+  /** Pauses, resumes, or replays a finished step. */
+  toggle(): void;
+  pause(): void;
+  /** Jumps to the end of the step. */
+  finish(): void;
+  /** Follows another window's position, now or once that step has loaded. Null stops following. */
+  syncTo(target: SyncTarget | null): void;
+  close(): void;
+}
+
+interface SyncTarget {
+  readonly step: number;
+  /** Null means the end of the step. */
+  readonly millis: number | null;
+  readonly isPlaying: boolean;
+}
+
+export type StepStart = 'playing' | 'ended';
+
+interface LessonPlaybackDeps {
+  readonly store: Store;
+  /** Fetches the scene of a 0-based step. */
+  readonly scene: (step: number) => Promise<LessonScene | null>;
+  readonly clock: FrameClock;
+}
+
+const INITIAL_STATE: LessonPlaybackState = {
+  step: -1,
+  film: null,
+  millis: 0,
+  shot: null,
+  state: 'coming',
+};
+
+/** A longer frame slows the animation down instead of making it jump. */
+const MAX_FRAME_SECONDS = 0.1;
+
+export function createLessonPlayback({
+  store,
+  scene: fetchScene,
+  clock,
+}: LessonPlaybackDeps): LessonPlayback {
+  const playbackStore = createStore<LessonPlaybackState>()(() => INITIAL_STATE);
+  const scenes = new Map<number, Promise<LessonScene | null>>();
+  const loop = createDrawingLoop(clock, (seconds) =>
+    setPosition(playbackStore.getState().millis + Math.min(seconds, MAX_FRAME_SECONDS) * 1_000),
+  );
+  let latestTicket = 0;
+  let syncTarget: SyncTarget | null = null;
+
+  const getSteps = () => store.getState().run?.input.scenario.lesson ?? [];
+
+  function loadScene(step: number): Promise<LessonScene | null> {
+    const cached = scenes.get(step);
+    if (cached !== undefined) return cached;
+    const pending = fetchScene(step).catch(() => {
+      // Do not cache the failure. A crashed run shows its own error.
+      scenes.delete(step);
+      return null;
+    });
+    scenes.set(step, pending);
+    return pending;
+  }
+
+  function setPosition(millis: number): void {
+    const { film, state } = playbackStore.getState();
+    if (film === null) return;
+    const shot = film.getFrame(millis);
+    if (shot.isOver) loop.stop();
+    // Stepping through the keyframes of a finished step hides its question again.
+    const nextState = state === 'over' ? 'paused' : state;
+    playbackStore.setState({ millis, shot, state: shot.isOver ? 'over' : nextState });
+  }
+
+  async function showStep(step: number, start: StepStart): Promise<void> {
+    latestTicket += 1;
+    const ticket = latestTicket;
+    loop.stop();
+    const steps = getSteps();
+    const last = Math.min(step, steps.length - 1);
+    const scene = await loadScene(last);
+    if (ticket !== latestTicket) return;
+    // The summary shows the last step's final frame.
+    const isEnd = step > last;
+    const film = scene === null ? null : new ScenePlayback(scene, getLeadInMillis(steps, last));
+    const isStill = store.getState().view.reducedMotion || isEnd || start === 'ended';
+    const millis = film === null || isStill ? Number.POSITIVE_INFINITY : 0;
+    const shot = film?.getFrame(millis) ?? null;
+    const isOver = shot?.isOver !== false;
+    const state = isOver ? 'over' : 'playing';
+    playbackStore.setState({ step, film, millis, shot, state, whatIf: null });
+    if (!isOver) loop.start();
+    applySyncTarget();
+    // Prefetch the next step.
+    if (last + 1 < steps.length) void loadScene(last + 1);
+  }
+
+  function play(from: number): void {
+    const { film } = playbackStore.getState();
+    if (film === null || film.timing.isStill) return;
+    playbackStore.setState({ state: 'playing' });
+    setPosition(from);
+    loop.start();
+  }
+
+  function pause(): void {
+    loop.stop();
+    if (playbackStore.getState().state === 'playing') playbackStore.setState({ state: 'paused' });
+  }
+
+  function applySyncTarget(): void {
+    const { step, film } = playbackStore.getState();
+    if (syncTarget?.step !== step || film === null || store.getState().view.reducedMotion) return;
+    if (syncTarget.millis !== null && syncTarget.isPlaying) play(syncTarget.millis);
+    else {
+      pause();
+      setPosition(syncTarget.millis ?? Number.POSITIVE_INFINITY);
+    }
+  }
+
+  function replay(): void {
+    const { film, millis } = playbackStore.getState();
+    if (film === null) return;
+    if (!store.getState().view.reducedMotion) play(0);
+    else {
+      const stills = getKeyframeTimes(film);
+      setPosition(stills.find((still) => still > millis) ?? stills[0] ?? Number.POSITIVE_INFINITY);
+    }
+  }
+
+  return {
+    playbackStore,
+    showStep: (step, start) => void showStep(step, start),
+    replay,
+    toggle() {
+      const { state, millis } = playbackStore.getState();
+      if (state === 'playing') pause();
+      else if (state === 'paused' && !store.getState().view.reducedMotion) play(millis);
+      else replay();
+    },
+    pause,
+    finish: () => setPosition(Number.POSITIVE_INFINITY),
+    syncTo(target) {
+      syncTarget = target;
+      applySyncTarget();
+    },
+    close() {
+      latestTicket += 1;
+      loop.stop();
+    },
+  };
+}
+
+/**
+ * The pause before movement starts: shorter after a question, when the user is already watching.
+ */
+export function getLeadInMillis(getSteps: readonly LessonStep[], step: number): number {
+  return getSteps[step - 1]?.ask == null ? LEAD_IN_MS.sentence : LEAD_IN_MS.answer;
+}
+
+/** Returns the time at which each clause becomes true; the last is the end of the step. */
+export function getKeyframeTimes({ scene, timing }: ScenePlayback): readonly number[] {
+  const moments = [...new Set(scene.clauses.map((point) => timing.times[point] ?? 0))].sort(
+    (a, b) => a - b,
+  );
+  return [...moments.slice(0, -1), Number.POSITIVE_INFINITY];
+}

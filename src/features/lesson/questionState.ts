@@ -1,0 +1,164 @@
+import { useMemo } from 'react';
+import { useOrreryState } from '../../hooks/useOrrery';
+import type { Lang } from '../../i18n/text';
+import type { LessonQuestion } from '../../scenario/types';
+import { findOpenQuestion, type Guess, type Guesses, getRevealTime } from '../../store/guesses';
+import { findLessonStepAt, getNextStop } from '../../store/lessonSteps';
+import type { Session } from '../../store/services/session';
+import { isGuided, type Store } from '../../store/store';
+
+/** The state of lesson questions in Explore: open, answered but not yet revealed, or revealed. */
+
+export interface ExploreQuestion {
+  readonly index: number;
+  readonly ask: LessonQuestion;
+  readonly state: 'open' | 'pinned' | 'revealed';
+  readonly guess: Guesses[number] | undefined;
+}
+
+export function useQuestions(): readonly ExploreQuestion[] {
+  const run = useOrreryState((state) => state.run);
+  const at = useOrreryState(({ instant }) => instant.at);
+  const end = useOrreryState(({ instant }) => instant.end.at);
+  const guesses = useOrreryState((state) => state.guesses);
+  const isFreeMode = !useOrreryState(isGuided);
+  return useMemo(() => {
+    if (run === null || isFreeMode) return [];
+    const { lesson } = run.input.scenario;
+    const { steps } = run.lesson;
+    const open = findOpenQuestion(lesson, steps, guesses, at);
+    const currentStep = findLessonStepAt(steps, at);
+    return lesson.flatMap(({ ask }, index): ExploreQuestion[] => {
+      const stop = steps[index]?.at ?? null;
+      if (ask === null || stop === null || at < stop) return [];
+      const guess = guesses[index];
+      if (index === open) return [{ index, ask, state: 'open', guess }];
+      if (guess === undefined) return [];
+      const reveal = getRevealTime(steps, index, end);
+      if (at < reveal) return [{ index, ask, state: 'pinned', guess }];
+      const last = Math.max(index + 1, findLessonStepAt(steps, reveal));
+      return currentStep <= last ? [{ index, ask, state: 'revealed', guess }] : [];
+    });
+  }, [run, at, end, guesses, isFreeMode]);
+}
+
+/** Records a guess and plays on to reveal the answer. */
+export function submitGuess(store: Store, session: Session, index: number, guess: Guess): void {
+  store.setState(({ guesses }) => ({
+    guesses: { ...guesses, [index]: { state: 'guessed', guess, answer: null } },
+  }));
+  playToReveal(store, session, index);
+}
+
+export function skipQuestion(store: Store, session: Session, index: number): void {
+  store.setState(({ guesses }) => ({
+    guesses: { ...guesses, [index]: { state: 'skipped', answer: null } },
+  }));
+  playToReveal(store, session, index);
+}
+
+/** Clears the guess and seeks back to the question. */
+export function resetQuestion(store: Store, session: Session, index: number): void {
+  const stop = store.getState().run?.lesson.steps[index]?.at ?? null;
+  store.setState(({ guesses }) => {
+    const { [index]: _gone, ...rest } = guesses;
+    return { guesses: rest };
+  });
+  if (stop !== null) session.step({ at: stop });
+}
+
+/** Queries the correct answer. Call it only once the run reveals the answer anyway. */
+export async function fetchAnswer(store: Store, session: Session, index: number): Promise<void> {
+  const { run } = store.getState();
+  // The query fails if the run is closed while it is being computed.
+  const answer = await session.query('answer', { step: index }).catch(() => null);
+  if (store.getState().run?.input !== run?.input || answer === null) return;
+  store.setState(({ guesses }) => {
+    const guess = guesses[index];
+    return guess === undefined ? {} : { guesses: { ...guesses, [index]: { ...guess, answer } } };
+  });
+}
+
+/** Plays to the next stop, or to the reveal if that comes first. */
+function playToReveal(store: Store, session: Session, index: number): void {
+  const { run, instant } = store.getState();
+  if (run === null) return;
+  const { steps } = run.lesson;
+  const reveal = getRevealTime(steps, index, instant.end.at);
+  const next = getNextStop(steps, instant.at) ?? instant.end.at;
+  session.playTo(reveal > instant.at ? Math.min(next, reveal) : next);
+}
+
+interface QuestionTexts {
+  readonly predict: string;
+  readonly waits: string;
+  readonly skip: string;
+  readonly submit: string;
+  readonly pick: string;
+  readonly picked: (name: string) => string;
+  readonly order: string;
+  readonly earlier: (text: string) => string;
+  readonly later: (text: string) => string;
+  readonly number: string;
+  readonly notANumber: string;
+  readonly yourGuess: string;
+  readonly pinned: string;
+  readonly computing: string;
+  readonly right: string;
+  readonly wrong: string;
+  readonly actualAnswer: string;
+  readonly skipped: string;
+  readonly within: (tolerance: string) => string;
+  readonly tryAnotherSeed: string;
+  readonly again: string;
+}
+
+const en: QuestionTexts = {
+  predict: 'Predict',
+  waits: 'The run waits for your answer.',
+  skip: 'Skip',
+  submit: 'That is my guess',
+  pick: 'Click it on the stage, or choose here.',
+  picked: (name) => `You picked ${name}.`,
+  order: 'Bring them into the order in which you expect them.',
+  earlier: (text) => `Move earlier: ${text}`,
+  later: (text) => `Move later: ${text}`,
+  number: 'Your number',
+  notANumber: 'Write a number, such as 12 or 1.5.',
+  yourGuess: 'You predicted',
+  pinned: 'Your guess stays here until the run shows the answer.',
+  computing: 'The answer needs the whole run, which is still being computed.',
+  right: 'So it is',
+  wrong: 'It came differently',
+  actualAnswer: 'it was',
+  skipped: 'You skipped this one',
+  within: (tolerance) => `within ${tolerance}`,
+  tryAnotherSeed: 'Try another seed',
+  again: 'Ask me again',
+};
+
+const ko: QuestionTexts = {
+  predict: '예측',
+  waits: '답을 기다리고 있어요.',
+  skip: '건너뛰기',
+  submit: '이렇게 예측하기',
+  pick: '그림에서 누르거나 여기서 고르세요.',
+  picked: (name) => `고른 것: ${name}`,
+  order: '일어날 순서대로 놓아 보세요.',
+  earlier: (text) => `앞으로: ${text}`,
+  later: (text) => `뒤로: ${text}`,
+  number: '숫자',
+  notANumber: '12나 1.5처럼 숫자를 써 주세요.',
+  yourGuess: '예측한 답',
+  pinned: '실행이 답을 보여 줄 때까지 예측이 여기 남아 있어요.',
+  computing: '답을 알려면 실행 전체가 필요해요. 아직 계산하고 있어요.',
+  right: '맞았어요',
+  wrong: '다르게 되었어요',
+  actualAnswer: '실제 답',
+  skipped: '건너뛴 질문이에요',
+  within: (tolerance) => `오차 ${tolerance}`,
+  tryAnotherSeed: '다른 시드로 해 보기',
+  again: '다시 물어보기',
+};
+
+export const questionTexts: Readonly<Record<Lang, QuestionTexts>> = { en, ko };

@@ -1,0 +1,68 @@
+/** Keyboard shortcuts of the lesson page. */
+
+import { type RefObject, useCallback } from 'react';
+import { findLessonCommand, type LessonCommand, useKeyboard } from '../../hooks/keymap';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { changeView, type Store } from '../../store/store';
+import { getOtherLang } from '../../store/view';
+import { useLessonContext } from './lessonContext';
+
+/** Without `stage`, the keys that answer or expand something do nothing. */
+export function useLessonKeys(stage?: RefObject<HTMLElement | null>): void {
+  const { store } = useOrrery();
+  const { lessonPlayback, lessonNavigation } = useLessonContext();
+  const letterKeys = useOrreryState(({ view }) => view.letterKeys);
+  const run = useCallback(
+    (command: LessonCommand) => {
+      switch (command) {
+        case 'next':
+          return shouldOpenSearch(store)
+            ? changeView(store, { findOpen: 'lesson' })
+            : lessonNavigation.next();
+        case 'back':
+          return lessonNavigation.back();
+        case 'again':
+          return lessonPlayback.replay();
+        case 'toggle':
+          return lessonPlayback.toggle();
+        case 'explore':
+          return lessonNavigation.explore();
+        case 'language':
+          return changeView(store, { lang: getOtherLang(store.getState().view.lang) });
+        case 'black':
+          lessonPlayback.pause();
+          return changeView(store, { isBlack: true });
+        case 'table':
+          return changeView(store, { tableView: !store.getState().view.tableView });
+        case 'unfold':
+          return clickNth(stage?.current ?? null, '[data-unfold]', 1);
+        default:
+          return clickNth(
+            stage?.current ?? null,
+            OPTION_SELECTOR,
+            Number(command.slice('answer'.length)),
+          );
+      }
+    },
+    [lessonNavigation, lessonPlayback, store, stage],
+  );
+  useKeyboard(findLessonCommand, run, letterKeys);
+}
+
+/**
+ * When presenting, Next opens the lesson's search at the summary, because a clicker has no other
+ * key. After the search, Next moves on.
+ */
+function shouldOpenSearch(store: Store): boolean {
+  const { place, run, view } = store.getState();
+  if (!view.presenting || place.page !== 'lesson' || run === null) return false;
+  const { id, lesson, closing } = run.input.scenario;
+  return closing?.find !== undefined && place.step >= lesson.length && view.searchedIn !== id;
+}
+
+const OPTION_SELECTOR = '[data-option]:enabled';
+
+function clickNth(stage: HTMLElement | null, selector: string, number: number): void {
+  const element = stage?.querySelectorAll(selector)[number - 1];
+  element?.dispatchEvent(new window.MouseEvent('click', { bubbles: true, cancelable: true }));
+}

@@ -1,0 +1,517 @@
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import CodeEditor, { type CodeEditorHandle } from '../../components/CodeEditor';
+import { useMomentKey, usePlayerQuery } from '../../hooks/queryHooks';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { getActionObstacle } from '../../store/acting';
+import { changeView } from '../../store/store';
+import type { IncomingInput } from '../../store/view';
+import { actionBarTexts as actingTexts } from '../actions/texts';
+import {
+  createApplyAction,
+  MAX_MANIFEST_CHARS,
+  type ManifestFile,
+  readManifestFiles,
+} from './documents';
+import { type DryRunProgress, type DryRunVerdict, runDryRun, useDryRun } from './dryRun';
+import { getCompletions, getHoverInfo } from './fieldHelp';
+import { manifestTexts } from './manifestTexts';
+
+/**
+ * The manifest editor, with the cluster's dry-run response below it. Used for applying files and
+ * for `kubectl edit`.
+ */
+
+interface ManifestDraft extends ManifestFile {
+  /** The draft has edits that exist nowhere else. */
+  readonly isEdited: boolean;
+  /** The key under which the editor stores its undo history. */
+  readonly editorState: object;
+}
+
+const createDraft = (text: ManifestFile): ManifestDraft => ({
+  ...text,
+  isEdited: false,
+  editorState: {},
+});
+
+const EXAMPLE = `apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: shop
+spec:
+  replicas: 2
+  selector:
+    matchLabels: { app: shop }
+  template:
+    metadata:
+      labels: { app: shop }
+    spec:
+      containers:
+        - name: shop
+          image: nginx:1.27
+`;
+const EXAMPLE_DRAFT = createDraft({ name: 'manifest.yaml', text: EXAMPLE });
+
+/** The drafts at the time the editor was closed, keyed by the edit command, or by '' for apply. */
+const savedDrafts = new Map<string, readonly ManifestDraft[]>();
+
+function useDrafts(key: string, getInitial: () => readonly ManifestDraft[]) {
+  const [drafts, setDrafts] = useState(getInitial);
+  useEffect(() => void savedDrafts.set(key, drafts), [key, drafts]);
+  return [drafts, setDrafts] as const;
+}
+
+export function ApplyEditor({
+  arrived,
+  onDone,
+}: {
+  arrived: IncomingInput | undefined;
+  onDone: () => void;
+}) {
+  const { store } = useOrrery();
+  const labels = manifestTexts[useOrreryState(({ view }) => view.lang)];
+  // Dropped files replace earlier files, but never edited drafts.
+  const [drafts, setDrafts] = useDrafts('', () =>
+    (savedDrafts.get('') ?? [EXAMPLE_DRAFT]).filter(
+      ({ isEdited }) => isEdited || arrived === undefined,
+    ),
+  );
+  const [filesRead, setFilesRead] = useState<number | null>(null);
+  const [skipped, setSkipped] = useState<readonly string[]>([]);
+  const loadFiles = (files?: readonly File[]) =>
+    changeView(store, {
+      manifests: { kind: 'apply', ...(files && { arrived: { name: '', text: '', files } }) },
+    });
+
+  useEffect(() => {
+    if (arrived === undefined) return;
+    const controller = new AbortController();
+    const { files = [], text } = arrived;
+    setFilesRead(0);
+    readManifestFiles(
+      files.length > 0 ? files : [new File([text], 'pasted.yaml')],
+      controller.signal,
+      setFilesRead,
+    ).then(
+      (result) => {
+        if (controller.signal.aborted) return;
+        setDrafts((before) => mergeDrafts(before, result.texts));
+        setSkipped(result.skipped);
+        setFilesRead(null);
+      },
+      // Reading was canceled.
+      () => undefined,
+    );
+    return () => {
+      controller.abort();
+      setFilesRead(null);
+    };
+  }, [arrived, setDrafts]);
+
+  const renderFileInput = (label: string, inputProps: object) => (
+    <label className="file-button">
+      {label}
+      <input
+        type="file"
+        multiple
+        {...inputProps}
+        onChange={({ currentTarget }) => {
+          loadFiles([...(currentTarget.files ?? [])]);
+          // Reset the input so that the same file can be chosen again.
+          currentTarget.value = '';
+        }}
+      />
+    </label>
+  );
+  if (filesRead !== null)
+    return (
+      <ValidationProgress
+        progress={{ stage: 'reading', done: filesRead, total: 0 }}
+        onCancel={() => loadFiles()}
+      />
+    );
+  return (
+    <ManifestEditor
+      drafts={drafts.length > 0 ? drafts : BLANK_DRAFTS}
+      onChange={setDrafts}
+      onDone={onDone}
+      note={
+        skipped.length > 0
+          ? labels.skippedFiles(
+              `${skipped.slice(0, 3).join(', ')} ${skipped.length > 3 ? labels.more(skipped.length - 3) : ''}`,
+            )
+          : ''
+      }
+    >
+      {renderFileInput(labels.chooseFiles, { accept: '.yaml,.yml,.json' })}
+      {renderFileInput(labels.chooseFolder, { webkitdirectory: '' })}
+    </ManifestEditor>
+  );
+}
+
+const BLANK_DRAFTS = [createDraft({ name: EXAMPLE_DRAFT.name, text: '' })];
+
+/**
+ * A file replaces an older one with the same name. Edited or pasted drafts are kept alongside it.
+ */
+function mergeDrafts(
+  before: readonly ManifestDraft[],
+  arrived: readonly ManifestFile[],
+): readonly ManifestDraft[] {
+  const shouldKeep = (item: ManifestDraft) =>
+    item !== EXAMPLE_DRAFT &&
+    (item.isEdited ||
+      item.name.startsWith('pasted') ||
+      !arrived.some(({ name }) => name === item.name));
+  const merged = before.filter(shouldKeep);
+  const names = new Set(merged.map(({ name }) => name));
+  for (const { name, text } of arrived) {
+    let freeName = name;
+    for (let i = 2; names.has(freeName); i += 1) freeName = name.replace(/(\.\w+)?$/, `-${i}$1`);
+    names.add(freeName);
+    merged.push(createDraft({ name: freeName, text }));
+  }
+  return merged;
+}
+
+export function KubectlEditEditor({ line, onDone }: { line: string; onDone: () => void }) {
+  const { session } = useOrrery();
+  const labels = manifestTexts[useOrreryState(({ view }) => view.lang)];
+  const moment = useMomentKey();
+  const [drafts, setDrafts] = useDrafts(
+    line,
+    () => savedDrafts.get(line)?.filter(({ isEdited }) => isEdited) ?? [],
+  );
+  const [live, setLive] = useState<{ text: string; error: string } | null>(null);
+  const [isCompared, setCompared] = useState(true);
+
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another moment has another object
+  useEffect(() => {
+    const controller = new AbortController();
+    const baseCommand = line.replace(/\s--(field-manager[= ]\S+|(validate|save-config)\S*)/g, '');
+    const command = `${baseCommand.replace(/\sedit\s/, ' get ')} -o yaml`;
+    runDryRun(session.query, { do: 'kubectl', command }, controller.signal).then(
+      (dryRun) => {
+        const { output: text = '', errors = [] } =
+          dryRun.state === 'over' ? (dryRun.outcomes[0] ?? {}) : {};
+        setLive({ text, error: dryRun.state === 'over' ? errors.join('\n') : dryRun.reason });
+        if (text !== '')
+          setDrafts((before) => (before[0]?.isEdited ? before : [createDraft({ name: '', text })]));
+      },
+      (error: Error) => controller.signal.aborted || setLive({ text: '', error: error.message }),
+    );
+    return () => controller.abort();
+  }, [session, line, moment, setDrafts]);
+
+  const [draft] = drafts;
+  if (live === null) return <p aria-busy="true">{labels.fetching}</p>;
+  if (draft === undefined)
+    return (
+      <p role="alert" className="mono bench-wrong">
+        {live.error || labels.unanswered}
+      </p>
+    );
+  return (
+    <ManifestEditor
+      drafts={drafts}
+      onChange={setDrafts}
+      onDone={onDone}
+      line={line}
+      original={isCompared && live.text !== '' ? live.text : undefined}
+      note=""
+    >
+      <button
+        type="button"
+        disabled={live.text === '' || draft.text === live.text}
+        onClick={() => setDrafts([{ ...draft, text: live.text, isEdited: false }])}
+      >
+        {labels.startOver}
+      </button>
+      <label>
+        <input
+          type="checkbox"
+          checked={isCompared}
+          onChange={({ target }) => setCompared(target.checked)}
+        />
+        {labels.difference}
+      </label>
+    </ManifestEditor>
+  );
+}
+
+interface ManifestEditorProps {
+  readonly drafts: readonly ManifestDraft[];
+  readonly onChange: (drafts: readonly ManifestDraft[]) => void;
+  readonly onDone: () => void;
+  readonly line?: string;
+  readonly original?: string | undefined;
+  readonly note: string;
+  /** Additional toolbar buttons. */
+  readonly children: ReactNode;
+}
+
+function ManifestEditor({
+  drafts,
+  onChange,
+  onDone,
+  line,
+  original,
+  note,
+  children,
+}: ManifestEditorProps) {
+  const { store, session } = useOrrery();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const labels = manifestTexts[lang];
+  const obstacle = useOrreryState(getActionObstacle);
+  const remainingMicros = useOrreryState(({ instant }) => instant.end.at - instant.at);
+  const table = usePlayerQuery('fieldTable', {}, '');
+  const editor = useRef<CodeEditorHandle>(null);
+  const [cursorTarget, setCursorTarget] = useState<{ file: string; line?: number }>({ file: '' });
+  const [canceledDrafts, setCanceledDrafts] = useState<readonly ManifestDraft[] | null>(null);
+  /** The text for which Ctrl+Enter was pressed before validation finished. */
+  const [submittedText, setSubmittedText] = useState<string | null>(null);
+  const isTooLarge = drafts.reduce((sum, { text }) => sum + text.length, 0) > MAX_MANIFEST_CHARS;
+  const { verdict, progress } = useDryRun(drafts, line, canceledDrafts !== drafts && !isTooLarge);
+  const draft =
+    drafts.find(({ name }) => name === cursorTarget.file) ?? (drafts[0] as ManifestDraft); // there is always at least one
+  const problems = useMemo(
+    () => verdict?.findings.filter(({ file }) => file === draft.name) ?? [],
+    [verdict, draft.name],
+  );
+  const errors = verdict?.findings.filter(({ isWarning }) => !isWarning) ?? [];
+  const isValidated = verdict?.texts === drafts && progress === null;
+  const canSend = isValidated && verdict.accepted.size > 0 && obstacle === 'none';
+  useEffect(() => {
+    if (cursorTarget.line !== undefined) editor.current?.goTo(cursorTarget.line);
+  }, [cursorTarget]);
+
+  async function send(): Promise<void> {
+    if (!canSend) return;
+    const { docs, accepted, durationMicros } = verdict;
+    const action =
+      line === undefined
+        ? createApplyAction(drafts, docs, new Set(accepted.keys()))
+        : ({ do: 'kubectl', command: line, stdin: draft.text } as const);
+    const { at } = store.getState().instant;
+    // Accepted manifests are now in the run; only rejected ones still count as edits.
+    if (verdict.unanswered === null)
+      savedDrafts.set(
+        line ?? '',
+        drafts.map((item) => ({
+          ...item,
+          isEdited: item.isEdited && errors.some(({ file }) => file === item.name),
+        })),
+      );
+    // Seek to kubectl's response, which the status line then shows.
+    const applied = session
+      .act([action])
+      .then(() => durationMicros > 0 && session.step({ at: at + durationMicros + 1_000 }));
+    onDone();
+    await applied;
+  }
+  // The shortcut applies only if nothing is rejected, so nothing is skipped unnoticed.
+  useEffect(() => {
+    // Further typing cancels the pending submit.
+    const isUnchanged = submittedText === draft.text.replace(/\r\n?/g, '\n');
+    if (submittedText === null || (isUnchanged && !isValidated)) return;
+    setSubmittedText(null);
+    if (isUnchanged && errors.length === 0) void send();
+  });
+
+  return (
+    <>
+      <div className="bench-tools">
+        <button type="button" onClick={() => editor.current?.undo()}>
+          {labels.undo}
+        </button>
+        <button type="button" onClick={() => editor.current?.redo()}>
+          {labels.redo}
+        </button>
+        {children}
+      </div>
+      <div className="bench" data-form={line === undefined ? 'apply' : 'edit'}>
+        {drafts.length > 1 && (
+          <ul className="bench-files" aria-label={labels.files}>
+            {drafts.map((item) => (
+              <li key={item.name}>
+                <button
+                  type="button"
+                  className="mono"
+                  aria-current={item === draft}
+                  title={item.name}
+                  onClick={() => setCursorTarget({ file: item.name })}
+                >
+                  {item.name}
+                </button>
+                <b className="bench-wrong">
+                  {errors.filter(({ file }) => file === item.name).length || ''}
+                </b>
+                <button
+                  type="button"
+                  className="quiet"
+                  aria-label={labels.remove(item.name)}
+                  onClick={() => onChange(drafts.filter((other) => other !== item))}
+                >
+                  <span aria-hidden="true">✕</span>
+                </button>
+              </li>
+            ))}
+          </ul>
+        )}
+        <CodeEditor
+          ref={editor}
+          label={draft.name || labels.manifest}
+          value={draft.text}
+          stateKey={draft.editorState}
+          original={original}
+          problems={problems}
+          autoFocus
+          onChange={(text) =>
+            onChange(
+              drafts.map((item) => (item === draft ? { ...item, text, isEdited: true } : item)),
+            )
+          }
+          onSubmit={setSubmittedText}
+          // Fetch the field table if the user types before it has loaded.
+          complete={async (text, at) =>
+            getCompletions(table ?? (await session.query('fieldTable', {})), text, at)
+          }
+          hover={(text, at) => (table ? getHoverInfo(table, text, at) : null)}
+        />
+        <section className="bench-verdict" aria-busy={progress !== null}>
+          {isTooLarge ? (
+            <p role="alert">{labels.tooLarge}</p>
+          ) : canceledDrafts === drafts ? (
+            <p>
+              {labels.cancelled}{' '}
+              <button type="button" className="link" onClick={() => setCanceledDrafts(null)}>
+                {labels.check}
+              </button>
+            </p>
+          ) : progress !== null ? (
+            <ValidationProgress progress={progress} onCancel={() => setCanceledDrafts(drafts)} />
+          ) : (
+            verdict !== null && (
+              <p role="status">
+                <b>{summarizeVerdict(verdict, labels, line !== undefined)}</b>
+              </p>
+            )
+          )}
+          {obstacle === 'none' && (verdict?.durationMicros ?? 0) > remainingMicros && (
+            <p role="alert">{labels.tooLate}</p>
+          )}
+          {note !== '' && <p className="look">{note}</p>}
+          {verdict !== null && <Findings verdict={verdict} onGo={setCursorTarget} />}
+        </section>
+      </div>
+      <footer>
+        <p className="look">
+          {obstacle === 'none' ? labels.keys : actingTexts[lang].obstacle[obstacle]}
+        </p>
+        <button
+          type="button"
+          className="btn primary"
+          disabled={!canSend}
+          onClick={() => void send()}
+        >
+          {line !== undefined
+            ? labels.save
+            : errors.length > 0 && verdict?.accepted.size
+              ? labels.applySome(verdict.accepted.size)
+              : labels.apply}
+        </button>
+      </footer>
+    </>
+  );
+}
+
+function summarizeVerdict(
+  { docs, accepted, unanswered }: DryRunVerdict,
+  labels: (typeof manifestTexts)['en'],
+  isEdit: boolean,
+): string {
+  if (unanswered !== null) return labels.unanswered;
+  if (docs.length === 0) return labels.empty;
+  if ([...accepted.values()][0]?.output.startsWith('Edit cancelled')) return labels.unchanged;
+  if (accepted.size === docs.length) return labels.accepted(accepted.size);
+  return isEdit ? labels.refused : labels.partly(accepted.size, docs.length - accepted.size);
+}
+
+function ValidationProgress({
+  progress: { stage, done, total },
+  onCancel,
+}: {
+  progress: DryRunProgress;
+  onCancel: () => void;
+}) {
+  const labels = manifestTexts[useOrreryState(({ view }) => view.lang)];
+  return (
+    <p className="bench-working">
+      {labels[stage](done, total)}
+      {total > 1 && <progress value={done} max={total} aria-label={labels.asking(done, total)} />}
+      <button type="button" className="link" onClick={onCancel}>
+        {labels.cancel}
+      </button>
+    </p>
+  );
+}
+
+/** Errors are always listed in full. */
+const MAX_LISTED_ACCEPTED = 50;
+
+/** Lists errors first, each linked to its line, then kubectl's output and the diffs. */
+function Findings({
+  verdict,
+  onGo,
+}: {
+  verdict: DryRunVerdict;
+  onGo: (cursorTarget: { file: string; line: number }) => void;
+}) {
+  const labels = manifestTexts[useOrreryState(({ view }) => view.lang)];
+  const { findings, accepted, unanswered, texts: files } = verdict;
+  const taken = [...accepted].flatMap(([{ file, line }, outcome]) =>
+    outcome?.output ? { file, line, ...outcome } : [],
+  );
+  const renderLineLink = (file: string, line: number) => (
+    <button type="button" className="link" onClick={() => onGo({ file, line })}>
+      {files.length > 1 ? `${file}:${line}` : labels.line(line)}
+    </button>
+  );
+  return (
+    <ul>
+      {unanswered && (
+        <li className="mono bench-wrong" lang="en">
+          {unanswered}
+        </li>
+      )}
+      {findings
+        .toSorted((a, b) => Number(a.isWarning) - Number(b.isWarning))
+        .map(({ file, line, title, message, isWarning }) => (
+          <li
+            key={`${file} ${line} ${title} ${message}`}
+            data-finding={isWarning ? 'warning' : 'error'}
+          >
+            {renderLineLink(file, line)} {title}
+            <samp lang="en">{message}</samp>
+          </li>
+        ))}
+      {taken.slice(0, MAX_LISTED_ACCEPTED).map(({ file, line, output, diff }) => (
+        <li key={`${file} ${line} ${output}`} data-finding="taken">
+          {renderLineLink(file, line)}
+          <samp lang="en">{output}</samp>
+          {diff.length > 0 && (
+            <pre title={labels.difference}>
+              {diff.map((row, i) => (
+                // biome-ignore lint/suspicious/noArrayIndexKey: lines have nothing but their place
+                <span key={i} data-sign={row[0]}>{`${row}\n`}</span>
+              ))}
+            </pre>
+          )}
+        </li>
+      ))}
+      {taken.length > MAX_LISTED_ACCEPTED && (
+        <li>{labels.more(taken.length - MAX_LISTED_ACCEPTED)}</li>
+      )}
+    </ul>
+  );
+}

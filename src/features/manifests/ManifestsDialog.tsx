@@ -1,0 +1,144 @@
+import './manifests.css';
+import { useEffect, useState } from 'react';
+import { Modal } from '../../components/Modal';
+import { saveFile } from '../../components/saveFile';
+import { useMomentKey, usePlayerQuery } from '../../hooks/queryHooks';
+import { useCopy } from '../../hooks/useCopy';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { isPlaying } from '../../store/playback';
+import { changeView } from '../../store/store';
+import type { ManifestsRequest } from '../../store/view';
+import { ApplyEditor, KubectlEditEditor } from './ManifestEditor';
+import { manifestTexts } from './manifestTexts';
+
+/**
+ * The dialog for applying, editing and exporting manifests. It pauses the run, because it works on
+ * the current instant.
+ */
+export default function ManifestsDialog({ request }: { readonly request: ManifestsRequest }) {
+  const { store, session } = useOrrery();
+  const labels = manifestTexts[useOrreryState(({ view }) => view.lang)];
+  const [wasPlaying] = useState(() => isPlaying(store.getState().playback));
+  useEffect(() => session.pause(), [session]);
+  function onClose(): void {
+    changeView(store, { manifests: null });
+    if (wasPlaying) void session.waitForEdits().then(() => session.play());
+  }
+  return (
+    <Modal className="manifests" labelledBy="manifests-title" onClose={onClose}>
+      {(close) => (
+        <>
+          <header>
+            <h2 id="manifests-title" className={request.kind === 'edit' ? 'mono' : ''}>
+              {request.kind === 'edit' ? request.line : labels[`${request.kind}Title`]}
+            </h2>
+            <button type="button" className="quiet" aria-label={labels.close} onClick={close}>
+              <span aria-hidden="true">✕</span>
+            </button>
+          </header>
+          {request.kind === 'export' && <ExportView id={request.id} />}
+          {request.kind === 'edit' && <KubectlEditEditor line={request.line} onDone={close} />}
+          {request.kind === 'apply' && <ApplyEditor arrived={request.arrived} onDone={close} />}
+        </>
+      )}
+    </Modal>
+  );
+}
+
+const MAX_PREVIEW_CHARS = 60_000;
+
+function ExportView({ id }: { readonly id: string | undefined }) {
+  const labels = manifestTexts[useOrreryState(({ view }) => view.lang)];
+  const [scope, setScope] = useState<keyof typeof labels.scopes>(
+    id === undefined ? 'cluster' : 'object',
+  );
+  const [filter, setFilter] = useState({ kind: '', namespace: '' });
+  const [isPortable, setPortable] = useState(false);
+  const [copied, copy] = useCopy();
+  const isWholeCluster = scope === 'cluster' || id === undefined;
+  const exportRequest = {
+    isPortable,
+    ...(isWholeCluster ? filter : { id, withOwned: scope === 'owned' }),
+  };
+  const answer = usePlayerQuery(
+    'exported',
+    exportRequest,
+    `${useMomentKey()} ${JSON.stringify(exportRequest)}`,
+  );
+  // Keep the previous result while loading, so that the selects keep their options.
+  const [lastAnswer, setLastAnswer] = useState(answer);
+  if (answer !== undefined && answer !== lastAnswer) setLastAnswer(answer);
+  const { text = '', kinds = [], namespaces = [] } = lastAnswer ?? {};
+  const name = isWholeCluster
+    ? [filter.namespace, filter.kind.toLowerCase()].filter(Boolean).join('-') || 'cluster'
+    : id.replaceAll('/', '-');
+  const renderFilter = (field: 'kind' | 'namespace', values: readonly string[]) => (
+    <label>
+      {labels[field]}
+      <select
+        value={filter[field]}
+        onChange={({ target }) => setFilter({ ...filter, [field]: target.value })}
+      >
+        <option value="">{labels.all}</option>
+        {values.map((option) => (
+          <option key={option}>{option}</option>
+        ))}
+      </select>
+    </label>
+  );
+  return (
+    <>
+      <div className="bench-tools">
+        {id !== undefined &&
+          (['object', 'owned', 'cluster'] as const).map((option) => (
+            <label key={option}>
+              <input
+                type="radio"
+                name="scope"
+                checked={scope === option}
+                onChange={() => setScope(option)}
+              />
+              {labels.scopes[option]}
+            </label>
+          ))}
+        {isWholeCluster && renderFilter('kind', kinds)}
+        {isWholeCluster && renderFilter('namespace', namespaces)}
+      </div>
+      <div className="bench-tools">
+        <label>
+          <input
+            type="checkbox"
+            checked={isPortable}
+            onChange={({ target }) => setPortable(target.checked)}
+          />
+          {labels.portable}
+        </label>
+      </div>
+      <textarea
+        className="mono exported"
+        readOnly
+        wrap="off"
+        aria-label="YAML"
+        aria-busy={answer === undefined}
+        value={text.slice(0, MAX_PREVIEW_CHARS)}
+      />
+      <footer>
+        <p role="status">
+          {lastAnswer && labels.exportedCount(lastAnswer.count, lastAnswer.leftOut)}
+          {text.length > MAX_PREVIEW_CHARS && <span className="look"> · {labels.shortened}</span>}
+        </p>
+        <button type="button" className="btn" disabled={!answer?.count} onClick={() => copy(text)}>
+          {labels.copy[copied]}
+        </button>
+        <button
+          type="button"
+          className="btn primary"
+          disabled={!answer?.count}
+          onClick={() => saveFile(`${name}.yaml`, text, 'application/yaml')}
+        >
+          {labels.download}
+        </button>
+      </footer>
+    </>
+  );
+}

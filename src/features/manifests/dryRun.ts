@@ -1,0 +1,181 @@
+import { useEffect, useState } from 'react';
+import { useMomentKey } from '../../hooks/queryHooks';
+import { useOrrery } from '../../hooks/useOrrery';
+import { createSpareWorker } from '../../player/spareWorker';
+import type { Player } from '../../player/types';
+import type {
+  DryRunOutcome,
+  DryRunRequest,
+  DryRunResult,
+} from '../../sim/kubectl/cli/editorQueries';
+import {
+  getManifestFindings,
+  type ManifestDocument,
+  type ManifestFile,
+  type ManifestFinding,
+} from './documents';
+import type { ParserMessage } from './manifestWorker';
+
+/**
+ * Validates manifests against the current cluster: they are parsed in a worker and dry-run by the
+ * player.
+ */
+
+const parserWorkers = createSpareWorker(
+  () =>
+    new Worker(new URL('./manifestWorker.ts', import.meta.url), {
+      type: 'module',
+      name: 'orrery-manifests',
+    }),
+);
+
+function parseInWorker(
+  texts: readonly ManifestFile[],
+  signal: AbortSignal,
+  onProgress: (done: number) => void,
+): Promise<readonly ManifestDocument[]> {
+  const worker = parserWorkers.take();
+  return new Promise((resolve, reject) => {
+    function abort(reason: string): void {
+      worker.terminate();
+      reject(new Error(reason));
+    }
+    const cancel = () => abort('');
+    signal.addEventListener('abort', cancel);
+    worker.onerror = (event) => {
+      event.preventDefault();
+      abort(event.message ?? '');
+    };
+    worker.onmessage = ({ data }: MessageEvent<ParserMessage>) => {
+      if (typeof data === 'number') return onProgress(data);
+      signal.removeEventListener('abort', cancel);
+      parserWorkers.keep(worker);
+      resolve(data);
+    };
+    worker.postMessage(texts.map(({ name, text }) => ({ name, text })));
+  });
+}
+
+let lastTicket = 0;
+
+/**
+ * Runs in slices, so that the player's worker stays responsive and the dry run stops when polling
+ * stops.
+ */
+export async function runDryRun(
+  query: Player['query'],
+  action: NonNullable<DryRunRequest['action']>,
+  signal: AbortSignal,
+  onProgress: (done: number) => void = () => {},
+): Promise<Exclude<DryRunResult, { state: 'going' }>> {
+  lastTicket += 1;
+  const ticket = lastTicket;
+  let result = await query('rehearsal', { ticket, action });
+  while (result.state === 'going') {
+    signal.throwIfAborted();
+    onProgress(result.done);
+    result = await query('rehearsal', { ticket });
+  }
+  signal.throwIfAborted();
+  return result;
+}
+
+export interface DryRunVerdict {
+  readonly texts: readonly ManifestFile[];
+  readonly docs: readonly ManifestDocument[];
+  readonly findings: readonly ManifestFinding[];
+  /** The documents without errors, each with kubectl's output. */
+  readonly accepted: ReadonlyMap<ManifestDocument, DryRunOutcome | undefined>;
+  readonly durationMicros: number;
+  /** Why the cluster did not respond ('' if it timed out), or null if it did. */
+  readonly unanswered: string | null;
+}
+
+export interface DryRunProgress {
+  readonly stage: 'reading' | 'asking';
+  readonly done: number;
+  /** 0 if unknown. */
+  readonly total: number;
+}
+
+/** Time after the last keystroke before validating. */
+const DEBOUNCE_MS = 300;
+
+/**
+ * `line` is the `kubectl edit` command that receives the single text; without it the texts are
+ * applied. A verdict is kept until the next one arrives.
+ */
+export function useDryRun(
+  texts: readonly ManifestFile[],
+  line: string | undefined,
+  isEnabled: boolean,
+) {
+  const { session } = useOrrery();
+  const moment = useMomentKey();
+  const [verdict, setVerdict] = useState<DryRunVerdict | null>(null);
+  const [progress, setProgress] = useState<DryRunProgress | null>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another moment has another answer
+  useEffect(() => {
+    if (!isEnabled) return;
+    const controller = new AbortController();
+    const { signal } = controller;
+    setProgress({ stage: 'reading', done: 0, total: 0 });
+    async function validate(): Promise<DryRunVerdict> {
+      const docs = await parseInWorker(texts, signal, (done) =>
+        setProgress({ stage: 'reading', done, total: 0 }),
+      );
+      const readable = docs.filter(({ manifest }) => manifest !== null);
+      const onProgress = (done: number) =>
+        setProgress({ stage: 'asking', done, total: readable.length });
+      const action =
+        line === undefined
+          ? ({
+              do: 'apply',
+              objects: readable.flatMap(({ manifest }) => (manifest ? [manifest] : [])),
+            } as const)
+          : ({ do: 'kubectl', command: line, stdin: texts[0]?.text ?? '' } as const);
+      const shouldDryRun =
+        readable.length > 0 && (line === undefined || readable.length === docs.length);
+      const result = shouldDryRun
+        ? await runDryRun(session.query, action, signal, onProgress)
+        : null;
+      const outcomes = new Map(
+        readable.map((doc, i) => [doc, result?.state === 'over' ? result.outcomes[i] : undefined]),
+      );
+      const findings = docs.flatMap((doc) => getManifestFindings(doc, outcomes.get(doc)));
+      // An edit is saved completely or not at all.
+      const isRejected = line !== undefined && findings.some(({ isWarning }) => !isWarning);
+      return {
+        texts,
+        docs,
+        findings,
+        accepted: new Map(
+          [...outcomes].filter(([, outcome]) => !isRejected && !outcome?.errors.length),
+        ),
+        durationMicros: result?.state === 'over' ? result.duration : 0,
+        unanswered: result?.state === 'unanswered' ? result.reason : null,
+      };
+    }
+    const timer = setTimeout(async () => {
+      const nextVerdict = await validate().catch(
+        (error: Error): DryRunVerdict => ({
+          texts,
+          docs: [],
+          findings: [],
+          accepted: new Map(),
+          durationMicros: 0,
+          unanswered: error.message,
+        }),
+      );
+      if (signal.aborted) return;
+      setVerdict(nextVerdict);
+      setProgress(null);
+    }, DEBOUNCE_MS);
+    return () => {
+      clearTimeout(timer);
+      controller.abort();
+      setProgress(null);
+    };
+  }, [session, texts, line, isEnabled, moment]);
+  return { verdict, progress };
+}

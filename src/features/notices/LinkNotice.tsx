@@ -1,0 +1,336 @@
+import './notices.css';
+import { useState } from 'react';
+import { isServerReachable } from '../../hooks/lazyModule';
+import { useCopy } from '../../hooks/useCopy';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useTranslate } from '../../hooks/useTexts';
+import type { Lang } from '../../i18n/text';
+import { formatRunTime } from '../../player/narration';
+import type { FingerprintMismatch, LinkAdjustment, LinkNoticeData } from '../../store/place';
+
+/** Explains what was wrong with the opened link, without blocking the page. */
+
+export default function LinkNotice({ notice }: { notice: LinkNoticeData }) {
+  switch (notice.kind) {
+    case 'broken':
+      return <BrokenLinkNotice notice={notice} />;
+    case 'missing':
+      return <MissingScenarioNotice notice={notice} />;
+    case 'adjusted':
+      return <AdjustedLinkNotice clamps={notice.clamps} />;
+    case 'unfetched':
+      return <FetchFailedNotice />;
+    case 'mismatch':
+      return <MismatchNotice notice={notice} />;
+  }
+}
+
+function BrokenLinkNotice({ notice }: { notice: Extract<LinkNoticeData, { kind: 'broken' }> }) {
+  const translate = useTranslate();
+  const { address } = useOrrery();
+  const isOnStage = useOrreryState(({ place }) => place.page === 'stage');
+  const [copied, copy] = useCopy();
+  return (
+    <section className="notice" role="status">
+      <p>
+        <b>{translate('broken.title')}</b> {translate(isOnStage ? 'broken.kept' : 'broken.nothing')}
+      </p>
+      <ul>
+        {notice.problems.map((problem) => (
+          <li key={`${problem.part} ${problem.detail}`}>
+            {translate(`broken.problem.${problem.kind}`, { part: problem.part })}{' '}
+            <span lang="en" className="look">
+              {problem.detail}
+            </span>
+          </li>
+        ))}
+      </ul>
+      {notice.clamps !== undefined && notice.clamps.length > 0 && (
+        <p>
+          <ClampMessages clamps={notice.clamps} />
+        </p>
+      )}
+      <label>
+        <span className="label">{translate('broken.raw')}</span>
+        <textarea readOnly rows={2} value={notice.raw} className="mono" />
+      </label>
+      <p className="buttons">
+        <button type="button" className="btn" onClick={() => copy(notice.raw)}>
+          {translate(copied === 'copied' ? 'broken.copied' : 'broken.copy')}
+        </button>
+        <button type="button" className="btn" onClick={() => address.dismissNotice()}>
+          {translate('broken.dismiss')}
+        </button>
+      </p>
+    </section>
+  );
+}
+
+function MissingScenarioNotice({
+  notice,
+}: {
+  notice: Extract<LinkNoticeData, { kind: 'missing' }>;
+}) {
+  const translate = useTranslate();
+  return (
+    <section className="notice" role="status">
+      <p>
+        <b>{translate('missing.title', { id: notice.id })}</b>{' '}
+        {notice.near.length > 0 && (
+          <>
+            {translate('missing.near')}{' '}
+            {notice.near.map((id) => (
+              <a key={id} className="link" href={`#/s/${id}`}>
+                {id}
+              </a>
+            ))}{' '}
+          </>
+        )}
+      </p>
+      <p className="look">{translate('missing.below')}</p>
+    </section>
+  );
+}
+
+/**
+ * The link's fingerprint does not match, because of another engine version or an edited link. The
+ * local run is unaffected.
+ */
+function MismatchNotice({ notice }: { notice: FingerprintMismatch }) {
+  const { session, address } = useOrrery();
+  const labels = mismatchTexts[useOrreryState(({ view }) => view.lang)];
+  const [isShown, setShown] = useState(false);
+  const { divergence, at } = notice;
+
+  function show(): void {
+    setShown(true);
+    session.step({ at: divergence?.from ?? at });
+  }
+
+  return (
+    <section className="notice" role="status" data-notice="mismatch">
+      <p>
+        <b>{labels.title}</b> {describeEngine(notice, labels)} {describeMismatch(notice, labels)}
+      </p>
+      {isShown && <MismatchDetails notice={notice} words={labels} />}
+      <p className="buttons">
+        {!isShown && (
+          <button type="button" className="btn" onClick={show}>
+            {labels.show}
+          </button>
+        )}
+        <button type="button" className="btn" onClick={() => address.dismissNotice()}>
+          {labels.dismiss}
+        </button>
+      </p>
+    </section>
+  );
+}
+
+function describeEngine(
+  { engine, localEngine }: FingerprintMismatch,
+  labels: MismatchTexts,
+): string {
+  if (engine === '') return labels.unknownEngine(localEngine);
+  return engine === localEngine
+    ? labels.sameEngine(localEngine)
+    : labels.otherEngine(engine, localEngine);
+}
+
+function describeMismatch(
+  { divergence, hasCheckpoints, at }: FingerprintMismatch,
+  labels: MismatchTexts,
+): string {
+  if (divergence !== null) return labels.differsFrom(formatRunTime(divergence.from));
+  return hasCheckpoints
+    ? labels.onlyFingerprint(formatRunTime(at))
+    : labels.noCheckpoints(formatRunTime(at));
+}
+
+/**
+ * Shows the two moments between which the run diverges from the link's checkpoints, or why they are
+ * unknown.
+ */
+function MismatchDetails({
+  notice,
+  words: labels,
+}: {
+  notice: FingerprintMismatch;
+  words: MismatchTexts;
+}) {
+  const { session } = useOrrery();
+  const { divergence, hasCheckpoints, expected, actual } = notice;
+  if (divergence === null)
+    return (
+      <p className="difference" data-difference="print">
+        {hasCheckpoints ? labels.fingerprintOnlyDetail : labels.unlocated} {labels.fingerprint}:{' '}
+        {labels.inLink} <code>{expected}</code>, {labels.here} <code>{actual}</code>.
+      </p>
+    );
+  const [from, to] = [formatRunTime(divergence.from), formatRunTime(divergence.to)];
+  return (
+    <p className="difference" data-difference="way">
+      {labels.between(from, to)}{' '}
+      <button type="button" className="link" onClick={() => session.step({ at: divergence.from })}>
+        {labels.goBefore(from)}
+      </button>{' '}
+      <button type="button" className="link" onClick={() => session.step({ at: divergence.to })}>
+        {labels.goAfter(to)}
+      </button>
+    </p>
+  );
+}
+
+/** Texts for a fingerprint mismatch. Times arrive formatted, with their unit. */
+interface MismatchTexts {
+  readonly title: string;
+  /** Names the engine that made the link and the one that replayed it. */
+  readonly otherEngine: (engine: string, localEngine: string) => string;
+  readonly sameEngine: (localEngine: string) => string;
+  readonly unknownEngine: (localEngine: string) => string;
+  /** The replay diverges from the link's checkpoints at this time. */
+  readonly differsFrom: (time: string) => string;
+  /** All events match, but the fingerprint does not. */
+  readonly onlyFingerprint: (time: string) => string;
+  /** The link has no checkpoints. */
+  readonly noCheckpoints: (time: string) => string;
+  readonly show: string;
+  readonly dismiss: string;
+  readonly between: (from: string, to: string) => string;
+  readonly goBefore: (time: string) => string;
+  readonly goAfter: (time: string) => string;
+  readonly fingerprint: string;
+  readonly inLink: string;
+  readonly here: string;
+  readonly fingerprintOnlyDetail: string;
+  readonly unlocated: string;
+}
+
+const en: MismatchTexts = {
+  title: 'The replay is not what the link says.',
+  otherEngine: (engine, localEngine) =>
+    `This link was made with engine ${engine}. Replayed on ${localEngine},`,
+  sameEngine: (localEngine) =>
+    `This link was made with engine ${localEngine}, as it runs here. Replayed,`,
+  unknownEngine: (localEngine) =>
+    `The link does not say which engine made it. Replayed on engine ${localEngine},`,
+  differsFrom: (time) => `the run differs from t = ${time}.`,
+  onlyFingerprint: (time) => `every event is the same, but the fingerprint at t = ${time} is not.`,
+  noCheckpoints: (time) => `the state at t = ${time} is another one.`,
+  show: 'Show difference',
+  dismiss: 'Hide this message',
+  between: (from, to) =>
+    `Up to t = ${from} the events are those of the link; by t = ${to} they are not. The first one that differs lies between.`,
+  goBefore: (time) => `Go to t = ${time}`,
+  goAfter: (time) => `Go to t = ${time}`,
+  fingerprint: 'Fingerprint',
+  inLink: 'in the link',
+  here: 'here',
+  fingerprintOnlyDetail:
+    'The link records the way to its moment, and this run follows it to the end. So the eight digits were changed, or the engine writes its state in another form.',
+  unlocated: 'The link does not record the way to its moment, so the place cannot be named.',
+};
+
+const ko: MismatchTexts = {
+  title: '다시 실행한 결과가 링크의 기록과 달라요.',
+  otherEngine: (engine, localEngine) =>
+    `이 링크는 엔진 ${engine}에서 만들었어요. 엔진 ${localEngine}에서 다시 실행하니`,
+  sameEngine: (localEngine) =>
+    `이 링크는 여기와 같은 엔진 ${localEngine}에서 만들었어요. 다시 실행하니`,
+  unknownEngine: (localEngine) =>
+    `이 링크에는 만든 엔진이 적혀 있지 않아요. 엔진 ${localEngine}에서 다시 실행하니`,
+  differsFrom: (time) => `t = ${time}부터 실행이 달라요.`,
+  onlyFingerprint: (time) => `이벤트는 모두 같은데 t = ${time}의 지문이 달라요.`,
+  noCheckpoints: (time) => `t = ${time}의 상태가 달라요.`,
+  show: '차이 보기',
+  dismiss: '이 메시지 숨기기',
+  between: (from, to) =>
+    `t = ${from}까지는 링크의 이벤트와 같고, t = ${to}에는 달라져 있어요. 처음 다른 이벤트는 그 사이에 있어요.`,
+  goBefore: (time) => `t = ${time}로 이동`,
+  goAfter: (time) => `t = ${time}로 이동`,
+  fingerprint: '지문',
+  inLink: '링크',
+  here: '여기',
+  fingerprintOnlyDetail:
+    '링크에는 이 순간까지의 길이 적혀 있고, 이 실행은 그 길을 끝까지 따라가요. 여덟 자리 지문이 바뀌었거나, 엔진이 상태를 다른 형식으로 적은 거예요.',
+  unlocated: '링크에 이 순간까지의 길이 적혀 있지 않아서 어디서 달라지는지는 알 수 없어요.',
+};
+
+export const mismatchTexts: Readonly<Record<Lang, MismatchTexts>> = { en, ko };
+
+type ClampMessage = (asked: string, instead: string) => string;
+
+/** Messages for link parameters that do not fit the run. */
+export const clampTexts: Readonly<
+  Record<
+    Lang,
+    Readonly<Record<LinkAdjustment['part'], ClampMessage>> & { readonly dismiss: string }
+  >
+> = {
+  en: {
+    t: (asked, instead) => `The link asks for t = ${asked}; this run ends at ${instead}.`,
+    step: (asked, instead) =>
+      instead === ''
+        ? `The link asks for step ${asked}; this scenario has no lesson.`
+        : `The link asks for step ${asked}; here is step ${instead}.`,
+    f: (asked) => `The link points to ${asked}, which is not in this run.`,
+    b: (asked, instead) => `The link asks for branch ${asked}; here is branch ${instead}.`,
+    d: (asked) => `Branch ${asked}, which the link wants beside it, does not exist.`,
+    dismiss: 'Hide this message',
+  },
+  ko: {
+    t: (asked, instead) => `링크는 t = ${asked}을 가리키는데, 이 실행은 ${instead}에 끝나요.`,
+    step: (asked, instead) =>
+      instead === ''
+        ? `링크는 ${asked}단계를 가리키는데, 이 시나리오에는 레슨이 없어요.`
+        : `링크는 ${asked}단계를 가리키는데, 여기는 ${instead}단계예요.`,
+    f: (asked) => `링크가 가리키는 ${asked}, 이 실행에는 없어요.`,
+    b: (asked, instead) => `링크가 말하는 갈래 ${asked} 대신 갈래 ${instead}를 보여 드려요.`,
+    d: (asked) => `링크가 나란히 보려는 갈래 ${asked}, 여기에는 없어요.`,
+    dismiss: '이 메시지 숨기기',
+  },
+};
+
+/** Says what the link requested and what is shown instead. */
+function AdjustedLinkNotice({ clamps }: { readonly clamps: readonly LinkAdjustment[] }) {
+  const { address } = useOrrery();
+  const labels = clampTexts[useOrreryState(({ view }) => view.lang)];
+  return (
+    <section className="notice" role="status" data-notice="adjusted">
+      <p>
+        <ClampMessages clamps={clamps} />{' '}
+        <button type="button" className="btn" onClick={() => address.dismissNotice()}>
+          {labels.dismiss}
+        </button>
+      </p>
+    </section>
+  );
+}
+
+function ClampMessages({ clamps }: { readonly clamps: readonly LinkAdjustment[] }) {
+  const labels = clampTexts[useOrreryState(({ view }) => view.lang)];
+  return <>{clamps.map(({ part, requested, used }) => labels[part](requested, used)).join(' ')}</>;
+}
+
+/** The link is valid, but its scenario could not be fetched. The current page stays open. */
+function FetchFailedNotice() {
+  const translate = useTranslate();
+  const { address } = useOrrery();
+  const [isOffline, setOffline] = useState(false);
+  async function tryAgain(): Promise<void> {
+    if (await address.retryOpen()) return;
+    // If the server is reachable, a newer version has replaced the file, so reload.
+    if (await isServerReachable()) window.location.reload();
+    else setOffline(true);
+  }
+  return (
+    <section className="notice" role="alert" data-notice="unfetched">
+      <p>
+        {translate(isOffline ? 'unfetched.offline' : 'unfetched.title')}{' '}
+        <button type="button" className="btn" onClick={() => void tryAgain()}>
+          {translate('unfetched.again')}
+        </button>
+      </p>
+    </section>
+  );
+}

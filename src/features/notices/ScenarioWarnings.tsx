@@ -1,0 +1,102 @@
+import './notices.css';
+import { useEffect, useState } from 'react';
+import { lazyImport } from '../../hooks/lazyModule';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import type { Finding } from '../../scenario/findings';
+import { formatPath } from '../../scenario/read';
+import { collectRunWarnings } from './collectWarnings';
+
+/** Warns the author of a custom scenario about things that it specifies but its run does not do. */
+
+export const warningTexts = {
+  en: {
+    title: 'Not everything in this document happens.',
+    places: (count: number) => `Where (${count})`,
+    assumed: (count: number) => `What this run assumes (${count})`,
+    dismiss: 'Hide this message',
+  },
+  ko: {
+    title: '이 문서에 적힌 일이 모두 일어나지는 않아요.',
+    places: (count: number) => `${count}곳 보기`,
+    assumed: (count: number) => `이 실행이 가정하는 것 ${count}가지`,
+    dismiss: '이 메시지 숨기기',
+  },
+} as const;
+
+const loadYamlParser = lazyImport(() => import('../../scenario/yaml'));
+
+export default function ScenarioWarnings() {
+  const { session } = useOrrery();
+  const run = useOrreryState((state) => state.run);
+  const isUntouched = useOrreryState(({ branches }) => branches.current === 'A');
+  const source = useOrreryState(({ view }) => view.source);
+  const lang = useOrreryState(({ view }) => view.lang);
+  const labels = warningTexts[lang];
+  const [warnings, setWarnings] = useState<readonly string[]>([]);
+  const [isOnlyAssumptions, setOnlyAssumptions] = useState(false);
+  const [dismissedScenario, setDismissedScenario] = useState<unknown>(null);
+  const scenario = run?.input.scenario;
+
+  useEffect(() => {
+    if (run === null || !isUntouched) return;
+    let isCurrent = true;
+    void collectRunWarnings(run, session.query, lang).then(async (allFindings) => {
+      const findings = allFindings.filter(({ mayBeIntentional }) => !mayBeIntentional);
+      const lines = await formatFindings(findings, source);
+      if (!isCurrent) return;
+      setWarnings(lines);
+      setOnlyAssumptions(findings.every((item) => 'isAssumed' in item));
+    });
+    return () => {
+      isCurrent = false;
+    };
+  }, [run, session, isUntouched, source, lang]);
+
+  if (warnings.length === 0 || !isUntouched || dismissedScenario === scenario) return null;
+  const dismiss = (
+    <p className="buttons">
+      <button type="button" className="btn" onClick={() => setDismissedScenario(scenario)}>
+        {labels.dismiss}
+      </button>
+    </p>
+  );
+  return (
+    <section
+      className={isOnlyAssumptions ? 'notice assumed' : 'notice'}
+      role="status"
+      data-notice="doubts"
+    >
+      {!isOnlyAssumptions && (
+        <p>
+          <b>{labels.title}</b>
+        </p>
+      )}
+      {/* Collapsed on a phone, where the list would leave no space for the run. */}
+      <details open={!isOnlyAssumptions && window.innerWidth >= 640}>
+        <summary>{labels[isOnlyAssumptions ? 'assumed' : 'places'](warnings.length)}</summary>
+        <ul>
+          {warnings.map((item) => (
+            <li key={item} lang={/[가-힣]/.test(item) ? 'ko' : 'en'}>
+              {item}
+            </li>
+          ))}
+        </ul>
+        {isOnlyAssumptions && dismiss}
+      </details>
+      {!isOnlyAssumptions && dismiss}
+    </section>
+  );
+}
+
+/** Includes line and column if the source text is available; a link carries only values. */
+async function formatFindings(findings: readonly Finding[], source: string): Promise<string[]> {
+  if (findings.length === 0) return [];
+  if (source === '')
+    return findings.map(
+      ({ path, message, remedy }) => `${formatPath(path)}: ${message}; ${remedy}`,
+    );
+  const { locateFindings } = await loadYamlParser();
+  return locateFindings(source, findings).map(
+    ({ line, column, path, message, remedy }) => `${line}:${column} ${path}: ${message}; ${remedy}`,
+  );
+}

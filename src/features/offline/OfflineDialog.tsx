@@ -1,0 +1,170 @@
+import '../share/share.css';
+import './offline.css';
+import { useEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import { Modal } from '../../components/Modal';
+import { saveFile } from '../../components/saveFile';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { formatLink } from '../../protocols/link/link';
+import { changeView, type State } from '../../store/store';
+import { buildLink } from '../share/addressBar';
+import { buildSharedLink } from '../share/sharedLink';
+import type { BuildContents } from './buildContents';
+import { buildClassroomFile } from './classroomFile';
+import { cacheForOffline, fetchContents, offlineStatusStore } from './offlineCache';
+import { offlineTexts } from './offlineTexts';
+
+/** The two ways to work offline: a downloadable file, and this browser's cache. */
+export default function OfflineDialog() {
+  const { store } = useOrrery();
+  const labels = useOfflineTexts();
+  const { site } = document.documentElement.dataset;
+  return (
+    <Modal
+      className="share offline"
+      labelledBy="offline-title"
+      onClose={() => changeView(store, { offlineOpen: false })}
+    >
+      {(close) => (
+        <>
+          <header className="share-head">
+            <h2 id="offline-title">{labels.title}</h2>
+            <button type="button" className="quiet" aria-label={labels.close} onClick={close}>
+              <span aria-hidden="true">✕</span>
+            </button>
+          </header>
+          {site === undefined ? (
+            <OfflineOptions />
+          ) : (
+            <p>
+              {labels.isFile}{' '}
+              <a className="link" href={site} target="_blank" rel="noreferrer">
+                {site}
+              </a>
+            </p>
+          )}
+        </>
+      )}
+    </Modal>
+  );
+}
+
+function useOfflineTexts() {
+  return offlineTexts[useOrreryState(({ view }) => view.lang)];
+}
+
+function OfflineOptions() {
+  const { store } = useOrrery();
+  const labels = useOfflineTexts();
+  const state = useStore(offlineStatusStore);
+  const [contents, setContents] = useState<BuildContents | null>(null);
+  // Only the sizes need this. A download fetches it again and reports any failure.
+  useEffect(() => void fetchContents().then(setContents, () => undefined), []);
+  const formatSize = (kind: 'stored' | 'packed') =>
+    contents === null ? '' : labels.size((contents[kind] / 1e6).toFixed(0));
+  return (
+    <>
+      <Download size={formatSize('packed')} />
+      <section className="offline-kept" data-keeping={state}>
+        <h3 className="label">{labels.browser}</h3>
+        <p className="look" role="status">
+          {labels.keeping[state]}
+        </p>
+        {(state === 'notYet' || state === 'failed') && (
+          <p className="buttons">
+            <button type="button" className="btn" onClick={() => void cacheForOffline(store)}>
+              {labels.keep}
+            </button>
+            <span className="look">{formatSize('stored')}</span>
+          </p>
+        )}
+      </section>
+    </>
+  );
+}
+
+function selectScenario({ place, run }: State) {
+  // A live run exists only on its server.
+  return 'route' in place && place.route.kind !== 'live' ? run?.input.scenario : undefined;
+}
+
+/**
+ * Links to the start of the run, including the user's actions and language, which the classroom
+ * computer does not know.
+ */
+async function buildStartLink(state: State): Promise<string> {
+  if (selectScenario(state) === undefined) return '';
+  const linkOptions = { what: 'run', changes: true, lang: state.view.lang, theme: null } as const;
+  return formatLink(buildSharedLink(await buildLink(state), linkOptions));
+}
+
+function Download({ size }: { readonly size: string }) {
+  const { store } = useOrrery();
+  const labels = useOfflineTexts();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const scenario = useOrreryState(selectScenario);
+  const name = scenario === undefined ? 'orrery.html' : `orrery-${scenario.id}.html`;
+  /** A number is the progress in percent. */
+  const [state, setState] = useState<number | 'saved' | 'cancelled' | 'failed' | null>(null);
+  const running = useRef<AbortController | null>(null);
+  useEffect(() => () => running.current?.abort(), []);
+
+  async function download(): Promise<void> {
+    const controller = new AbortController();
+    const { signal } = controller;
+    running.current = controller;
+    setState(0);
+    try {
+      const onProgress = (fraction: number) =>
+        signal.aborted || setState(Math.floor(fraction * 100));
+      const hash = await buildStartLink(store.getState());
+      saveFile(name, await buildClassroomFile({ hash, signal, onProgress }), 'text/html');
+      setState('saved');
+    } catch {
+      if (!signal.aborted) setState('failed');
+      controller.abort();
+    }
+  }
+
+  function cancel(): void {
+    running.current?.abort();
+    setState('cancelled');
+  }
+
+  const isBusy = typeof state === 'number';
+  const resultMessages = {
+    saved: labels.saved(name),
+    cancelled: labels.cancelled,
+    failed: labels.failed,
+  };
+  const status = isBusy
+    ? state < 100
+      ? labels.fetching
+      : labels.packing
+    : state && resultMessages[state];
+  return (
+    <>
+      <p>
+        {labels.about} {scenario ? labels.opensAt(scenario.title[lang]) : labels.opensHome}
+      </p>
+      <p className="offline-name">
+        <code>{name}</code> <span className="look">{size}</span>
+      </p>
+      <p className="buttons">
+        {/* One button for both states, so that it keeps the focus. */}
+        <button
+          type="button"
+          className={isBusy ? 'btn' : 'btn primary'}
+          data-first-focus
+          onClick={isBusy ? cancel : () => void download()}
+        >
+          {isBusy ? labels.cancel : labels.download}
+        </button>
+        {isBusy && <progress aria-label={labels.title} max={100} value={state} />}
+      </p>
+      <p className="look offline-said" role="status">
+        {status}
+      </p>
+    </>
+  );
+}

@@ -1,0 +1,117 @@
+import { createStore } from 'zustand/vanilla';
+import { changeView, type Store } from '../../store/store';
+import type { BuildContents } from './buildContents';
+import type { ServiceWorkerRequest } from './serviceWorker';
+
+/** The page's side of the service worker: starts caching and detects new versions. */
+
+/** `unable` means no HTTPS, no storage in this browser or window, or a development build. */
+export type OfflineStatusName = 'unable' | 'notYet' | 'fetching' | 'ready' | 'failed';
+
+/** Time between update checks in a tab that stays open. */
+const UPDATE_CHECK_INTERVAL_MS = 3_600_000;
+
+const version = document.querySelector<HTMLMetaElement>('meta[name="version"]')?.content ?? '';
+
+export const offlineStatusStore = createStore<OfflineStatusName>()(() => {
+  if (!canCacheOffline()) return 'unable';
+  // A service worker controls a page only after it has cached everything.
+  return navigator.serviceWorker.controller === null ? 'notYet' : 'ready';
+});
+
+let watchedRegistration: ServiceWorkerRegistration | null = null;
+
+function canCacheOffline(): boolean {
+  try {
+    return version !== '' && navigator.serviceWorker !== undefined;
+  } catch {
+    // In a sandboxed iframe, even reading the property throws.
+    return false;
+  }
+}
+
+export async function fetchContents(): Promise<BuildContents> {
+  const response = await fetch(`offline-${version}.json`);
+  if (!response.ok) throw new Error(`${response.url}: ${response.status}`);
+  return response.json();
+}
+
+/**
+ * Does not install the service worker in data saver mode, in an iframe or on a follower's phone,
+ * but uses an existing one.
+ */
+export async function cacheAutomatically(store: Store, savesData: boolean): Promise<void> {
+  if (!canCacheOffline()) return;
+  const isWanted = !savesData && window.top === window && store.getState().view.role === 'own';
+  if (isWanted || navigator.serviceWorker.controller !== null) await cacheForOffline(store);
+}
+
+/**
+ * Resolves when caching has finished or failed; never rejects. Files from a failed attempt are not
+ * fetched again.
+ */
+export async function cacheForOffline(store: Store): Promise<void> {
+  const state = offlineStatusStore.getState();
+  if (state === 'unable' || state === 'fetching' || watchedRegistration !== null) return;
+  if (state !== 'ready') offlineStatusStore.setState('fetching');
+  try {
+    const registration = await navigator.serviceWorker.register('sw.js');
+    const worker = registration.active ?? registration.waiting ?? registration.installing;
+    if (worker === null || !(await waitForState(worker, 'activated')))
+      throw new Error('not installed');
+    if (watchedRegistration !== registration) watchForUpdates(registration, store);
+    offlineStatusStore.setState('ready');
+  } catch (error) {
+    const isRefused = error instanceof DOMException && /Security|NotSupported/.test(error.name);
+    offlineStatusStore.setState(isRefused ? 'unable' : 'failed');
+    if (!isRefused) addEventListener('online', () => void cacheForOffline(store), { once: true });
+  }
+}
+
+/** After this, a reload gets the new version. Other tabs keep running their own. */
+export async function activateNewVersion(): Promise<void> {
+  const waiting = watchedRegistration?.waiting;
+  if (waiting == null) return;
+  void sendToServiceWorker(waiting, 'takeOver');
+  await waitForState(waiting, 'activated');
+}
+
+function watchForUpdates(registration: ServiceWorkerRegistration, store: Store): void {
+  watchedRegistration = registration;
+  async function onNewWorker(worker: ServiceWorker | null): Promise<void> {
+    if (worker === null || !(await waitForState(worker, 'installed'))) return;
+    if ((await sendToServiceWorker(worker, 'ask')) !== version)
+      changeView(store, { hasNewVersion: true });
+    // This page came from the server and is already the new version.
+    else void sendToServiceWorker(worker, 'takeOver');
+  }
+  registration.addEventListener('updatefound', () => void onNewWorker(registration.installing));
+  void onNewWorker(registration.installing ?? registration.waiting);
+  const { controller } = navigator.serviceWorker;
+  if (controller !== null) void sendToServiceWorker(controller, 'tidy');
+  setInterval(() => {
+    const { presenting, classroom } = store.getState().view;
+    if (presenting === null && classroom === null) registration.update().catch(() => undefined);
+  }, UPDATE_CHECK_INTERVAL_MS);
+}
+
+const STATES: readonly ServiceWorkerState[] = ['installed', 'activating', 'activated', 'redundant'];
+
+/** Resolves to false if the worker failed or was replaced. */
+async function waitForState(worker: ServiceWorker, state: ServiceWorkerState): Promise<boolean> {
+  while (STATES.indexOf(worker.state) < STATES.indexOf(state))
+    await new Promise((resolve) => worker.addEventListener('statechange', resolve, { once: true }));
+  return worker.state !== 'redundant';
+}
+
+/** Resolves to the service worker's version. */
+function sendToServiceWorker(
+  worker: ServiceWorker,
+  type: ServiceWorkerRequest['type'],
+): Promise<string> {
+  const { port1, port2 } = new MessageChannel();
+  worker.postMessage({ type, version } satisfies ServiceWorkerRequest, [port2]);
+  return new Promise((resolve) => {
+    port1.onmessage = ({ data }) => resolve(data);
+  });
+}

@@ -1,0 +1,72 @@
+import type { ActionScene, EntityView } from '../../actions/definition';
+import type { LocalizedText } from '../../i18n/text';
+import type {
+  ListedObjectView,
+  NodeView,
+  ObjectView,
+  PodView,
+  WorkloadView,
+} from '../../sim/apiserver/objectViews';
+import type { MemberView } from '../../sim/etcd/types';
+import type { EntityId } from '../../sim/kernel/types';
+import type { ViewObject } from '../../sim/viewObject';
+import { describeMemberRole } from '../../views/etcd/memberDescription';
+
+/** Palette entries for all visible objects. */
+export function listPaletteEntries(
+  objects: readonly ViewObject[],
+  scene: ActionScene,
+): PaletteEntry[] {
+  return Object.entries(SEARCH_ENTRIES).flatMap(([kind, toEntry]) =>
+    objects
+      .filter((object) => object.kind === kind)
+      .map((object) => toEntry(object as never, scene)),
+  );
+}
+
+/** Builds palette entries from view objects, by object kind. Other kinds are not listed. */
+const SEARCH_ENTRIES: Readonly<
+  Record<string, (object: never, scene: ActionScene) => PaletteEntry>
+> = {
+  member: (member: MemberView, { network }) => ({
+    ...toEntityEntry(member),
+    detail: describeMemberRole(member, network),
+    keywords: `${member.id} member 멤버`,
+  }),
+  client: (client: EntityView) => ({
+    ...toEntityEntry(client),
+    detail: { en: 'client', ko: '클라이언트' },
+  }),
+  apiserver: toEntityEntry,
+  workload: ({ type, ...view }: WorkloadView) => toSearchResult(view, type),
+  listed: (view: ListedObjectView) => toSearchResult(view, view.type),
+  pod: (view: PodView) => toSearchResult(view, 'Pod'),
+  node: (view: NodeView) => toSearchResult(view, 'Node'),
+  scheduler: toEntityEntry,
+  controllers: toEntityEntry,
+  // The detail distinguishes the kubelet from its node, which has the same name.
+  kubelet: (kubelet: EntityView) => toSearchResult(kubelet, 'kubelet'),
+  kubectl: toEntityEntry,
+  storage: toEntityEntry,
+  provider: toEntityEntry,
+  cloud: toEntityEntry,
+  network: () => ({ id: 'network', title: { en: 'Network', ko: '네트워크' } }),
+};
+
+function toEntityEntry({ id, name }: EntityView): PaletteEntry {
+  return { id, title: { en: name, ko: name }, keywords: id };
+}
+
+/** Objects of different kinds can share a name, so each result shows its kind. */
+function toSearchResult({ id, name }: Pick<ObjectView, 'id' | 'name'>, kind: string): PaletteEntry {
+  return { id, title: { en: name, ko: name }, detail: { en: kind, ko: kind }, keywords: id };
+}
+
+/** A visible object that the palette can find. */
+interface PaletteEntry {
+  readonly id: EntityId;
+  readonly title: LocalizedText;
+  readonly detail?: LocalizedText;
+  /** Extra search keywords. */
+  readonly keywords?: string;
+}

@@ -1,0 +1,446 @@
+/** The Pending tool's view of a cluster dump. */
+
+import { useEffect, useMemo, useRef, useState } from 'react';
+import type { Diagnosis } from '../../explain/pending/diagnosis';
+import { recognizeReason } from '../../explain/pending/failedMessage';
+import type { SuggestedFix } from '../../explain/pending/fixSuggesters';
+import { explainReason } from '../../explain/pending/knownReasons';
+import {
+  describeFix,
+  describeRemedy,
+  describeReplicaFit,
+  explainMissingRemedies,
+  FULL_DUMP_COMMAND,
+  getDiagnosisNotes,
+  getFirstStep,
+  needsFullDump,
+  shouldCountReplicas,
+} from '../../explain/pending/pendingTexts';
+import type { Remedy } from '../../explain/pending/remedies';
+import type { MessageFragment, MessageParts } from '../../sim/scheduler/types';
+import {
+  FailedMessage,
+  fragmentCountsNode,
+  type MessageHighlight,
+  useMessageHighlight,
+} from '../../views/scheduler/board/FailedMessage';
+import { Matrix } from '../../views/scheduler/board/Matrix';
+import type { DumpSummary } from './dumpWorker';
+import { usePendingStore } from './pendingStore';
+import { Copyable, MAX_NODE_MARKS, MoreButton, Notes, useExpandableList } from './pendingWidgets';
+import { usePendingTexts } from './texts';
+
+const VIEWS = ['message', 'board'] as const;
+type DiagnosisTab = (typeof VIEWS)[number];
+
+/**
+ * Lists the dump's pods and, for the selected one, why each node rejects it and what would help.
+ */
+export function DumpView({ summary }: { readonly summary: DumpSummary }) {
+  const { diagnosis, picked } = usePendingStore();
+  const [view, setView] = useState<DiagnosisTab>('message');
+  return (
+    <div
+      className="wp-columns"
+      data-pod={diagnosis?.key}
+      aria-busy={picked !== (diagnosis?.key ?? '')}
+    >
+      <PodList summary={summary} />
+      {diagnosis && (
+        <DiagnosisView key={diagnosis.key} found={diagnosis} view={view} onView={setView} />
+      )}
+    </div>
+  );
+}
+
+function PodList({ summary: { pods } }: { readonly summary: DumpSummary }) {
+  const { lang, labels, answerLabels } = usePendingTexts();
+  const { picked, pick, diagnosis } = usePendingStore();
+  const [query, setQuery] = useState('');
+  const waiting = useMemo(() => pods.filter(({ isWaiting }) => isWaiting), [pods]);
+  const hasSeveralNamespaces = useMemo(
+    () => new Set(pods.map(({ key }) => key.split('/')[0])).size > 1,
+    [pods],
+  );
+  const searchText = query.trim().toLowerCase();
+  const matches = pods.filter(({ key, isWaiting }) =>
+    searchText === ''
+      ? isWaiting || key === picked || waiting.length === 0
+      : key.includes(searchText),
+  );
+  const list = useExpandableList(matches, 40);
+  return (
+    <section className="wp-pods">
+      <h2 className="wp-head">{labels.waiting(waiting.length, pods.length)}</h2>
+      <input
+        type="search"
+        aria-label={labels.find}
+        placeholder={labels.find}
+        spellCheck={false}
+        autoComplete="off"
+        value={query}
+        onChange={({ currentTarget }) => setQuery(currentTarget.value)}
+        onKeyDown={({ key }) => key === 'Enter' && matches[0] && pick(matches[0].key)}
+      />
+      <ul>
+        {list.shown.map(({ key, name, reason, isTooLarge, state: initialState }) => {
+          const state = diagnosis?.key === key ? diagnosis.state : initialState;
+          return (
+            <li key={key}>
+              <button type="button" aria-pressed={key === picked} onClick={() => pick(key)}>
+                {hasSeveralNamespaces && <small className="mono">{key.split('/')[0]}</small>}
+                <b className="mono">{name}</b>
+                <span>
+                  {reason &&
+                  reason.id !== 'unknown' &&
+                  (state === 'unschedulable' || state === 'refused')
+                    ? isTooLarge
+                      ? answerLabels.larger
+                      : explainReason(reason, lang).title
+                    : state && labels.states[state]}
+                </span>
+              </button>
+            </li>
+          );
+        })}
+      </ul>
+      {matches.length === 0 && <p>{labels.noMatch}</p>}
+      <MoreButton {...list} />
+    </section>
+  );
+}
+
+function DiagnosisView({
+  found,
+  view,
+  onView,
+}: {
+  readonly found: Diagnosis;
+  readonly view: DiagnosisTab;
+  readonly onView: (view: DiagnosisTab) => void;
+}) {
+  const { lang, labels, answerLabels } = usePendingTexts();
+  const { review, remedies, message, state } = found;
+  const link = useMessageHighlight(review.wording);
+  const node =
+    link.picked ||
+    (message === '' || getFirstStep(found, lang) ? '' : (remedies[0]?.[0]?.node ?? ''));
+  if (review.nodes.length === 0) return <DiagnosisNotes found={found} />;
+  const wasAttempted = ['unschedulable', 'preempts', 'nominated'].includes(state);
+  return (
+    <>
+      <section className="wp-said">
+        <div className="wp-head">
+          <h2>
+            {wasAttempted
+              ? labels.schedulerMessage
+              : state === 'refused'
+                ? labels.checked
+                : labels.ifScheduledNow}
+          </h2>
+          {message !== '' &&
+            VIEWS.map((item) => (
+              <button
+                key={item}
+                type="button"
+                aria-pressed={item === view}
+                onClick={() => onView(item)}
+              >
+                {labels.views[item]}
+              </button>
+            ))}
+        </div>
+        {message === '' && <DiagnosisNotes found={found} />}
+        {view === 'message' && message !== '' ? (
+          <MessageBreakdown wording={review.wording} link={link} node={node} />
+        ) : (
+          <div className="wp-board">
+            {message !== '' && <FailedMessage wording={review.wording} link={link} />}
+            {found.gaps.includes('volumes') && (
+              <p className="wp-unchecked">
+                <b>{answerLabels.withoutVolumes}</b>
+              </p>
+            )}
+            <Matrix review={review} link={link} lang={lang} height={message === '' ? 260 : 300} />
+          </div>
+        )}
+        {message !== '' && <DiagnosisNotes found={found} />}
+      </section>
+      <Remedies
+        found={found}
+        node={node}
+        revealedNode={view === 'message' && message !== '' ? link.picked : ''}
+        onPick={link.pick}
+      />
+    </>
+  );
+}
+
+interface LinkedNodeProps {
+  readonly link: MessageHighlight;
+  /** The node whose remedy is shown. */
+  readonly node: string;
+}
+
+/** Shows the scheduler's message one fragment per line, each with the nodes that it counts. */
+function MessageBreakdown({
+  wording,
+  ...linked
+}: LinkedNodeProps & { readonly wording: MessageParts }) {
+  const end = wording.findLastIndex((item) => typeof item !== 'string' && item.of === 'filter') + 2;
+  return (
+    <div className="wp-counted">
+      <p className="mono" lang="en">
+        {String(wording[0])}
+      </p>
+      {wording
+        .slice(0, end)
+        .map(
+          (piece, i) =>
+            typeof piece !== 'string' && (
+              <FragmentNodes
+                key={piece.reason}
+                fragment={piece}
+                punctuation={String(wording[i + 1])}
+                {...linked}
+              />
+            ),
+        )}
+      <FailedMessage wording={wording.slice(end)} link={linked.link} />
+    </div>
+  );
+}
+
+const compareNames = new Intl.Collator('en', { numeric: true }).compare;
+
+function FragmentNodes({
+  fragment,
+  punctuation,
+  link,
+  node,
+}: LinkedNodeProps & { readonly fragment: MessageFragment; readonly punctuation: string }) {
+  const { lang } = usePendingTexts();
+  const { text, reason, nodes } = fragment;
+  const list = useExpandableList(
+    useMemo(() => nodes.toSorted(compareNames), [nodes]),
+    MAX_NODE_MARKS,
+  );
+  const isOpen = link.pressed === fragment;
+  const { title, advice } = explainReason(recognizeReason(reason), lang);
+  const shown = list.rest.includes(node) ? list.shown.with(-1, node) : list.shown;
+  return (
+    <div className="wp-fragment">
+      <button
+        type="button"
+        className="mono"
+        lang="en"
+        aria-expanded={isOpen}
+        onClick={() => link.press(isOpen ? null : fragment)}
+      >
+        <b>{text.slice(0, -reason.length)}</b>
+        {reason}
+        {punctuation}
+      </button>
+      {isOpen && (
+        <p>
+          <b>{title}.</b> {advice}
+        </p>
+      )}
+      <div className="wp-marks">
+        {shown.map((name) => (
+          <button
+            key={name}
+            type="button"
+            className="mono"
+            title={name}
+            data-node={name}
+            data-lit={
+              link.highlighted === fragment ||
+              (link.highlighted?.of === 'preemption' && fragmentCountsNode(link.highlighted, name))
+            }
+            aria-pressed={name === node}
+            onClick={() => link.pick(name)}
+          >
+            {shortenNodeName(name)}
+          </button>
+        ))}
+        <MoreButton {...list} />
+      </div>
+    </div>
+  );
+}
+
+/** Node names in a pool differ at the end, and host names differ before the domain. */
+function shortenNodeName(name: string): string {
+  const host = name.length > 20 ? name.replace(/\.[a-z].*/, '') : name;
+  return host.length > 20 ? `${host.slice(0, 8)}…${host.slice(-11)}` : host;
+}
+
+function DiagnosisNotes({ found }: { readonly found: Diagnosis }) {
+  const { lang, labels, answerLabels } = usePendingTexts();
+  const { replicas, paste } = usePendingStore();
+  const { recorded, review } = found;
+  const hasNodes = review.nodes.length > 0;
+  return (
+    <div className="wp-notes">
+      {shouldCountReplicas(found) && (
+        <p data-replicas={replicas?.count}>
+          <b>{replicas ? describeReplicaFit(replicas, lang) : labels.counting}</b>{' '}
+          {replicas?.next && replicas.count > 0 && (
+            <>
+              {answerLabels.next} <code lang="en">{replicas.next.message}</code>{' '}
+              {replicas.next.remedy &&
+                answerLabels.singleChange(
+                  replicas.next.remedy.node,
+                  describeRemedy(replicas.next.remedy, lang),
+                )}
+            </>
+          )}
+        </p>
+      )}
+      {recorded && (
+        <p data-differs={recorded.differs}>
+          {hasNodes && answerLabels.differs[recorded.differs]}{' '}
+          {recorded.differs !== 'no' && <code lang="en">{recorded.message}</code>}{' '}
+          {!hasNodes && (
+            <button type="button" className="link" onClick={() => paste(recorded.message)}>
+              {labels.explainThis}
+            </button>
+          )}
+        </p>
+      )}
+      <Notes notes={getDiagnosisNotes(found, lang)} />
+      {needsFullDump(found) && <Copyable lines={[FULL_DUMP_COMMAND]} />}
+    </div>
+  );
+}
+
+function Remedies({
+  found,
+  node,
+  revealedNode,
+  onPick,
+}: {
+  readonly found: Diagnosis;
+  /** A node whose card is scrolled into view; on a phone the card is far below the names. */
+  readonly revealedNode: string;
+  readonly node: string;
+  readonly onPick: (node: string) => void;
+}) {
+  const { lang, labels } = usePendingTexts();
+  const { remedies: rows, feasible, review } = found;
+  const step = getFirstStep(found, lang);
+  const unadvised = explainMissingRemedies(found, lang);
+  const list = useExpandableList(rows, 7);
+  const card = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (revealedNode !== '') card.current?.scrollIntoView({ block: 'nearest' });
+  }, [revealedNode]);
+  const selectedRemedy = rows.flat().find((item) => item.node === node);
+  return (
+    <section className="wp-remedies">
+      {step && (
+        <>
+          <h2 className="wp-head">{labels.first}</h2>
+          <div className="wp-card wp-first">
+            <div className="wp-step">
+              <h3>{step.title}</h3>
+              <p>{step.about}</p>
+              {step.lines.length > 0 && <Copyable lines={step.lines} />}
+            </div>
+          </div>
+        </>
+      )}
+      <h2 className="wp-head">{step && found.cause ? labels.workarounds : labels.smallest}</h2>
+      <div aria-live="polite" ref={card}>
+        {selectedRemedy ? (
+          <RemedyCard remedy={selectedRemedy} />
+        ) : unadvised ? (
+          <p>{unadvised}</p>
+        ) : rows.length === 0 ? (
+          <p>{feasible.length < review.nodes.length ? labels.asking : labels.allTake}</p>
+        ) : (
+          node !== '' && <p className="wp-card">{labels.noChange(node)}</p>
+        )}
+      </div>
+      <ul>
+        {list.shown.map(
+          ([first, ...others]) =>
+            first && (
+              <li key={first.node}>
+                <button
+                  type="button"
+                  aria-pressed={[first, ...others].some((item) => item === selectedRemedy)}
+                  onClick={() => onPick(first.node)}
+                >
+                  <span className="mono">
+                    {shortenNodeName(first.node)}
+                    {others.length > 0 && ` +${others.length}`}
+                  </span>
+                  {describeRemedy(first, lang)}
+                </button>
+              </li>
+            ),
+        )}
+        {list.rest.length > 0 && (
+          <li>
+            <button type="button" onClick={list.grow}>
+              <span className="mono">{labels.more(list.rest.flat().length)}</span>
+              {labels.larger}
+            </button>
+          </li>
+        )}
+      </ul>
+    </section>
+  );
+}
+
+function RemedyCard({ remedy }: { readonly remedy: Remedy }) {
+  const { lang, labels } = usePendingTexts();
+  const { node, changes, instead, stuck } = remedy;
+  const renderChanges = (list: readonly SuggestedFix[]) =>
+    [...list.entries()].map(([index, item]) => <ChangeStep key={index} change={item} />);
+  return (
+    <div className="wp-card" data-remedy={node}>
+      <p className="mono">{node}</p>
+      {stuck && <h3>{describeRemedy(remedy, lang)}</h3>}
+      {renderChanges(changes)}
+      {instead.length > 0 && (
+        <details>
+          <summary>{`${labels.or}: ${describeRemedy({ ...remedy, changes: instead }, lang)}`}</summary>
+          {renderChanges(instead)}
+        </details>
+      )}
+    </div>
+  );
+}
+
+function ChangeStep({ change }: { readonly change: SuggestedFix }) {
+  const { lang } = usePendingTexts();
+  const [title, about] = describeFix(change, lang);
+  const [used = 0, all = 0, request = 0] = ['used', 'allocatable', 'request'].map((name) =>
+    Number(change.values[name] ?? 0),
+  );
+  const free = Math.max(0, all - used);
+  return (
+    <div className="wp-step">
+      <h3>{title}</h3>
+      <p>{about}</p>
+      {request > 0 && (
+        <div className="wp-room" aria-hidden="true">
+          {Object.entries({ used, free, over: request - free }).map(
+            ([part, size]) =>
+              size > 0 && (
+                <i
+                  key={part}
+                  data-share={part}
+                  style={{ width: `${(100 * size) / (used + request)}%` }}
+                />
+              ),
+          )}
+        </div>
+      )}
+      <Copyable lines={[...change.diff, ...change.commands]} />
+    </div>
+  );
+}

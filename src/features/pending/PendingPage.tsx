@@ -1,0 +1,244 @@
+import '../home/home.css';
+import './pending.css';
+import { useEffect, useRef, useState } from 'react';
+import { createExampleDump, EXAMPLE_FAILED_MESSAGE } from '../../explain/pending/exampleDump';
+import {
+  formatDiagnosisHeadline,
+  formatMessageHeadline,
+  SHORT_DUMP_COMMAND,
+} from '../../explain/pending/pendingTexts';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { PENDING_PAGE } from '../../store/place';
+import { changeView } from '../../store/store';
+import { HeaderActions } from '../home/HomeBar';
+import { Notice } from '../notices/Notice';
+import { DumpFooter } from './DumpFooter';
+import { DumpView } from './DumpView';
+import { MessageView } from './MessageView';
+import { usePendingStore } from './pendingStore';
+import { Copyable, FileButton, Problems } from './pendingWidgets';
+import { usePendingTexts } from './texts';
+
+/**
+ * The "Why is my pod Pending?" tool: runs the simulated scheduler on a dump of the user's cluster,
+ * or explains a single message.
+ */
+export default function PendingPage() {
+  const { lang, labels } = usePendingTexts();
+  const { progress, line, summary, failure, read, clear } = usePendingStore();
+  const dump = summary !== null && summary.pods.length > 0 ? summary : null;
+  const mode = progress !== null ? 'reading' : line ? 'line' : dump ? 'dump' : 'empty';
+  const [headline, emphasis] = useHeadline();
+  const main = useRef<HTMLElement>(null);
+  usePastedInput();
+  // The focused element was removed with the previous view.
+  useEffect(() => {
+    window.scrollTo(0, 0);
+    const field = mode === 'empty' ? main.current?.querySelector('textarea') : null;
+    (field ?? main.current)?.focus({ preventScroll: true });
+  }, [mode]);
+  return (
+    <div className="page home wp" data-shown={mode}>
+      <header className="home-bar">
+        <a className="quiet" href="#/">
+          <i aria-hidden="true" />
+          {labels.home}
+        </a>
+        <h1>{PENDING_PAGE.title[lang]}</h1>
+        <HeaderActions />
+      </header>
+      <Notice />
+      <main id="stage" tabIndex={-1} ref={main}>
+        <div className="home-say">
+          <p role="status">
+            {headline} <b>{emphasis}</b>
+          </p>
+        </div>
+        <div className="wp-body">
+          {failure !== '' && (
+            <p role="alert" className="wp-problems">
+              {labels.failed} <span lang="en">{failure}</span>
+            </p>
+          )}
+          {summary && <Problems problems={summary.problems} />}
+          {mode === 'empty' && <InputPrompt />}
+          {line && <MessageView line={line} />}
+          {dump && <DumpView summary={dump} />}
+          {progress !== null && (
+            <div className="wp-reading">
+              <progress value={progress} aria-label={labels.reading} />
+              <span>{Math.floor(100 * progress)} %</span>
+              <button type="button" className="btn" onClick={clear}>
+                {labels.cancel}
+              </button>
+            </div>
+          )}
+        </div>
+      </main>
+      <footer className="wp-foot">
+        {dump ? (
+          <DumpFooter summary={dump} />
+        ) : (
+          <>
+            {line && <AnotherMessageInput />}
+            <p>
+              {labels.private} {!line && labels.offline}
+            </p>
+            {line && (
+              <button type="button" className="btn" onClick={clear}>
+                {labels.startOver}
+              </button>
+            )}
+            <FileButton onFiles={read}>{labels.choose}</FileButton>
+          </>
+        )}
+      </footer>
+    </div>
+  );
+}
+
+function useHeadline(): readonly string[] {
+  const { lang, labels } = usePendingTexts();
+  const { progress, line, summary, diagnosis, replicas, picked } = usePendingStore();
+  if (progress !== null) return [labels.reading];
+  if (line !== null) return formatMessageHeadline(line, lang);
+  if (summary === null) return labels.invite;
+  if (summary.pods.length === 0) return labels.nothing;
+  if (diagnosis !== null) return formatDiagnosisHeadline(diagnosis, replicas, lang);
+  if (picked !== '') return [labels.asking];
+  const placed = summary.pods.filter(({ state }) => state === 'placed').length;
+  return [
+    placed > 0 && placed === summary.podCount ? labels.allPlaced(placed) : labels.noneWaits,
+    labels.pickAny,
+  ];
+}
+
+/** Longer text is never put in a field, because laying out megabytes would freeze the page. */
+const MAX_FIELD_CHARS = 20_000;
+
+/**
+ * Handles drops and pastes on the document, before the window's handler can treat them as a
+ * scenario.
+ */
+function usePastedInput(): void {
+  const { store } = useOrrery();
+  const { read, paste } = usePendingStore();
+  const incoming = useOrreryState(({ view }) => view.handed);
+  useEffect(() => {
+    if (incoming === null) return;
+    changeView(store, { handed: null });
+    paste(incoming.text, incoming.name);
+  }, [incoming, paste, store]);
+  useEffect(() => {
+    const onPasteOrDrop = (event: ClipboardEvent | DragEvent) => {
+      const data = 'clipboardData' in event ? event.clipboardData : event.dataTransfer;
+      const { target } = event;
+      if (data === null || (target instanceof Element && target.closest('dialog'))) return;
+      const [files, text] = [[...data.files], data.getData('text/plain')];
+      const isEditing =
+        (target instanceof HTMLInputElement && target.type === 'search') ||
+        (target instanceof HTMLTextAreaElement && target.value !== '');
+      if (
+        files.length === 0 &&
+        (text.trim() === '' || (isEditing && text.length < MAX_FIELD_CHARS))
+      )
+        return;
+      event.preventDefault();
+      if (files.length > 0) read(files);
+      else paste(text);
+    };
+    document.addEventListener('paste', onPasteOrDrop);
+    document.addEventListener('drop', onPasteOrDrop);
+    return () => {
+      document.removeEventListener('paste', onPasteOrDrop);
+      document.removeEventListener('drop', onPasteOrDrop);
+    };
+  }, [read, paste]);
+}
+
+function InputPrompt() {
+  const { labels } = usePendingTexts();
+  const { paste, files } = usePendingStore();
+  const [text, setText] = useState('');
+  // Put unparsable input back into the field, so that it can be corrected.
+  useEffect(() => {
+    const [file] = files;
+    if (file?.name === '' && file.size < MAX_FIELD_CHARS) void file.text().then(setText);
+  }, [files]);
+  const renderOption = ([title, about]: readonly string[]) => (
+    <>
+      <h3>{title}</h3>
+      <p>{about}</p>
+    </>
+  );
+  return (
+    <div className="wp-empty">
+      <div className="wp-field">
+        <label className="wp-head" htmlFor="wp-text">
+          {labels.pasteHere}
+        </label>
+        <textarea
+          id="wp-text"
+          className="mono"
+          spellCheck={false}
+          autoComplete="off"
+          autoCapitalize="off"
+          value={text}
+          onChange={({ currentTarget }) => setText(currentTarget.value)}
+        />
+        {text.trim() !== '' && (
+          <button type="button" className="btn primary" onClick={() => paste(text)}>
+            {labels.explain}
+          </button>
+        )}
+      </div>
+      <section>
+        <h2 className="wp-head">{labels.what}</h2>
+        <ul className="wp-ways">
+          <li>
+            {renderOption(labels.all)}
+            <Copyable lines={[SHORT_DUMP_COMMAND]} />
+          </li>
+          <li>
+            {renderOption(labels.message)}
+            <button
+              type="button"
+              className="btn mono"
+              title={labels.tryLine}
+              onClick={() => paste(EXAMPLE_FAILED_MESSAGE)}
+            >
+              0/25 nodes are available: …
+            </button>
+          </li>
+          <li>
+            {renderOption(labels.example)}
+            <button
+              type="button"
+              className="btn"
+              onClick={() => paste(createExampleDump(), 'example.json')}
+            >
+              {labels.openExample}
+            </button>
+          </li>
+        </ul>
+      </section>
+    </div>
+  );
+}
+
+function AnotherMessageInput() {
+  const { labels } = usePendingTexts();
+  const { paste } = usePendingStore();
+  return (
+    <input
+      className="mono"
+      aria-label={labels.anotherLine}
+      placeholder={labels.anotherLine}
+      spellCheck={false}
+      autoComplete="off"
+      onKeyDown={({ key, currentTarget: { value } }) =>
+        key === 'Enter' && value !== '' && paste(value)
+      }
+    />
+  );
+}

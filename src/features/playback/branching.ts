@@ -1,0 +1,257 @@
+/**
+ * Operations that change the run: actions and forks, undo and redo, switching and comparing
+ * branches.
+ */
+
+import type { Action } from '../../actions/registry';
+import type { Player } from '../../player/types';
+import type { UserAction } from '../../scenario/types';
+import { getActionObstacle } from '../../store/acting';
+import {
+  addActions,
+  addActionsAtStart,
+  type Branches,
+  type Cursor,
+  dropBranch,
+  getCurrentBranch,
+  redoBranchEdit,
+  renameBranch,
+  switchToBranch,
+  undoBranchEdit,
+} from '../../store/branches';
+import { type ComparedBranch, createComparedBranch } from '../../store/comparedBranch';
+import { findOpenQuestion } from '../../store/guesses';
+import type { Instant } from '../../store/instant';
+import { isPlaying } from '../../store/playback';
+import type { Branching } from '../../store/services/session';
+import { getUserActions, isGuided, type Store } from '../../store/store';
+import { isSameBreak } from '../../store/timelineMarks';
+
+interface BranchingDeps {
+  readonly store: Store;
+  readonly query: Player['query'];
+  /** How far the current branch has been viewed, in simulated microseconds. */
+  readonly getSeenUntil: () => number;
+  readonly pause: () => void;
+  readonly play: () => void;
+  /** Resolves when no seek is in progress. */
+  readonly waitForSeeks: () => Promise<void>;
+  /** Opens the current branch of `branches` at the cursor. */
+  readonly show: (branches: Branches, cursor: Cursor) => Promise<void>;
+}
+
+/**
+ * Marks a question at the current instant as skipped, when the user acts or moves on. It can be
+ * asked again.
+ */
+export function skipQuestion(store: Store): void {
+  const { run, guesses, instant } = store.getState();
+  if (run === null || !isGuided(store.getState())) return;
+  const open = findOpenQuestion(run.input.scenario.lesson, run.lesson.steps, guesses, instant.at);
+  if (open === null || run.lesson.steps[open]?.at !== instant.at) return;
+  store.setState({ guesses: { ...guesses, [open]: { state: 'skipped', answer: null } } });
+}
+
+export function createBranching({
+  store,
+  query,
+  getSeenUntil,
+  pause,
+  play,
+  waitForSeeks,
+  show,
+}: BranchingDeps): Branching {
+  /** Operations run one at a time, because each builds on the previous one. */
+  let queue: Promise<void> = Promise.resolve();
+  let isSyncing = false;
+
+  function enqueue(work: () => Promise<void>): Promise<void> {
+    queue = queue.then(work, work);
+    return queue;
+  }
+
+  const getCursor = (): Cursor => toCursor(store.getState().instant);
+
+  async function applyChange(
+    change: { readonly branches: Branches; readonly cursor: Cursor } | null,
+  ) {
+    if (change === null) return;
+    const { run, branches, ghosts } = store.getState();
+    if (run === null) return;
+    const { branches: next, cursor } = change;
+    const isSame = hasSameCurrentBranch(branches, next);
+    // Cached timelines of other branches are reused; a restored branch must be queried.
+    const isKnown = next.list.every(
+      (branch) =>
+        branch.name === next.current || (branch.name in ghosts && branches.list.includes(branch)),
+    );
+    if (!isSame || !isKnown) {
+      await showBranch(next, isSame ? getCursor() : cursor);
+      return;
+    }
+    const remainingGhosts = Object.entries(ghosts).filter(([name]) =>
+      next.list.some((branch) => branch.name === name),
+    );
+    store.setState({ branches: next, ghosts: Object.fromEntries(remainingGhosts) });
+  }
+
+  /**
+   * Opens another branch. The comparison stays open if its branch still exists and is not the
+   * current one.
+   */
+  async function showBranch(branches: Branches, cursor: Cursor): Promise<void> {
+    await show(branches, cursor);
+    const { beside } = store.getState();
+    if (beside !== null) await compare(beside.name, null);
+  }
+
+  /** `previous` supplies the divergence if it is already known. */
+  async function compare(name: string, previous: ComparedBranch | null): Promise<void> {
+    const { branches, instant } = store.getState();
+    const other = branches.list.find((branch) => branch.name === name);
+    if (other === undefined || name === branches.current) {
+      store.setState({ beside: null });
+      return;
+    }
+    const { actions } = other;
+    const otherSide = await queryOtherSide(actions, instant.at, previous).catch(() => null);
+    // The query fails if the run was closed or crashed; a crashed run shows its own error.
+    if (otherSide === null) return;
+    const { view, divergence } = otherSide;
+    const { branches: currentBranches, beside } = store.getState();
+    // Discard the result if the comparison was closed or changed meanwhile.
+    const isStillOpen =
+      previous === null || (beside?.name === name && beside.divergence === divergence);
+    if (currentBranches === branches && isStillOpen)
+      store.setState({ beside: createComparedBranch(name, view, divergence) });
+  }
+
+  async function queryOtherSide(
+    actions: readonly UserAction[],
+    at: number,
+    previous: ComparedBranch | null,
+  ) {
+    const view = await query('view', { actions, at });
+    const divergence =
+      previous === null ? await query('diverge', { actions }) : previous.divergence;
+    return { view, divergence };
+  }
+
+  return {
+    act: (actions, continuesBranch) =>
+      enqueue(async () => {
+        const wasPlaying = isPlaying(store.getState().playback);
+        pause();
+        await waitForSeeks();
+        const { branches, instant, run } = store.getState();
+        if (run === null || actions.length === 0) return;
+        if (getActionObstacle(store.getState()) !== 'none') return;
+        // At an event's instant, act just after the event.
+        const at = instant.at + (isAtEvent(instant) ? 1 : 0);
+        // Available actions are always valid actions.
+        const userActions = actions.map((action): UserAction => ({ at, action: action as Action }));
+        const next = addActions(branches, userActions, {
+          cursor: toCursor(instant),
+          seenUntil: continuesBranch ? 0 : getSeenUntil(),
+        });
+        skipQuestion(store);
+        await showBranch(next, { at });
+        // After a fork, stay paused so that the user can get oriented.
+        if (wasPlaying && next.current === branches.current) play();
+      }),
+    actAtStart: (actions) =>
+      enqueue(async () => {
+        pause();
+        await waitForSeeks();
+        const { branches, instant, run } = store.getState();
+        if (run === null) return;
+        const cursor = { at: instant.at };
+        await showBranch(addActionsAtStart(branches, actions, cursor), cursor);
+      }),
+    undo: () => enqueue(() => applyChange(undoBranchEdit(store.getState().branches, getCursor()))),
+    redo: () => enqueue(() => applyChange(redoBranchEdit(store.getState().branches, getCursor()))),
+    switchBranch: (name) =>
+      enqueue(async () => {
+        const { branches, instant, beside } = store.getState();
+        const before = branches.current;
+        await applyChange({ branches: switchToBranch(branches, name), cursor: { at: instant.at } });
+        // Switching to the compared branch swaps the two sides.
+        if (beside?.name === name) await compare(before, null);
+      }),
+    returnToOriginalRun: () =>
+      enqueue(async () => {
+        pause();
+        const state = store.getState();
+        const at = getUserActions(state)[0]?.at ?? 0;
+        // An action is recorded a microsecond after an event. One at time zero could have been made
+        // from any instant, so the cursor stays.
+        const stop = state.run?.lesson.steps.find((step) => step.at === at - 1)?.at ?? at;
+        const cursor = { at: at === 0 ? state.instant.at : stop };
+        await applyChange({ branches: switchToBranch(state.branches, 'A'), cursor });
+      }),
+    dropBranch: (name) =>
+      enqueue(async () => {
+        const { branches, beside } = store.getState();
+        if (beside?.name === name) store.setState({ beside: null });
+        const { at } = store.getState().instant;
+        await applyChange({ branches: dropBranch(branches, name, getCursor()), cursor: { at } });
+      }),
+    renameBranch(name, label) {
+      store.setState(({ branches }) => ({
+        branches: renameBranch(branches, name, label, getCursor()),
+      }));
+    },
+    compareWith: (name) =>
+      enqueue(async () => {
+        if (name === null) return store.setState({ beside: null });
+        // Close the inspector sheet, which would cover one side.
+        store.setState(({ view }) => ({ view: { ...view, inspectorOpen: null } }));
+        await compare(name, null);
+      }),
+    async syncComparedBranch() {
+      const { beside, instant } = store.getState();
+      if (beside === null || isSyncing || beside.at === instant.at) return;
+      isSyncing = true;
+      try {
+        await compare(beside.name, beside);
+      } finally {
+        isSyncing = false;
+      }
+    },
+    toggleBreak(spec) {
+      // Update the checkbox immediately; the hits follow when the query returns.
+      store.setState(({ marks }) => {
+        const others = marks.breaks.filter((branch) => !isSameBreak(branch, spec));
+        const breaks = others.length < marks.breaks.length ? others : [...others, spec];
+        return { marks: { ...marks, breaks, hits: [] } };
+      });
+      return enqueue(async () => {
+        const { breaks } = store.getState().marks;
+        const hits = await query('breaks', { specs: breaks, isSet: true });
+        if (store.getState().marks.breaks === breaks)
+          store.setState(({ marks }) => ({ marks: { ...marks, hits } }));
+      });
+    },
+    async waitForEdits() {
+      // Also wait for operations that are queued meanwhile.
+      for (let last: Promise<void> | null = null; last !== queue; ) {
+        last = queue;
+        await last;
+      }
+    },
+  };
+}
+
+/** Among simultaneous events, only the step identifies the cursor's position. */
+function toCursor(instant: Instant): Cursor {
+  return isAtEvent(instant) ? { step: instant.step } : { at: instant.at };
+}
+
+function isAtEvent({ event, at }: Instant): boolean {
+  return event?.at === at;
+}
+
+function hasSameCurrentBranch(first: Branches, second: Branches): boolean {
+  const [a, b] = [getCurrentBranch(first), getCurrentBranch(second)];
+  return a.name === b.name && JSON.stringify(a.actions) === JSON.stringify(b.actions);
+}

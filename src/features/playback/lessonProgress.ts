@@ -1,0 +1,39 @@
+import { findVisit, markLessonFinished, markLessonStep } from '../../store/lessonProgress';
+import { findLessonStepAt, getNextStop } from '../../store/lessonSteps';
+import type { State, Store } from '../../store/store';
+
+/** Records progress in bundled lessons, so that the home page can resume them. */
+
+/** Tracks the lesson page, whose route names the step. One past the last step is the summary. */
+export function trackLessonProgress(store: Store): () => void {
+  const onStateChange = ({ place, run, done }: State) => {
+    if (place.page !== 'lesson' || place.route.kind !== 'scenario') return;
+    const { id } = place.route;
+    const scenario = run?.input.scenario;
+    // The previous lesson's run may still be loaded.
+    if (scenario?.id !== id) return;
+    const visit = findVisit(done, id);
+    const isLast = place.step >= scenario.lesson.length - (scenario.closing === null ? 1 : 0);
+    const isRecorded = visit === done.at(-1) && visit?.step === place.step;
+    if (!isRecorded) markLessonStep(store, id, place.step);
+    else if (isLast && !visit.isFinished) markLessonFinished(store, id);
+  };
+  onStateChange(store.getState());
+  return store.subscribe(onStateChange);
+}
+
+/** Records progress in Explore each time a stop is reached. */
+export async function recordLessonStop(
+  store: Store,
+  session: { settled(): Promise<void> },
+): Promise<void> {
+  // The seek to the stop may still be in progress.
+  await session.settled();
+  const { place, run, instant } = store.getState();
+  if (run === null || place.page !== 'stage' || place.route.kind !== 'scenario') return;
+  const { steps } = run.lesson;
+  markLessonStep(store, place.route.id, findLessonStepAt(steps, instant.at));
+  const isLast =
+    getNextStop(steps, instant.at) === null && !steps.some(({ isPending }) => isPending);
+  if (isLast) markLessonFinished(store, place.route.id);
+}

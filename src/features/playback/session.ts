@@ -1,0 +1,334 @@
+/** Controls one run for one user: opens, plays and seeks it, and keeps the store up to date. */
+
+import type { CursorMove, Player, RunView, SeekTarget } from '../../player/types';
+import type { RunInput } from '../../scenario/types';
+import {
+  type BranchSet,
+  createBranches,
+  getCurrentBranch,
+  ORIGINAL_BRANCH,
+} from '../../store/branches';
+import { clearAnswers } from '../../store/guesses';
+import { applyFrame, applyGrowth, EMPTY_INSTANT } from '../../store/instant';
+import { EMPTY_TIMELINE } from '../../store/loadedRun';
+import { isPlaying, reducePlayback } from '../../store/playback';
+import type { OpenRunOptions, Session } from '../../store/services/session';
+import {
+  dispatchPlayback,
+  EMPTY_RUN_STATE,
+  getQuestionHorizon,
+  type State,
+  type Store,
+  showFrame,
+} from '../../store/store';
+import { createBranching } from './branching';
+import type { FrameClock } from './drawingLoop';
+import { createLessonSteps } from './lessonSteps';
+import { createPlaybackLoop } from './playbackLoop';
+import { createSeekQueue, type SeekQueue } from './seekQueue';
+import { getTimeToCompute } from './seekTime';
+
+interface SessionDeps {
+  readonly store: Store;
+  readonly createPlayer: () => Player;
+  readonly clock: FrameClock;
+  /** Called when a lesson step has played to its stop. */
+  readonly onLessonStop: () => void;
+}
+
+export function createSession({ store, createPlayer, clock, onLessonStop }: SessionDeps): Session {
+  let player = createPlayer();
+  let seekQueue: SeekQueue | null = null;
+  let latestTicket = 0;
+  let openPromise: Promise<void> = Promise.resolve();
+  let lastOptions: OpenRunOptions | null = null;
+  /** The initial target, if it had not been computed when the run was opened. */
+  let deferredTarget: SeekTarget | null = null;
+  const playbackLoop = createPlaybackLoop({
+    store,
+    clock,
+    getSeekQueue: () => seekQueue,
+    onLessonStop,
+  });
+  const { play, syncLoop } = playbackLoop;
+
+  function onError(error: unknown): void {
+    dispatchPlayback(store, { type: 'BROKE', ...describeError(error) });
+    syncLoop();
+  }
+
+  function seek(target: SeekTarget): void {
+    if (seekQueue === null || store.getState().playback.state === 'broken') return;
+    dispatchPlayback(store, {
+      type: 'SEEK',
+      ahead: getTimeToCompute(store.getState(), target, getSeekLimit(target)),
+    });
+    seekQueue.send(target);
+  }
+
+  /** An open question limits seeking, except for the link's initial target. */
+  function getSeekLimit(target: CursorMove): number | undefined {
+    return target === deferredTarget
+      ? undefined
+      : (getQuestionHorizon(store.getState()) ?? undefined);
+  }
+
+  /** Whether the seek target has not been computed yet. */
+  function isWaitingForCompute(): boolean {
+    const { playback } = store.getState();
+    return playback.state === 'seeking' && playback.ahead !== undefined;
+  }
+
+  function pause(): void {
+    if (isWaitingForCompute()) seekQueue?.cancel();
+    playbackLoop.pause();
+  }
+
+  function step(target: SeekTarget): void {
+    pause();
+    seek(target);
+  }
+
+  /** Opens a branch in the player and updates the store in a single change. */
+  async function openBranch(
+    input: RunInput,
+    forest: BranchSet,
+    moment: SeekTarget,
+    extraState: Partial<State>,
+  ): Promise<boolean> {
+    const ticket = ++latestTicket;
+    seekQueue?.close();
+    seekQueue = null;
+    const others = forest.list.filter(({ name }) => name !== forest.current);
+    try {
+      const { frame, run, isEarly } = await player.open(
+        input,
+        {
+          at: moment,
+          branch: forest.current,
+          otherBranches: Object.fromEntries(others.map(({ name, actions }) => [name, actions])),
+          breaks: store.getState().marks.breaks,
+        },
+        {
+          onProgress: (grown) => {
+            if (ticket !== latestTicket) return;
+            store.setState((state) => ({
+              ...toRunState(grown, input, state),
+              instant: applyGrowth(state.instant, grown),
+            }));
+            seekQueue?.resume();
+          },
+          onFailed: (error) => ticket === latestTicket && onError(error),
+          onRestarted: (restartFrame) => {
+            if (ticket !== latestTicket) return;
+            showFrame(store, restartFrame, null);
+            store.setState({ restartedAt: restartFrame.at });
+          },
+        },
+      );
+      if (ticket !== latestTicket) return false;
+      const instant = applyFrame(EMPTY_INSTANT, frame);
+      deferredTarget = isEarly ? moment : null;
+      seekQueue = createSeekQueue({
+        seek: (to) => player.seek(to, getSeekLimit(to)),
+        isComputed: (to) => getTimeToCompute(store.getState(), to, getSeekLimit(to)) === null,
+        onFrame: playbackLoop.onFrame,
+        onError,
+      });
+      playbackLoop.startAt(instant.at);
+      store.setState((state) => ({
+        ...extraState,
+        ...toRunState(run, input, { ...state, ...extraState }),
+        instant,
+        playback: reducePlayback(state.playback, { type: 'LOADED' }),
+      }));
+      if (isEarly) seek(moment);
+      return true;
+    } catch (error) {
+      if (ticket === latestTicket) onError(error);
+      return false;
+    }
+  }
+
+  async function start(next: OpenRunOptions): Promise<void> {
+    lastOptions = next;
+    dispatchPlayback(store, { type: 'LOAD' });
+    syncLoop();
+    const { forest, bookmarks, selection } = next;
+    const branches = createBranches(forest.list, forest.current);
+    await openBranch(next.input, branches, next.moment, {
+      selection,
+      workload: next.workload ?? '',
+      branches,
+      beside: null,
+      guesses: {},
+      chain: null,
+      marks: { ...store.getState().marks, bookmarks, search: '' },
+    });
+    if (next.beside !== null) await branching.compareWith(next.beside);
+  }
+
+  function open(next: OpenRunOptions): Promise<void> {
+    openPromise = start(next);
+    return openPromise;
+  }
+
+  const lessonSteps = createLessonSteps({
+    store,
+    query: (name, ask) => player.query(name, ask),
+    step,
+    play,
+    onLessonStop,
+    leaveOwnRun: () => void branching.returnToOriginalRun(),
+  });
+  const branching = createBranching({
+    store,
+    query: (name, ask) => player.query(name, ask),
+    getSeenUntil: playbackLoop.getSeenUntil,
+    pause,
+    play: () => play(null),
+    waitForSeeks: async () => {
+      // An action cancels a seek that is waiting for computation.
+      if (isWaitingForCompute()) seekQueue?.cancel();
+      await seekQueue?.settled();
+    },
+    async show(branches, cursor) {
+      const { run, beside, guesses } = store.getState();
+      if (run === null) return;
+      dispatchPlayback(store, { type: 'LOAD' });
+      const { actions, name } = getCurrentBranch(branches);
+      // A branch cannot be compared with itself.
+      const comparedBranch = beside?.name === name ? null : beside;
+      await openBranch({ ...run.input, actions }, branches, cursor, {
+        branches,
+        beside: comparedBranch,
+        chain: null,
+        guesses: clearAnswers(guesses),
+      });
+    },
+  });
+
+  return {
+    open,
+    async restore() {
+      if (lastOptions === null) return;
+      const { instant, selection, branches, run } = store.getState();
+      // Replace the crashed player.
+      player.close();
+      player = createPlayer();
+      const input = run?.input ?? lastOptions.input;
+      // The run may have crashed before reaching its initial target.
+      const pendingTarget =
+        run === null ? lastOptions.moment : instant.at === 0 ? deferredTarget : null;
+      await open({
+        ...lastOptions,
+        input,
+        forest: branches,
+        moment: pendingTarget ?? { at: instant.at },
+        selection,
+      });
+    },
+    play: () => play(null),
+    playTo(at) {
+      if (store.getState().view.reducedMotion) step({ at });
+      else play(at);
+    },
+    pause,
+    toggle() {
+      if (isPlaying(store.getState().playback)) pause();
+      else play(null);
+    },
+    seek,
+    step,
+    cancelSeek() {
+      seekQueue?.cancel();
+      dispatchPlayback(store, { type: 'CANCEL' });
+    },
+    follow(newActions, now) {
+      store.setState(({ run, branches }) => {
+        if (run === null) return {};
+        const isShown = branches.current === ORIGINAL_BRANCH.name;
+        const actions = isShown ? [...run.input.actions, ...newActions] : run.input.actions;
+        const list = branches.list.map((branch) =>
+          branch.name === ORIGINAL_BRANCH.name
+            ? { ...branch, actions: [...branch.actions, ...newActions] }
+            : branch,
+        );
+        return {
+          run: { ...run, input: { ...run.input, actions, now } },
+          ...(newActions.length > 0 && { branches: { ...branches, list } }),
+        };
+      });
+      player.follow(newActions, now).catch(onError);
+    },
+    ...lessonSteps,
+    ...branching,
+    scrubStart() {
+      playbackLoop.scrub(true);
+    },
+    scrubEnd() {
+      playbackLoop.scrub(false);
+    },
+    query: (name, ask) => player.query(name, ask),
+    async settled() {
+      await openPromise;
+      await branching.waitForEdits();
+      await seekQueue?.settled();
+    },
+    computed: () =>
+      new Promise((resolve) => {
+        const check = ({ run, playback }: State) => {
+          if (run?.isComplete === false && playback.state !== 'broken') return;
+          unsubscribe();
+          resolve();
+        };
+        const unsubscribe = store.subscribe(check);
+        check(store.getState());
+      }),
+    close() {
+      latestTicket += 1;
+      playbackLoop.stop();
+      seekQueue?.close();
+      seekQueue = null;
+      // A busy or oversized player is terminated. An idle one is kept, so that the next run finds
+      // its code already loaded and compiled.
+      const { run, instant, playback } = store.getState();
+      const isReusable =
+        run === null ||
+        (run.isComplete &&
+          run.input.now === undefined &&
+          instant.failure === null &&
+          playback.state !== 'broken' &&
+          playback.state !== 'loading');
+      if (!isReusable) {
+        player.close();
+        player = createPlayer();
+      }
+      store.setState(EMPTY_RUN_STATE);
+    },
+  };
+}
+
+/** Converts the player's view of a run into store state. */
+function toRunState(
+  { timelines, lesson, breakpoints, computedUntil, isComplete, refused }: RunView,
+  input: RunInput,
+  { branches, marks }: Pick<State, 'branches' | 'marks'>,
+): Pick<State, 'run' | 'ghosts' | 'marks'> {
+  const { [branches.current]: timeline = EMPTY_TIMELINE, ...others } = timelines;
+  // A branch may have been dropped meanwhile.
+  const ghosts = Object.entries(others).filter(([name]) =>
+    branches.list.some((branch) => branch.name === name),
+  );
+  return {
+    run: { input, timeline, lesson, computedUntil, isComplete, refused },
+    ghosts: Object.fromEntries(ghosts),
+    marks: { ...marks, hits: breakpoints },
+  };
+}
+
+function describeError(error: unknown): { message: string; cause: string } {
+  if (!(error instanceof Error)) return { message: String(error), cause: '' };
+  const cause = error.cause === undefined ? '' : String(error.cause);
+  return { message: error.message, cause };
+}

@@ -1,0 +1,63 @@
+import { PANELS } from '../../scenario/panels';
+import { findLessonStepAt, hasScenes } from '../../store/lessonSteps';
+import type { Session } from '../../store/services/session';
+import type { Store } from '../../store/store';
+
+/** Switches between the lesson page and Explore, which show the same run at the same instant. */
+
+interface LessonPosition {
+  readonly step: number;
+  /** Simulated time in microseconds, and the number of events delivered by then. */
+  readonly at: number;
+  readonly events: number;
+  /**
+   * The user is starting the lesson's challenge, so Explore opens the panel that draws the lesson's
+   * figure, if there is one.
+   */
+  readonly isChallenge?: boolean;
+}
+
+/** Opens Explore at the given instant, keeping the selection. */
+export function switchToExplore(
+  store: Store,
+  session: Session,
+  { step, at, events, isChallenge }: LessonPosition,
+): void {
+  const { place, run, view } = store.getState();
+  if (place.page !== 'lesson') return;
+  session.step({ at, step: events });
+  const { route, explicit } = place;
+  const scenario = run?.input.scenario;
+  const figurePanel = PANELS.find(({ figure }) => figure === scenario?.figure);
+  const panelToShow = (isChallenge || figurePanel?.isOnlyView) && figurePanel;
+  store.setState({
+    // Reset to the request that the lesson is about.
+    view: { ...view, request: '', option: '' },
+    place: {
+      page: 'stage',
+      route,
+      explicit,
+      notice: null,
+      cameFrom: step,
+      ...(panelToShow && { panels: [panelToShow.name] }),
+    },
+  });
+}
+
+/**
+ * Returns to the given step, else the step that the user came from, else the step at the current
+ * instant.
+ */
+export async function switchToLesson(store: Store, session: Session, to?: number): Promise<void> {
+  const { place, run, instant, branches, beside } = store.getState();
+  if (place.page !== 'stage' || run === null || !hasScenes(run.input.scenario)) return;
+  session.pause();
+  // The lesson narrates the original run; actions from Explore stay on their branch.
+  if (beside !== null) await session.compareWith(null);
+  if (branches.current !== 'A') await session.switchBranch('A');
+  const { route, explicit, cameFrom } = place;
+  const step = to ?? cameFrom ?? Math.max(0, findLessonStepAt(run.lesson.steps, instant.at));
+  store.setState({
+    place: { page: 'lesson', route, explicit, notice: null, step, isReturn: true },
+  });
+}

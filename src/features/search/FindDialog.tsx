@@ -1,0 +1,316 @@
+import './search.css';
+import { type FormEvent, type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
+import { createStore, type StoreApi, useStore } from 'zustand';
+import { Modal } from '../../components/Modal';
+import { type Orrery, useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { formatGroupedNumber } from '../../player/narration';
+import { createWorker } from '../../player/workerPlayer';
+import { SEARCH_LIMITS } from '../../scenario/schema';
+import { parseScenario } from '../../scenario/yaml';
+import type { PlainDocument } from '../../search/goals';
+import type { SearchProblem } from '../../search/grammar';
+import { findPresetGoal } from '../../search/grammar';
+import type { SearchRequest } from '../../search/request';
+import { formatCaveats } from '../../search/results';
+import { changeView } from '../../store/store';
+import { exportRunAsYaml } from '../share/runAsFile';
+import { FoundRun } from './FoundRun';
+import { findTexts } from './findTexts';
+import { GoalSentence } from './GoalSentence';
+import { SearchOptions } from './SearchOptions';
+import {
+  createFormValues,
+  parseSearchForm,
+  type SearchFormValues,
+  searchesCurrentScenario,
+} from './searchForm';
+import { SearchRunner, type SearchStatus } from './searchRunner';
+
+/** The "Find me a run where …" dialog: the goal form, the search, and its results. */
+
+interface FindState {
+  readonly values: SearchFormValues;
+  /** The search for exactly these values, or null if none was started. */
+  readonly search: ActiveSearch | null;
+}
+
+interface ActiveSearch {
+  readonly runner: SearchRunner;
+  readonly status: SearchStatus;
+  /** The scenario that was searched; null for a plain cluster. */
+  readonly document: PlainDocument | null;
+}
+
+/** The state outlives the dialog, so a user who opens a match can come back for the next one. */
+const findStores = new WeakMap<Orrery, StoreApi<FindState>>();
+
+function getFindStore(orrery: Orrery): StoreApi<FindState> {
+  const findStore =
+    findStores.get(orrery) ??
+    createStore<FindState>(() => ({ values: createFormValues(), search: null }));
+  findStores.set(orrery, findStore);
+  const { view, run } = orrery.store.getState();
+  const values =
+    view.findOpen === 'lesson' ? createFormValues(run?.input.scenario.closing?.find) : null;
+  if (values !== null && JSON.stringify(values) !== JSON.stringify(findStore.getState().values))
+    findStore.setState({ values, search: null });
+  return findStore;
+}
+
+export default function FindDialog() {
+  const orrery = useOrrery();
+  const { store, session } = orrery;
+  const labels = findTexts[useOrreryState(({ view }) => view.lang)];
+  const isBlack = useOrreryState(({ view }) => view.isBlack);
+  const [findStore] = useState(() => getFindStore(orrery));
+  useEffect(() => {
+    // Pausing updates the URL to the current moment and frees the CPU for the search.
+    session.pause();
+    return () => findStore.getState().search?.runner.cancel();
+  }, [session, findStore]);
+  return (
+    <Modal
+      className={isBlack ? 'find in-the-dark' : 'find'}
+      label={labels.title}
+      onClose={() => changeView(store, { findOpen: false })}
+      onKeyDown={(event) => handleClickerKey(event, store)}
+    >
+      {(close) => (
+        <>
+          <SearchForm findStore={findStore} />
+          <button
+            type="button"
+            className="quiet find-close"
+            aria-label={labels.close}
+            onClick={close}
+          >
+            <span aria-hidden="true">✕</span>
+          </button>
+        </>
+      )}
+    </Modal>
+  );
+}
+
+/**
+ * When presenting, the clicker's forward key starts the search and then opens the match. By default
+ * it would change the selected goal.
+ */
+function handleClickerKey(event: KeyboardEvent<HTMLDialogElement>, store: Orrery['store']): void {
+  const { key, target, currentTarget: dialog } = event;
+  const { presenting, isBlack } = store.getState().view;
+  const isTyped = key === '.' && target instanceof HTMLInputElement;
+  if (!isBlack && (!presenting || isTyped || !['PageDown', 'PageUp', '.'].includes(key))) return;
+  event.preventDefault();
+  if (isBlack || key === '.') changeView(store, { isBlack: !isBlack });
+  else if (key === 'PageUp') dialog.close();
+  else dialog.querySelector<HTMLElement>('.btn.primary, [data-standing="cancelled"] .btn')?.click();
+}
+
+function SearchForm({ findStore }: { readonly findStore: StoreApi<FindState> }) {
+  const { store } = useOrrery();
+  const labels = findTexts[useOrreryState(({ view }) => view.lang)];
+  const values = useStore(findStore, (state) => state.values);
+  const hasSearch = useStore(findStore, ({ search }) => search !== null);
+  const isHere = useOrreryState(({ run }) => run !== null) && searchesCurrentScenario(values);
+  const currentDocument = useCurrentDocument(isHere);
+  const document = isHere && typeof currentDocument === 'object' ? currentDocument : null;
+  const isWaiting = isHere && document === null;
+  const parsedForm = useMemo(() => parseSearchForm(values, document), [values, document]);
+  const { request } = parsedForm;
+  const isUnfinished = values.pieces.some(
+    (piece) =>
+      findPresetGoal(piece) === undefined &&
+      (piece.name === '' || (piece.kind === 'path' && piece.value === '')),
+  );
+  // A goal from a lesson is complete, so its errors show immediately.
+  const isFromLesson = useOrreryState(({ view }) => view.findOpen === 'lesson');
+  const [wasSubmitted, setSubmitted] = useState(isFromLesson);
+  // A search made in another scenario can be repeated in the current one.
+  const isFromOtherScenario = useStore(
+    findStore,
+    ({ search }) =>
+      search !== null &&
+      search.status.kind !== 'searching' &&
+      !isWaiting &&
+      JSON.stringify(search.document) !== JSON.stringify(document),
+  );
+
+  function change(patch: Partial<SearchFormValues>): void {
+    findStore.getState().search?.runner.cancel();
+    findStore.setState({ values: { ...values, ...patch }, search: null });
+    setSubmitted(false);
+  }
+
+  function submit(event: FormEvent): void {
+    event.preventDefault();
+    setSubmitted(true);
+    if ('goal' in request && !isWaiting) startSearch(findStore, request);
+    changeView(store, { searchedIn: store.getState().run?.input.scenario.id ?? '' });
+  }
+
+  return (
+    <form onSubmit={submit}>
+      <GoalSentence
+        sentence={values}
+        defaults={parsedForm.defaults}
+        document={document}
+        onChange={change}
+      />
+      <SearchOptions values={values} parsedForm={parsedForm} isHere={isHere} onChange={change} />
+      <div role="alert" className="find-wrong">
+        {isHere && currentDocument === 'failed' && (
+          <p>
+            <b>{labels.loadFailed}</b>
+          </p>
+        )}
+        {/* An unfilled blank is not an error yet. */}
+        {'problem' in request && !isWaiting && (wasSubmitted || !isUnfinished) && (
+          <ProblemMessage {...request} />
+        )}
+      </div>
+      {hasSearch && <SearchOutcome findStore={findStore} />}
+      {(!hasSearch || isFromOtherScenario) && (
+        <p className="find-buttons">
+          <button
+            type="submit"
+            className={hasSearch ? 'btn' : 'btn primary'}
+            aria-busy={isWaiting && currentDocument === 'coming'}
+            disabled={isWaiting}
+          >
+            {hasSearch ? labels.searchHere : labels.search}
+          </button>
+          {isHere && (currentDocument === 'failed' || ('problem' in request && !isUnfinished)) && (
+            <button type="button" className="btn" onClick={() => change({ here: false })}>
+              {labels.searchPlainCluster}
+            </button>
+          )}
+        </p>
+      )}
+    </form>
+  );
+}
+
+function startSearch(findStore: StoreApi<FindState>, ask: SearchRequest): void {
+  findStore.getState().search?.runner.cancel();
+  const workerPool = { size: navigator.hardwareConcurrency || 2, createWorker };
+  const runner: SearchRunner = new SearchRunner(ask, workerPool, (status) =>
+    findStore.setState({ search: { runner, status, document: ask.document ?? null } }),
+  );
+  runner.findNext();
+}
+
+/** Loads the current scenario, including the user's actions, as Share would save it. */
+function useCurrentDocument(isEnabled: boolean): PlainDocument | 'coming' | 'failed' {
+  const { store, library } = useOrrery();
+  const [document, setDocument] = useState<PlainDocument | 'coming' | 'failed'>('coming');
+  useEffect(() => {
+    if (!isEnabled) return;
+    exportRunAsYaml(store, library, true)
+      .then(parseScenario)
+      .then(
+        (parsed) =>
+          setDocument('document' in parsed ? (parsed.document as PlainDocument) : 'failed'),
+        () => setDocument('failed'),
+      );
+  }, [isEnabled, store, library]);
+  return document;
+}
+
+function ProblemMessage({ problem, remedy }: SearchProblem) {
+  const lang = useOrreryState(({ view }) => view.lang);
+  return (
+    <p>
+      <b>{problem[lang]}</b>
+      {remedy[lang] !== '' && `${lang === 'ko' ? ' —' : ';'} ${remedy[lang]}`}
+    </p>
+  );
+}
+
+const BUDGET_GROWTH_FACTOR = 5;
+
+function SearchOutcome({ findStore }: { readonly findStore: StoreApi<FindState> }) {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const labels = findTexts[lang];
+  const search = useStore(findStore, (state) => state.search);
+  const box = useRef<HTMLElement>(null);
+  const statusKind = search?.status.kind;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: with each standing the button that was pressed is gone
+  useEffect(() => {
+    const next = box.current?.querySelector<HTMLElement>('[data-next]');
+    if (window.document.activeElement === window.document.body) next?.focus();
+    box.current?.scrollIntoView({ block: 'nearest' });
+  }, [statusKind]);
+  if (search === null) return null;
+  const { runner, status } = search;
+  const { matches } = runner;
+  const { budget } = runner.search;
+  const runs = 'countRuns' in status ? formatGroupedNumber(status.countRuns) : '';
+  const largerBudget = Math.min(budget * BUDGET_GROWTH_FACTOR, SEARCH_LIMITS.budget);
+  const renderButton = (text: string, onClick: () => void) => (
+    <button key={text} type="button" className="btn" data-next="" onClick={onClick}>
+      {text}
+    </button>
+  );
+  const widenButton =
+    largerBudget > budget &&
+    renderButton(labels.widen(formatGroupedNumber(largerBudget)), () =>
+      runner.extendBudget(largerBudget),
+    );
+  const last = status.kind === 'none' ? (status.nearest ?? matches.at(-1)) : undefined;
+  return (
+    <section className="find-outcome" ref={box} data-standing={status.kind}>
+      <div role="status" className="find-said">
+        {status.kind === 'searching' && (status.isShrinking ? labels.shrinking : labels.searching)}
+        {status.kind === 'cancelled' && labels.cancelled(runs)}
+        {status.kind === 'found' && (
+          <>
+            <b>{matches.length > 1 ? labels.another(runs) : labels.found(runs)}</b>{' '}
+            {status.report.deedsBefore > status.report.best.addedActions.length &&
+              labels.shrunk(status.report.deedsBefore, status.report.best.addedActions.length)}
+          </>
+        )}
+        {status.kind === 'none' && (
+          <>
+            <b>{matches.length > 0 ? labels.noOther(runs) : labels.none(runs)}</b> {labels.noProof}{' '}
+            {matches.length === 0 && `${formatCaveats(runner.search, status, lang).join(' ')} `}
+            {last !== undefined && (matches.length > 0 ? labels.lastFound : labels.nearest)}
+          </>
+        )}
+        {status.kind === 'refused' && (
+          <div className="find-wrong">
+            <ProblemMessage {...status} />
+          </div>
+        )}
+        {status.kind === 'failed' && (
+          <>
+            {labels.failed} <code>{status.message}</code>
+          </>
+        )}
+      </div>
+      {status.kind === 'searching' && (
+        <label className="find-progress">
+          <progress value={status.countRuns} max={budget} />
+          {labels.progress(runs, formatGroupedNumber(budget))}
+        </label>
+      )}
+      {status.kind === 'found' ? (
+        <FoundRun match={status.report.best}>
+          {renderButton(labels.findAnother, () => runner.findNext())}
+        </FoundRun>
+      ) : last !== undefined ? (
+        <FoundRun match={last.best}>{widenButton}</FoundRun>
+      ) : (
+        status.kind !== 'refused' && (
+          <p className="find-buttons">
+            {status.kind === 'none'
+              ? widenButton
+              : status.kind === 'searching'
+                ? renderButton(labels.cancel, () => runner.cancel())
+                : renderButton(labels.resume, () => runner.findNext())}
+          </p>
+        )
+      )}
+    </section>
+  );
+}

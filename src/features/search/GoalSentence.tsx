@@ -1,0 +1,325 @@
+import { Fragment, type ReactNode, useEffect, useId, useRef, useState } from 'react';
+import { useOrreryState } from '../../hooks/useOrrery';
+import type { WorkerReply, WorkerRequest } from '../../player/wire';
+import { createWorker } from '../../player/workerPlayer';
+import { type PlainDocument, PRESET_GOALS } from '../../search/goals';
+import {
+  COMPARISONS,
+  createClause,
+  findPresetGoal,
+  getDefaultDuration,
+  type GoalClause as Piece,
+} from '../../search/grammar';
+import type { ResolvedSearch } from '../../search/request';
+import { listEventTypes } from '../../sim/entityNames';
+import { findTexts } from './findTexts';
+import { buildSentence, type GoalSentenceValues, parseSentence, TRIVIAL_GOAL } from './searchForm';
+
+/** Edits the search goal as a sentence with blanks, and as the equivalent text. */
+
+interface Props {
+  readonly sentence: GoalSentenceValues;
+  /** The default search, whose paths and moments are suggested, and the scenario being searched. */
+  readonly defaults: ResolvedSearch | null;
+  readonly document: PlainDocument | null;
+  readonly onChange: (sentence: GoalSentenceValues) => void;
+}
+
+/** A suggested name and its description. */
+type Suggestion = readonly [string, string];
+const CUSTOM_CLAUSE_KINDS = ['path', 'event', 'moment'] as const;
+
+export function GoalSentence({ sentence, defaults, document, onChange }: Props) {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const labels = findTexts[lang];
+  const { pieces, lasts } = sentence;
+  const baseDocument = document ?? defaults?.goal.domain.document ?? null;
+  const paths = usePaths(pieces.some(({ kind }) => kind === 'path') ? baseDocument : null);
+  const { moments = {}, timeline = [] } = defaults?.scenario ?? {};
+  const momentNames = [
+    ...Object.keys(moments),
+    ...timeline.map(({ name }) => name).filter(Boolean),
+  ];
+  const defaultDuration = getDefaultDuration(pieces);
+  const shownDuration = lasts ?? defaultDuration;
+  const sentenceRef = useRef<HTMLParagraphElement>(null);
+  /** The pressed button may be gone, so move the focus to the sentence's last matching control. */
+  function updateClauses(next: readonly Piece[], duration: string | null, control: string): void {
+    onChange(buildSentence(next, duration));
+    requestAnimationFrame(() =>
+      [...(sentenceRef.current?.querySelectorAll<HTMLElement>(control) ?? [])].at(-1)?.focus(),
+    );
+  }
+  const notes = pieces.map((clause) => {
+    if (clause.kind !== 'path') return findPresetGoal(clause)?.definition[lang];
+    const value = paths?.find(([path]) => path === clause.name)?.[1];
+    return paths === null ? labels.noPaths : value && labels.defaultOutcome(clause.name, value);
+  });
+  return (
+    <>
+      <p className="find-sentence" ref={sentenceRef}>
+        {labels.begin}{' '}
+        {pieces.map((clause, i) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: a part is known by its place alone
+          <Fragment key={i}>
+            {i > 0 && `${labels.and} `}
+            <GoalClause
+              clause={clause}
+              number={i + 1}
+              paths={paths ?? []}
+              moments={momentNames}
+              onChange={(next) => onChange(buildSentence(pieces.with(i, next), lasts))}
+            />
+            {pieces.length > 1 && (
+              <RemoveButton
+                label={labels.remove(i + 1)}
+                onClick={() => updateClauses(pieces.toSpliced(i, 1), lasts, 'select')}
+              />
+            )}{' '}
+          </Fragment>
+        ))}
+        {shownDuration !== undefined && (
+          <span className="find-lasts">
+            {labels.lasting.before}{' '}
+            <InlineInput
+              label={labels.fields.lasts}
+              value={shownDuration}
+              hint={defaultDuration ?? '5s'}
+              onChange={(next) => onChange(buildSentence(pieces, next))}
+            />{' '}
+            {labels.lasting.after}
+            {defaultDuration === undefined && (
+              <RemoveButton
+                label={labels.removeDuration}
+                onClick={() => updateClauses(pieces, null, 'select')}
+              />
+            )}
+          </span>
+        )}
+      </p>
+      <p className="find-means">{[...new Set(notes)].filter(Boolean).join(' ')}</p>
+      <div className="find-more">
+        <button
+          type="button"
+          className="quiet"
+          onClick={() => updateClauses([...pieces, createClause('path')], lasts, '[data-kind]')}
+        >
+          {labels.addClause}
+        </button>
+        {shownDuration === undefined && (
+          <button
+            type="button"
+            className="quiet"
+            onClick={() => updateClauses(pieces, '1s', 'input')}
+          >
+            {labels.addDuration}
+          </button>
+        )}
+        <label>
+          {labels.asText}
+          <input
+            {...CODE_INPUT_PROPS}
+            value={sentence.text}
+            onChange={({ target }) => onChange(parseSentence(target.value))}
+          />
+        </label>
+      </div>
+    </>
+  );
+}
+
+/** Props for an input that takes code rather than prose. */
+export const CODE_INPUT_PROPS = {
+  type: 'text',
+  className: 'mono',
+  autoComplete: 'off',
+  autoCapitalize: 'off',
+  spellCheck: false,
+} as const;
+
+function GoalClause(props: {
+  readonly clause: Piece;
+  readonly number: number;
+  readonly paths: readonly Suggestion[];
+  readonly moments: readonly string[];
+  readonly onChange: (clause: Piece) => void;
+}) {
+  const { clause, number, paths, moments, onChange } = props;
+  const lang = useOrreryState(({ view }) => view.lang);
+  const labels = findTexts[lang];
+  const customKind = CUSTOM_CLAUSE_KINDS.find((kind) => kind === clause.kind);
+  const names = customKind === 'event' ? listEventTypes() : moments;
+  const sign = COMPARISONS.find((comparison) => comparison === clause.sign) ?? '=';
+  const setValue = (value: string) => onChange({ ...clause, value });
+  return (
+    <>
+      <InlineSelect
+        shown={
+          customKind === undefined ? findPresetGoal(clause)?.phrase[lang] : labels.own[customKind]
+        }
+      >
+        <select
+          aria-label={labels.what(number)}
+          data-kind=""
+          data-first-focus=""
+          value={clause.kind}
+          onChange={({ target }) => onChange(createClause(target.value))}
+        >
+          {(['etcd', 'kubernetes'] as const).map((group) => (
+            <optgroup key={group} label={labels.groups[group]}>
+              {PRESET_GOALS.filter(({ domain }) => domain.name === group).map((ready) => (
+                <option key={ready.name} value={ready.name}>
+                  {ready.phrase[lang]}
+                </option>
+              ))}
+            </optgroup>
+          ))}
+          <optgroup label={labels.groups.own}>
+            {CUSTOM_CLAUSE_KINDS.map((kind) => (
+              <option key={kind} value={kind}>
+                {labels.customOptions[kind]}
+              </option>
+            ))}
+          </optgroup>
+        </select>
+      </InlineSelect>{' '}
+      {customKind !== undefined && (
+        <InlineInput
+          label={labels.fields[customKind]}
+          value={clause.name}
+          hint={labels.typeToSearch}
+          suggestions={
+            customKind === 'path' ? paths : [...new Set(names)].map((name) => [name, ''])
+          }
+          onChange={(name) => onChange({ ...clause, name })}
+        />
+      )}{' '}
+      {customKind === 'path' && (
+        <>
+          <InlineSelect shown={labels.signs[sign]}>
+            <select
+              aria-label={labels.fields.sign}
+              value={sign}
+              onChange={({ target }) => onChange({ ...clause, sign: target.value })}
+            >
+              {COMPARISONS.map((comparison) => (
+                <option key={comparison} value={comparison}>
+                  {labels.signs[comparison]}
+                </option>
+              ))}
+            </select>
+          </InlineSelect>{' '}
+          <InlineInput
+            label={labels.fields.value}
+            value={clause.value}
+            hint="…"
+            onChange={setValue}
+          />
+        </>
+      )}
+      {customKind === 'event' && (
+        <>
+          {labels.happens}{' '}
+          <InlineInput
+            label={labels.fields.details}
+            value={clause.value}
+            hint="to=leader 3 times"
+            onChange={setValue}
+          />
+        </>
+      )}
+      {customKind === 'moment' && labels.hasCome}
+    </>
+  );
+}
+
+/** Text that wraps with the rest of the sentence, with an invisible native select on top. */
+function InlineSelect({
+  shown,
+  children,
+}: {
+  readonly shown: ReactNode;
+  readonly children: ReactNode;
+}) {
+  return (
+    <span className="find-choice">
+      <span aria-hidden="true">{shown}</span>
+      {children}
+    </span>
+  );
+}
+
+const MAX_SUGGESTIONS = 80;
+
+function InlineInput(props: {
+  readonly label: string;
+  readonly value: string;
+  readonly hint: string;
+  readonly suggestions?: readonly Suggestion[];
+  readonly onChange: (value: string) => void;
+}) {
+  const { label, value, hint, suggestions, onChange } = props;
+  const id = useId();
+  const matching = suggestions?.filter(([name]) =>
+    name.toLowerCase().includes(value.toLowerCase()),
+  );
+  return (
+    <>
+      <input
+        {...CODE_INPUT_PROPS}
+        aria-label={label}
+        placeholder={hint}
+        list={suggestions && id}
+        size={Math.max(2, (value || hint).length)}
+        value={value}
+        onChange={({ target }) => onChange(target.value)}
+      />
+      {matching && (
+        <datalist id={id}>
+          {matching.slice(0, MAX_SUGGESTIONS).map(([name, description]) => (
+            <option key={name} value={name} label={description} />
+          ))}
+        </datalist>
+      )}
+    </>
+  );
+}
+
+function RemoveButton({
+  label,
+  onClick,
+}: {
+  readonly label: string;
+  readonly onClick: () => void;
+}) {
+  return (
+    <button type="button" className="quiet" aria-label={label} title={label} onClick={onClick}>
+      <span aria-hidden="true">✕</span>
+    </button>
+  );
+}
+
+/**
+ * Returns the paths in a scenario's outcome: empty while loading, null if the scenario cannot be
+ * run.
+ */
+function usePaths(document: PlainDocument | null): readonly Suggestion[] | null {
+  const [paths, setPaths] = useState<readonly Suggestion[] | null>([]);
+  useEffect(() => {
+    setPaths([]);
+    if (document === null) return;
+    const worker = createWorker();
+    function finish(result: readonly Suggestion[] | null): void {
+      worker.terminate();
+      setPaths(result);
+    }
+    // The worker's answer to this call always has this type.
+    worker.onmessage = ({ data }: MessageEvent<WorkerReply>) =>
+      finish('answer' in data ? (data.answer as Suggestion[]) : null);
+    worker.onerror = () => finish(null);
+    const ask = { goal: TRIVIAL_GOAL, document };
+    worker.postMessage({ id: 0, call: 'paths', request: ask } satisfies WorkerRequest);
+    return () => worker.terminate();
+  }, [document]);
+  return paths;
+}

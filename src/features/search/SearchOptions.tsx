@@ -1,0 +1,198 @@
+/** The options of the Find dialog. */
+
+import type { ReactNode } from 'react';
+import { useOrreryState } from '../../hooks/useOrrery';
+import { RULE_TEXTS } from '../../i18n/ruleTexts';
+import { formatGroupedNumber } from '../../player/narration';
+import { FAULT_KINDS, OPTIONAL_RAFT_RULES } from '../../scenario/schema';
+import { getAvailableFaults } from '../../search/faults';
+import type { ResolvedSearch } from '../../search/request';
+import { formatDisabledRule, getSettingLabel } from '../../search/results';
+import { findTexts } from './findTexts';
+import { CODE_INPUT_PROPS } from './GoalSentence';
+import type { ParsedSearchForm, SearchFormValues } from './searchForm';
+
+interface Props {
+  readonly values: SearchFormValues;
+  readonly parsedForm: ParsedSearchForm;
+  readonly isHere: boolean;
+  readonly onChange: (change: Partial<SearchFormValues>) => void;
+}
+
+/**
+ * The collapsible "What may vary" section. When collapsed, it summarizes the options in one line.
+ */
+export function SearchOptions({ values, parsedForm, isHere, onChange }: Props) {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const actionCount = useOrreryState(({ run }) => run?.input.actions.length ?? null);
+  const labels = findTexts[lang];
+  const { defaults, request } = parsedForm;
+  const {
+    deeds: maxActions = 0,
+    budget = 0,
+    off = [],
+  } = { ...defaults, ...('goal' in request && request) };
+  const where = isHere ? labels.here : labels.plain;
+  return (
+    <details className="find-leeway">
+      <summary>
+        {labels.vary}{' '}
+        <span>
+          {defaults === null
+            ? where
+            : labels.summary(where, maxActions, formatGroupedNumber(budget))}
+        </span>
+        {off.map((rule) => (
+          <span key={rule} className="find-off">
+            {formatDisabledRule(rule, lang)}
+          </span>
+        ))}
+      </summary>
+      {actionCount !== null && (
+        <Row name={labels.where}>
+          {[true, false].map((here) => (
+            <label key={String(here)}>
+              <input
+                type="radio"
+                name="find-where"
+                checked={here === isHere}
+                onChange={() => onChange({ here })}
+              />
+              {here ? labels.here : labels.plain}
+              {here && actionCount > 0 && `, ${labels.withUserActions(actionCount)}`}
+            </label>
+          ))}
+        </Row>
+      )}
+      {defaults !== null && (
+        <OptionFields
+          values={values}
+          usual={defaults}
+          settings={parsedForm.settings}
+          onChange={onChange}
+        />
+      )}
+    </details>
+  );
+}
+
+function OptionFields(
+  props: Pick<Props, 'values' | 'onChange'> &
+    Pick<ParsedSearchForm, 'settings'> & { usual: ResolvedSearch },
+) {
+  const { values, usual, settings, onChange } = props;
+  const lang = useOrreryState(({ view }) => view.lang);
+  const labels = findTexts[lang];
+  const { cluster } = usual.scenario;
+  const kinds = values.kinds ?? usual.kinds;
+  const renderNumberField = (name: keyof SearchFormValues['numbers'], label: string) => (
+    <label>
+      {label}
+      <input
+        {...CODE_INPUT_PROPS}
+        inputMode={name === 'until' ? 'text' : 'numeric'}
+        size={{ budget: 8, until: 5, deeds: 3, seed: 3 }[name]}
+        placeholder={String(usual[name])}
+        value={values.numbers[name] ?? usual[name]}
+        onChange={({ target }) =>
+          onChange({ numbers: { ...values.numbers, [name]: target.value } })
+        }
+      />
+    </label>
+  );
+  return (
+    <>
+      <Row name={labels.faults}>
+        {FAULT_KINDS.filter(
+          (kind) => kinds.includes(kind) || getAvailableFaults(cluster, [kind]).length > 0,
+        ).map((kind) => (
+          <Checkbox
+            key={kind}
+            isOn={kinds.includes(kind)}
+            onChange={() => onChange({ kinds: toggleItem(FAULT_KINDS, kinds, kind) })}
+          >
+            {labels.kinds[kind]}
+          </Checkbox>
+        ))}
+        {renderNumberField('deeds', labels.maxActions)}
+      </Row>
+      {Object.keys(settings).length > 0 && (
+        <Row name={labels.settings}>
+          {Object.entries(settings).map(([path, setting]) => {
+            const updateSetting = (change: Partial<typeof setting>) =>
+              onChange({ settings: { ...values.settings, [path]: { ...setting, ...change } } });
+            return (
+              <div key={path} className="find-setting" title={path}>
+                <Checkbox
+                  isOn={setting.isOn}
+                  onChange={() => updateSetting({ isOn: !setting.isOn })}
+                >
+                  {getSettingLabel(path, lang)}
+                </Checkbox>
+                <input
+                  {...CODE_INPUT_PROPS}
+                  aria-label={labels.valuesLabel(getSettingLabel(path, lang))}
+                  value={setting.values}
+                  onChange={({ target }) => updateSetting({ isOn: true, values: target.value })}
+                />
+              </div>
+            );
+          })}
+        </Row>
+      )}
+      {cluster.lab === null && (
+        <Row name={labels.rules}>
+          {OPTIONAL_RAFT_RULES.map((rule) => (
+            <Checkbox
+              key={rule}
+              isOn={values.off.includes(rule)}
+              onChange={() => onChange({ off: toggleItem(OPTIONAL_RAFT_RULES, values.off, rule) })}
+            >
+              {RULE_TEXTS[lang][rule]}
+            </Checkbox>
+          ))}
+        </Row>
+      )}
+      <Row name={labels.chance}>
+        <Checkbox
+          isOn={!values.keepsSeed}
+          onChange={() => onChange({ keepsSeed: !values.keepsSeed })}
+        >
+          {labels.otherSeeds}
+        </Checkbox>
+        {renderNumberField('seed', labels.searchSeed)}
+      </Row>
+      <Row name={labels.budget}>
+        {renderNumberField('budget', labels.runs)}
+        {renderNumberField('until', labels.until)}
+      </Row>
+    </>
+  );
+}
+
+/** Keeps the order of `all`, so that the click order does not change the search. */
+function toggleItem<T>(all: readonly T[], chosen: readonly T[], item: T): T[] {
+  return all.filter((candidate) => chosen.includes(candidate) !== (candidate === item));
+}
+
+function Row({ name, children }: { readonly name: string; readonly children: ReactNode }) {
+  return (
+    <fieldset>
+      <legend className="label">{name}</legend>
+      <div>{children}</div>
+    </fieldset>
+  );
+}
+
+function Checkbox(props: {
+  readonly isOn: boolean;
+  readonly onChange: () => void;
+  readonly children: ReactNode;
+}) {
+  return (
+    <label>
+      <input type="checkbox" checked={props.isOn} onChange={props.onChange} />
+      {props.children}
+    </label>
+  );
+}

@@ -1,0 +1,185 @@
+import type { SearchProgress } from '../../player/searchWorker';
+import type { WorkerReply, WorkerRequest } from '../../player/wire';
+import type { BatchReport } from '../../search/batch';
+import type { SearchProblem } from '../../search/grammar';
+import { type ResolvedSearch, resolveSearch, type SearchRequest } from '../../search/request';
+import {
+  compareResults,
+  getResultSignature,
+  mergeWarnings,
+  type SearchWarnings,
+} from '../../search/results';
+
+/**
+ * Distributes a search's batches to workers, and reports the same results as running the batches in
+ * order would.
+ */
+
+export type SearchStatus =
+  | { readonly kind: 'searching'; readonly countRuns: number; readonly isShrinking: boolean }
+  /** `runs` counts the matching batch and all earlier ones. */
+  | { readonly kind: 'found'; readonly countRuns: number; readonly report: BatchReport }
+  /** `nearest` is null if no run came close. */
+  | ({
+      readonly kind: 'none';
+      readonly countRuns: number;
+      readonly nearest: BatchReport | null;
+    } & SearchWarnings)
+  | { readonly kind: 'cancelled'; readonly countRuns: number }
+  | ({ readonly kind: 'refused' } & SearchProblem)
+  | { readonly kind: 'failed'; readonly message: string };
+
+/** The subset of the Worker interface that is used. */
+export type SearchWorker = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror'>;
+
+export class SearchRunner {
+  /** The matches reported so far, in order. */
+  readonly matches: BatchReport[] = [];
+  search: ResolvedSearch;
+  private readonly reports = new Map<number, BatchReport>();
+  private readonly inProgress = new Map<number, SearchProgress>();
+  private workers: SearchWorker[] = [];
+  /** The number of leading batches that have been checked, and their total runs. */
+  private checkedBatches = 0;
+  private checkedRuns = 0;
+
+  /** Throws AskError. */
+  constructor(
+    private request: SearchRequest,
+    private readonly workerPool: {
+      readonly size: number;
+      readonly createWorker: () => SearchWorker;
+    },
+    private readonly onStatus: (status: SearchStatus) => void,
+  ) {
+    this.search = resolveSearch(request);
+  }
+
+  private get batches(): readonly number[] {
+    return this.search.batchSizes;
+  }
+
+  /** Searches until the next new match or the end of the budget. */
+  findNext(): void {
+    if (this.finishIfDecided()) return;
+    const size = Math.min(this.workerPool.size, this.batches.length - this.reports.size);
+    this.workers = Array.from({ length: size }, () => this.spawnWorker());
+    for (const worker of this.workers) this.assignNextBatch(worker);
+    this.reportProgress();
+  }
+
+  /** Continues with a larger budget. Only a batch that the old budget truncated is run again. */
+  extendBudget(budget: number): void {
+    const last = this.batches.length - 1;
+    const previousSize = this.batches[last];
+    this.request = { ...this.request, budget };
+    this.search = resolveSearch(this.request);
+    if (this.batches[last] !== previousSize) this.reports.delete(last);
+    [this.checkedBatches, this.checkedRuns] = [0, 0];
+    this.findNext();
+  }
+
+  cancel(): void {
+    if (this.workers.length > 0) this.finish({ kind: 'cancelled', countRuns: this.countRuns() });
+  }
+
+  private spawnWorker(): SearchWorker {
+    const worker = this.workerPool.createWorker();
+    worker.onerror = (event) => {
+      event.preventDefault();
+      this.finish({ kind: 'failed', message: event.message ?? '' });
+    };
+    return worker;
+  }
+
+  private assignNextBatch(worker: SearchWorker): void {
+    let batch = this.checkedBatches;
+    for (; this.reports.has(batch) || this.inProgress.has(batch); batch += 1)
+      // Batches after a match are not needed until the user asks for another.
+      if (this.isNewMatch(this.reports.get(batch))) return;
+    if (batch >= this.batches.length) return;
+    this.inProgress.set(batch, { countRuns: 0, isShrinking: false });
+    worker.onmessage = ({ data }: MessageEvent<WorkerReply>) => this.onReply(worker, batch, data);
+    worker.postMessage({
+      id: 0,
+      call: 'explore',
+      request: this.request,
+      batch,
+    } satisfies WorkerRequest);
+  }
+
+  private onReply(worker: SearchWorker, batch: number, reply: WorkerReply): void {
+    // The worker's answer to this call always has one of these types.
+    const answer =
+      'answer' in reply ? (reply.answer as SearchProgress | BatchReport | SearchProblem) : null;
+    if (answer === null)
+      this.finish({ kind: 'failed', message: 'error' in reply ? reply.error : '' });
+    else if ('problem' in answer) this.finish({ kind: 'refused', ...answer });
+    else if ('best' in answer) {
+      this.inProgress.delete(batch);
+      this.reports.set(batch, answer);
+      if (this.finishIfDecided()) return;
+      this.assignNextBatch(worker);
+      this.reportProgress();
+    } else {
+      this.inProgress.set(batch, answer);
+      this.reportProgress();
+    }
+  }
+
+  /**
+   * Checks the available reports in batch order, and ends the search at a new match or when all are
+   * checked.
+   */
+  private finishIfDecided(): boolean {
+    while (this.checkedBatches < this.batches.length) {
+      const report = this.reports.get(this.checkedBatches);
+      if (report === undefined) return false;
+      this.checkedBatches += 1;
+      this.checkedRuns += report.countRuns;
+      if (!this.isNewMatch(report)) continue;
+      this.matches.push(report);
+      this.finish({ kind: 'found', countRuns: this.checkedRuns, report });
+      return true;
+    }
+    const all = [...this.reports.values()].sort(
+      (a, b) => compareResults(a.best, b.best) || a.expedition - b.expedition,
+    );
+    const [first] = all;
+    this.finish({
+      kind: 'none',
+      countRuns: this.checkedRuns,
+      nearest: first !== undefined && first.best.near > 0 && first.best.near < 1 ? first : null,
+      ...mergeWarnings(all),
+    });
+    return true;
+  }
+
+  /** Many batches find the same match, slightly earlier or on another host. */
+  private isNewMatch(report: BatchReport | undefined): boolean {
+    return (
+      report?.best.near === 1 &&
+      !this.matches.some(({ best }) => getResultSignature(best) === getResultSignature(report.best))
+    );
+  }
+
+  private countRuns(): number {
+    const all = [...this.reports.values(), ...this.inProgress.values()];
+    return all.reduce((sum, { countRuns }) => sum + countRuns, 0);
+  }
+
+  private reportProgress(): void {
+    const isShrinking = [...this.inProgress.values()].some((progress) => progress.isShrinking);
+    this.onStatus({ kind: 'searching', countRuns: this.countRuns(), isShrinking });
+  }
+
+  private finish(status: SearchStatus): void {
+    for (const worker of this.workers) {
+      worker.onmessage = null;
+      worker.terminate();
+    }
+    this.workers = [];
+    this.inProgress.clear();
+    this.onStatus(status);
+  }
+}

@@ -1,0 +1,278 @@
+import './opening.css';
+import { useEffect, useRef, useState } from 'react';
+import { Modal } from '../../components/Modal';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import type { Lang } from '../../i18n/text';
+import { formatLink, parseLink } from '../../protocols/link/link';
+import { containsLink, repairLink } from '../../protocols/link/repair';
+import type { Problem } from '../../scenario/types';
+import { parseScenario } from '../../scenario/yaml';
+import { BUILDER_PAGE, PENDING_PAGE } from '../../store/place';
+import { changeView, type Store } from '../../store/store';
+import type { IncomingInput } from '../../store/view';
+import { isManifestText, SCENARIO_PATTERN } from '../manifests/documents';
+
+/**
+ * Opens a user's file or link if it is valid. Otherwise shows its problems in an editable field.
+ */
+export default function OpenDialog({ incoming }: { readonly incoming: IncomingInput }) {
+  const { store } = useOrrery();
+  const labels = openDialogTexts[useOrreryState(({ view }) => view.lang)];
+  const isHandledElsewhere = findOtherHandler(store, incoming) !== null;
+  useEffect(() => findOtherHandler(store, incoming)?.(store, incoming), [store, incoming]);
+  if (isHandledElsewhere) return null;
+  return (
+    <Modal
+      className="opening"
+      labelledBy="opening-title"
+      onClose={() => changeView(store, { incoming: null })}
+    >
+      {(close) => (
+        <>
+          <header className="opening-head">
+            <h2 id="opening-title">{labels.title}</h2>
+            <button type="button" className="quiet" aria-label={labels.close} onClick={close}>
+              <span aria-hidden="true">✕</span>
+            </button>
+          </header>
+          <p className="look">{labels.about}</p>
+          <OpenForm incoming={incoming} onOpened={close} />
+        </>
+      )}
+    </Modal>
+  );
+}
+
+/**
+ * Returns the handler for input that is not a scenario. In a Kubernetes run, manifests go to the
+ * apply dialog, unless they are a dump of real nodes.
+ */
+function findOtherHandler(store: Store, { name, text, files = [] }: IncomingInput) {
+  const { run, place, view } = store.getState();
+  const isOnKube =
+    run?.input.scenario.cluster.kube != null && ['stage', 'lesson'].includes(place.page);
+  const isManifest =
+    files.length > 1 || (name !== '' && text === '') || /\b(apiVersion|kind)"?\s*:/.test(text);
+  const isDump =
+    isPendingToolInput(text) &&
+    /allocatable|nodes are available/.test(text) &&
+    view.manifests === null;
+  if (isOnKube && isManifest && !isDump && !SCENARIO_PATTERN.test(text))
+    return openInManifestEditor;
+  if (isPendingToolInput(text)) return openInPendingTool;
+  const isFolder =
+    files.length > 1 || files.some((entry) => 'isDirectory' in entry && entry.isDirectory);
+  return (isFolder && !SCENARIO_PATTERN.test(text)) || isManifestText(text) ? openInBuilder : null;
+}
+
+/** Manifests need a cluster, so they are added to a draft. */
+function openInBuilder(store: Store, { name, text, files = [] }: IncomingInput): void {
+  const allFiles = files.length > 0 ? files : [new File([text], name || 'pasted.yaml')];
+  changeView(store, { incoming: null, handed: { name, text, files: allFiles } });
+  window.location.hash = BUILDER_PAGE.link;
+}
+
+function openInManifestEditor(store: Store, arrived: IncomingInput): void {
+  changeView(store, { incoming: null, manifests: { kind: 'apply', arrived } });
+}
+
+/** A node dump or a scheduler message outside a scenario goes to the Pending tool. */
+function isPendingToolInput(text: string): boolean {
+  return (
+    !SCENARIO_PATTERN.test(text) && /\bkind"?: *"?Node(List)?\b|\d nodes are available/.test(text)
+  );
+}
+
+function openInPendingTool(store: Store, input: IncomingInput): void {
+  changeView(store, { incoming: null, manifests: null, handed: input });
+  window.location.hash = PENDING_PAGE.link;
+}
+
+type Problems = Extract<OpenResult, { problems: unknown }>['problems'];
+
+function OpenForm({ incoming, onOpened }: { incoming: IncomingInput; onOpened: () => void }) {
+  const { store } = useOrrery();
+  const labels = openDialogTexts[useOrreryState(({ view }) => view.lang)];
+  const [{ name, text }, setIncoming] = useState(incoming);
+  const [problems, setProblems] = useState<Problems>([]);
+  const field = useRef<HTMLTextAreaElement>(null);
+
+  async function open(input: IncomingInput): Promise<void> {
+    const handler = findOtherHandler(store, input);
+    if (handler !== null) return handler(store, input);
+    setIncoming(input);
+    const result = await parseInput(input.text);
+    if ('problems' in result) {
+      setProblems(result.problems);
+      return;
+    }
+    onOpened();
+    changeView(store, { source: input.text, manifests: null });
+    window.location.hash = result.fragment;
+  }
+
+  // Dropped or pasted input opens without further confirmation.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only what arrives is opened by itself
+  useEffect(() => {
+    if (incoming.text !== '') void open(incoming);
+  }, [incoming]);
+
+  function selectPosition(line: number, column: number): void {
+    const start =
+      text
+        .split('\n')
+        .slice(0, line - 1)
+        .join('\n').length + (line > 1 ? 1 : 0);
+    field.current?.focus();
+    field.current?.setSelectionRange(start + column - 1, start + column);
+  }
+
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        void open({ name, text });
+      }}
+    >
+      {problems.length > 0 && (
+        <div role="alert">
+          <p>
+            <b>{labels.cannotOpen(name)}</b>
+          </p>
+          <ul className="opening-problems">
+            {problems.map(({ line, column, message, remedy }) => (
+              <li key={`${line} ${column} ${message}`}>
+                <button type="button" className="link" onClick={() => selectPosition(line, column)}>
+                  {labels.position(line, column)}
+                </button>{' '}
+                <span lang="en">
+                  {message}; {remedy}
+                </span>
+              </li>
+            ))}
+          </ul>
+        </div>
+      )}
+      <label>
+        <span className="label">{labels.text}</span>
+        <textarea
+          ref={field}
+          data-first-focus=""
+          className="mono"
+          rows={problems.length > 0 ? 12 : 5}
+          spellCheck={false}
+          value={text}
+          onChange={(event) => setIncoming({ name, text: event.currentTarget.value })}
+        />
+      </label>
+      <p className="buttons">
+        <button type="submit" className="btn primary" disabled={text.trim() === ''}>
+          {labels.open}
+        </button>
+        {problems.length > 0 && isDocument(text) && (
+          <button
+            type="button"
+            className="btn"
+            onClick={() => {
+              changeView(store, { incoming: null, handed: { name, text } });
+              window.location.hash = BUILDER_PAGE.link;
+            }}
+          >
+            {labels.fixInEditor}
+          </button>
+        )}
+        <label className="btn file-button">
+          {labels.choose}
+          <input
+            type="file"
+            accept=".yaml,.yml,.json,.txt"
+            onChange={({ currentTarget }) => {
+              const file = currentTarget.files?.[0];
+              if (file !== undefined)
+                void file.text().then((result) => open({ name: file.name, text: result }));
+              // Reset the input so that the same file can be chosen again.
+              currentTarget.value = '';
+            }}
+          />
+        </label>
+      </p>
+    </form>
+  );
+}
+
+interface OpenDialogTexts {
+  readonly title: string;
+  readonly about: string;
+  readonly choose: string;
+  readonly text: string;
+  readonly open: string;
+  readonly fixInEditor: string;
+  readonly close: string;
+  /** `name` is the file's name, or '' for pasted text. */
+  readonly cannotOpen: (name: string) => string;
+  readonly position: (line: number, column: number) => string;
+}
+
+const en: OpenDialogTexts = {
+  title: 'Open a scenario',
+  about:
+    'Choose a file, drop one anywhere on the page, or paste a document or a link. It stays on this computer.',
+  choose: 'Choose a file…',
+  text: 'Document or link',
+  open: 'Open',
+  fixInEditor: 'Mend it in the editor',
+  close: 'Close',
+  cannotOpen: (name) =>
+    `${name === '' ? 'This' : name} cannot be opened yet. What you had open is still there.`,
+  position: (line, column) => `Line ${line}, column ${column}`,
+};
+
+const ko: OpenDialogTexts = {
+  title: '시나리오 열기',
+  about:
+    '파일을 고르거나, 페이지 아무 데나 끌어다 놓거나, 문서나 링크를 붙여 넣으세요. 이 컴퓨터 밖으로 나가지 않아요.',
+  choose: '파일 고르기…',
+  text: '문서 또는 링크',
+  open: '열기',
+  fixInEditor: '편집기에서 고치기',
+  close: '닫기',
+  cannotOpen: (name) =>
+    `${name === '' ? '이 내용은' : `${name} 파일은`} 아직 열 수 없어요. 보고 있던 것은 그대로 있어요.`,
+  position: (line, column) => `${line}행 ${column}열`,
+};
+
+export const openDialogTexts: Readonly<Record<Lang, OpenDialogTexts>> = { en, ko };
+
+/** The URL fragment that opens the text, or all of its problems. */
+type OpenResult =
+  | { readonly fragment: string }
+  | { readonly problems: readonly Omit<Problem, 'path'>[] };
+
+/** Parses a scenario document or a link. */
+async function parseInput(text: string): Promise<OpenResult> {
+  if (text.trim() === '')
+    return createProblem('there is nothing in it', 'choose a scenario, such as my.yaml');
+  if (text.includes('\0'))
+    return createProblem('this is no text', 'choose a scenario document in YAML, such as my.yaml');
+  if (!isDocument(text) && containsLink(text)) return parseLinkInput(text);
+  const parsed = parseScenario(text);
+  if ('problems' in parsed) return parsed;
+  return {
+    fragment: await formatLink({ route: { kind: 'custom', document: parsed.document }, view: {} }),
+  };
+}
+
+async function parseLinkInput(text: string): Promise<OpenResult> {
+  const { link, problems } = await parseLink(text);
+  if (link.route.kind !== 'unknown') return { fragment: `#${repairLink(text)}` };
+  return createProblem(problems[0]?.message ?? 'this link leads nowhere', 'copy the link again');
+}
+
+/** Checked first, because a document may contain links. */
+function isDocument(text: string): boolean {
+  return /^\s*["']?(?:apiVersion|kind|metadata)["']?\s*:|^\s*\{/m.test(text);
+}
+
+function createProblem(message: string, remedy: string): OpenResult {
+  return { problems: [{ line: 1, column: 1, message, remedy }] };
+}

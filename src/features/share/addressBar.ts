@@ -1,0 +1,408 @@
+import { lazyImport } from '../../hooks/lazyModule';
+import type { SeekTarget } from '../../player/types';
+import { ENGINE, formatLink, type Link, parseLink } from '../../protocols/link/link';
+import type { BranchSet } from '../../store/branches';
+import { getScenarioBranches } from '../../store/branches';
+import { getOpenPanelNames } from '../../store/panelSelectors';
+import type { FingerprintMismatch } from '../../store/place';
+import { reducePlayback } from '../../store/playback';
+import { formatSelection } from '../../store/selection';
+import { findRootWorkload } from '../../store/selectors';
+import type { AddressBar, OpenExtras } from '../../store/services/address';
+import type { Library } from '../../store/services/library';
+import type { ExpectedFingerprint, Session } from '../../store/services/session';
+import { type State, type Store, select } from '../../store/store';
+import { DIALOGS_CLOSED } from '../../store/view';
+import { getStepLabels } from '../lesson/trackSegments';
+import type { LiveRun } from './liveRun';
+import { formatPanelNames, type LinkResolution, resolveLink } from './resolveLink';
+
+/**
+ * Keeps the URL and the page in sync. Every hash change is opened. The URL is written shortly after
+ * the run is paused, and never during playback.
+ */
+
+/** The subset of `window` that is used. */
+interface BrowserWindow {
+  readonly location: { readonly href: string; hash: string };
+  readonly history: Pick<History, 'pushState' | 'replaceState'>;
+  addEventListener(type: 'hashchange', listener: () => void): void;
+  removeEventListener(type: 'hashchange', listener: () => void): void;
+}
+
+interface AddressBarDeps {
+  readonly bar: BrowserWindow;
+  readonly store: Store;
+  readonly session: Session;
+  readonly library: Library;
+}
+
+const WRITE_DEBOUNCE_MS = 400;
+/** Packing imports every action definition, which home and lessons do not need. */
+const loadPacking = lazyImport(() => import('../../scenario/packBranches'));
+
+export function createAddressBar({ bar, store, session, library }: AddressBarDeps): AddressBar {
+  let latestTicket = 0;
+  let lastHash = '';
+  let openPromise: Promise<void> = Promise.resolve();
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  /** The key of the moment that the URL already describes. */
+  let writtenKey: string | null = null;
+  /** Whether the next paused moment gets its own history entry. */
+  let shouldPush = false;
+  /** The connection to a live run's server. */
+  let live: LiveRun | null = null;
+
+  const isEmbed = () => store.getState().view.role === 'embed';
+
+  async function openCurrentHash(extras: OpenExtras = {}): Promise<void> {
+    const raw = bar.location.hash;
+    const ticket = ++latestTicket;
+    clearTimeout(timer);
+    shouldPush = false;
+    lastHash = raw;
+    const parsed = await parseLink(raw);
+    const resolution = await resolveLink(parsed, raw, library).catch(() => null);
+    if (ticket !== latestTicket) return;
+    if (resolution === null) {
+      const { place } = store.getState();
+      const notice = { kind: 'unfetched' } as const;
+      store.setState({
+        place: place.page === 'opening' ? { page: 'gallery', notice } : { ...place, notice },
+      });
+      return;
+    }
+    await applyResolution(resolution, extras);
+    if (ticket === latestTicket) writtenKey = getMomentKey(store.getState());
+  }
+
+  async function applyResolution(
+    { place, view, opening, ...rest }: LinkResolution,
+    { view: extraView, cameFrom }: OpenExtras,
+  ): Promise<void> {
+    live?.close();
+    live = rest.live ?? null;
+    const { run, branches } = store.getState();
+    const isSameRun =
+      opening !== null &&
+      getRunKey(opening.input, opening.forest) === getRunKey(run?.input, branches);
+    store.setState((state) => ({
+      place: place.page === 'stage' && cameFrom !== undefined ? { ...place, cameFrom } : place,
+      // Following a link closes all dialogs.
+      view: {
+        ...state.view,
+        ...view,
+        inspectorOpen: null,
+        networkOpen: null,
+        ...DIALOGS_CLOSED,
+        ...extraView,
+      },
+      ...(opening !== null &&
+        !isSameRun && { playback: reducePlayback(state.playback, { type: 'LOAD' }) }),
+    }));
+    if (opening === null) session.close();
+    else if (isSameRun) {
+      select(store, opening.selection);
+      if (opening.workload) store.setState({ workload: opening.workload });
+      session.step(opening.moment);
+      if (opening.beside !== (store.getState().beside?.name ?? null))
+        await session.compareWith(opening.beside);
+      await session.settled();
+    } else await session.open(opening);
+    if (live !== null) followLiveRun(live);
+    // Verification fails if the run is closed first, which needs no message.
+    if (opening?.proof != null)
+      await verifyFingerprint(opening.proof, opening.moment).catch(() => undefined);
+  }
+
+  /** Plays a live run as it progresses, until the user pauses. */
+  function followLiveRun(source: LiveRun): void {
+    source.follow(
+      (message) => session.follow(message.type === 'deed' ? [message.deed] : [], message.now),
+      () => live === source && session.pause(),
+    );
+    session.play();
+  }
+
+  /** Compares the link's fingerprint with the local replay, and shows a notice if they differ. */
+  async function verifyFingerprint(
+    { engine, ...claim }: ExpectedFingerprint,
+    moment: SeekTarget,
+  ): Promise<void> {
+    const { fingerprint, way } = claim;
+    const { run: shown, playback } = store.getState();
+    if (shown === null) return;
+    // A distant moment may still be computing, and the user may navigate elsewhere meanwhile.
+    if (playback.state === 'seeking') {
+      await session.settled();
+      if (!isAtMoment(store.getState(), moment)) return;
+    }
+    const { found, ok } = await session.query('proof', claim);
+    if (ok) return;
+    const { at } = store.getState().instant;
+    const departs = await session.query('departs', { way });
+    const { place } = store.getState();
+    if (place.page !== 'stage' || store.getState().run?.input !== shown.input) return;
+    // A damaged link already has a notice, which explains the difference.
+    if (place.notice !== null) return;
+    const notice: FingerprintMismatch = {
+      kind: 'mismatch',
+      engine,
+      localEngine: ENGINE,
+      at,
+      expected: fingerprint,
+      actual: found,
+      hasCheckpoints: way !== '',
+      divergence: departs,
+    };
+    store.setState({ place: { ...place, notice } });
+  }
+
+  /** Builds the link to the paused moment, with its fingerprint. */
+  async function buildFingerprintedLink(): Promise<Link> {
+    const state = store.getState();
+    // A link to a lesson step needs no fingerprint.
+    if (state.place.page !== 'stage' || state.run === null) return buildLink(state);
+    const [link, { fingerprint }, { way }] = await Promise.all([
+      buildLink(state),
+      session.query('fingerprint', {}),
+      session.query('way', {}),
+    ]);
+    return { ...link, view: { ...link.view, fingerprint, engine: ENGINE, ...(way && { way }) } };
+  }
+
+  async function writeHash(method: 'pushState' | 'replaceState'): Promise<void> {
+    clearTimeout(timer);
+    const state = store.getState();
+    const momentKey = getMomentKey(state);
+    if (momentKey === null || momentKey === writtenKey) return;
+    const [ticket, hashAtStart] = [latestTicket, bar.location.hash];
+    // The fingerprint query fails if the run is closed or crashes meanwhile.
+    const link = await buildFingerprintedLink().catch(() => null);
+    if (link === null) return;
+    const hash = await formatLink(withStepLabel(link, state));
+    if (getMomentKey(store.getState()) !== momentKey) return;
+    // Do not overwrite a link that was followed meanwhile.
+    if (ticket !== latestTicket || hashAtStart !== bar.location.hash) return;
+    writtenKey = momentKey;
+    lastHash = hash;
+    // An iframe shares its history with the host page, so never push there.
+    bar.history[isEmbed() ? 'replaceState' : method](null, '', hash);
+  }
+
+  function onChange(): void {
+    const momentKey = getMomentKey(store.getState());
+    if (momentKey === null || momentKey === writtenKey) return;
+    clearTimeout(timer);
+    if (shouldPush) {
+      shouldPush = false;
+      void writeHash('pushState');
+      return;
+    }
+    timer = setTimeout(() => void writeHash('replaceState'), WRITE_DEBOUNCE_MS);
+  }
+
+  return {
+    start() {
+      const onHash = () => {
+        if (bar.location.hash !== lastHash) openPromise = openCurrentHash();
+      };
+      bar.addEventListener('hashchange', onHash);
+      const unsubscribe = store.subscribe(onChange);
+      lastHash = '\0';
+      onHash();
+      return () => {
+        bar.removeEventListener('hashchange', onHash);
+        unsubscribe();
+        clearTimeout(timer);
+      };
+    },
+    async waitUntilOpened() {
+      // The hashchange event fires in a separate task.
+      if (bar.location.hash !== lastHash) await new Promise((resolve) => setTimeout(resolve, 0));
+      await openPromise;
+    },
+    open(hash, extras) {
+      bar.history.replaceState(null, '', hash);
+      openPromise = openCurrentHash(extras);
+      return openPromise;
+    },
+    async reseed(seed) {
+      const { route, view } = await buildLink(store.getState());
+      // Drop what is specific to this run: the moment and the bookmarks.
+      const { t: _t, k: _k, seed: _seed, bookmarks: _marks, bookmarkNames: _names, ...rest } = view;
+      const isDefault = store.getState().run?.input.scenario.seed === seed;
+      const hash = await formatLink({ route, view: isDefault ? rest : { ...rest, seed } });
+      if (isEmbed()) void this.open(hash, {});
+      else bar.location.hash = hash;
+    },
+    async getMomentLink() {
+      session.pause();
+      // Wait for pending changes to the run.
+      await waitUntilLoaded(store);
+      await session.settled();
+      return buildFingerprintedLink();
+    },
+    async toUrl(link) {
+      return `${store.getState().view.pageForAll || bar.location.href.replace(/[?#].*/s, '')}${await formatLink(withStepLabel(link, store.getState()))}`;
+    },
+    async retryOpen() {
+      await openCurrentHash();
+      const { place } = store.getState();
+      return place.page !== 'opening' && place.notice?.kind !== 'unfetched';
+    },
+    pushMoment() {
+      shouldPush = true;
+      onChange();
+    },
+    isUpToDate: () => writtenKey === (getMomentKey(store.getState()) ?? ''),
+    dismissNotice() {
+      const { place } = store.getState();
+      if (place.page !== 'opening') store.setState({ place: { ...place, notice: null } });
+    },
+  };
+}
+
+/** In a link to the current lesson, writes the step as the label that the page shows. */
+function withStepLabel(link: Link, { place, run }: State): Link {
+  const { step, ...view } = link.view;
+  const isCurrentRoute =
+    'route' in place && JSON.stringify(place.route) === JSON.stringify(link.route);
+  const number =
+    step && run && isCurrentRoute ? getStepLabels(run.input.scenario)[step - 1] : undefined;
+  return number === undefined ? link : { ...link, view: { ...view, number } };
+}
+
+/** In a run that differs, the link's time and event count may not both match. */
+function isAtMoment({ instant }: State, moment: SeekTarget): boolean {
+  if (typeof moment !== 'object') return false;
+  return (
+    ('at' in moment && moment.at === instant.at) ||
+    ('step' in moment && moment.step === instant.step)
+  );
+}
+
+function waitUntilLoaded(store: Store): Promise<void> {
+  return new Promise((resolve) => {
+    const check = () => {
+      if (store.getState().playback.state === 'loading') return;
+      unsubscribe();
+      resolve();
+    };
+    const unsubscribe = store.subscribe(check);
+    check();
+  });
+}
+
+/** Equal inputs come from the same parser, so their keys are in the same order. */
+function getRunKey(input: unknown, { list, current }: BranchSet): string | null {
+  return input === undefined ? null : JSON.stringify([input, list, current]);
+}
+
+/**
+ * Builds a link to the current state. Defaults are omitted, so an unchanged scenario has a short
+ * link.
+ */
+export async function buildLink(state: State): Promise<Link> {
+  const { place, run, instant, selection, view } = state;
+  const { bookmarks } = state.marks;
+  if (place.page === 'pending' || place.page === 'build')
+    return { route: { kind: place.page }, view: {} };
+  if (run === null || !('route' in place)) return { route: { kind: 'gallery' }, view: {} };
+  const { scenario, seed } = run.input;
+  const commonParams = {
+    ...(seed !== scenario.seed && { seed }),
+    ...(place.explicit.lang && { lang: view.lang }),
+    ...(place.explicit.theme && { theme: view.theme }),
+  };
+  if (place.page === 'lesson')
+    return {
+      route: place.route,
+      view: { ...commonParams, ...(place.step > 0 && { step: place.step + 1 }) },
+    };
+  const focus = formatSelection(selection);
+  const workload = getPinnedWorkload(state);
+  // At an event, the event count gives the exact position; between events only the time does.
+  const isAtEvent = instant.event?.at === instant.at;
+  return {
+    route: place.route,
+    view: {
+      t: instant.at,
+      ...(isAtEvent && { k: instant.step }),
+      ...commonParams,
+      ...(place.panels !== undefined || getOpenPanelNames(state) !== scenario.panels
+        ? { panels: formatPanelNames(getOpenPanelNames(state)) }
+        : {}),
+      ...(view.tab !== '' && { tab: view.tab }),
+      ...(view.request !== '' && { request: view.request }),
+      ...(view.option !== '' && { option: view.option }),
+      ...(workload !== '' && { workload }),
+      ...(focus !== null && { focus }),
+      ...((place.explicit.rate || view.rate !== scenario.rate) && { rate: view.rate }),
+      ...(view.free && { free: true as const }),
+      ...(await getBranchParams(state)),
+      ...(bookmarks.length > 0 && { bookmarks: bookmarks.map(({ at }) => at) }),
+      ...(bookmarks.some(({ label }) => label !== '') && {
+        bookmarkNames: bookmarks.map(({ label }) => label),
+      }),
+    },
+  };
+}
+
+/** Returns the workload that is drawn although something else is selected; '' if none. */
+function getPinnedWorkload(state: State): string {
+  const isImplied = findRootWorkload(state.instant.objects, formatSelection(state.selection) ?? '');
+  return !isImplied && getOpenPanelNames(state).includes('workload') ? state.workload : '';
+}
+
+/**
+ * Returns link parameters for the user's branches. The scenario's own branches and the default
+ * branch are omitted.
+ */
+async function getBranchParams({ run, branches, beside }: State): Promise<Partial<Link['view']>> {
+  const scenario = run?.input.scenario;
+  if (scenario === undefined) return {};
+  const scenarioBranches = new Map(
+    getScenarioBranches(scenario, 'en').map(({ name, actions }) => [name, actions]),
+  );
+  const userBranches = branches.list.filter(
+    ({ name, actions, parent }) => parent !== null && scenarioBranches.get(name) !== actions,
+  );
+  const packing = userBranches.length === 0 ? null : await loadPacking();
+  const actions = packing?.packBranches(userBranches, scenarioBranches.size);
+  const defaultBranch = scenarioBranches.size === 0 ? (userBranches.at(-1)?.name ?? 'A') : 'A';
+  const split = beside?.name ?? null;
+  return {
+    ...(actions !== undefined && { actions }),
+    ...((branches.current !== defaultBranch || (scenarioBranches.size > 0 && split === null)) && {
+      branch: branches.current,
+    }),
+    ...(split !== null && { beside: split }),
+  };
+}
+
+/** A key that changes whenever the URL should; null while the run is playing or loading. */
+export function getMomentKey(state: State): string | null {
+  const { place, run, instant, selection, view, playback, branches, beside, marks } = state;
+  if (place.page === 'lesson' && run !== null)
+    return JSON.stringify([place.step, run.input.seed, view.lang, view.theme]);
+  const isPaused = playback.state === 'paused' || playback.state === 'atEnd';
+  if (place.page !== 'stage' || run === null || !isPaused) return null;
+  const userBranches = branches.list.map(({ name, label, actions }) => [name, label, actions]);
+  return JSON.stringify([
+    [
+      instant.at,
+      instant.step,
+      formatSelection(selection),
+      view.rate,
+      view.lang,
+      view.theme,
+      view.free,
+      view.tab,
+      view.request,
+      view.option,
+      getPinnedWorkload(state),
+    ],
+    [branches.current, userBranches, beside?.name, marks.bookmarks, getOpenPanelNames(state)],
+  ]);
+}

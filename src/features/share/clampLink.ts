@@ -1,0 +1,82 @@
+import { formatRunTime } from '../../player/narration';
+import type { LinkViewState } from '../../protocols/link/link';
+import { getRunEnd } from '../../scenario/runEnd';
+import type { Scenario } from '../../scenario/types';
+import { type BranchSet, getCurrentBranch } from '../../store/branches';
+import type { LinkAdjustment } from '../../store/place';
+import { getStepLabels } from '../lesson/trackSegments';
+
+/**
+ * Adjusts link parameters that do not fit the run, because a link may be older than its scenario.
+ */
+
+interface ClampedLink {
+  readonly view: LinkViewState;
+  readonly clamps: readonly LinkAdjustment[];
+}
+
+/**
+ * Returns the nearest valid values and a list of the adjustments. `forest` holds the branches that
+ * the link opens with.
+ */
+export async function clampLinkView(
+  view: LinkViewState,
+  scenario: Scenario,
+  forest: BranchSet,
+): Promise<ClampedLink> {
+  const { t, step, number, focus, branch, beside, ...rest } = view;
+  const clamps: LinkAdjustment[] = [];
+  const addClamp = (part: LinkAdjustment['part'], asked: string, instead: string) =>
+    clamps.push({ part, requested: asked, used: instead });
+  const clamped: { -readonly [K in keyof LinkViewState]: LinkViewState[K] } = { ...rest };
+
+  if (t !== undefined) {
+    const end = getRunEnd(scenario, getCurrentBranch(forest).actions);
+    clamped.t = Math.min(t, end);
+    if (t > end) addClamp('t', formatRunTime(t), formatRunTime(end));
+  }
+  // The summary counts as one more step.
+  const length = scenario.lesson.length + (scenario.closing === null ? 0 : 1);
+  if (number !== undefined) {
+    const numbers = getStepLabels(scenario);
+    const baseLabel = String(Math.max(1, Number.parseInt(number, 10)));
+    const found = [number, baseLabel].find((label) => numbers.includes(label)) ?? numbers.at(-1);
+    if (found !== undefined) clamped.step = numbers.indexOf(found) + 1;
+    if (found !== number) addClamp('step', number, found ?? '');
+  } else if (step !== undefined && scenario.lesson.length > 0) {
+    clamped.step = Math.min(Math.max(step, 1), length);
+    if (clamped.step !== step) addClamp('step', String(step), String(clamped.step));
+  } else if (step !== undefined) addClamp('step', String(step), '');
+
+  if (focus !== undefined) {
+    if (await entityMayExist(focus, scenario, forest)) clamped.focus = focus;
+    else addClamp('f', focus.replace(/^\w+\//, ''), '');
+  }
+  const letters = forest.list.map(({ name }) => name);
+  if (branch !== undefined) {
+    if (letters.includes(branch)) clamped.branch = branch;
+    else addClamp('b', branch, letters[0] ?? 'A');
+  }
+  if (beside !== undefined) {
+    if (letters.includes(beside)) clamped.beside = beside;
+    else addClamp('d', beside, '');
+  }
+  return { view: clamped, clamps };
+}
+
+/** Only some kinds of entities are known before the run starts; any other name is accepted. */
+async function entityMayExist(
+  focus: string,
+  { cluster, timeline }: Scenario,
+  { list }: BranchSet,
+): Promise<boolean> {
+  const { listEntityIds, getStaticEntityKinds } = await import('../../sim/entityNames');
+  const [kind = '', name = ''] = focus.split('/');
+  const allActions = [...timeline, ...list.flatMap(({ actions }) => actions)].map(
+    ({ action }) => action,
+  );
+  return (
+    !getStaticEntityKinds().includes(kind) ||
+    listEntityIds(cluster, allActions).includes(`${kind}/${name}`)
+  );
+}

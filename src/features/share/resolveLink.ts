@@ -1,0 +1,328 @@
+import { lazyImport } from '../../hooks/lazyModule';
+import type { LinkProblem, LinkViewState, ParsedLink } from '../../protocols/link/link';
+import { findPanel, PANELS, type PanelName } from '../../scenario/panels';
+import type { Scenario } from '../../scenario/types';
+import type { UnpackedBranch } from '../../scenario/unpackBranches';
+import { findClosestMatch } from '../../sim/suggest';
+import { getCurrentBranch, getInitialBranchSet, ORIGINAL_BRANCH } from '../../store/branches';
+import { hasScenes } from '../../store/lessonSteps';
+import type {
+  AppLocation,
+  LinkAdjustment,
+  LinkNoticeData,
+  LinkNoticeProblem,
+  RunRoute,
+} from '../../store/place';
+import { parseSelection } from '../../store/selection';
+import type { CatalogEntry, Library } from '../../store/services/library';
+import type { OpenRunOptions } from '../../store/services/session';
+import type { View } from '../../store/view';
+import { clampLinkView } from './clampLink';
+import type { LiveRun } from './liveRun';
+
+/**
+ * Resolves a parsed link to the page and run to show. An invalid link still resolves to a page,
+ * with a notice.
+ */
+
+const loadScenarioReader = lazyImport(() => import('../../scenario/read'));
+const loadBranchReader = lazyImport(() => import('../../scenario/unpackBranches'));
+const loadLiveRun = lazyImport(() => import('./liveRun'));
+
+export interface LinkResolution {
+  readonly place: AppLocation;
+  readonly view: Partial<View>;
+  /** Null if there is no run to open. */
+  readonly opening: OpenRunOptions | null;
+  /** The connection to a live run; absent for a local run. */
+  readonly live?: LiveRun;
+}
+
+export async function resolveLink(
+  parsed: ParsedLink,
+  raw: string,
+  library: Library,
+): Promise<LinkResolution> {
+  const { route, view } = parsed.link;
+  const problems = parsed.problems.map(toNoticedProblem);
+  const notice = createBrokenNotice(problems, raw);
+  switch (route.kind) {
+    case 'gallery':
+      return resolveHome(notice, view);
+    case 'pending':
+      return { place: { page: 'pending', notice }, view: getRequestedView(view), opening: null };
+    case 'build': {
+      const text = route.isNewLesson ? '' : route.text;
+      const handed = text !== undefined && { handed: { name: '', text } };
+      return {
+        place: { page: 'build', notice },
+        view: { ...getRequestedView(view), ...handed },
+        opening: null,
+      };
+    }
+    case 'unknown':
+      return resolveHome(notice ?? createMissingNotice(route.path, await library.list()), view);
+    case 'live':
+      return resolveLive(route, view, problems, raw);
+    case 'custom':
+      return resolveCustom(route, view, problems, raw);
+    case 'scenario': {
+      const scenario = await library.find(route.id);
+      if (scenario === null)
+        return resolveHome(createMissingNotice(route.id, await library.list()), view);
+      return resolveRun(route, scenario, view, problems, raw);
+    }
+  }
+}
+
+async function resolveCustom(
+  route: Extract<RunRoute, { kind: 'custom' }>,
+  view: LinkViewState,
+  problems: readonly LinkNoticeProblem[],
+  raw: string,
+): Promise<LinkResolution> {
+  const { readDocument } = await loadScenarioReader();
+  const parsedDocument = readDocument(route.document);
+  if ('scenario' in parsedDocument)
+    return resolveRun(route, parsedDocument.scenario, view, problems, raw);
+  const documentProblems = parsedDocument.findings.map(
+    ({ message, remedy }): LinkNoticeProblem => ({
+      kind: 'invalid',
+      part: 'scenario',
+      detail: `${message}; ${remedy}`,
+    }),
+  );
+  return resolveHome(createBrokenNotice([...problems, ...documentProblems], raw), view);
+}
+
+/** Opens the run on the page's own server at its current time, and follows it. */
+async function resolveLive(
+  { token }: Extract<ParsedLink['link']['route'], { kind: 'live' }>,
+  view: LinkViewState,
+  problems: readonly LinkNoticeProblem[],
+  raw: string,
+): Promise<LinkResolution> {
+  const [{ connectToLiveRun }, { readDocument }] = await Promise.all([
+    loadLiveRun(),
+    loadScenarioReader(),
+  ]);
+  const source = await connectToLiveRun(token);
+  const { document, seed, deeds: actions, now } = source.initial;
+  const parsedDocument = readDocument(document);
+  if (!('scenario' in parsedDocument)) throw new Error('a server plays scenarios that can be read');
+  const route = { kind: 'live', token, document } as const;
+  const { place, ...resolved } = await resolveRun(
+    route,
+    parsedDocument.scenario,
+    { ...view, free: true },
+    problems,
+    raw,
+  );
+  const run = { ...ORIGINAL_BRANCH, actions };
+  return {
+    place,
+    view: resolved.view,
+    opening: resolved.opening && {
+      ...resolved.opening,
+      input: { scenario: parsedDocument.scenario, seed, actions, now },
+      forest: { list: [run], current: run.name },
+      beside: null,
+      moment: { at: Math.min(view.t ?? now, now) },
+    },
+    live: source,
+  };
+}
+
+async function resolveRun(
+  route: RunRoute,
+  scenario: Scenario,
+  requested: LinkViewState,
+  problems: readonly LinkNoticeProblem[],
+  raw: string,
+): Promise<LinkResolution> {
+  const { branches, findings } = await readBranches(requested.actions, scenario);
+  const initialForest = getInitialBranchSet(scenario, requested.lang ?? 'en', branches, undefined);
+  const { view, clamps } = await clampLinkView(requested, scenario, initialForest);
+  const forest = { ...initialForest, current: view.branch ?? initialForest.current };
+  const documentProblems = findings.map(
+    ({ message, remedy }): LinkNoticeProblem => ({
+      kind: 'invalid',
+      part: 'a',
+      detail: `${message}; ${remedy}`,
+    }),
+  );
+  const { panels, unknownNames } = parsePanelNames(view.panels ?? []);
+  const unknown = unknownNames.map(
+    (name): LinkNoticeProblem => ({
+      kind: 'invalid',
+      part: 'p',
+      detail: `there is no panel ${name}; write raft or net`,
+    }),
+  );
+  const explicit = {
+    lang: view.lang !== undefined,
+    theme: view.theme !== undefined,
+    rate: view.rate !== undefined,
+  };
+  const notice = createRunNotice([...problems, ...unknown, ...documentProblems], raw, clamps);
+  const isLesson = hasScenes(scenario) && !needsExplore(requested);
+  return {
+    place: isLesson
+      ? { page: 'lesson', route, explicit, step: (view.step ?? 1) - 1, notice }
+      : { page: 'stage', route, explicit, ...(panels.length > 0 && { panels }), notice },
+    view: {
+      ...getRequestedView(view),
+      rate: view.rate ?? scenario.rate,
+      free: view.free ?? false,
+      tab: view.tab ?? '',
+      request: view.request ?? '',
+      option: view.option ?? '',
+      setting: '',
+    },
+    opening: {
+      input: {
+        scenario,
+        seed: view.seed ?? scenario.seed,
+        actions: getCurrentBranch(forest).actions,
+      },
+      forest,
+      bookmarks: (view.bookmarks ?? []).map((at, i) => ({
+        at,
+        label: view.bookmarkNames?.[i] ?? '',
+      })),
+      beside:
+        view.beside ?? (scenario.branches.length > 0 && view.branch === undefined ? 'B' : null),
+      proof: getExpectedFingerprint(view),
+      moment: getInitialSeekTarget(view, scenario),
+      // A lesson starts with nothing selected, because a selection opens an explanation.
+      selection: parseSelection(view.focus ?? (isLesson || view.workload ? null : scenario.focus)),
+      workload: view.workload,
+    },
+  };
+}
+
+type Unpacked = {
+  readonly branches: readonly UnpackedBranch[];
+  readonly findings: readonly { readonly message: string; readonly remedy: string }[];
+};
+
+/**
+ * The action parser includes every action definition, so it is loaded only for links that have
+ * actions.
+ */
+async function readBranches(packed: unknown, scenario: Scenario): Promise<Unpacked> {
+  if (packed === undefined) return { branches: [], findings: [] };
+  const { unpackBranches } = await loadBranchReader();
+  return unpackBranches(packed, scenario);
+}
+
+/** Returns null if the link has no fingerprint. */
+function getExpectedFingerprint({
+  fingerprint,
+  engine,
+  way,
+  k,
+  t,
+}: LinkViewState): OpenRunOptions['proof'] {
+  return fingerprint === undefined
+    ? null
+    : { fingerprint, engine: engine ?? '', way: way ?? '', step: k, at: t };
+}
+
+/**
+ * `k` takes precedence over `t`, and `t` over the lesson step. Without any of them a lesson opens
+ * at its first step.
+ */
+export function getInitialSeekTarget(
+  { k, t, step }: LinkViewState,
+  { lesson }: Pick<Scenario, 'lesson'>,
+): OpenRunOptions['moment'] {
+  if (k !== undefined) return { step: k };
+  if (t !== undefined) return { at: t };
+  if (lesson.length === 0) return 'poster';
+  // The summary is at the instant of the last step.
+  return { lessonStep: Math.min((step ?? 1) - 1, lesson.length - 1) };
+}
+
+/**
+ * Whether the link has parameters that only Explore can show, such as a time, actions or panels.
+ */
+function needsExplore({
+  t,
+  k,
+  actions,
+  free,
+  panels,
+  tab,
+  branch,
+  beside,
+  bookmarks,
+}: LinkViewState): boolean {
+  return [t, k, actions, free, panels, tab, branch, beside, bookmarks].some(
+    (value) => value !== undefined,
+  );
+}
+
+function getRequestedView({ lang, theme }: LinkViewState): Partial<View> {
+  return { ...(lang !== undefined && { lang }), ...(theme !== undefined && { theme }) };
+}
+
+function resolveHome(notice: LinkNoticeData | null, view: LinkViewState): LinkResolution {
+  return { place: { page: 'gallery', notice }, view: getRequestedView(view), opening: null };
+}
+
+function createMissingNotice(id: string, entries: readonly CatalogEntry[]): LinkNoticeData {
+  const ids = entries.map((entry) => entry.id);
+  const near = findClosestMatch(id, ids);
+  const substringMatches = ids.filter(
+    (candidate) => candidate.includes(id) || id.includes(candidate),
+  );
+  return {
+    kind: 'missing',
+    id,
+    near: [...new Set([...(near === null ? [] : [near]), ...substringMatches])],
+  };
+}
+
+function createRunNotice(
+  problems: readonly LinkNoticeProblem[],
+  raw: string,
+  clamps: readonly LinkAdjustment[],
+): LinkNoticeData | null {
+  if (problems.length > 0) return { kind: 'broken', problems, raw, clamps };
+  return clamps.length > 0 ? { kind: 'adjusted', clamps } : null;
+}
+
+function createBrokenNotice(
+  problems: readonly LinkNoticeProblem[],
+  raw: string,
+): LinkNoticeData | null {
+  return problems.length === 0 ? null : { kind: 'broken', problems, raw };
+}
+
+function toNoticedProblem({ kind, part, message }: LinkProblem): LinkNoticeProblem {
+  return { kind, part, detail: message };
+}
+
+/** Links name panels by their short names (`p=raft,net`); full names are accepted too. */
+const PANELS_BY_LINK_NAME: ReadonlyMap<string, PanelName> = new Map(
+  PANELS.flatMap((panel) => [
+    [panel.name, panel.name],
+    [panel.linkName ?? panel.name, panel.name],
+  ]),
+);
+
+export function formatPanelNames(names: readonly PanelName[]): string[] {
+  return names.map((name) => findPanel(name)?.linkName ?? name);
+}
+
+/** Returns the named panels without duplicates, and the names that this version does not know. */
+function parsePanelNames(names: readonly string[]): {
+  readonly panels: readonly PanelName[];
+  readonly unknownNames: readonly string[];
+} {
+  return {
+    panels: [...new Set(names.flatMap((name) => PANELS_BY_LINK_NAME.get(name) ?? []))],
+    unknownNames: names.filter((name) => !PANELS_BY_LINK_NAME.has(name)),
+  };
+}

@@ -1,0 +1,66 @@
+/** Exports the current run as a scenario file. */
+
+import { lazyImport } from '../../hooks/lazyModule';
+import type { Lang } from '../../i18n/text';
+import { getRunEnd } from '../../scenario/runEnd';
+import type { RunInput } from '../../scenario/types';
+import { serializeDuration } from '../../sim/valueSchemas';
+import { BUILDER_PAGE } from '../../store/place';
+import type { Library } from '../../store/services/library';
+import { changeView, type Store } from '../../store/store';
+import { shareTexts } from './texts';
+
+const loadFileWriter = lazyImport(() => import('../../scenario/savedFile'));
+const loadYamlParser = lazyImport(() => import('../../scenario/yaml'));
+
+/** With `withChanges`, the current branch's actions are included. */
+export async function exportRunAsYaml(
+  store: Store,
+  library: Library,
+  withChanges: boolean,
+): Promise<string> {
+  const { place, run, view } = store.getState();
+  if (!('route' in place) || run === null) throw new Error('there is no run');
+  const { route } = place;
+  const source =
+    route.kind === 'scenario'
+      ? await library.text(route.id)
+      : await getOriginalSource(route.document as object, view.source);
+  if (source === null) throw new Error(`there is no scenario ${run.input.scenario.id}`);
+  return addRunToSource(source, { ...run.input, ...(!withChanges && { actions: [] }) }, view.lang);
+}
+
+/** `source` is the text or document that the run was created from. */
+export async function addRunToSource(
+  source: string | object,
+  { scenario, seed, actions }: RunInput,
+  lang: Lang,
+): Promise<string> {
+  const { serializeWithActions } = await loadFileWriter();
+  const comment = shareTexts[lang].comment(actions.length);
+  // Console commands may have extended the run.
+  const end = getRunEnd(scenario, actions);
+  const fields =
+    end > scenario.until ? { until: serializeDuration(Math.ceil(end / 1e6) * 1e6) } : {};
+  return serializeWithActions(source, { seed, actions, comment, fields });
+}
+
+/** Links drop comments, so prefer the original text if it is still available and equivalent. */
+async function getOriginalSource(document: object, text: string): Promise<string | object> {
+  if (text === '') return document;
+  const parsed = (await loadYamlParser()).parseScenario(text);
+  const isSame =
+    'document' in parsed && JSON.stringify(parsed.document) === JSON.stringify(document);
+  return isSame ? text : document;
+}
+
+/** Opens the exported scenario as a new draft in the builder. */
+export async function forkIntoBuilder(
+  store: Store,
+  library: Library,
+  withChanges: boolean,
+): Promise<void> {
+  const text = await exportRunAsYaml(store, library, withChanges);
+  changeView(store, { handed: { name: '', text } });
+  window.location.hash = BUILDER_PAGE.link;
+}

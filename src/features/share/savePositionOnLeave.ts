@@ -1,0 +1,45 @@
+import { formatLink } from '../../protocols/link/link';
+import type { AddressBar } from '../../store/services/address';
+import type { State, Store } from '../../store/store';
+import { buildLink } from './addressBar';
+import { LAST_POSITION_KEY, type LastPosition } from './restoreAfterReload';
+
+/**
+ * Saves the position when the page is left before the URL has caught up, so that Back returns to
+ * the same instant and branch even without the back/forward cache. There is no time to build a link
+ * then, so everything but the time is prepared in advance.
+ */
+export function savePositionOnLeave(store: Store, address: AddressBar): void {
+  let preparedLink = '';
+  let ticket = 0;
+  async function prepare(state: State): Promise<void> {
+    const ownTicket = ++ticket;
+    // A live run has no instant to return to.
+    const hasMoment = 'route' in state.place && state.place.route.kind !== 'live' && state.run;
+    const link = hasMoment ? await buildLink(state).then(formatLink, () => '') : '';
+    if (ownTicket === ticket) preparedLink = link.slice(1);
+  }
+  const getLinkInputs = ({ place, run, branches, beside, selection, marks, view }: State) => [
+    ...[place, run?.input, branches.current, branches.list, beside?.name],
+    ...[selection, marks.bookmarks, view],
+  ];
+  void prepare(store.getState());
+  store.subscribe((current, before) => {
+    const old = getLinkInputs(before);
+    if (getLinkInputs(current).some((part, i) => part !== old[i])) void prepare(current);
+  });
+  for (const type of ['pagehide', 'pageshow'])
+    window.addEventListener(type, () => {
+      const to = preparedLink
+        .replace(/&k=\d+/, '')
+        .replace(/([?&]t=)[^&]*/, `$1${(store.getState().instant.at / 1e6).toFixed(6)}s`);
+      const lastPosition: LastPosition = { hash: window.location.hash, to };
+      try {
+        if (type === 'pageshow' || to === '' || address.isUpToDate())
+          sessionStorage.removeItem(LAST_POSITION_KEY);
+        else sessionStorage.setItem(LAST_POSITION_KEY, JSON.stringify(lastPosition));
+      } catch {
+        // Without storage, the URL still has the last paused position.
+      }
+    });
+}

@@ -1,0 +1,140 @@
+import { useEffect, useState } from 'react';
+import { useOrrery } from '../../hooks/useOrrery';
+import type { Lang } from '../../i18n/text';
+import type { Link } from '../../protocols/link/link';
+import type { Theme } from '../../store/view';
+
+/**
+ * Builds links for sharing, to a moment or to the whole run, with the parts that the user chose to
+ * include.
+ */
+
+interface ShareOptions {
+  readonly what: 'moment' | 'run';
+  /** Whether to include actions, branches and bookmarks. */
+  readonly changes: boolean;
+  /** Null leaves it to the recipient's preference. */
+  readonly lang: Lang | null;
+  readonly theme: Theme | null;
+}
+
+/** The first argument is the complete link to the moment, with its fingerprint. */
+export function buildSharedLink(
+  { route, view }: Link,
+  { what, changes, lang, theme }: ShareOptions,
+): Link {
+  const {
+    step,
+    t,
+    k,
+    fingerprint,
+    engine,
+    way,
+    focus,
+    lang: _lang,
+    theme: _theme,
+    ...remaining
+  } = view;
+  const { request, option, ...rest } = remaining;
+  const { actions, branch, beside, bookmarks, ...base } = rest;
+  // Without the actions it is a different run, with other event numbers and fingerprints.
+  const isSameRun = changes || actions === undefined;
+  // The scenario's own branches exist without any actions by the user.
+  const withoutChanges = {
+    ...base,
+    ...(isSameRun && branch !== undefined && { branch }),
+    ...(isSameRun && beside !== undefined && { beside }),
+  };
+  const included = changes ? rest : withoutChanges;
+  const moment = {
+    ...(step !== undefined && { step }),
+    ...(t !== undefined && { t }),
+    ...(focus !== undefined && { focus }),
+    ...(option !== undefined && { option }),
+    ...(isSameRun && request !== undefined && { request }),
+    ...(isSameRun && k !== undefined && { k }),
+    ...(isSameRun && fingerprint !== undefined && { fingerprint }),
+    ...(isSameRun && engine !== undefined && { engine }),
+    ...(isSameRun && way !== undefined && { way }),
+  };
+  return {
+    route,
+    view: {
+      ...included,
+      ...(what === 'moment' && moment),
+      ...(lang !== null && { lang }),
+      ...(theme !== null && { theme }),
+    },
+  };
+}
+
+/**
+ * Points a link to an unchanged bundled lesson at its static page, so that chat apps show a
+ * preview; they never see the fragment. Other URLs, including `file:` URLs, are unchanged.
+ */
+export function toPreviewUrl(url: string): string {
+  return url.replace(
+    /^(https?:[^#]*\/)(?:index\.html)?#\/s\/([\w-]+)((?:[?&](?:n|step|lang|theme)=\w+)*)$/,
+    '$1s/$2/$3',
+  );
+}
+
+/** Whether the link has anything that unchecking "my changes" would remove. */
+export function hasChanges({ view }: Link): boolean {
+  return view.actions !== undefined || view.bookmarks !== undefined;
+}
+
+/** How well a link of a given length survives chat apps, email and browsers. */
+export type LinkReach = 'everywhere' | 'perhaps' | 'fileFirst' | 'fileOnly';
+
+export function getLinkReach(length: number): LinkReach {
+  if (length <= 2_000) return 'everywhere';
+  if (length <= 8_000) return 'perhaps';
+  return length <= 64_000 ? 'fileFirst' : 'fileOnly';
+}
+
+/** Whether the URL works only on this computer. */
+export function isLocalUrl(url: string): boolean {
+  return /^(?:file:|https?:\/\/(?:(?:[\w.-]+\.)?localhost|127(?:\.\d+){3}|0\.0\.0\.0|\[::1\])[:/])/.test(
+    url,
+  );
+}
+
+/** Denser codes do not scan from a projector. */
+export const MAX_QR_CHARS = 300;
+
+/**
+ * Returns the fingerprinted link to the current moment: null while it is being built, 'failed' if
+ * there is no run.
+ */
+export function useMomentLink(): Link | null | 'failed' {
+  const { address } = useOrrery();
+  const [link, setLink] = useState<Link | null | 'failed'>(null);
+  useEffect(() => {
+    let isCurrent = true;
+    address.getMomentLink().then(
+      (momentLink) => isCurrent && setLink(momentLink),
+      () => isCurrent && setLink('failed'),
+    );
+    return () => {
+      isCurrent = false;
+    };
+  }, [address]);
+  return link;
+}
+
+/**
+ * Returns a link's URL. It is '' at first, and keeps the previous value while a new one is built.
+ */
+export function useLinkUrl(link: Link): string {
+  const { address } = useOrrery();
+  const [url, setUrl] = useState('');
+  useEffect(() => {
+    let isCurrent = true;
+    void address.toUrl(link).then((text) => isCurrent && setUrl(text));
+    return () => {
+      isCurrent = false;
+    };
+  }, [address, link]);
+  return url;
+}

@@ -1,0 +1,345 @@
+import { useContext, useEffect } from 'react';
+import { OrreryContext } from './useOrrery';
+
+/**
+ * Keyboard shortcuts. The `?` dialog is generated from these tables, so the two cannot disagree.
+ */
+
+export type Command =
+  | 'playPause'
+  | 'stepBack'
+  | 'stepForward'
+  | 'rawBack'
+  | 'rawForward'
+  | 'lessonBack'
+  | 'lessonForward'
+  | 'start'
+  | 'end'
+  | 'slower'
+  | 'faster'
+  | 'inspector'
+  | 'table'
+  | 'motion'
+  | 'compress'
+  | 'panel1'
+  | 'panel2'
+  | 'maximize'
+  | 'cause'
+  | 'effect'
+  | 'why'
+  | 'undo'
+  | 'redo'
+  | 'bookmark'
+  | 'marks'
+  | 'split'
+  | 'cutMode'
+  | 'propose'
+  | 'console'
+  | 'palette'
+  | 'share'
+  | 'present'
+  | 'qr'
+  | 'depth'
+  | 'black'
+  | 'speaker'
+  | 'class'
+  | 'escape'
+  | 'help';
+
+/** Commands on the lesson page. `answer3` picks the third option. */
+export type LessonCommand =
+  | 'next'
+  | 'back'
+  | 'again'
+  | 'toggle'
+  | `answer${number}`
+  | 'unfold'
+  | 'table'
+  | 'language'
+  | 'explore'
+  | 'black';
+
+/** The fields of a keyboard event that are used. */
+export interface KeyPress {
+  readonly key: string;
+  /** The physical key, which identifies the letter while the keyboard produces Hangul. */
+  readonly code?: string;
+  readonly altKey: boolean;
+  readonly shiftKey: boolean;
+  readonly ctrlKey: boolean;
+  readonly metaKey: boolean;
+}
+
+/** Keys into the table of shortcut descriptions. */
+export type KeyDescriptionId =
+  | 'playPause'
+  | 'step'
+  | 'raw'
+  | 'lesson'
+  | 'ends'
+  | 'rate'
+  | 'inspector'
+  | 'table'
+  | 'motion'
+  | 'compress'
+  | 'panel'
+  | 'cause'
+  | 'why'
+  | 'undo'
+  | 'split'
+  | 'bookmark'
+  | 'marks'
+  | 'cut'
+  | 'propose'
+  | 'console'
+  | 'maximize'
+  | 'palette'
+  | 'share'
+  | 'present'
+  | 'qr'
+  | 'depth'
+  | 'escape'
+  | 'help'
+  | 'next'
+  | 'back'
+  | 'again'
+  | 'answer'
+  | 'card'
+  | 'unfold'
+  | 'language'
+  | 'speaker'
+  | 'class'
+  | 'black';
+
+export interface KeyRow<C extends string = Command> {
+  readonly text: KeyDescriptionId;
+  /** As printed on the keys. */
+  readonly caps: readonly string[];
+  /** Keys are in the format of `formatKeyPress`. */
+  readonly presses: Readonly<Record<string, C>>;
+}
+
+export const KEY_ROWS: readonly KeyRow[] = [
+  { text: 'playPause', caps: ['Space', 'K'], presses: { ' ': 'playPause', k: 'playPause' } },
+  {
+    text: 'step',
+    caps: ['←', '→'],
+    presses: { arrowleft: 'stepBack', arrowright: 'stepForward' },
+  },
+  {
+    text: 'raw',
+    caps: ['Alt ←', 'Alt →'],
+    presses: { 'alt+arrowleft': 'rawBack', 'alt+arrowright': 'rawForward' },
+  },
+  {
+    text: 'lesson',
+    caps: ['Shift ←', 'Shift →', 'PageUp', 'PageDown'],
+    presses: {
+      'shift+arrowleft': 'lessonBack',
+      'shift+arrowright': 'lessonForward',
+      pageup: 'lessonBack',
+      pagedown: 'lessonForward',
+    },
+  },
+  { text: 'ends', caps: ['Home', 'End'], presses: { home: 'start', end: 'end' } },
+  { text: 'rate', caps: ['<', '>'], presses: { '<': 'slower', '>': 'faster' } },
+  {
+    text: 'cause',
+    caps: ['[', ']'],
+    presses: { '[': 'cause', ']': 'effect' },
+  },
+  { text: 'why', caps: ['Y'], presses: { y: 'why' } },
+  {
+    text: 'undo',
+    caps: ['Ctrl Z', 'Ctrl Shift Z'],
+    presses: {
+      'ctrl+z': 'undo',
+      'ctrl+shift+z': 'redo',
+      'ctrl+y': 'redo',
+    },
+  },
+  { text: 'split', caps: ['D'], presses: { d: 'split' } },
+  { text: 'bookmark', caps: ['B'], presses: { b: 'bookmark' } },
+  { text: 'marks', caps: ['Shift B'], presses: { 'shift+b': 'marks' } },
+  { text: 'cut', caps: ['X'], presses: { x: 'cutMode' } },
+  { text: 'propose', caps: ['C'], presses: { c: 'propose' } },
+  { text: 'console', caps: ['`'], presses: { '`': 'console' } },
+  {
+    text: 'panel',
+    caps: ['1', '2'],
+    presses: { '1': 'panel1', '2': 'panel2' },
+  },
+  { text: 'maximize', caps: ['Z'], presses: { z: 'maximize' } },
+  { text: 'inspector', caps: ['I'], presses: { i: 'inspector' } },
+  { text: 'table', caps: ['T'], presses: { t: 'table' } },
+  { text: 'motion', caps: ['M'], presses: { m: 'motion' } },
+  { text: 'compress', caps: ['G'], presses: { g: 'compress' } },
+  {
+    text: 'palette',
+    caps: ['/', 'Ctrl K'],
+    presses: { '/': 'palette', 'ctrl+k': 'palette' },
+  },
+  { text: 'share', caps: ['L'], presses: { l: 'share' } },
+  { text: 'present', caps: ['P'], presses: { p: 'present' } },
+  { text: 'qr', caps: ['Q'], presses: { q: 'qr' } },
+  { text: 'depth', caps: ['E'], presses: { e: 'depth' } },
+  { text: 'black', caps: ['.'], presses: { '.': 'black' } },
+  { text: 'speaker', caps: ['S'], presses: { s: 'speaker' } },
+  { text: 'class', caps: ['Shift S'], presses: { 'shift+s': 'class' } },
+  { text: 'escape', caps: ['Esc'], presses: { escape: 'escape' } },
+  { text: 'help', caps: ['?'], presses: { '?': 'help' } },
+];
+
+/** The lesson page's shortcuts, including those that a clicker sends: the Page keys, `.` and B. */
+export const LESSON_KEY_ROWS: readonly KeyRow<LessonCommand>[] = [
+  { text: 'next', caps: ['→', 'PageDown'], presses: { arrowright: 'next', pagedown: 'next' } },
+  { text: 'back', caps: ['←', 'PageUp'], presses: { arrowleft: 'back', pageup: 'back' } },
+  { text: 'again', caps: ['R'], presses: { r: 'again' } },
+  { text: 'playPause', caps: ['Space'], presses: { ' ': 'toggle' } },
+  {
+    text: 'answer',
+    caps: ['1', '…', '9'],
+    presses: Object.fromEntries(
+      [1, 2, 3, 4, 5, 6, 7, 8, 9].map((digit) => [digit, `answer${digit}`] as const),
+    ),
+  },
+  // Handled by the browser.
+  { text: 'card', caps: ['Tab', 'Enter'], presses: {} },
+  { text: 'unfold', caps: ['V'], presses: { v: 'unfold' } },
+  { text: 'table', caps: ['T'], presses: { t: 'table' } },
+  { text: 'language', caps: ['L'], presses: { l: 'language' } },
+  { text: 'depth', caps: ['E'], presses: { e: 'explore' } },
+  { text: 'black', caps: ['.', 'B'], presses: { '.': 'black', b: 'black' } },
+];
+
+/** Commands that work on every page. */
+const GLOBAL_COMMANDS: ReadonlySet<Command> = new Set([
+  'help',
+  'palette',
+  'motion',
+  'speaker',
+  'class',
+  'present',
+  'qr',
+  'escape',
+]);
+
+export const GLOBAL_KEY_ROWS: readonly KeyRow[] = KEY_ROWS.filter(({ presses }) =>
+  Object.values(presses).some((command) => GLOBAL_COMMANDS.has(command)),
+);
+
+const COMMANDS_BY_KEY = indexByKey(KEY_ROWS);
+const LESSON_COMMANDS_BY_KEY = indexByKey(LESSON_KEY_ROWS);
+
+function indexByKey<C extends string>(rows: readonly KeyRow<C>[]): ReadonlyMap<string, C> {
+  return new Map(rows.flatMap(({ presses }) => Object.entries(presses)));
+}
+
+/** Returns the command for a key press, or null. */
+export type CommandFinder<C> = (keystroke: KeyPress, allowsCharacters?: boolean) => C | null;
+
+export const findCommand: CommandFinder<Command> = (keystroke, allowsCharacters) =>
+  lookUpCommand(COMMANDS_BY_KEY, keystroke, allowsCharacters);
+
+export const findLessonCommand: CommandFinder<LessonCommand> = (keystroke, allowsCharacters) =>
+  lookUpCommand(LESSON_COMMANDS_BY_KEY, keystroke, allowsCharacters);
+
+/** For pages other than Explore. */
+export const findGlobalCommand: CommandFinder<Command> = (keystroke, allowsCharacters) => {
+  const command = findCommand(keystroke, allowsCharacters);
+  return command !== null && GLOBAL_COMMANDS.has(command) ? command : null;
+};
+
+/**
+ * Without `allowsCharacters`, printable keys are ignored (WCAG 2.1.4), except Space and Ctrl
+ * combinations.
+ */
+function lookUpCommand<C>(
+  bindings: ReadonlyMap<string, C>,
+  keystroke: KeyPress,
+  allowsCharacters = true,
+): C | null {
+  // An event's fields are on its prototype, so it cannot be spread.
+  const { altKey, shiftKey, ctrlKey, metaKey } = keystroke;
+  const press = { key: toLatinKey(keystroke), altKey, shiftKey, ctrlKey, metaKey };
+  const isCharacter = press.key.length === 1 && press.key !== ' ';
+  if (isCharacter && !allowsCharacters && !press.ctrlKey && !press.metaKey) return null;
+  const name = formatKeyPress(press);
+  // A capital letter acts as the lowercase one, unless Shift has its own binding.
+  const command = bindings.get(name) ?? bindings.get(name.replace(/^shift\+(?=.$)/, ''));
+  return command ?? null;
+}
+
+/** With Korean input on, the K key produces ㅏ but still counts as K. */
+function toLatinKey({ key, code = '' }: KeyPress): string {
+  const isHangul = /^[ㄱ-ㅣ]$/.test(key) || key === 'Process';
+  return isHangul && code.startsWith('Key') ? code.slice(3).toLowerCase() : key;
+}
+
+/** Cmd counts as Ctrl. Shift is omitted for symbols such as `?`, which already include it. */
+function formatKeyPress({ key, altKey, shiftKey, ctrlKey, metaKey }: KeyPress): string {
+  const isSymbol = key.length === 1 && key.toLowerCase() === key.toUpperCase();
+  const ctrl = ctrlKey || metaKey ? 'ctrl+' : '';
+  return `${ctrl}${altKey ? 'alt+' : ''}${shiftKey && !isSymbol ? 'shift+' : ''}${key.toLowerCase()}`;
+}
+
+/**
+ * Whether the focused element handles the key itself: a field takes all keys, a button those that
+ * press it, and a slider or radio group the arrows.
+ */
+export function isHandledByElement(target: FocusedElement | null, press: KeyPress): boolean {
+  if (target === null) return false;
+  // An open dialog keeps all keys, including Escape. One that has just closed holds the focus until
+  // the next frame, but takes no keys.
+  if (target.closest('dialog') !== null) return target.closest('dialog:not([open])') === null;
+  if (target.closest('input, textarea, select, [contenteditable="true"], [data-code]') !== null) {
+    // Checkboxes, sliders and radio buttons take only Space and the arrows.
+    if (target.closest('[type="checkbox"], [type="range"], [type="radio"]') !== null)
+      return press.key === ' ' || press.key.startsWith('Arrow');
+    // A select keeps the focus after a choice. `:is` tolerates browsers that do not support
+    // `:open`.
+    if (target.closest('select') !== null && target.closest(':is(select:open)') === null)
+      return !SELECT_PASSTHROUGH_KEYS.includes(toLatinKey(press).toLowerCase());
+    return press.key !== 'Escape';
+  }
+  const pressesButton = press.key === ' ' || press.key === 'Enter';
+  return pressesButton && target.closest('button, a, summary, [role="button"]') !== null;
+}
+
+/**
+ * Keys that a closed select passes on: a clicker's, and those that change the view. Other letters
+ * still select options.
+ */
+const SELECT_PASSTHROUGH_KEYS = ['pageup', 'pagedown', 'e', 'z', 'escape'];
+
+/** Only `closest` is needed, so tests work without a DOM. */
+interface FocusedElement {
+  closest(selectors: string): unknown;
+}
+
+/**
+ * Listens for shortcuts on the window. Keys that were already handled are ignored, unless
+ * `priority` is 'first'.
+ */
+export function useKeyboard<C>(
+  find: CommandFinder<C>,
+  run: (command: C) => void,
+  allowsCharacters: boolean,
+  priority: 'first' | 'last' = 'last',
+): void {
+  const box = useContext(OrreryContext)?.box;
+  useEffect(() => {
+    function onKey(event: KeyboardEvent): void {
+      if (event.defaultPrevented || event.isComposing) return;
+      const target = event.target instanceof Element ? event.target : null;
+      if (isHandledByElement(target, event) || (box && !box.current?.contains(target))) return;
+      // While the console is loading, typed letters are meant for it and are not shortcuts.
+      const command = find(event, allowsCharacters && !document.getElementById('console-comes'));
+      if (command === null) return;
+      event.preventDefault();
+      run(command);
+    }
+    window.addEventListener('keydown', onKey, priority === 'first');
+    return () => window.removeEventListener('keydown', onKey, priority === 'first');
+  }, [find, run, allowsCharacters, priority, box]);
+}

@@ -1,0 +1,53 @@
+/** The React contexts and hooks that give components access to the store and the session. */
+
+import { createContext, type RefObject, useContext, useRef } from 'react';
+import { useStore } from 'zustand';
+import { getRenderSlot, type RenderSlot } from '../store/renderThrottle';
+import type { AddressBar } from '../store/services/address';
+import type { Library } from '../store/services/library';
+import type { Session } from '../store/services/session';
+import type { State, Store } from '../store/store';
+
+/** The services available to every component: the store, the session and the bundled scenarios. */
+
+export interface Orrery {
+  readonly store: Store;
+  readonly session: Session;
+  readonly library: Library;
+  readonly address: AddressBar;
+  /**
+   * The container element, when embedded in another page. Only key presses inside it are handled.
+   */
+  readonly box?: RefObject<HTMLElement | null>;
+}
+
+export const OrreryContext = createContext<Orrery | null>(null);
+
+export function useOrrery(): Orrery {
+  const orrery = useContext(OrreryContext);
+  if (orrery === null) throw new Error('OrreryContext is provided by App');
+  return orrery;
+}
+
+/**
+ * The render slot in which descendants update while drawings are updated in rotation. Null means
+ * that they always update.
+ */
+export const RenderSlotContext = createContext<RenderSlot | null>(null);
+
+/**
+ * Rerenders only when the selected value changes. During other render slots it returns the previous
+ * value.
+ */
+export function useOrreryState<T>(selector: (state: State) => T): T {
+  const ownSlot = useContext(RenderSlotContext);
+  const lastSelected = useRef<{ readonly value: T } | null>(null);
+  return useStore(useOrrery().store, (state) => {
+    const activeSlot = ownSlot === null ? null : getRenderSlot(state);
+    if (activeSlot !== null && activeSlot !== ownSlot && lastSelected.current !== null)
+      return lastSelected.current.value;
+    const value = selector(state);
+    if (ownSlot !== null) lastSelected.current = { value };
+    return value;
+  });
+}

@@ -1,0 +1,83 @@
+import type { LayoutVariant, ObjectSource, Size } from '../scenario/panel';
+import type { Bilingual } from '../scenario/types';
+import type { FlightView } from '../sim/network/types';
+import type { ViewObject } from '../sim/viewObject';
+
+/** Props that Explore passes to every panel. Panels read everything else from the store. */
+export interface PanelProps {
+  /** The view objects of the panel's branch, and the time in virtual microseconds. */
+  readonly instant: { readonly objects: ViewObjects; readonly at: number };
+  /** The available size. On a phone, the page grows as tall as needed. */
+  readonly size: Size;
+  readonly variant: LayoutVariant;
+  /** Whether the panel shows the active branch or the read-only comparison branch. */
+  readonly side: BranchSide;
+  /** Two branches share the panel area. */
+  readonly isHalf: boolean;
+  /** Entities that differ in the other branch; marked with ≠. */
+  readonly differing: ReadonlySet<string>;
+}
+
+export type NumbersTableBuilder = (
+  picture: Pick<FigureProps, 'instant' | 'show' | 'lang'>,
+) => NumbersTable;
+
+/** A small table. The first cell of each row is its header. */
+export interface NumbersTable {
+  readonly caption: string;
+  readonly columns: readonly string[];
+  readonly rows: readonly (readonly string[])[];
+}
+
+/**
+ * Props that a lesson passes to its figure. Every element that can be clicked or asked about has
+ * `data-entity`, and every layer has `data-layer`.
+ */
+export interface FigureProps {
+  /** The current view objects, with messages at their on-screen positions. */
+  readonly instant: PanelProps['instant'];
+  /** The full figure area in CSS pixels. The background extends to its edges. */
+  readonly size: Size;
+  /**
+   * The area for the drawing, constant throughout the lesson. The rest is reserved for questions
+   * and cards.
+   */
+  readonly bounds: Size & { readonly x: number; readonly y: number };
+  readonly variant: LayoutVariant;
+  readonly show: ReadonlySet<string>;
+  /** The union of the layers of all steps. If absent, it is the same as `show`. */
+  readonly allLayers?: ReadonlySet<string>;
+  /**
+   * An animation from `instant`, with the layers `shown` there, to these objects. `progress` runs
+   * from 0 to 1.
+   */
+  readonly transition?: {
+    readonly shown: ReadonlySet<string>;
+    readonly objects: ViewObjects;
+    readonly share: number;
+    /**
+     * The virtual times at the start and end of the animation; `instant.at` runs from one to the
+     * other.
+     */
+    readonly between?: readonly number[];
+  } | null;
+  /** Messages that arrived during this step. Each leaves a mark until the step ends. */
+  readonly arrivedMessages: readonly FlightView[];
+  readonly lang: 'en' | 'ko';
+  /** The lesson's titles for entities that have no name of their own, by entity id. */
+  readonly titles: Readonly<Record<string, Bilingual>>;
+  /**
+   * The entity or layer that the open question is anchored to, or ''. On a phone, space for a
+   * marker is left there.
+   */
+  readonly questionAnchor: string;
+  /** Disables motion: messages are drawn as full arrows, and changes are outlined. */
+  readonly reducedMotion: boolean;
+  readonly selection: string | null;
+  readonly onSelect: (id: string | null) => void;
+}
+
+export type BranchSide = 'own' | 'other';
+interface ViewObjects extends ObjectSource {
+  get(key: string): ViewObject | undefined;
+}

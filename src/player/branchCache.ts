@@ -1,0 +1,132 @@
+/** Caches the histories of a scenario's branches. */
+
+import { getRunEnd } from '../scenario/runEnd';
+import type { RunInput, Scenario, UserAction } from '../scenario/types';
+import { getLateJoinersKey } from '../sim/cluster';
+import type { ComponentModules, QueryContext } from '../sim/contract';
+import type { Micros } from '../sim/kernel/types';
+import { getBranchPointTime } from './branchPoint';
+import { History } from './history';
+import { DEFAULT_RUN_LIMITS, type RunLimits } from './runLimits';
+
+/** Four branches, plus four that undo may bring back. */
+const MAX_CACHED_RUNS = 8;
+/** Above this many events in total, only the four latest runs are kept. */
+const MAX_CACHED_EVENTS = 1_000_000;
+
+/** How far a branch of a live run is simulated past the live time. */
+const LIVE_BRANCH_DURATION_US = 60_000_000;
+
+/**
+ * All branches of one scenario and seed. A branch is identified by its actions, and shared prefixes
+ * are computed once.
+ */
+export class BranchCache {
+  /** Least recently used first. */
+  private entries: { readonly key: string; readonly history: History }[] = [];
+  /** The live run that is being followed, or null. */
+  private readonly liveRun: History | null;
+  private readonly scenarioKey: string;
+
+  constructor(
+    private readonly scenario: Scenario,
+    private readonly seed: number,
+    private readonly modules: ComponentModules,
+    private readonly bounds: RunLimits = DEFAULT_RUN_LIMITS,
+    /** The live run's actions and current time. */
+    live: Required<Pick<RunInput, 'actions' | 'now'>> | null = null,
+  ) {
+    this.scenarioKey = getScenarioKey(scenario, seed);
+    this.liveRun =
+      live === null ? null : new History({ scenario, seed, ...live }, modules, null, bounds);
+  }
+
+  /** Whether an input is a branch of this scenario and seed. */
+  matchesScenario({ scenario, seed }: RunInput): boolean {
+    return getScenarioKey(scenario, seed) === this.scenarioKey;
+  }
+
+  /** Extends the live run. */
+  follow(newActions: readonly UserAction[], now: Micros): History | null {
+    this.liveRun?.follow(newActions, now);
+    return this.liveRun;
+  }
+
+  /** The complete run of a branch. */
+  getComplete(actions: readonly UserAction[]): History {
+    const history = this.getOrCreate(actions);
+    history.complete();
+    return history;
+  }
+
+  /** Returns the run of a recently viewed branch, or null. */
+  findCached(actions: readonly UserAction[]): History | null {
+    const key = JSON.stringify(actions);
+    if (key === JSON.stringify(this.liveRun?.input.actions)) return this.liveRun;
+    return this.entries.find((entry) => entry.key === key)?.history ?? null;
+  }
+
+  /** Returns a branch's run, which may be only partly computed. */
+  getOrCreate(actions: readonly UserAction[]): History {
+    const key = JSON.stringify(actions);
+    if (this.liveRun !== null && this.findCached(actions) === this.liveRun) return this.liveRun;
+    const cached = this.entries.find((entry) => entry.key === key);
+    const history = cached?.history ?? this.fork(actions);
+    this.entries = [...this.entries.filter((entry) => entry !== cached), { key, history }].slice(
+      -MAX_CACHED_RUNS,
+    );
+    const events = this.entries.reduce((sum, entry) => sum + entry.history.length, 0);
+    if (events > MAX_CACHED_EVENTS) this.entries = this.entries.slice(-MAX_CACHED_RUNS / 2);
+    return history;
+  }
+
+  /** A branch of a live run continues on its own for a limited time. */
+  private get branchScenario(): Scenario {
+    const { scenario, liveRun } = this;
+    return liveRun === null
+      ? scenario
+      : { ...scenario, until: liveRun.computedUntil + LIVE_BRANCH_DURATION_US };
+  }
+
+  private fork(actions: readonly UserAction[]): History {
+    const input: RunInput = { scenario: this.branchScenario, seed: this.seed, actions };
+    const initialWorldKey = this.getInitialWorldKey(actions);
+    let best: { readonly history: History; readonly at: number } | null = null;
+    for (const history of [
+      ...this.entries.map((entry) => entry.history),
+      this.liveRun ?? [],
+    ].flat()) {
+      if (this.getInitialWorldKey(history.input.actions) !== initialWorldKey) continue;
+      const branchPoint = getBranchPointTime(history.input, input) ?? Number.POSITIVE_INFINITY;
+      // The instant at which a run failed is incomplete.
+      const knownUntil = history.computedUntil + (history.failure === null ? 1 : 0);
+      const at = Math.min(branchPoint, knownUntil, getRunEnd(input.scenario, actions) + 1);
+      if (at > (best?.at ?? 1)) best = { history, at };
+    }
+    return best === null
+      ? new History(input, this.modules, null, this.bounds)
+      : best.history.fork(input, best.at);
+  }
+
+  /** Branches can share a prefix only if they start with the same entities. */
+  private getInitialWorldKey(actions: readonly UserAction[]): string {
+    const { timeline, cluster } = this.scenario;
+    const allActions = [...timeline, ...actions].map(({ action }) => action);
+    return getLateJoinersKey(cluster, this.modules, allActions);
+  }
+}
+
+function getScenarioKey(scenario: Scenario, seed: number): string {
+  return `${seed} ${JSON.stringify(scenario)}`;
+}
+
+/** The cursor position at the time of a query, with access to the other branches. */
+export interface PlayerQueryContext extends QueryContext {
+  readonly history: History;
+  readonly branchOf: BranchLookup;
+  /** Returns the run for a list of actions. */
+  readonly branch: (actions: readonly UserAction[]) => History;
+}
+
+/** Returns the run of a preset branch by letter; null means the active branch. */
+export type BranchLookup = (letter: string | undefined) => History | null;

@@ -1,0 +1,238 @@
+/** Paged storage of a run's events and checkpoints. */
+
+import type { ClusterWorld } from '../sim/contract';
+import type { Micros, SimEvent } from '../sim/kernel/types';
+import { estimateEventBytes } from './runLimits';
+
+export const EVENTS_PER_PAGE = 1_000;
+/**
+ * Events between two checkpoints. A checkpoint costs only a reference, and a seek replays at most
+ * this many events.
+ */
+const CHECKPOINT_INTERVAL = 50;
+/**
+ * Number of pages that keep their starting world when evicted. No page is more than a 16th of the
+ * run from one.
+ */
+const MAX_ANCHORS = 32;
+/** Pages on each side of the cursor that are never evicted. */
+const PINNED_PAGES = 10;
+/**
+ * Single events from evicted pages are cached, because views request the same few old events for
+ * every frame.
+ */
+const MAX_CACHED_EVENTS = 500;
+
+interface PageContents {
+  readonly events: SimEvent[];
+  /** Checkpoints, ascending; the first is the world before the page. */
+  readonly worlds: ClusterWorld[];
+  /** The world after the page's last event. */
+  end: ClusterWorld;
+}
+
+interface Page {
+  /** Time of the page's first event. */
+  readonly from: Micros;
+  /** The world before the page; null if it must be replayed from an earlier page. */
+  anchor: ClusterWorld | null;
+  /** Null if the page was evicted. */
+  contents: PageContents | null;
+  /** The page's memory while it is loaded. */
+  bytes: number;
+  usedAt: number;
+}
+
+/** Replays from a world up to an event count. */
+type Replay = (
+  from: ClusterWorld,
+  step: number,
+  onEvent: (event: SimEvent, world: ClusterWorld) => void,
+) => void;
+
+/**
+ * A run's events, and enough checkpoints to reach every instant again. An evicted page is
+ * recomputed when it is read, so eviction costs time but changes no result.
+ */
+export class EventPages {
+  length = 0;
+  /** The estimated memory of all events if none were evicted. */
+  bytes = 0;
+  /** The step being viewed. */
+  cursor = 0;
+  maxBytes = Number.POSITIVE_INFINITY;
+  private pages: Page[] = [];
+  private accessCount = 0;
+  private readonly eventCache = new Map<number, SimEvent>();
+
+  constructor(
+    private readonly start: ClusterWorld,
+    /** The sampling interval of a high-volume run; otherwise null. */
+    private readonly sampleInterval: Micros | null,
+    private readonly replay: Replay,
+  ) {}
+
+  /** Takes over another run's pages for the shared prefix that ends at `end`. */
+  inherit(other: EventPages, end: ClusterWorld): void {
+    const fullPages = Math.floor(end.step / EVENTS_PER_PAGE);
+    const rest = end.step % EVENTS_PER_PAGE;
+    const partialPage = rest === 0 ? null : other.loadPage(fullPages);
+    this.pages = other.pages
+      .slice(0, Math.ceil(end.step / EVENTS_PER_PAGE))
+      .map((page) => ({ ...page }));
+    const last = this.pages[fullPages];
+    if (partialPage !== null && last !== undefined) {
+      const events = partialPage.events.slice(0, rest);
+      const worlds = partialPage.worlds.filter(({ step }) => step <= end.step);
+      last.contents = { events, worlds, end };
+      last.bytes = events.reduce((sum, event) => sum + estimateEventBytes(event), 0);
+    }
+    this.length = end.step;
+    this.bytes = this.pages.reduce((sum, { bytes }) => sum + bytes, 0);
+    this.accessCount = other.accessCount;
+    this.maxBytes = other.maxBytes;
+    this.cursor = end.step;
+  }
+
+  /** Stores an event with the worlds before and after it. */
+  append(event: SimEvent, before: ClusterWorld, after: ClusterWorld): void {
+    if (this.length % EVENTS_PER_PAGE === 0) {
+      const { at: from } = event;
+      this.pages.push({
+        from,
+        anchor: before,
+        contents: createEmptyPage(before),
+        bytes: 0,
+        usedAt: 0,
+      });
+    }
+    const pageIndex = this.pages.length - 1;
+    const bytes = estimateEventBytes(event);
+    this.write(this.loadPage(pageIndex), event, after);
+    this.getPage(pageIndex).bytes += bytes;
+    this.bytes += bytes;
+    this.length += 1;
+  }
+
+  /** Whether an event is available without recomputing it. */
+  isInMemory(id: number): boolean {
+    return this.pages[Math.floor(id / EVENTS_PER_PAGE)]?.contents !== null;
+  }
+
+  event(id: number): SimEvent | undefined {
+    if (!(id >= 0 && id < this.length)) return undefined;
+    const isLoaded = this.isInMemory(id);
+    const event =
+      (isLoaded ? null : this.eventCache.get(id)) ??
+      this.loadPage(Math.floor(id / EVENTS_PER_PAGE)).events[id % EVENTS_PER_PAGE];
+    if (isLoaded || event === undefined) return event;
+    if (this.eventCache.size >= MAX_CACHED_EVENTS) this.eventCache.clear();
+    this.eventCache.set(id, event);
+    return event;
+  }
+
+  /** Ensures that the page with this event is loaded. */
+  loadPageWith(id: number): void {
+    this.loadPage(Math.floor(id / EVENTS_PER_PAGE));
+  }
+
+  /** Returns the latest checkpoint at or before `step`. */
+  getCheckpointBefore(step: number): ClusterWorld {
+    if (step <= 0) return this.start;
+    const { worlds } = this.loadPage(Math.floor(step / EVENTS_PER_PAGE));
+    return worlds.findLast((world) => world.step <= step) ?? this.start;
+  }
+
+  /** Number of events at or before `at`. */
+  stepAt(at: Micros): number {
+    const pageIndex = countWhile(this.pages, ({ from }) => from <= at) - 1;
+    if (pageIndex < 0) return 0;
+    return (
+      pageIndex * EVENTS_PER_PAGE +
+      countWhile(this.loadPage(pageIndex).events, (event) => event.at <= at)
+    );
+  }
+
+  /**
+   * Evicts the least recently used pages until the rest fit. Pages near the cursor and the end are
+   * kept.
+   */
+  evict(): void {
+    if (this.bytes <= this.maxBytes) return;
+    const { pages } = this;
+    const stride = 2 ** Math.ceil(Math.log2(Math.max(1, pages.length / MAX_ANCHORS)));
+    const evictable = pages.filter((page, pageIndex) => {
+      if (pageIndex % stride !== 0) page.anchor = null;
+      const isNear =
+        Math.abs(pageIndex - this.cursor / EVENTS_PER_PAGE) <= PINNED_PAGES ||
+        pageIndex >= pages.length - PINNED_PAGES;
+      return page.contents !== null && !isNear;
+    });
+    let bytes = 0;
+    for (const page of evictable.sort((a, b) => b.usedAt - a.usedAt)) {
+      bytes += page.bytes;
+      if (bytes > this.maxBytes) page.contents = null;
+    }
+  }
+
+  private getPage(pageIndex: number): Page {
+    const page = this.pages[pageIndex];
+    if (page === undefined) throw new RangeError(`the run has no page ${pageIndex}`);
+    return page;
+  }
+
+  private loadPage(pageIndex: number): PageContents {
+    const page = this.getPage(pageIndex);
+    this.accessCount += 1;
+    page.usedAt = this.accessCount;
+    if (page.contents !== null) return page.contents;
+    // The first page is always an anchor.
+    const start = page.anchor ?? this.loadPage(pageIndex - 1).end;
+    const contents = createEmptyPage(start);
+    this.replay(start, start.step + EVENTS_PER_PAGE, (event, world) =>
+      this.write(contents, event, world),
+    );
+    this.evict();
+    page.contents = contents;
+    return contents;
+  }
+
+  /**
+   * A high-volume run has many entities and large checkpoints, so it keeps one per sample, where
+   * most seeks end.
+   */
+  private write(contents: PageContents, event: SimEvent, after: ClusterWorld): void {
+    const { worlds, end: before } = contents;
+    const since = after.step - (worlds.at(-1)?.step ?? 0);
+    const { sampleInterval } = this;
+    if (sampleInterval === null) {
+      if (since >= CHECKPOINT_INTERVAL) worlds.push(after);
+    } else if (
+      since > 1 &&
+      Math.ceil(before.at / sampleInterval) < Math.ceil(after.at / sampleInterval)
+    ) {
+      // An event exactly at a sample's instant belongs to that sample.
+      worlds.push(before);
+    }
+    contents.events.push(event);
+    contents.end = after;
+  }
+}
+
+function createEmptyPage(start: ClusterWorld): PageContents {
+  return { events: [], worlds: [start], end: start };
+}
+
+/**
+ * Counts the leading items that satisfy a predicate, by binary search. No later item may satisfy
+ * it.
+ */
+function countWhile<T>(list: readonly T[], predicate: (item: T) => boolean): number {
+  let [low, high] = [0, list.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (predicate(list[middle] as T)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}

@@ -1,0 +1,409 @@
+/** The player that runs the simulation in the caller's thread. */
+
+import type { RunInput, UserAction } from '../scenario/types';
+import type { ClusterWorld } from '../sim/contract';
+import { observeWorld } from '../sim/observer';
+import { loadComponents } from '../sim/registry';
+import type { ViewObject } from '../sim/viewObject';
+import { BranchCache, type PlayerQueryContext } from './branchCache';
+import type { EventPacer } from './eventPacer';
+import type { HeadStart } from './headStart';
+import { ReadInterruptedError } from './history';
+import type { LazyQueryName } from './lazyQueries';
+import { PENDING_STEP } from './lessonResolver';
+import { nextTask } from './nextTask';
+import { BreakpointScanner, type Cursor, OpenRun } from './openRun';
+import { diffViews } from './patch';
+import type { RunLimits } from './runLimits';
+import type {
+  CursorMove,
+  Frame,
+  OpenOptions,
+  OpenResult,
+  PacedAdvance,
+  Player,
+  PlayerListener,
+  Queries,
+  QueryName,
+} from './types';
+import { toEventView } from './viewEvent';
+
+/** Frequent queries that are handled here. All others are loaded lazily. */
+type CoreQueryName = Exclude<QueryName, LazyQueryName>;
+type CoreQueryHandlers = {
+  [Q in CoreQueryName]: (
+    request: Queries[Q]['ask'],
+  ) => Queries[Q]['answer'] | Promise<Queries[Q]['answer']>;
+};
+
+/** Queries that need the complete run. */
+const WHOLE_RUN_QUERIES: ReadonlySet<QueryName> = new Set<QueryName>([
+  'answer',
+  'departs',
+  'lesson',
+  'missed',
+  'timeline',
+  'trace',
+  'traceHash',
+  'whatIf',
+  'tried',
+]);
+
+/**
+ * A run that completes within this time is opened whole, so that its timeline does not visibly grow
+ * for a few frames.
+ */
+const COMPLETE_RUN_BUDGET_MS = 40;
+/** If reaching the target takes longer than this, the run opens at its start. */
+const MAX_OPEN_WAIT_MS = 250;
+/**
+ * After an action, the old frame stays longer: an empty cluster at time 0 would look like the
+ * action's result.
+ */
+const MAX_BRANCH_WAIT_MS = 5_000;
+const PROGRESS_INTERVAL_MS = 100;
+
+let lazyQueries: typeof import('./lazyQueries') | undefined;
+
+/** The reference player: everything runs in the caller's thread. */
+export class InProcessPlayer implements Player {
+  private runs: BranchCache | null = null;
+  private run: OpenRun | null = null;
+  private cursor: Cursor = { at: 0, step: 0 };
+  private visibleObjects: ReadonlyMap<string, ViewObject> = new Map();
+  private world: ClusterWorld | null = null;
+  private listener: PlayerListener | null = null;
+  /** The active event-by-event playback; null after a seek. */
+  private pacer: EventPacer | null = null;
+  /** Counts opened runs, so that work for a run stops when the next one opens. */
+  private openCount = 0;
+
+  constructor(private readonly bounds?: RunLimits) {}
+
+  /**
+   * Runs an input to its end and puts the cursor at the start. For callers that show nothing in the
+   * meantime.
+   */
+  async load(input: RunInput): Promise<Frame> {
+    const run = await this.startRun(input, {
+      at: 'start',
+      branch: 'A',
+      otherBranches: {},
+      breaks: [],
+    });
+    while (!run.isComplete) run.computeSlice();
+    return this.buildFrame(run.resolveTarget('start', this.cursor), true);
+  }
+
+  /** Computes as much of a run as the first two steps of its lesson need. */
+  async computeHeadStart(input: RunInput): Promise<HeadStart> {
+    const run = await this.startRun(input, {
+      at: 'start',
+      branch: 'A',
+      otherBranches: {},
+      breaks: [],
+    });
+    const hasScenes = input.scenario.figure !== null;
+    // Without a figure, Next plays the run itself, so only the first step is needed.
+    const first = hasScenes ? [0, 1] : [0];
+    while (!first.every((step) => run.hasStep(step))) run.computeSlice();
+    const frame = this.buildFrame(run.resolveTarget({ lessonStep: 0 }, this.cursor), true);
+    // How much further the run was computed depends on the machine, so it is omitted.
+    return {
+      frame: { ...frame, end: { ...frame.end, step: frame.step } },
+      steps: run.view.lesson.steps.map((step, i) => (first.includes(i) ? step : PENDING_STEP)),
+      scenes: hasScenes
+        ? await Promise.all(first.map((step) => this.query('scene', { step })))
+        : [],
+    };
+  }
+
+  /**
+   * Computes a run until another one is opened. If that is the same run, the computed part is
+   * reused.
+   */
+  async precompute(input: RunInput): Promise<void> {
+    const run = await this.startRun(input, {
+      at: 'start',
+      branch: 'A',
+      otherBranches: {},
+      breaks: [],
+    });
+    while (run === this.run && !run.isComplete) {
+      run.computeSlice();
+      await nextTask();
+    }
+  }
+
+  async open(input: RunInput, options: OpenOptions, listener: PlayerListener): Promise<OpenResult> {
+    const isBranch = this.listener !== null && this.runs?.matchesScenario(input) === true;
+    const run = await this.startRun(input, options);
+    this.listener = listener;
+    const since = performance.now();
+    const wait = isBranch ? MAX_BRANCH_WAIT_MS : MAX_OPEN_WAIT_MS;
+    const timeout = options.waitForTarget ? Number.POSITIVE_INFINITY : wait;
+    let target = run.resolveTarget(options.at, this.cursor);
+    while (!run.isComplete) {
+      if (performance.now() - since > (target === null ? timeout : COMPLETE_RUN_BUDGET_MS)) break;
+      run.computeSlice();
+      target ??= run.resolveTarget(options.at, this.cursor);
+      await nextTask();
+      this.assertCurrent(run);
+    }
+    const frame = this.buildFrame(target ?? run.resolveTarget('start', this.cursor), true);
+    if (!run.isComplete) void this.computeInBackground(run, listener);
+    return { frame, run: run.view, isEarly: target === null };
+  }
+
+  async seek(to: CursorMove, within = Number.POSITIVE_INFINITY): Promise<Frame> {
+    const run = this.requireRun();
+    if (typeof to === 'object' && 'watch' in to) return this.advancePaced(run, to);
+    this.pacer = null;
+    const target = run.resolveTarget(to, this.cursor) ?? run.frontier;
+    return this.buildFrame(
+      target.at <= within ? target : run.resolveTarget({ at: within }, target),
+      false,
+    );
+  }
+
+  async query<Q extends QueryName>(
+    name: Q,
+    request: Queries[Q]['ask'],
+  ): Promise<Queries[Q]['answer']> {
+    const run = this.requireRun();
+    if (name === 'diverge') await this.waitForDivergence(run, request as Queries['diverge']['ask']);
+    if (WHOLE_RUN_QUERIES.has(name)) {
+      await run.completed;
+      this.assertCurrent(run);
+    }
+    if (name === 'scene') {
+      const { step } = request as Queries['scene']['ask'];
+      while (!run.hasScene(step)) {
+        await nextTask();
+        this.assertCurrent(run);
+      }
+    }
+    const coreHandler = this.coreHandlers[name as CoreQueryName] as
+      | ((request: Queries[Q]['ask']) => Queries[Q]['answer'])
+      | undefined;
+    if (coreHandler !== undefined) return coreHandler(request);
+    const context = this.getQueryContext();
+    lazyQueries ??= await import('./lazyQueries');
+    for (;;) {
+      try {
+        // Every query without a core handler is a lazy one.
+        return (await lazyQueries.runLazyQuery(
+          context,
+          name as LazyQueryName,
+          request,
+        )) as Queries[Q]['answer'];
+      } catch (error) {
+        if (!(error instanceof ReadInterruptedError)) throw error;
+      }
+      await nextTask();
+      this.assertCurrent(run);
+    }
+  }
+
+  async follow(newActions: readonly UserAction[], now: number): Promise<void> {
+    const history = this.runs?.follow(newActions, now) ?? null;
+    const { run, listener } = this;
+    if (history === null || run === null || listener === null) return;
+    const isIdle = run.isComplete;
+    run.resume(history);
+    if (isIdle) void this.computeInBackground(run, listener);
+  }
+
+  close(): void {
+    this.run?.abandon();
+    this.run = null;
+    this.runs = null;
+    this.openCount += 1;
+    this.visibleObjects = new Map();
+  }
+
+  /**
+   * Waits until two branches visibly differ, which later events cannot change, rather than for the
+   * end of a long run.
+   */
+  private async waitForDivergence(run: OpenRun, request: Queries['diverge']['ask']): Promise<void> {
+    lazyQueries ??= await import('./lazyQueries');
+    for (let due = 0; !run.isComplete; await nextTask()) {
+      this.assertCurrent(run);
+      if (run.history.length < due) continue;
+      // Each check reads the run from its start, so the interval doubles.
+      due = 2 * run.history.length;
+      const divergence = (await lazyQueries.runLazyQuery(
+        this.getQueryContext(),
+        'diverge',
+        request,
+      )) as Queries['diverge']['answer'];
+      if (divergence?.here?.visible && divergence.there?.visible) break;
+    }
+    this.assertCurrent(run);
+  }
+
+  /** Plays event by event. At `until`, messages return to their true positions. */
+  private async advancePaced(run: OpenRun, { watch, until }: PacedAdvance): Promise<Frame> {
+    const { EventPacer } = await import('./eventPacer');
+    this.assertCurrent(run);
+    this.pacer ??= new EventPacer(run.history, this.cursor);
+    const { pacer } = this;
+    pacer.advance(watch);
+    const { cursor } = pacer;
+    if (cursor.at < until)
+      return this.buildFrame(cursor, false, (objects) => pacer.positionMessages(objects));
+    this.pacer = null;
+    return this.buildFrame(run.resolveTarget({ at: until }, this.cursor), false);
+  }
+
+  private async startRun(input: RunInput, options: OpenOptions): Promise<OpenRun> {
+    this.openCount += 1;
+    const ticket = this.openCount;
+    const modules = await loadComponents(input.scenario.cluster, [input, options.otherBranches]);
+    if (ticket !== this.openCount) throw new SupersededError();
+    // Branches of one scenario share their prefix, so they are kept together.
+    if (this.runs?.matchesScenario(input) !== true)
+      this.runs = new BranchCache(
+        input.scenario,
+        input.seed,
+        modules,
+        this.bounds,
+        getLiveState(input, options),
+      );
+    this.run?.abandon();
+    this.run = new OpenRun(this.runs, input, options);
+    this.cursor = { at: 0, step: 0 };
+    this.world = null;
+    this.pacer = null;
+    return this.run;
+  }
+
+  /** Computes the rest of the run in slices, so that queries are handled in between. */
+  private async computeInBackground(run: OpenRun, { onProgress }: PlayerListener): Promise<void> {
+    const since = performance.now();
+    let due = since + PROGRESS_INTERVAL_MS;
+    while (!run.isComplete) {
+      await nextTask();
+      if (run !== this.run) return;
+      run.computeSlice();
+      const from = performance.now();
+      if (from < due && !run.isComplete) continue;
+      onProgress(run.view);
+      // Reporting and drawing get slower as the run grows, so report less often to keep them from
+      // dominating.
+      due = from + Math.max(PROGRESS_INTERVAL_MS, (from - since) / 4);
+    }
+  }
+
+  private requireRun(): OpenRun {
+    if (this.run === null) throw new Error('open a run first');
+    return this.run;
+  }
+
+  private assertCurrent(run: OpenRun): void {
+    if (run !== this.run) throw new SupersededError();
+  }
+
+  private buildFrame(
+    cursor: Cursor | null,
+    isComplete: boolean,
+    move: (objects: Map<string, ViewObject>) => void = () => {},
+  ): Frame {
+    const run = this.requireRun();
+    const { history, failure } = run;
+    this.cursor = cursor ?? this.cursor;
+    const { at, step } = this.cursor;
+    // When a run is opened, the caller gets this view in the result instead.
+    if (history.setCursor(step) && !isComplete) this.listener?.onProgress(run.view);
+    this.world = history.worldAt(step);
+    const before = isComplete ? new Map<string, ViewObject>() : this.visibleObjects;
+    const objects = observeWorld(this.world, at, (id) => history.event(id), history.runContext);
+    move(objects);
+    this.visibleObjects = objects;
+    const event = history.event(step - 1);
+    return {
+      at,
+      step,
+      end: { at: history.endAt, step: history.length },
+      changed: diffViews(before, this.visibleObjects),
+      complete: isComplete,
+      event: event === undefined ? null : toEventView(event),
+      failure,
+    };
+  }
+
+  private getQueryContext(): PlayerQueryContext {
+    const run = this.requireRun();
+    const { history } = run;
+    return {
+      history,
+      world: this.world ?? history.worldAt(this.cursor.step),
+      at: this.cursor.at,
+      step: this.cursor.step,
+      branchOf: run.branchOf,
+      branch: (actions) => run.branch(actions),
+    };
+  }
+
+  private readonly coreHandlers: CoreQueryHandlers = {
+    timeline: ({ actions }) => this.requireRun().branch(actions).timeline,
+    view: ({ actions, at }) => {
+      const history = this.requireRun().branch(actions);
+      const step = history.stepAt(at);
+      const objects = observeWorld(
+        history.worldAt(step),
+        at,
+        (id) => history.event(id),
+        history.runContext,
+      );
+      const event = history.event(step - 1);
+      return { at, step, event: event ? toEventView(event) : null, objects: [...objects] };
+    },
+    before: ({ entity }) => {
+      const { history } = this.requireRun();
+      const step = Math.max(0, this.cursor.step - 1);
+      const world = history.worldAt(step);
+      const previousObjects = observeWorld(
+        world,
+        history.getTimeAtStep(step),
+        (id) => history.event(id),
+        history.runContext,
+      );
+      return previousObjects.get(entity) ?? null;
+    },
+    lesson: () => this.requireRun().view.lesson,
+    breaks: async ({ specs, isSet }) => {
+      const run = this.requireRun();
+      const hits = new BreakpointScanner(specs);
+      if (isSet) run.breakpoints = hits;
+      while (!hits.scan(run.history)) {
+        await nextTask();
+        this.assertCurrent(run);
+      }
+      return [...hits.hits];
+    },
+    event: ({ id }) => {
+      const { history } = this.requireRun();
+      const event = history.event(id);
+      if (event === undefined) return null;
+      const causes = event.causes.flatMap((cause) => history.event(cause) ?? []).map(toEventView);
+      return { event: toEventView(event), causes, body: event.body, notes: event.notes };
+    },
+  };
+}
+
+/**
+ * Returns the actions and current time of a live run's main branch, or null if the run is not live.
+ */
+function getLiveState({ now, actions }: RunInput, { branch, otherBranches }: OpenOptions) {
+  if (now === undefined) return null;
+  return { now, actions: branch === 'A' ? actions : (otherBranches.A ?? []) };
+}
+
+/** Another run was opened before this one could respond. */
+class SupersededError extends Error {
+  constructor() {
+    super('another run was opened');
+  }
+}

@@ -1,0 +1,376 @@
+import type {
+  ChartTransitionView,
+  ChartView,
+  EventView,
+  QueryContext,
+  QueryHandlers,
+  StatechartActor,
+} from '../sim/contract';
+import { createRunIndex } from '../sim/eventIndex';
+import { createExplanation, getShortName } from '../sim/explanation';
+import { getEntityKind } from '../sim/hosts';
+import { assert } from '../sim/kernel/assert';
+import type { DroppedBody } from '../sim/kernel/effects';
+import { canonicalJson } from '../sim/kernel/json';
+import type { ScriptBody } from '../sim/kernel/script';
+import { createLineHasher } from '../sim/kernel/sha256';
+import type { Body, SimEvent } from '../sim/kernel/types';
+import { type AnyExplanation, loadQueryHandlersForCluster, type QueryMap } from '../sim/registry';
+import type { PlayerQueryContext } from './branchCache';
+import { getBranchPointTime } from './branchPoint';
+import { buildCausalChain } from './causality';
+import { checkProof, computeFingerprint } from './fingerprint';
+import type { History } from './history';
+import { resolveAnswer } from './lessonResolver';
+import { nextTask } from './nextTask';
+import { buildScene, createFigureViewBuilder } from './scene';
+import type { ComparisonTarget, DeliveryExplanation, Queries } from './types';
+import { toEventView } from './viewEvent';
+import { encodeWay, findDeparture } from './way';
+
+/**
+ * Queries that are needed only on closer inspection: causes, explanations, statecharts, answers and
+ * hashes. Loaded with the first such query, so that a first visit does not wait for them.
+ */
+
+type PlayerQueryName =
+  | 'answer'
+  | 'chain'
+  | 'chart'
+  | 'completions'
+  | 'departs'
+  | 'diverge'
+  | 'doubts'
+  | 'ending'
+  | 'explain'
+  | 'fingerprint'
+  | 'missed'
+  | 'notes'
+  | 'proof'
+  | 'scene'
+  | 'scenery'
+  | 'snapshot'
+  | 'trace'
+  | 'traceHash'
+  | 'transcript'
+  | 'way'
+  | 'whatIf'
+  | 'tried';
+export type LazyQueryName = PlayerQueryName | keyof QueryMap;
+
+export async function runLazyQuery(
+  context: PlayerQueryContext,
+  name: LazyQueryName,
+  request: Queries[LazyQueryName]['ask'],
+): Promise<unknown> {
+  const components = await loadHandlersForQuery(context, name);
+  const playerHandler = playerQueryHandlers[name as PlayerQueryName] as
+    | ((context: PlayerQueryContext, request: unknown, components: ComponentHandlers) => unknown)
+    | undefined;
+  if (playerHandler !== undefined) return playerHandler(context, request, components);
+  const componentHandler = components
+    .map(({ queries }) => queries[name])
+    .find((handlers) => handlers !== undefined);
+  assert(
+    componentHandler !== undefined,
+    `${name} is a question that the player or a component answers`,
+  );
+  // The casts are safe: `Queries` ties the request type to the name.
+  return componentHandler(
+    resolveQueryContext(context, request as ComparisonTarget),
+    request as never,
+  );
+}
+
+type ComponentHandlers = readonly QueryHandlers[];
+
+/**
+ * These may need any component's handlers: a consistency lab, for example, contains etcd members.
+ */
+const CROSS_COMPONENT_QUERIES: readonly LazyQueryName[] = ['chain', 'chart', 'explain', 'snapshot'];
+
+/** Loads only the run's own components, unless another one may be needed. */
+async function loadHandlersForQuery(
+  { history }: PlayerQueryContext,
+  name: LazyQueryName,
+): Promise<ComponentHandlers> {
+  // Requested on every pause, and needs no component.
+  if (name === 'fingerprint' || name === 'proof') return [];
+  if (CROSS_COMPONENT_QUERIES.includes(name)) return loadQueryHandlersForCluster();
+  const clusterHandlers = await loadQueryHandlersForCluster(history.input.scenario.cluster);
+  return name in playerQueryHandlers || clusterHandlers.some(({ queries }) => name in queries)
+    ? clusterHandlers
+    : loadQueryHandlersForCluster();
+}
+
+/** Resolves the branch and time that a query is about. */
+function resolveQueryContext(
+  context: PlayerQueryContext,
+  { beside }: ComparisonTarget,
+): QueryContext {
+  if (beside === undefined) return context;
+  const { actions, at } = beside;
+  const history = context.branch(actions);
+  const step = history.stepAt(at);
+  return { history, world: history.worldAt(step), at, step };
+}
+
+const TRACE_CHUNK_CHARS = 1_000_000;
+
+const playerQueryHandlers: {
+  readonly [Q in PlayerQueryName]: (
+    context: PlayerQueryContext,
+    request: Queries[Q]['ask'],
+    components: ComponentHandlers,
+  ) => Queries[Q]['answer'] | Promise<Queries[Q]['answer']>;
+} = {
+  answer: ({ history, branchOf }, { step }) =>
+    resolveAnswer(history, branchOf, history.input.scenario.lesson, step),
+  chain(context, { selection }, components) {
+    const event =
+      parseEventSelection(selection) ??
+      findFirstResult(components, (handlers) => handlers.findEvent?.(context, selection));
+    return event === null ? null : buildCausalChain(context.history, event);
+  },
+  chart(context, { entity }, components) {
+    const actor = findFirstResult(components, (handlers) => handlers.actor?.(context, entity));
+    return actor === null ? null : toChartView(actor);
+  },
+  completions: async ({ world }, request) =>
+    (await import('./completion')).getCompletions(world, request),
+  doubts: async ({ history, branchOf }) =>
+    (await import('./lessonWarnings')).findLessonWarnings(history, branchOf),
+  ending: async (context, request) =>
+    (await import('./transcript')).findCommandEnd(context, request),
+  transcript: async (context, request) =>
+    (await import('./transcript')).buildTranscript(context, request),
+  departs: ({ history }, { way }) => findDeparture(history, way),
+  diverge: ({ history, branch }, { actions }) => findDivergence(history, branch(actions)),
+  explain(context, { selection }, components) {
+    const id = parseEventSelection(selection);
+    // The explanation type is derived from the component registry.
+    if (id === null)
+      return findFirstResult(components, (handlers) =>
+        handlers.explain?.(context, selection),
+      ) as AnyExplanation | null;
+    const event = context.history.event(id);
+    return event === undefined ? null : explainEvent(context.history, event, components);
+  },
+  missed({ history, branch }) {
+    const getWaitingEntries = (run: History) => run.worldAt(run.length).script.waiting;
+    const [here, there] = [getWaitingEntries(history), getWaitingEntries(branch([]))];
+    return history.input.scenario.timeline
+      .filter(({ when }) => when !== null)
+      .flatMap(({ action }, i) => (here.includes(i) && !there.includes(i) ? [action] : []));
+  },
+  notes: ({ history, branch }, { reason, actions }) => [
+    ...getNoteIndex(reason)(actions === undefined ? history : branch(actions), true),
+  ],
+  scene: (context, { step }, components) => buildScene(context, step, components),
+  scenery: (context, request, components) =>
+    createFigureViewBuilder(
+      context.history,
+      request.figure,
+      components,
+    )(resolveQueryContext(context, request)),
+  snapshot(context, { entity }, components) {
+    const actor = findFirstResult(components, (handlers) => handlers.actor?.(context, entity));
+    return actor === null
+      ? null
+      : { value: actor.value, context: JSON.parse(canonicalJson(actor.context)) };
+  },
+  fingerprint: async ({ history, step }) => ({
+    fingerprint: await computeFingerprint(history, step),
+  }),
+  proof: ({ history, step }, claim) => checkProof(history, step, claim),
+  trace({ history }, { from }) {
+    let [lines, next] = ['', from];
+    for (; next < history.length && lines.length < TRACE_CHUNK_CHARS; next += 1)
+      lines += `${canonicalJson(history.event(next))}\n`;
+    return { lines, next, events: history.length };
+  },
+  async traceHash({ history }) {
+    const hasher = createLineHasher();
+    for (const event of history.all()) {
+      hasher.add(canonicalJson(event));
+      if (!history.isInMemory(event.id + 1)) await nextTask();
+    }
+    return { hash: hasher.digest(), events: history.length };
+  },
+  // Requested on every pause, so it is skipped for a long run, which would be recomputed each time.
+  way: ({ history, step }) => ({ way: history.isLong ? '' : encodeWay(history, step) }),
+  whatIf: async (...args) => (await import('./whatIf')).computeWhatIf(...args),
+  tried: async (...args) => (await import('./whatIf')).computeSummaryWhatIf(...args),
+};
+
+const notesByReason = new Map<
+  string,
+  (history: History, isWhole: true) => Queries['notes']['answer']
+>();
+
+function getNoteIndex(reason: string) {
+  const index =
+    notesByReason.get(reason) ??
+    createRunIndex(
+      (): Queries['notes']['answer'][number][] => [],
+      (entries, { id, at, notes }) => {
+        for (const { about, data, ...note } of notes)
+          if (note.reason === reason) entries.push({ event: id, at, about, data });
+      },
+    );
+  notesByReason.set(reason, index);
+  return index;
+}
+
+/** Returns the first non-null result among the components. */
+function findFirstResult<T>(
+  components: ComponentHandlers,
+  select: (handlers: QueryHandlers) => T | null | undefined,
+): T | null {
+  for (const handlers of components) {
+    const result = select(handlers) ?? null;
+    if (result !== null) return result;
+  }
+  return null;
+}
+
+/** Parses a selection such as `event/12`. */
+function parseEventSelection(selection: string): number | null {
+  const event = /^event\/(\d+)$/.exec(selection);
+  return event === null ? null : Number(event[1]);
+}
+
+/** Explains an event with its component's handler, or else generically by what was delivered. */
+function explainEvent(
+  history: History,
+  event: SimEvent,
+  components: ComponentHandlers,
+): AnyExplanation | DeliveryExplanation {
+  const component = components.find(({ kinds }) => kinds.includes(getEntityKind(event.to)));
+  const componentExplanation = component?.explainEvent?.(history, event) ?? null;
+  return componentExplanation === null
+    ? explainDelivery(history, event, component)
+    : (componentExplanation as AnyExplanation);
+}
+
+function explainDelivery(
+  history: History,
+  event: SimEvent,
+  component: QueryHandlers | undefined,
+): DeliveryExplanation {
+  const { kind, body, from, to } = event;
+  const getMessageType = (message: Body) => component?.getMessageName?.(message) ?? message.type;
+  const ends = { from: getShortName(from), to: getShortName(to) };
+  if (event.notes.some(({ reason }) => reason === 'dropped'))
+    return createExplanation('droppedStopped', { ...ends, type: getMessageType(body) });
+  if (kind === 'dropped') {
+    const { message, reason } = body as DroppedBody;
+    const values = { ...ends, type: getMessageType(message) };
+    return createExplanation(reason === 'cut' ? 'droppedCut' : 'droppedLoss', values);
+  }
+  if (kind === 'action') return createExplanation('action', { label: toEventView(event).label });
+  if (kind === 'timer')
+    return createExplanation('timer', { who: getShortName(to), name: body.type });
+  const cause = history.event(event.causes.at(-1) ?? -1);
+  const because = cause === undefined ? '' : toEventView(cause).label;
+  return createExplanation('message', { ...ends, type: getMessageType(body) }, because);
+}
+
+/** Builds an actor's statechart view: the machine's structure with its current guard results. */
+function toChartView(actor: StatechartActor): ChartView {
+  const { shape, value, isRunning } = actor;
+  const active = isRunning ? value : null;
+  return {
+    id: shape.id,
+    states: shape.states.map((state) => ({ ...state, active: state.path === active })),
+    transitions: buildTransitionViews(actor, active),
+    last: actor.last(),
+  };
+}
+
+function buildTransitionViews(
+  { shape, evaluateGuard, triggers }: StatechartActor,
+  active: string | null,
+) {
+  const taken = new Set<string>();
+  return shape.transitions.map(({ guard, ...transition }): ChartTransitionView => {
+    const { source, event } = transition;
+    const holds = guard === null || evaluateGuard(guard);
+    const isSourceActive = active !== null && (source === '' || source === active);
+    const alternative = `${source}:${event}`;
+    const enabled = isSourceActive && holds && !taken.has(alternative);
+    if (enabled) taken.add(alternative);
+    const trigger = triggers[event] ?? 'message';
+    return {
+      ...transition,
+      guard: guard === null ? null : { name: guard, holds },
+      enabled,
+      fireable: trigger === 'fire',
+      ...((trigger === 'clock' || trigger === 'start' || trigger === 'work') && { needs: trigger }),
+    };
+  });
+}
+
+/**
+ * Returns the first pair of differing events of two branches, ignoring their actions. Visible
+ * events take priority; ticks and heartbeats are reported only if nothing else differs. Null if the
+ * branches are identical.
+ */
+async function findDivergence(here: History, there: History): Promise<Divergence | null> {
+  const isVisible = (event: SimEvent) => toEventView(event).visible;
+  return (
+    (await findFirstDifference(here, there, isVisible)) ??
+    findFirstDifference(here, there, () => true)
+  );
+}
+
+interface Divergence {
+  readonly here: EventView | null;
+  readonly there: EventView | null;
+}
+
+async function findFirstDifference(
+  here: History,
+  there: History,
+  isRelevant: (event: SimEvent) => boolean,
+): Promise<Divergence | null> {
+  // A long run's shared prefix is not recomputed for the comparison.
+  const since = here.isLong ? (getBranchPointTime(here.input, there.input) ?? here.endAt) - 1 : -1;
+  const hereEvents = iterateEffects(here, since, isRelevant);
+  const thereEvents = iterateEffects(there, since, isRelevant);
+  for (;;) {
+    const a = (await hereEvents.next()).value ?? null;
+    const b = (await thereEvents.next()).value ?? null;
+    if (a === null && b === null) return null;
+    if (a === null || b === null || getEventKey(a) !== getEventKey(b))
+      return { here: a && toEventView(a), there: b && toEventView(b) };
+  }
+}
+
+/**
+ * Yields the events that the simulation produced. An action and its delivery define the branch, so
+ * they are skipped.
+ */
+async function* iterateEffects(
+  history: History,
+  since: number,
+  isRelevant: (event: SimEvent) => boolean,
+) {
+  for (const event of history.all(history.stepAt(since))) {
+    if (!isActionEvent(event) && isRelevant(event)) yield event;
+    if (!history.isInMemory(event.id + 1)) await nextTask();
+  }
+}
+
+function isActionEvent({ kind, body, from }: SimEvent): boolean {
+  return (
+    kind === 'action' &&
+    from === 'you' &&
+    (body.type !== 'script' || (body as ScriptBody).action.type === 'action')
+  );
+}
+
+/** Identifies an event by content, without its position in the trace. */
+function getEventKey({ at, kind, from, to, body }: SimEvent): string {
+  return canonicalJson({ at, kind, from, to, body });
+}

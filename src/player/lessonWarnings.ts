@@ -1,0 +1,131 @@
+import type { DocumentPath } from '../scenario/findings';
+import { getByPath, getOutcome } from '../scenario/outcome';
+import type { LessonStep, MomentRef, RunTest } from '../scenario/types';
+import { formatSuggestion } from '../sim/suggest';
+import type { BranchLookup } from './branchCache';
+import type { History } from './history';
+import {
+  evaluateRunTest,
+  type PathTest,
+  resolveAnswer,
+  resolveMoment,
+  resolveReveal,
+  resolveTestMoment,
+} from './lessonResolver';
+import type { LessonWarning } from './types';
+
+/**
+ * Finds problems in a lesson's questions and clauses that only a complete run reveals. `gapsOf`
+ * reports steps that never occur.
+ */
+export function findLessonWarnings(history: History, branchOf: BranchLookup): LessonWarning[] {
+  return history.input.scenario.lesson.flatMap((step, i) =>
+    resolveMoment(history, step.stop) === null
+      ? []
+      : [...findMissingMoments(history, step), ...checkQuestion(history, branchOf, i)].map(
+          (warning) => ({
+            ...warning,
+            path: ['lesson', i, ...warning.path],
+          }),
+        ),
+  );
+}
+
+function createWarning(path: DocumentPath, message: string, remedy: string): LessonWarning {
+  return { path, message, remedy, atKey: false };
+}
+
+function findMissingMoments(history: History, { scene, ask }: LessonStep): LessonWarning[] {
+  const references: (readonly [DocumentPath, MomentRef | null | undefined])[] = [
+    [['from'], scene?.from],
+    [['ask', 'reveal'], ask?.reveal],
+    ...(scene?.clauses ?? []).map(({ when }, j) => [['clauses', j, 'when'], when] as const),
+  ];
+  return references.flatMap(([path, ref]) =>
+    ref != null && 'moment' in ref && resolveMoment(history, ref) === null
+      ? createWarning(
+          path,
+          `the moment ${ref.moment} does not happen in this run`,
+          'change its condition, or let the run be longer',
+        )
+      : [],
+  );
+}
+
+function collectPathTests(test: RunTest | null): PathTest[] {
+  if (test === null) return [];
+  return 'all' in test ? test.all.flatMap(collectPathTests) : 'path' in test ? [test] : [];
+}
+
+function checkQuestion(history: History, branchOf: BranchLookup, index: number): LessonWarning[] {
+  const { lesson } = history.input.scenario;
+  const ask = lesson[index]?.ask;
+  if (ask == null) return [];
+  const answer = resolveAnswer(history, branchOf, lesson, index);
+  if (ask.kind !== 'choice')
+    return answer !== null
+      ? []
+      : [
+          createWarning(
+            ['ask'],
+            'this run has no answer to the question',
+            'name moments that happen',
+          ),
+        ];
+  const reveal = resolveReveal(history, lesson.slice(index));
+  const testedValues: string[] = [];
+  // A typo in a path would make another option the correct one.
+  const missingPaths = ask.options.flatMap(({ if: test }, j) =>
+    collectPathTests(test).flatMap(({ path, at, branch }) => {
+      const run = branchOf(branch) ?? history;
+      const moment = resolveTestMoment(run, at, run === history ? reveal : null, reveal.at);
+      const outcome = moment && getOutcome(run.worldAt(moment.step), run.runContext, moment.at);
+      const value = getByPath(outcome, path);
+      if (value !== undefined) {
+        testedValues.push(`${path} is ${JSON.stringify(value)}`);
+        return [];
+      }
+      return createWarning(
+        ['ask', 'options', j, 'if'],
+        `there is no ${path} when option ${j + 1} is judged, so it cannot be right`,
+        outcome === null ? 'its moment does not happen' : suggestPath(outcome, path),
+      );
+    }),
+  );
+  if (answer?.kind !== 'choice') {
+    const details = testedValues.length === 0 ? '' : `: ${[...new Set(testedValues)].join(', ')}`;
+    const remedy = 'change an "if", or leave it out of the last option';
+    return [
+      ...missingPaths,
+      createWarning(['ask', 'question'], `no option is right in this run${details}`, remedy),
+    ];
+  }
+  const ambiguous = ask.options.flatMap(({ if: test }, j) =>
+    j > answer.option &&
+    test !== null &&
+    evaluateRunTest(history, branchOf, test, { ...answer, reveal })
+      ? {
+          ...createWarning(
+            ['ask', 'options', j, 'if'],
+            `options ${answer.option + 1} and ${j + 1} are both right, and only the first is marked so`,
+            'make their tests exclude each other',
+          ),
+          mayBeIntentional: true as const,
+        }
+      : [],
+  );
+  return [...missingPaths, ...ambiguous];
+}
+
+/** Suggests keys at the deepest part of the path that exists. */
+function suggestPath(outcome: object, path: string): string {
+  const keys = path.split('.');
+  for (let depth = keys.length - 1; depth >= 0; depth -= 1) {
+    const parent = depth === 0 ? outcome : getByPath(outcome, keys.slice(0, depth).join('.'));
+    if (typeof parent === 'object' && parent !== null)
+      return (
+        formatSuggestion(keys[depth] ?? '', Object.keys(parent)) || 'nothing stands there by then'
+      );
+  }
+  return '';
+}

@@ -1,0 +1,65 @@
+import { compileRun } from '../scenario/compile';
+import { getOutcome } from '../scenario/outcome';
+import { type BatchReport, runBatch } from '../search/batch';
+import { type SearchProblem, SearchRequestError } from '../search/grammar';
+import { resolveSearch, type SearchRequest } from '../search/request';
+import { runUntil } from '../sim/kernel/run';
+import { loadComponents } from '../sim/registry';
+
+/** The search functions of a worker. Loaded on the first search call. */
+
+/** Progress of a batch: the runs used from its budget, and whether it is shrinking a match. */
+export interface SearchProgress {
+  readonly countRuns: number;
+  readonly isShrinking: boolean;
+}
+
+const PROGRESS_INTERVAL_MS = 100;
+
+export async function runSearchBatch(
+  request: SearchRequest,
+  batch: number,
+  onProgress: (progress: SearchProgress) => void,
+): Promise<BatchReport | SearchProblem> {
+  let [runs, lastReportAt] = [0, 0];
+  try {
+    return await runBatch(resolveSearch(request), batch, ({ isShrinking }) => {
+      if (!isShrinking) runs += 1;
+      if (performance.now() - lastReportAt < PROGRESS_INTERVAL_MS) return;
+      lastReportAt = performance.now();
+      onProgress({ countRuns: runs, isShrinking });
+    });
+  } catch (error) {
+    if (error instanceof SearchRequestError) return error.refusal;
+    throw error;
+  }
+}
+
+/** Keeps path suggestions fast. */
+const PATH_LISTING_LIMITS = { events: 20_000, paths: 20_000 };
+
+/**
+ * Lists the outcome paths that can be compared, shortest first, each with its value in the
+ * unmodified run.
+ */
+export async function listOutcomePaths(
+  request: SearchRequest,
+): Promise<readonly (readonly [string, string])[]> {
+  const { scenario } = resolveSearch(request);
+  const modules = await loadComponents(scenario.cluster, scenario);
+  const { system, world } = compileRun({ scenario, seed: scenario.seed, actions: [] }, modules);
+  const end = runUntil(system, world, { at: scenario.until, step: PATH_LISTING_LIMITS.events });
+  const paths: [string, string][] = [];
+  const queue: [string, unknown][] = Object.entries(
+    getOutcome(end, { cluster: scenario.cluster, modules, cuts: [] }),
+  );
+  for (const [path, value] of queue) {
+    if (paths.length === PATH_LISTING_LIMITS.paths) break;
+    if (typeof value !== 'object') paths.push([path, String(value).slice(0, 40)]);
+    // A goal sentence is split at spaces, so keys with whitespace cannot be used.
+    else
+      for (const [key, inner] of Object.entries(value ?? {}))
+        if (inner !== undefined && /^\S+$/.test(key)) queue.push([`${path}.${key}`, inner]);
+  }
+  return paths;
+}

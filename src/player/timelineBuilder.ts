@@ -1,0 +1,214 @@
+/** Builds a run's timeline view incrementally. */
+
+import type {
+  EventShape,
+  EventView,
+  LeaderBandView,
+  PartitionInterval,
+  TimelineView,
+} from '../sim/contract';
+import { parseMemberName } from '../sim/etcd/members';
+import type { Micros, SimEvent } from '../sim/kernel/types';
+import { EVENTS_PER_PAGE } from './eventPages';
+import { toEventView } from './viewEvent';
+
+/**
+ * With more events than this, only visible ones are listed; no viewer picks one heartbeat among so
+ * many.
+ */
+const MAX_UNFILTERED_EVENTS = 60_000;
+
+/** The parts of a run that the timeline reads. */
+interface TimelineSource {
+  readonly length: number;
+  readonly endAt: number;
+  readonly sampleInterval: number | null;
+  readonly cuts: TimelineView['cuts'];
+  event(id: number): SimEvent | undefined;
+  all(from: number): Iterable<SimEvent>;
+  getTimeAtStep(step: number): Micros;
+}
+
+type LeaderTerm = Omit<LeaderBandView, 'side'>;
+
+/** The events that a very busy run lists regardless of the cursor. */
+const LANDMARK_SHAPES: readonly EventShape[] = ['user', 'role', 'error'];
+/** The most events that a long run lists from start to end. */
+const MAX_LONG_RUN_EVENTS = 5_000;
+/**
+ * Beyond that limit, the number of pages before and after the cursor's page that are listed in
+ * full.
+ */
+const DETAILED_PAGES = { before: 3, behind: 6 };
+
+/**
+ * Builds the timeline while a run grows. Each event is read once, and branches share the results
+ * for their common prefix.
+ */
+export class TimelineBuilder {
+  private events: readonly EventView[] = [];
+  private readonly endedTerms: LeaderTerm[] = [];
+  private readonly openTerms = new Map<string, LeaderTerm>();
+  private scannedEvents = 0;
+  private isVisibleOnly = false;
+  /** `events` holds only landmarks; other events are listed only around the cursor. */
+  private isLandmarksOnly = false;
+  private page = 0;
+  private nearbyEvents: readonly EventView[] = [];
+  private nearbyRange: readonly [from: number, to: number] = [0, 0];
+
+  /** Returns a copy with the first `step` events, which are those before `at`. */
+  copyPrefix(step: number, at: Micros): TimelineBuilder {
+    const copy = new TimelineBuilder();
+    copy.scannedEvents = Math.min(step, this.scannedEvents);
+    copy.isVisibleOnly = this.isVisibleOnly;
+    copy.isLandmarksOnly = this.isLandmarksOnly;
+    copy.page = Math.floor(step / EVENTS_PER_PAGE);
+    copy.events = this.events.filter(({ id }) => id < copy.scannedEvents);
+    for (const leaderTerm of truncateIntervals(
+      [...this.endedTerms, ...this.openTerms.values()],
+      at,
+    ))
+      if (leaderTerm.to === null) copy.openTerms.set(leaderTerm.member, leaderTerm);
+      else copy.endedTerms.push(leaderTerm);
+    return copy;
+  }
+
+  build(history: TimelineSource): TimelineView {
+    this.scan(history);
+    const { cuts, endAt } = history;
+    const bands = [...this.endedTerms, ...this.openTerms.values()].map((leaderTerm) => ({
+      ...leaderTerm,
+      side: getLeaderSide(cuts, leaderTerm.member, leaderTerm.to ?? endAt),
+    }));
+    bands.sort((a, b) => a.from - b.from || (a.member < b.member ? -1 : 1));
+    const timeline = { start: 0, endTerm: endAt, events: this.events, bands, cuts };
+    return this.isLandmarksOnly
+      ? { ...timeline, ...this.addDetailAroundCursor(history) }
+      : timeline;
+  }
+
+  /** Moves the cursor to after `step` events. Returns whether that changes the timeline. */
+  setCursor(step: number): boolean {
+    const before = this.page;
+    this.page = Math.floor(step / EVENTS_PER_PAGE);
+    return this.isLandmarksOnly && this.page !== before;
+  }
+
+  /**
+   * For a long run: reads new events and drops detail, so that the timeline stops growing with the
+   * run.
+   */
+  compact(history: TimelineSource): void {
+    this.scan(history);
+    this.isVisibleOnly = true;
+    this.events = this.events.filter(({ visible }) => visible);
+    if (this.events.length <= MAX_LONG_RUN_EVENTS) return;
+    this.isLandmarksOnly = true;
+    const landmarks = this.events.filter(({ shape }) => LANDMARK_SHAPES.includes(shape));
+    const stride = Math.ceil((2 * landmarks.length) / MAX_LONG_RUN_EVENTS);
+    this.events = landmarks.filter(({ shape }, i) => shape === 'user' || i % stride === 0);
+  }
+
+  private scan(history: TimelineSource): void {
+    // No viewer picks one of the thousands of messages in a high-volume run.
+    this.isVisibleOnly ||= history.sampleInterval !== null;
+    const added: EventView[] = [];
+    for (const event of history.all(this.scannedEvents)) {
+      const view = toEventView(event);
+      const isIncluded = view.visible
+        ? !this.isLandmarksOnly || LANDMARK_SHAPES.includes(view.shape)
+        : !this.isVisibleOnly;
+      if (isIncluded) added.push(view);
+      this.trackLeaders(event);
+    }
+    this.scannedEvents = history.length;
+    if (added.length > 0) this.events = [...this.events, ...added];
+    if (!this.isVisibleOnly && this.events.length > MAX_UNFILTERED_EVENTS) {
+      this.isVisibleOnly = true;
+      this.events = this.events.filter(({ visible }) => visible);
+    }
+  }
+
+  private addDetailAroundCursor(
+    history: TimelineSource,
+  ): Pick<TimelineView, 'events' | 'detailed'> {
+    const from = Math.max(0, this.page - DETAILED_PAGES.before) * EVENTS_PER_PAGE;
+    const to = Math.min((this.page + 1 + DETAILED_PAGES.behind) * EVENTS_PER_PAGE, history.length);
+    // During playback the window slides, so only newly included events are read.
+    const [keptFrom, keptTo] = this.nearbyRange;
+    const isKept = keptFrom <= from && from <= keptTo;
+    const near = isKept ? this.nearbyEvents.filter(({ id }) => id >= from && id < to) : [];
+    for (let id = isKept ? keptTo : from; id < to; id += 1) {
+      const event = history.event(id);
+      const view = event && toEventView(event);
+      if (view?.visible) near.push(view);
+    }
+    [this.nearbyEvents, this.nearbyRange] = [near, [from, to]];
+    const { events } = this;
+    return {
+      events: [
+        ...events.filter(({ id }) => id < from),
+        ...near,
+        ...events.filter(({ id }) => id >= to),
+      ],
+      detailed: {
+        from: from === 0 ? 0 : history.getTimeAtStep(from),
+        to: to === history.length ? history.endAt : history.getTimeAtStep(to),
+      },
+    };
+  }
+
+  /** Opens and closes leader terms for an event. */
+  private trackLeaders(event: SimEvent): void {
+    const { at: from, notes } = event;
+    for (const { reason, about, data } of notes) {
+      if (reason !== 'role') continue;
+      this.endTerm(about, from);
+      if (data.to === 'leader')
+        this.openTerms.set(about, { member: about, term: Number(data.term), from, to: null });
+    }
+    const stopped = getStoppedMember(event);
+    if (stopped !== null) this.endTerm(stopped, from);
+  }
+
+  private endTerm(member: string, to: number): void {
+    const leaderTerm = this.openTerms.get(member);
+    if (leaderTerm === undefined) return;
+    this.openTerms.delete(member);
+    this.endedTerms.push({ ...leaderTerm, to });
+  }
+}
+
+function getStoppedMember(event: SimEvent): string | null {
+  const { signal } = event.body as { signal?: string };
+  const isKilled = event.body.type === 'STOP' && signal !== 'TERM';
+  const hasEnded = event.notes.some(({ reason }) => reason === 'exited' || reason === 'wiped');
+  return isKilled || hasEnded ? parseMemberName(event.to) : null;
+}
+
+/**
+ * Returns the partition side that a leader was on when its term ended, if a partition was in effect
+ * then or just before.
+ */
+function getLeaderSide(cuts: TimelineView['cuts'], member: string, at: number): string {
+  const cut = cuts.findLast(
+    ({ from, to }) => from < at && (to === null || to >= at || at - to < 1_000_000),
+  );
+  return cut?.sides.find(({ members }) => members.includes(member))?.letter ?? '';
+}
+
+/**
+ * Returns intervals as they were known before a time: later ones are dropped, and later ends are
+ * unset.
+ */
+export function truncateIntervals<T extends Pick<PartitionInterval, 'from' | 'to'>>(
+  intervals: readonly T[],
+  at: Micros,
+): T[] {
+  return intervals
+    .filter(({ from }) => from < at)
+    .map((interval) =>
+      interval.to !== null && interval.to >= at ? { ...interval, to: null } : interval,
+    );
+}

@@ -1,0 +1,118 @@
+/** Converts a schema-validated document into a complete `Scenario`. */
+
+import { getClusterLanes, getLaneIds } from '../sim/entityNames';
+import { toClusterSpec } from '../sim/schema';
+import { findFigure } from './figures';
+import type { RawDocument } from './schema';
+import type { BranchSpec, LessonStep, Scenario, TextVariant, UserAction } from './types';
+
+export function normalizeScenario(raw: RawDocument): Scenario {
+  const { metadata } = raw;
+  const cluster = toClusterSpec(raw.cluster, raw);
+  const clusterLanes = getClusterLanes(cluster);
+  return {
+    id: metadata.name,
+    title: metadata.title,
+    summary: metadata.summary ?? metadata.title,
+    question: metadata.question,
+    topic: metadata.topic,
+    level: metadata.level,
+    minutes: metadata.minutes,
+    seed: raw.seed,
+    until: raw.until,
+    rate: raw.rate,
+    cluster,
+    timeline: raw.timeline.map(({ name, at, when, plus, ...action }) => ({
+      name,
+      at,
+      // The schema and the types match field by field; they differ only in `undefined` versus
+      // absent.
+      when: when as Scenario['timeline'][number]['when'],
+      plus,
+      action: action as unknown as Scenario['timeline'][number]['action'],
+    })),
+    moments: raw.moments as Scenario['moments'],
+    poster: raw.poster,
+    expect: raw.expect as Scenario['expect'],
+    lesson: raw.lesson.map((step, i) => normalizeStep(step, i, raw)),
+    figure: raw.figure,
+    ...(findFigure(raw.figure ?? '')?.isAnimated && { glides: true }),
+    titles: Object.fromEntries(
+      raw.cluster.clients.flatMap(({ name, title }) =>
+        title === undefined ? [] : [[`client/${name}`, title]],
+      ),
+    ),
+    closing: raw.closing as Scenario['closing'],
+    panels:
+      raw.panels ??
+      (raw.cluster.lab !== null
+        ? ['cap']
+        : raw.cluster.nodes === null
+          ? ['raft']
+          : [raw.metadata.topic === 'scheduler' ? 'scheduler' : 'cluster']),
+    branches: raw.branches.map(normalizeBranch),
+    lanes: raw.lanes ?? (clusterLanes.length > 0 ? clusterLanes : getLaneIds()),
+    focus: raw.focus,
+  };
+}
+
+type RawStep = RawDocument['lesson'][number];
+
+/**
+ * Layers carry over until a step sets `show`. Beside the panels, clauses are joined into one
+ * sentence; on a figure, a plain sentence becomes one clause.
+ */
+function normalizeStep(raw: RawStep, index: number, { lesson, figure }: RawDocument): LessonStep {
+  const {
+    clauses: writtenClauses,
+    show,
+    fly,
+    from,
+    through,
+    wait,
+    lasts,
+    answers,
+    say,
+    ask,
+    ...rest
+  } = raw;
+  const figureDefinition = findFigure(figure ?? '');
+  const clauses =
+    figureDefinition !== null && say !== null ? [{ say, when: null }] : writtenClauses;
+  const inheritedLayers = lesson.slice(0, index).findLast((step) => step.show !== null)?.show;
+  const layers =
+    show ??
+    inheritedLayers ??
+    figureDefinition?.defaultLayers ??
+    figureDefinition?.layers.slice(0, 1) ??
+    [];
+  const scene = { clauses, show: layers, fly, from, through, wait, lasts, isAnswer: answers };
+  return {
+    ...rest,
+    ask: ask === null ? null : { ...ask, explain: ask.explain ?? [] },
+    say: say ?? joinClauses(clauses),
+    scene: clauses.length === 0 ? null : scene,
+  } as LessonStep;
+}
+
+/** Each variant of a clause gives one variant of the sentence. At most one clause has variants. */
+function joinClauses(clauses: RawStep['clauses']): TextVariant[] {
+  const varying = clauses.find(({ say }) => say.length > 1) ?? clauses[0];
+  return (varying?.say ?? []).map(({ if: condition }, i) => {
+    const texts = clauses.map(({ say }) => (say[i] ?? say.at(-1))?.text);
+    const join = (lang: 'en' | 'ko') =>
+      texts
+        .map((text) => text?.[lang] ?? '')
+        .join(' ')
+        .trim();
+    return { if: condition, text: { en: join('en'), ko: join('ko') } };
+  });
+}
+
+/** Sorts the actions by time, because authors may write them in any order. */
+function normalizeBranch({ label, actions }: RawDocument['branches'][number]): BranchSpec {
+  const userActions = actions.map(
+    ({ at, ...action }): UserAction => ({ at, action: action as unknown as UserAction['action'] }),
+  );
+  return { label, actions: userActions.sort((a, b) => a.at - b.at) };
+}

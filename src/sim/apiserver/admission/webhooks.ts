@@ -1,0 +1,288 @@
+import { isSameJson } from '../../kernel/json';
+import type { KubeObject, Status } from '../../kube/types';
+import type { Kind } from '../kinds/kind';
+import { splitUrl, type Webhook, type WebhookConfiguration } from '../kinds/matchRules';
+import { mutatingWebhookKind, validatingWebhookKind } from '../kinds/webhookKinds';
+import {
+  type BackendAddress,
+  type CallEnded,
+  callPods,
+  formatUnknownHostError,
+  getScriptedBehavior,
+  resolveBackend,
+  scheduleCallEnd,
+} from '../server/backends';
+import { nextRandomInt } from '../server/randomValues';
+import { createFailureStatus, forbiddenStatus } from '../server/status';
+import { listCachedByPrefix } from '../server/watchCache';
+import { evaluateMatchConditions, matchesRules, matchesSelectors } from './matching';
+import {
+  type AdmissionAttributes,
+  type AdmissionDecision,
+  type AdmissionPlugin,
+  ALLOWED,
+} from './plugin';
+
+/**
+ * The mutating and validating admission webhook plugins (apiserver pkg/admission/plugin/webhook).
+ */
+
+interface ConfiguredWebhook extends Webhook {
+  readonly configuration: string;
+}
+
+/**
+ * Ordered by configuration name. Webhooks never apply to webhook configurations, so a bad one can
+ * always be deleted.
+ */
+function listWebhooks(
+  { ctx, kind }: AdmissionAttributes,
+  { prefix, apiVersion }: Kind,
+): ConfiguredWebhook[] {
+  if (kind.apiVersion === apiVersion) return [];
+  return listCachedByPrefix(ctx, prefix).flatMap(
+    ({ metadata, webhooks = [] }: WebhookConfiguration) =>
+      webhooks.map((hook) => ({ ...hook, configuration: metadata.name })),
+  );
+}
+
+/** Returns a Status, which ends the request, if a match condition could not be evaluated. */
+function shouldCall(hook: ConfiguredWebhook, attributes: AdmissionAttributes): boolean | Status {
+  if (!matchesRules(attributes, hook, hook.rules) || !matchesSelectors(attributes, hook))
+    return false;
+  const met = evaluateMatchConditions(attributes, hook.matchConditions);
+  if (typeof met === 'boolean') return met;
+  return hook.failurePolicy === 'Fail' && forbiddenStatus(attributes.kind, attributes.name, met);
+}
+
+/** A call in progress, with the pods' scripted behavior at the time it was sent. */
+interface PendingCall {
+  readonly hook: ConfiguredWebhook;
+  readonly conduct: ReturnType<typeof getScriptedBehavior>;
+}
+
+/** The ID is unique per attempt, so a late response to an earlier attempt is ignored. */
+function getWaiterId({ ctx, inFlight }: AdmissionAttributes): string {
+  return `${inFlight.request.id}@${ctx.event.id}`;
+}
+
+function callWebhook(
+  attributes: AdmissionAttributes,
+  hook: ConfiguredWebhook,
+  index: number,
+): PendingCall {
+  const { ctx } = attributes;
+  const backend = hook.clientConfig.service && resolveBackend(ctx, hook.clientConfig.service);
+  const conduct = getScriptedBehavior(backend?.service);
+  const over = { type: 'WEBHOOK_OVER', waiter: getWaiterId(attributes), index } as const;
+  const addresses = isValidCaBundle(hook.clientConfig.caBundle)
+    ? resolveAddresses(hook, backend)
+    : INVALID_CA_BUNDLE_ERROR;
+  if (typeof addresses === 'string') scheduleCallEnd(ctx, 0, { ...over, error: addresses });
+  else {
+    const at = nextRandomInt(ctx, addresses.length);
+    const until = ctx.now + hook.timeoutSeconds * 1_000_000;
+    callPods(ctx, addresses.slice(at, at + 1), {
+      name: hook.name,
+      over,
+      until,
+      delay: conduct.delay,
+      distrust: conduct.distrust,
+    });
+  }
+  return { hook, conduct };
+}
+
+const INVALID_CA_BUNDLE_ERROR =
+  'unable to load root certificates: unable to parse bytes as PEM block';
+
+/** Checks only the PEM framing (client-go transport, rootCertPool). */
+function isValidCaBundle(caBundle = ''): boolean {
+  try {
+    return caBundle === '' || /^-----BEGIN .*-----\s*\n[^-]*^-----END /m.test(atob(caBundle));
+  } catch {
+    return false;
+  }
+}
+
+/** A string result explains why there are no addresses (ResolveEndpoint). */
+function resolveAddresses(
+  { clientConfig }: ConfiguredWebhook,
+  backend: ReturnType<typeof resolveBackend> | undefined,
+): readonly BackendAddress[] | string {
+  if (backend === undefined)
+    return formatUnknownHostError(splitUrl(clientConfig.url ?? '').hostname);
+  const { name, port } = clientConfig.service ?? {};
+  const { service, portName, addresses } = backend;
+  if (service === undefined) return `service "${name}" not found`;
+  if (service.spec.type === 'ExternalName') return 'unsupported service type "ExternalName"';
+  if (portName === undefined) return `no service port ${port} found for service "${name}"`;
+  return addresses.length > 0 ? addresses : `no endpoints available for service "${name}"`;
+}
+
+/**
+ * Returns the result of a finished call, except for its patch. `annotationKey` names the call in
+ * the audit log.
+ */
+function toAdmissionDecision(
+  { hook, conduct }: PendingCall,
+  error: string,
+  annotationKey: string,
+): AdmissionDecision<never> {
+  const { name, clientConfig, timeoutSeconds } = hook;
+  if (error === '') {
+    const { deny, warn } = conduct;
+    const denied = `admission webhook "${name}" denied the request: ${deny || 'Forbidden'}`;
+    return {
+      ...(warn && { warnings: [warn] }),
+      ...(deny !== undefined && { refused: createFailureStatus(403, 'Forbidden', denied) }),
+    };
+  }
+  if (hook.failurePolicy === 'Ignore')
+    return { annotations: { [`failed-open.${annotationKey}`]: name } };
+  const { url = '', service } = clientConfig;
+  const { host, path } = service
+    ? { ...service, host: `${service.name}.${service.namespace}.svc:${service.port}` }
+    : splitUrl(url);
+  const failureKind =
+    error === INVALID_CA_BUNDLE_ERROR
+      ? 'could not get REST client'
+      : `failed to call webhook: Post "https://${host}${path || '/'}?timeout=${timeoutSeconds}s"`;
+  const message = `failed calling webhook "${name}": ${failureKind}: ${error}`;
+  return {
+    refused: createFailureStatus(500, 'InternalError', `Internal error occurred: ${message}`, {
+      causes: [{ message }],
+    }),
+  };
+}
+
+interface MutatingProgress {
+  /** The webhooks as they were when the request arrived. */
+  readonly hooks: readonly ConfiguredWebhook[];
+  readonly called?: PendingCall;
+  /**
+   * `ran` holds the `IfNeeded` webhooks that have run, and `outdated` those after which the object
+   * changed.
+   */
+  readonly ran: readonly ConfiguredWebhook[];
+  readonly outdated: readonly ConfiguredWebhook[];
+  /** The object as the last webhook left it. */
+  readonly object: KubeObject | null;
+}
+
+/** Calls the webhooks one at a time, each on the previous one's result. */
+export const mutatingAdmissionWebhook: AdmissionPlugin<KubeObject | null, MutatingProgress> = {
+  name: 'MutatingAdmissionWebhook',
+  mutate(attributes) {
+    const { memo, response, object, isReinvoked } = attributes;
+    if (memo === undefined) {
+      const hooks = listWebhooks(attributes, mutatingWebhookKind);
+      return hooks.length === 0
+        ? ALLOWED
+        : callNext(attributes, { hooks, ran: [], outdated: [], object }, 0);
+    }
+    // The second pass starts. Built-in plugins may have changed the object too.
+    if (response === undefined || memo.called === undefined)
+      return callNext(attributes, withCurrentObject(memo, object), 0);
+    const { index, error } = response.body as CallEnded;
+    const { hook, conduct } = memo.called;
+    const annotationKey = `mutation.webhook.admission.k8s.io/round_${Number(isReinvoked)}_index_${index}`;
+    const outcome = toAdmissionDecision(memo.called, error, annotationKey);
+    const patched =
+      error === '' && !outcome.refused ? applyLabelPatch(attributes, conduct.labels) : null;
+    const round = withCurrentObject(memo, patched ?? object);
+    const ran = hook.reinvocationPolicy === 'IfNeeded' ? [...round.ran, hook] : round.ran;
+    const audited = {
+      configuration: hook.configuration,
+      webhook: hook.name,
+      mutated: patched !== null,
+    };
+    return {
+      ...outcome,
+      annotations: { ...outcome.annotations, [annotationKey]: JSON.stringify(audited) },
+      ...(patched && { mutations: [{ by: hook.name, object: patched }], reinvokes: true }),
+      ...(!outcome.refused && callNext(attributes, { ...round, ran }, index + 1)),
+    };
+  },
+};
+
+function withCurrentObject(round: MutatingProgress, object: KubeObject | null): MutatingProgress {
+  return {
+    ...round,
+    object,
+    outdated: isSameJson(round.object, object) ? round.outdated : round.ran,
+  };
+}
+
+function callNext(
+  attributes: AdmissionAttributes,
+  round: MutatingProgress,
+  from: number,
+): AdmissionDecision<MutatingProgress> {
+  for (const [index, hook] of [...round.hooks.entries()].slice(from)) {
+    if (attributes.isReinvoked && !round.outdated.includes(hook)) continue;
+    const decision = shouldCall(hook, { ...attributes, object: round.object });
+    if (decision === false) continue;
+    if (decision !== true) return { refused: decision };
+    return {
+      memo: { ...round, called: callWebhook(attributes, hook, index) },
+      waits: { behind: getWaiterId(attributes) },
+    };
+  }
+  return { memo: round };
+}
+
+/** Returns null if nothing changes. */
+function applyLabelPatch(
+  { object, kind, subresource }: AdmissionAttributes,
+  added: PendingCall['conduct']['labels'],
+) {
+  if (object === null || added.every(([key, value]) => object.metadata?.labels?.[key] === value))
+    return null;
+  const labels = { ...object.metadata?.labels, ...Object.fromEntries(added) };
+  const patched = { ...object, metadata: { ...object.metadata, labels } };
+  return subresource === '' ? kind.applyDefaults(patched) : patched;
+}
+
+interface ValidatingProgress {
+  readonly waiter: string;
+  /** null = the call has ended. */
+  readonly calls: readonly (PendingCall | null)[];
+  readonly first?: Status | undefined;
+}
+
+/**
+ * Calls all webhooks in parallel. The request waits for the last one, and then gets the rejection
+ * that came first.
+ */
+export const validatingAdmissionWebhook: AdmissionPlugin<KubeObject | null, ValidatingProgress> = {
+  name: 'ValidatingAdmissionWebhook',
+  validate(attributes) {
+    const { memo, response } = attributes;
+    if (memo === undefined || response === undefined) return callAll(attributes);
+    const { index, error } = response.body as CallEnded;
+    const called = memo.calls[index];
+    const annotationKey = `validating.webhook.admission.k8s.io/round_0_index_${index}`;
+    const { refused, ...extras } = called
+      ? toAdmissionDecision(called, error, annotationKey)
+      : ALLOWED;
+    const calls = memo.calls.with(index, null);
+    const first = memo.first ?? refused;
+    if (calls.every((pending) => pending === null))
+      return { ...extras, ...(first && { refused: first }) };
+    return { ...extras, memo: { ...memo, calls, first }, waits: { behind: memo.waiter } };
+  },
+};
+
+function callAll(attributes: AdmissionAttributes): AdmissionDecision<ValidatingProgress> {
+  const hooks: ConfiguredWebhook[] = [];
+  for (const hook of listWebhooks(attributes, validatingWebhookKind)) {
+    const decision = shouldCall(hook, attributes);
+    if (typeof decision !== 'boolean') return { refused: decision };
+    if (decision) hooks.push(hook);
+  }
+  if (hooks.length === 0) return ALLOWED;
+  const waiter = getWaiterId(attributes);
+  const calls = hooks.map((hook, index) => callWebhook(attributes, hook, index));
+  return { memo: { waiter, calls }, waits: { behind: waiter } };
+}

@@ -1,0 +1,232 @@
+import { canonicalJson } from '../../kernel/json';
+import { sha256Hex } from '../../kernel/sha256';
+import type { ApiRequest } from '../../kube/api';
+import { parseTime } from '../../kube/time';
+import type { ApiServerContext } from '../server/etcdClient';
+import { createFailureStatus, toErrorReply } from '../server/status';
+import type { AuthenticationResult, InFlightRequest, StageResult, UserInfo } from '../types';
+
+/**
+ * Authenticates a request by certificate or token, or as anonymous
+ * (pkg/kubeapiserver/authenticator/config.go).
+ */
+
+export const AUTHENTICATED_GROUP = 'system:authenticated';
+export const UNAUTHENTICATED_GROUP = 'system:unauthenticated';
+export const ANONYMOUS_USER: UserInfo = {
+  name: 'system:anonymous',
+  groups: [UNAUTHENTICATED_GROUP],
+};
+
+/** The client gets this response whatever the cause. */
+const UNAUTHORIZED_REPLY = toErrorReply(createFailureStatus(401, 'Unauthorized', 'Unauthorized'));
+
+export function authenticate(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
+  const identity = identify(ctx, inFlight.request);
+  const authenticated = { ...inFlight, identity, user: identity.user };
+  return identity.user === null
+    ? { event: 'ANSWERED', reply: UNAUTHORIZED_REPLY, flight: authenticated }
+    : { event: 'PASSED', flight: authenticated };
+}
+
+const certificateCache = new WeakMap<object, AuthenticationResult>();
+
+function identify(
+  ctx: ApiServerContext,
+  { credentials, headers }: ApiRequest,
+): AuthenticationResult {
+  if (credentials !== null && 'account' in credentials)
+    return authenticatedAs(
+      'service account',
+      createServiceAccountUser('kube-system', credentials.account),
+    );
+  if (
+    credentials !== null &&
+    'certificate' in credentials &&
+    credentials.certificate.commonName !== ''
+  ) {
+    const { commonName: name, organizations: groups } = credentials.certificate;
+    const identity =
+      certificateCache.get(credentials) ?? authenticatedAs('certificate', { name, groups });
+    certificateCache.set(credentials, identity);
+    return identity;
+  }
+  // Any other scheme, or an empty token, counts as no token (authentication/request/bearertoken).
+  const token =
+    credentials !== null && 'token' in credentials
+      ? credentials.token
+      : (/^\s*bearer (\S+)/i.exec(headers?.authorization ?? '')?.[1] ?? '');
+  if (token !== '') return authenticateToken(ctx, token, [TOKEN_ISSUER]);
+  return {
+    by: 'nothing',
+    user: ctx.state.options['anonymous-auth'] ? ANONYMOUS_USER : null,
+    error: '',
+  };
+}
+
+function authenticatedAs(by: AuthenticationResult['by'], user: UserInfo): AuthenticationResult {
+  return { by, user: addAuthenticatedGroup(user), error: '' };
+}
+
+/** authentication/group/authenticated_group_adder.go. */
+export function addAuthenticatedGroup(user: UserInfo): UserInfo {
+  const { name, groups } = user;
+  return name === ANONYMOUS_USER.name ||
+    groups.includes(AUTHENTICATED_GROUP) ||
+    groups.includes(UNAUTHENTICATED_GROUP)
+    ? user
+    : { ...user, groups: [...groups, AUTHENTICATED_GROUP] };
+}
+
+export function createServiceAccountUser(namespace: string, name: string): UserInfo {
+  return {
+    name: `system:serviceaccount:${namespace}:${name}`,
+    groups: ['system:serviceaccounts', `system:serviceaccounts:${namespace}`],
+  };
+}
+
+/**
+ * The value of --service-account-issuer. Without --api-audiences it is also the server's audience.
+ */
+export const TOKEN_ISSUER = 'https://kubernetes.default.svc';
+
+const INVALID_TOKEN_ERROR = 'invalid bearer token';
+
+/** Authenticates a bearer token for one of the target audiences. */
+export function authenticateToken(
+  ctx: ApiServerContext,
+  token: string,
+  targetAudiences: readonly string[],
+): AuthenticationResult {
+  const tokenUser = ctx.state.options.tokens.find((item) => item.token === token);
+  if (tokenUser !== undefined && targetAudiences.includes(TOKEN_ISSUER)) {
+    const { token: _, ...user } = tokenUser;
+    return { ...authenticatedAs('token file', user), audiences: [TOKEN_ISSUER] };
+  }
+  const [, payload = '', signature] = token.split('.');
+  if (!token.startsWith(`${JWT_HEADER}.`))
+    return { by: 'token file', user: null, error: INVALID_TOKEN_ERROR };
+  const by = 'service account';
+  const reject = (reason: string): AuthenticationResult => ({
+    by,
+    user: null,
+    error: `[${INVALID_TOKEN_ERROR}, ${reason}]`,
+  });
+  if (signature !== signPayload(ctx, payload))
+    return reject('go-jose/go-jose: error in cryptographic primitive');
+  // The signature is valid, so `createServiceAccountToken` wrote this payload.
+  const claims = JSON.parse(atob(payload.replaceAll('-', '+').replaceAll('_', '/'))) as TokenClaims;
+  const audiences = claims.aud.filter((item) => targetAudiences.includes(item));
+  if (audiences.length === 0)
+    return reject(
+      `token audiences ${formatGoStringList(claims.aud)} is invalid for the target audiences ${formatGoStringList(targetAudiences)}`,
+    );
+  const claimsError = validateClaims(ctx, claims);
+  return claimsError === ''
+    ? { ...authenticatedAs(by, getUserFromClaims(claims)), audiences }
+    : reject(claimsError);
+}
+
+/** Formats a list as Go's %q does: `["a" "b"]`. */
+export function formatGoStringList(texts: readonly string[]): string {
+  return `[${texts.map((item) => JSON.stringify(item)).join(' ')}]`;
+}
+
+/**
+ * The claims of a service account token (pkg/serviceaccount/claims.go). Times are seconds since
+ * 1970.
+ */
+export interface TokenClaims {
+  readonly aud: readonly string[];
+  readonly exp: number;
+  readonly iat: number;
+  readonly iss: string;
+  readonly jti: string;
+  readonly nbf: number;
+  readonly sub: string;
+  readonly 'kubernetes.io': {
+    readonly namespace: string;
+    readonly serviceaccount: BoundObjectRef;
+    readonly pod?: BoundObjectRef;
+    readonly secret?: BoundObjectRef;
+    readonly node?: BoundObjectRef;
+  };
+}
+interface BoundObjectRef {
+  readonly name: string;
+  readonly uid?: string | undefined;
+}
+
+const JWT_HEADER = encodeJwtSegment({ alg: 'RS256' });
+
+/** Creates a JWT. It is not stored, because any server can verify it from its content. */
+export function createServiceAccountToken(ctx: ApiServerContext, claims: TokenClaims): string {
+  const payload = encodeJwtSegment(claims);
+  return `${JWT_HEADER}.${payload}.${signPayload(ctx, payload)}`;
+}
+
+function encodeJwtSegment(value: object): string {
+  const ascii = canonicalJson(value).replace(
+    /[^ -~]/g,
+    (item) => `\\u${item.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
+  return btoa(ascii).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+}
+
+/** The run's seed serves as the signing key that all servers share. */
+function signPayload({ state }: ApiServerContext, payload: string): string {
+  return sha256Hex(`${state.seed}.${payload}`);
+}
+
+/** Tolerance for clock skew, as in go-jose's JWT validation. */
+const CLOCK_SKEW_MICROS = 60_000_000;
+
+/**
+ * A token is valid until it expires or an object that it is bound to is gone. Returns the error, or
+ * ''.
+ */
+function validateClaims({ state, now }: ApiServerContext, claims: TokenClaims): string {
+  const cutoff = state.epoch + now - CLOCK_SKEW_MICROS;
+  if (claims.exp * 1_000_000 < cutoff) return 'service account token has expired';
+  const { namespace, serviceaccount, secret, pod, node } = claims['kubernetes.io'];
+  const boundObjects = [
+    ['service account', `serviceaccounts/${namespace}`, serviceaccount],
+    ['secret', `secrets/${namespace}`, secret],
+    ['pod', `pods/${namespace}`, pod],
+    // In a pod-bound token, the node claim is only informational.
+    ['node', 'minions', pod === undefined ? node : undefined],
+  ] as const;
+  for (const [label, keyPrefix, bound] of boundObjects) {
+    if (bound === undefined) continue;
+    const isAccount = bound === serviceaccount;
+    const stored = state.cache.objects.get(`/registry/${keyPrefix}/${bound.name}`)?.metadata;
+    const invalidatedError = 'service account token has been invalidated';
+    if (stored === undefined)
+      return isAccount ? `serviceaccounts "${bound.name}" not found` : invalidatedError;
+    if (stored.uid !== bound.uid) {
+      const claim = isAccount ? 'claim' : `service account ${label} ref claim`;
+      return `${label} UID (${stored.uid}) does not match ${claim} (${bound.uid})`;
+    }
+    if (stored.deletionTimestamp !== undefined && parseTime(stored.deletionTimestamp) < cutoff)
+      return isAccount
+        ? `service account ${namespace}/${bound.name} has been deleted`
+        : invalidatedError;
+  }
+  return '';
+}
+
+function getUserFromClaims(claims: TokenClaims): UserInfo {
+  const { namespace, serviceaccount, pod, node } = claims['kubernetes.io'];
+  const extra = Object.entries({
+    'credential-id': `JTI=${claims.jti}`,
+    'node-name': node?.name,
+    'node-uid': node?.uid,
+    'pod-name': pod?.name,
+    'pod-uid': pod?.uid,
+  }).flatMap(([key, value]) => (value ? [[`authentication.kubernetes.io/${key}`, [value]]] : []));
+  return {
+    ...createServiceAccountUser(namespace, serviceaccount.name),
+    uid: serviceaccount.uid ?? '',
+    extra: Object.fromEntries(extra),
+  };
+}

@@ -1,0 +1,209 @@
+/** The RBAC authorizer and its privilege escalation check. */
+
+import {
+  type PolicyRule,
+  RBAC_GROUP,
+  type Role,
+  type RoleBinding,
+  type Subject,
+} from '../../kube/rbac';
+import type { AuthorizerAttributes, AuthorizerDecision, UserInfo, WatchCache } from '../types';
+import { formatGoStringList } from './authentication';
+import { getSubjectIndexKey, listRelatedObjects } from './relations';
+
+/**
+ * RBAC is additive: one rule of one bound role is enough (plugin/pkg/auth/authorizer/rbac;
+ * pkg/registry/rbac/validation).
+ */
+
+export function authorizeRbac(
+  cache: WatchCache,
+  user: UserInfo,
+  attributes: AuthorizerAttributes,
+): AuthorizerDecision {
+  const missing: string[] = [];
+  for (const [binding, indexKey] of iterateBindings(cache, user, attributes.namespace)) {
+    const role = getBoundRole(cache, binding);
+    if (role === null) missing.push(formatMissingRole(binding));
+    else if (role.rules?.some((rule) => ruleAllows(rule, attributes)))
+      return { mode: 'RBAC', isAllowed: true, reason: formatAllowReason(binding, indexKey) };
+  }
+  return {
+    mode: 'RBAC',
+    isAllowed: false,
+    reason: missing.length > 0 ? `RBAC: ${joinErrors(missing)}` : '',
+  };
+}
+
+/**
+ * Yields each of a user's bindings once, cluster bindings first, with the index key that matched.
+ */
+function* iterateBindings(cache: WatchCache, user: UserInfo, namespace: string) {
+  const seen = new Set<RoleBinding>();
+  for (const scope of namespace === '' ? [''] : ['', namespace])
+    for (const [i, name] of [user.name, ...user.groups].entries()) {
+      const indexKey = getSubjectIndexKey(scope, { kind: i === 0 ? 'User' : 'Group', name });
+      for (const binding of listRelatedObjects<RoleBinding>(cache, indexKey)) {
+        if (!seen.has(binding)) yield [binding, indexKey] as const;
+        seen.add(binding);
+      }
+    }
+}
+
+export function getBoundRole(
+  { objects }: WatchCache,
+  { roleRef, metadata }: RoleBinding,
+): Role | null {
+  const keyPrefix = roleRef.kind === 'Role' ? `roles/${metadata.namespace}` : 'clusterroles';
+  return objects.get(`/registry/${keyPrefix}/${roleRef.name}`) ?? null;
+}
+
+function formatMissingRole({ roleRef }: RoleBinding): string {
+  return `${roleRef.kind.toLowerCase()}.${RBAC_GROUP} "${roleRef.name}" not found`;
+}
+
+function formatAllowReason(
+  { kind, metadata, roleRef, subjects }: RoleBinding,
+  indexKey: string,
+): string {
+  const { name, namespace = '' } = metadata;
+  const subject = subjects?.find(
+    (item) => getSubjectIndexKey(namespace, item) === indexKey,
+  ) as Subject; // the binding was found through this subject
+  const subjectName =
+    subject.kind === 'ServiceAccount'
+      ? `${subject.name}/${subject.namespace || namespace}`
+      : subject.name;
+  return `RBAC: allowed by ${kind} "${name}${namespace && `/${namespace}`}" of ${roleRef.kind} "${roleRef.name}" to ${subject.kind} "${subjectName}"`;
+}
+
+/** Formats several errors as one (apimachinery util/errors, Aggregate). */
+export function joinErrors(errors: readonly string[]): string {
+  const unique = [...new Set(errors)];
+  return unique.length > 1 ? `[${unique.join(', ')}]` : (unique[0] ?? '');
+}
+
+function includesOrWildcard(list: readonly string[] | undefined, requested: string): boolean {
+  return list?.some((item) => item === requested || item === '*') === true;
+}
+
+export function ruleAllows(rule: PolicyRule, attributes: AuthorizerAttributes): boolean {
+  const { resources, resourceNames = [], nonResourceURLs = [] } = rule;
+  const { verb, group, resource, subresource, name, path } = attributes;
+  if (!includesOrWildcard(rule.verbs, verb)) return false;
+  if (!attributes.isResource)
+    return nonResourceURLs.some(
+      (item) => item === path || (item.endsWith('*') && path.startsWith(item.replace(/\*+$/, ''))),
+    );
+  return (
+    includesOrWildcard(rule.apiGroups, group) &&
+    (subresource === ''
+      ? includesOrWildcard(resources, resource)
+      : includesOrWildcard(resources, `${resource}/${subresource}`) ||
+        includesOrWildcard(resources, `*/${subresource}`)) &&
+    (resourceNames.length === 0 || resourceNames.includes(name))
+  );
+}
+
+/**
+ * Returns all rules that a user has in a namespace, and an error for each bound role that is
+ * missing.
+ */
+export function getUserRules(cache: WatchCache, user: UserInfo, namespace: string) {
+  const bindings = [...iterateBindings(cache, user, namespace)].map(([binding]) => binding);
+  return {
+    rules: bindings.flatMap((item) => getBoundRole(cache, item)?.rules ?? []),
+    errors: bindings.filter((item) => getBoundRole(cache, item) === null).map(formatMissingRole),
+  };
+}
+
+export const EMPTY_ATTRIBUTES: AuthorizerAttributes = {
+  verb: '',
+  isResource: true,
+  path: '',
+  group: '',
+  resource: '',
+  subresource: '',
+  namespace: '',
+  name: '',
+};
+
+/**
+ * Returns what `requested` grants beyond `held`, as rules of one verb on one resource
+ * (component-helpers auth/rbac/validation, Covers).
+ */
+export function findUncoveredRules(
+  held: readonly PolicyRule[],
+  requested: readonly PolicyRule[],
+): PolicyRule[] {
+  const isUncovered = (attributes: Partial<AuthorizerAttributes>) =>
+    !held.some((rule) => ruleAllows(rule, { ...EMPTY_ATTRIBUTES, ...attributes }));
+  const missingRules: PolicyRule[] = [];
+  for (const {
+    verbs,
+    apiGroups = [],
+    resources = [],
+    resourceNames = [],
+    nonResourceURLs = [],
+  } of requested)
+    for (const verb of verbs ?? []) {
+      for (const group of apiGroups)
+        for (const fullResource of resources) {
+          const [resource = '', ...sub] = fullResource.split('/');
+          for (const name of resourceNames.length > 0 ? resourceNames : [ANY_NAME])
+            if (isUncovered({ verb, group, resource, subresource: sub.join('/'), name }))
+              missingRules.push({
+                verbs: [verb],
+                apiGroups: [group],
+                resources: [fullResource],
+                ...(name !== ANY_NAME && { resourceNames: [name] }),
+              });
+        }
+      for (const path of nonResourceURLs)
+        if (isUncovered({ verb, path, isResource: false }))
+          missingRules.push({ verbs: [verb], nonResourceURLs: [path] });
+    }
+  return missingRules;
+}
+
+/** No object can have this name, so only a rule without `resourceNames` covers it. */
+const ANY_NAME = '/';
+
+/**
+ * Users cannot grant permissions that they do not hold (ConfirmNoEscalation). Returns the error, or
+ * ''.
+ */
+export function checkEscalation(
+  cache: WatchCache,
+  user: UserInfo,
+  { namespace, resource }: AuthorizerAttributes,
+  requested: readonly PolicyRule[],
+): string {
+  const { rules, errors } = getUserRules(cache, user, namespace);
+  const lines = new Set<string>();
+  const verbsByTarget = new Map<string, string[]>();
+  for (const {
+    verbs = [],
+    apiGroups = [],
+    resources = [],
+    resourceNames,
+    nonResourceURLs,
+  } of findUncoveredRules(rules, requested)) {
+    const names =
+      resourceNames === undefined ? '' : `, ResourceNames:${formatGoStringList(resourceNames)}`;
+    const target = `APIGroups:${formatGoStringList(apiGroups)}, Resources:${formatGoStringList(resources)}${names}`;
+    if (nonResourceURLs === undefined)
+      verbsByTarget.set(target, [...(verbsByTarget.get(target) ?? []), ...verbs]);
+    else
+      lines.add(
+        `{NonResourceURLs:${formatGoStringList(nonResourceURLs)}, Verbs:${formatGoStringList(verbs)}}`,
+      );
+  }
+  for (const [target, verbs] of verbsByTarget)
+    lines.add(`{${target}, Verbs:${formatGoStringList(verbs)}}`);
+  if (lines.size === 0) return '';
+  // This message names a missing role by the request's resource.
+  const missing = errors.map((item) => item.replace(/^\w+/, resource));
+  const unresolved = errors.length > 0 ? `; resolution errors: [${joinErrors(missing)}]` : '';
+  return `user ${JSON.stringify(user.name)} (groups=${formatGoStringList(user.groups)}) is attempting to grant RBAC permissions not currently held:\n${[...lines].sort().join('\n')}${unresolved}`;
+}

@@ -1,0 +1,74 @@
+import type { RoleBinding, Subject } from '../../kube/rbac';
+import type { PersistentVolume } from '../../kube/storage';
+import type { KubeObject, Pod } from '../../kube/types';
+import type { WatchCache } from '../types';
+
+/**
+ * Secondary indexes of the watch cache: bindings by subject, pods by node and volumes by claim.
+ * They are updated with each change, so that the cost of a request does not grow with the cluster.
+ */
+
+type Relations = WatchCache['relations'];
+const NONE: readonly string[] = [];
+
+/**
+ * A service account is indexed by its full user name. `scope` is the binding's namespace; '' =
+ * cluster-wide.
+ */
+export function getSubjectIndexKey(scope: string, { kind, name, namespace }: Subject): string {
+  return kind === 'ServiceAccount'
+    ? `User ${scope} system:serviceaccount:${namespace || scope}:${name}`
+    : `${kind} ${scope} ${name}`;
+}
+
+export function getNodeIndexKey(node: string): string {
+  return `Node ${node}`;
+}
+
+/** `claim` is `NAMESPACE/NAME`. */
+export function getClaimIndexKey(claim: string): string {
+  return `Claim ${claim}`;
+}
+
+function getIndexKeys(key: string, object: KubeObject | null): readonly string[] {
+  if (object === null) return NONE;
+  if (key.startsWith('/registry/pods/')) {
+    const node = (object as Partial<Pod>).spec?.nodeName;
+    return node ? [getNodeIndexKey(node)] : NONE;
+  }
+  if (key.startsWith('/registry/persistentvolumes/')) {
+    const claim = (object as Partial<PersistentVolume>).spec?.claimRef;
+    return claim ? [getClaimIndexKey(`${claim.namespace}/${claim.name}`)] : NONE;
+  }
+  if (!/^\/registry\/(cluster)?rolebindings\//.test(key)) return NONE;
+  const { subjects = [], metadata } = object as RoleBinding;
+  return subjects.map((subject) => getSubjectIndexKey(metadata.namespace ?? '', subject));
+}
+
+export function getRelationEntries(key: string, object: KubeObject | null): [string, string][] {
+  return getIndexKeys(key, object).map((indexKey) => [`${indexKey}\0${key}`, key]);
+}
+
+export function updateRelations(
+  relations: Relations,
+  key: string,
+  object: KubeObject | null,
+  before: KubeObject | null,
+): Relations {
+  if (getIndexKeys(key, object).join('\0') === getIndexKeys(key, before).join('\0'))
+    return relations;
+  return relations
+    .withAll(getRelationEntries(key, before).map(([at]) => [at, null]))
+    .withAll(getRelationEntries(key, object));
+}
+
+/** Returns the objects in key order. */
+export function listRelatedObjects<O extends KubeObject>(
+  { relations, objects }: WatchCache,
+  indexKey: string,
+): O[] {
+  // The index and the objects are always updated together.
+  return relations
+    .range(`${indexKey}\0`, `${indexKey}\x01`)
+    .map(([, key]) => objects.get(key) as O);
+}

@@ -1,0 +1,107 @@
+import { CLOUD_MANAGER, CLOUD_MANAGER_RULES } from '../cloud-controller-manager/types';
+import type { ComponentModule, ComponentModules } from '../contract';
+import { toMemberId } from '../etcd/members';
+import { SortedMap } from '../kernel/sortedMap';
+import type { Component } from '../kernel/types';
+import type { KubeSpec } from '../spec';
+import { loadAdmissionCel } from './cel';
+import { getObjectOutcome } from './objectOutcome';
+import { buildObjectViews } from './objectViews';
+import { buildApiServerView } from './observer';
+import { loadYamlParser } from './server/bodyText';
+import { EMPTY_FAIRNESS_STATE } from './server/fairness';
+import { DEFAULT_SERVER_OPTIONS } from './server/options';
+import { apiServer } from './server/server';
+import { EMPTY_WATCH_CACHE } from './server/watchCache';
+import type { ApiServerHost, ApiServerState } from './types';
+
+/** The component module of kube-apiserver. */
+export const apiserver: ComponentModule = {
+  kinds: ['apiserver'],
+  // Every entity that this module creates has an ApiServerState.
+  createResolver: () => () => apiServer as unknown as Component,
+  bootstrap: ({ kube, etcd }, seed, _, parts) =>
+    (kube?.apiserver.names ?? []).map((name, i) => ({
+      id: `apiserver/${name}`,
+      // `kube` is not null if there are server names.
+      state: {
+        ...(parts?.storage?.addons && { addons: parts.storage.addons(kube as KubeSpec) }),
+        ...createInitialState(name, kube as KubeSpec, seed, {
+          endpoints: etcd.members.map(toMemberId),
+          at: i,
+        }),
+        ...collectAddOns(kube as KubeSpec, parts),
+      },
+      autoStart: true,
+    })),
+  prepare: async (scenario) => {
+    const text = JSON.stringify(scenario);
+    // The API group appears in a request's path or in a manifest's apiVersion.
+    if (text.includes('admissionregistration')) await loadAdmissionCel();
+    if (/application\/(apply-patch\+)?yaml/.test(text)) await loadYamlParser();
+  },
+  getHost: (id) => id.slice(id.indexOf('/') + 1),
+  *view({ world }) {
+    yield* buildObjectViews(world);
+    for (const [id, slot] of world.entities)
+      if (id.startsWith('apiserver/'))
+        yield [id, buildApiServerView(id, slot.state as ApiServerState)];
+  },
+  outcome: ({ world }) => getObjectOutcome(world),
+  outcomeSourceKind: 'etcd',
+};
+
+/** The accounts to install beside the bootstrap policy. The field is absent when there are none. */
+function collectAddOns(
+  { cloud }: KubeSpec,
+  parts?: ComponentModules,
+): Pick<ApiServerState, 'addOns'> {
+  const addOns = {
+    ...(cloud && { [CLOUD_MANAGER]: CLOUD_MANAGER_RULES }),
+    ...parts?.controllers?.accountRules,
+  };
+  return Object.keys(addOns).length === 0 ? {} : { addOns };
+}
+
+function createInitialState(
+  name: string,
+  { epoch, release, apiserver, kubelets, hasMetrics }: KubeSpec,
+  seed: number,
+  { endpoints, at }: Pick<ApiServerState['etcd'], 'endpoints' | 'at'>,
+): ApiServerState {
+  return {
+    status: 'stopped',
+    starts: 0,
+    inbox: [],
+    name,
+    epoch,
+    seed,
+    release,
+    machine: apiserver.machines[at] as ApiServerHost, // there is one host per name
+    options: DEFAULT_SERVER_OPTIONS,
+    failure: null,
+    etcd: {
+      endpoints,
+      at: at % endpoints.length,
+      isOpen: false,
+      failures: 0,
+      sent: 0,
+      calls: [],
+    },
+    nodes: kubelets.map((kubelet) => kubelet.name),
+    ...(hasMetrics && { metrics: {} }),
+    cache: EMPTY_WATCH_CACHE,
+    inFlight: [],
+    seating: {},
+    watchers: SortedMap.of(),
+    draws: 0,
+    eventLease: null,
+    compactor: { time: 0, revision: 0 },
+    founded: 0,
+    stocking: 0,
+    masterLease: 0,
+    unseen: [],
+    fairness: EMPTY_FAIRNESS_STATE,
+    isServing: false,
+  };
+}

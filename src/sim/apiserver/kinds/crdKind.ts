@@ -1,0 +1,496 @@
+import { isSameJson } from '../../kernel/json';
+import type { Condition, KubeObject } from '../../kube/types';
+import { AGE_COLUMN, type Column, CREATED_AT_COLUMN, NAME_COLUMN } from './columns';
+import {
+  errorsIf,
+  type FieldErrors,
+  invalidValue,
+  NO_ERRORS,
+  required,
+  validateEach,
+  validateEnum,
+  validateImmutable,
+} from './fieldErrors';
+import { defineKind, defineTypedKind, hasSpecChanged, type Kind, type ScalePaths } from './kind';
+import { checkDns1035Label, checkDnsSubdomain, getFinalizerWarnings } from './metadataRules';
+import { applyDeepDefaults } from './podDefaults';
+import {
+  applySchemaDefaults,
+  type CrdSchema,
+  validateAgainstSchema,
+  validateStructuralSchema,
+} from './schemaRules';
+
+/**
+ * The CustomResourceDefinition kind, and the custom kinds that it defines (apiextensions-apiserver
+ * pkg/apis/apiextensions, pkg/registry).
+ */
+export interface CustomResourceDefinition extends KubeObject {
+  readonly spec: {
+    readonly group: string;
+    readonly scope: string;
+    readonly names: CrdNames;
+    readonly versions: readonly CrdVersion[];
+    readonly preserveUnknownFields?: boolean;
+    readonly conversion: { readonly strategy: string };
+  };
+  readonly status: {
+    readonly acceptedNames?: CrdNames;
+    readonly conditions?: readonly Condition[] | null;
+    readonly storedVersions?: readonly string[];
+  };
+}
+export interface CrdNames {
+  readonly plural: string;
+  readonly singular?: string;
+  readonly kind: string;
+  readonly listKind?: string;
+  readonly shortNames?: readonly string[];
+  readonly categories?: readonly string[];
+}
+interface CrdVersion {
+  readonly name: string;
+  readonly served: boolean;
+  readonly storage: boolean;
+  readonly deprecated?: boolean;
+  readonly deprecationWarning?: string;
+  readonly schema?: { readonly openAPIV3Schema?: CrdSchema };
+  readonly subresources?: { readonly status?: object; readonly scale?: ScalePaths };
+  readonly additionalPrinterColumns?: readonly PrinterColumn[];
+  readonly selectableFields?: readonly { readonly jsonPath: string }[];
+}
+interface PrinterColumn {
+  readonly name: string;
+  readonly type: NonNullable<Column['type']> | 'string';
+  readonly jsonPath: string;
+  readonly priority?: number;
+}
+
+export const EMPTY_CRD_NAMES: CrdNames = { plural: '', kind: '' };
+
+export const crdKind = defineTypedKind<CustomResourceDefinition>({
+  apiVersion: 'apiextensions.k8s.io/v1',
+  kind: 'CustomResourceDefinition',
+  resource: 'customresourcedefinitions',
+  isNamespaced: false,
+  shortNames: ['crd', 'crds'],
+  categories: ['api-extensions'],
+  prefix: '/registry/apiextensions.k8s.io/customresourcedefinitions/',
+  isUnconditional: false,
+  applyDefaults: (definition) => {
+    const { kind } = definition.spec.names;
+    const names = { singular: kind.toLowerCase(), listKind: kind && `${kind}List` };
+    return applyDeepDefaults(definition, {
+      spec: {
+        names,
+        conversion: { strategy: 'None' },
+        versions: [{ served: false, storage: false }],
+      },
+    });
+  },
+  prepareForCreate: (definition) =>
+    withStoredVersions(definition, { conditions: null, acceptedNames: EMPTY_CRD_NAMES }),
+  prepareForUpdate: (definition, before) => withStoredVersions(definition, before.status),
+  renewed: hasSpecChanged,
+  validate: (definition, before) => {
+    const { group, scope, names, versions, conversion, preserveUnknownFields } = definition.spec;
+    const { name } = definition.metadata;
+    return [
+      ...errorsIf(
+        before === null && name !== `${names.plural}.${group}`,
+        invalidValue('metadata.name', name, 'must be spec.names.plural+"."+spec.group'),
+      ),
+      ...validateGroup(group),
+      ...(scope === ''
+        ? [required('spec.scope')]
+        : validateEnum('spec.scope', scope, ['Cluster', 'Namespaced'])),
+      ...validateVersions(versions),
+      ...validateNames(names),
+      ...validatePerVersionFields(versions),
+      ...validateEnum('spec.conversion.strategy', conversion.strategy, ['None', 'Webhook']),
+      ...(before === null ? NO_ERRORS : validateCrdUpdate(definition, before)),
+      ...validateStoredVersions(definition),
+      ...validateApiApproval(definition),
+      ...errorsIf(
+        preserveUnknownFields === true,
+        invalidValue(
+          'spec.preserveUnknownFields',
+          true,
+          'cannot set to true, set x-kubernetes-preserve-unknown-fields to true in spec.versions[*].schema instead',
+        ),
+      ),
+    ];
+  },
+  columns: [NAME_COLUMN, CREATED_AT_COLUMN],
+});
+
+export function isCrdConditionTrue({ status }: CustomResourceDefinition, type: string): boolean {
+  return (
+    status.conditions?.some(
+      (condition) => condition.type === type && condition.status === 'True',
+    ) ?? false
+  );
+}
+
+/**
+ * Records the storage version. etcd may hold objects in any version that was ever the storage
+ * version.
+ */
+function withStoredVersions(
+  definition: CustomResourceDefinition,
+  status: CustomResourceDefinition['status'],
+): CustomResourceDefinition {
+  const stored = definition.spec.versions.find(({ storage }) => storage)?.name ?? [];
+  return {
+    ...definition,
+    status: {
+      ...status,
+      storedVersions: [...new Set((status.storedVersions ?? []).concat(stored))],
+    },
+  };
+}
+
+/** CRD validation joins all problems with a name into one error. */
+function validateCrdName(
+  field: string,
+  value: string,
+  problems = checkDns1035Label(value),
+  prefix = '',
+): FieldErrors {
+  return errorsIf(problems.length > 0, invalidValue(field, value, prefix + problems.join(',')));
+}
+
+function validateGroup(group: string): FieldErrors {
+  if (group === '') return [required('spec.group')];
+  const problems = checkDnsSubdomain(group);
+  return validateCrdName(
+    'spec.group',
+    group,
+    problems.length > 0 || group.includes('.')
+      ? problems
+      : ['should be a domain with at least one dot'],
+  );
+}
+
+function validateNames(names: CrdNames): FieldErrors {
+  const nameErrors = (['plural', 'singular', 'kind', 'listKind'] as const).flatMap((nameField) => {
+    const [field, name] = [`spec.names.${nameField}`, names[nameField]];
+    if (!name) return [required(field)];
+    return /kind/i.test(nameField)
+      ? validateCrdName(
+          field,
+          name,
+          checkDns1035Label(name.toLowerCase()),
+          'may have mixed case, but should otherwise match: ',
+        )
+      : validateCrdName(field, name);
+  });
+  return [
+    ...nameErrors,
+    ...validateEach(names.shortNames, 'spec.names.shortNames', (name, at) =>
+      validateCrdName(at, name),
+    ),
+    ...errorsIf(
+      names.kind !== '' && names.kind === names.listKind,
+      invalidValue('spec.names.listKind', names.kind, 'kind and listKind may not be the same'),
+    ),
+    ...validateEach(names.categories, 'spec.names.categories', (name, at) =>
+      validateCrdName(at, name),
+    ),
+  ];
+}
+
+function validateVersions(versions: readonly CrdVersion[]): FieldErrors {
+  const field = 'spec.versions';
+  const goStructs = versions.map(({ name, served, storage }) => ({
+    Name: name,
+    Served: served,
+    Storage: storage,
+    Deprecated: false,
+    DeprecationWarning: null,
+    Schema: null,
+    Subresources: null,
+    AdditionalPrinterColumns: null,
+    SelectableFields: null,
+  }));
+  return [
+    ...validateEach(versions, field, ({ schema }, at) =>
+      errorsIf(!schema?.openAPIV3Schema, required(`${at}.schema.openAPIV3Schema`)),
+    ),
+    ...validateEach(versions, field, ({ name }, at) => validateCrdName(`${at}.name`, name)),
+    ...errorsIf(
+      new Set(versions.map(({ name }) => name)).size < versions.length,
+      invalidValue(field, goStructs, 'must contain unique version names'),
+    ),
+    ...errorsIf(
+      versions.filter(({ storage }) => storage).length !== 1,
+      invalidValue(
+        field,
+        goStructs.length > 0 ? goStructs : null,
+        'must have exactly one version marked as storage version',
+      ),
+    ),
+    ...(versions[0]?.name ? validateCrdName('spec.version', versions[0].name) : NO_ERRORS),
+  ];
+}
+
+/** A field that is equal in all versions is validated once, under its v1beta1 path. */
+function validatePerVersionFields(versions: readonly CrdVersion[]): FieldErrors {
+  const part = <P extends keyof CrdVersion>(
+    name: P,
+    rule: (part: CrdVersion[P] | undefined, field: string) => FieldErrors,
+  ) =>
+    versions.every((version) => isSameJson(version[name], versions[0]?.[name]))
+      ? rule(versions[0]?.[name], `spec.${name === 'schema' ? 'validation' : name}`)
+      : validateEach(versions, 'spec.versions', (version, at) =>
+          rule(version[name], `${at}.${name}`),
+        );
+  return [
+    ...part('schema', (schema, at) =>
+      schema?.openAPIV3Schema
+        ? validateStructuralSchema(schema.openAPIV3Schema, `${at}.openAPIV3Schema`)
+        : NO_ERRORS,
+    ),
+    ...part<'subresources'>('subresources', ({ scale } = {}, at) =>
+      (['spec', 'status'] as const).flatMap((root) =>
+        scale
+          ? validateJsonPath(
+              `${at}.scale.${root}ReplicasPath`,
+              scale[`${root}ReplicasPath`],
+              `.${root}`,
+            )
+          : NO_ERRORS,
+      ),
+    ),
+    ...part('additionalPrinterColumns', (columns, field) =>
+      validateEach(columns, field, validatePrinterColumn),
+    ),
+  ];
+}
+
+function validateJsonPath(field: string, path: string, root = ''): FieldErrors {
+  if (path === '') return [required(field)];
+  const detail = path.startsWith('.')
+    ? `should be a json path under ${root}`
+    : 'must be a simple json path starting with .';
+  return errorsIf(!path.startsWith(`${root}.`), invalidValue(field, path, detail));
+}
+
+const COLUMN_TYPES = ['boolean', 'date', 'integer', 'number', 'string'];
+
+function validatePrinterColumn(
+  { name, type, jsonPath }: PrinterColumn,
+  field: string,
+): FieldErrors {
+  const detail = `must be one of ${COLUMN_TYPES.join(',')}`;
+  return [
+    ...errorsIf(name === '', required(`${field}.name`)),
+    ...errorsIf(
+      !COLUMN_TYPES.includes(type),
+      type ? invalidValue(`${field}.type`, type, detail) : required(`${field}.type`, detail),
+    ),
+    ...validateJsonPath(`${field}.JSONPath`, jsonPath),
+  ];
+}
+
+function validateCrdUpdate(
+  { spec }: CustomResourceDefinition,
+  before: CustomResourceDefinition,
+): FieldErrors {
+  const served = isCrdConditionTrue(before, 'Established') ? before.spec : spec;
+  return [
+    ...validateImmutable('spec.scope', spec.scope, served.scope),
+    ...validateImmutable('spec.names.kind', spec.names.kind, served.names.kind),
+    ...validateImmutable('spec.group', spec.group, before.spec.group),
+    ...validateImmutable('spec.names.plural', spec.names.plural, before.spec.names.plural),
+  ];
+}
+
+function validateStoredVersions({
+  spec: { versions },
+  status: { storedVersions: stored = [] },
+}: CustomResourceDefinition): FieldErrors {
+  const field = 'status.storedVersions';
+  if (stored.length === 0)
+    return [invalidValue(field, null, 'must have at least one stored version')];
+  return [
+    ...versions
+      .filter(({ name, storage }) => storage && !stored.includes(name))
+      .map(({ name }) => invalidValue(field, stored, `must have the storage version ${name}`)),
+    ...validateEach(stored, field, (name, at) =>
+      errorsIf(
+        !versions.some((version) => version.name === name),
+        invalidValue(
+          at,
+          name,
+          `missing from spec.versions; ${name} was previously a storage version, and must remain in spec.versions until a storage migration ensures no data remains persisted in ${name} and removes ${name} from status.storedVersions`,
+        ),
+      ),
+    ),
+  ];
+}
+
+const APPROVAL_ANNOTATION = 'api-approved.kubernetes.io';
+
+function validateApiApproval({ metadata, spec }: CustomResourceDefinition): FieldErrors {
+  const approval = metadata.annotations?.[APPROVAL_ANNOTATION] ?? '';
+  if (!/(^|\.)(k8s|kubernetes)\.io$/.test(spec.group) || /^(unapproved|\w+:\/\/.)/.test(approval))
+    return NO_ERRORS;
+  const field = `metadata.annotations[${APPROVAL_ANNOTATION}]`;
+  const formatDetail = (how: string) =>
+    `protected groups must have approval annotation "${APPROVAL_ANNOTATION}"${how}, see https://github.com/kubernetes/enhancements/pull/1111`;
+  return [
+    approval === ''
+      ? required(field, formatDetail(''))
+      : invalidValue(
+          field,
+          approval,
+          formatDetail(' with either a URL or a reason starting with "unapproved"'),
+        ),
+  ];
+}
+
+const customKindCache = new WeakMap<CustomResourceDefinition, readonly Kind[]>();
+
+/** Returns one kind per version, served or not, and none until the definition is established. */
+export function getCustomKinds(definition: CustomResourceDefinition | undefined): readonly Kind[] {
+  if (definition === undefined || !isCrdConditionTrue(definition, 'Established')) return [];
+  const kinds =
+    customKindCache.get(definition) ??
+    definition.spec.versions.map((version) => createCustomKind(definition, version));
+  customKindCache.set(definition, kinds);
+  return kinds;
+}
+
+function createCustomKind(
+  { metadata, spec, status }: CustomResourceDefinition,
+  version: CrdVersion,
+): Kind {
+  const {
+    group,
+    versions,
+    names: { plural },
+  } = spec;
+  const {
+    kind: name,
+    singular = '',
+    listKind = '',
+    shortNames = [],
+    categories = [],
+  } = status.acceptedNames ?? spec.names;
+  const {
+    subresources = {},
+    selectableFields = [],
+    additionalPrinterColumns: printerColumns,
+  } = version;
+  const schema = version.schema?.openAPIV3Schema ?? {};
+  const apiVersion = `${group}/${version.name}`;
+  // Without a conversion webhook, versions differ only in name.
+  const convertTo = (targetVersion: string) => (object: KubeObject) => ({
+    ...(applySchemaDefaults(schema, object) as KubeObject),
+    apiVersion: targetVersion,
+  });
+  const content = ({ apiVersion, metadata, ...rest }: KubeObject) =>
+    applySchemaDefaults(schema, rest);
+  return defineKind({
+    apiVersion,
+    kind: name,
+    type: 'CustomResource',
+    resource: plural,
+    singular,
+    shortNames,
+    categories,
+    isNamespaced: spec.scope === 'Namespaced',
+    prefix: `/registry/${group}/${plural}/`,
+    subresources: (['status', 'scale'] as const).filter(
+      (subresource) => subresource in subresources,
+    ),
+    custom: {
+      schema,
+      listKind,
+      scale: subresources.scale,
+      isServed: version.served,
+      isEnding: metadata.deletionTimestamp !== undefined,
+    },
+    isUnconditional: false,
+    deprecation: version.deprecated
+      ? (version.deprecationWarning ?? `${apiVersion} ${name} is deprecated`)
+      : '',
+    applyDefaults: convertTo(`${group}/${versions.find(({ storage }) => storage)?.name}`),
+    getWarnings: getFinalizerWarnings,
+    shown: convertTo(apiVersion),
+    ...(!subresources.status && {
+      prepareForCreate: (object) => object,
+      prepareForUpdate: (object) => object,
+    }),
+    renewed: (object, before) => !isSameJson(content(object), content(before)),
+    validate: (object, before) => [
+      ...validateAgainstSchema(schema, object, '', before),
+      ...validateScaleReplicas(object, subresources.scale),
+    ],
+    fields: (object) =>
+      Object.fromEntries(
+        selectableFields.map(({ jsonPath }) => [
+          jsonPath.slice(1),
+          stringifyValue(evaluateJsonPath(object, jsonPath) ?? ''),
+        ]),
+      ),
+    columns: [
+      NAME_COLUMN,
+      ...(printerColumns?.map(toColumn) ?? [{ ...AGE_COLUMN, type: 'date' } as const]),
+    ],
+  });
+}
+
+function validateScaleReplicas(object: KubeObject, scale: ScalePaths | undefined): FieldErrors {
+  return (scale ? [scale.specReplicasPath, scale.statusReplicasPath] : []).flatMap((path) => {
+    const count = Number(evaluateJsonPath(object, path));
+    return errorsIf(count < 0, invalidValue(path, count, 'should be a non-negative integer'));
+  });
+}
+
+function stringifyValue(value: unknown): string {
+  return typeof value === 'string' ? value : JSON.stringify(value);
+}
+
+function toColumn({ name, type, jsonPath, priority = 0 }: PrinterColumn): Column {
+  return {
+    name,
+    ...(type !== 'string' && { type }),
+    ...(priority > 0 && { isWide: true }),
+    cell: (object, since) => {
+      const value = evaluateJsonPath(object, jsonPath);
+      if (value == null) return null;
+      if (type === 'string') return stringifyValue(value);
+      if (type === 'date') return typeof value === 'string' ? since(value) : null;
+      if (type === 'boolean') return typeof value === 'boolean' ? value : null;
+      return typeof value === 'number' ? value : null;
+    },
+  };
+}
+
+const JSON_PATH_SEGMENT =
+  /\.((?:\\.|[^.[])+)|\['([^']*)'\]|\[(-?\d+|\*)\]|\[\?\(@(\S+?) *([=!])= *["']?(.*?)["']?\)\]/g;
+
+/**
+ * Returns the first match of a JSONPath made of fields, indexes, `[*]` and filters such as
+ * `[?(@.type=="Ready")]`.
+ */
+export function evaluateJsonPath(object: unknown, path: string): unknown {
+  let matches = [object];
+  for (const [, plain, quoted, position, key = '', sign, expected] of path.matchAll(
+    JSON_PATH_SEGMENT,
+  )) {
+    const name = (plain ?? quoted)?.replaceAll('\\', '');
+    matches = matches.flatMap((value) => {
+      if (name !== undefined)
+        return Object.hasOwn(Object(value), name) ? [Object(value)[name]] : [];
+      if (!Array.isArray(value)) return [];
+      if (position !== undefined) return position === '*' ? value : [value.at(Number(position))];
+      return value.filter(
+        (item) => (stringifyValue(evaluateJsonPath(item, key)) === expected) === (sign === '='),
+      );
+    });
+  }
+  return matches[0];
+}

@@ -1,0 +1,314 @@
+import type { KubeObject, Labels, ObjectMeta, OwnerReference } from '../../kube/types';
+import {
+  type FieldErrors,
+  forbiddenField,
+  invalidValue,
+  NO_ERRORS,
+  required,
+  tooLongError,
+} from './fieldErrors';
+
+/**
+ * Validation of names, labels and other object metadata (apimachinery util/validation and
+ * api/validation).
+ */
+
+/** Returns the problems with a name; an empty list means that it is valid. */
+export type NameRule = (name: string) => readonly string[];
+
+const DNS_LABEL_FORMAT = '[a-z0-9]([-a-z0-9]*[a-z0-9])?';
+const SUBDOMAIN_FORMAT = `${DNS_LABEL_FORMAT}(\\.${DNS_LABEL_FORMAT})*`;
+const DNS_1035_FORMAT = '[a-z]([-a-z0-9]*[a-z0-9])?';
+const QUALIFIED_NAME_FORMAT = '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]';
+const LABEL_VALUE_FORMAT = `(${QUALIFIED_NAME_FORMAT})?`;
+
+const toAnchoredRegExp = (pattern: string) => new RegExp(`^${pattern}$`);
+const DNS_LABEL_PATTERN = toAnchoredRegExp(DNS_LABEL_FORMAT);
+const SUBDOMAIN_PATTERN = toAnchoredRegExp(SUBDOMAIN_FORMAT);
+const DNS_1035_PATTERN = toAnchoredRegExp(DNS_1035_FORMAT);
+const QUALIFIED_NAME_PATTERN = toAnchoredRegExp(QUALIFIED_NAME_FORMAT);
+const LABEL_VALUE_PATTERN = toAnchoredRegExp(LABEL_VALUE_FORMAT);
+
+/** The real server puts two spaces before each `or`. */
+function formatRegexError(
+  message: string,
+  pattern: string,
+  ...examples: readonly string[]
+): string {
+  const shown = examples.map((example) => `'${example}'`).join(',  or ');
+  return `${message} (e.g. ${shown}, regex used for validation is '${pattern}')`;
+}
+
+const SUBDOMAIN_ERROR = formatRegexError(
+  "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character",
+  SUBDOMAIN_FORMAT,
+  'example.com',
+);
+const DNS_LABEL_ERROR = formatRegexError(
+  "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character",
+  DNS_LABEL_FORMAT,
+  'my-name',
+  '123-abc',
+);
+const DNS_1035_ERROR = formatRegexError(
+  "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character",
+  DNS_1035_FORMAT,
+  'my-name',
+  'abc-123',
+);
+const NAME_PART_ERROR = formatRegexError(
+  "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character",
+  QUALIFIED_NAME_FORMAT,
+  'MyName',
+  'my.name',
+  '123-abc',
+);
+const LABEL_VALUE_ERROR = formatRegexError(
+  "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character",
+  LABEL_VALUE_FORMAT,
+  'MyValue',
+  'my_value',
+  '12345',
+);
+
+function checkMaxLength(text: string, max: number): readonly string[] {
+  return text.length > max ? [`must be no more than ${max} characters`] : [];
+}
+
+export const checkDnsSubdomain: NameRule = (name) => [
+  ...checkMaxLength(name, 253),
+  ...(SUBDOMAIN_PATTERN.test(name) ? [] : [SUBDOMAIN_ERROR]),
+];
+export const checkDnsLabel: NameRule = (name) => [
+  ...checkMaxLength(name, 63),
+  ...(DNS_LABEL_PATTERN.test(name)
+    ? []
+    : [SUBDOMAIN_PATTERN.test(name) ? 'must not contain dots' : DNS_LABEL_ERROR]),
+];
+export const checkDns1035Label: NameRule = (name) => [
+  ...checkMaxLength(name, 63),
+  ...(DNS_1035_PATTERN.test(name) ? [] : [DNS_1035_ERROR]),
+];
+
+/** Accepts any valid path segment, such as `system:node` (api/validation/path). */
+export const checkPathSegment: NameRule = (name) =>
+  name === '.' || name === '..'
+    ? [`may not be '${name}'`]
+    : ['/', '%']
+        .filter((character) => name.includes(character))
+        .map((character) => `may not contain '${character}'`);
+
+/**
+ * Accepts `example.com/name` with an optional prefix, as used for label, annotation and taint keys.
+ */
+export const checkQualifiedName: NameRule = (text) => {
+  const parts = text.split('/');
+  if (parts.length > 2)
+    return [
+      `a qualified name ${NAME_PART_ERROR} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`,
+    ];
+  const name = parts.at(-1) ?? '';
+  const prefix = parts.length === 2 ? parts[0] : undefined;
+  const problems: string[] = [];
+  if (prefix === '') problems.push('prefix part must be non-empty');
+  else if (prefix !== undefined)
+    problems.push(...checkDnsSubdomain(prefix).map((problem) => `prefix part ${problem}`));
+  if (name === '') problems.push('name part must be non-empty');
+  else problems.push(...checkMaxLength(name, 63).map((problem) => `name part ${problem}`));
+  if (!QUALIFIED_NAME_PATTERN.test(name)) problems.push(`name part ${NAME_PART_ERROR}`);
+  return problems;
+};
+
+export const checkLabelValue: NameRule = (text) => [
+  ...checkMaxLength(text, 63),
+  ...(LABEL_VALUE_PATTERN.test(text) ? [] : [LABEL_VALUE_ERROR]),
+];
+
+/** Applies a rule to a value and returns its problems as field errors. */
+export function validateWith(field: string, value: string, rule: NameRule): FieldErrors {
+  return rule(value).map((problem) => invalidValue(field, value, problem));
+}
+
+/** Like `validateWith`, but accepts a missing value. */
+export function validateOptional(
+  field: string,
+  value: string | undefined,
+  rule: NameRule,
+): FieldErrors {
+  return value ? validateWith(field, value, rule) : NO_ERRORS;
+}
+
+/** Like `validateWith`, but reports a missing value. */
+export function validateRequired(
+  field: string,
+  value: string | undefined,
+  rule: NameRule,
+  detail = '',
+): FieldErrors {
+  return value ? validateWith(field, value, rule) : [required(field, detail)];
+}
+
+const CONFIG_KEY_FORMAT = '[-._a-zA-Z0-9]+';
+const CONFIG_KEY_PATTERN = toAnchoredRegExp(CONFIG_KEY_FORMAT);
+const CONFIG_KEY_ERROR = formatRegexError(
+  "a valid config key must consist of alphanumeric characters, '-', '_' or '.'",
+  CONFIG_KEY_FORMAT,
+  'key.name',
+  'KEY_NAME',
+  'key-name',
+);
+
+/** ConfigMap and Secret keys become file names. */
+export const checkConfigKey: NameRule = (key) => [
+  ...checkMaxLength(key, 253),
+  ...(CONFIG_KEY_PATTERN.test(key) ? [] : [CONFIG_KEY_ERROR]),
+  ...(/^\.\.?$/.test(key) ? [`must not be '${key}'`] : []),
+  ...(/^\.\../.test(key) ? ["must not start with '..'"] : []),
+];
+
+const WILDCARD_FORMAT = `\\*\\.${SUBDOMAIN_FORMAT}`;
+const WILDCARD_ERROR = formatRegexError(
+  "a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain, which must consist of lower case alphanumeric characters, '-' or '.' and end with an alphanumeric character",
+  WILDCARD_FORMAT,
+  '*.example.com',
+);
+
+export const checkWildcardHost: NameRule = (host) => {
+  if (!host.includes('*')) return checkDnsSubdomain(host);
+  return toAnchoredRegExp(WILDCARD_FORMAT).test(host)
+    ? checkMaxLength(host, 253)
+    : [WILDCARD_ERROR];
+};
+
+/** Validates a controller name such as `acme.io/foo` (IsDomainPrefixedPath). */
+export function validateDomainPrefixedPath(field: string, text: string): FieldErrors {
+  const domain = /^([^/]+)\/./.exec(text)?.[1];
+  return domain === undefined
+    ? validateRequired(field, text, () => [
+        'must be a domain-prefixed path (such as "acme.io/foo")',
+      ])
+    : validateWith(field, domain, checkDnsSubdomain);
+}
+
+export function validateLabels(field: string, labels: Labels = {}): FieldErrors {
+  return Object.entries(labels).flatMap(([key, value]) => [
+    ...validateWith(field, key, checkQualifiedName),
+    ...validateWith(field, value, checkLabelValue),
+  ]);
+}
+
+/** The limit applies to all annotations of an object together. */
+const MAX_ANNOTATION_BYTES = 256 * 1024;
+
+export function validateAnnotations(field: string, annotations: Labels = {}): FieldErrors {
+  const entries = Object.entries(annotations);
+  const size = entries.reduce((sum, [key, value]) => sum + key.length + value.length, 0);
+  const keys = entries.flatMap(([key]) =>
+    checkQualifiedName(key.toLowerCase()).map((problem) => invalidValue(field, key, problem)),
+  );
+  return size <= MAX_ANNOTATION_BYTES ? keys : [...keys, tooLongError(field, MAX_ANNOTATION_BYTES)];
+}
+
+/**
+ * Validates metadata on create, or on update from `before`. Unchanged fields are not validated
+ * again.
+ */
+export function validateObjectMeta(
+  { metadata }: KubeObject,
+  before: KubeObject | null,
+  rule: NameRule,
+  isCustom = false,
+): FieldErrors {
+  const old = before?.metadata;
+  const causes =
+    old === undefined ? validateName(metadata, rule) : validateNoNewFinalizers(metadata, old);
+  const { labels, annotations, ownerReferences, finalizers } = metadata;
+  return [
+    ...causes,
+    ...(old !== undefined && labels === old.labels
+      ? NO_ERRORS
+      : validateLabels('metadata.labels', labels)),
+    ...(old !== undefined && annotations === old.annotations
+      ? NO_ERRORS
+      : validateAnnotations('metadata.annotations', annotations)),
+    ...validateOwnerReferences(ownerReferences),
+    ...(old !== undefined && finalizers === old.finalizers
+      ? NO_ERRORS
+      : validateFinalizers(isCustom, finalizers)),
+  ];
+}
+
+function validateName({ name, generateName = '' }: ObjectMeta, rule: NameRule): FieldErrors {
+  if (name === '') return [required('metadata.name', 'name or generateName is required')];
+  const prefix = generateName.replace(/-$/, 'a');
+  return [
+    ...(prefix === '' ? NO_ERRORS : validateWith('metadata.generateName', prefix, rule)),
+    ...validateWith('metadata.name', name, rule),
+  ];
+}
+
+function validateNoNewFinalizers({ finalizers = [] }: ObjectMeta, old: ObjectMeta): FieldErrors {
+  if (old.deletionTimestamp === undefined) return NO_ERRORS;
+  const added = finalizers.filter((finalizer) => old.finalizers?.includes(finalizer) !== true);
+  if (added.length === 0) return NO_ERRORS;
+  const shown = added.map((finalizer) => JSON.stringify(finalizer)).join(', ');
+  const detail = `no new finalizers can be added if the object is being deleted, found new finalizers []string{${shown}}`;
+  return [forbiddenField('metadata.finalizers', detail)];
+}
+
+function validateOwnerReferences(owners: readonly OwnerReference[] = []): FieldErrors {
+  const field = 'metadata.ownerReferences';
+  const empty = owners
+    .flatMap((owner) =>
+      (['apiVersion', 'kind', 'name', 'uid'] as const).filter((name) => owner[name] === ''),
+    )
+    .map((name) =>
+      invalidValue(
+        `${field}.${name}`,
+        '',
+        `${name === 'apiVersion' ? 'version ' : ''}must not be empty`,
+      ),
+    );
+  const [first, second] = owners.filter(({ controller }) => controller === true);
+  if (first === undefined || second === undefined) return empty;
+  const [a, b] = [first, second].map(({ kind, name }) => `${kind}/${name}`);
+  const detail = `Only one reference can have Controller set to true. Found "true" in references for ${a} and ${b}`;
+  return [...empty, invalidValue(field, owners, detail)];
+}
+
+/** Finalizers that need no domain prefix (pkg/apis/core/helper, standardFinalizers). */
+const STANDARD_FINALIZERS = new Set(['kubernetes', 'orphan', 'foregroundDeletion']);
+
+/** Unqualified finalizers are errors on built-in kinds, but only warnings on custom resources. */
+export function getFinalizerWarnings(
+  { metadata }: KubeObject,
+  before: KubeObject | null,
+): string[] {
+  return (metadata.finalizers ?? [])
+    .filter(
+      (finalizer) =>
+        !finalizer.includes('/') &&
+        !STANDARD_FINALIZERS.has(finalizer) &&
+        !before?.metadata.finalizers?.includes(finalizer),
+    )
+    .map(
+      (finalizer) =>
+        `metadata.finalizers: "${finalizer}": prefer a domain-qualified finalizer name ${finalizer.includes('.') ? 'including a path (/) ' : ''}to avoid accidental conflicts with other finalizer writers`,
+    );
+}
+
+function validateFinalizers(isCustom: boolean, finalizers: readonly string[] = []): FieldErrors {
+  return finalizers.flatMap((finalizer, i) => {
+    const field = `metadata.finalizers[${i}]`;
+    const nameErrors = validateWith(field, finalizer, checkQualifiedName);
+    if (
+      isCustom ||
+      nameErrors.length > 0 ||
+      finalizer.includes('/') ||
+      STANDARD_FINALIZERS.has(finalizer)
+    )
+      return nameErrors;
+    const detail = 'name is neither a standard finalizer name nor is it fully qualified';
+    return [invalidValue(field, finalizer, detail)];
+  });
+}

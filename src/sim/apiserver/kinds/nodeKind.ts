@@ -1,0 +1,134 @@
+/** The Node kind: defaults, validation and table columns. */
+
+import type { Labels, Node } from '../../kube/types';
+import { checkCidr } from './addressRules';
+import { AGE_COLUMN, column, NAME_COLUMN, NONE_CELL, wideColumn } from './columns';
+import { type FieldErrors, forbiddenField, invalidValue, NO_ERRORS, required } from './fieldErrors';
+import { defineKind } from './kind';
+import { validateWith } from './metadataRules';
+import { validateTaint } from './podRules';
+
+export const nodeKind = defineKind({
+  apiVersion: 'v1',
+  kind: 'Node',
+  resource: 'nodes',
+  isNamespaced: false,
+  prefix: '/registry/minions/',
+  shortNames: ['no'],
+  applyDefaults: (object) => {
+    const { spec, status } = object as Partial<Node>;
+    const syncedSpec = syncPodCidrs(spec ?? {});
+    const node = syncedSpec === spec ? object : ({ ...object, spec: syncedSpec } as Node);
+    // SetDefaults_NodeStatus
+    return status?.capacity !== undefined && status.allocatable === undefined
+      ? ({ ...node, status: { ...status, allocatable: status.capacity } } as Node)
+      : node;
+  },
+  // A kubelet registers its node with a status, so the status is kept on create.
+  prepareForCreate: (object) =>
+    (object as Partial<Node>).status === undefined ? ({ ...object, status: {} } as Node) : object,
+  validate: (object, before) => {
+    const [{ spec }, old] = [object as Node, (before as Node | null)?.spec];
+    if (spec === old) return NO_ERRORS;
+    return [
+      ...(spec.taints === old?.taints ? NO_ERRORS : validateNodeTaints(spec.taints)),
+      ...validateWriteOnceFields(spec, old),
+    ];
+  },
+  fields: (object) => ({
+    'spec.unschedulable': String((object as Node).spec.unschedulable === true),
+  }),
+  columns: [
+    NAME_COLUMN,
+    column<Node>('Status', formatNodeStatus),
+    column<Node>(
+      'Roles',
+      ({ metadata }) => getNodeRoles(metadata.labels ?? {}).join(',') || NONE_CELL,
+    ),
+    AGE_COLUMN,
+    column<Node>('Version', ({ status }) => status.nodeInfo?.kubeletVersion ?? ''),
+    wideColumn<Node>('Internal-IP', (node) => getNodeAddress(node, 'InternalIP')),
+    wideColumn<Node>('External-IP', (node) => getNodeAddress(node, 'ExternalIP')),
+    wideColumn<Node>('OS-Image', ({ status }) => status.nodeInfo?.osImage || UNKNOWN),
+    wideColumn<Node>('Kernel-Version', ({ status }) => status.nodeInfo?.kernelVersion || UNKNOWN),
+    wideColumn<Node>(
+      'Container-Runtime',
+      ({ status }) => status.nodeInfo?.containerRuntimeVersion || UNKNOWN,
+    ),
+  ],
+});
+
+function validateNodeTaints(taints: Node['spec']['taints'] = []): FieldErrors {
+  return taints.flatMap((taint, i) => {
+    // The real server reports taints under `metadata`, although they are in `spec`.
+    const field = `metadata.taints[${i}]`;
+    return taint.key === '' ? [required(`${field}.key`)] : validateTaint(taint, field);
+  });
+}
+
+const UNKNOWN = '<unknown>';
+
+/** An Unknown Ready condition prints as NotReady, like a False one. */
+function formatNodeStatus({ spec, status }: Node): string {
+  const ready = status.conditions?.find(({ type }) => type === 'Ready');
+  const readiness =
+    ready === undefined ? 'Unknown' : ready.status === 'True' ? 'Ready' : 'NotReady';
+  return spec.unschedulable === true ? `${readiness},SchedulingDisabled` : readiness;
+}
+
+const ROLE_LABEL_PREFIX = 'node-role.kubernetes.io/';
+
+export function getNodeRoles(labels: Labels): readonly string[] {
+  const roles = Object.entries(labels).flatMap(([key, value]) => {
+    if (key.startsWith(ROLE_LABEL_PREFIX))
+      return key.length > ROLE_LABEL_PREFIX.length ? [key.slice(ROLE_LABEL_PREFIX.length)] : [];
+    return key === 'kubernetes.io/role' && value !== '' ? [value] : [];
+  });
+  return [...new Set(roles)].sort();
+}
+
+function getNodeAddress({ status }: Node, kind: string): string {
+  return status.addresses?.find(({ type }) => type === kind)?.address ?? NONE_CELL;
+}
+
+/**
+ * If podCIDR and podCIDRs disagree, the older podCIDR wins (Convert_v1_NodeSpec_To_core_NodeSpec).
+ */
+function syncPodCidrs(spec: Node['spec']): Node['spec'] {
+  const { podCIDR, podCIDRs: [first] = [] } = spec;
+  if (podCIDR) return podCIDR === first ? spec : { ...spec, podCIDRs: [podCIDR] };
+  return first ? { ...spec, podCIDR: first } : spec;
+}
+
+type NodeSpecWithProvider = Node['spec'] & { readonly providerID?: string };
+
+/** Validates podCIDRs and providerID, which cannot change once set. */
+function validateWriteOnceFields(
+  spec: NodeSpecWithProvider,
+  old: NodeSpecWithProvider = {},
+): FieldErrors {
+  const { podCIDRs = [] } = spec;
+  const causes = podCIDRs.flatMap((cidr, i) =>
+    validateWith(`spec.podCIDRs[${i}]`, cidr, checkCidr),
+  );
+  if (new Set(podCIDRs.map((cidr) => cidr.includes(':'))).size < podCIDRs.length)
+    causes.push(
+      invalidValue(
+        'spec.podCIDRs',
+        podCIDRs,
+        'may specify no more than one CIDR for each IP family',
+      ),
+    );
+  for (const [field, displayName] of [
+    ['podCIDRs', 'podCIDR'],
+    ['providerID', 'providerID'],
+  ] as const)
+    if (old[field]?.length && `${old[field]}` !== `${spec[field]}`)
+      causes.push(
+        forbiddenField(
+          `spec.${field}`,
+          `node updates may not change ${displayName} except from "" to valid`,
+        ),
+      );
+  return causes;
+}

@@ -1,0 +1,209 @@
+import { parseQuantityNanos } from '../../kube/quantity';
+import type {
+  Container,
+  KubeObject,
+  NodeSelectorTerm,
+  PodSpec,
+  PodTemplate,
+} from '../../kube/types';
+import { checkDnsLabel } from './metadataRules';
+
+/**
+ * Warnings about pod specs that are valid but probably unintended, in the order of
+ * pkg/api/pod/warnings.go.
+ */
+
+type WarnIf = (condition: unknown, field: string, message: string) => void;
+type Annotations = Readonly<Record<string, string>>;
+
+const REQUIRED_FIELD = 'requiredDuringSchedulingIgnoredDuringExecution';
+const PREFERRED_FIELD = 'preferredDuringSchedulingIgnoredDuringExecution';
+const NULL_SELECTOR_WARNING = 'a null labelSelector results in matching no pod';
+const SECCOMP_ANNOTATION = 'seccomp.security.alpha.kubernetes.io';
+
+/** `prefix` is a template's path with a trailing dot, or '' for a pod. */
+export function getPodWarnings({ metadata, spec }: PodTemplate, prefix: string): string[] {
+  const warnings: string[] = [];
+  const warnIf: WarnIf = (condition, field, message) => {
+    if (condition) warnings.push(`${prefix}spec.${field}: ${message}`);
+  };
+  const annotations: Annotations = metadata?.annotations ?? {};
+  const warnIfDeprecatedAnnotation = (
+    key: string,
+    since: string,
+    field: string,
+    owner?: object,
+  ) => {
+    if (key in annotations && !Object(owner).securityContext?.[field])
+      warnings.push(
+        `${prefix}metadata.annotations[${key}]: ${since}; use the "${field}" field instead`,
+      );
+  };
+  addNodeLabelWarnings(spec, warnIf);
+  warnIfDeprecatedAnnotation(
+    'scheduler.alpha.kubernetes.io/critical-pod',
+    'non-functional in v1.16+',
+    'priorityClassName',
+  );
+  spec.volumes?.forEach((item, i) => {
+    warnings.push(...getVolumeSourceWarnings(item, `${prefix}spec.volumes[${i}]`));
+  });
+  for (const [list, key] of [
+    ['hostAliases', 'ip'],
+    ['imagePullSecrets', 'name'],
+  ] as const) {
+    const values: (string | undefined)[] =
+      Object(spec)[list]?.map((item: Annotations) => item[key]) ?? [];
+    values.forEach((item, i) => {
+      warnIf(values.indexOf(item) < i, `${list}[${i}].${key}`, `duplicate ${key} "${item ?? ''}"`);
+      warnIf(!item, `${list}[${i}].${key}`, 'invalid empty name ""');
+    });
+  }
+  warnIfDeprecatedAnnotation(
+    `${SECCOMP_ANNOTATION}/pod`,
+    'non-functional in v1.27+',
+    'seccompProfile',
+    spec,
+  );
+  for (const list of ['initContainers', 'containers'] as const)
+    spec[list]?.forEach((item, i) => {
+      warnIfDeprecatedAnnotation(
+        `container.${SECCOMP_ANNOTATION}/${item.name}`,
+        'non-functional in v1.27+',
+        'seccompProfile',
+        item,
+      );
+      if (prefix)
+        warnIfDeprecatedAnnotation(
+          `container.apparmor.security.beta.kubernetes.io/${item.name}`,
+          'deprecated since v1.30',
+          'appArmorProfile',
+          item,
+        );
+      addContainerWarnings(item, `${list}[${i}]`, warnIf);
+    });
+  for (const name of ['podAffinity', 'podAntiAffinity'] as const) {
+    const terms = spec.affinity?.[name];
+    terms?.[REQUIRED_FIELD]?.forEach((item, i) => {
+      warnIf(
+        !item.labelSelector,
+        `affinity.${name}.${REQUIRED_FIELD}[${i}].labelSelector`,
+        NULL_SELECTOR_WARNING,
+      );
+    });
+    terms?.[PREFERRED_FIELD]?.forEach(({ podAffinityTerm: item }, i) => {
+      warnIf(
+        !item.labelSelector,
+        `affinity.${name}.${PREFERRED_FIELD}[${i}].podAffinityTerm.labelSelector`,
+        NULL_SELECTOR_WARNING,
+      );
+    });
+  }
+  return warnings;
+}
+
+function addContainerWarnings({ resources, env }: Container, field: string, warnIf: WarnIf): void {
+  for (const name of ['memory', 'ephemeral-storage'])
+    for (const where of ['limits', 'requests'] as const) {
+      const amount = resources?.[where]?.[name];
+      warnIf(
+        amount && (parseQuantityNanos(amount) ?? 0n) % 1_000_000_000n,
+        `${field}.resources.${where}[${name}]`,
+        `fractional byte value "${amount}" is invalid, must be an integer`,
+      );
+    }
+  env?.forEach(({ name, value }, i) => {
+    const isExtended = value?.includes(`$(${name})`) && value !== `$(${name})`;
+    warnIf(
+      !isExtended && env.findIndex((item) => item.name === name) < i,
+      `${field}.env[${i}]`,
+      `hides previous definition of "${name}", which may be dropped when using apply`,
+    );
+  });
+}
+
+/** pkg/api/node/util.go, deprecatedNodeLabels. */
+const DEPRECATED_NODE_LABELS = new Map([
+  ['beta.kubernetes.io/arch', 'deprecated since v1.14; use "kubernetes.io/arch" instead'],
+  ['beta.kubernetes.io/os', 'deprecated since v1.14; use "kubernetes.io/os" instead'],
+  [
+    'failure-domain.beta.kubernetes.io/region',
+    'deprecated since v1.17; use "topology.kubernetes.io/region" instead',
+  ],
+  [
+    'failure-domain.beta.kubernetes.io/zone',
+    'deprecated since v1.17; use "topology.kubernetes.io/zone" instead',
+  ],
+  [
+    'beta.kubernetes.io/instance-type',
+    'deprecated since v1.17; use "node.kubernetes.io/instance-type" instead',
+  ],
+  ['node-role.kubernetes.io/master', 'use "node-role.kubernetes.io/control-plane" instead'],
+]);
+
+function addNodeLabelWarnings(
+  { nodeSelector, affinity, topologySpreadConstraints }: PodSpec,
+  warnIf: WarnIf,
+): void {
+  const checkLabel = (key: string, field: string, prefix = `${key} is `) =>
+    warnIf(DEPRECATED_NODE_LABELS.has(key), field, prefix + DEPRECATED_NODE_LABELS.get(key));
+  const checkTerm = ({ matchExpressions }: NodeSelectorTerm, field: string) =>
+    matchExpressions?.forEach(({ key }, i) => {
+      checkLabel(key, `affinity.nodeAffinity.${field}.matchExpressions[${i}].key`);
+    });
+  for (const key in nodeSelector) checkLabel(key, `nodeSelector[${key}]`, '');
+  affinity?.nodeAffinity?.[REQUIRED_FIELD]?.nodeSelectorTerms.forEach((item, i) => {
+    checkTerm(item, `${REQUIRED_FIELD}.nodeSelectorTerms[${i}]`);
+  });
+  affinity?.nodeAffinity?.[PREFERRED_FIELD]?.forEach((item, i) => {
+    checkTerm(item.preference, `${PREFERRED_FIELD}[${i}].preference`);
+  });
+  topologySpreadConstraints?.forEach(({ topologyKey, labelSelector }, i) => {
+    checkLabel(topologyKey, `topologySpreadConstraints[${i}].topologyKey`);
+    warnIf(!labelSelector, `topologySpreadConstraints[${i}].labelSelector`, NULL_SELECTOR_WARNING);
+  });
+}
+
+/** The minor releases in which each source was deprecated and removed. */
+const DEPRECATED_VOLUME_SOURCES: Readonly<Record<string, readonly number[]>> = {
+  photonPersistentDisk: [11, 16],
+  gitRepo: [11, 33],
+  scaleIO: [16, 22],
+  flocker: [22, 25],
+  storageos: [22, 25],
+  quobyte: [22, 25],
+  glusterfs: [25, 26],
+  cephfs: [28, 31],
+  rbd: [28, 31],
+};
+
+export function getVolumeSourceWarnings(volume: object, field: string): string[] {
+  return Object.keys(volume).flatMap((name) => {
+    const [since, until] = DEPRECATED_VOLUME_SOURCES[name] ?? [];
+    const end = name === 'gitRepo' ? 'and disabled by default' : 'non-functional';
+    return since
+      ? `${field}.${name.replace(/os$/, 'OS')}: deprecated in v1.${since}, ${end} in v1.${until}+`
+      : [];
+  });
+}
+
+export function getStorageClassWarnings({ metadata: { annotations = {} } }: KubeObject): string[] {
+  const key = 'volume.beta.kubernetes.io/storage-class';
+  return key in annotations
+    ? [
+        `metadata.annotations[${key}]: deprecated since v1.8; use "storageClassName" attribute instead`,
+      ]
+    : [];
+}
+
+export function getNameWarnings(
+  { metadata }: KubeObject,
+  use = 'Pod names and hostnames',
+): string[] {
+  const problems = checkDnsLabel(metadata.name).join(' ');
+  return problems
+    ? [
+        `metadata.name: this is used in ${use}, which can result in surprising behavior; a DNS label is recommended: [${problems}]`,
+      ]
+    : [];
+}

@@ -1,0 +1,35 @@
+import type { KubeObject, PodSpec, ResourceList } from '../../kube/types';
+import { AGE_COLUMN, column, NAME_COLUMN } from './columns';
+import { validateEach, validateImmutable } from './fieldErrors';
+import { defineTypedKind } from './kind';
+import { checkDnsLabel, validateLabels, validateWith } from './metadataRules';
+import { validateResourceRequirements, validateToleration } from './podRules';
+
+export interface RuntimeClass extends KubeObject {
+  readonly handler: string;
+  readonly overhead?: { readonly podFixed?: ResourceList };
+  readonly scheduling?: Pick<PodSpec, 'nodeSelector' | 'tolerations'>;
+}
+
+/** The RuntimeClass kind (pkg/apis/node/validation). */
+export const runtimeClassKind = defineTypedKind<RuntimeClass>({
+  apiVersion: 'node.k8s.io/v1',
+  kind: 'RuntimeClass',
+  resource: 'runtimeclasses',
+  isNamespaced: false,
+  subresources: [],
+  isCreatedByUpdate: true,
+  isUnconditional: false,
+  validate: ({ handler, overhead, scheduling }, before) => [
+    ...validateWith('handler', handler, checkDnsLabel),
+    ...validateResourceRequirements({ limits: overhead?.podFixed ?? {} }, 'overhead'),
+    ...validateLabels('scheduling.nodeSelector', scheduling?.nodeSelector),
+    ...validateEach(
+      scheduling?.tolerations,
+      'scheduling.tolerations.tolerations',
+      validateToleration,
+    ),
+    ...validateImmutable('handler', handler, before?.handler ?? handler),
+  ],
+  columns: [NAME_COLUMN, column<RuntimeClass>('Handler', ({ handler }) => handler), AGE_COLUMN],
+});

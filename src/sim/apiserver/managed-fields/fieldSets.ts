@@ -1,0 +1,223 @@
+import { canonicalJson } from '../../kernel/json';
+import type { FieldSet, ManagedFieldsEntry } from '../../kube/types';
+
+/**
+ * Sets of field paths, stored in the format of `managedFields` (structured-merge-diff, fieldpath).
+ * A step is `f:NAME`, `k:{KEYS}` or `v:VALUE`. A path is in the set if it has no children, or has
+ * the child `.`. An operation that changes nothing returns the same object.
+ */
+
+/** undefined = the empty set. */
+export type FieldPaths = FieldSet | undefined;
+type Children = Record<string, FieldSet>;
+
+/** The set that contains this path and nothing below it. */
+export const LEAF: FieldSet = {};
+
+export function isEmpty(value: object): boolean {
+  for (const _ in value) return false;
+  return true;
+}
+
+export function isMember(set: FieldPaths): boolean {
+  return set !== undefined && (set['.'] !== undefined || isEmpty(set));
+}
+
+/** Takes ownership of `children` and may mutate it. */
+export function createSetNode(includesSelf: boolean, children: Children | undefined): FieldPaths {
+  if (children === undefined) return includesSelf ? LEAF : undefined;
+  if (includesSelf) children['.'] = LEAF;
+  return children;
+}
+
+/** Adds a child to a node under construction. */
+export function addChild(
+  children: Children | undefined,
+  step: string,
+  set: FieldPaths,
+): Children | undefined {
+  if (set === undefined) return children;
+  const steps = children ?? {};
+  steps[step] = set;
+  return steps;
+}
+
+/** Builds a set from dotted paths such as `spec.replicas`. */
+export function fieldSetFromPaths(...paths: readonly string[]): FieldPaths {
+  return paths
+    .map((path) => path.split('.').reduceRight((set, name) => ({ [`f:${name}`]: set }), LEAF))
+    .reduce<FieldPaths>(union, undefined);
+}
+
+export function union(a: FieldPaths, b: FieldPaths): FieldPaths {
+  if (a === undefined || b === undefined || a === b) return a ?? b;
+  return combineSets(a, b, isMember(a) || isMember(b), union);
+}
+
+export function difference(a: FieldPaths, b: FieldPaths): FieldPaths {
+  if (a === undefined || b === undefined) return a;
+  return a === b ? undefined : combineSets(a, b, isMember(a) && !isMember(b), difference);
+}
+
+export function intersection(a: FieldPaths, b: FieldPaths): FieldPaths {
+  return difference(a, difference(a, b));
+}
+
+/** Removes the paths of `b` and everything below them. */
+export function excludeSubtrees(a: FieldPaths, b: FieldPaths): FieldPaths {
+  if (a === undefined || b === undefined) return a;
+  return isMember(b) ? undefined : combineSets(a, b, isMember(a), excludeSubtrees);
+}
+
+function combineSets(
+  a: FieldSet,
+  b: FieldSet,
+  includesSelf: boolean,
+  operation: typeof union,
+): FieldPaths {
+  let changed: Record<string, FieldPaths> | undefined;
+  for (const step in b) {
+    if (step === '.') continue;
+    const next = operation(a[step], b[step]);
+    if (next === a[step]) continue;
+    changed ??= { ...a };
+    changed[step] = next;
+  }
+  if (changed === undefined && includesSelf === isMember(a)) return a;
+  const entries = changed ?? a;
+  let children: Children | undefined;
+  for (const step in entries) if (step !== '.') children = addChild(children, step, entries[step]);
+  return createSetNode(includesSelf, children);
+}
+
+/**
+ * Lists the paths as error messages print them, shorter ones first:
+ * `.spec.containers[name="web"].image`.
+ */
+export function listPaths(set: FieldPaths, prefix = ''): string[] {
+  const steps = Object.keys(set ?? LEAF)
+    .filter((step) => step !== '.')
+    .sort(compareSteps);
+  return [
+    ...steps.filter((step) => isMember(set?.[step])).map((step) => prefix + formatStep(step)),
+    ...steps.flatMap((step) => listPaths(set?.[step], prefix + formatStep(step))),
+  ];
+}
+
+/** Compares numbers numerically, so port 80 sorts before port 443. */
+function compareSteps(a: string, b: string): number {
+  const padNumbers = (step: string) => step.replace(/(?<=":|^v:)\d+/g, (n) => n.padStart(20, '0'));
+  return padNumbers(a) < padNumbers(b) ? -1 : 1;
+}
+
+export function formatStep(step: string): string {
+  const rest = step.slice(2);
+  if (step.startsWith('f:')) return `.${rest}`;
+  if (step.startsWith('v:')) return `[=${rest}]`;
+  const keys = Object.entries(JSON.parse(rest));
+  return `[${keys.map(([name, value]) => `${name}=${JSON.stringify(value)}`).join()}]`;
+}
+
+/** Parses a set written by a client. Throws if it is invalid, and skips steps of unknown types. */
+export function parseFieldSet(input: unknown): FieldPaths {
+  if (typeof input !== 'object' || input === null || Array.isArray(input))
+    throw new TypeError('no set of fields');
+  let children: Children | undefined;
+  for (const [step, inner] of Object.entries(input)) {
+    if (step.startsWith('f:')) children = addChild(children, step, parseFieldSet(inner));
+    else if (/^(k:\s*\{|v:)/.test(step)) {
+      const canonical = step.slice(0, 2) + canonicalJson(JSON.parse(step.slice(2)));
+      children = addChild(children, canonical, parseFieldSet(inner));
+    } else if (step !== '.' && step[1] !== ':') throw new TypeError('no step of a path');
+  }
+  return createSetNode('.' in input || children === undefined, children);
+}
+
+// Thousands of pods share the same few sets, so each is interned together with its packed text for
+// etcd: `spec(containers(k:{'name':'web'}(. image name)))`. Both maps are only caches.
+
+const packedTextCache = new WeakMap<FieldSet, string>();
+const internedSets = new Map<string, FieldSet>();
+const MAX_INTERNED_SETS = 4096;
+
+/** Returns the canonical instance of a set, with sorted steps. */
+export function internFieldSet(set: FieldSet): FieldSet {
+  return unpack(pack(set));
+}
+
+function pack(set: FieldSet): string {
+  const cached = packedTextCache.get(set);
+  if (cached !== undefined) return cached;
+  let text = '';
+  for (const step of Object.keys(set).sort()) {
+    const children = set[step] ?? LEAF;
+    text += `${text === '' ? '' : ' '}${packStep(step)}${isEmpty(children) ? '' : `(${pack(children)})`}`;
+  }
+  return text;
+}
+
+function packStep(step: string): string {
+  if (/^f:\w[\w./-]*$/.test(step)) return step.slice(2);
+  return escapeToken(step).replaceAll('"', "'");
+}
+
+function escapeToken(text: string): string {
+  return text.replace(/[ ()%']/g, (letter) => `%${letter.charCodeAt(0).toString(16)}`);
+}
+
+function unpack(text: string): FieldSet {
+  const cached = internedSets.get(text);
+  if (cached !== undefined) return cached;
+  const set: Children = {};
+  let [depth, step, start] = [0, '', 0];
+  for (const { 0: word, index } of text.matchAll(/[()]|[^ ()]+/g)) {
+    if (word === '(') {
+      if (depth++ === 0) start = index + 1;
+    } else if (word === ')') {
+      if (--depth === 0) set[step] = unpack(text.slice(start, index));
+    } else if (depth === 0) {
+      step = /^\.$|:/.test(word) ? decodeURIComponent(word.replaceAll("'", '"')) : `f:${word}`;
+      set[step] = LEAF;
+    }
+  }
+  if (internedSets.size >= MAX_INTERNED_SETS) internedSets.clear();
+  internedSets.set(text, set);
+  packedTextCache.set(set, text);
+  return set;
+}
+
+/** Packs an entry into the single line that is stored in etcd. */
+export function packEntry(entry: ManagedFieldsEntry): string {
+  const { manager, operation, apiVersion, time = '', fieldsV1, subresource = '' } = entry;
+  return `${escapeToken(manager)} ${operation} ${escapeToken(apiVersion)} ${escapeToken(subresource)} ${time} ${pack(fieldsV1)}`;
+}
+
+export function unpackEntry(line: string): ManagedFieldsEntry {
+  const head = line.split(' ', 5);
+  const [manager = '', operationName, apiVersion = '', subresource = '', time] =
+    head.map(decodeURIComponent);
+  const operation = operationName === 'Apply' ? operationName : 'Update';
+  const set = unpack(line.slice(head.join(' ').length + 1));
+  return createManagedFieldsEntry({ manager, operation, apiVersion, subresource }, time, set);
+}
+
+/** A manager and the operation through which it owns fields. */
+export type FieldOwner = Omit<ManagedFieldsEntry, 'time' | 'fieldsType' | 'fieldsV1'>;
+
+export function createManagedFieldsEntry(
+  owner: FieldOwner,
+  time: string | undefined,
+  set: FieldSet,
+): ManagedFieldsEntry {
+  const { manager, operation, apiVersion, subresource } = owner;
+  const entry: { -readonly [F in keyof ManagedFieldsEntry]: ManagedFieldsEntry[F] } = {
+    manager,
+    operation,
+    apiVersion,
+    fieldsType: 'FieldsV1',
+    fieldsV1: internFieldSet(set),
+  };
+  if (time) entry.time = time;
+  if (subresource) entry.subresource = subresource;
+  return entry;
+}

@@ -1,0 +1,370 @@
+import { isSameJson } from '../../kernel/json';
+import type { FieldSet } from '../../kube/types';
+import { isJsonObject } from '../server/patching';
+import {
+  addChild,
+  createSetNode,
+  difference,
+  type FieldPaths,
+  formatStep,
+  intersection,
+  isEmpty,
+  isMember,
+  LEAF,
+  union,
+} from './fieldSets';
+import {
+  ANY_SHAPE,
+  applyGoZeroValue,
+  asFields,
+  getFieldShape,
+  getItemStep,
+  getOwnField,
+  mapFields,
+  normalizeAsGo,
+  type Shape,
+} from './shapes';
+
+/**
+ * Compares, merges and prunes values according to their shapes (structured-merge-diff, typed).
+ * undefined means absent, while null is a value.
+ */
+
+type Children = Record<string, FieldSet> | undefined;
+
+export interface Comparison {
+  /** Fields that were added or modified. */
+  readonly changed: FieldPaths;
+  readonly removed: FieldPaths;
+}
+const NO_DIFFERENCE: Comparison = { changed: undefined, removed: undefined };
+const CHANGED: Comparison = { changed: LEAF, removed: undefined };
+const REMOVED: Comparison = { changed: undefined, removed: LEAF };
+
+/** True if the value contains something that is owned separately. */
+function hasOwnableChildren(shape: Shape, value: unknown): boolean {
+  if (shape.isAtomic) return false;
+  return (
+    (shape.form === 'list' ? Array.isArray(value) : isJsonObject(value)) &&
+    !isEmpty(value as object)
+  );
+}
+
+function asArray(value: unknown): readonly unknown[] {
+  return Array.isArray(value) ? value : [];
+}
+
+/** Groups a list's items by path element. An update may write the same key twice. */
+function groupByPathElement(shape: Shape, list: unknown): Map<string, unknown[]> {
+  const items = new Map<string, unknown[]>();
+  for (const item of asArray(list)) {
+    const step = getItemStep(shape, item);
+    if (items.get(step)?.push(item) === undefined) items.set(step, [item]);
+  }
+  return items;
+}
+
+function isSameInGo(shape: Shape, a: unknown, b: unknown): boolean {
+  return isSameJson(a, b) || isSameJson(normalizeAsGo(shape, a), normalizeAsGo(shape, b));
+}
+
+/**
+ * Runs on every write, so subtrees that both versions share are skipped. With `isTyped`, both sides
+ * are taken as Go would write them; an applied value is taken as written.
+ */
+export function compareValues(shape: Shape, a: unknown, b: unknown, isTyped: boolean): Comparison {
+  if (a === b) return NO_DIFFERENCE;
+  const hasZeros = isTyped && !shape.isAtomic && shape.written.length > 0;
+  if (!hasZeros && !hasOwnableChildren(shape, a) && !hasOwnableChildren(shape, b)) {
+    if (a === undefined || b === undefined) return a === undefined ? CHANGED : REMOVED;
+    return (isTyped ? isSameInGo(shape, a, b) : isSameJson(a, b)) ? NO_DIFFERENCE : CHANGED;
+  }
+  let changed: Children;
+  let removed: Children;
+  const add = (step: string, comparison: Comparison) => {
+    changed = addChild(changed, step, comparison.changed);
+    removed = addChild(removed, step, comparison.removed);
+  };
+  if (shape.form === 'list') {
+    const [old, current, item] = [
+      groupByPathElement(shape, a),
+      groupByPathElement(shape, b),
+      shape.item ?? ANY_SHAPE,
+    ];
+    for (const [step, items] of current)
+      add(step, compareItems(item, old.get(step) ?? [], items, isTyped));
+    for (const [step, items] of old)
+      if (!current.has(step)) add(step, compareItems(item, items, [], isTyped));
+  } else {
+    const old = asFields(a);
+    const current = asFields(b);
+    const visit = (name: string) => {
+      const field = shape.fields.get(name);
+      const x = applyGoZeroValue(isTyped && old === a ? field : undefined, getOwnField(old, name));
+      const y = applyGoZeroValue(
+        isTyped && current === b ? field : undefined,
+        getOwnField(current, name),
+      );
+      if (x !== y)
+        add(
+          field?.step ?? `f:${name}`,
+          compareValues(field?.shape ?? shape.item ?? ANY_SHAPE, x, y, isTyped),
+        );
+    };
+    for (const name in current) if (current[name] !== old[name] || old !== a) visit(name);
+    for (const name in old) if (!Object.hasOwn(current, name)) visit(name);
+    if (hasZeros)
+      for (const name of shape.written) if (!(name in current || name in old)) visit(name);
+  }
+  // In an untyped field, a map can be replaced by another type.
+  const isTypeChange =
+    shape.form === 'any' && a != null && b != null && isJsonObject(a) !== isJsonObject(b);
+  return {
+    changed: createSetNode(a === undefined || isTypeChange, changed),
+    removed: createSetNode(b === undefined, removed),
+  };
+}
+
+/** Several items with the same key are owned together, as a whole. */
+function compareItems(shape: Shape, a: unknown[], b: unknown[], isTyped: boolean): Comparison {
+  if (a.length < 2 && b.length < 2) return compareValues(shape, a[0], b[0], isTyped);
+  if (a.length < 2) return { ...compareValues(shape, a[0], undefined, isTyped), changed: LEAF };
+  if (b.length < 2) return { ...compareValues(shape, undefined, b[0], isTyped), removed: LEAF };
+  return isSameJson(a, b) ? NO_DIFFERENCE : CHANGED;
+}
+
+/**
+ * Returns the fields that applying a value claims: its values, items and keys, but not the structs
+ * that contain them.
+ */
+export function toFieldSet(shape: Shape, value: unknown, includesSelf = false): FieldPaths {
+  if (!hasOwnableChildren(shape, value))
+    return shape.form === 'list' && !shape.isAtomic && value !== null && !includesSelf
+      ? undefined
+      : LEAF;
+  let children: Children;
+  if (shape.form === 'list')
+    for (const [step, items] of groupByPathElement(shape, value)) {
+      const claims = items.length > 1 ? LEAF : toFieldSet(shape.item ?? ANY_SHAPE, items[0], true);
+      children = addChild(children, step, claims);
+    }
+  else
+    for (const [name, child] of Object.entries(asFields(value))) {
+      const claims = toFieldSet(getFieldShape(shape, name), child, !shape.fields.has(name));
+      children = addChild(children, `f:${name}`, claims);
+    }
+  return createSetNode(includesSelf, children);
+}
+
+/** Merges the applied value into the live one. */
+export function mergeValues(shape: Shape, live: unknown, applied: unknown): unknown {
+  if (applied === undefined) return live;
+  if (
+    !hasOwnableChildren(shape, live) ||
+    (shape.form === 'any' && applied !== null && !isJsonObject(applied))
+  )
+    return applied;
+  if (shape.form === 'list') return mergeItems(shape, asArray(live), asArray(applied));
+  const [a, b] = [asFields(live), asFields(applied)];
+  return mapFields([...Object.keys(a), ...Object.keys(b)], (name) =>
+    mergeValues(getFieldShape(shape, name), getOwnField(a, name), getOwnField(b, name)),
+  );
+}
+
+/**
+ * Applied items take their applied order. Every other item stays before the applied item that it
+ * preceded.
+ */
+function mergeItems(
+  shape: Shape,
+  live: readonly unknown[],
+  applied: readonly unknown[],
+): unknown[] {
+  const [old, appliedItems] = [groupByPathElement(shape, live), groupByPathElement(shape, applied)];
+  const common = [...appliedItems.keys()].filter((step) => old.has(step));
+  const merged: unknown[] = [];
+  let at = 0;
+  const keepOthersUpTo = (end: string | undefined) => {
+    for (; at < live.length && getItemStep(shape, live[at]) !== end; at += 1)
+      if (!appliedItems.has(getItemStep(shape, live[at]))) merged.push(live[at]);
+  };
+  for (const [step, [item]] of appliedItems) {
+    keepOthersUpTo(common[0]);
+    const liveItems = old.get(step) ?? [];
+    merged.push(
+      liveItems.length === 1 ? mergeValues(shape.item ?? ANY_SHAPE, liveItems[0], item) : item,
+    );
+    if (step === common[0]) common.shift();
+  }
+  keepOthersUpTo(undefined);
+  return merged;
+}
+
+/**
+ * Removes the fields that the applier had `last` time and that are not `owned` now. A struct is
+ * removed entirely, including its defaults, unless something in it is owned (merge/update.go,
+ * prune).
+ */
+export function pruneFields(
+  shape: Shape,
+  value: unknown,
+  last: FieldPaths,
+  owned: FieldPaths,
+): unknown {
+  if (last === undefined) return value;
+  const getRemainingFields = (removedFields: FieldPaths) =>
+    addParentStructs(shape, toFieldSet(shape, removeFields(shape, value, removedFields)));
+  const [all, previouslyOwned] = [getRemainingFields(undefined), addParentStructs(shape, last)];
+  const unowned = difference(
+    all,
+    union(getRemainingFields(previouslyOwned), addParentStructs(shape, owned)),
+  );
+  return removeFields(
+    shape,
+    value,
+    intersection(difference(all, getRemainingFields(unowned)), previouslyOwned),
+  );
+}
+
+/** Adds every declared field that leads to one of the set's paths. */
+function addParentStructs(shape: Shape, set: FieldPaths, isDeclared = false): FieldPaths {
+  let children: Children;
+  for (const [step, inner] of Object.entries(set ?? LEAF)) {
+    const name = step.slice(2);
+    if (step !== '.')
+      children = addChild(
+        children,
+        step,
+        addParentStructs(getFieldShape(shape, name), inner, shape.fields.has(name)),
+      );
+  }
+  return createSetNode(isDeclared || isMember(set), children);
+}
+
+/** A value that loses its last child becomes null. */
+function removeFields(shape: Shape, value: unknown, removedFields: FieldPaths): unknown {
+  if (removedFields === undefined || !hasOwnableChildren(shape, value)) return value;
+  const removeFromChild = (childShape: Shape, child: unknown, step: string) =>
+    isMember(removedFields[step])
+      ? undefined
+      : removeFields(childShape, child, removedFields[step]);
+  const rest = Array.isArray(value)
+    ? value
+        .map((item) => removeFromChild(shape.item ?? ANY_SHAPE, item, getItemStep(shape, item)))
+        .filter((item) => item !== undefined)
+    : mapFields(Object.keys(asFields(value)), (name) =>
+        removeFromChild(getFieldShape(shape, name), asFields(value)[name], `f:${name}`),
+      );
+  return isEmpty(rest) ? null : rest;
+}
+
+/**
+ * Returns `next`, reusing parts of `stored` wherever Go would see no difference, so that an added
+ * zero value does not start a rollout.
+ */
+export function rebaseOnStored(shape: Shape, next: unknown, stored: unknown): unknown {
+  if (isSameInGo(shape, next, stored)) return stored;
+  if (!hasOwnableChildren(shape, next)) return next;
+  if (Array.isArray(next)) {
+    const old = groupByPathElement(shape, stored);
+    return next.map((item) =>
+      rebaseOnStored(shape.item ?? ANY_SHAPE, item, old.get(getItemStep(shape, item))?.[0]),
+    );
+  }
+  const [a, b] = [asFields(next), asFields(stored)];
+  return mapFields([...Object.keys(b), ...Object.keys(a)], (name) => {
+    const [field, childShape] = [shape.fields.get(name), getFieldShape(shape, name)];
+    const [x, y] = [getOwnField(a, name), getOwnField(b, name)];
+    return isSameInGo(childShape, applyGoZeroValue(field, x), applyGoZeroValue(field, y))
+      ? y
+      : rebaseOnStored(childShape, x, y);
+  });
+}
+
+/**
+ * Returns the verbatim errors for an applied value that does not fit its shape (typed/validate.go).
+ */
+export function validateShape(shape: Shape, value: unknown, path = ''): string[] {
+  if (value == null || shape.form === 'any') return [];
+  const expectType = (isValid: boolean, expected: string, got = `&{${formatGoValue(value)}}`) =>
+    isValid ? [] : [`${path}: expected ${expected}, got ${got}`];
+  switch (shape.form) {
+    case 'string':
+      return expectType(
+        typeof value === 'string',
+        'string',
+        `&value.valueUnstructured{Value:${formatGoSyntax(value)}}`,
+      );
+    case 'numeric':
+      return expectType(typeof value === 'number', 'numeric (int or float)', formatGoType(value));
+    case 'boolean':
+      return expectType(typeof value === 'boolean', 'boolean');
+    case 'scalar':
+      return expectType(typeof value !== 'object', 'any scalar');
+    case 'list':
+      return Array.isArray(value)
+        ? validateListItems(shape, value, path)
+        : expectType(false, 'list');
+    case 'map': {
+      if (!isJsonObject(value)) return expectType(false, 'map');
+      const errors: string[] = [];
+      for (const [name, child] of Object.entries(value)) {
+        if (!shape.fields.has(name) && shape.item === null)
+          return [...errors, `${path}.${name}: field not declared in schema`];
+        errors.push(...validateShape(getFieldShape(shape, name), child, `${path}.${name}`));
+      }
+      return errors;
+    }
+  }
+}
+
+function validateListItems(shape: Shape, items: readonly unknown[], path: string): string[] {
+  const errors: string[] = [];
+  const seen = new Set<string>();
+  for (const [i, item] of items.entries()) {
+    const keyProblem = shape.isAtomic ? '' : checkListKey(shape, item);
+    if (keyProblem !== '')
+      return [...errors, `${path}: element ${i}: associative list ${keyProblem}`];
+    const itemPath = shape.isAtomic ? `[${i}]` : formatStep(getItemStep(shape, item));
+    if (seen.has(itemPath)) errors.push(`${path}: duplicate entries for key ${itemPath}`);
+    seen.add(itemPath);
+    errors.push(...validateShape(shape.item ?? ANY_SHAPE, item, path + itemPath));
+  }
+  return errors;
+}
+
+function checkListKey(shape: Shape, item: unknown): string {
+  if (shape.keys.length === 0) {
+    if (item === null) return "without keys has an element that's an explicit null";
+    return isJsonObject(item) ? "without keys has an element that's a map type" : '';
+  }
+  if (item === null) return 'with keys may not have a null element';
+  if (!isJsonObject(item)) return 'with keys may not have non-map elements';
+  const names = shape.keys.map(([name]) => `"${name}"`).join(' ');
+  return getItemStep(shape, item) === 'k:{}'
+    ? `with keys has an element that omits all key fields [${names}] (and doesn't have default values for any key fields)`
+    : '';
+}
+
+/** Matches Go's `%T`. */
+function formatGoType(value: unknown): string {
+  if (typeof value !== 'object') return typeof value === 'boolean' ? 'bool' : typeof value;
+  return `${Array.isArray(value) ? '[]' : 'map[string]'}interface {}`;
+}
+
+/** Matches Go's `%v`. */
+export function formatGoValue(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(formatGoValue).join(' ')}]`;
+  if (!isJsonObject(value)) return String(value ?? '<nil>');
+  const names = Object.keys(value).sort();
+  return `map[${names.map((name) => `${name}:${formatGoValue(value[name])}`).join(' ')}]`;
+}
+
+/** Matches Go's `%#v`. */
+function formatGoSyntax(value: unknown): string {
+  if (Array.isArray(value))
+    return `${formatGoType(value)}{${value.map(formatGoSyntax).join(', ')}}`;
+  if (!isJsonObject(value)) return value === null ? 'interface {}(nil)' : JSON.stringify(value);
+  const names = Object.keys(value).sort();
+  return `${formatGoType(value)}{${names.map((name) => `"${name}":${formatGoSyntax(value[name])}`).join(', ')}}`;
+}

@@ -1,0 +1,77 @@
+import { describeApiEvent, describeApiMessage, formatRequestLabel } from '../apiMessageLabels';
+import { describeClientFlight, describeClientMessage } from '../client/clientMessages';
+import type { ComponentObserver, EventDescription } from '../contract';
+import { getShortName } from '../explanation';
+import type { SimEvent } from '../kernel/types';
+import type { ApiServerState, ApiServerView } from './types';
+
+/** Describes API server events for the timeline and builds the server's view model. */
+export const apiserverObserver: ComponentObserver = {
+  kinds: ['apiserver'],
+  describe: describeEvent,
+  describeMessage: (body) => describeApiMessage(body) ?? describeClientFlight(body),
+};
+
+function describeEvent(event: SimEvent): EventDescription {
+  const exited = event.notes.find(({ reason }) => reason === 'exited');
+  if (exited !== undefined) {
+    const label = `${exited.about} does not start: ${exited.data.why}`;
+    return { lane: 'api', shape: 'error', label, visible: true };
+  }
+  const replied = event.notes.find(({ reason }) => reason === 'replied');
+  if (replied !== undefined) {
+    const { method, path, code, message } = replied.data as {
+      readonly method: 'GET';
+      readonly path: string;
+      readonly code: number;
+      readonly message?: string;
+    };
+    const label = `${formatRequestLabel({ method, path })}: ${code}${message === undefined ? '' : ` ${message}`}`;
+    return {
+      lane: 'api',
+      shape: code >= 400 ? 'error' : 'response',
+      label,
+      visible: !path.includes('/leases'),
+    };
+  }
+  return describeClientMessage(event) ?? describeApiEvent(event, 'api');
+}
+
+const viewCache = new WeakMap<ApiServerState, ApiServerView>();
+
+export function buildApiServerView(id: string, state: ApiServerState): ApiServerView {
+  const cached = viewCache.get(state);
+  if (cached !== undefined) return cached;
+  const { name, status, cache, etcd, inFlight } = state;
+  const view: ApiServerView = {
+    kind: 'apiserver',
+    id,
+    name,
+    status,
+    isReady: cache.isReady,
+    machine: state.machine,
+    failure: state.failure?.why ?? '',
+    barred: state.options.barred,
+    tokenUsers: state.options.tokens.map((tokenUser) => tokenUser.name),
+    levels: state.fairness.levels.map(({ name, seats, rejected }) => {
+      const levelRequests = inFlight.filter(({ flow }) => flow?.level === name);
+      const waiting = levelRequests.filter(({ stage }) => stage === 'fairness').length;
+      return { name, seats, rejected, waiting, seated: levelRequests.length - waiting };
+    }),
+    endpoint: getShortName(etcd.endpoints[etcd.at] ?? ''),
+    revision: cache.revision,
+    requests: inFlight.map(({ request, stage, since }) => ({
+      id: request.id,
+      label: formatRequestLabel(request),
+      from: request.client,
+      stage,
+      since,
+    })),
+    watches: [...state.watchers.values()].flat().map(({ client, info }) => ({
+      client,
+      resource: info.resource,
+    })),
+  };
+  viewCache.set(state, view);
+  return view;
+}

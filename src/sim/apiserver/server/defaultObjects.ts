@@ -1,0 +1,129 @@
+import type { TxnResponse } from '../../etcd/mvcc/types';
+import { setTimer } from '../../kube/processLifecycle';
+import { isAtLeastRelease } from '../../kube/release';
+import { formatTimestamp } from '../../kube/time';
+import type { KubeObject } from '../../kube/types';
+import { BOOTSTRAP_POLICY, createAddOnPolicy, reconcileRbacObject } from '../auth/bootstrapRoles';
+import { KINDS } from '../kinds';
+import { FLOW_OBJECTS, reconcileFlowObject } from '../kinds/flowObjects';
+import type { Kind } from '../kinds/kind';
+import { createBuiltInApiServices } from './aggregator';
+import { type ApiServerContext, buildOptimisticTxn, callEtcd } from './etcdClient';
+import { generateUid } from './randomValues';
+import { getRegistryKey } from './reading';
+
+/**
+ * The many default objects that every cluster starts with. The real server creates each with a
+ * loopback request. Here they are written to etcd in batches, bypassing the pipeline, which keeps
+ * startup cheap and the timeline clear.
+ */
+
+interface DefaultObjectSet {
+  /** Complete except for the UID, creation time and generation. */
+  readonly objects: readonly DesiredObject[];
+  /**
+   * UIDs come from a separate random stream, so that the names in lessons and links do not depend
+   * on these objects.
+   */
+  readonly usesOwnRandomStream?: boolean;
+  /** Reconciles an object that was modified. Returning the same object leaves it as is. */
+  reconcile?(existing: KubeObject, desired: DesiredObject): KubeObject;
+}
+interface DesiredObject {
+  readonly kind: string;
+  readonly metadata: { readonly name: string; readonly namespace?: string };
+}
+
+/** Called at each start, and every minute while the server is serving. */
+function listDefaultObjectSets({
+  state: { options, isServing, epoch, release, addOns = {} },
+  now,
+}: ApiServerContext): readonly DefaultObjectSet[] {
+  // Roles are reconciled only at startup, so a deleted binding stays deleted until the next start.
+  const hasRoles = !isServing && options['authorization-mode'].includes('RBAC');
+  return [
+    { objects: hasRoles ? BOOTSTRAP_POLICY : [], reconcile: reconcileRbacObject },
+    {
+      objects: hasRoles ? Object.entries(addOns).flatMap(createAddOnPolicy) : [],
+      usesOwnRandomStream: true,
+    },
+    { objects: FLOW_OBJECTS, reconcile: reconcileFlowObject },
+    { objects: isServing ? [] : createBuiltInApiServices(epoch) },
+    {
+      objects: isAtLeastRelease(release, 27)
+        ? [createTokenTrackingConfigMap(formatTimestamp(epoch, now))]
+        : [],
+      usesOwnRandomStream: true,
+    },
+  ];
+}
+
+/**
+ * Records since when the use of legacy token Secrets has been tracked
+ * (pkg/controlplane/controller/legacytokentracking).
+ */
+function createTokenTrackingConfigMap(now: string) {
+  const metadata = {
+    name: 'kube-apiserver-legacy-service-account-token-tracking',
+    namespace: 'kube-system',
+  };
+  return { kind: 'ConfigMap', metadata, data: { since: now.slice(0, 10) } };
+}
+
+/** The default of etcd's --max-txn-ops. */
+const MAX_TXN_OPS = 128;
+
+/** Writes the missing objects, until the server's own cache shows that none is missing. */
+export function ensureDefaultObjects(ctx: ApiServerContext): void {
+  const { stocking, cache, etcd } = ctx.state;
+  if (typeof stocking !== 'number' || !cache.isReady || cache.revision < stocking) return;
+  if (etcd.calls.some(({ what }) => what === 'stock')) return;
+  const writes = listDefaultObjectSets(ctx).flatMap((objectSet) => buildWrites(ctx, objectSet));
+  if (writes.length === 0) ctx.state = { ...ctx.state, stocking: 'done' };
+  while (writes.length > 0) {
+    const batch = writes.splice(0, MAX_TXN_OPS);
+    const compare = batch.flatMap((item) => item.compare);
+    const success = batch.flatMap((item) => item.success);
+    callEtcd(ctx, { op: 'txn', compare, success, failure: [] }, 'stock');
+  }
+}
+
+function buildWrites(
+  ctx: ApiServerContext,
+  { objects, reconcile, usesOwnRandomStream }: DefaultObjectSet,
+) {
+  const creationTimestamp = formatTimestamp(ctx.state.epoch, ctx.now);
+  return objects.flatMap((desired) => {
+    const kind = KINDS.find((item) => item.kind === desired.kind) as Kind; // every default object has a served kind
+    const key = getRegistryKey(kind, desired.metadata.namespace ?? '', desired.metadata.name);
+    const existing = ctx.state.cache.objects.get(key);
+    if (existing !== undefined) {
+      const object = reconcile?.(existing, desired) ?? existing;
+      return object === existing
+        ? []
+        : buildOptimisticTxn(key, object, Number(existing.metadata.resourceVersion));
+    }
+    const metadata = {
+      ...desired.metadata,
+      uid: generateUid(usesOwnRandomStream ? { ...ctx, self: key } : ctx),
+      creationTimestamp,
+      resourceVersion: '',
+      ...(kind.renewed !== null && { generation: 1 }),
+    };
+    return buildOptimisticTxn(key, { apiVersion: kind.apiVersion, ...desired, metadata }, 0);
+  });
+}
+
+/**
+ * If another server wrote first, the cache will soon show it. After an error, wait one second
+ * before retrying.
+ */
+export function onDefaultObjectsWritten(
+  ctx: ApiServerContext,
+  response: TxnResponse | undefined,
+): void {
+  const stocking = response?.succeeded === true ? response.rev : 'paused';
+  ctx.state = { ...ctx.state, stocking };
+  if (stocking === 'paused')
+    setTimer(ctx, 'stock', response === undefined ? 1_000_000 : 10_000, { type: 'STOCK' });
+}

@@ -1,0 +1,294 @@
+import type { ApiRequest } from '../../kube/api';
+import { buildApiPath } from '../../kube/api';
+import { formatTimestamp, toRunMicros } from '../../kube/time';
+import type {
+  Condition,
+  KubeList,
+  KubeObject,
+  Namespace,
+  ObjectMeta,
+  Pod,
+  Status,
+} from '../../kube/types';
+import { type CustomResourceDefinition, crdKind } from '../kinds/crdKind';
+import { type Kind, withField } from '../kinds/kind';
+import { isNamespaceFinalized } from '../kinds/namespaceKind';
+import { SYSTEM_PRIORITY_CLASSES } from '../kinds/priorityClassKind';
+import type { InFlightRequest, Reply, StageResult } from '../types';
+import { markCrdTerminating } from './crdControllers';
+import { decodeAs } from './decoding';
+import type { ApiServerContext } from './etcdClient';
+import { conflictStatus, forbiddenStatus } from './status';
+
+/**
+ * Object deletion: immediately, after a grace period, or once the last finalizer is removed
+ * (registry/rest/delete.go, store.go).
+ */
+
+interface DeleteOptions {
+  readonly dryRun?: readonly string[];
+  readonly gracePeriodSeconds?: number;
+  readonly propagationPolicy?: string;
+  readonly orphanDependents?: boolean;
+  readonly preconditions?: { readonly uid?: string; readonly resourceVersion?: string };
+}
+
+function getDeleteOptions({ request, info }: InFlightRequest): DeleteOptions {
+  const { gracePeriodSeconds, propagationPolicy, orphanDependents } = info.query;
+  if (info.subresource === 'eviction')
+    return (request.body as { readonly deleteOptions?: DeleteOptions }).deleteOptions ?? {};
+  return {
+    ...(gracePeriodSeconds !== undefined && { gracePeriodSeconds: Number(gracePeriodSeconds) }),
+    ...(propagationPolicy !== undefined && { propagationPolicy }),
+    ...(orphanDependents !== undefined && {
+      orphanDependents: !/^(0|false)$/i.test(orphanDependents),
+    }),
+    ...(decodeAs('DeleteOptions', request.body ?? {}).value as DeleteOptions | undefined),
+  };
+}
+
+export function isDryRun(inFlight: InFlightRequest): boolean {
+  const { query, verb } = inFlight.info;
+  return (
+    query.dryRun === 'All' ||
+    (verb === 'delete' && getDeleteOptions(inFlight).dryRun?.[0] === 'All')
+  );
+}
+
+/**
+ * Returns the object marked for deletion, null to remove it now, or a Status that rejects the
+ * request.
+ */
+export function prepareDeletion(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  kind: Kind,
+  before: KubeObject,
+): KubeObject | Status | null {
+  const { name } = before.metadata;
+  if (kind.type === 'PriorityClass' && SYSTEM_PRIORITY_CLASSES.some((item) => item.name === name))
+    return forbiddenStatus(kind, name, 'this is a system priority class and cannot be deleted');
+  const options = getDeleteOptions(inFlight);
+  const preconditionError = checkPreconditions(kind, before, options);
+  if (preconditionError !== null) return preconditionError;
+  if (kind === crdKind && before.metadata.deletionTimestamp === undefined)
+    return markCrdTerminating(ctx, before as CustomResourceDefinition);
+  if (kind.type === 'Namespace') return markNamespaceTerminating(ctx, before as Namespace);
+  const finalizers = getGcFinalizers(kind, before.metadata.finalizers ?? [], options);
+  const target =
+    inFlight.info.subresource === 'eviction' ? addEvictionCondition(ctx, before as Pod) : before;
+  const graceful = kind.grace === null ? null : applyGracePeriod(ctx, target, kind.grace, options);
+  if (graceful === before) return before;
+  if (graceful !== null) return withFinalizers(graceful, finalizers);
+  if (finalizers.length === 0) return null;
+  return withFinalizers(markDeletedNow(ctx, before), finalizers);
+}
+
+/**
+ * Records on the pod why it is terminating (core/pod/storage/eviction.go,
+ * addConditionAndDeletePod).
+ */
+function addEvictionCondition({ state, now }: ApiServerContext, pod: Pod): KubeObject {
+  if (pod.metadata.deletionTimestamp !== undefined) return pod;
+  const condition: Condition = {
+    type: 'DisruptionTarget',
+    status: 'True',
+    reason: 'EvictionByEvictionAPI',
+    message: 'Eviction API: evicting',
+    lastTransitionTime: formatTimestamp(state.epoch, now),
+  };
+  const others = (pod.status.conditions ?? []).filter(({ type }) => type !== condition.type);
+  return withField(pod, 'status', { ...pod.status, conditions: [...others, condition] });
+}
+
+/** Returns a conflict if a precondition is not met, otherwise null. */
+function checkPreconditions(
+  kind: Kind,
+  { metadata }: KubeObject,
+  { preconditions = {} }: DeleteOptions,
+) {
+  const { uid, resourceVersion } = preconditions;
+  const { name } = metadata;
+  // These messages name the kind, not the resource.
+  if (uid !== undefined && uid !== metadata.uid) {
+    const detail = `the UID in the precondition (${uid}) does not match the UID in record (${metadata.uid}). The object might have been deleted and then recreated`;
+    return conflictStatus(kind, name, detail, kind.kind);
+  }
+  if (resourceVersion !== undefined && resourceVersion !== metadata.resourceVersion) {
+    const detail = `the ResourceVersion in the precondition (${resourceVersion}) does not match the ResourceVersion in record (${metadata.resourceVersion}). The object might have been modified`;
+    return conflictStatus(kind, name, detail, kind.kind);
+  }
+  return null;
+}
+
+/**
+ * A deleted namespace stays until its controller has emptied it (core/namespace/storage, Delete).
+ */
+function markNamespaceTerminating(
+  { state, now }: ApiServerContext,
+  before: Namespace,
+): KubeObject | null {
+  if (before.metadata.deletionTimestamp !== undefined)
+    return isNamespaceFinalized(before) ? null : before;
+  const metadata = { ...before.metadata, deletionTimestamp: formatTimestamp(state.epoch, now) };
+  return { ...before, metadata, status: { ...before.status, phase: 'Terminating' } } as Namespace;
+}
+
+const ORPHAN_FINALIZER = 'orphan';
+const FOREGROUND_FINALIZER = 'foregroundDeletion';
+/**
+ * These APIs predate the garbage collector, so their pods are orphaned by default
+ * (DefaultGarbageCollectionPolicy).
+ */
+const ORPHAN_BY_DEFAULT_KINDS = new Set(['Job', 'ReplicationController']);
+
+/**
+ * Only Jobs have this warning, and it is issued before the lookup (batch/job/storage,
+ * deleteOptionWarnings).
+ */
+export function getDeletionWarning(inFlight: InFlightRequest, { type }: Kind): string {
+  if (type !== 'Job' || inFlight.request.method !== 'DELETE') return '';
+  const { propagationPolicy, orphanDependents } = getDeleteOptions(inFlight);
+  return (propagationPolicy ?? orphanDependents) === undefined
+    ? 'child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them or set propagationPolicy=Orphan to suppress this warning'
+    : '';
+}
+
+/**
+ * Finalizers tell the garbage collector whether to orphan the dependents or delete them first
+ * (deletionFinalizersForGarbageCollection).
+ */
+function getGcFinalizers(
+  { type }: Kind,
+  before: readonly string[],
+  { propagationPolicy, orphanDependents }: DeleteOptions,
+): readonly string[] {
+  // Nothing would ever remove a finalizer from an Event (core/event/strategy.go,
+  // DefaultGarbageCollectionPolicy).
+  if (type === 'Event') return before;
+  const policy = propagationPolicy ?? (orphanDependents === true ? 'Orphan' : '');
+  const policyFinalizer =
+    policy === 'Orphan' ? ORPHAN_FINALIZER : policy === 'Foreground' ? FOREGROUND_FINALIZER : '';
+  // Without a policy, the existing finalizers apply, or else the kind's default.
+  const others = before.filter(
+    (item) => item !== ORPHAN_FINALIZER && item !== FOREGROUND_FINALIZER,
+  );
+  if (policy === '' && orphanDependents === undefined)
+    return ORPHAN_BY_DEFAULT_KINDS.has(type) && others.length === before.length
+      ? [...before, ORPHAN_FINALIZER]
+      : before;
+  return policyFinalizer === '' ? others : [...others, policyFinalizer];
+}
+
+function withFinalizers(object: KubeObject, finalizers: readonly string[]): KubeObject {
+  const { finalizers: before = [], ...metadata } = object.metadata;
+  if (before.join() === finalizers.join()) return object;
+  return { ...object, metadata: finalizers.length === 0 ? metadata : { ...metadata, finalizers } };
+}
+
+/**
+ * Starts the grace period. A repeated delete can only shorten it. Returns null if the period is
+ * already zero.
+ */
+function applyGracePeriod(
+  { state, now }: ApiServerContext,
+  before: KubeObject,
+  grace: NonNullable<Kind['grace']>,
+  { gracePeriodSeconds: requested }: DeleteOptions,
+): KubeObject | null {
+  const { deletionTimestamp, deletionGracePeriodSeconds = 0 } = before.metadata;
+  const { epoch } = state;
+  if (deletionTimestamp === undefined)
+    return markDeleted(
+      before,
+      grace(before, requested),
+      (seconds) => now + seconds * SECOND,
+      epoch,
+    );
+  if (deletionGracePeriodSeconds === 0) return null;
+  if (requested === undefined || requested >= deletionGracePeriodSeconds) return before;
+  const since = toRunMicros(epoch, deletionTimestamp) - deletionGracePeriodSeconds * SECOND;
+  return markDeleted(before, requested, (seconds) => since + seconds * SECOND, epoch);
+}
+const SECOND = 1_000_000;
+
+function markDeletedNow({ state, now }: ApiServerContext, before: KubeObject): KubeObject {
+  return before.metadata.deletionTimestamp === undefined
+    ? markDeleted(before, 0, () => now, state.epoch)
+    : before;
+}
+
+function markDeleted(
+  before: KubeObject,
+  seconds: number,
+  end: (seconds: number) => number,
+  epoch: number,
+): KubeObject {
+  const { generation, deletionTimestamp } = before.metadata;
+  const isNew = generation !== undefined && deletionTimestamp === undefined;
+  const metadata: ObjectMeta = {
+    ...before.metadata,
+    ...(isNew && { generation: generation + 1 }),
+    deletionTimestamp: formatTimestamp(epoch, end(seconds)),
+    deletionGracePeriodSeconds: seconds,
+  };
+  return { ...before, metadata };
+}
+
+/**
+ * True if an object marked for deletion has no grace period or finalizers left
+ * (ShouldDeleteDuringUpdate).
+ */
+export function isReadyForRemoval(object: KubeObject): boolean {
+  const { deletionTimestamp, deletionGracePeriodSeconds = 0, finalizers = [] } = object.metadata;
+  if (deletionTimestamp === undefined || deletionGracePeriodSeconds > 0) return false;
+  return (
+    finalizers.length === 0 &&
+    (object.kind !== 'Namespace' || isNamespaceFinalized(object as Namespace))
+  );
+}
+
+/** The query parameters that a collection delete passes on to each object. */
+const FORWARDED_DELETE_PARAMS = [
+  'dryRun',
+  'gracePeriodSeconds',
+  'propagationPolicy',
+  'orphanDependents',
+];
+
+/** Deletes a collection by sending one loopback request per object in the list from etcd. */
+export function deleteCollection(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  kind: Kind,
+): StageResult {
+  const { request, info } = inFlight;
+  const list = inFlight.object as unknown as KubeList; // `intend` has waited for the list
+  const { items } = list;
+  if (items.length === 0) return { event: 'ANSWERED', reply: { code: 200, body: list } };
+  const options = FORWARDED_DELETE_PARAMS.filter((name) => info.query[name] !== undefined);
+  const query = options.map((name) => `${name}=${info.query[name]}`).join('&');
+  const requests = items.map(
+    ({ metadata: { name, namespace } }, i): ApiRequest => ({
+      ...request,
+      id: `${request.id}/${i}`,
+      client: ctx.self,
+      path: `${buildApiPath(kind, { namespace, name })}?${query}`,
+    }),
+  );
+  // The list is the response, and is sent when the last delete finishes.
+  return { event: 'WAITS', requests };
+}
+
+/** Returns the collection request and its response if this was its last delete; otherwise null. */
+export function finishCollectionItem(
+  { state }: ApiServerContext,
+  { request }: InFlightRequest,
+): { readonly inFlight: InFlightRequest; readonly reply: Reply } | null {
+  const id = request.id.slice(0, request.id.lastIndexOf('/'));
+  const inFlight = state.inFlight.find((item) => item.request.id === id);
+  const isLast = !state.inFlight.some((item) => item.request.id.startsWith(`${id}/`));
+  return inFlight === undefined || !isLast
+    ? null
+    : { inFlight, reply: { code: 200, body: inFlight.object ?? {} } };
+}

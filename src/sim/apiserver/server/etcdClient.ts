@@ -1,0 +1,280 @@
+import type { KvRequest, LocalRequest } from '../../etcd/kv/types';
+import { createRangeRequest } from '../../etcd/mvcc/keys';
+import type { KeyValue, TxnRequest } from '../../etcd/mvcc/types';
+import { DEADLINE_EXCEEDED, LEADER_CHANGED, NO_LEADER, TIMEOUT } from '../../etcd/server/errors';
+import { isReadOperation } from '../../etcd/server/pendingRequests';
+import type { RequestBody, ResponseBody } from '../../etcd/types';
+import type { StepContext } from '../../kube/processLifecycle';
+import { setTimer } from '../../kube/processLifecycle';
+import type { KubeObject } from '../../kube/types';
+import { packEntry, unpackEntry } from '../managed-fields/fieldSets';
+import type { ApiServerState, EtcdCall, EtcdConnection, EtcdPurpose } from '../types';
+
+/**
+ * The API server's etcd client (etcd client/v3): the connection, calls over it, and the encoding of
+ * objects as values.
+ */
+
+export type ApiServerContext = StepContext<ApiServerState>;
+
+export const REGISTRY_PREFIX = '/registry/';
+/** Keys under this prefix are not API objects. The endpoint reconciler writes them. */
+export const MASTER_LEASES_PREFIX = `${REGISTRY_PREFIX}masterleases/`;
+
+/**
+ * Sends a call to etcd. `toRequestId` is the in-flight request that needs the result; '' = the
+ * server itself.
+ */
+export function callEtcd(
+  ctx: ApiServerContext,
+  kv: KvRequest | LocalRequest,
+  what: EtcdPurpose,
+  requestId = '',
+): void {
+  const { etcd } = ctx.state;
+  const id = nextCallId(ctx);
+  const to = etcd.isOpen ? getCurrentEndpoint(etcd) : '';
+  if (to !== '') sendToMember(ctx, id, to, kv);
+  setEtcd(ctx, { calls: [...etcd.calls, { id, to, kv, for: requestId, what, since: ctx.now }] });
+}
+
+/**
+ * Sends a request that has no direct response, such as a watch or a progress request. Returns its
+ * ID.
+ */
+export function openStream(ctx: ApiServerContext, kv: LocalRequest): string {
+  const id = nextCallId(ctx);
+  const { etcd } = ctx.state;
+  const unreachable = { type: 'UNREACHABLE', peer: getCurrentEndpoint(etcd) };
+  sendToMember(ctx, id, unreachable.peer, kv);
+  // If the connection is already broken, only this timer would report the request as lost.
+  if (!etcd.isOpen && kv.op === 'watch') setTimer(ctx, 'dial', CONNECT_TIMEOUT_MICROS, unreachable);
+  return id;
+}
+
+/** Cancels a watch that is not needed any more, so that its member can drop it. */
+export function closeStream(ctx: ApiServerContext, member: string, id: string): void {
+  sendToMember(ctx, nextCallId(ctx), member, { op: 'watchCancel', id });
+}
+
+function nextCallId(ctx: ApiServerContext): string {
+  const sent = ctx.state.etcd.sent + 1;
+  setEtcd(ctx, { sent });
+  return `${ctx.self}#etcd${sent}`;
+}
+
+function sendToMember(ctx: ApiServerContext, id: string, to: string, kv: EtcdCall['kv']): void {
+  const body: RequestBody = { type: 'Request', id, client: ctx.self, operation: { op: 'kv', kv } };
+  ctx.effects.push({ kind: 'send', to, body });
+}
+
+export function getCurrentEndpoint({ endpoints, at }: EtcdConnection): string {
+  return endpoints[at] as string; // the index is kept in range
+}
+
+function setEtcd(ctx: ApiServerContext, change: Partial<EtcdConnection>): void {
+  ctx.state = { ...ctx.state, etcd: { ...ctx.state.etcd, ...change } };
+}
+
+/** Marks the connection as open and sends the waiting calls. */
+export function onEtcdConnected(ctx: ApiServerContext): void {
+  const { etcd } = ctx.state;
+  if (etcd.isOpen) return;
+  ctx.effects.push({ kind: 'cancel', key: 'dial' });
+  const to = getCurrentEndpoint(etcd);
+  const calls = etcd.calls.map((call) => (call.to === '' ? { ...call, to, since: ctx.now } : call));
+  for (const [i, { id, kv }] of calls.entries())
+    if (etcd.calls[i]?.to === '') sendToMember(ctx, id, to, kv);
+  setEtcd(ctx, { isOpen: true, failures: 0, calls });
+}
+
+/**
+ * Reads are retried after a lost connection. The outcome of a write is unknown
+ * (client/v3/retry.go).
+ */
+const CONNECTION_LOST_ERROR = 'rpc error: code = Unavailable desc = error reading from server: EOF';
+const CONNECTION_REFUSED_ERROR =
+  'rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial tcp: connect: connection refused"';
+
+/** A failed call, with Go's error message. */
+export interface FailedEtcdCall {
+  readonly call: EtcdCall;
+  readonly error: string;
+}
+
+/**
+ * Handles the loss of a member, and fails over if it was the current one. Returns the calls that
+ * failed.
+ */
+export function onEtcdMemberLost(ctx: ApiServerContext, member: string): readonly FailedEtcdCall[] {
+  const { etcd } = ctx.state;
+  const isCurrent = getCurrentEndpoint(etcd) === member;
+  const failures = etcd.failures + (isCurrent ? 1 : 0);
+  // Every endpoint has been tried without success.
+  const hasTriedAll = isCurrent && failures % etcd.endpoints.length === 0;
+  const failed: FailedEtcdCall[] = [];
+  const pending: EtcdCall[] = [];
+  for (const call of etcd.calls) {
+    const isSent = call.to === member;
+    if (!isSent && !(hasTriedAll && call.to === '')) pending.push(call);
+    else if (isRetryable(call)) pending.push({ ...call, to: '' });
+    else failed.push({ call, error: isSent ? CONNECTION_LOST_ERROR : CONNECTION_REFUSED_ERROR });
+  }
+  setEtcd(ctx, { calls: pending, failures });
+  if (isCurrent) failOver(ctx, hasTriedAll ? REDIAL_DELAY_MICROS : 0);
+  return failed;
+}
+
+/**
+ * Switches to the next member. Further responses on the old watch are ignored, because there may be
+ * a gap before them.
+ */
+function failOver(ctx: ApiServerContext, after: number): void {
+  const { endpoints, at } = ctx.state.etcd;
+  ctx.state = { ...ctx.state, cache: { ...ctx.state.cache, stream: '' } };
+  setEtcd(ctx, { at: (at + 1) % endpoints.length, isOpen: false });
+  setTimer(ctx, 'connect', after, { type: 'CONNECT' });
+}
+
+/** gRPC waits one second before it retries the same addresses (backoff, BaseDelay). */
+const REDIAL_DELAY_MICROS = 1_000_000;
+/** gRPC's limit for one connection attempt (minConnectTimeout). */
+const CONNECT_TIMEOUT_MICROS = 20_000_000;
+
+function isRetryable({ kv }: EtcdCall): boolean {
+  return (
+    kv.op === 'leaseGrant' ||
+    ((kv.op === 'range' || kv.op === 'txn') && isReadOperation({ op: 'kv', kv }))
+  );
+}
+
+/** Errors with codes.Unavailable, after which another member may succeed. */
+const UNAVAILABLE_ERRORS = [TIMEOUT, LEADER_CHANGED, NO_LEADER];
+
+/**
+ * Removes an answered call from the list. Returns null if nothing is waiting for it or it is being
+ * retried. The client retries reads while a member has no leader, and any call that hit the
+ * server's own deadline. The real client rotates members on every request; this one switches as
+ * soon as its member cannot help.
+ */
+export function completeEtcdCall(ctx: ApiServerContext, response: ResponseBody): EtcdCall | null {
+  const { etcd, cache } = ctx.state;
+  const pendingCall = etcd.calls.find(({ id }) => id === response.id);
+  if (pendingCall === undefined) return null;
+  setEtcd(ctx, { calls: etcd.calls.filter((call) => call !== pendingCall) });
+  const isUnavailable = UNAVAILABLE_ERRORS.some((text) => response.error.startsWith(text));
+  const isTimedOut = response.error === DEADLINE_EXCEEDED;
+  if (!isUnavailable && !isTimedOut) return pendingCall;
+  // After a leader change, the same member can serve again.
+  const needsFailover = response.error !== LEADER_CHANGED;
+  if (needsFailover && etcd.isOpen && getCurrentEndpoint(etcd) === pendingCall.to) {
+    closeStream(ctx, pendingCall.to, cache.stream);
+    failOver(ctx, 0);
+  }
+  if (isUnavailable && !isRetryable(pendingCall)) return pendingCall;
+  callEtcd(ctx, pendingCall.kv, pendingCall.what, pendingCall.for);
+  return null;
+}
+
+/**
+ * etcd responds within 7 s, if only with an error, so a longer silence means that the member is
+ * gone (DialKeepAliveTimeout).
+ */
+const KEEPALIVE_TIMEOUT_MICROS = 10_000_000;
+
+/** Returns '' if there is none. */
+export function findUnresponsiveMember({ state, now }: ApiServerContext): string {
+  const { calls } = state.etcd;
+  return (
+    calls.find(({ to, since }) => to !== '' && since + KEEPALIVE_TIMEOUT_MICROS <= now)?.to ?? ''
+  );
+}
+
+/** Drops the calls of a request that has ended. */
+export function cancelEtcdCalls(ctx: ApiServerContext, requestId: string): void {
+  const { calls } = ctx.state.etcd;
+  const remaining = calls.filter((call) => call.for !== requestId);
+  if (remaining.length < calls.length) setEtcd(ctx, { calls: remaining });
+}
+
+/**
+ * Builds a transaction that writes a key, or deletes it if `object` is null, provided that it is
+ * unchanged since `revision` (0 = it does not exist). Otherwise the transaction reads the current
+ * value (apiserver storage/etcd3/store.go, OptimisticPut and OptimisticDelete).
+ */
+export function buildOptimisticTxn(
+  key: string,
+  object: KubeObject | null,
+  revision: number,
+  lease = 0,
+): TxnRequest {
+  const range = createRangeRequest({ key, end: '' });
+  const success =
+    object === null
+      ? ({ op: 'delete', key, end: '', prevKv: true } as const)
+      : ({
+          op: 'put',
+          key,
+          value: encodeStoredObject(object),
+          lease,
+          prevKv: false,
+          ignoreValue: false,
+          ignoreLease: false,
+        } as const);
+  return {
+    op: 'txn',
+    compare: [{ key, end: '', target: 'MOD', result: 'EQUAL', value: revision }],
+    success: [success],
+    failure: [range],
+  };
+}
+
+/**
+ * Recently encoded objects by their encoded value, so that values coming back from etcd need no
+ * parsing.
+ */
+const encodedCache = new Map<string, KubeObject>();
+const MAX_ENCODED_CACHE_SIZE = 256;
+
+/**
+ * Encodes an object as JSON (the real server uses protobuf), without its resourceVersion and with
+ * packed managedFields.
+ */
+function encodeStoredObject(object: KubeObject): string {
+  const { resourceVersion: _, ...metadata } = object.metadata;
+  const stored = { ...object, metadata } as KubeObject;
+  const managedFields = metadata.managedFields?.map(packEntry);
+  const value = JSON.stringify({ ...object, metadata: { ...metadata, managedFields } });
+  encodedCache.set(value, stored);
+  if (encodedCache.size > MAX_ENCODED_CACHE_SIZE) {
+    const [oldest] = encodedCache.keys();
+    if (oldest !== undefined) encodedCache.delete(oldest);
+  }
+  return value;
+}
+
+/** Several servers decode the same values, and a replay decodes them again. */
+const decodedCache = new WeakMap<KeyValue, KubeObject>();
+
+export function decodeStoredObject(kv: KeyValue): KubeObject {
+  const cached = decodedCache.get(kv);
+  if (cached !== undefined) return cached;
+  // Only API servers write under this prefix.
+  const object = encodedCache.get(kv.value) ?? parseStoredValue(kv.value);
+  const versioned = withResourceVersion(object, kv.mod);
+  decodedCache.set(kv, versioned);
+  return versioned;
+}
+
+function parseStoredValue(value: string): KubeObject {
+  const object = JSON.parse(value);
+  const managedFields: unknown = object.metadata?.managedFields;
+  // An object written directly to etcd has unpacked managedFields.
+  if (Array.isArray(managedFields) && typeof managedFields[0] === 'string')
+    object.metadata.managedFields = managedFields.map(unpackEntry);
+  return object;
+}
+
+export function withResourceVersion(object: KubeObject, revision: number): KubeObject {
+  return { ...object, metadata: { ...object.metadata, resourceVersion: String(revision) } };
+}

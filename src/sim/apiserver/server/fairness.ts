@@ -1,0 +1,422 @@
+import { sha256Hex } from '../../kernel/sha256';
+import { type ApiRequest, buildApiPath } from '../../kube/api';
+import { addNote, setTimer } from '../../kube/processLifecycle';
+import { formatTimestamp } from '../../kube/time';
+import { flowSchemaKind, priorityLevelKind } from '../kinds/flowKinds';
+import {
+  createDanglingCondition,
+  type FlowRule,
+  type FlowSchema,
+  type FlowSubject,
+  MANDATORY_FLOW_OBJECTS,
+  type PriorityLevel,
+  type Queuing,
+} from '../kinds/flowObjects';
+import type {
+  CacheChange,
+  FairnessState,
+  InFlightRequest,
+  LevelOccupancy,
+  PriorityLevelState,
+  Reply,
+  RequestFlow,
+  RequestInfo,
+  StageResult,
+  UserInfo,
+} from '../types';
+import type { ApiServerContext } from './etcdClient';
+import { createLoopbackRequest } from './loopback';
+import { getRequestTimeout } from './options';
+import { listCachedByPrefix } from './watchCache';
+
+/**
+ * API Priority and Fairness (apiserver pkg/util/flowcontrol). A FlowSchema assigns a request to a
+ * priority level, which has seats and queues. Occupancy is derived from the in-flight requests, so
+ * no way of ending a request can leak a seat.
+ */
+
+export const EMPTY_FAIRNESS_STATE: FairnessState = { schemas: [], levels: [], isQueuing: false };
+
+export function isFlowControlChange({ key }: CacheChange): boolean {
+  return key.startsWith(flowSchemaKind.prefix) || key.startsWith(priorityLevelKind.prefix);
+}
+
+/**
+ * Rebuilds the schemas and levels from the stored objects. Returns the requests that update each
+ * FlowSchema's Dangling condition.
+ */
+export function syncFlowControl(ctx: ApiServerContext): ApiRequest[] {
+  const { options, fairness } = ctx.state;
+  const [reads, writes] = [
+    options['max-requests-inflight'],
+    options['max-mutating-requests-inflight'],
+  ];
+  const buildLevel = (
+    name: string,
+    seats: number | null,
+    queuing: Queuing | null = null,
+  ): PriorityLevelState => ({
+    ...(fairness.levels.find((item) => item.name === name) ?? INITIAL_LEVEL_STATS),
+    name,
+    seats,
+    queuing,
+  });
+  if (!options['enable-priority-and-fairness']) {
+    setFairness(ctx, {
+      levels: [buildLevel('readOnly', reads || null), buildLevel('mutating', writes || null)],
+    });
+    return [];
+  }
+  const stored = withMandatory<PriorityLevel>(ctx, priorityLevelKind);
+  const getShares = ({ spec }: PriorityLevel) =>
+    (spec.limited ?? spec.exempt)?.nominalConcurrencyShares ?? 0;
+  const sum = stored.reduce((all, item) => all + getShares(item), 0);
+  const levels = stored.map((item) => {
+    const { limited: classifyByMethod } = item.spec;
+    // A level with no shares still serves one request at a time (queueset.go,
+    // canAccommodateSeatsLocked).
+    const seats = Math.max(1, Math.ceil(((reads + writes) * getShares(item)) / sum));
+    return buildLevel(
+      item.metadata.name,
+      classifyByMethod ? seats : null,
+      classifyByMethod?.limitResponse?.queuing,
+    );
+  });
+  const findLevel = ({ spec }: FlowSchema) =>
+    stored.find(({ metadata }) => metadata.name === spec.priorityLevelConfiguration.name);
+  const all = withMandatory<FlowSchema>(ctx, flowSchemaKind);
+  const schemas = all
+    .filter(findLevel)
+    // Schemas with equal precedence stay in name order.
+    .sort((a, b) => a.spec.matchingPrecedence - b.spec.matchingPrecedence)
+    .map((item) => ({
+      name: item.metadata.name,
+      spec: item.spec,
+      headers: {
+        'x-kubernetes-pf-flowschema-uid': item.metadata.uid ?? '',
+        'x-kubernetes-pf-prioritylevel-uid': findLevel(item)?.metadata.uid ?? '',
+      },
+    }));
+  setFairness(ctx, { schemas, levels });
+  return all.flatMap((item) => syncDanglingCondition(ctx, item, findLevel(item) === undefined));
+}
+
+const INITIAL_LEVEL_STATS = { served: -1, rejected: 0, retryAfter: 1, raisedAt: -1, drops: [] };
+
+/** `exempt` and `catch-all` apply even while they are not stored. */
+function withMandatory<O>(ctx: ApiServerContext, { kind, prefix }: typeof flowSchemaKind): O[] {
+  const missing = MANDATORY_FLOW_OBJECTS.filter(
+    (item) => item.kind === kind && !ctx.state.cache.objects.has(prefix + item.metadata.name),
+  );
+  return [...listCachedByPrefix(ctx, prefix), ...missing] as O[]; // all have the given kind
+}
+
+function syncDanglingCondition(
+  ctx: ApiServerContext,
+  { metadata, spec, status }: FlowSchema,
+  isMissing: boolean,
+) {
+  const desired = createDanglingCondition(spec.priorityLevelConfiguration.name, isMissing);
+  if (status?.conditions?.some(({ message }) => message === desired.message)) return [];
+  const { cache, epoch } = ctx.state;
+  return createLoopbackRequest(ctx, `${ctx.self}#${metadata.name}@${cache.revision}`, {
+    method: 'PATCH',
+    path: buildApiPath(flowSchemaKind, { name: metadata.name, sub: 'status' }),
+    headers: { 'content-type': 'application/merge-patch+json' },
+    body: {
+      status: { conditions: [{ ...desired, lastTransitionTime: formatTimestamp(epoch, ctx.now) }] },
+    },
+  });
+}
+
+/** Gives the request a seat, queues it, or rejects it with 429. */
+export function runFairnessStage(ctx: ApiServerContext, incoming: InFlightRequest): StageResult {
+  if (incoming.flow !== undefined) return { event: 'PASSED' };
+  const user = incoming.user as UserInfo; // authentication has set the user
+  const isFairnessEnabled = ctx.state.options['enable-priority-and-fairness'];
+  const inFlight = isFairnessEnabled
+    ? classifyByFlowSchema(ctx, incoming, user)
+    : classifyByMethod(incoming);
+  const { flow } = inFlight;
+  const level = ctx.state.fairness.levels.find(({ name }) => name === flow?.level);
+  if (flow === undefined || level === undefined || hasFreeSeat(ctx, level))
+    return { event: 'PASSED', flight: inFlight };
+  // The plain limit exempts administrators, so that they can fix an overload
+  // (server/filters/maxinflight.go).
+  if (!isFairnessEnabled && user.groups.includes('system:masters')) return { event: 'PASSED' };
+  if (level.queuing === null)
+    return {
+      event: 'ANSWERED',
+      flight: inFlight,
+      reply: rejectTooManyRequests(ctx, flow, 'concurrency-limit'),
+    };
+  const { queues } = getOccupancy(ctx.state.seating, level.name);
+  const hand = dealHand(flow, level.queuing);
+  const lengths = hand.map((queue) => queues[queue]?.length ?? 0);
+  const shortest = Math.min(...lengths);
+  if (shortest >= level.queuing.queueLengthLimit)
+    return {
+      event: 'ANSWERED',
+      flight: inFlight,
+      reply: rejectTooManyRequests(ctx, flow, 'queue-full'),
+    };
+  const queued = { ...flow, queue: hand[lengths.indexOf(shortest)] ?? 0 };
+  const timeoutTimer: QueueTimeout = { type: 'QUEUE_OVER', id: inFlight.request.id };
+  // A request waits for a quarter of its timeout, and at most a minute
+  // (filters/priority-and-fairness.go, getRequestWaitContext).
+  const after = Math.min(
+    Math.floor(getRequestTimeout(ctx.state.options, inFlight.info) / 4),
+    60_000_000,
+  );
+  setTimer(ctx, `queue/${timeoutTimer.id}`, after, timeoutTimer);
+  addNote(ctx, 'enqueued', { request: timeoutTimer.id, ...queued });
+  setFairness(ctx, { isQueuing: true });
+  return { event: 'WAITS', flight: { ...inFlight, flow: queued } };
+}
+
+export interface QueueTimeout {
+  readonly type: 'QUEUE_OVER';
+  readonly id: string;
+}
+
+function classifyByMethod(inFlight: InFlightRequest): InFlightRequest {
+  if (inFlight.info.verb === 'watch') return inFlight;
+  const level = inFlight.request.method === 'GET' ? 'readOnly' : 'mutating';
+  return { ...inFlight, flow: { schema: '', level, distinguisher: '', queue: -1 } };
+}
+
+function classifyByFlowSchema(
+  { state }: ApiServerContext,
+  inFlight: InFlightRequest,
+  user: UserInfo,
+): InFlightRequest {
+  const { info, request } = inFlight;
+  const schema = state.fairness.schemas.find(({ spec }) =>
+    spec.rules?.some(
+      (rule) =>
+        rule.subjects?.some((item) => matchesSubject(item, user)) &&
+        matchesRule(rule, info, request),
+    ),
+  );
+  if (schema === undefined) return inFlight;
+  const { distinguisherMethod, priorityLevelConfiguration } = schema.spec;
+  const distinguisher =
+    distinguisherMethod === undefined
+      ? ''
+      : distinguisherMethod.type === 'ByUser'
+        ? user.name
+        : info.namespace;
+  return {
+    ...inFlight,
+    flow: { schema: schema.name, level: priorityLevelConfiguration.name, distinguisher, queue: -1 },
+    headers: inFlight.headers ? { ...inFlight.headers, ...schema.headers } : schema.headers,
+  };
+}
+
+function matchesSubject(
+  { user, group, serviceAccount }: FlowSubject,
+  { name, groups }: UserInfo,
+): boolean {
+  if (user !== undefined) return user.name === '*' || user.name === name;
+  if (group !== undefined) return group.name === '*' || groups.includes(group.name);
+  const accountPrefix = `system:serviceaccount:${serviceAccount?.namespace}:`;
+  return serviceAccount?.name === '*'
+    ? name.startsWith(accountPrefix)
+    : name === accountPrefix + serviceAccount?.name;
+}
+
+function includesOrWildcard(names: readonly string[] | undefined, name: string): boolean {
+  return names !== undefined && (names[0] === '*' || names.includes(name));
+}
+
+/** util/flowcontrol/rule.go. */
+function matchesRule(rule: FlowRule, info: RequestInfo, { method }: ApiRequest) {
+  const { verb, group, resource, subresource, namespace, path } = info;
+  if (!info.isResource)
+    return rule.nonResourceRules?.some(
+      ({ verbs, nonResourceURLs: urls }) =>
+        includesOrWildcard(verbs, method.toLowerCase()) &&
+        (includesOrWildcard(urls, path) ||
+          urls?.some((url) => path.startsWith(url.replace(/\/?\*?$/, '/')))),
+    );
+  return rule.resourceRules?.some(
+    (item) =>
+      includesOrWildcard(item.verbs, verb) &&
+      includesOrWildcard(item.apiGroups, group) &&
+      includesOrWildcard(
+        item.resources,
+        subresource === '' ? resource : `${resource}/${subresource}`,
+      ) &&
+      (namespace === '' ? item.clusterScope : includesOrWildcard(item.namespaces, namespace)),
+  );
+}
+
+function hasFreeSeat({ state }: ApiServerContext, { name, seats }: PriorityLevelState): boolean {
+  // The current request is counted as in flight too.
+  if (seats === null || state.inFlight.length <= seats) return true;
+  return getOccupancy(state.seating, name).taken < seats;
+}
+
+const EMPTY_OCCUPANCY: LevelOccupancy = { taken: 0, queues: {} };
+
+/** Uses hasOwn, because a level can be named `constructor`. */
+function getOccupancy(
+  byLevel: Readonly<Record<string, LevelOccupancy>>,
+  level: string,
+): LevelOccupancy {
+  return (Object.hasOwn(byLevel, level) && byLevel[level]) || EMPTY_OCCUPANCY;
+}
+
+/** Updates an in-flight request and the occupancy; null removes the request. */
+export function setInFlight(
+  ctx: ApiServerContext,
+  request: ApiRequest,
+  next: InFlightRequest | null,
+): void {
+  const { inFlight, seating } = ctx.state;
+  // The request is usually the newest or one of the oldest.
+  const at =
+    inFlight.at(-1)?.request === request
+      ? inFlight.length - 1
+      : inFlight.findIndex((item) => item.request === request);
+  const before = inFlight[at];
+  if (before === undefined) return;
+  ctx.state = {
+    ...ctx.state,
+    inFlight: next === null ? inFlight.toSpliced(at, 1) : inFlight.with(at, next),
+    seating: updateOccupancy(updateOccupancy(seating, before, -1), next, 1),
+  };
+}
+
+function updateOccupancy(
+  byLevel: Readonly<Record<string, LevelOccupancy>>,
+  inFlight: InFlightRequest | null,
+  delta: 1 | -1,
+) {
+  if (inFlight?.flow === undefined) return byLevel;
+  const { level, queue } = inFlight.flow;
+  const { taken, queues } = getOccupancy(byLevel, level);
+  if (inFlight.stage !== 'fairness')
+    return { ...byLevel, [level]: { taken: taken + delta, queues } };
+  const before = queues[queue] ?? [];
+  const after = delta > 0 ? [...before, inFlight] : before.filter((item) => item !== inFlight);
+  const next = { ...queues, [queue]: after };
+  if (after.length === 0) delete next[queue];
+  return { ...byLevel, [level]: { taken, queues: next } };
+}
+
+/**
+ * Shuffle sharding: a flow is always dealt the same few queues, so a flow that fills its own leaves
+ * almost every other flow an empty one (util/shufflesharding). The hash is read as digits that each
+ * pick one of the remaining cards.
+ */
+export function dealHand(
+  flow: Pick<RequestFlow, 'schema' | 'distinguisher'>,
+  { queues, handSize }: Queuing,
+): number[] {
+  const bytes = sha256Hex(`${flow.schema}\0${flow.distinguisher}`).slice(0, 16).match(/../g) ?? [];
+  let hash = BigInt(`0x${bytes.toReversed().join('')}`);
+  const hand: number[] = [];
+  while (hand.length < handSize) {
+    const remaining = BigInt(queues - hand.length);
+    let card = Number(hash % remaining);
+    hash /= remaining;
+    for (const taken of hand.toSorted((a, b) => a - b)) if (card >= taken) card += 1;
+    hand.push(card);
+  }
+  return hand;
+}
+
+/** Picks the request that gets a free seat, serving a level's queues round-robin; null = none. */
+export function dequeueNextRequest(ctx: ApiServerContext): InFlightRequest | null {
+  const { fairness, inFlight, seating } = ctx.state;
+  if (!fairness.isQueuing) return null;
+  const levelsWithQueues = Object.entries(seating).filter(
+    ([, { queues }]) => Object.values(queues).length > 0,
+  );
+  if (levelsWithQueues.length === 0) setFairness(ctx, { isQueuing: false });
+  const findLevel = (name?: string) => fairness.levels.find((item) => item.name === name);
+  const dispatchable = levelsWithQueues
+    .map(([name]) => name)
+    .filter((name) => {
+      const level = findLevel(name);
+      // A deleted level has no limit.
+      return level === undefined || hasFreeSeat(ctx, level);
+    });
+  // Of several levels, pick the one with the oldest waiting request.
+  const name =
+    dispatchable.length > 1
+      ? inFlight.find(
+          ({ stage, flow }) => stage === 'fairness' && dispatchable.includes(flow?.level ?? ''),
+        )?.flow?.level
+      : dispatchable[0];
+  if (name === undefined) return null;
+  const { queues } = getOccupancy(seating, name);
+  const numbers = Object.keys(queues).map(Number);
+  const last = findLevel(name)?.served ?? -1;
+  const served = numbers.find((item) => item > last) ?? numbers[0] ?? 0;
+  const next = queues[served]?.[0] as InFlightRequest; // empty queues are omitted
+  setLevel(ctx, name, (item) => ({ ...item, served }));
+  ctx.effects.push({ kind: 'cancel', key: `queue/${next.request.id}` });
+  return next;
+}
+
+/** `why` is the reason as the apiserver_flowcontrol_rejected_requests_total metric names it. */
+export function rejectTooManyRequests(
+  ctx: ApiServerContext,
+  flow: RequestFlow,
+  why: 'concurrency-limit' | 'queue-full' | 'time-out',
+): Reply {
+  const second = Math.floor(ctx.now / 1_000_000);
+  setLevel(ctx, flow.level, (item) => ({
+    ...(flow.schema === '' ? item : recordDrop(item, second)),
+    rejected: item.rejected + 1,
+  }));
+  const retryAfter =
+    ctx.state.fairness.levels.find(({ name }) => name === flow.level)?.retryAfter ?? 1;
+  addNote(ctx, 'turnedAway', { ...flow, why, retryAfter });
+  const headers = { 'retry-after': String(retryAfter) };
+  return { code: 429, body: 'Too many requests, please try again later.\n', headers };
+}
+
+const MAX_RETRY_AFTER_SECONDS = 32;
+
+/**
+ * Retry-After doubles while three or more requests per second are rejected, and then decreases by
+ * one (dropped_requests_tracker.go).
+ */
+function recordDrop(level: PriorityLevelState, second: number): PriorityLevelState {
+  const { drops, retryAfter, raisedAt } = level;
+  const last = drops.at(-1);
+  if (last?.second === second)
+    return { ...level, drops: drops.with(-1, { second, count: last.count + 1 }) };
+  const recentDrops = drops.reduce(
+    (sum, item) => sum + (second - item.second <= retryAfter ? item.count : 0),
+    0,
+  );
+  const next = {
+    ...level,
+    drops: [...drops.slice(-MAX_RETRY_AFTER_SECONDS), { second, count: 1 }],
+  };
+  if (recentDrops >= 3 * retryAfter && second - raisedAt >= retryAfter)
+    return {
+      ...next,
+      retryAfter: Math.min(2 * retryAfter, MAX_RETRY_AFTER_SECONDS),
+      raisedAt: second,
+    };
+  return recentDrops < retryAfter ? { ...next, retryAfter: Math.max(1, retryAfter - 1) } : next;
+}
+
+function setLevel(
+  ctx: ApiServerContext,
+  name: string,
+  change: (level: PriorityLevelState) => PriorityLevelState,
+): void {
+  setFairness(ctx, {
+    levels: ctx.state.fairness.levels.map((item) => (item.name === name ? change(item) : item)),
+  });
+}
+
+function setFairness(ctx: ApiServerContext, change: Partial<FairnessState>): void {
+  ctx.state = { ...ctx.state, fairness: { ...ctx.state.fairness, ...change } };
+}

@@ -1,0 +1,99 @@
+import {
+  METRIC_RESOLUTION_SECONDS,
+  METRICS_API_VERSION,
+  type PodMetrics,
+  type ScrapeResponse,
+} from '../../kube/autoscalers';
+import { matchesRequirements, parseSelectorOrError } from '../../kube/labelSelectors';
+import { setTimer } from '../../kube/processLifecycle';
+import { toRunMicros } from '../../kube/time';
+import type { Reply, RequestInfo } from '../types';
+import { type ApiServerContext, REGISTRY_PREFIX } from './etcdClient';
+import { badRequestStatus } from './status';
+import { listCachedByPrefix } from './watchCache';
+
+/**
+ * Models metrics-server for scenarios with `metrics`: it scrapes all kubelets and serves their
+ * latest samples. The real one is a pod behind an APIService; here each API server does the work
+ * itself.
+ */
+
+const SCRAPE_INTERVAL_MICROS = METRIC_RESOLUTION_SECONDS * 1_000_000;
+
+export function scrapeKubelets(ctx: ApiServerContext): void {
+  const { metrics, nodes } = ctx.state;
+  if (metrics === undefined) return;
+  for (const node of nodes)
+    ctx.effects.push({ kind: 'send', to: `kubelet/${node}`, body: { type: 'Scrape' } });
+  setTimer(ctx, 'scrape', SCRAPE_INTERVAL_MICROS, { type: 'SCRAPE' });
+}
+
+export function onScrapeResponse(ctx: ApiServerContext): void {
+  const { from, body } = ctx.event;
+  const metrics = { ...ctx.state.metrics, [from.slice('kubelet/'.length)]: body as ScrapeResponse };
+  ctx.state = { ...ctx.state, metrics };
+}
+
+/**
+ * A node's samples expire if it does not answer the next scrape within --kubelet-request-timeout.
+ */
+const SAMPLE_TTL_MICROS = SCRAPE_INTERVAL_MICROS + 10_000_000;
+
+const METRICS_RESOURCES = [
+  {
+    name: 'nodes',
+    singularName: '',
+    namespaced: false,
+    kind: 'NodeMetrics',
+    verbs: ['get', 'list'],
+  },
+  { name: 'pods', singularName: '', namespaced: true, kind: 'PodMetrics', verbs: ['get', 'list'] },
+];
+
+/** Returns null if the request is not for something that the metrics API serves. */
+export function serveMetrics(ctx: ApiServerContext, info: RequestInfo): Reply | null {
+  const { metrics, epoch } = ctx.state;
+  if (metrics === undefined || `${info.group}/${info.version}` !== METRICS_API_VERSION) return null;
+  if (!info.isResource)
+    return {
+      code: 200,
+      body: {
+        kind: 'APIResourceList',
+        apiVersion: 'v1',
+        groupVersion: METRICS_API_VERSION,
+        resources: METRICS_RESOURCES,
+      },
+    };
+  const resource = METRICS_RESOURCES.find(
+    ({ name, verbs }) => name === info.resource && verbs.includes(info.verb),
+  );
+  if (resource === undefined) return null;
+  const selector = parseSelectorOrError(info.query.labelSelector ?? '');
+  if (typeof selector === 'string') return { code: 400, body: badRequestStatus(selector) };
+  const samples = new Map<string, PodMetrics | ScrapeResponse['node']>();
+  for (const [name, { node, pods }] of Object.entries(metrics)) {
+    if (ctx.now - toRunMicros(epoch, node.timestamp) > SAMPLE_TTL_MICROS) continue;
+    samples.set(`/${name}`, node);
+    for (const pod of pods) samples.set(`${pod.metadata.namespace}/${pod.metadata.name}`, pod);
+  }
+  const keyPrefix = resource.namespaced
+    ? `pods/${info.namespace && `${info.namespace}/`}`
+    : 'minions/';
+  const items = listCachedByPrefix(ctx, REGISTRY_PREFIX + keyPrefix).flatMap(
+    ({ metadata: { name, namespace = '', labels = {} } }) => {
+      const sample = samples.get(`${namespace}/${name}`);
+      const isSelected = name === (info.name || name) && matchesRequirements(selector, labels);
+      return sample && isSelected
+        ? { ...sample, metadata: { name, ...(namespace && { namespace }), labels } }
+        : [];
+    },
+  );
+  if (info.name === '')
+    return {
+      code: 200,
+      body: { kind: `${resource.kind}List`, apiVersion: METRICS_API_VERSION, metadata: {}, items },
+    };
+  return items[0]
+    ? { code: 200, body: { kind: resource.kind, apiVersion: METRICS_API_VERSION, ...items[0] } }
+    : null;
+}

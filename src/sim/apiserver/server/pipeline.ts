@@ -1,0 +1,472 @@
+/**
+ * Moves requests through the API server's stages, resumes them after waits, and sends their
+ * responses.
+ */
+
+import { createRangeRequest } from '../../etcd/mvcc/keys';
+import type { RangeResponse, TxnResponse } from '../../etcd/mvcc/types';
+import type { ResponseBody } from '../../etcd/types';
+import { assert } from '../../kernel/assert';
+import type { ApiRequest, ApiResponse } from '../../kube/api';
+import { addNote, setTimer } from '../../kube/processLifecycle';
+import type { KubeList, KubeObject, Status } from '../../kube/types';
+import { runValidatingAdmission } from '../admission/chain';
+import { authenticate } from '../auth/authentication';
+import { authorize, checkWritePrivileges, impersonate } from '../auth/authorization';
+import { getReviewStageHandler } from '../auth/reviews';
+import { parseGoDuration } from '../flags';
+import { findKindByResource, KIND_VERSIONS, KINDS } from '../kinds';
+import type { EtcdCall, InFlightRequest, Reply, RequestStage, StageResult } from '../types';
+import { withAggregation } from './aggregator';
+import { auditResponse, runAuditStage } from './audit';
+import { runCorsStage } from './cors';
+import { findCustomKindForRequest, listServedCustomKinds } from './crdControllers';
+import { finishCollectionItem, getDeletionWarning } from './deletion';
+import { serveDiscovery } from './discovery';
+import {
+  type ApiServerContext,
+  callEtcd,
+  cancelEtcdCalls,
+  decodeStoredObject,
+  withResourceVersion,
+} from './etcdClient';
+import { runFairnessStage, setInFlight } from './fairness';
+import { HEALTH_PATH_PATTERN, serveHealth } from './health';
+import { negotiateMediaTypes, validateRequestOptions } from './negotiation';
+import { serveOpenApi } from './openapi';
+import { getRequestTimeout } from './options';
+import { buildPageReply, getRegistryKey, runReadStage } from './reading';
+import { getNextStage, type StageEvent } from './requestChart';
+import { parseRequestInfo } from './requestInfo';
+import {
+  badRequestStatus,
+  formatGroupResource,
+  internalErrorStatus,
+  METHOD_NOT_ALLOWED_STATUS,
+  NOT_SERVED_STATUS,
+  rejectWith,
+  timeoutStatus,
+  toErrorReply,
+} from './status';
+import { serveUnscheduledPodStream } from './subresources';
+import { parseResponseFormat, toPartialMetadataReply, toTable } from './table';
+import { getUncachedWrites } from './watchCache';
+import {
+  completeWrite,
+  runDecodingStage,
+  runMutationStage,
+  runNamingStage,
+  runStorageStage,
+  runValidationStage,
+} from './writing';
+
+type StageHandler = (ctx: ApiServerContext, inFlight: InFlightRequest) => StageResult;
+
+const PASSED: StageResult = { event: 'PASSED' };
+
+const STAGE_HANDLERS: Readonly<Record<Exclude<RequestStage, 'answered'>, StageHandler>> = {
+  cors: ({ state }, inFlight) =>
+    rejectInvalidTimeout(inFlight) ?? runCorsStage(state.options, inFlight),
+  // A load balancer would send no clients to a server that is not ready. Here they wait instead.
+  authentication: (ctx, inFlight) =>
+    ctx.state.isServing ||
+    inFlight.request.client === ctx.self ||
+    HEALTH_PATH_PATTERN.test(inFlight.info.path)
+      ? authenticate(ctx, inFlight)
+      : { event: 'WAITS' },
+  audit: runAuditStage,
+  impersonation: impersonate,
+  fairness: runFairnessStage,
+  authorization: authorize,
+  routing: withAggregation(runRoutingStage),
+  negotiation: (_ctx, inFlight) => {
+    const rejection = negotiateMediaTypes(inFlight) ?? validateRequestOptions(inFlight);
+    if (rejection !== null) return rejectWith(rejection);
+    return ['get', 'list', 'watch'].includes(inFlight.info.verb) ? { event: 'READS' } : PASSED;
+  },
+  decoding: runDecodingStage,
+  naming: runNamingStage,
+  mutation: runMutationStage,
+  validation: (ctx, inFlight) => {
+    const rejection = checkWritePrivileges(ctx, inFlight);
+    return rejection === null ? runValidationStage(ctx, inFlight) : rejectWith(rejection);
+  },
+  admission: runValidatingAdmission,
+  storage: runStorageStage,
+  reading: runReadStage,
+};
+
+/**
+ * Write handlers time out before the server does (endpoints/handlers/create.go,
+ * requestTimeoutUpperBound).
+ */
+const MAX_WRITE_TIMEOUT_MICROS = 34_000_000;
+
+function getEffectiveTimeout(
+  { state }: ApiServerContext,
+  { info, stage }: InFlightRequest,
+): number {
+  const requestTimeout = getRequestTimeout(state.options, info);
+  return stage === 'reading' || stage === 'fairness'
+    ? requestTimeout
+    : Math.min(requestTimeout, MAX_WRITE_TIMEOUT_MICROS);
+}
+
+/**
+ * One timer serves all requests. It fires no later than the deadline of a request that arrives now.
+ */
+function scheduleDeadlineCheck(ctx: ApiServerContext, due: readonly number[] = []): void {
+  const after = Math.min(ctx.state.options['request-timeout'], MAX_WRITE_TIMEOUT_MICROS, ...due);
+  setTimer(ctx, 'deadline', Math.max(0, after), { type: 'DEADLINE' });
+}
+
+function rejectInvalidTimeout({ info: { query, verb } }: InFlightRequest): StageResult | null {
+  const requested = query.timeout && verb !== 'watch' ? parseGoDuration(query.timeout) : 0;
+  if (typeof requested === 'number') return null;
+  return rejectWith(
+    badRequestStatus(`invalid timeout specified in the request URL - ${requested.message}`),
+  );
+}
+
+export function receiveRequest(ctx: ApiServerContext, request: ApiRequest): void {
+  const incoming: InFlightRequest = {
+    request,
+    since: ctx.now,
+    stage: 'cors',
+    info: parseRequestInfo(request),
+    user: null,
+    kind: null,
+    object: null,
+    existing: null,
+    isCurrent: false,
+    namespace: null,
+    sent: null,
+    mutations: [],
+    refusedBy: '',
+    annotations: {},
+    paused: null,
+    awaits: '',
+    waits: 0,
+    heard: undefined,
+    unconfirmed: null,
+    revision: null,
+    tries: 0,
+    warnings: [],
+  };
+  const { inFlight } = ctx.state;
+  if (inFlight.length === 0) scheduleDeadlineCheck(ctx);
+  if (incoming.info.query.timeout)
+    setTimer(ctx, `deadline/${request.id}`, getEffectiveTimeout(ctx, incoming), {
+      type: 'DEADLINE',
+    });
+  ctx.state = { ...ctx.state, inFlight: [...inFlight, incoming] };
+  advanceRequest(ctx, incoming);
+}
+
+/** Stages whose responses depend on the stored object. */
+const STATE_DEPENDENT_STAGES = new Set<RequestStage>([
+  'mutation',
+  'validation',
+  'admission',
+  'storage',
+]);
+
+/** Runs a request's stages until it has a response or must wait. */
+export function advanceRequest(ctx: ApiServerContext, start: InFlightRequest): void {
+  let inFlight = start;
+  while (inFlight.stage !== 'answered') {
+    const result = (getReviewStageHandler(inFlight) ?? STAGE_HANDLERS[inFlight.stage])(
+      ctx,
+      inFlight,
+    );
+    inFlight = ('flight' in result ? result.flight : undefined) ?? inFlight;
+    if (result.event === 'WAITS') {
+      saveInFlight(ctx, inFlight);
+      for (const request of result.requests ?? []) receiveRequest(ctx, request);
+      return;
+    }
+    if (result.event !== 'ANSWERED') inFlight = moveToNextStage(inFlight, result.event);
+    // A response based on the cache counts only after etcd has confirmed the object
+    // (storage/etcd3/store.go, GuaranteedUpdate).
+    else if (
+      STATE_DEPENDENT_STAGES.has(inFlight.stage) &&
+      inFlight.existing !== null &&
+      !inFlight.isCurrent
+    ) {
+      saveInFlight(ctx, { ...inFlight, unconfirmed: result.reply });
+      fetchStoredObject(ctx, inFlight);
+      return;
+    } else {
+      sendReply(ctx, inFlight, result.reply);
+      return;
+    }
+  }
+}
+
+/** Reads the request's object from etcd. */
+export function fetchStoredObject(
+  ctx: ApiServerContext,
+  { kind, info, request }: InFlightRequest,
+): void {
+  assert(kind !== null, 'a request for an object has a kind');
+  const key = getRegistryKey(kind, info.namespace, info.name);
+  callEtcd(ctx, createRangeRequest({ key, end: '' }), 'object', request.id);
+}
+
+function moveToNextStage(inFlight: InFlightRequest, event: StageEvent['type']): InFlightRequest {
+  return { ...inFlight, stage: getNextStage(inFlight.stage, event) };
+}
+
+function saveInFlight(ctx: ApiServerContext, inFlight: InFlightRequest): void {
+  setInFlight(ctx, inFlight.request, inFlight);
+}
+
+type ReplyListener = (inFlight: InFlightRequest, outcome: Reply) => void;
+let listener: ReplyListener | null = null;
+
+/** Calls `listen` for each response sent during `play`. This affects no world or event. */
+export function observeReplies(listen: ReplyListener, play: () => void): void {
+  listener = listen;
+  try {
+    play();
+  } finally {
+    listener = null;
+  }
+}
+
+/** Sends the response and ends the request. */
+export function sendReply(ctx: ApiServerContext, inFlight: InFlightRequest, outcome: Reply): void {
+  const { request, stage, warnings } = inFlight;
+  const { code, body, headers } = formatReply(ctx, inFlight, outcome);
+  setInFlight(ctx, request, null);
+  listener?.(inFlight, outcome);
+  const errorDetails =
+    code >= 400
+      ? {
+          stage,
+          message: typeof body === 'string' ? body.trim() : ((body as Status).message ?? ''),
+        }
+      : {};
+  addNote(ctx, 'replied', {
+    request: request.id,
+    method: request.method,
+    path: request.path,
+    code,
+    ...errorDetails,
+  });
+  auditResponse(ctx, inFlight, outcome);
+  // Responses to loopback requests do not cross the network.
+  if (request.client === ctx.self) {
+    if (resumeWaiting(ctx, request.id, outcome)) return;
+    const collection = finishCollectionItem(ctx, inFlight);
+    if (collection !== null) sendReply(ctx, collection.inFlight, collection.reply);
+    return;
+  }
+  const response: ApiResponse = {
+    type: 'ApiResponse',
+    id: request.id,
+    code,
+    body,
+    ...((headers ?? inFlight.headers) && { headers: { ...inFlight.headers, ...headers } }),
+    ...(warnings.length > 0 && { warnings }),
+  };
+  ctx.effects.push({ kind: 'send', to: request.client, body: response });
+}
+
+/**
+ * Resumes the requests that wait for a loopback response or timer. Returns whether there were any.
+ */
+export function resumeWaiting(ctx: ApiServerContext, id: string, response?: Reply): boolean {
+  const waiting = ctx.state.inFlight.filter(({ awaits }) => awaits === id);
+  for (const inFlight of waiting) advanceRequest(ctx, { ...inFlight, awaits: '', heard: response });
+  return waiting.length > 0;
+}
+
+/** Converts a response to the version and format that the client asked for. */
+function formatReply(
+  ctx: ApiServerContext,
+  { kind, info, request }: InFlightRequest,
+  reply: Reply,
+): Reply {
+  if (kind === null || reply.code >= 400) return reply;
+  const { shown, custom } = kind;
+  const form = parseResponseFormat(request.headers?.accept);
+  if (form === '' && shown === null) return reply;
+  // Any other response on a resource path is a Status.
+  const body = reply.body as KubeObject & KubeList;
+  const isList = body.kind === (custom?.listKind ?? `${kind.kind}List`);
+  if (body.kind !== kind.kind && !isList) return reply;
+  if (form === '' && shown !== null)
+    return { ...reply, body: isList ? { ...body, items: body.items.map(shown) } : shown(body) };
+  if (form === 'Table') return { ...reply, body: toTable(ctx, kind, info, body) };
+  const partial = toPartialMetadataReply(form, kind, body);
+  return partial.code < 400 ? { ...reply, body: partial.body } : partial;
+}
+
+/** Resumes a request with the etcd response that it was waiting for. */
+export function onEtcdResponse(
+  ctx: ApiServerContext,
+  call: EtcdCall,
+  etcdResponse: ResponseBody,
+): void {
+  const inFlight = ctx.state.inFlight.find(({ request }) => request.id === call.for);
+  if (inFlight === undefined) return;
+  const { response, error } = etcdResponse;
+  if (call.what === 'page') {
+    const found = buildPageReply(inFlight, error, response as RangeResponse | undefined);
+    if (inFlight.info.verb !== 'deletecollection' || found.code >= 400)
+      sendReply(ctx, inFlight, found);
+    else advanceRequest(ctx, { ...inFlight, object: found.body as KubeObject, isCurrent: true });
+    return;
+  }
+  if (!etcdResponse.ok) {
+    sendReply(ctx, inFlight, toErrorReply(internalErrorStatus(error)));
+    return;
+  }
+  if (call.what === 'write') {
+    onWriteResponse(ctx, inFlight, response as TxnResponse); // a request's writes are always transactions
+    return;
+  }
+  const { kvs, rev } = response as RangeResponse;
+  const found = kvs[0] === undefined ? null : decodeStoredObject(kvs[0]);
+  if (call.what === 'namespace') advanceRequest(ctx, { ...inFlight, namespace: { found } });
+  else if (call.what === 'revision') advanceRequest(ctx, { ...inFlight, revision: rev });
+  else onObjectConfirmed(ctx, inFlight, found);
+}
+
+/**
+ * If the object is unchanged, reuse the response. Running admission again would wait for an
+ * unresponsive webhook twice.
+ */
+function onObjectConfirmed(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  found: KubeObject | null,
+): void {
+  const { unconfirmed, existing, stage } = inFlight;
+  const current = { ...inFlight, existing: found, isCurrent: true, unconfirmed: null };
+  if (unconfirmed === null) advanceRequest(ctx, current);
+  else if (found?.metadata.resourceVersion === existing?.metadata.resourceVersion)
+    sendReply(ctx, current, unconfirmed);
+  else advanceRequest(ctx, { ...current, refusedBy: '', stage: getNextStage(stage, 'CONFLICTED') });
+}
+
+function onWriteResponse(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  { succeeded, responses, rev }: TxnResponse,
+) {
+  if (succeeded) {
+    if (inFlight.kind?.allocated && inFlight.object !== null)
+      ctx.state = {
+        ...ctx.state,
+        unseen: [...getUncachedWrites(ctx), withResourceVersion(inFlight.object, rev)],
+      };
+    const done = completeWrite(ctx, inFlight, rev);
+    if ('code' in done) sendReply(ctx, inFlight, done);
+    else advanceRequest(ctx, done);
+    return;
+  }
+  const [first] = responses;
+  const stored = first?.op === 'range' ? first.kvs[0] : undefined;
+  const existing = stored === undefined ? null : decodeStoredObject(stored);
+  const retry = { ...inFlight, existing, isCurrent: true, tries: inFlight.tries + 1 };
+  advanceRequest(ctx, moveToNextStage(retry, 'CONFLICTED'));
+}
+
+/** Resumes the reads that were waiting for the cache to advance. */
+export function resumeReaders(ctx: ApiServerContext): void {
+  const { inFlight, etcd } = ctx.state;
+  const readers = inFlight.filter(({ stage }) => stage === 'reading');
+  if (readers.length === 0) return;
+  const waitingForEtcd = new Set(etcd.calls.map((call) => call.for));
+  for (const reader of readers)
+    if (!waitingForEtcd.has(reader.request.id)) advanceRequest(ctx, reader);
+}
+
+/** Times out the requests that are past their deadline. */
+export function expireRequests(ctx: ApiServerContext): void {
+  for (const inFlight of ctx.state.inFlight) {
+    const time = getEffectiveTimeout(ctx, inFlight);
+    // A loopback response may have ended another request in this list.
+    if (inFlight.since + time > ctx.now || !ctx.state.inFlight.includes(inFlight)) continue;
+    cancelEtcdCalls(ctx, inFlight.request.id);
+    const message =
+      time !== MAX_WRITE_TIMEOUT_MICROS
+        ? 'Timeout: request did not complete within the allotted timeout'
+        : 'Timeout: request did not complete within requested timeout - context deadline exceeded';
+    sendReply(ctx, inFlight, toErrorReply(timeoutStatus(message)));
+  }
+  const due = ctx.state.inFlight.map(
+    (item) => item.since + getEffectiveTimeout(ctx, item) - ctx.now,
+  );
+  if (due.length > 0) scheduleDeadlineCheck(ctx, due);
+}
+
+function runRoutingStage(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
+  const { info } = inFlight;
+  if (!info.isResource)
+    return (
+      serveHealth(ctx, inFlight) ?? {
+        event: 'ANSWERED',
+        reply: serveNonResourcePath(ctx, inFlight),
+      }
+    );
+  const apiVersion = info.group === '' ? info.version : `${info.group}/${info.version}`;
+  const kind =
+    findKindByResource(apiVersion, info.resource) ??
+    findCustomKindForRequest(ctx, info, inFlight.request);
+  const { subresource, verb, namespace, name } = info;
+  // Component statuses are read-only, and reading them is not modeled.
+  if (
+    apiVersion === 'v1' &&
+    info.resource === 'componentstatuses' &&
+    verb !== 'get' &&
+    verb !== 'list'
+  )
+    return rejectWith(METHOD_NOT_ALLOWED_STATUS);
+  const isServed =
+    kind !== null &&
+    (subresource === '' || kind.subresources.some((item) => item === subresource)) &&
+    // Pods are namespaced, and nodes are not.
+    (kind.isNamespaced
+      ? namespace !== '' || name === ''
+      : namespace === '' || info.resource === 'namespaces');
+  if (!isServed)
+    return serveUnscheduledPodStream(ctx, inFlight, kind) ?? rejectWith(NOT_SERVED_STATUS);
+  const isCollection = name === '';
+  if (kind.isQuestion && (!isCollection || verb !== 'create'))
+    return rejectWith(isCollection ? METHOD_NOT_ALLOWED_STATUS : NOT_SERVED_STATUS);
+  const isCreateOnly = ['binding', 'eviction', 'token'].includes(subresource);
+  const isMethodAllowed = isCollection
+    ? !['update', 'patch'].includes(verb) &&
+      (verb !== 'create' || !kind.isNamespaced || namespace !== '')
+    : subresource === ''
+      ? verb !== 'create'
+      : isCreateOnly === (verb === 'create') && verb !== 'delete';
+  if (!isMethodAllowed) return rejectWith(METHOD_NOT_ALLOWED_STATUS);
+  const warning = kind.deprecation || getDeletionWarning(inFlight, kind);
+  const warnings = warning ? [...inFlight.warnings, warning] : inFlight.warnings;
+  return { event: 'PASSED', flight: { ...inFlight, kind, warnings } };
+}
+
+/** Unserved paths get a plain-text 404 (pkg/server/mux). */
+function serveNonResourcePath(ctx: ApiServerContext, { info, request }: InFlightRequest): Reply {
+  if (info.path === '/metrics') return { code: 200, body: formatMetrics(ctx.state) };
+  const accept = request.headers?.accept ?? '';
+  const kinds = [...KIND_VERSIONS, ...listServedCustomKinds(ctx)];
+  return (
+    serveDiscovery(kinds, info.path, accept, ctx.state.release) ??
+    serveOpenApi(kinds, info.path) ?? { code: 404, body: '404 page not found\n' }
+  );
+}
+
+/** Serves one of the real server's hundreds of metrics. */
+function formatMetrics({ cache }: ApiServerContext['state']): string {
+  const name = 'apiserver_storage_objects';
+  const lines = KINDS.filter((kind) => !kind.isQuestion).map((kind) => {
+    const { length } = cache.objects.range(kind.prefix, `${kind.prefix.slice(0, -1)}0`);
+    return `${name}{resource="${formatGroupResource(kind)}"} ${length}\n`;
+  });
+  return `# TYPE ${name} gauge\n${lines.sort().join('')}`;
+}

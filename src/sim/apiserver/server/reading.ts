@@ -1,0 +1,372 @@
+import { createRangeRequest, toPrefixInterval } from '../../etcd/mvcc/keys';
+import type { RangeResponse } from '../../etcd/mvcc/types';
+import { COMPACTED } from '../../etcd/server/errors';
+import { randomInteger } from '../../kernel/random';
+import type { ApiResponse } from '../../kube/api';
+import { parseSelectorOrError } from '../../kube/labelSelectors';
+import { setTimer } from '../../kube/processLifecycle';
+import type { KubeList, KubeObject, Status } from '../../kube/types';
+import type { Kind } from '../kinds/kind';
+import type { InFlightRequest, Reply, RequestInfo, StageResult, Watcher } from '../types';
+import { recordAuditEvent } from './audit';
+import { findAnyKindByEtcdKey } from './crdControllers';
+import { type ApiServerContext, callEtcd, decodeStoredObject } from './etcdClient';
+import { setInFlight } from './fairness';
+import {
+  badRequestStatus,
+  expiredStatus,
+  internalErrorStatus,
+  notFoundStatus,
+  rejectWith,
+  timeoutStatus,
+  toErrorReply,
+} from './status';
+import { toScale } from './subresources';
+import { parseResponseFormat } from './table';
+import { listCachedByPrefix, requestWatchProgress } from './watchCache';
+import {
+  findUnwatchedResources,
+  getObjectFilter,
+  getSelectableFields,
+  notifyUnwatchedResources,
+  openWatcher,
+} from './watchers';
+
+/**
+ * Serves get, list and watch: from etcd when the newest state is required, otherwise from the watch
+ * cache.
+ */
+
+const WAITS: StageResult = { event: 'WAITS' };
+
+export function runReadStage(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
+  const { info } = inFlight;
+  const kind = inFlight.kind as Kind; // routing has set the kind
+  if (info.verb === 'get') return serveGet(ctx, inFlight, kind);
+  const rejection = validateListQuery(kind, info);
+  if (rejection !== null) return rejectWith(rejection);
+  if (!ctx.state.cache.isReady) return WAITS;
+  return info.verb === 'watch' ? serveWatch(ctx, inFlight, kind) : serveList(ctx, inFlight, kind);
+}
+
+export function getRegistryKey(
+  { prefix, isNamespaced }: Kind,
+  namespace: string,
+  name: string,
+): string {
+  return isNamespaced ? `${prefix}${namespace}/${name}` : `${prefix}${name}`;
+}
+
+function validateListQuery(kind: Kind, { query }: RequestInfo): Status | null {
+  const { resourceVersion = '', labelSelector = '', fieldSelector = '' } = query;
+  const labels = parseSelectorOrError(labelSelector);
+  if (typeof labels === 'string') return badRequestStatus(labels);
+  const fields = parseSelectorOrError(fieldSelector);
+  if (typeof fields === 'string')
+    return badRequestStatus(
+      `invalid selector: '${fieldSelector}'; can't understand '${fieldSelector}'`,
+    );
+  const unknown = fields.find(({ key }) => !(key in getSelectableFields(kind, EMPTY_OBJECT)));
+  if (unknown !== undefined) return badRequestStatus(formatFieldSelectorError(kind, unknown.key));
+  if (query.continue !== undefined && resourceVersion !== '' && resourceVersion !== '0')
+    return badRequestStatus('specifying resource version is not allowed when using continue');
+  return /^\d*$/.test(resourceVersion)
+    ? null
+    : badRequestStatus(
+        `invalid resource version: strconv.ParseUint: parsing "${resourceVersion}": invalid syntax`,
+      );
+}
+
+/** Any object yields the names of its kind's selectable fields. */
+const EMPTY_OBJECT = { metadata: { name: '' }, spec: {}, status: {} } as unknown as KubeObject;
+
+/**
+ * Kinds with their own selectable fields use a shorter message (pkg/apis/core/v1/conversion.go).
+ */
+function formatFieldSelectorError(kind: Kind, field: string): string {
+  if (kind.type === 'Job') return `field label "${field}" not supported for Job`;
+  return kind.custom || Object.keys(kind.fields(EMPTY_OBJECT)).length > 0
+    ? `field label not supported: ${field}`
+    : `"${field}" is not a known field selector: only "metadata.name", "metadata.namespace"`;
+}
+
+function serveGet(ctx: ApiServerContext, inFlight: InFlightRequest, kind: Kind): StageResult {
+  const { namespace, name, query, subresource } = inFlight.info;
+  const { cache } = ctx.state;
+  const { resourceVersion = '' } = query;
+  const key = getRegistryKey(kind, namespace, name);
+  const isFromCache =
+    resourceVersion !== '' && cache.isReady && cache.revision >= Number(resourceVersion);
+  if (!isFromCache && !inFlight.isCurrent) {
+    callEtcd(ctx, createRangeRequest({ key, end: '' }), 'object', inFlight.request.id);
+    return WAITS;
+  }
+  const stored = isFromCache ? (cache.objects.get(key) ?? null) : inFlight.existing;
+  if (stored === null) return rejectWith(notFoundStatus(kind, name));
+  const body = subresource === 'scale' ? toScale(stored, kind) : stored;
+  return { event: 'ANSWERED', reply: { code: 200, body } };
+}
+
+/**
+ * A list without a resourceVersion must be as new as etcd. It is served from the cache once that
+ * has caught up (KEP 2340, since 1.31).
+ */
+function serveList(ctx: ApiServerContext, inFlight: InFlightRequest, kind: Kind): StageResult {
+  const { info, request } = inFlight;
+  const { resourceVersion = '', resourceVersionMatch = '', limit = '0' } = info.query;
+  const { cache } = ctx.state;
+  const requested = Number(resourceVersion);
+  const isExact = resourceVersionMatch === 'Exact' || (Number(limit) > 0 && requested > 0);
+  if (info.query.continue !== undefined || (isExact && resourceVersionMatch !== 'NotOlderThan'))
+    return fetchPage(ctx, inFlight, kind, requested);
+  if (resourceVersion === '' && inFlight.revision === null) {
+    const { key, end } = toPrefixInterval(kind.prefix);
+    callEtcd(ctx, { ...createRangeRequest({ key, end }), countOnly: true }, 'revision', request.id);
+    return WAITS;
+  }
+  const minRevision = resourceVersion === '' ? (inFlight.revision ?? 0) : requested;
+  if (cache.revision < minRevision) return waitForCache(ctx, inFlight, minRevision);
+  const items = listCachedByPrefix(ctx, kind.prefix).filter(getObjectFilter(kind, info));
+  const body = buildList(kind, info, items, { revision: cache.revision, count: items.length });
+  const needed = findUnwatchedResources(request, cache.objects, (key) =>
+    findAnyKindByEtcdKey(ctx, key),
+  );
+  return {
+    event: 'ANSWERED',
+    reply: { code: 200, body: needed.length > 0 ? { ...body, needed } : body },
+  };
+}
+
+/**
+ * A read waits this long for the cache, and requests progress every 100 ms (cacher/watch_cache.go,
+ * blockTimeout; progress.go).
+ */
+const CACHE_WAIT_TIMEOUT_MICROS = 3_000_000;
+const PROGRESS_INTERVAL_MICROS = 100_000;
+
+function waitForCache(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  revision: number,
+): StageResult {
+  const { id } = inFlight.request;
+  const timeoutTimer: CacheWaitTimeout = { type: 'TOO_LATE', id };
+  // A read that is already waiting is checked again on every change.
+  if (inFlight.revision !== revision || inFlight.tries === 0) {
+    setTimer(ctx, `late/${id}`, CACHE_WAIT_TIMEOUT_MICROS, timeoutTimer);
+    setTimer(ctx, 'progress', PROGRESS_INTERVAL_MICROS, { type: 'PROGRESS' });
+    requestWatchProgress(ctx);
+  }
+  return { event: 'WAITS', flight: { ...inFlight, revision, tries: 1 } };
+}
+
+/** The timer that ends a read's wait for the cache. */
+export interface CacheWaitTimeout {
+  readonly type: 'TOO_LATE';
+  /** ID of the request. */
+  readonly id: string;
+}
+
+/** Requests watch progress again while a read is waiting for the cache. */
+export function checkProgress(ctx: ApiServerContext): void {
+  if (!ctx.state.inFlight.some(isWaitingForCache)) return;
+  requestWatchProgress(ctx);
+  setTimer(ctx, 'progress', PROGRESS_INTERVAL_MICROS, { type: 'PROGRESS' });
+}
+
+function isWaitingForCache({ stage, revision, tries }: InFlightRequest): boolean {
+  return stage === 'reading' && revision !== null && tries > 0;
+}
+
+/**
+ * Handles a cache that did not catch up in time. A consistent read falls back to etcd, and others
+ * get an error. Returns null if the request continues.
+ */
+export function onCacheWaitTimeout(ctx: ApiServerContext, inFlight: InFlightRequest): Reply | null {
+  if (!isWaitingForCache(inFlight)) return null;
+  const kind = inFlight.kind as Kind; // routing has set the kind
+  const { resourceVersion = '' } = inFlight.info.query;
+  if (resourceVersion === '') {
+    fetchPage(ctx, inFlight, kind, 0);
+    return null;
+  }
+  const message = `Too large resource version: ${resourceVersion}, current: ${ctx.state.cache.revision}`;
+  const causes = [{ reason: 'ResourceVersionTooLarge', message: 'Too large resource version' }];
+  return toErrorReply(timeoutStatus(`Timeout: ${message}`, { causes, retryAfterSeconds: 1 }));
+}
+
+interface PageInfo {
+  /** Total number of objects, including those on later pages. */
+  readonly count: number;
+  readonly revision: number;
+}
+
+function buildList(
+  { apiVersion, kind, isNamespaced, custom }: Kind,
+  { query }: RequestInfo,
+  items: readonly KubeObject[],
+  { count, revision }: PageInfo,
+): KubeList {
+  const limit = Number(query.limit ?? 0);
+  const isTruncated = limit > 0 && items.length > limit;
+  const pageItems = isTruncated ? items.slice(0, limit) : items;
+  const last = pageItems.at(-1);
+  const hasSelector = (query.labelSelector ?? '') !== '' || (query.fieldSelector ?? '') !== '';
+  const hasNextPage = isTruncated && last !== undefined;
+  return {
+    apiVersion,
+    kind: custom?.listKind ?? `${kind}List`,
+    metadata: {
+      resourceVersion: String(revision),
+      ...(hasNextPage && {
+        continue: encodeContinueToken(revision, getRelativeKey(last, isNamespaced)),
+      }),
+      // With a selector, the remaining count is unknown.
+      ...(hasNextPage && !hasSelector && { remainingItemCount: count - limit }),
+    },
+    items: pageItems,
+  };
+}
+
+function getRelativeKey({ metadata }: KubeObject, isNamespaced: boolean): string {
+  return isNamespaced ? `${metadata.namespace}/${metadata.name}` : metadata.name;
+}
+
+/**
+ * A list continues after `start`, at the revision of its first page; -1 = the newest (apiserver
+ * storage/continue.go).
+ */
+interface ContinueToken {
+  readonly v: 'meta.k8s.io/v1';
+  readonly rv: number;
+  readonly start: string;
+}
+
+function encodeContinueToken(rv: number, last: string): string {
+  const token: ContinueToken = { v: 'meta.k8s.io/v1', rv, start: `${last}\0` };
+  return btoa(JSON.stringify(token)).replace(/=+$/, '');
+}
+
+function decodeContinueToken(text: string): ContinueToken | null {
+  try {
+    const token = JSON.parse(atob(text)) as ContinueToken;
+    return token.v === 'meta.k8s.io/v1' && token.start !== undefined ? token : null;
+  } catch {
+    return null;
+  }
+}
+
+/**
+ * Reads from etcd: later pages, at the revision of the first, and the objects of a collection
+ * delete.
+ */
+export function fetchPage(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  kind: Kind,
+  revision: number,
+): StageResult {
+  const { info, request } = inFlight;
+  const encodedToken = info.query.continue;
+  const token = encodedToken === undefined ? null : decodeContinueToken(encodedToken);
+  if (encodedToken !== undefined && token === null)
+    return rejectWith(
+      badRequestStatus('invalid continue token: illegal base64 data at input byte 0'),
+    );
+  const { key, end } = toPrefixInterval(
+    `${kind.prefix}${info.namespace === '' ? '' : `${info.namespace}/`}`,
+  );
+  const rev = token === null ? revision : Math.max(0, token.rv);
+  const start = token === null ? key : `${kind.prefix}${token.start}`;
+  callEtcd(ctx, { ...createRangeRequest({ key: start, end }), rev }, 'page', request.id);
+  return WAITS;
+}
+
+const CONTINUE_TOO_OLD_MESSAGE =
+  'The provided continue parameter is too old to display a consistent list result. You can start a new list without the continue parameter, or use the continue token in this response to retrieve the remainder of the results. Continuing with the provided token results in an inconsistent list - objects that were created, modified, or deleted between the time the first chunk was returned and now may show up in the list.';
+
+/**
+ * Builds the response from a page that etcd returned, or from its error if the revision was
+ * compacted.
+ */
+export function buildPageReply(
+  inFlight: InFlightRequest,
+  error: string,
+  range: RangeResponse | undefined,
+): Reply {
+  const { info } = inFlight;
+  const kind = inFlight.kind as Kind; // routing has set the kind
+  const token = decodeContinueToken(info.query.continue ?? '');
+  if (range === undefined) {
+    if (error !== COMPACTED.message) return toErrorReply(internalErrorStatus(error));
+    if (token === null)
+      return toErrorReply(expiredStatus('The resourceVersion for the provided list is too old.'));
+    const next = encodeContinueToken(-1, token.start.slice(0, -1));
+    return toErrorReply({
+      ...expiredStatus(CONTINUE_TOO_OLD_MESSAGE),
+      metadata: { continue: next },
+    });
+  }
+  const items = range.kvs.map(decodeStoredObject).filter(getObjectFilter(kind, info));
+  const requested = Number(info.query.resourceVersion ?? 0);
+  const revision =
+    token !== null && token.rv > 0 ? token.rv : requested > 0 ? requested : range.rev;
+  return { code: 200, body: buildList(kind, info, items, { revision, count: range.count }) };
+}
+
+/** The response headers are sent immediately, before any change, because clients wait for them. */
+function serveWatch(ctx: ApiServerContext, inFlight: InFlightRequest, kind: Kind): StageResult {
+  const { request, info } = inFlight;
+  const {
+    resourceVersion = '',
+    timeoutSeconds,
+    allowWatchBookmarks,
+    sendInitialEvents,
+  } = info.query;
+  const requested = Number(resourceVersion);
+  const sendsInitialEvents = sendInitialEvents === 'true' || requested === 0;
+  if (sendsInitialEvents && ctx.state.cache.revision < requested)
+    return waitForCache(ctx, inFlight, requested);
+  const watcher: Watcher = {
+    id: request.id,
+    client: request.client,
+    kind,
+    info,
+    from: sendsInitialEvents ? 0 : requested,
+    ...(ctx.state.options.audit !== null && { audited: inFlight }),
+    ...(request.standsIn && { standsIn: request.standsIn }),
+    wantsBookmarks: allowWatchBookmarks === 'true',
+    form: parseResponseFormat(request.headers?.accept),
+  };
+  const head: ApiResponse = {
+    type: 'ApiResponse',
+    id: request.id,
+    code: 200,
+    body: null,
+    ...(inFlight.headers && { headers: inFlight.headers }),
+  };
+  recordAuditEvent(ctx, inFlight, 'ResponseStarted', { code: 200, body: '' });
+  ctx.effects.push({ kind: 'send', to: request.client, body: head });
+  setInFlight(ctx, request, null);
+  const seconds = Number(timeoutSeconds ?? 0);
+  openWatcher(ctx, watcher, seconds > 0 ? seconds * 1_000_000 : randomWatchTimeout(ctx));
+  notifyUnwatchedResources(ctx, watcher, ctx.state.cache.objects, (key) =>
+    findAnyKindByEtcdKey(ctx, key),
+  );
+  return WAITS;
+}
+
+/**
+ * Watches last between --min-request-timeout and twice that, so that they do not all reconnect at
+ * once (endpoints/handlers/get.go).
+ */
+const MIN_WATCH_TIMEOUT_MICROS = 1_800_000_000;
+
+function randomWatchTimeout(ctx: ApiServerContext): number {
+  const { seed, draws } = ctx.state;
+  ctx.state = { ...ctx.state, draws: draws + 1 };
+  return randomInteger(seed, ctx.self, draws, {
+    min: MIN_WATCH_TIMEOUT_MICROS,
+    max: 2 * MIN_WATCH_TIMEOUT_MICROS,
+  });
+}

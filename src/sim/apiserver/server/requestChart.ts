@@ -1,0 +1,66 @@
+/** The statechart of the API server's request pipeline. */
+
+import { type Chart, createChart, setup } from '../../kernel/machine';
+import type { RequestStage } from '../types';
+
+/** The outcome of a stage. */
+export type StageEvent = {
+  readonly type:
+    | 'PASSED'
+    /** The request only reads, so nothing is decoded, admitted or written. */
+    | 'READS'
+    /** A concurrent write or a stale cache: the change is retried on the current object. */
+    | 'CONFLICTED'
+    /** The request has a response, which may be an error. */
+    | 'ANSWERED';
+};
+
+const ON_ANSWERED = { ANSWERED: 'answered' } as const;
+const simpleStage = (next: RequestStage) => ({ on: { PASSED: next, ...ON_ANSWERED } });
+const retryableStage = (next: RequestStage) => ({
+  on: { PASSED: next, CONFLICTED: 'mutation' as const, ...ON_ANSWERED },
+});
+
+/**
+ * The stages are in the order of the real handlers (apiserver pkg/server/config.go,
+ * DefaultBuildHandlerChain; pkg/endpoints/handlers; registry/generic/registry/store.go).
+ */
+const machine = setup({ types: { context: {}, events: {} as StageEvent } }).createMachine({
+  id: 'request',
+  context: {},
+  initial: 'cors',
+  states: {
+    cors: simpleStage('authentication'),
+    authentication: simpleStage('audit'),
+    audit: simpleStage('impersonation'),
+    impersonation: simpleStage('fairness'),
+    fairness: simpleStage('authorization'),
+    authorization: simpleStage('routing'),
+    routing: simpleStage('negotiation'),
+    negotiation: { on: { PASSED: 'decoding', READS: 'reading', ...ON_ANSWERED } },
+    decoding: simpleStage('naming'),
+    naming: simpleStage('mutation'),
+    mutation: retryableStage('validation'),
+    validation: retryableStage('admission'),
+    admission: retryableStage('storage'),
+    storage: { on: { CONFLICTED: 'mutation', ...ON_ANSWERED } },
+    reading: { on: ON_ANSWERED },
+    answered: { type: 'final' },
+  },
+});
+
+export const requestChart: Chart<unknown, StageEvent> = createChart(machine);
+
+const transitionCache = new Map<string, RequestStage>();
+
+/** The chart has no context, so each transition is computed once and cached. */
+export function getNextStage(stage: RequestStage, type: StageEvent['type']): RequestStage {
+  const key = `${stage}/${type}`;
+  let next = transitionCache.get(key);
+  if (next === undefined) {
+    const [state] = requestChart.transition({ value: stage, context: {} }, { type });
+    next = state.value as RequestStage; // the chart's states are the stages
+    transitionCache.set(key, next);
+  }
+  return next;
+}

@@ -1,0 +1,132 @@
+import type { WatchResponseBody } from '../../etcd/kv/types';
+import { createRangeRequest, toPrefixInterval } from '../../etcd/mvcc/keys';
+import type { RangeResponse } from '../../etcd/mvcc/types';
+import { AppendList } from '../../kernel/appendList';
+import { SortedMap } from '../../kernel/sortedMap';
+import type { KubeObject } from '../../kube/types';
+import { getRelationEntries, updateRelations } from '../auth/relations';
+import type { CacheChange, WatchCache } from '../types';
+import {
+  type ApiServerContext,
+  callEtcd,
+  decodeStoredObject,
+  openStream,
+  REGISTRY_PREFIX,
+} from './etcdClient';
+
+/**
+ * The watch cache: one initial list, then one etcd watch, from which all client watches are served
+ * (apiserver storage/cacher). The real server has a cache and a watch per resource.
+ */
+
+export const EMPTY_WATCH_CACHE: WatchCache = {
+  isReady: false,
+  revision: 0,
+  objects: SortedMap.of(),
+  relations: SortedMap.of(),
+  window: AppendList.of(),
+  oldest: 0,
+  stream: '',
+};
+
+/**
+ * Number of changes that a watch can resume from. The real window grows with load from 100 to
+ * 102,400.
+ */
+const WINDOW_SIZE = 10_000;
+
+/**
+ * Watches the current etcd member from the last revision seen, so that a failover loses nothing. An
+ * established watch also shows that the member is reachable.
+ */
+export function watchEtcd(ctx: ApiServerContext): void {
+  const { isReady, revision } = ctx.state.cache;
+  const stream = openStream(ctx, {
+    op: 'watch',
+    ...toPrefixInterval(REGISTRY_PREFIX),
+    startRev: isReady ? revision + 1 : 0,
+    filters: [],
+    prevKv: false,
+  });
+  setCache(ctx, { stream });
+}
+
+/**
+ * Starts over after the last seen revision has been compacted, since the changes after it are lost.
+ */
+export function resetCache(ctx: ApiServerContext): void {
+  setCache(ctx, EMPTY_WATCH_CACHE);
+  watchEtcd(ctx);
+}
+
+/** Lists everything once the watch is open, so that no concurrent change is missed. */
+export function fillCache(ctx: ApiServerContext): void {
+  callEtcd(ctx, createRangeRequest(toPrefixInterval(REGISTRY_PREFIX)), 'fill');
+}
+
+export function onCacheFilled(ctx: ApiServerContext, { kvs, rev }: RangeResponse): void {
+  setCache(ctx, {
+    isReady: true,
+    revision: rev,
+    objects: SortedMap.of(kvs.map((kv) => [kv.key, decodeStoredObject(kv)] as const)),
+    relations: SortedMap.of(
+      kvs.flatMap((kv) => getRelationEntries(kv.key, decodeStoredObject(kv))),
+    ),
+    window: AppendList.of(),
+    oldest: rev,
+  });
+}
+
+/** Applies an etcd watch response to the cache and returns the changes. */
+export function applyWatchResponse(
+  ctx: ApiServerContext,
+  { events, revision }: WatchResponseBody,
+): readonly CacheChange[] {
+  const { cache } = ctx.state;
+  if (!cache.isReady) return [];
+  const changes: CacheChange[] = [];
+  let { relations, objects } = cache;
+  for (const { type, kv } of events) {
+    // Already included in the initial list.
+    if (kv.mod <= cache.revision) continue;
+    const before = objects.get(kv.key) ?? null;
+    const object = type === 'PUT' ? decodeStoredObject(kv) : null;
+    objects = object === null ? objects.without(kv.key) : objects.with(kv.key, object);
+    relations = updateRelations(relations, kv.key, object, before);
+    changes.push({ key: kv.key, revision: kv.mod, object, before });
+  }
+  const grown = cache.window.append(...changes);
+  const excess = grown.length - WINDOW_SIZE;
+  // Dropping entries copies the list, so drop a tenth of the window at a time.
+  const isFull = excess > WINDOW_SIZE / 10;
+  setCache(ctx, {
+    objects,
+    relations,
+    revision: Math.max(cache.revision, revision),
+    window: isFull ? grown.drop(excess) : grown,
+    oldest: isFull ? (grown.at(excess - 1)?.revision ?? cache.oldest) : cache.oldest,
+  });
+  return changes;
+}
+
+/** Asks etcd for its current revision, so that a consistent read can be served from the cache. */
+export function requestWatchProgress(ctx: ApiServerContext): void {
+  const { stream } = ctx.state.cache;
+  if (ctx.state.etcd.isOpen) openStream(ctx, { op: 'watchProgress', id: stream });
+}
+
+export function listCachedByPrefix({ state }: ApiServerContext, prefix: string): KubeObject[] {
+  return state.cache.objects
+    .range(prefix, toPrefixInterval(prefix).end)
+    .map(([, object]) => object);
+}
+
+export function getUncachedWrites({ state }: ApiServerContext): KubeObject[] {
+  return state.unseen.filter(
+    ({ metadata }) => Number(metadata.resourceVersion) > state.cache.revision,
+  );
+}
+
+function setCache(ctx: ApiServerContext, change: Partial<WatchCache>): void {
+  ctx.state = { ...ctx.state, cache: { ...ctx.state.cache, ...change } };
+}

@@ -1,0 +1,337 @@
+import type { SortedMap } from '../../kernel/sortedMap';
+import type { ApiWatch, Resource, WatchedChange } from '../../kube/api';
+import { isRequirementMet, tryParseSelector } from '../../kube/labelSelectors';
+import { setTimer } from '../../kube/processLifecycle';
+import type { KubeObject, Requirement } from '../../kube/types';
+import type { Kind } from '../kinds/kind';
+import type { ApiServerState, CacheChange, RequestInfo, Watcher } from '../types';
+import { recordAuditEvent } from './audit';
+import { type ApiServerContext, REGISTRY_PREFIX, withResourceVersion } from './etcdClient';
+import { expiredStatus } from './status';
+import { convertWatchEvent } from './table';
+import { listCachedByPrefix } from './watchCache';
+
+/**
+ * Client watches: registration, filtering and the delivery of changes (apiserver
+ * storage/cacher/cache_watcher.go).
+ */
+
+/** Tests an object against the namespace, name and selectors of a list or watch. */
+export type ObjectFilter = (object: KubeObject) => boolean;
+
+const filterCache = new WeakMap<RequestInfo, ObjectFilter>();
+
+/** Invalid selectors have been rejected earlier. */
+export function getObjectFilter(kind: Kind, info: RequestInfo): ObjectFilter {
+  const cached = filterCache.get(info);
+  if (cached !== undefined) return cached;
+  const filter = createFilter(kind, info);
+  filterCache.set(info, filter);
+  return filter;
+}
+
+function createFilter(kind: Kind, { namespace, name, query }: RequestInfo): ObjectFilter {
+  const labels = tryParseSelector(query.labelSelector ?? '') ?? [];
+  const fields = tryParseSelector(query.fieldSelector ?? '') ?? [];
+  return (object) => {
+    const { metadata } = object;
+    if (kind.isNamespaced && namespace !== '' && metadata.namespace !== namespace) return false;
+    if (name !== '' && metadata.name !== name) return false;
+    return (
+      labels.every((item) => isRequirementMet(item, metadata.labels?.[item.key])) &&
+      (fields.length === 0 || matchesFields(kind, object, fields))
+    );
+  };
+}
+
+function matchesFields(
+  kind: Kind,
+  object: KubeObject,
+  requirements: readonly Requirement[],
+): boolean {
+  const values = getSelectableFields(kind, object);
+  return requirements.every((item) => isRequirementMet(item, values[item.key]));
+}
+
+export function getSelectableFields(
+  kind: Kind,
+  object: KubeObject,
+): Readonly<Record<string, string>> {
+  const { name, namespace = '' } = object.metadata;
+  return { 'metadata.name': name, 'metadata.namespace': namespace, ...kind.fields(object) };
+}
+
+const NAME_FIELD = 'metadata.name';
+
+/**
+ * Returns the key that a watcher is indexed under: its kind, plus the single name or node that it
+ * selects, if any (cacher.go, triggers).
+ */
+function getWatcherTopic({ kind, info }: Pick<Watcher, 'kind' | 'info'>): string {
+  const name = info.name === '' ? getExactFieldMatch(info, NAME_FIELD) : info.name;
+  if (name !== undefined) return formatTopic(kind, NAME_FIELD, name);
+  const value = kind.trigger === '' ? undefined : getExactFieldMatch(info, kind.trigger);
+  return value === undefined ? kind.prefix : formatTopic(kind, kind.trigger, value);
+}
+
+function getExactFieldMatch({ query }: RequestInfo, field: string): string | undefined {
+  const fields = tryParseSelector(query.fieldSelector ?? '') ?? [];
+  return fields.find((item) => item.key === field && item.operator === 'In')?.values?.[0];
+}
+
+function formatTopic({ prefix }: Kind, field: string, value: string): string {
+  return `${prefix}?${field}=${value}`;
+}
+
+/** Returns the topics whose watchers a change can match. */
+function getChangeTopics(kind: Kind, { object, before }: CacheChange): readonly string[] {
+  const either = object ?? before;
+  if (either === null) return [];
+  const topics = [kind.prefix, formatTopic(kind, NAME_FIELD, either.metadata.name)];
+  if (kind.trigger === '') return topics;
+  const values = [object, before].map((item) =>
+    item === null ? undefined : kind.fields(item)[kind.trigger],
+  );
+  const triggerValues = [...new Set(values)].filter((value) => value !== undefined);
+  return [...topics, ...triggerValues.map((value) => formatTopic(kind, kind.trigger, value))];
+}
+
+/** Opens a watch. It starts with all existing objects, or with the changes since its revision. */
+export function openWatcher(ctx: ApiServerContext, watcher: Watcher, until: number): void {
+  const { cache, watchers } = ctx.state;
+  const { from, kind, info, id } = watcher;
+  if (from > 0 && from < cache.oldest) {
+    const gone = expiredStatus(`too old resource version: ${from} (${cache.oldest})`);
+    sendWatchEvents(ctx, watcher, [{ type: 'ERROR', object: gone as unknown as KubeObject }], true);
+    return;
+  }
+  const filter = getObjectFilter(kind, info);
+  const initialEvents =
+    from > 0 ? getEventsSinceRevision(ctx, watcher) : getInitialEvents(ctx, watcher, filter);
+  if (initialEvents.length > 0) sendWatchEvents(ctx, watcher, initialEvents);
+  const topicKey = getWatcherTopic(watcher);
+  const registered = { ...watcher, from: Math.max(from, cache.revision) };
+  setWatchers(ctx, watchers.with(topicKey, [...(watchers.get(topicKey) ?? []), registered]));
+  const timeoutTimer: WatchTimeout = { type: 'WATCH_OVER', id };
+  setTimer(ctx, `watch/${id}`, until, timeoutTimer);
+}
+
+/** The timer for a watch's timeout. */
+export interface WatchTimeout {
+  readonly type: 'WATCH_OVER';
+  readonly id: string;
+}
+
+function getEventsSinceRevision(
+  { state }: ApiServerContext,
+  { from, kind, info }: Watcher,
+): readonly WatchedChange[] {
+  const { window } = state.cache;
+  let first = window.length;
+  while (first > 0 && (window.at(first - 1)?.revision ?? 0) > from) first -= 1;
+  const filter = getObjectFilter(kind, info);
+  // Check the key first, because each kubelet watches only its own node among the changes of all.
+  const name = getExactFieldMatch(info, NAME_FIELD);
+  return window
+    .slice(first)
+    .filter(({ key }) => (name === undefined || key.endsWith(name)) && key.startsWith(kind.prefix))
+    .flatMap((change) => toWatchEvent(filter, change) ?? []);
+}
+
+/**
+ * A watch without a revision starts with all existing objects, followed by a bookmark if it allows
+ * bookmarks.
+ */
+function getInitialEvents(
+  ctx: ApiServerContext,
+  watcher: Watcher,
+  filter: ObjectFilter,
+): readonly WatchedChange[] {
+  const { kind, wantsBookmarks } = watcher;
+  const added = listCachedByPrefix(ctx, kind.prefix)
+    .filter(filter)
+    .map((object): WatchedChange => ({ type: 'ADDED', object }));
+  const end = createBookmark(kind, ctx.state.cache.revision, {
+    'k8s.io/initial-events-end': 'true',
+  });
+  return wantsBookmarks ? [...added, end] : added;
+}
+
+/** Sends the changes to all matching watchers, in one message per watcher. */
+export function dispatchChanges(
+  ctx: ApiServerContext,
+  changes: readonly CacheChange[],
+  findKind: KindLookup,
+): void {
+  const gcCandidates = changes.flatMap(({ key, object, before }) =>
+    object !== null &&
+    concernsGarbageCollector(object) &&
+    !(before && concernsGarbageCollector(before))
+      ? [[key, object] as const]
+      : [],
+  );
+  if (gcCandidates.length > 0)
+    for (const watcher of ctx.state.watchers.get(`${REGISTRY_PREFIX}namespaces/`) ?? [])
+      notifyUnwatchedResources(ctx, watcher, gcCandidates, findKind);
+  const eventsByWatcher = new Map<Watcher, WatchedChange[]>();
+  for (const change of changes) {
+    const kind = findKind(change.key);
+    if (kind === null) continue;
+    for (const topicKey of getChangeTopics(kind, change))
+      for (const watcher of ctx.state.watchers.get(topicKey) ?? []) {
+        if (change.revision <= watcher.from) continue;
+        const watchEvent = toWatchEvent(getObjectFilter(kind, watcher.info), change);
+        if (watchEvent === null) continue;
+        const pending = eventsByWatcher.get(watcher);
+        if (pending === undefined) eventsByWatcher.set(watcher, [watchEvent]);
+        else pending.push(watchEvent);
+      }
+  }
+  for (const [watcher, events] of eventsByWatcher) sendWatchEvents(ctx, watcher, events);
+}
+
+/**
+ * True if the object has owners or is being deleted. The garbage collector ignores Events
+ * (DefaultIgnoredResources).
+ */
+function concernsGarbageCollector({ kind, metadata }: KubeObject): boolean {
+  const { ownerReferences, deletionTimestamp } = metadata;
+  return (ownerReferences !== undefined || deletionTimestamp !== undefined) && kind !== 'Event';
+}
+
+type KindLookup = (key: string) => Kind | null;
+type StoredEntries = Iterable<readonly [key: string, object: KubeObject]>;
+
+/**
+ * Returns the resources of these objects that the garbage collector must watch, because its
+ * stand-in watch is not enough for them.
+ */
+export function findUnwatchedResources(
+  { standsIn }: Pick<Watcher, 'standsIn'>,
+  objects: StoredEntries,
+  findKind: KindLookup,
+): Resource[] {
+  if (standsIn === undefined) return [];
+  const kinds = new Set<Kind>();
+  for (const [key, object] of objects) {
+    const kind = concernsGarbageCollector(object) ? findKind(key) : null;
+    if (kind === null) continue;
+    const { namespace } = object.metadata;
+    const isWatched = standsIn.some(
+      (item) =>
+        item.resource === kind.resource &&
+        item.apiVersion === kind.apiVersion &&
+        (item.namespace ?? namespace) === namespace,
+    );
+    if (!isWatched) kinds.add(kind);
+  }
+  return [...kinds].map(({ apiVersion, resource }) => ({ apiVersion, resource }));
+}
+
+export function notifyUnwatchedResources(
+  ctx: ApiServerContext,
+  watcher: Watcher,
+  objects: StoredEntries,
+  findKind: KindLookup,
+): void {
+  const needed = findUnwatchedResources(watcher, objects, findKind);
+  const body: ApiWatch = { type: 'ApiWatch', id: watcher.id, events: [], needed };
+  if (needed.length > 0) ctx.effects.push({ kind: 'send', to: watcher.client, body });
+}
+
+/** An object that starts to match a filter is ADDED, and one that stops matching is DELETED. */
+function toWatchEvent(
+  filter: ObjectFilter,
+  { object, before, revision }: CacheChange,
+): WatchedChange | null {
+  const matchesNow = object !== null && filter(object);
+  const matchedBefore = before !== null && filter(before);
+  if (matchesNow) return { type: matchedBefore ? 'MODIFIED' : 'ADDED', object };
+  // The previous object, with the revision of the change.
+  return matchedBefore ? { type: 'DELETED', object: withResourceVersion(before, revision) } : null;
+}
+
+function sendWatchEvents(
+  ctx: ApiServerContext,
+  watcher: Watcher,
+  changes: readonly WatchedChange[],
+  ends = false,
+): void {
+  const { id, client, form, kind } = watcher;
+  const events =
+    form === ''
+      ? convertEvents(kind, changes)
+      : changes.map((item) => convertWatchEvent(ctx, watcher, item));
+  const body: ApiWatch = { type: 'ApiWatch', id, events, ...(ends && { ends }) };
+  ctx.effects.push({ kind: 'send', to: client, body });
+}
+
+function convertEvents(
+  { shown }: Kind,
+  changes: readonly WatchedChange[],
+): readonly WatchedChange[] {
+  if (shown === null) return changes;
+  return changes.map(({ type, object }) => ({
+    type,
+    object: type === 'ERROR' || type === 'BOOKMARK' ? object : shown(object),
+  }));
+}
+
+/** Sends the current revision to watchers that allow bookmarks, so that they can resume from it. */
+export function sendBookmarks(ctx: ApiServerContext): void {
+  const { revision } = ctx.state.cache;
+  for (const watcher of iterateWatchers(ctx.state))
+    if (watcher.wantsBookmarks)
+      sendWatchEvents(ctx, watcher, [createBookmark(watcher.kind, revision)]);
+}
+
+function createBookmark(
+  { apiVersion, kind }: Kind,
+  revision: number,
+  annotations?: Readonly<Record<string, string>>,
+): WatchedChange {
+  const metadata = {
+    resourceVersion: String(revision),
+    ...(annotations !== undefined && { annotations }),
+  };
+  return { type: 'BOOKMARK', object: { apiVersion, kind, metadata } as KubeObject };
+}
+
+export function* iterateWatchers({
+  watchers,
+}: Pick<ApiServerState, 'watchers'>): IterableIterator<Watcher> {
+  for (const topicWatchers of watchers.values()) yield* topicWatchers;
+}
+
+/**
+ * Closes the matching watches with a final bookmark. `notifyClient` is false if the client has
+ * already gone.
+ */
+export function closeWatchers(
+  ctx: ApiServerContext,
+  shouldClose: (watcher: Watcher) => boolean,
+  notifyClient: boolean,
+): void {
+  let { watchers } = ctx.state;
+  for (const [topicKey, topicWatchers] of watchers) {
+    const remaining = topicWatchers.filter((item) => !shouldClose(item));
+    if (remaining.length === topicWatchers.length) continue;
+    watchers =
+      remaining.length === 0 ? watchers.without(topicKey) : watchers.with(topicKey, remaining);
+    for (const watcher of topicWatchers) {
+      if (remaining.includes(watcher)) continue;
+      ctx.effects.push({ kind: 'cancel', key: `watch/${watcher.id}` });
+      if (watcher.audited)
+        recordAuditEvent(ctx, watcher.audited, 'ResponseComplete', { code: 200, body: '' });
+      const last = watcher.wantsBookmarks
+        ? [createBookmark(watcher.kind, ctx.state.cache.revision)]
+        : [];
+      if (notifyClient) sendWatchEvents(ctx, watcher, last, true);
+    }
+  }
+  setWatchers(ctx, watchers);
+}
+
+function setWatchers(ctx: ApiServerContext, watchers: SortedMap<readonly Watcher[]>): void {
+  ctx.state = { ...ctx.state, watchers };
+}

@@ -1,0 +1,737 @@
+import { createRangeRequest } from '../../etcd/mvcc/keys';
+import { canonicalJson, isSameJson } from '../../kernel/json';
+import { formatTimestamp } from '../../kube/time';
+import type { KubeObject, ObjectMeta, Pod, Status } from '../../kube/types';
+import { getAdmissionObjects, recordMutation, runMutatingAdmission } from '../admission/chain';
+import { getRequestNamespace } from '../admission/plugin';
+import { KINDS } from '../kinds';
+import { type FieldErrors, invalidValue } from '../kinds/fieldErrors';
+import { getField, type Kind, withField } from '../kinds/kind';
+import { validateObjectMeta } from '../kinds/metadataRules';
+import { DISALLOWED_BY_POLICY } from '../kinds/podRules';
+import { TOKEN_REQUEST } from '../kinds/rbacKinds';
+import {
+  conversionErrorStatus,
+  type ManagedFields,
+  serverSideApply,
+  updateManagedFields,
+  withManagedFields,
+} from '../managed-fields/fieldManager';
+import { asFields } from '../managed-fields/shapes';
+import { formatGoValue } from '../managed-fields/structuredMerge';
+import type { InFlightRequest, Reply, StageResult } from '../types';
+import { findStrictErrors, formatStrictErrors, parseBody } from './bodyText';
+import { decodeKind, getGoJsonTypeName } from './decoding';
+import { deleteCollection, isDryRun, isReadyForRemoval, prepareDeletion } from './deletion';
+import {
+  type ApiServerContext,
+  buildOptimisticTxn,
+  callEtcd,
+  REGISTRY_PREFIX,
+  withResourceVersion,
+} from './etcdClient';
+import { acquireEventLease } from './housekeeping';
+import { getContentType, isApply } from './negotiation';
+import {
+  applyJsonPatch,
+  applyMergePatch,
+  applyStrategicMergePatch,
+  isJsonObject,
+} from './patching';
+import { generateRandomName, generateUid } from './randomValues';
+import { fetchPage, getRegistryKey } from './reading';
+import {
+  alreadyExistsStatus,
+  badRequestStatus,
+  conflictStatus,
+  deletedStatus,
+  forbiddenStatus,
+  internalErrorStatus,
+  invalidStatus,
+  notFoundStatus,
+  OBJECT_MODIFIED_MESSAGE,
+  REJECTED_STATUS,
+  rejectWith,
+  SUCCESS_STATUS,
+} from './status';
+import {
+  applyScale,
+  applyStatusUpdate,
+  bindPod,
+  SCALE_KIND,
+  stampPhaseTransitionTime,
+  toScale,
+} from './subresources';
+
+/**
+ * The write stages of the pipeline. Each write is one etcd transaction, which is retried after a
+ * concurrent update.
+ */
+
+const PASSED: StageResult = { event: 'PASSED' };
+const WAITS: StageResult = { event: 'WAITS' };
+
+function isStatus(value: KubeObject | Status | null): value is Status {
+  return value?.kind === 'Status' && value.apiVersion === 'v1';
+}
+
+/** Decodes the body as an object of the path's API version. */
+export function runDecodingStage(_ctx: ApiServerContext, incoming: InFlightRequest): StageResult {
+  const { info, request } = incoming;
+  if (!['create', 'update', 'patch'].includes(info.verb)) return PASSED;
+  const expected = getExpectedType(incoming);
+  const parsed =
+    typeof request.body === 'string'
+      ? parseBody(request.body, getContentType(incoming).endsWith('yaml'))
+      : null;
+  if (typeof parsed === 'string')
+    return rejectWith(badRequestStatus(getParseErrorPrefix(incoming, expected) + parsed));
+  const inFlight = parsed === null ? incoming : { ...incoming, parsed };
+  if (info.verb === 'patch') return { event: 'PASSED', flight: inFlight };
+  const body = getBody(inFlight);
+  if (!isJsonObject(body))
+    return rejectWith(
+      badRequestStatus(`the object provided is unrecognized (must be of type ${expected.kind})`),
+    );
+  const errorMessage = checkBodyVersion(body, expected);
+  if (errorMessage !== '') return rejectWith(badRequestStatus(errorMessage));
+  const decoded = decodeTyped(inFlight, expected, body);
+  if (isStatus(decoded.object)) return rejectWith(decoded.object);
+  // An eviction is a delete that first checks the pod's disruption budget.
+  const effectiveInfo =
+    info.subresource === 'eviction' ? ({ ...info, verb: 'delete' } as const) : info;
+  return {
+    event: 'PASSED',
+    flight: {
+      ...inFlight,
+      ...decoded,
+      object: decoded.object,
+      sent: decoded.object,
+      info: effectiveInfo,
+    },
+  };
+}
+
+function getBody({ parsed, request }: InFlightRequest): unknown {
+  return parsed === undefined ? request.body : parsed.value;
+}
+
+/** Returns the text that precedes the parser's own message. */
+function getParseErrorPrefix(inFlight: InFlightRequest, { kind }: ExpectedType): string {
+  const type = getContentType(inFlight);
+  if (isApply(inFlight)) return 'error decoding YAML: error converting YAML to JSON: ';
+  if (inFlight.info.verb === 'patch')
+    return type.includes('strategic') ? '' : 'error decoding patch: ';
+  const parserPrefix = type.endsWith('yaml') ? '' : "couldn't get version/kind; json parse error: ";
+  return `the object provided is unrecognized (must be of type ${kind}): ${parserPrefix}`;
+}
+
+type ExpectedType = Pick<Kind, 'apiVersion' | 'kind'>;
+
+/** Some subresources have their own types. */
+function getExpectedType({ info, kind }: InFlightRequest): ExpectedType {
+  if (info.subresource === 'scale') return SCALE_KIND;
+  if (info.subresource === 'token') return TOKEN_REQUEST;
+  if (info.subresource === 'binding') return { apiVersion: 'v1', kind: 'Binding' };
+  if (info.subresource === 'eviction') return { apiVersion: 'policy/v1', kind: 'Eviction' };
+  return kind as Kind; // routing has set the kind
+}
+
+/** Returns the error if the body's apiVersion or kind does not match the path, otherwise ''. */
+function checkBodyVersion(body: Readonly<Record<string, unknown>>, expected: ExpectedType): string {
+  const { apiVersion = expected.apiVersion, kind = expected.kind } = body;
+  if (apiVersion === expected.apiVersion && kind === expected.kind) return '';
+  const version = String(apiVersion).replace(/^.*\//, '');
+  const messagePrefix = `${kind} in version "${version}" cannot be handled as a ${expected.kind}`;
+  if (!KINDS.some((item) => item.apiVersion === apiVersion && item.kind === kind))
+    return `${messagePrefix}: no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/api/legacyscheme/scheme.go:30"`;
+  if (apiVersion !== expected.apiVersion)
+    return `the API version in the data (${apiVersion}) does not match the expected API version (${expected.apiVersion})`;
+  return `${messagePrefix}: converting (v1.${kind}) to (core.${expected.kind}): unknown conversion`;
+}
+
+interface DecodedObject {
+  readonly object: KubeObject | Status;
+  readonly warnings: readonly string[];
+  /** Set by server-side apply, which computes the managed fields itself. */
+  readonly owners?: ManagedFields;
+}
+
+/**
+ * Decodes the known fields. Unknown fields are rejected, warned about or ignored according to
+ * `fieldValidation`.
+ */
+function decodeTyped(
+  { info, warnings, parsed, request }: InFlightRequest,
+  expected: ExpectedType,
+  body: unknown,
+  toStatus = (detail: string) => {
+    const { apiVersion, kind } = expected;
+    const version = apiVersion.replace(/^.*\//, '');
+    return badRequestStatus(
+      `${kind} in version "${version}" cannot be handled as a ${kind}: ${detail}`,
+    );
+  },
+  strictErrors = parsed?.doubts ?? [],
+): DecodedObject {
+  const { apiVersion, kind } = expected;
+  // An empty managedFields list clears the owners like a single empty entry, but decoding would
+  // drop it.
+  const isCleared = isSameJson(asFields(asFields(body).metadata).managedFields, []);
+  const normalized = isCleared
+    ? applyMergePatch(body, { metadata: { managedFields: [{}] } })
+    : body;
+  const { value, unknown, error } = decodeKind(expected, normalized);
+  if (error !== '') return { object: toStatus(error), warnings };
+  const canRescanText = info.verb !== 'patch' && strictErrors[0]?.startsWith('duplicate');
+  const fieldErrors = canRescanText
+    ? findStrictErrors(String(request.body), unknown)
+    : [...strictErrors, ...unknown.map((path) => `unknown field "${path}"`)];
+  const { fieldValidation = 'Warn' } = info.query;
+  if (fieldErrors.length > 0 && fieldValidation === 'Strict')
+    return {
+      object: toStatus(`strict decoding error: ${formatStrictErrors(fieldErrors)}`),
+      warnings,
+    };
+  const decoded = value as KubeObject; // decoded as the expected type
+  const object =
+    decoded.metadata === undefined ? { ...decoded, metadata: {} as ObjectMeta } : decoded;
+  const isNamed = object.apiVersion === apiVersion && object.kind === kind;
+  return {
+    object: isNamed ? object : { ...object, apiVersion, kind },
+    warnings: fieldValidation === 'Ignore' ? warnings : [...new Set([...warnings, ...fieldErrors])],
+  };
+}
+
+export function runNamingStage(_ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
+  const { object } = inFlight;
+  const errorMessage = object === null ? '' : checkNameMatchesPath(inFlight, object);
+  return errorMessage === '' ? PASSED : rejectWith(badRequestStatus(errorMessage));
+}
+
+/** Returns the error if the object's name or namespace differs from the path's, otherwise ''. */
+function checkNameMatchesPath({ info, kind }: InFlightRequest, { metadata }: KubeObject): string {
+  const { name = '', namespace = '' } = metadata;
+  if (info.subresource === 'eviction' && name !== info.name)
+    return 'name in URL does not match name in Eviction object';
+  if (info.name !== '' && name !== '' && name !== info.name)
+    return `the name of the object (${name}) does not match the name on the URL (${info.name})`;
+  return kind?.isNamespaced === true && namespace !== '' && namespace !== info.namespace
+    ? 'the namespace of the provided object does not match the namespace sent on the request'
+    : '';
+}
+
+/**
+ * Computes the object to store from the request and the existing object (registry/rest/update.go,
+ * GuaranteedUpdate).
+ */
+export function runMutationStage(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
+  const kind = inFlight.kind as Kind; // routing has set the kind
+  const { info, isCurrent, request } = inFlight;
+  if (info.verb === 'deletecollection')
+    return isCurrent ? deleteCollection(ctx, inFlight, kind) : fetchPage(ctx, inFlight, kind, 0);
+  const needsNamespace = kind.isNamespaced && request.method !== 'DELETE';
+  if (
+    needsNamespace &&
+    inFlight.namespace === null &&
+    getRequestNamespace(ctx, inFlight) === null
+  ) {
+    const key = `${REGISTRY_PREFIX}namespaces/${info.namespace}`;
+    callEtcd(ctx, createRangeRequest({ key, end: '' }), 'namespace', request.id);
+    return WAITS;
+  }
+  if (info.verb === 'create' && info.subresource === '') return prepareCreate(ctx, inFlight, kind);
+  const key = getRegistryKey(kind, info.namespace, info.name);
+  // A delete reads etcd first (store.go, Delete). An update trusts the cache until it is rejected.
+  const cached = info.verb === 'delete' ? null : (ctx.state.cache.objects.get(key) ?? null);
+  const before = isCurrent || inFlight.paused !== null ? inFlight.existing : cached;
+  if (before !== null) {
+    const withExisting = { ...inFlight, existing: before };
+    return { flight: withExisting, ...prepareUpdateOrDelete(ctx, withExisting, kind, before) };
+  }
+  if (!isCurrent) {
+    callEtcd(ctx, createRangeRequest({ key, end: '' }), 'object', request.id);
+    return WAITS;
+  }
+  if (isApply(inFlight) && info.subresource === '') return createByApply(ctx, inFlight, kind);
+  if (info.verb !== 'update' || info.subresource !== '' || !kind.isCreatedByUpdate)
+    return rejectWith(notFoundStatus(kind, info.name));
+  // An update with a UID refers to a deleted object and must not create a new one.
+  const desired = inFlight.sent as KubeObject; // set by the decoding stage
+  const withoutUid = { ...desired, metadata: { ...desired.metadata, uid: '' } };
+  const conflictError = desired.metadata.uid
+    ? checkUidAndVersion(kind, inFlight, desired, withoutUid)
+    : null;
+  return conflictError === null ? prepareCreate(ctx, inFlight, kind) : rejectWith(conflictError);
+}
+
+function createByApply(ctx: ApiServerContext, inFlight: InFlightRequest, kind: Kind): StageResult {
+  const { object, warnings, owners } = decodeApplyPatch(ctx, inFlight, null, null);
+  if (isStatus(object)) return rejectWith(object);
+  const { name } = inFlight.info;
+  const { uid } = object.metadata;
+  const uidMismatch = `uid mismatch: the provided object specified uid ${uid}, and no existing object was found`;
+  if (uid) return rejectWith(conflictStatus(kind, name, uidMismatch));
+  const errorMessage = object.metadata.name
+    ? checkNameMatchesPath(inFlight, object)
+    : `the name of the object (${name} based on URL) was undeterminable: name must be provided`;
+  if (errorMessage !== '') return rejectWith(badRequestStatus(errorMessage));
+  return prepareCreate(ctx, { ...inFlight, sent: object, warnings }, kind, owners);
+}
+
+/**
+ * A generated name that is taken is generated again, up to this many times (store.go,
+ * maxNameGenerationCreateAttempts).
+ */
+const MAX_NAME_GENERATION_ATTEMPTS = 8;
+
+function prepareCreate(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  kind: Kind,
+  owners?: ManagedFields,
+): StageResult {
+  const { info, existing, tries } = inFlight;
+  const sentMetadata = inFlight.sent?.metadata;
+  const [generateName, name] = [sentMetadata?.generateName ?? '', sentMetadata?.name ?? info.name];
+  const isGeneratedName = name === '' && generateName !== '';
+  if (existing !== null && (!isGeneratedName || tries >= MAX_NAME_GENERATION_ATTEMPTS)) {
+    const existsError = alreadyExistsStatus(kind, existing.metadata.name);
+    const isTerminating = existing.metadata.deletionTimestamp !== undefined;
+    const prefix = isTerminating ? 'object is being deleted: ' : '';
+    // A retry would fail in the same way.
+    return rejectWith({ ...existsError, message: `${prefix}${existsError.message}` });
+  }
+  const body = inFlight.sent as KubeObject; // set by the decoding stage
+  // Mutating plugins see neither a generated name nor a UID (endpoints/handlers/create.go).
+  const serverFields = {
+    ...(isGeneratedName && { name: generateRandomName(ctx, generateName) }),
+    uid: generateUid(ctx),
+    creationTimestamp: formatTimestamp(ctx.state.epoch, ctx.now),
+    resourceVersion: '',
+    ...(kind.renewed !== null && { generation: 1 }),
+  };
+  const { deletionTimestamp, deletionGracePeriodSeconds, namespace: _, ...desired } = body.metadata;
+  const metadata = { ...desired, name, ...(kind.isNamespaced && { namespace: info.namespace }) };
+  const admission = applyDefaultsAndMutate(
+    ctx,
+    { ...inFlight, existing: null },
+    { ...body, metadata },
+    null,
+    owners,
+  );
+  if ('event' in admission) return admission;
+  const named = {
+    ...admission.object,
+    metadata: { ...admission.object.metadata, ...serverFields },
+  };
+  // Some defaults derive from the name.
+  return finishMutation(
+    admission,
+    kind.prepareForCreate(
+      isGeneratedName && !kind.isNamespaced ? kind.applyDefaults(named) : named,
+    ),
+  );
+}
+
+/** Applies defaults and mutating admission to the requested object. */
+function applyDefaultsAndMutate(
+  ctx: ApiServerContext,
+  incoming: InFlightRequest,
+  requested: KubeObject,
+  before: KubeObject | null,
+  fixedOwners?: ManagedFields,
+) {
+  const { kind, info, paused } = incoming;
+  const object =
+    info.subresource === ''
+      ? (kind as Kind).applyDefaults(requested, ctx.state.release)
+      : (info.subresource === 'status' && kind?.applyStatusDefaults?.(requested)) || requested;
+  const mutations = [{ by: 'request', object: requested }];
+  const inFlight =
+    paused === null ? recordMutation({ ...incoming, mutations }, 'defaults', object) : incoming;
+  const result = runMutatingAdmission(ctx, inFlight, { object, before });
+  if ('event' in result) return result;
+  // The writer owns the defaults, in its own API version, but nothing that admission adds.
+  const desired = object === requested ? requested : (kind?.shown?.(object) ?? object);
+  const owners =
+    fixedOwners ??
+    updateManagedFields(ctx, incoming, {
+      before: incoming.existing,
+      live: before,
+      wanted: desired,
+    });
+  return { flight: result.flight, object: result.object ?? object, owners };
+}
+
+/** Records the object as the kind's strategy has prepared it, with its managed fields. */
+function finishMutation(
+  { flight: inFlight, owners }: { flight: InFlightRequest; owners: ManagedFields },
+  preparedObject: KubeObject,
+): StageResult {
+  const object = withManagedFields(preparedObject, owners, inFlight.existing);
+  return {
+    event: 'PASSED',
+    flight: { ...recordMutation(inFlight, 'strategy', preparedObject), object },
+  };
+}
+
+function prepareUpdateOrDelete(
+  ctx: ApiServerContext,
+  incoming: InFlightRequest,
+  kind: Kind,
+  before: KubeObject,
+): StageResult {
+  const { info } = incoming;
+  if (info.verb === 'delete') {
+    const requested = runMutatingAdmission(ctx, incoming, getAdmissionObjects(incoming));
+    if ('event' in requested) return requested;
+    const marked = prepareDeletion(ctx, incoming, kind, before);
+    return isStatus(marked)
+      ? rejectWith(marked)
+      : { event: 'PASSED', flight: { ...requested.flight, object: marked } };
+  }
+  const resolved = resolveDesiredObject(ctx, incoming, kind, before);
+  if ('event' in resolved) return resolved;
+  const { object: desired, flight: inFlight } = resolved;
+  if (isStatus(desired)) return { ...rejectWith(desired), flight: inFlight };
+  const conflictError = checkUidAndVersion(kind, inFlight, desired, before);
+  if (conflictError !== null) return { ...rejectWith(conflictError), flight: inFlight };
+  const requested = {
+    ...desired,
+    metadata: preserveServerMetadata(desired.metadata, before.metadata),
+  };
+  const object = restrictToEndpoint(ctx, inFlight, kind, requested, before);
+  const canBumpGeneration = info.subresource !== 'status' && info.subresource !== 'binding';
+  const { generation = 0 } = before.metadata;
+  const versioned =
+    canBumpGeneration && kind.renewed?.(object, before) === true
+      ? { ...object, metadata: { ...object.metadata, generation: generation + 1 } }
+      : object;
+  return finishMutation(resolved, versioned);
+}
+
+/** Keeps only the changes that the request's endpoint may write. */
+function restrictToEndpoint(
+  ctx: ApiServerContext,
+  { info }: InFlightRequest,
+  kind: Kind,
+  requested: KubeObject,
+  before: KubeObject,
+): KubeObject {
+  switch (info.subresource) {
+    case 'status':
+      return stampPhaseTransitionTime(ctx, applyStatusUpdate(kind, requested, before), before);
+    case 'binding':
+    case 'scale':
+      return requested;
+    case 'finalize':
+      return withField(before, 'spec', getField(requested, 'spec'));
+    default:
+      return kind.prepareForUpdate(requested, before);
+  }
+}
+
+/** Keeps the server-managed fields. Returns the previous object if the metadata is equal. */
+function preserveServerMetadata(desired: ObjectMeta, before: ObjectMeta): ObjectMeta {
+  const {
+    generation,
+    deletionTimestamp,
+    deletionGracePeriodSeconds,
+    namespace: _,
+    ...rest
+  } = desired;
+  const { name, namespace, uid, creationTimestamp, resourceVersion } = before;
+  const metadata: ObjectMeta = {
+    ...omitEmptyFields(rest),
+    name,
+    ...(namespace !== undefined && { namespace }),
+    uid,
+    creationTimestamp,
+    resourceVersion,
+    ...(before.generation !== undefined && { generation: before.generation }),
+    ...(before.deletionTimestamp !== undefined && { deletionTimestamp: before.deletionTimestamp }),
+    ...(before.deletionGracePeriodSeconds !== undefined && {
+      deletionGracePeriodSeconds: before.deletionGracePeriodSeconds,
+    }),
+  };
+  return isSameJson(metadata, before) ? before : metadata;
+}
+
+const OMIT_EMPTY_FIELDS = ['annotations', 'finalizers', 'labels', 'ownerReferences'] as const;
+
+/** Go omits empty maps and lists, so a field disappears with its last entry. */
+function omitEmptyFields<M extends Pick<ObjectMeta, (typeof OMIT_EMPTY_FIELDS)[number]>>(
+  metadata: M,
+): M {
+  const empty = OMIT_EMPTY_FIELDS.filter(
+    (name) => Object.keys(metadata[name] ?? { some: '' }).length === 0,
+  );
+  if (empty.length === 0) return metadata;
+  const rest = { ...metadata };
+  for (const name of empty) delete rest[name];
+  return rest;
+}
+
+/** Enforces the UID and resourceVersion that the client sent; null = they match. */
+function checkUidAndVersion(
+  kind: Kind,
+  { info }: InFlightRequest,
+  desired: KubeObject,
+  { metadata }: KubeObject,
+): Status | null {
+  const { resourceVersion = '', uid = '' } = desired.metadata;
+  const { name } = metadata;
+  if (uid !== '' && uid !== metadata.uid) {
+    // A patch has no preconditions, so it gets an error about changing the UID.
+    if (info.verb === 'patch')
+      return invalidStatus(kind, name, [invalidValue('metadata.uid', uid, 'field is immutable')]);
+    const key = getRegistryKey(kind, info.namespace, info.name);
+    const detail = `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${metadata.uid}`;
+    return conflictStatus(
+      kind,
+      name,
+      `StorageError: invalid object, Code: 4, Key: ${key}, ResourceVersion: 0, AdditionalErrorMsg: ${detail}`,
+    );
+  }
+  if (resourceVersion !== '' && resourceVersion !== '0')
+    return resourceVersion === metadata.resourceVersion
+      ? null
+      : conflictStatus(kind, name, OBJECT_MODIFIED_MESSAGE);
+  const needsVersion = info.subresource === '' || (info.subresource === 'status' && kind.custom);
+  if (kind.isUnconditional || !needsVersion) return null;
+  const field = 'metadata.resourceVersion';
+  // This message names the resource, not the kind.
+  return invalidStatus({ ...kind, kind: kind.resource }, name, [
+    invalidValue(field, 0, 'must be specified for an update'),
+  ]);
+}
+
+/**
+ * Returns the whole object that the writer wants, after mutating admission has seen the endpoint's
+ * own type.
+ */
+function resolveDesiredObject(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  kind: Kind,
+  before: KubeObject,
+) {
+  const { info, sent } = inFlight;
+  const isScale = info.subresource === 'scale';
+  const isBinding = info.subresource === 'binding';
+  const current = isScale ? toScale(before, kind) : (kind.shown?.(before) ?? before);
+  const { object, warnings, owners }: DecodedObject = isApply(inFlight)
+    ? decodeApplyPatch(ctx, inFlight, before, current)
+    : info.verb === 'patch'
+      ? applyRequestPatch(inFlight, isScale ? SCALE_KIND : kind, current)
+      : { object: sent as KubeObject, warnings: inFlight.warnings }; // set by the decoding stage
+  if (isStatus(object)) return rejectWith(object);
+  const errorMessage = checkNameMatchesPath(inFlight, object);
+  if (errorMessage !== '') return rejectWith(badRequestStatus(errorMessage));
+  // No manager owns the fields that a binding writes.
+  const fixedOwners = isBinding ? (before.metadata.managedFields ?? []) : owners;
+  const admission = applyDefaultsAndMutate(
+    ctx,
+    { ...inFlight, warnings },
+    object,
+    isBinding ? null : current,
+    fixedOwners,
+  );
+  if ('event' in admission) return admission;
+  if (isBinding) return { ...admission, object: bindPod(ctx, inFlight, before as Pod) };
+  return isScale ? { ...admission, object: applyScale(admission.object, before, kind) } : admission;
+}
+
+function decodeApplyPatch(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  before: KubeObject | null,
+  live: KubeObject | null,
+): DecodedObject {
+  const { warnings, parsed, info } = inFlight;
+  const desired = getBody(inFlight) ?? {};
+  const fail = (detail: string): DecodedObject => ({ object: badRequestStatus(detail), warnings });
+  if (!isJsonObject(desired))
+    return fail(
+      `error decoding YAML: error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${Array.isArray(desired) ? 'array' : typeof desired} into Go value of type map[string]interface {}`,
+    );
+  const result = serverSideApply(ctx, inFlight, { before, live, wanted: desired });
+  if (!('owners' in result)) return { object: result, warnings };
+  if (parsed?.doubts.length && info.query.fieldValidation === 'Strict')
+    return fail(
+      `error strict decoding YAML: error converting YAML to JSON: ${formatStrictErrors(parsed.doubts)}`,
+    );
+  const { value, owners } = result;
+  const toStatus = (detail: string) => conversionErrorStatus(value, toConverterError(detail));
+  const expected = getExpectedType(inFlight);
+  const decoded = decodeTyped(inFlight, expected, value, toStatus);
+  if (expected !== inFlight.kind || !inFlight.kind.custom || isStatus(decoded.object))
+    return { ...decoded, owners };
+  // Apply does not prune a custom resource, so a null stays and validation rejects it.
+  return {
+    ...decoded,
+    object: { ...(value as KubeObject), metadata: decoded.object.metadata },
+    owners,
+  };
+}
+
+/**
+ * A value merged as maps is converted rather than decoded, which words number errors differently
+ * (runtime/converter.go).
+ */
+function toConverterError(detail: string): string {
+  const [, digits, type] =
+    /^json: cannot unmarshal number (\S+ )?into .* of type (string|int\d+)$/.exec(detail) ?? [];
+  return type === undefined ? detail : `cannot convert ${digits ? 'float64' : 'int64'} to ${type}`;
+}
+
+/** endpoints/handlers/patch.go. */
+function applyRequestPatch(
+  inFlight: InFlightRequest,
+  expected: ExpectedType,
+  before: KubeObject,
+): DecodedObject {
+  const body = getBody(inFlight);
+  const type = getContentType(inFlight);
+  const fail = (object: Status): DecodedObject => ({ object, warnings: inFlight.warnings });
+  const invalidPatch = (shown: string, detail: string) =>
+    invalidStatus({ apiVersion: '', kind: '' }, '', [invalidValue('patch', shown, detail)]);
+  const decodePatched = (value: unknown, strictErrors?: readonly string[]) =>
+    decodeTyped(
+      inFlight,
+      expected,
+      value,
+      (detail) => invalidPatch(canonicalJson(value), detail),
+      strictErrors,
+    );
+  if (type === 'application/json-patch+json') {
+    const unmarshalError = (value: unknown, go: string) =>
+      fail(
+        badRequestStatus(
+          `error decoding patch: json: cannot unmarshal ${getGoJsonTypeName(value)} into Go value of type ${go}`,
+        ),
+      );
+    if (!Array.isArray(body)) return unmarshalError(body, '[]handlers.jsonPatchOp');
+    const nonObject = body.find((item) => !isJsonObject(item));
+    if (nonObject !== undefined)
+      return nonObject === null
+        ? fail(REJECTED_STATUS)
+        : unmarshalError(nonObject, 'handlers.jsonPatchOp');
+    const { value, error } = applyJsonPatch(before, body);
+    if (error !== '') return fail(REJECTED_STATUS);
+    const unknown = body.flatMap((item, i) =>
+      Object.keys(asFields(item))
+        .filter((name) => !['op', 'path', 'from', 'value'].includes(name))
+        .map((name) => `unknown field "[${i}].${name}"`),
+    );
+    const strictErrors = [...(inFlight.parsed?.doubts ?? []), ...unknown].map(
+      (item) => `json patch ${item}`,
+    );
+    return decodePatched(value, strictErrors);
+  }
+  if (!isJsonObject(body))
+    return fail(badRequestStatus('error decoding patch: json: cannot unmarshal'));
+  if (type === 'application/merge-patch+json') return decodePatched(applyMergePatch(before, body));
+  const { value, error } = applyStrategicMergePatch(expected.kind, before, body);
+  if (error !== '') return fail(internalErrorStatus(error));
+  return decodeTyped(inFlight, expected, value, (detail) =>
+    invalidPatch(formatGoValue(body), toConverterError(detail)),
+  );
+}
+
+export function runValidationStage(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
+  const { object, existing, info, kind: routedKind } = inFlight;
+  const kind = routedKind as Kind; // routing has set the kind
+  if (object === null || info.verb === 'delete' || (info.subresource === 'status' && !kind.custom))
+    return PASSED;
+  if (existing === null && kind.custom?.isEnding)
+    return rejectWith(
+      forbiddenStatus(
+        kind,
+        object.metadata.name,
+        'create not allowed while custom resource definition is terminating',
+      ),
+    );
+  const causes: FieldErrors = [
+    ...validateObjectMeta(
+      object,
+      existing,
+      kind.name,
+      kind.custom !== null || kind.type === 'CustomResourceDefinition',
+    ),
+    ...(info.subresource === 'binding' ? [] : kind.validate(object, existing)),
+  ].filter(
+    ({ message }) =>
+      !(ctx.state.options['allow-privileged'] && message?.endsWith(DISALLOWED_BY_POLICY)),
+  );
+  if (causes.length > 0) return rejectWith(invalidStatus(kind, object.metadata.name, causes));
+  const warnings = [...new Set([...inFlight.warnings, ...kind.getWarnings(object, existing)])];
+  return { event: 'PASSED', flight: { ...inFlight, warnings } };
+}
+
+export function runStorageStage(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
+  const { object, existing, request, info } = inFlight;
+  const kind = inFlight.kind as Kind; // routing has set the kind
+  const isNew = existing === null;
+  const resourceVersion = inFlight.sent?.metadata.resourceVersion ?? '';
+  if (info.verb === 'create' && isNew && resourceVersion !== '' && resourceVersion !== '0')
+    return rejectWith(
+      internalErrorStatus('resourceVersion should not be set on objects to be created'),
+    );
+  // A no-op update writes nothing and uses no revision.
+  if (!isNew && object !== null && isSameJson(object, existing) && !isReadyForRemoval(object))
+    return { event: 'ANSWERED', reply: { code: 200, body: toResponseObject(inFlight, existing) } };
+  if (isDryRun(inFlight))
+    return { event: 'ANSWERED', reply: buildWriteReply(inFlight, object ?? existing) };
+  const lease = kind.type === 'Event' && object !== null ? acquireEventLease(ctx) : 0;
+  if (lease === null) return WAITS;
+  const { name, namespace = '' } = (object ?? existing)?.metadata ?? {};
+  const key = getRegistryKey(kind, namespace, name ?? '');
+  const revision = Number(existing?.metadata.resourceVersion ?? 0);
+  // A pod with no grace period is marked first and removed by the next write.
+  const shouldRemove = object === null || (info.verb !== 'delete' && isReadyForRemoval(object));
+  callEtcd(
+    ctx,
+    buildOptimisticTxn(key, shouldRemove ? null : object, revision, lease),
+    'write',
+    request.id,
+  );
+  return WAITS;
+}
+
+/**
+ * Handles a successful transaction. Returns the response, or the request if it has another write to
+ * make.
+ */
+export function completeWrite(
+  _ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  revision: number,
+): Reply | InFlightRequest {
+  const { object, existing, info } = inFlight;
+  const stored = withResourceVersion((object ?? existing) as KubeObject, revision); // one of the two was written
+  if (info.verb === 'delete' && object !== null && isReadyForRemoval(object))
+    return { ...inFlight, object: null, existing: stored, isCurrent: true };
+  return buildWriteReply(inFlight, stored);
+}
+
+function buildWriteReply(inFlight: InFlightRequest, object: KubeObject | null): Reply {
+  const { info, existing } = inFlight;
+  const kind = inFlight.kind as Kind; // routing has set the kind
+  const stored = object as KubeObject; // there is always an object to report
+  const { name, uid } = stored.metadata;
+  if (info.subresource === 'binding' || info.subresource === 'eviction')
+    return { code: 201, body: SUCCESS_STATUS };
+  if (info.verb === 'delete' && inFlight.object === null && !kind.returnsDeleted)
+    return { code: 200, body: deletedStatus(kind, name, uid) };
+  const isNew = existing === null;
+  return { code: isNew ? 201 : 200, body: toResponseObject(inFlight, stored) };
+}
+
+function toResponseObject({ info, kind }: InFlightRequest, object: KubeObject): KubeObject {
+  if (info.subresource === 'scale') return toScale(object, kind);
+  const { resourceVersion, ...metadata } = object.metadata;
+  // A dry run has no resourceVersion, and Go omits empty strings.
+  return resourceVersion === '' ? ({ ...object, metadata } as KubeObject) : object;
+}

@@ -1,0 +1,480 @@
+/**
+ * Types of the simulated kube-apiserver: configuration, state, in-flight requests and view model.
+ */
+
+import type { KvRequest, LocalRequest } from '../etcd/kv/types';
+import type { AppendList } from '../kernel/appendList';
+import type { SortedMap } from '../kernel/sortedMap';
+import type { EntityId, Micros } from '../kernel/types';
+import type { Addon, ApiRequest } from '../kube/api';
+import type { ScrapeResponse } from '../kube/autoscalers';
+import type { ProcessState } from '../kube/processLifecycle';
+import type { Release } from '../kube/release';
+import type { KubeObject, Status } from '../kube/types';
+import type { AuditPolicy, AuditRule, Flags } from './commandLine';
+import type { FlagValues } from './flags';
+import type { FlowSchema, Queuing } from './kinds/flowObjects';
+import type { AddressRange, Kind } from './kinds/kind';
+
+/**
+ * Configuration of the API servers. They are etcd's only clients, and all other components talk to
+ * them.
+ */
+
+export interface ApiServerSpec {
+  /** Short names of the servers, which all serve at the same time. */
+  readonly names: readonly string[];
+  /** The host of each server, in the order of `names`. */
+  readonly machines: readonly ApiServerHost[];
+}
+
+/** The address, flags and files that a server starts with. */
+export interface ApiServerHost {
+  readonly address: string;
+  readonly flags: Flags;
+  /** Content of the file that --token-auth-file names, whatever its path; null = no such file. */
+  readonly tokens: string | null;
+  /** Content of the file that --audit-policy-file names; null = no such file. */
+  readonly audit: AuditPolicy | null;
+}
+
+/** Parsed flags, under their real names, and the files that the server read at startup. */
+export interface ServerOptions extends FlagValues {
+  readonly tokens: readonly TokenUser[];
+  /** Audit policy; null = auditing is off. */
+  readonly audit: AuditPolicy | null;
+  readonly services: AddressRange;
+  /** Why clients cannot connect; null = they can. */
+  readonly barred: 'loopback' | 'self-signed' | null;
+}
+export interface TokenUser {
+  readonly token: string;
+  readonly name: string;
+  readonly uid: string;
+  readonly groups: readonly string[];
+}
+
+export interface ApiServerState extends ProcessState {
+  readonly name: string;
+  readonly release: Release;
+  readonly machine: ApiServerHost;
+  /** Keeps its object identity until the next start. */
+  readonly options: ServerOptions;
+  /** The startup error and the number of consecutive failed starts; null = the server started. */
+  readonly failure: { readonly why: string; readonly times: number } | null;
+  readonly etcd: EtcdConnection;
+  /** Names of the hosts that exist. A Node object can be created for a host that does not. */
+  readonly nodes: readonly string[];
+  /** Permissions of the add-on accounts installed with the cluster, by account name. */
+  readonly addOns?: Readonly<Record<string, readonly string[]>>;
+  /** Latest resource usage reported by each node; absent = the cluster has no metrics. */
+  readonly metrics?: Readonly<Record<string, ScrapeResponse>>;
+  readonly cache: WatchCache;
+  /** Requests being handled, in order of arrival. */
+  readonly inFlight: readonly InFlightRequest[];
+  /**
+   * The in-flight requests by priority level, to avoid scanning thousands. `setInFlight` updates
+   * both.
+   */
+  readonly seating: Readonly<Record<string, LevelOccupancy>>;
+  /**
+   * Watchers by topic (see `getWatcherTopic`), so that a change is only checked against those it
+   * can match.
+   */
+  readonly watchers: SortedMap<readonly Watcher[]>;
+  /** Counter of the random numbers used for generated names, UIDs and addresses. */
+  readonly draws: number;
+  /**
+   * The etcd lease that Events are attached to; null = none yet (storage/etcd3/lease_manager.go).
+   */
+  readonly eventLease: EventLease | null;
+  readonly compactor: CompactorState;
+  /** ID of the etcd lease that holds this server's advertised address; 0 = none yet. */
+  readonly masterLease: number;
+  readonly fairness: FairnessState;
+  /** Recently stored objects with allocated addresses, which the watch cache may not have yet. */
+  readonly unseen: readonly KubeObject[];
+  /** Number of this server's bootstrap objects that it has created or found. */
+  readonly founded: number;
+  /** Extra bootstrap objects contributed by other components. */
+  readonly addons?: readonly Addon[];
+  /** The server reconciles the default objects as soon as its cache reaches this revision. */
+  readonly stocking: number | 'paused' | 'done';
+  /** True once all bootstrap objects have been ensured; only then are clients accepted. */
+  readonly isServing: boolean;
+}
+
+export interface FairnessState {
+  /** Flow schemas whose priority level exists, in matching order. */
+  readonly schemas: readonly (Pick<FlowSchema, 'spec'> & {
+    readonly name: string;
+    readonly headers: Readonly<Record<string, string>>;
+  })[];
+  /** Priority levels. With priority and fairness off, these are `readOnly` and `mutating`. */
+  readonly levels: readonly PriorityLevelState[];
+  /** True if a request may be waiting for a seat. */
+  readonly isQueuing: boolean;
+}
+export interface PriorityLevelState {
+  readonly name: string;
+  /** Concurrency limit; null = unlimited. */
+  readonly seats: number | null;
+  /** Queue settings; null = a request that finds no seat is rejected. */
+  readonly queuing: Queuing | null;
+  /** Index of the queue that was served last. */
+  readonly served: number;
+  readonly rejected: number;
+  /**
+   * The Retry-After value for rejected requests, when it was last raised, and recent rejection
+   * counts. Times are in seconds.
+   */
+  readonly retryAfter: number;
+  readonly raisedAt: number;
+  readonly drops: readonly { readonly second: number; readonly count: number }[];
+}
+export interface RequestFlow {
+  /** Name of the flow schema; '' = priority and fairness is off. */
+  readonly schema: string;
+  readonly level: string;
+  /** The user or namespace that identifies the flow. */
+  readonly distinguisher: string;
+  /** Queue index; -1 = the request was not queued. */
+  readonly queue: number;
+}
+
+/** An audit log entry (audit.k8s.io/v1). Only the fields that this project reads are typed. */
+export interface AuditEvent {
+  readonly auditID: string;
+  readonly level: AuditRule['level'];
+  readonly stage: 'RequestReceived' | 'ResponseStarted' | 'ResponseComplete';
+  readonly requestURI: string;
+  readonly verb: string;
+  readonly user: { readonly username?: string };
+  readonly responseStatus?: { readonly code: number };
+  readonly [field: string]: unknown;
+}
+
+export interface EventLease {
+  readonly id: number;
+  readonly until: Micros;
+  /** Number of Events attached to the lease. */
+  readonly used: number;
+}
+
+/** State of the etcd compactor (storage/etcd3/compact.go). */
+export interface CompactorState {
+  /** Version of the key that API servers use to agree on which one compacts. */
+  readonly time: number;
+  /** The etcd revision of 5 minutes ago. The next compaction drops the history before it. */
+  readonly revision: number;
+}
+
+/**
+ * The server's etcd client (etcd clientv3). It uses one member at a time and fails over to the
+ * next.
+ */
+export interface EtcdConnection {
+  readonly endpoints: readonly EntityId[];
+  readonly at: number;
+  /** True once the current member has responded, so that requests can be sent. */
+  readonly isOpen: boolean;
+  /** Number of consecutive members that were unreachable. */
+  readonly failures: number;
+  readonly sent: number;
+  readonly calls: readonly EtcdCall[];
+}
+export interface EtcdCall {
+  readonly id: string;
+  /** The member that the call was sent to; '' = waiting for a connection. */
+  readonly to: EntityId;
+  readonly kv: KvRequest | LocalRequest;
+  /** ID of the in-flight request that needs the result; '' = the server's own call. */
+  readonly for: string;
+  readonly what: EtcdPurpose;
+  /** When the call was last sent. */
+  readonly since: Micros;
+}
+/** The purpose of an etcd call. */
+export type EtcdPurpose =
+  /** Read the object that the request refers to. */
+  | 'object'
+  /** Check whether the namespace exists, since the cache may be behind. */
+  | 'namespace'
+  /** Read etcd's current revision. */
+  | 'revision'
+  /** Read a page of a list at a fixed revision. */
+  | 'page'
+  /** Write the object. */
+  | 'write'
+  | 'lease'
+  | 'fill'
+  | 'stock'
+  | 'masterLease'
+  | 'compactor'
+  | 'compaction';
+
+/** Watch cache of everything under `/registry/`, by etcd key (apiserver storage/cacher). */
+export interface WatchCache {
+  /** True once the initial list is complete and the watch keeps the cache current. */
+  readonly isReady: boolean;
+  /** The etcd revision up to which the cache is complete. */
+  readonly revision: number;
+  readonly objects: SortedMap<KubeObject>;
+  /** Secondary index of object keys by the user, node or object that they relate to. */
+  readonly relations: SortedMap<string>;
+  /** Recent changes, for watches that resume from an older revision. */
+  readonly window: AppendList<CacheChange>;
+  /** Oldest revision that a watch can start from. */
+  readonly oldest: number;
+  /** ID of the etcd watch; '' = none. */
+  readonly stream: string;
+}
+export interface CacheChange {
+  readonly key: string;
+  readonly revision: number;
+  /** The object after the change; null = deleted. */
+  readonly object: KubeObject | null;
+  readonly before: KubeObject | null;
+}
+
+/** Stages of the request pipeline, in order. They are the states of `requestChart`. */
+export type RequestStage =
+  | 'cors'
+  | 'authentication'
+  | 'audit'
+  | 'impersonation'
+  | 'fairness'
+  | 'authorization'
+  | 'routing'
+  | 'negotiation'
+  | 'decoding'
+  | 'naming'
+  | 'mutation'
+  | 'validation'
+  | 'admission'
+  | 'storage'
+  | 'reading'
+  | 'answered';
+
+/** A parsed request path (apiserver request/requestinfo.go). */
+export interface RequestInfo {
+  readonly verb:
+    | 'get'
+    | 'list'
+    | 'watch'
+    | 'create'
+    | 'update'
+    | 'patch'
+    | 'delete'
+    | 'deletecollection';
+  readonly isResource: boolean;
+  /** The path without its query string. */
+  readonly path: string;
+  readonly query: Readonly<Record<string, string>>;
+  /** API group; '' = the core group. */
+  readonly group: string;
+  readonly version: string;
+  readonly resource: string;
+  readonly subresource: string;
+  /** '' = all namespaces, or a cluster-scoped kind. */
+  readonly namespace: string;
+  /** Object name; '' = a collection. */
+  readonly name: string;
+}
+
+export interface UserInfo {
+  readonly name: string;
+  readonly uid?: string;
+  readonly extra?: Readonly<Record<string, readonly string[]>>;
+  readonly groups: readonly string[];
+}
+
+/** The result of authenticating a request. */
+export interface AuthenticationResult {
+  /** The credential presented; for a token, the authenticator that checked it. */
+  readonly by: 'certificate' | 'token file' | 'service account' | 'nothing';
+  /** null = unauthenticated, which results in 401. */
+  readonly user: UserInfo | null;
+  /** Why the token was rejected. It is logged by the server and never sent to the client. */
+  readonly error: string;
+  readonly audiences?: readonly string[];
+}
+
+/** The action that authorizers are asked about (authorization/authorizer, Attributes). */
+export interface AuthorizerAttributes extends Omit<RequestInfo, 'verb' | 'query' | 'version'> {
+  readonly verb: string;
+  readonly fieldSelector?: string;
+}
+
+/** The decision of one authorization mode. No mode denies: each allows or defers to the next. */
+export interface AuthorizerDecision {
+  /**
+   * `Node`, `RBAC`, `AlwaysAllow` or `AlwaysDeny`; `system:masters` for that group, which bypasses
+   * all modes.
+   */
+  readonly mode: string;
+  readonly isAllowed: boolean;
+  /** The authorizer's verbatim reason; '' = none. */
+  readonly reason: string;
+}
+
+export interface InFlightRequest {
+  readonly request: ApiRequest;
+  readonly since: Micros;
+  readonly stage: RequestStage;
+  readonly info: RequestInfo;
+  /** Set from the `fairness` stage on, unless the request is exempt from limits. */
+  readonly flow?: RequestFlow;
+  /** Headers to add to the response. */
+  readonly headers?: Readonly<Record<string, string>>;
+  /**
+   * The effective user, which differs from `identity` after impersonation; null before
+   * authentication.
+   */
+  readonly user: UserInfo | null;
+  readonly identity?: AuthenticationResult;
+  /** Decisions for the request, or for a denied impersonation, in the order of the modes. */
+  readonly decisions?: readonly AuthorizerDecision[];
+  /** null before routing and for non-resource paths. */
+  readonly kind: Kind | null;
+  /** The decoded body; from mutation on, the object to store (null = remove it). */
+  readonly object: KubeObject | null;
+  /** The currently stored object, as far as this server knows. */
+  readonly existing: KubeObject | null;
+  /**
+   * True if `existing` was read from etcd, not the cache, so that a rejection based on it is final.
+   */
+  readonly isCurrent: boolean;
+  /** The namespace as read from etcd after a cache miss; null = not requested. */
+  readonly namespace: { readonly found: KubeObject | null } | null;
+  /** Parse result of a body that was sent as text. */
+  readonly parsed?: ParsedBody;
+  /** The body as first decoded. Each retry starts from it. */
+  readonly sent: KubeObject | null;
+  /** The object after each mutation of the current attempt. */
+  readonly mutations: readonly Mutation[];
+  /** The admission plugin that rejected the request; '' = none. */
+  readonly refusedBy: string;
+  /** Audit annotations added by stages and plugins. */
+  readonly annotations: Readonly<Record<string, string>>;
+  readonly paused: PausedAdmission | null;
+  /**
+   * `awaits` is the ID of the pending loopback request or timer ('' = none), `waits` counts them,
+   * and `heard` is the last response.
+   */
+  readonly awaits: string;
+  readonly waits: number;
+  readonly heard: Reply | undefined;
+  /** A response that is valid if etcd confirms the cached object. */
+  readonly unconfirmed: Reply | null;
+  /** The minimum revision that the response must reflect; null = not known yet. */
+  readonly revision: number | null;
+  /** Number of writes that failed because of a concurrent update. */
+  readonly tries: number;
+  readonly warnings: readonly string[];
+}
+
+export interface ParsedBody {
+  readonly value: unknown;
+  /** Verbatim warnings about duplicate fields, which strict decoding would reject. */
+  readonly doubts: readonly string[];
+}
+
+export interface Mutation {
+  /**
+   * Source of the change: `request` (the body or patched object), `defaults`, a plugin, a webhook
+   * or `strategy`.
+   */
+  readonly by: string;
+  readonly object: KubeObject;
+}
+
+/** Progress of the admission chain while one of its plugins is waiting. */
+interface PausedAdmission {
+  readonly plugin: string;
+  /** Index of the waiting plugin in the chain. */
+  readonly at: number;
+  readonly object: KubeObject | null;
+  /** Saved state by plugin name. */
+  readonly memos: Readonly<Record<string, unknown>>;
+  /** `repeated` = the first of two passes. */
+  readonly round: 'only' | 'repeated' | 'second';
+}
+
+/** A response. For an error, the body is a Status. */
+export interface Reply {
+  readonly code: number;
+  readonly body: KubeObject | Status | object | string;
+  /** Extra headers, such as the content type of a body that is not JSON. */
+  readonly headers?: Readonly<Record<string, string>>;
+}
+
+/** The result of running one pipeline stage on a request. */
+export type StageResult =
+  | { readonly event: 'PASSED' | 'READS'; readonly flight?: InFlightRequest }
+  /** The request waits for etcd, or for the cache to catch up. */
+  | {
+      readonly event: 'WAITS';
+      readonly flight?: InFlightRequest;
+      /** Loopback requests that the server sends on the request's behalf. */
+      readonly requests?: readonly ApiRequest[];
+    }
+  | { readonly event: 'ANSWERED'; readonly reply: Reply; readonly flight?: InFlightRequest };
+
+/** The representation that the client asks for; '' = plain objects. */
+export type ResponseFormat = '' | 'Table' | 'PartialObjectMetadata' | 'PartialObjectMetadataList';
+
+export interface Watcher extends Pick<ApiRequest, 'standsIn'> {
+  /** ID of the watch request. */
+  readonly id: string;
+  readonly client: EntityId;
+  readonly kind: Kind;
+  readonly info: RequestInfo;
+  /** The watcher has received all changes up to this revision. */
+  readonly from: number;
+  readonly wantsBookmarks: boolean;
+  /** The watch request, kept if the audit log must record its end. */
+  readonly audited?: InFlightRequest;
+  /** The representation used for each watch event. */
+  readonly form: ResponseFormat;
+}
+
+/** View model of an API server. */
+export interface ApiServerView {
+  readonly kind: 'apiserver';
+  /** Entity ID, such as `apiserver/api1`. */
+  readonly id: string;
+  readonly name: string;
+  readonly status: 'running' | 'stopped' | 'paused';
+  /** True once the watch cache is filled and the server can respond. */
+  readonly isReady: boolean;
+  readonly machine: ApiServerHost;
+  /** The startup error; '' = none. */
+  readonly failure: string;
+  readonly barred: ServerOptions['barred'];
+  /** Users in the token file as read at startup. */
+  readonly tokenUsers: readonly string[];
+  readonly levels: readonly (Pick<PriorityLevelState, 'name' | 'seats' | 'rejected'> & {
+    readonly seated: number;
+    readonly waiting: number;
+  })[];
+  /** Short name of the etcd member in use. */
+  readonly endpoint: string;
+  readonly revision: number;
+  readonly requests: readonly {
+    readonly id: string;
+    /** For example `POST /api/v1/namespaces/default/pods`. */
+    readonly label: string;
+    readonly from: EntityId;
+    readonly stage: RequestStage;
+    readonly since: number;
+  }[];
+  /** Open watches, such as `scheduler/s1` watching `pods`. */
+  readonly watches: readonly { readonly client: EntityId; readonly resource: string }[];
+}
+
+export interface LevelOccupancy {
+  readonly taken: number;
+  /** Waiting requests by queue index, oldest first. Empty queues are omitted. */
+  readonly queues: Readonly<Record<number, readonly InFlightRequest[]>>;
+}

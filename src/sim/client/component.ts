@@ -1,0 +1,78 @@
+import type { ComponentModule } from '../contract';
+import { getEtcdRelease } from '../etcd/members';
+import type { EtcdSpec } from '../etcd/types';
+import type { Component } from '../kernel/types';
+import { loadEtcdctl, client as reacting } from './client';
+import { getActionClients } from './names';
+import { getClientOutcome, viewClient } from './observer';
+import type { ClientSpec, ClientState } from './types';
+
+/** Component module of the etcd clients. */
+export const client: ComponentModule = {
+  kinds: ['client'],
+  prepare: async (source) => {
+    if (JSON.stringify(source).includes('"etcdctl"')) await loadEtcdctl();
+  },
+  // The cast is safe: every entity that this module creates has a client state.
+  createResolver: () => () => reacting as unknown as Component,
+  bootstrap: ({ clients, etcd }, _seed, lateClients) => [
+    ...clients.map((spec) => ({
+      id: `client/${spec.name}`,
+      state: createClientState(spec, etcd),
+      autoStart: true,
+    })),
+    ...lateClients.map((name) => ({
+      id: `client/${name}`,
+      state: createClientState(createIdleClientSpec(name), etcd),
+      autoStart: false,
+    })),
+  ],
+  getLateJoiners: ({ clients }, actions) =>
+    [...new Set(getActionClients(actions))].filter((name) =>
+      clients.every((spec) => spec.name !== name),
+    ),
+  *view({ world }) {
+    for (const [id, slot] of world.entities)
+      if (id.startsWith('client/')) yield [id, viewClient(id, slot.state as ClientState)];
+  },
+  outcome({ world }) {
+    const clients: Record<string, unknown> = {};
+    for (const [id, slot] of world.entities)
+      if (id.startsWith('client/'))
+        clients[id.slice('client/'.length)] = getClientOutcome(slot.state as ClientState);
+    return { clients };
+  },
+};
+
+/** Returns the spec of a client that generates no load. */
+function createIdleClientSpec(name: string): ClientSpec {
+  return {
+    name,
+    member: 'leader',
+    loop: 'none',
+    every: 0,
+    start: 0,
+    stop: null,
+    op: 'put',
+    key: 'x',
+    consistency: 'linearizable',
+    timeout: null,
+  };
+}
+
+function createClientState(spec: ClientSpec, etcd: EtcdSpec): ClientState {
+  return {
+    spec,
+    release: getEtcdRelease(etcd),
+    commands: [],
+    files: [],
+    members: etcd.members,
+    sent: 0,
+    looped: 0,
+    waiting: [],
+    watches: [],
+    keepAlives: [],
+    done: [],
+    counts: { ok: 0, failed: 0, unknown: 0 },
+  };
+}

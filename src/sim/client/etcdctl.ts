@@ -1,0 +1,388 @@
+import { parseCtl } from '../etcd/ctl/parseCtl';
+import {
+  type CtlExit,
+  type CtlRequest,
+  type CtlStep,
+  type CtlStepResult,
+  formatCtlCall,
+  getNextStep,
+  isLongRunning,
+} from '../etcd/ctl/programs';
+import { isCtlProblem, parseEndpointHost } from '../etcd/ctl/types';
+import { toMemberId } from '../etcd/members';
+import { DEADLINE_EXCEEDED, NOT_FOR_LEARNER } from '../etcd/server/errors';
+import type { Operation, ResponseBody, RestoreBody } from '../etcd/types';
+import {
+  allocateNumber,
+  cancelTimer,
+  createOperation,
+  finishOperation,
+  getErrorOutcome,
+  KILLED,
+  RETRY_BACKOFF_MICROS,
+  sendLocal,
+  sendRequest,
+  setTimer,
+  shouldRetry,
+} from './operations';
+import { endCommandStreams, openWatch, sendKeepAlive } from './streams';
+import type {
+  ClientBody,
+  ClientContext,
+  CommandRequest,
+  EtcdctlCommand,
+  SettledOutcome,
+} from './types';
+
+/**
+ * Runs etcdctl processes: connections, retries and timeouts (clientv3). `getNextStep` decides which
+ * requests each command sends.
+ */
+
+/** gRPC waits one second before it redials an address (backoff, BaseDelay). */
+const REDIAL_DELAY_MICROS = 1_000_000;
+const CONNECT_ID_SUFFIX = '/connect';
+
+export function runCommand(
+  ctx: ClientContext,
+  { command, member, timeout: defaultTimeout }: Extract<ClientBody, { type: 'ETCDCTL' }>,
+): void {
+  const call = parseCtl(command);
+  // Commands are validated when a scenario or link is parsed.
+  if (isCtlProblem(call)) return;
+  const { client, event } = ctx;
+  const endpoints = call.endpoints.length > 0 ? call.endpoints : [`${member}:2379`];
+  const hosts = endpoints.map(parseEndpointHost);
+  const first = toMemberId(hosts[0] ?? member);
+  if (call.does === 'keepAlive') {
+    sendKeepAlive(ctx, { lease: call.id, to: first, endpoints: hosts });
+    return;
+  }
+  if (call.does === 'request' && call.kv.op === 'watch') {
+    const isRoaming = call.endpoints.length === 0;
+    const request = { ...call.kv, needsLeader: true };
+    openWatch(ctx, { request, to: first, members: isRoaming ? client.members : hosts, isRoaming });
+    return;
+  }
+  const [number, label] = [allocateNumber(ctx), formatCtlCall(call)];
+  const file = 'file' in call ? client.files.find(({ name }) => name === call.file) : undefined;
+  const timeout = isLongRunning(call) ? null : (call.timeout ?? defaultTimeout);
+  client.waiting = [...client.waiting, createOperation(ctx, { number, label, to: first })];
+  resumeCommand(ctx, {
+    number,
+    label,
+    call,
+    shell: { endpoints, release: client.release, file: file?.store ?? null },
+    timeout,
+    deadline: timeout === null ? null : event.at + timeout,
+    to: hosts.length > 1 ? '' : first,
+    told: [],
+    step: 'ask',
+    asked: [],
+    sent: 0,
+    isExpired: false,
+  });
+}
+
+function saveCommand({ client }: ClientContext, command: EtcdctlCommand): void {
+  client.commands = [...client.commands.filter(({ number }) => number !== command.number), command];
+}
+
+/** Runs a command's program until it blocks or ends. */
+function resumeCommand(
+  ctx: ClientContext,
+  before: EtcdctlCommand,
+  ...results: CtlStepResult[]
+): void {
+  const command = { ...before, told: [...before.told, ...results], asked: [] };
+  const next = getNextStep(command.call, command.shell, command.told);
+  if (next.done) endCommand(ctx, command, next.value);
+  else performStep(ctx, command, next.value);
+}
+
+function performStep(ctx: ClientContext, command: EtcdctlCommand, step: CtlStep): void {
+  const { client, event } = ctx;
+  const { number, to } = command;
+  const endpoints = command.shell.endpoints.map(parseEndpointHost);
+  switch (step.step) {
+    case 'ask':
+      sendStepRequests(ctx, command, step.asks, step.isAfresh === true);
+      return;
+    case 'restore': {
+      const pending = createCommandRequest(ctx, command, { kv: { op: 'connect' } });
+      saveCommand(ctx, { ...command, step: 'restore', asked: [pending] });
+      const body: RestoreBody = { type: 'RESTORE', id: pending.id, client: event.to, ...step.how };
+      ctx.effects.push({ kind: 'call', to: toMemberId(step.at), body });
+      return;
+    }
+    case 'watch': {
+      saveCommand(ctx, { ...command, step: 'watch' });
+      const request = {
+        op: 'watch',
+        ...step.keys,
+        startRev: step.from,
+        prevKv: false,
+        filters: [],
+      } as const;
+      openWatch(ctx, { request, to, members: endpoints, command: number });
+      return;
+    }
+    case 'hold':
+      if (command.isExpired) resumeCommand(ctx, command, 'expired');
+      else saveCommand(ctx, { ...command, step: 'hold' });
+      return;
+    case 'keepAlive': {
+      const session = { command: number, until: event.at + step.ttl * 1_000_000 };
+      sendKeepAlive(ctx, { lease: step.lease, to, endpoints, session });
+      break;
+    }
+    case 'print':
+      reportOutput(ctx, command, 'ok', step.text);
+      break;
+    case 'save':
+      client.files = [
+        ...client.files.filter(({ name }) => name !== step.file),
+        { name: step.file, store: step.store },
+      ];
+  }
+  resumeCommand(ctx, command, null);
+}
+
+/**
+ * The first output of a command finishes its operation. Later output is recorded as a new
+ * operation.
+ */
+function reportOutput(
+  ctx: ClientContext,
+  { number, label, to }: EtcdctlCommand,
+  outcome: SettledOutcome,
+  text: string,
+  code?: string,
+): void {
+  const waiting = ctx.client.waiting.find((operation) => operation.number === number);
+  const operation = waiting ?? createOperation(ctx, { number: allocateNumber(ctx), label, to });
+  finishOperation(ctx, { ...operation, to: to || operation.to }, outcome, text, code);
+}
+
+function endCommand(ctx: ClientContext, command: EtcdctlCommand, ending: CtlExit): void {
+  const { client } = ctx;
+  client.commands = client.commands.filter(({ number }) => number !== command.number);
+  endCommandStreams(ctx, command.number);
+  if (ending === null && client.waiting.every(({ number }) => number !== command.number)) return;
+  const { text = '', isError, answer, kv } = ending ?? {};
+  const failure = kv === undefined ? 'failed' : getErrorOutcome({ op: 'kv', kv }, text);
+  reportOutput(ctx, command, isError ? failure : 'ok', text, answer?.grpc);
+}
+
+function createCommandRequest(
+  { event }: ClientContext,
+  { number, sent }: EtcdctlCommand,
+  ask: CtlRequest,
+  position = 0,
+): CommandRequest {
+  const count = sent + position;
+  const id = `${event.to}#${number}${count === 0 ? '' : `/${count}`}`;
+  return { ...ask, id, since: event.at, isDialling: false, retries: 0, heard: null };
+}
+
+function sendStepRequests(
+  ctx: ClientContext,
+  before: EtcdctlCommand,
+  asks: readonly CtlRequest[],
+  isAfresh: boolean,
+): void {
+  const { number, timeout, sent } = before;
+  const now = ctx.event.at;
+  if (asks.length === 0) {
+    resumeCommand(ctx, before, []);
+    return;
+  }
+  const deadline = isAfresh && timeout !== null ? now + timeout : before.deadline;
+  const asked = asks.map((ask, i) => createCommandRequest(ctx, before, ask, i));
+  saveCommand(ctx, { ...before, step: 'ask', asked, deadline, sent: sent + asks.length });
+  for (const { id } of asked) dispatchRequest(ctx, id);
+  const isLogin =
+    asks[0]?.kv.op === 'authLogin' && (timeout !== null || isLongRunning(before.call));
+  const remaining = isLogin ? before.call.dialTimeout : deadline && Math.max(0, deadline - now);
+  if (remaining === null) ctx.effects.push(cancelTimer(`giveup/${number}`));
+  else setTimer(ctx, `giveup/${number}`, remaining, { type: 'GIVE_UP', number });
+}
+
+/** Finds the unanswered request with this ID, and its command. */
+function findOpenRequest(
+  { client }: ClientContext,
+  id: string,
+): readonly [EtcdctlCommand, CommandRequest] | null {
+  for (const command of client.commands) {
+    const pending = command.asked.find(
+      (candidate) => candidate.id === id && candidate.heard === null,
+    );
+    if (pending !== undefined) return [command, pending];
+  }
+  return null;
+}
+
+function updateRequest(
+  ctx: ClientContext,
+  [command, pending]: readonly [EtcdctlCommand, CommandRequest],
+  changes: Partial<CommandRequest>,
+  to = command.to,
+): EtcdctlCommand {
+  const asked = command.asked.map((other) =>
+    other === pending ? { ...other, ...changes } : other,
+  );
+  const next = { ...command, asked, to };
+  saveCommand(ctx, next);
+  return next;
+}
+
+function toOperation({ kv, token }: CommandRequest): Operation {
+  return { op: 'kv', kv, ...(token !== undefined && { token }) };
+}
+
+/**
+ * Sends a request over the command's connection. Without one, dials every endpoint except `failed`
+ * and uses the first that responds.
+ */
+function dispatchRequest(ctx: ClientContext, id: string, failed = ''): void {
+  const found = findOpenRequest(ctx, id);
+  if (found === null) return;
+  const [command, pending] = found;
+  const to = pending.at === undefined ? command.to : toMemberId(parseEndpointHost(pending.at));
+  updateRequest(ctx, found, { isDialling: to === '' });
+  if (to !== '') {
+    sendRequest(ctx, to, id, toOperation(pending), command.deadline);
+    return;
+  }
+  for (const member of new Set(
+    command.shell.endpoints.map((endpoint) => toMemberId(parseEndpointHost(endpoint))),
+  ))
+    if (member !== failed) sendLocal(ctx, member, `${id}${CONNECT_ID_SUFFIX}`, { op: 'connect' });
+  setTimer(ctx, `again/${id}`, REDIAL_DELAY_MICROS, { type: 'AGAIN', id });
+}
+
+export function resendCommandRequest(ctx: ClientContext, id: string): void {
+  dispatchRequest(ctx, id);
+}
+
+/** Whether the request may fail over to another endpoint. */
+function hasOtherEndpoints([{ shell }, { at }]: readonly [
+  EtcdctlCommand,
+  CommandRequest,
+]): boolean {
+  return at === undefined && shell.endpoints.length > 1;
+}
+
+function retryRequest(
+  ctx: ClientContext,
+  found: readonly [EtcdctlCommand, CommandRequest],
+  after: number,
+): void {
+  const [{ to }, { id, retries }] = found;
+  updateRequest(ctx, found, { retries: retries + 1 }, hasOtherEndpoints(found) ? '' : to);
+  if (hasOtherEndpoints(found)) dispatchRequest(ctx, id, to);
+  else setTimer(ctx, `again/${id}`, after, { type: 'AGAIN', id });
+}
+
+/** The request never reached a server, so any request may be resent (WaitForReady). */
+export function handleConnectionRefused(ctx: ClientContext, id: string): void {
+  const found = findOpenRequest(ctx, id);
+  if (found !== null) retryRequest(ctx, found, REDIAL_DELAY_MICROS);
+}
+
+export function handleCommandResponse(ctx: ClientContext, answer: ResponseBody): void {
+  const isConnect = answer.id.endsWith(CONNECT_ID_SUFFIX);
+  const found = findOpenRequest(
+    ctx,
+    isConnect ? answer.id.slice(0, -CONNECT_ID_SUFFIX.length) : answer.id,
+  );
+  if (found === null) return;
+  const [command, pending] = found;
+  if (isConnect) {
+    if (!pending.isDialling || !answer.ok) return;
+    ctx.effects.push(cancelTimer(`again/${pending.id}`));
+    updateRequest(ctx, found, {}, ctx.event.from);
+    dispatchRequest(ctx, pending.id);
+    return;
+  }
+  // A command that has no timeout and is not long-running takes the server's first response without
+  // retrying.
+  const mayRetry = command.timeout !== null || isLongRunning(command.call);
+  const wasRejectedByLearner =
+    answer.error === NOT_FOR_LEARNER.message &&
+    hasOtherEndpoints(found) &&
+    pending.retries < command.shell.endpoints.length;
+  if (
+    !answer.ok &&
+    mayRetry &&
+    (wasRejectedByLearner || shouldRetry(toOperation(pending), answer, pending.retries))
+  )
+    retryRequest(ctx, found, RETRY_BACKOFF_MICROS);
+  else
+    resumeIfAnswered(
+      ctx,
+      updateRequest(ctx, found, { heard: { answer, took: ctx.event.at - pending.since } }),
+    );
+}
+
+function resumeIfAnswered(ctx: ClientContext, command: EtcdctlCommand): void {
+  const responses = command.asked.flatMap((pending) => pending.heard ?? []);
+  if (responses.length === command.asked.length) resumeCommand(ctx, command, responses);
+}
+
+/** Fails all unanswered requests with a client-side error. */
+function failOpenRequests(
+  ctx: ClientContext,
+  command: EtcdctlCommand,
+  error: string,
+): EtcdctlCommand {
+  const asked = command.asked.map((pending) => {
+    const answer: ResponseBody = {
+      type: 'Response',
+      id: pending.id,
+      ok: false,
+      value: null,
+      revision: 0,
+      error,
+    };
+    return { ...pending, heard: pending.heard ?? { answer, took: ctx.event.at - pending.since } };
+  });
+  return { ...command, asked };
+}
+
+export function handleCommandTimeout(ctx: ClientContext, number: number): void {
+  const command = ctx.client.commands.find((candidate) => candidate.number === number);
+  if (command !== undefined)
+    resumeIfAnswered(ctx, failOpenRequests(ctx, command, DEADLINE_EXCEEDED));
+}
+
+/** Resumes a command because its watched key changed or its lease expired. */
+export function wakeCommand(
+  ctx: ClientContext,
+  number: number,
+  reason: 'changed' | 'expired',
+): void {
+  const command = ctx.client.commands.find((candidate) => candidate.number === number);
+  if (command === undefined) return;
+  // A command still queued for a lock learns that its key is gone only when its turn comes.
+  if (reason === 'expired' && command.step !== 'hold')
+    saveCommand(ctx, { ...command, isExpired: true });
+  else resumeCommand(ctx, command, reason);
+}
+
+/** Ends all commands. On INT, a command that holds or waits for a lock deletes its key first. */
+export function endCommands(ctx: ClientContext, signal: 'KILL' | 'INT'): void {
+  for (const command of ctx.client.commands) {
+    const { step, number, asked } = command;
+    const kv = asked[0]?.kv;
+    const hasPrinted = ctx.client.waiting.every((operation) => operation.number !== number);
+    if (signal === 'INT' && (step === 'watch' || step === 'hold'))
+      resumeCommand(ctx, command, 'interrupted');
+    else
+      endCommand(
+        ctx,
+        command,
+        hasPrinted ? null : { text: KILLED, isError: true, ...(kv && { kv }) },
+      );
+  }
+}

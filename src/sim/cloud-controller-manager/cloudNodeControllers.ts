@@ -1,0 +1,215 @@
+import { isConditionTrue } from '../apiserver/objectViews';
+import { getCached, listCached } from '../controller-manager/runtime/caches';
+import {
+  buildGetRequest,
+  buildPatchRequest,
+  buildUpdateRequest,
+} from '../controller-manager/runtime/controllerRef';
+import {
+  callApi,
+  defineController,
+  failSync,
+  PERIODIC_KEY,
+  type SyncContext,
+  type SyncTask,
+} from '../controller-manager/runtime/syncRunner';
+import { isSameJson } from '../kernel/json';
+import { getObjectKey } from '../kube/api';
+import type { Labels, Node } from '../kube/types';
+import { createCloudFlagGetter } from './cloudFlags';
+import { callCloud } from './provider';
+import { type CloudMachine, PROVIDER_NODE_LABELS, UNINITIALIZED_TAINT } from './types';
+
+/**
+ * The cloud node and cloud node lifecycle controllers, which keep Nodes in sync with their machines
+ * (k8s.io/cloud-provider, controllers/node and nodelifecycle).
+ */
+
+const SHUTDOWN_TAINT = { key: 'node.cloudprovider.kubernetes.io/shutdown', effect: 'NoSchedule' };
+
+function hasTaint({ spec }: Node, { key }: { readonly key: string }): boolean {
+  return spec?.taints?.some((item) => item.key === key) === true;
+}
+
+function getInstanceRef({ metadata, spec }: Node) {
+  return { name: metadata.name, providerID: spec?.providerID ?? '' };
+}
+
+/** A node takes no pods until this controller has recorded its machine's metadata. */
+export const cloudNodeController = defineController({
+  name: 'cloud-node-controller',
+  account: 'node-controller',
+  period: createCloudFlagGetter('node-status-update-frequency'),
+  workers: createCloudFlagGetter('concurrent-node-syncs'),
+  retries: Number.POSITIVE_INFINITY,
+  memory: null,
+  eventHandlers: {
+    nodes({ type, object }, ctx) {
+      if (
+        type !== 'deleted' &&
+        (hasTaint(object, UNINITIALIZED_TAINT) || getLabelsToReconcile(object))
+      )
+        ctx.enqueue(getObjectKey(object));
+    },
+  },
+  *sync(ctx) {
+    if (ctx.key === PERIODIC_KEY) return yield* refreshAddresses(ctx);
+    const node = getCached(ctx.caches, 'nodes', ctx.key);
+    if (node === null) return;
+    if (hasTaint(node, UNINITIALIZED_TAINT)) return yield* initializeNode(ctx, node);
+    const labels = getLabelsToReconcile(node);
+    const response =
+      labels && (yield* callApi(buildPatchRequest('nodes', node, { metadata: { labels } })));
+    if (response?.error) yield* failSync(response.error);
+  },
+});
+
+/** The beta label is still the source of truth (labelReconcileInfo); null = all labels agree. */
+function getLabelsToReconcile({ metadata: { labels = {} } }: Node): Labels | null {
+  const mismatched = Object.values(PROVIDER_NODE_LABELS).flatMap(([stable, beta]) =>
+    beta in labels && labels[stable] !== labels[beta] ? [[stable, labels[beta]]] : [],
+  );
+  return mismatched.length > 0 ? Object.fromEntries(mismatched) : null;
+}
+
+/** UpdateNodeSpecBackoff. */
+const MAX_UPDATE_ATTEMPTS = 20;
+
+function* initializeNode(ctx: SyncContext<null>, initialNode: Node): SyncTask {
+  const { name, providerID } = getInstanceRef(initialNode);
+  const { error, body: machine } = yield* callCloud('InstanceMetadata', { name, providerID });
+  if (error !== '' || !(providerID || machine.providerID)) {
+    const reason = error || `cloud provider does not set node provider ID for node ${name}`;
+    yield* failSync(`failed to get instance metadata for node ${name}: ${reason}`);
+  }
+  if (getNodeAddresses(initialNode, machine) === null)
+    yield* failSync(`provided node ip for node "${name}" is not valid`);
+  for (let tries = 1; ; tries += 1) {
+    const node =
+      getCached(ctx.latestCaches, 'nodes', name) ?? (yield* failSync(`node "${name}" not found`));
+    const updateResponse = yield* callApi(
+      buildUpdateRequest('nodes', withProviderMetadata(node, machine)),
+    );
+    if (updateResponse.error === '') break;
+    if (updateResponse.code !== 409 || tries === MAX_UPDATE_ATTEMPTS)
+      yield* failSync(updateResponse.error);
+  }
+  ctx.note('nodeInitialized', { node: name });
+  yield* updateNodeAddresses(initialNode, machine);
+  ctx.recordEvent(initialNode, 'Normal', 'Synced', 'Node synced successfully');
+}
+
+function withProviderMetadata(node: Node, machine: CloudMachine): Node {
+  const labels = Object.entries(PROVIDER_NODE_LABELS).flatMap(([field, keys]) => {
+    const value = machine[field as keyof typeof PROVIDER_NODE_LABELS];
+    return value ? keys.map((key) => [key, value]) : [];
+  });
+  const { taints: all = [], providerID, ...spec } = node.spec;
+  const taints = all.filter(({ key }) => key !== UNINITIALIZED_TAINT.key);
+  return {
+    ...node,
+    metadata: {
+      ...node.metadata,
+      labels: { ...node.metadata.labels, ...Object.fromEntries(labels) },
+    },
+    spec: {
+      ...spec,
+      providerID: providerID || machine.providerID,
+      ...(taints.length > 0 && { taints }),
+    },
+  };
+}
+
+/**
+ * The kubelet's --node-ip comes first and replaces other addresses of its type; null = the machine
+ * does not have that address.
+ */
+function getNodeAddresses(
+  { metadata, status }: Node,
+  { addresses }: CloudMachine,
+): CloudMachine['addresses'] | null {
+  const isHostname = ({ type }: { readonly type: string }) => type === 'Hostname';
+  const all = addresses.some(isHostname)
+    ? addresses
+    : [...addresses, ...(status?.addresses?.filter(isHostname) ?? [])];
+  const providedIps =
+    metadata.annotations?.['alpha.kubernetes.io/provided-node-ip']?.split(',') ?? [];
+  const chosen = providedIps.map((ip) => all.filter(({ address }) => address === ip));
+  if (chosen.some(({ length }) => length === 0)) return null;
+  const preferred = chosen.flat();
+  return [...preferred, ...all.filter(({ type }) => preferred.every((item) => item.type !== type))];
+}
+
+function* updateNodeAddresses(node: Node, machine: CloudMachine): SyncTask {
+  const addresses = machine.addresses.length > 0 ? getNodeAddresses(node, machine) : null;
+  if (addresses === null || isSameJson(addresses, node.status?.addresses)) return;
+  // Addresses merge by type, which would collapse two of the same type, so the list is replaced.
+  const status = { addresses: [...addresses, { $patch: 'replace' }] };
+  yield* callApi(buildPatchRequest('nodes', node, { status }, 'status'));
+}
+
+function* refreshAddresses({ caches }: SyncContext<null>): SyncTask {
+  for (const node of listCached(caches, 'nodes').filter(
+    (item) => !hasTaint(item, UNINITIALIZED_TAINT),
+  )) {
+    const { error, body } = yield* callCloud('InstanceMetadata', getInstanceRef(node));
+    if (error === '') yield* updateNodeAddresses(node, body);
+  }
+}
+
+/**
+ * Checks only nodes that are not ready. It trusts a "does not exist" response, and does nothing
+ * after an error.
+ */
+export const cloudNodeLifecycleController = defineController({
+  name: 'cloud-node-lifecycle-controller',
+  account: 'node-controller',
+  period: 'node-monitor-period',
+  workers: 1,
+  retries: 0,
+  memory: null,
+  eventHandlers: {},
+  readOnlyCaches: ['nodes'],
+  *sync(ctx) {
+    for (const node of listCached(ctx.caches, 'nodes'))
+      yield* isConditionTrue(node.status?.conditions, 'Ready')
+        ? setShutdownTaint(node, false)
+        : checkInstance(ctx, node);
+  },
+});
+
+function* checkInstance(ctx: SyncContext<null>, node: Node): SyncTask {
+  const { name, uid } = node.metadata;
+  const exists = yield* callCloud('InstanceExists', getInstanceRef(node));
+  if (exists.error !== '') return;
+  if (!exists.body) {
+    ctx.note('machineMissing', { node: name });
+    const message = `Deleting node ${name} because it does not exist in the cloud provider`;
+    ctx.recordEvent({ kind: 'Node', name, uid }, 'Normal', 'DeletingNode', message);
+    yield* callApi({ ...buildGetRequest('nodes', name), method: 'DELETE' });
+    return;
+  }
+  const isOff = yield* callCloud('InstanceShutdown', getInstanceRef(node));
+  if (isOff.error !== '' || !isOff.body || hasTaint(node, SHUTDOWN_TAINT)) return;
+  ctx.note('machineShutDown', { node: name });
+  yield* setShutdownTaint(node, true);
+}
+
+/**
+ * Other components write taints too, so the node is read again before each attempt
+ * (node/helpers/taints.go).
+ */
+function* setShutdownTaint(node: Node, isOff: boolean): SyncTask {
+  for (let tries = 0; tries < 5 && hasTaint(node, SHUTDOWN_TAINT) !== isOff; tries += 1) {
+    const { error, body } = yield* callApi(buildGetRequest('nodes', getObjectKey(node)));
+    if (error !== '') return;
+    const { metadata, spec } = body as Node;
+    const others = spec?.taints?.filter(({ key }) => key !== SHUTDOWN_TAINT.key) ?? [];
+    const taints = isOff ? [...others, SHUTDOWN_TAINT] : others;
+    const patch = {
+      metadata: { resourceVersion: metadata.resourceVersion },
+      spec: { taints: taints.length > 0 ? taints : null },
+    };
+    if ((yield* callApi(buildPatchRequest('nodes', node, patch))).code !== 409) return;
+  }
+}

@@ -1,0 +1,154 @@
+import { cidrToPrefix } from '../apiserver/kinds/addressRules';
+import { listCached } from '../controller-manager/runtime/caches';
+import { buildPatchRequest } from '../controller-manager/runtime/controllerRef';
+import {
+  callApi,
+  defineController,
+  failSync,
+  PERIODIC_KEY,
+  runConcurrently,
+  type SyncContext,
+  type SyncTask,
+} from '../controller-manager/runtime/syncRunner';
+import { formatTimestamp } from '../kube/time';
+import type { Node } from '../kube/types';
+import { createCloudFlagGetter } from './cloudFlags';
+import { callCloud } from './provider';
+import type { CloudRoute } from './types';
+
+const getReconcilePeriod = createCloudFlagGetter('route-reconciliation-period');
+
+/**
+ * The route controller tells the cloud network which machine has which pod range
+ * (k8s.io/cloud-provider, controllers/route).
+ */
+export const routeController = defineController({
+  name: 'node-route-controller',
+  account: 'route-controller',
+  eventSource: 'route_controller',
+  period: getReconcilePeriod,
+  workers: 1,
+  retries: 0,
+  memory: null,
+  eventHandlers: {},
+  readOnlyCaches: ['nodes'],
+  *sync(ctx) {
+    // The period counts from the start of a reconcile (NonSlidingUntil).
+    ctx.enqueue(PERIODIC_KEY, getReconcilePeriod(ctx.flags));
+    const { error, body: routes } = yield* callCloud('ListRoutes', {});
+    if (error !== '') yield* failSync(`error listing routes: ${error}`);
+    const nodes = listCached(ctx.latestCaches, 'nodes');
+    const routesByKey = new Map(routes.map((item) => [getRouteKey(item), item]));
+    const validRoutes = new Set<CloudRoute>();
+    const missing: (readonly [Node, CloudRoute])[] = [];
+    for (const node of nodes)
+      for (const desired of getDesiredRoutes(node)) {
+        const existing = routesByKey.get(getRouteKey(desired));
+        if (existing && hasSameAddresses(existing, desired)) validRoutes.add(existing);
+        else missing.push([node, desired]);
+      }
+    const staleRoutes = routes.filter(
+      (item) => (item.blackhole || !validRoutes.has(item)) && isResponsibleForRoute(ctx, item),
+    );
+    yield* runInBatches(staleRoutes.map((item) => callCloud('DeleteRoute', item)));
+    const failed = yield* runInBatches(
+      missing.map(([node, route]) => createRoute(ctx, node, route)),
+    );
+    const nodesToUpdate = nodes.filter(
+      (node) => hasPodCidr(node) || routes.some((item) => item.targetNode === node.metadata.name),
+    );
+    yield* runConcurrently(
+      nodesToUpdate.map((node) =>
+        updateNetworkingCondition(ctx, node, hasPodCidr(node) && !failed.includes(node)),
+      ),
+    );
+  },
+});
+
+const getRouteKey = ({ targetNode, destinationCIDR }: CloudRoute) =>
+  `${destinationCIDR} ${targetNode}`;
+const hasPodCidr = ({ spec }: Node) => Boolean(spec?.podCIDRs?.length);
+
+function getDesiredRoutes({ metadata, spec, status }: Node): CloudRoute[] {
+  const targetNodeAddresses = status?.addresses?.map(({ address }) => address) ?? [];
+  return (spec?.podCIDRs ?? []).map((destinationCIDR) => ({
+    targetNode: metadata.name,
+    destinationCIDR,
+    targetNodeAddresses,
+  }));
+}
+
+function hasSameAddresses(
+  { targetNodeAddresses: currentAddresses }: CloudRoute,
+  { targetNodeAddresses = [] }: CloudRoute,
+): boolean {
+  return (
+    currentAddresses === undefined ||
+    currentAddresses.toSorted().join() === targetNodeAddresses.toSorted().join()
+  );
+}
+
+/** True if the route's first or last address is in --cluster-cidr. Other routes are left alone. */
+function isResponsibleForRoute(
+  { flags }: SyncContext<null>,
+  { destinationCIDR }: CloudRoute,
+): boolean {
+  const route = cidrToPrefix(destinationCIDR);
+  return createCloudFlagGetter('cluster-cidr')(flags)
+    .split(',')
+    .map(cidrToPrefix)
+    .some((range) => ['0', '1'].some((bit) => route.padEnd(range.length, bit).startsWith(range)));
+}
+
+/** maxConcurrentRouteOperations. */
+const MAX_CONCURRENT_OPERATIONS = 200;
+
+function* runInBatches<T>(operations: readonly SyncTask<T>[]): SyncTask<T[]> {
+  const results: T[] = [];
+  while (results.length < operations.length)
+    results.push(
+      ...(yield* runConcurrently(
+        operations.slice(results.length, results.length + MAX_CONCURRENT_OPERATIONS),
+      )),
+    );
+  return results;
+}
+
+/** Returns the node if the route could not be created. */
+function* createRoute(
+  ctx: SyncContext<null>,
+  node: Node,
+  route: CloudRoute,
+): SyncTask<Node | null> {
+  const { now: since } = ctx;
+  const { error } = yield* callCloud('CreateRoute', route);
+  if (error === '') return null;
+  const { name, uid } = node.metadata;
+  const took = ctx.now - since;
+  const after = took < 1e6 ? `${took / 1e3}ms` : `${took / 1e6}s`;
+  const message = `Could not create route ${uid} ${route.destinationCIDR} for node ${name} after ${after}: ${error}`;
+  ctx.recordEvent(
+    { apiVersion: 'v1', kind: 'Node', name, uid },
+    'Warning',
+    'FailedToCreateRoute',
+    message,
+  );
+  return node;
+}
+
+function* updateNetworkingCondition(
+  ctx: SyncContext<null>,
+  node: Node,
+  isRouted: boolean,
+): SyncTask {
+  const type = 'NetworkUnavailable';
+  const [status, reason, message] = isRouted
+    ? ['False', 'RouteCreated', 'RouteController created a route']
+    : ['True', 'NoRouteCreated', 'RouteController failed to create a route'];
+  if (node.status?.conditions?.some((item) => item.type === type && item.status === status)) return;
+  const now = formatTimestamp(ctx.epoch, ctx.now);
+  const conditions = [
+    { type, status, lastHeartbeatTime: now, lastTransitionTime: now, reason, message },
+  ];
+  yield* callApi(buildPatchRequest('nodes', node, { status: { conditions } }, 'status'));
+}

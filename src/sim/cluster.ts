@@ -1,0 +1,151 @@
+/** Assembles the component modules into the simulation kernel's system and its initial world. */
+
+import type {
+  ActionBody,
+  ClusterScript,
+  ClusterSystem,
+  ClusterWorld,
+  ComponentModules,
+} from './contract';
+import type { AnyAction, Dispatch } from './dispatch';
+import { getProcessKinds } from './entityNames';
+import { isMemberId } from './etcd/members';
+import type { RaftInvariantState } from './etcd/raft/invariants';
+import { checkLineageInvariants, createInvariantState } from './etcd/raft/invariants';
+import type { MemberState } from './etcd/types';
+import { createActionContext, getEntityHost, getEntityKind, resolveAddress } from './hosts';
+import { assert } from './kernel/assert';
+import { FixedKeyMap } from './kernel/fixedKeyMap';
+import { Heap } from './kernel/heap';
+import { LinkedMap } from './kernel/linkedMap';
+import { createScriptState } from './kernel/script';
+import type { Component, EntitySlot, PendingEvent } from './kernel/types';
+import { handleNetworkEvent } from './network/faults';
+import { createNetworkState, isCut } from './network/state';
+import { isTimerCurrent, onMessagesSevered, routeMessage } from './network/transport';
+import type { ClusterSpec } from './spec';
+
+/** Event limits for a run. Every lesson stays well below them, so exceeding one indicates a bug. */
+export const RUN_LIMITS = { eventsPerInstant: 10_000, eventsPerRun: 2_000_000 };
+
+/** Creates the rules of one run from its component modules (see `loadComponents`). */
+export function createClusterSystem(
+  script: ClusterScript,
+  cluster: ClusterSpec,
+  modules: ComponentModules,
+  dispatch: Dispatch,
+  bounds = RUN_LIMITS,
+): ClusterSystem {
+  const resolversByKind: Record<string, (id: string) => Component> = {};
+  for (const [kind, componentModule] of Object.entries(modules))
+    resolversByKind[kind] = componentModule.createResolver(cluster, modules);
+  // Cached by entity id: this is called for every event, and slicing the id would allocate a string
+  // each time.
+  const componentCache = new Map<string, Component>();
+  return {
+    components: (id) => {
+      let component = componentCache.get(id);
+      if (component === undefined) {
+        const resolveComponent = resolversByKind[getEntityKind(id)];
+        assert(resolveComponent !== undefined, `${id} is an entity of a known kind`);
+        component = resolveComponent(id);
+        componentCache.set(id, component);
+      }
+      return component;
+    },
+    network: {
+      route: routeMessage,
+      act: handleNetworkEvent,
+      isUndeliverable: isCut,
+      onMessagesDropped: onMessagesSevered,
+      hasPendingWake: isTimerCurrent,
+    },
+    routeAction: (world, body) => {
+      if (body.type !== 'action') return [];
+      // The cast is safe: only the script compiler posts bodies of type `action`.
+      const { action } = body as ActionBody;
+      return dispatch(
+        action,
+        createActionContext(world, getProcessKinds(), modules, cluster.kube?.zones),
+      );
+    },
+    resolveAddress,
+    script,
+    checkInvariants: (checkerState, change) => {
+      if (!isMemberId(change.id)) return checkerState;
+      const before = change.before as MemberState;
+      const after = change.after as MemberState;
+      if (before.raft === after.raft) return checkerState;
+      const { identity } = after.disk;
+      if (identity === null) return checkerState;
+      return checkLineageInvariants(checkerState as RaftInvariantState, identity.lineage, {
+        id: after.config.name,
+        before: before.disk.identity === identity ? before.raft : null,
+        after: after.raft,
+        restarted: before.status !== 'stopped' && after.status === 'stopped',
+        event: change.event.id,
+      });
+    },
+    bounds,
+  };
+}
+
+/**
+ * Creates the world at time 0: all entities exist and none has started. `actions` are all actions
+ * of the run.
+ */
+export function createInitialWorld(
+  system: ClusterSystem,
+  cluster: ClusterSpec,
+  modules: ComponentModules,
+  seed: number,
+  actions: readonly AnyAction[],
+): ClusterWorld {
+  const initialEntities = [...new Set(Object.values(modules))].flatMap((componentModule) =>
+    componentModule.bootstrap(
+      cluster,
+      seed,
+      componentModule.getLateJoiners?.(cluster, actions) ?? [],
+      modules,
+    ),
+  );
+  const starters = initialEntities.filter(({ autoStart }) => autoStart);
+  return {
+    at: 0,
+    step: 0,
+    entities: FixedKeyMap.of(
+      initialEntities.map(({ id, state }): [string, EntitySlot] => [
+        id,
+        { state, timers: LinkedMap.empty() },
+      ]),
+      new Set(initialEntities.filter(({ isFleetMember }) => isFleetMember).map(({ id }) => id)),
+    ),
+    queue: Heap.of(starters.map(({ id }, seq) => createStartEvent(id, seq))),
+    posted: starters.length,
+    network: createNetworkState(cluster.network, seed, (id) => getEntityHost(modules, id)),
+    script: createScriptState(system.script),
+    witness: createInvariantState(),
+    crowd: 0,
+  };
+}
+
+/**
+ * Returns a key that lists the entities that only actions bring in. Runs with different keys have
+ * different initial worlds.
+ */
+export function getLateJoinersKey(
+  cluster: ClusterSpec,
+  modules: ComponentModules,
+  actions: readonly AnyAction[],
+): string {
+  return JSON.stringify(
+    [...new Set(Object.values(modules))].map(
+      (componentModule) => componentModule.getLateJoiners?.(cluster, actions) ?? [],
+    ),
+  );
+}
+
+function createStartEvent(to: string, seq: number): PendingEvent {
+  const body = { type: 'START' };
+  return { at: 0, seq, kind: 'action', sentAt: 0, from: 'you', to, body, causes: [], key: '' };
+}

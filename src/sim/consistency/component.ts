@@ -1,0 +1,56 @@
+import type { ComponentModule, RunContext } from '../contract';
+import { assert } from '../kernel/assert';
+import type { LaneView } from './laneView';
+import { viewLanes } from './measure/lane';
+import { getLaneOutcome } from './measure/laneOutcome';
+import { createLabComponents, createLabEntities, getEntityActors } from './runtime/lanes';
+import { TransitionLog } from './runtime/transitionLog';
+import { CHECK_INTERVAL_MICROS, type LabSpec } from './types';
+
+/** Component module of the consistency lab: several stores side by side on the same hosts. */
+export const consistencyLab: ComponentModule = {
+  kinds: ['lab'],
+  createResolver: (cluster) => createLabComponents(getLabSpec({ cluster })),
+  bootstrap: (cluster, seed) =>
+    createLabEntities(getLabSpec({ cluster }), seed).map(([id, state]) => ({
+      id,
+      state,
+      autoStart: true,
+    })),
+  // Each store has a node, a sentinel and clients on `n1`. The roaming client `r1` has no fixed
+  // host.
+  getHost(id) {
+    const name = id.slice(id.lastIndexOf('/') + 1);
+    return name.startsWith('r') ? null : `n${name.slice(1)}`;
+  },
+  getHosts: (_world, cluster) => {
+    const { nodes } = getLabSpec({ cluster });
+    return { names: nodes, voters: nodes };
+  },
+  *view(snapshot) {
+    for (const lane of getLaneViews(snapshot)) yield [lane.id, lane];
+  },
+  outcome: (snapshot) => ({
+    lab: Object.fromEntries(
+      getLaneViews(snapshot).map((lane) => [lane.name, getLaneOutcome(lane)]),
+    ),
+  }),
+  actors: ({ world, at, runContext }, entity) =>
+    getEntityActors(world, getLabSpec(runContext), entity, at),
+  transitions: () => new TransitionLog(),
+  sampleInterval: CHECK_INTERVAL_MICROS,
+};
+
+/** Returns the lanes at an instant, in scenario order. */
+function getLaneViews({
+  world,
+  at,
+  runContext,
+}: Parameters<ComponentModule['view']>[0]): readonly LaneView[] {
+  return viewLanes(world, getLabSpec(runContext), at, runContext.cuts);
+}
+
+function getLabSpec({ cluster }: Pick<RunContext, 'cluster'>): LabSpec {
+  assert(cluster.lab !== null, 'only runs with a laboratory have this part');
+  return cluster.lab;
+}

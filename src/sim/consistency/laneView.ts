@@ -1,0 +1,236 @@
+import type { LabRecord, OpenOperation } from './runtime/workloadTypes';
+import type { LaneSpec } from './types';
+
+/**
+ * View models of the consistency lab: one object per lane in a frame, under the key `lab/<lane>`.
+ * Everything is measured from the clients' requests and responses. Times are virtual microseconds.
+ */
+
+export interface LaneView extends LaneSpec {
+  readonly kind: 'lane';
+  /** `lab/etcd`. */
+  readonly id: string;
+  /** Position among the lanes, in scenario order. */
+  readonly order: number;
+  /**
+   * Current interval between each client's requests. `protocol` also reflects changes made during
+   * the run.
+   */
+  readonly pace: number;
+  readonly nodes: readonly LabNodeView[];
+  /** The time range that `rows` and `errors` cover, ending at the cursor. */
+  readonly window: { readonly from: number; readonly to: number };
+  /**
+   * A write row and a read row for each side of a partition, in letter order; one pair if there is
+   * no partition.
+   */
+  readonly rows: readonly LabRow[];
+  readonly errors: readonly LabError[];
+  readonly verdict: LabVerdict;
+  /**
+   * For the set workload: the acknowledged elements, and those missing from every running replica.
+   * Null without that workload.
+   */
+  readonly durability: { readonly acknowledged: number; readonly lost: number } | null;
+  /** Number of acknowledged elements that only the first running replica holds. */
+  readonly alone: number;
+  /** Number of distinct values of the key across running replicas; 1 means that they agree. */
+  readonly divergence: number;
+  readonly letters: LabLetters;
+  readonly point: LabPoint;
+  /** Each client's recent and open operations. The drawing covers `recent.from` to `recent.to`. */
+  readonly recent: {
+    readonly from: number;
+    readonly to: number;
+    readonly clients: readonly LabClientView[];
+  };
+}
+
+export interface LabNodeView {
+  /** `lab/etcd/n1`. */
+  readonly id: string;
+  readonly name: string;
+  /** Letter of the node's side of the partition; '' if there is no partition. */
+  readonly side: string;
+  readonly status: 'running' | 'stopped' | 'paused';
+  /** Label of the node's statechart state, such as `leader`. */
+  readonly role: string;
+  readonly leads: boolean;
+  readonly term: number | null;
+  /**
+   * The node's values for the workload's first key. Several values are siblings; empty means never
+   * written.
+   */
+  readonly values: readonly string[];
+  /** False if the node is not a replica of that key. */
+  readonly owns?: boolean;
+  /** Values of that key that the node holds as hints for other nodes. */
+  readonly hinted?: readonly string[];
+}
+
+/** Statistics for one side and one kind of operation within the window. */
+export interface LabRow {
+  readonly side: string;
+  readonly f: 'write' | 'read';
+  /** Number of requests that the open loop scheduled; the denominator of availability. */
+  readonly offered: number;
+  readonly sent: number;
+  readonly ok: number;
+  /** Requests answered with an error, counted separately from those not answered in time. */
+  readonly refused: number;
+  readonly timedOut: number;
+  /** Nearest-rank latency percentiles of successful operations; null if there are none. */
+  readonly p50: number | null;
+  readonly p99: number | null;
+  /** Number of stale reads; null for a write row. */
+  readonly stale: number | null;
+}
+
+/** An exact error text that the clients on one side have received. */
+export interface LabError {
+  readonly side: string;
+  readonly text: string;
+  readonly count: number;
+  /** Median time from call to error. */
+  readonly after: number;
+}
+
+/** The checker's result for everything up to `until`. */
+export interface LabVerdict {
+  readonly linearizable: boolean | 'unknown';
+  /** Time of the latest check. The checker runs every 250 ms of simulated time. */
+  readonly until: number;
+  /** Number of calls that are unanswered or whose outcome is unknown. */
+  readonly open: number;
+  readonly stale: number;
+  readonly inversion: number;
+  readonly phantom: number;
+  readonly readYourWrites: number;
+  readonly monotonicReads: number;
+  /** Staleness statistics of stale reads; null if there are none. */
+  readonly staleForMax: number | null;
+  readonly staleForP99: number | null;
+  readonly versionsBehindMax: number | null;
+  /** Number of reads checked. */
+  readonly reads: number;
+  /**
+   * The latest violation at the cursor: a read, and the write or earlier read that it contradicts.
+   * `gap` is the time from that operation's end to the read's call.
+   */
+  readonly proof: {
+    readonly read: LabOperationView;
+    readonly against: LabOperationView;
+    readonly gap: number;
+  } | null;
+}
+
+/** The lane's PACELC classification and the numbers behind it. Null parts have no data yet. */
+export interface LabLetters {
+  /** Measured over the latest partition, up to its end or the cursor. */
+  readonly partition: {
+    readonly consistent: boolean | 'unknown';
+    readonly available: boolean;
+    readonly violations: number;
+    readonly reads: number;
+    /** Successful and scheduled requests, by side. */
+    readonly sides: readonly {
+      readonly side: string;
+      readonly ok: number;
+      readonly offered: number;
+    }[];
+  } | null;
+  /** Measured before the first partition. */
+  readonly healthy: {
+    readonly consistent: boolean | 'unknown';
+    readonly quick: boolean;
+    readonly violations: number;
+    readonly reads: number;
+    /** Median latency of the clients at nodes other than the first; null if none succeeded. */
+    readonly p50: number | null;
+    /** Smallest round trip that reaches a majority. Half of it is the threshold for `quick`. */
+    readonly majorityRoundTrip: number;
+  } | null;
+}
+
+/** The lane's position on the PACELC plane. Null fields are not measured yet. */
+export interface LabPoint {
+  /** Median latency of successful operations before the first partition. */
+  readonly latency: number | null;
+  /**
+   * Fraction of scheduled requests that succeeded during the latest partition, over both kinds and
+   * all sides.
+   */
+  readonly answered: number | null;
+  /** Fraction of reads that were stale, over the whole run. */
+  readonly stale: number | null;
+  /** Up to 24 earlier positions, oldest first. */
+  readonly trail: readonly { readonly latency: number; readonly answered: number }[];
+}
+
+export interface LabClientView {
+  /** `c1`. */
+  readonly name: string;
+  readonly side: string;
+  /** Ascending by call. */
+  readonly operations: readonly LabOperationView[];
+}
+
+/** One bar in a client's lane. */
+export interface LabOperationView {
+  /** `c1#431`: client and number. */
+  readonly id: string;
+  readonly client: string;
+  readonly f: 'read' | 'write' | 'add';
+  /** The value written or read; null if it is absent or there was no response. */
+  readonly value: string | null;
+  readonly call: number;
+  /** Null if the operation is still open or its outcome is permanently unknown. */
+  readonly ret: number | null;
+  readonly outcome: LabRecord['outcome'] | 'open';
+  readonly mark: 'stale' | 'inversion' | 'phantom' | null;
+  /** The trace event that the inspector explains for this operation. */
+  readonly event: number;
+}
+
+/**
+ * The latest result of a client that only reads or only writes, for lesson figures. Stored under
+ * the client's ID.
+ */
+export interface ReaderView {
+  readonly kind: 'reader';
+  /** `lab/etcd/c5`. */
+  readonly id: string;
+  /** Names of the client's lane, of its node, and of its key. */
+  readonly lane: string;
+  readonly node: string;
+  readonly key: string;
+  readonly writes: boolean;
+  /** Offset by which its host's wall clock is ahead. */
+  readonly ahead: number;
+  /** Send time of its open request; null if there is none. */
+  readonly askedAt: number | null;
+  /** Its latest finished request; null if there is none since the network last changed. */
+  readonly heard: {
+    readonly outcome: LabRecord['outcome'];
+    /** The value read or written. */
+    readonly value: string | null;
+    readonly sentAt: number;
+    /** Microseconds from the request to its response or timeout. */
+    readonly took: number;
+    /** A newer value that was acknowledged before this read was sent; null if there is none. */
+    readonly missed: string | null;
+  } | null;
+}
+
+/**
+ * A store's median latency during the latest period without a partition. The lane's `point` keeps
+ * the one before the first partition.
+ */
+export interface LatencyView {
+  readonly kind: 'latency';
+  /** `latency/etcd`. */
+  readonly id: string;
+  readonly median: number | null;
+}
+
+export type { LabRecord, OpenOperation };

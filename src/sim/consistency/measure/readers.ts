@@ -1,0 +1,98 @@
+/** Builds the client and latency views for the lab's lesson figures. */
+
+import type { QueryContext } from '../../contract';
+import type { LabRecord, LatencyView, ReaderView } from '../laneView';
+import { getShortName } from '../runtime/replication';
+import type { LabClientState } from '../runtime/workloadTypes';
+import { getRequestRange, getSortedPercentile } from './counts';
+import { getSortedLatencies } from './pacelc';
+import { getLaneClients } from './recordColumns';
+
+type RunMoment = Pick<QueryContext, 'history' | 'world' | 'at'>;
+
+/** Returns the clients that only read or only write, each with its latest result. */
+export function getReaderViews({ history, world, at }: RunMoment): readonly ReaderView[] {
+  const { cluster, cuts } = history.runContext;
+  const { lab } = cluster;
+  if (lab === null) return [];
+  const changes = cuts.flatMap(({ from, to }) => [from, to ?? from]);
+  const since = Math.max(0, ...changes.filter((change) => change <= at));
+  return lab.lanes.flatMap((lane) => {
+    const clients = getLaneClients(world, lab, lane, 'c');
+    return clients
+      .filter(({ spec }) => spec.reads === 1 || spec.reads === 0)
+      .map((client): ReaderView => {
+        const { spec, open } = client;
+        return {
+          kind: 'reader',
+          id: `lab/${lane.name}/${spec.name}`,
+          lane: lane.name,
+          node: getShortName(spec.node),
+          key: spec.keys[0] ?? 'x',
+          writes: spec.reads === 0,
+          ahead: lab.clocks[getShortName(spec.node)] ?? 0,
+          askedAt: open?.call ?? null,
+          heard: getLatestResult(client, clients, since),
+        };
+      });
+  });
+}
+
+/** Returns each store's median latency over the latest period without a partition. */
+export function getLatencyViews({ history, world, at }: RunMoment): readonly LatencyView[] {
+  const { cluster, cuts } = history.runContext;
+  const { lab } = cluster;
+  if (lab === null) return [];
+  const from = cuts.findLast(({ to }) => to !== null && to <= at)?.to ?? 0;
+  const to = Math.min(at, (cuts.find((partition) => partition.from >= from)?.from ?? at + 1) - 1);
+  return lab.lanes.map((lane) => {
+    const ranges = getLaneClients(world, lab, lane, 'c').map((client) =>
+      getRequestRange(client, from, to),
+    );
+    return {
+      kind: 'latency',
+      id: `latency/${lane.name}`,
+      median: getSortedPercentile(getSortedLatencies(ranges), 0.5),
+    };
+  });
+}
+
+function getLatestResult(
+  { done }: LabClientState,
+  clients: readonly LabClientState[],
+  since: number,
+): ReaderView['heard'] {
+  const last = done.at(done.length - 1);
+  // A result from before the last network change says nothing about the current network.
+  if (last === undefined || last.call < since) return null;
+  const { outcome, value, ret, call } = last;
+  const missed = outcome === 'ok' && last.f === 'read' ? findMissedValue(last, clients) : null;
+  return { outcome, value: getWrittenValue(last) ?? value, sentAt: call, took: ret - call, missed };
+}
+
+/**
+ * Returns the newest value that a read missed, by the checker's definition: written after the value
+ * read, and acknowledged before the read was sent. The checker itself runs only four times a
+ * second.
+ */
+function findMissedValue(read: LabRecord, clients: readonly LabClientState[]): string | null {
+  const writes = clients.flatMap(({ done }) =>
+    [...done].filter(({ f, operation }) => f === 'write' && operation.key === read.operation.key),
+  );
+  const returnedWrite = writes.find((write) => getWrittenValue(write) === read.value);
+  // It is unknown when an unacknowledged write took effect.
+  if (read.value !== null && returnedWrite?.outcome !== 'ok') return null;
+  const missed = writes.filter(
+    ({ outcome, call, ret }) =>
+      outcome === 'ok' && call > (returnedWrite?.ret ?? -1) && ret < read.call,
+  );
+  const newest = missed.reduce<LabRecord | null>(
+    (last, write) => (last === null || write.ret > last.ret ? write : last),
+    null,
+  );
+  return newest === null ? null : getWrittenValue(newest);
+}
+
+function getWrittenValue({ operation }: LabRecord): string | null {
+  return operation.op === 'get' ? null : operation.value;
+}

@@ -1,0 +1,113 @@
+import type { ComponentObserver, EventView, MessageDescription } from '../contract';
+import { formatRaftMessage, isRaftMessage } from '../etcd/observer';
+import type { Body, Note, SimEvent } from '../kernel/types';
+import { getShortName, type LabRequest, type LabResponse } from './runtime/replication';
+
+/** Describes the consistency lab's events for the timeline. */
+export const labObserver: ComponentObserver = {
+  kinds: ['lab'],
+  describe: describeLabEvent,
+  describeMessage: describeFlight,
+  isHighVolume: true,
+};
+
+/**
+ * Labels an in-flight message of a node or client. Only the types that lessons show are
+ * distinguished.
+ */
+function describeFlight(body: Body): MessageDescription {
+  const { type } = body;
+  // Lab clients and nodes exchange these two message types.
+  if (type === 'Request') {
+    const { operation } = body as LabRequest;
+    const label = operation.op === 'get' ? '' : `${operation.key}=${operation.value}`;
+    return { type, term: 0, label, reject: false };
+  }
+  if (type === 'Response') {
+    const { ok, value, error } = body as LabResponse;
+    return { type, term: 0, label: ok ? (value ?? '') : error, reject: !ok };
+  }
+  // Raft also has a `Vote`; this one belongs to two-phase commit.
+  if ('yes' in body) return { type, term: 0, label: '', reject: body.yes !== true };
+  if (!isRaftMessage(body))
+    return { type, term: 0, label: formatReplicatedValue(body), reject: false };
+  const { term = 0, reject = false, context } = body;
+  // A ReadIndex message needs no label besides its type.
+  const label = type.startsWith('ReadIndex') ? '' : context && getReaderName(context);
+  return { type, term, label: label ?? formatRaftMessage(body), reject };
+}
+
+/**
+ * Returns the client whose read a heartbeat confirms. The leader checks that it still leads before
+ * the read is answered.
+ */
+function getReaderName(context: string): string {
+  return getShortName(context.slice(0, context.indexOf('#')));
+}
+
+/** Formats the value sent to a replica as `x=475`; '' for any other message. */
+function formatReplicatedValue(body: Body): string {
+  const { key, versions, write, entries } = body as Body & ReplicaPayload;
+  const put = write ?? entries?.find(({ op }) => op === 'put');
+  const value = put?.value ?? versions?.[0]?.content;
+  const name = put?.key ?? key;
+  return name !== undefined && typeof value === 'string' ? `${name}=${value}` : '';
+}
+
+/** Each protocol carries values in different fields. */
+interface ReplicaPayload {
+  readonly key?: string;
+  readonly versions?: readonly { readonly content: unknown }[];
+  readonly write?: PutPayload;
+  readonly entries?: readonly PutPayload[];
+}
+
+type PutPayload = Readonly<Record<'op' | 'key' | 'value', string>>;
+
+/**
+ * The lab's timeline shows client responses and leadership changes. The thousands of messages
+ * between nodes are hidden and serve only as causes.
+ */
+function describeLabEvent(
+  event: SimEvent,
+): Pick<EventView, 'lane' | 'shape' | 'label' | 'visible'> {
+  const lane = event.to.split('/')[1] ?? '';
+  for (const note of event.notes) {
+    const description = NOTE_DESCRIBERS[note.reason]?.(note);
+    if (description !== undefined) return { lane, ...description, visible: true };
+  }
+  const summary =
+    event.kind === 'dropped' ? `${getDroppedMessageType(event)} ended at the cut` : event.body.type;
+  return {
+    lane,
+    shape: event.kind === 'timer' ? 'timer' : 'heartbeat',
+    label: `${getShortName(event.from)}→${getShortName(event.to)} ${summary}`,
+    visible: false,
+  };
+}
+
+const NOTE_DESCRIBERS: Readonly<
+  Record<string, (note: Note) => Pick<EventView, 'shape' | 'label'> | undefined>
+> = {
+  answer: ({ about, data }) => {
+    const isOk = data.outcome === 'ok';
+    const errorSuffix = isOk ? '' : `: ${String(data.text)}`;
+    return {
+      shape: isOk ? 'response' : 'error',
+      label: `${about} ${String(data.label)}${errorSuffix}`,
+    };
+  },
+  role: ({ about, data }) => ({
+    shape: 'role',
+    label: `${about} ${String(data.to)}${data.term === undefined ? '' : `, term ${String(data.term)}`}`,
+  }),
+  rolledBack: ({ about, data }) => ({
+    shape: 'error',
+    label: `${about} rolls back ${String(data.ops)}`,
+  }),
+};
+
+function getDroppedMessageType(event: SimEvent): string {
+  // A `dropped` event carries the message that was dropped.
+  return (event.body as { message?: { type: string } }).message?.type ?? '';
+}

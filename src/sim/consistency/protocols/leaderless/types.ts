@@ -1,0 +1,152 @@
+import type { LinkedMap } from '../../../kernel/linkedMap';
+import type { EventId, Micros } from '../../../kernel/types';
+import type { LabRequest, NodeSetup } from '../../runtime/replication';
+import type { Elements } from './elements';
+
+/** Types of a leaderless node: its replicas, its hints, and the operations that it coordinates. */
+
+/**
+ * For each coordinator, the number of its writes in a version's causal past, including the version
+ * itself.
+ */
+export type VersionVector = Readonly<Record<string, number>>;
+
+/** One written value, identified by `by` and `stamp`. */
+export interface Version {
+  /** The coordinator, with its incarnation number after a crash: `n1`, `n1.2`. */
+  readonly by: string;
+  /**
+   * With last write wins, the coordinator's wall clock in microseconds. With version vectors, its
+   * write number.
+   */
+  readonly stamp: number;
+  /** Empty with last write wins. */
+  readonly clock: VersionVector;
+  /** A register's value, or a set. */
+  readonly content: string | Elements;
+}
+
+/** The versions of each key that are not superseded: one, or several siblings. */
+export type VersionsByKey = Readonly<Record<string, readonly Version[]>>;
+
+/**
+ * The node that is contacted, and the replica that it represents. A fallback node (`at` ≠ `owner`)
+ * keeps the write as a hint.
+ */
+export interface ReplicaTarget {
+  readonly at: string;
+  readonly owner: string;
+}
+
+/** A replica's response to a coordinator. */
+export interface ReplicaResponse {
+  readonly from: string;
+  /** The versions read; empty for an acknowledgment. */
+  readonly versions: readonly Version[];
+  readonly event: EventId;
+}
+
+/**
+ * An operation that a node coordinates. It outlives the client's response while late replicas still
+ * matter. `asked` lists the replicas contacted, and `heard` their responses.
+ */
+export interface CoordinatedOperation {
+  /**
+   * Identifies the operation between coordinator and replicas. It is unique on the node, even
+   * across crashes.
+   */
+  readonly number: number;
+  readonly kind: 'read' | 'write';
+  readonly request: Pick<LabRequest, 'id' | 'client'>;
+  readonly key: string;
+  readonly need: number;
+  readonly asked: readonly ReplicaTarget[];
+  readonly heard: readonly ReplicaResponse[];
+  /** The versions being written, or the target of a read repair. */
+  readonly versions: readonly Version[];
+  /** Replicas whose repair is in progress. */
+  readonly repairs: readonly string[];
+  readonly due: Micros;
+  readonly value: OperationState;
+}
+
+/** Versions that are being written to disk. */
+export interface DiskWrite {
+  readonly copies: VersionsByKey;
+  /** The replica that they belong to: this node, or another one if they are hints. */
+  readonly owner: string;
+  /** Sent once they are on disk. A reply to the node itself is its own acknowledgment. */
+  readonly reply: { readonly to: string; readonly body: LeaderlessBody } | null;
+}
+
+export interface LeaderlessNode {
+  readonly setup: NodeSetup<'leaderless'>;
+  readonly copies: VersionsByKey;
+  /** Versions kept for other nodes, by owner. */
+  readonly hints: Readonly<Record<string, VersionsByKey>>;
+  /** Owners for which a hint replay is scheduled. */
+  readonly replays: readonly string[];
+  /**
+   * The version vector that reads through this node last returned, so that the next write
+   * supersedes it.
+   */
+  readonly context: Readonly<Record<string, VersionVector>>;
+  /** The last stamp assigned. */
+  readonly stamp: number;
+  /** The last number assigned to an operation or a disk write. */
+  readonly count: number;
+  readonly operations: readonly CoordinatedOperation[];
+  /** Disk writes in progress, by number. */
+  readonly syncing: LinkedMap<DiskWrite>;
+  /** Time of the last ping from each other node. */
+  readonly heard: Readonly<Record<string, Micros>>;
+  /** Time at which the next operation times out; null if no timer is set. */
+  readonly overdue: Micros | null;
+  /** Number of times that the process has started. */
+  readonly lives: number;
+  readonly value: NodeState;
+}
+
+/** Messages between nodes, and a node's own timers. */
+export type LeaderlessBody =
+  | TypedBody<'PING'>
+  /**
+   * A write forwarded to a replica of the key to coordinate, with the context that its client has
+   * read.
+   */
+  | (TypedBody<'FORWARD'> & { readonly request: LabRequest; readonly context: VersionVector })
+  | (TypedBody<'PUT' | 'REPAIR'> & ReplicaWrite)
+  | (TypedBody<'ACK'> & { readonly number: number })
+  | (TypedBody<'GET'> & { readonly number: number; readonly key: string })
+  | (TypedBody<'VAL'> & { readonly number: number; readonly versions: readonly Version[] })
+  | (TypedBody<'HINT'> & { readonly copies: VersionsByKey })
+  | (TypedBody<'HINTED'> & { readonly copies: VersionsByKey })
+  /** Digests of the keys that both nodes replicate. */
+  | (TypedBody<'TREE'> & { readonly prints: Readonly<Record<string, string>> })
+  /** Versions that differ. `back` requests those that the sender still lacks. */
+  | (TypedBody<'TREE_SYNC'> & { readonly copies: VersionsByKey; readonly back: boolean })
+  | TypedBody<'PING_DUE' | 'OVERDUE' | 'ENTROPY_DUE'>
+  | (TypedBody<'REPLAY_DUE'> & { readonly owner: string })
+  | (TypedBody<'SYNCED'> & { readonly number: number });
+
+interface TypedBody<T extends string> {
+  readonly type: T;
+}
+interface ReplicaWrite {
+  /** Number of the operation that awaits the acknowledgment; 0 if none does. */
+  readonly number: number;
+  readonly key: string;
+  readonly versions: readonly Version[];
+  readonly owner: string;
+}
+
+export type OperationState =
+  | 'fanout'
+  | 'waitW'
+  | 'waitR'
+  | 'repairing'
+  | 'ok'
+  | 'unavailable'
+  | 'timeout';
+
+export type NodeState = 'replica' | 'keepingHints' | 'handingOff';

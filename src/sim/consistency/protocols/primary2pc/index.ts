@@ -1,0 +1,147 @@
+/** The two-phase commit protocol of the consistency lab. */
+
+import type { EntityStatechart } from '../../../contract';
+import { AppendList } from '../../../kernel/appendList';
+import { createLabActor } from '../../runtime/actor';
+import { createStoppedProcess, type ProcessState, withLifecycle } from '../../runtime/lifecycle';
+import type { NodeProcess, NodeSetup, Protocol } from '../../runtime/replication';
+import { abortTransaction } from './coordinate';
+import { crashNode, reactNode, startNode } from './node';
+import { coordinatorChart, getCoordinator, participantChart } from './rules';
+import type { PreparedTxn, Transaction, TwoPhaseBody, TwoPhaseNode } from './types';
+
+const nodeProcess: NodeProcess<TwoPhaseNode> = {
+  start: startNode,
+  // Nodes receive no other message bodies.
+  react: (state, event, body) => reactNode(state, event, body as TwoPhaseBody),
+  crash: crashNode,
+  // Expires the coordinator's vote timeout now.
+  fire: (node, { at }, { event, request }) =>
+    event === 'TIMED_OUT' && request !== null && node.fate === 'serving'
+      ? abortTransaction(node, request, 'TIMED_OUT', at)
+      : [node, []],
+};
+
+function createTwoPhaseNode({
+  spec,
+  lane,
+  name,
+  nodes,
+  fsync,
+}: NodeSetup<'primary2pc'>): ProcessState<TwoPhaseNode> {
+  return createStoppedProcess<TwoPhaseNode>({
+    spec,
+    lane,
+    name,
+    fsync,
+    fate: 'serving',
+    registers: {},
+    added: AppendList.of(),
+    committed: AppendList.of(),
+    locks: {},
+    open: {},
+    queue: [],
+    accepted: {},
+    reads: [],
+    forced: [],
+    doubting: false,
+    view: { number: 1, members: nodes },
+    promised: 1,
+    proposal: null,
+    heard: {},
+  });
+}
+
+/** A primary that commits a write only when every replica has prepared it. */
+export const twoPhaseProtocol: Protocol<'primary2pc', ProcessState<TwoPhaseNode>> = {
+  kind: 'primary2pc',
+  found: createTwoPhaseNode,
+  component: withLifecycle(nodeProcess),
+  status: ({ status }) => status,
+  replica({ status, inner }, key) {
+    const { fate, name, view, locks, registers, spec } = inner;
+    const isCoordinator = getCoordinator(view) === name;
+    const value = registers[key];
+    const participantState = locks[key]?.state ?? 'idle';
+    return {
+      role: fate === 'halted' ? 'halted' : isCoordinator ? 'primary' : participantState,
+      leads: status === 'running' && fate === 'serving' && isCoordinator,
+      term: spec.fencing ? view.number : null,
+      values: value === undefined ? [] : [value],
+    };
+  },
+  actors: getTwoPhaseActors,
+  *elements({ inner }, key) {
+    for (const write of inner.added) if (write.key === key) yield write.value;
+  },
+};
+
+/**
+ * A node has no statechart of its own, only its roles in transactions. It is shown as an idle
+ * participant of the next transaction.
+ */
+function getTwoPhaseActors({
+  status,
+  inner,
+}: ProcessState<TwoPhaseNode>): readonly EntityStatechart[] {
+  const { fate, view, locks, open, queue, reads, forced, committed } = inner;
+  const isRunning = status === 'running' && fate === 'serving';
+  return [
+    createLabActor({
+      machine: participantChart.machine,
+      value: isRunning ? 'idle' : null,
+      context: inner,
+      fields: [
+        { name: 'fate', value: fate },
+        { name: 'coordinator', value: getCoordinator(view) },
+        { name: 'view', value: view.number },
+        { name: 'members', value: view.members.join(', ') },
+        { name: 'locks', value: Object.keys(locks).join(', ') || null },
+        { name: 'open', value: Object.keys(open).length },
+        { name: 'queue', value: queue.length },
+        { name: 'reads', value: reads.length },
+        { name: 'forced', value: forced.length },
+        { name: 'committed', value: committed.length },
+      ],
+    }),
+    ...Object.values(locks).map((txn) => getParticipantActor(txn, isRunning)),
+    ...Object.values(open).map((txn) => getCoordinatorActor(txn, isRunning)),
+  ];
+}
+
+function getParticipantActor(lock: PreparedTxn, isRunning: boolean): EntityStatechart {
+  const { tx, coordinator: coordinatorName, write, state, at, logged } = lock;
+  return createLabActor({
+    machine: participantChart.machine,
+    request: tx,
+    value: isRunning ? state : null,
+    context: lock,
+    fields: [
+      { name: 'state', value: state },
+      { name: 'coordinator', value: coordinatorName },
+      { name: 'key', value: write.key },
+      { name: 'value', value: write.value },
+      { name: 'at', value: at, unit: 'time' },
+      { name: 'logged', value: logged },
+    ],
+  });
+}
+
+function getCoordinatorActor(transaction: Transaction, isRunning: boolean): EntityStatechart {
+  const { request, write, state, yes, logged, acks } = transaction;
+  return createLabActor({
+    machine: coordinatorChart.machine,
+    request: request.id,
+    value: isRunning ? state : null,
+    context: transaction,
+    fields: [
+      { name: 'state', value: state },
+      { name: 'key', value: write.key },
+      { name: 'value', value: write.value },
+      { name: 'yes', value: yes.join(', ') || null },
+      { name: 'logged', value: logged },
+      { name: 'acks', value: acks.join(', ') || null },
+    ],
+    triggers: { TIMED_OUT: 'fire' },
+  });
+}

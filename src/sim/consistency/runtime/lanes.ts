@@ -1,0 +1,223 @@
+/** Creates the entities of the lab's lanes and routes their events. */
+
+import type { ClusterWorld, EntityStatechart } from '../../contract';
+import { AppendList } from '../../kernel/appendList';
+import { assert } from '../../kernel/assert';
+import type { Component, Effect, EntityId, Micros } from '../../kernel/types';
+import { getProtocol } from '../protocols';
+import type { LabSpec, LaneSpec, ProtocolSpec } from '../types';
+import { type NodeSetup, type Protocol, type ReadsBody, toLaneEntityId } from './replication';
+import { getClientActors, labClient, startPace } from './workload';
+import type { LabClientSpec, LabClientState } from './workloadTypes';
+
+/** A lane's protocol, whose state type is opaque. */
+type AnyProtocol = Protocol<ProtocolSpec['kind']>;
+
+export function getLaneProtocol({ protocol }: LaneSpec): AnyProtocol {
+  return getProtocol(protocol.kind);
+}
+
+/**
+ * Returns the component for each `lab/…` entity. Clients are the same in every lane; nodes and
+ * sentinels belong to their protocol.
+ */
+export function createLabComponents(lab: LabSpec): (id: EntityId) => Component {
+  const byLane = new Map(
+    lab.lanes.map((lane) => [lane.name, withReadModeSwitch(getLaneProtocol(lane))]),
+  );
+  const componentCache = new Map<EntityId, Component>();
+  return (id) => {
+    let component = componentCache.get(id);
+    if (component === undefined) {
+      const [, lane = '', name = ''] = id.split('/');
+      const base = isClient(name) ? labClient : byLane.get(lane);
+      assert(base !== undefined, `${id} is an entity of a lane`);
+      // The casts below are safe: each entity is created with the state of its own kind.
+      const ppm = isClient(name) ? 0 : getClockDrift(lab, name);
+      component = ppm === 0 ? (base as Component) : withClockDrift(base as Component, ppm);
+      componentCache.set(id, component);
+    }
+    return component;
+  };
+}
+
+/** Lets a node's read mode be switched, whatever state its process is in. */
+function withReadModeSwitch({ component, reads }: AnyProtocol): Component<unknown> {
+  if (reads === undefined) return component;
+  return {
+    react: (state, event) =>
+      event.body.type === 'READS'
+        ? // No other message of this type reaches a node.
+          [reads.with(state, (event.body as ReadsBody).mode), []]
+        : component.react(state, event),
+  };
+}
+
+/**
+ * Returns the statecharts running inside an entity, its own first. Null if there is no such entity.
+ */
+export function getEntityActors(
+  world: ClusterWorld,
+  lab: LabSpec,
+  entity: EntityId,
+  at: Micros,
+): readonly EntityStatechart[] | null {
+  const slot = world.entities.get(entity);
+  const [, laneName, name = ''] = entity.split('/');
+  const lane = lab.lanes.find((candidate) => candidate.name === laneName);
+  if (slot === undefined || lane === undefined) return null;
+  // The cast is safe: each entity is created with the state of its own kind.
+  if (isClient(name)) return getClientActors(slot.state as LabClientState);
+  return getLaneProtocol(lane).actors(slot.state, getDriftedTime(getClockDrift(lab, name), at));
+}
+
+/** Returns the clock drift of the host that a node or sentinel runs on. */
+function getClockDrift({ drift }: LabSpec, name: string): number {
+  return drift[`n${name.slice(1)}`] ?? 0;
+}
+
+/** `c1` is a register client, `r1` a roaming register client, and `s1` a set client. */
+function isClient(name: string): boolean {
+  return /^[crs]\d+$/.test(name);
+}
+
+/** Creates all lab entities in start order: lane by lane, nodes first. */
+export function createLabEntities(
+  lab: LabSpec,
+  seed: number,
+): readonly (readonly [EntityId, unknown])[] {
+  return lab.lanes.flatMap((lane) => [
+    ...createNodeEntities(lab, lane, seed),
+    ...createClientSpecs(lab, lane, seed).map((spec): [EntityId, LabClientState] => [
+      toLaneEntityId(lane.name, spec.name),
+      { spec, due: 0, open: null, done: AppendList.of(), seen: 0, value: 'idle' },
+    ]),
+  ]);
+}
+
+function createNodeEntities(
+  lab: LabSpec,
+  lane: LaneSpec,
+  seed: number,
+): (readonly [EntityId, unknown])[] {
+  const protocol = getLaneProtocol(lane);
+  const setups = lab.nodes.map(
+    (name): NodeSetup => ({
+      id: toLaneEntityId(lane.name, name),
+      lane: lane.name,
+      name,
+      nodes: lab.nodes,
+      // The cast is safe: the protocol was selected by this spec's kind.
+      spec: lane.protocol as NodeSetup['spec'],
+      seed,
+      clockOffset: lab.clocks[name] ?? 0,
+      fsync: lab.fsync,
+    }),
+  );
+  const others = protocol.others?.(setups) ?? [];
+  return [
+    ...setups.map((setup): [EntityId, unknown] => [setup.id, protocol.found(setup)]),
+    ...others.map(({ name, state }): [EntityId, unknown] => [
+      toLaneEntityId(lane.name, name),
+      state,
+    ]),
+  ];
+}
+
+function createClientSpecs(lab: LabSpec, lane: LaneSpec, seed: number): LabClientSpec[] {
+  const { workload, nodes } = lab;
+  const kinds = [
+    { letter: 'c', kind: 'register', every: workload.every },
+    ...(workload.adds === null
+      ? []
+      : [{ letter: 's', kind: 'set', every: workload.adds } as const]),
+  ] as const;
+  // The roaming client counts as one more register client, so that its values do not collide with
+  // theirs.
+  const roamingCount = workload.roam === null ? 0 : 1;
+  const fixed = kinds.flatMap(({ letter, kind, every }) =>
+    nodes.map((node, position) => ({
+      name: `${letter}${node.slice(1)}`,
+      node: toLaneEntityId(lane.name, node),
+      stream: `workload/${letter}${node.slice(1)}`,
+      seed,
+      position,
+      of: nodes.length + (kind === 'register' ? roamingCount : 0),
+      kind,
+      start: workload.start,
+      paces: [
+        { from: 0, ...startPace({ start: workload.start, position, of: nodes.length }, -1, every) },
+      ],
+      stop: workload.stop,
+      reads: workload.readers.includes(node) ? 1 : workload.reads,
+      keys: workload.keys,
+      timeout: workload.timeout,
+    })),
+  );
+  return [...fixed, ...createRoamingClientSpecs(lab, lane, seed)];
+}
+
+function createRoamingClientSpecs(
+  { workload, nodes }: LabSpec,
+  lane: LaneSpec,
+  seed: number,
+): LabClientSpec[] {
+  const { roam, every, start, stop, reads, keys, timeout } = workload;
+  if (roam === null) return [];
+  const path = roam.path.map((node) => toLaneEntityId(lane.name, node));
+  const [first = ''] = path;
+  return [
+    {
+      name: 'r1',
+      node: first,
+      roam: { path, stay: roam.stay },
+      stream: 'workload/r1',
+      seed,
+      position: nodes.length,
+      of: nodes.length + 1,
+      kind: 'register',
+      start,
+      paces: [{ from: 0, at: start, every }],
+      stop,
+      reads,
+      keys,
+      timeout,
+    },
+  ];
+}
+
+const MILLION = 1_000_000;
+
+/**
+ * Returns the time shown by a clock that drifts by `ppm` microseconds per second. It is 0 at the
+ * start of the run.
+ */
+export function getDriftedTime(ppm: number, at: Micros): Micros {
+  return Math.floor((at * (MILLION + ppm)) / MILLION);
+}
+
+/** Returns the first instant at which the clock shows at least `clockTime`. */
+function getTrueTime(ppm: number, clockTime: Micros): Micros {
+  let at = Math.ceil((clockTime * MILLION) / (MILLION + ppm));
+  while (getDriftedTime(ppm, at) < clockTime) at += 1;
+  return at;
+}
+
+/**
+ * Runs a process on a host whose clock is fast or slow. Its events and timers use that clock, while
+ * its messages travel in true time.
+ */
+function withClockDrift<S>(component: Component<S>, ppm: number): Component<S> {
+  return {
+    react(state, event) {
+      const now = getDriftedTime(ppm, event.at);
+      const [next, effects] = component.react(state, { ...event, at: now });
+      return [next, effects.map((effect) => adjustTimerForDrift(effect, ppm, now, event.at))];
+    },
+  };
+}
+
+function adjustTimerForDrift(effect: Effect, ppm: number, now: Micros, at: Micros): Effect {
+  if (effect.kind !== 'timer') return effect;
+  return { ...effect, after: Math.max(0, getTrueTime(ppm, now + effect.after) - at) };
+}

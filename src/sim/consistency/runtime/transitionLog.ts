@@ -1,0 +1,68 @@
+import type { TakenTransition, TransitionRecorder } from '../../contract';
+import type { SimEvent } from '../../kernel/types';
+import { type ChartTransition, setTransitionSink } from './replication';
+
+/** Records the transitions that the statecharts of lab processes take. */
+export class TransitionLog implements TransitionRecorder {
+  private readonly pending: ChartTransition[] = [];
+
+  constructor(private readonly byEntity: Map<string, TakenTransition[]> = new Map()) {}
+
+  listen(): void {
+    setTransitionSink(this.pending);
+  }
+
+  stopListening(): void {
+    setTransitionSink(null);
+    this.pending.length = 0;
+  }
+
+  record({ id, to, body, notes }: SimEvent): void {
+    for (const { of, from, event } of this.pending)
+      if (of === 'process')
+        this.keep(to, { event: id, transition: toTransitionId(from, event), because: '' });
+    this.pending.length = 0;
+    // Raft reports its own transitions in notes, including guards and reasons.
+    for (const { reason, data } of notes)
+      if (reason === 'transition') {
+        const { taken, because } = data;
+        this.keep(to, { event: id, transition: String(taken), because: String(because) });
+      }
+    if (body.type === 'STOP') this.keep(to, { event: id, transition: '', because: '' });
+  }
+
+  last(
+    entity: string,
+    step: number,
+    isKnown: (transition: string) => boolean,
+  ): TakenTransition | null {
+    const found = this.byEntity
+      .get(entity)
+      ?.findLast(
+        ({ event, transition }) => event < step && (transition === '' || isKnown(transition)),
+      );
+    return found === undefined || found.transition === '' ? null : found;
+  }
+
+  until(step: number): TransitionLog {
+    return new TransitionLog(
+      new Map(
+        [...this.byEntity].map(([entity, transitions]) => [
+          entity,
+          transitions.filter(({ event }) => event < step),
+        ]),
+      ),
+    );
+  }
+
+  private keep(entity: string, taken: TakenTransition): void {
+    const transitions = this.byEntity.get(entity);
+    if (transitions === undefined) this.byEntity.set(entity, [taken]);
+    else transitions.push(taken);
+  }
+}
+
+/** The lab's own statecharts have one transition per state and event. */
+function toTransitionId(from: string, event: string): string {
+  return `${from}:${event}:0`;
+}

@@ -1,0 +1,62 @@
+import type { ComponentModule } from '../contract';
+import type { Component } from '../kernel/types';
+import { createClientCertificate, type KubeSpec } from '../spec';
+import { CONTROLLERS, createControllerManager, getClusterControllers } from './manager';
+import { buildControllersView, createManagerState } from './runtime/managerProcess';
+import { asStaticPod } from './runtime/staticPod';
+import type { ControllersState } from './types';
+
+/** Component module of kube-controller-manager. */
+export const controllers: ComponentModule = {
+  kinds: ['controllers'],
+  // The cast is safe because every entity bootstrapped here has this process's state.
+  createResolver: (cluster, parts) => () =>
+    asStaticPod(
+      createControllerManager(getClusterControllers({ cluster, modules: parts })),
+    ) as unknown as Component,
+  bootstrap: ({ kube }, seed) =>
+    (kube?.controllers.names ?? []).map((name) => ({
+      id: `controllers/${name}`,
+      state: createInitialState(name, kube as KubeSpec, seed), // names exist only when kube is defined
+      autoStart: true,
+    })),
+  accountRules: Object.fromEntries(
+    CONTROLLERS.flatMap(({ name, account = name, rules }) => (rules ? [[account, rules]] : [])),
+  ),
+  getHost: (id) => id.slice(id.indexOf('/') + 1),
+  outcomeSourceKind: 'controllers',
+  outcome: ({ world }) => ({
+    get queues() {
+      const running = [...world.entities].flatMap(([id, { state }]) =>
+        id.startsWith('controllers/')
+          ? Object.entries((state as ControllersState).controllers)
+          : [],
+      );
+      return Object.fromEntries(
+        running.map(([name, { queue }]) => [
+          name,
+          { waiting: queue.waiting.length + queue.again.length, delayed: queue.delayed.length },
+        ]),
+      );
+    },
+  }),
+  *view({ world }) {
+    for (const [id, slot] of world.entities)
+      if (id.startsWith('controllers/'))
+        yield [id, buildControllersView(id, slot.state as ControllersState)];
+  },
+};
+
+function createInitialState(name: string, kube: KubeSpec, seed: number): ControllersState {
+  const { line, syncTime, mirrorOn, names } = kube.controllers;
+  const lease = 'kube-controller-manager';
+  return {
+    ...createManagerState(
+      { name, line, lease, credentials: createClientCertificate(`system:${lease}`) },
+      kube,
+      seed,
+    ),
+    syncTime,
+    node: mirrorOn[names.indexOf(name)] ?? '',
+  };
+}

@@ -1,0 +1,155 @@
+import { isSameJson } from '../../kernel/json';
+import { buildApiPath } from '../../kube/api';
+import type { InformerChange } from '../../kube/client/informer';
+import { selectorMatches } from '../../kube/labelSelectors';
+import type { PolicyRule } from '../../kube/rbac';
+import type { Namespace } from '../../kube/types';
+import { getCached, listCached, RESOURCES } from '../runtime/caches';
+import { buildUpdateRequest } from '../runtime/controllerRef';
+import {
+  type ControllerContext,
+  callApi,
+  defineController,
+  isNamespaceTerminatingError,
+  unwrapResponse,
+} from '../runtime/syncRunner';
+
+/** The ServiceAccount, root CA publisher and ClusterRole aggregation controllers. */
+
+/**
+ * Creates the default ServiceAccount. No pod can be created in a new namespace until it exists
+ * (pkg/controller/serviceaccount).
+ */
+export const serviceAccountController = defineController<{ readonly managed: readonly string[] }>({
+  name: 'serviceaccount-controller',
+  account: 'service-account-controller',
+  workers: 1,
+  retries: Number.POSITIVE_INFINITY,
+  memory: { managed: ['default'] },
+  eventHandlers: {
+    namespaces: onNamespaceChange,
+    serviceaccounts: ({ type, object }: InformerChange, ctx) => {
+      if (type === 'deleted') ctx.enqueue(object.metadata.namespace ?? '');
+    },
+  },
+  *sync({ caches, key: namespace, memory }) {
+    if (getCached(caches, 'namespaces', namespace)?.status?.phase !== 'Active') return;
+    for (const name of memory.managed) {
+      if (getCached(caches, 'serviceaccounts', `${namespace}/${name}`) !== null) continue;
+      const response = yield* callApi({
+        method: 'POST',
+        path: buildApiPath(RESOURCES.serviceaccounts, { namespace }),
+        body: { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name, namespace } },
+      });
+      if (response.code !== 409 && !isNamespaceTerminatingError(response.body))
+        yield* unwrapResponse(response);
+    }
+  },
+});
+
+function onNamespaceChange(
+  { type, object }: InformerChange<Namespace>,
+  ctx: Pick<ControllerContext, 'enqueue'>,
+): void {
+  if (type !== 'deleted' && object.status?.phase === 'Active') ctx.enqueue(object.metadata.name);
+}
+
+const ROOT_CA_CONFIG_MAP = 'kube-root-ca.crt';
+const DESCRIPTION_ANNOTATION = 'kubernetes.io/description';
+const ROOT_CA_DESCRIPTION =
+  'Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters.';
+const ROOT_CA_DATA = {
+  'ca.crt': 'The authority of a simulated cluster has no certificate to show.\n',
+};
+
+/**
+ * Publishes to every namespace the CA certificate that pods use to verify the API server
+ * (certificates/rootcacertpublisher).
+ */
+export const rootCaPublisher = defineController<null>({
+  name: 'root-ca-certificate-publisher-controller',
+  account: 'root-ca-cert-publisher',
+  workers: 1,
+  retries: Number.POSITIVE_INFINITY,
+  memory: null,
+  eventHandlers: {
+    namespaces: onNamespaceChange,
+    configmaps: ({ type, object: { metadata } }: InformerChange, ctx) => {
+      if (type !== 'added' && metadata.name === ROOT_CA_CONFIG_MAP)
+        ctx.enqueue(metadata.namespace ?? '');
+    },
+  },
+  *sync({ caches, key: namespace }) {
+    const existing = getCached(caches, 'configmaps', `${namespace}/${ROOT_CA_CONFIG_MAP}`);
+    const annotations = {
+      ...existing?.metadata.annotations,
+      [DESCRIPTION_ANNOTATION]: ROOT_CA_DESCRIPTION,
+    };
+    if (existing === null) {
+      const response = yield* callApi({
+        method: 'POST',
+        path: buildApiPath(RESOURCES.configmaps, { namespace }),
+        body: {
+          apiVersion: 'v1',
+          kind: 'ConfigMap',
+          metadata: { name: ROOT_CA_CONFIG_MAP, annotations },
+          data: ROOT_CA_DATA,
+        },
+      });
+      if (response.code !== 404 && !isNamespaceTerminatingError(response.body))
+        yield* unwrapResponse(response);
+    } else if (
+      !isSameJson(existing.data, ROOT_CA_DATA) ||
+      !existing.metadata.annotations?.[DESCRIPTION_ANNOTATION]
+    ) {
+      const repaired = {
+        ...existing,
+        metadata: { ...existing.metadata, annotations },
+        data: ROOT_CA_DATA,
+      };
+      yield* unwrapResponse(yield* callApi(buildUpdateRequest('configmaps', repaired)));
+    }
+  },
+});
+
+/**
+ * Fills aggregated ClusterRoles such as `view`, `edit` and `admin`, which have no rules of their
+ * own (pkg/controller/clusterroleaggregation).
+ */
+export const clusterRoleAggregationController = defineController<readonly string[]>({
+  name: 'clusterrole-aggregation-controller',
+  workers: 5,
+  retries: Number.POSITIVE_INFINITY,
+  // Names of the ClusterRoles that have an aggregation rule.
+  memory: [],
+  eventHandlers: {
+    clusterroles: ({ type, object }: InformerChange, ctx) => {
+      const { name } = object.metadata;
+      const isAggregated = type !== 'deleted' && 'aggregationRule' in object;
+      if (isAggregated !== ctx.memory.includes(name))
+        ctx.updateMemory((names) =>
+          isAggregated ? [...names, name] : names.filter((item) => item !== name),
+        );
+      for (const item of ctx.memory) ctx.enqueue(item);
+    },
+  },
+  *sync({ caches, key }) {
+    const role = getCached(caches, 'clusterroles', key);
+    if (role?.aggregationRule === undefined) return;
+    const rules: PolicyRule[] = [];
+    for (const selector of role.aggregationRule.clusterRoleSelectors ?? [])
+      for (const other of listCached(caches, 'clusterroles')) {
+        if (other === role || !selectorMatches(selector, other.metadata.labels)) continue;
+        for (const rule of other.rules ?? [])
+          if (!rules.some((item) => isSameJson(item, rule))) rules.push(rule);
+      }
+    if (isSameJson(rules, role.rules ?? [])) return;
+    const response = yield* callApi({
+      method: 'PATCH',
+      path: `${buildApiPath(RESOURCES.clusterroles, { name: key })}?fieldManager=clusterrole-aggregation-controller&force=true`,
+      headers: { 'content-type': 'application/apply-patch+yaml' },
+      body: { apiVersion: role.apiVersion, kind: role.kind, metadata: { name: key }, rules },
+    });
+    yield* unwrapResponse(response);
+  },
+});

@@ -1,0 +1,346 @@
+import type { Micros } from '../../../kernel/types';
+import { buildApiPath, getObjectKey } from '../../../kube/api';
+import type { InformerChange } from '../../../kube/client/informer';
+import { type BatchJob, type CronJob, getJobFinishedCondition } from '../../../kube/jobs';
+import { isAtLeastRelease } from '../../../kube/release';
+import type { ObjectReference } from '../../../kube/types';
+import {
+  getCached,
+  getControllerRef,
+  listCachedInNamespace,
+  RESOURCES,
+  resolveControllerRef,
+} from '../../runtime/caches';
+import { buildGetRequest, buildUpdateRequest, newControllerRef } from '../../runtime/controllerRef';
+import {
+  type ControllerContext,
+  callApi,
+  defineController,
+  failSync,
+  isNamespaceTerminatingError,
+  type SyncContext,
+  type SyncTask,
+  unwrapResponse,
+} from '../../runtime/syncRunner';
+import {
+  formatZonedTime,
+  getMostRecentScheduleTime,
+  loadTimeZone,
+  type NextScheduleTime,
+  parseCronJobSchedule,
+} from './schedule';
+
+/**
+ * Starts a Job for the most recent due time of a schedule and skips earlier ones
+ * (pkg/controller/cronjob).
+ */
+export const cronJobController = defineController<null>({
+  name: 'cronjob-controller',
+  workers: 'concurrent-cron-job-syncs',
+  retries: Number.POSITIVE_INFINITY,
+  memory: null,
+  eventHandlers: {
+    cronjobs: ({ object, before }: InformerChange<CronJob>, ctx) => {
+      const { schedule, timeZone } = (before ?? object).spec;
+      const isSame = schedule === object.spec.schedule && timeZone === object.spec.timeZone;
+      const next = isSame ? '' : parseCronJobSchedule(object.spec);
+      enqueueCronJob(
+        ctx,
+        getObjectKey(object),
+        typeof next === 'string' ? 0 : getDelayUntilNextRun(ctx, object, next),
+      );
+    },
+    jobs: ({ object, before }: InformerChange, ctx) => {
+      for (const version of [before, object]) {
+        const cronJob = version && resolveControllerRef(ctx.caches, 'cronjobs', 'CronJob', version);
+        if (cronJob !== null) enqueueCronJob(ctx, getObjectKey(cronJob), 0);
+      }
+    },
+  },
+  sync: syncCronJob,
+});
+
+/** Working state of one sync. The status is written once at the end, even after an error. */
+interface CronJobSync {
+  readonly ctx: SyncContext<null>;
+  readonly cronJob: CronJob;
+  status: CronJob['status'];
+  /** The server has a newer CronJob than the cache. Its arrival will trigger another sync. */
+  isStale?: boolean;
+}
+
+/** Padding against small clock skew (nextScheduleDelta). */
+const NEXT_SCHEDULE_DELTA_MICROS = 100_000;
+const MAX_MISSED_SCHEDULES = 100;
+const LEGACY_POLL_MICROS = 10_000_000;
+
+/**
+ * Before 1.21 the controller had no watches and polled every 10 s (syncAll), so each change waits
+ * for the next poll.
+ */
+function enqueueCronJob(ctx: ControllerContext<null>, key: string, delay: Micros): void {
+  const { release, now } = ctx;
+  ctx.enqueue(
+    key,
+    isAtLeastRelease(release, 21)
+      ? delay
+      : Math.ceil((now + delay) / LEGACY_POLL_MICROS) * LEGACY_POLL_MICROS - now,
+  );
+}
+
+function* syncCronJob(ctx: SyncContext<null>): SyncTask {
+  const cronJob = getCached(ctx.caches, 'cronjobs', ctx.key);
+  if (cronJob === null) return;
+  const { metadata, status } = cronJob;
+  const children = listCachedInNamespace(ctx.caches, 'jobs', metadata.namespace).filter(
+    (child) => getControllerRef(child)?.name === metadata.name,
+  );
+  const state: CronJobSync = { ctx, cronJob, status };
+  for (const old of getJobsBeyondHistoryLimit(cronJob.spec, children)) yield* deleteJob(state, old);
+  const error =
+    (yield* reconcileActiveList(state, children)) ||
+    (state.isStale ? '' : yield* runSchedule(state));
+  if (state.status !== status) {
+    const changed: CronJob = { ...cronJob, status: state.status };
+    yield* unwrapResponse(yield* callApi(buildUpdateRequest('cronjobs', changed, 'status')));
+  }
+  if (error !== '') yield* failSync(error);
+}
+
+/** Returns the finished Jobs to delete, earliest start first. Jobs that never started come last. */
+export function getJobsBeyondHistoryLimit(
+  spec: CronJob['spec'],
+  jobsByName: readonly BatchJob[],
+): BatchJob[] {
+  const getStartTime = ({ status }: BatchJob) => status.startTime ?? 'never';
+  const getExcess = (finishedType: string, limit?: number) =>
+    jobsByName
+      .filter((child) => getJobFinishedCondition(child)?.type === finishedType)
+      .sort(
+        (a, b) =>
+          Number(getStartTime(a) > getStartTime(b)) - Number(getStartTime(a) < getStartTime(b)),
+      )
+      .filter((_, i, all) => i < all.length - (limit ?? Infinity));
+  return [
+    ...getExcess('Complete', spec.successfulJobsHistoryLimit),
+    ...getExcess('Failed', spec.failedJobsHistoryLimit),
+  ];
+}
+
+function isInActiveList({ status }: Pick<CronJob, 'status'>, { metadata }: BatchJob): boolean {
+  return status.active?.some(({ uid }) => uid === metadata.uid) === true;
+}
+
+function deleteFromActiveList(state: CronJobSync, { uid }: Pick<ObjectReference, 'uid'>): void {
+  const { active: before = [], ...rest } = state.status;
+  const active = before.filter((reference) => reference.uid !== uid);
+  state.status = { ...rest, ...(active.length > 0 && { active }) };
+}
+
+function fetchJob({ cronJob }: CronJobSync, name = '') {
+  return callApi(buildGetRequest('jobs', `${cronJob.metadata.namespace}/${name}`));
+}
+
+/** Returns whether the Job was deleted. */
+function* deleteJob(state: CronJobSync, child: BatchJob): SyncTask<boolean> {
+  const { ctx, cronJob } = state;
+  const body = { propagationPolicy: 'Background' };
+  const { error } = yield* callApi({
+    ...buildGetRequest('jobs', getObjectKey(child)),
+    method: 'DELETE',
+    body,
+  });
+  if (error === '') {
+    deleteFromActiveList(state, child.metadata);
+    ctx.recordEvent(cronJob, 'Normal', 'SuccessfulDelete', `Deleted job ${child.metadata.name}`);
+  } else ctx.recordEvent(cronJob, 'Warning', 'FailedDelete', `Deleted job: ${error}`);
+  return error === '';
+}
+
+/**
+ * Compares `status.active` with the cached Jobs and checks differences with the server. Returns an
+ * error message, or ''.
+ */
+function* reconcileActiveList(state: CronJobSync, children: readonly BatchJob[]): SyncTask<string> {
+  const { ctx, cronJob } = state;
+  for (const child of children) {
+    const { name } = child.metadata;
+    const finishedType = getJobFinishedCondition(child)?.type ?? '';
+    if (finishedType === '' && !isInActiveList(state, child)) {
+      const { error, body } = yield* callApi(buildGetRequest('cronjobs', ctx.key));
+      state.isStale = error === '' && isInActiveList(body as CronJob, child);
+      if (error !== '' || state.isStale) return error;
+      ctx.recordEvent(
+        cronJob,
+        'Warning',
+        'UnexpectedJob',
+        `Saw a job that the controller did not create or forgot: ${name}`,
+      );
+    } else if (finishedType !== '' && isInActiveList(state, child)) {
+      deleteFromActiveList(state, child.metadata);
+      const fieldName = isAtLeastRelease(ctx.release, 31) ? 'condition' : 'status';
+      ctx.recordEvent(
+        cronJob,
+        'Normal',
+        'SawCompletedJob',
+        `Saw completed job: ${name}, ${fieldName}: ${finishedType}`,
+      );
+    }
+    const lastSuccessfulTime = child.status.completionTime ?? '';
+    if (finishedType === 'Complete' && lastSuccessfulTime > (state.status.lastSuccessfulTime ?? ''))
+      state.status = { ...state.status, lastSuccessfulTime };
+  }
+  for (const activeRef of state.status.active ?? []) {
+    if (children.some(({ metadata }) => metadata.uid === activeRef.uid)) continue;
+    const { code, error } = yield* fetchJob(state, activeRef.name);
+    if (code === 404) {
+      ctx.recordEvent(
+        cronJob,
+        'Normal',
+        'MissingJob',
+        `Active job went missing: ${activeRef.name}`,
+      );
+      deleteFromActiveList(state, activeRef);
+    } else if (error !== '') return error;
+  }
+  return '';
+}
+
+/**
+ * Starts the Job that is due and requeues for the next scheduled time. Returns an error message, or
+ * ''.
+ */
+function* runSchedule(state: CronJobSync): SyncTask<string> {
+  const { ctx, cronJob } = state;
+  const { schedule, timeZone, suspend, startingDeadlineSeconds } = cronJob.spec;
+  const warn = (reason: string, message: string) => {
+    ctx.recordEvent(cronJob, 'Warning', reason, message);
+    return '';
+  };
+  if (cronJob.metadata.deletionTimestamp !== undefined) return '';
+  if (loadTimeZone(timeZone) === null)
+    return warn(
+      'UnknownTimeZone',
+      `invalid timeZone: "${timeZone}": unknown time zone ${timeZone}`,
+    );
+  if (suspend === true) return '';
+  if (schedule.includes('TZ'))
+    warn(
+      'UnsupportedSchedule',
+      `CRON_TZ or TZ used in schedule "${schedule}" is not officially supported, see https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/ for more details`,
+    );
+  const next = parseCronJobSchedule(cronJob.spec);
+  if (typeof next === 'string')
+    return warn('UnparseableSchedule', `unparseable schedule: "${schedule}" : ${next}`);
+  const now = (ctx.epoch + ctx.now) / 1e6;
+  if (next(now) === Infinity)
+    return warn(
+      'InvalidSchedule',
+      `invalid schedule: ${schedule} : time difference between two schedules is less than 1 second`,
+    );
+  // Times past the deadline are not counted, so upstream's MissSchedule warning never fires.
+  const { latest, missed } = getMostRecentScheduleTime(cronJob, next, now, startingDeadlineSeconds);
+  enqueueCronJob(ctx, ctx.key, getDelayUntilNextRun(ctx, cronJob, next));
+  if (latest === null) return '';
+  if (missed > MAX_MISSED_SCHEDULES) {
+    const advice = 'Set or decrease .spec.startingDeadlineSeconds or check clock skew';
+    if (!isAtLeastRelease(ctx.release, 21))
+      return warn(
+        'FailedNeedsStart',
+        `Cannot determine if job needs to be started: too many missed start time (> 100). ${advice}`,
+      );
+    warn('TooManyMissedTimes', `too many missed start times. ${advice}`);
+  }
+  return yield* startJob(state, latest, missed);
+}
+
+function getDelayUntilNextRun(
+  { epoch, now }: ControllerContext<null>,
+  cronJob: CronJob,
+  next: NextScheduleTime,
+): Micros {
+  const seconds = (epoch + now) / 1e6;
+  const { earliest, latest, missed } = getMostRecentScheduleTime(cronJob, next, seconds);
+  const due = next(latest ?? (missed === 0 ? earliest : seconds));
+  return due === Infinity ? 0 : due * 1e6 - epoch - now + NEXT_SCHEDULE_DELTA_MICROS;
+}
+
+/**
+ * The name acts as a lock: the same minute cannot be started twice. Before 1.21 the suffix counted
+ * seconds.
+ */
+export function getScheduledJobName(cronJobName: string, due: number, unit = 60): string {
+  return `${cronJobName}-${Math.floor(due / unit)}`;
+}
+
+function* startJob(state: CronJobSync, due: number, missed: number): SyncTask<string> {
+  const { ctx, cronJob } = state;
+  const { active = [] } = state.status;
+  const { concurrencyPolicy } = cronJob.spec;
+  const { namespace = '' } = cronJob.metadata;
+  const name = getScheduledJobName(
+    cronJob.metadata.name,
+    due,
+    isAtLeastRelease(ctx.release, 21) ? 60 : 1,
+  );
+  if (active.some((reference) => reference.name === name)) return '';
+  if (concurrencyPolicy === 'Forbid' && active.length > 0) {
+    ctx.recordEvent(
+      cronJob,
+      'Normal',
+      'JobAlreadyActive',
+      'Not starting job because prior execution is running and concurrency policy is Forbid',
+    );
+    return '';
+  }
+  for (const activeRef of concurrencyPolicy === 'Replace' ? active : []) {
+    const { error, body } = yield* fetchJob(state, activeRef.name);
+    if (error !== '') ctx.recordEvent(cronJob, 'Warning', 'FailedGet', `Get job: ${error}`);
+    if (error !== '' || !(yield* deleteJob(state, body as BatchJob)))
+      return error || `could not replace job ${namespace}/${activeRef.name}`;
+  }
+  const path = buildApiPath(RESOURCES.jobs, { namespace });
+  const createResponse = yield* callApi({
+    method: 'POST',
+    path,
+    body: buildJobFromTemplate(state, name, due),
+  });
+  const exists = createResponse.code === 409 && createResponse.error.endsWith('already exists');
+  if (createResponse.error === '') {
+    ctx.note('cronStarted', { cronjob: ctx.key, job: name, due, missed });
+    ctx.recordEvent(cronJob, 'Normal', 'SuccessfulCreate', `Created job ${name}`);
+  } else if (!exists && !isNamespaceTerminatingError(createResponse.body))
+    ctx.recordEvent(
+      cronJob,
+      'Warning',
+      'FailedCreate',
+      `Error creating job: ${createResponse.error}`,
+    );
+  // An earlier sync may have created the Job and then failed to update the status.
+  const { error, body } = exists ? yield* fetchJob(state, name) : createResponse;
+  const child = body as BatchJob; // valid only if there is no error
+  if (error !== '' || getControllerRef(child)?.uid !== cronJob.metadata.uid) return error;
+  const { uid, resourceVersion } = child.metadata;
+  const activeRef = { kind: 'Job', namespace, name, uid, apiVersion: 'batch/v1', resourceVersion };
+  state.status = {
+    ...state.status,
+    active: [...(state.status.active ?? []), activeRef],
+    lastScheduleTime: formatZonedTime(due),
+  };
+  return '';
+}
+
+function buildJobFromTemplate({ ctx, cronJob }: CronJobSync, name: string, due: number): object {
+  const { jobTemplate, timeZone } = cronJob.spec;
+  const { labels = {}, annotations } = jobTemplate.metadata ?? {};
+  const scheduledAnnotation = isAtLeastRelease(ctx.release, 28) && {
+    'batch.kubernetes.io/cronjob-scheduled-timestamp': formatZonedTime(due, timeZone),
+  };
+  const metadata = {
+    name,
+    labels,
+    annotations: { ...annotations, ...scheduledAnnotation },
+    ownerReferences: [newControllerRef(cronJob)],
+  };
+  return { apiVersion: 'batch/v1', kind: 'Job', metadata, spec: jobTemplate.spec };
+}

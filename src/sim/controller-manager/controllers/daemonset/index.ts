@@ -1,0 +1,401 @@
+import { isSameJson } from '../../../kernel/json';
+import { SortedMap } from '../../../kernel/sortedMap';
+import type { Micros } from '../../../kernel/types';
+import { getObjectKey } from '../../../kube/api';
+import type { InformerChange } from '../../../kube/client/informer';
+import { selectorMatches } from '../../../kube/labelSelectors';
+import type { ControllerRevision, DaemonSet, KubeObject, Node, Pod } from '../../../kube/types';
+import {
+  getCached,
+  getControllerRef,
+  listCached,
+  listCachedInNamespace,
+  listControlledBy,
+  listOrphans,
+  resolveControllerRef,
+} from '../../runtime/caches';
+import {
+  aggregateErrors,
+  buildGetRequest,
+  buildPatchRequest,
+  buildUpdateRequest,
+  claimObjects,
+} from '../../runtime/controllerRef';
+import {
+  areExpectationsSatisfied,
+  createPod,
+  deletePod,
+  type Expectations,
+  isPodTerminal,
+  isReady,
+  lowerExpectations,
+  slowStartBatch,
+} from '../../runtime/pods';
+import {
+  type ControllerContext,
+  callApi,
+  defineController,
+  failSync,
+  runConcurrently,
+  type SyncContext,
+  type SyncTask,
+  unwrapResponse,
+} from '../../runtime/syncRunner';
+import {
+  claimControllerRevisions,
+  createControllerRevision,
+  deleteControllerRevisions,
+  getRevisionHash,
+  getRevisionsToPrune,
+  matchesCurrentTemplate,
+  REVISION_HASH_LABEL,
+  updateControllerRevision,
+} from '../controllerRevisions';
+import {
+  buildDaemonPodTemplate,
+  calculateDaemonSetStatus,
+  checkNodeFit,
+  type DaemonPodPlan,
+  type DaemonSetSnapshot,
+  groupDaemonPodsByNode,
+  isNotTerminating,
+  planOnePodPerNode,
+  planRollingUpdate,
+} from './planning';
+
+/** Keeps one pod on each node that a DaemonSet targets (pkg/controller/daemon). */
+export const daemonSetController = defineController<DaemonSetMemory>({
+  name: 'daemonset-controller',
+  account: 'daemon-set-controller',
+  workers: 'concurrent-daemonset-syncs',
+  retries: Number.POSITIVE_INFINITY,
+  memory: { expected: SortedMap.of(), failures: SortedMap.of() },
+  eventHandlers: {
+    daemonsets: onDaemonSetChange,
+    controllerrevisions: onOwnedObjectChange,
+    pods: onPodChange,
+    nodes: onNodeChange,
+  },
+  sync: syncDaemonSet,
+});
+
+interface DaemonSetMemory {
+  readonly expected: Expectations;
+  /**
+   * Time of the last replacement of a failed pod and the backoff before the next, by
+   * `UID/GENERATION/NODE`.
+   */
+  readonly failures: SortedMap<{ readonly at: Micros; readonly wait: Micros }>;
+}
+
+/** Maximum number of pods created, and of pods deleted, in one sync (BurstReplicas). */
+const BURST_REPLICAS = 250;
+const SECOND = 1_000_000;
+/**
+ * Backoff for replacing failed pods, because a kubelet may reject each new pod immediately
+ * (cmd/kube-controller-manager/app/apps.go, NewBackOff).
+ */
+const FAILED_POD_BACKOFF = { initial: SECOND, max: 900 * SECOND };
+
+function updateExpectations(
+  ctx: ControllerContext<DaemonSetMemory>,
+  update: (expectations: Expectations) => Expectations,
+): void {
+  ctx.updateMemory((memory) => ({ ...memory, expected: update(memory.expected) }));
+}
+
+function onDaemonSetChange(
+  { type, object, before }: InformerChange<DaemonSet>,
+  ctx: ControllerContext<DaemonSetMemory>,
+): void {
+  const key = getObjectKey(object);
+  const { uid } = (before ?? object).metadata;
+  if (type === 'deleted' || uid !== object.metadata.uid)
+    ctx.updateMemory(({ expected, failures }) => ({
+      expected: expected.without(key),
+      failures: failures.withAll(
+        failures.range(`${uid}/`, `${uid}0`).map(([failureKey]) => [failureKey, null] as const),
+      ),
+    }));
+  ctx.enqueue(key);
+}
+
+function resolveDaemonSet(
+  object: KubeObject,
+  { caches }: ControllerContext<DaemonSetMemory>,
+): DaemonSet | null {
+  return resolveControllerRef(caches, 'daemonsets', 'DaemonSet', object);
+}
+
+/**
+ * Enqueues the object's current and previous controller, and for an orphan every DaemonSet that
+ * could adopt it.
+ */
+function onOwnedObjectChange(
+  { type, object, before }: InformerChange,
+  ctx: ControllerContext<DaemonSetMemory>,
+): void {
+  for (const daemonSet of [before && resolveDaemonSet(before, ctx), resolveDaemonSet(object, ctx)])
+    if (daemonSet !== null) ctx.enqueue(getObjectKey(daemonSet));
+  if (type === 'deleted' || getControllerRef(object) !== null) return;
+  const { namespace, labels } = object.metadata;
+  if (
+    before !== null &&
+    getControllerRef(before) === null &&
+    isSameJson(before.metadata.labels, labels)
+  )
+    return;
+  for (const daemonSet of listCachedInNamespace(ctx.caches, 'daemonsets', namespace))
+    if (selectorMatches(daemonSet.spec.selector, labels)) ctx.enqueue(getObjectKey(daemonSet));
+}
+
+function onPodChange(change: InformerChange<Pod>, ctx: ControllerContext<DaemonSetMemory>): void {
+  if (change.before === change.object) return; // a resync
+  onOwnedObjectChange(change, ctx);
+  const { type, object: pod, before } = change;
+  const daemonSet = resolveDaemonSet(pod, ctx);
+  if (daemonSet === null) return;
+  const key = getObjectKey(daemonSet);
+  const { minReadySeconds = 0 } = daemonSet.spec;
+  if (type === 'deleted' || !isNotTerminating(pod))
+    updateExpectations(ctx, (expectations) => lowerExpectations(expectations, key, { del: 1 }));
+  else if (before === null)
+    updateExpectations(ctx, (expectations) => lowerExpectations(expectations, key, { add: 1 }));
+  else if (!isReady(before) && isReady(pod) && minReadySeconds > 0)
+    ctx.enqueue(key, (minReadySeconds + 1) * SECOND);
+}
+
+/** Node deletions are ignored, because the deletion of the node's pod triggers a sync. */
+function onNodeChange(
+  { type, object, before }: InformerChange<Node>,
+  ctx: ControllerContext<DaemonSetMemory>,
+): void {
+  if (type === 'deleted') return;
+  for (const daemonSet of listCached(ctx.caches, 'daemonsets')) {
+    const { spec } = daemonSet.spec.template;
+    const fit = checkNodeFit(spec, object);
+    if (before === null ? fit.shouldRun : !isSameJson(fit, checkNodeFit(spec, before)))
+      ctx.enqueue(getObjectKey(daemonSet));
+  }
+}
+
+function* syncDaemonSet(ctx: SyncContext<DaemonSetMemory>): SyncTask {
+  const { caches, key } = ctx;
+  const daemonSet = getCached(caches, 'daemonsets', key);
+  if (daemonSet === null || daemonSet.metadata.deletionTimestamp !== undefined) return;
+  const { uid, namespace, generation } = daemonSet.metadata;
+  const candidates = [
+    ...listControlledBy(caches, 'pods', uid),
+    ...listOrphans(caches, 'pods', namespace),
+  ];
+  const pods = yield* claimObjects(ctx, 'pods', daemonSet, 'daemonsets', candidates);
+  const { hash, old } = yield* constructHistory(ctx, daemonSet, pods);
+  const nodeEntries = groupDaemonPodsByNode(daemonSet, listCached(caches, 'nodes'), pods);
+  const snapshotState = { daemonSet, hash, nodeEntries, now: ctx.now, epoch: ctx.epoch };
+  const needsSync = areExpectationsSatisfied(ctx.memory.expected, key, ctx.now);
+  const error = needsSync
+    ? yield* syncNodes(ctx, snapshotState, planPodChanges(ctx, snapshotState))
+    : '';
+  // Read the cache again, because it may already have some of the new pods (updateDaemonSetStatus).
+  const latestPods = listControlledBy(ctx.latestCaches, 'pods', uid).filter(({ metadata }) =>
+    selectorMatches(daemonSet.spec.selector, metadata.labels),
+  );
+  const adopted = pods.filter((pod) => {
+    const latest = getCached(ctx.latestCaches, 'pods', getObjectKey(pod));
+    return latest !== null && getControllerRef(latest) === null;
+  });
+  const latestEntries =
+    ctx.latestCaches === caches
+      ? nodeEntries
+      : groupDaemonPodsByNode(daemonSet, listCached(caches, 'nodes'), [...latestPods, ...adopted]);
+  const status = calculateDaemonSetStatus(
+    { ...snapshotState, nodeEntries: latestEntries, now: ctx.now },
+    needsSync ? generation : daemonSet.status?.observedGeneration,
+  );
+  yield* updateDaemonSetStatus(daemonSet, status, needsSync);
+  if (error !== '') yield* failSync(error);
+  if (needsSync) yield* deleteControllerRevisions(getRevisionsToPrune(daemonSet, old, pods));
+  const { minReadySeconds = 0 } = daemonSet.spec;
+  if (minReadySeconds > 0 && status.numberReady !== (status.numberAvailable ?? 0))
+    ctx.enqueue(key, minReadySeconds * SECOND);
+}
+
+/**
+ * Ensures that the current template has exactly one revision, with the highest number
+ * (constructHistory).
+ */
+function* constructHistory(
+  ctx: SyncContext<DaemonSetMemory>,
+  daemonSet: DaemonSet,
+  pods: readonly Pod[],
+): SyncTask<{ hash: string; old: ControllerRevision[] }> {
+  const revisions: ControllerRevision[] = [];
+  for (const stored of yield* claimControllerRevisions(ctx, daemonSet, 'daemonsets')) {
+    const labels = { ...stored.metadata.labels, [REVISION_HASH_LABEL]: stored.metadata.name };
+    revisions.push(
+      getRevisionHash(stored) === ''
+        ? yield* updateControllerRevision({ ...stored, metadata: { ...stored.metadata, labels } })
+        : stored,
+    );
+  }
+  const old = revisions.filter((stored) => !matchesCurrentTemplate(daemonSet, stored));
+  const [current, ...duplicates] = revisions.filter((stored) => !old.includes(stored)).reverse();
+  const revision = (old.at(-1)?.revision ?? 0) + 1;
+  if (current === undefined) return { hash: yield* recordRevision(daemonSet, revision), old };
+  const hash = getRevisionHash(current);
+  const labelPatch = { metadata: { labels: { [REVISION_HASH_LABEL]: hash } } };
+  for (const pod of duplicates.length === 0 ? [] : pods)
+    if (getRevisionHash(pod) !== hash)
+      yield* unwrapResponse(yield* callApi(buildPatchRequest('pods', pod, labelPatch)));
+  yield* deleteControllerRevisions(duplicates);
+  if (current.revision < revision) yield* updateControllerRevision({ ...current, revision });
+  return { hash, old };
+}
+
+/**
+ * Creates the template's revision. A hash collision increments collisionCount, so the next sync
+ * computes a different hash.
+ */
+function* recordRevision(daemonSet: DaemonSet, revision: number): SyncTask<string> {
+  const { collisionCount } = daemonSet.status ?? {};
+  const { hash, collision } = yield* createControllerRevision(daemonSet, revision, collisionCount);
+  if (collision === '') return hash;
+  const live = yield* unwrapResponse<DaemonSet>(
+    yield* callApi(buildGetRequest('daemonsets', getObjectKey(daemonSet))),
+  );
+  if (live.status.collisionCount === collisionCount)
+    yield* updateDaemonSetStatus(live, {
+      ...live.status,
+      collisionCount: (collisionCount ?? 0) + 1,
+    });
+  return yield* failSync(collision);
+}
+
+/** A rolling update proceeds only when no pod is missing, extra or terminated. */
+function planPodChanges(
+  ctx: SyncContext<DaemonSetMemory>,
+  snapshotState: DaemonSetSnapshot,
+): DaemonPodPlan {
+  const { daemonSet, nodeEntries } = snapshotState;
+  const { create, remove } = planOnePodPerNode(snapshotState);
+  const terminated = nodeEntries
+    .filter(({ shouldContinueRunning }) => shouldContinueRunning)
+    .flatMap(({ node, pods }) =>
+      getTerminatedPodsToDelete(ctx, daemonSet, node, pods.filter(isPodTerminal)),
+    );
+  const isSettled = create.length + remove.length + terminated.length === 0;
+  return isSettled && daemonSet.spec.updateStrategy.type === 'RollingUpdate'
+    ? planRollingUpdate(snapshotState)
+    : { create, remove: [...terminated, ...remove] };
+}
+
+/**
+ * Returns a node's terminated pods to delete now. Failed pods are replaced with exponential
+ * backoff.
+ */
+function getTerminatedPodsToDelete(
+  ctx: SyncContext<DaemonSetMemory>,
+  daemonSet: DaemonSet,
+  node: string,
+  pods: readonly Pod[],
+): Pod[] {
+  const succeeded = pods.filter(({ status }) => status.phase === 'Succeeded');
+  for (const pod of succeeded)
+    ctx.recordEvent(
+      daemonSet,
+      'Normal',
+      'SucceededDaemonPod',
+      `Found succeeded daemon pod ${getObjectKey(pod)} on node ${node}, will try to delete it`,
+    );
+  const failed = pods.find(({ status }) => status.phase === 'Failed');
+  if (failed === undefined) return succeeded;
+  const key = `${daemonSet.metadata.uid}/${daemonSet.status?.observedGeneration ?? 0}/${node}`;
+  const last = ctx.memory.failures.get(key);
+  const { now } = ctx;
+  if (last !== undefined && now - last.at < last.wait) {
+    ctx.enqueue(ctx.key, last.wait);
+    return succeeded;
+  }
+  const isBackoffExpired = last === undefined || now - last.at > 2 * FAILED_POD_BACKOFF.max;
+  const wait = isBackoffExpired
+    ? FAILED_POD_BACKOFF.initial
+    : Math.min(2 * last.wait, FAILED_POD_BACKOFF.max);
+  ctx.updateMemory((memory) => ({
+    ...memory,
+    failures: memory.failures.with(key, { at: now, wait }),
+  }));
+  ctx.recordEvent(
+    daemonSet,
+    'Warning',
+    'FailedDaemonPod',
+    `Found failed daemon pod ${getObjectKey(failed)} on node ${node}, will try to kill it`,
+  );
+  return [...succeeded, failed];
+}
+
+/** Creates and deletes the planned pods. Returns the aggregated errors, or ''. */
+function* syncNodes(
+  ctx: SyncContext<DaemonSetMemory>,
+  snapshotState: DaemonSetSnapshot,
+  plan: DaemonPodPlan,
+): SyncTask<string> {
+  const { key, now } = ctx;
+  const { daemonSet } = snapshotState;
+  const [nodes, pods] = [
+    plan.create.slice(0, BURST_REPLICAS),
+    plan.remove.slice(0, BURST_REPLICAS),
+  ];
+  const [add, del] = [nodes.length, pods.length];
+  updateExpectations(ctx, (expectations) =>
+    expectations.with(key, { add, del, going: [], at: now }),
+  );
+  if (add > 0) ctx.note('daemonsMissing', { daemonSet: key, nodes });
+  if (del > 0)
+    ctx.note('daemonsDismissed', {
+      daemonSet: key,
+      pods: pods.map(({ metadata }) => metadata.name),
+    });
+  const remainingNodes = [...nodes];
+  const started = yield* slowStartBatch(add, () =>
+    createPod(ctx, daemonSet, buildDaemonPodTemplate(snapshotState, remainingNodes.shift() ?? '')),
+  );
+  const responses = yield* runConcurrently(pods.map((pod) => deletePod(ctx, daemonSet, pod)));
+  const failedDeletes = responses.filter(({ error }) => error !== '');
+  // Skipped and failed requests will never be observed.
+  updateExpectations(ctx, (expectations) =>
+    lowerExpectations(expectations, key, {
+      add: add - started.successes,
+      del: failedDeletes.length,
+    }),
+  );
+  const errors = failedDeletes
+    .filter(({ code }) => code !== 404)
+    .map(({ error }) => `unable to delete pods: ${error}`);
+  return aggregateErrors([started.error, ...errors].filter((error) => error !== ''));
+}
+
+/**
+ * Writes the status if it changed. On an error it rereads the object and tries once more
+ * (StatusUpdateRetries).
+ */
+function* updateDaemonSetStatus(
+  daemonSet: DaemonSet,
+  status: DaemonSet['status'],
+  hasActed = false,
+): SyncTask {
+  if (isSameJson(daemonSet.status, status)) return;
+  const write = (updated: DaemonSet) =>
+    callApi(buildUpdateRequest('daemonsets', updated, 'status'));
+  if ((yield* write({ ...daemonSet, status })).error === '') return;
+  const live = yield* unwrapResponse<DaemonSet>(
+    yield* callApi(buildGetRequest('daemonsets', getObjectKey(daemonSet))),
+  );
+  // A stale cache must not lower observedGeneration.
+  const { observedGeneration } = hasActed ? status : live.status;
+  yield* unwrapResponse(
+    yield* write({
+      ...live,
+      status: { ...status, ...(observedGeneration !== undefined && { observedGeneration }) },
+    }),
+  );
+}

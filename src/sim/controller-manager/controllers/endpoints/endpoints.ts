@@ -1,0 +1,192 @@
+/** The Endpoints controller. */
+
+import { canonicalJson, isSameJson } from '../../../kernel/json';
+import { getObjectKey } from '../../../kube/api';
+import type { InformerChange } from '../../../kube/client/informer';
+import type { EndpointPort, Endpoints } from '../../../kube/endpoints';
+import { isAtLeastRelease } from '../../../kube/release';
+import type { Pod, Service } from '../../../kube/types';
+import { getCached } from '../../runtime/caches';
+import { buildGetRequest, buildUpdateRequest } from '../../runtime/controllerRef';
+import { isReady } from '../../runtime/pods';
+import {
+  callApi,
+  failSync,
+  isNamespaceTerminatingError,
+  type SyncContext,
+  type SyncTask,
+  unwrapResponse,
+} from '../../runtime/syncRunner';
+import {
+  buildCreateRequest,
+  computeTriggerTimeAnnotation,
+  defineEndpointsPublisher,
+  type EndpointsMemory,
+  getEndpointLocation,
+  getEndpointsLabels,
+  getPodIp,
+  resolveEndpointPorts,
+  shouldPodBeInEndpoints,
+  TRIGGER_TIME_ANNOTATION,
+} from './shared';
+
+/** Stores the resourceVersion that the last write replaced. A cache that still has it is stale. */
+type EndpointsControllerMemory = EndpointsMemory<string>;
+
+const MANAGED_BY_LABEL = 'endpoints.kubernetes.io/managed-by';
+const CONTROLLER_NAME = 'endpoint-controller';
+
+/** Keeps one Endpoints object per Service, with the Service's name (pkg/controller/endpoint). */
+export const endpointsController = defineEndpointsPublisher<string>({
+  name: 'endpoints-controller',
+  workers: 'concurrent-endpoint-syncs',
+  account: CONTROLLER_NAME,
+  eventSource: CONTROLLER_NAME,
+  eventHandlers: {
+    endpoints: ({ type, object }: InformerChange, ctx) => {
+      const key = getObjectKey(object);
+      // The Service may have been deleted while there was no leader (checkLeftoverEndpoints).
+      const isLeftover =
+        object.metadata.labels?.[MANAGED_BY_LABEL] === CONTROLLER_NAME &&
+        getCached(ctx.caches, 'services', key) === null;
+      if (type === 'deleted' || isLeftover) ctx.enqueue(key);
+    },
+  },
+  publish: syncEndpoints,
+  *withdraw(key) {
+    const response = yield* callApi({ ...buildGetRequest('endpoints', key), method: 'DELETE' });
+    if (response.code !== 404) yield* unwrapResponse(response);
+  },
+});
+
+/** Maximum number of addresses in one object (maxCapacity). */
+const MAX_CAPACITY = 1000;
+const OVER_CAPACITY_ANNOTATION = 'endpoints.kubernetes.io/over-capacity';
+
+function* syncEndpoints(
+  ctx: SyncContext<EndpointsControllerMemory>,
+  service: Service,
+  pods: readonly Pod[],
+): SyncTask {
+  const { key, caches } = ctx;
+  const before = getCached(caches, 'endpoints', key);
+  const version = before?.metadata.resourceVersion ?? '';
+  if (ctx.memory.written.get(key) === version)
+    yield* failSync(
+      `endpoints informer cache is out of date, resource version ${version} already processed for endpoints ${key}`,
+    );
+  const next = buildEndpoints(ctx, service, pods, before);
+  const getComparedFields = ({
+    subsets = [],
+    metadata: { labels = {}, annotations },
+  }: Endpoints) => [subsets, labels, annotations?.[OVER_CAPACITY_ANNOTATION]];
+  if (before !== null && isSameJson(getComparedFields(before), getComparedFields(next))) return;
+  const { error, body } = yield* callApi(
+    before === null ? buildCreateRequest('endpoints', next) : buildUpdateRequest('endpoints', next),
+  );
+  if (isNamespaceTerminatingError(body)) return;
+  if (error !== '') {
+    const [reason, action] =
+      before === null
+        ? ['FailedToCreateEndpoint', 'create endpoint for service']
+        : ['FailedToUpdateEndpoint', 'update endpoint'];
+    ctx.recordEvent(next, 'Warning', reason, `Failed to ${action} ${key}: ${error}`);
+    yield* failSync(error);
+  }
+  if (before !== null && (body as Endpoints).metadata.resourceVersion !== version)
+    ctx.updateMemory((memory) => ({ ...memory, written: memory.written.with(key, version) }));
+}
+
+function buildEndpoints(
+  ctx: SyncContext<EndpointsControllerMemory>,
+  service: Service,
+  pods: readonly Pod[],
+  before: Endpoints | null,
+): Endpoints {
+  const { name, namespace } = service.metadata;
+  const allSubsets = buildSubsets(service, pods);
+  const isOverCapacity =
+    countAddresses(allSubsets, 'addresses') + countAddresses(allSubsets, 'notReadyAddresses') >
+    MAX_CAPACITY;
+  const {
+    [TRIGGER_TIME_ANNOTATION]: _,
+    [OVER_CAPACITY_ANNOTATION]: __,
+    ...otherAnnotations
+  } = before?.metadata.annotations ?? {};
+  return {
+    apiVersion: 'v1',
+    kind: 'Endpoints',
+    metadata: {
+      ...before?.metadata,
+      name,
+      namespace,
+      labels: {
+        ...getEndpointsLabels(service),
+        ...(isAtLeastRelease(ctx.release, 33) && { [MANAGED_BY_LABEL]: CONTROLLER_NAME }),
+      },
+      annotations: {
+        ...otherAnnotations,
+        ...computeTriggerTimeAnnotation(ctx, service, pods),
+        ...(isOverCapacity && { [OVER_CAPACITY_ANNOTATION]: 'truncated' }),
+      },
+    } as Endpoints['metadata'], // the server fills in the rest
+    subsets: (isOverCapacity ? truncateSubsets(allSubsets) : allSubsets).map((subset) =>
+      Object.fromEntries(Object.entries(subset).filter(([, list]) => list.length > 0)),
+    ),
+  };
+}
+
+type AddressField = 'addresses' | 'notReadyAddresses';
+type Subset = Record<AddressField, { readonly ip: string }[]> & { readonly ports: EndpointPort[] };
+
+/** Groups ports that are served by the same pods into one subset (RepackSubsets). */
+function buildSubsets(service: Service, pods: readonly Pod[]): Subset[] {
+  const { publishNotReadyAddresses: includesUnready = false, ports = [] } = service.spec;
+  const byPort = new Map<string, Subset>();
+  for (const pod of pods.toSorted((a, b) => (getPodIp(a) < getPodIp(b) ? -1 : 1))) {
+    if (!shouldPodBeInEndpoints(pod, includesUnready)) continue;
+    const address = { ip: getPodIp(pod), ...getEndpointLocation(pod, service) };
+    // Only a headless Service can be without ports.
+    for (const subsetPorts of ports.length === 0
+      ? [[]]
+      : resolveEndpointPorts(pod, service).map((port) => [port])) {
+      const key = canonicalJson(subsetPorts);
+      const subset = byPort.get(key) ?? {
+        addresses: [],
+        notReadyAddresses: [],
+        ports: subsetPorts,
+      };
+      subset[includesUnready || isReady(pod) ? 'addresses' : 'notReadyAddresses'].push(address);
+      byPort.set(key, subset);
+    }
+  }
+  const byPods = new Map<string, Subset>();
+  for (const { ports: subsetPorts, ...addressLists } of byPort.values()) {
+    const key = JSON.stringify(addressLists);
+    byPods.set(key, {
+      ...addressLists,
+      ports: [...(byPods.get(key)?.ports ?? []), ...subsetPorts],
+    });
+  }
+  return [...byPods.values()];
+}
+
+function countAddresses(subsets: readonly Subset[], field: AddressField): number {
+  return subsets.reduce((sum, subset) => sum + subset[field].length, 0);
+}
+
+/** Drops unready addresses first, and truncates each subset proportionally (truncateEndpoints). */
+function truncateSubsets(subsets: readonly Subset[]): Subset[] {
+  const ready = countAddresses(subsets, 'addresses');
+  const field = ready > MAX_CAPACITY ? 'addresses' : 'notReadyAddresses';
+  const capacity = ready > MAX_CAPACITY ? MAX_CAPACITY : MAX_CAPACITY - ready;
+  let remaining = capacity;
+  return subsets.map((subset) => {
+    const share = Math.min(
+      remaining,
+      Math.ceil((subset[field].length / countAddresses(subsets, field)) * capacity),
+    );
+    remaining -= share;
+    return { ...subset, notReadyAddresses: [], [field]: subset[field].slice(0, share) };
+  });
+}

@@ -1,0 +1,190 @@
+import { isSameJson } from '../../../kernel/json';
+import { SortedMap } from '../../../kernel/sortedMap';
+import { buildApiPath, getObjectKey } from '../../../kube/api';
+import type { RequestOptions } from '../../../kube/client/apiClient';
+import type { InformerChange } from '../../../kube/client/informer';
+import type { EndpointPort } from '../../../kube/endpoints';
+import { selectorMatches } from '../../../kube/labelSelectors';
+import type { KubeObject, Labels, Pod, Service } from '../../../kube/types';
+import { type CacheName, getCached, listCachedInNamespace, RESOURCES } from '../../runtime/caches';
+import { isPodTerminal, isReady } from '../../runtime/pods';
+import {
+  type Controller,
+  type ControllerContext,
+  defineController,
+  type SyncContext,
+  type SyncTask,
+} from '../../runtime/syncRunner';
+
+/**
+ * Logic shared by the Endpoints and EndpointSlice controllers for finding the pods behind a Service
+ * (k8s.io/endpointslice/util).
+ */
+
+/** Controller memory. Both maps are keyed by Service. */
+export interface EndpointsMemory<W> {
+  /** Last transition time of each pod's Ready condition, by pod UID. */
+  readonly triggers: SortedMap<Labels>;
+  /** Record of the controller's last writes, used to detect a stale cache. */
+  readonly written: SortedMap<W>;
+}
+
+interface EndpointsPublisher<W>
+  extends Omit<Controller<EndpointsMemory<W>>, 'retries' | 'memory' | 'sync'> {
+  publish(ctx: SyncContext<EndpointsMemory<W>>, service: Service, pods: readonly Pod[]): SyncTask;
+  /** Cleans up after a deleted Service. If absent, the garbage collector does it. */
+  withdraw?(key: string): SyncTask;
+}
+
+/** Defines a controller that publishes the pods that each Service selects, in its own format. */
+export function defineEndpointsPublisher<W>({
+  publish,
+  withdraw,
+  eventHandlers,
+  ...definition
+}: EndpointsPublisher<W>): Controller {
+  return defineController<EndpointsMemory<W>>({
+    ...definition,
+    retries: 15,
+    memory: { triggers: SortedMap.of(), written: SortedMap.of() },
+    eventHandlers: { services: onServiceChange, pods: onPodChange, ...eventHandlers },
+    *sync(ctx) {
+      const { key, caches } = ctx;
+      const service = getCached(caches, 'services', key);
+      if (service === null) {
+        if (withdraw) yield* withdraw(key);
+        ctx.updateMemory(({ triggers, written }) => ({
+          triggers: triggers.without(key),
+          written: written.without(key),
+        }));
+      } else if (hasPodSelector(service))
+        yield* publish(ctx, service, getSelectedPods(ctx, service));
+    },
+  });
+}
+
+export function buildCreateRequest(cache: CacheName, body: KubeObject): RequestOptions {
+  const { namespace } = body.metadata;
+  return { method: 'POST', path: buildApiPath(RESOURCES[cache], { namespace }), body };
+}
+
+/** The endpoints of a Service without a selector are managed by its user. */
+export function hasPodSelector({ spec }: Service): boolean {
+  return spec.type !== 'ExternalName' && Object.keys(spec.selector ?? {}).length > 0;
+}
+
+export function serviceSelectsPod({ spec }: Service, { metadata }: Pod): boolean {
+  return selectorMatches({ matchLabels: spec.selector ?? {} }, metadata.labels);
+}
+
+function getSelectedPods({ caches }: Pick<ControllerContext, 'caches'>, service: Service): Pod[] {
+  return listCachedInNamespace(caches, 'pods', service.metadata.namespace).filter((pod) =>
+    serviceSelectsPod(service, pod),
+  );
+}
+
+function onServiceChange(
+  { type, object }: InformerChange<Service>,
+  ctx: Pick<ControllerContext, 'caches' | 'enqueue'>,
+): void {
+  if (type === 'deleted' || hasPodSelector(object)) ctx.enqueue(getObjectKey(object));
+}
+
+/** Enqueues the Services that a pod change affects (GetServicesToUpdateOnPodChange). */
+function onPodChange(
+  { type, object, before }: InformerChange<Pod>,
+  ctx: Pick<ControllerContext, 'caches' | 'enqueue'>,
+): void {
+  const getEndpointFields = (pod: Pod) => [
+    pod.metadata.deletionTimestamp,
+    isReady(pod),
+    isPodTerminal(pod),
+    getPodIp(pod),
+  ];
+  for (const service of listCachedInNamespace(ctx.caches, 'services', object.metadata.namespace)) {
+    if (!hasPodSelector(service)) continue;
+    const wasSelected = before !== null && serviceSelectsPod(service, before);
+    const isSelected = type !== 'deleted' && serviceSelectsPod(service, object);
+    if (
+      wasSelected !== isSelected ||
+      (wasSelected && !isSameJson(getEndpointFields(before), getEndpointFields(object)))
+    )
+      ctx.enqueue(getObjectKey(service));
+  }
+}
+
+export function getPodIp({ status }: Pod): string {
+  return status?.podIP ?? status?.podIPs?.[0]?.ip ?? '';
+}
+
+/** Mirrors upstream's ShouldPodBeInEndpoints. */
+export function shouldPodBeInEndpoints(pod: Pod, withTerminating: boolean): boolean {
+  if (isPodTerminal(pod) || getPodIp(pod) === '') return false;
+  return withTerminating || pod.metadata.deletionTimestamp === undefined;
+}
+
+/** Returns the fields other than the address that Endpoints and EndpointSlices record for a pod. */
+export function getEndpointLocation(
+  { metadata: { namespace = '', name, uid }, spec }: Pod,
+  service: Service,
+) {
+  const { hostname, subdomain, nodeName } = spec;
+  return {
+    ...(hostname !== undefined && subdomain === service.metadata.name && { hostname }),
+    ...(nodeName !== undefined && { nodeName }),
+    targetRef: { kind: 'Pod', namespace, name, uid },
+  };
+}
+
+/**
+ * Resolves each Service port for this pod. A named port that the pod lacks is omitted (FindPort).
+ */
+export function resolveEndpointPorts({ spec }: Pod, service: Service): EndpointPort[] {
+  const sidecars = spec.initContainers?.filter(({ restartPolicy }) => restartPolicy === 'Always');
+  const containerPorts = [...spec.containers, ...(sidecars ?? [])].flatMap(
+    ({ ports = [] }) => ports,
+  );
+  return (service.spec.ports ?? []).flatMap(({ targetPort, nodePort: _, ...servicePort }) => {
+    const port =
+      typeof targetPort === 'string'
+        ? containerPorts.find(
+            ({ name, protocol }) => name === targetPort && protocol === servicePort.protocol,
+          )?.containerPort
+        : (targetPort ?? servicePort.port);
+    return port === undefined ? [] : [{ ...servicePort, port }];
+  });
+}
+
+const HEADLESS_LABEL = 'service.kubernetes.io/headless';
+
+export function getEndpointsLabels({ metadata, spec }: Service): Labels {
+  const { [HEADLESS_LABEL]: _, ...labels } = metadata.labels ?? {};
+  return spec.clusterIP === 'None' ? { ...labels, [HEADLESS_LABEL]: '' } : labels;
+}
+
+export const TRIGGER_TIME_ANNOTATION = 'endpoints.kubernetes.io/last-change-trigger-time';
+
+/**
+ * Returns the annotation with the earliest change since the last sync. A deleted pod yields none
+ * (TriggerTimeTracker).
+ */
+export function computeTriggerTimeAnnotation<W>(
+  ctx: SyncContext<EndpointsMemory<W>>,
+  service: Service,
+  pods: readonly Pod[],
+): Labels {
+  const before = ctx.memory.triggers.get(ctx.key);
+  const times = pods.map(({ metadata, status }) => {
+    const ready = status?.conditions?.find(({ type }) => type === 'Ready');
+    return [metadata.uid, ready?.lastTransitionTime ?? ''] as const;
+  });
+  ctx.updateMemory((memory) => ({
+    ...memory,
+    triggers: memory.triggers.with(ctx.key, Object.fromEntries(times)),
+  }));
+  const [time] =
+    before === undefined
+      ? [service.metadata.creationTimestamp]
+      : times.flatMap(([uid, at]) => (at > (before[uid] ?? '') ? [at] : [])).sort();
+  return time ? { [TRIGGER_TIME_ANNOTATION]: time } : {};
+}

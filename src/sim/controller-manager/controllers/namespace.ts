@@ -1,0 +1,319 @@
+import { isSameJson } from '../../kernel/json';
+import { buildApiPath, getObjectKey, type Resource } from '../../kube/api';
+import type { InformerChange } from '../../kube/client/informer';
+import { isAtLeastRelease } from '../../kube/release';
+import { formatTimestamp, toRunMicros } from '../../kube/time';
+import type { Condition, KubeList, Namespace, Pod } from '../../kube/types';
+import { getCached } from '../runtime/caches';
+import { aggregateErrors, buildGetRequest, buildUpdateRequest } from '../runtime/controllerRef';
+import { isPodTerminal } from '../runtime/pods';
+import {
+  callApi,
+  defineController,
+  failSync,
+  runConcurrently,
+  type SyncContext,
+  type SyncTask,
+  unwrapResponse,
+} from '../runtime/syncRunner';
+
+const SECOND = 1_000_000;
+
+/**
+ * Deletes the contents of a terminating namespace, then removes its finalizer
+ * (pkg/controller/namespace).
+ */
+export const namespaceController = defineController<null>({
+  name: 'namespace-controller',
+  workers: 'concurrent-namespace-syncs',
+  retries: Number.POSITIVE_INFINITY,
+  // nsControllerRateLimiter
+  limiter: {
+    type: 'maxOf',
+    of: [
+      { type: 'itemExponential', base: 5_000, max: 60 * SECOND },
+      { type: 'bucket', burst: 100, every: 100_000 },
+    ],
+  },
+  // The rate limit is raised because it queries every resource type (startNamespaceController).
+  rateLimitMultiplier: { qps: 20, burst: 100 },
+  memory: null,
+  eventHandlers: {
+    // The delay lets every API server start rejecting new objects in the namespace
+    // (namespaceDeletionGracePeriod).
+    namespaces: ({ type, object }: InformerChange<Namespace>, ctx) => {
+      if (type !== 'deleted' && object.metadata.deletionTimestamp !== undefined)
+        ctx.enqueue(getObjectKey(object), 5 * SECOND);
+    },
+  },
+  sync: syncNamespace,
+});
+
+/** Estimated time that other controllers' finalizers take (finalizerEstimateSeconds). */
+const FINALIZER_ESTIMATE_SECONDS = 15;
+
+/**
+ * Each condition's type, its reason and message on success, and its reason on failure
+ * (deletion/status_condition_utils.go).
+ */
+const CONDITIONS = [
+  [
+    'NamespaceDeletionDiscoveryFailure',
+    'ResourcesDiscovered',
+    'All resources successfully discovered',
+    'DiscoveryFailed',
+  ],
+  [
+    'NamespaceDeletionGroupVersionParsingFailure',
+    'ParsedGroupVersions',
+    'All legacy kube types successfully parsed',
+    'GroupVersionParsingFailed',
+  ],
+  [
+    'NamespaceDeletionContentFailure',
+    'ContentDeleted',
+    'All content successfully deleted, may be waiting on finalization',
+    'ContentDeletionFailed',
+  ],
+  [
+    'NamespaceContentRemaining',
+    'ContentRemoved',
+    'All content successfully removed',
+    'SomeResourcesRemain',
+  ],
+  [
+    'NamespaceFinalizersRemaining',
+    'ContentHasNoFinalizers',
+    'All content-preserving finalizers finished',
+    'SomeFinalizersRemain',
+  ],
+] as const;
+/** Failure messages by condition type; '' means no failure. */
+type ConditionMessages = Partial<Record<(typeof CONDITIONS)[number][0], string>>;
+
+/** Content that remains after one deletion pass. */
+interface RemainingContent {
+  /** One entry per remaining object, such as `pods.` or `deployments.apps`. */
+  readonly resources: string[];
+  readonly finalizers: string[];
+  readonly errors: string[];
+  /** Group versions whose discovery failed, each with its error. */
+  readonly stale: string[];
+  /** Estimated time until everything is gone. */
+  seconds: number;
+}
+
+function* syncNamespace(ctx: SyncContext<null>): SyncTask {
+  if (getCached(ctx.caches, 'namespaces', ctx.key) === null) return;
+  // Read from the server, because the namespace may have been replaced by one with the same name.
+  const getResponse = yield* callApi(buildGetRequest('namespaces', ctx.key));
+  if (getResponse.code === 404) return;
+  let namespace = yield* unwrapResponse<Namespace>(getResponse);
+  const { deletionTimestamp } = namespace.metadata;
+  const { finalizers = [] } = namespace.spec ?? {};
+  if (deletionTimestamp === undefined || finalizers.length === 0) return;
+  ctx.note('emptying', { namespace: ctx.key });
+  const remaining = yield* deleteAllContent(ctx, deletionTimestamp);
+  const time = formatTimestamp(ctx.epoch, ctx.now);
+  const conditions = updateDeletionConditions(
+    namespace.status?.conditions ?? [],
+    buildConditionMessages(remaining),
+    time,
+  );
+  const updated = { ...namespace, status: { phase: 'Terminating', conditions } };
+  if (!isSameJson(updated.status, namespace.status))
+    namespace = yield* unwrapResponse<Namespace>(
+      yield* callApi(buildUpdateRequest('namespaces', updated, 'status')),
+    );
+  const errors = [...formatDiscoveryErrors(remaining.stale), ...remaining.errors];
+  if (errors.length > 0) yield* failSync(aggregateErrors(errors));
+  if (remaining.seconds > 0)
+    return ctx.enqueue(ctx.key, (Math.floor(remaining.seconds / 2) + 1) * SECOND);
+  ctx.note('emptied', { namespace: ctx.key });
+  const finalized = {
+    ...namespace,
+    spec: { finalizers: finalizers.filter((item) => item !== 'kubernetes') },
+  };
+  const response = yield* callApi(buildUpdateRequest('namespaces', finalized, 'finalize'));
+  if (response.code !== 404) yield* unwrapResponse(response);
+}
+
+interface ServedResource extends Resource {
+  readonly group: string;
+  readonly version: string;
+}
+interface DiscoveryList {
+  readonly items: readonly {
+    readonly metadata: { readonly name?: string };
+    /** The preferred version comes first. */
+    readonly versions: readonly {
+      readonly version: string;
+      readonly freshness?: string;
+      readonly resources?: readonly {
+        readonly resource: string;
+        readonly scope: string;
+        readonly verbs: readonly string[];
+      }[];
+    }[];
+  }[];
+}
+
+/** Lists the deletable namespaced resources. Discovery is queried on every call. */
+export function* discoverNamespacedResources(
+  path: string,
+  stale: string[] = [],
+): SyncTask<ServedResource[]> {
+  const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
+  const { items } = yield* unwrapResponse<DiscoveryList>(
+    yield* callApi({ method: 'GET', path, headers: { accept } }),
+  );
+  return items.flatMap(({ metadata: { name: group = '' }, versions }) => {
+    for (const item of versions)
+      if (item.freshness === 'Stale') stale.push(`${group}/${item.version}`);
+    const { version = '', resources = [] } = versions[0] ?? {};
+    const apiVersion = group === '' ? version : `${group}/${version}`;
+    return resources
+      .filter(({ scope, verbs }) => scope === 'Namespaced' && verbs.includes('delete'))
+      .map(({ resource }) => ({ group, version, apiVersion, resource }));
+  });
+}
+
+function isPodResource({ group, resource }: ServedResource): boolean {
+  return group === '' && resource === 'pods';
+}
+
+/** Deletes everything in the namespace, pods first (deleteAllContent). */
+function* deleteAllContent(ctx: SyncContext<null>, deletedAt: string): SyncTask<RemainingContent> {
+  const stale: string[] = [];
+  const kinds = [
+    ...(yield* discoverNamespacedResources('/api', stale)),
+    ...(yield* discoverNamespacedResources('/apis', stale)),
+  ];
+  // Before aggregated discovery, each group was queried separately and responded with 503.
+  const staleErrors = stale.map((item) =>
+    isAtLeastRelease(ctx.release, 27)
+      ? `${item}: stale GroupVersion discovery: ${item}`
+      : `${item}: the server is currently unable to handle the request`,
+  );
+  const remaining: RemainingContent = {
+    resources: [],
+    finalizers: [],
+    errors: [],
+    stale: staleErrors,
+    seconds: 0,
+  };
+  for (const batch of [kinds.filter(isPodResource), kinds.filter((item) => !isPodResource(item))]) {
+    // Other resources wait until all pods are gone, so no pod outlives its dependencies or
+    // policies. The conditions do not report this (OrderedNamespaceDeletion).
+    if (remaining.resources.length > 0 && isAtLeastRelease(ctx.release, 33))
+      return { ...remaining, resources: [], finalizers: [] };
+    // Upstream deletes resource types sequentially over loopback. Simulated links are slow enough
+    // to be visible, so a sequential pass would take seconds.
+    const errors = yield* runConcurrently(
+      batch.map((kind) => deleteCollection(ctx, kind, deletedAt, remaining)),
+    );
+    remaining.errors.push(...errors.filter((error) => error !== ''));
+  }
+  return remaining;
+}
+
+/**
+ * Deletes all objects of one resource type and adds those that stay to `remaining`. Returns an
+ * error message, or ''.
+ */
+function* deleteCollection(
+  ctx: SyncContext<null>,
+  kind: ServedResource,
+  deletedAt: string,
+  remaining: RemainingContent,
+): SyncTask<string> {
+  const { group, version, resource } = kind;
+  const path = buildApiPath(kind, { namespace: ctx.key });
+  const deleted = yield* callApi({
+    method: 'DELETE',
+    path,
+    body: { propagationPolicy: 'Background' },
+  });
+  if (deleted.error !== '') return deleted.error;
+  const { error, body } = yield* callApi({ method: 'GET', path });
+  if (error !== '') return error;
+  const { items } = body as KubeList;
+  if (items.length === 0) return '';
+  const finalizers = items.flatMap(({ metadata }) => metadata.finalizers ?? []);
+  remaining.resources.push(...items.map(() => `${resource}.${group}`));
+  remaining.finalizers.push(...finalizers);
+  const running = isPodResource(kind)
+    ? (deleted.body as KubeList<Pod>).items.filter((pod) => !isPodTerminal(pod))
+    : [];
+  const grace = Math.max(0, ...running.map(({ spec }) => spec.terminationGracePeriodSeconds ?? 0));
+  const isWithinGracePeriod =
+    grace > 0 && ctx.now < toRunMicros(ctx.epoch, deletedAt) + grace * SECOND;
+  if (!isWithinGracePeriod && finalizers.length === 0)
+    return `unexpected items still remain in namespace: ${ctx.key} for gvr: ${group}/${version}, Resource=${resource}`;
+  remaining.seconds = Math.max(
+    remaining.seconds,
+    isWithinGracePeriod ? grace : FINALIZER_ESTIMATE_SECONDS,
+  );
+  return '';
+}
+
+/** client-go discovery, ErrGroupDiscoveryFailed. */
+function formatDiscoveryErrors(stale: readonly string[]): string[] {
+  const sorted = stale.toSorted();
+  return sorted.length === 0
+    ? []
+    : [`unable to retrieve the complete list of server APIs: ${sorted.join(', ')}`];
+}
+
+function buildConditionMessages({
+  resources,
+  finalizers,
+  errors,
+  stale,
+}: RemainingContent): ConditionMessages {
+  const formatList = (prefix: string, items: string[]) =>
+    items.length === 0 ? '' : `${prefix}: ${items.toSorted().join(', ')}`;
+  const formatCounts = (names: string[], connector: string) =>
+    [...new Set(names)].map(
+      (name) =>
+        `${name} ${connector} ${names.filter((item) => item === name).length} resource instances`,
+    );
+  return {
+    NamespaceDeletionDiscoveryFailure: formatList(
+      `Discovery failed for some groups, ${stale.length} failing`,
+      formatDiscoveryErrors(stale),
+    ),
+    NamespaceDeletionContentFailure: formatList(
+      `Failed to delete all resource types, ${errors.length} remaining`,
+      errors,
+    ),
+    NamespaceContentRemaining: formatList(
+      'Some resources are remaining',
+      formatCounts(resources, 'has'),
+    ),
+    NamespaceFinalizersRemaining: formatList(
+      'Some content in the namespace has finalizers remaining',
+      formatCounts(finalizers, 'in'),
+    ),
+  };
+}
+
+/** Returns all five conditions, keeping the order of the existing ones (updateConditions). */
+export function updateDeletionConditions(
+  before: readonly Condition[],
+  messages: ConditionMessages,
+  time: string,
+): Condition[] {
+  const byType = new Map(before.map((item) => [item.type, item]));
+  for (const [type, okReason, okMessage, failureReason] of CONDITIONS) {
+    const failureMessage = messages[type] ?? '';
+    const [status, reason, message] =
+      failureMessage === ''
+        ? (['False', okReason, okMessage] as const)
+        : (['True', failureReason, failureMessage] as const);
+    const old = byType.get(type);
+    const { lastTransitionTime = time } = old?.status === status ? old : {};
+    byType.set(type, { type, status, lastTransitionTime, reason, message });
+  }
+  return [...byType.values()];
+}

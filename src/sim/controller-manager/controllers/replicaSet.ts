@@ -1,0 +1,438 @@
+import { canonicalJson } from '../../kernel/json';
+import { SortedMap } from '../../kernel/sortedMap';
+import type { Micros } from '../../kernel/types';
+import { buildApiPath, getObjectKey } from '../../kube/api';
+import type { InformerChange } from '../../kube/client/informer';
+import { matchesRequirements, selectorMatches, toRequirements } from '../../kube/labelSelectors';
+import { isAtLeastRelease, type Release } from '../../kube/release';
+import { formatTimestamp, toRunMicros } from '../../kube/time';
+import type {
+  Condition,
+  LabelSelector,
+  Pod,
+  ReplicaSet,
+  ReplicationController,
+} from '../../kube/types';
+import {
+  getCached,
+  getControllerRef,
+  listCachedInNamespace,
+  listControlledBy,
+  listOrphans,
+  RESOURCES,
+  resolveControllerRef,
+} from '../runtime/caches';
+import { buildUpdateRequest, claimObjects } from '../runtime/controllerRef';
+import {
+  areExpectationsSatisfied,
+  createPod,
+  deletePod,
+  type Expectations,
+  expectCreations,
+  expectDeletions,
+  getMaxRestartCount,
+  getReadyTime,
+  getSidecarStatuses,
+  getTimeUntilAvailable,
+  isPodActive,
+  isReady,
+  lowerExpectations,
+  observeDeletion,
+  slowStartBatch,
+} from '../runtime/pods';
+import {
+  type Controller,
+  type ControllerContext,
+  callApi,
+  defineController,
+  failSync,
+  runConcurrently,
+  type SyncContext,
+  type SyncTask,
+  unwrapResponse,
+} from '../runtime/syncRunner';
+
+/** Keeps the number of pods that a ReplicaSet specifies (pkg/controller/replicaset). */
+export const replicaSetController = defineController<Expectations>({
+  name: 'replicaset-controller',
+  workers: 'concurrent-replicaset-syncs',
+  ...createReplicaControllerBase('replicasets'),
+});
+
+/** Does the same for ReplicationControllers (pkg/controller/replication). */
+export const replicationController = defineController<Expectations>({
+  name: 'replicationcontroller-controller',
+  account: 'replication-controller',
+  eventSource: 'replication-controller',
+  workers: 'concurrent-rc-syncs',
+  ...createReplicaControllerBase('replicationcontrollers'),
+});
+
+type SetCache = 'replicasets' | 'replicationcontrollers';
+type PodSet = ReplicaSet | ReplicationController;
+
+function createReplicaControllerBase(
+  cache: SetCache,
+): Omit<Controller<Expectations>, 'name' | 'workers'> {
+  return {
+    retries: Number.POSITIVE_INFINITY,
+    memory: SortedMap.of(),
+    eventHandlers: {
+      [cache]: onReplicaSetChange,
+      pods: (change: InformerChange<Pod>, ctx) => onPodChange(cache, change, ctx),
+    },
+    sync: (ctx) => syncReplicaSet(cache, ctx),
+  };
+}
+
+function getSetSelector({ kind, spec }: PodSet): LabelSelector {
+  return kind === 'ReplicaSet' ? spec.selector : { matchLabels: spec.selector };
+}
+
+/** Maximum number of pods created or deleted in one sync (BurstReplicas). */
+const BURST_REPLICAS = 500;
+
+type ReplicaSetContext = ControllerContext<Expectations>;
+
+function onReplicaSetChange(
+  { type, object, before }: InformerChange<PodSet>,
+  ctx: ReplicaSetContext,
+): void {
+  const key = getObjectKey(object);
+  const isReplaced = before !== null && before.metadata.uid !== object.metadata.uid;
+  if (type === 'deleted' || isReplaced)
+    ctx.updateMemory((expectations) => expectations.without(key));
+  ctx.enqueue(key);
+}
+
+function onPodChange(
+  cache: SetCache,
+  { type, object: pod, before }: InformerChange<Pod>,
+  ctx: ReplicaSetContext,
+): void {
+  const isDeleted = type === 'deleted' || pod.metadata.deletionTimestamp !== undefined;
+  const replicaSet = resolveReplicaSet(cache, pod, ctx);
+  if (isDeleted) {
+    // A pod with a deletion timestamp counts as deleted and can be replaced.
+    if (replicaSet !== null) {
+      const key = getObjectKey(replicaSet);
+      ctx.updateMemory((expectations) => observeDeletion(expectations, key, getObjectKey(pod)));
+      ctx.enqueue(key);
+    }
+    return;
+  }
+  const controllerBefore = before === null ? null : getControllerRef(before);
+  const controllerChanged = controllerBefore?.uid !== getControllerRef(pod)?.uid;
+  if (before !== null && controllerBefore !== null && controllerChanged) {
+    const old = resolveReplicaSet(cache, before, ctx);
+    if (old !== null) ctx.enqueue(getObjectKey(old));
+  }
+  if (getControllerRef(pod) !== null) {
+    if (replicaSet === null) return;
+    const key = getObjectKey(replicaSet);
+    if (before === null)
+      ctx.updateMemory((expectations) => lowerExpectations(expectations, key, { add: 1 }));
+    ctx.enqueue(key);
+    const { minReadySeconds = 0 } = replicaSet.spec;
+    if (before !== null && !isReady(before) && isReady(pod) && minReadySeconds > 0)
+      ctx.enqueue(key, minReadySeconds * 1_000_000);
+    return;
+  }
+  // The pod is an orphan, so a matching ReplicaSet may adopt it.
+  const labelsChanged =
+    canonicalJson(before?.metadata.labels) !== canonicalJson(pod.metadata.labels);
+  if (before !== null && !labelsChanged && !controllerChanged) return;
+  for (const candidate of listCachedInNamespace(ctx.caches, cache, pod.metadata.namespace))
+    if (selectorMatches(getSetSelector(candidate), pod.metadata.labels))
+      ctx.enqueue(getObjectKey(candidate));
+}
+
+function resolveReplicaSet(
+  cache: SetCache,
+  pod: Pod,
+  { caches }: ReplicaSetContext,
+): PodSet | null {
+  return resolveControllerRef(
+    caches,
+    cache,
+    cache === 'replicasets' ? 'ReplicaSet' : 'ReplicationController',
+    pod,
+  );
+}
+
+function* syncReplicaSet(cache: SetCache, ctx: SyncContext<Expectations>): SyncTask {
+  const { caches, key } = ctx;
+  const replicaSet = getCached(caches, cache, key);
+  if (replicaSet === null) {
+    ctx.updateMemory((expectations) => expectations.without(key));
+    return;
+  }
+  const needsSync =
+    areExpectationsSatisfied(ctx.memory, key, ctx.now) && !isBeingDeleted(replicaSet);
+  const candidates = [
+    ...listControlledBy(caches, 'pods', replicaSet.metadata.uid),
+    ...listOrphans(caches, 'pods', replicaSet.metadata.namespace),
+  ].filter(isPodActive);
+  const pods = yield* claimObjects(
+    ctx,
+    'pods',
+    { ...replicaSet, spec: { selector: getSetSelector(replicaSet) } },
+    cache,
+    candidates,
+  );
+  const error = needsSync ? yield* manageReplicas(ctx, replicaSet, pods) : '';
+  const { now, epoch } = ctx;
+  const written = yield* updateReplicaSetStatus(
+    cache,
+    replicaSet,
+    calculateReplicaSetStatus(replicaSet, pods, error, { now, epoch }),
+  );
+  if (error !== '') yield* failSync(error);
+  const { minReadySeconds = 0 } = replicaSet.spec;
+  const { readyReplicas = 0, availableReplicas = 0 } = written.status;
+  if (minReadySeconds === 0 || readyReplicas === availableReplicas) return;
+  // No event fires when a ready pod becomes available, so requeue for that time.
+  const waits = pods
+    .map((pod) => getTimeUntilAvailable(pod, minReadySeconds, ctx) ?? 0)
+    .filter((wait) => wait > 0);
+  ctx.enqueue(key, waits.length > 0 ? Math.min(...waits) : minReadySeconds * 1_000_000);
+}
+
+function isBeingDeleted({ metadata }: PodSet): boolean {
+  return metadata.deletionTimestamp !== undefined;
+}
+
+/** Creates missing pods or deletes excess ones. Returns the first error, or ''. */
+function* manageReplicas(
+  ctx: SyncContext<Expectations>,
+  replicaSet: PodSet,
+  pods: readonly Pod[],
+): SyncTask<string> {
+  const { key } = ctx;
+  const missing = replicaSet.spec.replicas - pods.length;
+  const count = Math.min(Math.abs(missing), BURST_REPLICAS);
+  const noteData = { replicaSet: key, has: pods.length, wants: replicaSet.spec.replicas };
+  if (missing > 0) {
+    ctx.updateMemory((expectations) => expectCreations(expectations, key, count, ctx.now));
+    ctx.note('tooFewReplicas', { ...noteData, count });
+    const { successes, error } = yield* slowStartBatch(count, () =>
+      createPod(ctx, replicaSet, replicaSet.spec.template),
+    );
+    // Skipped and failed creations will never be observed.
+    ctx.updateMemory((expectations) =>
+      lowerExpectations(expectations, key, { add: count - successes }),
+    );
+    return error;
+  }
+  if (missing === 0) return '';
+  const ranked = rankPodsByNodeDensity(pods, getRelatedPods(ctx, replicaSet));
+  const victims = getPodsToDelete(ranked, count, ctx);
+  ctx.updateMemory((expectations) => expectDeletions(expectations, key, victims, ctx.now));
+  ctx.note('tooManyReplicas', { ...noteData, pods: victims.map(({ metadata }) => metadata.name) });
+  const errors = yield* runConcurrently(victims.map((pod) => deleteReplica(ctx, replicaSet, pod)));
+  return errors.find((error) => error !== '') ?? '';
+}
+
+function* deleteReplica(
+  ctx: SyncContext<Expectations>,
+  replicaSet: PodSet,
+  pod: Pod,
+): SyncTask<string> {
+  const { code, error } = yield* deletePod(ctx, replicaSet, pod);
+  if (error === '') return '';
+  ctx.updateMemory((expectations) => observeDeletion(expectations, ctx.key, getObjectKey(pod)));
+  return code === 404 ? '' : `unable to delete pods: ${error}`;
+}
+
+/** Pods of all ReplicaSets that the same Deployment controls. */
+function getRelatedPods({ caches }: SyncContext<Expectations>, replicaSet: PodSet): Pod[] {
+  const owner = getControllerRef(replicaSet);
+  if (owner === null) return [];
+  return listControlledBy(caches, 'replicasets', owner.uid).flatMap(({ metadata }) =>
+    listControlledBy(caches, 'pods', metadata.uid),
+  );
+}
+
+/** A pod and the number of related active pods on its node. */
+export interface RankedPod {
+  readonly pod: Pod;
+  readonly rank: number;
+}
+
+export function rankPodsByNodeDensity(pods: readonly Pod[], related: readonly Pod[]): RankedPod[] {
+  const onNode = new Map<string, number>();
+  for (const pod of related.filter(isPodActive)) {
+    const { nodeName = '' } = pod.spec;
+    onNode.set(nodeName, (onNode.get(nodeName) ?? 0) + 1);
+  }
+  return pods.map((pod) => ({ pod, rank: onNode.get(pod.spec.nodeName ?? '') ?? 0 }));
+}
+
+interface Clock {
+  /** Defaults to the latest release. */
+  readonly release?: Release;
+  readonly now: Micros;
+  readonly epoch: Micros;
+}
+
+/** Returns the pods whose deletion is least disruptive. */
+export function getPodsToDelete(pods: readonly RankedPod[], count: number, clock: Clock): Pod[] {
+  const sorted =
+    count < pods.length
+      ? [...pods].sort((a, b) => compareForDeletion(a, b, clock).order || compareByUid(a, b))
+      : pods;
+  return sorted.slice(0, count).map(({ pod }) => pod);
+}
+
+function compareByUid({ pod: a }: RankedPod, { pod: b }: RankedPod): number {
+  return a.metadata.uid < b.metadata.uid ? -1 : 1;
+}
+
+const DELETION_COST_ANNOTATION = 'controller.kubernetes.io/pod-deletion-cost';
+const PHASE_DELETION_ORDER = ['Pending', 'Unknown', 'Running'];
+
+/**
+ * Returns a negative number if `a` is deleted first, 0 for a final tie, or null to defer to the
+ * next rule.
+ */
+type DeletionRule = (a: RankedPod, b: RankedPod, clock: Clock) => number | null;
+
+const DELETION_RULES: readonly (readonly [name: string, rule: DeletionRule])[] = [
+  ['unassigned', preferLowest(({ pod }) => ((pod.spec.nodeName ?? '') === '' ? 0 : 1))],
+  ['phase', preferLowest(({ pod }) => PHASE_DELETION_ORDER.indexOf(pod.status.phase ?? 'Pending'))],
+  ['not ready', preferLowest(({ pod }) => (isReady(pod) ? 1 : 0))],
+  [
+    'deletion cost',
+    preferLowest(({ pod }, clock) =>
+      isBefore122(clock) ? 0 : Number(pod.metadata.annotations?.[DELETION_COST_ANNOTATION] ?? 0),
+    ),
+  ],
+  ['crowded node', preferLowest(({ rank }) => -rank)],
+  ['ready for a shorter time', preferYoungest(({ pod }, { epoch }) => getReadyTime(pod, epoch))],
+  ['more restarts', preferLowest(({ pod }) => -getMaxRestartCount(pod.status.containerStatuses))],
+  ['more restarts', preferLowest(({ pod }) => -getMaxRestartCount(getSidecarStatuses(pod)))],
+  ['younger', preferYoungest(getCreationTime)],
+];
+
+/** PodDeletionCost and LogarithmicScaleDown are enabled from 1.22. */
+function isBefore122({ release }: Clock): boolean {
+  return release !== undefined && !isAtLeastRelease(release, 22);
+}
+
+function preferLowest(getValue: (ranked: RankedPod, clock: Clock) => number): DeletionRule {
+  return (a, b, clock) => Math.sign(getValue(a, clock) - getValue(b, clock)) || null;
+}
+
+/** Compares ages on a log2 scale, so that pods of similar age tie and no pod is spared forever. */
+function preferYoungest(getTime: (ranked: RankedPod, clock: Clock) => Micros | null): DeletionRule {
+  return (a, b, clock) => {
+    const [first, second] = [getTime(a, clock), getTime(b, clock)];
+    if (first === second) return null;
+    if (first === null || second === null) return first === null ? -1 : 1;
+    if (isBefore122(clock)) return Math.sign(second - first);
+    return Math.sign(getLogAge(clock.now - first) - getLogAge(clock.now - second));
+  };
+}
+
+function getLogAge(age: Micros): number {
+  return age > 0 ? Math.trunc(Math.log2(age * 1_000)) : -1;
+}
+
+/**
+ * Returns which of two pods is deleted first and the deciding rule (ActivePodsWithRanks). An order
+ * of 0 leaves it to their UIDs.
+ */
+export function compareForDeletion(
+  a: RankedPod,
+  b: RankedPod,
+  clock: Clock,
+): { readonly order: number; readonly rule: string } {
+  for (const [name, rule] of DELETION_RULES) {
+    const order = rule(a, b, clock);
+    if (order !== null) return { order, rule: name };
+  }
+  return { order: 0, rule: '' };
+}
+
+function getCreationTime({ pod }: RankedPod, { epoch }: Clock): Micros | null {
+  const { creationTimestamp = '' } = pod.metadata;
+  return creationTimestamp === '' ? null : toRunMicros(epoch, creationTimestamp);
+}
+
+type SetStatus = ReplicaSet['status'];
+
+/**
+ * Computes the replica counts and the failure condition. Zero counts other than `replicas` are
+ * omitted, as in Go.
+ */
+export function calculateReplicaSetStatus(
+  { metadata, spec, status }: PodSet,
+  pods: readonly Pod[],
+  error: string,
+  clock: Clock,
+): SetStatus {
+  const { minReadySeconds = 0 } = spec;
+  const template = toRequirements({ matchLabels: spec.template.metadata?.labels ?? {} });
+  const fullyLabeled = pods.filter((pod) =>
+    matchesRequirements(template, pod.metadata.labels),
+  ).length;
+  const ready = pods.filter(isReady).length;
+  const available = pods.filter(
+    (pod) => getTimeUntilAvailable(pod, minReadySeconds, clock) === 0,
+  ).length;
+  const conditions = updateFailureCondition(
+    status?.conditions ?? [],
+    spec.replicas - pods.length,
+    error,
+    clock,
+  );
+  const { generation = 0 } = metadata;
+  return {
+    replicas: pods.length,
+    ...(fullyLabeled > 0 && { fullyLabeledReplicas: fullyLabeled }),
+    ...(ready > 0 && { readyReplicas: ready }),
+    ...(available > 0 && { availableReplicas: available }),
+    ...(generation > 0 && { observedGeneration: generation }),
+    ...(conditions.length > 0 && { conditions }),
+  };
+}
+
+/** A negative `missing` means that there are too many pods. */
+function updateFailureCondition(
+  before: readonly Condition[],
+  missing: number,
+  message: string,
+  { epoch, now }: Clock,
+): readonly Condition[] {
+  const hasFailed = before.some(({ type }) => type === 'ReplicaFailure');
+  if (message === '') return before.filter(({ type }) => type !== 'ReplicaFailure');
+  if (hasFailed) return before;
+  const failure: Condition = {
+    type: 'ReplicaFailure',
+    status: 'True',
+    lastTransitionTime: formatTimestamp(epoch, now),
+    reason: missing > 0 ? 'FailedCreate' : 'FailedDelete',
+    message,
+  };
+  return [...before, failure];
+}
+
+/** Writes the status if it changed. On an error it rereads the object and tries once more. */
+function* updateReplicaSetStatus(
+  cache: SetCache,
+  replicaSet: PodSet,
+  status: SetStatus,
+): SyncTask<PodSet> {
+  if (canonicalJson(replicaSet.status) === canonicalJson(status)) return replicaSet;
+  const first = yield* callApi(
+    buildUpdateRequest(cache, { ...replicaSet, status } as PodSet, 'status'),
+  );
+  if (first.error === '') return first.body as PodSet;
+  const { namespace, name } = replicaSet.metadata;
+  const path = buildApiPath(RESOURCES[cache], { namespace, name });
+  const current = yield* unwrapResponse<PodSet>(yield* callApi({ method: 'GET', path }));
+  const retried = { ...current, status } as PodSet;
+  return yield* unwrapResponse<PodSet>(
+    yield* callApi(buildUpdateRequest(cache, retried, 'status')),
+  );
+}

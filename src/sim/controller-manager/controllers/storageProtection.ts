@@ -1,0 +1,114 @@
+/** The controllers that manage the protection finalizers of claims and volumes. */
+
+import { buildApiPath, getObjectKey } from '../../kube/api';
+import type { InformerChange } from '../../kube/client/informer';
+import {
+  getPodClaims,
+  isClaimOwnedByPod,
+  type PersistentVolume,
+  type PersistentVolumeClaim,
+  PROTECTION_FINALIZERS,
+  withProtectionFinalizer,
+} from '../../kube/storage';
+import type { KubeList, Pod } from '../../kube/types';
+import { type CacheName, getCached, listCachedInNamespace, RESOURCES } from '../runtime/caches';
+import { buildUpdateRequest } from '../runtime/controllerRef';
+import {
+  type ControllerContext,
+  callApi,
+  defineController,
+  type SyncContext,
+  type SyncTask,
+  unwrapResponse,
+} from '../runtime/syncRunner';
+
+/**
+ * Keeps a deleted claim while a scheduled pod references it, even a terminated one
+ * (volume/pvcprotection).
+ */
+export const claimProtectionController = defineController<null>({
+  name: 'persistentvolumeclaim-protection-controller',
+  account: 'pvc-protection-controller',
+  workers: 1,
+  retries: Number.POSITIVE_INFINITY,
+  memory: null,
+  eventHandlers: { persistentvolumeclaims: onObjectChange, pods: onPodChange },
+  *sync(ctx) {
+    const claim = getCached(ctx.caches, 'persistentvolumeclaims', ctx.key);
+    if (claim === null || !needsFinalizerUpdate(claim)) return;
+    if (!isBeingDeleted(claim) || !(yield* isClaimInUse(ctx, claim)))
+      yield* updateFinalizer('persistentvolumeclaims', claim);
+  },
+});
+
+/** Keeps a deleted volume while it is bound (volume/pvprotection). */
+export const volumeProtectionController = defineController<null>({
+  name: 'persistentvolume-protection-controller',
+  account: 'pv-protection-controller',
+  workers: 1,
+  retries: Number.POSITIVE_INFINITY,
+  memory: null,
+  eventHandlers: { persistentvolumes: onObjectChange },
+  *sync(ctx) {
+    const volume = getCached(ctx.caches, 'persistentvolumes', ctx.key);
+    if (volume === null || !needsFinalizerUpdate(volume)) return;
+    if (!isBeingDeleted(volume) || volume.status?.phase !== 'Bound')
+      yield* updateFinalizer('persistentvolumes', volume);
+  },
+});
+
+type ProtectedObject = PersistentVolume | PersistentVolumeClaim;
+
+function isBeingDeleted({ metadata }: ProtectedObject): boolean {
+  return metadata.deletionTimestamp !== undefined;
+}
+
+/** Whether a live object lacks the finalizer, or a deleted one still has it. */
+function needsFinalizerUpdate(object: ProtectedObject): boolean {
+  return (
+    isBeingDeleted(object) ===
+    (object.metadata.finalizers ?? []).includes(PROTECTION_FINALIZERS[object.kind])
+  );
+}
+
+function onObjectChange(
+  { type, object }: InformerChange<ProtectedObject>,
+  ctx: ControllerContext<null>,
+): void {
+  if (type !== 'deleted' && needsFinalizerUpdate(object)) ctx.enqueue(getObjectKey(object));
+}
+
+function onPodChange({ object, before }: InformerChange<Pod>, ctx: ControllerContext<null>): void {
+  for (const { key } of getPodClaims(before ?? object)) {
+    const claim = getCached(ctx.caches, 'persistentvolumeclaims', key);
+    if (claim !== null && needsFinalizerUpdate(claim)) ctx.enqueue(key);
+  }
+}
+
+function* updateFinalizer(cache: CacheName, object: ProtectedObject): SyncTask {
+  yield* unwrapResponse(
+    yield* callApi(
+      buildUpdateRequest(cache, withProtectionFinalizer(object, !isBeingDeleted(object))),
+    ),
+  );
+}
+
+/**
+ * Only the server can confirm that a claim is unused, because the cache may not have a new pod yet.
+ */
+function* isClaimInUse(ctx: SyncContext<null>, claim: PersistentVolumeClaim): SyncTask<boolean> {
+  const { namespace } = claim.metadata;
+  // A pod that has shut down may be waiting for its own ephemeral claim to be deleted first.
+  const blocksEphemeralClaim = (pod: Pod) =>
+    isClaimOwnedByPod(claim, pod) && pod.metadata.deletionGracePeriodSeconds !== 0;
+  const usesClaim = (pod: Pod) =>
+    Boolean(pod.spec.nodeName) &&
+    getPodClaims(pod).some(
+      ({ key, template }) => key === ctx.key && (!template || blocksEphemeralClaim(pod)),
+    );
+  if (listCachedInNamespace(ctx.caches, 'pods', namespace).some(usesClaim)) return true;
+  const path = buildApiPath(RESOURCES.pods, { namespace });
+  return (yield* unwrapResponse<KubeList<Pod>>(yield* callApi({ method: 'GET', path }))).items.some(
+    usesClaim,
+  );
+}

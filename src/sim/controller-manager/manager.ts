@@ -1,0 +1,109 @@
+/** Assembles kube-controller-manager from its controllers. */
+
+import type { ComponentModule, RunContext } from '../contract';
+import {
+  clusterRoleAggregationController,
+  rootCaPublisher,
+  serviceAccountController,
+} from './controllers/accounts';
+import { cronJobController } from './controllers/cronjob';
+import { daemonSetController } from './controllers/daemonset';
+import { deploymentController } from './controllers/deployment';
+import { disruptionController } from './controllers/disruption';
+import {
+  endpointSliceController,
+  mirroringController,
+} from './controllers/endpoints/endpointSlices';
+import { endpointsController } from './controllers/endpoints/endpoints';
+import { ephemeralVolumeController } from './controllers/ephemeral';
+import { garbageCollector, syncMonitors } from './controllers/garbageCollector';
+import { jobController } from './controllers/job';
+import { namespaceController } from './controllers/namespace';
+import { nodeIpamController } from './controllers/nodeIpam';
+import { nodeLifecycleController } from './controllers/nodeLifecycle';
+import { volumeBinder } from './controllers/persistentVolume';
+import { autoscalerController } from './controllers/podautoscaler';
+import { podGarbageCollector } from './controllers/podGc';
+import { replicaSetController, replicationController } from './controllers/replicaSet';
+import { resourceQuotaController } from './controllers/resourceQuota';
+import { statefulSetController } from './controllers/statefulset';
+import {
+  claimProtectionController,
+  volumeProtectionController,
+} from './controllers/storageProtection';
+import { taintEvictionController } from './controllers/taintEviction';
+import { ttlAfterFinishedController } from './controllers/ttlAfterFinished';
+import { isControllerEnabled, parseManagerFlags } from './managerFlags';
+import { createManagerProcess } from './runtime/managerProcess';
+import type { Controller } from './runtime/syncRunner';
+
+/**
+ * All built-in controllers. To add one, create a file or folder next to this one and list it here.
+ */
+export const CONTROLLERS: readonly Controller[] = [
+  deploymentController,
+  replicaSetController,
+  replicationController,
+  statefulSetController,
+  daemonSetController,
+  jobController,
+  cronJobController,
+  ttlAfterFinishedController,
+  nodeLifecycleController,
+  taintEvictionController,
+  nodeIpamController,
+  garbageCollector,
+  podGarbageCollector,
+  namespaceController,
+  serviceAccountController,
+  rootCaPublisher,
+  clusterRoleAggregationController,
+  disruptionController,
+  autoscalerController,
+  endpointsController,
+  endpointSliceController,
+  mirroringController,
+  resourceQuotaController,
+  volumeBinder,
+  claimProtectionController,
+  volumeProtectionController,
+  ephemeralVolumeController,
+];
+
+/**
+ * A component that supplies its own controllers. Runs without that component do not load their
+ * code.
+ */
+export interface ControllerProvider extends ComponentModule {
+  controllers(
+    cluster: RunContext['cluster'],
+    defaults: readonly Controller[],
+  ): readonly Controller[];
+}
+
+export function getClusterControllers({
+  cluster,
+  modules,
+}: Pick<RunContext, 'cluster' | 'modules'>) {
+  return (
+    (modules.storage as ControllerProvider | undefined)?.controllers(cluster, CONTROLLERS) ??
+    CONTROLLERS
+  );
+}
+
+/**
+ * Creates the kube-controller-manager process, whose controllers move the actual state toward the
+ * desired state.
+ */
+export const createControllerManager = (controllers: readonly Controller[]) =>
+  createManagerProcess({
+    controllers,
+    parseFlags: (line, release) =>
+      parseManagerFlags(
+        line,
+        release,
+        controllers.map(({ name }) => name),
+      ),
+    isEnabled: isControllerEnabled,
+    collector: { controller: garbageCollector, handleEvent: syncMonitors },
+  });

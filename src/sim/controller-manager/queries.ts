@@ -1,0 +1,68 @@
+/** Query handlers and figure view models of the controllers. */
+
+import type { QueryContext, QueryHandlers } from '../contract';
+import type { Micros } from '../kernel/types';
+import { toRunMicros } from '../kube/time';
+import { buildDisksView } from '../storage/disksView';
+import { getControllerRef } from './runtime/caches';
+import { listConsequences } from './view-models/consequences';
+import { buildHeartbeatsView } from './view-models/heartbeatsView';
+import { buildJobsView } from './view-models/jobsView';
+import { buildLanesView, buildManagersView, buildQueueView } from './view-models/laneViews';
+import { buildOwnerChain, isWorkload, type OwnerChain } from './view-models/ownerChain';
+import { buildNamespaceView, buildServicesView } from './view-models/serviceViews';
+import { buildWorkloadHistory } from './view-models/workloadHistory';
+import { explainShortfall, getRunSnapshot, getWorkloadChangeTimes } from './view-models/workloads';
+
+/**
+ * The owner chain of the first top-level workload, with timing that only a running simulation has.
+ */
+export interface OwnersView extends OwnerChain {
+  readonly kind: 'owners';
+  readonly createdAt: Micros;
+  /** Time of the next retry by the last owner's controller, or null if it waits for a change. */
+  readonly retryAt: Micros | null;
+}
+
+export const answers = {
+  kinds: ['controllers'],
+  queries: {
+    lanes: (moment, _query: object) => buildLanesView(moment),
+    /** Answers "Why 0/3?". Returns null if the object is missing or is not a workload. */
+    whyShort: explainShortfall,
+    /** A workload's pods over time, or null if the cluster has no workload. */
+    workloadCourse: buildWorkloadHistory,
+    workloadTurns: getWorkloadChangeTimes,
+    consequences: listConsequences,
+    vigil: (moment, query: { readonly node: string }) => buildHeartbeatsView(moment, query.node),
+    services: buildServicesView,
+    namespace: buildNamespaceView,
+  },
+  buildFigureViews(moment, { figure }) {
+    const view = FIGURE_VIEW_BUILDERS[figure]?.(moment) ?? null;
+    return view === null ? [] : [[figure, view] as const];
+  },
+} satisfies QueryHandlers;
+
+/** View model builders by figure name. */
+const FIGURE_VIEW_BUILDERS: Readonly<Record<string, (moment: QueryContext) => object | null>> = {
+  jobs: buildJobsView,
+  owners: buildOwnersView,
+  disks: buildDisksView,
+  queue: buildQueueView,
+  heartbeats: buildHeartbeatsView,
+  namespace: (moment) => buildNamespaceView(moment, { id: '' }),
+  managers: (moment) => buildManagersView(moment, buildOwnersView(moment)),
+};
+
+function buildOwnersView(moment: QueryContext): OwnersView | null {
+  const run = getRunSnapshot(moment);
+  const root = run.objects.find(
+    (object) => isWorkload(object) && getControllerRef(object) === null,
+  );
+  if (root === undefined) return null;
+  const chain = buildOwnerChain(run, root);
+  const { retryAt } = run.getControllerStatus(run.get(chain.owners.at(-1)?.id ?? '') ?? root);
+  const createdAt = toRunMicros(run.epoch, root.metadata.creationTimestamp);
+  return { ...chain, kind: 'owners', createdAt, retryAt };
+}

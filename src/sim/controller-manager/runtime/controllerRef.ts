@@ -1,0 +1,163 @@
+import { buildApiPath, getObjectKey } from '../../kube/api';
+import type { ApiResult, RequestOptions } from '../../kube/client/apiClient';
+import { selectorMatches } from '../../kube/labelSelectors';
+import type { KubeObject, LabelSelector, OwnerReference } from '../../kube/types';
+import { type CacheName, getControllerRef, RESOURCES } from './caches';
+import { callApi, failSync, type SyncContext, type SyncTask } from './syncRunner';
+
+/** Request builders, and adoption and release of controlled objects (controller_ref_manager.go). */
+
+export function newControllerRef({ apiVersion, kind, metadata }: KubeObject): OwnerReference {
+  const { name, uid } = metadata;
+  return { apiVersion, kind, name, uid, controller: true, blockOwnerDeletion: true };
+}
+
+export const STRATEGIC_PATCH_HEADERS = { 'content-type': 'application/strategic-merge-patch+json' };
+
+interface ApiResource {
+  readonly name: string;
+  readonly kind: string;
+  readonly namespaced: boolean;
+}
+
+/**
+ * Looks up the resource name of an owner's kind through discovery. Returns null if the kind is not
+ * served.
+ */
+export function* discoverOwnerResource({ apiVersion, kind }: OwnerReference) {
+  const path = `/${apiVersion === 'v1' ? 'api' : 'apis'}/${apiVersion}`;
+  const list = (yield* callApi({ method: 'GET', path })).body as {
+    resources?: ApiResource[];
+  } | null;
+  const resources = list?.resources ?? [];
+  const found = resources.find(
+    (resource) => resource.kind === kind && !resource.name.includes('/'),
+  );
+  if (found === undefined) return null;
+  const hasScale = resources.some(({ name }) => name === `${found.name}/scale`);
+  return { apiVersion, resource: found.name, isNamespaced: found.namespaced, hasScale };
+}
+
+/** Builds a request that reads an object from the server by its key (see `keyOf`). */
+export function buildGetRequest(cache: CacheName, key: string): RequestOptions {
+  const [name = '', namespace] = key.split('/').reverse();
+  return { method: 'GET', path: buildApiPath(RESOURCES[cache], { namespace, name }) };
+}
+
+export function buildPatchRequest(
+  cache: CacheName,
+  { metadata }: KubeObject,
+  body: object,
+  sub?: 'status',
+): RequestOptions {
+  const { namespace, name } = metadata;
+  const path = buildApiPath(RESOURCES[cache], { namespace, name, ...(sub && { sub }) });
+  return { method: 'PATCH', path, headers: STRATEGIC_PATCH_HEADERS, body };
+}
+
+/**
+ * Builds a PUT of an object or its subresource. It fails with a conflict if the object changed in
+ * the meantime.
+ */
+export function buildUpdateRequest(
+  cache: CacheName,
+  object: KubeObject,
+  sub?: 'status' | 'finalize',
+): RequestOptions {
+  const { namespace, name } = object.metadata;
+  const target = { namespace, name, ...(sub !== undefined && { sub }) };
+  return { method: 'PUT', path: buildApiPath(RESOURCES[cache], target), body: object };
+}
+
+type SelectorOwner = KubeObject & { readonly spec: { readonly selector: LabelSelector } };
+
+/**
+ * Adopts the orphans that match the owner's selector, releases owned objects that no longer match,
+ * and returns the objects that the owner then controls. `finalizers` are added on adoption and
+ * removed on release.
+ */
+export function* claimObjects<O extends KubeObject>(
+  ctx: Pick<SyncContext, 'note'>,
+  cache: CacheName,
+  owner: SelectorOwner,
+  ownerCache: CacheName,
+  candidates: readonly O[],
+  finalizers?: readonly string[],
+  isMember: (object: O) => boolean = () => true,
+): SyncTask<O[]> {
+  const claimed: O[] = [];
+  const errors: string[] = [];
+  const isOwnerDeleting = owner.metadata.deletionTimestamp !== undefined;
+  let adoptionError: string | null = null;
+  for (const object of candidates) {
+    const controller = getControllerRef(object);
+    const isSelected =
+      selectorMatches(owner.spec.selector, object.metadata.labels) && isMember(object);
+    if (controller !== null && controller.uid !== owner.metadata.uid) continue;
+    if (controller !== null && isSelected) {
+      claimed.push(object);
+      continue;
+    }
+    if (isOwnerDeleting) continue;
+    if (controller !== null) {
+      const { code, error } = yield* callApi(
+        buildPatchRequest(cache, object, buildReleasePatch(object, owner, finalizers)),
+      );
+      // 404 and 422 mean that the object is gone or no longer has this owner, which is the goal.
+      if (error !== '' && code !== 404 && code !== 422) errors.push(error);
+      continue;
+    }
+    if (!isSelected || object.metadata.deletionTimestamp !== undefined) continue;
+    adoptionError ??= yield* recheckDeletionTimestamp(owner, ownerCache);
+    const { uid } = object.metadata;
+    if (adoptionError !== '') {
+      errors.push(`can't adopt ${object.kind} ${getObjectKey(object)} (${uid}): ${adoptionError}`);
+      continue;
+    }
+    const metadata = {
+      uid,
+      ownerReferences: [newControllerRef(owner)],
+      ...(finalizers && { finalizers }),
+    };
+    const adopted = yield* callApi(buildPatchRequest(cache, object, { metadata }));
+    if (adopted.error === '') {
+      ctx.note('adopted', { object: getObjectKey(object), owner: getObjectKey(owner) });
+      claimed.push(object);
+    } else if (adopted.code !== 404) errors.push(adopted.error);
+  }
+  if (errors.length > 0) yield* failSync(aggregateErrors(errors));
+  return claimed;
+}
+
+function buildReleasePatch(
+  { metadata }: KubeObject,
+  owner: KubeObject,
+  finalizers?: readonly string[],
+): object {
+  const deleteRef = { $patch: 'delete', uid: owner.metadata.uid };
+  const finalizerPatch = finalizers && { '$deleteFromPrimitiveList/finalizers': finalizers };
+  return { metadata: { uid: metadata.uid, ownerReferences: [deleteRef], ...finalizerPatch } };
+}
+
+/**
+ * Checks with the server that the owner is not being deleted, which would take adopted objects with
+ * it. The cache may lag. Returns an error message, or ''.
+ */
+function* recheckDeletionTimestamp(owner: KubeObject, cache: CacheName): SyncTask<string> {
+  const { uid } = owner.metadata;
+  const { error, body }: ApiResult = yield* callApi(buildGetRequest(cache, getObjectKey(owner)));
+  if (error !== '') return `can't recheck DeletionTimestamp: ${error}`;
+  const { metadata } = body as KubeObject;
+  const ownerKey = getObjectKey(owner);
+  if (metadata.uid !== uid)
+    return `can't recheck DeletionTimestamp: original ${owner.kind} ${ownerKey} is gone: got uid ${metadata.uid}, wanted ${uid}`;
+  if (metadata.deletionTimestamp === undefined) return '';
+  const at = metadata.deletionTimestamp.replace('T', ' ').replace('Z', ' +0000 UTC');
+  return `${ownerKey} has just been deleted at ${at}`;
+}
+
+/** Combines several errors into one (apimachinery util/errors, NewAggregate). */
+export function aggregateErrors(errors: readonly string[]): string {
+  const [first = '', ...rest] = new Set(errors);
+  return rest.length === 0 ? first : `[${[first, ...rest].join(', ')}]`;
+}

@@ -1,0 +1,423 @@
+/**
+ * The controller manager process: holds a lease, fills the informer caches and dispatches changes
+ * to controllers.
+ */
+
+import { assert } from '../../kernel/assert';
+import { randomFraction } from '../../kernel/random';
+import { SortedMap } from '../../kernel/sortedMap';
+import type { Body, Component, EventId } from '../../kernel/types';
+import type { Credentials } from '../../kube/api';
+import {
+  type ApiResult,
+  closeConnection,
+  createConnection,
+  resetConnection,
+} from '../../kube/client/apiClient';
+import { handleClientEvent, type InformerChange, startInformer } from '../../kube/client/informer';
+import {
+  createElection,
+  handleElectionResult,
+  handleElectionTimer,
+  isLeading,
+  leadWithoutElection,
+  startCampaign,
+} from '../../kube/client/leaderElection';
+import { createRecorder, handleRecorderResult } from '../../kube/client/recorder';
+import { addKey, createWorkQueue, promoteDueKeys } from '../../kube/client/workqueue';
+import {
+  addNote,
+  createProcess,
+  failToStart,
+  type StepContext,
+  setTimer,
+} from '../../kube/processLifecycle';
+import type { Release } from '../../kube/release';
+import { getApiServerIds, getNearestApiServerIndex, type KubeSpec } from '../../spec';
+import type { CommandLine } from '../flagNames';
+import { getLeaseTimes, type ManagerFlags, parseManagerFlags } from '../managerFlags';
+import type { ControllersState, ControllersView } from '../types';
+import { type CacheName, RESOURCES, updateOwnerIndex } from './caches';
+import {
+  assignIdleWorkers,
+  beginSync,
+  type Controller,
+  type ControllerBody,
+  type ControllerContext,
+  type ExternalReply,
+  enqueueKey,
+  getCaches,
+  getControllerState,
+  handleExternalReply,
+  handleSyncResponse,
+  IDLE_WORKER,
+  PERIODIC_KEY,
+  resolveNumberSetting,
+  setControllerState,
+  updateControllerMemory,
+} from './syncRunner';
+
+/** Defines a process that runs controllers. */
+export interface ManagerDefinition {
+  readonly controllers: readonly Controller[];
+  /** Returns the parsed flags, or the fatal error message. */
+  parseFlags(line: CommandLine, release: Release): ManagerFlags | string;
+  isEnabled(name: string, flags: ManagerFlags, release: Release): boolean;
+  /**
+   * The garbage collector manages its own watches. `handleEvent` returns whether it consumed the
+   * event.
+   */
+  readonly collector?: {
+    readonly controller: Controller;
+    handleEvent(ctx: ManagerContext): boolean;
+  };
+}
+
+interface WiredManager extends ManagerDefinition {
+  /** The controllers that handle each shared cache's changes, by cache name. */
+  readonly subscribers: ReadonlyMap<string, readonly Controller[]>;
+  readonly withOwnCaches: readonly Controller[];
+}
+
+/** Workers are capped because each one takes space in every state snapshot of a run. */
+const MAX_WORKERS = 500;
+
+type ManagerContext = StepContext<ControllersState>;
+
+export function createManagerProcess(definition: ManagerDefinition): Component<ControllersState> {
+  const { controllers } = definition;
+  const manager: WiredManager = {
+    ...definition,
+    subscribers: new Map(
+      Object.keys(RESOURCES).map((cache) => [
+        cache,
+        controllers.filter(({ eventHandlers }) => cache in eventHandlers),
+      ]),
+    ),
+    withOwnCaches: controllers.filter(({ onPrivateChange }) => onPrivateChange),
+  };
+  return createProcess<ControllersState>({
+    resetState: (state) => ({
+      ...state,
+      connection: resetConnection(state.connection),
+      election: createElection(state.election.identity, state.election.name),
+      recorder: createRecorder(state.recorder.source),
+      controlled: {},
+      controllers: {},
+    }),
+    start: (ctx) => startManager(manager, ctx),
+    handleEvent: (ctx) => handleEvent(manager, ctx),
+    close: closeConnection,
+  });
+}
+
+function startManager(manager: WiredManager, ctx: ManagerContext): void {
+  const { line, release, election } = ctx.state;
+  const flags = manager.parseFlags(line, release);
+  if (typeof flags === 'string') {
+    failToStart(ctx, flags);
+    return;
+  }
+  const times = getLeaseTimes(flags);
+  ctx.state = { ...ctx.state, flags, failure: null, election: { ...election, times } };
+  if (flags['leader-elect']) startCampaign(ctx);
+  else {
+    leadWithoutElection(ctx);
+    startControllers(manager, ctx);
+  }
+}
+
+/** Only the controllers affected by an event are run, so idle ones cost nothing. */
+function handleEvent(manager: WiredManager, ctx: ManagerContext): void {
+  if (handleElectionTimer(ctx) !== null) return;
+  const { body } = ctx.event;
+  if (body.type === 'SYNC' || body.type === 'QUEUE') {
+    const controller = findController(manager, body);
+    if (body.type === 'SYNC') beginSync(ctx, controller);
+    else promoteDelayedKeys(ctx, controller);
+    runWorkers(ctx, controller);
+  } else if ('ticket' in body) {
+    const controller = findController(manager, (body as ExternalReply).ticket);
+    handleExternalReply(ctx, controller, body as ExternalReply);
+    runWorkers(ctx, controller);
+  } else
+    for (const controller of body.type === 'RESYNC'
+      ? resync(manager, ctx)
+      : handleApiMessage(manager, ctx))
+      runWorkers(ctx, controller);
+}
+
+/** Returns the affected controllers. */
+function handleApiMessage(manager: WiredManager, ctx: ManagerContext): Iterable<Controller> {
+  if (manager.collector?.handleEvent(ctx)) return [manager.collector.controller];
+  const { informers } = ctx.state.connection;
+  const received = handleClientEvent(ctx);
+  const hasListed =
+    ctx.event.body.type !== 'ApiWatch' && ctx.state.connection.informers !== informers;
+  const affected = new Set(hasListed ? manager.controllers : []);
+  for (const response of received?.results ?? []) handleResponse(manager, ctx, response, affected);
+  for (const change of received?.changes ?? []) dispatchChange(manager, ctx, change, affected);
+  return affected;
+}
+
+function handleResponse(
+  manager: WiredManager,
+  ctx: ManagerContext,
+  response: ApiResult,
+  affected: Set<Controller>,
+): void {
+  const election = handleElectionResult(ctx, response);
+  if (election === 'elected') startControllers(manager, ctx);
+  if (election !== null || handleRecorderResult(ctx, response)) return;
+  const controller = findController(manager, response.what);
+  handleSyncResponse(ctx, controller, response);
+  affected.add(controller);
+}
+
+/**
+ * The period is between one and two times --min-resync-period, randomized at each start
+ * (ResyncPeriod). Informers use at least one second.
+ */
+function scheduleResync(ctx: ManagerContext): void {
+  const { flags, seed, starts } = ctx.state;
+  const period =
+    flags['min-resync-period'] * (1 + randomFraction(seed, `${ctx.self}/resync`, starts));
+  if (period > 0)
+    setTimer(ctx, 'resync', Math.max(Math.round(period), 1_000_000), { type: 'RESYNC' });
+}
+
+/** Replays the cache contents as no-op updates. The server is not contacted. */
+function resync(manager: WiredManager, ctx: ManagerContext): Iterable<Controller> {
+  addNote(ctx, 'resync', {});
+  for (const [informer, { objects }] of Object.entries(ctx.state.connection.informers))
+    for (const controller of manager.subscribers.get(informer) ?? []) {
+      // The garbage collector opts out of resyncs (garbagecollector.go, ResourceResyncTime).
+      if (controller === manager.collector?.controller) continue;
+      for (const object of objects.values())
+        notifyController(ctx, controller, { informer, type: 'updated', object, before: object });
+    }
+  scheduleResync(ctx);
+  return manager.controllers;
+}
+
+/** Returns the controller named in a timer or request body. */
+function findController(manager: ManagerDefinition, body: Body): Controller {
+  const { controller } = body as ControllerBody;
+  const match = manager.controllers.find(({ name }) => name === controller);
+  assert(match !== undefined, `${controller} is a controller`);
+  return match;
+}
+
+function getRequiredCaches({ eventHandlers, readOnlyCaches = [] }: Controller): CacheName[] {
+  return [...Object.keys(eventHandlers), ...readOnlyCaches] as CacheName[];
+}
+
+/** Only the leader has caches and controllers (app/controllermanager.go, Run). */
+function startControllers(manager: WiredManager, ctx: ManagerContext): void {
+  const running = manager.controllers.filter(
+    ({ name, requiredFlag }) =>
+      (requiredFlag === undefined || ctx.state.flags[requiredFlag]) &&
+      manager.isEnabled(name, ctx.state.flags, ctx.state.release),
+  );
+  const watchedCaches = new Set(running.flatMap(getRequiredCaches));
+  const controllers = running.map(({ name, workers, memory, limiter, period }) => {
+    const idle = Array.from(
+      { length: Math.min(resolveNumberSetting(ctx, workers), MAX_WORKERS) },
+      () => IDLE_WORKER,
+    );
+    const queue =
+      period === undefined
+        ? createWorkQueue(limiter)
+        : addKey(createWorkQueue(limiter), PERIODIC_KEY);
+    const because = SortedMap.of<readonly EventId[]>();
+    return [
+      name,
+      { queue, because, alarm: 0, workers: idle, memory, throttle: 0, syncs: 0 },
+    ] as const;
+  });
+  ctx.state = {
+    ...ctx.state,
+    controllers: Object.fromEntries(controllers),
+    controlled: Object.fromEntries([...watchedCaches].map((name) => [name, SortedMap.of<never>()])),
+  };
+  const hasCollector = running.some((candidate) => candidate === manager.collector?.controller);
+  const standsIn = Object.values(RESOURCES);
+  for (const name of watchedCaches)
+    startInformer(ctx, name, {
+      ...RESOURCES[name],
+      query: '',
+      ...(name === 'namespaces' && hasCollector && { standsIn }),
+    });
+  for (const { privateInformers = {} } of running)
+    for (const [name, watchSpec] of Object.entries(privateInformers))
+      startInformer(ctx, name, watchSpec);
+  scheduleResync(ctx);
+}
+
+/** Passes a change to the controllers that watch its cache. */
+function dispatchChange(
+  manager: WiredManager,
+  ctx: ManagerContext,
+  change: InformerChange,
+  affected: Set<Controller>,
+): void {
+  const interested = manager.subscribers.get(change.informer);
+  if (interested !== undefined)
+    ctx.state = { ...ctx.state, controlled: updateOwnerIndex(ctx.state.controlled, change) };
+  for (const controller of interested ?? manager.withOwnCaches) {
+    const before = ctx.state;
+    notifyController(ctx, controller, change);
+    if (ctx.state !== before) affected.add(controller);
+  }
+}
+
+function notifyController(
+  ctx: ManagerContext,
+  { name, eventHandlers, onPrivateChange }: Controller,
+  change: InformerChange,
+): void {
+  if (name in ctx.state.controllers)
+    (eventHandlers[change.informer as CacheName] ?? onPrivateChange)?.(
+      change as InformerChange<never>,
+      new EventHandlerContext(ctx, name),
+    );
+}
+
+/**
+ * This is a class because one instance is created per controller per change: it has two fields and
+ * no closures.
+ */
+class EventHandlerContext implements ControllerContext {
+  constructor(
+    private readonly ctx: ManagerContext,
+    private readonly name: string,
+  ) {}
+  get now() {
+    return this.ctx.now;
+  }
+  get event() {
+    return this.ctx.event.id;
+  }
+  get epoch() {
+    return this.ctx.state.epoch;
+  }
+  get release() {
+    return this.ctx.state.release;
+  }
+  get flags() {
+    return this.ctx.state.flags;
+  }
+  get caches() {
+    return getCaches(this.ctx);
+  }
+  get memory() {
+    return getControllerState(this.ctx, this.name).memory;
+  }
+  updateMemory(change: (memory: unknown) => unknown): void {
+    updateControllerMemory(this.ctx, this.name, change);
+  }
+  enqueue(key: string, after = 0): void {
+    enqueueKey(this.ctx, this.name, key, after);
+  }
+}
+
+/** Moves delayed keys that are due into the queue. */
+function promoteDelayedKeys(ctx: ManagerContext, { name }: Controller): void {
+  setControllerState(ctx, name, {
+    queue: promoteDueKeys(getControllerState(ctx, name).queue, ctx.now),
+  });
+}
+
+/**
+ * Starts workers once all of the controller's caches have synced (WaitForNamedCacheSync), and sets
+ * the timer for delayed keys.
+ */
+function runWorkers(ctx: ManagerContext, controller: Controller): void {
+  const { name } = controller;
+  if (ctx.state.controllers[name] === undefined) return;
+  const { informers } = ctx.state.connection;
+  const hasWork = getControllerState(ctx, name).queue.waiting.length > 0;
+  if (
+    hasWork &&
+    getRequiredCaches(controller).every((cache) => informers[cache]?.hasSynced === true) &&
+    (!controller.privateInformers ||
+      Object.keys(controller.privateInformers).every((cache) => informers[cache]?.hasSynced)) &&
+    !controller.isWaitingForPrivateInformers?.(new EventHandlerContext(ctx, name))
+  )
+    assignIdleWorkers(ctx, controller);
+  const { queue, alarm } = getControllerState(ctx, name);
+  const next = queue.delayed[0]?.at ?? 0;
+  if (next === 0 || next === alarm) return;
+  const body: ControllerBody = { type: 'QUEUE', controller: name };
+  setControllerState(ctx, name, { alarm: next });
+  setTimer(ctx, `queue/${name}`, Math.max(0, next - ctx.now), body);
+}
+
+interface ManagerReplica extends Pick<ControllersState, 'name' | 'line'> {
+  /** Name of the Lease in kube-system. */
+  readonly lease: string;
+  readonly credentials: Credentials;
+}
+
+/** Returns the state of a manager replica before its first start. */
+export function createManagerState(
+  { name, line, lease, credentials }: ManagerReplica,
+  kube: KubeSpec,
+  seed: number,
+): ControllersState {
+  return {
+    status: 'stopped',
+    starts: 0,
+    inbox: [],
+    name,
+    epoch: kube.epoch,
+    seed,
+    release: kube.release,
+    line,
+    syncTime: {},
+    flags: parseManagerFlags({}, kube.release) as ManagerFlags, // the defaults are valid
+    failure: null,
+    node: '',
+    formerStarts: 0,
+    connection: createConnection(
+      credentials,
+      getApiServerIds(kube),
+      getNearestApiServerIndex(kube, name),
+    ),
+    election: createElection(name, lease),
+    recorder: createRecorder({ component: lease }),
+    controlled: {},
+    controllers: {},
+  };
+}
+
+const viewCache = new WeakMap<ControllersState, ControllersView>();
+
+export function buildControllersView(id: string, state: ControllersState): ControllersView {
+  const cached = viewCache.get(state);
+  if (cached !== undefined) return cached;
+  const { name, status, controllers, connection } = state;
+  const view: ControllersView = {
+    kind: 'controllers',
+    id,
+    line: state.line,
+    failure: state.failure?.why ?? '',
+    name,
+    status,
+    isLeading: isLeading(state),
+    controllers: Object.entries(controllers).map(([name, { queue, workers }]) => ({
+      name,
+      waiting: queue.waiting,
+      delayed: queue.delayed,
+      workers: workers.map(({ stage, syncing }) => ({ stage, key: syncing?.key ?? '' })),
+    })),
+    caches: Object.entries(connection.informers).map(([name, { objects, version, heardAt }]) => ({
+      name,
+      objects: objects.size,
+      version,
+      heardAt,
+    })),
+  };
+  viewCache.set(state, view);
+  return view;
+}

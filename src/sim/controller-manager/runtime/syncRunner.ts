@@ -1,0 +1,660 @@
+/**
+ * Runs controllers. Changes add keys to a queue, and workers sync one key at a time. A sync is a
+ * generator that yields API requests. The state stores only its initial inputs and the responses so
+ * far, so the generator can be replayed to the same point whenever that instant is revisited.
+ */
+
+import { assert } from '../../kernel/assert';
+import { createChart, memoizeTransitions, setup } from '../../kernel/machine';
+import type { Body, EntityId, EventId, Micros } from '../../kernel/types';
+import {
+  type ApiResult,
+  type InformerOptions,
+  type RequestOptions,
+  sendRequest,
+  sendRequestAfter,
+} from '../../kube/client/apiClient';
+import { type InformerChange, startInformer } from '../../kube/client/informer';
+import { recordEvent } from '../../kube/client/recorder';
+import {
+  addKey,
+  addKeyAt,
+  addRateLimited,
+  type BucketRate,
+  countRequeues,
+  forgetFailures,
+  markKeyDone,
+  type RateLimiter,
+  reserveToken,
+  takeKey,
+  type WorkQueue,
+} from '../../kube/client/workqueue';
+import { addNote, type StepContext, setTimer } from '../../kube/processLifecycle';
+import type { ClusterEnvironment } from '../../kube/release';
+import type { KubeObject, ObjectReference, Status } from '../../kube/types';
+import type { ManagerFlags, NumberFlag } from '../managerFlags';
+import type {
+  ActiveSync,
+  Caches,
+  ControllerState,
+  ControllersState,
+  ExternalResponse,
+  RecordedResponse,
+  Worker,
+  WorkerStage,
+} from '../types';
+import type { CachedTypes, CacheName } from './caches';
+
+/** Definition of a controller. `M` is the type of its memory. */
+export interface Controller<M = unknown> {
+  /** Name in `--controllers` and in its Events, such as `deployment-controller`. */
+  readonly name: string;
+  /** Its service account in kube-system, if that differs from `name`. */
+  readonly account?: string;
+  /**
+   * RBAC rules for a controller that Kubernetes does not have, written as in `bootstrapPolicy.json`. The API server
+   * creates the account, a ClusterRole and its binding. Upstream controllers already have theirs.
+   */
+  readonly rules?: readonly string[];
+  /** Source component of its Events, if that differs from `name`. */
+  readonly eventSource?: string;
+  /** The controller starts only if this flag is set, regardless of --controllers. */
+  readonly requiredFlag?: 'allocate-node-cidrs';
+  /** If set, `PERIODIC_KEY` is synced at startup and again this long after each such sync. */
+  readonly period?: NumberSetting;
+  /** Number of keys synced concurrently, or the flag that sets it. */
+  readonly workers: NumberSetting;
+  /** After this many consecutive failures a key is dropped until the next change. */
+  readonly retries: number;
+  readonly limiter?: RateLimiter;
+  /** Factors applied to --kube-api-qps and --kube-api-burst for this controller's client. */
+  readonly rateLimitMultiplier?: { readonly qps: number; readonly burst: number };
+  /** Initial memory. */
+  readonly memory: M;
+  /** Change handlers, by the name of the shared cache to watch. */
+  readonly eventHandlers: {
+    readonly [C in CacheName]?: (
+      change: InformerChange<CachedTypes[C]>,
+      ctx: ControllerContext<M>,
+    ) => void;
+  };
+  /** Informers that start with this controller and are not shared, by name. */
+  readonly privateInformers?: Readonly<Record<string, InformerOptions>>;
+  /** Handles changes from private informers and from informers that a sync has started. */
+  readonly onPrivateChange?: (change: InformerChange, ctx: ControllerContext<M>) => void;
+  /** Whether the workers must wait for a private informer. */
+  readonly isWaitingForPrivateInformers?: (ctx: ControllerContext<M>) => boolean;
+  /** Shared caches that it reads without handling their changes. */
+  readonly readOnlyCaches?: readonly CacheName[];
+  sync(ctx: SyncContext<M>): SyncTask;
+}
+
+/** A number, a flag name, or a function that reads a flag of a different manager. */
+type NumberSetting = number | NumberFlag | ((flags: ManagerFlags) => number);
+
+/** Queue key of a periodic sync. No object can have this key. */
+export const PERIODIC_KEY = '*';
+
+/** Erases the memory type, so that each controller's types stay local to it. */
+export function defineController<M>(definition: Controller<M>): Controller {
+  return definition as unknown as Controller;
+}
+
+/** What a controller's event handlers can read and do. */
+export interface ControllerContext<M = unknown> extends ClusterEnvironment {
+  /** Flags by their real names, such as `flags['node-monitor-period']`. */
+  readonly flags: ManagerFlags;
+  readonly now: Micros;
+  /** The current event. Use it only to record the cause of a later decision. */
+  readonly event: EventId;
+  readonly caches: Caches;
+  readonly memory: M;
+  updateMemory(change: (memory: M) => M): void;
+  /** Adds a key to this controller's queue, now or after a delay. */
+  enqueue(key: string, after?: Micros): void;
+}
+
+/** What a sync can read and do. Caches and memory are snapshots from the start of the sync. */
+export interface SyncContext<M = unknown> extends ControllerContext<M> {
+  readonly key: string;
+  /** The caches as of the latest response, for a sync that reads them again. */
+  readonly latestCaches: Caches;
+  /** Records a Kubernetes Event about an object, with the controller as its source. */
+  recordEvent(
+    object: KubeObject | ObjectReference,
+    type: 'Normal' | 'Warning',
+    reason: string,
+    message: string,
+  ): void;
+  /** Adds a note to the trace. `cause` is an earlier event that led to it. */
+  note(reason: string, data: Readonly<Record<string, unknown>>, cause?: EventId): void;
+  /** Starts an informer unless one with this name exists. */
+  startInformer(name: string, watchSpec: InformerOptions): void;
+  /** Requeues the current key with a backoff that grows until a sync succeeds. */
+  enqueueRateLimited(): void;
+}
+
+/** A sync or a part of one, written as a generator of effects. */
+export type SyncTask<T = void> = Generator<SyncEffect, T, unknown>;
+export type SyncEffect =
+  | { readonly type: 'ask'; readonly request: RequestOptions }
+  | {
+      readonly type: 'party';
+      readonly to: EntityId;
+      readonly question: Body;
+      readonly timeout: Micros;
+    }
+  | { readonly type: 'together'; readonly tasks: readonly SyncTask<unknown>[] }
+  | { readonly type: 'fail'; readonly error: string; readonly isFinal: boolean };
+
+export function* callApi(request: RequestOptions): SyncTask<ApiResult> {
+  // The runner resumes the generator with the response.
+  return (yield { type: 'ask', request }) as ApiResult;
+}
+
+/**
+ * Sends a request to a service other than the API server. The request gets a `ticket`, which the
+ * reply must include.
+ */
+export function* callExternalService(
+  to: EntityId,
+  question: Body,
+  timeout: Micros,
+): SyncTask<ExternalResponse> {
+  return (yield { type: 'party', to, question, timeout }) as ExternalResponse;
+}
+
+export interface ExternalReply extends Body, ExternalResponse {
+  readonly ticket: SyncRequestTag & { readonly starts: number };
+}
+
+/** Runs tasks concurrently and resumes when all have finished. */
+export function* runConcurrently<T>(tasks: readonly SyncTask<T>[]): SyncTask<T[]> {
+  return (yield { type: 'together', tasks }) as T[]; // one result per task
+}
+
+/**
+ * Ends the sync with an error, to be retried unless `isFinal` is set. Do not call it inside
+ * `runConcurrently`.
+ */
+export function* failSync(error: string, isFinal = false): SyncTask<never> {
+  yield { type: 'fail', error, isFinal };
+  throw new Error('nobody goes on with a sync that has failed');
+}
+
+/** Returns the response body, or fails the sync if the response is an error. */
+export function* unwrapResponse<O>({
+  error,
+  body,
+}: Pick<ApiResult, 'error' | 'body'>): SyncTask<O> {
+  if (error !== '') yield* failSync(error, isNamespaceTerminatingError(body));
+  return body as O;
+}
+
+/** Nothing can be created in a terminating namespace, so a retry is pointless. */
+export function isNamespaceTerminatingError(body: unknown): boolean {
+  const causes = (body as Status | null)?.details?.causes ?? [];
+  return causes.some(({ reason }) => reason === 'NamespaceTerminating');
+}
+
+type ManagerContext = StepContext<ControllersState>;
+type WorkerEvent = { readonly type: 'TAKEN' | 'ASKED' | 'DONE' };
+
+/** Statechart of a worker. */
+export const workerChart = createChart<unknown, WorkerEvent>(
+  setup({ types: { context: {}, events: {} as WorkerEvent } }).createMachine({
+    id: 'worker',
+    context: {},
+    initial: 'idle',
+    states: {
+      idle: { on: { TAKEN: 'syncing' } },
+      syncing: { on: { ASKED: 'waiting', DONE: 'idle' } },
+      // Waiting for API server responses.
+      waiting: { on: { DONE: 'idle' } },
+    },
+  }),
+);
+
+const getNextWorkerStage = memoizeTransitions<WorkerStage, WorkerEvent['type']>(workerChart);
+
+export const IDLE_WORKER: Worker = { stage: 'idle', syncing: null };
+
+/** Assumed time between taking a key and the first request, long enough to be visible. */
+const DEFAULT_SYNC_MICROS = 200;
+
+/**
+ * Returns the rate limit of a controller's client, or null if unlimited. A flag of 0 selects
+ * client-go's default (rest/config.go).
+ */
+function getClientRateLimit(
+  { rateLimitMultiplier = { qps: 1, burst: 1 } }: Controller,
+  flags: ManagerFlags,
+): BucketRate | null {
+  const qps = flags['kube-api-qps'] * rateLimitMultiplier.qps || 5;
+  const burst = flags['kube-api-burst'] * rateLimitMultiplier.burst || 10;
+  return qps < 0 ? null : { burst, every: rateToInterval(qps) };
+}
+
+/**
+ * Converts a rate per second to an interval, capped at about 11 days, which is longer than any run.
+ */
+export function rateToInterval(rate: number): Micros {
+  return Math.min(Math.round(1_000_000 / rate), 1e12);
+}
+
+export function resolveNumberSetting({ state }: ManagerContext, setting: NumberSetting): number {
+  if (typeof setting === 'function') return setting(state.flags);
+  return typeof setting === 'number' ? setting : state.flags[setting];
+}
+
+/** Body of a controller's timer or request. */
+export interface ControllerBody extends Body {
+  readonly controller: string;
+}
+interface SyncBody extends ControllerBody {
+  readonly type: 'SYNC';
+  readonly worker: number;
+  readonly number: number;
+}
+/** Identifies the sync and the request (index `asked`) that a response belongs to. */
+interface SyncRequestTag extends SyncBody {
+  readonly requestCount: number;
+}
+
+export function getControllerState(ctx: ManagerContext, name: string): ControllerState {
+  const found = ctx.state.controllers[name];
+  assert(found !== undefined, `${name} runs`);
+  return found;
+}
+
+export function getCaches({ state: { connection, controlled } }: ManagerContext): Caches {
+  return { informers: connection.informers, controlled };
+}
+
+export function setControllerState(
+  ctx: ManagerContext,
+  name: string,
+  change: Partial<ControllerState>,
+): void {
+  const { controllers } = ctx.state;
+  const next = { ...getControllerState(ctx, name), ...change };
+  ctx.state = { ...ctx.state, controllers: { ...controllers, [name]: next } };
+}
+
+/** Adds a key to a controller's queue, now or after a delay. */
+export function enqueueKey(ctx: ManagerContext, name: string, key: string, after: Micros): void {
+  const { queue } = getControllerState(ctx, name);
+  setQueueWithCause(
+    ctx,
+    name,
+    key,
+    after <= 0 ? addKey(queue, key) : addKeyAt(queue, key, ctx.now + after),
+  );
+}
+
+/** Stores the queue and records the current event as a cause of the key's next sync. */
+function setQueueWithCause(ctx: ManagerContext, name: string, key: string, queue: WorkQueue): void {
+  const { because } = getControllerState(ctx, name);
+  const causes = because.get(key) ?? [];
+  const { id } = ctx.event;
+  setControllerState(ctx, name, {
+    queue,
+    because: causes.at(-1) === id ? because : because.with(key, [...causes, id]),
+  });
+}
+
+/** Gives waiting keys to idle workers. Each sync starts after a short delay. */
+export function assignIdleWorkers(ctx: ManagerContext, { name }: Controller): void {
+  for (let worker = 0; worker < getControllerState(ctx, name).workers.length; worker += 1) {
+    const { queue, workers, syncs, because } = getControllerState(ctx, name);
+    if (queue.waiting.length === 0) return;
+    if (workers[worker]?.syncing !== null) continue;
+    const taken = takeKey(queue);
+    if (taken === null) return;
+    const [rest, key] = taken;
+    const number = syncs + 1;
+    // A slowed worker reads its caches immediately and acts late, so changes in between need
+    // another sync.
+    const known = name in ctx.state.syncTime ? captureSyncInputs(ctx, name) : null;
+    const syncing = { key, number, since: ctx.now, known, heard: [] };
+    setControllerState(ctx, name, { queue: rest, syncs: number, because: because.without(key) });
+    setWorker(ctx, name, worker, 'TAKEN', syncing);
+    const body: SyncBody = { type: 'SYNC', controller: name, worker, number };
+    setTimer(
+      ctx,
+      `sync/${name}/${worker}`,
+      ctx.state.syncTime[name] ?? DEFAULT_SYNC_MICROS,
+      body,
+      because.get(key),
+    );
+  }
+}
+
+function captureSyncInputs(ctx: ManagerContext, name: string): NonNullable<ActiveSync['known']> {
+  return { at: ctx.now, caches: getCaches(ctx), memory: getControllerState(ctx, name).memory };
+}
+
+function getWorker(ctx: ManagerContext, name: string, worker: number): Worker {
+  return getControllerState(ctx, name).workers[worker] as Worker; // callers pass a valid index
+}
+
+/** A null `event` keeps the worker's stage. */
+function setWorker(
+  ctx: ManagerContext,
+  name: string,
+  index: number,
+  event: WorkerEvent['type'] | null,
+  syncing: ActiveSync | null,
+): void {
+  const { workers } = getControllerState(ctx, name);
+  const { stage } = getWorker(ctx, name, index);
+  const next = { stage: event === null ? stage : getNextWorkerStage(stage, event), syncing };
+  setControllerState(ctx, name, { workers: workers.with(index, next) });
+}
+
+/** Starts the sync of the key that a worker has taken. */
+export function beginSync(ctx: ManagerContext, controller: Controller): void {
+  const { worker } = ctx.event.body as SyncBody; // the manager checked the type
+  const { name } = controller;
+  const { syncing } = getWorker(ctx, name, worker);
+  assert(syncing !== null, 'a worker begins with a key');
+  const known = { ...(syncing.known ?? captureSyncInputs(ctx, name)), at: ctx.now };
+  const run = new SyncRun(ctx, controller, worker, { ...syncing, known, heard: [] });
+  run.begin(true);
+  updateWorkerAfterStep(ctx, run);
+}
+
+/** Handles the API server's response to a request of a sync. */
+export function handleSyncResponse(
+  ctx: ManagerContext,
+  controller: Controller,
+  response: ApiResult,
+): void {
+  resumeSync(ctx, controller, response.what as SyncRequestTag, response); // controllers send no other requests
+}
+
+/**
+ * Handles an external service's reply, which may arrive after its timeout or after the process has
+ * restarted.
+ */
+export function handleExternalReply(
+  ctx: ManagerContext,
+  controller: Controller,
+  reply: ExternalReply,
+): void {
+  const { ticket } = reply;
+  if (ticket.starts !== ctx.state.starts) return;
+  ctx.effects.push({ kind: 'cancel', key: getTimeoutTimerKey(ticket) });
+  const { syncing } = getWorker(ctx, controller.name, ticket.worker);
+  if (!syncing?.heard.some(({ asked }) => asked === ticket.requestCount))
+    resumeSync(ctx, controller, ticket, reply);
+}
+
+function getTimeoutTimerKey({ controller, number, requestCount }: SyncRequestTag): string {
+  return `party/${controller}/${number}/${requestCount}`;
+}
+
+function resumeSync(
+  ctx: ManagerContext,
+  controller: Controller,
+  { worker, number, requestCount }: SyncRequestTag,
+  response: RecordedResponse['answer'],
+): void {
+  const { syncing } = getWorker(ctx, controller.name, worker);
+  // The sync may have failed while this response was in flight.
+  if (syncing?.number !== number) return;
+  const run = SyncRun.resume(ctx, controller, worker, syncing);
+  run.handleResponse(
+    { asked: requestCount, at: ctx.now, answer: response, caches: getCaches(ctx) },
+    true,
+  );
+  updateWorkerAfterStep(ctx, run);
+}
+
+/** Suspends a sync that is waiting, or finishes it and requeues its key on failure. */
+function updateWorkerAfterStep(ctx: ManagerContext, run: SyncRun): void {
+  const { controller, worker, syncing, outcome } = run;
+  const { name, period } = controller;
+  if (outcome === null) {
+    const isWaiting = getWorker(ctx, name, worker).stage === 'waiting';
+    setWorker(ctx, name, worker, isWaiting ? null : 'ASKED', syncing);
+    run.suspend();
+    return;
+  }
+  const { key, since } = syncing;
+  const { error, isFinal } = outcome;
+  const { queue } = getControllerState(ctx, name);
+  const willRetry = error !== '' && !isFinal && countRequeues(queue, key) < controller.retries;
+  if (willRetry)
+    setQueueWithCause(ctx, name, key, markKeyDone(addRateLimited(queue, key, ctx.now), key));
+  else setControllerState(ctx, name, { queue: markKeyDone(forgetFailures(queue, key), key) });
+  if (key === PERIODIC_KEY && period !== undefined)
+    enqueueKey(ctx, name, key, resolveNumberSetting(ctx, period));
+  setWorker(ctx, name, worker, 'DONE', null);
+  addNote(ctx, 'synced', {
+    controller: name,
+    key,
+    took: ctx.now - since,
+    ...(error !== '' && { error, again: willRetry }),
+  });
+}
+
+/** A running task and the fork that waits for it. */
+interface TaskBranch {
+  readonly task: SyncTask<unknown>;
+  readonly fork: Fork | null;
+  readonly index: number;
+}
+interface Fork {
+  readonly branch: TaskBranch;
+  readonly results: unknown[];
+  pending: number;
+}
+interface SyncOutcome {
+  readonly error: string;
+  readonly isFinal: boolean;
+}
+
+/**
+ * Suspended runs, keyed by their responses so far, so that resuming needs no replay. An entry is
+ * removed when used, so revisiting an instant replays the sync.
+ */
+const suspendedRuns = new WeakMap<readonly RecordedResponse[], SyncRun>();
+
+/** Drives the generator of one sync. */
+class SyncRun implements SyncContext {
+  outcome: SyncOutcome | null = null;
+  /** False during a replay, when side effects are suppressed. */
+  private isLive = false;
+  private requestCount = 0;
+  private readonly waiting = new Map<number, TaskBranch>();
+  now: Micros;
+
+  constructor(
+    private ctx: ManagerContext,
+    readonly controller: Controller,
+    readonly worker: number,
+    public syncing: ActiveSync,
+  ) {
+    this.now = ctx.now;
+  }
+
+  /** Returns the suspended run of a sync, or rebuilds it by replay. */
+  static resume(
+    ctx: ManagerContext,
+    controller: Controller,
+    worker: number,
+    syncing: ActiveSync,
+  ): SyncRun {
+    const { heard } = syncing;
+    const known = suspendedRuns.get(heard);
+    if (known !== undefined) {
+      suspendedRuns.delete(heard);
+      known.ctx = ctx;
+      return known;
+    }
+    const run = new SyncRun(ctx, controller, worker, { ...syncing, heard: [] });
+    run.now = run.inputs.at;
+    run.begin(false);
+    for (const recorded of heard) run.handleResponse(recorded, false);
+    return run;
+  }
+
+  suspend(): void {
+    suspendedRuns.set(this.syncing.heard, this);
+  }
+
+  begin(isLive: boolean): void {
+    this.isLive = isLive;
+    this.advance({ task: this.controller.sync(this), fork: null, index: 0 }, undefined);
+  }
+
+  handleResponse(heard: RecordedResponse, isLive: boolean): void {
+    this.isLive = isLive;
+    this.now = heard.at;
+    this.syncing = { ...this.syncing, heard: [...this.syncing.heard, heard] };
+    const branch = this.waiting.get(heard.asked);
+    assert(branch !== undefined, 'an answer belongs to a request');
+    this.waiting.delete(heard.asked);
+    this.advance(branch, heard.answer);
+  }
+
+  private advance(branch: TaskBranch, value: unknown): void {
+    if (this.outcome !== null) return;
+    const { done: isDone, value: next } = branch.task.next(value);
+    if (isDone === true) this.completeBranch(branch, next);
+    else this.performEffect(branch, next as SyncEffect); // a yielded value is always an effect
+  }
+
+  private performEffect(branch: TaskBranch, effect: SyncEffect): void {
+    if (effect.type === 'ask' || effect.type === 'party') {
+      this.waiting.set(this.requestCount, branch);
+      if (this.isLive && effect.type === 'ask') this.send(effect.request);
+      if (this.isLive && effect.type === 'party') this.sendExternal(effect);
+      this.requestCount += 1;
+    } else if (effect.type === 'fail') this.outcome = effect;
+    else if (effect.tasks.length === 0) this.advance(branch, []);
+    else {
+      const fork: Fork = { branch, results: [], pending: effect.tasks.length };
+      for (const [place, task] of effect.tasks.entries())
+        this.advance({ task, fork, index: place }, undefined);
+    }
+  }
+
+  private completeBranch({ fork, index }: TaskBranch, result: unknown): void {
+    if (fork === null) {
+      this.outcome = { error: '', isFinal: false };
+      return;
+    }
+    fork.results[index] = result;
+    fork.pending -= 1;
+    if (fork.pending === 0) this.advance(fork.branch, fork.results);
+  }
+
+  private get requestTag(): SyncRequestTag {
+    const { controller, worker, syncing, requestCount } = this;
+    return {
+      type: 'SYNC',
+      controller: controller.name,
+      worker,
+      number: syncing.number,
+      requestCount,
+    };
+  }
+
+  private sendExternal({ to, question, timeout }: Extract<SyncEffect, { type: 'party' }>): void {
+    const { ctx } = this;
+    const ticket = { ...this.requestTag, starts: ctx.state.starts };
+    const body = { ...question, ticket };
+    ctx.effects.push({ kind: 'send', to, body });
+    const error = 'context deadline exceeded';
+    const timeoutReply: ExternalReply = { type: 'NO_REPLY', ticket, code: 0, body: null, error };
+    setTimer(ctx, getTimeoutTimerKey(ticket), timeout, timeoutReply);
+  }
+
+  private send(original: RequestOptions): void {
+    const { ctx, requestTag: what } = this;
+    const { name, account = name } = this.controller;
+    const rate = getClientRateLimit(this.controller, this.flags);
+    const request = this.flags['use-service-account-credentials']
+      ? { ...original, credentials: { account } }
+      : original;
+    const [wait, throttle] =
+      rate === null ? [0, 0] : reserveToken(getControllerState(ctx, name).throttle, rate, ctx.now);
+    setControllerState(ctx, name, { throttle });
+    if (wait > 0) sendRequestAfter(ctx, wait, request, what);
+    else sendRequest(ctx, request, what);
+  }
+
+  get key(): string {
+    return this.syncing.key;
+  }
+  get event(): EventId {
+    return this.ctx.event.id;
+  }
+  get epoch(): Micros {
+    return this.ctx.state.epoch;
+  }
+  get release(): ClusterEnvironment['release'] {
+    return this.ctx.state.release;
+  }
+  get flags(): ManagerFlags {
+    return this.ctx.state.flags;
+  }
+  get caches(): Caches {
+    return this.inputs.caches;
+  }
+  get latestCaches(): Caches {
+    return (this.syncing.heard.at(-1) ?? this.inputs).caches;
+  }
+  get memory(): unknown {
+    return this.inputs.memory;
+  }
+  private get inputs(): NonNullable<ActiveSync['known']> {
+    assert(this.syncing.known !== null, 'a sync has begun');
+    return this.syncing.known;
+  }
+
+  updateMemory(change: (memory: unknown) => unknown): void {
+    if (this.isLive) updateControllerMemory(this.ctx, this.controller.name, change);
+  }
+
+  enqueue(key: string, after = 0): void {
+    if (this.isLive) enqueueKey(this.ctx, this.controller.name, key, after);
+  }
+
+  startInformer(name: string, watchSpec: InformerOptions): void {
+    if (this.isLive && !(name in this.ctx.state.connection.informers))
+      startInformer(this.ctx, name, watchSpec);
+  }
+
+  enqueueRateLimited(): void {
+    if (!this.isLive) return;
+    const { name } = this.controller;
+    const { queue } = getControllerState(this.ctx, name);
+    setQueueWithCause(this.ctx, name, this.key, addRateLimited(queue, this.key, this.ctx.now));
+  }
+
+  recordEvent(
+    object: KubeObject | ObjectReference,
+    type: 'Normal' | 'Warning',
+    reason: string,
+    message: string,
+  ): void {
+    const { name, eventSource = name } = this.controller;
+    if (this.isLive) recordEvent(this.ctx, object, type, reason, message, eventSource);
+  }
+
+  note(reason: string, data: Readonly<Record<string, unknown>>, cause?: EventId): void {
+    if (this.isLive)
+      addNote(this.ctx, reason, { controller: this.controller.name, ...data }, cause);
+  }
+}
+
+export function updateControllerMemory(
+  ctx: ManagerContext,
+  name: string,
+  change: (memory: unknown) => unknown,
+): void {
+  setControllerState(ctx, name, { memory: change(getControllerState(ctx, name).memory) });
+}

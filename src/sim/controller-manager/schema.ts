@@ -1,0 +1,45 @@
+/** Scenario schema of kube-controller-manager. */
+
+import type { InferOutput } from 'valibot';
+import * as v from 'valibot';
+import { applyFlagChanges, commandLineSchema } from '../apiserver/commandLine';
+import { getReplicaNames } from '../spec';
+import { integer, name, positiveDuration } from '../valueSchemas';
+import { type CommandLine, MANAGER_FLAGS } from './flagNames';
+import type { ControllersSpec } from './types';
+
+/** The flags in kubeadm's static pod manifest that affect the simulation. */
+const KUBEADM_FLAGS: CommandLine = {
+  controllers: '*,bootstrapsigner,tokencleaner',
+  'leader-elect': 'true',
+  'use-service-account-credentials': 'true',
+};
+
+/** Flags that kubeadm adds for --pod-network-cidr. A cloud's routes point to these ranges. */
+const POD_NETWORK_FLAGS: CommandLine = {
+  'allocate-node-cidrs': 'true',
+  'cluster-cidr': '10.244.0.0/16',
+};
+
+const controllerName = v.pipe(
+  v.string(),
+  v.regex(/^[a-z-]+-controller$/, 'write its whole name, such as replicaset-controller'),
+);
+
+export const controllers = v.strictObject({
+  replicas: v.optional(integer(1, 5), 1),
+  flags: v.optional(commandLineSchema(MANAGER_FLAGS), {}),
+  mirrorOn: v.optional(v.array(name), []),
+  syncTime: v.optional(v.record(controllerName, positiveDuration), {}),
+});
+
+export function compileControllersSpec(
+  { replicas, flags, ...rest }: InferOutput<typeof controllers>,
+  hasCloud: boolean,
+): ControllersSpec {
+  return {
+    names: getReplicaNames('controller-manager', replicas),
+    line: applyFlagChanges({ ...KUBEADM_FLAGS, ...(hasCloud && POD_NETWORK_FLAGS) }, flags),
+    ...rest,
+  };
+}

@@ -1,0 +1,98 @@
+import { apiserverNames } from './apiserver/names';
+import { clientNames } from './client/names';
+import { cloudNames } from './cloud-controller-manager/names';
+import { labNames } from './consistency/names';
+import type { ComponentMetadata } from './contract';
+import { controllersNames } from './controller-manager/names';
+import type { AnyAction } from './dispatch';
+import { etcdNames } from './etcd/names';
+import { kubectlMetadata } from './kubectl/names';
+import { kubeletNames } from './kubelet/names';
+import { networkMetadata } from './network/names';
+import { schedulerNames } from './scheduler/names';
+import type { ClusterSpec } from './spec';
+import { storageNames } from './storage/names';
+
+/**
+ * Component metadata, in palette order. Kept apart from the registry above so that the page does
+ * not bundle the observers, which only the run needs.
+ */
+const COMPONENT_METADATA: readonly ComponentMetadata[] = [
+  etcdNames,
+  clientNames,
+  apiserverNames,
+  schedulerNames,
+  controllersNames,
+  kubeletNames,
+  kubectlMetadata,
+  storageNames,
+  cloudNames,
+  labNames,
+  networkMetadata,
+];
+
+/** Entity kinds whose entities are known before the run starts. */
+export function getStaticEntityKinds(): string[] {
+  return COMPONENT_METADATA.flatMap(({ entities = {} }) => Object.keys(entities));
+}
+
+/** Ids of all entities that are known before the run starts. `actions` are the run's actions. */
+export function listEntityIds(cluster: ClusterSpec, actions: readonly AnyAction[]): string[] {
+  return COMPONENT_METADATA.flatMap(({ entities = {} }) =>
+    Object.entries(entities).flatMap(([kind, getNames]) =>
+      getNames(cluster, actions).map((name) => `${kind}/${name}`),
+    ),
+  );
+}
+
+/** Short names of everything that can be stopped and started. */
+export function listProcessNames(cluster: ClusterSpec, actions: readonly AnyAction[]): string[] {
+  const nameGetters = COMPONENT_METADATA.flatMap(({ processes = {} }) => Object.values(processes));
+  return [...new Set(nameGetters.flatMap((getNames) => getNames(cluster, actions)))];
+}
+
+/** Short names of the hosts that processes run on. */
+export function listHostNames(cluster: ClusterSpec, actions: readonly AnyAction[]): string[] {
+  return [...new Set(COMPONENT_METADATA.flatMap(({ hosts }) => hosts?.(cluster, actions) ?? []))];
+}
+
+/** Entity kinds that are processes. */
+export function getProcessKinds(): string[] {
+  return COMPONENT_METADATA.flatMap(({ processes = {} }) => Object.keys(processes));
+}
+
+/** Short names that a condition may refer to: entities and other message senders or receivers. */
+export function listParticipantNames(
+  cluster: ClusterSpec,
+  actions: readonly AnyAction[],
+): string[] {
+  return [
+    ...listEntityIds(cluster, actions).map((id) => id.slice(id.indexOf('/') + 1)),
+    ...COMPONENT_METADATA.flatMap(({ parties }) => parties?.(cluster) ?? []),
+  ];
+}
+
+/** Types of messages and kinds of notes that a condition may wait for. */
+export function listEventTypes(): string[] {
+  return COMPONENT_METADATA.flatMap(({ eventTypes = [] }) => eventTypes);
+}
+
+/**
+ * Whether the event type occurs only in a Kubernetes cluster, not in plain etcd or a consistency
+ * lab.
+ */
+export function needsKubernetes(eventType: string): boolean {
+  const owners = COMPONENT_METADATA.filter(({ eventTypes = [] }) => eventTypes.includes(eventType));
+  const others = [etcdNames, clientNames, networkMetadata, labNames];
+  return owners.length > 0 && !owners.some((owner) => others.includes(owner));
+}
+
+/** Ids of the timeline's lanes, from top to bottom. */
+export function getLaneIds(): string[] {
+  return COMPONENT_METADATA.flatMap(({ laneIds = [] }) => laneIds);
+}
+
+/** The lanes that this cluster uses, if it uses only some of them. */
+export function getClusterLanes(cluster: ClusterSpec): string[] {
+  return COMPONENT_METADATA.flatMap(({ getActiveLanes }) => getActiveLanes?.(cluster) ?? []);
+}

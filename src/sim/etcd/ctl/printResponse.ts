@@ -1,0 +1,395 @@
+import { sha256Hex } from '../../kernel/sha256';
+import { formatAlarm } from '../kv/formatRequest';
+import type { AuthInfo, KvStore, Permission } from '../kv/types';
+import { toPrefixInterval } from '../mvcc/keys';
+import type { KeyInterval, KeyValue, TxnOpResponse } from '../mvcc/types';
+import type { Release, ResponseBody } from '../types';
+import {
+  type EtcdRequest,
+  type EtcdResponse,
+  formatFields,
+  formatHeaderFields,
+  formatResponseFields,
+  getPeerUrl,
+  headerToJson,
+  type MemberRecords,
+  omitEmpty,
+  parseHexId,
+  responseToJson,
+  stringifyJson,
+  toMemberList,
+} from './printData';
+import type { OutputFormat } from './types';
+
+/** Formats responses as etcdctl does (its printer_*.go). Compared with 3.4.23 and 3.5.16. */
+
+/** The exact versions whose output is reproduced. */
+const RELEASE_VERSIONS: Readonly<Record<Release, string>> = { '3.4': '3.4.23', '3.5': '3.5.16' };
+
+export interface PrintOptions {
+  readonly format: OutputFormat;
+  readonly release: Release;
+  readonly valueOnly?: boolean | undefined;
+}
+
+/** Formats one response. Returns null if it does not support the format. */
+export function printResponse(
+  answer: ResponseBody,
+  request: EtcdRequest,
+  options: PrintOptions,
+): string | null {
+  const { response } = answer;
+  if (response === undefined) return 'OK';
+  // These commands print their own output regardless of the format.
+  if (options.format === 'simple' || ['compact', 'authEnable', 'authDisable'].includes(request.op))
+    return printSimple(answer, response, request, options.valueOnly === true);
+  if (options.format === 'table')
+    return response.op === 'members' && request.op === 'members'
+      ? printTable(MEMBER_COLUMNS, toMemberRows(response.members))
+      : null;
+  if (request.op === 'moveLeader')
+    return options.format === 'json' ? '{}' : formatHeaderFields(answer).join('\n');
+  // Responses of the Cluster service have no revision.
+  const headerSource = response.op === 'members' ? { ...answer, revision: 0 } : answer;
+  return options.format === 'json'
+    ? stringifyJson(responseToJson(headerSource, response, request, options.release))
+    : [...formatHeaderFields(headerSource), ...formatResponseFields(response)].join('\n');
+}
+
+function printSimple(
+  answer: ResponseBody,
+  response: EtcdResponse,
+  request: EtcdRequest,
+  valueOnly: boolean,
+): string {
+  switch (response.op) {
+    case 'range':
+    case 'put':
+    case 'delete':
+    case 'txn':
+      return printOp(response, valueOnly);
+    case 'leaseGrant':
+      return `lease ${formatLeaseId(response.id)} granted with TTL(${response.ttl}s)`;
+    case 'leaseKeepAlive':
+      return response.ttl > 0
+        ? `lease ${formatLeaseId(response.id)} keepalived with TTL(${response.ttl})`
+        : `lease ${formatLeaseId(response.id)} expired or revoked.`;
+    case 'leaseTTL': {
+      const { id, ttl, grantedTTL, keys } = response;
+      if (ttl === -1) return `lease ${formatLeaseId(id)} already expired`;
+      const showsKeys = request.op === 'leaseTTL' && request.keys;
+      const attached = showsKeys ? `, attached keys([${keys.join(' ')}])` : '';
+      return `lease ${formatLeaseId(id)} granted with TTL(${grantedTTL}s), remaining(${ttl}s)${attached}`;
+    }
+    case 'leases':
+      return [`found ${response.ids.length} leases`, ...response.ids.map(formatLeaseId)].join('\n');
+    case 'alarms':
+      return response.alarms.map(formatAlarm).join('\n');
+    case 'members':
+      return printMembers(answer, response.members, response.changed, request);
+    case 'auth':
+      return printAuthInfo(response, request);
+    default:
+      return printDone(request);
+  }
+}
+
+/** etcdctl prints lease IDs with all 16 digits (%016x). */
+function formatLeaseId(lease: number): string {
+  return lease.toString(16).padStart(16, '0');
+}
+
+/** The response is empty, so the text comes from the request (etcdctl's *_command.go). */
+function printDone(request: EtcdRequest): string {
+  switch (request.op) {
+    case 'compact':
+      return `compacted revision ${request.rev}`;
+    case 'leaseRevoke':
+      return `lease ${formatLeaseId(request.id)} revoked`;
+    case 'authEnable':
+      return 'Authentication Enabled';
+    case 'authDisable':
+      return 'Authentication Disabled';
+    case 'authUserAdd':
+      return `User ${request.name} created`;
+    case 'authUserDelete':
+      return `User ${request.name} deleted`;
+    case 'authRoleAdd':
+      return `Role ${request.name} created`;
+    case 'authRoleDelete':
+      return `Role ${request.name} deleted`;
+    case 'authGrantRole':
+      return `Role ${request.role} is granted to user ${request.user}`;
+    case 'authRevokeRole':
+      return `Role ${request.role} is revoked from user ${request.user}`;
+    case 'authGrantPerm':
+      return `Role ${request.role} updated`;
+    case 'authRevokePerm':
+      return `Permission of ${request.end === '' ? 'key' : 'range'} ${formatInterval(request)} is revoked from role ${request.role}`;
+    default:
+      return 'OK';
+  }
+}
+
+function formatInterval({ key, end }: KeyInterval): string {
+  if (end === '') return key;
+  return end === '\0' ? `[${key}, <open ended>` : `[${key}, ${end})`;
+}
+
+function printAuthInfo(
+  { users, roles = [], perm = [], enabled, authRevision }: AuthInfo,
+  request: EtcdRequest,
+): string {
+  if (request.op === 'authStatus')
+    return `Authentication Status: ${enabled}\nAuthRevision: ${authRevision}`;
+  if (request.op === 'authUserGet')
+    return `User: ${request.name}\n${['Roles:', ...roles].join(' ')}`;
+  if (request.op !== 'authRoleGet') return (users ?? roles).join('\n');
+  const listPermissionsExcept = (other: Permission['perm']) =>
+    perm
+      .filter((permission) => permission.perm !== other)
+      .map(
+        (permission) =>
+          `\t${formatInterval(permission)}${toPrefixInterval(permission.key).end === permission.end ? ` (prefix ${permission.key})` : ''}`,
+      );
+  return [
+    `Role ${request.name}`,
+    'KV Read:',
+    ...listPermissionsExcept('WRITE'),
+    'KV Write:',
+    ...listPermissionsExcept('READ'),
+  ].join('\n');
+}
+
+function printOp(response: TxnOpResponse, valueOnly = false): string {
+  const toLines = (kvs: readonly KeyValue[]) =>
+    kvs.flatMap(({ key, value }) => (valueOnly ? [value] : [key, value]));
+  switch (response.op) {
+    case 'put':
+      return ['OK', ...toLines(response.prevKv === null ? [] : [response.prevKv])].join('\n');
+    case 'delete':
+      return [String(response.deleted), ...toLines(response.prevKvs)].join('\n');
+    case 'range':
+      return toLines(response.kvs).join('\n');
+    case 'txn':
+      return [
+        response.succeeded ? 'SUCCESS' : 'FAILURE',
+        ...response.responses.map((nested) => printOp(nested)),
+      ].join('\n\n');
+  }
+}
+
+const MEMBER_COLUMNS = ['ID', 'STATUS', 'NAME', 'PEER ADDRS', 'CLIENT ADDRS', 'IS LEARNER'];
+
+function toMemberRows(members: MemberRecords): Row[] {
+  return toMemberList(members).map(({ id, name, peer, client, isLearner }) => [
+    id,
+    name === '' ? 'unstarted' : 'started',
+    name,
+    peer,
+    client,
+    isLearner,
+  ]);
+}
+
+function printMembers(
+  { by }: ResponseBody,
+  members: MemberRecords,
+  changed: string,
+  request: EtcdRequest,
+): string {
+  switch (request.op) {
+    case 'memberAdd':
+      return [
+        `Member ${changed} added to cluster ${by?.cluster}`,
+        '',
+        `ETCD_NAME="${request.member}"`,
+        `ETCD_INITIAL_CLUSTER="${Object.keys(members).map((name) => `${name}=${getPeerUrl(name)}`)}"`,
+        `ETCD_INITIAL_ADVERTISE_PEER_URLS="${getPeerUrl(request.member)}"`,
+        'ETCD_INITIAL_CLUSTER_STATE="existing"',
+      ].join('\n');
+    case 'memberRemove':
+      return `Member ${changed} removed from cluster ${by?.cluster}`;
+    case 'memberPromote':
+      return `Member ${changed} promoted in cluster ${by?.cluster}`;
+    case 'moveLeader':
+      return `Leadership transferred from ${by?.member} to ${changed}`;
+    default:
+      return printRows(toMemberRows(members));
+  }
+}
+
+/** One endpoint's response and its latency in microseconds. */
+export interface EndpointResponse {
+  readonly endpoint: string;
+  readonly answer: ResponseBody;
+  readonly took: number;
+}
+
+const STATUS_COLUMNS = [
+  'ENDPOINT',
+  'ID',
+  'VERSION',
+  'DB SIZE',
+  'IS LEADER',
+  'IS LEARNER',
+  'RAFT TERM',
+  'RAFT INDEX',
+  'RAFT APPLIED INDEX',
+  'ERRORS',
+];
+
+export function printStatus(
+  responses: readonly EndpointResponse[],
+  { format, release }: PrintOptions,
+): string {
+  const version = RELEASE_VERSIONS[release];
+  const statuses = responses.flatMap(({ endpoint, answer }) =>
+    answer.response?.op === 'status'
+      ? [{ ...answer.response, endpoint, answer, id: answer.by?.member }]
+      : [],
+  );
+  if (format === 'json')
+    return stringifyJson(
+      statuses.map((status) => ({
+        Endpoint: status.endpoint,
+        Status: omitEmpty({
+          header: headerToJson(status.answer),
+          version,
+          dbSize: status.dbSize,
+          leader: parseHexId(status.leader),
+          raftIndex: status.raftIndex,
+          raftTerm: status.raftTerm,
+          raftAppliedIndex: status.raftAppliedIndex,
+          errors: status.errors,
+          dbSizeInUse: status.dbSizeInUse,
+          isLearner: status.isLearner,
+        }),
+      })),
+    );
+  if (format === 'fields')
+    return statuses
+      .flatMap((status) => [
+        ...formatHeaderFields(status.answer),
+        ...formatFields({
+          Version: version,
+          DBSize: status.dbSize,
+          Leader: parseHexId(status.leader),
+          IsLearner: status.isLearner,
+          RaftIndex: status.raftIndex,
+          RaftTerm: status.raftTerm,
+          RaftAppliedIndex: status.raftAppliedIndex,
+        }),
+        `"Errors" : [${status.errors.join(' ')}]`,
+        ...formatFields({ Endpoint: status.endpoint }),
+        '',
+      ])
+      .join('\n');
+  const rows = statuses.map(
+    (status): Row => [
+      status.endpoint,
+      status.id ?? '',
+      version,
+      formatBytes(status.dbSize),
+      status.leader === status.id,
+      status.isLearner,
+      status.raftTerm,
+      status.raftIndex,
+      status.raftAppliedIndex,
+      status.errors.join(', '),
+    ],
+  );
+  return format === 'table' ? printTable(STATUS_COLUMNS, rows) : printRows(rows);
+}
+
+export interface EndpointHealth {
+  readonly endpoint: string;
+  readonly took: number;
+  /** '' if the endpoint is healthy. */
+  readonly error: string;
+}
+
+export function printHealth(results: readonly EndpointHealth[], { format }: PrintOptions): string {
+  const records = results.map(({ endpoint, took, error }) => ({
+    endpoint,
+    health: error === '',
+    took: formatGoDuration(took),
+    error,
+  }));
+  if (format === 'json')
+    return stringifyJson(
+      records.map(({ error, ...rest }) => ({ ...rest, ...omitEmpty({ error }) })),
+    );
+  if (format === 'table')
+    return printTable(['ENDPOINT', 'HEALTH', 'TOOK', 'ERROR'], records.map(Object.values));
+  return records
+    .map(({ endpoint, health, took, error }) => {
+      if (format === 'fields')
+        return `"Endpoint" : "${endpoint}"\n"Health" : ${health}\n"Took" : ${took}\n"Error" : ${error}\n`;
+      return health
+        ? `${endpoint} is healthy: successfully committed proposal: took = ${took}`
+        : `${endpoint} is unhealthy: failed to commit proposal: ${error}`;
+    })
+    .join('\n');
+}
+
+/** Formats `snapshot status`. Real etcd also counts its bookkeeping keys, and its hash is a CRC. */
+export function printSnapshotStatus(
+  { changes, revision, bytes }: KvStore,
+  { format }: PrintOptions,
+): string {
+  const hash = sha256Hex(JSON.stringify([...changes])).slice(0, 8);
+  const [number, totalKey, totalSize] = [
+    Number.parseInt(hash, 16),
+    changes.length,
+    bytes.allocated,
+  ];
+  if (format === 'json') return stringifyJson({ hash: number, revision, totalKey, totalSize });
+  if (format === 'fields')
+    return formatFields({ Hash: number, Revision: revision, Keys: totalKey, Size: totalSize }).join(
+      '\n',
+    );
+  const rows = [[hash, revision, totalKey, formatBytes(totalSize)]];
+  return format === 'table'
+    ? printTable(['HASH', 'REVISION', 'TOTAL KEYS', 'TOTAL SIZE'], rows)
+    : printRows(rows);
+}
+
+type Row = readonly (string | number | boolean)[];
+
+function printRows(rows: readonly Row[]): string {
+  return rows.map((row) => row.join(', ')).join('\n');
+}
+
+/** Headers are centered and cells are right-aligned. */
+function printTable(headers: readonly string[], rows: readonly Row[]): string {
+  const widths = headers.map((head, i) =>
+    Math.max(head.length, ...rows.map((row) => String(row[i]).length)),
+  );
+  const rule = `+${widths.map((width) => '-'.repeat(width + 2)).join('+')}+`;
+  const line = (cells: Row, pad: (text: string, width: number) => string) =>
+    `| ${cells.map((cell, i) => pad(String(cell), widths[i] ?? 0)).join(' | ')} |`;
+  const head = line(headers, (text, width) =>
+    text.padStart(Math.floor((width + text.length) / 2)).padEnd(width),
+  );
+  return [
+    rule,
+    head,
+    rule,
+    ...rows.map((row) => line(row, (text, width) => text.padStart(width))),
+    rule,
+  ].join('\n');
+}
+
+/** Formats bytes like Go's humanize: powers of 1000, with one decimal below 10. */
+function formatBytes(bytes: number): string {
+  const power = bytes < 1e6 ? 1 : bytes < 1e9 ? 2 : 3;
+  const size = bytes / 1000 ** power;
+  return `${size.toFixed(size < 10 ? 1 : 0)} ${' kMG'[power]}B`;
+}
+
+/** Formats microseconds like Go's time.Duration. */
+function formatGoDuration(micros: number): string {
+  if (micros < 1_000) return `${micros}µs`;
+  return micros < 1_000_000 ? `${micros / 1_000}ms` : `${micros / 1_000_000}s`;
+}

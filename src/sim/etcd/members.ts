@@ -1,0 +1,55 @@
+import type { ClusterWorld } from '../contract';
+import type { EntityId } from '../kernel/types';
+import type { EtcdSpec, MemberState, Release } from './types';
+
+/** Finds etcd members among a world's entities. The entity `etcd/e1` is the member `e1`. */
+
+const MEMBER_ID_PREFIX = 'etcd/';
+
+export function toMemberId(name: string): EntityId {
+  return `${MEMBER_ID_PREFIX}${name}`;
+}
+
+export function isMemberId(id: EntityId): boolean {
+  return id.startsWith(MEMBER_ID_PREFIX);
+}
+
+/** Returns the member's short name, or null if the entity is not a member. */
+export function parseMemberName(id: EntityId): string | null {
+  return isMemberId(id) ? id.slice(MEMBER_ID_PREFIX.length) : null;
+}
+
+/** Returns all members, including those that have never started. */
+export function listMembers({ entities }: Pick<ClusterWorld, 'entities'>): MemberState[] {
+  // Every entity with this prefix holds a member state.
+  return entities.valuesWithPrefix(MEMBER_ID_PREFIX).map(({ state }) => state as MemberState);
+}
+
+export function findMember(world: ClusterWorld, name: string): MemberState | null {
+  const slot = world.entities.get(toMemberId(name));
+  return slot === undefined ? null : (slot.state as MemberState);
+}
+
+/**
+ * Returns the member that observers treat as authoritative: the one that has applied the most. A
+ * restored or forced new cluster takes precedence, however short its log. Null if there are no
+ * members.
+ */
+export function findMostAdvancedMember(members: readonly MemberState[]): MemberState | null {
+  const rank = ({ disk }: MemberState) => disk.identity?.since ?? -1;
+  let best: MemberState | null = null;
+  for (const member of members)
+    if (best === null || (rank(member) - rank(best) || member.raft.applied - best.raft.applied) > 0)
+      best = member;
+  return best;
+}
+
+/** Returns the key space of the most advanced member. */
+export function getNewestStore(members: readonly MemberState[]): MemberState['store'] | null {
+  return findMostAdvancedMember(members)?.store ?? null;
+}
+
+/** Returns the etcd release whose responses a cluster gives. The `paper` preset uses 3.5. */
+export function getEtcdRelease({ preset }: EtcdSpec): Release {
+  return preset === 'etcd-3.4' ? '3.4' : '3.5';
+}

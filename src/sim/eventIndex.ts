@@ -1,0 +1,110 @@
+import type { ChartView, QueryContext, RunHistory } from './contract';
+import type { Note, SimEvent } from './kernel/types';
+
+/** Incremental indexes over a run's events, to find events without scanning the whole run. */
+
+/**
+ * Creates an index over a run's events that adds each event once. It catches up on every call,
+ * because a run grows (a followed run even after it was complete). It covers at least the events
+ * before any queried moment, and all computed events if `isWhole` is set.
+ */
+export function createRunIndex<I>(
+  empty: () => I,
+  add: (index: I, event: SimEvent) => void,
+): (history: EventReader, isWhole?: true) => I {
+  const indexesByRun = new WeakMap<object, { readonly index: I; length: number }>();
+  const getEntry = (history: EventReader) => {
+    const entry = indexesByRun.get(history) ?? { index: empty(), length: 0 };
+    indexesByRun.set(history, entry);
+    return entry;
+  };
+  const indexEvent: EventIndexer = (history, event) => {
+    const entry = getEntry(history);
+    if (entry.length !== event.id) return;
+    add(entry.index, event);
+    entry.length += 1;
+  };
+  return (history, isWhole) => {
+    const entry = getEntry(history);
+    const next = () => history.readSequentially(entry.length, isWhole);
+    activeIndexers.add(indexEvent);
+    for (let event = next(); event !== undefined; event = next())
+      if (history.isLong) for (const indexer of activeIndexers) indexer(history, event);
+      else indexEvent(history, event);
+    return entry.index;
+  };
+}
+
+type EventReader = Pick<RunHistory, 'readSequentially' | 'isLong'>;
+type EventIndexer = (history: EventReader, event: SimEvent) => void;
+
+/**
+ * Indexes that have been used. Reading a long run recomputes it, so all of them are updated in the
+ * same pass.
+ */
+const activeIndexers = new Set<EventIndexer>();
+
+/**
+ * Creates a function that lists the matching events before a moment, in ascending order. Meant for
+ * rare events.
+ */
+export function createEventFilter(matches: (event: SimEvent) => boolean) {
+  const getMatchingEvents = createRunIndex(
+    (): SimEvent[] => [],
+    (events, event) => matches(event) && events.push(event),
+  );
+  return ({ history, step }: Pick<QueryContext, 'history' | 'step'>) =>
+    getMatchingEvents(history).filter(({ id }) => id < step);
+}
+
+/** Ascending event ids, keyed by note reason and subject. */
+const getNoteIndex = createRunIndex(
+  () => new Map<string, number[]>(),
+  (index, { id, notes }) => {
+    for (const { reason, about } of notes) {
+      const key = `${reason} ${about}`;
+      const ids = index.get(key);
+      if (ids === undefined) index.set(key, [id]);
+      else if (ids.at(-1) !== id) ids.push(id);
+    }
+  },
+);
+
+/**
+ * Returns the id of the last event before `step` that has a note with this reason and subject, or
+ * null.
+ */
+export function findLastNotedEvent(
+  history: RunHistory,
+  step: number,
+  reason: string,
+  about: string,
+  /** Narrows which notes match; by default all do. */
+  predicate: (note: Note) => boolean = () => true,
+): number | null {
+  const matchesNote = (note: Note) =>
+    note.reason === reason && note.about === about && predicate(note);
+  return (
+    getNoteIndex(history)
+      .get(`${reason} ${about}`)
+      ?.findLast((id) => id < step && history.event(id)?.notes.some(matchesNote) === true) ?? null
+  );
+}
+
+/** Returns the latest statechart transition of an entity, read from its notes. */
+export function findLastTransition(
+  history: RunHistory,
+  step: number,
+  about: string,
+): ChartView['last'] {
+  const id = findLastNotedEvent(history, step, 'transition', about);
+  const event = id === null ? undefined : history.event(id);
+  const note = event?.notes.findLast(({ reason }) => reason === 'transition');
+  if (event === undefined || note === undefined) return null;
+  return {
+    transition: String(note.data.taken),
+    event: event.id,
+    at: event.at,
+    because: String(note.data.because),
+  };
+}

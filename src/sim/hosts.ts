@@ -1,0 +1,105 @@
+import type { ClusterWorld, ComponentModules, HostSet, RunContext } from './contract';
+import type { ActionContext } from './dispatch';
+import { getNewestStore, listMembers, parseMemberName, toMemberId } from './etcd/members';
+import { getLatestVersion } from './etcd/mvcc/keys';
+import type { EntityId } from './kernel/types';
+import type { Zones } from './network/types';
+
+/** Maps entities to hosts and resolves aliases such as `leader`. */
+
+/** Returns the part of an entity id before the first slash. */
+export function getEntityKind(id: string): string {
+  const end = id.indexOf('/');
+  return end < 0 ? id : id.slice(0, end);
+}
+
+/**
+ * Returns the host that an entity runs on: null if it is colocated with whichever host it talks to,
+ * undefined if it has none.
+ */
+export function getEntityHost(modules: ComponentModules, id: EntityId): string | null | undefined {
+  return modules[getEntityKind(id)]?.getHost?.(id);
+}
+
+/** Returns the visible hosts of a run and those that count toward a quorum. */
+export function getVisibleHosts(
+  world: ClusterWorld,
+  { modules, cluster }: Pick<RunContext, 'modules' | 'cluster'>,
+): HostSet {
+  const ids = [...world.entities.keys()];
+  const hostSets = [...new Set(Object.values(modules))].map(
+    (componentModule) =>
+      componentModule.getHosts?.(world, cluster) ?? {
+        names: getHostNames(
+          ids.filter((id) => componentModule.kinds.includes(getEntityKind(id))),
+          modules,
+        ),
+        voters: [],
+      },
+  );
+  return {
+    names: [...new Set(hostSets.flatMap(({ names }) => names))],
+    voters: hostSets.flatMap(({ voters }) => voters),
+  };
+}
+
+/**
+ * Creates the view of the world that action definitions use. `getProcessKinds` are the entity kinds
+ * that count as processes.
+ */
+export function createActionContext(
+  world: ClusterWorld,
+  processKinds: readonly string[],
+  modules: ComponentModules,
+  zones: Zones = {},
+): ActionContext {
+  const ids = [...world.entities.keys()];
+  const nameOf = (name: string) => resolveMemberAlias(world, name);
+  return {
+    resolveName: nameOf,
+    getHosts: () => getHostNames(ids, modules),
+    getHostsInZone: (zone) => zones[zone] ?? [],
+    findProcesses: (name) => {
+      const suffix = `/${nameOf(name)}`;
+      return ids.filter((id) => id.endsWith(suffix) && processKinds.includes(getEntityKind(id)));
+    },
+    has: (id) => world.entities.get(id) !== undefined,
+    findEntities: (pattern) => ids.filter((id) => pattern.test(id)),
+    getStoredValue: (key) => {
+      const store = getNewestStore(listMembers(world));
+      return store === null ? null : (getLatestVersion(store, key)?.value ?? null);
+    },
+  };
+}
+
+/**
+ * Resolves `etcd/leader` to the leader of the newest term or, without a leader, to the first
+ * running member.
+ */
+export function resolveAddress(world: ClusterWorld, to: EntityId): EntityId {
+  return to === LEADER_ALIAS || to === FOLLOWER_ALIAS
+    ? toMemberId(resolveMemberAlias(world, parseMemberName(to) ?? ''))
+    : to;
+}
+
+const LEADER_ALIAS = toMemberId('leader');
+const FOLLOWER_ALIAS = toMemberId('follower');
+
+/** Resolves `leader` and `follower`; any other name is returned unchanged. */
+function resolveMemberAlias(world: ClusterWorld, name: string): string {
+  if (name !== 'leader' && name !== 'follower') return name;
+  const members = listMembers(world);
+  const running = members.filter((member) => member.status === 'running');
+  const leaders = running
+    .filter((member) => member.raft.role === 'leader')
+    .sort((a, b) => b.raft.term - a.raft.term);
+  const leader = leaders[0] ?? running[0] ?? members[0];
+  if (name === 'leader') return leader?.config.name ?? name;
+  const other = running.find((member) => member.raft.role !== 'leader' && member !== leader);
+  return other?.config.name ?? leader?.config.name ?? name;
+}
+
+/** Short names of the hosts that the entities run on. */
+function getHostNames(ids: readonly EntityId[], modules: ComponentModules): string[] {
+  return [...new Set(ids.flatMap((id) => getEntityHost(modules, id) ?? []))];
+}

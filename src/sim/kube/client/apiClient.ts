@@ -1,0 +1,412 @@
+/** The API client of a simulated process: connections, requests, timeouts and retries. */
+
+import type { ChartState } from '../../kernel/machine';
+import type { SortedMap } from '../../kernel/sortedMap';
+import type { Body, EntityId, EventId, Micros } from '../../kernel/types';
+import type {
+  ApiClientMessage,
+  ApiHangUp,
+  ApiRequest,
+  ApiResponse,
+  Credentials,
+  Method,
+  Resource,
+} from '../api';
+import type { ProcessState, StepContext } from '../processLifecycle';
+import { setTimer } from '../processLifecycle';
+import type { KubeObject, Status } from '../types';
+
+/** A process's connection to the API server (client-go rest), with its pending requests. */
+
+export interface ApiConnection {
+  readonly credentials: Credentials;
+  /** The API servers that the process may use; behind a load balancer, all of them. */
+  readonly servers: readonly EntityId[];
+  /** Index of the server in use. */
+  readonly at: number;
+  /** Servers that have accepted the connection. */
+  readonly open: readonly EntityId[];
+  /** Number of requests sent so far, including those before a restart. */
+  readonly sent: number;
+  readonly calls: readonly PendingRequest[];
+  readonly informers: Readonly<Record<string, Informer>>;
+}
+
+/** The caller's tag for a request, returned with the result. */
+export type RequestPurpose = Body;
+
+/** A request that has no response yet. */
+export interface PendingRequest {
+  readonly request: ApiRequest;
+  readonly to: EntityId;
+  readonly what: RequestPurpose;
+  /** True if the request is waiting for a connection. */
+  readonly isWaiting: boolean;
+  /** The event in which the request was made. */
+  readonly because: EventId;
+  /** Remaining retries. */
+  readonly retries: number;
+}
+
+/** The parts of a request that the caller specifies. The connection adds the rest. */
+export interface RequestOptions extends Pick<ApiRequest, 'standsIn'> {
+  readonly method: Method;
+  readonly path: string;
+  readonly body?: unknown;
+  readonly headers?: Readonly<Record<string, string>>;
+  /** Overrides the connection's credentials. */
+  readonly credentials?: Credentials;
+  /** In microseconds; absent = wait as long as the connection lasts. */
+  readonly timeout?: number;
+  /** Maximum retries after a Retry-After response; absent = 10 (rest/request.go, maxRetries). */
+  readonly retries?: number;
+}
+
+interface TimeoutBody extends Body {
+  readonly id: string;
+}
+
+/** The result of a request. Without a response, `code` is 0 and `error` has Go's message. */
+export interface ApiResult {
+  readonly what: RequestPurpose;
+  readonly request: ApiRequest;
+  readonly code: number;
+  readonly body: unknown;
+  /** '' = success; otherwise the Status message or the connection error. */
+  readonly error: string;
+  /** The texts of the `Warning` headers. */
+  readonly warnings: readonly string[];
+}
+
+/** A cache of one kind of object that follows the API server. Its contents can be stale. */
+export interface Informer extends InformerOptions {
+  /** The reflector's state. */
+  readonly chart: ChartState<unknown>;
+  /** Objects by `keyOf`. */
+  readonly objects: SortedMap<KubeObject>;
+  /** The newest resourceVersion seen; '' = none. */
+  readonly version: string;
+  /** When the informer last received data. */
+  readonly heardAt: Micros;
+  /** True after the first list. Consumers wait for this before acting. */
+  readonly hasSynced: boolean;
+  /** Number of consecutive failures. */
+  readonly failures: number;
+  /** ID of the watch request; '' = none. */
+  readonly stream: string;
+}
+export interface InformerOptions
+  extends Resource,
+    Pick<RequestOptions, 'credentials' | 'standsIn'> {
+  /** Absent = all namespaces. */
+  readonly namespace?: string;
+  /** For example `fieldSelector=spec.nodeName%3Dnode-a`; '' = all objects. */
+  readonly query: string;
+}
+
+export type ConnectedState = ProcessState & { readonly connection: ApiConnection };
+
+export function createConnection(
+  credentials: Credentials,
+  servers: readonly EntityId[],
+  at = 0,
+): ApiConnection {
+  const initial = { sent: 0, open: [], calls: [], informers: {} };
+  return { credentials, servers, at: at % servers.length, ...initial };
+}
+
+/**
+ * A restarted process keeps only its servers and credentials. Request numbers continue, so that IDs
+ * stay unique.
+ */
+export function resetConnection({ credentials, servers, at, sent }: ApiConnection): ApiConnection {
+  return { credentials, servers, at, sent, open: [], calls: [], informers: {} };
+}
+
+const USER_AGENTS: Readonly<Record<string, string>> = {
+  controllers: 'kube-controller-manager',
+  cloud: 'cloud-controller-manager',
+  scheduler: 'kube-scheduler',
+};
+
+/** client-go names itself after the executable (rest.DefaultKubernetesUserAgent). */
+function getUserAgent(entity: EntityId): string {
+  const kind = entity.slice(0, entity.indexOf('/'));
+  return USER_AGENTS[kind] ?? kind;
+}
+
+/** Sends a request and returns its ID. `listen` later returns the result, tagged with `what`. */
+export function sendRequest<S extends ConnectedState>(
+  ctx: StepContext<S>,
+  options: RequestOptions,
+  what: RequestPurpose,
+): string {
+  const { connection } = ctx.state;
+  const { credentials, servers, at, sent, open, calls } = connection;
+  const to = servers[at] as EntityId; // `createConnection` keeps the index in range
+  const id = `${ctx.self}#${sent + 1}`;
+  const { timeout, retries = 10, ...requestFields } = options;
+  const request: ApiRequest = {
+    type: 'ApiRequest',
+    id,
+    client: ctx.self,
+    agent: getUserAgent(ctx.self),
+    credentials,
+    ...requestFields,
+  };
+  const isWaiting = !open.includes(to);
+  const pending = { request, to, what, isWaiting, retries, because: ctx.event.id };
+  setConnection(ctx, { ...connection, sent: sent + 1, calls: [...calls, pending] });
+  if (!isWaiting) ctx.effects.push({ kind: 'send', to, body: request });
+  else if (!calls.some((entry) => entry.isWaiting && entry.to === to))
+    dial(ctx, to, DIAL_BACKOFF_MICROS.initial);
+  if (timeout !== undefined) {
+    const timeoutBody: TimeoutBody = { type: 'API_TIMEOUT', id };
+    setTimer(ctx, `timeout/${id}`, timeout, timeoutBody);
+  }
+  return id;
+}
+
+/**
+ * Linux retransmits a connection's first packet after 1, 2, 4 … s, and Go gives up after 30 s
+ * (net/http, Dialer).
+ */
+const DIAL_BACKOFF_MICROS = { initial: 1_000_000, max: 16_000_000 };
+
+interface DialBody extends Body {
+  readonly type: 'API_DIAL';
+  readonly to: EntityId;
+  readonly wait: Micros;
+}
+
+function dial<S extends ConnectedState>(ctx: StepContext<S>, to: EntityId, wait: Micros): void {
+  ctx.effects.push({ kind: 'send', to, body: { type: 'ApiDial' } });
+  const body: DialBody = { type: 'API_DIAL', to, wait };
+  setTimer(ctx, `dial/${to}`, wait, body);
+}
+
+/** Marks the connection as open and sends the requests that were waiting for it. */
+function onConnectionAccepted<S extends ConnectedState>(ctx: StepContext<S>, from: EntityId): void {
+  markDisconnected(ctx, from);
+  const { connection } = ctx.state;
+  const calls = connection.calls.map((entry) => {
+    if (!entry.isWaiting || entry.to !== from) return entry;
+    ctx.effects.push({ kind: 'send', to: from, body: entry.request, causes: [entry.because] });
+    return { ...entry, isWaiting: false };
+  });
+  setConnection(ctx, { ...connection, open: [...connection.open, from], calls });
+}
+
+/** Marks the connection as closed and stops dialing. */
+function markDisconnected<S extends ConnectedState>(ctx: StepContext<S>, server: EntityId): void {
+  const { connection } = ctx.state;
+  const open = connection.open.filter((entry) => entry !== server);
+  setConnection(ctx, { ...connection, open });
+  ctx.effects.push({ kind: 'cancel', key: `dial/${server}` });
+}
+
+export interface DelayedRequestBody extends Body {
+  readonly type: 'API_CALL';
+  readonly ask: RequestOptions;
+  readonly what: RequestPurpose;
+}
+
+/** Sends a request after a delay, for throttling or a retry. `listen` handles the timer. */
+export function sendRequestAfter<S extends ConnectedState>(
+  ctx: StepContext<S>,
+  after: Micros,
+  options: RequestOptions,
+  what: RequestPurpose,
+): void {
+  const { connection } = ctx.state;
+  const sent = connection.sent + 1;
+  const body: DelayedRequestBody = { type: 'API_CALL', ask: options, what };
+  setConnection(ctx, { ...connection, sent });
+  setTimer(ctx, `call/${sent}`, after, body);
+}
+
+/** Cancels a request that is not needed any more, such as a watch. */
+export function cancelRequest<S extends ConnectedState>(ctx: StepContext<S>, id: string): void {
+  const pending = ctx.state.connection.calls.find(({ request }) => request.id === id);
+  if (pending === undefined) return;
+  const body: ApiHangUp = { type: 'ApiHangUp', id };
+  ctx.effects.push({ kind: 'send', to: pending.to, body });
+  removePendingRequests(ctx, [pending]);
+}
+
+/** When a process exits, its host closes the open requests, which the server notices. */
+export function closeConnection<S extends ConnectedState>(ctx: StepContext<S>): void {
+  for (const { request } of ctx.state.connection.calls) cancelRequest(ctx, request.id);
+}
+
+export function setConnection<S extends ConnectedState>(
+  ctx: StepContext<S>,
+  connection: ApiConnection,
+): void {
+  ctx.state = { ...ctx.state, connection };
+}
+
+export function removePendingRequests<S extends ConnectedState>(
+  ctx: StepContext<S>,
+  done: readonly PendingRequest[],
+): void {
+  const { connection } = ctx.state;
+  const calls = connection.calls.filter((entry) => !done.includes(entry));
+  setConnection(ctx, { ...connection, calls });
+  for (const { request } of done)
+    ctx.effects.push({ kind: 'cancel', key: `timeout/${request.id}` });
+}
+
+/**
+ * Returns the results of the requests that this input ends. A watch that has started stays pending.
+ */
+export function settleRequests<S extends ConnectedState>(
+  ctx: StepContext<S>,
+  body: ApiClientMessage | { readonly type: string },
+): readonly ApiResult[] {
+  const { calls } = ctx.state.connection;
+  if (body.type === 'ApiResponse') {
+    const response = body as ApiResponse;
+    const pending = calls.find(({ request }) => request.id === response.id);
+    if (pending === undefined || scheduleRetry(ctx, pending, response)) return [];
+    if (!isWatch(pending.request) || response.code >= 400) removePendingRequests(ctx, [pending]);
+    return [toApiResult(pending, response)];
+  }
+  if (body.type === 'API_RETRY') {
+    for (const { request, to } of calls.filter(
+      (entry) => entry.request.id === (body as TimeoutBody).id,
+    ))
+      ctx.effects.push({ kind: 'send', to, body: request });
+    return [];
+  }
+  if (body.type === 'ApiAccepted') {
+    onConnectionAccepted(ctx, ctx.event.from);
+    return [];
+  }
+  const ended = findFailedRequests(ctx, body);
+  if (body.type === 'API_DIAL' && (body as DialBody).wait < DIAL_BACKOFF_MICROS.max) {
+    const { to, wait } = body as DialBody;
+    if (ended.calls.length > 0) dial(ctx, to, wait * 2);
+    return [];
+  }
+  if (body.type === 'ApiRefused') markDisconnected(ctx, ctx.event.from);
+  if (body.type === 'UNREACHABLE') markDisconnected(ctx, ctx.event.from);
+  if (ended.calls.length === 0) return [];
+  removePendingRequests(ctx, ended.calls);
+  if (ended.isLost) switchToNextServer(ctx);
+  return ended.calls.map((entry) => ({
+    ...toApiResult(entry, { code: 0, body: null }),
+    error: ended.error(entry),
+  }));
+}
+
+/**
+ * Retries after Retry-After without notifying the caller. The request's timeout keeps running
+ * (rest/with_retry.go).
+ */
+function scheduleRetry<S extends ConnectedState>(
+  ctx: StepContext<S>,
+  pending: PendingRequest,
+  { id, code, headers }: ApiResponse,
+): boolean {
+  const seconds = code === 429 || code >= 500 ? headers?.['retry-after'] : undefined;
+  if (seconds === undefined || pending.retries === 0) return false;
+  const { connection } = ctx.state;
+  const calls = connection.calls.map((entry) =>
+    entry === pending ? { ...entry, retries: entry.retries - 1 } : entry,
+  );
+  setConnection(ctx, { ...connection, calls });
+  const retryBody: TimeoutBody = { type: 'API_RETRY', id };
+  setTimer(ctx, `again/${id}`, Number(seconds) * 1_000_000, retryBody);
+  return true;
+}
+
+/** Returns the requests that an input fails, with the error in the wording of Go's net/http. */
+function findFailedRequests<S extends ConnectedState>(
+  ctx: StepContext<S>,
+  body: { readonly type: string },
+) {
+  const { calls } = ctx.state.connection;
+  const { id, peer, why } = body as {
+    readonly id?: string;
+    readonly why?: string;
+    readonly peer?: string;
+  };
+  const formatError = (why: string) => (entry: PendingRequest) =>
+    `${formatGoMethod(entry.request.method)} "${entry.request.path}": ${why}`;
+  switch (body.type) {
+    case 'API_TIMEOUT':
+      return {
+        calls: calls.filter(({ request }) => request.id === id),
+        isLost: false,
+        error: formatError('context deadline exceeded'),
+      };
+    case 'ApiRefused':
+      return {
+        calls: calls.filter(({ request, to }) =>
+          id === '' ? to === ctx.event.from : request.id === id,
+        ),
+        isLost: true,
+        error: (entry: PendingRequest) =>
+          formatError(
+            why ??
+              (id === '' && !entry.isWaiting ? 'EOF' : 'dial tcp: connect: connection refused'),
+          )(entry),
+      };
+    case 'UNREACHABLE':
+      return {
+        calls: calls.filter(({ to }) => to === peer),
+        isLost: true,
+        error: formatError('http2: client connection lost'),
+      };
+    case 'API_DIAL':
+      return {
+        calls: calls.filter(({ isWaiting, to }) => isWaiting && to === (body as DialBody).to),
+        isLost: true,
+        error: formatError('dial tcp: i/o timeout'),
+      };
+    default:
+      return { calls: [], isLost: false, error: () => '' };
+  }
+}
+
+/** Formats `POST` as Go does: `DaemonNodeEntry`. */
+function formatGoMethod(method: Method): string {
+  return method.charAt(0) + method.slice(1).toLowerCase();
+}
+
+function switchToNextServer<S extends ConnectedState>(ctx: StepContext<S>): void {
+  const { connection } = ctx.state;
+  setConnection(ctx, { ...connection, at: (connection.at + 1) % connection.servers.length });
+}
+
+export function isWatch({ path }: ApiRequest): boolean {
+  return /[?&]watch=(true|1)(&|$)/.test(path);
+}
+
+/**
+ * The server sends these errors as plain text, and the client turns them into a Status
+ * (NewGenericServerResponse).
+ */
+const GENERIC_STATUSES: Readonly<Record<number, Pick<Status, 'reason' | 'message'>>> = {
+  429: {
+    reason: 'TooManyRequests',
+    message: 'the server has received too many requests and has asked us to try again later',
+  },
+  503: {
+    reason: 'ServiceUnavailable',
+    message: 'the server is currently unable to handle the request',
+  },
+};
+
+function toApiResult(
+  { what, request }: PendingRequest,
+  { code, body: rawBody, warnings = [] }: Pick<ApiResponse, 'code' | 'body' | 'warnings'>,
+): ApiResult {
+  const body =
+    typeof rawBody === 'string' && code in GENERIC_STATUSES
+      ? { kind: 'Status', ...GENERIC_STATUSES[code], code }
+      : rawBody;
+  const error = code < 400 ? '' : ((body as Status | null)?.message ?? String(body));
+  return { what, request, code, body, error, warnings };
+}

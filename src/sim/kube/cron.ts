@@ -1,0 +1,123 @@
+import ZONES from './timeZones.json' with { type: 'json' };
+
+/**
+ * Parses CronJob schedules with the rules and error messages of robfig/cron v3 (parser.go,
+ * ParseStandard), which the API server passes on.
+ */
+export type CronSchedule =
+  | { readonly everySeconds: number }
+  | {
+      /** The allowed minutes, hours, days of the month, months and days of the week (0 = Sunday). */
+      readonly fields: readonly (readonly number[])[];
+      /**
+       * True if both day fields are restricted, in which case a day that matches either one
+       * qualifies.
+       */
+      readonly isEitherDay: boolean;
+    };
+
+interface FieldBounds {
+  readonly min: number;
+  readonly max: number;
+  readonly names?: readonly string[];
+}
+const FIELD_BOUNDS: readonly FieldBounds[] = [
+  { min: 0, max: 59 },
+  { min: 0, max: 23 },
+  { min: 1, max: 31 },
+  { min: 1, max: 12, names: 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ') },
+  { min: 0, max: 6, names: 'sun mon tue wed thu fri sat'.split(' ') },
+];
+
+const DESCRIPTORS: Readonly<Record<string, string>> = {
+  '@yearly': '0 0 1 1 *',
+  '@annually': '0 0 1 1 *',
+  '@monthly': '0 0 1 * *',
+  '@weekly': '0 0 * * 0',
+  '@daily': '0 0 * * *',
+  '@midnight': '0 0 * * *',
+  '@hourly': '0 * * * *',
+};
+
+/** A string result is the parse error. */
+export function parseCronSchedule(text: string): CronSchedule | string {
+  if (text === '') return 'empty spec string';
+  if (text.startsWith('@every ')) return parseEvery(text.slice('@every '.length));
+  const plain = text.startsWith('@') ? DESCRIPTORS[text] : text;
+  if (plain === undefined) return `unrecognized descriptor: ${text}`;
+  const words = plain.split(/\s+/).filter(Boolean);
+  if (words.length !== FIELD_BOUNDS.length)
+    return `expected exactly 5 fields, found ${words.length}: [${words.join(' ')}]`;
+  const ranges = FIELD_BOUNDS.map((bounds, i) =>
+    (words[i] ?? '')
+      .split(',')
+      .filter(Boolean)
+      .map((range) => parseRange(range, bounds)),
+  );
+  const firstError = ranges.flat().find((value) => typeof value === 'string');
+  return (
+    firstError ?? {
+      fields: ranges.map((field) => [...new Set(field.flat().map(Number))].sort((a, b) => a - b)),
+      isEitherDay: ![words[2], words[4]].some((day) => /(^|,)[*?](\/1)?(,|$)/.test(day ?? '')),
+    }
+  );
+}
+
+function parseRange(range: string, bounds: FieldBounds): number[] | string {
+  const { min, max } = bounds;
+  const [span = '', stride, ...slashes] = range.split('/');
+  const [low = '', high, ...hyphens] = /^[*?](-|$)/.test(span)
+    ? [`${min}`, `${max}`]
+    : span.split('-');
+  const first = parseNumber(low, bounds);
+  if (typeof first === 'string') return first;
+  if (hyphens.length > 0) return `too many hyphens: ${range}`;
+  // `5/10` runs to the end of the range.
+  const last = parseNumber(high ?? (stride === undefined ? low : `${max}`), bounds);
+  if (typeof last === 'string') return last;
+  if (slashes.length > 0) return `too many slashes: ${range}`;
+  const step = parseNumber(stride ?? '1', { min, max });
+  if (typeof step === 'string') return step;
+  if (first < min) return `beginning of range (${first}) below minimum (${min}): ${range}`;
+  if (last > max) return `end of range (${last}) above maximum (${max}): ${range}`;
+  if (first > last) return `beginning of range (${first}) beyond end of range (${last}): ${range}`;
+  if (step === 0) return `step of range should be a positive number: ${range}`;
+  return Array.from({ length: Math.floor((last - first) / step) + 1 }, (_, i) => first + i * step);
+}
+
+function parseNumber(word: string, { min, names = [] }: FieldBounds): number | string {
+  const nameIndex = names.indexOf(word.toLowerCase());
+  if (nameIndex >= 0) return min + nameIndex;
+  if (!/^[-+]?\d+$/.test(word))
+    return `failed to parse int from ${word}: strconv.Atoi: parsing ${JSON.stringify(word)}: invalid syntax`;
+  const value = Number(word);
+  return value < 0 ? `negative number (${value}) not allowed: ${word}` : value;
+}
+
+const SECONDS_PER_UNIT = new Map(
+  Object.entries({ ns: 1e-9, us: 1e-6, µs: 1e-6, ms: 1e-3, s: 1, m: 60, h: 3600 }),
+);
+
+/** Parses a Go duration, rounded down to whole seconds and at least one. */
+function parseEvery(text: string): CronSchedule | string {
+  const formatError = (reason: string) =>
+    `failed to parse duration @every ${text}: time: ${reason} duration "${text}"`;
+  if (!/^[-+]?\.?\d/.test(text)) return formatError('invalid');
+  let seconds = 0;
+  for (const [, amount, unit = ''] of text.matchAll(/(\d+\.?\d*|\.\d+)([^\d.]*)/g)) {
+    const size = text === '0' ? 0 : SECONDS_PER_UNIT.get(unit);
+    if (size === undefined)
+      return formatError(unit === '' ? 'missing unit in' : `unknown unit "${unit}" in`);
+    seconds += Number(amount) * size;
+  }
+  return { everySeconds: text.startsWith('-') ? 1 : Math.max(1, Math.floor(seconds)) };
+}
+
+/**
+ * Browsers know different time zones, so the rules come from a table (tzdata 2025b, generated by
+ * tools/codegen/timeZones.mjs) in POSIX format: `-1,M3.5.0,M10.5.0/3` is one hour east, with daylight
+ * saving time from the last Sunday of March to that of October at 03:00.
+ */
+export function getTimeZoneRule(name: string): string | undefined {
+  return Object.entries(ZONES).find(([, names]) => names.split(' ').includes(name))?.[0];
+}

@@ -1,0 +1,408 @@
+import { LAST_APPLIED_ANNOTATION } from '../../apiserver/managed-fields/fieldManager';
+import { isJsonObject } from '../../apiserver/server/patching';
+import { isSameJson } from '../../kernel/json';
+import type { RequestOptions } from '../../kube/client/apiClient';
+import { formatTimestamp } from '../../kube/time';
+import type { KubeObject } from '../../kube/types';
+import { createRequestError } from '../errors';
+import { applyManifest, withLastApplied } from '../tasks';
+import { createThreeWayMergePatch, type Fields } from '../threeWayPatch';
+import type { RequestResult } from '../types';
+import { DELETING_FLAGS, deleteObjects } from './deleteCommand';
+import {
+  createTaskTerminal,
+  FatalError,
+  type FlagSpecs,
+  fatal,
+  type Program,
+  type Shell,
+  sendRequest,
+  sendRequestOrFail,
+} from './program';
+import {
+  buildTargetPath,
+  FILE_FLAGS,
+  fetchObjects,
+  formatObject,
+  getDryRunMode,
+  resolveTargets,
+  toJson,
+  toYaml,
+  WRITE_FLAGS,
+} from './resources';
+import { formatDiffHunks } from './unifiedDiff';
+import {
+  buildValidatedWriteQuery,
+  CREATE_FLAGS,
+  createObject,
+  createResultPrinter,
+  type FileObject,
+  failUsage,
+  getFieldValidation,
+  getPatchHeaders,
+  loadFileObjects,
+  trackFailures,
+  type ValidatedCommandSpec,
+  withFlagValidation,
+} from './writeHelpers';
+
+/** Commands that read whole objects from files (kubectl pkg/cmd/apply, create, replace, diff). */
+
+/**
+ * Reads the objects from the `-f` files. Unreadable documents are reported and the rest continue.
+ */
+function* readFileObjects(command: string, shell: Shell): Program<FileObject[]> {
+  if (shell.args.length > 0) failUsage(command, `Unexpected args: [${shell.args.join(' ')}]`);
+  if (!shell.hasFlag('filename')) fatal('must specify one of -f and -k');
+  const trackingShell = trackFailures(shell);
+  const objects = yield* loadFileObjects(trackingShell);
+  if (objects.length === 0 && !trackingShell.hasFailed() && command !== 'diff')
+    fatal(`no objects passed to ${command}`);
+  return objects;
+}
+
+const APPLY_FLAGS: FlagSpecs = {
+  ...FILE_FLAGS,
+  'selector,l': 'text',
+  'server-side': 'switch',
+  'force-conflicts': 'switch',
+  'field-manager': 'text',
+};
+
+function isServerSide(shell: Shell): boolean {
+  if (shell.getBool('force-conflicts') && !shell.getBool('server-side'))
+    fatal('--force-conflicts only works with --server-side');
+  return shell.getBool('server-side');
+}
+
+function* applyFiles(shell: Shell): Program {
+  if (isServerSide(shell) && getDryRunMode(shell) === 'client')
+    fatal(
+      "--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)",
+    );
+  const print = createResultPrinter(shell);
+  const printsList = !['', 'name'].includes(shell.getString('output'));
+  const appliedObjects: FileObject[] = [];
+  for (const info of yield* readFileObjects('apply', shell)) {
+    const { object, done: operation } = yield* applyObject(shell, info);
+    if (operation !== '' && printsList) appliedObjects.push({ ...info, object });
+    else if (operation !== '') print(info.kind, object, operation);
+  }
+  const [first] = appliedObjects;
+  if (first === undefined) return;
+  const items = appliedObjects.map(({ object }) => stripManagedFields(shell, object));
+  const listPath = { apiVersion: 'v1', kind: 'List', items, metadata: {} } as unknown as KubeObject;
+  shell.out(formatObject(shell, first.kind, appliedObjects.length > 1 ? listPath : first.object));
+}
+
+function stripManagedFields(shell: Shell, object: KubeObject): KubeObject {
+  const { managedFields: _, ...metadata } = object.metadata;
+  return shell.getBool('show-managed-fields') ? object : { ...object, metadata };
+}
+
+/**
+ * Runs the scenario's `apply` task with the command's flags added to its requests. `done` is '' on
+ * failure.
+ */
+function* applyObject(
+  shell: Shell,
+  { object, file }: FileObject,
+): Program<{ object: KubeObject; done: string }> {
+  const result = { object, done: '' };
+  const terminal = createTaskTerminal(shell, {
+    print(line) {
+      if (line.startsWith('Warning: ')) shell.err(`${line}\n`);
+      else result.done = line.slice(line.lastIndexOf(' ') + 1);
+    },
+  });
+  const task = applyManifest(
+    terminal,
+    { ...object },
+    {
+      ...{ verb: 'apply', objects: [], file },
+      serverSide: shell.getBool('server-side'),
+      manager: shell.getString('field-manager') || undefined,
+      force: shell.getBool('force-conflicts'),
+    },
+  );
+  const dryRun = getDryRunMode(shell);
+  let hasWritten = false;
+  for (let step = task.next(); !step.done; ) {
+    const effect = step.value;
+    let response: RequestResult;
+    if (effect.kind !== 'answer' || effect.ask.method === 'GET') response = yield effect;
+    else if (dryRun === 'client' || (dryRun === 'server' && hasWritten)) {
+      // The requests after a server-side apply migrate field ownership, which a dry run skips.
+      if (hasWritten) return { ...result, done: 'serverside-applied' };
+      const body = effect.ask.method === 'POST' ? effect.ask.body : result.object;
+      response = { code: 200, body, error: '', warnings: [] };
+    } else {
+      const query = `${dryRun === 'server' ? 'dryRun=All&' : ''}fieldValidation=${getFieldValidation(shell)}`;
+      const path = effect.ask.path.replace('fieldValidation=Strict', query);
+      response = yield { ...effect, ask: { ...effect.ask, path } };
+      hasWritten = response.error === '';
+    }
+    if (
+      response.error === '' &&
+      isJsonObject(response.body) &&
+      response.body.kind === object.kind
+    ) {
+      result.object = response.body as unknown as KubeObject;
+      if (!shell.getBool('server-side')) parseLastApplied(result.object);
+    }
+    step = task.next(response);
+  }
+  // In a client dry run, the real kubectl compares nothing.
+  return dryRun === 'client' && result.done === 'unchanged'
+    ? { ...result, done: 'configured' }
+    : result;
+}
+
+/** Parses the last-applied annotation, which may contain anything. */
+function parseLastApplied({ metadata }: KubeObject): Fields | null {
+  const text = metadata.annotations?.[LAST_APPLIED_ANNOTATION];
+  if (text === undefined) return null;
+  try {
+    const value: unknown = JSON.parse(text);
+    if (isJsonObject(value)) return value;
+  } catch {
+    // Reported below.
+  }
+  return fatal(
+    `the annotation ${LAST_APPLIED_ANNOTATION} of "${metadata.name}" is an invalid JSON document`,
+  );
+}
+
+function* viewLastApplied(shell: Shell): Program {
+  const format = shell.getString('output', 'yaml');
+  if (format !== 'yaml' && format !== 'json')
+    failUsage(
+      'apply view-last-applied',
+      `Unexpected -o output mode: ${format}, the flag 'output' must be one of yaml|json`,
+    );
+  const targets = yield* resolveTargets(shell);
+  if (targets.length === 0)
+    failUsage(
+      'apply view-last-applied',
+      'You must provide one or more resources by argument or filename.',
+    );
+  for (const { object } of yield* fetchObjects(shell, targets)) {
+    const applied = parseLastApplied(object);
+    if (applied === null) continue;
+    shell.out(
+      format === 'yaml'
+        ? toYaml(applied)
+        : `${JSON.stringify(JSON.parse(toJson(applied)), null, 2)}\n`,
+    );
+  }
+}
+
+function* createFiles(shell: Shell): Program {
+  const print = createResultPrinter(shell);
+  for (const { kind, object, file } of yield* readFileObjects('create', shell)) {
+    const response = yield* createObject(shell, kind, object, 'kubectl-create');
+    if (response.error === '') print(kind, response.body, 'created');
+    else shell.fail(createRequestError(response, `error when creating "${file}"`));
+  }
+}
+
+function* replaceFiles(shell: Shell): Program {
+  const isForced = shell.getBool('force');
+  for (const flag of ['grace-period', 'timeout'])
+    if (shell.hasFlag(flag) && !isForced) fatal(`--${flag} must have --force specified`);
+  if (isForced && getDryRunMode(shell) !== 'none')
+    fatal('--dry-run can not be used when --force is set');
+  const objects = yield* readFileObjects('replace', shell);
+  if (isForced) yield* deleteObjects(shell, objects, { isReplacing: true });
+  const print = createResultPrinter(shell);
+  for (const info of objects) {
+    const context = `error when replacing "${info.file}"`;
+    if (info.name === '') {
+      shell.fail(`${context}: resource name may not be empty`);
+      continue;
+    }
+    const shouldSaveConfig =
+      shell.getBool('save-config') || info.object.metadata.annotations?.[LAST_APPLIED_ANNOTATION];
+    const object = shouldSaveConfig ? withLastApplied(info.object) : info.object;
+    const response = yield* isForced
+      ? createObject(shell, info.kind, object, 'kubectl-replace')
+      : putObject(shell, { ...info, object });
+    if (response.error === '') print(info.kind, response.body, 'replaced');
+    else shell.fail(createRequestError(response, isForced ? '' : context));
+  }
+}
+
+/** If the file has no resourceVersion, the current one is used. */
+function* putObject(shell: Shell, info: FileObject): Program<RequestResult> {
+  let body = info.object;
+  if (getDryRunMode(shell) === 'client') return { code: 200, body, error: '', warnings: [] };
+  if (!body.metadata.resourceVersion) {
+    const current = yield* sendRequest(shell, {
+      method: 'GET',
+      path: buildTargetPath(shell, info),
+    });
+    if (current.error === '') {
+      const { resourceVersion } = (current.body as KubeObject).metadata;
+      body = { ...body, metadata: { ...body.metadata, resourceVersion } };
+    }
+  }
+  const path = buildTargetPath(shell, info, buildValidatedWriteQuery(shell, 'kubectl-replace'));
+  return yield* sendRequest(shell, { method: 'PUT', path, body });
+}
+
+/** Exit code 1 means that there are differences, so errors exit with 2. */
+function* diffFiles(outer: Shell): Program {
+  const shell = trackFailures(outer);
+  try {
+    const texts: string[] = [];
+    for (const info of yield* readFileObjects('diff', shell))
+      texts.push(yield* diffObject(shell, info));
+    // The real kubectl diffs two directories, so the output is ordered by file name.
+    const text = texts.sort().join('');
+    if (!shell.hasFailed()) shell.out(text);
+    shell.exit(shell.hasFailed() ? 2 : Number(text !== ''));
+  } catch (error) {
+    if (error instanceof FatalError) shell.exit(2);
+    throw error;
+  }
+}
+
+function* diffObject(shell: Shell, info: FileObject): Program<string> {
+  const { kind, name, namespace = '' } = info;
+  if (name === '') fatal('resource name may not be empty');
+  const current = yield* sendRequest(shell, { method: 'GET', path: buildTargetPath(shell, info) });
+  if (current.error !== '' && current.code !== 404) fatal(createRequestError(current));
+  const live = current.code === 404 ? null : (current.body as KubeObject);
+  const merged = yield* sendRequestOrFail<KubeObject>(shell, buildDryRunRequest(shell, info, live));
+  const [from = '', to = ''] = maskSecretData(live, merged).map((version) =>
+    version === null ? '' : toYaml(stripManagedFields(shell, version)),
+  );
+  const hunks = formatDiffHunks(from, to);
+  if (hunks === '') return '';
+  const file = [kind.apiVersion.replace('/', '.'), kind.kind, namespace, name].join('.');
+  const time = formatTimestamp(0, Math.round(shell.now() * 1_000))
+    .replace('T', ' ')
+    .replace('Z', '.000000000 +0000');
+  return [
+    `diff -u -N LIVE-1/${file} MERGED-1/${file}`,
+    `--- LIVE-1/${file}\t${time}`,
+    `+++ MERGED-1/${file}\t${time}`,
+    hunks,
+  ].join('\n');
+}
+
+/**
+ * Builds the request that `apply` would send, as a dry run and without the last-applied annotation,
+ * whose change would be noise.
+ */
+function buildDryRunRequest(
+  shell: Shell,
+  info: FileObject,
+  live: KubeObject | null,
+): RequestOptions {
+  const { kind, object } = info;
+  const manager = shell.getString(
+    'field-manager',
+    isServerSide(shell) ? 'kubectl' : 'kubectl-client-side-apply',
+  );
+  const query = `dryRun=All&fieldManager=${encodeURIComponent(manager)}`;
+  if (isServerSide(shell)) {
+    const path = buildTargetPath(shell, info, query, `force=${shell.getBool('force-conflicts')}`);
+    return {
+      method: 'PATCH',
+      path,
+      headers: { 'content-type': 'application/apply-patch+yaml' },
+      body: object,
+    };
+  }
+  if (live === null) {
+    const listPath = buildTargetPath(shell, { ...info, name: '' }).split('?')[0];
+    return { method: 'POST', path: `${listPath}?${query}`, body: object };
+  }
+  const { [LAST_APPLIED_ANNOTATION]: _, ...annotations } = object.metadata.annotations ?? {};
+  const desired = { ...object, metadata: { ...object.metadata, annotations } };
+  const body = createThreeWayMergePatch(kind.type, parseLastApplied(live) ?? {}, desired, {
+    ...live,
+  });
+  return {
+    method: 'PATCH',
+    path: buildTargetPath(shell, info, query),
+    headers: getPatchHeaders(kind),
+    body,
+  };
+}
+
+/** Masks a Secret's values, showing only whether they change. */
+function maskSecretData(...versions: [KubeObject | null, KubeObject]): (KubeObject | null)[] {
+  if (versions[1].kind !== 'Secret') return versions;
+  const [before = {}, after = {}] = versions.map(
+    (object) => (object as { data?: Fields } | null)?.data,
+  );
+  return versions.map((object, i) => {
+    const keys = Object.keys(i === 0 ? before : after);
+    const getMask = (key: string) =>
+      key in before && key in after && !isSameJson(before[key], after[key])
+        ? `*** (${i === 0 ? 'before' : 'after'})`
+        : '***';
+    const data = Object.fromEntries(keys.map((key) => [key, getMask(key)]));
+    return object === null || keys.length === 0 ? object : { ...object, data };
+  });
+}
+
+const COMMAND_SPECS: readonly ValidatedCommandSpec[] = [
+  {
+    name: 'apply',
+    description: 'Make objects as a file says, whether they exist or not',
+    usage: '-f FILE',
+    flags: { ...APPLY_FLAGS, ...WRITE_FLAGS, validate: 'optional' },
+    unmodeledFlags: [
+      'prune',
+      'prune-allowlist',
+      'all',
+      'force',
+      'overwrite',
+      'wait',
+      'timeout',
+      'cascade',
+      'grace-period',
+      'openapi-patch',
+      'subresource',
+    ],
+    run: applyFiles,
+  },
+  {
+    name: 'apply view-last-applied',
+    description: 'Show the file that was applied last',
+    usage: '(TYPE NAME | -f FILE)',
+    flags: { ...FILE_FLAGS, 'selector,l': 'text', 'output,o': 'text' },
+    unmodeledFlags: ['all'],
+    run: viewLastApplied,
+  },
+  {
+    name: 'diff',
+    description: 'Show what applying a file would change',
+    usage: '-f FILE',
+    flags: { ...APPLY_FLAGS, 'show-managed-fields': 'switch' },
+    unmodeledFlags: ['prune', 'prune-allowlist', 'concurrency'],
+    run: diffFiles,
+  },
+  {
+    name: 'replace',
+    description: 'Overwrite objects with those of a file',
+    usage: '-f FILE [--force]',
+    flags: { ...FILE_FLAGS, ...CREATE_FLAGS, ...DELETING_FLAGS },
+    numericFlags: ['grace-period'],
+    unmodeledFlags: ['subresource', 'wait'],
+    run: replaceFiles,
+  },
+  {
+    name: 'create',
+    description: 'Make the objects of a file',
+    usage: '-f FILE',
+    flags: { ...FILE_FLAGS, ...CREATE_FLAGS, 'selector,l': 'text' },
+    unmodeledFlags: ['edit', 'windows-line-endings'],
+    run: createFiles,
+  },
+];
+
+export const APPLY_COMMANDS = COMMAND_SPECS.map(withFlagValidation);

@@ -1,0 +1,552 @@
+import { getApiGroup } from '../../apiserver/server/status';
+import { parseTime } from '../../kube/time';
+import type { KubeEvent, KubeList, Status } from '../../kube/types';
+import { compareStrings, formatGoJson, formatGoYaml } from './goFormat';
+import { getUnmodeledTypeMessage } from './modelWarnings';
+import { createPrinter, createTableWriter, formatAgeSince } from './objectPrinters';
+import {
+  CONTEXT_NAMESPACE_FILE,
+  failNotModeled,
+  fatal,
+  type KubectlCommand,
+  nextWatchEvents,
+  openWatch,
+  type Program,
+  type Shell,
+  sendRequestOrFail,
+} from './program';
+import { buildTargetPath, formatTable, OUTPUT_FLAGS, resolveKind } from './resources';
+
+/**
+ * Commands about the cluster as a whole: `events`, `explain`, `api-resources`, `api-versions`,
+ * `version`, `cluster-info` and `config`.
+ */
+
+const getPath = <T>(shell: Shell, path: string) =>
+  sendRequestOrFail<T>(shell, { method: 'GET', path });
+
+function requireNoArgs({ args }: Shell, command: string): void {
+  if (args.length > 0)
+    fatal(
+      `unexpected arguments: [${args.join(' ')}]\nSee 'kubectl ${command} -h' for help and examples`,
+    );
+}
+
+const getCommaSeparated = (shell: Shell, flag: string) =>
+  shell.getStrings(flag).flatMap((item) => item.split(','));
+
+function* runEvents(shell: Shell): Program {
+  requireNoArgs(shell, 'events');
+  const types = getCommaSeparated(shell, 'types').map((type) => type.toLowerCase());
+  if (types.some((type) => type !== 'normal' && type !== 'warning'))
+    fatal('valid --types are Normal or Warning');
+  const isAllNamespaces = shell.getBool('all-namespaces');
+  const namespace = isAllNamespaces ? undefined : shell.namespace;
+  const target = { kind: yield* resolveKind(shell, 'events'), name: '', namespace };
+  const query: string[] = [];
+  if (shell.getString('for') !== '') {
+    const [, type = '', name] =
+      /^([^/]+)\/([^/]+)$/.exec(shell.getString('for')) ??
+      fatal('--for must be in resource/name form');
+    const { kind, apiVersion } = yield* resolveKind(shell, type);
+    const fields = Object.entries({ kind, apiVersion, name }).map(
+      ([field, value]) => `involvedObject.${field}=${value}`,
+    );
+    query.push(`fieldSelector=${encodeURIComponent(fields.join(','))}`);
+  }
+  const matchesType = ({ type = 'Normal' }: KubeEvent) =>
+    types.length === 0 || types.includes(type.toLowerCase());
+  const print = shell.hasFlag('output') || shell.hasFlag('template') ? createPrinter(shell) : null;
+  const write = createTableWriter();
+  let heading = shell.getBool('no-headers')
+    ? []
+    : [['NAMESPACE', 'LAST SEEN', 'TYPE', 'REASON', 'OBJECT', 'MESSAGE']];
+  const formatRows = (kubeEvents: readonly KubeEvent[]) => {
+    const rows = [...heading, ...kubeEvents.map((item) => toEventRow(shell, item))];
+    heading = [];
+    return write(rows.map((row) => row.slice(isAllNamespaces ? 0 : 1)));
+  };
+
+  if (shell.getBool('watch')) {
+    yield* openWatch({
+      method: 'GET',
+      path: buildTargetPath(shell, target, ...query, 'watch=true'),
+    });
+    for (
+      let watchEvents = yield* nextWatchEvents();
+      typeof watchEvents !== 'string';
+      watchEvents = yield* nextWatchEvents()
+    )
+      for (const { type, object } of watchEvents) {
+        if (type === 'ERROR') fatal({ context: '', status: object as unknown as Status, text: '' });
+        // Expired (deleted) events are not printed.
+        if (type !== 'DELETED' && matchesType(object as KubeEvent))
+          shell.out(print?.(object) ?? formatRows([object as KubeEvent]));
+      }
+    return;
+  }
+  const list = yield* getPath<KubeList>(shell, buildTargetPath(shell, target, ...query));
+  const getLastSeen = ({ series, lastTimestamp, eventTime }: KubeEvent) =>
+    parseTime(series?.lastObservedTime ?? lastTimestamp ?? eventTime ?? '') || 0;
+  const items = (list.items as readonly KubeEvent[])
+    .filter(matchesType)
+    .map((item): KubeEvent => ({ ...item, apiVersion: 'v1', kind: 'Event' }))
+    .sort((a, b) => getLastSeen(a) - getLastSeen(b));
+  if (items.length === 0)
+    shell.err(`No events found${isAllNamespaces ? '' : ` in ${namespace} namespace`}.\n`);
+  else
+    shell.out(
+      print?.({ apiVersion: 'v1', kind: 'EventList', metadata: {}, items }) ?? formatRows(items),
+    );
+}
+
+function toEventRow(shell: Shell, event: KubeEvent): string[] {
+  const { series, count = 0, involvedObject = {}, message = '' } = event;
+
+  const first = formatAgeSince(shell, event.eventTime ?? event.firstTimestamp);
+  const last = formatAgeSince(shell, series?.lastObservedTime ?? event.lastTimestamp);
+  return [
+    event.metadata.namespace ?? '',
+    series || count > 1 ? `${last} (x${series?.count ?? count} over ${first})` : first,
+    event.type ?? '',
+    event.reason ?? '',
+    `${involvedObject.kind ?? ''}/${involvedObject.name ?? ''}`,
+    message.trim(),
+  ];
+}
+
+interface DiscoveryList {
+  readonly items: readonly {
+    readonly metadata: { readonly name?: string };
+    readonly versions: readonly {
+      readonly version: string;
+      readonly freshness: string;
+      readonly resources?: readonly {
+        readonly resource: string;
+        readonly singularResource: string;
+        readonly scope: string;
+        readonly responseKind: { readonly kind: string };
+        readonly verbs: readonly string[];
+        readonly shortNames?: readonly string[];
+        readonly categories?: readonly string[];
+      }[];
+    }[];
+  }[];
+}
+
+/** Lists every version of every group, each group's preferred version first. */
+function* fetchServedVersions(shell: Shell) {
+  const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
+  const groups: DiscoveryList['items'][number][] = [];
+  for (const path of ['/api', '/apis'])
+    groups.push(
+      ...(yield* sendRequestOrFail<DiscoveryList>(shell, {
+        method: 'GET',
+        path,
+        headers: { accept },
+      })).items,
+    );
+  return groups.flatMap(({ metadata: { name: group = '' }, versions }) =>
+    versions.map((item) => ({
+      ...item,
+      group,
+      apiVersion: group === '' ? item.version : `${group}/${item.version}`,
+    })),
+  );
+}
+
+function* runApiResources(shell: Shell): Program {
+  requireNoArgs(shell, 'api-resources');
+  const [format, order] = [shell.getString('output'), shell.getString('sort-by')];
+  if (format === 'json' || format === 'yaml')
+    failNotModeled(`-o ${format} of api-resources`, 'try kubectl get --raw /apis/apps/v1');
+  if (!['', 'wide', 'name'].includes(format))
+    fatal(
+      `unable to match a printer suitable for the output format "${format}", allowed formats are: json,name,wide,yaml`,
+    );
+  if (!['', 'name', 'kind'].includes(order)) fatal('--sort-by accepts only name or kind');
+  const versions = yield* fetchServedVersions(shell);
+  const allResources = versions.flatMap(({ resources = [], group, apiVersion }) =>
+    resources.map((item) => ({
+      ...item,
+      group,
+      apiVersion,
+      isNamespaced: item.scope === 'Namespaced',
+    })),
+  );
+  const getSortKey = (item: (typeof allResources)[number]) =>
+    order === 'name' ? item.resource : order === 'kind' ? item.responseKind.kind : item.group;
+  const selected = allResources
+    .filter(
+      (item) =>
+        allResources.find(
+          ({ group, resource }) => group === item.group && resource === item.resource,
+        ) === item &&
+        item.group === shell.getString('api-group', item.group) &&
+        item.isNamespaced === shell.getBool('namespaced', item.isNamespaced) &&
+        getCommaSeparated(shell, 'verbs').every((verb) => item.verbs.includes(verb)) &&
+        getCommaSeparated(shell, 'categories').every((name) => item.categories?.includes(name)),
+    )
+    .sort(
+      (a, b) =>
+        compareStrings(getSortKey(a), getSortKey(b)) || compareStrings(a.resource, b.resource),
+    );
+  const rows = [
+    ['NAME', 'SHORTNAMES', 'APIVERSION', 'NAMESPACED', 'KIND', 'VERBS', 'CATEGORIES'],
+    ...selected.map(({ shortNames = [], categories = [], ...item }) =>
+      format === 'name'
+        ? [[item.resource, item.group].filter(Boolean).join('.')]
+        : [
+            ...[item.resource, shortNames.join(','), item.apiVersion, String(item.isNamespaced)],
+            ...[item.responseKind.kind, item.verbs.join(','), categories.join(',')],
+          ],
+    ),
+  ].slice(format === 'name' || shell.getBool('no-headers') ? 1 : 0);
+  shell.out(formatTable(rows.map((row) => row.slice(0, format === 'wide' ? 7 : 5))));
+  const stale = versions
+    .filter(({ freshness }) => freshness === 'Stale')
+    .map(({ apiVersion }) => `${apiVersion}: stale GroupVersion discovery: ${apiVersion}`);
+  if (stale.length > 0)
+    fatal(`unable to retrieve the complete list of server APIs: ${stale.join(', ')}`);
+}
+
+interface OpenApiSchema {
+  readonly type?: string;
+  readonly description?: string;
+  readonly $ref?: string;
+  readonly allOf?: readonly OpenApiSchema[];
+  readonly items?: OpenApiSchema;
+  readonly additionalProperties?: OpenApiSchema | boolean;
+  readonly properties?: Readonly<Record<string, OpenApiSchema>>;
+  readonly required?: readonly string[];
+  readonly enum?: readonly unknown[];
+  readonly 'x-kubernetes-group-version-kind'?: readonly { readonly kind: string }[];
+}
+type OpenApiSchemas = Readonly<Record<string, OpenApiSchema>>;
+
+/** Orrery does not ship the descriptions of built-in kinds. A custom kind's come with its CRD. */
+const NO_DESCRIPTION =
+  "Orrery does not carry the API's documentation; it is at\nhttps://kubernetes.io/docs/reference/kubernetes-api/";
+
+/** Explains a kind from the server's OpenAPI document (kubectl pkg/explain/v2). */
+function* runExplain(shell: Shell): Program {
+  const [resourceArg, extraArg] = shell.args;
+  if (resourceArg === undefined)
+    return fatal(
+      'You must specify the type of resource to explain. Use "kubectl api-resources" for a complete list of supported resources.',
+    );
+  if (extraArg !== undefined) fatal('We accept only this format: explain RESOURCE');
+  const [type = '', ...segments] = resourceArg.replace(/\.$/, '').split('.');
+  const matches = (yield* fetchServedVersions(shell)).flatMap(
+    ({ resources = [], apiVersion, group }) =>
+      resources
+        .filter(({ resource, singularResource, shortNames = [] }) =>
+          [resource, singularResource, ...shortNames].includes(type.toLowerCase()),
+        )
+        .map((item) => ({ ...item, apiVersion, group })),
+  );
+  // A group may come between the kind and its fields: `deployments.apps.spec`.
+  const inGroup = matches.filter(
+    ({ group }) => `${segments.join('.')}.`.startsWith(`${group}.`) && group !== '',
+  );
+  const served = inGroup.length > 0 ? inGroup : matches;
+  const path = segments.slice(inGroup[0]?.group.split('.').length ?? 0);
+  if (served[0] === undefined) {
+    const message =
+      getUnmodeledTypeMessage(type) ?? `the server doesn't have a resource type "${type}"`;
+    shell.err(`${message}\n`);
+    return shell.exit(1);
+  }
+  const apiVersion = shell.getString('api-version', served[0].apiVersion);
+  const group = getApiGroup(apiVersion);
+  const { kind } =
+    served.find((item) => item.apiVersion === apiVersion)?.responseKind ??
+    fatal(
+      `couldn't find resource for "${group === '' ? '/' : ''}${apiVersion}, Resource=${served[0].resource}"`,
+    );
+  const { schemas } = (yield* getPath<{ components: { schemas: OpenApiSchemas } }>(
+    shell,
+    `/openapi/v3/${group === '' ? 'api' : 'apis'}/${apiVersion}`,
+  )).components;
+  let schema =
+    Object.values(schemas).find(
+      (item) => item['x-kubernetes-group-version-kind']?.[0]?.kind === kind,
+    ) ?? fatal(`GVK ${apiVersion}, Kind=${kind} not found in OpenAPI schema`);
+  shell.out(
+    `${group && `GROUP:      ${group}\n`}KIND:       ${kind}\nVERSION:    ${apiVersion.replace(/.*\//, '')}\n\n`,
+  );
+  for (const name of path)
+    schema =
+      new Map(Object.entries(resolveSchema(schemas, schema).properties ?? {})).get(name) ??
+      fatal(`field "${name}" does not exist`);
+  const values = schema.enum?.map((item) => `\n    ${item === '' ? '""' : item}`).join('');
+  if (path.length > 0)
+    shell.out(
+      `FIELD: ${path.at(-1)} <${formatTypeName(schema)}>\n${values ? `ENUM:${values}` : ''}\n\n`,
+    );
+  const text = [...new Set([schema, resolveSchema(schemas, schema)])]
+    .flatMap(({ description }) => description || [])
+    .join('\n');
+  const fields = formatFields(schemas, schema, shell.getBool('recursive') ? [] : null);
+  shell.out(
+    `DESCRIPTION:\n${wrapText(text || NO_DESCRIPTION)}\n    \n${fields && `FIELDS:\n${fields}`}\n`,
+  );
+}
+
+/** Follows references, lists and maps to the schema that has properties. */
+function resolveSchema(schemas: OpenApiSchemas, schema: OpenApiSchema): OpenApiSchema {
+  const { $ref, allOf, items, additionalProperties: values, properties } = schema;
+  const inner =
+    schemas[$ref?.replace(/.*\//, '') ?? ''] ??
+    allOf?.[0] ??
+    items ??
+    (typeof values === 'object' ? values : undefined);
+  return properties !== undefined || inner === undefined ? schema : resolveSchema(schemas, inner);
+}
+
+function formatTypeName({
+  $ref,
+  allOf,
+  items,
+  additionalProperties: values,
+  type,
+}: OpenApiSchema): string {
+  if (items !== undefined) return `[]${formatTypeName(items)}`;
+  if (typeof values === 'object') return `map[string]${formatTypeName(values)}`;
+  if (allOf?.[0] !== undefined) return formatTypeName(allOf[0]);
+  // Time types print as `string`. Only types without a primitive form print by name.
+  if ($ref !== undefined) return $ref.replace(/.*\./, '').replace(/^(Micro)?Time$/, 'string');
+  return type === undefined || type === 'object' ? 'Object' : type;
+}
+
+/**
+ * If `ancestors` is null, prints one level with descriptions. Otherwise prints all levels, stopping
+ * at recursive types.
+ */
+function formatFields(
+  schemas: OpenApiSchemas,
+  schema: OpenApiSchema,
+  ancestors: readonly OpenApiSchema[] | null,
+): string {
+  const resolved = resolveSchema(schemas, schema);
+  if (ancestors?.includes(resolved)) return '';
+  const indent = '  '.repeat(1 + (ancestors?.length ?? 0));
+  return Object.entries(resolved.properties ?? {})
+    .sort(([a], [b]) => compareStrings(a, b))
+    .map(([name, field]) => {
+      const values = field.enum?.map((item) => (item === '' ? '""' : item)) ?? [];
+      const enumPreview = `${values.slice(0, 4).join(', ')}${values.length > 4 ? ', ....' : ''}`;
+      return [
+        `${indent}${name}\t<${formatTypeName(field)}>${resolved.required?.includes(name) ? ' -required-' : ''}\n`,
+        enumPreview && `${indent}enum: ${enumPreview}\n`,
+        ancestors === null
+          ? `${wrapText(field.description || '<no description>')}\n\n`
+          : formatFields(schemas, field, [...ancestors, resolved]),
+      ].join('');
+    })
+    .join('');
+}
+
+function wrapText(text: string): string {
+  const lines = text.split('\n').flatMap((line) => line.match(/\S.{0,75}(?= |$)|\S+/g) ?? ['']);
+  return lines.map((line) => `    ${line}`).join('\n');
+}
+
+/** The kubectl version of the recordings that this console is tested against. */
+const CLIENT_VERSION = { major: '1', minor: '34', gitVersion: 'v1.34.5' };
+const KUSTOMIZE_VERSION = 'v5.7.1';
+
+function* runVersion(shell: Shell): Program {
+  const format = shell.getString('output');
+  if (shell.args.length > 0) fatal(`extra arguments: [${shell.args.join(' ')}]`);
+  if (!['', 'yaml', 'json'].includes(format)) fatal("--output must be 'yaml' or 'json'");
+  if (format === '')
+    shell.out(
+      `Client Version: ${CLIENT_VERSION.gitVersion}\nKustomize Version: ${KUSTOMIZE_VERSION}\n`,
+    );
+  const server = shell.getBool('client')
+    ? undefined
+    : yield* getPath<typeof CLIENT_VERSION>(shell, '/version');
+  const versions = {
+    clientVersion: CLIENT_VERSION,
+    kustomizeVersion: KUSTOMIZE_VERSION,
+    serverVersion: server,
+  };
+  if (format !== '')
+    shell.out(`${format === 'yaml' ? formatGoYaml(versions) : formatGoJson(versions, '  ')}\n`);
+  else if (server !== undefined) shell.out(`Server Version: ${server.gitVersion}\n`);
+}
+
+const SERVER_URL = 'https://apiserver:6443';
+const CONTEXT_NAME = 'orrery';
+const USER_NAME = 'kubernetes-admin';
+
+function* runClusterInfo(shell: Shell): Program {
+  if (shell.args[0] === 'dump')
+    failNotModeled('kubectl cluster-info dump', 'try kubectl get all -A');
+  requireNoArgs(shell, 'cluster-info');
+  const namespace = shell.getString('namespace', 'kube-system');
+  const services = `/api/v1/namespaces/${encodeURIComponent(namespace)}/services`;
+  // The real command prints proxy URLs for these Services. The proxy is not modeled, so this
+  // request only checks access.
+  yield* getPath(shell, `${services}?labelSelector=kubernetes.io%2Fcluster-service%3Dtrue`);
+  shell.out(
+    `Kubernetes control plane is running at ${SERVER_URL}\n\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n`,
+  );
+}
+
+const getContextNamespace = (shell: Shell) =>
+  shell.read(CONTEXT_NAMESPACE_FILE)?.trim() || undefined;
+
+/** There is one cluster, one user and one context; only the namespace can be changed. */
+function defineConfigCommand(
+  name: string,
+  about: string,
+  usage: string,
+  getOutput: (shell: Shell) => string,
+  overrides: Partial<KubectlCommand> = {},
+): KubectlCommand {
+  return {
+    ...{ name: `config ${name}`, description: about, usage, flags: {}, ...overrides },
+    // biome-ignore lint/correctness/useYield: it asks nobody
+    *run(shell) {
+      shell.out(getOutput(shell));
+    },
+  };
+}
+
+function viewConfig(shell: Shell): string {
+  const context = { cluster: CONTEXT_NAME, user: USER_NAME, namespace: getContextNamespace(shell) };
+  const hidden = 'DATA+OMITTED';
+  const print =
+    shell.hasFlag('output') || shell.hasFlag('template') ? createPrinter(shell) : formatGoYaml;
+  return print({
+    apiVersion: 'v1',
+    kind: 'Config',
+    clusters: [
+      { name: CONTEXT_NAME, cluster: { server: SERVER_URL, 'certificate-authority-data': hidden } },
+    ],
+    contexts: [{ name: CONTEXT_NAME, context }],
+    'current-context': CONTEXT_NAME,
+    users: [
+      { name: USER_NAME, user: { 'client-certificate-data': hidden, 'client-key-data': hidden } },
+    ],
+  });
+}
+
+function getContexts(shell: Shell): string {
+  const format = shell.getString('output');
+  if (format !== '' && format !== 'name')
+    fatal(`--output ${format} is not available in kubectl config get-contexts`);
+  const rows = shell.getBool('no-headers')
+    ? []
+    : [['CURRENT', 'NAME', 'CLUSTER', 'AUTHINFO', 'NAMESPACE']];
+  for (const name of shell.args) if (name !== CONTEXT_NAME) shell.fail(`context ${name} not found`);
+  const isListed = shell.args.length === 0 || shell.args.includes(CONTEXT_NAME);
+  if (format === 'name') return isListed ? `${CONTEXT_NAME}\n` : '';
+  if (isListed)
+    rows.push(['*', CONTEXT_NAME, CONTEXT_NAME, USER_NAME, getContextNamespace(shell) ?? '']);
+  return formatTable(rows);
+}
+
+function setContext(shell: Shell): string {
+  const [name] = shell.args;
+  if (name === undefined && !shell.getBool('current'))
+    fatal('you must specify a non-empty context name or --current');
+  if (name !== undefined && shell.getBool('current'))
+    fatal('you cannot specify both a context name and --current');
+  if (name !== undefined && name !== CONTEXT_NAME)
+    failNotModeled('a second context', 'use --current');
+  if (shell.hasFlag('namespace')) shell.write(CONTEXT_NAMESPACE_FILE, shell.getString('namespace'));
+  return `Context "${CONTEXT_NAME}" modified.\n`;
+}
+
+export const CLUSTER_COMMANDS: readonly KubectlCommand[] = [
+  {
+    name: 'events',
+    description: 'List what has happened, the latest last',
+    usage: '[--for TYPE/NAME] [--types=Warning] [-A] [-w]',
+    flags: {
+      ...OUTPUT_FLAGS,
+      for: 'text',
+      types: 'list',
+      'all-namespaces,A': 'switch',
+      'watch,w': 'switch',
+      'no-headers': 'switch',
+    },
+    unmodeledFlags: ['chunk-size'],
+    run: runEvents,
+  },
+  {
+    name: 'explain',
+    description: 'List the fields of a kind, and their types',
+    usage: 'TYPE[.FIELD…] [--recursive]',
+    flags: { recursive: 'switch', 'api-version': 'text' },
+    unmodeledFlags: ['output', 'o'],
+    run: runExplain,
+  },
+  {
+    name: 'api-resources',
+    description: 'List the kinds that the server serves',
+    usage: '[--api-group=GROUP] [--namespaced=false] [-o wide|name]',
+    flags: {
+      'output,o': 'text',
+      'api-group': 'text',
+      namespaced: 'switch',
+      verbs: 'list',
+      categories: 'list',
+      'sort-by': 'text',
+      'no-headers': 'switch',
+    },
+    unmodeledFlags: ['cached'],
+    run: runApiResources,
+  },
+  {
+    name: 'api-versions',
+    description: 'List the groups and versions that the server serves',
+    usage: '',
+    flags: {},
+    *run(shell) {
+      requireNoArgs(shell, 'api-versions');
+      const names = (yield* fetchServedVersions(shell)).map(({ apiVersion }) => apiVersion);
+      shell.out(`${names.sort().join('\n')}\n`);
+    },
+  },
+  {
+    name: 'version',
+    description: 'Tell the releases of kubectl and of the server',
+    usage: '[--client] [-o yaml|json]',
+    flags: { client: 'switch', 'output,o': 'text' },
+    run: runVersion,
+  },
+  {
+    name: 'cluster-info',
+    description: 'Tell where the control plane answers',
+    usage: '',
+    flags: {},
+    run: runClusterInfo,
+  },
+  // With one context, `--minify` has nothing to omit.
+  defineConfigCommand('view', 'Show the kubeconfig', '[--minify] [-o FORMAT]', viewConfig, {
+    flags: { ...OUTPUT_FLAGS, minify: 'switch' },
+    unmodeledFlags: ['raw', 'flatten', 'merge'],
+  }),
+  defineConfigCommand('current-context', 'Name the context in use', '', () => `${CONTEXT_NAME}\n`),
+  defineConfigCommand('get-contexts', 'List the contexts', '[NAME] [-o name]', getContexts, {
+    flags: { 'output,o': 'text', 'no-headers': 'switch' },
+  }),
+  defineConfigCommand('get-clusters', 'List the clusters', '', () => `NAME\n${CONTEXT_NAME}\n`),
+  defineConfigCommand('get-users', 'List the users', '', () => `NAME\n${USER_NAME}\n`),
+  defineConfigCommand(
+    'set-context',
+    'Choose the namespace of the commands that follow',
+    '--current --namespace=NAME',
+    setContext,
+    { flags: { current: 'switch' } },
+  ),
+  defineConfigCommand('use-context', 'Choose a context', 'NAME', ({ args: [name = ''] }) =>
+    name === CONTEXT_NAME
+      ? `Switched to context "${name}".\n`
+      : fatal(`no context exists with the name: "${name}"`),
+  ),
+];

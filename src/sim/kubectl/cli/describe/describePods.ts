@@ -1,0 +1,489 @@
+import { formatLabelSelector, NONE_CELL as NONE } from '../../../apiserver/kinds/columns';
+import { getNodeRoles } from '../../../apiserver/kinds/nodeKind';
+import { getPodQos } from '../../../apiserver/kinds/podKind';
+import { buildApiPath } from '../../../kube/api';
+import { addQuantities, toMilliValue, toWholeUnits } from '../../../kube/quantity';
+import { getPodResourceTotal } from '../../../kube/quotas';
+import type {
+  Container,
+  ContainerState,
+  ContainerStatus,
+  Lease,
+  Node,
+  Pod,
+  PodSpec,
+  PodTemplate,
+  Probe,
+  Resources,
+  Toleration,
+} from '../../../kube/types';
+import type { Program, Shell } from '../program';
+import {
+  coreResource,
+  type Describer,
+  describeAnnotations,
+  describeController,
+  describeCreationTime,
+  describeLabelsAndAnnotations,
+  describeMap,
+  describeName,
+  describePhase,
+  describeProbedConditions,
+  fetchRelated,
+  field,
+  formatBool,
+  formatGoList,
+  formatPairs,
+  formatSeconds,
+  formatTimeSince,
+  formatTimestamp,
+  getListItems,
+  indentLines,
+  type Lines,
+  listRelated,
+  multilineField,
+  optionalField,
+  requireSuccess,
+  section,
+  sectionIfAny,
+  sortByKey,
+  table,
+  UNSET,
+} from './describeLayout';
+import { describeVolumeSource } from './describeStorage';
+
+/** Describers for pods, pod templates and nodes. */
+
+/** Fields that nothing else in the model reads. */
+interface WithSecurityContext {
+  readonly securityContext?: {
+    readonly seccompProfile?: { readonly type: string; readonly localhostProfile?: string };
+  };
+}
+type ExtendedContainerItem<K extends keyof Container, Extra> =
+  NonNullable<Container[K]> extends readonly (infer T)[] ? T & Extra : never;
+type EnvVar = ExtendedContainerItem<
+  'env',
+  { valueFrom?: { resourceFieldRef?: { resource: string; divisor?: string } } }
+>;
+type Mount = ExtendedContainerItem<'volumeMounts', { readOnly?: boolean; subPath?: string }>;
+type Device = ExtendedContainerItem<'volumeDevices', { devicePath?: string }>;
+type EnvFromSource = ExtendedContainerItem<'envFrom', { prefix?: string }>;
+type FullProbe = Probe & {
+  readonly [way in 'httpGet' | 'tcpSocket' | 'grpc']?: { host?: string; service?: string };
+};
+type FullPod = Pod & {
+  readonly spec: WithSecurityContext & { readonly ephemeralContainers?: readonly Container[] };
+  readonly status: { readonly ephemeralContainerStatuses?: readonly ContainerStatus[] };
+};
+
+const NONE_CELL = `\t${NONE}`;
+
+function formatProbeHandler({ exec, httpGet, tcpSocket, grpc }: FullProbe): string {
+  if (exec) return `exec ${formatGoList(exec.command)}`;
+  if (tcpSocket) return `tcp-socket ${tcpSocket.host ?? ''}:${tcpSocket.port}`;
+  if (grpc) return `grpc <pod>:${grpc.port} ${grpc.service ?? ''}`;
+  if (!httpGet) return 'unknown';
+  const { scheme = 'HTTP', host = '', port, path = '' } = httpGet;
+  // kubectl treats the whole string as a path, so even `?` is escaped.
+  const escaped = path
+    .replace(/^(?=[^/])/, '/')
+    .replace(/[^\w\-.~$&+,/:;=@]/gu, (item) =>
+      [...new TextEncoder().encode(item)]
+        .map((byte) => `%${byte.toString(16).toUpperCase().padStart(2, '0')}`)
+        .join(''),
+    );
+  return `http-get ${scheme.toLowerCase()}://${host.includes(':') ? `[${host}]` : host}:${port}${escaped}`;
+}
+
+function describeProbe(title: string, probe: FullProbe | undefined): Lines {
+  if (probe === undefined) return false;
+  const { initialDelaySeconds = 0, timeoutSeconds, periodSeconds } = probe;
+  const times = `delay=${initialDelaySeconds}s timeout=${timeoutSeconds}s period=${periodSeconds}s`;
+  const counts = `#success=${probe.successThreshold} #failure=${probe.failureThreshold}`;
+  return field(title, `${formatProbeHandler(probe)} ${times} ${counts}`);
+}
+
+function describeContainerState(
+  title: string,
+  { running, waiting, terminated }: ContainerState = {},
+): Lines {
+  if (running)
+    return [field(title, 'Running'), `  Started:\t${formatTimestamp(running.startedAt)}`];
+  if (!terminated)
+    return [field(title, 'Waiting'), indentLines(optionalField('Reason', waiting?.reason))];
+  return [
+    field(title, 'Terminated'),
+    indentLines([
+      optionalField('Reason', terminated.reason),
+      optionalField('Message', terminated.message),
+      field('Exit Code', terminated.exitCode),
+      optionalField('Signal', terminated.signal || undefined),
+      field('Started', formatTimestamp(terminated.startedAt)),
+      field('Finished', formatTimestamp(terminated.finishedAt)),
+    ]),
+  ];
+}
+
+function describeResources({ limits, requests }: Resources = {}): Lines {
+  return [
+    sectionIfAny('Limits', describeMap(limits)),
+    sectionIfAny('Requests', describeMap(requests)),
+  ];
+}
+
+function describeEnvVar(variable: EnvVar, { resources }: Container, pod?: Pod): Lines {
+  const { name, value = '', valueFrom } = variable;
+  if (valueFrom === undefined) return multilineField(name, value.split('\n'));
+  const { fieldRef, resourceFieldRef, secretKeyRef, configMapKeyRef } = valueFrom;
+  if (fieldRef) {
+    // kubectl resolves only these two pod fields.
+    const { fieldPath, apiVersion } = fieldRef;
+    const metadataField = (['name', 'namespace'] as const).find(
+      (item) => fieldPath === `metadata.${item}`,
+    );
+    return field(
+      name,
+      `${(metadataField && pod?.metadata[metadataField]) ?? ''} (${apiVersion}:${fieldPath})`,
+    );
+  }
+  if (resourceFieldRef) {
+    const { resource, divisor } = resourceFieldRef;
+    const [bound, resourceName = ''] = resource.split('.');
+    const parseAmount = resourceName === 'cpu' ? toMilliValue : toWholeUnits;
+    const amount = parseAmount(resources?.[bound as keyof Resources]?.[resourceName]);
+    const isUnlimited = amount === 0 && /^limits\.(cpu|memory)$/.test(resource);
+    const displayValue = isUnlimited
+      ? 'node allocatable'
+      : Math.ceil(amount / (parseAmount(divisor) || parseAmount('1')));
+    return field(name, `${displayValue} (${resource})`);
+  }
+  const from = secretKeyRef ?? configMapKeyRef;
+  const sourceLabel = secretKeyRef ? 'in secret' : 'of config map';
+  return (
+    from &&
+    `${name}:\t<set to the key '${from.key}' ${sourceLabel} '${from.name ?? ''}'>\tOptional: ${from.optional ?? false}`
+  );
+}
+
+function describeEnvFromSource({ configMapRef, secretRef, prefix }: EnvFromSource): string {
+  const { name = '', optional = false } = configMapRef ?? secretRef ?? {};
+  const kind = `${configMapRef ? 'ConfigMap' : 'Secret'}${prefix ? ` with prefix '${prefix}'` : ''}`;
+  return `${name}\t${kind}\tOptional: ${optional}`;
+}
+
+function describeMounts({ volumeMounts = [], volumeDevices = [] }: Container): Lines {
+  const mounts = sortByKey<Mount>(volumeMounts, (item) => item.mountPath).map(
+    ({ mountPath, name, readOnly, subPath }) =>
+      `${mountPath} from ${name} (${readOnly ? 'ro' : 'rw'}${subPath ? `,path=${JSON.stringify(subPath)}` : ''})`,
+  );
+  const devices = sortByKey<Device>(volumeDevices, (item) => item.devicePath ?? '').map(
+    ({ devicePath, name }) => `${devicePath} from ${name}`,
+  );
+  return [
+    sectionIfAny('Mounts', mounts, NONE_CELL),
+    // Without mounts, the real kubectl also prints `<none>` here, above the devices.
+    devices.length > 0 && [`Devices:${mounts.length > 0 ? '' : NONE_CELL}`, indentLines(devices)],
+  ];
+}
+
+function describeContainer(
+  container: Container & WithSecurityContext,
+  status?: ContainerStatus,
+  pod?: Pod,
+) {
+  const { ports = [], command, args, env, envFrom } = container;
+  const describePorts = (title: string, portField: 'containerPort' | 'hostPort') =>
+    field(
+      ports.length > 1 ? `${title}s` : title,
+      ports
+        .map(
+          (item) => `${item[portField] ?? 0}/${item.protocol}${item.name ? ` (${item.name})` : ''}`,
+        )
+        .join(', ') || NONE,
+    );
+  const split = (words: readonly string[] = []) => words.flatMap((word) => word.split('\n'));
+  const seccomp = container.securityContext?.seccompProfile;
+  return [
+    status && field('Container ID', status.containerID),
+    field('Image', container.image),
+    status && field('Image ID', status.imageID),
+    describePorts('Port', 'containerPort'),
+    describePorts('Host Port', 'hostPort'),
+    optionalField('SeccompProfile', seccomp?.type),
+    indentLines(optionalField('LocalhostProfile', seccomp?.localhostProfile)),
+    sectionIfAny('Command', split(command)),
+    sectionIfAny('Args', split(args)),
+    status && [
+      describeContainerState('State', status.state),
+      status.lastState?.terminated && describeContainerState('Last State', status.lastState),
+      field('Ready', formatBool(status.ready ?? false)),
+      field('Restart Count', status.restartCount ?? 0),
+    ],
+    describeResources(container.resources),
+    describeProbe('Liveness', container.livenessProbe),
+    describeProbe('Readiness', container.readinessProbe),
+    describeProbe('Startup', container.startupProbe),
+    sectionIfAny('Environment Variables from', envFrom?.map(describeEnvFromSource)),
+    sectionIfAny(
+      'Environment',
+      env?.map((item) => describeEnvVar(item, container, pod)),
+      NONE_CELL,
+    ),
+    describeMounts(container),
+  ];
+}
+
+function formatToleration(toleration: Toleration): string {
+  const { key = '', value, effect, operator, tolerationSeconds } = toleration;
+  return [
+    `${key}${value ? `=${value}` : ''}${effect ? `:${effect}` : ''}`,
+    operator === 'Exists' && 'op=Exists',
+    tolerationSeconds !== undefined && `for ${tolerationSeconds}s`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+function describePlacement({ nodeSelector, tolerations = [] }: PodSpec): Lines {
+  return [
+    multilineField('Node-Selectors', formatPairs(nodeSelector)),
+    multilineField(
+      'Tolerations',
+      sortByKey(tolerations, ({ key = '' }) => key).map(formatToleration),
+    ),
+  ];
+}
+
+function describeTopologySpread({ topologySpreadConstraints = [] }: PodSpec): Lines {
+  const lines = sortByKey(topologySpreadConstraints, (item) => item.topologyKey).map(
+    ({ topologyKey, whenUnsatisfiable, maxSkew, labelSelector }) =>
+      `${topologyKey}:${whenUnsatisfiable} when max skew ${maxSkew} is exceeded${labelSelector ? ` for selector ${formatLabelSelector(labelSelector)}` : ''}`,
+  );
+  return lines.length > 0 && multilineField('Topology Spread Constraints', lines);
+}
+
+export function describePodTemplate({ metadata, spec }: PodTemplate): Lines {
+  // In a template, names are indented one space from the title, and their details further.
+  const describeNamedItems = (title: string, items: readonly (readonly [unknown, Lines])[] = []) =>
+    items.length > 0 && [
+      `${title}:`,
+      items.map(([name, lines]) => [` ${name}:`, indentLines(lines)]),
+    ];
+  const containers = (items: readonly Container[] = []) =>
+    items.map((item) => [item.name, describeContainer(item)] as const);
+  const volumes = spec.volumes?.map((item) => [item.name, describeVolumeSource(item)] as const);
+  return section(
+    'Pod Template',
+    multilineField('Labels', formatPairs(metadata?.labels)),
+    formatPairs(metadata?.annotations).length > 0 && describeAnnotations(metadata?.annotations),
+    optionalField('Service Account', spec.serviceAccountName),
+    describeNamedItems('Init Containers', containers(spec.initContainers)),
+    describeNamedItems('Containers', containers(spec.containers)),
+    describeNamedItems('Volumes', volumes) || field('Volumes', NONE),
+    describeTopologySpread(spec),
+    optionalField('Priority Class Name', spec.priorityClassName),
+    describePlacement(spec),
+  );
+}
+
+function describePod(pod: FullPod, shell: Shell): Lines[] {
+  const { metadata, spec, status } = pod;
+  const containers = (items?: readonly Container[], statuses: readonly ContainerStatus[] = []) =>
+    items?.map((item) => {
+      const containerStatus = statuses.find(({ name }) => name === item.name);
+      return section(item.name, describeContainer(item, containerStatus, pod));
+    });
+  const describeStatusTable = (title: string, rows: readonly (readonly string[])[] = []) =>
+    rows.length > 0 &&
+    section(
+      title,
+      'Type\tStatus',
+      rows.map(([type, verdict]) => `${type} \t${verdict} `),
+    );
+  const hasEnded = status.phase === 'Succeeded' || status.phase === 'Failed';
+  const seccomp = spec.securityContext?.seccompProfile;
+  return [
+    describeName(metadata),
+    optionalField('Priority', spec.priority),
+    optionalField('Priority Class Name', spec.priorityClassName),
+    optionalField('Runtime Class Name', spec.runtimeClassName),
+    optionalField('Service Account', spec.serviceAccountName),
+    field('Node', spec.nodeName ? `${spec.nodeName}/${status.hostIP ?? ''}` : NONE),
+    optionalField('Start Time', status.startTime && formatTimestamp(status.startTime)),
+    describeLabelsAndAnnotations(metadata),
+    hasEnded
+      ? field('Status', status.phase)
+      : [
+          describePhase(shell, metadata, status.phase),
+          optionalField(
+            'Termination Grace Period',
+            formatSeconds(metadata.deletionGracePeriodSeconds),
+          ),
+        ],
+    optionalField('Reason', status.reason),
+    optionalField('Message', status.message),
+    optionalField('SeccompProfile', seccomp?.type),
+    optionalField('LocalhostProfile', seccomp?.localhostProfile),
+    field('IP', status.podIP),
+    sectionIfAny(
+      'IPs',
+      status.podIPs?.map(({ ip }) => field('IP', ip)),
+      NONE_CELL,
+    ),
+    describeController(metadata),
+    optionalField('NominatedNodeName', status.nominatedNodeName),
+    spec.resources && section('Resources', describeResources(spec.resources)),
+    sectionIfAny('Init Containers', containers(spec.initContainers, status.initContainerStatuses)),
+    section('Containers', containers(spec.containers, status.containerStatuses)),
+    sectionIfAny(
+      'Ephemeral Containers',
+      containers(spec.ephemeralContainers, status.ephemeralContainerStatuses),
+    ),
+    describeStatusTable(
+      'Readiness Gates',
+      spec.readinessGates?.map(({ conditionType }) => [
+        conditionType,
+        status.conditions?.find(({ type }) => type === conditionType)?.status ?? NONE,
+      ]),
+    ),
+    describeStatusTable(
+      'Conditions',
+      status.conditions?.map((item) => [item.type, item.status]),
+    ),
+    sectionIfAny(
+      'Volumes',
+      spec.volumes?.map((item) => section(String(item.name), describeVolumeSource(item))),
+      NONE_CELL,
+    ),
+    field('QoS Class', status.qosClass ?? getPodQos(spec)),
+    describePlacement(spec),
+    describeTopologySpread(spec),
+  ];
+}
+
+const SYSTEM_INFO_TITLES = {
+  machineID: 'Machine ID',
+  systemUUID: 'System UUID',
+  bootID: 'Boot ID',
+  kernelVersion: 'Kernel Version',
+  osImage: 'OS Image',
+  operatingSystem: 'Operating System',
+  architecture: 'Architecture',
+  containerRuntimeVersion: 'Container Runtime Version',
+  kubeletVersion: 'Kubelet Version',
+  kubeProxyVersion: 'Kube-Proxy Version',
+};
+
+function* describeNodeLease(name: string): Program<Lines> {
+  const leases = { apiVersion: 'coordination.k8s.io/v1', resource: 'leases' };
+  const { error, body } = yield* fetchRelated(
+    buildApiPath(leases, { namespace: 'kube-node-lease', name }),
+  );
+  if (error !== '') return field('Lease', `Failed to get lease: ${error}`);
+  const { holderIdentity = UNSET, acquireTime, renewTime } = (body as Lease).spec ?? {};
+  return section(
+    'Lease',
+    field('HolderIdentity', holderIdentity),
+    field('AcquireTime', acquireTime ? formatTimestamp(acquireTime) : UNSET),
+    field('RenewTime', renewTime ? formatTimestamp(renewTime) : UNSET),
+  );
+}
+
+const RESOURCE_BOUNDS = ['requests', 'limits'] as const;
+
+/** Pod overhead is added to a limit only if a limit is set. */
+function getPodResourceAmount({ spec }: Pod, bound: keyof Resources, name: string): string {
+  const containerTotal = getPodResourceTotal(spec, bound)[name] ?? '0';
+  return bound === 'limits' && containerTotal === '0'
+    ? containerTotal
+    : addQuantities(containerTotal, spec.overhead?.[name] ?? '0');
+}
+
+function describeNodeResources({ status }: Node, pods: readonly Pod[], shell: Shell): Lines {
+  const allocatable = status.allocatable ?? status.capacity ?? {};
+  const sumResources = (podList: readonly Pod[], name: string) =>
+    RESOURCE_BOUNDS.map((bound) =>
+      podList.reduce((sum, pod) => addQuantities(sum, getPodResourceAmount(pod, bound, name)), '0'),
+    );
+  const formatShares = (podList: readonly Pod[], name: string) => {
+    const parseAmount = name === 'cpu' ? toMilliValue : toWholeUnits;
+    const total = parseAmount(allocatable[name]);
+    return sumResources(podList, name).map(
+      (sum) => `${sum} (${total && Math.trunc((parseAmount(sum) / total) * 100)}%)`,
+    );
+  };
+  const names = Object.keys(allocatable).sort();
+  const standardResources = ['cpu', 'memory', 'ephemeral-storage'].concat(
+    names.filter((name) => name.startsWith('hugepages-')),
+  );
+  const extendedResources = names.filter(
+    (name) => name !== 'pods' && !standardResources.includes(name),
+  );
+  return [
+    field('Non-terminated Pods', `(${pods.length} in total)`),
+    indentLines(
+      table(
+        'Namespace\tName\t\tCPU Requests\tCPU Limits\tMemory Requests\tMemory Limits\tAge',
+        pods.map((pod) => [
+          ...[pod.metadata.namespace, pod.metadata.name, ''],
+          ...formatShares([pod], 'cpu'),
+          ...formatShares([pod], 'memory'),
+          formatTimeSince(shell, pod.metadata.creationTimestamp),
+        ]),
+      ),
+    ),
+    section(
+      'Allocated resources',
+      '(Total limits may be over 100 percent, i.e., overcommitted.)',
+      table('Resource\tRequests\tLimits', [
+        ...standardResources.map((name) => [name, ...formatShares(pods, name)]),
+        ...extendedResources.map((name) => [name, ...sumResources(pods, name)]),
+      ]),
+    ),
+  ];
+}
+
+function* describeNode(node: Node, shell: Shell): Program<Lines> {
+  const { metadata, spec, status } = node;
+  const pods = yield* listRelated(coreResource('pods'), undefined, {
+    fieldSelector: `spec.nodeName=${metadata.name},status.phase!=Succeeded,status.phase!=Failed`,
+  });
+  const taints = sortByKey(spec.taints ?? [], ({ effect, key }) => `${effect},${key}`);
+  return [
+    describeName(metadata),
+    field('Roles', getNodeRoles(metadata.labels ?? {}).join(',') || NONE),
+    describeLabelsAndAnnotations(metadata),
+    describeCreationTime(metadata),
+    multilineField(
+      'Taints',
+      taints.map(({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`),
+    ),
+    field('Unschedulable', spec.unschedulable ?? false),
+    yield* describeNodeLease(metadata.name),
+    describeProbedConditions('lastHeartbeatTime', status.conditions),
+    section(
+      'Addresses',
+      status.addresses?.map(({ type, address }) => field(type, address)),
+    ),
+    sectionIfAny('Capacity', describeMap(status.capacity)),
+    sectionIfAny('Allocatable', describeMap(status.allocatable)),
+    section(
+      'System Info',
+      Object.entries(SYSTEM_INFO_TITLES).map(([key, title]) =>
+        field(title, status.nodeInfo?.[key]),
+      ),
+    ),
+    optionalField('PodCIDR', spec.podCIDR),
+    optionalField('PodCIDRs', spec.podCIDRs?.join(',')),
+    optionalField('ProviderID', spec.providerID),
+    pods.code === 403
+      ? field('Pods', 'not authorized')
+      : describeNodeResources(node, getListItems<Pod>(requireSuccess(pods)), shell),
+  ];
+}
+
+export const POD_DESCRIBERS: Readonly<Record<string, Describer>> = {
+  Pod: describePod,
+  Node: describeNode,
+};

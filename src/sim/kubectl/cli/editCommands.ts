@@ -1,0 +1,222 @@
+import { parseDocument } from 'yaml';
+import { isJsonObject } from '../../apiserver/server/patching';
+import { isSameJson } from '../../kernel/json';
+import { buildApiPath } from '../../kube/api';
+import type { KubeList, KubeObject, Status } from '../../kube/types';
+import { createRequestError } from '../errors';
+import { withLastApplied } from '../tasks';
+import { createThreeWayMergePatch, type Fields } from '../threeWayPatch';
+import { fatal, type Program, type Shell, sendRequest } from './program';
+import {
+  buildTargetPath,
+  buildWriteQuery,
+  FILE_FLAGS,
+  getDryRunMode,
+  parseYamlDocuments,
+  printResult,
+  type ResourceInfo,
+  WRITE_FLAGS,
+} from './resources';
+import { fetchNamedObjects } from './runCommands';
+import {
+  applyPatchLocally,
+  buildValidatedWriteQuery,
+  createResultPrinter,
+  formatGroupResource,
+  getPatchHeaders,
+  PATCH_TYPES,
+  type ValidatedCommandSpec,
+  withFlagValidation,
+} from './writeHelpers';
+
+/** `kubectl patch` and `kubectl edit`. */
+
+function parsePatchArg(shell: Shell): unknown {
+  if (shell.hasFlag('patch') && shell.hasFlag('patch-file'))
+    fatal('cannot specify --patch and --patch-file together');
+  const file = shell.getString('patch-file');
+  const text =
+    file === ''
+      ? shell.getString('patch')
+      : (shell.read(file) ??
+        fatal(`unable to read patch file: open ${file}: no such file or directory`));
+  if (text === '')
+    fatal('must specify --patch or --patch-file containing the contents of the patch');
+  const document = parseDocument(text, { uniqueKeys: false, logLevel: 'silent' });
+  try {
+    if (document.errors[0] !== undefined) throw document.errors[0];
+    return JSON.parse(JSON.stringify(document.toJS()));
+  } catch (error) {
+    return fatal(
+      `unable to parse ${JSON.stringify(text)}: yaml: ${(error as Error).message.split(' at line')[0]}`,
+    );
+  }
+}
+
+function* runPatch(shell: Shell): Program {
+  const body = parsePatchArg(shell);
+  const [type, sub] = [
+    shell.getString('type', 'strategic').toLowerCase(),
+    shell.getString('subresource'),
+  ];
+  if (!Object.hasOwn(PATCH_TYPES, type))
+    fatal(`--type must be one of [json merge strategic], not "${type}"`);
+  // This is the only command for which the real kubectl does not mention a dry run.
+  const print = createResultPrinter({
+    ...shell,
+    getString: (flag, fallback) => (flag === 'dry-run' ? 'none' : shell.getString(flag, fallback)),
+  });
+  for (const { kind, name, namespace, object } of yield* fetchNamedObjects(shell)) {
+    const path = buildApiPath(kind, {
+      namespace,
+      name,
+      ...(sub !== '' && { sub: encodeURIComponent(sub) }),
+    });
+    const before =
+      sub === 'scale' ? (yield* sendRequest(shell, { method: 'GET', path })).body : object;
+    const response =
+      getDryRunMode(shell) === 'client'
+        ? { code: 200, body: applyPatchLocally(kind, object, type, body), error: '', warnings: [] }
+        : yield* sendRequest(shell, {
+            method: 'PATCH',
+            path: `${path}?${buildWriteQuery(shell, 'kubectl-patch')}`,
+            headers: { 'content-type': PATCH_TYPES[type] ?? '' },
+            body,
+          });
+    if (response.code === 415)
+      shell.fail(
+        `${PATCH_TYPES[type]} is not supported by ${kind.apiVersion}, Kind=${kind.kind}: ${response.error}`,
+      );
+    else if (response.error !== '') shell.fail(createRequestError(response));
+    else {
+      const printedKind =
+        sub === 'scale' ? { ...kind, apiVersion: 'autoscaling/v1', singular: 'scale' } : kind;
+      print(
+        printedKind,
+        response.body,
+        isSameJson(before, response.body) ? 'patched (no change)' : 'patched',
+      );
+    }
+  }
+}
+
+/** The editor does not show managedFields. */
+function stripManagedFields(object: Fields): Fields {
+  const { managedFields: _, ...metadata } = isJsonObject(object.metadata) ? object.metadata : {};
+  return { ...object, metadata };
+}
+
+/**
+ * The real kubectl keeps the object from when the editor opened and sends only the user's changes.
+ * Here the command starts when the editor closes, so it fetches that version. If the version is
+ * gone, the patch carries the old resourceVersion and the server rejects it, which is better than
+ * undoing other writes.
+ */
+function* fetchOriginalVersion(
+  shell: Shell,
+  { kind, name, namespace, object }: ResourceInfo,
+  version: unknown,
+): Program<KubeObject> {
+  if (
+    typeof version !== 'string' ||
+    !/^\d+$/.test(version) ||
+    version === object.metadata.resourceVersion
+  )
+    return object;
+  const query = `fieldSelector=metadata.name%3D${name}&resourceVersion=${version}&resourceVersionMatch=Exact`;
+  const response = yield* sendRequest(shell, {
+    method: 'GET',
+    path: `${buildApiPath(kind, { namespace })}?${query}`,
+  });
+  const [original] = response.error === '' ? (response.body as KubeList).items : [];
+  return original === undefined
+    ? object
+    : { ...original, apiVersion: kind.apiVersion, kind: kind.kind };
+}
+
+function* runEdit(shell: Shell): Program {
+  const [info, extraObject] = yield* fetchNamedObjects(shell);
+  if (info === undefined) return;
+  const text = shell.read('-');
+  if (text === undefined || extraObject !== undefined)
+    fatal(
+      "kubectl edit needs the page's editor, which takes one object at a time; or use kubectl patch",
+    );
+  const [document, extraDocument] = parseYamlDocuments(
+    { ...shell, fail: fatal },
+    'edited-file',
+    text,
+  );
+  if (document === undefined) return shell.err('Edit cancelled, saved file was empty.\n');
+  if (extraDocument !== undefined) fatal('the edited file must hold one object');
+  const { kind, name } = info;
+  const { metadata } = stripManagedFields(document) as unknown as KubeObject;
+  if (
+    document.apiVersion !== kind.apiVersion ||
+    document.kind !== kind.kind ||
+    metadata.name !== name
+  )
+    fatal('At least one of apiVersion, kind and name was changed');
+  if ((metadata.namespace ?? info.namespace) !== info.namespace)
+    fatal(
+      `the namespace from the provided object "${metadata.namespace}" does not match the namespace "${info.namespace}". You must pass '--namespace=${metadata.namespace}' to perform this operation.`,
+    );
+  const before = stripManagedFields({
+    ...(yield* fetchOriginalVersion(shell, info, metadata.resourceVersion)),
+  });
+  const after = stripManagedFields(document);
+  if (isSameJson(before, after)) return shell.err('Edit cancelled, no changes made.\n');
+  const desired = shell.getBool('save-config')
+    ? { ...withLastApplied(after as unknown as KubeObject) }
+    : after;
+  const response = yield* sendRequest(shell, {
+    method: 'PATCH',
+    path: buildTargetPath(shell, info, buildValidatedWriteQuery(shell, 'kubectl-edit')),
+    headers: getPatchHeaders(kind),
+    body: createThreeWayMergePatch(kind.type, before, desired, before),
+  });
+  if (response.error === '') return printResult(shell, kind, response.body as KubeObject, 'edited');
+  const objectLabel = `${formatGroupResource(kind)} "${name}"`;
+  if (response.code !== 422) fatal(`${objectLabel} could not be patched: ${response.error}`);
+  // The real kubectl reopens the file with these causes at the top.
+  const causes = ((response.body as Status).details?.causes ?? []).map(
+    ({ field, message }) => `\n* ${field}: ${message}`,
+  );
+  fatal(`${objectLabel} is invalid${causes.join('')}`);
+}
+
+const COMMAND_SPECS: readonly ValidatedCommandSpec[] = [
+  {
+    name: 'patch',
+    description: 'Change some fields of an object',
+    usage: 'TYPE NAME -p PATCH [--type=strategic|merge|json]',
+    flags: {
+      ...FILE_FLAGS,
+      ...WRITE_FLAGS,
+      'patch,p': 'text',
+      'patch-file': 'text',
+      type: 'text',
+      subresource: 'text',
+    },
+    unmodeledFlags: ['local'],
+    run: runPatch,
+  },
+  {
+    name: 'edit',
+    description: "Change an object in the page's editor",
+    usage: 'TYPE/NAME',
+    flags: { 'field-manager': 'text', validate: 'optional', 'save-config': 'switch' },
+    unmodeledFlags: [
+      'filename',
+      'f',
+      'output',
+      'o',
+      'output-patch',
+      'subresource',
+      'show-managed-fields',
+    ],
+    run: runEdit,
+  },
+];
+
+export const EDIT_COMMANDS = COMMAND_SPECS.map(withFlagValidation);

@@ -1,0 +1,272 @@
+import { isJsonObject } from '../../apiserver/server/patching';
+import {
+  formatGoJson,
+  formatGoValue,
+  getGoTypeName,
+  getSortedEntries,
+  unquoteGoString,
+} from './goFormat';
+
+/**
+ * kubectl's JSONPath (client-go util/jsonpath). It predates RFC 9535 and differs from it: templates
+ * with `range`, `\.` in names, and an error for an out-of-bounds index. Errors are returned as a
+ * `TemplateError` with kubectl's message.
+ */
+
+/** An error in parsing or executing a template. */
+export class TemplateError {
+  constructor(readonly text: string) {}
+}
+export function throwTemplateError(text: string): never {
+  throw new TemplateError(text);
+}
+export function catchTemplateError<T>(work: () => T): T | TemplateError {
+  try {
+    return work();
+  } catch (error) {
+    if (error instanceof TemplateError) return error;
+    throw error;
+  }
+}
+
+type PathStep = (values: readonly unknown[], isStrict: boolean) => unknown[];
+type PathAction = readonly (PathStep | 'range' | 'end')[];
+export type JsonPath = readonly PathAction[];
+
+/** Parses a template such as `{.metadata.name}{" "}`. */
+export function parseJsonPath(template: string): JsonPath | TemplateError {
+  return catchTemplateError(() => {
+    const actions: PathAction[] = [];
+    for (let rest = template; rest !== ''; ) {
+      const [text = ''] = rest.split('{', 1);
+      if (text !== '') actions.push([() => [text]]);
+      if (text === rest) break;
+      const [action, remainder] = parseAction(rest.slice(text.length + 1));
+      actions.push(action);
+      rest = remainder;
+    }
+    return actions;
+  });
+}
+
+/** Parses a single field path, whose braces and leading dot are optional. */
+export function parseRelaxedJsonPath(input: string): JsonPath | TemplateError {
+  const [, braced, bare = braced] = /^\{\.?([^{}]+)\}$|^\.?([^{}]+)$/.exec(input) ?? [];
+  if (bare !== undefined) return parseJsonPath(`{.${bare}}`);
+  return new TemplateError(
+    "unexpected path string, expected a 'name1.name2' or '.name1.name2' or '{name1.name2}' or '{.name1.name2}'",
+  );
+}
+
+/** Returns the results of each part of the template. With `isStrict`, a missing key is an error. */
+export function evaluateJsonPath(
+  path: JsonPath,
+  value: unknown,
+  isStrict = false,
+): unknown[][] | TemplateError {
+  return catchTemplateError(() =>
+    evaluateActions(path, value, isStrict, { left: MAX_TEMPLATE_STEPS }),
+  );
+}
+
+/** Formats one part's results as `-o jsonpath` prints them. */
+export function formatJsonPathResults(values: readonly unknown[]): string {
+  return values
+    .map((item) => (typeof item === 'object' ? formatGoJson(item) : formatGoValue(item)))
+    .join(' ');
+}
+
+/** Step limit, so that nested loops cannot stall the simulation. */
+export const MAX_TEMPLATE_STEPS = 400_000;
+
+function evaluateActions(
+  path: JsonPath,
+  value: unknown,
+  isStrict: boolean,
+  steps: { left: number },
+) {
+  const found: unknown[][] = [];
+  for (let i = 0; i < path.length; i += 1) {
+    const action = path[i] ?? [];
+    if (action.includes('end')) throwTemplateError('not in range, nothing to end');
+    const values = evaluateAction(action, value, isStrict);
+    steps.left -= 1 + values.length;
+    if (steps.left < 0) throwTemplateError('Orrery does not follow a template so far');
+    if (!action.includes('range')) {
+      found.push(values);
+      continue;
+    }
+    const from = i + 1;
+    for (let depth = 1; depth > 0 && i < path.length; ) {
+      i += 1;
+      depth += Number(path[i]?.includes('range') ?? 0) - Number(path[i]?.includes('end') ?? 0);
+    }
+    for (const item of values)
+      for (const result of evaluateActions(path.slice(from, i), item, isStrict, steps))
+        found.push(result);
+  }
+  return found;
+}
+
+function evaluateAction(action: PathAction, value: unknown, isStrict: boolean): unknown[] {
+  let values = [value];
+  for (const step of action) {
+    if (typeof step !== 'string') values = step(values, isStrict);
+    if (values.length > MAX_TEMPLATE_STEPS / 10)
+      throwTemplateError('Orrery does not follow a template so far');
+  }
+  return values;
+}
+
+/** Parses an action up to its closing brace, and returns it with the remaining text. */
+function parseAction(text: string): [PathAction, string] {
+  const action: PathAction[number][] = [];
+  let rest = text;
+  const consume = (pattern: RegExp) => {
+    const match = pattern.exec(rest);
+    rest = rest.slice(match?.[0].length ?? 0);
+    return match === null ? undefined : (match[1] ?? match[0]);
+  };
+  const readName = () => consume(/^(?:\\.|[^\s.,[\]$@{}])*/) ?? '';
+  while (consume(/^\}/) === undefined) {
+    if (consume(/^[ @$]/)) continue;
+    if (consume(/^\[\?\(/)) {
+      const test =
+        consume(/^((?:"[^"]*"|'[^']*'|[^)"'])*)\)/) ?? throwTemplateError('unterminated filter');
+      if (!consume(/^\]/)) throwTemplateError('unclosed array expect ]');
+      action.push(parseFilter(test));
+    } else if (consume(/^\.\./)) {
+      if (action.at(-1) === descend) throwTemplateError('invalid multiple recursive descent');
+      action.push(descend, ...(/^\w/.test(rest) ? [createFieldStep(readName())] : []));
+    } else if (consume(/^\./)) action.push(createFieldStep(readName()));
+    else if (consume(/^\[/))
+      action.push(
+        parseBrackets(consume(/^([^\]\n]*)\]/) ?? throwTemplateError('unterminated array')),
+      );
+    else if (/^["']/.test(rest)) {
+      const quoted = consume(/^(?:"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*')/);
+      const inner = (quoted ?? throwTemplateError('unterminated quoted string')).slice(1, -1);
+      const literal =
+        unquoteGoString(inner) ??
+        throwTemplateError(`unquote string ${quoted} error invalid syntax`);
+      action.push(() => [literal]);
+    } else if (/^[-+\d]/.test(rest)) {
+      const number = consume(/^.[\d.]*/);
+      if (Number.isNaN(Number(number))) throwTemplateError(`cannot parse number ${number}`);
+      action.push((values) => values.map(() => Number(number)));
+    } else if (/^\w/.test(rest)) action.push(parseIdentifier(readName()));
+    else if (/^($|[\r\n])/.test(rest)) throwTemplateError('unclosed action');
+    else {
+      const code = rest.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0');
+      throwTemplateError(`unrecognized character in action: U+${code} '${rest[0]}'`);
+    }
+  }
+  return [action, rest];
+}
+
+function parseIdentifier(word: string): PathAction[number] {
+  if (word === 'range' || word === 'end') return word;
+  if (word === 'true' || word === 'false') return (values) => values.map(() => word === 'true');
+  return () => throwTemplateError(`unrecognized identifier ${word}`);
+}
+
+function getChildren(value: unknown): unknown[] {
+  if (Array.isArray(value)) return value;
+  return isJsonObject(value) ? getSortedEntries(value).map(([, item]) => item) : [];
+}
+
+const descend: PathStep = (values, isStrict) =>
+  values.flatMap((value) => {
+    const children = getChildren(value);
+    return children.length === 0 ? [] : [value, ...descend(children, isStrict)];
+  });
+
+function createFieldStep(input: string): PathStep {
+  if (input === '*') return (values) => values.flatMap(getChildren);
+  const name = input.replaceAll('\\', '');
+  return (values, isStrict) => {
+    const found = values.flatMap((item) =>
+      isJsonObject(item) && Object.hasOwn(item, name) && item[name] !== undefined
+        ? [item[name]]
+        : [],
+    );
+    if (isStrict && values.length > 0 && found.length === 0)
+      throwTemplateError(`${name} is not found`);
+    return found;
+  };
+}
+
+/** Parses `*`, `0`, `1:3`, `'name'`, or a comma-separated list of them. */
+function parseBrackets(text: string): PathStep {
+  if (text.includes(',')) {
+    const parts = text.split(',').map((part) => parseBrackets(part.trim()));
+    return (values, isStrict) => parts.flatMap((part) => part(values, isStrict));
+  }
+  const key = /^'([^']*)'$/.exec(text)?.[1];
+  if (key !== undefined) {
+    const [action] = parseAction(`.${key}}`);
+    return (values, isStrict) => values.flatMap((item) => evaluateAction(action, item, isStrict));
+  }
+  const [, first, last, stride] =
+    /^(-?\d+)?(?::(-?\d+|))?(?::(-?\d+)?)?$/.exec(text === '*' ? ':' : text) ??
+    throwTemplateError(`invalid array index ${text}`);
+  return (values) =>
+    values.flatMap((list) => {
+      if (list === null) return [];
+      if (!Array.isArray(list))
+        return throwTemplateError(`${getGoTypeName(list)} is not array or slice`);
+      const { length } = list;
+      const resolveIndex = (index: string) => Number(index) + (Number(index) < 0 ? length : 0);
+      const from = resolveIndex(first ?? '0');
+      const to = last === undefined ? from + 1 : last === '' ? length : resolveIndex(last);
+      if (from === to) return [];
+      const badIndex = from < 0 || from >= length ? from : to < 0 || to > length ? to - 1 : null;
+      if (badIndex !== null)
+        throwTemplateError(`array index out of bounds: index ${badIndex}, length ${length}`);
+      if (from > to)
+        throwTemplateError(`starting index ${from} is greater than ending index ${to}`);
+      if (Number(stride ?? 1) <= 0) throwTemplateError('step must be > 0');
+      return list.slice(from, to).filter((_, i) => i % Number(stride ?? 1) === 0);
+    });
+}
+
+/** Parses a comparison such as `@.type=="Ready"`, or a path that must exist. */
+function parseFilter(text: string): PathStep {
+  const [, leftText = text, operator, rightText = ''] =
+    /^([^!<>=]+)([!<>=]+)(.+)$/.exec(text) ?? [];
+  const [[left], [right]] = [parseAction(`${leftText}}`), parseAction(`${rightText}}`)];
+  const passes = (item: unknown, isStrict: boolean) => {
+    if (operator === undefined) return evaluateAction(left, item, false).length > 0;
+    const [a, b] = [evaluateAction(left, item, isStrict), evaluateAction(right, item, isStrict)];
+    if (a.length === 0 || b.length === 0) return false;
+    if (a.length > 1 || b.length > 1) throwTemplateError('can only compare one element at a time');
+    return compareValues(operator, a[0], b[0]);
+  };
+  return (values, isStrict) =>
+    values.flatMap((list) =>
+      Array.isArray(list)
+        ? list.filter((item) => passes(item, isStrict))
+        : throwTemplateError(`${formatGoValue(list)} is not array or slice and cannot be filtered`),
+    );
+}
+
+/** Compares as Go templates do. */
+export function compareValues(operator: string, a: unknown, b: unknown): boolean {
+  if (typeof a === 'object' || typeof b === 'object')
+    throwTemplateError('invalid type for comparison');
+  if (typeof a !== typeof b) throwTemplateError('incompatible types for comparison');
+  // The casts are safe: the same operators work on two strings.
+  const [x, y] = [a as number, b as number];
+  const resultsByOperator = {
+    '==': x === y,
+    '!=': x !== y,
+    '<': x < y,
+    '<=': x <= y,
+    '>': x > y,
+    '>=': x >= y,
+  };
+  return (
+    resultsByOperator[operator as keyof typeof resultsByOperator] ??
+    throwTemplateError(`unrecognized filter operator ${operator}`)
+  );
+}

@@ -1,0 +1,55 @@
+import { APPLY_COMMANDS } from './applyCommands';
+import { AUTH_COMMANDS } from './authCommands';
+import { CLUSTER_COMMANDS } from './clusterCommands';
+import { CONTAINER_COMMANDS } from './containerCommands';
+import { CREATE_ACCESS_COMMANDS } from './createAccess';
+import { CREATE_COMMANDS } from './createCommands';
+import { DELETE_COMMAND } from './deleteCommand';
+import { DESCRIBE_COMMANDS } from './describe/describeCommand';
+import { EDIT_COMMANDS } from './editCommands';
+import { GET_COMMAND } from './getCommand';
+import { LABEL_AND_NODE_COMMANDS } from './labelAndNodeCommands';
+import type { KubectlCommand } from './program';
+import { ROLLOUT_COMMANDS } from './rolloutCommands';
+import { RUN_COMMANDS } from './runCommands';
+import { SET_COMMANDS } from './setCommands';
+import { WAIT_COMMAND } from './waitCommand';
+
+/**
+ * All supported kubectl commands, in the order of `kubectl help`. To add one, add it to the list in
+ * its own file.
+ */
+export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [
+  GET_COMMAND,
+  ...DESCRIBE_COMMANDS,
+  ...APPLY_COMMANDS,
+  ...EDIT_COMMANDS,
+  DELETE_COMMAND,
+  ...RUN_COMMANDS,
+  ...CREATE_COMMANDS,
+  ...CREATE_ACCESS_COMMANDS,
+  ...SET_COMMANDS,
+  ...ROLLOUT_COMMANDS,
+  ...LABEL_AND_NODE_COMMANDS,
+  WAIT_COMMAND,
+  ...AUTH_COMMANDS,
+  ...CONTAINER_COMMANDS,
+  ...CLUSTER_COMMANDS,
+];
+
+/** Real commands that are not modeled, each with an alternative to suggest, or ''. */
+export const UNMODELED_COMMANDS: Readonly<Record<string, string>> = {
+  cp: 'its containers have no files',
+  debug: 'its containers run no shell',
+  proxy: 'try kubectl get --raw PATH',
+  kustomize: 'drop what it prints on the page',
+  plugin: '',
+  completion: 'press Tab',
+  certificate: '',
+  'config set-cluster': 'there is one cluster',
+  'config set-credentials': 'try --as or --token',
+  'create secret tls': 'try kubectl create secret generic --type=kubernetes.io/tls',
+  'auth reconcile': 'try kubectl apply',
+  'set selector': 'try kubectl patch',
+  'set subject': 'try kubectl patch',
+};

@@ -1,0 +1,132 @@
+import type { RequestOptions } from '../../kube/client/apiClient';
+import type { KubeObject } from '../../kube/types';
+import { createRequestError } from '../errors';
+import { STRATEGIC_PATCH_HEADERS } from '../tasks';
+import { createThreeWayMergePatch, type Fields } from '../threeWayPatch';
+import type { RequestResult } from '../types';
+import { fatal, type Program, type Shell, sendRequest } from './program';
+import {
+  buildTargetPath,
+  buildWriteQuery,
+  fetchObjects,
+  getDryRunMode,
+  printResult,
+  type ResourceInfo,
+  type ResourceTarget,
+  resolveTargets,
+} from './resources';
+
+/** Helpers for commands that patch existing objects. */
+
+export const MERGE_PATCH_HEADERS = { 'content-type': 'application/merge-patch+json' };
+
+/** Splits `pod web a=1 b-` into the resources and the changes (GetResourcesAndPairs). */
+export function getResourcesAndPairs({ args }: Shell, changeKind: string): [string[], string[]] {
+  const isPair = (arg: string) => /^[^=].*=|.-$/s.test(arg);
+  const first = args.some(isPair) ? args.findIndex(isPair) : args.length;
+  const misplacedArg = args.slice(first).find((arg) => !isPair(arg));
+  if (misplacedArg !== undefined)
+    fatal(`all resources must be specified before ${changeKind} changes: ${misplacedArg}`);
+  return [args.slice(0, first), args.slice(first)];
+}
+
+/**
+ * Resolves the targets. A bare kind means all its objects only with `--all`, a selector, or
+ * `allowAll`.
+ */
+export function* resolveExplicitTargets(
+  shell: Shell,
+  args: readonly string[],
+  allowAll = false,
+): Program<ResourceTarget[]> {
+  const [isAll, hasSelector] = [shell.getBool('all'), shell.getString('selector') !== ''];
+  if (isAll && hasSelector) fatal('cannot set --all and --selector at the same time');
+  if (args.length === 0 && !shell.hasFlag('filename'))
+    fatal(
+      "You must provide one or more resources by argument or filename.\nExample resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   '<resource> <name>'\n   '<resource>'",
+    );
+  const targets = yield* resolveTargets(shell, args);
+  const isSelected = allowAll || isAll || hasSelector || shell.getString('field-selector') !== '';
+  if (targets.some(({ name, source }) => name === '' && (source !== undefined || !isSelected)))
+    fatal(
+      args.length === 0
+        ? 'resource name may not be empty'
+        : 'resource(s) were provided, but no name was specified',
+    );
+  return targets;
+}
+
+/** Fetches the objects from the server or, with `--local`, reads them from their files. */
+export function* loadTargetObjects(
+  shell: Shell,
+  args: readonly string[],
+  allowAll = false,
+): Program<ResourceInfo[]> {
+  const dryRun = getDryRunMode(shell);
+  const targets = yield* resolveExplicitTargets(shell, args, allowAll);
+  if (!shell.getBool('local')) return yield* fetchObjects(shell, targets);
+  if (dryRun === 'server')
+    fatal('cannot specify --local and --dry-run=server - did you mean --dry-run=client?');
+  return targets.map((target) => {
+    const manifest =
+      target.source?.manifest ??
+      fatal(
+        "you must specify resources by --filename when --local is set.\nExample resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'",
+      );
+    return { ...target, object: { ...manifest, metadata: manifest.metadata ?? {} } as KubeObject };
+  });
+}
+
+/** Computes the patch from the live object to the desired one. */
+export function createObjectPatch({ kind, object }: ResourceInfo, desired: object): Fields {
+  const live = object as unknown as Fields;
+  return createThreeWayMergePatch(kind.type, live, desired as Fields, live);
+}
+
+interface PatchOptions {
+  readonly desired: KubeObject;
+  /** The word to print on success, such as `labeled`. */
+  readonly operation: string;
+  readonly manager: string;
+  /** Overrides the default strategic merge patch to `desired`. */
+  readonly patch?: Pick<RequestOptions, 'headers' | 'body'>;
+  /**
+   * kubectl's prefix for a server error. Without it, the error is printed as coming from the
+   * server.
+   */
+  readonly errorPrefix?: string;
+}
+
+/** Sends the patch, except in local or client dry-run mode, and prints the result. */
+export function* patchObject(shell: Shell, info: ResourceInfo, change: PatchOptions): Program {
+  const { desired, operation, manager, errorPrefix } = change;
+  if (shell.getBool('local') || getDryRunMode(shell) === 'client')
+    return printResult(shell, info.kind, desired, operation);
+  const response = yield* sendRequest(shell, {
+    method: 'PATCH',
+    path: buildTargetPath(shell, info, buildWriteQuery(shell, manager)),
+    ...(change.patch ?? {
+      headers: STRATEGIC_PATCH_HEADERS,
+      body: createObjectPatch(info, desired),
+    }),
+  });
+  if (response.error === '') printResult(shell, info.kind, response.body as KubeObject, operation);
+  else
+    shell.fail(
+      errorPrefix === undefined ? createRequestError(response) : `${errorPrefix} ${response.error}`,
+    );
+}
+
+/**
+ * Runs a scenario action's task and routes its requests through `send`. The console adds flags this
+ * way without lessons having to load that code.
+ */
+export function* interceptRequests<T>(
+  task: Program<T>,
+  send: (request: RequestOptions) => Program<RequestResult>,
+): Program<T> {
+  let step = task.next();
+  while (!step.done)
+    step = task.next(step.value.kind === 'answer' ? yield* send(step.value.ask) : yield step.value);
+  return step.value;
+}

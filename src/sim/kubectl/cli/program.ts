@@ -1,0 +1,173 @@
+/** Types and helpers shared by all console commands. */
+
+import type { Micros } from '../../kernel/types';
+import type { WatchedChange } from '../../kube/api';
+import type { RequestOptions } from '../../kube/client/apiClient';
+import { createClientError, createRequestError, type KubectlError } from '../errors';
+import type { TaskEffect, TaskTerminal } from '../tasks';
+import type { RequestResult } from '../types';
+
+/**
+ * A console command is a generator that yields effects and resumes with their results. It may be
+ * replayed from the start with the same results, so it keeps no state outside itself and its
+ * `Shell`.
+ */
+
+export type Program<T = void> = Generator<TaskEffect | StreamEffect, T, RequestResult>;
+
+/** A command has one watch at a time: opening another closes it. */
+export type StreamEffect =
+  | { readonly kind: 'open'; readonly ask: RequestOptions }
+  | { readonly kind: 'changes'; readonly within: Micros | null };
+
+/**
+ * `'selector,l': 'text'` declares `--selector` and `-l`. A `switch` takes no value except `=false`;
+ * a `list` may be repeated; an `optional` takes a value only after `=` and is otherwise ''.
+ */
+export type FlagSpecs = Readonly<Record<string, 'switch' | 'text' | 'list' | 'optional'>>;
+
+export interface KubectlCommand {
+  /** The full command name, such as `rollout status`. */
+  readonly name: string;
+  readonly aliases?: readonly string[];
+  /** One line for `kubectl help`, not copied from upstream. */
+  readonly description: string;
+  /** The usage after the command name: `TYPE NAME --replicas=N`. */
+  readonly usage: string;
+  /** Flags besides the global ones. List only flags that are really implemented. */
+  readonly flags: FlagSpecs;
+  /**
+   * Flags of the real kubectl that are not modeled. They are rejected as such, not as unknown
+   * flags.
+   */
+  readonly unmodeledFlags?: readonly string[];
+  /** For Tab completion: the kind that the arguments name when no type is written, as `node` in `drain NAME`. */
+  readonly impliedKind?: string;
+  run(shell: Shell): Program;
+}
+
+/** A command's arguments, flags, output streams and files. */
+export interface Shell {
+  /** Positional arguments before `--`. */
+  readonly args: readonly string[];
+  readonly argsAfterDash: readonly string[];
+  hasFlag(flag: string): boolean;
+  getBool(flag: string, fallback?: boolean): boolean;
+  /** The last value of a flag. */
+  getString(flag: string, fallback?: string): string;
+  /** All values of a flag, as written. */
+  getStrings(flag: string): readonly string[];
+  /** The value of `-n`, or else the context's namespace. */
+  readonly namespace: string;
+  /** The time of the last received result, in milliseconds since 1970 on the run's calendar. */
+  now(): number;
+  /** Writes text unchanged; the caller adds newlines. */
+  out(text: string): void;
+  err(text: string): void;
+  /**
+   * Records an error. Errors are printed together at the end, in kubectl's format, and the exit
+   * code becomes 1.
+   */
+  fail(fault: KubectlError | string): void;
+  /** Sets the exit code, for codes other than 0 and 1, or for 1 without an error. */
+  exit(code: number): void;
+  /** Returns a file's text, or undefined if it does not exist. `-` is standard input. */
+  read(file: string): string | undefined;
+  write(file: string, text: string): void;
+  /** Names of all files, sorted. */
+  files(): readonly string[];
+}
+
+/** The file in which `kubectl config set-context` keeps the namespace. */
+export const CONTEXT_NAMESPACE_FILE = '.kube/namespace';
+
+/** Replaces lone surrogates, which cannot be URL-encoded. Go also reads them as U+FFFD. */
+export function toWellFormed(text: string): string {
+  return text.replace(/\p{Surrogate}/gu, '\uFFFD');
+}
+
+/** Ends a command; caught by the shell. */
+export class FatalError {
+  constructor(readonly fault: KubectlError) {}
+}
+
+/**
+ * Ends the command immediately. A string is kubectl's own message and gets the prefix `error: `.
+ */
+export function fatal(fault: KubectlError | string): never {
+  throw new FatalError(typeof fault === 'string' ? createClientError(fault) : fault);
+}
+
+/** Fails the command for a feature of the real kubectl that is not modeled. */
+export function failNotModeled(feature: string, hint = ''): never {
+  return fatal(`Orrery does not model ${feature}${hint === '' ? '' : `; ${hint}`}`);
+}
+
+/** Sends one request and prints its warnings. The caller handles any error. */
+export function* sendRequest(shell: Shell, request: RequestOptions): Program<RequestResult> {
+  const response = yield { kind: 'answer', ask: request };
+  for (const warning of response.warnings) shell.err(`Warning: ${warning}\n`);
+  return response;
+}
+
+/**
+ * Sends one request and ends the command if it fails. `context` is prefixed to the server's
+ * message.
+ */
+export function* sendRequestOrFail<T>(
+  shell: Shell,
+  request: RequestOptions,
+  context = '',
+): Program<T> {
+  const response = yield* sendRequest(shell, request);
+  // The caller knows the response type.
+  return response.error === ''
+    ? (response.body as T)
+    : fatal(createRequestError(response, context));
+}
+
+export function* sleep(after: Micros): Program {
+  yield { kind: 'pause', after };
+}
+
+/** Opens a watch; the path has `watch=true`. */
+export function* openWatch(request: RequestOptions): Program {
+  const response = yield { kind: 'open', ask: request };
+  if (response.error !== '') fatal(createRequestError(response));
+}
+
+/**
+ * Waits for the next watch events. Returns `silence` if `within` elapses, or `closed` if the server
+ * ends the watch.
+ */
+export function* nextWatchEvents(
+  within: Micros | null = null,
+): Program<readonly WatchedChange[] | 'silence' | 'closed'> {
+  // The cast is safe: the process resolves this effect only with these values.
+  return (yield { kind: 'changes', within }).body as
+    | readonly WatchedChange[]
+    | 'silence'
+    | 'closed';
+}
+
+/** Adapts a shell for the tasks that scenario actions share with the console. */
+export function createTaskTerminal(
+  shell: Shell,
+  overrides: Partial<TaskTerminal> = {},
+): TaskTerminal {
+  const printed: string[] = [];
+  return {
+    input: undefined,
+    carriedOver: undefined,
+    write: () => {},
+    carryOver: () => {},
+    printed,
+    print(line) {
+      printed.push(line);
+      if (line.startsWith('Warning: ')) shell.err(`${line}\n`);
+      else shell.out(`${line}\n`);
+    },
+    fail: shell.fail,
+    ...overrides,
+  };
+}

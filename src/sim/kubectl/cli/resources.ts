@@ -1,0 +1,350 @@
+import { parseAllDocuments, type YAMLError } from 'yaml';
+import { KINDS } from '../../apiserver/kinds';
+import type { Kind } from '../../apiserver/kinds/kind';
+import { isJsonObject } from '../../apiserver/server/patching';
+import { buildApiPath } from '../../kube/api';
+import { formatMicroTime } from '../../kube/time';
+import type { KubeList, KubeObject } from '../../kube/types';
+import { createRequestError } from '../errors';
+import { discoverKind, formatObjectName, matchKindName, resolveManifestKind } from '../tasks';
+import type { Manifest, RequestResult } from '../types';
+import { formatGoJson, formatGoYaml } from './goFormat';
+import { getUnmodeledTypeMessage } from './modelWarnings';
+import { createPrinter } from './objectPrinters';
+import {
+  createTaskTerminal,
+  type FlagSpecs,
+  failNotModeled,
+  fatal,
+  type Program,
+  type Shell,
+  sendRequest,
+  toWellFormed,
+} from './program';
+
+/**
+ * Resolves the objects that a command targets (cli-runtime resource.Builder) and prints them
+ * (PrintFlags).
+ */
+
+/** Resolves a kind by any of its names. Kinds that are not built in are looked up on the server. */
+export function* resolveKind(shell: Shell, typeArg: string): Program<Kind> {
+  if (!(yield* checkCredentials(shell, 5)))
+    fatal(`You must be logged in to the server (${CREDENTIALS_ERROR})`);
+  // Matches the fully qualified form, such as `deployments.v1.apps`.
+  const [, type, version, group = ''] = /^([^.]+)\.(v\d\w*)\.(.*)$/.exec(typeArg) ?? [];
+  const match = yield* discoverKind(createTaskTerminal(shell), (kind) =>
+    type === undefined
+      ? matchKindName(typeArg)(kind)
+      : matchKindName(type)(kind) && kind.apiVersion === `${group}${group && '/'}${version}`,
+  );
+  return (
+    match ??
+    fatal(
+      getUnmodeledTypeMessage(typeArg) ??
+        `the server doesn't have a resource type "${typeArg.split('.')[0]}"`,
+    )
+  );
+}
+
+const CREDENTIALS_ERROR = 'the server has asked for the client to provide credentials';
+
+/** With an invalid token, kubectl never sends its request: discovery fails `tries` times first. */
+export function* checkCredentials(shell: Shell, tries: number): Program<boolean> {
+  if (!shell.hasFlag('token')) return true;
+  for (let i = 0; i < tries; i += 1) {
+    if ((yield* sendRequest(shell, { method: 'GET', path: '/api' })).code !== 401) return true;
+    const time = formatMicroTime(0, Math.round(shell.now() * 1_000));
+    shell.err(
+      `E${time.slice(5, 7)}${time.slice(8, 10)} ${time.slice(11, -1)}       1 memcache.go:265] "Unhandled Error" err="couldn't get current server API group list: ${CREDENTIALS_ERROR}"\n`,
+    );
+  }
+  return false;
+}
+
+/**
+ * An empty `name` means all objects of the kind that match the selectors. An undefined `namespace`
+ * means cluster-scoped, or all namespaces.
+ */
+export interface ResourceTarget {
+  readonly kind: Kind;
+  readonly name: string;
+  readonly namespace: string | undefined;
+  /** Set if the target comes from a file. */
+  readonly source?: { readonly file: string; readonly manifest: Manifest };
+}
+
+export const FILE_FLAGS: FlagSpecs = { 'filename,f': 'list', 'recursive,R': 'switch' };
+export const SELECTION_FLAGS: FlagSpecs = { ...FILE_FLAGS, 'selector,l': 'text', all: 'switch' };
+
+/** Resolves `pods`, `pods,svc`, `all`, `pod a b`, `pod/a svc/b`, or the files of `-f`. */
+export function* resolveTargets(shell: Shell, args = shell.args): Program<ResourceTarget[]> {
+  const targets: ResourceTarget[] = [];
+  const createTarget = (kind: Kind, name: string): ResourceTarget => {
+    const hasNoNamespace = !kind.isNamespaced || shell.getBool('all-namespaces');
+    return { kind, name, namespace: hasNoNamespace ? undefined : shell.namespace };
+  };
+  for (const source of readManifests(shell)) {
+    const error = validateMetadataTypes(source.file, source.manifest.metadata);
+    if (error !== '') {
+      shell.fail(error);
+      continue;
+    }
+    const kind = yield* resolveManifestKind(
+      createTaskTerminal(shell),
+      source.manifest,
+      source.file,
+    );
+    const metadata: Partial<KubeObject['metadata']> = Object(source.manifest.metadata);
+    const [name, namespace] = [
+      toWellFormed(metadata.name ?? ''),
+      toWellFormed(metadata.namespace || shell.namespace),
+    ];
+    if (kind !== null)
+      targets.push({ kind, name, namespace: kind.isNamespaced ? namespace : undefined, source });
+  }
+  const [types = '', ...names] = args;
+  if (args.some((arg) => arg.includes('/'))) {
+    if (!args.every((arg) => arg.includes('/')))
+      fatal(
+        "there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'",
+      );
+    for (const arg of args) {
+      const [type, name, extra] = arg.split('/');
+      if (extra !== undefined)
+        fatal('arguments in resource/name form may not have more than one slash');
+      if (!type || !name)
+        fatal('arguments in resource/name form must have a single resource and name');
+      targets.push(createTarget(yield* resolveKind(shell, type), name));
+    }
+    return targets;
+  }
+  if (names.length > 0 && shell.getString('selector') !== '')
+    fatal('name cannot be provided when a selector is specified');
+  for (const type of new Set(types.split(',').filter(Boolean))) {
+    const category = KINDS.filter(({ categories }) => categories.includes(type));
+    for (const kind of category.length > 0 ? category : [yield* resolveKind(shell, type)])
+      targets.push(...(names.length > 0 ? names : ['']).map((name) => createTarget(kind, name)));
+  }
+  return targets;
+}
+
+/** kubectl decodes these fields itself, so their type errors never reach the server. */
+function validateMetadataTypes(file: string, metadata: unknown): string {
+  for (const field of ['name', 'namespace', 'generateName', 'annotations']) {
+    const value = isJsonObject(metadata) ? (metadata[field] ?? null) : null;
+    const actualType = Array.isArray(value) ? 'array' : (typeof value).replace('boolean', 'bool');
+    const [expectedType, type] =
+      field === 'annotations' ? ['object', 'map[string]string'] : ['string', 'string'];
+    if (value !== null && actualType !== expectedType)
+      return `unable to decode "${file}": json: cannot unmarshal ${actualType} into Go struct field ObjectMeta.metadata.${field} of type ${type}`;
+  }
+  return '';
+}
+
+/** Builds the path of one object, or of a list with the command's selectors. */
+export function buildTargetPath(
+  shell: Shell,
+  { kind, namespace, name }: ResourceTarget,
+  ...extraParams: readonly string[]
+): string {
+  const selectors = Object.entries({
+    labelSelector: shell.getString('selector'),
+    fieldSelector: shell.getString('field-selector'),
+  })
+    .filter(([, value]) => value !== '' && name === '')
+    .map(([key, value]) => `${key}=${encodeURIComponent(value)}`);
+  const query = [...selectors, ...extraParams].join('&');
+  const location = name === '' ? { namespace } : { namespace, name: encodeURIComponent(name) };
+  return `${buildApiPath(kind, location)}${query === '' ? '' : `?${query}`}`;
+}
+
+export interface ResourceInfo extends ResourceTarget {
+  readonly object: KubeObject;
+}
+
+/** Fetches the targets in order. A failed one is reported and the rest continue. */
+export function* fetchObjects(
+  shell: Shell,
+  targets: readonly ResourceTarget[],
+): Program<ResourceInfo[]> {
+  const infos: ResourceInfo[] = [];
+  for (const target of targets) {
+    const response = yield* sendRequest(shell, {
+      method: 'GET',
+      path: buildTargetPath(shell, target),
+    });
+    if (response.error !== '') {
+      shell.fail(createRequestError(yield* checkMissingNamespace(shell, target, response)));
+      continue;
+    }
+    const { apiVersion, kind } = target.kind;
+    // List items have no apiVersion or kind.
+    for (const item of target.name === ''
+      ? (response.body as KubeList).items
+      : [response.body as KubeObject]) {
+      const { name, namespace } = item.metadata;
+      infos.push({ ...target, name, namespace, object: { ...item, apiVersion, kind } });
+    }
+  }
+  return infos;
+}
+
+/** If an object is not found, checks whether its namespace is missing (cli-runtime Info.Get). */
+function* checkMissingNamespace(
+  shell: Shell,
+  { namespace = 'default' }: ResourceTarget,
+  response: RequestResult,
+): Program<RequestResult> {
+  if (response.code !== 404 || namespace === 'default') return response;
+  const namespaceResponse = yield* sendRequest(shell, {
+    method: 'GET',
+    path: `/api/v1/namespaces/${namespace}`,
+  });
+  return namespaceResponse.code === 404 ? namespaceResponse : response;
+}
+
+/**
+ * Reads the documents of the `-f` files and folders, flattening lists. Unreadable documents are
+ * reported.
+ */
+export function readManifests(
+  shell: Shell,
+): { readonly file: string; readonly manifest: Manifest }[] {
+  return shell
+    .getStrings('filename')
+    .flatMap((value) => value.split(','))
+    .flatMap((path) => expandFilePath(shell, path))
+    .flatMap((path) => {
+      const file = path === '-' ? 'STDIN' : path;
+      return parseYamlDocuments(shell, file, shell.read(path) ?? '').map((manifest) => ({
+        file,
+        manifest,
+      }));
+    });
+}
+
+function expandFilePath(shell: Shell, path: string): string[] {
+  if (/^https?:/.test(path))
+    failNotModeled('fetching a file: no request leaves this page', 'download it, and drop it here');
+  if (path === '-' || shell.read(path) !== undefined) return [path];
+  const folder = path.replace(/^\.(\/|$)/, '').replace(/([^/])$/, '$1/');
+  const folderFiles = shell
+    .files()
+    .filter((name) => name.startsWith(folder) && /\.(json|ya?ml)$/.test(name));
+  if (folderFiles.length === 0) fatal(`the path "${path}" does not exist`);
+  return folderFiles.filter(
+    (name) => shell.getBool('recursive') || !name.slice(folder.length).includes('/'),
+  );
+}
+
+export function parseYamlDocuments(shell: Shell, file: string, text: string): Manifest[] {
+  const manifests: Manifest[] = [];
+  // kubectl reads YAML 1.1: `0755` is octal, `no` is false.
+  for (const document of parseAllDocuments(text, {
+    version: '1.1',
+    uniqueKeys: false,
+    logLevel: 'silent',
+    customTags: (tags) =>
+      tags.filter((tag) => typeof tag === 'string' || !tag.tag.endsWith(':timestamp')),
+  })) {
+    try {
+      const [error] = document.errors;
+      if (error !== undefined) throw new Error(formatYamlError(error, text));
+      const value: unknown = JSON.parse(JSON.stringify(document.toJS() ?? null));
+      if (value === null) continue;
+      if (!isJsonObject(value)) throw new Error('a document must be a mapping');
+      const isList = String(value.kind).endsWith('List') && Array.isArray(value.items);
+      manifests.push(...(isList ? (value.items as unknown[]).filter(isJsonObject) : [value]));
+      // kubectl also stops after a document without kind or apiVersion.
+      if (!value.kind || !value.apiVersion) break;
+    } catch (error) {
+      // kubectl stops reading after a broken document.
+      shell.fail(
+        `error parsing ${file}: error converting YAML to JSON: yaml: ${(error as Error).message}`,
+      );
+      break;
+    }
+  }
+  return manifests;
+}
+
+/**
+ * The two common indentation errors use the Go parser's messages; the others use the `yaml`
+ * package's.
+ */
+function formatYamlError({ code, pos, linePos, message }: YAMLError, text: string): string {
+  const line = linePos?.[0].line ?? 1;
+  if (code === 'TAB_AS_INDENT') return `line ${line}: found character that cannot start any token`;
+  if (code !== 'BLOCK_AS_IMPLICIT_KEY') return `line ${line}: ${message.split(' at line')[0]}`;
+  // Go's parser reports the line of the colon.
+  const [key = ''] = text.slice(pos[0]).split(/:\s/, 1);
+  return `line ${line + key.split('\n').length - 1}: mapping values are not allowed in this context`;
+}
+
+export const OUTPUT_FLAGS: FlagSpecs = {
+  'output,o': 'text',
+  'show-managed-fields': 'switch',
+  template: 'text',
+  'allow-missing-template-keys': 'switch',
+};
+export const WRITE_FLAGS: FlagSpecs = {
+  ...OUTPUT_FLAGS,
+  'dry-run': 'optional',
+  'field-manager': 'text',
+};
+
+export function getDryRunMode(shell: Shell): 'none' | 'client' | 'server' {
+  const value = shell.getString('dry-run', 'none') || 'client';
+  if (value === 'none' || value === 'client' || value === 'server') return value;
+  return fatal(`Invalid dry-run value (${value}). Must be "none", "server", or "client".`);
+}
+
+/** Builds the query string of a write: `fieldManager=…`, plus `dryRun=All` for a server dry run. */
+export function buildWriteQuery(shell: Shell, manager: string): string {
+  const dryRunParam = getDryRunMode(shell) === 'server' ? 'dryRun=All&' : '';
+  return `${dryRunParam}fieldManager=${encodeURIComponent(shell.getString('field-manager', manager))}`;
+}
+
+/** Prints `deployment.apps/web created`, or the object in the `-o` format. */
+export function printResult(shell: Shell, kind: Kind, object: KubeObject, operation: string): void {
+  const dryRunSuffix = { none: '', client: ' (dry run)', server: ' (server dry run)' }[
+    getDryRunMode(shell)
+  ];
+  if (shell.getString('output') === '' && !shell.hasFlag('template'))
+    shell.out(
+      `${formatObjectName(kind, object.metadata.name ?? '')} ${operation}${dryRunSuffix}\n`,
+    );
+  else shell.out(formatObject(shell, kind, object));
+}
+
+/** Formats one object in the `-o` format. */
+export function formatObject(shell: Shell, { apiVersion, kind }: Kind, object: KubeObject): string {
+  return createPrinter(shell)({ ...{ apiVersion, kind }, ...object });
+}
+
+export function toYaml(value: unknown): string {
+  return formatGoYaml(value);
+}
+
+export function toJson(value: unknown): string {
+  return `${formatGoJson(value, '    ')}\n`;
+}
+
+/**
+ * Aligns rows like Go's tabwriter: columns at least `minWidth` wide and `gap` apart. The last cell
+ * of a row is not padded.
+ */
+export function formatTable(rows: readonly (readonly string[])[], gap = 3, minWidth = 6): string {
+  const widths: number[] = [];
+  for (const row of rows)
+    row.slice(0, -1).forEach((cell, i) => {
+      widths[i] = Math.max(widths[i] ?? minWidth, cell.length + gap);
+    });
+  return rows
+    .map(
+      (row) =>
+        `${row.map((cell, i) => (i < row.length - 1 ? cell.padEnd(widths[i] ?? 0) : cell)).join('')}\n`,
+    )
+    .join('');
+}

@@ -1,0 +1,232 @@
+import type { RequestOptions } from '../../kube/client/apiClient';
+import { findClosestMatch } from '../../suggest';
+import { createClientError, formatErrors, type KubectlError } from '../errors';
+import { withIdentity } from '../speaker';
+import { KUBECTL_COMMANDS, UNMODELED_COMMANDS } from './kubectlCommands';
+import {
+  CONTEXT_NAMESPACE_FILE,
+  FatalError,
+  type FlagSpecs,
+  failNotModeled,
+  fatal,
+  type KubectlCommand,
+  type Program,
+  type Shell,
+} from './program';
+
+/**
+ * Runs a kubectl command line: finds the command, parses its flags as pflag does, and determines
+ * the exit code.
+ */
+
+/** The clock, output streams and files that a console program can use. */
+export type ConsoleIo = Pick<Shell, 'now' | 'out' | 'err' | 'read' | 'write' | 'files'>;
+
+export const GLOBAL_FLAGS: FlagSpecs = {
+  'namespace,n': 'text',
+  as: 'text',
+  'as-group': 'list',
+  token: 'text',
+  'help,h': 'switch',
+};
+const UNMODELED_GLOBAL_FLAGS = [
+  'context',
+  'kubeconfig',
+  'cluster',
+  'server',
+  'user',
+  'request-timeout',
+  'v',
+  'as-uid',
+];
+
+/** All commands of the real kubectl, in the order in which it suggests them. */
+const UPSTREAM_COMMAND_NAMES =
+  'create expose run set explain get edit delete rollout scale autoscale certificate cluster-info top cordon uncordon drain taint describe logs attach exec port-forward proxy cp auth debug events diff apply patch replace wait kustomize label annotate completion config plugin version api-versions api-resources';
+const SUGGEST_FOR: Readonly<Record<string, string>> = { list: 'get', ps: 'get', rm: 'delete' };
+
+/** Runs one command; returns its exit code. */
+export function* runKubectl(words: readonly string[], io: ConsoleIo): Program<number> {
+  const errors: KubectlError[] = [];
+  let code = 0;
+  try {
+    const match = findCommand(words);
+    if (match === null) return handleUnknownCommand(words, io);
+    const [command, parsedFlags] = [match.command, parseFlags(match.command, match.words)];
+    const text = (flag: string, fallback = '') => parsedFlags.values.get(flag)?.at(-1) ?? fallback;
+    const shell: Shell = {
+      ...io,
+      args: parsedFlags.args,
+      argsAfterDash: parsedFlags.rest,
+      hasFlag: (flag) => parsedFlags.values.has(flag),
+      getBool: (flag, fallback = false) => text(flag, String(fallback)) === 'true',
+      getString: text,
+      getStrings: (flag) => parsedFlags.values.get(flag) ?? [],
+      namespace: text('namespace') || (io.read(CONTEXT_NAMESPACE_FILE) ?? '').trim() || 'default',
+      fail: (fault) => errors.push(typeof fault === 'string' ? createClientError(fault) : fault),
+      exit(exitCode) {
+        code = exitCode;
+      },
+    };
+    if (shell.getBool('help')) io.out(formatHelp(command));
+    else yield* withIdentityFlags(command.run(shell), shell);
+  } catch (error) {
+    if (!(error instanceof FatalError)) throw error;
+    errors.push(error.fault);
+  }
+  for (const line of formatErrors(errors)) io.err(`${line}\n`);
+  return code || Math.min(1, errors.length);
+}
+
+/** Adds the identity from `--token`, `--as` and `--as-group` to every request. */
+function* withIdentityFlags(program: Program, { hasFlag, getString, getStrings }: Shell): Program {
+  const identity = {
+    ...(hasFlag('token') && { token: getString('token') }),
+    ...(hasFlag('as') && { as: getString('as') }),
+    asGroups: [...getStrings('as-group')],
+  };
+  const addIdentity = (request: RequestOptions) => withIdentity(request, identity);
+  for (let step = program.next(); !step.done; ) {
+    const effect = step.value;
+    step = program.next(
+      yield 'ask' in effect ? { ...effect, ask: addIdentity(effect.ask) } : effect,
+    );
+  }
+}
+
+/** Global flags may appear before the command name and between its words. */
+function findPositionalIndexes(words: readonly string[]): number[] {
+  const positions: number[] = [];
+  for (let i = 0; i < words.length && words[i] !== '--'; i += 1) {
+    const word = words[i] ?? '';
+    if (!word.startsWith('-')) positions.push(i);
+    else if (/^(-n|--namespace|--as|--as-group|--token|--context|-f|--filename)$/.test(word))
+      i += 1;
+  }
+  return positions;
+}
+
+/** Returns the command with the longest matching name, and the remaining words. */
+export function findCommand(
+  words: readonly string[],
+): { command: KubectlCommand; words: string[] } | null {
+  const positions = findPositionalIndexes(words);
+  for (let length = Math.min(3, positions.length); length > 0; length -= 1) {
+    const nameIndexes = positions.slice(0, length);
+    const name = nameIndexes.map((i) => words[i]).join(' ');
+    const command = KUBECTL_COMMANDS.find(
+      (candidate) => candidate.name === name || candidate.aliases?.includes(name),
+    );
+    if (command !== undefined)
+      return { command, words: words.filter((_, i) => !nameIndexes.includes(i)) };
+    if (Object.hasOwn(UNMODELED_COMMANDS, name)) return null;
+  }
+  return null;
+}
+
+/** Handles `help`, a command group without a subcommand, an unmodeled command, or a typo. */
+function handleUnknownCommand(words: readonly string[], { out, err }: ConsoleIo): number {
+  const [first = 'help', second, third] = findPositionalIndexes(words).map((i) => words[i]);
+  const subcommands = KUBECTL_COMMANDS.filter(
+    ({ name }) => first === 'help' || name.startsWith(`${first} `),
+  );
+  const unmodeledName = [`${first} ${second} ${third}`, `${first} ${second}`, first].find((name) =>
+    Object.hasOwn(UNMODELED_COMMANDS, name),
+  );
+  if (unmodeledName !== undefined)
+    failNotModeled(`kubectl ${unmodeledName}`, UNMODELED_COMMANDS[unmodeledName]);
+  if (subcommands.length > 0 && (first === 'help' || second === undefined)) {
+    const width = Math.max(...subcommands.map(({ name }) => name.length));
+    out(
+      subcommands
+        .map(({ name, description }) => `  ${name.padEnd(width)}   ${description}\n`)
+        .join(''),
+    );
+    return 0;
+  }
+  if (subcommands.length > 0)
+    fatal(
+      `unknown command "${second}" for "kubectl ${first}"; there is ${subcommands.map(({ name }) => name).join(', ')}`,
+    );
+  const suggestions = UPSTREAM_COMMAND_NAMES.split(' ').filter(
+    (name) =>
+      name.startsWith(first) ||
+      SUGGEST_FOR[first] === name ||
+      findClosestMatch(first, [name], 2) !== null,
+  );
+  const hint =
+    suggestions.length === 0 ? '' : `\n\nDid you mean this?\n\t${suggestions.join('\n\t')}`;
+  err(`error: unknown command "${first}" for "kubectl"${hint}\n`);
+  return 1;
+}
+
+function formatHelp({ name, description, usage, flags }: KubectlCommand): string {
+  const options = Object.entries({ ...flags, ...GLOBAL_FLAGS }).map(([names, kind]) => {
+    const [long, short] = names.split(',');
+    return `  ${short === undefined ? '    ' : `-${short}, `}--${long}${kind === 'switch' ? '' : '=…'}\n`;
+  });
+  return `${description}\n\nUsage:\n  kubectl ${name} ${usage}\n\nOptions:\n${options.join('')}`;
+}
+
+function parseFlags(
+  { name: command, flags, unmodeledFlags = [] }: KubectlCommand,
+  words: readonly string[],
+) {
+  const knownFlags = Object.entries({ ...GLOBAL_FLAGS, ...flags }).map(([names, kind]) => [
+    ...names.split(','),
+    kind,
+  ]);
+  const usageError = (text: string) => fatal(`${text}\nSee 'kubectl ${command} --help' for usage.`);
+  const args: string[] = [];
+  const values = new Map<string, string[]>();
+  const queue = [...words];
+  for (let word = queue.shift(); word !== undefined && word !== '--'; word = queue.shift()) {
+    if (!/^-./.test(word)) {
+      args.push(word);
+      continue;
+    }
+    const isLong = word.startsWith('--');
+    const [, name = '', equals, tail] =
+      (isLong ? /^--([^=]*)(=)?(.*)$/s : /^-(.)(=)?(.*)$/s).exec(word) ?? [];
+    const flag = knownFlags.find((candidate) =>
+      isLong ? candidate[0] === name : candidate.length === 3 && candidate[1] === name,
+    );
+    if (flag === undefined && [...unmodeledFlags, ...UNMODELED_GLOBAL_FLAGS].includes(name))
+      failNotModeled(
+        `${isLong ? '--' : '-'}${name} of kubectl ${command}`,
+        getFlagHint(command, name),
+      );
+    if (flag === undefined)
+      return usageError(
+        isLong ? `unknown flag: --${name}` : `unknown shorthand flag: '${name}' in ${word}`,
+      );
+    const [long = '', kind] = [flag[0], flag.at(-1)];
+    const isBare = kind === 'switch' || kind === 'optional';
+    // `-Aw` is two switches.
+    if (isBare && !equals && tail) queue.unshift(`-${tail}`);
+    const value =
+      equals || (tail && !isBare)
+        ? tail
+        : isBare
+          ? kind === 'switch'
+            ? 'true'
+            : ''
+          : queue.shift();
+    if (value === undefined)
+      return usageError(`flag needs an argument: ${isLong ? `--${name}` : `'${name}' in ${word}`}`);
+    if (kind === 'switch' && value !== 'true' && value !== 'false')
+      usageError(
+        `invalid argument "${value}" for "--${long}" flag: strconv.ParseBool: parsing "${value}": invalid syntax`,
+      );
+    values.set(long, [...(values.get(long) ?? []), value]);
+  }
+  return { args, rest: queue, values };
+}
+
+function getFlagHint(command: string, flag: string): string {
+  if (['k', 'kustomize'].includes(flag))
+    return 'render it with kustomize, and drop the result on the page';
+  return command === 'run' && /^(rm|i|t|stdin|tty|attach)$/.test(flag)
+    ? 'containers run no shell here, so there is nothing to attach to'
+    : 'leave it out';
+}

@@ -1,0 +1,288 @@
+import type { Body } from '../../kernel/types';
+import type { ApiWatch } from '../../kube/api';
+import {
+  type ApiResult,
+  cancelRequest,
+  isWatch,
+  removePendingRequests,
+  sendRequest,
+} from '../../kube/client/apiClient';
+import { addNote, type StepContext, setTimer } from '../../kube/processLifecycle';
+import type { Status } from '../../kube/types';
+import type { KubeSpec } from '../../spec';
+import type {
+  KubectlBody,
+  KubectlState,
+  OutputChunk,
+  RequestResult,
+  RunningCommand,
+  ShellJob,
+} from '../types';
+import { addModelWarnings } from './modelWarnings';
+import { nextWatchEvents, type Program } from './program';
+import type { ConsoleIo } from './runKubectl';
+import { runLine } from './shell';
+
+/**
+ * Runs console lines as simulated processes. Each resumes when a result arrives and prints as it
+ * goes.
+ */
+
+type KubectlContext = StepContext<KubectlState>;
+type ConsoleCommand = RunningCommand & { readonly job: ShellJob };
+
+/** Routes a response or a timer to the line with this number. */
+export interface LineCallback extends Body {
+  readonly type: 'FOR_LINE';
+  readonly number: number;
+}
+
+export function startLine(
+  ctx: KubectlContext,
+  { line, files = {}, stdin }: Extract<KubectlBody, { type: 'TYPE' }>,
+): void {
+  const texts = Object.entries(files).reduce(
+    (merged, [name, text]) => merged.with(name, text),
+    ctx.state.texts,
+  );
+  const number = ctx.state.commands.length + 1;
+  const job: ShellJob = { texts, stdin, responses: [], stream: '', unread: [], isListening: false };
+  const command: ConsoleCommand = {
+    ...{ number, line, since: ctx.now, endedAt: null, output: [], failed: false, said: [], job },
+    ...{ order: { verb: 'shell' }, task: 0, responses: [], printed: [], errors: [] },
+  };
+  ctx.state = { ...ctx.state, texts, commands: [...ctx.state.commands, command] };
+  addNote(ctx, 'typed', { number, command: line });
+  resumeLine(ctx, command, null);
+}
+
+function findRunningLine({ state }: KubectlContext, number: number): ConsoleCommand | undefined {
+  const command = state.commands[number - 1];
+  return command?.job === undefined ? undefined : (command as ConsoleCommand);
+}
+
+const toOkResult = (body: unknown): RequestResult => ({ code: 200, body, error: '', warnings: [] });
+
+/** Called when a pause ends or a wait for watch events times out. */
+export function wakeLine(ctx: KubectlContext, { number }: LineCallback): void {
+  const command = findRunningLine(ctx, number);
+  if (command !== undefined) resumeLine(ctx, command, toOkResult('silence'));
+}
+
+export function onLineResponse(
+  ctx: KubectlContext,
+  { what, request, code, body, error, warnings }: ApiResult,
+): void {
+  const command = findRunningLine(ctx, (what as LineCallback).number);
+  if (command === undefined) return;
+  const { method, path } = request;
+  // An open watch ends this way when its connection is lost.
+  if (isWatch(request) && request.id === command.job.stream && command.job.isOpen) {
+    deliverWatchEvents(ctx, command, 'closed');
+    return;
+  }
+  const hasChanged = method !== 'GET' && error === '' && !/dryRun=|reviews(\?|$)/.test(path);
+  const job = isWatch(request) ? { ...command.job, isOpen: error === '' } : command.job;
+  const response = { type: 'ApiResponse', id: request.id, code, body, warnings } as const;
+  // The container commands have their own messages for unmodeled subresources.
+  const skipsModelWarnings = body === null || (code === 404 && /\/pods\/[^/]+\//.test(path));
+  const annotated = skipsModelWarnings
+    ? response
+    : addModelWarnings(request, response, ctx.state.spec as KubeSpec);
+  const result = {
+    code: annotated.code,
+    body: annotated.body,
+    error: annotated.body === body ? error : ((annotated.body as Status).message ?? error),
+    warnings: annotated.warnings ?? [],
+  };
+  resumeLine(ctx, { ...command, job, ...(hasChanged && { hasChanged }) }, result);
+}
+
+export function onLineWatchEvents(
+  ctx: KubectlContext,
+  { id, events, ends }: ApiWatch,
+  { number }: LineCallback,
+): void {
+  if (ends)
+    removePendingRequests(
+      ctx,
+      ctx.state.connection.calls.filter(({ request }) => request.id === id),
+    );
+  for (const batch of [
+    ...(events.length > 0 ? [events] : []),
+    ...(ends ? ['closed' as const] : []),
+  ]) {
+    const command = findRunningLine(ctx, number);
+    if (command?.job.stream === id) deliverWatchEvents(ctx, command, batch);
+  }
+}
+
+/** Events that arrive while the command is busy are queued. */
+function deliverWatchEvents(
+  ctx: KubectlContext,
+  command: ConsoleCommand,
+  batch: ShellJob['unread'][number],
+): void {
+  const { job } = command;
+  if (job.isListening) resumeLine(ctx, command, toOkResult(batch));
+  else saveCommand(ctx, { ...command, job: { ...job, unread: [...job.unread, batch] } });
+}
+
+/** Ctrl+C. Requests already sent are not canceled. */
+export function interruptLines(ctx: KubectlContext): void {
+  for (const { number } of ctx.state.commands) {
+    const command = findRunningLine(ctx, number);
+    if (command !== undefined) finishLine(ctx, command, 130);
+  }
+}
+
+/** A running line: its generator, and what it has produced since it last resumed. */
+interface LineExecution {
+  readonly program: Program<number>;
+  step: IteratorResult<Program extends Generator<infer W, unknown, never> ? W : never, number>;
+  readonly progress: { at: number; said: OutputChunk[]; written: [string, string][] };
+}
+
+/**
+ * Live generators, keyed by the results received so far. Replaying a command after every result
+ * would be quadratic, so the first caller to continue from a state reuses the generator. Others,
+ * such as another branch, replay it.
+ */
+const executionCache = new WeakMap<ShellJob['responses'], LineExecution>();
+
+function startExecution({ line, since, job }: ConsoleCommand, epoch: number): LineExecution {
+  const progress: LineExecution['progress'] = { at: since, said: [], written: [] };
+  let { texts } = job;
+  const createWriter = (isError: boolean) => (text: string) => {
+    if (text !== '') progress.said.push({ text, isError });
+  };
+  const io: ConsoleIo = {
+    now: () => (epoch + progress.at) / 1_000,
+    out: createWriter(false),
+    err: createWriter(true),
+    read: (file) => (file === '-' ? job.stdin : texts.get(file.replace(/^\.\//, ''))),
+    write(file, text) {
+      texts = texts.with(file, text);
+      progress.written.push([file, text]);
+    },
+    files: () => [...texts.keys()],
+  };
+  const program = withDeletionWatches(runLine(line, io));
+  return { program, step: program.next(), progress };
+}
+
+function advanceExecution(
+  execution: LineExecution,
+  [at, result]: ShellJob['responses'][number],
+): void {
+  Object.assign(execution.progress, { at, said: [], written: [] });
+  execution.step = execution.program.next(result);
+}
+
+/** Implements the tasks' `deletion` effect with a watch. */
+function* withDeletionWatches(program: Program<number>): Program<number> {
+  let step = program.next();
+  while (!step.done) {
+    const effect = step.value;
+    const result = yield effect.kind === 'deletion' ? { kind: 'open', ask: effect.ask } : effect;
+    for (let isDone = effect.kind !== 'deletion' || result.error !== ''; !isDone; ) {
+      const events = yield* nextWatchEvents();
+      isDone =
+        typeof events === 'string' ||
+        events.some(({ type }) => type === 'DELETED' || type === 'ERROR');
+    }
+    step = program.next(result);
+  }
+  return step.value;
+}
+
+/** Runs the line until it must wait or it ends. `newResult` is null when the line starts. */
+function resumeLine(
+  ctx: KubectlContext,
+  before: ConsoleCommand,
+  newResult: RequestResult | null,
+): void {
+  let execution = executionCache.get(before.job.responses);
+  executionCache.delete(before.job.responses);
+  if (execution === undefined) {
+    execution = startExecution(before, ctx.state.epoch);
+    for (const pastResult of before.job.responses) advanceExecution(execution, pastResult);
+  }
+  const last = [ctx.now, newResult as RequestResult] as const;
+  if (newResult !== null) advanceExecution(execution, last);
+  const results = newResult === null ? before.job.responses : [...before.job.responses, last];
+  const command = appendOutput(
+    ctx,
+    { ...before, job: { ...before.job, responses: results, isListening: false } },
+    execution.progress.said,
+  );
+  for (const [name, text] of execution.progress.written)
+    ctx.state = { ...ctx.state, texts: ctx.state.texts.with(name, text) };
+  if (execution.step.done) {
+    finishLine(ctx, command, execution.step.value);
+    return;
+  }
+  executionCache.set(results, execution);
+  const { number, job } = command;
+  const [effect, callback, key] = [
+    execution.step.value,
+    { type: 'FOR_LINE', number } as LineCallback,
+    `command/${number}`,
+  ];
+  const [next, ...unread] = job.unread;
+  if (before.job.isListening) ctx.effects.push({ kind: 'cancel', key });
+  saveCommand(ctx, command);
+  if (effect.kind === 'pause') setTimer(ctx, key, effect.after, callback);
+  else if (effect.kind === 'answer') sendRequest(ctx, effect.ask, callback);
+  else if (effect.kind !== 'changes') {
+    closeStream(ctx, job);
+    saveCommand(ctx, {
+      ...command,
+      job: { ...job, stream: sendRequest(ctx, effect.ask, callback), isOpen: false, unread: [] },
+    });
+  } else if (next !== undefined)
+    resumeLine(ctx, { ...command, job: { ...job, unread } }, toOkResult(next));
+  else {
+    saveCommand(ctx, { ...command, job: { ...job, isListening: true } });
+    if (effect.within !== null)
+      setTimer(ctx, key, Math.max(0, Math.round(effect.within)), callback);
+  }
+}
+
+function closeStream(ctx: KubectlContext, { stream }: ShellJob): void {
+  if (ctx.state.connection.calls.some(({ request }) => request.id === stream))
+    cancelRequest(ctx, stream);
+}
+
+/** Number of lines per output chunk that are recorded in the trace. The console shows them all. */
+const MAX_TRACED_LINES = 3;
+
+function appendOutput(
+  ctx: KubectlContext,
+  command: ConsoleCommand,
+  newChunks: readonly OutputChunk[],
+): ConsoleCommand {
+  if (newChunks.length === 0) return command;
+  const toLines = (chunks: readonly OutputChunk[]) =>
+    chunks
+      .map(({ text }) => text)
+      .join('')
+      .replace(/\n$/, '')
+      .split('\n');
+  const isError = newChunks.some((chunk) => chunk.isError && !chunk.text.startsWith('Warning: '));
+  for (const line of toLines(newChunks).slice(0, MAX_TRACED_LINES))
+    addNote(ctx, 'printed', { number: command.number, line, isError });
+  const allChunks = [...(command.said ?? []), ...newChunks];
+  return { ...command, said: allChunks, output: toLines(allChunks) };
+}
+
+function finishLine(ctx: KubectlContext, { job, ...command }: ConsoleCommand, exit: number): void {
+  closeStream(ctx, job);
+  ctx.effects.push({ kind: 'cancel', key: `command/${command.number}` });
+  addNote(ctx, 'ended', { number: command.number, exit });
+  saveCommand(ctx, { ...command, exit, failed: exit !== 0, endedAt: ctx.now });
+}
+
+function saveCommand(ctx: KubectlContext, command: RunningCommand): void {
+  ctx.state = { ...ctx.state, commands: ctx.state.commands.with(command.number - 1, command) };
+}

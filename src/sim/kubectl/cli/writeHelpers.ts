@@ -1,0 +1,265 @@
+/** Helpers for commands that create, update or delete whole objects. */
+
+import { parseGoDuration, parseInteger } from '../../apiserver/flags';
+import type { Kind } from '../../apiserver/kinds/kind';
+import {
+  applyJsonPatch,
+  applyMergePatch,
+  applyStrategicMergePatch,
+  isJsonObject,
+} from '../../apiserver/server/patching';
+import { getApiGroup } from '../../apiserver/server/status';
+import { buildApiPath } from '../../kube/api';
+import { matchesRequirements, parseSelectorOrError } from '../../kube/labelSelectors';
+import type { KubeObject } from '../../kube/types';
+import { withLastApplied } from '../tasks';
+import type { RequestResult } from '../types';
+import {
+  type FlagSpecs,
+  fatal,
+  type KubectlCommand,
+  type Program,
+  type Shell,
+  sendRequest,
+} from './program';
+import {
+  buildWriteQuery,
+  getDryRunMode,
+  printResult,
+  type ResourceTarget,
+  resolveTargets,
+  WRITE_FLAGS,
+} from './resources';
+
+/** A command with flags to validate before it runs. */
+
+export interface ValidatedCommandSpec extends KubectlCommand {
+  /** Flags that must be integers. */
+  readonly numericFlags?: readonly string[];
+  readonly requiredFlags?: readonly string[];
+}
+
+const FORMATS =
+  'go-template,go-template-file,json,jsonpath,jsonpath-as-json,jsonpath-file,name,template,templatefile,yaml';
+
+/** Validates flags up front, so that a mistake is not found after the object has been written. */
+export function withFlagValidation({
+  numericFlags = [],
+  requiredFlags = [],
+  ...command
+}: ValidatedCommandSpec): KubectlCommand {
+  return {
+    ...command,
+    unmodeledFlags: [
+      ...(command.unmodeledFlags ?? []),
+      'kustomize',
+      'k',
+      'raw',
+      'record',
+      'template',
+    ],
+    *run(shell) {
+      for (const flag of [...numericFlags, 'timeout', 'duration'].filter(shell.hasFlag)) {
+        const parsed = (numericFlags.includes(flag) ? parseInteger : parseGoDuration)(
+          shell.getString(flag),
+        );
+        if (parsed instanceof Error)
+          fatal(
+            `invalid argument "${shell.getString(flag)}" for "${formatFlagName(command, flag)}" flag: ${parsed.message}\nSee 'kubectl ${command.name} --help' for usage.`,
+          );
+      }
+      const missing = requiredFlags.filter((flag) => !shell.hasFlag(flag));
+      if (missing.length > 0) fatal(`required flag(s) "${missing.join('", "')}" not set`);
+      const format = shell.getString('output');
+      if (format !== '' && !FORMATS.split(',').includes(format.split('=')[0] ?? ''))
+        fatal(
+          `unable to match a printer suitable for the output format "${format}", allowed formats are: ${FORMATS}`,
+        );
+      if (shell.getString('dry-run', 'none') === '')
+        shell.err('Warning: --dry-run is deprecated and can be replaced with --dry-run=client.\n');
+      getDryRunMode(shell);
+      getFieldValidation(shell);
+      yield* command.run(shell);
+    },
+  };
+}
+
+function formatFlagName({ flags }: Pick<KubectlCommand, 'flags'>, flag: string): string {
+  const short = Object.keys(flags).find((names) => names.startsWith(`${flag},`));
+  return short === undefined ? `--${flag}` : `-${short.at(-1)}, --${flag}`;
+}
+
+export function failUsage(command: string, text: string): never {
+  return fatal(`${text}\nSee 'kubectl ${command} -h' for help and examples`);
+}
+
+export const getNumberFlag = (shell: Shell, flag: string, fallback = 0) =>
+  Number(shell.getString(flag, String(fallback)));
+
+/** In microseconds; 0 if the flag is not set. */
+export const getDurationFlag = (shell: Shell, flag: string) =>
+  Number(parseGoDuration(shell.getString(flag, '0')));
+
+/** Returns all values of a flag that may be repeated or comma-separated. */
+export const getListFlag = (shell: Shell, flag: string) =>
+  shell.getStrings(flag).flatMap((value) => value.split(',').filter(Boolean));
+
+/**
+ * Splits at the first separator: `a=b=c` gives `a` and `b=c`. The second part is undefined if there
+ * is no separator.
+ */
+export function splitOnce(text: string, separator = '='): [string, string | undefined] {
+  const index = text.indexOf(separator);
+  return index < 0 ? [text, undefined] : [text.slice(0, index), text.slice(index + 1)];
+}
+
+/** Parses `app=web,tier=front` (generate.ParseLabels). */
+export function parseLabels(text: string): Record<string, string> {
+  return Object.fromEntries(
+    text.split(',').map((pair) => {
+      const [key, value, extra] = pair.split('=');
+      if (value === undefined || extra !== undefined) fatal(`unexpected label spec: ${pair}`);
+      return key ? [key, value] : fatal('unexpected empty label key');
+    }),
+  );
+}
+
+export const CREATE_FLAGS: FlagSpecs = {
+  ...WRITE_FLAGS,
+  validate: 'optional',
+  'save-config': 'switch',
+};
+
+export function getFieldValidation(shell: Shell): string {
+  const value = shell.getString('validate') || 'strict';
+  if (value === 'strict' || value === 'true') return 'Strict';
+  if (value === 'ignore' || value === 'false') return 'Ignore';
+  if (value === 'warn') return 'Warn';
+  return fatal(
+    `invalid - validate option "${value}"; must be one of: strict (or true), warn, ignore (or false)`,
+  );
+}
+
+export const buildValidatedWriteQuery = (shell: Shell, manager: string) =>
+  `${buildWriteQuery(shell, manager)}&fieldValidation=${getFieldValidation(shell)}`;
+
+/** For example `deployments.apps`. */
+export const formatGroupResource = ({ resource, apiVersion }: Kind) =>
+  [resource, getApiGroup(apiVersion)].filter(Boolean).join('.');
+
+export interface FileObject extends ResourceTarget {
+  readonly file: string;
+  /** The document, with its namespace filled in. */
+  readonly object: KubeObject;
+}
+
+/** Returns the `-f` documents that match `-l`. */
+export function* loadFileObjects(shell: Shell): Program<FileObject[]> {
+  const requirements = parseSelectorOrError(shell.getString('selector'));
+  if (typeof requirements === 'string') return fatal(requirements);
+  return (yield* resolveTargets(shell, [])).flatMap(({ kind, name, source }) => {
+    const { file = '', manifest = {} } = source ?? {};
+    const { namespace: manifestNamespace, ...metadata } = isJsonObject(manifest.metadata)
+      ? manifest.metadata
+      : {};
+    const namespace = kind.isNamespaced ? String(manifestNamespace || shell.namespace) : undefined;
+    if (
+      !matchesRequirements(
+        requirements,
+        (isJsonObject(metadata.labels) ? metadata.labels : {}) as Record<string, string>,
+      )
+    )
+      return [];
+    const error =
+      shell.hasFlag('namespace') && namespace !== undefined && namespace !== shell.namespace
+        ? `the namespace from the provided object "${namespace}" does not match the namespace "${shell.namespace}". You must pass '--namespace=${namespace}' to perform this operation.`
+        : validatePathSegment('resource name', name) ||
+          validatePathSegment('namespace', namespace ?? '');
+    if (error !== '') {
+      shell.fail(error);
+      return [];
+    }
+    // The server validates the rest.
+    const object = { ...manifest, metadata: { ...metadata, ...(namespace && { namespace }) } };
+    return { kind, name, namespace, file, object: object as unknown as KubeObject };
+  });
+}
+
+/** Rejects characters that would send the request to a different object. */
+function validatePathSegment(label: string, name: string): string {
+  const badChar = /[/%?#]/.exec(name)?.[0];
+  return badChar === undefined ? '' : `invalid ${label} "${name}": [may not contain '${badChar}']`;
+}
+
+/**
+ * Wraps a shell to record whether an error was reported. An empty result is an error only if no
+ * other error was.
+ */
+export function trackFailures(shell: Shell): Shell & { hasFailed(): boolean } {
+  let hasFailed = false;
+  return {
+    ...shell,
+    fail(error) {
+      hasFailed = true;
+      shell.fail(error);
+    },
+    hasFailed: () => hasFailed,
+  };
+}
+
+/** Creates an object or, with `--dry-run=client`, returns it as the response. */
+export function* createObject(
+  shell: Shell,
+  kind: Kind,
+  object: KubeObject,
+  manager: string,
+): Program<RequestResult> {
+  const body = shell.getBool('save-config') ? withLastApplied(object) : object;
+  if (getDryRunMode(shell) === 'client') return { code: 201, body, error: '', warnings: [] };
+  const namespace = kind.isNamespaced ? (object.metadata.namespace ?? shell.namespace) : undefined;
+  const path = `${buildApiPath(kind, { namespace })}?${buildValidatedWriteQuery(shell, manager)}`;
+  return yield* sendRequest(shell, { method: 'POST', path, body });
+}
+
+/** Creates a printer for one command's objects. YAML documents are separated by `---`. */
+export function createResultPrinter(
+  shell: Shell,
+): (kind: Kind, object: unknown, operation: string) => void {
+  let count = 0;
+  return (kind, object, operation) => {
+    if (count > 0 && shell.getString('output') === 'yaml') shell.out('---\n');
+    count += 1;
+    printResult(shell, kind, object as KubeObject, operation);
+  };
+}
+
+export const PATCH_TYPES: Readonly<Record<string, string>> = {
+  json: 'application/json-patch+json',
+  merge: 'application/merge-patch+json',
+  strategic: 'application/strategic-merge-patch+json',
+};
+
+/** Custom kinds have no Go type with list merge keys, so they use a JSON merge patch. */
+export const getPatchHeaders = ({ type }: Kind) => ({
+  'content-type': PATCH_TYPES[type === '' ? 'merge' : 'strategic'] ?? '',
+});
+
+/** Applies a patch on the client. */
+export function applyPatchLocally(
+  kind: Kind,
+  object: object,
+  type: string,
+  patch: unknown,
+): KubeObject {
+  if (type === 'json' ? !Array.isArray(patch) : !isJsonObject(patch))
+    fatal(`a ${type} patch must be ${type === 'json' ? 'a list of operations' : 'an object'}`);
+  const { value, error } = Array.isArray(patch)
+    ? applyJsonPatch(object, patch)
+    : type === 'merge'
+      ? { value: applyMergePatch(object, patch), error: '' }
+      : applyStrategicMergePatch(kind.type, object, patch);
+  if (error !== '') fatal(error);
+  return isJsonObject(value) && isJsonObject(value.metadata)
+    ? (value as unknown as KubeObject)
+    : fatal('the patched object has no metadata');
+}

@@ -1,0 +1,55 @@
+import type { ClusterWorld, ComponentModule } from '../contract';
+import { SortedMap } from '../kernel/sortedMap';
+import type { Component } from '../kernel/types';
+import { createConnection } from '../kube/client/apiClient';
+import { createClientCertificate, getApiServerIds, type KubeSpec } from '../spec';
+import { kubectlProcess, loadConsole } from './kubectl';
+import { getKubectlOutcome, toKubectlView } from './observer';
+import { findRejectedObjects } from './rejectedObjects';
+import type { KubectlState } from './types';
+
+/** The kubectl component module. */
+export const kubectl: ComponentModule = {
+  kinds: ['kubectl'],
+  prepare: async (settings) => {
+    if (JSON.stringify(settings).includes('"do":"kubectl"')) await loadConsole();
+  },
+  // The cast is safe: the only entity created here has a `KubectlState`.
+  createResolver: () => () => kubectlProcess as unknown as Component,
+  bootstrap: ({ kube }, seed) =>
+    kube === null
+      ? []
+      : [{ id: 'kubectl/kubectl', state: createKubectlState(kube, seed), autoStart: true }],
+  *view({ world }) {
+    for (const [id, slot] of world.entities)
+      if (id.startsWith('kubectl/')) yield [id, toKubectlView(id, slot.state as KubectlState)];
+  },
+  outcome: ({ world }) => getKubectlOutcome(getKubectlState(world)),
+  outcomeSourceKind: 'kubectl',
+  getRefusedInputs: (world, timeline) => findRejectedObjects(getKubectlState(world), timeline),
+};
+
+/** The entity exists in every run that has this component. */
+function getKubectlState(world: ClusterWorld): KubectlState {
+  return world.entities.get('kubectl/kubectl')?.state as KubectlState;
+}
+
+function createKubectlState(kube: KubeSpec, seed: number): KubectlState {
+  return {
+    status: 'stopped',
+    starts: 0,
+    inbox: [],
+    epoch: kube.epoch,
+    seed,
+    connection: createConnection(
+      createClientCertificate('kubernetes-admin', 'system:masters'),
+      getApiServerIds(kube),
+    ),
+    spec: kube,
+    objects: kube.objects,
+    awaited: kube.cloud === undefined ? 0 : kube.kubelets.length,
+    files: SortedMap.of(),
+    texts: SortedMap.of(),
+    commands: [],
+  };
+}

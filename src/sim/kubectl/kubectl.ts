@@ -1,0 +1,316 @@
+/** The simulated kubectl process: handles its messages and drives each command's tasks. */
+
+import { assert } from '../kernel/assert';
+import type { Body } from '../kernel/types';
+import type { ApiClientMessage } from '../kube/api';
+import { type ApiWatch, buildApiPath } from '../kube/api';
+import {
+  type ApiResult,
+  cancelRequest,
+  isWatch,
+  type PendingRequest,
+  removePendingRequests,
+  resetConnection,
+  sendRequest,
+  settleRequests,
+} from '../kube/client/apiClient';
+import { addNote, createProcess, type StepContext, setTimer } from '../kube/processLifecycle';
+import type { KubeList, Node } from '../kube/types';
+import type { LineCallback } from './cli/terminal';
+import { cordonNode, drainNode } from './drain';
+import { formatErrors } from './errors';
+import { formatCommandLine } from './formatCommand';
+import { runWorkloadTask } from './rollouts';
+import { withIdentity } from './speaker';
+import { createTask, type TaskEffect, type TaskTerminal } from './tasks';
+import type {
+  CommandError,
+  DrainProgress,
+  KubectlBody,
+  KubectlOperation,
+  KubectlState,
+  RequestResult,
+  RunningCommand,
+} from './types';
+
+type KubectlContext = StepContext<KubectlState>;
+
+/** Routes a response or a timer to the command with this number. */
+interface CommandCallback extends Body {
+  readonly type: 'FOR_COMMAND';
+  readonly number: number;
+}
+
+/** Interval between checks that the API server is serving. */
+const READY_POLL_INTERVAL_US = 500_000;
+/** The file name under which a scenario's objects are applied. */
+export const SCENARIO_OBJECTS_FILE = 'objects.yaml';
+
+/** Each kubectl command is a separate process, so several can run at once. */
+export const kubectlProcess = createProcess<KubectlState>({
+  resetState: (state) => ({ ...state, connection: resetConnection(state.connection) }),
+  start: (ctx) => {
+    if (ctx.state.objects.length > 0)
+      setTimer(ctx, 'ready', READY_POLL_INTERVAL_US, { type: 'READY' });
+  },
+  handleEvent,
+});
+
+/** Undefined until a run uses the console, in which case there are no console lines. */
+let consoleModule: typeof import('./cli/terminal') | undefined;
+
+export async function loadConsole(): Promise<void> {
+  consoleModule ??= await import('./cli/terminal');
+}
+
+function handleEvent(ctx: KubectlContext): void {
+  const body = ctx.event.body as
+    | KubectlBody
+    | CommandCallback
+    | LineCallback
+    | ApiClientMessage
+    | { type: 'READY' };
+  switch (body.type) {
+    case 'READY':
+      sendRequest(
+        ctx,
+        {
+          method: 'GET',
+          path: buildApiPath({ apiVersion: 'v1', resource: 'nodes' }),
+          timeout: READY_POLL_INTERVAL_US,
+        },
+        { type: 'READY_SEEN' },
+      );
+      return;
+    case 'ASK': {
+      const { ask } = body;
+      // No retries: a manual request should show its 429.
+      const request = sendRequest(ctx, { ...ask, retries: 0 }, { type: 'ASKED' });
+      addNote(ctx, 'asked', { request, method: ask.method, path: ask.path });
+      return;
+    }
+    case 'FLOOD':
+      for (let i = 0; i < body.callers; i += 1) sendFloodRequest(ctx, body);
+      return;
+    case 'HANG_UP':
+      cancelRequest(ctx, body.request);
+      return;
+    case 'RUN':
+      startCommand(ctx, body.order);
+      return;
+    case 'TYPE':
+      assert(consoleModule !== undefined, 'the console is fetched before a run that uses it');
+      consoleModule.startLine(ctx, body);
+      return;
+    case 'INTERRUPT':
+      consoleModule?.interruptLines(ctx);
+      return;
+    case 'FOR_LINE':
+      consoleModule?.wakeLine(ctx, body);
+      return;
+    case 'FOR_COMMAND':
+      resumeCommand(ctx, body.number, EMPTY_RESULT);
+      return;
+    case 'ApiWatch':
+      onWatchEvents(ctx, body);
+      return;
+    default:
+      for (const response of settleRequests(ctx, body)) onResponse(ctx, response);
+  }
+}
+
+type FloodMessage = Extract<KubectlBody, { readonly type: 'FLOOD' }>;
+
+function sendFloodRequest(ctx: KubectlContext, message: FloodMessage): void {
+  const nextRound: FloodMessage = { ...message, rounds: message.rounds - 1 };
+  if (message.rounds > 0) sendRequest(ctx, message.ask, nextRound);
+}
+
+/** How long to wait for a cloud's first nodes before applying the objects anyway. */
+const MAX_NODE_INIT_WAIT_US = 12_000_000;
+
+/**
+ * Cloud nodes become schedulable one by one. Without waiting, the first node would get all the
+ * scenario's pods.
+ */
+function areNodesInitializing({ state, now }: KubectlContext, list: unknown): boolean {
+  const { items } = list as KubeList<Node>; // This is the response to a node list.
+  const isNotReady = ({ spec }: Node) =>
+    spec?.taints?.some(({ key }) => /\/(uninitialized|not-ready|network-unavailable)$/.test(key));
+  return (
+    now < MAX_NODE_INIT_WAIT_US &&
+    (items.length < state.awaited || (state.awaited > 0 && items.some(isNotReady)))
+  );
+}
+
+const EMPTY_RESULT: RequestResult = { code: 200, body: null, error: '', warnings: [] };
+
+function onResponse(ctx: KubectlContext, response: ApiResult): void {
+  const { what, request, code, body, error, warnings } = response;
+  if (what.type === 'READY_SEEN') {
+    if (code === 200 && !areNodesInitializing(ctx, body))
+      startCommand(ctx, { verb: 'apply', objects: ctx.state.objects, file: SCENARIO_OBJECTS_FILE });
+    else setTimer(ctx, 'ready', READY_POLL_INTERVAL_US, { type: 'READY' });
+  }
+  if (what.type === 'FOR_LINE') consoleModule?.onLineResponse(ctx, response);
+  if (what.type === 'FLOOD') sendFloodRequest(ctx, what as FloodMessage);
+  if (what.type === 'ASKED' && code === 0)
+    addNote(ctx, 'unanswered', { request: request.id, error });
+  // A watch that opened successfully delivers its events separately.
+  if (what.type !== 'FOR_COMMAND' || (isWatch(request) && error === '')) return;
+  resumeCommand(ctx, (what as CommandCallback).number, { code, body, error, warnings });
+}
+
+/**
+ * Commands watch only for deletion. If the stream ends first, the command checks the object again.
+ */
+function onWatchEvents(ctx: KubectlContext, watch: ApiWatch): void {
+  const { id, events, ends } = watch;
+  const watchCall = ctx.state.connection.calls.find(({ request }) => request.id === id);
+  if (watchCall === undefined) return;
+  if (watchCall.what.type === 'FOR_LINE') {
+    consoleModule?.onLineWatchEvents(ctx, watch, watchCall.what as LineCallback);
+    return;
+  }
+  if (watchCall.what.type !== 'FOR_COMMAND') {
+    // A manual request's watch events are read from the trace by its caller.
+    if (ends) removePendingRequests(ctx, [watchCall]);
+    return;
+  }
+  if (!(ends || events.some(({ type }) => type === 'DELETED' || type === 'ERROR'))) return;
+  if (ends) removePendingRequests(ctx, [watchCall]);
+  else cancelRequest(ctx, id);
+  resumeCommand(ctx, getCommandNumber(watchCall), EMPTY_RESULT);
+}
+
+/** The cast is safe: this is called only for a command's watch. */
+function getCommandNumber({ what }: PendingRequest): number {
+  return (what as CommandCallback).number;
+}
+
+function startCommand(ctx: KubectlContext, operation: KubectlOperation): void {
+  const number = ctx.state.commands.length + 1;
+  const input = 'file' in operation ? ctx.state.files.get(operation.file) : undefined;
+  const command: RunningCommand = {
+    number,
+    line: formatCommandLine(operation),
+    since: ctx.now,
+    endedAt: null,
+    output: [],
+    failed: false,
+    order: operation,
+    ...(input !== undefined && { input }),
+    task: 0,
+    responses: [],
+    printed: [],
+    errors: [],
+  };
+  ctx.state = { ...ctx.state, commands: [...ctx.state.commands, command] };
+  addNote(ctx, 'typed', { number, command: command.line });
+  advanceCommand(ctx, command);
+}
+
+function resumeCommand(ctx: KubectlContext, number: number, result: RequestResult): void {
+  const command = ctx.state.commands[number - 1];
+  if (command !== undefined)
+    advanceCommand(ctx, { ...command, responses: [...command.responses, result] });
+}
+
+/** Runs the command until it must wait or it ends. */
+function advanceCommand(ctx: KubectlContext, initial: RunningCommand): void {
+  let command = initial;
+  for (;;) {
+    const lines: string[] = [];
+    const errors: CommandError[] = [];
+    const { task: taskIndex } = command;
+    const carry: { left?: DrainProgress } = {};
+    const terminal: TaskTerminal = {
+      input: command.input,
+      write: (name, file) => {
+        ctx.state = { ...ctx.state, files: ctx.state.files.with(name, file) };
+      },
+      carriedOver: command.left,
+      carryOver: (left) => {
+        carry.left = left;
+      },
+      printed: command.printed,
+      print: (line) => lines.push(line),
+      fail: (error) => errors.push({ ...error, task: taskIndex }),
+    };
+    const task = getTaskAt(command.order, taskIndex, terminal);
+    if (task === null) {
+      finishCommand(ctx, command);
+      return;
+    }
+    let step = task.next();
+    for (const result of command.responses) if (!step.done) step = task.next(result);
+    const output = [...command.printed, ...lines];
+    for (const line of output.slice(command.output.length)) recordOutput(ctx, command, line);
+    command = { ...command, output };
+    if (!step.done) {
+      saveCommand(ctx, command);
+      performEffect(ctx, step.value, command);
+      return;
+    }
+    const { left: _, ...finished } = command;
+    command = {
+      ...finished,
+      ...carry,
+      task: taskIndex + 1,
+      responses: [],
+      printed: output,
+      errors: [...command.errors, ...errors],
+    };
+  }
+}
+
+function performEffect(
+  ctx: KubectlContext,
+  effect: TaskEffect,
+  { number, order: operation }: RunningCommand,
+): void {
+  const callback: CommandCallback = { type: 'FOR_COMMAND', number };
+  if (effect.kind === 'pause') setTimer(ctx, `command/${number}`, effect.after, callback);
+  else sendRequest(ctx, withIdentity(effect.ask, operation.by), callback);
+}
+
+/** Errors are printed together, after all other output. */
+function finishCommand(ctx: KubectlContext, command: RunningCommand): void {
+  const errors = formatErrors(command.errors);
+  for (const line of errors) recordOutput(ctx, command, line, true);
+  const failed = errors.length > 0;
+  const output = [...command.output, ...errors];
+  saveCommand(ctx, { ...command, output, failed, endedAt: ctx.now });
+}
+
+function recordOutput(
+  ctx: KubectlContext,
+  { number }: RunningCommand,
+  line: string,
+  isError = false,
+): void {
+  addNote(ctx, 'printed', { number, line, isError });
+}
+
+function saveCommand(ctx: KubectlContext, command: RunningCommand): void {
+  const commands = ctx.state.commands.with(command.number - 1, command);
+  ctx.state = { ...ctx.state, commands };
+}
+
+function getTaskAt(operation: KubectlOperation, taskIndex: number, terminal: TaskTerminal) {
+  switch (operation.verb) {
+    case 'shell':
+      return null;
+    case 'setImage':
+    case 'rollBack':
+    case 'expose':
+      return taskIndex === 0 ? runWorkloadTask(terminal, operation) : null;
+    case 'cordon':
+    case 'uncordon':
+      return taskIndex === 0 ? cordonNode(terminal, operation.node, operation.verb) : null;
+    case 'drain':
+      return taskIndex === 0 || terminal.carriedOver ? drainNode(terminal, operation) : null;
+    default:
+      return createTask(operation, taskIndex, terminal);
+  }
+}

@@ -1,0 +1,247 @@
+/** State, message and view types of the kubectl component. */
+
+import type { InferOutput } from 'valibot';
+import type { SortedMap } from '../kernel/sortedMap';
+import type { Micros } from '../kernel/types';
+import type { WatchedChange } from '../kube/api';
+import type { ApiConnection, RequestOptions } from '../kube/client/apiClient';
+import type { ProcessState } from '../kube/processLifecycle';
+import type { KubeObject, Status } from '../kube/types';
+import type { identitySchema } from './schema';
+
+/**
+ * The state of the cluster administrator's kubectl. Each command is a separate process that makes a
+ * few requests.
+ */
+
+export interface KubectlState extends ProcessState {
+  readonly connection: ApiConnection;
+  /**
+   * The cluster's `KubeSpec`, untyped to avoid an import cycle. The console uses it to warn about
+   * unmodeled features.
+   */
+  readonly spec: object;
+  /** Manifests to apply as soon as the API server is serving. */
+  readonly objects: readonly Manifest[];
+  /** Number of nodes that the cloud provider must initialize before the manifests are applied. */
+  readonly awaited: number;
+  /** All commands, in the order they were typed. */
+  readonly commands: readonly RunningCommand[];
+  /** Output of `kubectl get -o yaml`, by file name. */
+  readonly files: SortedMap<SavedFile>;
+  /** The console's files, by path. */
+  readonly texts: SortedMap<string>;
+}
+
+export interface SavedFile {
+  readonly read: KubeObject;
+  /** The object after any edits. */
+  readonly content: Manifest;
+}
+
+/** An unvalidated object from a file. */
+export type Manifest = Readonly<Record<string, unknown>>;
+
+/** The messages that kubectl handles. */
+export type KubectlBody =
+  | { readonly type: 'ASK'; readonly ask: RequestOptions }
+  /** `callers` concurrent callers each send the request `rounds` times in a row. */
+  | {
+      readonly type: 'FLOOD';
+      readonly ask: RequestOptions;
+      readonly callers: number;
+      readonly rounds: number;
+    }
+  /** `request` is the id of the request to close. */
+  | { readonly type: 'HANG_UP'; readonly request: string }
+  /** A console line, with files to create before it runs. */
+  | {
+      readonly type: 'TYPE';
+      readonly line: string;
+      readonly files?: Readonly<Record<string, string>> | undefined;
+      readonly stdin?: string | undefined;
+    }
+  | { readonly type: 'INTERRUPT' }
+  | { readonly type: 'RUN'; readonly order: KubectlOperation };
+
+/** The identity that a command uses instead of the cluster administrator's. */
+export type ClientIdentity = InferOutput<typeof identitySchema>;
+
+/** A parsed kubectl command. */
+export type KubectlOperation = OperationSpec & { readonly by?: ClientIdentity };
+type OperationSpec =
+  /** A console line; the details are in `job`. */
+  | { readonly verb: 'shell' }
+  | {
+      readonly verb: 'apply';
+      readonly objects: readonly Manifest[];
+      /** The file's name, as errors quote it. */
+      readonly file: string;
+      /** `--server-side`, `--field-manager`, `--force-conflicts`. */
+      readonly serverSide?: boolean | undefined;
+      readonly manager?: string | undefined;
+      readonly force?: boolean | undefined;
+    }
+  | {
+      readonly verb: 'delete';
+      readonly object: ObjectSelector;
+      /** In seconds. Null uses the object's own grace period; 0 deletes immediately. */
+      readonly gracePeriod: number | null;
+      readonly cascade?: 'background' | 'foreground' | 'orphan' | undefined;
+    }
+  | { readonly verb: 'save'; readonly object: ObjectSelector; readonly file: string }
+  | { readonly verb: 'edit'; readonly file: string; readonly patch: Manifest }
+  | { readonly verb: 'replace'; readonly file: string }
+  | { readonly verb: 'scale'; readonly object: ObjectSelector; readonly replicas: number }
+  | {
+      readonly verb: 'setImage';
+      readonly object: ObjectSelector;
+      readonly container: string;
+      readonly image: string;
+    }
+  | {
+      readonly verb: 'expose';
+      readonly object: ObjectSelector;
+      /** `--port`, `--type`, `--name`. */
+      readonly port?: number | undefined;
+      readonly type?: string | undefined;
+      readonly service?: string | undefined;
+    }
+  /** A `toRevision` of 0 means the previous revision. */
+  | { readonly verb: 'rollBack'; readonly object: ObjectSelector; readonly toRevision: number }
+  /** Each change as typed: `disk=ssd`, `repair:NoSchedule`. A trailing `-` removes it. */
+  | { readonly verb: 'label' | 'taint'; readonly node: string; readonly changes: readonly string[] }
+  | { readonly verb: 'cordon' | 'uncordon'; readonly node: string }
+  | {
+      readonly verb: 'drain';
+      readonly node: string;
+      readonly ignoreDaemonSets: boolean;
+      readonly deleteEmptyDirData: boolean;
+      readonly force: boolean;
+      /** In seconds; 0 means no timeout. */
+      readonly timeout: number;
+    };
+
+/** Progress of a drain. Times are in seconds slept so far. */
+export interface DrainProgress {
+  readonly slept: number;
+  readonly pods: readonly EvictingPod[];
+  /** Errors for the pods that the drain gave up on. */
+  readonly errors: readonly string[];
+}
+
+export interface EvictingPod {
+  readonly namespace: string;
+  readonly name: string;
+  readonly uid: string;
+  /**
+   * True once the eviction is accepted and the drain waits for deletion; until then it retries the
+   * eviction.
+   */
+  readonly isEvicted: boolean;
+  readonly due: number;
+}
+
+/** Selects objects as on the command line. */
+export interface ObjectSelector {
+  /** `pod`, `pods`, `po`, `deployments.apps`. */
+  readonly type: string;
+  /** '' selects every object that matches `selector`. */
+  readonly name: string;
+  readonly namespace: string;
+  /** A label selector such as `app=web`; '' matches all. */
+  readonly selector: string;
+  /** Limits the selection to the first n objects by name; null means all. */
+  readonly first: number | null;
+}
+
+export interface KubectlCommand {
+  readonly number: number;
+  /** The command as typed: `kubectl delete pod web-1`. */
+  readonly line: string;
+  readonly since: Micros;
+  /** Null while the command is running. */
+  readonly endedAt: Micros | null;
+  /** The lines printed so far. */
+  readonly output: readonly string[];
+  readonly failed: boolean;
+  /**
+   * Console lines only: the output in chunks (`said`), the exit code, and whether the server
+   * accepted a write.
+   */
+  readonly said?: readonly OutputChunk[] | undefined;
+  readonly exit?: number | undefined;
+  readonly hasChanged?: boolean | undefined;
+}
+
+/** Text written to stdout or stderr, including newlines. */
+export interface OutputChunk {
+  readonly text: string;
+  readonly isError: boolean;
+}
+
+/**
+ * The state of a console line while it runs. `heard` holds the results received so far, with their
+ * times.
+ */
+export interface ShellJob {
+  /** The files when the line started. */
+  readonly texts: SortedMap<string>;
+  readonly stdin: string | undefined;
+  readonly responses: readonly (readonly [Micros, RequestResult])[];
+  /** Request id of the line's watch; '' if there is none. */
+  readonly stream: string;
+  /** The server has accepted the watch. */
+  readonly isOpen?: boolean;
+  readonly unread: readonly (readonly WatchedChange[] | 'closed')[];
+  /** The line is waiting for a watch event. */
+  readonly isListening: boolean;
+}
+
+/** A command with the state that it needs to continue. */
+export interface RunningCommand extends KubectlCommand {
+  readonly order: KubectlOperation;
+  readonly job?: ShellJob;
+  /** The saved file that the command names, as it was when the command was typed. */
+  readonly input?: SavedFile;
+  /** Index of the current task; `apply` has one task per object. */
+  readonly task: number;
+  /** State carried over from the previous task. */
+  readonly left?: DrainProgress;
+  /** The results that the current task has received so far. */
+  readonly responses: readonly RequestResult[];
+  /** The lines printed before the current task. */
+  readonly printed: readonly string[];
+  /** Errors collected so far; they are printed together at the end. */
+  readonly errors: readonly CommandError[];
+}
+
+/** The result of a request or of a wait. */
+export interface RequestResult {
+  /** The HTTP status, or 0 if there was no response, in which case `error` says why. */
+  readonly code: number;
+  readonly body: unknown;
+  readonly error: string;
+  readonly warnings: readonly string[];
+}
+
+/**
+ * Why a task failed: a Status from the server, or kubectl's own message. `errand` is the index of
+ * the task.
+ */
+export interface CommandError {
+  readonly task: number;
+  /** A prefix such as `error when creating "web.yaml"`, or ''. */
+  readonly context: string;
+  readonly status: Status | null;
+  /** The message, if there is no status. */
+  readonly text: string;
+}
+
+export interface KubectlView {
+  readonly kind: 'kubectl';
+  /** `kubectl/kubectl`. */
+  readonly id: string;
+  readonly name: string;
+  readonly commands: readonly KubectlCommand[];
+}

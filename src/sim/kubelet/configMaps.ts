@@ -1,0 +1,226 @@
+import { randomFraction } from '../kernel/random';
+import type { Micros } from '../kernel/types';
+import { startInformer, stopInformer } from '../kube/client/informer';
+import { getPodClaims } from '../kube/storage';
+import type { ConfigMapReference, Container, Pod } from '../kube/types';
+import {
+  checkVolumeNodeAffinity,
+  clearFetchedVolumes,
+  resolveClaimVolume,
+  waitForAttachedDisks,
+} from './claimedVolumes';
+import { type KubeletContext, recordKubeletEvent } from './kubeletContext';
+
+/**
+ * The ConfigMaps and Secrets that pods need. The kubelet watches exactly those that its own pods
+ * reference (pkg/kubelet/util/manager/watch_based_manager.go).
+ */
+
+/**
+ * Every pod mounts this ConfigMap and a controller publishes it in each namespace, so it is assumed
+ * to exist.
+ */
+const ROOT_CA_CONFIG_MAP = 'kube-root-ca.crt';
+/**
+ * How long to wait for a new watch to sync. The next constant is the volume manager's loop period
+ * (reconcilerLoopSleepPeriod).
+ */
+const WATCH_SYNC_TIMEOUT_MICROS: Micros = 1_000_000;
+const RECONCILE_PERIOD_MICROS: Micros = 100_000;
+/** pkg/util/goroutinemap/exponentialbackoff. */
+const MOUNT_BACKOFF = { initial: 500_000, max: 122_000_000 };
+/** Delay after a failed pod sync, plus up to 50% jitter (kubelet.go, backOffPeriod). */
+const FAILED_SYNC_BACKOFF_MICROS: Micros = 10_000_000;
+
+interface ConfigSource {
+  readonly configMap?: ConfigMapReference | undefined;
+  readonly secret?: (ConfigMapReference & { readonly secretName?: string }) | undefined;
+}
+interface Volume extends ConfigSource {
+  readonly name?: string;
+  readonly projected?: { readonly sources?: readonly ConfigSource[] };
+}
+
+function getAllContainers({ spec }: Pod): Container[] {
+  return [...(spec.initContainers ?? []), ...spec.containers];
+}
+
+/** A volume that no container mounts is not set up. */
+function getMountedVolumes(pod: Pod): Volume[] {
+  const mounts = getAllContainers(pod).flatMap(({ volumeMounts = [], volumeDevices = [] }) => [
+    ...volumeMounts,
+    ...volumeDevices,
+  ]);
+  return (pod.spec.volumes ?? []).filter(({ name }) => mounts.some((item) => item.name === name));
+}
+
+interface ConfigReference extends ConfigMapReference {
+  readonly kind: 'configmap' | 'secret';
+}
+
+function getSourceReferences({ configMap, secret }: ConfigSource): ConfigReference[] {
+  if (secret) return [{ name: secret.secretName ?? '', ...secret, kind: 'secret' }];
+  return configMap && configMap.name !== ROOT_CA_CONFIG_MAP
+    ? [{ ...configMap, kind: 'configmap' }]
+    : [];
+}
+
+function getVolumeReferences(volume: Volume): ConfigReference[] {
+  return (volume.projected?.sources ?? [volume]).flatMap(getSourceReferences);
+}
+
+function getEnvReferences({ envFrom = [], env = [] }: Container): ConfigReference[] {
+  return [
+    ...envFrom.map(({ configMapRef, secretRef }) => ({
+      configMap: configMapRef,
+      secret: secretRef,
+    })),
+    ...env.map(({ valueFrom }) => ({
+      configMap: valueFrom?.configMapKeyRef,
+      secret: valueFrom?.secretKeyRef,
+    })),
+  ].flatMap(getSourceReferences);
+}
+
+function getPodReferences(pod: Pod): ConfigReference[] {
+  return [
+    ...getMountedVolumes(pod).flatMap(getVolumeReferences),
+    ...getAllContainers(pod).flatMap(getEnvReferences),
+  ];
+}
+
+function getInformerName({ metadata }: Pod, { kind, name }: ConfigReference): string {
+  return `${kind}/${metadata.namespace}/${name}`;
+}
+
+function getInformer({ state }: KubeletContext, pod: Pod, reference: ConfigReference) {
+  return state.connection.informers[getInformerName(pod, reference)];
+}
+
+export function watchConfigMaps(ctx: KubeletContext, pod: Pod): void {
+  const { namespace = '' } = pod.metadata;
+  for (const item of getPodReferences(pod)) {
+    const query = `fieldSelector=metadata.name%3D${encodeURIComponent(item.name ?? '')}`;
+    if (getInformer(ctx, pod, item) === undefined)
+      startInformer(ctx, getInformerName(pod, item), {
+        apiVersion: 'v1',
+        resource: `${item.kind}s`,
+        namespace,
+        query,
+      });
+  }
+}
+
+/** Stops the watches that no pod needs. */
+export function releaseConfigMaps(ctx: KubeletContext): void {
+  const { connection, workers } = ctx.state;
+  const isNeeded = (name: string) =>
+    [...workers.values()].some(({ pod }) =>
+      getPodReferences(pod).some((item) => getInformerName(pod, item) === name),
+    );
+  for (const name in connection.informers)
+    if (/^(configmap|secret)\//.test(name) && !isNeeded(name)) stopInformer(ctx, name);
+}
+
+/**
+ * Returns why a reference cannot be resolved, or '' (kubelet_pods.go, makeEnvironmentVariables;
+ * pkg/volume/configmap, secret).
+ */
+function checkReference(ctx: KubeletContext, pod: Pod, reference: ConfigReference): string {
+  const { kind, name, optional, key, items = [] } = reference;
+  const cache = getInformer(ctx, pod, reference);
+  if (!cache?.hasSynced) return `failed to sync ${kind} cache: timed out waiting for the condition`;
+  if (optional) return '';
+  const id = `${pod.metadata.namespace}/${name}`;
+  const found = cache.objects.get(id) as
+    | { readonly data?: object; readonly binaryData?: object }
+    | undefined;
+  if (found === undefined) return `${kind} "${name}" not found`;
+  if (key !== undefined && !Object.hasOwn({ ...found.data }, key))
+    return `couldn't find key ${key} in ${kind === 'secret' ? 'Secret' : 'ConfigMap'} ${id}`;
+  const missingItem = items.find(
+    (item) => !Object.hasOwn({ ...found.data, ...found.binaryData }, item.key),
+  );
+  if (missingItem === undefined) return '';
+  return kind === 'secret'
+    ? `references non-existent secret key: ${missingItem.key}`
+    : `configmap references non-existent config key: ${missingItem.key}`;
+}
+
+/** Returns why a container's environment cannot be built, or undefined if it can. */
+export function checkEnvironment(
+  ctx: KubeletContext,
+  pod: Pod,
+  container: Container,
+): string | undefined {
+  return getEnvReferences(container)
+    .map((item) => checkReference(ctx, pod, item))
+    .find(Boolean);
+}
+
+/** Sets up a pod's volumes. Returns the time of the next attempt, or null if they are mounted. */
+export function mountVolumes(ctx: KubeletContext, pod: Pod): Micros | null {
+  const { now } = ctx;
+  const key = `${pod.metadata.uid}:volumes`;
+  const backoff = ctx.state.backoffs.get(key);
+  if (backoff !== undefined && now < backoff.at + backoff.wait) return backoff.at + backoff.wait;
+  const volumes = getMountedVolumes(pod);
+  const caches = volumes.flatMap(getVolumeReferences).map((item) => getInformer(ctx, pod, item));
+  if (
+    caches.some(
+      (item) => item?.hasSynced === false && now < item.heardAt + WATCH_SYNC_TIMEOUT_MICROS,
+    )
+  )
+    return now + RECONCILE_PERIOD_MICROS;
+  const retry = (wait: Micros, messages: readonly string[]) => {
+    for (const message of messages) recordKubeletEvent(ctx, pod, 'Warning', 'FailedMount', message);
+    ctx.state = { ...ctx.state, backoffs: ctx.state.backoffs.with(key, { wait, at: now }) };
+    clearFetchedVolumes(ctx, pod.metadata.uid);
+    return now + wait;
+  };
+  const claimed = getPodClaims(pod)
+    .filter((claimUse) => volumes.some(({ name }) => name === claimUse.volume))
+    .map((claimUse) => ({ name: claimUse.volume, ...resolveClaimVolume(ctx, pod, claimUse) }));
+  for (const item of claimed)
+    if ('asked' in item)
+      return (
+        now +
+        (now < item.asked + WATCH_SYNC_TIMEOUT_MICROS
+          ? RECONCILE_PERIOD_MICROS
+          : WATCH_SYNC_TIMEOUT_MICROS)
+      );
+  const unbound = claimed.filter((item) => 'error' in item);
+  if (unbound.length > 0) {
+    const names = unbound
+      .map(({ name }) => name)
+      .sort()
+      .join(' ');
+    const errors = [...new Set(unbound.map(({ error }) => error))].sort().join('; ');
+    const jitter = randomFraction(ctx.state.seed, key, Math.floor(now / WATCH_SYNC_TIMEOUT_MICROS));
+    return retry(Math.round(FAILED_SYNC_BACKOFF_MICROS * (1 + jitter / 2)), [
+      `Unable to attach or mount volumes: unmounted volumes=[${names}], unattached volumes=[], failed to process volumes=[${names}]: ${errors}`,
+    ]);
+  }
+  const attachDeadline = waitForAttachedDisks(
+    ctx,
+    pod,
+    claimed.filter((item) => 'spec' in item),
+  );
+  if (attachDeadline !== null) return attachDeadline;
+  const failures = volumes.flatMap((volume) => {
+    const error = getVolumeReferences(volume)
+      .map((item) => checkReference(ctx, pod, item))
+      .find(Boolean);
+    return error ? `MountVolume.SetUp failed for volume "${volume.name}" : ${error}` : [];
+  });
+  failures.push(
+    ...claimed.flatMap((item) => ('spec' in item && checkVolumeNodeAffinity(ctx, item)) || []),
+  );
+  if (failures.length > 0)
+    return retry(
+      backoff === undefined ? MOUNT_BACKOFF.initial : Math.min(backoff.wait * 2, MOUNT_BACKOFF.max),
+      failures,
+    );
+  clearFetchedVolumes(ctx, pod.metadata.uid);
+  return null;
+}

@@ -1,0 +1,313 @@
+import type { Micros } from '../kernel/types';
+import { isAtLeastRelease, isFeatureEnabled } from '../kube/release';
+import type { Container, Pod } from '../kube/types';
+import { checkEnvironment } from './configMaps';
+import { findLatestContainer, withContainer } from './containerd';
+import { inferProgram } from './containerPrograms';
+import { schedulePressureChecks } from './evictionManager';
+import type { KubeletContext } from './kubeletContext';
+import {
+  getPodWorker,
+  getRuntimePod,
+  recordKubeletEvent,
+  setHostState,
+  updatePodWorker,
+} from './kubeletContext';
+import { scheduleNodeStatusUpdate } from './nodeStatus';
+import { startPeerRequests } from './podTraffic';
+import {
+  DEFAULT_IMAGE_BYTES,
+  findImageSpec,
+  getImageNameError,
+  getPullDuration,
+  getPullError,
+  normalizeImageReference,
+} from './registry';
+import type { Backoff, ImageSpec, PodSyncProgress, ReasonAndMessage } from './types';
+import { buildCgroup } from './usage';
+
+/**
+ * Starts a container: waits out any backoff, pulls the image if needed, then creates and starts it.
+ */
+
+const SECOND = 1_000_000;
+/** A backoff resets after this long without a failure (kubelet.go, backOffStableDuration). */
+const BACKOFF_RESET_MICROS: Micros = 600 * SECOND;
+const PULL_BACKOFF = { initial: 10 * SECOND, max: 300 * SECOND };
+const CRASH_BACKOFF = { initial: 10 * SECOND, max: 300 * SECOND };
+const FAST_CRASH_BACKOFF = { initial: SECOND, max: 60 * SECOND };
+/** Assumed time that containerd takes to create and start a container. */
+const CONTAINER_CREATION_MICROS: Micros = 200_000;
+
+/** `since` is the instant from which the backoff counts. */
+export function isBackingOff(backoff: Backoff | undefined, since: Micros, now: Micros): boolean {
+  return (
+    backoff !== undefined &&
+    since - backoff.at <= BACKOFF_RESET_MICROS &&
+    now - since < backoff.wait
+  );
+}
+
+/** Doubles the backoff, or resets it after a stable period. */
+export function getNextBackoff(
+  before: Backoff | undefined,
+  { since, now, times }: { since: Micros; now: Micros; times: typeof PULL_BACKOFF },
+): Backoff {
+  const isNew = before === undefined || since - before.at > BACKOFF_RESET_MICROS;
+  return { wait: isNew ? times.initial : Math.min(before.wait * 2, times.max), at: now };
+}
+
+/** A worker's next operation and when it ends. */
+export type WorkerStep = Pick<PodSyncProgress, 'until' | 'container' | 'pull'>;
+
+/** Returns null if the container must wait; its status then has the reason. */
+export function beginContainerStart(
+  ctx: KubeletContext,
+  uid: string,
+  container: Container,
+): WorkerStep | null {
+  const worker = getPodWorker(ctx, uid);
+  if (worker === null || worker.round === null) return null;
+  const { pod, round } = worker;
+  return applyCrashLoopBackoff(ctx, pod, container, round.since)
+    ? null
+    : ensureImage(ctx, pod, container);
+}
+
+/**
+ * Returns whether a repeatedly exiting container must wait. Otherwise records its next, longer
+ * backoff (kuberuntime_manager.go, doBackOff).
+ */
+function applyCrashLoopBackoff(
+  ctx: KubeletContext,
+  pod: Pod,
+  { name }: Container,
+  since: Micros,
+): boolean {
+  const { metadata } = pod;
+  const { backoffs, release } = ctx.state;
+  // A container that a probe stopped in this sync still counts as running, so the backoff uses the
+  // exit before it.
+  const lastExit = getRuntimePod(ctx, metadata.uid)?.containers.findLast(
+    (candidate) => candidate.name === name && candidate.end !== null && candidate.end.at <= since,
+  )?.end;
+  if (!lastExit) return false;
+  const key = `${metadata.uid}/${name}`;
+  const backoff = backoffs.get(key);
+  if (backoff === undefined || !isBackingOff(backoff, lastExit.at, ctx.now)) {
+    const isFast = isFeatureEnabled(release, 'ReduceDefaultCrashLoopBackOffDecay');
+    const times = isFast ? FAST_CRASH_BACKOFF : CRASH_BACKOFF;
+    setBackoff(ctx, key, getNextBackoff(backoff, { since: lastExit.at, now: ctx.now, times }));
+    return false;
+  }
+  const podId = `${metadata.name}_${metadata.namespace}(${metadata.uid})`;
+  const message = `Back-off restarting failed container ${name} in pod ${podId}`;
+  recordKubeletEvent(ctx, pod, 'Warning', 'BackOff', message, name);
+  const wait = formatGoDuration(backoff.wait);
+  setWaitingReason(ctx, metadata.uid, name, {
+    reason: 'CrashLoopBackOff',
+    message: `back-off ${wait} restarting failed container=${name} pod=${podId}`,
+  });
+  return true;
+}
+
+function setBackoff(ctx: KubeletContext, key: string, backoff: Backoff): void {
+  ctx.state = { ...ctx.state, backoffs: ctx.state.backoffs.with(key, backoff) };
+}
+
+/** pkg/kubelet/images/image_manager.go, EnsureImageExists. */
+function ensureImage(ctx: KubeletContext, pod: Pod, container: Container): WorkerStep | null {
+  const { name, image = '' } = container;
+  const { state, now } = ctx;
+  const nameError = getImageNameError(image);
+  if (nameError !== null) {
+    recordKubeletEvent(ctx, pod, 'Warning', 'InspectFailed', nameError, name);
+    return failContainerStart(ctx, pod, name, { reason: 'InvalidImageName', message: nameError });
+  }
+  const full = normalizeImageReference(image);
+  const isPresent = state.machine.images.has(full);
+  const policy =
+    container.imagePullPolicy ?? (full.endsWith(':latest') ? 'Always' : 'IfNotPresent');
+  if (isPresent && policy !== 'Always') {
+    const suffix = isAtLeastRelease(state.release, 35) ? ' and can be accessed by the pod' : '';
+    const message = `Container image "${image}" already present on machine${suffix}`;
+    recordKubeletEvent(ctx, pod, 'Normal', 'Pulled', message, name);
+    return createStartStep(ctx, name);
+  }
+  if (policy === 'Never') {
+    const message = `Container image "${image}" is not present with pull policy of Never`;
+    recordKubeletEvent(ctx, pod, 'Warning', 'ErrImageNeverPull', message, name);
+    return failContainerStart(ctx, pod, name, { reason: 'ErrImageNeverPull', message });
+  }
+  const backoff = state.backoffs.get(getPullBackoffKey(pod, image));
+  if (backoff !== undefined && isBackingOff(backoff, backoff.at, now)) {
+    const message = `Back-off pulling image "${image}"`;
+    recordKubeletEvent(ctx, pod, 'Normal', 'BackOff', message, name);
+    const pullError = getPullError(image, findImageSpec(state.spec.images, image));
+    return failContainerStart(ctx, pod, name, {
+      reason: 'ImagePullBackOff',
+      message: `${message}: ErrImagePull: ${pullError}`,
+    });
+  }
+  recordKubeletEvent(ctx, pod, 'Normal', 'Pulling', `Pulling image "${image}"`, name);
+  const from = Math.max(now, state.pullsUntil);
+  const until =
+    from + getPullDuration(isPresent || isPullQueued(ctx, full) ? 0 : getImageBytes(ctx, image));
+  ctx.state = { ...ctx.state, pullsUntil: until };
+  return { until, container: name, pull: { askedAt: now, from } };
+}
+
+function getPullBackoffKey({ metadata }: Pod, image: string): string {
+  return `${metadata.uid}_${image}`;
+}
+
+function getImageBytes({ state }: KubeletContext, image: string): number {
+  const imageSpec = findImageSpec(state.spec.images, image);
+  if (getPullError(image, imageSpec) !== null) return 0;
+  return imageSpec?.bytes ?? DEFAULT_IMAGE_BYTES;
+}
+
+/** Whether another pod has already queued a pull of the same image. */
+function isPullQueued({ state }: KubeletContext, full: string): boolean {
+  for (const { pod, round } of state.workers.values()) {
+    if (round === null || round.pull === null) continue;
+    const { image = '' } = findContainer(pod, round.container) ?? {};
+    if (normalizeImageReference(image) === full) return true;
+  }
+  return false;
+}
+
+function findContainer({ spec }: Pod, name: string): Container | undefined {
+  return [...(spec.initContainers ?? []), ...spec.containers].find(
+    (candidate) => candidate.name === name,
+  );
+}
+
+function failContainerStart(
+  ctx: KubeletContext,
+  pod: Pod,
+  name: string,
+  waitingReason: ReasonAndMessage,
+): null {
+  recordKubeletEvent(ctx, pod, 'Warning', 'Failed', `Error: ${waitingReason.reason}`, name);
+  setWaitingReason(ctx, pod.metadata.uid, name, waitingReason);
+  return null;
+}
+
+function setWaitingReason(
+  ctx: KubeletContext,
+  uid: string,
+  name: string,
+  waitingReason: ReasonAndMessage | null,
+): void {
+  const { [name]: _before, ...others } = getPodWorker(ctx, uid)?.reasons ?? {};
+  updatePodWorker(ctx, uid, {
+    reasons: waitingReason === null ? others : { ...others, [name]: waitingReason },
+  });
+}
+
+function createStartStep({ now }: KubeletContext, container: string): WorkerStep {
+  return { until: now + CONTAINER_CREATION_MICROS, container, pull: null };
+}
+
+/** Returns the next step, or null if the pull failed. */
+export function finishImagePull(ctx: KubeletContext, uid: string): WorkerStep | null {
+  const worker = getPodWorker(ctx, uid);
+  const { container: name = '', pull = null } = worker?.round ?? {};
+  if (worker === null || pull === null) return null;
+  const { pod } = worker;
+  const { state, now } = ctx;
+  const { image = '' } = findContainer(pod, name) ?? {};
+  const error = getPullError(image, findImageSpec(state.spec.images, image));
+  const key = getPullBackoffKey(pod, image);
+  if (error !== null) {
+    recordKubeletEvent(
+      ctx,
+      pod,
+      'Warning',
+      'Failed',
+      `Failed to pull image "${image}": ${error}`,
+      name,
+    );
+    setBackoff(
+      ctx,
+      key,
+      getNextBackoff(state.backoffs.get(key), { since: now, now, times: PULL_BACKOFF }),
+    );
+    return failContainerStart(ctx, pod, name, { reason: 'ErrImagePull', message: error });
+  }
+  const bytes = getImageBytes(ctx, image);
+  const { machine } = state;
+  setHostState(ctx, {
+    ...machine,
+    images: machine.images.with(normalizeImageReference(image), bytes),
+  });
+  const [pullDuration, totalDuration] = [now - pull.from, now - pull.askedAt].map(formatGoDuration);
+  const message = `Successfully pulled image "${image}" in ${pullDuration} (${totalDuration} including waiting). Image size: ${bytes} bytes.`;
+  recordKubeletEvent(ctx, pod, 'Normal', 'Pulled', message, name);
+  // The Node's status lists its images.
+  scheduleNodeStatusUpdate(ctx);
+  return createStartStep(ctx, name);
+}
+
+/** Starts the container, provided that its environment can be resolved. */
+export function finishContainerStart(ctx: KubeletContext, uid: string): void {
+  const worker = getPodWorker(ctx, uid);
+  const name = worker?.round?.container ?? '';
+  const container = worker === null ? undefined : findContainer(worker.pod, name);
+  if (worker === null || container === undefined) return;
+  const message = checkEnvironment(ctx, worker.pod, container);
+  if (message !== undefined) {
+    recordKubeletEvent(ctx, worker.pod, 'Warning', 'Failed', `Error: ${message}`, name);
+    setWaitingReason(ctx, uid, name, { reason: 'CreateContainerConfigError', message });
+    updatePodWorker(ctx, uid, { hasFailed: true });
+    return;
+  }
+  const { image = '' } = container;
+  const imageSpec = getImageSpecForStart(ctx, image);
+  const { state, now, self } = ctx;
+  const last = findLatestContainer(getRuntimePod(ctx, uid), name);
+  const started = withContainer(state.machine, uid, {
+    name,
+    image: normalizeImageReference(image),
+    program: inferProgram(container, imageSpec),
+    cgroup: buildCgroup(container),
+    restarts: last === null ? 0 : last.restarts + 1,
+    now,
+    stream: `${self}/container`,
+  });
+  setHostState(ctx, started);
+  schedulePressureChecks(ctx);
+  startPeerRequests(ctx, uid);
+  setWaitingReason(ctx, uid, name, null);
+  const isShort = isAtLeastRelease(state.release, 35);
+  const messages = isShort
+    ? ['Container created', 'Container started']
+    : [`Created container: ${name}`, `Started container ${name}`];
+  recordKubeletEvent(ctx, worker.pod, 'Normal', 'Created', messages[0] ?? '', name);
+  recordKubeletEvent(ctx, worker.pod, 'Normal', 'Started', messages[1] ?? '', name);
+}
+
+/**
+ * Returns an image's behavior for this start, and counts the start if the behavior depends on it.
+ */
+function getImageSpecForStart(ctx: KubeletContext, image: string): ImageSpec | null {
+  const { machine, spec } = ctx.state;
+  const imageSpec = findImageSpec(spec.images, image);
+  if (imageSpec === null || imageSpec.exits === null) return imageSpec;
+  const { first, before = Number.POSITIVE_INFINITY } = imageSpec;
+  const full = normalizeImageReference(image);
+  const count = (machine.starts?.[full] ?? 0) + 1;
+  if (first !== undefined)
+    setHostState(ctx, { ...machine, starts: { ...machine.starts, [full]: count } });
+  return count > (first ?? count) || ctx.now >= before ? { ...imageSpec, exits: 0 } : imageSpec;
+}
+
+/** Formats a duration as Go does, to the millisecond: `1.1s`, `400ms`, `1m20s`. */
+export function formatGoDuration(micros: Micros): string {
+  const millis = Math.floor(micros / 1_000);
+  if (millis < 1_000) return `${millis}ms`;
+  const [minutes, rest] = [Math.floor(millis / 60_000), millis % 60_000];
+  const [hours, minutesInHour] = [Math.floor(minutes / 60), minutes % 60];
+  return `${hours > 0 ? `${hours}h` : ''}${minutes > 0 ? `${minutesInHour}m` : ''}${rest / 1_000}s`;
+}

@@ -1,0 +1,257 @@
+import { randomUint32 } from '../kernel/random';
+import { SortedMap } from '../kernel/sortedMap';
+import type { Micros } from '../kernel/types';
+import { formatIpv4, type Ipv4Range } from '../kube/addresses';
+import type { Pod } from '../kube/types';
+import { withFault } from './containerPrograms';
+import { DEFAULT_IMAGE_BYTES, findImageSpec, normalizeImageReference } from './registry';
+import type {
+  Cgroup,
+  ContainerEnd,
+  ContainerProgram,
+  HostState,
+  KubeletSpec,
+  PodFault,
+  RuntimeContainer,
+  RuntimePod,
+} from './types';
+
+/**
+ * Models containerd and the pod network of one host. Each container stores when it will exit, so
+ * whether it is running depends only on the time, even while the kubelet is down.
+ */
+
+export function createHostState({ images, pulled, joinsLater }: KubeletSpec): HostState {
+  const references = [...new Set(pulled.map(normalizeImageReference))];
+  return {
+    boots: joinsLater ? 0 : 1,
+    offSince: joinsLater ? 0 : null,
+    images: SortedMap.of(
+      references.map(
+        (reference) =>
+          [reference, findImageSpec(images, reference)?.bytes ?? DEFAULT_IMAGE_BYTES] as const,
+      ),
+    ),
+    pods: SortedMap.of(),
+    lastAddress: 1,
+    made: 0,
+  };
+}
+
+export function isRunning({ end }: RuntimeContainer, now: Micros): boolean {
+  return end === null || end.at > now;
+}
+
+/** Returns the latest container with this name, or null if there has been none. */
+export function findLatestContainer(pod: RuntimePod | null, name: string): RuntimeContainer | null {
+  return pod?.containers.findLast((candidate) => candidate.name === name) ?? null;
+}
+
+/**
+ * Creates a pod's sandbox with an address from the host's range. Returns null if no address is
+ * free.
+ */
+export function withSandbox(
+  machine: HostState,
+  pod: Pod,
+  { first, size }: Ipv4Range,
+  now: Micros,
+): HostState | null {
+  const { uid, name, namespace = '' } = pod.metadata;
+  const used = new Set(
+    [...machine.pods.values()].map(({ sandbox }) => sandbox?.isReady && sandbox.address),
+  );
+  let last = machine.lastAddress;
+  // Search after the last assigned address, as the host-local plugin does. The address .1 belongs
+  // to the host.
+  for (let tries = 0; tries < size - 3; tries += 1) {
+    last = last >= size - 2 ? 2 : last + 1;
+    const sandbox = { address: formatIpv4(first + last), since: now, isReady: true };
+    if (used.has(sandbox.address)) continue;
+    const runtimePod: RuntimePod = {
+      uid,
+      name,
+      namespace,
+      containers: [],
+      ...machine.pods.get(uid),
+      sandbox,
+    };
+    return { ...machine, pods: machine.pods.with(uid, runtimePod), lastAddress: last };
+  }
+  return null;
+}
+
+/** Tears down a pod's sandbox. Its exited containers stay until the pod is removed. */
+export function withoutSandbox(machine: HostState, uid: string): HostState {
+  const pod = machine.pods.get(uid);
+  if (pod === undefined || pod.sandbox === null) return machine;
+  const sandbox = { ...pod.sandbox, isReady: false };
+  return { ...machine, pods: machine.pods.with(uid, { ...pod, sandbox }) };
+}
+
+interface ContainerStart {
+  readonly name: string;
+  readonly image: string;
+  readonly program: ContainerProgram;
+  readonly cgroup: Cgroup;
+  readonly restarts: number;
+  readonly now: Micros;
+  /** Name of the random stream for container IDs. */
+  readonly stream: string;
+}
+
+export function withContainer(machine: HostState, uid: string, start: ContainerStart): HostState {
+  const pod = machine.pods.get(uid);
+  if (pod === undefined) return machine;
+  const { name, image, program, cgroup, restarts, now, stream } = start;
+  const container: RuntimeContainer = {
+    id: generateContainerId(stream, machine.made),
+    name,
+    image,
+    restarts,
+    startedAt: now,
+    program,
+    cgroup,
+    end: computeNaturalEnd(program, cgroup, now),
+  };
+  // Only the latest exited container is kept (--maximum-dead-containers-per-container).
+  const last = findLatestContainer(pod, name);
+  const retained = pod.containers.filter(
+    (candidate) => candidate.name !== name || candidate === last,
+  );
+  const next = {
+    ...pod,
+    containers: [
+      ...retained,
+      pod.fault === undefined ? container : withContainerFault(container, pod.fault, now),
+    ],
+  };
+  return { ...machine, pods: machine.pods.with(uid, next), made: machine.made + 1 };
+}
+
+/**
+ * Returns when a program exits on its own, or is OOM-killed for exceeding its memory limit if that
+ * comes first.
+ */
+function computeNaturalEnd(
+  { ends, uses }: ContainerProgram,
+  cgroup: Cgroup,
+  now: Micros,
+): ContainerEnd | null {
+  const exit = ends === null ? null : createContainerEnd(now + ends.after, ends.exitCode);
+  const freeBytes = cgroup.bytes - uses.bytes;
+  if (cgroup.bytes === 0 || (freeBytes >= 0 && uses.grows === 0)) return exit;
+  const at = now + (freeBytes < 0 ? 0 : Math.ceil((freeBytes / uses.grows) * 1_000_000));
+  return exit !== null && exit.at < at
+    ? exit
+    : { at, exitCode: SIGKILL_EXIT_CODE, reason: 'OOMKilled' };
+}
+
+/** A new fault replaces the previous one. A restart clears a hang but no other fault. */
+export function withPodFault(pod: RuntimePod, fault: PodFault, now: Micros): RuntimePod {
+  // A slow start needs a restart, so the containers are killed.
+  const { fault: _before, ...rest } =
+    fault === 'startSlowly' ? killContainers(pod, now, null) : pod;
+  const containers = rest.containers.map((candidate) =>
+    isRunning(candidate, now) ? withContainerFault(candidate, fault, now) : candidate,
+  );
+  return { ...rest, containers, ...(fault !== 'hang' && fault !== 'recover' && { fault }) };
+}
+
+function withContainerFault(
+  container: RuntimeContainer,
+  fault: PodFault,
+  now: Micros,
+): RuntimeContainer {
+  const { healthy = container.program, ...rest } = container;
+  const { cgroup, startedAt } = container;
+  // A container that is already being stopped exits as planned.
+  if (container.end?.at !== computeNaturalEnd(container.program, cgroup, startedAt)?.at)
+    return container;
+  const program = withFault(healthy, fault, now - startedAt);
+  const end = computeNaturalEnd(program, cgroup, startedAt);
+  return {
+    ...rest,
+    program,
+    end: end && { ...end, at: Math.max(end.at, now) },
+    ...(program !== healthy && { healthy }),
+  };
+}
+
+function generateContainerId(stream: string, n: number): string {
+  return Array.from({ length: 8 }, (_, i) =>
+    randomUint32(0, `${stream}/${i}`, n).toString(16).padStart(8, '0'),
+  ).join('');
+}
+
+function createContainerEnd(at: Micros, exitCode: number): ContainerEnd {
+  return { at, exitCode, reason: exitCode === 0 ? 'Completed' : 'Error' };
+}
+
+/** 128 plus the number of SIGKILL. */
+const SIGKILL_EXIT_CODE = 137;
+/** minimumGracePeriodInSeconds in kuberuntime_manager.go. */
+const MIN_GRACE_MICROS = 2_000_000;
+
+/**
+ * Stops a container: preStop hook, then SIGTERM, then SIGKILL when the grace period ends. A
+ * container that would exit earlier still does.
+ */
+export function stopContainer(
+  pod: RuntimePod,
+  options: {
+    readonly now: Micros;
+    readonly grace: Micros;
+    /** Duration of the preStop hook. */
+    readonly hook: Micros;
+    readonly name: string;
+  },
+): RuntimePod {
+  const { now, grace, name } = options;
+  const hook = Math.min(options.hook, grace);
+  const remainingGrace = Math.max(grace - hook, MIN_GRACE_MICROS);
+  const stop = (candidate: RuntimeContainer): RuntimeContainer => {
+    if (candidate.name !== name || !isRunning(candidate, now)) return candidate;
+    const { stops } = candidate.program;
+    const exitsInTime = stops !== null && stops <= remainingGrace;
+    const end = exitsInTime
+      ? createContainerEnd(now + hook + stops, 0)
+      : createContainerEnd(now + hook + remainingGrace, SIGKILL_EXIT_CODE);
+    return candidate.end !== null && candidate.end.at <= end.at ? candidate : { ...candidate, end };
+  };
+  return { ...pod, containers: pod.containers.map(stop) };
+}
+
+/** Sends SIGKILL immediately. */
+export function killContainers(
+  pod: RuntimePod,
+  now: Micros,
+  containerName: string | null,
+  reason = 'Error',
+): RuntimePod {
+  const end = { at: now, exitCode: SIGKILL_EXIT_CODE, reason };
+  const containers = pod.containers.map((candidate) =>
+    isRunning(candidate, now) && (containerName === null || candidate.name === containerName)
+      ? { ...candidate, end }
+      : candidate,
+  );
+  return { ...pod, containers };
+}
+
+/**
+ * Boots a host after a power loss. containerd knows only that the containers that were running are
+ * gone.
+ */
+export function bootHost(machine: HostState, now: Micros): HostState {
+  const poweredOffAt = machine.offSince ?? now;
+  const end: ContainerEnd = { at: now, exitCode: 255, reason: 'Unknown' };
+  const markLost = (pod: RuntimePod): RuntimePod => ({
+    ...pod,
+    sandbox: pod.sandbox === null ? null : { ...pod.sandbox, isReady: false },
+    containers: pod.containers.map((candidate) =>
+      isRunning(candidate, poweredOffAt) ? { ...candidate, end } : candidate,
+    ),
+  });
+  const pods = SortedMap.of([...machine.pods].map(([uid, pod]) => [uid, markLost(pod)] as const));
+  return { ...machine, boots: machine.boots + 1, offSince: null, pods };
+}

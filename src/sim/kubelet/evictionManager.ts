@@ -1,0 +1,304 @@
+import type { Micros } from '../kernel/types';
+import { setTimer } from '../kube/processLifecycle';
+import { addQuantities as added, canonicalizeQuantity, toWholeUnits } from '../kube/quantity';
+import type { Container, Pod } from '../kube/types';
+import { getPodRequests } from '../scheduler/framework/podRequests';
+import { podToleratesTaint } from '../scheduler/framework/taints';
+import { isRunning } from './containerd';
+import {
+  getRuntimePod,
+  type KubeletContext,
+  recordKubeletEvent,
+  setHostState,
+} from './kubeletContext';
+import type { AdmissionRejection } from './nodeAdmission';
+import { getNodeReference, scheduleNodeStatusUpdate } from './nodeStatus';
+import { normalizeImageReference } from './registry';
+import type {
+  EvictionManagerState,
+  EvictionResource,
+  EvictionThreshold,
+  PodFailureReason,
+  RuntimeContainer,
+} from './types';
+import { getContainerBytes, sumBy } from './usage';
+
+/**
+ * Handles a host that runs low on memory or disk: the eviction manager (pkg/kubelet/eviction,
+ * eviction_manager.go and helpers.go), and the kernel's OOM killer when eviction comes too late.
+ * This module decides; pod workers terminate the pods.
+ */
+
+const SECOND = 1_000_000;
+/** evictionMonitoringPeriod. */
+const MONITORING_PERIOD_MICROS: Micros = 10 * SECOND;
+/** Maximum wait for evicted pods to terminate, checked once a second (podCleanupTimeout). */
+const POD_CLEANUP_TIMEOUT_MICROS: Micros = 30 * SECOND;
+/** immediateEvictionGracePeriodSeconds. */
+const IMMEDIATE_GRACE_SECONDS = 1;
+const SYSTEM_CRITICAL_PRIORITY = 2_000_000_000;
+const DISK = 'ephemeral-storage';
+const PRESSURE_CONDITION_TYPES = { memory: 'MemoryPressure', [DISK]: 'DiskPressure' } as const;
+
+export const INITIAL_EVICTION_STATE: EvictionManagerState = {
+  lookedAt: null,
+  metSince: [],
+  conditions: {},
+  evicted: null,
+};
+
+function getRunningContainers(ctx: KubeletContext, uid: string): RuntimeContainer[] {
+  return getRuntimePod(ctx, uid)?.containers.filter((item) => isRunning(item, ctx.now)) ?? [];
+}
+
+function getAllRunningContainers(ctx: KubeletContext): RuntimeContainer[] {
+  return [...ctx.state.machine.pods.keys()].flatMap((uid) => getRunningContainers(ctx, uid));
+}
+
+function getActivePods({ state }: KubeletContext): Pod[] {
+  return [...state.workers.values()].flatMap(({ chart, pod }) =>
+    chart.value === 'terminated' ? [] : pod,
+  );
+}
+
+function getAllContainers({ spec }: Pod): Container[] {
+  return [...spec.containers, ...(spec.initContainers ?? [])];
+}
+
+function getPodUsage(
+  ctx: KubeletContext,
+  { metadata }: Pod,
+  resource: EvictionResource,
+  containerName?: string,
+): number {
+  return sumBy(getRunningContainers(ctx, metadata.uid), (item) =>
+    item.name === (containerName ?? item.name) ? getContainerBytes(item, resource, ctx.now) : 0,
+  );
+}
+
+/** Negative if demand exceeds capacity. */
+export function getAvailableBytes(ctx: KubeletContext, resource: EvictionResource): number {
+  const { spec, machine } = ctx.state;
+  const images = resource === DISK ? sumBy([...machine.images.values()], Number) : 0;
+  const used = sumBy(getAllRunningContainers(ctx), (item) =>
+    getContainerBytes(item, resource, ctx.now),
+  );
+  return toWholeUnits(spec.capacity[resource]) - (machine.taken?.[resource] ?? 0) - images - used;
+}
+
+function isThresholdMet(ctx: KubeletContext, { resource, bytes }: EvictionThreshold): boolean {
+  return Math.max(0, getAvailableBytes(ctx, resource)) < bytes;
+}
+
+/**
+ * Called when usage changes. The real manager checks every 10 s; here a check is scheduled only if
+ * it could find something.
+ */
+export function schedulePressureChecks(ctx: KubeletContext): void {
+  const { state, now } = ctx;
+  const { lookedAt, conditions, evicted } = state.pressure;
+  const running = getAllRunningContainers(ctx);
+  const growthRate = sumBy(running, ({ program }) => program.uses.grows);
+  const freeMemory = getAvailableBytes(ctx, 'memory');
+  if (freeMemory < 0 || growthRate > 0) {
+    const after =
+      freeMemory < 0 ? 0 : Math.ceil(((freeMemory + running.length) / growthRate) * SECOND);
+    setTimer(ctx, 'oom', after, { type: 'OUT_OF_MEMORY' });
+  }
+  const needsCheck =
+    growthRate > 0 ||
+    evicted !== null ||
+    Object.keys(conditions).length > 0 ||
+    running.some(({ program }) => program.uses.disk !== undefined) ||
+    state.spec.eviction.thresholds.some((item) => isThresholdMet(ctx, item));
+  if (!needsCheck) return;
+  const from = lookedAt ?? state.startedAt;
+  const period = evicted === null ? MONITORING_PERIOD_MICROS : SECOND;
+  const due = from + Math.max(1, Math.ceil((now - from) / period)) * period;
+  setTimer(ctx, 'pressure', due - now, { type: 'PRESSURE' });
+}
+
+function updateEvictionState(ctx: KubeletContext, change: Partial<EvictionManagerState>): void {
+  ctx.state = { ...ctx.state, pressure: { ...ctx.state.pressure, ...change } };
+}
+
+type Eviction = readonly [Pod, PodFailureReason];
+
+/** Runs one check and returns the pods to evict. */
+export function synchronizeEvictions(ctx: KubeletContext): readonly Eviction[] {
+  const { now } = ctx;
+  const { evicted } = ctx.state.pressure;
+  const pods = getActivePods(ctx).filter(
+    ({ spec }) => (spec.priority ?? 0) < SYSTEM_CRITICAL_PRIORITY,
+  );
+  updateEvictionState(ctx, { lookedAt: now });
+  const isEvictionPending = pods.some(({ metadata }) => evicted?.uids.includes(metadata.uid));
+  if (isEvictionPending && now < (evicted?.at ?? 0) + POD_CLEANUP_TIMEOUT_MICROS) return [];
+  const threshold = updatePressureConditions(ctx);
+  const overLimitEvictions = pods.flatMap((pod) => checkStorageLimits(ctx, pod));
+  const evictions =
+    overLimitEvictions.length > 0 || threshold === undefined
+      ? overLimitEvictions
+      : reclaimResource(ctx, threshold, pods);
+  for (const [pod, { reason, message }] of evictions)
+    recordKubeletEvent(ctx, pod, 'Warning', reason, message);
+  const uids = evictions.map(([{ metadata }]) => metadata.uid);
+  updateEvictionState(ctx, { evicted: uids.length === 0 ? null : { uids, at: now } });
+  return evictions;
+}
+
+/**
+ * A condition is set immediately and outlasts its cause. Returns the threshold to act on, memory
+ * first.
+ */
+function updatePressureConditions(ctx: KubeletContext): EvictionThreshold | undefined {
+  const { now, state } = ctx;
+  const { thresholds, transition } = state.spec.eviction;
+  const metSince = thresholds.map((item, i) =>
+    isThresholdMet(ctx, item) ? (state.pressure.metSince[i] ?? now) : null,
+  );
+  const conditions = Object.fromEntries(
+    Object.entries(state.pressure.conditions).filter(([, at]) => now - at < transition),
+  );
+  for (const [i, { resource }] of thresholds.entries())
+    if (metSince[i] !== null) conditions[PRESSURE_CONDITION_TYPES[resource]] = now;
+  updateEvictionState(ctx, { metSince, conditions });
+  if (`${Object.keys(conditions)}` !== `${Object.keys(state.pressure.conditions)}`)
+    scheduleNodeStatusUpdate(ctx);
+  const due = thresholds.filter(({ grace }, i) => now - (metSince[i] ?? now + 1) >= grace);
+  return due.find(({ resource }) => resource === 'memory') ?? due[0];
+}
+
+/**
+ * A pod over its own ephemeral storage limit is evicted regardless of free space. This is not a
+ * disruption.
+ */
+function checkStorageLimits(ctx: KubeletContext, pod: Pod): Eviction[] {
+  const getLimit = ({ resources }: Container) => resources?.limits?.[DISK];
+  const limited = getAllContainers(pod).filter(
+    (item) =>
+      getLimit(item) !== undefined &&
+      (pod.spec.containers.includes(item) || item.restartPolicy === 'Always'),
+  );
+  if (limited.length === 0) return [];
+  const total = limited.map((item) => getLimit(item) ?? '0').reduce((a, b) => added(a, b));
+  const offender = limited.find(
+    (item) => getPodUsage(ctx, pod, DISK, item.name) > toWholeUnits(getLimit(item)),
+  );
+  const message =
+    getPodUsage(ctx, pod, DISK) > toWholeUnits(total)
+      ? `Pod ephemeral local storage usage exceeds the total limit of containers ${total}. `
+      : offender &&
+        `Container ${offender.name} exceeded its local ephemeral storage limit "${getLimit(offender)}". `;
+  return message === undefined
+    ? []
+    : [[pod, { reason: 'Evicted', message, grace: IMMEDIATE_GRACE_SECONDS }]];
+}
+
+/** Removes unused images first, then evicts one pod. */
+function reclaimResource(
+  ctx: KubeletContext,
+  threshold: EvictionThreshold,
+  pods: readonly Pod[],
+): Eviction[] {
+  const { resource } = threshold;
+  const { thresholds, maxPodGrace } = ctx.state.spec.eviction;
+  const availableText = formatBytes(getAvailableBytes(ctx, resource));
+  const attempt = `Attempting to reclaim ${resource}`;
+  recordKubeletEvent(ctx, getNodeReference(ctx), 'Warning', 'EvictionThresholdMet', attempt);
+  if (resource === DISK) removeUnusedImages(ctx);
+  const [pod] = rankForEviction(ctx, pods, resource);
+  if (pod === undefined || !thresholds.some((item) => isThresholdMet(ctx, item))) return [];
+  let message = `The node was low on resource: ${resource}. Threshold quantity: ${threshold.quantity}, available: ${availableText}. `;
+  for (const { name, resources } of getAllContainers(pod)) {
+    const used = getPodUsage(ctx, pod, resource, name);
+    const request = resources?.requests?.[resource] ?? '0';
+    if (used > toWholeUnits(request))
+      message += `Container ${name} was using ${formatBytes(used)}, request is ${request}, has larger consumption of ${resource}. `;
+  }
+  const grace = threshold.grace === 0 ? IMMEDIATE_GRACE_SECONDS : maxPodGrace;
+  return [[pod, { reason: 'Evicted', message, grace, isDisruption: true }]];
+}
+
+/**
+ * Ranks pods without stats first, then those above their request, then by priority, then by excess.
+ * The QoS class is not used.
+ */
+function rankForEviction(
+  ctx: KubeletContext,
+  pods: readonly Pod[],
+  resource: EvictionResource,
+): Pod[] {
+  const hasStats = (pod: Pod) => Number(getRuntimePod(ctx, pod.metadata.uid) !== null);
+  const getExcessUsage = (pod: Pod) =>
+    getPodUsage(ctx, pod, resource) - (getPodRequests(pod).requests[resource] ?? 0);
+  return pods.toSorted(
+    (a, b) =>
+      hasStats(a) - hasStats(b) ||
+      Number(getExcessUsage(b) > 0) - Number(getExcessUsage(a) > 0) ||
+      (a.spec.priority ?? 0) - (b.spec.priority ?? 0) ||
+      getExcessUsage(b) - getExcessUsage(a),
+  );
+}
+
+function removeUnusedImages(ctx: KubeletContext): void {
+  const { machine } = ctx.state;
+  const used = getActivePods(ctx)
+    .flatMap(getAllContainers)
+    .map(({ image = '' }) => normalizeImageReference(image));
+  let { images } = machine;
+  for (const name of machine.images.keys()) if (!used.includes(name)) images = images.without(name);
+  if (images === machine.images) return;
+  setHostState(ctx, { ...machine, images });
+  scheduleNodeStatusUpdate(ctx);
+}
+
+/** Rounds down to pages, as the kernel counts. */
+function formatBytes(bytes: number): string {
+  return canonicalizeQuantity(`${Math.floor(Math.max(0, bytes) / 4_096) * 4}Ki`);
+}
+
+/**
+ * Disk pressure rejects all pods, and memory pressure rejects BestEffort pods. Critical pods are
+ * always admitted.
+ */
+export function checkPressureAdmission(
+  { conditions }: EvictionManagerState,
+  pod: Pod,
+): AdmissionRejection | null {
+  const conditionList = Object.keys(conditions).join(' ');
+  if (conditionList === '' || (pod.spec.priority ?? 0) >= SYSTEM_CRITICAL_PRIORITY) return null;
+  const taint = { key: 'node.kubernetes.io/memory-pressure', effect: 'NoSchedule' } as const;
+  if (
+    conditionList === 'MemoryPressure' &&
+    (pod.status.qosClass !== 'BestEffort' || podToleratesTaint(pod, taint))
+  )
+    return null;
+  return { reason: 'Evicted', message: `The node had condition: [${conditionList}]. ` };
+}
+
+/**
+ * Returns the container that the kernel kills when memory runs out. Its score is its share of host
+ * memory in thousandths, plus oom_score_adj (pkg/kubelet/qos).
+ */
+export function findOomVictim(ctx: KubeletContext): { uid: string; name: string } | undefined {
+  if (getAvailableBytes(ctx, 'memory') >= 0) return undefined;
+  const toPerMille = (bytes: number) =>
+    (1_000 * bytes) / toWholeUnits(ctx.state.spec.capacity.memory);
+  const getOomScoreAdjustment = ({ spec, status }: Pod, { resources }: Container) => {
+    if (status.qosClass === 'Guaranteed' || spec.priorityClassName === 'system-node-critical')
+      return -997;
+    if (status.qosClass === 'BestEffort') return 1_000;
+    const burstableScore =
+      1_000 - Math.floor(toPerMille(toWholeUnits(resources?.requests?.memory)));
+    return Math.min(999, Math.max(3, burstableScore));
+  };
+  const scored = getActivePods(ctx).flatMap((pod) =>
+    getAllContainers(pod).flatMap((item) => {
+      const used = getPodUsage(ctx, pod, 'memory', item.name);
+      const score = toPerMille(used) + getOomScoreAdjustment(pod, item);
+      return used > 0 ? { uid: pod.metadata.uid, name: item.name, score } : [];
+    }),
+  );
+  return scored.sort((a, b) => b.score - a.score)[0];
+}

@@ -1,0 +1,356 @@
+import { type PowerChanged, PROVIDER_ID } from '../cloud-controller-manager/types';
+import { SortedMap } from '../kernel/sortedMap';
+import type { Component } from '../kernel/types';
+import { closeConnection, resetConnection } from '../kube/client/apiClient';
+import {
+  getCached,
+  handleClientEvent,
+  type InformerChange,
+  startInformer,
+} from '../kube/client/informer';
+import { createRecorder, handleRecorderResult } from '../kube/client/recorder';
+import { addNote, createProcess } from '../kube/processLifecycle';
+import { toWholeUnits } from '../kube/quantity';
+import { formatTimestamp } from '../kube/time';
+import type { Node, Pod } from '../kube/types';
+import { handleVolumeResponse, registerCsiDriver, unmountDisks } from './claimedVolumes';
+import { watchConfigMaps } from './configMaps';
+import { bootHost, killContainers, withPodFault } from './containerd';
+import {
+  checkPressureAdmission,
+  findOomVictim,
+  getAvailableBytes,
+  INITIAL_EVICTION_STATE,
+  schedulePressureChecks,
+  synchronizeEvictions,
+} from './evictionManager';
+import type { KubeletContext } from './kubeletContext';
+import {
+  getPodWorker,
+  getRuntimePod,
+  recordKubeletEvent,
+  setHostState,
+  setRuntimePod,
+  updatePodWorker,
+} from './kubeletContext';
+import { handleMirrorResponse, isMirrorPod, syncMirrorPod } from './mirrorPod';
+import { checkPodAdmission } from './nodeAdmission';
+import {
+  handleNodeResponse,
+  handleNodeTimer,
+  INITIAL_NODE_STATUS_STATE,
+  scheduleNodeStatusUpdate,
+  startNode,
+} from './nodeStatus';
+import { evaluateReadinessGates } from './podStatus';
+import { handleApiServerCall, handlePodTraffic, startPeerRequests } from './podTraffic';
+import {
+  createPodWorker,
+  getWorkerState,
+  handlePodTimer,
+  markPodTerminated,
+  scheduleRelist,
+  shouldTerminate,
+  syncPod,
+} from './podWorker';
+import { runProbe, updateProbes } from './prober';
+import {
+  handleStatusResponse,
+  reconcileStatus,
+  resendStatuses,
+  setPodStatus,
+} from './statusManager';
+import type {
+  AfflictBody,
+  FillBody,
+  KillContainerBody,
+  KubeletState,
+  Load,
+  PodWorker,
+  StaticPod,
+} from './types';
+import { handleScrape, watchAnnotatedLoad, watchLoads, withLoad } from './usage';
+
+/**
+ * The kubelet: watches the pods bound to its node and runs them. Its memory is lost when it stops,
+ * but its host keeps running unless the host itself lost power.
+ */
+export const kubeletProcess: Component<KubeletState> = {
+  react: (state, event) =>
+    event.body.type === 'PodCall'
+      ? [state, handleApiServerCall(state, event)]
+      : baseProcess.react(applyExternalChange(state, event.body), event),
+};
+
+/** Wraps a kubelet on a cloud host, so that the provider learns of every power change. */
+export function withCloudPowerReports(kubelet: Component<KubeletState>): Component<KubeletState> {
+  return {
+    react(state, event) {
+      const [next, effects] = kubelet.react(state, event);
+      const isOn = event.body.type === 'START';
+      if (!isOn && (event.body as { readonly signal?: string }).signal !== 'KILL')
+        return [next, effects];
+      const body: PowerChanged = { type: 'POWER', machine: state.spec.name, isOn };
+      // Containers survive their kubelet but not their host.
+      const machine = { ...next.machine, offSince: next.machine.offSince ?? event.at };
+      return [
+        isOn ? next : { ...next, machine },
+        [...effects, { kind: 'call', to: PROVIDER_ID, body }],
+      ];
+    },
+  };
+}
+
+/** Static pod files and loads change whether or not the process is running. */
+function applyExternalChange(state: KubeletState, body: { readonly type: string }): KubeletState {
+  if (body.type === 'LOAD') return withLoad(state, body as Load);
+  return body.type === 'StaticPod' ? { ...state, staticPod: body as StaticPod } : state;
+}
+
+const baseProcess = createProcess<KubeletState>({
+  resetState: (state) => ({
+    ...state,
+    connection: resetConnection(state.connection),
+    recorder: createRecorder(state.recorder.source),
+    node: INITIAL_NODE_STATUS_STATE,
+    pressure: INITIAL_EVICTION_STATE,
+    workers: SortedMap.of(),
+    fetched: {},
+    backoffs: SortedMap.of(),
+    unsent: [],
+    sending: '',
+    pullsUntil: 0,
+  }),
+  start: (ctx) => {
+    const { machine, spec } = ctx.state;
+    if (machine.offSince !== null) setHostState(ctx, bootHost(machine, ctx.now));
+    ctx.state = { ...ctx.state, startedAt: ctx.now };
+    const query = `fieldSelector=metadata.name%3D${spec.name}`;
+    startInformer(ctx, 'nodes', { apiVersion: 'v1', resource: 'nodes', query });
+    startNode(ctx);
+    watchLoads(ctx);
+    for (const uid of machine.pods.keys()) startPeerRequests(ctx, uid);
+  },
+  handleEvent,
+  close: (ctx) => {
+    const { signal } = ctx.event.body as { readonly signal?: string };
+    // On SIGTERM the process closes its connections. A host that loses power sends nothing.
+    if (signal === 'TERM') closeConnection(ctx);
+    else setHostState(ctx, { ...ctx.state.machine, offSince: ctx.now });
+  },
+});
+
+function handleEvent(ctx: KubeletContext): void {
+  const { body } = ctx.event;
+  if (body.type === 'POD') handlePodTimer(ctx, (body as unknown as { uid: string }).uid);
+  else if (body.type === 'PROBE') {
+    if (runProbe(ctx, body)) syncPod(ctx, (body as unknown as { uid: string }).uid);
+  } else if (body.type === 'STATUSES') resendStatuses(ctx);
+  else if (body.type === 'LOAD') watchLoads(ctx);
+  else if (body.type === 'Scrape') handleScrape(ctx);
+  else if (body.type === 'StaticPod' || body.type === 'MIRROR') syncMirrorPod(ctx);
+  else if (body.type === 'KILL_CONTAINER') handleKillContainer(ctx, body as KillContainerBody);
+  else if (body.type === 'POD_DEADLINE') syncPod(ctx, (body as unknown as { uid: string }).uid);
+  else if (body.type === 'AFFLICT') injectPodFault(ctx, body as AfflictBody);
+  else if (body.type === 'FILL') fillHostResource(ctx, body as FillBody);
+  else if (body.type === 'PRESSURE') runEvictionManager(ctx);
+  else if (body.type === 'OUT_OF_MEMORY') handleOutOfMemory(ctx);
+  else if (!handleNodeTimer(ctx, body.type) && !handlePodTraffic(ctx)) handleApiMessage(ctx);
+}
+
+function handleApiMessage(ctx: KubeletContext): void {
+  const hadPods = hasSynced(ctx, 'pods');
+  const received = handleClientEvent(ctx);
+  if (received === null) return;
+  for (const response of received.results)
+    if (
+      !handleStatusResponse(ctx, response) &&
+      !handleNodeResponse(ctx, response) &&
+      !handleVolumeResponse(ctx, response) &&
+      !handleMirrorResponse(ctx, response)
+    )
+      handleRecorderResult(ctx, response);
+  const pods = received.changes.filter(
+    ({ informer }) => informer === 'pods',
+  ) as InformerChange<Pod>[];
+  if (received.changes.some(({ informer }) => informer === 'nodes')) scheduleNodeStatusUpdate(ctx);
+  for (const change of pods.sort(compareByCreationTime)) onPodChange(ctx, change);
+  if (ctx.state.storage) reconcileDisks(ctx, received.changes);
+  if (!hadPods || received.changes.length > 0) syncMirrorPod(ctx);
+  if (!hadPods && hasSynced(ctx, 'pods')) {
+    removeOrphans(ctx);
+    schedulePressureChecks(ctx);
+  }
+  // A kubelet accepts no pods until it has fetched its Node.
+  if (hasSynced(ctx, 'nodes') && ctx.state.connection.informers.pods === undefined) {
+    const query = `fieldSelector=spec.nodeName%3D${ctx.state.spec.name}`;
+    startInformer(ctx, 'pods', { apiVersion: 'v1', resource: 'pods', query });
+  }
+}
+
+function reconcileDisks(ctx: KubeletContext, changes: readonly InformerChange[]): void {
+  for (const change of changes) registerCsiDriver(ctx, change);
+  if (!hasSynced(ctx, 'pods')) return;
+  const hasOtherChanges = changes.some(({ informer }) => informer !== 'pods');
+  for (const [uid, { awaitedUntil }] of Object.entries(ctx.state.disks ?? {}))
+    if (!ctx.state.workers.has(uid)) unmountDisks(ctx, uid);
+    else if (hasOtherChanges && awaitedUntil !== null) syncPod(ctx, uid);
+}
+
+function hasSynced({ state }: KubeletContext, informer: string): boolean {
+  return state.connection.informers[informer]?.hasSynced === true;
+}
+
+/** After a restart, older pods are admitted first. */
+function compareByCreationTime(
+  { object: a }: InformerChange<Pod>,
+  { object: b }: InformerChange<Pod>,
+): number {
+  const [x, y] = [a.metadata.creationTimestamp, b.metadata.creationTimestamp];
+  return x < y ? -1 : x > y ? 1 : 0;
+}
+
+function onPodChange(ctx: KubeletContext, { type, object, before }: InformerChange<Pod>): void {
+  const { uid } = object.metadata;
+  if (
+    before !== null &&
+    !isMirrorPod(before) &&
+    (type === 'deleted' || before.metadata.uid !== uid)
+  )
+    markPodRemoved(ctx, before.metadata.uid);
+  if (type === 'deleted' || isMirrorPod(object)) return;
+  watchAnnotatedLoad(ctx, object);
+  const worker = getPodWorker(ctx, uid);
+  if (worker === null) {
+    admitPod(ctx, object);
+    return;
+  }
+  updatePodWorker(ctx, uid, { pod: object });
+  if (needsSync(worker.pod, object)) syncPod(ctx, uid);
+  reconcileStatus(ctx, worker.pod, object);
+}
+
+/**
+ * The kubelet writes the status itself, so the only status change that needs a sync is to the
+ * readiness gates.
+ */
+function needsSync(before: Pod, pod: Pod): boolean {
+  return (
+    before.metadata.generation !== pod.metadata.generation ||
+    before.metadata.deletionTimestamp !== pod.metadata.deletionTimestamp ||
+    evaluateReadinessGates(before).message !== evaluateReadinessGates(pod).message
+  );
+}
+
+function markPodRemoved(ctx: KubeletContext, uid: string): void {
+  updatePodWorker(ctx, uid, { isGone: true });
+  syncPod(ctx, uid);
+}
+
+function admitPod(ctx: KubeletContext, pod: Pod): void {
+  const { metadata, status } = pod;
+  const { uid } = metadata;
+  const others = [...ctx.state.workers.values()].filter(isWorkerActive).map((other) => other.pod);
+  const worker = createPodWorker(pod, ctx.now);
+  ctx.state = { ...ctx.state, workers: ctx.state.workers.with(uid, worker) };
+  if (status?.phase === 'Failed' || status?.phase === 'Succeeded') {
+    markPodTerminated(ctx, uid);
+    return;
+  }
+  const rejection =
+    metadata.deletionTimestamp === undefined
+      ? (checkPressureAdmission(ctx.state.pressure, pod) ??
+        checkPodAdmission(pod, others, getNodeForAdmission(ctx), ctx.state.release))
+      : null;
+  if (rejection === null) {
+    watchConfigMaps(ctx, pod);
+    syncPod(ctx, uid);
+    return;
+  }
+  const { reason, message } = rejection;
+  recordKubeletEvent(ctx, pod, 'Warning', reason, message);
+  markPodTerminated(ctx, uid);
+  const startTime = formatTimestamp(ctx.state.epoch, ctx.now);
+  const rejectionStatus = { reason, message: `Pod was rejected: ${message}`, startTime };
+  setPodStatus(ctx, uid, { ...status, phase: 'Failed', ...rejectionStatus });
+}
+
+function isWorkerActive(worker: PodWorker): boolean {
+  return getWorkerState(worker) !== 'terminated';
+}
+
+/** Returns the cached Node, or else the Node that the kubelet would register. */
+function getNodeForAdmission({ state }: KubeletContext): Node {
+  const { name, labels, capacity } = state.spec;
+  const fallback = { metadata: { name, labels }, spec: {}, status: { allocatable: capacity } };
+  return getCached<Node>(state, 'nodes', name) ?? (fallback as Node); // has all fields that admission reads
+}
+
+/** Removes the containers of pods that were deleted while the kubelet was down. */
+function removeOrphans(ctx: KubeletContext): void {
+  const { machine, workers } = ctx.state;
+  for (const { uid, namespace, name } of machine.pods.values()) {
+    if (workers.has(uid)) continue;
+    addNote(ctx, 'orphan', { pod: `${namespace}/${name}` });
+    const { machine: current } = ctx.state;
+    setHostState(ctx, { ...current, pods: current.pods.without(uid) });
+  }
+}
+
+/** Simulates a container's process being killed on the host. */
+function handleKillContainer(ctx: KubeletContext, { pod, container }: KillContainerBody): void {
+  for (const runtime of ctx.state.machine.pods.values()) {
+    if (`${runtime.namespace}/${runtime.name}` !== pod) continue;
+    setRuntimePod(ctx, killContainers(runtime, ctx.now, container ?? null));
+    scheduleRelist(ctx, runtime.uid);
+  }
+}
+
+function injectPodFault(ctx: KubeletContext, { pod, namespace, to }: AfflictBody): void {
+  const [key = '', value] = pod.split('=');
+  for (const worker of ctx.state.workers.values()) {
+    const { uid, name, labels, namespace: podNamespace } = worker.pod.metadata;
+    const isTarget = value === undefined ? name === pod : labels?.[key] === value;
+    if (!isTarget || podNamespace !== namespace || shouldTerminate(worker)) continue;
+    const runtime = getRuntimePod(ctx, uid) ?? {
+      uid,
+      name,
+      namespace,
+      sandbox: null,
+      containers: [],
+    };
+    setRuntimePod(ctx, withPodFault(runtime, to, ctx.now));
+    updateProbes(ctx, uid);
+    scheduleRelist(ctx, uid);
+  }
+  schedulePressureChecks(ctx);
+}
+
+function fillHostResource(ctx: KubeletContext, { what, leaves }: FillBody): void {
+  const { machine } = ctx.state;
+  const resource = what === 'disk' ? 'ephemeral-storage' : what;
+  const free = getAvailableBytes(ctx, resource) + (machine.taken?.[resource] ?? 0);
+  const bytes = leaves === 'all' ? 0 : Math.max(0, free - toWholeUnits(leaves));
+  setHostState(ctx, { ...machine, taken: { ...machine.taken, [resource]: bytes } });
+  schedulePressureChecks(ctx);
+}
+
+function runEvictionManager(ctx: KubeletContext): void {
+  for (const [{ metadata }, failure] of synchronizeEvictions(ctx)) {
+    updatePodWorker(ctx, metadata.uid, { verdict: failure });
+    syncPod(ctx, metadata.uid);
+  }
+  schedulePressureChecks(ctx);
+}
+
+/** The kernel's OOM killer acts before the eviction manager: a container dies and its pod stays. */
+function handleOutOfMemory(ctx: KubeletContext): void {
+  const victim = findOomVictim(ctx);
+  const runtime = victim && getRuntimePod(ctx, victim.uid);
+  if (victim && runtime) {
+    setRuntimePod(ctx, killContainers(runtime, ctx.now, victim.name, 'OOMKilled'));
+    scheduleRelist(ctx, victim.uid);
+  }
+  // There is no victim to choose until the kubelet knows its pods.
+  if (victim || getAvailableBytes(ctx, 'memory') >= 0) schedulePressureChecks(ctx);
+}

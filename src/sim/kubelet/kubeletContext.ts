@@ -1,0 +1,74 @@
+import type { Micros } from '../kernel/types';
+import { recordEvent, toObjectReference } from '../kube/client/recorder';
+import { addNote, type StepContext } from '../kube/processLifecycle';
+import type { KubeEvent, ObjectReference, Pod } from '../kube/types';
+import type { HostState, KubeletState, PodWorker, RuntimePod } from './types';
+
+/** The kubelet's context for handling one event, and helpers that all of its modules share. */
+export type KubeletContext = StepContext<KubeletState>;
+
+export function getPodWorker({ state }: KubeletContext, uid: string): PodWorker | null {
+  return state.workers.get(uid) ?? null;
+}
+
+export function updatePodWorker(
+  ctx: KubeletContext,
+  uid: string,
+  change: Partial<PodWorker>,
+): void {
+  const { state } = ctx;
+  const worker = state.workers.get(uid);
+  if (worker === undefined) return;
+  ctx.state = { ...state, workers: state.workers.with(uid, { ...worker, ...change }) };
+}
+
+export function getRuntimePod({ state }: KubeletContext, uid: string): RuntimePod | null {
+  return state.machine.pods.get(uid) ?? null;
+}
+
+export function setRuntimePod(ctx: KubeletContext, pod: RuntimePod): void {
+  const { machine } = ctx.state;
+  setHostState(ctx, { ...machine, pods: machine.pods.with(pod.uid, pod) });
+}
+
+export function setHostState(ctx: KubeletContext, machine: HostState): void {
+  ctx.state = { ...ctx.state, machine };
+}
+
+const SECOND = 1_000_000;
+
+/**
+ * Returns the first relist after an instant. The kubelet checks its containers and due work once a
+ * second (pleg.go, syncLoop).
+ */
+export function getNextRelistTime({ state }: KubeletContext, instant: Micros): Micros {
+  const { startedAt } = state;
+  return startedAt + (Math.floor((instant - startedAt) / SECOND) + 1) * SECOND;
+}
+
+/**
+ * Records a Kubernetes Event about an object and notes it in the trace. `container` names the
+ * container that it concerns.
+ */
+export function recordKubeletEvent(
+  ctx: KubeletContext,
+  object: Pod | ObjectReference,
+  type: KubeEvent['type'],
+  reason: string,
+  message: string,
+  container = '',
+): void {
+  const isInit =
+    'spec' in object && object.spec.initContainers?.some(({ name }) => name === container) === true;
+  const fieldPath = `spec.${isInit ? 'initContainers' : 'containers'}{${container}}`;
+  const reference = toObjectReference(object);
+  recordEvent(
+    ctx,
+    container === '' ? reference : { ...reference, fieldPath },
+    type,
+    reason,
+    message,
+  );
+  const { kind = '', name = '' } = reference;
+  addNote(ctx, 'reported', { type, reason, message, object: `${kind.toLowerCase()}/${name}` });
+}

@@ -1,0 +1,74 @@
+/**
+ * Decides whether a node admits a pod bound to it (pkg/kubelet/lifecycle/predicate.go). The rules
+ * are the scheduler's, but applied to the kubelet's own state rather than to a cache.
+ */
+
+import type { Release } from '../kube/release';
+import type { Node, Pod } from '../kube/types';
+import { withPod } from '../scheduler/framework/nodeCache';
+import { getNodeAllocatable, isExtendedResource } from '../scheduler/framework/podRequests';
+import { podToleratesTaint } from '../scheduler/framework/taints';
+import { nodeAffinity } from '../scheduler/plugins/nodeAffinity';
+import { nodePorts } from '../scheduler/plugins/nodePorts';
+import { nodeResourcesFit } from '../scheduler/plugins/nodeResourcesFit';
+import type { NodeInfo } from '../scheduler/types';
+
+/** Why the kubelet rejects a pod. */
+export interface AdmissionRejection {
+  /** `OutOfcpu`, `NodeAffinity`. */
+  readonly reason: string;
+  readonly message: string;
+}
+
+/**
+ * `others` are the node's admitted pods that have not terminated. Returns null if the pod is
+ * admitted.
+ */
+export function checkPodAdmission(
+  pod: Pod,
+  others: readonly Pod[],
+  node: Node,
+  release: Release,
+): AdmissionRejection | null {
+  const allocatable = getNodeAllocatable(node);
+  const { name } = node.metadata;
+  const empty: NodeInfo = {
+    name,
+    node,
+    pods: [],
+    allocatable,
+    requested: {},
+    nonZeroRequested: {},
+  };
+  const info = others.reduce(withPod, empty);
+  const fit = nodeResourcesFit(release);
+  // Extended resources that the node does not advertise are accounted for elsewhere.
+  const insufficient = fit
+    .filter?.(pod, info)
+    ?.operands.find(
+      ({ resource }) => !isExtendedResource(`${resource}`) || `${resource}` in allocatable,
+    );
+  if (insufficient !== undefined) {
+    const { resource, request, used, allocatable: capacity } = insufficient;
+    const message = `Node didn't have enough resource: ${resource}, requested: ${request}, used: ${used}, capacity: ${capacity}`;
+    return { reason: `OutOf${resource}`, message };
+  }
+  for (const plugin of [nodeAffinity(release), nodePorts(release)]) {
+    const [reason] = plugin.filter?.(pod, info)?.reasons ?? [];
+    if (reason !== undefined) return createPredicateRejection(plugin.name, reason);
+  }
+  // The kubelet checks only NoExecute taints.
+  const isTolerated = (node.spec.taints ?? []).every(
+    (taint) => taint.effect !== 'NoExecute' || podToleratesTaint(pod, taint),
+  );
+  return isTolerated
+    ? null
+    : createPredicateRejection(
+        'TaintToleration',
+        "node(s) had taints that the pod didn't tolerate",
+      );
+}
+
+function createPredicateRejection(predicate: string, detail: string): AdmissionRejection {
+  return { reason: predicate, message: `Predicate ${predicate} failed: ${detail}` };
+}

@@ -1,0 +1,434 @@
+import { isConditionTrue } from '../apiserver/objectViews';
+import { PROVIDER_NODE_LABELS, UNINITIALIZED_TAINT } from '../cloud-controller-manager/types';
+import { randomFraction, randomUint32 } from '../kernel/random';
+import type { Micros } from '../kernel/types';
+import { type Ipv4Range, parseIpv4Cidr } from '../kube/addresses';
+import { buildApiPath } from '../kube/api';
+import { type ApiResult, sendRequest } from '../kube/client/apiClient';
+import { getCached } from '../kube/client/informer';
+import { canKubeletSetLabel } from '../kube/labelSelectors';
+import { setTimer } from '../kube/processLifecycle';
+import { formatReleaseVersion } from '../kube/release';
+import { formatMicroTime, formatTimestamp } from '../kube/time';
+import type { Lease, Node, NodeCondition } from '../kube/types';
+import { type KubeletContext, recordKubeletEvent } from './kubeletContext';
+import { getImageDigest } from './registry';
+import type { KubeletState, NodeStatusState } from './types';
+
+/**
+ * Maintains the Node object: the kubelet registers it, reports status changes, and renews a Lease
+ * as its heartbeat (pkg/kubelet/kubelet_node_status.go; component-helpers
+ * apimachinery/lease/controller.go).
+ */
+
+const SECOND = 1_000_000;
+const NODES = { apiVersion: 'v1', resource: 'nodes' };
+const LEASES = { apiVersion: 'coordination.k8s.io/v1', resource: 'leases' };
+const LEASE_NAMESPACE = 'kube-node-lease';
+/** nodeLeaseDurationSeconds. The Lease is renewed four times per duration. */
+const LEASE_SECONDS = 40;
+const LEASE_RENEW_INTERVAL_MICROS: Micros = 10 * SECOND;
+/** nodeStatusUpdateFrequency: how often the kubelet checks for a status change. */
+const STATUS_UPDATE_PERIOD_MICROS: Micros = 10 * SECOND;
+/** nodeStatusReportFrequency: how often it reports even without a change. */
+const STATUS_REPORT_PERIOD_MICROS: Micros = 300 * SECOND;
+/** nodeStatusMaxImages. */
+const MAX_REPORTED_IMAGES = 50;
+
+export const INITIAL_NODE_STATUS_STATE: NodeStatusState = {
+  isRegistered: false,
+  failures: 0,
+  lease: null,
+  reportedAt: null,
+  reportDelay: 0,
+};
+
+export function startNode(ctx: KubeletContext): void {
+  recordKubeletEvent(ctx, getNodeReference(ctx), 'Normal', 'Starting', 'Starting kubelet.');
+  retryRegistration(ctx);
+  setTimer(ctx, 'lease', 0, { type: 'LEASE' });
+  const { readyAfter } = ctx.state.spec;
+  if (readyAfter === undefined) return;
+  updateNodeState(ctx, { lacksPlugin: true });
+  setTimer(ctx, 'plugin', readyAfter, { type: 'NETWORK_PLUGIN' });
+}
+
+/** Events about a node use its name as the UID. */
+export function getNodeReference({ state }: KubeletContext) {
+  const { name } = state.spec;
+  return { kind: 'Node', name, uid: name };
+}
+
+/** Starts at 100 ms and doubles each time, up to 7 s. */
+function getRetryDelay(failures: number): Micros {
+  return Math.min(100_000 * 2 ** failures, 7 * SECOND);
+}
+
+function retryRegistration(ctx: KubeletContext): void {
+  setTimer(ctx, 'register', getRetryDelay(ctx.state.node.failures), { type: 'REGISTER' });
+}
+
+/** Handles this module's timers. Returns whether the event was one of them. */
+export function handleNodeTimer(ctx: KubeletContext, type: string): boolean {
+  if (type === 'REGISTER') registerNode(ctx);
+  else if (type === 'LEASE') renewLease(ctx);
+  else if (type === 'NODE_STATUS') patchNodeStatus(ctx);
+  else if (type === 'NETWORK_PLUGIN') {
+    updateNodeState(ctx, { lacksPlugin: false });
+    scheduleNodeStatusUpdate(ctx);
+  } else return false;
+  return true;
+}
+
+export function handleNodeResponse(ctx: KubeletContext, response: ApiResult): boolean {
+  const { what, code, error, body } = response;
+  const { node } = ctx.state;
+  switch (what.type) {
+    case 'NODE_REGISTERED':
+      if (error !== '' && code !== 409) {
+        updateNodeState(ctx, { failures: node.failures + 1 });
+        retryRegistration(ctx);
+        return true;
+      }
+      updateNodeState(ctx, { isRegistered: true, failures: 0 });
+      if (code !== 409) recordInitialEvents(ctx);
+      scheduleNodeStatusUpdate(ctx);
+      return true;
+    case 'NODE_REPORTED':
+      // The next check will find the same difference and retry.
+      if (error !== '')
+        setTimer(ctx, 'nodeStatus', STATUS_UPDATE_PERIOD_MICROS, { type: 'NODE_STATUS' });
+      return true;
+    case 'LEASE_FOUND':
+      if (error === '') writeLease(ctx, body as Lease);
+      else if (code === 404) writeLease(ctx, null);
+      else setTimer(ctx, 'lease', getRetryDelay(Number.POSITIVE_INFINITY), { type: 'LEASE' });
+      return true;
+    case 'NODE_LEASE_WRITTEN':
+      updateNodeState(ctx, { lease: error === '' ? (body as Lease) : null });
+      // The Lease may have been changed by another client, so fetch it and retry.
+      if (error !== '') fetchLease(ctx);
+      else scheduleLeaseRenewal(ctx);
+      return true;
+    default:
+      return false;
+  }
+}
+
+function updateNodeState(ctx: KubeletContext, change: Partial<NodeStatusState>): void {
+  ctx.state = { ...ctx.state, node: { ...ctx.state.node, ...change } };
+}
+
+const ADMIN_CREDENTIALS = {
+  certificate: { commonName: 'kubernetes-super-admin', organizations: ['system:masters'] },
+};
+
+function registerNode(ctx: KubeletContext): void {
+  const { spec, isInCloud } = ctx.state;
+  const { name } = spec;
+  const taints = isInCloud ? [...spec.taints, UNINITIALIZED_TAINT] : spec.taints;
+  const cloudOwnedLabels: readonly string[] = isInCloud
+    ? Object.values(PROVIDER_NODE_LABELS).flat()
+    : [];
+  const system = { 'kubernetes.io/os': 'linux', 'kubernetes.io/arch': 'amd64' };
+  const beta = Object.entries(system).map(([key, value]) => [`beta.${key}`, value]);
+  const body = {
+    apiVersion: 'v1',
+    kind: 'Node',
+    metadata: {
+      name,
+      labels: {
+        ...Object.fromEntries(beta),
+        ...system,
+        'kubernetes.io/hostname': name,
+        ...Object.fromEntries(
+          Object.entries(spec.labels).filter(([key]) => !cloudOwnedLabels.includes(key)),
+        ),
+      },
+      annotations: { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' },
+    },
+    spec: taints.length === 0 ? {} : { taints },
+    status: buildNodeStatus(ctx, null),
+  };
+  // A kubelet may not give itself a role label, so such a Node is created with the credentials of
+  // the host's administrator.
+  const auth = Object.keys(spec.labels).every(canKubeletSetLabel)
+    ? {}
+    : { credentials: ADMIN_CREDENTIALS };
+  sendRequest(
+    ctx,
+    { method: 'POST', path: buildApiPath(NODES), body, ...auth },
+    { type: 'NODE_REGISTERED' },
+  );
+}
+
+const HEALTHY_CONDITIONS = [
+  [
+    'MemoryPressure',
+    'False',
+    'KubeletHasSufficientMemory',
+    'kubelet has sufficient memory available',
+  ],
+  ['DiskPressure', 'False', 'KubeletHasNoDiskPressure', 'kubelet has no disk pressure'],
+  ['PIDPressure', 'False', 'KubeletHasSufficientPID', 'kubelet has sufficient PID available'],
+  ['Ready', 'True', 'KubeletReady', 'kubelet is posting ready status'],
+] as const;
+
+/**
+ * Status, reason and message while the eviction manager reports pressure
+ * (pkg/kubelet/nodestatus/setters.go).
+ */
+const PRESSURE_CONDITIONS: Readonly<Record<string, readonly ['True', string, string]>> = {
+  MemoryPressure: [
+    'True',
+    'KubeletHasInsufficientMemory',
+    'kubelet has insufficient memory available',
+  ],
+  DiskPressure: ['True', 'KubeletHasDiskPressure', 'kubelet has disk pressure'],
+};
+
+export const NETWORK_NOT_READY_MESSAGE =
+  'container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized';
+const NETWORK_NOT_READY_CONDITION = [
+  'False',
+  'KubeletNotReady',
+  NETWORK_NOT_READY_MESSAGE,
+] as const;
+
+/**
+ * Returns null while the node has no pod range. containerd writes its network configuration once it
+ * gets the range (conf_template).
+ */
+export function getPodCidr(state: KubeletState): Ipv4Range | null {
+  if (state.node.lacksPlugin) return null;
+  return parseIpv4Cidr(state.podRange || (getCachedNode(state)?.spec?.podCIDR ?? ''));
+}
+
+function recordInitialEvents(ctx: KubeletContext): void {
+  for (const [, , reason] of HEALTHY_CONDITIONS.slice(0, 3))
+    recordStatusEvent(ctx, reason.replace('Kubelet', 'Node'));
+}
+
+function recordStatusEvent(ctx: KubeletContext, reason: string): void {
+  const message = `Node ${ctx.state.spec.name} status is now: ${reason}`;
+  recordKubeletEvent(ctx, getNodeReference(ctx), 'Normal', reason, message);
+}
+
+/** Builds the node's status. Unchanged conditions keep their transition times. */
+function buildNodeStatus({ state, now }: KubeletContext, before: Node | null): Node['status'] {
+  const { spec, epoch, machine, address, release } = state;
+  const heartbeatTime = formatTimestamp(epoch, now);
+  const old = before?.status?.conditions ?? [];
+  const kubeletConditions = HEALTHY_CONDITIONS.map(([type, ...healthy]): NodeCondition => {
+    const [status, reason, message] =
+      (type in state.pressure.conditions && PRESSURE_CONDITIONS[type]) ||
+      (type === 'Ready' && getPodCidr(state) === null ? NETWORK_NOT_READY_CONDITION : healthy);
+    const last = old.find((condition) => condition.type === type);
+    const lastTransitionTime = last?.status === status ? last.lastTransitionTime : heartbeatTime;
+    return {
+      type,
+      status,
+      lastHeartbeatTime: heartbeatTime,
+      lastTransitionTime: lastTransitionTime ?? heartbeatTime,
+      reason,
+      message,
+    };
+  });
+  const others = old.filter(({ type }) =>
+    HEALTHY_CONDITIONS.every(([knownType]) => knownType !== type),
+  );
+  const images = [...machine.images]
+    .sort(([, a], [, b]) => b - a)
+    .slice(0, MAX_REPORTED_IMAGES)
+    .map(([name, sizeBytes]) => ({ names: [getImageDigest(name), name], sizeBytes }));
+  const disks = Object.values(state.disks ?? {}).flatMap(({ names }) => names);
+  return {
+    capacity: spec.capacity,
+    allocatable: spec.capacity,
+    conditions: [...others, ...kubeletConditions],
+    ...(!state.isInCloud && {
+      addresses: [
+        { type: 'InternalIP', address },
+        { type: 'Hostname', address: spec.name },
+      ],
+    }),
+    daemonEndpoints: { kubeletEndpoint: { Port: 10_250 } },
+    nodeInfo: {
+      machineID: generateUuid(`${spec.name}/machine`, 0).replaceAll('-', ''),
+      systemUUID: generateUuid(`${spec.name}/system`, 0),
+      bootID: generateUuid(`${spec.name}/boot`, machine.boots),
+      kernelVersion: '6.12.41',
+      osImage: 'Debian GNU/Linux 13 (trixie)',
+      containerRuntimeVersion: 'containerd://2.1.4',
+      kubeletVersion: formatReleaseVersion(release),
+      kubeProxyVersion: '',
+      operatingSystem: 'linux',
+      architecture: 'amd64',
+    },
+    ...(images.length > 0 && { images }),
+    ...(disks.length > 0 && { volumesInUse: [...new Set(disks)].sort() }),
+  } as Node['status'];
+}
+
+function generateUuid(stream: string, n: number): string {
+  const digits = [0, 1, 2, 3].map((i) =>
+    randomUint32(0, `${stream}/${i}`, n).toString(16).padStart(8, '0'),
+  );
+  const [a = '', b = '', c = '', d = ''] = digits;
+  return `${a}-${b.slice(0, 4)}-4${b.slice(5)}-8${c.slice(1, 4)}-${c.slice(4)}${d}`;
+}
+
+function getCachedNode(state: KubeletState): Node | null {
+  return getCached<Node>(state, 'nodes', state.spec.name);
+}
+
+/** Schedules the next status write, after the Node or its desired status has changed. */
+export function scheduleNodeStatusUpdate(ctx: KubeletContext): void {
+  const { state, now } = ctx;
+  const node = getCachedNode(state);
+  if (node === null || !state.node.isRegistered) return;
+  const { reportedAt, reportDelay } = state.node;
+  const nextCheck = getNextStatusCheck(ctx, node);
+  const due = hasStatusChanged(node, buildNodeStatus(ctx, node))
+    ? // A kubelet that has just started does not wait for its next check (fastStatusUpdateOnce).
+      reportedAt === null && Object.keys(state.pressure.conditions).length === 0
+      ? now
+      : nextCheck
+    : Math.max(nextCheck, (reportedAt ?? now) + STATUS_REPORT_PERIOD_MICROS + reportDelay);
+  setTimer(ctx, 'nodeStatus', due - now, { type: 'NODE_STATUS' });
+}
+
+/**
+ * The real loop waits up to 4% longer each time (kubelet.go, Run), so its phase relative to the
+ * eviction manager is arbitrary. That is visible only in pressure changes, which get a random phase
+ * that drifts by the mean jitter.
+ */
+function getNextStatusCheck({ state, now, self }: KubeletContext, { status }: Node): Micros {
+  const { startedAt, seed, pressure } = state;
+  const getNextTick = (from: Micros, period: Micros) =>
+    from + Math.ceil((now - from + 1) / period) * period;
+  const isReported = (type: string) =>
+    isConditionTrue(status?.conditions, type) === type in pressure.conditions;
+  if (Object.keys(PRESSURE_CONDITIONS).every(isReported))
+    return getNextTick(startedAt, STATUS_UPDATE_PERIOD_MICROS);
+  const phase = Math.round(
+    randomFraction(seed, `${self}/look`, startedAt) * STATUS_UPDATE_PERIOD_MICROS,
+  );
+  return getNextTick(
+    startedAt + phase,
+    STATUS_UPDATE_PERIOD_MICROS + STATUS_UPDATE_PERIOD_MICROS / 50,
+  );
+}
+
+/** Whether the statuses differ in anything other than heartbeat times. */
+function hasStatusChanged({ status }: Node, desired: Node['status']): boolean {
+  const serialize = (nodeStatus: Node['status'] | undefined) =>
+    JSON.stringify(
+      ['conditions', 'images', 'nodeInfo', 'capacity', 'allocatable', 'addresses'].map((field) =>
+        field === 'conditions'
+          ? HEALTHY_CONDITIONS.map(
+              ([type]) =>
+                nodeStatus?.conditions?.find((condition) => condition.type === type)?.status,
+            )
+          : (nodeStatus as Record<string, unknown> | undefined)?.[field],
+      ),
+    );
+  return (
+    serialize(status) !==
+      serialize({ addresses: status?.addresses, ...desired } as typeof desired) ||
+    status?.volumesInUse?.join() !== desired.volumesInUse?.join()
+  );
+}
+
+function patchNodeStatus(ctx: KubeletContext): void {
+  const { state, now, self } = ctx;
+  const node = getCachedNode(state);
+  if (node === null) return;
+  const status = buildNodeStatus(ctx, node);
+  const hasChanged = hasStatusChanged(node, status);
+  const { bootID = '' } = node.status?.nodeInfo ?? {};
+  const { bootID: currentBootId = '' } = status.nodeInfo ?? {};
+  if (bootID !== '' && bootID !== currentBootId) {
+    const message = `Node ${state.spec.name} has been rebooted, boot id: ${currentBootId}`;
+    recordKubeletEvent(ctx, getNodeReference(ctx), 'Warning', 'Rebooted', message);
+  }
+  for (const { type, status: conditionStatus, reason = '' } of status.conditions ?? [])
+    if (
+      type in PRESSURE_CONDITIONS &&
+      (conditionStatus === 'True') !== isConditionTrue(node.status?.conditions, type)
+    )
+      recordStatusEvent(ctx, reason.replace('Kubelet', 'Node'));
+  const ready = node.status?.conditions?.find(({ type }) => type === 'Ready');
+  if (ready !== undefined && ready.status !== 'True' && isConditionTrue(status.conditions, 'Ready'))
+    recordStatusEvent(ctx, 'NodeReady');
+  // After a change the next report is jittered by up to ±50% (calculateDelay).
+  const jitter = randomFraction(state.seed, `${self}/report`, now) - 0.5;
+  updateNodeState(ctx, {
+    reportedAt: now,
+    reportDelay: hasChanged ? Math.round(jitter * STATUS_REPORT_PERIOD_MICROS) : 0,
+  });
+  const path = buildApiPath(NODES, { name: state.spec.name, sub: 'status' });
+  const headers = { 'content-type': 'application/strategic-merge-patch+json' };
+  const removedFields = {
+    ...(node.status?.images && !status.images && { images: null }),
+    ...(node.status?.volumesInUse && !status.volumesInUse && { volumesInUse: null }),
+  };
+  const request = {
+    method: 'PATCH',
+    path,
+    headers,
+    body: { status: { ...status, ...removedFields } },
+  } as const;
+  sendRequest(ctx, request, { type: 'NODE_REPORTED' });
+}
+
+/** Updates the last written Lease, or fetches it first if there is none. */
+function renewLease(ctx: KubeletContext): void {
+  const { lease } = ctx.state.node;
+  if (lease === null) fetchLease(ctx);
+  else writeLease(ctx, lease);
+}
+
+function getLeasePath({ state }: KubeletContext): string {
+  return buildApiPath(LEASES, { namespace: LEASE_NAMESPACE, name: state.spec.name });
+}
+
+function fetchLease(ctx: KubeletContext): void {
+  sendRequest(ctx, { method: 'GET', path: getLeasePath(ctx) }, { type: 'LEASE_FOUND' });
+}
+
+function scheduleLeaseRenewal(ctx: KubeletContext): void {
+  const { state, now, self } = ctx;
+  const jitter = randomFraction(state.seed, `${self}/lease`, now);
+  setTimer(ctx, 'lease', Math.round(LEASE_RENEW_INTERVAL_MICROS * (1 + 0.04 * jitter)), {
+    type: 'LEASE',
+  });
+}
+
+/** Updates the `existing` Lease, or creates one if that is null. */
+function writeLease(ctx: KubeletContext, existing: Lease | null): void {
+  const { state, now } = ctx;
+  const { name } = state.spec;
+  const renewTime = formatMicroTime(state.epoch, now);
+  const what = { type: 'NODE_LEASE_WRITTEN' };
+  if (existing !== null) {
+    const body = { ...existing, spec: { ...existing.spec, renewTime } };
+    sendRequest(ctx, { method: 'PUT', path: getLeasePath(ctx), body }, what);
+    return;
+  }
+  const node = getCachedNode(state);
+  if (node === null) {
+    // The Node owns the Lease, so it must exist first.
+    scheduleLeaseRenewal(ctx);
+    return;
+  }
+  const owner = { apiVersion: 'v1', kind: 'Node', name, uid: node.metadata.uid };
+  const body = {
+    apiVersion: LEASES.apiVersion,
+    kind: 'Lease',
+    metadata: { name, namespace: LEASE_NAMESPACE, ownerReferences: [owner] },
+    spec: { holderIdentity: name, leaseDurationSeconds: LEASE_SECONDS, renewTime },
+  };
+  const path = buildApiPath(LEASES, { namespace: LEASE_NAMESPACE });
+  sendRequest(ctx, { method: 'POST', path, body }, what);
+}

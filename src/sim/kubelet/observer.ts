@@ -1,0 +1,52 @@
+import { describeApiEvent, describeApiMessage } from '../apiMessageLabels';
+import type { ComponentObserver, EventDescription, MessageDescription } from '../contract';
+import { getShortName } from '../explanation';
+import type { Body, SimEvent } from '../kernel/types';
+import type { PodMessage } from './types';
+
+/** Describes node events for the timeline, using the kubelet's own Events verbatim. */
+export const kubeletObserver: ComponentObserver = {
+  kinds: ['kubelet', 'fleet'],
+  describe,
+  describeMessage: describeInFlightMessage,
+};
+
+function isPodMessage(body: Body): body is PodMessage {
+  return body.type === 'PodQuestion' || body.type === 'PodAnswer';
+}
+
+function formatRoute({ type, pod, peer }: PodMessage): string {
+  return (type === 'PodQuestion' ? [pod, peer] : [peer, pod]).map(getShortName).join('→');
+}
+
+function describeInFlightMessage(body: Body): MessageDescription | null {
+  if (!isPodMessage(body)) return describeApiMessage(body);
+  return { type: body.type, term: 0, label: formatRoute(body), reject: false };
+}
+
+function describe(event: SimEvent): EventDescription {
+  const { body, at } = event;
+  if (isPodMessage(body)) {
+    const isResponse = body.type === 'PodAnswer';
+    const label = `${formatRoute(body)}${isResponse ? ` after ${(at - body.askedAt) / 1_000} ms` : ''}`;
+    return {
+      lane: 'nodes',
+      shape: isResponse ? 'response' : 'request',
+      label,
+      visible: isResponse,
+    };
+  }
+  const lastReport = event.notes.filter(({ reason }) => reason === 'reported').at(-1);
+  if (lastReport === undefined) return describeApiEvent(event, 'nodes');
+  const { type, message, object } = lastReport.data as {
+    readonly type: string;
+    readonly message: string;
+    readonly object: string;
+  };
+  return {
+    lane: 'nodes',
+    shape: type === 'Warning' ? 'error' : 'decision',
+    label: `${getShortName(event.to)} ${getShortName(object)}: ${message}`,
+    visible: true,
+  };
+}

@@ -1,0 +1,392 @@
+import type { Micros } from '../kernel/types';
+import { isAtLeastRelease, type Release } from '../kube/release';
+import { formatTimestamp } from '../kube/time';
+import type {
+  Condition,
+  Container,
+  ContainerState,
+  ContainerStatus,
+  Pod,
+  PodStatus,
+} from '../kube/types';
+import { findLatestContainer, isRunning } from './containerd';
+import { getImageDigest } from './registry';
+import type { PodFailureReason, ReasonAndMessage, RuntimeContainer, RuntimePod } from './types';
+
+/** Generates a pod's status (pkg/kubelet/kubelet_pods.go, pkg/kubelet/status/generate.go). */
+
+export interface PodStatusInput {
+  readonly pod: Pod;
+  readonly runtime: RuntimePod | null;
+  readonly previousStatus: PodStatus;
+  readonly reasons: Readonly<Record<string, ReasonAndMessage>>;
+  /** Probe results for a running container. */
+  readonly isStarted: (container: RuntimeContainer) => boolean;
+  readonly isReady: (container: RuntimeContainer) => boolean;
+  /** The pod's containers have terminated permanently. */
+  readonly isTerminated: boolean;
+  readonly now: Micros;
+  readonly epoch: Micros;
+  readonly release: Release;
+  readonly hostAddress: string;
+}
+
+export function isSidecar({ restartPolicy }: Container): boolean {
+  return restartPolicy === 'Always';
+}
+
+/** Mirrors kubecontainer.ShouldContainerBeRestarted. */
+export function shouldRestartContainer({ metadata, spec }: Pod, exitCode: number): boolean {
+  if (metadata.deletionTimestamp !== undefined || spec.restartPolicy === 'Never') return false;
+  return spec.restartPolicy !== 'OnFailure' || exitCode !== 0;
+}
+
+export function generatePodStatus(input: PodStatusInput): PodStatus {
+  const { pod, runtime, previousStatus, now, epoch, release, hostAddress } = input;
+  const { initContainers = [], containers, hostNetwork = false } = pod.spec;
+  const byName = (a: ContainerStatus, b: ContainerStatus) => (a.name < b.name ? -1 : 1);
+  const containerStatuses = containers
+    .map((item) => generateContainerStatus(input, item, false))
+    .sort(byName);
+  const initContainerStatuses = initContainers.map((item) =>
+    generateContainerStatus(input, item, true),
+  );
+  const allStatuses = [...initContainerStatuses, ...containerStatuses];
+  const isFinal = previousStatus.phase === 'Failed' || previousStatus.phase === 'Succeeded';
+  const phase = isFinal ? previousStatus.phase : getPodPhase(pod, allStatuses, input.isTerminated);
+  const address = hostNetwork ? hostAddress : (runtime?.sandbox?.address ?? previousStatus.podIP);
+  const conditions = generateConditions(input, allStatuses, phase).map((item) => {
+    const old = previousStatus.conditions?.find(({ type }) => type === item.type);
+    const isSame = old?.status === item.status && old.lastTransitionTime !== undefined;
+    return {
+      type: item.type,
+      status: item.status,
+      lastTransitionTime: isSame ? old.lastTransitionTime : formatTimestamp(epoch, now),
+      ...(item.reason !== undefined && { reason: item.reason }),
+      ...(item.message !== undefined && { message: item.message }),
+      ...getObservedGeneration(pod, release),
+    };
+  });
+  const isSamePhase = phase === previousStatus.phase;
+  return {
+    ...getObservedGeneration(pod, release),
+    phase,
+    conditions,
+    ...(isSamePhase && previousStatus.reason !== undefined && { reason: previousStatus.reason }),
+    ...(isSamePhase && previousStatus.message !== undefined && { message: previousStatus.message }),
+    hostIP: hostAddress,
+    hostIPs: [{ ip: hostAddress }],
+    ...(address !== undefined && { podIP: address, podIPs: [{ ip: address }] }),
+    startTime: previousStatus.startTime ?? formatTimestamp(epoch, now),
+    ...(initContainers.length > 0 && { initContainerStatuses }),
+    containerStatuses,
+  } as PodStatus;
+}
+
+/**
+ * Generates the status of a pod that the kubelet itself failed. Once terminated, it gets a
+ * DisruptionTarget condition if applicable, and waiting containers become terminated
+ * (status_manager.go, mergePodStatus and TerminatePod).
+ */
+export function generateFailedPodStatus(
+  input: PodStatusInput,
+  failure: PodFailureReason,
+): PodStatus {
+  const { reason, message, isDisruption } = failure;
+  const before = { ...input.previousStatus, phase: 'Failed', reason, message } as const;
+  const status = generatePodStatus({ ...input, previousStatus: before });
+  if (!input.isTerminated) return status;
+  const { conditions = [], containerStatuses = [] } = status;
+  const disruption = {
+    type: 'DisruptionTarget',
+    status: 'True',
+    lastTransitionTime: formatTimestamp(input.epoch, input.now),
+    reason: 'TerminationByKubelet',
+    message,
+    ...getObservedGeneration(input.pod, input.release),
+  };
+  const terminated = {
+    exitCode: 137,
+    reason: 'ContainerStatusUnknown',
+    message: 'The container could not be located when the pod was terminated',
+  };
+  const isInitialized = conditions.some(
+    (item) => item.type === 'Initialized' && item.status === 'True',
+  );
+  return {
+    ...status,
+    conditions: isDisruption ? [disruption, ...conditions] : conditions,
+    containerStatuses: containerStatuses.map((item) =>
+      isInitialized && item.state.waiting ? { ...item, state: { terminated } } : item,
+    ),
+  } as PodStatus;
+}
+
+/** Returns the observedGeneration field, which exists since 1.34. */
+function getObservedGeneration(
+  { metadata }: Pod,
+  release: Release,
+): { observedGeneration?: number } {
+  const { generation } = metadata;
+  return isAtLeastRelease(release, 34) && generation !== undefined
+    ? { observedGeneration: generation }
+    : {};
+}
+
+function generateContainerStatus(
+  input: PodStatusInput,
+  container: Container,
+  isInit: boolean,
+): ContainerStatus {
+  const { pod, runtime, previousStatus, reasons, now, epoch } = input;
+  const { name, image = '', resources = {} } = container;
+  const last = findLatestContainer(runtime, name);
+  const old = (
+    isInit ? previousStatus.initContainerStatuses : previousStatus.containerStatuses
+  )?.find((item) => item.name === name);
+  const waitingReason = reasons[name];
+  if (last === null) {
+    const isWaitingForOthers = (pod.spec.initContainers ?? []).length > 0;
+    const waiting = waitingReason ?? {
+      reason: isWaitingForOthers ? 'PodInitializing' : 'ContainerCreating',
+    };
+    return {
+      name,
+      state: old?.state.terminated === undefined ? { waiting } : old.state,
+      lastState: old?.lastState ?? {},
+      ready: false,
+      restartCount: old?.restartCount ?? 0,
+      image,
+      imageID: '',
+      started: false,
+    };
+  }
+  const running = isRunning(last, now);
+  const state = toContainerState(last, now, epoch);
+  const previous = runtime?.containers.findLast((item) => item.name === name && item !== last);
+  // A container that could not be restarted is waiting, and its previous exit becomes lastState.
+  const isWaiting =
+    !running && waitingReason !== undefined && shouldRestartContainer(pod, last.end?.exitCode ?? 0);
+  const isDone = isInit && !isSidecar(container) && last.end?.exitCode === 0 && !running;
+  return {
+    name,
+    state: isWaiting ? { waiting: waitingReason } : state,
+    lastState: isWaiting
+      ? state
+      : previous === undefined
+        ? {}
+        : toContainerState(previous, now, epoch),
+    ready: running ? input.isReady(last) && (!isInit || isSidecar(container)) : isDone,
+    restartCount: last.restarts,
+    image: last.image,
+    imageID: getImageDigest(last.image),
+    containerID: `containerd://${last.id}`,
+    started: running && input.isStarted(last),
+    resources,
+  } as ContainerStatus;
+}
+
+function toContainerState(container: RuntimeContainer, now: Micros, epoch: Micros): ContainerState {
+  const { end, startedAt, id } = container;
+  const start = formatTimestamp(epoch, startedAt);
+  if (end === null || isRunning(container, now)) return { running: { startedAt: start } };
+  return {
+    terminated: {
+      exitCode: end.exitCode,
+      reason: end.reason,
+      startedAt: start,
+      finishedAt: formatTimestamp(epoch, end.at),
+      containerID: `containerd://${id}`,
+    },
+  };
+}
+
+/**
+ * Mirrors getPhase in kubelet_pods.go. If `isOver` is set, nothing restarts, whatever the policy.
+ */
+export function getPodPhase(
+  { spec }: Pod,
+  statuses: readonly ContainerStatus[],
+  isOver: boolean,
+): PodStatus['phase'] {
+  const { initContainers = [], containers, restartPolicy = 'Always' } = spec;
+  const find = ({ name }: Container) =>
+    statuses.find((containerState) => containerState.name === name);
+  const count = { initializing: 0, failed: 0, waiting: 0, running: 0, stopped: 0, succeeded: 0 };
+  const regularStatuses = containers.map(find);
+  const hasStarted = regularStatuses.some(
+    (containerState) => containerState?.state.waiting === undefined,
+  );
+  for (const container of initContainers) {
+    const containerState = find(container);
+    const isUp = containerState?.state.running !== undefined;
+    if (isSidecar(container)) {
+      if (isUp) count.running += 1;
+      else if (containerState?.state.waiting !== undefined && !hasRun(containerState))
+        count.waiting += 1;
+      if (
+        !hasStarted &&
+        containerState?.started !== true &&
+        containerState?.state.terminated === undefined
+      )
+        count.initializing += 1;
+      continue;
+    }
+    const exitCode = (containerState?.state.terminated ?? containerState?.lastState.terminated)
+      ?.exitCode;
+    if (isUp || exitCode === undefined) count.initializing += 1;
+    else if (exitCode !== 0) count.failed += 1;
+  }
+  for (const containerState of regularStatuses) {
+    if (containerState?.state.running !== undefined) count.running += 1;
+    else if (containerState?.state.terminated !== undefined || hasRun(containerState)) {
+      count.stopped += 1;
+      if (containerState?.state.terminated?.exitCode === 0) count.succeeded += 1;
+    } else count.waiting += 1;
+  }
+  if (count.failed > 0 && restartPolicy === 'Never') return 'Failed';
+  if (count.initializing > 0 || count.waiting > 0) return 'Pending';
+  if (count.running > 0) return 'Running';
+  const isSuccess = count.stopped === count.succeeded;
+  if (isOver) return isSuccess ? 'Succeeded' : 'Failed';
+  if (restartPolicy === 'Always') return 'Running';
+  if (isSuccess) return 'Succeeded';
+  return restartPolicy === 'Never' ? 'Failed' : 'Running';
+}
+
+function hasRun(status: ContainerStatus | undefined): boolean {
+  return status?.lastState.terminated !== undefined;
+}
+
+type ConditionValue = Pick<Condition, 'type' | 'status' | 'reason' | 'message'>;
+
+/**
+ * Generates the kubelet's own conditions. `buildStatusPatch` keeps those of other writers before
+ * them.
+ */
+function generateConditions(
+  input: PodStatusInput,
+  statuses: readonly ContainerStatus[],
+  phase: PodStatus['phase'],
+): ConditionValue[] {
+  const { pod, runtime, isTerminated } = input;
+  const { initContainers = [], containers } = pod.spec;
+  const ready = generateReadiness(
+    [...initContainers.filter(isSidecar), ...containers].filter(
+      ({ name }) => statuses.find((item) => item.name === name)?.ready !== true,
+    ),
+    phase,
+  );
+  const hasSandbox = !isTerminated && runtime?.sandbox?.isReady === true;
+  return [
+    { type: 'PodReadyToStartContainers', status: hasSandbox ? 'True' : 'False' },
+    { type: 'Initialized', ...generateInitialized(pod, statuses, phase) },
+    { type: 'Ready', ...(ready.status === 'True' ? evaluateReadinessGates(pod) : ready) },
+    { type: 'ContainersReady', ...ready },
+    { type: 'PodScheduled', status: 'True' },
+  ];
+}
+
+function generateReadiness(
+  unready: readonly Container[],
+  phase: PodStatus['phase'],
+): Omit<ConditionValue, 'type'> {
+  if (phase === 'Succeeded') return { status: 'False', reason: 'PodCompleted' };
+  if (phase === 'Failed') return { status: 'False', reason: 'PodFailed' };
+  if (unready.length === 0) return { status: 'True' };
+  const message = `containers with unready status: ${formatContainerNames(unready)}`;
+  return { status: 'False', reason: 'ContainersNotReady', message };
+}
+
+/**
+ * Readiness gates let other controllers, such as a load balancer's, hold back readiness
+ * (status/generate.go, GeneratePodReadyCondition).
+ */
+export function evaluateReadinessGates({ spec, status }: Pod): Omit<ConditionValue, 'type'> {
+  const failures = (spec.readinessGates ?? []).flatMap(({ conditionType }) => {
+    const gateStatus = status?.conditions?.find(({ type }) => type === conditionType)?.status;
+    const gate = `pod readiness gate "${conditionType}"`;
+    if (gateStatus === undefined) return `corresponding condition of ${gate} does not exist.`;
+    return gateStatus === 'True' ? [] : `the status of ${gate} is not "True", but ${gateStatus}`;
+  });
+  return failures.length === 0
+    ? { status: 'True' }
+    : { status: 'False', reason: 'ReadinessGatesNotReady', message: failures.join(', ') };
+}
+
+function generateInitialized(
+  { spec }: Pod,
+  statuses: readonly ContainerStatus[],
+  phase: PodStatus['phase'],
+): Omit<ConditionValue, 'type'> {
+  if (phase === 'Succeeded') return { status: 'True', reason: 'PodCompleted' };
+  const find = (name: string) => statuses.find((item) => item.name === name);
+  const hasStarted = spec.containers.some(({ name }) => find(name)?.state.waiting === undefined);
+  const missing = (spec.initContainers ?? []).filter((item) => {
+    const status = find(item.name);
+    return isSidecar(item) ? status?.started !== true : status?.ready !== true;
+  });
+  if (hasStarted || missing.length === 0) return { status: 'True' };
+  const message = `containers with incomplete status: ${formatContainerNames(missing)}`;
+  return { status: 'False', reason: 'ContainersNotInitialized', message };
+}
+
+/** Formats names as Go prints a list: `[a b]`. */
+function formatContainerNames(containers: readonly Container[]): string {
+  return `[${containers.map(({ name }) => name).join(' ')}]`;
+}
+
+/** Conditions that the kubelet owns (pkg/kubelet/types/pod_status.go). */
+const KUBELET_CONDITIONS = new Set([
+  'PodReadyToStartContainers',
+  'Initialized',
+  'Ready',
+  'ContainersReady',
+  'PodScheduled',
+]);
+
+/**
+ * Returns the difference from the stored status as a patch, or null if there is none. A terminal
+ * phase is withheld until the containers have stopped (status_manager.go, mergePodStatus).
+ */
+export function buildStatusPatch(
+  stored: PodStatus,
+  desired: PodStatus,
+  couldHaveRunningContainers: boolean,
+): Partial<PodStatus> | null {
+  const others = (stored.conditions ?? []).filter(
+    ({ type }) =>
+      !KUBELET_CONDITIONS.has(type) &&
+      !desired.conditions?.some((condition) => condition.type === type),
+  );
+  const isFinal = desired.phase === 'Failed' || desired.phase === 'Succeeded';
+  const merged: Record<string, unknown> = {
+    ...desired,
+    conditions: [
+      ...others,
+      ...(desired.conditions ?? []).map((condition) => {
+        const before = stored.conditions?.find(({ type }) => type === condition.type);
+        return before === undefined
+          ? condition
+          : { ...nullRemovedFields(before, condition), ...condition };
+      }),
+    ],
+    ...(isFinal &&
+      couldHaveRunningContainers && {
+        phase: stored.phase,
+        reason: stored.reason,
+        message: stored.message,
+      }),
+  };
+  const changed = Object.entries(merged).filter(
+    ([field, value]) =>
+      JSON.stringify(value) !== JSON.stringify((stored as Record<string, unknown>)[field]),
+  );
+  return changed.length === 0 ? null : Object.fromEntries(changed);
+}
+
+/** Conditions are merged by type, so a field that is no longer set must be nulled explicitly. */
+function nullRemovedFields(before: Condition, current: Condition): Readonly<Record<string, null>> {
+  const removed = Object.keys(before).filter((field) => !(field in current));
+  return Object.fromEntries(removed.map((field) => [field, null]));
+}

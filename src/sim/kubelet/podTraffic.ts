@@ -1,0 +1,158 @@
+/**
+ * Requests between pods, sent as messages between their hosts. The client's host watches which
+ * peers are ready, as kube-proxy watches endpoints, so it keeps calling a dead pod until the API
+ * server reports the change.
+ */
+
+import type { CurrentEvent, Effect, Micros } from '../kernel/types';
+import { getObjectKey } from '../kube/api';
+import { listCached, startInformer } from '../kube/client/informer';
+import type { PodCall } from '../kube/endpoints';
+import { addNote, setTimer } from '../kube/processLifecycle';
+import type { Pod } from '../kube/types';
+import { isRunning } from './containerd';
+import { isHung } from './containerPrograms';
+import { getRuntimePod, type KubeletContext, setRuntimePod } from './kubeletContext';
+import type { KubeletState, PeerRequestSpec, PodMessage, RuntimePod } from './types';
+
+/** Timer for a pod's next request. */
+
+interface PeerRequestTimer {
+  readonly type: 'ASK_POD';
+  readonly uid: string;
+  /** Number of requests sent so far. */
+  readonly count: number;
+}
+
+function getPeerRequestSpec(
+  { now }: KubeletContext,
+  pod: RuntimePod | null,
+): PeerRequestSpec | null {
+  const client = pod?.containers.find(
+    (container) => container.program.asks !== null && isRunning(container, now),
+  );
+  return client?.program.asks ?? null;
+}
+
+function getPeerInformerName(namespace: string, label: string): string {
+  return `peers/${namespace}/${label}`;
+}
+
+export function watchPeers(ctx: KubeletContext, namespace: string, label: string): void {
+  const name = getPeerInformerName(namespace, label);
+  const query = `labelSelector=${encodeURIComponent(label)}`;
+  // A node may not see other nodes' pods, so this watch uses the credentials of the EndpointSlice
+  // controller that it replaces.
+  const credentials = { account: 'endpointslice-controller' };
+  if (ctx.state.connection.informers[name] === undefined)
+    startInformer(ctx, name, { apiVersion: 'v1', resource: 'pods', namespace, query, credentials });
+}
+
+export function getReadyPeers(state: KubeletState, namespace: string, label: string): Pod[] {
+  return listCached<Pod>(state, getPeerInformerName(namespace, label)).filter(
+    ({ metadata, spec, status }) =>
+      metadata.deletionTimestamp === undefined &&
+      status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') &&
+      state.neighbours.includes(spec.nodeName ?? ''),
+  );
+}
+
+export function startPeerRequests(ctx: KubeletContext, uid: string): void {
+  const pod = getRuntimePod(ctx, uid);
+  const requestSpec = getPeerRequestSpec(ctx, pod);
+  if (pod === null || requestSpec === null) return;
+  watchPeers(ctx, pod.namespace, requestSpec.label);
+  schedulePeerRequest(ctx, requestSpec, { type: 'ASK_POD', uid, count: 0 });
+}
+
+function schedulePeerRequest(
+  ctx: KubeletContext,
+  { every }: PeerRequestSpec,
+  body: PeerRequestTimer,
+): void {
+  setTimer(ctx, `ask/${body.uid}`, every, body);
+}
+
+/** Returns whether the event belonged to this module. */
+export function handlePodTraffic(ctx: KubeletContext): boolean {
+  const { body } = ctx.event;
+  if (body.type === 'ASK_POD') sendPeerRequest(ctx, body as PeerRequestTimer);
+  else if (body.type === 'PodQuestion') respondToPeer(ctx, body as PodMessage);
+  else if (body.type === 'PodAnswer') recordRoundTrip(ctx, body as PodMessage);
+  else return false;
+  return true;
+}
+
+function sendPeerRequest(ctx: KubeletContext, { type, uid, count }: PeerRequestTimer): void {
+  const pod = getRuntimePod(ctx, uid);
+  const requestSpec = getPeerRequestSpec(ctx, pod);
+  if (pod === null || requestSpec === null) return;
+  schedulePeerRequest(ctx, requestSpec, { type, uid, count: count + 1 });
+  const peers = getReadyPeers(ctx.state, pod.namespace, requestSpec.label);
+  const peer = peers[count % peers.length];
+  if (peer === undefined) return;
+  const body: PodMessage = {
+    type: 'PodQuestion',
+    pod: `${pod.namespace}/${pod.name}`,
+    uid,
+    peer: getObjectKey(peer),
+    peerUid: peer.metadata.uid,
+    askedAt: ctx.now,
+  };
+  ctx.effects.push({ kind: 'send', to: `kubelet/${peer.spec.nodeName}`, body });
+}
+
+function isListening(pod: RuntimePod | null, now: Micros, port = 0): boolean {
+  return (pod?.containers ?? []).some(
+    (container) =>
+      isRunning(container, now) &&
+      (port === 0 ||
+        container.program.ports.length === 0 ||
+        container.program.ports.includes(port)) &&
+      container.program.answers !== null &&
+      now >= container.startedAt + container.program.answers,
+  );
+}
+
+function isHanging(pod: RuntimePod | null, now: Micros): boolean {
+  return (pod?.containers ?? []).some(
+    (container) =>
+      isRunning(container, now) && isHung(container.program, now - container.startedAt),
+  );
+}
+
+/** Handles a call from the API server to a pod, which needs a powered host but no kubelet. */
+export function handleApiServerCall(
+  { machine, address }: KubeletState,
+  { body, from, at }: CurrentEvent,
+): Effect[] {
+  const { ip, port } = body as PodCall;
+  if (machine.offSince !== null) return [];
+  // The host's own address is also that of every pod with `hostNetwork`.
+  const pods = [...machine.pods.values()].filter(
+    ({ sandbox }) => ip === address || ip === sandbox?.address,
+  );
+  if (pods.some((pod) => isListening(pod, at, port) && isHanging(pod, at))) return [];
+  const reply = {
+    ...body,
+    type: 'PodReply',
+    isRefused: !pods.some((pod) => isListening(pod, at, port)),
+  };
+  return [{ kind: 'send', to: from, body: reply }];
+}
+
+function respondToPeer(ctx: KubeletContext, request: PodMessage): void {
+  const { now, event } = ctx;
+  const peer = getRuntimePod(ctx, request.peerUid);
+  if (isListening(peer, now) && !isHanging(peer, now))
+    ctx.effects.push({ kind: 'send', to: event.from, body: { ...request, type: 'PodAnswer' } });
+}
+
+function recordRoundTrip(ctx: KubeletContext, { pod, uid, peer, askedAt }: PodMessage): void {
+  const runtime = getRuntimePod(ctx, uid);
+  if (runtime === null || getPeerRequestSpec(ctx, runtime) === null) return;
+  const took = ctx.now - askedAt;
+  const node = ctx.event.from.slice('kubelet/'.length);
+  setRuntimePod(ctx, { ...runtime, answer: { peer, node, took } });
+  addNote(ctx, 'roundTrip', { pod, peer, millis: took / 1_000 });
+}

@@ -1,0 +1,485 @@
+/**
+ * Each pod has a worker that performs one operation at a time, and syncs again if something changed
+ * meanwhile (pkg/kubelet/pod_workers.go; kubelet.go, SyncPod and SyncTerminatingPod).
+ */
+
+import { createChart, setup } from '../kernel/machine';
+import { randomFraction } from '../kernel/random';
+import type { Micros } from '../kernel/types';
+import { formatIpv4 } from '../kube/addresses';
+import { addNote, setTimer as wake } from '../kube/processLifecycle';
+import { formatTimestamp, parseTime } from '../kube/time';
+import type { Pod } from '../kube/types';
+import { clearFetchedVolumes, unmountDisks } from './claimedVolumes';
+import { mountVolumes, releaseConfigMaps } from './configMaps';
+import { isRunning, stopContainer, withoutSandbox, withSandbox } from './containerd';
+import { getCommandDuration } from './containerPrograms';
+import {
+  beginContainerStart,
+  finishContainerStart,
+  finishImagePull,
+  type WorkerStep,
+} from './containerStart';
+import type { KubeletContext } from './kubeletContext';
+import {
+  getNextRelistTime,
+  getPodWorker,
+  getRuntimePod,
+  recordKubeletEvent,
+  setHostState,
+  setRuntimePod,
+  updatePodWorker,
+} from './kubeletContext';
+import { getPodCidr, NETWORK_NOT_READY_MESSAGE } from './nodeStatus';
+import { getNextPodAction, type PodAction } from './podActions';
+import {
+  createProbeWorkers,
+  getProbeResult,
+  isContainerStarted,
+  stopProbes,
+  updateProbes,
+} from './prober';
+import { enqueueStatus, updatePodStatus } from './statusManager';
+import type { PodWorker, RuntimePod, WorkerState } from './types';
+
+type WorkerEvent = {
+  readonly type:
+    | 'SANDBOX_MISSING'
+    | 'IMAGE_MISSING'
+    | 'IMAGE_PRESENT'
+    | 'UNHEALTHY'
+    | 'SETTLED'
+    | 'DELETED'
+    | 'STOPPED';
+};
+
+const SYNC_TRANSITIONS = {
+  SANDBOX_MISSING: 'creatingSandbox',
+  IMAGE_MISSING: 'pulling',
+  IMAGE_PRESENT: 'starting',
+  UNHEALTHY: 'stopping',
+  SETTLED: 'idle',
+  DELETED: 'terminating',
+} as const;
+
+export const podWorkerChart = createChart<unknown, WorkerEvent>(
+  setup({ types: { context: {}, events: {} as WorkerEvent } }).createMachine({
+    id: 'podWorker',
+    context: {},
+    initial: 'idle',
+    states: {
+      idle: { on: SYNC_TRANSITIONS },
+      creatingSandbox: { on: SYNC_TRANSITIONS },
+      pulling: { on: SYNC_TRANSITIONS },
+      starting: { on: SYNC_TRANSITIONS },
+      stopping: { on: SYNC_TRANSITIONS },
+      terminating: { on: { STOPPED: 'terminated' } },
+      terminated: {},
+    },
+  }),
+);
+
+const SECOND = 1_000_000;
+/** Assumed time that containerd and the network plugin take to create a sandbox. */
+const SANDBOX_CREATION_MICROS: Micros = 300_000;
+/** Delay after a failed sync, plus up to 50% jitter (pod_workers.go). */
+const RETRY_DELAY_MICROS: Micros = 10 * SECOND;
+
+export function createPodWorker(pod: Pod, now: Micros): PodWorker {
+  const [idle] = podWorkerChart.start({});
+  return {
+    pod,
+    isGone: false,
+    chart: idle,
+    round: null,
+    isBehind: false,
+    lookedAt: now,
+    hasFailed: false,
+    reasons: {},
+    probes: createProbeWorkers(pod, now),
+    grace: 0,
+    status: pod.status ?? {},
+    version: 0,
+    sentVersion: 0,
+    isDeleted: false,
+  };
+}
+
+export function getWorkerState({ chart: { value } }: PodWorker): WorkerState {
+  return value as WorkerState; // the chart has no other states
+}
+
+function sendWorkerEvent(ctx: KubeletContext, uid: string, type: WorkerEvent['type']): void {
+  const worker = getPodWorker(ctx, uid);
+  if (worker === null) return;
+  const [next] = podWorkerChart.transition(worker.chart, { type });
+  if (next.value === worker.chart.value) return;
+  updatePodWorker(ctx, uid, { chart: next });
+  const { namespace, name } = worker.pod.metadata;
+  const state = next.value;
+  addNote(ctx, 'podWorker', { pod: `${namespace}/${name}`, state, because: type });
+}
+
+/** Requests a sync of a pod, now or as soon as its worker is free. */
+export function syncPod(ctx: KubeletContext, uid: string): void {
+  const worker = getPodWorker(ctx, uid);
+  if (worker === null) return;
+  const state = getWorkerState(worker);
+  if (state === 'terminated') cleanUpTerminatedPod(ctx, uid);
+  else if (state === 'terminating') shortenGracePeriod(ctx, worker);
+  else if (worker.round !== null) updatePodWorker(ctx, uid, { isBehind: true });
+  else beginSync(ctx, uid);
+}
+
+export function handlePodTimer(ctx: KubeletContext, uid: string): void {
+  const worker = getPodWorker(ctx, uid);
+  if (worker === null) return;
+  const state = getWorkerState(worker);
+  // A retry timer may fire after the pod has terminated.
+  if (state === 'terminated') return;
+  if (worker.round === null) {
+    beginSync(ctx, uid);
+    return;
+  }
+  if (state === 'terminating') {
+    finishTermination(ctx, uid);
+    return;
+  }
+  if (state === 'creatingSandbox') {
+    if (!finishSandboxCreation(ctx, worker.pod)) {
+      updatePodWorker(ctx, uid, { hasFailed: true });
+      finishSync(ctx, uid);
+      return;
+    }
+  } else if (state === 'starting') finishContainerStart(ctx, uid);
+  else if (state === 'pulling') {
+    const step = finishImagePull(ctx, uid);
+    if (step !== null) {
+      enterStep(ctx, uid, step, 'IMAGE_PRESENT');
+      return;
+    }
+    updatePodWorker(ctx, uid, { hasFailed: true });
+  }
+  runPodActions(ctx, uid);
+}
+
+/** Returns whether the pod now has a sandbox. */
+function finishSandboxCreation(ctx: KubeletContext, pod: Pod): boolean {
+  const range = getPodCidr(ctx.state);
+  if (range === null) return false;
+  const machine = withSandbox(ctx.state.machine, pod, range, ctx.now);
+  if (machine !== null) setHostState(ctx, machine);
+  else {
+    const id = pod.metadata.uid.replaceAll('-', '').repeat(2);
+    const message = `Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "${id}": plugin type="ptp" failed (add): failed to allocate for range 0: no IP addresses available in range set: ${formatIpv4(range.first + 1)}-${formatIpv4(range.first + range.size - 2)}`;
+    recordKubeletEvent(ctx, pod, 'Warning', 'FailedCreatePodSandBox', message);
+  }
+  return machine !== null;
+}
+
+/**
+ * Returns the time of the next attempt, or null if the network is ready (pod_workers.go,
+ * backOffOnTransientErrorPeriod).
+ */
+function waitForNetwork(ctx: KubeletContext, pod: Pod): Micros | null {
+  if (getPodCidr(ctx.state) !== null) return null;
+  recordKubeletEvent(
+    ctx,
+    pod,
+    'Warning',
+    'NetworkNotReady',
+    `network is not ready: ${NETWORK_NOT_READY_MESSAGE}`,
+  );
+  return ctx.now + SECOND;
+}
+
+function beginSync(ctx: KubeletContext, uid: string): void {
+  const { now } = ctx;
+  updatePodWorker(ctx, uid, { lookedAt: now, hasFailed: false, isBehind: false });
+  updateProbes(ctx, uid);
+  enforceActiveDeadline(ctx, uid);
+  updatePodStatus(ctx, uid);
+  const round = { since: now, until: now, container: '', done: [], pull: null };
+  updatePodWorker(ctx, uid, { round });
+  runPodActions(ctx, uid);
+}
+
+/**
+ * The deadline counts from `startTime`, so it includes image pulls and init containers
+ * (pkg/kubelet/active_deadline.go).
+ */
+function enforceActiveDeadline(ctx: KubeletContext, uid: string): void {
+  const worker = getPodWorker(ctx, uid);
+  const seconds = worker?.pod.spec.activeDeadlineSeconds;
+  if (worker === null || seconds === undefined || shouldTerminate(worker)) return;
+  const { now, state } = ctx;
+  const start =
+    parseTime(worker.status.startTime ?? formatTimestamp(state.epoch, now)) - state.epoch;
+  const due = start + seconds * SECOND;
+  if (now < due) {
+    const body = { type: 'POD_DEADLINE', uid };
+    wake(ctx, `deadline/${uid}`, getNextRelistTime(ctx, due - 1) - now, body);
+    return;
+  }
+  const reason = 'DeadlineExceeded';
+  const message = 'Pod was active on the node longer than the specified deadline';
+  recordKubeletEvent(ctx, worker.pod, 'Normal', reason, message);
+  updatePodWorker(ctx, uid, { verdict: { reason, message } });
+}
+
+/** Performs actions until none is left or one takes time. */
+function runPodActions(ctx: KubeletContext, uid: string): void {
+  for (;;) {
+    const worker = getPodWorker(ctx, uid);
+    if (worker === null || worker.round === null) return;
+    if (shouldTerminate(worker)) {
+      beginTermination(ctx, worker);
+      return;
+    }
+    const action = getNextPodAction({
+      pod: worker.pod,
+      runtime: getRuntimePod(ctx, uid),
+      attempted: worker.round.done,
+      now: ctx.now,
+      isStarted: (container) => isContainerStarted(worker, container),
+      getFailedProbe: (container) =>
+        (['startup', 'liveness'] as const).find(
+          (type) => getProbeResult(worker, container, type) === 'failure',
+        ) ?? null,
+    });
+    if (action === null) break;
+    if (performPodAction(ctx, worker, action)) return;
+  }
+  finishSync(ctx, uid);
+}
+
+export function shouldTerminate({ pod, isGone, status, verdict }: PodWorker): boolean {
+  if (verdict !== undefined) return true;
+  const isFinal = status.phase === 'Failed' || status.phase === 'Succeeded';
+  return isGone || isFinal || pod.metadata.deletionTimestamp !== undefined;
+}
+
+/** Returns whether the action takes time. */
+function performPodAction(
+  ctx: KubeletContext,
+  { pod, round }: PodWorker,
+  action: PodAction,
+): boolean {
+  const { uid } = pod.metadata;
+  const { now } = ctx;
+  switch (action.do) {
+    case 'createSandbox': {
+      const retryAt = waitForNetwork(ctx, pod) ?? mountVolumes(ctx, pod);
+      if (retryAt !== null) {
+        // Wait outside a sync, so that a deletion is not blocked.
+        updatePodWorker(ctx, uid, { round: null });
+        setTimer(ctx, uid, retryAt);
+        return true;
+      }
+      const runtime = getRuntimePod(ctx, uid);
+      if (runtime !== null && runtime.sandbox !== null)
+        recordKubeletEvent(
+          ctx,
+          pod,
+          'Normal',
+          'SandboxChanged',
+          'Pod sandbox changed, it will be killed and re-created.',
+        );
+      enterStep(
+        ctx,
+        uid,
+        { until: now + SANDBOX_CREATION_MICROS, container: '', pull: null },
+        'SANDBOX_MISSING',
+      );
+      return true;
+    }
+    case 'stop': {
+      const until = stopContainers(ctx, pod, getEffectiveGracePeriod(pod), {
+        [action.container]: action.why,
+      });
+      enterStep(ctx, uid, { until, container: action.container, pull: null }, 'UNHEALTHY');
+      return true;
+    }
+    case 'start': {
+      const done = [...(round?.done ?? []), action.container.name];
+      updatePodWorker(ctx, uid, { round: round === null ? null : { ...round, done } });
+      const step = beginContainerStart(ctx, uid, action.container);
+      if (step === null) {
+        updatePodWorker(ctx, uid, { hasFailed: true });
+        return false;
+      }
+      enterStep(ctx, uid, step, step.pull === null ? 'IMAGE_PRESENT' : 'IMAGE_MISSING');
+      return true;
+    }
+  }
+}
+
+function enterStep(
+  ctx: KubeletContext,
+  uid: string,
+  step: WorkerStep,
+  type: WorkerEvent['type'],
+): void {
+  const round = getPodWorker(ctx, uid)?.round ?? null;
+  updatePodWorker(ctx, uid, { round: round === null ? null : { ...round, ...step } });
+  sendWorkerEvent(ctx, uid, type);
+  setTimer(ctx, uid, step.until);
+}
+
+function setTimer(ctx: KubeletContext, uid: string, at: Micros): void {
+  const body = { type: 'POD', uid };
+  wake(ctx, `pod/${uid}`, at - ctx.now, body);
+}
+
+/**
+ * Ends a sync and schedules the next: immediately, at the next container change, or after a
+ * failure's delay.
+ */
+function finishSync(ctx: KubeletContext, uid: string): void {
+  sendWorkerEvent(ctx, uid, 'SETTLED');
+  const worker = getPodWorker(ctx, uid);
+  if (worker === null) return;
+  const { isBehind, hasFailed, lookedAt } = worker;
+  const { state, now, self } = ctx;
+  let due = Number.POSITIVE_INFINITY;
+  if (hasFailed) {
+    const jitter = randomFraction(state.seed, `${self}/retry`, state.draws);
+    ctx.state = { ...state, draws: state.draws + 1 };
+    due = getNextRelistTime(ctx, now + Math.round(RETRY_DELAY_MICROS * (1 + jitter / 2)));
+  }
+  const change = findNextContainerChange(getRuntimePod(ctx, uid), lookedAt);
+  if (change !== null) due = Math.min(due, getNextRelistTime(ctx, change));
+  updatePodWorker(ctx, uid, { round: null });
+  if (isBehind || due <= now) beginSync(ctx, uid);
+  else if (due < Number.POSITIVE_INFINITY) setTimer(ctx, uid, due);
+}
+
+/** Returns the first container change after an instant, which may be in the future. */
+function findNextContainerChange(runtime: RuntimePod | null, after: Micros): Micros | null {
+  if (runtime === null) return null;
+  const changes = [
+    runtime.sandbox?.since ?? 0,
+    ...runtime.containers.flatMap(({ startedAt, end: finishTermination }) => [
+      startedAt,
+      finishTermination?.at ?? 0,
+    ]),
+  ].filter((at) => at > after);
+  return changes.length === 0 ? null : Math.min(...changes);
+}
+
+/** The pod's containers were changed externally. The kubelet notices at its next relist. */
+export function scheduleRelist(ctx: KubeletContext, uid: string): void {
+  const worker = getPodWorker(ctx, uid);
+  if (worker !== null && worker.round === null) setTimer(ctx, uid, getNextRelistTime(ctx, ctx.now));
+}
+
+/**
+ * Returns the grace period in seconds. It can only shrink (pod_workers.go,
+ * calculateEffectiveGracePeriod).
+ */
+function getEffectiveGracePeriod({ metadata, spec }: Pod, max = Number.POSITIVE_INFINITY): number {
+  const { deletionGracePeriodSeconds = 0 } = metadata;
+  const seconds = deletionGracePeriodSeconds || (spec.terminationGracePeriodSeconds ?? 30);
+  return Math.max(1, Math.min(seconds, max));
+}
+
+function beginTermination(ctx: KubeletContext, { pod, verdict }: PodWorker): void {
+  const { uid } = pod.metadata;
+  stopProbes(ctx, uid);
+  sendWorkerEvent(ctx, uid, 'DELETED');
+  const grace = getEffectiveGracePeriod(pod, verdict?.grace);
+  updatePodWorker(ctx, uid, { grace });
+  stopAllContainers(ctx, pod, grace);
+}
+
+/** Handles a repeated deletion or an eviction with a shorter grace period. */
+function shortenGracePeriod(ctx: KubeletContext, { pod, grace, verdict }: PodWorker): void {
+  const newGrace = getEffectiveGracePeriod(pod, verdict?.grace);
+  if (newGrace >= grace) return;
+  updatePodWorker(ctx, pod.metadata.uid, { grace: newGrace });
+  stopAllContainers(ctx, pod, newGrace);
+}
+
+function stopAllContainers(ctx: KubeletContext, pod: Pod, grace: number): void {
+  const { uid } = pod.metadata;
+  const running =
+    getRuntimePod(ctx, uid)?.containers.filter((container) => isRunning(container, ctx.now)) ?? [];
+  const messages = running.map(({ name }) => [name, `Stopping container ${name}`] as const);
+  const until = stopContainers(ctx, pod, grace, Object.fromEntries(messages));
+  if (until <= ctx.now) finishTermination(ctx, uid);
+  else setTimer(ctx, uid, until);
+}
+
+/**
+ * Stops containers and returns when the last one will have exited. `messages` has the Event message
+ * for each container name.
+ */
+function stopContainers(
+  ctx: KubeletContext,
+  pod: Pod,
+  grace: number,
+  messages: Readonly<Record<string, string>>,
+): Micros {
+  const { now } = ctx;
+  let runtime = getRuntimePod(ctx, pod.metadata.uid);
+  if (runtime === null) return now;
+  let until = now;
+  for (const [name, message] of Object.entries(messages)) {
+    recordKubeletEvent(ctx, pod, 'Normal', 'Killing', message, name);
+    runtime = stopContainer(runtime, {
+      now,
+      grace: grace * SECOND,
+      hook: getPreStopDuration(pod, name),
+      name,
+    });
+    for (const container of runtime.containers)
+      if (container.name === name && container.end !== null)
+        until = Math.max(until, container.end.at);
+  }
+  setRuntimePod(ctx, runtime);
+  return until;
+}
+
+function getPreStopDuration({ spec }: Pod, name: string): Micros {
+  const containers = [...(spec.initContainers ?? []), ...spec.containers];
+  const { exec, sleep } =
+    containers.find((container) => container.name === name)?.lifecycle?.preStop ?? {};
+  if (sleep !== undefined) return sleep.seconds * SECOND;
+  return exec === undefined ? 0 : getCommandDuration(exec.command ?? []);
+}
+
+/** Terminates the worker of a pod that has already finished or was rejected. */
+export function markPodTerminated(ctx: KubeletContext, uid: string): void {
+  sendWorkerEvent(ctx, uid, 'DELETED');
+  sendWorkerEvent(ctx, uid, 'STOPPED');
+  cleanUpTerminatedPod(ctx, uid);
+}
+
+/** Called when all of the pod's containers have exited. */
+function finishTermination(ctx: KubeletContext, uid: string): void {
+  setHostState(ctx, withoutSandbox(ctx.state.machine, uid));
+  sendWorkerEvent(ctx, uid, 'STOPPED');
+  updatePodWorker(ctx, uid, { round: null });
+  updatePodStatus(ctx, uid);
+  cleanUpTerminatedPod(ctx, uid);
+}
+
+/**
+ * Unmounts a terminated pod's disks, and drops all its state once it is gone from the API server.
+ */
+function cleanUpTerminatedPod(ctx: KubeletContext, uid: string): void {
+  const worker = getPodWorker(ctx, uid);
+  if (worker === null) return;
+  unmountDisks(ctx, uid);
+  if (!worker.isGone) {
+    enqueueStatus(ctx, uid);
+    return;
+  }
+  const { state } = ctx;
+  let { backoffs } = state;
+  for (const [key] of backoffs.range(uid, `${uid}~`)) backoffs = backoffs.without(key);
+  const machine = { ...state.machine, pods: state.machine.pods.without(uid) };
+  ctx.state = { ...state, machine, backoffs, workers: state.workers.without(uid) };
+  releaseConfigMaps(ctx);
+  clearFetchedVolumes(ctx, uid);
+}

@@ -1,0 +1,112 @@
+/** Builds the network view and describes network events for the timeline. */
+
+import type { ComponentObserver, EventDescription } from '../contract';
+import { getQuorumSize } from '../etcd/raft/commit';
+import type { SimEvent, WakeBody } from '../kernel/types';
+import { getPartitionSides } from './faults';
+import { getLinkKey, parseLinkKey, toHostId } from './links';
+import { getRuleBetweenHosts, isCutBetween, type NetworkState } from './state';
+import type { LinkView, NetworkAction, NetworkView, Zones } from './types';
+
+const cache = new WeakMap<NetworkState, { readonly names: string; readonly view: NetworkView }>();
+
+/**
+ * Builds the view of the network: its partitions and traffic. `names` are all hosts, and `voters`
+ * those that count toward a majority.
+ */
+export function toNetworkView(
+  net: NetworkState,
+  names: readonly string[],
+  voters: readonly string[],
+  flapping: readonly string[],
+  zones?: Zones,
+): NetworkView {
+  const key = `${names.join()}|${voters.join()}|${flapping.join()}`;
+  const cached = cache.get(net);
+  if (cached?.names === key) return cached.view;
+  const sides = getPartitionSides(net, names);
+  const traffic = sumTrafficByLink(net);
+  const view: NetworkView = {
+    kind: 'network',
+    sides:
+      sides.length < 2
+        ? []
+        : sides.map((side, position) => ({
+            letter: String.fromCharCode(65 + position),
+            members: side,
+            majority:
+              side.filter((name) => voters.includes(name)).length >= getQuorumSize(voters.length),
+            ...(!side.some((name) => voters.includes(name)) && { isVoteless: true }),
+          })),
+    cuts: Object.keys(net.cuts).map(parseLinkKey),
+    cutSince: net.cutSince,
+    sent: [...traffic.values()].reduce((sum, { sent }) => sum + sent, 0),
+    dropped: [...traffic.values()].reduce((sum, { dropped }) => sum + dropped, 0),
+    links: names.flatMap((from) =>
+      names.filter((to) => to !== from).map((to) => toLinkView(net, from, to, traffic)),
+    ),
+    flapping,
+    isRaw: net.spec.raw,
+    ...(zones && { zones }),
+  };
+  cache.set(net, { names: key, view });
+  return view;
+}
+
+interface Traffic {
+  sent: number;
+  dropped: number;
+}
+
+/** Sums traffic per pair of hosts; all entities on a host share its links. */
+function sumTrafficByLink(net: NetworkState): Map<string, Traffic> {
+  const traffic = new Map<string, Traffic>();
+  for (const { from, to, sent, dropped } of net.uses) {
+    const { hostKey: key, isOutside } = net.linkBetween(from, to);
+    if (isOutside) continue;
+    const sum = traffic.get(key);
+    if (sum === undefined) traffic.set(key, { sent, dropped });
+    else {
+      sum.sent += sent;
+      sum.dropped += dropped;
+    }
+  }
+  return traffic;
+}
+
+function toLinkView(
+  net: NetworkState,
+  from: string,
+  to: string,
+  traffic: ReadonlyMap<string, Traffic>,
+): LinkView {
+  const { latency, jitter, loss, duplicate, reorder } = getRuleBetweenHosts(net, from, to);
+  const { sent = 0, dropped = 0 } = traffic.get(getLinkKey(toHostId(from), toHostId(to))) ?? {};
+  const cut = isCutBetween(net, from, to);
+  return { from, to, latency, jitter, loss, duplicate, reorder, cut, sent, dropped };
+}
+
+export const networkObserver: ComponentObserver = {
+  kinds: ['network', 'you'],
+  describe: describeEvent,
+};
+
+function describeEvent({ body, kind, notes, to }: SimEvent): EventDescription {
+  if (to !== 'network')
+    return { lane: 'you', shape: 'timer', label: `${to} ${body.type}`, visible: false };
+  // The network's only timers belong to connections.
+  if (kind === 'timer') {
+    const ends = (body as WakeBody).key.split('~').map((id) => id.slice(id.indexOf('/') + 1));
+    const label = `${ends.join('–')} connection ${notes[0]?.data.state ?? 'tries again'}`;
+    return { lane: 'net', shape: 'timer', label, visible: false };
+  }
+  // Every other event at the network is an action.
+  const action = body as NetworkAction;
+  const label =
+    action.do === 'isolate'
+      ? `${action.target} cut off`
+      : action.do === 'mend'
+        ? `${action.from} back`
+        : action.do;
+  return { lane: 'you', shape: 'user', label, visible: true };
+}

@@ -1,0 +1,182 @@
+import { apiserverObserver } from './apiserver/observer';
+import { clientObserver } from './client/observer';
+import { cloudObserver } from './cloud-controller-manager/observer';
+import { labObserver } from './consistency/observer';
+import type {
+  ComponentModule,
+  ComponentModules,
+  ComponentObserver,
+  QueryContext,
+  QueryHandlers,
+} from './contract';
+import { controllersObserver, storageObserver } from './controller-manager/observer';
+import { etcdObserver } from './etcd/observer';
+import { kubectlObserver } from './kubectl/observer';
+import { kubeletObserver } from './kubelet/observer';
+import { networkObserver } from './network/observer';
+import { schedulerObserver } from './scheduler/observer';
+import type { ClusterSpec } from './spec';
+
+/**
+ * Registry of the components that a cluster can be made of. A component's code is loaded only for
+ * runs that use it.
+ */
+const REGISTRY = [
+  {
+    isEnabled: isEtcdCluster,
+    observer: etcdObserver,
+    loadModule: async () => (await import('./etcd/component')).etcd,
+    loadQueryHandlers: async () => (await import('./etcd/queries')).queryHandlers,
+  },
+  {
+    isEnabled: isEtcdCluster,
+    observer: clientObserver,
+    loadModule: async () => (await import('./client/component')).client,
+    loadQueryHandlers: null,
+  },
+  {
+    isEnabled: isKubernetes,
+    observer: apiserverObserver,
+    loadModule: async () => (await import('./apiserver/component')).apiserver,
+    loadQueryHandlers: async () => (await import('./apiserver/queries')).queryHandlers,
+  },
+  {
+    isEnabled: isKubernetes,
+    observer: schedulerObserver,
+    loadModule: async () => (await import('./scheduler/component')).scheduler,
+    loadQueryHandlers: async () => (await import('./scheduler/queries')).answers,
+  },
+  {
+    isEnabled: isKubernetes,
+    observer: controllersObserver,
+    loadModule: async () => (await import('./controller-manager/component')).controllers,
+    loadQueryHandlers: async () => (await import('./controller-manager/queries')).answers,
+  },
+  {
+    isEnabled: isKubernetes,
+    observer: kubeletObserver,
+    loadModule: async () => (await import('./kubelet/component')).kubelet,
+    loadQueryHandlers: async () => (await import('./kubelet/queries')).answers,
+  },
+  {
+    isEnabled: isKubernetes,
+    observer: kubectlObserver,
+    loadModule: async () => (await import('./kubectl/component')).kubectl,
+    loadQueryHandlers: async () => (await import('./kubectl/queries')).queryHandlers,
+  },
+  {
+    isEnabled: ({ kube }) => kube?.cloud !== undefined,
+    observer: cloudObserver,
+    loadModule: async () => (await import('./cloud-controller-manager/component')).cloud,
+    loadQueryHandlers: async () =>
+      (await import('./cloud-controller-manager/queries')).queryHandlers,
+  },
+  {
+    isEnabled: ({ kube }) => kube?.storage !== undefined,
+    observer: storageObserver,
+    loadModule: async () => (await import('./storage/component')).storage,
+    loadQueryHandlers: null,
+  },
+  {
+    isEnabled: ({ lab }) => lab !== null,
+    observer: labObserver,
+    loadModule: async () => (await import('./consistency/component')).consistencyLab,
+    loadQueryHandlers: async () => (await import('./consistency/queries')).queryHandlers,
+  },
+  {
+    isEnabled: () => true,
+    observer: networkObserver,
+    loadModule: async () => (await import('./network/component')).network,
+    loadQueryHandlers: null,
+  },
+] as const satisfies readonly ComponentRegistration[];
+export const COMPONENTS: readonly ComponentRegistration[] = REGISTRY;
+
+interface ComponentRegistration {
+  /** Whether a run with this cluster uses the component. */
+  readonly isEnabled: (cluster: ClusterSpec) => boolean;
+  readonly observer: ComponentObserver;
+  readonly loadModule: () => Promise<ComponentModule>;
+  /**
+   * Loads the component's query handlers; null if it has none or another component handles its
+   * queries.
+   */
+  readonly loadQueryHandlers: (() => Promise<QueryHandlers>) | null;
+}
+
+/** All components' queries by name, each with its request and response type. */
+export type QueryMap = {
+  readonly [Q in AnyQuery['name']]: Extract<AnyQuery, { readonly name: Q }>;
+};
+type AnyQuery = ExtractQueries<AnyQueryHandlers['queries']>;
+type AnyQueryHandlers = Awaited<
+  ReturnType<NonNullable<(typeof REGISTRY)[number]['loadQueryHandlers']>>
+>;
+type ExtractQueries<T> = T extends unknown
+  ? {
+      [Q in keyof T]: T[Q] extends (moment: QueryContext, ask: infer A) => infer R
+        ? { readonly name: Q; readonly ask: A; readonly answer: Awaited<R> }
+        : never;
+    }[keyof T]
+  : never;
+
+/** Any explanation that a component can return. */
+export type AnyExplanation = NonNullable<ExtractExplanation<AnyQueryHandlers>>;
+type ExtractExplanation<T> = T extends { explain: unknown } | { explainEvent: unknown }
+  ? T[keyof T & ('explain' | 'explainEvent')] extends (...args: never[]) => infer E
+    ? E
+    : never
+  : never;
+
+/** False for a consistency lab, whose hosts run only its stores. */
+function isEtcdCluster({ lab }: ClusterSpec): boolean {
+  return lab === null;
+}
+
+function isKubernetes({ kube }: ClusterSpec): boolean {
+  return kube !== null;
+}
+
+const moduleCache = new Map<() => Promise<unknown>, unknown>();
+
+/**
+ * Caches loaded modules. Every query needs them, and `import()` is slow even for a module that is
+ * already loaded.
+ */
+async function loadOnce<T>(load: () => Promise<T>): Promise<T> {
+  if (!moduleCache.has(load)) moduleCache.set(load, await load());
+  return moduleCache.get(load) as T; // The cache is keyed by the loader that produced the value.
+}
+
+/**
+ * Loads the component modules of a run. `settings` holds the run's settings and every action that
+ * may occur in it.
+ */
+export async function loadComponents(
+  cluster: ClusterSpec,
+  settings: object = cluster,
+): Promise<ComponentModules> {
+  const modules = await Promise.all(
+    COMPONENTS.filter(({ isEnabled }) => isEnabled(cluster)).map(({ loadModule }) =>
+      loadOnce(loadModule),
+    ),
+  );
+  await Promise.all(modules.map((part) => part.prepare?.(settings)));
+  return Object.fromEntries(modules.flatMap((part) => part.kinds.map((kind) => [kind, part])));
+}
+
+/**
+ * Loads the query handlers of a cluster's components, or of all components if no cluster is given.
+ */
+export async function loadQueryHandlersForCluster(
+  cluster?: ClusterSpec,
+): Promise<readonly QueryHandlers[]> {
+  const registrations = COMPONENTS.filter(
+    ({ isEnabled }) => cluster === undefined || isEnabled(cluster),
+  );
+  return Promise.all(
+    registrations.flatMap(({ loadQueryHandlers }) =>
+      loadQueryHandlers === null ? [] : loadOnce(loadQueryHandlers),
+    ),
+  );
+}

@@ -1,0 +1,186 @@
+import type { ComponentModule, RefusedInput } from '../contract';
+import { SortedMap } from '../kernel/sortedMap';
+import type { Component } from '../kernel/types';
+import { getObjectKey } from '../kube/api';
+import { createConnection } from '../kube/client/apiClient';
+import { createElection, isLeading } from '../kube/client/leaderElection';
+import { createRecorder } from '../kube/client/recorder';
+import {
+  createClientCertificate,
+  getApiServerIds,
+  getNearestApiServerIndex,
+  type KubeSpec,
+} from '../spec';
+import { EMPTY_NODE_CACHE } from './framework/nodeCache';
+import { schedulerProcess } from './framework/scheduler';
+import { EMPTY_QUEUE } from './framework/schedulingQueue';
+import { compileExpression, loadCel } from './plugins/expression';
+import {
+  getSchedulerName,
+  getScoringStrategy,
+  type SchedulerConfiguration,
+} from './schedulerConfig';
+import type {
+  NodeScore,
+  PluginScore,
+  QueuedPod,
+  QueuedPodView,
+  SchedulerState,
+  SchedulerView,
+} from './types';
+
+/** Component module of kube-scheduler. */
+export const scheduler: ComponentModule = {
+  kinds: ['scheduler'],
+  // The cast is safe because every entity bootstrapped here has this process's state.
+  createResolver: () => () => schedulerProcess as unknown as Component,
+  bootstrap: ({ kube }, seed) =>
+    (kube?.scheduler.names ?? []).map((name) => ({
+      id: `scheduler/${name}`,
+      state: createInitialState(name, kube as KubeSpec, seed), // names exist only when kube is defined
+      autoStart: true,
+    })),
+  // The settings and the action both use the key `expression`.
+  prepare: async (source) => {
+    if (JSON.stringify(source).includes('"expression":')) await loadCel();
+  },
+  getRefusedInputs: (_world, timeline, { kube }) => [
+    ...(kube?.scheduler.expressions ?? []).flatMap(({ path, source }) =>
+      validateExpression(source, ['cluster', 'scheduler', ...path]),
+    ),
+    ...timeline.flatMap(({ expression }, i) => validateExpression(expression, ['timeline', i])),
+  ],
+  getHost: (id) => id.slice(id.indexOf('/') + 1),
+  outcomeSourceKind: 'scheduler',
+  outcome: ({ world }) => ({
+    get scores() {
+      const states = [...world.entities].filter(([id]) => id.startsWith('scheduler/'));
+      const bindings = states.flatMap(([, { state }]) => [
+        ...(state as SchedulerState).bindings.values(),
+      ]);
+      return Object.fromEntries(
+        bindings.map(({ queued }) => [
+          getObjectKey(queued.pod),
+          getPointsByNode(queued.last?.scores ?? []),
+        ]),
+      );
+    },
+  }),
+  *view({ world }) {
+    for (const [id, slot] of world.entities)
+      if (id.startsWith('scheduler/'))
+        yield [id, buildSchedulerView(id, slot.state as SchedulerState)];
+  },
+};
+
+/**
+ * Returns weighted points by node. `deciding` omits the plugins that give all nodes the same score.
+ */
+function getPointsByNode(scores: readonly NodeScore[]) {
+  const isDeciding = ({ score }: PluginScore, i: number) =>
+    scores.some(({ plugins }) => plugins[i]?.score !== score);
+  return Object.fromEntries(
+    scores.map(({ node, total, plugins }) => {
+      const pointsByPlugin = plugins.map(({ plugin, score, weight }) => [plugin, score * weight]);
+      const deciding = plugins
+        .filter(isDeciding)
+        .reduce((sum, item) => sum + item.score * item.weight, 0);
+      return [node, { total, deciding, ...Object.fromEntries(pointsByPlugin) }];
+    }),
+  );
+}
+
+function validateExpression(source: unknown, path: RefusedInput['path']): RefusedInput[] {
+  const result = typeof source === 'string' ? compileExpression(source) : null;
+  if (result === null || typeof result === 'function') return [];
+  const remedy = 'mend the expression: until then each pod that it should score stays Pending';
+  return [{ path: [...path, 'expression'], message: result.message, remedy }];
+}
+
+function createInitialState(name: string, kube: KubeSpec, seed: number): SchedulerState {
+  const configuration = kube.scheduler.configurations[name] as SchedulerConfiguration; // every name has a configuration
+  return {
+    status: 'stopped',
+    starts: 0,
+    inbox: [],
+    name,
+    epoch: kube.epoch,
+    seed,
+    release: kube.release,
+    configuration,
+    file: configuration,
+    ending: null,
+    connection: createConnection(
+      createClientCertificate('system:kube-scheduler'),
+      getApiServerIds(kube),
+      getNearestApiServerIndex(kube, name),
+    ),
+    election: createElection(name, configuration.leaderElection.resourceName),
+    recorder: createRecorder({ component: getSchedulerName(configuration.profiles[0] ?? {}) }),
+    told: SortedMap.of(),
+    cache: EMPTY_NODE_CACHE,
+    queue: EMPTY_QUEUE,
+    cycle: null,
+    bindings: SortedMap.of(),
+    nextStart: 0,
+    draws: 0,
+    worksSince: null,
+    flushAt: null,
+  };
+}
+
+const viewCache = new WeakMap<SchedulerState, SchedulerView>();
+
+function buildSchedulerView(id: string, state: SchedulerState): SchedulerView {
+  const cached = viewCache.get(state);
+  if (cached !== undefined) return cached;
+  const { name, status, cycle, queue, bindings } = state;
+  const view: SchedulerView = {
+    kind: 'scheduler',
+    id,
+    name,
+    status,
+    isLeading: isLeading(state),
+    configuration: state.file,
+    strategies: Object.fromEntries(
+      state.file.profiles.map((item) => [
+        getSchedulerName(item),
+        getScoringStrategy(item).type ?? 'LeastAllocated',
+      ]),
+    ),
+    cycle:
+      cycle === null
+        ? null
+        : {
+            pod: getPodViewId(cycle.queued),
+            phase: String(cycle.chart.value),
+            since: cycle.startedAt,
+          },
+    queue: Object.values(queue.order).flatMap((order) =>
+      // The order contains only queued pods.
+      [...order.values()].map((key) => buildQueuedPodView(queue.pods.get(key) as QueuedPod)),
+    ),
+    bindings: [...bindings.values()].map(({ queued, node }) => ({
+      pod: getPodViewId(queued),
+      node,
+    })),
+  };
+  viewCache.set(state, view);
+  return view;
+}
+
+function getPodViewId({ pod: { metadata } }: Pick<QueuedPod, 'pod'>): string {
+  return `pod/${metadata.namespace}/${metadata.name}`;
+}
+
+function buildQueuedPodView(queued: QueuedPod): QueuedPodView {
+  const { part, attempts, last, gate, backoffEnd } = queued;
+  const isTimed = part === 'backoffQ' || part === 'errorBackoffQ';
+  return {
+    pod: getPodViewId(queued),
+    part,
+    attempts,
+    until: isTimed ? backoffEnd : null,
+    message: gate?.reasons.join(', ') ?? last?.message ?? '',
+  };
+}

@@ -1,0 +1,357 @@
+import { getObjectKey } from '../../kube/api';
+import type { Pod } from '../../kube/types';
+import type {
+  FilterResult,
+  MessageParts,
+  NodeInfo,
+  NodeRefusal,
+  NodeScore,
+  PluginRefusal,
+  PluginScore,
+  SchedulingAttempt,
+  Snapshot,
+} from '../types';
+import { buildFitError, formatNoNodesPrefix } from './fitError';
+import {
+  MAX_NODE_SCORE,
+  type Plugin,
+  type PostFilterInput,
+  type Scorer,
+  unresolvable,
+} from './framework';
+import { getOrderedNodes, getPodPriority, withPod } from './nodeCache';
+import type { Profile } from './profile';
+
+/**
+ * The scheduling algorithm as pure functions that also report everything they evaluated (scheduler
+ * schedule_one.go).
+ */
+
+export type { Profile };
+
+/** In a smaller cluster, all nodes are evaluated. */
+const MIN_FEASIBLE_NODES_TO_FIND = 100;
+const MIN_FEASIBLE_NODES_PERCENTAGE = 5;
+
+/**
+ * Returns how many feasible nodes are enough. A `percentage` of 0 is adaptive: the more nodes, the
+ * smaller the share.
+ */
+export function numFeasibleNodesToFind(nodes: number, percentage = 0): number {
+  if (nodes < MIN_FEASIBLE_NODES_TO_FIND) return nodes;
+  const effectivePercentage =
+    percentage === 0
+      ? Math.max(MIN_FEASIBLE_NODES_PERCENTAGE, 50 - Math.trunc(nodes / 125))
+      : percentage;
+  return Math.max(MIN_FEASIBLE_NODES_TO_FIND, Math.trunc((nodes * effectivePercentage) / 100));
+}
+
+/** Returns why a pod is gated, or null. */
+export function runPreEnqueuePlugins(profile: Profile, pod: Pod): PluginRefusal | null {
+  for (const { plugin } of profile) {
+    const refusal = plugin.preEnqueue?.(pod) ?? null;
+    if (refusal !== null) return { ...refusal, plugin: plugin.name };
+  }
+  return null;
+}
+
+export function findFeasibleNodes(profile: Profile, pod: Pod, snapshot: Snapshot): FilterResult {
+  const { order, start, nodes } = snapshot;
+  const { refused, names, narrowedBy, filters } = runPreFilterPlugins(profile, pod, snapshot);
+  const emptyResult = { refusals: [], feasible: [], narrowedBy, next: start };
+  if (refused !== null) return { ...emptyResult, refused };
+  // Pods were preempted on the nominated node, so it probably fits. If it does, no other node is
+  // evaluated.
+  const nominated = nodes.get(pod.status?.nominatedNodeName ?? '');
+  if (
+    nominated?.node != null &&
+    runFiltersWithNominatedPods(filters, pod, nominated, snapshot) === null
+  )
+    return { ...emptyResult, refused, feasible: [nominated.name] };
+  const candidates = names === null ? order : order.filter((name) => names.has(name));
+  // Without score plugins, the first feasible node is as good as any.
+  const nodesToFind = profile.some(({ weight }) => weight > 0)
+    ? numFeasibleNodesToFind(candidates.length, profile.percentageOfNodesToScore)
+    : 1;
+  const { getNodeAt, getIndex, isOpen } = getOrderedNodes(snapshot);
+  const filtersForOpenNodes = filters.filter(({ passesOpenNodes }) => !passesOpenNodes);
+  const nominatedNodes = new Set(snapshot.nominated.map(({ node }) => node));
+  const refusals: NodeRefusal[] = [];
+  const indexes: number[] = [];
+  for (let i = 0; i < candidates.length && indexes.length < nodesToFind; i += 1) {
+    const name = candidates[(start + i) % candidates.length] as string; // the index is in range
+    const index = candidates === order ? (start + i) % order.length : getIndex(name);
+    const refusal =
+      nominatedNodes.size > 0 && nominatedNodes.has(name)
+        ? runFiltersWithNominatedPods(filters, pod, getNodeAt(index), snapshot)
+        : runFilterPlugins(
+            isOpen(index) ? filtersForOpenNodes : filters,
+            pod,
+            getNodeAt(index),
+            index,
+          );
+    if (refusal === null) indexes.push(index);
+    else refusals.push(refusal);
+  }
+  const feasible = indexes.map((index) => order[index] as string); // the index is in range
+  const next = order.length === 0 ? 0 : (start + feasible.length + refusals.length) % order.length;
+  return { refused: null, refusals, feasible, places: indexes, narrowedBy, next };
+}
+
+/**
+ * Returns a function that runs all of a profile's filters on one node, as in the snapshot or with
+ * different pods.
+ */
+export function createNodeFilter(
+  profile: Profile,
+  pod: Pod,
+  snapshot: Snapshot,
+): PostFilterInput['filter'] {
+  const { filters } = runPreFilterPlugins(profile, pod, snapshot);
+  return (node) => runFiltersWithNominatedPods(filters, pod, node, snapshot);
+}
+
+type ActiveFilter = Required<Pick<Plugin, 'name' | 'filter'>> & {
+  readonly passesOpenNodes: boolean;
+};
+
+interface PreFilterResult {
+  readonly refused: PluginRefusal | null;
+  /** The only nodes worth evaluating, or null for all. */
+  readonly names: ReadonlySet<string> | null;
+  readonly narrowedBy: readonly string[];
+  /** The filters that apply to this pod. */
+  readonly filters: readonly ActiveFilter[];
+}
+
+export function runPreFilterPlugins(
+  profile: Profile,
+  pod: Pod,
+  snapshot: Snapshot,
+): PreFilterResult {
+  const filters: ActiveFilter[] = [];
+  const narrowedBy: string[] = [];
+  const lists: (readonly string[])[] = [];
+  const intersectNames = () => {
+    const [first, ...others] = lists;
+    return first?.filter((name) => others.every((item) => item.includes(name))) ?? null;
+  };
+  for (const { plugin } of profile) {
+    const result = plugin.preFilter?.(pod, snapshot) ?? 'pass';
+    if (result === 'skip') continue;
+    if (result !== 'pass' && 'filter' in result) {
+      filters.push({
+        name: plugin.name,
+        filter: (_, node, index) => result.filter(node, index),
+        passesOpenNodes: false,
+      });
+      continue;
+    }
+    if (plugin.filter !== undefined)
+      filters.push({
+        name: plugin.name,
+        filter: plugin.filter,
+        passesOpenNodes: plugin.passesOpenNodes === true,
+      });
+    if (result === 'pass') continue;
+    if ('refusal' in result)
+      return {
+        refused: { ...result.refusal, plugin: plugin.name },
+        names: null,
+        narrowedBy,
+        filters,
+      };
+    lists.push(result.nodes);
+    narrowedBy.push(plugin.name);
+    if (intersectNames()?.length !== 0) continue;
+    const refusal = unresolvable(`${formatUnsatisfiedReason(narrowedBy)} simultaneously`);
+    return { refused: { ...refusal, plugin: plugin.name }, names: null, narrowedBy, filters };
+  }
+  const names = intersectNames();
+  return { refused: null, names: names === null ? null : new Set(names), narrowedBy, filters };
+}
+
+/** The reason reported for nodes that PreFilter excluded. */
+function formatUnsatisfiedReason(plugins: readonly string[]): string {
+  return `node(s) didn't satisfy plugin(s) [${[...plugins].sort().join(' ')}]`;
+}
+
+/**
+ * Pods nominated for the node count as present, unless this pod has higher priority. The pod must
+ * also fit without them, because they may never arrive.
+ */
+function runFiltersWithNominatedPods(
+  filters: readonly ActiveFilter[],
+  pod: Pod,
+  node: NodeInfo,
+  { nominated }: Snapshot,
+): NodeRefusal | null {
+  if (nominated.length === 0) return runFilterPlugins(filters, pod, node);
+  const others = nominated.filter(
+    (item) =>
+      item.node === node.name &&
+      getPodPriority(item.pod) >= getPodPriority(pod) &&
+      getObjectKey(item.pod) !== getObjectKey(pod),
+  );
+  if (others.length > 0) {
+    const withNominated = others.reduce((info, item) => withPod(info, item.pod), node);
+    const refusal = runFilterPlugins(filters, pod, withNominated);
+    if (refusal !== null) return refusal;
+  }
+  return runFilterPlugins(filters, pod, node);
+}
+
+/** Stops at the first plugin that rejects the node. */
+function runFilterPlugins(
+  filters: readonly ActiveFilter[],
+  pod: Pod,
+  node: NodeInfo,
+  index?: number,
+): NodeRefusal | null {
+  for (const plugin of filters) {
+    const refusal = plugin.filter(pod, node, index);
+    if (refusal === null) continue;
+    const { code, reasons, operands } = refusal;
+    return { code, reasons, operands, node: node.name, plugin: plugin.name };
+  }
+  return null;
+}
+
+/** One plugin's scores, in the order of the feasible nodes. */
+interface PluginScoreColumn extends Pick<PluginScore, 'plugin' | 'weight'> {
+  readonly scorer: Scorer;
+  readonly raw: readonly number[];
+  readonly scores: readonly number[];
+}
+
+interface ScoringResult extends Pick<SchedulingAttempt, 'scores' | 'tied'> {
+  /**
+   * Set if a plugin failed, in which case there are no scores (framework/runtime, RunScorePlugins).
+   */
+  readonly error?: string;
+}
+
+/** Recording the scores of hundreds of nodes would take longer than computing them. */
+const MAX_RECORDED_SCORES = 25;
+
+/**
+ * Returns scores best first, with ties in node order. With `isDetailed`, returns all scores and
+ * their operands.
+ */
+export function scoreNodes(
+  profile: Profile,
+  pod: Pod,
+  filtered: Pick<FilterResult, 'feasible' | 'places'>,
+  { snapshot, isDetailed = false }: { readonly snapshot: Snapshot; readonly isDetailed?: boolean },
+): ScoringResult {
+  const { getNodeAt, getIndex } = getOrderedNodes(snapshot);
+  const { feasible, places: indexes = feasible.map(getIndex) } = filtered;
+  const nodes = indexes.map(getNodeAt);
+  const columns = runScorePlugins(profile, pod, { nodes, places: indexes }, snapshot);
+  if (typeof columns === 'string') return { scores: [], tied: [], error: columns };
+  const totals = new Array<number>(nodes.length).fill(0);
+  for (const { scores, weight } of columns)
+    for (let i = 0; i < totals.length; i += 1)
+      totals[i] = (totals[i] ?? 0) + (scores[i] ?? 0) * weight;
+  const scores = findTopIndexes(totals, isDetailed ? nodes.length : MAX_RECORDED_SCORES).map(
+    (i): NodeScore => {
+      const node = nodes[i] as NodeInfo; // the index is in range
+      const plugins = columns.map(({ plugin, weight, raw, scores, scorer }) => {
+        const item = { plugin, weight, raw: raw[i] ?? 0, score: scores[i] ?? 0 };
+        return isDetailed
+          ? { ...item, operands: scorer.operands?.(pod, node, indexes[i] ?? 0) ?? [] }
+          : item;
+      });
+      return { node: node.name, plugins, total: totals[i] ?? 0 };
+    },
+  );
+  const best = scores[0]?.total;
+  return { scores, tied: feasible.filter((_, i) => totals[i] === best) };
+}
+
+function runScorePlugins(
+  profile: Profile,
+  pod: Pod,
+  {
+    nodes,
+    places: indexes,
+  }: { readonly nodes: readonly NodeInfo[]; readonly places: readonly number[] },
+  snapshot: Snapshot,
+): readonly PluginScoreColumn[] | string {
+  const columns: PluginScoreColumn[] = [];
+  for (const { plugin, weight } of profile) {
+    const scorer = plugin.preScore?.(pod, nodes, snapshot) ?? plugin;
+    if (scorer === 'skip' || scorer.score === undefined) continue;
+    const { score } = scorer;
+    const raw = new Array<number>(nodes.length);
+    for (let i = 0; i < nodes.length; i += 1) {
+      const item = score(pod, nodes[i] as NodeInfo, snapshot, indexes[i] ?? 0); // the index is in range
+      if (typeof item === 'string')
+        return `running Score plugins: plugin "${plugin.name}" failed with: ${item}`;
+      raw[i] = item;
+    }
+    const scores = scorer.normalize?.(raw) ?? raw;
+    const invalid = scores.find((item) => !(item >= 0 && item <= MAX_NODE_SCORE));
+    if (invalid !== undefined)
+      return `applying score defaultWeights on Score plugins: plugin "${plugin.name}" returns an invalid score ${invalid}, it should in the range of [0, ${MAX_NODE_SCORE}] after normalizing`;
+    columns.push({ plugin: plugin.name, weight, scorer, raw, scores });
+  }
+  return columns;
+}
+
+/** Returns the indexes of the highest totals, highest first. */
+function findTopIndexes(totals: readonly number[], count: number): readonly number[] {
+  const getTotal = (i = 0) => totals[i] ?? 0;
+  if (count >= totals.length) return [...totals.keys()].sort((a, b) => getTotal(b) - getTotal(a));
+  const best: number[] = [];
+  let threshold = -1;
+  for (let i = 0; i < totals.length; i += 1) {
+    const total = getTotal(i);
+    if (total <= threshold) continue;
+    let at = Math.min(best.length, count - 1);
+    for (; at > 0 && getTotal(best[at - 1]) < total; at -= 1) best[at] = best[at - 1] ?? 0;
+    best[at] = i;
+    if (best.length === count) threshold = getTotal(best[count - 1]);
+  }
+  return best;
+}
+
+/** Handles a pod that fits nowhere: decides on preemption and builds the Event's message. */
+export function runPostFilter(
+  profile: Profile,
+  pod: Pod,
+  snapshot: Snapshot,
+  { refused, refusals, narrowedBy }: FilterResult,
+): Pick<SchedulingAttempt, 'preemption' | 'nominated'> & { readonly wording: MessageParts } {
+  const { order } = snapshot;
+  const emptyResult = { preemption: null, nominated: '' };
+  if (order.length === 0)
+    return { ...emptyResult, wording: ['no nodes available to schedule pods'] };
+  const reason = refused?.reasons.join(', ');
+  const head: MessageParts =
+    reason === undefined
+      ? buildFitError('filter', order, refusals, formatUnsatisfiedReason(narrowedBy))
+      : [formatNoNodesPrefix(order), { of: 'filter', text: reason, reason, nodes: order }, '.'];
+  const failure: PostFilterInput = {
+    pod,
+    snapshot,
+    refusals,
+    isBeforeFilter: refused !== null,
+    filter: createNodeFilter(profile, pod, snapshot),
+  };
+  let tail: MessageParts = [];
+  let nominated = '';
+  for (const { plugin } of profile) {
+    const result = plugin.postFilter?.(failure);
+    if (result === undefined) continue;
+    if ('preemption' in result) {
+      const { preemption } = result;
+      return { preemption, nominated: preemption.node, wording: head };
+    }
+    if (result.isFinal === true)
+      return { ...emptyResult, wording: [...head, ' ', ...result.reason] };
+    if (result.keepsNomination === true) nominated = pod.status?.nominatedNodeName ?? '';
+    tail = [...tail, tail.length === 0 ? ' ' : ', ', ...result.reason];
+  }
+  return { preemption: null, nominated, wording: [...head, ...tail] };
+}

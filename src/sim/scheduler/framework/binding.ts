@@ -1,0 +1,260 @@
+import { type Chart, createChart, memoizeTransitions, setup } from '../../kernel/machine';
+import type { Body } from '../../kernel/types';
+import { buildApiPath, getObjectKey } from '../../kube/api';
+import { type ApiResult, sendRequest } from '../../kube/client/apiClient';
+import { getCached } from '../../kube/client/informer';
+import { addNote, setTimer } from '../../kube/processLifecycle';
+import type { KubeObject, Node, Pod } from '../../kube/types';
+import type { Binding, QueuedPod, ReservedObject, SchedulerState, Snapshot } from '../types';
+import { recordPodEvent, SCHEDULED_EVENT } from './eventSeries';
+import {
+  assumeObject,
+  createSnapshot,
+  dropPod,
+  forgetAssumedObject,
+  getListerResource,
+  placePod,
+} from './nodeCache';
+import { getProfileForPod } from './profile';
+import {
+  dispatchClusterEvents,
+  type SchedulerContext,
+  updateSchedulerState,
+} from './schedulerContext';
+import { handleSchedulingFailure } from './schedulingFailure';
+import { setNominatedNode } from './schedulingQueue';
+
+/**
+ * The binding cycle. The pod and the plugins' reservations are assumed immediately, and the next
+ * pod is scheduled while the API server writes the reservations (PreBind) and then the node (Bind).
+ */
+
+/** Identifies the binding that a request or timer belongs to. */
+interface BindingRequestTag extends Body {
+  readonly type: 'BOUND' | 'RESERVED' | 'PRE_BIND';
+  readonly key: string;
+  readonly uid: string;
+}
+
+/** volumebinding/binder.go, BindPodVolumes. */
+const PRE_BIND_POLL_MICROS = 1_000_000;
+
+type BindingEvent = { readonly type: 'PREPARED' | 'BOUND' | 'REJECTED' };
+
+const bindingChart: Chart<unknown, BindingEvent> = createChart(
+  setup({ types: { context: {}, events: {} as BindingEvent } }).createMachine({
+    id: 'binding',
+    context: {},
+    initial: 'PreBind',
+    states: {
+      PreBind: { on: { PREPARED: 'Bind', REJECTED: 'Unreserve' } },
+      Bind: { on: { BOUND: 'PostBind', REJECTED: 'Unreserve' } },
+      PostBind: { type: 'final' },
+      // The pod is removed from the node's cache entry and returns to the queue.
+      Unreserve: { type: 'final' },
+    },
+  }),
+);
+
+const getNextPhase = memoizeTransitions<Binding['phase'], BindingEvent['type']>(bindingChart);
+
+export function isAssumed({ cache }: SchedulerState, pod: Pod): boolean {
+  return cache.placed.get(getObjectKey(pod))?.isAssumed === true;
+}
+
+/** `snapshot` is the one that the node was chosen from. */
+export function beginBinding(
+  ctx: SchedulerContext,
+  queued: QueuedPod,
+  node: string,
+  snapshot: Snapshot,
+): void {
+  const { pod } = queued;
+  const chosen = snapshot.nodes.get(node)?.node as Node; // the node was feasible
+  // An earlier pod with the same name may still be binding.
+  unreserve(ctx, ctx.state.bindings.get(getObjectKey(pod)));
+  let cache = placePod(ctx.state.cache, pod, node, true);
+  const reserved: ReservedObject[] = [];
+  for (const { plugin } of getProfileForPod(ctx.state, pod))
+    for (const object of plugin.reserve?.(pod, chosen, snapshot) ?? []) {
+      cache = assumeObject(cache, object);
+      if (plugin.preBind !== undefined) reserved.push({ plugin: plugin.name, object });
+    }
+  updateSchedulerState(ctx, { cache, queue: setNominatedNode(ctx.state.queue, pod, '') });
+  const binding: Binding = {
+    queued,
+    node,
+    phase: 'PreBind',
+    since: ctx.now,
+    reserved,
+    written: 0,
+    waited: 0,
+  };
+  if (reserved.length === 0) sendBinding(ctx, binding);
+  else {
+    const objects = reserved
+      .map(({ object }) => `${object.kind} ${getObjectKey(object)}`)
+      .join(', ');
+    addNote(ctx, 'reserved', { pod: getObjectKey(pod), node, objects });
+    continuePreBind(ctx, binding);
+  }
+}
+
+function storeBinding(ctx: SchedulerContext, binding: Binding): void {
+  updateSchedulerState(ctx, {
+    bindings: ctx.state.bindings.with(getObjectKey(binding.queued.pod), binding),
+  });
+}
+
+function createRequestTag(
+  type: BindingRequestTag['type'],
+  { queued: { pod } }: Binding,
+): BindingRequestTag {
+  return { type, key: getObjectKey(pod), uid: pod.metadata.uid };
+}
+
+function findBinding({ state }: SchedulerContext, body: Body): Binding | null {
+  const { key, uid } = body as BindingRequestTag; // the caller checked the type
+  const binding = state.bindings.get(key);
+  return binding?.queued.pod.metadata.uid === uid ? binding : null;
+}
+
+/** Writes the next reserved object. After the last one it starts polling. */
+function continuePreBind(ctx: SchedulerContext, binding: Binding): void {
+  storeBinding(ctx, binding);
+  const body = binding.reserved[binding.written]?.object;
+  if (body === undefined) {
+    setTimer(
+      ctx,
+      `preBind/${getObjectKey(binding.queued.pod)}`,
+      PRE_BIND_POLL_MICROS,
+      createRequestTag('PRE_BIND', binding),
+    );
+    return;
+  }
+  const path = buildApiPath(
+    { apiVersion: body.apiVersion, resource: getListerResource(body) },
+    body.metadata,
+  );
+  sendRequest(ctx, { method: 'PUT', path, body }, createRequestTag('RESERVED', binding));
+}
+
+function handleReservedResponse(
+  ctx: SchedulerContext,
+  binding: Binding,
+  { error, body }: ApiResult,
+): void {
+  const { reserved, written } = binding;
+  const { plugin } = reserved[written] as ReservedObject; // this is the entry that was sent
+  if (error !== '') failBinding(ctx, binding, `PreBind plugin "${plugin}"`, error);
+  else {
+    const stored = reserved.with(written, { plugin, object: body as KubeObject });
+    continuePreBind(ctx, { ...binding, reserved: stored, written: written + 1 });
+  }
+}
+
+/** Asks the PreBind plugins whether they are done waiting. */
+export function pollBinding(ctx: SchedulerContext): void {
+  const binding = findBinding(ctx, ctx.event.body);
+  if (binding === null) return;
+  const { state } = ctx;
+  const {
+    queued: { pod },
+    node,
+    reserved,
+  } = binding;
+  const waited = binding.waited + PRE_BIND_POLL_MICROS;
+  const snapshot = createSnapshot(state.cache, 0, [], state.connection.informers);
+  const isGone = getCached(state, 'pods', getObjectKey(pod)) === null;
+  for (const { plugin } of getProfileForPod(state, pod)) {
+    const written = reserved
+      .filter((reservation) => reservation.plugin === plugin.name)
+      .map(({ object }) => object);
+    const result = plugin.preBind?.({ pod, isGone, node, written, waited, snapshot }) ?? 'done';
+    if (result === 'done') continue;
+    if (result === 'waits') continuePreBind(ctx, { ...binding, waited });
+    else failBinding(ctx, binding, `PreBind plugin "${plugin.name}"`, result.error);
+    return;
+  }
+  sendBinding(ctx, binding);
+}
+
+function sendBinding(ctx: SchedulerContext, binding: Binding): void {
+  storeBinding(ctx, { ...binding, phase: getNextPhase(binding.phase, 'PREPARED') });
+  const { name, namespace, uid } = binding.queued.pod.metadata;
+  const body = {
+    apiVersion: 'v1',
+    kind: 'Binding',
+    metadata: { name, namespace, uid },
+    target: { kind: 'Node', name: binding.node },
+  };
+  const path = buildApiPath(
+    { apiVersion: 'v1', resource: 'pods' },
+    { namespace, name, sub: 'binding' },
+  );
+  sendRequest(ctx, { method: 'POST', path, body }, createRequestTag('BOUND', binding));
+}
+
+/** Returns whether the response belonged to this module. */
+export function handleBindingResponse(ctx: SchedulerContext, response: ApiResult): boolean {
+  const { what, error } = response;
+  if (what.type !== 'BOUND' && what.type !== 'RESERVED') return false;
+  const binding = findBinding(ctx, what);
+  if (binding === null) return true;
+  if (what.type === 'RESERVED') handleReservedResponse(ctx, binding, response);
+  else if (error !== '') failBinding(ctx, binding, 'Bind plugin "DefaultBinder"', error);
+  else {
+    const {
+      queued: { pod },
+      node,
+      phase,
+    } = binding;
+    addNote(ctx, 'bound', { pod: getObjectKey(pod), node });
+    recordPodEvent(
+      ctx,
+      pod,
+      SCHEDULED_EVENT,
+      `Successfully assigned ${getObjectKey(pod)} to ${node}`,
+    );
+    storeBinding(ctx, { ...binding, phase: getNextPhase(phase, 'BOUND') });
+    if (!isAssumed(ctx.state, pod)) confirmBinding(ctx, pod);
+  }
+  return true;
+}
+
+/** Only assumptions are rolled back. Completed writes stay, and the next attempt finds them. */
+function unreserve(ctx: SchedulerContext, binding: Binding | undefined): void {
+  for (const { object } of binding?.reserved ?? [])
+    updateSchedulerState(ctx, { cache: forgetAssumedObject(ctx.state.cache, object) });
+}
+
+function failBinding(
+  ctx: SchedulerContext,
+  binding: Binding,
+  pluginLabel: string,
+  error: string,
+): void {
+  const { queued, node } = binding;
+  const { pod } = queued;
+  const key = getObjectKey(pod);
+  addNote(ctx, 'bindingRejected', { pod: key, node, error });
+  unreserve(ctx, binding);
+  updateSchedulerState(ctx, { bindings: ctx.state.bindings.without(key) });
+  if (isAssumed(ctx.state, pod)) {
+    updateSchedulerState(ctx, { cache: dropPod(ctx.state.cache, key) });
+    // Pods that found the node full may fit now.
+    dispatchClusterEvents(ctx, [
+      { resource: 'AssignedPod', action: 'Delete', before: pod, after: null },
+    ]);
+  }
+  const message = `running ${pluginLabel}: ${error}`;
+  const failure = { reason: 'SchedulerError', message, refusedBy: [], events: [] } as const;
+  handleSchedulingFailure(ctx, queued, { ...failure, attempt: null });
+}
+
+/** Called when the watch shows the pod on its node, so it is no longer assumed. */
+export function confirmBinding(ctx: SchedulerContext, pod: Pod): void {
+  const { bindings } = ctx.state;
+  if (bindings.get(getObjectKey(pod))?.phase === 'PostBind')
+    updateSchedulerState(ctx, { bindings: bindings.without(getObjectKey(pod)) });
+}

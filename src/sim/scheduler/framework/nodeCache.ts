@@ -1,0 +1,368 @@
+import { SortedMap } from '../../kernel/sortedMap';
+import { getObjectKey } from '../../kube/api';
+import type { Informer } from '../../kube/client/apiClient';
+import type { KubeObject, Node, Pod } from '../../kube/types';
+import type { NodeCache, NodeInfo, NominatedPod, Snapshot, Zone } from '../types';
+import { addAmounts, getNodeAllocatable, getPodRequests } from './podRequests';
+
+/**
+ * The scheduler's cache of nodes and their pods (scheduler backend/cache/cache.go, node_tree.go).
+ */
+
+export const EMPTY_NODE_CACHE: NodeCache = {
+  nodes: SortedMap.of(),
+  assumed: [],
+  zones: [],
+  placed: SortedMap.of(),
+  withAffinity: SortedMap.of(),
+};
+
+/** Resources that are watched only so that plugins can look them up. */
+export const LISTER_RESOURCES: Readonly<
+  Record<keyof Snapshot['objects'], { readonly apiVersion: string; readonly kind: string }>
+> = {
+  poddisruptionbudgets: { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget' },
+  namespaces: { apiVersion: 'v1', kind: 'Namespace' },
+  persistentvolumes: { apiVersion: 'v1', kind: 'PersistentVolume' },
+  persistentvolumeclaims: { apiVersion: 'v1', kind: 'PersistentVolumeClaim' },
+  storageclasses: { apiVersion: 'storage.k8s.io/v1', kind: 'StorageClass' },
+  csinodes: { apiVersion: 'storage.k8s.io/v1', kind: 'CSINode' },
+  services: { apiVersion: 'v1', kind: 'Service' },
+  replicasets: { apiVersion: 'apps/v1', kind: 'ReplicaSet' },
+  statefulsets: { apiVersion: 'apps/v1', kind: 'StatefulSet' },
+  replicationcontrollers: { apiVersion: 'v1', kind: 'ReplicationController' },
+};
+
+/** Returns undefined if the node has no such label. */
+export function getNodeLabel({ node }: Pick<NodeInfo, 'node'>, key: string): string | undefined {
+  return node?.metadata.labels?.[key];
+}
+
+export function getPodPriority(pod: Pod | undefined): number {
+  return pod?.spec.priority ?? 0;
+}
+
+export function withPod(info: NodeInfo, pod: Pod): NodeInfo {
+  return withPodRequests(info, [...info.pods, pod], pod, 1);
+}
+
+export function withoutPod(info: NodeInfo, pod: Pod): NodeInfo {
+  return withPodRequests(
+    info,
+    info.pods.filter((item) => item !== pod),
+    pod,
+    -1,
+  );
+}
+
+/** Built field by field, so that all NodeInfos share one hidden class in the JavaScript engine. */
+function withPodRequests(info: NodeInfo, pods: readonly Pod[], pod: Pod, sign: 1 | -1): NodeInfo {
+  const { requests, nonZero } = getPodRequests(pod);
+  return {
+    name: info.name,
+    node: info.node,
+    pods,
+    allocatable: info.allocatable,
+    requested: addAmounts(info.requested, requests, sign),
+    nonZeroRequested: addAmounts(info.nonZeroRequested, nonZero, sign),
+  };
+}
+
+export function hasPodAffinity({ spec: { affinity } }: Pod): boolean {
+  return (affinity?.podAffinity ?? affinity?.podAntiAffinity) !== undefined;
+}
+
+/**
+ * Builds in one pass what repeated `putNode` and `placePod` calls would. Of two objects with the
+ * same name, the later wins.
+ */
+export function buildNodeCache(nodes: readonly Node[], pods: readonly Pod[]): NodeCache {
+  const infos = new Map<string, NodeInfo>();
+  const zones = new Map<string, string[]>();
+  for (const [name, node] of new Map(nodes.map((item) => [item.metadata.name, item]))) {
+    infos.set(name, { ...createEmptyNodeInfo(name), node, allocatable: getNodeAllocatable(node) });
+    const zone = zones.get(getZoneKey(node)) ?? [];
+    zone.push(name);
+    zones.set(getZoneKey(node), zone);
+  }
+  const placed = new Map(
+    pods.map((pod) => [
+      getObjectKey(pod),
+      { pod, node: pod.spec.nodeName ?? '', isAssumed: false },
+    ]),
+  );
+  for (const { pod, node } of placed.values())
+    infos.set(node, withPod(infos.get(node) ?? createEmptyNodeInfo(node), pod));
+  return {
+    ...EMPTY_NODE_CACHE,
+    nodes: SortedMap.of(infos),
+    zones: [...zones].map(([name, nodes]) => ({ name, nodes })),
+    placed: SortedMap.of(placed),
+    withAffinity: SortedMap.of([...placed].filter(([, { pod }]) => hasPodAffinity(pod))),
+  };
+}
+
+/** Adds or updates a node. */
+export function putNode(cache: NodeCache, node: Node): NodeCache {
+  const { name } = node.metadata;
+  const info = cache.nodes.get(name) ?? createEmptyNodeInfo(name);
+  const nodes = cache.nodes.with(name, { ...info, node, allocatable: getNodeAllocatable(node) });
+  const zone = getZoneKey(node);
+  const isKnown = info.node !== null && getZoneKey(info.node) === zone;
+  if (isKnown) return { ...cache, nodes };
+  const others = info.node === null ? cache.zones : removeFromZone(cache.zones, name);
+  const existingZone = others.find((item) => item.name === zone);
+  const zones =
+    existingZone === undefined
+      ? [...others, { name: zone, nodes: [name] }]
+      : others.map((item) =>
+          item === existingZone ? { ...item, nodes: [...item.nodes, name] } : item,
+        );
+  return { ...cache, nodes, zones };
+}
+
+/** The entry stays while pods still reference the node. */
+export function dropNode(cache: NodeCache, name: string): NodeCache {
+  const info = cache.nodes.get(name);
+  if (info === undefined) return cache;
+  const nodes =
+    info.pods.length === 0
+      ? cache.nodes.without(name)
+      : cache.nodes.with(name, { ...info, node: null, allocatable: {} });
+  return { ...cache, nodes, zones: removeFromZone(cache.zones, name) };
+}
+
+/** Counts a pod on its node, replacing any earlier entry for it. */
+export function placePod(cache: NodeCache, pod: Pod, node: string, isAssumed = false): NodeCache {
+  const key = getObjectKey(pod);
+  const withoutOld = dropPod(cache, key);
+  const info = withoutOld.nodes.get(node) ?? createEmptyNodeInfo(node);
+  const placed = { pod, node, isAssumed };
+  return {
+    ...withoutOld,
+    nodes: withoutOld.nodes.with(node, withPod(info, pod)),
+    placed: withoutOld.placed.with(key, placed),
+    withAffinity: !hasPodAffinity(pod)
+      ? withoutOld.withAffinity
+      : withoutOld.withAffinity.with(key, placed),
+  };
+}
+
+export function dropPod(cache: NodeCache, key: string): NodeCache {
+  const placed = cache.placed.get(key);
+  const info = placed === undefined ? undefined : cache.nodes.get(placed.node);
+  if (placed === undefined || info === undefined) return cache;
+  const rest = withoutPod(info, placed.pod);
+  const isGone = rest.node === null && rest.pods.length === 0;
+  return {
+    ...cache,
+    nodes: isGone ? cache.nodes.without(info.name) : cache.nodes.with(info.name, rest),
+    placed: cache.placed.without(key),
+    withAffinity: cache.withAffinity.without(key),
+  };
+}
+
+/** The object's kind must be in `LISTER_RESOURCES`. */
+export function getListerResource({ kind }: KubeObject): string {
+  return Object.entries(LISTER_RESOURCES).find(([, item]) => item.kind === kind)?.[0] ?? '';
+}
+
+/**
+ * The object replaces the version that it was derived from, until the informer delivers a newer one
+ * (scheduler util/assumecache).
+ */
+export function assumeObject(cache: NodeCache, object: KubeObject): NodeCache {
+  return { ...cache, assumed: [...forgetAssumedObject(cache, object).assumed, object] };
+}
+
+export function forgetAssumedObject(cache: NodeCache, { metadata }: KubeObject): NodeCache {
+  return { ...cache, assumed: cache.assumed.filter((item) => item.metadata.uid !== metadata.uid) };
+}
+
+function withAssumed(objects: SortedMap<KubeObject>, object: KubeObject): SortedMap<KubeObject> {
+  const { uid, resourceVersion } = objects.get(getObjectKey(object))?.metadata ?? {};
+  const isCurrent =
+    uid === object.metadata.uid && resourceVersion === object.metadata.resourceVersion;
+  return isCurrent ? objects.with(getObjectKey(object), object) : objects;
+}
+
+/** Creates the snapshot for one search. `from` is the index where the previous search stopped. */
+export function createSnapshot(
+  { nodes, zones, assumed, withAffinity }: NodeCache,
+  from: number,
+  nominated: readonly NominatedPod[] = [],
+  informers: Readonly<Record<string, Pick<Informer, 'objects'>>> = {},
+): Snapshot {
+  const order = getNodeOrder(zones);
+  const start = order.length === 0 ? 0 : from % order.length;
+  const objects = Object.fromEntries(
+    Object.keys(LISTER_RESOURCES).map((name) => [
+      name,
+      assumed.reduce(withAssumed, informers[name]?.objects ?? SortedMap.of<KubeObject>()),
+    ]),
+  ) as Snapshot['objects']; // it has the keys of LISTER_RESOURCES
+  return { nodes, withAffinity, objects, order, start, nominated };
+}
+
+/**
+ * A value summed over all nodes. Its readers must not depend on the order in which nodes were
+ * added.
+ */
+interface NodeAggregate<T> {
+  /** Identifies everything that the sum depends on besides nodes and namespaces. */
+  readonly key: string;
+  empty(): T;
+  /** Adds or subtracts a node's contribution. */
+  count(sum: T, node: NodeInfo, sign: 1 | -1): void;
+}
+interface CachedAggregate {
+  readonly sum: unknown;
+  readonly namespaces: object;
+  nodes: Snapshot['nodes'];
+}
+
+const aggregateCache = new WeakMap<Snapshot['order'], Map<string, CachedAggregate>>();
+/** There is one aggregate per kind of waiting pod. The least recently read one is evicted. */
+const MAX_CACHED_AGGREGATES = 64;
+
+/**
+ * Returns a getter for a snapshot's sum, updated incrementally from the nodes that changed, usually
+ * one of thousands. The sum is not part of any state and is mutated in place, so call the getter
+ * for every read.
+ */
+export function getNodeAggregate<T>(
+  { order, nodes, objects: { namespaces } }: Snapshot,
+  { key, empty, count }: NodeAggregate<T>,
+): () => T {
+  const byKey = aggregateCache.get(order) ?? new Map<string, CachedAggregate>();
+  const cached = byKey.get(key);
+  const entry: CachedAggregate =
+    cached?.namespaces === namespaces
+      ? cached
+      : { sum: empty(), namespaces, nodes: EMPTY_NODE_CACHE.nodes };
+  byKey.delete(key);
+  aggregateCache.set(order, byKey.set(key, entry));
+  if (byKey.size > MAX_CACHED_AGGREGATES) byKey.delete(byKey.keys().next().value ?? '');
+  const sum = entry.sum as T; // a key belongs to exactly one aggregate
+  return () => {
+    if (entry.nodes === nodes) return sum;
+    const { removed, added } = nodes.changesSince(entry.nodes);
+    for (const node of removed) count(sum, node, -1);
+    for (const node of added) count(sum, node, 1);
+    entry.nodes = nodes;
+    return sum;
+  };
+}
+
+/** Sums by name. An entry exists while anything contributes to it, even with 0. */
+export type Tally = Map<string, { shares: number; sum: number }>;
+
+export function addToTally(sums: Tally, name: string, amount: number, sign: 1 | -1): void {
+  const entry = sums.get(name) ?? { shares: 0, sum: 0 };
+  entry.shares += sign;
+  entry.sum += sign * amount;
+  if (entry.shares === 0) sums.delete(name);
+  else sums.set(name, entry);
+}
+
+/**
+ * One resource of all nodes, indexed by node order. Columns are read several times faster than
+ * objects.
+ */
+type ResourceColumns = Readonly<
+  Record<'allocatable' | 'requested' | 'nonZeroRequested', Float64Array>
+>;
+
+function getNodeTable(snapshot: Snapshot) {
+  const { order } = snapshot;
+  return getNodeAggregate(snapshot, {
+    key: 'nodes',
+    empty: () => ({
+      indexes: new Map(order.map((name, i) => [name, i])),
+      list: order.map(createEmptyNodeInfo),
+      usages: new Map<string, ResourceColumns>(),
+      labels: new Map<string, (string | undefined)[]>(),
+      open: order.map(() => false),
+    }),
+    count: ({ indexes, list, usages, labels, open }, node, sign) => {
+      const index = indexes.get(node.name);
+      if (index === undefined || sign === -1) return;
+      list[index] = node;
+      open[index] = !node.node?.spec?.unschedulable && !node.node?.spec?.taints?.length;
+      for (const [key, values] of labels) values[index] = getNodeLabel(node, key);
+      for (const [resource, usage] of usages) writeUsage(usage, resource, node, index);
+    },
+  });
+}
+
+function writeUsage(usage: ResourceColumns, resource: string, node: NodeInfo, index: number): void {
+  usage.allocatable[index] = node.allocatable[resource] ?? 0;
+  usage.requested[index] = resource === 'pods' ? node.pods.length : (node.requested[resource] ?? 0);
+  usage.nonZeroRequested[index] = node.nonZeroRequested[resource] ?? 0;
+}
+
+/** Valid for one pass over the nodes, until another snapshot is queried. */
+export function getResourceColumns(snapshot: Snapshot, resource: string): ResourceColumns {
+  const { list, usages } = getNodeTable(snapshot)();
+  let usage = usages.get(resource);
+  if (usage === undefined) {
+    const column = () => new Float64Array(list.length);
+    usage = { allocatable: column(), requested: column(), nonZeroRequested: column() };
+    for (const [index, node] of list.entries()) writeUsage(usage, resource, node, index);
+    usages.set(resource, usage);
+  }
+  return usage;
+}
+
+/** Returns one label of all nodes, valid until another snapshot is queried. */
+export function getLabelColumn(snapshot: Snapshot, key: string): readonly (string | undefined)[] {
+  const { list, labels } = getNodeTable(snapshot)();
+  const values = labels.get(key) ?? list.map((node) => getNodeLabel(node, key));
+  labels.set(key, values);
+  return values;
+}
+
+/** Returns indexed access to the nodes, valid until another snapshot is queried. */
+export function getOrderedNodes(snapshot: Snapshot) {
+  const { indexes, list, open } = getNodeTable(snapshot)();
+  return {
+    getNodeAt: (index: number) => list[index] as NodeInfo, // the index is in range
+    /** Whether the node is known to have neither a cordon nor taints, as most nodes do not. */
+    isOpen: (index: number | undefined) => index !== undefined && open[index] === true,
+    getIndex: (name: string) => indexes.get(name) ?? -1,
+  };
+}
+
+const orderCache = new WeakMap<readonly Zone[], readonly string[]>();
+
+/** Orders nodes round robin across zones. */
+function getNodeOrder(zones: readonly Zone[]): readonly string[] {
+  let order = orderCache.get(zones);
+  if (order === undefined) {
+    const maxZoneSize = Math.max(0, ...zones.map(({ nodes }) => nodes.length));
+    order = Array.from({ length: maxZoneSize }, (_, i) =>
+      zones.flatMap(({ nodes }) => nodes[i] ?? []),
+    ).flat();
+    orderCache.set(zones, order);
+  }
+  return order;
+}
+
+function removeFromZone(zones: readonly Zone[], name: string): readonly Zone[] {
+  const currentZone = zones.find(({ nodes }) => nodes.includes(name));
+  if (currentZone === undefined) return zones;
+  const nodes = currentZone.nodes.filter((item) => item !== name);
+  return zones.flatMap((item) =>
+    item !== currentZone ? item : nodes.length === 0 ? [] : { ...item, nodes },
+  );
+}
+
+/** Combines region and zone (component-helpers node/topology). */
+function getZoneKey({ metadata: { labels = {} } }: Node): string {
+  const parts = ['region', 'zone'].map((part) => labels[`topology.kubernetes.io/${part}`] ?? '');
+  return parts.join('/');
+}
+
+function createEmptyNodeInfo(name: string): NodeInfo {
+  return { name, node: null, pods: [], allocatable: {}, requested: {}, nonZeroRequested: {} };
+}

@@ -1,0 +1,139 @@
+/**
+ * Computes pod requests and node allocatable amounts (component-helpers resource/helpers.go,
+ * scheduler framework/types.go).
+ */
+
+import { toMilliValue, toWholeUnits } from '../../kube/quantity';
+import type { Container, Node, Pod, ResourceList } from '../../kube/types';
+import type { ResourceAmounts } from '../types';
+
+export interface PodRequests {
+  readonly requests: ResourceAmounts;
+  /**
+   * Requests with defaults for containers that request no CPU or memory, so that they still carry
+   * weight.
+   */
+  readonly nonZero: ResourceAmounts;
+  /** What a node must have free: CPU, memory, ephemeral storage, then other resources by name. */
+  readonly needs: readonly { readonly resource: string; readonly request: number }[];
+}
+
+/** Scoring defaults for a container without requests (scheduler util/pod_resources.go). */
+const NON_ZERO_DEFAULTS: ResourceAmounts = { cpu: 100, memory: 200 * 1024 * 1024 };
+
+const requestsCache = new WeakMap<Pod, PodRequests>();
+
+export function getPodRequests(pod: Pod): PodRequests {
+  let result = requestsCache.get(pod);
+  if (result === undefined) {
+    const requests = sumPodRequests(pod, {});
+    const podLevelRequests = pod.spec.resources?.requests;
+    // A pod-level request overrides the containers' requests for that resource.
+    const defaults =
+      podLevelRequests === undefined
+        ? NON_ZERO_DEFAULTS
+        : Object.fromEntries(
+            Object.entries(NON_ZERO_DEFAULTS).filter(([name]) => !(name in requests)),
+          );
+    const scalars = Object.keys(requests).filter(isScalarResource).sort();
+    const needs = ['cpu', 'memory', 'ephemeral-storage', ...scalars]
+      .map((resource) => ({ resource, request: requests[resource] ?? 0 }))
+      .filter(({ request }) => request > 0);
+    result = { requests, nonZero: sumPodRequests(pod, defaults), needs };
+    requestsCache.set(pod, result);
+  }
+  return result;
+}
+
+/**
+ * Returns the requests that NodeResourcesFit scores the incoming pod by. kube-scheduler 1.34.3
+ * ignores pod-level requests there, although its filter, the node sums and BalancedAllocation count
+ * them (seen in its log).
+ */
+export function getScoringRequests(pod: Pod): ResourceAmounts {
+  if (pod.spec.resources === undefined) return getPodRequests(pod).nonZero;
+  return sumPodRequests({ ...pod, spec: { ...pod.spec, resources: {} } }, NON_ZERO_DEFAULTS);
+}
+
+const allocatableCache = new WeakMap<Node, ResourceAmounts>();
+
+export function getNodeAllocatable(node: Node): ResourceAmounts {
+  let result = allocatableCache.get(node);
+  if (result === undefined) {
+    result = parseAmounts(node.status?.allocatable);
+    allocatableCache.set(node, result);
+  }
+  return result;
+}
+
+/** Whether a resource is counted but is not cpu, memory, ephemeral-storage or pods. */
+export function isScalarResource(resource: string): boolean {
+  return resource.includes('/') || /^(hugepages|attachable-volumes)-/.test(resource);
+}
+
+/** Whether a resource is defined outside Kubernetes, such as `nvidia.com/gpu`. */
+export function isExtendedResource(resource: string): boolean {
+  return resource.includes('/') && !resource.includes('kubernetes.io/');
+}
+
+export function addAmounts(
+  a: ResourceAmounts,
+  b: ResourceAmounts,
+  sign: 1 | -1 = 1,
+): ResourceAmounts {
+  // Avoids spread syntax, so that all sums share one hidden class.
+  const sum: Record<string, number> = Object.assign({}, a);
+  for (const name of Object.keys(b)) sum[name] = (sum[name] ?? 0) + sign * (b[name] ?? 0);
+  return sum;
+}
+
+function parseAmounts(list: ResourceList = {}): ResourceAmounts {
+  const amounts: Record<string, number> = {};
+  for (const name of Object.keys(list))
+    amounts[name] = name === 'cpu' ? toMilliValue(list[name]) : toWholeUnits(list[name]);
+  return amounts;
+}
+
+/**
+ * Returns the pod's peak demand. Regular containers run together; init containers run one at a time
+ * before them, each alongside the sidecars started so far.
+ */
+function sumPodRequests({ spec }: Pod, defaults: ResourceAmounts): ResourceAmounts {
+  let sidecars: ResourceAmounts = {};
+  let initPeak: ResourceAmounts = {};
+  for (const container of spec.initContainers ?? []) {
+    const withSidecars = addAmounts(getContainerRequests(container, defaults), sidecars);
+    if (container.restartPolicy === 'Always') sidecars = withSidecars;
+    initPeak = maxAmounts(initPeak, withSidecars);
+  }
+  const running = spec.containers.reduce(
+    (sum, container) => addAmounts(sum, getContainerRequests(container, defaults)),
+    sidecars,
+  );
+  if ((spec.initContainers ?? spec.resources ?? spec.overhead) === undefined) return running;
+  const podLevel = Object.fromEntries(
+    Object.entries(parseAmounts(spec.resources?.requests)).filter(
+      ([name]) => name === 'cpu' || name === 'memory' || name.startsWith('hugepages-'),
+    ),
+  );
+  return addAmounts({ ...maxAmounts(initPeak, running), ...podLevel }, parseAmounts(spec.overhead));
+}
+
+/** The API server defaults a missing request to the limit. */
+function getContainerRequests(
+  { resources }: Container,
+  defaults: ResourceAmounts,
+): ResourceAmounts {
+  return Object.assign(
+    {},
+    defaults,
+    parseAmounts(resources?.limits),
+    parseAmounts(resources?.requests),
+  );
+}
+
+function maxAmounts(a: ResourceAmounts, b: ResourceAmounts): ResourceAmounts {
+  const larger: Record<string, number> = { ...a };
+  for (const name of Object.keys(b)) larger[name] = Math.max(larger[name] ?? 0, b[name] ?? 0);
+  return larger;
+}

@@ -1,0 +1,42 @@
+import type { StepContext } from '../../kube/processLifecycle';
+import type { Pod } from '../../kube/types';
+import type { ClusterEvent, SchedulerState } from '../types';
+import { type QueueClock, requeueOnEvent } from './schedulingQueue';
+
+/** The scheduler's context for handling one event, and helpers that all of its modules share. */
+
+export type SchedulerContext = StepContext<SchedulerState>;
+
+export function updateSchedulerState(ctx: SchedulerContext, change: Partial<SchedulerState>): void {
+  ctx.state = { ...ctx.state, ...change };
+}
+
+export function getQueueClock({
+  now,
+  event,
+  state: { epoch, release, configuration },
+}: SchedulerContext): QueueClock {
+  return { now, epoch, release, configuration, event: event.id };
+}
+
+export function getNodeName({ spec }: Pod): string {
+  return spec.nodeName ?? '';
+}
+
+/**
+ * Passes events to the queued pods, and records them for the pod in the current cycle in case it
+ * finds no node.
+ */
+export function dispatchClusterEvents(
+  ctx: SchedulerContext,
+  events: readonly ClusterEvent[],
+): void {
+  if (events.length === 0) return;
+  const { cycle } = ctx.state;
+  if (cycle !== null)
+    updateSchedulerState(ctx, { cycle: { ...cycle, events: [...cycle.events, ...events] } });
+  for (const event of events)
+    updateSchedulerState(ctx, {
+      queue: requeueOnEvent(ctx.state.queue, event, getQueueClock(ctx)),
+    });
+}

@@ -1,0 +1,23 @@
+import type { Pod, Taint, Toleration } from '../../kube/types';
+
+/**
+ * Matches tolerations against taints (component-helpers scheduling/corev1/helpers.go, api
+ * core/v1/toleration.go).
+ */
+
+export function podToleratesTaint(
+  { spec: { tolerations = [] } }: Pick<Pod, 'spec'>,
+  taint: Taint,
+): boolean {
+  return tolerations.some((toleration) => toleratesTaint(toleration, taint));
+}
+
+export function toleratesTaint(
+  { effect, key = '', operator, value = '' }: Toleration,
+  taint: Taint,
+): boolean {
+  if (effect !== undefined && effect !== taint.effect) return false;
+  if (key !== '' && key !== taint.key) return false;
+  if (operator === 'Exists') return true;
+  return (operator === undefined || operator === 'Equal') && value === (taint.value ?? '');
+}

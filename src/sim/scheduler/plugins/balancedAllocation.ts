@@ -1,0 +1,100 @@
+/** The NodeResourcesBalancedAllocation plugin. */
+
+import * as v from 'valibot';
+import type { Pod } from '../../kube/types';
+import { MAX_NODE_SCORE, type PluginFactory } from '../framework/framework';
+import { getResourceColumns } from '../framework/nodeCache';
+import { createArgsSchema, createResourcesSchema, isDistinct } from '../framework/pluginArgs';
+import { type PluginDefinition, SCORE_POINTS } from '../framework/pluginDefinition';
+import { getPodRequests, isScalarResource } from '../framework/podRequests';
+import type { NodeInfo, Snapshot } from '../types';
+
+interface BalancedArgs {
+  readonly resources?: readonly { readonly name: string }[];
+}
+
+/**
+ * Prefers nodes whose resources would be used evenly
+ * (plugins/noderesources/balanced_allocation.go).
+ */
+export const balancedAllocation: PluginFactory<BalancedArgs> = (
+  _release,
+  { resources = [] } = {},
+) => {
+  const names = resources.length > 0 ? resources.map(({ name }) => name) : ['cpu', 'memory'];
+  const createScorer = (pod: Pod, snapshot: Snapshot) => {
+    const scoredResources = names
+      .map((resource) => ({
+        resource,
+        usage: getResourceColumns(snapshot, resource),
+        request: getPodRequests(pod).requests[resource] ?? 0,
+      }))
+      .filter(({ resource, request }) => request > 0 || !isScalarResource(resource));
+    const fractions = scoredResources.map(() => 0);
+    return {
+      score: (_pod: Pod, _node: NodeInfo, _snapshot: Snapshot, index: number) => {
+        let count = 0;
+        for (const { usage, request } of scoredResources) {
+          const allocatable = usage.allocatable[index] ?? 0;
+          if (allocatable === 0) continue;
+          fractions[count] = Math.min(1, ((usage.requested[index] ?? 0) + request) / allocatable);
+          count += 1;
+        }
+        return Math.trunc(
+          (1 -
+            standardDeviation(count === fractions.length ? fractions : fractions.slice(0, count))) *
+            MAX_NODE_SCORE,
+        );
+      },
+      operands: (_pod: Pod, _node: NodeInfo, index: number) =>
+        scoredResources
+          .map(({ resource, request, usage }) => ({
+            resource,
+            requested: (usage.requested[index] ?? 0) + request,
+            allocatable: usage.allocatable[index] ?? 0,
+          }))
+          .filter(({ allocatable }) => allocatable > 0),
+    };
+  };
+  return {
+    name: 'NodeResourcesBalancedAllocation',
+    // A pod without requests would only score the nodes' existing balance.
+    preScore: (pod, _feasible, snapshot) =>
+      names.some((name) => getPodRequests(pod).requests[name])
+        ? createScorer(pod, snapshot)
+        : 'skip',
+    // Used by a profile that disables this plugin's PreScore.
+    score: (pod, node, snapshot, index) =>
+      createScorer(pod, snapshot).score(pod, node, snapshot, index),
+  };
+};
+
+function standardDeviation(fractions: readonly number[]): number {
+  if (fractions.length < 2) return 0;
+  if (fractions.length === 2) return Math.abs(((fractions[0] ?? 0) - (fractions[1] ?? 0)) / 2);
+  const mean = fractions.reduce((sum, fraction) => sum + fraction, 0) / fractions.length;
+  const squares = fractions.reduce(
+    (sum, fraction) => sum + (fraction - mean) * (fraction - mean),
+    0,
+  );
+  return Math.sqrt(squares / fractions.length);
+}
+
+export const balancedAllocationDefinition = {
+  name: 'NodeResourcesBalancedAllocation',
+  isDefault: true,
+  points: SCORE_POINTS,
+  optionalPoints: ['preScore'],
+  create: balancedAllocation,
+  args: createArgsSchema('NodeResourcesBalancedAllocation', {
+    resources: v.optional(
+      v.pipe(
+        createResourcesSchema(1),
+        v.check(
+          (all) => isDistinct(all.map((fraction) => fraction.name)),
+          'name each resource once',
+        ),
+      ),
+    ),
+  }),
+} as const satisfies PluginDefinition;

@@ -1,0 +1,213 @@
+/** The DefaultPreemption plugin. */
+
+import * as v from 'valibot';
+import { matchesRequirements, toRequirements } from '../../kube/labelSelectors';
+import type { Pod, PodDisruptionBudget } from '../../kube/types';
+import { integer } from '../../valueSchemas';
+import { buildFitError, type NodeReasons } from '../framework/fitError';
+import type { PluginFactory, PostFilterInput } from '../framework/framework';
+import { getPodPriority, withoutPod, withPod } from '../framework/nodeCache';
+import { createArgsSchema, percentage } from '../framework/pluginArgs';
+import type { PluginDefinition } from '../framework/pluginDefinition';
+import type { NodeInfo, Preemption, PreemptionCandidate, PreemptionTieBreaker } from '../types';
+
+interface PreemptionArgs {
+  /** The search stops after the larger of these two numbers of candidates. */
+  readonly minCandidateNodesPercentage?: number;
+  readonly minCandidateNodesAbsolute?: number;
+}
+
+/**
+ * Finds a node where the pod would fit if lower-priority pods were removed
+ * (plugins/defaultpreemption and framework/preemption).
+ */
+export const defaultPreemption: PluginFactory<PreemptionArgs> = (_release, args) => ({
+  name: 'DefaultPreemption',
+  postFilter: (failure) => {
+    const obstacle = getIneligibilityReason(failure);
+    if (obstacle !== null) return { reason: [`preemption: ${obstacle}`], keepsNomination: true };
+    const { candidates, reasons } = findCandidates(failure, args);
+    const preemption = pickOneNodeForPreemption(candidates);
+    if (preemption !== null) return { preemption };
+    const defaultReason = 'Preemption is not helpful for scheduling';
+    const counts = buildFitError('preemption', failure.snapshot.order, reasons, defaultReason);
+    return { reason: ['preemption: ', ...counts] };
+  },
+});
+
+interface CandidateSearchResult {
+  readonly candidates: readonly PreemptionCandidate[];
+  /** Why preemption would not help on the other evaluated nodes. */
+  readonly reasons: readonly NodeReasons[];
+}
+
+/**
+ * Tries preemption on nodes whose rejection is resolvable, and stops once it has enough candidates.
+ */
+export function findCandidates(
+  failure: PostFilterInput,
+  { minCandidateNodesPercentage = 10, minCandidateNodesAbsolute = 100 }: PreemptionArgs = {},
+): CandidateSearchResult {
+  const { snapshot, refusals } = failure;
+  const resolvable = refusals.filter(({ code }) => code === 'Unschedulable');
+  const share = Math.trunc((resolvable.length * minCandidateNodesPercentage) / 100);
+  const candidatesToFind = Math.max(1, minCandidateNodesAbsolute, share);
+  const offset = Math.trunc((snapshot.chance ?? 0) * resolvable.length);
+  // This cache holds only budgets.
+  const budgets = [...snapshot.objects.poddisruptionbudgets.values()] as PodDisruptionBudget[];
+  const [nonViolating, violating]: [PreemptionCandidate[], PreemptionCandidate[]] = [[], []];
+  const reasons: NodeReasons[] = [];
+  for (const { node } of [...resolvable.slice(offset), ...resolvable.slice(0, offset)]) {
+    // The node was evaluated, so it exists.
+    const result = selectVictimsOnNode(snapshot.nodes.get(node) as NodeInfo, failure, budgets);
+    if ('reasons' in result) reasons.push(result);
+    else if (result.violations === 0) nonViolating.push(result);
+    else if (violating.length < candidatesToFind) violating.push(result);
+    if (nonViolating.length > 0 && nonViolating.length + violating.length >= candidatesToFind)
+      break;
+  }
+  return { candidates: [...nonViolating, ...violating], reasons };
+}
+
+/** Returns why a pod may not preempt others, or null if it may. */
+export function getIneligibilityReason({
+  pod,
+  snapshot,
+  refusals,
+  isBeforeFilter,
+}: PostFilterInput): string | null {
+  if (pod.spec.preemptionPolicy === 'Never') return 'not eligible due to preemptionPolicy=Never.';
+  const nominated = pod.status?.nominatedNodeName ?? '';
+  const refusal = refusals.find(({ node }) => node === nominated);
+  // The nominated node is no longer usable, so the pod may preempt again.
+  if (isBeforeFilter || refusal?.code === 'UnschedulableAndUnresolvable') return null;
+  const pods = snapshot.nodes.get(nominated)?.pods ?? [];
+  return pods.some(
+    (item) => getPodPriority(item) < getPodPriority(pod) && isTerminatingByPreemption(item),
+  )
+    ? 'not eligible due to a terminating pod on the nominated node.'
+    : null;
+}
+
+function isTerminatingByPreemption({ metadata, status }: Pod): boolean {
+  const target = status?.conditions?.find(({ type }) => type === 'DisruptionTarget');
+  return (
+    metadata.deletionTimestamp !== undefined &&
+    target?.status === 'True' &&
+    target.reason === 'PreemptionByScheduler'
+  );
+}
+
+/**
+ * Removes all lower-priority pods, then reprieves as many as possible: those protected by a budget
+ * first, then by priority.
+ */
+function selectVictimsOnNode(
+  info: NodeInfo,
+  { pod, filter }: PostFilterInput,
+  budgets: readonly PodDisruptionBudget[],
+): PreemptionCandidate | NodeReasons {
+  const node = info.name;
+  const lowerPriority = info.pods
+    .filter((item) => getPodPriority(item) < getPodPriority(pod))
+    .sort(
+      (a, b) =>
+        getPodPriority(b) - getPodPriority(a) || compareStrings(getStartTime(a), getStartTime(b)),
+    );
+  if (lowerPriority.length === 0)
+    return { node, reasons: ['No preemption victims found for incoming pod'] };
+  let remaining = lowerPriority.reduce(withoutPod, info);
+  const refusal = filter(remaining);
+  if (refusal !== null) return { node, reasons: refusal.reasons };
+  const protectedPods = new Set(
+    budgets.flatMap((budget) => findBudgetViolations(budget, lowerPriority)),
+  );
+  for (const item of lowerPriority.toSorted(
+    (a, b) => Number(protectedPods.has(b)) - Number(protectedPods.has(a)),
+  )) {
+    const withReprieved = withPod(remaining, item);
+    if (filter(withReprieved) === null) remaining = withReprieved;
+  }
+  const victims = lowerPriority.filter((item) => !remaining.pods.includes(item));
+  return { node, victims, violations: victims.filter((item) => protectedPods.has(item)).length };
+}
+
+/**
+ * Returns the pods that would exceed a budget if evicted in this order. Here an empty selector
+ * matches nothing, and a pod without labels matches no selector (filterPodsWithPDBViolation).
+ */
+function findBudgetViolations(
+  { metadata, spec, status }: PodDisruptionBudget,
+  pods: readonly Pod[],
+): Pod[] {
+  const selector = toRequirements(spec.selector ?? {});
+  if (selector.length === 0) return [];
+  return pods
+    .filter(
+      ({ metadata: { name, namespace, labels = {} } }) =>
+        namespace === metadata.namespace &&
+        Object.keys(labels).length > 0 &&
+        matchesRequirements(selector, labels) &&
+        !Object.hasOwn(status?.disruptedPods ?? {}, name),
+    )
+    .slice(Math.max(0, status?.disruptionsAllowed ?? 0));
+}
+
+/** A pod that has not started counts as the youngest, because `~` sorts after every date. */
+function getStartTime(pod: Pod | undefined): string {
+  return pod?.status?.startTime ?? '~';
+}
+
+function compareStrings(a: string, b: string): number {
+  return a < b ? -1 : a > b ? 1 : 0;
+}
+
+function sumPriorities({ victims }: PreemptionCandidate): number {
+  return victims.reduce((sum, item) => sum + getPodPriority(item) + 2 ** 31, 0);
+}
+
+/**
+ * A negative result means that the first candidate does less harm. The first victim is the oldest
+ * of those with the highest priority.
+ */
+const TIE_BREAKERS: readonly (readonly [
+  PreemptionTieBreaker,
+  (a: PreemptionCandidate, b: PreemptionCandidate) => number,
+])[] = [
+  ['violations', (a, b) => a.violations - b.violations],
+  ['highestPriority', (a, b) => getPodPriority(a.victims[0]) - getPodPriority(b.victims[0])],
+  ['prioritySum', (a, b) => sumPriorities(a) - sumPriorities(b)],
+  ['victims', (a, b) => a.victims.length - b.victims.length],
+  ['startTime', (a, b) => compareStrings(getStartTime(b.victims[0]), getStartTime(a.victims[0]))],
+];
+
+/** Returns null if there is no candidate. */
+export function pickOneNodeForPreemption(
+  allCandidates: readonly PreemptionCandidate[],
+): Preemption | null {
+  const findDecidingRule = (a: PreemptionCandidate, b: PreemptionCandidate) =>
+    TIE_BREAKERS.find(([, compare]) => compare(a, b) !== 0);
+  const [best, second] = allCandidates.toSorted((a, b) => findDecidingRule(a, b)?.[1](a, b) ?? 0);
+  if (best === undefined) return null;
+  const getLosingRule = (item = best) =>
+    item === best ? null : (findDecidingRule(best, item)?.[0] ?? 'first');
+  const candidates = allCandidates.map((item) => ({ ...item, lostBy: getLosingRule(item) }));
+  return { ...best, candidates, decidedBy: getLosingRule(second) };
+}
+
+export const defaultPreemptionDefinition = {
+  name: 'DefaultPreemption',
+  isDefault: true,
+  points: ['preEnqueue', 'postFilter'],
+  create: defaultPreemption,
+  args: v.pipe(
+    createArgsSchema('DefaultPreemption', {
+      minCandidateNodesPercentage: v.optional(percentage),
+      minCandidateNodesAbsolute: v.optional(integer(0, 2 ** 31 - 1)),
+    }),
+    v.check(
+      ({ args }) => args.minCandidateNodesPercentage !== 0 || args.minCandidateNodesAbsolute !== 0,
+      'minCandidateNodesPercentage cannot be zero at the same time as minCandidateNodesAbsolute',
+    ),
+  ),
+} as const satisfies PluginDefinition;

@@ -1,0 +1,28 @@
+import * as v from 'valibot';
+import type { PluginFactory } from '../framework/framework';
+import { createArgsSchema } from '../framework/pluginArgs';
+import { FILTER_POINTS, type PluginDefinition } from '../framework/pluginDefinition';
+
+/**
+ * The DynamicResources plugin (plugins/dynamicresources). Device claims are not simulated, so it
+ * only reports that there is nothing to deallocate.
+ */
+export const dynamicResources: PluginFactory = () => ({
+  name: 'DynamicResources',
+  postFilter: ({ isBeforeFilter }) =>
+    // Upstream fails to find its PreFilter state and gives up, which shows in the Event.
+    isBeforeFilter
+      ? { reason: ['not found'], isFinal: true }
+      : { reason: ['no new claims to deallocate'] },
+});
+
+export const dynamicResourcesDefinition = {
+  name: 'DynamicResources',
+  isDefault: true,
+  points: ['preEnqueue', ...FILTER_POINTS, 'postFilter', 'reserve', 'preBind'],
+  create: dynamicResources,
+  // Accepted because kube-scheduler writes it into every configuration. Without device claims the
+  // filter takes no time.
+  args: createArgsSchema('DynamicResources', { filterTimeout: v.optional(v.string()) }),
+  featureGate: 'DynamicResourceAllocation',
+} as const satisfies PluginDefinition;

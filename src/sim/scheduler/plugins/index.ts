@@ -1,0 +1,63 @@
+/** Registry of the scheduler's plugin factories. */
+
+import type { PluginDefinition } from '../framework/pluginDefinition';
+import type { ExtensionPoint } from '../schedulerConfig';
+import { balancedAllocationDefinition } from './balancedAllocation';
+import { defaultBinderDefinition } from './defaultBinder';
+import { defaultPreemptionDefinition } from './defaultPreemption';
+import { dynamicResourcesDefinition } from './dynamicResources';
+import { expressionDefinition } from './expression';
+import { imageLocalityDefinition } from './imageLocality';
+import { interPodAffinityDefinition } from './interPodAffinity';
+import { nodeAffinityDefinition } from './nodeAffinity';
+import { nodeNameDefinition } from './nodeName';
+import { nodePortsDefinition } from './nodePorts';
+import { nodeResourcesFitDefinition } from './nodeResourcesFit';
+import { nodeUnschedulableDefinition } from './nodeUnschedulable';
+import { nodeVolumeLimitsDefinition } from './nodeVolumeLimits';
+import { podTopologySpreadDefinition } from './podTopologySpread';
+import { prioritySortDefinition } from './prioritySort';
+import { schedulingGatesDefinition } from './schedulingGates';
+import { taintTolerationDefinition } from './taintToleration';
+import { volumeBindingDefinition } from './volumeBinding';
+import { volumeRestrictionsDefinition } from './volumeRestrictions';
+import { volumeZoneDefinition } from './volumeZone';
+
+/**
+ * Plugins in their default order, with their weights and the points that the real ones extend
+ * (apis/config/v1/default_plugins.go).
+ */
+export const REGISTERED = [
+  schedulingGatesDefinition,
+  prioritySortDefinition,
+  nodeUnschedulableDefinition,
+  nodeNameDefinition,
+  taintTolerationDefinition,
+  nodeAffinityDefinition,
+  nodePortsDefinition,
+  nodeResourcesFitDefinition,
+  volumeRestrictionsDefinition,
+  nodeVolumeLimitsDefinition,
+  volumeBindingDefinition,
+  volumeZoneDefinition,
+  podTopologySpreadDefinition,
+  interPodAffinityDefinition,
+  dynamicResourcesDefinition,
+  defaultPreemptionDefinition,
+  balancedAllocationDefinition,
+  imageLocalityDefinition,
+  defaultBinderDefinition,
+  expressionDefinition,
+] as const;
+export const REGISTRY: readonly PluginDefinition[] = REGISTERED;
+
+type PluginTableRow = (typeof REGISTERED)[number];
+export type PluginName = PluginTableRow['name'];
+type PluginsAtPoint<P extends ExtensionPoint, R = PluginTableRow> = R extends PluginTableRow
+  ? [P & R['points'][number]] extends [never]
+    ? never
+    : R['name']
+  : never;
+
+/** Optional entries for the plugins of the given extension points. Readers need a fallback for a plugin without one. */
+export type ByPlugin<P extends ExtensionPoint, V> = Readonly<Partial<Record<PluginsAtPoint<P>, V>>>;

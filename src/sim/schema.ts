@@ -1,0 +1,154 @@
+/** Schema of a scenario's cluster settings, and its conversion to a `ClusterSpec`. */
+
+import type { InferOutput } from 'valibot';
+import * as v from 'valibot';
+import { apiserverSchema, compileApiServerSpec } from './apiserver/schema';
+import { client } from './client/schema';
+import { cloudSchema, compileCloudSpec } from './cloud-controller-manager/schema';
+import { createLabNetwork } from './consistency/runtime/network';
+import { lab, type RawLab, toLabSpec } from './consistency/schema';
+import { compileControllersSpec, controllers } from './controller-manager/schema';
+import { etcd, toEtcdSpec } from './etcd/schema';
+import { FEATURE_GATES } from './kube/release';
+import { parseTime } from './kube/time';
+import { manifests } from './kubectl/schema';
+import {
+  buildZoneLinks,
+  compileKubeletSpecs,
+  compileZones,
+  images,
+  nodes,
+  zones,
+} from './kubelet/schema';
+import { networkSchema } from './network/schema';
+import { compileSchedulerSpec, scheduler } from './scheduler/schema';
+import type { ClusterSpec } from './spec';
+import { storageSchema } from './storage/schema';
+
+/** The Kubernetes minor releases whose behavior and messages the components distinguish. */
+const SUPPORTED_MINOR_VERSIONS = { from: 18, to: 35 };
+
+const releaseSchema = v.pipe(
+  v.string(({ input }) => `write a release in quotation marks: ${JSON.stringify(`${input}.9`)}`),
+  v.regex(/^v?1\.\d{2}\.\d{1,2}$/, ({ input }) =>
+    /^v?1\.\d\d$/.test(input)
+      ? `write the patch as well: ${input}.9`
+      : 'write a release such as 1.34.9',
+  ),
+  v.check(
+    (text) =>
+      parseMinorVersion(text) >= SUPPORTED_MINOR_VERSIONS.from &&
+      parseMinorVersion(text) <= SUPPORTED_MINOR_VERSIONS.to,
+    `releases from 1.${SUPPORTED_MINOR_VERSIONS.from} to 1.${SUPPORTED_MINOR_VERSIONS.to} are known here`,
+  ),
+  v.transform((text) => ({ minor: parseMinorVersion(text), patch: Number(text.split('.')[2]) })),
+);
+
+function parseMinorVersion(text: string): number {
+  return Number(text.split('.')[1]);
+}
+
+const INSTANT_HELP = 'write a date and time such as 2026-01-05T09:00:00Z';
+const timestampSchema = v.pipe(
+  v.string(INSTANT_HELP),
+  v.check(
+    (text) => parseTime(text) >= 0,
+    ({ input }) =>
+      /^\d{4}-\d\d-\d\d$/.test(input) ? `write the time as well: ${input}T00:00:00Z` : INSTANT_HELP,
+  ),
+  v.transform(parseTime),
+);
+
+const featureGatesSchema = v.record(
+  v.picklist(FEATURE_GATES, `write one that some rule here asks: ${FEATURE_GATES.join(', ')}`),
+  v.boolean('write true or false'),
+);
+
+/** Settings that apply only to clusters with nodes. */
+export const kubeSettingsFields = {
+  images: v.optional(images, {}),
+  cloud: v.optional(cloudSchema),
+  storage: v.optional(storageSchema),
+  zones: v.optional(zones),
+  metrics: v.optional(v.boolean('write true or false')),
+  apiserver: v.optional(apiserverSchema, {}),
+  scheduler: v.optional(scheduler, {}),
+  controllers: v.optional(controllers, {}),
+};
+
+export const clusterSchema = v.strictObject({
+  etcd: v.optional(etcd, {}),
+  network: v.optional(networkSchema, {}),
+  clients: v.optional(v.pipe(v.array(client), v.maxLength(32)), []),
+  lab: v.optional(v.nullable(lab), null),
+  /** If nodes are given, Kubernetes runs on top of this etcd. */
+  nodes: v.optional(v.nullable(nodes), null),
+  ...kubeSettingsFields,
+});
+
+type RawCluster = InferOutput<typeof clusterSchema>;
+
+/** A scenario's top-level Kubernetes fields, outside `cluster`. */
+export const kubernetesFields = {
+  /** Manifests in `kubectl apply` format, applied as soon as the API server is serving. */
+  objects: v.optional(manifests, []),
+  kubeVersion: v.optional(releaseSchema, '1.34.9'),
+  featureGates: v.optional(featureGatesSchema, {}),
+  /** The date and time of t = 0. */
+  start: v.optional(timestampSchema, '2026-01-05T09:00:00Z'),
+};
+type RawKubernetes = {
+  [F in keyof typeof kubernetesFields]: InferOutput<(typeof kubernetesFields)[F]>;
+};
+
+export function toClusterSpec(raw: RawCluster, kubeFields: RawKubernetes): ClusterSpec {
+  if (raw.lab !== null) return toLabClusterSpec(raw, raw.lab);
+  const kubelets = compileKubeletSpecs(raw.nodes ?? [], raw.images);
+  const zoneHosts = compileZones(kubelets, raw.zones);
+  // Explicit link settings come last so that they override the zone defaults.
+  const links = [...buildZoneLinks(zoneHosts, raw.zones), ...raw.network.links];
+  return {
+    etcd: toEtcdSpec(raw.etcd),
+    network: { ...raw.network, links: links as ClusterSpec['network']['links'] },
+    clients: raw.clients.map(({ title: _, ...client }) => client),
+    lab: null,
+    kube:
+      raw.nodes === null
+        ? null
+        : {
+            release: { ...kubeFields.kubeVersion, featureGates: kubeFields.featureGates },
+            epoch: kubeFields.start,
+            objects: kubeFields.objects,
+            apiserver: compileApiServerSpec(raw.apiserver),
+            scheduler: compileSchedulerSpec(raw.scheduler),
+            controllers: compileControllersSpec(raw.controllers, Boolean(raw.cloud)),
+            ...(raw.cloud && {
+              cloud: compileCloudSpec(raw.cloud, raw.controllers.flags['cluster-cidr']),
+            }),
+            kubelets,
+            ...(zoneHosts && { zones: zoneHosts }),
+            ...(raw.storage && { storage: raw.storage }),
+            ...(raw.metrics && { hasMetrics: true }),
+          },
+  };
+}
+
+/** The consistency lab's hosts replace the etcd members, so actions on members apply to them. */
+function toLabClusterSpec(raw: RawCluster, rawLab: RawLab): ClusterSpec {
+  const lab = toLabSpec(rawLab);
+  const { loss, duplicate, reorder } = raw.network;
+  return {
+    etcd: toEtcdSpec({ ...raw.etcd, members: [...lab.nodes] }),
+    network: {
+      ...createLabNetwork(lab, rawLab),
+      loss,
+      duplicate,
+      reorder: reorder || !rawLab.fifo,
+      // Messages on a connection are never reordered, so a non-FIFO lab uses the raw network.
+      raw: raw.network.raw || !rawLab.fifo,
+    },
+    clients: [],
+    lab,
+    kube: null,
+  };
+}

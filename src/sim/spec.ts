@@ -1,0 +1,77 @@
+import type { ApiServerSpec } from './apiserver/types';
+import type { ClientSpec } from './client/types';
+import type { CloudSpec } from './cloud-controller-manager/types';
+import type { LabSpec } from './consistency/types';
+import type { ControllersSpec } from './controller-manager/types';
+import type { EtcdSpec } from './etcd/types';
+import type { EntityId } from './kernel/types';
+import type { Credentials } from './kube/api';
+import type { ClusterEnvironment } from './kube/release';
+import type { Manifest } from './kubectl/types';
+import type { KubeletSpec } from './kubelet/types';
+import type { NetworkSpec, Zones } from './network/types';
+import type { SchedulerSpec } from './scheduler/types';
+import type { StorageSpec } from './storage/types';
+
+/** The specification of a simulated cluster, already parsed and with all defaults applied. */
+export interface ClusterSpec {
+  readonly etcd: EtcdSpec;
+  readonly network: NetworkSpec;
+  readonly clients: readonly ClientSpec[];
+  /**
+   * A consistency lab that runs several protocols side by side instead of one etcd cluster, or
+   * null.
+   */
+  readonly lab: LabSpec | null;
+  /** A Kubernetes cluster on top of this etcd; null for etcd alone. */
+  readonly kube: KubeSpec | null;
+}
+
+/** The Kubernetes components that run on top of the cluster's etcd. */
+export interface KubeSpec extends ClusterEnvironment {
+  readonly apiserver: ApiServerSpec;
+  readonly scheduler: SchedulerSpec;
+  readonly controllers: ControllersSpec;
+  /** Absent if the cluster has no cloud provider. */
+  readonly cloud?: CloudSpec;
+  /** Absent if no driver provisions or attaches volumes. */
+  readonly storage?: StorageSpec;
+  /** One kubelet per node. */
+  readonly kubelets: readonly KubeletSpec[];
+  /** The nodes (by zone label) and other hosts in each zone. Absent if there are no zones. */
+  readonly zones?: Zones;
+  /** Pod resource usage is served, as by metrics-server. */
+  readonly hasMetrics?: true;
+  /** Manifests that are applied as soon as the API server is serving. */
+  readonly objects: readonly Manifest[];
+}
+
+/** Entity ids of the API servers. Every process reaches them through a load balancer. */
+export function getApiServerIds({ apiserver }: KubeSpec): readonly EntityId[] {
+  return apiserver.names.map((name) => `apiserver/${name}`);
+}
+
+/** Index of the API server that a host tries first: the one in its own zone, if there is one. */
+export function getNearestApiServerIndex(
+  { apiserver, zones = {} }: KubeSpec,
+  host: string,
+  fallback = 0,
+): number {
+  const zoneHosts = Object.values(zones).find((hosts) => hosts.includes(host));
+  const index = apiserver.names.findIndex((name) => zoneHosts?.includes(name));
+  return index < 0 ? fallback : index;
+}
+
+/** A client certificate as kubeadm writes it. */
+export function createClientCertificate(
+  commonName: string,
+  ...organizations: string[]
+): Credentials {
+  return { certificate: { commonName, organizations } };
+}
+
+/** Names a component's replicas: `scheduler` for one, `scheduler-1`, `scheduler-2` for several. */
+export function getReplicaNames(name: string, count: number): readonly string[] {
+  if (count === 1) return [name];
+  return Array.from({ length: count }, (_, i) => `${name}-${i + 1}`);
+}

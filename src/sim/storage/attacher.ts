@@ -1,0 +1,175 @@
+/** The CSI external-attacher sidecar. */
+
+import { callCloud } from '../cloud-controller-manager/provider';
+import { getCached } from '../controller-manager/runtime/caches';
+import {
+  callApi,
+  defineController,
+  failSync,
+  PERIODIC_KEY,
+  type SyncContext,
+  type SyncTask,
+  unwrapResponse,
+} from '../controller-manager/runtime/syncRunner';
+import type { CSINode, VolumeAttachment } from '../kube/storage';
+import { formatTimestamp } from '../kube/time';
+import {
+  ATTACHMENT_INFORMERS,
+  ATTACHMENTS_INFORMER,
+  createMetadataPatch,
+  getAttachment,
+  getStorageObjectPath,
+  hasFinalizer,
+  listVolumeAttachments,
+  removeFinalizer,
+  runDiskOperation,
+  SIDECAR_RETRY_OPTIONS,
+} from './disks';
+import { PROVISIONERS } from './types';
+
+const CSI_DRIVER = PROVISIONERS.csi;
+/**
+ * Stays on an attachment until its disk is detached, and on the volume, which is needed to identify
+ * that disk.
+ */
+const ATTACHER_FINALIZER = `external-attacher/${CSI_DRIVER.replaceAll('.', '-')}`;
+/** Records the machine's ID in case its Node is deleted. */
+const NODE_ID_ANNOTATION = 'csi.alpha.kubernetes.io/node-id';
+const VOLUME_KEY_PREFIX = 'persistentvolume/';
+/** Marks the key of an attachment whose status must not be trusted. */
+const FORCED_KEY_PREFIX = 'forced/';
+
+/**
+ * Has the driver carry out VolumeAttachments. It knows nothing about pods (external-attacher,
+ * csi_handler.go).
+ */
+export const attacherController = defineController<null>({
+  name: 'csi-attacher',
+  workers: 10,
+  ...SIDECAR_RETRY_OPTIONS,
+  // --reconcile-sync.
+  period: 60_000_000,
+  memory: null,
+  eventHandlers: {
+    persistentvolumes: ({ object: { metadata } }, ctx) => {
+      if (metadata.deletionTimestamp) ctx.enqueue(VOLUME_KEY_PREFIX + metadata.name);
+    },
+  },
+  readOnlyCaches: ['csinodes'],
+  privateInformers: ATTACHMENT_INFORMERS,
+  onPrivateChange: ({ type, object, before }, ctx) => {
+    const { metadata, spec } = object as VolumeAttachment;
+    if (type === 'deleted') ctx.enqueue(VOLUME_KEY_PREFIX + spec.source.persistentVolumeName);
+    // Ignore its own error updates, or it would retry without backoff (shouldEnqueueVAChange).
+    else if (
+      before?.metadata.uid !== metadata.uid ||
+      before.metadata.deletionTimestamp !== metadata.deletionTimestamp
+    )
+      ctx.enqueue(metadata.name);
+  },
+  sync(ctx) {
+    if (ctx.key === PERIODIC_KEY) return reconcileAttachments(ctx);
+    return ctx.key.startsWith(VOLUME_KEY_PREFIX) ? syncVolume(ctx) : syncAttachment(ctx);
+  },
+});
+
+type AttacherContext = SyncContext<null>;
+
+/**
+ * Reattaches disks that were detached without notice, for example when their machine was deleted
+ * (ReconcileVA).
+ */
+function* reconcileAttachments(ctx: AttacherContext): SyncTask {
+  const attachments = [
+    ...(ctx.caches.informers[ATTACHMENTS_INFORMER]?.objects.values() ?? []),
+  ] as VolumeAttachment[];
+  const markedAttached = attachments.filter(
+    ({ metadata, spec, status }) =>
+      spec.attacher === CSI_DRIVER && status?.attached && !metadata.deletionTimestamp,
+  );
+  if (markedAttached.length === 0) return;
+  const { error, body: disks } = yield* callCloud('ListVolumes', {});
+  for (const { metadata, spec } of error === '' ? markedAttached : []) {
+    const volume = getCached(
+      ctx.caches,
+      'persistentvolumes',
+      spec.source.persistentVolumeName ?? '',
+    );
+    const disk = disks.find(({ name }) => name === volume?.spec.csi?.volumeHandle);
+    if (disk?.attachedTo !== metadata.annotations?.[NODE_ID_ANNOTATION])
+      ctx.enqueue(FORCED_KEY_PREFIX + metadata.name);
+  }
+}
+
+function* syncVolume({ caches, key }: AttacherContext): SyncTask {
+  const volume = getCached(caches, 'persistentvolumes', key.slice(VOLUME_KEY_PREFIX.length));
+  if (volume?.metadata.deletionTimestamp && listVolumeAttachments(caches, volume).length === 0)
+    yield* removeFinalizer(volume, ATTACHER_FINALIZER);
+}
+
+function* syncAttachment(ctx: AttacherContext): SyncTask {
+  const attachment = getAttachment(ctx.caches, ctx.key.replace(FORCED_KEY_PREFIX, ''));
+  if (attachment?.spec.attacher !== CSI_DRIVER) return;
+  const operation = attachment.metadata.deletionTimestamp ? 'detach' : 'attach';
+  const isAttached = attachment.status?.attached && !ctx.key.startsWith(FORCED_KEY_PREFIX);
+  if (operation === 'attach' ? isAttached : !hasFinalizer(attachment, ATTACHER_FINALIZER)) return;
+  const message = yield* performOperation(ctx, attachment, operation);
+  const error = message === '' ? null : { time: formatTimestamp(ctx.epoch, ctx.now), message };
+  const status = {
+    ...(error === null && { attached: operation === 'attach' }),
+    [`${operation}Error`]: error,
+  };
+  const body = { metadata: { uid: attachment.metadata.uid }, status };
+  yield* unwrapResponse(
+    yield* callApi({
+      ...createMetadataPatch(attachment, {}),
+      path: `${getStorageObjectPath(attachment)}/status`,
+      body,
+    }),
+  );
+  if (error !== null) yield* failSync(message);
+  if (operation === 'detach') yield* removeFinalizer(attachment, ATTACHER_FINALIZER);
+}
+
+/**
+ * Returns the error, or '' on success. Finalizers are added first, so that anything started can be
+ * undone.
+ */
+function* performOperation(
+  { caches }: AttacherContext,
+  attachment: VolumeAttachment,
+  operation: 'attach' | 'detach',
+): SyncTask<string> {
+  const {
+    nodeName,
+    source: { persistentVolumeName: name = '' },
+  } = attachment.spec;
+  const volume = getCached(caches, 'persistentvolumes', name);
+  if (volume === null) return `persistentvolume "${name}" not found`;
+  if (!volume.spec.csi) return 'pv spec contained non-csi source that was not migrated';
+  const node = getCached(caches, 'csinodes', nodeName) as CSINode | null;
+  const machine =
+    node?.spec.drivers?.find((driver) => driver.name === CSI_DRIVER)?.nodeID ??
+    attachment.metadata.annotations?.[NODE_ID_ANNOTATION];
+  if (machine === undefined)
+    return node
+      ? `CSINode ${nodeName} does not contain driver ${CSI_DRIVER}`
+      : `csinode.storage.k8s.io "${nodeName}" not found`;
+  if (operation === 'attach') {
+    if (volume.metadata.deletionTimestamp)
+      return `PersistentVolume "${name}" is marked for deletion`;
+    const finalizers = [ATTACHER_FINALIZER];
+    if (!hasFinalizer(volume, ATTACHER_FINALIZER))
+      yield* unwrapResponse(yield* callApi(createMetadataPatch(volume, { finalizers })));
+    if (!hasFinalizer(attachment, ATTACHER_FINALIZER))
+      yield* unwrapResponse(
+        yield* callApi(
+          createMetadataPatch(attachment, {
+            finalizers,
+            annotations: { [NODE_ID_ANNOTATION]: machine },
+          }),
+        ),
+      );
+  }
+  return yield* runDiskOperation(operation, volume, machine);
+}

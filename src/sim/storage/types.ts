@@ -1,0 +1,58 @@
+/** Types of the storage component. */
+
+import type { SortedMap } from '../kernel/sortedMap';
+import type { Micros } from '../kernel/types';
+import type { PersistentVolume } from '../kube/storage';
+
+/**
+ * Provisioner names by driver: local folders, the cloud's CSI driver, or the controller manager
+ * itself.
+ */
+export const PROVISIONERS = {
+  local: 'orrery.example/local-path',
+  csi: 'disk.csi.orrery.example',
+  'in-tree': 'kubernetes.io/gce-pd',
+} as const;
+
+/** The driver, and the settings of the default class `standard`. */
+export interface StorageSpec {
+  readonly driver: keyof typeof PROVISIONERS;
+  readonly volumeBindingMode: 'Immediate' | 'WaitForFirstConsumer';
+  readonly reclaimPolicy: 'Delete' | 'Retain';
+}
+
+/** View model of `storage/provisioner` or `storage/attacher`. */
+export interface StorageView {
+  readonly kind: 'storage';
+  readonly id: string;
+  readonly name: string;
+  readonly status: 'running' | 'stopped' | 'paused';
+  /** The provisioner name that storage classes use. */
+  readonly driver: string;
+}
+
+/**
+ * The attach/detach controller's actual state, by `getUniqueVolumeName`. It keeps the volume, which
+ * may be deleted before its disk is detached.
+ */
+export type AttachmentStates = SortedMap<{
+  readonly volume: PersistentVolume;
+  readonly nodes: SortedMap<AttachmentState>;
+}>;
+
+/** The state of one disk on one node. */
+export interface AttachmentState {
+  /** The attachment status; `uncertain` after a failed operation. */
+  readonly is: 'absent' | 'uncertain' | 'attached';
+  readonly doing: 'attach' | 'detach' | null;
+  /**
+   * When the current operation times out, or when the failed one is retried. `failed` holds that
+   * operation and its backoff.
+   */
+  readonly until: Micros;
+  readonly failed: { readonly operation: 'attach' | 'detach'; readonly wait: Micros } | null;
+  /** Since when no pod on the node has needed the disk; null = one does. */
+  readonly unwantedSince: Micros | null;
+  readonly isMounted: boolean;
+  readonly isRefusalTold: boolean;
+}

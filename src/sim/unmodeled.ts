@@ -1,0 +1,541 @@
+import { FLAG_NAMES, isFlagRemoved } from './apiserver/commandLine';
+import type { InertKind } from './apiserver/objectViews';
+import { CLOUD_FLAGS } from './cloud-controller-manager/schema';
+import type { RefusedInput } from './contract';
+import { MANAGER_FLAGS, targetsManager } from './controller-manager/flagNames';
+import type { AnyAction } from './dispatch';
+import { parseQuantityNanos } from './kube/quantity';
+import { FEATURE_GATES } from './kube/release';
+import type { KubeObject } from './kube/types';
+import { type CommandAssumption, findCommandAssumptions } from './kubelet/containerPrograms';
+import { getImageBaseName, getImageNameError, getPullError } from './kubelet/registry';
+import type { KubeSpec } from './spec';
+import { PROVISIONERS } from './storage/types';
+
+/**
+ * Rules for object fields that a real cluster acts on but the simulation does not. One table serves
+ * kubectl's warnings, scenario warnings and the object card; the simulation never reads it. Remove
+ * a rule when its field becomes modeled.
+ */
+interface UnmodeledRule {
+  readonly code: GapCode;
+  /**
+   * Matches kind and field, as in `Pod.spec.containers.0.image`. A pod template counts as a Pod.
+   */
+  readonly fieldPattern: RegExp;
+  /**
+   * Suppresses the warning for values that would not mislead. `parent` is the container that has
+   * the field, or else the `spec`.
+   */
+  readonly unless?: (value: string, kube: KubeSpec | null, parent: unknown) => boolean;
+  /** What the message names; absent = the field's value. */
+  readonly getSubject?: (parent: unknown) => string;
+  /** Returns the message (what happens in the simulation) and the remedy. */
+  readonly describe: GapText;
+  readonly isAssumed?: true;
+}
+
+type GapCode =
+  | 'idleKind'
+  | CommandAssumption
+  | 'webhookService'
+  | 'webhookUrl'
+  | 'webhookCaBundle'
+  | 'autoscalerWithoutMetrics'
+  | 'customMetric'
+  | 'misplacedLoad'
+  | 'invalidLoad'
+  | 'tokenSecret'
+  | 'topologyHints'
+  | 'aggregatedApi'
+  | 'volumeDataSource'
+  | 'unknownProvisioner'
+  | 'csiAttachment'
+  | 'recyclePolicy'
+  | 'volumeExpansion'
+  | 'definitionRules'
+  | 'databasePassword'
+  | 'interpreterInput'
+  | 'nginxPermissions'
+  | 'hostPathType'
+  | 'runAsNonRoot'
+  | 'tinyMemoryLimit'
+  | 'postStartHook'
+  | 'unknownImage';
+
+/** Returns a gap's message and remedy. */
+export type GapText = (subject: string) => readonly [message: string, remedy: string];
+
+/** Replacements for the English messages, which are the ones that kubectl prints. */
+export type GapTranslations = Readonly<Record<GapCode, GapText>>;
+
+const IMAGE_FIELD = /^Pod\.spec\.(initC|c)ontainers\.\d+\.image$/;
+/** Matches up to about 16Mi, including `128m` and `128`, where the unit is a mistake. */
+const TINY_MEMORY_LIMIT = /^(([1-9]|1[0-6])Mi?|[1-9]\d{0,3}(Ki|k)|[1-9]\d{0,6}m?)$/;
+
+/** What one would expect of the idle kinds. */
+const INERT_KIND_HINTS = {
+  Ingress: 'a real ingress controller routes requests by it',
+  IngressClass: 'the controller that it names does not run here',
+  NetworkPolicy: 'a real network plugin filters traffic by it',
+  CustomResourceDefinition: 'no operator acts on its objects',
+} as const satisfies Record<InertKind, unknown>;
+
+/** A CRD does have an effect, although its custom objects have none. */
+export const CRD_KIND = 'CustomResourceDefinition';
+
+function createInertKindRules(): UnmodeledRule[] {
+  return Object.entries(INERT_KIND_HINTS).map(([kind, hint]) => ({
+    code: 'idleKind',
+    fieldPattern: new RegExp(`^${kind}\\.kind$`),
+    describe: () => [
+      kind === CRD_KIND
+        ? 'The new kind is served and checked by its schema'
+        : `This ${kind} is stored, without effect`,
+      hint,
+    ],
+  }));
+}
+
+function createCommandGuessRule(
+  guessKind: CommandAssumption,
+  en: readonly [string, string],
+): UnmodeledRule {
+  const findGuessedStatement = (container: unknown) => {
+    const [image = ''] = getStringsAt(container, 'image');
+    return findCommandAssumptions(
+      image,
+      getStringsAt(container, 'command'),
+      getStringsAt(container, 'args'),
+    )[guessKind];
+  };
+  return {
+    code: guessKind,
+    fieldPattern: /^Pod\.spec\.(initC|c)ontainers\.\d+\.(command|args)\.0$/,
+    unless: (_, __, container) => findGuessedStatement(container) === undefined,
+    getSubject: (container) => String(findGuessedStatement(container)),
+    describe: (statement) => [`No program really runs, so "${statement}" is taken ${en[0]}`, en[1]],
+  };
+}
+
+const UNMODELED_RULES: readonly UnmodeledRule[] = [
+  ...createInertKindRules(),
+  {
+    code: 'webhookService',
+    fieldPattern: /WebhookConfiguration\.webhooks\.\d+\.clientConfig\.service\.name$/,
+    unless: (_, kube) =>
+      /"orrery\/(label|deny|warn|delay|silent|untrusted)"/.test(JSON.stringify(kube?.objects)),
+    describe: (name) => [
+      `No program really runs, so ready pods of "${name}" allow everything`,
+      'unless their Service has the annotation orrery/deny, orrery/label or orrery/silent',
+    ],
+  },
+  {
+    code: 'webhookUrl',
+    fieldPattern: /WebhookConfiguration\.webhooks\.\d+\.clientConfig\.url$/,
+    describe: (url) => [
+      `There is nothing outside the cluster, so each call of ${url} fails`,
+      'name a Service instead',
+    ],
+  },
+  {
+    code: 'webhookCaBundle',
+    fieldPattern: /WebhookConfiguration\.webhooks\.\d+\.clientConfig\.caBundle$/,
+    describe: () => [
+      'Certificates are not verified, so any PEM will do as caBundle',
+      'for the x509 error, annotate the Service with orrery/untrusted=true',
+    ],
+  },
+  {
+    code: 'autoscalerWithoutMetrics',
+    fieldPattern: /^HorizontalPodAutoscaler\.kind$/,
+    unless: (_, kube) => kube?.hasMetrics === true,
+    describe: () => [
+      'This cluster has no metrics, so the autoscaler only keeps its minimum and maximum',
+      'write cluster.metrics: true in the scenario, and a load in its timeline',
+    ],
+  },
+  {
+    code: 'customMetric',
+    fieldPattern: /^HorizontalPodAutoscaler\.spec\.metrics\..*\.metric\.name$/,
+    describe: (name) => [
+      `Only cpu and memory are measured, so "${name}" stays unknown`,
+      'a real cluster needs an adapter for it',
+    ],
+  },
+  {
+    code: 'misplacedLoad',
+    fieldPattern: /^(?!Pod\.metadata\.).*\.annotations\.orrery\/load$/,
+    describe: () => ['orrery/load has no effect here', 'annotate pods, or their template'],
+  },
+  {
+    code: 'invalidLoad',
+    fieldPattern: /^Pod\.metadata\.annotations\.orrery\/load$/,
+    unless: (cpu) => (parseQuantityNanos(cpu) ?? -1n) >= 0n,
+    describe: (cpu) => [
+      `"${cpu}" is no amount of CPU, so there is no load`,
+      'write one such as 600m',
+    ],
+  },
+  {
+    code: 'tokenSecret',
+    fieldPattern: /^Secret\.type$/,
+    unless: (type) => type !== 'kubernetes.io/service-account-token',
+    describe: () => [
+      'The token controller is not modelled yet, so this Secret gets no token',
+      'use kubectl create token',
+    ],
+  },
+  {
+    code: 'topologyHints',
+    fieldPattern:
+      /^Service\.metadata\.annotations\.service\.kubernetes\.io\/topology-(mode|aware-hints)$/,
+    unless: (mode) => !/^auto$/i.test(mode),
+    describe: () => [
+      'Hints by the share of each zone are not modelled, so these endpoints get none',
+      'spec.trafficDistribution gives hints',
+    ],
+  },
+  {
+    code: 'aggregatedApi',
+    fieldPattern: /^APIService\.spec\.service\.name$/,
+    unless: isOrphanedService,
+    describe: (name) => [
+      `No program really runs, so "${name}" serves no resources`,
+      'only whether it is available is modelled',
+    ],
+  },
+  {
+    code: 'volumeDataSource',
+    fieldPattern:
+      /^(PersistentVolumeClaim|StatefulSet\.spec\.volumeClaimTemplates\.\d+)\.spec\.dataSource(Ref)?\.name$/,
+    describe: (name) => [
+      `Snapshots and clones are not modelled, so nothing is copied from "${name}" and the volume is empty`,
+      'a real claim stays Pending while that source is missing',
+    ],
+  },
+  {
+    code: 'unknownProvisioner',
+    fieldPattern: /^StorageClass\.provisioner$/,
+    unless: (name, kube) =>
+      name === 'kubernetes.io/no-provisioner' ||
+      name === (kube?.storage && PROVISIONERS[kube.storage.driver]),
+    describe: (name) => [
+      `No provisioner "${name}" runs here, so it makes and deletes no volumes`,
+      'create a PersistentVolume for each claim, or write cluster.storage: local in the scenario and use the class standard',
+    ],
+  },
+  {
+    code: 'csiAttachment',
+    fieldPattern: /^PersistentVolume\.spec\.csi\.driver$/,
+    unless: (_, kube) => (kube?.storage?.driver ?? 'local') !== 'local',
+    describe: (name) => [
+      `Without cluster.storage: csi nothing is attached, so a volume of "${name}" is mounted at once, even on two nodes`,
+      'a real ReadWriteOnce disk keeps the second pod waiting with a Multi-Attach error',
+    ],
+  },
+  {
+    code: 'recyclePolicy',
+    fieldPattern: /^PersistentVolume\.spec\.persistentVolumeReclaimPolicy$/,
+    unless: (policy) => policy !== 'Recycle',
+    describe: () => [
+      'Recycle is not modelled, so the volume stays Released',
+      'a real one is emptied and becomes Available again',
+    ],
+  },
+  {
+    code: 'volumeExpansion',
+    fieldPattern: /^StorageClass\.allowVolumeExpansion$/,
+    unless: (value) => value !== 'true',
+    describe: () => [
+      'Resizing is not modelled yet, so a claim that asks for more keeps its capacity',
+      'a real driver makes the volume grow',
+    ],
+  },
+  {
+    code: 'definitionRules',
+    fieldPattern:
+      /^CustomResourceDefinition\..*\.(x-kubernetes-validations|allOf|anyOf|oneOf|not|multipleOf|conversion\.webhook)\b/,
+    describe: () => [
+      'CEL rules, combined schemas and conversion webhooks of a definition are not modelled, so they refuse and change nothing',
+      'types, required, enum, bounds, patterns and defaults do hold',
+    ],
+  },
+  {
+    code: 'databasePassword',
+    fieldPattern: IMAGE_FIELD,
+    unless: (image, kube, container) =>
+      !/^(postgres|mysql)$/.test(getImageBaseName(image)) ||
+      isImageModeled(image, kube) ||
+      getStringsAt(container, 'command', 'envFrom').length > 0 ||
+      getStringsAt(container, 'env').some((text) =>
+        /^(POSTGRES_(PASSWORD|HOST_AUTH_METHOD)|MYSQL_(ROOT|RANDOM_ROOT|ALLOW_EMPTY)_PASSWORD)/.test(
+          text,
+        ),
+      ),
+    describe: (image) => [
+      `No program really runs, so "${image}" runs on without a password`,
+      'a real one with no data yet exits unless env gives it one',
+    ],
+  },
+  {
+    code: 'interpreterInput',
+    fieldPattern: IMAGE_FIELD,
+    unless: (image, kube, container) =>
+      !/^(python|node|perl)$/.test(getImageBaseName(image)) ||
+      isImageModeled(image, kube) ||
+      getStringsAt(container, 'command', 'args').length > 0 ||
+      getStringsAt(container, 'stdin').includes('true'),
+    describe: (image) => [
+      `No program really runs, so "${image}" runs on without a command`,
+      'a real interpreter ends at once where nobody types',
+    ],
+  },
+  createCommandGuessRule('runs', ['to run for ever', 'a real one may end, fail or not be found']),
+  createCommandGuessRule('idles', [
+    'to run for ever and of itself uses no CPU, memory or disk',
+    'give its image "uses" under cluster.images in the scenario',
+  ]),
+  createCommandGuessRule('succeeds', [
+    'to succeed at once',
+    "a real one may fail; for a failure write sh -c 'exit 1'",
+  ]),
+  createCommandGuessRule('exists', [
+    'to exist',
+    'busybox and alpine come with sh alone, so a real container may not start',
+  ]),
+  {
+    code: 'nginxPermissions',
+    fieldPattern: /^Pod\.spec\.(.*\.)?securityContext\.(runAsUser|readOnlyRootFilesystem)$/,
+    unless: (value, _, parent) =>
+      ['0', 'false'].includes(value) ||
+      !getStringsAt(parent, 'image', 'containers.0.image').some(
+        (image) => getImageBaseName(image) === 'nginx',
+      ),
+    describe: () => [
+      'No program really runs, so nginx starts without root or a writable file system',
+      'the real image crashes unless it can write to /var/cache/nginx and /run',
+    ],
+  },
+  {
+    code: 'hostPathType',
+    fieldPattern: /^Pod\.spec\.volumes\.\d+\.hostPath\.type$/,
+    unless: (type) => type === '' || type.endsWith('OrCreate'),
+    describe: (type) => [
+      `Nodes have no files, so the hostPath is taken to be a ${type}`,
+      'a real kubelet does not mount one that is missing',
+    ],
+  },
+  {
+    code: 'runAsNonRoot',
+    fieldPattern: /^Pod\.spec\.(.*\.)?securityContext\.runAsNonRoot$/,
+    unless: (value, _, parent) =>
+      value !== 'true' ||
+      getStringsAt(parent, 'securityContext.runAsUser').some((user) => user !== '0'),
+    describe: () => [
+      'runAsNonRoot is not modelled yet, so the container starts',
+      'a real kubelet refuses one that would run as root',
+    ],
+  },
+  {
+    code: 'tinyMemoryLimit',
+    fieldPattern: /^Pod\.spec\.(initC|c)ontainers\.\d+\.resources\.limits\.memory$/,
+    unless: (limit) => !TINY_MEMORY_LIMIT.test(limit),
+    describe: (limit) => [
+      `A container uses no memory unless its image says so (uses), so a limit of ${limit} is taken to be enough`,
+      'a real container that needs more is OOMKilled or does not start',
+    ],
+  },
+  {
+    code: 'postStartHook',
+    fieldPattern: /^Pod\.spec\.(initC|c)ontainers\.\d+\.lifecycle\.postStart\./,
+    describe: () => [
+      'postStart is not modelled yet, so the hook is skipped',
+      'a real kubelet waits for it, and kills the container if it fails',
+    ],
+  },
+  {
+    code: 'unknownImage',
+    fieldPattern: IMAGE_FIELD,
+    unless: isKnownImage,
+    isAssumed: true,
+    describe: (image) => [
+      `No registry is asked, so the image "${image}" is taken to exist`,
+      `if it does not, use the tag :broken, or write cluster.images: {"${image}": {missing: true}} in the scenario (false if it does)`,
+    ],
+  },
+];
+
+/** Images common in examples, with a plausible tag. A warning about them would be noise. */
+const WELL_KNOWN_IMAGE =
+  /^(docker\.io\/(library\/)?|registry\.k8s\.io\/)?(nginx|httpd|redis|memcached|postgres|mysql|mongo|busybox|alpine|debian|ubuntu|fedora|bash|python|node|perl|pause|hello-world)(:(latest|stable|alpine|\d\d?(\.\d\d?(\.[0-2]?\d)?)?)(-(alpine|slim))?)?$/;
+
+function isKnownImage(image: string, kube: KubeSpec | null): boolean {
+  return WELL_KNOWN_IMAGE.test(image) || isImageModeled(image, kube);
+}
+
+/** Whether the image also fails in the simulation, or the scenario describes its repository. */
+function isImageModeled(image: string, kube: KubeSpec | null): boolean {
+  const described = Object.keys(kube?.kubelets[0]?.images ?? {}).map(getImageBaseName);
+  return (
+    (getImageNameError(image) ?? getPullError(image, null)) !== null ||
+    described.includes(getImageBaseName(image))
+  );
+}
+
+/** Yields each scalar with its path. An unvalidated manifest may have any shape. */
+function* walkLeaves(
+  value: unknown,
+  path: RefusedInput['path'],
+): Generator<[RefusedInput['path'], string]> {
+  if (value == null || value === '') return;
+  if (typeof value !== 'object') yield [path, String(value)];
+  else
+    for (const [key, child] of Array.isArray(value) ? value.entries() : Object.entries(value))
+      yield* walkLeaves(child, [...path, key]);
+}
+
+function getValueAtPath(value: unknown, path: RefusedInput['path']): unknown {
+  return path.reduce<unknown>((current, key) => Object(current)[key], value);
+}
+
+function getStringsAt(parent: unknown, ...fields: readonly string[]): string[] {
+  return fields.flatMap((field) =>
+    [...walkLeaves(getValueAtPath(parent, field.split('.')), [])].map(([, text]) => text),
+  );
+}
+
+/**
+ * Whether the scenario has this Service and no workload in its namespace. A real APIService would
+ * then serve nothing either.
+ */
+function isOrphanedService(name: string, kube: KubeSpec | null): boolean {
+  const objects = (kube?.objects ?? []) as readonly Partial<KubeObject>[]; // The schema requires a name on every object.
+  const service = objects.find(
+    (object) => object.kind === 'Service' && object.metadata?.name === name,
+  );
+  const sameNamespace = objects.filter(
+    (object) => object.metadata?.namespace === service?.metadata?.namespace,
+  );
+  return service !== undefined && sameNamespace.every(({ kind }) => kind === 'Service');
+}
+
+function dedupeByMessage(warnings: readonly RefusedInput[]): RefusedInput[] {
+  return warnings.filter(
+    ({ message }, i) => warnings.findIndex((other) => other.message === message) === i,
+  );
+}
+
+export function findUnmodeledFields(
+  object: { readonly kind?: unknown },
+  kube: KubeSpec | null,
+  translations?: GapTranslations,
+): RefusedInput[] {
+  return dedupeByMessage(
+    [...walkLeaves(object, [])].flatMap(([path, value]) => {
+      const field = [object.kind, ...path]
+        .join('.')
+        .replace(/^CronJob\.spec\.jobTemplate\b/, 'Job')
+        .replace(
+          /^(Job|Deployment|ReplicaSet|ReplicationController|StatefulSet|DaemonSet)\.spec\.template\b/,
+          'Pod',
+        );
+      const containersIndex = path.findIndex(
+        (key) => key === 'containers' || key === 'initContainers',
+      );
+      const parent = getValueAtPath(
+        object,
+        path.slice(0, containersIndex < 0 ? path.lastIndexOf('spec') + 1 : containersIndex + 2),
+      );
+      const rules = UNMODELED_RULES.filter(
+        ({ fieldPattern, unless }) => fieldPattern.test(field) && !unless?.(value, kube, parent),
+      );
+      return rules.map((rule) => {
+        const getText = translations?.[rule.code] ?? rule.describe;
+        const [message, remedy] = getText(rule.getSubject?.(parent) ?? value);
+        return { path, message, remedy, ...(rule.isAssumed && { isAssumed: rule.isAssumed }) };
+      });
+    }),
+  );
+}
+
+interface ScenarioInput {
+  readonly cluster: { readonly kube: KubeSpec | null };
+  readonly timeline: readonly { readonly action: AnyAction }[];
+}
+
+function getFlagsTarget(action: AnyAction) {
+  if (!targetsManager(action as object)) return 'apiserver';
+  return String(action.target).startsWith('cloud') ? 'cloud' : 'manager';
+}
+
+function findUnmodeledFlags(
+  kube: KubeSpec | null,
+  program: 'apiserver' | 'manager' | 'cloud',
+  flags: object,
+  ...path: RefusedInput['path']
+): RefusedInput[] {
+  const knownFlags: readonly string[] = {
+    apiserver: FLAG_NAMES,
+    manager: MANAGER_FLAGS,
+    cloud: CLOUD_FLAGS,
+  }[program];
+  const warnings: RefusedInput[] = [];
+  const addWarning = (message: string, remedy: string) => warnings.push({ path, message, remedy });
+  const ignoredFlags: string[] = [];
+  for (const [name, value] of Object.entries(flags)) {
+    if (value === null || knownFlags.includes(name)) continue;
+    if (kube && program !== 'cloud' && isFlagRemoved(kube.release, program, name))
+      addWarning(
+        `This release has no --${name} any more, so the program stops with "unknown flag"`,
+        'leave it out',
+      );
+    else if (name === 'feature-gates')
+      addWarning(
+        '--feature-gates is not read from a command line here',
+        `write featureGates: at the top of the scenario, which knows ${FEATURE_GATES.join(', ')}`,
+      );
+    else ignoredFlags.push(name);
+  }
+  if (ignoredFlags.length > 0)
+    addWarning(
+      `Not modelled, so of no effect here: --${ignoredFlags.join(', --')}`,
+      'whether a real server takes them is not checked',
+    );
+  return warnings;
+}
+
+/**
+ * Finds unmodeled flags and manifest fields in a scenario. Each is reported at its first
+ * occurrence.
+ */
+export function findUnmodeledSettings(
+  { cluster: { kube }, timeline }: ScenarioInput,
+  translations?: GapTranslations,
+): RefusedInput[] {
+  const checkObjects = (objects: KubeSpec['objects'], ...basePath: RefusedInput['path']) =>
+    objects.flatMap((object, i) =>
+      findUnmodeledFields(object, kube, translations).map((warning) => ({
+        ...warning,
+        path: [...basePath, 'objects', i, ...warning.path],
+      })),
+    );
+  return dedupeByMessage([
+    ...(kube?.apiserver.machines ?? []).flatMap(({ flags }) =>
+      findUnmodeledFlags(kube, 'apiserver', flags, 'cluster', 'apiserver'),
+    ),
+    ...findUnmodeledFlags(kube, 'manager', kube?.controllers.line ?? {}, 'cluster', 'controllers'),
+    ...findUnmodeledFlags(kube, 'cloud', kube?.cloud?.line ?? {}, 'cluster', 'cloud'),
+    ...timeline.flatMap(({ action }, i) =>
+      action.do === 'flags'
+        ? findUnmodeledFlags(kube, getFlagsTarget(action), action.set as object, 'timeline', i)
+        : [],
+    ),
+    ...checkObjects(kube?.objects ?? []),
+    ...timeline.flatMap(({ action }, i) =>
+      action.do === 'apply'
+        ? checkObjects(action.objects as KubeSpec['objects'], 'timeline', i)
+        : [],
+    ),
+  ]);
+}

@@ -1,0 +1,64 @@
+import type { GateView } from './apiserver/gateView';
+import type { ObjectView } from './apiserver/objectViews';
+import type { ApiServerView } from './apiserver/types';
+import type { ClientView } from './client/types';
+import type { CloudView } from './cloud-controller-manager/queries';
+import type { CloudManagerView, ProviderView } from './cloud-controller-manager/types';
+import type { LaneView, LatencyView, ReaderView } from './consistency/laneView';
+import type { OwnersView } from './controller-manager/queries';
+import type { ControllersView } from './controller-manager/types';
+import type { HeartbeatsView } from './controller-manager/view-models/heartbeatsView';
+import type { JobsView } from './controller-manager/view-models/jobsView';
+import type { ManagersView, QueueView } from './controller-manager/view-models/laneViews';
+import type { NamespaceView } from './controller-manager/view-models/serviceViews';
+import type { LeasesView, RevisionsView } from './etcd/storeViews';
+import type { ElectionView, InvariantLampView, MemberView } from './etcd/types';
+import type { CopiesView } from './kubectl/queries';
+import type { KubectlView } from './kubectl/types';
+import type { KubeletView } from './kubelet/types';
+import type { FlightView, NetworkView } from './network/types';
+import type { PlacementView } from './scheduler/placementView';
+import type { SchedulerView } from './scheduler/types';
+import type { DisksView } from './storage/disksView';
+import type { StorageView } from './storage/types';
+
+/**
+ * Any object that panels draw: immutable plain data, one object per frame key, so a changed
+ * identity means a changed value. Times are absolute virtual microseconds.
+ * Keys: `etcd/e1` MemberView · `client/c1` ClientView · `flight/<n>` FlightView · `network`
+ * NetworkView · `lamp` LampView; in a consistency lab, `lab/<lane>` LaneView and `network`; in
+ * lesson scenes also `revisions` RevisionsView, `placement` PlacementView and `lab/<lane>/<client>`
+ * ReaderView.
+ */
+export type ViewObject =
+  | MemberView
+  | ClientView
+  | FlightView
+  | NetworkView
+  | InvariantLampView
+  | LaneView
+  | ElectionView
+  | LeasesView
+  | RevisionsView
+  | ReaderView
+  | LatencyView
+  | ObjectView
+  | ApiServerView
+  | ProviderView
+  | CloudManagerView
+  | CloudView
+  | GateView
+  | SchedulerView
+  | PlacementView
+  | DisksView
+  | ControllersView
+  | HeartbeatsView
+  | NamespaceView
+  | JobsView
+  | QueueView
+  | ManagersView
+  | OwnersView
+  | CopiesView
+  | KubeletView
+  | StorageView
+  | KubectlView;

@@ -1,0 +1,60 @@
+import { applyPatch, type Change } from '../player/patch';
+import type { Frame, RunFailure, RunView } from '../player/types';
+import type { EventView } from '../sim/contract';
+import type { ViewObject } from '../sim/viewObject';
+import { ViewObjects } from './viewObjects';
+
+/** The current instant: the cursor and all objects, as of the latest frame. */
+
+export interface Instant {
+  /** The number of frames since playback started; null after a seek. */
+  readonly played: number | null;
+  /** Simulated time in microseconds, and the number of events delivered. */
+  readonly at: number;
+  readonly step: number;
+  readonly end: { readonly at: number; readonly step: number };
+  readonly objects: ViewObjects;
+  readonly event: EventView | null;
+  readonly failure: RunFailure | null;
+}
+
+export const EMPTY_INSTANT: Instant = {
+  played: null,
+  at: 0,
+  step: 0,
+  end: { at: 0, step: 0 },
+  objects: ViewObjects.of(),
+  event: null,
+  failure: null,
+};
+
+/** Unchanged objects keep their identity, so selectors by key do not rerender. */
+export function applyFrame(instant: Instant, frame: Frame, isPlayed = false): Instant {
+  const base = frame.complete ? ViewObjects.of() : instant.objects;
+  const objects =
+    frame.changed.length === 0
+      ? base
+      : base.withAll(
+          frame.changed.map((change) => [change.key, applyChange(base, change)] as const),
+        );
+  return {
+    played: isPlayed ? (instant.played ?? 0) + 1 : null,
+    at: frame.at,
+    step: frame.step,
+    end: frame.end,
+    objects,
+    event: frame.event,
+    failure: frame.failure,
+  };
+}
+
+function applyChange(base: ViewObjects, { key, value, patch }: Change): ViewObject | null {
+  if (value !== undefined) return value;
+  // A patch preserves the object's kind.
+  return applyPatch(base.get(key), patch ?? { v: null }) as ViewObject;
+}
+
+/** Updates the run's end and failure as more of it is computed. */
+export function applyGrowth(instant: Instant, { end, failure }: RunView): Instant {
+  return { ...instant, end, failure };
+}

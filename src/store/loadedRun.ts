@@ -1,0 +1,42 @@
+import type { Queries, RunView } from '../player/types';
+import type { RunInput } from '../scenario/types';
+import type { TimelineView } from '../sim/contract';
+
+/** The loaded run: its input, and the results that are queried once after loading. */
+
+export type ResolvedLesson = Queries['lesson']['answer'];
+
+/**
+ * Replaced whenever more has been computed. `input` keeps its identity as long as it is the same
+ * run.
+ */
+export interface LoadedRun {
+  readonly input: RunInput;
+  readonly timeline: TimelineView;
+  readonly lesson: ResolvedLesson;
+  /** The simulated time up to which the run has been computed. */
+  readonly computedUntil: number;
+  /** Whether the run and its other branches are fully computed. */
+  readonly isComplete: boolean;
+  /** The parts of the document that the cluster rejected, if any. */
+  readonly refused?: RunView['refused'];
+}
+
+export const EMPTY_TIMELINE: TimelineView = {
+  start: 0,
+  endTerm: 0,
+  events: [],
+  bands: [],
+  cuts: [],
+};
+
+const visibleTimesCache = new WeakMap<TimelineView, readonly number[]>();
+
+/** Returns the times of visible events, ascending. The gaps between them are idle time. */
+export function getVisibleTimes(timeline: TimelineView): readonly number[] {
+  const cached = visibleTimesCache.get(timeline);
+  if (cached !== undefined) return cached;
+  const times = timeline.events.filter((event) => event.visible).map((event) => event.at);
+  visibleTimesCache.set(timeline, times);
+  return times;
+}

@@ -1,0 +1,143 @@
+/** The inspector card of an API server. */
+
+import { useIsPaused, useMomentKey, usePlayerQuery } from '../../hooks/queryHooks';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { formatRunTime } from '../../player/narration';
+import type { ApiServerView } from '../../sim/apiserver/types';
+import { getShortName } from '../../sim/explanation';
+import { select } from '../../store/store';
+import { EntityLink, Fields, ProcessCard } from '../cards/cardParts';
+import { AuditLog, PriorityLevels, ServerFlags, StartupFailure, TokenFile } from './ServerSettings';
+
+/** A flood can put hundreds of requests in flight. */
+const MAX_LISTED_REQUESTS = 8;
+
+/** Shows a kube-apiserver's settings, in-flight requests, latest responses and watches. */
+export default function ApiServerCard({ id }: { id: string }) {
+  const texts = apiServerTexts[useOrreryState(({ view }) => view.lang)];
+  return (
+    <ProcessCard
+      id={id}
+      kind="apiserver"
+      sentence={({ isReady, barred }) => texts[barred ?? (isReady ? 'ready' : 'filling')]}
+    >
+      {(server) => (
+        <>
+          <StartupFailure message={server.failure} />
+          <section>
+            <Fields
+              isWide
+              rows={[
+                { name: 'etcd', value: server.endpoint, to: `etcd/${server.endpoint}` },
+                { name: texts.revision, value: String(server.revision) },
+              ]}
+            />
+          </section>
+          <div key={id} className="server-settings">
+            <ServerFlags server={server} />
+            <TokenFile server={server} />
+            <PriorityLevels server={server} />
+            <AuditLog server={server} />
+          </div>
+          {server.requests.length > 0 && (
+            <section>
+              <h3>{texts.requests}</h3>
+              <ul className="times">
+                {server.requests
+                  .slice(0, MAX_LISTED_REQUESTS)
+                  .map(({ id: request, since, label, from, stage }) => (
+                    <li key={request}>
+                      <time>{formatRunTime(since)}</time>
+                      <span className="mono">
+                        {label}
+                        <span className="answer">
+                          <EntityLink id={from}>{getShortName(from)}</EntityLink>, {stage}
+                        </span>
+                      </span>
+                    </li>
+                  ))}
+              </ul>
+              {server.requests.length > MAX_LISTED_REQUESTS && (
+                <p>{texts.more(server.requests.length - MAX_LISTED_REQUESTS)}</p>
+              )}
+            </section>
+          )}
+          <RecentResponses id={id} />
+          {server.watches.length > 0 && (
+            <section>
+              <h3>{texts.watches}</h3>
+              <Fields isWide rows={groupWatchersByResource(server)} />
+            </section>
+          )}
+        </>
+      )}
+    </ProcessCard>
+  );
+}
+
+/** Lists the server's latest responses with their status codes. Each links to its event. */
+function RecentResponses({ id }: { id: string }) {
+  const { store } = useOrrery();
+  const texts = apiServerTexts[useOrreryState(({ view }) => view.lang)];
+  const isStill = useIsPaused();
+  const responses =
+    usePlayerQuery('apiAnswers', isStill ? { id } : null, `${useMomentKey()} ${id}`) ?? [];
+  if (responses.length === 0) return null;
+  return (
+    <section>
+      <h3>{texts.lastResponses}</h3>
+      <ul className="times">
+        {responses.map(({ event, at, client, label, code }) => (
+          <li key={`${event} ${label}`}>
+            <time>{formatRunTime(at)}</time>
+            <button
+              type="button"
+              className="row mono"
+              onClick={() => select(store, { kind: 'event', id: event })}
+            >
+              <b className={code >= 400 ? 'no' : 'yes'}>{code}</b> {label}
+              <span className="answer">{getShortName(client)}</span>
+            </button>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function groupWatchersByResource({ watches }: ApiServerView): { name: string; value: string }[] {
+  const resources = [...new Set(watches.map(({ resource }) => resource))].sort();
+  return resources.map((name) => ({
+    name,
+    value: [
+      ...new Set(
+        watches.flatMap((watch) => (watch.resource === name ? getShortName(watch.client) : [])),
+      ),
+    ].join(', '),
+  }));
+}
+
+export const apiServerTexts = {
+  en: {
+    ready: 'Answers. Everybody talks to each other through it.',
+    filling: 'Runs, and cannot answer yet: it reads everything from etcd first.',
+    loopback: 'Runs, and nobody reaches it: it listens on its own machine alone.',
+    'self-signed': 'Runs, and no client trusts it: it has signed its certificate itself.',
+    more: (count: number) => `and ${count} more`,
+    revision: 'revision',
+    requests: 'Requests that it works on',
+    lastResponses: 'Last answers',
+    watches: 'Who watches what',
+  },
+  ko: {
+    ready: '응답하고 있어요. 모두가 이곳을 거쳐 이야기해요.',
+    filling: '돌고 있지만 아직 답하지 못해요. etcd에서 모두 읽는 중이에요.',
+    loopback: '돌고 있지만 아무도 닿지 못해요. 자기 머신 안에서만 연결을 받아요.',
+    'self-signed': '돌고 있지만 클라이언트가 믿지 않아요. 인증서에 스스로 서명했어요.',
+    more: (count: number) => `외 ${count}개`,
+    revision: '리비전',
+    requests: '처리 중인 요청',
+    lastResponses: '마지막 응답',
+    watches: '누가 무엇을 워치하나',
+  },
+};

@@ -1,0 +1,381 @@
+import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
+import type { Action } from '../../actions/registry';
+import { TableHead } from '../../components/TableHead';
+import { useIsPaused, useMomentKey, usePlayerQuery } from '../../hooks/queryHooks';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { formatRunTime } from '../../player/narration';
+import {
+  AUDIT_FILE_FLAGS,
+  AUDIT_LEVELS,
+  applyFlagChanges,
+  FLAG_NAMES,
+  type FlagChanges,
+  type Flags,
+  TOKEN_FILE_FLAGS,
+} from '../../sim/apiserver/commandLine';
+import type { ApiServerView } from '../../sim/apiserver/types';
+import { getActionObstacle } from '../../store/acting';
+import { type FlagDescription, getFlagDefinition } from './flagTexts';
+import './serverSettings.css';
+
+/**
+ * The settings on an API server's card. Each section is collapsed and renders nothing until it is
+ * opened.
+ */
+
+interface Props {
+  readonly server: ApiServerView;
+}
+
+function useSettingsTexts() {
+  return settingsTexts[useOrreryState(({ view }) => view.lang)];
+}
+
+function CollapsibleSection({
+  name,
+  children,
+}: {
+  name: 'options' | 'tokens' | 'seats' | 'audit';
+  children: ReactNode;
+}) {
+  const texts = useSettingsTexts();
+  const [isOpen, setOpen] = useState(false);
+  const isRequested = useOrreryState(({ view }) => view.setting === name);
+  const cannotAct = useOrreryState(getActionObstacle) !== 'none';
+  return (
+    <details
+      className="raw"
+      data-fold={name}
+      open={isRequested}
+      onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
+    >
+      <summary>{texts[name]}</summary>
+      {isOpen && children}
+      {isOpen && cannotAct && <p>{texts.runEnded}</p>}
+    </details>
+  );
+}
+
+/** A form that performs an action on submit. `action` is null while there is nothing to submit. */
+function ActionForm(props: {
+  action: Action | null;
+  /** Label of the submit button; absent = the children provide the button. */
+  label?: string;
+  onDone?: () => void;
+  children?: ReactNode;
+}) {
+  const { action, label, onDone, children } = props;
+  const { session } = useOrrery();
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (action !== null) void session.act([action]).then(onDone);
+      }}
+    >
+      {children}
+      {label !== undefined && <SubmitButton label={label} isDisabled={action === null} />}
+    </form>
+  );
+}
+
+function SubmitButton({ label, isDisabled = false }: { label: string; isDisabled?: boolean }) {
+  const obstacle = useOrreryState(getActionObstacle);
+  return (
+    <footer>
+      <button type="submit" className="btn" disabled={isDisabled || obstacle !== 'none'}>
+        {label}
+      </button>
+    </footer>
+  );
+}
+
+/** A program's command line and the flags of it that are modeled. */
+interface FlagFormProps<N extends string> {
+  readonly target: string;
+  readonly commandLine: Flags<string>;
+  readonly names: readonly N[];
+  readonly describeFlag: (name: N) => FlagDescription;
+}
+
+export function ServerFlags({ server: { name, machine } }: Props) {
+  return (
+    <FlagSettings
+      target={name}
+      commandLine={machine.flags}
+      names={FLAG_NAMES}
+      describeFlag={getFlagDefinition}
+    />
+  );
+}
+
+/** A flag that was picked in a figure or the command palette is shown expanded above the others. */
+export function FlagSettings<N extends string>({ names, ...program }: FlagFormProps<N>) {
+  const requestedFlag = useOrreryState(({ view }) => names.find((name) => name === view.setting));
+  return (
+    <>
+      {requestedFlag !== undefined && (
+        <FlagForm key={requestedFlag} {...program} names={[requestedFlag]} />
+      )}
+      <CollapsibleSection name="options">
+        <FlagForm {...program} names={names.filter((name) => name !== requestedFlag)} />
+      </CollapsibleSection>
+    </>
+  );
+}
+
+export function StartupFailure({ message }: { message: string }) {
+  const texts = useSettingsTexts();
+  if (message === '') return null;
+  return (
+    <section className="server-failure">
+      <h3>{texts.failed}</h3>
+      <pre lang="en">{message}</pre>
+    </section>
+  );
+}
+
+/** By this time a restarted server is serving or has reported why it cannot. */
+const RESTART_WAIT_MICROS = 3_000_000;
+
+/** The list is long, so each edited flag gets its own submit button. */
+function FlagForm<N extends string>({
+  target,
+  commandLine,
+  names,
+  describeFlag,
+}: FlagFormProps<N>) {
+  const { store, session } = useOrrery();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const texts = settingsTexts[lang];
+  const id = useId();
+  const [edits, setEdits] = useState<FlagChanges>({});
+  const draft = applyFlagChanges(commandLine, edits);
+  const edited = names.filter((name) => draft[name] !== commandLine[name]);
+  const set = Object.fromEntries(edited.map((name) => [name, draft[name] ?? null]));
+  const isSingleFlag = names.length === 1;
+  const field = useRef<HTMLInputElement>(null);
+  useEffect(() => {
+    field.current?.form?.scrollIntoView({ block: 'nearest' });
+  }, []);
+  async function onDone(): Promise<void> {
+    if (isSingleFlag) {
+      // After a single flag changes, advance time so that the user sees the effect.
+      await session.settled();
+      session.step({ at: store.getState().instant.at + RESTART_WAIT_MICROS });
+    }
+    setEdits({});
+  }
+  return (
+    <ActionForm action={edited.length === 0 ? null : { do: 'flags', target, set }} onDone={onDone}>
+      {!isSingleFlag && <p>{texts.empty}</p>}
+      {names.map((name) => {
+        const { defaultValue, description, ignored } = describeFlag(name);
+        return (
+          <div key={name} className={edited.includes(name) ? 'setting edited' : 'setting'}>
+            <label className="mono" lang="en">
+              --{name}
+              <input
+                ref={isSingleFlag ? field : null}
+                value={draft[name] ?? ''}
+                placeholder={defaultValue}
+                maxLength={2_000}
+                spellCheck={false}
+                autoCapitalize="off"
+                aria-describedby={id + name}
+                onChange={(event) => setEdits({ ...edits, [name]: event.target.value || null })}
+              />
+            </label>
+            <p id={id + name}>
+              {description[lang]} {ignored?.appliesTo(draft) && <em>{ignored[lang]}</em>}
+            </p>
+            {isSingleFlag ? (
+              <SubmitButton label={texts.restartWithOne} isDisabled={edited.length === 0} />
+            ) : (
+              edited.includes(name) && <SubmitButton label={texts.restartWith} />
+            )}
+          </div>
+        );
+      })}
+    </ActionForm>
+  );
+}
+
+/** Saving and restarting are separate actions, to show that saving alone changes nothing. */
+export function TokenFile({ server: { name: target, machine, tokenUsers, status } }: Props) {
+  const texts = useSettingsTexts();
+  const [file, setFile] = useState<string | null>(null);
+  const set = machine.flags['token-auth-file'] ? {} : TOKEN_FILE_FLAGS;
+  return (
+    <CollapsibleSection name="tokens">
+      <ActionForm
+        action={file === null ? null : { do: 'tokens', target, file }}
+        label={texts.save}
+        onDone={() => setFile(null)}
+      >
+        <textarea
+          className="mono"
+          aria-label={texts.tokens}
+          rows={3}
+          maxLength={20_000}
+          spellCheck={false}
+          autoCapitalize="off"
+          placeholder={'token,user,uid,"dev,ops"'}
+          value={file ?? machine.tokens ?? ''}
+          onChange={(event) => setFile(event.target.value)}
+        />
+      </ActionForm>
+      <ActionForm
+        action={machine.tokens === null ? null : { do: 'flags', target, set }}
+        label={texts.reread}
+      >
+        {status !== 'stopped' && <p>{texts.knownUsers(tokenUsers.join(', '))}</p>}
+      </ActionForm>
+    </CollapsibleSection>
+  );
+}
+
+/**
+ * Exceeds the 98 seats of workload-high plus the 6 × 50 queue slots of one flow, and also the limit
+ * of 400 reads.
+ */
+const FLOOD_ACTION = { do: 'flood', callers: 450, rounds: 1, path: '/api/v1/pods' } as const;
+
+export function PriorityLevels({ server: { levels } }: Props) {
+  const texts = useSettingsTexts();
+  return (
+    <CollapsibleSection name="seats">
+      <table className="small">
+        <TableHead columns={texts.columns} />
+        <tbody className="mono">
+          {levels.map(({ name, seats, seated, waiting, rejected }) => (
+            <tr key={name}>
+              <th scope="row">{name}</th>
+              <td>{seats === null ? seated : `${seated}/${seats}`}</td>
+              <td>{waiting}</td>
+              <td className={rejected > 0 ? 'no' : ''}>{rejected}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <ActionForm action={FLOOD_ACTION} label={texts.flood(FLOOD_ACTION.callers)}>
+        <p>{texts.flooding}</p>
+      </ActionForm>
+    </CollapsibleSection>
+  );
+}
+
+export function AuditLog({ server: { id, name: target, machine } }: Props) {
+  const texts = useSettingsTexts();
+  const [level, setLevel] = useState<(typeof AUDIT_LEVELS)[number]>('Metadata');
+  const rules = [
+    { level: 'None', resources: [{ group: 'coordination.k8s.io' }] },
+    { level },
+  ] as const;
+  const audit = { omitStages: ['RequestReceived'], rules } as const;
+  return (
+    <CollapsibleSection name="audit">
+      {machine.audit === null ? <p>{texts.unaudited}</p> : <AuditLines id={id} />}
+      <ActionForm
+        action={{ do: 'flags', target, set: AUDIT_FILE_FLAGS, audit }}
+        label={texts.restartAudited}
+      >
+        <label className="setting">
+          {texts.level}
+          {/* The select has no other options. */}
+          <select value={level} onChange={(event) => setLevel(event.target.value as typeof level)}>
+            {AUDIT_LEVELS.map((option) => (
+              <option key={option}>{option}</option>
+            ))}
+          </select>
+        </label>
+      </ActionForm>
+    </CollapsibleSection>
+  );
+}
+
+function AuditLines({ id }: { id: string }) {
+  const texts = useSettingsTexts();
+  const [word, setWord] = useState('');
+  const isStill = useIsPaused();
+  const lines = usePlayerQuery(
+    'auditLog',
+    isStill ? { id, word } : null,
+    `${useMomentKey()} ${id} ${word}`,
+  );
+  if (!isStill) return <p>{texts.pause}</p>;
+  return (
+    <>
+      <input
+        type="search"
+        aria-label={texts.find}
+        placeholder={texts.find}
+        value={word}
+        onChange={(event) => setWord(event.target.value)}
+      />
+      {lines?.length === 0 && <p>{texts.noLines}</p>}
+      {lines?.map(({ at, line }) => (
+        <details key={line.auditID + line.stage} className="audit-line mono" lang="en">
+          <summary>
+            <span>
+              <b>{line.responseStatus?.code}</b> {line.verb} {line.requestURI.split('?')[0]}
+              <span className="answer">
+                {formatRunTime(at)} {line.user.username}
+              </span>
+            </span>
+          </summary>
+          <pre>{JSON.stringify(line, null, 1)}</pre>
+        </details>
+      ))}
+    </>
+  );
+}
+
+export const settingsTexts = {
+  en: {
+    failed: 'Why it does not start',
+    options: 'Options',
+    tokens: 'Token file',
+    seats: 'Seats',
+    audit: 'Audit log',
+    runEnded: 'The run ends here. Go back, then act.',
+    empty: 'An empty field leaves its flag out: the grey default holds.',
+    restartWith: 'Restart with these',
+    restartWithOne: 'Restart with this',
+    save: 'Save the file',
+    reread: 'Restart and read it',
+    knownUsers: (users: string) => `Known since its start: ${users || 'nobody'}.`,
+    columns: ['level', 'taken', 'wait', '429'],
+    flood: (count: number) => `Send ${count} requests`,
+    flooding: 'A controller gone wild lists all pods, many times at once. Who else has to wait?',
+    unaudited: 'Without a policy nothing is recorded.',
+    level: 'Record all but leases, at the level',
+    restartAudited: 'Restart with this policy',
+    pause: 'Pause to read the log.',
+    find: 'Find in the log',
+    noLines: 'No such line so far.',
+  },
+  ko: {
+    failed: '시작하지 못하는 이유',
+    options: '옵션',
+    tokens: '토큰 파일',
+    seats: '좌석',
+    audit: '감사 로그',
+    runEnded: '실행이 여기서 끝나요. 뒤로 간 다음에 해 보세요.',
+    empty: '칸을 비우면 그 플래그를 빼고 회색 기본값을 써요.',
+    restartWith: '이 값들로 재시작',
+    restartWithOne: '이 값으로 재시작',
+    save: '파일 저장',
+    reread: '재시작해서 읽기',
+    knownUsers: (users: string) => `시작할 때 읽은 사용자: ${users || '없음'}`,
+    columns: ['레벨', '사용', '대기', '429'],
+    flood: (count: number) => `요청 ${count}개 보내기`,
+    flooding: '폭주한 컨트롤러가 파드 목록을 한꺼번에 여러 번 요청해요. 또 누가 기다리게 될까요?',
+    unaudited: '정책이 없으면 아무것도 기록하지 않아요.',
+    level: '리스를 뺀 모든 요청의 기록 수준',
+    restartAudited: '이 정책으로 재시작',
+    pause: '일시 정지하면 로그를 읽을 수 있어요.',
+    find: '로그에서 찾기',
+    noLines: '아직 그런 줄이 없어요.',
+  },
+};

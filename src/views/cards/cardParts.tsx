@@ -1,0 +1,323 @@
+import { type ReactNode, useCallback, useState } from 'react';
+import type { ProcessView as Process } from '../../actions/definition';
+import { lazyComponent } from '../../hooks/lazyModule';
+import { useIsPaused, useMomentKey, usePlayerQuery } from '../../hooks/queryHooks';
+import { useCopy } from '../../hooks/useCopy';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { formatRunTime } from '../../player/narration';
+import type { ChartTransitionView, ChartView, EventView } from '../../sim/contract';
+import type { MemberAppearance } from '../../sim/etcd/types';
+import type { ViewObject } from '../../sim/viewObject';
+import { getRecentEvents } from '../../store/selectors';
+import { select } from '../../store/store';
+import { useCardTranslate } from './cardLabels';
+import { cardTexts } from './cardTexts';
+
+/** Building blocks of the inspector's cards. */
+
+type ProcessView = Extract<ViewObject, Process>;
+
+/** A process's card: its status, component-specific content, and its recent events. */
+export function ProcessCard<K extends ProcessView['kind']>(props: {
+  readonly id: string;
+  readonly kind: K;
+  /** Describes what the running process is doing; '' if nothing. */
+  readonly sentence: (view: Extract<ProcessView, { readonly kind: K }>) => string;
+  readonly children: (view: Extract<ProcessView, { readonly kind: K }>) => ReactNode;
+}) {
+  const { id, kind, sentence, children } = props;
+  const translate = useCardTranslate();
+  const labels = cardTexts[useOrreryState(({ view }) => view.lang)];
+  const object = useOrreryState(({ instant }) => instant.objects.get(id));
+  if (object?.kind !== kind) return <p className="hint">{translate('inspector.gone')}</p>;
+  const view = object as Extract<ProcessView, { readonly kind: K }>; // narrowed by its kind
+  const description = view.status === 'running' ? sentence(view) : '';
+  return (
+    <article data-entity={id}>
+      <CardHead glyph={null} name={id} sentence={description || labels.status[view.status]} />
+      {children(view)}
+      <RecentEvents entity={id} />
+    </article>
+  );
+}
+
+export function CardHead(props: {
+  glyph: MemberAppearance | null;
+  name: string;
+  sentence: string;
+}) {
+  return (
+    <header className={props.glyph === null ? 'card-head plain' : 'card-head'}>
+      {props.glyph !== null && <RoleGlyph appearance={props.glyph} />}
+      <h2 className="mono">{props.name}</h2>
+      <p>{props.sentence}</p>
+    </header>
+  );
+}
+
+interface FieldRow {
+  readonly name: string;
+  readonly value: string;
+  /** The id of the entity that the value refers to. A click selects it. */
+  readonly to?: string;
+  /** The previous value; absent or null if unchanged. */
+  readonly old?: string | null;
+}
+
+/**
+ * Shows name and value pairs in two columns, or one with `isWide`. A changed field has a dot and
+ * its old value.
+ */
+export function Fields({ rows, isWide = false }: { rows: readonly FieldRow[]; isWide?: boolean }) {
+  const labels = cardTexts[useOrreryState(({ view }) => view.lang)];
+  return (
+    <dl className={isWide ? 'fields wide' : 'fields'}>
+      {rows.map(({ name, value, to = '', old = null }) => (
+        <div key={name} className={old === null ? '' : 'changed'} data-field={name}>
+          <dt>
+            {name}
+            {old !== null && <span className="unseen"> ({labels.changed})</span>}
+          </dt>
+          <dd>
+            {old !== null && <span className="old">{old} → </span>}
+            {to === '' ? value : <EntityLink id={to}>{value}</EntityLink>}
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+/** A button that selects an entity. */
+export function EntityLink({ id, children }: { id: string; children: ReactNode }) {
+  const { store } = useOrrery();
+  return (
+    <button
+      type="button"
+      className="link mono"
+      onClick={() => select(store, { kind: 'entity', id })}
+    >
+      {children}
+    </button>
+  );
+}
+
+/** A row of entity links. */
+export function EntityLinks({ ids }: { ids: readonly string[] }) {
+  return (
+    <ul className="plain chips">
+      {ids.map((id) => (
+        <li key={id}>
+          <EntityLink id={id}>{id}</EntityLink>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/**
+ * The shape shows the role, and color only repeats it. It is decorative, because the role is also
+ * written beside it.
+ */
+function RoleGlyph({ appearance, size = 24 }: { appearance: MemberAppearance; size?: number }) {
+  return (
+    <svg
+      className={`glyph glyph-${appearance}`}
+      width={size}
+      height={size}
+      viewBox="0 0 24 24"
+      aria-hidden="true"
+    >
+      {appearance === 'leader' && <circle className="ring" cx="12" cy="12" r="10.5" />}
+      <circle className="body" cx="12" cy="12" r="7" />
+      {appearance === 'candidate' && <path className="fill" d="M12 5a7 7 0 0 0 0 14z" />}
+      {appearance === 'learner' && <circle className="fill" cx="12" cy="12" r="2.5" />}
+      {appearance === 'stopped' && <path className="cross" d="M5 5l14 14M19 5L5 19" />}
+    </svg>
+  );
+}
+
+/** Names the active state while the chart is not available yet. */
+export function StateLine({ role }: { role: string }) {
+  const translate = useCardTranslate();
+  return (
+    <p className="states">
+      <span className="unseen">{translate('inspector.state')}: </span>
+      <span className="state mono">{role}</span>
+    </p>
+  );
+}
+
+/** A list of events by time, each linking to its card. */
+export function EventLinks({ events }: { events: readonly EventView[] }) {
+  const { store } = useOrrery();
+  return (
+    <ul className="times">
+      {events.map(({ id, at, label }) => (
+        <li key={id}>
+          <time>{formatRunTime(at)}</time>
+          <button
+            type="button"
+            className="row mono"
+            data-event={id}
+            onClick={() => select(store, { kind: 'event', id })}
+          >
+            {label}
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+const RECENT_EVENT_COUNT = 6;
+
+/** The latest events of one entity. */
+export function RecentEvents({ entity }: { entity: string }) {
+  const translate = useCardTranslate();
+  const timeline = useOrreryState(({ run }) => run?.timeline ?? null);
+  const event = useOrreryState(({ instant }) => instant.event);
+  if (timeline === null) return null;
+  const events = getRecentEvents(timeline, entity, { event }, RECENT_EVENT_COUNT);
+  if (events.length === 0) return null;
+  return (
+    <section>
+      <h3>{translate('inspector.recent')}</h3>
+      <EventLinks events={events} />
+    </section>
+  );
+}
+
+// Loaded with its texts on the first selection.
+const WhyCard = lazyComponent(() => import('./WhyCard'));
+
+/** Explains a selection, if an explanation exists. */
+export function LazyWhyCard({ selection, title }: { selection: string; title?: string }) {
+  return <WhyCard selection={selection} {...(title !== undefined && { title })} />;
+}
+
+export interface TimerRow {
+  readonly key: string;
+  readonly at: number;
+  readonly text: string;
+  readonly tone: 'plain' | 'warn';
+}
+
+interface WhatNextProps {
+  /** Timers in the order in which they fire. */
+  readonly timers: readonly TimerRow[];
+  /** Null until it has loaded. */
+  readonly chart: ChartView | null;
+  onFire(event: string): void;
+}
+
+/** Lists the pending timers and the transitions that are currently enabled. */
+export function WhatNext({ timers, chart, onFire }: WhatNextProps) {
+  const translate = useCardTranslate();
+  const labels = cardTexts[useOrreryState(({ view }) => view.lang)];
+  const isPaused = useIsPaused();
+  const possible = isPaused ? (chart?.transitions.filter(({ enabled }) => enabled) ?? []) : [];
+  return (
+    <>
+      <section>
+        <h3>{translate('inspector.next')}</h3>
+        {timers.length === 0 ? (
+          <p>{translate('inspector.nothingDue')}</p>
+        ) : (
+          <ul className="times">
+            {timers.map((timer) => (
+              <li key={timer.key} className={timer.tone}>
+                <time>{formatRunTime(timer.at)}</time>
+                <span>{timer.text}</span>
+              </li>
+            ))}
+          </ul>
+        )}
+      </section>
+      {possible.length > 0 && (
+        <section>
+          <h3>{labels.possible}</h3>
+          <ul className="possible">
+            {possible.map((transition) => (
+              <PossibleTransition key={transition.id} transition={transition} onFire={onFire} />
+            ))}
+          </ul>
+          {possible.some(({ fireable }) => fireable) && <p>{labels.forks}</p>}
+        </section>
+      )}
+    </>
+  );
+}
+
+function PossibleTransition(props: {
+  readonly transition: ChartTransitionView;
+  readonly onFire: WhatNextProps['onFire'];
+}) {
+  const { event, target, fireable, needs = 'message' } = props.transition;
+  const labels = cardTexts[useOrreryState(({ view }) => view.lang)];
+  return (
+    <li data-possible={event}>
+      <span className="mono">
+        {event} <span className="answer">→ {target}</span>
+      </span>
+      {fireable ? (
+        <button
+          type="button"
+          className="btn"
+          aria-label={labels.fireEvent(event, target)}
+          onClick={() => props.onFire(event)}
+        >
+          {labels.fire}
+        </button>
+      ) : (
+        <span>{labels.comesWith[needs]}</span>
+      )}
+    </li>
+  );
+}
+
+/**
+ * Fires a statechart event at the current instant, on a user's branch. `target` is a member or
+ * `lab/…`.
+ */
+export function useFireEvent(target: string): (event: string) => void {
+  const { session } = useOrrery();
+  return useCallback(
+    (event) => void session.act([{ do: 'fire', target, event }]),
+    [session, target],
+  );
+}
+
+/** Shows the statechart's full snapshot as JSON. It is queried only when expanded. */
+export function RawState({ entity }: { entity: string }) {
+  const labels = cardTexts[useOrreryState(({ view }) => view.lang)];
+  const [isOpen, setOpen] = useState(false);
+  const [copied, copy] = useCopy();
+  const isPaused = useIsPaused();
+  const moment = useMomentKey();
+  const answer = usePlayerQuery(
+    'snapshot',
+    isOpen && isPaused ? { entity } : null,
+    `${moment} ${entity}`,
+  );
+  const json = answer == null ? null : JSON.stringify(answer, null, 2);
+  return (
+    <details className="raw" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>{labels.raw}</summary>
+      {json === null ? (
+        <p aria-busy="true">{labels.loading}</p>
+      ) : (
+        <>
+          <button type="button" className="btn" onClick={() => copy(json)}>
+            {copied === 'copied' ? labels.copied : labels.copy}
+          </button>
+          {copied === 'failed' && <p role="alert">{labels.notCopied}</p>}
+          {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard */}
+          <pre lang="en" tabIndex={0} data-raw={entity}>
+            {json}
+          </pre>
+        </>
+      )}
+    </details>
+  );
+}

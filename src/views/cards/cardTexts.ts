@@ -1,0 +1,84 @@
+import type { ProcessView } from '../../actions/definition';
+import type { Lang } from '../../i18n/text';
+
+/**
+ * English and Korean texts for the inspector's cards. Names of events, guards and entities are not
+ * translated.
+ */
+interface CardTexts {
+  readonly status: Readonly<Record<ProcessView['status'], string>>;
+  readonly changed: string;
+  readonly raw: string;
+  readonly copy: string;
+  readonly copied: string;
+  readonly notCopied: string;
+  readonly loading: string;
+  readonly possible: string;
+  readonly fire: string;
+  readonly fireEvent: (event: string, target: string) => string;
+  /** What triggers a transition that the user cannot fire. */
+  readonly comesWith: Readonly<Record<'message' | 'clock' | 'start' | 'work', string>>;
+  readonly forks: string;
+  readonly causes: string;
+  readonly noCauses: string;
+  readonly effects: string;
+  readonly noEffects: string;
+  readonly allEffects: (count: number) => string;
+}
+
+const en: CardTexts = {
+  status: { running: 'Runs.', stopped: 'Is stopped.', paused: 'Is paused: what arrives waits.' },
+  changed: 'changed by this event',
+  raw: 'Raw state',
+  copy: 'Copy',
+  copied: 'Copied',
+  notCopied: 'The browser did not allow it. Select the text and copy it.',
+  loading: 'Reading the state',
+  possible: 'Possible now',
+  fire: 'Fire',
+  fireEvent: (event, target) => `Fire ${event}, to ${target}`,
+  comesWith: {
+    work: 'comes of its own work',
+    message: 'comes with a message',
+    clock: 'comes when its time is up',
+    start: 'comes when the process starts',
+  },
+  forks: 'Firing makes a branch; what you see now stays.',
+  causes: 'Causes',
+  noCauses: 'It has no cause in the run: time or you brought it.',
+  effects: 'Effects',
+  noEffects: 'Nothing visible follows from it.',
+  allEffects: (count) =>
+    count === 1 ? '1 event follows from it in all.' : `${count} events follow from it in all.`,
+};
+
+const ko: CardTexts = {
+  status: {
+    running: '돌고 있어요.',
+    stopped: '멈춰 있어요.',
+    paused: '일시 정지 중이에요. 도착하는 것은 기다려요.',
+  },
+  changed: '이 이벤트에서 바뀜',
+  raw: '원래 상태',
+  copy: '복사',
+  copied: '복사됨',
+  notCopied: '브라우저가 허락하지 않았어요. 글을 골라 직접 복사해 주세요.',
+  loading: '상태를 읽고 있어요',
+  possible: '지금 가능한 전이',
+  fire: '일으키기',
+  fireEvent: (event, target) => `${event} 일으키기, ${target} 상태로`,
+  comesWith: {
+    work: '하던 일의 결과로 와요',
+    message: '메시지와 함께 와요',
+    clock: '때가 되면 와요',
+    start: '프로세스가 시작할 때 와요',
+  },
+  forks: '일으키면 새 갈래가 생기고, 지금 보는 것은 그대로 남아요.',
+  causes: '원인',
+  noCauses: '실행 안에는 원인이 없어요. 시간이 되었거나 직접 한 일이에요.',
+  effects: '결과',
+  noEffects: '눈에 띄는 결과가 없어요.',
+  allEffects: (count) => `모두 ${count}개의 이벤트가 여기서 이어져요.`,
+};
+
+export const cardTexts: Readonly<Record<Lang, CardTexts>> = { en, ko };

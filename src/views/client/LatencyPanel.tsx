@@ -1,0 +1,311 @@
+/** Panel that plots the latency of client requests over the run. */
+
+import './latency.css';
+import { select } from 'd3-selection';
+import { memo, useMemo } from 'react';
+import { TableHead } from '../../components/TableHead';
+import { useBranchKey, useLatestQuery } from '../../hooks/queryHooks';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { usePanelSelection } from '../../hooks/usePanelSelection';
+import type { PanelProps } from '../../hooks/viewProps';
+import type { Queries } from '../../player/types';
+import type {
+  CompletedRequest,
+  OperationOutcome,
+  SentRequest,
+  SettledOutcome,
+} from '../../sim/client/types';
+import { changeView } from '../../store/store';
+import { Drawing } from '../../viz/Drawing';
+import { filterChanged, getOrCreateLayer, type Layer, setAttrs, setTexts } from '../../viz/svg';
+import {
+  getRequestsAt,
+  type LatencyMarks,
+  layoutLatency,
+  type RequestMark,
+  type RequestsAtCursor,
+} from './latencyLayout';
+import { type LatencyTexts, latencyTexts } from './latencyTexts';
+
+/** Scale on a projector, so that no text is smaller than 18 px. */
+const PROJECTOR_SCALE = 1.5;
+/** Height of the two lines above the chart, in pixels. */
+const HEADER_HEIGHT = 48;
+const MIN_CHART_HEIGHT = 184;
+const MAX_CHART_HEIGHT = 344;
+/** Time between queries while the run is still being computed. */
+const POLL_INTERVAL_MS = 500;
+
+/**
+ * Plots each request's latency at the time of its response. The key resets the panel for each run.
+ */
+export default function LatencyPanel(props: PanelProps) {
+  const run = useOrreryState(({ run }) => `${run?.input.scenario.id} ${run?.input.seed}`);
+  return <LatencyFigure key={run} {...props} />;
+}
+
+function LatencyFigure({ instant, size, variant, side }: PanelProps) {
+  const { store } = useOrrery();
+  const { lang, tableView } = useOrreryState(({ view }) => view);
+  const end = useOrreryState((state) => state.instant.end.at);
+  const { selection, onSelect } = usePanelSelection(side);
+  const texts = latencyTexts[lang];
+  const answers = useCompletedRequests(side);
+  const requests = useMemo(() => {
+    const clients = [...instant.objects.values()].filter((object) => object.kind === 'client');
+    return getRequestsAt(instant.at, answers, clients);
+  }, [instant, answers]);
+  const scale = variant === 'projector' ? PROJECTOR_SCALE : 1;
+  const width = size.width / scale;
+  // On a phone the page scrolls, so the chart has a fixed height.
+  const availableHeight =
+    variant === 'article' ? MIN_CHART_HEIGHT : (size.height - HEADER_HEIGHT * scale) / scale;
+  const height = Math.floor(
+    Math.min(MAX_CHART_HEIGHT, Math.max(MIN_CHART_HEIGHT, availableHeight)),
+  );
+  const marks = useMemo(
+    () => layoutLatency({ requests, now: instant.at, end, width, height, selection, texts }),
+    [requests, instant.at, end, width, height, selection, texts],
+  );
+  const isEmpty = requests.ended.length + requests.waiting.length === 0;
+  return (
+    <figure className={`latency ${variant}`}>
+      <figcaption>
+        <span className="label">{texts.title}</span>
+        <button
+          type="button"
+          data-turns-table
+          aria-pressed={tableView}
+          onClick={() => changeView(store, { tableView: !tableView })}
+        >
+          {tableView ? texts.drawing : texts.table}
+        </button>
+        <p className="look">
+          {isEmpty ? texts.none : <OutcomeCounts requests={requests} texts={texts} />}
+        </p>
+      </figcaption>
+      {tableView ? (
+        <div className="latency-table" style={{ height: marks.height * scale }}>
+          <table aria-label={texts.title}>
+            <TableHead columns={texts.columns} />
+            <tbody>
+              {requests.waiting.toReversed().map((request) => (
+                <Row
+                  key={`${request.client} ${request.sentAt} ${request.label}`}
+                  request={request}
+                  answeredAt="–"
+                  duration={texts.duration(instant.at - request.sentAt)}
+                  outcome={texts.outcomes.waiting}
+                  onSelect={() => onSelect(`client/${request.client}`)}
+                />
+              ))}
+            </tbody>
+            <EndedRows ended={requests.ended} texts={texts} onSelect={onSelect} />
+          </table>
+          {requests.ended.length > MAX_TABLE_ROWS && (
+            <p className="look">{texts.earlier(requests.ended.length - MAX_TABLE_ROWS)}</p>
+          )}
+        </div>
+      ) : (
+        <Drawing
+          className="latency-drawing"
+          caption={texts.title}
+          marks={marks}
+          draw={drawLatency}
+          scale={scale}
+          onSelect={onSelect}
+        />
+      )}
+    </figure>
+  );
+}
+
+const NO_NOTES: Queries['notes']['answer'] = [];
+
+/**
+ * Returns the completed requests of all clients in the branch, as far as the run has been computed.
+ */
+function useCompletedRequests(side: PanelProps['side']): readonly CompletedRequest[] {
+  const branch = useBranchKey();
+  const otherBranch = useOrreryState(({ branches, beside }) =>
+    side === 'own' ? undefined : branches.list.find(({ name }) => name === beside?.name),
+  );
+  const length = useOrreryState(({ instant }) => instant.end.step);
+  const key = `${branch} ${length} ${otherBranch?.name} ${otherBranch?.actions.length}`;
+  const query = { reason: 'answer', ...(otherBranch && { actions: otherBranch.actions }) };
+  const notes = useLatestQuery('notes', query, key, POLL_INTERVAL_MS) ?? NO_NOTES;
+  return useMemo(() => notes.map(toCompletedRequest), [notes]);
+}
+
+/** Parses the `answer` note that a client emits when an operation finishes. */
+function toCompletedRequest({
+  event,
+  at,
+  about,
+  data,
+}: Queries['notes']['answer'][number]): CompletedRequest {
+  return {
+    event,
+    at,
+    client: about,
+    label: String(data.label),
+    member: String(data.member).slice('etcd/'.length),
+    sentAt: Number(data.sentAt),
+    outcome: data.outcome as SettledOutcome,
+    text: String(data.text),
+  };
+}
+
+/** Legend with the number of requests and the symbol of each outcome. */
+function OutcomeCounts({ requests, texts }: { requests: RequestsAtCursor; texts: LatencyTexts }) {
+  const counts: Record<OperationOutcome, number> = {
+    ok: 0,
+    failed: 0,
+    unknown: 0,
+    waiting: requests.waiting.length,
+  };
+  for (const { outcome } of requests.ended) counts[outcome] += 1;
+  return (Object.keys(counts) as OperationOutcome[])
+    .filter((outcome) => counts[outcome] > 0)
+    .map((outcome) => (
+      <span key={outcome} className="latency-count">
+        <svg className="request" data-outcome={outcome} viewBox="-6 -6 12 12" aria-hidden="true">
+          <path className="body" d={outcome === 'waiting' ? 'M-6 0H6' : OUTCOME_SHAPES[outcome]} />
+        </svg>
+        {counts[outcome]} {texts.outcomes[outcome]}
+      </span>
+    ));
+}
+
+/** A run can have thousands of requests, so the table shows only the latest. */
+const MAX_TABLE_ROWS = 200;
+
+interface RowProps {
+  readonly request: SentRequest;
+  readonly answeredAt: string;
+  readonly duration: string;
+  readonly outcome: string;
+  readonly onSelect: () => void;
+}
+
+function Row({ request, answeredAt, duration, outcome, onSelect }: RowProps) {
+  return (
+    <tr>
+      <th scope="row">
+        <button type="button" onClick={onSelect}>
+          {request.label}
+        </button>
+      </th>
+      <td>{request.client}</td>
+      <td>{request.member}</td>
+      <td>{answeredAt}</td>
+      <td>{duration}</td>
+      <td>{outcome}</td>
+    </tr>
+  );
+}
+
+interface EndedRowsProps {
+  readonly ended: readonly CompletedRequest[];
+  readonly texts: LatencyTexts;
+  readonly onSelect: (id: string) => void;
+}
+
+/** Rows of completed requests, newest first. */
+const EndedRows = memo(
+  function EndedRows({ ended, texts, onSelect }: EndedRowsProps) {
+    return (
+      <tbody>
+        {ended
+          .slice(-MAX_TABLE_ROWS)
+          .reverse()
+          .map((request) => (
+            <Row
+              key={request.event}
+              request={request}
+              answeredAt={texts.time(request.at)}
+              duration={texts.duration(request.at - request.sentAt)}
+              outcome={`${texts.outcomes[request.outcome]}${request.outcome === 'ok' ? '' : `: ${request.text}`}`}
+              onSelect={() => onSelect(`event/${request.event}`)}
+            />
+          ))}
+      </tbody>
+    );
+  },
+  // During playback every frame has a new array, usually with the same contents.
+  (request, next) =>
+    request.texts === next.texts &&
+    request.onSelect === next.onSelect &&
+    request.ended.length === next.ended.length &&
+    request.ended.at(-1) === next.ended.at(-1),
+);
+
+/** A dot, a cross and an open diamond. A waiting request has no end marker. */
+const OUTCOME_SHAPES: Readonly<Record<OperationOutcome, string>> = {
+  ok: 'M-2.75 0a2.75 2.75 0 1 0 5.5 0a2.75 2.75 0 1 0 -5.5 0',
+  failed: 'M-3.5 -3.5l7 7m0 -7l-7 7',
+  unknown: 'M0 -4.5L4.5 0L0 4.5L-4.5 0z',
+  waiting: '',
+};
+
+export function drawLatency(svg: SVGSVGElement, marks: LatencyMarks): void {
+  const root = select(svg);
+  drawAxes(getOrCreateLayer(root, 'axes'), marks);
+  drawRequests(getOrCreateLayer(root, 'requests'), marks.requests);
+}
+
+function drawAxes(root: Layer, marks: LatencyMarks): void {
+  const { left, right, top, bottom, durations, times, now, median } = marks;
+  const lines = {
+    grid: durations.map(({ y }) => `M${left} ${y}H${right}`).join(''),
+    median: median === null ? '' : `M${left} ${median.y}H${right}`,
+    now: `M${now} ${top - 6}V${bottom}`,
+  };
+  root
+    .selectAll<SVGPathElement, readonly [string, string]>('path')
+    .data(Object.entries(lines), ([name]) => name)
+    .join('path')
+    .call(setAttrs, { class: ([name]) => name, d: ([, d]) => d });
+  const labels = [
+    ...durations.map((tick) => ({ ...tick, y: tick.y + 4, name: 'duration', anchor: 'end' })),
+    ...times.map((tick) => ({ ...tick, name: 'time', anchor: 'middle' })),
+    ...(median === null ? [] : [{ ...median, y: median.y - 5, name: 'usual', anchor: 'end' }]),
+  ];
+  root
+    .selectAll<SVGTextElement, (typeof labels)[number]>('text')
+    .data(labels)
+    .join('text')
+    .call(setAttrs, {
+      class: ({ name }) => name,
+      x: ({ x }) => x,
+      y: ({ y }) => y,
+      'text-anchor': ({ anchor }) => anchor,
+    })
+    .call(setTexts, ({ text }) => text);
+}
+
+function drawRequests(root: Layer, requests: readonly RequestMark[]): void {
+  const all = root
+    .selectAll<SVGGElement, RequestMark>('g')
+    .data(requests, ({ key }) => key)
+    .join((enter) => {
+      const group = enter.append('g').attr('tabindex', -1).attr('role', 'button');
+      group.append('title');
+      group.append('path').attr('class', 'tail');
+      group.append('circle').attr('class', 'reach').attr('r', 9);
+      group.append('path').attr('class', 'body');
+      return group;
+    });
+  const groups = filterChanged(all).call(setAttrs, {
+    class: ({ isSelected, isFaint }) =>
+      `request${isSelected ? ' selected' : ''}${isFaint ? ' faint' : ''}`,
+    'data-entity': ({ id }) => id,
+    'data-outcome': ({ outcome }) => outcome,
+    'aria-pressed': ({ isSelected }) => String(isSelected),
+    'aria-label': ({ label }) => label,
+    transform: ({ x, y }) => `translate(${x} ${y})`,
+  });
+  groups.select('title').call(setTexts, ({ label }) => label);
+  groups.select('.tail').call(setAttrs, { d: ({ tail }) => `M${-tail} 0H0` });
+  groups.select('.body').call(setAttrs, { d: ({ outcome }) => OUTCOME_SHAPES[outcome] });
+}

@@ -1,0 +1,623 @@
+/**
+ * Layout of the cloud figure. Each resource type has a band with the objects on the left, their
+ * counterparts on the right, and the calling controller between them.
+ */
+
+import type {
+  CloudItem,
+  CloudItemState,
+  CloudView,
+  ResourceBand,
+} from '../../sim/cloud-controller-manager/queries';
+import {
+  type CloudCallName,
+  getCallResourceType,
+  PROVIDER_ID,
+} from '../../sim/cloud-controller-manager/types';
+import type { FlightView } from '../../sim/network/types';
+import {
+  type Area,
+  area,
+  assignLayer,
+  createTextBox,
+  estimateMarkTextWidth,
+  fitMarkText,
+  layoutMessageText,
+  line,
+  type Mark,
+  type MarkText,
+  markText,
+  type TextBoxLine,
+} from '../../viz/marks';
+import type { CloudTexts } from './cloudTexts';
+
+/** The size and font size of the drawing. */
+
+interface CloudCanvas {
+  readonly width: number;
+  readonly height: number;
+  readonly type: number;
+  /** True if the drawing grows taller rather than let its rows get too low. */
+  readonly scrolls: boolean;
+  /**
+   * Omits the controllers between the two sides, so that the rows keep their labels in little
+   * space.
+   */
+  readonly isCompact?: boolean;
+}
+
+interface CloudLayoutData {
+  readonly view: CloudView;
+  readonly at: number;
+  /** In-flight messages that a lesson follows. */
+  readonly flights: readonly FlightView[];
+  readonly show: ReadonlySet<string>;
+  readonly labels: CloudTexts;
+}
+
+interface LayoutContext extends CloudCanvas, CloudLayoutData, ReturnType<typeof computeColumns> {
+  readonly small: number;
+}
+
+/** `absent` and `lost` mark slots that hold nothing. */
+const STATE_TONES = {
+  ready: 'well',
+  uninitialized: 'due',
+  notReady: 'ill',
+  off: 'ill',
+  unregistered: 'absent',
+  deleted: 'lost',
+  running: 'well',
+  unseen: 'well',
+  shutdown: 'ill',
+  scrapped: 'lost',
+  noMachine: 'absent',
+  range: 'well',
+  unrouted: 'ill',
+  noRange: 'absent',
+  route: 'well',
+  blackhole: 'ill',
+  noRoute: 'absent',
+  served: 'well',
+  pending: 'due',
+  refused: 'ill',
+  going: 'due',
+  noService: 'lost',
+  balancer: 'well',
+  noBalancer: 'absent',
+  bound: 'well',
+  unbound: 'due',
+  noClaim: 'absent',
+  attached: 'well',
+  free: 'well',
+  noVolume: 'absent',
+} as const satisfies Record<CloudItemState, string>;
+const TONE_CLASSES = {
+  well: ['leaf', 'quiet'],
+  due: ['leaf due', ''],
+  ill: ['leaf ailing', 'strong no'],
+  absent: ['vacant', 'quiet'],
+  lost: ['vacant denied', 'strong no'],
+} as const;
+
+export function itemExists({ state }: CloudItem): boolean {
+  return STATE_TONES[state] !== 'absent' && STATE_TONES[state] !== 'lost';
+}
+
+/** New marks appear after the old ones have moved aside. */
+const LATE_ENTRY_SPAN = [0.7, 1] as const;
+const SECOND = 1_000_000;
+/** How long a response is drawn as new, and how long a response and an Event stay visible. */
+const [FRESH_MICROS, CALL_VISIBLE_MICROS, EVENT_VISIBLE_MICROS] = [
+  2 * SECOND,
+  6 * SECOND,
+  20 * SECOND,
+];
+
+/** On a narrow canvas, a call is drawn under its controller instead of beside it. */
+function computeColumns({ width, type, isCompact }: CloudCanvas) {
+  const isNarrow = width < 44 * type;
+  const side = width * (isCompact ? 0.485 : isNarrow ? (width < 480 ? 0.268 : 0.29) : 0.255);
+  const pad = width * (isNarrow ? 0.014 : 0.016);
+  const outside = width - 1 - pad - side + (isNarrow ? pad : 0);
+  const border = outside - pad;
+  const keeper = side + pad;
+  const keeperEnd = isNarrow ? border - pad : keeper + width * 0.21;
+  return { isNarrow, side, pad, outside, border, controllerX: keeper, controllerEndX: keeperEnd };
+}
+
+export function layoutCloud(data: CloudLayoutData, canvas: CloudCanvas) {
+  const { view, show, at } = data;
+  const { width, type, scrolls, isCompact } = canvas;
+  const small = Math.max(12, type - (isCompact ? 2 : 3));
+  const ctx = { ...data, ...canvas, ...computeColumns(canvas), small };
+  const bands = view.bands.filter(({ resourceType }) => show.has(resourceType));
+  const eventText =
+    show.has('event') && view.latestEvent && at - view.latestEvent.at < EVENT_VISIBLE_MICROS
+      ? view.latestEvent.text
+      : '';
+  const eventLabel = layoutMessageText(
+    eventText,
+    area(0, 0, width, small * 4),
+    small,
+    small * 1.3,
+    'mono no',
+  );
+  const [title, head] = isCompact ? [type * 1.6, small * 1.4] : [type * 2.1, small * 1.5];
+  const gap = small * (isCompact ? 1.5 : 0.6);
+  const below = eventText ? eventLabel.height + gap : 0;
+  const free = canvas.height - 4 - title - below - bands.length * (head + gap);
+  // A band with more than `maxRows` pairs uses cells instead of rows.
+  const minSlots = isCompact ? 1 : ctx.isNarrow || bands.length < 3 ? 2 : 1.5;
+  const countSlots = (maxRows: number) =>
+    bands.map(({ pairs }) => (pairs.length > maxRows ? 3 : Math.max(minSlots, pairs.length)));
+  const getRowPitch = (maxRows: number) =>
+    free / countSlots(maxRows).reduce((sum, item) => sum + item, 0);
+  const maxRows = [8, 6, 4].find((item) => getRowPitch(item) >= small * 1.7) ?? (scrolls ? 4 : 3);
+  const pitch = Math.max(
+    scrolls ? small * (ctx.isNarrow && !isCompact ? 1.8 : 1.55) : 0,
+    Math.min(type * 4.4, getRowPitch(maxRows)),
+  );
+  let y = title;
+  const lanes = countSlots(maxRows).map((slots) => {
+    const lane = area(0, y + head, width, slots * pitch);
+    y += head + lane.height + gap;
+    return lane;
+  });
+  const lastManagedLane =
+    lanes[bands.findLastIndex(({ resourceType }) => resourceType !== 'volumes')];
+  const marks = [
+    ...layoutFrames(
+      ctx,
+      title,
+      y,
+      lastManagedLane ? lastManagedLane.y + lastManagedLane.height + gap / 2 : title,
+    ),
+    ...bands.flatMap((band, i) => {
+      const lane = lanes[i] ?? area(0, 0, 0, 0);
+      const showsCall = show.has('calls') || (show.has('call') && i === bands.length - 1);
+      const callState = showsCall ? getCallState(ctx, band) : null;
+      const itemMarks = layoutItems(ctx, band, lane, band.pairs.length > maxRows);
+      const targetPair = band.pairs.find(
+        ([, item]) => item.name === callState?.about.replace(/.*\//, ''),
+      );
+      const target = itemMarks.find(({ key }) => key === targetPair?.[1].id);
+      return assignLayer(band.resourceType, [
+        ...layoutHeadings(ctx, band, { ...lane, y: lane.y - head, height: head }),
+        ...itemMarks.map((item) =>
+          item === target && callState?.isPast === false && callState.out === 1
+            ? { ...item, className: `${item.className} kept` }
+            : item,
+        ),
+        ...(isCompact ? [] : [layoutController(ctx, band, lane, head)]),
+        ...(callState ? layoutCall(ctx, band, callState, getWireY(ctx, lane, target)) : []),
+      ]);
+    }),
+    ...(eventText
+      ? [
+          {
+            ...createTextBox(
+              'event',
+              'plain',
+              area(0, y + gap, width, eventLabel.height),
+              data.labels.event,
+              [],
+            ),
+            texts: eventLabel.texts,
+            layer: 'event',
+          },
+        ]
+      : []),
+  ];
+  const top = scrolls ? 2 : (canvas.height - y - below) / 2;
+  return {
+    width,
+    height: y + below + 4,
+    marks: marks.map((item): Mark => ({ timeSpan: LATE_ENTRY_SPAN, ...item, y: item.y + top })),
+  };
+}
+
+function layoutFrames(
+  ctx: LayoutContext,
+  title: number,
+  bottom: number,
+  managerEnd: number,
+): Mark[] {
+  const { view, labels, type, small, width, side, border, outside, controllerX, controllerEndX } =
+    ctx;
+  const { outage, latency } = view.terms;
+  const y = title / 2;
+  const fault = outage ? labels.outage : latency >= SECOND ? labels.slow(latency / SECOND) : [];
+  const heading = (texts: readonly string[], x: number, available: number, className = '') =>
+    fitMarkText(texts, [type, small, small - 2, 12], available, {
+      x,
+      y,
+      className: `strong ${className}`,
+    });
+  const span = controllerEndX - controllerX;
+  const manager = {
+    ...createTextBox(
+      view.manager ? `cloud/${view.manager}` : 'no manager',
+      view.hasLeader ? 'leaf' : 'vacant',
+      area(controllerX, 0, span, managerEnd),
+      view.hasLeader ? labels.manager : labels.noManager,
+      [],
+    ),
+    texts: heading(
+      ['cloud-controller-manager', 'cloud-contr.-manager'],
+      span / 2,
+      span + 4,
+      `middle ${view.hasLeader ? '' : 'no'}`,
+    ),
+  };
+  return [
+    {
+      ...createTextBox('cluster', 'plain', area(0, 0, side, title), labels.cluster[1], []),
+      texts: heading([labels.cluster[0]], 0, side),
+    },
+    ...(ctx.isCompact ? [] : [manager]),
+    {
+      ...createTextBox(
+        PROVIDER_ID,
+        outage ? 'border out' : 'border',
+        area(border, 0, width - 1 - border, bottom),
+        outage ? labels.outageExplanation : labels.providerExplanation,
+        [],
+      ),
+      texts: heading(
+        fault.length > 0 ? [`${labels.provider}: ${fault[0]}`, ...fault] : [labels.provider],
+        outside - border,
+        side - 4,
+        fault.length > 0 ? 'no' : '',
+      ),
+    },
+  ];
+}
+
+function getSideArea(
+  { side, outside, isNarrow, pad }: LayoutContext,
+  lane: Area,
+  sideIndex: number,
+): Area {
+  return sideIndex === 0
+    ? { ...lane, x: 1, width: side - 1 }
+    : { ...lane, x: outside, width: side - (isNarrow ? 2 * pad : 0) };
+}
+
+/** The right heading also shows the account's permission and quota for the resource type. */
+function layoutHeadings(
+  ctx: LayoutContext,
+  { resourceType, pairs }: ResourceBand,
+  lane: Area,
+): Mark[] {
+  const { view, labels, small } = ctx;
+  const right = view.terms.rights[resourceType] ?? 'granted';
+  const quota = resourceType === 'machines' ? null : (view.terms.quota[resourceType] ?? null);
+  return labels.resourceTypes[resourceType].map(([name, explanation], sideIndex) => {
+    const at = getSideArea(ctx, lane, sideIndex);
+    const count = pairs.filter((pair) => pair[sideIndex] && itemExists(pair[sideIndex])).length;
+    const [limitExplanation = '', ...limits] =
+      sideIndex === 0
+        ? []
+        : right !== 'granted'
+          ? labels[right]
+          : quota === null
+            ? []
+            : labels.quota(count, quota);
+    const nameWithCount = count > 4 ? `${name} · ${count}` : name;
+    const texts = limits.length > 0 ? [...limits.map((item) => `${name}: ${item}`), ...limits] : [];
+    const className = limits.length > 0 ? 'strong no' : 'quiet';
+    return {
+      ...createTextBox(
+        `${resourceType} ${sideIndex}`,
+        'plain',
+        at,
+        `${explanation} ${limitExplanation}`.trim(),
+        [],
+      ),
+      texts: fitMarkText(
+        [...texts, nameWithCount, name],
+        [small, Math.max(12, small - 2)],
+        at.width + 4,
+        {
+          x: 0,
+          y: at.height / 2,
+          className,
+        },
+      ),
+    };
+  });
+}
+
+function layoutItems(
+  ctx: LayoutContext,
+  { resourceType, pairs }: ResourceBand,
+  lane: Area,
+  usesCells: boolean,
+): Mark[] {
+  const { labels, type, small } = ctx;
+  if (pairs.length === 0)
+    return [0, 1].map((sideIndex) => {
+      const at = {
+        ...getSideArea(ctx, lane, sideIndex),
+        height: Math.min(lane.height, type * 4.4) - 4,
+      };
+      const none: TextBoxLine = [labels.none, small, 'middle quiet'];
+      return createTextBox(
+        `no ${resourceType} ${sideIndex}`,
+        'vacant',
+        at,
+        labels.noneExplanation[resourceType],
+        [none],
+      );
+    });
+  const { width } = getSideArea(ctx, lane, 1);
+  const getCapacity = (size: number) => Math.floor(width / size) * Math.floor(lane.height / size);
+  const cell = [36, 28, 22, 18, 15, 12].find((size) => getCapacity(size) >= pairs.length) ?? 10;
+  const columns = Math.floor(width / cell);
+  // The heading counts all pairs. If they do not all fit, healthy ones are dropped first.
+  const isHealthy = (pair: readonly CloudItem[]) =>
+    pair.every(({ state }) => STATE_TONES[state] === 'well');
+  const visiblePairs =
+    usesCells && pairs.length > getCapacity(cell)
+      ? pairs
+          .toSorted((a, b) => Number(isHealthy(a)) - Number(isHealthy(b)))
+          .slice(0, getCapacity(cell))
+      : pairs;
+  const pitch = Math.min(lane.height / pairs.length, type * 4.4);
+  return visiblePairs.flatMap((pair, i) =>
+    pair.map((item, sideIndex) => {
+      const sideArea = getSideArea(ctx, lane, sideIndex);
+      const at = usesCells
+        ? area(
+            sideArea.x + (i % columns) * cell,
+            lane.y + Math.floor(i / columns) * cell,
+            cell - 3,
+            cell - 3,
+          )
+        : { ...sideArea, y: lane.y + i * pitch, height: pitch - Math.max(3, pitch / 8) };
+      const [explanation = '', ...states] = labels.states[item.state](item.name, ...item.facts);
+      const words = usesCells ? [] : layoutItemLabels(ctx, item, states, at);
+      return {
+        ...createTextBox(item.id, TONE_CLASSES[STATE_TONES[item.state]][0], at, explanation, []),
+        texts: words,
+      };
+    }),
+  );
+}
+
+/**
+ * A provisioner names a volume after its claim's UID, of which a few digits are enough to identify
+ * it.
+ */
+function shortenName(name: string): string {
+  return name.replace(/^default\//, '').replace(/^(pvc-[\da-f]{4})[-\da-f]{32}$/, '$1…');
+}
+
+/**
+ * Shows name and state on two lines or one, or only the more informative of them. All are
+ * left-aligned so that they can animate.
+ */
+function layoutItemLabels(
+  { type, small }: LayoutContext,
+  item: CloudItem,
+  states: readonly string[],
+  at: Area,
+): MarkText[] {
+  const tone = STATE_TONES[item.state];
+  const textClass = TONE_CLASSES[tone][1];
+  // An address needs the full width of a phone's column.
+  const x = at.width < 120 ? 4 : at.width < 13 * type ? 6 : type * 0.6;
+  const [available, y] = [at.width - 2 * x + 2, at.height / 2];
+  const sign = tone === 'lost' ? '✕' : tone === 'ill' ? '!' : '';
+  const layoutState = (left: number, top: number, texts = states) =>
+    fitMarkText(
+      texts,
+      left > 0 ? [small, Math.max(12, small - 2)] : [small, 12, 11],
+      available - left,
+      {
+        x: x + left,
+        y: top,
+        className: textClass,
+      },
+    );
+  if (tone === 'absent') return layoutState(0, y);
+  const name = shortenName(item.state === 'balancer' ? (item.facts[0] ?? '') : item.name);
+  const layoutName = (size: number, top: number) => {
+    const position = { x, y: top, className: tone === 'lost' ? 'mono quiet' : 'mono strong' };
+    const truncations = [name, ...[16, 8, 3].map((n) => `${name.slice(0, n)}…${name.slice(-5)}`)];
+    return [
+      ...fitMarkText([name], [size], available, position),
+      ...fitMarkText(truncations, [small, 11], available, { ...position, className: '' }),
+    ].slice(0, 1);
+  };
+  if (at.height >= (type + small) * 1.45)
+    return [...layoutName(type, y - small * 0.68), ...layoutState(0, y + type * 0.68)];
+  const after = estimateMarkTextWidth(name, small, 'mono') + small * 0.6;
+  const [aside] = [
+    ...layoutState(Math.max(after, available * 0.42), y),
+    ...layoutState(after, y),
+    ...layoutState(after, y, [sign]),
+  ];
+  if (aside) return [...layoutName(small, y), aside];
+  const isAddress = item.state === 'range' || item.state === 'route';
+  return [...(isAddress ? layoutState(0, y) : []), ...layoutName(small, y)].slice(0, 1);
+}
+
+/** The controller is as tall as its band, so that a call can start at any row. */
+function layoutController(
+  ctx: LayoutContext,
+  { resourceType, hasController }: ResourceBand,
+  lane: Area,
+  head: number,
+): Mark {
+  const { view, labels, type, small, pad, controllerX, controllerEndX, isNarrow } = ctx;
+  const [name, explanation] =
+    resourceType === 'volumes' ? labels.drivers[view.driver] : labels.controllers[resourceType];
+  const inset = isNarrow ? 4 : pad * 0.7;
+  const [y, height] = isNarrow ? [lane.y - head, head + 1] : [lane.y, lane.height - 4];
+  const at = area(controllerX + inset, y, controllerEndX - controllerX - 2 * inset, height);
+  const isMissing = resourceType === 'volumes' && view.driver === 'nobody';
+  const label = hasController || isMissing ? explanation : `${explanation} ${labels.idle}`;
+  return {
+    ...createTextBox(`keeper ${resourceType}`, hasController ? 'keeper' : 'vacant', at, label, []),
+    texts: fitMarkText(
+      [name],
+      [isNarrow || at.width < 10 * type ? small : type, small, 12],
+      at.width - 4,
+      {
+        x: at.width / 2,
+        y: height / 2,
+        className: hasController ? 'middle strong' : 'middle quiet',
+      },
+    ),
+  };
+}
+
+/** The wire points at the call's subject, as far as its labels stay within the band. */
+function getWireY(
+  { small, isNarrow, isCompact }: LayoutContext,
+  lane: Area,
+  target: Area = lane,
+): number {
+  if (isCompact) return lane.y + lane.height - small * 0.3;
+  const [above, below] = isNarrow ? [small * 1.9, small * 1.7] : [small * 0.2, small * 1.4];
+  const preferredY = Math.min(target.y + target.height / 2, lane.y + lane.height - below);
+  return Math.max(lane.y + above, preferredY);
+}
+
+/** Returns the call on the wire, with the progress of the call and its response from 0 to 1. */
+function getCallState({ flights, at, show }: LayoutContext, { resourceType, last }: ResourceBand) {
+  for (const { type, label, reject, sentAt, dueAt } of flights) {
+    const [, call = '', about = '', said = ''] = /^(\w+) ?([^:]*)(?:: (.*))?$/.exec(label) ?? [];
+    if (!type.startsWith('Cloud') || getCallResourceType(call as CloudCallName) !== resourceType)
+      continue;
+    const progress = Math.min(1, Math.max(0, (at - sentAt) / Math.max(1, dueAt - sentAt)));
+    const [out, back] = type === 'CloudCall' ? [progress, 0] : [1, progress];
+    return {
+      call,
+      about,
+      said,
+      out,
+      back,
+      isRefusal: reject === true,
+      age: 0,
+      isLost: false,
+      isPast: false,
+    };
+  }
+  if (last === null) return null;
+  const { call, about, answer, isLost } = last;
+  const age = at - (answer?.at ?? last.at);
+  if (!show.has('calls') && (age > CALL_VISIBLE_MICROS || call.startsWith('List'))) return null;
+  const [said, isRefusal] = [answer?.said ?? '', answer !== null && answer.code !== 200];
+  const [out, back] = [isLost ? 0.6 : 1, answer ? 1 : 0];
+  const isPast = show.has('calls') && answer !== null && age > FRESH_MICROS;
+  return { call, about, said, out, back, isRefusal, age, isLost, isPast };
+}
+
+type CallState = NonNullable<ReturnType<typeof getCallState>>;
+
+/** The call is drawn above and its response below. Both stay until the next call. */
+function layoutCall(
+  ctx: LayoutContext,
+  band: ResourceBand,
+  callState: CallState,
+  y: number,
+): Mark[] {
+  const { labels, show, type, small, pad, controllerX, controllerEndX, border, outside, isNarrow } =
+    ctx;
+  const { call, said, out, back, isRefusal, isLost, isPast, age } = callState;
+  const about = shortenName(callState.about);
+
+  const [near, far] = [isNarrow ? controllerX + 6 : controllerEndX - pad * 0.7, outside - 1];
+  const apart = isNarrow ? 4 : type * 0.35;
+  const start = isNarrow ? controllerX : controllerEndX;
+  const available = ctx.isCompact ? ctx.side - pad : (isNarrow ? controllerEndX : border) - start;
+  const gloss = labels.glosses[`${call} ${said}`];
+  const seconds = Math.floor(age / SECOND);
+  const explanation = [
+    `${call} ${about}`.trim() + (back > 0 ? `: ${said}.` : '.'),
+    labels.calls[call as CloudCallName],
+    isLost ? labels.lost[1] : back === 0 ? labels.waiting(seconds)[1] : '',
+    isPast ? labels.ago(seconds) : '',
+  ]
+    .filter(Boolean)
+    .join(' ');
+  function layoutArrow(
+    key: string,
+    from: number,
+    to: number,
+    level: number,
+    className: string,
+  ): Mark[] {
+    const barb = Math.sign(from - to) * type * 0.45;
+    return [
+      area(from, level, to - from, 0),
+      area(to, level, barb, barb / 2),
+      area(to, level, barb, -barb / 2),
+    ].map((at, i) => ({
+      ...line(`${key} ${band.resourceType} ${i}`, at, `crossing ${isPast ? 'past' : className}`),
+      timeSpan: [0, 0.01],
+    }));
+  }
+  function layoutLabel(
+    key: string,
+    texts: readonly string[],
+    top: number,
+    className: string,
+    left = start,
+  ): Mark {
+    const at = area(left, top, available, small * 1.5);
+    const position = { x: available / 2, y: at.height / 2, className: `middle ${className}` };
+    const sizes = [small, Math.max(12, small - 2)];
+    const [fit] = fitMarkText(texts, sizes, available - 6, position);
+    const truncated = `${texts.at(-1)?.slice(0, Math.floor(available / estimateMarkTextWidth('n', 12)) - 3)}…`;
+    return {
+      ...createTextBox(`${key} ${band.resourceType}`, 'plain', at, explanation, []),
+      texts: [fit ?? markText(truncated, position.x, position.y, 12, position.className)],
+      timeSpan: [0, 0.01],
+    };
+  }
+  const textClass = isPast ? 'quiet' : 'strong own';
+  const answer = isRefusal
+    ? [said, said.replace(/[:(].*/, '')]
+    : [...(gloss ? [`${said}: ${gloss}`] : []), said];
+  const noResponseText = isLost
+    ? labels.lost[0]
+    : show.has('calls')
+      ? labels.waiting(seconds)[0]
+      : '';
+  const callTexts = [`${call} ${about}`.trim(), call];
+  if (ctx.isCompact) {
+    const [reply, isBad] = back > 0 ? [answer, isRefusal] : [[noResponseText], isLost];
+    return [
+      layoutLabel(
+        'call',
+        callTexts.map((item) => `${item} →`),
+        y,
+        textClass,
+        0,
+      ),
+      layoutLabel('answer', reply, y, isBad ? 'no' : textClass, outside - pad / 2),
+    ];
+  }
+  return [
+    ...layoutArrow('call', near, near + Math.max(1, (far - near) * out), y - apart, ''),
+    layoutLabel('call', callTexts, y - apart - small * 1.6, textClass),
+    ...(back > 0
+      ? [
+          ...layoutArrow(
+            'answer',
+            far,
+            far - (far - near) * back,
+            y + apart,
+            isRefusal ? 'refusal' : '',
+          ),
+          layoutLabel('answer', answer, y + apart + small * 0.1, isRefusal ? 'no' : textClass),
+        ]
+      : noResponseText
+        ? [layoutLabel('silence', [noResponseText], y, isLost ? 'no' : 'quiet')]
+        : []),
+  ];
+}

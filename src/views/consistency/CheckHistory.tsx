@@ -1,0 +1,563 @@
+/** Form that checks an uploaded history file for linearizability. */
+
+import './check.css';
+import { type DragEvent, useEffect, useId, useRef, useState } from 'react';
+import type { CheckedHistory } from '../../sim/consistency/checker/checkHistory';
+import type { CheckProgress, CheckRequest } from '../../sim/consistency/checker/incrementalChecker';
+import type { HistoryProblem } from '../../sim/consistency/checker/parseHistory';
+import type {
+  ClusterEvidence,
+  HistoryOperation,
+  KeyVerdict,
+  RegisterValue,
+} from '../../sim/consistency/checker/types';
+import type { Lang } from './labTexts';
+import { formatCount } from './laneSummary';
+
+/**
+ * Checks the histories in a file and reports progress. Returns a function that cancels the check.
+ */
+export type CheckFile = (
+  request: CheckRequest,
+  onProgress: (progress: CheckProgress) => void,
+) => () => void;
+
+/**
+ * Configurations that the search may visit per key. The middle option takes at most about a second.
+ */
+const SEARCH_BUDGETS = [50_000, 500_000, 5_000_000] as const;
+/** With more histories than this, their details start collapsed. */
+const MAX_EXPANDED_HISTORIES = 3;
+
+/** Checks a recorded history with the same checker that the lab uses. */
+export default function CheckHistory({ check, lang }: { check: CheckFile; lang: Lang }) {
+  const texts = checkTexts[lang];
+  const id = useId();
+  const { checking, start, stop } = useCheck(check);
+  const [budget, setBudget] = useState<number>(SEARCH_BUDGETS[1]);
+  const [file, setFile] = useState<File | null>(null);
+  const [isDragOver, setDragOver] = useState(false);
+  const checkFirstFile = (files: FileList | null) => {
+    const first = files?.[0];
+    if (first === undefined) return;
+    setFile(first);
+    void start(first, budget);
+  };
+  const onDrop = (event: DragEvent) => {
+    event.preventDefault();
+    setDragOver(false);
+    checkFirstFile(event.dataTransfer.files);
+  };
+  return (
+    <section
+      className={`check${isDragOver ? ' over' : ''}`}
+      aria-label={texts.choose}
+      onDragOver={(event) => {
+        event.preventDefault();
+        setDragOver(true);
+      }}
+      onDragLeave={() => setDragOver(false)}
+      onDrop={onDrop}
+    >
+      <p className="look">{texts.intro}</p>
+      <div className="check-tools">
+        <label className="btn" htmlFor={`${id}-file`}>
+          {texts.choose}
+        </label>
+        <input
+          id={`${id}-file`}
+          className="unseen"
+          type="file"
+          accept=".json,application/json"
+          onChange={(event) => {
+            checkFirstFile(event.target.files);
+            // Lets the same file be chosen again after it has changed.
+            event.target.value = '';
+          }}
+        />
+        <span className="look">{texts.drop}</span>
+        <label htmlFor={`${id}-budget`}>{texts.budget}</label>
+        <select
+          id={`${id}-budget`}
+          value={budget}
+          onChange={(event) => setBudget(Number(event.target.value))}
+        >
+          {SEARCH_BUDGETS.map((option) => (
+            <option key={option} value={option}>
+              {texts.configurations(formatCount(option))}
+            </option>
+          ))}
+        </select>
+        {checking?.state === 'running' ? (
+          <button type="button" className="btn" onClick={stop}>
+            {texts.stop}
+          </button>
+        ) : (
+          file !== null && (
+            <button type="button" className="btn" onClick={() => void start(file, budget)}>
+              {texts.again}
+            </button>
+          )
+        )}
+      </div>
+      {checking !== null && <CheckResult checking={checking} texts={texts} />}
+    </section>
+  );
+}
+
+function CheckResult({ checking, texts }: { checking: CheckState; texts: CheckTexts }) {
+  const { judged, problems, state } = checking;
+  return (
+    <>
+      <p className="check-state" role="status" data-state={state}>
+        {getStatusText(checking, texts)}
+      </p>
+      {problems.length > 0 && (
+        <ul className="check-problems">
+          {problems.map(({ path, message, remedy }) => (
+            <li key={`${path} ${message}`}>
+              {path !== '' && <code>{path}</code>} {message}; {remedy}
+            </li>
+          ))}
+        </ul>
+      )}
+      {judged.map((history) => (
+        <HistoryResult
+          key={history.position}
+          history={history}
+          isOpen={(checking.count ?? 0) <= MAX_EXPANDED_HISTORIES}
+          texts={texts}
+        />
+      ))}
+    </>
+  );
+}
+
+function getStatusText(
+  { name, state, count, judged, problems, message }: CheckState,
+  texts: CheckTexts,
+) {
+  switch (state) {
+    case 'running':
+      return texts.running(name, judged.length, count);
+    case 'done':
+      return count === 0 ? texts.empty : name;
+    case 'stopped':
+      return texts.stopped(judged.length, count);
+    case 'refused':
+      return texts.refused(name, problems.length);
+    case 'tooLarge':
+      return texts.tooLarge(name);
+    case 'failed':
+      return texts.failed(name, message);
+  }
+}
+
+const ANOMALY_KINDS = [
+  'stale',
+  'inversion',
+  'phantom',
+  'readYourWrites',
+  'monotonicReads',
+] as const;
+/** Number of operations listed from a legal order. */
+const MAX_LISTED_OPS = 500;
+
+/**
+ * Shows the result for one history: the verdict, its anomalous reads, and the explanation for each
+ * key.
+ */
+function HistoryResult({
+  history,
+  isOpen,
+  texts,
+}: {
+  readonly history: CheckedHistory;
+  readonly isOpen: boolean;
+  readonly texts: CheckTexts;
+}) {
+  const { id, operations, clients, verdict } = history;
+  const { linearizable, keys } = verdict;
+  const tone = linearizable === 'unknown' ? 'unknown' : linearizable ? 'yes' : 'no';
+  const counts = texts.counts(
+    formatCount(operations),
+    formatCount(clients),
+    formatCount(keys.length),
+  );
+  return (
+    <details className="check-history" open={isOpen} data-verdict={tone}>
+      <summary>
+        <b className={tone}>
+          {tone === 'yes' ? '✓' : '?'} {texts.verdict[tone]}
+        </b>{' '}
+        <code>{id}</code> <span>{counts}</span>
+      </summary>
+      <AnomalySummary history={history} texts={texts} />
+      <ul>
+        {keys.map((key) => (
+          <KeyResult key={key.key} verdict={key} history={history} texts={texts} />
+        ))}
+      </ul>
+    </details>
+  );
+}
+
+function AnomalySummary({ history, texts }: { history: CheckedHistory; texts: CheckTexts }) {
+  const { anomalies, staleness, culprits } = history.verdict;
+  if (anomalies === null) return <p>{texts.noLabels}</p>;
+  const presentKinds = ANOMALY_KINDS.filter((label) => anomalies[label].length > 0);
+  if (presentKinds.length === 0) return <p>{texts.clean}</p>;
+  const staleReads = staleness ?? [];
+  return (
+    <>
+      <p>
+        {presentKinds
+          .map((label) => `${formatCount(anomalies[label].length)} ${texts.labels[label]}`)
+          .join(' · ')}
+      </p>
+      {staleReads.length > 0 && (
+        <p>
+          {texts.staleness(
+            String(Math.max(...staleReads.map(({ versionsBehind }) => versionsBehind))),
+            String(Math.max(...staleReads.map(({ staleForMs }) => staleForMs))),
+          )}
+        </p>
+      )}
+      <ul>
+        {(culprits ?? []).map(({ read, missed, seenBy }) => (
+          <li key={read}>
+            {texts.culprit(
+              describeOperation(read, history.mentioned, texts),
+              describeOperation(missed ?? seenBy, history.mentioned, texts),
+            )}
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+function KeyResult({
+  verdict,
+  history,
+  texts,
+}: {
+  verdict: KeyVerdict;
+  history: CheckedHistory;
+  texts: CheckTexts;
+}) {
+  const { key, engine, configurations, certificate, linearizable } = verdict;
+  const methodText = engine === 'zones' ? texts.zones : texts.search(formatCount(configurations));
+  const { summary, points } = explainCertificate(verdict, history, texts);
+  const order = 'order' in certificate ? certificate.order : [];
+  return (
+    <li>
+      <p>
+        <b>{texts.key(key)}</b> {linearizable === true && '✓ '}({methodText})
+      </p>
+      {summary !== '' && <p>{summary}</p>}
+      {points.length > 0 && (
+        <ul>
+          {points.map((point) => (
+            <li key={point}>{point}</li>
+          ))}
+        </ul>
+      )}
+      {certificate.kind === 'witness' && (
+        <details>
+          <summary>{texts.witness(formatCount(order.length))}</summary>
+          <code>
+            {order
+              .slice(0, MAX_LISTED_OPS)
+              .map(({ op }) => op)
+              .join(' ')}
+            {order.length > MAX_LISTED_OPS && ' …'}
+          </code>
+        </details>
+      )}
+    </li>
+  );
+}
+
+/** Larger files are too big to read in the page. */
+const MAX_FILE_BYTES = 20_000_000;
+
+interface CheckState {
+  readonly name: string;
+  readonly state: 'running' | 'done' | 'stopped' | 'refused' | 'tooLarge' | 'failed';
+  /** Number of histories in the file; null if not known yet. */
+  readonly count: number | null;
+  readonly judged: readonly CheckedHistory[];
+  readonly problems: readonly HistoryProblem[];
+  /** The failure message; '' if the check did not fail. */
+  readonly message: string;
+}
+
+const EMPTY_CHECK = { count: null, judged: [], problems: [], message: '' };
+
+/** Checks one file at a time. A new file cancels the previous check. */
+function useCheck(check: CheckFile) {
+  const [checking, setChecking] = useState<CheckState | null>(null);
+  const cancelRef = useRef<(() => void) | null>(null);
+  useEffect(() => () => cancelRef.current?.(), []);
+
+  function stop(): void {
+    cancelRef.current?.();
+    cancelRef.current = null;
+    setChecking((current) =>
+      current?.state === 'running' ? { ...current, state: 'stopped' } : current,
+    );
+  }
+
+  async function start(file: File, budget: number): Promise<void> {
+    stop();
+    const { name } = file;
+    if (file.size > MAX_FILE_BYTES) {
+      setChecking({ ...EMPTY_CHECK, name, state: 'tooLarge' });
+      return;
+    }
+    setChecking({ ...EMPTY_CHECK, name, state: 'running' });
+    let text: string;
+    try {
+      text = await file.text();
+    } catch (error) {
+      setChecking({ ...EMPTY_CHECK, name, state: 'failed', message: String(error) });
+      return;
+    }
+    cancelRef.current = check({ text, budget }, (progress) => {
+      setChecking((current) => {
+        if (current === null) return current;
+        switch (progress.kind) {
+          case 'problems':
+            return { ...current, state: 'refused', problems: progress.problems };
+          case 'started':
+            return { ...current, count: progress.count };
+          case 'judged':
+            return { ...current, judged: [...current.judged, progress.history] };
+          case 'done':
+            return { ...current, state: 'done' };
+          case 'failed':
+            return { ...current, state: 'failed', message: progress.message };
+        }
+      });
+    });
+  }
+  return { checking, start, stop };
+}
+
+/** Why a key has or lacks a legal order: a sentence and its supporting points. */
+interface CertificateExplanation {
+  readonly summary: string;
+  readonly points: readonly string[];
+}
+
+function explainCertificate(
+  { certificate }: KeyVerdict,
+  { mentioned }: CheckedHistory,
+  texts: CheckTexts,
+): CertificateExplanation {
+  const describeOp = (id: number | null) => describeOperation(id, mentioned, texts);
+  switch (certificate.kind) {
+    case 'witness':
+      return { summary: '', points: [] };
+    case 'unwritten':
+      return { summary: texts.unwritten(describeOp(certificate.op)), points: [] };
+    case 'early':
+      return {
+        summary: texts.early(describeOp(certificate.read), describeOp(certificate.write)),
+        points: [],
+      };
+    case 'crossing': {
+      const { first, second } = certificate;
+      const point = (a: ClusterEvidence, b: ClusterEvidence) =>
+        texts.before(describeOp(a.endsFirst), describeOp(b.calledLast));
+      return {
+        summary: texts.crossing(formatValue(first.value), formatValue(second.value)),
+        points: [point(first, second), point(second, first)],
+      };
+    }
+    case 'stuck':
+    case 'exhausted': {
+      const length = formatCount(certificate.order.length);
+      const op = describeOp(certificate.blocked);
+      return {
+        summary:
+          certificate.kind === 'stuck'
+            ? texts.stuck(length, formatValue(certificate.holds), op)
+            : texts.exhausted(length, op),
+        points: [],
+      };
+    }
+  }
+}
+
+/** Formats an operation as `c3 read x → 5 (operation 12, 120–131)`. */
+function describeOperation(
+  id: number | null,
+  mentioned: readonly HistoryOperation[],
+  texts: CheckTexts,
+): string {
+  const op = mentioned.find((candidate) => candidate.id === id);
+  if (op === undefined) return id === null ? texts.start : `#${id}`;
+  const times = `${op.call}–${op.ret ?? '∞'}`;
+  return texts.operation(op.id, `${op.client} ${formatCall(op)}`, times);
+}
+
+function formatCall({ f, key, value, from, to, swapped, outcome }: HistoryOperation): string {
+  switch (f) {
+    case 'write':
+      return `write ${key}=${formatValue(value)}`;
+    case 'cas':
+      return `cas ${key} ${formatValue(from)}→${formatValue(to)}${swapped === false ? ' refused' : ''}`;
+    case 'read':
+      return outcome === 'ok' ? `read ${key} → ${formatValue(value)}` : `read ${key}`;
+  }
+}
+
+function formatValue(value: RegisterValue | undefined): string {
+  return value === null || value === undefined ? '∅' : String(value);
+}
+
+interface CheckTexts {
+  readonly intro: string;
+  readonly choose: string;
+  readonly drop: string;
+  readonly budget: string;
+  readonly configurations: (count: string) => string;
+  readonly stop: string;
+  readonly again: string;
+  readonly running: (name: string, judged: number, count: number | null) => string;
+  readonly stopped: (judged: number, count: number | null) => string;
+  readonly refused: (name: string, problems: number) => string;
+  readonly tooLarge: (name: string) => string;
+  readonly failed: (name: string, message: string) => string;
+  readonly empty: string;
+  readonly counts: (operations: string, clients: string, keys: string) => string;
+  readonly verdict: Readonly<Record<'yes' | 'no' | 'unknown', string>>;
+  readonly labels: Readonly<
+    Record<'stale' | 'inversion' | 'phantom' | 'readYourWrites' | 'monotonicReads', string>
+  >;
+  readonly noLabels: string;
+  readonly clean: string;
+  readonly staleness: (versions: string, time: string) => string;
+  readonly key: (key: string) => string;
+  readonly zones: string;
+  readonly search: (configurations: string) => string;
+  readonly witness: (length: string) => string;
+  readonly unwritten: (op: string) => string;
+  readonly early: (read: string, write: string) => string;
+  readonly crossing: (first: string, second: string) => string;
+  readonly before: (ends: string, called: string) => string;
+  readonly start: string;
+  readonly stuck: (length: string, holds: string, op: string) => string;
+  readonly exhausted: (length: string, op: string) => string;
+  readonly culprit: (read: string, against: string) => string;
+  readonly operation: (id: number, description: string, times: string) => string;
+}
+
+export const checkTexts: Readonly<Record<Lang, CheckTexts>> = {
+  en: {
+    intro:
+      'A recorded history as JSON, such as one saved from a store above: operations with client, key, f, value, call, ret and outcome.',
+    choose: 'Choose a file',
+    drop: 'or drop it here',
+    budget: 'Budget for each key',
+    configurations: (count) => `${count} configurations`,
+    stop: 'Stop',
+    again: 'Check again',
+    running: (name, judged, count) =>
+      count === null ? `Reading ${name}…` : `${name}: ${judged} of ${count} judged…`,
+    stopped: (judged, count) =>
+      count === null
+        ? 'Stopped before the file was read.'
+        : `Stopped: ${judged} of ${count} were judged.`,
+    refused: (name, problems) =>
+      `${name} cannot be judged: ${problems === 1 ? 'one problem' : `${problems} problems`}.`,
+    tooLarge: (name) =>
+      `${name} is larger than 20 MB. Check it with npm run sim -- check, or cut it into several.`,
+    failed: (name, message) =>
+      `${name} could not be judged: ${message}. Try a smaller budget, or npm run sim -- check.`,
+    empty: 'The file holds no history.',
+    counts: (operations, clients, keys) =>
+      `${operations} operations, ${clients} clients, ${keys} keys`,
+    verdict: { yes: 'linearizable', no: 'not linearizable', unknown: 'unknown: budget used up' },
+    labels: {
+      stale: 'stale',
+      inversion: 'older than an earlier read',
+      phantom: 'of a value nobody wrote',
+      readYourWrites: 'that missed their own write',
+      monotonicReads: 'that went back in time',
+    },
+    noLabels: 'Reads are not labelled: there is a cas, or a value is written twice.',
+    clean: 'No read is stale, inverted or a phantom.',
+    staleness: (versions, time) =>
+      `At most ${versions} versions behind; stale for at most ${time}, in the file’s unit.`,
+    key: (key) => `key ${key}`,
+    zones: 'zone test',
+    search: (configurations) => `search, ${configurations} configurations`,
+    witness: (length) => `one legal order of ${length} operations`,
+    unwritten: (op) => `${op} saw a value that nobody can have written.`,
+    early: (read, write) => `${read} was over before ${write} was called.`,
+    crossing: (first, second) =>
+      `Values ${first} and ${second} would each have to come before the other:`,
+    before: (ends, called) => `${ends} was over before ${called} was called`,
+    start: 'the initial value',
+    stuck: (length, holds, op) =>
+      `The longest order has ${length} operations; the register then holds ${holds}, and ${op} cannot be placed.`,
+    exhausted: (length, op) =>
+      `The longest order so far has ${length} operations; ${op} was not placed yet. A larger budget may tell.`,
+    culprit: (read, against) => `${read} contradicts ${against}`,
+    operation: (id, description, times) => `${description} (operation ${id}, ${times})`,
+  },
+  ko: {
+    intro:
+      '위 저장소에서 저장한 것 같은 JSON 기록이에요. 연산마다 client, key, f, value, call, ret, outcome이 있어야 해요.',
+    choose: '파일 고르기',
+    drop: '또는 여기에 끌어다 놓기',
+    budget: '키마다 예산',
+    configurations: (count) => `구성 ${count}개`,
+    stop: '멈추기',
+    again: '다시 검사',
+    running: (name, judged, count) =>
+      count === null ? `${name} 읽는 중…` : `${name}: ${count}개 중 ${judged}개 판정…`,
+    stopped: (judged, count) =>
+      count === null
+        ? '파일을 읽기 전에 멈췄어요.'
+        : `멈췄어요. ${count}개 중 ${judged}개를 판정했어요.`,
+    refused: (name, problems) => `${name} 파일을 판정할 수 없어요. 문제 ${problems}개.`,
+    tooLarge: (name) =>
+      `${name} 파일이 20 MB보다 커요. npm run sim -- check로 검사하거나 나누세요.`,
+    failed: (name, message) =>
+      `${name} 파일을 판정하지 못했어요: ${message}. 예산을 줄이거나 npm run sim -- check를 쓰세요.`,
+    empty: '파일에 기록이 없어요.',
+    counts: (operations, clients, keys) =>
+      `연산 ${operations}개, 클라이언트 ${clients}개, 키 ${keys}개`,
+    verdict: { yes: '선형화 가능', no: '선형화 불가', unknown: '판정 못 함, 예산 소진' },
+    labels: {
+      stale: '옛 값',
+      inversion: '앞선 읽기보다 옛 값',
+      phantom: '아무도 쓰지 않은 값',
+      readYourWrites: '자기 쓰기를 못 봄',
+      monotonicReads: '시간을 거스름',
+    },
+    noLabels: '읽기에 이름을 붙일 수 없어요. cas가 있거나 같은 값을 두 번 썼어요.',
+    clean: '옛 값, 뒤집힌 값, 없던 값을 읽은 적이 없어요.',
+    staleness: (versions, time) =>
+      `최대 ${versions}개 버전, 파일의 시간 단위로 최대 ${time} 뒤처졌어요.`,
+    key: (key) => `키 ${key}`,
+    zones: '구간 검사',
+    search: (configurations) => `탐색, 구성 ${configurations}개`,
+    witness: (length) => `올바른 순서 하나, 연산 ${length}개`,
+    unwritten: (op) => `${op}: 아무도 썼을 수 없는 값을 봤어요.`,
+    early: (read, write) => `${write} 호출 전에 ${read} 완료.`,
+    crossing: (first, second) => `값 ${first}과 값 ${second}이 서로 먼저여야 해요:`,
+    before: (ends, called) => `${called} 호출 전에 ${ends} 완료`,
+    start: '처음 값',
+    stuck: (length, holds, op) =>
+      `가장 긴 순서는 연산 ${length}개예요. 그때 값은 ${holds}이고, 놓을 수 없는 연산은 ${op}.`,
+    exhausted: (length, op) =>
+      `지금까지 가장 긴 순서는 연산 ${length}개예요. 아직 놓지 못한 연산은 ${op}. 예산을 늘리면 알 수도 있어요.`,
+    culprit: (read, against) => `${read} ↔ ${against}`,
+    operation: (id, description, times) => `${description} (연산 ${id}, ${times})`,
+  },
+};

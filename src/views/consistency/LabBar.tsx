@@ -1,0 +1,453 @@
+/** Toolbar of the consistency lab. */
+
+import '../../styles/actions.css';
+import './bar.css';
+import { type ReactNode, useCallback, useEffect, useId, useMemo, useState } from 'react';
+import type { Action } from '../../actions/registry';
+import { Menu } from '../../components/Menu';
+import type { PageLayout } from '../../hooks/pageLayout';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useToolbar } from '../../hooks/useToolbar';
+import type { Lang } from '../../i18n/text';
+import type { LaneView } from '../../sim/consistency/laneView';
+import { getReadModes, type ReadMode } from '../../sim/consistency/types';
+import { getTypicalLatency } from '../../sim/network/latency';
+import type { LinkView } from '../../sim/network/types';
+import { getActionObstacle } from '../../store/acting';
+import { findNetwork } from '../../store/selectors';
+import { readLabObjects } from './laneSummary';
+import { getNetworkPresets, type NetworkPreset } from './networkPresets';
+
+type MenuName = 'cut' | 'machine' | 'reads' | 'knobs';
+/** More than this do not fit in the row. */
+const MAX_INLINE_READ_SELECTS = 2;
+
+/** All actions on the lab's hosts, in one row above its stores. */
+export default function LabBar({ layout }: { layout: PageLayout }) {
+  const words = labBarTexts[useOrreryState(({ view }) => view.lang)];
+  const nodes = useOrreryState(({ run }) => run?.input.scenario.cluster.lab?.nodes ?? NO_NODES);
+  const isPartitioned = useOrreryState(
+    ({ instant }) => (findNetwork(instant.objects)?.cuts.length ?? 0) > 0,
+  );
+  const status = useOrreryState(({ instant }) => getHostStatuses(instant.objects.values()));
+  const objects = useOrreryState(({ instant }) => instant.objects);
+  const { lanes } = useMemo(() => readLabObjects(objects), [objects]);
+  const { session } = useOrrery();
+  const obstacle = useOrreryState(getActionObstacle);
+  const [open, setOpen] = useState<MenuName | null>(null);
+  const { ref, handlers } = useToolbar();
+  const getMenuProps = (name: MenuName) => ({
+    isOpen: open === name,
+    onOpen: (isOpen: boolean) =>
+      setOpen((current) => (isOpen ? name : current === name ? null : current)),
+  });
+  const perform = (actions: readonly Action[]) => {
+    setOpen(null);
+    void session.act(actions);
+  };
+  const [first] = lanes;
+  const sliders = first !== undefined && <Sliders first={first} words={words} />;
+  const configurableLanes = getLanesWithReadModes(lanes);
+  const reads = configurableLanes.length > 0 && (
+    <ReadModeSelects lanes={configurableLanes} words={words} />
+  );
+  // A two-column layout is too narrow for everything, and a projector needs the rows for its
+  // tables.
+  const fitsInRow = layout === 'wide' || layout === 'article';
+  const isDisabled = obstacle !== 'none';
+  const renderButton = (
+    label: string,
+    title: string,
+    action: Action | readonly Action[],
+    isIdle = false,
+  ) => (
+    <button
+      key={label}
+      type="button"
+      data-tool
+      title={isDisabled ? words.atEnd : title}
+      aria-disabled={isDisabled || isIdle}
+      onClick={() => {
+        if (!isDisabled && !isIdle) perform('do' in action ? [action] : action);
+      }}
+    >
+      {label}
+    </button>
+  );
+  return (
+    <div className="acting" data-acting>
+      <div ref={ref} className="acting-tools" role="toolbar" aria-label={words.bar} {...handlers}>
+        <Menu label={words.cut} title={words.cutTitle} {...getMenuProps('cut')}>
+          <ul className="menu-list">
+            {getNetworkPresets(nodes).map(({ kind, name, label, actions }) => (
+              <li key={`${kind} ${label}`}>
+                {renderButton(
+                  [name, words.situation[kind](label)].filter(Boolean).join('  '),
+                  words.situationTitle[kind],
+                  actions,
+                )}
+              </li>
+            ))}
+          </ul>
+        </Menu>
+        {renderButton(words.heal, words.healTitle, { do: 'heal' }, !isPartitioned)}
+        <Menu label={words.machine} title={words.machineTitle} {...getMenuProps('machine')}>
+          <ul className="menu-list">
+            {nodes.map((name) => {
+              const current = status.split(' ')[nodes.indexOf(name)];
+              return (
+                <li key={name}>
+                  {current === 'stopped'
+                    ? renderButton(words.restart(name), words.machineTitle, {
+                        do: 'restart',
+                        target: name,
+                      })
+                    : renderButton(words.crash(name), words.machineTitle, {
+                        do: 'crash',
+                        target: name,
+                        signal: 'KILL',
+                      })}
+                  {current === 'paused'
+                    ? renderButton(words.resume(name), words.machineTitle, {
+                        do: 'resume',
+                        target: name,
+                      })
+                    : renderButton(
+                        words.pause(name),
+                        words.machineTitle,
+                        { do: 'pause', target: name },
+                        current === 'stopped',
+                      )}
+                </li>
+              );
+            })}
+          </ul>
+        </Menu>
+        {!fitsInRow ? (
+          <Menu label={words.settings} title={words.settingsTitle} {...getMenuProps('knobs')}>
+            <span className="lab-knobs">
+              {sliders}
+              {reads}
+            </span>
+          </Menu>
+        ) : (
+          <>
+            <span className="acting-gap" />
+            <span className="lab-knobs">
+              {sliders}
+              {configurableLanes.length <= MAX_INLINE_READ_SELECTS || layout === 'article' ? (
+                reads
+              ) : (
+                <Menu label={words.readsMenu} title={words.readsTitle} {...getMenuProps('reads')}>
+                  {reads}
+                </Menu>
+              )}
+            </span>
+          </>
+        )}
+      </div>
+    </div>
+  );
+}
+
+const NO_NODES: readonly string[] = [];
+
+/**
+ * Returns each host's status as one word. All lanes share the hosts, so the first lane suffices.
+ */
+function getHostStatuses(objects: Iterable<{ readonly kind: string }>): string {
+  for (const object of objects) {
+    if (object.kind !== 'lane') continue;
+    // The cast is safe: only lane views have this kind.
+    return (object as LaneView).nodes.map(({ status }) => status).join(' ');
+  }
+  return '';
+}
+
+/** Slider stops for round trips and request intervals, in microseconds. */
+const ROUND_TRIP_STOPS = [1_000, 2_000, 5_000, 10_000, 20_000, 40_000, 80_000, 160_000];
+const REQUEST_INTERVAL_STOPS = [20_000, 50_000, 100_000, 200_000, 500_000, 1_000_000];
+
+/**
+ * Sliders for the latency between hosts and the clients' request rate. Both apply from the start of
+ * the run.
+ */
+function Sliders({ first, words }: { first: LaneView; words: LabBarTexts }) {
+  const roundTrip = useOrreryState(({ instant }) =>
+    getMaxRoundTrip(findNetwork(instant.objects)?.links ?? []),
+  );
+  return (
+    <>
+      <StartSlider
+        name="distance"
+        label={words.distance}
+        title={words.distanceTitle}
+        stops={ROUND_TRIP_STOPS}
+        now={roundTrip}
+        format={(micros) => words.roundTrip(formatMillis(micros))}
+        toAction={createLatencyAction}
+      />
+      <StartSlider
+        name="clients"
+        label={words.clients}
+        title={words.clientsTitle}
+        stops={REQUEST_INTERVAL_STOPS}
+        now={first.pace}
+        format={(micros) => words.rate(first.recent.clients.length, formatMillis(micros))}
+        toAction={createPaceAction}
+      />
+    </>
+  );
+}
+
+/** Read mode selects for all stores that have several modes. */
+function ReadModeSelects({ lanes, words }: { lanes: readonly LaneView[]; words: LabBarTexts }) {
+  return (
+    <span className="lab-reads">
+      <span aria-hidden="true">{words.readsIn}</span>
+      {lanes.map((lane) => (
+        <ReadModeSelect key={lane.id} lane={lane} words={words} />
+      ))}
+    </span>
+  );
+}
+
+function getLanesWithReadModes(lanes: readonly LaneView[]): readonly LaneView[] {
+  return lanes.filter(({ protocol }) => getReadModes(protocol.kind).length > 0);
+}
+
+function createLatencyAction(roundTrip: number) {
+  return { do: 'network', latency: { kind: 'constant', value: roundTrip / 2 } } as const;
+}
+
+function createPaceAction(every: number) {
+  return { do: 'clients', every } as const;
+}
+
+function formatMillis(micros: number): string {
+  return String(micros / 1_000);
+}
+
+/** Returns the longest round trip between two hosts, without jitter. */
+function getMaxRoundTrip(links: readonly Pick<LinkView, 'latency'>[]): number {
+  return 2 * Math.max(0, ...links.map(({ latency }) => getTypicalLatency(latency)));
+}
+
+/** Selects the read mode of one store's clients. Renders nothing if its protocol has only one. */
+function ReadModeSelect({ lane, words }: { lane: LaneView; words: LabBarTexts }) {
+  const { name, protocol } = lane;
+  const modes = getReadModes(protocol.kind);
+  const toAction = useCallback(
+    (mode: ReadMode) => ({ do: 'reads', lane: name, mode }) as const,
+    [name],
+  );
+  const { pendingValue, setPendingValue } = useStartSetting(toAction);
+  if (!('reads' in protocol)) return null;
+  return (
+    <span
+      className="lab-knob"
+      data-knob={`reads ${name}`}
+      title={words.readsTitle}
+      data-busy={pendingValue !== null}
+    >
+      <span aria-hidden="true">{name}</span>
+      <select
+        data-tool
+        aria-label={words.reads(name)}
+        value={pendingValue ?? protocol.reads}
+        onChange={(event) => {
+          const mode = modes.find((candidate) => candidate === event.target.value);
+          if (mode !== undefined) setPendingValue(mode);
+        }}
+      >
+        {modes.map((mode) => (
+          <option key={mode}>{mode}</option>
+        ))}
+      </select>
+    </span>
+  );
+}
+
+/** A slider over ascending values in microseconds, applied from the start of the run. */
+function StartSlider({
+  name,
+  label,
+  title,
+  stops,
+  now,
+  format,
+  toAction,
+}: {
+  /** For tests and styles. */
+  readonly name: string;
+  readonly label: ReactNode;
+  readonly title: string;
+  readonly stops: readonly number[];
+  readonly now: number;
+  readonly format: (value: number) => string;
+  /** Must be the same function on every render. */
+  readonly toAction: (value: number) => Action;
+}) {
+  const id = useId();
+  const { pendingValue, setPendingValue } = useStartSetting(toAction);
+  const shown = pendingValue ?? now;
+  return (
+    <span className="lab-knob" data-knob={name} title={title} data-busy={pendingValue !== null}>
+      <label htmlFor={id}>{label}</label>
+      <input
+        id={id}
+        data-tool
+        type="range"
+        min={0}
+        max={stops.length - 1}
+        value={stops.reduce((best, stop, i) => (shown >= stop ? i : best), 0)}
+        aria-valuetext={format(shown)}
+        // Arrow keys move the slider, not the timeline cursor.
+        onKeyDown={(event) => {
+          if (event.key.startsWith('Arrow')) event.stopPropagation();
+        }}
+        onChange={(event) => {
+          const stop = stops[Number(event.target.value)];
+          if (stop !== undefined) setPendingValue(stop);
+        }}
+      />
+      <output htmlFor={id}>{format(shown)}</output>
+    </span>
+  );
+}
+
+/** The run is recomputed once the input has been unchanged for this long. */
+const DEBOUNCE_MS = 200;
+
+/**
+ * Applies a setting as an action at the start of the run, so that measurements before a partition
+ * change with it. `pendingValue` is the chosen value until the run is recomputed.
+ */
+function useStartSetting<T>(toAction: (value: T) => Action): {
+  readonly pendingValue: T | null;
+  readonly setPendingValue: (value: T) => void;
+} {
+  const { session } = useOrrery();
+  const [pendingValue, setPendingValue] = useState<T | null>(null);
+
+  useEffect(() => {
+    if (pendingValue === null) return;
+    const timer = setTimeout(() => {
+      void session
+        .actAtStart([toAction(pendingValue)])
+        .then(() => setPendingValue((newest) => (newest === pendingValue ? null : newest)));
+    }, DEBOUNCE_MS);
+    return () => clearTimeout(timer);
+    // `toAction` is stable, so it never restarts the timer.
+  }, [session, pendingValue, toAction]);
+
+  return { pendingValue, setPendingValue };
+}
+
+interface LabBarTexts {
+  readonly bar: string;
+  readonly cut: string;
+  readonly cutTitle: string;
+  readonly situation: Readonly<Record<NetworkPreset['kind'], (label: string) => string>>;
+  readonly situationTitle: Readonly<Record<NetworkPreset['kind'], string>>;
+  readonly heal: string;
+  readonly healTitle: string;
+  readonly machine: string;
+  readonly machineTitle: string;
+  readonly crash: (name: string) => string;
+  readonly restart: (name: string) => string;
+  readonly pause: (name: string) => string;
+  readonly resume: (name: string) => string;
+  readonly distance: string;
+  readonly distanceTitle: string;
+  readonly roundTrip: (milliseconds: string) => string;
+  readonly clients: string;
+  readonly clientsTitle: string;
+  readonly rate: (clients: number, milliseconds: string) => string;
+  readonly settings: string;
+  readonly settingsTitle: string;
+  readonly readsMenu: string;
+  readonly readsIn: string;
+  readonly reads: (lane: string) => string;
+  readonly readsTitle: string;
+  readonly atEnd: string;
+}
+
+export const labBarTexts: Readonly<Record<Lang, LabBarTexts>> = {
+  en: {
+    bar: 'What can be done to the machines of all stores',
+    cut: 'Cut',
+    cutTitle: 'Cut the network for every store at once',
+    situation: {
+      same: () => 'all near, 1 ms there and back',
+      cross: (label) => `${label}, 80 ms there and back`,
+      cut: (label) => label,
+      flap: (label) => `${label} comes and goes`,
+    },
+    situationTitle: {
+      same: 'Nothing is cut; every machine is near every other',
+      cross: 'Nothing is cut; regions are far from each other',
+      cut: 'Cut the network for every store at once',
+      flap: 'Out for 1.5 s, back for 1.5 s, until the network is healed',
+    },
+    heal: 'Heal the network',
+    healTitle: 'All machines reach each other again',
+    machine: 'Machines',
+    machineTitle: 'Stop, start, freeze or thaw a machine',
+    crash: (name) => `Stop ${name}`,
+    restart: (name) => `Start ${name}`,
+    pause: (name) => `Freeze ${name}`,
+    resume: (name) => `Thaw ${name}`,
+    distance: 'Round trip',
+    distanceTitle: 'How long a message and its answer take, from the beginning of the run on',
+    roundTrip: (milliseconds) => `${milliseconds} ms`,
+    clients: 'Clients',
+    clientsTitle: 'How often each client sends an operation, from the beginning of the run on',
+    rate: (clients, milliseconds) => `${clients}, one op per ${milliseconds} ms`,
+    settings: 'Settings',
+    settingsTitle: 'What holds from the beginning of the run on',
+    readsMenu: 'Reads',
+    readsIn: 'Reads in',
+    reads: (lane) => `Reads in ${lane}`,
+    readsTitle: 'What kind of read clients ask for, from the beginning of the run on',
+    atEnd: 'The run is over: go back to act',
+  },
+  ko: {
+    bar: '모든 저장소의 머신에 할 수 있는 일',
+    cut: '끊기',
+    cutTitle: '모든 저장소의 네트워크를 한꺼번에 끊기',
+    situation: {
+      same: () => '모두 가까움, 왕복 1 ms',
+      cross: (label) => `${label}, 왕복 80 ms`,
+      cut: (label) => label,
+      flap: (label) => `${label} 연결이 끊겼다 이어졌다`,
+    },
+    situationTitle: {
+      same: '끊긴 곳 없이 모든 머신이 서로 가까워요',
+      cross: '끊긴 곳 없이 지역끼리 멀리 떨어져 있어요',
+      cut: '모든 저장소의 네트워크를 한꺼번에 끊기',
+      flap: '네트워크를 이을 때까지 1.5초 끊기고 1.5초 이어지기를 되풀이해요',
+    },
+    heal: '네트워크 잇기',
+    healTitle: '모든 머신이 다시 서로 닿게 하기',
+    machine: '머신',
+    machineTitle: '머신 정지, 시작, 얼리기, 녹이기',
+    crash: (name) => `${name} 정지`,
+    restart: (name) => `${name} 시작`,
+    pause: (name) => `${name} 얼리기`,
+    resume: (name) => `${name} 녹이기`,
+    distance: '왕복 시간',
+    distanceTitle: '메시지와 답이 걸리는 시간, 실행 처음부터',
+    roundTrip: (milliseconds) => `${milliseconds} ms`,
+    clients: '클라이언트',
+    clientsTitle: '클라이언트마다 연산을 보내는 간격, 실행 처음부터',
+    rate: (clients, milliseconds) => `${clients}개, ${milliseconds} ms마다 하나`,
+    settings: '설정',
+    settingsTitle: '실행 처음부터 적용되는 값',
+    readsMenu: '읽기',
+    readsIn: '읽기',
+    reads: (lane) => `${lane} 읽기`,
+    readsTitle: '클라이언트가 요청하는 읽기 종류, 실행 처음부터',
+    atEnd: '실행이 끝났어요. 되돌아가야 할 수 있어요',
+  },
+};

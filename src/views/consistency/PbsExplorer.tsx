@@ -1,0 +1,441 @@
+/** Interactive explorer of partial quorums. */
+
+import { getOrCreateLayer, type Layer, setAttrs, setTexts } from '../../viz/svg';
+import './pbs.css';
+import { select } from 'd3-selection';
+import type { ReactNode } from 'react';
+import { useEffect, useId, useMemo, useState } from 'react';
+import { Drawing } from '../../viz/Drawing';
+import { drawGridLines } from './drawPlane';
+import type { Lang } from './labTexts';
+import { formatPercent } from './laneSummary';
+import type {
+  CurveInput,
+  CurveMarks,
+  EstimateQuorum,
+  LegName,
+  MeasuredStaleness,
+  Quorum,
+  QuorumEstimate,
+} from './pbsEstimate';
+import {
+  clampQuorum,
+  createQuorumQuery,
+  LEG_PRESETS,
+  layoutCurve,
+  quorumsOverlap,
+} from './pbsEstimate';
+
+interface PbsProps {
+  readonly estimate: EstimateQuorum;
+  readonly measured: MeasuredStaleness | null;
+  readonly lang: Lang;
+  readonly scale: number;
+  /** Width of one chart, in CSS pixels. */
+  readonly width: number;
+}
+
+const MAX_REPLICAS = 7;
+const CHART_HEIGHT = 208;
+const noop = () => {};
+
+/** Probabilistically bounded staleness: what N, R and W guarantee without any network partition. */
+export default function PbsExplorer({ estimate, measured, lang, scale, width }: PbsProps) {
+  const texts = pbsTexts[lang];
+  const [quorum, setQuorum] = useState<Quorum>({ n: 3, r: 1, w: 1 });
+  const [legs, setLegs] = useState<LegName>('disk');
+  const { answer, failed } = useEstimate(estimate, quorum, legs);
+  const { n, r, w } = quorum;
+  const isSafe = quorumsOverlap(quorum);
+  const sum = `R + W = ${r + w} ${isSafe ? '>' : '≤'} N = ${n}`;
+  const updateQuorum = (change: Partial<Quorum>) =>
+    setQuorum((old) => clampQuorum({ ...old, ...change }));
+  return (
+    <div className="pbs">
+      <div className="pbs-knobs">
+        <p className="look">{texts.intro}</p>
+        {(['n', 'r', 'w'] as const).map((name) => (
+          <Slider
+            key={name}
+            label={texts.slider[name]}
+            value={quorum[name]}
+            max={name === 'n' ? MAX_REPLICAS : n}
+            onChange={(value) => updateQuorum({ [name]: value })}
+          />
+        ))}
+        <label className="pbs-field">
+          <span>{texts.legs}</span>
+          <select value={legs} onChange={({ target }) => setLegs(parseLegName(target.value))}>
+            {getLegNames(LEG_PRESETS).map((name) => (
+              <option key={name} value={name}>
+                {texts.leg[name]}
+              </option>
+            ))}
+          </select>
+        </label>
+        <div className="pbs-region">
+          <QuorumGrid quorum={quorum} caption={texts.grid} />
+          <div>
+            <p className="pbs-sum">{isSafe ? texts.overlap(sum) : texts.noOverlap(sum)}</p>
+            <p className="look">{texts.grid}</p>
+          </div>
+        </div>
+      </div>
+      {failed && <p role="status">{texts.failed}</p>}
+      {answer !== null && (
+        <Charts
+          answer={answer}
+          measured={measured}
+          isSafe={isSafe}
+          width={width / scale}
+          scale={scale}
+          texts={texts}
+        />
+      )}
+    </div>
+  );
+}
+
+function Charts({
+  answer,
+  measured,
+  isSafe,
+  width,
+  scale,
+  texts,
+}: {
+  answer: EstimateWithTimes;
+  measured: MeasuredStaleness | null;
+  isSafe: boolean;
+  width: number;
+  scale: number;
+  texts: PbsTexts;
+}) {
+  const share = answer.consistent[0];
+  return (
+    <>
+      <Chart
+        title={texts.consistent}
+        scale={scale}
+        input={{
+          width,
+          height: CHART_HEIGHT,
+          times: answer.waits,
+          curves: [{ name: 'consistent', shares: answer.consistent }],
+          dots: measured?.points ?? [],
+          shaded: isSafe,
+          xTitle: texts.wait,
+        }}
+      >
+        {share !== undefined && <b>{texts.at(formatPercent(share), '0\u00a0ms')}</b>}
+        {measured !== null && <span className="look">{texts.measured(measured.title)}</span>}
+      </Chart>
+      <Chart
+        title={texts.done}
+        scale={scale}
+        input={{
+          width,
+          height: CHART_HEIGHT,
+          times: answer.latencies,
+          curves: [
+            { name: 'reads', shares: answer.reads },
+            { name: 'writes', shares: answer.writes },
+          ],
+          dots: [],
+          shaded: false,
+          xTitle: texts.latency,
+        }}
+      >
+        <span className="look key">
+          <i className="reads" />
+          {texts.reads}
+        </span>
+        <span className="look key">
+          <i className="writes" />
+          {texts.writes}
+        </span>
+      </Chart>
+    </>
+  );
+}
+
+function Chart({
+  title,
+  input,
+  scale,
+  children,
+}: {
+  title: string;
+  input: CurveInput;
+  scale: number;
+  children: ReactNode;
+}) {
+  const marks = useMemo(() => layoutCurve(input), [input]);
+  return (
+    <figure>
+      <figcaption>
+        <span className="label">{title}</span> {children}
+      </figcaption>
+      <Drawing
+        className="pbs-chart"
+        caption={`${title}, ${input.xTitle}`}
+        marks={marks}
+        draw={drawCurve}
+        scale={scale}
+        onSelect={noop}
+      />
+    </figure>
+  );
+}
+
+function Slider({
+  label,
+  value,
+  max,
+  onChange,
+}: {
+  label: string;
+  value: number;
+  max: number;
+  onChange: (value: number) => void;
+}) {
+  const id = useId();
+  return (
+    <div className="pbs-field">
+      <label htmlFor={id}>{label}</label>
+      <output htmlFor={id}>{value}</output>
+      <input
+        id={id}
+        type="range"
+        min={1}
+        max={max}
+        step={1}
+        value={value}
+        disabled={max === 1}
+        onChange={({ target }) => onChange(Number(target.value))}
+      />
+    </div>
+  );
+}
+
+function getLegNames(legs: typeof LEG_PRESETS): readonly LegName[] {
+  // `Object.keys` types the keys of a constant as plain strings.
+  return Object.keys(legs) as LegName[];
+}
+
+function parseLegName(value: string): LegName {
+  return getLegNames(LEG_PRESETS).find((name) => name === value) ?? 'disk';
+}
+
+const CELL_SIZE = 18;
+
+/**
+ * Shows all pairs of R and W for N replicas. Overlapping quorums are hatched, and the chosen pair
+ * is filled.
+ */
+function QuorumGrid({ quorum, caption }: { quorum: Quorum; caption: string }) {
+  const { n, r, w } = quorum;
+  const numbers = Array.from({ length: n }, (_, i) => i + 1);
+  return (
+    <table className="pbs-grid" aria-label={caption}>
+      <tbody>
+        {[...numbers].reverse().map((write) => (
+          <tr key={write} style={{ height: CELL_SIZE }}>
+            <th scope="row">{write}</th>
+            {numbers.map((read) => (
+              <td
+                key={read}
+                data-overlaps={quorumsOverlap({ n, r: read, w: write })}
+                aria-current={read === r && write === w}
+                style={{ width: CELL_SIZE }}
+              >
+                <span className="unseen">
+                  {`R=${read} W=${write} R+W${quorumsOverlap({ n, r: read, w: write }) ? '>' : '≤'}N`}
+                </span>
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+      <tfoot>
+        <tr>
+          <td />
+          {numbers.map((read) => (
+            <th key={read} scope="col">
+              {read}
+            </th>
+          ))}
+        </tr>
+      </tfoot>
+    </table>
+  );
+}
+
+/** Draws a chart of curves as SVG. */
+function drawCurve(svg: SVGSVGElement, marks: CurveMarks): void {
+  const root = select(svg);
+  drawGrid(getOrCreateLayer(root, 'grid'), marks);
+  drawCurves(getOrCreateLayer(root, 'curves'), marks);
+}
+
+type Tick = CurveMarks['xTicks'][number];
+
+function drawGrid(root: Layer, marks: CurveMarks): void {
+  const { left, right, top, bottom } = marks.plot;
+  const { xTicks, yTicks, shaded, xTitle } = marks;
+  root
+    .selectAll<SVGRectElement, string>('rect')
+    .data(shaded ? ['hatch'] : [])
+    .join('rect')
+    .call(setAttrs, { class: 'hatch', x: left, y: top, width: right - left, height: bottom - top });
+  drawGridLines(root, marks);
+  const joinTickLabels = (name: string, ticks: readonly Tick[]) =>
+    root
+      .selectAll<SVGTextElement, Tick>(`text.${name}`)
+      .data(ticks)
+      .join('text')
+      .call(setAttrs, { class: name })
+      .call(setTexts, ({ text }) => text);
+  joinTickLabels('x', xTicks).call(setAttrs, {
+    x: ({ at }) => Math.min(at, right - 6),
+    y: bottom + 17,
+    'text-anchor': 'middle',
+  });
+  joinTickLabels('y', yTicks).call(setAttrs, {
+    x: left - 7,
+    y: ({ at }) => at + 4,
+    'text-anchor': 'end',
+  });
+  root
+    .selectAll<SVGTextElement, string>('text.title')
+    .data([xTitle])
+    .join('text')
+    .call(setAttrs, { class: 'title', x: right, y: bottom + 36, 'text-anchor': 'end' })
+    .call(setTexts, (title) => title);
+}
+
+function drawCurves(root: Layer, { curves, dots }: CurveMarks): void {
+  root
+    .selectAll<SVGPathElement, CurveMarks['curves'][number]>('path')
+    .data(curves, ({ name }) => name)
+    .join('path')
+    .call(setAttrs, { class: ({ name }) => name, d: ({ path }) => path });
+  root
+    .selectAll<SVGCircleElement, CurveMarks['dots'][number]>('circle')
+    .data(dots, ({ id }) => id)
+    .join('circle')
+    .call(setAttrs, { r: 4, cx: ({ x }) => x, cy: ({ y }) => y });
+}
+
+/**
+ * Returns the latest estimate, keeping the previous one until it arrives. `failed` is true if the
+ * latest query failed.
+ */
+function useEstimate(
+  estimate: EstimateQuorum,
+  { n, r, w }: Quorum,
+  legs: LegName,
+): { readonly answer: EstimateWithTimes | null; readonly failed: boolean } {
+  const [answer, setAnswer] = useState<EstimateWithTimes | null>(null);
+  const [failed, setFailed] = useState(false);
+  useEffect(() => {
+    let isCurrent = true;
+    const query = createQuorumQuery({ n, r, w }, legs);
+    estimate(query).then(
+      (result) => {
+        if (!isCurrent) return;
+        setFailed(false);
+        setAnswer({ ...result, waits: query.waits, latencies: query.latencies });
+      },
+      () => {
+        if (isCurrent) setFailed(true);
+      },
+    );
+    return () => {
+      isCurrent = false;
+    };
+  }, [estimate, n, r, w, legs]);
+  return { answer, failed };
+}
+
+interface EstimateWithTimes extends QuorumEstimate {
+  readonly waits: readonly number[];
+  readonly latencies: readonly number[];
+}
+
+/** Texts of the quorum explorer. N, R and W are not translated. */
+interface PbsTexts {
+  readonly intro: string;
+  readonly slider: Readonly<Record<'n' | 'r' | 'w', string>>;
+  readonly legs: string;
+  readonly leg: Readonly<Record<LegName, string>>;
+  readonly overlap: (sum: string) => string;
+  readonly noOverlap: (sum: string) => string;
+  readonly consistent: string;
+  readonly wait: string;
+  readonly latency: string;
+  readonly done: string;
+  readonly reads: string;
+  readonly writes: string;
+  readonly at: (share: string, ms: string) => string;
+  readonly grid: string;
+  readonly failed: string;
+  readonly measured: (title: string) => string;
+  readonly columns: readonly [string, string];
+}
+
+const en: PbsTexts = {
+  intro: 'One write and one read, played many times. Nothing is repaired and nothing fails.',
+  slider: { n: 'N, replicas', r: 'R, answers a read waits for', w: 'W, acks a write waits for' },
+  legs: 'How long messages take',
+  leg: {
+    ssd: 'LinkedIn, solid state',
+    disk: 'LinkedIn, disks',
+    exponential: 'exponential, mean 5 ms',
+    wan: 'disks, other replicas 75 ms away',
+  },
+  overlap: (sum) => `${sum}: every read meets the newest completed write`,
+  noOverlap: (sum) => `${sum}: a read can miss the newest write`,
+  consistent: 'P(a read sees the write)',
+  wait: 'time since the write returned',
+  latency: 'time since the call',
+  done: 'share that is done',
+  reads: 'reads',
+  writes: 'writes',
+  at: (share, ms) => `${share} after ${ms}`,
+  grid: 'R to the right, W upwards; hatched: R\u00a0+\u00a0W\u00a0>\u00a0N',
+  failed: 'The estimate could not be made.',
+  measured: (title) => `dots: measured, ${title}`,
+  columns: ['time', 'share'],
+};
+
+const ko: PbsTexts = {
+  intro: '쓰기 한 번과 읽기 한 번을 여러 번 돌려요. 복구도 고장도 없어요.',
+  slider: {
+    n: 'N, 복제본 수',
+    r: 'R, 읽기가 기다리는 응답',
+    w: 'W, 쓰기가 기다리는 확인',
+  },
+  legs: '메시지가 걸리는 시간',
+  leg: {
+    ssd: 'LinkedIn, SSD',
+    disk: 'LinkedIn, 디스크',
+    exponential: '지수 분포, 평균 5 ms',
+    wan: '디스크, 다른 복제본은 75 ms 거리',
+  },
+  overlap: (sum) => `${sum}: 모든 읽기가 가장 새로 끝난 쓰기를 만나요`,
+  noOverlap: (sum) => `${sum}: 읽기가 가장 새로운 쓰기를 놓칠 수 있어요`,
+  consistent: 'P(읽기가 쓰기를 봄)',
+  wait: '쓰기가 끝난 뒤 지난 시간',
+  latency: '호출 뒤 지난 시간',
+  done: '끝난 비율',
+  reads: '읽기',
+  writes: '쓰기',
+  at: (share, ms) => `${ms} 뒤 ${share}`,
+  grid: '오른쪽으로 R, 위로 W. 빗금: R\u00a0+\u00a0W\u00a0>\u00a0N',
+  failed: '계산하지 못했어요.',
+  measured: (title) => `점: 측정값, ${title}`,
+  columns: ['시간', '비율'],
+};
+
+export const pbsTexts = { en, ko } as const;

@@ -1,0 +1,108 @@
+import type { LaneView, ReaderView } from '../../sim/consistency/laneView';
+import type { StoreFigureTexts } from './figureTexts';
+import { formatCount, formatSpan } from './laneSummary';
+
+/**
+ * Captions for readers and stores in lesson figures: one large fact each, always taken from the
+ * run.
+ */
+
+export type CaptionTone = 'plain' | 'bad' | 'old';
+
+interface ReaderCaption {
+  readonly tone: CaptionTone;
+  readonly head: string;
+  readonly lines: readonly string[];
+}
+
+/** A shorter wait is not shown as waiting. */
+const MIN_VISIBLE_WAIT_MICROS = 20_000;
+
+export function getReaderCaption(
+  { askedAt, heard, key, writes, ahead }: ReaderView,
+  {
+    words,
+    at,
+    hasNewResponse,
+    show,
+  }: {
+    readonly words: StoreFigureTexts;
+    readonly at: number;
+    /** True if the client's response arrived in this step. */
+    readonly hasNewResponse: boolean;
+    readonly show: ReadonlySet<string>;
+  },
+): ReaderCaption | null {
+  // A client that retries after a timeout or an error keeps showing that failure.
+  if (
+    (heard?.outcome ?? 'ok') === 'ok' &&
+    askedAt !== null &&
+    at - askedAt >= MIN_VISIBLE_WAIT_MICROS
+  )
+    return { tone: 'plain', head: words.waits, lines: [formatInTensOfMillis(at - askedAt)] };
+  if (heard === null || !(hasNewResponse || show.has('answers'))) return null;
+  const { outcome, value, sentAt, took, missed } = heard;
+  if (outcome === 'info')
+    return { tone: 'bad', head: words.noResponse, lines: [words.gaveUp(formatSpan(took))] };
+  if (outcome === 'fail') return { tone: 'bad', head: words.refused, lines: [] };
+  // The last "ok" does not belong to the write in flight.
+  if (value === null || (writes && askedAt !== null)) return null;
+  const keyValue = `${key}=${value}`;
+  // A step about latency shows only the duration.
+  if (show.has('times'))
+    return {
+      tone: 'plain',
+      head: took < 1_000 ? words.atOnce : formatSpan(took),
+      lines: [keyValue],
+    };
+  if (writes) {
+    // A write gets its timestamp from the writer's own host, which it reaches instantly.
+    const stamp = words.stamped(formatSpan(sentAt + ahead));
+    return {
+      tone: 'plain',
+      head: '“ok”',
+      lines: show.has('clocks') ? [`${keyValue},`, stamp] : [keyValue],
+    };
+  }
+  return missed === null
+    ? { tone: 'plain', head: words.answers, lines: [keyValue] }
+    : { tone: 'old', head: words.old, lines: words.missed(keyValue, missed) };
+}
+
+/** A running counter is shown in steps of 10 ms. */
+const formatInTensOfMillis = (micros: number) => formatSpan(micros - (micros % 10_000));
+
+/** Says whether acknowledged writes were lost. Null if the run does not measure that. */
+export function getDurabilityCaption(
+  { durability }: LaneView,
+  words: StoreFigureTexts,
+): { readonly tone: CaptionTone; readonly text: string } | null {
+  if (durability === null) return null;
+  const { lost } = durability;
+  return lost > 0
+    ? { tone: 'bad', text: words.lost(formatCount(lost)) }
+    : { tone: 'plain', text: words.noneLost };
+}
+
+/** Says how many reads the checker found stale. */
+export function getStalenessCaption(
+  { verdict }: LaneView,
+  words: StoreFigureTexts,
+): ReturnType<typeof getDurabilityCaption> {
+  const { stale, reads } = verdict;
+  return {
+    tone: stale > 0 ? 'old' : 'plain',
+    text: words.stale(formatCount(stale), formatCount(reads)),
+  };
+}
+
+/**
+ * Returns the CP or AP label from the latest partition; '' if neither or both apply, or there is no
+ * data.
+ */
+export function getCapLabel({ letters }: LaneView, words: StoreFigureTexts): string {
+  if (letters.partition === null) return '';
+  const { consistent, available } = letters.partition;
+  if (consistent === true && !available) return words.letters.CP;
+  return available && consistent !== true ? words.letters.AP : '';
+}

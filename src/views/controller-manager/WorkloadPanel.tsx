@@ -1,0 +1,218 @@
+/** Panel that charts a workload's pods over time next to its controller's calculation. */
+
+import '../../viz/sheetFigure.css';
+import './workloadHistory.css';
+import { select as selectNode } from 'd3-selection';
+import { useEffect, useState } from 'react';
+import { usePanelQuery } from '../../hooks/queryHooks';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import type { PanelProps } from '../../hooks/viewProps';
+import { formatRunTime } from '../../player/narration';
+import { findRootWorkload } from '../../store/selectors';
+import { changeView, select } from '../../store/store';
+import { Drawing } from '../../viz/Drawing';
+import { drawMarks } from '../../viz/marks';
+import { getOrCreateLayer, setAttrs } from '../../viz/svg';
+import {
+  buildScalingRows,
+  type CalculationRow,
+  layoutWorkloadHistory,
+  type WorkloadHistoryMarks,
+} from './workloadHistoryLayout';
+import { formatWorkloadHeadline, texts } from './workloadHistoryTexts';
+
+/**
+ * Width of the calculation column including its gap. The next constant is the height of the text
+ * above and below the chart.
+ */
+const CALCULATION_WIDTH = 248;
+const TEXT_ROWS_HEIGHT = 92;
+/**
+ * Width of the calculation column at projector font size. The next constant is its height when
+ * stacked below the chart.
+ */
+const PROJECTOR_CALCULATION_WIDTH = 304;
+const STACKED_CALCULATION_HEIGHT = 112;
+
+/**
+ * Shows the workload that the selection belongs to: its pods over time, and the calculation that
+ * decides the next step.
+ */
+export default function WorkloadPanel({ instant, size, side, variant }: PanelProps) {
+  const { store } = useOrrery();
+  const labels = texts[useOrreryState(({ view }) => view.lang)];
+  const selected = useOrreryState(({ selection }) =>
+    selection?.kind === 'entity' ? selection.id : '',
+  );
+  const isMaximized = useOrreryState(({ view }) => view.maximized);
+  const [clicked, setClicked] = useState<string | null>(null);
+  // The workload stays shown while a node or an event is selected, and after the selected pod is
+  // deleted.
+  const rememberedId = useOrreryState(({ workload }) => workload);
+  const chosenId = findRootWorkload(instant.objects, selected) ?? rememberedId;
+  const history = usePanelQuery('workloadCourse', { ids: [chosenId] }, side);
+  // The query result may still belong to the previous run.
+  const shownId =
+    chosenId || (side === 'own' && findRootWorkload(instant.objects, history?.shortfall.id ?? ''));
+  const isFirst = rememberedId === '';
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new run forgets the choice.
+  useEffect(() => {
+    if (shownId) store.setState({ workload: shownId });
+  }, [store, shownId, isFirst]);
+  if (history === undefined) return <div data-busy />;
+  if (history === null) return <p className="course">{labels.empty}</p>;
+  const { shortfall, choices, calculations, scaling } = history;
+  const currentId = chosenId || shortfall.id;
+  const chooser = (
+    <select
+      aria-label={labels.workload}
+      value={currentId}
+      onChange={({ target }) => handleSelect(target.value)}
+    >
+      {[...new Set([...choices, currentId])].map((id) => (
+        <option key={id} value={id}>
+          {id.replace('/default/', '/')}
+        </option>
+      ))}
+    </select>
+  );
+  if (instant.objects.get(currentId) === undefined)
+    return (
+      <div className="course">
+        <header>
+          {chooser}
+          <p>{labels.absent}</p>
+        </header>
+      </div>
+    );
+  const isWide = size.width >= 580;
+  const isProjector = (variant === 'projector' || isMaximized) && size.width >= 900;
+  const isLarge = isProjector || (size.width >= 900 && size.height > 520);
+  const scale = isProjector && isMaximized ? 4 / 3 : isLarge ? 7 / 6 : 1;
+  const sidebarWidth = isProjector
+    ? PROJECTOR_CALCULATION_WIDTH
+    : isWide
+      ? CALCULATION_WIDTH
+      : variant === 'article'
+        ? 0
+        : 16;
+  const stackedHeight =
+    variant === 'article'
+      ? 320
+      : Math.max(220, size.height - TEXT_ROWS_HEIGHT - STACKED_CALCULATION_HEIGHT);
+  const canvas = {
+    width: Math.floor((size.width - sidebarWidth) / scale),
+    height: Math.floor(
+      (isWide ? Math.max(180, size.height - TEXT_ROWS_HEIGHT) : stackedHeight) / scale,
+    ),
+  };
+  const chart = layoutWorkloadHistory(history, instant.at, canvas, labels);
+  const marks = chart.marks.map((mark) =>
+    mark.target?.entity === selected && selected !== shortfall.id
+      ? { ...mark, className: 'plain chosen' }
+      : mark,
+  );
+  function handleSelect(id: string | null): void {
+    setClicked(id);
+    if (id?.includes('/')) select(store, { kind: 'entity', id });
+  }
+  function openExplanation(): void {
+    handleSelect(shortfall.id);
+    changeView(store, { inspectorOpen: true });
+  }
+  return (
+    <div
+      className={isProjector ? 'course wide wall' : isWide ? 'course wide' : 'course'}
+      style={variant === 'article' ? undefined : { height: size.height }}
+    >
+      <header>
+        {chooser}
+        <p>
+          {formatWorkloadHeadline(history, labels)}{' '}
+          {shortfall.question !== 'state' && side === 'own' && (
+            <button type="button" onClick={openExplanation}>
+              {labels.why(shortfall)}
+            </button>
+          )}
+        </p>
+      </header>
+      <div className="sheets live">
+        <Drawing
+          className="course-drawing"
+          caption={labels.caption}
+          marks={{ ...chart, marks }}
+          draw={drawWorkloadHistory}
+          scale={scale}
+          onSelect={handleSelect}
+        />
+        <p aria-live="polite">
+          {marks.find(({ target }) => target?.entity === clicked)?.target?.label}
+        </p>
+      </div>
+      <div className="course-sums">
+        {history.schedule !== null && <code>schedule: "{history.schedule}"</code>}
+        {scaling !== null && (
+          <>
+            <button type="button" onClick={() => handleSelect(scaling.id)}>
+              {labels.autoscalerAt(formatRunTime(scaling.at))}
+            </button>
+            <CalculationTable
+              rows={buildScalingRows(scaling, labels)}
+              caption={`minReplicas: ${scaling.min}, maxReplicas: ${scaling.max}`}
+            />
+          </>
+        )}
+        {calculations.map(({ lines, fields }) => (
+          <CalculationTable
+            key={lines.at(-1)?.[0]}
+            caption={fields}
+            rows={lines.map(([term, number, sign = '']) => [
+              labels.terms[term],
+              `${sign} ${number}`.replace('-', '−'),
+            ])}
+          />
+        ))}
+      </div>
+    </div>
+  );
+}
+
+/** Shows a calculation like written arithmetic, with the result under a rule. */
+function CalculationTable({
+  rows,
+  caption,
+}: {
+  readonly rows: readonly CalculationRow[];
+  readonly caption: string;
+}) {
+  return (
+    <table>
+      {caption !== '' && <caption>{caption}</caption>}
+      <tbody>
+        {[...rows.entries()].map(([line, [name, value]]) => (
+          <tr key={line}>
+            {value === undefined ? (
+              <td colSpan={2}>{name}</td>
+            ) : (
+              <>
+                <th scope="row">{name}</th>
+                <td>{value}</td>
+              </>
+            )}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function drawWorkloadHistory(svg: SVGSVGElement, marks: WorkloadHistoryMarks): void {
+  getOrCreateLayer(selectNode(svg), 'levels')
+    .selectAll<SVGGElement, WorkloadHistoryMarks['paths'][number]>('g')
+    .data(marks.paths)
+    .join((enter) => enter.append('g').call((group) => group.append('path')))
+    .call(setAttrs, { 'data-entity': ({ key }) => (key === 'renewed' ? 'ready' : key) })
+    .select('path')
+    .call(setAttrs, { class: ({ key }) => `level-${key}`, d: ({ d }) => d });
+  drawMarks(svg, marks);
+}

@@ -1,0 +1,154 @@
+/** Panel that traces a Service from its selector to its endpoints. */
+
+import '../../../viz/sheetFigure.css';
+import '../workloadHistory.css';
+import { useEffect, useState } from 'react';
+import { usePanelQuery } from '../../../hooks/queryHooks';
+import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
+import type { PanelProps } from '../../../hooks/viewProps';
+import { select } from '../../../store/store';
+import { Drawing } from '../../../viz/Drawing';
+import { area, drawMarks, highlightMarks } from '../../../viz/marks';
+import { layoutService, layoutServicePlaceholders } from './serviceLayout';
+import { texts } from './serviceTexts';
+import { DeleteButton } from './WhyWaiting';
+
+/** Height of the content above and below the drawing. */
+const HEADER_AND_FOOTER_HEIGHT = 128;
+
+/** Shows the most recently selected Service, and buttons that create one. */
+export default function ServicesPanel({ instant, size, side, variant }: PanelProps) {
+  const { store, session } = useOrrery();
+  const labels = texts[useOrreryState(({ view }) => view.lang)];
+  const selected = useOrreryState(({ selection }) =>
+    selection?.kind === 'entity' ? selection.id : '',
+  );
+  const [id, setId] = useState('');
+  const [targetId, setTargetId] = useState('');
+  const [clicked, setClicked] = useState<string | null>(null);
+  useEffect(() => {
+    if (selected.startsWith('service/')) setId(selected);
+  }, [selected]);
+  const result = usePanelQuery('services', { id }, side);
+  if (result === undefined) return <div data-busy />;
+  const { service, choices, exposable } = result;
+  const target = exposable.find((item) => item.id === targetId) ?? exposable[0];
+  const width = Math.min(1_200, size.width - (variant === 'article' ? 0 : 12));
+  const columnWidth = width / (service?.balancer ? 4 : 3);
+  const isNarrow = columnWidth < 160;
+  const [type, small] = columnWidth >= 290 ? [20, 16] : columnWidth >= 210 ? [16, 14] : [14, 12];
+  const bounds = area(
+    2,
+    2,
+    width - 4,
+    isNarrow ? 440 : Math.max(200, size.height - HEADER_AND_FOOTER_HEIGHT),
+  );
+  const style = { labels, type, small, isNarrow };
+  const marks = highlightMarks(
+    service ? layoutService(service, bounds, style) : layoutServicePlaceholders(bounds, style),
+    clicked,
+  );
+  const height = Math.max(0, ...marks.map((mark) => mark.y + mark.height)) + 4;
+  function handleSelect(entity: string | null): void {
+    setClicked(entity);
+    const object = entity === 'balancer' ? service?.id : entity;
+    if (object && instant.objects.get(object)) select(store, { kind: 'entity', id: object });
+  }
+  async function expose(isLoadBalancer: boolean): Promise<void> {
+    const [kind, namespace = '', name = ''] = target?.id.split('/') ?? [];
+    let serviceName = name;
+    for (let i = 2; choices.includes(`service/${namespace}/${serviceName}`); i += 1)
+      serviceName = `${name}-${i}`;
+    setId(`service/${namespace}/${serviceName}`);
+    await session.act([
+      {
+        do: 'expose',
+        object: `${kind}/${name}`,
+        namespace,
+        ...(!target?.hasPorts && { port: 80 }),
+        ...(isLoadBalancer && { type: 'LoadBalancer' as const }),
+        ...(serviceName !== name && { service: serviceName }),
+      },
+    ]);
+  }
+  return (
+    <div
+      className="course services"
+      style={variant === 'article' ? undefined : { height: size.height }}
+    >
+      <header>
+        {service && (
+          <ObjectSelect label={labels.service} value={service.id} ids={choices} onChange={setId} />
+        )}
+        <p>{service ? labels.verdict(service) : labels.empty}</p>
+      </header>
+      <div className="sheets live">
+        <Drawing
+          className="services-drawing"
+          caption={labels.caption}
+          marks={{ width, height, marks }}
+          draw={drawMarks}
+          scale={1}
+          onSelect={handleSelect}
+        />
+        <p aria-live="polite">
+          {marks.find(({ target }) => target?.entity === clicked)?.target?.label}
+        </p>
+      </div>
+      {side === 'own' && (
+        <footer>
+          {target ? (
+            <>
+              <ObjectSelect
+                label={labels.target}
+                value={target.id}
+                ids={exposable.map((item) => item.id)}
+                onChange={setTargetId}
+              />
+              {[labels.expose, labels.exposeAsLoadBalancer].map((buttonLabel, i) => (
+                <button
+                  key={buttonLabel}
+                  type="button"
+                  className="btn"
+                  onClick={() => void expose(i > 0)}
+                >
+                  {buttonLabel}
+                </button>
+              ))}
+            </>
+          ) : (
+            !service && labels.nothingToExpose
+          )}
+          {service && (
+            <DeleteButton
+              object={`service/${service.name}`}
+              namespace={service.namespace}
+              label={labels.remove(service.name)}
+            />
+          )}
+        </footer>
+      )}
+    </div>
+  );
+}
+
+function ObjectSelect(props: {
+  label: string;
+  value: string;
+  ids: readonly string[];
+  onChange(id: string): void;
+}) {
+  return (
+    <select
+      aria-label={props.label}
+      value={props.value}
+      onChange={({ target }) => props.onChange(target.value)}
+    >
+      {props.ids.map((id) => (
+        <option key={id} value={id}>
+          {id.replace('/default/', '/')}
+        </option>
+      ))}
+    </select>
+  );
+}

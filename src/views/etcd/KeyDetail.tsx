@@ -1,0 +1,266 @@
+/** Detail pane of the etcd browser for one key. */
+
+import './store.css';
+import { memo, useEffect, useState } from 'react';
+import { TableHead } from '../../components/TableHead';
+import type { KeyHistoryView, KeyView } from '../../sim/etcd/storeViews';
+import {
+  decodeAsText,
+  formatLeaseId,
+  formatThousands,
+  formatValuePreview,
+  toHexRows,
+} from './formatStore';
+import type { StoreTexts } from './storeTexts';
+
+/** Converts an object to YAML. The panel's parent supplies it. */
+export type ToYaml = (value: object) => Promise<string>;
+
+export type QueryKey = (query: {
+  readonly member: string;
+  readonly revision: number;
+  readonly key: string;
+}) => Promise<KeyHistoryView | null>;
+
+interface KeyDetailProps {
+  readonly name: string;
+  readonly member: string;
+  readonly revision: number;
+  /** Changes whenever the query's result may change. */
+  readonly cacheKey: string;
+  readonly queryKey: QueryKey;
+  readonly toYaml: ToYaml;
+  readonly onRevision: (revision: number) => void;
+  readonly texts: StoreTexts;
+}
+
+/** Shows one key at a revision: its value, its metadata and all retained versions. */
+export const KeyDetail = memo(function KeyDetail(props: KeyDetailProps) {
+  const { name, member, revision, cacheKey, queryKey, toYaml, onRevision, texts } = props;
+  const answer = useKeyHistory({ name, member, revision, cacheKey, queryKey });
+  return (
+    <div className="etcd-key" data-key={name}>
+      <h4>{name}</h4>
+      {answer?.current == null ? (
+        <p className="look">{answer == null ? texts.loading : texts.keyMissing}</p>
+      ) : (
+        <>
+          <KeyMetadata kv={answer.current} />
+          <KeyValueViewer key={name} kv={answer.current} toYaml={toYaml} texts={texts} />
+        </>
+      )}
+      {answer != null && answer.versions.length > 0 && (
+        <VersionTable
+          versions={answer.versions}
+          shownRevision={answer.current?.mod ?? revision}
+          onRevision={onRevision}
+          texts={texts}
+        />
+      )}
+    </div>
+  );
+});
+
+/**
+ * Queries the key's full value. The previous result for the same key stays until the next one
+ * arrives.
+ */
+function useKeyHistory(
+  params: Omit<KeyDetailProps, 'toYaml' | 'onRevision' | 'texts'>,
+): KeyHistoryView | null {
+  const { name, member, revision, cacheKey, queryKey } = params;
+  const [result, setResult] = useState<{ name: string; answer: KeyHistoryView | null } | null>(
+    null,
+  );
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another moment may have another answer.
+  useEffect(() => {
+    let isCurrent = true;
+    queryKey({ member, revision, key: name }).then(
+      (answer) => isCurrent && setResult({ name, answer }),
+      // A failed run reports its own error.
+      () => undefined,
+    );
+    return () => {
+      isCurrent = false;
+    };
+  }, [name, member, revision, cacheKey, queryKey]);
+  return result?.name === name ? result.answer : null;
+}
+
+type ValueFormat = 'text' | 'yaml' | 'hex';
+
+/** Shows a value as text, as YAML if it is a JSON object, or as a hex dump. */
+function KeyValueViewer({
+  kv,
+  toYaml,
+  texts,
+}: {
+  kv: NonNullable<KeyHistoryView['current']>;
+  toYaml: ToYaml;
+  texts: StoreTexts;
+}) {
+  const text = decodeAsText(kv.value);
+  const yaml = useYaml(kv.isWhole ? text : null, toYaml);
+  const [picked, setPicked] = useState<ValueFormat | null>(null);
+  const forms: readonly ValueFormat[] = [
+    ...(text === null ? [] : (['text'] as const)),
+    ...(yaml === null ? [] : (['yaml'] as const)),
+    'hex',
+  ];
+  const preferred = picked ?? (yaml === null ? 'text' : 'yaml');
+  const form = forms.includes(preferred) ? preferred : (forms[0] ?? 'hex');
+  const shownBytes = formatThousands(kv.value.length);
+  const size = formatThousands(kv.size);
+  return (
+    <div className="etcd-value" data-form={form}>
+      <div className="etcd-forms">
+        {forms.length > 1 &&
+          forms.map((option) => (
+            <button
+              key={option}
+              type="button"
+              aria-pressed={option === form}
+              onClick={() => setPicked(option)}
+            >
+              {texts.formats[option]}
+            </button>
+          ))}
+        <span className="look">
+          {kv.isWhole ? texts.bytes(size) : texts.truncatedBytes(shownBytes, size)}
+        </span>
+      </div>
+      {kv.size === 0 ? (
+        <p className="look">{texts.emptyValue}</p>
+      ) : (
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls can be reached
+        <section tabIndex={0} aria-label={texts.value}>
+          <pre>{form === 'hex' ? <HexDump value={kv.value} /> : form === 'yaml' ? yaml : text}</pre>
+        </section>
+      )}
+    </div>
+  );
+}
+
+function HexDump({ value }: { value: string }) {
+  return toHexRows(value, 8).map(({ offset, bytes, text }) => (
+    <span key={offset} className="hex">
+      <span>{offset}</span> {bytes.padEnd(23)} |{text}|{'\n'}
+    </span>
+  ));
+}
+
+/** Converts a JSON object to YAML. Returns null if the text is not one. */
+function useYaml(text: string | null, toYaml: ToYaml): string | null {
+  const [converted, setConverted] = useState<{
+    readonly text: string;
+    readonly yaml: string;
+  } | null>(null);
+  const value = text === null ? null : getCachedJsonObject(text);
+  useEffect(() => {
+    if (text === null || value === null) return;
+    let isCurrent = true;
+    void toYaml(value).then((yaml) => isCurrent && setConverted({ text, yaml }));
+    return () => {
+      isCurrent = false;
+    };
+  }, [text, value, toYaml]);
+  return converted !== null && converted.text === text ? converted.yaml : null;
+}
+
+const parseCache = new Map<string, object | null>();
+/** Parsed values are cached because they are needed on every render. */
+const MAX_CACHED_VALUES = 16;
+
+function getCachedJsonObject(text: string): object | null {
+  const cached = parseCache.get(text);
+  if (cached !== undefined) return cached;
+  const value = parseJsonObject(text);
+  if (parseCache.size >= MAX_CACHED_VALUES) parseCache.clear();
+  parseCache.set(text, value);
+  return value;
+}
+
+function parseJsonObject(text: string): object | null {
+  if (!/^\s*[[{]/.test(text)) return null;
+  try {
+    const value: unknown = JSON.parse(text);
+    return typeof value === 'object' ? value : null;
+  } catch {
+    return null;
+  }
+}
+
+/** Shows a key's metadata with the field names of `etcdctl get -w json`. */
+function KeyMetadata({ kv }: { kv: KeyView }) {
+  const fields: readonly (readonly [string, string])[] = [
+    ['create_revision', formatThousands(kv.create)],
+    ['mod_revision', formatThousands(kv.mod)],
+    ['version', formatThousands(kv.version)],
+    ['lease', formatLeaseId(kv.lease)],
+  ];
+  return (
+    <dl>
+      {fields.map(([name, value]) => (
+        <div key={name}>
+          <dt>{name}</dt>
+          <dd data-fact={name}>{value}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+interface VersionTableProps {
+  readonly versions: readonly KeyView[];
+  /** Revision of the version shown above the table. */
+  readonly shownRevision: number;
+  readonly onRevision: (revision: number) => void;
+  readonly texts: StoreTexts;
+}
+
+function VersionTable({ versions, shownRevision, onRevision, texts }: VersionTableProps) {
+  return (
+    <div className="etcd-scroll">
+      <table className="etcd-twin etcd-versions">
+        <caption>{texts.versions}</caption>
+        <TableHead columns={texts.columns.version} />
+        <tbody>
+          {versions.map(({ mod, version, value }) => (
+            <VersionRow
+              key={mod}
+              mod={mod}
+              version={version}
+              value={value}
+              isShown={mod === shownRevision}
+              onRevision={onRevision}
+              texts={texts}
+            />
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+/** Memoized because versions never change: of hundreds of rows, only the newest renders. */
+const VersionRow = memo(function VersionRow({
+  mod,
+  version,
+  value,
+  isShown,
+  onRevision,
+  texts,
+}: Pick<KeyView, 'mod' | 'version' | 'value'> &
+  Pick<VersionTableProps, 'onRevision' | 'texts'> & { readonly isShown: boolean }) {
+  return (
+    <tr aria-current={isShown ? 'true' : undefined}>
+      <th scope="row">
+        <button type="button" onClick={() => onRevision(mod)}>
+          {formatThousands(mod)}
+        </button>
+      </th>
+      <td>{version === 0 ? '–' : version}</td>
+      <td className="mono">{version === 0 ? texts.delete : formatValuePreview(value)}</td>
+    </tr>
+  );
+});

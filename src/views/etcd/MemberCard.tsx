@@ -1,0 +1,280 @@
+/** Inspector card for an etcd member. */
+
+import { lazyComponent } from '../../hooks/lazyModule';
+import { useChart, useIsPaused, useMomentKey, usePlayerQuery } from '../../hooks/queryHooks';
+import { useOrreryState } from '../../hooks/useOrrery';
+import type { Translate } from '../../hooks/useTexts';
+import { formatFactDuration, formatRunTime } from '../../player/narration';
+import type { MemberView } from '../../sim/etcd/types';
+import { findMember, findNetwork, getMembers } from '../../store/selectors';
+import { type CardLabelKey, useCardTranslate } from '../cards/cardLabels';
+import {
+  CardHead,
+  Fields,
+  LazyWhyCard,
+  RawState,
+  RecentEvents,
+  StateLine,
+  type TimerRow,
+  useFireEvent,
+  WhatNext,
+} from '../cards/cardParts';
+import { describeMemberRole, getMemberAppearance } from './memberDescription';
+
+// Loaded lazily because it pulls in the layout library.
+const StatechartFigure = lazyComponent(() => import('../../viz/statechart/Statechart'));
+
+/** Shows a member's full state at the cursor. */
+export default function MemberCard({ id }: { id: string }) {
+  const t = useCardTranslate();
+  const member = useOrreryState(({ instant }) => findMember(instant.objects, id));
+  return member === null ? (
+    <p className="hint">{t('inspector.gone')}</p>
+  ) : (
+    <MemberDetails member={member} />
+  );
+}
+
+function MemberDetails({ member }: { member: MemberView }) {
+  const t = useCardTranslate();
+  const network = useOrreryState(({ instant }) => findNetwork(instant.objects));
+  const lang = useOrreryState(({ view }) => view.lang);
+  const hasLeader = useOrreryState(({ instant }) =>
+    getMembers(instant.objects).some(isRunningLeader),
+  );
+  const isStill = useIsPaused();
+  const chart = useChart(member.id, `${member.status} ${member.role}`);
+  const fire = useFireEvent(member.name);
+  const role = <StateLine role={member.role} />;
+  return (
+    <article data-entity={member.id} data-state={getMemberAppearance(member)}>
+      <CardHead
+        glyph={getMemberAppearance(member)}
+        name={member.id}
+        sentence={describeMemberRole(member, network)[lang]}
+      />
+      {chart === null ? (
+        role
+      ) : (
+        <StatechartFigure
+          key={member.id}
+          chart={chart}
+          lang={lang}
+          isPaused={isStill}
+          onFire={fire}
+          fallback={role}
+        />
+      )}
+      <MemberFields member={member} />
+      <LazyWhyCard
+        selection={hasLeader || member.exit !== '' || member.isEmpty ? member.id : 'leader'}
+      />
+      <Ballots member={member} />
+      <ProgressTable member={member} />
+      {member.status !== 'stopped' && (
+        <WhatNext timers={toDueRows(member, t)} chart={chart} onFire={fire} />
+      )}
+      <RecentEvents entity={member.id} />
+      <RawState entity={member.id} />
+    </article>
+  );
+}
+
+function toDueRows(member: MemberView, t: Translate<CardLabelKey>): readonly TimerRow[] {
+  return listPendingTimers(member).map(({ at, text, values, tone }) => ({
+    key: `${text} ${at}`,
+    at,
+    text: t(text, values),
+    tone,
+  }));
+}
+
+function isRunningLeader({ role, status }: MemberView): boolean {
+  return role === 'leader' && status === 'running';
+}
+
+/** Lists a member's fields. Those that the latest event changed also show their old value. */
+function MemberFields({ member }: { member: MemberView }) {
+  const t = useCardTranslate();
+  const isStill = useIsPaused();
+  const moment = useMomentKey();
+  const hasEvent = useOrreryState(({ instant }) => instant.event !== null);
+  const query = isStill && hasEvent ? { entity: member.id } : null;
+  const answer = usePlayerQuery('before', query, `${moment} ${member.id}`);
+  const before = isStill && answer?.kind === 'member' ? answer : null;
+  return (
+    <section>
+      <h3>{t('inspector.fields')}</h3>
+      <Fields
+        rows={getMemberFields(member, before, t('inspector.none')).map(({ label, value, old }) => ({
+          name: t(label),
+          value,
+          old,
+        }))}
+      />
+    </section>
+  );
+}
+
+/** A member field as text, so that two instants can be compared. */
+interface MemberField {
+  readonly label: CardLabelKey;
+  readonly value: string;
+  /** The value before the latest event; null if it is unchanged or unknown. */
+  readonly old: string | null;
+}
+
+/** Returns a member's fields, compared with its state before the latest event if that is known. */
+export function getMemberFields(
+  member: MemberView,
+  before: MemberView | null,
+  none: string,
+): readonly MemberField[] {
+  const previous = before === null ? null : formatFieldValues(before, none);
+  return formatFieldValues(member, none).map(([label, value], i) => {
+    const old = previous?.[i]?.[1] ?? value;
+    return { label, value, old: old === value ? null : old };
+  });
+}
+
+function formatFieldValues(
+  member: MemberView,
+  none: string,
+): readonly (readonly [CardLabelKey, string])[] {
+  const { term, vote, commit, applied, last, lastTerm, lead, durable, timer } = member;
+  return [
+    ['inspector.term', String(term)],
+    ['inspector.vote', vote ?? none],
+    ['inspector.commit', String(commit)],
+    ['inspector.applied', String(applied)],
+    ['inspector.last', `${last} (T${lastTerm})`],
+    ['inspector.lead', lead ?? none],
+    ['inspector.durable', String(durable)],
+    ['inspector.timer', timer === null ? none : formatRunTime(timer.dueAt)],
+  ];
+}
+
+/** Lists the votes granted to and denied to a candidate. */
+function Ballots({ member }: { member: MemberView }) {
+  const t = useCardTranslate();
+  if (member.ballots.length === 0) return null;
+  const term = member.role === 'precandidate' ? member.term + 1 : member.term;
+  return (
+    <section>
+      <h3>{t('inspector.ballots', { term })}</h3>
+      <ul className="verdicts">
+        {member.ballots.map((ballot) => (
+          <li key={ballot.from}>
+            <Verdict granted={ballot.granted} />
+            <b>{ballot.from}</b>
+            <span>{ballot.because}</span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function Verdict({ granted }: { granted: boolean }) {
+  const t = useCardTranslate();
+  return (
+    <span className={granted ? 'yes' : 'no'}>
+      <span aria-hidden="true">{granted ? '✓' : '✕'}</span>
+      <span className="unseen">{t(granted ? 'inspector.yes' : 'inspector.no')}</span>
+    </span>
+  );
+}
+
+function ProgressTable({ member }: { member: MemberView }) {
+  const t = useCardTranslate();
+  if (member.progress.length === 0) return null;
+  return (
+    <section>
+      <h3 id="progress-title">{t('inspector.progress')}</h3>
+      <table className="small" aria-labelledby="progress-title">
+        <thead>
+          <tr>
+            <th scope="col">{t('inspector.member')}</th>
+            <th scope="col">{t('inspector.match')}</th>
+            <th scope="col">{t('inspector.nextIndex')}</th>
+            <th scope="col">{t('inspector.progressState')}</th>
+            <th scope="col">{t('inspector.heard')}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {member.progress.map((peer) => (
+            <tr key={peer.name}>
+              <th scope="row">{peer.name}</th>
+              <td>{peer.match}</td>
+              <td>{peer.next}</td>
+              <td>{peer.paused ? `${peer.state}, paused` : peer.state}</td>
+              <td>
+                <Verdict granted={peer.recentActive} />
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
+  );
+}
+
+interface PendingTimer {
+  readonly at: number;
+  readonly text: CardLabelKey;
+  readonly values: Readonly<Record<string, string | number>>;
+  /** `warn` marks something that will fail unless another event comes first. */
+  readonly tone: 'plain' | 'warn';
+}
+
+/** Returns what a member will do if no message reaches it first: its timers, in firing order. */
+export function listPendingTimers(member: MemberView): readonly PendingTimer[] {
+  if (member.status !== 'running') return [];
+  return [
+    getHeartbeatTimer(member),
+    getQuorumCheckTimer(member),
+    getElectionTimer(member),
+    getSyncTimer(member),
+    ...getRequestTimers(member),
+  ]
+    .filter((due) => due !== null)
+    .sort((a, b) => a.at - b.at);
+}
+
+function getHeartbeatTimer({ heartbeatDueAt, progress }: MemberView): PendingTimer | null {
+  if (heartbeatDueAt === null) return null;
+  const peers = progress.map(({ name }) => name).join(', ');
+  return peers === ''
+    ? { at: heartbeatDueAt, text: 'due.heartbeatAll', values: {}, tone: 'plain' }
+    : { at: heartbeatDueAt, text: 'due.heartbeat', values: { peers }, tone: 'plain' };
+}
+
+function getQuorumCheckTimer({ quorumCheck }: MemberView): PendingTimer | null {
+  if (quorumCheck === null) return null;
+  const { dueAt, active, needed, passing } = quorumCheck;
+  const values = { active: active.length, needed };
+  return passing
+    ? { at: dueAt, text: 'due.quorumPass', values, tone: 'plain' }
+    : { at: dueAt, text: 'due.quorumFail', values, tone: 'warn' };
+}
+
+function getElectionTimer({ timer }: MemberView): PendingTimer | null {
+  if (timer === null) return null;
+  const timeout = formatFactDuration(timer.timeout);
+  return { at: timer.dueAt, text: 'due.election', values: { timeout }, tone: 'plain' };
+}
+
+function getSyncTimer({ syncingUntil }: MemberView): PendingTimer | null {
+  return syncingUntil === null
+    ? null
+    : { at: syncingUntil, text: 'due.sync', values: {}, tone: 'plain' };
+}
+
+function getRequestTimers({ waiting }: MemberView): PendingTimer[] {
+  return waiting.map(({ label, dueAt }) => ({
+    at: dueAt,
+    text: 'due.request',
+    values: { label },
+    tone: 'warn',
+  }));
+}

@@ -1,0 +1,141 @@
+/** Panel that shows the Raft cluster as a ring. */
+
+import './raft.css';
+import { useMemo } from 'react';
+import { useOrreryState } from '../../hooks/useOrrery';
+import { usePanelSelection } from '../../hooks/usePanelSelection';
+import type { PanelProps } from '../../hooks/viewProps';
+import type { InvariantLampView } from '../../sim/etcd/types';
+import { isPlaying } from '../../store/playback';
+import { getRenderSlot } from '../../store/renderThrottle';
+import type { State } from '../../store/store';
+import { useCutOverlay } from '../network/Cutter';
+import { RingDrawing } from './RingDrawing';
+import type { RaftTexts } from './raftTexts';
+import { raftTexts as allTexts } from './raftTexts';
+import type { RaftWorld } from './raftWorld';
+import { getLeaders, readRaftWorld } from './raftWorld';
+
+/** Scale on a projector, so that no text is smaller than 18 px. */
+const PROJECTOR_SCALE = 1.5;
+/** Height of the line above the drawing, in pixels. */
+const HEADER_HEIGHT = 24;
+/** Limit on flashing content (WCAG 2.3.1). */
+const MAX_FLASHES_PER_SECOND = 3;
+
+/** Draws the ring of members and the messages between them. */
+export default function RaftPanel({ instant, size, variant, side, differing }: PanelProps) {
+  const { lang, reducedMotion } = useOrreryState(({ view }) => view);
+  const drawTurn = useOrreryState(getRenderSlot);
+  const isSteady = useOrreryState(wouldHeartbeatsFlash);
+  const { selection, onSelect } = usePanelSelection(side);
+  const overlay = useCutOverlay(side);
+  const texts = allTexts[lang];
+  const world = useMemo(() => readRaftWorld(instant.objects), [instant.objects]);
+  if (world.members.length === 0) return <p className="look">{texts.empty}</p>;
+  const scale = variant === 'projector' ? PROJECTOR_SCALE : 1;
+  const summary = summarizeRing(world, texts);
+  // A projector shows only the drawing, unless the invariant indicator has a warning.
+  const hasHeader = variant !== 'projector' || hasLampWarning(world.lamp);
+  const headerHeight = variant === 'projector' ? HEADER_HEIGHT + 8 : HEADER_HEIGHT;
+  return (
+    <div className={`raft ${variant}`}>
+      <figure className="raft-figure" data-figure="ring">
+        {hasHeader && (
+          <figcaption className="raft-head">
+            <span className="label">{texts.ring}</span>
+            <span className="look">{summary}</span>
+            <InvariantLamp lamp={world.lamp} texts={texts} onSelect={onSelect} />
+          </figcaption>
+        )}
+        <RingDrawing
+          world={world}
+          now={instant.at}
+          width={size.width}
+          // On a phone the page scrolls, so the height is not limited.
+          height={
+            variant === 'article'
+              ? null
+              : Math.floor((size.height - (hasHeader ? headerHeight : 0)) / scale)
+          }
+          selection={selection}
+          differing={differing}
+          texts={texts}
+          still={reducedMotion}
+          isSteady={isSteady}
+          scale={scale}
+          caption={getRingAriaLabel(world, texts)}
+          onSelect={onSelect}
+          renderOverlay={overlay}
+          skipMembers={drawTurn === 'log'}
+        />
+      </figure>
+    </div>
+  );
+}
+
+/** Whether individual heartbeats would flash too fast at the current playback rate. */
+function wouldHeartbeatsFlash({ run, playback, view: { rate } }: State): boolean {
+  const etcd = run?.input.scenario.cluster.etcd;
+  if (etcd == null || rate === 'events' || !isPlaying(playback)) return false;
+  return rate * 1e6 > MAX_FLASHES_PER_SECOND * etcd.tick * etcd.heartbeatTicks;
+}
+
+/** Returns the ring's screen reader label: who leads, and where the network is partitioned. */
+export function getRingAriaLabel(world: RaftWorld, texts: RaftTexts): string {
+  const { sides = [], cuts = [] } = world.network ?? {};
+  const partition =
+    sides.length > 1
+      ? sides.map(({ members }) => members.join(' ')).join(' | ')
+      : cuts.map(({ from, to }) => `${from}→${to}`).join(', ');
+  return `${texts.ring}: ${summarizeRing(world, texts)}${partition && `. ${texts.summary.cut}: ${partition}`}`;
+}
+
+function hasLampWarning(lamp: InvariantLampView | null): boolean {
+  return lamp !== null && lamp.violations.length + lamp.switchedOff.length > 0;
+}
+
+/** Appears when a Raft invariant is violated or a safety rule is switched off. */
+export function InvariantLamp({
+  lamp,
+  texts,
+  onSelect,
+}: {
+  lamp: InvariantLampView | null;
+  texts: RaftTexts;
+  onSelect: (id: string) => void;
+}) {
+  if (lamp === null) return null;
+  const [violation] = lamp.violations;
+  if (violation === undefined) {
+    return lamp.switchedOff.length === 0 ? null : (
+      <span className="raft-lamp off">{texts.rulesOff(lamp.switchedOff.join(', '))}</span>
+    );
+  }
+  const last = violation.events.at(-1);
+  return (
+    <button
+      type="button"
+      className="raft-lamp broken"
+      title={violation.message}
+      onClick={() => last !== undefined && onSelect(`event/${last}`)}
+    >
+      {texts.invariantBroken(violation.invariant, violation.events.join(', '))}
+    </button>
+  );
+}
+
+/** Summarizes the leadership state in one line. */
+export function summarizeRing(world: RaftWorld, texts: RaftTexts): string {
+  const leaders = getLeaders(world);
+  const [leader] = leaders;
+  const [, second] = leaders;
+  if (leader !== undefined && second !== undefined) {
+    return leader.term === second.term ? texts.summary.sameTerm(leader.term) : texts.summary.two;
+  }
+  const candidate = world.members.find(
+    ({ role, status }) => status === 'running' && (role === 'candidate' || role === 'precandidate'),
+  );
+  if (candidate !== undefined && leader === undefined) return texts.summary.asking(candidate.name);
+  return leader === undefined ? texts.summary.none : texts.summary.one(leader.name, leader.term);
+}

@@ -1,0 +1,52 @@
+import { TableHead } from '../../components/TableHead';
+import { getMemberAppearance } from './memberDescription';
+import type { RaftTexts } from './raftTexts';
+import { formatMillis, type RaftWorld } from './raftWorld';
+import { getAppearanceLabel } from './ringMembers';
+
+/** Table view of the Raft members, for screen readers and for copying. */
+export default function RaftTable({
+  world,
+  now,
+  texts,
+  onSelect,
+}: {
+  world: RaftWorld;
+  now: number;
+  texts: RaftTexts;
+  onSelect: (id: string) => void;
+}) {
+  return (
+    <div className="raft-table">
+      <table>
+        <caption>{texts.ring}</caption>
+        <TableHead columns={texts.columns} />
+        <tbody>
+          {world.members.map((member) => (
+            <tr key={member.id} data-entity={member.id} data-state={getMemberAppearance(member)}>
+              <th scope="row">
+                <button type="button" onClick={() => onSelect(member.id)}>
+                  {member.name}
+                </button>
+              </th>
+              <td>{getAppearanceLabel(getMemberAppearance(member), texts)}</td>
+              <td>{member.term}</td>
+              <td>{member.vote ?? '–'}</td>
+              <td>{member.lead ?? '–'}</td>
+              <td>{member.commit}</td>
+              <td>{member.applied}</td>
+              <td>{member.last}</td>
+              <td>{member.timer === null ? '–' : formatMillis(member.timer.dueAt - now)}</td>
+              <td>
+                {member.log
+                  .slice(-8)
+                  .map(({ index, term }) => `${index}:${term}`)
+                  .join(' ')}
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}

@@ -1,0 +1,117 @@
+import { useCallback, useEffect, useRef, useState } from 'react';
+import { lazyImport } from '../../hooks/lazyModule';
+import { useBranchKey, useLatestQuery, useMomentKey } from '../../hooks/queryHooks';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { usePanelSelection } from '../../hooks/usePanelSelection';
+import type { PanelProps } from '../../hooks/viewProps';
+import type { Queries } from '../../player/types';
+import { isPlaying } from '../../store/playback';
+import { changeView } from '../../store/store';
+import { LATEST_POSITION, StorePanel, type StorePosition } from './StorePanel';
+
+/**
+ * Connects the etcd browser to the session. The key resets it to the latest revision for each run.
+ */
+export default function StoreBrowser(props: PanelProps) {
+  const run = useOrreryState(({ run }) => `${run?.input.scenario.id} ${run?.input.seed}`);
+  return <ConnectedStorePanel key={run} {...props} />;
+}
+
+/** Loaded when the first JSON object is viewed. */
+const loadYamlModule = lazyImport(() => import('./toYaml'));
+const toYaml = (value: object) => loadYamlModule().then((yamlModule) => yamlModule.toYaml(value));
+
+/** During playback the store is queried ten times a second. */
+const PLAYBACK_QUERY_INTERVAL_MS = 100;
+/** Remaining times are printed in seconds, so the panel gets the clock only at this resolution. */
+const CLOCK_STEP_MICROS = 100_000;
+
+function ConnectedStorePanel({ instant, size, variant, side }: PanelProps) {
+  const { store, session } = useOrrery();
+  const [position, setPosition] = useState<StorePosition>(LATEST_POSITION);
+  const moment = useMomentKey();
+  const branch = useBranchKey();
+  const otherBranch = useOrreryState(({ branches, beside }) =>
+    side === 'own' ? undefined : branches.list.find(({ name }) => name === beside?.name),
+  );
+  const beside = otherBranch && { actions: otherBranch.actions, at: instant.at };
+  // Identifies the branch being shown, so that query results are not reused for another one.
+  const run = otherBranch
+    ? `${branch} beside ${otherBranch.name} ${otherBranch.actions.length}`
+    : branch;
+  const isPlaybackRunning = useOrreryState(({ playback }) => isPlaying(playback));
+  const cursorStep = useOrreryState(({ instant }) => instant.step);
+  const key = `${otherBranch ? `${run} ${instant.at}` : moment} ${position.member} ${position.revision}`;
+  const view = useLatestQuery(
+    'etcd',
+    { ...position, ...(beside && { beside }) },
+    key,
+    isPlaybackRunning ? PLAYBACK_QUERY_INTERVAL_MS : 0,
+  );
+  const { selection, onSelect } = usePanelSelection(side);
+  useSelectedMember(selection, setPosition);
+  const { lang, tableView } = useOrreryState((state) => state.view);
+  const onWrite = useCallback(() => changeView(store, { proposing: true }), [store]);
+  const onTableView = useCallback((on: boolean) => changeView(store, { tableView: on }), [store]);
+  const besideRef = useRef(beside);
+  besideRef.current = beside;
+  const queryKey = useCallback(
+    (query: Queries['etcdKey']['ask']) =>
+      session.query('etcdKey', {
+        ...query,
+        ...(besideRef.current && { beside: besideRef.current }),
+      }),
+    [session],
+  );
+  const name = otherBranch?.name;
+  const onGoTo = useCallback(
+    async (member: string, to: number) => {
+      // To show the event, first switch to the branch that contains it.
+      if (name !== undefined) await session.switchBranch(name);
+      const reached = await session.query('etcdReached', { member, revision: to });
+      if (reached === null) return false;
+      session.step({ step: reached.event + 1 });
+      setPosition({ member, revision: null });
+      onSelect(`event/${reached.event}`);
+      return true;
+    },
+    [session, onSelect, name],
+  );
+  return (
+    <div data-busy={side === 'own' && view !== null && view?.step !== cursorStep}>
+      <StorePanel
+        view={view}
+        position={position}
+        onPositionChange={setPosition}
+        run={run}
+        queryKey={queryKey}
+        toYaml={toYaml}
+        onGoTo={onGoTo}
+        onWrite={side === 'own' ? onWrite : null}
+        now={Math.floor(instant.at / CLOCK_STEP_MICROS) * CLOCK_STEP_MICROS}
+        selection={selection}
+        onSelect={onSelect}
+        lang={lang}
+        variant={variant}
+        tableView={tableView}
+        onTableView={onTableView}
+        width={size.width}
+      />
+    </div>
+  );
+}
+
+/** Shows the store of whichever member is selected elsewhere on the page. */
+function useSelectedMember(
+  selection: string | null,
+  setPosition: (change: (position: StorePosition) => StorePosition) => void,
+): void {
+  const previousSelection = useRef<string | null>(null);
+  useEffect(() => {
+    if (selection === previousSelection.current) return;
+    previousSelection.current = selection;
+    const selectedMember = /^etcd\/([^/]+)$/.exec(selection ?? '')?.[1];
+    if (selectedMember !== undefined)
+      setPosition((position) => ({ ...position, member: selectedMember }));
+  }, [selection, setPosition]);
+}

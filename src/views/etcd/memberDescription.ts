@@ -1,0 +1,49 @@
+import type { LocalizedText } from '../../i18n/text';
+import type { MemberAppearance, MemberView } from '../../sim/etcd/types';
+import type { NetworkView } from '../../sim/network/types';
+
+/** Describes a member's current state, as a shape and as text. */
+
+export function getMemberAppearance({ status, membership, role }: MemberView): MemberAppearance {
+  if (status !== 'running') return status;
+  return role === 'follower' && membership === 'learner' ? 'learner' : role;
+}
+
+/** Returns a one-line description such as "Leader of term 3, on side A". */
+export function describeMemberRole(member: MemberView, network: NetworkView | null): LocalizedText {
+  const base = describeAppearance(member);
+  const { en, ko } = member.isJoining
+    ? { en: `${base.en}, serves no client yet`, ko: `${base.ko}, 아직 클라이언트를 받지 않음` }
+    : base;
+  const side = network?.sides.find(({ members }) => members.includes(member.name));
+  if (side === undefined) return { en, ko };
+  return { en: `${en}, on side ${side.letter}`, ko: `${side.letter}쪽, ${ko}` };
+}
+
+function describeAppearance(member: MemberView): LocalizedText {
+  const { term, lead } = member;
+  switch (getMemberAppearance(member)) {
+    case 'leader':
+      return { en: `Leader of term ${term}`, ko: `임기 ${term}의 리더` };
+    case 'follower':
+      return lead === null
+        ? { en: `Follower in term ${term}`, ko: `임기 ${term}의 팔로워` }
+        : { en: `Follower of ${lead} in term ${term}`, ko: `임기 ${term}, 리더 ${lead}의 팔로워` };
+    case 'precandidate':
+      return {
+        en: `Pre-candidate, asks about term ${term + 1}`,
+        ko: `사전 후보, 임기 ${term + 1}에 대해 묻는 중`,
+      };
+    case 'candidate':
+      return { en: `Candidate for term ${term}`, ko: `임기 ${term}의 후보` };
+    case 'learner':
+      return { en: `Learner in term ${term}`, ko: `임기 ${term}의 러너` };
+    case 'stopped':
+      if (member.membership === 'none') return { en: 'Stopped, no member', ko: '멈춤, 멤버 아님' };
+      return member.isEmpty
+        ? { en: 'Stopped, without data', ko: '멈춤, 데이터 없음' }
+        : { en: 'Stopped', ko: '멈춤' };
+    case 'paused':
+      return { en: `Paused, term ${term}`, ko: `일시 정지, 임기 ${term}` };
+  }
+}

@@ -1,0 +1,92 @@
+import type { ClientView } from '../../sim/client/types';
+import type { ElectionView, InvariantLampView, MemberView } from '../../sim/etcd/types';
+import type { FlightView, NetworkView } from '../../sim/network/types';
+import type { ViewObject } from '../../sim/viewObject';
+
+/** The objects of a frame that the Raft panel draws, grouped and sorted. */
+export interface RaftWorld {
+  /** In ring order: e1, e2, … e10. */
+  readonly members: readonly MemberView[];
+  readonly clients: readonly ClientView[];
+  readonly flights: readonly FlightView[];
+  readonly network: NetworkView | null;
+  readonly lamp: InvariantLampView | null;
+  /** Present only in lesson figures. */
+  readonly election: ElectionView | null;
+}
+
+export interface ObjectSource {
+  values(): Iterable<ViewObject>;
+}
+
+/** `getTitle` returns a client's display name in the current language, by entity ID. */
+export function readRaftWorld(
+  objects: ObjectSource,
+  getTitle: (id: string) => string | undefined = () => undefined,
+): RaftWorld {
+  const members: MemberView[] = [];
+  const clients: ClientView[] = [];
+  const flights: FlightView[] = [];
+  let network: NetworkView | null = null;
+  let lamp: InvariantLampView | null = null;
+  let election: ElectionView | null = null;
+  for (const object of objects.values()) {
+    if (object.kind === 'member') members.push(object);
+    else if (object.kind === 'client') clients.push(object);
+    else if (object.kind === 'flight') flights.push(object);
+    else if (object.kind === 'network') network = object;
+    else if (object.kind === 'lamp') lamp = object;
+    else if (object.kind === 'election') election = object;
+  }
+  const byName = (a: { name: string }, b: { name: string }) =>
+    a.name.length - b.name.length || (a.name < b.name ? -1 : 1);
+  return {
+    members: members.sort(byName),
+    clients: clients.sort(byName).map((client) => {
+      const title = getTitle(client.id);
+      return title === undefined ? client : { ...client, name: title };
+    }),
+    flights,
+    network,
+    lamp,
+    election,
+  };
+}
+
+/** Returns a member's side of the network partition, or null if there is none. */
+export function findPartitionSide(
+  { network }: Pick<RaftWorld, 'network'>,
+  name: string,
+): NetworkView['sides'][number] | null {
+  return network?.sides.find(({ members }) => members.includes(name)) ?? null;
+}
+
+/**
+ * Counts the named members that can vote now. Stopped and paused members do not count toward a
+ * majority.
+ */
+export function countActiveVoters(
+  members: readonly Pick<MemberView, 'name' | 'membership' | 'status'>[],
+  names: readonly string[],
+): number {
+  return members.filter(
+    ({ name, membership, status }) =>
+      membership === 'voter' && status === 'running' && names.includes(name),
+  ).length;
+}
+
+/** Returns the current leaders, highest term first. */
+export function getLeaders<M extends Pick<MemberView, 'role' | 'status' | 'term'>>(world: {
+  readonly members: readonly M[];
+}): readonly M[] {
+  return world.members
+    .filter(({ role, status }) => role === 'leader' && status !== 'stopped')
+    .sort((a, b) => b.term - a.term);
+}
+
+/** Formats microseconds as `1 088 ms`, grouping digits with a thin space. */
+export function formatMillis(micros: number): string {
+  return `${Math.max(0, Math.round(micros / 1000))
+    .toString()
+    .replace(/\B(?=(\d{3})+$)/g, '\u202f')} ms`;
+}

@@ -1,0 +1,56 @@
+import { useOrreryState } from '../../hooks/useOrrery';
+import { formatRunTime } from '../../player/narration';
+import { useCardTranslate } from '../cards/cardLabels';
+import { CardHead, RecentEvents } from '../cards/cardParts';
+
+/**
+ * Inspector card for kubectl: each command and its output, newest first. Repeated lines are shown
+ * once with a count.
+ */
+export default function KubectlCard({ id }: { id: string }) {
+  const t = useCardTranslate();
+  const labels = kubectlTexts[useOrreryState(({ view }) => view.lang)];
+  const kubectl = useOrreryState(({ instant }) => instant.objects.get(id));
+  if (kubectl?.kind !== 'kubectl') return <p className="hint">{t('inspector.gone')}</p>;
+  return (
+    <article data-entity={id}>
+      <CardHead glyph={null} name={id} sentence={labels.about} />
+      {kubectl.commands.length > 0 && (
+        <section>
+          <h3>{labels.commands}</h3>
+          <ul className="times">
+            {kubectl.commands
+              .toReversed()
+              .map(({ number, since, line, output, failed, endedAt }) => (
+                <li key={number}>
+                  <time>{formatRunTime(since)}</time>
+                  <span className="mono" lang="en">
+                    {line}
+                    {countRepeats(output).map(([text, count]) => (
+                      <span key={text} className={failed ? 'answer no' : 'answer'}>
+                        {text}
+                        {count > 1 && ` ×${count}`}
+                      </span>
+                    ))}
+                    {endedAt === null && <span className="answer">…</span>}
+                  </span>
+                </li>
+              ))}
+          </ul>
+        </section>
+      )}
+      <RecentEvents entity={id} />
+    </article>
+  );
+}
+
+function countRepeats(lines: readonly string[]) {
+  const counts = new Map<string, number>();
+  for (const line of lines) counts.set(line, (counts.get(line) ?? 0) + 1);
+  return [...counts];
+}
+
+export const kubectlTexts = {
+  en: { about: 'Your hand: it asks the API server, and nobody else.', commands: 'Commands' },
+  ko: { about: '내 손이에요. API 서버에게만 물어봐요.', commands: '명령' },
+};

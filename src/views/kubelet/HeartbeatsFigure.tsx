@@ -1,0 +1,170 @@
+/** Figure and panel that show node heartbeats, taints and evictions over time. */
+
+import './heartbeats.css';
+import { useState } from 'react';
+import type { Action } from '../../actions/registry';
+import { usePanelQuery } from '../../hooks/queryHooks';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import type { FigureProps, PanelProps } from '../../hooks/viewProps';
+import type { HeartbeatsView } from '../../sim/controller-manager/view-models/heartbeatsView';
+import { getActionObstacle } from '../../store/acting';
+import { select } from '../../store/store';
+import { Drawing } from '../../viz/Drawing';
+import { drawMarks, highlightMarks } from '../../viz/marks';
+import {
+  getLessonLayers,
+  NARROW_PAPER,
+  SheetFigure,
+  type SheetSpec,
+  WIDE_PAPER,
+} from '../../viz/SheetFigure';
+import { layoutHeartbeats } from './heartbeatsLayout';
+import { type HeartbeatsTexts, texts } from './heartbeatsTexts';
+
+export const sheets: SheetSpec = {
+  name: 'heartbeats',
+  caption: { en: 'Signs of life of the nodes, over time', ko: '시간에 따른 노드의 생존 신호' },
+  empty: { en: texts.en.empty, ko: texts.ko.empty },
+  panelLayers: [
+    'beats',
+    'clock',
+    'pods',
+    'grace',
+    'taints',
+    'toleration',
+    'heirs',
+    'stateful',
+    'namesakes',
+    'zones',
+  ],
+  // Uses the wide layout whenever names fit beside their rows. A name above a row could be read as
+  // belonging to either neighbor.
+  getNarrowPaper: ({ width, height }) =>
+    width < 540 ? NARROW_PAPER : { width, height, type: width < 680 ? 15 : 17 },
+  layout({ instant, show, lang, isNarrow, canvas = isNarrow ? NARROW_PAPER : WIDE_PAPER }) {
+    const view = instant.objects.get('heartbeats');
+    if (view?.kind !== 'heartbeats') return [];
+    return layoutHeartbeats(view, instant.at, show, texts[lang], { ...canvas, scrolls: false })
+      .marks;
+  },
+};
+
+/**
+ * The strip is clipped at the current time, so using the next stop's history makes it appear tick
+ * by tick.
+ */
+export default function HeartbeatsFigure({ instant, ...props }: FigureProps) {
+  const objects = props.transition?.objects ?? instant.objects;
+  return <SheetFigure {...props} instant={{ at: instant.at, objects }} sheets={sheets} />;
+}
+
+/** Space below the strip for the explanation and buttons, and beside it for a scroll bar. */
+const RESERVED_SPACE = { height: 52, width: 16 };
+
+export function HeartbeatsPanel({ instant, side, size, variant }: PanelProps) {
+  const { store, session } = useOrrery();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const show = new Set(
+    useOrreryState((state) => getLessonLayers(state, sheets.name)) ?? sheets.panelLayers,
+  );
+  const canAct = useOrreryState(getActionObstacle) === 'none';
+  const node = useOrreryState(
+    ({ selection }) =>
+      (selection?.kind === 'entity' && /^(?:node|kubelet)\/(.+)/.exec(selection.id)?.[1]) || '',
+  );
+  // Clicking one of the node's pods must not collapse the node.
+  const [expandedNode, setExpandedNode] = useState(node);
+  if (node !== '' && node !== expandedNode) setExpandedNode(node);
+  const [selectedId, setSelectedId] = useState<string | null>(null);
+  const view = usePanelQuery('vigil', { node: expandedNode }, side);
+  if (view === undefined) return <div data-busy />;
+  const labels = texts[lang];
+  const isPage = variant === 'article';
+  const strip = layoutHeartbeats(view, instant.at, show, labels, {
+    width: size.width - (isPage ? 0 : RESERVED_SPACE.width),
+    height: isPage ? 0 : size.height - RESERVED_SPACE.height,
+    type: variant === 'projector' ? 18 : size.width < 900 ? 14 : 16,
+    scrolls: true,
+  });
+  const selectedMark = strip.marks.find(({ target }) => target?.entity === selectedId);
+  const marks = highlightMarks(strip.marks, selectedId);
+  function onSelect(id: string | null): void {
+    setSelectedId(id);
+    if (id !== null && instant.objects.get(id)) select(store, { kind: 'entity', id });
+  }
+  return (
+    <div className="sheets live heartbeats" style={isPage ? undefined : { height: size.height }}>
+      <div>
+        <Drawing
+          className="sheets-drawing"
+          caption={sheets.caption[lang]}
+          marks={{ ...strip, marks }}
+          scale={1}
+          draw={drawMarks}
+          onSelect={onSelect}
+        />
+      </div>
+      <footer>
+        <p aria-live="polite">{selectedMark?.target?.label ?? labels.hint}</p>
+        {side === 'own' &&
+          getPanelActions(view, instant.objects, selectedId, expandedNode, labels).map(
+            ([label, action]) => (
+              <button
+                key={label}
+                type="button"
+                className="btn"
+                disabled={!canAct}
+                onClick={() => void session.act([action])}
+              >
+                {label}
+              </button>
+            ),
+          )}
+      </footer>
+    </div>
+  );
+}
+
+/**
+ * Returns the actions for the selected zone, or else for the expanded, silent or first node. The
+ * toolbar has all other actions.
+ */
+function getPanelActions(
+  { zones }: HeartbeatsView,
+  objects: PanelProps['instant']['objects'],
+  selectedId: string | null,
+  expandedNode: string,
+  labels: HeartbeatsTexts,
+): (readonly [string, Action])[] {
+  const kubelets = [...objects.values()].filter((item) => item.kind === 'kubelet');
+  const zone = selectedId?.startsWith('zone/') ? selectedId.split('/').at(-1) : '';
+  const zoneKubelets = kubelets.filter((item) => item.zone === zone);
+  if (zone && zoneKubelets.length > 0) {
+    const to = zoneKubelets.every(({ isOff }) => isOff) ? 'on' : 'off';
+    return [[labels[to](labels.zone(zone)), { do: 'power', zone, to }]];
+  }
+  const nodes = zones.flatMap((item) => item.nodes);
+  const node =
+    nodes.find(({ name }) => name === expandedNode) ??
+    nodes.find(({ silentSince }) => silentSince !== null) ??
+    nodes[0];
+  const kubelet = kubelets.find(({ name }) => name === node?.name);
+  if (!node || !kubelet) return [];
+  const { name: target } = node;
+  const actions: (readonly [string, Action])[] = [
+    kubelet.status === 'stopped'
+      ? [labels.on(target), { do: 'restart', target }]
+      : [labels.off(target), { do: 'crash', target, signal: 'KILL' }],
+  ];
+  const taints = node.taints.find(({ to }) => to === null)?.state ?? '';
+  const isOutOfService = taints.includes(OUT_OF_SERVICE_TAINT);
+  const changes = [OUT_OF_SERVICE_TAINT + (isOutOfService ? '-' : '=nodeshutdown:NoExecute')];
+  if (isOutOfService || (kubelet.isOff && taints !== ''))
+    actions.push([
+      isOutOfService ? labels.inService : labels.outOfService,
+      { do: 'taint', node: target, changes },
+    ]);
+  return actions;
+}
+
+const OUT_OF_SERVICE_TAINT = 'node.kubernetes.io/out-of-service';

@@ -1,0 +1,331 @@
+/** The network panel's link views: the selected link, the summary table and the link editor. */
+
+import './network.css';
+import { type FormEvent, useEffect, useRef, useState } from 'react';
+import type { Action } from '../../actions/registry';
+import type { LinkView, NetworkView } from '../../sim/network/types';
+import {
+  ALL_LINKS_ROW,
+  type FieldError,
+  getCommonFields,
+  getRowId,
+  type LinkEdits,
+  type LinkFields,
+  NUMBER_COLUMNS,
+  parseEdits,
+  toLinkFields,
+} from './linkEdits';
+import {
+  formatLatency,
+  formatMillis,
+  formatProbability,
+  getLinkDirections,
+  getLinkEnds,
+  type LinkRow,
+} from './linkFormat';
+import type { EditorColumn, NetworkTexts } from './texts';
+
+/** Shows both directions of the selected link, with buttons to cut and reconnect each. */
+export function LinkDetail({
+  network,
+  link,
+  texts,
+  onAct,
+  onBack,
+}: {
+  network: NetworkView;
+  /** A link id such as `e1-e2`. */
+  link: string;
+  texts: NetworkTexts;
+  onAct: (actions: readonly Action[]) => void;
+  onBack: () => void;
+}) {
+  const directions = getLinkDirections(network, link, texts);
+  const [a, b] = getLinkEnds(network, link);
+  const { detail } = texts;
+  const isOpen = directions.every(({ link: { cut } }) => !cut);
+  const toggle = ({ from, to, cut }: LinkView) =>
+    onAct([{ do: cut ? 'mend' : 'cut', from, to, oneWay: true }]);
+  return (
+    <section className="net-detail" aria-label={detail.title(a, b)}>
+      <SummaryTable
+        rows={directions.map(({ row }) => row)}
+        texts={texts}
+        action={({ id }) => {
+          const direction = directions.find(({ row }) => row.id === id)?.link;
+          if (direction === undefined) return null;
+          const { from, to, cut } = direction;
+          return (
+            <button
+              type="button"
+              className="net-small"
+              aria-label={cut ? detail.reconnectWay(from, to) : detail.cutWay(from, to)}
+              onClick={() => toggle(direction)}
+            >
+              {cut ? detail.reconnect : detail.cut}
+            </button>
+          );
+        }}
+      />
+      <p className="look">
+        {formatLinkQuality(
+          directions.map(({ link: direction }) => direction),
+          texts,
+          network.isRaw,
+        )}
+      </p>
+      <div className="net-buttons">
+        <button
+          type="button"
+          className="btn primary"
+          onClick={() => onAct([{ do: isOpen ? 'cut' : 'mend', from: a, to: b, oneWay: false }])}
+        >
+          {isOpen ? detail.cutBoth : detail.reconnectBoth}
+        </button>
+        <button type="button" className="btn" onClick={onBack}>
+          {detail.back}
+        </button>
+      </div>
+    </section>
+  );
+}
+
+/**
+ * Formats the settings that the table has no column for, with both values if the directions differ.
+ */
+function formatLinkQuality(
+  links: readonly LinkView[],
+  texts: NetworkTexts,
+  isRaw: boolean,
+): string {
+  const formatBoth = (print: (link: LinkView) => string) =>
+    [...new Set(links.map(print))].join(' / ');
+  const { jitter, loss, duplicate } = texts.quality;
+  return [
+    `${jitter} ${formatBoth((link) => formatMillis(link.jitter))}`,
+    `${loss} ${formatBoth((link) => formatProbability(link.loss))}`,
+    ...(isRaw ? [`${duplicate} ${formatBoth((link) => formatProbability(link.duplicate))}`] : []),
+  ].join(', ');
+}
+
+/** A summary of the links, with sent and dropped message counts. */
+export function SummaryTable({
+  rows,
+  texts,
+  action,
+}: {
+  rows: readonly LinkRow[];
+  texts: NetworkTexts;
+  /** Renders an extra cell at the end of each row. */
+  action?: (row: LinkRow) => React.ReactNode;
+}) {
+  return (
+    <table className="net-table">
+      <thead>
+        <tr>
+          {texts.columns.map((column) => (
+            <th key={column} scope="col">
+              {column}
+            </th>
+          ))}
+          {action !== undefined && <td />}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map((row) => (
+          <tr key={row.id} data-links={row.id}>
+            <th scope="row">{row.name}</th>
+            <td>{row.delay}</td>
+            <td>{row.sent}</td>
+            <td className={row.dropped > 0 ? 'dropped' : undefined}>
+              {row.dropped}
+              {row.dropped > 0 && ' ✕'}
+            </td>
+            {action !== undefined && <td className="act">{action(row)}</td>}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+const COLUMNS: readonly EditorColumn[] = [
+  'link',
+  'from',
+  'to',
+  'jitter',
+  'loss',
+  'duplicate',
+  'cut',
+  'sent',
+  'dropped',
+];
+
+interface LinkEditorProps {
+  readonly links: readonly LinkView[];
+  /** Only a raw network can duplicate messages. */
+  readonly isRaw: boolean;
+  readonly texts: NetworkTexts;
+  readonly onAct: (actions: readonly Action[]) => void;
+  readonly onClose: () => void;
+}
+
+/** A dialog with one row per link direction. Applying turns the edits into actions. */
+export function LinkEditor({ links, isRaw, texts, onAct, onClose }: LinkEditorProps) {
+  const { editor } = texts;
+  const dialog = useRef<HTMLDialogElement>(null);
+  const [edits, setEdits] = useState<LinkEdits>({});
+  const [validation, setValidation] = useState<readonly FieldError[] | 'unchanged'>([]);
+  // `showModal` provides the focus trap, Escape handling and the backdrop; no attribute does that.
+  useEffect(() => dialog.current?.showModal(), []);
+  const errors = validation === 'unchanged' ? [] : validation;
+
+  function edit(row: string, change: Partial<LinkFields>): void {
+    setEdits((before) => ({ ...before, [row]: { ...before[row], ...change } }));
+    setValidation([]);
+  }
+
+  function apply(event: FormEvent): void {
+    event.preventDefault();
+    const result = parseEdits(links, edits);
+    if ('errors' in result) {
+      setValidation(result.errors);
+      const [first] = result.errors;
+      dialog.current
+        ?.querySelector<HTMLInputElement>(`[name="${first?.row} ${first?.column}"]`)
+        ?.focus();
+    } else if (result.actions.length === 0) setValidation('unchanged');
+    else {
+      dialog.current?.close();
+      onAct(result.actions);
+    }
+  }
+
+  const rowProps = { isRaw, texts, edits, errors, onEdit: edit };
+  return (
+    <dialog ref={dialog} className="net-editor" aria-labelledby="net-editor" onClose={onClose}>
+      <form noValidate onSubmit={apply}>
+        <h2 id="net-editor">{editor.title}</h2>
+        <p className="look">{editor.hint}</p>
+        <div className="net-editor-rows">
+          <table>
+            <thead>
+              <tr>
+                {COLUMNS.filter((column) => isRaw || column !== 'duplicate').map((column) => (
+                  <th key={column} scope="col">
+                    {editor.columns[column]}
+                  </th>
+                ))}
+              </tr>
+            </thead>
+            <tbody>
+              <EditorRow
+                {...rowProps}
+                id={ALL_LINKS_ROW}
+                name={editor.all}
+                fields={getCommonFields(links)}
+                link={null}
+              />
+              {links.map((link) => (
+                <EditorRow
+                  {...rowProps}
+                  key={getRowId(link)}
+                  id={getRowId(link)}
+                  name={`${link.from} → ${link.to}`}
+                  fields={toLinkFields(link)}
+                  link={link}
+                />
+              ))}
+            </tbody>
+          </table>
+        </div>
+        <footer>
+          <div role="alert" className="net-faults">
+            {validation === 'unchanged' && <p>{editor.unchanged}</p>}
+            {errors.slice(0, 3).map(({ row, column, kind }) => (
+              <p key={`${row} ${column}`}>
+                {editor.errors[kind](
+                  editor.field(
+                    editor.columns[column],
+                    row === ALL_LINKS_ROW ? editor.all : row.replace('>', ' → '),
+                  ),
+                )}
+              </p>
+            ))}
+            {validation !== 'unchanged' &&
+              errors.length === 0 &&
+              edits[ALL_LINKS_ROW] !== undefined && <p>{editor.allHint}</p>}
+          </div>
+          <button type="button" className="btn" onClick={() => dialog.current?.close()}>
+            {editor.close}
+          </button>
+          <button type="submit" className="btn primary">
+            {editor.apply}
+          </button>
+        </footer>
+      </form>
+    </dialog>
+  );
+}
+
+/** One row of the link editor. Its fields follow the run until they are edited. */
+function EditorRow(props: {
+  readonly id: string;
+  readonly name: string;
+  readonly fields: LinkFields;
+  /** Null for the "all links" row. */
+  readonly link: LinkView | null;
+  readonly isRaw: boolean;
+  readonly edits: LinkEdits;
+  readonly errors: readonly FieldError[];
+  readonly texts: NetworkTexts;
+  readonly onEdit: (row: string, change: Partial<LinkFields>) => void;
+}) {
+  const { id, name, fields, link, isRaw, edits, errors, onEdit } = props;
+  const { editor } = props.texts;
+  const edit = edits[id] ?? {};
+  const label = (column: keyof LinkFields) => editor.field(editor.columns[column], name);
+  return (
+    <tr data-row={id}>
+      <th scope="row">{name}</th>
+      {NUMBER_COLUMNS.filter((column) => isRaw || column !== 'duplicate').map((column) => (
+        <td key={column}>
+          <input
+            type="text"
+            inputMode="decimal"
+            autoComplete="off"
+            name={`${id} ${column}`}
+            aria-label={label(column)}
+            aria-invalid={errors.some((error) => error.row === id && error.column === column)}
+            data-edited={edit[column] !== undefined && edit[column] !== fields[column]}
+            placeholder={column === 'from' && link !== null ? formatLatency(link.latency) : '…'}
+            value={edit[column] ?? fields[column]}
+            onChange={({ target }) => onEdit(id, { [column]: target.value })}
+          />
+        </td>
+      ))}
+      {link === null ? (
+        <td colSpan={3} />
+      ) : (
+        <>
+          <td className="tick">
+            <label>
+              <input
+                type="checkbox"
+                name={`${id} cut`}
+                aria-label={label('cut')}
+                checked={edit.cut ?? link.cut}
+                onChange={({ target }) => onEdit(id, { cut: target.checked })}
+              />
+            </label>
+          </td>
+          <td className="count">{link.sent}</td>
+          <td className={link.dropped > 0 ? 'count dropped' : 'count'}>
+            {link.dropped}
+            {link.dropped > 0 && ' ✕'}
+          </td>
+        </>
+      )}
+    </tr>
+  );
+}

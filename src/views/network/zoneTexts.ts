@@ -1,0 +1,166 @@
+/** Texts of the `zones` figure. */
+
+import type { ZoneComponent, ZonesView } from './zonesView';
+
+/** Labels come longest first; the last entry is the explanation shown on click. */
+type LabelVariants = readonly [long: string, short: string, why: string];
+
+const en = {
+  zone: (name: string) => `zone ${name}`,
+  joined: 'The machines of a zone share their power and their way to the other zones.',
+  cutOff: 'cut off',
+  alone: 'Everything in it is alive and reaches its neighbours, but nothing outside.',
+  link: 'Messages pass between these zones.',
+  cut: 'No message passes here. Neither side can tell whether the other is dead.',
+  minutes: (minutes: number, seconds: number) => `${minutes} min ${seconds} s`,
+  parts: {
+    member: ['etcd', 'etcd'],
+    apiserver: ['API server', 'API'],
+    controllers: ['controller-manager', 'manager'],
+    scheduler: ['scheduler', 'sched.'],
+  } satisfies Record<ZoneComponent['kind'], readonly string[]>,
+  states: {
+    leads: ['leads', 'leads', 'leads: a majority of the members hears it.'],
+    follows: ['follows', 'follows', 'follows the leader, and copies what it writes.'],
+    leaderless: ['no leader', 'no leader', 'hears no leader, so nothing new is stored here.'],
+    serves: ['serves', 'serves', 'reaches a majority of etcd, so it can store changes.'],
+    cannotWrite: [
+      'cannot write',
+      'no writes',
+      'reaches no etcd with a leader. It stores nothing and hears no news.',
+    ],
+    works: ['works', 'works', 'is the copy that works.'],
+    standsBy: ['stands by', 'standby', 'may only work once it has taken the lease.'],
+    alone: [
+      'unheard',
+      'unheard',
+      'still takes itself to be in charge, but nothing it decides can be stored.',
+    ],
+    stopped: ['stopped', 'stopped', 'does not run.'],
+    paused: ['paused', 'paused', 'is frozen.'],
+  } satisfies Record<ZoneComponent['state'], LabelVariants>,
+  changes: {
+    goOn: [
+      'The cluster’s changes go on',
+      'Changes go on',
+      'etcd has a leader with a majority, and a controller-manager works.',
+    ],
+    noLeader: [
+      'Changes stop: etcd has no leader',
+      'Changes stop',
+      'Every change has to be stored by a majority of etcd, under one leader.',
+    ],
+    noManager: [
+      'Changes stop: no controller works',
+      'Changes stop',
+      'etcd can store again, but no controller-manager acts on what is stored.',
+    ],
+  } satisfies Record<ZonesView['changes'], LabelVariants>,
+  counted: [
+    'The API server counts',
+    'Counted',
+    'Pods in etcd that are neither deleted nor over. Controllers go by this number.',
+  ],
+  real: [
+    'Really running',
+    'Running',
+    'Pods of which a container runs on some machine. Nobody in the cluster knows this number.',
+  ],
+  unplaced: (count: number) => `${count} Pending`,
+  unplacedReason: 'No scheduler has given these pods a node.',
+  off: 'off',
+  node: {
+    ready: 'is Ready: its signs of life arrive, or have not been missed yet.',
+    silent: 'is NotReady: its signs of life do not arrive. That says nothing of its pods.',
+    off: 'has no power.',
+  },
+  runs: 'runs. Its kubelet keeps it running until it hears otherwise.',
+  notRunning: ['not running', 'none'],
+  idle: 'has no container that runs.',
+  unknownOutcome: 'is behind the cut. From outside nobody can see whether it runs.',
+  notReady: 'not ready',
+  forgotten: 'unknown',
+  apiServerStatus: (status: string) => `The API server says: ${status}.`,
+  ending: 'It is marked as deleted, and stays until its kubelet confirms the end.',
+  unready: 'It is still starting, or its node is silent.',
+};
+
+export type ZoneTexts = typeof en;
+
+const ko: ZoneTexts = {
+  zone: (name) => `존 ${name}`,
+  joined: '한 존의 머신들은 전원과 바깥으로 나가는 길을 함께 써요.',
+  cutOff: '끊김',
+  alone: '안에서는 모두 살아 있고 서로 닿아요. 바깥에만 닿지 못해요.',
+  link: '두 존 사이로 메시지가 오가요.',
+  cut: '여기로는 메시지가 지나가지 못해요. 어느 쪽도 상대가 죽었는지 알 수 없어요.',
+  minutes: (minutes, seconds) => `${minutes}분 ${seconds}초`,
+  parts: {
+    member: ['etcd', 'etcd'],
+    apiserver: ['API 서버', 'API'],
+    controllers: ['controller-manager', 'manager'],
+    scheduler: ['스케줄러', '스케줄러'],
+  },
+  states: {
+    leads: ['리더', '리더', '리더예요. 멤버 과반수가 그 말을 들어요.'],
+    follows: ['팔로워', '팔로워', '리더를 따르며 리더가 쓴 것을 복사해요.'],
+    leaderless: ['리더 없음', '리더 없음', '리더의 소식이 없어서 새로 저장되는 것이 없어요.'],
+    serves: ['응답', '응답', 'etcd 과반수에 닿아서 변경을 저장할 수 있어요.'],
+    cannotWrite: [
+      '쓰기 불가',
+      '쓰기 불가',
+      '리더가 있는 etcd에 닿지 못해요. 저장도 못 하고 새 소식도 못 들어요.',
+    ],
+    works: ['일하는 중', '일함', '지금 일하는 사본이에요.'],
+    standsBy: ['대기', '대기', '리스를 얻어야만 일할 수 있어요.'],
+    alone: ['고립', '고립', '아직 자기가 맡았다고 여기지만 무엇을 정해도 저장되지 않아요.'],
+    stopped: ['정지', '정지', '돌고 있지 않아요.'],
+    paused: ['일시 정지', '멈춤', '얼어 있어요.'],
+  },
+  changes: {
+    goOn: [
+      '클러스터의 변경은 진행 중',
+      '변경 진행 중',
+      'etcd에 과반수를 가진 리더가 있고 controller-manager 하나가 일해요.',
+    ],
+    noLeader: [
+      '변경 멈춤: etcd 리더 없음',
+      '변경 멈춤',
+      '모든 변경은 리더 하나 아래에서 etcd 과반수가 저장해야 해요.',
+    ],
+    noManager: [
+      '변경 멈춤: 일하는 컨트롤러 없음',
+      '변경 멈춤',
+      'etcd는 저장할 수 있지만 그것을 보고 움직이는 controller-manager가 없어요.',
+    ],
+  },
+  counted: [
+    'API 서버가 세는 수',
+    'API 서버',
+    'etcd에 있는 파드 중 지워지지도 끝나지도 않은 것이에요. 컨트롤러는 이 수를 봐요.',
+  ],
+  real: [
+    '실제로 도는 수',
+    '실제',
+    '어느 머신에서든 컨테이너가 도는 파드예요. 클러스터 안의 누구도 이 수를 몰라요.',
+  ],
+  unplaced: (count) => `Pending ${count}개`,
+  unplacedReason: '어느 스케줄러도 이 파드들에 노드를 정해 주지 않았어요.',
+  off: '꺼짐',
+  node: {
+    ready: 'Ready예요. 생존 신호가 오고 있거나, 끊긴 것을 아직 몰라요.',
+    silent: 'NotReady예요. 생존 신호가 오지 않아요. 파드가 어떤지는 알 수 없어요.',
+    off: '전원이 꺼졌어요.',
+  },
+  runs: '돌고 있어요. kubelet은 다른 말을 듣기 전까지 계속 돌려요.',
+  notRunning: ['돌지 않음', '없음'],
+  idle: '도는 컨테이너가 없어요.',
+  unknownOutcome: '끊긴 곳 너머에 있어요. 도는지 밖에서는 볼 수 없어요.',
+  notReady: '준비 안 됨',
+  forgotten: '모름',
+  apiServerStatus: (status) => `API 서버가 아는 상태: ${status}.`,
+  ending: '삭제 표시가 됐고, kubelet이 끝났다고 확인할 때까지 남아요.',
+  unready: '아직 시작하는 중이거나 노드가 조용해요.',
+};
+
+export const texts = { en, ko };

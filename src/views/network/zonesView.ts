@@ -1,0 +1,162 @@
+/** Builds the view model of the `zones` figure. */
+
+import type { ObjectSource } from '../../scenario/panel';
+import type { NodeView, PodView } from '../../sim/apiserver/objectViews';
+import { getQuorumSize } from '../../sim/etcd/raft/commit';
+import type { ViewObject } from '../../sim/viewObject';
+
+/**
+ * A frame's objects by zone: which components lead and are reachable, and which pods really run
+ * compared with what the API server reports.
+ */
+export interface ZonesView {
+  readonly zones: readonly Zone[];
+  readonly cutSince: number | null;
+  /** Whether the cluster can make changes, or what prevents it. */
+  readonly changes: 'goOn' | 'noLeader' | 'noManager';
+  /** Includes unscheduled pods. */
+  readonly pods: readonly ZonePod[];
+}
+
+export interface Zone {
+  readonly name: string;
+  /** Cut off from all other zones. */
+  readonly isCutOff: boolean;
+  readonly isCutFromPrevious: boolean;
+  readonly components: readonly ZoneComponent[];
+  readonly nodes: readonly (Pick<NodeView, 'name' | 'isReady'> & { readonly isOff: boolean })[];
+}
+
+const COMPONENT_KINDS = ['member', 'apiserver', 'controllers', 'scheduler'] as const;
+type ComponentView = Extract<ViewObject, { kind: (typeof COMPONENT_KINDS)[number] }>;
+
+export interface ZoneComponent extends Pick<ComponentView, 'kind' | 'id' | 'name'> {
+  /** `alone` means the component believes it is the leader but cannot reach a majority. */
+  readonly state:
+    | 'leads'
+    | 'follows'
+    | 'leaderless'
+    | 'serves'
+    | 'cannotWrite'
+    | 'works'
+    | 'standsBy'
+    | 'alone'
+    | 'stopped'
+    | 'paused';
+}
+
+export interface ZonePod {
+  readonly id: string;
+  readonly name: string;
+  /** '' if the pod is unscheduled. */
+  readonly node: string;
+  /** At least one of the pod's containers is running. */
+  readonly isRunning: boolean;
+  /** The pod as stored in the API server; null if it was deleted there. */
+  readonly stored: PodView | null;
+  /** The owning Deployment or StatefulSet, or ''. */
+  readonly workload: string;
+  readonly isStateful: boolean;
+  /** The pod has the image that its Deployment is rolling out. */
+  readonly isNew: boolean;
+}
+
+export function buildZonesView(objects: ObjectSource): ZonesView {
+  const views = [...objects.values()];
+  const getViews = <K extends ViewObject['kind']>(kind: K) =>
+    views.filter((item): item is Extract<ViewObject, { kind: K }> => item.kind === kind);
+  const [network] = getViews('network');
+  const cuts = new Set(network?.cuts.flatMap(({ from, to }) => [`${from} ${to}`, `${to} ${from}`]));
+  const canReach = (item: string, other: string) => !cuts.has(`${item} ${other}`);
+  const arePartitioned = (hosts: readonly string[], others: readonly string[]) =>
+    others.length > 0 && hosts.every((item) => others.every((other) => !canReach(item, other)));
+
+  const voters = getViews('member').filter(({ membership }) => membership === 'voter');
+  const runningVoters = voters.filter(({ status }) => status === 'running');
+  const leader = runningVoters.find(
+    ({ name, role, term }) =>
+      role === 'leader' &&
+      runningVoters.filter((item) => item.term <= term && canReach(name, item.name)).length >=
+        getQuorumSize(voters.length),
+  );
+  const servers = getViews('apiserver').filter(
+    ({ name, status }) =>
+      status === 'running' &&
+      leader !== undefined &&
+      runningVoters.some((item) => canReach(name, item.name) && canReach(item.name, leader.name)),
+  );
+  function getComponentState(item: ComponentView): ZoneComponent['state'] {
+    if (item.status !== 'running') return item.status;
+    if (item.kind === 'apiserver') return servers.includes(item) ? 'serves' : 'cannotWrite';
+    if (item.kind === 'member') {
+      if (item.role === 'leader') return item === leader ? 'leads' : 'alone';
+      return leader !== undefined && item.lead === leader.name ? 'follows' : 'leaderless';
+    }
+    if (!item.isLeading) return 'standsBy';
+    return servers.some(({ name }) => canReach(name, item.name)) ? 'works' : 'alone';
+  }
+  const components = COMPONENT_KINDS.flatMap((kind) => getViews(kind)).map(
+    (item): ZoneComponent => ({
+      kind: item.kind,
+      id: item.id,
+      name: item.name,
+      state: getComponentState(item),
+    }),
+  );
+  const nodes = getViews('kubelet').map(({ name, isOff }) => ({
+    name,
+    isOff,
+    isReady: getViews('node').some((item) => item.name === name && item.isReady),
+  }));
+
+  const running = getViews('kubelet').flatMap(({ name: node, pods }) =>
+    pods
+      .filter((pod) => pod.containers.some((item) => item.isRunning))
+      .map(({ id }) => ({ id, node })),
+  );
+  const storedPods = getViews('pod').toSorted((a, b) =>
+    a.createdAt + a.id < b.createdAt + b.id ? -1 : 1,
+  );
+  const isSame = (item: (typeof running)[number]) => (other: typeof item) =>
+    item.id === other.id && item.node === other.node;
+  const findWorkload = (id = '') => getViews('workload').find((item) => item.id === id);
+  function toZonePod({ id, node }: (typeof running)[number], storedPod: PodView | null): ZonePod {
+    const deployment = findWorkload(findWorkload(storedPod?.owner)?.owner);
+    const statefulSet = /^statefulset\/.*\/(.*)/.exec(storedPod?.owner ?? '')?.[1];
+    return {
+      id,
+      name: id.slice(id.lastIndexOf('/') + 1),
+      node,
+      isRunning: running.some(isSame({ id, node })),
+      stored: storedPod,
+      workload: deployment?.name ?? statefulSet ?? '',
+      isStateful: statefulSet !== undefined,
+      isNew: deployment !== undefined && deployment.image === storedPod?.image,
+    };
+  }
+
+  const zones = Object.entries(network?.zones ?? {});
+  const isManaged = components.some(
+    ({ kind, state }) => kind === 'controllers' && state === 'works',
+  );
+  return {
+    cutSince: network?.cutSince ?? null,
+    changes: leader === undefined ? 'noLeader' : isManaged ? 'goOn' : 'noManager',
+    zones: zones.map(([name, zoneHosts], i) => ({
+      name,
+      isCutOff: arePartitioned(
+        zoneHosts,
+        zones.flatMap(([other, otherHosts]) => (other === name ? [] : otherHosts)),
+      ),
+      isCutFromPrevious: arePartitioned(zoneHosts, zones[i - 1]?.[1] ?? []),
+      components: components.filter((item) => zoneHosts.includes(item.name)),
+      nodes: nodes.filter((item) => zoneHosts.includes(item.name)),
+    })),
+    pods: [
+      ...storedPods.map((item) => toZonePod(item, item)),
+      ...running
+        .filter((item) => !storedPods.some(isSame(item)))
+        .map((item) => toZonePod(item, null)),
+    ],
+  };
+}

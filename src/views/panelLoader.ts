@@ -1,0 +1,35 @@
+/** Loads and caches the lazily imported panel components. */
+
+import { type ComponentType, memo } from 'react';
+import { lazyImport } from '../hooks/lazyModule';
+import type { PanelProps } from '../hooks/viewProps';
+import { PANEL_LOADERS, type PanelLoader } from './panelLoaders';
+
+type PanelComponent = ComponentType<PanelProps>;
+
+const loadedPanels = new Map<PanelLoader, PanelComponent>();
+
+/** Returns a panel's memoized component, or null if it has not been loaded yet. */
+export function getLoadedPanel(load: PanelLoader): PanelComponent | null {
+  return loadedPanels.get(load) ?? null;
+}
+
+/** Calling this early saves the first render a wait. */
+export async function loadPanelComponent(load: PanelLoader): Promise<PanelComponent> {
+  const { default: component } = await load();
+  const memoized = getLoadedPanel(load) ?? memo(component);
+  loadedPanels.set(load, memoized);
+  return memoized;
+}
+
+/** Starts to fetch the named panels and their feet. A failure is ignored here: the panel reports it when it is shown. */
+export function prefetchPanels(names: readonly string[]): void {
+  for (const id of names.flatMap((name) => [name, `${name}/foot`])) {
+    const load = PANEL_LOADERS[id];
+    if (load !== undefined) loadPanelComponent(load).catch(() => undefined);
+  }
+}
+
+// Register every panel for prefetching, because the network may be gone when the user opens it.
+for (const load of Object.values(PANEL_LOADERS))
+  if (load !== undefined) lazyImport(() => loadPanelComponent(load));

@@ -1,0 +1,166 @@
+/** Inspector card of a kube-scheduler. */
+
+import { type ReactNode, useState } from 'react';
+import { lazyComponent } from '../../hooks/lazyModule';
+import { useChart, useIsPaused, useKubeObject } from '../../hooks/queryHooks';
+import { useOrreryState } from '../../hooks/useOrrery';
+import { formatRunTime } from '../../player/narration';
+import { getShortName } from '../../sim/explanation';
+import { getSchedulerName } from '../../sim/scheduler/schedulerConfig';
+import type { QueuePart, SchedulerView } from '../../sim/scheduler/types';
+import { EntityLink, Fields, ProcessCard } from '../cards/cardParts';
+import { ScoringForm } from './ScoringForm';
+
+// Loaded lazily because it includes the layout library.
+const StatechartFigure = lazyComponent(() => import('../../viz/statechart/Statechart'));
+
+/** The sub-queues, with the scheduler's own names and order. */
+const QUEUE_PARTS = [
+  'activeQ',
+  'backoffQ',
+  'errorBackoffQ',
+  'unschedulablePods',
+] as const satisfies readonly QueuePart[];
+
+/** Shows the pod being scheduled and the pods that are waiting. */
+export default function SchedulerCard({ id }: { id: string }) {
+  const labels = schedulerTexts[useOrreryState(({ view }) => view.lang)];
+  const leaseName = useOrreryState(({ instant }) => {
+    const view = instant.objects.get(id);
+    return view?.kind === 'scheduler' ? view.configuration.leaderElection.resourceName : '';
+  });
+  const lease = useKubeObject(`lease/kube-system/${leaseName}`);
+  const holder = lease?.facts.find(({ name }) => name === 'Holder')?.value ?? '';
+  return (
+    <ProcessCard
+      id={id}
+      kind="scheduler"
+      sentence={({ isLeading }) => (isLeading ? labels.leading : labels.standby)}
+    >
+      {(scheduler) => (
+        <>
+          <section>
+            <Fields
+              isWide
+              rows={[
+                ...(holder === '' ? [] : [{ name: labels.holder, value: holder }]),
+                ...QUEUE_PARTS.map((name) => ({
+                  name,
+                  value: String(scheduler.queue.filter(({ part }) => part === name).length),
+                })),
+              ]}
+            />
+          </section>
+          {scheduler.configuration.profiles.map((profile) => (
+            <LazyDetails
+              key={getSchedulerName(profile)}
+              title={labels.scores(getSchedulerName(profile))}
+            >
+              <ScoringForm
+                key={JSON.stringify(profile)}
+                target={scheduler.name}
+                profile={profile}
+              />
+            </LazyDetails>
+          ))}
+          <LazyDetails title={labels.cycle}>
+            <CycleChart scheduler={scheduler} />
+          </LazyDetails>
+          <CurrentWork scheduler={scheduler} />
+          {scheduler.queue.length > 0 && (
+            <section>
+              <h3>{labels.waiting}</h3>
+              <ul className="times">
+                {scheduler.queue.map(({ pod, until, part, message }) => (
+                  <li key={pod}>
+                    <time>{until === null ? '' : formatRunTime(until)}</time>
+                    <span>
+                      <EntityLink id={pod}>{getShortName(pod)}</EntityLink> {part}
+                      <span className="answer" lang="en">
+                        {message}
+                      </span>
+                    </span>
+                  </li>
+                ))}
+              </ul>
+            </section>
+          )}
+        </>
+      )}
+    </ProcessCard>
+  );
+}
+
+/** Renders its children, and so loads their libraries, only when opened. */
+function LazyDetails({ title, children }: { title: string; children: ReactNode }) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <details className="raw" onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>{title}</summary>
+      {isOpen && children}
+    </details>
+  );
+}
+
+function CycleChart({ scheduler: { id, status, cycle } }: { scheduler: SchedulerView }) {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const isStill = useIsPaused();
+  const chart = useChart(id, `${status} ${cycle?.phase}`);
+  // None of its transitions can be fired manually.
+  return (
+    chart && (
+      <StatechartFigure
+        startsExpanded
+        chart={chart}
+        lang={lang}
+        isPaused={isStill}
+        onFire={() => {}}
+      />
+    )
+  );
+}
+
+/** Shows the pod being scheduled and the bindings in progress. */
+function CurrentWork({ scheduler: { cycle, bindings } }: { scheduler: SchedulerView }) {
+  const labels = schedulerTexts[useOrreryState(({ view }) => view.lang)];
+  if (cycle === null && bindings.length === 0) return null;
+  return (
+    <section>
+      <h3>{labels.now}</h3>
+      <ul className="plain">
+        {cycle !== null && (
+          <li>
+            <EntityLink id={cycle.pod}>{getShortName(cycle.pod)}</EntityLink> {cycle.phase}
+          </li>
+        )}
+        {bindings.map(({ pod, node }) => (
+          <li key={pod}>
+            <EntityLink id={pod}>{getShortName(pod)}</EntityLink> →{' '}
+            <EntityLink id={`node/${node}`}>{node}</EntityLink>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+export const schedulerTexts = {
+  en: {
+    leading: 'Works: it finds a node for each pod that has none.',
+    standby: 'Stands by: it does not hold the lease.',
+    holder: 'lease holder',
+    scores: (profile: string) => `How ${profile} scores`,
+    cycle: 'Scheduling cycle',
+    now: 'Now',
+    waiting: 'Pods that wait',
+  },
+  ko: {
+    leading: '일하고 있어요. 노드가 없는 파드마다 노드를 찾아요.',
+    standby: '대기 중이에요. 리스를 쥐고 있지 않아요.',
+    holder: '리스 보유자',
+    scores: (profile: string) => `${profile}의 점수 설정`,
+    cycle: '스케줄링 사이클',
+    now: '지금',
+    waiting: '기다리는 파드',
+  },
+};

@@ -1,0 +1,238 @@
+/** Form that edits a scheduler profile's scoring. */
+
+import { type FormEvent, type ReactNode, useEffect, useId, useState } from 'react';
+import { NotStoredWarning, useStoredText } from '../../components/storedText';
+import { lazyImport } from '../../hooks/lazyModule';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import type { ExpressionError } from '../../sim/scheduler/framework/cel';
+import { applyProfileChanges, getEnabledPlugins } from '../../sim/scheduler/profileConfig';
+import {
+  EXPRESSION_PLUGIN,
+  getSchedulerName,
+  getScoreExpression,
+  getScoringStrategy,
+  type ProfileConfig,
+  SCORING_STRATEGIES,
+} from '../../sim/scheduler/schedulerConfig';
+import { MAX_EXPRESSION_CHARS, MAX_PLUGIN_WEIGHT } from '../../sim/scheduler/scoringLimits';
+import { getActionObstacle } from '../../store/acting';
+import './scoringForm.css';
+
+/**
+ * Example expressions that work in any cluster, because a missing label is not an error in them.
+ */
+export const EXAMPLE_EXPRESSIONS = {
+  subnet: `pods.exists(p,
+  p.labels.?app.orValue('') == 'db' &&
+  nodes[p.nodeName].labels.?subnet
+    .orValue(p.nodeName) ==
+  node.labels.?subnet
+    .orValue(node.name)
+) ? 100 : 0`,
+  fewest: 'max(0, 100 - 10 * size(node.pods))',
+  fullest: 'min(100, 100 * node.requested.cpu / max(1, node.allocatable.cpu))',
+};
+
+const DRAFT_KEY_PREFIX = 'orrery.rule ';
+
+interface FormProps {
+  readonly target: string;
+  readonly profile: ProfileConfig;
+  /** Renders a preview of the draft profile, which is null if it is invalid. */
+  readonly preview?: (draft: ProfileConfig | null) => ReactNode;
+}
+
+/** Shows how a profile scores, and submits the changes as a `reconfigure` action. */
+export function ScoringForm({ target, profile, preview }: FormProps) {
+  const labels = scoringTexts[useOrreryState(({ view }) => view.lang)];
+  const obstacle = useOrreryState(getActionObstacle);
+  const { session } = useOrrery();
+  const { type = 'LeastAllocated', requestedToCapacityRatio: shape } = getScoringStrategy(profile);
+  const savedExpression = getScoreExpression(profile) ?? '';
+  const [weightInputs, setWeightInputs] = useState<Readonly<Record<string, string>>>({});
+  const [strategy, setStrategy] = useState(type);
+  const scenario = useOrreryState(({ run }) => run?.input.scenario.id);
+  // The draft is stored outside the form, so it survives a tab switch or a reload.
+  const key = `${DRAFT_KEY_PREFIX}${scenario} ${getSchedulerName(profile)} ${savedExpression}`;
+  const [expression, setExpression] = useStoredText('sessionStorage', key, savedExpression);
+  const validation = useExpressionValidation(expression);
+
+  const weights = new Map(
+    getEnabledPlugins(profile, 'score').map(({ name, weight }) => [name, weight]),
+  );
+  // VolumeBinding scores only behind a feature gate that is not simulated.
+  weights.delete('VolumeBinding');
+  if (expression !== '') weights.set(EXPRESSION_PLUGIN, weights.get(EXPRESSION_PLUGIN) ?? 1);
+  const changedWeights = [...weights]
+    .map(([name, weight]) => [name, Number(weightInputs[name] ?? weight)] as const)
+    .filter(([name, weight]) => weight !== weights.get(name));
+  const changes = {
+    ...(changedWeights.length > 0 && { weights: Object.fromEntries(changedWeights) }),
+    ...(strategy !== type && { strategy }),
+    // A removed expression is replaced by one that scores 0 for every node.
+    ...(expression !== savedExpression && { expression: expression || '0' }),
+  };
+
+  const isValid =
+    validation === 'sound' &&
+    changedWeights.every(
+      ([, weight]) => Number.isInteger(weight) && weight >= 1 && weight <= MAX_PLUGIN_WEIGHT,
+    );
+
+  function onSubmit(event: FormEvent): void {
+    event.preventDefault();
+    void session.act([
+      { do: 'reconfigure', target, profile: getSchedulerName(profile), ...changes },
+    ]);
+  }
+
+  return (
+    <>
+      <form className="scoring-form" onSubmit={onSubmit} data-form="scoring">
+        <ExpressionField source={expression} validation={validation} onChange={setExpression} />
+        <NotStoredWarning prefix={DRAFT_KEY_PREFIX} file="rules.txt" />
+        {[...weights].map(([name, weight]) => (
+          <label key={name}>
+            <span lang="en">{name}</span>×
+            <input
+              type="number"
+              className="mono"
+              required
+              min={1}
+              max={MAX_PLUGIN_WEIGHT}
+              value={weightInputs[name] ?? weight}
+              onChange={(event) => setWeightInputs({ ...weightInputs, [name]: event.target.value })}
+            />
+          </label>
+        ))}
+        <label>
+          <span>{labels.strategy}</span>
+          {/* The select has no other options. */}
+          <select
+            value={strategy}
+            onChange={(event) => setStrategy(event.target.value as typeof type)}
+          >
+            {SCORING_STRATEGIES.filter(
+              (option) => option !== 'RequestedToCapacityRatio' || shape,
+            ).map((option) => (
+              <option key={option}>{option}</option>
+            ))}
+          </select>
+        </label>
+        <button
+          type="submit"
+          className="btn"
+          disabled={
+            obstacle !== 'none' || validation !== 'sound' || Object.keys(changes).length === 0
+          }
+        >
+          {labels.restart}
+        </button>
+        <p className="look">{obstacle === 'none' ? labels.effect : labels.over}</p>
+      </form>
+      {preview?.(isValid ? applyProfileChanges(profile, changes) : null)}
+    </>
+  );
+}
+
+type ExpressionValidation = ExpressionError | 'sound' | 'awaited' | 'unfetched';
+
+const fetchCel = lazyImport(() => import('../../sim/scheduler/framework/cel'));
+
+/** Lazy-loads the CEL compiler, and retries on each keystroke if loading failed. */
+function useExpressionValidation(source: string): ExpressionValidation {
+  const [library, setLibrary] = useState<
+    typeof import('../../sim/scheduler/framework/cel') | 'awaited' | 'unfetched'
+  >('awaited');
+  useEffect(() => {
+    fetchCel().then(setLibrary, () => source !== '' && setLibrary('unfetched'));
+  }, [source]);
+  if (source === '') return 'sound';
+  const result = typeof library === 'string' ? library : library.compileScoreExpression(source);
+  return typeof result === 'function' ? 'sound' : result;
+}
+
+function ExpressionField(props: {
+  source: string;
+  validation: ExpressionValidation;
+  onChange: (source: string) => void;
+}) {
+  const { source, validation, onChange } = props;
+  const labels = scoringTexts[useOrreryState(({ view }) => view.lang)];
+  const id = useId();
+  const error = typeof validation === 'string' ? null : validation;
+  return (
+    <>
+      <div className="own">
+        <label htmlFor={id}>{labels.customScore}</label>
+        <select
+          aria-label={labels.pick}
+          value=""
+          onChange={(event) => onChange(event.target.value)}
+        >
+          <option value="">{labels.pick}</option>
+          {(['subnet', 'fewest', 'fullest'] as const).map((name) => (
+            <option key={name} value={EXAMPLE_EXPRESSIONS[name]}>
+              {labels[name]}
+            </option>
+          ))}
+        </select>
+      </div>
+      <textarea
+        id={id}
+        className="mono"
+        rows={Math.max(3, source.split('\n').length)}
+        value={source}
+        maxLength={MAX_EXPRESSION_CHARS}
+        autoCapitalize="off"
+        spellCheck={false}
+        aria-invalid={error !== null}
+        aria-describedby={`${id}-said`}
+        onChange={(event) => onChange(event.target.value)}
+      />
+      <p id={`${id}-said`} className={error === null ? 'look' : 'wrong'} aria-live="polite">
+        {error === null ? (
+          labels[validation === 'unfetched' ? 'unfetched' : 'sees']
+        ) : (
+          <span lang="en">
+            {error.message}
+            <code>
+              {source.slice(0, error.start).split('\n').at(-1)}
+              <mark>{source.slice(error.start, error.end) || ' '}</mark>
+              {source.slice(error.end).split('\n')[0]}
+            </code>
+          </span>
+        )}
+      </p>
+    </>
+  );
+}
+
+export const scoringTexts = {
+  en: {
+    strategy: 'Strategy of Fit',
+    customScore: 'Your own score (CEL)',
+    pick: 'Examples',
+    subnet: 'same subnet as its database',
+    fewest: 'fewest pods',
+    fullest: 'most cpu requested',
+    sees: 'Gives each node 0 to 100. Sees pod, node, pods and nodes.',
+    unfetched: 'The code that reads CEL could not be fetched.',
+    restart: 'Restart with these',
+    effect: 'Pods that have a node stay where they are.',
+    over: 'The run ends here. Go back, then act.',
+  },
+  ko: {
+    strategy: 'Fit의 전략',
+    customScore: '직접 쓰는 점수(CEL)',
+    pick: '예시',
+    subnet: '데이터베이스와 같은 서브넷',
+    fewest: '파드가 가장 적은 노드',
+    fullest: 'cpu 요청이 가장 많은 노드',
+    sees: '노드마다 0~100점을 줘요. pod, node, pods, nodes를 볼 수 있어요.',
+    unfetched: 'CEL을 읽는 코드를 가져오지 못했어요.',
+    restart: '이 설정으로 재시작',
+    effect: '이미 노드가 있는 파드는 그대로 있어요.',
+    over: '실행이 여기서 끝나요. 뒤로 간 다음에 해 보세요.',
+  },
+};

@@ -1,0 +1,128 @@
+/** Chips that show what a pod requires of a node. */
+
+import { formatResourceAmount, refusalTexts, shortenLabelKey } from '../../../explain/refusalTexts';
+import type { Lang } from '../../../i18n/text';
+import { toRequirements } from '../../../sim/kube/labelSelectors';
+import type {
+  NodeSelectorTerm,
+  Pod,
+  PodAffinity,
+  PodAffinityTerm,
+  Requirement,
+} from '../../../sim/kube/types';
+import { getPodRequests } from '../../../sim/scheduler/framework/podRequests';
+import type { ByPlugin } from '../../../sim/scheduler/plugins';
+import { boardTexts } from './boardTexts';
+
+interface PodRequirementsProps {
+  readonly pod: Pod;
+  /** The pod in the previous attempt. Requirements added since then are marked. */
+  readonly previousPod: Pod | null;
+  readonly lang: Lang;
+  /** Called with the plugin that checks the hovered requirement, or '' if none is hovered. */
+  readonly onOutline: (plugin: string) => void;
+}
+
+export function PodRequirements({ pod, previousPod, lang, onOutline }: PodRequirementsProps) {
+  const requirements = [...listPodRequirements(pod, lang)];
+  const previous = listPodRequirements(previousPod ?? pod, lang);
+  if (requirements.length === 0) return <p className="look">{boardTexts[lang].noRequirements}</p>;
+  return (
+    <ul className="board-chips mono" aria-label={boardTexts[lang].requirements}>
+      {requirements.map(([text, plugin]) => (
+        <li key={text}>
+          <button
+            type="button"
+            title={plugin}
+            data-new={!previous.has(text)}
+            onPointerEnter={() => onOutline(plugin)}
+            onPointerLeave={() => onOutline('')}
+            onClick={() => onOutline(plugin)}
+            onFocus={() => onOutline(plugin)}
+            onBlur={() => onOutline('')}
+          >
+            {previous.has(text) ? text : `+ ${text}`}
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** Returns each requirement as a short text, mapped to the plugin that checks it. */
+export function listPodRequirements(pod: Pod, lang: Lang): ReadonlyMap<string, string> {
+  const labels = boardTexts[lang];
+  const { spec } = pod;
+  const { nodeAffinity, podAffinity, podAntiAffinity } = spec.affinity ?? {};
+  const formatNodeTerm = ({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm) =>
+    formatRequirements([...matchExpressions, ...matchFields]);
+  const formatPodRules = (rules: PodAffinity | undefined, format: typeof labels.near) => {
+    const formatTerm = ({ labelSelector = {}, topologyKey }: PodAffinityTerm) =>
+      format(
+        formatRequirements(toRequirements(labelSelector)) || '*',
+        shortenLabelKey(topologyKey),
+      );
+    return [
+      ...(rules?.requiredDuringSchedulingIgnoredDuringExecution ?? []).map(formatTerm),
+      ...(rules?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(({ podAffinityTerm }) =>
+        labels.prefers(formatTerm(podAffinityTerm)),
+      ),
+    ];
+  };
+  const byPlugin: ByPlugin<'filter' | 'postFilter', readonly string[]> = {
+    NodeResourcesFit: Object.entries(getPodRequests(pod).requests).map(
+      ([resource, amount]) => `${resource} ${formatResourceAmount(resource, amount)}`,
+    ),
+    NodeAffinity: [
+      formatRequirements(toRequirements({ matchLabels: spec.nodeSelector ?? {} })),
+      (nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [])
+        .map(formatNodeTerm)
+        .join(refusalTexts[lang].or),
+      ...(nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(
+        ({ preference }) => labels.prefers(formatNodeTerm(preference)),
+      ),
+    ],
+    TaintToleration: (spec.tolerations ?? [])
+      // Admission adds these two tolerations to every pod.
+      .filter(
+        ({ key = '', effect }) =>
+          effect !== 'NoExecute' || !/^node\.kubernetes\.io\/(not-ready|unreachable)$/.test(key),
+      )
+      .map(({ key, value }) =>
+        labels.tolerates(shortenLabelKey(key || '*') + (value ? `=${value}` : '')),
+      ),
+    NodePorts: spec.containers.flatMap(({ ports = [] }) =>
+      ports.map(({ hostPort }) => (hostPort ? `hostPort ${hostPort}` : '')),
+    ),
+    VolumeBinding: (spec.volumes ?? []).map(({ persistentVolumeClaim: claim }) =>
+      claim instanceof Object && 'claimName' in claim ? `pvc ${claim.claimName}` : '',
+    ),
+    PodTopologySpread: (spec.topologySpreadConstraints ?? []).map((constraint) => {
+      const text = labels.spread(shortenLabelKey(constraint.topologyKey), constraint.maxSkew);
+      return constraint.whenUnsatisfiable === 'DoNotSchedule' ? text : labels.prefers(text);
+    }),
+    InterPodAffinity: [
+      ...formatPodRules(podAffinity, labels.near),
+      ...formatPodRules(podAntiAffinity, labels.apart),
+    ],
+    DefaultPreemption: [spec.priority ? labels.priority(spec.priority) : ''],
+  };
+  return new Map(
+    Object.entries(byPlugin).flatMap(([plugin, texts]) =>
+      texts.filter((text) => text !== '').map((text) => [text, plugin] as const),
+    ),
+  );
+}
+
+const OPERATOR_SYMBOLS: Readonly<Record<string, string>> = {
+  In: '=',
+  NotIn: '!=',
+  Gt: '>',
+  Lt: '<',
+};
+
+function formatRequirements(requirements: readonly Requirement[]): string {
+  const print = ({ key, operator, values = [] }: Requirement) =>
+    `${operator === 'DoesNotExist' ? '!' : ''}${shortenLabelKey(key)}${OPERATOR_SYMBOLS[operator] ?? ''}${values.join('|')}`;
+  return requirements.map(print).join(', ');
+}

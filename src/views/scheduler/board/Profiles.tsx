@@ -1,0 +1,150 @@
+/** The board's profiles tab. */
+
+import { memo, useState } from 'react';
+import { describeRefusal } from '../../../explain/refusalTexts';
+import type { Lang } from '../../../i18n/text';
+import { getPackedItem } from '../../../sim/scheduler/matrixView';
+import type { ProfilesView } from '../../../sim/scheduler/nodeViews';
+import type { NodeReview } from '../../../sim/scheduler/types';
+import { boardTexts } from './boardTexts';
+import { matrixTexts } from './matrixTexts';
+import {
+  type GridCell,
+  type GridCursor,
+  type GridRow,
+  NodeGrid,
+  useGridMetrics,
+  useScrollIntoView,
+} from './NodeGrid';
+import {
+  formatUniformPoints,
+  getDecidingPoints,
+  ScoreBar,
+  ScoreLegend,
+  ScoreTable,
+} from './Scores';
+
+interface ProfilesProps {
+  readonly profiles: ProfilesView;
+  readonly lang: Lang;
+  readonly height: number;
+  readonly onSides: (names: readonly string[]) => void;
+}
+
+/** Compares the same pod and nodes under two profiles. */
+export const Profiles = memo(function Profiles({ profiles, lang, height, onSides }: ProfilesProps) {
+  const { choices, sides, rows, maxNameLength } = profiles;
+  const labels = { ...matrixTexts[lang], ...boardTexts[lang] };
+  const { ruler, pitch, isNarrow } = useGridMetrics();
+  const [cursor, setCursor] = useState<GridCursor | null>(null);
+  const best = Math.max(...sides.map((side) => getDecidingPoints(side.best, side.uniformPlugins)));
+  const columns = `${Math.min(isNarrow ? 12 : 26, Math.max(8, maxNameLength)) * 0.6 + 1}em repeat(2, minmax(0, 1fr))`;
+  const describeUnscored = (
+    { refusals: [first], wasAsked }: Pick<NodeReview, 'refusals' | 'wasAsked'>,
+    side: number,
+  ) =>
+    first
+      ? describeRefusal(first, lang)
+      : wasAsked
+        ? (sides[side]?.error ?? labels.onlyOne)
+        : labels.wouldFit;
+
+  function buildRow(index: number): GridRow {
+    const { name = '', sides: results = [] } = getPackedItem(rows, index) ?? {};
+    const cells = results.map((item, i): GridCell => {
+      const tied = sides[i]?.tied ?? [];
+      const isBest = tied.includes(name);
+      return {
+        className: 'ng-result',
+        'data-chosen': isBest,
+        children:
+          item.score === null ? (
+            <span className="ng-said">{describeUnscored(item, i)}</span>
+          ) : (
+            <ScoreBar
+              score={item.score}
+              uniformPlugins={sides[i]?.uniformPlugins ?? []}
+              best={best}
+              tie={isBest && tied.length > 1 ? labels.tie : ''}
+            />
+          ),
+      };
+    });
+    return {
+      'data-node': name,
+      cells: [{ className: 'ng-name mono', children: <span>{name}</span> }, ...cells],
+    };
+  }
+
+  const explanationRef = useScrollIntoView(String(cursor?.row ?? ''));
+  const picked = getPackedItem(rows, cursor?.row ?? -1);
+  return (
+    <div className="verdicts" data-narrow={isNarrow}>
+      {ruler}
+      <div className="board-sides" style={isNarrow ? undefined : { gridTemplateColumns: columns }}>
+        <span />
+        {[...sides.entries()].map(([i, { name }]) => (
+          <select
+            key={i}
+            aria-label={labels.side(i + 1)}
+            value={name}
+            onChange={({ target }) => onSides(sides.map((item) => item.name).with(i, target.value))}
+          >
+            {choices.map((item) => (
+              <option key={item}>{item}</option>
+            ))}
+          </select>
+        ))}
+      </div>
+      <NodeGrid
+        source={profiles}
+        label={labels.tabs.profiles}
+        className="board-both"
+        head={[
+          { className: 'ng-name', children: labels.node },
+          ...sides.map((side) => ({
+            className: 'ng-result',
+            children: (
+              <b className="ng-said">
+                {labels.choice(side.tied)}{' '}
+                <small>{formatUniformPoints(side.best, side.uniformPlugins, lang)}</small>
+              </b>
+            ),
+          })),
+        ]}
+        columns={columns}
+        count={rows.ends.length}
+        getRow={buildRow}
+        rowHeight={pitch}
+        height={height}
+        cursor={picked === undefined ? null : cursor}
+        onCursor={setCursor}
+      />
+      <ScoreLegend
+        plugins={sides.flatMap(
+          (side) =>
+            side.best?.plugins.filter(({ plugin }) => !side.uniformPlugins.includes(plugin)) ?? [],
+        )}
+      />
+      <div ref={explanationRef} className="ng-why board-tables" aria-live="polite">
+        {picked === undefined && <p className="look">{labels.hint}</p>}
+        {[...(picked?.sides ?? []).entries()].map(([i, item]) => (
+          <div key={i}>
+            <b>
+              {picked?.name}: {sides[i]?.name}
+            </b>
+            {item.score === null ? (
+              <p>{describeUnscored(item, i)}</p>
+            ) : (
+              <ScoreTable
+                uniformPlugins={sides[i]?.uniformPlugins ?? []}
+                score={item.score}
+                lang={lang}
+              />
+            )}
+          </div>
+        ))}
+      </div>
+    </div>
+  );
+});

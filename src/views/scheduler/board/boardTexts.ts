@@ -1,0 +1,236 @@
+/** Texts of the scheduler board. */
+
+import type { MatrixView } from '../../../sim/scheduler/matrixView';
+
+/** Omits the default namespace, as kubectl does. */
+export function formatPodName(key: string): string {
+  return key.replace(/^default\//, '');
+}
+
+type Changes = NonNullable<MatrixView['changes']>;
+
+/**
+ * Widens a table of cluster event resources and actions to any key, because a plugin may register
+ * others.
+ */
+const asLookup = (table: Readonly<Record<string, string>>) => table;
+const formatNodeCount = (count: number) => (count === 1 ? '1 node' : `${count} nodes`);
+const joinNonEmpty = (...parts: readonly (string | 0)[]) => parts.filter(Boolean).join(', ');
+
+export const boardTexts = {
+  en: {
+    title: 'Scheduler’s board',
+    tabs: {
+      matrix: 'Matrix',
+      packing: 'Packing',
+      topology: 'Topology',
+      profiles: 'Profiles',
+      scoring: 'Scoring',
+      queue: 'Queue',
+    },
+    view: 'View',
+    trial: (choice: string) => `With these settings it ${choice}.`,
+    tiedNodes: (count: number) => `${count} tie, so chance decides.`,
+    pod: 'Pod',
+    search: 'Narrow the list',
+    more: (count: number) => `${count} more`,
+    noPods:
+      'There is no pod at this moment. Play on, or apply one: each node’s verdict on it will stand here.',
+    noNodes: 'There is no node to ask.',
+    currentState: 'the cluster as it is now',
+    attempt: (index: number, count: number) => `attempt ${index} of ${count}`,
+    earlier: 'Earlier attempt',
+    later: 'Later attempt',
+    goTo: (time: string) => `go to ${time}`,
+    noScheduler: (name: string) =>
+      `No scheduler is called ${name}: the pod stays Pending, without any event. Here the default profile judges it.`,
+    failedThere: 'It got its node, and failed there:',
+    cameBound: (node: string) => `No scheduler of this run chose ${node} for it.`,
+    untried: 'It has not been tried. This is what a search would find now.',
+    found: (feasible: number, asked: number, node: string) =>
+      `${feasible} of ${formatNodeCount(asked)} feasible${node && `: it goes to ${node}`}.`,
+    unasked: (count: number) => `${count} more not asked.`,
+    changesSince: ({ came, went, turned }: Changes) =>
+      `Since the attempt before: ${joinNonEmpty(came && `${formatNodeCount(came)} came`, went && `${formatNodeCount(went)} went`, turned && `verdicts changed on ${formatNodeCount(turned)}`) || 'no verdict has changed'}.`,
+    preempts: (node: string, priority: number) =>
+      `With priority ${priority} it makes room on ${node}. Victims:`,
+    requirements: 'What the pod asks for',
+    noRequirements: 'The pod asks for nothing.',
+    priority: (value: number) => `priority ${value}`,
+    prefers: (what: string) => `prefers ${what}`,
+    tolerates: (what: string) => `tolerates ${what}`,
+    near: (pods: string, key: string) => `same ${key} as ${pods}`,
+    apart: (pods: string, key: string) => `other ${key} than ${pods}`,
+    spread: (key: string, skew: number) => `spread by ${key}, maxSkew ${skew}`,
+    queueTitle: (name: string) => `Queue of ${name}`,
+    idle: 'It does not run, or does not hold its lease: nobody is tried.',
+    lanes: {
+      inFlight: 'in flight',
+      active: 'active',
+      backoff: 'back-off',
+      unschedulable: 'unschedulable',
+      gated: 'gated',
+      unowned: 'in no queue',
+    },
+    backoffRemaining: (left: string, total: string, attempts: number) =>
+      `${left} s of ${total} s left, after attempt ${attempts}`,
+    requeuedBy: (events: string) => `may wake on ${events || 'no event'}`,
+    requeuedBySame: 'may wake on the same',
+    atTheLatest: (seconds: number) => `at the latest in ${seconds} s`,
+    events: asLookup({
+      Node: 'node',
+      AssignedPod: 'placed pod',
+      TargetPod: 'itself',
+      Add: 'added',
+      Delete: 'deleted',
+      Update: 'changed',
+      UpdateNodeAllocatable: 'resized',
+      UpdateNodeLabel: 'relabelled',
+      UpdateNodeAnnotation: 'annotated',
+      UpdateNodeCondition: 'new condition',
+      UpdateNodeTaint: 'taints changed',
+      UpdatePodLabel: 'relabelled',
+      UpdatePodScaleDown: 'shrunk',
+      UpdatePodSchedulingGatesEliminated: 'gates removed',
+      UpdatePodToleration: 'new toleration',
+    }),
+    fits: 'fits',
+    isHere: 'it is here',
+    feasibleCount: (feasible: number, all: number) =>
+      `fits on ${feasible} of ${formatNodeCount(all)}`,
+    whyNotHere: 'Why not here?',
+    dragHint:
+      'Why not here? Drag this pod or any tile onto a node, or pick a node with a click or the arrow keys.',
+    whyNot: (node: string) => `Why not ${node}?`,
+    wouldFitOn: (node: string) => `It would fit on ${node}.`,
+    runsOn: (node: string) => `It is on ${node}.`,
+    notAgain: 'It would not be placed there now:',
+    freeResources: (pods: number, free: string) =>
+      `Free beside ${pods === 1 ? '1 other pod' : `${pods} other pods`}: ${free}.`,
+    axis: 'Width is cpu; this pod requests no memory.',
+    axes: 'Width is cpu, height is memory; the dotted corner is free.',
+    packingLegend: 'Tiles are requests, long dashes their limits. Shaded nodes refuse the pod.',
+    denseLegend: 'Tiles are requests. Shaded nodes refuse the pod.',
+    domain: 'domain',
+    counted: 'pods that count',
+    allPods: 'all pods',
+    skewHere: 'skew if here',
+    allFilters: 'all filters',
+    noSpread: 'No constraint spreads this pod, so there is no skew to keep.',
+    skewNow: (skew: number) => `The skew is ${skew}.`,
+    hard: (max: number) => `With this pod a domain may have ${max}, up to the line.`,
+    soft: 'Fuller domains only score less; none is refused.',
+    byDefault: 'The pod does not ask for this: it is the scheduler’s default.',
+    skewSum: (here: number, min: number, skew: number) =>
+      `${here} with the pod here − ${min} as the global minimum = skew ${skew}.`,
+    side: (index: number) => `Profile ${index}`,
+    choice: (tied: readonly string[]) =>
+      tied.length > 1 ? `draws one of ${tied.length}` : `takes ${tied[0] ?? 'none'}`,
+  },
+  ko: {
+    title: '스케줄러 보드',
+    tabs: {
+      matrix: '판정표',
+      packing: '빈자리',
+      topology: '토폴로지',
+      profiles: '프로파일',
+      scoring: '점수 설정',
+      queue: '큐',
+    },
+    view: '보기',
+    trial: (choice: string) => `이 설정이라면 ${choice}.`,
+    tiedNodes: (count: number) => `${count}개가 동점이라 무작위로 골라요.`,
+    pod: '파드',
+    search: '목록 좁히기',
+    more: (count: number) => `${count}개 더`,
+    noPods: '지금은 파드가 없어요. 더 재생하거나 파드를 만들면 노드마다의 판정이 여기에 나와요.',
+    noNodes: '물어볼 노드가 없어요.',
+    currentState: '지금의 클러스터 기준',
+    attempt: (index: number, count: number) => `시도 ${index} / ${count}`,
+    earlier: '이전 시도',
+    later: '다음 시도',
+    goTo: (time: string) => `${time} 시점으로`,
+    noScheduler: (name: string) =>
+      `이름이 ${name}인 스케줄러가 없어서 이벤트도 없이 Pending으로 남아요. 여기서는 기본 프로파일로 판정해요.`,
+    failedThere: '노드는 받았지만 거기서 실패했어요:',
+    cameBound: (node: string) => `노드(${node})를 고른 것은 이 실행의 스케줄러가 아니에요.`,
+    untried: '시도한 적이 없어요. 지금 찾는다면 나올 결과예요.',
+    found: (feasible: number, asked: number, node: string) =>
+      `노드 ${asked}개 중 ${feasible}개가 가능해요.${node && ` ${node}에 배치해요.`}`,
+    unasked: (count: number) => `나머지 ${count}개에는 묻지 않았어요.`,
+    changesSince: ({ came, went, turned }: Changes) =>
+      `이전 시도 이후: ${joinNonEmpty(came && `노드 ${came}개 추가`, went && `노드 ${went}개 삭제`, turned && `노드 ${turned}개의 판정이 바뀜`) || '바뀐 판정 없음'}.`,
+    preempts: (node: string, priority: number) =>
+      `우선순위(${priority})가 더 높아서 ${node}에 자리를 만들어요. 밀려나는 파드:`,
+    requirements: '파드의 요구',
+    noRequirements: '파드가 아무것도 요구하지 않아요.',
+    priority: (value: number) => `우선순위 ${value}`,
+    prefers: (what: string) => `${what} 선호`,
+    tolerates: (what: string) => `${what} 톨러레이션`,
+    near: (pods: string, key: string) => `${pods} 파드와 같은 ${key}`,
+    apart: (pods: string, key: string) => `${pods} 파드와 다른 ${key}`,
+    spread: (key: string, skew: number) => `${key}별 분산, maxSkew ${skew}`,
+    queueTitle: (name: string) => `${name}의 큐`,
+    idle: '멈췄거나 리스가 없어서 아무 파드도 시도하지 않아요.',
+    lanes: {
+      inFlight: '처리 중',
+      active: '활성',
+      backoff: '백오프',
+      unschedulable: '배치 불가',
+      gated: '게이트',
+      unowned: '어느 큐에도 없음',
+    },
+    backoffRemaining: (left: string, total: string, attempts: number) =>
+      `${total}초 중 ${left}초 남음, ${attempts}번 시도함`,
+    requeuedBy: (events: string) => `깨울 수 있는 일 ${events || '없음'}`,
+    requeuedBySame: '깨울 수 있는 일: 위와 같음',
+    atTheLatest: (seconds: number) => `늦어도 ${seconds}초 뒤`,
+    events: asLookup({
+      Node: '노드',
+      AssignedPod: '배치된 파드',
+      TargetPod: '이 파드',
+      Add: '추가',
+      Delete: '삭제',
+      Update: '변경',
+      UpdateNodeAllocatable: '용량 변경',
+      UpdateNodeLabel: '라벨 변경',
+      UpdateNodeAnnotation: '어노테이션 변경',
+      UpdateNodeCondition: '컨디션 변경',
+      UpdateNodeTaint: '테인트 변경',
+      UpdatePodLabel: '라벨 변경',
+      UpdatePodScaleDown: '요청 축소',
+      UpdatePodSchedulingGatesEliminated: '게이트 제거',
+      UpdatePodToleration: '톨러레이션 추가',
+    }),
+    fits: '배치 가능',
+    isHere: '지금 여기에 있음',
+    feasibleCount: (feasible: number, all: number) => `노드 ${all}개 중 ${feasible}개에 배치 가능`,
+    whyNotHere: '왜 여기는 안 될까요?',
+    dragHint:
+      '왜 여기는 안 될까요? 이 파드나 다른 타일을 노드로 끌어 보세요. 클릭이나 방향키로 노드를 골라도 돼요.',
+    whyNot: (node: string) => `왜 ${node}에는 안 될까요?`,
+    wouldFitOn: (node: string) => `${node}에 들어갈 수 있어요.`,
+    runsOn: (node: string) => `지금 ${node}에 있어요.`,
+    notAgain: '지금이라면 거기에 배치되지 않아요:',
+    freeResources: (pods: number, free: string) => `다른 파드 ${pods}개를 빼고 남은 자리: ${free}.`,
+    axis: '너비는 cpu예요. 이 파드는 memory를 요청하지 않아요.',
+    axes: '너비는 cpu, 높이는 memory, 점선 모서리는 빈자리예요.',
+    packingLegend: '타일은 request, 긴 파선은 limit이에요. 음영이 있는 노드는 파드를 거절해요.',
+    denseLegend: '타일은 request예요. 음영이 있는 노드는 파드를 거절해요.',
+    domain: '도메인',
+    counted: '세는 파드',
+    allPods: '모든 파드',
+    skewHere: '두면 skew',
+    allFilters: '모든 필터',
+    noSpread: '이 파드를 분산하는 제약이 없어서 지킬 skew도 없어요.',
+    skewNow: (skew: number) => `지금 skew: ${skew}.`,
+    hard: (max: number) => `한 도메인에 이 파드를 포함해 ${max}개, 선까지만 둘 수 있어요.`,
+    soft: '파드가 많은 도메인은 점수만 낮아지고 거절되지는 않아요.',
+    byDefault: '파드의 요구가 아니라 스케줄러의 기본값이에요.',
+    skewSum: (here: number, min: number, skew: number) =>
+      `여기에 두면 ${here}개 − 전체 최솟값 ${min}개 = skew ${skew}.`,
+    side: (index: number) => `프로파일 ${index}`,
+    choice: (tied: readonly string[]) =>
+      tied.length > 1 ? `${tied.length}개 중 추첨` : `선택: ${tied[0] ?? '없음'}`,
+  },
+};

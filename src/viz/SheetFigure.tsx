@@ -1,0 +1,189 @@
+import './sheetFigure.css';
+import { useEffect, useState } from 'react';
+import { usePanelQuery } from '../hooks/queryHooks';
+import { useOrrery, useOrreryState } from '../hooks/useOrrery';
+import type { FigureProps, PanelProps } from '../hooks/viewProps';
+import type { Size } from '../scenario/panel';
+import { findLessonStepAt } from '../store/lessonSteps';
+import { findRootWorkload } from '../store/selectors';
+import { type State, select } from '../store/store';
+import { Drawing } from './Drawing';
+import { drawMarks, highlightMarks, interpolateMarks, type Mark, markText } from './marks';
+
+/**
+ * A figure that draws a few objects as labeled sheets. It has a wide and a narrow layout, scaled to
+ * the available space.
+ */
+export interface SheetSpec {
+  /** The name of the figure and of its view model. */
+  readonly name: string;
+  readonly caption: Readonly<Record<FigureProps['lang'], string>>;
+  /** The panel's text while there is nothing to draw, and the reason. */
+  readonly empty: Readonly<Record<FigureProps['lang'], readonly [string, why: string]>>;
+  /** The figure has no view model and is drawn from a frame's objects. */
+  readonly drawsFromFrame?: true;
+  /** The layers shown in the panel. */
+  readonly panelLayers: readonly string[];
+  /** For a figure that can use any shape: the canvas to use when the wide one does not fit. */
+  readonly getNarrowPaper?: (room: Size) => typeof NARROW_PAPER;
+  /** Returns the marks of all layers; `getVisibleMarks` filters them. */
+  readonly layout: (input: SheetInput) => Mark[];
+}
+
+export interface SheetInput extends Pick<FigureProps, 'instant' | 'show' | 'lang'> {
+  readonly isNarrow: boolean;
+  /** Defaults to `NARROW_PAPER` or `WIDE_PAPER`. */
+  readonly canvas?: typeof NARROW_PAPER;
+}
+
+/** Canvas sizes. `type` is the font size of ordinary text. */
+export const WIDE_PAPER = { width: 1_100, height: 420, type: 20 };
+export const NARROW_PAPER = { width: 358, height: 336, type: 14 };
+/** Keeps figure text smaller than the lesson's narration. */
+const MAX_FONT_SIZE = 22;
+
+export function getVisibleMarks({ layout }: SheetSpec, input: SheetInput): Mark[] {
+  return layout(input).filter(({ layer }) => layer === '' || input.show.has(layer));
+}
+
+type SheetLayoutProps = Pick<
+  FigureProps,
+  'instant' | 'size' | 'bounds' | 'show' | 'transition' | 'lang' | 'selection'
+>;
+
+/** Picks the layout that gives larger text, and centers it in the available space. */
+function layoutSheets(
+  sheets: SheetSpec,
+  { instant, size, bounds, show, transition, lang, selection }: SheetLayoutProps,
+) {
+  const getFontSize = ({ width, height, type }: typeof WIDE_PAPER) =>
+    Math.min(MAX_FONT_SIZE, type * Math.min(bounds.width / width, bounds.height / height));
+  const isNarrow = getFontSize(WIDE_PAPER) < Math.min(16, getFontSize(NARROW_PAPER));
+  const paper = isNarrow ? (sheets.getNarrowPaper?.(bounds) ?? NARROW_PAPER) : WIDE_PAPER;
+  const scale = Math.max(0.25, getFontSize(paper) / paper.type);
+  const from = getVisibleMarks(sheets, {
+    instant,
+    show: transition?.shown ?? show,
+    lang,
+    isNarrow,
+    canvas: paper,
+  });
+  const to = transition
+    ? getVisibleMarks(sheets, {
+        instant: { ...instant, objects: transition.objects },
+        show,
+        lang,
+        isNarrow,
+        canvas: paper,
+      })
+    : from;
+  const left = (bounds.x + bounds.width / 2) / scale - paper.width / 2;
+  const top = (bounds.y + bounds.height / 2) / scale - paper.height / 2;
+  const marks = highlightMarks(interpolateMarks(from, to, transition?.share ?? 0), selection).map(
+    (mark) => ({
+      ...mark,
+      x: mark.x + left,
+      y: mark.y + top,
+    }),
+  );
+  return { scale, marks: { width: size.width / scale, height: size.height / scale, marks } };
+}
+
+export function SheetFigure({ sheets, ...props }: FigureProps & { readonly sheets: SheetSpec }) {
+  return (
+    <div className="sheets">
+      <Drawing
+        className="sheets-drawing"
+        caption={sheets.caption[props.lang]}
+        {...layoutSheets(sheets, props)}
+        draw={drawMarks}
+        onSelect={props.onSelect}
+      />
+    </div>
+  );
+}
+
+function layoutEmptyState({ empty }: SheetSpec, { lang, isNarrow }: SheetInput): Mark[] {
+  const { width, height, type } = isNarrow ? NARROW_PAPER : WIDE_PAPER;
+  const [text, label] = empty[lang];
+  const words = [markText(text, width / 2, height / 2, type, 'middle quiet')];
+  return [
+    {
+      key: 'empty',
+      className: 'plain',
+      layer: '',
+      x: 0,
+      y: 0,
+      width,
+      height,
+      texts: words,
+      target: { entity: 'empty', label },
+    },
+  ];
+}
+
+/** Space for the label of the clicked mark. */
+const CAPTION_HEIGHT = 24;
+
+/** The figure as an Explore panel, for either side of a comparison. */
+export function SheetPanel(props: PanelProps & { readonly sheets: SheetSpec }) {
+  const { sheets, instant: frame, side, variant } = props;
+  const show = new Set(
+    useOrreryState((state) => getLessonLayers(state, sheets.name)) ?? sheets.panelLayers,
+  );
+  const { store } = useOrrery();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const [selection, setSelection] = useState<string | null>(null);
+  const viewModel = usePanelQuery('scenery', { figure: sheets.name }, side);
+  const size: Size = {
+    ...props.size,
+    height: variant === 'article' ? NARROW_PAPER.height : props.size.height - CAPTION_HEIGHT,
+  };
+  const instant = sheets.drawsFromFrame ? frame : { at: frame.at, objects: new Map(viewModel) };
+  const room = { ...size, x: 2, y: 0, width: size.width - 4 };
+  const layout =
+    sheets.drawsFromFrame || instant.objects.get(sheets.name)
+      ? sheets.layout
+      : (input: SheetInput) => layoutEmptyState(sheets, input);
+  const drawing = layoutSheets(
+    { ...sheets, layout },
+    { instant, size, bounds: room, show, lang, selection },
+  );
+  // The toolbar and the workload view follow the workload that is drawn.
+  const workload = drawing.marks.marks
+    .flatMap(({ target }) => findRootWorkload(frame.objects, target?.entity ?? '') ?? [])
+    .at(-1);
+  useEffect(() => {
+    if (workload && side === 'own') store.setState({ workload });
+  }, [store, workload, side]);
+  if (viewModel === undefined) return <div data-busy />;
+  function onSelect(id: string | null): void {
+    setSelection(id);
+    if (id !== null && frame.objects.get(id) !== undefined) select(store, { kind: 'entity', id });
+  }
+  return (
+    <div className="sheets live">
+      <Drawing
+        className="sheets-drawing"
+        caption={sheets.caption[lang]}
+        {...drawing}
+        draw={drawMarks}
+        onSelect={onSelect}
+      />
+      <p aria-live="polite">
+        {drawing.marks.marks.find(({ target }) => target?.entity === selection)?.target?.label}
+      </p>
+    </div>
+  );
+}
+
+/**
+ * Returns the current step's layers while the lesson's narration is shown beside its figure in
+ * Explore.
+ */
+export function getLessonLayers({ run, place, instant, branches }: State, name: string) {
+  if (run === null || place.page !== 'stage' || branches.current !== 'A') return undefined;
+  const { lesson, figure } = run.input.scenario;
+  if (figure !== name || (place.cameFrom ?? lesson.length) === lesson.length) return undefined;
+  return lesson[findLessonStepAt(run.lesson.steps, instant.at)]?.scene?.show;
+}

@@ -1,0 +1,409 @@
+/** The interactive statechart figure, with its layout cache and keyboard handling. */
+
+import './chart.css';
+import ELK from 'elkjs/lib/elk-api';
+import ElkWorker from 'elkjs/lib/elk-worker.min.js?worker';
+import {
+  type KeyboardEvent,
+  type RefObject,
+  useCallback,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react';
+import { findNearestMark, getArrowDirection, makeTabStop } from '../../hooks/arrowNavigation';
+import { lazyImport } from '../../hooks/lazyModule';
+import type { ChartView } from '../../sim/contract';
+import { formatTime } from '../axis';
+import { type ChartMarks, getLayoutKey, type LayoutEngine, layoutChart } from './chartLayout';
+import { getChartStatus, guardHolds } from './chartStatus';
+import { drawChart, findEdgeTransition } from './drawChart';
+import { type ChartTexts, chartTexts } from './texts';
+
+interface StatechartProps {
+  readonly chart: ChartView;
+  readonly lang: 'en' | 'ko';
+  /** Guards are evaluated only while paused. During playback only the states are up to date. */
+  readonly isPaused: boolean;
+  /**
+   * Starts with the whole machine shown. For linear machines, whose states mean little without
+   * their order.
+   */
+  readonly startsExpanded?: boolean;
+  /**
+   * Sends an event to the machine. Called only for enabled transitions that may be fired manually.
+   */
+  onFire(event: string): void;
+}
+
+/**
+ * Draws a running state machine: how it reached its current state, what can happen next, and which
+ * guards block the rest. A button switches to the whole machine with every transition.
+ */
+export default function StatechartFigure({
+  chart,
+  lang,
+  isPaused,
+  onFire,
+  startsExpanded = false,
+}: StatechartProps) {
+  const labels = chartTexts[lang];
+  const figure = useRef<HTMLElement>(null);
+  const svg = useRef<SVGSVGElement>(null);
+  const width = useAvailableWidth(figure);
+  const [isExpanded, setExpanded] = useState(startsExpanded);
+  const [selected, setSelected] = useState<string | null>(null);
+  const { marks, isFailed, retry } = useChartLayout(chart, width, isExpanded);
+  const status = useMemo(
+    () => getChartStatus(chart, selected, isPaused, labels),
+    [chart, selected, isPaused, labels],
+  );
+  useLayoutEffect(() => {
+    if (svg.current !== null && marks !== null)
+      drawChart(svg.current, marks, status, labels.anyState);
+  }, [marks, status, labels]);
+  const fire = useCallback(
+    (id: string) => {
+      const transition = status.transitions.get(id);
+      if (transition?.isFireable) onFire(transition.event);
+    },
+    [status, onFire],
+  );
+  const ofEdge = useCallback(
+    (edge: string) => (marks === null ? null : findEdgeTransition(marks, status, edge)),
+    [marks, status],
+  );
+  const handlers = useChartInteraction(svg, {
+    onSelect: setSelected,
+    onFire: fire,
+    getEdgeTransition: ofEdge,
+  });
+  return (
+    <figure
+      ref={figure}
+      className={isPaused ? 'chart' : 'chart moving'}
+      data-figure="statechart"
+      data-machine={chart.id}
+    >
+      {isFailed && (
+        <p>
+          {labels.layoutFailed}{' '}
+          <button type="button" className="quiet" onClick={retry}>
+            {labels.retry}
+          </button>
+        </p>
+      )}
+      {marks === null && !isFailed && <div className="chart-room" />}
+      {marks !== null && (
+        // biome-ignore lint/a11y/useSemanticElements: an SVG cannot be a fieldset; the marks inside are the buttons
+        <svg
+          ref={svg}
+          role="group"
+          aria-label={labels.chart(chart.id)}
+          viewBox={`0 0 ${marks.width} ${marks.height}`}
+          style={{ width: `calc(${marks.width} * var(--t-label) / 12)` }}
+          {...handlers}
+        />
+      )}
+      <TransitionDetails
+        chart={chart}
+        selected={selected}
+        lang={lang}
+        isPaused={isPaused}
+        onFire={fire}
+        isExpanded={isExpanded}
+        onExpandedChange={setExpanded}
+      />
+    </figure>
+  );
+}
+
+/** LRU cache of recent layouts. A layout changes only when the machine takes a transition. */
+const layoutCache = new Map<string, ChartMarks>();
+const MAX_CACHED_LAYOUTS = 64;
+
+/**
+ * Returns the layout for the machine's current state, or null until the first one is ready. While a
+ * new layout is computed, the previous one (possibly of another member) stays on screen with
+ * up-to-date status, so nothing flickers or jumps.
+ */
+function useChartLayout(chart: ChartView, width: number | null, isExpanded: boolean) {
+  const key = width === null ? null : getLayoutKey(chart, width, isExpanded);
+  const machineKey = `${isExpanded} ${chart.states.map(({ path }) => path)}`;
+  const [failedKey, setFailedKey] = useState<string | null>(null);
+  const [, setLoadedKey] = useState<string | null>(null);
+  const isFailed = failedKey !== null && failedKey === key;
+  const latestChart = useRef(chart);
+  latestChart.current = chart;
+  useEffect(() => {
+    if (key === null || width === null || layoutCache.has(key) || isFailed) return;
+    let isCurrent = true;
+    layoutChart(getLayoutEngine(), latestChart.current, width, isExpanded).then(
+      (marks) => {
+        cacheLayout(key, marks);
+        if (isCurrent) setLoadedKey(key);
+      },
+      () => isCurrent && setFailedKey(key),
+    );
+    return () => {
+      isCurrent = false;
+    };
+  }, [key, width, isExpanded, isFailed]);
+  const marks = key === null ? undefined : layoutCache.get(key);
+  if (key !== null && marks !== undefined) {
+    cacheLayout(key, marks);
+    lastLayoutByMachine.set(machineKey, marks);
+  }
+  return {
+    marks: lastLayoutByMachine.get(machineKey) ?? null,
+    isFailed,
+    retry: () => setFailedKey(null),
+  };
+}
+
+/** The most recently shown layout of each machine. */
+const lastLayoutByMachine = new Map<string, ChartMarks>();
+
+/** Moves the entry to the end of the map, so that the first entry is the least recently used. */
+function cacheLayout(key: string, marks: ChartMarks): void {
+  layoutCache.delete(key);
+  layoutCache.set(key, marks);
+  const [oldest] = layoutCache.keys();
+  if (layoutCache.size > MAX_CACHED_LAYOUTS && oldest !== undefined) layoutCache.delete(oldest);
+}
+
+let layoutEngine: LayoutEngine | null = null;
+
+/**
+ * Returns ELK running in a worker, started on first use. A failed worker is replaced on the next
+ * call.
+ */
+function getLayoutEngine(): LayoutEngine {
+  if (layoutEngine !== null) return layoutEngine;
+  const worker = new ElkWorker({ name: 'elk' });
+  const elk = new ELK({ algorithms: ['layered'], workerFactory: () => worker });
+  const workerFailure = new Promise<never>((_resolve, reject) => {
+    worker.addEventListener('error', () => {
+      layoutEngine = null;
+      reject(new Error('the layout library cannot run'));
+    });
+  });
+  // Avoid an unhandled rejection if no layout is pending. Pending layouts still receive the error.
+  workerFailure.catch(() => undefined);
+  layoutEngine = { layout: (graph) => Promise.race([elk.layout(graph), workerFailure]) };
+  return layoutEngine;
+}
+
+// Starting the worker is how its code gets prefetched.
+lazyImport(async () => getLayoutEngine());
+
+/** The font size at which charts are measured. */
+const REFERENCE_FONT_SIZE_PX = 12;
+
+/**
+ * Returns an element's width scaled to the 12 px reference font, so a larger font leaves less
+ * width. Null before the first measurement.
+ */
+function useAvailableWidth(element: RefObject<HTMLElement | null>): number | null {
+  const [width, setWidth] = useState<number | null>(null);
+  useLayoutEffect(() => {
+    const { current } = element;
+    if (current === null) return;
+    const measure = () => {
+      const fontSize = Number.parseFloat(getComputedStyle(current).fontSize);
+      setWidth(
+        Math.floor(
+          (current.clientWidth * REFERENCE_FONT_SIZE_PX) / (fontSize || REFERENCE_FONT_SIZE_PX),
+        ),
+      );
+    };
+    measure();
+    const observer = new ResizeObserver(measure);
+    observer.observe(current);
+    return () => observer.disconnect();
+  }, [element]);
+  return width;
+}
+
+interface ChartCallbacks {
+  /** `id` is a transition ID. */
+  readonly onSelect: (id: string | null) => void;
+  readonly onFire: (id: string) => void;
+  /** Returns the transition that an edge represents. */
+  readonly getEdgeTransition: (edge: string) => string | null;
+}
+
+/**
+ * The chart is one Tab stop. Arrows move to the nearest state or transition in that direction,
+ * Enter or Space selects, Shift+Enter fires, and Escape clears the selection. A click selects and a
+ * double click fires.
+ */
+function useChartInteraction(svg: RefObject<SVGSVGElement | null>, callbacks: ChartCallbacks) {
+  const { onSelect, onFire, getEdgeTransition } = callbacks;
+  const focusedMarkId = useRef<string | null>(null);
+
+  // After every render, exactly one mark is reachable with Tab.
+  useEffect(() => {
+    const marks = queryFocusableMarks(svg.current);
+    const tabStop =
+      marks.find((mark) => getMarkId(mark) === focusedMarkId.current) ??
+      marks.find((mark) => mark.dataset.active === 'true') ??
+      marks[0];
+    makeTabStop(marks, tabStop);
+  });
+
+  const onKeyDown = useCallback(
+    (event: KeyboardEvent<SVGSVGElement>) => {
+      const mark = findClosest(event.target, MARK_SELECTOR);
+      if (mark === null || event.altKey || event.ctrlKey || event.metaKey) return;
+      const step = getArrowDirection(event.key);
+      const id = mark.dataset.transition;
+      if (step !== undefined && !event.shiftKey) {
+        const next = findNearestMark(
+          queryFocusableMarks(svg.current),
+          mark,
+          step,
+          NAVIGATION_METRIC,
+        );
+        if (next !== null) {
+          focusedMarkId.current = getMarkId(next);
+          mark.setAttribute('tabindex', '-1');
+          next.setAttribute('tabindex', '0');
+          next.focus();
+        }
+      } else if (event.key === 'Enter' || event.key === ' ') {
+        if (id !== undefined) (event.shiftKey ? onFire : onSelect)(id);
+      } else if (event.key === 'Escape') {
+        onSelect(null);
+        mark.blur();
+      } else return;
+      event.preventDefault();
+      event.stopPropagation();
+    },
+    [svg, onSelect, onFire],
+  );
+
+  const resolveTransitionId = useCallback(
+    (target: EventTarget): string | null => {
+      const line = findClosest(target, '[data-transition]');
+      if (line !== null) focusedMarkId.current = getMarkId(line);
+      const edge = findClosest(target, '[data-edge]')?.dataset.edge;
+      return line?.dataset.transition ?? (edge === undefined ? null : getEdgeTransition(edge));
+    },
+    [getEdgeTransition],
+  );
+  const onClick = useCallback(
+    ({ target }: { target: EventTarget }) => onSelect(resolveTransitionId(target)),
+    [resolveTransitionId, onSelect],
+  );
+  const onDoubleClick = useCallback(
+    ({ target }: { target: EventTarget }) => {
+      const id = resolveTransitionId(target);
+      if (id !== null) onFire(id);
+    },
+    [resolveTransitionId, onFire],
+  );
+  return { onKeyDown, onClick, onDoubleClick };
+}
+
+const MARK_SELECTOR = '[data-state-path], [data-transition]';
+
+/** Off-axis distance counts half, because a transition is rarely aligned with its state. */
+const NAVIGATION_METRIC = { bodySelector: '.body', offAxisWeight: 0.5 };
+
+function queryFocusableMarks(svg: SVGSVGElement | null): SVGGElement[] {
+  return svg === null ? [] : [...svg.querySelectorAll<SVGGElement>(MARK_SELECTOR)];
+}
+
+function getMarkId({ dataset }: SVGGElement): string {
+  return dataset.transition ?? `state ${dataset.statePath ?? ''}`;
+}
+
+function findClosest(target: EventTarget, selector: string): SVGGElement | null {
+  return target instanceof Element ? target.closest<SVGGElement>(selector) : null;
+}
+
+interface TransitionDetailsProps {
+  readonly chart: ChartView;
+  readonly selected: string | null;
+  readonly lang: 'en' | 'ko';
+  readonly isPaused: boolean;
+  readonly onFire: (id: string) => void;
+  readonly isExpanded: boolean;
+  readonly onExpandedChange: (isExpanded: boolean) => void;
+}
+
+/** Describes the selected transition, or else the last one taken, and offers its controls. */
+function TransitionDetails(props: TransitionDetailsProps) {
+  const { chart, selected, lang, isPaused, onFire, isExpanded, onExpandedChange } = props;
+  const labels = chartTexts[lang];
+  const findTransition = (id: string | undefined) =>
+    chart.transitions.find((other) => other.id === id);
+  const selectedTransition = findTransition(selected ?? undefined);
+  const shownTransition = selectedTransition ?? findTransition(chart.last?.transition);
+  return (
+    <figcaption className="chart-details" data-details={shownTransition?.id ?? ''}>
+      {shownTransition === undefined ? (
+        <p>{labels.noTransitionYet}</p>
+      ) : (
+        <TransitionSummary {...{ chart, transition: shownTransition, isPaused, labels }} />
+      )}
+      <div className="chart-act">
+        {selectedTransition !== undefined && isPaused && (
+          <FireControl transition={selectedTransition} labels={labels}>
+            <button type="button" className="btn" onClick={() => onFire(selectedTransition.id)}>
+              {labels.fire(selectedTransition.event)}
+            </button>
+          </FireControl>
+        )}
+        <button
+          type="button"
+          className="quiet"
+          aria-pressed={isExpanded}
+          onClick={() => onExpandedChange(!isExpanded)}
+        >
+          {isExpanded ? labels.showRelevant : labels.showAll}
+        </button>
+      </div>
+    </figcaption>
+  );
+}
+
+interface TransitionSummaryProps {
+  readonly chart: ChartView;
+  readonly transition: ChartView['transitions'][number];
+  readonly isPaused: boolean;
+  readonly labels: ChartTexts;
+}
+
+function TransitionSummary({ chart, transition, isPaused, labels }: TransitionSummaryProps) {
+  const { id, event, source, target, guard } = transition;
+  const { last } = chart;
+  const showsGuard = guard !== null && (isPaused || last?.transition === id);
+  return (
+    <p>
+      <b>{event}</b> {source === '' ? labels.anyState : <code>{source}</code>} →{' '}
+      <code>{target}</code>
+      {showsGuard && `, ${labels.guardResult(guard.name, guardHolds(transition, chart))}`}
+      {last?.transition === id && (
+        <>
+          , {labels.takenAt(formatTime(last.at))} <code lang="en">{last.because}</code>
+        </>
+      )}
+    </p>
+  );
+}
+
+/** Renders the fire button if the transition can be fired, otherwise the reason why it cannot. */
+function FireControl(props: {
+  readonly transition: ChartView['transitions'][number];
+  readonly labels: ChartTexts;
+  readonly children: React.ReactNode;
+}) {
+  const { transition, labels, children } = props;
+  const { enabled, fireable, needs = 'message' } = transition;
+  if (enabled && fireable) return children;
+  return <span>{enabled ? labels.notFireable[needs] : labels.notEnabled}</span>;
+}

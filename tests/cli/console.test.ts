@@ -1,8 +1,0 @@
-import { declareVectorTests } from '../conformance/declare';
-import { findDriver } from '../conformance/drivers';
-import { listVectorFiles } from '../conformance/play';
-
-/** The console prints against the model what a real kubectl printed against a real cluster. */
-declareVectorTests(listVectorFiles('tests/conformance/vectors/kubectl'), (area, file) =>
-  findDriver(area, file, 'console'),
-);

@@ -1,0 +1,17 @@
+import { afterAll, describe, expect, test } from 'vitest';
+import { findDriver } from './drivers';
+import { loadVectorCases } from './vectorCases';
+
+/**
+ * Declares one test for each case in these files. Cases without a driver are reported as skipped.
+ */
+export function declareVectorTests(files: readonly string[], driver = findDriver): void {
+  describe.each(files)('%s', (file) => {
+    const { cases, close } = loadVectorCases(file, driver);
+    afterAll(close);
+    for (const { id, isSkipped, play } of cases)
+      test.skipIf(isSkipped)(id, { timeout: 60_000 }, async () =>
+        expect(await play()).toMatchObject({ id, status: 'passed' }),
+      );
+  });
+}

@@ -1,0 +1,467 @@
+import type { Page } from '@playwright/test';
+import { formatLink } from '../../src/protocols/link/link';
+import {
+  expect,
+  expectAccessible,
+  FULL_RUN,
+  getFingerprint,
+  open,
+  test,
+  waitUntilReady,
+} from './support/test';
+
+interface AppSnapshot {
+  readonly at: number;
+  readonly step: number;
+  readonly end: { readonly at: number };
+  readonly branch: string;
+  readonly branches: readonly { name: string; label: string; actions: number }[];
+  readonly ghosts: readonly string[];
+  readonly beside: string | null;
+  readonly besideAt: number | null;
+  readonly objects: Record<string, Record<string, unknown>>;
+}
+
+const getSnapshot = (page: Page) =>
+  page.evaluate(() => window.orrery?.snapshot() as unknown) as Promise<AppSnapshot>;
+const getMember = async (page: Page, name: string) =>
+  (await getSnapshot(page)).objects[`etcd/${name}`];
+const settled = (page: Page) => page.evaluate(() => window.orrery?.settled());
+const seek = async (page: Page, at: number) => {
+  await page.evaluate((to) => window.orrery?.seek({ at: to }), at);
+};
+const advanceBy = async (page: Page, micros: number) =>
+  seek(page, (await getSnapshot(page)).at + micros);
+const getBranchLetters = async (page: Page) =>
+  (await getSnapshot(page)).branches.map(({ name }) => name).join('');
+
+/** Chooses the member from the action bar's menu. */
+async function chooseMember(page: Page, name: string): Promise<void> {
+  await page.locator('[data-acting] .menu > summary').first().click();
+  await page.locator('.menu-list').getByRole('button', { name, exact: true }).click();
+}
+
+/** Clicks a button of the action bar and waits until the branch holds the action. */
+async function clickAction(page: Page, name: string): Promise<void> {
+  const before = (await getSnapshot(page)).branches;
+  await page.locator(`[data-deed="${name}"]`).click();
+  await waitForBranchChange(page, before);
+}
+
+async function waitForBranchChange(page: Page, before: AppSnapshot['branches']): Promise<void> {
+  await expect
+    .poll(async () => JSON.stringify((await getSnapshot(page)).branches))
+    .not.toBe(JSON.stringify(before));
+  await settled(page);
+}
+
+async function openSheet(page: Page, name: string): Promise<void> {
+  await page.locator('[data-acting] summary', { hasText: name }).click();
+}
+
+async function clickSheetAction(page: Page, sheetName: string, button: string): Promise<void> {
+  const before = (await getSnapshot(page)).branches;
+  await openSheet(page, sheetName);
+  await page.locator('.menu-sheet').getByRole('button', { name: button, exact: true }).click();
+  await waitForBranchChange(page, before);
+}
+
+/** e2 leads five healthy members from 1.2 s on. */
+const HEALTHY = '#/s/first-election?lang=en&t=3s&f=etcd/e2';
+
+test.describe('a branch', () => {
+  test('keeps the old run, and undo returns to the same instant', async ({ page }) => {
+    await open(page, '#/s/minority-leader?t=2.92s&lang=en');
+    const before = await getSnapshot(page);
+    const originalFingerprint = await getFingerprint(page);
+    await clickAction(page, 'stop');
+    expect(await getBranchLetters(page)).toBe('AB');
+    await expect.poll(async () => (await getSnapshot(page)).ghosts).toEqual(['A']);
+    expect((await getMember(page, 'e1'))?.status).toBe('stopped');
+    const changedFingerprint = await getFingerprint(page);
+    expect(changedFingerprint).not.toBe(originalFingerprint);
+    const { at } = await getSnapshot(page);
+
+    await expect(page.locator('[data-undo]')).toHaveText('Undo: stop e1');
+    await page.keyboard.press('Control+z');
+    await expect.poll(() => getBranchLetters(page)).toBe('A');
+    await settled(page);
+    expect(await getFingerprint(page)).toBe(originalFingerprint);
+    expect((await getSnapshot(page)).at).toBe(before.at);
+    expect((await getSnapshot(page)).step).toBe(before.step);
+
+    await expect(page.locator('[data-redo]')).toHaveText('Redo: stop e1');
+    await page.keyboard.press('Control+Shift+z');
+    await expect.poll(() => getBranchLetters(page)).toBe('AB');
+    await settled(page);
+    expect(await getFingerprint(page)).toBe(changedFingerprint);
+    expect((await getSnapshot(page)).at).toBe(at);
+  });
+
+  test('can be named, switched, dropped and restored, and is kept in the link', async ({
+    reloading: page,
+  }) => {
+    await open(page, '#/s/minority-leader?t=2.92s&lang=en');
+    await clickAction(page, 'stop');
+    await page.getByRole('button', { name: 'Rename' }).click();
+    await page.getByRole('textbox', { name: 'Name of branch B' }).fill('without e1');
+    await page.keyboard.press('Enter');
+    await expect(page.locator('.branch-bar [data-branch="B"]')).toHaveText('B without e1');
+    await advanceBy(page, 500_000);
+    await settled(page);
+    const originalFingerprint = await getFingerprint(page);
+    await expect.poll(() => page.url()).toMatch(/[?&]a=/);
+    await page.waitForTimeout(600);
+    await page.reload();
+    await waitUntilReady(page);
+    await settled(page);
+    expect((await getSnapshot(page)).branch).toBe('B');
+    expect(await getFingerprint(page)).toBe(originalFingerprint);
+
+    await page.locator('.branch-bar [data-branch="A"]').click();
+    await expect.poll(async () => (await getSnapshot(page)).branch).toBe('A');
+    await page.locator('.branch-bar [data-branch="B"]').click();
+    await expect.poll(async () => (await getSnapshot(page)).branch).toBe('B');
+    await page.getByRole('button', { name: 'Drop' }).click();
+    await expect.poll(() => getBranchLetters(page)).toBe('A');
+    await expect(page.locator('[data-undo]')).toHaveText('Undo: drop B without e1');
+    await page.locator('[data-undo]').click();
+    await expect.poll(() => getBranchLetters(page)).toBe('AB');
+  });
+
+  test('beyond the fourth replaces the oldest, with a notice', async ({ page }) => {
+    await open(page, HEALTHY);
+    for (const name of ['e1', 'e3', 'e4', 'e5']) {
+      await chooseMember(page, name);
+      await clickAction(page, 'stop');
+      if (name === 'e5') break;
+      await page.locator('.branch-bar [data-branch="A"]').click();
+      await expect.poll(async () => (await getSnapshot(page)).branch).toBe('A');
+      await settled(page);
+    }
+    expect([...(await getBranchLetters(page))].sort().join('')).toBe('ABCD');
+    await expect(page.locator('.branch-note')).toContainText('B stop e1, gave way');
+  });
+});
+
+test.describe('acting on a member', () => {
+  test.beforeEach(async ({ page }) => {
+    await open(page, HEALTHY);
+    expect((await getMember(page, 'e2'))?.role).toBe('leader');
+  });
+
+  test('stops and restarts it', async ({ page }) => {
+    await chooseMember(page, 'e3');
+    await clickAction(page, 'stop');
+    expect((await getMember(page, 'e3'))?.status).toBe('stopped');
+    await expect(page.locator('[data-last]')).toContainText('stop e3');
+    await expect(page.locator('[data-acting] [data-deed]')).toHaveText(['Restart']);
+    // A click does not keep the focus: Space plays, it does not press Restart.
+    expect(await page.evaluate(() => document.activeElement === document.body)).toBe(true);
+    await clickAction(page, 'restart');
+    expect((await getMember(page, 'e3'))?.status).toBe('running');
+  });
+
+  test('pauses and resumes it', async ({ page }) => {
+    await chooseMember(page, 'e3');
+    await clickAction(page, 'pause');
+    expect((await getMember(page, 'e3'))?.status).toBe('paused');
+    await clickAction(page, 'resume');
+    expect((await getMember(page, 'e3'))?.status).toBe('running');
+  });
+
+  test('isolates it and reconnects it', async ({ page }) => {
+    await chooseMember(page, 'e3');
+    await clickAction(page, 'isolate');
+    const cuts = async () =>
+      ((await getSnapshot(page)).objects.network?.cuts ?? []) as readonly unknown[];
+    expect(await cuts()).toHaveLength(8);
+    await clickAction(page, 'reconnect');
+    expect(await cuts()).toHaveLength(0);
+  });
+
+  test('forces its election timeout, which starts a new term when there is no leader', async ({
+    page,
+  }) => {
+    const term = Number((await getMember(page, 'e3'))?.term);
+    await clickAction(page, 'stop');
+    await advanceBy(page, 2_000);
+    await chooseMember(page, 'e3');
+    await advanceBy(page, 1_000_000);
+    await clickAction(page, 'timeout');
+    await advanceBy(page, 200_000);
+    expect(Number((await getMember(page, 'e3'))?.term)).toBeGreaterThan(term);
+  });
+
+  test('makes it leader', async ({ page }) => {
+    await chooseMember(page, 'e4');
+    await clickAction(page, 'transfer');
+    await advanceBy(page, 300_000);
+    expect((await getMember(page, 'e4'))?.role).toBe('leader');
+    expect((await getMember(page, 'e2'))?.role).toBe('follower');
+  });
+
+  test('shuts a leader down after it has transferred leadership', async ({ page }) => {
+    await clickAction(page, 'shutDown');
+    await advanceBy(page, 500_000);
+    expect((await getMember(page, 'e2'))?.status).toBe('stopped');
+    const roles = Object.values((await getSnapshot(page)).objects).map(({ role }) => role);
+    expect(roles).toContain('leader');
+  });
+
+  test('takes a snapshot, and explains why a second one is disabled', async ({ page }) => {
+    await clickAction(page, 'snapshot');
+    await advanceBy(page, 100_000);
+    const { snapshot, applied } = (await getMember(page, 'e2')) ?? {};
+    expect((snapshot as { index: number }).index).toBe(applied);
+    const again = page.locator('[data-deed="snapshot"]');
+    await expect(again).toHaveAttribute('aria-disabled', 'true');
+    await expect(again).toHaveAttribute('title', /applied nothing since/);
+  });
+});
+
+test.describe('acting on the cluster', () => {
+  test.beforeEach(({ page }) => open(page, HEALTHY));
+
+  test('writes, and shows OK when the write is committed', async ({ page }) => {
+    await page.keyboard.press('c');
+    await page.getByRole('textbox', { name: 'Value' }).fill('7');
+    await page.getByRole('combobox', { name: 'At member' }).selectOption('e3');
+    const before = (await getSnapshot(page)).branches;
+    await page.getByRole('button', { name: 'Write to etcd' }).click();
+    await waitForBranchChange(page, before);
+    await expect(page.locator('[data-last="waiting"]')).toContainText('put x=7 → e3');
+    await advanceBy(page, 200_000);
+    await expect(page.locator('[data-last="answer"]')).toContainText('OK');
+    expect((await getMember(page, 'e2'))?.commit).toBe((await getMember(page, 'e2'))?.last);
+    await page.locator('[data-last] .link').click();
+    await expect(page.locator('.inspector')).toContainText('put x=7: OK');
+  });
+
+  test('explains that an empty key is invalid', async ({ page }) => {
+    await page.keyboard.press('c');
+    await page.getByRole('textbox', { name: 'Key' }).fill('');
+    await expect(page.getByRole('alert')).toHaveText('Write a key, for instance x.');
+    await expect(page.getByRole('button', { name: 'Write to etcd' })).toBeDisabled();
+    await page.keyboard.press('Escape');
+    await expect(page.locator('.acting-form')).toHaveCount(0);
+  });
+
+  test('reads in three ways, and shows a refusal verbatim', async ({ page }) => {
+    await page.keyboard.press('c');
+    await expect(page.getByRole('textbox', { name: 'Key' })).toBeFocused();
+    await page.keyboard.press('Enter');
+    await expect.poll(() => getBranchLetters(page)).toBe('AB');
+    await advanceBy(page, 200_000);
+    const read = async (kind: string, at: string) => {
+      const before = (await getSnapshot(page)).branches;
+      await openSheet(page, 'Read');
+      await page.getByRole('combobox', { name: 'Kind' }).selectOption(kind);
+      await page.getByRole('combobox', { name: 'At member' }).selectOption(at);
+      await page.getByRole('button', { name: 'Read from etcd' }).click();
+      await waitForBranchChange(page, before);
+      await advanceBy(page, 100_000);
+    };
+    const answer = page.locator('[data-last="answer"]');
+    await read('linearizable', 'e1');
+    await expect(answer.locator('.ok')).toHaveText('1');
+    await read('serializable', 'e4');
+    await expect(answer).toContainText('get x → e4');
+    await expect(answer.locator('.ok')).toHaveText('1');
+    await read('leader-local', 'e2');
+    await expect(answer.locator('.ok')).toHaveText('1');
+    await read('leader-local', 'e1');
+    await expect(answer.locator('.fail')).toHaveText('etcdserver: not leader');
+  });
+
+  test('adds a learner, promotes it and removes it', async ({ page }) => {
+    // Any earlier, etcd refuses because its members have not been connected for long enough.
+    await open(page, '#/s/disaster?lang=en&t=25s&f=etcd/e2');
+    await clickSheetAction(page, 'Members', 'Add learner e4');
+    // It has to start, and to catch up.
+    await advanceBy(page, 1_500_000);
+    expect((await getMember(page, 'e4'))?.membership).toBe('learner');
+    await clickSheetAction(page, 'Members', 'Promote e4');
+    await advanceBy(page, 200_000);
+    expect((await getMember(page, 'e4'))?.membership).toBe('voter');
+    await clickSheetAction(page, 'Members', 'Remove e4');
+    await advanceBy(page, 200_000);
+    expect((await getMember(page, 'e2'))?.progress).toHaveLength(2);
+    await openSheet(page, 'Members');
+    await expect(page.locator('.member-rows li')).toHaveCount(3);
+    await expect(page.getByRole('button', { name: 'Add voter e5' })).toBeVisible();
+  });
+
+  test('switches a rule off, which shows an indicator, and on again', async ({ page }) => {
+    await openSheet(page, 'Rules');
+    const rule = page.locator('[data-rule="ownTermCommit"] input');
+    await rule.click();
+    await expect(page.locator('.raft-lamp')).toHaveText('switched off: ownTermCommit');
+    await expect(rule).not.toBeChecked();
+    await rule.click();
+    await expect(page.locator('.raft-lamp')).toHaveCount(0);
+  });
+
+  test('disables actions at the end of the run and says why', async ({ page }) => {
+    await page.keyboard.press('End');
+    await expect(page.locator('[data-obstacle="end"]')).toContainText('The run ends here');
+    await expect(page.locator('[data-deed="stop"]')).toHaveAttribute('aria-disabled', 'true');
+    await page.getByRole('button', { name: 'Go back 1 s' }).click();
+    await expect(page.locator('[data-deed="stop"]')).toHaveAttribute('aria-disabled', 'false');
+  });
+});
+
+test.describe('two branches side by side', () => {
+  test('need a second branch, and D explains how to create one', async ({ page }) => {
+    await open(page, HEALTHY);
+    await page.keyboard.press('d');
+    await expect(page.locator('.branch-note')).toContainText('nothing to compare yet');
+    await page.keyboard.press('d');
+    await expect(page.locator('.branch-note')).toHaveCount(0);
+  });
+
+  test('mark what differs and list the first event of each', async ({ page }) => {
+    await open(page, '#/s/minority-leader?t=2.92s&lang=en');
+    await clickAction(page, 'stop');
+    await page.keyboard.press('d');
+    await expect(page.locator('[data-split="both"]')).toBeVisible();
+    const sides = page.locator('[data-split] [data-panel="raft"]');
+    await expect(sides).toHaveCount(2);
+    await expect(sides.nth(0).locator('.raft-ring [data-entity="etcd/e1"] .unlike')).toHaveText(
+      '≠',
+    );
+    await expect(sides.nth(1).locator('.raft-ring [data-entity="etcd/e1"] .unlike')).toHaveText(
+      '≠',
+    );
+    await expect(sides.nth(1).locator('.raft-ring [data-entity="etcd/e5"] .unlike')).toHaveCount(0);
+    await expect(page.locator('.what-changed')).toContainText('What changed?');
+    await expectAccessible(page);
+
+    await page.locator('[data-first="B"]').click();
+    await settled(page);
+    // The first differing event comes after the action.
+    await expect.poll(async () => (await getSnapshot(page)).at).toBeGreaterThan(3_100_000);
+    await page.locator('[data-first="A"]').click();
+    await expect.poll(async () => (await getSnapshot(page)).branch).toBe('A');
+    await expect.poll(async () => (await getSnapshot(page)).beside).toBe('B');
+  });
+
+  test('play together, and are at the same time when paused', async ({ page }) => {
+    await open(page, HEALTHY);
+    await clickAction(page, 'stop');
+    await page.keyboard.press('d');
+    await expect(page.locator('[data-split]')).toBeVisible();
+    await page.keyboard.press('Space');
+    await expect.poll(async () => (await getSnapshot(page)).at).toBeGreaterThan(3_300_000);
+    await page.keyboard.press('Space');
+    await expect
+      .poll(async () => {
+        const { at, besideAt } = await getSnapshot(page);
+        return at - (besideAt ?? 0);
+      })
+      .toBe(0);
+    await page.keyboard.press('d');
+    await expect(page.locator('[data-split]')).toHaveCount(0);
+  });
+
+  test('are shown one at a time on a narrow screen', async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await open(page, `${HEALTHY}&lang=ko`);
+    await clickAction(page, 'stop');
+    await page.locator('[data-compare]').click();
+    await expect(page.locator('[data-split="own"]')).toBeVisible();
+    await page.locator('[data-side-head="other"] button').click();
+    await expect(page.locator('[data-side="other"] .raft-ring')).toBeVisible();
+    await expectAccessible(page);
+    const wide = await page.evaluate(
+      () => document.documentElement.scrollWidth > window.innerWidth,
+    );
+    expect(wide).toBe(false);
+  });
+
+  test('open compared when the scenario has its own branch', async ({ page }) => {
+    const document = {
+      apiVersion: 'orrery/v1',
+      kind: 'Scenario',
+      metadata: { name: 'two-ways', title: 'Two ways' },
+      until: '6s',
+      poster: '4s',
+      branches: [
+        {
+          label: { en: 'with a stop', ko: '정지한 갈래' },
+          actions: [{ do: 'crash', at: '3s', target: 'leader' }],
+        },
+      ],
+    };
+    await page.goto(
+      `/${await formatLink({ route: { kind: 'custom', document }, view: { lang: 'en' } })}`,
+    );
+    await waitUntilReady(page);
+    await expect(page.locator('[data-split="both"]')).toBeVisible();
+    await expect(page.locator('[data-side-head="own"]')).toContainText('original run');
+    await expect(page.locator('[data-side-head="other"]')).toContainText('with a stop');
+    await expect(page.locator('.what-changed li')).toHaveCount(2);
+  });
+});
+
+test('the action bar and the branch bar work by keyboard', async ({ page }) => {
+  await open(page, HEALTHY);
+  const row = page.locator('[data-acting] [role="toolbar"]');
+  await expect(row.locator('[data-tool][tabindex="0"]')).toHaveCount(1);
+  await row.locator('[data-tool][tabindex="0"]').focus();
+  const focused = () => page.evaluate(() => document.activeElement?.textContent ?? '');
+  await page.keyboard.press('Enter');
+  await expect.poll(focused).toBe('e1');
+  await page.keyboard.press('ArrowDown');
+  await page.keyboard.press('ArrowDown');
+  await page.keyboard.press('Enter');
+  await expect(row.locator('summary').first()).toHaveText('e3');
+  await expect(row.locator('summary').first()).toBeFocused();
+  await page.keyboard.press('ArrowRight');
+  expect(await focused()).toBe('Stop');
+  await page.keyboard.press('Enter');
+  await expect.poll(async () => (await getMember(page, 'e3'))?.status).toBe('stopped');
+  // The button that replaced Stop has the focus.
+  await expect.poll(focused).toBe('Restart');
+  await page.keyboard.press('End');
+  await expect.poll(focused).toBe('Rules');
+  await page.keyboard.press('Enter');
+  await expect(page.locator('[data-rule="ownTermCommit"] input')).toBeFocused();
+  await page.keyboard.press('Space');
+  await expect(page.locator('.raft-lamp')).toContainText('ownTermCommit');
+  await page.keyboard.press('Escape');
+  expect(await focused()).toBe('Rules');
+  await page.locator('.branch-bar [data-tool][tabindex="0"]').focus();
+  await page.keyboard.press('Home');
+  await expect.poll(focused).toContain('original run');
+  await page.keyboard.press('Enter');
+  await expect.poll(async () => (await getSnapshot(page)).branch).toBe('A');
+  await page.keyboard.press('End');
+  await expect.poll(focused).toContain('Compare');
+  await page.keyboard.press('Enter');
+  await expect.poll(async () => (await getSnapshot(page)).beside).toBe('B');
+});
+
+for (const [width, height, theme] of [
+  [1440, 900, 'dark'],
+  [1024, 768, 'projector'],
+  [390, 844, 'light'],
+] as const) {
+  const when = width === 1440 ? {} : FULL_RUN;
+  test(
+    `the action bar and its sheets are accessible at ${width}×${height}, ${theme}`,
+    when,
+    async ({ page }) => {
+      await page.setViewportSize({ width, height });
+      await open(page, `#/s/minority-leader?t=2.92s&lang=ko&theme=${theme}`);
+      await clickAction(page, 'stop');
+      // All sheets use the same controls, so each theme checks one sheet, and only one theme checks
+      // them all.
+      for (const name of theme === 'dark' ? ['쓰기', '읽기', '멤버', '규칙'] : ['쓰기']) {
+        await openSheet(page, name);
+        await expectAccessible(page);
+        await page.keyboard.press('Escape');
+      }
+    },
+  );
+}

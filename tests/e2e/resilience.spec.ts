@@ -1,0 +1,190 @@
+import { readdirSync } from 'node:fs';
+import { expect, type Page, test } from '@playwright/test';
+import { createOlderLessonLink } from './support/links';
+import { FULL_RUN, open, snapshot, waitUntilReady } from './support/test';
+
+/**
+ * No failure takes down the whole page. Requests fail on purpose here and log console errors, so
+ * these tests do not check the console.
+ */
+const failed = (page: Page) => page.locator('[data-part="failed"]');
+const answered = (page: Page) => page.locator('.question:is(.answered, .pinned)');
+
+test('a lazy chunk that fails to load shows an error in place, and loads on "Try again"', async ({
+  page,
+}) => {
+  await page.route('**/assets/ShareDialog-*.js', (route) => route.abort());
+  await open(page, '#/s/minority-leader?free=1&t=4s');
+  await page.getByRole('button', { name: 'Share' }).click();
+  await expect(page.getByRole('dialog')).toContainText('This part could not be fetched.');
+  await expect(page.locator('[data-panel="raft"]').first()).toBeAttached();
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await page.getByRole('button', { name: 'Share' }).click();
+  // Reopening requests the chunk again, and that attempt must have failed too.
+  await expect(failed(page)).toBeVisible();
+  await page.unroute('**/assets/ShareDialog-*.js');
+  await failed(page).getByRole('button', { name: 'Try again' }).click();
+  await expect(page.getByRole('dialog', { name: 'Share' })).toBeVisible();
+});
+
+test('styles that failed to load are fetched when the network returns', async ({ page }) => {
+  await page.route('**/assets/ExplorePage-*.css', (route) => route.abort());
+  await open(page, '#/s/first-election?free=1&t=0s');
+  const styles = page.waitForResponse('**/assets/ExplorePage-*.css');
+  await page.unroute('**/assets/ExplorePage-*.css');
+  await page.evaluate(() => window.dispatchEvent(new Event('online')));
+  expect((await styles).ok()).toBe(true);
+});
+
+test(
+  'after a new deployment "Try again" returns to the same instant, branch and answers',
+  FULL_RUN,
+  async ({ page }) => {
+    await page.route('**/assets/ShareDialog-*.js', (route) => route.fulfill({ status: 404 }));
+    await open(page, `${await createOlderLessonLink('split-vote')}?step=4`);
+    await page.locator('.question .choices button').first().click();
+    await expect.poll(async () => (await snapshot(page)).playback).toBe('paused');
+    await page.evaluate(() => window.orrery?.settled());
+    await expect(answered(page)).toHaveCount(1);
+    const before = await snapshot(page);
+    await page.evaluate(() => Object.assign(window, { old: true }));
+    await page.getByRole('button', { name: 'Share' }).click();
+    await failed(page).getByRole('button', { name: 'Try again' }).click();
+    await page.waitForFunction(() => !('old' in window) && window.orrery !== undefined);
+    await waitUntilReady(page);
+    const after = await snapshot(page);
+    expect([after.at, after.step]).toEqual([before.at, before.step]);
+    await expect(answered(page)).toHaveCount(1);
+  },
+);
+
+test('everything still works when the network drops after prefetching', async ({
+  page,
+  context,
+}) => {
+  const missing = new Set(readdirSync('dist/assets').filter((name) => /\.(?:js|css)$/.test(name)));
+  page.on('requestfinished', (request) => missing.delete(request.url().split('/').at(-1) ?? ''));
+  await open(page, '#/s/minority-leader');
+  // The page prefetches every built file while idle, including those of its workers.
+  await expect.poll(() => [...missing], { timeout: 45_000 }).toEqual([]);
+  await context.setOffline(true);
+  await page.keyboard.press('e');
+  await expect(page.locator('[data-panel="network"] svg').first()).toBeVisible();
+  await page.keyboard.press('?');
+  await expect(page.getByRole('dialog')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('l');
+  await expect(page.getByRole('dialog', { name: 'Share' })).toBeVisible();
+  await page.keyboard.press('Escape');
+  // Another scenario, with a consistency lab that this page has not loaded before.
+  await page.evaluate(() => {
+    window.location.hash = '/s/ca-illusion?free=1';
+  });
+  await expect(page.locator('[data-panel="cap"]').first()).toBeVisible();
+  await expect(failed(page)).toHaveCount(0);
+  await expect(page.locator('.notice, .failure')).toHaveCount(0);
+});
+
+test('a scenario that cannot be fetched leaves the current one open', async ({ page }) => {
+  await page.route('**/assets/quorum-loss-*.js', (route) => route.abort());
+  await open(page, '#/s/first-election?free=1');
+  await page.evaluate(() => {
+    window.location.hash = '/s/quorum-loss';
+  });
+  await expect(page.locator('[data-notice="unfetched"]')).toBeVisible();
+  expect(await page.title()).toContain('Orrery');
+  await expect(page.locator('[data-panel="raft"]').first()).toBeVisible();
+  await page.unroute('**/assets/quorum-loss-*.js');
+  await page.getByRole('button', { name: 'Try again' }).click();
+  await expect(page.locator('[data-notice="unfetched"]')).toHaveCount(0);
+  await expect(page.locator('html')).toHaveAttribute('data-busy', 'false');
+});
+
+test.describe('an Explore page whose code throws', () => {
+  test.beforeEach(async ({ page }) => {
+    await page.route('**/assets/ExplorePage-*.js', async (route) => {
+      const body = await (await route.fetch()).text();
+      const names = [...(/export\{([^}]*)\}/.exec(body)?.[1] ?? '').matchAll(/as (\w+)/g)];
+      // The chunk has several exports, and any of them may be the page or a namespace that holds
+      // it.
+      const broken = 'const broken=()=>{throw new Error("broken on purpose")};broken.Stage=broken;';
+      const list = names.map(([, name]) => `broken as ${name}`).join();
+      await route.fulfill({ body: `${broken}export{${list}}`, contentType: 'text/javascript' });
+    });
+    await page.goto('/#/s/minority-leader?t=4s');
+    await expect(page.getByRole('alert')).toContainText('broken on purpose');
+  });
+
+  test('offers a way home', async ({ page }) => {
+    await page.getByRole('button', { name: 'Lessons' }).click();
+    await expect(page.locator('.home .home-begin')).toBeVisible();
+  });
+
+  test('can be restored', async ({ page }) => {
+    const restore = page.getByRole('button', { name: /^Restore/ });
+    await restore.click();
+    await expect(restore).toBeEnabled();
+    await page.unroute('**/assets/ExplorePage-*.js');
+    await expect(async () => {
+      if (await restore.isVisible()) await restore.click();
+      await expect(page.locator('[data-panel="raft"]').first()).toBeVisible({ timeout: 5_000 });
+    }).toPass();
+    await expect.poll(async () => (await snapshot(page)).at).toBe(4_000_000);
+  });
+});
+
+test('links that lost their "#" still open', async ({ page }) => {
+  for (const path of ['/s/minority-leader?t=2s', '/%23/s/minority-leader?t=2s']) {
+    await page.goto(path);
+    await page.waitForURL(/\/#\/s\/minority-leader/);
+    await page.waitForFunction(() => window.orrery !== undefined);
+    await waitUntilReady(page);
+    expect((await snapshot(page)).at).toBe(2_000_000);
+  }
+  await page.goto('/%23/why-pending');
+  await expect(page).toHaveTitle(/Pending/);
+});
+
+test('a dropped file with an error shows its position, a valid one opens, and Back returns', async ({
+  page,
+}) => {
+  await open(page, '#/s/first-election?free=1');
+  const drop = (name: string, text: string) =>
+    page.evaluate(
+      ([file = '', content = '']) => {
+        const dataTransfer = new DataTransfer();
+        dataTransfer.items.add(new File([content], file));
+        document.body.dispatchEvent(
+          new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }),
+        );
+      },
+      [name, text],
+    );
+  const head = 'apiVersion: orrery/v1\nkind: Scenario\nmetadata:\n  name: mine\n';
+  await drop('mine.yaml', `${head}  title: Raft: the basics\n`);
+  const dialog = page.getByRole('dialog');
+  await expect(dialog).toContainText('mine.yaml cannot be opened yet');
+  await expect(dialog).toContainText('Line 5, column 10');
+  expect(page.url()).toContain('#/s/first-election');
+  const lesson = 'lesson:\n  - { stop: 5s, say: One }\n  - { stop: 2s, say: Two }\n';
+  await dialog.getByRole('textbox').fill(`${head}  title: "Raft: the basics"\n${lesson}`);
+  await dialog.getByRole('button', { name: 'Open', exact: true }).click();
+  await expect(page).toHaveTitle(/Raft: the basics/);
+  await expect(page.locator('[data-notice="doubts"]')).toContainText('8:13 lesson[1].stop');
+  await page.getByRole('button', { name: 'Edit' }).click();
+  await expect(page.locator('.bd-problems li')).toHaveText([/^Line 8step 2 stops no later/]);
+  await page.goBack();
+  await expect(page).toHaveTitle(/Raft: the basics/);
+  await page.goBack();
+  await expect(page).toHaveTitle(/A leader is elected/);
+});
+
+test('in a 700×400 frame a member is visible', async ({ page }) => {
+  await page.setViewportSize({ width: 700, height: 400 });
+  await open(page, `${await createOlderLessonLink('split-vote')}?step=4`);
+  const member = page.locator('[data-figure="ring"] [data-entity="etcd/e1"]').first();
+  const box = await member.boundingBox();
+  expect(box).not.toBeNull();
+  expect((box?.y ?? 0) + (box?.height ?? 0)).toBeLessThan(300);
+});

@@ -1,0 +1,52 @@
+import * as v from 'valibot';
+import { History } from '../../src/player/history';
+import type { RunLimits } from '../../src/player/runLimits';
+import { type CompiledRun, compileRun as compile } from '../../src/scenario/compile';
+import type { RunInput, Scenario } from '../../src/scenario/types';
+import { loadAdmissionCel } from '../../src/sim/apiserver/cel';
+import { loadYamlParser } from '../../src/sim/apiserver/server/bodyText';
+import { loadEtcdctl } from '../../src/sim/client/client';
+import type { ComponentModules, RunContext } from '../../src/sim/contract';
+import { loadConsole } from '../../src/sim/kubectl/kubectl';
+import { COMPONENTS } from '../../src/sim/registry';
+import { loadCel } from '../../src/sim/scheduler/plugins/expression';
+import { kubernetesFields, clusterSchema as schema, toClusterSpec } from '../../src/sim/schema';
+import type { ClusterSpec } from '../../src/sim/spec';
+
+// Loads all component modules when this file is imported, so that tests can build worlds
+// synchronously.
+const loaded = await Promise.all(
+  COMPONENTS.map(async ({ isEnabled, loadModule }) => ({
+    isIn: isEnabled,
+    part: await loadModule(),
+  })),
+);
+await loadCel();
+await loadAdmissionCel();
+await loadYamlParser();
+await loadEtcdctl();
+await loadConsole();
+
+export function getComponentModules(cluster: ClusterSpec): ComponentModules {
+  const parts = loaded.flatMap(({ isIn, part }) => (isIn(cluster) ? [part] : []));
+  return Object.fromEntries(parts.flatMap((part) => part.kinds.map((kind) => [kind, part])));
+}
+
+/** The cluster spec of a scenario that sets nothing. */
+export const EMPTY_CLUSTER_SPEC: ClusterSpec = toClusterSpec(
+  v.parse(schema, {}),
+  v.parse(v.object(kubernetesFields), {}),
+);
+
+export function compileRun(input: RunInput): CompiledRun {
+  return compile(input, getComponentModules(input.scenario.cluster));
+}
+
+export function createHistory(input: RunInput, bounds?: RunLimits): History {
+  return new History(input, getComponentModules(input.scenario.cluster), null, bounds);
+}
+
+/** The context for observing a world without a history. It lists no network partitions. */
+export function createWatched({ cluster: spec }: Pick<Scenario, 'cluster'>): RunContext {
+  return { cluster: spec, modules: getComponentModules(spec), cuts: [] };
+}

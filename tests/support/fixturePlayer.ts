@@ -1,0 +1,257 @@
+import type {
+  CursorMove,
+  Frame,
+  OpenOptions,
+  OpenResult,
+  Player,
+  Queries,
+  QueryName,
+  RunView,
+} from '../../src/player/types';
+import type { RunInput } from '../../src/scenario/types';
+import type { EventView, TimelineView } from '../../src/sim/contract';
+import type { ViewObject } from '../../src/sim/viewObject';
+import { createMemberView } from './memberView';
+
+/** A fake player over one fixed instant, for tests of the code around the player. */
+
+export const second = 1_000_000;
+
+const stale = {
+  term: 3,
+  lead: 'e1',
+  vote: 'e1',
+  commit: 104,
+  applied: 104,
+  last: 105,
+  lastTerm: 3,
+  durable: 105,
+  log: [
+    { index: 104, term: 3, kind: 'write', label: 'y=1' },
+    { index: 105, term: 3, kind: 'write', label: 'x=1' },
+  ],
+} as const;
+
+/** t = 4.106 s: e1 leads term 3 with two members, e3 leads term 4 with three. */
+export const mockInstant: readonly ViewObject[] = [
+  createMemberView('e1', {
+    ...stale,
+    role: 'leader',
+    leaderSince: 0,
+    heartbeatDueAt: 4.2 * second,
+    quorumCheck: {
+      startedAt: 3.3 * second,
+      dueAt: 4.3 * second,
+      active: ['e1', 'e2'],
+      needed: 3,
+      passing: false,
+    },
+  }),
+  createMemberView('e2', stale),
+  createMemberView('e3', { role: 'leader', commit: 106, applied: 106, leaderSince: 3.5 * second }),
+  createMemberView('e4'),
+  createMemberView('e5'),
+  {
+    kind: 'network',
+    sides: [
+      { letter: 'A', members: ['e1', 'e2'], majority: false },
+      { letter: 'B', members: ['e3', 'e4', 'e5'], majority: true },
+    ],
+    cuts: [],
+    cutSince: 2.48 * second,
+    sent: 151,
+    dropped: 72,
+    links: [],
+    flapping: [],
+    isRaw: false,
+  },
+];
+
+export function createEvent(id: number, changes: Partial<EventView> = {}): EventView {
+  return {
+    id,
+    at: (id + 1) * second,
+    lane: 'raft',
+    shape: 'role',
+    entities: ['etcd/e1'],
+    label: `event ${id}`,
+    visible: true,
+    causes: [],
+    ...changes,
+  };
+}
+
+/** Ten events, one per second. */
+export const tenEvents: TimelineView = {
+  start: 0,
+  endTerm: 10 * second,
+  events: Array.from({ length: 10 }, (_, id) => createEvent(id)),
+  bands: [],
+  cuts: [],
+};
+
+export const lessonAnswer: Queries['lesson']['answer'] = {
+  steps: [2, 5, 8].map((at) => ({ at: at * second, step: at, facts: {}, reveal: null })),
+  poster: { at: 5 * second, step: 5 },
+};
+
+export function createCompleteRun(branch: string): RunView {
+  return {
+    computedUntil: 10 * second,
+    isComplete: true,
+    end: { at: 10 * second, step: 10 },
+    failure: null,
+    timelines: { [branch]: tenEvents },
+    lesson: lessonAnswer,
+    breakpoints: [],
+  };
+}
+
+/** Records the requested moves and answers at once. Set `failNext` to make the next seek throw. */
+export class FixturePlayer implements Player {
+  readonly requestedMoves: CursorMove[] = [];
+  isClosed = false;
+  failNext: Error | null = null;
+  private at = 0;
+
+  async open(_input: RunInput, { at, branch }: OpenOptions): Promise<OpenResult> {
+    this.at = this.resolve(at);
+    return { frame: this.frame(true), run: createCompleteRun(branch), isEarly: false };
+  }
+
+  async seek(to: CursorMove): Promise<Frame> {
+    this.requestedMoves.push(to);
+    const failure = this.failNext;
+    this.failNext = null;
+    if (failure !== null) throw failure;
+    this.at = Math.min(10 * second, Math.max(0, this.resolve(to)));
+    return this.frame(false);
+  }
+
+  async follow(): Promise<void> {}
+
+  query<Q extends QueryName>(name: Q): Promise<Queries[Q]['answer']> {
+    const answers: { [Name in QueryName]: Queries[Name]['answer'] } = {
+      actor: null,
+      rehearsal: { state: 'unanswered', reason: '' },
+      exported: { text: '', count: 0, leftOut: 0, kinds: [], namespaces: [] },
+      fieldTable: { types: {}, kinds: [] },
+      missed: [],
+      whatIf: null as never,
+      tried: null as never,
+      doubts: [],
+      transcript: [],
+      ending: null,
+      completions: [],
+      timeline: tenEvents,
+      lesson: lessonAnswer,
+      fingerprint: { fingerprint: 't0123abcd' },
+      proof: { found: 't0123abcd', ok: true },
+      operation: null,
+      lanes: { at: 0, names: [], replicas: [], lease: null },
+      recorded: null,
+      quorum: { consistent: [], reads: [], writes: [] },
+      event: null,
+      snapshot: null,
+      answer: null,
+      before: null,
+      breaks: [],
+      chain: null,
+      chart: null,
+      departs: null,
+      diverge: null,
+      etcd: null,
+      etcdKey: null,
+      kubeObject: null,
+      apiAnswers: [],
+      pipeline: {
+        requests: [],
+        among: 'all',
+        search: '',
+        trace: null,
+        variant: null,
+        option: '',
+        options: [],
+        requestChoices: { tokens: [], namespaces: [], users: [] },
+      },
+      auditLog: [],
+      services: { choices: [], exposable: [], service: null },
+      namespace: null,
+      whyShort: null,
+      workloadCourse: null,
+      vigil: {
+        kind: 'heartbeats',
+        since: 0,
+        manager: '',
+        disabled: [],
+        period: 0,
+        zones: [],
+        hidden: [0, 0],
+      },
+      workloadTurns: [],
+      consequences: [],
+      etcdReached: null,
+      explain: null,
+      notes: [],
+      scene: null,
+      schedulingAttempt: null,
+      schedulingReview: null,
+      schedulingBoard: {
+        pod: null,
+        hasScheduler: false,
+        attempts: [],
+        choices: { first: [], count: 0 },
+        pods: 0,
+        queues: [],
+        unowned: { first: [], count: 0 },
+      },
+      schedulingMatrix: null,
+      schedulingTrial: null,
+      schedulingPacking: null,
+      schedulingSheets: { events: [], pods: [], nodes: [] },
+      schedulingTopology: null,
+      schedulingProfiles: null,
+      view: { at: 0, step: 0, event: null, objects: [] },
+      scenery: [],
+      way: { way: '' },
+      trace: { lines: '', next: 10, events: 10 },
+      traceHash: { hash: '', events: 10 },
+    };
+    return Promise.resolve(answers[name]);
+  }
+
+  close(): void {
+    this.isClosed = true;
+  }
+
+  private resolve(to: CursorMove): number {
+    if (typeof to === 'object') {
+      // In this run a simulated second takes one second on screen.
+      if ('watch' in to) return Math.min(to.until, this.at + to.watch * 1_000);
+      if ('at' in to) return to.at;
+      return 'step' in to ? to.step * second : (lessonAnswer.steps[to.lessonStep]?.at ?? 0);
+    }
+    const moves = { here: 0, next: 1, nextRaw: 1, previous: -1, previousRaw: -1 } as const;
+    if (to === 'poster') return lessonAnswer.poster?.at ?? 0;
+    if (to === 'start') return 0;
+    if (to === 'end') return 10 * second;
+    return this.at + moves[to] * second;
+  }
+
+  private frame(complete: boolean): Frame {
+    const step = Math.floor(this.at / second);
+    const keyed = mockInstant.map((value) => ({
+      key: value.kind === 'member' ? value.id : value.kind,
+      value,
+    }));
+    return {
+      at: this.at,
+      step,
+      end: { at: 10 * second, step: 10 },
+      changed: complete ? keyed : [],
+      complete,
+      event: tenEvents.events[step - 1] ?? null,
+      failure: null,
+    };
+  }
+}

@@ -1,0 +1,29 @@
+import type { History } from '../../src/player/history';
+import { createFigureViewBuilder } from '../../src/player/scene';
+import { observeWorld } from '../../src/sim/observer';
+import { answers } from '../../src/sim/scheduler/queries';
+import { getLiveLayers } from '../../src/views/scheduler/placement/PlacementPanel';
+import { layoutPlacement } from '../../src/views/scheduler/placement/placementLayout';
+
+/**
+ * Returns the text of the `placement` panel at the end of a run, with each mark's text between
+ * bars.
+ */
+export function getPlacementText(history: History): string {
+  const { lesson, until: at } = history.input.scenario;
+  const step = history.length;
+  const world = history.worldAt(step);
+  const objects = new Map([
+    ...observeWorld(world, at, (id) => history.event(id), history.runContext),
+    ...createFigureViewBuilder(history, 'placement', [answers])({ history, world, at, step }),
+  ]);
+  const instant = { at, objects };
+  const layers = getLiveLayers(
+    lesson.map(({ scene }) => scene?.show ?? []),
+    instant,
+  );
+  const room = { x: 0, y: 0, width: 1_040, height: 464 };
+  return layoutPlacement({ ...layers, instant, bounds: room, lang: 'en', selection: null })
+    .map(({ texts = [] }) => `|${texts.map(({ text }) => text).join(' ')}|`)
+    .join('');
+}

@@ -1,0 +1,70 @@
+import { readFileSync } from 'node:fs';
+import { createLibrary } from '../../src/features/home/library';
+import { toCatalogEntry } from '../../src/features/home/poster';
+import { createSession } from '../../src/features/playback/session';
+import { createAddressBar } from '../../src/features/share/addressBar';
+import { resolveLink } from '../../src/features/share/resolveLink';
+import { InProcessPlayer } from '../../src/player/inProcessPlayer';
+import { parseLink } from '../../src/protocols/link/link';
+import { parseScenario } from '../../src/scenario/yaml';
+import type { AddressBar } from '../../src/store/services/address';
+import type { Library } from '../../src/store/services/library';
+import type { Session } from '../../src/store/services/session';
+import { createOrreryStore, type Store } from '../../src/store/store';
+
+/** The app without a browser: real scenarios, the real player and the real session. */
+export interface TestApp {
+  readonly store: Store;
+  readonly session: Session;
+  readonly address: AddressBar;
+  readonly library: Library;
+}
+
+/** Reads a scenario's YAML. `older/ID` names the older form of that lesson. */
+export function readScenarioFile(id: string): string {
+  if (id.startsWith('older/')) return readFileSync(`tests/unit/scenario/${id}.yaml`, 'utf8');
+  return readFileSync(`public/scenarios/${id}.yaml`, 'utf8');
+}
+
+export function createTestLibrary(...ids: readonly string[]): Library {
+  const scenarios = ids.map((id) => {
+    const parsed = parseScenario(readScenarioFile(id));
+    if (!('scenario' in parsed)) throw new Error(`${id} cannot be read`);
+    return parsed.scenario;
+  });
+  return createLibrary({
+    entries: async () => scenarios.map(toCatalogEntry),
+    picture: async () => null,
+    read: async (id) => scenarios.find((scenario) => scenario.id === id) ?? null,
+    text: async (id) => readScenarioFile(id),
+  });
+}
+
+export async function openApp(hash: string, ...extraIds: readonly string[]): Promise<TestApp> {
+  const opened = await startApp(hash, ...extraIds);
+  await opened.session.computed();
+  await opened.session.settled();
+  return opened;
+}
+
+/** Like `openApp`, but returns while the run is still being computed. */
+export async function startApp(hash: string, ...extraIds: readonly string[]): Promise<TestApp> {
+  const library = createTestLibrary('minority-leader', 'first-election', ...extraIds);
+  const { place, opening, view } = await resolveLink(await parseLink(hash), hash, library);
+  const store = createOrreryStore(view);
+  const session = createSession({
+    store,
+    createPlayer: () => new InProcessPlayer(),
+    clock: { request: () => 0, cancel: () => undefined },
+    onLessonStop: () => undefined,
+  });
+  const bar = {
+    location: { href: `http://orrery.test/${hash}`, hash },
+    history: { pushState: () => undefined, replaceState: () => undefined },
+    addEventListener: () => undefined,
+    removeEventListener: () => undefined,
+  };
+  store.setState({ place });
+  if (opening !== null) await session.open(opening);
+  return { store, session, library, address: createAddressBar({ bar, store, session, library }) };
+}

@@ -1,0 +1,157 @@
+import * as v from 'valibot';
+import { describe, expect, it } from 'vitest';
+import { type AnyActionDefinition, serializeActionFields } from '../../../src/actions/definition';
+import { ACTIONS, type Action, getActionDefinition } from '../../../src/actions/registry';
+import { InProcessPlayer } from '../../../src/player/inProcessPlayer';
+import { checkAction, getKnownNames } from '../../../src/scenario/checkTimeline';
+import { packActions } from '../../../src/scenario/packBranches';
+import { readDocument } from '../../../src/scenario/read';
+import { actionSchema } from '../../../src/scenario/schema';
+import type { Scenario } from '../../../src/scenario/types';
+import { unpackActions } from '../../../src/scenario/unpackBranches';
+import {
+  getClusterLanes,
+  getLaneIds,
+  getStaticEntityKinds,
+  listEntityIds,
+  listEventTypes,
+} from '../../../src/sim/entityNames';
+import { getEntityKind } from '../../../src/sim/hosts';
+import { createHistory } from '../../support/components';
+import { getBranchLetters, getCachedRun, SHIPPED } from '../scenario/shipped';
+
+/**
+ * Checks that hold for every registered component. A new component is tested by being registered.
+ */
+const definitions = ACTIONS as readonly AnyActionDefinition[];
+
+function createScenario(cluster: object): Scenario {
+  const read = readDocument({
+    apiVersion: 'orrery/v1',
+    kind: 'Scenario',
+    metadata: { name: 'door', title: 'Door' },
+    cluster,
+  });
+  if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
+  return read.scenario;
+}
+
+const ROLES = ['leader', 'follower'];
+const cluster = createScenario({ etcd: { members: 5 }, clients: [{ name: 'c1' }] });
+const kubernetes = createScenario({ nodes: [{ name: 'node-a', zone: 'a' }, { name: 'node-b' }] });
+const lab = createScenario({
+  lab: { lanes: [{ name: 'etcd', preset: 'etcd-linearizable' }] },
+});
+
+const SCENARIO_BY_TARGET: Readonly<Record<string, Scenario>> = {
+  laboratory: lab,
+  kubernetes,
+  cloud: createScenario({ nodes: 2, cloud: {} }),
+};
+
+function parseExample({ name, example }: AnyActionDefinition): Action {
+  return v.parse(actionSchema, { do: name, ...example }) as unknown as Action;
+}
+
+describe.each(definitions.map((verb) => [verb.name, verb] as const))(
+  'the action %s',
+  (_name, verb) => {
+    const home = SCENARIO_BY_TARGET[verb.requires] ?? cluster;
+    const known = ({ cluster }: Scenario) => getKnownNames(cluster, []);
+
+    it('round-trips through a link', () => {
+      const action = parseExample(verb);
+      const packed = JSON.parse(JSON.stringify(packActions([{ at: 1_000, action }])));
+      expect(unpackActions(packed, home)).toEqual({
+        actions: [{ at: 1_000, action }],
+        findings: [],
+      });
+    });
+
+    it('round-trips through its scenario file form', () => {
+      // Defaults are omitted. The example's fields are kept as written, with durations in their own
+      // unit.
+      const again = { do: verb.name, ...serializeActionFields(verb, parseExample(verb)) };
+      expect(v.parse(actionSchema, again)).toEqual(parseExample(verb));
+    });
+
+    it('has a description in both languages that names its target', () => {
+      const action = parseExample(verb);
+      for (const lang of ['en', 'ko'] as const) {
+        const words = getActionDefinition(action).phrases[lang](action);
+        expect(words).not.toMatch(/undefined|null|object/);
+        // A role such as "leader" is translated, so it is not checked verbatim.
+        if ('target' in action && action.target != null && !ROLES.includes(action.target))
+          expect(words).toContain(action.target);
+      }
+      expect(verb.phrases.ko(action)).toMatch(/[가-힣]/);
+      expect(verb.label(action)).not.toMatch(/undefined|null|object/);
+    });
+
+    it('can be performed in a run without a failure', async () => {
+      const player = new InProcessPlayer();
+      const done = [{ at: 500_000, action: parseExample(verb) }];
+      const run = { ...home, until: 600_000 };
+      await player.load({ scenario: run, seed: 1, actions: done });
+      const { at, event, failure } = await player.seek('end');
+      // A console command extends the run.
+      const isTyped = ['kubectl', 'interrupt', 'etcdctl', 'quit'].includes(parseExample(verb).do);
+      expect({ at, failure }).toEqual({ at: isTyped ? 1_100_000 : 600_000, failure: null });
+      expect(event).not.toBeNull();
+    });
+
+    it('is rejected in a scenario without its component', () => {
+      const action = parseExample(verb);
+      expect(checkAction(action, known(home), [])).toEqual([]);
+      const elsewhere = verb.requires === 'laboratory' ? cluster : lab;
+      const isEverywhere = verb.requires === 'network' || verb.requires === 'process';
+      if (!isEverywhere) {
+        const [finding] = checkAction(action, known(elsewhere), ['timeline', 0]);
+        expect(finding?.message).toMatch(/laboratory|Kubernetes/);
+        expect(finding?.remedy).not.toBe('');
+      }
+    });
+  },
+);
+
+describe('the declarations of components', () => {
+  /** The runs of all shipped cluster scenarios, including their predefined branches. */
+  const runs = SHIPPED.filter(({ cluster }) => cluster.lab === null).flatMap((scenario) =>
+    getBranchLetters(scenario).flatMap(
+      (letter) => getCachedRun(scenario, scenario.seed).branchOf(letter) ?? [],
+    ),
+  );
+
+  it('name exactly the entities that exist', () => {
+    for (const run of runs) {
+      const { scenario, actions } = run.input;
+      const done = [...scenario.timeline, ...actions].map(({ action }) => action);
+      const there = [...run.worldAt(0).entities.keys()].filter((id) =>
+        getStaticEntityKinds().includes(getEntityKind(id)),
+      );
+      expect(there.sort()).toEqual(listEntityIds(scenario.cluster, done).sort());
+    }
+  });
+
+  it('name every event type that occurs, so that conditions can wait for it', () => {
+    const happened = new Set<string>();
+    for (const run of runs)
+      for (const { kind, body, notes } of run.all()) {
+        if (kind === 'message') happened.add(body.type);
+        for (const { reason } of notes) happened.add(reason);
+      }
+    expect(happened.size).toBeGreaterThan(40);
+    expect([...happened].filter((eventType) => !listEventTypes().includes(eventType))).toEqual([]);
+  });
+
+  it('name a lane for every event', () => {
+    const short = createHistory({ scenario: { ...lab, until: 600_000 }, seed: 1, actions: [] });
+    short.complete();
+    for (const run of [...runs, short]) {
+      expect(run.length).toBeGreaterThan(0);
+      const known = ['you', ...getLaneIds(), ...getClusterLanes(run.input.scenario.cluster)];
+      const usedLanes = new Set([...run.all()].map((event) => run.view(event).lane));
+      expect(known).toEqual(expect.arrayContaining([...usedLanes]));
+    }
+  });
+});

@@ -1,0 +1,239 @@
+/** Presenting a lesson to a class with a clicker. */
+
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { describeConsequence } from '../../../src/explain/consequenceTexts';
+import { getStepPosition } from '../../../src/features/lesson/trackSegments';
+import {
+  buildPaletteEntries,
+  filterPaletteEntries,
+  getExampleQueries,
+} from '../../../src/features/palette/paletteEntries';
+import { buildSharedLink, isLocalUrl } from '../../../src/features/share/sharedLink';
+import { formatLink } from '../../../src/protocols/link/link';
+import { parseScenario } from '../../../src/scenario/yaml';
+import { hasScenes } from '../../../src/store/lessonSteps';
+import { changeView, getQuestionHorizon, isGuided } from '../../../src/store/store';
+import { getSecondLang } from '../../../src/store/view';
+import { raftTexts } from '../../../src/views/etcd/raftTexts';
+import { readRaftWorld } from '../../../src/views/etcd/raftWorld';
+import { layoutBackground, layoutRing } from '../../../src/views/etcd/ringLayout';
+import { overlapsLabels } from '../../../src/views/etcd/ringMembers';
+import { openApp } from '../../support/testApp';
+
+/** Opens the lesson at a step and crashes the leader, as a presenter would. */
+
+async function withLeaderStopped(step = 6) {
+  const app = await openApp(`#/s/minority-leader?step=${step}&p=raft`);
+  const branchedAt = app.store.getState().instant.at;
+  changeView(app.store, { reducedMotion: true });
+  await app.session.act([{ do: 'crash', target: 'e4' }]);
+  await app.session.computed();
+  return { ...app, left: branchedAt };
+}
+
+describe('a branch created by the presenter', () => {
+  it('reports as missed the write that waits for a leader, but not the heal', async () => {
+    const { session } = await withLeaderStopped(4);
+    expect(await session.query('missed', {})).toEqual([
+      expect.objectContaining({ do: 'put', client: 'writer-2' }),
+    ]);
+  });
+
+  it('has no narration, and counts only running members', async () => {
+    const { store } = await withLeaderStopped();
+    expect(isGuided(store.getState())).toBe(false);
+    const world = readRaftWorld(store.getState().instant.objects);
+    const { sideLabels } = layoutBackground(
+      world,
+      { width: 600, height: 400 },
+      { x: 300, y: 200 },
+      { x: 120, y: 120 },
+      raftTexts.en,
+    );
+    expect(sideLabels.map(({ countLabel }) => countLabel)).toEqual([
+      '2 of 5, no majority',
+      '2 of 5, no majority',
+    ]);
+  });
+
+  it('keeps log entries clear of the labels when all members request votes', async () => {
+    const { store, session } = await withLeaderStopped();
+    // By this time the network has healed.
+    session.step({ at: 8_000_000 });
+    await session.settled();
+    const { objects, at } = store.getState().instant;
+    const { members } = layoutRing({
+      world: readRaftWorld(objects),
+      now: at,
+      width: 420,
+      height: 336,
+      selection: null,
+      differing: new Set(),
+      texts: raftTexts.en,
+      still: true,
+    });
+    const [top, next] = members;
+    expect(next?.words).toHaveLength(1);
+    expect(
+      top?.cells.filter(({ x, y }) => overlapsLabels({ x: x + 12, y: y + 9 }, next?.words ?? [])),
+    ).toEqual([]);
+  });
+
+  it('can be stepped through with the clicker, and going back leaves it where it began', async () => {
+    const { store, session, left: branchedAt } = await withLeaderStopped();
+    session.nextLessonStep();
+    await session.settled();
+    expect(store.getState().instant.at).toBeGreaterThan(branchedAt + 1_000_000);
+    for (const branch of ['B', 'A']) {
+      session.previousLessonStep();
+      await session.settled();
+      expect(store.getState().branches.current).toBe(branch);
+    }
+    expect(store.getState().instant.at).toBe(branchedAt);
+  });
+});
+
+it("the clicker gets past questions, also on a scenario's own branch", async () => {
+  const { store, session } = await openApp('#/s/figure-8?b=B', 'older/figure-8');
+  changeView(store, { reducedMotion: true });
+  expect(getQuestionHorizon(store.getState())).not.toBeNull();
+  const steps = store.getState().run?.lesson.steps ?? [];
+  for (const { at } of steps.slice(1)) {
+    session.nextLessonStep();
+    await session.settled();
+    expect(store.getState().instant.at).toBe(at);
+  }
+});
+
+it('the second language is shown only when enabled and when its text differs', () => {
+  const both = { lang: 'en', bothLanguages: true } as const;
+  expect(getSecondLang(both, { en: 'Yes', ko: '네' })).toBe('ko');
+  expect(getSecondLang(both, { en: 'Yes', ko: 'Yes' })).toBeNull();
+  expect(getSecondLang({ ...both, bothLanguages: false }, { en: 'Yes', ko: '네' })).toBeNull();
+});
+
+it('a lesson shares its step, and its palette lists only what it can show', async () => {
+  const { store, address } = await openApp('#/s/minority-leader?step=6');
+  const link = await address.getMomentLink();
+  const plain = { changes: true, lang: null, theme: null };
+  expect(buildSharedLink(link, { ...plain, what: 'moment' }).view).toEqual({ step: 6 });
+  expect(buildSharedLink(link, { ...plain, what: 'run' }).view).toEqual({});
+  const state = store.getState();
+  const entries = buildPaletteEntries(state, []);
+  const examples = getExampleQueries(entries, state).map(({ query }) => query);
+  expect(examples).toContain('step 3');
+  expect(examples).not.toContain('crash e1');
+  expect(filterPaletteEntries(entries, 'put x=5', state)).toEqual([]);
+});
+
+it('a loopback address is recognized as local', () => {
+  const hosts = ['127.0.0.1:4173', 'localhost', '[::1]:80', 'localhost.example.org'];
+  expect(hosts.map((host) => isLocalUrl(`http://${host}/#/`))).toEqual([true, true, true, false]);
+});
+
+describe('the complete lesson in the format reference', () => {
+  const text =
+    /A whole lesson[^`]*```yaml\n([^`]*)/.exec(
+      readFileSync('docs/scenario-format.md', 'utf8'),
+    )?.[1] ?? '';
+
+  it('has scenes in one language, and one step number for a question and its answer', () => {
+    const read = parseScenario(text);
+    if (!('scenario' in read)) expect.fail(JSON.stringify(read));
+    expect(hasScenes(read.scenario)).toBe(true);
+    expect(read.scenario.lesson[1]?.say[0]?.text.ko).toBe('We cut them two and two.');
+    expect(getStepPosition(read.scenario, 2)).toEqual({ number: 2, total: 2 });
+  });
+
+  it("reports another figure's layer once and lists the valid layers", () => {
+    const said = JSON.stringify(parseScenario(text.replace('majority]', 'watches]')));
+    expect(said.match(/ring has no layer watches/g)).toHaveLength(1);
+    expect(said).toContain('timers');
+    expect(said).not.toContain('revisions');
+  });
+});
+
+it('the clicker steps through a run without a lesson, and back', async () => {
+  const document = {
+    apiVersion: 'orrery/v1',
+    kind: 'Scenario',
+    metadata: { name: 'bare', title: 'Bare' },
+    until: '6s',
+    cluster: { etcd: { members: 3 } },
+  };
+  const { store, session } = await openApp(
+    await formatLink({ route: { kind: 'custom', document }, view: { t: 0 } }),
+  );
+  changeView(store, { reducedMotion: true });
+  session.nextLessonStep();
+  await session.settled();
+  expect(store.getState().instant.at).toBeGreaterThan(0);
+  expect(store.getState().instant.at).toBeLessThan(6_000_000);
+  session.previousLessonStep();
+  await session.settled();
+  expect(store.getState().instant.at).toBe(0);
+});
+
+it('the clicker stops at each pod of an ordered start, but not in the idle time after it', async () => {
+  const labels = { app: 'db' };
+  const template = { metadata: { labels }, spec: { containers: [{ name: 'a', image: 'pg:1' }] } };
+  const spec = { replicas: 3, selector: { matchLabels: labels }, template };
+  const document = {
+    apiVersion: 'orrery/v1',
+    kind: 'Scenario',
+    metadata: { name: 'mine', title: 'Mine' },
+    until: '40s',
+    panels: ['workload'],
+    cluster: { nodes: 1, etcd: { members: 1 } },
+    objects: [{ apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'db' }, spec }],
+  };
+  const { store, session } = await openApp(
+    await formatLink({ route: { kind: 'custom', document }, view: { t: 0 } }),
+  );
+  changeView(store, { reducedMotion: true });
+  await session.computed();
+  async function after(press: () => void) {
+    const { at } = store.getState().instant;
+    press();
+    await expect
+      .poll(() => store.getState().instant.at, { interval: 5, timeout: 15_000 })
+      .not.toBe(at);
+    return (await session.query('whyShort', { id: 'statefulset/default/db' }))?.summary;
+  }
+  for (const gist of ['0/3', '1/3', '2/3', '3/3', '3/3'])
+    expect(await after(session.nextLessonStep)).toBe(gist);
+  expect(store.getState().instant.at).toBe(40e6);
+  for (const gist of ['3/3', '2/3']) expect(await after(session.previousLessonStep)).toBe(gist);
+});
+
+it('after a machine is deleted, each press goes to the next consequence and describes it', async () => {
+  const document = parse(readFileSync('public/examples/provider.yaml', 'utf8'));
+  const { store, session } = await openApp(
+    await formatLink({
+      route: { kind: 'custom', document: { ...document, until: '100s' } },
+      view: { t: 32e6 },
+    }),
+  );
+  changeView(store, { reducedMotion: true });
+  // The first press comes while the branch is still being computed.
+  await session.act([{ do: 'machine', target: 'node-a', to: 'delete' }]);
+  for (const [en, ko] of [
+    [
+      /^controller-manager has heard no heartbeat for 50 s, so node-a is NotReady. db-0/,
+      /node-a가 NotReady/,
+    ],
+    [/^cloud-controller-manager finds no machine for node-a[^.]*\.$/, /node-a의 머신/],
+  ] as const) {
+    const before = store.getState().instant.at;
+    session.nextLessonStep();
+    await expect
+      .poll(() => store.getState().instant.at, { interval: 5, timeout: 30_000 })
+      .not.toBe(before);
+    const all = await session.query('consequences', { after: 32e6, workload: '' });
+    const text = all.find(({ at }) => at === store.getState().instant.at);
+    expect(text && describeConsequence(text, 'en')).toMatch(en);
+    expect(text && describeConsequence(text, 'ko')).toMatch(ko);
+  }
+});

@@ -1,0 +1,35 @@
+import { basename } from 'node:path';
+import { expect, test } from 'vitest';
+import { declareVectorTests } from '../../conformance/declareVectorTests';
+import { isSameOutput } from '../../conformance/drivers/kubectl/compare';
+import { listVectorFiles } from '../../conformance/vectorCases';
+
+/**
+ * A real kubectl command takes 0.1 s or more, so the quick run uses only these files, which
+ * together cover everything.
+ */
+const DAILY = [
+  'describe-deployment',
+  'apply-create-change',
+  'discovery',
+  'explain',
+  'get-nodes',
+  'get-workloads',
+  'label-annotate',
+  'scale-rollout',
+  'watch-rollout',
+].map((name) => `${name}.json`);
+
+test('output comparison ignores nondeterministic order and padding, and nothing else', () => {
+  expect(isSameOutput('Warning: a: x; b: y\n', 'Warning: b: y; a: x\n', 'unordered')).toBe(true);
+  expect(isSameOutput('Warning: a: x; b: y\n', 'Warning: b: x; a: y\n', 'unordered')).toBe(false);
+  const head = 'NAME\tNAMESPACE\tREVISION\tUPDATED  \tSTATUS  \tCHART\n';
+  expect(isSameOutput(head, head.replace('UPDATED ', 'UPDATED'), 'exact')).toBe(true);
+  expect(isSameOutput(head, head.replace('STATUS ', 'STATUS'), 'exact')).toBe(false);
+});
+
+declareVectorTests(
+  listVectorFiles('tests/conformance/vectors/kubectl').filter(
+    (file) => process.env.ORRERY_FULL === '1' || DAILY.includes(basename(file)),
+  ),
+);

@@ -1,0 +1,57 @@
+import { describe, expect, it } from 'vitest';
+import { findTermsInText, GLOSSARY, markTerms } from '../../../src/components/glossary';
+import { renderNarration } from '../../../src/player/narration';
+
+const findMarkedTerms = (text: string, lang: 'en' | 'ko', known: readonly string[] = []) =>
+  markTerms(renderNarration(text, {}, lang), lang, 'etcd', new Set(known)).flatMap((segment) =>
+    segment.kind === 'term' ? [`${segment.text}=${segment.name}`] : [],
+  );
+
+describe('the glossary', () => {
+  it('marks a term once, in any inflected form', () => {
+    expect(findMarkedTerms('Five members ask; each member votes.', 'en')).toEqual([
+      'members=member',
+    ]);
+    expect(findMarkedTerms('멤버들에게 표를 부탁해요. 리더가 없어요.', 'ko')).toEqual([
+      '멤버=member',
+      '리더=leader',
+    ]);
+  });
+
+  it('prefers the longer name and ignores verbatim text', () => {
+    expect(findMarkedTerms('A strict read asks for a `heartbeat`.', 'en')).toEqual([
+      'strict read=strict read',
+    ]);
+    expect(findMarkedTerms('That is pre-vote.', 'en')).toEqual(['pre-vote=pre-vote']);
+  });
+
+  it('skips terms that the lesson has already explained', () => {
+    expect(findMarkedTerms('The leader sends heartbeats.', 'en', ['leader'])).toEqual([
+      'heartbeats=heartbeat',
+    ]);
+  });
+
+  it('does not mark a word where it has another meaning', () => {
+    expect(findTermsInText('The request passes the filter.', 'en', 'etcd')).toEqual([]);
+    expect(findTermsInText('The request passes the filter.', 'en', 'scheduler')).toEqual([
+      'request',
+      'filter',
+    ]);
+    expect(findTermsInText('자리를 잡아요.', 'ko', 'controllers')).toEqual([]);
+  });
+
+  it('matches CP and AP, but not inside CPU and API', () => {
+    for (const lang of ['en', 'ko'] as const) {
+      expect(findTermsInText('CP, AP예요', lang, 'etcd')).toEqual(['CP', 'AP']);
+      expect(findTermsInText('CPU API', lang, 'etcd').join()).not.toMatch(/\b[CA]P\b/);
+    }
+  });
+
+  it('has one entry for each name, in both languages', () => {
+    for (const lang of ['en', 'ko'] as const) {
+      const names = GLOSSARY.map(({ name }) => name[lang]);
+      expect(new Set(names).size).toBe(names.length);
+      for (const { definition } of GLOSSARY) expect(definition[lang]).toMatch(/[.]$/);
+    }
+  });
+});

@@ -1,0 +1,55 @@
+import { expect, test } from 'vitest';
+import { applyCompletion, splitCommands } from '../../../../src/features/console/commandLines';
+import { getRunEnd } from '../../../../src/scenario/runEnd';
+import type { UserAction } from '../../../../src/scenario/types';
+import { unpackActions } from '../../../../src/scenario/unpackBranches';
+import { parseScenario } from '../../../../src/scenario/yaml';
+
+test('pasted text is split into commands as a shell would split it', () => {
+  const text = [
+    '# from a manual',
+    '$ kubectl get \\',
+    '  pods',
+    "cat <<'EOF' | kubectl apply -f -",
+    "note: it's # no comment",
+    'EOF',
+    'etcdctl get a',
+  ].join('\n');
+  expect(splitCommands(text, 'kubectl')).toMatchObject([
+    { tool: 'kubectl', command: 'kubectl get   pods' },
+    { command: 'cat | kubectl apply -f -', stdin: "note: it's # no comment\n" },
+    { tool: 'etcdctl', command: 'etcdctl get a' },
+  ]);
+});
+
+test.each(["echo 'a", 'ls |', 'ls \\', 'cat <<EOF\na', 'etcdctl txn\n'])(
+  '%j is incomplete and waits for more input',
+  (text) => expect(splitCommands(text, 'kubectl')).toBeNull(),
+);
+
+test('Tab inserts the common prefix of all completions', () => {
+  expect(applyCompletion('w', ['web-a', 'web-b'])).toBe('web-');
+  expect(applyCompletion('w', ['web'])).toBe('web ');
+  expect(applyCompletion('--i', ['--image='])).toBe('--image=');
+  expect(applyCompletion('x', [])).toBe('x');
+});
+
+test("a command extends its run, and a link's actions are accepted only up to that end", () => {
+  const read = parseScenario(
+    '{apiVersion: orrery/v1, kind: Scenario, metadata: {name: a, title: {en: a, ko: a}}, until: 60s, cluster: {nodes: 1}}',
+  );
+  if (!('scenario' in read)) throw new Error(JSON.stringify(read));
+  const { scenario } = read;
+  const line = (at: number, command: string): UserAction => ({
+    at,
+    action: { do: 'kubectl', command },
+  });
+  expect(getRunEnd(scenario, [])).toBe(60e6);
+  expect(getRunEnd(scenario, [line(50e6, 'sleep 300; ls'), line(55e6, 'ls')])).toBe(410e6);
+  const second = (after: number) =>
+    unpackActions(
+      [50e6, after].map((at) => [at, 'kubectl', { command: 'ls' }]),
+      scenario,
+    ).actions[1]?.at;
+  expect([second(60e6), second(60e6 + 1)]).toEqual([110e6, undefined]);
+});

@@ -1,0 +1,72 @@
+import { act } from 'react';
+import { createRoot, type Root } from 'react-dom/client';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { Home } from '../../../../src/features/home/Home';
+import { OrreryContext } from '../../../../src/hooks/useOrrery';
+import type { CatalogEntry } from '../../../../src/store/services/library';
+import { openApp, type TestApp } from '../../../support/testApp';
+
+// @vitest-environment happy-dom
+
+let root: Root;
+let container: HTMLElement;
+let app: TestApp;
+
+beforeEach(async () => {
+  vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true);
+  container = document.createElement('div');
+  document.body.append(container);
+  root = createRoot(container);
+  app = await openApp('#/');
+});
+afterEach(() => {
+  act(() => root.unmount());
+  container.remove();
+  vi.unstubAllGlobals();
+});
+
+async function show(list: () => Promise<readonly CatalogEntry[]>): Promise<void> {
+  const library = { ...app.library, list };
+  await act(async () =>
+    root.render(
+      <OrreryContext value={{ ...app, library }}>
+        <Home />
+      </OrreryContext>,
+    ),
+  );
+}
+
+async function press(name: string): Promise<void> {
+  const button = [...container.querySelectorAll('button')].find(
+    ({ textContent }) => textContent === name,
+  );
+  if (button === undefined) throw new Error(`there is no button ${name}`);
+  await act(async () => button.click());
+}
+
+test('chapters without lessons are hidden, and the others are numbered from 1', async () => {
+  await show(() => app.library.list());
+  expect(
+    [...container.querySelectorAll('.path-stop')].map(({ textContent }) => textContent),
+  ).toEqual([expect.stringMatching(/^1One truth, several copies.*2 lessons, \d+ min$/)]);
+  expect(container.querySelector('.home-begin')?.getAttribute('href')).toBe('#/s/first-election');
+});
+
+test('a scenario that belongs to no chapter is still reachable', async () => {
+  const [entry] = await app.library.list();
+  if (entry === undefined) throw new Error('the library has lessons');
+  const stranger = { ...entry, id: 'stranger', title: { en: 'A stranger', ko: '낯선 것' } };
+  await show(async () => [entry, stranger]);
+  await press('The study note');
+  expect(container.querySelector('a[href="#/s/stranger"]')?.textContent).toBe('A stranger');
+});
+
+test('a list that failed to load can be retried', async () => {
+  let isOnline = false;
+  await show(() => (isOnline ? app.library.list() : Promise.reject(new Error('no network'))));
+  expect(container.querySelector('[role="alert"]')).not.toBeNull();
+  isOnline = true;
+  await press('Try again');
+  expect(container.querySelector('[role="alert"]')).toBeNull();
+  expect(container.querySelectorAll('.path-stop')).toHaveLength(1);
+});

@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest';
+import {
+  recordLessonStop,
+  trackLessonProgress,
+} from '../../../../src/features/playback/lessonProgress';
+import { openApp } from '../../../support/testApp';
+
+it('in Explore each step is recorded, and the last one finishes the lesson', async () => {
+  const { store, session } = await openApp('#/s/minority-leader?t=0.1s&free=1');
+  const last = (store.getState().run?.input.scenario.lesson.length ?? 0) - 1;
+  expect(last).toBeGreaterThan(1);
+  session.goToLessonStep(1);
+  await recordLessonStop(store, session);
+  expect(store.getState().done).toEqual([
+    { lesson: 'minority-leader', step: 1, isFinished: false },
+  ]);
+  session.goToLessonStep(last);
+  await recordLessonStop(store, session);
+  expect(store.getState().done).toEqual([
+    { lesson: 'minority-leader', step: last, isFinished: true },
+  ]);
+});
+
+it('in the lesson view the summary finishes the lesson, and going back leaves it finished', async () => {
+  const { store } = await openApp('#/s/first-election');
+  const stop = trackLessonProgress(store);
+  const goTo = (step: number) =>
+    store.setState(({ place }) => (place.page === 'lesson' ? { place: { ...place, step } } : {}));
+  const { lesson = [], closing } = store.getState().run?.input.scenario ?? {};
+  expect(closing).not.toBeNull();
+  goTo(lesson.length - 1);
+  expect(store.getState().done).toEqual([
+    { lesson: 'first-election', step: lesson.length - 1, isFinished: false },
+  ]);
+  goTo(lesson.length);
+  goTo(2);
+  expect(store.getState().done).toEqual([{ lesson: 'first-election', step: 2, isFinished: true }]);
+  stop();
+});

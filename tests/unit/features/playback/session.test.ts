@@ -1,0 +1,179 @@
+import { describe, expect, it } from 'vitest';
+import type { FrameClock } from '../../../../src/features/playback/drawingLoop';
+import { createSession } from '../../../../src/features/playback/session';
+import type { RunInput } from '../../../../src/scenario/types';
+import { ORIGINAL_BRANCH } from '../../../../src/store/branches';
+import { changeView, createOrreryStore } from '../../../../src/store/store';
+import { FixturePlayer, second } from '../../../support/fixturePlayer';
+
+/** Creates a frame clock that ticks only when the test calls `tick`. */
+function createManualClock() {
+  let callback: ((millis: number) => void) | null = null;
+  let now = 0;
+  const clock: FrameClock = {
+    request(next) {
+      callback = next;
+      return 1;
+    },
+    cancel() {
+      callback = null;
+    },
+  };
+  return {
+    clock,
+    get isAsked() {
+      return callback !== null;
+    },
+    tick(millis: number) {
+      now += millis;
+      const due = callback;
+      callback = null;
+      due?.(now);
+    },
+  };
+}
+
+async function openSession(moment: 'poster' | { at: number } = 'poster') {
+  const store = createOrreryStore({ rate: 10, compress: false });
+  const player = new FixturePlayer();
+  const manualClock = createManualClock();
+  const lessonStops: number[] = [];
+  const session = createSession({
+    store,
+    createPlayer: () => player,
+    clock: manualClock.clock,
+    onLessonStop: () => lessonStops.push(store.getState().instant.at),
+  });
+  const scenario = {
+    lesson: [[], ['etcd/e3'], ['etcd/e1']].map((focus) => ({ focus, ask: null })),
+  };
+  const input = { scenario, seed: 1, actions: [] } as unknown as RunInput;
+  await session.open({
+    input,
+    forest: { list: [ORIGINAL_BRANCH], current: 'A' },
+    bookmarks: [],
+    beside: null,
+    proof: null,
+    moment,
+    selection: null,
+  });
+  const at = () => store.getState().instant.at;
+  async function play(ticks: number): Promise<void> {
+    for (let count = 0; count < ticks; count += 1) {
+      manualClock.tick(50);
+      await session.settled();
+    }
+  }
+  return { store, player, session, hand: manualClock, kept: lessonStops, at, play };
+}
+
+describe('a session', () => {
+  it('opens paused on the poster and requests no animation frame', async () => {
+    const { store, at, hand: manualClock } = await openSession();
+    expect(store.getState().playback.state).toBe('paused');
+    expect(at()).toBe(5 * second);
+    expect(manualClock.isAsked).toBe(false);
+  });
+
+  it('advances by wall time and rate while playing, and stops requesting frames when paused', async () => {
+    const { session, at, hand: manualClock, play } = await openSession({ at: 0 });
+    session.play();
+    await play(3);
+    // The first tick only sets the start time; two ticks of 50 ms at 10× are one second.
+    expect(at()).toBe(second);
+    session.pause();
+    expect(manualClock.isAsked).toBe(false);
+  });
+
+  it("does not jump or speed up after an hour without a frame, as in a presenter's hidden tab", async () => {
+    const { session, at, hand: manualClock, play } = await openSession({ at: 0 });
+    session.play();
+    await play(1);
+    manualClock.tick(3_600_000);
+    await session.settled();
+    // The gap counts as a tenth of a second at 10×; the next tick is 50 ms as usual.
+    expect(at()).toBe(second);
+    await play(1);
+    expect(at()).toBe(1.5 * second);
+  });
+
+  it('seeks by screen time at the per-event rate, and requests the exact frame on pause', async () => {
+    const { store, player, session, at, play } = await openSession({ at: 0 });
+    changeView(store, { rate: 'events' });
+    session.play();
+    await play(3);
+    session.pause();
+    await session.settled();
+    const move = { watch: 50, until: 10 * second };
+    expect(player.requestedMoves).toEqual([move, move, 'here']);
+    expect(at()).toBe(0.1 * second);
+  });
+
+  it('plays a lesson step to its stop, selects its focus, and pauses there', async () => {
+    const { store, session, at, kept: lessonStops, play } = await openSession({ at: 2 * second });
+    session.nextLessonStep();
+    expect(store.getState().selection).toEqual({ kind: 'entity', id: 'etcd/e3' });
+    await play(20);
+    expect(at()).toBe(5 * second);
+    expect(store.getState().playback.state).toBe('paused');
+    expect(lessonStops).toEqual([5 * second]);
+  });
+
+  it('jumps instead when motion is reduced', async () => {
+    const { store, session, at, hand: manualClock } = await openSession({ at: 2 * second });
+    changeView(store, { reducedMotion: true });
+    session.nextLessonStep();
+    expect(manualClock.isAsked).toBe(false);
+    await session.settled();
+    expect(at()).toBe(5 * second);
+  });
+
+  it('finishes the playing step when the next one is requested', async () => {
+    const { store, session, at, play } = await openSession({ at: 2 * second });
+    session.nextLessonStep();
+    await play(2);
+    session.nextLessonStep();
+    await session.settled();
+    expect(at()).toBe(5 * second);
+    expect(store.getState().playback.state).toBe('paused');
+  });
+
+  it('stops at the end and plays again from the start', async () => {
+    const { store, session, at, play } = await openSession({ at: 9.9 * second });
+    session.play();
+    await play(3);
+    expect(store.getState().playback.state).toBe('atEnd');
+    session.toggle();
+    await session.settled();
+    expect(at()).toBe(0);
+    expect(store.getState().playback.state).toBe('playing');
+  });
+
+  it('keeps single steps in order and replaces absolute seeks', async () => {
+    const { session, at, player } = await openSession({ at: 0 });
+    for (let count = 0; count < 3; count += 1) session.step('next');
+    await session.settled();
+    expect(at()).toBe(3 * second);
+    player.requestedMoves.length = 0;
+    for (let to = 4; to < 9; to += 1) session.seek({ at: to * second });
+    await session.settled();
+    expect(player.requestedMoves.length).toBeLessThanOrEqual(2);
+    expect(at()).toBe(8 * second);
+  });
+
+  it('keeps the last good frame when the player fails, and can be restored there', async () => {
+    const { store, session, at, player } = await openSession({ at: 3 * second });
+    player.failNext = new Error('the worker is gone');
+    session.step('next');
+    await session.settled();
+    expect(store.getState().playback).toMatchObject({
+      state: 'broken',
+      message: 'the worker is gone',
+    });
+    expect(at()).toBe(3 * second);
+    await session.restore();
+    expect(player.isClosed).toBe(true);
+    expect(store.getState().playback.state).toBe('paused');
+    expect(at()).toBe(3 * second);
+  });
+});

@@ -1,0 +1,170 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { createLibrary } from '../../../../src/features/home/library';
+import { toCatalogEntry } from '../../../../src/features/home/poster';
+import { buildLink, getMomentKey } from '../../../../src/features/share/addressBar';
+import { getInitialSeekTarget, resolveLink } from '../../../../src/features/share/resolveLink';
+import { formatLink, parseLink } from '../../../../src/protocols/link/link';
+import { parseScenario } from '../../../../src/scenario/yaml';
+import { createOrreryStore } from '../../../../src/store/store';
+import { lessonAnswer, tenEvents } from '../../../support/fixturePlayer';
+import { openApp } from '../../../support/testApp';
+
+const path = 'public/scenarios/minority-leader.yaml';
+const parsed = parseScenario(readFileSync(path, 'utf8'));
+const shipped = 'scenario' in parsed ? [parsed.scenario] : [];
+const library = createLibrary({
+  entries: async () => shipped.map(toCatalogEntry),
+  picture: async () => null,
+  read: async (id) => shipped.find((scenario) => scenario.id === id) ?? null,
+  text: async () => readFileSync(path, 'utf8'),
+});
+
+async function open(hash: string) {
+  return resolveLink(await parseLink(hash), hash, library);
+}
+
+describe('a link', () => {
+  it('opens a scenario at the beginning of its lesson, with its own seed and focus', async () => {
+    const { place, opening, view } = await open('#/s/minority-leader');
+    expect(place).toMatchObject({ page: 'lesson', notice: null });
+    expect(opening).toMatchObject({ moment: { lessonStep: 0 }, input: { seed: 42, actions: [] } });
+    expect(opening?.selection).toBeNull();
+    expect(view).toEqual({ rate: 0.5, free: false, tab: '', request: '', option: '', setting: '' });
+  });
+
+  it('sets seed, moment, focus, language and theme', async () => {
+    const { opening, view } = await open(
+      '#/s/minority-leader?t=4.106s&seed=7&f=etcd/e3/106&lang=ko&theme=dark&rate=2',
+    );
+    expect(opening).toMatchObject({ moment: { at: 4_106_000 }, input: { seed: 7 } });
+    expect(opening?.selection).toEqual({ kind: 'entry', entity: 'etcd/e3', index: 106 });
+    expect(view).toEqual({
+      lang: 'ko',
+      theme: 'dark',
+      rate: 2,
+      free: false,
+      tab: '',
+      request: '',
+      option: '',
+      setting: '',
+    });
+  });
+
+  it.each([
+    [
+      'step=99',
+      [{ part: 'step', requested: '99' }],
+      { place: { step: shipped[0]?.lesson.length } },
+    ],
+    ['t=99999s', [{ part: 't' }], { opening: { moment: { at: 12_000_000 } } }],
+    ['f=etcd/e99', [{ part: 'f', requested: 'e99' }], { opening: { selection: null } }],
+    [
+      'b=D&d=C',
+      [{ part: 'b', used: 'A' }, { part: 'd' }],
+      { opening: { forest: { current: 'A' }, beside: null } },
+    ],
+  ])(
+    'with an outdated %s opens the nearest match and shows a notice',
+    async (query, clamps, shown) => {
+      const opened = await open(`#/s/minority-leader?${query}`);
+      expect(opened.place).toMatchObject({ notice: { kind: 'adjusted', clamps } });
+      expect(opened).toMatchObject(shown);
+    },
+  );
+
+  it('prefers the event to the time, and the time to the step', () => {
+    const [scenario = { lesson: [] }] = shipped;
+    expect(getInitialSeekTarget({ k: 7, t: 5, step: 2 }, scenario)).toEqual({ step: 7 });
+    expect(getInitialSeekTarget({ t: 5, step: 2 }, scenario)).toEqual({ at: 5 });
+    expect(getInitialSeekTarget({ step: 2 }, scenario)).toEqual({ lessonStep: 1 });
+  });
+
+  it('to an unknown scenario opens the home page and suggests similar names', async () => {
+    const { place, opening } = await open('#/s/minority-leadr');
+    expect(opening).toBeNull();
+    expect(place).toMatchObject({
+      page: 'gallery',
+      notice: { kind: 'missing', id: 'minority-leadr', near: ['minority-leader'] },
+    });
+  });
+
+  it('keeps the parts that parse and reports the others', async () => {
+    const { place, opening } = await open('#/s/minority-leader?t=soon&seed=7&a=1.AAAA');
+    expect(opening).toMatchObject({ moment: { lessonStep: 0 }, input: { seed: 7 } });
+    expect(place).toMatchObject({ page: 'lesson', notice: { kind: 'broken' } });
+  });
+
+  it.each(['#/x/1.AAAA', '#/x/9.abcd', '#/x/', '#/nowhere/at/all', '#%%%'])(
+    '%s never leads to a blank page',
+    async (hash) => {
+      const { place } = await open(hash);
+      expect(place.page).toBe('gallery');
+      expect(place).toHaveProperty('notice.kind');
+    },
+  );
+
+  it('with a document in it opens that document', async () => {
+    const scenario = await library.find('minority-leader');
+    expect(scenario).not.toBeNull();
+    const document = { apiVersion: 'orrery/v1', nonsense: true };
+    const hash = await formatLink({ route: { kind: 'custom', document }, view: {} });
+    const { place } = await open(hash);
+    expect(place).toMatchObject({ page: 'gallery', notice: { kind: 'broken', raw: hash } });
+  });
+});
+
+describe('the link of a moment', () => {
+  async function createPausedStore(hash: string) {
+    const { place, opening, view } = await open(hash);
+    const store = createOrreryStore(view);
+    if (opening === null) throw new Error('nothing opened');
+    store.setState((state) => ({
+      place,
+      run: {
+        input: opening.input,
+        timeline: tenEvents,
+        lesson: lessonAnswer,
+        computedUntil: tenEvents.endTerm,
+        isComplete: true,
+      },
+      playback: { state: 'paused' },
+      instant: { ...state.instant, at: 4_106_000, step: 412 },
+      selection: opening.selection,
+    }));
+    return store;
+  }
+
+  it('holds the time and the selection, and omits defaults', async () => {
+    const store = await createPausedStore('#/s/minority-leader?t=1s');
+    expect(await formatLink(await buildLink(store.getState()))).toBe(
+      '#/s/minority-leader?t=4.106s&f=etcd/e1',
+    );
+  });
+
+  it('keeps a language, a theme and a seed that the link had', async () => {
+    const store = await createPausedStore(
+      '#/s/minority-leader?t=1s&seed=7&lang=ko&theme=projector',
+    );
+    expect(await formatLink(await buildLink(store.getState()))).toBe(
+      '#/s/minority-leader?t=4.106s&seed=7&f=etcd/e1&lang=ko&theme=projector',
+    );
+  });
+
+  it('names the displayed workload when the selection does not', async () => {
+    const hash = '#/s/score?t=1s&p=workload&of=job/default/a.b&f=node/a.b';
+    const { store } = await openApp(hash, 'score');
+    expect((await buildLink(store.getState())).view.workload).toBe('job/default/a.b');
+    const before = getMomentKey(store.getState());
+    store.setState({ workload: 'job/default/c' });
+    expect(getMomentKey(store.getState())).not.toBe(before);
+    expect((await parseLink(hash)).problems).toEqual([]);
+  });
+
+  it('does not exist while the run plays', async () => {
+    const store = await createPausedStore('#/s/minority-leader?t=1s');
+    expect(getMomentKey(store.getState())).not.toBeNull();
+    store.setState({ playback: { state: 'playing', until: null, factor: 1 } });
+    expect(getMomentKey(store.getState())).toBeNull();
+  });
+});

@@ -1,0 +1,69 @@
+import { expect, test, vi } from 'vitest';
+import { type HeadStart, withHeadStart } from '../../../src/player/headStart';
+import { InProcessPlayer } from '../../../src/player/inProcessPlayer';
+import type { OpenOptions, RunView } from '../../../src/player/types';
+import type { Scenario } from '../../../src/scenario/types';
+import { SHIPPED } from '../scenario/shipped';
+
+const scenario = SHIPPED.find(({ id }) => id === 'replicas-heal') as Scenario;
+const input = { scenario, seed: scenario.seed, actions: [] };
+const opening: OpenOptions = { at: { lessonStep: 0 }, branch: 'A', otherBranches: {}, breaks: [] };
+const start: HeadStart = JSON.parse(
+  JSON.stringify(await new InProcessPlayer().computeHeadStart(input)),
+);
+const noopListener = { onProgress() {}, onRestarted() {} };
+
+test('a head start matches what the player reports once it has caught up', async () => {
+  const real = new InProcessPlayer();
+  const player = withHeadStart(real, async () => start);
+  const updates: RunView[] = [];
+  const { frame, run } = await player.open(input, opening, {
+    ...noopListener,
+    onProgress: (grown) => updates.push(grown),
+  });
+  expect(run.timelines).toEqual({});
+  await vi.waitUntil(() => updates.at(-1)?.isComplete, 60_000);
+  for (const { lesson } of updates)
+    expect(lesson.steps.slice(0, 2)).toEqual(run.lesson.steps.slice(0, 2));
+  for (const step of [0, 1, 2])
+    expect(await player.query('scene', { step })).toEqual(await real.query('scene', { step }));
+  expect(frame.changed).toEqual((await real.open(input, opening, noopListener)).frame.changed);
+});
+
+test('a scheduler with the default configuration survives JSON serialization', async () => {
+  const two = SHIPPED.find(({ id }) => id === 'custom-scheduler') as Scenario;
+  const headStart = await new InProcessPlayer().computeHeadStart({
+    scenario: two,
+    seed: 42,
+    actions: [],
+  });
+  expect(JSON.stringify(headStart)).toContain(
+    '"strategies":{"default-scheduler":"LeastAllocated"}',
+  );
+});
+
+test.each([
+  ['another seed', { ...input, seed: input.seed + 1 }, opening],
+  ['a deed', { ...input, actions: [{ at: 1, action: { do: 'heal' } } as const] }, opening],
+  ['another step', input, { ...opening, at: { lessonStep: 1 } }],
+])('a run with %s has no head start', async (_, other, at) => {
+  const find = vi.fn(async () => start);
+  const player = withHeadStart(new InProcessPlayer(), find);
+  await player.open(other, at, noopListener);
+  player.close();
+  expect(find).not.toHaveBeenCalled();
+});
+
+test('a run opens without a head start that cannot be fetched', async () => {
+  const player = withHeadStart(new InProcessPlayer(), () => Promise.reject(new Error('offline')));
+  expect((await player.open(input, opening, noopListener)).frame.step).toBe(start.frame.step);
+  player.close();
+});
+
+test('a head start does not hide a player failure', async () => {
+  const player = withHeadStart(new InProcessPlayer(), async () => start);
+  const onFailed = vi.fn();
+  await player.open(input, opening, { ...noopListener, onFailed });
+  player.close();
+  await vi.waitUntil(() => onFailed.mock.calls.length === 1, 60_000);
+});

@@ -1,0 +1,178 @@
+// shell-quote uses a random number when it loads, which is not allowed inside a test, so it is
+// loaded first.
+import 'shell-quote';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { History } from '../../../src/player/history';
+import { InProcessPlayer } from '../../../src/player/inProcessPlayer';
+import { DEFAULT_RUN_LIMITS } from '../../../src/player/runLimits';
+import type { Queries, QueryName, RunView, SeekTarget } from '../../../src/player/types';
+import { readDocument } from '../../../src/scenario/read';
+import type { RunInput } from '../../../src/scenario/types';
+import { getGrowthPerHour, measureHeap } from '../../../tools/bench/memory';
+
+const IS_FULL = process.env.ORRERY_FULL === '1';
+const MINUTE = 60_000_000;
+
+function createInput(cluster: object, timeline: readonly object[]): RunInput {
+  const metadata = { name: 'long', title: 'long' };
+  const head = { apiVersion: 'orrery/v1', kind: 'Scenario', metadata };
+  const read = readDocument({ ...head, until: '70m', cluster, timeline });
+  if (!('scenario' in read)) throw new Error(JSON.stringify(read));
+  return { scenario: read.scenario, seed: 1, actions: [] };
+}
+
+/** Creates one player that keeps the whole run and one that evicts all it can. */
+function createPlayerPair() {
+  const whole = new InProcessPlayer({
+    ...DEFAULT_RUN_LIMITS,
+    longRunBytes: Number.POSITIVE_INFINITY,
+  });
+  const long = new InProcessPlayer({ ...DEFAULT_RUN_LIMITS, longRunBytes: 0, retainedBytes: 1 });
+  return {
+    whole,
+    long,
+    async load(input: RunInput) {
+      await whole.load(input);
+      await long.load(input);
+    },
+    async seek(to: SeekTarget) {
+      const frame = await long.seek(to);
+      expect(frame).toEqual(await whole.seek(to));
+      return frame;
+    },
+    async ask<Q extends QueryName>(name: Q, ask: Queries[Q]['ask']) {
+      const answer = await long.query(name, ask);
+      expect(answer).toEqual(await whole.query(name, ask));
+      return answer;
+    },
+  };
+}
+
+describe('a run that is too long to keep in memory', () => {
+  const input = createInput(
+    {
+      etcd: { members: 3, heartbeat: '1s', election: '10s' },
+      clients: [{ name: 'c', member: 'e1', loop: 'open', every: '5s' }],
+    },
+    [
+      {
+        at: '5m',
+        do: 'partition',
+        groups: [['e1'], ['e2', 'e3']],
+      },
+      { at: '6m', do: 'heal' },
+    ],
+  );
+  const { whole, long, load, seek, ask } = createPlayerPair();
+  let replayed = 0;
+  beforeAll(async () => {
+    History.onReplayed = () => (replayed += 1);
+    await load(input);
+    return () => (History.onReplayed = () => {});
+  });
+
+  it('recomputes what it evicted, with the same result', async () => {
+    expect(replayed).toBe(0);
+    await seek({ at: 35 * MINUTE });
+    expect(replayed).toBeGreaterThan(0);
+    for (const to of ['next', 'previous', 'previousRaw', { at: 5.5 * MINUTE }] as const) {
+      await seek(to);
+      await ask('fingerprint', {});
+    }
+  });
+
+  it('has full detail around the cursor, and reports that range', async () => {
+    const { at } = await seek({ at: 30 * MINUTE });
+    const [partial, all] = [await long.query('timeline', {}), await whole.query('timeline', {})];
+    const { from = 0, to = 0 } = partial.detailed ?? {};
+    expect([from < at, at < to, to < partial.endTerm]).toEqual([true, true, true]);
+    const near = ({ events }: typeof all) =>
+      events.filter((event) => event.visible && event.at > from && event.at < to);
+    expect(near(partial)).toEqual(near(all));
+    expect(partial.events.length).toBeLessThan(
+      all.events.filter((event) => event.visible).length / 2,
+    );
+    const getUserEvents = ({ events }: typeof all) =>
+      events.filter(({ shape }) => shape === 'user');
+    expect(getUserEvents(all)).not.toEqual([]);
+    expect(getUserEvents(partial)).toEqual(getUserEvents(all));
+    expect([partial.bands, partial.cuts]).toEqual([all.bands, all.cuts]);
+  });
+
+  it('yields to other queries while answering one about the whole run', async () => {
+    const order: string[] = [];
+    const notes = ask('notes', { reason: 'answer' }).finally(() => order.push('notes'));
+    await ask('event', { id: 0 }).finally(() => order.push('event'));
+    expect((await notes).length).toBeGreaterThan(800);
+    expect(order).toEqual(['event', 'notes']);
+  });
+
+  it.runIf(IS_FULL)('finds the same breakpoints and transitions', async () => {
+    await seek('end');
+    expect(await ask('breaks', { specs: [{ kind: 'leader' }] })).not.toEqual([]);
+    await ask('chart', { entity: 'etcd/e1' });
+    const breaks = [{ kind: 'failed' }] as const;
+    let last: RunView | null = null;
+    const listener = { onProgress: (run: RunView) => (last = run), onRestarted: () => {} };
+    last = (
+      await long.open(input, { at: 'start', branch: 'A', otherBranches: {}, breaks }, listener)
+    ).run;
+    await expect.poll(() => last?.isComplete, { timeout: 60_000 }).toBe(true);
+    expect(last.breakpoints).toEqual(await whole.query('breaks', { specs: breaks }));
+    expect(last.breakpoints).not.toEqual([]);
+  });
+
+  it('notifies the page when a seek brings other events into the timeline', async () => {
+    const updates: RunView[] = [];
+    const listener = { onProgress: (run: RunView) => updates.push(run), onRestarted: () => {} };
+    await long.open(input, { at: 'start', branch: 'A', otherBranches: {}, breaks: [] }, listener);
+    await long.seek({ at: 50 * MINUTE });
+    expect(updates.at(-1)?.timelines.A?.detailed?.to).toBeGreaterThan(50 * MINUTE);
+  });
+
+  it.runIf(IS_FULL)('has the same branches', async () => {
+    const action = input.scenario.timeline[0]?.action;
+    if (action === undefined) throw new Error('it has a cut');
+    await load({ ...input, actions: [{ at: 31 * MINUTE, action }] });
+    await seek({ at: 33 * MINUTE });
+    await ask('traceHash', {});
+    expect(await ask('diverge', { actions: [] })).not.toBeNull();
+  });
+});
+
+describe.runIf(IS_FULL)('runs of several hours', { timeout: 900_000 }, () => {
+  it('of Kubernetes give the same answers after eviction', async () => {
+    const { load, seek, ask } = createPlayerPair();
+    const scale = {
+      do: 'kubectl',
+      command: 'kubectl create deployment web --image=nginx --replicas=3',
+    };
+    await load(createInput({ nodes: 3, etcd: { members: 1 } }, [{ at: '20m', ...scale }]));
+    await seek({ at: 40 * MINUTE });
+    expect(await ask('kubeObject', { id: 'deployment/default/web' })).not.toBeNull();
+    expect(await ask('transcript', { tool: 'kubectl' })).toHaveLength(1);
+    await ask('explain', { selection: 'deployment/default/web' });
+  });
+
+  /** Growth is in megabytes per hour. A run that is kept whole takes 71 and 89. */
+  it('of etcd at 100× take no more memory for eight hours than for two', async () => {
+    const weights = await measureHeap('etcd', 8);
+    expect(weights?.failure).toBeNull();
+    expect(weights?.played).toHaveLength(9);
+    expect(getGrowthPerHour(weights?.computed ?? [])).toBeLessThan(1);
+    expect(getGrowthPerHour(weights?.played ?? [])).toBeLessThan(1);
+  });
+
+  /**
+   * Not flat: etcd keeps 100,000 entries until its first snapshot, which is a day of lease
+   * renewals.
+   */
+  it('of Kubernetes take little more memory than the modeled cluster itself', async () => {
+    const weights = await measureHeap('kubernetes', 8);
+    expect(weights?.failure).toBeNull();
+    expect(weights?.played).toHaveLength(9);
+    const own = getGrowthPerHour(weights?.bare ?? []);
+    expect(getGrowthPerHour(weights?.computed ?? [])).toBeLessThan(2 * own);
+    expect(getGrowthPerHour(weights?.played ?? [])).toBeLessThan(own);
+  });
+});

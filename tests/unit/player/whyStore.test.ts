@@ -1,0 +1,75 @@
+import { readFileSync } from 'node:fs';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { InProcessPlayer } from '../../../src/player/inProcessPlayer';
+import { parseScenario } from '../../../src/scenario/yaml';
+import type { EventView } from '../../../src/sim/contract';
+import { whyTexts } from '../../../src/views/cards/whyTexts';
+
+async function loadRun(file: string) {
+  const parsed = parseScenario(readFileSync(file, 'utf8'));
+  if (!('scenario' in parsed)) throw new Error(`${file} is not valid`);
+  const player = new InProcessPlayer();
+  await player.load({ scenario: parsed.scenario, seed: 42, actions: [] });
+  const { events } = await player.query('timeline', {});
+  return { player, events };
+}
+
+/** Explains the first event whose label matches, in both languages. */
+async function explainEvent(
+  { player, events }: { player: InProcessPlayer; events: readonly EventView[] },
+  label: RegExp,
+) {
+  const event = events.find((candidate) => label.test(candidate.label));
+  if (event === undefined) throw new Error(`nothing is called ${label}`);
+  const answer = await player.query('explain', { selection: `event/${event.id}` });
+  if (answer === null) throw new Error(`nothing explains ${label}`);
+  const { code, values, because, reasons } = answer;
+  return {
+    en: whyTexts.en.sentence[code](values),
+    ko: whyTexts.ko.sentence[code](values),
+    because,
+    acks: reasons.length,
+  };
+}
+
+describe('the explanation in the key-value store', () => {
+  let watch: Awaited<ReturnType<typeof loadRun>>;
+  let lease: Awaited<ReturnType<typeof loadRun>>;
+  beforeAll(async () => {
+    watch = await loadRun('tests/unit/player/whyStore.yaml');
+    lease = await loadRun('public/scenarios/lease-expires.yaml');
+  });
+
+  test('of a transaction gives its branch and the acknowledgments behind it', async () => {
+    const then = await explainEvent(watch, /^e1 commit \d+, txn then/);
+    expect(then.en).toBe('e1 applies a transaction. All that it compares holds: it takes “then”.');
+    expect(then.acks).toBeGreaterThanOrEqual(2);
+    expect((await explainEvent(watch, /^e1 commit \d+, txn else/)).ko).toContain('“else” 갈래');
+  });
+
+  test('of a watch covers one that resumes elsewhere and one that starts too late', async () => {
+    expect((await explainEvent(watch, /^reader watches at e1/)).en).toBe(
+      'reader watches at e1 now, from revision 6 on: it has heard what came before.',
+    );
+    const canceled = await explainEvent(watch, /^bob watch canceled/);
+    expect(canceled.ko).toBe('bob의 워치가 취소돼요.');
+    expect(canceled.because).toBe('etcdserver: mvcc: required revision has been compacted');
+    expect((await explainEvent(watch, /^e2 commit \d+, compacted/)).en).toContain(
+      'before revision 9',
+    );
+  });
+
+  test('of an expired lease says that the leader proposes and every member ends it', async () => {
+    expect((await explainEvent(lease, /^e1: lease 7b is over/)).en).toBe(
+      'Leader e1 finds lease 7b over and proposes to end it.',
+    );
+    const ended = await explainEvent(lease, /^e2 commit \d+, lease 7b expired/);
+    expect(ended.en).toBe('Lease 7b ends at e2, and with it 1 key.');
+    expect(ended.because).toBe('expired');
+  });
+
+  test("of a store message does not use Raft's message names", async () => {
+    const { en } = await explainEvent(watch, /^e3→reader watch created/);
+    expect(en).toBe('Watch from e3 arrives at reader.');
+  });
+});

@@ -1,0 +1,160 @@
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { toJsonSchema } from '@valibot/to-json-schema';
+import { describe, expect, test } from 'vitest';
+import { parse, stringify } from 'yaml';
+import type { AnyActionDefinition } from '../../../src/actions/definition';
+import { ACTIONS } from '../../../src/actions/registry';
+import { FIGURES } from '../../../src/scenario/figures';
+import { readDocument } from '../../../src/scenario/read';
+import { documentSchema } from '../../../src/scenario/schema';
+import { parseScenario } from '../../../src/scenario/yaml';
+
+const REFERENCE = 'docs/scenario-format.md';
+const reference = readFileSync(REFERENCE, 'utf8');
+const examples = [...reference.matchAll(/```yaml\n([\s\S]*?)```/g)].map((match) => match[1] ?? '');
+/** The failure message for a generated file that is out of date. */
+const UPDATE_HINT =
+  'verbs, fields, panels or figures have changed; to write what follows from them, run: UPDATE=1 npx vitest run tests/unit/scenario/format.test.ts';
+
+/** Compares without a diff, because the diff of a long text would bury the update hint. */
+function expectGenerated(file: string, text: string): void {
+  if (process.env.UPDATE === '1') writeFileSync(file, text);
+  if (readFileSync(file, 'utf8') !== text) expect.fail(`${file} is behind: ${UPDATE_HINT}`);
+}
+const BASE = {
+  apiVersion: 'orrery/v1',
+  kind: 'Scenario',
+  metadata: { name: 'example', title: 'Example' },
+};
+
+describe('the reference', () => {
+  test.each(examples.map((text, i) => [i + 1, text] as const))(
+    'example %i is a valid part of a document',
+    (_i, text) => {
+      const read = readDocument({ ...BASE, ...parse(text) });
+      expect('findings' in read ? read.findings : []).toEqual([]);
+    },
+  );
+
+  test('shows every field of the format', () => {
+    const shown = [...examples, formatActionTable()].join('\n');
+    const missing = [...asRecord(documentSchema)].filter(
+      (field) => !new RegExp(`(^|[\\s{,])${field}:`, 'm').test(shown),
+    );
+    expect(missing, 'fields without an example in the reference').toEqual([]);
+  });
+
+  test('shows every action as its definition describes it', () => {
+    const between = /(<!-- verbs: [^\n]* -->\n)[\s\S]*?(<!-- \/verbs -->)/;
+    const written = reference.replace(
+      between,
+      (_all, head, foot) => `${head}\n${formatActionTable()}\n\n${foot}`,
+    );
+    expectGenerated(REFERENCE, written);
+  });
+});
+
+function formatActionTable(): string {
+  const rows = (ACTIONS as readonly AnyActionDefinition[]).map(({ name, description, example }) => [
+    `\`${toFlowYaml({ do: name, ...example })}\``,
+    description,
+  ]);
+  const width = Math.max(...rows.map(([entry = '']) => entry.length));
+  const depth = Math.max(...rows.map(([, description = '']) => description.length));
+  const line = ([entry = '', description = '']: readonly string[]) =>
+    `| ${entry.padEnd(width)} | ${description.padEnd(depth)} |`;
+  return [
+    line(['an entry', 'what it does']),
+    line(['-'.repeat(width), '-'.repeat(depth)]),
+    ...rows.map(line),
+  ].join('\n');
+}
+
+/** Formats a value as one line of YAML. */
+function toFlowYaml(value: object): string {
+  return stringify(value, { collectionStyle: 'flow', lineWidth: 0 }).trim();
+}
+
+/** Collects the names of all fields anywhere in a schema. */
+function asRecord(
+  schema: unknown,
+  priorityClass = new Set<string>(),
+  seen = new Set<unknown>(),
+): Set<string> {
+  if (typeof schema !== 'object' || schema === null || seen.has(schema)) return priorityClass;
+  seen.add(schema);
+  const { entries, wrapped, options, item, items, value, pipe } = schema as Record<string, unknown>;
+  for (const [name, inner] of Object.entries((entries ?? {}) as Record<string, unknown>)) {
+    priorityClass.add(name);
+    asRecord(inner, priorityClass, seen);
+  }
+  for (const inner of [
+    wrapped,
+    item,
+    value,
+    ...((options ?? []) as unknown[]),
+    ...((items ?? []) as unknown[]),
+    ...((pipe ?? []) as unknown[]),
+  ])
+    asRecord(inner, priorityClass, seen);
+  return priorityClass;
+}
+
+test('the published JSON Schema is up to date', () => {
+  const schema = toJsonSchema(documentSchema, { typeMode: 'input', errorMode: 'ignore' });
+  const text = `${JSON.stringify({ $id: 'orrery-v1.json', title: 'Orrery scenario, orrery/v1', ...schema })}\n`;
+  expectGenerated('public/schema/orrery-v1.json', text);
+});
+
+/** Documents in past forms of the format; each shows what was new. Never edit one; add another. */
+const FOLDER = 'tests/unit/scenario/fixtures';
+if (process.env.UPDATE === '1') writeMissingFixtures();
+const FIXTURES = readFixtures();
+
+function readFixtures() {
+  return readdirSync(FOLDER).map(
+    (name) => [name, readFileSync(`${FOLDER}/${name}`, 'utf8')] as const,
+  );
+}
+
+/** Writes a fixture for each action that has none, from the example in its definition. */
+function writeMissingFixtures(): void {
+  const all = readFixtures()
+    .map(([, text]) => text)
+    .join('\n');
+  for (const { name, requires, example } of ACTIONS as readonly AnyActionDefinition[]) {
+    if (new RegExp(`do: ${name}\\b`).test(all)) continue;
+    const cluster = getClusterForTarget(requires);
+    const timeline = [{ at: '1s', do: name, ...example }];
+    writeFileSync(`${FOLDER}/v1-${name}.yaml`, stringify({ ...BASE, cluster, timeline }));
+  }
+}
+
+function getClusterForTarget(on: AnyActionDefinition['requires']): object {
+  if (on === 'laboratory') return { lab: {} };
+  if (on === 'cloud') return { nodes: 1, cloud: {} };
+  return on === 'kubernetes' ? { nodes: 1 } : { clients: [{ name: 'c1' }] };
+}
+
+test.each(FIXTURES)('a document that was once valid still loads: %s', (_name, text) => {
+  const parsed = parseScenario(text);
+  expect('problems' in parsed ? parsed.problems : []).toEqual([]);
+});
+
+test('every field and action appears in a fixture', () => {
+  const all = FIXTURES.map(([, text]) => text).join('\n');
+  const missing = [...asRecord(documentSchema)].filter(
+    (field) => !new RegExp(`(^|[\\s{,])${field}:`, 'm').test(all),
+  );
+  expect(missing, UPDATE_HINT).toEqual([]);
+  const verbs = ACTIONS.map(({ name }) => name);
+  expect(
+    verbs.filter((verb) => !new RegExp(`do: ${verb}\\b`).test(all)),
+    UPDATE_HINT,
+  ).toEqual([]);
+});
+
+test('the reference lists the layers of every figure', () => {
+  const rows = FIGURES.map(({ name, layers }) => `| \`${name}\` | \`${layers.join('`, `')}\` |`);
+  expect(rows.filter((row) => !reference.replace(/ +/g, ' ').includes(row))).toEqual([]);
+});

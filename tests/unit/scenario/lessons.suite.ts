@@ -1,0 +1,233 @@
+import { describe, expect, test } from 'vitest';
+import { noteChapters } from '../../../src/features/home/claims';
+import {
+  resolveAllAnswers,
+  resolveAnswer,
+  resolveMoment,
+  resolveStep,
+} from '../../../src/player/lessonResolver';
+import { findMatchingVariant, renderNarration } from '../../../src/player/narration';
+import type { FactValue } from '../../../src/player/types';
+import { checkExpectation, getOutcome } from '../../../src/scenario/outcome';
+import type { Bilingual, TextVariant } from '../../../src/scenario/types';
+import {
+  type ActionPhrase,
+  getBranchLetters,
+  getCachedRun,
+  getTestSeeds,
+  OLDER_LESSONS,
+  SEEDS,
+  SHIPPED,
+} from './shipped';
+
+/**
+ * Checks for every shipped lesson and seed that it can be narrated and that what it says is true.
+ */
+
+type Facts = Readonly<Record<string, FactValue>>;
+
+const RUNS = [
+  ...SHIPPED.flatMap((scenario) =>
+    getTestSeeds(scenario).map((seed) => [scenario.id, seed, scenario] as const),
+  ),
+  ...OLDER_LESSONS.map((scenario) => [`older ${scenario.id}`, scenario.seed, scenario] as const),
+];
+
+function findMissingFacts(text: Bilingual | null | undefined, facts: Facts): string[] {
+  if (text == null) return [];
+  return (['en', 'ko'] as const).flatMap((lang) =>
+    renderNarration(text[lang], facts, lang).flatMap((segment) =>
+      segment.kind === 'missing' ? [`${lang} {${segment.name}}: ${text[lang]}`] : [],
+    ),
+  );
+}
+
+function findMissingInVariant(variants: readonly TextVariant[], facts: Facts): string[] {
+  const variant = findMatchingVariant(variants, facts);
+  return variant === null ? ['no variant fits'] : findMissingFacts(variant.text, facts);
+}
+
+const resolveSteps = ({ scenario, history, branchOf }: ActionPhrase) =>
+  scenario.lesson.map((step) => resolveStep(history, branchOf, step));
+
+describe.each(RUNS)('%s with seed %i', (_id, seed, scenario) => {
+  test('meets every expectation, in every branch', () => {
+    const { history, branchOf } = getCachedRun(scenario, seed);
+    expect(history.failure).toBeNull();
+    for (const expectation of scenario.expect) {
+      const run = branchOf(expectation.branch) ?? history;
+      const moment =
+        expectation.at === 'end' ? { step: run.length } : resolveMoment(run, expectation.at);
+      const outcome =
+        moment === null
+          ? null
+          : getOutcome(
+              run.worldAt(moment.step),
+              run.runContext,
+              'at' in moment ? moment.at : run.getTimeAtStep(moment.step),
+            );
+      expect(checkExpectation(expectation, outcome), JSON.stringify(expectation)).toMatchObject({
+        ok: true,
+      });
+    }
+  });
+
+  test('has a stop for every step, each later than the last, and has a poster', () => {
+    const cached = getCachedRun(scenario, seed);
+    const stops = resolveSteps(cached).map(({ at }) => at ?? Number.NaN);
+    expect(stops).not.toContain(Number.NaN);
+    expect(stops).toEqual([...new Set(stops)].sort((a, b) => a - b));
+    expect(resolveMoment(cached.history, scenario.poster)?.step ?? 0).toBeGreaterThan(0);
+  });
+
+  test('has those stops on every other branch too', () => {
+    const { branchOf } = getCachedRun(scenario, seed);
+    for (const letter of getBranchLetters(scenario)) {
+      const history = branchOf(letter);
+      if (history === null) throw new Error(`no branch ${letter}`);
+      const stops = scenario.lesson.map((step) => resolveMoment(history, step.stop)?.at ?? -1);
+      expect(stops, letter).toEqual([...new Set(stops)].sort((a, b) => a - b));
+      expect(stops[0], letter).toBeGreaterThanOrEqual(0);
+    }
+  });
+
+  test('has every number that its narration needs, in both languages', () => {
+    const steps = resolveSteps(getCachedRun(scenario, seed));
+    const missing = scenario.lesson.flatMap(({ say, ask }, i) => {
+      const facts = steps[i]?.facts ?? {};
+      const options = ask !== null && 'options' in ask ? ask.options : [];
+      return [
+        ...findMissingInVariant(say, facts),
+        ...findMissingFacts(ask?.question, facts),
+        ...options.flatMap(({ text }) => findMissingFacts(text, facts)),
+      ];
+    });
+    expect(missing).toEqual([]);
+  });
+
+  test('answers and explains every question, and reveals no answer before it is asked', () => {
+    const cached = getCachedRun(scenario, seed);
+    const steps = resolveSteps(cached);
+    scenario.lesson.forEach((step, i) => {
+      if (step.ask === null) return;
+      const answer = resolveAnswer(cached.history, cached.branchOf, scenario.lesson, i);
+      if (answer === null) throw new Error(`the question of step ${i + 1} has no answer`);
+      // In a lesson with scenes, the next scene is the explanation.
+      if (step.scene === null)
+        expect(findMissingInVariant(step.ask.explain, answer.facts)).toEqual([]);
+      else expect(scenario.lesson[i + 1]?.scene?.clauses ?? []).not.toEqual([]);
+      if (step.ask.kind === 'choice') {
+        const wrong = step.ask.options.filter(
+          (_option, j) => answer.kind === 'choice' && j !== answer.option,
+        );
+        expect(wrong).toHaveLength(step.ask.options.length - 1);
+        for (const { because } of wrong) {
+          expect(because).not.toBeNull();
+          expect(findMissingFacts(because, answer.facts)).toEqual([]);
+        }
+      }
+      const reveal = step.ask.reveal === null ? steps[i + 1]?.at : steps[i]?.reveal;
+      expect(reveal ?? -1).toBeGreaterThanOrEqual(steps[i]?.at ?? Number.NaN);
+    });
+  });
+});
+
+test('a client that a lesson mentions by name has a title in both languages', () => {
+  const without = SHIPPED.flatMap(({ id, cluster, lesson, titles }) => {
+    const said = lesson
+      .flatMap(({ scene }) => scene?.clauses ?? [])
+      .flatMap(({ say }) => say.map(({ text }) => text.en))
+      .join(' ');
+    return cluster.clients.flatMap(({ name }) => {
+      const title = titles[`client/${name}`];
+      const isWord = new RegExp(`\\b${name}\\b`).test(said);
+      return isWord && /[a-z]/.test(title?.ko ?? name) ? [`${id}: ${name}`] : [];
+    });
+  });
+  expect(without).toEqual([]);
+});
+
+describe('questions', () => {
+  const questions = [...SHIPPED, ...OLDER_LESSONS].flatMap(({ id, lesson }) =>
+    lesson.flatMap(({ ask }) => (ask === null ? [] : [{ id, ask }])),
+  );
+
+  test('are asked in every lesson, and of every kind', () => {
+    expect([...new Set(questions.map(({ id }) => id))]).toEqual(SHIPPED.map(({ id }) => id));
+    expect([...new Set(questions.map(({ ask }) => ask.kind))].sort()).toEqual([
+      'choice',
+      'entity',
+      'number',
+      'order',
+    ]);
+  });
+
+  test('vary the position of the correct option', () => {
+    const places = SHIPPED.flatMap((scenario) => {
+      const { history, branchOf } = getCachedRun(scenario, 42);
+      return resolveAllAnswers(history, branchOf, scenario).flatMap(({ answer }) =>
+        answer?.kind === 'choice' ? [answer.option] : [],
+      );
+    });
+    expect(new Set(places).size).toBeGreaterThanOrEqual(3);
+    for (const place of new Set(places))
+      expect(places.filter((other) => other === place).length).toBeLessThanOrEqual(
+        places.length / 2,
+      );
+  });
+
+  test('about order do not list their items in the correct order', () => {
+    for (const scenario of [...SHIPPED, ...OLDER_LESSONS]) {
+      const { history, branchOf } = getCachedRun(scenario, 42);
+      for (const { answer } of resolveAllAnswers(history, branchOf, scenario))
+        if (answer?.kind === 'order')
+          expect(answer.order, scenario.id).not.toEqual([...answer.order].sort((a, b) => a - b));
+    }
+  });
+
+  test('are answered by the run: with another seed another timer fires first', () => {
+    const scenario = SHIPPED.find(({ id }) => id === 'first-election');
+    if (scenario === undefined) throw new Error('first-election is not shipped');
+    const first = SEEDS.map((seed) => {
+      const { history, branchOf } = getCachedRun(scenario, seed);
+      return resolveAllAnswers(history, branchOf, scenario).find(
+        ({ answer }) => answer?.kind === 'entity',
+      );
+    });
+    expect(first).not.toContain(undefined);
+    expect(new Set(first.map((cached) => JSON.stringify(cached?.answer))).size).toBeGreaterThan(1);
+  });
+});
+
+test('every study note line that a lesson refers to exists', () => {
+  const codes = noteChapters.flatMap(({ claims }) => claims.map(({ code }) => String(code)));
+  for (const { id, lesson } of SHIPPED) {
+    for (const { noteRef } of lesson)
+      expect([...codes, ''], `${id}: ${noteRef}`).toContain(noteRef);
+    expect(
+      lesson.some(({ noteRef }) => noteRef !== ''),
+      id,
+    ).toBe(true);
+  }
+});
+
+test('every line of the study note is shown by a step of a lesson', () => {
+  const shown = SHIPPED.flatMap(({ lesson }) => lesson.map(({ noteRef }) => noteRef));
+  const codes = noteChapters.flatMap(({ claims }) => claims.map(({ code }) => code));
+  // The expected codes are spelled out, so that removing a line from the list cannot exempt it from
+  // this test.
+  const note = Object.entries({ E: 6, A: 3, S: 9, C: 6, L: 5 }).flatMap(([chapter, length]) =>
+    Array.from({ length }, (_, i) => `${chapter}${i + 1}`),
+  );
+  expect(codes).toEqual(note);
+  expect(codes.filter((code) => !shown.includes(code))).toEqual([]);
+});
+
+test('struck-out words occur once in their study note line, and have a correction', () => {
+  for (const { claim, wrong, remark } of noteChapters.flatMap(({ claims }) => claims)) {
+    if (wrong === undefined) continue;
+    expect(remark).not.toBeNull();
+    for (const lang of ['en', 'ko'] as const)
+      expect(claim[lang].split(wrong[lang])).toHaveLength(2);
+  }
+});

@@ -1,0 +1,251 @@
+import { describe, expect, test } from 'vitest';
+import { getTermsBeforeStep } from '../../../src/components/glossary';
+import { resolveFacts, resolveStep } from '../../../src/player/lessonResolver';
+import { findMatchingVariant, renderNarration, toPlainText } from '../../../src/player/narration';
+import { buildScene } from '../../../src/player/scene';
+import { LEAD_IN_MS, ScenePlayback } from '../../../src/player/sceneTiming';
+import type { FactValue, LessonScene } from '../../../src/player/types';
+import type { Bilingual, LessonStep, Scenario } from '../../../src/scenario/types';
+import { loadQueryHandlersForCluster } from '../../../src/sim/registry';
+import {
+  layoutReplicas,
+  readWorkloadViews,
+} from '../../../src/views/controller-manager/replicasLayout';
+import { texts } from '../../../src/views/controller-manager/workloadTexts';
+import { getCachedRun, getTestSeeds, SHIPPED } from './shipped';
+
+/**
+ * Checks for every lesson with scenes, step and seed that the narration is true at the time it is
+ * shown.
+ */
+
+const components = await loadQueryHandlersForCluster();
+
+const LESSONS = SHIPPED.filter(({ figure }) => figure !== null);
+const STEPS = LESSONS.flatMap((scenario) =>
+  getTestSeeds(scenario).flatMap((seed) =>
+    scenario.lesson.map((step, index) => [scenario.id, seed, index + 1, scenario, step] as const),
+  ),
+);
+
+/** Caches the last scene, because consecutive tests use the same one. */
+let latest: { readonly key: string; readonly scene: LessonScene } | null = null;
+
+function getScene(scenario: Scenario, seed: number, index: number): LessonScene {
+  const key = `${scenario.id} ${seed} ${index}`;
+  if (latest?.key === key) return latest.scene;
+  const { history, branchOf } = getCachedRun(scenario, seed);
+  const place = {
+    history,
+    branchOf,
+    world: history.worldAt(0),
+    at: 0,
+    step: 0,
+    branch: () => history,
+  };
+  const scene = buildScene(place, index, components);
+  if (scene === null) throw new Error(`step ${index + 1} of ${scenario.id} has no scene`);
+  latest = { key, scene };
+  return scene;
+}
+
+function createFilm(scene: LessonScene, step: LessonStep): ScenePlayback {
+  return new ScenePlayback(
+    scene,
+    step.scene?.isAnswer === true ? LEAD_IN_MS.answer : LEAD_IN_MS.sentence,
+  );
+}
+
+/**
+ * Finds hard-coded numbers in a text: those that are not a fact, code, or part of a name such as e1
+ * or x=1. Korean writes "a second" as 1초.
+ */
+function findLiteralNumbers(text: string): string[] {
+  const narration = text.replaceAll(/\{[^}]*\}|`[^`]*`|1초에/g, '');
+  return narration.match(/(?<![\w=-])\d[\d.]*/g) ?? [];
+}
+
+/** Lists the problems of a text in this run, in both languages. */
+function findTextProblems(text: Bilingual, facts: Readonly<Record<string, FactValue>>): string[] {
+  return (['en', 'ko'] as const).flatMap((lang) => {
+    const segments = renderNarration(text[lang], facts, lang);
+    const narration = toPlainText(segments);
+    return [
+      ...(segments.some(({ kind }) => kind === 'missing')
+        ? [`a fact is missing: ${narration}`]
+        : []),
+      ...(narration.trim() === '' ? [`nothing is said in ${lang}`] : []),
+      ...(lang === 'ko' && !/[가-힣]/.test(narration) ? [`not Korean: ${narration}`] : []),
+      ...findLiteralNumbers(text[lang]).map(
+        (number) => `${number} is not from the run: ${narration}`,
+      ),
+    ];
+  });
+}
+
+describe.each(STEPS)('%s with seed %i, step %i', (_id, seed, number, scenario, step) => {
+  test('reaches the moments of its clauses, in their order', () => {
+    const { points, clauses, moments } = getScene(scenario, seed, number - 1);
+    const awaited = (step.scene?.clauses ?? []).flatMap(({ when }, i) =>
+      when === null ? [] : [i],
+    );
+    for (const i of awaited) {
+      expect(moments[i], `clause ${i + 1}`).toBeGreaterThanOrEqual(points[0]?.at ?? Number.NaN);
+      expect(moments[i], `clause ${i + 1}`).toBeLessThanOrEqual(points.at(-1)?.at ?? Number.NaN);
+    }
+    const order = awaited.map((i) => clauses[i] ?? Number.NaN);
+    expect(order).toEqual([...order].sort((a, b) => a - b));
+  });
+
+  test('lasts from two to six seconds, or does not move at all', () => {
+    const { timing } = createFilm(getScene(scenario, seed, number - 1), step);
+    if (timing.isStill) return;
+    expect(timing.total).toBeGreaterThanOrEqual(2_000);
+    expect(timing.total).toBeLessThanOrEqual(6_000);
+  });
+
+  test('shows the messages that it follows, and has revealed every clause at its end', () => {
+    const scene = getScene(scenario, seed, number - 1);
+    const seen = new Set<string>(scene.flights.map(({ view }) => view.type));
+    for (const { type } of step.scene?.fly ?? []) expect([...seen]).toContain(type);
+    const film = createFilm(scene, step);
+    expect(film.getFrame(film.timing.total).shownClauses).toBe(scene.clauses.length);
+  });
+
+  test('is narrated in both languages, with numbers from the run', () => {
+    const { history, branchOf } = getCachedRun(scenario, seed);
+    const { facts } = resolveStep(history, branchOf, step);
+    const clauses = step.scene?.clauses ?? [];
+    expect(clauses).not.toEqual([]);
+    for (const { say } of clauses) {
+      const narration = findMatchingVariant(say, facts);
+      expect(narration).not.toBeNull();
+      if (narration !== null) expect(findTextProblems(narration.text, facts)).toEqual([]);
+    }
+  });
+});
+
+test.each(LESSONS.map((scenario) => [scenario.id, scenario] as const))(
+  '%s ends with a summary in both languages',
+  (_id, scenario) => {
+    const { closing } = scenario;
+    if (closing === null) throw new Error('there is no closing');
+    for (const seed of getTestSeeds(scenario)) {
+      const { history, branchOf } = getCachedRun(scenario, seed);
+      const facts = resolveFacts(history, branchOf, closing.facts);
+      for (const text of [closing.takeaway, closing.card, closing.challenge])
+        expect(text && findTextProblems(text, facts)).toEqual([]);
+    }
+  },
+);
+
+test('votes travel and are counted for two and a half seconds', () => {
+  const scenario = LESSONS.find(({ id }) => id === 'first-election');
+  if (scenario === undefined) throw new Error('first-election has no scenes');
+  for (const seed of getTestSeeds(scenario)) {
+    const counted = scenario.lesson.findIndex(
+      ({ scene }) => scene?.fly.some(({ type }) => type === 'VoteResp') === true,
+    );
+    const step = scenario.lesson[counted];
+    if (step === undefined) throw new Error('no votes are seen');
+    const { timing } = createFilm(getScene(scenario, seed, counted), step);
+    const first = Math.min(...timing.flights.map(({ from }) => from));
+    expect((timing.times.at(-1) ?? 0) - first).toBeGreaterThanOrEqual(2_500 - 1);
+  }
+});
+
+describe('the figure at the end of a step', () => {
+  /** `number` is counted from 1. */
+  function getStepEnd(id: string, number: number) {
+    const scenario = LESSONS.find((item) => item.id === id) ?? expect.fail(`there is no ${id}`);
+    const { objects } = new ScenePlayback(
+      getScene(scenario, scenario.seed, number - 1),
+      0,
+    ).getFrame(Number.POSITIVE_INFINITY);
+    return {
+      ...readWorkloadViews(objects),
+      all: [...objects.values()],
+      show: new Set(scenario.lesson[number - 1]?.scene?.show),
+    };
+  }
+
+  test('has the five pods of the answer, and all four old ones while it asks how many stay', () => {
+    const active = (number: number) =>
+      getStepEnd('rollout', number).pods.filter(({ isTerminating }) => !isTerminating);
+    expect(active(2)).toHaveLength(5);
+    expect(active(5).filter(({ image }) => image === 'shop:2')).toHaveLength(4);
+    expect(getStepEnd('rollout', 5).show).not.toContain('least');
+  });
+
+  test('names pods as kubectl does, and marks none as surplus before the guess', () => {
+    const size = { width: 1_366, height: 528 };
+    const marks = (number: number) => {
+      const end = getStepEnd('replicas-heal', number);
+      return layoutReplicas({
+        ...end,
+        set: end.sets[0] ?? null,
+        size,
+        bounds: { x: 0, y: 0, ...size },
+        selection: null,
+        texts: texts.en,
+      });
+    };
+    expect(
+      marks(3)
+        .pods.map(({ text, note }) => `${text.slice(0, 4)} ${note}`)
+        .sort(),
+    ).toEqual(['web- Pending', 'web- Running', 'web- Running', 'web- Terminating']);
+    expect(marks(5).slots.map(({ state }) => state)).toEqual([
+      'taken',
+      'taken',
+      'taken',
+      'starting',
+    ]);
+  });
+
+  test.each([296, 360, 400, 424, 564])(
+    'leaves pods their two lines at a height of %i px',
+    (height) => {
+      const size = { width: 976, height };
+      for (const number of [2, 3, 4, 5, 6]) {
+        const end = getStepEnd('replicas-heal', number);
+        const { pods } = layoutReplicas({
+          ...end,
+          set: end.sets[0] ?? null,
+          size,
+          bounds: { x: 0, y: 0, ...size },
+          selection: null,
+          texts: texts.en,
+        });
+        for (const pod of pods) {
+          expect(pod.height).toBeGreaterThanOrEqual(40);
+          expect(pod.isLarge).toBe(height >= 400);
+        }
+      }
+    },
+  );
+
+  test('does not let the consistent store look wrong', () => {
+    const getLastResponse = (id: string) =>
+      getStepEnd('cap-side-by-side', 3)
+        .all.filter((item) => item.kind === 'reader')
+        .find((item) => item.id === id)?.heard ?? expect.fail(`${id} has heard nothing`);
+    expect(getLastResponse('lab/etcd/c1').value).toBe(getLastResponse('lab/always/c5').missed);
+    const lanes = getStepEnd('cap-side-by-side', 7).all.filter((item) => item.kind === 'lane');
+    expect(lanes.map(({ nodes }) => new Set(nodes.flatMap(({ values }) => values)).size)).toEqual([
+      1, 1,
+    ]);
+  });
+});
+
+test.each([
+  ['first-election', ['Raft', 'heartbeat']],
+  ['quorum-loss', ['quorum']],
+  ['cap-side-by-side', ['partition', 'consistency', 'availability']],
+])('%s mentions the glossary terms for what it shows', (id, names) => {
+  const lesson = LESSONS.find((item) => item.id === id)?.lesson ?? [];
+  for (const lang of ['en', 'ko'] as const)
+    expect([...getTermsBeforeStep(lesson, lesson.length, lang, 'etcd')]).toEqual(
+      expect.arrayContaining(names),
+    );
+});

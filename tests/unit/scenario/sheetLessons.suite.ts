@@ -1,0 +1,359 @@
+import { expect, test } from 'vitest';
+import { getChallengeExplanation } from '../../../src/features/actions/branchTexts';
+import { computeLeaderStretches } from '../../../src/features/timeline/leaderBands';
+import { BranchCache } from '../../../src/player/branchCache';
+import type { History } from '../../../src/player/history';
+import { resolveFacts, resolveMoment } from '../../../src/player/lessonResolver';
+import { createFigureViewBuilder } from '../../../src/player/scene';
+import { observeWorld, toPastMessageView } from '../../../src/sim/observer';
+import { loadQueryHandlersForCluster } from '../../../src/sim/registry';
+import * as cloud from '../../../src/views/cloud-controller-manager/CloudFigure';
+import * as jobs from '../../../src/views/controller-manager/JobsFigure';
+import * as managers from '../../../src/views/controller-manager/lanes/ManagersFigure';
+import * as queue from '../../../src/views/controller-manager/lanes/QueueFigure';
+import * as owners from '../../../src/views/controller-manager/OwnersFigure';
+import * as namespace from '../../../src/views/controller-manager/services/NamespaceFigure';
+import * as copies from '../../../src/views/kubectl/CopiesFigure';
+import * as heartbeats from '../../../src/views/kubelet/HeartbeatsFigure';
+import * as zones from '../../../src/views/network/ZonesFigure';
+import * as disks from '../../../src/views/storage/DisksFigure';
+import { getVisibleMarks, NARROW_PAPER, WIDE_PAPER } from '../../../src/viz/SheetFigure';
+import { getComponentModules } from '../../support/components';
+import { getCachedRun, KUBE_SEEDS, SHIPPED } from './shipped';
+
+/**
+ * Tests the lessons with sheet figures: each figure shows what the narration says, also after the
+ * challenge.
+ */
+
+const components = await loadQueryHandlersForCluster();
+const getLesson = (id: string) =>
+  SHIPPED.find((item) => item.id === id) ?? expect.fail(`there is no ${id}`);
+
+/**
+ * Returns the text of the figure on a phone. In both layouts it checks that all text is clickable
+ * and nothing overflows.
+ */
+function getFigureText(
+  history: History,
+  at: number,
+  layers?: readonly string[],
+  step = history.stepAt(at + 1),
+): string {
+  const { sheets } =
+    [cloud, disks, heartbeats, namespace, owners, copies, queue, managers, jobs, zones].find(
+      (item) => item.sheets.name === history.input.scenario.figure,
+    ) ?? expect.fail('it has another figure');
+  const moment = { history, at, step, world: history.worldAt(step) };
+  const objects = sheets.drawsFromFrame
+    ? observeWorld(moment.world, at, (id) => history.event(id), history.runContext)
+    : new Map(createFigureViewBuilder(history, sheets.name, components)(moment));
+  const instant = { at, objects };
+  const [narrow = ''] = [NARROW_PAPER, WIDE_PAPER].map((bounds) => {
+    const marks = getVisibleMarks(sheets, {
+      instant,
+      show: new Set(layers ?? sheets.panelLayers),
+      lang: 'en',
+      isNarrow: bounds === NARROW_PAPER,
+    }).filter(({ waypoints }) => waypoints === undefined);
+    expect(
+      marks.filter(
+        ({ texts, target, y, height }) => (texts && !target) || y + height > bounds.height,
+      ),
+    ).toEqual([]);
+    return marks.flatMap(({ texts = [] }) => texts.map(({ text }) => text)).join(' ');
+  });
+  return narrow;
+}
+
+function getStepTexts(id: string, seed: number): string[] {
+  const { history, scenario } = getCachedRun(getLesson(id), seed);
+  return scenario.lesson.map(({ stop, scene }) => {
+    // A scene ends at its event, although other events may share that microsecond.
+    const end = resolveMoment(history, stop);
+    return getFigureText(history, end?.at ?? 0, scene?.show, end?.step);
+  });
+}
+
+/**
+ * Presses a challenge button and returns a function that gives the figure's text a number of
+ * seconds later.
+ */
+function runChallenge(id: string, buttonIndex = 0): (seconds: number) => string {
+  const scenario = getLesson(id);
+  const { at, actions } = scenario.closing?.deeds[buttonIndex] ?? expect.fail('there is no task');
+  const done = actions.map((action) => ({ at: at ?? 0, action }));
+  const history = new BranchCache(
+    scenario,
+    scenario.seed,
+    getComponentModules(scenario.cluster),
+  ).getComplete(done);
+  return (seconds) => getFigureText(history, (at ?? 0) + seconds * 1_000_000);
+}
+
+test.each(KUBE_SEEDS)('two-writers shows two versions and both changes, seed %i', (seed) => {
+  const [read = '', , asked, refused, , both] = getStepTexts('two-writers', seed);
+  expect(new Set(read.match(/resourceVersion \d+/g)).size).toBe(1);
+  expect(asked).not.toMatch(/≠|refused/);
+  expect(refused).toMatch(/≠ refused: 409 Conflict .* Operation cannot .* try again$/);
+  expect(both).toMatch(/Deployment web resourceVersion \d+ replicas 5 image shop:2$/);
+});
+
+test('two-writers loses Bob’s change to a copy without a version', () => {
+  expect(runChallenge('two-writers')(7)).toMatch(
+    /Bob’s copy .* then lost .* replicas 3 image shop:2$/,
+  );
+});
+
+test.each(KUBE_SEEDS)('zero-of-three hides the reason until after the guess, seed %i', (seed) => {
+  const [, , asked, refused, , fixed] = getStepTexts('zero-of-three', seed);
+  expect(asked).toMatch(/0\/3 .* from 0 to 3 ReplicaSet \S+ \? Pods \? Nodes \?$/);
+  expect(refused).toMatch(/FailedCreate Error creating: .* requests.memory for: nginx no pod/);
+  expect(fixed).toMatch(/3\/3 cpu 100m, memory 64Mi ReplicaSet \S+ 3\/3 .* 300m of 1/);
+  expect(fixed).not.toContain('Failed');
+});
+
+test('zero-of-three waits for the next retry after the quota is deleted', () => {
+  const after = runChallenge('zero-of-three');
+  expect(after(2)).toMatch(/0\/3 .* next try in \d s .* no pod ✕$/);
+  expect(after(17)).toContain('3/3 CPU, memory: not stated');
+});
+
+test.each(KUBE_SEEDS)(
+  'work-queue shows one key for five changes, then the backoff steps, seed %i',
+  (seed) => {
+    const [waits, taken, asked, once, again, looked, failed, thrice, back] = getStepTexts(
+      'work-queue',
+      seed,
+    );
+    expect(waits).toMatch(/Worker web( wants|:) 3 pods web blog$/);
+    expect(taken).toMatch(/empty Worker 1 missing 3 wanted 2 there web$/);
+    expect(asked).toMatch(
+      /queue \? Worker 1 missing 3 wanted 2 there (web( wants|:) \d pods ){5}web$/,
+    );
+    expect(once).toMatch(/8 pods web 5 changes, 1 entry web$/);
+    expect(again).toMatch(/empty Worker 5 missing 8 wanted 3 there web$/);
+    expect(looked).toMatch(/\+5 pods .* 8 wanted 3 there/);
+    expect(looked).not.toMatch(/web( wants|:)/);
+    expect(failed).toMatch(/down .* 5\sms 10\sms .* web$/);
+    expect(thrice).toMatch(/5\sms ✕ 10\sms ✕ 20\sms 40\sms .* web$/);
+    expect(back).toMatch(/API server \+1 pod .* blog$/);
+  },
+);
+
+test.each(KUBE_SEEDS)('one-binary shows the gap only after the guess, seed %i', (seed) => {
+  const [, both, asked, taken, , options] = getStepTexts('one-binary', seed);
+  expect(both).toMatch(/Copy 1 works .* Copy 2 stands by .* Lease: Copy 1 15 s left/);
+  expect(asked).toMatch(/Copy 1 stopped .* Lease: Copy 1 +(\S+ Running ){2}missing$/);
+  expect(taken).toMatch(/Copy 2 works .* Lease: Copy 2 .* nobody: (1[5-9]|20)\b.* Pending$/);
+  expect(options).toContain('--leader-elect-lease-duration=15s');
+});
+
+test('stateful reveals no answer early, and has the old disk under each new pod but the last', () => {
+  const [, , first = '', gap, back = '', asked, held, kept] = getStepTexts('stateful', 42);
+  const findDisks = (picture: string) => picture.match(/pvc-\w{4}…/g) ?? [];
+  expect(new Set(findDisks(first)).size).toBe(3);
+  expect(kept).toMatch(/no pod data-db-2 Bound \S+ Bound$/);
+  expect(gap).toContain('no pod data-db-1');
+  expect(asked).not.toMatch(/Terminating|finalizer/);
+  expect(held).toMatch(/data-db-1 Terminating .* 30 s .*pvc-protection .*now: db-1/);
+  const [grown = '', lost = ''] = (getLesson('stateful').closing?.deeds ?? []).map(
+    ({ after = 0 }, i) => runChallenge('stateful', i)(after / 1e6),
+  );
+  expect([back, grown].map(findDisks)).toEqual([first, first].map(findDisks));
+  expect(findDisks(lost).map((item) => first.includes(item))).toEqual([true, false, true]);
+  expect(grown).toContain('db-2 Running');
+  expect(lost).toContain('db-1 Running');
+  expect([back, grown, lost].map((item) => item.split('new, empty').length - 1)).toEqual([0, 0, 1]);
+});
+
+test.each(KUBE_SEEDS)(
+  'node-dies shows neither delay nor the outcome for db-0 before the guess, seed %i',
+  (seed) => {
+    const [, asked, noticed, tainted, , replaced, again, stuck, freed] = getStepTexts(
+      'node-dies',
+      seed,
+    );
+    expect(asked).toMatch(
+      /1 min 30 s node-1 silent for \d+ s node-2 web\S+ counts as ready node-3$/,
+    );
+    expect(noticed).toMatch(/50 s NotReady/);
+    expect(tainted).toMatch(/unreachable:NoExecute .* 300 s node-3$/);
+    expect(replaced).toMatch(/replaced after (5 min 5|6 min).* Terminating new pod on node-[13]/);
+    expect(again).toMatch(/db-0 .* 300 s Terminating a new pod\? node-3$/);
+    expect(stuck).toMatch(/the name is taken node-3$/);
+    expect(freed).toMatch(/deleted .* over new pod on node-[13] db-0/);
+  },
+);
+
+test('node-dies draws each new pod under the node that it is on', () => {
+  const { history, scenario } = getCachedRun(getLesson('node-dies'), 42);
+  const { stop, scene } = scenario.lesson.at(-1) ?? expect.fail('it has no steps');
+  const { at, step } = resolveMoment(history, stop) ?? expect.fail('it does not end');
+  const moment = { history, at, step, world: history.worldAt(step) };
+  const instant = {
+    at,
+    objects: new Map(createFigureViewBuilder(history, 'heartbeats', components)(moment)),
+  };
+  const show = new Set(scene?.show);
+  const downwards = getVisibleMarks(heartbeats.sheets, {
+    instant,
+    show,
+    lang: 'en',
+    isNarrow: false,
+  })
+    .toSorted((a, b) => a.y - b.y)
+    .flatMap(({ texts = [] }) => texts.map(({ text }) => text))
+    .filter((text) => /node-\d$/.test(text));
+  expect(downwards.join(', ')).toBe('node-1, new pod on node-1, node-2, node-3, new pod on node-3');
+});
+
+test.each(KUBE_SEEDS)(
+  'quiet-controllers shows the unavailable API only after the guess, seed %i',
+  (seed) => {
+    const [made, picked, listed, ready, asked, silent, behind, said, gone] = getStepTexts(
+      'quiet-controllers',
+      seed,
+    );
+    expect(made).toMatch(/team Active Service account default/);
+    expect(picked).toMatch(
+      /web-1 app=web ready web-2 app=web not ready db app=db not chosen Service/,
+    );
+    expect(listed).toMatch(/Endpoints [\d.]+ ready [\d.]+ not ready kept/);
+    expect(ready).toMatch(/Endpoints ([\d.]+ ready ){2}kept/);
+    expect(asked).toBe('Namespace team Terminating 40 s since it was deleted');
+    expect(silent).toMatch(/(nothing left.*){4} metrics.k8s.io no answer 40/);
+    expect(behind).toContain('metrics-server no endpoints');
+    expect(said).toMatch(
+      /Discovery failed for some groups, 1 failing: .* metrics.k8s.io\/v1beta1$/,
+    );
+    expect(gone).toMatch(/APIs nothing left gone$/);
+  },
+);
+
+test('quiet-controllers has deleted the namespace by the time that its second button says so', () => {
+  const scenario = getLesson('quiet-controllers');
+  let now = 0;
+  const done = (scenario.closing?.deeds ?? []).flatMap(({ at: given, after = 0, actions }) => {
+    const at = given ?? now;
+    now = at + after;
+    return actions.map((action) => ({ at, action }));
+  });
+  const history = new BranchCache(scenario, 42, getComponentModules(scenario.cluster)).getComplete(
+    done,
+  );
+  expect(getFigureText(history, now)).toMatch(/nothing left gone$/);
+});
+
+test('work-queue has one row for each deleted pod, and no old result beside them', () => {
+  const after = runChallenge('work-queue');
+  expect(after(0.8).match(/a pod deleted/g)).toHaveLength(2);
+  expect(after(0.8)).toMatch(/API server Wait .* 2 changes, 1 entry/);
+  expect(after(2.2)).toContain('+2 pods web, in one look');
+});
+
+test('a partition side without an etcd member is not shown as leaderless', () => {
+  const scenario = getLesson('one-binary');
+  const history = new BranchCache(scenario, 42, getComponentModules(scenario.cluster)).getComplete([
+    { at: 1e6, action: { do: 'isolate', target: 'controller-manager-2' } },
+  ]);
+  history.stepAt(2e6);
+  const { cuts } = history;
+  const bands = [{ member: 'e1', term: 2, from: 0, to: null, side: 'A' }];
+  expect(cuts[0]?.sides).toHaveLength(2);
+  expect(
+    computeLeaderStretches({ start: 0, endTerm: 2e6, events: [], bands, cuts }, 2e6, 2),
+  ).toMatchObject([{ member: 'e1', side: '' }]);
+});
+
+test('every message of one-binary can be drawn, that of a static pod too', () => {
+  const { history } = getCachedRun(getLesson('one-binary'), 42);
+  expect([...history.all()].map((event) => toPastMessageView(event)?.type)).toContain('StaticPod');
+});
+
+test.each([
+  ['jobs', /latest of 4 startingDeadlineSeconds: 200 4 counted, no warning$/],
+  ['work-queue', /\+2 pods web, in one look/],
+  ['one-binary', /Copy 1 works .* Copy 2 cut off .* ✕/],
+  ['node-dies', /^(?!.*Terminating).* FullDisruption .* Nothing is evicted.* silent for 6 min/],
+  ['quiet-controllers', /and more 1 left .* example.com\/backup in 1 resource instances$/],
+  ['two-writers', /then lost/],
+  ['zero-of-three', /web-…/],
+])('%s narrates the result of its challenge only when the figure shows it', (id, result) => {
+  const scenario = getLesson(id);
+  const { at, after = 0, actions } = scenario.closing?.deeds[0] ?? expect.fail('there is no task');
+  const input = { scenario, seed: 42, actions: actions.map((action) => ({ at: at ?? 0, action })) };
+  expect(getChallengeExplanation(input, (at ?? 0) + after - 1)).toBeNull();
+  expect(getChallengeExplanation(input, (at ?? 0) + after)).toBe(scenario.closing?.because);
+  expect(runChallenge(id)(after / 1e6)).toMatch(result);
+});
+
+test('jobs shows doubling delays, and one Job for the night only after the guess', () => {
+  const [, , , complete, , asked, answered, warned] = getStepTexts('jobs', 42);
+  expect(complete).toMatch(/10 s ✕ 20 s ✕ 40 s ✕ ✓ 3 failed backoffLimit: 6 Complete$/);
+  expect(asked).toMatch(/840 missed$/);
+  expect(answered).toMatch(/840 missed for 08:00, [1-9]\d s late: the latest of 840$/);
+  expect(warned).toMatch(/TooManyMissedTimes .* clock skew$/);
+});
+
+test.each(KUBE_SEEDS)('cloud keeps node-3 until after the guess, seed %i', (seed) => {
+  const [, , routed, balanced, , found, asked, deleted, back] = getStepTexts('cloud', seed);
+  expect(routed).toMatch(/node-2 10.244.1.0\/24 route controller CreateRoute node-2 ok$/);
+  expect(balanced).toMatch(/shop 203.0.113.10 203.0.113.10 to 2 nodes/);
+  expect(found).toMatch(/node-3 NotReady .* InstanceExists node-3 true: it exists$/);
+  expect(asked).toMatch(/hidden .* node-3 NotReady .* false: no such machine$/);
+  expect(deleted).toMatch(/node-3 deleted node-3 running .* DeletingNode: Deleting node node-3/);
+  expect(back).toMatch(/node-3 Ready, zone c/);
+});
+
+test('cloud notices a deleted machine only after the grace period, and does not take an error for a deletion', () => {
+  const after = runChallenge('cloud');
+  expect(after(38)).toMatch(/node-2 zone b node-2 ✕/);
+  expect(after(60)).toMatch(/node-2 ✕ node-2 ✕ .* Deleting node node-2/);
+  expect(runChallenge('cloud', 1)(5)).toMatch(/denied .* node-3 ! .* the account may not/);
+});
+
+test.each(KUBE_SEEDS)('bad-tuesday shows what runs only after the guesses, seed %i', (seed) => {
+  const [, asked, stopped, taken, sent, uncertain, truth, healed] = getStepTexts(
+    'bad-tuesday',
+    seed,
+  );
+  expect(asked).toMatch(/^zone a cut off etcd leads API (server )?serves manager works /);
+  expect(asked).not.toMatch(/Changes|no leader|unheard/);
+  expect(stopped).toMatch(/^Changes stop: etcd has no leader /);
+  expect(taken).toMatch(/go on zone a .* etcd no leader .* zone b .*etcd leads/);
+  expect(taken).toMatch(/manager standby .* zone b .*manager works/);
+  expect(sent).toMatch(/Pending web\? .*zone b/);
+  expect(sent).not.toMatch(/counts/);
+  expect(uncertain).toMatch(/^The API server counts 6 web zone a .* NotReady .*db-0 \?/);
+  expect(truth).toMatch(/counts 6 web Really running [7-9] web /);
+  expect(healed).toMatch(
+    /counts 6 web Really running 6 web zone a +etcd follows .*Terminating db-0/,
+  );
+});
+
+test('bad-tuesday never runs db-0 twice', () => {
+  const { history, branchOf } = getCachedRun(getLesson('bad-tuesday'), 42);
+  const createMaxFact = (app: string) =>
+    ({ most: `reallyRunning.labels.app=${app}`, between: ['healed', 'reborn'] }) as const;
+  // For the time before the link is restored, the lesson's own expectations rule out a second one.
+  expect(
+    resolveFacts(history, branchOf, { db: createMaxFact('db'), web: createMaxFact('web') }),
+  ).toMatchObject({
+    db: { value: 1 },
+    web: { value: 9 },
+  });
+});
+
+// Each case is a separate run.
+test.runIf(process.env.ORRERY_FULL === '1').each([
+  [0, 124, /4 Pending .*zone a +etcd leads .*manager works .*zone c ✕ .*Terminating/],
+  [1, 124, /^Changes stop(?!.*(Terminating|NotReady)).* Really running 8 web, 1 db /],
+  [
+    2,
+    60,
+    /6 web, 1 db .* 6 web, 1 db zone a +etcd no leader API (server )?serves manager works (?!.*web:1)/,
+  ],
+])('bad-tuesday ends as its challenge %i says', (buttonIndex, seconds, picture) => {
+  expect(runChallenge('bad-tuesday', buttonIndex)(seconds)).toMatch(picture);
+});

@@ -1,0 +1,86 @@
+/** The shipped scenarios and their cached runs, shared by many tests. */
+
+import { readdirSync, readFileSync } from 'node:fs';
+import type { BranchLookup } from '../../../src/player/branchCache';
+import { BranchCache } from '../../../src/player/branchCache';
+import type { History } from '../../../src/player/history';
+import type { Scenario } from '../../../src/scenario/types';
+import { parseScenario } from '../../../src/scenario/yaml';
+import { getComponentModules } from '../../support/components';
+
+function readScenarios(folder: string): readonly Scenario[] {
+  return readdirSync(folder)
+    .filter((file) => file.endsWith('.yaml'))
+    .sort()
+    .map((file) => {
+      const parsed = parseScenario(readFileSync(`${folder}/${file}`, 'utf8'));
+      if ('problems' in parsed) throw new Error(`${file}: ${JSON.stringify(parsed.problems)}`);
+      if (`${parsed.scenario.id}.yaml` !== file) throw new Error(`${file} calls itself otherwise`);
+      return parsed.scenario;
+    });
+}
+
+/**
+ * Every shipped scenario. They are read from the folder, so a new one is tested without being
+ * listed.
+ */
+export const SHIPPED = readScenarios('public/scenarios');
+/** Lessons in the older format without scenes, which must keep working. */
+export const OLDER_LESSONS = readScenarios('tests/unit/scenario/older');
+
+/** The seeds that every scenario must work with, besides its own. */
+export const SEEDS = [1, 7, 42];
+/** Seeds for a test of one Kubernetes lesson. The quick run uses only the lessons' own seed. */
+export const KUBE_SEEDS = process.env.ORRERY_FULL === '1' ? SEEDS : [42];
+/**
+ * Lab and Kubernetes runs are long, so the quick run uses only their own seed and `npm run
+ * test:full` uses all.
+ */
+export function getTestSeeds({ seed, cluster }: Scenario): number[] {
+  const isLong = cluster.lab !== null || cluster.kube !== null;
+  if (isLong && process.env.ORRERY_FULL !== '1') return [seed];
+  return [...new Set([...SEEDS, seed])];
+}
+
+/** A run with its branches. */
+export interface ActionPhrase {
+  readonly scenario: Scenario;
+  readonly seed: number;
+  readonly history: History;
+  readonly branchOf: BranchLookup;
+}
+
+const runCache = new WeakMap<Scenario, Map<number, ActionPhrase>>();
+
+/**
+ * Frees the runs of other seeds. They take hundreds of megabytes, which every later garbage
+ * collection would scan. Each scenario's own seed is kept for later tests.
+ */
+export function evictOtherSeeds(): void {
+  for (const scenario of SHIPPED)
+    for (const seed of SEEDS) if (seed !== scenario.seed) runCache.get(scenario)?.delete(seed);
+}
+
+/** Gets the run of a scenario and a seed. All tests of a worker share it. */
+export function getCachedRun(scenario: Scenario, seed: number): ActionPhrase {
+  const bySeed = runCache.get(scenario) ?? new Map<number, ActionPhrase>();
+  const cached = bySeed.get(seed);
+  if (cached !== undefined) return cached;
+  const runs = new BranchCache(scenario, seed, getComponentModules(scenario.cluster));
+  const branchOf: BranchLookup = (letter) =>
+    letter === undefined
+      ? null
+      : runs.getComplete(letter === 'A' ? [] : (findBranch(scenario, letter)?.actions ?? []));
+  const run = { scenario, seed, history: runs.getComplete([]), branchOf };
+  runCache.set(scenario, bySeed.set(seed, run));
+  return run;
+}
+
+function findBranch({ branches }: Scenario, letter: string) {
+  return branches[letter.charCodeAt(0) - 'B'.charCodeAt(0)];
+}
+
+/** Lists A and the letters of the scenario's predefined branches. */
+export function getBranchLetters({ branches }: Scenario): string[] {
+  return ['A', 'B', 'C', 'D'].slice(0, branches.length + 1);
+}

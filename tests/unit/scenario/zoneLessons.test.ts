@@ -1,0 +1,159 @@
+import { expect, test } from 'vitest';
+import { layoutLessonAreas } from '../../../src/features/lesson/lessonLayout';
+import { BranchCache } from '../../../src/player/branchCache';
+import { resolveAnswer, resolveMoment } from '../../../src/player/lessonResolver';
+import { buildScene } from '../../../src/player/scene';
+import { ScenePlayback } from '../../../src/player/sceneTiming';
+import { getByPath, getOutcome } from '../../../src/scenario/outcome';
+import type { Scenario, UserAction } from '../../../src/scenario/types';
+import { loadQueryHandlersForCluster } from '../../../src/sim/registry';
+import { layoutPlacement } from '../../../src/views/scheduler/placement/placementLayout';
+import { getComponentModules } from '../../support/components';
+import { getPlacementText } from '../../support/placementText';
+import { getCachedRun, SHIPPED } from './shipped';
+
+/**
+ * Tests the lessons about resource usage, zones and schedulers: their claims are true, and their
+ * figures match the narration.
+ */
+
+const components = await loadQueryHandlersForCluster();
+
+function getLessonRun(id: string) {
+  const scenario =
+    SHIPPED.find((candidate) => candidate.id === id) ?? expect.fail(`there is no ${id}`);
+  return getCachedRun(scenario, scenario.seed);
+}
+
+function runToEnd(scenario: Scenario, actions: readonly UserAction[] = []) {
+  const run = new BranchCache(
+    scenario,
+    scenario.seed,
+    getComponentModules(scenario.cluster),
+  ).getComplete(actions);
+  return { ...getOutcome(run.worldAt(run.length), run.runContext), picture: getPlacementText(run) };
+}
+
+const REFUSAL = 'events.reasons.FailedScheduling.message';
+
+test.each([
+  [
+    'requests-limits',
+    { 'pods.ready': 4, 'machines.node-1.cpu.requested': 0.82, 'machines.node-1.cpu.used': 0.82 },
+    /promised: 0.82 of 4/,
+  ],
+  [
+    'near-data',
+    {
+      'pods.pending': 1,
+      [REFUSAL]: expect.stringMatching(/1 .* pod affinity rules, 2 Insufficient cpu/),
+    },
+    /Event of web-3/,
+  ],
+  [
+    'zone-spread',
+    { 'pods.pending': 2, [REFUSAL]: expect.stringMatching(/3 node.* topology spread/) },
+    /\|0 pods\|.*FailedScheduling/,
+  ],
+  [
+    'custom-scheduler',
+    { 'pods.failed': 1, 'events.reasons.OutOfcpu.count': 1 },
+    /✗ .*-2: OutOfcpu/,
+  ],
+  ['two-of-six', { 'pods.ready': 6, 'pods.nodes.node-3.ready': 2 }, /(web.*){6}/],
+])('the challenge of %s has the expected outcome', (id, expected, seen) => {
+  const { scenario, history } = getLessonRun(id);
+  const end = resolveMoment(history, scenario.lesson.at(-1)?.stop ?? { at: 0 })?.at ?? 0;
+  const done = scenario.closing?.deeds.flatMap(({ actions }) =>
+    actions.map((action) => ({ at: end + 1, action })),
+  );
+  const outcome = runToEnd(scenario, done);
+  expect(outcome.picture).toMatch(seen);
+  for (const [path, value] of Object.entries(expected))
+    expect(getByPath(outcome, path), path).toEqual(value);
+});
+
+test.each([
+  ['"maxSkew":1', '"maxSkew":2', 4],
+  ['"cpu":"4"', '"cpu":"64"', 2],
+])(
+  'two-of-six with %s changed to %s runs %i pods, as the explanation of its wrong answer says',
+  (from, to, running) => {
+    const text = JSON.stringify({ ...getLessonRun('two-of-six').scenario, until: 11_000_000 });
+    expect(text).toContain(from);
+    expect(runToEnd(JSON.parse(text.replaceAll(from, to))).pods?.running).toBe(running);
+  },
+);
+
+const DESKTOP = { width: 1_366, height: 528 };
+
+/** `number` is counted from 1. */
+function createStepLayout(id: string, number: number) {
+  const { scenario, history, branchOf } = getLessonRun(id);
+  const place = {
+    history,
+    branchOf,
+    world: history.worldAt(0),
+    at: 0,
+    step: 0,
+    branch: () => history,
+  };
+  const film = new ScenePlayback(
+    buildScene(place, number - 1, components) ?? expect.fail('no scene'),
+    0,
+  );
+  const shows = scenario.lesson.map(({ scene }) => scene?.show ?? []);
+  const layers = { show: new Set(shows[number - 1]), ever: new Set(shows.flat()) };
+  return (size = DESKTOP, millis = Number.POSITIVE_INFINITY) =>
+    layoutPlacement({
+      ...layers,
+      instant: film.getFrame(millis),
+      bounds: layoutLessonAreas(size, 'below').bounds,
+      lang: 'en',
+      selection: null,
+    });
+}
+
+test.each([
+  ['requests-limits', 4, ['promised: 3.88 of 4 CPU', 'limit 8 CPU →', 'db', 'shop']],
+  ['near-data', 4, ['4\u00a0ms', '1\u00a0ms', 'web-2', 'cache']],
+  ['near-data', 5, ['off', 'no answer']],
+  ['zone-spread', 6, ['zone d', '0 pods', '✓ fits']],
+  ['custom-scheduler', 5, ['default-scheduler', 'likes full nodes', 'Events: <none>']],
+  ['two-of-six', 5, ['not counted', '3 pods', 'web']],
+])('%s shows at step %i what it mentions, on a desktop and a phone', (id, number, labels) => {
+  const drawn = createStepLayout(id, number);
+  for (const size of [DESKTOP, { width: 390, height: 556 }]) {
+    const marks = drawn(size);
+    const { bounds } = layoutLessonAreas(size, 'below');
+    expect(marks.flatMap(({ texts = [] }) => texts.map(({ text }) => text))).toEqual(
+      expect.arrayContaining(labels),
+    );
+    expect(
+      marks.filter(
+        ({ x, y, width, height }) => x + width > size.width || y + height > bounds.height + 1,
+      ),
+    ).toEqual([]);
+  }
+});
+
+test('the correct zone to guess is the one that the filter rejects', () => {
+  const { scenario, history, branchOf } = getLessonRun('zone-spread');
+  const refused = createStepLayout('zone-spread', 3)().filter(
+    ({ className }) => className === 'trial over',
+  );
+  expect(refused.map(({ key }) => ({ entity: key.replace('verdict ', 'zone/') }))).toEqual([
+    { entity: getByPath(resolveAnswer(history, branchOf, scenario.lesson, 1), 'entity') },
+  ]);
+});
+
+test('a request travels to the cache, and its response back', () => {
+  const drawn = createStepLayout('near-data', 2);
+  const marks = Array.from({ length: 50 }, (_, i) => drawn(DESKTOP, i * 100)).flat();
+  const travel = (text: string) => {
+    const seen = marks.filter(({ texts }) => texts?.[0]?.text === text);
+    return (seen.at(-1)?.x ?? 0) - (seen[0]?.x ?? 0);
+  };
+  expect(travel('question')).toBeGreaterThan(400);
+  expect(travel('answer')).toBeLessThan(-400);
+});

@@ -1,0 +1,28 @@
+import type { ClusterWorld } from '../../../../../src/sim/contract';
+import type { Micros } from '../../../../../src/sim/kernel/types';
+import { type LabOptions, runLab } from '../lab';
+
+/** A lab run together with its Raft role changes. */
+
+interface RaftRun {
+  readonly world: ClusterWorld;
+  /** Every role change: when, at which node, and to which role. */
+  readonly roles: readonly { readonly at: Micros; readonly node: string; readonly to: string }[];
+}
+
+/** Runs a lab and records its Raft role changes. */
+export function runWithRoleChanges(
+  options: Omit<LabOptions, 'protocols'>,
+  protocols: LabOptions['protocols'],
+): RaftRun {
+  const roles: { at: Micros; node: string; to: string }[] = [];
+  const world = runLab({
+    ...options,
+    protocols,
+    onEvent: ({ at, to: node, notes }) => {
+      for (const { reason, data } of notes)
+        if (reason === 'role') roles.push({ at, node, to: String(data.to) });
+    },
+  });
+  return { world, roles };
+}

@@ -1,0 +1,174 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import type { ClientView, CompletedRequest } from '../../../../src/sim/client/types';
+import { drawLatency } from '../../../../src/views/client/LatencyPanel';
+import {
+  getRequestsAt,
+  type LatencyMarks,
+  layoutLatency,
+} from '../../../../src/views/client/latencyLayout';
+import { latencyTexts } from '../../../../src/views/client/latencyTexts';
+import { expectReference } from '../reference';
+
+// @vitest-environment happy-dom
+
+const MS = 1_000;
+const END = 20_000 * MS;
+
+function createAnswer(
+  event: number,
+  at: number,
+  took: number,
+  more: Partial<CompletedRequest> = {},
+): CompletedRequest {
+  return {
+    event,
+    at: at * MS,
+    sentAt: (at - took) * MS,
+    client: 'c1',
+    label: `put x=${event}`,
+    member: 'e1',
+    outcome: 'ok',
+    text: 'OK',
+    ...more,
+  };
+}
+
+/** Fast responses, a slow one, one that timed out, and one that failed at once. */
+const ANSWERS: readonly CompletedRequest[] = [
+  ...[8, 12, 9, 30, 11, 11, 14, 9].map((took, i) => createAnswer(10 + i, 1_000 * (i + 1), took)),
+  createAnswer(40, 9_000, 900, { client: 'c2', label: 'get x' }),
+  createAnswer(50, 14_500, 5_000, { outcome: 'unknown', text: 'context deadline exceeded' }),
+  createAnswer(60, 15_000, 2, {
+    client: 'c2',
+    label: 'get x',
+    outcome: 'failed',
+    text: 'etcdserver: no leader',
+  }),
+];
+
+/** A client whose last request is never answered. */
+const STUCK: ClientView = {
+  kind: 'client',
+  id: 'client/c1',
+  name: 'c1',
+  counts: { ok: 8, failed: 0, unknown: 1 },
+  running: [],
+  operations: [
+    {
+      id: 11,
+      label: 'put x=99',
+      member: 'e2',
+      sentAt: 15_500 * MS,
+      outcome: 'waiting',
+      answeredAt: null,
+      text: '',
+    },
+  ],
+};
+
+function marksAt(millis: number, selection: string | null = null, width = 480): LatencyMarks {
+  const now = millis * MS;
+  const clients = now >= 15_500 * MS ? [STUCK] : [];
+  const known = getRequestsAt(now, ANSWERS, clients);
+  return layoutLatency({
+    requests: known,
+    now,
+    end: END,
+    width,
+    height: 240,
+    selection,
+    texts: latencyTexts.en,
+  });
+}
+
+function only<T>(found: readonly T[]): T {
+  const [first] = found;
+  if (first === undefined || found.length > 1) throw new Error(`there is one, not ${found.length}`);
+  return first;
+}
+
+describe('requests over time', () => {
+  test('nothing is shown before it has happened', () => {
+    const { requests, now } = marksAt(4_500);
+    expect(requests.map(({ id }) => id)).toEqual(['event/10', 'event/11', 'event/12', 'event/13']);
+    expect(requests.every(({ x }) => x <= now)).toBe(true);
+  });
+
+  test('a pending request grows until its response replaces it', () => {
+    const waits = [10_000, 12_000].map((at) =>
+      only(marksAt(at).requests.filter(({ outcome }) => outcome === 'waiting')),
+    );
+    const [early, late] = waits;
+    expect(early?.id).toBe('client/c1');
+    expect(late?.tail).toBeGreaterThan(early?.tail ?? 0);
+    expect(late?.y).toBeLessThan(early?.y ?? 0);
+    const ended = only(marksAt(14_500).requests.filter(({ outcome }) => outcome === 'unknown'));
+    expect(ended.id).toBe('event/50');
+    expect(ended.tail).toBeGreaterThan(late?.tail ?? 0);
+  });
+
+  test('a request that is never answered is pending until the end of the run', () => {
+    const mark = only(marksAt(20_000).requests.filter(({ outcome }) => outcome === 'waiting'));
+    expect(mark.label).toBe('c1: put x=99 at e2, waiting for 4.5\u00a0s');
+  });
+
+  test('the duration axis is logarithmic, and the cursor is at its time', () => {
+    const { durations, now, left, right } = marksAt(10_000);
+    const steps = durations.slice(1).map(({ y }, i) => (durations[i]?.y ?? 0) - y);
+    for (const step of steps) expect(step).toBeCloseTo(steps[0] ?? 0);
+    expect(durations.map(({ text }) => text.replace('\u00a0', ' '))).toEqual([
+      '1 ms',
+      '10 ms',
+      '100 ms',
+      '1 s',
+      '10 s',
+    ]);
+    expect(now).toBeCloseTo((left + right) / 2);
+  });
+
+  test('the median appears once there are enough requests', () => {
+    expect(marksAt(7_500).median).toBeNull();
+    expect(marksAt(8_500).median?.text).toBe('median 11\u00a0ms');
+  });
+
+  test("requests at the same position merge into one mark, which takes the selected one's id", () => {
+    const many = Array.from({ length: 3_000 }, (_, i) => createAnswer(i, 5_000 + i / 100, 10));
+    const known = getRequestsAt(END, many, []);
+    const input = {
+      requests: known,
+      now: END,
+      end: END,
+      width: 480,
+      height: 240,
+      texts: latencyTexts.en,
+    };
+    const mark = only(layoutLatency({ ...input, selection: null }).requests);
+    expect(mark.label).toContain('and 2999 more like it');
+    const selected = only(layoutLatency({ ...input, selection: 'event/7' }).requests);
+    expect(selected).toMatchObject({ id: 'event/7', isSelected: true });
+  });
+});
+
+const css = readFileSync('src/views/client/latency.css', 'utf8');
+const tokens = readFileSync('src/styles/tokens.css', 'utf8');
+
+test.each(['light', 'dark'])('the latency drawing matches its reference, %s', (theme) => {
+  const marks = marksAt(18_000, 'event/50');
+  const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
+  drawLatency(svg as unknown as SVGSVGElement, marks);
+  // SVG does not define the `&nbsp;` entity.
+  const inner = svg.innerHTML
+    .replaceAll('&nbsp;', '\u00a0')
+    .replaceAll('><g', '>\n<g')
+    .replaceAll(/(\d+\.\d{3})\d+/g, '$1');
+  expect(inner).not.toContain('NaN');
+  expectReference(
+    `tests/panels/client/reference/latency-${theme}.svg`,
+    `<svg xmlns="http://www.w3.org/2000/svg" class="latency" data-theme="${theme}" width="${marks.width + 48}" height="${marks.height + 48}" viewBox="-24 -24 ${marks.width + 48} ${marks.height + 48}">
+<style>${tokens}${css}</style><rect x="-24" y="-24" width="100%" height="100%" fill="var(--bg)"/>
+<svg class="latency-drawing" width="${marks.width}" height="${marks.height}">${inner}</svg>
+</svg>
+`,
+  );
+});

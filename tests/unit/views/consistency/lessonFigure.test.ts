@@ -1,0 +1,127 @@
+import { expect, test } from 'vitest';
+import { buildScene } from '../../../../src/player/scene';
+import { ScenePlayback } from '../../../../src/player/sceneTiming';
+import { loadQueryHandlersForCluster } from '../../../../src/sim/registry';
+import { STORE_FIGURE_TEXTS } from '../../../../src/views/consistency/figureTexts';
+import { labTexts } from '../../../../src/views/consistency/labTexts';
+import { readLabObjects } from '../../../../src/views/consistency/laneSummary';
+import { layoutStoreRow } from '../../../../src/views/consistency/storeRowLayout';
+import { getCachedRun, SHIPPED } from '../../scenario/shipped';
+
+/** The figure at the end of a step shows what the step's sentence says. */
+
+const components = await loadQueryHandlersForCluster();
+
+/** `number` is counted from 1. */
+function layoutStepEnd(id: string, number: number, name: string) {
+  const scenario = SHIPPED.find((item) => item.id === id) ?? expect.fail(`there is no ${id}`);
+  const { history, branchOf } = getCachedRun(scenario, scenario.seed);
+  const world = history.worldAt(0);
+  const place = { history, branchOf, world, at: 0, step: 0, branch: () => history };
+  const scene = buildScene(place, number - 1, components) ?? expect.fail('there is no scene');
+  const { objects, at, arrivedMessages } = new ScenePlayback(scene, 0).getFrame(
+    Number.POSITIVE_INFINITY,
+  );
+  const { lanes, network } = readLabObjects(objects);
+  const lane = lanes.find((item) => item.name === name) ?? expect.fail(`there is no ${name}`);
+  const size = { width: 1_366, height: 528 };
+  const marks = layoutStoreRow({
+    ...{
+      lane,
+      network,
+      at,
+      arrivedMessages,
+      size,
+      position: 0,
+      count: 1,
+      selection: null,
+      flights: [],
+    },
+    bounds: { x: 0, y: 0, ...size },
+    readers: [...objects.values()]
+      .filter((item) => item.kind === 'reader')
+      .filter((item) => item.lane === name),
+    show: new Set(scenario.lesson[number - 1]?.scene?.show),
+    variant: 'study',
+    reducedMotion: true,
+    lang: 'en',
+    texts: labTexts.en,
+    words: STORE_FIGURE_TEXTS.en,
+  });
+  const latency = objects.get(`latency/${name}`);
+  return {
+    lane,
+    median: latency?.kind === 'latency' ? latency.median : null,
+    values: marks.nodes.map(({ value }) => value),
+    dashed: marks.nodes.filter(({ look }) => look === 'asks').map((node) => node.name),
+    pile: marks.pile.map(({ text }) => text).join(''),
+    heads: marks.readers.map(({ fact }) => fact?.head),
+    lines: marks.readers.map(({ fact }) => fact?.lines.join(' ').replaceAll('\u00a0', ' ')),
+  };
+}
+
+test('three replicas are less available than a single node', () => {
+  expect(layoutStepEnd('ca-illusion', 1, 'copies').values).toEqual(['x=1', 'x=1', 'x=1']);
+  expect(layoutStepEnd('ca-illusion', 6, 'copies').heads).toEqual(['refused', 'no answer']);
+  expect(layoutStepEnd('ca-illusion', 6, 'single')).toMatchObject({
+    values: ['x=4', '', ''],
+    heads: ['“ok”', 'no answer'],
+    dashed: ['n2', 'n3'],
+  });
+});
+
+test('the three members that formed the majority get a check mark', () => {
+  expect(layoutStepEnd('far-follower', 3, 'etcd').values).toEqual(['✓', '✓', '✓', '', '']);
+  expect(layoutStepEnd('far-follower', 5, 'etcd').values).toEqual(['✓', '✓', '', '✓', '']);
+});
+
+test("the figure's median equals the panel's latency point before the network heals", () => {
+  const before = layoutStepEnd('pacelc-point', 3, 'etcd');
+  expect(before.median).toBe(before.lane.point.latency);
+  expect(before.median).toBeLessThan(10_000);
+  expect(layoutStepEnd('pacelc-point', 8, 'etcd').median).toBeGreaterThan(80_000);
+});
+
+test('the newer write has the earlier timestamp, and no replica keeps it', () => {
+  expect(layoutStepEnd('clock-skew', 3, 'clock')).toMatchObject({
+    lines: ['x=6, stamp 600 ms', 'x=5, stamp 630 ms'],
+    values: Array(5).fill('x=5'),
+  });
+});
+
+test('a fallback node holds the write that the reader misses', () => {
+  const sloppy = layoutStepEnd('sloppy-quorum', 4, 'clock');
+  expect(sloppy).toMatchObject({ heads: ['old answer', '“ok”'], dashed: ['n3', 'n4'] });
+  expect(sloppy.values[3]).toBe(sloppy.lines[1]);
+  const strict = layoutStepEnd('sloppy-quorum', 4, 'strict');
+  expect(strict.heads).toEqual(['answers', 'refused']);
+  expect(strict.values.slice(2, 4)).toEqual(['', '']);
+});
+
+test('the fallback node holds the newest value until the owners have it', () => {
+  expect(layoutStepEnd('sloppy-quorum', 5, 'clock').values).toEqual([
+    'x=5',
+    'x=5',
+    'x=5',
+    'x=55',
+    'x=55',
+  ]);
+  expect(layoutStepEnd('sloppy-quorum', 6, 'clock').values).toEqual([
+    'x=55',
+    'x=55',
+    '',
+    '',
+    'x=55',
+  ]);
+});
+
+test('writes acknowledged by a single node pile up, and are then crossed out', () => {
+  expect(layoutStepEnd('lost-acks', 6, 'open').pile).toBe('■'.repeat(42));
+  expect(layoutStepEnd('lost-acks', 7, 'open').pile).toBe('×'.repeat(44));
+  for (const step of [6, 7]) expect(layoutStepEnd('lost-acks', step, 'majority').pile).toBe('');
+});
+
+test('two primaries acknowledge writes when one node suffices, and only one when a majority is required', () => {
+  expect(layoutStepEnd('lost-acks', 4, 'open').heads).toEqual(['“ok”', '“ok”']);
+  expect(layoutStepEnd('lost-acks', 4, 'majority').heads).toEqual(['refused', '“ok”']);
+});

@@ -1,0 +1,126 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { drawCapIndex } from '../../../../src/views/consistency/CapIndex';
+import { capIndexTexts, layoutCapIndex } from '../../../../src/views/consistency/capIndexLayout';
+import { getSharedSpan, layoutClients } from '../../../../src/views/consistency/clientsLayout';
+import { drawClients } from '../../../../src/views/consistency/drawClients';
+import { drawPlane } from '../../../../src/views/consistency/drawPlane';
+import { drawStrip } from '../../../../src/views/consistency/drawStrip';
+import { labTexts } from '../../../../src/views/consistency/labTexts';
+import { layoutPlane } from '../../../../src/views/consistency/planeLayout';
+import { layoutStrip } from '../../../../src/views/consistency/stripLayout';
+import { expectReference } from '../reference';
+import { NETWORK, WORLDS } from './worlds';
+
+// @vitest-environment happy-dom
+
+/**
+ * Compares pictures of fixed worlds with committed references. UPDATE=1 rewrites them; review them
+ * before committing.
+ */
+const FOLDER = 'tests/unit/views/consistency/reference';
+const WIDTH = 392;
+const css = ['viz/drawing', 'views/consistency/lab', 'views/consistency/capIndex']
+  .map((name) => readFileSync(`src/${name}.css`, 'utf8'))
+  .join('');
+const tokens = readFileSync('src/styles/tokens.css', 'utf8');
+const HATCH =
+  '<pattern id="cap-hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><line class="hatch-line" x2="0" y2="6"/></pattern>';
+
+interface Sized {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Renders one drawing as a nested SVG. */
+function renderNested<M extends Sized>(
+  at: { readonly className: string; readonly x: number; readonly y: number },
+  marks: M,
+  draw: (svg: SVGSVGElement, marks: M) => void,
+): string {
+  const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
+  draw(svg as unknown as SVGSVGElement, marks);
+  const inner = svg.innerHTML
+    .replaceAll('&nbsp;', '&#160;')
+    .replaceAll('><g', '>\n<g')
+    .replaceAll(/(\d+\.\d{3})\d+/g, '$1');
+  return `<svg class="${at.className}" x="${at.x}" y="${at.y}" width="${marks.width}" height="${marks.height}">${inner}</svg>`;
+}
+
+function renderWorld(name: string, theme: 'light' | 'dark'): string {
+  const lanes = WORLDS[name] ?? [];
+  const span = getSharedSpan(lanes) ?? { from: 0, to: 1 };
+  const parts = lanes.flatMap((lane, position) => {
+    const x = position * (WIDTH + 30);
+    const strip = layoutStrip({
+      lane,
+      network: lane.nodes.some(({ side }) => side !== '') ? NETWORK : null,
+      width: WIDTH,
+      selection: `${lane.id}/n2`,
+      register: 'x',
+      texts: labTexts.en,
+    });
+    const clients = layoutClients({
+      lane,
+      span,
+      width: WIDTH,
+      selection: 'event/5010',
+      texts: labTexts.en,
+    });
+    return [
+      `<g class="lane-${position}">`,
+      renderNested({ className: 'cap-strip', x, y: 0 }, strip, drawStrip),
+      renderNested({ className: 'cap-clients', x, y: 174 }, clients, drawClients),
+      '</g>',
+    ];
+  });
+  const plane = layoutPlane({
+    lanes,
+    view: name === 'calm' ? 'healthy' : 'pacelc',
+    width: 284,
+    height: 322,
+    selection: null,
+    lang: 'en',
+    texts: labTexts.en.plane,
+  });
+  const width = lanes.length * (WIDTH + 30) + 284;
+  return `<svg xmlns="http://www.w3.org/2000/svg" class="cap" data-theme="${theme}" width="${width + 48}" height="460" viewBox="-24 -24 ${width + 48} 460">
+<style>${tokens}${css}</style><defs>${HATCH}</defs><rect x="-24" y="-24" width="100%" height="100%" fill="var(--bg)"/>
+${parts.join('\n')}
+${renderNested({ className: 'cap-scatter', x: lanes.length * (WIDTH + 30), y: 0 }, plane, drawPlane)}
+</svg>
+`;
+}
+
+describe.each(Object.keys(WORLDS))('the world %s', (name) => {
+  test.each(['light', 'dark'] as const)('matches its reference, %s', (theme) => {
+    expectReference(`${FOLDER}/${name}-${theme}.svg`, renderWorld(name, theme));
+  });
+});
+
+test.each(['light', 'dark'] as const)('the CAP index matches its reference, %s', (theme) => {
+  const marks = layoutCapIndex(false, capIndexTexts.en);
+  expectReference(
+    `${FOLDER}/note-${theme}.svg`,
+    `<svg xmlns="http://www.w3.org/2000/svg" class="cap" data-theme="${theme}" width="668" height="268" viewBox="-24 -24 668 268">
+<style>${tokens}${css}</style><rect x="-24" y="-24" width="100%" height="100%" fill="var(--bg)"/>
+${renderNested({ className: 'cap-index', x: 0, y: 0 }, marks, drawCapIndex)}
+</svg>
+`,
+  );
+});
+
+test('drawing the same instant twice changes nothing', () => {
+  const [lane] = WORLDS['cut-in-two'] ?? [];
+  if (lane === undefined) throw new Error('the world has a lane');
+  const span = getSharedSpan([lane]) ?? { from: 0, to: 1 };
+  const marks = layoutClients({ lane, span, width: WIDTH, selection: null, texts: labTexts.en });
+  const svg = document.createElementNS(
+    'http://www.w3.org/2000/svg',
+    'svg',
+  ) as unknown as SVGSVGElement;
+  drawClients(svg, marks);
+  const once = svg.innerHTML;
+  drawClients(svg, marks);
+  expect(svg.innerHTML).toBe(once);
+});

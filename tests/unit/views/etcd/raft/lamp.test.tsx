@@ -1,0 +1,62 @@
+import { renderToStaticMarkup } from 'react-dom/server';
+import { expect, test } from 'vitest';
+import type { InvariantLampView } from '../../../../../src/sim/etcd/types';
+import { summarizeLogs } from '../../../../../src/views/etcd/LogPanel';
+import { InvariantLamp, summarizeRing } from '../../../../../src/views/etcd/RaftPanel';
+import { raftTexts } from '../../../../../src/views/etcd/raftTexts';
+import { readRaftWorld } from '../../../../../src/views/etcd/raftWorld';
+import { WORLDS } from './worlds';
+
+const RULES = {
+  ownTermCommit: true,
+  preVote: true,
+  checkQuorum: true,
+  persistBeforeAnswer: true,
+  oneVotePerTerm: true,
+};
+
+const renderLamp = (overrides: Partial<InvariantLampView>): string =>
+  renderToStaticMarkup(
+    <InvariantLamp
+      lamp={{ kind: 'lamp', violations: [], switchedOff: [], rules: RULES, ...overrides }}
+      texts={raftTexts.en}
+      onSelect={() => {}}
+    />,
+  );
+
+test('the indicator is empty while no invariant is violated', () => {
+  expect(renderLamp({})).toBe('');
+});
+
+test('a rule that is switched off is named', () => {
+  expect(renderLamp({ switchedOff: ['ownTermCommit'] })).toContain('switched off: ownTermCommit');
+});
+
+test('a violated invariant is named with the conflicting events', () => {
+  const markup = renderLamp({
+    violations: [
+      {
+        invariant: 'Election Safety',
+        message: 'e1 and e3 both lead term 1',
+        events: [25, 29],
+        at: 1,
+      },
+    ],
+  });
+  expect(markup).toContain('Election Safety is broken: events 25, 29');
+  expect(markup).toContain('title="e1 and e3 both lead term 1"');
+});
+
+test('the caption says what to look at', () => {
+  const getCaptions = (name: string) => {
+    const world = readRaftWorld({ values: () => WORLDS[name] ?? [] });
+    return [summarizeRing(world, raftTexts.en), summarizeLogs(world, raftTexts.en)];
+  };
+  expect(getCaptions('two-leaders')).toEqual([
+    'Two filled circles: two leaders, in different terms',
+    'One index, two entries: 105 is not the same everywhere',
+  ]);
+  expect(getCaptions('three-followers')[0]).toBe('Nobody leads: the timers are running');
+  expect(getCaptions('candidate')[0]).toBe('e1 asks for votes');
+  expect(getCaptions('stopped-paused-learner')[0]).toBe('e1 leads term 3');
+});

@@ -1,0 +1,140 @@
+/** Benchmark of main-thread work per frame during playback. */
+
+import type { Page } from '@playwright/test';
+import { formatLink } from '../../src/protocols/link/link';
+import {
+  type BrowserHarness,
+  checkTracing,
+  type FrameWork,
+  openAndSettle,
+  traceFrames,
+  withBrowserHarness,
+} from './browser';
+import { type BenchResults, quantile, roundTo } from './measure';
+import { measureMachineSpeed } from './raft';
+
+/** Seven members with one second of latency, so about 300 messages are in flight at once. */
+const DOCUMENT = {
+  apiVersion: 'orrery/v1',
+  kind: 'Scenario',
+  metadata: { name: 'frames', title: 'Frames' },
+  until: '60s',
+  cluster: {
+    etcd: { preset: 'paper', members: 7, heartbeat: '200ms', election: '8s' },
+    network: { latency: { min: '900ms', max: '1100ms' }, clientLatency: '400ms' },
+    clients: [
+      { name: 'c1', member: 'leader', loop: 'open', every: '150ms', key: 'x', timeout: 'none' },
+    ],
+  },
+};
+/** The simulated time by which the leader has caught up with its clients. */
+const START_MICROS = 22_000_000;
+const WARM_UP_MILLIS = 2_000;
+const MEASURED_MILLIS = 8_000;
+const REPEATS = 3;
+/** The number of instants at which in-flight messages are counted. */
+const SAMPLE_COUNT = 40;
+
+/**
+ * The shortcuts to press for each setup. The inspector starts open and shows the link's selection.
+ */
+const SETUPS = { stage: ['i', 'g'], 'stage+inspector': ['g'] } as const;
+
+/**
+ * Plays at 1× with about 300 messages in flight. The target is a 95th percentile of at most 8 ms.
+ */
+export function benchFrames(): Promise<BenchResults> {
+  return withBrowserHarness(async (harness) => {
+    const results: Record<string, number | string> = {
+      ...(await measureMachineSpeed()),
+      'self-check: 5 ms burnt, seen ms': await checkTracing(harness),
+    };
+    for (const [name, keys] of Object.entries(SETUPS)) {
+      const runs: Measurement[] = [];
+      for (let i = 0; i < REPEATS; i += 1) runs.push(await runOnce(harness, keys));
+      Object.assign(results, summarize(name, runs));
+    }
+    return results;
+  });
+}
+
+interface Measurement {
+  readonly frames: readonly FrameWork[];
+  /** The mean number of in-flight messages during the measurement. */
+  readonly inFlightMessages: number;
+  /** Simulated seconds per wall-clock second. */
+  readonly pace: number;
+}
+
+async function runOnce(harness: BrowserHarness, keys: readonly string[]): Promise<Measurement> {
+  const hash = await formatLink({
+    route: { kind: 'custom', document: DOCUMENT },
+    view: { t: START_MICROS, seed: 42, rate: 1, focus: 'etcd/e2', lang: 'en', theme: 'light' },
+  });
+  const page = await openAndSettle(harness, hash);
+  for (const key of keys) await page.keyboard.press(key);
+  await page.keyboard.press('k');
+  await page.waitForTimeout(WARM_UP_MILLIS);
+  const { at: from } = await readSnapshot(page);
+  const startedAt = performance.now();
+  const frames = await traceFrames(harness, page, MEASURED_MILLIS);
+  const { at: to } = await readSnapshot(page);
+  if (to === from) throw new Error('the run did not play');
+  const elapsed = performance.now() - startedAt;
+  await page.keyboard.press('k');
+  const flights = await countMeanInFlight(page, from, to);
+  await page.close();
+  return { frames, inFlightMessages: flights, pace: (to - from) / 1_000 / elapsed };
+}
+
+/** The fields of `window.orrery.snapshot()` that are used. */
+interface Snapshot {
+  /** Simulated time in microseconds. */
+  readonly at: number;
+  readonly objects: Readonly<Record<string, { readonly kind: string }>>;
+}
+
+async function readSnapshot(page: Page): Promise<Snapshot> {
+  return (await page.evaluate(() => window.orrery?.snapshot())) as Snapshot;
+}
+
+/** Samples the same time range afterward, because counting during playback would add work. */
+async function countMeanInFlight(page: Page, from: number, to: number): Promise<number> {
+  let sum = 0;
+  for (let i = 0; i < SAMPLE_COUNT; i += 1) {
+    const at = Math.round(from + ((to - from) * i) / SAMPLE_COUNT);
+    await page.evaluate((at) => window.orrery?.seek({ at }), at);
+    const { objects } = await readSnapshot(page);
+    sum += Object.values(objects).filter(({ kind }) => kind === 'flight').length;
+  }
+  return sum / SAMPLE_COUNT;
+}
+
+/**
+ * Reports medians across runs, and each run's 95th percentile, because other load on the machine
+ * may spoil one run.
+ */
+function summarize(name: string, runs: readonly Measurement[]): BenchResults {
+  const frameQuantile = (metric: keyof FrameWork, fraction: number) => (run: Measurement) =>
+    roundTo(
+      quantile(
+        run.frames.map((frame) => frame[metric]),
+        fraction,
+      ),
+    );
+  const medianAcrossRuns = (value: (run: Measurement) => number) =>
+    roundTo(quantile(runs.map(value), 0.5));
+  return {
+    [`${name}: median ms`]: medianAcrossRuns(frameQuantile('wall', 0.5)),
+    [`${name}: p95 ms`]: medianAcrossRuns(frameQuantile('wall', 0.95)),
+    [`${name}: p95 ms of each run`]: runs.map(frameQuantile('wall', 0.95)).join(' '),
+    [`${name}: p99 ms`]: medianAcrossRuns(frameQuantile('wall', 0.99)),
+    [`${name}: p95 ms of processor time`]: medianAcrossRuns(frameQuantile('cpu', 0.95)),
+    [`${name}: frames`]: runs.reduce((sum, { frames }) => sum + frames.length, 0),
+    [`${name}: mean flights`]: roundTo(
+      medianAcrossRuns(({ inFlightMessages }) => inFlightMessages),
+      1,
+    ),
+    [`${name}: model s per wall s`]: roundTo(medianAcrossRuns(({ pace }) => pace)),
+  };
+}

@@ -1,0 +1,144 @@
+/** Benchmarks of a whole Kubernetes cluster: idle, and during a rollout. */
+
+import { createHistory } from '../../src/player/history';
+import { createLimitsUpTo } from '../../src/player/runLimits';
+import { compileRun } from '../../src/scenario/compile';
+import { readDocument } from '../../src/scenario/read';
+import { step } from '../../src/sim/kernel/step';
+import type { SimEvent } from '../../src/sim/kernel/types';
+import type { ApiWatch } from '../../src/sim/kube/api';
+import type { Deployment } from '../../src/sim/kube/types';
+import { loadComponents } from '../../src/sim/registry';
+import { type BenchResults, measureCpuSeconds, quantile, roundTo } from './measure';
+import { measureMachineSpeed } from './raft';
+
+const SECOND = 1_000_000;
+/** By then all 50 pods are running and only heartbeats remain. */
+const SETTLE_SECONDS = 60;
+const MEASURED_SECONDS = 120;
+const [OLD_IMAGE, NEW_IMAGE] = ['nginx:1.29', 'nginx:1.30'];
+
+/**
+ * Measures an idle cluster (three etcd members, 10 nodes, 50 pods) relative to workload W, the cost
+ * per event with 200 nodes relative to that, and a large rollout.
+ */
+export async function benchCluster(): Promise<BenchResults> {
+  const speed = await measureMachineSpeed();
+  const small = await measureMedian(10);
+  const large = await measureMedian(200);
+  const [raft = 0] = Object.values(speed).map(Number);
+  return {
+    ...speed,
+    '10 nodes: model s per CPU s': roundTo(MEASURED_SECONDS / small.seconds, 0),
+    'of workload W': roundTo(MEASURED_SECONDS / small.seconds / raft),
+    '10 nodes: µs per event': roundTo(small.perEvent),
+    '200 nodes: µs per event': roundTo(large.perEvent),
+    '200 nodes against 10, per event': roundTo(large.perEvent / small.perEvent),
+    ...(await benchRollout(200, 2_000)),
+  };
+}
+
+async function measureMedian(nodes: number) {
+  const measured = [await measureOnce(nodes), await measureOnce(nodes), await measureOnce(nodes)];
+  return {
+    seconds: quantile(
+      measured.map(({ seconds }) => seconds),
+      0.5,
+    ),
+    perEvent: quantile(
+      measured.map(({ seconds, events }) => (seconds * 1_000_000) / events),
+      0.5,
+    ),
+  };
+}
+
+async function measureOnce(nodes: number) {
+  const history = await createHistory(
+    { scenario: createIdleScenario(nodes), seed: 42, actions: [] },
+    createLimitsUpTo(2_000_000),
+  );
+  while (history.computedUntil < SETTLE_SECONDS * SECOND) history.extend(1_000);
+  const before = history.length;
+  const seconds = measureCpuSeconds(() => history.complete());
+  return { seconds, events: history.length - before };
+}
+
+/**
+ * Starts a Deployment and then changes its image. It records no history, because nothing seeks
+ * back.
+ */
+export async function benchRollout(nodes: number, pods: number): Promise<BenchResults> {
+  const isRolledOut = (image: string) => (event: SimEvent) =>
+    event.body.type === 'ApiWatch' &&
+    (event.body as ApiWatch).events.some(({ type, object }) => {
+      const { kind, metadata, spec, status } = object as Deployment;
+      return (
+        type === 'MODIFIED' &&
+        kind === 'Deployment' &&
+        spec.template.spec.containers[0]?.image === image &&
+        status.observedGeneration === metadata.generation &&
+        [status.replicas, status.updatedReplicas, status.availableReplicas].every((n) => n === pods)
+      );
+    });
+  // A controller creates 20 pods per second.
+  const at = `${30 + Math.ceil(pods / 20)}s`;
+  const timeline = [{ at, do: 'apply', objects: [createDeployment(pods, NEW_IMAGE)] }];
+  const scenario = createScenario(nodes, pods, { until: '1h', timeline });
+  const run = compileRun(
+    { scenario, seed: 42, actions: [] },
+    await loadComponents(scenario.cluster),
+  );
+  let { world } = run;
+  const runUntilEvent = (isDone: (event: SimEvent) => boolean) => {
+    for (;;) {
+      const next = step(run.system, world, scenario.until);
+      if (next === null) throw new Error('the rollout does not end within an hour');
+      [world] = next;
+      if (isDone(next[1])) return;
+    }
+  };
+  const startupSeconds = measureCpuSeconds(() => runUntilEvent(isRolledOut(OLD_IMAGE)));
+  runUntilEvent(({ kind }) => kind === 'action');
+  const from = world;
+  const seconds = measureCpuSeconds(() => runUntilEvent(isRolledOut(NEW_IMAGE)));
+  const events = world.step - from.step;
+  return {
+    rollout: `${nodes} nodes, ${pods} pods`,
+    'boot and first pods: CPU s': roundTo(startupSeconds),
+    'rollout: model s': roundTo((world.at - from.at) / SECOND, 0),
+    'rollout: CPU s': roundTo(seconds),
+    'rollout: events': events,
+    'rollout: µs per event': roundTo((seconds * SECOND) / events),
+  };
+}
+
+export function createIdleScenario(nodes: number) {
+  return createScenario(nodes, 50, { until: `${SETTLE_SECONDS + MEASURED_SECONDS}s` });
+}
+
+function createScenario(nodes: number, pods: number, extraFields: object) {
+  const parsed = readDocument({
+    apiVersion: 'orrery/v1',
+    kind: 'Scenario',
+    metadata: { name: 'at-rest', title: 'A cluster at rest' },
+    cluster: { nodes },
+    objects: [createDeployment(pods, OLD_IMAGE)],
+    ...extraFields,
+  });
+  if (!('scenario' in parsed)) throw new Error(JSON.stringify(parsed.findings[0]));
+  return parsed.scenario;
+}
+
+function createDeployment(replicas: number, image: string) {
+  const labels = { app: 'web' };
+  return {
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name: 'web' },
+    spec: {
+      replicas,
+      selector: { matchLabels: labels },
+      template: { metadata: { labels }, spec: { containers: [{ name: 'web', image }] } },
+    },
+  };
+}

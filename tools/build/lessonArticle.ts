@@ -1,0 +1,180 @@
+import { createHash } from 'node:crypto';
+import { lessonTexts } from '../../src/features/lesson/lessonTexts';
+import type { Lang } from '../../src/i18n/text';
+import { type Facts, findMatchingVariant, renderNarration } from '../../src/player/narration';
+import type { QuestionAnswer } from '../../src/player/types';
+import type { LessonQuestion, Scenario } from '../../src/scenario/types';
+import { escapeHtml } from '../../src/viz/escapeHtml';
+import type { LessonFacts } from './lessonFacts';
+
+/**
+ * Renders the static page `s/ID/` of a bundled scenario, which serves link previews and readers
+ * without JavaScript.
+ */
+
+export const CARD = { file: 'card.png', width: 1200, height: 630 } as const;
+
+export interface Article {
+  readonly scenario: Scenario;
+  readonly facts: LessonFacts;
+  /** Markup of the scenario's first picture. */
+  readonly picture: Readonly<Record<Lang, string>>;
+  /** The site's URL with a trailing slash; empty if unknown. */
+  readonly site: string;
+  /** Style sheet paths, relative to the site root. */
+  readonly sheets: readonly string[];
+}
+
+/**
+ * Redirects to the app. The script is identical on every page and works with or without a trailing
+ * slash. `roleOf` moves window parameters back out of the hash.
+ */
+export const REDIRECT_SCRIPT = `var at = /^(.*\\/)s\\/([^/]+)(\\/|\\/index\\.html)?$/.exec(location.pathname);
+var query = location.search;
+if (location.hash === '#ko' && !/[?&]lang=/.test(query)) query += (query ? '&' : '?') + 'lang=ko';
+if (at) location.replace(location.origin + at[1] + '#/s/' + at[2] + query);`;
+
+const CONTENT_SECURITY_POLICY = [
+  "default-src 'none'",
+  `script-src 'sha256-${createHash('sha256').update(REDIRECT_SCRIPT).digest('base64')}'`,
+  "style-src 'self'",
+  "font-src 'self'",
+  "img-src 'self'",
+  "base-uri 'none'",
+].join('; ');
+
+const TEXTS = {
+  en: {
+    answer: 'Show the answer',
+    takeaway: 'To remember',
+    minutes: (count: number) => `${count} min`,
+    run: 'With JavaScript this page is a running model that you can stop, cut and rewind.',
+    facts: 'Names and numbers in the text are those of its run.',
+  },
+  ko: {
+    answer: '답 보기',
+    takeaway: '기억할 것',
+    minutes: (count: number) => `${count}분`,
+    run: 'JavaScript를 켜면 멈추고, 끊고, 되감을 수 있는 모델이 이 자리에서 돌아가요.',
+    facts: '글에 나오는 이름과 숫자는 그 실행에서 가져왔어요.',
+  },
+} as const;
+
+/** Throws if the sentence refers to a fact that the run does not have. */
+function renderSentence(template: string, facts: Facts, lang: Lang): string {
+  return renderNarration(template, facts, lang)
+    .map((segment) => {
+      if (segment.kind === 'missing') throw new Error(`no fact ${segment.name} for: ${template}`);
+      const text = escapeHtml(segment.text);
+      return segment.kind === 'code' ? `<code>${text}</code>` : text;
+    })
+    .join('');
+}
+
+function formatCorrectAnswer(question: LessonQuestion, answer: QuestionAnswer, lang: Lang): string {
+  if (answer.kind === 'entity') return answer.entity.slice(answer.entity.lastIndexOf('/') + 1);
+  if (answer.kind === 'number') return `${answer.value} ${answer.unit}`;
+  const picked = answer.kind === 'choice' ? [answer.option] : answer.order;
+  return picked
+    .map((i) => ('options' in question ? question.options[i]?.text[lang] : ''))
+    .join(' → ');
+}
+
+/**
+ * The narration that follows a question gives the answer away, so it is collapsed together with the
+ * answer.
+ */
+function renderSteps({ scenario: { lesson }, facts }: Article, lang: Lang): string {
+  const items: string[] = [];
+  const renderStepSentence = (i: number) => {
+    const stepFacts = facts.steps[i] ?? {};
+    return `<p>${renderSentence(findMatchingVariant(lesson[i]?.say ?? [], stepFacts)?.text[lang] ?? '', stepFacts, lang)}</p>`;
+  };
+  const isFolded = (i: number) => lesson[i]?.scene?.isAnswer === true && lesson[i - 1]?.ask != null;
+  lesson.forEach(({ ask: question, scene }, i) => {
+    const [stepFacts = {}, answer = null] = [facts.steps[i], facts.answers[i]];
+    let html = isFolded(i) ? '' : renderStepSentence(i);
+    if (question !== null && answer !== null) {
+      const allFacts = { ...stepFacts, ...answer.facts };
+      const options = ('options' in question ? question.options : [])
+        .map(({ text }) => `<li>${renderSentence(text[lang], stepFacts, lang)}</li>`)
+        .join('');
+      const explanation = findMatchingVariant(question.explain, allFacts)?.text[lang];
+      html += `<div class="question"><p><b>${renderSentence(question.question[lang], stepFacts, lang)}</b></p>
+${options && `<ul>${options}</ul>`}
+<details><summary>${TEXTS[lang].answer}</summary><p class="right">${renderSentence(formatCorrectAnswer(question, answer, lang), allFacts, lang)}</p>
+${isFolded(i + 1) ? renderStepSentence(i + 1) : ''}${explanation === undefined ? '' : `<p>${renderSentence(explanation, allFacts, lang)}</p>`}</details></div>`;
+    }
+    items.push(`${i > 0 && scene?.isAnswer === true ? items.pop() : ''}${html}`);
+  });
+  return items.length === 0 ? '' : `<ol>${items.map((item) => `<li>${item}</li>`).join('\n')}</ol>`;
+}
+
+function renderArticle(article: Article, lang: Lang): string {
+  const { scenario, facts, picture } = article;
+  const { title, summary, minutes, closing, lesson } = scenario;
+  const texts = TEXTS[lang];
+  const otherLang = lang === 'en' ? 'ko' : 'en';
+  const renderSummarySentence = (text: string) => renderSentence(text, facts.closing, lang);
+  const summaryHtml =
+    closing &&
+    `<h2>${texts.takeaway}</h2><p class="takeaway">${renderSummarySentence(closing.takeaway[lang])}</p>${closing.card ? `<p>${renderSummarySentence(closing.card[lang])}</p>` : ''}`;
+  return `<article id="${lang}" lang="${lang}">
+<header><span>Orrery${lesson.length > 0 ? ` · ${texts.minutes(minutes)}` : ''}</span><a href="#${otherLang}" lang="${otherLang}">${lessonTexts[lang].otherLang}</a></header>
+<h1>${escapeHtml(title[lang])}</h1>
+<p class="lead">${renderSentence(summary[lang], {}, lang)}</p>
+<figure role="img" aria-label="${escapeHtml(title[lang])}">${picture[lang]}</figure>
+${renderSteps(article, lang)}
+${summaryHtml ?? ''}
+<footer>${texts.run} ${lesson.length > 0 ? texts.facts : ''}</footer>
+</article>`;
+}
+
+export function renderLessonPage(article: Article): string {
+  const { scenario, site, sheets } = article;
+  const title = escapeHtml(scenario.title.en);
+  const description = escapeHtml(scenario.summary.en.replaceAll('`', ''));
+  const pageUrl = site && escapeHtml(`${site}s/${scenario.id}/`);
+  const openGraph = {
+    type: 'article',
+    site_name: 'Orrery',
+    title,
+    description,
+    ...(pageUrl && { url: pageUrl }),
+    image: pageUrl + CARD.file,
+    'image:type': 'image/png',
+    'image:width': CARD.width,
+    'image:height': CARD.height,
+    'image:alt': title,
+  };
+  const twitter = { card: 'summary_large_image', title, description, image: openGraph.image };
+  return `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="${CONTENT_SECURITY_POLICY}">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${title} · Orrery</title>
+<meta name="description" content="${description}">
+${[
+  ...Object.entries(openGraph).map(
+    ([key, value]) => `<meta property="og:${key}" content="${value}">`,
+  ),
+  ...Object.entries(twitter).map(
+    ([key, value]) => `<meta name="twitter:${key}" content="${value}">`,
+  ),
+  ...(pageUrl ? [`<link rel="canonical" href="${pageUrl}">`] : []),
+].join('\n')}
+<script>${REDIRECT_SCRIPT}</script>
+<link rel="icon" href="../../icon.svg" type="image/svg+xml">
+${sheets.map((sheet) => `<link rel="stylesheet" href="../../${sheet}">`).join('\n')}
+</head>
+<body>
+<main class="reading">
+${renderArticle(article, 'en')}
+${renderArticle(article, 'ko')}
+</main>
+</body>
+</html>
+`;
+}

@@ -1,0 +1,73 @@
+import { createHash } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
+import type { BranchLookup } from '../../src/player/branchCache';
+import { BranchCache } from '../../src/player/branchCache';
+import type { History } from '../../src/player/history';
+import { resolveAnswer, resolveFacts } from '../../src/player/lessonResolver';
+import type { Facts } from '../../src/player/narration';
+import type { QuestionAnswer } from '../../src/player/types';
+import type { Scenario } from '../../src/scenario/types';
+import { loadComponents } from '../../src/sim/registry';
+
+/**
+ * The values that a lesson's sentences take from its run. The build runs only the first two steps,
+ * because finishing every run would more than double its time. The tests finish the runs anyway, so
+ * they record these values and check the record.
+ */
+export interface LessonFacts {
+  /** The scenario's id and a hash of everything that determines the facts. */
+  readonly of: string;
+  readonly steps: readonly Facts[];
+  readonly answers: readonly (QuestionAnswer | null)[];
+  readonly closing: Facts;
+}
+
+export const LESSON_FACTS_FILE = 'tools/build/lessonFacts.jsonl';
+
+/** Ignores all text, because rewording does not change the run. */
+function hashScenario(scenario: Scenario): string {
+  const json = JSON.stringify(scenario, (key, value) => (key === 'en' || key === 'ko' ? 0 : value));
+  return createHash('sha256').update(json).digest('hex').slice(0, 16);
+}
+
+export function computeLessonFacts(
+  scenario: Scenario,
+  history: History,
+  getBranch: BranchLookup,
+): LessonFacts {
+  const { lesson, closing } = scenario;
+  return {
+    of: `${scenario.id} ${hashScenario(scenario)}`,
+    steps: lesson.map(({ facts }) => resolveFacts(history, getBranch, facts)),
+    answers: lesson.map(({ ask }, i) => ask && resolveAnswer(history, getBranch, lesson, i)),
+    closing: resolveFacts(history, getBranch, closing?.facts ?? {}),
+  };
+}
+
+export function readRecordedFacts(): readonly LessonFacts[] {
+  const lines = existsSync(LESSON_FACTS_FILE)
+    ? readFileSync(LESSON_FACTS_FILE, 'utf8').split('\n')
+    : [];
+  return lines.filter(Boolean).map((line) => JSON.parse(line));
+}
+
+/** Uses the record if possible, and runs a lesson that is new or has changed. */
+export async function getLessonFacts(
+  scenario: Scenario,
+  record: readonly LessonFacts[],
+): Promise<LessonFacts> {
+  const of = `${scenario.id} ${hashScenario(scenario)}`;
+  if (scenario.lesson.length === 0) return { of, steps: [], answers: [], closing: {} };
+  const recordedFacts = record.find((entry) => entry.of === of);
+  if (recordedFacts !== undefined) return recordedFacts;
+  const runs = new BranchCache(
+    scenario,
+    scenario.seed,
+    await loadComponents(scenario.cluster, scenario),
+  );
+  return computeLessonFacts(scenario, runs.getComplete([]), (letter) =>
+    letter === undefined
+      ? null
+      : runs.getComplete(scenario.branches['BCD'.indexOf(letter)]?.actions ?? []),
+  );
+}

@@ -1,0 +1,112 @@
+import { resolve } from 'node:path';
+import { normalizePath, type Plugin, type Rolldown } from 'vite';
+
+/**
+ * Dynamic imports decide what is fetched when. Left alone, the bundler makes a file for every combination of importers,
+ * and a lesson then waits for dozens of tiny ones. A group joins its modules, and all that they import statically and
+ * no earlier group has, into one file. `npm run size` shows the effect.
+ */
+interface ChunkGroup {
+  readonly name: string;
+  /** Files, or folders with a trailing slash, from the repository's root. */
+  readonly paths: readonly string[];
+}
+
+/** The chunk that starts the page. index.html preloads it. */
+export const PAGE_CHUNK = 'page';
+
+const PAGE_GROUPS: readonly ChunkGroup[] = [
+  // Includes what home shares with lessons, so that home does not fetch the next group.
+  {
+    name: PAGE_CHUNK,
+    paths: [
+      'src/app/main.tsx',
+      'src/features/notices/Notice.tsx',
+      'src/components/Menu.tsx',
+      'src/styles/actions.css',
+    ],
+  },
+  // The lesson page and the drawing kit that figures share.
+  {
+    name: 'lesson',
+    paths: ['src/features/lesson/LessonPage.tsx', 'src/viz/SheetFigure.tsx', 'src/viz/svg.ts'],
+  },
+  // The only figure that is made of many small modules which Explore's panels import too.
+  { name: 'RingFigure', paths: ['src/views/etcd/RingFigure.tsx'] },
+];
+
+/** A worker cannot preload, so every level of static imports between its files costs a round trip. */
+const WORKER_GROUPS: readonly ChunkGroup[] = [
+  // Clusters and consistency labs both run etcd members.
+  { name: 'etcd', paths: ['src/sim/etcd/component.ts'] },
+  // What the first picture of every lesson needs.
+  {
+    name: 'queries',
+    paths: [
+      'src/player/lazyQueries.ts',
+      'src/player/eventPacer.ts',
+      'src/sim/network/component.ts',
+      'src/sim/etcd/queries.ts',
+    ],
+  },
+  {
+    name: 'lab',
+    paths: ['src/sim/consistency/component.ts', 'src/sim/consistency/queries.ts'],
+  },
+  {
+    name: 'kubernetes',
+    paths: [
+      'src/sim/apiserver/component.ts',
+      'src/sim/scheduler/component.ts',
+      'src/sim/controller-manager/component.ts',
+      'src/sim/kubelet/component.ts',
+      'src/sim/kubectl/component.ts',
+    ],
+  },
+];
+
+interface Chunking {
+  readonly page: Rolldown.CodeSplittingOptions;
+  readonly worker: Rolldown.CodeSplittingOptions;
+  /** Fails the build if a path of a group matches no module, as after a move. */
+  readonly check: Plugin;
+}
+
+export function createChunking(): Chunking {
+  const unmatchedPaths = new Set([...PAGE_GROUPS, ...WORKER_GROUPS].flatMap(({ paths }) => paths));
+
+  function createTest({ paths }: ChunkGroup): (id: string) => boolean {
+    const root = normalizePath(resolve());
+    return (id) => {
+      const matches = paths.filter((path) => normalizePath(id).startsWith(`${root}/${path}`));
+      for (const path of matches) unmatchedPaths.delete(path);
+      return matches.length > 0;
+    };
+  }
+
+  function toOptions(groups: readonly ChunkGroup[]): Rolldown.CodeSplittingOptions {
+    return {
+      groups: [
+        // The entry keeps its own imports; otherwise it would wait for the group that took them.
+        { name: 'entry', tags: ['$initial'] },
+        ...groups.map((group) => ({ name: group.name, test: createTest(group) })),
+      ],
+    };
+  }
+
+  return {
+    page: toOptions(PAGE_GROUPS),
+    worker: toOptions(WORKER_GROUPS),
+    check: {
+      name: 'check-chunk-groups',
+      apply: 'build',
+      // Workers are bundled while the page's modules are transformed, so they are complete by now.
+      generateBundle() {
+        if (unmatchedPaths.size > 0)
+          this.error(
+            `No module matches ${[...unmatchedPaths].join(', ')}. Update the groups in tools/build/viteChunks.ts.`,
+          );
+      },
+    },
+  };
+}

@@ -1,0 +1,79 @@
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import type { Plugin } from 'vite';
+import type { Scenario } from '../../src/scenario/types';
+import { importBundled } from './importBundled';
+
+type LessonPagesModule = typeof import('./lessonPages');
+
+/**
+ * Compiles scenario files at build time: `import scenario from './x.yaml'`. The page then needs
+ * neither the YAML library nor the schemas for bundled scenarios, and an invalid one fails the
+ * build. `./x.yaml?entry` gives the catalog entry, `./x.yaml?picture` the preview picture, and
+ * `./x.yaml?text` the source. In a build, `headStart` is the URL of the precomputed start of the
+ * run, and each scenario gets a static page under `s/` (docs/links.md).
+ */
+export function scenariosPlugin(): Plugin {
+  let lessonPages: Promise<LessonPagesModule> | null = null;
+  const bundledScenarios = new Map<string, Scenario>();
+  return {
+    name: 'scenarios',
+    enforce: 'pre',
+    async load(id) {
+      const [file = '', query = ''] = id.split('?');
+      if (!file.endsWith('.yaml')) return null;
+      this.addWatchFile(file);
+      const text = readFileSync(file, 'utf8');
+      lessonPages ??= importBundled<LessonPagesModule>('tools/build/lessonPages.ts');
+      const { parseScenarioCached, getCatalogEntry, renderPreviewPicture, getHeadStart } =
+        await lessonPages;
+      const parsed = parseScenarioCached(text);
+      if ('scenario' in parsed) {
+        const { scenario } = parsed;
+        if (/public\/(?:scenarios|examples)\//.test(file))
+          bundledScenarios.set(scenario.id, scenario);
+        const exportsByQuery: Readonly<Record<string, () => unknown>> = {
+          text: () => text,
+          entry: () => getCatalogEntry(scenario),
+          picture: () => renderPreviewPicture(scenario),
+        };
+        const exported = (await exportsByQuery[query]?.()) ?? scenario;
+        const code = `export default ${JSON.stringify(exported)};`;
+        if (query !== '' || this.environment.mode !== 'build') return code;
+        const source = JSON.stringify(await getHeadStart(scenario), assertJsonSafe);
+        const asset = this.emitFile({ type: 'asset', name: `${scenario.id}.json`, source });
+        return `${code} export const headStart = import.meta.ROLLUP_FILE_URL_${asset};`;
+      }
+      const problems = parsed.problems.map(
+        ({ line, column, path, message, remedy }) =>
+          `${line}:${column} ${path}: ${message}; ${remedy}`,
+      );
+      return this.error(`${file}\n${problems.join('\n')}`);
+    },
+    // The static pages are written outside the bundle, because the app never fetches them.
+    async writeBundle({ dir = 'dist' }, bundle) {
+      if (lessonPages === null) return;
+      const { buildLessonPages, parseSiteUrl } = await lessonPages;
+      const fonts = Object.keys(bundle).filter((name) => /^assets\/fonts-.*\.css$/.test(name));
+      const pages = await buildLessonPages(
+        [...bundledScenarios.values()],
+        parseSiteUrl(process.env.ORRERY_SITE),
+        fonts,
+      );
+      for (const [path, content] of pages) {
+        mkdirSync(dirname(join(dir, path)), { recursive: true });
+        writeFileSync(join(dir, path), content);
+      }
+    },
+  };
+}
+
+/** JSON replacer that fails the build on values that a worker could send but JSON would lose. */
+function assertJsonSafe(key: string, value: unknown): unknown {
+  const isLost =
+    value instanceof Map ||
+    value instanceof Set ||
+    (typeof value === 'number' && !Number.isFinite(value));
+  if (isLost) throw new Error(`${key} cannot be written as JSON`);
+  return value;
+}
