@@ -258,7 +258,7 @@ interface SyncBody extends ControllerBody {
 }
 /** Identifies the sync and the request (index `asked`) that a response belongs to. */
 interface SyncRequestTag extends SyncBody {
-  readonly requestCount: number;
+  readonly asked: number;
 }
 
 export function getControllerState(ctx: ManagerContext, name: string): ControllerState {
@@ -386,18 +386,18 @@ export function handleExternalReply(
   if (ticket.starts !== ctx.state.starts) return;
   ctx.effects.push({ kind: 'cancel', key: getTimeoutTimerKey(ticket) });
   const { syncing } = getWorker(ctx, controller.name, ticket.worker);
-  if (!syncing?.heard.some(({ asked }) => asked === ticket.requestCount))
+  if (!syncing?.heard.some(({ asked }) => asked === ticket.asked))
     resumeSync(ctx, controller, ticket, reply);
 }
 
-function getTimeoutTimerKey({ controller, number, requestCount }: SyncRequestTag): string {
-  return `party/${controller}/${number}/${requestCount}`;
+function getTimeoutTimerKey({ controller, number, asked }: SyncRequestTag): string {
+  return `party/${controller}/${number}/${asked}`;
 }
 
 function resumeSync(
   ctx: ManagerContext,
   controller: Controller,
-  { worker, number, requestCount }: SyncRequestTag,
+  { worker, number, asked }: SyncRequestTag,
   response: RecordedResponse['answer'],
 ): void {
   const { syncing } = getWorker(ctx, controller.name, worker);
@@ -405,7 +405,7 @@ function resumeSync(
   if (syncing?.number !== number) return;
   const run = SyncRun.resume(ctx, controller, worker, syncing);
   run.handleResponse(
-    { asked: requestCount, at: ctx.now, answer: response, caches: getCaches(ctx) },
+    { asked, at: ctx.now, answer: response, caches: getCaches(ctx) },
     true,
   );
   updateWorkerAfterStep(ctx, run);
@@ -558,7 +558,7 @@ class SyncRun implements SyncContext {
       controller: controller.name,
       worker,
       number: syncing.number,
-      requestCount,
+      asked: requestCount,
     };
   }
 
