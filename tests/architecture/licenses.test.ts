@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { listBundledWorks } from '../../tools/build/viteLicenses';
 
-/** The build asks `listBundledWorks` with all that it has bundled, so what throws here fails the build. */
+/** The build passes every bundled module to `listBundledWorks`, so an error here fails the build. */
 
 const root = mkdtempSync(join(tmpdir(), 'orrery-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -18,7 +18,7 @@ function bundle(name: string, license: string, text?: string) {
   return listBundledWorks([join(folder, 'lib/index.js')]).find((work) => work.name === name);
 }
 
-test('a bundled package has its entry, with the licence that we choose, its text and its source', () => {
+test('a bundled package is listed with the chosen license, its text and its source', () => {
   expect(bundle('@a/b', '(GPL-3.0-only OR MIT)', 'All of it.')).toMatchObject({
     license: 'MIT',
     text: 'All of it.',
@@ -26,7 +26,7 @@ test('a bundled package has its entry, with the licence that we choose, its text
   });
 });
 
-test('one whose licence is not allowed, or has no text, is refused by name', () => {
+test('a package whose license is not allowed, or has no text, is rejected by name', () => {
   expect(() => bundle('viral', 'MIT AND GPL-3.0-only', 'All of it.')).toThrow(
     /viral .* not allowed/,
   );

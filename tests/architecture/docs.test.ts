@@ -1,0 +1,38 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, test } from 'vitest';
+import { files } from './projectFiles';
+
+const documents = files
+  .filter((file) => file.endsWith('.md'))
+  .map((file) => ({ file, text: readFileSync(file, 'utf8') }));
+
+test('links between documents lead to files that exist', () => {
+  const broken = documents.flatMap(({ file, text }) =>
+    [...text.matchAll(/\]\((?!https?:|#)([^)#]+)[^)]*\)/g)]
+      .map(([, path = '']) => path)
+      .filter((path) => !existsSync(join(dirname(file), path)))
+      .map((path) => `${file}: ${path}`),
+  );
+  expect(broken).toEqual([]);
+});
+
+test('documents name only source files and folders that exist', () => {
+  const missing = documents.flatMap(({ file, text }) =>
+    [...text.matchAll(/`([\w./-]+\.tsx?|(?:src|tools)\/[\w./-]*)`/g)]
+      .map(([, path = '']) => path)
+      .filter((path) => !existsSync(path) && !existsSync(join(dirname(file), path)))
+      .filter((path) => !files.some((known) => known.endsWith(`/${path}`)))
+      .map((path) => `${file}: ${path}`),
+  );
+  expect(missing).toEqual([]);
+});
+
+test('each folder of src and of src/sim has a README', () => {
+  const folders = ['src', 'src/sim'].flatMap((parent) =>
+    readdirSync(parent, { withFileTypes: true })
+      .filter((entry) => entry.isDirectory())
+      .map((entry) => join(parent, entry.name)),
+  );
+  expect(folders.filter((folder) => !existsSync(join(folder, 'README.md')))).toEqual([]);
+});
