@@ -1,62 +1,95 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { normalizePath } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { V8_FLAGS as execArgv } from './tools/test/v8Flags.mjs';
-
-/** The full counts take as long as they take: a slow machine is no failed test. */
-const testTimeout = process.env.ORRERY_FULL === '1' ? 900_000 : 120_000;
+import { V8_FLAGS } from './tools/test/v8Flags.ts';
 
 /**
- * Files that ask for a document. A worker that meets a file of another environment is ended, with all that it has
- * loaded, compiled and run, so these must not stand between the others.
+ * Layers that Node loads itself. Vitest's module runner reads every imported name through a getter,
+ * which costs a third of a simulation's time. These layers use no Vite feature such as CSS imports,
+ * and import only each other, so no module is loaded twice. `vi.mock` has no effect inside them.
  */
-const MOUNTED = readdirSync('tests', { recursive: true, encoding: 'utf8' })
-  .map((file) => `tests/${file.replaceAll('\\', '/')}`)
+const NATIVE_LAYERS = [
+  'i18n',
+  'sim',
+  'actions',
+  'explain',
+  'protocols',
+  'scenario',
+  'search',
+  'player',
+  'cli',
+];
+
+/** Test files that need a DOM. Vitest restarts a worker whenever the environment changes. */
+const DOM_TEST_FILES = readdirSync('tests', { recursive: true, encoding: 'utf8' })
+  .map((file) => normalizePath(`tests/${file}`))
   .filter((file) => /\.test\.tsx?$/.test(file))
   .filter((file) => readFileSync(file, 'utf8').includes('@vitest-environment'));
 
-/** Vitest takes a short file for a quick one. These would come last, and leave a core idle. */
-const LONG = /\/(?:scenario\/shipped|conformance\/vectors|cli\/kubectl|kube\/convergence)\.test/;
+/**
+ * Small files that take long. Without a cache of durations Vitest starts the largest files first,
+ * so these would run last and leave a core idle.
+ */
+const SLOW_TEST_FILES = [
+  'tests/unit/scenario/shipped.test.ts',
+  'tests/conformance/vectors.test.ts',
+  'tests/unit/cli/kubectl.test.ts',
+];
 
-class LongFirst extends BaseSequencer {
+class SlowFirstSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rank = ({ moduleId }: TestSpecification) => (LONG.test(moduleId) ? 0 : 1);
+    const rank = ({ moduleId }: TestSpecification) =>
+      SLOW_TEST_FILES.some((file) => moduleId.endsWith(file)) ? 0 : 1;
     return (await super.sort(files)).sort((a, b) => rank(a) - rank(b));
   }
 }
 
+const sharedOptions = {
+  // The files of a worker share loaded modules, optimized code and cached runs.
+  isolate: false,
+  execArgv: [
+    ...V8_FLAGS,
+    '--enable-source-maps',
+    `--import=${new URL('./tools/test/registerLoader.mjs', import.meta.url)}`,
+  ],
+  server: { deps: { external: NATIVE_LAYERS.map(createLayerPattern) } },
+  testTimeout: process.env.ORRERY_FULL === '1' ? 900_000 : 120_000,
+};
+
 export default defineConfig({
   test: {
-    // By itself it would leave one of two cores idle.
+    // The default is one less than the number of cores, which would be one worker on two cores.
     maxWorkers: 2,
-    sequence: { sequencer: LongFirst },
+    sequence: { sequencer: SlowFirstSequencer },
     projects: [
       {
         test: {
+          ...sharedOptions,
           name: 'node',
-          // Its modules hold no state but code that was fetched: files may share them, and what they have run.
-          isolate: false,
-          execArgv,
           include: ['tests/**/*.test.{ts,tsx}'],
-          exclude: MOUNTED,
+          exclude: DOM_TEST_FILES,
           sequence: { groupOrder: 1 },
           setupFiles: ['tests/setup/properties.ts', 'tests/setup/determinismGuard.ts'],
-          testTimeout,
         },
       },
       {
         test: {
-          // These mount React and replace globals: they share modules only with each other.
-          name: 'mounted',
-          isolate: false,
-          execArgv,
-          include: MOUNTED,
-          // A second one would load everything again. They come first, while the page is built.
+          ...sharedOptions,
+          name: 'dom',
+          include: DOM_TEST_FILES,
+          // A second worker would load everything again for only a few files.
           maxWorkers: 1,
           setupFiles: ['tests/setup/properties.ts'],
-          testTimeout,
         },
       },
     ],
   },
 });
+
+/** Matches the absolute paths of a layer's files. */
+function createLayerPattern(layer: string): RegExp {
+  const folder = normalizePath(fileURLToPath(new URL(`./src/${layer}/`, import.meta.url)));
+  return new RegExp(`^${folder.replace(/[^\w/]/g, '\\$&')}`);
+}

@@ -4,7 +4,7 @@ import { delimiter, dirname, join, resolve } from 'node:path';
 
 /**
  * A real client binary. It is taken from the PATH, or else fetched from conda-forge if micromamba
- * is available.
+ * is available. Without it, tests are skipped, or fail if `CI` is set.
  */
 interface ClientSpec {
   readonly name: string;
@@ -34,7 +34,8 @@ export const findHelm = createFinder({
   versionPattern: /^v4\.1\./,
 });
 
-const FETCH_TIMEOUT_MS = 90_000;
+const IS_CI = !['', 'false', '0'].includes(process.env.CI ?? '');
+const FETCH_TIMEOUT_MS = 300_000;
 
 /** The binary's path, or the reason it is unavailable. */
 type ClientLocation = { readonly path: string } | { readonly missing: string };
@@ -43,6 +44,7 @@ function createFinder(client: ClientSpec): () => ClientLocation {
   let found: ClientLocation | null = null;
   return () => {
     found ??= findOnPath(client) ?? fetchFromCondaForge(client);
+    if ('missing' in found && IS_CI) throw new Error(`CI needs a real client: ${found.missing}`);
     return found;
   };
 }

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Browser, type Page, chromium as playwright } from '@playwright/test';
 import { build } from 'vite';
-import { chromium } from '../test/chromium.mjs';
+import { findChromium } from '../test/chromium';
 import { quantile, roundTo } from './measure';
 import { type NetworkProfile, startThrottledServer } from './throttledServer';
 
@@ -36,9 +36,9 @@ export async function withBrowserHarness<T>(
     readonly dist?: string;
   } = {},
 ): Promise<T> {
-  const executablePath = chromium({ mayInstall: true });
+  const executablePath = findChromium({ mayInstall: true });
   if (executablePath === null)
-    throw new Error('needs Chromium or Chrome; see tools/test/chromium.mjs');
+    throw new Error('needs Chromium or Chrome; see tools/test/chromium.ts');
   const outDir = mkdtempSync(join(tmpdir(), 'orrery-bench-'));
   try {
     // The same loader as `npm run build`: the configuration imports TypeScript.

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { chromium as browsers } from '@playwright/test';
-import { chromium } from '../test/chromium.mjs';
+import { findChromium } from '../test/chromium';
 
 /**
- * Renders the installed app's icons from public/icon.svg. Run `node tools/codegen/icons.mjs` after
- * changing that file.
+ * Renders the installed app's icons from public/icon.svg. Run `npx tsx tools/codegen/icons.mjs`
+ * after changing that file.
  */
 
 /**
@@ -20,7 +20,7 @@ const { background_color: backgroundColor } = JSON.parse(
   readFileSync('public/manifest.webmanifest', 'utf8'),
 );
 
-const browser = await browsers.launch({ executablePath: chromium() ?? undefined });
+const browser = await browsers.launch({ executablePath: findChromium() ?? undefined });
 for (const [name, size, share] of ICONS) {
   const page = await browser.newPage({ viewport: { width: size, height: size } });
   await page.setContent(

@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import { chromium as browsers } from '@playwright/test';
 import { preview } from 'vite';
-import { chromium } from '../test/chromium.mjs';
+import { findChromium } from '../test/chromium';
 
 /** Regenerates the README's pictures from the build in `dist`. */
 
@@ -9,7 +9,7 @@ const FOLDER = 'docs/pictures';
 /** Every reader of the README downloads the GIF. */
 const MAX_GIF_BYTES = 1_000_000;
 
-const executablePath = chromium();
+const executablePath = findChromium();
 if (executablePath === null)
   throw new Error('The pictures need Chromium or Chrome: install it or set CHROME_PATH.');
 const server = await preview({ configFile: false, base: './', preview: { port: 0 } });
@@ -53,7 +53,7 @@ try {
   const branches = await openScenario('minority-leader?free=1&p=raft&t=1.8s', 1440, 1080);
   await branches.keyboard.press('Control+k');
   await branches.getByRole('dialog').getByRole('combobox').fill('heal');
-  await branches.locator('[data-entry^="deed/heal"]').first().click();
+  await branches.locator('[data-entry^="action/heal"]').first().click();
   await branches.waitForFunction(() => window.orrery.snapshot().branches.length === 2);
   await branches.evaluate(() => window.orrery.seek({ at: 2_900_000 }));
   await branches.keyboard.press('d');

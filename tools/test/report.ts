@@ -1,0 +1,70 @@
+/** Prints the output of parallel steps in a fixed order, and adds up their results. */
+
+export interface TestCounts {
+  readonly passed: number;
+  readonly failed: number;
+}
+
+/** The output and the result of one step. */
+export interface Section {
+  print(text: string): void;
+  finish(counts: TestCounts): void;
+  /** Finishes without a result, because another step has already failed. */
+  skip(reason: string): void;
+}
+
+interface SectionState {
+  readonly title: string;
+  pendingOutput: string;
+  /** Null while the step is running. */
+  counts: TestCounts | null;
+}
+
+/** The first unfinished section prints immediately. Later sections buffer their output. */
+export class Report {
+  private readonly sections: SectionState[] = [];
+
+  addSection(title: string): Section {
+    const state: SectionState = { title, pendingOutput: `\n— ${title}\n`, counts: null };
+    this.sections.push(state);
+    this.flush();
+    const section: Section = {
+      print: (text) => {
+        state.pendingOutput += text;
+        this.flush();
+      },
+      finish: (counts) => {
+        state.counts = counts;
+        this.flush();
+      },
+      skip: (reason) => {
+        section.print(`skipped: ${reason}\n`);
+        section.finish({ passed: 0, failed: 0 });
+      },
+    };
+    return section;
+  }
+
+  /** Lists the failed sections, prints `N passed, N failed` and returns those totals. */
+  printTotals(): TestCounts {
+    let passed = 0;
+    let failed = 0;
+    process.stdout.write('\n');
+    for (const { title, counts } of this.sections) {
+      if (counts === null) throw new Error(`the section "${title}" has not finished`);
+      passed += counts.passed;
+      failed += counts.failed;
+      if (counts.failed > 0) process.stdout.write(`${title}: ${counts.failed} failed, see above\n`);
+    }
+    process.stdout.write(`${passed} passed, ${failed} failed\n`);
+    return { passed, failed };
+  }
+
+  private flush(): void {
+    for (const section of this.sections) {
+      process.stdout.write(section.pendingOutput);
+      section.pendingOutput = '';
+      if (section.counts === null) return;
+    }
+  }
+}

@@ -1,0 +1,85 @@
+/**
+ * The entry point of `npm test`, `npm run test:e2e`, `npm run test:full` and `.ci/run`. The first
+ * argument names the suite, and further arguments go to Playwright. See tests/README.md.
+ */
+
+import { Report } from './report';
+import { runCheck, runPlaywright, runVitest, stopRunningSteps } from './steps';
+
+const SUITES = new Map<string, () => Promise<void>>([
+  ['quick', runQuickSuite],
+  ['e2e', runBrowserSuite],
+  ['all', runAllSuites],
+]);
+
+const [suiteName = '', ...playwrightArgs] = process.argv.slice(2);
+const report = new Report();
+
+/** Runs everything in Node, with the browser's smoke tests in parallel. */
+async function runQuickSuite(): Promise<void> {
+  const checks = runStaticChecks();
+  const build = runBuild();
+  const nodeTests = runNodeTests(checks);
+  await Promise.all([nodeTests, runBrowserTests(build, ['--grep', '@smoke'])]);
+}
+
+async function runBrowserSuite(): Promise<void> {
+  await runBrowserTests(runBuild());
+}
+
+/** Runs the quick suite and then the browser suite, without building or testing anything twice. */
+async function runAllSuites(): Promise<void> {
+  const checks = runStaticChecks();
+  const build = runBuild();
+  await runNodeTests(checks);
+  await runBrowserTests(build);
+}
+
+async function runStaticChecks(): Promise<void> {
+  // Only the full run also type-checks the tests.
+  const project = process.env.ORRERY_FULL === '1' ? 'tsconfig.json' : 'tsconfig.source.json';
+  await Promise.all([
+    runCheck(report.addSection('lint and format'), 'biome', 'ci', '.'),
+    runCheck(report.addSection('types'), 'tsc', '-p', project),
+    runCheck(report.addSection('dead code'), 'knip'),
+  ]);
+}
+
+/** Builds the site and checks its size. Returns whether there is a build to test. */
+async function runBuild(): Promise<boolean> {
+  const build = report.addSection('build');
+  const size = report.addSection('size of the first load');
+  const args = ['build', '--configLoader', 'runner', '--logLevel', 'warn'];
+  const isBuilt = await runCheck(build, 'vite', ...args);
+  if (isBuilt) await runCheck(size, 'node', 'tools/build/size.mjs');
+  else size.skip('the build failed');
+  return isBuilt;
+}
+
+/** Starts Vitest after the static checks, so that their results appear quickly. */
+async function runNodeTests(checks: Promise<void>): Promise<void> {
+  const section = report.addSection('unit, conformance, compatibility and architecture');
+  await checks;
+  await runVitest(section);
+}
+
+async function runBrowserTests(build: Promise<boolean>, filter: string[] = []): Promise<void> {
+  const section = report.addSection('browser');
+  if (await build) await runPlaywright(section, [...filter, ...playwrightArgs]);
+  else section.skip('the build failed');
+}
+
+for (const signal of ['SIGINT', 'SIGTERM'] as const)
+  process.on(signal, () => {
+    stopRunningSteps(signal);
+    process.exit(1);
+  });
+
+const runSuite = SUITES.get(suiteName);
+if (runSuite === undefined) {
+  process.stderr.write(`usage: tools/test/run.ts ${[...SUITES.keys()].join('|')}\n`);
+  process.exitCode = 2;
+} else {
+  await runSuite();
+  process.exitCode = report.printTotals().failed > 0 ? 1 : 0;
+}

@@ -1,0 +1,125 @@
+/** Runs checks and test runners as child processes, and counts their results. */
+
+import { type ChildProcess, spawn } from 'node:child_process';
+import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { delimiter, join, resolve } from 'node:path';
+import type { JSONReport } from '@playwright/test/reporter';
+import type { JsonTestResults } from 'vitest/reporters';
+import { findChromium } from './chromium';
+import type { Section, TestCounts } from './report';
+import { V8_FLAGS } from './v8Flags';
+
+interface Command {
+  readonly program: string;
+  readonly args: readonly string[];
+  readonly env?: Readonly<Record<string, string>>;
+}
+
+const BIN_DIR = resolve('node_modules/.bin');
+const RESULTS_DIR = 'node_modules/.cache/orrery';
+/** Programs written in JavaScript, which are started with `V8_FLAGS`. */
+const NODE_PROGRAMS = ['knip', 'vite', 'vitest', 'playwright'];
+const ONE_PASSED: TestCounts = { passed: 1, failed: 0 };
+const ONE_FAILED: TestCounts = { passed: 0, failed: 1 };
+
+const runningChildren = new Set<ChildProcess>();
+
+/** Runs a command that counts as one test, and returns whether it succeeded. */
+export async function runCheck(
+  section: Section,
+  program: string,
+  ...args: string[]
+): Promise<boolean> {
+  const succeeded = await runCommand(section, { program, args });
+  section.finish(succeeded ? ONE_PASSED : ONE_FAILED);
+  return succeeded;
+}
+
+export function runVitest(section: Section): Promise<void> {
+  const resultsFile = join(RESULTS_DIR, 'vitest.json');
+  const args = ['run', '--reporter=default', '--reporter=json', `--outputFile.json=${resultsFile}`];
+  return runTests<JsonTestResults>(
+    section,
+    { program: 'vitest', args },
+    resultsFile,
+    (results) => ({ passed: results.numPassedTests, failed: results.numFailedTests }),
+  );
+}
+
+/** Runs browser tests against the build in `dist`. A missing browser is a failure. */
+export async function runPlaywright(section: Section, args: readonly string[]): Promise<void> {
+  if (findChromium({ mayInstall: true }) === null) {
+    section.print(
+      'The browser tests need Chromium or Chrome: install the package "chromium" or set CHROME_PATH.\n',
+    );
+    section.finish(ONE_FAILED);
+    return;
+  }
+  const resultsFile = join(RESULTS_DIR, 'playwright.json');
+  const command = {
+    program: 'playwright',
+    args: ['test', '--reporter=list,json', ...args],
+    env: { PLAYWRIGHT_JSON_OUTPUT_NAME: resultsFile },
+  };
+  // A test that passes only on retry is a failure.
+  await runTests<JSONReport>(section, command, resultsFile, ({ stats }) => ({
+    passed: stats.expected,
+    failed: stats.unexpected + stats.flaky,
+  }));
+}
+
+export function stopRunningSteps(signal: NodeJS.Signals): void {
+  for (const child of runningChildren) child.kill(signal);
+}
+
+/**
+ * Runs a test runner that writes its results to a JSON file. A nonzero exit code or a missing file
+ * counts as a failure even if no test failed.
+ */
+async function runTests<Results>(
+  section: Section,
+  command: Command,
+  resultsFile: string,
+  countResults: (results: Results) => TestCounts,
+): Promise<void> {
+  mkdirSync(RESULTS_DIR, { recursive: true });
+  rmSync(resultsFile, { force: true });
+  const succeeded = await runCommand(section, command);
+  try {
+    const { passed, failed } = countResults(JSON.parse(readFileSync(resultsFile, 'utf8')));
+    section.finish({ passed, failed: succeeded ? failed : Math.max(1, failed) });
+  } catch {
+    section.print(`${command.program} wrote no results\n`);
+    section.finish(ONE_FAILED);
+  }
+}
+
+/** Runs a command, prints its output to the section, and returns whether it succeeded. */
+function runCommand(section: Section, { program, args, env }: Command): Promise<boolean> {
+  const isNodeProgram = NODE_PROGRAMS.includes(program);
+  const child = spawn(
+    isNodeProgram ? process.execPath : program,
+    isNodeProgram ? [...V8_FLAGS, join(BIN_DIR, program), ...args] : args,
+    {
+      stdio: ['ignore', 'pipe', 'pipe'],
+      env: {
+        ...process.env,
+        PATH: [BIN_DIR, process.env.PATH].join(delimiter),
+        ...(process.stdout.isTTY && { FORCE_COLOR: '1' }),
+        ...env,
+      },
+    },
+  );
+  runningChildren.add(child);
+  for (const stream of [child.stdout, child.stderr])
+    stream.setEncoding('utf8').on('data', section.print);
+  // Node also emits `close` after a failure to start.
+  child.on('error', (error) => section.print(`${program}: ${error.message}\n`));
+  return new Promise((done) => {
+    child.on('close', (code, signal) => {
+      runningChildren.delete(child);
+      if (signal !== null) section.print(`${program} was killed by ${signal}\n`);
+      done(code === 0);
+    });
+  });
+}

@@ -1,0 +1,15 @@
+/**
+ * V8 flags that lower the total CPU time of the tests. By default V8 optimizes and collects garbage
+ * on extra threads, which does not help when every core is busy. A large young generation suits the
+ * simulation, which allocates a new world for each event.
+ */
+export const V8_FLAGS: readonly string[] = [
+  '--min-semi-space-size=32',
+  '--max-semi-space-size=64',
+  '--initial-old-space-size=768',
+  '--single-threaded-gc',
+  // Later Node releases have a cheaper optimizer, and refuse to start with an unknown flag.
+  ...(process.versions.node.startsWith('20.')
+    ? ['--interrupt-budget=400000', '--max-inlined-bytecode-size-cumulative=150']
+    : []),
+];
