@@ -196,7 +196,7 @@ lesson:
         ko: 그대로 돌아요. 긴 규칙 이름 끝에 그렇게 적혀 있어요.
         when: { moment: bare, plus: 30s }
     noteRef: S4
-closing:
+summary:
   takeaway:
     en: “Required” filters, “preferred” scores. Running pods are left where they are.
     ko: required는 걸러 내고 preferred는 점수를 줘요. 이미 도는 파드는 그대로 둬요.
@@ -210,7 +210,7 @@ closing:
   because:
     en: "A replacement is a new pod. Its rule is read anew, against the labels as they are now."
     ko: "대체 파드는 새 파드예요. 지금의 라벨을 놓고 규칙을 다시 읽어요."
-  deeds:
+  actions:
     - label: { en: Delete the pod, ko: must 지우기 }
       actions:
         - { do: delete, object: pod, selector: app=must }

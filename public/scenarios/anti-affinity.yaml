@@ -132,7 +132,7 @@ lesson:
         ko: 파드가 거기로 가요.
         when: { moment: placed }
     noteRef: S5
-closing:
+summary:
   takeaway:
     en: Required anti-affinity keeps replicas on different nodes. One too many stays Pending.
     ko: 필수 안티어피니티는 레플리카를 서로 다른 노드에 둬요. 노드가 모자라면 남은 것은 Pending이에요.
@@ -146,7 +146,7 @@ closing:
   because:
     en: "Here an old pod may go only when a new one is ready, and no new one may stand beside an old one."
     ko: "여기서는 새 파드가 준비돼야 옛 파드가 나갈 수 있는데, 새 파드는 옛 파드 옆에 설 수 없어요."
-  deeds:
+  actions:
     # kubernetes#116891: one pod more, none may be missing, and there is no fourth node.
     - label: { en: Change the image, ko: 이미지 바꾸기 }
       actions:

@@ -178,7 +178,7 @@ lesson:
         ko: 모든 선이 API 서버에서 끝나요.
         when: { moment: ready }
     noteRef: A1
-closing:
+summary:
   takeaway:
     en: Everyone watches the API server, does one job and writes the result back.
     ko: 모두 API 서버를 지켜보다가 자기 일 하나를 하고 결과를 다시 적어요.

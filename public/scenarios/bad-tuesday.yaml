@@ -259,7 +259,7 @@ lesson:
         ko: 그제야 새로 띄워요.
         when: { moment: reborn }
     noteRef: C3
-closing:
+summary:
   takeaway: *takeaway
   note: E2
   card:
@@ -269,7 +269,7 @@ closing:
     en: "Your own Tuesday: cut something else. Will the update get done?"
     ko: 나만의 화요일이에요. 다른 곳을 끊어 보세요. 업데이트는 끝날까요?
   # Each takes the place of the lesson's own cut, in the same instant.
-  deeds:
+  actions:
     - label: { en: Cut the scheduler’s zone c, ko: 스케줄러가 있는 존 c 끊기 }
       at: 20s
       after: 124s

@@ -170,7 +170,7 @@ lesson:
       - en: Nobody hits that by hand, so one lets a machine try thousands of runs.
         ko: 손으로는 못 맞히니 기계에게 수천 번 돌려 보게 해요.
     noteRef: E5
-closing:
+summary:
   takeaway:
     en: A rule can seem needless in every calm run, and still decide everything in one bad instant.
     ko: 평소에는 쓸모없어 보이는 규칙이 단 한 번의 나쁜 순간에 모든 것을 가르기도 해요.
@@ -181,7 +181,7 @@ closing:
   challenge:
     en: Replay this with the rule on. Or drop another rule, one vote in a term, and let Orrery find what breaks.
     ko: 규칙을 켜고 다시 돌려 보세요. 한 임기에 한 표라는 다른 규칙을 끄면 무엇이 깨지는지 Orrery가 찾게 해도 돼요.
-  deeds:
+  actions:
     - label: { en: Switch it on, ko: 규칙 켜기 }
       at: 900ms
       after: 2200ms

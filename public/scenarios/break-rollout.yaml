@@ -173,7 +173,7 @@ lesson:
         ko: 옛 파드가 나간 자리에 다음 파드가 들어가요.
         when: { moment: done }
     noteRef: C3
-closing:
+summary:
   takeaway:
     en: An update needs room for one more pod, or permission to run one less.
     ko: 업데이트에는 파드 하나를 더 놓을 자리나, 하나를 빼도 된다는 허락이 필요해요.
@@ -184,7 +184,7 @@ closing:
   challenge:
     en: Go back, and get it going with the node closed. Or let Orrery search for another way to stop an update.
     ko: 돌아가서 node-d를 닫은 채로 끝내 보세요. 업데이트를 멈추는 또 다른 행동 하나를 Orrery가 찾게 해도 돼요.
-  deeds:
+  actions:
     - label: { en: Let one pod be missing, ko: 하나는 빠져도 되게 하기 }
       at: 52s
       after: 25s
@@ -212,5 +212,5 @@ closing:
   find:
     label: { en: Let Orrery search, ko: Orrery가 찾게 하기 }
     goal: stuck-rollout
-    deeds: 1
+    actions: 1
     settings: {}

@@ -183,7 +183,7 @@ lesson:
       - en: "Then C or A has to go."
         ko: "그러면 C나 A를 내려놓아야 해요."
     noteRef: E3
-closing:
+summary:
   takeaway:
     en: Nobody can choose to have no partition. “CA” takes a machine that needs no link at all.
     ko: 분할이 없는 쪽을 고를 수는 없어요. “CA”는 연결이 아예 필요 없는 머신에서만 가능해요.
@@ -197,7 +197,7 @@ closing:
   because:
     en: "Only the third: its minority stops, so the majority may go on alone."
     ko: 셋째뿐이에요. 소수 쪽이 멈추니까 과반수가 따로 이어 갈 수 있어요.
-  deeds:
+  actions:
     - label: { en: Cut off n1, ko: n1 끊기 }
       at: 2801ms
       after: 6s

@@ -205,7 +205,7 @@ lesson:
       - en: etcd lost none.
         ko: etcd는 하나도 잃지 않았어요.
     noteRef: E3
-closing:
+summary:
   takeaway:
     en: When the network is cut, a store can be right or answer everyone. Not both.
     ko: 네트워크가 끊기면 저장소는 옳게 답하거나 모두에게 답해요. 둘 다는 안 돼요.

@@ -147,7 +147,7 @@ lesson:
       - en: No clock has a say in that.
         ko: 시계는 끼어들지 못해요.
     noteRef: E2
-closing:
+summary:
   takeaway:
     en: If clocks decide what is newest, one wrong clock erases good writes.
     ko: 시계로 최신을 정하면 틀린 시계 하나가 멀쩡한 쓰기를 지워요.
@@ -161,7 +161,7 @@ closing:
   because:
     en: "No: writes are now further apart than the clock is wrong. The fault only hides."
     ko: 아니요. 쓰기 사이가 시계의 오차보다 길어졌어요. 결함이 숨었을 뿐이에요.
-  deeds:
+  actions:
     - label: { en: Write less often, ko: 드물게 쓰기 }
       at: 0s
       after: 5s

@@ -210,7 +210,7 @@ lesson:
         ko: 이번에는 남아요.
         when: { moment: back }
     noteRef: L1
-closing:
+summary:
   takeaway: *takeaway
   note: L4
   card:
@@ -219,7 +219,7 @@ closing:
   challenge:
     en: Delete the machine of a ready node. When does the node go?
     ko: 준비된 노드의 머신을 지워 보세요. 노드는 언제 사라질까요?
-  deeds:
+  actions:
     - label: { en: Delete node-2’s machine, ko: node-2의 머신 지우기 }
       at: 60s
       after: 60s

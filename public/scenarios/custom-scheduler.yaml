@@ -150,7 +150,7 @@ lesson:
         ko: "여기서는 침묵이 단서예요."
         when: { moment: minute }
     noteRef: S9
-closing:
+summary:
   takeaway:
     en: Every pod names its scheduler. If nobody has that name, it waits in silence.
     ko: 파드마다 스케줄러 이름이 적혀 있어요. 그런 스케줄러가 없으면 말없이 기다려요.
@@ -164,7 +164,7 @@ closing:
   because:
     en: "Schedulers do not ask each other. The kubelet has the last word: it refuses what does not fit."
     ko: "스케줄러끼리는 서로 묻지 않아요. 마지막 판단은 kubelet이 해서, 안 맞는 파드는 거절해요."
-  deeds:
+  actions:
     - label: { en: "One pod for each, at once", ko: "동시에 파드 하나씩 주기" }
       actions:
         - do: apply

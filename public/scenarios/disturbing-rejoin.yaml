@@ -213,7 +213,7 @@ lesson:
         ko: "다음 “ok”는 {quick} 만에 와요."
         when: { moment: told-3 }
     noteRef: E5
-closing:
+summary:
   takeaway:
     en: A member that returns with a higher term topples a healthy leader. Pre-vote prevents it.
     ko: 더 높은 임기로 돌아온 멤버는 멀쩡한 리더도 물러나게 해요. 사전 투표가 이를 막아요.
@@ -227,7 +227,7 @@ closing:
   because:
     en: No. Whoever no longer hears a leader says yes, and the real election follows.
     ko: 아니요. 리더의 소식이 끊긴 멤버는 찬성하고, 이어서 진짜 선거가 열려요.
-  deeds:
+  actions:
     - label: { en: Stop the leader, ko: 리더 멈추기 }
       after: 4s
       rests: true

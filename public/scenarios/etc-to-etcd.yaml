@@ -213,7 +213,7 @@ lesson:
         ko: 이 키는 파드예요.
         when: { moment: pod-three }
     noteRef: E6
-closing:
+summary:
   takeaway:
     en: etcd is /etc, distributed. Every member has a copy of every key.
     ko: etcd는 여러 머신에 복제해 둔 /etc예요. 멤버마다 모든 키의 사본이 있어요.

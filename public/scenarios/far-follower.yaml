@@ -180,7 +180,7 @@ lesson:
       - en: In Kubernetes every change is such a write.
         ko: 쿠버네티스의 모든 변경이 이런 쓰기예요.
     noteRef: E4
-closing:
+summary:
   takeaway:
     en: A write is as fast as the nearest majority, not as the slowest member.
     ko: 쓰기 속도는 가장 느린 멤버가 아니라 가장 가까운 과반수가 정해요.
@@ -194,7 +194,7 @@ closing:
   because:
     en: "A few milliseconds again: the three that are near are a majority by themselves."
     ko: 다시 몇 ms예요. 가까운 셋만으로 과반수니까요.
-  deeds:
+  actions:
     - label: { en: "Start n3, stop n4 and n5", ko: "n3 켜고 n4, n5 멈추기" }
       at: 1200ms
       after: 5s

@@ -203,7 +203,7 @@ lesson:
         ko: 테인트는 출입 금지 표시, cordon은 노드 닫기예요.
         when: { moment: told }
     noteRef: S1
-closing:
+summary:
   takeaway:
     en: Filtering removes every node that cannot take the pod. What remains is feasible.
     ko: 필터링은 파드를 받을 수 없는 노드를 빼요. 남은 노드가 피지블 노드예요.
@@ -217,7 +217,7 @@ closing:
   because:
     en: "A waiting pod is tried again when a node joins. All that it needs must fit on one node."
     ko: "노드가 들어오면 기다리던 파드를 다시 시도해요. 필요한 양이 전부 한 노드에 들어가야 해요."
-  deeds:
+  actions:
     - label: { en: Add a node with 4 CPU, ko: CPU 4개 노드 넣기 }
       at: 13s
       actions:

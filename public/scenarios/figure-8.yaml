@@ -208,7 +208,7 @@ lesson:
       - en: "One member with a newer stamp could still be elected."
         ko: "더 새 임기를 가진 멤버가 뽑힐 수 있었으니까요."
     noteRef: E5
-closing:
+summary:
   takeaway:
     en: Copies on a majority are not safe while they bear an old term.
     ko: 낡은 임기가 찍힌 사본은 과반수에 있어도 안전하지 않아요.
@@ -222,7 +222,7 @@ closing:
   because:
     en: No. e5 still overwrites x=1, but x=1 never had its “ok”.
     ko: 아니요. e5는 여전히 x=1을 덮어쓰지만, x=1은 “ok”를 받은 적이 없어요.
-  deeds:
+  actions:
     - label: { en: Go back and switch it on, ko: 돌아가서 규칙 켜기 }
       at: 550ms
       after: 1800ms

@@ -150,7 +150,7 @@ lesson:
         ko: 그래서 누구의 기다림도 끝나지 않아요.
         when: { moment: third-beat }
     noteRef: E5
-closing:
+summary:
   takeaway:
     en: Whoever first has three of five votes leads. Nobody else can win that term.
     ko: 다섯 표 중 셋을 먼저 얻으면 리더예요. 그 임기에는 다른 누구도 이길 수 없어요.

@@ -191,7 +191,7 @@ lesson:
         ko: 이제부터 잡은 다시 제시간에 떠요.
         when: 50591s
     noteRef: C3
-closing:
+summary:
   takeaway: *takeaway
   note: C3
   card:
@@ -203,7 +203,7 @@ closing:
   because:
     en: No warning. Only the outlined minutes, within the deadline, are counted, and the latest still runs.
     ko: 경고는 없어요. 기한 안에 놓친 것(테두리 친 칸)만 세고, 그중 마지막은 여전히 실행해요.
-  deeds:
+  actions:
     - label: { en: Go back and set it, ko: 되돌아가서 넣기 }
       at: 50542s
       after: 16s

@@ -137,7 +137,7 @@ lesson:
       - en: But nobody had to clean up.
         ko: 그래도 누가 치울 필요는 없었어요.
     noteRef: E6
-closing:
+summary:
   takeaway:
     en: A key tied to a lease disappears when nobody renews the lease.
     ko: 리스에 묶인 키는 아무도 리스를 갱신하지 않으면 사라져요.
@@ -151,7 +151,7 @@ closing:
   because:
     en: Later. Whoever takes over from e1 does not know how much was left, and counts from the start.
     ko: 더 늦게 사라져요. e1을 이어받은 멤버는 얼마가 남았는지 몰라서 처음부터 다시 재요.
-  deeds:
+  actions:
     - label: { en: Go back and stop e1, ko: 돌아가서 e1 멈추기 }
       at: 9s
       after: 10s

@@ -143,7 +143,7 @@ lesson:
           when: { moment: far-commit },
         }
     noteRef: E5
-closing:
+summary:
   takeaway:
     en: A write is committed once a majority has it. Only then does the client hear “ok”.
     ko: 쓰기는 과반수가 가지면 커밋돼요. 클라이언트는 그때 비로소 “ok”를 받아요.
@@ -157,7 +157,7 @@ closing:
   because:
     en: No. e2 passes it on to the leader, and answers when it hears of the commit. That takes two more messages.
     ko: 아니요. e2는 리더에게 넘기고, 커밋 소식을 들은 뒤에 답해요. 메시지 두 개만큼 더 걸려요.
-  deeds:
+  actions:
     - label: { en: Write at e2, ko: e2에 쓰기 }
       after: 200ms
       rests: true

@@ -172,7 +172,7 @@ lesson:
         ko: "{gone}개 모두 “ok”를 받았었죠. 아래는 혼자 약속하지 않았어요."
         when: 49s
     noteRef: E3
-closing:
+summary:
   takeaway:
     en: If one machine may say “ok” alone, the write can vanish with it.
     ko: 머신 하나가 혼자 “ok”라고 해도 되면 그 쓰기는 함께 사라질 수 있어요.
@@ -186,7 +186,7 @@ closing:
   because:
     en: Yes, the writes of those ten seconds, counted at the foot of its column. Stopping limits the loss; only a majority prevents it.
     ko: 네, 그 십 초 동안의 쓰기예요. 열 맨 아래에 세어 두었어요. 멈추는 것은 손실을 줄일 뿐이고, 막는 것은 과반수예요.
-  deeds:
+  actions:
     - label: { en: Heal early, ko: 일찍 잇기 }
       at: 22s
       after: 5s

@@ -225,7 +225,7 @@ lesson:
       - en: Nobody had ever heard “ok” for x=1.
         ko: x=1에 “ok”를 받은 쪽은 없었어요.
     noteRef: E2
-closing:
+summary:
   takeaway:
     en: A leader without a majority can promise nothing. So no promise is ever broken.
     ko: 과반수 없는 리더는 아무것도 약속할 수 없어요. 그래서 깨지는 약속도 없어요.

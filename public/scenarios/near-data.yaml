@@ -146,7 +146,7 @@ lesson:
         ko: "하지만 존 b가 고장 나면 둘 다 잃어요. `cache`는 다른 존에도 있어야 안전해요."
         when: { moment: dark }
     noteRef: S7
-closing:
+summary:
   takeaway:
     en: The scheduler does not know who talks to whom. Pod affinity tells it.
     ko: 스케줄러는 누가 누구와 통신하는지 몰라요. 파드 어피니티로 알려 줘야 해요.
@@ -160,7 +160,7 @@ closing:
   because:
     en: "A requirement is a filter. The pod waits rather than run in another zone."
     ko: "필수 조건은 필터예요. 파드는 다른 존에서 도느니 기다려요."
-  deeds:
+  actions:
     - label: { en: "Zone b on, full, and required", ko: "존 b를 켜서 채우고 필수로 하기" }
       actions:
         - { do: power, zone: b, to: "on" }

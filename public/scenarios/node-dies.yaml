@@ -198,7 +198,7 @@ lesson:
         ko: 옛 파드가 치워지고 나서야 `db-0`이 다른 곳에서 떠요.
         when: { moment: reborn }
     noteRef: C3
-closing:
+summary:
   takeaway: *takeaway
   facts: { grace: *grace, patience: *patience }
   note: C1
@@ -211,7 +211,7 @@ closing:
   because:
     en: Nothing is evicted. When all nodes are silent, the controller suspects its own connection.
     ko: 아무것도 축출되지 않아요. 모든 노드가 조용하면 컨트롤러는 자기 연결을 의심해요.
-  deeds:
+  actions:
     - label: { en: Switch all off, ko: 되돌아가서 모두 끄기 }
       at: 40s
       after: 380s

@@ -158,7 +158,7 @@ lesson:
         ko: 파드가 저절로 거기로 가요.
         when: { moment: placed }
     noteRef: S3
-closing:
+summary:
   takeaway:
     en: nodeSelector is a filter. Without a matching node the pod waits.
     ko: nodeSelector는 필터예요. 맞는 노드가 없으면 파드는 기다려요.
@@ -172,7 +172,7 @@ closing:
   because:
     en: "A nodeSelector is read when a pod is placed. It never moves a running pod."
     ko: "nodeSelector는 배치할 때 읽어요. 돌고 있는 파드를 옮기지는 않아요."
-  deeds:
+  actions:
     - label: { en: Take the label off, ko: 라벨 떼기 }
       actions:
         - { do: label, node: node-3, changes: [disk-] }

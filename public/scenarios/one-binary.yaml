@@ -154,7 +154,7 @@ lesson:
         ko: 파드는 셋 다 돌아요. 기다린 것은 복구뿐이었어요.
         when: 46s
     noteRef: C4
-closing:
+summary:
   takeaway: *takeaway
   note: C4
   card:
@@ -166,7 +166,7 @@ closing:
   because:
     en: They never worked at once. A copy that cannot renew gives up by itself, before its lease runs out.
     ko: 함께 일한 때는 없어요. 갱신하지 못하는 쪽은 리스가 끝나기 전에 스스로 그만둬요.
-  deeds:
+  actions:
     - label: { en: Cut copy 2 off, ko: 사본 2의 네트워크 끊기 }
       at: 46s
       after: 24s

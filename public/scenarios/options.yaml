@@ -222,7 +222,7 @@ lesson:
         ko: 이미지를 매번 받아 오도록 플러그인이 파드를 고쳐요.
         when: { moment: changed }
     noteRef: A3
-closing:
+summary:
   takeaway:
     en: The API server’s options decide what passes. They are read when it starts.
     ko: API 서버의 옵션이 무엇을 통과시킬지 정해요. 옵션은 시작할 때 읽어요.
@@ -236,7 +236,7 @@ closing:
   because:
     en: Options are checked at the start. With one unknown name the server does not start at all, and nobody gets an answer until it is taken out.
     ko: 옵션은 시작할 때 검사해요. 모르는 이름이 하나라도 있으면 서버가 아예 뜨지 않고, 그 이름을 뺄 때까지 아무도 답을 받지 못해요.
-  deeds:
+  actions:
     - label: { en: Enable Magic, ko: Magic 켜기 }
       at: 26s
       actions:

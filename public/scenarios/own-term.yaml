@@ -194,7 +194,7 @@ lesson:
         ko: "약속이 지켜졌어요."
         when: { moment: kept }
     noteRef: E5
-closing:
+summary:
   takeaway:
     en: A leader counts copies only for entries of its own term.
     ko: 리더는 자기 임기의 항목만 사본을 세어 커밋해요.
@@ -208,7 +208,7 @@ closing:
   because:
     en: No. e5 wins and overwrites x=1, but x=1 never had its “ok”.
     ko: 아니요. e5가 이겨서 x=1를 덮어쓰지만, x=1는 “ok”를 받은 적이 없어요.
-  deeds:
+  actions:
     - label: { en: Go back and stop them early, ko: 돌아가서 일찍 멈추기 }
       at: 1750ms
       after: 900ms

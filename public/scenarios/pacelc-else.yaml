@@ -213,7 +213,7 @@ lesson:
       - en: "Strict reads choose C both times, after P and after E: PC/EC."
         ko: 엄격한 읽기는 분할(P) 중에도 C, 평소(E)에도 C를 골라서 PC/EC예요.
     noteRef: E4
-closing:
+summary:
   takeaway:
     en: "Under a partition: availability or consistency. Else: latency or consistency."
     ko: 분할 중에는 가용성이냐 일관성이냐예요. 그 밖에는 지연 시간이냐 일관성이냐예요.

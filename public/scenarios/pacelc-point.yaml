@@ -178,7 +178,7 @@ lesson:
       - en: "Else it gives up time for it: EC."
         ko: "평소(E)에는 속도를 포기해요. EC예요."
     noteRef: E4
-closing:
+summary:
   takeaway:
     en: etcd with strict reads is PC/EC. It pays with answers and with time.
     ko: 엄격한 읽기를 쓰는 etcd는 PC/EC예요. 답하지 못할 때와 느려질 때를 감수해요.
@@ -192,7 +192,7 @@ closing:
   because:
     en: "It stays: the nearest majority does not need n5."
     ko: 제자리예요. 가장 가까운 과반수에는 n5가 필요 없어요.
-  deeds:
+  actions:
     - label: { en: Move n5 away, ko: n5 멀리 옮기기 }
       at: 0s
       after: 5900ms

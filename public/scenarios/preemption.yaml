@@ -161,7 +161,7 @@ lesson:
         ko: 덜 중요한 파드가 없으니 아무도 비켜 주지 않아요.
         when: { moment: bound, plus: 3s }
     noteRef: S1
-closing:
+summary:
   takeaway:
     en: If nothing is free, an important pod may displace a less important one.
     ko: 빈자리가 없으면 중요한 파드가 덜 중요한 파드를 밀어낼 수 있어요.
@@ -175,7 +175,7 @@ closing:
   because:
     en: "Such a pod goes to the front of the queue, but displaces nobody."
     ko: "이런 파드는 큐의 앞에 서지만 아무도 밀어내지 않아요."
-  deeds:
+  actions:
     - label: { en: Send it, ko: 보내기 }
       actions:
         - do: apply

@@ -177,7 +177,7 @@ lesson:
         ko: 다음 시도에 네임스페이스가 사라져요.
         when: { moment: gone }
     noteRef: C3
-closing:
+summary:
   takeaway: *takeaway
   note: C3
   card:
@@ -189,7 +189,7 @@ closing:
   because:
     en: No. The dead API is removed here, but the finalizer holds the ConfigMap. “1 left”, so team stays.
     ko: 아니요. 죽은 API는 치웠지만 파이널라이저가 ConfigMap을 붙잡아요. “1개 남음”이라 team은 남아요.
-  deeds:
+  actions:
     - label: { en: Go back and put it in, ko: 되돌아가서 넣기 }
       at: 20s
       after: 25s

@@ -256,7 +256,7 @@ lesson:
         ko: 시간 초과 뒤에는 다시 쓰기 전에 확인하세요.
         when: { moment: late-commit }
     noteRef: E2
-closing:
+summary:
   takeaway:
     en: Without a majority etcd loses time, not data.
     ko: 과반수가 없으면 etcd는 시간을 잃을 뿐 데이터는 잃지 않아요.

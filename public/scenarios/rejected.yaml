@@ -252,7 +252,7 @@ lesson:
       - en: On the way, mutating admission filled in what Ann left out. It can refuse, too.
         ko: 오는 길에 변형 승인이 Ann이 비워 둔 칸을 채웠어요. 여기서 거절할 수도 있어요.
     noteRef: A2
-closing:
+summary:
   takeaway:
     en: The API server checks in a fixed order. The first station that objects answers.
     ko: API 서버는 정해진 순서로 검사해요. 처음 막은 곳이 답해요.
@@ -263,7 +263,7 @@ closing:
   challenge:
     en: Let Bob ask for a secret that does not exist. What does he learn?
     ko: Bob이 없는 시크릿을 요청하게 해 보세요. 무엇을 알게 될까요?
-  deeds:
+  actions:
     - label: { en: "Bob: a missing one", ko: "Bob: 없는 것" }
       at: 17s
       after: 50ms

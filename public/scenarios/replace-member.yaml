@@ -194,7 +194,7 @@ lesson:
         ko: 이제 다시 셋 중 하나가 죽어도 괜찮아요.
         when: { moment: promoted }
     noteRef: E5
-closing:
+summary:
   takeaway:
     en: A dead member still counts, so remove it first. The new one copies first and votes later.
     ko: 죽은 멤버도 수에 포함되니 먼저 제거해요. 새 멤버는 복사부터 하고 투표는 나중에 해요.
@@ -208,7 +208,7 @@ closing:
   because:
     en: "e3 exits at once: etcd knows it as a member that has run before. The others count on its votes and on x=1 being there, and it has forgotten both. Only a new member may begin empty."
     ko: "e3은 곧바로 종료해요. etcd는 e3을 이미 돌던 멤버로 알거든요. 다른 멤버들은 e3이 한 투표와 x=1을 믿는데 e3은 둘 다 잊었어요. 빈 채로 시작할 수 있는 건 새 멤버뿐이에요."
-  deeds:
+  actions:
     - label: { en: Go back to e3’s death and start it, ko: e3이 죽은 때로 돌아가 켜기 }
       at: 8500ms
       after: 1s

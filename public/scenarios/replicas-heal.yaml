@@ -167,7 +167,7 @@ lesson:
         ko: 컨트롤러가 방금 온 mine을 지워요.
         when: { moment: gone }
     noteRef: C3
-closing:
+summary:
   takeaway:
     en: You say how many pods you want. A controller keeps that number true.
     ko: 파드를 몇 개 원하는지만 말하면 돼요. 그 수는 컨트롤러가 계속 맞춰요.

@@ -185,7 +185,7 @@ lesson:
         ko: "거절당한 파드가 떠요."
         when: { moment: started }
     noteRef: S2
-closing:
+summary:
   takeaway:
     en: The scheduler adds up requests. Neither real use nor limits count.
     ko: 스케줄러는 request를 더해요. 실제 사용량도 limit도 세지 않아요.
@@ -199,7 +199,7 @@ closing:
   because:
     en: "Free means not requested. Smaller requests make room, though nobody uses less."
     ko: "빈자리란 request되지 않은 자리예요. 덜 쓰지 않아도 request를 줄이면 자리가 나요."
-  deeds:
+  actions:
     - label: { en: "Replace the three large ones", ko: "큰 파드 셋 바꾸기" }
       actions:
         - { do: delete, object: pod/db }

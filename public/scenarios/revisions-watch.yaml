@@ -266,7 +266,7 @@ lesson:
         ko: 모든 컨트롤러도 API 서버를 같은 방법으로 지켜봐요.
         when: { moment: seventh }
     noteRef: E6
-closing:
+summary:
   takeaway:
     en: Every change has a number. Who knows the last one misses nothing, or is told.
     ko: 모든 변경에는 번호가 있어요. 마지막 번호를 알면 놓치지 않고, 놓쳤다면 알게 돼요.

@@ -227,7 +227,7 @@ lesson:
         ko: 저절로 되돌아가지는 않아요.
         when: { moment: late }
     noteRef: C3
-closing:
+summary:
   takeaway:
     en: A rolling update replaces pods step by step. A broken version stops the update, not the service.
     ko: 롤링 업데이트는 파드를 조금씩 바꿔요. 새 버전이 고장이면 서비스가 아니라 업데이트가 멈춰요.

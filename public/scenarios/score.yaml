@@ -193,7 +193,7 @@ lesson:
         ko: node-1이에요.
         when: { moment: placed }
     noteRef: S2
-closing:
+summary:
   takeaway:
     en: Points are added up, each with its weight. The highest sum wins.
     ko: 점수마다 가중치를 곱해 더해요. 합이 가장 큰 노드가 이겨요.
@@ -207,7 +207,7 @@ closing:
   because:
     en: "Weights stand in the scheduler’s configuration. Between equal sums it draws lots."
     ko: "가중치는 스케줄러 설정에 적혀 있어요. 합이 같으면 제비를 뽑아요."
-  deeds:
+  actions:
     - label: { en: Room × 1, ko: 자리 × 1 }
       at: 16s
       actions:

@@ -177,7 +177,7 @@ lesson:
         ko: "자기 것은 지워요. 힌트 핸드오프예요."
         when: { moment: handed }
     noteRef: E3
-closing:
+summary:
   takeaway:
     en: Stand-ins keep a store answering. But readers may miss what was written.
     ko: 대신 받아 주는 머신 덕분에 계속 답할 수 있어요. 하지만 읽기가 쓴 값을 놓칠 수 있어요.
@@ -191,7 +191,7 @@ closing:
   because:
     en: "It loses nothing: its version vectors note who saw what. The second keeps only the newer list. The foot of each column counts the loss."
     ko: "하나도 잃지 않아요. 누가 무엇을 봤는지 버전 벡터에 적어 두니까요. 둘째는 새 목록만 남겨요. 잃은 수는 열 맨 아래에 있어요."
-  deeds:
+  actions:
     - label: { en: Heal early, ko: 일찍 잇기 }
       at: 4s
       after: 7s

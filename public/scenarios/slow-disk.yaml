@@ -229,7 +229,7 @@ lesson:
         ko: 아직 저장 중인 e1은 자기에게 온 요청만 늦춰요.
         when: { moment: fourth-told }
     noteRef: E5
-closing:
+summary:
   takeaway:
     en: A leader that waits too long for its disk is taken for dead. A slow follower delays only those who ask it.
     ko: 디스크를 너무 오래 기다리는 리더는 죽은 것으로 여겨져요. 느린 팔로워는 자기에게 온 요청만 늦춰요.
@@ -243,7 +243,7 @@ closing:
   because:
     en: No. As long as the new leader’s heartbeats come, nobody’s wait ends, and there is no election.
     ko: 아니요. 새 리더의 하트비트가 오는 한 누구의 기다림도 끝나지 않아서 선거가 없어요.
-  deeds:
+  actions:
     - label: { en: Make e1’s disk fast, ko: e1 디스크 빠르게 }
       after: 4s
       rests: true

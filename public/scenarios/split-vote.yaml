@@ -142,7 +142,7 @@ lesson:
       - { en: "The tie has cost {gap}.", ko: "동점 때문에 {gap} 늦어졌을 뿐이에요." }
       - { en: There never were two leaders., ko: 리더가 둘인 적은 없었어요. }
     noteRef: E5
-closing:
+summary:
   takeaway:
     en: A tied election costs time, never safety. Random waits end the tie.
     ko: 표가 갈려도 시간만 잃고 안전은 잃지 않아요. 무작위 대기 시간이 동점을 끝내요.
@@ -156,7 +156,7 @@ closing:
   because:
     en: Yes. With one candidate no vote is split, and e1 gets all three that are left.
     ko: 네. 후보가 하나면 표가 갈리지 않아서 남은 세 표를 e1이 모두 얻어요.
-  deeds:
+  actions:
     - label: { en: Go back and stop e2, ko: 돌아가서 e2 멈추기 }
       at: 400ms
       after: 300ms

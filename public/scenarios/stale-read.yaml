@@ -168,7 +168,7 @@ lesson:
         ko: "읽는 쪽은 {slow} 뒤에 포기해요."
         when: { moment: gave-up }
     noteRef: E2
-closing:
+summary:
   takeaway:
     en: A member that is cut off has an old answer to give, or none.
     ko: 끊긴 멤버가 줄 수 있는 것은 오래된 답이거나 무응답이에요.
@@ -182,7 +182,7 @@ closing:
   because:
     en: x=2. e2 asks the leader how far the log is committed, catches up, and only then answers.
     ko: x=2예요. e2는 어디까지 커밋됐는지 리더에게 묻고, 거기까지 따라잡은 뒤에야 답해요.
-  deeds:
+  actions:
     - label: { en: Read and heal, ko: 읽고 다시 잇기 }
       after: 4s
       rests: true

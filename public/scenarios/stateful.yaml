@@ -181,7 +181,7 @@ lesson:
         ko: 클레임은 지우지 않았으니 그 디스크는 그대로 남아요.
         when: 116s
     noteRef: L4
-closing:
+summary:
   takeaway: *takeaway
   note: L4
   card:
@@ -190,7 +190,7 @@ closing:
   challenge:
     en: Bring `db-2` back, or delete `db-1` once more. Which disk does each get?
     ko: "`db-2`를 되살리거나 `db-1`을 다시 지워 보세요. 어느 디스크를 받을까요?"
-  deeds:
+  actions:
     - label: { en: Scale back to 3, ko: 다시 3으로 늘리기 }
       at: 116s
       after: 16s

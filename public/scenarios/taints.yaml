@@ -196,7 +196,7 @@ lesson:
       - en: "`c` stays for good."
         ko: "`c`는 계속 남아요."
     noteRef: S6
-closing:
+summary:
   takeaway:
     en: NoSchedule stops newcomers, PreferNoSchedule only discourages them. NoExecute also evicts.
     ko: NoSchedule은 새 파드를 막고 PreferNoSchedule은 말리기만 해요. NoExecute는 내보내기까지 해요.
@@ -210,7 +210,7 @@ closing:
   because:
     en: "When a NoExecute taint goes, its countdowns are called off. An evicted pod stays gone."
     ko: "NoExecute 테인트가 없어지면 카운트다운도 취소돼요. 이미 축출된 파드는 돌아오지 않아요."
-  deeds:
+  actions:
     - label: { en: Go back and take it off, ko: 되돌아가서 떼기 }
       at: 58s
       actions:

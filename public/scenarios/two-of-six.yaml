@@ -169,7 +169,7 @@ lesson:
       - en: "It only has to be read slowly."
         ko: "천천히 읽기만 하면 돼요."
     noteRef: S6
-closing:
+summary:
   takeaway:
     en: For spreading, even a closed node counts. It stands there with zero pods.
     ko: 분산을 셀 때는 닫힌 노드도 들어가요. 파드가 하나도 없는 노드로요.
@@ -183,7 +183,7 @@ closing:
   because:
     en: "A toleration opens the node. Once it has pods, the others may have more."
     ko: "톨러레이션이 그 노드를 열어요. 거기에 파드가 생기면 다른 노드도 더 받을 수 있어요."
-  deeds:
+  actions:
     - label: { en: "Add the toleration", ko: "톨러레이션 넣기" }
       actions:
         - do: apply

@@ -157,7 +157,7 @@ lesson:
         ko: 이제 둘 다 들어갔어요.
         when: { moment: both }
     noteRef: E6
-closing:
+summary:
   takeaway:
     en: A change names the version it started from. If that is old, it is refused.
     ko: 변경에는 바탕이 된 버전이 적혀요. 그 버전이 낡았으면 거절당해요.
@@ -171,7 +171,7 @@ closing:
   because:
     en: Without a version the last writer wins. Bob’s five is lost, and nobody is told.
     ko: 버전이 없으면 나중에 쓴 쪽이 이겨요. Bob의 다섯은 아무도 모르게 사라져요.
-  deeds:
+  actions:
     - label: { en: Go back and remove it, ko: 되돌아가서 지우기 }
       at: 20500ms
       after: 2700ms

@@ -176,7 +176,7 @@ lesson:
         ko: 이제 모자란 것이 없고, 워커는 `blog`로 넘어가요.
         when: 40100ms
     noteRef: C6
-closing:
+summary:
   takeaway: *takeaway
   note: C6
   card:
@@ -188,7 +188,7 @@ closing:
   because:
     en: "One look made up for both: “+2 pods”. What waits now is only the news of the controller’s own work."
     ko: 한 번 보고 둘을 다 채웠어요. 지금 기다리는 것은 컨트롤러가 한 일의 소식일 뿐이에요.
-  deeds:
+  actions:
     - label: { en: Delete two pods, ko: 파드 둘 지우기 }
       at: 40100ms
       after: 2200ms

@@ -38,7 +38,7 @@ timeline:
             metadata: { labels: { app: web } }
             spec:
               containers: [{ name: nginx, image: "nginx:1.27" }]
-  # Whoever has deleted the quota has nothing to mend.
+  # If the viewer has deleted the quota, there is nothing to fix.
   - when:
       {
         path: objects.resourcequotas.default/rq-demo.kind,
@@ -151,7 +151,7 @@ lesson:
         ko: 새 레플리카셋이 파드 셋을 띄워요.
         when: { moment: three }
     noteRef: C3
-closing:
+summary:
   takeaway:
     en: When nothing starts, follow the owners down. The last one that tried knows why.
     ko: 아무것도 안 뜨면 소유자를 따라 내려가요. 마지막으로 시도한 쪽이 이유를 알아요.
@@ -165,7 +165,7 @@ closing:
   because:
     en: Nobody tells the ReplicaSet. Pods come with its next try, and each refusal has doubled the wait.
     ko: 레플리카셋에는 아무도 알려 주지 않아요. 파드는 다음 시도 때 뜨고, 그 간격은 거절마다 두 배가 됐어요.
-  deeds:
+  actions:
     - label: { en: Go back and delete it, ko: 되돌아가서 지우기 }
       at: 42s
       after: 8s

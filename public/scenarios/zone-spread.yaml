@@ -169,7 +169,7 @@ lesson:
         ko: "그 파드가 뜨면 다시 어느 존도 둘 이상 앞서지 않아요."
         when: { moment: there }
     noteRef: S8
-closing:
+summary:
   takeaway:
     en: Spread over zones, one failure cannot take everything. maxSkew is the difference you allow.
     ko: 존에 나눠 두면 한 번의 장애로 다 잃지 않아요. maxSkew는 허용하는 차이예요.
@@ -183,6 +183,6 @@ closing:
   because:
     en: "A dark zone still counts, with no pods. The others may be only one ahead of it."
     ko: "꺼진 존도 파드 0개로 세어요. 다른 존은 그보다 하나만 앞설 수 있어요."
-  deeds:
+  actions:
     - label: { en: "Turn zone a off", ko: "존 a 끄기" }
       actions: [{ do: power, zone: a, to: "off" }]

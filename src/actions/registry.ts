@@ -6,7 +6,7 @@ import { cloudActions } from './cloud';
 import { LAB_FIRE_EVENTS, labActions } from './consistency';
 import type {
   ActionDefinition,
-  TypedAction as ActionOf,
+  TypedAction,
   ActionScene,
   AnyActionDefinition,
   AvailableAction,
@@ -40,7 +40,7 @@ export const ACTIONS = [
 /** An action with its arguments, e.g. { do: 'partition', groups: [['e1','e2'],['e3']] }. */
 export type Action = (typeof ACTIONS)[number] extends infer V
   ? V extends ActionDefinition<infer N, infer F>
-    ? ActionOf<N, F>
+    ? TypedAction<N, F>
     : never
   : never;
 export type ActionName = Action['do'];
@@ -49,13 +49,13 @@ export function getActionDefinition(action: { readonly do: string }): AnyActionD
   const definition = (ACTIONS as readonly AnyActionDefinition[]).find(
     ({ name }) => name === action.do,
   );
-  assert(definition !== undefined, `${action.do} is a known verb`);
+  assert(definition !== undefined, `${action.do} is a known action`);
   return definition;
 }
 
 /** Turns an action into the messages that its definition sends to entities. */
-export const dispatchAction: Dispatch = (action, around) =>
-  getActionDefinition(action).dispatch(action, around);
+export const dispatchAction: Dispatch = (action, context) =>
+  getActionDefinition(action).dispatch(action, context);
 
 /** All actions available at an instant. */
 export function getAvailableActions(scene: ActionScene): AvailableAction[] {

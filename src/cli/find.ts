@@ -31,7 +31,7 @@ import type { Io } from './io';
 export async function runFindCommand(
   args: readonly string[],
   io: Io,
-  createWorker: (ask: SearchRequest) => SearchWorker = createThreadWorker,
+  createWorker: (request: SearchRequest) => SearchWorker = createThreadWorker,
 ): Promise<number> {
   const refuse = (text: string) => {
     io.err(`${text}\n`);
@@ -85,7 +85,7 @@ async function runSearch(
     batchNumbers.reduce((sum, number) => sum + (search.batchSizes[number] ?? 0), 0),
   );
   let tally: ShardTotals = {
-    expeditions: 0,
+    batches: 0,
     runs: 0,
     shrinking: 0,
     finds: 0,
@@ -144,7 +144,7 @@ async function runSearch(
 
 function addReport({ best, ...tally }: ShardTotals, report: BatchReport): ShardTotals {
   return {
-    expeditions: tally.expeditions + 1,
+    batches: tally.batches + 1,
     runs: tally.runs + report.countRuns,
     shrinking: tally.shrinking + report.shrinking,
     finds: tally.finds + (isMatch(report) ? 1 : 0),

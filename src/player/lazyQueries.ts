@@ -21,12 +21,13 @@ import { getBranchPointTime } from './branchPoint';
 import { buildCausalChain } from './causality';
 import { checkProof, computeFingerprint } from './fingerprint';
 import type { History } from './history';
+import { computeStateFingerprint } from './legacyFingerprint';
 import { resolveAnswer } from './lessonResolver';
 import { nextTask } from './nextTask';
 import { buildScene, createFigureViewBuilder } from './scene';
 import type { ComparisonTarget, DeliveryExplanation, Queries } from './types';
-import { toEventView } from './viewEvent';
-import { encodeWay, findDeparture } from './way';
+import { toEventView } from './eventView';
+import { encodeTraceChecksums, findChecksumMismatch } from './traceChecksums';
 
 /**
  * Queries that are needed only on closer inspection: causes, explanations, statecharts, answers and
@@ -38,30 +39,31 @@ type PlayerQueryName =
   | 'chain'
   | 'chart'
   | 'completions'
-  | 'departs'
-  | 'diverge'
-  | 'doubts'
-  | 'ending'
+  | 'checksumMismatch'
+  | 'divergence'
+  | 'lessonWarnings'
+  | 'commandEnd'
   | 'explain'
   | 'fingerprint'
-  | 'missed'
+  | 'missedActions'
   | 'notes'
   | 'proof'
+  | 'stateFingerprint'
   | 'scene'
-  | 'scenery'
+  | 'figureViews'
   | 'snapshot'
   | 'trace'
   | 'traceHash'
   | 'transcript'
-  | 'way'
+  | 'traceChecksums'
   | 'whatIf'
-  | 'tried';
+  | 'summaryWhatIf';
 export type LazyQueryName = PlayerQueryName | keyof QueryMap;
 
 export async function runLazyQuery(
   context: PlayerQueryContext,
   name: LazyQueryName,
-  request: Queries[LazyQueryName]['ask'],
+  request: Queries[LazyQueryName]['request'],
 ): Promise<unknown> {
   const components = await loadHandlersForQuery(context, name);
   const playerHandler = playerQueryHandlers[name as PlayerQueryName] as
@@ -95,7 +97,7 @@ async function loadHandlersForQuery(
   name: LazyQueryName,
 ): Promise<ComponentHandlers> {
   // Requested on every pause, and needs no component.
-  if (name === 'fingerprint' || name === 'proof') return [];
+  if (name === 'fingerprint' || name === 'stateFingerprint' || name === 'proof') return [];
   if (CROSS_COMPONENT_QUERIES.includes(name)) return loadQueryHandlersForCluster();
   const clusterHandlers = await loadQueryHandlersForCluster(history.input.scenario.cluster);
   return name in playerQueryHandlers || clusterHandlers.some(({ queries }) => name in queries)
@@ -120,9 +122,9 @@ const TRACE_CHUNK_CHARS = 1_000_000;
 const playerQueryHandlers: {
   readonly [Q in PlayerQueryName]: (
     context: PlayerQueryContext,
-    request: Queries[Q]['ask'],
+    request: Queries[Q]['request'],
     components: ComponentHandlers,
-  ) => Queries[Q]['answer'] | Promise<Queries[Q]['answer']>;
+  ) => Queries[Q]['response'] | Promise<Queries[Q]['response']>;
 } = {
   answer: ({ history, branchOf }, { step }) =>
     resolveAnswer(history, branchOf, history.input.scenario.lesson, step),
@@ -138,14 +140,14 @@ const playerQueryHandlers: {
   },
   completions: async ({ world }, request) =>
     (await import('./completion')).getCompletions(world, request),
-  doubts: async ({ history, branchOf }) =>
+  lessonWarnings: async ({ history, branchOf }) =>
     (await import('./lessonWarnings')).findLessonWarnings(history, branchOf),
-  ending: async (context, request) =>
+  commandEnd: async (context, request) =>
     (await import('./transcript')).findCommandEnd(context, request),
   transcript: async (context, request) =>
     (await import('./transcript')).buildTranscript(context, request),
-  departs: ({ history }, { way }) => findDeparture(history, way),
-  diverge: ({ history, branch }, { actions }) => findDivergence(history, branch(actions)),
+  checksumMismatch: ({ history }, { checksums }) => findChecksumMismatch(history, checksums),
+  divergence: ({ history, branch }, { actions }) => findDivergence(history, branch(actions)),
   explain(context, { selection }, components) {
     const id = parseEventSelection(selection);
     // The explanation type is derived from the component registry.
@@ -156,7 +158,7 @@ const playerQueryHandlers: {
     const event = context.history.event(id);
     return event === undefined ? null : explainEvent(context.history, event, components);
   },
-  missed({ history, branch }) {
+  missedActions({ history, branch }) {
     const getWaitingEntries = (run: History) => run.worldAt(run.length).script.waiting;
     const [here, there] = [getWaitingEntries(history), getWaitingEntries(branch([]))];
     return history.input.scenario.timeline
@@ -167,7 +169,7 @@ const playerQueryHandlers: {
     ...getNoteIndex(reason)(actions === undefined ? history : branch(actions), true),
   ],
   scene: (context, { step }, components) => buildScene(context, step, components),
-  scenery: (context, request, components) =>
+  figureViews: (context, request, components) =>
     createFigureViewBuilder(
       context.history,
       request.figure,
@@ -181,6 +183,9 @@ const playerQueryHandlers: {
   },
   fingerprint: async ({ history, step }) => ({
     fingerprint: await computeFingerprint(history, step),
+  }),
+  stateFingerprint: async ({ history, step }) => ({
+    fingerprint: await computeStateFingerprint(history.worldAt(step)),
   }),
   proof: ({ history, step }, claim) => checkProof(history, step, claim),
   trace({ history }, { from }) {
@@ -198,21 +203,21 @@ const playerQueryHandlers: {
     return { hash: hasher.digest(), events: history.length };
   },
   // Requested on every pause, so it is skipped for a long run, which would be recomputed each time.
-  way: ({ history, step }) => ({ way: history.isLong ? '' : encodeWay(history, step) }),
+  traceChecksums: ({ history, step }) => ({ checksums: history.isLong ? '' : encodeTraceChecksums(history, step) }),
   whatIf: async (...args) => (await import('./whatIf')).computeWhatIf(...args),
-  tried: async (...args) => (await import('./whatIf')).computeSummaryWhatIf(...args),
+  summaryWhatIf: async (...args) => (await import('./whatIf')).computeSummaryWhatIf(...args),
 };
 
 const notesByReason = new Map<
   string,
-  (history: History, isWhole: true) => Queries['notes']['answer']
+  (history: History, isWhole: true) => Queries['notes']['response']
 >();
 
 function getNoteIndex(reason: string) {
   const index =
     notesByReason.get(reason) ??
     createRunIndex(
-      (): Queries['notes']['answer'][number][] => [],
+      (): Queries['notes']['response'][number][] => [],
       (entries, { id, at, notes }) => {
         for (const { about, data, ...note } of notes)
           if (note.reason === reason) entries.push({ event: id, at, about, data });

@@ -16,7 +16,7 @@ import {
   resolveMoment,
 } from './lessonResolver';
 import type { BreakHit, BreakSpec, OpenOptions, RunFailure, RunView, SeekTarget } from './types';
-import { toEventView } from './viewEvent';
+import { toEventView } from './eventView';
 
 export interface Cursor {
   readonly at: number;
@@ -158,7 +158,7 @@ export class OpenRun {
     const { history } = this;
     const isComplete = this.isComplete && this.input.now === undefined;
     const timelines = [...this.startedBranches].map(([name, run]) => [name, run.timeline] as const);
-    const { closing } = this.input.scenario;
+    const { summary } = this.input.scenario;
     this.breakpoints.scan(this.history);
     return {
       computedUntil: Math.max(0, history.computedUntil),
@@ -170,7 +170,7 @@ export class OpenRun {
         steps: this.lesson.resolveSteps(isComplete),
         poster: this.resolveTarget('poster', { at: 0, step: 0 }),
         ...(isComplete &&
-          closing !== null && { closing: resolveFacts(history, this.branchOf, closing.facts) }),
+          summary !== null && { summary: resolveFacts(history, this.branchOf, summary.facts) }),
       },
       breakpoints: [...this.breakpoints.hits],
       ...(history.refused.length > 0 && { refused: history.refused }),

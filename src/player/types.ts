@@ -102,7 +102,7 @@ export interface RunView {
   readonly failure: RunFailure | null;
   /** The timeline of each branch, by name. */
   readonly timelines: Readonly<Record<string, TimelineView>>;
-  readonly lesson: Queries['lesson']['answer'];
+  readonly lesson: Queries['lesson']['response'];
   /** The points where the run meets a breakpoint condition. */
   readonly breakpoints: readonly BreakHit[];
   /** The parts of the scenario that the run refused. Absent if there are none. */
@@ -266,8 +266,8 @@ export interface ComparisonTarget {
 /** The queries that components handle. */
 type ComponentQueries = {
   readonly [Q in keyof QueryMap]: {
-    ask: QueryMap[Q]['ask'] & ComparisonTarget;
-    answer: QueryMap[Q]['answer'];
+    request: QueryMap[Q]['request'] & ComparisonTarget;
+    response: QueryMap[Q]['response'];
   };
 };
 
@@ -292,19 +292,19 @@ export interface TranscriptEntry {
 
 export interface Queries extends ComponentQueries {
   /** The commands of a tool up to the cursor. */
-  transcript: { ask: { readonly tool: ConsoleTool }; answer: readonly TranscriptEntry[] };
+  transcript: { request: { readonly tool: ConsoleTool }; response: readonly TranscriptEntry[] };
   /** When the console's latest command ends; null if it runs longer than `within`. */
-  ending: { ask: { readonly tool: ConsoleTool; readonly within: number }; answer: number | null };
+  commandEnd: { request: { readonly tool: ConsoleTool; readonly within: number }; response: number | null };
   /** Completions for the last word of a console line. */
   completions: {
-    ask: { readonly tool: ConsoleTool; readonly before: string };
-    answer: readonly string[];
+    request: { readonly tool: ConsoleTool; readonly before: string };
+    response: readonly string[];
   };
-  timeline: { ask: BranchSelector; answer: TimelineView };
+  timeline: { request: BranchSelector; response: TimelineView };
   /** All objects of a branch at a time, for comparing two branches side by side. */
   view: {
-    ask: BranchSelector & { readonly at: number };
-    answer: {
+    request: BranchSelector & { readonly at: number };
+    response: {
       readonly at: number;
       readonly step: number;
       readonly event: EventView | null;
@@ -312,58 +312,58 @@ export interface Queries extends ComponentQueries {
     };
   };
   /** The first difference between the active branch and another, ignoring their actions. */
-  diverge: {
-    ask: { readonly actions: readonly UserAction[] };
-    answer: { readonly here: EventView | null; readonly there: EventView | null } | null;
+  divergence: {
+    request: { readonly actions: readonly UserAction[] };
+    response: { readonly here: EventView | null; readonly there: EventView | null } | null;
   };
   /** Conditional scenario actions that fire in the original run but never in the active branch. */
-  missed: { ask: Record<string, never>; answer: readonly UserAction['action'][] };
+  missedActions: { request: Record<string, never>; response: readonly UserAction['action'][] };
   /** Causes and effects of an event, or of the event that a log entry stands for at the cursor. */
-  chain: { ask: { readonly selection: string }; answer: CausalChainView | null };
+  chain: { request: { readonly selection: string }; response: CausalChainView | null };
   /** Explains the state of the selection; `leader` selects the leadership. */
   explain: {
-    ask: { readonly selection: string };
-    answer: AnyExplanation | DeliveryExplanation | null;
+    request: { readonly selection: string };
+    response: AnyExplanation | DeliveryExplanation | null;
   };
   /** The statechart of an entity at the cursor. */
-  chart: { ask: { readonly entity: string }; answer: ChartView | null };
+  chart: { request: { readonly entity: string }; response: ChartView | null };
   /** All notes with a given reason in the computed part of the run. */
   notes: {
-    ask: BranchSelector & { readonly reason: string };
-    answer: readonly (Pick<Note, 'about' | 'data'> & {
+    request: BranchSelector & { readonly reason: string };
+    response: readonly (Pick<Note, 'about' | 'data'> & {
       readonly event: number;
       readonly at: number;
     })[];
   };
   /** An object as it was before the latest event; null if it did not exist. */
-  before: { ask: { readonly entity: string }; answer: ViewObject | null };
+  before: { request: { readonly entity: string }; response: ViewObject | null };
   /**
    * Finds where the run meets breakpoint conditions. With `isSet`, they are also reported from now
    * on as the run grows.
    */
   breaks: {
-    ask: { readonly specs: readonly BreakSpec[]; readonly isSet?: true };
-    answer: readonly BreakHit[];
+    request: { readonly specs: readonly BreakSpec[]; readonly isSet?: true };
+    response: readonly BreakHit[];
   };
   /** The run's answer to the question of a zero-based lesson step. */
-  answer: { ask: { readonly step: number }; answer: QuestionAnswer | null };
+  answer: { request: { readonly step: number }; response: QuestionAnswer | null };
   /** Warnings about the lesson's questions and clauses. Requires a complete run. */
-  doubts: { ask: Record<never, never>; answer: readonly LessonWarning[] };
+  lessonWarnings: { request: Record<never, never>; response: readonly LessonWarning[] };
   /** The scene of a zero-based lesson step; null if it has none or its moments never occurred. */
-  scene: { ask: { readonly step: number }; answer: LessonScene | null };
+  scene: { request: { readonly step: number }; response: LessonScene | null };
   /**
    * Compares killing an etcd member at an instant with how the lesson continues. Neither is shown
    * past the zero-based step `question` (null for no limit), so as not to reveal its answer.
    * `isHeld` means the branch was cut short for that reason.
    */
   whatIf: {
-    ask: {
+    request: {
       readonly at: number;
       readonly step: number;
       readonly member: string;
       readonly question: number | null;
     };
-    answer: {
+    response: {
       readonly stopped: WhatIfOutcome;
       readonly lesson: WhatIfOutcome;
       readonly isHeld: boolean;
@@ -373,42 +373,44 @@ export interface Queries extends ComponentQueries {
    * Like `whatIf`, for the action at this index of the lesson's summary, from its `at` until
    * `after`.
    */
-  tried: { ask: { readonly actionIndex: number }; answer: Queries['whatIf']['answer'] };
+  summaryWhatIf: { request: { readonly actionIndex: number }; response: Queries['whatIf']['response'] };
   /** The extra view objects that a figure draws at the cursor, by key. */
-  scenery: {
-    ask: { readonly figure: string } & ComparisonTarget;
-    answer: readonly (readonly [string, ViewObject])[];
+  figureViews: {
+    request: { readonly figure: string } & ComparisonTarget;
+    response: readonly (readonly [string, ViewObject])[];
   };
   /**
    * Trace checksums: two characters for each 24th of the events up to the cursor; '' in a long run.
    */
-  way: { ask: Record<never, never>; answer: { readonly way: string } };
+  traceChecksums: { request: Record<never, never>; response: { readonly checksums: string } };
   /**
    * The time range in which this replay diverges from checksums recorded elsewhere; null if it does
    * not.
    */
-  departs: {
-    ask: { readonly way: string };
-    answer: { readonly from: number; readonly to: number } | null;
+  checksumMismatch: {
+    request: { readonly checksums: string };
+    response: { readonly from: number; readonly to: number } | null;
   };
   /** The lesson's resolved stops and facts, and the poster's cursor. */
   lesson: {
-    ask: Record<never, never>;
-    answer: {
+    request: Record<never, never>;
+    response: {
       steps: readonly ResolvedStep[];
       /** Null until the run has been computed that far. */
       poster: { at: number; step: number } | null;
       /** Facts for the lesson's summary; absent until the run gets there. */
-      closing?: ResolvedStep['facts'];
+      summary?: ResolvedStep['facts'];
     };
   };
-  fingerprint: { ask: Record<never, never>; answer: { fingerprint: string } };
+  fingerprint: { request: Record<never, never>; response: { fingerprint: string } };
+  /** The hash of the world's state at the cursor, which links of version 0.4.0 carry. */
+  stateFingerprint: { request: Record<never, never>; response: { fingerprint: string } };
   /** Checks a link's claim against the run at the cursor. */
-  proof: { ask: ProofClaim; answer: ProofResult };
+  proof: { request: ProofClaim; response: ProofResult };
   /** The verbatim body and notes of one event. */
   event: {
-    ask: { id: number };
-    answer: {
+    request: { id: number };
+    response: {
       event: EventView;
       /** The event's direct causes, in ascending order. The timeline may omit some of them. */
       causes: readonly EventView[];
@@ -418,20 +420,20 @@ export interface Queries extends ComponentQueries {
   };
   /** The statechart snapshot of an entity at the cursor. */
   snapshot: {
-    ask: { entity: string };
-    answer: { value: unknown; context: unknown } | null;
+    request: { entity: string };
+    response: { value: unknown; context: unknown } | null;
   };
   /**
    * A chunk of the trace, as `npm run sim -- --trace` writes it. `next` is where the next chunk
    * starts.
    */
   trace: {
-    ask: { from: number };
-    answer: { lines: string; next: number; events: number };
+    request: { from: number };
+    response: { lines: string; next: number; events: number };
   };
   traceHash: {
-    ask: Record<never, never>;
-    answer: { hash: string; events: number };
+    request: Record<never, never>;
+    response: { hash: string; events: number };
   };
 }
 export type QueryName = keyof Queries;
@@ -448,7 +450,7 @@ export interface Player {
    */
   seek(to: CursorMove, within?: number): Promise<Frame>;
   /** A query about the whole run resolves once the run is complete. */
-  query<Q extends QueryName>(name: Q, request: Queries[Q]['ask']): Promise<Queries[Q]['answer']>;
+  query<Q extends QueryName>(name: Q, request: Queries[Q]['request']): Promise<Queries[Q]['response']>;
   /** Extends a live run (one opened with `now`) with its new actions and its current time. */
   follow(actions: readonly UserAction[], now: number): Promise<void>;
   /** Ends all work and frees the worker. */
@@ -459,7 +461,7 @@ export interface Player {
 export interface ProofClaim {
   readonly fingerprint: string;
   /** The link's `w`; '' if it has none. */
-  readonly way: string;
+  readonly checksums: string;
   /** The link's `k` and `t`. */
   readonly step?: number | undefined;
   readonly at?: number | undefined;

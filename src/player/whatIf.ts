@@ -38,9 +38,9 @@ const FOLLOWED_MESSAGES: readonly FlightPattern[] = [
 /** The active run must be complete. Computes the what-if branch to its end. */
 export function computeWhatIf(
   { history, branch }: PlayerQueryContext,
-  { at, step, member, question }: Queries['whatIf']['ask'],
+  { at, step, member, question }: Queries['whatIf']['request'],
   components: readonly QueryHandlers[],
-): Queries['whatIf']['answer'] {
+): Queries['whatIf']['response'] {
   // As in Explore, an action taken at an event happens after it.
   const crash: UserAction = {
     at: at + (history.event(step - 1)?.at === at ? 1 : 0),
@@ -82,20 +82,20 @@ export function computeWhatIf(
  */
 export function computeSummaryWhatIf(
   { history, branch }: PlayerQueryContext,
-  { actionIndex }: Queries['tried']['ask'],
+  { actionIndex }: Queries['summaryWhatIf']['request'],
   components: readonly QueryHandlers[],
-): Queries['tried']['answer'] {
+): Queries['summaryWhatIf']['response'] {
   const {
     at = null,
     after = 0,
     actions = [],
-  } = history.input.scenario.closing?.deeds[actionIndex] ?? {};
-  if (at === null) throw new Error(`the closing has no deed ${actionIndex} with a time`);
+  } = history.input.scenario.summary?.actions[actionIndex] ?? {};
+  if (at === null) throw new Error(`the summary has no action ${actionIndex} with a time`);
   const whatIfRun = branch([
     ...history.input.actions,
     ...actions.map((action) => ({ at, action })),
   ]);
-  const buildFor = (run: History): WhatIfOutcome => {
+  const buildRunOutcome = (run: History): WhatIfOutcome => {
     const [from, actionInstant, to] = [Math.max(0, at - 1), at, Math.min(at + after, run.endAt)];
     const { scene, ...rest } = buildWhatIfOutcome(
       run,
@@ -106,7 +106,7 @@ export function computeSummaryWhatIf(
     );
     return { ...rest, scene: { ...scene, minDuration: SUMMARY_SCENE_US } };
   };
-  return { isHeld: false, stopped: buildFor(whatIfRun), lesson: buildFor(history) };
+  return { isHeld: false, stopped: buildRunOutcome(whatIfRun), lesson: buildRunOutcome(history) };
 }
 
 function instantAt(history: History, at: number): Instant {
@@ -121,13 +121,13 @@ function getLaterInstant(a: Instant, b: Instant): Instant {
  * How far a branch may be shown before a step's question is asked: until the branch reaches that
  * step, or else until the time at which the lesson does, and never up to the answer.
  */
-function getSpoilerLimit(whatIfRun: History, index: number, askedAt: number): Instant {
+function getSpoilerLimit(whatIfRun: History, index: number, questionTime: number): Instant {
   const [step, next] = whatIfRun.input.scenario.lesson.slice(index);
   const [branchStop, revealed] = [step?.stop, step?.ask?.reveal ?? next?.stop].map(
     (ref) => ref && resolveMoment(whatIfRun, ref),
   );
   if (branchStop && (!revealed || branchStop.step <= revealed.step)) return branchStop;
-  return instantAt(whatIfRun, revealed ? Math.min(askedAt, revealed.at - 1) : askedAt);
+  return instantAt(whatIfRun, revealed ? Math.min(questionTime, revealed.at - 1) : questionTime);
 }
 
 function getEventsBetween(history: History, from: number, to: number): SimEvent[] {

@@ -3,6 +3,54 @@
  * depend on them. This file imports nothing, so every layer can read it.
  */
 
+/** The old name of a scenario document's `summary` key. */
+export const OLD_SUMMARY_KEY = 'closing';
+
+export interface RenamedKey {
+  /** Current names of the keys from the document's root down to the map that has the key. */
+  readonly parent: readonly string[];
+  readonly name: string;
+  readonly oldName: string;
+}
+
+/** Renamed keys of a scenario document. Entries apply in order, so a parent comes before its children. */
+export const RENAMED_DOCUMENT_KEYS: readonly RenamedKey[] = [
+  { parent: [], name: 'summary', oldName: OLD_SUMMARY_KEY },
+  { parent: ['summary'], name: 'actions', oldName: 'deeds' },
+  { parent: ['summary', 'find'], name: 'actions', oldName: 'deeds' },
+];
+
+/** The old name of `find --actions`. */
+export const OLD_ACTIONS_FLAG = 'deeds';
+
+/** Maps a field's current name to its old name. */
+type OldFields = Readonly<Record<string, string>>;
+
+/** Fields that `find --json` prints under both names. */
+export const OLD_FIND_FIELDS: OldFields = {
+  actions: 'deeds',
+  actionsBefore: 'deedsBefore',
+  batch: 'expedition',
+  batches: 'expeditions',
+};
+
+/** Fields that the event stream of `serve` sends under both names. */
+export const OLD_LIVE_FIELDS: OldFields = { action: 'deed', actions: 'deeds' };
+
+/** Returns a copy in which each renamed field also appears under its old name. */
+export function addOldFields(fields: object, oldFields: OldFields): object {
+  const copies = Object.entries(oldFields)
+    .filter(([name]) => name in fields)
+    .map(([name, oldName]) => [oldName, Reflect.get(fields, name)]);
+  return { ...fields, ...Object.fromEntries(copies) };
+}
+
+/** The `type` of a `serve` event that carries one action. An event has only one type, so it keeps the old word. */
+export const LIVE_ACTION_TYPE = 'deed';
+
+/** The MQTT topic for a class link's query, which holds its actions. Pages of version 0.4.0 subscribe to this name. */
+export const CLASS_ACTIONS_TOPIC = 'deeds';
+
 interface RenamedFields {
   /**
    * Keys from the world down to the objects that have the fields. `*` matches every key or list item, and `lab/*` every key

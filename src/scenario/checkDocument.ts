@@ -38,13 +38,13 @@ export function checkScenario(scenario: Scenario): Finding[] {
   ];
 }
 
-function checkChallenge({ closing, cluster, timeline }: Scenario): Finding[] {
+function checkChallenge({ summary, cluster, timeline }: Scenario): Finding[] {
   const timelineActions = timeline.map(({ action }) => action);
-  return (closing?.deeds ?? []).flatMap(({ actions }, i) =>
+  return (summary?.actions ?? []).flatMap(({ actions }, i) =>
     actions.flatMap((action, j) =>
       checkAction(action, getKnownNames(cluster, timelineActions), [
-        'closing',
-        'deeds',
+        'summary',
+        'actions',
         i,
         'actions',
         j,
@@ -415,18 +415,18 @@ function listMomentReferences(scenario: Scenario): Reference[] {
     }
   }
 
-  function addQuestion(ask: LessonQuestion, path: Reference['path']): void {
-    if (ask.reveal !== null) addRef(ask.reveal, [...path, 'reveal']);
-    for (const [fact, spec] of Object.entries(ask.facts)) addFact(spec, [...path, 'facts', fact]);
-    if (ask.kind === 'order')
-      ask.options.forEach(({ moment }, j) => {
+  function addQuestion(question: LessonQuestion, path: Reference['path']): void {
+    if (question.reveal !== null) addRef(question.reveal, [...path, 'reveal']);
+    for (const [fact, spec] of Object.entries(question.facts)) addFact(spec, [...path, 'facts', fact]);
+    if (question.kind === 'order')
+      question.options.forEach(({ moment }, j) => {
         add(moment, [...path, 'options', j, 'moment']);
       });
-    else if (ask.kind === 'choice')
-      ask.options.forEach(({ if: test }, j) => {
+    else if (question.kind === 'choice')
+      question.options.forEach(({ if: test }, j) => {
         addTest(test, [...path, 'options', j, 'if']);
       });
-    else addFact(ask.answer, [...path, 'answer']);
+    else addFact(question.answer, [...path, 'answer']);
   }
 
   function addTest(test: RunTest | null, path: Reference['path']): void {

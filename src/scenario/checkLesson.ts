@@ -1,8 +1,8 @@
+import type { LocalizedText } from '../i18n/text';
 import { formatSuggestion } from '../sim/suggest';
 import { findFigure } from './figures';
 import { createFinding, type DocumentPath, type Finding } from './findings';
 import type {
-  Bilingual,
   FactSpec,
   LessonQuestion,
   LessonStep,
@@ -23,19 +23,19 @@ export function checkLesson(scenario: Scenario): Finding[] {
     ...(isAfterEnd(scenario.poster)
       ? [createFinding(['poster'], 'this is after the end of the run', 'choose an earlier moment')]
       : []),
-    ...(scenario.closing?.deeds ?? []).flatMap(({ at }, i) =>
+    ...(scenario.summary?.actions ?? []).flatMap(({ at }, i) =>
       at !== null && at >= until
         ? createFinding(
-            ['closing', 'deeds', i, 'at'],
+            ['summary', 'actions', i, 'at'],
             'the run is over by then',
             'choose an earlier time',
           )
         : [],
     ),
-    ...(scenario.closing?.deeds ?? []).flatMap(({ inPicture, at, after, because }, i) =>
+    ...(scenario.summary?.actions ?? []).flatMap(({ inPicture, at, after, because }, i) =>
       inPicture && (at === null || after === undefined || because === undefined)
         ? createFinding(
-            ['closing', 'deeds', i, 'inPicture'],
+            ['summary', 'actions', i, 'inPicture'],
             'its scene has no beginning, end or sentence',
             'write at, after and because',
           )
@@ -85,27 +85,27 @@ function checkLayers({ figure, lesson }: Scenario, i: number): Finding[] {
  * Checks that a question's text uses only facts known when it is asked, and its tests only facts
  * that the run provides.
  */
-function checkQuestion(ask: LessonQuestion, step: LessonStep, path: DocumentPath): Finding[] {
-  const known = { ...step.facts, ...ask.facts };
+function checkQuestion(question: LessonQuestion, step: LessonStep, path: DocumentPath): Finding[] {
+  const known = { ...step.facts, ...question.facts };
   return [
-    ...checkText(ask.question, step.facts, [...path, 'question'], 'the question'),
+    ...checkText(question.question, step.facts, [...path, 'question'], 'the question'),
     // In a lesson with scenes, the next step gives the explanation.
-    ...(ask.explain.length === 0 ? [] : checkVariants(ask.explain, known, [...path, 'explain'])),
-    ...checkOptions(ask, step, path),
+    ...(question.explain.length === 0 ? [] : checkVariants(question.explain, known, [...path, 'explain'])),
+    ...checkOptions(question, step, path),
   ];
 }
 
-function checkOptions(ask: LessonQuestion, step: LessonStep, path: DocumentPath): Finding[] {
-  if (ask.kind === 'entity' || ask.kind === 'number') return [];
-  const texts = ask.options.flatMap(({ text }, j) =>
+function checkOptions(question: LessonQuestion, step: LessonStep, path: DocumentPath): Finding[] {
+  if (question.kind === 'entity' || question.kind === 'number') return [];
+  const texts = question.options.flatMap(({ text }, j) =>
     checkText(text, step.facts, [...path, 'options', j], `option ${j + 1}`),
   );
-  if (ask.kind === 'order') return texts;
-  const unconditionalIndex = ask.options.findIndex((option) => option.if === null);
-  const facts = { ...step.facts, ...ask.facts };
+  if (question.kind === 'order') return texts;
+  const unconditionalIndex = question.options.findIndex((option) => option.if === null);
+  const facts = { ...step.facts, ...question.facts };
   return [
     ...texts,
-    ...(unconditionalIndex >= 0 && unconditionalIndex !== ask.options.length - 1
+    ...(unconditionalIndex >= 0 && unconditionalIndex !== question.options.length - 1
       ? [
           createFinding(
             [...path, 'options', unconditionalIndex],
@@ -114,7 +114,7 @@ function checkOptions(ask: LessonQuestion, step: LessonStep, path: DocumentPath)
           ),
         ]
       : []),
-    ...ask.options.flatMap(({ if: test, because }, j) => [
+    ...question.options.flatMap(({ if: test, because }, j) => [
       ...(because === null
         ? []
         : checkText(because, facts, [...path, 'options', j, 'because'], `option ${j + 1}`)),
@@ -184,7 +184,12 @@ function checkVariants(
   return findings;
 }
 
-function checkText(text: Bilingual, facts: Facts, path: DocumentPath, label: string): Finding[] {
+function checkText(
+  text: LocalizedText,
+  facts: Facts,
+  path: DocumentPath,
+  label: string,
+): Finding[] {
   // A text shared by both languages is reported once.
   const isSharedText = text.en === text.ko;
   const langs = isSharedText ? (['en'] as const) : (['en', 'ko'] as const);

@@ -13,7 +13,7 @@ export function normalizeScenario(raw: RawDocument): Scenario {
   return {
     id: metadata.name,
     title: metadata.title,
-    summary: metadata.summary ?? metadata.title,
+    description: metadata.summary ?? metadata.title,
     question: metadata.question,
     topic: metadata.topic,
     level: metadata.level,
@@ -42,7 +42,7 @@ export function normalizeScenario(raw: RawDocument): Scenario {
         title === undefined ? [] : [[`client/${name}`, title]],
       ),
     ),
-    closing: raw.closing as Scenario['closing'],
+    summary: raw.summary as Scenario['summary'],
     panels:
       raw.panels ??
       (raw.cluster.lab !== null

@@ -6,6 +6,7 @@ import { checkKube, explainUnknownComponent } from './checkKube';
 import { checkLab } from './checkLab';
 import { createFinding, type DocumentPath, type Finding, toFindings } from './findings';
 import { normalizeScenario } from './normalize';
+import { findKeyConflicts, renameOldKeys, toWrittenFinding } from './oldKeys';
 import { API_VERSION, documentSchema } from './schema';
 import type { Scenario } from './types';
 import { findScenarioWarnings } from './warnings';
@@ -19,6 +20,16 @@ export function readDocument(value: unknown): ReadResult {
   if (forbidden.length > 0) return { findings: forbidden };
   const version = checkVersion(value);
   if (version !== null) return { findings: [version] };
+  const conflicts = findKeyConflicts(value);
+  if (conflicts.length > 0) return { findings: conflicts };
+  const result = validateDocument(renameOldKeys(value));
+  return 'scenario' in result
+    ? result
+    : { findings: result.findings.map((finding) => toWrittenFinding(finding, value)) };
+}
+
+/** Applies the schema and all checks to a document that has the current key names. */
+function validateDocument(value: unknown): ReadResult {
   const parsed = v.safeParse(documentSchema, value);
   if (!parsed.success)
     return { findings: toFindings(documentSchema, parsed.issues).map(explainUnknownComponent) };

@@ -4,6 +4,7 @@ import { Document, isMap, isSeq } from 'yaml';
 import { serializeActionFields } from '../actions/definition';
 import { getActionDefinition } from '../actions/registry';
 import { serializeDuration } from '../sim/valueSchemas';
+import { renameOldKeys } from './oldKeys';
 import type { UserAction } from './types';
 import { parseScenarioFile } from './yaml';
 
@@ -28,7 +29,7 @@ export function serializeWithActions(
   const { scenario: document, manifests } =
     typeof source === 'string'
       ? parseScenarioFile(source)
-      : { scenario: new Document(sortKeys(source)), manifests: [] };
+      : { scenario: new Document(sortKeys(renameOldKeys(source))), manifests: [] };
   if (document.get('seed') !== seed) document.set('seed', seed);
   for (const [name, value] of Object.entries(fields)) document.set(name, value);
   if (actions.length > 0) {

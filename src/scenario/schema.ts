@@ -376,7 +376,7 @@ export const OPTIONAL_RAFT_RULES = [
   'oneVotePerTerm',
   'persistBeforeAnswer',
 ] as const;
-export const SEARCH_LIMITS = { budget: 10_000_000, deeds: 20 } as const;
+export const SEARCH_LIMITS = { budget: 10_000_000, actions: 20 } as const;
 
 /** The search fills in omitted fields and parses the goal. */
 const searchButton = v.strictObject({
@@ -386,7 +386,7 @@ const searchButton = v.strictObject({
   budget: v.exactOptional(integer(1, SEARCH_LIMITS.budget)),
   until: v.exactOptional(v.pipe(positiveDuration, v.transform(serializeDuration))),
   seed: v.exactOptional(integer(0, 0xffff_ffff)),
-  deeds: v.exactOptional(integer(0, SEARCH_LIMITS.deeds)),
+  actions: v.exactOptional(integer(0, SEARCH_LIMITS.actions)),
   kinds: v.exactOptional(v.array(v.picklist(FAULT_KINDS))),
   settings: v.exactOptional(v.record(path, v.array(v.unknown()))),
   keepsSeed: v.exactOptional(v.boolean()),
@@ -399,7 +399,7 @@ const lessonSummary = v.strictObject({
   card: v.optional(bilingual),
   challenge: v.optional(bilingual),
   because: v.optional(v.nullable(bilingual), null),
-  deeds: v.optional(
+  actions: v.optional(
     v.pipe(
       v.array(
         v.strictObject({
@@ -411,7 +411,7 @@ const lessonSummary = v.strictObject({
           because: v.optional(bilingual),
           actions: v.pipe(
             v.array(actionSchema),
-            v.minLength(1, 'a deed does something'),
+            v.minLength(1, 'add at least one action'),
             v.maxLength(20),
           ),
         }),
@@ -437,7 +437,7 @@ const branchSpec = v.strictObject({
         `write one of ${ACTIONS.map(({ name }) => name).join(', ')}`,
       ),
     ),
-    v.minLength(1, 'a branch does something'),
+    v.minLength(1, 'add at least one action'),
     v.maxLength(200),
   ),
 });
@@ -494,7 +494,7 @@ export const documentSchema = v.strictObject({
     v.nullable(v.picklist(figureNames, `write ${figureNames.join(' or ')}`)),
     null,
   ),
-  closing: v.optional(v.nullable(lessonSummary), null),
+  summary: v.optional(v.nullable(lessonSummary), null),
   panels: v.optional(panels),
   branches: v.optional(
     v.pipe(v.array(branchSpec), v.maxLength(3, 'a scenario has at most three branches of its own')),

@@ -1,4 +1,7 @@
+import type { Topic } from '../i18n/topic';
 import type { Action } from '../actions/registry';
+import type { LocalizedText } from '../i18n/text';
+import type { LIVE_ACTION_TYPE } from '../protocols/aliases';
 import type { Condition, EventPattern } from '../sim/contract';
 import type { Micros } from '../sim/kernel/types';
 import type { ClusterSpec } from '../sim/spec';
@@ -8,18 +11,14 @@ import type { FAULT_KINDS, OPTIONAL_RAFT_RULES } from './schema';
 
 /** Types of the `orrery/v1` scenario document after parsing, with all defaults applied. */
 
-export interface Bilingual {
-  readonly en: string;
-  readonly ko: string;
-}
-
 export interface Scenario {
   /** The file's name in public/scenarios, or metadata.name of a custom one. */
   readonly id: string;
-  readonly title: Bilingual;
-  readonly summary: Bilingual;
+  readonly title: LocalizedText;
+  /** The document's `metadata.summary`. */
+  readonly description: LocalizedText;
   /** The teaser question on the home page; null uses the lesson's first short question. */
-  readonly question: Bilingual | null;
+  readonly question: LocalizedText | null;
   readonly topic: Topic;
   readonly level: 1 | 2 | 3;
   readonly minutes: number;
@@ -45,9 +44,9 @@ export interface Scenario {
    */
   readonly glides?: true;
   /** The figure's titles for clients, by entity id. Other clients show their name. */
-  readonly titles: Readonly<Record<string, Bilingual>>;
+  readonly titles: Readonly<Record<string, LocalizedText>>;
   /** The summary after the last step; null if the lesson has no scenes. */
-  readonly closing: LessonSummary | null;
+  readonly summary: LessonSummary | null;
   /** Panels from left to right. */
   readonly panels: readonly PanelName[];
   /** Preset branches besides the original run, each with its own actions. */
@@ -56,10 +55,9 @@ export interface Scenario {
   readonly focus: string | null;
 }
 export interface BranchSpec {
-  readonly label: Bilingual;
+  readonly label: LocalizedText;
   readonly actions: readonly UserAction[];
 }
-export type Topic = 'etcd' | 'apiserver' | 'scheduler' | 'controllers' | 'cloud' | 'capstone';
 
 /** A target may be a member's short name or one of `leader`, `follower` (the first that is not leader). */
 export interface TimelineEntry {
@@ -101,7 +99,7 @@ export interface LessonStep {
   /** Code of the study note, such as E5, or ''. */
   readonly noteRef: string;
   /** Presenter notes, shown only in the speaker view. */
-  readonly notes?: Bilingual;
+  readonly notes?: LocalizedText;
   /** The panels of this step; null uses the scenario's. */
   readonly panels: readonly PanelName[] | null;
   readonly ask: LessonQuestion | null;
@@ -156,24 +154,24 @@ export interface FlightPattern {
 
 /** The summary at the end of a lesson: the takeaway, the study note, and things to try. */
 export interface LessonSummary {
-  readonly takeaway: Bilingual;
+  readonly takeaway: LocalizedText;
   /** Code of the study note. */
   readonly note: string;
   /** What the lesson adds to the note. */
-  readonly card?: Bilingual;
+  readonly card?: LocalizedText;
   /** A challenge that opens Explore. It may refer to facts. */
-  readonly challenge?: Bilingual;
+  readonly challenge?: LocalizedText;
   /**
    * The rule behind the challenge, shown after one of its action buttons is used. The run itself
    * shows the result.
    */
-  readonly because: Bilingual | null;
+  readonly because: LocalizedText | null;
   /**
-   * Action buttons (`deeds` in the scenario format), for things that would otherwise need a
-   * manifest. The run first seeks to `at`; if that is null, the actions happen now.
+   * Action buttons, for things that would otherwise need a manifest. The run first seeks to `at`;
+   * if that is null, the actions happen now.
    */
-  readonly deeds: readonly {
-    readonly label: Bilingual;
+  readonly actions: readonly {
+    readonly label: LocalizedText;
     readonly at: Micros | null;
     /** How long the result takes to appear. The rule is withheld until then. */
     readonly after?: Micros | undefined;
@@ -185,13 +183,13 @@ export interface LessonSummary {
      */
     readonly inPicture?: boolean | undefined;
     /** Replaces the summary's `because`, if that would give away the other buttons. */
-    readonly because?: Bilingual | undefined;
+    readonly because?: LocalizedText | undefined;
     readonly actions: readonly Action[];
   }[];
   /**
    * A button that starts a search: in this scenario if `here` is set, otherwise in a plain cluster.
    */
-  readonly find?: SearchSpec & { readonly label: Bilingual; readonly here: boolean };
+  readonly find?: SearchSpec & { readonly label: LocalizedText; readonly here: boolean };
   readonly facts: Readonly<Record<string, FactSpec>>;
 }
 
@@ -209,7 +207,7 @@ export interface SearchSpec {
   /** The search's own seed. A different seed tries different runs. */
   readonly seed?: number;
   /** Maximum number of actions that a run may have besides its timeline. */
-  readonly deeds?: number;
+  readonly actions?: number;
   readonly kinds?: readonly (typeof FAULT_KINDS)[number][];
   /**
    * Candidate values for scenario fields, by path; list elements are addressed by name. `{}` varies
@@ -235,7 +233,7 @@ export type LessonQuestion = QuestionBase &
         readonly answer: FactSpec;
         readonly among: 'member' | 'node' | 'pod' | 'zone';
         /** Feedback for specific wrong picks, by name. Other picks get `because`. */
-        readonly others: Readonly<Record<string, Bilingual>>;
+        readonly others: Readonly<Record<string, LocalizedText>>;
       }
     /** The right answer is the order in which the moments occurred. */
     | { readonly kind: 'order'; readonly options: readonly OrderOption[] }
@@ -248,13 +246,13 @@ export type LessonQuestion = QuestionBase &
       }
   );
 interface QuestionBase {
-  readonly question: Bilingual;
+  readonly question: LocalizedText;
   /**
    * The question's anchor: an entity (`client/writer`), a figure layer, or '' for the whole figure.
    */
   readonly at: string;
   /** Feedback for a wrong guess, if the option has none of its own. */
-  readonly because: Bilingual | null;
+  readonly because: LocalizedText | null;
   /** Where the run shows the answer; null means the next step's stop. */
   readonly reveal: MomentRef | null;
   /** The explanation shown after the reveal. */
@@ -262,14 +260,14 @@ interface QuestionBase {
   readonly facts: Readonly<Record<string, FactSpec>>;
 }
 export interface ChoiceOption {
-  readonly text: Bilingual;
+  readonly text: LocalizedText;
   /** The first option whose test holds is right; the last needs none. */
   readonly if: RunTest | null;
   /** Feedback for a learner who wrongly chose this option, or null. */
-  readonly because: Bilingual | null;
+  readonly because: LocalizedText | null;
 }
 export interface OrderOption {
-  readonly text: Bilingual;
+  readonly text: LocalizedText;
   readonly moment: string;
 }
 /** A predicate over a run. `all` requires every test in the list. */
@@ -291,7 +289,7 @@ type PlainTest =
 /** The first variant whose `if` holds is shown. */
 export interface TextVariant {
   readonly if: { readonly fact: string; readonly above: number } | null;
-  readonly text: Bilingual;
+  readonly text: LocalizedText;
 }
 export type FactSpec = {
   /** Letter of the branch that the fact is read from. The default is the active branch. */
@@ -322,19 +320,16 @@ export interface RunInput {
   /** For a live run, its current time. If absent, the run ends where its scenario says. */
   readonly now?: Micros;
 }
-/**
- * Updates from a live run. Times are in microseconds, and everything up to `now` has happened.
- * `deed` and `deeds` are the wire names for actions.
- */
+/** Updates from a live run. Times are in microseconds, and everything up to `now` has happened. */
 export type LiveUpdate =
   | {
       readonly type: 'run';
       readonly document: object;
       readonly seed: number;
-      readonly deeds: readonly UserAction[];
+      readonly actions: readonly UserAction[];
       readonly now: Micros;
     }
-  | { readonly type: 'deed'; readonly deed: UserAction; readonly now: Micros }
+  | { readonly type: typeof LIVE_ACTION_TYPE; readonly action: UserAction; readonly now: Micros }
   | { readonly type: 'now'; readonly now: Micros };
 
 /** A viewer's action, with its virtual time. */

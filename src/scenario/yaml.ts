@@ -10,6 +10,7 @@ import {
   visit,
 } from 'yaml';
 import type { Finding } from './findings';
+import { toWrittenPath } from './oldKeys';
 import { formatPath, readDocument } from './read';
 import type { Problem, Scenario } from './types';
 import type { SyntaxDiagnosis } from './yamlErrors';
@@ -209,7 +210,11 @@ function limitProblems(problems: readonly Problem[]): Problem[] {
 export function locateFindings(text: string, findings: readonly Finding[]): Problem[] {
   const lines = new LineCounter();
   const file = parseScenarioFile(text, lines);
-  return findings.map((item) => locateFinding(file, lines, item));
+  // Findings about a parsed scenario use the current key names, and the text may have the old ones.
+  const hasKey = (path: Finding['path']) => file.scenario.hasIn(path);
+  return findings.map((item) =>
+    locateFinding(file, lines, { ...item, path: toWrittenPath(item.path, hasKey) }),
+  );
 }
 
 function dedupeProblems(problems: readonly Problem[]): Problem[] {

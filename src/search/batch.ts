@@ -37,18 +37,18 @@ import { type PlannedFault, runTrial, type SearchPlan, type Trial } from './tria
 /**
  * The result of one batch. A search is a sequence of batches, each of which depends only on the
  * search and its own index. Batches can therefore run on any number of independent workers or
- * machines with the same results. `expedition` is the batch index.
+ * machines with the same results. `batch` is the batch's index.
  */
 
 export interface BatchReport extends SearchWarnings {
-  readonly expedition: number;
+  readonly batch: number;
   /** Runs used from the budget. A batch stops at the first run that meets the goal. */
   readonly countRuns: number;
   /**
-   * Extra runs spent shrinking the match. `deedsBefore` is its number of actions before shrinking.
+   * Extra runs spent shrinking the match. `actionsBefore` is its number of actions before shrinking.
    */
   readonly shrinking: number;
-  readonly deedsBefore: number;
+  readonly actionsBefore: number;
   /** The match, or else the closest run. */
   readonly best: SearchResult;
 }
@@ -119,10 +119,10 @@ class SearchBatch {
     );
     const { runs, shrinking, failed, isConstant } = this;
     return {
-      expedition: batchIndex,
+      batch: batchIndex,
       countRuns: runs,
       shrinking,
-      deedsBefore: best.done.length,
+      actionsBefore: best.done.length,
       best: result,
       blind,
       failed,
@@ -166,7 +166,7 @@ class SearchBatch {
     if (first === null) throw new Error('the document of a search can be played');
     this.recordTrial(first);
     let [best, population, followUps] = [first, [first], this.getFollowUpPlans(first)];
-    const tried = new Set([getPlanKey(first.plan)]);
+    const triedPlans = new Set([getPlanKey(first.plan)]);
     for (
       let stalled = 0;
       best.peak.near < 1 && stalled < MAX_STALLED_MUTATIONS && this.runs < this.budget;
@@ -178,8 +178,8 @@ class SearchBatch {
         (next === undefined && this.randomInt(3) === 0 ? this.pickRandom(population) : null) ??
         best;
       const plan = next ?? this.mutatePlan(parent);
-      const trial = tried.has(getPlanKey(plan)) ? null : this.runPlan(plan, parent);
-      tried.add(getPlanKey(plan));
+      const trial = triedPlans.has(getPlanKey(plan)) ? null : this.runPlan(plan, parent);
+      triedPlans.add(getPlanKey(plan));
       if (trial === null) continue;
       this.recordTrial(trial);
       if (trial.peak.near > best.peak.near)
@@ -259,7 +259,7 @@ class SearchBatch {
    * actions with other settings. Kubernetes runs are too slow for this.
    */
   private getFollowUpPlans(trial: Trial): SearchPlan[] {
-    const { scenario, deeds: maxActions } = this.search;
+    const { scenario, actions: maxActions } = this.search;
     if (scenario.cluster.kube !== null) return [];
     const plan = getExecutedPlan(trial);
     const at = trial.triggers.find(({ state }) => state.world.step >= trial.peak.step);
@@ -299,10 +299,10 @@ class SearchBatch {
     if (roll < 12 && this.search.scenario.cluster.kube === null) return this.randomizePlan(plan);
     if (roll < 20 && path !== undefined) return this.mutateSetting(plan, path);
     const dropped =
-      roll < 35 || actions.length >= this.search.deeds ? this.pickRandom(actions) : undefined;
+      roll < 35 || actions.length >= this.search.actions ? this.pickRandom(actions) : undefined;
     const rest = actions.filter((planned) => planned !== dropped);
     const added = roll >= 28 ? this.planFault(parent) : [];
-    return { ...plan, actions: [...rest, ...added].slice(0, this.search.deeds) };
+    return { ...plan, actions: [...rest, ...added].slice(0, this.search.actions) };
   }
 
   /** Plans one fault, sometimes with a second one of the same kind or with its undo. */
@@ -354,7 +354,7 @@ class SearchBatch {
     if (best.done.length <= MAX_READABLE_ACTIONS) return best;
     const { search, batchIndex } = this;
     const budgets = search.batchSizes.with(batchIndex, RETRY_BUDGET_FACTOR * this.budget);
-    const narrower = { ...search, batchSizes: budgets, deeds: best.done.length - 1 };
+    const narrower = { ...search, batchSizes: budgets, actions: best.done.length - 1 };
     const retry = new SearchBatch(narrower, batchIndex, this.modules, () => this.countShrinking());
     const plannedActions = best.done.map(({ planned }) => planned);
     const next = retry.searchBest(() => ({
@@ -371,12 +371,12 @@ class SearchBatch {
 
   /** Repeatedly takes the first simpler plan that still meets the goal. */
   private shrink(match: Trial): Trial {
-    const tried = new Set<string>();
+    const triedPlans = new Set<string>();
     for (let best = match; ; ) {
       let simpler: Trial | null = null;
       for (const { plan, isEarlier } of generateSimplerPlans(best, this.search)) {
-        if (tried.has(getPlanKey(plan))) continue;
-        tried.add(getPlanKey(plan));
+        if (triedPlans.has(getPlanKey(plan))) continue;
+        triedPlans.add(getPlanKey(plan));
         const trial = this.runPlan(plan, best);
         this.countShrinking();
         if (trial?.peak.near !== 1 || (isEarlier && trial.peak.at >= best.peak.at)) continue;

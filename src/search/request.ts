@@ -1,5 +1,6 @@
 /** Resolves a search request: its scenario, what may vary, and whether it is valid. */
 
+import { renameOldKeys } from '../scenario/oldKeys';
 import { getByPath } from '../scenario/outcome';
 import { formatPath, readDocument } from '../scenario/read';
 import { FAULT_KINDS, SEARCH_LIMITS } from '../scenario/schema';
@@ -43,7 +44,7 @@ export interface ResolvedSearch extends Required<Omit<SearchRequest, 'goal'>> {
 /** Document keys that narrate or check the original run, and do not apply to derived runs. */
 const NARRATION_KEYS = [
   'lesson',
-  'closing',
+  'summary',
   'figure',
   'expect',
   'branches',
@@ -70,7 +71,9 @@ export function resolveSearch(request: SearchRequest): ResolvedSearch {
       ],
     );
   const baseDocument = request.document ?? presetWithDocument?.document ?? goal.domain.document;
-  const keptEntries = Object.entries(baseDocument).filter(([key]) => !NARRATION_KEYS.includes(key));
+  const keptEntries = Object.entries(renameOldKeys(baseDocument)).filter(
+    ([key]) => !NARRATION_KEYS.includes(key),
+  );
   let document: PlainDocument = {
     apiVersion: 'orrery/v1',
     kind: 'Scenario',
@@ -111,10 +114,10 @@ export function resolveSearch(request: SearchRequest): ResolvedSearch {
       );
   }
   const domain = getSearchDomain(cluster);
-  const { budget = domain.budget, deeds = 5, seed = 1, keepsSeed = false, off = [] } = request;
+  const { budget = domain.budget, actions = 5, seed = 1, keepsSeed = false, off = [] } = request;
   for (const [name, value, min] of [
     ['budget', budget, 1],
-    ['deeds', deeds, 0],
+    ['actions', actions, 0],
   ] as const)
     if (!Number.isInteger(value) || value < min || value > SEARCH_LIMITS[name])
       throw createSearchError(
@@ -150,13 +153,13 @@ export function resolveSearch(request: SearchRequest): ResolvedSearch {
     ([path]) => isAboutRaft || path in presetSettings || !NOT_IN_ETCD.includes(path),
   );
   const kinds = request.kinds ?? getDefaultFaultKinds(goal, cluster);
-  if (deeds > 0 && kinds.length > 0 && getAvailableFaults(cluster, kinds).length === 0) {
+  if (actions > 0 && kinds.length > 0 && getAvailableFaults(cluster, kinds).length === 0) {
     const supportedKinds = FAULT_KINDS.filter(
       (kind) => getAvailableFaults(cluster, [kind]).length > 0,
     ).join(', ');
     throw createSearchError(
       [
-        `this cluster knows no deed of the kind ${kinds.join(', ')}`,
+        `this cluster has no action of the kind ${kinds.join(', ')}`,
         `이 클러스터에서는 할 수 없는 종류예요: ${kinds.join(', ')}`,
       ],
       [`choose among ${supportedKinds}`, `이 가운데서 고르세요: ${supportedKinds}`],
@@ -164,7 +167,8 @@ export function resolveSearch(request: SearchRequest): ResolvedSearch {
   }
   const scenario = parseScenarioOrThrow(withSettings(document, toDisabledRuleSettings(off)));
   const settings = request.settings ?? Object.fromEntries(defaultSettings);
-  const canVary = !keepsSeed || (deeds > 0 && kinds.length > 0) || Object.keys(settings).length > 0;
+  const canVary =
+    !keepsSeed || (actions > 0 && kinds.length > 0) || Object.keys(settings).length > 0;
   const runs = canVary ? budget : 1;
   return {
     sentence: request.goal,
@@ -178,7 +182,7 @@ export function resolveSearch(request: SearchRequest): ResolvedSearch {
     availableSettings: Object.fromEntries(validSettings),
     budget: runs,
     seed,
-    deeds,
+    actions,
     kinds,
     settings,
     keepsSeed,

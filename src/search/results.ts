@@ -1,9 +1,9 @@
 import { describeAction } from '../actions/registry';
 import { RULE_TEXTS } from '../i18n/ruleTexts';
-import type { Lang } from '../i18n/text';
+import type { Lang, LocalizedText } from '../i18n/text';
 import { ENGINE, type Link } from '../protocols/link/link';
 import { OPTIONAL_RAFT_RULES } from '../scenario/schema';
-import type { Bilingual, UserAction } from '../scenario/types';
+import type { UserAction } from '../scenario/types';
 import type { Micros } from '../sim/kernel/types';
 import { serializeDuration } from '../sim/valueSchemas';
 import { NOT_IN_ETCD, type PlainDocument } from './goals';
@@ -26,9 +26,9 @@ export interface SearchResult {
   readonly about: string;
   readonly fingerprint: string;
   /** Describes the state at that instant. */
-  readonly summary: Bilingual;
+  readonly summary: LocalizedText;
   /** Describes the starting cluster, if the user did not choose the scenario. */
-  readonly setup: Bilingual | null;
+  readonly setup: LocalizedText | null;
   /** The actions that the search added. `settings` holds the fields and rules that it changed. */
   readonly addedActions: readonly UserAction[];
   readonly settings: PlainDocument;
@@ -79,13 +79,13 @@ export function describeRun(
   lang: Lang,
 ) {
   const { partOfScenario } = texts[lang];
-  const toLines = (all: readonly UserAction[], kind: 'given' | 'deed') =>
+  const toLines = (all: readonly UserAction[], kind: 'given' | 'added') =>
     all.map(({ at, action }) => ({
       at,
       kind,
       words: describeAction(action, lang) + (kind === 'given' ? ` (${partOfScenario})` : ''),
     }));
-  const done = [...toLines(scenarioActions ?? [], 'given'), ...toLines(addedActions, 'deed')].sort(
+  const done = [...toLines(scenarioActions ?? [], 'given'), ...toLines(addedActions, 'added')].sort(
     (a, b) => a.at - b.at,
   );
   return [...done, { at, kind: 'end' as const, words: summary[lang] }];
@@ -162,7 +162,7 @@ export function mergeWarnings(all: readonly SearchWarnings[]): SearchWarnings {
   };
 }
 
-/** Returns the closing sentences for a search without a match: its warnings and its scope. */
+/** Returns the final sentences for a search without a match: its warnings and its scope. */
 export function formatCaveats(
   { scenario, goal }: ResolvedSearch,
   { blind, failed, isConstant }: SearchWarnings,

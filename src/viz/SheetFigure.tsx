@@ -25,7 +25,7 @@ export interface SheetSpec {
   /** The layers shown in the panel. */
   readonly panelLayers: readonly string[];
   /** For a figure that can use any shape: the canvas to use when the wide one does not fit. */
-  readonly getNarrowPaper?: (room: Size) => typeof NARROW_PAPER;
+  readonly getNarrowPaper?: (bounds: Size) => typeof NARROW_PAPER;
   /** Returns the marks of all layers; `getVisibleMarks` filters them. */
   readonly layout: (input: SheetInput) => Mark[];
 }
@@ -106,7 +106,7 @@ export function SheetFigure({ sheets, ...props }: FigureProps & { readonly sheet
 function layoutEmptyState({ empty }: SheetSpec, { lang, isNarrow }: SheetInput): Mark[] {
   const { width, height, type } = isNarrow ? NARROW_PAPER : WIDE_PAPER;
   const [text, label] = empty[lang];
-  const words = [markText(text, width / 2, height / 2, type, 'middle quiet')];
+  const markTexts = [markText(text, width / 2, height / 2, type, 'middle quiet')];
   return [
     {
       key: 'empty',
@@ -116,7 +116,7 @@ function layoutEmptyState({ empty }: SheetSpec, { lang, isNarrow }: SheetInput):
       y: 0,
       width,
       height,
-      texts: words,
+      texts: markTexts,
       target: { entity: 'empty', label },
     },
   ];
@@ -134,20 +134,20 @@ export function SheetPanel(props: PanelProps & { readonly sheets: SheetSpec }) {
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const [selection, setSelection] = useState<string | null>(null);
-  const viewModel = usePanelQuery('scenery', { figure: sheets.name }, side);
+  const viewModel = usePanelQuery('figureViews', { figure: sheets.name }, side);
   const size: Size = {
     ...props.size,
     height: variant === 'article' ? NARROW_PAPER.height : props.size.height - CAPTION_HEIGHT,
   };
   const instant = sheets.drawsFromFrame ? frame : { at: frame.at, objects: new Map(viewModel) };
-  const room = { ...size, x: 2, y: 0, width: size.width - 4 };
+  const bounds = { ...size, x: 2, y: 0, width: size.width - 4 };
   const layout =
     sheets.drawsFromFrame || instant.objects.get(sheets.name)
       ? sheets.layout
       : (input: SheetInput) => layoutEmptyState(sheets, input);
   const drawing = layoutSheets(
     { ...sheets, layout },
-    { instant, size, bounds: room, show, lang, selection },
+    { instant, size, bounds: bounds, show, lang, selection },
   );
   // The toolbar and the workload view follow the workload that is drawn.
   const workload = drawing.marks.marks

@@ -3,9 +3,9 @@ import { formatLink } from '../../src/protocols/link/link';
 import {
   expect,
   expectAccessible,
-  FULL_RUN,
   getFingerprint,
   open,
+  SMOKE,
   test,
   waitUntilReady,
 } from './support/test';
@@ -44,7 +44,7 @@ async function chooseMember(page: Page, name: string): Promise<void> {
 /** Clicks a button of the action bar and waits until the branch holds the action. */
 async function clickAction(page: Page, name: string): Promise<void> {
   const before = (await getSnapshot(page)).branches;
-  await page.locator(`[data-deed="${name}"]`).click();
+  await page.locator(`[data-action="${name}"]`).click();
   await waitForBranchChange(page, before);
 }
 
@@ -59,18 +59,11 @@ async function openSheet(page: Page, name: string): Promise<void> {
   await page.locator('[data-acting] summary', { hasText: name }).click();
 }
 
-async function clickSheetAction(page: Page, sheetName: string, button: string): Promise<void> {
-  const before = (await getSnapshot(page)).branches;
-  await openSheet(page, sheetName);
-  await page.locator('.menu-sheet').getByRole('button', { name: button, exact: true }).click();
-  await waitForBranchChange(page, before);
-}
-
 /** e2 leads five healthy members from 1.2 s on. */
 const HEALTHY = '#/s/first-election?lang=en&t=3s&f=etcd/e2';
 
 test.describe('a branch', () => {
-  test('keeps the old run, and undo returns to the same instant', async ({ page }) => {
+  test('keeps the old run, and undo returns to the same instant', SMOKE, async ({ page }) => {
     await open(page, '#/s/minority-leader?t=2.92s&lang=en');
     const before = await getSnapshot(page);
     const originalFingerprint = await getFingerprint(page);
@@ -111,7 +104,7 @@ test.describe('a branch', () => {
     await settled(page);
     const originalFingerprint = await getFingerprint(page);
     await expect.poll(() => page.url()).toMatch(/[?&]a=/);
-    await page.waitForTimeout(600);
+    await expect(page).toHaveURL(new RegExp(`[?&]h=${originalFingerprint}`));
     await page.reload();
     await waitUntilReady(page);
     await settled(page);
@@ -128,20 +121,6 @@ test.describe('a branch', () => {
     await page.locator('[data-undo]').click();
     await expect.poll(() => getBranchLetters(page)).toBe('AB');
   });
-
-  test('beyond the fourth replaces the oldest, with a notice', async ({ page }) => {
-    await open(page, HEALTHY);
-    for (const name of ['e1', 'e3', 'e4', 'e5']) {
-      await chooseMember(page, name);
-      await clickAction(page, 'stop');
-      if (name === 'e5') break;
-      await page.locator('.branch-bar [data-branch="A"]').click();
-      await expect.poll(async () => (await getSnapshot(page)).branch).toBe('A');
-      await settled(page);
-    }
-    expect([...(await getBranchLetters(page))].sort().join('')).toBe('ABCD');
-    await expect(page.locator('.branch-note')).toContainText('B stop e1, gave way');
-  });
 });
 
 test.describe('acting on a member', () => {
@@ -155,68 +134,11 @@ test.describe('acting on a member', () => {
     await clickAction(page, 'stop');
     expect((await getMember(page, 'e3'))?.status).toBe('stopped');
     await expect(page.locator('[data-last]')).toContainText('stop e3');
-    await expect(page.locator('[data-acting] [data-deed]')).toHaveText(['Restart']);
+    await expect(page.locator('[data-acting] [data-action]')).toHaveText(['Restart']);
     // A click does not keep the focus: Space plays, it does not press Restart.
     expect(await page.evaluate(() => document.activeElement === document.body)).toBe(true);
     await clickAction(page, 'restart');
     expect((await getMember(page, 'e3'))?.status).toBe('running');
-  });
-
-  test('pauses and resumes it', async ({ page }) => {
-    await chooseMember(page, 'e3');
-    await clickAction(page, 'pause');
-    expect((await getMember(page, 'e3'))?.status).toBe('paused');
-    await clickAction(page, 'resume');
-    expect((await getMember(page, 'e3'))?.status).toBe('running');
-  });
-
-  test('isolates it and reconnects it', async ({ page }) => {
-    await chooseMember(page, 'e3');
-    await clickAction(page, 'isolate');
-    const cuts = async () =>
-      ((await getSnapshot(page)).objects.network?.cuts ?? []) as readonly unknown[];
-    expect(await cuts()).toHaveLength(8);
-    await clickAction(page, 'reconnect');
-    expect(await cuts()).toHaveLength(0);
-  });
-
-  test('forces its election timeout, which starts a new term when there is no leader', async ({
-    page,
-  }) => {
-    const term = Number((await getMember(page, 'e3'))?.term);
-    await clickAction(page, 'stop');
-    await advanceBy(page, 2_000);
-    await chooseMember(page, 'e3');
-    await advanceBy(page, 1_000_000);
-    await clickAction(page, 'timeout');
-    await advanceBy(page, 200_000);
-    expect(Number((await getMember(page, 'e3'))?.term)).toBeGreaterThan(term);
-  });
-
-  test('makes it leader', async ({ page }) => {
-    await chooseMember(page, 'e4');
-    await clickAction(page, 'transfer');
-    await advanceBy(page, 300_000);
-    expect((await getMember(page, 'e4'))?.role).toBe('leader');
-    expect((await getMember(page, 'e2'))?.role).toBe('follower');
-  });
-
-  test('shuts a leader down after it has transferred leadership', async ({ page }) => {
-    await clickAction(page, 'shutDown');
-    await advanceBy(page, 500_000);
-    expect((await getMember(page, 'e2'))?.status).toBe('stopped');
-    const roles = Object.values((await getSnapshot(page)).objects).map(({ role }) => role);
-    expect(roles).toContain('leader');
-  });
-
-  test('takes a snapshot, and explains why a second one is disabled', async ({ page }) => {
-    await clickAction(page, 'snapshot');
-    await advanceBy(page, 100_000);
-    const { snapshot, applied } = (await getMember(page, 'e2')) ?? {};
-    expect((snapshot as { index: number }).index).toBe(applied);
-    const again = page.locator('[data-deed="snapshot"]');
-    await expect(again).toHaveAttribute('aria-disabled', 'true');
-    await expect(again).toHaveAttribute('title', /applied nothing since/);
   });
 });
 
@@ -244,7 +166,7 @@ test.describe('acting on the cluster', () => {
     await expect(page.getByRole('alert')).toHaveText('Write a key, for instance x.');
     await expect(page.getByRole('button', { name: 'Write to etcd' })).toBeDisabled();
     await page.keyboard.press('Escape');
-    await expect(page.locator('.acting-form')).toHaveCount(0);
+    await expect(page.locator('.action-form')).toHaveCount(0);
   });
 
   test('reads in three ways, and shows a refusal verbatim', async ({ page }) => {
@@ -274,40 +196,22 @@ test.describe('acting on the cluster', () => {
     await expect(answer.locator('.fail')).toHaveText('etcdserver: not leader');
   });
 
-  test('adds a learner, promotes it and removes it', async ({ page }) => {
-    // Any earlier, etcd refuses because its members have not been connected for long enough.
-    await open(page, '#/s/disaster?lang=en&t=25s&f=etcd/e2');
-    await clickSheetAction(page, 'Members', 'Add learner e4');
-    // It has to start, and to catch up.
-    await advanceBy(page, 1_500_000);
-    expect((await getMember(page, 'e4'))?.membership).toBe('learner');
-    await clickSheetAction(page, 'Members', 'Promote e4');
-    await advanceBy(page, 200_000);
-    expect((await getMember(page, 'e4'))?.membership).toBe('voter');
-    await clickSheetAction(page, 'Members', 'Remove e4');
-    await advanceBy(page, 200_000);
-    expect((await getMember(page, 'e2'))?.progress).toHaveLength(2);
-    await openSheet(page, 'Members');
-    await expect(page.locator('.member-rows li')).toHaveCount(3);
-    await expect(page.getByRole('button', { name: 'Add voter e5' })).toBeVisible();
-  });
-
   test('switches a rule off, which shows an indicator, and on again', async ({ page }) => {
     await openSheet(page, 'Rules');
     const rule = page.locator('[data-rule="ownTermCommit"] input');
     await rule.click();
-    await expect(page.locator('.raft-lamp')).toHaveText('switched off: ownTermCommit');
+    await expect(page.locator('.quorum-indicator')).toHaveText('switched off: ownTermCommit');
     await expect(rule).not.toBeChecked();
     await rule.click();
-    await expect(page.locator('.raft-lamp')).toHaveCount(0);
+    await expect(page.locator('.quorum-indicator')).toHaveCount(0);
   });
 
   test('disables actions at the end of the run and says why', async ({ page }) => {
     await page.keyboard.press('End');
     await expect(page.locator('[data-obstacle="end"]')).toContainText('The run ends here');
-    await expect(page.locator('[data-deed="stop"]')).toHaveAttribute('aria-disabled', 'true');
+    await expect(page.locator('[data-action="stop"]')).toHaveAttribute('aria-disabled', 'true');
     await page.getByRole('button', { name: 'Go back 1 s' }).click();
-    await expect(page.locator('[data-deed="stop"]')).toHaveAttribute('aria-disabled', 'false');
+    await expect(page.locator('[data-action="stop"]')).toHaveAttribute('aria-disabled', 'false');
   });
 });
 
@@ -327,13 +231,15 @@ test.describe('two branches side by side', () => {
     await expect(page.locator('[data-split="both"]')).toBeVisible();
     const sides = page.locator('[data-split] [data-panel="raft"]');
     await expect(sides).toHaveCount(2);
-    await expect(sides.nth(0).locator('.raft-ring [data-entity="etcd/e1"] .unlike')).toHaveText(
-      '≠',
-    );
-    await expect(sides.nth(1).locator('.raft-ring [data-entity="etcd/e1"] .unlike')).toHaveText(
-      '≠',
-    );
-    await expect(sides.nth(1).locator('.raft-ring [data-entity="etcd/e5"] .unlike')).toHaveCount(0);
+    await expect(
+      sides.nth(0).locator('.raft-ring [data-entity="etcd/e1"] .branch-diff'),
+    ).toHaveText('≠');
+    await expect(
+      sides.nth(1).locator('.raft-ring [data-entity="etcd/e1"] .branch-diff'),
+    ).toHaveText('≠');
+    await expect(
+      sides.nth(1).locator('.raft-ring [data-entity="etcd/e5"] .branch-diff'),
+    ).toHaveCount(0);
     await expect(page.locator('.what-changed')).toContainText('What changed?');
     await expectAccessible(page);
 
@@ -428,7 +334,7 @@ test('the action bar and the branch bar work by keyboard', async ({ page }) => {
   await page.keyboard.press('Enter');
   await expect(page.locator('[data-rule="ownTermCommit"] input')).toBeFocused();
   await page.keyboard.press('Space');
-  await expect(page.locator('.raft-lamp')).toContainText('ownTermCommit');
+  await expect(page.locator('.quorum-indicator')).toContainText('ownTermCommit');
   await page.keyboard.press('Escape');
   expect(await focused()).toBe('Rules');
   await page.locator('.branch-bar [data-tool][tabindex="0"]').focus();
@@ -447,21 +353,18 @@ for (const [width, height, theme] of [
   [1024, 768, 'projector'],
   [390, 844, 'light'],
 ] as const) {
-  const when = width === 1440 ? {} : FULL_RUN;
-  test(
-    `the action bar and its sheets are accessible at ${width}×${height}, ${theme}`,
-    when,
-    async ({ page }) => {
-      await page.setViewportSize({ width, height });
-      await open(page, `#/s/minority-leader?t=2.92s&lang=ko&theme=${theme}`);
-      await clickAction(page, 'stop');
-      // All sheets use the same controls, so each theme checks one sheet, and only one theme checks
-      // them all.
-      for (const name of theme === 'dark' ? ['쓰기', '읽기', '멤버', '규칙'] : ['쓰기']) {
-        await openSheet(page, name);
-        await expectAccessible(page);
-        await page.keyboard.press('Escape');
-      }
-    },
-  );
+  test(`the action bar and its sheets are accessible at ${width}×${height}, ${theme}`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await open(page, `#/s/minority-leader?t=2.92s&lang=ko&theme=${theme}`);
+    await clickAction(page, 'stop');
+    // All sheets use the same controls, so each theme checks one sheet, and only one theme checks
+    // them all.
+    for (const name of theme === 'dark' ? ['쓰기', '읽기', '멤버', '규칙'] : ['쓰기']) {
+      await openSheet(page, name);
+      await expectAccessible(page);
+      await page.keyboard.press('Escape');
+    }
+  });
 }

@@ -2,7 +2,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { type Page, test as plainTest } from '@playwright/test';
 import { readRecorded } from '../compat/recorded';
-import { expect, open, test } from './support/test';
+import { expect, getFingerprint, getTraceFingerprint, open, SMOKE, test } from './support/test';
 
 /** The recordings of tests/compat that need a browser; see its README. */
 
@@ -25,13 +25,17 @@ const pages = readRecorded<RecordedPages>('pages.json');
 const readSnapshot = (page: Page) => page.evaluate(() => window.orrery?.snapshot() as Fields);
 
 for (const { name, link, snapshot, sentence } of pages.links)
-  test(`a recorded link shows the same: ${name}`, async ({ page }) => {
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await open(page, link);
-    await expect.poll(() => readSnapshot(page)).toMatchObject(snapshot);
-    if (sentence !== undefined) await expect(page.locator('body')).toContainText(sentence);
-    await expect(page.locator('[data-notice]')).toHaveCount(0);
-  });
+  test(
+    `a recorded link shows the same: ${name}`,
+    name === 'two own branches' ? SMOKE : {},
+    async ({ page }) => {
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      await open(page, link);
+      await expect.poll(() => readSnapshot(page)).toMatchObject(snapshot);
+      if (sentence !== undefined) await expect(page.locator('body')).toContainText(sentence);
+      await expect(page.locator('[data-notice]')).toHaveCount(0);
+    },
+  );
 
 test('a recorded link opens its draft in the builder', async ({ page }) => {
   await open(page, pages.draft.link);
@@ -44,6 +48,19 @@ test('window.orrery keeps its keys', async ({ page }) => {
   expect(hooks).toEqual(expect.arrayContaining([...pages.hooks]));
   const snapshotKeys = Object.keys(await readSnapshot(page));
   expect(snapshotKeys).toEqual(expect.arrayContaining([...pages.snapshotKeys]));
+});
+
+test('window.orrery.fingerprint() returns the recorded state hash', async ({ page }) => {
+  const moments =
+    readRecorded<Record<'name' | 'link' | 'stateFingerprint' | 'traceFingerprint', string>[]>(
+      'moments.json',
+    );
+  const moment = moments.find(({ name }) => name === 'first-election');
+  if (moment === undefined) throw new Error('the recording has no such link');
+  await open(page, moment.link);
+  expect(await getFingerprint(page)).toBe(moment.stateFingerprint);
+  expect(await getTraceFingerprint(page)).toBe(moment.traceFingerprint);
+  await expect(page.locator('[data-notice]')).toHaveCount(0);
 });
 
 test('recorded browser data is still used', async ({ cold: page }) => {

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import {
   expect,
   expectAccessible,
-  getFingerprint,
+  getTraceFingerprint,
   loadNodeModel,
   open,
   snapshot,
@@ -10,11 +10,11 @@ import {
   waitUntilReady,
 } from './support/test';
 
-/** Each search starts workers, which is expensive, so the quick run does only one short search. */
+/** Each search starts workers, which is expensive, so only `npm run test:full` runs the long searches. */
 const FULL = process.env.ORRERY_FULL === '1';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
-const searchStatus = (page: Page) => page.locator('.find-said');
+const searchStatus = (page: Page) => page.locator('.search-summary');
 
 async function openFound(page: Page): Promise<void> {
   await page.getByRole('link', { name: 'Open at that instant' }).click();
@@ -28,13 +28,13 @@ test('the page finds the same run as Node, and the link from either opens it', a
   const search = resolveSearch({ goal });
   let report = await runBatch(search, 0);
   let { countRuns } = report;
-  while (report.best.near < 1 && report.expedition + 1 < search.batchSizes.length) {
-    report = await runBatch(search, report.expedition + 1);
+  while (report.best.near < 1 && report.batch + 1 < search.batchSizes.length) {
+    report = await runBatch(search, report.batch + 1);
     countRuns += report.countRuns;
   }
   const { best } = report;
   await open(page, await formatLink(createResultLink(best)));
-  expect(await getFingerprint(page)).toBe(best.fingerprint);
+  expect(await getTraceFingerprint(page)).toBe(best.fingerprint);
   await expect(page.locator('.notice')).toHaveCount(0);
 
   await page.evaluate(() => window.orrery?.seek({ at: 100_000 }));
@@ -45,11 +45,11 @@ test('the page finds the same run as Node, and the link from either opens it', a
   await page.getByLabel('a plain cluster').check();
   await button(page, 'Search').click();
   await expect(searchStatus(page)).toContainText(`Found after ${countRuns} run`);
-  await expect(page.locator('.find-deeds li')).toHaveCount(best.addedActions.length + 1);
+  await expect(page.locator('.search-actions li')).toHaveCount(best.addedActions.length + 1);
   await page.keyboard.press('Enter');
   await expect.poll(() => snapshot(page)).toMatchObject({ at: best.at, selection: best.about });
   await waitUntilReady(page);
-  expect(await getFingerprint(page)).toBe(best.fingerprint);
+  expect(await getTraceFingerprint(page)).toBe(best.fingerprint);
   await expect(page.locator('[data-causes]')).toBeVisible();
   await expect(page.locator('.notice')).toHaveCount(0);
 
@@ -63,7 +63,7 @@ test("a summary's action plays in the lesson's figure, and can be compared with 
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, '#/s/break-raft?n=8');
   await button(page, 'Switch it on').click();
-  await expect(page.locator('.say')).toContainText('never gets its “ok”');
+  await expect(page.locator('.step-text')).toContainText('never gets its “ok”');
   const picture = page.locator('.picture');
   await expect(picture).toContainText(/with\s*the rule/);
   await expect(picture).not.toContainText('after 3');
@@ -96,7 +96,7 @@ if (FULL) {
       await expect(page.getByRole('dialog')).toHaveCSS('opacity', opacity);
     }
     await page.keyboard.press('PageDown');
-    const caption = page.locator('.say');
+    const caption = page.locator('.step-text');
     await expect(caption).toContainText('Without the rule');
     await page.keyboard.press('q');
     await expect(page.getByRole('img', { name: /#\/s\/break-raft\?n=8/ })).toBeVisible();
@@ -121,7 +121,7 @@ if (FULL) {
     await button(page, 'Search').click();
     await expect(searchStatus(page)).toContainText('Found after', { timeout: 45_000 });
     await openFound(page);
-    await expect(page.locator('.say')).toContainText('no node takes');
+    await expect(page.locator('.step-text')).toContainText('no node takes');
     await expect(page.locator('.picture')).toContainText('v2');
     await page.getByRole('button', { name: 'Done' }).click();
     await expect(page).toHaveURL(/break-rollout\?n=8/);
@@ -131,21 +131,27 @@ if (FULL) {
     page,
   }) => {
     await open(page, '#/s/own-term?step=9');
-    const workers = page.workers().length;
+    // Workers of the previous test may still be shutting down, so only new ones are counted.
+    const earlierWorkers = new Set(page.workers());
+    const countSearchWorkers = () =>
+      page
+        .workers()
+        .filter((worker) => !earlierWorkers.has(worker) && worker.url().includes('/worker-'))
+        .length;
     await button(page, 'Let Orrery search').click();
     await expect(page.getByLabel('As text')).toHaveValue('broken-promise');
     await page.getByText('What may vary').click();
     await expect(page.getByLabel('this scenario')).toBeChecked();
     await page.getByLabel('runs at most').fill('1000000');
     await button(page, 'Search').click();
-    await expect(page.locator('.find-progress')).toHaveText(/^[1-9].* of 1\s000\s000 runs/);
+    await expect(page.locator('.search-progress')).toHaveText(/^[1-9].* of 1\s000\s000 runs/);
     await button(page, 'Cancel').click();
     await expect(searchStatus(page)).toContainText('Cancelled after');
-    await expect.poll(() => page.workers().length).toBe(workers);
+    await expect.poll(countSearchWorkers).toBe(0);
     await button(page, 'Go on').click();
-    await expect.poll(() => page.workers().length).toBeGreaterThan(workers);
+    await expect.poll(countSearchWorkers).toBeGreaterThan(0);
     await page.keyboard.press('Escape');
-    await expect.poll(() => page.workers().length).toBe(workers);
+    await expect.poll(countSearchWorkers).toBe(0);
 
     await button(page, 'Let Orrery search').click();
     await page.getByText('What may vary').click();
@@ -187,7 +193,7 @@ if (FULL) {
     await expect(page.locator('datalist option').first()).toHaveAttribute('value', 'etcd.term');
     await page.getByLabel('Path').fill('etcd.members.e9.term');
     await page.getByLabel('Value', { exact: true }).fill('many');
-    await expect(page.locator('.find-wrong')).toContainText('write a number');
+    await expect(page.locator('.search-errors')).toContainText('write a number');
     await page.getByLabel('Value', { exact: true }).fill('3');
     await button(page, '+ for a while').click();
     await page.getByLabel('For how long').fill('2');
@@ -196,7 +202,7 @@ if (FULL) {
     await page.getByLabel('runs at most').fill('3');
     await page.keyboard.press('Enter');
     await expect(searchStatus(page)).toContainText('etcd.members.e9.term led nowhere');
-    await expect(page.locator('.find-deeds')).toHaveCount(0);
+    await expect(page.locator('.search-actions')).toHaveCount(0);
     await expectAccessible(page);
     await page.getByLabel('As text').fill('ectd.term >= 3');
     await page.keyboard.press('Enter');

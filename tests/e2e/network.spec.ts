@@ -3,7 +3,6 @@ import type { NetworkView } from '../../src/sim/network/types';
 import {
   expect,
   expectAccessible,
-  FULL_RUN,
   getFingerprint,
   open,
   SIZES,
@@ -189,36 +188,32 @@ test('a preset is one undo step, and a healed network stays healed', async ({ pa
   });
 });
 
-test(
-  'edits in the link table become an action in the URL',
-  FULL_RUN,
-  async ({ reloading: page }) => {
-    await openCutting(page);
-    await page.keyboard.press('Escape');
-    await page.getByRole('button', { name: 'Links, one by one' }).click();
-    const loss = page.getByRole('textbox', { name: 'loss, %, e1 → e2' });
-    await loss.fill('150');
-    await page.getByRole('button', { name: 'Apply' }).click();
-    await expect(page.getByRole('alert')).toContainText('from 0 to 100');
-    await expect(loss).toBeFocused();
-    await loss.fill('25');
-    await page.getByRole('checkbox', { name: 'cut, e3 → e1' }).check();
-    await expectAccessible(page);
-    await page.getByRole('button', { name: 'Apply' }).click();
-    await expect(page.getByRole('dialog')).toHaveCount(0);
-    const changed = async () => {
-      const { links, cuts } = await getNetwork(page);
-      const of = links.find(({ from, to }) => from === 'e1' && to === 'e2');
-      return { loss: of?.loss, cuts };
-    };
-    const expected = { loss: 0.25, cuts: [{ from: 'e3', to: 'e1' }] };
-    await expect.poll(changed).toEqual(expected);
-    await getLinkActions(page);
-    await page.reload();
-    await waitUntilReady(page);
-    expect(await changed()).toEqual(expected);
-  },
-);
+test('edits in the link table become an action in the URL', async ({ reloading: page }) => {
+  await openCutting(page);
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Links, one by one' }).click();
+  const loss = page.getByRole('textbox', { name: 'loss, %, e1 → e2' });
+  await loss.fill('150');
+  await page.getByRole('button', { name: 'Apply' }).click();
+  await expect(page.getByRole('alert')).toContainText('from 0 to 100');
+  await expect(loss).toBeFocused();
+  await loss.fill('25');
+  await page.getByRole('checkbox', { name: 'cut, e3 → e1' }).check();
+  await expectAccessible(page);
+  await page.getByRole('button', { name: 'Apply' }).click();
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  const changed = async () => {
+    const { links, cuts } = await getNetwork(page);
+    const of = links.find(({ from, to }) => from === 'e1' && to === 'e2');
+    return { loss: of?.loss, cuts };
+  };
+  const expected = { loss: 0.25, cuts: [{ from: 'e3', to: 'e1' }] };
+  await expect.poll(changed).toEqual(expected);
+  await getLinkActions(page);
+  await page.reload();
+  await waitUntilReady(page);
+  expect(await changed()).toEqual(expected);
+});
 
 test('arrow keys reach every member and link, and only members while the cut tool is open', async ({
   page,
@@ -256,7 +251,7 @@ test('a link can be selected, cut one way, and restored', async ({ page }) => {
   await expect.poll(async () => (await getNetwork(page)).cuts).toEqual([{ from: 'e1', to: 'e3' }]);
   const link = page.locator(`${panel} [data-entity="link/e1-e3"]`);
   await expect(link).toHaveAttribute('data-state', 'oneWay');
-  await page.getByRole('button', { name: 'Mend both ways' }).click();
+  await page.getByRole('button', { name: 'Reconnect both ways' }).click();
   await expect.poll(async () => (await getNetwork(page)).cuts).toEqual([]);
   await page.getByRole('button', { name: 'Cut both ways' }).click();
   await expect(link).toHaveAttribute('data-state', 'cut');
@@ -270,7 +265,7 @@ test('lost messages leave a cross where they were dropped', async ({ page }) => 
   await page.getByRole('button', { name: 'Apply' }).click();
   await expect.poll(async () => (await getNetwork(page)).links[0]?.loss).toBe(1);
   await page.evaluate(() => window.orrery?.seek({ at: 3_100_000 }));
-  await expect(page.locator('svg.raft-ring .flight.ended')).not.toHaveCount(0);
+  await expect(page.locator('svg.raft-ring .in-flight.ended')).not.toHaveCount(0);
   expect((await getNetwork(page)).dropped).toBeGreaterThan(0);
 });
 

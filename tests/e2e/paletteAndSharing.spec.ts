@@ -5,11 +5,11 @@ import {
   enableSaveData,
   expect,
   expectAccessible,
-  FULL_RUN,
   getFingerprint,
   loadNodeModel,
   open,
   SIZES,
+  SMOKE,
   snapshot,
   test,
   waitUntilReady,
@@ -86,15 +86,15 @@ test.describe('the palette', () => {
 
   test('acts on a member, and then offers the actions that apply next', async ({ page }) => {
     await open(page, '#/s/minority-leader?t=3.5s');
-    await runPaletteEntry(page, 'crash e3', 'deed/crash/e3');
+    await runPaletteEntry(page, 'crash e3', 'action/crash/e3');
     await expect.poll(async () => (await snapshot(page)).playback).toBe('paused');
     await page.keyboard.press('ArrowRight');
     await page.evaluate(() => window.orrery?.settled());
     await page.keyboard.press('/');
     await expect(field(page)).toBeFocused();
     await page.keyboard.type('e3');
-    await expect(option(page, 'deed/restart/e3')).toBeVisible();
-    await expect(option(page, 'deed/crash/e3')).toHaveCount(0);
+    await expect(option(page, 'action/restart/e3')).toBeVisible();
+    await expect(option(page, 'action/crash/e3')).toHaveCount(0);
     await page.keyboard.press('Control+k');
     await expect(palette(page)).toHaveCount(0);
   });
@@ -109,57 +109,56 @@ test.describe('the palette', () => {
   });
 });
 
-test(
-  'single keys can be switched off, and stay off after a reload',
-  FULL_RUN,
-  async ({ reloading: page }) => {
-    await open(page, '#/s/minority-leader?free=1');
-    await page.keyboard.press('?');
-    const single = page.getByRole('switch', { name: /Single-key shortcuts/ });
-    await expect(single).toBeChecked();
-    await single.press(' ');
-    await expect(single).not.toBeChecked();
-    await page.keyboard.press('Escape');
-    await page.reload();
-    await waitUntilReady(page);
-    const before = await snapshot(page);
-    for (const key of ['t', '?', '/', 'l']) await page.keyboard.press(key);
-    await expect(page.getByRole('dialog')).toHaveCount(0);
-    expect(await snapshot(page)).toMatchObject({ view: { tableView: false } });
-    await page.keyboard.press('ArrowRight');
-    await page.evaluate(() => window.orrery?.settled());
-    expect((await snapshot(page)).step).toBeGreaterThan(before.step);
-    await page.keyboard.press('Control+k');
-    await expect(palette(page)).toBeVisible();
-    await page.keyboard.press('Escape');
-    await page.getByRole('button', { name: 'Keyboard shortcuts' }).click();
-    await expect(page.getByRole('switch', { name: /Single-key shortcuts/ })).not.toBeChecked();
-  },
-);
+test('single keys can be switched off, and stay off after a reload', async ({
+  reloading: page,
+}) => {
+  await open(page, '#/s/minority-leader?free=1');
+  await page.keyboard.press('?');
+  const single = page.getByRole('switch', { name: /Single-key shortcuts/ });
+  await expect(single).toBeChecked();
+  await single.press(' ');
+  await expect(single).not.toBeChecked();
+  await page.keyboard.press('Escape');
+  await page.reload();
+  await waitUntilReady(page);
+  const before = await snapshot(page);
+  for (const key of ['t', '?', '/', 'l']) await page.keyboard.press(key);
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  expect(await snapshot(page)).toMatchObject({ view: { tableView: false } });
+  await page.keyboard.press('ArrowRight');
+  await page.evaluate(() => window.orrery?.settled());
+  expect((await snapshot(page)).step).toBeGreaterThan(before.step);
+  await page.keyboard.press('Control+k');
+  await expect(palette(page)).toBeVisible();
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Keyboard shortcuts' }).click();
+  await expect(page.getByRole('switch', { name: /Single-key shortcuts/ })).not.toBeChecked();
+});
 
 test.describe('sharing', () => {
-  test('a copied link gives the same state, branches and language elsewhere', async ({
-    page,
-    browser,
-  }) => {
-    await open(page, '#/s/minority-leader?t=2.92s&lang=ko');
-    await runPaletteEntry(page, 'crash e3', 'deed/crash/e3');
-    await page.keyboard.press('ArrowRight');
-    await page.evaluate(() => window.orrery?.settled());
-    const url = await copyLink(page);
-    const other = await openInNewContext(browser, url);
-    expect(await getFingerprint(other)).toBe(await getFingerprint(page));
-    expect((await snapshot(other)).step).toBe((await snapshot(page)).step);
-    await expect(other.locator('html')).toHaveAttribute('lang', 'ko');
-    await expect(other.locator('.notice')).toHaveText([]);
-    await other.keyboard.press('/');
-    await expect(option(other, 'branch/A')).toBeVisible();
-    await other.context().close();
-  });
+  test(
+    'a copied link gives the same state, branches and language elsewhere',
+    SMOKE,
+    async ({ page, browser }) => {
+      await open(page, '#/s/minority-leader?t=2.92s&lang=ko');
+      await runPaletteEntry(page, 'crash e3', 'action/crash/e3');
+      await page.keyboard.press('ArrowRight');
+      await page.evaluate(() => window.orrery?.settled());
+      const url = await copyLink(page);
+      const other = await openInNewContext(browser, url);
+      expect(await getFingerprint(other)).toBe(await getFingerprint(page));
+      expect((await snapshot(other)).step).toBe((await snapshot(page)).step);
+      await expect(other.locator('html')).toHaveAttribute('lang', 'ko');
+      await expect(other.locator('.notice')).toHaveText([]);
+      await other.keyboard.press('/');
+      await expect(option(other, 'branch/A')).toBeVisible();
+      await other.context().close();
+    },
+  );
 
   test("a link without the user's changes opens the unmodified run", async ({ page, browser }) => {
     await open(page, '#/s/minority-leader?t=3.5s');
-    await runPaletteEntry(page, 'crash e3', 'deed/crash/e3');
+    await runPaletteEntry(page, 'crash e3', 'action/crash/e3');
     await page.keyboard.press('l');
     await page.getByRole('checkbox', { name: 'my changes' }).uncheck();
     const url = await page.getByRole('textbox', { name: 'Link' }).inputValue();
@@ -169,37 +168,33 @@ test.describe('sharing', () => {
     await other.context().close();
   });
 
-  test(
-    'a short link has a QR code, and a long one says why it has none',
-    FULL_RUN,
-    async ({ page }) => {
-      await open(page, '#/s/minority-leader?t=2.92s');
-      await page.keyboard.press('l');
-      await page.getByRole('button', { name: 'QR code' }).click();
-      await expect(page.getByRole('img', { name: /^QR code of the link/ })).toBeVisible();
-      await page.keyboard.press('Escape');
-      for (const name of ['two data', 'lossy', 'asymmetric', 'flapping', 'two data', 'lossy']) {
-        await page.keyboard.press('Control+k');
-        await expect(field(page)).toBeFocused();
-        await page.keyboard.type(name);
-        await expect(page.locator('[cmdk-item][aria-selected="true"]')).toContainText('preset');
-        await page.keyboard.press('Enter');
-        await expect(page.getByRole('dialog')).toHaveCount(0);
-        await page.evaluate(() => window.orrery?.settled());
-      }
-      await page.keyboard.press('l');
-      await expect(page.getByRole('dialog')).toContainText('No QR code: the link has');
-      await expect(page.getByRole('dialog')).toContainText('opens on this computer only');
-      await page.keyboard.press('Escape');
-      await page.keyboard.press('q');
-      await page.getByLabel('Address of your page').pressSequentially('https://e.org/q');
-      await expect(page.getByRole('img', { name: /link: https:\/\/e\.org\/q$/ })).toBeVisible();
-    },
-  );
+  test('a short link has a QR code, and a long one says why it has none', async ({ page }) => {
+    await open(page, '#/s/minority-leader?t=2.92s');
+    await page.keyboard.press('l');
+    await page.getByRole('button', { name: 'QR code' }).click();
+    await expect(page.getByRole('img', { name: /^QR code of the link/ })).toBeVisible();
+    await page.keyboard.press('Escape');
+    for (const name of ['two data', 'lossy', 'asymmetric', 'flapping', 'two data', 'lossy']) {
+      await page.keyboard.press('Control+k');
+      await expect(field(page)).toBeFocused();
+      await page.keyboard.type(name);
+      await expect(page.locator('[cmdk-item][aria-selected="true"]')).toContainText('preset');
+      await page.keyboard.press('Enter');
+      await expect(page.getByRole('dialog')).toHaveCount(0);
+      await page.evaluate(() => window.orrery?.settled());
+    }
+    await page.keyboard.press('l');
+    await expect(page.getByRole('dialog')).toContainText('No QR code: the link has');
+    await expect(page.getByRole('dialog')).toContainText('opens on this computer only');
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('q');
+    await page.getByLabel('Address of your page').pressSequentially('https://e.org/q');
+    await expect(page.getByRole('img', { name: /link: https:\/\/e\.org\/q$/ })).toBeVisible();
+  });
 
   test("the scenario file includes the user's actions", async ({ page }) => {
     await open(page, '#/s/minority-leader?t=3.5s&seed=7');
-    await runPaletteEntry(page, 'crash e3', 'deed/crash/e3');
+    await runPaletteEntry(page, 'crash e3', 'action/crash/e3');
     await page.keyboard.press('l');
     await page.getByRole('radio', { name: 'Scenario file' }).check();
     const [download] = await Promise.all([
@@ -219,25 +214,23 @@ test.describe('sharing', () => {
 });
 
 test.describe('a fingerprint mismatch', () => {
-  test(
-    'is reported, and explained when only the fingerprint differs',
-    FULL_RUN,
-    async ({ reloading: page }) => {
-      await open(page, '#/s/minority-leader?t=4.1s');
-      const link = await copyLink(page);
-      await page.goto('about:blank');
-      await page.goto(link.replace(/h=t[0-9a-f]{8}/, 'h=t00000000'));
-      const notice = page.locator('[data-notice="mismatch"]');
-      await expect(notice).toContainText(
-        `This link was made with engine ${ENGINE}, as it runs here.`,
-      );
-      await notice.getByRole('button', { name: 'Show difference' }).click();
-      await expect(notice.locator('[data-difference="print"]')).toContainText('00000000');
-      await expectAccessible(page);
-      await notice.getByRole('button', { name: 'Hide this message' }).click();
-      await expect(notice).toHaveCount(0);
-    },
-  );
+  test('is reported, and explained when only the fingerprint differs', async ({
+    reloading: page,
+  }) => {
+    await open(page, '#/s/minority-leader?t=4.1s');
+    const link = await copyLink(page);
+    await page.goto('about:blank');
+    await page.goto(link.replace(/h=t[0-9a-f]{8}/, 'h=t00000000'));
+    const notice = page.locator('[data-notice="mismatch"]');
+    await expect(notice).toContainText(
+      `This link was made with engine ${ENGINE}, as it runs here.`,
+    );
+    await notice.getByRole('button', { name: 'Show difference' }).click();
+    await expect(notice.locator('[data-difference="print"]')).toContainText('00000000');
+    await expectAccessible(page);
+    await notice.getByRole('button', { name: 'Hide this message' }).click();
+    await expect(notice).toHaveCount(0);
+  });
 
   test('leads to where the replay diverges from the recorded run', async ({ reloading: page }) => {
     await open(page, '#/s/minority-leader?t=4.1s');
@@ -274,7 +267,7 @@ test.describe('a fingerprint mismatch', () => {
 });
 
 for (const { name, width, height } of SIZES) {
-  test(`the dialogs are accessible at the size of ${name}`, async ({ page }) => {
+  test(`the dialogs are accessible in the ${name} layout`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     const theme = name === 'projector' ? '&theme=projector' : '';
     await open(page, `#/s/minority-leader?t=2.92s&lang=${name === 'phone' ? 'ko' : 'en'}${theme}`);

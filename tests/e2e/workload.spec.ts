@@ -20,22 +20,22 @@ test('"why 0/3" in the palette leads to the unbound claim and its instant', asyn
   const claim = page.locator('[data-why=claimUnbound] li').last();
   await expect(claim).toContainText('no persistent volumes available');
   await expect(page.getByRole('button', { name: 'Add a volume' })).toBeEnabled();
-  await expect(page.locator('.course select')).toHaveValue('statefulset/default/db');
-  await expect(page.locator('[data-deed=grow]')).toHaveAttribute('title', /statefulset\/db/);
+  await expect(page.locator('.workload-history select')).toHaveValue('statefulset/default/db');
+  await expect(page.locator('[data-action=grow]')).toHaveAttribute('title', /statefulset\/db/);
   await expectAccessible(page);
   await claim.getByRole('button', { name: /^Go to/ }).click();
   // The claim is older than the scheduler's refusal of its pod.
-  await expect(page.locator('.course header p')).not.toContainText('has no volume');
-  await expect(page.locator('.course select')).toHaveValue('statefulset/default/db');
+  await expect(page.locator('.workload-history header p')).not.toContainText('has no volume');
+  await expect(page.locator('.workload-history select')).toHaveValue('statefulset/default/db');
 
   await test.step('both branches keep the selected workload after one of them deletes it', async () => {
     await page.getByTitle('kubectl delete statefulset/db').click();
-    await expect(page.locator('.last-line')).toContainText('kubectl delete');
+    await expect(page.locator('.last-action')).toContainText('kubectl delete');
     await page.keyboard.press('End');
-    await expect(page.locator('.course')).toContainText('does not exist');
-    await expect(page.locator('[data-deed]')).toHaveCount(0);
+    await expect(page.locator('.workload-history')).toContainText('does not exist');
+    await expect(page.locator('[data-action]')).toHaveCount(0);
     await page.keyboard.press('d');
-    await expect(page.locator('.course option:checked')).toHaveText([
+    await expect(page.locator('.workload-history option:checked')).toHaveText([
       'statefulset/db',
       'statefulset/db',
     ]);
@@ -71,5 +71,5 @@ test('home leads to the example', async ({ page }) => {
   await page.getByText('Examples').click();
   const link = await page.getByRole('link', { name: 'Stuck workloads' }).getAttribute('href');
   await open(page, `${link}?t=4s&of=statefulset/default/db`);
-  await expect(page.locator('.course select')).toHaveValue('statefulset/default/db');
+  await expect(page.locator('.workload-history select')).toHaveValue('statefulset/default/db');
 });

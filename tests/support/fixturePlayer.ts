@@ -90,7 +90,7 @@ export const tenEvents: TimelineView = {
   cuts: [],
 };
 
-export const lessonAnswer: Queries['lesson']['answer'] = {
+export const lessonAnswer: Queries['lesson']['response'] = {
   steps: [2, 5, 8].map((at) => ({ at: at * second, step: at, facts: {}, reveal: null })),
   poster: { at: 5 * second, step: 5 },
 };
@@ -130,8 +130,8 @@ export class FixturePlayer implements Player {
 
   async follow(): Promise<void> {}
 
-  query<Q extends QueryName>(name: Q): Promise<Queries[Q]['answer']> {
-    const answers: { [Name in QueryName]: Queries[Name]['answer'] } = {
+  query<Q extends QueryName>(name: Q): Promise<Queries[Q]['response']> {
+    const answers: { [Name in QueryName]: Queries[Name]['response'] } = {
       actor: null,
       rehearsal: { state: 'unanswered', reason: '' },
       exported: { text: '', count: 0, leftOut: 0, kinds: [], namespaces: [] },
@@ -146,6 +146,7 @@ export class FixturePlayer implements Player {
       timeline: tenEvents,
       lesson: lessonAnswer,
       fingerprint: { fingerprint: 't0123abcd' },
+      stateFingerprint: { fingerprint: '0123abcd' },
       proof: { found: 't0123abcd', ok: true },
       operation: null,
       lanes: { at: 0, names: [], replicas: [], lease: null },
@@ -179,7 +180,7 @@ export class FixturePlayer implements Player {
       namespace: null,
       whyShort: null,
       workloadCourse: null,
-      vigil: {
+      heartbeats: {
         kind: 'heartbeats',
         since: 0,
         manager: '',
@@ -212,7 +213,7 @@ export class FixturePlayer implements Player {
       schedulingTopology: null,
       schedulingProfiles: null,
       view: { at: 0, step: 0, event: null, objects: [] },
-      scenery: [],
+      figureViews: [],
       way: { way: '' },
       trace: { lines: '', next: 10, events: 10 },
       traceHash: { hash: '', events: 10 },

@@ -112,17 +112,17 @@ ${isFolded(i + 1) ? renderStepSentence(i + 1) : ''}${explanation === undefined ?
 
 function renderArticle(article: Article, lang: Lang): string {
   const { scenario, facts, picture } = article;
-  const { title, summary, minutes, closing, lesson } = scenario;
+  const { title, description, minutes, summary, lesson } = scenario;
   const texts = TEXTS[lang];
   const otherLang = lang === 'en' ? 'ko' : 'en';
-  const renderSummarySentence = (text: string) => renderSentence(text, facts.closing, lang);
+  const renderSummarySentence = (text: string) => renderSentence(text, facts.summary, lang);
   const summaryHtml =
-    closing &&
-    `<h2>${texts.takeaway}</h2><p class="takeaway">${renderSummarySentence(closing.takeaway[lang])}</p>${closing.card ? `<p>${renderSummarySentence(closing.card[lang])}</p>` : ''}`;
+    summary &&
+    `<h2>${texts.takeaway}</h2><p class="takeaway">${renderSummarySentence(summary.takeaway[lang])}</p>${summary.card ? `<p>${renderSummarySentence(summary.card[lang])}</p>` : ''}`;
   return `<article id="${lang}" lang="${lang}">
 <header><span>Orrery${lesson.length > 0 ? ` · ${texts.minutes(minutes)}` : ''}</span><a href="#${otherLang}" lang="${otherLang}">${lessonTexts[lang].otherLang}</a></header>
 <h1>${escapeHtml(title[lang])}</h1>
-<p class="lead">${renderSentence(summary[lang], {}, lang)}</p>
+<p class="lead">${renderSentence(description[lang], {}, lang)}</p>
 <figure role="img" aria-label="${escapeHtml(title[lang])}">${picture[lang]}</figure>
 ${renderSteps(article, lang)}
 ${summaryHtml ?? ''}
@@ -133,7 +133,7 @@ ${summaryHtml ?? ''}
 export function renderLessonPage(article: Article): string {
   const { scenario, site, sheets } = article;
   const title = escapeHtml(scenario.title.en);
-  const description = escapeHtml(scenario.summary.en.replaceAll('`', ''));
+  const description = escapeHtml(scenario.description.en.replaceAll('`', ''));
   const pageUrl = site && escapeHtml(`${site}s/${scenario.id}/`);
   const openGraph = {
     type: 'article',

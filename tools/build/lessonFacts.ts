@@ -19,7 +19,7 @@ export interface LessonFacts {
   readonly of: string;
   readonly steps: readonly Facts[];
   readonly answers: readonly (QuestionAnswer | null)[];
-  readonly closing: Facts;
+  readonly summary: Facts;
 }
 
 export const LESSON_FACTS_FILE = 'tools/build/lessonFacts.jsonl';
@@ -35,12 +35,12 @@ export function computeLessonFacts(
   history: History,
   getBranch: BranchLookup,
 ): LessonFacts {
-  const { lesson, closing } = scenario;
+  const { lesson, summary } = scenario;
   return {
     of: `${scenario.id} ${hashScenario(scenario)}`,
     steps: lesson.map(({ facts }) => resolveFacts(history, getBranch, facts)),
     answers: lesson.map(({ ask }, i) => ask && resolveAnswer(history, getBranch, lesson, i)),
-    closing: resolveFacts(history, getBranch, closing?.facts ?? {}),
+    summary: resolveFacts(history, getBranch, summary?.facts ?? {}),
   };
 }
 
@@ -57,7 +57,7 @@ export async function getLessonFacts(
   record: readonly LessonFacts[],
 ): Promise<LessonFacts> {
   const of = `${scenario.id} ${hashScenario(scenario)}`;
-  if (scenario.lesson.length === 0) return { of, steps: [], answers: [], closing: {} };
+  if (scenario.lesson.length === 0) return { of, steps: [], answers: [], summary: {} };
   const recordedFacts = record.find((entry) => entry.of === of);
   if (recordedFacts !== undefined) return recordedFacts;
   const runs = new BranchCache(

@@ -14,7 +14,10 @@ interface TestHooks {
   /** Clears all state but keeps the loaded code, so the next URL opens as for a new visitor. */
   reset(): Promise<void>;
   snapshot(): unknown;
+  /** Eight hex digits that hash the state at the cursor. Scripts store them, so the hash is fixed. */
   fingerprint(): Promise<string>;
+  /** The fingerprint of the events up to the cursor, as a link carries it in `h=`. */
+  traceFingerprint(): Promise<string>;
   /** SHA-256 of the whole run's trace. */
   traceHash(): Promise<string>;
   seek(target: SeekTarget): Promise<void>;
@@ -24,7 +27,7 @@ interface TestHooks {
    */
   timeSeek(target: SeekTarget): Promise<number>;
   /** An entity's statechart snapshot at the cursor, or null if it has no statechart. */
-  machine(entity: string): Promise<Queries['snapshot']['answer']>;
+  machine(entity: string): Promise<Queries['snapshot']['response']>;
   /** The selection's causes and effects, or null if it has none. */
   chain(): Pick<CausalChainView, 'event' | 'upstream' | 'downstream'> | null;
   /**
@@ -50,9 +53,9 @@ interface TestHookDeps {
 export function createTestHooks({ store, session, address, startOver }: TestHookDeps): TestHooks {
   async function settled(): Promise<void> {
     await address.waitUntilOpened();
-    await session.settled();
-    await session.computed();
-    await session.settled();
+    await session.waitUntilSettled();
+    await session.waitUntilComputed();
+    await session.waitUntilSettled();
     await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve, 0)));
   }
   return {
@@ -62,7 +65,7 @@ export function createTestHooks({ store, session, address, startOver }: TestHook
     async reset() {
       session.pause();
       // Otherwise pending operations on the old run would affect the new one.
-      await session.settled();
+      await session.waitUntilSettled();
       session.close();
       window.localStorage.clear();
       window.sessionStorage.clear();
@@ -94,6 +97,9 @@ export function createTestHooks({ store, session, address, startOver }: TestHook
       };
     },
     async fingerprint() {
+      return (await session.query('stateFingerprint', {})).fingerprint;
+    },
+    async traceFingerprint() {
       return (await session.query('fingerprint', {})).fingerprint;
     },
     async traceHash() {
@@ -101,14 +107,14 @@ export function createTestHooks({ store, session, address, startOver }: TestHook
     },
     async seek(target) {
       // A seek during an action would be lost, because the run is being reopened.
-      await session.settled();
+      await session.waitUntilSettled();
       session.step(target);
       await settled();
     },
     async timeSeek(target) {
       const from = performance.now();
       session.step(target);
-      await session.settled();
+      await session.waitUntilSettled();
       // Include the work that React deferred to the next task, and the layout.
       await nextTask();
       document.body.getBoundingClientRect();

@@ -2,6 +2,7 @@ import { accessSync, constants, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { parseArgs } from 'node:util';
 import { parse } from 'yaml';
+import { OLD_ACTIONS_FLAG } from '../../protocols/aliases';
 import { FAULT_KINDS, OPTIONAL_RAFT_RULES, SEARCH_LIMITS } from '../../scenario/schema';
 import { PRESET_GOALS, type SearchSettings } from '../../search/goals';
 import { COMPARISONS } from '../../search/grammar';
@@ -29,10 +30,10 @@ CONDITION is PART [and PART …] [for DURATION], and a PART is one of
   moment NAME                             a moment that the scenario names
 
 Where, and what may vary
-  --scenario FILE   a file, a shipped scenario, - or a link with its deeds (default: a small cluster)
+  --scenario FILE   a file, a shipped scenario, - or a link with its actions (default: a small cluster)
   --off RULE        without ${OPTIONAL_RAFT_RULES.join(', ')}; repeatable
-  --deeds N         so many deeds in a run at the most (0 to ${SEARCH_LIMITS.deeds})
-  --kinds A,B       deeds of these kinds: ${FAULT_KINDS.join(', ')}
+  --actions N       at most N actions in a run (0 to ${SEARCH_LIMITS.actions})
+  --kinds A,B       actions of these kinds: ${FAULT_KINDS.join(', ')}
   --vary PATH=a,b   this field of the document varies, in place of the usual ones; repeatable;
                     also a range, 3..7 or 1ms..40ms, for up to ${MAX_RANGE_VALUES} values at even distances
   --fixed           no setting varies
@@ -42,8 +43,8 @@ Where, and what may vary
 How long, and by whom
   --budget N        runs in all shards together, without those that shrink a find
   --seed S          of the search itself: another one looks elsewhere
-  --first           end with the find of the lowest expedition
-  --shard I/N       only the expeditions whose number leaves I when divided by N; I counts from 0
+  --first           end with the find of the lowest batch
+  --shard I/N       only the batches whose number leaves I when divided by N; I counts from 0
   --workers N       threads (default: one for each core that may be used)
 
 What comes out
@@ -60,7 +61,8 @@ const BOOLEAN_OPTION = { type: 'boolean', default: false } as const;
 const OPTIONS = {
   scenario: STRING_OPTION,
   off: { ...STRING_OPTION, multiple: true },
-  deeds: STRING_OPTION,
+  actions: STRING_OPTION,
+  [OLD_ACTIONS_FLAG]: STRING_OPTION,
   kinds: STRING_OPTION,
   vary: { ...STRING_OPTION, multiple: true },
   fixed: BOOLEAN_OPTION,
@@ -85,15 +87,17 @@ export function readFindOptions(args: readonly string[]) {
   const unknown = args
     .map((arg) => arg.replace(/=.*/s, ''))
     .find((arg) => /^--./.test(arg) && !names.includes(arg));
-  if (unknown !== undefined)
-    throw new Error(`${unknown}: there is no such option; ${formatSuggestion(unknown, names)}`);
+  if (unknown !== undefined) {
+    const listed = names.filter((name) => name !== `--${OLD_ACTIONS_FLAG}`);
+    throw new Error(`${unknown}: there is no such option; ${formatSuggestion(unknown, listed)}`);
+  }
   const { values, positionals } = parseArgs({
     args: [...args],
     allowPositionals: true,
     options: OPTIONS,
   });
   const parseInteger = (
-    name: 'budget' | 'deeds' | 'seed' | 'workers',
+    name: 'budget' | 'actions' | typeof OLD_ACTIONS_FLAG | 'seed' | 'workers',
     min: number,
     max: number,
   ) => {
@@ -104,26 +108,32 @@ export function readFindOptions(args: readonly string[]) {
   };
   if (values.fixed && values.vary !== undefined)
     throw new Error('--fixed: no setting varies, but --vary names one; leave one of them out');
+  if (values.actions !== undefined && values[OLD_ACTIONS_FLAG] !== undefined)
+    throw new Error(
+      `--${OLD_ACTIONS_FLAG}: this is the old name of --actions; keep only --actions`,
+    );
   const budget = parseInteger('budget', 1, SEARCH_LIMITS.budget);
-  const maxActions = parseInteger('deeds', 0, SEARCH_LIMITS.deeds);
+  const maxActions =
+    parseInteger('actions', 0, SEARCH_LIMITS.actions) ??
+    parseInteger(OLD_ACTIONS_FLAG, 0, SEARCH_LIMITS.actions);
   const seed = parseInteger('seed', 0, 4_294_967_295);
   const settings = values.fixed ? {} : values.vary && parseSettings(values.vary);
   const kinds = values.kinds
     ?.split(',')
     .map((kind) => parseChoice('--kinds', kind.trim(), FAULT_KINDS));
-  const ask: SearchRequest = {
+  const request: SearchRequest = {
     goal: positionals.join(' '),
     keepsSeed: values['keep-seed'],
     off: (values.off ?? []).map((rule) => parseChoice('--off', rule, OPTIONAL_RAFT_RULES)),
     ...(budget !== undefined && { budget }),
-    ...(maxActions !== undefined && { deeds: maxActions }),
+    ...(maxActions !== undefined && { actions: maxActions }),
     ...(seed !== undefined && { seed }),
     ...(settings !== undefined && { settings }),
     ...(values.until !== undefined && { until: values.until }),
     ...(kinds !== undefined && { kinds }),
   };
   return {
-    ask,
+    ask: request,
     scenario: values.scenario ?? null,
     ...parseShard(values.shard ?? '0/1'),
     workers: parseInteger('workers', 1, 1_024) ?? null,

@@ -1,4 +1,5 @@
 import { getActionDefinition } from '../../actions/registry';
+import { addOldFields, OLD_FIND_FIELDS } from '../../protocols/aliases';
 import { ENGINE, formatLink } from '../../protocols/link/link';
 import type { BatchReport } from '../../search/batch';
 import type { ResolvedSearch } from '../../search/request';
@@ -19,11 +20,10 @@ import type { FindOptions } from './options';
  */
 
 /**
- * The sum of a shard's reports. The field names appear in `--json` output: `expeditions` counts
- * batches, and `finds` counts matches.
+ * The sum of a shard's reports. The field names appear in `--json` output: `finds` counts matches.
  */
 export interface ShardTotals extends SearchWarnings {
-  readonly expeditions: number;
+  readonly batches: number;
   readonly runs: number;
   readonly shrinking: number;
   readonly finds: number;
@@ -39,8 +39,8 @@ export interface Reporter {
 const buildMatchUrl = async (match: SearchResult, base: string) =>
   base + (await formatLink(createResultLink(match)));
 
-export function pluralize(count: number, noun: string): string {
-  return `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`;
+export function pluralize(count: number, noun: string, plural = `${noun}s`): string {
+  return `${count.toLocaleString('en-US')} ${count === 1 ? noun : plural}`;
 }
 
 const listActions = ({ addedActions }: SearchResult) =>
@@ -53,31 +53,32 @@ export function createJsonReporter(
   search: ResolvedSearch,
   { base, shard, shards }: FindOptions,
 ): Reporter {
-  const toJsonLine = (fields: object) => `${JSON.stringify(fields)}\n`;
-  async function getMatchFields({ expedition, best }: BatchReport) {
+  const toJsonLine = (fields: object) =>
+    `${JSON.stringify(addOldFields(fields, OLD_FIND_FIELDS))}\n`;
+  async function getMatchFields({ batch, best }: BatchReport) {
     const { fingerprint, near, at, step, settings, document } = best;
     const [actions, link] = [listActions(best), await buildMatchUrl(best, base)];
     return {
-      expedition,
+      batch,
       fingerprint,
       near,
       at,
       step,
       seed: document.seed,
       settings,
-      deeds: actions,
+      actions,
       link,
     };
   }
   return {
     async formatMatch(report) {
-      const { countRuns, shrinking, deedsBefore } = report;
+      const { countRuns, shrinking, actionsBefore } = report;
       return toJsonLine({
         kind: 'find',
         ...(await getMatchFields(report)),
         runs: countRuns,
         shrinking,
-        deedsBefore,
+        actionsBefore,
       });
     },
     formatSummary: async ({ best, ...counts }, interrupted) =>
@@ -86,7 +87,7 @@ export function createJsonReporter(
         ...{ shard, shards, condition: search.sentence, budget: search.budget, engine: ENGINE },
         ...counts,
         interrupted,
-        nearest: best && (await getMatchFields(best)),
+        nearest: best && addOldFields(await getMatchFields(best), OLD_FIND_FIELDS),
       }),
   };
 }
@@ -118,24 +119,24 @@ export function createTextReporter(
   /** Different batches often shrink to the same run. */
   const firstBatchByFingerprint = new Map<string, number>();
   return {
-    async formatMatch({ expedition, countRuns, deedsBefore, best }) {
-      const head = `Expedition ${expedition} found one in ${pluralize(countRuns, 'run')}`;
+    async formatMatch({ batch, countRuns, actionsBefore, best }) {
+      const head = `Batch ${batch} found one in ${pluralize(countRuns, 'run')}`;
       const earlier = firstBatchByFingerprint.get(best.fingerprint);
-      if (earlier !== undefined) return `${head}: the same as expedition ${earlier}.\n\n`;
-      firstBatchByFingerprint.set(best.fingerprint, expedition);
+      if (earlier !== undefined) return `${head}: the same as batch ${earlier}.\n\n`;
+      firstBatchByFingerprint.set(best.fingerprint, batch);
       const { length } = best.addedActions;
-      const shrunk = deedsBefore > length ? `, shrunk from ${deedsBefore}` : '';
-      return `${head}, with ${pluralize(length, 'deed')}${shrunk}:\n${await formatRun(best)}\n`;
+      const shrunk = actionsBefore > length ? `, shrunk from ${actionsBefore}` : '';
+      return `${head}, with ${pluralize(length, 'action')}${shrunk}:\n${await formatRun(best)}\n`;
     },
     async formatSummary({ runs, finds, best, ...warnings }, isInterrupted) {
       if (best === null)
         return isInterrupted
-          ? 'Interrupted before any expedition had ended.\n'
-          : `Shard ${shard}/${shards} has nothing to do: the budget makes only ${pluralize(search.batchSizes.length, 'expedition')}.\n`;
-      const start = isInterrupted ? 'Interrupted; only expeditions that had ended count.\n' : '';
+          ? 'Interrupted before any batch had ended.\n'
+          : `Shard ${shard}/${shards} has nothing to do: the budget makes only ${pluralize(search.batchSizes.length, 'batch', 'batches')}.\n`;
+      const start = isInterrupted ? 'Interrupted; only batches that had ended count.\n' : '';
       const runCount = `in ${pluralize(runs, 'run')}${shardSuffix}`;
       if (finds > 0) {
-        const variety = `, ${firstBatchByFingerprint.size} of them different; the simplest is that of expedition ${best.expedition}`;
+        const variety = `, ${firstBatchByFingerprint.size} of them different; the simplest is that of batch ${best.batch}`;
         return `${start}${pluralize(finds, 'find')} ${runCount}${firstBatchByFingerprint.size > 1 ? variety : ''}.\n`;
       }
       return [
@@ -144,7 +145,7 @@ export function createTextReporter(
           ? `None ${runCount}; here is the nearest one:\n${await formatRun(best.best)}`
           : `None ${runCount}, and none came near.\n`,
         ...formatCaveats(search, warnings, 'en').map((line) => `${line}\n`),
-        'That is no proof that there is none: a larger --budget, another --seed, more --deeds or a later --until may find one.\n',
+        'That is no proof that there is none: a larger --budget, another --seed, more --actions or a later --until may find one.\n',
       ].join('');
     },
   };

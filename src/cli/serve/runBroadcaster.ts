@@ -1,4 +1,5 @@
 import type { ServerResponse } from 'node:http';
+import { addOldFields, LIVE_ACTION_TYPE, OLD_LIVE_FIELDS } from '../../protocols/aliases';
 import type { LiveUpdate } from '../../scenario/types';
 import type { LiveRun } from './liveRun';
 
@@ -17,16 +18,16 @@ const PROGRESS_INTERVAL_MS = 500;
 export function createRunBroadcaster(live: LiveRun, document: object): RunBroadcaster {
   const listeners = new Set<ServerResponse>();
   const send = (message: LiveUpdate, to: Iterable<ServerResponse> = listeners) => {
-    const text = `data: ${JSON.stringify(message)}\n\n`;
+    const text = `data: ${JSON.stringify(addOldFields(message, OLD_LIVE_FIELDS))}\n\n`;
     for (const listener of to) listener.write(text);
   };
-  live.onAction = (action) => send({ type: 'deed', deed: action, now: live.now });
+  live.onAction = (action) => send({ type: LIVE_ACTION_TYPE, action, now: live.now });
   const timer = setInterval(() => send({ type: 'now', now: live.now }), PROGRESS_INTERVAL_MS);
   return {
     addListener(response) {
       response.writeHead(200, { 'content-type': 'text/event-stream', 'cache-control': 'no-store' });
       const { actions, now, input } = live;
-      send({ type: 'run', document, seed: input.seed, deeds: actions, now }, [response]);
+      send({ type: 'run', document, seed: input.seed, actions, now }, [response]);
       listeners.add(response);
       response.on('close', () => listeners.delete(response));
     },

@@ -83,7 +83,7 @@ const REASON_TABLE = {
     en: ['Control plane', 'Leave these alone, unless there are no others.'],
     ko: ['컨트롤 플레인', '다른 노드가 있다면 그대로 두세요.'] },
   unwell: { hurdle: 'taints', forms: buildTaintForms('node.kubernetes.io/*', 'node.cloudprovider.kubernetes.io/*'),
-    en: ['The node is unwell: *', 'Mend the node; the taint then goes by itself.'],
+    en: ['The node is unwell: *', 'Fix the node; the taint then goes by itself.'],
     ko: ['노드 이상: *', '노드를 고치면 테인트는 저절로 사라져요.'] },
   leaving: { hurdle: 'taints', forms: buildTaintForms('ToBeDeletedByClusterAutoscaler', 'karpenter.sh/disrupted', 'karpenter.sh/disruption'),
     en: ['About to be removed', 'An autoscaler is taking these away.'],

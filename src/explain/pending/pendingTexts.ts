@@ -242,8 +242,8 @@ export function getDiagnosisNotes(
   ];
 }
 
-export function formatCountRange({ least, most }: CountRange): string {
-  return least === most ? String(least) : `${least}–${most}`;
+export function formatCountRange({ min, max }: CountRange): string {
+  return min === max ? String(min) : `${min}–${max}`;
 }
 
 export function formatMessageHeadline(
@@ -374,7 +374,7 @@ const en = {
   tied: (count: number) => `Chance decides among the best ${count}.`,
   reasonGone: 'What refused it earlier is not in this dump.',
   unchecked: 'But not everything could be checked.',
-  onlySomeReplicas: (count: number, wanted: number) => `Only ${count} of its ${wanted} replicas would.`,
+  onlySomeReplicas: (count: number, desired: number) => `Only ${count} of its ${desired} replicas would.`,
   notYet: 'But no scheduler has looked at it yet.',
   byDefault: 'Judged with the default profile, not with yours.',
   checkScheduler: 'check kube-scheduler and its lease',
@@ -415,7 +415,7 @@ const en = {
   changes: defineChangeTexts({
     uncordon: () => ['open it again (uncordon)', 'Somebody has closed it, perhaps to drain it.'],
     tolerate: (v) => [`tolerate ${v.taint}`, 'The taint keeps the node for pods that name it.'],
-    recover: (v) => [`mend the node (${v.taint})`, 'The taint goes by itself when the node is well. This says what ails it.'],
+    recover: (v) => [`fix the node (${v.taint})`, 'The taint goes by itself when the node is well. This says what ails it.'],
     label: (v) => [`label the node ${v.label}`, 'Other pods that ask for this label may follow.'],
     respell: (v) => [`write ${v.label}`, 'The node has this value, which is nearly what the pod asks for.'],
     unselect: (v) => [`do without ${v.label}`, 'The node does not meet this requirement.'],
@@ -469,11 +469,11 @@ const en = {
   furthest: (count: string, title: string) => `${count} came furthest: ${lowerFirst(title)}.`,
   evenAfterPreemption: 'Even with all pods of lower priority gone.',
   overlap: (reasons: number, nodes: number) => `${reasons} reasons for ${pluralize(nodes, 'node')}: one filter may give several, such as CPU and memory, and the node counts in each.`,
-  firstOnly: 'A node is counted by the first filter that refuses it. Mend that, and the next may speak.',
+  firstOnly: 'A node is counted by the first filter that refuses it. Fix that, and the next may speak.',
   cut: (nodes: number) => `The text is cut off, with the reasons of at least ${pluralize(nodes, 'node')}.`,
   silent: (nodes: number) => `No reason is given for ${pluralize(nodes, 'node')}. Some releases leave out those that were not asked.`,
-  canEvict: (titles: string) => `Eviction can mend, if pods of lower priority are the cause: ${titles}.`,
-  cannotEvict: (titles: string) => `Eviction cannot mend: ${titles}.`,
+  canEvict: (titles: string) => `Eviction can fix this, if pods of lower priority are the cause: ${titles}.`,
+  cannotEvict: (titles: string) => `Eviction cannot fix: ${titles}.`,
   tooSmall: (nodes: number) => `${pluralize(nodes, 'node')} would be too small for it even when empty.`,
   early: 'These are the words of 1.19 or before, which asked for room first and for taints late.',
   unsure: 'The order is that of 1.20 and later. Before, room came first and taints late.',
@@ -502,7 +502,7 @@ const ko: typeof en = {
   tied: (count) => `최고점 ${count}개 중에서 무작위로 정해요.`,
   reasonGone: '전에 거절된 원인은 이 덤프에 없어요.',
   unchecked: '다만 확인하지 못한 것이 있어요.',
-  onlySomeReplicas: (count, wanted) => `레플리카 ${wanted}개 중 ${count}개만 들어가요.`,
+  onlySomeReplicas: (count, desired) => `레플리카 ${desired}개 중 ${count}개만 들어가요.`,
   notYet: '다만 아직 어떤 스케줄러도 이 파드를 보지 않았어요.',
   byDefault: '넣은 설정이 아니라 기본 프로파일로 판정했어요.',
   checkScheduler: 'kube-scheduler와 리스 확인하기',

@@ -9,7 +9,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useToolbar } from '../../hooks/useToolbar';
 import { VIEWER_CLIENT } from '../../sim/client/types';
 import { getAddedMembers } from '../../sim/etcd/names';
-import type { Consistency, InvariantLampView, RuleName } from '../../sim/etcd/types';
+import type { Consistency, InvariantStatusView, RuleName } from '../../sim/etcd/types';
 import { getVisiblePanels, shareSlot } from '../../store/panelSelectors';
 import { getMajority, getMembers, getNextMemberName, getVoters } from '../../store/selectors';
 import type { State } from '../../store/store';
@@ -74,7 +74,7 @@ export default function ActionBar() {
   const [read, members] = [getMenuProps('read'), getMenuProps('members')];
   return (
     <div
-      className="acting"
+      className="action-bar"
       data-acting
       onPointerDownCapture={() => {
         usedPointer.current = true;
@@ -83,9 +83,15 @@ export default function ActionBar() {
         usedPointer.current = false;
       }}
     >
-      <div ref={ref} className="acting-tools" role="toolbar" aria-label={labels.bar} {...handlers}>
+      <div
+        ref={ref}
+        className="action-bar-tools"
+        role="toolbar"
+        aria-label={labels.bar}
+        {...handlers}
+      >
         <EntityTools {...getMenuProps('member')} />
-        <span className="acting-gap" />
+        <span className="action-bar-spacer" />
         {hasNodes &&
           (['apply', 'export'] as const).map((kind) => (
             <button
@@ -169,7 +175,7 @@ function EntityTools({ isOpen, onOpen }: { isOpen: boolean; onOpen: (isOpen: boo
       {tools.map(({ tool, action }) => {
         const { name, replaces, disabledReason, tooltip, label } = tool;
         const isDisabled = obstacle !== 'none' || disabledReason !== null;
-        const why =
+        const title =
           obstacle !== 'none' ? labels.obstacle[obstacle] : (disabledReason ?? tooltip)[lang];
         // A button that replaces another reuses its key, so it keeps the focus.
         const isReplacement = replaces !== undefined && !toolNames.has(replaces);
@@ -178,8 +184,8 @@ function EntityTools({ isOpen, onOpen }: { isOpen: boolean; onOpen: (isOpen: boo
             key={isReplacement ? replaces : name}
             type="button"
             data-tool
-            data-deed={name}
-            title={why}
+            data-action={name}
+            title={title}
             aria-disabled={isDisabled}
             onClick={() => !isDisabled && void session.act([action])}
           >
@@ -229,7 +235,7 @@ function MembersMenu({ onDone }: { onDone: () => void }) {
   );
   return (
     <div className="members-sheet">
-      <p className="look">
+      <p className="hint-text">
         {isDisabled ? labels.obstacle[obstacle] : labels.voters(voters, getMajority(voters))}
       </p>
       <ul className="member-rows">
@@ -249,7 +255,7 @@ function MembersMenu({ onDone }: { onDone: () => void }) {
           </li>
         ))}
       </ul>
-      {isStrict && <p className="look">{labels.strict}</p>}
+      {isStrict && <p className="hint-text">{labels.strict}</p>}
       <div className="sheet-foot">
         {renderButton(labels.addVoter(name), labels.addVoter(name), {
           do: 'addMember',
@@ -283,7 +289,7 @@ function RulesMenu() {
   if (quorum === null) return null;
   return (
     <fieldset className="rules-sheet">
-      <legend className="look">
+      <legend className="hint-text">
         {obstacle === 'none' ? labels.rulesHint : labels.obstacle[obstacle]}
       </legend>
       {RULES.map((rule) => (
@@ -306,7 +312,7 @@ function RulesMenu() {
   );
 }
 
-function selectQuorumIndicator({ instant }: State): InvariantLampView | null {
+function selectQuorumIndicator({ instant }: State): InvariantStatusView | null {
   const quorum = instant.objects.get('lamp');
   return quorum?.kind === 'lamp' ? quorum : null;
 }
@@ -345,7 +351,7 @@ function ReadForm({ onDone }: { onDone: () => void }) {
   }
 
   return (
-    <form className="acting-form" onSubmit={onSubmit} data-form="read">
+    <form className="action-form" onSubmit={onSubmit} data-form="read">
       <TextField
         label={labels.key}
         value={key}
@@ -353,7 +359,7 @@ function ReadForm({ onDone }: { onDone: () => void }) {
         onChange={setKey}
         error={keyError}
       />
-      <div className="acting-field">
+      <div className="action-field">
         <label htmlFor={id}>{labels.kind}</label>
         <select
           id={id}
@@ -371,7 +377,7 @@ function ReadForm({ onDone }: { onDone: () => void }) {
           ))}
         </select>
       </div>
-      <p id={`${id}-means`} className="means">
+      <p id={`${id}-means`} className="field-help">
         {kind === 'linearizable' && usesLeaseReads ? labels.lease : labels.kinds[kind]}
       </p>
       <MemberSelect value={targetMember} onChange={setTargetMember} />

@@ -25,7 +25,7 @@ export function LastActionStatus() {
   const isTask = useOrreryState(isLastActionFromChallenge);
   if (obstacle === 'none' || (obstacle === 'end' && isTask)) return <LatestOutcome now={now} />;
   return (
-    <p className="last-line" data-obstacle={obstacle}>
+    <p className="last-action" data-obstacle={obstacle}>
       {labels.obstacle[obstacle]}
       {obstacle === 'end' && (
         <button
@@ -55,10 +55,10 @@ function LatestOutcome({ now }: { now: number }) {
   const { event } = last;
   const when = formatRunTime(last.at);
   return (
-    <p className="last-line" data-last={last.kind}>
+    <p className="last-action" data-last={last.kind}>
       <b>{labels.you}</b>
-      {last.kind === 'deed' ? (
-        <span>{describeUserActions([last.action], lang, input.scenario.closing?.deeds)}</span>
+      {last.kind === 'action' ? (
+        <span>{describeUserActions([last.action], lang, input.scenario.summary?.actions)}</span>
       ) : (
         <OutcomeDetails last={last} now={now} lang={lang} />
       )}
@@ -79,7 +79,7 @@ function OutcomeDetails({
   now,
   lang,
 }: {
-  last: Exclude<ActionOutcome, { kind: 'deed' }>;
+  last: Exclude<ActionOutcome, { kind: 'action' }>;
   now: number;
   lang: 'en' | 'ko';
 }) {
@@ -134,7 +134,7 @@ function OutcomeDetails({
 /** The latest news about the user's last action: the action itself, a response, or a rejection. */
 type ActionOutcome =
   | {
-      readonly kind: 'deed';
+      readonly kind: 'action';
       readonly at: number;
       readonly action: Action;
       readonly event: number | null;
@@ -212,7 +212,7 @@ export function getLatestOutcome({
       operation: waiting,
       event: actionEvent?.id ?? null,
     };
-  return { kind: 'deed', at, action, event: actionEvent?.id ?? null };
+  return { kind: 'action', at, action, event: actionEvent?.id ?? null };
 }
 
 /** Whether the action is a request from the user's own client, which gets a response. */

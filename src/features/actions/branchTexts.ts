@@ -127,10 +127,10 @@ const ko: BranchTexts = {
 
 export const branchTexts: Readonly<Record<Lang, BranchTexts>> = { en, ko };
 
-type ChallengeButtons = NonNullable<Scenario['closing']>['deeds'] | undefined;
+type ChallengeButtons = NonNullable<Scenario['summary']>['actions'] | undefined;
 
 export function selectChallengeButtons({ run }: State): ChallengeButtons {
-  return run?.input.scenario.closing?.deeds;
+  return run?.input.scenario.summary?.actions;
 }
 
 /** Whether the run's last action came from one of the lesson's challenge buttons. */
@@ -143,15 +143,15 @@ export function isLastActionFromChallenge(state: State): boolean {
 
 /** Returns the explanation for the challenge button pressed last, once its result is visible. */
 export function getChallengeExplanation(
-  { scenario: { closing, until }, actions }: RunInput,
+  { scenario: { summary, until }, actions }: RunInput,
   now: number,
 ) {
   const last = actions.at(-1);
-  const button = closing?.deeds.find((candidate) =>
+  const button = summary?.actions.find((candidate) =>
     isSameJson(candidate.actions.at(-1), last?.action),
   );
   if (!last || !button || now < Math.min(until, last.at + (button.after ?? 0))) return null;
-  return button.because ?? closing?.because ?? null;
+  return button.because ?? summary?.because ?? null;
 }
 
 /**

@@ -66,7 +66,7 @@ const en = {
   broken: 'The text cannot be read just now. The form keeps what it said last.',
   cannotWrite: 'The form cannot write here without changing something else. Change it in the text.',
   warnings: (count: number) =>
-    count === 1 ? 'It runs, with 1 doubt' : `It runs, with ${count} doubts`,
+    count === 1 ? 'It runs, with 1 warning' : `It runs, with ${count} warnings`,
   checking: 'Playing it through…',
   answer: (text: string) => `The run’s answer: ${text}`,
   panes: 'Beside the text',
@@ -105,7 +105,7 @@ const en = {
   write: (example: string) => `write it as ${example}`,
   preview: 'What will run',
   lastValid: 'As it was before the problems',
-  nothingYet: 'Nothing to show before the problems are mended.',
+  nothingYet: 'Nothing to show before the problems are fixed.',
   quorum: (members: number, spare: number) =>
     `${members === 1 ? '1 member' : `${members} members`}, ${spare === 0 ? 'none' : spare} may fail`,
   totals: (nodes: number, cpu: string, memory: string) =>

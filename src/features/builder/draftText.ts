@@ -8,6 +8,7 @@ import {
   parseDocument,
   visit,
 } from 'yaml';
+import { OLD_SUMMARY_KEY } from '../../protocols/aliases';
 
 /** Reads and edits single values in a draft's YAML text, leaving the rest of the text unchanged. */
 
@@ -38,7 +39,7 @@ export function parseDraft(text: string): object | null {
 }
 
 /**
- * Returns the 0-based lesson step at a text offset, the step count for `closing`, or null
+ * Returns the 0-based lesson step at a text offset, the step count for `summary`, or null
  * elsewhere.
  */
 export function findStepAtOffset(text: string, offset: number): number | null {
@@ -57,7 +58,7 @@ export function findStepAtOffset(text: string, offset: number): number | null {
   const field = String(contents.items.findLast(({ key }) => beginsBefore(key))?.key);
   const steps: unknown = contents.get('lesson');
   if (!isSeq(steps)) return null;
-  if (field === 'closing') return steps.items.length;
+  if (field === 'summary' || field === OLD_SUMMARY_KEY) return steps.items.length;
   return field === 'lesson' ? Math.max(0, steps.items.findLastIndex(beginsBefore)) : null;
 }
 

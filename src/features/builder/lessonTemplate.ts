@@ -29,7 +29,7 @@ lesson:
   - stop: 9s
     fly: [{ type: Vote }, { type: VoteResp }] # messages to watch
     say: They miss it, and elect one of themselves.
-closing:
+summary:
   takeaway: A majority is enough to go on.
 `;
 

@@ -1,3 +1,4 @@
+import { renameOldKeys } from '../../scenario/oldKeys';
 import { serializeWithActions } from '../../scenario/savedFile';
 import { parseScenario } from '../../scenario/yaml';
 import { BUILDER_PAGE } from '../../store/place';
@@ -24,9 +25,9 @@ export function openInBuilder(store: Store): void {
   window.location.hash = BUILDER_PAGE.link;
 }
 
-/** Sorts keys, because links do. */
+/** Sorts keys, because links do, and uses their current names, because saved files do. */
 function stringifySorted(document: object): string {
-  return JSON.stringify(document, (_key, value: unknown) =>
+  return JSON.stringify(renameOldKeys(document), (_key, value: unknown) =>
     typeof value === 'object' && value !== null && !Array.isArray(value)
       ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
       : value,

@@ -1,11 +1,11 @@
 import { createRef, useEffect, useMemo, useRef, useState } from 'react';
 import { type Orrery, useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import type { Lang } from '../../i18n/text';
+import type { Lang, LocalizedText } from '../../i18n/text';
 import type { QuestionAnswer } from '../../player/types';
 import { createPlayer } from '../../player/workerPlayer';
 import type { LinkViewState } from '../../protocols/link/link';
 import { createFinding, type Finding } from '../../scenario/findings';
-import type { Bilingual, LessonQuestion, Scenario } from '../../scenario/types';
+import type { LessonQuestion, Scenario } from '../../scenario/types';
 import { parseGoal, SearchRequestError } from '../../search/grammar';
 import { changeView, createOrreryStore, type State } from '../../store/store';
 import { collectDocumentWarnings, collectRunWarnings } from '../notices/collectWarnings';
@@ -52,7 +52,7 @@ function createPreview(page: Orrery): Preview {
 
   function showStep(scenario: Scenario, step: number, isReturn: boolean, route = getRoute()): void {
     if (route === null) return;
-    const last = scenario.lesson.length - (scenario.closing === null ? 1 : 0);
+    const last = scenario.lesson.length - (scenario.summary === null ? 1 : 0);
     const explicit = { lang: false, theme: false, rate: false };
     const place = { page: 'lesson', route, explicit, notice: null } as const;
     store.setState({
@@ -119,7 +119,7 @@ function createPreview(page: Orrery): Preview {
       // After an edit, show the end of the step with its question instead of replaying the
       // animation.
       showStep(scenario, editedStep ?? step ?? 0, step !== null, route);
-      await session.computed();
+      await session.waitUntilComputed();
       const report = ticket === latestTicket ? await buildRunReport(store.getState()) : null;
       return ticket === latestTicket ? report : null;
     },
@@ -141,13 +141,13 @@ function createPreview(page: Orrery): Preview {
 /** Text changes do not affect the run, which takes seconds to recompute for a whole cluster. */
 function serializeWithoutText({
   title,
-  summary,
+  description,
   question,
   lesson,
-  closing,
+  summary,
   ...rest
 }: Scenario): string {
-  const lessonJson = JSON.stringify([lesson, closing], (key, value) =>
+  const lessonJson = JSON.stringify([lesson, summary], (key, value) =>
     key === 'en' || key === 'ko' ? '' : value,
   );
   return lessonJson + JSON.stringify(rest);
@@ -216,7 +216,7 @@ export function usePreview(
         if (view.lang !== page.store.getState().view.lang)
           changeView(page.store, { lang: view.lang });
         if (place.page !== 'stage' || before.place.page === 'stage') return;
-        await session.settled();
+        await session.waitUntilSettled();
         const link = await buildLink(store.getState());
         // If the text is invalid, the builder stays open, so the preview returns to its lesson.
         store.setState({ place: before.place });
@@ -244,7 +244,7 @@ export function usePreview(
 
   const isChecking = preview !== null && lastResult.documentJson !== documentJson;
   const hasReport = preview !== null && !isChecking;
-  const doubts = useMemo(() => {
+  const warnings = useMemo(() => {
     const all = hasReport
       ? lastResult.verdict.warnings
       : parsed
@@ -258,21 +258,24 @@ export function usePreview(
   }, [hasReport, lastResult, parsed, lang]);
   return {
     preview,
-    doubts,
+    doubts: warnings,
     answers: (hasReport ? lastResult.verdict : EMPTY_REPORT).answers,
     isTrying: isChecking,
   };
 }
 
 /** The scenario parser accepts any goal sentence; only the search can validate it. */
-function getSearchGoalWarnings(scenario: Scenario | undefined, lang: keyof Bilingual): Finding[] {
-  const goal = scenario?.closing?.find?.goal;
+function getSearchGoalWarnings(
+  scenario: Scenario | undefined,
+  lang: keyof LocalizedText,
+): Finding[] {
+  const goal = scenario?.summary?.find?.goal;
   try {
     if (goal !== undefined) parseGoal(goal);
     return [];
   } catch (error) {
     if (!(error instanceof SearchRequestError)) throw error;
     const { problem, remedy } = error.refusal;
-    return [createFinding(['closing', 'find', 'goal'], problem[lang], remedy[lang])];
+    return [createFinding(['summary', 'find', 'goal'], problem[lang], remedy[lang])];
   }
 }

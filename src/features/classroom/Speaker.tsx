@@ -39,7 +39,7 @@ export default function Speaker({ room }: { readonly room: Room }) {
     // biome-ignore lint/a11y/noStaticElementInteractions: it only takes the focus away, so that Space never repeats a button
     <div className="speaker" data-shows={page} onMouseDown={keepFocusAway}>
       <SpeakerHeader room={room} />
-      <section className="speaker-wall">
+      <section className="speaker-projector">
         <h2>{labels.classSees}</h2>
         <ProjectorMirror room={room} frame={frame} />
       </section>
@@ -99,7 +99,7 @@ function SpeakerHeader({ room }: { readonly room: Room }) {
         title={labels.restart}
         onClick={() => setStartedAt(Number(accessTabStorage('began', `${Date.now()}`)))}
       >
-        {formatMinutesSeconds(now - startedAt)} <span className="unseen">{labels.restart}</span>
+        {formatMinutesSeconds(now - startedAt)} <span className="sr-only">{labels.restart}</span>
       </button>
       <label>
         {labels.of}
@@ -190,7 +190,7 @@ function NextStepPreview({ nextLesson }: { readonly nextLesson: string | null })
   const lessonLabels = lessonTexts[lang];
   const step = useLessonPlaybackState((screen) => screen.step) + 1;
   const facts =
-    useOrreryState(({ run }) => run?.lesson.steps[step]?.facts ?? run?.lesson.closing) ?? {};
+    useOrreryState(({ run }) => run?.lesson.steps[step]?.facts ?? run?.lesson.summary) ?? {};
   const isAsking = useActiveQuestion()?.state === 'open';
   // biome-ignore lint/correctness/useExhaustiveDependencies: `input` stands for the run that is asked.
   const previewContext = useMemo(
@@ -209,11 +209,11 @@ function NextStepPreview({ nextLesson }: { readonly nextLesson: string | null })
     return previewContext.lessonPlayback.close;
   }, [previewContext, step]);
   if (input === undefined || step === 0) return null;
-  const { lesson, closing, figure } = input.scenario;
-  const isPastEnd = step >= lesson.length + (closing === null ? 0 : 1);
+  const { lesson, summary, figure } = input.scenario;
+  const isPastEnd = step >= lesson.length + (summary === null ? 0 : 1);
   const nextStep = lesson[step];
   const texts = (
-    nextStep ? [chooseVariant(nextStep, facts)?.text, nextStep.ask?.question] : [closing?.takeaway]
+    nextStep ? [chooseVariant(nextStep, facts)?.text, nextStep.ask?.question] : [summary?.takeaway]
   ).filter((text) => text !== undefined);
   const { bounds } = layoutLessonAreas(
     FIGURE_SIZE,
@@ -227,12 +227,12 @@ function NextStepPreview({ nextLesson }: { readonly nextLesson: string | null })
         )}
       </h2>
       {isPastEnd ? (
-        <p>{closing === null ? labels.lastStep : (nextLesson ?? lessonLabels.lessons)}</p>
+        <p>{summary === null ? labels.lastStep : (nextLesson ?? lessonLabels.lessons)}</p>
       ) : (
         <LessonContext value={previewContext}>
           <div className="small" inert>
-            <div className="lesson-stage" style={FIGURE_SIZE}>
-              <LessonFigure size={FIGURE_SIZE} room={bounds} still={null} />
+            <div className="lesson-figure" style={FIGURE_SIZE}>
+              <LessonFigure size={FIGURE_SIZE} bounds={bounds} still={null} />
             </div>
           </div>
           <div>

@@ -1,12 +1,14 @@
 import { type RefObject, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { GLOSSARY, getTermsBeforeStep } from '../../components/glossary';
+import { getTermsBeforeStep } from '../../components/glossaryMatching';
 import { NotStoredWarning, useStoredText } from '../../components/storedText';
 import { isHandledByElement } from '../../hooks/keymap';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { GLOSSARY } from '../../i18n/glossary';
 import { findMatchingVariant, renderNarration } from '../../player/narration';
 import type { QuestionAnswer } from '../../player/types';
-import { type Guess, isCorrectGuess } from '../../store/guesses';
+import type { Guess } from '../../scenario/guess';
+import { isCorrectGuess } from '../../store/guesses';
 import { useLessonPlaybackState, useStepFacts } from '../lesson/lessonContext';
 import { InlineNarration } from '../lesson/Sentence';
 import { type FigureQuestion, getFigureQuestion } from '../lesson/trackSegments';
@@ -45,11 +47,11 @@ export function Notes() {
   const scenario = useOrreryState(({ run }) => run?.input.scenario);
   const step = useLessonPlaybackState((screen) => screen.step);
   const facts = useStepFacts(step);
-  const summaryFacts = useOrreryState(({ run }) => run?.lesson.closing) ?? {};
+  const summaryFacts = useOrreryState(({ run }) => run?.lesson.summary) ?? {};
   if (scenario === undefined || step < 0) return null;
-  const { id, lesson, topic, closing } = scenario;
+  const { id, lesson, topic, summary } = scenario;
   const isEnd = step >= lesson.length;
-  const notes = (isEnd ? closing?.because : lesson[step]?.notes)?.[lang];
+  const notes = (isEnd ? summary?.because : lesson[step]?.notes)?.[lang];
   const earlierTerms = new Set(getTermsBeforeStep(lesson, step, lang, topic));
   const termsSoFar = new Set(getTermsBeforeStep(lesson, step + 1, lang, topic));
   const terms = GLOSSARY.filter(

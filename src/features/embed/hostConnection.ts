@@ -7,7 +7,8 @@ import {
   parseHostCommand,
 } from '../../protocols/embed/hostProtocol';
 import { formatLink } from '../../protocols/link/link';
-import { type Guess, isCorrectGuess } from '../../store/guesses';
+import type { Guess } from '../../scenario/guess';
+import { isCorrectGuess } from '../../store/guesses';
 import { findLessonStepAt, hasScenes } from '../../store/lessonSteps';
 import { isPlaying } from '../../store/playback';
 import { changeView, type Store } from '../../store/store';
@@ -28,7 +29,7 @@ function getPosition(store: Store) {
   const { place, run, instant, playback } = store.getState();
   if (run === null || playback.state === 'loading') return null;
   const { scenario } = run.input;
-  const steps = scenario.lesson.length + (hasScenes(scenario) && scenario.closing !== null ? 1 : 0);
+  const steps = scenario.lesson.length + (hasScenes(scenario) && scenario.summary !== null ? 1 : 0);
   if (place.page === 'stage') {
     if (playback.state === 'seeking') return null;
     const step = steps === 0 ? -1 : findLessonStepAt(run.lesson.steps, instant.at);
@@ -117,7 +118,7 @@ export function connectHost({ store, session, address }: Orrery, origin: string)
 
   /** In Explore an open question blocks the run, so seeking past one marks it as skipped. */
   async function seekTime(getTime: () => number): Promise<void> {
-    await session.computed();
+    await session.waitUntilComputed();
     const t = getTime();
     const { run, guesses } = store.getState();
     const passed = (run?.input.scenario.lesson ?? []).flatMap(({ ask }, i) =>

@@ -81,23 +81,23 @@ export function ExplorePage({ layout }: { layout: PageLayout }) {
   // A branch comparison needs the inspector's column.
   const isInspectorOpen = inspectorOpen ?? (hasColumn && !isSplit);
   const inspectorForm = hasColumn ? 'column' : 'sheet';
-  const givesWay = useOrreryState(
+  const shrinksForInspector = useOrreryState(
     (state) => getVisiblePanels(state)[0]?.shrinksForInspector === true,
   );
-  const isBesideSheet = givesWay && isInspectorOpen && !hasColumn && !isSplit && !isMaximized;
+  const isBesideSheet = shrinksForInspector && isInspectorOpen && !hasColumn && !isSplit && !isMaximized;
   // On a projector the inspector covers the action toolbar, so it shows the toolbar itself.
   const inspectorHoldsTools = layout === 'projector' && isInspectorOpen && !isLab && !isMaximized;
   // A challenge with buttons uses the phone's plain slider, to leave more space for the picture.
   // Free mode shows all lanes.
   const isGuided = useOrreryState(
-    ({ run, view }) => !view.free && (run?.input.scenario.closing?.deeds.length ?? 0) > 0,
+    ({ run, view }) => !view.free && (run?.input.scenario.summary?.actions.length ?? 0) > 0,
   );
   const timelineLayout =
     isChallengeActive && isGuided && layout !== 'projector' ? 'article' : layout;
   return (
     <RenderSlotContext value="page">
       <div
-        className={`page stage-page ${layout} ${isInspectorOpen && hasColumn ? 'with-inspector' : ''} ${isMaximized ? 'maximized' : ''} ${isBesideSheet ? 'beside-sheet' : ''} ${isLab ? 'lab' : ''} ${layout === 'wide' && !hasColumn ? 'crowded' : ''}`}
+        className={`page explore-page ${layout} ${isInspectorOpen && hasColumn ? 'with-inspector' : ''} ${isMaximized ? 'maximized' : ''} ${isBesideSheet ? 'beside-sheet' : ''} ${isLab ? 'lab' : ''} ${layout === 'wide' && !hasColumn ? 'crowded' : ''}`}
       >
         {layout === 'article' ? <ArticleBar /> : layout !== 'projector' && <TopBar />}
         <div className="notices">
@@ -126,7 +126,7 @@ export function ExplorePage({ layout }: { layout: PageLayout }) {
             </RenderSlotContext>
             {layout === 'article' && <BranchBarIfNeeded />}
             {isLoading && run === null && (
-              <div className="look waiting">
+              <div className="hint-text waiting">
                 <p>{translate('stage.loading')}</p>
                 <progress aria-label={translate('stage.loading')} />
               </div>
@@ -141,7 +141,7 @@ export function ExplorePage({ layout }: { layout: PageLayout }) {
           )}
           {layout === 'article' && <ArticleFooter />}
         </main>
-        <div className="under-stage">
+        <div className="explore-footer">
           {layout === 'projector' && <Caption />}
           <ChainRowIfNeeded />
           {layout !== 'article' && <BranchBarIfNeeded />}

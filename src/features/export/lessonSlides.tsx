@@ -63,7 +63,7 @@ export async function buildLessonScript(
   { store, session }: Orrery,
   lang: Lang,
 ): Promise<LessonScript> {
-  await session.computed();
+  await session.waitUntilComputed();
   const { run } = store.getState();
   const figure = findFigure(run?.input.scenario.figure ?? '');
   if (run === null || figure === null) throw new Error('this run has no lesson with a figure');
@@ -73,19 +73,19 @@ export async function buildLessonScript(
   const steps = scenario.lesson.map(async (step, index): Promise<ScriptStep> => {
     const { facts = {}, reveal } = run.lesson.steps[index] ?? {};
     const scene = await session.query('scene', { step: index });
-    const ask = getFigureQuestion(step);
-    const answer = ask && (await session.query('answer', { step: index }));
+    const figureQuestion = getFigureQuestion(step);
+    const answer = figureQuestion && (await session.query('answer', { step: index }));
     return {
       index,
       film: scene && new ScenePlayback(scene, getLeadInMillis(scenario.lesson, index)),
       clauses: (step.scene?.clauses ?? []).map(({ say }) =>
         renderText(findMatchingVariant(say, facts)?.text[lang] ?? '', facts),
       ),
-      asked: ask && {
-        ask,
-        question: renderText(ask.question[lang], facts),
+      asked: figureQuestion && {
+        ask: figureQuestion,
+        question: renderText(figureQuestion.question[lang], facts),
         options:
-          ask.kind === 'choice' ? ask.options.map(({ text }) => renderText(text[lang], facts)) : [],
+          figureQuestion.kind === 'choice' ? figureQuestion.options.map(({ text }) => renderText(text[lang], facts)) : [],
         answer: answer && { ...answer, facts: { ...facts, ...answer.facts } },
         reveal: reveal ?? Number.POSITIVE_INFINITY,
         formatText: (text) => renderText(text, { ...facts, ...answer?.facts }),
@@ -98,7 +98,7 @@ export async function buildLessonScript(
     figure,
     steps: await Promise.all(steps),
     FigureComponent: (await FIGURE_LOADERS[figure.name]()).default,
-    takeaway: renderText(scenario.closing?.takeaway[lang] ?? '', run.lesson.closing ?? {}),
+    takeaway: renderText(scenario.summary?.takeaway[lang] ?? '', run.lesson.summary ?? {}),
   };
 }
 
@@ -117,7 +117,7 @@ export function SlideFigure({ script, index, shot, ...rest }: SlideFigureProps) 
   const { transition } = shot;
   const previousLayers = transition?.isFirst ? new Set(getLayers(index - 1) ?? show) : show;
   return (
-    <div className="slide-stage" style={rest.size}>
+    <div className="slide-figure" style={rest.size}>
       <script.FigureComponent
         {...rest}
         instant={shot}
@@ -166,18 +166,18 @@ export function LessonSlide({ script, index, millis, isSingleStep }: LessonSlide
   const clauses = isEnd ? [script.takeaway] : narratedStep.clauses;
   const question = isEnd ? undefined : narratedStep.asked?.question;
   const openQuestion = !isEnd && shot.isOver ? step.asked : null;
-  const asked = openQuestion ?? previousStep?.asked ?? null;
+  const scriptQuestion = openQuestion ?? previousStep?.asked ?? null;
   const isAnswerShown =
-    openQuestion === null && asked !== null && (shot.isOver || shot.at >= asked.reveal);
+    openQuestion === null && scriptQuestion !== null && (shot.isOver || shot.at >= scriptQuestion.reveal);
   const correctOption =
-    isAnswerShown && asked.answer?.kind === 'choice' ? asked.answer.option : null;
+    isAnswerShown && scriptQuestion.answer?.kind === 'choice' ? scriptQuestion.answer.option : null;
   const { bounds, aside } = layoutLessonAreas(FIGURE_SIZE, figure.choicesPlacement);
   const isCentered = isSingleStep && (isEnd || !step.asked?.options.length);
   const { number, total } = getStepPosition(scenario, index);
   const length = `${clauses.join(' ')}${question ?? ''}`.replace(/[가-힣]/g, '..').length;
   return (
     <div className="slide" style={SLIDE_SIZE}>
-      <div className={length > LONG_TEXT_CHARS ? 'slide-words wordy' : 'slide-words'}>
+      <div className={length > LONG_TEXT_CHARS ? 'slide-text long-text' : 'slide-text'}>
         <p>
           {clauses.map((clause, i) => (
             <span
@@ -190,7 +190,7 @@ export function LessonSlide({ script, index, millis, isSingleStep }: LessonSlide
         </p>
         {question && <b className={isAnswering || shot.isOver ? '' : 'later'}>{question}</b>}
       </div>
-      <div className="slide-stage">
+      <div className="slide-figure">
         <SlideFigure
           script={script}
           index={step.index}
@@ -204,10 +204,12 @@ export function LessonSlide({ script, index, millis, isSingleStep }: LessonSlide
           className={`slide-options ${figure.choicesPlacement}`}
           style={{ left: aside.x, top: aside.y, width: aside.width, height: aside.height }}
         >
-          {asked?.options.map((option, i) => (
+          {scriptQuestion?.options.map((option, i) => (
             <li
               key={option}
-              className={correctOption === null ? '' : i === correctOption ? 'was' : 'not'}
+              className={
+                correctOption === null ? '' : i === correctOption ? 'correct' : 'incorrect'
+              }
             >
               <span>{i === correctOption ? '✓' : i + 1}</span>
               <span>{option}</span>

@@ -1,8 +1,9 @@
 /** Build-time helpers that derive a scenario's catalog entry and poster from its run. */
 
+import type { LocalizedText } from '../../i18n/text';
 import { History } from '../../player/history';
 import { resolveMoment } from '../../player/lessonResolver';
-import type { Bilingual, Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/types';
 import type { LabNodeView, LaneView } from '../../sim/consistency/laneView';
 import type { ComponentModules } from '../../sim/contract';
 import type { LogCell, MemberView } from '../../sim/etcd/types';
@@ -23,7 +24,7 @@ import { getMemberAppearance } from '../../views/etcd/memberDescription';
 const EVENTS_PER_CHECK = 2_000;
 
 export function toCatalogEntry(scenario: Scenario): CatalogEntry {
-  const { id, title, summary, minutes, lesson } = scenario;
+  const { id, title, description, minutes, lesson } = scenario;
   const codes = lesson.map(({ noteRef }) => noteRef);
   const notes = Object.fromEntries(
     codes.filter((code) => code !== '').map((code) => [code, codes.indexOf(code) + 1]),
@@ -32,7 +33,7 @@ export function toCatalogEntry(scenario: Scenario): CatalogEntry {
     ask === null ? [] : [extractShortQuestion(ask.question)],
   );
   const question = scenario.question ?? questions.find((candidate) => candidate !== null) ?? null;
-  return { id, title, summary, minutes, question, notes };
+  return { id, title, summary: description, minutes, question, notes };
 }
 
 const MAX_QUESTION_CHARS = { en: 44, ko: 32 };
@@ -41,7 +42,7 @@ const MAX_QUESTION_CHARS = { en: 44, ko: 32 };
  * Returns only the question sentence. Null if it is too long or contains placeholders for run
  * facts.
  */
-function extractShortQuestion({ en, ko }: Bilingual): Bilingual | null {
+function extractShortQuestion({ en, ko }: LocalizedText): LocalizedText | null {
   const findQuestion = (text: string, maxChars: number) =>
     text
       .split(/(?<=[.?!])\s+/)
@@ -57,9 +58,9 @@ function extractShortQuestion({ en, ko }: Bilingual): Bilingual | null {
  * Runs a scenario up to its poster's moment and lays the poster out. This happens at build time, so
  * the home page needs neither the simulation nor the scenarios.
  */
-export function layoutPoster(scenario: Scenario, parts: ComponentModules): MiniLayout {
+export function layoutPoster(scenario: Scenario, modules: ComponentModules): MiniLayout {
   const input = { scenario, seed: scenario.seed, actions: [] };
-  const history = new History(input, parts);
+  const history = new History(input, modules);
   for (;;) {
     const { at = 0 } = resolveMoment(history, scenario.poster) ?? { at: Number.POSITIVE_INFINITY };
     if (history.isComplete || history.last.at > at) break;
@@ -91,9 +92,9 @@ export interface LessonOpening {
 /** Finds the first kubectl command of the run, or returns null if there is none. */
 export function findLessonOpening(
   scenario: Scenario,
-  parts: ComponentModules,
+  modules: ComponentModules,
 ): LessonOpening | null {
-  const history = new History({ scenario, seed: scenario.seed, actions: [] }, parts);
+  const history = new History({ scenario, seed: scenario.seed, actions: [] }, modules);
   const getObjectsAt = (at: number) => [
     ...observeWorld(
       history.worldAt(history.stepAt(at)),
@@ -301,7 +302,7 @@ function layoutLabPoster(lanes: readonly LaneView[]): MiniLayout {
         key: `${id}/${column.name}`,
         name: column.name,
         appearance: getLabNodeAppearance(node),
-        text: node.term === null ? '' : String(node.term),
+        loadText: node.term === null ? '' : String(node.term),
         x: MARGIN + i * pitch,
         y: (height * (row + 1)) / (shown.length + 1),
         side: node.side,

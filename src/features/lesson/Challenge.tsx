@@ -13,10 +13,10 @@ import { InlineNarration } from './Sentence';
 /** Shows the challenge from a lesson's summary above Explore. Loaded on demand. */
 export default function Challenge() {
   const lang = useOrreryState(({ view }) => view.lang);
-  const challenge = useOrreryState(({ run }) => run?.input.scenario.closing?.challenge);
-  const buttons = useOrreryState(({ run }) => run?.input.scenario.closing?.deeds);
+  const challenge = useOrreryState(({ run }) => run?.input.scenario.summary?.challenge);
+  const buttons = useOrreryState(({ run }) => run?.input.scenario.summary?.actions);
   const canAct = useOrreryState(getActionObstacle) === 'none';
-  const facts = useOrreryState(({ run }) => run?.lesson.closing) ?? {};
+  const facts = useOrreryState(({ run }) => run?.lesson.summary) ?? {};
   const { session, store } = useOrrery();
   const hasActed = useOrreryState((state) => getUserActions(state).length > 0);
   // An action has no visible effect until time advances.
@@ -41,7 +41,7 @@ export default function Challenge() {
       if ((getUserActions(store.getState())[0]?.at ?? -1) >= at)
         await session.returnToOriginalRun();
       session.step({ at });
-      await session.settled();
+      await session.waitUntilSettled();
     }
     await session.act(actions);
     // After an event, an action is recorded one microsecond past the cursor, and its explanation is
@@ -58,7 +58,7 @@ export default function Challenge() {
         <button
           key={button.label.en}
           type="button"
-          className="btn deed"
+          className="btn challenge-action"
           // A button without a time that follows a timed one is a follow-up, so it needs an earlier
           // action.
           disabled={button.at === null && (!canAct || (!hasActed && buttons[i - 1]?.at != null))}
@@ -67,8 +67,8 @@ export default function Challenge() {
           {button.label[lang]}
         </button>
       ))}
-      <LessonSearchButton className="btn deed" />
-      <span className={needsResume ? 'go-on' : 'go-on unneeded'}>
+      <LessonSearchButton className="btn challenge-action" />
+      <span className={needsResume ? 'challenge-resume' : 'challenge-resume invisible'}>
         {lessonTexts[lang].paused}{' '}
         <button type="button" className="btn primary" onClick={() => session.play()}>
           {lessonTexts[lang].play}

@@ -22,7 +22,7 @@ function StepTrack() {
   const step = useLessonPlaybackState((screen) => screen.step);
   const { lessonNavigation } = useLessonContext();
   const segments = useMemo(
-    () => buildSegments(scenario?.lesson ?? [], scenario?.closing != null),
+    () => buildSegments(scenario?.lesson ?? [], scenario?.summary != null),
     [scenario],
   );
   const currentSegment = findSegmentIndex(segments, step);
@@ -93,16 +93,16 @@ function StepButtons() {
   const isEmbedded = useOrrery().box !== undefined;
   const isAtEnd = useOrreryState(
     ({ run }) =>
-      run?.input.scenario.closing === null && step === run.input.scenario.lesson.length - 1,
+      run?.input.scenario.summary === null && step === run.input.scenario.lesson.length - 1,
   );
   // After a search result, Next returns to where the search started.
   const leadsBack = useOrreryState(isSearchResult) && isAtEnd;
   const hasNoNext = (isEmbedded && isLast) || (isAtEnd && !leadsBack);
-  const asked = useActiveQuestion();
+  const activeQuestion = useActiveQuestion();
   const isGuessed = useOrreryState(
-    ({ guesses }) => asked !== null && guesses[asked.index]?.state === 'guessed',
+    ({ guesses }) => activeQuestion !== null && guesses[activeQuestion.index]?.state === 'guessed',
   );
-  const isAsking = asked?.state === 'open' && !isGuessed;
+  const isAsking = activeQuestion?.state === 'open' && !isGuessed;
   // After the last lesson on the path, Next opens the list of lessons.
   const isFinal = useOrreryState(
     ({ run }) => getNextLessonId(run?.input.scenario.id ?? '') === null,

@@ -5,7 +5,7 @@ import { changeView } from '../../store/store';
 export function LessonSearchButton({ className }: { readonly className: string }) {
   const { store, box } = useOrrery();
   const label = useOrreryState(({ run, view }) =>
-    view.role === 'embed' ? undefined : run?.input.scenario.closing?.find?.label[view.lang],
+    view.role === 'embed' ? undefined : run?.input.scenario.summary?.find?.label[view.lang],
   );
   // Embeds and the builder's preview have no dialogs.
   if (label === undefined || box !== undefined) return null;

@@ -31,11 +31,11 @@ interface Props {
 export default function LessonSummary({ next, stage, size, aside, onFigureScale }: Props) {
   const lang = useOrreryState(({ view }) => view.lang);
   const scenario = useOrreryState(({ run }) => run?.input.scenario);
-  const facts = useOrreryState(({ run }) => run?.lesson.closing) ?? {};
+  const facts = useOrreryState(({ run }) => run?.lesson.summary) ?? {};
   const step = useLessonPlaybackState((screen) => screen.step);
   const { lessonNavigation, lessonPlayback } = useLessonContext();
   const box = useRef<HTMLDivElement>(null);
-  const isShown = scenario?.closing != null && step >= scenario.lesson.length;
+  const isShown = scenario?.summary != null && step >= scenario.lesson.length;
   // biome-ignore lint/correctness/useExhaustiveDependencies: words of another length leave other room.
   useLayoutEffect(() => {
     let frame = 0;
@@ -54,13 +54,18 @@ export default function LessonSummary({ next, stage, size, aside, onFigureScale 
     else onFigureScale(null);
     return () => cancelAnimationFrame(frame);
   }, [stage, size, onFigureScale, isShown, next, lang]);
-  if (scenario?.closing == null || step < scenario.lesson.length) return null;
-  const { note, card, challenge, deeds: buttons } = scenario.closing;
+  if (scenario?.summary == null || step < scenario.lesson.length) return null;
+  const { note, card, challenge, actions: buttons } = scenario.summary;
   const claim = findClaim(note);
   const isCorrected = claim?.remark != null;
   const labels = lessonTexts[lang];
   return (
-    <div ref={box} className="end" lang={lang} style={{ left: aside.x, width: aside.width }}>
+    <div
+      ref={box}
+      className="lesson-summary"
+      lang={lang}
+      style={{ left: aside.x, width: aside.width }}
+    >
       {(claim !== null || card !== undefined) && (
         <section>
           {claim !== null && (
@@ -73,7 +78,7 @@ export default function LessonSummary({ next, stage, size, aside, onFigureScale 
           )}
           {card !== undefined && (
             <>
-              <h2 className="holds">{isCorrected ? labels.inFact : labels.goodToKnow}</h2>
+              <h2 className="fact-label">{isCorrected ? labels.inFact : labels.goodToKnow}</h2>
               <p>
                 <InlineNarration segments={renderNarration(card[lang], facts, lang)} lang={lang} />
               </p>

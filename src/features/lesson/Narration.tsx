@@ -45,8 +45,8 @@ export function MatchStory() {
   const scenario = useOrreryState(({ run }) => run?.input.scenario);
   if (scenario?.id !== 'found') return null;
   return (
-    <div className="sentences whole-story">
-      <MultilineText lang={lang} text={scenario.summary[lang]} />
+    <div className="sentences all-steps">
+      <MultilineText lang={lang} text={scenario.description[lang]} />
     </div>
   );
 }
@@ -120,11 +120,11 @@ export function useHasUserActions(): boolean {
 function NoLesson() {
   const translate = useTranslate();
   const lang = useOrreryState(({ view }) => view.lang);
-  const summary = useOrreryState(({ run }) => run?.input.scenario.summary ?? null);
+  const description = useOrreryState(({ run }) => run?.input.scenario.description ?? null);
   const free = useOrreryState(
     ({ view, run }) => view.free && run?.input.scenario.lesson.length !== 0,
   );
-  const otherLang = useOrreryState(({ view }) => getSecondLang(view, summary));
+  const otherLang = useOrreryState(({ view }) => getSecondLang(view, description));
   if (useHasUserActions())
     return (
       <div className="sentences">
@@ -133,11 +133,11 @@ function NoLesson() {
     );
   return (
     <div className="sentences">
-      {summary !== null && <MultilineText lang={lang} text={summary[lang]} />}
-      {summary !== null && otherLang !== null && (
-        <MultilineText lang={otherLang} text={summary[otherLang]} />
+      {description !== null && <MultilineText lang={lang} text={description[lang]} />}
+      {description !== null && otherLang !== null && (
+        <MultilineText lang={otherLang} text={description[otherLang]} />
       )}
-      <p className="look">{translate(free ? 'narration.free' : 'narration.none')}</p>
+      <p className="hint-text">{translate(free ? 'narration.free' : 'narration.none')}</p>
     </div>
   );
 }
@@ -148,7 +148,7 @@ function StepDots({ index, total }: { index: number; total: number }) {
   const { store, session } = useOrrery();
   const scenario = useOrreryState(({ run }) => run?.input.scenario);
   if (scenario === undefined) return null;
-  // The summary is shown on the lesson page.
+  // The description is shown on the lesson page.
   const goTo = (step: number) =>
     step < scenario.lesson.length
       ? session.goToLessonStep(step)
@@ -177,7 +177,7 @@ function StepDots({ index, total }: { index: number; total: number }) {
   );
 }
 
-/** A search result's summary has one line per action. */
+/** A search result's description has one line per action. */
 function MultilineText({ lang, text }: { readonly lang: string; readonly text: string }) {
   return (
     <p lang={lang} className={text.includes('\n') ? 'lines' : undefined}>

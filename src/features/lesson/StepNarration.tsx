@@ -1,10 +1,11 @@
 /** The narration above a lesson's figure. */
 
 import { Fragment, type RefObject, useLayoutEffect, useMemo, useRef } from 'react';
-import { findTermsInText, getTermsBeforeStep, markTerms } from '../../components/glossary';
+import { findTermsInText, getTermsBeforeStep, markTerms } from '../../components/glossaryMatching';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { Lang } from '../../i18n/text';
+import type { Topic } from '../../i18n/topic';
 import {
   type Facts,
   findMatchingVariant,
@@ -12,7 +13,7 @@ import {
   type Segment,
   toPlainText,
 } from '../../player/narration';
-import type { Clause, LessonStep, Topic } from '../../scenario/types';
+import type { Clause, LessonStep } from '../../scenario/types';
 import { getSecondLang } from '../../store/view';
 import { useActiveQuestion, useLessonPlaybackState, useStepFacts } from './lessonContext';
 import { InlineNarration } from './Sentence';
@@ -29,8 +30,8 @@ export function StepNarration() {
   const lang = useOrreryState(({ view }) => view.lang);
   const showsBothLanguages = useOrreryState(({ view }) => view.bothLanguages);
   const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson);
-  const summary = useOrreryState(({ run }) => run?.input.scenario.closing ?? null);
-  const summaryFacts = useOrreryState(({ run }) => run?.lesson.closing);
+  const summary = useOrreryState(({ run }) => run?.input.scenario.summary ?? null);
+  const summaryFacts = useOrreryState(({ run }) => run?.lesson.summary);
   const step = useLessonPlaybackState((screen) => screen.step);
   const trueClauseCount = useLessonPlaybackState(
     ({ shot }) => shot?.shownClauses ?? Number.POSITIVE_INFINITY,
@@ -60,7 +61,7 @@ export function StepNarration() {
   return (
     <div id="narration" aria-live="polite">
       {/* `LessonAnnouncer` announces this text. */}
-      <div ref={box} className="say" aria-live="off">
+      <div ref={box} className="step-text" aria-live="off">
         {langs.map((textLang, i) => (
           // A new element per sentence, so that it is announced once and not on each color change.
           <p
@@ -85,7 +86,10 @@ export function StepNarration() {
                 ))}
             {question !== null && (
               // A new element when the question is asked, so that it is announced then.
-              <b key={String(isAsking)} className={isAsking ? 'asks' : 'asks later'}>
+              <b
+                key={String(isAsking)}
+                className={isAsking ? 'step-question' : 'step-question later'}
+              >
                 <InlineNarration
                   segments={renderNarration(question.question[textLang], facts, textLang)}
                   lang={textLang}
@@ -112,9 +116,9 @@ function useClauseLineBreaks(box: RefObject<HTMLDivElement | null>, key: string)
       if (current === null) return;
       const measureHeight = () =>
         [...current.children].reduce((sum, { clientHeight }) => sum + clientHeight, 0);
-      current.classList.remove('whole', 'wordy');
+      current.classList.remove('whole', 'long-text');
       current.classList.toggle(
-        'wordy',
+        'long-text',
         (current.firstElementChild?.clientHeight ?? 0) > TWO_LINES_HEIGHT,
       );
       const minHeight = measureHeight();

@@ -4,10 +4,11 @@ import './whatIf.css';
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useSize } from '../../hooks/useSize';
+import type { LocalizedText } from '../../i18n/text';
 import { formatFactDuration, renderNarration, toPlainText } from '../../player/narration';
 import type { Queries } from '../../player/types';
 import { findFigure } from '../../scenario/figures';
-import type { Bilingual, LessonSummary } from '../../scenario/types';
+import type { LessonSummary } from '../../scenario/types';
 import { describeUserActions } from '../actions/branchTexts';
 import { browserClock } from '../playback/drawingLoop';
 import { LessonBar } from './LessonBar';
@@ -26,7 +27,7 @@ import { getStepPosition } from './trackSegments';
 import { useLessonKeys } from './useLessonKeys';
 import { describeWhatIf, whatIfTexts } from './whatIfTexts';
 
-type WhatIfResult = Queries['whatIf']['answer'];
+type WhatIfResult = Queries['whatIf']['response'];
 type Side = 'stopped' | 'lesson';
 
 /**
@@ -38,7 +39,7 @@ export default function WhatIf({ what }: { readonly what: string | number }) {
   const { store, session } = useOrrery();
   const member = String(what);
   const button = useOrreryState(({ run }) =>
-    typeof what === 'number' ? run?.input.scenario.closing?.deeds[what] : undefined,
+    typeof what === 'number' ? run?.input.scenario.summary?.actions[what] : undefined,
   );
   const lessonContext = useLessonContext();
   const [originState] = useState(() => lessonContext.lessonPlayback.playbackStore.getState());
@@ -56,7 +57,7 @@ export default function WhatIf({ what }: { readonly what: string | number }) {
     const { at = 0, step = 0 } = originState.shot ?? {};
     const request =
       typeof what === 'number'
-        ? session.query('tried', { actionIndex: what })
+        ? session.query('summaryWhatIf', { actionIndex: what })
         : session.query('whatIf', { at, step, member: what, question });
     request.then(
       (result) => isCurrent && setFutures(result),
@@ -75,29 +76,29 @@ export default function WhatIf({ what }: { readonly what: string | number }) {
 
   const whatIfContext = useMemo((): LessonContextValue => {
     const scene = futures === null || futures === 'failed' ? null : futures[side].scene;
-    const screening = createLessonPlayback({
+    const playback = createLessonPlayback({
       store,
       scene: async () => scene,
       clock: browserClock,
     });
     // Keep showing the lesson's frame until the what-if is computed.
-    screening.playbackStore.setState({ step: originState.step, shot: originState.shot });
+    playback.playbackStore.setState({ step: originState.step, shot: originState.shot });
     function back(): void {
       lessonContext.lessonPlayback.playbackStore.setState({ whatIf: null });
       requestAnimationFrame(() => document.getElementById('stage')?.focus({ preventScroll: true }));
     }
     async function explore(): Promise<void> {
-      const { at = 0, step = 0 } = screening.playbackStore.getState().shot ?? {};
+      const { at = 0, step = 0 } = playback.playbackStore.getState().shot ?? {};
       const labels = whatIfTexts[store.getState().view.lang];
       lessonContext.lessonNavigation.explore();
       // Explore shows the challenge with its own buttons.
       if (button !== undefined) return;
-      await session.settled();
+      await session.waitUntilSettled();
       if (side === 'stopped') {
         await session.act([{ do: 'crash', target: member, signal: 'KILL' }]);
         const { current } = store.getState().branches;
         if (current !== 'A') session.renameBranch(current, labels.ifStops(member));
-        await session.computed();
+        await session.waitUntilComputed();
       }
       if (at > (originState.shot?.at ?? 0)) session.step({ at, step });
     }
@@ -105,14 +106,14 @@ export default function WhatIf({ what }: { readonly what: string | number }) {
       ...lessonContext.lessonNavigation,
       // A clicker has only Next and Back, and neither may lose the presenter's place.
       next() {
-        if (screening.playbackStore.getState().state === 'playing') screening.finish();
+        if (playback.playbackStore.getState().state === 'playing') playback.finish();
         else if (futures !== 'failed' && futures?.isHeld && side === 'stopped') playOn();
         else back();
       },
       back,
       explore: () => void explore(),
     };
-    return { lessonPlayback: screening, lessonNavigation: moves };
+    return { lessonPlayback: playback, lessonNavigation: moves };
   }, [store, session, lessonContext, originState, member, button, futures, side, playOn]);
   useEffect(() => {
     const { lessonPlayback } = whatIfContext;
@@ -165,7 +166,7 @@ function StopNarration(props: {
   const narration = result && describeWhatIf(result, lang);
   const waiting = futures === null ? lessonTexts[lang].computing : labels.failed;
   return (
-    <div className="say what-if" id="narration" lang={lang} aria-live="polite">
+    <div className="step-text what-if" id="narration" lang={lang} aria-live="polite">
       <p>
         <b className={side === 'stopped' ? '' : 'later'}>{labels.stops(member)}</b>{' '}
         <span className={side === 'stopped' && (isOver || futures === 'failed') ? '' : 'later'}>
@@ -179,20 +180,20 @@ function StopNarration(props: {
 
 /** Uses the explanation that the author wrote for the challenge button. */
 function ChallengeNarration(props: {
-  readonly button: LessonSummary['deeds'][number];
+  readonly button: LessonSummary['actions'][number];
   readonly futures: WhatIfResult | 'failed' | null;
   readonly side: Side;
 }) {
   const { button, futures, side } = props;
   const lang = useOrreryState(({ view }) => view.lang);
-  const facts = useOrreryState(({ run }) => run?.lesson.closing) ?? {};
+  const facts = useOrreryState(({ run }) => run?.lesson.summary) ?? {};
   const isOver = useLessonPlaybackState(({ state }) => state === 'over');
   const labels = whatIfTexts[lang];
   const because = toPlainText(renderNarration(button.because?.[lang] ?? '', facts, lang));
   const narration =
     futures === null ? lessonTexts[lang].computing : futures === 'failed' ? labels.failed : because;
   return (
-    <div className="say what-if" id="narration" lang={lang} aria-live="polite">
+    <div className="step-text what-if" id="narration" lang={lang} aria-live="polite">
       <p>
         <b>{side === 'stopped' ? button.label[lang] : labels.asInLesson}.</b>{' '}
         {side === 'stopped' && <span className={isOver ? '' : 'later'}>{narration}</span>}
@@ -213,10 +214,10 @@ function WhatIfFigure(props: {
   const isProjector = useOrreryState(({ view }) => view.theme === 'projector');
   const figure = useOrreryState(({ run }) => run?.input.scenario.figure ?? '');
   const [stage, size] = useSize<HTMLElement>();
-  const asks = findFigure(figure)?.choicesPlacement ?? 'beside';
+  const choicesPlacement = findFigure(figure)?.choicesPlacement ?? 'beside';
   const areas = useMemo(
-    () => size && layoutLessonAreas(size, asks, isProjector),
-    [size, asks, isProjector],
+    () => size && layoutLessonAreas(size, choicesPlacement, isProjector),
+    [size, choicesPlacement, isProjector],
   );
   const finalLayers = useOrreryState(({ run }) => run?.input.scenario.lesson.at(-1)?.scene?.show);
   const step = useLessonPlaybackState((screen) => screen.step);
@@ -248,17 +249,17 @@ function WhatIfFigure(props: {
   return (
     <main
       ref={stage}
-      className="lesson-stage"
+      className="lesson-figure"
       id="stage"
       tabIndex={-1}
       aria-label={lessonTexts[lang].picture}
     >
       {size !== null && areas !== null && (
         <>
-          <LessonFigure size={size} room={areas.bounds} still={null} whatIfLayers={extraLayers} />
+          <LessonFigure size={size} bounds={areas.bounds} still={null} whatIfLayers={extraLayers} />
           {futures !== null && hasNote && (
             <div
-              className={`what-if-note ${hasVotes ? 'under-votes' : asks}`}
+              className={`what-if-note ${hasVotes ? 'under-votes' : choicesPlacement}`}
               lang={lang}
               style={{
                 left: areas.aside.x,
@@ -300,7 +301,7 @@ function WhatIfControls(props: {
   readonly step: number;
   readonly member: string;
   /** The challenge button's label, if any. */
-  readonly label: Bilingual | undefined;
+  readonly label: LocalizedText | undefined;
   readonly side: Side;
   readonly onSide: (side: Side) => void;
 }) {

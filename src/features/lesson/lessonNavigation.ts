@@ -1,6 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Orrery } from '../../hooks/useOrrery';
-import type { Guess, Guesses } from '../../store/guesses';
+import type { Guess } from '../../scenario/guess';
+import type { Guesses } from '../../store/guesses';
 import { clearAnswers, parseGuesses } from '../../store/guesses';
 import { parseSelection } from '../../store/selection';
 import { type Store, select } from '../../store/store';
@@ -42,11 +43,11 @@ export function createLessonNavigation(
     const scenario = getScenario();
     const { place } = store.getState();
     if (place.page !== 'lesson' || scenario === null) return;
-    const last = scenario.lesson.length - (scenario.closing === null ? 1 : 0);
+    const last = scenario.lesson.length - (scenario.summary === null ? 1 : 0);
     if (step > last) {
       // Only a summary tells the user that Next will leave the lesson.
       if (isSearchResult(store.getState())) goToPreviousPage(store);
-      else if (scenario.closing === null) lessonPlayback.finish();
+      else if (scenario.summary === null) lessonPlayback.finish();
       else onEnd();
       return;
     }

@@ -37,7 +37,7 @@ export function findSegmentIndex(segments: readonly TrackSegment[], step: number
 }
 
 export function buildTrack(scenario: Scenario): readonly TrackSegment[] {
-  return buildSegments(scenario.lesson, scenario.closing !== null && hasScenes(scenario));
+  return buildSegments(scenario.lesson, scenario.summary !== null && hasScenes(scenario));
 }
 
 /** The "5 of 8" shown to users. Only scenario files count answer steps separately. */
@@ -52,7 +52,7 @@ export function getStepPosition(
 /** The labels that links use for each step and the summary: `3`, `3a` for its answer, `4`. */
 export function getStepLabels(scenario: Scenario): readonly string[] {
   const track = buildTrack(scenario);
-  const length = scenario.lesson.length + (scenario.closing === null ? 0 : 1);
+  const length = scenario.lesson.length + (scenario.summary === null ? 0 : 1);
   return Array.from({ length }, (_, step) => {
     const index = findSegmentIndex(track, step);
     const offset = step - (track[index]?.step ?? 0);
@@ -64,6 +64,6 @@ export type FigureQuestion = Extract<LessonQuestion, { kind: 'choice' | 'entity'
 
 /** Number and order questions are asked only in Explore. */
 export function getFigureQuestion(step: LessonStep | undefined): FigureQuestion | null {
-  const ask = step?.ask ?? null;
-  return ask !== null && (ask.kind === 'choice' || ask.kind === 'entity') ? ask : null;
+  const question = step?.ask ?? null;
+  return question !== null && (question.kind === 'choice' || question.kind === 'entity') ? question : null;
 }

@@ -56,8 +56,8 @@ export function useLessonKeys(stage?: RefObject<HTMLElement | null>): void {
 function shouldOpenSearch(store: Store): boolean {
   const { place, run, view } = store.getState();
   if (!view.presenting || place.page !== 'lesson' || run === null) return false;
-  const { id, lesson, closing } = run.input.scenario;
-  return closing?.find !== undefined && place.step >= lesson.length && view.searchedIn !== id;
+  const { id, lesson, summary } = run.input.scenario;
+  return summary?.find !== undefined && place.step >= lesson.length && view.searchedIn !== id;
 }
 
 const OPTION_SELECTOR = '[data-option]:enabled';

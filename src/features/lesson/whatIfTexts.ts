@@ -54,7 +54,7 @@ const en: WhatIfTexts = {
   request: {
     ok: (label) => `${label} gets “ok”`,
     failed: (label) => `${label} fails`,
-    unknown: (label) => `${label} is left in doubt`,
+    unknown: (label) => `${label} has an unknown outcome`,
     waiting: (label) => `${label} waits for its answer`,
   },
   noRequest: 'no request is made',

@@ -19,8 +19,8 @@ export function toActionEntry({
   action,
 }: AvailableAction): PaletteEntry {
   return {
-    id: `deed/${id}`,
-    group: 'deeds',
+    id: `action/${id}`,
+    group: 'actions',
     title: paletteLabel,
     keywords,
     run: ({ session }) => void session.act([action]),
@@ -36,8 +36,8 @@ function getPresetEntries({ members, network, leader }: ActionScene): PaletteEnt
   const presetInput = { members: names, target, needsHealing: isBroken, isRaw: network.isRaw };
   const { en, ko } = networkTexts;
   return PRESETS.map((name) => ({
-    id: `deed/preset/${name}`,
-    group: 'deeds',
+    id: `action/preset/${name}`,
+    group: 'actions',
     title: { en: `Network preset: ${en.preset[name]}`, ko: `네트워크 프리셋: ${ko.preset[name]}` },
     keywords: name,
     run: ({ session }) => void session.act(getPresetActions(name, presetInput)),

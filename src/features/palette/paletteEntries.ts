@@ -1,14 +1,13 @@
 /** Builds and filters the command palette's entries. */
 
-import { GLOSSARY } from '../../components/glossary';
 import { getCommandKeyCaps } from '../../hooks/keyCaps';
 import type { Command } from '../../hooks/keymap';
-import type { Lang } from '../../i18n/text';
+import { GLOSSARY } from '../../i18n/glossary';
+import type { Lang, LocalizedText } from '../../i18n/text';
 import { chooseVariant, formatRunTime, renderNarration, toPlainText } from '../../player/narration';
 import { PLAYBACK_RATES } from '../../player/playbackRate';
 import type { Panel } from '../../scenario/panel';
 import { PANELS, type PanelName } from '../../scenario/panels';
-import type { Bilingual } from '../../scenario/types';
 import { FLAG_NAMES } from '../../sim/apiserver/commandLine';
 import { WORKLOAD_ID_PATTERN } from '../../sim/apiserver/names';
 import { MANAGER_FLAGS } from '../../sim/controller-manager/flagNames';
@@ -28,12 +27,13 @@ import {
   type State,
   type Store,
 } from '../../store/store';
-import type { Theme, View } from '../../store/view';
+import type { View } from '../../store/view';
+import type { Theme } from '../../styles/theme';
 import { selectVisibleChain } from '../inspector/chainNavigation';
 import { getStepPosition } from '../lesson/trackSegments';
 import { getActionEntries } from './actionEntries';
 import { getAuthoringEntries } from './authoringEntries';
-import { listPaletteEntries } from './findable';
+import { listPaletteEntries } from './objectEntries';
 import { inBothLanguages, type PaletteEntry, searchEntries } from './paletteEntry';
 import { type ExampleQuery, paletteTexts } from './paletteTexts';
 import { getTypedEntries } from './typedCommands';
@@ -202,7 +202,7 @@ export function getExampleQueries(
   const { examples, examplesHome } = paletteTexts[state.view.lang];
   const applicable = examples.filter(({ query }) =>
     filterPaletteEntries(entries, query, state).some(
-      ({ group }) => group === 'typed' || group === 'deeds',
+      ({ group }) => group === 'typed' || group === 'actions',
     ),
   );
   return state.place.page === 'stage' ? applicable : [...applicable, ...examplesHome];
@@ -214,7 +214,7 @@ function canAct(state: State): boolean {
 
 /** The palette title of every keyboard command. */
 // biome-ignore format: a table, one line for each command
-const COMMAND_TITLES: Readonly<Record<Command, Bilingual>> = {
+const COMMAND_TITLES: Readonly<Record<Command, LocalizedText>> = {
   playPause: { en: 'Play or pause', ko: '재생, 일시 정지' },
   stepBack: { en: 'Step back to the previous event', ko: '이전 이벤트로' },
   stepForward: { en: 'Step to the next event', ko: '다음 이벤트로' },
@@ -362,11 +362,11 @@ function getWhyEntries({ instant }: State): PaletteEntry[] {
     )
       return [];
     if (object.kind === 'listed' ? !object.isBlocking : object.ready >= object.wanted) return [];
-    const gist = object.kind === 'listed' ? object.summary : `${object.ready}/${object.wanted}`;
+    const summary = object.kind === 'listed' ? object.summary : `${object.ready}/${object.wanted}`;
     return {
       id: `why/${object.id}`,
       group: 'commands',
-      title: { en: `Why ${gist}?`, ko: `왜 ${gist}일까요?` },
+      title: { en: `Why ${summary}?`, ko: `왜 ${summary}일까요?` },
       detail: inBothLanguages(`${object.type} ${object.name}`),
       keywords: 'not ready stuck 이유 원인',
       run: ({ pick }) => pick({ kind: 'entity', id: object.id }),
@@ -480,7 +480,7 @@ function getGlossaryEntries(catalog: readonly CatalogEntry[]): PaletteEntry[] {
   }));
 }
 
-const THEME_TITLES: Readonly<Record<Theme, Bilingual>> = {
+const THEME_TITLES: Readonly<Record<Theme, LocalizedText>> = {
   light: { en: 'Theme: light', ko: '테마: 밝게' },
   dark: { en: 'Theme: dark', ko: '테마: 어둡게' },
   projector: { en: 'Theme: projector', ko: '테마: 프로젝터' },
@@ -494,14 +494,14 @@ const LANGUAGE_TITLES: Readonly<Record<Lang, string>> = {
 function getViewEntries({ view, run }: State): PaletteEntry[] {
   const createEntry = (
     id: string,
-    title: Bilingual,
-    words: string,
+    title: LocalizedText,
+    keywords: string,
     changes: Partial<View>,
   ): PaletteEntry => ({
     id: `view/${id}`,
     group: 'view',
     title,
-    keywords: words,
+    keywords: keywords,
     run: ({ store }) => changeView(store, changes),
   });
   const openFileEntry: PaletteEntry = {

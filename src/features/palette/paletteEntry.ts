@@ -2,7 +2,7 @@
 
 import { disassemble, getChoseong } from 'es-hangul';
 import type { Command } from '../../hooks/keymap';
-import type { Bilingual } from '../../scenario/types';
+import type { LocalizedText } from '../../i18n/text';
 import type { Selection } from '../../store/selection';
 import type { AddressBar } from '../../store/services/address';
 import type { Library } from '../../store/services/library';
@@ -16,9 +16,9 @@ export interface PaletteEntry {
   readonly id: string;
   readonly group: PaletteGroup;
   /** Both languages are searched, whichever is shown. */
-  readonly title: Bilingual;
+  readonly title: LocalizedText;
   /** Secondary text next to the title. */
-  readonly detail?: Bilingual;
+  readonly detail?: LocalizedText;
   /** Additional search keywords, in any language. */
   readonly keywords?: string;
   /** Keyboard shortcuts for the same command. */
@@ -29,7 +29,7 @@ export interface PaletteEntry {
 export type PaletteGroup =
   | 'typed'
   | 'entities'
-  | 'deeds'
+  | 'actions'
   | 'lesson'
   | 'branches'
   | 'commands'
@@ -51,7 +51,7 @@ export interface PaletteContext {
 }
 
 /** Wraps text that needs no translation. */
-export function inBothLanguages(text: string): Bilingual {
+export function inBothLanguages(text: string): LocalizedText {
   return { en: text, ko: text };
 }
 

@@ -33,7 +33,7 @@ const en: PaletteTexts = {
   groups: {
     typed: 'As typed',
     entities: 'Select',
-    deeds: 'Act at this moment',
+    actions: 'Act at this moment',
     lesson: 'Lesson',
     branches: 'Branches',
     commands: 'Commands',
@@ -69,7 +69,7 @@ const ko: PaletteTexts = {
   groups: {
     typed: '입력한 대로',
     entities: '선택',
-    deeds: '이 순간에 조작',
+    actions: '이 순간에 조작',
     lesson: '레슨',
     branches: '갈래',
     commands: '명령',

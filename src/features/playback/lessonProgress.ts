@@ -13,7 +13,7 @@ export function trackLessonProgress(store: Store): () => void {
     // The previous lesson's run may still be loaded.
     if (scenario?.id !== id) return;
     const visit = findVisit(done, id);
-    const isLast = place.step >= scenario.lesson.length - (scenario.closing === null ? 1 : 0);
+    const isLast = place.step >= scenario.lesson.length - (scenario.summary === null ? 1 : 0);
     const isRecorded = visit === done.at(-1) && visit?.step === place.step;
     if (!isRecorded) markLessonStep(store, id, place.step);
     else if (isLast && !visit.isFinished) markLessonFinished(store, id);

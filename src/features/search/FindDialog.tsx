@@ -51,7 +51,7 @@ function getFindStore(orrery: Orrery): StoreApi<FindState> {
   findStores.set(orrery, findStore);
   const { view, run } = orrery.store.getState();
   const values =
-    view.findOpen === 'lesson' ? createFormValues(run?.input.scenario.closing?.find) : null;
+    view.findOpen === 'lesson' ? createFormValues(run?.input.scenario.summary?.find) : null;
   if (values !== null && JSON.stringify(values) !== JSON.stringify(findStore.getState().values))
     findStore.setState({ values, search: null });
   return findStore;
@@ -70,7 +70,7 @@ export default function FindDialog() {
   }, [session, findStore]);
   return (
     <Modal
-      className={isBlack ? 'find in-the-dark' : 'find'}
+      className={isBlack ? 'search-dialog blacked-out' : 'search-dialog'}
       label={labels.title}
       onClose={() => changeView(store, { findOpen: false })}
       onKeyDown={(event) => handleClickerKey(event, store)}
@@ -80,7 +80,7 @@ export default function FindDialog() {
           <SearchForm findStore={findStore} />
           <button
             type="button"
-            className="quiet find-close"
+            className="quiet search-close"
             aria-label={labels.close}
             onClick={close}
           >
@@ -158,7 +158,7 @@ function SearchForm({ findStore }: { readonly findStore: StoreApi<FindState> }) 
         onChange={change}
       />
       <SearchOptions values={values} parsedForm={parsedForm} isHere={isHere} onChange={change} />
-      <div role="alert" className="find-wrong">
+      <div role="alert" className="search-errors">
         {isHere && currentDocument === 'failed' && (
           <p>
             <b>{labels.loadFailed}</b>
@@ -171,7 +171,7 @@ function SearchForm({ findStore }: { readonly findStore: StoreApi<FindState> }) 
       </div>
       {hasSearch && <SearchOutcome findStore={findStore} />}
       {(!hasSearch || isFromOtherScenario) && (
-        <p className="find-buttons">
+        <p className="search-buttons">
           <button
             type="submit"
             className={hasSearch ? 'btn' : 'btn primary'}
@@ -191,11 +191,11 @@ function SearchForm({ findStore }: { readonly findStore: StoreApi<FindState> }) 
   );
 }
 
-function startSearch(findStore: StoreApi<FindState>, ask: SearchRequest): void {
+function startSearch(findStore: StoreApi<FindState>, request: SearchRequest): void {
   findStore.getState().search?.runner.cancel();
   const workerPool = { size: navigator.hardwareConcurrency || 2, createWorker };
-  const runner: SearchRunner = new SearchRunner(ask, workerPool, (status) =>
-    findStore.setState({ search: { runner, status, document: ask.document ?? null } }),
+  const runner: SearchRunner = new SearchRunner(request, workerPool, (status) =>
+    findStore.setState({ search: { runner, status, document: request.document ?? null } }),
   );
   runner.findNext();
 }
@@ -259,15 +259,15 @@ function SearchOutcome({ findStore }: { readonly findStore: StoreApi<FindState> 
     );
   const last = status.kind === 'none' ? (status.nearest ?? matches.at(-1)) : undefined;
   return (
-    <section className="find-outcome" ref={box} data-standing={status.kind}>
-      <div role="status" className="find-said">
+    <section className="search-outcome" ref={box} data-standing={status.kind}>
+      <div role="status" className="search-summary">
         {status.kind === 'searching' && (status.isShrinking ? labels.shrinking : labels.searching)}
         {status.kind === 'cancelled' && labels.cancelled(runs)}
         {status.kind === 'found' && (
           <>
             <b>{matches.length > 1 ? labels.another(runs) : labels.found(runs)}</b>{' '}
-            {status.report.deedsBefore > status.report.best.addedActions.length &&
-              labels.shrunk(status.report.deedsBefore, status.report.best.addedActions.length)}
+            {status.report.actionsBefore > status.report.best.addedActions.length &&
+              labels.shrunk(status.report.actionsBefore, status.report.best.addedActions.length)}
           </>
         )}
         {status.kind === 'none' && (
@@ -278,7 +278,7 @@ function SearchOutcome({ findStore }: { readonly findStore: StoreApi<FindState> 
           </>
         )}
         {status.kind === 'refused' && (
-          <div className="find-wrong">
+          <div className="search-errors">
             <ProblemMessage {...status} />
           </div>
         )}
@@ -289,7 +289,7 @@ function SearchOutcome({ findStore }: { readonly findStore: StoreApi<FindState> 
         )}
       </div>
       {status.kind === 'searching' && (
-        <label className="find-progress">
+        <label className="search-progress">
           <progress value={status.countRuns} max={budget} />
           {labels.progress(runs, formatGroupedNumber(budget))}
         </label>
@@ -302,7 +302,7 @@ function SearchOutcome({ findStore }: { readonly findStore: StoreApi<FindState> 
         <FoundRun match={last.best}>{widenButton}</FoundRun>
       ) : (
         status.kind !== 'refused' && (
-          <p className="find-buttons">
+          <p className="search-buttons">
             {status.kind === 'none'
               ? widenButton
               : status.kind === 'searching'

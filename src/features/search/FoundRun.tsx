@@ -58,22 +58,22 @@ export function FoundRun({ match, children }: Props) {
   return (
     <>
       {describeSetup(match, lang).map((line) => (
-        <p key={line} className="find-means">
+        <p key={line} className="search-description">
           {line}
         </p>
       ))}
       {addedActions.length === 0 && match.near === 1 && (
-        <p className="find-means">{labels.noActions}</p>
+        <p className="search-description">{labels.noActions}</p>
       )}
-      <ol className="find-deeds">
+      <ol className="search-actions">
         {describeRun(match, lang).map(({ at, kind, words: labels }, i) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: two deeds may be the same, and none ever moves
+          // biome-ignore lint/suspicious/noArrayIndexKey: two actions may be the same, and none ever moves
           <li key={i} data-kind={kind}>
             <span className="mono">{formatRunTime(at)}</span> <span>{labels}</span>
           </li>
         ))}
       </ol>
-      <p className="find-buttons">
+      <p className="search-buttons">
         <a className="btn primary" href={url} data-next="" onClick={(event) => void open(event)}>
           {labels.open}
         </a>

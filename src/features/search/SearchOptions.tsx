@@ -28,13 +28,13 @@ export function SearchOptions({ values, parsedForm, isHere, onChange }: Props) {
   const labels = findTexts[lang];
   const { defaults, request } = parsedForm;
   const {
-    deeds: maxActions = 0,
+    actions: maxActions = 0,
     budget = 0,
     off = [],
   } = { ...defaults, ...('goal' in request && request) };
   const where = isHere ? labels.here : labels.plain;
   return (
-    <details className="find-leeway">
+    <details className="search-options">
       <summary>
         {labels.vary}{' '}
         <span>
@@ -43,7 +43,7 @@ export function SearchOptions({ values, parsedForm, isHere, onChange }: Props) {
             : labels.summary(where, maxActions, formatGroupedNumber(budget))}
         </span>
         {off.map((rule) => (
-          <span key={rule} className="find-off">
+          <span key={rule} className="search-off">
             {formatDisabledRule(rule, lang)}
           </span>
         ))}
@@ -91,7 +91,7 @@ function OptionFields(
       <input
         {...CODE_INPUT_PROPS}
         inputMode={name === 'until' ? 'text' : 'numeric'}
-        size={{ budget: 8, until: 5, deeds: 3, seed: 3 }[name]}
+        size={{ budget: 8, until: 5, actions: 3, seed: 3 }[name]}
         placeholder={String(usual[name])}
         value={values.numbers[name] ?? usual[name]}
         onChange={({ target }) =>
@@ -114,7 +114,7 @@ function OptionFields(
             {labels.kinds[kind]}
           </Checkbox>
         ))}
-        {renderNumberField('deeds', labels.maxActions)}
+        {renderNumberField('actions', labels.maxActions)}
       </Row>
       {Object.keys(settings).length > 0 && (
         <Row name={labels.settings}>
@@ -122,7 +122,7 @@ function OptionFields(
             const updateSetting = (change: Partial<typeof setting>) =>
               onChange({ settings: { ...values.settings, [path]: { ...setting, ...change } } });
             return (
-              <div key={path} className="find-setting" title={path}>
+              <div key={path} className="search-setting" title={path}>
                 <Checkbox
                   isOn={setting.isOn}
                   onChange={() => updateSetting({ isOn: !setting.isOn })}

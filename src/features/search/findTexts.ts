@@ -45,7 +45,7 @@ const en = {
   asText: 'As text',
   vary: 'What may vary',
   summary: (where: string, actionCount: number, budget: string) =>
-    `${where} · up to ${actionCount} ${actionCount === 1 ? 'deed' : 'deeds'} · ${budget} runs`,
+    `${where} · up to ${actionCount} ${actionCount === 1 ? 'action' : 'actions'} · ${budget} runs`,
   where: 'Where',
   plain: 'a plain cluster',
   here: 'this scenario',
@@ -83,7 +83,7 @@ const en = {
   found: (runs: string) => `Found after ${runs} ${runs === '1' ? 'run' : 'runs'}.`,
   another: (runs: string) => `Another one, after ${runs} runs.`,
   shrunk: (from: number, to: number) =>
-    `Shrunk from ${from} ${from === 1 ? 'deed' : 'deeds'} to\u00a0${to}.`,
+    `Shrunk from ${from} ${from === 1 ? 'action' : 'actions'} to\u00a0${to}.`,
   none: (runs: string) => `None in ${runs} ${runs === '1' ? 'run' : 'runs'}.`,
   noOther: (runs: string) => `No other way in ${runs} runs.`,
   noProof: 'That is no proof.',

@@ -37,7 +37,7 @@ export interface SearchFormValues extends GoalSentenceValues {
   readonly keepsSeed: boolean;
   readonly kinds: readonly FaultKind[] | null;
   readonly off: NonNullable<SearchRequest['off']>;
-  readonly numbers: Readonly<Partial<Record<'deeds' | 'budget' | 'seed' | 'until', string>>>;
+  readonly numbers: Readonly<Partial<Record<'actions' | 'budget' | 'seed' | 'until', string>>>;
   /** The settings that the user changed, by path. */
   readonly settings: Readonly<Record<string, SettingChoice>>;
   /** Whether the goal's default settings vary too. */
@@ -86,7 +86,7 @@ function toSettingChoices(settings: SearchSettings, isOn: boolean): Record<strin
 
 /** Returns the values for a lesson's search, or for the first preset goal. */
 export function createFormValues(find?: LessonSummary['find']): SearchFormValues {
-  const numbers = (['deeds', 'budget', 'seed', 'until'] as const).flatMap((name) =>
+  const numbers = (['actions', 'budget', 'seed', 'until'] as const).flatMap((name) =>
     find?.[name] === undefined ? [] : [[name, String(find[name])]],
   );
   return {
@@ -124,11 +124,11 @@ export function parseSearchForm(
   document: PlainDocument | null,
 ): ParsedSearchForm {
   const documentField = document === null ? {} : { document };
-  const goalSearch = catchAskError(() => resolveSearch({ goal: form.text, ...documentField }));
+  const goalSearch = catchSearchError(() => resolveSearch({ goal: form.text, ...documentField }));
   // Keep the options visible while the goal is incomplete.
   const baseSearch =
     'problem' in goalSearch
-      ? catchAskError(() => resolveSearch({ goal: TRIVIAL_GOAL, ...documentField }))
+      ? catchSearchError(() => resolveSearch({ goal: TRIVIAL_GOAL, ...documentField }))
       : goalSearch;
   const usual = 'problem' in baseSearch ? null : baseSearch;
   const settings = {
@@ -137,7 +137,7 @@ export function parseSearchForm(
     ...form.settings,
   };
   if ('problem' in goalSearch) return { defaults: usual, settings, request: goalSearch };
-  const ask = catchAskError((): SearchRequest => {
+  const request = catchSearchError((): SearchRequest => {
     const ticked = Object.entries(settings).filter(([, { isOn }]) => isOn);
     const numbers = Object.entries(form.numbers).filter(([, text]) => text.trim() !== '');
     const fullRequest: SearchRequest = {
@@ -160,10 +160,10 @@ export function parseSearchForm(
     resolveSearch(fullRequest);
     return fullRequest;
   });
-  return { defaults: usual, settings, request: ask };
+  return { defaults: usual, settings, request: request };
 }
 
-function catchAskError<T>(action: () => T): T | SearchProblem {
+function catchSearchError<T>(action: () => T): T | SearchProblem {
   try {
     return action();
   } catch (error) {

@@ -143,7 +143,7 @@ export class SearchRunner {
       return true;
     }
     const all = [...this.reports.values()].sort(
-      (a, b) => compareResults(a.best, b.best) || a.expedition - b.expedition,
+      (a, b) => compareResults(a.best, b.best) || a.batch - b.batch,
     );
     const [first] = all;
     this.finish({

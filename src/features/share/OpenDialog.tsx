@@ -1,4 +1,4 @@
-import './opening.css';
+import './openDialog.css';
 import { useEffect, useRef, useState } from 'react';
 import { Modal } from '../../components/Modal';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -23,19 +23,19 @@ export default function OpenDialog({ incoming }: { readonly incoming: IncomingIn
   if (isHandledElsewhere) return null;
   return (
     <Modal
-      className="opening"
+      className="open-dialog"
       labelledBy="opening-title"
       onClose={() => changeView(store, { incoming: null })}
     >
       {(close) => (
         <>
-          <header className="opening-head">
+          <header className="open-dialog-head">
             <h2 id="opening-title">{labels.title}</h2>
             <button type="button" className="quiet" aria-label={labels.close} onClick={close}>
               <span aria-hidden="true">✕</span>
             </button>
           </header>
-          <p className="look">{labels.about}</p>
+          <p className="hint-text">{labels.about}</p>
           <OpenForm incoming={incoming} onOpened={close} />
         </>
       )}
@@ -139,7 +139,7 @@ function OpenForm({ incoming, onOpened }: { incoming: IncomingInput; onOpened: (
           <p>
             <b>{labels.cannotOpen(name)}</b>
           </p>
-          <ul className="opening-problems">
+          <ul className="open-dialog-problems">
             {problems.map(({ line, column, message, remedy }) => (
               <li key={`${line} ${column} ${message}`}>
                 <button type="button" className="link" onClick={() => selectPosition(line, column)}>
@@ -220,7 +220,7 @@ const en: OpenDialogTexts = {
   choose: 'Choose a file…',
   text: 'Document or link',
   open: 'Open',
-  fixInEditor: 'Mend it in the editor',
+  fixInEditor: 'Fix it in the editor',
   close: 'Close',
   cannotOpen: (name) =>
     `${name === '' ? 'This' : name} cannot be opened yet. What you had open is still there.`,

@@ -107,7 +107,7 @@ export function createAddressBar({ bar, store, session, library }: AddressBarDep
       session.step(opening.moment);
       if (opening.beside !== (store.getState().beside?.name ?? null))
         await session.compareWith(opening.beside);
-      await session.settled();
+      await session.waitUntilSettled();
     } else await session.open(opening);
     if (live !== null) followLiveRun(live);
     // Verification fails if the run is closed first, which needs no message.
@@ -118,7 +118,7 @@ export function createAddressBar({ bar, store, session, library }: AddressBarDep
   /** Plays a live run as it progresses, until the user pauses. */
   function followLiveRun(source: LiveRun): void {
     source.follow(
-      (message) => session.follow(message.type === 'deed' ? [message.deed] : [], message.now),
+      (message) => session.follow(message.type === 'now' ? [] : [message.action], message.now),
       () => live === source && session.pause(),
     );
     session.play();
@@ -129,18 +129,18 @@ export function createAddressBar({ bar, store, session, library }: AddressBarDep
     { engine, ...claim }: ExpectedFingerprint,
     moment: SeekTarget,
   ): Promise<void> {
-    const { fingerprint, way } = claim;
+    const { fingerprint, checksums } = claim;
     const { run: shown, playback } = store.getState();
     if (shown === null) return;
     // A distant moment may still be computing, and the user may navigate elsewhere meanwhile.
     if (playback.state === 'seeking') {
-      await session.settled();
+      await session.waitUntilSettled();
       if (!isAtMoment(store.getState(), moment)) return;
     }
     const { found, ok } = await session.query('proof', claim);
     if (ok) return;
     const { at } = store.getState().instant;
-    const departs = await session.query('departs', { way });
+    const departs = await session.query('checksumMismatch', { checksums });
     const { place } = store.getState();
     if (place.page !== 'stage' || store.getState().run?.input !== shown.input) return;
     // A damaged link already has a notice, which explains the difference.
@@ -152,7 +152,7 @@ export function createAddressBar({ bar, store, session, library }: AddressBarDep
       at,
       expected: fingerprint,
       actual: found,
-      hasCheckpoints: way !== '',
+      hasCheckpoints: checksums !== '',
       divergence: departs,
     };
     store.setState({ place: { ...place, notice } });
@@ -163,12 +163,12 @@ export function createAddressBar({ bar, store, session, library }: AddressBarDep
     const state = store.getState();
     // A link to a lesson step needs no fingerprint.
     if (state.place.page !== 'stage' || state.run === null) return buildLink(state);
-    const [link, { fingerprint }, { way }] = await Promise.all([
+    const [link, { fingerprint }, { checksums }] = await Promise.all([
       buildLink(state),
       session.query('fingerprint', {}),
-      session.query('way', {}),
+      session.query('traceChecksums', {}),
     ]);
-    return { ...link, view: { ...link.view, fingerprint, engine: ENGINE, ...(way && { way }) } };
+    return { ...link, view: { ...link.view, fingerprint, engine: ENGINE, ...(checksums && { checksums }) } };
   }
 
   async function writeHash(method: 'pushState' | 'replaceState'): Promise<void> {
@@ -240,7 +240,7 @@ export function createAddressBar({ bar, store, session, library }: AddressBarDep
       session.pause();
       // Wait for pending changes to the run.
       await waitUntilLoaded(store);
-      await session.settled();
+      await session.waitUntilSettled();
       return buildFingerprintedLink();
     },
     async toUrl(link) {

@@ -26,8 +26,8 @@ export async function clampLinkView(
 ): Promise<ClampedLink> {
   const { t, step, number, focus, branch, beside, ...rest } = view;
   const clamps: LinkAdjustment[] = [];
-  const addClamp = (part: LinkAdjustment['part'], asked: string, instead: string) =>
-    clamps.push({ part, requested: asked, used: instead });
+  const addClamp = (part: LinkAdjustment['part'], requested: string, instead: string) =>
+    clamps.push({ part, requested: requested, used: instead });
   const clamped: { -readonly [K in keyof LinkViewState]: LinkViewState[K] } = { ...rest };
 
   if (t !== undefined) {
@@ -36,7 +36,7 @@ export async function clampLinkView(
     if (t > end) addClamp('t', formatRunTime(t), formatRunTime(end));
   }
   // The summary counts as one more step.
-  const length = scenario.lesson.length + (scenario.closing === null ? 0 : 1);
+  const length = scenario.lesson.length + (scenario.summary === null ? 0 : 1);
   if (number !== undefined) {
     const numbers = getStepLabels(scenario);
     const baseLabel = String(Math.max(1, Number.parseInt(number, 10)));

@@ -107,7 +107,7 @@ async function resolveLive(
     loadScenarioReader(),
   ]);
   const source = await connectToLiveRun(token);
-  const { document, seed, deeds: actions, now } = source.initial;
+  const { document, seed, actions, now } = source.initial;
   const parsedDocument = readDocument(document);
   if (!('scenario' in parsedDocument)) throw new Error('a server plays scenarios that can be read');
   const route = { kind: 'live', token, document } as const;
@@ -220,13 +220,13 @@ async function readBranches(packed: unknown, scenario: Scenario): Promise<Unpack
 function getExpectedFingerprint({
   fingerprint,
   engine,
-  way,
+  checksums,
   k,
   t,
 }: LinkViewState): OpenRunOptions['proof'] {
   return fingerprint === undefined
     ? null
-    : { fingerprint, engine: engine ?? '', way: way ?? '', step: k, at: t };
+    : { fingerprint, engine: engine ?? '', checksums: checksums ?? '', step: k, at: t };
 }
 
 /**

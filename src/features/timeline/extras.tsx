@@ -134,7 +134,7 @@ function ZoomButton({ name, shortcut, icon, isDisabled, onPress }: ButtonProps) 
 
 /** Paths relative to the mark's position, for a lane 12 px high. */
 const GLYPHS: Readonly<Record<GhostGlyph, string>> = {
-  deed: 'm0 -3l3 5h-6z',
+  action: 'm0 -3l3 5h-6z',
   loss: 'm-2 -2l4 4m0 -4l-4 4',
   decision: 'm0 -3l3 3l-3 3l-3 -3z',
   tick: 'm0 -2v4',
@@ -156,11 +156,11 @@ function drawGhosts(canvas: HTMLElement, { ghosts, plotWidth }: TimelineLayout, 
     .join((enter) => {
       const group = enter.append('g');
       group.attr('role', 'button').attr('tabindex', -1);
-      group.append('path').attr('class', 'tl-ghost-ground');
+      group.append('path').attr('class', 'tl-ghost-bg');
       group.append('g').attr('class', 'tl-ghost-bands');
       group.append('path').attr('class', 'tl-ghost-line');
       group.append('path').attr('class', 'tl-ghost-marks');
-      group.append('path').attr('class', 'tl-ghost-parting');
+      group.append('path').attr('class', 'tl-ghost-fork');
       group.append('text').attr('text-anchor', 'end').attr('y', 2);
       return group;
     })
@@ -170,7 +170,7 @@ function drawGhosts(canvas: HTMLElement, { ghosts, plotWidth }: TimelineLayout, 
       'aria-label': ({ name, label }) => timelineTexts[lang].ghost(name, label),
       transform: ({ y }) => `translate(0 ${y})`,
     });
-  rows.select('.tl-ghost-ground').call(setAttrs, { d: `${HIT_AREA_START}H${plotWidth}v12H0z` });
+  rows.select('.tl-ghost-bg').call(setAttrs, { d: `${HIT_AREA_START}H${plotWidth}v12H0z` });
   rows
     .select('text')
     .call(setAttrs, { x: ({ textX }) => roundPixel(textX) })
@@ -181,7 +181,7 @@ function drawGhosts(canvas: HTMLElement, { ghosts, plotWidth }: TimelineLayout, 
   rows
     .select('.tl-ghost-marks')
     .call(setAttrs, { d: ({ marks }) => marks.map(getGlyphPath).join('') });
-  rows.select('.tl-ghost-parting').call(setAttrs, {
+  rows.select('.tl-ghost-fork').call(setAttrs, {
     d: ({ divergenceX }) => (divergenceX === null ? '' : `M${roundPixel(divergenceX)} -5v10`),
   });
   rows

@@ -42,7 +42,7 @@ export interface GhostBand {
   readonly width: number;
   readonly tint: 'odd' | 'even';
 }
-export type GhostGlyph = 'deed' | 'loss' | 'decision' | 'tick';
+export type GhostGlyph = 'action' | 'loss' | 'decision' | 'tick';
 
 export const MAX_GHOSTS = 3;
 /** At most one mark per this many pixels, because a ghost is only a summary. */
@@ -51,7 +51,7 @@ const FONT_SIZE = 12;
 const LABEL_GAP = 8;
 
 const GLYPHS: Partial<Record<EventShape, GhostGlyph>> = {
-  user: 'deed',
+  user: 'action',
   error: 'loss',
   decision: 'decision',
   role: 'decision',

@@ -3,6 +3,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, hexToBytes, randomBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import mqtt from 'mqtt';
 import * as v from 'valibot';
+import { CLASS_ACTIONS_TOPIC } from '../aliases';
 import {
   nonNegativeNumber,
   type PresenterState,
@@ -51,7 +52,7 @@ const MAX_POLLS = 50;
  * of the document and actions.
  */
 const MAX_INLINE_CHARS = 1_000;
-const PAYLOAD_TOPICS = ['document', 'deeds'] as const;
+const PAYLOAD_TOPICS = ['document', CLASS_ACTIONS_TOPIC] as const;
 
 /** Returns 64 hex digits that only the presenter knows. */
 export function generateSecret(): string {

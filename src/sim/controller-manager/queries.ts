@@ -24,7 +24,7 @@ export interface OwnersView extends OwnerChain {
   readonly retryAt: Micros | null;
 }
 
-export const answers = {
+export const queryHandlers = {
   kinds: ['controllers'],
   queries: {
     lanes: (moment, _query: object) => buildLanesView(moment),
@@ -34,7 +34,8 @@ export const answers = {
     workloadCourse: buildWorkloadHistory,
     workloadTurns: getWorkloadChangeTimes,
     consequences: listConsequences,
-    vigil: (moment, query: { readonly node: string }) => buildHeartbeatsView(moment, query.node),
+    heartbeats: (moment, query: { readonly node: string }) =>
+      buildHeartbeatsView(moment, query.node),
     services: buildServicesView,
     namespace: buildNamespaceView,
   },

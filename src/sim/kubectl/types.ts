@@ -226,7 +226,7 @@ export interface RequestResult {
 }
 
 /**
- * Why a task failed: a Status from the server, or kubectl's own message. `errand` is the index of
+ * Why a task failed: a Status from the server, or kubectl's own message. `task` is the index of
  * the task.
  */
 export interface CommandError {

@@ -1,5 +1,5 @@
-import type { Lang } from '../../i18n/text';
-import type { Bilingual, Scenario } from '../../scenario/types';
+import type { Lang, LocalizedText } from '../../i18n/text';
+import type { Scenario } from '../../scenario/types';
 import type { MemberAppearance } from '../../sim/etcd/types';
 
 /** Access to the bundled scenarios: a sorted list, and each scenario by id. */
@@ -10,15 +10,17 @@ export interface Library {
   /** Returns null for an unknown id. */
   find(id: string): Promise<Scenario | null>;
   /** Returns the preview picture, or null for an unknown id. */
-  picture(id: string): Promise<PreviewPicture | null>;
+  loadPicture(id: string): Promise<PreviewPicture | null>;
   /** Returns the scenario's source text. */
-  text(id: string): Promise<string | null>;
+  loadText(id: string): Promise<string | null>;
 }
 
 /** A scenario's summary, so that lists do not need to load the scenarios. */
-export interface CatalogEntry extends Pick<Scenario, 'id' | 'title' | 'summary' | 'minutes'> {
+export interface CatalogEntry extends Pick<Scenario, 'id' | 'title' | 'minutes'> {
+  /** The document's `metadata.summary`. */
+  readonly summary: Scenario['description'];
   /** The lesson's first question, or null. */
-  readonly question: Bilingual | null;
+  readonly question: LocalizedText | null;
   /** Only for the first lesson: the first command typed in its run. */
   readonly command?: string;
   /** The study note claims that the lesson demonstrates, each with its first step (1-based). */
@@ -68,7 +70,7 @@ export interface MiniMember extends Point {
   readonly name: string;
   readonly appearance: MemberAppearance;
   /** The member's term, or '' if it has none. */
-  readonly text: string;
+  readonly loadText: string;
 }
 export interface MiniCell {
   readonly key: string;

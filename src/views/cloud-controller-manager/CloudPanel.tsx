@@ -31,7 +31,9 @@ export default function CloudPanel({ instant, side, size, variant, isHalf }: Pan
     useOrreryState((state) => getLessonLayers(state, sheets.name)) ?? sheets.panelLayers,
   );
   const [selectedId, setSelectedId] = useState<string | null>(null);
-  const view = new Map(usePanelQuery('scenery', { figure: sheets.name }, side)).get(sheets.name);
+  const view = new Map(usePanelQuery('figureViews', { figure: sheets.name }, side)).get(
+    sheets.name,
+  );
   if (view?.kind !== 'border') return <div data-busy />;
   const isPage = variant === 'article';
   const width = Math.min(1_300, size.width - RESERVED_SPACE.width);

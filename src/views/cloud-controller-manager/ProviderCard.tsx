@@ -52,7 +52,7 @@ export default function ProviderCard({ id }: { id: string }) {
       </section>
       <section>
         <h3>{labels.card.actions}</h3>
-        <div className="provider-deeds">
+        <div className="provider-actions">
           <CloudActionButtons />
         </div>
       </section>
@@ -109,7 +109,7 @@ export function CloudActionButtons({ machine }: { machine?: string | undefined }
     });
   return buttons.map(({ label, title, action }, index) => (
     <button
-      // biome-ignore lint/suspicious/noArrayIndexKey: a deed gives its place to its undoing, and the focus stays
+      // biome-ignore lint/suspicious/noArrayIndexKey: an action's button is replaced by its undo button, which keeps the focus
       key={index}
       type="button"
       className="btn"

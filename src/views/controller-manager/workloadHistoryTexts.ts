@@ -2,7 +2,7 @@ import { createTranslator } from '../../hooks/useTexts';
 import { formatRunTime } from '../../player/narration';
 import type { WorkloadHistory } from '../../sim/controller-manager/view-models/workloadHistory';
 import type { ShortfallView } from '../../sim/controller-manager/view-models/workloads';
-import { texts as figure } from './workloadTexts';
+import { texts as workloadTexts } from './workloadTexts';
 
 /**
  * Texts of "Why 0/3?" and of the workload panel. A rule and a cause are the two halves of one
@@ -49,12 +49,12 @@ export const texts = {
     assumed: (amount: string) => `taken as ${amount}`,
     recalculated: 'Again, with those set aside counting against the change:',
     tolerated: 'within the tolerance',
-    reversed: 'the direction is in doubt',
+    reversed: 'the direction is uncertain',
     stabilized: 'after recent proposals',
     desired: 'replicas',
     target: 'target',
     notCountedYet: 'not counted yet',
-    unready: figure.en.states.starting,
+    unready: workloadTexts.en.states.starting,
     times: (pods: number) => `× ${pods} ${pods === 1 ? 'pod' : 'pods'}, rounded up`,
     workload: 'Workload',
     caption: 'Its pods over time',
@@ -65,8 +65,8 @@ export const texts = {
     levels: {
       maxReplicas: (count: number) => `maxReplicas ${count}`,
       minReplicas: (count: number) => `minReplicas ${count}`,
-      most: figure.en.atMost,
-      least: figure.en.atLeast,
+      most: workloadTexts.en.atMost,
+      least: workloadTexts.en.atLeast,
       wanted: (count: number) => `wanted ${count}`,
       ready: (count: number) => `${count} ready`,
       unready: (count: number) => `${count} not ready`,
@@ -143,13 +143,13 @@ export const texts = {
     terms: {
       available: 'available',
       useless: 'old and not available',
-      mustStay: figure.en.mustStay,
+      mustStay: workloadTexts.en.mustStay,
       mayGo: 'old pods that may go',
       most: 'at most',
       there: 'asked for already',
       mayCome: 'new pods that may come',
       wanted: 'wanted',
-      ready: figure.en.ready,
+      ready: workloadTexts.en.ready,
       lacking: 'missing',
       held: 'below the partition',
       updated: 'updated',
@@ -214,7 +214,7 @@ export const texts = {
     desired: '레플리카',
     target: '목표',
     notCountedYet: '평균을 낸 뒤에 생김',
-    unready: figure.ko.states.starting,
+    unready: workloadTexts.ko.states.starting,
     times: (pods: number) => `× 파드 ${pods}개, 올림`,
     workload: '워크로드',
     caption: '시간에 따른 파드',
@@ -225,9 +225,9 @@ export const texts = {
     levels: {
       maxReplicas: (count: number) => `maxReplicas ${count}`,
       minReplicas: (count: number) => `minReplicas ${count}`,
-      most: figure.ko.atMost,
-      least: figure.ko.atLeast,
-      wanted: figure.ko.wants,
+      most: workloadTexts.ko.atMost,
+      least: workloadTexts.ko.atLeast,
+      wanted: workloadTexts.ko.wants,
       ready: (count: number) => `${count}개 준비됨`,
       unready: (count: number) => `${count}개 준비되지 않음`,
     },
@@ -302,13 +302,13 @@ export const texts = {
     terms: {
       available: '사용 가능',
       useless: '못 쓰는 옛 파드',
-      mustStay: figure.ko.mustStay,
+      mustStay: workloadTexts.ko.mustStay,
       mayGo: '빼도 되는 옛 파드',
       most: '많아도',
       there: '이미 요청함',
       mayCome: '더해도 되는 새 파드',
       wanted: '원하는 수',
-      ready: figure.ko.ready,
+      ready: workloadTexts.ko.ready,
       lacking: '모자란 수',
       held: '파티션 아래',
       updated: '업데이트됨',

@@ -3,7 +3,7 @@
  * concurrency.
  */
 
-import { findTermForEntity } from '../../components/glossary';
+import { findTermForEntity } from '../../components/glossaryMatching';
 import type { FigureProps, PanelProps } from '../../hooks/viewProps';
 import type { ComparedFields, CopiesView, FileCopy } from '../../sim/kubectl/queries';
 import {
@@ -27,7 +27,7 @@ export const sheets: SheetSpec = {
   name: 'copies',
   caption: { en: 'A stored object and its copies', ko: '저장된 오브젝트와 그 사본' },
   empty: {
-    en: ['Nobody has read a copy yet.', 'A scenario reads one with the verb save.'],
+    en: ['Nobody has read a copy yet.', 'A scenario reads one with the action save.'],
     ko: ['아직 아무도 사본을 읽지 않았어요.', '시나리오의 save 동작으로 읽어요.'],
   },
   panelLayers: ['stored', 'copies', 'answers'],
@@ -220,7 +220,7 @@ function buildStoredMarks(context: LayoutContext, kind: string): Mark[] {
     {
       ...area,
       key: 'stored',
-      className: 'leaf kept',
+      className: 'card accent',
       layer: 'stored',
       target: is,
       texts: layoutTitle(context, name, 'strong own'),
@@ -254,7 +254,7 @@ function buildCopyMarks(context: LayoutContext, copy: FileCopy, area: Area): Mar
   });
   const sheet = {
     ...area,
-    className: 'leaf',
+    className: 'card',
     target: { entity: file, label: labels.file(file) },
     texts: layoutTitle(context, labels.copy(owner), 'strong'),
   };
@@ -332,7 +332,7 @@ function buildRequestMarks(
     { ...messageMark, ...getBoxAt(0.5), key, waypoints: [getBoxAt(0.73), getBoxAt(0.5)] },
     {
       ...restingMark,
-      className: 'leaf denied',
+      className: 'card denied',
       layer: 'answers',
       texts: createLabel(isOutdated ? '≠' : '✕', geometry.largeFontSize + 4, 'no'),
       target: { entity: `${file}-sent`, label },

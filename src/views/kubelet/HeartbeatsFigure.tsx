@@ -76,7 +76,7 @@ export function HeartbeatsPanel({ instant, side, size, variant }: PanelProps) {
   const [expandedNode, setExpandedNode] = useState(node);
   if (node !== '' && node !== expandedNode) setExpandedNode(node);
   const [selectedId, setSelectedId] = useState<string | null>(null);
-  const view = usePanelQuery('vigil', { node: expandedNode }, side);
+  const view = usePanelQuery('heartbeats', { node: expandedNode }, side);
   if (view === undefined) return <div data-busy />;
   const labels = texts[lang];
   const isPage = variant === 'article';

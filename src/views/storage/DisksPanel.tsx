@@ -259,7 +259,7 @@ export function createDeleteAction(diskItem: DiskItem | undefined): Action | nul
 
 /** Returns undefined while the query is pending. */
 function useDisks(side: BranchSide): DisksView | null | undefined {
-  const views = usePanelQuery('scenery', { figure: 'disks' }, side);
+  const views = usePanelQuery('figureViews', { figure: 'disks' }, side);
   return views && (views.map(([, item]) => item).find((item) => item.kind === 'disks') ?? null);
 }
 

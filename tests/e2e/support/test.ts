@@ -33,7 +33,7 @@ export const test = base.extend<PageFixtures, { warm: WarmPage }>({
     const page = await warm.reset(
       baseURL ?? '',
       viewport ?? SIZES[0],
-      hasTouch ? 'fingers' : 'pointer',
+      hasTouch ? 'touch' : 'pointer',
     );
     await expectNoErrors(page, baseURL ?? '', () => use(page));
   },
@@ -48,11 +48,8 @@ export const test = base.extend<PageFixtures, { warm: WarmPage }>({
 });
 export { expect };
 
-/**
- * Tags a test that only `npm run test:full` runs: a long flow, or one more case of what a quick
- * test covers.
- */
-export const FULL_RUN = { tag: '@full' };
+/** Tags a test that `npm test` runs. `npm run test:e2e` runs all tests, with or without the tag. */
+export const SMOKE = { tag: '@smoke' };
 
 /** Emulates the Save-Data setting, so that a short-lived page does not prefetch the whole build. */
 export async function enableSaveData(context: BrowserContext): Promise<void> {
@@ -73,7 +70,7 @@ export async function loadNodeModel(): Promise<typeof import('./model')> {
   return model;
 }
 
-type PagePurpose = 'pointer' | 'fingers' | 'reloading';
+type PagePurpose = 'pointer' | 'touch' | 'reloading';
 
 /**
  * The page that all tests of a worker share, one for each purpose. Opening a page costs more than
@@ -115,7 +112,7 @@ class WarmPage {
   private async open(baseURL: string, purpose: PagePurpose): Promise<Page> {
     const context = await this.browser.newContext({
       baseURL,
-      hasTouch: purpose === 'fingers',
+      hasTouch: purpose === 'touch',
       serviceWorkers: 'block',
     });
     if (purpose === 'reloading') await enableSaveData(context);
@@ -132,7 +129,9 @@ async function expectNoErrors(page: Page, origin: string, run: () => Promise<voi
   const problems: string[] = [];
   page.on('console', (message) => {
     if (message.text() === 'Service Worker registration blocked by Playwright') return;
-    if (message.type() === 'error' || message.type() === 'warning') problems.push(message.text());
+    // The message of a failed request does not name its URL.
+    if (message.type() === 'error' || message.type() === 'warning')
+      problems.push(`${message.text()} (${message.location().url})`);
   });
   page.on('pageerror', (error) => problems.push(error.message));
   page.on('request', (request) => {
@@ -170,7 +169,7 @@ export async function waitUntilReady(page: Page): Promise<void> {
     // A lesson's page loads after its run, and then queries its scene.
     const isLoading = () =>
       document.documentElement.dataset.page === 'lesson' &&
-      document.querySelector('.lesson-stage svg, [data-part="failed"]') === null;
+      document.querySelector('.lesson-figure svg, [data-part="failed"]') === null;
     while (isLoading()) await new Promise((resolve) => setTimeout(resolve, 10));
   });
 }
@@ -182,6 +181,13 @@ export async function open(page: Page, hash: string): Promise<void> {
 
 export function getFingerprint(page: Page): Promise<string> {
   return page.evaluate(() => window.orrery?.fingerprint() ?? Promise.reject(new Error('no hooks')));
+}
+
+/** Returns the fingerprint that a link to this moment carries in `h=`. */
+export function getTraceFingerprint(page: Page): Promise<string> {
+  return page.evaluate(
+    () => window.orrery?.traceFingerprint() ?? Promise.reject(new Error('no hooks')),
+  );
 }
 
 export function snapshot(
@@ -198,12 +204,14 @@ export function snapshot(
   );
 }
 
-/** One lesson for each figure. */
+/** Picks one lesson for each figure: the last in alphabetical order. */
 export function pickLessonPerFigure(): readonly string[] {
-  const pairs = readdirSync('public/scenarios').flatMap((name) => {
-    const figure = /^figure: (.+)/m.exec(readFileSync(`public/scenarios/${name}`, 'utf8'))?.[1];
-    return figure === undefined ? [] : [[figure, name.replace('.yaml', '')] as const];
-  });
+  const pairs = readdirSync('public/scenarios')
+    .sort()
+    .flatMap((name) => {
+      const figure = /^figure: (.+)/m.exec(readFileSync(`public/scenarios/${name}`, 'utf8'))?.[1];
+      return figure === undefined ? [] : [[figure, name.replace('.yaml', '')] as const];
+    });
   return [...new Map(pairs).values()];
 }
 

@@ -55,10 +55,10 @@ const parseJsonLines = (stdout: string) =>
 const mergeShards = (all: readonly { readonly stdout: string }[]) =>
   all
     .flatMap(({ stdout }) => parseJsonLines(stdout).slice(0, -1))
-    .sort((a, b) => a.expedition - b.expedition);
+    .sort((a, b) => a.batch - b.batch);
 
 /** A goal that is reached within a few runs, but not in the unmodified run. */
-const EASY = ['event role to=leader 2 times', '--kinds', 'crashes', '--fixed', '--deeds', '1'];
+const EASY = ['event role to=leader 2 times', '--kinds', 'crashes', '--fixed', '--actions', '1'];
 const budgetArgs = (batches: number) => [
   '--budget',
   String(batches * (resolveSearch({ goal: 'two-leaders' }).batchSizes[0] ?? 0)),
@@ -94,11 +94,11 @@ describe('npm run find', () => {
 
   test('builds a search request from its options', () => {
     const call =
-      'no-write for 8s --off ownTermCommit --off oneVotePerTerm --keep-seed --seed 9 --deeds 0 --kinds cuts,timing --vary a.b=3..7 --vary c=1ms..41ms --vary d=false,lease --vary d={min:\t1ms}';
+      'no-write for 8s --off ownTermCommit --off oneVotePerTerm --keep-seed --seed 9 --actions 0 --kinds cuts,timing --vary a.b=3..7 --vary c=1ms..41ms --vary d=false,lease --vary d={min:\t1ms}';
     expect(readFindOptions(call.split(' ')).ask).toEqual({
       goal: 'no-write for 8s',
       off: ['ownTermCommit', 'oneVotePerTerm'],
-      ...{ keepsSeed: true, seed: 9, deeds: 0, kinds: ['cuts', 'timing'] },
+      ...{ keepsSeed: true, seed: 9, actions: 0, kinds: ['cuts', 'timing'] },
       settings: {
         'a.b': [3, 4, 5, 6, 7],
         c: ['1ms', '6ms', '11ms', '16ms', '21ms', '26ms', '31ms', '36ms', '41ms'],
@@ -114,7 +114,7 @@ describe('npm run find', () => {
     const { status, stdout, stderr } = await run(findInProcess, call, true);
     expect([status, stderr]).toEqual([0, expect.stringContaining('1 run of 2,000')]);
     expect(stdout).toMatch(
-      /^Expedition 0 found one in \d+ runs, with 1 deed:.*\n1 find in \d+ runs\.\n$/s,
+      /^Batch 0 found one in \d+ runs, with 1 action:.*\n1 find in \d+ runs\.\n$/s,
     );
     const [link = '', said = ''] =
       /https:\/\/example.org\/orrery\/#\/x\/\S+h=(\w+)\S*/.exec(stdout) ?? [];
@@ -174,7 +174,7 @@ describe('npm run find', () => {
     expect(await findWithView({ seed: 7, actions })).toMatchObject({
       kind: 'find',
       seed: 7,
-      deeds: [],
+      actions: [],
     });
     expect(await findWithView({ seed: 7 })).toMatchObject({ kind: 'shard', finds: 0 });
   });
@@ -186,7 +186,7 @@ describe('npm run find', () => {
     for (const shard of ['0/3', '1/3', '2/3'])
       shards.push(await run(findInProcess, [...call, '--workers', '1', '--shard', shard]));
     expect(
-      shards.map((shardOutput) => mergeShards([shardOutput]).map(({ expedition: batch }) => batch)),
+      shards.map((shardOutput) => mergeShards([shardOutput]).map(({ batch }) => batch)),
     ).toEqual([[0, 3], [1], [2]]);
     expect(mergeShards(shards)).toEqual(parseJsonLines(whole.stdout).slice(0, -1));
   });
@@ -217,12 +217,12 @@ describe('batches are distributed', () => {
         stopped,
         onRun() {},
       }))
-        all.push(report.expedition);
+        all.push(report.batch);
       return { all, begun: open.size, closed };
     })();
     async function end(numbers: readonly number[], near: number) {
       for (const batch of numbers) {
-        open.get(batch)?.({ expedition: batch, best: { near } } as BatchReport);
+        open.get(batch)?.({ batch, best: { near } } as BatchReport);
         await new Promise(setImmediate);
       }
     }

@@ -232,12 +232,12 @@ describe('npm run serve', () => {
     };
     expect(await readMessage()).toMatchObject({
       type: 'run',
-      deeds: [{ action: { path: '/version' } }],
+      actions: [{ action: { path: '/version' } }],
     });
     await sendRequest(session, PODS);
     let message = await readMessage();
     while (message.type === 'now') message = await readMessage();
-    expect(message).toMatchObject({ type: 'deed', deed: { action: { path: PODS } } });
+    expect(message).toMatchObject({ action: { action: { path: PODS } } });
     await reader.cancel();
   });
 });

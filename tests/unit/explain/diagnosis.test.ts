@@ -244,7 +244,7 @@ describe('the smallest suggested change', () => {
     expect(
       formatRemedies(diagnoseAndVerifyFixes([...nodes, pod('web', '1', { affinity })])),
     ).toEqual([
-      'n3: mend the node (unreachable)',
+      'n3: fix the node (unreachable)',
       'n1: accept disk=hdd too',
       'n2: do without disk In ssd',
     ]);

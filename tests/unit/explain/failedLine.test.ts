@@ -34,7 +34,7 @@ test('26 reasons for 25 nodes show how far the nodes got and what eviction can f
     [getMessageNotes, describeEvictionOptions]
       .flatMap((say) => say(parseLine(EXAMPLE_FAILED_MESSAGE), 'en'))
       .join('\n'),
-  ).toMatch(/^26 reasons for 25 nodes[\s\S]*can mend.*CPU.*\n.*cannot mend: cordoned/);
+  ).toMatch(/^26 reasons for 25 nodes[\s\S]*can fix.*CPU.*\n.*cannot fix: cordoned/);
 });
 
 test.each([
@@ -62,7 +62,7 @@ test('insufficient resources where preemption cannot help mean that the node is 
   );
   expect(describeEvictionOptions(line, 'en')).toEqual([
     '2 nodes would be too small for it even when empty.',
-    'Eviction cannot mend: too little CPU free.',
+    'Eviction cannot fix: too little CPU free.',
   ]);
 });
 
@@ -83,9 +83,9 @@ test('a truncated message is flagged and yields only reasons that it contains', 
       true,
       complete.fragments.slice(0, known.length).map(({ id }) => id),
     ]);
-    for (const { hurdle, least, most } of line.funnel)
-      expect(complete.funnel.find((item) => item.hurdle === hurdle)?.most).toSatisfy(
-        (real) => least <= real && real <= most,
+    for (const { hurdle, min, max } of line.funnel)
+      expect(complete.funnel.find((item) => item.hurdle === hurdle)?.max).toSatisfy(
+        (real) => min <= real && real <= max,
       );
   }
 });

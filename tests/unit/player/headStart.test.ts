@@ -44,7 +44,7 @@ test('a scheduler with the default configuration survives JSON serialization', a
 
 test.each([
   ['another seed', { ...input, seed: input.seed + 1 }, opening],
-  ['a deed', { ...input, actions: [{ at: 1, action: { do: 'heal' } } as const] }, opening],
+  ['an action', { ...input, actions: [{ at: 1, action: { do: 'heal' } } as const] }, opening],
   ['another step', input, { ...opening, at: { lessonStep: 1 } }],
 ])('a run with %s has no head start', async (_, other, at) => {
   const find = vi.fn(async () => start);

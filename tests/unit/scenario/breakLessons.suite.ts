@@ -24,7 +24,7 @@ const getLesson = (id: string) =>
 function readAfterButton(id: string, seed: number, buttonIndex: number, when: 'said' | 'end') {
   const scenario = getLesson(id);
   const { at, after, actions } =
-    scenario.closing?.deeds[buttonIndex] ?? expect.fail('there is no deed');
+    scenario.summary?.actions[buttonIndex] ?? expect.fail('there is no action');
   const last = scenario.lesson.at(-1) ?? expect.fail('there is no step');
   const pressed =
     at ?? (resolveMoment(getCachedRun(scenario, seed).history, last.stop)?.at ?? 0) + 1;

@@ -1,9 +1,10 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { toJsonSchema } from '@valibot/to-json-schema';
+import { type JsonSchema, toJsonSchema } from '@valibot/to-json-schema';
 import { describe, expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import type { AnyActionDefinition } from '../../../src/actions/definition';
 import { ACTIONS } from '../../../src/actions/registry';
+import { RENAMED_DOCUMENT_KEYS } from '../../../src/protocols/aliases';
 import { FIGURES } from '../../../src/scenario/figures';
 import { readDocument } from '../../../src/scenario/read';
 import { documentSchema } from '../../../src/scenario/schema';
@@ -14,7 +15,7 @@ const reference = readFileSync(REFERENCE, 'utf8');
 const examples = [...reference.matchAll(/```yaml\n([\s\S]*?)```/g)].map((match) => match[1] ?? '');
 /** The failure message for a generated file that is out of date. */
 const UPDATE_HINT =
-  'verbs, fields, panels or figures have changed; to write what follows from them, run: UPDATE=1 npx vitest run tests/unit/scenario/format.test.ts';
+  'actions, fields, panels or figures have changed; to write what follows from them, run: UPDATE=1 npx vitest run tests/unit/scenario/format.test.ts';
 
 /** Compares without a diff, because the diff of a long text would bury the update hint. */
 function expectGenerated(file: string, text: string): void {
@@ -100,8 +101,29 @@ function asRecord(
   return priorityClass;
 }
 
+/** Adds each renamed key under its old name, marked as deprecated, and forbids using both names. */
+function addOldKeys(root: JsonSchema): void {
+  for (const { parent, name, oldName } of RENAMED_DOCUMENT_KEYS) {
+    let [schema, pointer] = [root, '#'];
+    for (const key of parent) {
+      [schema, pointer] = [schema.properties?.[key] as JsonSchema, `${pointer}/properties/${key}`];
+      // A nullable map is the first of two alternatives.
+      if (schema.anyOf) [schema, pointer] = [schema.anyOf[0] as JsonSchema, `${pointer}/anyOf/0`];
+    }
+    const oldKey = {
+      // Draft 7 ignores keywords beside `$ref`.
+      allOf: [{ $ref: `${pointer}/properties/${name}` }],
+      deprecated: true,
+      description: `The old name of \`${name}\`.`,
+    };
+    schema.properties = { ...schema.properties, [oldName]: oldKey };
+    schema.not = { required: [name, oldName] };
+  }
+}
+
 test('the published JSON Schema is up to date', () => {
   const schema = toJsonSchema(documentSchema, { typeMode: 'input', errorMode: 'ignore' });
+  addOldKeys(schema);
   const text = `${JSON.stringify({ $id: 'orrery-v1.json', title: 'Orrery scenario, orrery/v1', ...schema })}\n`;
   expectGenerated('public/schema/orrery-v1.json', text);
 });

@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { GLOSSARY } from '../../../src/components/glossary';
+import { GLOSSARY } from '../../../src/i18n/glossary';
 import { isParticle } from '../../../src/i18n/korean';
+import type { LocalizedText } from '../../../src/i18n/text';
 import { getPlaceholders } from '../../../src/scenario/checkLesson';
-import type { Bilingual, LessonStep, RunTest } from '../../../src/scenario/types';
+import type { LessonStep, RunTest } from '../../../src/scenario/types';
 import { SHIPPED } from './shipped';
 
 /**
@@ -11,7 +12,7 @@ import { SHIPPED } from './shipped';
  */
 
 /** Collects every text that a step can show, including variants. */
-function collectTexts({ say, ask }: LessonStep): Bilingual[] {
+function collectTexts({ say, ask }: LessonStep): LocalizedText[] {
   const options = ask !== null && 'options' in ask ? ask.options : [];
   return [
     ...say.map(({ text }) => text),
@@ -64,7 +65,7 @@ describe.each(SHIPPED.map((scenario) => [scenario.id, scenario] as const))(
     });
 
     test('has no exclamation marks, "simply" or "just"', () => {
-      for (const { en, ko } of [scenario.title, scenario.summary, ...texts]) {
+      for (const { en, ko } of [scenario.title, scenario.description, ...texts]) {
         expect(en + ko).not.toContain('!');
         expect(en).not.toMatch(/\b(simply|just)\b/i);
       }

@@ -1,11 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { getTermsBeforeStep } from '../../../src/components/glossary';
+import { getTermsBeforeStep } from '../../../src/components/glossaryMatching';
+import type { LocalizedText } from '../../../src/i18n/text';
 import { resolveFacts, resolveStep } from '../../../src/player/lessonResolver';
 import { findMatchingVariant, renderNarration, toPlainText } from '../../../src/player/narration';
 import { buildScene } from '../../../src/player/scene';
 import { LEAD_IN_MS, ScenePlayback } from '../../../src/player/sceneTiming';
 import type { FactValue, LessonScene } from '../../../src/player/types';
-import type { Bilingual, LessonStep, Scenario } from '../../../src/scenario/types';
+import type { LessonStep, Scenario } from '../../../src/scenario/types';
 import { loadQueryHandlersForCluster } from '../../../src/sim/registry';
 import {
   layoutReplicas,
@@ -66,7 +67,10 @@ function findLiteralNumbers(text: string): string[] {
 }
 
 /** Lists the problems of a text in this run, in both languages. */
-function findTextProblems(text: Bilingual, facts: Readonly<Record<string, FactValue>>): string[] {
+function findTextProblems(
+  text: LocalizedText,
+  facts: Readonly<Record<string, FactValue>>,
+): string[] {
   return (['en', 'ko'] as const).flatMap((lang) => {
     const segments = renderNarration(text[lang], facts, lang);
     const narration = toPlainText(segments);
@@ -128,12 +132,12 @@ describe.each(STEPS)('%s with seed %i, step %i', (_id, seed, number, scenario, s
 test.each(LESSONS.map((scenario) => [scenario.id, scenario] as const))(
   '%s ends with a summary in both languages',
   (_id, scenario) => {
-    const { closing } = scenario;
-    if (closing === null) throw new Error('there is no closing');
+    const { summary } = scenario;
+    if (summary === null) throw new Error('there is no summary');
     for (const seed of getTestSeeds(scenario)) {
       const { history, branchOf } = getCachedRun(scenario, seed);
-      const facts = resolveFacts(history, branchOf, closing.facts);
-      for (const text of [closing.takeaway, closing.card, closing.challenge])
+      const facts = resolveFacts(history, branchOf, summary.facts);
+      for (const text of [summary.takeaway, summary.card, summary.challenge])
         expect(text && findTextProblems(text, facts)).toEqual([]);
     }
   },

@@ -81,7 +81,7 @@ function getStepTexts(id: string, seed: number): string[] {
  */
 function runChallenge(id: string, buttonIndex = 0): (seconds: number) => string {
   const scenario = getLesson(id);
-  const { at, actions } = scenario.closing?.deeds[buttonIndex] ?? expect.fail('there is no task');
+  const { at, actions } = scenario.summary?.actions[buttonIndex] ?? expect.fail('there is no task');
   const done = actions.map((action) => ({ at: at ?? 0, action }));
   const history = new BranchCache(
     scenario,
@@ -157,7 +157,7 @@ test('stateful reveals no answer early, and has the old disk under each new pod 
   expect(gap).toContain('no pod data-db-1');
   expect(asked).not.toMatch(/Terminating|finalizer/);
   expect(held).toMatch(/data-db-1 Terminating .* 30 s .*pvc-protection .*now: db-1/);
-  const [grown = '', lost = ''] = (getLesson('stateful').closing?.deeds ?? []).map(
+  const [grown = '', lost = ''] = (getLesson('stateful').summary?.actions ?? []).map(
     ({ after = 0 }, i) => runChallenge('stateful', i)(after / 1e6),
   );
   expect([back, grown].map(findDisks)).toEqual([first, first].map(findDisks));
@@ -234,7 +234,7 @@ test.each(KUBE_SEEDS)(
 test('quiet-controllers has deleted the namespace by the time that its second button says so', () => {
   const scenario = getLesson('quiet-controllers');
   let now = 0;
-  const done = (scenario.closing?.deeds ?? []).flatMap(({ at: given, after = 0, actions }) => {
+  const done = (scenario.summary?.actions ?? []).flatMap(({ at: given, after = 0, actions }) => {
     const at = given ?? now;
     now = at + after;
     return actions.map((action) => ({ at, action }));
@@ -281,10 +281,14 @@ test.each([
   ['zero-of-three', /web-…/],
 ])('%s narrates the result of its challenge only when the figure shows it', (id, result) => {
   const scenario = getLesson(id);
-  const { at, after = 0, actions } = scenario.closing?.deeds[0] ?? expect.fail('there is no task');
+  const {
+    at,
+    after = 0,
+    actions,
+  } = scenario.summary?.actions[0] ?? expect.fail('there is no task');
   const input = { scenario, seed: 42, actions: actions.map((action) => ({ at: at ?? 0, action })) };
   expect(getChallengeExplanation(input, (at ?? 0) + after - 1)).toBeNull();
-  expect(getChallengeExplanation(input, (at ?? 0) + after)).toBe(scenario.closing?.because);
+  expect(getChallengeExplanation(input, (at ?? 0) + after)).toBe(scenario.summary?.because);
   expect(runChallenge(id)(after / 1e6)).toMatch(result);
 });
 

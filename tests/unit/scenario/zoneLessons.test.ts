@@ -64,7 +64,7 @@ test.each([
 ])('the challenge of %s has the expected outcome', (id, expected, seen) => {
   const { scenario, history } = getLessonRun(id);
   const end = resolveMoment(history, scenario.lesson.at(-1)?.stop ?? { at: 0 })?.at ?? 0;
-  const done = scenario.closing?.deeds.flatMap(({ actions }) =>
+  const done = scenario.summary?.actions.flatMap(({ actions }) =>
     actions.map((action) => ({ at: end + 1, action })),
   );
   const outcome = runToEnd(scenario, done);

@@ -98,7 +98,7 @@ describe('an invariant violation', () => {
         goal: 'broken-promise',
         off: OPTIONAL_RAFT_RULES,
         document,
-        deeds: 8,
+        actions: 8,
       });
       expect(Object.keys(best.settings).filter((path) => path.includes('rules'))).toHaveLength(1);
       expect(best.settings['cluster.etcd.members']).toBe(3);
@@ -113,10 +113,10 @@ describe('an invariant violation', () => {
       const search = resolveSearch({
         goal: 'broken-promise',
         off: ['persistBeforeAnswer'],
-        deeds: 10,
+        actions: 10,
         budget: 6_000,
       });
-      const { best, deedsBefore: actionsBefore } = await runBatch(search, 10);
+      const { best, actionsBefore } = await runBatch(search, 10);
       expect(actionsBefore).toBeGreaterThan(5);
       expectShrunk(best);
     },
@@ -165,7 +165,7 @@ describe('a search', () => {
       keepsSeed: true,
       settings: {},
       kinds: ['crashes'],
-      deeds: 1,
+      actions: 1,
     });
     expect([best.near, best.document.seed, best.settings]).toEqual([1, 1, {}]);
     expect(best.addedActions.map(({ action }) => action.do)).toEqual(['crash']);
@@ -327,7 +327,7 @@ describe('a search', () => {
 
   it('makes one run when nothing may vary', () => {
     expect(
-      resolveSearch({ goal: 'two-leaders', deeds: 0, keepsSeed: true, settings: {} }).batchSizes,
+      resolveSearch({ goal: 'two-leaders', actions: 0, keepsSeed: true, settings: {} }).batchSizes,
     ).toEqual([1]);
   });
 
@@ -352,7 +352,7 @@ describe('a search', () => {
     [{ goal: 'stuck-rollout', document: {} }, /cluster with kubernetes/],
     [
       { goal: 'two-leaders', kinds: ['kubectl'] },
-      /no deed of the kind kubectl; choose among crashes/,
+      /no action of the kind kubectl; choose among crashes/,
     ],
     [{ goal: 'too-many-pods and stuck-rollout' }, /each bring a scenario/],
     [{ goal: 'no-write', settings: { seed: [7, 8] } }, /seed is no setting/],
@@ -371,7 +371,7 @@ describe('a search', () => {
   it("accepts the search in each lesson's summary", LONG, async () => {
     const lessonRequests = listBundledIds().flatMap((id) => {
       const text = readFileSync(`public/scenarios/${id}.yaml`, 'utf8');
-      return text.includes('\n  find:') ? parse(text).closing.find : [];
+      return text.includes('\n  find:') ? parse(text).summary.find : [];
     });
     expect(lessonRequests.length).toBeGreaterThan(2);
     for (const ask of lessonRequests) {

@@ -25,7 +25,7 @@ export default function GateFigure(props: FigureProps) {
   const bounds = { ...unscale(props.bounds), x: props.bounds.x / scale, y: props.bounds.y / scale };
   const size = unscale(props.size);
   return (
-    <div className={`cluster-map gate-map story ${variant}`}>
+    <div className={`cluster-map gate-map in-lesson ${variant}`}>
       <Drawing
         className="cluster-drawing"
         caption={gateTexts[lang].caption}
@@ -63,7 +63,7 @@ export function GatePanel({ size, side, variant }: PanelProps) {
   });
   const { store } = useOrrery();
   const [selection, setSelection] = useState<string | null>(null);
-  const gate = new Map(usePanelQuery('scenery', { figure: 'gate' }, side)).get('gate');
+  const gate = new Map(usePanelQuery('figureViews', { figure: 'gate' }, side)).get('gate');
   if (gate?.kind !== 'gate') return <div data-busy />;
   /**
    * Clicking the server, a flag or the token file opens the server's card, where they can be
@@ -102,7 +102,7 @@ export function GatePanel({ size, side, variant }: PanelProps) {
     texts: gateTexts[lang],
   });
   return (
-    <div className="cluster-map gate-map story">
+    <div className="cluster-map gate-map in-lesson">
       <Drawing
         className="cluster-drawing"
         caption={gateTexts[lang].caption}

@@ -24,7 +24,7 @@ const en = {
   ] as ExplainedLabel,
   worker: [
     'Worker',
-    'A worker takes one key, reads that object anew and mends what differs.',
+    'A worker takes one key, reads that object again and reconciles what differs.',
   ] as ExplainedLabel,
   later: [
     'Later',
@@ -101,8 +101,8 @@ const en = {
   waits: ({ key, adds, isHeld }: QueuedKey) =>
     `${key} waits ${isHeld ? 'until the worker that has it is done' : 'for a free worker'}.${adds > 1 ? ` It was added ${adds} times, and stands here once.` : ''}`,
   added: (changes: number) => [`${changes} changes,`, '1 entry'],
-  works: (key: string, asks: string) =>
-    `A worker has ${key}, and no other gets it meanwhile.${asks && ` It awaits the answer to ${asks}`}`,
+  works: (key: string, requests: string) =>
+    `A worker has ${key}, and no other gets it meanwhile.${requests && ` It awaits the answer to ${requests}`}`,
   failed: ({ key, failures, error }: QueuedKey) =>
     `${key} comes back later. Failures in a row: ${failures}. ${error}`,
   /** Reason for a planned sync, for the controllers that have only one such reason. */
@@ -188,8 +188,8 @@ const ko: typeof en = {
   waits: ({ key, adds, isHeld }) =>
     `${key} 키는 ${isHeld ? '같은 키를 쥔 워커가 끝나기를' : '빈 워커를'} 기다려요.${adds > 1 ? ` ${adds}번 넣었지만 한 번만 있어요.` : ''}`,
   added: (changes) => [`변화 ${changes}번,`, '항목 1개'],
-  works: (key, asks) =>
-    `워커가 ${key} 키를 쥐고 있어요. 그동안 다른 워커는 못 받아요.${asks && ` 응답을 기다리는 요청: ${asks}`}`,
+  works: (key, requests) =>
+    `워커가 ${key} 키를 쥐고 있어요. 그동안 다른 워커는 못 받아요.${requests && ` 응답을 기다리는 요청: ${requests}`}`,
   failed: ({ key, failures, error }) =>
     `${key} 키는 연달아 ${failures}번 실패해서 나중에 다시 와요. ${error}`,
   plannedSyncReasons: {

@@ -22,7 +22,7 @@ export default function PlacementPanel({ instant: frame, size, side, variant }: 
   const lang = useOrreryState(({ view }) => view.lang);
   const scenario = useOrreryState(({ run }) => run?.input.scenario);
   const [selection, setSelection] = useState<string | null>(null);
-  const figureViews = usePanelQuery('scenery', { figure: 'placement' }, side);
+  const figureViews = usePanelQuery('figureViews', { figure: 'placement' }, side);
   if (figureViews === undefined) return <div data-busy />;
   // Hide in-flight messages, which would only flicker without a lesson's slow motion.
   const staticObjects = [...frame.objects.values()].filter(({ kind }) => kind !== 'flight');

@@ -162,7 +162,7 @@ describe('the screen reader announcement', () => {
     return store.getState();
   }
   const run = {
-    input: { scenario: { lesson: [{}, {}, {}], closing: null } },
+    input: { scenario: { lesson: [{}, {}, {}], summary: null } },
     timeline: tenEvents,
     lesson: lessonAnswer,
   } as never;

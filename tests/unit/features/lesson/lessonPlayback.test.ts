@@ -26,7 +26,7 @@ function openLesson(
   steps = lesson,
 ) {
   const store = createOrreryStore();
-  const scenario = { id: 'mine', lesson: steps, closing: summary };
+  const scenario = { id: 'mine', lesson: steps, summary };
   store.setState({
     place: {
       page: 'lesson',

@@ -47,7 +47,7 @@ describe("a lesson's what-if", () => {
     const { futures } = await runWhatIf(5, 'e4', null);
     expect(futures.stopped.actions.map((action) => action.do)).toEqual(['put', 'heal']);
     expect(describeWhatIf(futures, 'en').stopped).toMatch(
-      /^Only after the network has healed, .* is e\d elected.*x=2 is left in doubt/,
+      /^Only after the network has healed, .* is e\d elected.*x=2 has an unknown outcome/,
     );
   });
 });

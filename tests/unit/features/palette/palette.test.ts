@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { GLOSSARY } from '../../../../src/components/glossary';
 import { listBranchDifferences } from '../../../../src/features/actions/branchDifferences';
 import {
   describeUserActions,
@@ -22,6 +21,7 @@ import {
   isCharacterKey,
 } from '../../../../src/hooks/keyCaps';
 import { findCommand, KEY_ROWS } from '../../../../src/hooks/keymap';
+import { GLOSSARY } from '../../../../src/i18n/glossary';
 import { getCurrentBranch } from '../../../../src/store/branches';
 import { getListedPanels } from '../../../../src/store/panelSelectors';
 import { select } from '../../../../src/store/store';
@@ -64,12 +64,12 @@ describe('the palette in Explore', () => {
         'entity/etcd/e1',
         'entity/client/writer',
         'entity/network',
-        'deed/crash/e3',
-        'deed/timeout/e2',
-        'deed/preset/twoCentres',
-        'deed/add-learner',
-        'deed/rule/preVote',
-        'deed/get/x/e1/serializable',
+        'action/crash/e3',
+        'action/timeout/e2',
+        'action/preset/twoCentres',
+        'action/add-learner',
+        'action/rule/preVote',
+        'action/get/x/e1/serializable',
         'lesson/0',
         'command/playPause',
         'view/panel/etcd',
@@ -87,8 +87,8 @@ describe('the palette in Explore', () => {
     const { entries } = await openPalette('#/s/minority-leader?t=2.9s');
     // e1 is running, there is nothing to undo, the rate is 0.5 and the palette is open.
     for (const absent of [
-      'deed/restart/e1',
-      'deed/resume/e1',
+      'action/restart/e1',
+      'action/resume/e1',
       'command/undo',
       'command/split',
       'command/palette',
@@ -101,7 +101,7 @@ describe('the palette in Explore', () => {
   it('offers to restart a stopped member on the branch that stopping it created', async () => {
     const { on: app, find } = await openPalette('#/s/minority-leader?t=2.9s');
     const crash = find('crash e2')[0];
-    expect(crash?.id).toBe('deed/crash/e2');
+    expect(crash?.id).toBe('action/crash/e2');
     crash?.run(createPaletteContext(app));
     await app.session.switchBranch('B');
     const { branches, instant } = app.store.getState();
@@ -109,17 +109,17 @@ describe('the palette in Explore', () => {
       { do: 'crash', target: 'e2', signal: 'KILL' },
     ]);
     app.session.step({ at: instant.at + 1_000 });
-    await app.session.settled();
+    await app.session.waitUntilSettled();
     const now = ids(buildPaletteEntries(app.store.getState(), []));
-    expect(now).toContain('deed/restart/e2');
-    expect(now).not.toContain('deed/crash/e2');
+    expect(now).toContain('action/restart/e2');
+    expect(now).not.toContain('action/crash/e2');
     expect(now).toContain('branch/A');
     expect(now).toContain('command/undo');
   });
 
   it('offers no actions at the end of the run', async () => {
     const { entries } = await openPalette('#/s/minority-leader?t=12s');
-    expect(ids(entries).filter((id) => id.startsWith('deed/'))).toEqual([]);
+    expect(ids(entries).filter((id) => id.startsWith('action/'))).toEqual([]);
   });
 
   it('selects the chosen entity and opens the chosen scenario', async () => {
@@ -174,17 +174,17 @@ describe('typed commands', () => {
   it('go to a time, an event and a step', async () => {
     const { on: app, find } = await openPalette('#/s/minority-leader?t=2.9s');
     find('t 2.4s')[0]?.run(createPaletteContext(app));
-    await app.session.settled();
+    await app.session.waitUntilSettled();
     expect(app.store.getState().instant.at).toBe(2_400_000);
     find('event 118')[0]?.run(createPaletteContext(app));
-    await app.session.settled();
+    await app.session.waitUntilSettled();
     expect(app.store.getState().instant.event?.id).toBe(118);
     expect(app.store.getState().selection).toEqual({ kind: 'event', id: 118 });
   });
 
   it('write and read keys', async () => {
     const { find } = await openPalette('#/s/minority-leader?t=2.9s');
-    expect(find('put z=5')[0]?.id).toBe('typed/put/z'.replace('typed', 'deed'));
+    expect(find('put z=5')[0]?.id).toBe('action/put/z');
     expect(
       find('get z')
         .slice(0, 3)
@@ -332,7 +332,7 @@ it("scheduler terms lead to a board tab, where a challenge's actions use their b
   );
   const before = store.getState().instant.objects;
   session.step({ at: 25e6 });
-  await session.settled();
+  await session.waitUntilSettled();
   expect(listBranchDifferences(before, store.getState().instant.objects, 'en')).toEqual([
     { what: 'Pod model', here: 'node-2', there: 'node-1' },
   ]);

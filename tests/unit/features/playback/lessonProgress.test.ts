@@ -26,8 +26,8 @@ it('in the lesson view the summary finishes the lesson, and going back leaves it
   const stop = trackLessonProgress(store);
   const goTo = (step: number) =>
     store.setState(({ place }) => (place.page === 'lesson' ? { place: { ...place, step } } : {}));
-  const { lesson = [], closing } = store.getState().run?.input.scenario ?? {};
-  expect(closing).not.toBeNull();
+  const { lesson = [], summary } = store.getState().run?.input.scenario ?? {};
+  expect(summary).not.toBeNull();
   goTo(lesson.length - 1);
   expect(store.getState().done).toEqual([
     { lesson: 'first-election', step: lesson.length - 1, isFinished: false },

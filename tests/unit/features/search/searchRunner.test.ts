@@ -24,7 +24,7 @@ describe('the search runner', () => {
       const worker: SearchWorker = {
         onmessage: null,
         onerror: null,
-        postMessage: ({ expedition: batch }) => void pendingBatches.set(batch, worker),
+        postMessage: ({ batch }) => void pendingBatches.set(batch, worker),
         terminate: () => void alive.delete(worker),
       };
       alive.add(worker);
@@ -37,8 +37,8 @@ describe('the search runner', () => {
     );
     function report(batch: number, runs: number, near: number, actionName = ''): void {
       const actions = [{ at: batch, action: { do: actionName, target: `e${batch}` } }];
-      const best = { near, fingerprint: String(batch), deeds: actions, settings: {}, at: 0 };
-      const data = { id: 0, answer: { expedition: batch, runs, best, blind: [], failed: null } };
+      const best = { near, fingerprint: String(batch), addedActions: actions, settings: {}, at: 0 };
+      const data = { id: 0, answer: { batch, countRuns: runs, best, blind: [], failed: null } };
       const worker = pendingBatches.get(batch);
       pendingBatches.delete(batch);
       worker?.onmessage?.call(worker as Worker, { data } as MessageEvent);
@@ -53,11 +53,11 @@ describe('the search runner', () => {
     report(1, 7, 1, 'a');
     expect([now()?.kind, ...pendingBatches.keys()]).toEqual(['searching', 0]);
     report(0, size, 0.5);
-    expect(now()).toMatchObject({ kind: 'found', countRuns: size + 7, report: { expedition: 1 } });
+    expect(now()).toMatchObject({ kind: 'found', countRuns: size + 7, report: { batch: 1 } });
     expect(alive.size).toBe(0);
     runner.findNext();
     report(3, 9, 1, 'b');
-    expect(now()).toMatchObject({ kind: 'found', countRuns: size + 21, report: { expedition: 3 } });
+    expect(now()).toMatchObject({ kind: 'found', countRuns: size + 21, report: { batch: 3 } });
   });
 
   test('with a larger budget repeats only the batch that was cut short', () => {
@@ -69,7 +69,7 @@ describe('the search runner', () => {
     expect([...pendingBatches.keys()]).toEqual([1, 2]);
     report(2, size, 0.5);
     report(1, size, 0.2);
-    expect(now()).toMatchObject({ kind: 'none', countRuns: 3 * size, nearest: { expedition: 2 } });
+    expect(now()).toMatchObject({ kind: 'none', countRuns: 3 * size, nearest: { batch: 2 } });
   });
 });
 
@@ -93,7 +93,7 @@ test("a lesson summary's search request reaches the search unchanged", () => {
     goal: 'broken-promise',
     budget: 500,
     seed: 2,
-    deeds: 5,
+    actions: 5,
     kinds: ['cuts'],
     settings: { 'cluster.etcd.fsync': [{ min: '1ms', max: '9ms' }], 'cluster.etcd.members': [5] },
     keepsSeed: true,

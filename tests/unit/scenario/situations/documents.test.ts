@@ -225,12 +225,12 @@ test('shipped scenarios have no warnings and are written in both languages', () 
   for (const scenario of SHIPPED) {
     expect(findScenarioWarnings(scenario), scenario.id).toEqual([]);
     expect(findUnmodeledSettings(scenario), scenario.id).toEqual([]);
-    const { title, summary, lesson } = scenario;
+    const { title, description, lesson } = scenario;
     const texts = lesson.flatMap(({ say, ask }) => [
       ...say.map(({ text }) => text),
       ...(ask === null ? [] : [ask.question, ...ask.explain.map(({ text }) => text)]),
     ]);
-    for (const { ko } of [title, summary, ...texts]) expect(ko, scenario.id).toMatch(/[가-힣]/);
+    for (const { ko } of [title, description, ...texts]) expect(ko, scenario.id).toMatch(/[가-힣]/);
   }
 });
 

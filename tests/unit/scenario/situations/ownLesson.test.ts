@@ -156,8 +156,8 @@ test('the cursor is in a step from the start of its first line to the end of its
   for (const text of [TEMPLATE, manifest + TEMPLATE]) {
     const at = (needle: string, more = 0) => findStepAtOffset(text, text.indexOf(needle) + more);
     expect([at('title'), at('  - stop: 3s'), at('  - stop: 4.1s', -1)]).toEqual([null, 0, 0]);
-    expect([at('  - stop: 4.1s'), at('because'), at('closing', -1)]).toEqual([1, 1, 2]);
-    expect([at('closing'), findStepAtOffset(text, text.length)]).toEqual([3, 3]);
+    expect([at('  - stop: 4.1s'), at('because'), at('summary', -1)]).toEqual([1, 1, 2]);
+    expect([at('summary'), findStepAtOffset(text, text.length)]).toEqual([3, 3]);
   }
   expect(findStepAtOffset(`${TEMPLATE}a: [`, TEMPLATE.indexOf('because'))).toBeNull();
 });

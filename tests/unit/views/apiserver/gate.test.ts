@@ -42,7 +42,7 @@ function runActions(history: History, ...done: readonly Action[]): QueryContext 
 }
 
 const getSummaryActions = ({ input }: History) =>
-  input.scenario.closing?.deeds.flatMap(({ actions }) => actions) ?? [];
+  input.scenario.summary?.actions.flatMap(({ actions }) => actions) ?? [];
 const ask = (moment: QueryContext, more: Partial<PipelineQuery> = {}) =>
   queryPipeline(moment, { request: '', among: 'all', search: '', option: '', ...more });
 const findStep = (passage: RequestTrace | null, name: string) =>

@@ -8,7 +8,7 @@ import { resolveAnswer } from '../../../../src/player/lessonResolver';
 import { buildScene } from '../../../../src/player/scene';
 import { ScenePlayback } from '../../../../src/player/sceneTiming';
 import { getByPath, getOutcome } from '../../../../src/scenario/outcome';
-import { answers } from '../../../../src/sim/scheduler/queries';
+import { queryHandlers } from '../../../../src/sim/scheduler/queries';
 import type { PlacementInput } from '../../../../src/views/scheduler/placement/placementFrame';
 import { layoutPlacement } from '../../../../src/views/scheduler/placement/placementLayout';
 import { buildPlacementTable } from '../../../../src/views/scheduler/placement/placementTexts';
@@ -180,7 +180,7 @@ test('a pod overflows only a node that lacks capacity for it', () => {
 test('the labels of a small node beside a large one do not overlap', () => {
   const { marks, input } = getStep('node-selector', 3);
   const view = input.instant.objects.get('placement');
-  if (view?.kind !== 'placement') expect.fail('there is no scenery');
+  if (view?.kind !== 'placement') expect.fail('there is no placement view');
   const nodes = view.nodes.map((one, i) => ({
     ...one,
     allocatable: { cpu: i === 0 ? 8_000 : 1_000 },
@@ -245,7 +245,7 @@ test.each([
   (id, button, path, value, expectedText) => {
     const { scenario, runs, steps } = getLesson(id);
     const challengeButton =
-      scenario.closing?.deeds[button] ?? expect.fail('there is no such button');
+      scenario.summary?.actions[button] ?? expect.fail('there is no such button');
     const at = challengeButton.at ?? (steps.at(-1)?.input.instant.at ?? 0) + 1;
     const run = runs.getComplete(challengeButton.actions.map((action) => ({ at, action })));
     const outcome = getOutcome(run.worldAt(run.length), run.runContext);
