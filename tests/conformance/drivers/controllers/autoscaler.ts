@@ -79,9 +79,9 @@ export function desiredReplicas(input: AutoscalerInput) {
     caches: { informers: { pods: cache(pods), horizontalpodautoscalers: cache([hpa]) } },
     memory:
       input.stabilizationElapsed === false ? fresh : fresh.with(KEY, { recommended: [] } as never),
-    remember: noop,
-    queue: noop,
-    report: noop,
+    updateMemory: noop,
+    enqueue: noop,
+    recordEvent: noop,
     note: noop,
   } as unknown as SyncContext);
   for (let effect = sync.next().value; effect?.type === 'ask'; ) {

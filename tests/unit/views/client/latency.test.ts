@@ -164,7 +164,7 @@ test.each(['light', 'dark'])('the latency drawing matches its reference, %s', (t
     .replaceAll(/(\d+\.\d{3})\d+/g, '$1');
   expect(inner).not.toContain('NaN');
   expectReference(
-    `tests/panels/client/reference/latency-${theme}.svg`,
+    `tests/unit/views/client/reference/latency-${theme}.svg`,
     `<svg xmlns="http://www.w3.org/2000/svg" class="latency" data-theme="${theme}" width="${marks.width + 48}" height="${marks.height + 48}" viewBox="-24 -24 ${marks.width + 48} ${marks.height + 48}">
 <style>${tokens}${css}</style><rect x="-24" y="-24" width="100%" height="100%" fill="var(--bg)"/>
 <svg class="latency-drawing" width="${marks.width}" height="${marks.height}">${inner}</svg>
