@@ -220,7 +220,7 @@ function Blackout() {
   return (
     <button
       type="button"
-      className="black"
+      className="blackout"
       aria-label={translate('page.black')}
       onClick={endBlackout}
     />

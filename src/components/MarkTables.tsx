@@ -62,7 +62,7 @@ function Tables() {
   }, [tables]);
   return tables.map(({ container, caption, names, bounds }) =>
     createPortal(
-      <div className="marks-twin" style={bounds}>
+      <div className="mark-tables" style={bounds}>
         <button
           type="button"
           className="quiet"
@@ -78,7 +78,7 @@ function Tables() {
             {names.map((name, i) => {
               const [, subject = name, rest] = /^(.+?)[,:.] (.+)/s.exec(name) ?? [];
               return (
-                // biome-ignore lint/suspicious/noArrayIndexKey: a row keeps the focus while its words change
+                // biome-ignore lint/suspicious/noArrayIndexKey: a row must keep the focus while its text changes
                 <tr key={i}>
                   <th scope="row">
                     <button type="button" onClick={() => clickMark(container, i)}>
@@ -119,7 +119,7 @@ function readMarkTables(page: Element): readonly MarkTable[] {
   const containers = page.querySelectorAll<HTMLElement>('.panel-space[data-panel], .picture');
   return [...containers].flatMap((container) => {
     const { panel } = container.dataset;
-    const ownTableSelector = `:is([data-panel="${panel}"], [data-foot="${panel}"]) :is(table, [role="grid"], [role="table"]):not(.marks-twin *)`;
+    const ownTableSelector = `:is([data-panel="${panel}"], [data-foot="${panel}"]) :is(table, [role="grid"], [role="table"]):not(.mark-tables *)`;
     const names = [...getMarksByLabel(container).keys()];
     if (names.length === 0 || page.querySelector(ownTableSelector) !== null) return [];
     const caption = [...container.querySelectorAll('svg[aria-label]')].map(getLabel).join(' · ');
@@ -128,7 +128,7 @@ function readMarkTables(page: Element): readonly MarkTable[] {
 }
 
 function getTableBounds(container: HTMLElement): CSSProperties {
-  const other = container.parentElement?.querySelector<HTMLElement>('.options, .end');
+  const other = container.parentElement?.querySelector<HTMLElement>('.options, .lesson-summary');
   if (other == null || container.matches('.small')) return {};
   const { offsetLeft, offsetTop } = other;
   return offsetLeft > container.clientWidth / 3 ? { width: offsetLeft } : { height: offsetTop - 8 };

@@ -82,7 +82,7 @@ export function NotStoredWarning({
     }));
   }
   return (
-    <p className="not-kept" role="alert">
+    <p className="not-saved" role="alert">
       {labels.refused}{' '}
       <button type="button" className="link" onClick={download}>
         {labels.download}

@@ -42,7 +42,7 @@ export function lazyComponent<P extends object>(
   const loadComponent = lazyImport(async () => {
     LoadedComponent = (await load()).default;
   });
-  // biome-ignore lint/correctness/noComponentHookFactories: made once for each part, outside of any drawing
+  // biome-ignore lint/correctness/noComponentHookFactories: created once per lazy component, outside of rendering
   return function LazyComponent({ fallback = null, ...props }: P & FallbackProps) {
     const [attempt, setAttempt] = useState(0);
     const failure = useLazyLoad(LoadedComponent !== null, loadComponent);
@@ -160,7 +160,7 @@ function FailureMessage({ error, retry }: { error: unknown; retry: () => Promise
   }, [isLoadError, retry]);
 
   return (
-    <p className="look" role="alert" data-part="failed">
+    <p className="hint-text" role="alert" data-part="failed">
       {isLoadError ? (isOffline ? labels.offline : labels.loadFailed) : labels.crashed}{' '}
       {!isLoadError && <code>{error instanceof Error ? error.message : String(error)}</code>}{' '}
       <button type="button" className="btn" onClick={() => void tryAgain()}>

@@ -76,8 +76,8 @@ for (const id of isFull ? pickLessonPerFigure() : ['first-election'])
     const announced = await recordAnnouncements(page);
     const sentences: string[] = [];
     let answers = 0;
-    for (let step = 1; (await page.locator('.end').count()) === 0; step += 1) {
-      const sentence = page.locator(`.say p[data-step="${step + 1}"]`);
+    for (let step = 1; (await page.locator('.lesson-summary').count()) === 0; step += 1) {
+      const sentence = page.locator(`.step-text p[data-step="${step + 1}"]`);
       expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
       await expect(page.locator('.steps .again')).toHaveAccessibleName('Play again');
       // Every control in the figure has an accessible name.
@@ -91,7 +91,7 @@ for (const id of isFull ? pickLessonPerFigure() : ['first-election'])
         await expect(sentence).toBeVisible();
         await expect(spoken).toContainText(/^(Right|Wrong)\. .*your guess/);
         const isRight = await page
-          .locator('.option.was em, .earlier-guess [data-right="true"]')
+          .locator('.option.correct em, .earlier-guess [data-right="true"]')
           .count();
         await expect(spoken).toContainText(isRight > 0 ? 'Right. ' : 'Wrong. ');
       } else await press(page, 'ArrowRight');
@@ -118,10 +118,10 @@ test('2.2.2, 4.1.3: a scene can be paused, and its sentence and question are eac
   await open(page, '#/s/minority-leader?step=2&lang=en');
   const announced = await recordAnnouncements(page);
   await page.getByRole('button', { name: /^Step 3/ }).click();
-  await expect(page.locator('.say p')).toHaveAttribute('data-step', '3');
+  await expect(page.locator('.step-text p')).toHaveAttribute('data-step', '3');
   await page.getByRole('button', { name: 'Pause' }).click();
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
-  const question = (await page.locator('.say .asks').textContent()) ?? '';
+  const question = (await page.locator('.step-text .step-question').textContent()) ?? '';
   await expect(page.locator('[data-echo]')).toContainText('Cut off from');
   expect((await announced()).join()).not.toContain(question);
   await press(page, 'ArrowRight');
@@ -184,7 +184,7 @@ for (const hash of PAGES) {
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
       if (hash !== LESSON) continue;
       // The slide's own scaling does not undo the browser zoom.
-      expect(await page.locator('.say').evaluate((say) => say.currentCSSZoom)).toBe(1);
+      expect(await page.locator('.step-text').evaluate((say) => say.currentCSSZoom)).toBe(1);
       await page.getByRole('button', { name: 'Show me' }).click({ trial: true });
     }
     await page.keyboard.press('?');
@@ -232,7 +232,7 @@ function findUnmarkedKorean(): readonly string[] {
 function findClippedText(): readonly [string[], string[]] {
   const cut = () =>
     [...document.querySelectorAll('h1, h2, h3, p, button, a, summary, label')]
-      .filter((item) => item.closest('.unseen') === null)
+      .filter((item) => item.closest('.sr-only') === null)
       .filter((item) => getComputedStyle(item).overflowX === 'hidden')
       .filter(
         (item) =>
@@ -254,7 +254,7 @@ test('2.1.1, 2.4.1, 2.5.7: skip links work, Escape closes a glossary card, and k
   page,
 }) => {
   await openWithReducedMotion(page, `${LESSON}&lang=en`);
-  await tabTo(page, '.say .term');
+  await tabTo(page, '.step-text .term');
   await page.keyboard.press('Enter');
   await expect(page.locator('.term-card:popover-open b')).toBeVisible();
   await page.keyboard.press('Escape');
@@ -314,7 +314,7 @@ for (const [minPixels, options] of [
       expect(await findSmallControls(page, minPixels, '.lesson-page')).toEqual([]);
       for (const hash of EXPLORED) {
         await open(page, `${hash}&lang=en`);
-        expect(await findSmallControls(page, minPixels, '.stage-page')).toEqual([]);
+        expect(await findSmallControls(page, minPixels, '.explore-page')).toEqual([]);
       }
     });
   });
@@ -380,7 +380,7 @@ for (const [width, height] of isFull
     await expect(page.locator('[data-option]').first()).toBeVisible();
     const getFontSizes = () =>
       page
-        .locator('.say p, .option, .steps .btn, .lesson-bar h1')
+        .locator('.step-text p, .option, .steps .btn, .lesson-bar h1')
         .evaluateAll((all) =>
           all.map(
             (item) => Number.parseFloat(getComputedStyle(item).fontSize) * item.currentCSSZoom,
@@ -398,7 +398,7 @@ for (const [width, height] of isFull
         });
     });
     await page.setViewportSize({ width: width / 2, height: height / 2 });
-    await expect(page.locator('.overlong')).toBeVisible();
+    await expect(page.locator('.scrollable')).toBeVisible();
     expect(await getFontSizes()).toEqual(before);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width / 2);
     await undo.evaluate((restore) => restore());
@@ -439,7 +439,7 @@ test('1.4.10: a phone with a short window shows the sentence and every option at
   await expect
     .poll(async () => (await edge('.option', 'bottom')) - (await edge('.steps', 'top')))
     .toBeLessThanOrEqual(0);
-  expect(await edge('.say', 'top')).toBeGreaterThanOrEqual(0);
+  expect(await edge('.step-text', 'top')).toBeGreaterThanOrEqual(0);
 });
 
 // Only Kubernetes runs have such panels, and they are slow to compute.
@@ -449,7 +449,7 @@ for (const panel of isFull ? ['placement', 'heartbeats'] : [])
   }) => {
     await open(page, `#/s/apply-journey?t=20s&p=${panel}&free=1&lang=en`);
     await press(page, 't');
-    const twin = page.locator(`[data-panel="${panel}"] .marks-twin`);
+    const twin = page.locator(`[data-panel="${panel}"] .mark-tables`);
     await expect(twin.getByRole('rowheader').first()).toBeVisible();
     await twin.getByRole('button', { name: 'show the drawing' }).click();
     await expect(page.locator('[data-twinned]')).toHaveCount(0);
@@ -469,7 +469,7 @@ test('2.3.1: heartbeats that would flash are drawn as a steady bar until the run
     const time = () => Number(document.documentElement.dataset.time);
     const frames = new Set<string>();
     for (const from = time(); time() < from + 300_000; await new Promise(requestAnimationFrame))
-      frames.add(`${count('.flight.beat')} dots, ${count('.beating') > 0 ? 'bars' : 'no bar'}`);
+      frames.add(`${count('.in-flight.beat')} dots, ${count('.beating') > 0 ? 'bars' : 'no bar'}`);
     return [...frames];
   });
   expect(seen).toEqual(['0 dots, bars']);
@@ -541,16 +541,16 @@ test.describe('in presentation mode', () => {
     await expectAccessible(page);
     await page.keyboard.press('PageDown');
     await expect(code).toHaveCount(0);
-    await expect(page.locator('.say p')).toHaveAttribute('data-step', '3');
+    await expect(page.locator('.step-text p')).toHaveAttribute('data-step', '3');
     await expect(page.locator('.steps')).toHaveCSS('opacity', '0');
     await expect(page.locator('#stage')).toHaveCSS('cursor', 'none');
     await page.mouse.move(200, 200);
     await expect(page.locator('.steps')).toHaveCSS('opacity', '1');
     await press(page, 'e');
     await page.keyboard.press('b');
-    await expect(page.locator('.black')).toBeVisible();
+    await expect(page.locator('.blackout')).toBeVisible();
     await page.keyboard.press('b');
-    await expect(page.locator('.black')).toHaveCount(0);
+    await expect(page.locator('.blackout')).toHaveCount(0);
     expect(
       await page.evaluate(() => localStorage.getItem('orrery.preferences') ?? ''),
     ).not.toContain('projector');
@@ -570,7 +570,7 @@ test.describe('in presentation mode', () => {
       await open(page, `${ETCD}&theme=projector&lang=en`);
       const plot = await page.locator('[data-panel="timeline"] svg').first().boundingBox();
       const words = await page.locator('.caption-text p').first().boundingBox();
-      if (plot === null || words === null) throw new Error('the wall is not drawn');
+      if (plot === null || words === null) throw new Error('the presentation is not drawn');
       expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(768 * zoom);
       await page.mouse.move(plot.x + 10 * zoom, plot.y + plot.height * 0.8);
       await page.mouse.down();
@@ -599,7 +599,7 @@ test.describe('in presentation mode', () => {
       await press(page, '1');
       expect(await height()).toBe(before);
       if (hash === LAB) {
-        await page.locator('.acting summary').filter({ hasText: 'Cut' }).click();
+        await page.locator('.action-bar summary').filter({ hasText: 'Cut' }).click();
         await page.getByRole('button', { name: 'n1 | n2 n3 n4 n5' }).click();
       } else {
         await page.keyboard.press('/');
@@ -609,7 +609,7 @@ test.describe('in presentation mode', () => {
       await expect(page.locator('.branch-bar')).toBeVisible();
       expect(await height()).toBe(before);
       await press(page, 'd');
-      await expect(page.locator('.split')).toHaveAttribute('data-split', 'both');
+      await expect(page.locator('.compare')).toHaveAttribute('data-split', 'both');
       for (const side of ['own', 'other'])
         await expect(page.locator(`[data-panel][data-side="${side}"] svg`).first()).toBeInViewport({
           ratio: 0.95,

@@ -84,13 +84,13 @@ for (const fault of isFull ? (['full', 'denied'] as const) : (['denied'] as cons
 
     await open(page, '#/s/minority-leader?step=2&lang=en');
     await go(page, '#/');
-    await expect(page.locator('.home-jumps')).toContainText('last until this page is closed');
+    await expect(page.locator('.home-shortcuts')).toContainText('last until this page is closed');
     await go(page, '#/build');
     await editor(page).press('ControlOrMeta+a');
     await page.keyboard.insertText('# mine');
     await expect(page.getByRole('alert')).toHaveText(/^Not saved: my-cluster/);
     await go(page, '#/');
-    await expect(page.locator('.home-jumps')).toBeVisible();
+    await expect(page.locator('.home-shortcuts')).toBeVisible();
     expect(await warnsOnUnload(page)).toBe(true);
     await go(page, '#/build');
     expect(await downloadText(page, 'Download')).toBe('# mine');
@@ -187,7 +187,9 @@ test('a hidden tab pauses, and is at the same time when it is shown again', asyn
 async function leaveAndReturn(page: Page): Promise<number> {
   await open(page, RUN);
   await page.waitForFunction(() =>
-    performance.getEntriesByType('resource').some(({ name }) => name.includes('/leaving-')),
+    performance
+      .getEntriesByType('resource')
+      .some(({ name }) => name.includes('/savePositionOnLeave-')),
   );
   // Turns off idle-time compression, so that a frame covers a known duration.
   await page.keyboard.press('g');
@@ -199,7 +201,7 @@ async function leaveAndReturn(page: Page): Promise<number> {
   await page.evaluate(() => {
     Object.assign(window, { isOld: true });
     addEventListener('pagehide', () =>
-      localStorage.setItem('stood', document.documentElement.dataset.time ?? ''),
+      localStorage.setItem('leftAt', document.documentElement.dataset.time ?? ''),
     );
   });
   // A same-origin file without an icon would make the browser request the missing /favicon.ico.
@@ -207,7 +209,7 @@ async function leaveAndReturn(page: Page): Promise<number> {
   await page.goBack({ waitUntil: 'commit' });
   await waitForHooks(page);
   await waitUntilReady(page);
-  return Number(await page.evaluate(() => localStorage.getItem('stood')));
+  return Number(await page.evaluate(() => localStorage.getItem('leftAt')));
 }
 
 test('Back to a page that the browser discarded restores the instant and the branch', async ({
@@ -251,7 +253,7 @@ test('the licenses of everything bundled are reachable from home and from help',
   await open(page, '#/?lang=en');
   await page.locator('.home-bar summary').click();
   await page.getByRole('button', { name: 'Licences' }).click();
-  const dialog = page.locator('dialog.licences');
+  const dialog = page.locator('dialog.licenses');
   await expect(dialog).toContainText('github.com/kieler/elkjs');
   const { dependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
   // Includes transitive dependencies: one of the page and one of a worker's library.

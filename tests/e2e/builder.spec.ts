@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { expect, expectAccessible, FULL_RUN, open, test, waitUntilReady } from './support/test';
+import { expect, expectAccessible, open, test, waitUntilReady } from './support/test';
 
 async function downloadFile(page: Page, name: string | RegExp): Promise<Buffer> {
   const [download] = await Promise.all([
@@ -31,46 +31,44 @@ test('a picture, a table and the trace can be exported', async ({ page }) => {
   );
 });
 
-test(
-  'a cluster is exported as a slide and as tables with one value per column',
-  FULL_RUN,
-  async ({ page }) => {
-    await page.setViewportSize({ width: 1024, height: 768 });
-    const share = async (link: string) => {
-      await open(page, link);
-      await page.getByRole('button', { name: 'Share' }).click();
-      await page.getByLabel('Picture, data').check();
-    };
-    await share('#/s/stateful?mode=explore&t=60s&p=cluster');
-    const svg = (await downloadFile(page, /: SVG$/)).toString();
-    expect(svg).toMatch(/ width="1280" height="720"/);
-    for (const word of ['db-0', 'StatefulSet', 'Order and identity · 60.000\u00a0s'])
-      expect(svg).toContain(`>${word}<`);
-    expect((await downloadFile(page, /^Pods.*CSV$/)).toString()).toMatch(
-      /^\uFEFFnamespace,pod,node,phase,.*memory requested.*\r\ndefault,db-0,node-c,Running,true,0,0,/,
-    );
-    expect((await downloadFile(page, /^Nodes.*CSV$/)).toString()).toMatch(
-      /\r\nnode-a,[\w-]*,true,1,0,0,4,/,
-    );
-    expect((await downloadFile(page, /^What happened.*CSV$/)).toString()).toMatch(
-      /,default-scheduler,pod\/db-0,Normal,Scheduled,1,Successfully assigned/,
-    );
-    expect((await downloadFile(page, /timeline: CSV$/)).toString()).toMatch(
-      /^\uFEFFseconds,lane,object,what\r\n.*db-0/s,
-    );
-    await page.keyboard.press('Escape');
-    await share('#/s/score?mode=explore&t=30s&p=scheduler');
-    expect((await downloadFile(page, /: SVG$/)).toString()).not.toMatch(/>Packing<|>go to/);
-    const [head = [], best = []] = (await downloadFile(page, /model.*CSV$/))
-      .toString()
-      .split('\r\n')
-      .map((line) => line.split(','));
-    const getCell = (name: string) => best[head.indexOf(name)];
-    expect(
-      ['NodeResourcesFit score', 'NodeResourcesFit × 3', 'total', 'chosen'].map(getCell),
-    ).toEqual(['62', '186', '586', 'true']);
-  },
-);
+test('a cluster is exported as a slide and as tables with one value per column', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  const share = async (link: string) => {
+    await open(page, link);
+    await page.getByRole('button', { name: 'Share' }).click();
+    await page.getByLabel('Picture, data').check();
+  };
+  await share('#/s/stateful?mode=explore&t=60s&p=cluster');
+  const svg = (await downloadFile(page, /: SVG$/)).toString();
+  expect(svg).toMatch(/ width="1280" height="720"/);
+  for (const word of ['db-0', 'StatefulSet', 'Order and identity · 60.000\u00a0s'])
+    expect(svg).toContain(`>${word}<`);
+  expect((await downloadFile(page, /^Pods.*CSV$/)).toString()).toMatch(
+    /^\uFEFFnamespace,pod,node,phase,.*memory requested.*\r\ndefault,db-0,node-c,Running,true,0,0,/,
+  );
+  expect((await downloadFile(page, /^Nodes.*CSV$/)).toString()).toMatch(
+    /\r\nnode-a,[\w-]*,true,1,0,0,4,/,
+  );
+  expect((await downloadFile(page, /^What happened.*CSV$/)).toString()).toMatch(
+    /,default-scheduler,pod\/db-0,Normal,Scheduled,1,Successfully assigned/,
+  );
+  expect((await downloadFile(page, /timeline: CSV$/)).toString()).toMatch(
+    /^\uFEFFseconds,lane,object,what\r\n.*db-0/s,
+  );
+  await page.keyboard.press('Escape');
+  await share('#/s/score?mode=explore&t=30s&p=scheduler');
+  expect((await downloadFile(page, /: SVG$/)).toString()).not.toMatch(/>Packing<|>go to/);
+  const [head = [], best = []] = (await downloadFile(page, /model.*CSV$/))
+    .toString()
+    .split('\r\n')
+    .map((line) => line.split(','));
+  const getCell = (name: string) => best[head.indexOf(name)];
+  expect(
+    ['NodeResourcesFit score', 'NodeResourcesFit × 3', 'total', 'chosen'].map(getCell),
+  ).toEqual(['62', '186', '586', 'true']);
+});
 
 test('a run can be forked, edited in form and text, and run, and the draft is kept', async ({
   reloading: page,
@@ -144,52 +142,53 @@ test('manifests and the actions of a run can be added to a draft', async ({ page
   await expect(page.locator('.bd-problems')).toHaveText('No problems.');
 });
 
-test(
-  'the lesson preview follows the cursor and the text, and the draft runs as a lesson',
-  FULL_RUN,
-  async ({ page }) => {
-    await page.goto('#/write-a-lesson?lang=en');
-    const [narration, problems] = [page.locator('.bd-lesson .say'), page.locator('.bd-problems')];
-    const line = (text: string) => page.locator('.cm-line', { hasText: text });
-    async function rewrite(text: string, next: string): Promise<void> {
-      await line(text).click();
-      await page.keyboard.press('End');
-      await page.keyboard.press('Shift+Home');
-      await page.keyboard.insertText(next);
-    }
-    await expect(narration).toHaveText('Three members have elected a leader.');
-    await expect(problems).toContainText('The run’s answer: They elect a new leader');
+test('the lesson preview follows the cursor and the text, and the draft runs as a lesson', async ({
+  page,
+}) => {
+  await page.goto('#/write-a-lesson?lang=en');
+  const [narration, problems] = [
+    page.locator('.bd-lesson .step-text'),
+    page.locator('.bd-problems'),
+  ];
+  const line = (text: string) => page.locator('.cm-line', { hasText: text });
+  async function rewrite(text: string, next: string): Promise<void> {
+    await line(text).click();
+    await page.keyboard.press('End');
+    await page.keyboard.press('Shift+Home');
+    await page.keyboard.insertText(next);
+  }
+  await expect(narration).toHaveText('Three members have elected a leader.');
+  await expect(problems).toContainText('The run’s answer: They elect a new leader');
 
-    // The preview handles keys only while it has the focus, and the page never does.
-    await page.getByRole('button', { name: 'Undo' }).focus();
-    await page.keyboard.press('PageDown');
-    await page.keyboard.press('PageDown');
-    await page.locator('.bd-lesson .say').click({ position: { x: 2, y: 2 } });
-    await page.keyboard.press('PageDown');
-    await expect(narration).toContainText('The leader stops.');
+  // The preview handles keys only while it has the focus, and the page never does.
+  await page.getByRole('button', { name: 'Undo' }).focus();
+  await page.keyboard.press('PageDown');
+  await page.keyboard.press('PageDown');
+  await page.locator('.bd-lesson .step-text').click({ position: { x: 2, y: 2 } });
+  await page.keyboard.press('PageDown');
+  await expect(narration).toContainText('The leader stops.');
 
-    await rewrite('say: They miss it', 'say: Two are enough.');
-    await expect(narration).toHaveText('Two are enough.');
-    await rewrite('say: Two are enough', 'say: Two: enough');
-    await expect(problems).toContainText('1 problem');
-    await expect(narration).toHaveText('Two are enough.');
-    await rewrite('say: Two: enough', 'say: Two go on.');
-    await rewrite('equals: 1', 'if: { path: etcd.leaderCount, equals: 2 }');
-    await expect(problems).toContainText(
-      'Line 19no option is right in this run: etcd.leaderCount is 1',
-    );
-    await expect(page.locator('.cm-lint-marker-warning')).toHaveCount(1);
-    await expect(page.locator('.bd-lesson .option')).toHaveCount(2);
-    await expectAccessible(page);
+  await rewrite('say: They miss it', 'say: Two are enough.');
+  await expect(narration).toHaveText('Two are enough.');
+  await rewrite('say: Two are enough', 'say: Two: enough');
+  await expect(problems).toContainText('1 problem');
+  await expect(narration).toHaveText('Two are enough.');
+  await rewrite('say: Two: enough', 'say: Two go on.');
+  await rewrite('equals: 1', 'if: { path: etcd.leaderCount, equals: 2 }');
+  await expect(problems).toContainText(
+    'Line 19no option is right in this run: etcd.leaderCount is 1',
+  );
+  await expect(page.locator('.cm-lint-marker-warning')).toHaveCount(1);
+  await expect(page.locator('.bd-lesson .option')).toHaveCount(2);
+  await expectAccessible(page);
 
-    await page.getByRole('button', { name: 'Run', exact: true }).click();
-    await expect(page.locator('html')).toHaveAttribute('data-page', 'lesson');
-    await expect(page.locator('[data-notice="doubts"]')).toContainText('no option is right');
-    await page.getByRole('button', { name: 'Edit' }).first().click();
-    await expect(page.getByLabel('Draft', { exact: true })).toHaveValue('my-lesson');
+  await page.getByRole('button', { name: 'Run', exact: true }).click();
+  await expect(page.locator('html')).toHaveAttribute('data-page', 'lesson');
+  await expect(page.locator('[data-notice="doubts"]')).toContainText('no option is right');
+  await page.getByRole('button', { name: 'Edit' }).first().click();
+  await expect(page.getByLabel('Draft', { exact: true })).toHaveValue('my-lesson');
 
-    await page.getByRole('button', { name: 'Guide' }).click();
-    await page.getByRole('button', { name: 'Open as a draft' }).nth(1).click();
-    await expect(narration).toHaveText('Five members, one leader.');
-  },
-);
+  await page.getByRole('button', { name: 'Guide' }).click();
+  await page.getByRole('button', { name: 'Open as a draft' }).nth(1).click();
+  await expect(narration).toHaveText('Five members, one leader.');
+});

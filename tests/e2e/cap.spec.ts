@@ -3,15 +3,7 @@ import type { Page } from '@playwright/test';
 import type { LaneView } from '../../src/sim/consistency/laneView';
 import type { SimEvent } from '../../src/sim/kernel/types';
 import { createShortLabLink } from './support/links';
-import {
-  expect,
-  expectAccessible,
-  FULL_RUN,
-  loadNodeModel,
-  open,
-  SIZES,
-  test,
-} from './support/test';
+import { expect, expectAccessible, loadNodeModel, open, SIZES, test } from './support/test';
 
 const ID = 'cap-side-by-side';
 const PARTITION_SECONDS = 10;
@@ -28,7 +20,7 @@ const SIDES: Readonly<Record<string, readonly string[]>> = {
 async function tallyTrace(...lanes: readonly string[]): Promise<Record<string, number>[]> {
   const { createHistory, parseScenario } = await loadNodeModel();
   const parsed = parseScenario(readFileSync(`public/scenarios/${ID}.yaml`, 'utf8'));
-  if ('problems' in parsed) throw new Error('the shipped scenario is valid');
+  if ('problems' in parsed) throw new Error('the shipped scenario is invalid');
   const { scenario } = parsed;
   const history = await createHistory({
     scenario: { ...scenario, until: CURSOR_SECONDS * 1_000_000 },
@@ -85,7 +77,7 @@ function getLane(page: Page, name: string): Promise<LaneView> {
   return page.evaluate((id) => {
     const shown = window.orrery?.snapshot() as { objects: Record<string, LaneView> } | undefined;
     const found = shown?.objects[`lab/${id}`];
-    if (found === undefined) throw new Error(`there is a lane ${id}`);
+    if (found === undefined) throw new Error(`there is no lane ${id}`);
     return found;
   }, name);
 }
@@ -125,44 +117,39 @@ test('the round-trip slider moves the measured point of etcd, and undo restores 
 /** Distant hosts and few requests, so the run is quick to recompute. */
 const SCENARIO_ELSE = 'pacelc-else';
 
-test(
-  'the request rate and the read mode can be changed, and the link keeps both',
-  FULL_RUN,
-  async ({ reloading: page }) => {
-    await open(page, `#/s/${SCENARIO_ELSE}?t=4s&free=1`);
-    const before = await getLane(page, 'majority');
-    const offered = ({ rows }: LaneView) => rows.reduce((all, row) => all + row.offered, 0);
-    const p50 = ({ rows }: LaneView) => rows.find(({ f }) => f === 'read')?.p50 ?? Number.NaN;
-    await page.getByRole('combobox', { name: 'Reads in majority' }).selectOption('serializable');
-    await expect(page.locator('[data-knob="reads majority"]')).toHaveAttribute(
-      'data-busy',
-      'false',
-    );
-    await expect(page.locator('[data-lane="majority"] h3').first()).toHaveText(
-      'Strict reads → serializable',
-    );
-    const hashNow = () => new URL(page.url()).hash;
-    await expect.poll(hashNow).toMatch(/[?&]a=/);
-    const withReads = hashNow();
-    await page.getByRole('slider', { name: 'Clients' }).focus();
-    await page.keyboard.press('ArrowLeft');
-    await expect(page.locator('[data-knob="clients"] output')).toHaveText('5, one op per 100 ms');
-    await expect(page.locator('[data-knob="clients"]')).toHaveAttribute('data-busy', 'false');
-    const after = await getLane(page, 'majority');
-    expect(p50(after)).toBeLessThan(p50(before) / 2);
-    expect(offered(after) / offered(before)).toBeGreaterThan(1.9);
+test('the request rate and the read mode can be changed, and the link keeps both', async ({
+  reloading: page,
+}) => {
+  await open(page, `#/s/${SCENARIO_ELSE}?t=4s&free=1`);
+  const before = await getLane(page, 'majority');
+  const offered = ({ rows }: LaneView) => rows.reduce((all, row) => all + row.offered, 0);
+  const p50 = ({ rows }: LaneView) => rows.find(({ f }) => f === 'read')?.p50 ?? Number.NaN;
+  await page.getByRole('combobox', { name: 'Reads in majority' }).selectOption('serializable');
+  await expect(page.locator('[data-knob="reads majority"]')).toHaveAttribute('data-busy', 'false');
+  await expect(page.locator('[data-lane="majority"] h3').first()).toHaveText(
+    'Strict reads → serializable',
+  );
+  const hashNow = () => new URL(page.url()).hash;
+  await expect.poll(hashNow).toMatch(/[?&]a=/);
+  const withReads = hashNow();
+  await page.getByRole('slider', { name: 'Clients' }).focus();
+  await page.keyboard.press('ArrowLeft');
+  await expect(page.locator('[data-knob="clients"] output')).toHaveText('5, one op per 100 ms');
+  await expect(page.locator('[data-knob="clients"]')).toHaveAttribute('data-busy', 'false');
+  const after = await getLane(page, 'majority');
+  expect(p50(after)).toBeLessThan(p50(before) / 2);
+  expect(offered(after) / offered(before)).toBeGreaterThan(1.9);
 
-    // The link is updated a moment later.
-    await expect.poll(hashNow).not.toBe(withReads);
-    const hash = hashNow();
-    await page.goto('about:blank');
-    await open(page, hash);
-    expect(await getLane(page, 'majority')).toEqual(after);
-    await expect(page.getByRole('combobox', { name: 'Reads in majority' })).toHaveValue(
-      'serializable',
-    );
-  },
-);
+  // The link is updated a moment later.
+  await expect.poll(hashNow).not.toBe(withReads);
+  const hash = hashNow();
+  await page.goto('about:blank');
+  await open(page, hash);
+  expect(await getLane(page, 'majority')).toEqual(after);
+  await expect(page.getByRole('combobox', { name: 'Reads in majority' })).toHaveValue(
+    'serializable',
+  );
+});
 
 test('settings that apply from the start of the run are undone one by one', async ({ page }) => {
   await open(page, `#/s/${SCENARIO_ELSE}?t=4s&free=1`);
@@ -186,7 +173,7 @@ test('settings that apply from the start of the run are undone one by one', asyn
 
 test('a partition from the menu splits all stores at once, and can be healed', async ({ page }) => {
   await open(page, `${await createShortLabLink()}?t=5s&free=1`);
-  await page.locator('.acting summary').filter({ hasText: 'Cut' }).click();
+  await page.locator('.action-bar summary').filter({ hasText: 'Cut' }).click();
   await page.getByRole('button', { name: 'n1 | n2 n3 n4 n5' }).click();
   await expect
     .poll(async () => (await getLane(page, 'always')).nodes.map(({ side }) => side).join(''))

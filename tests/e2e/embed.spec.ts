@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { type Page, test as plain } from '@playwright/test';
+import { type Page, test as plainTest } from '@playwright/test';
 import sirv from 'sirv';
 import { expect, open, test } from './support/test';
 
@@ -17,8 +17,8 @@ const server = createServer((request, response) => {
   }
   response.setHeader('Content-Type', 'text/html');
   response.end(`<link rel="icon" href="data:,"><body style="height:3000px"><script>
-    heard = [];
-    addEventListener('message', ({ data }) => heard.push(data));
+    received = [];
+    addEventListener('message', ({ data }) => received.push(data));
     for (const src of new URLSearchParams(location.search).getAll('frame'))
       document.body.append(Object.assign(document.createElement('iframe'), { src, width: 400, height: 300 }));
   </script>`);
@@ -34,7 +34,7 @@ test.afterAll(() => {
 });
 
 type HostMessage = Record<string, unknown>;
-const getReceived = (page: Page) => page.evaluate<HostMessage[]>('heard');
+const getReceived = (page: Page) => page.evaluate<HostMessage[]>('received');
 const send = (page: Page, message: HostMessage) =>
   page.evaluate((item) => window[0]?.postMessage({ orrery: 1, ...item }, '*'), message);
 const expectMessage = (page: Page, expected: HostMessage) =>
@@ -46,9 +46,9 @@ function openHostPage(page: Page, ...frames: string[]) {
   );
 }
 
-// These tests use `plain` because they leave the origin on purpose.
-plain(
-  'a host on another origin drives seek and step, and hears the answer',
+// These tests use `plainTest`, because the shared fixtures forbid requests to another origin.
+plainTest(
+  "a host on another origin can seek and step, and receives the viewer's answer",
   async ({ page, baseURL }) => {
     const consoleOutput: string[] = [];
     page.on('console', (message) => consoleOutput.push(message.text()));
@@ -65,7 +65,7 @@ plain(
     for (const part of [
       '[data-entity="etcd/e1"] .body',
       '[data-entity="etcd/e3"] .body',
-      '.say p',
+      '.step-text p',
       '.next',
     ])
       await expect(frame.locator(part).first()).toBeInViewport({ ratio: 0.99 });
@@ -88,8 +88,8 @@ plain(
     await expectMessage(page, { id: 'back', step: 3, lang: 'en', playing: false });
 
     await send(page, { type: 'seek', t: 3.5 });
-    await send(page, { type: 'getState', id: 'sought' });
-    await expectMessage(page, { id: 'sought', view: 'explore', t: 3.5 });
+    await send(page, { type: 'getState', id: 'after-seek' });
+    await expectMessage(page, { id: 'after-seek', view: 'explore', t: 3.5 });
     await expect(frame.locator('[data-entity="etcd/e4"]').first()).toBeInViewport();
     await expect(frame.getByRole('link', { name: /full window/ })).toHaveAttribute(
       'href',
@@ -125,8 +125,8 @@ plain(
   },
 );
 
-plain(
-  'a host that the address does not name is not obeyed and hears nothing',
+plainTest(
+  'a host that the URL does not name can neither send commands nor receive messages',
   async ({ page, baseURL }) => {
     await openHostPage(
       page,
@@ -142,7 +142,7 @@ plain(
     await send(page, { type: 'setLang', lang: 'ko' });
     await send(page, { type: 'getState' });
     await option.click();
-    await expect(frame.locator('.option.was')).toContainText('Nothing, until');
+    await expect(frame.locator('.option.correct')).toContainText('Nothing, until');
     // Messages from one window arrive in order.
     await page.frames()[1]?.evaluate(() => parent.postMessage({ type: 'last' }, '*'));
     await expect.poll(() => getReceived(page)).toEqual([{ type: 'last' }]);
@@ -159,8 +159,8 @@ test('the example page controls its frame and shows the answer', async ({ cold }
   await expect(cold.locator('output')).toContainText('step 3 was answered wrongly');
 });
 
-plain(
-  "a lesson's own page under a sub-path: an article without JavaScript, the lesson with it",
+plainTest(
+  "under a sub-path, a lesson's page is an article without JavaScript and opens the lesson with it",
   async ({ browser, page }) => {
     const address = `${secondOrigin}/sub/s/minority-leader/`;
     const reader = await browser.newPage({ javaScriptEnabled: false });
@@ -178,7 +178,7 @@ plain(
 
     await page.goto(`${address}?step=3&mode=embed`);
     await page.waitForURL(`${secondOrigin}/sub/?mode=embed#/s/minority-leader?step=3`);
-    await expect(page.locator('.embed .say')).toContainText('What will the writer hear?');
+    await expect(page.locator('.embed .step-text')).toContainText('What will the writer hear?');
 
     for (const file of [...readdirSync('public/scenarios'), ...readdirSync('public/examples')]) {
       const png = readFileSync(`dist/s/${file.replace('.yaml', '')}/card.png`);

@@ -27,7 +27,7 @@ async function buildLink(query: string, document: object = STORE_SCENARIO): Prom
 async function replayStoreStates(): Promise<readonly Readonly<Record<string, string>>[]> {
   const { createHistory, readDocument } = await loadNodeModel();
   const read = readDocument(STORE_SCENARIO);
-  if (!('scenario' in read)) throw new Error('the document is valid');
+  if (!('scenario' in read)) throw new Error('the document is invalid');
   const history = await createHistory({
     scenario: read.scenario,
     seed: read.scenario.seed,
@@ -75,14 +75,14 @@ async function readShownPairs(page: Page): Promise<Record<string, string>> {
     await rows.evaluateAll((all) =>
       all.map((row) => [
         (row as HTMLElement).dataset.path ?? '',
-        row.querySelector('.glance')?.textContent ?? '',
+        row.querySelector('.preview')?.textContent ?? '',
       ]),
     ),
   );
 }
 
 const slider = (page: Page) => page.locator(`${PANEL} input[type="range"]`);
-const position = (page: Page) => page.locator(`${PANEL} .etcd-where`);
+const position = (page: Page) => page.locator(`${PANEL} .etcd-position`);
 const goTo = async (page: Page, revision: number) => {
   await slider(page).fill(String(revision));
   await expect(position(page)).toHaveAttribute('data-revision', String(revision));
@@ -118,7 +118,7 @@ test("a compacted revision gives etcd's real error, for the slider and for a wat
   await expect(lane.locator('.words')).toHaveText('watch /config/ --prefix --rev=4');
   await expect(lane.locator('.error')).toHaveText(COMPACTED);
   // The lane links to the event in which its client received the same error.
-  await lane.locator('.reach').click();
+  await lane.locator('.hit-area').click();
   const selection = await page.evaluate(
     () => (window.orrery?.snapshot() as { selection?: string } | undefined)?.selection,
   );
@@ -199,7 +199,7 @@ test('the etcd browser follows playback and counts a lease down', async ({ page 
   await expect(position(page)).toHaveAttribute('data-revision', '5');
   const lease = page.locator(`${PANEL} [data-lease="7b"]`);
   await expect(lease).toContainText('59 s');
-  await page.locator(`${PANEL} .etcd-where`).click();
+  await page.locator(`${PANEL} .etcd-position`).click();
   await page.keyboard.press(' ');
   await expect(position(page)).toHaveAttribute('data-revision', /^[89]$/, { timeout: 20_000 });
   await page.keyboard.press(' ');
@@ -270,7 +270,7 @@ for (const { name, width, height } of [
     await expect(page.locator(`${PANEL} .etcd-key dl`)).toBeVisible();
     const ring = await page.locator('[data-figure="ring"]').boundingBox();
     const store = await page.locator(`${PANEL} .etcd`).boundingBox();
-    if (ring === null || store === null) throw new Error('both are on the stage');
+    if (ring === null || store === null) throw new Error('the ring or the store is not drawn');
     const isBeside = store.x >= ring.x + ring.width - 1;
     const isBelow = store.y >= ring.y + ring.height - 1;
     expect(isBeside || isBelow).toBe(true);

@@ -6,7 +6,6 @@ import { PANELS } from '../../src/scenario/panels';
 import {
   expect,
   expectAccessible,
-  FULL_RUN,
   open,
   pickLessonPerFigure,
   snapshot,
@@ -39,7 +38,7 @@ async function downloadFile(page: Page, name: string | RegExp): Promise<Buffer> 
 async function demux(webm: Buffer) {
   const input = new Input({ source: new BufferSource(webm), formats: ALL_FORMATS });
   const track = await input.getPrimaryVideoTrack();
-  if (track === null) throw new Error('no video in it');
+  if (track === null) throw new Error('the file has no video track');
   const times: number[] = [];
   for await (const packet of new EncodedPacketSink(track).packets()) times.push(packet.timestamp);
   return {
@@ -85,24 +84,22 @@ async function expectFourFiles(page: Page): Promise<string> {
   return svg;
 }
 
-test(
-  'a step exports the same SVG twice, and after a reload at another window size',
-  FULL_RUN,
-  async ({ reloading: page }) => {
-    await open(page, '#/s/minority-leader?step=5');
-    await openExportList(page);
-    const svg = await expectFourFiles(page);
-    expect(svg).toMatch(/>They elect e\d\./);
-    // Links count the answer step as well; the UI and the files do not.
-    expect(svg).toContain(' · 4/8<');
-    await expect(page.getByRole('dialog')).toContainText('minority-leader-picture-step4.json');
-    await page.setViewportSize({ width: 390, height: 844 });
-    await page.reload();
-    await waitUntilReady(page);
-    await openExportList(page);
-    expect((await downloadFile(page, /: SVG$/)).toString()).toBe(svg);
-  },
-);
+test('a step exports the same SVG twice, and after a reload at another window size', async ({
+  reloading: page,
+}) => {
+  await open(page, '#/s/minority-leader?step=5');
+  await openExportList(page);
+  const svg = await expectFourFiles(page);
+  expect(svg).toMatch(/>They elect e\d\./);
+  // Links count the answer step as well; the UI and the files do not.
+  expect(svg).toContain(' · 4/8<');
+  await expect(page.getByRole('dialog')).toContainText('minority-leader-picture-step4.json');
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.reload();
+  await waitUntilReady(page);
+  await openExportList(page);
+  expect((await downloadFile(page, /: SVG$/)).toString()).toBe(svg);
+});
 
 test('a handout puts answers on the page after their questions, in print and as a file', async ({
   page,
@@ -146,7 +143,7 @@ test('a handout puts answers on the page after their questions, in print and as 
     expect(pdf.match(/\/Type \/Page\b/g), format).toHaveLength(pages);
   }
   await page.keyboard.press('Escape');
-  await expect(page.locator('#handout, .studio')).toHaveCount(0);
+  await expect(page.locator('#handout, .offscreen')).toHaveCount(0);
 });
 
 test('a video has duration × rate frames, and so has a GIF', async ({ page }) => {
@@ -164,7 +161,7 @@ test('canceling a video keeps the position and the guess', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, '#/s/minority-leader?step=3');
   await page.locator('[data-option="1"]').click();
-  await expect(page.locator('.option.was')).toBeVisible();
+  await expect(page.locator('.option.correct')).toBeVisible();
   await openExportList(page);
   await page.getByLabel('What the video shows').selectOption('1');
   await expect(page.getByRole('dialog')).toContainText('A GIF holds only the first 10 s.');
@@ -179,7 +176,7 @@ test('canceling a video keeps the position and the guess', async ({ page }) => {
   await page.getByRole('button', { name: 'Cancel' }).click();
   await expect(page.getByRole('dialog')).toContainText('Cancelled. Nothing was saved.');
   await expect(page.getByRole('button', { name: 'Video: WebM' })).toBeFocused();
-  await expect(page.locator('.studio')).toHaveCount(0);
+  await expect(page.locator('.offscreen')).toHaveCount(0);
   expect(await getViewState()).toEqual(before);
 });
 

@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
-import { expect, expectAccessible, open, test } from './support/test';
+import { expect, expectAccessible, open, SMOKE, test } from './support/test';
 
 /** The home page: one start button, the lesson path, and resuming a lesson. */
 
-const beginButton = (page: Page) => page.locator('.home-begin');
+const beginButton = (page: Page) => page.locator('.home-start');
 const chapter = (page: Page, name: string) => page.getByRole('button', { name });
 const picture = (page: Page) => page.locator('[data-picture] svg :is(circle, rect.body)').first();
 
@@ -55,21 +55,25 @@ test('no lesson preview is clipped', async ({ page }) => {
   }
 });
 
-test('a first visit has one primary button, which starts the first lesson', async ({ page }) => {
-  await open(page, '#/');
-  await expect(beginButton(page)).toHaveCount(1);
-  await expect(beginButton(page)).toContainText('Press Enter');
-  await beginButton(page).click();
-  await expect(page).toHaveURL(/#\/s\/replicas-heal/);
-  await expect(page.locator('html')).toHaveAttribute('data-page', /lesson|stage/);
-});
+test(
+  'a first visit has one primary button, which starts the first lesson',
+  SMOKE,
+  async ({ page }) => {
+    await open(page, '#/');
+    await expect(beginButton(page)).toHaveCount(1);
+    await expect(beginButton(page)).toContainText('Press Enter');
+    await beginButton(page).click();
+    await expect(page).toHaveURL(/#\/s\/replicas-heal/);
+    await expect(page.locator('html')).toHaveAttribute('data-page', /lesson|stage/);
+  },
+);
 
 test('the Enter key sends the typed command, which names a pod of the picture', async ({
   page,
 }) => {
   await open(page, '#/');
   const pod = await page.locator('[data-picture] .pod.ready').textContent();
-  await expect(page.locator('.home-typed code')).toHaveText(`$ kubectl delete pod ${pod}`);
+  await expect(page.locator('.home-command code')).toHaveText(`$ kubectl delete pod ${pod}`);
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(/#\/s\/replicas-heal/);
 });

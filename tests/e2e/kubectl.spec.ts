@@ -6,7 +6,7 @@ test('scaling from the palette runs kubectl scale and shows its output', async (
   await page.keyboard.press('/');
   await page.locator('[cmdk-input]').fill('scale replicaset');
   await page.keyboard.press('Enter');
-  const last = page.locator('.last-line');
+  const last = page.locator('.last-action');
   await expect(last).toContainText('kubectl scale replicaset web --replicas=4');
   await waitUntilReady(page);
   // At the very end the status line only says that no action is possible, so step back.

@@ -1,15 +1,7 @@
 import type { Page } from '@playwright/test';
 import type { NetworkView } from '../../src/sim/network/types';
 import { createShortLabLink } from './support/links';
-import {
-  expect,
-  expectAccessible,
-  FULL_RUN,
-  getFingerprint,
-  open,
-  SIZES,
-  test,
-} from './support/test';
+import { expect, expectAccessible, getFingerprint, open, SIZES, test } from './support/test';
 
 /** Before any partition. */
 const UNPARTITIONED = '#/s/cap-side-by-side?t=5s&free=1';
@@ -28,7 +20,7 @@ async function getNetwork(page: Page): Promise<NetworkView> {
   return page.evaluate(() => {
     const shown = window.orrery?.snapshot() as { objects: Record<string, NetworkView> } | undefined;
     const found = shown?.objects.network;
-    if (found === undefined) throw new Error('there is a network');
+    if (found === undefined) throw new Error('there is no network');
     return found;
   });
 }
@@ -43,7 +35,7 @@ async function getLinkActions(page: Page): Promise<string> {
 /** Gets the center of a node in the first store's row, in page coordinates. */
 async function getNodeCenter(page: Page, name: string): Promise<{ x: number; y: number }> {
   const box = await page.locator(`${STRIP} [data-entity$="/${name}"] .body`).boundingBox();
-  if (box === null) throw new Error(`${name} is drawn`);
+  if (box === null) throw new Error(`${name} is not drawn`);
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
 
@@ -78,54 +70,52 @@ async function getLineBetween(page: Page, left: string, right: string) {
   ];
 }
 
-test(
-  'a line, a lasso, taps and keys create the same partition, in every store',
-  FULL_RUN,
-  async ({ page }) => {
-    test.slow();
-    await openCutTool(page);
-    await stroke(page, await getLineBetween(page, 'n3', 'n4'));
-    const byLine = await getCutResult(page);
-    await expect(page.locator('.cap-strip .scissors')).toHaveCount(2);
+test('a line, a lasso, taps and keys create the same partition, in every store', async ({
+  page,
+}) => {
+  test.slow();
+  await openCutTool(page);
+  await stroke(page, await getLineBetween(page, 'n3', 'n4'));
+  const byLine = await getCutResult(page);
+  await expect(page.locator('.cap-strip .scissors')).toHaveCount(2);
 
-    await openCutTool(page);
-    await page.getByRole('button', { name: 'Lasso' }).click();
-    const [four, five] = [await getNodeCenter(page, 'n4'), await getNodeCenter(page, 'n5')];
-    await stroke(page, [
-      { x: four.x - 26, y: four.y - 40 },
-      { x: five.x + 26, y: five.y - 40 },
-      { x: five.x + 26, y: five.y + 40 },
-      { x: four.x - 26, y: four.y + 40 },
-    ]);
-    expect(await getCutResult(page)).toEqual(byLine);
+  await openCutTool(page);
+  await page.getByRole('button', { name: 'Lasso' }).click();
+  const [four, five] = [await getNodeCenter(page, 'n4'), await getNodeCenter(page, 'n5')];
+  await stroke(page, [
+    { x: four.x - 26, y: four.y - 40 },
+    { x: five.x + 26, y: five.y - 40 },
+    { x: five.x + 26, y: five.y + 40 },
+    { x: four.x - 26, y: four.y + 40 },
+  ]);
+  expect(await getCutResult(page)).toEqual(byLine);
 
-    await openCutTool(page);
-    await page.getByRole('button', { name: 'Tap' }).click();
-    for (const name of ['n5', 'n4']) {
-      const { x, y } = await getNodeCenter(page, name);
-      await page.mouse.click(x, y);
-    }
-    await page.getByRole('button', { name: 'Cut off n4, n5' }).click();
-    expect(await getCutResult(page)).toEqual(byLine);
+  await openCutTool(page);
+  await page.getByRole('button', { name: 'Tap' }).click();
+  for (const name of ['n5', 'n4']) {
+    const { x, y } = await getNodeCenter(page, name);
+    await page.mouse.click(x, y);
+  }
+  await page.getByRole('button', { name: 'Cut off n4, n5' }).click();
+  expect(await getCutResult(page)).toEqual(byLine);
 
-    await openCutTool(page);
-    const focused = () => page.evaluate(() => document.activeElement?.getAttribute('data-entity'));
-    await expect.poll(focused).toBe('lab/etcd/n1');
-    const names = new Set<string>();
-    for (const key of ['ArrowRight', 'ArrowDown', 'ArrowLeft', 'ArrowUp', 'ArrowRight'])
-      for (let i = 0; i < 2; i += 1) {
-        const at = (await focused()) ?? '';
-        if (/n[45]$/.test(at) && !names.has(at)) {
-          names.add(at);
-          await page.keyboard.press('Space');
-        }
-        await page.keyboard.press(key);
+  await openCutTool(page);
+  const focused = () => page.evaluate(() => document.activeElement?.getAttribute('data-entity'));
+  await expect.poll(focused).toBe('lab/etcd/n1');
+  const names = new Set<string>();
+  for (const key of ['ArrowRight', 'ArrowDown', 'ArrowLeft', 'ArrowUp', 'ArrowRight'])
+    for (let i = 0; i < 2; i += 1) {
+      const at = (await focused()) ?? '';
+      if (/n[45]$/.test(at) && !names.has(at)) {
+        names.add(at);
+        await page.keyboard.press('Space');
       }
-    expect(names.size).toBe(2);
-    await page.keyboard.press('Enter');
-    expect(await getCutResult(page)).toEqual(byLine);
-  },
-);
+      await page.keyboard.press(key);
+    }
+  expect(names.size).toBe(2);
+  await page.keyboard.press('Enter');
+  expect(await getCutResult(page)).toEqual(byLine);
+});
 
 test('groups follow the line wherever it is drawn, and a second partition replaces the first', async ({
   page,
@@ -167,7 +157,7 @@ test('Alt cuts one direction only, and a link has its own sheet', async ({ page 
 
 test('a network preset is applied like any other action', async ({ page }) => {
   await open(page, SHORT);
-  await page.locator('.acting summary').filter({ hasText: 'Cut' }).click();
+  await page.locator('.action-bar summary').filter({ hasText: 'Cut' }).click();
   await page.getByRole('button', { name: /^S2/ }).click();
   await expect
     .poll(async () =>

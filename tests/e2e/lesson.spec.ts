@@ -1,7 +1,16 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { load } from 'js-yaml';
-import { expect, expectAccessible, open, snapshot, test, waitUntilReady } from './support/test';
+import {
+  expect,
+  expectAccessible,
+  open,
+  pickLessonPerFigure,
+  SMOKE,
+  snapshot,
+  test,
+  waitUntilReady,
+} from './support/test';
 
 /**
  * Every lesson with scenes. The tests go through each step by step, choosing the options with the
@@ -28,42 +37,53 @@ const VIEWPORTS = [
     : []),
 ];
 
+const SMOKE_LESSONS = pickLessonPerFigure();
+
+/** The smoke tests walk one lesson per figure, alternating desktop English and phone Korean. */
+function isSmokeWalk(id: string, width: number, lang: string, theme: string): boolean {
+  const index = SMOKE_LESSONS.indexOf(id);
+  if (index < 0 || theme !== 'light') return false;
+  return index % 2 === 0 ? width === 1366 && lang === 'en' : width === 390 && lang === 'ko';
+}
+
 for (const id of LESSONS_WITH_SCENES)
   for (const { width, height, theme } of VIEWPORTS)
     for (const lang of isFull ? ['en', 'ko'] : [width === 390 ? 'ko' : 'en'])
-      test(`${id} fits at ${width}×${height} in every step, ${lang}, ${theme}`, async ({
-        page,
-      }) => {
-        await page.setViewportSize({ width, height });
-        // With reduced motion each step appears at once. Otherwise a key press would finish the
-        // animation and not advance.
-        await reduceMotion(page);
-        await open(page, `#/s/${id}?lang=${lang}&theme=${theme}`);
-        // Keys do not advance before the first scene has loaded.
-        await expect(page.locator('.picture [data-entity]').first()).toBeAttached();
-        const keys = getStepKeys(id);
-        const faults: string[] = [];
-        const heights = new Set<number>();
-        for (let step = 1; ; step += 1) {
-          const key = keys[step - 1] ?? 'PageDown';
-          const awaited =
-            key !== 'PageDown'
-              ? '[data-option]:enabled'
-              : Number(keys[step - 2]) > 0
-                ? '.option.was .verdict'
-                : null;
-          const height = await page.evaluate(waitForStep, { step, awaited });
-          const place = height === null ? 'end' : `step ${step}`;
-          for (const fault of await findLayoutProblems(page)) faults.push(`${place}: ${fault}`);
-          if (height === null) break;
-          expect(step).toBeLessThanOrEqual(20);
-          heights.add(height);
-          await page.keyboard.press(key);
-        }
-        if (theme === 'projector' && heights.size > 1)
-          faults.push(`the stage is ${[...heights]} high`);
-        expect(faults).toEqual([]);
-      });
+      test(
+        `${id} fits at ${width}×${height} in every step, ${lang}, ${theme}`,
+        isSmokeWalk(id, width, lang, theme) ? SMOKE : {},
+        async ({ page }) => {
+          await page.setViewportSize({ width, height });
+          // With reduced motion each step appears at once. Otherwise a key press would finish the
+          // animation and not advance.
+          await reduceMotion(page);
+          await open(page, `#/s/${id}?lang=${lang}&theme=${theme}`);
+          // Keys do not advance before the first scene has loaded.
+          await expect(page.locator('.picture [data-entity]').first()).toBeAttached();
+          const keys = getStepKeys(id);
+          const faults: string[] = [];
+          const heights = new Set<number>();
+          for (let step = 1; ; step += 1) {
+            const key = keys[step - 1] ?? 'PageDown';
+            const awaited =
+              key !== 'PageDown'
+                ? '[data-option]:enabled'
+                : Number(keys[step - 2]) > 0
+                  ? '.option.correct .verdict'
+                  : null;
+            const height = await page.evaluate(waitForStep, { step, awaited });
+            const place = height === null ? 'end' : `step ${step}`;
+            for (const fault of await findLayoutProblems(page)) faults.push(`${place}: ${fault}`);
+            if (height === null) break;
+            expect(step).toBeLessThanOrEqual(20);
+            heights.add(height);
+            await page.keyboard.press(key);
+          }
+          if (theme === 'projector' && heights.size > 1)
+            faults.push(`the figure area changes height: ${[...heights]}`);
+          expect(faults).toEqual([]);
+        },
+      );
 
 /**
  * Runs in the page. Waits until a step is shown with `awaited` visible, and returns its figure's
@@ -74,14 +94,18 @@ async function waitForStep({ step, awaited }: { step: number; awaited: string | 
   const deadline = performance.now() + 15_000;
   async function until(what: string, holds: () => boolean): Promise<void> {
     while (!holds()) {
-      if (performance.now() > deadline) throw new Error(`step ${step}: waited in vain for ${what}`);
+      if (performance.now() > deadline)
+        throw new Error(`step ${step}: timed out waiting for ${what}`);
       await new Promise((resolve) => setTimeout(resolve, 10));
     }
   }
-  const shown = () => document.querySelector('.say p')?.getAttribute('data-step');
-  await until('the one before to go', () => shown() !== undefined && shown() !== String(step - 1));
-  if (document.querySelector('.end') !== null) return null;
-  await until('its sentence', () => shown() === String(step));
+  const shown = () => document.querySelector('.step-text p')?.getAttribute('data-step');
+  await until(
+    'the previous step to disappear',
+    () => shown() !== undefined && shown() !== String(step - 1),
+  );
+  if (document.querySelector('.lesson-summary') !== null) return null;
+  await until('its narration', () => shown() === String(step));
   // Guesses are graded after the run has been queried.
   await window.orrery?.settled();
   if (awaited !== null)
@@ -92,7 +116,7 @@ async function waitForStep({ step, awaited }: { step: number; awaited: string | 
       return width > 0 && height > 0;
     });
   const stage = document.querySelector('#stage');
-  if (stage === null) throw new Error('there is no stage');
+  if (stage === null) throw new Error('the figure area is missing');
   return stage.clientHeight;
 }
 
@@ -118,9 +142,9 @@ function findLayoutProblems(page: Page): Promise<readonly string[]> {
     const all = (selectors: string, inside: ParentNode = document) => [
       ...inside.querySelectorAll(selectors),
     ];
-    const stage = document.querySelector('.lesson-stage');
+    const stage = document.querySelector('.lesson-figure');
     const next = document.querySelector('.steps .next');
-    if (stage === null || next === null) return ['there is no stage'];
+    if (stage === null || next === null) return ['the figure area is missing'];
     const isInside = (item: DOMRect, other: DOMRect) =>
       item.left >= other.left - 1 &&
       item.right <= other.right + 1 &&
@@ -130,11 +154,11 @@ function findLayoutProblems(page: Page): Promise<readonly string[]> {
     const viewport = new DOMRect(0, 0, root.clientWidth, root.clientHeight);
     if (root.scrollHeight > root.clientHeight || root.scrollWidth > root.clientWidth)
       faults.push('the page scrolls');
-    if (!isInside(next.getBoundingClientRect(), viewport)) faults.push('Next is out of sight');
+    if (!isInside(next.getBoundingClientRect(), viewport)) faults.push('Next is out of view');
     if (all('[data-missing]').length > 0) faults.push('a fact is missing');
-    const narration = document.querySelector('.say')?.textContent ?? '';
-    if (narration.trim() === '') faults.push('nothing is said');
-    for (const term of all('.say button.term')) {
+    const narration = document.querySelector('.step-text')?.textContent ?? '';
+    if (narration.trim() === '') faults.push('the narration is empty');
+    for (const term of all('.step-text button.term')) {
       const tail = term.nextSibling?.nextSibling;
       if (!(tail instanceof Text) || !/^\S/.test(tail.data)) continue;
       const letter = new Range();
@@ -152,10 +176,10 @@ function findLayoutProblems(page: Page): Promise<readonly string[]> {
       const body = mark.querySelector('.body, .plate, rect') ?? mark;
       const isNamed = new RegExp(`(^|[^\\w])${name}([^\\w]|$)`).test(narration);
       if (isNamed && !isInside(body.getBoundingClientRect(), figureBounds))
-        faults.push(`${name} is out of sight`);
+        faults.push(`${name} is out of view`);
     }
     const texts = all(
-      'svg text, .option, .pick, .end h2, .end p, .end .btn, .numbers > button',
+      'svg text, .option, .pick, .lesson-summary h2, .lesson-summary p, .lesson-summary .btn, .numbers > button',
       stage,
     )
       .filter((item) => (item.textContent ?? '').trim() !== '')
@@ -166,14 +190,15 @@ function findLayoutProblems(page: Page): Promise<readonly string[]> {
       }))
       .filter(({ box }) => box.width > 0 && box.height > 0);
     for (const [i, item] of texts.entries()) {
-      if (!isInside(item.box, figureBounds)) faults.push(`"${item.words}" leaves the stage`);
+      if (!isInside(item.box, figureBounds))
+        faults.push(`"${item.words}" is outside the figure area`);
       for (const other of texts.slice(i + 1)) {
         const across =
           Math.min(item.box.right, other.box.right) - Math.max(item.box.left, other.box.left);
         const down =
           Math.min(item.box.bottom, other.box.bottom) - Math.max(item.box.top, other.box.top);
         // A line box is taller than its glyphs.
-        if (across > 2 && down > 8) faults.push(`"${item.words}" lies on "${other.words}"`);
+        if (across > 2 && down > 8) faults.push(`"${item.words}" overlaps "${other.words}"`);
       }
     }
     return faults;
@@ -187,7 +212,7 @@ async function reduceMotion(page: Page): Promise<void> {
 }
 
 function sentence(page: Page) {
-  return page.locator('.say p').first();
+  return page.locator('.step-text p').first();
 }
 
 const next = (page: Page) => page.locator('.steps .next');
@@ -207,15 +232,15 @@ test('a step plays by itself and reveals its sentence clause by clause', async (
   await next(page).click();
   // Space controls playback, not the button that was clicked.
   await expect(page.locator('.steps .again')).toHaveText('Pause');
-  await expect(page.locator('.say span.later')).toHaveCount(1);
+  await expect(page.locator('.step-text span.later')).toHaveCount(1);
   await page.keyboard.press('Space');
   await expect(page.locator('.steps .again')).toHaveText('Play');
   await page.keyboard.press('Space');
-  await expect(page.locator('.say span.later')).toHaveCount(0);
+  await expect(page.locator('.step-text span.later')).toHaveCount(0);
   await expect(sentence(page)).toHaveAttribute('data-step', '3');
 });
 
-test('a member is guessed with a click, and the run grades the guess', async ({ page }) => {
+test('a member is guessed with a click, and the run grades the guess', SMOKE, async ({ page }) => {
   await openStepEnd(page, 2);
   await expect(next(page)).toHaveText('Show me');
   await expect(page.locator('.option')).toHaveCount(0);
@@ -226,7 +251,7 @@ test('a member is guessed with a click, and the run grades the guess', async ({ 
   await page.keyboard.press('PageUp');
   await expect(page.locator('.option')).toHaveText(/e4, your guess/);
   await page.keyboard.press('PageDown');
-  await expect(page.locator('.option.was')).toHaveCount(0);
+  await expect(page.locator('.option.correct')).toHaveCount(0);
   await page.keyboard.press('PageUp');
   await page.keyboard.press('2');
   await page.keyboard.press('PageUp');
@@ -272,12 +297,12 @@ test('a guess survives a reload, and a wrong option shows its explanation', asyn
 }) => {
   await openStepEnd(page, 3);
   await expect(page.locator('.option')).toHaveCount(3);
-  await expect(page.locator('.option:is(.was, .not)')).toHaveCount(0);
+  await expect(page.locator('.option:is(.correct, .incorrect)')).toHaveCount(0);
   await page.keyboard.press('2');
   await expect(sentence(page)).toHaveAttribute('data-step', '4');
-  await expect(page.locator('.option.was')).toContainText('Three');
+  await expect(page.locator('.option.correct')).toContainText('Three');
   await expect(page.locator('.option .verdict')).toHaveText(['✓', '✗']);
-  await expect(page.locator('.option.not small')).toHaveText(
+  await expect(page.locator('.option.incorrect small')).toHaveText(
     'Then one dead member would stop them all.',
   );
   await expect.poll(() => page.url()).toContain('?n=3&');
@@ -293,14 +318,14 @@ test('answered options move with the figure when the window is resized', async (
   await openStepEnd(page, 3);
   await expect(page.locator('.option')).toHaveCount(3);
   await page.keyboard.press('2');
-  await expect(page.locator('.option.was')).toBeVisible();
+  await expect(page.locator('.option.correct')).toBeVisible();
   await page.setViewportSize({ width: 1366, height: 768 });
-  const left = async () => (await page.locator('.option.was').boundingBox())?.x;
+  const left = async () => (await page.locator('.option.correct').boundingBox())?.x;
   await expect.poll(left).toBeGreaterThan(1366 / 2);
   expect(await findLayoutProblems(page)).toEqual([]);
 });
 
-test('E opens Explore at the same instant and selection, and returns', async ({ page }) => {
+test('E opens Explore at the same instant and selection, and returns', SMOKE, async ({ page }) => {
   await openStepEnd(page, 4);
   await page.locator('[data-entity="etcd/e3"] .body').click();
   await expect(page.locator('.why-card')).toContainText('e3');
@@ -323,9 +348,11 @@ test('the summary separates the note from its correction, and its challenge carr
   page,
 }) => {
   await openStepEnd(page, 7, 'replicas-heal');
-  await expect(page.locator('.end blockquote')).toHaveText(/with a mistake.*spare nodes ready.”$/);
-  await expect(page.locator('.end del')).toContainText('spare nodes');
-  await expect(page.locator('.end .holds')).toHaveText('In fact');
+  await expect(page.locator('.lesson-summary blockquote')).toHaveText(
+    /with a mistake.*spare nodes ready.”$/,
+  );
+  await expect(page.locator('.lesson-summary del')).toContainText('spare nodes');
+  await expect(page.locator('.lesson-summary .fact-label')).toHaveText('In fact');
   await page.getByRole('button', { name: 'Explore from here' }).click();
   await expect(page.locator('.challenge')).toContainText('Delete all three pods');
 });
@@ -338,8 +365,8 @@ test('a pod in the figure can be the answer, and a wrong pod gets its own explan
   const pods = page.locator('.candidates').getByRole('button');
   await expect(pods).toHaveCount(3);
   await pods.last().click();
-  await expect(page.locator('.option.was')).toContainText('report-');
-  await expect(page.locator('.option.not')).toContainText('mail matters more');
+  await expect(page.locator('.option.correct')).toContainText('report-');
+  await expect(page.locator('.option.incorrect')).toContainText('mail matters more');
 });
 
 test('a challenge offers Play after an action while paused', async ({ page }) => {
@@ -412,7 +439,7 @@ test('on a phone the last figure is above the summary text', async ({ page }) =>
   const picture = page.locator('.picture.small');
   await expect(picture.getByText('port=443').first()).toBeVisible();
   const lowest = await picture.locator('[data-entity="client/app"] .body').boundingBox();
-  const words = await page.locator('.end').boundingBox();
+  const words = await page.locator('.lesson-summary').boundingBox();
   expect((lowest?.y ?? 0) + (lowest?.height ?? 0)).toBeLessThanOrEqual(words?.y ?? 0);
 });
 
@@ -445,9 +472,9 @@ test('a glossary term is explained at its first use, with a link to its lesson',
 test('a clicker blacks out the screen, and the next press restores it', async ({ page }) => {
   await open(page, '#/s/first-election?lang=en');
   await page.keyboard.press('.');
-  await expect(page.locator('.black')).toBeVisible();
+  await expect(page.locator('.blackout')).toBeVisible();
   await page.keyboard.press('PageDown');
-  await expect(page.locator('.black')).toHaveCount(0);
+  await expect(page.locator('.blackout')).toHaveCount(0);
   await expect(sentence(page)).toHaveAttribute('data-step', '1');
   await page.keyboard.press('l');
   await expect(sentence(page)).toHaveAttribute('lang', 'ko');
@@ -456,7 +483,7 @@ test('a clicker blacks out the screen, and the next press restores it', async ({
   await expect(page.getByRole('dialog').locator('kbd', { hasText: 'Home' })).toHaveCount(0);
 });
 
-test('a lesson is accessible in both themes', async ({ page }) => {
+test('a lesson is accessible in both themes', SMOKE, async ({ page }) => {
   await reduceMotion(page);
   for (const [theme, step] of [
     ['light', 3],

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { parse } from 'yaml';
 import { formatLink } from '../../src/protocols/link/link';
-import { expect, FULL_RUN, open, snapshot, test, waitForHooks } from './support/test';
+import { expect, open, snapshot, test, waitForHooks } from './support/test';
 
 /** Twenty simulated minutes under load: a few hundred thousand events. */
 const LONG = {
@@ -29,7 +29,7 @@ test('a long run can be viewed while it is computed, and abandoned for another o
   const { end } = await snapshot(page);
   expect(end.at).toBe(1_200_000_000);
   // Its end is not computed yet, so the user can wait for it or stay.
-  const progress = page.locator('.run-ahead progress');
+  const progress = page.locator('.run-progress progress');
   // The page handles keys a moment after it becomes visible.
   await expect(async () => {
     await page.keyboard.press('End');
@@ -71,8 +71,7 @@ const WORKER_FAULTS = {
 };
 
 for (const [how, act] of Object.entries(WORKER_FAULTS)) {
-  const when = how === 'hangs' ? FULL_RUN : {};
-  test(`a worker that ${how} is replaced at the same position`, when, async ({ page }) => {
+  test(`a worker that ${how} is replaced at the same position`, async ({ page }) => {
     await open(page, '#/s/minority-leader?t=3.2s');
     await page.evaluate(() => window.orrery?.seek('nextRaw'));
     const before = await page.evaluate(() => window.orrery?.fingerprint());

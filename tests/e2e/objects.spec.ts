@@ -1,4 +1,4 @@
-import { expect, expectAccessible, FULL_RUN, open, test, waitUntilReady } from './support/test';
+import { expect, expectAccessible, open, test, waitUntilReady } from './support/test';
 
 const inspector = '[data-panel="inspector"]';
 
@@ -51,11 +51,11 @@ test('a right click on a node lists its actions and runs the chosen one', async 
   ]);
   await menu.getByRole('button', { name: 'Cordon' }).click();
   await expect(menu).toBeHidden();
-  await expect(page.locator('.last-line')).toContainText('kubectl cordon node-a');
+  await expect(page.locator('.last-action')).toContainText('kubectl cordon node-a');
   await waitUntilReady(page);
   await page.keyboard.press('End');
   await page.keyboard.press('ArrowLeft');
-  await expect(page.locator('.last-line')).toContainText('node/node-a cordoned');
+  await expect(page.locator('.last-action')).toContainText('node/node-a cordoned');
   await expect(node).toHaveClass(/cordoned/);
 });
 
@@ -104,44 +104,42 @@ test('a manifest gets completion and errors by line, is kept when closed, and ca
     for (const key of [{ key: 'Backspace' }, { key: 'Enter', ctrlKey: true }])
       field.dispatchEvent(new KeyboardEvent('keydown', { ...key, bubbles: true }));
   });
-  await expect(page.locator('.last-line')).toContainText('deployment.apps/shop created');
+  await expect(page.locator('.last-action')).toContainText('deployment.apps/shop created');
 });
 
-test(
-  'the valid objects of dropped files are applied; one is edited from its card and exported',
-  FULL_RUN,
-  async ({ page }) => {
-    await open(page, '#/s/replicas-heal?t=12s&mode=explore');
-    await page.evaluate(() => {
-      const dataTransfer = new DataTransfer();
-      const map = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ';
-      for (const name of ['Bad', 'good'])
-        dataTransfer.items.add(new File([map + name], `${name}.yaml`));
-      document.body.dispatchEvent(
-        new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }),
-      );
-    });
-    const dialog = page.locator('dialog.manifests');
-    await expect(dialog.locator('[data-finding="error"]')).toContainText('Bad.yaml:4');
-    await dialog.getByRole('button', { name: 'Apply the good one' }).click();
-    await expect(page.locator('.last-line')).toContainText('configmap/good created');
+test('the valid objects of dropped files are applied; one is edited from its card and exported', async ({
+  page,
+}) => {
+  await open(page, '#/s/replicas-heal?t=12s&mode=explore');
+  await page.evaluate(() => {
+    const dataTransfer = new DataTransfer();
+    const map = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ';
+    for (const name of ['Bad', 'good'])
+      dataTransfer.items.add(new File([map + name], `${name}.yaml`));
+    document.body.dispatchEvent(
+      new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }),
+    );
+  });
+  const dialog = page.locator('dialog.manifests');
+  await expect(dialog.locator('[data-finding="error"]')).toContainText('Bad.yaml:4');
+  await dialog.getByRole('button', { name: 'Apply the good one' }).click();
+  await expect(page.locator('.last-action')).toContainText('configmap/good created');
 
-    await page.locator('.object-list .row').first().click();
-    await page.locator(inspector).getByRole('button', { name: 'Edit' }).click();
-    await dialog
-      .locator('.cm-line', { hasText: /^ {2}replicas: 3$/ })
-      .first()
-      .click();
-    await page.keyboard.press('End');
-    await page.keyboard.press('Backspace');
-    await page.keyboard.type('5');
-    await expect(dialog.locator('.cm-deletedChunk')).toHaveText('replicas: 3');
-    await page.keyboard.press('Control+Enter');
-    await expect(page.locator('.last-line')).toContainText('replicaset.apps/web edited');
-    await page.locator(inspector).getByRole('button', { name: 'YAML' }).click();
-    await expect(dialog.getByRole('textbox')).toHaveValue(/^ {2}replicas: 5$/m);
-  },
-);
+  await page.locator('.object-list .row').first().click();
+  await page.locator(inspector).getByRole('button', { name: 'Edit' }).click();
+  await dialog
+    .locator('.cm-line', { hasText: /^ {2}replicas: 3$/ })
+    .first()
+    .click();
+  await page.keyboard.press('End');
+  await page.keyboard.press('Backspace');
+  await page.keyboard.type('5');
+  await expect(dialog.locator('.cm-deletedChunk')).toHaveText('replicas: 3');
+  await page.keyboard.press('Control+Enter');
+  await expect(page.locator('.last-action')).toContainText('replicaset.apps/web edited');
+  await page.locator(inspector).getByRole('button', { name: 'YAML' }).click();
+  await expect(dialog.getByRole('textbox')).toHaveValue(/^ {2}replicas: 5$/m);
+});
 
 test('an API server is restarted from its card with a bad flag, and says why it stays down', async ({
   page,

@@ -9,7 +9,6 @@ import {
   enableSaveData,
   expect,
   expectAccessible,
-  FULL_RUN,
   getFingerprint,
   open,
   snapshot,
@@ -24,7 +23,7 @@ import {
 const FULL = process.env.ORRERY_FULL === '1';
 test.describe.configure({ timeout: 180_000 });
 
-async function inFullRun(title: string, step: () => Promise<void>): Promise<void> {
+async function stepInFullRun(title: string, step: () => Promise<void>): Promise<void> {
   if (FULL) await test.step(title, step);
 }
 
@@ -34,11 +33,11 @@ async function inFullRun(title: string, step: () => Promise<void>): Promise<void
  */
 async function startHost() {
   const files = sirv('dist', { dev: true });
-  const site = { asked: [] as string[], changed: new Map<string, string | null>(), isUp: true };
+  const site = { requested: [] as string[], changed: new Map<string, string | null>(), isUp: true };
   const server = createServer((request, response) => {
     const path = request.url?.replace(/^\/course\/orrery\/|\?.*/g, '') ?? '';
     if (!site.isUp) return void request.destroy();
-    site.asked.push(path);
+    site.requested.push(path);
     response.setHeader('Cache-Control', 'no-store');
     const text = site.changed.get(path);
     if (text === undefined) return files(Object.assign(request, { url: `/${path}` }), response);
@@ -71,79 +70,80 @@ async function openDialog(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Download for classroom' }).click();
 }
 
-test(
-  'installed under any path, the app reloads without a network and survives a deployment',
-  FULL_RUN,
-  async ({ browser }) => {
-    const { site, url, close } = await startHost();
-    const context = await browser.newContext({ serviceWorkers: 'allow', reducedMotion: 'reduce' });
-    const page = await context.newPage();
-    const errors: string[] = [];
-    page.on('pageerror', ({ message }) => errors.push(message));
-    await page.goto(`${url}#/s/first-election?step=2`);
+test('installed under any path, the app reloads without a network and survives a deployment', async ({
+  browser,
+}) => {
+  const { site, url, close } = await startHost();
+  const context = await browser.newContext({ serviceWorkers: 'allow', reducedMotion: 'reduce' });
+  const page = await context.newPage();
+  const errors: string[] = [];
+  page.on('pageerror', ({ message }) => errors.push(message));
+  await page.goto(`${url}#/s/first-election?step=2`);
+  await waitUntilReady(page);
+  // No page requests this file before a statechart is shown.
+  const rare = `assets/${readdirSync('dist/assets').find((name) => name.startsWith('elk-worker'))}`;
+
+  await test.step('the app is installable, and each cached file was fetched once', async () => {
+    await openDialog(page);
+    await expect(page.getByText(/^Ready for offline use/)).toBeVisible({ timeout: 90_000 });
+    const session = await context.newCDPSession(page);
+    const { installabilityErrors } = await session.send('Page.getInstallabilityErrors');
+    expect(installabilityErrors.filter(({ errorId }) => errorId !== 'in-incognito')).toEqual([]);
+    expect((await session.send('Page.getAppManifest')).errors).toEqual([]);
+    expect(await fetchStatus(page, rare)).toBe(200);
+    expect(site.requested.filter((path) => path === rare)).toHaveLength(1);
+    const { usage } = await page.evaluate(() => navigator.storage.estimate());
+    expect(usage).toBeLessThan(8_000_000);
+  });
+
+  await test.step('it reloads without the server', async () => {
+    const served = await getFingerprint(page);
+    site.isUp = false;
+    await page.reload();
     await waitUntilReady(page);
-    // No page requests this file before a statechart is shown.
-    const rare = `assets/${readdirSync('dist/assets').find((name) => name.startsWith('elk-worker'))}`;
+    expect(await getFingerprint(page)).toBe(served);
+    expect(await fetchStatus(page, 'class.json')).toBe(0);
+    await chooseMenuItem(page, 'Share');
+    await expect(page.getByRole('dialog').getByText('Works offline')).toBeVisible();
+    await page.keyboard.press('Escape');
+  });
 
-    await test.step('the app is installable, and each cached file was fetched once', async () => {
-      await openDialog(page);
-      await expect(page.getByText(/^Ready for offline use/)).toBeVisible({ timeout: 90_000 });
-      const session = await context.newCDPSession(page);
-      const { installabilityErrors } = await session.send('Page.getInstallabilityErrors');
-      expect(installabilityErrors.filter(({ errorId }) => errorId !== 'in-incognito')).toEqual([]);
-      expect((await session.send('Page.getAppManifest')).errors).toEqual([]);
-      expect(await fetchStatus(page, rare)).toBe(200);
-      expect(site.asked.filter((path) => path === rare)).toHaveLength(1);
-      const { usage } = await page.evaluate(() => navigator.storage.estimate());
-      expect(usage).toBeLessThan(8_000_000);
-    });
+  await stepInFullRun('a link preview page redirects to its lesson', async () => {
+    await page.goto(`${url}s/split-vote/?step=2`);
+    await waitUntilReady(page);
+    await expect(page).toHaveURL(`${url}#/s/split-vote?step=2`);
+    await expect(page.locator('.lesson-figure svg').first()).toBeVisible();
+    site.isUp = true;
+    expect(await fetchStatus(page, 'class.json')).toBe(200);
+  });
 
-    await test.step('it reloads without the server', async () => {
-      const served = await getFingerprint(page);
-      site.isUp = false;
-      await page.reload();
-      await waitUntilReady(page);
-      expect(await getFingerprint(page)).toBe(served);
-      expect(await fetchStatus(page, 'class.json')).toBe(0);
-      await chooseMenuItem(page, 'Share');
-      await expect(page.getByRole('dialog').getByText('Works offline')).toBeVisible();
-      await page.keyboard.press('Escape');
-    });
+  const version = String(await getVersion(page));
+  const notice = page.getByText('A new version is ready.');
 
-    await inFullRun('a page for previews leads to its lesson', async () => {
-      await page.goto(`${url}s/split-vote/?step=2`);
-      await waitUntilReady(page);
-      await expect(page).toHaveURL(`${url}#/s/split-vote?step=2`);
-      await expect(page.locator('.lesson-stage svg').first()).toBeVisible();
-      site.isUp = true;
-      expect(await fetchStatus(page, 'class.json')).toBe(200);
-    });
+  await stepInFullRun('a new version is announced only after the presentation ends', async () => {
+    await chooseMenuItem(page, 'Present');
+    const readAsNextVersion = (file: string) =>
+      readFileSync(`dist/${file}`, 'utf8').replaceAll(version, 'next');
+    site.changed = new Map([
+      ['', readAsNextVersion('index.html')],
+      ['sw.js', readAsNextVersion('sw.js').replace(`{"url":"${rare}","revision":null},`, '')],
+      ['offline-next.json', readAsNextVersion(`offline-${version}.json`)],
+      [rare, null],
+    ]);
+    site.requested = [];
+    await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
+    await expect
+      .poll(() => snapshot(page), { timeout: 90_000 })
+      .toMatchObject({ view: { hasNewVersion: true } });
+    expect(site.requested.filter((path) => /^assets\/.*(?<!json)$/.test(path))).toEqual([]);
+    await expect(notice).toHaveCount(0);
+    await page.keyboard.press('Escape');
+    await expect(notice).toBeVisible();
+  });
 
-    const version = String(await getVersion(page));
-    const notice = page.getByText('A new version is ready.');
-
-    await inFullRun('a new version waits for the end of a presentation', async () => {
-      await chooseMenuItem(page, 'Present');
-      const readAsNextVersion = (file: string) =>
-        readFileSync(`dist/${file}`, 'utf8').replaceAll(version, 'next');
-      site.changed = new Map([
-        ['', readAsNextVersion('index.html')],
-        ['sw.js', readAsNextVersion('sw.js').replace(`{"url":"${rare}","revision":null},`, '')],
-        ['offline-next.json', readAsNextVersion(`offline-${version}.json`)],
-        [rare, null],
-      ]);
-      site.asked = [];
-      await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
-      await expect
-        .poll(() => snapshot(page), { timeout: 90_000 })
-        .toMatchObject({ view: { hasNewVersion: true } });
-      expect(site.asked.filter((path) => /^assets\/.*(?<!json)$/.test(path))).toEqual([]);
-      await expect(notice).toHaveCount(0);
-      await page.keyboard.press('Escape');
-      await expect(notice).toBeVisible();
-    });
-
-    await inFullRun('it comes at the same instant, and the other tab keeps its files', async () => {
+  await stepInFullRun(
+    'the new version opens at the same instant, and another tab keeps the old files',
+    async () => {
       const old = await context.newPage();
       await old.goto(`${url}#/`);
       await page.bringToFront();
@@ -157,20 +157,20 @@ test(
       await old.close();
       await page.reload();
       await expect.poll(() => fetchStatus(page, rare)).toBe(404);
-    });
-    expect(errors).toEqual([]);
-    await context.close();
-    close();
-  },
-);
+    },
+  );
+  expect(errors).toEqual([]);
+  await context.close();
+  close();
+});
 
 /** Presses Next, or "Show me" at a question, until the lesson has ended. */
 async function playToEnd(page: Page): Promise<void> {
   const getStep = () =>
     page.evaluate(async () => {
       await window.orrery?.settled();
-      return document.querySelector('.end') === null
-        ? document.querySelector('.say p')?.getAttribute('data-step')
+      return document.querySelector('.lesson-summary') === null
+        ? document.querySelector('.step-text p')?.getAttribute('data-step')
         : 'end';
     });
   for (let step = await getStep(); step !== 'end'; step = await getStep()) {
@@ -206,7 +206,7 @@ test('the classroom file runs from disk without any request and matches the site
   const served = await getRunHashes(page);
   await openDialog(page);
 
-  await inFullRun('it can be cancelled, and says when it fails', async () => {
+  await stepInFullRun('the download can be canceled, and reports a failure', async () => {
     const button = (name: string) => page.getByRole('button', { name, exact: true });
     await page.route('**/assets/**', () => undefined);
     await button('Download').click();
@@ -245,29 +245,32 @@ test('the classroom file runs from disk without any request and matches the site
     )
     .toBeGreaterThan(0);
 
-  await inFullRun('links lead to the site; phones are told why not', async () => {
-    await chooseMenuItem(file, 'Share');
-    await expect(file.locator('.share-url textarea')).toHaveValue(
-      new RegExp(`^${baseURL}/s/node-selector/`),
-    );
-    await file.keyboard.press('Escape');
-    await file.keyboard.press('Shift+S');
-    await expect(file.getByText('Phones cannot follow the classroom file')).toBeVisible();
-    await file.keyboard.press('Escape');
-  });
+  await stepInFullRun(
+    'shared links point to the site, and a notice says that phones cannot follow',
+    async () => {
+      await chooseMenuItem(file, 'Share');
+      await expect(file.locator('.share-url textarea')).toHaveValue(
+        new RegExp(`^${baseURL}/s/node-selector/`),
+      );
+      await file.keyboard.press('Escape');
+      await file.keyboard.press('Shift+S');
+      await expect(file.getByText('Phones cannot follow the classroom file')).toBeVisible();
+      await file.keyboard.press('Escape');
+    },
+  );
 
-  await inFullRun('the speaker view', async () => {
+  await stepInFullRun('the speaker view mirrors and controls the lesson', async () => {
     await file.goto(`${address}#/s/node-selector?step=2`);
     await expect(file.locator('.control .place')).toHaveText(/^2 of/);
     const [speaker] = await Promise.all([context.waitForEvent('page'), file.keyboard.press('s')]);
-    const mirror = speaker.frameLocator('iframe').locator('.say p');
+    const mirror = speaker.frameLocator('iframe').locator('.step-text p');
     await expect(mirror).toHaveAttribute('data-step', '2', { timeout: 90_000 });
     await speaker.keyboard.press('PageUp');
     await expect(file.locator('.control .place')).toHaveText(/^1 of/);
     await speaker.close();
   });
 
-  await inFullRun('Explore and its console', async () => {
+  await stepInFullRun('Explore opens, and its console runs kubectl', async () => {
     await file.keyboard.press('e');
     await waitUntilReady(file);
     await file.keyboard.press('`');
@@ -276,7 +279,7 @@ test('the classroom file runs from disk without any request and matches the site
     await expect(file.locator('[data-output]').last()).toContainText('Ready');
   });
 
-  await inFullRun('a search, in workers of its own', async () => {
+  await stepInFullRun('a search runs in its own workers', async () => {
     await file.getByRole('button', { name: 'Find a run' }).click();
     await file.getByRole('button', { name: 'Search', exact: true }).click();
     await file.getByRole('link', { name: 'Open at that instant' }).click({ timeout: 60_000 });
@@ -285,28 +288,28 @@ test('the classroom file runs from disk without any request and matches the site
   expect(unexpected).toEqual([]);
 
   await test.step('its Content Security Policy blocks requests and injected scripts, even with its nonce', async () => {
-    const refused = await file.evaluate(async () => {
+    const refused = await file.evaluate(async (siteUrl) => {
       const seen: string[] = [];
       document.addEventListener('securitypolicyviolation', (event) =>
         seen.push(event.effectiveDirective),
       );
       const { nonce } = document.querySelector('script') ?? {};
       document.head.append(Object.assign(document.createElement('script'), { nonce, text: '1' }));
-      await fetch('https://example.org/').catch(() => undefined);
+      await fetch(siteUrl).catch(() => undefined);
       while (seen.length < 2) await new Promise((resolve) => setTimeout(resolve, 10));
       return seen.sort();
-    });
+    }, `${baseURL}/`);
     expect(refused).toEqual(['connect-src', 'script-src-elem']);
   });
 
-  await inFullRun('a file that was cut off says so', async () => {
+  await stepInFullRun('a truncated file reports that it is incomplete', async () => {
     const cut = info.outputPath('cut.html');
     writeFileSync(cut, readFileSync(new URL(address)).subarray(0, 100_000));
     await file.goto(pathToFileURL(cut).href);
     await expect(file.getByRole('alert')).toContainText('this file is incomplete');
   });
 
-  await inFullRun('an own document travels in it', async () => {
+  await stepInFullRun('the file can hold a custom scenario', async () => {
     await open(page, await createQuestionLink());
     await openDialog(page);
     await file.goto(await download(page, info.outputPath('own.html')));

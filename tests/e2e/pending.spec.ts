@@ -4,7 +4,7 @@ import { EXAMPLE_FAILED_MESSAGE } from '../../src/explain/pending/exampleDump';
 import { createLargeDump } from '../../tools/bench/largeDump';
 import { expect, expectAccessible, open, test } from './support/test';
 
-const sentence = (page: Page) => page.locator('.wp .home-say');
+const sentence = (page: Page) => page.locator('.wp .home-headline');
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 
 /**
@@ -70,7 +70,7 @@ test('from home to the example: each fragment names as many nodes as it counts',
 
 test('a scheduler message pasted into the search leads to its explanation', async ({ page }) => {
   await open(page, '#/?lang=ko&theme=dark');
-  await page.locator('.home-find').click();
+  await page.locator('.home-search').click();
   await page.getByRole('combobox').fill(EXAMPLE_FAILED_MESSAGE);
   await page.getByRole('option', { name: /Pending일까요/ }).click();
   await expect(page.locator('.wp-funnel b')).toHaveText(['25', '24', '17', '9', '2', '0']);

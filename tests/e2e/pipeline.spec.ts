@@ -1,37 +1,31 @@
-import { expect, expectAccessible, FULL_RUN, open, test } from './support/test';
+import { expect, expectAccessible, open, test } from './support/test';
 
-test(
-  'a request sent from the panel shows why it is rejected, and succeeds with another flag',
-  FULL_RUN,
-  async ({ reloading: page }) => {
-    await open(page, '#/s/rejected?t=17s&lang=en');
-    const panel = page.locator('.pipeline');
-    const verdicts = panel.locator('.pipeline-verdict b');
-    await panel.getByLabel('Who', { exact: true }).selectOption({ label: 'Bob' });
-    await panel.getByLabel('Name', { exact: true }).fill('test');
-    await panel.getByRole('button', { name: 'Send' }).click();
-    await expect(verdicts).toHaveText(['403 Forbidden']);
-    await panel
-      .getByLabel('The same request with')
-      .selectOption('--authorization-mode=AlwaysAllow');
-    await expect(verdicts).toHaveText(['403 Forbidden', '201 Created']);
-    await panel.locator('.second [data-stage="mutation"]').click();
-    await expect(panel.locator('.pipeline-why')).toContainText(
-      '+ spec.serviceAccountName: default',
-    );
-    await expectAccessible(page);
-    await panel.getByRole('button', { name: /^401/ }).click();
-    await expect(page).toHaveURL(/req=.*with=/);
-    await page.reload();
-    await expect(verdicts).toHaveText(['401 Unauthorized', '401 Unauthorized']);
-  },
-);
+test('a request sent from the panel shows why it is rejected, and succeeds with another flag', async ({
+  reloading: page,
+}) => {
+  await open(page, '#/s/rejected?t=17s&lang=en');
+  const panel = page.locator('.pipeline');
+  const verdicts = panel.locator('.pipeline-verdict b');
+  await panel.getByLabel('Who', { exact: true }).selectOption({ label: 'Bob' });
+  await panel.getByLabel('Name', { exact: true }).fill('test');
+  await panel.getByRole('button', { name: 'Send' }).click();
+  await expect(verdicts).toHaveText(['403 Forbidden']);
+  await panel.getByLabel('The same request with').selectOption('--authorization-mode=AlwaysAllow');
+  await expect(verdicts).toHaveText(['403 Forbidden', '201 Created']);
+  await panel.locator('.second [data-stage="mutation"]').click();
+  await expect(panel.locator('.pipeline-why')).toContainText('+ spec.serviceAccountName: default');
+  await expectAccessible(page);
+  await panel.getByRole('button', { name: /^401/ }).click();
+  await expect(page).toHaveURL(/req=.*with=/);
+  await page.reload();
+  await expect(verdicts).toHaveText(['401 Unauthorized', '401 Unauthorized']);
+});
 
 test('a flag is changed from the figure, and another is found through the palette', async ({
   page,
 }) => {
   await open(page, '#/s/options?t=40s&p=gate&free=1&lang=en');
-  await expect(page.locator('.acting-tools summary').first()).toContainText('apiserver');
+  await expect(page.locator('.action-bar-tools summary').first()).toContainText('apiserver');
   const mark = page.locator('[data-entity="switch-enable-admission-plugins"]');
   await mark.click();
   await expect(page.locator('.beside-sheet')).toBeVisible();

@@ -6,7 +6,7 @@ test('on a projector two branches fit side by side, and the screen can be blacke
   await page.setViewportSize({ width: 1024, height: 768 });
   await open(page, '#/s/minority-leader?step=6&p=raft&theme=projector&lang=en');
   await page.locator('[data-panel="raft"] [data-entity="etcd/e4"] .body').click({ force: true });
-  await page.locator('.inspector .stage-tools').getByText('Stop', { exact: true }).click();
+  await page.locator('.inspector .explore-toolbar').getByText('Stop', { exact: true }).click();
   await expect(page.locator('.caption')).toContainText('You changed the run: stop e4.');
   await page.getByRole('button', { name: 'Share' }).click({ trial: true });
   await page.keyboard.press('d');
@@ -15,7 +15,7 @@ test('on a projector two branches fit side by side, and the screen can be blacke
       ratio: 0.99,
     });
   await page.keyboard.press('.');
-  await expect(page.locator('.black')).toBeVisible();
+  await expect(page.locator('.blackout')).toBeVisible();
 });
 
 test.describe('on a phone held sideways', () => {
@@ -46,7 +46,7 @@ test('"What if it stops now?" plays in the figure, and leads back to the step or
   async function startWhatIf(): Promise<void> {
     await e4.locator('.body').click({ force: true });
     await page.getByRole('button', { name: 'What if it stops now?' }).click();
-    await expect(page.locator('.say')).toContainText(
+    await expect(page.locator('.step-text')).toContainText(
       'e4 stops. No side has a majority, so e1 can commit nothing.',
     );
   }
@@ -56,7 +56,7 @@ test('"What if it stops now?" plays in the figure, and leads back to the step or
   await page.getByRole('button', { name: 'As in the lesson' }).click();
   await expect(e4).toHaveAttribute('aria-label', /leader/);
   await page.keyboard.press('Escape');
-  await expect(page.locator('.say p')).toHaveAttribute('data-step', '5');
+  await expect(page.locator('.step-text p')).toHaveAttribute('data-step', '5');
   await expect(page.locator('#stage')).toBeFocused();
   await startWhatIf();
   await expect(page.getByRole('button', { name: 'Play on anyway' })).toBeVisible();
@@ -66,5 +66,5 @@ test('"What if it stops now?" plays in the figure, and leads back to the step or
   await expect(page.getByText('You changed the run: stop e4.')).toBeVisible();
   await expect(page.getByText('If e4 stops').first()).toBeVisible();
   await page.keyboard.press('e');
-  await expect(page.locator('.say p')).toHaveAttribute('data-step', '5');
+  await expect(page.locator('.step-text p')).toHaveAttribute('data-step', '5');
 });

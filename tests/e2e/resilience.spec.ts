@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { createOlderLessonLink } from './support/links';
-import { FULL_RUN, open, snapshot, waitUntilReady } from './support/test';
+import { open, snapshot, waitUntilReady } from './support/test';
 
 /**
  * No failure takes down the whole page. Requests fail on purpose here and log console errors, so
@@ -37,27 +37,25 @@ test('styles that failed to load are fetched when the network returns', async ({
   expect((await styles).ok()).toBe(true);
 });
 
-test(
-  'after a new deployment "Try again" returns to the same instant, branch and answers',
-  FULL_RUN,
-  async ({ page }) => {
-    await page.route('**/assets/ShareDialog-*.js', (route) => route.fulfill({ status: 404 }));
-    await open(page, `${await createOlderLessonLink('split-vote')}?step=4`);
-    await page.locator('.question .choices button').first().click();
-    await expect.poll(async () => (await snapshot(page)).playback).toBe('paused');
-    await page.evaluate(() => window.orrery?.settled());
-    await expect(answered(page)).toHaveCount(1);
-    const before = await snapshot(page);
-    await page.evaluate(() => Object.assign(window, { old: true }));
-    await page.getByRole('button', { name: 'Share' }).click();
-    await failed(page).getByRole('button', { name: 'Try again' }).click();
-    await page.waitForFunction(() => !('old' in window) && window.orrery !== undefined);
-    await waitUntilReady(page);
-    const after = await snapshot(page);
-    expect([after.at, after.step]).toEqual([before.at, before.step]);
-    await expect(answered(page)).toHaveCount(1);
-  },
-);
+test('after a new deployment "Try again" returns to the same instant, branch and answers', async ({
+  page,
+}) => {
+  await page.route('**/assets/ShareDialog-*.js', (route) => route.fulfill({ status: 404 }));
+  await open(page, `${await createOlderLessonLink('split-vote')}?step=4`);
+  await page.locator('.question .choices button').first().click();
+  await expect.poll(async () => (await snapshot(page)).playback).toBe('paused');
+  await page.evaluate(() => window.orrery?.settled());
+  await expect(answered(page)).toHaveCount(1);
+  const before = await snapshot(page);
+  await page.evaluate(() => Object.assign(window, { old: true }));
+  await page.getByRole('button', { name: 'Share' }).click();
+  await failed(page).getByRole('button', { name: 'Try again' }).click();
+  await page.waitForFunction(() => !('old' in window) && window.orrery !== undefined);
+  await waitUntilReady(page);
+  const after = await snapshot(page);
+  expect([after.at, after.step]).toEqual([before.at, before.step]);
+  await expect(answered(page)).toHaveCount(1);
+});
 
 test('everything still works when the network drops after prefetching', async ({
   page,
@@ -108,7 +106,8 @@ test.describe('an Explore page whose code throws', () => {
       const names = [...(/export\{([^}]*)\}/.exec(body)?.[1] ?? '').matchAll(/as (\w+)/g)];
       // The chunk has several exports, and any of them may be the page or a namespace that holds
       // it.
-      const broken = 'const broken=()=>{throw new Error("broken on purpose")};broken.Stage=broken;';
+      const broken =
+        'const broken=()=>{throw new Error("broken on purpose")};broken.ExplorePage=broken;';
       const list = names.map(([, name]) => `broken as ${name}`).join();
       await route.fulfill({ body: `${broken}export{${list}}`, contentType: 'text/javascript' });
     });
@@ -118,7 +117,7 @@ test.describe('an Explore page whose code throws', () => {
 
   test('offers a way home', async ({ page }) => {
     await page.getByRole('button', { name: 'Lessons' }).click();
-    await expect(page.locator('.home .home-begin')).toBeVisible();
+    await expect(page.locator('.home .home-start')).toBeVisible();
   });
 
   test('can be restored', async ({ page }) => {

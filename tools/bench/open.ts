@@ -26,7 +26,7 @@ const stands = () => {
   const isThere = (selector) =>
     [...document.querySelectorAll(selector)].some((one) => one.getBoundingClientRect().width > 0);
   return location.hash === ''
-    ? isThere('[data-picture] svg text') && isThere('.home-begin')
+    ? isThere('[data-picture] svg text') && isThere('.home-start')
     : (at('[data-step]')?.textContent ?? '') !== ''
       // Nothing has been written yet in a store that is empty: its own words are the picture.
       && isThere('#stage [data-entity], #stage [data-layer] text')

@@ -64,7 +64,7 @@ export default function Announcer() {
     };
   }, [store, translate]);
   return (
-    <div className="unseen" aria-live="polite" data-announcer>
+    <div className="sr-only" aria-live="polite" data-announcer>
       {announcement}
       {/* The tables are portaled into the panels; mounting them here loads them after the first picture. */}
       <MarkTables />

@@ -1,4 +1,4 @@
-import './keys.css';
+import './keysDialog.css';
 import { Modal } from '../../components/Modal';
 import { useLicenses } from '../../features/licenses/useLicenses';
 import { groupKeyRows, isCharacterKey, type KeyGroup } from '../../hooks/keyCaps';
@@ -50,7 +50,7 @@ export default function KeysDialog() {
           </div>
           <SingleKeySwitch />
           <footer>
-            <span className="look">{labels.keys.hint}</span>
+            <span className="hint-text">{labels.keys.hint}</span>
             <button type="button" className="link" aria-haspopup="dialog" onClick={licenses.open}>
               {licenses.title}
             </button>
@@ -76,7 +76,7 @@ function ShortcutRow({ row }: { row: Pick<KeyRow, 'text' | 'caps'> }) {
           ) : (
             <del key={cap}>
               <kbd>{cap}</kbd>
-              <span className="unseen">{keysTexts[lang].off}</span>
+              <span className="sr-only">{keysTexts[lang].off}</span>
             </del>
           ),
         )}
@@ -105,7 +105,7 @@ function SingleKeySwitch() {
       />
       <span>
         <b>{labels.single}</b>
-        <span className="look">{labels.singleHint}</span>
+        <span className="hint-text">{labels.singleHint}</span>
       </span>
     </label>
   );

@@ -1,6 +1,6 @@
 /** Presentation mode: full screen, with controls that hide while the pointer rests. */
 
-import './presenting.css';
+import './presentationMode.css';
 import { useCallback, useEffect } from 'react';
 import { accessTabStorage } from '../../features/classroom/tabStorage';
 import { type CommandFinder, findLessonCommand, useKeyboard } from '../../hooks/keymap';

@@ -53,7 +53,7 @@ export function CompareHeader(props: CompareHeaderProps) {
       ) : (
         <h2 className="side-name">{name}</h2>
       )}
-      <time className="look">{formatRunTime(at)}</time>
+      <time className="hint-text">{formatRunTime(at)}</time>
       {onChoose !== undefined && others.length > 1 && (
         <select
           aria-label={labels.comparedBranch}

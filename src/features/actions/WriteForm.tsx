@@ -38,7 +38,7 @@ export function WriteForm({ onDone }: { onDone: () => void }) {
   }
 
   return (
-    <form className="acting-form" onSubmit={onSubmit} data-form="write">
+    <form className="action-form" onSubmit={onSubmit} data-form="write">
       <TextField
         label={labels.key}
         value={key}
@@ -74,7 +74,7 @@ export function SubmitButton({ label, isDisabled }: { label: string; isDisabled:
   const isBlocked = obstacle !== 'none';
   return (
     <>
-      <p className="look">{isBlocked ? labels.obstacle[obstacle] : labels.timeoutNote}</p>
+      <p className="hint-text">{isBlocked ? labels.obstacle[obstacle] : labels.timeoutNote}</p>
       <button type="submit" className="btn primary" disabled={isDisabled || isBlocked}>
         {label}
       </button>
@@ -95,7 +95,7 @@ interface TextFieldProps {
 export function TextField({ label, value, max, onChange, error }: TextFieldProps) {
   const id = useId();
   return (
-    <div className="acting-field">
+    <div className="action-field">
       <label htmlFor={id}>{label}</label>
       <input
         id={id}
@@ -130,7 +130,7 @@ export function MemberSelect({
   const labels = actionBarTexts[useOrreryState(({ view }) => view.lang)];
   const names = useMemberNames();
   return (
-    <div className="acting-field">
+    <div className="action-field">
       <label htmlFor={id}>{labels.at}</label>
       <select id={id} value={value} onChange={(event) => onChange(event.target.value)}>
         <option value="leader">{labels.leader}</option>

@@ -75,7 +75,7 @@ function useInitialDraft(): boolean {
   const { blank, template } = useBuilderTexts();
   const incoming = useOrreryState(({ view }) => view.handed);
   const [isReady, setReady] = useState(false);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another language opens no other draft
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a change of language must not reopen the draft
   useLayoutEffect(() => {
     resumeLastDraft(blank);
     setReady(true);
@@ -239,7 +239,7 @@ function DraftEditor({ draft, hasLesson }: { readonly draft: Draft; readonly has
                   {i < marks.length ? (
                     <span lang="en">{message}</span>
                   ) : (
-                    <span className="look">{message}</span>
+                    <span className="hint-text">{message}</span>
                   )}
                 </li>
               ))}
@@ -314,7 +314,7 @@ function DraftBar({ draft, onRun }: { readonly draft: Draft; readonly onRun: () 
     <>
       <div className="bd-bar">
         <label className="bd-name">
-          <span className="unseen">{labels.draft}</span>
+          <span className="sr-only">{labels.draft}</span>
           <input
             key={draft.name}
             type="text"
@@ -329,7 +329,7 @@ function DraftBar({ draft, onRun }: { readonly draft: Draft; readonly onRun: () 
           />
         </label>
         <DraftMenu draft={draft} onFile={(file) => void openFile(file)} />
-        <p className="look" role="status">
+        <p className="hint-text" role="status">
           {!unsaved.includes(draft.name) && (all.has(draft.name) ? labels.saved : labels.untouched)}
           {deleted !== null && (
             <>
@@ -422,7 +422,7 @@ function StartFrom({ onChosen }: { readonly onChosen: () => void }) {
   const [entries, setEntries] = useState<readonly CatalogEntry[]>([]);
   useEffect(() => void library.list().then(setEntries), [library]);
   async function fork(name: string): Promise<void> {
-    const text = await library.text(name);
+    const text = await library.loadText(name);
     if (text !== null) importDraft({ name, text });
     onChosen();
   }

@@ -57,7 +57,7 @@ export function ClusterForm({ isLocked, ...form }: FormState & { readonly isLock
           <Field label={labels.seed} keyPath={['seed']} as="number" placeholder="1" />
         </div>
         <h2>{labels.etcdAndNetwork}</h2>
-        {isLab ? <p className="look">{labels.isLab}</p> : <EtcdFields />}
+        {isLab ? <p className="hint-text">{labels.isLab}</p> : <EtcdFields />}
         {!isLab && <KubernetesFields />}
       </fieldset>
     </FormContext>
@@ -113,7 +113,7 @@ function KubernetesFields() {
   return (
     <>
       <h2>
-        <label className="bd-box">
+        <label className="bd-checkbox">
           <input
             type="checkbox"
             checked={nodes != null}
@@ -141,7 +141,7 @@ function KubernetesFields() {
             {!Array.isArray(nodes) && (
               <Field label={labels.nodes} keyPath={NODES_PATH} as="number" isRequired />
             )}
-            <label className="bd-box beside">
+            <label className="bd-checkbox beside">
               <input
                 type="checkbox"
                 checked={getValueAtPath(draftDocument, CLOUD_PATH) != null}
@@ -248,7 +248,7 @@ function NodeRows({ nodes, onChange }: { readonly nodes: unknown } & Pick<FormSt
           {labels.addNode}
         </button>
         {rows.length > MAX_NODE_ROWS && (
-          <span className="look">
+          <span className="hint-text">
             {labels.moreNodes(rows.length - MAX_NODE_ROWS)}: {labels.inText}
           </span>
         )}

@@ -21,7 +21,7 @@ export function ClusterSketch(props: {
     <section className="bd-sketch" aria-label={labels.preview} data-old={isStale}>
       <h2>{isStale && scenario !== null ? labels.lastValid : labels.preview}</h2>
       {scenario === null ? (
-        <p className="look">{labels.nothingYet}</p>
+        <p className="hint-text">{labels.nothingYet}</p>
       ) : (
         <ClusterSummary {...scenario} />
       )}
@@ -67,7 +67,7 @@ function ClusterSummary({ cluster: { etcd, kube, lab }, timeline }: Scenario) {
                     <span key={node.name} className="bd-node" data-tainted={node.taints.length > 0}>
                       <code>{node.name}</code>
                       <i style={{ width: Math.max(4, (96 * getCpuCores(node)) / largest) }} />
-                      {node.taints.length > 0 && <span className="unseen">{labels.tainted}</span>}
+                      {node.taints.length > 0 && <span className="sr-only">{labels.tainted}</span>}
                     </span>
                   ))}
               </span>
@@ -102,7 +102,7 @@ function NameChips({
   readonly variant: string;
 }) {
   return names.map((name) => (
-    <code key={name} className={`bd-part ${variant}`}>
+    <code key={name} className={`bd-component ${variant}`}>
       {name}
     </code>
   ));

@@ -37,7 +37,7 @@ export function SidePane({ draftKey, hasLesson, isStale, lesson, cluster }: Prop
   const pane =
     panes.find((candidate) => chosen?.turn === draftKey && candidate === chosen.pane) ?? panes[0];
   return (
-    <section className="bd-beside" aria-label={labels.panes}>
+    <section className="bd-side-pane" aria-label={labels.panes}>
       <header>
         {panes.map((candidate) => (
           <button
@@ -50,7 +50,7 @@ export function SidePane({ draftKey, hasLesson, isStale, lesson, cluster }: Prop
             {labels.pane[candidate]}
           </button>
         ))}
-        {pane === 'lesson' && isStale && <p className="look">{labels.lastValid}</p>}
+        {pane === 'lesson' && isStale && <p className="hint-text">{labels.lastValid}</p>}
       </header>
       {pane === 'lesson' && lesson}
       {pane === 'cluster' && cluster}

@@ -114,9 +114,9 @@ function StartClassForm({ room, onClose }: { readonly room: Room; readonly onClo
       {problem !== null ? (
         <p role="alert">{labels[problem]}</p>
       ) : broker === serverConfig?.broker ? (
-        <p className="look">{labels.ownBroker}</p>
+        <p className="hint-text">{labels.ownBroker}</p>
       ) : (
-        <p className="look">
+        <p className="hint-text">
           {labels.anyBroker} <code>npm start -- --class</code>
         </p>
       )}

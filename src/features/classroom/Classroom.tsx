@@ -97,7 +97,7 @@ function Attendance({ room }: { readonly room: Room }) {
   const isLesson = useOrreryState(({ place }) => place.page === 'lesson');
   if (isGarbled)
     return (
-      <p className="class-count look" role="status">
+      <p className="class-count hint-text" role="status">
         {labels.garbled}
       </p>
     );
@@ -144,7 +144,7 @@ function Follower({ room }: { readonly room: Room }) {
     return (
       <Modal
         key={String(isAllowed)}
-        className="class-dialog waiting whole-screen"
+        className="class-dialog waiting fullscreen"
         label={labels.join}
         onClose={leave}
       >

@@ -36,7 +36,7 @@ export default function Speaker({ room }: { readonly room: Room }) {
   const page = useOrreryState(({ place }) => place.page);
   const frame = useRef<HTMLIFrameElement>(null);
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: it only takes the focus away, so that Space never repeats a button
+    // biome-ignore lint/a11y/noStaticElementInteractions: the handler only removes the focus, so that Space never repeats a button
     <div className="speaker" data-shows={page} onMouseDown={keepFocusAway}>
       <SpeakerHeader room={room} />
       <section className="speaker-projector">
@@ -67,7 +67,7 @@ function SpeakerHeader({ room }: { readonly room: Room }) {
   const [startedAt, setStartedAt] = useState(() =>
     Number(accessTabStorage('began') ?? accessTabStorage('began', `${Date.now()}`)),
   );
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another step begins
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the effect must run when the step changes
   const stepStartedAt = useMemo(() => Date.now(), [step, title]);
   const [plannedMinutes, setPlannedMinutes] = useState(accessTabStorage('planned') ?? '45');
   const projectorStatus =
@@ -192,7 +192,7 @@ function NextStepPreview({ nextLesson }: { readonly nextLesson: string | null })
   const facts =
     useOrreryState(({ run }) => run?.lesson.steps[step]?.facts ?? run?.lesson.summary) ?? {};
   const isAsking = useActiveQuestion()?.state === 'open';
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `input` stands for the run that is asked.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `input` identifies the run that is queried.
   const previewContext = useMemo(
     () => ({
       lessonNavigation,

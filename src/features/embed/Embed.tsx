@@ -67,7 +67,7 @@ export default function Embed() {
           <Explored renderFooter={renderFooter} />
         ) : (
           currentPage !== 'opening' && (
-            <p className="embed-nothing" role="alert">
+            <p className="embed-empty" role="alert">
               {labels.nothing}{' '}
               <a
                 className="link"
@@ -106,30 +106,30 @@ function LessonScene() {
   const [pictureRef, box] = useSize<HTMLDivElement>();
   const stage = useRef<HTMLElement>(null);
   const { size, zoom } = useMemo(() => fitFigure(box ?? { width: 0, height: 0 }), [box]);
-  const asks = useOrreryState(
+  const choicesPlacement = useOrreryState(
     ({ run }) => findFigure(run?.input.scenario.figure ?? '')?.choicesPlacement,
   );
-  const figureBounds = useMemo(() => getFigureBounds(size, asks), [size, asks]);
+  const figureBounds = useMemo(() => getFigureBounds(size, choicesPlacement), [size, choicesPlacement]);
   useLessonKeys(useOrrery().box);
   return (
     <>
-      <div className="embed-words">
+      <div className="embed-text">
         <StepNarration />
         <div className="embed-options">
-          <AnswerOptions stage={stage} size={size} aside={figureBounds} asks="below" />
+          <AnswerOptions stage={stage} size={size} aside={figureBounds} choicesPlacement="below" />
         </div>
       </div>
       <div ref={pictureRef} className="embed-picture">
         <main
           ref={stage}
           id="stage"
-          className="lesson-stage"
+          className="lesson-figure"
           aria-label={labels.picture}
           style={{ ...size, zoom }}
         >
           {box !== null && (
             <>
-              <LessonFigure size={size} room={figureBounds} still={null} />
+              <LessonFigure size={size} bounds={figureBounds} still={null} />
               <Candidates stage={stage} size={size} />
               {selection !== null && (
                 <LessonCard key={selection} selection={selection} stage={stage} size={size} />
@@ -150,10 +150,10 @@ const MARGIN = 16;
  */
 const MAX_BESIDE_FIGURE_WIDTH = 640;
 
-function getFigureBounds({ width, height }: Size, asks: Figure['choicesPlacement'] | undefined) {
+function getFigureBounds({ width, height }: Size, choicesPlacement: Figure['choicesPlacement'] | undefined) {
   const figureWidth = Math.min(
     width - 2 * MARGIN,
-    asks === 'beside' ? MAX_BESIDE_FIGURE_WIDTH : width,
+    choicesPlacement === 'beside' ? MAX_BESIDE_FIGURE_WIDTH : width,
   );
   return { x: (width - figureWidth) / 2, y: 0, width: figureWidth, height };
 }
@@ -177,7 +177,7 @@ function FullWindowLink() {
   }, [store, address, moment]);
   return (
     <a
-      className="embed-out"
+      className="embed-open-link"
       href={url}
       target="_blank"
       title={labels.open}

@@ -41,7 +41,7 @@ export default function EmbeddedExplore({ renderFooter }: EmbedViewProps) {
   );
   return (
     <>
-      <div className="embed-words">{isBroken ? <Failure /> : <ArticleNarration />}</div>
+      <div className="embed-text">{isBroken ? <Failure /> : <ArticleNarration />}</div>
       <main
         ref={pictureRef}
         id="stage"

@@ -75,7 +75,7 @@ export default function CompareView({ layout }: { layout: PageLayout }) {
   return (
     <section
       ref={ref}
-      className={hasBoth ? 'split both' : 'split'}
+      className={hasBoth ? 'compare both' : 'compare'}
       aria-label={branchTexts[lang].split}
       style={{ '--waiting': JSON.stringify(translate('stage.loading')) } as CSSProperties}
       data-split={hasBoth ? 'both' : isStacked ? 'stacked' : isOtherShown ? 'other' : 'own'}
@@ -91,12 +91,12 @@ export default function CompareView({ layout }: { layout: PageLayout }) {
         </div>
       ) : (
         <>
-          <div className="split-heads">
+          <div className="compare-headers">
             {ownHeader}
             {otherHeader}
           </div>
           <div
-            className="split-sides"
+            className="compare-sides"
             style={hasBoth && widthRatio < 1 ? { zoom: widthRatio } : undefined}
           >
             {(hasBoth || !isOtherShown) && ownSide}

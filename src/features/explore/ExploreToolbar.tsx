@@ -20,7 +20,7 @@ export const ExploreToolbar = memo(function ExploreToolbar({ layout }: { layout:
   const isLab = useOrreryState(({ run }) => run?.input.scenario.cluster.lab != null);
   return (
     <RenderSlotContext value="page">
-      <div className="stage-tools">
+      <div className="explore-toolbar">
         {isLab ? <LabBar layout={layout} /> : <ActionBar />}
         <ViewSwitcher />
       </div>
@@ -61,7 +61,7 @@ function ViewSwitcher() {
       {renderButtons(true)}
       {hasMany ? (
         <Menu label={VIEWS_LABEL[lang]} title={VIEWS_LABEL[lang]} isOpen={isOpen} onOpen={setOpen}>
-          {/* biome-ignore lint/a11y: it only hears the clicks of its buttons, which keys make too */}
+          {/* biome-ignore lint/a11y: it only handles clicks that bubble from its buttons, which the keyboard triggers too */}
           <div className="menu-list" onClick={close}>
             {others}
           </div>

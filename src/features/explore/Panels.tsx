@@ -21,7 +21,7 @@ import type { Panel, PanelSection, Size } from '../../scenario/panel';
 import { PANELS } from '../../scenario/panels';
 import { getVisiblePanels } from '../../store/panelSelectors';
 import { getRenderSlot } from '../../store/renderThrottle';
-import { getLoadedPanel, loadPanelComponent } from '../../views/panelLoader';
+import { getLoadedPanel, loadPanelComponent } from '../../views/panelCache';
 import { PANEL_LOADERS, type PanelLoader, type PanelLoaders } from '../../views/panelLoaders';
 import { ExploreToolbar } from './ExploreToolbar';
 import { type LayoutItem, layoutPanels, type PanelSlot } from './panelLayout';
@@ -92,7 +92,7 @@ export function PanelGrid(props: PanelGridProps) {
   const toolsSlotIndex = findToolsSlot(slots, items);
   const shared = { variant, side, isHalf, differing };
   return (
-    <div ref={ref} className={`arranged ${variant}`}>
+    <div ref={ref} className={`panel-layout ${variant}`}>
       {slots.map((slot, i) => {
         const id = slot.panels.includes(activeTab ?? '') ? activeTab : slot.panels[0];
         const part = parts.get(id ?? '');
@@ -173,7 +173,7 @@ interface TabsProps {
 function Tabs({ tabs, shown, onTab }: TabsProps) {
   const lang = useOrreryState(({ view }) => view.lang);
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a fieldset cannot lie in a row
+    // biome-ignore lint/a11y/useSemanticElements: a fieldset cannot be laid out as a row
     <div className="panel-tabs" role="group" aria-label={panelTexts[lang].tabs}>
       {tabs.map(({ id, title }) => (
         <button key={id} type="button" aria-pressed={id === shown.id} onClick={() => onTab(id)}>
@@ -192,9 +192,9 @@ function useThrottledInstant(
   current: PanelProps['instant'],
   isFirst: boolean,
 ): PanelProps['instant'] {
-  const turn = useOrreryState(getRenderSlot);
+  const renderSlot = useOrreryState(getRenderSlot);
   const lastDrawn = useRef(current);
-  if (isFirst || turn === null || turn === 'log') lastDrawn.current = current;
+  if (isFirst || renderSlot === null || renderSlot === 'log') lastDrawn.current = current;
   return lastDrawn.current;
 }
 
@@ -265,15 +265,15 @@ function toLayoutItem(
   objects: PanelProps['instant']['objects'],
   variant: PanelProps['variant'],
 ): LayoutItem {
-  const needed = typeof minSize === 'function' ? minSize(objects, variant) : minSize;
+  const resolvedMinSize = typeof minSize === 'function' ? minSize(objects, variant) : minSize;
   // Everything is 1.5 times as large on a projector.
   const heightScale = variant === 'projector' ? 1.5 : 1;
   return {
     id,
     area,
-    minSize: needed,
+    minSize: resolvedMinSize,
     minSharedSize:
-      minHalfSize === null ? needed : { ...minHalfSize, height: minHalfSize.height * heightScale },
+      minHalfSize === null ? resolvedMinSize : { ...minHalfSize, height: minHalfSize.height * heightScale },
     isLong: isScrollable,
     ...(maxHeight !== undefined && { maxHeight }),
   };

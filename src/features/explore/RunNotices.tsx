@@ -49,7 +49,7 @@ function ComputingNotice({ until }: { until: number }) {
   const computed = useOrreryState(({ run }) => run?.computedUntil ?? 0);
   const text = labels.computing(formatRunTime(until));
   return (
-    <div className="run-ahead" role="status">
+    <div className="run-progress" role="status">
       <span>{text}</span>
       <progress value={Math.min(1, computed / until)} aria-label={text} />
       <button type="button" className="link" onClick={() => session.cancelSeek()}>

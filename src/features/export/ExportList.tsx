@@ -45,7 +45,7 @@ export default function ExportList() {
   // A lesson plays an animation, during which the run's cursor is elsewhere.
   const step = useOrreryState(({ place }) => (place.page === 'lesson' ? place.step : null));
   const labels = exportTexts[lang];
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `input` stands for the run that is asked.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `input` identifies the run that is queried.
   const getScript = useMemo(
     () => memoizeAsync(() => buildLessonScript(orrery, lang)),
     [orrery, lang, input],
@@ -77,7 +77,7 @@ export default function ExportList() {
     ({ print: labels.print, webm: 'WebM' })[extension] ?? extension.toUpperCase();
   return (
     <>
-      <ul className="share-wares" ref={list} aria-busy={progress !== null}>
+      <ul className="export-list" ref={list} aria-busy={progress !== null}>
         {targets.map((target) => (
           <Fragment key={target === video.target ? 'video' : target.name}>
             <li className={target.isSubItem && 'part'}>
@@ -112,7 +112,7 @@ export default function ExportList() {
           </Fragment>
         ))}
       </ul>
-      <div className="share-include share-wares">
+      <div className="share-include export-list">
         <label>
           {labels.pngSize}
           <select
@@ -135,8 +135,8 @@ export default function ExportList() {
           </label>
         )}
       </div>
-      <div className="share-making">
-        <p className="look" role="status">
+      <div className="export-progress">
+        <p className="hint-text" role="status">
           {status}
         </p>
         {progress !== null && (
@@ -183,14 +183,14 @@ function useExportJob(pixelRatio: number) {
     const cancelled = new Promise<never>((_, reject) =>
       open.addEventListener('abort', () => reject(open.reason)),
     );
-    const tell = (done: number, all: number) =>
+    const reportProgress = (done: number, all: number) =>
       signal.aborted || setProgress({ share: done / all });
     const trigger = document.activeElement;
     setProgress({});
     setStatus(exportTexts[lang].exporting(name));
     try {
       const file = await Promise.race([
-        make({ signal, reportProgress: tell, pixelRatio, listSignal: open }),
+        make({ signal, reportProgress: reportProgress, pixelRatio, listSignal: open }),
         cancelled,
       ]);
       if (file !== null) saveFile(name, file, MIME_TYPES[extension] ?? '');
@@ -203,7 +203,7 @@ function useExportJob(pixelRatio: number) {
     }
     work.abort();
     // The focused Cancel button is about to disappear.
-    if (document.activeElement?.closest('.share-making') && trigger instanceof HTMLElement)
+    if (document.activeElement?.closest('.export-progress') && trigger instanceof HTMLElement)
       trigger.focus();
     setProgress(null);
   }
@@ -298,6 +298,6 @@ function useExportablePanels() {
     parts: [...document.querySelectorAll<HTMLElement>('#root .panel-space')],
     hasTableViews: document.querySelector('#root .panel-space [data-turns-table]') !== null,
     // Only the lesson knows whether its numbers would reveal an answer.
-    hasNumbers: document.querySelector('.lesson-stage > .numbers') !== null,
+    hasNumbers: document.querySelector('.lesson-figure > .numbers') !== null,
   };
 }

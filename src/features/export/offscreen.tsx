@@ -37,7 +37,11 @@ export const GIF = { rate: 12, seconds: 10, scale: 0.75 } as const;
 export function createOffscreenRenderer(signal: AbortSignal, lang: Lang, isPaper = false) {
   signal.throwIfAborted();
   const container = document.createElement('div');
-  Object.assign(container, { className: isPaper ? 'studio paper' : 'studio', inert: true, lang });
+  Object.assign(container, {
+    className: isPaper ? 'offscreen paper' : 'offscreen',
+    inert: true,
+    lang,
+  });
   if (isPaper) container.dataset.theme = 'projector';
   document.body.append(container);
   const failures: unknown[] = [];

@@ -15,7 +15,7 @@ export function ChapterView({ chapter }: { readonly chapter: HomeChapter }) {
   const featured = next ?? chapter.lessons[0];
   return (
     <>
-      <div className="home-say">
+      <div className="home-headline">
         <p>{chapter.promise[lang]}</p>
         <p>
           <b>
@@ -25,14 +25,14 @@ export function ChapterView({ chapter }: { readonly chapter: HomeChapter }) {
           </b>
         </p>
       </div>
-      <div className="home-stage home-chapter">
+      <div className="home-hero home-chapter">
         <ul className="home-lessons">
           {chapter.lessons.map((lesson) => (
             <LessonRow key={lesson.id} lesson={lesson} isNext={lesson.id === id} done={done} />
           ))}
         </ul>
         {featured !== undefined && (
-          <div className="home-offer">
+          <div className="home-cta">
             <FirstPicture lesson={featured} sizeName="narrow" />
             <BeginButton lesson={featured} caption="lesson" />
           </div>
@@ -69,8 +69,8 @@ function LessonRow({ lesson, isNext, done }: LessonRowProps) {
           )}
         </svg>
         <span className="lesson-title">{title[lang]}</span>
-        {isDone && <span className="unseen">, {translate('lesson.done')}</span>}
-        {isNext && <span className="unseen">, {translate('lesson.next')}</span>}
+        {isDone && <span className="sr-only">, {translate('lesson.done')}</span>}
+        {isNext && <span className="sr-only">, {translate('lesson.next')}</span>}
         <small>{facts.join(' · ')}</small>
       </a>
     </li>

@@ -63,7 +63,7 @@ function ChapterItem({
           {chapter.name[lang]}
         </button>
       </h2>
-      <p className="path-promise">{chapter.promise[lang]}</p>
+      <p className="path-description">{chapter.promise[lang]}</p>
       <span className="path-bar" aria-hidden="true">
         {progress.lessons.map(({ id }) => (
           <i key={id} className={isLessonFinished(done, id) ? 'done' : id === next ? 'next' : ''} />

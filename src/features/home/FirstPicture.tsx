@@ -31,7 +31,7 @@ export function BeginButton({
   const done = useOrreryState((state) => state.done);
   const { id, title, minutes: count } = lesson;
   return (
-    <a className="home-begin" href={getLessonLink(id, done)}>
+    <a className="home-start" href={getLessonLink(id, done)}>
       <b>
         {translate(
           isLessonFinished(done, id) ? 'home.again' : done.length > 0 ? 'home.goOn' : 'home.begin',
@@ -74,10 +74,10 @@ export function CommandIntro({
   const { width, height } = OVERVIEW_SIZES[sizeName];
   const href = getLessonLink(lesson.id, []);
   return (
-    <div className="home-stage home-beginning home-typed">
-      <div className="home-offer">
+    <div className="home-hero home-intro home-command">
+      <div className="home-cta">
         <code className="home-title">$ {lesson.command}</code>
-        <a ref={button} className="home-begin" href={href}>
+        <a ref={button} className="home-start" href={href}>
           <b>{translate('home.enter')}</b>{' '}
           <small>{translate('home.first', { count: lesson.minutes })}</small>
         </a>
@@ -196,7 +196,7 @@ function usePicture(id: string): PreviewPicture | null {
   } | null>(null);
   useEffect(() => {
     let isCurrent = true;
-    library.picture(id).then(
+    library.loadPicture(id).then(
       (picture) => isCurrent && picture !== null && setLoaded({ id, picture }),
       () => undefined,
     );

@@ -97,9 +97,9 @@ function FeaturedLesson({
   const question = isTyped ? translate('home.whatThen') : lesson.question?.[lang];
   return (
     <>
-      <div className="home-say">
+      <div className="home-headline">
         <p>
-          <span className="on-desk">{translate('home.model')}</span>
+          <span className="on-desktop">{translate('home.model')}</span>
           <span className="on-phone">{translate('home.modelShort')}</span>
         </p>
         {question !== undefined && (
@@ -111,8 +111,8 @@ function FeaturedLesson({
       {isTyped ? (
         <CommandIntro lesson={lesson} sizeName={sizeName} />
       ) : (
-        <div className="home-stage home-beginning">
-          <div className="home-offer">
+        <div className="home-hero home-intro">
+          <div className="home-cta">
             <h2 className="home-title">{lesson.title[lang]}</h2>
             <BeginButton lesson={lesson} caption={lesson === entries[0] ? 'first' : 'minutes'} />
           </div>
@@ -139,7 +139,7 @@ function QuickLinks({
   const [isOpen, setOpen] = useState(false);
   const hasProgress = useOrreryState(({ done }) => done.length > 0);
   return (
-    <footer className="home-jumps">
+    <footer className="home-shortcuts">
       <span>{translate('jump.label')}</span>
       {[PENDING_PAGE, BUILDER_PAGE, NEW_LESSON_PAGE].map(({ link, title }) => (
         <a key={link} className="btn" href={link}>
@@ -175,7 +175,7 @@ function QuickLinks({
       </button>
       <Readiness opensDialog />
       {hasProgress && !canStore() && (
-        <p className="look" role="status">
+        <p className="hint-text" role="status">
           {translate('home.notKept')}
         </p>
       )}
@@ -196,12 +196,12 @@ function CatalogStatus({
   const translate = useHomeTranslate();
   return (
     <main id="stage" tabIndex={-1}>
-      <div className="home-say">
+      <div className="home-headline">
         <p>{translate('home.model')}</p>
       </div>
-      <div className="home-stage">
+      <div className="home-hero">
         {catalog.state === 'reading' ? (
-          <p className="unseen">{translate('home.loading')}</p>
+          <p className="sr-only">{translate('home.loading')}</p>
         ) : (
           <p role="alert">
             {translate('home.failed')}{' '}
@@ -219,7 +219,7 @@ function useCatalog(): CatalogState {
   const { library } = useOrrery();
   const [attempt, setAttempt] = useState(0);
   const [catalog, setCatalog] = useState<CatalogState>({ state: 'reading' });
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `attempt` is the wish to read again.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new `attempt` triggers a reload.
   useEffect(() => {
     let isCurrent = true;
     const retry = () => {

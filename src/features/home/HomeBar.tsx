@@ -8,7 +8,8 @@ import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { FIND_DIALOG } from '../../store/place';
 import { changeView } from '../../store/store';
-import { getOtherLang, type Theme } from '../../store/view';
+import { getOtherLang } from '../../store/view';
+import type { Theme } from '../../styles/theme';
 import { useHomeTranslate } from './texts';
 
 /**
@@ -29,7 +30,7 @@ export function HomeBar() {
       <Readiness opensDialog />
       <button
         type="button"
-        className="home-find"
+        className="home-search"
         aria-haspopup="dialog"
         onClick={() => changeView(store, { paletteOpen: true })}
       >
@@ -145,7 +146,7 @@ function MoreMenu() {
 /** The logo: a body, its orbit and a moon. */
 function Logo() {
   return (
-    <svg className="home-mark" width="24" height="24" viewBox="0 0 30 30" aria-hidden="true">
+    <svg className="home-logo" width="24" height="24" viewBox="0 0 30 30" aria-hidden="true">
       <circle cx="15" cy="15" r="12.5" className="line" />
       <ellipse cx="15" cy="15" rx="12.5" ry="5" transform="rotate(-28 15 15)" className="line" />
       <circle cx="15" cy="15" r="3.4" className="core" />

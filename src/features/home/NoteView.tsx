@@ -40,13 +40,13 @@ export function NoteView({ entries, chapters }: Props) {
   };
   return (
     <>
-      <div className="home-say">
+      <div className="home-headline">
         <p>{translate('note.title')}</p>
         <p>
           <b>{translate('note.question')}</b>
         </p>
       </div>
-      <dl className="home-stage home-note">
+      <dl className="home-hero home-note">
         {[...lines, others]
           .filter(({ shownBy }) => shownBy.length > 0)
           .map(({ key, title, shownBy }) => (

@@ -10,8 +10,9 @@ import type { Lang } from '../../i18n/text';
 import { findMatchingVariant, renderNarration } from '../../player/narration';
 import type { QuestionAnswer } from '../../player/types';
 import type { Figure } from '../../scenario/figures';
+import type { Guess } from '../../scenario/guess';
 import type { Size } from '../../scenario/panel';
-import { type Guess, isCorrectGuess } from '../../store/guesses';
+import { isCorrectGuess } from '../../store/guesses';
 import {
   type ActiveQuestion,
   useActiveQuestion,
@@ -29,17 +30,17 @@ interface Props {
   readonly stage: RefObject<HTMLElement | null>;
   readonly size: Size;
   readonly aside: LessonAreas['aside'];
-  readonly asks: Figure['choicesPlacement'];
+  readonly choicesPlacement: Figure['choicesPlacement'];
 }
 
 /** One click submits the answer and resumes playback. */
 export function AnswerOptions(props: Props) {
-  const asked = useActiveQuestion();
-  if (asked === null) return null;
+  const activeQuestion = useActiveQuestion();
+  if (activeQuestion === null) return null;
   return (
     <>
-      {asked.state === 'open' && <PreviousVerdict index={asked.index - 1} aside={props.aside} />}
-      <AnchoredOptions key={asked.index} asked={asked} {...props} />
+      {activeQuestion.state === 'open' && <PreviousVerdict index={activeQuestion.index - 1} aside={props.aside} />}
+      <AnchoredOptions key={activeQuestion.index} activeQuestion={activeQuestion} {...props} />
     </>
   );
 }
@@ -51,16 +52,16 @@ export function AnswerOptions(props: Props) {
 function PreviousVerdict({ index, aside }: { index: number; aside: LessonAreas['aside'] }) {
   const { store, session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
-  const ask = getFigureQuestion(useOrreryState(({ run }) => run?.input.scenario.lesson[index]));
+  const question = getFigureQuestion(useOrreryState(({ run }) => run?.input.scenario.lesson[index]));
   const guessed = useOrreryState(({ guesses }) => guesses[index]);
   const stepFacts = useStepFacts(index);
   const needsAnswer = guessed?.state === 'guessed' && guessed.answer === null;
   useEffect(() => {
     if (needsAnswer) void fetchAnswer(store, session, index);
   }, [needsAnswer, store, session, index]);
-  if (ask === null || guessed?.state !== 'guessed' || guessed.answer === null) return null;
+  if (question === null || guessed?.state !== 'guessed' || guessed.answer === null) return null;
   const { guess, answer } = guessed;
-  const chosenOption = listOptions(ask, guess, answer, lang).find((item) =>
+  const chosenOption = listOptions(question, guess, answer, lang).find((item) =>
     isSameGuess(item.guess, guess),
   );
   if (chosenOption === undefined) return null;
@@ -89,13 +90,13 @@ interface AnswerOption {
   readonly because: string | null;
 }
 
-function AnchoredOptions({ asked, stage, size, aside, asks }: Props & { asked: ActiveQuestion }) {
+function AnchoredOptions({ activeQuestion, stage, size, aside, choicesPlacement }: Props & { activeQuestion: ActiveQuestion }) {
   const { store, session } = useOrrery();
   const { lessonNavigation } = useLessonContext();
   const lang = useOrreryState(({ view }) => view.lang);
-  const guessed = useOrreryState(({ guesses }) => guesses[asked.index]);
-  const stepFacts = useStepFacts(asked.index);
-  const { index, ask, state } = asked;
+  const guessed = useOrreryState(({ guesses }) => guesses[activeQuestion.index]);
+  const stepFacts = useStepFacts(activeQuestion.index);
+  const { index, ask, state } = activeQuestion;
   const answer = state === 'answered' ? (guessed?.answer ?? null) : null;
   const needsAnswer = state === 'answered' && guessed !== undefined && answer === null;
   useEffect(() => {
@@ -112,7 +113,7 @@ function AnchoredOptions({ asked, stage, size, aside, asks }: Props & { asked: A
       isSameGuess(item.guess, guess),
   );
   const list = useRef<HTMLOListElement>(null);
-  const isPhone = aside.y > 0 && asks === 'beside';
+  const isPhone = aside.y > 0 && choicesPlacement === 'beside';
   const key = `${lang} ${answer === null} ${options.length} ${size.width} ${size.height}`;
   const isAnswered = answer !== null;
   const placement = useOptionsPlacement(
@@ -127,15 +128,15 @@ function AnchoredOptions({ asked, stage, size, aside, asks }: Props & { asked: A
   const facts = answer === null ? stepFacts : { ...stepFacts, ...answer.facts };
   return (
     <>
-      {asks === 'beside' && (
+      {choicesPlacement === 'beside' && (
         <ConnectorLines placement={placement} options={options} answer={answer} size={size} />
       )}
       <ol
         ref={list}
-        className={`options ${asks} ${state}`}
+        className={`options ${choicesPlacement} ${state}`}
         aria-label={labels.options}
         style={
-          asks === 'below'
+          choicesPlacement === 'below'
             ? { left: aside.x, width: aside.width, ...getRowPosition(aside, size) }
             : {
                 left: placement?.left ?? aside.x,
@@ -148,7 +149,7 @@ function AnchoredOptions({ asked, stage, size, aside, asks }: Props & { asked: A
         {options.map((option, i) => {
           const isChosen = guess !== null && isSameGuess(option.guess, guess);
           const isCorrect = answer !== null && isCorrectGuess(option.guess, answer);
-          const outcomeClass = answer === null ? '' : isCorrect ? 'was' : 'not';
+          const outcomeClass = answer === null ? '' : isCorrect ? 'correct' : 'incorrect';
           const explanation = isCorrect
             ? (findMatchingVariant(ask.explain, facts)?.text[lang] ?? null)
             : null;
@@ -177,12 +178,12 @@ function AnchoredOptions({ asked, stage, size, aside, asks }: Props & { asked: A
                   />
                   {isChosen && (
                     <>
-                      <span className="unseen">, </span>
+                      <span className="sr-only">, </span>
                       <em>{labels.yourGuess}</em>
                     </>
                   )}
                   {isAnswered && (
-                    <span className="unseen">
+                    <span className="sr-only">
                       {isCorrect ? `, ${labels.correctAnswer}. ` : '. '}
                     </span>
                   )}
@@ -219,13 +220,13 @@ function getRowPosition({ y, height }: LessonAreas['aside'], stage: Size) {
  * in the figure.
  */
 function listOptions(
-  ask: ActiveQuestion['ask'],
+  question: ActiveQuestion['ask'],
   guess: Guess | null,
   answer: QuestionAnswer | null,
   lang: Lang,
 ): readonly AnswerOption[] {
-  if (ask.kind === 'choice')
-    return ask.options.map(({ text, because }, option) => ({
+  if (question.kind === 'choice')
+    return question.options.map(({ text, because }, option) => ({
       key: text.en,
       text: text[lang],
       guess: { kind: 'choice', option },
@@ -235,8 +236,8 @@ function listOptions(
   const correct = answer?.kind === 'entity' ? [answer.entity] : [];
   return [...new Set([...correct, ...picked])].map((entity) => {
     const name = entity.slice(entity.lastIndexOf('/') + 1);
-    const text = ask.among === 'zone' ? `${lessonTexts[lang].zone} ${name}` : name;
-    const because = (ask.others[name] ?? ask.because)?.[lang] ?? null;
+    const text = question.among === 'zone' ? `${lessonTexts[lang].zone} ${name}` : name;
+    const because = (question.others[name] ?? question.because)?.[lang] ?? null;
     return { key: entity, text, guess: { kind: 'entity', entity }, because };
   });
 }
@@ -262,7 +263,11 @@ function ConnectorLines({ placement, options, answer, size }: ConnectorLinesProp
         const isCorrect =
           answer !== null && option !== undefined && isCorrectGuess(option.guess, answer);
         return answer === null || isCorrect ? (
-          <path key={option?.key ?? line} d={line} className={isCorrect ? 'was' : 'may'} />
+          <path
+            key={option?.key ?? line}
+            d={line}
+            className={isCorrect ? 'correct' : 'possible-answer'}
+          />
         ) : null;
       })}
     </svg>
@@ -287,7 +292,7 @@ function useOptionsPlacement(
   const placedFor = useRef('');
   const latest = useRef(bounds);
   latest.current = bounds;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` stands for everything that is measured.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` changes whenever a measured element does.
   useLayoutEffect(() => {
     let frame = 0;
     const { width, height } = latest.current.stage;

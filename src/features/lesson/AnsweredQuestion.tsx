@@ -9,21 +9,22 @@ import {
   toPlainText,
 } from '../../player/narration';
 import type { QuestionAnswer } from '../../player/types';
+import type { Guess } from '../../scenario/guess';
 import type { LessonQuestion } from '../../scenario/types';
 import { parseMemberName } from '../../sim/etcd/members';
-import { type Guess, isCorrectGuess } from '../../store/guesses';
+import { isCorrectGuess } from '../../store/guesses';
 import { type ExploreQuestion, fetchAnswer, questionTexts, resetQuestion } from './questionState';
 import { Sentence, Sentences } from './Sentence';
 
 /**
  * Shows a submitted guess and, once the run reveals it, the correct answer with its explanation.
  */
-export default function AnsweredQuestion({ asked }: { asked: ExploreQuestion }) {
+export default function AnsweredQuestion({ exploreQuestion }: { exploreQuestion: ExploreQuestion }) {
   const { store, session, address } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const seed = useOrreryState(({ run }) => run?.input.seed ?? 0);
   const isComplete = useOrreryState(({ run }) => run?.isComplete ?? true);
-  const { index, ask, guess, state } = asked;
+  const { index, ask, guess, state } = exploreQuestion;
   const isRevealed = state === 'revealed';
   const answer = guess?.answer ?? null;
   useEffect(() => {
@@ -39,14 +40,14 @@ export default function AnsweredQuestion({ asked }: { asked: ExploreQuestion }) 
         <p>
           <b>{formatGuess(guessed, ask, lang)}</b>
         </p>
-        <p className="look">{labels.pinned}</p>
+        <p className="hint-text">{labels.pinned}</p>
       </section>
     );
   }
   if (answer === null) {
     return (
       <section className="question" aria-busy="true">
-        {!isComplete && <p className="look">{labels.computing}</p>}
+        {!isComplete && <p className="hint-text">{labels.computing}</p>}
       </section>
     );
   }
@@ -110,29 +111,29 @@ function getNextSeed(seed: number): number {
   return (seed + 1) >>> 0;
 }
 
-function formatGuess(guess: Guess, ask: LessonQuestion, lang: Lang): string {
+function formatGuess(guess: Guess, question: LessonQuestion, lang: Lang): string {
   switch (guess.kind) {
     case 'choice':
-      return ask.kind === 'choice' ? formatOption(ask.options[guess.option]?.text[lang]) : '';
+      return question.kind === 'choice' ? formatOption(question.options[guess.option]?.text[lang]) : '';
     case 'entity':
       return parseMemberName(guess.entity) ?? guess.entity;
     case 'order':
-      return formatOrder(guess.order, ask, lang);
+      return formatOrder(guess.order, question, lang);
     case 'number':
-      return `${guess.value} ${ask.kind === 'number' ? ask.unit : ''}`.trim();
+      return `${guess.value} ${question.kind === 'number' ? question.unit : ''}`.trim();
   }
 }
 
-function formatAnswer(answer: QuestionAnswer, ask: LessonQuestion, lang: Lang): string {
+function formatAnswer(answer: QuestionAnswer, question: LessonQuestion, lang: Lang): string {
   switch (answer.kind) {
     case 'choice':
-      return ask.kind === 'choice'
-        ? formatOption(ask.options[answer.option]?.text[lang], answer.facts)
+      return question.kind === 'choice'
+        ? formatOption(question.options[answer.option]?.text[lang], answer.facts)
         : '';
     case 'entity':
       return parseMemberName(answer.entity) ?? answer.entity;
     case 'order':
-      return formatOrder(answer.order, ask, lang, answer.facts);
+      return formatOrder(answer.order, question, lang, answer.facts);
     case 'number': {
       const toleranceText = answer.tolerance > 0 ? ` (± ${answer.tolerance})` : '';
       return `${answer.value} ${answer.unit}${toleranceText}`.trim();
@@ -142,12 +143,12 @@ function formatAnswer(answer: QuestionAnswer, ask: LessonQuestion, lang: Lang): 
 
 function formatOrder(
   order: readonly number[],
-  ask: LessonQuestion,
+  question: LessonQuestion,
   lang: Lang,
   facts: Facts = {},
 ): string {
-  if (ask.kind !== 'order') return '';
-  return order.map((option) => formatOption(ask.options[option]?.text[lang], facts)).join(' → ');
+  if (question.kind !== 'order') return '';
+  return order.map((option) => formatOption(question.options[option]?.text[lang], facts)).join(' → ');
 }
 
 function formatOption(text: string | undefined, facts: Facts = {}): string {

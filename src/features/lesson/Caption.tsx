@@ -45,7 +45,7 @@ export default function Caption() {
           <Title />
         ) : (
           <>
-            <h1 className="unseen">
+            <h1 className="sr-only">
               <TitleText />
             </h1>
             {lesson === null ? (

@@ -42,12 +42,12 @@ export default function LessonAnnouncer() {
   );
   // biome-ignore lint/correctness/useExhaustiveDependencies: where a lesson scrolls, each step begins at its sentence.
   useEffect(() => {
-    document.querySelector('.lesson-page.overlong')?.scrollIntoView();
+    document.querySelector('.lesson-page.scrollable')?.scrollIntoView();
   }, [step]);
   const questionState = useActiveQuestion()?.state;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a phone's browser takes height, and a question's last option or its verdict would lie under the buttons.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a phone's browser takes height, and a question's last option or its verdict would be hidden by the buttons.
   useEffect(() => {
-    const list = document.querySelector('.overlong .options');
+    const list = document.querySelector('.scrollable .options');
     if (list === null || innerHeight < SLIDE_HEIGHT) return;
     const resizeObserver = new ResizeObserver(() => list.scrollIntoView({ block: 'nearest' }));
     resizeObserver.observe(list);
@@ -92,7 +92,7 @@ export default function LessonAnnouncer() {
   return (
     <>
       <NarrationEcho />
-      <div className="unseen" data-spoken>
+      <div className="sr-only" data-spoken>
         {announcement.step === step &&
           announcement.lines.map((line) => line && <div key={line}>{line}</div>)}
         <MarkTables />
@@ -124,7 +124,7 @@ function NarrationEcho() {
   const echoRef = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const echo = echoRef.current;
-    const narration = echo?.parentElement?.querySelector('.say');
+    const narration = echo?.parentElement?.querySelector('.step-text');
     if (echo == null || narration == null) return;
     const echoed = new WeakSet<Node>();
     function echoNewText(): void {
@@ -132,8 +132,10 @@ function NarrationEcho() {
       if (first != null && !echoed.has(first)) echo?.replaceChildren();
       for (const sentence of narration?.querySelectorAll<HTMLElement>(':scope > p') ?? []) {
         const clauses = echoed.has(sentence) ? [] : [...sentence.childNodes];
-        const question = sentence.querySelector('.asks:not(.later)');
-        const parts = clauses.filter((node) => !(node instanceof Element && node.matches('.asks')));
+        const question = sentence.querySelector('.step-question:not(.later)');
+        const parts = clauses.filter(
+          (node) => !(node instanceof Element && node.matches('.step-question')),
+        );
         if (question !== null && !echoed.has(question)) parts.push(question);
         echoed.add(sentence).add(question ?? sentence);
         if (parts.length === 0) continue;
@@ -158,7 +160,7 @@ function NarrationEcho() {
       clearTimeout(timer);
     };
   }, []);
-  return <div ref={echoRef} className="unseen" data-echo />;
+  return <div ref={echoRef} className="sr-only" data-echo />;
 }
 
 const queryAll = (root: Element, selectors: string) => [...root.querySelectorAll(selectors)];
@@ -202,7 +204,7 @@ function describeOptions(stage: Element, lang: Lang): string {
 
 /** Lists the headings of the summary screen. */
 function describeSummary(stage: Element): string {
-  return joinSentences(queryAll(stage, '.end h2').map(getAccessibleName));
+  return joinSentences(queryAll(stage, '.lesson-summary h2').map(getAccessibleName));
 }
 
 function describeVerdict(stage: Element, lang: Lang): string {
@@ -215,7 +217,7 @@ function describeVerdict(stage: Element, lang: Lang): string {
       getAccessibleName(earlier).replace(/^[✓✗] /, ''),
     ]);
   }
-  const [correctOption] = queryAll(stage, '.option.was > span');
+  const [correctOption] = queryAll(stage, '.option.correct > span');
   if (correctOption === undefined) return '';
   const [chosenOption] = queryAll(stage, '.option:has(em) > span');
   if (chosenOption === undefined) return joinSentences([getAccessibleName(correctOption)]);

@@ -1,5 +1,5 @@
 import { type RefObject, useEffect, useLayoutEffect, useState } from 'react';
-import { findTermForEntity } from '../../components/glossary';
+import { findTermForEntity } from '../../components/glossaryMatching';
 import { describeRefusal } from '../../explain/refusalTexts';
 import { usePlayerQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -155,7 +155,7 @@ export default function LessonCard({ selection, stage, size }: Props) {
             {term.name[lang]}: {term.definition[lang]}
           </p>
         )}
-        <p className="ways">
+        <p className="why-links">
           {stoppable !== null && (
             <button type="button" className="link" onClick={() => whatIf(stoppable)}>
               {labels.whatIf}
@@ -180,7 +180,7 @@ export default function LessonCard({ selection, stage, size }: Props) {
   );
 }
 
-type Reasons = NonNullable<Queries['explain']['answer']>['reasons'];
+type Reasons = NonNullable<Queries['explain']['response']>['reasons'];
 
 /** Picks one reason, preferably the entity's own, and lists all members that it applies to. */
 function pickMainReason(reasons: Reasons, name: string) {

@@ -69,13 +69,13 @@ export function useLessonPlayback(next: CatalogEntry | null): LessonContextValue
   };
   const input = useOrreryState(({ run }) => run?.input);
   // A different run needs new playback state, because its scenes differ.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `input` stands for the run that is asked.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `input` identifies the run that is queried.
   const lessonContext = useMemo(() => {
     const scene = (step: number) => session.query('scene', { step });
-    const screening = createLessonPlayback({ store, scene, clock: browserClock });
+    const playback = createLessonPlayback({ store, scene, clock: browserClock });
     return {
-      lessonPlayback: screening,
-      lessonNavigation: createLessonNavigation(orrery, screening, () => onEnd.current()),
+      lessonPlayback: playback,
+      lessonNavigation: createLessonNavigation(orrery, playback, () => onEnd.current()),
     };
   }, [orrery, store, session, input]);
   useStepFromRoute(lessonContext, input !== undefined);
@@ -117,7 +117,7 @@ function LessonFrame({ next }: { readonly next: CatalogEntry | null }) {
   const { box } = useOrrery();
   const slideZoom = useSlideScale();
   const zoom = box ? 1 : slideZoom;
-  const supposed = useLessonPlaybackState((screen) => screen.whatIf ?? null);
+  const whatIf = useLessonPlaybackState((screen) => screen.whatIf ?? null);
 
   /**
    * Moves focus off clicked buttons, so that Space does not repeat them and the arrow keys control
@@ -126,7 +126,7 @@ function LessonFrame({ next }: { readonly next: CatalogEntry | null }) {
   function moveFocusAfterClick({ detail, target, currentTarget }: MouseEvent): void {
     const isMouse = detail > 0 && target instanceof Element;
     if (isMouse && target.closest('.menu, dialog, input, select') === null)
-      currentTarget.querySelector<HTMLElement>('.lesson-stage')?.focus({ preventScroll: true });
+      currentTarget.querySelector<HTMLElement>('.lesson-figure')?.focus({ preventScroll: true });
     // A chosen option is disabled, so move the focus to Next.
     else if (target instanceof Element && target.matches('[data-option]:focus'))
       document.querySelector<HTMLElement>('.steps .next')?.focus();
@@ -136,11 +136,11 @@ function LessonFrame({ next }: { readonly next: CatalogEntry | null }) {
     // biome-ignore lint/a11y/noStaticElementInteractions: it only moves the focus after a click on something inside
     // biome-ignore lint/a11y/useKeyWithClickEvents: keys keep the focus where it is
     <div
-      className={zoom ? 'lesson-page' : 'lesson-page overlong'}
+      className={zoom ? 'lesson-page' : 'lesson-page scrollable'}
       style={zoom > 0 && zoom < 1 ? { zoom, height: SLIDE_HEIGHT } : undefined}
       onClick={moveFocusAfterClick}
     >
-      {supposed === null ? <LessonStep next={next} /> : <WhatIf what={supposed} />}
+      {whatIf === null ? <LessonStep next={next} /> : <WhatIf what={whatIf} />}
     </div>
   );
 }
@@ -153,7 +153,7 @@ function LessonStep({ next }: { readonly next: CatalogEntry | null }) {
   const selection = useOrreryState((state) => formatSelection(state.selection));
   const [stage, size] = useSize<HTMLElement>();
   const [figureScale, setFigureScale] = useState<FigureScale | null>(null);
-  const asks = (figure === null ? null : findFigure(figure))?.choicesPlacement ?? 'beside';
+  const choicesPlacement = (figure === null ? null : findFigure(figure))?.choicesPlacement ?? 'beside';
   const steps = useOrreryState(({ run }) => run?.input.scenario.lesson.length ?? 0);
   const isEnd = useLessonPlaybackState((screen) => steps > 0 && screen.step >= steps);
   const hasBegun = useLessonPlaybackState((screen) => screen.step >= 0);
@@ -161,9 +161,9 @@ function LessonStep({ next }: { readonly next: CatalogEntry | null }) {
   const areas = useMemo(() => {
     if (size === null) return null;
     return isEnd
-      ? layoutSummaryAreas(size, asks, isProjector)
-      : { ...layoutLessonAreas(size, asks, isProjector), size };
-  }, [size, asks, isEnd, isProjector]);
+      ? layoutSummaryAreas(size, choicesPlacement, isProjector)
+      : { ...layoutLessonAreas(size, choicesPlacement, isProjector), size };
+  }, [size, choicesPlacement, isEnd, isProjector]);
   const labels = lessonTexts[lang];
 
   useLessonKeys(stage);
@@ -175,7 +175,7 @@ function LessonStep({ next }: { readonly next: CatalogEntry | null }) {
       <StepNarration />
       <main
         ref={stage}
-        className="lesson-stage"
+        className="lesson-figure"
         id={box ? undefined : 'stage'}
         role={box && 'group'}
         tabIndex={-1}
@@ -183,8 +183,8 @@ function LessonStep({ next }: { readonly next: CatalogEntry | null }) {
       >
         {size !== null && areas !== null && (
           <>
-            <LessonFigure size={areas.size} room={areas.bounds} still={figureScale} />
-            <AnswerOptions stage={stage} size={size} aside={areas.aside} asks={asks} />
+            <LessonFigure size={areas.size} bounds={areas.bounds} still={figureScale} />
+            <AnswerOptions stage={stage} size={size} aside={areas.aside} choicesPlacement={choicesPlacement} />
             <Candidates stage={stage} size={size} />
             {getFigureVariant(size.width, false) === 'article' && (
               <Unknown stage={stage} size={size} aside={areas.aside} />

@@ -36,7 +36,7 @@ export default function LessonSummary({ next, stage, size, aside, onFigureScale 
   const { lessonNavigation, lessonPlayback } = useLessonContext();
   const box = useRef<HTMLDivElement>(null);
   const isShown = scenario?.summary != null && step >= scenario.lesson.length;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: words of another length leave other room.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the available space depends on the length of the text.
   useLayoutEffect(() => {
     let frame = 0;
     function measure(): void {

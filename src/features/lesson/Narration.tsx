@@ -182,7 +182,7 @@ function MultilineText({ lang, text }: { readonly lang: string; readonly text: s
   return (
     <p lang={lang} className={text.includes('\n') ? 'lines' : undefined}>
       {text.split('\n').map((line, i) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: two lines may be the same, and none ever moves
+        // biome-ignore lint/suspicious/noArrayIndexKey: lines can be equal and are never reordered
         <span key={i}>{line}</span>
       ))}
     </p>

@@ -19,9 +19,9 @@ interface Props {
  * entity that will answer.
  */
 export default function QuestionMarker(props: Props) {
-  const asked = useActiveQuestion();
-  if (asked?.state !== 'open' || !asked.ask.at.includes('/')) return null;
-  return <MarkerBox key={asked.index} at={asked.ask.at} {...props} />;
+  const activeQuestion = useActiveQuestion();
+  if (activeQuestion?.state !== 'open' || !activeQuestion.ask.at.includes('/')) return null;
+  return <MarkerBox key={activeQuestion.index} at={activeQuestion.ask.at} {...props} />;
 }
 
 function MarkerBox({ at, stage, size, aside }: Props & { at: string }) {
@@ -44,8 +44,8 @@ function MarkerBox({ at, stage, size, aside }: Props & { at: string }) {
   const { line, ...box } = placement;
   return (
     <svg className="lines unknown" width={width} height={size.height} aria-hidden="true">
-      <path d={line} className="may" />
-      <rect {...box} rx="4" className="may" />
+      <path d={line} className="possible-answer" />
+      <rect {...box} rx="4" className="possible-answer" />
       <text x={box.x + box.width / 2} y={box.y + box.height / 2 + 7}>
         ?
       </text>

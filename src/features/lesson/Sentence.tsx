@@ -2,10 +2,9 @@
 
 import { GlossaryTerm } from '../../components/GlossaryTerm';
 import { useOrreryState } from '../../hooks/useOrrery';
-import { useTranslateIn } from '../../hooks/useTexts';
-import type { Lang } from '../../i18n/text';
+import { useTranslator } from '../../hooks/useTexts';
+import type { Lang, LocalizedText } from '../../i18n/text';
 import { type Facts, renderNarration, type Segment } from '../../player/narration';
-import type { Bilingual } from '../../scenario/types';
 import { getSecondLang } from '../../store/view';
 
 interface SentenceProps {
@@ -24,7 +23,7 @@ export function Sentence({ segments, lang }: SentenceProps) {
 
 /** Renders a text in the user's language, and in the other one if both are enabled. */
 export function Sentences(props: {
-  readonly text: Bilingual;
+  readonly text: LocalizedText;
   readonly facts?: Facts;
   /** Pre-rendered segments, if available. */
   readonly rendered?: Readonly<Record<Lang, readonly Segment[]>>;
@@ -43,7 +42,7 @@ export function Sentences(props: {
 
 /** Renders narration without a paragraph around it. */
 export function InlineNarration({ segments, lang }: SentenceProps) {
-  const translate = useTranslateIn(lang);
+  const translate = useTranslator(lang);
   const isComplete = useOrreryState(({ run }) => run?.isComplete ?? true);
   return (
     <>
@@ -68,7 +67,7 @@ export function InlineNarration({ segments, lang }: SentenceProps) {
             );
           case 'term':
             return (
-              <span key={key} className="unbroken">
+              <span key={key} className="nowrap">
                 <GlossaryTerm name={segment.name} text={segment.text} lang={lang} />
                 {getTermSuffix(segments, index)}
               </span>
@@ -104,7 +103,7 @@ function Unbroken({ text }: { readonly text: string }) {
   return (
     <>
       {text.slice(0, match.index)}
-      <span className="unbroken">{match[0]}</span>
+      <span className="nowrap">{match[0]}</span>
       <Unbroken text={text.slice(match.index + match[0].length)} />
     </>
   );

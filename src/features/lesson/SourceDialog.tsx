@@ -1,11 +1,11 @@
 import './source.css';
 import { useCallback, useEffect, useState } from 'react';
 import { Modal } from '../../components/Modal';
-import { lazyTexts as laterTexts } from '../../hooks/lazyModule';
+import { lazyTexts } from '../../hooks/lazyModule';
 import { useCopy } from '../../hooks/useCopy';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { serializeWithActions } from '../../scenario/savedFile';
-import { shareTexts as sharingTexts } from '../share/texts';
+import { shareTexts } from '../share/texts';
 import { lessonTexts } from './lessonTexts';
 
 /** Shows a lesson's YAML to read and copy, as a starting point for a new lesson. */
@@ -15,7 +15,7 @@ export default function SourceDialog({ onClose }: { onClose(): void }) {
   const [source, loadSource] = useSource();
   const [state, copy] = useCopy();
   const labels = lessonTexts[lang];
-  const sharingLabels = sharingTexts[lang];
+  const sharingLabels = shareTexts[lang];
   return (
     <Modal className="source" labelledBy="source-title" onClose={onClose}>
       {(close) => (
@@ -35,9 +35,9 @@ export default function SourceDialog({ onClose }: { onClose(): void }) {
           </header>
           {source === 'missing' ? (
             <p role="alert">
-              {laterTexts[lang].loadFailed}{' '}
+              {lazyTexts[lang].loadFailed}{' '}
               <button type="button" className="btn" onClick={loadSource}>
-                {laterTexts[lang].retry}
+                {lazyTexts[lang].retry}
               </button>
             </p>
           ) : (
@@ -58,7 +58,7 @@ export default function SourceDialog({ onClose }: { onClose(): void }) {
                   onClick={() => source !== 'coming' && copy(source.text)}
                 >
                   {state === 'idle' ? labels.copy : sharingLabels[state]}
-                  <span className="unseen" role="status">
+                  <span className="sr-only" role="status">
                     {state === 'idle' ? '' : sharingLabels[state]}
                   </span>
                 </button>
@@ -88,7 +88,7 @@ function useSource(): readonly [SourceState, () => void] {
       setSource({ text: serializeWithActions(document, { seed, actions: [], comment: '' }) });
     } else if (route !== null) {
       setSource('coming');
-      library.text(route.id).then(
+      library.loadText(route.id).then(
         (text) => setSource(text === null ? 'missing' : { text }),
         () => setSource('missing'),
       );

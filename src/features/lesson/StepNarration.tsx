@@ -109,7 +109,7 @@ const TWO_LINES_HEIGHT = 96;
 
 /** Breaks lines at clause boundaries, unless that takes more lines. */
 function useClauseLineBreaks(box: RefObject<HTMLDivElement | null>, key: string): void {
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` stands for the sentence.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` identifies the sentence.
   useLayoutEffect(() => {
     function measure(): void {
       const { current } = box;

@@ -31,7 +31,7 @@ export default function Licenses({ title, onClose }: Props) {
   const labels = licenseTexts[useOrreryState(({ view }) => view.lang)];
   const [works] = useState<readonly BundledWork[]>(() => JSON.parse(WORKS));
   return (
-    <Modal className="licences" labelledBy="licences-title" onClose={onClose}>
+    <Modal className="licenses" labelledBy="licences-title" onClose={onClose}>
       {(close) => (
         <>
           <header>
@@ -45,7 +45,7 @@ export default function Licenses({ title, onClose }: Props) {
           {(['own', 'taken', 'fonts', 'code'] as const).map((group) => (
             <section key={group}>
               <h3 className="label">{labels.groups[group]}</h3>
-              {group !== 'own' && <p className="look">{labels.about[group]}</p>}
+              {group !== 'own' && <p className="hint-text">{labels.about[group]}</p>}
               {works
                 .filter((work) => work.group === group)
                 .map(({ name, version, license, source, text }) => (

@@ -5,7 +5,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getActionObstacle } from '../../store/acting';
 import { changeView } from '../../store/store';
 import type { IncomingInput } from '../../store/view';
-import { actionBarTexts as actingTexts } from '../actions/texts';
+import { actionBarTexts } from '../actions/texts';
 import {
   createApplyAction,
   MAX_MANIFEST_CHARS,
@@ -185,7 +185,7 @@ export function KubectlEditEditor({ line, onDone }: { line: string; onDone: () =
   const [live, setLive] = useState<{ text: string; error: string } | null>(null);
   const [isCompared, setCompared] = useState(true);
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another moment has another object
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the object depends on the cursor
   useEffect(() => {
     const controller = new AbortController();
     const baseCommand = line.replace(/\s--(field-manager[= ]\S+|(validate|save-config)\S*)/g, '');
@@ -207,7 +207,7 @@ export function KubectlEditEditor({ line, onDone }: { line: string; onDone: () =
   if (live === null) return <p aria-busy="true">{labels.fetching}</p>;
   if (draft === undefined)
     return (
-      <p role="alert" className="mono bench-wrong">
+      <p role="alert" className="mono manifest-error">
         {live.error || labels.unanswered}
       </p>
     );
@@ -320,7 +320,7 @@ function ManifestEditor({
 
   return (
     <>
-      <div className="bench-tools">
+      <div className="manifest-toolbar">
         <button type="button" onClick={() => editor.current?.undo()}>
           {labels.undo}
         </button>
@@ -329,9 +329,9 @@ function ManifestEditor({
         </button>
         {children}
       </div>
-      <div className="bench" data-form={line === undefined ? 'apply' : 'edit'}>
+      <div className="manifest-editor" data-form={line === undefined ? 'apply' : 'edit'}>
         {drafts.length > 1 && (
-          <ul className="bench-files" aria-label={labels.files}>
+          <ul className="manifest-files" aria-label={labels.files}>
             {drafts.map((item) => (
               <li key={item.name}>
                 <button
@@ -343,7 +343,7 @@ function ManifestEditor({
                 >
                   {item.name}
                 </button>
-                <b className="bench-wrong">
+                <b className="manifest-error">
                   {errors.filter(({ file }) => file === item.name).length || ''}
                 </b>
                 <button
@@ -378,7 +378,7 @@ function ManifestEditor({
           }
           hover={(text, at) => (table ? getHoverInfo(table, text, at) : null)}
         />
-        <section className="bench-verdict" aria-busy={progress !== null}>
+        <section className="manifest-findings" aria-busy={progress !== null}>
           {isTooLarge ? (
             <p role="alert">{labels.tooLarge}</p>
           ) : canceledDrafts === drafts ? (
@@ -400,13 +400,13 @@ function ManifestEditor({
           {obstacle === 'none' && (verdict?.durationMicros ?? 0) > remainingMicros && (
             <p role="alert">{labels.tooLate}</p>
           )}
-          {note !== '' && <p className="look">{note}</p>}
+          {note !== '' && <p className="hint-text">{note}</p>}
           {verdict !== null && <Findings verdict={verdict} onGo={setCursorTarget} />}
         </section>
       </div>
       <footer>
-        <p className="look">
-          {obstacle === 'none' ? labels.keys : actingTexts[lang].obstacle[obstacle]}
+        <p className="hint-text">
+          {obstacle === 'none' ? labels.keys : actionBarTexts[lang].obstacle[obstacle]}
         </p>
         <button
           type="button"
@@ -446,7 +446,7 @@ function ValidationProgress({
 }) {
   const labels = manifestTexts[useOrreryState(({ view }) => view.lang)];
   return (
-    <p className="bench-working">
+    <p className="manifest-progress">
       {labels[stage](done, total)}
       {total > 1 && <progress value={done} max={total} aria-label={labels.asking(done, total)} />}
       <button type="button" className="link" onClick={onCancel}>
@@ -480,7 +480,7 @@ function Findings({
   return (
     <ul>
       {unanswered && (
-        <li className="mono bench-wrong" lang="en">
+        <li className="mono manifest-error" lang="en">
           {unanswered}
         </li>
       )}
@@ -502,7 +502,7 @@ function Findings({
           {diff.length > 0 && (
             <pre title={labels.difference}>
               {diff.map((row, i) => (
-                // biome-ignore lint/suspicious/noArrayIndexKey: lines have nothing but their place
+                // biome-ignore lint/suspicious/noArrayIndexKey: lines are identified only by their position
                 <span key={i} data-sign={row[0]}>{`${row}\n`}</span>
               ))}
             </pre>

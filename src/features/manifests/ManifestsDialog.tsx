@@ -61,7 +61,7 @@ function ExportView({ id }: { readonly id: string | undefined }) {
     ...(isWholeCluster ? filter : { id, withOwned: scope === 'owned' }),
   };
   const answer = usePlayerQuery(
-    'exported',
+    'exportedObjects',
     exportRequest,
     `${useMomentKey()} ${JSON.stringify(exportRequest)}`,
   );
@@ -88,7 +88,7 @@ function ExportView({ id }: { readonly id: string | undefined }) {
   );
   return (
     <>
-      <div className="bench-tools">
+      <div className="manifest-toolbar">
         {id !== undefined &&
           (['object', 'owned', 'cluster'] as const).map((option) => (
             <label key={option}>
@@ -104,7 +104,7 @@ function ExportView({ id }: { readonly id: string | undefined }) {
         {isWholeCluster && renderFilter('kind', kinds)}
         {isWholeCluster && renderFilter('namespace', namespaces)}
       </div>
-      <div className="bench-tools">
+      <div className="manifest-toolbar">
         <label>
           <input
             type="checkbox"
@@ -125,7 +125,9 @@ function ExportView({ id }: { readonly id: string | undefined }) {
       <footer>
         <p role="status">
           {lastAnswer && labels.exportedCount(lastAnswer.count, lastAnswer.leftOut)}
-          {text.length > MAX_PREVIEW_CHARS && <span className="look"> · {labels.shortened}</span>}
+          {text.length > MAX_PREVIEW_CHARS && (
+            <span className="hint-text"> · {labels.shortened}</span>
+          )}
         </p>
         <button type="button" className="btn" disabled={!answer?.count} onClick={() => copy(text)}>
           {labels.copy[copied]}

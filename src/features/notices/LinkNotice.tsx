@@ -39,7 +39,7 @@ function BrokenLinkNotice({ notice }: { notice: Extract<LinkNoticeData, { kind: 
         {notice.problems.map((problem) => (
           <li key={`${problem.part} ${problem.detail}`}>
             {translate(`broken.problem.${problem.kind}`, { part: problem.part })}{' '}
-            <span lang="en" className="look">
+            <span lang="en" className="hint-text">
               {problem.detail}
             </span>
           </li>
@@ -87,7 +87,7 @@ function MissingScenarioNotice({
           </>
         )}
       </p>
-      <p className="look">{translate('missing.below')}</p>
+      <p className="hint-text">{translate('missing.below')}</p>
     </section>
   );
 }
@@ -112,7 +112,7 @@ function MismatchNotice({ notice }: { notice: FingerprintMismatch }) {
       <p>
         <b>{labels.title}</b> {describeEngine(notice, labels)} {describeMismatch(notice, labels)}
       </p>
-      {isShown && <MismatchDetails notice={notice} words={labels} />}
+      {isShown && <MismatchDetails notice={notice} texts={labels} />}
       <p className="buttons">
         {!isShown && (
           <button type="button" className="btn" onClick={show}>
@@ -153,10 +153,10 @@ function describeMismatch(
  */
 function MismatchDetails({
   notice,
-  words: labels,
+  texts: labels,
 }: {
   notice: FingerprintMismatch;
-  words: MismatchTexts;
+  texts: MismatchTexts;
 }) {
   const { session } = useOrrery();
   const { divergence, hasCheckpoints, expected, actual } = notice;
@@ -258,7 +258,7 @@ const ko: MismatchTexts = {
 
 export const mismatchTexts: Readonly<Record<Lang, MismatchTexts>> = { en, ko };
 
-type ClampMessage = (asked: string, instead: string) => string;
+type ClampMessage = (requested: string, instead: string) => string;
 
 /** Messages for link parameters that do not fit the run. */
 export const clampTexts: Readonly<
@@ -268,25 +268,25 @@ export const clampTexts: Readonly<
   >
 > = {
   en: {
-    t: (asked, instead) => `The link asks for t = ${asked}; this run ends at ${instead}.`,
-    step: (asked, instead) =>
+    t: (requested, instead) => `The link asks for t = ${requested}; this run ends at ${instead}.`,
+    step: (requested, instead) =>
       instead === ''
-        ? `The link asks for step ${asked}; this scenario has no lesson.`
-        : `The link asks for step ${asked}; here is step ${instead}.`,
-    f: (asked) => `The link points to ${asked}, which is not in this run.`,
-    b: (asked, instead) => `The link asks for branch ${asked}; here is branch ${instead}.`,
-    d: (asked) => `Branch ${asked}, which the link wants beside it, does not exist.`,
+        ? `The link asks for step ${requested}; this scenario has no lesson.`
+        : `The link asks for step ${requested}; here is step ${instead}.`,
+    f: (requested) => `The link points to ${requested}, which is not in this run.`,
+    b: (requested, instead) => `The link asks for branch ${requested}; here is branch ${instead}.`,
+    d: (requested) => `Branch ${requested}, which the link wants beside it, does not exist.`,
     dismiss: 'Hide this message',
   },
   ko: {
-    t: (asked, instead) => `링크는 t = ${asked}을 가리키는데, 이 실행은 ${instead}에 끝나요.`,
-    step: (asked, instead) =>
+    t: (requested, instead) => `링크는 t = ${requested}을 가리키는데, 이 실행은 ${instead}에 끝나요.`,
+    step: (requested, instead) =>
       instead === ''
-        ? `링크는 ${asked}단계를 가리키는데, 이 시나리오에는 레슨이 없어요.`
-        : `링크는 ${asked}단계를 가리키는데, 여기는 ${instead}단계예요.`,
-    f: (asked) => `링크가 가리키는 ${asked}, 이 실행에는 없어요.`,
-    b: (asked, instead) => `링크가 말하는 갈래 ${asked} 대신 갈래 ${instead}를 보여 드려요.`,
-    d: (asked) => `링크가 나란히 보려는 갈래 ${asked}, 여기에는 없어요.`,
+        ? `링크는 ${requested}단계를 가리키는데, 이 시나리오에는 레슨이 없어요.`
+        : `링크는 ${requested}단계를 가리키는데, 여기는 ${instead}단계예요.`,
+    f: (requested) => `링크가 가리키는 ${requested}, 이 실행에는 없어요.`,
+    b: (requested, instead) => `링크가 말하는 갈래 ${requested} 대신 갈래 ${instead}를 보여 드려요.`,
+    d: (requested) => `링크가 나란히 보려는 갈래 ${requested}, 여기에는 없어요.`,
     dismiss: '이 메시지 숨기기',
   },
 };

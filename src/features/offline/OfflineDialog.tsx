@@ -65,9 +65,9 @@ function OfflineOptions() {
   return (
     <>
       <Download size={formatSize('packed')} />
-      <section className="offline-kept" data-keeping={state}>
+      <section className="offline-stored" data-keeping={state}>
         <h3 className="label">{labels.browser}</h3>
-        <p className="look" role="status">
+        <p className="hint-text" role="status">
           {labels.keeping[state]}
         </p>
         {(state === 'notYet' || state === 'failed') && (
@@ -75,7 +75,7 @@ function OfflineOptions() {
             <button type="button" className="btn" onClick={() => void cacheForOffline(store)}>
               {labels.keep}
             </button>
-            <span className="look">{formatSize('stored')}</span>
+            <span className="hint-text">{formatSize('stored')}</span>
           </p>
         )}
       </section>
@@ -148,7 +148,7 @@ function Download({ size }: { readonly size: string }) {
         {labels.about} {scenario ? labels.opensAt(scenario.title[lang]) : labels.opensHome}
       </p>
       <p className="offline-name">
-        <code>{name}</code> <span className="look">{size}</span>
+        <code>{name}</code> <span className="hint-text">{size}</span>
       </p>
       <p className="buttons">
         {/* One button for both states, so that it keeps the focus. */}
@@ -162,7 +162,7 @@ function Download({ size }: { readonly size: string }) {
         </button>
         {isBusy && <progress aria-label={labels.title} max={100} value={state} />}
       </p>
-      <p className="look offline-said" role="status">
+      <p className="hint-text offline-status" role="status">
         {status}
       </p>
     </>

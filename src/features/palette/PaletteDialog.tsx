@@ -229,7 +229,7 @@ function PaletteItem({
       )}
       {detail !== undefined && <span className="palette-detail">{detail[lang]}</span>}
       {caps.length > 0 && (
-        <span className="palette-caps">
+        <span className="palette-keys">
           {caps.map((cap) => (
             <kbd key={cap}>{cap}</kbd>
           ))}

@@ -1,10 +1,6 @@
 /** The Pending tool's view of a cluster dump. */
 
 import { useEffect, useMemo, useRef, useState } from 'react';
-import type { Diagnosis } from '../../explain/pending/diagnosis';
-import { recognizeReason } from '../../explain/pending/failedMessage';
-import type { SuggestedFix } from '../../explain/pending/fixSuggesters';
-import { explainReason } from '../../explain/pending/knownReasons';
 import {
   describeFix,
   describeRemedy,
@@ -15,8 +11,12 @@ import {
   getFirstStep,
   needsFullDump,
   shouldCountReplicas,
-} from '../../explain/pending/pendingTexts';
+} from '../../explain/pending/describeDiagnosis';
+import type { Diagnosis } from '../../explain/pending/diagnosis';
+import { recognizeReason } from '../../explain/pending/failedMessage';
+import { explainReason } from '../../explain/pending/knownReasons';
 import type { Remedy } from '../../explain/pending/remedies';
+import type { SuggestedFix } from '../../explain/pending/suggestedFix';
 import type { MessageFragment, MessageParts } from '../../sim/scheduler/types';
 import {
   FailedMessage,
@@ -129,7 +129,7 @@ function DiagnosisView({
   const wasAttempted = ['unschedulable', 'preempts', 'nominated'].includes(state);
   return (
     <>
-      <section className="wp-said">
+      <section className="wp-message">
         <div className="wp-head">
           <h2>
             {wasAttempted
@@ -427,7 +427,7 @@ function ChangeStep({ change }: { readonly change: SuggestedFix }) {
       <h3>{title}</h3>
       <p>{about}</p>
       {request > 0 && (
-        <div className="wp-room" aria-hidden="true">
+        <div className="wp-capacity" aria-hidden="true">
           {Object.entries({ used, free, over: request - free }).map(
             ([part, size]) =>
               size > 0 && (

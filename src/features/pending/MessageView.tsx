@@ -1,13 +1,13 @@
 import { useState } from 'react';
-import type { ParsedFailedMessage, ParsedFragment } from '../../explain/pending/failedMessage';
-import { explainReason, type FilterStage, KNOWN_REASONS } from '../../explain/pending/knownReasons';
 import {
   describeEvictionOptions,
   explainPreemptionFragment,
   formatCountRange,
   getMessageNotes,
   SHORT_DUMP_COMMAND,
-} from '../../explain/pending/pendingTexts';
+} from '../../explain/pending/describeDiagnosis';
+import type { ParsedFailedMessage, ParsedFragment } from '../../explain/pending/failedMessage';
+import { explainReason, type FilterStage, KNOWN_REASONS } from '../../explain/pending/knownReasons';
 import { Copyable, MAX_NODE_MARKS, Notes } from './pendingWidgets';
 import { usePendingTexts } from './texts';
 
@@ -45,7 +45,7 @@ export function MessageView({ line }: { readonly line: ParsedFailedMessage }) {
               aria-pressed={hurdle === highlighted}
               onClick={() => toggle(hurdle)}
             >
-              <span className="unseen">{title}</span>
+              <span className="sr-only">{title}</span>
               {[...Array(Math.min(nodeCount, MAX_NODE_MARKS)).keys()].map((box) => (
                 <i key={box} />
               ))}

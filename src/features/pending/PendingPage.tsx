@@ -1,12 +1,12 @@
 import '../home/home.css';
 import './pending.css';
 import { useEffect, useRef, useState } from 'react';
-import { createExampleDump, EXAMPLE_FAILED_MESSAGE } from '../../explain/pending/exampleDump';
 import {
   formatDiagnosisHeadline,
   formatMessageHeadline,
   SHORT_DUMP_COMMAND,
-} from '../../explain/pending/pendingTexts';
+} from '../../explain/pending/describeDiagnosis';
+import { createExampleDump, EXAMPLE_FAILED_MESSAGE } from '../../explain/pending/exampleDump';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { PENDING_PAGE } from '../../store/place';
 import { changeView } from '../../store/store';
@@ -49,7 +49,7 @@ export default function PendingPage() {
       </header>
       <Notice />
       <main id="stage" tabIndex={-1} ref={main}>
-        <div className="home-say">
+        <div className="home-headline">
           <p role="status">
             {headline} <b>{emphasis}</b>
           </p>
@@ -194,7 +194,7 @@ function InputPrompt() {
       </div>
       <section>
         <h2 className="wp-head">{labels.what}</h2>
-        <ul className="wp-ways">
+        <ul className="wp-sources">
           <li>
             {renderOption(labels.all)}
             <Copyable lines={[SHORT_DUMP_COMMAND]} />

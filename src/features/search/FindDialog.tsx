@@ -235,7 +235,7 @@ function SearchOutcome({ findStore }: { readonly findStore: StoreApi<FindState> 
   const search = useStore(findStore, (state) => state.search);
   const box = useRef<HTMLElement>(null);
   const statusKind = search?.status.kind;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: with each standing the button that was pressed is gone
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each change of status removes the focused button
   useEffect(() => {
     const next = box.current?.querySelector<HTMLElement>('[data-next]');
     if (window.document.activeElement === window.document.body) next?.focus();

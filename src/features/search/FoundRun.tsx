@@ -67,7 +67,7 @@ export function FoundRun({ match, children }: Props) {
       )}
       <ol className="search-actions">
         {describeRun(match, lang).map(({ at, kind, words: labels }, i) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: two actions may be the same, and none ever moves
+          // biome-ignore lint/suspicious/noArrayIndexKey: actions can be equal and are never reordered
           <li key={i} data-kind={kind}>
             <span className="mono">{formatRunTime(at)}</span> <span>{labels}</span>
           </li>

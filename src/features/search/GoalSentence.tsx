@@ -7,8 +7,8 @@ import {
   COMPARISONS,
   createClause,
   findPresetGoal,
+  type GoalClause,
   getDefaultDuration,
-  type GoalClause as Piece,
 } from '../../search/grammar';
 import type { ResolvedSearch } from '../../search/request';
 import { listEventTypes } from '../../sim/entityNames';
@@ -44,7 +44,11 @@ export function GoalSentence({ sentence, defaults, document, onChange }: Props) 
   const shownDuration = lasts ?? defaultDuration;
   const sentenceRef = useRef<HTMLParagraphElement>(null);
   /** The pressed button may be gone, so move the focus to the sentence's last matching control. */
-  function updateClauses(next: readonly Piece[], duration: string | null, control: string): void {
+  function updateClauses(
+    next: readonly GoalClause[],
+    duration: string | null,
+    control: string,
+  ): void {
     onChange(buildSentence(next, duration));
     requestAnimationFrame(() =>
       [...(sentenceRef.current?.querySelectorAll<HTMLElement>(control) ?? [])].at(-1)?.focus(),
@@ -57,13 +61,13 @@ export function GoalSentence({ sentence, defaults, document, onChange }: Props) 
   });
   return (
     <>
-      <p className="find-sentence" ref={sentenceRef}>
+      <p className="search-goal" ref={sentenceRef}>
         {labels.begin}{' '}
         {pieces.map((clause, i) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: a part is known by its place alone
+          // biome-ignore lint/suspicious/noArrayIndexKey: a clause is identified only by its position
           <Fragment key={i}>
             {i > 0 && `${labels.and} `}
-            <GoalClause
+            <ClauseEditor
               clause={clause}
               number={i + 1}
               paths={paths ?? []}
@@ -79,7 +83,7 @@ export function GoalSentence({ sentence, defaults, document, onChange }: Props) 
           </Fragment>
         ))}
         {shownDuration !== undefined && (
-          <span className="find-lasts">
+          <span className="search-duration">
             {labels.lasting.before}{' '}
             <InlineInput
               label={labels.fields.lasts}
@@ -97,8 +101,8 @@ export function GoalSentence({ sentence, defaults, document, onChange }: Props) 
           </span>
         )}
       </p>
-      <p className="find-means">{[...new Set(notes)].filter(Boolean).join(' ')}</p>
-      <div className="find-more">
+      <p className="search-description">{[...new Set(notes)].filter(Boolean).join(' ')}</p>
+      <div className="search-fields">
         <button
           type="button"
           className="quiet"
@@ -137,12 +141,12 @@ export const CODE_INPUT_PROPS = {
   spellCheck: false,
 } as const;
 
-function GoalClause(props: {
-  readonly clause: Piece;
+function ClauseEditor(props: {
+  readonly clause: GoalClause;
   readonly number: number;
   readonly paths: readonly Suggestion[];
   readonly moments: readonly string[];
-  readonly onChange: (clause: Piece) => void;
+  readonly onChange: (clause: GoalClause) => void;
 }) {
   const { clause, number, paths, moments, onChange } = props;
   const lang = useOrreryState(({ view }) => view.lang);
@@ -242,7 +246,7 @@ function InlineSelect({
   readonly children: ReactNode;
 }) {
   return (
-    <span className="find-choice">
+    <span className="search-choice">
       <span aria-hidden="true">{shown}</span>
       {children}
     </span>
@@ -317,8 +321,8 @@ function usePaths(document: PlainDocument | null): readonly Suggestion[] | null 
     worker.onmessage = ({ data }: MessageEvent<WorkerReply>) =>
       finish('answer' in data ? (data.answer as Suggestion[]) : null);
     worker.onerror = () => finish(null);
-    const ask = { goal: TRIVIAL_GOAL, document };
-    worker.postMessage({ id: 0, call: 'paths', request: ask } satisfies WorkerRequest);
+    const request = { goal: TRIVIAL_GOAL, document };
+    worker.postMessage({ id: 0, call: 'paths', request: request } satisfies WorkerRequest);
     return () => worker.terminate();
   }, [document]);
   return paths;

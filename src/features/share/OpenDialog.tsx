@@ -112,7 +112,7 @@ function OpenForm({ incoming, onOpened }: { incoming: IncomingInput; onOpened: (
   }
 
   // Dropped or pasted input opens without further confirmation.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: only what arrives is opened by itself
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only a newly received file opens automatically
   useEffect(() => {
     if (incoming.text !== '') void open(incoming);
   }, [incoming]);

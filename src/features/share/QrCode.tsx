@@ -41,7 +41,7 @@ export function QrScreen({ url, caption, onClose, children }: QrScreenProps) {
   }
   return (
     <Modal
-      className="qr-screen whole-screen"
+      className="qr-screen fullscreen"
       labelledBy="qr-line"
       onClose={onClose}
       onKeyDown={onKeyDown}

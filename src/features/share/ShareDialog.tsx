@@ -88,7 +88,7 @@ function ShareTabs({ link }: { readonly link: Link }) {
   return (
     <div ref={ref}>
       <fieldset className="segments">
-        <legend className="unseen">{labels.what}</legend>
+        <legend className="sr-only">{labels.what}</legend>
         {SHARE_KINDS.map((option) => (
           <label key={option} className={kind === option ? 'chosen' : ''}>
             <input
@@ -101,7 +101,7 @@ function ShareTabs({ link }: { readonly link: Link }) {
           </label>
         ))}
       </fieldset>
-      <p className="look share-about">{lessonLabels?.about[kind] ?? labels.about[kind]}</p>
+      <p className="hint-text share-about">{lessonLabels?.about[kind] ?? labels.about[kind]}</p>
       {hasSecret && (
         <p role="note">
           <b>{labels.secret}</b>
@@ -137,7 +137,7 @@ function FileBody() {
     <>
       <p className="share-file">
         <code>{name}</code>
-        <code className="look">{labels.run(name)}</code>
+        <code className="hint-text">{labels.run(name)}</code>
       </p>
       {count > 0 && (
         <fieldset className="share-include">
@@ -175,7 +175,7 @@ function FileBody() {
           {labels.fork}
         </button>
       </p>
-      <p className="look" role="status">
+      <p className="hint-text" role="status">
         {status}
       </p>
     </>
@@ -302,7 +302,7 @@ function CopyButton(props: {
       onClick={() => setCopyPending(true)}
     >
       {state === 'idle' ? props.label : labels[state]}
-      <span className="unseen" role="status">
+      <span className="sr-only" role="status">
         {state === 'idle' ? '' : labels[state]}
       </span>
     </button>
@@ -315,7 +315,7 @@ function QrSection({ url, name }: { readonly url: string; readonly name: string 
   const [isShown, setShown] = useState(false);
   if (url.length > MAX_QR_CHARS)
     return (
-      <p className="look">{labels.qrTooLong(formatGroupedNumber(url.length), MAX_QR_CHARS)}</p>
+      <p className="hint-text">{labels.qrTooLong(formatGroupedNumber(url.length), MAX_QR_CHARS)}</p>
     );
   return (
     <div className="share-code">

@@ -89,7 +89,7 @@ function BreakpointList() {
                 />
                 {name}
               </label>
-              <span className="look">
+              <span className="hint-text">
                 {visibleHits !== undefined && labels.hitCount(visibleHits.length, horizon === null)}
               </span>
               <button
@@ -139,7 +139,7 @@ function StateBreakpointForm() {
     if (state !== '' && !isSet) void session.toggleBreak(spec);
   };
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a fieldset's legend cannot stand in a row
+    // biome-ignore lint/a11y/useSemanticElements: a fieldset's legend cannot be laid out in a row
     <div className="marks-custom" role="group" aria-label={labels.custom}>
       <select
         className="mono"
@@ -185,7 +185,7 @@ function BookmarkList() {
   return (
     <div className="marks-bookmarks">
       <h2 className="label">{labels.bookmarks}</h2>
-      {bookmarks.length === 0 && <p className="look">{labels.noBookmarks}</p>}
+      {bookmarks.length === 0 && <p className="hint-text">{labels.noBookmarks}</p>}
       <ul className="plain">
         {shown.map(({ at, label }) => (
           <li key={at}>
@@ -219,7 +219,7 @@ function BookmarkList() {
           </li>
         ))}
       </ul>
-      {hiddenCount > 0 && <p className="look">{labels.hiddenByQuestion(hiddenCount)}</p>}
+      {hiddenCount > 0 && <p className="hint-text">{labels.hiddenByQuestion(hiddenCount)}</p>}
       {!isHere && (
         <button
           type="button"
@@ -297,7 +297,7 @@ function EventSearch() {
           ▸
         </button>
       </div>
-      <p className="look" role="status">
+      <p className="hint-text" role="status">
         {found !== null &&
           (matches.length === 0
             ? labels.none

@@ -157,7 +157,7 @@ function BreakpointsButton({
       {conditions > 0 && (
         <b>
           <span aria-hidden="true">{conditions}</span>
-          <span className="unseen">{labels.conditions(conditions)}</span>
+          <span className="sr-only">{labels.conditions(conditions)}</span>
         </b>
       )}
     </button>

@@ -131,7 +131,7 @@ function drawFolds(layer: Layer, { folds, frame }: TimelineLayout, lang: Lang): 
     .join((enter) => {
       const group = enter.append('g');
       group.append('title');
-      group.append('path').attr('class', 'tl-fold-ground');
+      group.append('path').attr('class', 'tl-fold-bg');
       group.append('path').attr('class', 'tl-fold-edge');
       group.append('text').attr('text-anchor', 'middle');
       return group;
@@ -145,7 +145,7 @@ function drawFolds(layer: Layer, { folds, frame }: TimelineLayout, lang: Lang): 
       skipped > 0 ? timelineTexts[lang].skipped(text.slice(1)) : '',
     );
   foldGroups
-    .select('.tl-fold-ground')
+    .select('.tl-fold-bg')
     .call(setAttrs, { d: ({ width }) => `M${slant} ${head}H${width}L${width - slant} ${foot}H0z` });
   foldGroups.select('.tl-fold-edge').call(setAttrs, {
     d: ({ width }) => `M${slant} ${head}L0 ${foot}M${width} ${head}L${width - slant} ${foot}`,

@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import type { FigureProps } from '../../hooks/viewProps';
 import { Drawing } from '../../viz/Drawing';
 import { collectClusterViews } from './clusterMarks';
-import { clusterTexts as allTexts } from './clusterTexts';
+import { clusterTexts } from './clusterTexts';
 import { drawCluster } from './drawCluster';
 import { layoutPodJourney } from './podJourneyLayout';
 
@@ -21,7 +21,7 @@ export default function ClusterFigure(props: FigureProps) {
     selection,
     onSelect,
   } = props;
-  const texts = allTexts[lang];
+  const texts = clusterTexts[lang];
   const world = useMemo(() => collectClusterViews(instant.objects), [instant.objects]);
   const marks = useMemo(
     () =>
@@ -39,7 +39,7 @@ export default function ClusterFigure(props: FigureProps) {
     [world, instant.at, size, bounds, show, arrivedMessages, reducedMotion, selection, texts],
   );
   return (
-    <div className={`cluster-map story ${variant}`}>
+    <div className={`cluster-map in-lesson ${variant}`}>
       <Drawing
         className="cluster-drawing"
         caption={texts.caption(world.pods.length, world.kubelets.length)}

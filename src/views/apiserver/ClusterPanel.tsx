@@ -9,7 +9,7 @@ import type { PanelProps } from '../../hooks/viewProps';
 import { Drawing } from '../../viz/Drawing';
 import { layoutCluster } from './clusterLayout';
 import { collectClusterViews, type MapShape } from './clusterMarks';
-import { clusterTexts as allTexts } from './clusterTexts';
+import { clusterTexts } from './clusterTexts';
 import { drawCluster } from './drawCluster';
 import { clusterPanelTexts } from './objectTexts';
 
@@ -22,7 +22,7 @@ const ARTICLE_HEIGHT = 500;
 export default function ClusterPanel({ instant, size, variant, side }: PanelProps) {
   const { lang, reducedMotion, tableView } = useOrreryState(({ view }) => view);
   const { selection, onSelect } = usePanelSelection(side);
-  const texts = allTexts[lang];
+  const texts = clusterTexts[lang];
   const panelTexts = clusterPanelTexts[lang];
   const world = useMemo(() => collectClusterViews(instant.objects), [instant.objects]);
   const scale = variant === 'projector' ? PROJECTOR_SCALE : 1;
@@ -45,7 +45,7 @@ export default function ClusterPanel({ instant, size, variant, side }: PanelProp
     <figure className={`cluster-map ${variant}`} data-figure="cluster">
       <figcaption className="cluster-map-head">
         <span className="label">{panelTexts.map}</span>
-        <span className="look">{world.pods.length === 0 ? panelTexts.empty : ''}</span>
+        <span className="hint-text">{world.pods.length === 0 ? panelTexts.empty : ''}</span>
       </figcaption>
       {tableView ? (
         <ClusterTable
@@ -77,7 +77,7 @@ function ClusterTable(props: {
 }) {
   return (
     <table>
-      <caption className="unseen">{props.caption}</caption>
+      <caption className="sr-only">{props.caption}</caption>
       <TableHead columns={props.columns} />
       <tbody>
         {props.shapes

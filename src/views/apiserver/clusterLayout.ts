@@ -269,9 +269,9 @@ function layoutEtcd(input: ExploreLayoutInput, { gate, etcd, isLow }: ClusterGeo
     const crosses = [world.servers, leaders].flatMap((to) =>
       layoutPartitionMark(input, name, to, above),
     );
-    const words = [createDetailLabel({ ...getCenter(item), y: item.y + 27 }, name)];
+    const markTexts = [createDetailLabel({ ...getCenter(item), y: item.y + 27 }, name)];
     const className = item.id === leader?.id ? `${item.className} leads` : item.className;
-    return [{ ...item, className, textLabels: words }, ...crosses.slice(0, 1)];
+    return [{ ...item, className, textLabels: markTexts }, ...crosses.slice(0, 1)];
   });
   // The highest revision known to a running API server; omitted while none is running.
   const revision = Math.max(
@@ -305,16 +305,16 @@ function layoutEtcd(input: ExploreLayoutInput, { gate, etcd, isLow }: ClusterGeo
         SMALL_TYPOGRAPHY,
       );
     });
-  const words = layoutLabelLines({ x, y: getCenter(etcd).y }, ['etcd', state], SMALL_TYPOGRAPHY);
+  const markTexts = layoutLabelLines({ x, y: getCenter(etcd).y }, ['etcd', state], SMALL_TYPOGRAPHY);
   if (count > 0 && count < length)
-    words.push(
+    markTexts.push(
       createDetailLabel({ x: first.x + count * pitch + 4, y: first.y + 25 }, `+${length - count}`),
     );
   const route = routeToApiServer(gate, etcd);
   const holder = isLow ? { ...etcd, width: first.x - RECORD_GAP - etcd.x } : etcd;
   return {
     shapes: [...members, ...records],
-    textLabels: words,
+    textLabels: markTexts,
     wires: [{ className: '', path: toPolylinePath(route) }, ...layoutRecordFrame(records, holder)],
     routes: world.members.map(({ id }) => [id, route]),
   };
@@ -349,7 +349,7 @@ function layoutNodes(
     const detail = statusKey === '' ? panelTexts.free(free / 1_000) : panelTexts[statusKey];
     const text = truncateMiddle(name, area.width - estimateLabelWidth(detail, 12) - 8, 12);
     const y = bar.y - 6;
-    const words: MapLabel[] = [
+    const markTexts: MapLabel[] = [
       { x: bar.x, y, text, size: 12, tone: 'name' },
       createDetailLabel({ x: area.x + area.width, y, anchor: 'end' }, detail),
     ];
@@ -360,7 +360,7 @@ function layoutNodes(
         id,
         className: `machine of-kubelet ${state}`,
         accentPath: getStripePath(bar),
-        textLabels: words,
+        textLabels: markTexts,
       },
       ...podShapes,
     );
@@ -450,6 +450,6 @@ function layoutPod(pod: PodView, slot: Area): MapShape {
     className: `pod ${getPodStateClass(pod)}`,
     label: `${pod.name}, ${pod.printedStatus}`,
     radius: pod.milliCpu > 0 ? 3 : area.height / 2,
-    textLabels: text ? [{ ...at, y: at.y + 4, text, size: 12, tone: 'said' }] : [],
+    textLabels: text ? [{ ...at, y: at.y + 4, text, size: 12, tone: 'output-text' }] : [],
   };
 }

@@ -40,7 +40,7 @@ export interface MapLabel extends Point {
   readonly text: string;
   readonly size: number;
   /** `said` = text as a program prints it. */
-  readonly tone: 'name' | 'detail' | 'said';
+  readonly tone: 'name' | 'detail' | 'output-text';
   readonly anchor?: 'middle' | 'end';
 }
 /** Font sizes, and the inset of text from a box's edge. */
@@ -188,14 +188,14 @@ export function layoutRecord(
   type: Typography,
 ): MapShape {
   const lines = [kind, truncateMiddle(name, area.width - 12, type.detail)] as const;
-  const words = layoutLabelLines(getCenter(area), lines, { ...type, name: type.detail });
+  const markTexts = layoutLabelLines(getCenter(area), lines, { ...type, name: type.detail });
   return {
     ...area,
     id,
     className: 'record',
     label: `${kind} ${name}`,
     radius: 4,
-    textLabels: words,
+    textLabels: markTexts,
   };
 }
 

@@ -5,7 +5,7 @@ import type { ClusterMarks, MapLabel, MapShape, Wire } from './clusterMarks';
 /** Draws the control plane map, from back to front. */
 export function drawCluster(svg: SVGSVGElement, marks: ClusterMarks): void {
   const root = select(svg);
-  drawShapes(getOrCreateLayer(root, 'things'), marks.shapes, true);
+  drawShapes(getOrCreateLayer(root, 'shapes'), marks.shapes, true);
   getOrCreateLayer(root, 'wires')
     .selectAll<SVGPathElement, Wire>('path')
     .data(marks.wires)

@@ -14,7 +14,7 @@ import {
   SMALL_TYPOGRAPHY,
   toPolylinePath,
 } from './clusterMarks';
-import { clusterTexts as allNames } from './clusterTexts';
+import { clusterTexts } from './clusterTexts';
 
 /**
  * Layout of the home page's cluster map, for newcomers: each component is labeled with its purpose.
@@ -67,7 +67,7 @@ export function layoutOverview(
   lang: 'en' | 'ko',
   command: string,
 ): ClusterMarks {
-  const [names, descriptions] = [allNames[lang], overviewTexts[lang]];
+  const [names, descriptions] = [clusterTexts[lang], overviewTexts[lang]];
   const { type, gate, box, node, etcd, lines, bus } =
     size.width < 640 ? NARROW_GEOMETRY : WIDE_GEOMETRY;
   const boxes = (['controllers', 'scheduler'] as const).flatMap((kind, i) =>
@@ -88,14 +88,14 @@ export function layoutOverview(
           width: pitch - 10,
           height: area.height * 0.64,
         };
-        const className = command.includes(pod.name) ? 'pod ready' : 'pod bystander';
-        const words = layoutLabelLines(getCenter(podArea), [pitch < 100 ? '' : pod.name], small);
+        const className = command.includes(pod.name) ? 'pod ready' : 'pod unrelated';
+        const markTexts = layoutLabelLines(getCenter(podArea), [pitch < 100 ? '' : pod.name], small);
         return {
           ...podArea,
           id: pod.id,
           className,
           radius: 4,
-          textLabels: words.map((word) => ({ ...word, tone: 'said' })),
+          textLabels: markTexts.map((word) => ({ ...word, tone: 'output-text' })),
         };
       });
   const kubelets = world.kubelets.slice(0, 3);

@@ -45,7 +45,7 @@ export function layoutPodJourney(input: JourneyInput): ClusterMarks {
     ...layoutEtcdMembers(world, etcd),
   ];
   const wires: Wire[] = [];
-  const words = layoutKubectlOutput(input, geometry);
+  const markTexts = layoutKubectlOutput(input, geometry);
   const routes = new Map<string, Point[]>();
   const podKubelets = world.kubelets.filter(({ name }) => name === world.pods[0]?.node);
   for (const [layer, instances, lines] of [
@@ -65,14 +65,14 @@ export function layoutPodJourney(input: JourneyInput): ClusterMarks {
     wires.push(wire);
     const at = { x: (gate.x + gate.width + area.x) / 2, y: getCenter(area).y + type.detail * 2 };
     if (wire.className !== '')
-      words.push({ ...at, anchor: 'middle', text: texts.watch, size: type.detail, tone: 'detail' });
+      markTexts.push({ ...at, anchor: 'middle', text: texts.watch, size: type.detail, tone: 'detail' });
   }
   const records = layoutRecords(input, geometry).filter(({ layer = '' }) => show.has(layer));
   if (show.has('etcd')) {
     const route = routeToApiServer(gate, etcd);
     for (const { id } of world.members) routes.set(id, route);
     wires.push({ className: '', path: toPolylinePath(route) }, ...layoutRecordFrame(records, etcd));
-    words.push(
+    markTexts.push(
       ...layoutLabelLines({ x: etcd.x - 12, y: getCenter(etcd).y, anchor: 'end' }, ['etcd'], type),
     );
   }
@@ -82,7 +82,7 @@ export function layoutPodJourney(input: JourneyInput): ClusterMarks {
   return {
     ...size,
     shapes: withSelection(shapes, selection).filter(({ layer = '' }) => show.has(layer)),
-    textLabels: words,
+    textLabels: markTexts,
     wires: [...wires, ...trails],
     // Show only creates, because status updates are constant and the lesson is about new objects.
     capsules: [
@@ -180,11 +180,11 @@ function layoutContainer(
   const className = pod.containers.some(({ isRunning }) => isRunning)
     ? 'pod ready'
     : 'pod starting';
-  const words = layoutLabelLines(getCenter(area), [texts.container], {
+  const markTexts = layoutLabelLines(getCenter(area), [texts.container], {
     ...type,
     name: type.detail,
   });
-  return [{ ...area, id: pod.id, layer: 'nodes', className, radius: 4, textLabels: words }];
+  return [{ ...area, id: pod.id, layer: 'nodes', className, radius: 4, textLabels: markTexts }];
 }
 
 /** Shows kubectl's last output line, or only its last word if the line does not fit. */
@@ -196,5 +196,5 @@ function layoutKubectlOutput(
   if (line === undefined || !show.has('kubectl')) return [];
   const fits = line.length * type.detail * 0.6 < gate.x - box.x - 8;
   const text = fits ? line : line.slice(line.lastIndexOf(' ') + 1);
-  return [{ x: box.x, y: box.y + box.height + 22, text, size: type.detail, tone: 'said' }];
+  return [{ x: box.x, y: box.y + box.height + 22, text, size: type.detail, tone: 'output-text' }];
 }

@@ -1,12 +1,12 @@
 import { type ReactNode, useCallback, useState } from 'react';
-import type { ProcessView as Process } from '../../actions/definition';
+import type { ProcessView } from '../../actions/definition';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useIsPaused, useMomentKey, usePlayerQuery } from '../../hooks/queryHooks';
 import { useCopy } from '../../hooks/useCopy';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatRunTime } from '../../player/narration';
 import type { ChartTransitionView, ChartView, EventView } from '../../sim/contract';
-import type { MemberAppearance } from '../../sim/etcd/types';
+import type { MemberAppearance } from '../../sim/etcd/viewTypes';
 import type { ViewObject } from '../../sim/viewObject';
 import { getRecentEvents } from '../../store/selectors';
 import { select } from '../../store/store';
@@ -15,22 +15,22 @@ import { cardTexts } from './cardTexts';
 
 /** Building blocks of the inspector's cards. */
 
-type ProcessView = Extract<ViewObject, Process>;
+type ProcessObject = Extract<ViewObject, ProcessView>;
 
 /** A process's card: its status, component-specific content, and its recent events. */
-export function ProcessCard<K extends ProcessView['kind']>(props: {
+export function ProcessCard<K extends ProcessObject['kind']>(props: {
   readonly id: string;
   readonly kind: K;
   /** Describes what the running process is doing; '' if nothing. */
-  readonly sentence: (view: Extract<ProcessView, { readonly kind: K }>) => string;
-  readonly children: (view: Extract<ProcessView, { readonly kind: K }>) => ReactNode;
+  readonly sentence: (view: Extract<ProcessObject, { readonly kind: K }>) => string;
+  readonly children: (view: Extract<ProcessObject, { readonly kind: K }>) => ReactNode;
 }) {
   const { id, kind, sentence, children } = props;
   const translate = useCardTranslate();
   const labels = cardTexts[useOrreryState(({ view }) => view.lang)];
   const object = useOrreryState(({ instant }) => instant.objects.get(id));
   if (object?.kind !== kind) return <p className="hint">{translate('inspector.gone')}</p>;
-  const view = object as Extract<ProcessView, { readonly kind: K }>; // narrowed by its kind
+  const view = object as Extract<ProcessObject, { readonly kind: K }>; // narrowed by its kind
   const description = view.status === 'running' ? sentence(view) : '';
   return (
     <article data-entity={id}>
@@ -76,7 +76,7 @@ export function Fields({ rows, isWide = false }: { rows: readonly FieldRow[]; is
         <div key={name} className={old === null ? '' : 'changed'} data-field={name}>
           <dt>
             {name}
-            {old !== null && <span className="unseen"> ({labels.changed})</span>}
+            {old !== null && <span className="sr-only"> ({labels.changed})</span>}
           </dt>
           <dd>
             {old !== null && <span className="old">{old} → </span>}
@@ -142,7 +142,7 @@ export function StateLine({ role }: { role: string }) {
   const translate = useCardTranslate();
   return (
     <p className="states">
-      <span className="unseen">{translate('inspector.state')}: </span>
+      <span className="sr-only">{translate('inspector.state')}: </span>
       <span className="state mono">{role}</span>
     </p>
   );
@@ -312,7 +312,7 @@ export function RawState({ entity }: { entity: string }) {
             {copied === 'copied' ? labels.copied : labels.copy}
           </button>
           {copied === 'failed' && <p role="alert">{labels.notCopied}</p>}
-          {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard */}
+          {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable area must be reachable by keyboard */}
           <pre lang="en" tabIndex={0} data-raw={entity}>
             {json}
           </pre>

@@ -80,7 +80,7 @@ function LatencyFigure({ instant, size, variant, side }: PanelProps) {
         >
           {tableView ? texts.drawing : texts.table}
         </button>
-        <p className="look">
+        <p className="hint-text">
           {isEmpty ? texts.none : <OutcomeCounts requests={requests} texts={texts} />}
         </p>
       </figcaption>
@@ -103,7 +103,7 @@ function LatencyFigure({ instant, size, variant, side }: PanelProps) {
             <EndedRows ended={requests.ended} texts={texts} onSelect={onSelect} />
           </table>
           {requests.ended.length > MAX_TABLE_ROWS && (
-            <p className="look">{texts.earlier(requests.ended.length - MAX_TABLE_ROWS)}</p>
+            <p className="hint-text">{texts.earlier(requests.ended.length - MAX_TABLE_ROWS)}</p>
           )}
         </div>
       ) : (
@@ -120,7 +120,7 @@ function LatencyFigure({ instant, size, variant, side }: PanelProps) {
   );
 }
 
-const NO_NOTES: Queries['notes']['answer'] = [];
+const NO_NOTES: Queries['notes']['response'] = [];
 
 /**
  * Returns the completed requests of all clients in the branch, as far as the run has been computed.
@@ -143,7 +143,7 @@ function toCompletedRequest({
   at,
   about,
   data,
-}: Queries['notes']['answer'][number]): CompletedRequest {
+}: Queries['notes']['response'][number]): CompletedRequest {
   return {
     event,
     at,
@@ -269,7 +269,9 @@ function drawAxes(root: Layer, marks: LatencyMarks): void {
   const labels = [
     ...durations.map((tick) => ({ ...tick, y: tick.y + 4, name: 'duration', anchor: 'end' })),
     ...times.map((tick) => ({ ...tick, name: 'time', anchor: 'middle' })),
-    ...(median === null ? [] : [{ ...median, y: median.y - 5, name: 'usual', anchor: 'end' }]),
+    ...(median === null
+      ? []
+      : [{ ...median, y: median.y - 5, name: 'median-label', anchor: 'end' }]),
   ];
   root
     .selectAll<SVGTextElement, (typeof labels)[number]>('text')
@@ -292,7 +294,7 @@ function drawRequests(root: Layer, requests: readonly RequestMark[]): void {
       const group = enter.append('g').attr('tabindex', -1).attr('role', 'button');
       group.append('title');
       group.append('path').attr('class', 'tail');
-      group.append('circle').attr('class', 'reach').attr('r', 9);
+      group.append('circle').attr('class', 'hit-area').attr('r', 9);
       group.append('path').attr('class', 'body');
       return group;
     });

@@ -34,7 +34,7 @@ export default function CapIndex({
   );
   return (
     <div className="cap-note">
-      <p className="look">{texts.intro}</p>
+      <p className="hint-text">{texts.intro}</p>
       <Drawing
         className="cap-index"
         caption={texts.caption}

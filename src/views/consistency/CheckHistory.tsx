@@ -1,6 +1,6 @@
 /** Form that checks an uploaded history file for linearizability. */
 
-import './check.css';
+import './checkHistory.css';
 import { type DragEvent, useEffect, useId, useRef, useState } from 'react';
 import type { CheckedHistory } from '../../sim/consistency/checker/checkHistory';
 import type { CheckProgress, CheckRequest } from '../../sim/consistency/checker/incrementalChecker';
@@ -59,14 +59,14 @@ export default function CheckHistory({ check, lang }: { check: CheckFile; lang: 
       onDragLeave={() => setDragOver(false)}
       onDrop={onDrop}
     >
-      <p className="look">{texts.intro}</p>
+      <p className="hint-text">{texts.intro}</p>
       <div className="check-tools">
         <label className="btn" htmlFor={`${id}-file`}>
           {texts.choose}
         </label>
         <input
           id={`${id}-file`}
-          className="unseen"
+          className="sr-only"
           type="file"
           accept=".json,application/json"
           onChange={(event) => {
@@ -75,7 +75,7 @@ export default function CheckHistory({ check, lang }: { check: CheckFile; lang: 
             event.target.value = '';
           }}
         />
-        <span className="look">{texts.drop}</span>
+        <span className="hint-text">{texts.drop}</span>
         <label htmlFor={`${id}-budget`}>{texts.budget}</label>
         <select
           id={`${id}-budget`}

@@ -1,7 +1,7 @@
 /** Toolbar of the consistency lab. */
 
 import '../../styles/actions.css';
-import './bar.css';
+import './labBar.css';
 import { type ReactNode, useCallback, useEffect, useId, useMemo, useState } from 'react';
 import type { Action } from '../../actions/registry';
 import { Menu } from '../../components/Menu';
@@ -24,7 +24,7 @@ const MAX_INLINE_READ_SELECTS = 2;
 
 /** All actions on the lab's hosts, in one row above its stores. */
 export default function LabBar({ layout }: { layout: PageLayout }) {
-  const words = labBarTexts[useOrreryState(({ view }) => view.lang)];
+  const barTexts = labBarTexts[useOrreryState(({ view }) => view.lang)];
   const nodes = useOrreryState(({ run }) => run?.input.scenario.cluster.lab?.nodes ?? NO_NODES);
   const isPartitioned = useOrreryState(
     ({ instant }) => (findNetwork(instant.objects)?.cuts.length ?? 0) > 0,
@@ -46,10 +46,10 @@ export default function LabBar({ layout }: { layout: PageLayout }) {
     void session.act(actions);
   };
   const [first] = lanes;
-  const sliders = first !== undefined && <Sliders first={first} words={words} />;
+  const sliders = first !== undefined && <Sliders first={first} barTexts={barTexts} />;
   const configurableLanes = getLanesWithReadModes(lanes);
   const reads = configurableLanes.length > 0 && (
-    <ReadModeSelects lanes={configurableLanes} words={words} />
+    <ReadModeSelects lanes={configurableLanes} barTexts={barTexts} />
   );
   // A two-column layout is too narrow for everything, and a projector needs the rows for its
   // tables.
@@ -65,7 +65,7 @@ export default function LabBar({ layout }: { layout: PageLayout }) {
       key={label}
       type="button"
       data-tool
-      title={isDisabled ? words.atEnd : title}
+      title={isDisabled ? barTexts.atEnd : title}
       aria-disabled={isDisabled || isIdle}
       onClick={() => {
         if (!isDisabled && !isIdle) perform('do' in action ? [action] : action);
@@ -75,46 +75,52 @@ export default function LabBar({ layout }: { layout: PageLayout }) {
     </button>
   );
   return (
-    <div className="acting" data-acting>
-      <div ref={ref} className="acting-tools" role="toolbar" aria-label={words.bar} {...handlers}>
-        <Menu label={words.cut} title={words.cutTitle} {...getMenuProps('cut')}>
+    <div className="action-bar" data-acting>
+      <div
+        ref={ref}
+        className="action-bar-tools"
+        role="toolbar"
+        aria-label={barTexts.bar}
+        {...handlers}
+      >
+        <Menu label={barTexts.cut} title={barTexts.cutTitle} {...getMenuProps('cut')}>
           <ul className="menu-list">
             {getNetworkPresets(nodes).map(({ kind, name, label, actions }) => (
               <li key={`${kind} ${label}`}>
                 {renderButton(
-                  [name, words.situation[kind](label)].filter(Boolean).join('  '),
-                  words.situationTitle[kind],
+                  [name, barTexts.situation[kind](label)].filter(Boolean).join('  '),
+                  barTexts.situationTitle[kind],
                   actions,
                 )}
               </li>
             ))}
           </ul>
         </Menu>
-        {renderButton(words.heal, words.healTitle, { do: 'heal' }, !isPartitioned)}
-        <Menu label={words.machine} title={words.machineTitle} {...getMenuProps('machine')}>
+        {renderButton(barTexts.heal, barTexts.healTitle, { do: 'heal' }, !isPartitioned)}
+        <Menu label={barTexts.machine} title={barTexts.machineTitle} {...getMenuProps('machine')}>
           <ul className="menu-list">
             {nodes.map((name) => {
               const current = status.split(' ')[nodes.indexOf(name)];
               return (
                 <li key={name}>
                   {current === 'stopped'
-                    ? renderButton(words.restart(name), words.machineTitle, {
+                    ? renderButton(barTexts.restart(name), barTexts.machineTitle, {
                         do: 'restart',
                         target: name,
                       })
-                    : renderButton(words.crash(name), words.machineTitle, {
+                    : renderButton(barTexts.crash(name), barTexts.machineTitle, {
                         do: 'crash',
                         target: name,
                         signal: 'KILL',
                       })}
                   {current === 'paused'
-                    ? renderButton(words.resume(name), words.machineTitle, {
+                    ? renderButton(barTexts.resume(name), barTexts.machineTitle, {
                         do: 'resume',
                         target: name,
                       })
                     : renderButton(
-                        words.pause(name),
-                        words.machineTitle,
+                        barTexts.pause(name),
+                        barTexts.machineTitle,
                         { do: 'pause', target: name },
                         current === 'stopped',
                       )}
@@ -124,7 +130,7 @@ export default function LabBar({ layout }: { layout: PageLayout }) {
           </ul>
         </Menu>
         {!fitsInRow ? (
-          <Menu label={words.settings} title={words.settingsTitle} {...getMenuProps('knobs')}>
+          <Menu label={barTexts.settings} title={barTexts.settingsTitle} {...getMenuProps('knobs')}>
             <span className="lab-knobs">
               {sliders}
               {reads}
@@ -132,13 +138,13 @@ export default function LabBar({ layout }: { layout: PageLayout }) {
           </Menu>
         ) : (
           <>
-            <span className="acting-gap" />
+            <span className="action-bar-spacer" />
             <span className="lab-knobs">
               {sliders}
               {configurableLanes.length <= MAX_INLINE_READ_SELECTS || layout === 'article' ? (
                 reads
               ) : (
-                <Menu label={words.readsMenu} title={words.readsTitle} {...getMenuProps('reads')}>
+                <Menu label={barTexts.readsMenu} title={barTexts.readsTitle} {...getMenuProps('reads')}>
                   {reads}
                 </Menu>
               )}
@@ -172,7 +178,7 @@ const REQUEST_INTERVAL_STOPS = [20_000, 50_000, 100_000, 200_000, 500_000, 1_000
  * Sliders for the latency between hosts and the clients' request rate. Both apply from the start of
  * the run.
  */
-function Sliders({ first, words }: { first: LaneView; words: LabBarTexts }) {
+function Sliders({ first, barTexts }: { first: LaneView; barTexts: LabBarTexts }) {
   const roundTrip = useOrreryState(({ instant }) =>
     getMaxRoundTrip(findNetwork(instant.objects)?.links ?? []),
   );
@@ -180,20 +186,20 @@ function Sliders({ first, words }: { first: LaneView; words: LabBarTexts }) {
     <>
       <StartSlider
         name="distance"
-        label={words.distance}
-        title={words.distanceTitle}
+        label={barTexts.distance}
+        title={barTexts.distanceTitle}
         stops={ROUND_TRIP_STOPS}
         now={roundTrip}
-        format={(micros) => words.roundTrip(formatMillis(micros))}
+        format={(micros) => barTexts.roundTrip(formatMillis(micros))}
         toAction={createLatencyAction}
       />
       <StartSlider
         name="clients"
-        label={words.clients}
-        title={words.clientsTitle}
+        label={barTexts.clients}
+        title={barTexts.clientsTitle}
         stops={REQUEST_INTERVAL_STOPS}
         now={first.pace}
-        format={(micros) => words.rate(first.recent.clients.length, formatMillis(micros))}
+        format={(micros) => barTexts.rate(first.recent.clients.length, formatMillis(micros))}
         toAction={createPaceAction}
       />
     </>
@@ -201,12 +207,12 @@ function Sliders({ first, words }: { first: LaneView; words: LabBarTexts }) {
 }
 
 /** Read mode selects for all stores that have several modes. */
-function ReadModeSelects({ lanes, words }: { lanes: readonly LaneView[]; words: LabBarTexts }) {
+function ReadModeSelects({ lanes, barTexts }: { lanes: readonly LaneView[]; barTexts: LabBarTexts }) {
   return (
     <span className="lab-reads">
-      <span aria-hidden="true">{words.readsIn}</span>
+      <span aria-hidden="true">{barTexts.readsIn}</span>
       {lanes.map((lane) => (
-        <ReadModeSelect key={lane.id} lane={lane} words={words} />
+        <ReadModeSelect key={lane.id} lane={lane} barTexts={barTexts} />
       ))}
     </span>
   );
@@ -234,7 +240,7 @@ function getMaxRoundTrip(links: readonly Pick<LinkView, 'latency'>[]): number {
 }
 
 /** Selects the read mode of one store's clients. Renders nothing if its protocol has only one. */
-function ReadModeSelect({ lane, words }: { lane: LaneView; words: LabBarTexts }) {
+function ReadModeSelect({ lane, barTexts }: { lane: LaneView; barTexts: LabBarTexts }) {
   const { name, protocol } = lane;
   const modes = getReadModes(protocol.kind);
   const toAction = useCallback(
@@ -247,13 +253,13 @@ function ReadModeSelect({ lane, words }: { lane: LaneView; words: LabBarTexts })
     <span
       className="lab-knob"
       data-knob={`reads ${name}`}
-      title={words.readsTitle}
+      title={barTexts.readsTitle}
       data-busy={pendingValue !== null}
     >
       <span aria-hidden="true">{name}</span>
       <select
         data-tool
-        aria-label={words.reads(name)}
+        aria-label={barTexts.reads(name)}
         value={pendingValue ?? protocol.reads}
         onChange={(event) => {
           const mode = modes.find((candidate) => candidate === event.target.value);

@@ -139,7 +139,7 @@ function NodeStrip(props: LaneDrawingProps) {
     [lane, network, wide, selection, register, texts],
   );
   return (
-    <div className="cap-paper">
+    <div className="cap-canvas">
       <Drawing
         className="cap-strip"
         caption={texts.strip.caption(title)}
@@ -277,7 +277,7 @@ function SideTable({
               {i === 0 && (
                 <th scope="rowgroup" rowSpan={rows.length} className="side">
                   {side}
-                  {side !== '' && <span className="unseen">{texts.side(side)}</span>}
+                  {side !== '' && <span className="sr-only">{texts.side(side)}</span>}
                 </th>
               )}
               <th scope="row">{texts.f[row.f]}</th>

@@ -22,7 +22,7 @@ export function NodeTable({
 }: LaneTableProps & { readonly register: string }) {
   const { strip } = texts;
   return (
-    <table className="cap-twin" aria-label={strip.caption(lane.name)}>
+    <table className="cap-table" aria-label={strip.caption(lane.name)}>
       <TableHead columns={strip.columns} />
       <tbody>
         {lane.nodes.map(({ id, name, side, status, role, term, values }) => (
@@ -47,7 +47,7 @@ export function NodeTable({
 export function OperationTable({ lane, texts, onSelect }: LaneTableProps) {
   const { clients, f } = texts;
   return (
-    <table className="cap-twin" aria-label={clients.caption(lane.name)}>
+    <table className="cap-table" aria-label={clients.caption(lane.name)}>
       <TableHead columns={clients.columns} />
       <tbody>
         {lane.recent.clients.flatMap(({ operations }) =>

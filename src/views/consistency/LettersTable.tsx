@@ -1,4 +1,4 @@
-import './letters.css';
+import './lettersTable.css';
 import { type ReactNode, useId, useState } from 'react';
 import type { LaneView } from '../../sim/consistency/laneView';
 import { SHAPE_OUTLINES } from './drawPlane';
@@ -15,10 +15,10 @@ export function LettersTable({
   readonly lang: Lang;
   readonly texts: LabPanelTexts;
 }) {
-  const words = texts.letters;
+  const letterTexts = texts.letters;
   return (
     <div className="cap-letters">
-      <p className="label">{words.title}</p>
+      <p className="label">{letterTexts.title}</p>
       <div className="stores">
         {lanes.map((lane, position) => (
           <div key={lane.id} className="store" data-lane={lane.name}>
@@ -27,10 +27,10 @@ export function LettersTable({
               {lane.title[lang]}
             </h4>
             <dl>
-              {getLetterRows(lane.letters, words).map(({ letter, chips, missing }) => (
+              {getLetterRows(lane.letters, letterTexts).map(({ letter, chips, missing }) => (
                 <div key={letter} className="row">
                   <dt>
-                    <DefinedTerm name={letter} definition={words.definitions[letter]}>
+                    <DefinedTerm name={letter} definition={letterTexts.definitions[letter]}>
                       {letter}
                     </DefinedTerm>
                   </dt>
@@ -38,8 +38,8 @@ export function LettersTable({
                   {chips.map((chip) => (
                     <dd key={chip.letter} data-letter={chip.letter} data-state={chip.state}>
                       <DefinedTerm
-                        name={words.name(chip.letter, chip.state)}
-                        definition={words.definitions[chip.letter]}
+                        name={letterTexts.name(chip.letter, chip.state)}
+                        definition={letterTexts.definitions[chip.letter]}
                       >
                         {chip.label}
                       </DefinedTerm>{' '}

@@ -26,7 +26,7 @@ export function PacelcPlane(props: PacelcPlaneProps) {
       <figcaption>
         <h3>{plane.title}</h3>
         <div className="cap-plane-head">
-          <p className="look">{plane.subtitle}</p>
+          <p className="hint-text">{plane.subtitle}</p>
           {!tableView && (
             <div className="cap-tabs">
               {TABS.map((name) => (

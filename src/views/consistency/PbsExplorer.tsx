@@ -53,7 +53,7 @@ export default function PbsExplorer({ estimate, measured, lang, scale, width }: 
   return (
     <div className="pbs">
       <div className="pbs-knobs">
-        <p className="look">{texts.intro}</p>
+        <p className="hint-text">{texts.intro}</p>
         {(['n', 'r', 'w'] as const).map((name) => (
           <Slider
             key={name}
@@ -77,7 +77,7 @@ export default function PbsExplorer({ estimate, measured, lang, scale, width }: 
           <QuorumGrid quorum={quorum} caption={texts.grid} />
           <div>
             <p className="pbs-sum">{isSafe ? texts.overlap(sum) : texts.noOverlap(sum)}</p>
-            <p className="look">{texts.grid}</p>
+            <p className="hint-text">{texts.grid}</p>
           </div>
         </div>
       </div>
@@ -128,7 +128,7 @@ function Charts({
         }}
       >
         {share !== undefined && <b>{texts.at(formatPercent(share), '0\u00a0ms')}</b>}
-        {measured !== null && <span className="look">{texts.measured(measured.title)}</span>}
+        {measured !== null && <span className="hint-text">{texts.measured(measured.title)}</span>}
       </Chart>
       <Chart
         title={texts.done}
@@ -146,11 +146,11 @@ function Charts({
           xTitle: texts.latency,
         }}
       >
-        <span className="look key">
+        <span className="hint-text key">
           <i className="reads" />
           {texts.reads}
         </span>
-        <span className="look key">
+        <span className="hint-text key">
           <i className="writes" />
           {texts.writes}
         </span>
@@ -249,7 +249,7 @@ function QuorumGrid({ quorum, caption }: { quorum: Quorum; caption: string }) {
                 aria-current={read === r && write === w}
                 style={{ width: CELL_SIZE }}
               >
-                <span className="unseen">
+                <span className="sr-only">
                   {`R=${read} W=${write} R+W${quorumsOverlap({ n, r: read, w: write }) ? '>' : '≤'}N`}
                 </span>
               </td>

@@ -7,7 +7,7 @@ export function PlaneTable({ lanes, lang, texts, onSelect }: PacelcPlaneProps) {
   const formatOptionalShare = (value: number | null) =>
     value === null ? '–' : formatPercent(value);
   return (
-    <table className="cap-twin" aria-label={texts.plane.title}>
+    <table className="cap-table" aria-label={texts.plane.title}>
       <TableHead columns={texts.plane.columns} />
       <tbody>
         {lanes.map(({ id, title, point }) => (

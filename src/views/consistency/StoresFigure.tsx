@@ -8,7 +8,7 @@ import { Drawing } from '../../viz/Drawing';
 import { drawPlane } from './drawPlane';
 import { drawStoreRow } from './drawStoreRow';
 import { STORE_FIGURE_TEXTS } from './figureTexts';
-import { labTexts as allTexts } from './labTexts';
+import { labTexts } from './labTexts';
 import { formatMillis, formatPercent, getLaneSides, readLabObjects } from './laneSummary';
 import { layoutPlane } from './planeLayout';
 import { layoutStoreRow } from './storeRowLayout';
@@ -23,7 +23,7 @@ export default function StoresFigure(props: FigureProps) {
   const flights = objects.filter((object) => object.kind === 'flight');
   if (show.has('plane')) return <PlaneFigure {...props} lanes={shownLanes} />;
   return (
-    <div className={`cap story ${variant}`} lang={lang} style={{ paddingTop: bounds.y }}>
+    <div className={`cap in-lesson ${variant}`} lang={lang} style={{ paddingTop: bounds.y }}>
       {shownLanes.map((lane, position) => (
         <StoreRow
           key={lane.id}
@@ -35,8 +35,8 @@ export default function StoresFigure(props: FigureProps) {
           network={network}
           readers={readers.filter((reader) => reader.lane === lane.name)}
           flights={flights.filter(({ from }) => from.startsWith(`${lane.id}/`))}
-          texts={allTexts[lang]}
-          words={STORE_FIGURE_TEXTS[lang]}
+          texts={labTexts[lang]}
+          figureTexts={STORE_FIGURE_TEXTS[lang]}
         />
       ))}
     </div>
@@ -73,7 +73,7 @@ function PlaneFigure(props: FigureProps & { readonly lanes: readonly LaneView[] 
     height: (bounds.height - AXIS_TITLE_SPACE) / scale,
     selection,
     lang,
-    texts: { ...allTexts[lang].plane, ...axes },
+    texts: { ...labTexts[lang].plane, ...axes },
   });
   return (
     <div className={`cap points ${variant}`} style={{ padding: `${bounds.y}px ${bounds.x}px` }}>
@@ -134,7 +134,7 @@ export const getStoreNumbers: NumbersTableBuilder = ({ instant, show, lang }) =>
 };
 
 function StoreRow(props: Parameters<typeof layoutStoreRow>[0] & Pick<FigureProps, 'onSelect'>) {
-  const { lane, show, lang, words, onSelect } = props;
+  const { lane, show, lang, figureTexts, onSelect } = props;
   // Colors distinguish stores, so one store read in two modes keeps its color.
   return (
     <div
@@ -142,7 +142,7 @@ function StoreRow(props: Parameters<typeof layoutStoreRow>[0] & Pick<FigureProps
     >
       <Drawing
         className="cap-strip"
-        caption={words.caption(lane.title[lang])}
+        caption={figureTexts.caption(lane.title[lang])}
         marks={layoutStoreRow(props)}
         draw={drawStoreRow}
         scale={1}

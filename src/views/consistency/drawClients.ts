@@ -39,7 +39,7 @@ function drawBars(root: Layer, bars: readonly BarMark[]): void {
     .data(bars, ({ id }) => id)
     .join((enter) => {
       const group = enter.append('g').attr('tabindex', -1);
-      group.append('rect').attr('class', 'reach').attr('height', 28);
+      group.append('rect').attr('class', 'hit-area').attr('height', 28);
       group.append('path').attr('class', 'tail');
       group.append('path').attr('class', 'faint');
       group.append('rect').attr('class', 'body').attr('height', 10);
@@ -48,17 +48,17 @@ function drawBars(root: Layer, bars: readonly BarMark[]): void {
       return group;
     });
   const groups = filterChanged(all).call(setAttrs, {
-    class: ({ look, tail, selected }) =>
-      `bar ${look}${tail === null ? '' : ' open'}${selected ? ' selected' : ''}`,
+    class: ({ variant, tail, selected }) =>
+      `bar ${variant}${tail === null ? '' : ' open'}${selected ? ' selected' : ''}`,
     role: 'button',
     'data-entity': ({ id }) => id,
     'data-event': ({ id }) => id.slice('event/'.length),
-    'data-state': ({ look }) => look,
+    'data-state': ({ variant }) => variant,
     'aria-pressed': ({ selected }) => String(selected),
     'aria-label': ({ label }) => label,
   });
   groups
-    .select('.reach')
+    .select('.hit-area')
     .call(setAttrs, { x: ({ x }) => x - 3, y: ({ y }) => y - 22, width: ({ reach }) => reach + 3 });
   groups.select('.body').call(setAttrs, {
     x: ({ x }) => x,
@@ -75,17 +75,17 @@ function drawBars(root: Layer, bars: readonly BarMark[]): void {
         : `M${tail.x + tail.width + 2} ${y - 1}h${tail.faint}`,
   });
   groups.select('.cross').call(setAttrs, {
-    d: ({ look, x, y, width }) =>
-      look === 'refused' ? `M${x + width / 2 - 4} ${y - 9}l8 8m0 -8l-8 8` : null,
+    d: ({ variant, x, y, width }) =>
+      variant === 'refused' ? `M${x + width / 2 - 4} ${y - 9}l8 8m0 -8l-8 8` : null,
   });
   groups
     .select('text')
     .call(setAttrs, {
-      x: ({ words }) => words.x,
-      y: ({ words }) => words.y,
-      'text-anchor': ({ words }) => words.anchor,
+      x: ({ caption }) => caption.x,
+      y: ({ caption }) => caption.y,
+      'text-anchor': ({ caption }) => caption.anchor,
     })
-    .call(setTexts, ({ words }) => words.text);
+    .call(setTexts, ({ caption }) => caption.text);
 }
 
 function drawProofBoxes(root: Layer, { proof }: ClientsMarks): void {
@@ -117,9 +117,9 @@ function drawProofGap(root: Layer, { proof }: ClientsMarks): void {
     .data(data)
     .join('text')
     .call(setAttrs, {
-      x: ({ words }) => words.x,
+      x: ({ labelPosition }) => labelPosition.x,
       y: ({ y }) => y + 4,
-      'text-anchor': ({ words }) => words.anchor,
+      'text-anchor': ({ labelPosition }) => labelPosition.anchor,
     })
     .call(setTexts, ({ gap }) => gap);
 }

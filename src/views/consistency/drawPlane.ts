@@ -76,7 +76,7 @@ function drawPoints(root: Layer, points: readonly PointMark[]): void {
     .data(points, ({ id }) => id)
     .join((enter) => {
       const group = enter.append('g').attr('tabindex', -1);
-      group.append('circle').attr('class', 'reach').attr('r', 16);
+      group.append('circle').attr('class', 'hit-area').attr('r', 16);
       group.append('path').attr('class', 'leader');
       group.append('path').attr('class', 'halo');
       group.append('path').attr('class', 'body');
@@ -91,7 +91,7 @@ function drawPoints(root: Layer, points: readonly PointMark[]): void {
     'aria-label': ({ label }) => label,
   });
   groups.select('.leader').call(setAttrs, { d: ({ title }) => title.leader });
-  for (const name of ['.reach', '.halo', '.body'])
+  for (const name of ['.hit-area', '.halo', '.body'])
     groups.select(name).call(setAttrs, { transform: ({ x, y }) => `translate(${x} ${y})` });
   for (const name of ['.halo', '.body'])
     groups.select(name).call(setAttrs, { d: ({ shape }) => SHAPE_OUTLINES[shape] });

@@ -17,7 +17,7 @@ export function drawStoreRow(svg: SVGSVGElement, marks: StoreRowMarks): void {
   drawNodes(getOrCreateLayer(root, 'nodes'), marks.nodes);
   drawReaders(getOrCreateLayer(root, 'readers'), marks.readers);
   drawMessages(getOrCreateLayer(root, 'heads'), marks.messages);
-  drawCaptions(getOrCreateLayer(root, 'said'), marks);
+  drawCaptions(getOrCreateLayer(root, 'captions'), marks);
 }
 
 function drawRegions(root: Layer, { regions, distances, separators }: StoreRowMarks): void {
@@ -46,7 +46,7 @@ function drawTrails(root: Layer, ways: readonly MessageMark[]): void {
     .selectAll('path')
     .data(ways)
     .join('path')
-    .call(setAttrs, { class: ({ look }) => `way ${look}`, d: ({ path }) => path });
+    .call(setAttrs, { class: ({ variant }) => `route ${variant}`, d: ({ path }) => path });
 }
 
 /** Messages are drawn above hosts and readers. */
@@ -62,7 +62,7 @@ function drawMessages(root: Layer, ways: readonly MessageMark[]): void {
       return group;
     })
     .call(setAttrs, {
-      class: ({ look }) => `head ${look}`,
+      class: ({ variant }) => `head ${variant}`,
       'data-entity': ({ id }) => id.replace('flight/d', 'event/'),
       transform: ({ head }) => `translate(${head.x.toFixed(1)} ${head.y.toFixed(1)})`,
     });
@@ -129,7 +129,7 @@ function drawCaptions(root: Layer, { title, letters, summary, clocks, pile }: St
     .call(setAttrs, { x: ({ x }) => x, y: ({ y }) => y });
   head.select('.store').call(setTexts, ({ text }) => text);
   head.select('.letters').call(setTexts, () => letters);
-  drawLabels(root, 'fate', summary === null ? [] : [summary]);
+  drawLabels(root, 'outcome', summary === null ? [] : [summary]);
   drawLabels(root, 'clock', clocks);
   drawLabels(root, 'pile', pile);
 }

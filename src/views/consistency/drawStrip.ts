@@ -44,7 +44,7 @@ export function drawSideBackgrounds(root: Layer, { grounds, cuts, height }: Stri
       'text-anchor': ({ anchor }) => anchor,
     })
     .selectAll<SVGTextElement, string>('text')
-    .data(({ words }) => words)
+    .data(({ labels }) => labels)
     .join('text')
     .call(setAttrs, { y: (_line, i, all) => (i - all.length + 1) * LABEL_LINE_HEIGHT })
     .call(setTexts, (line) => line);
@@ -66,7 +66,7 @@ export function drawLinks(root: Layer, { links, crosses }: StripMarks): void {
     .data(links, ({ id }) => id)
     .join((enter) => {
       const group = enter.append('g').attr('tabindex', -1).attr('role', 'button');
-      group.append('path').attr('class', 'reach');
+      group.append('path').attr('class', 'hit-area');
       group.append('path').attr('class', 'body');
       return group;
     })
@@ -76,7 +76,7 @@ export function drawLinks(root: Layer, { links, crosses }: StripMarks): void {
       'aria-pressed': ({ selected }) => String(selected),
       'aria-label': ({ label }) => label,
     });
-  for (const name of ['.reach', '.body'])
+  for (const name of ['.hit-area', '.body'])
     groups.select(name).call(setAttrs, { d: ({ x1, x2, y }) => `M${x1} ${y}H${x2}` });
   root
     .selectAll<SVGPathElement, StripMarks['crosses'][number]>('path.cross')
@@ -99,19 +99,19 @@ export function drawNodes(root: Layer, nodes: readonly NodeMark[]): void {
       return group;
     });
   const groups = filterChanged(all).call(setAttrs, {
-    class: ({ look, selected }) => `node ${look}${selected ? ' selected' : ''}`,
+    class: ({ variant, selected }) => `node ${variant}${selected ? ' selected' : ''}`,
     role: 'button',
     'data-entity': ({ id }) => id,
-    'data-state': ({ look }) => look,
+    'data-state': ({ variant }) => variant,
     'aria-pressed': ({ selected }) => String(selected),
     'aria-label': ({ label }) => label,
     transform: ({ x, y }) => `translate(${x} ${y})`,
   });
   groups.select('.ring').call(setAttrs, { r: ({ r }) => r + 3.5 });
-  groups.select('.body').call(setAttrs, { r: ({ look, r }) => (look === 'leads' ? r - 1 : r) });
+  groups.select('.body').call(setAttrs, { r: ({ variant, r }) => (variant === 'leads' ? r - 1 : r) });
   groups.select('.strike').call(setAttrs, {
-    d: ({ look, r }) =>
-      look === 'stopped'
+    d: ({ variant, r }) =>
+      variant === 'stopped'
         ? `M${-r * 0.7} ${-r * 0.7}L${r * 0.7} ${r * 0.7}M${-r * 0.7} ${r * 0.7}L${r * 0.7} ${-r * 0.7}`
         : null,
   });

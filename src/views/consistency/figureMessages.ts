@@ -12,7 +12,7 @@ export interface MessageMark {
   /** For `flight/d17`, a click selects event 17. */
   readonly id: string;
   /** A query (`asks`) is hollow; a message with a value or a response (`tells`) is filled. */
-  readonly look: 'asks' | 'tells' | 'died' | 'landed';
+  readonly variant: 'is-query' | 'is-response' | 'is-dropped' | 'is-delivered';
   /** The part of the route traveled so far. */
   readonly path: string;
   readonly head: Point;
@@ -44,7 +44,7 @@ interface MessagesInput extends Pick<FigureProps, 'arrivedMessages' | 'reducedMo
   /** Maximum arc height of a message between regions; 0 keeps it on the row. */
   readonly bow: number;
   readonly isSmall: boolean;
-  readonly words: StoreFigureTexts;
+  readonly figureTexts: StoreFigureTexts;
 }
 
 /** Position of a message on its route when animation is off. */
@@ -72,7 +72,7 @@ export function layoutMessages(input: MessagesInput): MessageMark[] {
     return [
       {
         id: flight.id,
-        look: dropped !== null ? 'died' : isQuery(flight) ? 'asks' : 'tells',
+        variant: dropped !== null ? 'is-dropped' : isQuery(flight) ? 'is-query' : 'is-response',
         path: getPathTo(route, progress),
         head: getPointAt(route, progress),
         text,
@@ -93,7 +93,7 @@ function layoutDeliveredMessage(flight: FlightView, input: MessagesInput): Messa
   const time = formatSpan(flight.dueAt - flight.sentAt);
   return {
     id: flight.id,
-    look: 'landed',
+    variant: 'is-delivered',
     path: getPathTo(route, 1),
     head: getPointAt(route, 0.5),
     text: time,
@@ -178,7 +178,7 @@ export function isConfirmation({ type, label, reject }: FlightView): boolean {
 }
 
 /** Returns a message's label in the lesson's terms; '' draws a plain dot. */
-function getMessageLabel(flight: FlightView, { key, lane, words }: MessagesInput): string {
+function getMessageLabel(flight: FlightView, { key, lane, figureTexts }: MessagesInput): string {
   const { type, label, reject } = flight;
   if (isConfirmation(flight)) return '✓';
   switch (type) {
@@ -190,13 +190,13 @@ function getMessageLabel(flight: FlightView, { key, lane, words }: MessagesInput
     case 'Response':
       return reject ? '' : label === '' ? 'ok' : `${key}=${label}`;
     case 'Heartbeat':
-      return label === 'heartbeat' ? '' : words.stillLeader;
+      return label === 'heartbeat' ? '' : figureTexts.stillLeader;
     case 'HeartbeatResp':
-      return label === '' ? '' : words.yes;
+      return label === '' ? '' : figureTexts.yes;
     case 'HINT':
       return `${key}=${lane.nodes.find(({ id }) => id === flight.from)?.hinted?.[0] ?? '…'}`;
     case 'ReadIndexResp':
-      return words.yes;
+      return figureTexts.yes;
     default: {
       if (!label.startsWith('commit=')) return /^\w+=/.test(label) ? label : '';
       // A commit message lets a follower serve the value that its leader already serves.

@@ -96,11 +96,11 @@ export interface StoreRowInput
   readonly at: number;
   readonly selection: string | null;
   readonly texts: LabPanelTexts;
-  readonly words: StoreFigureTexts;
+  readonly figureTexts: StoreFigureTexts;
 }
 
 export function layoutStoreRow(input: StoreRowInput): StoreRowMarks {
-  const { lane, position, network, show, bounds, size, selection, texts, words, lang } = input;
+  const { lane, position, network, show, bounds, size, selection, texts, figureTexts, lang } = input;
   const regions = show.has('places') ? groupIntoRegions(lane, network) : [];
   // Reserves space for clients that appear in any step, unless three regions need a phone's whole
   // width.
@@ -128,9 +128,9 @@ export function layoutStoreRow(input: StoreRowInput): StoreRowMarks {
     .filter((candidate) => show.has(getReaderLayer(candidate)))
     .map((reader) => layoutReader(reader, { ...strip, nodes }, input, metrics));
   const summary = show.has('lost')
-    ? getDurabilityCaption(lane, words)
+    ? getDurabilityCaption(lane, figureTexts)
     : show.has('stale')
-      ? getStalenessCaption(lane, words)
+      ? getStalenessCaption(lane, figureTexts)
       : null;
   const lost = lane.durability?.lost ?? 0;
   const pitch = isSmall ? 8 : 16;
@@ -148,7 +148,7 @@ export function layoutStoreRow(input: StoreRowInput): StoreRowMarks {
       tone: i < lost ? 'bad' : 'plain',
     })),
     title: { x: bounds.x, y: top, text: show.has('names') ? lane.title[lang] : '' },
-    letters: show.has('letters') ? getCapLabel(lane, words) : '',
+    letters: show.has('letters') ? getCapLabel(lane, figureTexts) : '',
     // Only the first store shows the scissors. On a phone the left part is reserved for the title.
     cuts: strip.cuts.filter(({ x }) => position === 0 && !(isSmall && x < size.width * 0.4)),
     separators: (position === 0 ? [] : strip.grounds).map(({ x, width }) => ({
@@ -201,7 +201,7 @@ function toFigureNode(
 ): NodeMark {
   const { owns, role, hinted } = lane.nodes.find(({ id }) => id === node.id) ?? {};
   if (show.has('owners') && (owns === false || role === 'gateway'))
-    return { ...node, look: 'asks', value: hinted?.[0] ? prefix + hinted[0] : '' };
+    return { ...node, variant: 'campaigning', value: hinted?.[0] ? prefix + hinted[0] : '' };
   if (show.has('copies')) {
     // The node that distributes a write has it too.
     const hasWrite = arrivedMessages.some((flight) =>
@@ -284,7 +284,7 @@ function isInLeaderRegion({ nodes }: LaneView, places: StripForm['places'], name
 function layoutReader(
   reader: ReaderView,
   { nodes, cuts }: StripMarks,
-  { bounds, lane, selection, words, show, arrivedMessages, at }: StoreRowInput,
+  { bounds, lane, selection, figureTexts, show, arrivedMessages, at }: StoreRowInput,
   { form, fact, box, isSmall }: RowMetrics,
 ): ReaderMark {
   const isLeft = reader.node === lane.nodes[0]?.name;
@@ -300,8 +300,8 @@ function layoutReader(
   const hasNewResponse = arrivedMessages.some(
     ({ type, to }) => type === 'Response' && to === reader.id,
   );
-  const caption = getReaderCaption(reader, { words, at, hasNewResponse, show });
-  const text = reader.writes ? words.writer : words.reader;
+  const caption = getReaderCaption(reader, { figureTexts, at, hasNewResponse, show });
+  const text = reader.writes ? figureTexts.writer : figureTexts.reader;
   return {
     id: reader.id,
     layer: getReaderLayer(reader),
@@ -310,7 +310,7 @@ function layoutReader(
     ...box,
     text,
     selected: selection === reader.id,
-    label: words.readerAt(
+    label: figureTexts.readerAt(
       text,
       reader.node,
       caption === null ? '' : [caption.head, ...caption.lines].join(' '),

@@ -52,7 +52,7 @@ export interface SideBackgroundMark {
   readonly textX: number;
   readonly anchor: 'start' | 'end';
   /** Lines of text, the last at the bottom. */
-  readonly words: readonly string[];
+  readonly labels: readonly string[];
 }
 
 export interface NodeMark {
@@ -61,7 +61,7 @@ export interface NodeMark {
   readonly x: number;
   readonly y: number;
   readonly r: number;
-  readonly look: 'leads' | 'asks' | 'plain' | 'stopped' | 'paused';
+  readonly variant: 'leads' | 'campaigning' | 'plain' | 'stopped' | 'paused';
   readonly value: string;
   /** Distance of the value below the node's center. */
   readonly drop: number;
@@ -174,7 +174,7 @@ function layoutSideBackground(
     letter: side,
     textX: last ? x + ground - inset : x + inset,
     anchor: last ? 'end' : 'start',
-    words: breakLines(
+    labels: breakLines(
       describeSide(lane, side, texts),
       Math.max(MIN_SIDE_LABEL_WIDTH, ground - inset - 4),
     ),
@@ -182,7 +182,7 @@ function layoutSideBackground(
 }
 
 /** In a lesson, a side's caption is shown at its client instead. */
-const UNLABELED = { hatched: false, letter: '', words: [] } as const;
+const UNLABELED = { hatched: false, letter: '', labels: [] } as const;
 
 /**
  * Returns where the background of the side starting at this node begins. A partition runs midway
@@ -210,7 +210,7 @@ function layoutNode(
     y: form.y,
     r: Math.max(form.r / 2, Math.min(form.r, each / 2 - (form.isStory ? 0 : CROSS_SIZE))),
     // Lesson figures do not highlight candidates, since elections are another lesson's topic.
-    look:
+    variant:
       form.isStory && node.status === 'running' && !node.leads ? 'plain' : getNodeAppearance(node),
     drop: form.r + 20,
     value: `${register}=${values === '' ? '–' : values}`,
@@ -236,10 +236,10 @@ export function formatSiblings(values: readonly string[]): string {
 /** Statechart states in which a node is campaigning. */
 const CANDIDATE_ROLES = new Set(['candidate', 'precandidate']);
 
-function getNodeAppearance({ status, leads, role }: LabNodeView): NodeMark['look'] {
+function getNodeAppearance({ status, leads, role }: LabNodeView): NodeMark['variant'] {
   if (status !== 'running') return status;
   if (leads) return 'leads';
-  return CANDIDATE_ROLES.has(role) ? 'asks' : 'plain';
+  return CANDIDATE_ROLES.has(role) ? 'campaigning' : 'plain';
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Figure that shows the owner chain from a workload down to its pods and nodes. */
 
-import { findTermForEntity } from '../../components/glossary';
+import { findTermForEntity } from '../../components/glossaryMatching';
 import type { FigureProps, PanelProps } from '../../hooks/viewProps';
 import type { OwnersView } from '../../sim/controller-manager/queries';
 import type { OwnerView } from '../../sim/controller-manager/view-models/ownerChain';
@@ -228,7 +228,7 @@ function layoutOwner(
       220,
       { x, y, className },
     );
-  const words = [
+  const markTexts = [
     markText(kind, x, isNarrow ? 16 : 30, fontSize + 2, 'strong'),
     ...fitLine(name, isNarrow ? 35 : 58, 'mono quiet'),
     isNarrow
@@ -244,7 +244,7 @@ function layoutOwner(
   ];
   const note = layoutOwnerEvent(ctx, owner, eventArea.width);
   const age = labels.age(Math.floor((instant.at - view.createdAt) / SECOND));
-  const className = note?.layer === 'warning' ? 'leaf denied' : 'leaf';
+  const className = note?.layer === 'warning' ? 'card denied' : 'card';
   const marks: Mark[] = [
     {
       ...area,
@@ -252,7 +252,7 @@ function layoutOwner(
       className,
       layer: depth === 0 ? 'owner' : 'chain',
       timeSpan: LATE_SPAN,
-      texts: words,
+      texts: markTexts,
       target: { entity: id, label: labels.owner(name, ready, wanted) },
     },
   ];
@@ -286,7 +286,7 @@ function layoutPlaceholders(
   return (['pods', 'nodes'] as const).map((key) => {
     const { width, height } = areas[key];
     const [name, label] = labels[key];
-    const words = isNarrow
+    const markTexts = isNarrow
       ? [
           markText(name, 12, height / 2, fontSize + 2, 'strong'),
           markText('?', width - 14, height / 2, 20, 'right quiet'),
@@ -295,10 +295,10 @@ function layoutPlaceholders(
     return {
       ...areas[key],
       key,
-      className: 'leaf',
+      className: 'card',
       layer: 'chain',
       timeSpan: LATE_SPAN,
-      texts: words,
+      texts: markTexts,
       target: { entity: key, label },
     };
   });
@@ -339,7 +339,7 @@ function layoutPods(ctx: LayoutContext, areas: ChainAreas): Mark[] {
     const podMark = {
       ...layoutSlot(areas.pods, i, [name, short, name.slice(-5)], 'mono'),
       key: id,
-      className: isReady ? 'working' : 'leaf vacant',
+      className: isReady ? 'working' : 'card vacant',
       target: { entity: id, label: `${name}: ${printedStatus}` },
     };
     // On a narrow screen the nodes are omitted if needed, because a rejection matters more.
@@ -348,7 +348,7 @@ function layoutPods(ctx: LayoutContext, areas: ChainAreas): Mark[] {
     const nodeMark = {
       ...layoutSlot(areas.nodes, i, [node], ''),
       key: `${id} node`,
-      className: 'leaf',
+      className: 'card',
       target: { entity: `host-${i}`, label: labels.hosts(node, name) },
     };
     return [
@@ -375,7 +375,7 @@ function layoutQuota(ctx: LayoutContext, { quota: area, pods }: ChainAreas, link
     );
     const is = { entity: 'quota', label: labels.limits(quota.name) };
     const [pad, left, top, step] = isNarrow ? [12, 132, 13, 18] : [20, 20, 51, 25];
-    const words = [
+    const markTexts = [
       markText(`${labels.quota} ${quota.name}`, pad, 22, fontSize, 'strong own'),
       ...rows
         .slice(0, 2)
@@ -401,11 +401,11 @@ function layoutQuota(ctx: LayoutContext, { quota: area, pods }: ChainAreas, link
     marks.push({
       ...area,
       key: 'quota',
-      className: 'leaf kept',
+      className: 'card accent',
       layer: 'quota',
       timeSpan: LATE_SPAN,
       target: is,
-      texts: words,
+      texts: markTexts,
     });
   }
   const latestEvent = view.owners.at(-1)?.latestEvent;
@@ -420,7 +420,7 @@ function layoutQuota(ctx: LayoutContext, { quota: area, pods }: ChainAreas, link
   const end = isNarrow
     ? { ...start, y: start.y + 36 }
     : { ...start, x: start.x + link.width / 2 - side - 6 };
-  const words = [markText('✕', side / 2, side / 2, fontSize, 'middle strong no')];
+  const markTexts = [markText('✕', side / 2, side / 2, fontSize, 'middle strong no')];
   return [
     ...marks,
     {
@@ -433,10 +433,10 @@ function layoutQuota(ctx: LayoutContext, { quota: area, pods }: ChainAreas, link
     {
       ...end,
       key: 'refused',
-      className: 'leaf denied',
+      className: 'card denied',
       layer: 'warning',
       timeSpan: [0.9, 1],
-      texts: words,
+      texts: markTexts,
       target: { entity: 'refused', label: labels.refused },
     },
   ];
@@ -446,8 +446,8 @@ type PlaceholderText = readonly [name: string, does: string];
 
 export const texts = {
   en: {
-    owner: (name: string, ready: number, wanted: number) =>
-      `${name} has ${ready} of ${wanted} pods ready.`,
+    owner: (name: string, ready: number, desired: number) =>
+      `${name} has ${ready} of ${desired} pods ready.`,
     age: (seconds: number) => `after ${seconds} s`,
     stored:
       'So long ago it was accepted. That says nothing about its pods: each is judged on its own.',
@@ -470,8 +470,8 @@ export const texts = {
     noRequests: 'CPU, memory: not stated',
   },
   ko: {
-    owner: (name: string, ready: number, wanted: number) =>
-      `${name}의 파드 ${wanted}개 중 ${ready}개가 준비됐어요.`,
+    owner: (name: string, ready: number, desired: number) =>
+      `${name}의 파드 ${desired}개 중 ${ready}개가 준비됐어요.`,
     age: (seconds: number) => `${seconds}초 뒤`,
     stored:
       '저장된 뒤 흐른 시간이에요. 파드까지 통과했다는 뜻은 아니에요. 파드는 하나씩 따로 검사받아요.',

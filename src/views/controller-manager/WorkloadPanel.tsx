@@ -50,17 +50,17 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
   // deleted.
   const rememberedId = useOrreryState(({ workload }) => workload);
   const chosenId = findRootWorkload(instant.objects, selected) ?? rememberedId;
-  const history = usePanelQuery('workloadCourse', { ids: [chosenId] }, side);
+  const history = usePanelQuery('workloadHistory', { ids: [chosenId] }, side);
   // The query result may still belong to the previous run.
   const shownId =
     chosenId || (side === 'own' && findRootWorkload(instant.objects, history?.shortfall.id ?? ''));
   const isFirst = rememberedId === '';
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new run forgets the choice.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new run resets the selection.
   useEffect(() => {
     if (shownId) store.setState({ workload: shownId });
   }, [store, shownId, isFirst]);
   if (history === undefined) return <div data-busy />;
-  if (history === null) return <p className="course">{labels.empty}</p>;
+  if (history === null) return <p className="workload-history">{labels.empty}</p>;
   const { shortfall, choices, calculations, scaling } = history;
   const currentId = chosenId || shortfall.id;
   const chooser = (
@@ -78,7 +78,7 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
   );
   if (instant.objects.get(currentId) === undefined)
     return (
-      <div className="course">
+      <div className="workload-history">
         <header>
           {chooser}
           <p>{labels.absent}</p>
@@ -122,7 +122,13 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
   }
   return (
     <div
-      className={isProjector ? 'course wide wall' : isWide ? 'course wide' : 'course'}
+      className={
+        isProjector
+          ? 'workload-history wide on-projector'
+          : isWide
+            ? 'workload-history wide'
+            : 'workload-history'
+      }
       style={variant === 'article' ? undefined : { height: size.height }}
     >
       <header>
@@ -138,7 +144,7 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
       </header>
       <div className="sheets live">
         <Drawing
-          className="course-drawing"
+          className="workload-history-drawing"
           caption={labels.caption}
           marks={{ ...chart, marks }}
           draw={drawWorkloadHistory}
@@ -149,7 +155,7 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
           {marks.find(({ target }) => target?.entity === clicked)?.target?.label}
         </p>
       </div>
-      <div className="course-sums">
+      <div className="workload-history-sums">
         {history.schedule !== null && <code>schedule: "{history.schedule}"</code>}
         {scaling !== null && (
           <>

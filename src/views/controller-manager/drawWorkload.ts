@@ -222,7 +222,10 @@ function drawPods(root: Layer, items: readonly (PodBlock & { readonly tone?: str
     .call(setAttrs, {
       ...BUTTON_ATTRS,
       class: ({ state, tone = '', isLarge, selected }) =>
-        withSelectedClass(`pod ${isLarge ? 'roomy ' : ''}${state} ${tone}`.trimEnd(), selected),
+        withSelectedClass(
+          `pod ${isLarge ? 'large-label ' : ''}${state} ${tone}`.trimEnd(),
+          selected,
+        ),
     });
   groups.select('.body').call(setAttrs, AREA_ATTRS);
   groups

@@ -42,7 +42,7 @@ export const KeyDetail = memo(function KeyDetail(props: KeyDetailProps) {
     <div className="etcd-key" data-key={name}>
       <h4>{name}</h4>
       {answer?.current == null ? (
-        <p className="look">{answer == null ? texts.loading : texts.keyMissing}</p>
+        <p className="hint-text">{answer == null ? texts.loading : texts.keyMissing}</p>
       ) : (
         <>
           <KeyMetadata kv={answer.current} />
@@ -72,7 +72,7 @@ function useKeyHistory(
   const [result, setResult] = useState<{ name: string; answer: KeyHistoryView | null } | null>(
     null,
   );
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another moment may have another answer.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the response depends on the cursor.
   useEffect(() => {
     let isCurrent = true;
     queryKey({ member, revision, key: name }).then(
@@ -125,14 +125,14 @@ function KeyValueViewer({
               {texts.formats[option]}
             </button>
           ))}
-        <span className="look">
+        <span className="hint-text">
           {kv.isWhole ? texts.bytes(size) : texts.truncatedBytes(shownBytes, size)}
         </span>
       </div>
       {kv.size === 0 ? (
-        <p className="look">{texts.emptyValue}</p>
+        <p className="hint-text">{texts.emptyValue}</p>
       ) : (
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls can be reached
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable area must be reachable by keyboard
         <section tabIndex={0} aria-label={texts.value}>
           <pre>{form === 'hex' ? <HexDump value={kv.value} /> : form === 'yaml' ? yaml : text}</pre>
         </section>
@@ -221,7 +221,7 @@ interface VersionTableProps {
 function VersionTable({ versions, shownRevision, onRevision, texts }: VersionTableProps) {
   return (
     <div className="etcd-scroll">
-      <table className="etcd-twin etcd-versions">
+      <table className="etcd-table etcd-versions">
         <caption>{texts.versions}</caption>
         <TableHead columns={texts.columns.version} />
         <tbody>

@@ -45,7 +45,7 @@ export function KeyTree({ view, selectedKey, onSelectKey, texts }: KeyTreeProps)
     onToggle: toggle,
     onSelectKey,
   });
-  if (rows.length === 0) return <p className="look">{texts.emptyHere}</p>;
+  if (rows.length === 0) return <p className="hint-text">{texts.emptyHere}</p>;
   return (
     <>
       <div
@@ -70,7 +70,7 @@ export function KeyTree({ view, selectedKey, onSelectKey, texts }: KeyTreeProps)
           />
         ))}
       </div>
-      {moreKeys > 0 && <p className="look">{texts.moreKeys(formatThousands(moreKeys))}</p>}
+      {moreKeys > 0 && <p className="hint-text">{texts.moreKeys(formatThousands(moreKeys))}</p>}
     </>
   );
 }
@@ -89,7 +89,7 @@ const Row = memo(
     const { path, name, level, kind, isOpen, count, key, isChanged } = row;
     const changeLabel = kind === 'gone' ? texts.deleted : texts.changed;
     return (
-      // biome-ignore lint/a11y/useKeyWithClickEvents: the tree around it hears the keys
+      // biome-ignore lint/a11y/useKeyWithClickEvents: the enclosing tree handles the keyboard
       <div
         role="treeitem"
         data-path={path}
@@ -103,7 +103,7 @@ const Row = memo(
         tabIndex={isTabStop ? 0 : -1}
         onClick={onPress}
       >
-        <span className="twist" aria-hidden="true">
+        <span className="expander" aria-hidden="true">
           {kind === 'folder'
             ? isOpen
               ? '▾'
@@ -115,8 +115,8 @@ const Row = memo(
               : ''}
         </span>
         <span className="name">{name}</span>
-        {isChanged && <span className="unseen">{changeLabel}</span>}
-        <span className="glance">
+        {isChanged && <span className="sr-only">{changeLabel}</span>}
+        <span className="preview">
           {kind === 'folder'
             ? !isOpen && texts.keyCount(formatThousands(count))
             : key && formatValuePreview(key.value)}

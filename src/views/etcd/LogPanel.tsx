@@ -10,7 +10,7 @@ import { changeView } from '../../store/store';
 import { Drawing } from '../../viz/Drawing';
 import { drawLog } from './drawLog';
 import { type LogInput, layoutLog } from './logLayout';
-import { raftTexts as allTexts, type RaftTexts } from './raftTexts';
+import { type RaftTexts, raftTexts } from './raftTexts';
 import { type RaftWorld, readRaftWorld } from './raftWorld';
 
 // Loaded when the table view is first opened.
@@ -26,7 +26,7 @@ export default function LogPanel({ instant, size, variant, side, differing }: Pa
   const { store } = useOrrery();
   const { lang, tableView } = useOrreryState(({ view }) => view);
   const { selection, onSelect } = usePanelSelection(side);
-  const texts = allTexts[lang];
+  const texts = raftTexts[lang];
   const world = useMemo(() => readRaftWorld(instant.objects), [instant.objects]);
   if (world.members.length === 0) return null;
   const summary = summarizeLogs(world, texts);
@@ -36,7 +36,7 @@ export default function LogPanel({ instant, size, variant, side, differing }: Pa
       <figure className="raft-figure" data-figure="log">
         <figcaption className="raft-head">
           <span className="label">{texts.logs}</span>
-          <span className="look">{summary}</span>
+          <span className="hint-text">{summary}</span>
           <button
             type="button"
             className="tool"

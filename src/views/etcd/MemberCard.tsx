@@ -5,7 +5,7 @@ import { useChart, useIsPaused, useMomentKey, usePlayerQuery } from '../../hooks
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { Translate } from '../../hooks/useTexts';
 import { formatFactDuration, formatRunTime } from '../../player/narration';
-import type { MemberView } from '../../sim/etcd/types';
+import type { MemberView } from '../../sim/etcd/viewTypes';
 import { findMember, findNetwork, getMembers } from '../../store/selectors';
 import { type CardLabelKey, useCardTranslate } from '../cards/cardLabels';
 import {
@@ -180,7 +180,7 @@ function Verdict({ granted }: { granted: boolean }) {
   return (
     <span className={granted ? 'yes' : 'no'}>
       <span aria-hidden="true">{granted ? '✓' : '✕'}</span>
-      <span className="unseen">{t(granted ? 'inspector.yes' : 'inspector.no')}</span>
+      <span className="sr-only">{t(granted ? 'inspector.yes' : 'inspector.no')}</span>
     </span>
   );
 }

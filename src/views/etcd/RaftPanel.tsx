@@ -5,14 +5,14 @@ import { useMemo } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { usePanelSelection } from '../../hooks/usePanelSelection';
 import type { PanelProps } from '../../hooks/viewProps';
-import type { InvariantLampView } from '../../sim/etcd/types';
+import type { InvariantStatusView } from '../../sim/etcd/viewTypes';
 import { isPlaying } from '../../store/playback';
 import { getRenderSlot } from '../../store/renderThrottle';
 import type { State } from '../../store/store';
 import { useCutOverlay } from '../network/Cutter';
 import { RingDrawing } from './RingDrawing';
 import type { RaftTexts } from './raftTexts';
-import { raftTexts as allTexts } from './raftTexts';
+import { raftTexts } from './raftTexts';
 import type { RaftWorld } from './raftWorld';
 import { getLeaders, readRaftWorld } from './raftWorld';
 
@@ -26,17 +26,17 @@ const MAX_FLASHES_PER_SECOND = 3;
 /** Draws the ring of members and the messages between them. */
 export default function RaftPanel({ instant, size, variant, side, differing }: PanelProps) {
   const { lang, reducedMotion } = useOrreryState(({ view }) => view);
-  const drawTurn = useOrreryState(getRenderSlot);
+  const renderSlot = useOrreryState(getRenderSlot);
   const isSteady = useOrreryState(wouldHeartbeatsFlash);
   const { selection, onSelect } = usePanelSelection(side);
   const overlay = useCutOverlay(side);
-  const texts = allTexts[lang];
+  const texts = raftTexts[lang];
   const world = useMemo(() => readRaftWorld(instant.objects), [instant.objects]);
-  if (world.members.length === 0) return <p className="look">{texts.empty}</p>;
+  if (world.members.length === 0) return <p className="hint-text">{texts.empty}</p>;
   const scale = variant === 'projector' ? PROJECTOR_SCALE : 1;
   const summary = summarizeRing(world, texts);
   // A projector shows only the drawing, unless the invariant indicator has a warning.
-  const hasHeader = variant !== 'projector' || hasLampWarning(world.lamp);
+  const hasHeader = variant !== 'projector' || hasInvariantWarning(world.invariantStatus);
   const headerHeight = variant === 'projector' ? HEADER_HEIGHT + 8 : HEADER_HEIGHT;
   return (
     <div className={`raft ${variant}`}>
@@ -44,8 +44,12 @@ export default function RaftPanel({ instant, size, variant, side, differing }: P
         {hasHeader && (
           <figcaption className="raft-head">
             <span className="label">{texts.ring}</span>
-            <span className="look">{summary}</span>
-            <InvariantLamp lamp={world.lamp} texts={texts} onSelect={onSelect} />
+            <span className="hint-text">{summary}</span>
+            <InvariantIndicator
+              invariantStatus={world.invariantStatus}
+              texts={texts}
+              onSelect={onSelect}
+            />
           </figcaption>
         )}
         <RingDrawing
@@ -67,7 +71,7 @@ export default function RaftPanel({ instant, size, variant, side, differing }: P
           caption={getRingAriaLabel(world, texts)}
           onSelect={onSelect}
           renderOverlay={overlay}
-          skipMembers={drawTurn === 'log'}
+          skipMembers={renderSlot === 'log'}
         />
       </figure>
     </div>
@@ -91,32 +95,37 @@ export function getRingAriaLabel(world: RaftWorld, texts: RaftTexts): string {
   return `${texts.ring}: ${summarizeRing(world, texts)}${partition && `. ${texts.summary.cut}: ${partition}`}`;
 }
 
-function hasLampWarning(lamp: InvariantLampView | null): boolean {
-  return lamp !== null && lamp.violations.length + lamp.switchedOff.length > 0;
+function hasInvariantWarning(invariantStatus: InvariantStatusView | null): boolean {
+  return (
+    invariantStatus !== null &&
+    invariantStatus.violations.length + invariantStatus.switchedOff.length > 0
+  );
 }
 
 /** Appears when a Raft invariant is violated or a safety rule is switched off. */
-export function InvariantLamp({
-  lamp,
+export function InvariantIndicator({
+  invariantStatus,
   texts,
   onSelect,
 }: {
-  lamp: InvariantLampView | null;
+  invariantStatus: InvariantStatusView | null;
   texts: RaftTexts;
   onSelect: (id: string) => void;
 }) {
-  if (lamp === null) return null;
-  const [violation] = lamp.violations;
+  if (invariantStatus === null) return null;
+  const [violation] = invariantStatus.violations;
   if (violation === undefined) {
-    return lamp.switchedOff.length === 0 ? null : (
-      <span className="raft-lamp off">{texts.rulesOff(lamp.switchedOff.join(', '))}</span>
+    return invariantStatus.switchedOff.length === 0 ? null : (
+      <span className="quorum-indicator off">
+        {texts.rulesOff(invariantStatus.switchedOff.join(', '))}
+      </span>
     );
   }
   const last = violation.events.at(-1);
   return (
     <button
       type="button"
-      className="raft-lamp broken"
+      className="quorum-indicator broken"
       title={violation.message}
       onClick={() => last !== undefined && onSelect(`event/${last}`)}
     >

@@ -180,7 +180,7 @@ function drawWrites(root: Layer, { writes }: AxisMarks): void {
     .data(writes, ({ id }) => id)
     .join((enter) => {
       const group = enter.append('g').attr('tabindex', -1).attr('role', 'button');
-      group.append('rect').attr('class', 'reach');
+      group.append('rect').attr('class', 'hit-area');
       group.append('path').attr('class', 'body');
       group.append('title');
       return group;
@@ -192,7 +192,7 @@ function drawWrites(root: Layer, { writes }: AxisMarks): void {
     'aria-label': ({ label }) => label,
     transform: ({ x, y }) => `translate(${x} ${y})`,
   });
-  groups.select('.reach').call(setAttrs, { x: -9, width: 18, y: -9, height: 18 });
+  groups.select('.hit-area').call(setAttrs, { x: -9, width: 18, y: -9, height: 18 });
   groups.select('.body').call(setAttrs, { d: getWritePath });
   groups.select('title').call(setTexts, ({ label }) => label);
   groups
@@ -246,9 +246,9 @@ function drawLanes(root: Layer, lanes: readonly WatchLaneMark[]): void {
     .join((enter) => {
       const group = enter.append('g').attr('tabindex', -1).attr('role', 'button');
       group.append('title');
-      group.append('rect').attr('class', 'reach');
+      group.append('rect').attr('class', 'hit-area');
       group.append('path').attr('class', 'rule');
-      group.append('path').attr('class', 'told');
+      group.append('path').attr('class', 'notified');
       group.append('path').attr('class', 'bar');
       group.append('path').attr('class', 'start');
       group.append('path').attr('class', 'dots');
@@ -269,13 +269,13 @@ function drawLanes(root: Layer, lanes: readonly WatchLaneMark[]): void {
     'aria-label': ({ label }) => label,
   });
   groups.select('title').call(setTexts, ({ label }) => label);
-  groups.select('.reach').call(setAttrs, {
+  groups.select('.hit-area').call(setAttrs, {
     y: ({ top }) => top + 1,
     width: ({ width }) => width,
     height: ({ top, bottom }) => bottom - top - 2,
   });
   groups.select('.rule').call(setAttrs, { d: ({ top, width }) => `M0 ${top}H${width}` });
-  groups.select('.told').call(setAttrs, {
+  groups.select('.notified').call(setAttrs, {
     d: ({ reportedBar, y }) =>
       reportedBar === null ? null : `M${reportedBar.x1} ${y}H${reportedBar.x2}`,
   });
@@ -295,10 +295,10 @@ function drawLanes(root: Layer, lanes: readonly WatchLaneMark[]): void {
   });
   groups.each(function drawReceivedValues({ plates = [], y }) {
     select(this)
-      .selectAll<SVGTextElement, ValuePlate>('text.heard')
+      .selectAll<SVGTextElement, ValuePlate>('text.received')
       .data(plates)
       .join('text')
-      .call(setAttrs, { class: 'heard', 'text-anchor': 'middle', x: ({ x }) => x, y: y + 5 })
+      .call(setAttrs, { class: 'received', 'text-anchor': 'middle', x: ({ x }) => x, y: y + 5 })
       .call(setTexts, ({ text }) => text);
   });
   groups.select('.cross').call(setAttrs, {

@@ -36,7 +36,7 @@ export default function RevisionsFigure(props: FigureProps) {
   }, [objects, now, size, bounds, show, texts, reducedMotion, selection, titles, lang]);
   if (marks === null) return null;
   return (
-    <div className="raft raft-stage etcd-axis revision-stage">
+    <div className="raft ring-figure etcd-axis revisions-figure">
       <Drawing
         className="raft-ring"
         caption={texts.axis}
@@ -93,10 +93,10 @@ function drawStore(root: Layer, store: RevisionMarks['store']): void {
   root
     .selectAll('text')
     .data([
-      { x: store.nameX, y: store.nameY, text: store.name, look: 'name' },
-      { ...store.empty, look: 'empty' },
+      { x: store.nameX, y: store.nameY, text: store.name, className: 'name' },
+      { ...store.empty, className: 'empty' },
     ])
     .join('text')
-    .call(setAttrs, { class: ({ look }) => look, x: ({ x }) => x, y: ({ y }) => y })
+    .call(setAttrs, { class: ({ className }) => className, x: ({ x }) => x, y: ({ y }) => y })
     .call(setTexts, ({ text }) => text);
 }

@@ -45,7 +45,7 @@ export const RingDrawing = memo(function RingDrawing(props: RingDrawingProps) {
     [world, now, width, height, scale, selection, differing, texts, still, isSteady],
   );
   return (
-    <div className="raft-paper">
+    <div className="raft-canvas">
       <Drawing
         className="raft-ring"
         caption={caption}

@@ -13,7 +13,7 @@ import { layoutRingFigure } from './figureLayout';
 import { drawLease, type LeaseMarks, withLease } from './figureLease';
 import { getMemberAppearance } from './memberDescription';
 import { getRingAriaLabel } from './RaftPanel';
-import { raftTexts as allTexts } from './raftTexts';
+import { raftTexts } from './raftTexts';
 import { readRaftWorld } from './raftWorld';
 import { getAppearanceLabel } from './ringMembers';
 
@@ -33,7 +33,7 @@ export default function RingFigure(props: FigureProps) {
     selection,
     onSelect,
   } = props;
-  const texts = allTexts[lang];
+  const texts = raftTexts[lang];
   // When the lesson is about the terms of entries, they are drawn large everywhere except on a
   // phone.
   const isLarge = show.has('entries') ? props.variant !== 'article' : props.variant === 'projector';
@@ -83,7 +83,7 @@ export default function RingFigure(props: FigureProps) {
   ]);
   const hasLogs = show.has('logs') || show.has('entries');
   return (
-    <div className={`raft raft-stage${isLarge ? ' large' : ''}${hasLogs ? ' logs' : ''}`}>
+    <div className={`raft ring-figure${isLarge ? ' large' : ''}${hasLogs ? ' logs' : ''}`}>
       <Drawing
         className="raft-ring"
         caption={getRingAriaLabel(world, texts)}
@@ -98,7 +98,7 @@ export default function RingFigure(props: FigureProps) {
 
 /** Returns a table of each member's log state, including what the figure does not show. */
 export const getRingNumbers: NumbersTableBuilder = ({ instant, lang }) => {
-  const texts = allTexts[lang];
+  const texts = raftTexts[lang];
   return {
     caption: texts.figure.tableCaption,
     columns: texts.figure.tableColumns,

@@ -10,7 +10,7 @@ import { formatByteSize, formatLeaseId, formatShare, formatThousands } from './f
 import { KeyDetail, type QueryKey, type ToYaml } from './KeyDetail';
 import { KeyTree } from './KeyTree';
 import { RevisionAxis, RevisionSlider } from './RevisionAxis';
-import { storeTexts as allTexts, type Lang, type StoreTexts } from './storeTexts';
+import { type Lang, type StoreTexts, storeTexts } from './storeTexts';
 import { Transactions } from './Transactions';
 
 /** Shows etcd's error for a revision that cannot be read, with an explanation. */
@@ -27,7 +27,7 @@ function ReadError({
   return (
     <div className="etcd-refusal" data-refusal={isCompacted ? 'past' : 'future'}>
       <p className="etcd-error">{view.error}</p>
-      <p className="look">
+      <p className="hint-text">
         {isCompacted
           ? texts.readError.past(formatThousands(store.compacted))
           : texts.readError.future(view.member, formatThousands(store.revision))}
@@ -50,12 +50,12 @@ function LeaseTable({ leases, now, onKey, onSelect, texts }: LeaseTableProps) {
   if (leases.length === 0) return null;
   const hasExpiry = leases.some(({ expiries }) => expiries.length > 0);
   return (
-    <section className="etcd-part etcd-leases">
+    <section className="etcd-section etcd-leases">
       <h3>
         <span className="label">{texts.leases}</span>
-        <span className="look">{hasExpiry ? texts.onlyLeader : texts.noLeader}</span>
+        <span className="hint-text">{hasExpiry ? texts.onlyLeader : texts.noLeader}</span>
       </h3>
-      <table className="etcd-twin">
+      <table className="etcd-table">
         <TableHead columns={texts.columns.lease} />
         <tbody>
           {leases.map(({ id, ttl, keys, expiries }) => (
@@ -103,7 +103,7 @@ interface MemberTabsProps {
 /** Tabs that select a member's store and show each one's revision. */
 function MemberTabs({ stores, member, onMember, texts }: MemberTabsProps) {
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a fieldset cannot lie in a row
+    // biome-ignore lint/a11y/useSemanticElements: a fieldset cannot be laid out as a row
     <div className="etcd-members" role="group" aria-label={texts.members}>
       {stores.map((store) => {
         const { name, revision, revisionsBehind } = store;
@@ -116,7 +116,7 @@ function MemberTabs({ stores, member, onMember, texts }: MemberTabsProps) {
             onClick={() => onMember(name)}
           >
             <b>{name}</b>
-            <span className="unseen">{texts.slider}</span> <span>{formatThousands(revision)}</span>
+            <span className="sr-only">{texts.slider}</span> <span>{formatThousands(revision)}</span>
             {getRoleLabel(store, texts) !== '' && <i>{getRoleLabel(store, texts)}</i>}
             {revisionsBehind > 0 && <em>{texts.behind(revisionsBehind)}</em>}
           </button>
@@ -143,13 +143,13 @@ function Quota({ store, texts }: { store: StoreView; texts: StoreTexts }) {
   const used = Math.min(share, inUse / quota);
   const isAlarmed = alarms.length > 0;
   return (
-    <section className="etcd-part etcd-quota" data-alarm={isAlarmed}>
+    <section className="etcd-section etcd-quota" data-alarm={isAlarmed}>
       <h3>
         <span className="label">{texts.quota}</span>
         <span>
           {texts.quotaUse(formatByteSize(size), formatByteSize(quota), formatShare(size, quota))}
         </span>
-        <span className="look">{texts.inUse(formatByteSize(inUse))}</span>
+        <span className="hint-text">{texts.inUse(formatByteSize(inUse))}</span>
       </h3>
       <div className={isAlarmed ? 'etcd-bar alarmed' : 'etcd-bar'} aria-hidden="true">
         <span className="file" style={{ width: `${share * 100}%` }} />
@@ -247,7 +247,7 @@ const STACKED_LAYOUT_MAX_WIDTH = 520;
 /** Shows one member's store at any revision that it still has. */
 export const StorePanel = memo(function StorePanel(props: StorePanelProps) {
   const { view, lang, variant, width } = props;
-  const texts = allTexts[lang];
+  const texts = storeTexts[lang];
   const scale = variant === 'projector' ? PROJECTOR_SCALE : 1;
   const store = view == null ? null : findShownStore(view);
   return (
@@ -261,7 +261,7 @@ export const StorePanel = memo(function StorePanel(props: StorePanelProps) {
         <HatchPattern id="etcd-hatch" />
       </svg>
       {view == null || store === null ? (
-        <p className="look">{view === null ? texts.noEtcd : texts.loading}</p>
+        <p className="hint-text">{view === null ? texts.noEtcd : texts.loading}</p>
       ) : (
         <StoreContents {...props} view={view} store={store} scale={scale} texts={texts} />
       )}
@@ -356,7 +356,7 @@ function StoreContents(props: StoreContentsProps) {
                 />
               </div>
               {name === null ? (
-                <p className="look">{texts.pickKey}</p>
+                <p className="hint-text">{texts.pickKey}</p>
               ) : (
                 <KeyDetail
                   name={name}
@@ -410,7 +410,7 @@ function PositionBar({
   const positionKey = `${member} ${revision}`;
   const isReached = revision > 1 && revision <= store.revision;
   return (
-    <p className="etcd-where" data-revision={revision} data-member={member}>
+    <p className="etcd-position" data-revision={revision} data-member={member}>
       <b>{texts.position(member, formatThousands(revision))}</b>
       {position.revision !== null && (
         <button
@@ -433,7 +433,7 @@ function PositionBar({
           {texts.goTo}
         </button>
       )}
-      <span className="look" role="status">
+      <span className="hint-text" role="status">
         {missing === positionKey ? texts.noEvent : ''}
       </span>
     </p>
@@ -449,7 +449,7 @@ function EmptyStore({ texts, onWrite }: { texts: StoreTexts; onWrite: (() => voi
           {texts.write}
         </button>
       )}
-      <p className="look">{texts.emptyHow}</p>
+      <p className="hint-text">{texts.emptyHow}</p>
     </div>
   );
 }

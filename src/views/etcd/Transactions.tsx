@@ -23,7 +23,11 @@ export const Transactions = memo(function Transactions(props: TransactionsProps)
   const showTxnAt = (to: number) =>
     setSelectedId(to === txns.length - 1 ? null : (txns[to]?.id ?? null));
   return (
-    <section className="etcd-part etcd-txn" data-txn={txn.id} data-took={txn.branch ?? 'neither'}>
+    <section
+      className="etcd-section etcd-txn"
+      data-txn={txn.id}
+      data-took={txn.branch ?? 'neither'}
+    >
       <h3>
         <span className="label">{texts.txn}</span>
         {txns.length > 1 && (
@@ -49,7 +53,7 @@ export const Transactions = memo(function Transactions(props: TransactionsProps)
             </button>
           </span>
         )}
-        <span className="look">{describeTxnOutcome(txn, texts)}</span>
+        <span className="hint-text">{describeTxnOutcome(txn, texts)}</span>
         <button
           type="button"
           className="etcd-tool"
@@ -74,7 +78,7 @@ export const Transactions = memo(function Transactions(props: TransactionsProps)
             <ul>
               {txn[branch].length === 0 && <li className="none">{texts.nothing}</li>}
               {txn[branch].map((operation, i) => (
-                // biome-ignore lint/suspicious/noArrayIndexKey: operations have no other name, and never move
+                // biome-ignore lint/suspicious/noArrayIndexKey: operations have no id and are never reordered
                 <li key={i}>{operation}</li>
               ))}
             </ul>
@@ -99,7 +103,7 @@ function CompareBox({ txn, texts }: { txn: TxnView; texts: StoreTexts }) {
                 <span className={holds ? 'yes' : 'no'} aria-hidden="true">
                   {holds ? '✓' : '✕'}
                 </span>
-                <span className="unseen">{holds ? texts.holds : texts.fails}</span>{' '}
+                <span className="sr-only">{holds ? texts.holds : texts.fails}</span>{' '}
               </>
             )}
             {text}

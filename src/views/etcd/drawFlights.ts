@@ -27,7 +27,7 @@ export function drawFlights(
   crowds: readonly CrowdMark[],
 ): void {
   root
-    .selectAll<SVGGElement, FlightBundle>('g.flight')
+    .selectAll<SVGGElement, FlightBundle>('g.in-flight')
     .data(
       flights.length > MAX_INDIVIDUAL_FLIGHTS
         ? bundleByStyle(flights)
@@ -49,7 +49,7 @@ export function drawFlights(
     .call(setAttrs, { 'data-entity': ({ entity }) => entity })
     .each(function draw({ className, trails, glyphs, fade }) {
       const { children } = this;
-      setAttr(this, 'class', `flight ${className}`);
+      setAttr(this, 'class', `in-flight ${className}`);
       setAttr(children[0], 'd', trails);
       setAttr(children[1], 'd', glyphs);
       if (fade !== undefined) drawFade(this.lastElementChild, fade);
@@ -209,7 +209,7 @@ function getGlyphLines({ shape, ended, small, refused }: FlightMark): Polyline[]
       ];
     case 'snapshot':
       return [[-6, -6, 3, -6, 7, -2, 7, 6, -6, 6, 0]];
-    case 'talk':
+    case 'client-message':
       return [[7 * scale, 0, -5 * scale, -5 * scale, -5 * scale, 5 * scale, 0]];
     default:
       return [

@@ -1,8 +1,9 @@
 import { type BaseType, type Selection, select } from 'd3-selection';
 import { type Layer, setAttrs, setTexts } from '../../viz/svg';
 import type { ClientBoxMark } from './figureClients';
+import type { VotesMark } from './figureCounts';
 import { getDiamondPath } from './figureFlights';
-import type { LessonMarks, VotesMark } from './figureLayout';
+import type { LessonMarks } from './figureLayout';
 import type { MemberMark, ValueMark } from './ringMembers';
 
 /**
@@ -26,7 +27,8 @@ export function drawClientBoxes(root: Layer, boxes: readonly ClientBoxMark[]): v
       'data-entity': ({ id }) => id,
       class: (box) => (hasLabelInside(box) ? 'box holding' : 'box'),
       'data-outcome': ({ outcome }) => outcome,
-      'aria-label': ({ name, words }) => [name, ...words.map(({ text }) => text)].join(', '),
+      'aria-label': ({ name, textLines }) =>
+        [name, ...textLines.map(({ text }) => text)].join(', '),
     });
   groups.select('.body').call(setAttrs, {
     x: ({ x, width }) => x - width / 2,
@@ -45,8 +47,8 @@ export function drawClientBoxes(root: Layer, boxes: readonly ClientBoxMark[]): v
     .call(setAttrs, { x: ({ x }) => x, y: (box) => box.y + (hasLabelInside(box) ? -4 : 7) })
     .call(setTexts, ({ name }) => name);
   groups
-    .selectAll<SVGTextElement, ClientBoxMark['words'][number]>('text.word')
-    .data(({ words }) => words)
+    .selectAll<SVGTextElement, ClientBoxMark['textLines'][number]>('text.word')
+    .data(({ textLines }) => textLines)
     .join('text')
     .call(setAttrs, {
       class: ({ tone }) => `word ${tone}`,
@@ -57,8 +59,8 @@ export function drawClientBoxes(root: Layer, boxes: readonly ClientBoxMark[]): v
     .call(setTexts, ({ text }) => text);
 }
 
-function hasLabelInside({ x, y, height, words }: ClientBoxMark): boolean {
-  return words.some((label) => label.x === x && Math.abs(label.y - y) < height / 2);
+function hasLabelInside({ x, y, height, textLines }: ClientBoxMark): boolean {
+  return textLines.some((label) => label.x === x && Math.abs(label.y - y) < height / 2);
 }
 
 /** Draws the values that each member holds, above or below it. */
@@ -99,8 +101,8 @@ export function drawVotes(root: Layer, votes: readonly VotesMark[]): void {
     .join((enter) => {
       const group = enter.append('g').attr('class', 'row');
       group.append('text').attr('class', 'title');
-      group.append('path').attr('class', 'need');
-      group.append('text').attr('class', 'enough').attr('text-anchor', 'middle');
+      group.append('path').attr('class', 'threshold');
+      group.append('text').attr('class', 'threshold-label').attr('text-anchor', 'middle');
       return group;
     });
   row
@@ -110,12 +112,12 @@ export function drawVotes(root: Layer, votes: readonly VotesMark[]): void {
       y: ({ y, half }) => y - half - (half < 16 ? 12 : 30),
     })
     .call(setTexts, ({ title }) => title);
-  row.select('.need').call(setAttrs, {
+  row.select('.threshold').call(setAttrs, {
     d: ({ y, half, enough }) =>
       enough === null ? '' : `M${enough.x} ${y - half - 6}V${y + half + 6}`,
   });
   row
-    .select('.enough')
+    .select('.threshold-label')
     .call(setAttrs, { x: ({ enough }) => enough?.x ?? 0, y: ({ y, half }) => y - half - 12 })
     .call(setTexts, ({ enough }) => enough?.text ?? '');
   row.each(function drawVoteSlots({ slots, y, half }) {

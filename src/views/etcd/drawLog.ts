@@ -133,10 +133,10 @@ function drawRows(root: Layer, { rows, width, headers }: LogMarks): void {
     transform: ({ y }) => `translate(0 ${y})`,
   });
   groups
-    .selectAll<SVGTextElement, RowMark>('text.unlike')
+    .selectAll<SVGTextElement, RowMark>('text.branch-diff')
     .data((row) => (row.differs ? [row] : []))
     .join('text')
-    .call(setAttrs, { class: 'unlike', x: -6, y: 18 })
+    .call(setAttrs, { class: 'branch-diff', x: -6, y: 18 })
     .call(setTexts, '≠');
   groups.each(function glyph({ appearance }) {
     drawGlyph(select(this).select<SVGGElement>('.glyph'), appearance);
@@ -261,7 +261,7 @@ function drawGlyph(
   root:
     | Selection<SVGGElement, unknown, null, undefined>
     | Selection<SVGGElement, never, null, undefined>,
-  appearance: MemberMark['look'],
+  appearance: MemberMark['appearance'],
 ): void {
   (root as Selection<SVGGElement, unknown, null, undefined>)
     .call(setAttrs, { class: `glyph ${appearance}` })
@@ -276,7 +276,7 @@ const getCirclePath = (r: number) =>
 
 /** Paths around (8, 13), 16 units wide. */
 function getGlyphPaths(
-  appearance: MemberMark['look'],
+  appearance: MemberMark['appearance'],
 ): { readonly name: string; readonly path: string }[] {
   switch (appearance) {
     case 'leader':

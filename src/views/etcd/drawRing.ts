@@ -76,7 +76,7 @@ function drawMembers(root: Layer, members: readonly MemberMark[]): void {
   const groups = filterChanged(all, '', withoutTimers).call(setAttrs, {
     role: 'button',
     'data-entity': ({ id }) => id,
-    'data-state': ({ look }) => look,
+    'data-state': ({ appearance }) => appearance,
     'aria-label': ({ label }) => label,
     'aria-pressed': ({ selected }) => String(selected),
   });
@@ -121,19 +121,19 @@ function drawTimers(groups: Selection<SVGGElement, MemberMark, BaseType, unknown
 }
 
 function withoutTimers(mark: MemberMark): object {
-  const { timer: _timer, tick: _tick, check: _check, words: _words, ...rest } = mark;
+  const { timer: _timer, tick: _tick, check: _check, labels: _words, ...rest } = mark;
   return rest;
 }
 
 /** Draws ≠ above the name. For a learner it moves aside, because the learner's dot is there. */
 function drawDifferenceSign(groups: Selection<SVGGElement, MemberMark, BaseType, unknown>): void {
   groups
-    .selectAll<SVGTextElement, MemberMark>('text.unlike')
+    .selectAll<SVGTextElement, MemberMark>('text.branch-diff')
     .data((mark) => (mark.differs ? [mark] : []))
     .join('text')
     .call(setAttrs, {
-      class: 'unlike',
-      x: ({ x: cx, look }) => (look === 'learner' ? cx + 14 : cx),
+      class: 'branch-diff',
+      x: ({ x: cx, appearance }) => (appearance === 'learner' ? cx + 14 : cx),
       y: ({ y: cy }) => cy - 15,
     })
     .call(setTexts, '≠');
@@ -143,14 +143,14 @@ const getX = (mark: MemberMark) => mark.x;
 const getY = (mark: MemberMark) => mark.y;
 
 /** A candidate is half filled, and a learner has a dot. */
-function getRoleFillPath({ look, x: cx, y: cy, r }: MemberMark): string {
-  if (look === 'candidate') return `${buildArcPath({ x: cx, y: cy }, r, 0, 180)}Z`;
-  if (look === 'learner') return buildArcPath({ x: cx, y: cy - 19 }, 4);
+function getRoleFillPath({ appearance, x: cx, y: cy, r }: MemberMark): string {
+  if (appearance === 'candidate') return `${buildArcPath({ x: cx, y: cy }, r, 0, 180)}Z`;
+  if (appearance === 'learner') return buildArcPath({ x: cx, y: cy - 19 }, 4);
   return '';
 }
 
-function getCrossPath({ look, x: cx, y: cy, r }: MemberMark): string {
-  if (look !== 'stopped') return '';
+function getCrossPath({ appearance, x: cx, y: cy, r }: MemberMark): string {
+  if (appearance !== 'stopped') return '';
   const d = r * Math.SQRT1_2;
   return `M${cx - d} ${cy - d}L${cx + d} ${cy + d}M${cx + d} ${cy - d}L${cx - d} ${cy + d}`;
 }
@@ -223,10 +223,10 @@ function drawCells(root: MemberGroup, { cells }: MemberMark): void {
     .call(setTexts, ({ text }) => text);
 }
 
-function drawLabels(root: MemberGroup, { words }: MemberMark): void {
+function drawLabels(root: MemberGroup, { labels }: MemberMark): void {
   (root as Selection<SVGGElement, unknown, null, undefined>)
-    .selectAll<SVGTextElement, MemberMark['words'][number]>('text')
-    .data(words)
+    .selectAll<SVGTextElement, MemberMark['labels'][number]>('text')
+    .data(labels)
     .join('text')
     .call(setAttrs, {
       class: ({ tone }) => `word ${tone}`,

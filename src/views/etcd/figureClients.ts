@@ -14,7 +14,7 @@ export interface ClientBoxMark extends Point {
   /** Entity ID of the member that the client talks to. */
   readonly member: string;
   /** Text lines: the exact response, its meaning, and the time it took. */
-  readonly words: readonly TextLine[];
+  readonly textLines: readonly TextLine[];
   readonly outcome: ClientView['operations'][number]['outcome'];
   /** True if the client's process has ended. */
   readonly isDead?: boolean;
@@ -22,7 +22,7 @@ export interface ClientBoxMark extends Point {
 interface TextLine extends Point {
   readonly text: string;
   readonly anchor: 'start' | 'middle' | 'end';
-  readonly tone: 'typed' | 'heard' | 'meaning' | 'waited' | 'lost';
+  readonly tone: 'typed' | 'received' | 'meaning' | 'waited' | 'lost';
 }
 
 interface Circle extends Point {
@@ -35,7 +35,7 @@ export interface ClientLayoutContext {
   readonly members: readonly Circle[];
   readonly counts: readonly Omit<TextLine, 'tone'>[];
   readonly line: CutLine | null;
-  readonly room: Point & { readonly width: number; readonly height: number };
+  readonly bounds: Point & { readonly width: number; readonly height: number };
   readonly isNarrow: boolean;
   readonly isLarge: boolean;
   /** True if there is space for only one line per client. */
@@ -43,7 +43,7 @@ export interface ClientLayoutContext {
   /** True if two clients talk to one member, so their links need more distance to separate. */
   readonly isPair: boolean;
   /** ID of the entity that a lesson question is attached to. */
-  readonly asked: string;
+  readonly questionAnchor: string;
   readonly texts: RaftTexts;
   /**
    * In membership lessons, the operator is placed level with this circle and its commands are
@@ -92,17 +92,17 @@ export function layoutClientBoxes(
     const size = {
       width: Math.max(context.isNarrow ? 96 : 112, estimateNameWidth(client.name) + 32),
       height:
-        (context.isNarrow ? 40 : context.room.height < 600 ? 48 : 56) +
+        (context.isNarrow ? 40 : context.bounds.height < 600 ? 48 : 56) +
         (context.isCrowded ? INLINE_RESPONSE_HEIGHT : 0),
     };
     // A client keeps its position when it switches to another member.
     const firstTarget = context.members.find(
       ({ id }) => id === `etcd/${client.operations[0]?.member}`,
     );
-    const { beside, room } = context;
+    const { beside, bounds } = context;
     const isOperator = beside !== undefined && boxes.length === 0;
     const position = isOperator
-      ? { x: Math.min(beside.x + 9 * beside.r, room.x + room.width - size.width / 2), y: beside.y }
+      ? { x: Math.min(beside.x + 9 * beside.r, bounds.x + bounds.width - size.width / 2), y: beside.y }
       : findBoxPosition(size, firstTarget ?? target, boxes, context);
     boxes.push({
       id: client.id,
@@ -112,9 +112,9 @@ export function layoutClientBoxes(
       member: target.id,
       outcome: newest.outcome,
       // On a phone, a question about the client's response shows its marker in place of the text.
-      words: isOperator
+      textLines: isOperator
         ? layoutCommandLines(newest, { ...size, ...position }, context)
-        : context.isNarrow && context.asked === client.id && newest.outcome === 'waiting'
+        : context.isNarrow && context.questionAnchor === client.id && newest.outcome === 'waiting'
           ? []
           : layoutResponseLines(newest, now, { ...size, ...position }, target, context),
     });
@@ -142,15 +142,15 @@ function findBoxPosition(
   taken: readonly Box[],
   context: ClientLayoutContext,
 ): Point {
-  const { members, room, isNarrow } = context;
+  const { members, bounds, isNarrow } = context;
   // A client of a lower member goes next to the lower members, where a partition leaves space, and
   // stays there after it heals.
   const middle = members.reduce((sum, { y }) => sum + y, 0) / members.length;
   const isLow = target.y > middle + target.r;
   const level = isLow ? members.filter(({ y }) => y > middle + target.r) : members;
   const right = Math.max(...level.map(({ x, r }) => x + r));
-  const maxX = room.x + room.width - size.width / 2;
-  const nearGap = room.height < SHORT_FIGURE_HEIGHT ? 16 : 48;
+  const maxX = bounds.x + bounds.width - size.width / 2;
+  const nearGap = bounds.height < SHORT_FIGURE_HEIGHT ? 16 : 48;
   const gap = isNarrow ? (isLow ? -target.r : 20) : isLow && !context.isPair ? nearGap : 98;
   const preferred = { x: Math.min(right + gap + size.width / 2, maxX), y: target.y };
   let best = {
@@ -158,9 +158,9 @@ function findBoxPosition(
     cost: getPlacementCost({ ...preferred, ...size }, preferred, target, taken, context),
   };
   if (best.cost === 0) return preferred;
-  const top = room.y + size.height / 2 + 8;
-  const bottom = room.y + room.height - size.height / 2 - 4;
-  for (let x = preferred.x; x >= room.x + size.width / 2; x -= SEARCH_GRID_STEP)
+  const top = bounds.y + size.height / 2 + 8;
+  const bottom = bounds.y + bounds.height - size.height / 2 - 4;
+  for (let x = preferred.x; x >= bounds.x + size.width / 2; x -= SEARCH_GRID_STEP)
     for (let y = top; y <= bottom; y += SEARCH_GRID_STEP) {
       const cost = getPlacementCost({ x, y, ...size }, preferred, target, taken, context);
       if (cost < best.cost) best = { x, y, cost };
@@ -240,9 +240,9 @@ function layoutResponseLines(
   target: Point,
   context: ClientLayoutContext,
 ): TextLine[] {
-  const { texts, room, isNarrow, isCrowded, isLarge } = context;
+  const { texts, bounds, isNarrow, isCrowded, isLarge } = context;
   const [top, bottom] = [box.y - box.height / 2, box.y + box.height / 2];
-  const isLow = bottom + 28 > room.y + room.height;
+  const isLow = bottom + 28 > bounds.y + bounds.height;
   const elapsedText = formatFactDuration(roundToMillis((answeredAt ?? now) - sentAt));
   const elapsedLine: LineContent = {
     text: outcome === 'waiting' ? elapsedText : texts.figure.after(elapsedText),
@@ -289,14 +289,14 @@ function layoutResponseLines(
       ...alignWithinBounds(
         box,
         estimateMonoWidth(line.text) * (isLarge ? LARGE_TEXT_SCALE : 1),
-        room,
+        bounds,
         isNarrow,
       ),
       y: top - 12 - (all.length - 1 - i) * (isLarge ? 22 : 20),
     }));
   // Uses a shorter text rather than overlap a member or the figure's top edge.
   const shorter =
-    meaning === undefined ? [] : [above.filter(({ tone }) => tone === 'heard'), [brief]];
+    meaning === undefined ? [] : [above.filter(({ tone }) => tone === 'received'), [brief]];
   const alternatives = [above, ...shorter].map(stackLines);
   return [
     ...(alternatives.find(
@@ -320,7 +320,7 @@ function layoutCommandLines(
   const answerLines = answer.match(/\S.{0,39}(?= |$)|\S+/g) ?? [''];
   return [label, ...answerLines].map((line, i) => ({
     text: line,
-    tone: i === 0 ? 'typed' : 'heard',
+    tone: i === 0 ? 'typed' : 'received',
     x: box.x + box.width / 2,
     y: box.y - above - (answerLines.length - i) * (isLarge ? 24 : 18),
     anchor: 'end',
@@ -342,7 +342,7 @@ function overlapsOtherMarks(
     height,
   });
   // Text other than the exact response is set in a narrower font.
-  const scale = (isLarge ? LARGE_TEXT_SCALE : 1) * (line.tone === 'heard' ? 1 : 0.85);
+  const scale = (isLarge ? LARGE_TEXT_SCALE : 1) * (line.tone === 'received' ? 1 : 0.85);
   const lineBounds = toBounds(line, estimateMonoWidth(line.text) * scale, isLarge ? 20 : 14);
   return (
     line.y < lineBounds.height ||
@@ -369,7 +369,7 @@ function toResponseLines(text: string, texts: RaftTexts): LineContent[] {
   const shownText = text === '' || text === 'OK' ? texts.figure.ok : text;
   const meaning = texts.figure.explainError(shownText);
   return [
-    { text: shownText, tone: 'heard' },
+    { text: shownText, tone: 'received' },
     ...(meaning === null ? [] : [{ text: meaning, tone: 'meaning' as const }]),
   ];
 }
@@ -395,10 +395,10 @@ export function estimateMonoWidth(text: string): number {
 function alignWithinBounds(
   box: Box,
   width: number,
-  room: ClientLayoutContext['room'],
+  bounds: ClientLayoutContext['bounds'],
   isNarrow: boolean,
 ): Pick<TextLine, 'x' | 'anchor'> {
-  const right = room.x + room.width;
+  const right = bounds.x + bounds.width;
   return width > box.width && box.x + width / 2 > right
     ? // On a phone the adjacent member needs all the space that is left.
       { x: isNarrow ? right : box.x + box.width / 2, anchor: 'end' }

@@ -1,7 +1,7 @@
 /** Lays out and draws the members' disks in a lesson's ring figure. */
 
 import { formatFactDuration } from '../../player/narration';
-import type { MemberView } from '../../sim/etcd/types';
+import type { MemberView } from '../../sim/etcd/viewTypes';
 import { type Layer, setAttrs, setTexts } from '../../viz/svg';
 import { type Point, roundToTenth } from './ringGeometry';
 
@@ -60,10 +60,10 @@ export function drawDisks(root: Layer, disks: readonly DiskMark[]): void {
       const group = enter.append('g').attr('tabindex', -1).attr('role', 'button');
       group
         .append('path')
-        .attr('class', 'drum')
+        .attr('class', 'disk-body')
         .attr('d', `${getCylinderPath(DISK_HEIGHT)}M-22 0a22 5 0 0 0 44 0a22 5 0 0 0 -44 0`);
       group.append('path').attr('class', 'level');
-      group.append('text').attr('class', 'holds').attr('y', 22);
+      group.append('text').attr('class', 'disk-content').attr('y', 22);
       group.append('text').attr('class', 'word').attr('y', 48);
       return group;
     })
@@ -77,6 +77,6 @@ export function drawDisks(root: Layer, disks: readonly DiskMark[]): void {
   groups.select('.level').call(setAttrs, {
     d: ({ progress }) => getCylinderPath(roundToTenth((progress ?? 0) * DISK_HEIGHT)),
   });
-  groups.select('.holds').call(setTexts, ({ latestWrite }) => latestWrite);
+  groups.select('.disk-content').call(setTexts, ({ latestWrite }) => latestWrite);
   groups.select('.word').call(setTexts, ({ latencyText }) => latencyText);
 }

@@ -2,7 +2,7 @@ import type { LeasesView } from '../../sim/etcd/storeViews';
 import { buildArcPath, type Layer, setAttrs, setTexts } from '../../viz/svg';
 import type { CopiesMarks } from './copiesLayout';
 import { getEdgePoint } from './figureFlights';
-import { PHONE_MAX_WIDTH } from './figureLayout';
+import { PHONE_MAX_WIDTH } from './figureGeometry';
 import { getValueWidth } from './figureValues';
 import type { RaftTexts } from './raftTexts';
 import type { Point } from './ringGeometry';
@@ -80,7 +80,7 @@ export function drawLease(root: Layer, lease: LeaseMark | undefined): void {
     .data(lease === undefined ? [] : [lease])
     .join((enter) => {
       const item = enter.append('g').attr('class', 'lease').attr('role', 'button');
-      item.attr('tabindex', -1).append('path').attr('class', 'threads');
+      item.attr('tabindex', -1).append('path').attr('class', 'key-links');
       item.append('circle');
       item.append('path').attr('class', 'left');
       item.append('text').attr('class', 'word');
@@ -92,7 +92,7 @@ export function drawLease(root: Layer, lease: LeaseMark | undefined): void {
       'aria-label': ({ name, remainingText }) => `${name}, ${remainingText}`,
     });
   const x = (mark: LeaseMark) => mark.x;
-  group.select('.threads').call(setAttrs, { d: ({ keyLines }) => keyLines });
+  group.select('.key-links').call(setAttrs, { d: ({ keyLines }) => keyLines });
   group.select('circle').call(setAttrs, { cx: x, cy: ({ y }) => y, r: ({ r }) => r });
   group.select('.left').call(setAttrs, {
     d: (item) => buildArcPath(item, item.r, 360 * (1 - item.remainingFraction)),

@@ -4,7 +4,7 @@
  */
 
 import type { FigureProps } from '../../hooks/viewProps';
-import type { LogCell, MemberView } from '../../sim/etcd/types';
+import type { LogCell, MemberView } from '../../sim/etcd/viewTypes';
 import { type ClientBoxMark, estimateMonoWidth, LARGE_TEXT_SCALE } from './figureClients';
 import type { RaftTexts } from './raftTexts';
 import type { RaftWorld } from './raftWorld';
@@ -85,8 +85,8 @@ export function markLostWrite(box: ClientBoxMark, { world, texts }: ValuesInput)
   if (writeCell === undefined || !isLost(writeCell, world)) return box;
   return {
     ...box,
-    words: box.words.map((line) =>
-      line.tone === 'heard' ? { ...line, text: texts.figure.lost, tone: 'lost' } : line,
+    textLines: box.textLines.map((line) =>
+      line.tone === 'received' ? { ...line, text: texts.figure.lost, tone: 'lost' } : line,
     ),
   };
 }

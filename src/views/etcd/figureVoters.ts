@@ -1,5 +1,5 @@
 import type { FigureProps } from '../../hooks/viewProps';
-import type { MemberView } from '../../sim/etcd/types';
+import type { MemberView } from '../../sim/etcd/viewTypes';
 import { type Layer, setAttrs, setTexts } from '../../viz/svg';
 import type { RaftTexts } from './raftTexts';
 import { type Point, roundToTenth } from './ringGeometry';
@@ -29,14 +29,14 @@ export interface VotersMark {
  * Leaves space above the seats for a command and its response, and below them for the majority
  * count.
  */
-export function layoutSeats(room: FigureProps['bounds'], isNarrow: boolean): Seats {
-  const r = isNarrow ? 26 : Math.min(40, room.height / 14);
+export function layoutSeats(bounds: FigureProps['bounds'], isNarrow: boolean): Seats {
+  const r = isNarrow ? 26 : Math.min(40, bounds.height / 14);
   const reach = 1.45 * r;
-  const offsetX = isNarrow ? 3.7 * r : Math.min(4.4 * r, room.width / 4);
+  const offsetX = isNarrow ? 3.7 * r : Math.min(4.4 * r, bounds.width / 4);
   const offsetY = (isNarrow ? 2.2 : 2.4) * r;
   // A client goes to the right of the seats.
-  const x = room.x + Math.max(offsetX + reach - (isNarrow ? 8 : 0), room.width - 9 * r - 56);
-  const y = room.y + (isNarrow ? 60 + reach + offsetY : room.height / 2 - 0.7 * r);
+  const x = bounds.x + Math.max(offsetX + reach - (isNarrow ? 8 : 0), bounds.width - 9 * r - 56);
+  const y = bounds.y + (isNarrow ? 60 + reach + offsetY : bounds.height / 2 - 0.7 * r);
   return [
     { x, y: y - offsetY, r },
     { x, y: y + offsetY, r },
@@ -86,7 +86,7 @@ export function drawVoters(root: Layer, voters: VotersMark | null): void {
   const { path = null, whatIfPath = null, reach = 0, newcomer = null } = voters ?? {};
   // An outlined area is drawn as two wide strokes, one on top of the other.
   const areas = [
-    { id: 'supposed', d: whatIfPath, width: 2 * reach },
+    { id: 'hypothetical', d: whatIfPath, width: 2 * reach },
     { id: 'edge', d: path, width: 2 * reach },
     { id: 'inside', d: path, width: 2 * reach - 3 },
   ];

@@ -20,7 +20,7 @@ interface TextMark extends Point {
 /** A positioned in-flight message. */
 export interface FlightMark extends Point {
   readonly id: string;
-  readonly shape: 'beat' | 'append' | 'vote' | 'snapshot' | 'control' | 'talk';
+  readonly shape: 'beat' | 'append' | 'vote' | 'snapshot' | 'control' | 'client-message';
   readonly small: boolean;
   readonly refused: boolean;
   /** Direction in degrees. */
@@ -213,7 +213,7 @@ export function getFlightShape({ type }: FlightView): FlightMark['shape'] {
   if (type === 'App' || type === 'AppResp' || type === 'Prop') return 'append';
   if (type.includes('Vote')) return 'vote';
   if (type === 'Snap') return 'snapshot';
-  return type === 'Request' || type === 'Response' ? 'talk' : 'control';
+  return type === 'Request' || type === 'Response' ? 'client-message' : 'control';
 }
 
 /**

@@ -258,13 +258,13 @@ function layoutRowTitle(
     ),
   ];
   const textPosition = { x, y: at.height / 2, className: isNode ? 'mono strong' : 'mono quiet' };
-  const words = fitMarkText(
+  const markTexts = fitMarkText(
     textVariants,
     [isNode && !isNarrow ? type : small],
     at.width - x,
     textPosition,
   );
-  return mark(key, 'plain', at, `${name}: ${explanation}`, words, entity);
+  return mark(key, 'plain', at, `${name}: ${explanation}`, markTexts, entity);
 }
 
 interface BarStyle {
@@ -305,16 +305,16 @@ function layoutIntervalBar(
     const isMostlyOver = at.width > outline.width / 2;
     const rest = isMostlyOver ? [] : fitLabel(outline.width - at.width, names, at.width);
     return [
-      mark(`${key} due`, 'leaf kept cell', outline, explanation, rest),
+      mark(`${key} due`, 'card accent cell', outline, explanation, rest),
       mark(key, `${className} cell`, at, explanation, isMostlyOver ? fitLabel(at.width) : []),
     ];
   }
-  const words = fitLabel(at.width);
+  const markTexts = fitLabel(at.width);
   const barMark = {
-    ...mark(key, `${className} cell`, at, explanation, words),
+    ...mark(key, `${className} cell`, at, explanation, markTexts),
     timeSpan: isOpen ? LATE_SPAN : HALFWAY_SPAN,
   };
-  if (words.length > 0 || !isOpen) return [barMark];
+  if (markTexts.length > 0 || !isOpen) return [barMark];
   // The bar is too short for its label and nothing follows it yet, so the label goes after it.
   const ahead = { ...at, x: at.x + at.width, width: width - at.x - at.width };
   const name = fitMarkText(names, [type, small], ahead.width - 6, {
@@ -331,7 +331,11 @@ function buildNodeRows(ctx: LayoutContext, node: NodeStrip, isTimed: boolean): S
   const beats = node.beats.filter((time) => time <= now);
   const drawNodeLane = (lane: Area) => [
     layoutRowTitle(ctx, lane, id, node.name, labels.node),
-    line(`${id} trace`, area(lane.x, lane.y + lane.height / 2, timeToX(now) - lane.x, 0), 'ruling'),
+    line(
+      `${id} trace`,
+      area(lane.x, lane.y + lane.height / 2, timeToX(now) - lane.x, 0),
+      'baseline',
+    ),
     mark(`${id} beats`, 'plain', { ...lane, width: timeToX(now) - lane.x }, labels.beats),
     ...(show.has('grace') ? node.intervals : []).flatMap((item) =>
       layoutIntervalBar(ctx, lane, id, item, getBarStyle(ctx, item)),
@@ -358,7 +362,7 @@ function buildNodeRows(ctx: LayoutContext, node: NodeStrip, isTimed: boolean): S
       ];
       const explanation = `${item.state.replaceAll(' ', ', ')}. ${labels.taint}`;
       return layoutIntervalBar(ctx, lane, id, item, {
-        className: 'leaf',
+        className: 'card',
         names,
         explanation,
         textClass: 'mono',
@@ -377,13 +381,13 @@ function buildNodeRows(ctx: LayoutContext, node: NodeStrip, isTimed: boolean): S
 }
 
 const STATE_CLASSES = {
-  Unknown: ['unheard', 'strong no'],
-  False: ['unheard', 'strong no'],
-  deleted: ['lingering', 'quiet'],
-  ready: ['lasting', ''],
-  unready: ['leaf', 'quiet'],
+  Unknown: ['unhealthy', 'strong no'],
+  False: ['unhealthy', 'strong no'],
+  deleted: ['leftover', 'quiet'],
+  ready: ['healthy', ''],
+  unready: ['card', 'quiet'],
   forEver: ['edited', 'own'],
-  ghost: ['lingering', ''],
+  ghost: ['leftover', ''],
 } as const;
 
 function getBarStyle(
@@ -423,12 +427,12 @@ function buildPodRows(
     if (time > now) return [];
     const [text, explanation] = runs ? labels.stillRunning : labels.ended;
     const at = { ...lane, x: timeToX(time), width: ctx.width - timeToX(time) };
-    const words = fitMarkText([text], [type, small], at.width - 6, {
+    const markTexts = fitMarkText([text], [type, small], at.width - 6, {
       x: 6,
       y: at.height / 2,
       className: runs ? 'strong no' : 'quiet',
     });
-    return [mark(`${key} end`, 'plain', at, explanation, words)];
+    return [mark(`${key} end`, 'plain', at, explanation, markTexts)];
   }
   const layoutPodLifetime = (lane: Area, key: string, item: PodStrip, explanation: string) => [
     // A replacement with the same name has taken over the entity ID.
@@ -488,7 +492,7 @@ function buildPodRows(
     const x = timeToX(Math.min(createdAt, now));
     const labelArea = { ...lane, width: x - lane.x };
     const className = `right strong ${isCreated || isHiddenForQuestion ? '' : 'no'}`;
-    const words = fitMarkText(
+    const markTexts = fitMarkText(
       [text, replacement?.node ?? '✕'],
       [type, small],
       labelArea.width - 8,
@@ -499,7 +503,7 @@ function buildPodRows(
       },
     );
     return [
-      mark(`${key} words`, 'plain', labelArea, explanation, words),
+      mark(`${key} words`, 'plain', labelArea, explanation, markTexts),
       ...(isCreated && replacement ? layoutPodLifetime(lane, key, replacement, explanation) : []),
     ];
   }

@@ -1,6 +1,6 @@
 /** Pointer UI for drawing a network partition: the overlay, its toolbar and the gesture hook. */
 
-import './draft.css';
+import './partitionDraft.css';
 import { type PointerEvent, type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import type { Action } from '../../actions/registry';
 import { HatchPattern } from '../../viz/Drawing';
@@ -112,7 +112,7 @@ export function CutTools({
               : texts.sides(groups)}
       </p>
       <fieldset className="net-choice">
-        <legend className="unseen">{texts.tools}</legend>
+        <legend className="sr-only">{texts.tools}</legend>
         {TOOLS.map((option) => (
           <button
             key={option}

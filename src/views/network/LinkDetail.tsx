@@ -58,7 +58,7 @@ export function LinkDetail({
           return (
             <button
               type="button"
-              className="net-small"
+              className="net-link-button"
               aria-label={cut ? detail.reconnectWay(from, to) : detail.cutWay(from, to)}
               onClick={() => toggle(direction)}
             >
@@ -67,7 +67,7 @@ export function LinkDetail({
           );
         }}
       />
-      <p className="look">
+      <p className="hint-text">
         {formatLinkQuality(
           directions.map(({ link: direction }) => direction),
           texts,
@@ -206,7 +206,7 @@ export function LinkEditor({ links, isRaw, texts, onAct, onClose }: LinkEditorPr
     <dialog ref={dialog} className="net-editor" aria-labelledby="net-editor" onClose={onClose}>
       <form noValidate onSubmit={apply}>
         <h2 id="net-editor">{editor.title}</h2>
-        <p className="look">{editor.hint}</p>
+        <p className="hint-text">{editor.hint}</p>
         <div className="net-editor-rows">
           <table>
             <thead>
@@ -240,7 +240,7 @@ export function LinkEditor({ links, isRaw, texts, onAct, onClose }: LinkEditorPr
           </table>
         </div>
         <footer>
-          <div role="alert" className="net-faults">
+          <div role="alert" className="net-errors">
             {validation === 'unchanged' && <p>{editor.unchanged}</p>}
             {errors.slice(0, 3).map(({ row, column, kind }) => (
               <p key={`${row} ${column}`}>

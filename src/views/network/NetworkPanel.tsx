@@ -4,7 +4,7 @@
  */
 
 import './network.css';
-import './draft.css';
+import './partitionDraft.css';
 import type { KeyboardEvent, RefObject } from 'react';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { Action } from '../../actions/registry';
@@ -89,7 +89,7 @@ export function NetworkPanel(props: NetworkPanelProps) {
   const texts = allTexts[lang];
   const world = useMemo(() => readNetwork(objects), [objects]);
   const { network } = world;
-  if (network === null) return <p className="look">{texts.empty}</p>;
+  if (network === null) return <p className="hint-text">{texts.empty}</p>;
   const { r, scale, minHeight, maxHeight } = CANVAS_SIZES[variant];
   const availableHeight = (props.height - CONTROLS_HEIGHT * scale) / scale;
   const members = world.members.map(({ name }) => name);
@@ -106,7 +106,7 @@ export function NetworkPanel(props: NetworkPanelProps) {
     <figure className={`net ${variant}`} data-figure="network">
       <figcaption className="net-head">
         <span className="label">{texts.title}</span>
-        <span className="look" title={statusText}>
+        <span className="hint-text" title={statusText}>
           {statusText}
         </span>
         {!isReadOnly && (
@@ -290,7 +290,7 @@ function useMarkKeys({ svg, members, cutting, onCutting, onCut, onSelect }: Mark
       moveTo(findNearestMark(queryMarks(svg.current, isCutting), mark, step, NAVIGATION_OPTIONS));
     } else if (event.key === 'Enter' || event.key === ' ') {
       if (cutting === null) onSelect(mark.dataset.entity ?? null);
-      else if (event.key === ' ') take(cutting, mark.dataset.entity ?? '');
+      else if (event.key === ' ') toggleDraftMember(cutting, mark.dataset.entity ?? '');
       else applyCut(cutting);
     } else return;
     event.preventDefault();
@@ -304,7 +304,7 @@ function useMarkKeys({ svg, members, cutting, onCutting, onCut, onSelect }: Mark
     next.focus();
   }
 
-  function take(before: CutDraft, id: string): void {
+  function toggleDraftMember(before: CutDraft, id: string): void {
     const member = members.find((candidate) => candidate.id === id);
     const names = members.map(({ name }) => name);
     if (member === undefined) return;

@@ -12,7 +12,7 @@ import {
   markText,
 } from '../../viz/marks';
 import {
-  NARROW_PAPER as PHONE,
+  NARROW_PAPER,
   SheetFigure,
   type SheetInput,
   SheetPanel,
@@ -41,8 +41,8 @@ export const sheets: SheetSpec = {
   drawsFromFrame: true,
   panelLayers: ['parts', 'pods', 'changes', 'clock', 'beliefs', 'count', 'truth', 'schedulers'],
   getNarrowPaper: ({ width, height }) => ({
-    ...PHONE,
-    width: Math.max(PHONE.width, Math.min(640, (PHONE.height * width) / height)),
+    ...NARROW_PAPER,
+    width: Math.max(NARROW_PAPER.width, Math.min(640, (NARROW_PAPER.height * width) / height)),
   }),
   layout: layoutZones,
 };
@@ -104,7 +104,7 @@ interface LayoutContext extends SheetInput {
 function layoutZones(input: SheetInput): Mark[] {
   const view = buildZonesView(input.instant.objects);
   const geometry = input.isNarrow
-    ? createNarrowGeometry((input.canvas ?? PHONE).width)
+    ? createNarrowGeometry((input.canvas ?? NARROW_PAPER).width)
     : WIDE_GEOMETRY;
   const context = { ...input, view, geometry, labels: texts[input.lang] };
   const isDrawn = ({ kind }: ZoneComponent) => kind !== 'scheduler' || input.show.has('schedulers');
@@ -151,7 +151,7 @@ function getRow(bounds: Area, i: number, count: number, gap: number): Area {
   return { ...bounds, y: bounds.y + i * pitch, height: Math.max(1, pitch - gap) };
 }
 
-type LabelOptions = readonly [texts: readonly string[], look: string];
+type LabelOptions = readonly [texts: readonly string[], className: string];
 
 /**
  * Puts a name on the left and a state on the right, using the first wordings and size that fit
@@ -258,7 +258,7 @@ function buildSummaryMarks({ view, labels, geometry, show, isNarrow }: LayoutCon
     buildCountMark(
       'counted',
       'count',
-      'leaf',
+      'card',
       ({ stored }) =>
         stored?.isTerminating === false && ['Pending', 'Running'].includes(stored.phase),
     ),
@@ -284,7 +284,7 @@ function buildZoneMark(
   return {
     ...frame,
     key: `zone ${zone.name}`,
-    className: zone.isCutOff ? 'leaf denied' : 'leaf',
+    className: zone.isCutOff ? 'card denied' : 'card',
     layer: '',
     target: { entity: `zone/${zone.name}`, label: zone.isCutOff ? labels.alone : labels.joined },
     texts: layoutNameAndState(
@@ -319,7 +319,7 @@ function buildBorderMarks(
     'middle strong no',
   );
   return [
-    ...(isCutFromPrevious ? [] : [{ ...linkLine, key: `link ${name}`, className: 'line tie' }]),
+    ...(isCutFromPrevious ? [] : [{ ...linkLine, key: `link ${name}`, className: 'line binding' }]),
     {
       ...gap,
       key: `border ${name} ${isCutFromPrevious}`,
@@ -352,7 +352,7 @@ function buildComponentMark(
   return {
     ...area,
     key: part.id,
-    className: isActive ? 'edited kept' : part.state === 'stopped' ? 'vacant' : 'leaf',
+    className: isActive ? 'edited accent' : part.state === 'stopped' ? 'vacant' : 'card',
     layer: 'parts',
     target: { entity: part.id, label: `${part.name} ${explanation}` },
     texts: layoutNameAndState(
@@ -434,7 +434,7 @@ function buildPodMarks(
     {
       ...area,
       key: `said ${key}`,
-      className: isWrong && !isHidden && !isDimmed ? 'leaf denied' : 'leaf',
+      className: isWrong && !isHidden && !isDimmed ? 'card denied' : 'card',
       layer: 'beliefs',
       target: {
         entity: `said-${pod.node}-${name}`,

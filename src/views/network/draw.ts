@@ -11,7 +11,7 @@ export function drawNetwork(svg: SVGSVGElement, marks: NetworkMarks): void {
   const letters = marks.ground.sideLabels.map((letter) => ({ ...letter, countLabel: '' }));
   drawBackground(getOrCreateLayer(root, 'ground'), { ...marks.ground, sideLabels: letters });
   drawLinks(getOrCreateLayer(root, 'links'), marks.links);
-  drawLinkLabels(getOrCreateLayer(root, 'link-words'), marks.links);
+  drawLinkLabels(getOrCreateLayer(root, 'link-labels'), marks.links);
   drawMembers(getOrCreateLayer(root, 'members'), marks.members);
 }
 
@@ -21,7 +21,7 @@ function drawLinks(root: Layer, links: readonly LinkMark[]): void {
     .data(links, ({ id }) => id)
     .join((enter) => {
       const group = enter.append('g');
-      group.append('line').attr('class', 'reach');
+      group.append('line').attr('class', 'hit-area');
       group.append('line').attr('class', 'line');
       group.append('path').attr('class', 'bar').attr('d', 'M-5 -4L0 0L-5 4M3 -6V6');
       return group;
@@ -36,7 +36,7 @@ function drawLinks(root: Layer, links: readonly LinkMark[]): void {
       'aria-label': ({ label }) => label,
     });
   // `select` propagates the group's datum to its line; `selectAll` would keep the stale one.
-  for (const name of ['.reach', '.line'])
+  for (const name of ['.hit-area', '.line'])
     groups.select(name).call(setAttrs, {
       x1: ({ x1 }) => x1,
       y1: ({ y1 }) => y1,
@@ -72,7 +72,7 @@ function drawMembers(root: Layer, members: readonly NodeMark[]): void {
     .data(members, ({ id }) => id)
     .join((enter) => {
       const group = enter.append('g');
-      group.append('circle').attr('class', 'reach');
+      group.append('circle').attr('class', 'hit-area');
       group.append('circle').attr('class', 'chosen-ring');
       group.append('circle').attr('class', 'body');
       group.append('path').attr('class', 'crossed');
@@ -89,7 +89,7 @@ function drawMembers(root: Layer, members: readonly NodeMark[]): void {
       'aria-label': ({ label }) => label,
       transform: ({ x, y }) => `translate(${x} ${y})`,
     });
-  groups.select('.reach').call(setAttrs, { r: ({ r }) => Math.max(16, r + 4) });
+  groups.select('.hit-area').call(setAttrs, { r: ({ r }) => Math.max(16, r + 4) });
   groups.select('.chosen-ring').call(setAttrs, { r: ({ r }) => r + 4 });
   groups.select('.body').call(setAttrs, { r: ({ r }) => r });
   groups

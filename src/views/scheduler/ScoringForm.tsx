@@ -128,7 +128,7 @@ export function ScoringForm({ target, profile, preview }: FormProps) {
         >
           {labels.restart}
         </button>
-        <p className="look">{obstacle === 'none' ? labels.effect : labels.over}</p>
+        <p className="hint-text">{obstacle === 'none' ? labels.effect : labels.over}</p>
       </form>
       {preview?.(isValid ? applyProfileChanges(profile, changes) : null)}
     </>
@@ -190,7 +190,7 @@ function ExpressionField(props: {
         aria-describedby={`${id}-said`}
         onChange={(event) => onChange(event.target.value)}
       />
-      <p id={`${id}-said`} className={error === null ? 'look' : 'wrong'} aria-live="polite">
+      <p id={`${id}-said`} className={error === null ? 'hint-text' : 'wrong'} aria-live="polite">
         {error === null ? (
           labels[validation === 'unfetched' ? 'unfetched' : 'sees']
         ) : (

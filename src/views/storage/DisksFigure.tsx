@@ -48,8 +48,8 @@ export const sheets: SheetSpec = {
       width: canvas.width,
       height: size,
     };
-    const words = [markText(labels.bars, 2, size / 2, size, 'quiet')];
-    return [...marks, createMark('bars', 'plain', 'guards', at, labels.bars, words)];
+    const markTexts = [markText(labels.bars, 2, size / 2, size, 'quiet')];
+    return [...marks, createMark('bars', 'plain', 'guards', at, labels.bars, markTexts)];
   },
 };
 
@@ -145,10 +145,10 @@ function createMark(
   layer: string,
   at: Area,
   label: string,
-  words: MarkText[] = [],
+  markTexts: MarkText[] = [],
   entity = key,
 ): Mark {
-  return { ...at, key, className, layer, texts: words, target: { entity, label } };
+  return { ...at, key, className, layer, texts: markTexts, target: { entity, label } };
 }
 
 /** Lays out only the pods, large and in order. They animate into their rows. */
@@ -217,7 +217,7 @@ function layoutRow(row: DiskRow, top: number, grid: Grid): Mark[] {
         const rest = items.slice(i).map((item) => item.name);
         const count = markText(`+${rest.length}`, width / 2, itemHeight / 2, type, 'middle');
         return [
-          createMark(`${name} of ${row.key}`, 'leaf', name, at, rest.slice(0, 12).join(', '), [
+          createMark(`${name} of ${row.key}`, 'card', name, at, rest.slice(0, 12).join(', '), [
             count,
           ]),
         ];
@@ -233,7 +233,7 @@ function layoutRow(row: DiskRow, top: number, grid: Grid): Mark[] {
       const isTaut = blockingHolds.some(({ until }) => until === HOLD_BY_COLUMN[name]);
       const tie = {
         key: `tie ${diskItem.id}`,
-        className: `line ${isTaut ? 'taut' : isFirm ? 'tie' : 'waiting'}`,
+        className: `line ${isTaut ? 'blocking' : isFirm ? 'binding' : 'waiting'}`,
         layer: name,
         x: name === 'pods' ? x + width : x,
         y: at.y + itemHeight / 2,
@@ -315,7 +315,7 @@ function layoutItem(
   const getLineY = (line: number) => (at.height + lid * 0.7) / 2 + (line - facts.length / 2) * step;
   const line = (text: string, i: number, size: number, className: string) =>
     fitLabel(markText(text, at.width / 2, getLineY(i), size, `middle ${className}`), available);
-  const words = [
+  const markTexts = [
     line(shortenName(diskItem.name), 0, type * (isCramped(canvas) ? 1 : 1.2), 'mono strong'),
     ...facts.map((text, i) =>
       line(
@@ -329,14 +329,14 @@ function layoutItem(
   const body = !diskItem.status
     ? 'vacant'
     : isDeleted(diskItem) || isQuestion
-      ? 'leaf vacant'
+      ? 'card vacant'
       : diskItem.isReady
         ? isReplacementPod
           ? 'barrier'
           : 'working'
         : isDisk
-          ? 'leaf edited'
-          : 'leaf';
+          ? 'card edited'
+          : 'card';
   const className =
     (isDisk ? `${body} disk ${type < 18 ? 'fine' : ''}` : body) + (news ? ' denied' : '');
   return [
@@ -346,7 +346,7 @@ function layoutItem(
       column,
       at,
       isQuestion ? labels.guess : holding.join(' ') || explainDiskItem(diskItem, labels),
-      words,
+      markTexts,
     ),
     ...(isDisk
       ? [{ ...at, height: lid, key: `lid ${diskItem.id}`, className, layer: column }]
@@ -410,16 +410,16 @@ function layoutRowNotes(row: DiskRow, canvas: DiskCanvas): Mark[] {
     layer: string,
     parts: readonly (readonly [string, string])[],
   ) {
-    const words = parts
+    const markTexts = parts
       .flatMap(([text, className]) =>
-        wrapMarkText(text, size, width - 8, className).map((line) => ({ line, look: className })),
+        wrapMarkText(text, size, width - 8, className).map((line) => ({ line, className })),
       )
-      .map(({ line, look: className }, i) =>
+      .map(({ line, className }, i) =>
         markText(line, 2, (i + 0.5) * 1.35 * size, size, className),
       );
-    const at = { x: 0, y: 0, width, height: (words.length * 1.35 + 0.5) * size };
+    const at = { x: 0, y: 0, width, height: (markTexts.length * 1.35 + 0.5) * size };
     const label = parts.map(([text]) => text).join(' ');
-    return createMark(`${row.key} ${layer} of ${id}`, 'plain', layer, at, label, words);
+    return createMark(`${row.key} ${layer} of ${id}`, 'plain', layer, at, label, markTexts);
   }
   return [
     ...[...row.claims, ...row.volumes].filter(isDeleted).map((diskItem) =>

@@ -95,7 +95,7 @@ export default function StatechartFigure({
           </button>
         </p>
       )}
-      {marks === null && !isFailed && <div className="chart-room" />}
+      {marks === null && !isFailed && <div className="chart-placeholder" />}
       {marks !== null && (
         // biome-ignore lint/a11y/useSemanticElements: an SVG cannot be a fieldset; the marks inside are the buttons
         <svg
@@ -350,7 +350,7 @@ function TransitionDetails(props: TransitionDetailsProps) {
       ) : (
         <TransitionSummary {...{ chart, transition: shownTransition, isPaused, labels }} />
       )}
-      <div className="chart-act">
+      <div className="chart-actions">
         {selectedTransition !== undefined && isPaused && (
           <FireControl transition={selectedTransition} labels={labels}>
             <button type="button" className="btn" onClick={() => onFire(selectedTransition.id)}>

@@ -91,7 +91,7 @@ function drawEdges(
     .join((enter) => {
       const group = enter.append('g');
       group.append('path').attr('class', 'hit');
-      group.append('path').attr('class', 'way');
+      group.append('path').attr('class', 'route');
       group.append('path').attr('class', 'head');
       group.append('text').attr('class', 'any');
       return group;
@@ -100,7 +100,7 @@ function drawEdges(
     .attr('data-edge', ({ id }) => id)
     .attr('aria-hidden', 'true');
   groups.select('.hit').attr('d', ({ points }) => buildLinePath(points));
-  groups.select('.way').attr('d', ({ points }) => buildLinePath(points));
+  groups.select('.route').attr('d', ({ points }) => buildLinePath(points));
   groups.select('.head').attr('d', ({ points }) => buildArrowheadPath(points));
   groups
     .select('.any')

@@ -11,10 +11,10 @@ import { findLessonStepAt } from '../../../store/lessonSteps';
 import { changeView, select } from '../../../store/store';
 import { Drawing } from '../../../viz/Drawing';
 import { drawCluster } from '../drawCluster';
-import { getExploreLayers, getGateScale, layoutGate } from './gateLayout';
+import { getExploreLayers, getGateScale } from './gateGeometry';
+import { layoutGate } from './gateLayout';
 import { gateTexts } from './gateTexts';
 
-/** The request pipeline as a lesson figure. */
 export default function GateFigure(props: FigureProps) {
   const { instant, show, allLayers = show, transition, lang, variant, onSelect } = props;
   const [gate, upcoming] = [instant.objects.get('gate'), transition?.objects.get('gate')];

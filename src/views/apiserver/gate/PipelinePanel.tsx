@@ -6,7 +6,8 @@ import { usePanelQuery } from '../../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import type { BranchSide, PanelProps } from '../../../hooks/viewProps';
 import { formatRunTime } from '../../../player/narration';
-import type { RequestFilter, RequestTrace, TraceStage } from '../../../sim/apiserver/requestTraces';
+import type { RequestFilter } from '../../../sim/apiserver/requestTraces';
+import type { RequestTrace, TraceStage } from '../../../sim/apiserver/traceBuilder';
 import { changeView } from '../../../store/store';
 import {
   describeAuthorizerDecisions,
@@ -100,7 +101,7 @@ const Pipeline = memo(function Pipeline({ side, isWide }: { side: BranchSide; is
             <code>
               {trace.method} {trace.path}
             </code>
-            <span className="look">{trace.user}</span>
+            <span className="hint-text">{trace.user}</span>
           </p>
           {renderTrack(trace)}
           <label className="pipeline-row">
@@ -153,7 +154,7 @@ const Pipeline = memo(function Pipeline({ side, isWide }: { side: BranchSide; is
               onChange={({ target }) => choose({ ...choice, search: target.value, request: '' })}
             />
           </div>
-          {requests.length === 0 && <p className="look">{texts.none}</p>}
+          {requests.length === 0 && <p className="hint-text">{texts.none}</p>}
           <ul lang="en">
             {requests.map(({ id, code, summary, sender, at }) => (
               <li key={id}>

@@ -1,7 +1,9 @@
-import type { FigureProps } from '../../../hooks/viewProps';
-import { FLAG_NAMES, type FlagName } from '../../../sim/apiserver/commandLine';
-import type { GateView } from '../../../sim/apiserver/gateView';
-import type { RequestTrace, StageOutcome } from '../../../sim/apiserver/requestTraces';
+/**
+ * Layout of the lesson figure for the request pipeline: the sender, the stages in the API server,
+ * etcd, and the response below them.
+ */
+
+import type { RequestTrace, StageOutcome } from '../../../sim/apiserver/traceBuilder';
 import {
   type Area,
   type ClusterMarks,
@@ -15,36 +17,26 @@ import {
   withSelection,
 } from '../clusterMarks';
 import {
+  computeGeometry,
+  FIGURE_STAGES,
+  type FigureStage,
+  type GateGeometry,
+  type GateLayoutInput,
+  moveAlongRail,
+} from './gateGeometry';
+import {
+  findTraceStep,
+  getProgress,
+  getStageOutcome,
+  isSuccessful,
+  STOP_OFFSET,
+} from './gateProgress';
+import {
   describeAuthorizerDecisions,
   describeFlagEffect,
   describeMissingResponse,
-  FEATURED_FLAGS,
   formatStatusCode,
-  type GateTexts,
 } from './gateTexts';
-
-/**
- * Layout of the lesson figure for the request pipeline: the sender, the stages in the API server,
- * etcd, and the response below them.
- */
-
-interface GateLayoutInput extends Pick<FigureProps, 'size' | 'bounds' | 'show' | 'selection'> {
-  readonly gate: GateView;
-  readonly allLayers: ReadonlySet<string>;
-  /** The state that the figure is animating toward; null = no animation. */
-  readonly next: { readonly gate: GateView; readonly share: number } | null;
-  readonly texts: GateTexts;
-}
-
-const FIGURE_STAGES = [
-  'authentication',
-  'authorization',
-  'mutation',
-  'validation',
-  'admission',
-  'storage',
-] as const;
-type FigureStage = (typeof FIGURE_STAGES)[number];
 
 export function layoutGate(input: GateLayoutInput): ClusterMarks {
   const { size, show, gate, next, selection } = input;
@@ -95,286 +87,6 @@ export function layoutGate(input: GateLayoutInput): ClusterMarks {
   };
 }
 
-/**
- * Font sizes and heights: `head` is the space above the server, `pipeline` and `pipelineWithNotes`
- * hold the stages, and `foot` holds the response.
- */
-const SIZE_PRESETS = {
-  large: {
-    type: { name: 20, small: 14, note: 17, verdict: 28, output: 17 },
-    ...{
-      radius: 20,
-      card: 200,
-      head: 36,
-      row: 50,
-      single: 80,
-      pipeline: 140,
-      pipelineWithNotes: 216,
-      foot: 112,
-    },
-  },
-  small: {
-    type: { name: 14, small: 12, note: 12, verdict: 20, output: 14 },
-    ...{
-      radius: 14,
-      card: 168,
-      head: 26,
-      row: 34,
-      single: 52,
-      pipeline: 96,
-      pipelineWithNotes: 148,
-      foot: 84,
-    },
-  },
-  narrow: {
-    type: { name: 14, small: 12, note: 12, verdict: 17, output: 12 },
-    ...{
-      radius: 10,
-      card: 0,
-      head: 80,
-      row: 31,
-      single: 48,
-      pipeline: 188,
-      pipelineWithNotes: 188,
-      foot: 78,
-    },
-  },
-};
-const NARROW_WIDTH = 620;
-/** Fractions of the width, spaced so that each stage's labels fit. */
-const HORIZONTAL_POSITIONS = {
-  stages: [0.09, 0.235, 0.365, 0.51, 0.695, 0.91],
-  server: 0.805,
-  store: 0.82,
-};
-/** For phones: pixels from the start of the pipeline. */
-const VERTICAL_OFFSETS = { stages: [17, 48, 75, 102, 133, 172], server: 150, store: 156 };
-
-/**
- * Scales the figure down if even its smallest preset does not fit, so that nothing is hidden under
- * the answers.
- */
-export function getGateScale(
-  { width, height }: Area,
-  ever: ReadonlySet<string>,
-  show = ever,
-): number {
-  const isNarrow = width < NARROW_WIDTH;
-  const preset = isNarrow ? SIZE_PRESETS.narrow : SIZE_PRESETS.small;
-  const { head, single, pipeline, pipelineWithNotes, foot } = preset;
-  const requiredHeight =
-    head +
-    (hasFlagLayers(ever) ? single + pipeline : pipelineWithNotes) +
-    foot +
-    12 +
-    getExtraFlagHeight(show, preset);
-  return Math.max(0.5, Math.min(1, height / requiredHeight, isNarrow ? 1 : width / 760));
-}
-
-/** Returns the height that several flags above the stages need beyond that of a single flag. */
-function getExtraFlagHeight(
-  show: ReadonlySet<string>,
-  { row, single }: typeof SIZE_PRESETS.small,
-): number {
-  const rows = show.has('stations') ? Math.ceil(getFlagsInLayers(show).length / 2) : 0;
-  return Math.max(0, rows * row - single);
-}
-
-function getFlagsInLayers(layers: ReadonlySet<string>): FlagName[] {
-  const named = FLAG_NAMES.filter((name) => layers.has(name));
-  return layers.has('switches') ? [...new Set([...FEATURED_FLAGS, ...named])] : named;
-}
-
-function hasFlagLayers(layers: ReadonlySet<string>): boolean {
-  return getFlagsInLayers(layers).length > 0;
-}
-
-/**
- * Returns the flags in the step's layers. A single flag is replaced by one that was just changed.
- */
-function getVisibleFlags({ show, gate }: GateLayoutInput): FlagName[] {
-  const named = getFlagsInLayers(show);
-  const changedFlag = [...named, ...FLAG_NAMES].find((name) => gate.changedFlags.includes(name));
-  return named.length === 1 && changedFlag !== undefined ? [changedFlag] : named;
-}
-
-/** Layers that Explore keeps. The others only illustrate one sentence. */
-const PERSISTENT_LAYERS = ['rights', 'quota', 'names', 'file', ...FLAG_NAMES];
-
-/**
- * Returns the layers of a step that Explore shows, including the stages as soon as there is a
- * request.
- */
-export function getExploreLayers(step: readonly string[], { trace }: GateView): Set<string> {
-  if (trace === null && step.join() === 'switches') return new Set(step);
-  return new Set([
-    'stations',
-    'request',
-    ...step.filter((layer) => PERSISTENT_LAYERS.includes(layer)),
-  ]);
-}
-
-type GateGeometry = ReturnType<typeof computeGeometry>;
-
-function computeGeometry(input: GateLayoutInput) {
-  const { bounds, allLayers, show } = input;
-  const isNarrow = bounds.width < NARROW_WIDTH;
-  const isLarge =
-    bounds.width >= 940 && bounds.height >= 396 + getExtraFlagHeight(show, SIZE_PRESETS.large);
-  const preset = SIZE_PRESETS[isNarrow ? 'narrow' : isLarge ? 'large' : 'small'];
-  const { type, radius, card } = preset;
-  const names = getVisibleFlags(input);
-  const [showsStages, hasMany] = [show.has('stations'), names.length > 1];
-  const x = bounds.x + (isNarrow || !showsStages ? 0 : card + 24);
-  const width = bounds.x + bounds.width - x;
-  const columns = hasMany && (showsStages || !isNarrow) ? 2 : 1;
-  const rows = Math.ceil(names.length / columns);
-  const head = showsStages ? preset.head : SIZE_PRESETS.large.head;
-  const standaloneRowHeight = Math.min(84, (bounds.height - head - 24) / rows);
-  const row = showsStages ? (hasMany ? preset.row : preset.single) : standaloneRowHeight;
-  const pad = isLarge ? 10 : 4;
-  const flagsHeight = rows === 0 ? 0 : rows * row + pad;
-  const pipelineHeight = showsStages
-    ? hasFlagLayers(allLayers)
-      ? preset.pipeline
-      : preset.pipelineWithNotes
-    : pad - 3;
-  const foot = hasMany && !showsStages ? 0 : preset.foot;
-  const top =
-    bounds.y + Math.max(4, (bounds.height - head - flagsHeight - pipelineHeight - foot) / 2);
-  const fullArea = { x, y: top + head, width, height: flagsHeight + pipelineHeight };
-  const start = fullArea.y + flagsHeight;
-  const rail = start + preset.pipeline - radius * 1.6;
-  const serverSize = isNarrow
-    ? { height: flagsHeight + VERTICAL_OFFSETS.server }
-    : { width: width * HORIZONTAL_POSITIONS.server };
-  const server = showsStages ? { ...fullArea, ...serverSize } : fullArea;
-  const store = isNarrow
-    ? {
-        x,
-        y: start + VERTICAL_OFFSETS.store,
-        width,
-        height: pipelineHeight - VERTICAL_OFFSETS.store,
-      }
-    : {
-        x: x + width * HORIZONTAL_POSITIONS.store,
-        y: start,
-        width: width * (1 - HORIZONTAL_POSITIONS.store),
-        height: pipelineHeight,
-      };
-  const half = width / 2 - 4;
-  const cardHeight = isLarge ? 108 : 92;
-  const sender = isNarrow
-    ? { x, y: top, width: show.has('file') ? half : width, height: 58 }
-    : {
-        x: bounds.x,
-        y: Math.min(rail + cardHeight / 2, start + pipelineHeight) - cardHeight,
-        width: card,
-        height: cardHeight,
-      };
-  /** Position 0 is the request's start, followed by the stages and its final position. */
-  function at(position: number): Point {
-    if (!isNarrow)
-      return {
-        x:
-          position === 0
-            ? bounds.x + card
-            : x + width * (HORIZONTAL_POSITIONS.stages[position - 1] ?? 1.04),
-        y: rail,
-      };
-    const first = flagsHeight === 0 ? top + sender.height : start;
-    return {
-      x: x + 30,
-      y:
-        position === 0
-          ? first
-          : start + (VERTICAL_OFFSETS.stages[position - 1] ?? pipelineHeight + 14),
-    };
-  }
-  const radiusAt = (position: number) =>
-    FIGURE_STAGES[position - 1] === 'mutation' ? radius * 0.55 : radius;
-  const inset = STRIPE_WIDTH + (isNarrow && columns > 1 ? 0 : pad);
-  return {
-    ...{ isNarrow, type, radius, radiusAt, server, store, sender, at },
-    switches: {
-      x: x + inset,
-      y: fullArea.y + pad,
-      width: server.width - 2 * inset,
-      names,
-      columns,
-      row,
-    },
-    file: isNarrow
-      ? { ...sender, x: x + half + 8 }
-      : { x: bounds.x, y: isLarge ? fullArea.y : top, width: card, height: cardHeight - 20 },
-    answer: { x, y: start + pipelineHeight + pad, width },
-  };
-}
-
-function moveAlongRail({ isNarrow }: GateGeometry, { x, y }: Point, by: number): Point {
-  return isNarrow ? { x, y: y + by } : { x: x + by, y };
-}
-
-/**
- * Maps the pipeline stage at which a request is waiting or was answered to one of the figure's
- * stages.
- */
-function getFigureStage({ stage, rejectedBy }: RequestTrace): FigureStage {
-  switch (stage) {
-    case null:
-    case 'cors':
-    case 'authentication':
-    case 'audit':
-      return 'authentication';
-    case 'impersonation':
-    case 'fairness':
-    case 'authorization':
-      return 'authorization';
-    case 'mutation':
-      return rejectedBy === '' ? 'validation' : 'mutation';
-    case 'admission':
-      return 'admission';
-    case 'storage':
-    case 'reading':
-      return 'storage';
-    default:
-      return rejectedBy === '' ? 'validation' : 'admission';
-  }
-}
-
-/** A blocked request stops before its stage by this fraction of the distance between two stages. */
-const STOP_OFFSET = 0.36;
-
-function isSuccessful({ response }: RequestTrace): boolean {
-  return response !== null && response.code < 400;
-}
-
-function getProgress(trace: RequestTrace | null): number {
-  if (trace === null || trace.stage === null) return 0;
-  // A request that the server answers itself, such as /version, never reaches etcd.
-  if (isSuccessful(trace))
-    return (
-      FIGURE_STAGES.length +
-      (findTraceStep(trace, 'storage')?.outcome === 'passed' ? STOP_OFFSET : -0.7)
-    );
-  return FIGURE_STAGES.indexOf(getFigureStage(trace)) + 1 - STOP_OFFSET;
-}
-
-function getStageOutcome(trace: RequestTrace | null, figureStage: FigureStage): StageOutcome {
-  if (trace === null || trace.stage === null) return 'ahead';
-  if (!isSuccessful(trace) && getFigureStage(trace) === figureStage)
-    return trace.response === null ? 'waiting' : 'stopped';
-  if (!isSuccessful(trace) && getProgress(trace) < FIGURE_STAGES.indexOf(figureStage) + 1)
-    return 'ahead';
-  return findTraceStep(trace, figureStage)?.outcome === 'passed' ? 'passed' : 'idle';
-}
-
-function findTraceStep(trace: RequestTrace | null, figureStage: FigureStage) {
-  return trace?.steps.find(
-    ({ stage }) => stage === figureStage || (stage === 'reading' && figureStage === 'storage'),
-  );
-}
-
 function layoutStage(
   input: GateLayoutInput,
   geometry: GateGeometry,
@@ -405,7 +117,7 @@ function layoutStage(
     y: y + 11 - beside.length * 7,
     anchor: 'end',
   } as const;
-  const words = geometry.isNarrow
+  const markTexts = geometry.isNarrow
     ? [
         ...layoutTextRows([title], { x: x + 24, y: y + 6 }, 17, tone),
         ...layoutTextRows(beside, right, type.small, 'detail', 14),
@@ -434,7 +146,7 @@ function layoutStage(
     ...{ x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius },
     id: `station-${figureStage}`,
     layer: 'stations',
-    className: `station is-${outcome}${figureStage === 'mutation' && input.show.has('filled') ? ' meant' : ''}`,
+    className: `request-stage is-${outcome}${figureStage === 'mutation' && input.show.has('filled') ? ' highlighted' : ''}`,
     radius: outcome === 'stopped' ? radius / 4 : radius,
     accentPath: getOutcomeIconPath(outcome, { x, y }, radius * 0.4),
     label: [
@@ -442,7 +154,7 @@ function layoutStage(
       ...(trace === null ? [] : [texts.outcomes[outcome]]),
       ...reasons,
     ].join(' '),
-    textLabels: words,
+    textLabels: markTexts,
   };
 }
 
@@ -517,7 +229,7 @@ function layoutEtcd({ texts }: GateLayoutInput, { store, type, isNarrow }: GateG
     ...store,
     id: 'the-store',
     layer: 'stations',
-    className: 'keeper of-etcd',
+    className: 'storage-box of-etcd',
     radius: 4,
     label,
     textLabels: layoutTextRows(isNarrow ? [] : [name], above, type.name, 'name'),
@@ -552,10 +264,10 @@ function layoutFlags(
       ...{ x, y, width, height: row - gap, radius: 4 },
       id: `switch-${name}`,
       layer: isHighlighted ? name : 'switches',
-      className: isHighlighted ? 'flag meant' : 'flag',
+      className: isHighlighted ? 'flag highlighted' : 'flag',
       label: `--${name}: ${value}. ${describeFlagEffect(name, texts)}`,
       textLabels: [
-        ...layoutTextRows([`--${name}`], { x: x + inset, y: upper }, size, 'said'),
+        ...layoutTextRows([`--${name}`], { x: x + inset, y: upper }, size, 'output-text'),
         ...layoutTextRows(
           [truncate(value, countFittingChars(width, size))],
           { x: x + inset, y: lower },
@@ -604,7 +316,7 @@ function layoutCardLabels(
       lines.map((line) => truncate(line, maxChars)),
       { x, y: y + leading + 2 },
       type.small,
-      'said',
+      'output-text',
       leading,
     ),
   ];
@@ -725,7 +437,7 @@ function layoutResponseText(
     label: `${title}. ${explanation}`,
     textLabels: [
       ...layoutTextRows([title], at, type.verdict, 'name'),
-      ...layoutTextRows(lines, { ...at, y: at.y + type.output * 1.6 }, type.output, 'said'),
+      ...layoutTextRows(lines, { ...at, y: at.y + type.output * 1.6 }, type.output, 'output-text'),
     ],
   };
 }

@@ -84,7 +84,7 @@ export default function LanesPanel({ instant, side, size, variant }: PanelProps)
   const [managerName, controller = '', part] = selectedId.split(' ');
   const manager = view.replicas.find(({ name, role }) => name === managerName && role === 'leads');
   return (
-    <div className="loops" data-variant={variant} data-wide={size.width >= 760}>
+    <div className="controller-lanes" data-variant={variant} data-wide={size.width >= 760}>
       <p aria-live="polite">
         {explanations.get(selectedId) ?? labels.hint}{' '}
         {manager && part === 'name' && side === 'own' && (
@@ -124,7 +124,7 @@ function renderManager(manager: ManagerReplicaView, lease: ReactNode, ctx: LaneR
   const collapsed = lanes.filter((lane) => !expanded.includes(lane));
   return (
     <section key={name} data-role={role}>
-      <div className="loops-head">
+      <div className="lanes-head">
         {renderMark(
           name,
           '',
@@ -136,7 +136,7 @@ function renderManager(manager: ManagerReplicaView, lease: ReactNode, ctx: LaneR
         {lease}
       </div>
       {expanded.length > 0 && (
-        <div className="loops-lane loops-columns">
+        <div className="lanes-row lanes-columns">
           <div />
           {COLUMNS.map((column) => (
             <div key={column}>{renderMark(`${name} ${column}`, 'quiet', ...labels[column])}</div>
@@ -145,7 +145,7 @@ function renderManager(manager: ManagerReplicaView, lease: ReactNode, ctx: LaneR
       )}
       {expanded.map((lane) => renderLane(name, lane, ctx))}
       {collapsed.length > 0 && (
-        <div className="loops-fold">
+        <div className="lanes-fold">
           {renderMark(`${name} idle`, 'name', ...labels.idle)}
           {collapsed.map((lane) =>
             renderMark(
@@ -161,7 +161,7 @@ function renderManager(manager: ManagerReplicaView, lease: ReactNode, ctx: LaneR
         </div>
       )}
       {disabled.length > 0 && (
-        <div className="loops-fold">
+        <div className="lanes-fold">
           {renderMark(`${name} off`, 'name', ...labels.off)}
           {disabled.map((item) =>
             renderMark(
@@ -274,7 +274,7 @@ function renderLane(
       ),
   };
   return (
-    <div className="loops-lane" key={name}>
+    <div className="lanes-row" key={name}>
       <div>
         {renderMark(
           'name',

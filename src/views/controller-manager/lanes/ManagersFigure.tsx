@@ -128,12 +128,12 @@ function layoutManagers({ view, labels, geometry, now, show, isNarrow }: LayoutC
         ...frame,
         key: manager.name,
         className: isLeading
-          ? 'leaf kept'
+          ? 'card accent'
           : isStopped
             ? 'vacant denied'
             : manager.isPartitioned
-              ? 'leaf denied'
-              : 'leaf',
+              ? 'card denied'
+              : 'card',
         layer,
         target: {
           entity: `controllers/${manager.name}`,
@@ -208,7 +208,7 @@ function layoutLease({ view, labels, geometry, now, show, isNarrow }: LayoutCont
     {
       ...card,
       key: 'lease',
-      className: 'leaf',
+      className: 'card',
       layer: 'lease',
       target: { entity: 'holder', label: explanation },
       texts: isNarrow
@@ -224,7 +224,7 @@ function layoutLease({ view, labels, geometry, now, show, isNarrow }: LayoutCont
     },
     ...view.replicas.slice(0, 2).flatMap(({ isPartitioned }, i): Mark[] => {
       const link = { ...getLeaseLink(i), key: `tie ${i}`, layer: 'lease' };
-      if (!isPartitioned) return i === holder ? [{ ...link, className: 'line kept' }] : [];
+      if (!isPartitioned) return i === holder ? [{ ...link, className: 'line accent' }] : [];
       return [
         { ...link, className: 'line vacant denied' },
         {
@@ -346,7 +346,7 @@ function layoutPods({
     return {
       ...slot,
       key: pod.id,
-      className: pod.isReady ? 'working' : 'leaf',
+      className: pod.isReady ? 'working' : 'card',
       target: { entity: pod.id, label: labels.runs(pod.name) },
       texts: [
         ...fitLine([pod.name, pod.name.slice(-5)], 0.3, 'mono'),
@@ -387,7 +387,7 @@ function layoutCommandLine({
     {
       ...bounds,
       key: 'options',
-      className: 'leaf',
+      className: 'card',
       layer: 'options',
       target: { entity: 'options', label: labels.command },
       texts: [

@@ -77,7 +77,7 @@ function layoutBoxes({ view, labels, geometry, show, isNarrow }: LayoutContext):
   const layoutBox = (
     name: 'changes' | 'queue' | 'worker' | 'server' | 'ladder',
     className: string,
-    words: Mark['texts'] = [],
+    markTexts: Mark['texts'] = [],
   ): Mark => ({
     ...geometry[name],
     key: name,
@@ -92,7 +92,7 @@ function layoutBoxes({ view, labels, geometry, show, isNarrow }: LayoutContext):
         fontSize,
         'strong',
       ),
-      ...words,
+      ...markTexts,
     ],
   });
   const centerText = (
@@ -180,15 +180,15 @@ function layoutBoxes({ view, labels, geometry, show, isNarrow }: LayoutContext):
     : { x: worker.x + 20, y: worker.y + 140, width: 240, height: 100 };
   return [
     layoutBox('changes', 'plain'),
-    layoutBox('queue', 'leaf', queueTexts),
+    layoutBox('queue', 'card', queueTexts),
     layoutBox(
       'worker',
-      'leaf',
+      'card',
       lane.working.length === 0 ? [centerText(worker, labels.free)] : shortfallTexts,
     ),
     layoutBox(
       'server',
-      isServed ? 'leaf' : 'vacant denied',
+      isServed ? 'card' : 'vacant denied',
       isServed ? requestTexts : [centerText(server, `✕ ${labels.down}`, fontSize * 1.4, 'no')],
     ),
     layoutBox('ladder', 'plain'),
@@ -236,7 +236,7 @@ function layoutChanges({
       y: bounds.y + top + i * pitch,
       height: pitch - 6,
       key: `change ${id} ${key}`,
-      className: 'leaf',
+      className: 'card',
       layer: 'changes',
       timeSpan: [i * 0.16, 0.3 + i * 0.16],
       target: { entity: `change-${id}`, label: labels.enqueuedKey(name, key) },
@@ -325,7 +325,7 @@ function layoutKeys(ctx: LayoutContext): Mark[] {
       x: queue.x + queue.width * (0.72 - i * 0.46) - chip.width / 2,
       y: queue.y + (queue.height - chip.height) / 2,
       key: `${item.key} ${syncs + 1 + i}`,
-      className: 'edited kept',
+      className: 'edited accent',
       layer: 'keys',
       target: { entity: `waiting-${i}`, label: labels.waits(item) },
       texts: [...fitKey(item.key), ...layoutAddCount(item.key, i)],
@@ -346,7 +346,7 @@ function layoutKeys(ctx: LayoutContext): Mark[] {
       return {
         ...getRungArea(ctx, rung),
         key: working.length === 0 ? `${item.key} ${syncs}` : 'delayed',
-        className: 'leaf denied',
+        className: 'card denied',
         layer: 'ladder',
         target: { entity: 'delayed', label: labels.failed(item) },
         texts: fitKey(item.key),

@@ -110,7 +110,7 @@ function layoutNamespaceFrame(
     isTerminating && !showsApiQueries ? labels.terminating : labels.namespaceStatus(view);
   return [
     {
-      ...createTextBox(view.id, isGone ? 'vacant' : 'leaf', frame, explanation, []),
+      ...createTextBox(view.id, isGone ? 'vacant' : 'card', frame, explanation, []),
       texts: [
         markText(
           `${labels.namespace} ${view.name}`,
@@ -147,7 +147,7 @@ function layoutContents(
   const account = isAlone
     ? createTextBox(
         'account',
-        'leaf kept',
+        'card accent',
         area(
           inside.x + (inside.width - width) / 2,
           inside.y + (inside.height - height) / 2,
@@ -164,7 +164,7 @@ function layoutContents(
         ],
       )
     : {
-        ...createTextBox('account', 'leaf', corner, labels.accountHint, [
+        ...createTextBox('account', 'card', corner, labels.accountHint, [
           [labels.account, small, 'quiet', 'default', 'mono'],
         ]),
         key: 'small account',
@@ -177,7 +177,7 @@ function layoutContents(
         ? [
             createTextBox(
               `early ${held.id}`,
-              'leaf kept',
+              'card accent',
               { ...corner, x: inside.x + inside.width - corner.width },
               labels.finalizerHint,
               [[held.type, small, 'quiet', held.name.slice(0, 10), 'mono']],
@@ -217,7 +217,7 @@ function layoutRemainingContents(
   }
   const [held] = show.has('held') ? view.held : [];
   if (held?.finalizers.length)
-    addBox(held.id, 'leaf kept', labels.finalizerHint, [
+    addBox(held.id, 'card accent', labels.finalizerHint, [
       [`${held.type} ${held.name}`, type, 'strong'],
       [`${labels.finalizer} ${held.finalizers.join(', ')}`, small, 'own'],
     ]);
@@ -315,7 +315,7 @@ function layoutApiQueries(
         i,
         createTextBox(
           `api ${i}`,
-          remaining > 0 ? 'leaf denied' : 'leaf',
+          remaining > 0 ? 'card denied' : 'card',
           getRowArea(i),
           explanation,
           [[title, small + 1, '', labels.answer(remaining), remaining > 0 ? 'strong no' : 'own']],
@@ -344,7 +344,7 @@ function layoutApiQueries(
       line('stem', stem),
       createTextBox(
         service.id,
-        'leaf',
+        'card',
         { ...at, y: stem.y + stem.height, height: isNarrow ? 26 : 78 },
         labels.verdict(service),
         isNarrow

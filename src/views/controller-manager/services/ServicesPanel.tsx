@@ -73,7 +73,7 @@ export default function ServicesPanel({ instant, size, side, variant }: PanelPro
   }
   return (
     <div
-      className="course services"
+      className="workload-history services"
       style={variant === 'article' ? undefined : { height: size.height }}
     >
       <header>

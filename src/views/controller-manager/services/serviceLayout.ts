@@ -123,7 +123,7 @@ export function layoutService(view: ServiceView, bounds: Area, style: ServiceLay
         : [];
   return [
     ...assignLayer('service', [
-      createTextBox(view.id, 'leaf', service, labels.verdict(view), serviceText),
+      createTextBox(view.id, 'card', service, labels.verdict(view), serviceText),
       ...(selector.length > 0
         ? [
             layoutHeading(
@@ -176,13 +176,13 @@ export function layoutService(view: ServiceView, bounds: Area, style: ServiceLay
                 `lists ${row.id}`,
                 getCellArea(1, i),
                 getCellArea(2, i),
-                row.endpoint.ready ? 'kept' : 'waiting',
+                row.endpoint.ready ? 'accent' : 'waiting',
               ),
             ]
           : []),
         layoutEndpoint(row, view, getCellArea(2, i), style),
         ...(balancer?.address && row.endpoint?.ready && !isNarrow
-          ? [connectAreas(`feeds ${row.id}`, getCellArea(2, i), balancerArea, 'kept')]
+          ? [connectAreas(`feeds ${row.id}`, getCellArea(2, i), balancerArea, 'accent')]
           : []),
       ]),
       ...(isNarrow && balancer?.address && view.ready > 0
@@ -190,14 +190,14 @@ export function layoutService(view: ServiceView, bounds: Area, style: ServiceLay
             line(
               'feeds',
               area(getColumnX(2) + width - 12, listEnd, 0, balancerArea.y - listEnd),
-              'kept',
+              'accent',
             ),
           ]
         : []),
       ...(footer.length > 0
         ? [
             createTextBox(
-              'keeper',
+              'shaded',
               'plain',
               { ...getCellArea(2, usedRows), height: measureLinesHeight(footer) },
               labels.list,
@@ -209,7 +209,7 @@ export function layoutService(view: ServiceView, bounds: Area, style: ServiceLay
         ? [
             createTextBox(
               'balancer',
-              balancer.warning ? 'leaf denied' : balancer.address ? 'leaf kept' : 'vacant',
+              balancer.warning ? 'card denied' : balancer.address ? 'card accent' : 'vacant',
               balancerArea,
               balancer.warning || labels.balancerStates[balancer.state],
               balancerText,
@@ -326,7 +326,7 @@ function layoutPod(
     ]);
   const state =
     pod.status !== 'Running' ? pod.status : pod.isReady ? labels.ready : labels.notReady;
-  return createTextBox(id, 'leaf', at, labels.chosen(name), [
+  return createTextBox(id, 'card', at, labels.chosen(name), [
     [name, type, 'mono strong'],
     fitLabelWithState(selector.join(), 'mono own', state, at.width, small) ?? [
       state,
@@ -364,7 +364,7 @@ function layoutEndpoint(
       : labels.entry[ready ? 'ready' : serving ? 'serving' : 'idle'];
   return createTextBox(
     key,
-    isStale || isPortless ? 'leaf denied' : ready ? 'barrier' : 'vacant',
+    isStale || isPortless ? 'card denied' : ready ? 'barrier' : 'vacant',
     at,
     `${explanation} (ready: ${ready}, serving: ${serving}, terminating: ${terminating})`,
     [

@@ -161,7 +161,7 @@ const PodBoard = memo(function PodBoard(props: PodBoardProps) {
       <div className="board-head">
         <PodChooser {...props} />
         {attempt === undefined
-          ? !isHalf && tab !== 'queue' && <span className="look">{labels.currentState}</span>
+          ? !isHalf && tab !== 'queue' && <span className="hint-text">{labels.currentState}</span>
           : (!isHalf || attempts.length > 1) && (
               <span className="board-attempts">
                 {attempts.length > 1 && renderStepButton(index - 1, labels.earlier, '‹')}

@@ -248,7 +248,7 @@ export const Matrix = memo(function Matrix({
       </div>
       <div ref={explanationRef} className="ng-why" aria-live="polite">
         {picked === undefined ? (
-          <p className="look">{labels.hint}</p>
+          <p className="hint-text">{labels.hint}</p>
         ) : (
           <CellExplanation
             matrix={matrix}
@@ -312,7 +312,7 @@ function UnscoredOutcome({ matrix, row, lang }: RowProps) {
       {row.countedBy.map((i) => (
         <i key={i} data-letter={getFragmentLetter(i)} />
       ))}
-      <span className="ng-said">
+      <span className="ng-reason">
         {refusal === undefined ? fallback : describeRefusal(refusal, lang)}
       </span>
       {matrix.preemption?.node === row.name && <b>{labels.nominated}</b>}

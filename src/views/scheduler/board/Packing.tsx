@@ -200,7 +200,7 @@ export const Packing = memo(function Packing({
           </span>
         )}
       </div>
-      <p className="look">
+      <p className="hint-text">
         {packing.isFlat ? labels.axis : labels.axes}{' '}
         {isDense ? labels.denseLegend : labels.packingLegend}
       </p>

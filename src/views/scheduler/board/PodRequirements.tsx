@@ -26,7 +26,8 @@ interface PodRequirementsProps {
 export function PodRequirements({ pod, previousPod, lang, onOutline }: PodRequirementsProps) {
   const requirements = [...listPodRequirements(pod, lang)];
   const previous = listPodRequirements(previousPod ?? pod, lang);
-  if (requirements.length === 0) return <p className="look">{boardTexts[lang].noRequirements}</p>;
+  if (requirements.length === 0)
+    return <p className="hint-text">{boardTexts[lang].noRequirements}</p>;
   return (
     <ul className="board-chips mono" aria-label={boardTexts[lang].requirements}>
       {requirements.map(([text, plugin]) => (

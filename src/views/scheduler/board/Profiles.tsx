@@ -59,7 +59,7 @@ export const Profiles = memo(function Profiles({ profiles, lang, height, onSides
         'data-chosen': isBest,
         children:
           item.score === null ? (
-            <span className="ng-said">{describeUnscored(item, i)}</span>
+            <span className="ng-reason">{describeUnscored(item, i)}</span>
           ) : (
             <ScoreBar
               score={item.score}
@@ -105,7 +105,7 @@ export const Profiles = memo(function Profiles({ profiles, lang, height, onSides
           ...sides.map((side) => ({
             className: 'ng-result',
             children: (
-              <b className="ng-said">
+              <b className="ng-reason">
                 {labels.choice(side.tied)}{' '}
                 <small>{formatUniformPoints(side.best, side.uniformPlugins, lang)}</small>
               </b>
@@ -127,7 +127,7 @@ export const Profiles = memo(function Profiles({ profiles, lang, height, onSides
         )}
       />
       <div ref={explanationRef} className="ng-why board-tables" aria-live="polite">
-        {picked === undefined && <p className="look">{labels.hint}</p>}
+        {picked === undefined && <p className="hint-text">{labels.hint}</p>}
         {[...(picked?.sides ?? []).entries()].map(([i, item]) => (
           <div key={i}>
             <b>

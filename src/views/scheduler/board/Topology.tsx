@@ -87,7 +87,7 @@ export const Topology = memo(function Topology({
           : [
               {
                 className: 'ng-result',
-                children: <span className="ng-said">{describeBranch(branch)}</span>,
+                children: <span className="ng-reason">{describeBranch(branch)}</span>,
               },
             ]),
       ],

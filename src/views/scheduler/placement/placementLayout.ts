@@ -8,6 +8,7 @@ import {
   type MarkText,
   wrapMarkText,
 } from '../../../viz/marks';
+import type { Arrangement } from './placementArrangement';
 import { layoutFooter } from './placementFooter';
 import {
   buildPlacementFrame,
@@ -21,6 +22,7 @@ import {
   POD_GAP,
 } from './placementFrame';
 import { getRopePodArea, layoutRope } from './placementRope';
+import { arrangeBySpread } from './placementSpread';
 import {
   describeFilterResult,
   describePlacementNode,
@@ -32,7 +34,7 @@ import {
   texts,
 } from './placementTexts';
 import { arrangeBySchedulers, arrangeByUsage } from './placementUsage';
-import { type Arrangement, arrangeBySpread, arrangeByZones } from './placementZones';
+import { arrangeByZones } from './placementZones';
 
 /**
  * Lays out one instant of the placement figure. To add a layer, write a function from the frame to
@@ -262,7 +264,7 @@ function layoutFilterResult(frame: PlacementFrame, box: NodeBox): Mark[] {
     !isTight && estimateMarkTextWidth(text, largeFontSize) <= area.width - indent
       ? largeFontSize
       : smallFontSize;
-  const words: MarkText[] = [
+  const markTexts: MarkText[] = [
     { ...line, text: refusal ? '✗' : '✓', className: refusal ? 'no' : 'yes' },
     ...wrapMarkText(text, size, area.width - indent).map((part, i) => ({
       text: part,
@@ -273,7 +275,7 @@ function layoutFilterResult(frame: PlacementFrame, box: NodeBox): Mark[] {
     })),
   ];
   const marks: Mark[] = [
-    { ...base, key: `${box.id} says ${text}`, layer: 'verdicts', texts: words },
+    { ...base, key: `${box.id} says ${text}`, layer: 'verdicts', texts: markTexts },
   ];
   const overflows = form === 'rows' && refusal?.operands.some(({ resource }) => resource === 'cpu');
   if (isUnscheduled(subject) && (refusal === undefined || overflows))
@@ -351,20 +353,20 @@ function layoutPendingPods(frame: PlacementFrame): { podAreas: Map<string, Area>
       };
       podAreas.set(item.id, podArea);
       if (needs.length === 0 || isUnscheduled(item)) return;
-      const words =
+      const markTexts =
         form === 'cards' || group.length > 1 ? [] : layoutPodLabel(frame, item, podArea, []);
       marks.push({
         ...podArea,
         key: `left ${item.pod.metadata.uid}`,
         className: 'vacated',
         layer: 'waiting',
-        texts: words,
+        texts: markTexts,
       });
     });
     const name = getPodNameVariants(first).at(-1) ?? '';
     if (form === 'cards') {
       const at = Math.min(columns, group.length) * stride + largeFontSize / 2;
-      const words = [
+      const markTexts = [
         { text: name, x: at, y: size.height / 2, size: largeFontSize, className: 'strong' },
       ];
       marks.push({
@@ -374,7 +376,7 @@ function layoutPendingPods(frame: PlacementFrame): { podAreas: Map<string, Area>
         key: `name ${name}`,
         className: 'plain',
         layer: 'waiting',
-        texts: words,
+        texts: markTexts,
       });
     }
     const top =
@@ -449,9 +451,9 @@ function layoutPodLabel(
 function layoutPod(frame: PlacementFrame, item: PlacementPod, area: Area): Mark {
   const { metadata } = item.pod;
   const notes = getPodNoteVariants(item, frame);
-  const words = frame.form === 'cards' ? [] : layoutPodLabel(frame, item, area, notes);
-  if (frame.form === 'rope' && isUnscheduled(item) && words.length === 0)
-    words.push({
+  const markTexts = frame.form === 'cards' ? [] : layoutPodLabel(frame, item, area, notes);
+  if (frame.form === 'rope' && isUnscheduled(item) && markTexts.length === 0)
+    markTexts.push({
       text: metadata.name,
       x: area.width / 2,
       y: area.height + 10,
@@ -462,10 +464,10 @@ function layoutPod(frame: PlacementFrame, item: PlacementPod, area: Area): Mark 
   return {
     ...area,
     key: metadata.uid,
-    className: `tenant${isInFocus(frame, item) ? ' fresh' : ''}${metadata.deletionTimestamp ? ' ending' : ''}`,
+    className: `placed-pod${isInFocus(frame, item) ? ' fresh' : ''}${metadata.deletionTimestamp ? ' ending' : ''}`,
     layer: isUnscheduled(item) || !frame.show.has('pods') ? 'waiting' : 'pods',
     target: { entity: item.id, label },
-    texts: words,
+    texts: markTexts,
   };
 }
 
@@ -522,7 +524,7 @@ function layoutCountdown(frame: PlacementFrame, item: PlacementPod, podArea: Are
       width,
       height: 4,
       key: `${layer} fuse ${item.id}`,
-      className: 'fuse',
+      className: 'warning-bar',
       layer,
     },
     {

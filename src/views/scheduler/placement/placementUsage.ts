@@ -6,8 +6,6 @@
 import { toMilliValue } from '../../../sim/kube/quantity';
 import type { PlacementNode, PlacementPod } from '../../../sim/scheduler/placementView';
 import { type Area, estimateMarkTextWidth, fitMarkText, type Mark } from '../../../viz/marks';
-import { hasTerminated, isUnscheduled, type PlacementContext, POD_GAP } from './placementFrame';
-import { describePlacementNode, formatCpu, texts } from './placementTexts';
 import {
   type Arrangement,
   centerText,
@@ -15,8 +13,10 @@ import {
   layoutNodeAt,
   layoutPodAt,
   layoutTextLines,
-  segmentBetween,
-} from './placementZones';
+} from './placementArrangement';
+import { hasTerminated, isUnscheduled, type PlacementContext, POD_GAP } from './placementFrame';
+import { describePlacementNode, formatCpu, texts } from './placementTexts';
+import { segmentBetween } from './placementZones';
 
 function getActivePodsOnNode({ pods }: PlacementContext, { name }: PlacementNode): PlacementPod[] {
   return pods.filter((item) => item.pod.spec.nodeName === name && !hasTerminated(item));
@@ -281,7 +281,7 @@ export function arrangeBySchedulers(ctx: PlacementContext): Arrangement {
     (name): Mark => ({
       ...getSchedulerArea(name),
       key: `desk ${name}`,
-      className: 'desk',
+      className: 'scheduler-box',
       layer: 'schedulers',
       target: { entity: `desk-${name}`, label: labels.schedulerHint(name) },
       texts: [

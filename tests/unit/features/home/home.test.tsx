@@ -49,7 +49,7 @@ test('chapters without lessons are hidden, and the others are numbered from 1', 
   expect(
     [...container.querySelectorAll('.path-stop')].map(({ textContent }) => textContent),
   ).toEqual([expect.stringMatching(/^1One truth, several copies.*2 lessons, \d+ min$/)]);
-  expect(container.querySelector('.home-begin')?.getAttribute('href')).toBe('#/s/first-election');
+  expect(container.querySelector('.home-start')?.getAttribute('href')).toBe('#/s/first-election');
 });
 
 test('a scenario that belongs to no chapter is still reachable', async () => {

@@ -90,7 +90,7 @@ test.each([340, 1_300])(
     expect(new Set(machines.map(({ x, y }) => `${x} ${y}`)).size).toBe(count);
     expect(
       machines
-        .filter(({ className }) => className.includes('ailing'))
+        .filter(({ className }) => className.includes('failing'))
         .map(({ target }) => target?.label),
     ).toEqual(['n7 is switched off, but still exists.']);
   },

@@ -62,7 +62,7 @@ describe('the node strip', () => {
   });
 
   const getSideLabels = (lane: LaneView) =>
-    strip(lane).grounds.map(({ words }) => words.join(' ').replaceAll('\u00a0', ' '));
+    strip(lane).grounds.map(({ labels }) => labels.join(' ').replaceAll('\u00a0', ' '));
 
   test('labels a side only with what its nodes show', () => {
     expect(getSideLabels(ETCD_LANE)).toEqual(['leader, majority', 'no leader']);
@@ -77,9 +77,9 @@ describe('the node strip', () => {
   test('names each node with its side, state and value', () => {
     const { nodes } = strip();
     expect(nodes[0]?.label).toBe('node n1, side A, leader, term 2, x=549');
-    expect(nodes[3]).toMatchObject({ look: 'asks', isBehind: true, value: 'x=249' });
+    expect(nodes[3]).toMatchObject({ variant: 'campaigning', isBehind: true, value: 'x=249' });
     const calm = strip(HEALTHY_LANE).nodes;
-    expect(calm.map(({ look }) => look)).toEqual(['leads', 'plain', 'plain', 'paused', 'stopped']);
+    expect(calm.map(({ variant }) => variant)).toEqual(['leads', 'plain', 'plain', 'paused', 'stopped']);
     expect(calm[4]?.label).toBe('node n5, stopped, term 1, never written');
   });
 
@@ -113,7 +113,7 @@ describe('the clients', () => {
   test('are drawn to scale, but never too thin to see', () => {
     const { bars } = clients(HEALTHY_LANE, 560);
     const scale = (560 - 32) / (HEALTHY_LANE.recent.to - HEALTHY_LANE.recent.from);
-    const write = bars.find(({ look }) => look === 'write');
+    const write = bars.find(({ variant }) => variant === 'write');
     expect(write?.width).toBeCloseTo(40_000 * scale);
     for (const { width } of clients(AVAILABLE_LANE).bars) expect(width).toBeGreaterThanOrEqual(5);
   });
@@ -131,7 +131,7 @@ describe('the clients', () => {
     expect(open).toHaveLength(2);
     for (const { tail } of open)
       expect((tail?.x ?? 0) + (tail?.width ?? 0) + origin).toBeCloseTo(width - 2);
-    expect(open[0]?.words.text).toBe('w 419, called 16.620\u00a0s, no answer');
+    expect(open[0]?.caption.text).toBe('w 419, called 16.620\u00a0s, no answer');
   });
 
   test('that timed out are drawn as unanswered, and continue as a thin line after their next call', () => {
@@ -164,12 +164,12 @@ describe('the clients', () => {
       const { bars } = clients(AVAILABLE_LANE, width);
       for (const bar of bars) {
         const next = bars.find(({ y, x }) => y === bar.y && x > bar.x);
-        if (next !== undefined && bar.words.anchor === 'start')
-          expect(bar.words.x + bar.words.text.length * 6.5).toBeLessThan(next.x);
+        if (next !== undefined && bar.caption.anchor === 'start')
+          expect(bar.caption.x + bar.caption.text.length * 6.5).toBeLessThan(next.x);
         // The read that proves the violation is boxed instead.
-        if (bar.look === 'suspect' && bar.operation !== 'c4#1')
-          expect(bar.words.text).toContain('?');
-        if (bar.operation === 'c1#1') expect(bar.words.text).toBe('w 435');
+        if (bar.variant === 'suspect' && bar.operation !== 'c4#1')
+          expect(bar.caption.text).toContain('?');
+        if (bar.operation === 'c1#1') expect(bar.caption.text).toBe('w 435');
       }
     }
   });
@@ -178,7 +178,7 @@ describe('the clients', () => {
     const bars = [...clients(ETCD_LANE).bars, ...clients(AVAILABLE_LANE).bars];
     expect(new Set(bars.map(({ id }) => id)).size).toBe(bars.length);
     expect(
-      bars.find(({ operation, look }) => operation === 'c4#1' && look === 'suspect')?.label,
+      bars.find(({ operation, variant }) => operation === 'c4#1' && variant === 'suspect')?.label,
     ).toBe('c4 read 434, called 17.220\u00a0s, answered after 0.1\u00a0ms, stale');
   });
 });

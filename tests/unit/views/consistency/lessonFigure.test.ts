@@ -46,14 +46,14 @@ function layoutStepEnd(id: string, number: number, name: string) {
     reducedMotion: true,
     lang: 'en',
     texts: labTexts.en,
-    words: STORE_FIGURE_TEXTS.en,
+    figureTexts: STORE_FIGURE_TEXTS.en,
   });
   const latency = objects.get(`latency/${name}`);
   return {
     lane,
     median: latency?.kind === 'latency' ? latency.median : null,
     values: marks.nodes.map(({ value }) => value),
-    dashed: marks.nodes.filter(({ look }) => look === 'asks').map((node) => node.name),
+    dashed: marks.nodes.filter(({ variant }) => variant === 'campaigning').map((node) => node.name),
     pile: marks.pile.map(({ text }) => text).join(''),
     heads: marks.readers.map(({ fact }) => fact?.head),
     lines: marks.readers.map(({ fact }) => fact?.lines.join(' ').replaceAll('\u00a0', ' ')),

@@ -154,7 +154,7 @@ describe('the mounted panel', () => {
     const click = (id: string) =>
       act(async () => {
         container
-          .querySelector(`[data-entity="${id}"] .reach`)
+          .querySelector(`[data-entity="${id}"] .hit-area`)
           ?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
       });
     await click('revision/8');
@@ -200,6 +200,8 @@ describe('the mounted panel', () => {
       ({ textContent }) => textContent === 'go to its event',
     );
     await act(async () => goTo?.click());
-    expect(container.querySelector('.etcd-where')?.textContent).toContain('no event of this run');
+    expect(container.querySelector('.etcd-position')?.textContent).toContain(
+      'no event of this run',
+    );
   });
 });

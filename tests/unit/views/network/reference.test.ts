@@ -17,7 +17,7 @@ import { PICTURES } from './worlds';
  */
 const FOLDER = 'tests/unit/views/network/reference';
 const SIZE = { width: 280, height: 182, r: 13 };
-const css = ['viz/drawing', 'views/network/network', 'views/network/draft']
+const css = ['viz/drawing', 'views/network/network', 'views/network/partitionDraft']
   .map((name) => readFileSync(`src/${name}.css`, 'utf8'))
   .join('');
 const tokens = readFileSync('src/styles/tokens.css', 'utf8');

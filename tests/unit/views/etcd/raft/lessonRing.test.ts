@@ -132,7 +132,7 @@ describe("a member's entry", () => {
       layoutStepEnd('figure-8', 8),
       layoutStepEnd('own-term', 8),
     ];
-    expect(stills.map(({ stage }) => stage.boxes[0]?.words[0]?.text)).toEqual([
+    expect(stills.map(({ stage }) => stage.boxes[0]?.textLines[0]?.text)).toEqual([
       'ok',
       'ok, but lost',
       'ok',
@@ -201,7 +201,7 @@ describe('a partition', () => {
                 ).toBeGreaterThan(12);
         }
         if (step === 4 || step === 7)
-          expect(stage.boxes[0]?.words.map(({ tone }) => tone)).toContain('meaning');
+          expect(stage.boxes[0]?.textLines.map(({ tone }) => tone)).toContain('meaning');
       }
   });
 
@@ -230,13 +230,13 @@ test('on a projector values have space for large text, and an error wraps clear 
   const projector = { ...DESKTOP, isLarge: true };
   const { members, stage } = layoutStepEnd('minority-leader', 4, projector);
   expect(members[0]?.values[0]?.width).toBeGreaterThan('x=1'.length * 12 + 12);
-  const responses = stage.boxes[0]?.words.filter(({ tone }) => tone === 'heard');
+  const responses = stage.boxes[0]?.textLines.filter(({ tone }) => tone === 'received');
   expect(responses?.map(({ text }) => text)).toEqual(['context deadline', 'exceeded']);
 });
 
 test("a client's text is shortened rather than drawn over a member", () => {
   const { members, stage } = layoutStepEnd('split', 1, createFigureSize(1_024, 520));
-  const words = stage.boxes[0]?.words ?? [];
+  const words = stage.boxes[0]?.textLines ?? [];
   expect(words.map(({ text }) => text)).toEqual([
     'context deadline',
     'exceeded',
@@ -248,8 +248,8 @@ test("a client's text is shortened rather than drawn over a member", () => {
 
 test('stacked clients show their responses inside their boxes, a value with its key', () => {
   const within = layoutStepEnd('quorum-loss', 6, PHONE).stage.boxes.map(
-    ({ name, y, height, words }) =>
-      `${name}: ${words.find((word) => Math.abs(word.y - y) < height / 2)?.text}`,
+    ({ name, y, height, textLines }) =>
+      `${name}: ${textLines.find((word) => Math.abs(word.y - y) < height / 2)?.text}`,
   );
   expect(within).toEqual(['writer: timed out', 'local: x=1', 'strict: timed out']);
 });
