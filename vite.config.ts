@@ -6,8 +6,11 @@ import { notFoundPlugin } from './tools/build/viteNotFound.ts';
 import { offlinePlugin } from './tools/build/viteOffline.ts';
 import { scenariosPlugin } from './tools/build/viteScenarios.ts';
 
-/** No request leaves the origin, no script but ours runs; relaxed only while developing, where Vite injects its client. */
-const POLICY = [
+/**
+ * Allows only same-origin requests and scripts. The development server omits the policy, because
+ * Vite injects its client there.
+ */
+const CONTENT_SECURITY_POLICY = [
   "default-src 'self'",
   "script-src 'self'",
   "style-src 'self'",
@@ -27,21 +30,26 @@ function contentSecurityPolicy(): Plugin {
     transformIndexHtml: () => [
       {
         tag: 'meta',
-        attrs: { 'http-equiv': 'Content-Security-Policy', content: POLICY },
+        attrs: { 'http-equiv': 'Content-Security-Policy', content: CONTENT_SECURITY_POLICY },
         injectTo: 'head-prepend',
       },
     ],
   };
 }
 
-/** Of what a component is made of, page and worker each take what they use. */
+/**
+ * Marks these modules as free of side effects, so that the page and the worker each bundle only the
+ * exports that they use.
+ */
 const TREESHAKE = {
   moduleSideEffects: [
     { test: /\/src\/(?:actions|explain|i18n|sim|views)\/.*\.ts$/, sideEffects: false },
   ],
 };
 
-/** The document itself asks for the page's own code: its entry would do so one journey later. */
+/**
+ * Preloads the page chunk from index.html. The entry script would request it one round trip later.
+ */
 function preloadPage(): Plugin {
   return {
     name: 'preload-page',
@@ -60,7 +68,7 @@ function preloadPage(): Plugin {
   };
 }
 
-const shipped = licensesPlugins();
+const licenses = licensesPlugins();
 const chunking = createChunking();
 
 export default defineConfig({
@@ -69,7 +77,7 @@ export default defineConfig({
     react(),
     scenariosPlugin(),
     notFoundPlugin(),
-    shipped.page,
+    licenses.page,
     contentSecurityPolicy(),
     preloadPage(),
     chunking.check,
@@ -77,8 +85,9 @@ export default defineConfig({
   ],
   worker: {
     format: 'es',
-    plugins: () => [shipped.worker],
-    // What a worker needs at once is one file: in pieces it would be larger.
+    plugins: () => [licenses.worker],
+    // The code that a worker needs at startup is one file, because several files would be larger in
+    // total.
     rolldownOptions: {
       treeshake: { ...TREESHAKE, manualPureFunctions: ['v'] },
       output: { codeSplitting: chunking.worker },
@@ -91,7 +100,8 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     manifest: true,
     rolldownOptions: {
-      // Running scenarios for their first pictures is most of the build, on purpose.
+      // Most of the build time goes to running scenarios for their preview pictures. That is
+      // intended, so the warning is off.
       checks: { pluginTimings: false },
       output: { codeSplitting: chunking.page },
       treeshake: TREESHAKE,

@@ -8,7 +8,7 @@ import { defineAction } from './definition';
 /** Actions that apply only to the consistency lab's clients. */
 
 const clients = defineAction('clients', {
-  requires: 'laboratory',
+  requires: 'lab',
   description: 'How often each client of the laboratory sends an operation.',
   example: { every: '50ms' },
   fields: {
@@ -32,7 +32,7 @@ const clients = defineAction('clients', {
 const ALL_READ_MODES = [...new Set(Object.values(READ_MODES).flat())];
 
 const reads = defineAction('reads', {
-  requires: 'laboratory',
+  requires: 'lab',
   description: 'What kind of read the clients of one lane of the laboratory ask for.',
   example: { lane: 'etcd', mode: 'serializable' },
   fields: {

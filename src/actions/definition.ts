@@ -7,7 +7,7 @@ import type {
   AddressedMessage,
   AnyAction,
 } from '../sim/dispatch';
-import type { InvariantLampView, MemberView } from '../sim/etcd/types';
+import type { InvariantStatusView, MemberView } from '../sim/etcd/viewTypes';
 import type { EntityId } from '../sim/kernel/types';
 import type { NetworkView } from '../sim/network/types';
 import type { KubeSpec } from '../sim/spec';
@@ -16,8 +16,8 @@ import { durationOrNone, name } from '../sim/valueSchemas';
 /**
  * Defines one kind of action: its requirements, its field schemas, the messages that it sends, its
  * labels, and when it is available. The toolbar, palette, reference, schema, checks, timeline and
- * links all read it. To add one, define it in its component's actions file and add it to that
- * file's list.
+ * links all read it. To add one, define it in its component's file in this folder and add it to
+ * that file's list.
  */
 export interface ActionDefinition<N extends string, F extends v.ObjectEntries> {
   readonly name: N;
@@ -67,7 +67,7 @@ export type ActionRequirement =
   | 'process'
   | 'member'
   | 'client'
-  | 'laboratory'
+  | 'lab'
   | 'kubernetes'
   | 'cloud';
 
@@ -101,7 +101,7 @@ export interface ProcessView extends EntityView {
 }
 
 /**
- * The state from which available actions are computed. `sceneOf` builds it from a frame's objects.
+ * The state from which available actions are computed. `buildActionScene` builds it from a frame's objects.
  */
 export interface ActionScene {
   /** All visible entities, members first. */
@@ -111,7 +111,7 @@ export interface ActionScene {
   /** The leader of the newest term, or null. */
   readonly leader: MemberView | null;
   readonly network: NetworkView | null;
-  readonly lamp: InvariantLampView | null;
+  readonly invariantStatus: InvariantStatusView | null;
   /** The most recently written key in any log. */
   readonly key: string | null;
   /** An unused name for the next member. */

@@ -222,9 +222,9 @@ const set = defineAction('set', {
     ko: ({ rule, to, target: member }) =>
       `${member === null ? '' : `${formatTargetKo(member)} `}${rule} ${to ? '켜기' : '끄기'}`,
   },
-  getAvailable: ({ lamp }) =>
-    (lamp === null ? [] : SWITCHABLE_RULES).map(({ rule, en, ko }) => {
-      const to = lamp?.rules[rule] !== true;
+  getAvailable: ({ invariantStatus }) =>
+    (invariantStatus === null ? [] : SWITCHABLE_RULES).map(({ rule, en, ko }) => {
+      const to = invariantStatus?.rules[rule] !== true;
       return {
         id: `rule/${rule}`,
         paletteLabel: {

@@ -3,8 +3,8 @@ import type { ListedObjectView, ObjectView, WorkloadView } from '../sim/apiserve
 import type { AddressedMessage } from '../sim/dispatch';
 import type { Pod } from '../sim/kube/types';
 import { formatApplyFlags, formatCommandLine, STDIN } from '../sim/kubectl/formatCommand';
+import { lowercaseHeaders, withIdentity } from '../sim/kubectl/identity';
 import { identitySchema, manifests } from '../sim/kubectl/schema';
-import { lowercaseHeaders, withIdentity } from '../sim/kubectl/speaker';
 import type {
   ClientIdentity,
   KubectlBody,

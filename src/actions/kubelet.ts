@@ -67,7 +67,7 @@ export const faultTexts = {
 
 const POD_HELP = 'write the name of a pod, or a label such as app=web';
 
-const afflictAction = defineAction('afflict', {
+const podFaultAction = defineAction('afflict', {
   requires: 'kubernetes',
   description:
     'Makes the programs of a pod, or of all that have a label now, `startSlowly`, `crash`, `hang`, `leak`, `fillDisk` or `recover`.',
@@ -197,4 +197,4 @@ function getLoadActions(
   });
 }
 
-export const kubeletActions = [loadAction, powerAction, afflictAction, fillAction] as const;
+export const kubeletActions = [loadAction, powerAction, podFaultAction, fillAction] as const;

@@ -1,3 +1,5 @@
+/** Registry of all actions, with the functions that look them up, dispatch and describe them. */
+
 import type { Dispatch } from '../sim/dispatch';
 import { assert } from '../sim/kernel/assert';
 import { apiserverActions } from './apiserver';
@@ -6,10 +8,10 @@ import { cloudActions } from './cloud';
 import { LAB_FIRE_EVENTS, labActions } from './consistency';
 import type {
   ActionDefinition,
-  TypedAction,
   ActionScene,
   AnyActionDefinition,
   AvailableAction,
+  TypedAction,
 } from './definition';
 import { etcdActions, FIRED_EVENT_LABELS } from './etcd';
 import { kubectlActions } from './kubectl';

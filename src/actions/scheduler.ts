@@ -11,7 +11,7 @@ import {
   type ProfileChanges,
   SCORING_STRATEGIES,
 } from '../sim/scheduler/schedulerConfig';
-import { expression, MAX_PLUGIN_WEIGHT } from '../sim/scheduler/scoringLimits';
+import { expressionSchema, MAX_PLUGIN_WEIGHT } from '../sim/scheduler/scoringLimits';
 import { formatSuggestion } from '../sim/suggest';
 import { integer, name } from '../sim/valueSchemas';
 import { defineAction } from './definition';
@@ -28,7 +28,7 @@ const reconfigureAction = defineAction('reconfigure', {
       v.record(v.picklist(getPluginNamesForPoint('score')), integer(1, MAX_PLUGIN_WEIGHT)),
     ),
     strategy: v.optional(v.picklist(SCORING_STRATEGIES)),
-    expression: v.optional(expression),
+    expression: v.optional(expressionSchema),
   },
   acceptsRoleAliases: false,
   validate(action, _lab, kube) {

@@ -6,7 +6,7 @@ import { FIRST_LESSON } from '../features/home/lessonPath';
 import { prestartWorker } from '../player/workerPlayer';
 import { findFigure } from '../scenario/figures';
 import { FIGURE_LOADERS } from '../views/figureLoaders';
-import { prefetchPanels } from '../views/panelLoader';
+import { prefetchPanels } from '../views/panelCache';
 
 /**
  * The entry point, kept small so that it can prefetch what the URL needs and start the worker

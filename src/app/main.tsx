@@ -21,7 +21,7 @@ import { formatSelection } from '../store/selection';
 import type { Session } from '../store/services/session';
 import { changeView, createOrreryStore, type State, type Store } from '../store/store';
 import type { View } from '../store/view';
-import { prefetchPanels } from '../views/panelLoader';
+import { prefetchPanels } from '../views/panelCache';
 import { App } from './App';
 import { createTestHooks } from './shell/testHooks';
 

@@ -99,11 +99,11 @@ async function loadFromLink(source: string, overrides: Overrides): Promise<Loade
   if ('errors' in scenario) return scenario;
   const { branches, findings } = unpackBranches(link.view.actions, scenario.scenario);
   if (findings.length > 0) return { errors: findings.map(formatLinkFinding) };
-  const { k: step, t: at, fingerprint, engine = null, way = '' } = link.view;
+  const { k: step, t: at, fingerprint, engine = null, checksums = '' } = link.view;
   const hasFingerprint = step !== undefined && fingerprint !== undefined;
   const isSameRun = overrides.seed === null && overrides.until === null;
   return {
-    ...(hasFingerprint && isSameRun && { proof: { step, at, fingerprint, engine, way } }),
+    ...(hasFingerprint && isSameRun && { proof: { step, at, fingerprint, engine, checksums } }),
     input: createRunInput(
       scenario.scenario,
       { ...overrides, seed: overrides.seed ?? link.view.seed ?? null },

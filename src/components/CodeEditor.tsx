@@ -127,7 +127,7 @@ export default function CodeEditor(props: Props) {
     });
   }, [value]);
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another memory is another editor
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a different saved state needs a new editor
   useEffect(() => {
     // The merge view keeps its first original until it is removed, so remove it first.
     editor.current?.dispatch({ effects: dynamicConfig.reconfigure([]) });
@@ -139,7 +139,7 @@ export default function CodeEditor(props: Props) {
     });
   }, [label, original, stateKey]);
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another memory is another editor
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a different saved state needs a new editor
   useEffect(() => {
     const view = editor.current;
     const marks = (problems ?? []).map(({ line, column, message, isWarning }) => ({

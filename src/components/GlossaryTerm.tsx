@@ -4,8 +4,8 @@ import './term.css';
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import { useOrrery, useOrreryState } from '../hooks/useOrrery';
 import { getCssZoom, getLayoutRect } from '../hooks/useSize';
-import type { Bilingual } from '../scenario/types';
-import { GLOSSARY } from './glossary';
+import { GLOSSARY } from '../i18n/glossary';
+import type { LocalizedText } from '../i18n/text';
 
 interface GlossaryTermProps {
   /** The term's English name in the glossary. */
@@ -68,7 +68,7 @@ export function GlossaryTerm({ name, text, lang }: GlossaryTermProps) {
 function LessonLink({ id, lang }: { readonly id: string; readonly lang: 'en' | 'ko' }) {
   const { library } = useOrrery();
   const currentId = useOrreryState(({ run }) => run?.input.scenario.id);
-  const [title, setTitle] = useState<Bilingual | null>(null);
+  const [title, setTitle] = useState<LocalizedText | null>(null);
   useEffect(() => {
     let isCurrent = true;
     library.list().then(

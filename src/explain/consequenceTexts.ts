@@ -1,3 +1,5 @@
+/** Describes the consequences of a user's action in both languages. */
+
 import { withParticle } from '../i18n/korean';
 import type { Lang } from '../i18n/text';
 import type {

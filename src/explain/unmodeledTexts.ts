@@ -133,5 +133,8 @@ const ko: GapTranslations = {
   ],
 };
 
-/** English has no entry: its messages are beside the rules. */
+/**
+ * Translations by language. English has no entry, because its messages are defined next to the
+ * rules.
+ */
 export const GAP_TRANSLATIONS: Readonly<Partial<Record<Lang, GapTranslations>>> = { ko };

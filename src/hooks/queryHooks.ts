@@ -15,12 +15,14 @@ const QUERY_DEBOUNCE_MS = 50;
  */
 export function usePlayerQuery<Q extends QueryName>(
   name: Q,
-  request: Queries[Q]['ask'] | null,
+  request: Queries[Q]['request'] | null,
   key: string,
-): Queries[Q]['answer'] | undefined {
+): Queries[Q]['response'] | undefined {
   const { session } = useOrrery();
-  const [result, setResult] = useState<{ key: string; answer: Queries[Q]['answer'] } | null>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` stands for `ask`, which is new on every render.
+  const [result, setResult] = useState<{ key: string; answer: Queries[Q]['response'] } | null>(
+    null,
+  );
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` identifies the request, which is a new object on every render.
   useEffect(() => {
     if (request === null) return;
     let isCurrent = true;
@@ -89,7 +91,7 @@ const OBJECT_POLL_MS = 400;
 /**
  * Returns a Kubernetes object's current state and events; `undefined` before the first response.
  */
-export function useKubeObject(id: string): Queries['kubeObject']['answer'] | undefined {
+export function useKubeObject(id: string): Queries['kubeObject']['response'] | undefined {
   const isPaused = useIsPaused();
   const moment = useMomentKey();
   const answer = useLatestQuery(
@@ -108,12 +110,12 @@ export function useKubeObject(id: string): Queries['kubeObject']['answer'] | und
  */
 export function useLatestQuery<Q extends QueryName>(
   name: Q,
-  request: Queries[Q]['ask'],
+  request: Queries[Q]['request'],
   key: string,
   minIntervalMs: number,
-): Queries[Q]['answer'] | undefined {
+): Queries[Q]['response'] | undefined {
   const { session } = useOrrery();
-  const [answer, setAnswer] = useState<Queries[Q]['answer']>();
+  const [answer, setAnswer] = useState<Queries[Q]['response']>();
   const latest = useRef({ ask: request, key, minIntervalMs });
   latest.current = { ask: request, key, minIntervalMs };
   const status = useRef<{ isBusy: boolean; answeredKey: string | null; sentAt: number }>({
@@ -128,7 +130,7 @@ export function useLatestQuery<Q extends QueryName>(
       isUnmounted.current = true;
     };
   }, []);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another key is another question.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new key means a new query.
   useEffect(() => {
     function scheduleQuery(): void {
       const { current } = status;
@@ -176,7 +178,7 @@ export function useOtherBranch(side: BranchSide) {
  */
 export function usePanelQuery<Q extends QueryName>(
   name: Q,
-  request: Queries[Q]['ask'] & object,
+  request: Queries[Q]['request'] & object,
   side: BranchSide,
   isPast = false,
 ) {

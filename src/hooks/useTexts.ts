@@ -5,7 +5,7 @@ import { useOrreryState } from './useOrrery';
 
 /**
  * Looks up texts by key. Both languages are bundled because they can be shown side by side, so all
- * that is needed from an i18n library is interpolation (docs/decisions/011).
+ * that is needed from an i18n library is interpolation.
  */
 
 export type Translate<Key extends string = TextKey> = (
@@ -29,7 +29,7 @@ export function useTranslate(): Translate {
 }
 
 /** Translates into a given language, for lines shown next to the user's. */
-export function useTranslateIn(lang: Lang): Translate {
+export function useTranslator(lang: Lang): Translate {
   return getTranslator(lang);
 }
 

@@ -1,5 +1,7 @@
+/** The props of panels and figures. */
+
+import type { LocalizedText } from '../i18n/text';
 import type { LayoutVariant, ObjectSource, Size } from '../scenario/panel';
-import type { Bilingual } from '../scenario/types';
 import type { FlightView } from '../sim/network/types';
 import type { ViewObject } from '../sim/viewObject';
 
@@ -65,7 +67,7 @@ export interface FigureProps {
   readonly arrivedMessages: readonly FlightView[];
   readonly lang: 'en' | 'ko';
   /** The lesson's titles for entities that have no name of their own, by entity id. */
-  readonly titles: Readonly<Record<string, Bilingual>>;
+  readonly titles: Readonly<Record<string, LocalizedText>>;
   /**
    * The entity or layer that the open question is anchored to, or ''. On a phone, space for a
    * marker is left there.

@@ -15,8 +15,8 @@ export function getBranchPointTime(
   { actions: first }: BranchActions,
   { actions: second }: BranchActions,
 ): number | null {
-  const longest = Math.max(first.length, second.length);
-  for (let i = 0; i < longest; i += 1) {
+  const maxLength = Math.max(first.length, second.length);
+  for (let i = 0; i < maxLength; i += 1) {
     const [here, there] = [first[i], second[i]];
     if (JSON.stringify(here) === JSON.stringify(there)) continue;
     return Math.min(here?.at ?? Number.POSITIVE_INFINITY, there?.at ?? Number.POSITIVE_INFINITY);

@@ -1,7 +1,7 @@
 import type { CausalChainView, EventView } from '../sim/contract';
 import type { SimEvent } from '../sim/kernel/types';
+import { toEventView } from './eventView';
 import type { History } from './history';
-import { toEventView } from './viewEvent';
 
 /** Builds causal chains by walking the direct causes that every event records. */
 

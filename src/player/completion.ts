@@ -7,7 +7,7 @@ import { getKeysAt, toPrefixInterval } from '../sim/etcd/mvcc/keys';
 import { KUBECTL_COMMANDS } from '../sim/kubectl/cli/kubectlCommands';
 import { CONTEXT_NAMESPACE_FILE } from '../sim/kubectl/cli/program';
 import { findCommand, GLOBAL_FLAGS } from '../sim/kubectl/cli/runKubectl';
-import { matchKindName } from '../sim/kubectl/tasks';
+import { matchKindName } from '../sim/kubectl/resourceLookup';
 import type { KubectlState } from '../sim/kubectl/types';
 import type { Queries } from './types';
 
@@ -19,7 +19,7 @@ import type { Queries } from './types';
 /** Returns sorted completions for the last word of `before`. */
 export function getCompletions(
   world: ClusterWorld,
-  { tool, before }: Queries['completions']['ask'],
+  { tool, before }: Queries['completions']['request'],
 ): string[] {
   const words = (before.split(/[|;&\n]/).at(-1) ?? '').trimStart().split(/\s+/);
   const word = words.pop() ?? '';

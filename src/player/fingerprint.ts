@@ -6,8 +6,8 @@ import {
   isStateFingerprint,
 } from './legacyFingerprint';
 import { nextTask } from './nextTask';
+import { encodeTraceChecksums } from './traceChecksums';
 import type { ProofClaim, ProofResult } from './types';
-import { encodeWay } from './way';
 
 /** Computes the fingerprint that a link carries as `h=`, and checks a link against a replay. */
 
@@ -38,14 +38,17 @@ export async function checkProof(
     const found = await computeStateFingerprint(history.worldAt(step));
     return { found, ok: found === claim.fingerprint };
   }
-  return { found: await computeFingerprint(history, step), ok: fitsReplay(history, step, claim) };
+  return {
+    found: await computeFingerprint(history, step),
+    ok: matchesReplay(history, step, claim),
+  };
 }
 
 /** Checks a link by everything but its fingerprint. A link that holds nothing else passes. */
-function fitsReplay(history: History, step: number, claim: ProofClaim): boolean {
+function matchesReplay(history: History, step: number, claim: ProofClaim): boolean {
   if (claim.step !== undefined && claim.step !== step) return false;
-  // The way covers the number of events and the time of each.
-  if (claim.way !== '') return claim.way === encodeWay(history, step);
+  // The checksums cover the number of events and the time of each.
+  if (claim.checksums !== '') return claim.checksums === encodeTraceChecksums(history, step);
   // A link has both `k` and `t` only when `t` is the time of that event.
   return (
     claim.step === undefined || claim.at === undefined || claim.at === history.getTimeAtStep(step)

@@ -24,6 +24,7 @@ import type { NetworkView } from '../sim/network/types';
 import { loadComponents } from '../sim/registry';
 import { DigestCache } from './digestCache';
 import { EVENTS_PER_PAGE, EventPages } from './eventPages';
+import { toEventView } from './eventView';
 import type { LimitReport, RunLimits } from './runLimits';
 import {
   createLimitReport,
@@ -33,7 +34,6 @@ import {
   isLongRun,
 } from './runLimits';
 import { TimelineBuilder, truncateIntervals } from './timelineBuilder';
-import { toEventView } from './viewEvent';
 
 /** How far a live run appears to extend beyond its current time. */
 const LIVE_LOOKAHEAD_US = 5_000_000;

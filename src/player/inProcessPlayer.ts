@@ -7,6 +7,7 @@ import { loadComponents } from '../sim/registry';
 import type { ViewObject } from '../sim/viewObject';
 import { BranchCache, type PlayerQueryContext } from './branchCache';
 import type { EventPacer } from './eventPacer';
+import { toEventView } from './eventView';
 import type { HeadStart } from './headStart';
 import { ReadInterruptedError } from './history';
 import type { LazyQueryName } from './lazyQueries';
@@ -26,27 +27,26 @@ import type {
   Queries,
   QueryName,
 } from './types';
-import { toEventView } from './viewEvent';
 
 /** Frequent queries that are handled here. All others are loaded lazily. */
 type CoreQueryName = Exclude<QueryName, LazyQueryName>;
 type CoreQueryHandlers = {
   [Q in CoreQueryName]: (
-    request: Queries[Q]['ask'],
-  ) => Queries[Q]['answer'] | Promise<Queries[Q]['answer']>;
+    request: Queries[Q]['request'],
+  ) => Queries[Q]['response'] | Promise<Queries[Q]['response']>;
 };
 
 /** Queries that need the complete run. */
 const WHOLE_RUN_QUERIES: ReadonlySet<QueryName> = new Set<QueryName>([
   'answer',
-  'departs',
+  'checksumMismatch',
   'lesson',
-  'missed',
+  'missedActions',
   'timeline',
   'trace',
   'traceHash',
   'whatIf',
-  'tried',
+  'summaryWhatIf',
 ]);
 
 /**
@@ -168,23 +168,24 @@ export class InProcessPlayer implements Player {
 
   async query<Q extends QueryName>(
     name: Q,
-    request: Queries[Q]['ask'],
-  ): Promise<Queries[Q]['answer']> {
+    request: Queries[Q]['request'],
+  ): Promise<Queries[Q]['response']> {
     const run = this.requireRun();
-    if (name === 'diverge') await this.waitForDivergence(run, request as Queries['diverge']['ask']);
+    if (name === 'divergence')
+      await this.waitForDivergence(run, request as Queries['divergence']['request']);
     if (WHOLE_RUN_QUERIES.has(name)) {
       await run.completed;
       this.assertCurrent(run);
     }
     if (name === 'scene') {
-      const { step } = request as Queries['scene']['ask'];
+      const { step } = request as Queries['scene']['request'];
       while (!run.hasScene(step)) {
         await nextTask();
         this.assertCurrent(run);
       }
     }
     const coreHandler = this.coreHandlers[name as CoreQueryName] as
-      | ((request: Queries[Q]['ask']) => Queries[Q]['answer'])
+      | ((request: Queries[Q]['request']) => Queries[Q]['response'])
       | undefined;
     if (coreHandler !== undefined) return coreHandler(request);
     const context = this.getQueryContext();
@@ -196,7 +197,7 @@ export class InProcessPlayer implements Player {
           context,
           name as LazyQueryName,
           request,
-        )) as Queries[Q]['answer'];
+        )) as Queries[Q]['response'];
       } catch (error) {
         if (!(error instanceof ReadInterruptedError)) throw error;
       }
@@ -226,7 +227,10 @@ export class InProcessPlayer implements Player {
    * Waits until two branches visibly differ, which later events cannot change, rather than for the
    * end of a long run.
    */
-  private async waitForDivergence(run: OpenRun, request: Queries['diverge']['ask']): Promise<void> {
+  private async waitForDivergence(
+    run: OpenRun,
+    request: Queries['divergence']['request'],
+  ): Promise<void> {
     lazyQueries ??= await import('./lazyQueries');
     for (let due = 0; !run.isComplete; await nextTask()) {
       this.assertCurrent(run);
@@ -235,9 +239,9 @@ export class InProcessPlayer implements Player {
       due = 2 * run.history.length;
       const divergence = (await lazyQueries.runLazyQuery(
         this.getQueryContext(),
-        'diverge',
+        'divergence',
         request,
-      )) as Queries['diverge']['answer'];
+      )) as Queries['divergence']['response'];
       if (divergence?.here?.visible && divergence.there?.visible) break;
     }
     this.assertCurrent(run);

@@ -19,15 +19,15 @@ import { type AnyExplanation, loadQueryHandlersForCluster, type QueryMap } from 
 import type { PlayerQueryContext } from './branchCache';
 import { getBranchPointTime } from './branchPoint';
 import { buildCausalChain } from './causality';
+import { toEventView } from './eventView';
 import { checkProof, computeFingerprint } from './fingerprint';
 import type { History } from './history';
 import { computeStateFingerprint } from './legacyFingerprint';
 import { resolveAnswer } from './lessonResolver';
 import { nextTask } from './nextTask';
 import { buildScene, createFigureViewBuilder } from './scene';
-import type { ComparisonTarget, DeliveryExplanation, Queries } from './types';
-import { toEventView } from './eventView';
 import { encodeTraceChecksums, findChecksumMismatch } from './traceChecksums';
+import type { ComparisonTarget, DeliveryExplanation, Queries } from './types';
 
 /**
  * Queries that are needed only on closer inspection: causes, explanations, statecharts, answers and
@@ -203,7 +203,9 @@ const playerQueryHandlers: {
     return { hash: hasher.digest(), events: history.length };
   },
   // Requested on every pause, so it is skipped for a long run, which would be recomputed each time.
-  traceChecksums: ({ history, step }) => ({ checksums: history.isLong ? '' : encodeTraceChecksums(history, step) }),
+  traceChecksums: ({ history, step }) => ({
+    checksums: history.isLong ? '' : encodeTraceChecksums(history, step),
+  }),
   whatIf: async (...args) => (await import('./whatIf')).computeWhatIf(...args),
   summaryWhatIf: async (...args) => (await import('./whatIf')).computeSummaryWhatIf(...args),
 };

@@ -1,4 +1,5 @@
 import { RENAMED_STATE_FIELDS } from '../protocols/aliases';
+import { restoreFieldNames } from '../protocols/restoreFieldNames';
 import type { ClusterWorld } from '../sim/contract';
 import { canonicalJson } from '../sim/kernel/json';
 import { createLineHasher } from '../sim/kernel/sha256';
@@ -9,7 +10,7 @@ import { nextTask } from './nextTask';
 /**
  * Whether the state can still be written as those links hashed it. A renamed field needs only an entry in
  * `RENAMED_STATE_FIELDS`. Set this to false when the state changes in a way that the table cannot undo, such as a new
- * field: such links are then checked by their way, event count and time (see `checkProof`).
+ * field: such links are then checked by their trace checksums, event count and time (see `checkProof`).
  */
 export const CAN_REPRODUCE_STATE_HASH: boolean = true;
 
@@ -21,7 +22,7 @@ export function isStateFingerprint(fingerprint: string): boolean {
 export async function computeStateFingerprint(world: ClusterWorld): Promise<string> {
   const hasher = createLineHasher('');
   let slices = 0;
-  for (const slice of sliceCanonicalJson(restoreFieldNames(world))) {
+  for (const slice of sliceCanonicalJson(restoreFieldNames(world, RENAMED_STATE_FIELDS))) {
     // A large cluster takes seconds, and the page treats a worker that is silent for so long as dead.
     if (slices > 0) await nextTask();
     slices += 1;
@@ -30,44 +31,17 @@ export async function computeStateFingerprint(world: ClusterWorld): Promise<stri
   return hasher.digest().slice(0, 8);
 }
 
-type Names = Readonly<Record<string, string>>;
-
-function restoreFieldNames(world: object): object {
-  let restored: unknown = world;
-  for (const { path, names } of RENAMED_STATE_FIELDS) restored = renameAt(restored, path, names);
-  return restored as object;
-}
-
-/** Returns a copy of `value` in which only the objects at `path` have their fields renamed. */
-function renameAt(value: unknown, path: readonly string[], names: Names): unknown {
-  if (typeof value !== 'object' || value === null) return value;
-  if ('toJSON' in value && typeof value.toJSON === 'function')
-    return renameAt(value.toJSON(), path, names);
-  const [pattern, ...rest] = path;
-  if (Array.isArray(value))
-    return pattern === '*' ? value.map((item) => renameAt(item, rest, names)) : value;
-  return Object.fromEntries(
-    Object.entries(value).map(([key, field]) => {
-      if (pattern === undefined) return [Object.hasOwn(names, key) ? names[key] : key, field];
-      const isMatch = pattern.endsWith('*')
-        ? key.startsWith(pattern.slice(0, -1))
-        : key === pattern;
-      return [key, isMatch ? renameAt(field, rest, names) : field];
-    }),
-  );
-}
-
 /** A slice of this size is written and hashed in a few milliseconds. */
 const SLICE_CHARS = 200_000;
 
 /** Yields the text of `canonicalJson` a slice at a time. */
 function* sliceCanonicalJson(root: object): Generator<string> {
   /** Finished text and objects still to expand, with the next one last. */
-  const left: (string | object)[] = [root];
+  const stack: (string | object)[] = [root];
   let slice = '';
-  for (let next = left.pop(); next !== undefined; next = left.pop()) {
+  for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
     if (typeof next === 'string') slice += next;
-    else for (const piece of splitIntoPieces(next).reverse()) left.push(piece);
+    else for (const piece of splitIntoPieces(next).reverse()) stack.push(piece);
     if (slice.length < SLICE_CHARS) continue;
     yield slice;
     slice = '';

@@ -15,7 +15,7 @@ import {
 import type { LessonWarning } from './types';
 
 /**
- * Finds problems in a lesson's questions and clauses that only a complete run reveals. `gapsOf`
+ * Finds problems in a lesson's questions and clauses that only a complete run reveals. `findLessonGaps`
  * reports steps that never occur.
  */
 export function findLessonWarnings(history: History, branchOf: BranchLookup): LessonWarning[] {
@@ -59,10 +59,10 @@ function collectPathTests(test: RunTest | null): PathTest[] {
 
 function checkQuestion(history: History, branchOf: BranchLookup, index: number): LessonWarning[] {
   const { lesson } = history.input.scenario;
-  const ask = lesson[index]?.ask;
-  if (ask == null) return [];
+  const question = lesson[index]?.ask;
+  if (question == null) return [];
   const answer = resolveAnswer(history, branchOf, lesson, index);
-  if (ask.kind !== 'choice')
+  if (question.kind !== 'choice')
     return answer !== null
       ? []
       : [
@@ -75,7 +75,7 @@ function checkQuestion(history: History, branchOf: BranchLookup, index: number):
   const reveal = resolveReveal(history, lesson.slice(index));
   const testedValues: string[] = [];
   // A typo in a path would make another option the correct one.
-  const missingPaths = ask.options.flatMap(({ if: test }, j) =>
+  const missingPaths = question.options.flatMap(({ if: test }, j) =>
     collectPathTests(test).flatMap(({ path, at, branch }) => {
       const run = branchOf(branch) ?? history;
       const moment = resolveTestMoment(run, at, run === history ? reveal : null, reveal.at);
@@ -100,7 +100,7 @@ function checkQuestion(history: History, branchOf: BranchLookup, index: number):
       createWarning(['ask', 'question'], `no option is right in this run${details}`, remedy),
     ];
   }
-  const ambiguous = ask.options.flatMap(({ if: test }, j) =>
+  const ambiguous = question.options.flatMap(({ if: test }, j) =>
     j > answer.option &&
     test !== null &&
     evaluateRunTest(history, branchOf, test, { ...answer, reveal })

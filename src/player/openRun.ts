@@ -7,6 +7,7 @@ import type { MomentRef, RunInput, UserAction } from '../scenario/types';
 import { toMemberId } from '../sim/etcd/members';
 import type { SimEvent } from '../sim/kernel/types';
 import type { BranchCache } from './branchCache';
+import { toEventView } from './eventView';
 import type { History } from './history';
 import {
   isFullyResolved,
@@ -16,7 +17,6 @@ import {
   resolveMoment,
 } from './lessonResolver';
 import type { BreakHit, BreakSpec, OpenOptions, RunFailure, RunView, SeekTarget } from './types';
-import { toEventView } from './eventView';
 
 export interface Cursor {
   readonly at: number;

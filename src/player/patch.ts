@@ -63,20 +63,25 @@ function diffFields(before: Fields, after: Fields): Patch | null {
 
 function diffList(before: readonly unknown[], after: readonly unknown[]): Patch | null {
   const dropped = findWindowShift(before, after);
-  let kept = Math.min(before.length - dropped, after.length);
+  let keptCount = Math.min(before.length - dropped, after.length);
   let changed: [number, Patch][] = [];
-  for (let i = 0; i < kept; i += 1) {
+  for (let i = 0; i < keptCount; i += 1) {
     const patch = createPatch(before[dropped + i], after[i]);
     if (patch === null) continue;
     changed.push([i, patch]);
     if (changed.length > MAX_LIST_CHANGES) {
-      kept = changed[0]?.[0] ?? 0;
+      keptCount = changed[0]?.[0] ?? 0;
       changed = [];
     }
   }
-  if (dropped === 0 && kept === before.length && kept === after.length && changed.length === 0)
+  if (
+    dropped === 0 &&
+    keptCount === before.length &&
+    keptCount === after.length &&
+    changed.length === 0
+  )
     return null;
-  return { d: dropped, k: kept, e: changed, p: after.slice(kept) };
+  return { d: dropped, k: keptCount, e: changed, p: after.slice(keptCount) };
 }
 
 /** Returns how many leading items were dropped, or 0 if that cannot be determined. */
@@ -106,12 +111,6 @@ type Fields = Readonly<Record<string, unknown>>;
 
 function isObject(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null;
-}
-
-export interface Change {
-  readonly key: string;
-  readonly value?: ViewObject | null;
-  readonly patch?: Patch;
 }
 
 /**

@@ -159,13 +159,13 @@ const SAMPLE_EVENTS = 10_000;
 export function createLimitReport(events: RunSize, scenario: Scenario): LimitReport {
   const ids = Array.from({ length: SAMPLE_EVENTS }, (_, i) => events.length - SAMPLE_EVENTS + i);
   const newest = ids.flatMap((id) => events.event(id) ?? []);
-  const most = findMostCommon(
+  const busiestSource = findMostCommon(
     newest.map(({ kind, to, body }) => ({
       type: kind === 'message' && to.startsWith('etcd/') ? `Msg${body.type}` : body.type,
       entity: to,
     })),
   ) ?? { type: '', entity: '' };
-  const asked = findMostCommon(
+  const busiestRequest = findMostCommon(
     newest.flatMap(({ body }) =>
       body.type === 'ApiRequest' ? summarizeRequest(body as ApiRequest) : [],
     ),
@@ -173,11 +173,13 @@ export function createLimitReport(events: RunSize, scenario: Scenario): LimitRep
   return {
     events: events.length,
     within: newest.at(-1)?.at ?? 0,
-    most,
-    asked,
+    most: busiestSource,
+    asked: busiestRequest,
     // API traffic is driven by the cluster's objects, not by a periodic setting.
     setting:
-      asked === null || most.type.includes('Heartbeat') ? findFastestSetting(scenario) : null,
+      busiestRequest === null || busiestSource.type.includes('Heartbeat')
+        ? findFastestSetting(scenario)
+        : null,
   };
 }
 

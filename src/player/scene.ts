@@ -89,17 +89,17 @@ export function indexByPoints(
 ): Pick<SceneOutline, 'points' | 'flights' | 'clauses'> {
   const ends = flights.flatMap(({ start, end }) => [start, end]);
   const points = sortUniqueInstants([from, to, ...ends, ...moments]);
-  const indexOf = (instant: Instant) => points.findIndex((item) => isSame(item, instant));
+  const findPointIndex = (instant: Instant) => points.findIndex((item) => isSame(item, instant));
   return {
     points,
     flights: flights.map(
       ({ start, end, ...flight }): SceneFlight => ({
         ...flight,
-        start: indexOf(start),
-        end: indexOf(end),
+        start: findPointIndex(start),
+        end: findPointIndex(end),
       }),
     ),
-    clauses: moments.map(indexOf),
+    clauses: moments.map(findPointIndex),
   };
 }
 

@@ -10,7 +10,7 @@ import type {
 import { parseMemberName } from '../sim/etcd/members';
 import type { Micros, SimEvent } from '../sim/kernel/types';
 import { EVENTS_PER_PAGE } from './eventPages';
-import { toEventView } from './viewEvent';
+import { toEventView } from './eventView';
 
 /**
  * With more events than this, only visible ones are listed; no viewer picks one heartbeat among so

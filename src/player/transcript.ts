@@ -18,7 +18,7 @@ import type { ConsoleTool, Queries, TranscriptEntry } from './types';
 /** Number of commands in the scrollback. */
 const MAX_ENTRIES = 200;
 
-type QueryRequest<Q extends 'transcript' | 'ending'> = Queries[Q]['ask'];
+type QueryRequest<Q extends 'transcript' | 'commandEnd'> = Queries[Q]['request'];
 
 export function buildTranscript(
   { history, step }: PlayerQueryContext,
@@ -37,7 +37,7 @@ function getEntriesUntil(history: History, step: number, tool: ConsoleTool): Tra
  */
 export async function findCommandEnd(
   { history, step }: PlayerQueryContext,
-  { tool, within }: QueryRequest<'ending'>,
+  { tool, within }: QueryRequest<'commandEnd'>,
 ): Promise<number | null> {
   const command = getEntriesUntil(history, step, tool).findLast(({ source }) => source === '');
   if (command === undefined) return null;

@@ -294,7 +294,10 @@ export interface Queries extends ComponentQueries {
   /** The commands of a tool up to the cursor. */
   transcript: { request: { readonly tool: ConsoleTool }; response: readonly TranscriptEntry[] };
   /** When the console's latest command ends; null if it runs longer than `within`. */
-  commandEnd: { request: { readonly tool: ConsoleTool; readonly within: number }; response: number | null };
+  commandEnd: {
+    request: { readonly tool: ConsoleTool; readonly within: number };
+    response: number | null;
+  };
   /** Completions for the last word of a console line. */
   completions: {
     request: { readonly tool: ConsoleTool; readonly before: string };
@@ -373,7 +376,10 @@ export interface Queries extends ComponentQueries {
    * Like `whatIf`, for the action at this index of the lesson's summary, from its `at` until
    * `after`.
    */
-  summaryWhatIf: { request: { readonly actionIndex: number }; response: Queries['whatIf']['response'] };
+  summaryWhatIf: {
+    request: { readonly actionIndex: number };
+    response: Queries['whatIf']['response'];
+  };
   /** The extra view objects that a figure draws at the cursor, by key. */
   figureViews: {
     request: { readonly figure: string } & ComparisonTarget;
@@ -450,7 +456,10 @@ export interface Player {
    */
   seek(to: CursorMove, within?: number): Promise<Frame>;
   /** A query about the whole run resolves once the run is complete. */
-  query<Q extends QueryName>(name: Q, request: Queries[Q]['request']): Promise<Queries[Q]['response']>;
+  query<Q extends QueryName>(
+    name: Q,
+    request: Queries[Q]['request'],
+  ): Promise<Queries[Q]['response']>;
   /** Extends a live run (one opened with `now`) with its new actions and its current time. */
   follow(actions: readonly UserAction[], now: number): Promise<void>;
   /** Ends all work and frees the worker. */

@@ -50,7 +50,7 @@ async function handleRequest(request: WorkerRequest): Promise<unknown> {
       return toWireFrame(await player.seek(request.to, request.within));
     case 'query':
       // The page has already checked that the request matches the query name.
-      return player.query(request.name, request.request as Queries[QueryName]['ask']);
+      return player.query(request.name, request.request as Queries[QueryName]['request']);
     case 'follow':
       return player.follow(request.done, request.now);
     case 'foresee':

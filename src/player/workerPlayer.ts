@@ -78,8 +78,11 @@ class WorkerPlayer implements Player {
     return frame;
   }
 
-  query<Q extends QueryName>(name: Q, ask: Queries[Q]['ask']): Promise<Queries[Q]['answer']> {
-    return this.sendCall({ call: 'query', name, request: ask });
+  query<Q extends QueryName>(
+    name: Q,
+    request: Queries[Q]['request'],
+  ): Promise<Queries[Q]['response']> {
+    return this.sendCall({ call: 'query', name, request: request });
   }
 
   follow(done: readonly UserAction[], now: number): Promise<void> {

@@ -417,7 +417,8 @@ function listMomentReferences(scenario: Scenario): Reference[] {
 
   function addQuestion(question: LessonQuestion, path: Reference['path']): void {
     if (question.reveal !== null) addRef(question.reveal, [...path, 'reveal']);
-    for (const [fact, spec] of Object.entries(question.facts)) addFact(spec, [...path, 'facts', fact]);
+    for (const [fact, spec] of Object.entries(question.facts))
+      addFact(spec, [...path, 'facts', fact]);
     if (question.kind === 'order')
       question.options.forEach(({ moment }, j) => {
         add(moment, [...path, 'options', j, 'moment']);

@@ -90,7 +90,9 @@ function checkQuestion(question: LessonQuestion, step: LessonStep, path: Documen
   return [
     ...checkText(question.question, step.facts, [...path, 'question'], 'the question'),
     // In a lesson with scenes, the next step gives the explanation.
-    ...(question.explain.length === 0 ? [] : checkVariants(question.explain, known, [...path, 'explain'])),
+    ...(question.explain.length === 0
+      ? []
+      : checkVariants(question.explain, known, [...path, 'explain'])),
     ...checkOptions(question, step, path),
   ];
 }

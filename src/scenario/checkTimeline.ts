@@ -218,13 +218,13 @@ interface NameCheckOptions {
 
 /** The kind of run that each action requirement needs. A new requirement needs an entry here. */
 const REQUIRED_RUN_KIND: Readonly<
-  Record<ActionRequirement, 'every run' | 'cluster' | 'laboratory' | 'kubernetes' | 'cloud'>
+  Record<ActionRequirement, 'every run' | 'cluster' | 'lab' | 'kubernetes' | 'cloud'>
 > = {
   network: 'every run',
   process: 'every run',
   member: 'cluster',
   client: 'cluster',
-  laboratory: 'laboratory',
+  lab: 'lab',
   kubernetes: 'kubernetes',
   cloud: 'cloud',
 };
@@ -243,7 +243,7 @@ function checkRequirement(
     return kube !== null
       ? null
       : ['this run has no Kubernetes', 'add cluster.nodes, or leave the action out'];
-  if (runKind === 'every run' || (runKind === 'laboratory') === (lab !== null)) return null;
+  if (runKind === 'every run' || (runKind === 'lab') === (lab !== null)) return null;
   if (lab === null)
     return ['this run has no laboratory', 'add cluster.lab, or leave the action out'];
   return [

@@ -15,7 +15,7 @@ export interface CompiledRun {
 
 /**
  * Turns a scenario, a seed and the viewer's actions into a system and its world at time 0.
- * `modules` comes from `partsOf`.
+ * `modules` comes from `loadComponents`.
  */
 export function compileRun(input: RunInput, modules: ComponentModules): CompiledRun {
   const { scenario, seed, actions } = input;

@@ -1,3 +1,5 @@
+/** Definitions of the lesson figures and their layers. The components are in `src/views`. */
+
 import { FLAG_NAMES } from '../sim/apiserver/flagNames';
 
 /**

@@ -1,9 +1,11 @@
+import type { LocalizedText } from '../i18n/text';
 import type { ClusterSpec } from '../sim/spec';
 import type { ViewObject } from '../sim/viewObject';
 
 /**
  * A panel's placement and size requirements. Explore lays out any set of panels, so no panel knows
- * about another. Each is defined in its component's folder and listed in `PANELS`.
+ * about another. Panels are defined in `panels.ts`, and `src/views/panelLoaders.ts` loads their
+ * components.
  */
 export interface Panel<Name extends string = string> extends PanelSection {
   /** The name used in scenarios. */
@@ -46,8 +48,8 @@ export interface Panel<Name extends string = string> extends PanelSection {
    * not offer it.
    */
   readonly paletteEntry?: {
-    readonly open: Bilingual;
-    readonly close: Bilingual;
+    readonly open: LocalizedText;
+    readonly close: LocalizedText;
     /** Extra search keywords. */
     readonly keywords: string;
   };
@@ -57,7 +59,7 @@ export type PanelArea = 'main' | 'side' | 'below';
 
 /** A panel or footer with its own frame. */
 export interface PanelSection {
-  readonly title: Bilingual;
+  readonly title: LocalizedText;
   /** Minimum readable size in CSS pixels. Sections in the `below` area get exactly this height. */
   readonly minSize: Size | ((objects: ObjectSource, variant: LayoutVariant) => Size);
 }
@@ -71,11 +73,6 @@ export interface Size {
 export interface ObjectSource {
   values(): Iterable<ViewObject>;
 }
-interface Bilingual {
-  readonly en: string;
-  readonly ko: string;
-}
-
 /** Preserves the literal type of the name, from which `PanelName` is derived. */
 export function definePanel<const Name extends string>(definition: Panel<Name>): Panel<Name> {
   return definition;

@@ -1,7 +1,12 @@
+/**
+ * Definitions of Explore's panels: name, title, placement and size. The components are in
+ * `src/views`.
+ */
+
 import { definePanel, type LayoutVariant, type ObjectSource, type Panel } from './panel';
 
 /** The control plane map: the components around the API server, and the nodes with their pods. */
-const cluster = definePanel({
+const clusterPanel = definePanel({
   name: 'cluster',
   title: { en: 'Cluster', ko: '클러스터' },
   area: 'main',
@@ -16,7 +21,7 @@ const cluster = definePanel({
 });
 
 /** Shows each stage that a request passed through, and why. */
-const pipeline = definePanel({
+const pipelinePanel = definePanel({
   name: 'pipeline',
   title: { en: 'Requests', ko: '요청' },
   area: 'main',
@@ -33,8 +38,8 @@ const pipeline = definePanel({
   },
 });
 
-/** The pipeline figure as a panel, on the viewer's branch. */
-const stations = definePanel({
+/** The `gate` figure as a panel, on the viewer's branch. */
+const gatePanel = definePanel({
   name: 'gate',
   title: { en: 'Picture', ko: '그림' },
   area: 'main',
@@ -46,7 +51,7 @@ const stations = definePanel({
   isAvailable: ({ kube }) => kube !== null,
 });
 
-/** Definition of the panel that plots client latency over the run. */
+/** Panel that plots client latency over the run. */
 const latencyPanel = definePanel({
   name: 'latency',
   title: { en: 'Latency', ko: '지연 시간' },
@@ -80,7 +85,7 @@ const cloudPanel = definePanel({
   },
 });
 
-/** The `copies` figure as a live panel on the viewer's branch. */
+/** The `owners` figure as a live panel on the viewer's branch. */
 const ownersPanel = definePanel({
   name: 'owners',
   title: { en: 'Picture', ko: '그림' },
@@ -326,7 +331,7 @@ const disksPanel = definePanel({
  * from here. A panel's code is loaded when it is shown.
  */
 export const PANELS = [
-  cluster,
+  clusterPanel,
   raftPanel,
   networkPanel,
   labPanel,
@@ -337,7 +342,7 @@ export const PANELS = [
   namespacePanel,
   schedulerBoardPanel,
   placementPanel,
-  pipeline,
+  pipelinePanel,
   disksPanel,
   lanesPanel,
   heartbeatsPanel,
@@ -345,7 +350,7 @@ export const PANELS = [
   zonesPanel,
   queuePanel,
   managersPanel,
-  stations,
+  gatePanel,
   ownersPanel,
   jobsPanel,
   copiesPanel,

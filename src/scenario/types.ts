@@ -1,6 +1,6 @@
-import type { Topic } from '../i18n/topic';
 import type { Action } from '../actions/registry';
 import type { LocalizedText } from '../i18n/text';
+import type { Topic } from '../i18n/topic';
 import type { LIVE_ACTION_TYPE } from '../protocols/aliases';
 import type { Condition, EventPattern } from '../sim/contract';
 import type { Micros } from '../sim/kernel/types';

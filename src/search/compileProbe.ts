@@ -6,11 +6,13 @@ import type { Criterion } from './grammar';
 import type { Probe } from './probes';
 import * as probes from './probes';
 
-/** Turns one part of a parsed question into the probe that tests it after each event of a run. */
+/**
+ * Compiles one criterion of a search goal into a probe, which tests it after each event of a run.
+ */
 export function compileProbe(criterion: Criterion): Probe<never> {
   switch (criterion.kind) {
     case 'ready': {
-      const probe = READY_PROBES[criterion.name];
+      const probe = PRESET_PROBES[criterion.name];
       assert(probe !== undefined, `the question ${criterion.name} has a probe`);
       return probe;
     }
@@ -21,7 +23,7 @@ export function compileProbe(criterion: Criterion): Probe<never> {
     case 'event':
       return createEventProbe(criterion);
     case 'path':
-      return createComparisonProbe(criterion.path, criterion.sign, criterion.wanted);
+      return createComparisonProbe(criterion.path, criterion.sign, criterion.expected);
   }
 }
 
@@ -31,27 +33,33 @@ function createEventProbe({
   times,
 }: Extract<Criterion, { kind: 'event' }>): Probe<never> {
   const pattern = { type, member: null, from: null, to: null, where };
-  const probe: Probe<{ readonly count: number; readonly hasLed: true }> = (
+  const probe: Probe<{ readonly count: number; readonly hasBeenSeen: true }> = (
     before,
     event,
     world,
     watched,
   ) => {
-    const is = (wanted: typeof where) =>
-      compileCondition({ event: { ...pattern, where: wanted }, after: '' }, watched)(event, world);
-    if (!is({})) return before;
+    const matchesEvent = (fieldValues: typeof where) =>
+      compileCondition({ event: { ...pattern, where: fieldValues }, after: '' }, watched)(
+        event,
+        world,
+      );
+    if (!matchesEvent({})) return before;
     const count = before.memory?.count ?? 0;
-    if (is(where))
-      return { near: Math.min(1, (count + 1) / times), memory: { count: count + 1, hasLed: true } };
+    if (matchesEvent(where))
+      return {
+        near: Math.min(1, (count + 1) / times),
+        memory: { count: count + 1, hasBeenSeen: true },
+      };
     // Track whether the fields exist at all, to detect misspelled ones.
     const fields = [
       event.body,
       ...event.notes.flatMap(({ reason, data }) => (reason === type ? data : [])),
     ];
-    const hasLed = fields.some((one) =>
-      Object.keys(where).every((key) => getByPath(one, key) !== undefined),
+    const hasBeenSeen = fields.some((candidate) =>
+      Object.keys(where).every((key) => getByPath(candidate, key) !== undefined),
     );
-    return hasLed ? { ...before, memory: { count, hasLed } } : before;
+    return hasBeenSeen ? { ...before, memory: { count, hasBeenSeen } } : before;
   };
   return eraseProbeType(probe);
 }
@@ -59,10 +67,10 @@ function createEventProbe({
 /** Interval between readings in a consistency lab, whose outcome is slow to compute. */
 const LAB_SAMPLE_INTERVAL_US = 500_000;
 
-/** When a path was last read, and whether it has ever had a value (`hasLed`). */
+/** When a path was last read, and whether it has ever had a value (`hasBeenSeen`). */
 export interface PathProbeMemory {
   readonly at: Micros;
-  readonly hasLed: boolean;
+  readonly hasBeenSeen: boolean;
 }
 
 function createComparisonProbe(
@@ -81,7 +89,7 @@ function createComparisonProbe(
     if (runContext.cluster.lab !== null && isFresh) return before;
     const value = reader.read(world, event.at);
     const hasValue = value !== undefined && typeof value !== 'object';
-    const memory = { at: event.at, hasLed: hasValue || before.memory?.hasLed === true };
+    const memory = { at: event.at, hasBeenSeen: hasValue || before.memory?.hasBeenSeen === true };
     if (!hasValue) return { near: 0, memory };
     const difference = Number(value === '' ? Number.NaN : value) - Number(expected);
     const isSame = String(value) === String(expected);
@@ -98,7 +106,7 @@ function createComparisonProbe(
     const score = holds ? 1 : Number.isNaN(difference) ? 0 : 1 / (2 + Math.abs(difference));
     return {
       near: score,
-      says: { en: `${path} is ${valueText}`, ko: `${path} = ${valueText}` },
+      description: { en: `${path} is ${valueText}`, ko: `${path} = ${valueText}` },
       memory,
     };
   });
@@ -107,8 +115,8 @@ function createComparisonProbe(
 /** Probes have different memory types; each only receives its own. */
 const eraseProbeType = <M>(probe: Probe<M>) => probe as unknown as Probe<never>;
 
-/** The probe of each ready question, by the question's name. */
-const READY_PROBES: Readonly<Record<string, Probe<never>>> = {
+/** The probe of each preset goal, by goal name. */
+const PRESET_PROBES: Readonly<Record<string, Probe<never>>> = {
   'two-leaders': eraseProbeType(probes.twoLeaders),
   'broken-promise': eraseProbeType(probes.safetyViolation),
   'lost-write': eraseProbeType(probes.lostWrite),

@@ -1,4 +1,5 @@
-import type { Bilingual, SearchSpec } from '../scenario/types';
+import type { LocalizedText } from '../i18n/text';
+import type { SearchSpec } from '../scenario/types';
 import type { ClusterSpec } from '../sim/spec';
 
 /** The preset search goals, and the default clusters in which they are searched. */
@@ -100,9 +101,9 @@ export interface PresetGoal {
   /** The name used by the CLI and by lessons. */
   readonly name: string;
   /** Completes "Find me a run where …". */
-  readonly phrase: Bilingual;
+  readonly phrase: LocalizedText;
   /** The exact definition of a match. */
-  readonly definition: Bilingual;
+  readonly definition: LocalizedText;
   readonly domain: SearchDomain;
   /** How long the goal must hold, unless the sentence says otherwise. */
   readonly lasts?: string;
@@ -115,7 +116,7 @@ export interface PresetGoal {
   /**
    * Describes that document to the reader. `figure` is the lesson figure used to narrate matches.
    */
-  readonly setup?: Bilingual;
+  readonly setup?: LocalizedText;
   readonly figure?: {
     readonly name: string;
     readonly show: readonly string[];

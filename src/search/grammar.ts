@@ -1,4 +1,4 @@
-import type { Bilingual } from '../scenario/types';
+import type { LocalizedText } from '../i18n/text';
 import { needsKubernetes } from '../sim/entityNames';
 import type { Micros } from '../sim/kernel/types';
 import { findClosestMatch, formatSuggestion } from '../sim/suggest';
@@ -51,7 +51,7 @@ export type Criterion =
       readonly kind: 'path';
       readonly path: string;
       readonly sign: string;
-      readonly wanted: Literal;
+      readonly expected: Literal;
     };
 
 /**
@@ -59,8 +59,8 @@ export type Criterion =
  * workers.
  */
 export interface SearchProblem {
-  readonly problem: Bilingual;
-  readonly remedy: Bilingual;
+  readonly problem: LocalizedText;
+  readonly remedy: LocalizedText;
 }
 
 export class SearchRequestError extends Error {
@@ -153,8 +153,8 @@ const KUBERNETES_PATH =
  * Returns the longest default duration among the preset goals, so that adding a part never makes
  * another easier.
  */
-export function getDefaultDuration(pieces: readonly GoalClause[]): string | undefined {
-  const durations = pieces.flatMap((clause) => findPresetGoal(clause)?.lasts ?? []);
+export function getDefaultDuration(clauses: readonly GoalClause[]): string | undefined {
+  const durations = clauses.flatMap((clause) => findPresetGoal(clause)?.lasts ?? []);
   return durations.sort((a, b) => parseDuration(b) - parseDuration(a))[0];
 }
 
@@ -232,5 +232,5 @@ function parsePathPart(text: string, path: string, sign: string, expected: Liter
       ],
       ['write a number, or use = or ~', '숫자를 쓰거나 = 또는 ~ 기호를 쓰세요'],
     );
-  return { text, criterion: { kind: 'path', path, sign, wanted: expected }, path };
+  return { text, criterion: { kind: 'path', path, sign, expected: expected }, path };
 }

@@ -3,8 +3,8 @@
  * from any instant.
  */
 
+import type { LocalizedText } from '../i18n/text';
 import { getOutcome } from '../scenario/outcome';
-import type { Bilingual } from '../scenario/types';
 import type { ClientState } from '../sim/client/types';
 import type { ClusterWorld, RunContext } from '../sim/contract';
 import { listMembers } from '../sim/etcd/members';
@@ -35,7 +35,7 @@ export interface ProbeReading<M = unknown> {
   /** The subject, as a link selects it: `pod/default/web-1`. The default is the event. */
   readonly about?: string;
   /** Describes the state or, if the goal does not hold, why the run is close. */
-  readonly says?: Bilingual;
+  readonly description?: LocalizedText;
   /** State passed to the probe with the next event. */
   readonly memory?: M;
 }
@@ -128,7 +128,8 @@ function scoreSafetyRisk(
     }
   return {
     near,
-    says: RISK_DESCRIPTIONS[near >= 0.7 ? 'electable' : near >= 0.4 ? 'differing' : 'restless'],
+    description:
+      RISK_DESCRIPTIONS[near >= 0.7 ? 'electable' : near >= 0.4 ? 'differing' : 'restless'],
   };
 }
 
@@ -170,7 +171,7 @@ function describeViolation(
   { committed, leaders }: RaftInvariantState,
   ballots: readonly Ballot[],
   { to, notes }: SimEvent,
-): Bilingual {
+): LocalizedText {
   const term = Number(notes.find(({ reason }) => reason === 'role')?.data.term);
   const [earlier, later] = [leaders[term]?.id, getShortName(to)];
   if (invariant === 'Election Safety') {
@@ -202,7 +203,7 @@ export const safetyViolation: Probe<readonly Ballot[]> = (before, event, world) 
   if (before.near === 1 || (broken === undefined && !affectsRaft(event))) return before;
   const memory = [...(before.memory ?? []), ...getBallots(event)];
   if (broken !== undefined)
-    return { near: 1, says: describeViolation(broken, checker, memory, event) };
+    return { near: 1, description: describeViolation(broken, checker, memory, event) };
   const { last, length } = checker.committed;
   return {
     ...scoreSafetyRisk(world, last ? { index: length, term: last.term } : undefined),
@@ -218,18 +219,18 @@ export const twoLeaders: Probe = (before, event, world) => {
   const [first, other] = running.filter(({ role }) => role === 'leader');
   const contenders = running.filter(({ role }) => role !== 'follower').length;
   if (first === undefined || other === undefined) {
-    const says = {
+    const description = {
       en: 'one leads while another campaigns',
       ko: '하나가 리더인데 다른 하나가 출마해요',
     };
-    return { near: first && contenders > 1 ? 0.5 : 0, says };
+    return { near: first && contenders > 1 ? 0.5 : 0, description };
   }
   const old = first.term === other.term ? null : (first.term < other.term ? first : other).id;
-  const says = {
+  const description = {
     en: `${first.id} leads term ${first.term}, and ${other.id} term ${other.term}${old ? `. Raft allows that: ${old} gets no new write through` : ''}`,
     ko: `${first.id}: 임기 ${first.term}의 리더, ${other.id}: 임기 ${other.term}의 리더${old ? `. Raft가 허용하는 일이에요. ${old}의 새 쓰기는 통과하지 못해요` : ''}`,
   };
-  return { near: 1, says };
+  return { near: 1, description };
 };
 
 /**
@@ -284,11 +285,11 @@ export const lostWrite: Probe<readonly AcknowledgedOperation[]> = (before, event
     ),
   );
   if (lost !== undefined) {
-    const says = {
+    const description = {
       en: `${lost.written} had its “ok”, and now something else is committed in its place, at index ${lost.index}`,
       ko: `${lost.written} 쓰기는 “ok”를 받았는데, 그 자리(인덱스 ${lost.index})에 다른 것이 커밋됐어요`,
     };
-    return { near: 1, about: `event/${lost.event}`, says, memory };
+    return { near: 1, about: `event/${lost.event}`, description, memory };
   }
   // A deposed leader may lack the write without harm.
   const newest = members.find(
@@ -298,11 +299,14 @@ export const lostWrite: Probe<readonly AcknowledgedOperation[]> = (before, event
     ({ index, term }) =>
       newest && index > newest.snapshot.index && getTermAt(newest, index) !== term,
   );
-  const says = {
+  const description = {
     en: 'the newest leader lacks a write that had its “ok”',
     ko: '가장 새 리더에게 “ok”를 받은 쓰기가 없어요',
   };
-  return { ...(isAtStake ? { near: 0.95, says } : scoreSafetyRisk(world, memory.at(-1))), memory };
+  return {
+    ...(isAtStake ? { near: 0.95, description } : scoreSafetyRisk(world, memory.at(-1))),
+    memory,
+  };
 };
 
 export const staleRead: Probe<readonly AcknowledgedOperation[]> = (before, event, world) => {
@@ -322,18 +326,18 @@ export const staleRead: Probe<readonly AcknowledgedOperation[]> = (before, event
     // The cast is safe: the event is at a client.
     const reader = world.entities.get(event.to)?.state as ClientState | undefined;
     const isAllowed = reader?.spec.consistency === 'serializable';
-    const says = {
+    const description = {
       en: `a read returns ${en}, though a client had heard of ${newer.written} before it was sent${isAllowed ? '. etcd allows that of a serializable read, which one member answers alone; by default reads are linearizable' : ''}`,
       ko: `읽기 결과: ${ko}. 그 전에 이미 ${newer.written} 값을 들은 클라이언트가 있어요${isAllowed ? '. 멤버 혼자 답하는 serializable 읽기에서는 허용돼요. 기본값은 linearizable이에요' : ''}`,
     };
-    return { near: 1, says, memory };
+    return { near: 1, description, memory };
   }
   const isBehind = listMembers(world).some(({ raft }) => lastIndex(raft.log) < acknowledged.index);
-  const says = {
+  const description = {
     en: 'a member lags behind, but no read shows it',
     ko: '뒤처진 멤버가 있지만 읽기에는 드러나지 않아요',
   };
-  return { near: isBehind ? 0.5 : 0, says, memory };
+  return { near: isBehind ? 0.5 : 0, description, memory };
 };
 
 /** Holds from when a write is sent until the next "ok". Its subject is the sending event. */
@@ -345,17 +349,17 @@ export const noWrite: Probe = (before, { id, at, to, notes }, world) => {
   const writer = world.entities.get(to)?.state as ClientState | undefined;
   const sent = writer?.waiting.find(({ sentAt }) => sentAt === at);
   if (sent === undefined || before.near === 1) return before;
-  const says = {
+  const description = {
     en: `since it sent “${sent.label}”, the writer has heard no “ok”`,
     ko: `“${sent.label}” 요청을 보낸 뒤로 “ok”를 한 번도 듣지 못했어요`,
   };
-  return { near: 1, about: `event/${id}`, says };
+  return { near: 1, about: `event/${id}`, description };
 };
 
 interface ClusterObjects {
   readonly all: <O extends KubeObject>(resource: string) => readonly O[];
   /** Pods with a container that is really running, whatever the API server reports. */
-  readonly running: () => readonly Pod[];
+  readonly listRunningPods: () => readonly Pod[];
 }
 
 /**
@@ -372,7 +376,7 @@ function createObjectProbe<M>(
     if (!isDue && !notes.some(({ reason }) => reason === 'commit')) return before;
     const { objects } = getOutcome(world, runContext, at);
     const all = <O>(resource: string) => Object.values(objects?.[resource] ?? {}) as O[];
-    const running = () =>
+    const listRunningPods = () =>
       world.entities.valuesWithPrefix('kubelet/').flatMap(({ state }) => {
         // The cast is safe: these entities are kubelets.
         const { machine, workers } = state as KubeletState;
@@ -383,18 +387,18 @@ function createObjectProbe<M>(
           )
           .flatMap(({ uid }) => workers.get(uid)?.pod ?? []);
       });
-    return read({ all, running }, before.memory);
+    return read({ all, listRunningPods }, before.memory);
   };
 }
 
 /** `says` receives the object's name. */
 function toObjectReading(
   object: KubeObject | undefined,
-  says: (name: string) => Bilingual,
+  description: (name: string) => LocalizedText,
 ): ProbeReading<never> {
   if (object === undefined) return { near: 0 };
   const about = `${object.kind.toLowerCase()}/${getObjectKey(object)}`;
-  return { near: 1, about, says: says(object.metadata.name) };
+  return { near: 1, about, description: description(object.metadata.name) };
 }
 
 export const pendingWithRoom = createObjectProbe(({ all }) => {
@@ -420,11 +424,11 @@ export const pendingWithRoom = createObjectProbe(({ all }) => {
   const match = waiting.find(findFittingNode);
   const node = match && findFittingNode(match);
   if (match === undefined || node === undefined) {
-    const says = {
+    const description = {
       en: 'a pod waits, but no node has room',
       ko: '기다리는 파드는 있지만 자리 있는 노드가 없어요',
     };
-    return { near: waiting.length > 0 ? 0.5 : 0, says };
+    return { near: waiting.length > 0 ? 0.5 : 0, description };
   }
   const nodeName = node.metadata.name;
   // Cordoned and not-ready nodes also have taints.
@@ -436,8 +440,8 @@ export const pendingWithRoom = createObjectProbe(({ all }) => {
 });
 
 export const tooManyPods = createObjectProbe(
-  ({ all, running }) => {
-    const pods = running();
+  ({ all, listRunningPods }) => {
+    const pods = listRunningPods();
     const countRunning = ({ spec, metadata: { namespace } }: Deployment) =>
       pods.filter(
         ({ metadata }) =>
@@ -496,11 +500,11 @@ export const rollingOut = createObjectProbe<Readonly<Record<string, string>>>(
       ready.length - updated,
       ownedPods.filter(({ spec }) => !spec.nodeName).length,
     ];
-    const says = (name: string) => ({
+    const description = (name: string) => ({
       en: `${name} wants ${replicas} pods, and ${ready.length} run: ${updated} new, ${old} old.${waiting > 0 ? ` Counting the update’s extras, no node takes ${waiting} more.` : ''}`,
       ko: `${name} 파드는 ${replicas}개가 필요하고 ${ready.length}개(새것 ${updated}, 옛것 ${old})가 돌아요.${waiting > 0 ? ` 업데이트 여분까지 ${waiting}개는 받아 줄 노드가 없어요.` : ''}`,
     });
-    return { ...toObjectReading(match, says), memory };
+    return { ...toObjectReading(match, description), memory };
   },
 );
 

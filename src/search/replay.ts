@@ -1,7 +1,6 @@
-import type { Lang } from '../i18n/text';
+import type { Lang, LocalizedText } from '../i18n/text';
 import { compileRun } from '../scenario/compile';
 import { getByPath } from '../scenario/outcome';
-import type { Bilingual } from '../scenario/types';
 import type { ComponentModules } from '../sim/contract';
 import { runUntil } from '../sim/kernel/run';
 import { addToDigest, EMPTY_DIGEST, formatFingerprint } from '../sim/kernel/traceDigest';
@@ -25,7 +24,7 @@ import type { Trial } from './trials';
 export function buildSearchResult(
   { plan, done, peak }: Trial,
   search: ResolvedSearch,
-  parts: ComponentModules,
+  modules: ComponentModules,
 ): SearchResult {
   const { at, step, about, near } = peak;
   const baseDocument = buildPlanDocument(search, plan);
@@ -35,7 +34,7 @@ export function buildSearchResult(
   const until = serializeDuration(Math.max(Math.ceil(at / 1e6) * 1e6 + 3e6, search.scenario.until));
   const document = { ...baseDocument, until, timeline: [...baseTimeline, ...added] };
   const scenario = parseScenarioOrThrow(document);
-  const { system, world } = compileRun({ scenario, seed: plan.seed, actions: [] }, parts);
+  const { system, world } = compileRun({ scenario, seed: plan.seed, actions: [] }, modules);
   let digest = EMPTY_DIGEST;
   const finalWorld = runUntil(system, world, { step }, (event) => {
     digest = addToDigest(digest, event);
@@ -49,13 +48,13 @@ export function buildSearchResult(
   const changed = Object.entries(plan.settings).filter(
     ([path, value]) => value !== getByPath(search.document, path),
   );
-  const description = inBothLanguages((lang) => {
+  const description = localize((lang) => {
     const { nearest, tooShort } = texts[lang];
-    const parts = peak.says.map((item) => item[lang]);
-    if (near === 1) return parts.join('; ') || search.sentence;
+    const details = peak.descriptions.map((item) => item[lang]);
+    if (near === 1) return details.join('; ') || search.sentence;
     // For a goal with a duration, a score of 0.5 means that it held at least briefly.
-    if (search.goal.lasts > 0 && near >= 0.5) parts.push(tooShort);
-    return parts.length === 0 ? nearest : `${nearest}: ${parts.join('; ')}`;
+    if (search.goal.lasts > 0 && near >= 0.5) details.push(tooShort);
+    return details.length === 0 ? nearest : `${nearest}: ${details.join('; ')}`;
   });
   const result: SearchResult = {
     ...{ document, at, step, about, near },
@@ -72,7 +71,7 @@ export function buildSearchResult(
   };
 }
 
-const inBothLanguages = (getText: (lang: Lang) => string): Bilingual => ({
+const localize = (getText: (lang: Lang) => string): LocalizedText => ({
   en: getText('en'),
   ko: getText('ko'),
 });
@@ -87,7 +86,7 @@ const LESSON_LIMITS = { steps: 20, chars: 2_000 };
 /** Builds a summary with the whole story, and a lesson with one step per instant. */
 function buildLesson(
   result: SearchResult,
-  title: Bilingual,
+  title: LocalizedText,
   figure: PresetGoal['figure'],
 ): PlainDocument {
   const getLines = (lang: Lang) => [
@@ -98,7 +97,7 @@ function buildLesson(
     })),
   ];
   const joinLines = (separator: string, at?: Micros) =>
-    inBothLanguages((lang) =>
+    localize((lang) =>
       getLines(lang)
         .flatMap((line) => (at === undefined || line.at === at ? line.words : []))
         .join(separator)
@@ -107,7 +106,7 @@ function buildLesson(
         .slice(0, LESSON_LIMITS.chars),
     );
   const stops = [...new Set(getLines('en').map(({ at }) => at))].slice(-LESSON_LIMITS.steps);
-  const resultTitle = inBothLanguages(
+  const resultTitle = localize(
     (lang) => (result.near < 1 ? texts[lang].notFound : '') + title[lang],
   );
   return {

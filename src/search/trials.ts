@@ -2,9 +2,10 @@
 
 import * as v from 'valibot';
 import type { Action } from '../actions/registry';
+import type { LocalizedText } from '../i18n/text';
 import { compileRun, withExtraAction } from '../scenario/compile';
 import { actionSchema } from '../scenario/schema';
-import type { Bilingual, Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/types';
 import type { ClusterSystem, ClusterWorld, ComponentModules, RunContext } from '../sim/contract';
 import { ModelError, step } from '../sim/kernel/step';
 import type { Micros, SimEvent } from '../sim/kernel/types';
@@ -72,7 +73,7 @@ export interface BestScore {
   /** The subject, as a link selects it. */
   readonly about: string;
   /** Descriptions from the goal parts that hold or are close. */
-  readonly says: readonly Bilingual[];
+  readonly descriptions: readonly LocalizedText[];
 }
 
 export interface Trigger {
@@ -156,7 +157,7 @@ export function runTrial(
   const { peak, readings, world } = state;
   const done = state.done.filter(({ at }) => at <= world.at).sort((a, b) => a.at - b.at);
   const read = readings.flatMap(({ memory }, i) =>
-    (memory as PathProbeMemory | undefined)?.hasLed ? i : [],
+    (memory as PathProbeMemory | undefined)?.hasBeenSeen ? i : [],
   );
   return { plan, peak, done, triggers, read, failure, isConstant: !state.isArmed };
 }
@@ -174,16 +175,16 @@ function catchModelError<T>(run: () => T): T | ModelError {
 function createTrialState(
   scenario: Scenario,
   { parts: goalParts }: Goal,
-  parts: ComponentModules,
+  modules: ComponentModules,
 ): TrialState {
   return {
-    ...compileRun({ scenario, seed: scenario.seed, actions: [] }, parts),
+    ...compileRun({ scenario, seed: scenario.seed, actions: [] }, modules),
     counts: {},
     done: [],
     readings: goalParts.map(() => ({ near: 0 })),
     held: null,
     isArmed: false,
-    peak: { near: 0, at: 0, step: 0, until: 0, about: '', says: [] },
+    peak: { near: 0, at: 0, step: 0, until: 0, about: '', descriptions: [] },
   };
 }
 
@@ -275,6 +276,6 @@ function createBestScore(
     step,
     until: at,
     about,
-    says: readings.flatMap(({ near, says }) => (near > 0 && says) || []),
+    descriptions: readings.flatMap(({ near, description }) => (near > 0 && description) || []),
   };
 }

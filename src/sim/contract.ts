@@ -24,13 +24,6 @@ import type { NetworkState } from './network/state';
 import type { FlightView, NetworkView } from './network/types';
 import type { ClusterSpec, KubeSpec } from './spec';
 
-/**
- * Views are what panels draw: immutable plain data, one object per frame key, so a changed identity
- * means a changed value. Times are absolute virtual microseconds.
- * Keys: `etcd/e1` MemberView · `client/c1` ClientView · `flight/<n>` FlightView · `network`
- * NetworkView · `lamp` LampView; in a consistency lab, `lab/<lane>` LaneView and `network`.
- */
-
 /** One event of the trace as the timeline and the inspector show it. */
 export interface EventView {
   readonly id: number;
@@ -224,8 +217,8 @@ export interface ComponentObserver {
 }
 
 /**
- * The names of a component that scenarios, links, the palette and the timeline use. Always loaded,
- * also in the page, so it stays small and imports no simulation logic.
+ * The names of a component that scenarios, links and the timeline use. Always loaded, also in the
+ * page, so it stays small and imports no simulation logic.
  */
 export interface ComponentMetadata {
   /**

@@ -1,9 +1,12 @@
 import type { Body, EntityId } from './kernel/types';
 
-/** What the simulation knows of actions. Their definitions are in `src/actions`. */
+/**
+ * The types through which the simulation carries out actions. The actions are defined in
+ * `src/actions`.
+ */
 
 /** Turns an action into messages to entities. The caller of `createClusterSystem` supplies it. */
-export type Dispatch = (action: AnyAction, around: ActionContext) => readonly AddressedMessage[];
+export type Dispatch = (action: AnyAction, context: ActionContext) => readonly AddressedMessage[];
 
 export interface ActionValidationError {
   readonly message: string;

@@ -1,33 +1,35 @@
-import { apiserverNames } from './apiserver/names';
-import { clientNames } from './client/names';
-import { cloudNames } from './cloud-controller-manager/names';
-import { labNames } from './consistency/names';
+/** Lists the entities, processes, hosts, event types and lanes of a cluster without running it. */
+
+import { apiserverMetadata } from './apiserver/names';
+import { clientMetadata } from './client/names';
+import { cloudMetadata } from './cloud-controller-manager/names';
+import { labMetadata } from './consistency/names';
 import type { ComponentMetadata } from './contract';
-import { controllersNames } from './controller-manager/names';
+import { controllersMetadata } from './controller-manager/names';
 import type { AnyAction } from './dispatch';
-import { etcdNames } from './etcd/names';
+import { etcdMetadata } from './etcd/names';
 import { kubectlMetadata } from './kubectl/names';
-import { kubeletNames } from './kubelet/names';
+import { kubeletMetadata } from './kubelet/names';
 import { networkMetadata } from './network/names';
-import { schedulerNames } from './scheduler/names';
+import { schedulerMetadata } from './scheduler/names';
 import type { ClusterSpec } from './spec';
-import { storageNames } from './storage/names';
+import { storageMetadata } from './storage/names';
 
 /**
- * Component metadata, in palette order. Kept apart from the registry above so that the page does
- * not bundle the observers, which only the run needs.
+ * The metadata of all components. It is separate from `registry.ts` so that the page does not
+ * bundle the observers, which only a run needs.
  */
 const COMPONENT_METADATA: readonly ComponentMetadata[] = [
-  etcdNames,
-  clientNames,
-  apiserverNames,
-  schedulerNames,
-  controllersNames,
-  kubeletNames,
+  etcdMetadata,
+  clientMetadata,
+  apiserverMetadata,
+  schedulerMetadata,
+  controllersMetadata,
+  kubeletMetadata,
   kubectlMetadata,
-  storageNames,
-  cloudNames,
-  labNames,
+  storageMetadata,
+  cloudMetadata,
+  labMetadata,
   networkMetadata,
 ];
 
@@ -83,7 +85,7 @@ export function listEventTypes(): string[] {
  */
 export function needsKubernetes(eventType: string): boolean {
   const owners = COMPONENT_METADATA.filter(({ eventTypes = [] }) => eventTypes.includes(eventType));
-  const others = [etcdNames, clientNames, networkMetadata, labNames];
+  const others = [etcdMetadata, clientMetadata, networkMetadata, labMetadata];
   return owners.length > 0 && !owners.some((owner) => others.includes(owner));
 }
 

@@ -54,13 +54,13 @@ export function createActionContext(
   zones: Zones = {},
 ): ActionContext {
   const ids = [...world.entities.keys()];
-  const nameOf = (name: string) => resolveMemberAlias(world, name);
+  const resolveName = (name: string) => resolveMemberAlias(world, name);
   return {
-    resolveName: nameOf,
+    resolveName: resolveName,
     getHosts: () => getHostNames(ids, modules),
     getHostsInZone: (zone) => zones[zone] ?? [],
     findProcesses: (name) => {
-      const suffix = `/${nameOf(name)}`;
+      const suffix = `/${resolveName(name)}`;
       return ids.filter((id) => id.endsWith(suffix) && processKinds.includes(getEntityKind(id)));
     },
     has: (id) => world.entities.get(id) !== undefined,

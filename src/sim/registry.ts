@@ -44,19 +44,19 @@ const REGISTRY = [
     isEnabled: isKubernetes,
     observer: schedulerObserver,
     loadModule: async () => (await import('./scheduler/component')).scheduler,
-    loadQueryHandlers: async () => (await import('./scheduler/queries')).answers,
+    loadQueryHandlers: async () => (await import('./scheduler/queries')).queryHandlers,
   },
   {
     isEnabled: isKubernetes,
     observer: controllersObserver,
     loadModule: async () => (await import('./controller-manager/component')).controllers,
-    loadQueryHandlers: async () => (await import('./controller-manager/queries')).answers,
+    loadQueryHandlers: async () => (await import('./controller-manager/queries')).queryHandlers,
   },
   {
     isEnabled: isKubernetes,
     observer: kubeletObserver,
     loadModule: async () => (await import('./kubelet/component')).kubelet,
-    loadQueryHandlers: async () => (await import('./kubelet/queries')).answers,
+    loadQueryHandlers: async () => (await import('./kubelet/queries')).queryHandlers,
   },
   {
     isEnabled: isKubernetes,
@@ -114,8 +114,8 @@ type AnyQueryHandlers = Awaited<
 >;
 type ExtractQueries<T> = T extends unknown
   ? {
-      [Q in keyof T]: T[Q] extends (moment: QueryContext, ask: infer A) => infer R
-        ? { readonly name: Q; readonly ask: A; readonly answer: Awaited<R> }
+      [Q in keyof T]: T[Q] extends (moment: QueryContext, request: infer A) => infer R
+        ? { readonly name: Q; readonly request: A; readonly response: Awaited<R> }
         : never;
     }[keyof T]
   : never;
@@ -161,8 +161,10 @@ export async function loadComponents(
       loadOnce(loadModule),
     ),
   );
-  await Promise.all(modules.map((part) => part.prepare?.(settings)));
-  return Object.fromEntries(modules.flatMap((part) => part.kinds.map((kind) => [kind, part])));
+  await Promise.all(modules.map((module) => module.prepare?.(settings)));
+  return Object.fromEntries(
+    modules.flatMap((module) => module.kinds.map((kind) => [kind, module])),
+  );
 }
 
 /**

@@ -12,7 +12,7 @@ import type { JobsView } from './controller-manager/view-models/jobsView';
 import type { ManagersView, QueueView } from './controller-manager/view-models/laneViews';
 import type { NamespaceView } from './controller-manager/view-models/serviceViews';
 import type { LeasesView, RevisionsView } from './etcd/storeViews';
-import type { ElectionView, InvariantLampView, MemberView } from './etcd/types';
+import type { ElectionView, InvariantStatusView, MemberView } from './etcd/viewTypes';
 import type { CopiesView } from './kubectl/queries';
 import type { KubectlView } from './kubectl/types';
 import type { KubeletView } from './kubelet/types';
@@ -26,7 +26,7 @@ import type { StorageView } from './storage/types';
  * Any object that panels draw: immutable plain data, one object per frame key, so a changed
  * identity means a changed value. Times are absolute virtual microseconds.
  * Keys: `etcd/e1` MemberView · `client/c1` ClientView · `flight/<n>` FlightView · `network`
- * NetworkView · `lamp` LampView; in a consistency lab, `lab/<lane>` LaneView and `network`; in
+ * NetworkView · `lamp` InvariantStatusView; in a consistency lab, `lab/<lane>` LaneView and `network`; in
  * lesson scenes also `revisions` RevisionsView, `placement` PlacementView and `lab/<lane>/<client>`
  * ReaderView.
  */
@@ -35,7 +35,7 @@ export type ViewObject =
   | ClientView
   | FlightView
   | NetworkView
-  | InvariantLampView
+  | InvariantStatusView
   | LaneView
   | ElectionView
   | LeasesView

@@ -12,12 +12,12 @@ export interface ComparedBranch {
   readonly at: number;
   readonly objects: ViewObjects;
   /** The first pair of events that differ; null if the runs are identical. */
-  readonly divergence: Queries['diverge']['answer'];
+  readonly divergence: Queries['divergence']['response'];
 }
 
 export function createComparedBranch(
   name: string,
-  view: Queries['view']['answer'],
+  view: Queries['view']['response'],
   divergence: ComparedBranch['divergence'],
 ): ComparedBranch {
   return { name, at: view.at, objects: ViewObjects.of(view.objects), divergence };

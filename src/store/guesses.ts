@@ -1,12 +1,8 @@
 /** The user's guesses for a lesson's questions. */
-import type { QuestionAnswer, ResolvedStep } from '../player/types';
-import type { LessonStep } from '../scenario/types';
 
-export type Guess =
-  | { readonly kind: 'choice'; readonly option: number }
-  | { readonly kind: 'entity'; readonly entity: string }
-  | { readonly kind: 'order'; readonly order: readonly number[] }
-  | { readonly kind: 'number'; readonly value: number };
+import type { QuestionAnswer, ResolvedStep } from '../player/types';
+import type { Guess } from '../scenario/guess';
+import type { LessonStep } from '../scenario/types';
 
 /** Keyed by lesson step index. `answer` is queried only after the guess, and is null until then. */
 export type Guesses = Readonly<

@@ -4,7 +4,7 @@ import type { TimelineView } from '../sim/contract';
 
 /** The loaded run: its input, and the results that are queried once after loading. */
 
-export type ResolvedLesson = Queries['lesson']['answer'];
+export type ResolvedLesson = Queries['lesson']['response'];
 
 /**
  * Replaced whenever more has been computed. `input` keeps its identity as long as it is the same

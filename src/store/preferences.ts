@@ -1,7 +1,8 @@
 /** Settings that persist between visits. The app works without them if storage is denied. */
 
 import type { Lang } from '../i18n/text';
-import type { Theme, View } from './view';
+import type { Theme } from '../styles/theme';
+import type { View } from './view';
 
 export interface Preferences {
   readonly lang: Lang | null;

@@ -1,7 +1,7 @@
 import type { ActionScene, EntityView } from '../actions/definition';
 import type { ClientView } from '../sim/client/types';
 import type { EventView, TimelineView } from '../sim/contract';
-import type { MemberView } from '../sim/etcd/types';
+import type { MemberView } from '../sim/etcd/viewTypes';
 import type { NetworkView } from '../sim/network/types';
 import type { ViewObject } from '../sim/viewObject';
 import type { Instant } from './instant';
@@ -62,7 +62,7 @@ export function buildActionScene(objects: ObjectLookup): ActionScene {
     members,
     leader: findLeader(members),
     network: findNetwork(objects),
-    lamp: quorum?.kind === 'lamp' ? quorum : null,
+    invariantStatus: quorum?.kind === 'lamp' ? quorum : null,
     key: findLastWrittenKey(members),
     nextName: getNextMemberName(members.map(({ name }) => name)),
   };

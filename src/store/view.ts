@@ -5,8 +5,7 @@
 
 import type { Lang } from '../i18n/text';
 import type { PlaybackRate } from '../player/playbackRate';
-
-export type Theme = 'light' | 'dark' | 'projector';
+import type { Theme } from '../styles/theme';
 
 export interface View {
   readonly lang: Lang;

@@ -1,3 +1,5 @@
+/** Lazy imports of the inspector's cards. */
+
 import type { ComponentType } from 'react';
 
 const loadObjectCard = () => import('./apiserver/ObjectCard');

@@ -1,3 +1,5 @@
+/** Lazy imports of the lesson figures and their tables of numbers. */
+
 import type { ComponentType } from 'react';
 import type { FigureProps, NumbersTableBuilder } from '../hooks/viewProps';
 import type { FigureName } from '../scenario/figures';

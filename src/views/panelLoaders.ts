@@ -1,10 +1,12 @@
+/** Lazy imports of Explore's panel components. */
+
 import type { ComponentType } from 'react';
 import type { PanelProps } from '../hooks/viewProps';
 import type { PanelName } from '../scenario/panels';
 
 export type PanelLoader = () => Promise<{ readonly default: ComponentType<PanelProps> }>;
 
-/** Loaders by the ID of a panel part: a panel's name, or `NAME/foot` for its foot. */
+/** Loaders by the ID of a panel part: a panel's name, or `NAME/foot` for its footer. */
 export type PanelLoaders = Readonly<Partial<Record<string, PanelLoader>>>;
 
 /** Imports the component of each panel in `PANELS`. The compiler reports a panel that has no line here. */

@@ -203,10 +203,10 @@ export function layoutMessageText(
   lineHeight: number,
   className = 'mono',
 ) {
-  const words = wrapMarkText(text, size, bounds.width, className)
+  const markTexts = wrapMarkText(text, size, bounds.width, className)
     .slice(0, bounds.height / lineHeight)
     .map((line, i) => markText(line, bounds.x, bounds.y + (i + 0.5) * lineHeight, size, className));
-  return { texts: words, height: words.length * lineHeight };
+  return { texts: markTexts, height: markTexts.length * lineHeight };
 }
 
 /** The arrow must point down or to the right. */

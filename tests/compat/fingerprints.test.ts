@@ -27,8 +27,13 @@ async function replay(
   const history = await createHistory(loaded.input);
   history.extend(events + 1);
   // A link to a lesson's step carries no fingerprint; the recording has the one that the page computed.
-  const { fingerprint = stateFingerprint, way = '', k, t } = (await parseLink(link)).link.view;
-  const claim: ProofClaim = { fingerprint, way, step: k, at: t };
+  const {
+    fingerprint = stateFingerprint,
+    checksums = '',
+    k,
+    t,
+  } = (await parseLink(link)).link.view;
+  const claim: ProofClaim = { fingerprint, checksums, step: k, at: t };
   return { history, claim };
 }
 
@@ -56,13 +61,13 @@ describe('a link that does not fit its replay', () => {
       expect((await checkProof(history, events, { ...claim, fingerprint })).ok).toBe(false);
   });
 
-  test('fails by its way, time or event count when the state hash cannot be reproduced', async () => {
+  test('fails by its trace checksums, time or event count when the state hash cannot be reproduced', async () => {
     const [same, other] = [await replay(moment), await replay(moment, 8)];
-    const withoutWay = { ...same.claim, way: '' };
+    const withoutChecksums = { ...same.claim, checksums: '' };
     expect((await checkProof(other.history, events, same.claim, false)).ok).toBe(false);
-    expect((await checkProof(other.history, events, withoutWay, false)).ok).toBe(false);
-    expect((await checkProof(same.history, events - 1, withoutWay, false)).ok).toBe(false);
-    expect((await checkProof(same.history, events, withoutWay, false)).ok).toBe(true);
+    expect((await checkProof(other.history, events, withoutChecksums, false)).ok).toBe(false);
+    expect((await checkProof(same.history, events - 1, withoutChecksums, false)).ok).toBe(false);
+    expect((await checkProof(same.history, events, withoutChecksums, false)).ok).toBe(true);
   });
 
   test('passes if only a state fingerprint differs that cannot be reproduced', async () => {

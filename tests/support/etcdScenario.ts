@@ -1,4 +1,4 @@
-import { toEventView } from '../../src/player/viewEvent';
+import { toEventView } from '../../src/player/eventView';
 import { getOutcome } from '../../src/scenario/outcome';
 import { readDocument } from '../../src/scenario/read';
 import { runUntil } from '../../src/sim/kernel/run';

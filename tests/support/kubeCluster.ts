@@ -13,7 +13,7 @@ import type { Component, SimEvent } from '../../src/sim/kernel/types';
 import type { ApiResponse } from '../../src/sim/kube/api';
 import type { RequestOptions } from '../../src/sim/kube/client/apiClient';
 import type { KubeObject, Status } from '../../src/sim/kube/types';
-import { withIdentity } from '../../src/sim/kubectl/speaker';
+import { withIdentity } from '../../src/sim/kubectl/identity';
 import type { ClientIdentity, KubectlState, RunningCommand } from '../../src/sim/kubectl/types';
 import type { ClusterSpec } from '../../src/sim/spec';
 import { compileRun, getComponentModules } from './components';
@@ -166,6 +166,20 @@ export class KubeCluster {
     const end = this.now + within;
     while (!condition(this))
       if (!this.stepOnce(end)) throw new Error(`it does not hold within ${within} s`);
+  }
+
+  /**
+   * Runs until an event matches, and returns it. Events from index `since` on count, and each is
+   * checked only once. Throws if none matches within `within` seconds.
+   */
+  runUntilEvent(matches: (event: SimEvent) => boolean, within = 60, since = 0): SimEvent {
+    const end = this.now + within;
+    for (let index = since; ; index += 1) {
+      if (index === this.events.length) this.stepOnce(end);
+      const event = this.events[index];
+      if (event === undefined) throw new Error(`no event matches within ${within} s`);
+      if (matches(event)) return event;
+    }
   }
 
   /**

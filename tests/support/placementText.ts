@@ -1,7 +1,7 @@
 import type { History } from '../../src/player/history';
 import { createFigureViewBuilder } from '../../src/player/scene';
 import { observeWorld } from '../../src/sim/observer';
-import { answers } from '../../src/sim/scheduler/queries';
+import { queryHandlers } from '../../src/sim/scheduler/queries';
 import { getLiveLayers } from '../../src/views/scheduler/placement/PlacementPanel';
 import { layoutPlacement } from '../../src/views/scheduler/placement/placementLayout';
 
@@ -15,7 +15,7 @@ export function getPlacementText(history: History): string {
   const world = history.worldAt(step);
   const objects = new Map([
     ...observeWorld(world, at, (id) => history.event(id), history.runContext),
-    ...createFigureViewBuilder(history, 'placement', [answers])({ history, world, at, step }),
+    ...createFigureViewBuilder(history, 'placement', [queryHandlers])({ history, world, at, step }),
   ]);
   const instant = { at, objects };
   const layers = getLiveLayers(

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { createLibrary } from '../../src/features/home/library';
 import { toCatalogEntry } from '../../src/features/home/poster';
 import { createSession } from '../../src/features/playback/session';
@@ -20,10 +20,11 @@ export interface TestApp {
   readonly library: Library;
 }
 
-/** Reads a scenario's YAML. `older/ID` names the older form of that lesson. */
+/** Reads the YAML of a lesson or an example. `older/ID` names the older form of that lesson. */
 export function readScenarioFile(id: string): string {
   if (id.startsWith('older/')) return readFileSync(`tests/unit/scenario/${id}.yaml`, 'utf8');
-  return readFileSync(`public/scenarios/${id}.yaml`, 'utf8');
+  const folder = existsSync(`public/examples/${id}.yaml`) ? 'examples' : 'scenarios';
+  return readFileSync(`public/${folder}/${id}.yaml`, 'utf8');
 }
 
 export function createTestLibrary(...ids: readonly string[]): Library {
@@ -42,8 +43,8 @@ export function createTestLibrary(...ids: readonly string[]): Library {
 
 export async function openApp(hash: string, ...extraIds: readonly string[]): Promise<TestApp> {
   const opened = await startApp(hash, ...extraIds);
-  await opened.session.computed();
-  await opened.session.settled();
+  await opened.session.waitUntilComputed();
+  await opened.session.waitUntilSettled();
   return opened;
 }
 

@@ -29,8 +29,8 @@ class LoadGenerator {
   private readonly system: ClusterSystem;
   private silent = new Set<EntityId>([CLIENT]);
 
-  constructor(scenario: Scenario, parts: ComponentModules) {
-    const { system, world } = compileRun({ scenario, seed: 42, actions: [] }, parts);
+  constructor(scenario: Scenario, modules: ComponentModules) {
+    const { system, world } = compileRun({ scenario, seed: 42, actions: [] }, modules);
     this.system = {
       ...system,
       bounds: { ...system.bounds, eventsPerRun: Number.POSITIVE_INFINITY },

@@ -78,7 +78,8 @@ const CHECK_INTERVAL_MS = 250;
  */
 function generateHistory(count: number, kind: 'unique' | 'repeated'): OperationHistory {
   const counter = { n: 0 };
-  const integer = (min: number, max: number) => randomInteger(1, kind, counter.n++, { min, max });
+  const nextRandomInteger = (min: number, max: number) =>
+    randomInteger(1, kind, counter.n++, { min, max });
   const withProbability = (probability: number) =>
     randomFraction(1, kind, counter.n++) < probability;
   const clients = Array.from({ length: CLIENTS }, (_, i) => ({ name: `c${i}`, free: i * 4 }));
@@ -87,7 +88,7 @@ function generateHistory(count: number, kind: 'unique' | 'repeated'): OperationH
     const client = clients[id % CLIENTS];
     if (client === undefined) break;
     const call = client.free;
-    const duration = integer(1, 60);
+    const duration = nextRandomInteger(1, 60);
     const f = withProbability(0.5)
       ? 'read'
       : kind === 'repeated' && withProbability(0.5)
@@ -99,8 +100,8 @@ function generateHistory(count: number, kind: 'unique' | 'repeated'): OperationH
       client: client.name,
       key: 'x',
       f,
-      ...(f === 'write' ? { value: kind === 'unique' ? id + 1 : integer(0, 4) } : {}),
-      ...(f === 'cas' ? { from: integer(0, 4), to: integer(0, 4) } : {}),
+      ...(f === 'write' ? { value: kind === 'unique' ? id + 1 : nextRandomInteger(0, 4) } : {}),
+      ...(f === 'cas' ? { from: nextRandomInteger(0, 4), to: nextRandomInteger(0, 4) } : {}),
       call,
       ret: isLost ? null : call + duration,
       outcome: isLost ? 'info' : 'ok',
@@ -108,7 +109,9 @@ function generateHistory(count: number, kind: 'unique' | 'repeated'): OperationH
     plans.push({
       op,
       effect:
-        isLost && withProbability(0.5) ? Number.POSITIVE_INFINITY : call + integer(0, duration),
+        isLost && withProbability(0.5)
+          ? Number.POSITIVE_INFINITY
+          : call + nextRandomInteger(0, duration),
     });
     client.free = Math.max(call + OPERATION_INTERVAL_MS, call + duration + 1);
     if (isLost) client.name = `d${id}`;

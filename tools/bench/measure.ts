@@ -1,4 +1,4 @@
-import { quantile as quantileOf } from 'd3-array';
+import { quantile as d3Quantile } from 'd3-array';
 
 /**
  * Helpers for benchmarks. They measure process CPU time rather than wall time, so other load on the
@@ -14,7 +14,7 @@ export function measureCpuSeconds(work: () => void): number {
 
 /** Returns NaN for an empty list. */
 export function quantile(values: readonly number[], fraction: number): number {
-  return quantileOf(values, fraction) ?? Number.NaN;
+  return d3Quantile(values, fraction) ?? Number.NaN;
 }
 
 export function roundTo(value: number, digits = 2): number {

@@ -90,8 +90,8 @@ const CLUSTER_READY_MICROS = 10_000_000;
 export async function renderCover(scenario: Scenario): Promise<Readonly<Record<Lang, string>>> {
   const picture = scenario.figure === null ? null : await renderPreviewPicture(scenario);
   if (picture?.kind === 'figure') return { en: picture.drawn.en.wide, ko: picture.drawn.ko.wide };
-  const parts = await loadComponents(scenario.cluster, scenario);
-  const history = new History({ scenario, seed: scenario.seed, actions: [] }, parts);
+  const modules = await loadComponents(scenario.cluster, scenario);
+  const history = new History({ scenario, seed: scenario.seed, actions: [] }, modules);
   const { poster } = scenario;
   const at = Math.min(CLUSTER_READY_MICROS, 'at' in poster ? poster.at : CLUSTER_READY_MICROS);
   while (!history.isComplete && history.computedUntil < at) history.extend(200);

@@ -27,7 +27,7 @@ export interface Article {
 
 /**
  * Redirects to the app. The script is identical on every page and works with or without a trailing
- * slash. `roleOf` moves window parameters back out of the hash.
+ * slash. `readWindowRole` moves window parameters back out of the hash.
  */
 export const REDIRECT_SCRIPT = `var at = /^(.*\\/)s\\/([^/]+)(\\/|\\/index\\.html)?$/.exec(location.pathname);
 var query = location.search;

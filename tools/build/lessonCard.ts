@@ -49,8 +49,8 @@ export function createCardRenderer(css: string) {
   const rules: StyleRule[] = [];
   postcss.parse(css).each((rule) => {
     if (rule.type !== 'rule') return;
-    const allDeclarations = rule.nodes.flatMap((one) =>
-      one.type === 'decl' ? [[one.prop, one.value] as const] : [],
+    const allDeclarations = rule.nodes.flatMap((item) =>
+      item.type === 'decl' ? [[item.prop, item.value] as const] : [],
     );
     if (rule.selector === ':root')
       for (const [name, value] of allDeclarations) tokens.set(name, value);
@@ -58,17 +58,17 @@ export function createCardRenderer(css: string) {
       ([name]) => PAINT_PROPERTY.test(name) || name.startsWith('--'),
     );
     if (paints.length === 0) return;
-    for (const selector of rule.selectors.filter((one) => !/:(?:hover|focus|root|:)/.test(one))) {
+    for (const selector of rule.selectors.filter((item) => !/:(?:hover|focus|root|:)/.test(item))) {
       const needs = selector.replace(/\(.*\)/gs, '').match(/(?<=\.)[\w-]+/g) ?? [];
       // Only one selector of a parenthesized list counts; assume that the first is the most
       // specific.
-      const one = selector.replace(/,[^)]*\)/g, ')');
-      const count = (pattern: RegExp) => one.match(pattern)?.length ?? 0;
+      const item = selector.replace(/,[^)]*\)/g, ')');
+      const count = (pattern: RegExp) => item.match(pattern)?.length ?? 0;
       const weight = 100 * count(/[.[]|:(?!is|not|has)/g) + count(/(?:^|[\s(])[a-z]/g);
       rules.push({ selector, requiredClasses: needs, specificity: weight, declarations: paints });
     }
   });
-  rules.sort((one, other) => one.specificity - other.specificity);
+  rules.sort((item, otherRule) => item.specificity - otherRule.specificity);
   const { document } = new Window();
 
   function flatten(markup: string): FlattenedSvg {
@@ -87,8 +87,8 @@ export function createCardRenderer(css: string) {
         ? tokens.get(name)
         : (styles.get(mark)?.get(name) ?? getInheritedValue(mark.parentElement, name));
     const resolveVariables = (mark: Element, value: string): string =>
-      value.replace(/var\(([\w-]+)(?:, ([^()]*(?:\([^()]*\))?))?\)/g, (_all, name, other) =>
-        resolveVariables(mark, getInheritedValue(mark, name) ?? other ?? 'inherit'),
+      value.replace(/var\(([\w-]+)(?:, ([^()]*(?:\([^()]*\))?))?\)/g, (_all, name, otherRule) =>
+        resolveVariables(mark, getInheritedValue(mark, name) ?? otherRule ?? 'inherit'),
       );
     for (const [mark, style] of styles)
       for (const [name, value] of style)

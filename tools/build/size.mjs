@@ -11,7 +11,7 @@ const chunks = Object.values(manifest).filter(({ file }) => file.endsWith('.js')
 const assets = readdirSync('dist/assets').map((name) => `assets/${name}`);
 
 /** A chunk is named after its source file, or after its group in tools/build/viteChunks.ts. */
-function findChunk(name) {
+function findChunks(name) {
   const matches = chunks.filter((chunk) => chunk.name === name);
   if (matches.length === 0) throw new Error(`the manifest has no chunk named ${name}`);
   return matches;
@@ -33,7 +33,7 @@ function collectFiles(roots, files = new Set()) {
 /** What the page fetches for these chunks on a first visit. */
 function collectPageFiles(names) {
   const entries = chunks.filter(({ isEntry }) => isEntry);
-  return [...collectFiles([...entries, ...['page', ...names].flatMap(findChunk)])];
+  return [...collectFiles([...entries, ...['page', ...names].flatMap(findChunks)])];
 }
 
 function measureGzipBytes(files) {
@@ -74,7 +74,7 @@ const [largestHeadStart] = sortLargestFirst(headStarts, (file) => [file]);
 printSize(`${largestHeadStart}, the largest head start of a lesson (data)`, [largestHeadStart]);
 
 /**
- * Budget for all files that the service worker caches, as stored. A host that compresses sends the
+ * The size of all files that the service worker caches, as stored. A host that compresses sends the
  * same bytes.
  */
 const { files } = JSON.parse(/^const BUILD=(.*);$/m.exec(readFileSync('dist/sw.js', 'utf8'))[1]);

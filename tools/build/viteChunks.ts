@@ -2,9 +2,10 @@ import { resolve } from 'node:path';
 import { normalizePath, type Plugin, type Rolldown } from 'vite';
 
 /**
- * Dynamic imports decide what is fetched when. Left alone, the bundler makes a file for every combination of importers,
- * and a lesson then waits for dozens of tiny ones. A group joins its modules, and all that they import statically and
- * no earlier group has, into one file. `npm run size` shows the effect.
+ * Groups modules into chunks. Dynamic imports decide what is fetched when, but by default the
+ * bundler emits a file for every combination of importers, and a lesson then waits for dozens of
+ * tiny ones. A group puts its modules, and their static imports that no earlier group has, into one
+ * file. `npm run size` shows the effect.
  */
 interface ChunkGroup {
   readonly name: string;

@@ -1,6 +1,9 @@
 import { nextTask } from '../../player/nextTask';
 import type { Queries, SeekTarget } from '../../player/types';
+import { RENAMED_MACHINE_FIELDS, RENAMED_VIEW_FIELDS } from '../../protocols/aliases';
+import { restoreFieldNames } from '../../protocols/restoreFieldNames';
 import type { CausalChainView } from '../../sim/contract';
+import type { ViewObject } from '../../sim/viewObject';
 import { formatSelection } from '../../store/selection';
 import type { AddressBar } from '../../store/services/address';
 import type { Session } from '../../store/services/session';
@@ -93,7 +96,9 @@ export function createTestHooks({ store, session, address, startOver }: TestHook
         besideAt: beside?.at ?? null,
         view,
         ...rest,
-        objects: objects.toJSON(),
+        objects: Object.fromEntries(
+          Object.entries(objects.toJSON()).map(([key, object]) => [key, toPublicObject(object)]),
+        ),
       };
     },
     async fingerprint() {
@@ -120,7 +125,12 @@ export function createTestHooks({ store, session, address, startOver }: TestHook
       document.body.getBoundingClientRect();
       return performance.now() - from;
     },
-    machine: (entity) => session.query('snapshot', { entity }),
+    async machine(entity) {
+      const machine = await session.query('snapshot', { entity });
+      return restoreFieldNames({ [entity]: machine }, RENAMED_MACHINE_FIELDS)[
+        entity
+      ] as typeof machine;
+    },
     chain() {
       const { chain } = store.getState();
       if (chain === null) return null;
@@ -129,6 +139,12 @@ export function createTestHooks({ store, session, address, startOver }: TestHook
     },
     settled,
   };
+}
+
+/** Scripts read the fields of a view object by the names that version 0.4.0 gave them. */
+function toPublicObject(object: ViewObject): unknown {
+  const renamed = RENAMED_VIEW_FIELDS.filter(({ path }) => path[0] === object.kind);
+  return restoreFieldNames({ [object.kind]: object }, renamed)[object.kind];
 }
 
 function waitForFirstPage(store: Store): Promise<void> {

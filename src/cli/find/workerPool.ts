@@ -17,10 +17,10 @@ export interface SearchWorker {
 }
 
 /** Runs in its own thread, so that the process can still handle Ctrl+C. */
-export function createThreadWorker(ask: SearchRequest): SearchWorker {
+export function createThreadWorker(request: SearchRequest): SearchWorker {
   const worker = new Worker(new URL('./workerEntry.mjs', import.meta.url), {
     execArgv: [],
-    workerData: ask,
+    workerData: request,
   });
   let onMessage = (_: SearchWorkerMessage) => {};
   const failed = new Promise<never>((_, reject) => worker.on('error', reject));

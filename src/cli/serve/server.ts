@@ -4,7 +4,7 @@
 
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { createSecureServer } from 'node:http2';
-import { createServer as createPort, type Server, type Socket } from 'node:net';
+import { createServer as createTcpServer, type Server, type Socket } from 'node:net';
 import { generate } from 'selfsigned';
 import sirv from 'sirv';
 import type { LiveRun } from './liveRun';
@@ -73,7 +73,7 @@ export async function createApiPort(deps: ServerDeps): Promise<ApiPort> {
   const secure = createSecureServer({ key, cert, allowHTTP1: true });
   secure.on('request', listener);
   const sockets = new Set<Socket>();
-  const tcpServer = createPort((socket) => {
+  const tcpServer = createTcpServer((socket) => {
     sockets.add(socket);
     socket.on('close', () => sockets.delete(socket));
     socket.on('error', () => socket.destroy());

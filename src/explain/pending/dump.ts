@@ -293,8 +293,12 @@ function buildTemplate(kind: string, fields: Fields): WorkloadTemplate | string 
   const pod = decodeObject('Pod', { metadata, spec: template.spec });
   if (typeof pod === 'string') return pod;
   const count = spec.replicas ?? spec.parallelism;
-  const wanted = uid !== undefined ? null : typeof count === 'number' ? count : 1;
-  return { pod: pod as Pod, wanted, hasOwnClaims: spec.volumeClaimTemplates != null };
+  const desiredReplicas = uid !== undefined ? null : typeof count === 'number' ? count : 1;
+  return {
+    pod: pod as Pod,
+    wanted: desiredReplicas,
+    hasOwnClaims: spec.volumeClaimTemplates != null,
+  };
 }
 
 /**

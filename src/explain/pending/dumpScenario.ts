@@ -19,14 +19,14 @@ import type {
 } from '../../sim/kube/types';
 import { UNSCHEDULABLE_TAINT } from '../../sim/scheduler/plugins/nodeUnschedulable';
 import { DEFAULT_SCHEDULER, getSchedulerName } from '../../sim/scheduler/schedulerConfig';
-import { withoutUncheckableVolumes } from './diagnosis';
+import { getVolumeClaimName } from './capacityFixes';
 import { type Dump, filterByKind } from './dump';
-import { getVolumeClaimName } from './fixSuggesters';
+import { withoutUncheckableVolumes } from './dumpGaps';
 
 /** The scenario document, or the sizes if the dump is too large to run. */
 export type DumpScenarioResult =
   | { readonly document: object; readonly renamed: number }
-  | { readonly tooLarge: DumpSize; readonly most: DumpSize };
+  | { readonly tooLarge: DumpSize; readonly maxSize: DumpSize };
 type DumpSize = Readonly<Record<'nodes' | 'objects', number>>;
 
 /**
@@ -77,7 +77,7 @@ export function buildScenarioFromDump(
     }),
   ];
   if (nodes.length > SCENARIO_LIMITS.nodes || objects.length > SCENARIO_LIMITS.objects)
-    return { tooLarge: { nodes: nodes.length, objects: objects.length }, most: SCENARIO_LIMITS };
+    return { tooLarge: { nodes: nodes.length, objects: objects.length }, maxSize: SCENARIO_LIMITS };
   const {
     nodeSelector,
     affinity,

@@ -22,7 +22,7 @@ export function decodeDumpBytes(bytes: Uint8Array): string {
 /** Removes what editors, terminals and chats add, while preserving line numbers. */
 export function normalizePastedText(raw: string): string {
   const text = raw
-    // biome-ignore lint/suspicious/noControlCharactersInRegex: a terminal's colours begin with one
+    // biome-ignore lint/suspicious/noControlCharactersInRegex: ANSI color codes start with a control character
     .replace(/\ufeff|\u001b\[[\d;]*m/g, '')
     .replace(/\r\n?/g, '\n')
     .replaceAll('\u00a0', ' ');

@@ -42,6 +42,7 @@ export interface ParsedFragment extends RecognizedReason {
   /** The text before the fragment, such as `preemption: 0/3 nodes are available: `. */
   readonly lead?: string;
 }
+/** Inclusive bounds on a number of nodes. The field names are part of `explain --json`. */
 export interface CountRange {
   readonly least: number;
   readonly most: number;
@@ -254,10 +255,14 @@ function computeFunnel(
     const counts = (summaryFragment === undefined ? stageFragments : [summaryFragment]).map(
       ({ count }) => count ?? nodes,
     );
-    const most = sum(counts);
+    const max = sum(counts);
     return stageFragments.length === 0
       ? []
-      : { hurdle, most, least: MULTI_REASON_STAGES.includes(hurdle) ? Math.max(...counts) : most };
+      : {
+          hurdle,
+          most: max,
+          least: MULTI_REASON_STAGES.includes(hurdle) ? Math.max(...counts) : max,
+        };
   });
   const total = (bound: keyof CountRange, from: number, to?: number) =>
     sum(refused.slice(from, to).map((item) => item[bound]));

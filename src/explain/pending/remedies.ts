@@ -7,7 +7,7 @@ import { getObjectKey } from '../../sim/kube/api';
 import type { Release } from '../../sim/kube/release';
 import type { Pod } from '../../sim/kube/types';
 import {
-  createNodeFilter as filterFor,
+  createNodeFilter,
   type Profile,
   runPreFilterPlugins,
 } from '../../sim/scheduler/framework/algorithm';
@@ -28,9 +28,11 @@ import type {
   SchedulingReview,
   Snapshot,
 } from '../../sim/scheduler/types';
+import { getDaemonPodNode } from './capacityFixes';
 import type { ProgressTask } from './dump';
 import { applyEditsToObject, type FieldEdit } from './edits';
-import { FIX_SUGGESTERS, getDaemonPodNode, type SuggestedFix } from './fixSuggesters';
+import { FIX_SUGGESTERS } from './fixSuggesters';
+import type { SuggestedFix } from './suggestedFix';
 
 /** The inputs of one scheduling search. */
 
@@ -200,7 +202,7 @@ class WhatIfSearch {
 
   runFilter(filter: Profile[number], node: NodeInfo): PluginRefusal | null {
     return getOrCreate(this.filters, filter, () =>
-      createNodeFilter({ ...this.search, profile: [filter] }),
+      createSearchFilter({ ...this.search, profile: [filter] }),
     )(node);
   }
 
@@ -231,13 +233,13 @@ class WhatIfSearch {
   }
 }
 
-function createNodeFilter({
+function createSearchFilter({
   profile,
   pod,
   snapshot,
 }: SchedulingSearch): (node: NodeInfo) => PluginRefusal | null {
   const { refused } = runPreFilterPlugins(profile, pod, snapshot);
-  return refused === null ? filterFor(profile, pod, snapshot) : () => refused;
+  return refused === null ? createNodeFilter(profile, pod, snapshot) : () => refused;
 }
 
 function getOrCreate<K, V>(map: Map<K, V>, key: K, create: () => NoInfer<V>): V {
@@ -310,7 +312,7 @@ function* placeReplicas(
   let startIndex = Math.max(0, order.indexOf(first));
   for (let count = 0; count < MAX_COUNTED_REPLICAS; count += 1) {
     const current = { ...search, pod, snapshot: withCache(snapshot, cache) };
-    const filterNode = createNodeFilter(current);
+    const filterNode = createSearchFilter(current);
     // The order contains only known nodes.
     const node = [...order.slice(startIndex), ...order.slice(0, startIndex)].find(
       (name) => filterNode(cache.nodes.get(name) as NodeInfo) === null,

@@ -37,7 +37,7 @@ export default function CustomRunNarration() {
   // result.
   const isTask = useOrreryState(isLastActionFromChallenge);
   const key = `${useBranchKey()} ${JSON.stringify(run?.input.actions)}`;
-  const missed = usePlayerQuery('missed', run?.isComplete === true ? {} : null, key) ?? [];
+  const missed = usePlayerQuery('missedActions', run?.isComplete === true ? {} : null, key) ?? [];
   const userActions = getUserActions({ run, branches }).map(({ action }) => action);
   const labels = branchTexts[lang];
   const yours = labels.youChanged(describeUserActions(userActions, lang, buttons));

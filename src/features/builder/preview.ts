@@ -201,7 +201,7 @@ export function usePreview(
   const latest = useRef({ read: parsed, onExplore });
   latest.current = { read: parsed, onExplore };
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another draft begins at its first step
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new draft starts at its first step
   useEffect(() => {
     if (preview === null) return;
     const { store, session } = preview.orrery;
@@ -229,7 +229,7 @@ export function usePreview(
     };
   }, [preview, page, draftKey]);
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `said` stands for the document, and the verdict is in `lang`
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `documentJson` identifies the document, and the verdict depends on `lang`
   useEffect(() => {
     if (preview === null) return;
     async function show(): Promise<void> {

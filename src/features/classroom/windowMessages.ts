@@ -3,7 +3,7 @@ import type { Lang } from '../../i18n/text';
 import type { FollowState, Tally } from '../../protocols/classroom/classProtocol';
 import { nonNegativeNumber, presenterStateSchema } from '../../protocols/classroom/showingSchema';
 import { parseGuesses } from '../../store/guesses';
-import type { Theme } from '../../store/view';
+import type { Theme } from '../../styles/theme';
 import { type SharedWindowState, SYNCED_VIEW_KEYS } from './stateSync';
 import { accessTabStorage } from './tabStorage';
 

@@ -50,7 +50,7 @@ export function CommandLine({ tool, isRunning, isNarrow, onInterrupt }: Props) {
     if (caret.current !== null) field.current?.setSelectionRange(caret.current, caret.current);
     caret.current = null;
   });
-  // biome-ignore lint/correctness/useExhaustiveDependencies: only what is handed over matters
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only a newly passed line triggers the effect
   useEffect(() => {
     if (prefilledLine === null) return;
     if (prefilledLine !== '') setLine(prefilledLine);

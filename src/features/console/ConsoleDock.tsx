@@ -17,7 +17,7 @@ import {
   resetConsoleForRun,
 } from './consoleController';
 import { consoleTexts } from './consoleTexts';
-import { TranscriptEntry as Said } from './TranscriptEntry';
+import { TranscriptItem } from './TranscriptItem';
 
 /** Time between transcript queries during playback. */
 const TRANSCRIPT_POLL_MS = 200;
@@ -149,13 +149,13 @@ function Transcript({ tool, isNarrow }: { tool: ConsoleTool; isNarrow: boolean }
     screen.current.scrollTo(0, screen.current.scrollHeight);
     lastScrollTop.current = screen.current.scrollTop;
   };
-  // biome-ignore lint/correctness/useExhaustiveDependencies: it uses nothing but references
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the function uses only refs
   useEffect(() => {
     const observer = new ResizeObserver(scrollToEnd);
     for (const item of [screen.current, content.current]) if (item !== null) observer.observe(item);
     return () => observer.disconnect();
   }, []);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a line that is entered leads back to the end
+  // biome-ignore lint/correctness/useExhaustiveDependencies: entering a line scrolls back to the end
   useLayoutEffect(() => {
     isPinnedToEnd.current = true;
     scrollToEnd();
@@ -168,7 +168,7 @@ function Transcript({ tool, isNarrow }: { tool: ConsoleTool; isNarrow: boolean }
   }
 
   return (
-    // biome-ignore lint/a11y: a click only leads to the field, which Tab reaches too
+    // biome-ignore lint/a11y: a click only focuses the field, which Tab reaches too
     <div
       className="dock-screen"
       ref={screen}
@@ -184,7 +184,7 @@ function Transcript({ tool, isNarrow }: { tool: ConsoleTool; isNarrow: boolean }
       <div ref={content}>
         <div role="log" aria-label={tool}>
           {shown.map((entry) => (
-            <Said key={`${entry.event} ${entry.line}`} typed={entry} />
+            <TranscriptItem key={`${entry.event} ${entry.line}`} entry={entry} />
           ))}
           {refused !== null && (
             <div className="dock-entry" data-refused="">
@@ -201,7 +201,7 @@ function Transcript({ tool, isNarrow }: { tool: ConsoleTool; isNarrow: boolean }
         </div>
         {transcript?.length === 0 && refused === null && <Suggestions tool={tool} />}
         {waiting.map(({ command }, i) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: the same line may wait twice
+          // biome-ignore lint/suspicious/noArrayIndexKey: the same line can be queued twice
           <div key={i} className="dock-line waits">
             <code lang="en">{command}</code>
           </div>

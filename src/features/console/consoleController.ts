@@ -153,7 +153,7 @@ async function executeLine(orrery: Orrery, line: ConsoleLine, isTyped: boolean):
   await performAction(orrery, action);
   staleHash = window.location.hash;
   const isAwaited = /\bsleep\b/.test(command) || consoleStore.getState().waiting.length > 0;
-  const end = await session.query('ending', {
+  const end = await session.query('commandEnd', {
     tool,
     within: isAwaited ? NO_TIME_LIMIT : QUICK_COMMAND_MICROS,
   });
@@ -175,10 +175,10 @@ async function waitForRunningCommand(orrery: Orrery): Promise<string | null> {
   // Pause before asking for the end. If the command finished meanwhile, the query would return its
   // start, and the clock would jump back to where it is still running.
   session.pause();
-  await session.settled();
+  await session.waitUntilSettled();
   const line = await getRunningCommand(orrery);
   if (line === null) return null;
-  const end = await session.query('ending', { tool: 'kubectl', within: NO_TIME_LIMIT });
+  const end = await session.query('commandEnd', { tool: 'kubectl', within: NO_TIME_LIMIT });
   if (end !== null) return seekTo(orrery, end).then(() => null);
   if (wasFollowing) playUntilCommandEnds(orrery, 'kubectl');
   else if (wasPlaying) session.play();
@@ -210,7 +210,7 @@ async function waitForEditor({ store, session }: Orrery): Promise<void> {
       resolve();
     });
   });
-  await session.settled();
+  await session.waitUntilSettled();
 }
 
 /** The simulated time at which the last command ended. */
@@ -222,7 +222,7 @@ let isFollowing = false;
 function playUntilCommandEnds({ store, session }: Orrery, tool: ConsoleTool): void {
   const { branches } = store.getState();
   isFollowing = true;
-  session.query('ending', { tool, within: NO_TIME_LIMIT }).then(
+  session.query('commandEnd', { tool, within: NO_TIME_LIMIT }).then(
     (end) => {
       const current = store.getState();
       if (end === null || current.branches !== branches || !isPlaying(current.playback)) return;
@@ -241,20 +241,20 @@ function playUntilCommandEnds({ store, session }: Orrery, tool: ConsoleTool): vo
 
 async function seekTo({ session }: Orrery, at: number): Promise<void> {
   session.step({ at });
-  await session.settled();
+  await session.waitUntilSettled();
 }
 
 async function performAction(orrery: Orrery, action: Action): Promise<void> {
   const { store, session } = orrery;
   session.pause();
-  await session.settled();
+  await session.waitUntilSettled();
   const { at, end } = store.getState().instant;
   // No action is possible at the last instant; just before it, a command extends the run.
   const isAtEnd = at >= end.at;
   if (isAtEnd) await seekTo(orrery, end.at - 2);
   await session.act([action], isAtEnd);
   // A branch that is slow to compute opens at its start and then seeks here.
-  await session.settled();
+  await session.waitUntilSettled();
 }
 
 /** Ctrl+C. */
@@ -264,7 +264,7 @@ export async function interruptCommand(orrery: Orrery, tool: ConsoleTool): Promi
     tool === 'kubectl' ? { do: 'interrupt' } : { do: 'quit', client: VIEWER_CLIENT, signal: 'INT' };
   await performAction(orrery, action);
   // The command releases any lock before it ends.
-  const end = await orrery.session.query('ending', { tool, within: NO_TIME_LIMIT });
+  const end = await orrery.session.query('commandEnd', { tool, within: NO_TIME_LIMIT });
   if (end !== null && end > orrery.store.getState().instant.at) await seekTo(orrery, end);
 }
 
@@ -280,7 +280,7 @@ export async function clearTranscript({ session }: Orrery, tool: ConsoleTool): P
 
 /** Records no action, unless the run would end first; then `sleep` extends it. */
 export async function advanceTime(orrery: Orrery, seconds: number): Promise<void> {
-  await orrery.session.settled();
+  await orrery.session.waitUntilSettled();
   const { instant, run } = orrery.store.getState();
   const at = instant.at + seconds * SECOND;
   if (at >= instant.end.at && run?.input.scenario.cluster.kube != null)

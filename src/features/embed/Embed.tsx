@@ -109,7 +109,10 @@ function LessonScene() {
   const choicesPlacement = useOrreryState(
     ({ run }) => findFigure(run?.input.scenario.figure ?? '')?.choicesPlacement,
   );
-  const figureBounds = useMemo(() => getFigureBounds(size, choicesPlacement), [size, choicesPlacement]);
+  const figureBounds = useMemo(
+    () => getFigureBounds(size, choicesPlacement),
+    [size, choicesPlacement],
+  );
   useLessonKeys(useOrrery().box);
   return (
     <>
@@ -150,7 +153,10 @@ const MARGIN = 16;
  */
 const MAX_BESIDE_FIGURE_WIDTH = 640;
 
-function getFigureBounds({ width, height }: Size, choicesPlacement: Figure['choicesPlacement'] | undefined) {
+function getFigureBounds(
+  { width, height }: Size,
+  choicesPlacement: Figure['choicesPlacement'] | undefined,
+) {
   const figureWidth = Math.min(
     width - 2 * MARGIN,
     choicesPlacement === 'beside' ? MAX_BESIDE_FIGURE_WIDTH : width,

@@ -84,7 +84,8 @@ export function ExplorePage({ layout }: { layout: PageLayout }) {
   const shrinksForInspector = useOrreryState(
     (state) => getVisiblePanels(state)[0]?.shrinksForInspector === true,
   );
-  const isBesideSheet = shrinksForInspector && isInspectorOpen && !hasColumn && !isSplit && !isMaximized;
+  const isBesideSheet =
+    shrinksForInspector && isInspectorOpen && !hasColumn && !isSplit && !isMaximized;
   // On a projector the inspector covers the action toolbar, so it shows the toolbar itself.
   const inspectorHoldsTools = layout === 'projector' && isInspectorOpen && !isLab && !isMaximized;
   // A challenge with buttons uses the phone's plain slider, to leave more space for the picture.

@@ -273,7 +273,9 @@ function toLayoutItem(
     area,
     minSize: resolvedMinSize,
     minSharedSize:
-      minHalfSize === null ? resolvedMinSize : { ...minHalfSize, height: minHalfSize.height * heightScale },
+      minHalfSize === null
+        ? resolvedMinSize
+        : { ...minHalfSize, height: minHalfSize.height * heightScale },
     isLong: isScrollable,
     ...(maxHeight !== undefined && { maxHeight }),
   };

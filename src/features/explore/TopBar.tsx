@@ -129,7 +129,7 @@ export function ModeSwitch() {
   const free = useOrreryState(({ view }) => view.free);
   if (!hasLesson) return null;
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a fieldset cannot lie in a bar's row
+    // biome-ignore lint/a11y/useSemanticElements: a fieldset cannot be laid out as a row
     <div className="mode-switch" role="group" aria-label={translate('bar.mode')}>
       {[false, true].map((isFree) => (
         <button

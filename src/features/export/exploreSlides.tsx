@@ -128,8 +128,8 @@ export function createExploreVideo(
       });
       const opening = { input: run.input, forest: branches, selection, workload, bookmarks: [] };
       await session.open({ ...opening, beside: null, proof: null, moment: 'start' });
-      await session.computed();
-      await session.settled();
+      await session.waitUntilComputed();
+      await session.waitUntilSettled();
       const { playback, run: whole } = store.getState();
       if (playback.state === 'broken') throw new Error(playback.message);
       store.setState({ guesses: state.guesses });

@@ -192,7 +192,7 @@ export function getClusterTargets(orrery: Orrery, lang: Lang): ExportTarget[] {
 export function getRunTargets({ store, session }: Orrery, lang: Lang): ExportTarget[] {
   const labels = exportTexts[lang];
   async function getTimelineRows(): Promise<Rows> {
-    await session.computed();
+    await session.waitUntilComputed();
     const rows = (store.getState().run?.timeline.events ?? [])
       .filter(({ visible }) => visible)
       .map(({ at, lane, entities: [object], label }) => [

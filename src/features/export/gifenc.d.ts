@@ -9,7 +9,7 @@ declare module 'gifenc' {
     transparentIndex: number;
     dispose: number;
   }
-  export function quantize(rgba: Uint8Array, most: number): Palette;
+  export function quantize(rgba: Uint8Array, maxColors: number): Palette;
   export function applyPalette(rgba: Uint8Array, palette: Palette): Uint8Array;
   export function GIFEncoder(): {
     writeFrame(indices: Uint8Array, width: number, height: number, options: FrameOptions): void;

@@ -59,7 +59,8 @@ export async function buildHandout(
   const labels = exportTexts[lang].paper;
   const { panels, styles, charsByFont } = await renderPanels(script, job);
   const questions = steps.flatMap(({ asked, film }) => (film && asked) ?? []);
-  const getQuestionTitle = (asked: ScriptQuestion) => labels.question(questions.indexOf(asked) + 1);
+  const getQuestionTitle = (question: ScriptQuestion) =>
+    labels.question(questions.indexOf(question) + 1);
   const allPanels = panels.flat();
   /** The step number, with a letter if several pictures share it: 4a, 4b. */
   function getPanelLabel(panel: HandoutPanel): string {
@@ -85,7 +86,9 @@ export async function buildHandout(
   const sections = pages
     .filter((page) => page.length > 0)
     .map((page) => html('section', html(`div.stills ${figure.choicesPlacement}`, ...page)));
-  const answerKey = questions.map((asked) => renderAnswer(getQuestionTitle(asked), asked, script));
+  const answerKey = questions.map((question) =>
+    renderAnswer(getQuestionTitle(question), question, script),
+  );
   const markup = [
     html('header', text('h1', title), text('p', questions.length > 0 ? labels.how : 'Orrery')),
     ...sections,
@@ -111,7 +114,7 @@ export async function buildHandout(
 async function renderPanels(script: LessonScript, job: ExportJob) {
   const draw = createOffscreenRenderer(job.signal, script.lang, true);
   const size = PICTURE_SIZES[script.figure.choicesPlacement];
-  const room = {
+  const bounds = {
     x: PICTURE_PADDING,
     y: 0,
     width: size.width - 2 * PICTURE_PADDING,
@@ -145,7 +148,7 @@ async function renderPanels(script: LessonScript, job: ExportJob) {
               index={index}
               shot={shot}
               size={size}
-              bounds={room}
+              bounds={bounds}
               variant="projector"
               reducedMotion={true}
             />

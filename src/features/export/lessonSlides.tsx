@@ -85,7 +85,9 @@ export async function buildLessonScript(
         ask: figureQuestion,
         question: renderText(figureQuestion.question[lang], facts),
         options:
-          figureQuestion.kind === 'choice' ? figureQuestion.options.map(({ text }) => renderText(text[lang], facts)) : [],
+          figureQuestion.kind === 'choice'
+            ? figureQuestion.options.map(({ text }) => renderText(text[lang], facts))
+            : [],
         answer: answer && { ...answer, facts: { ...facts, ...answer.facts } },
         reveal: reveal ?? Number.POSITIVE_INFINITY,
         formatText: (text) => renderText(text, { ...facts, ...answer?.facts }),
@@ -168,7 +170,9 @@ export function LessonSlide({ script, index, millis, isSingleStep }: LessonSlide
   const openQuestion = !isEnd && shot.isOver ? step.asked : null;
   const scriptQuestion = openQuestion ?? previousStep?.asked ?? null;
   const isAnswerShown =
-    openQuestion === null && scriptQuestion !== null && (shot.isOver || shot.at >= scriptQuestion.reveal);
+    openQuestion === null &&
+    scriptQuestion !== null &&
+    (shot.isOver || shot.at >= scriptQuestion.reveal);
   const correctOption =
     isAnswerShown && scriptQuestion.answer?.kind === 'choice' ? scriptQuestion.answer.option : null;
   const { bounds, aside } = layoutLessonAreas(FIGURE_SIZE, figure.choicesPlacement);

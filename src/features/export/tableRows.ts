@@ -43,7 +43,7 @@ function quoteCsvCell(cell: string): string {
 /** Falls back to the visible text lines if the container has no entity marks. */
 export function readMarkRows(container: HTMLElement): Rows {
   if (container.querySelector(MARK_SELECTOR) === null) {
-    // biome-ignore lint/performance/useDomNodeTextContent: only what is seen, line by line
+    // biome-ignore lint/performance/useDomNodeTextContent: only visible text is needed, line by line
     const lines = container.innerText.split('\n').filter((line) => line.trim() !== '');
     return [['description'], ...lines.map((line) => [line])];
   }
@@ -123,7 +123,7 @@ function readHtmlTable({ rows }: HTMLTableElement): Rows {
 
 /** Falls back to the ARIA label for icons and bars. */
 function getCellText(cell: Element): string {
-  // biome-ignore lint/performance/useDomNodeTextContent: words in blocks of their own must not run together
+  // biome-ignore lint/performance/useDomNodeTextContent: text in separate blocks must not run together
   const visibleText = cell instanceof HTMLElement ? cell.innerText : '';
   const text = visibleText.replaceAll('\u200b', '').replace(/\s+/g, ' ').trim();
   if (/[\p{L}\p{N}]/u.test(text)) return text;

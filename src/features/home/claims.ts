@@ -1,4 +1,4 @@
-import type { Bilingual } from '../../scenario/types';
+import type { LocalizedText } from '../../i18n/text';
 
 /**
  * The study note's claims, restated in the note's order, each with a remark if practice differs. A
@@ -8,11 +8,11 @@ import type { Bilingual } from '../../scenario/types';
 interface Claim {
   readonly code: string;
   /** The claim's title in the note index. */
-  readonly topic: Bilingual;
-  readonly claim: Bilingual;
+  readonly topic: LocalizedText;
+  readonly claim: LocalizedText;
   /** The false part of the claim. Absent if it is true or merely oversimplified. */
-  readonly wrong?: Bilingual;
-  readonly remark: Bilingual | null;
+  readonly wrong?: LocalizedText;
+  readonly remark: LocalizedText | null;
 }
 interface NoteChapter {
   readonly title: string;

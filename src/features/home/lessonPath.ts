@@ -1,4 +1,4 @@
-import type { Bilingual } from '../../scenario/types';
+import type { LocalizedText } from '../../i18n/text';
 import {
   findVisit,
   isLessonFinished,
@@ -12,8 +12,8 @@ import {
  */
 
 export interface Chapter {
-  readonly name: Bilingual;
-  readonly promise: Bilingual;
+  readonly name: LocalizedText;
+  readonly promise: LocalizedText;
   /** Scenario ids, in order. A leading `○` marks an optional lesson. */
   readonly lessons: readonly string[];
 }

@@ -25,8 +25,8 @@ export function createLibrary(source: ScenarioSource): Library {
       return entriesPromise;
     },
     find: (id) => source.read(id),
-    picture: (id) => source.picture(id),
-    text: (id) => source.text(id),
+    loadPicture: (id) => source.picture(id),
+    loadText: (id) => source.text(id),
   };
 }
 

@@ -6,7 +6,7 @@ import { resolveMoment } from '../../player/lessonResolver';
 import type { Scenario } from '../../scenario/types';
 import type { LabNodeView, LaneView } from '../../sim/consistency/laneView';
 import type { ComponentModules } from '../../sim/contract';
-import type { LogCell, MemberView } from '../../sim/etcd/types';
+import type { LogCell, MemberView } from '../../sim/etcd/viewTypes';
 import type { NetworkView } from '../../sim/network/types';
 import { observeWorld } from '../../sim/observer';
 import type { ViewObject } from '../../sim/viewObject';
@@ -302,7 +302,7 @@ function layoutLabPoster(lanes: readonly LaneView[]): MiniLayout {
         key: `${id}/${column.name}`,
         name: column.name,
         appearance: getLabNodeAppearance(node),
-        loadText: node.term === null ? '' : String(node.term),
+        text: node.term === null ? '' : String(node.term),
         x: MARGIN + i * pitch,
         y: (height * (row + 1)) / (shown.length + 1),
         side: node.side,

@@ -23,7 +23,7 @@ export default function EventCard({ id }: { id: number }) {
   return <EventBody {...answer} />;
 }
 
-function EventBody({ event, causes, body, notes }: NonNullable<Queries['event']['answer']>) {
+function EventBody({ event, causes, body, notes }: NonNullable<Queries['event']['response']>) {
   const translate = useCardTranslate();
   const { session } = useOrrery();
   return (

@@ -39,7 +39,9 @@ export function AnswerOptions(props: Props) {
   if (activeQuestion === null) return null;
   return (
     <>
-      {activeQuestion.state === 'open' && <PreviousVerdict index={activeQuestion.index - 1} aside={props.aside} />}
+      {activeQuestion.state === 'open' && (
+        <PreviousVerdict index={activeQuestion.index - 1} aside={props.aside} />
+      )}
       <AnchoredOptions key={activeQuestion.index} activeQuestion={activeQuestion} {...props} />
     </>
   );
@@ -52,7 +54,9 @@ export function AnswerOptions(props: Props) {
 function PreviousVerdict({ index, aside }: { index: number; aside: LessonAreas['aside'] }) {
   const { store, session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
-  const question = getFigureQuestion(useOrreryState(({ run }) => run?.input.scenario.lesson[index]));
+  const question = getFigureQuestion(
+    useOrreryState(({ run }) => run?.input.scenario.lesson[index]),
+  );
   const guessed = useOrreryState(({ guesses }) => guesses[index]);
   const stepFacts = useStepFacts(index);
   const needsAnswer = guessed?.state === 'guessed' && guessed.answer === null;
@@ -90,7 +94,13 @@ interface AnswerOption {
   readonly because: string | null;
 }
 
-function AnchoredOptions({ activeQuestion, stage, size, aside, choicesPlacement }: Props & { activeQuestion: ActiveQuestion }) {
+function AnchoredOptions({
+  activeQuestion,
+  stage,
+  size,
+  aside,
+  choicesPlacement,
+}: Props & { activeQuestion: ActiveQuestion }) {
   const { store, session } = useOrrery();
   const { lessonNavigation } = useLessonContext();
   const lang = useOrreryState(({ view }) => view.lang);

@@ -19,7 +19,11 @@ import { Sentence, Sentences } from './Sentence';
 /**
  * Shows a submitted guess and, once the run reveals it, the correct answer with its explanation.
  */
-export default function AnsweredQuestion({ exploreQuestion }: { exploreQuestion: ExploreQuestion }) {
+export default function AnsweredQuestion({
+  exploreQuestion,
+}: {
+  exploreQuestion: ExploreQuestion;
+}) {
   const { store, session, address } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const seed = useOrreryState(({ run }) => run?.input.seed ?? 0);
@@ -114,7 +118,9 @@ function getNextSeed(seed: number): number {
 function formatGuess(guess: Guess, question: LessonQuestion, lang: Lang): string {
   switch (guess.kind) {
     case 'choice':
-      return question.kind === 'choice' ? formatOption(question.options[guess.option]?.text[lang]) : '';
+      return question.kind === 'choice'
+        ? formatOption(question.options[guess.option]?.text[lang])
+        : '';
     case 'entity':
       return parseMemberName(guess.entity) ?? guess.entity;
     case 'order':
@@ -148,7 +154,9 @@ function formatOrder(
   facts: Facts = {},
 ): string {
   if (question.kind !== 'order') return '';
-  return order.map((option) => formatOption(question.options[option]?.text[lang], facts)).join(' → ');
+  return order
+    .map((option) => formatOption(question.options[option]?.text[lang], facts))
+    .join(' → ');
 }
 
 function formatOption(text: string | undefined, facts: Facts = {}): string {

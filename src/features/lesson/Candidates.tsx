@@ -16,9 +16,11 @@ interface Props {
 
 /** For a question answered by picking an entity, makes each candidate clickable. */
 export function Candidates(props: Props) {
-  const asked = useActiveQuestion();
-  if (asked?.state !== 'open' || asked.ask.kind !== 'entity') return null;
-  return <CandidateButtons index={asked.index} among={asked.ask.among} {...props} />;
+  const activeQuestion = useActiveQuestion();
+  if (activeQuestion?.state !== 'open' || activeQuestion.ask.kind !== 'entity') return null;
+  return (
+    <CandidateButtons index={activeQuestion.index} among={activeQuestion.ask.among} {...props} />
+  );
 }
 
 function CandidateButtons({ index, among, stage, size }: Props & { index: number; among: string }) {
@@ -74,7 +76,7 @@ function useEntityRects(
 ): ReadonlyMap<string, Rect> {
   const [rects, setRects] = useState<ReadonlyMap<string, Rect>>(new Map());
   const key = `${idsOrKind} ${size.width} ${size.height}`;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` stands for everything that is measured.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` changes whenever a measured element does.
   useLayoutEffect(() => {
     let frame = 0;
     function measure(): void {

@@ -16,8 +16,8 @@ export function FigureNumbers() {
   const steps = useOrreryState(({ run }) => run?.input.scenario.lesson.length ?? 0);
   const step = useLessonPlaybackState((screen) => screen.step);
   const load = figure === null ? undefined : NUMBERS_LOADERS[figure];
-  const asked = useActiveQuestion();
-  const isAsking = asked !== null && asked.state !== 'answered';
+  const activeQuestion = useActiveQuestion();
+  const isAsking = activeQuestion !== null && activeQuestion.state !== 'answered';
   if (load === undefined || isAsking || step < 0 || step >= steps) return null;
   return <NumbersToggle key={step} load={load} />;
 }

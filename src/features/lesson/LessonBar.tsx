@@ -3,7 +3,8 @@ import { Menu } from '../../components/Menu';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { changeView } from '../../store/store';
-import { getOtherLang, type Theme, togglePresenting } from '../../store/view';
+import { getOtherLang, togglePresenting } from '../../store/view';
+import type { Theme } from '../../styles/theme';
 import { EditButton } from '../share/EditButton';
 import { useLessonContext } from './lessonContext';
 import { lessonTexts } from './lessonTexts';
@@ -43,14 +44,14 @@ export function LessonBar() {
           {labels.explore} <kbd className="long">E</kbd>
         </button>
       </header>
-      {isAuthor && <Doubts />}
+      {isAuthor && <ScenarioWarnings />}
     </>
   );
 }
 
 // Loaded on first use.
 const Source = lazyComponent(() => import('./SourceDialog'));
-const Doubts = lazyComponent(() => import('../notices/ScenarioWarnings'));
+const ScenarioWarnings = lazyComponent(() => import('../notices/ScenarioWarnings'));
 
 const THEMES: readonly Theme[] = ['light', 'dark', 'projector'];
 

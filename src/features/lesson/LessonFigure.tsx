@@ -23,13 +23,13 @@ const NO_TITLES: FigureProps['titles'] = {};
 /** Rerendered for every animation frame. Clicking an entity opens its explanation. */
 export function LessonFigure(props: {
   readonly size: Size;
-  readonly room: LessonAreas['bounds'];
+  readonly bounds: LessonAreas['bounds'];
   /** Scales the figure down above the summary text; null for full size. */
   readonly still: FigureScale | null;
   /** Layers that a what-if adds to the step's. A what-if has no questions and no selection. */
   readonly whatIfLayers?: readonly string[];
 }) {
-  const { size, room, still: figureScale, whatIfLayers } = props;
+  const { size, bounds, still: figureScale, whatIfLayers } = props;
   const { store } = useOrrery();
   const name = useOrreryState(({ run }) => run?.input.scenario.figure ?? null);
   const lang = useOrreryState(({ view }) => view.lang);
@@ -43,8 +43,8 @@ export function LessonFigure(props: {
   const layers = lesson?.[Math.min(step, lesson.length - 1)]?.scene?.show ?? NO_LAYERS;
   const show = useMemo(() => new Set([...layers, ...(whatIfLayers ?? [])]), [layers, whatIfLayers]);
   const ever = useMemo(() => new Set(lesson?.flatMap(({ scene }) => scene?.show ?? [])), [lesson]);
-  const asked = useActiveQuestion();
-  const isAsking = asked?.state === 'open' && !whatIfLayers;
+  const activeQuestion = useActiveQuestion();
+  const isAsking = activeQuestion?.state === 'open' && !whatIfLayers;
   const isSelectionDisabled = isAsking || whatIfLayers !== undefined;
   const onSelect = useCallback(
     (id: string | null) => {
@@ -73,7 +73,7 @@ export function LessonFigure(props: {
       <FigureComponent
         instant={shot}
         size={size}
-        bounds={room}
+        bounds={bounds}
         variant={getFigureVariant(size.width, isProjector)}
         show={show}
         allLayers={ever}
@@ -81,7 +81,7 @@ export function LessonFigure(props: {
         arrivedMessages={shot.arrivedMessages}
         lang={lang}
         titles={titles}
-        questionAnchor={isAsking ? asked.ask.at : ''}
+        questionAnchor={isAsking ? activeQuestion.ask.at : ''}
         reducedMotion={still}
         selection={selection}
         onSelect={onSelect}

@@ -153,7 +153,8 @@ function LessonStep({ next }: { readonly next: CatalogEntry | null }) {
   const selection = useOrreryState((state) => formatSelection(state.selection));
   const [stage, size] = useSize<HTMLElement>();
   const [figureScale, setFigureScale] = useState<FigureScale | null>(null);
-  const choicesPlacement = (figure === null ? null : findFigure(figure))?.choicesPlacement ?? 'beside';
+  const choicesPlacement =
+    (figure === null ? null : findFigure(figure))?.choicesPlacement ?? 'beside';
   const steps = useOrreryState(({ run }) => run?.input.scenario.lesson.length ?? 0);
   const isEnd = useLessonPlaybackState((screen) => steps > 0 && screen.step >= steps);
   const hasBegun = useLessonPlaybackState((screen) => screen.step >= 0);
@@ -184,7 +185,12 @@ function LessonStep({ next }: { readonly next: CatalogEntry | null }) {
         {size !== null && areas !== null && (
           <>
             <LessonFigure size={areas.size} bounds={areas.bounds} still={figureScale} />
-            <AnswerOptions stage={stage} size={size} aside={areas.aside} choicesPlacement={choicesPlacement} />
+            <AnswerOptions
+              stage={stage}
+              size={size}
+              aside={areas.aside}
+              choicesPlacement={choicesPlacement}
+            />
             <Candidates stage={stage} size={size} />
             {getFigureVariant(size.width, false) === 'article' && (
               <Unknown stage={stage} size={size} aside={areas.aside} />

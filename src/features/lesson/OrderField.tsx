@@ -3,8 +3,8 @@
 import { useState } from 'react';
 import type { Lang } from '../../i18n/text';
 import { type Facts, renderNarration, toPlainText } from '../../player/narration';
+import type { Guess } from '../../scenario/guess';
 import type { OrderOption } from '../../scenario/types';
-import type { Guess } from '../../store/guesses';
 import { questionTexts } from './questionState';
 
 interface Props {

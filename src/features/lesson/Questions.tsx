@@ -7,8 +7,8 @@ import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Lang } from '../../i18n/text';
 import { type Facts, renderNarration } from '../../player/narration';
+import type { Guess } from '../../scenario/guess';
 import type { ChoiceOption } from '../../scenario/types';
-import type { Guess } from '../../store/guesses';
 import {
   type ExploreQuestion,
   questionTexts,
@@ -23,15 +23,15 @@ const Answered = lazyComponent(() => import('./AnsweredQuestion'));
 
 /** Shows the current questions below their narration. */
 export default function Questions() {
-  const asked = useQuestions();
+  const questions = useQuestions();
   const seed = useOrreryState(({ run }) => run?.input.seed);
   return (
     <>
-      {asked.map((question) =>
+      {questions.map((question) =>
         question.state === 'open' ? (
-          <OpenQuestion key={`${seed} ${question.index}`} asked={question} />
+          <OpenQuestion key={`${seed} ${question.index}`} exploreQuestion={question} />
         ) : (
-          <Answered key={`${seed} ${question.index}`} asked={question} />
+          <Answered key={`${seed} ${question.index}`} exploreQuestion={question} />
         ),
       )}
     </>
@@ -44,7 +44,7 @@ const NumberField = lazyComponent(() => import('./NumberField'));
 const OrderField = lazyComponent(() => import('./OrderField'));
 
 /** A question that blocks the run. It cannot leak the answer, which has not been queried yet. */
-function OpenQuestion({ asked: { index, ask } }: { asked: ExploreQuestion }) {
+function OpenQuestion({ exploreQuestion: { index, ask } }: { exploreQuestion: ExploreQuestion }) {
   const { store, session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const facts = useOrreryState(({ run }) => run?.lesson.steps[index]?.facts);

@@ -22,7 +22,7 @@ const OPTIONS_ROW = { height: 64, edge: 16 };
 /** The projector's large text needs the narrow margins at any width. */
 export function layoutLessonAreas(
   { width, height }: Size,
-  asks: Figure['choicesPlacement'],
+  choicesPlacement: Figure['choicesPlacement'],
   isProjector = false,
 ): LessonAreas {
   if (width < PHONE.maxWidth) {
@@ -36,7 +36,7 @@ export function layoutLessonAreas(
   const isTight = isProjector || width < DESKTOP.minWidth;
   const margin = isTight ? PROJECTOR.margin : DESKTOP.margin;
   const contentWidth = width - 2 * margin;
-  if (asks === 'below') {
+  if (choicesPlacement === 'below') {
     const top = height - OPTIONS_ROW.height - 2 * OPTIONS_ROW.edge;
     return {
       bounds: { x: margin, y: 0, width: contentWidth, height: top },
@@ -64,11 +64,12 @@ export function layoutLessonAreas(
 /** On the summary screen a full-width figure is redrawn in the space left beside the text. */
 export function layoutSummaryAreas(
   stage: Size,
-  asks: Figure['choicesPlacement'],
+  choicesPlacement: Figure['choicesPlacement'],
   isProjector = false,
 ): LessonAreas & { readonly size: Size } {
   const { bounds, aside } = layoutLessonAreas(stage, 'beside', isProjector);
-  if (asks === 'beside' || stage.width < PHONE.maxWidth) return { bounds, aside, size: stage };
+  if (choicesPlacement === 'beside' || stage.width < PHONE.maxWidth)
+    return { bounds, aside, size: stage };
   const width = aside.x - PROJECTOR.margin;
   return {
     aside,

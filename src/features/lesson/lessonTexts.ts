@@ -1,5 +1,5 @@
 import type { Lang } from '../../i18n/text';
-import type { Theme } from '../../store/view';
+import type { Theme } from '../../styles/theme';
 
 /** English and Korean texts for the lesson page. */
 interface LessonTexts {
@@ -15,7 +15,7 @@ interface LessonTexts {
   readonly find: string;
   readonly position: (number: number, total: number) => string;
   readonly track: string;
-  readonly goTo: (number: number, asks: boolean) => string;
+  readonly goTo: (number: number, hasQuestion: boolean) => string;
   readonly back: string;
   readonly again: string;
   readonly againShort: string;
@@ -70,7 +70,8 @@ const en: LessonTexts = {
   find: 'Find',
   position: (number, total) => `${number} of ${total}`,
   track: 'Steps',
-  goTo: (number, asks) => (asks ? `Step ${number}, with a question` : `Step ${number}`),
+  goTo: (number, hasQuestion) =>
+    hasQuestion ? `Step ${number}, with a question` : `Step ${number}`,
   back: 'Back',
   again: 'Play again',
   againShort: 'Again',
@@ -123,7 +124,7 @@ const ko: LessonTexts = {
   find: '찾기',
   position: (number, total) => `${number} / ${total}`,
   track: '단계',
-  goTo: (number, asks) => (asks ? `${number}단계, 질문 있음` : `${number}단계`),
+  goTo: (number, hasQuestion) => (hasQuestion ? `${number}단계, 질문 있음` : `${number}단계`),
   back: '뒤로',
   again: '다시 보기',
   againShort: '다시',

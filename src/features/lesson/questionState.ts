@@ -1,8 +1,9 @@
 import { useMemo } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { Lang } from '../../i18n/text';
+import type { Guess } from '../../scenario/guess';
 import type { LessonQuestion } from '../../scenario/types';
-import { findOpenQuestion, type Guess, type Guesses, getRevealTime } from '../../store/guesses';
+import { findOpenQuestion, type Guesses, getRevealTime } from '../../store/guesses';
 import { findLessonStepAt, getNextStop } from '../../store/lessonSteps';
 import type { Session } from '../../store/services/session';
 import { isGuided, type Store } from '../../store/store';

@@ -65,5 +65,7 @@ export type FigureQuestion = Extract<LessonQuestion, { kind: 'choice' | 'entity'
 /** Number and order questions are asked only in Explore. */
 export function getFigureQuestion(step: LessonStep | undefined): FigureQuestion | null {
   const question = step?.ask ?? null;
-  return question !== null && (question.kind === 'choice' || question.kind === 'entity') ? question : null;
+  return question !== null && (question.kind === 'choice' || question.kind === 'entity')
+    ? question
+    : null;
 }

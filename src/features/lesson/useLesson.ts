@@ -1,11 +1,11 @@
 /** The lesson step at Explore's cursor. */
 
 import { useMemo } from 'react';
-import { getTermsBeforeStep, markTerms } from '../../components/glossary';
+import { getTermsBeforeStep, markTerms } from '../../components/glossaryMatching';
 import { useOrreryState } from '../../hooks/useOrrery';
-import type { Lang } from '../../i18n/text';
+import type { Lang, LocalizedText } from '../../i18n/text';
 import { chooseVariant, type Facts, renderNarration, type Segment } from '../../player/narration';
-import type { Bilingual, LessonStep } from '../../scenario/types';
+import type { LessonStep } from '../../scenario/types';
 import { findLessonStepAt, getNextStop, getPreviousStop } from '../../store/lessonSteps';
 import { getQuestionHorizon, isGuided } from '../../store/store';
 import { getStepPosition } from './trackSegments';
@@ -16,7 +16,7 @@ export interface CurrentLessonStep {
   readonly number: number;
   readonly total: number;
   readonly step: LessonStep;
-  readonly text: Bilingual;
+  readonly text: LocalizedText;
   readonly sentences: { readonly en: readonly Segment[]; readonly ko: readonly Segment[] };
   readonly hasNext: boolean;
   readonly hasPrevious: boolean;

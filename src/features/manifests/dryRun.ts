@@ -70,11 +70,11 @@ export async function runDryRun(
 ): Promise<Exclude<DryRunResult, { state: 'going' }>> {
   lastTicket += 1;
   const ticket = lastTicket;
-  let result = await query('rehearsal', { ticket, action });
+  let result = await query('dryRun', { ticket, action });
   while (result.state === 'going') {
     signal.throwIfAborted();
     onProgress(result.done);
-    result = await query('rehearsal', { ticket });
+    result = await query('dryRun', { ticket });
   }
   signal.throwIfAborted();
   return result;
@@ -114,7 +114,7 @@ export function useDryRun(
   const moment = useMomentKey();
   const [verdict, setVerdict] = useState<DryRunVerdict | null>(null);
   const [progress, setProgress] = useState<DryRunProgress | null>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another moment has another answer
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the response depends on the cursor
   useEffect(() => {
     if (!isEnabled) return;
     const controller = new AbortController();

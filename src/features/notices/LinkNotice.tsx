@@ -279,13 +279,15 @@ export const clampTexts: Readonly<
     dismiss: 'Hide this message',
   },
   ko: {
-    t: (requested, instead) => `링크는 t = ${requested}을 가리키는데, 이 실행은 ${instead}에 끝나요.`,
+    t: (requested, instead) =>
+      `링크는 t = ${requested}을 가리키는데, 이 실행은 ${instead}에 끝나요.`,
     step: (requested, instead) =>
       instead === ''
         ? `링크는 ${requested}단계를 가리키는데, 이 시나리오에는 레슨이 없어요.`
         : `링크는 ${requested}단계를 가리키는데, 여기는 ${instead}단계예요.`,
     f: (requested) => `링크가 가리키는 ${requested}, 이 실행에는 없어요.`,
-    b: (requested, instead) => `링크가 말하는 갈래 ${requested} 대신 갈래 ${instead}를 보여 드려요.`,
+    b: (requested, instead) =>
+      `링크가 말하는 갈래 ${requested} 대신 갈래 ${instead}를 보여 드려요.`,
     d: (requested) => `링크가 나란히 보려는 갈래 ${requested}, 여기에는 없어요.`,
     dismiss: '이 메시지 숨기기',
   },

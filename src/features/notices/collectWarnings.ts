@@ -36,6 +36,6 @@ export async function collectRunWarnings(
     ...findLessonGaps(scenario, steps).filter(({ path }) => !warnedPaths.has(path.join())),
     ...refused.map((warning) => ({ ...warning, atKey: false })),
     // A crashed run shows its own error.
-    ...(shouldQuery ? await query('doubts', {}).catch(() => []) : []),
+    ...(shouldQuery ? await query('lessonWarnings', {}).catch(() => []) : []),
   ];
 }

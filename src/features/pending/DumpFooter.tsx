@@ -97,7 +97,9 @@ function ExploreConfirmation({
           <p>{labels.address}</p>
         </>
       ) : (
-        <p>{labels.tooLarge(runnable.tooLarge.nodes, runnable.tooLarge.objects, runnable.most)}</p>
+        <p>
+          {labels.tooLarge(runnable.tooLarge.nodes, runnable.tooLarge.objects, runnable.maxSize)}
+        </p>
       )}
       {errorMessage !== '' && (
         <p role="alert">

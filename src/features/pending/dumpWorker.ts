@@ -63,11 +63,11 @@ let dump: Dump | null = null;
 let latestTicket = 0;
 
 self.onmessage = ({
-  data: { ticket, ask },
-}: MessageEvent<{ ticket: number; ask: DumpRequest }>) => {
+  data: { ticket, request },
+}: MessageEvent<{ ticket: number; request: DumpRequest }>) => {
   latestTicket = ticket;
   const postUpdate = (update: Partial<DumpResults>) => self.postMessage({ ticket, news: update });
-  handleRequest(ask, postUpdate, () => latestTicket === ticket).catch((error: unknown) =>
+  handleRequest(request, postUpdate, () => latestTicket === ticket).catch((error: unknown) =>
     postUpdate({ progress: null, failure: String(error) }),
   );
 };

@@ -55,7 +55,7 @@ function sendToWorker(
   dumpWorker.onmessage = ({ data }) => data.ticket === ticket && onUpdate(data.news);
   dumpWorker.onerror = ({ message }) =>
     onUpdate({ progress: null, failure: message || 'the reader could not be fetched' });
-  dumpWorker.postMessage({ ticket, ask: request });
+  dumpWorker.postMessage({ ticket, request });
 }
 
 function createPendingStore() {

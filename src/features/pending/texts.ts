@@ -1,7 +1,7 @@
 /** English and Korean texts for the Pending tool. */
 
 import type { DiagnosedState } from '../../explain/pending/diagnosis';
-import { pendingTexts as answerTexts } from '../../explain/pending/pendingTexts';
+import { pendingTexts as diagnosisTexts } from '../../explain/pending/pendingTexts';
 import { useOrreryState } from '../../hooks/useOrrery';
 
 const formatNumber = (count: number) => count.toLocaleString('en');
@@ -140,5 +140,5 @@ export const pendingTexts = { en, ko };
 
 export function usePendingTexts() {
   const lang = useOrreryState(({ view }) => view.lang);
-  return { lang, labels: pendingTexts[lang], answerLabels: answerTexts[lang] };
+  return { lang, labels: pendingTexts[lang], answerLabels: diagnosisTexts[lang] };
 }

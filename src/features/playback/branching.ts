@@ -133,7 +133,7 @@ export function createBranching({
   ) {
     const view = await query('view', { actions, at });
     const divergence =
-      previous === null ? await query('diverge', { actions }) : previous.divergence;
+      previous === null ? await query('divergence', { actions }) : previous.divergence;
     return { view, divergence };
   }
 

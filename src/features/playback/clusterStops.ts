@@ -29,7 +29,7 @@ export async function findClusterStops(
   for (let queriedState = state; ; queriedState = store.getState()) {
     const changeTimes =
       request === null
-        ? await query('workloadTurns', { id: state.workload })
+        ? await query('workloadChangeTimes', { id: state.workload })
         : (await query('consequences', request)).map(({ at }) => at);
     const { run, instant, branches } = store.getState();
     if (run?.input.scenario !== state.run?.input.scenario) return null;

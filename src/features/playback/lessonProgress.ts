@@ -25,10 +25,10 @@ export function trackLessonProgress(store: Store): () => void {
 /** Records progress in Explore each time a stop is reached. */
 export async function recordLessonStop(
   store: Store,
-  session: { settled(): Promise<void> },
+  session: { waitUntilSettled(): Promise<void> },
 ): Promise<void> {
   // The seek to the stop may still be in progress.
-  await session.settled();
+  await session.waitUntilSettled();
   const { place, run, instant } = store.getState();
   if (run === null || place.page !== 'stage' || place.route.kind !== 'scenario') return;
   const { steps } = run.lesson;

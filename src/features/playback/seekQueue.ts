@@ -12,7 +12,7 @@ export interface SeekQueue {
   /** Clears the queue. */
   cancel(): void;
   /** Resolves when the queue is empty and no seek is in progress. */
-  settled(): Promise<void>;
+  waitUntilSettled(): Promise<void>;
   /** Clears the queue and discards the result of a seek in progress. */
   close(): void;
 }
@@ -81,7 +81,7 @@ export function createSeekQueue({ seek, isComputed, onFrame, onError }: SeekQueu
       queue = [];
       notifyIfIdle();
     },
-    settled() {
+    waitUntilSettled() {
       return new Promise((resolve) => {
         idleCallbacks.push(resolve);
         notifyIfIdle();

@@ -175,7 +175,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
 
   const lessonSteps = createLessonSteps({
     store,
-    query: (name, ask) => player.query(name, ask),
+    query: (name, request) => player.query(name, request),
     step,
     play,
     onLessonStop,
@@ -183,14 +183,14 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
   });
   const branching = createBranching({
     store,
-    query: (name, ask) => player.query(name, ask),
+    query: (name, request) => player.query(name, request),
     getSeenUntil: playbackLoop.getSeenUntil,
     pause,
     play: () => play(null),
     waitForSeeks: async () => {
       // An action cancels a seek that is waiting for computation.
       if (isWaitingForCompute()) seekQueue?.cancel();
-      await seekQueue?.settled();
+      await seekQueue?.waitUntilSettled();
     },
     async show(branches, cursor) {
       const { run, beside, guesses } = store.getState();
@@ -269,13 +269,13 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
     scrubEnd() {
       playbackLoop.scrub(false);
     },
-    query: (name, ask) => player.query(name, ask),
-    async settled() {
+    query: (name, request) => player.query(name, request),
+    async waitUntilSettled() {
       await openPromise;
       await branching.waitForEdits();
-      await seekQueue?.settled();
+      await seekQueue?.waitUntilSettled();
     },
-    computed: () =>
+    waitUntilComputed: () =>
       new Promise((resolve) => {
         const check = ({ run, playback }: State) => {
           if (run?.isComplete === false && playback.state !== 'broken') return;

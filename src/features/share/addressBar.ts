@@ -168,7 +168,10 @@ export function createAddressBar({ bar, store, session, library }: AddressBarDep
       session.query('fingerprint', {}),
       session.query('traceChecksums', {}),
     ]);
-    return { ...link, view: { ...link.view, fingerprint, engine: ENGINE, ...(checksums && { checksums }) } };
+    return {
+      ...link,
+      view: { ...link.view, fingerprint, engine: ENGINE, ...(checksums && { checksums }) },
+    };
   }
 
   async function writeHash(method: 'pushState' | 'replaceState'): Promise<void> {

@@ -24,7 +24,7 @@ export async function exportRunAsYaml(
   const { route } = place;
   const source =
     route.kind === 'scenario'
-      ? await library.text(route.id)
+      ? await library.loadText(route.id)
       : await getOriginalSource(route.document as object, view.source);
   if (source === null) throw new Error(`there is no scenario ${run.input.scenario.id}`);
   return addRunToSource(source, { ...run.input, ...(!withChanges && { actions: [] }) }, view.lang);

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { useOrrery } from '../../hooks/useOrrery';
 import type { Lang } from '../../i18n/text';
 import type { Link } from '../../protocols/link/link';
-import type { Theme } from '../../store/view';
+import type { Theme } from '../../styles/theme';
 
 /**
  * Builds links for sharing, to a moment or to the whole run, with the parts that the user chose to
@@ -29,7 +29,7 @@ export function buildSharedLink(
     k,
     fingerprint,
     engine,
-    way,
+    checksums,
     focus,
     lang: _lang,
     theme: _theme,
@@ -55,7 +55,7 @@ export function buildSharedLink(
     ...(isSameRun && k !== undefined && { k }),
     ...(isSameRun && fingerprint !== undefined && { fingerprint }),
     ...(isSameRun && engine !== undefined && { engine }),
-    ...(isSameRun && way !== undefined && { way }),
+    ...(isSameRun && checksums !== undefined && { checksums }),
   };
   return {
     route,

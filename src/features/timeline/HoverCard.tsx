@@ -104,7 +104,7 @@ function useAriaDescription(id: string): void {
 
 /** The player's response to an event query. */
 export type EventDetails = Pick<
-  NonNullable<Queries['event']['answer']>,
+  NonNullable<Queries['event']['response']>,
   'event' | 'body' | 'notes'
 >;
 

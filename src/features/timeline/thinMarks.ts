@@ -1,7 +1,7 @@
 /**
  * Decides which marks are drawn. Where marks overlap, the more important one absorbs the others.
  */
-import { group as binned, max } from 'd3-array';
+import { group as groupBy, max } from 'd3-array';
 import type { EventShape, EventView } from '../../sim/contract';
 
 export interface TimelineMark {
@@ -146,7 +146,7 @@ function toBars(lane: readonly PlacedEvent[], pixels: number, scale: number): re
     lane.filter(({ event }) => KEEPS_SHAPE.has(event.shape)),
     (scale * pixels) / 4,
   );
-  const bins = binned(
+  const bins = groupBy(
     lane.filter(({ event }) => !KEEPS_SHAPE.has(event.shape)),
     ({ x }) => Math.floor(x / pixels),
   );

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { Lang } from '../../i18n/text';
-import type { Guess } from '../../store/guesses';
-import type { Theme } from '../../store/view';
+import type { Guess } from '../../scenario/guess';
+import type { Theme } from '../../styles/theme';
 
 /**
  * The messages between a host page and the embedded Orrery (docs/embedding.md). This module does

@@ -58,7 +58,7 @@ export interface LinkViewState {
   /**
    * Checksums along the run up to the linked moment, which let a replay locate where it diverges.
    */
-  readonly way?: string;
+  readonly checksums?: string;
   /** Letter of the active branch; `beside` is the comparison branch. */
   readonly branch?: string;
   readonly beside?: string;
@@ -104,7 +104,7 @@ export async function formatLink({ route, view, others = {} }: Link): Promise<st
   add('mn', view.bookmarkNames?.map(encodeURIComponent).join(','));
   add('h', view.fingerprint);
   add('e', view.engine);
-  add('w', view.way);
+  add('w', view.checksums);
   add('a', isEmpty(view.actions) ? undefined : await encodePayload(view.actions));
   for (const [key, value] of Object.entries(others)) add(encodeURIComponent(key), value);
   return `#${await formatRoute(route)}${query.length === 0 ? '' : `?${query.join('&')}`}`;
@@ -237,7 +237,7 @@ interface LinkParam {
 
 const integerUpTo = (max: number) => (text: string) =>
   /^\d{1,12}$/.test(text) && Number(text) <= max ? Number(text) : null;
-const oneOf = (choices: readonly string[]) => (text: string) =>
+const createChoiceParser = (choices: readonly string[]) => (text: string) =>
   choices.includes(text) ? text : null;
 
 const LINK_PARAMS: Readonly<Record<string, LinkParam>> = {
@@ -280,10 +280,10 @@ const LINK_PARAMS: Readonly<Record<string, LinkParam>> = {
     read: (text) => (/^[a-z]+(?:\/[\w#.-]+){0,6}$/.test(text) ? text : null),
     help: 'write an entity such as etcd/e1',
   },
-  lang: { name: 'lang', read: oneOf(['en', 'ko']), help: 'write en or ko' },
+  lang: { name: 'lang', read: createChoiceParser(['en', 'ko']), help: 'write en or ko' },
   theme: {
     name: 'theme',
-    read: oneOf(['light', 'dark', 'projector']),
+    read: createChoiceParser(['light', 'dark', 'projector']),
     help: 'write light, dark or projector',
   },
   rate: { name: 'rate', read: readRate, help: 'write a factor from 0.1 to 100, or events' },
@@ -294,12 +294,12 @@ const LINK_PARAMS: Readonly<Record<string, LinkParam>> = {
     help: 'write eight hex digits',
   },
   w: {
-    name: 'way',
+    name: 'checksums',
     read: (text) => (/^[0-9a-z]{1,6}~[\w-]{48}$/.test(text) ? text : null),
     help: 'copy the link again',
   },
-  b: { name: 'branch', read: oneOf(['A', 'B', 'C', 'D']), help: 'write A, B, C or D' },
-  d: { name: 'beside', read: oneOf(['A', 'B', 'C', 'D']), help: 'write A, B, C or D' },
+  b: { name: 'branch', read: createChoiceParser(['A', 'B', 'C', 'D']), help: 'write A, B, C or D' },
+  d: { name: 'beside', read: createChoiceParser(['A', 'B', 'C', 'D']), help: 'write A, B, C or D' },
   m: { name: 'bookmarks', read: readTimes, help: 'write times such as 2.48s,4.1s' },
   mn: { name: 'bookmarkNames', read: readNames, help: 'write names, parted by commas' },
   e: {
@@ -463,6 +463,6 @@ function fromBase64Url(text: string): Uint8Array<ArrayBuffer> | null {
 
 /**
  * Incremented whenever the same scenario, seed and actions produce a different trace. Links carry
- * it, so that a changed engine can be told from a changed link.
+ * it, so that a changed engine can be distinguished from a changed link.
  */
 export const ENGINE = '8';

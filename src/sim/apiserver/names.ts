@@ -9,7 +9,7 @@ const getServerNames: NonNullable<ComponentMetadata['entities']>[string] = ({ ku
 export const WORKLOAD_ID_PATTERN =
   /^(deployment|replicaset|replicationcontroller|statefulset|daemonset|job|cronjob)\//;
 
-export const apiserverNames: ComponentMetadata = {
+export const apiserverMetadata: ComponentMetadata = {
   entities: { apiserver: getServerNames },
   processes: { apiserver: getServerNames },
   hosts: getServerNames,

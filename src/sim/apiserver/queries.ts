@@ -11,8 +11,8 @@ import { findLastNotedEvent } from '../eventIndex';
 import {
   createExplanation,
   type Explanation,
+  type ExplanationReason,
   getShortName,
-  type ExplanationReason as ReasonOf,
 } from '../explanation';
 import type { EntityId, EventId } from '../kernel/types';
 import type { ApiRequest } from '../kube/api';
@@ -43,7 +43,7 @@ type SentenceCode =
   | 'objectGone';
 type ReasonCode = 'wantedIt' | 'endsIt' | 'terminating' | 'terminated' | 'forgotten';
 type ObjectExplanation = Explanation<SentenceCode, ReasonCode>;
-type ObjectReason = ReasonOf<ReasonCode>;
+type ObjectReason = ExplanationReason<ReasonCode>;
 
 /** The details shown for one object. */
 export interface ObjectDetails {
@@ -84,7 +84,7 @@ export const queryHandlers = {
      * Returns an API server's latest responses, newest first. Lease renewals are constant, so they
      * are omitted.
      */
-    apiAnswers: getRecentResponses,
+    apiResponses: getRecentResponses,
     /** Returns request traces and the choices for sending another request. */
     pipeline: (moment: QueryContext, query: PipelineQuery) => ({
       ...queryPipeline(moment, query),

@@ -2,7 +2,7 @@ import type { ComponentModule } from '../contract';
 import { getEtcdRelease } from '../etcd/members';
 import type { EtcdSpec } from '../etcd/types';
 import type { Component } from '../kernel/types';
-import { loadEtcdctl, client as reacting } from './client';
+import { client as clientComponent, loadEtcdctl } from './client';
 import { getActionClients } from './names';
 import { getClientOutcome, viewClient } from './observer';
 import type { ClientSpec, ClientState } from './types';
@@ -14,7 +14,7 @@ export const client: ComponentModule = {
     if (JSON.stringify(source).includes('"etcdctl"')) await loadEtcdctl();
   },
   // The cast is safe: every entity that this module creates has a client state.
-  createResolver: () => () => reacting as unknown as Component,
+  createResolver: () => () => clientComponent as unknown as Component,
   bootstrap: ({ clients, etcd }, _seed, lateClients) => [
     ...clients.map((spec) => ({
       id: `client/${spec.name}`,

@@ -177,32 +177,32 @@ function endCommand(ctx: ClientContext, command: EtcdctlCommand, ending: CtlExit
 function createCommandRequest(
   { event }: ClientContext,
   { number, sent }: EtcdctlCommand,
-  ask: CtlRequest,
+  request: CtlRequest,
   position = 0,
 ): CommandRequest {
   const count = sent + position;
   const id = `${event.to}#${number}${count === 0 ? '' : `/${count}`}`;
-  return { ...ask, id, since: event.at, isDialling: false, retries: 0, heard: null };
+  return { ...request, id, since: event.at, isDialling: false, retries: 0, heard: null };
 }
 
 function sendStepRequests(
   ctx: ClientContext,
   before: EtcdctlCommand,
-  asks: readonly CtlRequest[],
+  requests: readonly CtlRequest[],
   isAfresh: boolean,
 ): void {
   const { number, timeout, sent } = before;
   const now = ctx.event.at;
-  if (asks.length === 0) {
+  if (requests.length === 0) {
     resumeCommand(ctx, before, []);
     return;
   }
   const deadline = isAfresh && timeout !== null ? now + timeout : before.deadline;
-  const asked = asks.map((ask, i) => createCommandRequest(ctx, before, ask, i));
-  saveCommand(ctx, { ...before, step: 'ask', asked, deadline, sent: sent + asks.length });
+  const asked = requests.map((request, i) => createCommandRequest(ctx, before, request, i));
+  saveCommand(ctx, { ...before, step: 'ask', asked, deadline, sent: sent + requests.length });
   for (const { id } of asked) dispatchRequest(ctx, id);
   const isLogin =
-    asks[0]?.kv.op === 'authLogin' && (timeout !== null || isLongRunning(before.call));
+    requests[0]?.kv.op === 'authLogin' && (timeout !== null || isLongRunning(before.call));
   const remaining = isLogin ? before.call.dialTimeout : deadline && Math.max(0, deadline - now);
   if (remaining === null) ctx.effects.push(cancelTimer(`giveup/${number}`));
   else setTimer(ctx, `giveup/${number}`, remaining, { type: 'GIVE_UP', number });

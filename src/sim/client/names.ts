@@ -14,7 +14,7 @@ const CLIENT_MESSAGE_TYPES: Readonly<
   Watch: true,
 };
 
-export const clientNames: ComponentMetadata = {
+export const clientMetadata: ComponentMetadata = {
   entities: {
     client: ({ clients }, actions) => [
       ...new Set([...clients.map(({ name }) => name), ...getActionClients(actions)]),

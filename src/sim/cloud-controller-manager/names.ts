@@ -6,7 +6,7 @@ import type { ClusterSpec } from '../spec';
 const getManagerNames = ({ kube }: ClusterSpec) => kube?.cloud?.names ?? [];
 const getProviderNames = ({ kube }: ClusterSpec) => (kube?.cloud ? ['cloud'] : []);
 
-export const cloudNames: ComponentMetadata = {
+export const cloudMetadata: ComponentMetadata = {
   entities: { provider: getProviderNames, cloud: getManagerNames },
   processes: { cloud: getManagerNames },
   hosts: (cluster) => [...getProviderNames(cluster), ...getManagerNames(cluster)],

@@ -4,7 +4,7 @@ import type { ComponentMetadata } from '../contract';
  * Names of the consistency lab's hosts, events and timeline lanes. Each store has a lane named as
  * in the scenario.
  */
-export const labNames: ComponentMetadata = {
+export const labMetadata: ComponentMetadata = {
   // A host runs one node of each store, so `n1` refers to all of them.
   processes: { lab: ({ lab }) => lab?.nodes ?? [] },
   hosts: ({ lab }) => lab?.nodes ?? [],

@@ -8,7 +8,7 @@ import type { ComponentMetadata } from '../contract';
 const getManagerNames: NonNullable<ComponentMetadata['entities']>[string] = ({ kube }) =>
   kube?.controllers.names ?? [];
 
-export const controllersNames: ComponentMetadata = {
+export const controllersMetadata: ComponentMetadata = {
   entities: { controllers: getManagerNames },
   processes: { controllers: getManagerNames },
   hosts: getManagerNames,

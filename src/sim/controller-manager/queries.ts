@@ -29,10 +29,10 @@ export const queryHandlers = {
   queries: {
     lanes: (moment, _query: object) => buildLanesView(moment),
     /** Answers "Why 0/3?". Returns null if the object is missing or is not a workload. */
-    whyShort: explainShortfall,
+    shortfall: explainShortfall,
     /** A workload's pods over time, or null if the cluster has no workload. */
-    workloadCourse: buildWorkloadHistory,
-    workloadTurns: getWorkloadChangeTimes,
+    workloadHistory: buildWorkloadHistory,
+    workloadChangeTimes: getWorkloadChangeTimes,
     consequences: listConsequences,
     heartbeats: (moment, query: { readonly node: string }) =>
       buildHeartbeatsView(moment, query.node),

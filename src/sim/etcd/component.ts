@@ -4,7 +4,7 @@ import { toLeaseHex } from './kv/formatRequest';
 import { findMostAdvancedMember, listMembers, parseMemberName, toMemberId } from './members';
 import { getKeysAt, toPrefixInterval } from './mvcc/keys';
 import { getAddedMembers } from './names';
-import { viewInvariantLamp, viewMember } from './observer';
+import { viewInvariantStatus, viewMember } from './observer';
 import { getQuorumSize } from './raft/commit';
 import { isMember } from './raft/configuration';
 import type { RaftInvariantState } from './raft/invariants';
@@ -30,7 +30,7 @@ export const etcd: ComponentModule = {
     const cluster = findMostAdvancedMember(members);
     for (const state of members)
       yield [toMemberId(state.config.name), viewMember(state, getEvent, cluster ?? state)];
-    yield ['lamp', viewInvariantLamp(world.witness as RaftInvariantState, members, getEvent)];
+    yield ['lamp', viewInvariantStatus(world.witness as RaftInvariantState, members, getEvent)];
   },
   outcome: ({ world, at }) => getEtcdOutcome(world, at),
 };

@@ -76,7 +76,7 @@ const SERVER_NOTES = [
   'forced',
 ];
 
-export const etcdNames: ComponentMetadata = {
+export const etcdMetadata: ComponentMetadata = {
   entities: { etcd: getMemberNames },
   processes: { etcd: getMemberNames },
   hosts: getMemberNames,

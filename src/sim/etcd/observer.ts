@@ -25,7 +25,8 @@ import type { ConfChange, Entry, Message } from './raft/types';
 import { toLogCommand } from './server/database';
 import { getTickTime } from './server/memberContext';
 import { describePeerFlight, describeStoreEvent } from './storeObserver';
-import type { InvariantLampView, LogCell, MemberState, MemberView } from './types';
+import type { MemberState } from './types';
+import type { InvariantStatusView, LogCell, MemberView } from './viewTypes';
 
 const MAX_SHOWN_ENTRIES = 64;
 const cache = new WeakMap<MemberState, MemberView>();
@@ -184,11 +185,11 @@ function findVoteReason(
 /**
  * Builds the invariant indicator: the violations, and the safety rules that are off on any member.
  */
-export function viewInvariantLamp(
+export function viewInvariantStatus(
   checker: RaftInvariantState,
   members: readonly MemberState[],
   recall: EventLookup,
-): InvariantLampView {
+): InvariantStatusView {
   const off = new Set<string>();
   for (const { config } of members) {
     for (const [rule, on] of Object.entries(config.raft.rules)) if (!on) off.add(rule);

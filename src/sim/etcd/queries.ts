@@ -3,7 +3,8 @@ import { createRunIndex, findLastNotedEvent, findLastTransition } from '../event
 import { getChartShape } from '../kernel/chartShape';
 import type { SimEvent } from '../kernel/types';
 import { findLatestElection } from './election';
-import { explain, explainEvent, findEntryEvent, getMessageName } from './explain';
+import { explain, findEntryEvent } from './explain';
+import { explainEvent, getMessageName } from './explainEvent';
 import { applyCommand } from './kv/apply';
 import type { KvResponse, KvStore, WatchResponseBody } from './kv/types';
 import { findMember } from './members';
@@ -42,7 +43,7 @@ export const queryHandlers = {
     /**
      * The event in which a member reached a revision; null if it has not, or had it from the start.
      */
-    etcdReached: queryRevisionReached,
+    etcdRevisionReached: queryRevisionReached,
   },
   explain,
   explainEvent,

@@ -11,7 +11,7 @@ export const EMPTY_DIGEST = 0x811c9dc5;
 
 /** Returns the digest of a trace after one more event. */
 export function addToDigest(digest: number, event: SimEvent): number {
-  return fnv1a(digest, hashValue(event));
+  return mixWord(digest, hashValue(event));
 }
 
 /** `t` and eight hex digits. The letter distinguishes it from a state fingerprint, which has only the digits. */
@@ -26,13 +26,13 @@ function hashValue(value: unknown): number {
   if (typeof value === 'string') return hashText(SEEDS.text, value);
   if (typeof value === 'number')
     return Number.isSafeInteger(value)
-      ? fnv1a(fnv1a(SEEDS.integer, value | 0), Math.floor(value / 2 ** 32))
+      ? mixWord(mixWord(SEEDS.integer, value | 0), Math.floor(value / 2 ** 32))
       : hashText(SEEDS.fraction, String(value));
   if (typeof value === 'boolean') return value ? SEEDS.true : SEEDS.false;
   if (typeof value !== 'object' || value === null) return SEEDS.null;
   if (Array.isArray(value)) {
     let hash = SEEDS.list;
-    for (let i = 0; i < value.length; i += 1) hash = fnv1a(hash, hashValue(value[i]));
+    for (let i = 0; i < value.length; i += 1) hash = mixWord(hash, hashValue(value[i]));
     return hash;
   }
   const fields = value as Readonly<Record<string, unknown>>;
@@ -42,9 +42,9 @@ function hashValue(value: unknown): number {
   for (const key in fields) {
     const field = fields[key];
     if (field !== undefined && typeof field !== 'function')
-      sum = (sum + fnv1a(hashText(SEEDS.text, key), hashValue(field))) | 0;
+      sum = (sum + mixWord(hashText(SEEDS.text, key), hashValue(field))) | 0;
   }
-  return fnv1a(SEEDS.map, sum);
+  return mixWord(SEEDS.map, sum);
 }
 
 /** FNV-1a over UTF-16 code units. */
@@ -55,7 +55,7 @@ function hashText(seed: number, text: string): number {
 }
 
 /** One-to-one in each argument, so a difference in a single event survives all later events. */
-function fnv1a(hash: number, word: number): number {
+function mixWord(hash: number, word: number): number {
   const product = Math.imul(Math.imul(hash, 0x9e3779b1) ^ word, 0x85ebca6b);
   return product ^ (product >>> 15);
 }

@@ -20,9 +20,10 @@ import type { LineCallback } from './cli/terminal';
 import { cordonNode, drainNode } from './drain';
 import { formatErrors } from './errors';
 import { formatCommandLine } from './formatCommand';
+import { withIdentity } from './identity';
 import { runWorkloadTask } from './rollouts';
-import { withIdentity } from './speaker';
-import { createTask, type TaskEffect, type TaskTerminal } from './tasks';
+import type { TaskEffect, TaskTerminal } from './taskSteps';
+import { createTask } from './tasks';
 import type {
   CommandError,
   DrainProgress,

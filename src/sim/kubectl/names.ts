@@ -1,4 +1,4 @@
-/** kubectl's entity names, event types and palette entry. */
+/** kubectl's entity names and event types. */
 
 import type { ComponentMetadata } from '../contract';
 

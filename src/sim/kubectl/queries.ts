@@ -7,7 +7,7 @@ import type { QueryContext, QueryHandlers } from '../contract';
 import { getNewestStore, listMembers } from '../etcd/members';
 import type { Deployment, KubeObject } from '../kube/types';
 import type { DryRunRequest, ExportRequest } from './cli/editorQueries';
-import { matchKindName } from './tasks';
+import { matchKindName } from './resourceLookup';
 import type { KubectlState, RunningCommand } from './types';
 
 /** An object as stored in etcd, and the local files that it was saved to. */
@@ -49,9 +49,9 @@ const loadEditorQueries = () => import('./cli/editorQueries');
 export const queryHandlers = {
   kinds: ['kubectl'],
   queries: {
-    rehearsal: async (context: QueryContext, request: DryRunRequest) =>
+    dryRun: async (context: QueryContext, request: DryRunRequest) =>
       (await loadEditorQueries()).runDryRun(context, request),
-    exported: async (context: QueryContext, request: ExportRequest) =>
+    exportedObjects: async (context: QueryContext, request: ExportRequest) =>
       (await loadEditorQueries()).exportObjects(context, request),
     fieldTable: async (context: QueryContext, _: object) =>
       (await loadEditorQueries()).buildFieldTable(context),

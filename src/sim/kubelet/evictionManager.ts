@@ -1,6 +1,6 @@
 import type { Micros } from '../kernel/types';
 import { setTimer } from '../kube/processLifecycle';
-import { addQuantities as added, canonicalizeQuantity, toWholeUnits } from '../kube/quantity';
+import { addQuantities, canonicalizeQuantity, toWholeUnits } from '../kube/quantity';
 import type { Container, Pod } from '../kube/types';
 import { getPodRequests } from '../scheduler/framework/podRequests';
 import { podToleratesTaint } from '../scheduler/framework/taints';
@@ -181,7 +181,7 @@ function checkStorageLimits(ctx: KubeletContext, pod: Pod): Eviction[] {
       (pod.spec.containers.includes(item) || item.restartPolicy === 'Always'),
   );
   if (limited.length === 0) return [];
-  const total = limited.map((item) => getLimit(item) ?? '0').reduce((a, b) => added(a, b));
+  const total = limited.map((item) => getLimit(item) ?? '0').reduce((a, b) => addQuantities(a, b));
   const offender = limited.find(
     (item) => getPodUsage(ctx, pod, DISK, item.name) > toWholeUnits(getLimit(item)),
   );

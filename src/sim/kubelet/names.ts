@@ -5,7 +5,7 @@ import type { ComponentMetadata } from '../contract';
 const getNodeNames: NonNullable<ComponentMetadata['entities']>[string] = ({ kube }) =>
   kube?.kubelets.map(({ name }) => name) ?? [];
 
-export const kubeletNames: ComponentMetadata = {
+export const kubeletMetadata: ComponentMetadata = {
   entities: { kubelet: getNodeNames },
   processes: { kubelet: getNodeNames },
   hosts: getNodeNames,

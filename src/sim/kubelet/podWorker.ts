@@ -7,7 +7,7 @@ import { createChart, setup } from '../kernel/machine';
 import { randomFraction } from '../kernel/random';
 import type { Micros } from '../kernel/types';
 import { formatIpv4 } from '../kube/addresses';
-import { addNote, setTimer as wake } from '../kube/processLifecycle';
+import { addNote, setTimer } from '../kube/processLifecycle';
 import { formatTimestamp, parseTime } from '../kube/time';
 import type { Pod } from '../kube/types';
 import { clearFetchedVolumes, unmountDisks } from './claimedVolumes';
@@ -218,7 +218,7 @@ function enforceActiveDeadline(ctx: KubeletContext, uid: string): void {
   const due = start + seconds * SECOND;
   if (now < due) {
     const body = { type: 'POD_DEADLINE', uid };
-    wake(ctx, `deadline/${uid}`, getNextRelistTime(ctx, due - 1) - now, body);
+    setTimer(ctx, `deadline/${uid}`, getNextRelistTime(ctx, due - 1) - now, body);
     return;
   }
   const reason = 'DeadlineExceeded';
@@ -273,7 +273,7 @@ function performPodAction(
       if (retryAt !== null) {
         // Wait outside a sync, so that a deletion is not blocked.
         updatePodWorker(ctx, uid, { round: null });
-        setTimer(ctx, uid, retryAt);
+        scheduleWorker(ctx, uid, retryAt);
         return true;
       }
       const runtime = getRuntimePod(ctx, uid);
@@ -323,12 +323,12 @@ function enterStep(
   const round = getPodWorker(ctx, uid)?.round ?? null;
   updatePodWorker(ctx, uid, { round: round === null ? null : { ...round, ...step } });
   sendWorkerEvent(ctx, uid, type);
-  setTimer(ctx, uid, step.until);
+  scheduleWorker(ctx, uid, step.until);
 }
 
-function setTimer(ctx: KubeletContext, uid: string, at: Micros): void {
+function scheduleWorker(ctx: KubeletContext, uid: string, at: Micros): void {
   const body = { type: 'POD', uid };
-  wake(ctx, `pod/${uid}`, at - ctx.now, body);
+  setTimer(ctx, `pod/${uid}`, at - ctx.now, body);
 }
 
 /**
@@ -351,7 +351,7 @@ function finishSync(ctx: KubeletContext, uid: string): void {
   if (change !== null) due = Math.min(due, getNextRelistTime(ctx, change));
   updatePodWorker(ctx, uid, { round: null });
   if (isBehind || due <= now) beginSync(ctx, uid);
-  else if (due < Number.POSITIVE_INFINITY) setTimer(ctx, uid, due);
+  else if (due < Number.POSITIVE_INFINITY) scheduleWorker(ctx, uid, due);
 }
 
 /** Returns the first container change after an instant, which may be in the future. */
@@ -370,7 +370,8 @@ function findNextContainerChange(runtime: RuntimePod | null, after: Micros): Mic
 /** The pod's containers were changed externally. The kubelet notices at its next relist. */
 export function scheduleRelist(ctx: KubeletContext, uid: string): void {
   const worker = getPodWorker(ctx, uid);
-  if (worker !== null && worker.round === null) setTimer(ctx, uid, getNextRelistTime(ctx, ctx.now));
+  if (worker !== null && worker.round === null)
+    scheduleWorker(ctx, uid, getNextRelistTime(ctx, ctx.now));
 }
 
 /**
@@ -407,7 +408,7 @@ function stopAllContainers(ctx: KubeletContext, pod: Pod, grace: number): void {
   const messages = running.map(({ name }) => [name, `Stopping container ${name}`] as const);
   const until = stopContainers(ctx, pod, grace, Object.fromEntries(messages));
   if (until <= ctx.now) finishTermination(ctx, uid);
-  else setTimer(ctx, uid, until);
+  else scheduleWorker(ctx, uid, until);
 }
 
 /**

@@ -4,11 +4,7 @@ import { isConditionTrue, listStoredObjects } from '../apiserver/objectViews';
 import type { QueryContext, QueryHandlers } from '../contract';
 import { getNewestStore, listMembers } from '../etcd/members';
 import { findLastNotedEvent } from '../eventIndex';
-import {
-  createExplanation,
-  type Explanation,
-  type ExplanationReason as ReasonOf,
-} from '../explanation';
+import { createExplanation, type Explanation, type ExplanationReason } from '../explanation';
 import type { ContainerStatus, Node, Pod } from '../kube/types';
 import type { KubeletState, PodWorker } from './types';
 
@@ -26,9 +22,9 @@ type ReadinessSentence =
   | 'podUntold';
 type ReasonCode = 'saidLast' | 'containerWaits' | 'containerEnded' | 'probeFails' | 'probeAwaited';
 type ReadinessExplanation = Explanation<ReadinessSentence, ReasonCode>;
-type Reason = ReasonOf<ReasonCode>;
+type Reason = ExplanationReason<ReasonCode>;
 
-export const answers = {
+export const queryHandlers = {
   kinds: ['kubelet'],
   queries: {},
   /**

@@ -1,5 +1,5 @@
 import { buildApiPath } from '../kube/api';
-import { type ApiResult, sendRequest as call, type RequestPurpose } from '../kube/client/apiClient';
+import { type ApiResult, type RequestPurpose, sendRequest } from '../kube/client/apiClient';
 import { setTimer } from '../kube/processLifecycle';
 import type { Pod, PodStatus } from '../kube/types';
 import type { KubeletContext } from './kubeletContext';
@@ -96,7 +96,7 @@ function sendNextStatus(ctx: KubeletContext): void {
     return;
   }
   ctx.state = { ...state, sending: uid };
-  sendRequest(ctx, uid, 'STATUS_READ');
+  sendPodRequest(ctx, uid, 'STATUS_READ');
 }
 
 function needsUpdate(worker: PodWorker | null): boolean {
@@ -109,7 +109,7 @@ function canBeDeleted(worker: PodWorker, { metadata }: Pod): boolean {
   return isTerminated(worker) && !worker.isDeleted && metadata.deletionTimestamp !== undefined;
 }
 
-function sendRequest(
+function sendPodRequest(
   ctx: KubeletContext,
   uid: string,
   type: 'STATUS_READ' | 'STATUS_WRITTEN' | 'POD_DELETED',
@@ -122,12 +122,12 @@ function sendRequest(
   if (type === 'STATUS_WRITTEN') {
     const path = buildApiPath(PODS, { namespace, name, sub: 'status' });
     const headers = { 'content-type': 'application/strategic-merge-patch+json' };
-    call(ctx, { method: 'PATCH', path, headers, body }, what);
+    sendRequest(ctx, { method: 'PATCH', path, headers, body }, what);
     return;
   }
   const method = type === 'STATUS_READ' ? 'GET' : 'DELETE';
   const path = buildApiPath(PODS, { namespace, name });
-  call(ctx, { method, path, ...(body !== undefined && { body }) }, what);
+  sendRequest(ctx, { method, path, ...(body !== undefined && { body }) }, what);
 }
 
 /** Returns whether the response belonged to this module. */
@@ -154,7 +154,7 @@ export function handleStatusResponse(
     const stored = body as Pod; // the request was for a pod
     const patch = buildStatusPatch(stored.status ?? {}, worker.status, !isTerminated(worker));
     if (what.type === 'STATUS_READ' && patch !== null)
-      sendRequest(ctx, uid, 'STATUS_WRITTEN', { metadata: { uid }, status: patch });
+      sendPodRequest(ctx, uid, 'STATUS_WRITTEN', { metadata: { uid }, status: patch });
     else
       onStatusStored(ctx, worker, stored, what.type === 'STATUS_READ' ? worker.version : version);
   }
@@ -176,7 +176,7 @@ function onStatusStored(
   }
   const preconditions = { uid };
   const kind = { kind: 'DeleteOptions', apiVersion: 'v1' };
-  sendRequest(ctx, uid, 'POD_DELETED', { ...kind, gracePeriodSeconds: 0, preconditions });
+  sendPodRequest(ctx, uid, 'POD_DELETED', { ...kind, gracePeriodSeconds: 0, preconditions });
 }
 
 function finishPod(ctx: KubeletContext, uid: string): void {

@@ -1,4 +1,4 @@
-/** The network's event types and palette entry. */
+/** The network's event types. */
 
 import type { ComponentMetadata } from '../contract';
 import type { NetworkAction } from './types';

@@ -71,7 +71,7 @@ export interface WaitingPod extends Pick<QueuedPod, 'attempts' | 'since'> {
   readonly until: Micros | null;
   readonly gate: PluginRefusal | null;
   /** Events registered by the plugins that rejected the pod: actions by resource. */
-  readonly wokenBy: Readonly<Record<string, readonly string[]>>;
+  readonly eventsToRegister: Readonly<Record<string, readonly string[]>>;
 }
 
 export const MAX_POD_CHOICES = 50;
@@ -189,7 +189,7 @@ function buildQueueView(state: SchedulerState): QueueView {
       phase: phases.get(item) ?? '',
       until: isWorking(state) ? getUntil(item) : null,
       gate: item.gate,
-      wokenBy: getRequeueEvents(state, item),
+      eventsToRegister: getRequeueEvents(state, item),
     }));
   const unschedulablePods = listSubQueue('unschedulablePods');
   return {
@@ -217,13 +217,13 @@ function buildQueueView(state: SchedulerState): QueueView {
 function getRequeueEvents(
   state: SchedulerState,
   { pod, gate, refusedBy }: QueuedPod,
-): WaitingPod['wokenBy'] {
+): WaitingPod['eventsToRegister'] {
   const pluginNames = gate === null ? refusedBy : [gate.plugin];
   const actionsByResource: Record<string, readonly string[]> = {};
   for (const { plugin } of getProfileForPod(state, pod).filter((item) =>
     pluginNames.includes(item.plugin.name),
   ))
-    for (const { resource, actions } of plugin.wokenBy ?? ALL_EVENTS)
+    for (const { resource, actions } of plugin.eventsToRegister ?? ALL_EVENTS)
       actionsByResource[resource] = [
         ...new Set([...(actionsByResource[resource] ?? []), ...actions]),
       ];

@@ -7,7 +7,7 @@ import type { ComponentMetadata } from '../contract';
 const getSchedulerNames: NonNullable<ComponentMetadata['entities']>[string] = ({ kube }) =>
   kube?.scheduler.names ?? [];
 
-export const schedulerNames: ComponentMetadata = {
+export const schedulerMetadata: ComponentMetadata = {
   entities: { scheduler: getSchedulerNames },
   processes: { scheduler: getSchedulerNames },
   hosts: getSchedulerNames,

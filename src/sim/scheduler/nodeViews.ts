@@ -175,7 +175,7 @@ export function buildTopologyView(
   const { scheduler, pod, snapshot, currentNode } = input;
   const nodes = filterNodes(input);
   const spreads = getProfileForPod(scheduler, pod).flatMap(
-    ({ plugin }) => plugin.spreads?.(pod, snapshot) ?? [],
+    ({ plugin }) => plugin.getSpreadConstraints?.(pod, snapshot) ?? [],
   );
   const shown = query.constraint < spreads.length ? query.constraint : 0;
   const spread = spreads[shown];

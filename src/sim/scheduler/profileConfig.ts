@@ -1,6 +1,6 @@
 import { formatSuggestion } from '../suggest';
 import { FILTER_POINTS, SCORE_POINTS } from './framework/pluginDefinition';
-import { REGISTRY } from './plugins';
+import { PLUGINS } from './plugins';
 import {
   type ConfigError,
   EXPRESSION_PLUGIN,
@@ -19,7 +19,7 @@ import {
 /** Resolves a profile against the plugin registry: which plugins run at each extension point, and why kube-scheduler would reject it. */
 
 export function getPluginNamesForPoint(point: ExtensionPoint | 'multiPoint'): string[] {
-  return REGISTRY.filter(({ points }) => point === 'multiPoint' || points.includes(point)).map(
+  return PLUGINS.filter(({ points }) => point === 'multiPoint' || points.includes(point)).map(
     ({ name }) => name,
   );
 }
@@ -40,7 +40,7 @@ export function getMultiPointPlugins({
   plugins: { multiPoint } = {},
 }: ProfileConfig): readonly PluginRef[] {
   const explicit = multiPoint?.enabled ?? [];
-  const defaults = REGISTRY.filter(
+  const defaults = PLUGINS.filter(
     ({ name, isDefault }) => isDefault && !isDisabled(multiPoint, name),
   );
   return [
@@ -118,7 +118,7 @@ export function validateProfile(profile: ProfileConfig): ConfigError[] {
   if (getNamesAt('bind').length === 0)
     addError(`at least one bind plugin is needed ${profileSuffix}`, 'enable DefaultBinder');
   for (const [first, second] of [FILTER_POINTS, SCORE_POINTS]) {
-    const lenient = REGISTRY.filter(({ optionalPoints }) => optionalPoints?.includes(first)).map(
+    const lenient = PLUGINS.filter(({ optionalPoints }) => optionalPoints?.includes(first)).map(
       ({ name }) => name,
     );
     const satisfied = [...getNamesAt(first), ...lenient];
@@ -129,13 +129,13 @@ export function validateProfile(profile: ProfileConfig): ConfigError[] {
           `enable it at ${first} as well, or at neither`,
         );
   }
-  const pluginFaults = REGISTRY.flatMap(
+  const pluginErrors = PLUGINS.flatMap(
     ({ name, validate }) => validate?.(profile, (point) => getNamesAt(point).includes(name)) ?? [],
   );
-  // Faults of the plugin lists are reported before those of the args.
+  // Errors in the plugin lists are reported before errors in the args.
   errors.push(
-    ...pluginFaults.filter(({ path }) => path[0] === 'plugins'),
-    ...pluginFaults.filter(({ path }) => path[0] !== 'plugins'),
+    ...pluginErrors.filter(({ path }) => path[0] === 'plugins'),
+    ...pluginErrors.filter(({ path }) => path[0] !== 'plugins'),
   );
   const configured = (profile.pluginConfig ?? []).map(({ name }) => name);
   return [

@@ -13,11 +13,7 @@ import type {
 } from '../contract';
 import { getNewestStore, listMembers } from '../etcd/members';
 import { findLastNotedEvent, findLastTransition } from '../eventIndex';
-import {
-  createExplanation,
-  type Explanation,
-  type ExplanationReason as ReasonOf,
-} from '../explanation';
+import { createExplanation, type Explanation, type ExplanationReason } from '../explanation';
 import { getChartShape } from '../kernel/chartShape';
 import type { Note, SimEvent } from '../kernel/types';
 import { isLeading } from '../kube/client/leaderElection';
@@ -49,9 +45,9 @@ type SchedulingSentence =
 type ReasonCode = 'total' | 'failsNext' | 'filteredOut';
 
 type SchedulingExplanation = Explanation<SchedulingSentence, ReasonCode>;
-type Reason = ReasonOf<ReasonCode>;
+type Reason = ExplanationReason<ReasonCode>;
 
-export const answers = {
+export const queryHandlers = {
   kinds: ['scheduler'],
   queries: {
     /** Returns the result of a pod's latest scheduling attempt, or null. */

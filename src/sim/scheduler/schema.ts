@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { getReplicaNames } from '../spec';
 import { integer, name } from '../valueSchemas';
 import { API_VERSION, nonEmptyName, percentage } from './framework/pluginArgs';
-import { type PluginName, REGISTERED } from './plugins';
+import { PLUGIN_TABLE, type PluginName } from './plugins';
 import { getPluginNamesForPoint, validateProfile } from './profileConfig';
 import {
   type ConfigError,
@@ -40,9 +40,9 @@ const pluginConfig = v.variant(
   [
     ...new Set([
       ...PUBLISHED_ARGS_ORDER.flatMap((plugin) =>
-        REGISTERED.filter((definition) => definition.name === plugin),
+        PLUGIN_TABLE.filter((definition) => definition.name === plugin),
       ),
-      ...REGISTERED,
+      ...PLUGIN_TABLE,
     ]),
   ].flatMap((definition) => ('args' in definition ? [definition.args] : [])),
 );

@@ -1,17 +1,17 @@
 import { getCached, listCached, listCachedInNamespace } from '../controller-manager/runtime/caches';
 import {
-  buildGetRequest,
-  STRATEGIC_PATCH_HEADERS,
-} from '../controller-manager/runtime/controllerRef';
-import { isPodTerminal, isReady } from '../controller-manager/runtime/pods';
-import {
   type ControllerContext,
   callApi,
   defineController,
   type SyncContext,
   type SyncTask,
   unwrapResponse,
-} from '../controller-manager/runtime/syncRunner';
+} from '../controller-manager/runtime/controller';
+import {
+  buildGetRequest,
+  STRATEGIC_PATCH_HEADERS,
+} from '../controller-manager/runtime/controllerRef';
+import { isPodTerminal, isReady } from '../controller-manager/runtime/pods';
 import { sha256Hex } from '../kernel/sha256';
 import { SortedMap } from '../kernel/sortedMap';
 import type { Micros } from '../kernel/types';
@@ -230,7 +230,7 @@ function getAttachmentName({ spec: { csi } }: Volume, node: string): string {
 }
 
 /**
- * Applies what the kubelet and attacher have reported. For a deleted Node, its last report stands.
+ * Applies what the kubelet and attacher have reported. For a deleted Node, its last report still applies.
  */
 function updateObservedState(diskSync: DiskSync, node: string, isDesired: boolean): void {
   const { ctx, volume } = diskSync;

@@ -353,7 +353,7 @@ function diagnosePod(context: RowContext, pod: Pod): DiskDiagnosis {
   const attachments = getVolumeAttachments(context);
   const localAttachment = attachments.find(({ spec }) => spec.nodeName === getNodeName(pod));
   const last = run.getEvents(pod).at(-1);
-  const said = /^Failed(Mount|Attach)/.test(last?.reason ?? '') ? formatEvent(last) : undefined;
+  const message = /^Failed(Mount|Attach)/.test(last?.reason ?? '') ? formatEvent(last) : undefined;
   const isShared = volume?.spec.accessModes?.some((mode) => mode.endsWith('Many'));
   const hosts = [
     ...attachments.map(({ spec }) => spec.nodeName),
@@ -366,29 +366,33 @@ function diagnosePod(context: RowContext, pod: Pod): DiskDiagnosis {
     return {
       cause: 'elsewhere',
       by: hosts[0],
-      verbatimMessage: said,
+      verbatimMessage: message,
       ...(stoppedName && { stoppedComponent: stoppedName }),
     };
   if (stoppedName && !hosts.includes(getNodeName(pod)))
     return {
       cause: 'awaitsDisk',
       by: getNodeName(pod),
-      verbatimMessage: said,
+      verbatimMessage: message,
       stoppedComponent: stoppedName,
     };
   if (localAttachment && (!localAttachment.status?.attached || isTerminating(localAttachment)))
-    return { cause: 'awaitsDisk', by: getNodeName(pod), verbatimMessage: said };
-  return { cause: said ? 'unmounted' : 'starting', by: getNodeName(pod), verbatimMessage: said };
+    return { cause: 'awaitsDisk', by: getNodeName(pod), verbatimMessage: message };
+  return {
+    cause: message ? 'unmounted' : 'starting',
+    by: getNodeName(pod),
+    verbatimMessage: message,
+  };
 }
 
 /** The checks are in the order of the binder's. */
 function diagnoseClaim({ run, pods, volumes }: RowContext, claim: Claim): DiskDiagnosis {
   const { volumeName } = claim.spec;
   const events = run.getEvents(claim);
-  const said = formatEvent(events.findLast(({ type }) => type === 'Warning') ?? events.at(-1));
+  const eventText = formatEvent(events.findLast(({ type }) => type === 'Warning') ?? events.at(-1));
   if (claim.status?.phase === 'Bound') return { cause: pods.length > 0 ? 'bound' : 'kept' };
   if (claim.status?.phase === 'Lost')
-    return { cause: 'lost', by: volumeName, verbatimMessage: said };
+    return { cause: 'lost', by: volumeName, verbatimMessage: eventText };
   const binder = nameIfControllerOff(run, 'persistentvolume-binder-controller');
   if (binder !== '') return { cause: 'off', by: binder };
   if (volumeName) {
@@ -397,7 +401,7 @@ function diagnoseClaim({ run, pods, volumes }: RowContext, claim: Claim): DiskDi
       (isVolumeBoundToClaim(item, claim) ||
         !(item.spec.claimRef || findVolumeMismatch(item, claim)))
       ? { cause: 'found', by: volumeName }
-      : { cause: 'named', by: volumeName, verbatimMessage: said };
+      : { cause: 'named', by: volumeName, verbatimMessage: eventText };
   }
   const passed: Partial<Record<VolumeRejection, number>> = {};
   const fitting = volumes.filter((item) => {
@@ -418,19 +422,19 @@ function diagnoseClaim({ run, pods, volumes }: RowContext, claim: Claim): DiskDi
     !claim.metadata.annotations?.[SELECTED_NODE_ANNOTATION] &&
     (isProvisioned || fitting.length > 0)
   )
-    return { cause: 'consumer', by: getStorageClassName(claim), verbatimMessage: said };
+    return { cause: 'consumer', by: getStorageClassName(claim), verbatimMessage: eventText };
   const hasFailed = events.some(({ message }) => message?.startsWith('failed to provision'));
   if (isProvisioned)
     return {
       cause: hasFailed ? 'declined' : 'ordered',
       by: provisionerName ?? storageClass.provisioner,
-      verbatimMessage: said,
+      verbatimMessage: eventText,
       stoppedComponent: nameIfSidecarStopped(run, 'provisioner'),
     };
   return {
     cause: getStorageClassName(claim) && !storageClass ? 'noClass' : 'noVolume',
     by: getStorageClassName(claim),
-    verbatimMessage: said,
+    verbatimMessage: eventText,
     rejectedVolumes: passed,
   };
 }
@@ -459,19 +463,19 @@ function diagnoseAttachment({ run }: RowContext, attachment: VolumeAttachment): 
   const { spec, status } = attachment;
   const by = spec.attacher;
   const stoppedName = nameIfSidecarStopped(run, 'attacher');
-  const said = (isTerminating(attachment) ? status?.detachError : status?.attachError)?.message;
+  const message = (isTerminating(attachment) ? status?.detachError : status?.attachError)?.message;
   if (isTerminating(attachment))
     return {
-      cause: said ? 'detachFails' : 'detaching',
+      cause: message ? 'detachFails' : 'detaching',
       by,
-      verbatimMessage: said,
+      verbatimMessage: message,
       stoppedComponent: stoppedName,
     };
   if (!status?.attached)
     return {
-      cause: said ? 'attachFails' : 'attaching',
+      cause: message ? 'attachFails' : 'attaching',
       by,
-      verbatimMessage: said,
+      verbatimMessage: message,
       stoppedComponent: stoppedName,
     };
   return { cause: run.isKubeletRunning(spec.nodeName) ? 'attached' : 'stranded', by };

@@ -13,7 +13,7 @@ export function getSidecarNames({ kube }: ClusterSpec): readonly string[] {
   return kube?.storage ? SIDECARS_BY_DRIVER[kube.storage.driver] : [];
 }
 
-export const storageNames: ComponentMetadata = {
+export const storageMetadata: ComponentMetadata = {
   entities: { storage: getSidecarNames },
   processes: { storage: getSidecarNames },
   hosts: getSidecarNames,

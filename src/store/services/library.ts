@@ -1,6 +1,6 @@
 import type { Lang, LocalizedText } from '../../i18n/text';
 import type { Scenario } from '../../scenario/types';
-import type { MemberAppearance } from '../../sim/etcd/types';
+import type { MemberAppearance } from '../../sim/etcd/viewTypes';
 
 /** Access to the bundled scenarios: a sorted list, and each scenario by id. */
 
@@ -58,8 +58,8 @@ export const OVERVIEW_SIZES = {
 export type PictureSizeName = keyof typeof PICTURE_SIZES;
 
 /**
- * The types below describe a poster: a ring of members with their last log entries, or the nodes of
- * a consistency lab.
+ * A position on a poster. A poster shows a ring of members with their last log entries, or the
+ * nodes of a consistency lab.
  */
 export interface Point {
   readonly x: number;
@@ -70,7 +70,7 @@ export interface MiniMember extends Point {
   readonly name: string;
   readonly appearance: MemberAppearance;
   /** The member's term, or '' if it has none. */
-  readonly loadText: string;
+  readonly text: string;
 }
 export interface MiniCell {
   readonly key: string;

@@ -1,3 +1,5 @@
+/** The interface of the service that opens, plays and branches a run. */
+
 import type { Action } from '../../actions/registry';
 import type { BreakSpec, Player, ProofClaim, SeekTarget } from '../../player/types';
 import type { RunInput, UserAction } from '../../scenario/types';
@@ -7,7 +9,7 @@ import type { Selection } from '../selection';
 import type { Bookmark } from '../timelineMarks';
 
 export interface Session extends LessonSteps, Branching {
-  open(openPromise: OpenRunOptions): Promise<void>;
+  open(options: OpenRunOptions): Promise<void>;
   /** Reopens a crashed run at the moment last shown. */
   restore(): Promise<void>;
   play(): void;
@@ -26,9 +28,9 @@ export interface Session extends LessonSteps, Branching {
   follow(newActions: readonly UserAction[], now: number): void;
   readonly query: Player['query'];
   /** Resolves when no frame is pending. */
-  settled(): Promise<void>;
+  waitUntilSettled(): Promise<void>;
   /** Resolves when the run has been computed to its end. */
-  computed(): Promise<void>;
+  waitUntilComputed(): Promise<void>;
   close(): void;
 }
 

@@ -81,7 +81,7 @@ function RecentResponses({ id }: { id: string }) {
   const texts = apiServerTexts[useOrreryState(({ view }) => view.lang)];
   const isStill = useIsPaused();
   const responses =
-    usePlayerQuery('apiAnswers', isStill ? { id } : null, `${useMomentKey()} ${id}`) ?? [];
+    usePlayerQuery('apiResponses', isStill ? { id } : null, `${useMomentKey()} ${id}`) ?? [];
   if (responses.length === 0) return null;
   return (
     <section>

@@ -15,7 +15,7 @@ import {
 } from '../../sim/apiserver/commandLine';
 import type { ApiServerView } from '../../sim/apiserver/types';
 import { getActionObstacle } from '../../store/acting';
-import { type FlagDescription, getFlagDefinition } from './flagTexts';
+import { type FlagDescription, getFlagDescription } from './flagTexts';
 import './serverSettings.css';
 
 /**
@@ -104,7 +104,7 @@ export function ServerFlags({ server: { name, machine } }: Props) {
       target={name}
       commandLine={machine.flags}
       names={FLAG_NAMES}
-      describeFlag={getFlagDefinition}
+      describeFlag={getFlagDescription}
     />
   );
 }
@@ -161,7 +161,7 @@ function FlagForm<N extends string>({
   async function onDone(): Promise<void> {
     if (isSingleFlag) {
       // After a single flag changes, advance time so that the user sees the effect.
-      await session.settled();
+      await session.waitUntilSettled();
       session.step({ at: store.getState().instant.at + RESTART_WAIT_MICROS });
     }
     setEdits({});

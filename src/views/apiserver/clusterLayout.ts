@@ -305,7 +305,11 @@ function layoutEtcd(input: ExploreLayoutInput, { gate, etcd, isLow }: ClusterGeo
         SMALL_TYPOGRAPHY,
       );
     });
-  const markTexts = layoutLabelLines({ x, y: getCenter(etcd).y }, ['etcd', state], SMALL_TYPOGRAPHY);
+  const markTexts = layoutLabelLines(
+    { x, y: getCenter(etcd).y },
+    ['etcd', state],
+    SMALL_TYPOGRAPHY,
+  );
   if (count > 0 && count < length)
     markTexts.push(
       createDetailLabel({ x: first.x + count * pitch + 4, y: first.y + 25 }, `+${length - count}`),

@@ -108,8 +108,8 @@ function layoutCapsule({ x, y }: Point, text: string, type: Typography) {
   const height = text === '' ? 12 : type.detail * 2;
   const width = text === '' ? 12 : estimateLabelWidth(text, type.detail) + type.inset;
   const area = { x: x - width / 2, y: y - height / 2, width, height };
-  const words = layoutLabelLines(getCenter(area), [text], { ...type, name: type.detail });
-  return { ...area, radius: height / 2, textLabels: words };
+  const markTexts = layoutLabelLines(getCenter(area), [text], { ...type, name: type.detail });
+  return { ...area, radius: height / 2, textLabels: markTexts };
 }
 
 function getProgress({ sentAt, dueAt, dropped }: FlightView, now: number): number {

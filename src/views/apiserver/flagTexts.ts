@@ -1,3 +1,5 @@
+/** Descriptions of kube-apiserver's flags in both languages. */
+
 import type { LocalizedText } from '../../i18n/text';
 import type { FlagName, Flags } from '../../sim/apiserver/commandLine';
 import { FLAGS, hasAlwaysAllow } from '../../sim/apiserver/flags';
@@ -10,11 +12,11 @@ export interface FlagDescription {
   readonly ignored?: LocalizedText & { appliesTo(flags: Flags<string>): boolean };
 }
 
-export function getFlagDefinition(name: FlagName): FlagDescription {
+export function getFlagDescription(name: FlagName): FlagDescription {
   return { defaultValue: FLAGS[name].defaultValue, ...FLAG_TEXTS[name] };
 }
 
-/** What the settings form says about each flag of kube-apiserver. */
+/** The description of each kube-apiserver flag in the settings form. */
 const FLAG_TEXTS: Readonly<Record<FlagName, Omit<FlagDescription, 'defaultValue'>>> = {
   'enable-admission-plugins': {
     description: {

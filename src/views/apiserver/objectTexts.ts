@@ -86,8 +86,8 @@ export const clusterPanelTexts = {
     empty: 'No pods yet',
     waiting: (count: number): string =>
       count === 0 ? 'no pod waits' : `${count} ${count === 1 ? 'pod' : 'pods'} Pending`,
-    wanted: (name: string, wanted: number, ready: number) =>
-      `${name}: ${wanted} wanted, ${ready} ready`,
+    wanted: (name: string, desired: number, ready: number) =>
+      `${name}: ${desired} wanted, ${ready} ready`,
     idle: 'no pods wanted',
     standby: 'waits for its lease',
     stopped: 'stopped',
@@ -127,15 +127,15 @@ export const clusterPanelTexts = {
       withoutEffect: 'Stored, without effect',
     },
     allowed: (count: string) => `${count} may be evicted`,
-    ready: (ready: number, wanted: number) => `${ready} of ${wanted} ready`,
+    ready: (ready: number, desired: number) => `${ready} of ${desired} ready`,
   },
   ko: {
     map: '컨트롤 플레인',
     columns: ['이름', '지도의 내용'],
     empty: '아직 파드가 없어요',
     waiting: (count: number) => (count === 0 ? '기다리는 파드 없음' : `Pending 파드 ${count}개`),
-    wanted: (name: string, wanted: number, ready: number) =>
-      `${name}: ${wanted}개 중 ${ready}개 준비`,
+    wanted: (name: string, desired: number, ready: number) =>
+      `${name}: ${desired}개 중 ${ready}개 준비`,
     idle: '원하는 파드 없음',
     standby: '리스를 기다리는 중',
     stopped: '정지됨',
@@ -175,7 +175,7 @@ export const clusterPanelTexts = {
       withoutEffect: '저장만 됨, 효과 없음',
     },
     allowed: (count: string) => `${count}개 축출 가능`,
-    ready: (ready: number, wanted: number) => `${wanted}개 중 ${ready}개 준비`,
+    ready: (ready: number, desired: number) => `${desired}개 중 ${ready}개 준비`,
   },
 };
 export type ClusterPanelTexts = (typeof clusterPanelTexts)['en'];

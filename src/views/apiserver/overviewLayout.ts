@@ -89,7 +89,11 @@ export function layoutOverview(
           height: area.height * 0.64,
         };
         const className = command.includes(pod.name) ? 'pod ready' : 'pod unrelated';
-        const markTexts = layoutLabelLines(getCenter(podArea), [pitch < 100 ? '' : pod.name], small);
+        const markTexts = layoutLabelLines(
+          getCenter(podArea),
+          [pitch < 100 ? '' : pod.name],
+          small,
+        );
         return {
           ...podArea,
           id: pod.id,

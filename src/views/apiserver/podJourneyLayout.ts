@@ -65,7 +65,13 @@ export function layoutPodJourney(input: JourneyInput): ClusterMarks {
     wires.push(wire);
     const at = { x: (gate.x + gate.width + area.x) / 2, y: getCenter(area).y + type.detail * 2 };
     if (wire.className !== '')
-      markTexts.push({ ...at, anchor: 'middle', text: texts.watch, size: type.detail, tone: 'detail' });
+      markTexts.push({
+        ...at,
+        anchor: 'middle',
+        text: texts.watch,
+        size: type.detail,
+        tone: 'detail',
+      });
   }
   const records = layoutRecords(input, geometry).filter(({ layer = '' }) => show.has(layer));
   if (show.has('etcd')) {

@@ -1,12 +1,12 @@
 /** English and Korean texts for the explanations of why something happened. */
 
-import { describeRefusal as sayRefusal } from '../../explain/refusalTexts';
+import { describeRefusal } from '../../explain/refusalTexts';
 import { type Particle, withParticle } from '../../i18n/korean';
 import type { Lang } from '../../i18n/text';
 import type { Queries } from '../../player/types';
 import type { ExplanationValues, FilterRefusal } from '../../sim/explanation';
 
-type Explanation = NonNullable<Queries['explain']['answer']>;
+type Explanation = NonNullable<Queries['explain']['response']>;
 
 /**
  * Texts for the run's explanations. Technical identifiers are not translated; `because` is shown
@@ -43,8 +43,8 @@ const ROLE_NAMES_EN: Readonly<Record<string, string>> = {
 const formatRange = ({ from, to }: ExplanationValues) =>
   from === to ? `${from}` : `${from}–${to}`;
 
-function describeRefusal(refusal: FilterRefusal | undefined, lang: Lang): string {
-  return refusal === undefined ? '' : sayRefusal(refusal, lang);
+function describeRefusalIfAny(refusal: FilterRefusal | undefined, lang: Lang): string {
+  return refusal === undefined ? '' : describeRefusal(refusal, lang);
 }
 
 const en: WhyTexts = {
@@ -206,8 +206,8 @@ const en: WhyTexts = {
     noMajority: (v) => `reaches ${v.count} of the ${v.needed} needed`,
     learnerOnly: () => 'may not campaign',
     total: (v) => `${v.total}: ${v.parts}`,
-    failsNext: (_, refusal) => `besides, ${describeRefusal(refusal, 'en')}`,
-    filteredOut: (_, refusal) => describeRefusal(refusal, 'en'),
+    failsNext: (_, refusal) => `besides, ${describeRefusalIfAny(refusal, 'en')}`,
+    filteredOut: (_, refusal) => describeRefusalIfAny(refusal, 'en'),
     saidLast: (v) => String(v.message),
     containerWaits: (v) => [v.reason, v.message].filter((part) => part !== '').join(': '),
     containerEnded: (v) => `ended with exit code ${v.exitCode}: ${v.reason}`,
@@ -417,8 +417,8 @@ const ko: WhyTexts = {
     noMajority: (v) => `닿는 멤버 ${v.count}, 필요한 수 ${v.needed}`,
     learnerOnly: () => '선거에 나설 수 없음',
     total: (v) => `${v.total}점: ${v.parts}`,
-    failsNext: (_, refusal) => `그 밖에도 ${describeRefusal(refusal, 'ko')}`,
-    filteredOut: (_, refusal) => describeRefusal(refusal, 'ko'),
+    failsNext: (_, refusal) => `그 밖에도 ${describeRefusalIfAny(refusal, 'ko')}`,
+    filteredOut: (_, refusal) => describeRefusalIfAny(refusal, 'ko'),
     saidLast: (v) => String(v.message),
     containerWaits: (v) => [v.reason, v.message].filter((part) => part !== '').join(': '),
     containerEnded: (v) => `종료 코드 ${v.exitCode}: ${v.reason}`,

@@ -144,7 +144,11 @@ export default function LabBar({ layout }: { layout: PageLayout }) {
               {configurableLanes.length <= MAX_INLINE_READ_SELECTS || layout === 'article' ? (
                 reads
               ) : (
-                <Menu label={barTexts.readsMenu} title={barTexts.readsTitle} {...getMenuProps('reads')}>
+                <Menu
+                  label={barTexts.readsMenu}
+                  title={barTexts.readsTitle}
+                  {...getMenuProps('reads')}
+                >
                   {reads}
                 </Menu>
               )}
@@ -207,7 +211,13 @@ function Sliders({ first, barTexts }: { first: LaneView; barTexts: LabBarTexts }
 }
 
 /** Read mode selects for all stores that have several modes. */
-function ReadModeSelects({ lanes, barTexts }: { lanes: readonly LaneView[]; barTexts: LabBarTexts }) {
+function ReadModeSelects({
+  lanes,
+  barTexts,
+}: {
+  lanes: readonly LaneView[];
+  barTexts: LabBarTexts;
+}) {
   return (
     <span className="lab-reads">
       <span aria-hidden="true">{barTexts.readsIn}</span>

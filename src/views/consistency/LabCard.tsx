@@ -46,7 +46,7 @@ function asLaneView(object: { readonly kind: string } | undefined): LaneView | n
 function LaneCard({ lane }: { lane: LaneView }) {
   const t = useCardTranslate();
   const lang = useOrreryState(({ view }) => view.lang);
-  const words = labInspectorTexts[lang];
+  const inspectorTexts = labInspectorTexts[lang];
   const { protocol, nodes, recent } = lane;
   const rows = [
     ...(lane.preset === '' ? [] : [{ name: 'preset', value: lane.preset }]),
@@ -63,20 +63,20 @@ function LaneCard({ lane }: { lane: LaneView }) {
         sentence={`${lane.title[lang]}: ${describeConfiguration(protocol, nodes.length)}`}
       />
       <section>
-        <h3>{words.configuration}</h3>
+        <h3>{inspectorTexts.configuration}</h3>
         <Fields isWide rows={rows} />
       </section>
       <section>
-        <h3>{words.nodes}</h3>
+        <h3>{inspectorTexts.nodes}</h3>
         <ActorLinks
           links={nodes.map(({ id, status, role }) => ({
             id,
-            value: status === 'running' ? role : words.status[status],
+            value: status === 'running' ? role : inspectorTexts.status[status],
           }))}
         />
       </section>
       <section>
-        <h3>{words.clients}</h3>
+        <h3>{inspectorTexts.clients}</h3>
         <ActorLinks
           links={recent.clients.map(({ name, operations }) => ({
             id: `${lane.id}/${name}`,
@@ -106,7 +106,7 @@ const StatechartFigure = lazyComponent(() => import('../../viz/statechart/Statec
 function ActorCard({ id, lane }: { id: string; lane: LaneView }) {
   const t = useCardTranslate();
   const lang = useOrreryState(({ view }) => view.lang);
-  const words = labInspectorTexts[lang];
+  const inspectorTexts = labInspectorTexts[lang];
   const register = useRegisterName();
   const isStill = useIsPaused();
   const moment = useMomentKey();
@@ -119,7 +119,11 @@ function ActorCard({ id, lane }: { id: string; lane: LaneView }) {
   const state = <StateLine role={answer?.value ?? getActorState(lane, id)} />;
   return (
     <article data-entity={id} data-state={answer?.value ?? ''}>
-      <CardHead glyph={null} name={id} sentence={describeActor(lane, id, register, words)} />
+      <CardHead
+        glyph={null}
+        name={id}
+        sentence={describeActor(lane, id, register, inspectorTexts)}
+      />
       {/* A request is short-lived, so its outdated chart is hidden during playback. */}
       {chart === null || (isRequest && !isStill) ? (
         state
@@ -134,7 +138,7 @@ function ActorCard({ id, lane }: { id: string; lane: LaneView }) {
         />
       )}
       {answer === undefined ? (
-        !isStill && <p>{words.pause}</p>
+        !isStill && <p>{inspectorTexts.pause}</p>
       ) : (
         <ActorDetails answer={answer} entity={id} />
       )}
@@ -155,7 +159,7 @@ function ActorCard({ id, lane }: { id: string; lane: LaneView }) {
 
 function ActorDetails({ answer, entity }: { answer: LabActorView; entity: string }) {
   const t = useCardTranslate();
-  const words = labInspectorTexts[useOrreryState(({ view }) => view.lang)];
+  const inspectorTexts = labInspectorTexts[useOrreryState(({ view }) => view.lang)];
   const { fields, others, request } = answer;
   return (
     <>
@@ -165,7 +169,7 @@ function ActorDetails({ answer, entity }: { answer: LabActorView; entity: string
       </section>
       {request !== null && (
         <section>
-          <h3>{words.belongsTo}</h3>
+          <h3>{inspectorTexts.belongsTo}</h3>
           <ActorLinks
             links={[
               { id: request.slice(0, request.indexOf('#')), value: null },
@@ -176,7 +180,7 @@ function ActorDetails({ answer, entity }: { answer: LabActorView; entity: string
       )}
       {others.length > 0 && (
         <section>
-          <h3>{words.inProgress}</h3>
+          <h3>{inspectorTexts.inProgress}</h3>
           <ActorLinks links={others} />
         </section>
       )}
@@ -186,13 +190,13 @@ function ActorDetails({ answer, entity }: { answer: LabActorView; entity: string
 
 function MissingActor({ id, isRequest }: { id: string; isRequest: boolean }) {
   const t = useCardTranslate();
-  const words = labInspectorTexts[useOrreryState(({ view }) => view.lang)];
+  const inspectorTexts = labInspectorTexts[useOrreryState(({ view }) => view.lang)];
   return (
     <article data-entity={id}>
       <CardHead
         glyph={null}
         name={id}
-        sentence={isRequest ? words.requestGone : t('inspector.gone')}
+        sentence={isRequest ? inspectorTexts.requestGone : t('inspector.gone')}
       />
     </article>
   );
@@ -222,7 +226,7 @@ const OUTCOME_SYMBOLS = { open: '…', ok: '✓', fail: '✕', info: '?' } as co
 
 function OperationRow({ operation, register }: { operation: LabOperationView; register: string }) {
   const { store } = useOrrery();
-  const words = labInspectorTexts[useOrreryState(({ view }) => view.lang)];
+  const inspectorTexts = labInspectorTexts[useOrreryState(({ view }) => view.lang)];
   const { id, f, value, call, ret, outcome, mark, event } = operation;
   const command = f === 'read' ? `get ${register}` : `${f === 'add' ? 'add' : `put ${register}`}`;
   const valueText =
@@ -239,9 +243,9 @@ function OperationRow({ operation, register }: { operation: LabOperationView; re
         {command}
         {valueText}
         <span className="answer">
-          {words.outcome[outcome]}
+          {inspectorTexts.outcome[outcome]}
           {ret !== null && `, ${formatMillis(ret - call)}`}
-          {mark !== null && `, ${words.mark[mark]}`}
+          {mark !== null && `, ${inspectorTexts.mark[mark]}`}
         </span>
       </button>
     </li>
@@ -280,29 +284,31 @@ function describeActor(
   lane: LaneView,
   id: string,
   register: string,
-  words: LabInspectorTexts,
+  inspectorTexts: LabInspectorTexts,
 ): string {
   const [, , name = '', machine] = id.split('/');
   const node = lane.nodes.find((candidate) => candidate.name === name);
-  if (machine !== undefined) return words.request(machine, name);
-  if (node !== undefined) return describeNode(node, register, words);
+  if (machine !== undefined) return inspectorTexts.request(machine, name);
+  if (node !== undefined) return describeNode(node, register, inspectorTexts);
   const hostName = `n${name.slice(1)}`;
-  if (name.startsWith('w')) return words.watcher(hostName);
-  if (name.startsWith('r')) return words.roaming;
+  if (name.startsWith('w')) return inspectorTexts.watcher(hostName);
+  if (name.startsWith('r')) return inspectorTexts.roaming;
   const side = lane.nodes.find((candidate) => candidate.name === hostName)?.side ?? '';
-  const kind = name.startsWith('s') ? words.setClient(hostName) : words.client(hostName);
-  return side === '' ? kind : `${kind}, ${words.side(side)}`;
+  const kind = name.startsWith('s')
+    ? inspectorTexts.setClient(hostName)
+    : inspectorTexts.client(hostName);
+  return side === '' ? kind : `${kind}, ${inspectorTexts.side(side)}`;
 }
 
 function describeNode(
   { status, role, term, side, values }: LabNodeView,
   register: string,
-  words: LabInspectorTexts,
+  inspectorTexts: LabInspectorTexts,
 ): string {
   return [
-    status === 'running' ? role : words.status[status],
-    term === null ? '' : words.term(term),
-    side === '' ? '' : words.side(side),
+    status === 'running' ? role : inspectorTexts.status[status],
+    term === null ? '' : inspectorTexts.term(term),
+    side === '' ? '' : inspectorTexts.side(side),
     values.length === 0 ? '' : `${register}=${values.join(' | ')}`,
   ]
     .filter((part) => part !== '')

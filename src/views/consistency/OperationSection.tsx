@@ -22,7 +22,7 @@ export default function OperationSection({ event }: { event: number }) {
 function OperationFields({ operation, event }: { operation: OperationDetails; event: number }) {
   const t = useCardTranslate();
   const { store } = useOrrery();
-  const words = labInspectorTexts[useOrreryState(({ view }) => view.lang)];
+  const inspectorTexts = labInspectorTexts[useOrreryState(({ view }) => view.lang)];
   const { client, request, op, key, value, call, ret, outcome, error, charts } = operation;
   const none = t('inspector.none');
   const rows = [
@@ -34,23 +34,23 @@ function OperationFields({ operation, event }: { operation: OperationDetails; ev
       name: 'return',
       value: ret === null ? none : `${formatRunTime(ret)}, ${formatFactDuration(ret - call)}`,
     },
-    { name: 'outcome', value: words.outcome[outcome] },
+    { name: 'outcome', value: inspectorTexts.outcome[outcome] },
     ...(error === '' ? [] : [{ name: 'error', value: error }]),
   ];
   const counterpartEvent = operation.called === event ? operation.ended : operation.called;
   return (
     <section data-operation={request}>
-      <h3>{words.operation}</h3>
+      <h3>{inspectorTexts.operation}</h3>
       <Fields isWide rows={rows} />
       <ActorLinks links={[{ id: client, value: null }, ...charts]} />
-      {charts.length === 0 && <p>{words.noChart}</p>}
+      {charts.length === 0 && <p>{inspectorTexts.noChart}</p>}
       {counterpartEvent !== null && (
         <button
           type="button"
           className="row"
           onClick={() => select(store, { kind: 'event', id: counterpartEvent })}
         >
-          {operation.called === event ? words.toAnswer : words.toCall}
+          {operation.called === event ? inspectorTexts.toAnswer : inspectorTexts.toCall}
         </button>
       )}
     </section>

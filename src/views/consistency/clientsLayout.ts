@@ -51,7 +51,7 @@ interface ProofMark {
   readonly rise: number;
   readonly gap: string;
   /** Position of the gap's label: after the read, or before the line if there is no space. */
-  readonly words: { readonly x: number; readonly anchor: 'start' | 'end' };
+  readonly labelPosition: { readonly x: number; readonly anchor: 'start' | 'end' };
 }
 
 interface ClientsInput {
@@ -140,18 +140,18 @@ function layoutProof(
   const isTight = read.x + 5 + estimateTextWidth(gap) > edge;
   const y = isBelow ? read.y - 24 : read.y + 12;
   return {
-    boxes: [against, read].map(({ id, x, y, width, words }) => ({
+    boxes: [against, read].map(({ id, x, y, width, caption }) => ({
       id,
       x: x - 5,
       y: y - 15,
-      width: width + 10 + (words.anchor === 'start' ? 4 + estimateTextWidth(words.text) : 0),
+      width: width + 10 + (caption.anchor === 'start' ? 4 + estimateTextWidth(caption.text) : 0),
     })),
     from,
     to: read.x,
     y,
     rise: read.y === against.y ? 0 : y - (against.y + (isBelow ? 5 : -16)),
     gap,
-    words: isTight ? { x: from - 5, anchor: 'end' } : { x: read.x + 5, anchor: 'start' },
+    labelPosition: isTight ? { x: from - 5, anchor: 'end' } : { x: read.x + 5, anchor: 'start' },
   };
 }
 
@@ -163,10 +163,10 @@ export interface BarMark {
   readonly x: number;
   readonly y: number;
   readonly width: number;
-  readonly look: 'write' | 'read' | 'suspect' | 'refused';
+  readonly variant: 'write' | 'read' | 'suspect' | 'refused';
   /** The dashed extension of an operation whose outcome is unknown; null if it was answered. */
   readonly tail: { readonly x: number; readonly width: number; readonly faint: number } | null;
-  readonly words: BarLabel;
+  readonly caption: BarLabel;
   /** Width of the pointer target. */
   readonly reach: number;
   readonly selected: boolean;
@@ -229,21 +229,21 @@ function layoutBar(
   const { proof } = input;
   const isNamed = selected || proof?.against === operation.id;
   const needsSign = operation.mark !== null && proof?.read !== operation.id;
-  const words = isOpen
+  const caption = isOpen
     ? layoutOpenLabel(operation, { start, until, y, texts })
     : layoutBarLabel(operation, { start, width, until, y, isNamed, needsSign });
-  const labeledWidth = width + 8 + estimateTextWidth(words.text);
+  const labeledWidth = width + 8 + estimateTextWidth(caption.text);
   return {
     id,
     operation: operation.id,
     x: start,
     y,
     width,
-    look: getBarVariant(operation),
+    variant: getBarVariant(operation),
     tail: isOpen
       ? { x: start, width: Math.max(0, until - start - 2), faint: Math.max(0, edge - until) }
       : null,
-    words,
+    caption,
     reach: isOpen ? until - start : Math.max(width, Math.min(until - start, labeledWidth)),
     selected,
     label: describeOperation(operation, texts),
@@ -286,7 +286,7 @@ function layoutBarLabel(
   return { text: above, x: start + width / 2, y: y - (isNamed ? 18 : 12), anchor: 'middle' };
 }
 
-function getBarVariant({ f, outcome, mark }: LabOperationView): BarMark['look'] {
+function getBarVariant({ f, outcome, mark }: LabOperationView): BarMark['variant'] {
   if (mark !== null) return 'suspect';
   if (outcome === 'fail') return 'refused';
   return f === 'read' ? 'read' : 'write';

@@ -108,7 +108,9 @@ export function drawNodes(root: Layer, nodes: readonly NodeMark[]): void {
     transform: ({ x, y }) => `translate(${x} ${y})`,
   });
   groups.select('.ring').call(setAttrs, { r: ({ r }) => r + 3.5 });
-  groups.select('.body').call(setAttrs, { r: ({ variant, r }) => (variant === 'leads' ? r - 1 : r) });
+  groups
+    .select('.body')
+    .call(setAttrs, { r: ({ variant, r }) => (variant === 'leads' ? r - 1 : r) });
   groups.select('.strike').call(setAttrs, {
     d: ({ variant, r }) =>
       variant === 'stopped'

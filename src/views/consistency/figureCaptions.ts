@@ -21,12 +21,12 @@ const MIN_VISIBLE_WAIT_MICROS = 20_000;
 export function getReaderCaption(
   { askedAt, heard, key, writes, ahead }: ReaderView,
   {
-    words,
+    figureTexts,
     at,
     hasNewResponse,
     show,
   }: {
-    readonly words: StoreFigureTexts;
+    readonly figureTexts: StoreFigureTexts;
     readonly at: number;
     /** True if the client's response arrived in this step. */
     readonly hasNewResponse: boolean;
@@ -39,12 +39,16 @@ export function getReaderCaption(
     askedAt !== null &&
     at - askedAt >= MIN_VISIBLE_WAIT_MICROS
   )
-    return { tone: 'plain', head: words.waits, lines: [formatInTensOfMillis(at - askedAt)] };
+    return { tone: 'plain', head: figureTexts.waits, lines: [formatInTensOfMillis(at - askedAt)] };
   if (heard === null || !(hasNewResponse || show.has('answers'))) return null;
   const { outcome, value, sentAt, took, missed } = heard;
   if (outcome === 'info')
-    return { tone: 'bad', head: words.noResponse, lines: [words.gaveUp(formatSpan(took))] };
-  if (outcome === 'fail') return { tone: 'bad', head: words.refused, lines: [] };
+    return {
+      tone: 'bad',
+      head: figureTexts.noResponse,
+      lines: [figureTexts.gaveUp(formatSpan(took))],
+    };
+  if (outcome === 'fail') return { tone: 'bad', head: figureTexts.refused, lines: [] };
   // The last "ok" does not belong to the write in flight.
   if (value === null || (writes && askedAt !== null)) return null;
   const keyValue = `${key}=${value}`;
@@ -52,12 +56,12 @@ export function getReaderCaption(
   if (show.has('times'))
     return {
       tone: 'plain',
-      head: took < 1_000 ? words.atOnce : formatSpan(took),
+      head: took < 1_000 ? figureTexts.atOnce : formatSpan(took),
       lines: [keyValue],
     };
   if (writes) {
     // A write gets its timestamp from the writer's own host, which it reaches instantly.
-    const stamp = words.stamped(formatSpan(sentAt + ahead));
+    const stamp = figureTexts.stamped(formatSpan(sentAt + ahead));
     return {
       tone: 'plain',
       head: '“ok”',
@@ -65,8 +69,8 @@ export function getReaderCaption(
     };
   }
   return missed === null
-    ? { tone: 'plain', head: words.answers, lines: [keyValue] }
-    : { tone: 'old', head: words.old, lines: words.missed(keyValue, missed) };
+    ? { tone: 'plain', head: figureTexts.answers, lines: [keyValue] }
+    : { tone: 'old', head: figureTexts.old, lines: figureTexts.missed(keyValue, missed) };
 }
 
 /** A running counter is shown in steps of 10 ms. */
@@ -75,24 +79,24 @@ const formatInTensOfMillis = (micros: number) => formatSpan(micros - (micros % 1
 /** Says whether acknowledged writes were lost. Null if the run does not measure that. */
 export function getDurabilityCaption(
   { durability }: LaneView,
-  words: StoreFigureTexts,
+  figureTexts: StoreFigureTexts,
 ): { readonly tone: CaptionTone; readonly text: string } | null {
   if (durability === null) return null;
   const { lost } = durability;
   return lost > 0
-    ? { tone: 'bad', text: words.lost(formatCount(lost)) }
-    : { tone: 'plain', text: words.noneLost };
+    ? { tone: 'bad', text: figureTexts.lost(formatCount(lost)) }
+    : { tone: 'plain', text: figureTexts.noneLost };
 }
 
 /** Says how many reads the checker found stale. */
 export function getStalenessCaption(
   { verdict }: LaneView,
-  words: StoreFigureTexts,
+  figureTexts: StoreFigureTexts,
 ): ReturnType<typeof getDurabilityCaption> {
   const { stale, reads } = verdict;
   return {
     tone: stale > 0 ? 'old' : 'plain',
-    text: words.stale(formatCount(stale), formatCount(reads)),
+    text: figureTexts.stale(formatCount(stale), formatCount(reads)),
   };
 }
 
@@ -100,9 +104,9 @@ export function getStalenessCaption(
  * Returns the CP or AP label from the latest partition; '' if neither or both apply, or there is no
  * data.
  */
-export function getCapLabel({ letters }: LaneView, words: StoreFigureTexts): string {
+export function getCapLabel({ letters }: LaneView, figureTexts: StoreFigureTexts): string {
   if (letters.partition === null) return '';
   const { consistent, available } = letters.partition;
-  if (consistent === true && !available) return words.letters.CP;
-  return available && consistent !== true ? words.letters.AP : '';
+  if (consistent === true && !available) return figureTexts.letters.CP;
+  return available && consistent !== true ? figureTexts.letters.AP : '';
 }

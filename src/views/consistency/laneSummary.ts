@@ -326,8 +326,8 @@ export function formatCheckCounts(
   texts: LabPanelTexts,
 ): string {
   const { check } = texts;
-  const formatIfAny = (count: number, words: (count: string) => string) =>
-    count > 0 ? words(formatCount(count)) : '';
+  const formatIfAny = (count: number, format: (count: string) => string) =>
+    count > 0 ? format(formatCount(count)) : '';
   const staleFor =
     verdict.staleForMax === null
       ? ''
@@ -342,7 +342,7 @@ export function formatCheckCounts(
     formatIfAny(verdict.monotonicReads, check.monotonicReads),
     check.until(formatRunTime(verdict.until)),
   ]
-    .filter((words) => words !== '')
+    .filter((format) => format !== '')
     .join(' · ');
 }
 

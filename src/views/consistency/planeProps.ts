@@ -1,3 +1,5 @@
+/** Props of the PACELC plane, shared by the modules that draw it. */
+
 import type { LaneView } from '../../sim/consistency/laneView';
 import type { LabPanelTexts, Lang } from './labTexts';
 

@@ -1,6 +1,6 @@
 import type { LocalizedText } from '../../i18n/text';
 
-/** What a label such as "CP" would hide about each preset, by preset id. */
+/** The caveats that a label such as "CP" would hide, by preset id. */
 export const PRESET_CAVEATS: Readonly<Record<string, LocalizedText>> = {
   'etcd-linearizable': {
     en: 'The side without a majority gets errors. Serializable reads are an option and may be stale.',

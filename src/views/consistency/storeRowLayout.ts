@@ -100,7 +100,8 @@ export interface StoreRowInput
 }
 
 export function layoutStoreRow(input: StoreRowInput): StoreRowMarks {
-  const { lane, position, network, show, bounds, size, selection, texts, figureTexts, lang } = input;
+  const { lane, position, network, show, bounds, size, selection, texts, figureTexts, lang } =
+    input;
   const regions = show.has('places') ? groupIntoRegions(lane, network) : [];
   // Reserves space for clients that appear in any step, unless three regions need a phone's whole
   // width.

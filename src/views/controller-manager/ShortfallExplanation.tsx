@@ -18,7 +18,7 @@ const AddVolume = lazyComponent(async () => ({
 export default function ShortfallExplanation({ id }: { readonly id: string }) {
   const { store, session } = useOrrery();
   const labels = texts[useOrreryState(({ view }) => view.lang)];
-  const shortfall = usePanelQuery('whyShort', { id }, 'own');
+  const shortfall = usePanelQuery('shortfall', { id }, 'own');
   if (shortfall?.id !== id) return null;
   const { troubles = [] } = shortfall;
   function goToEvent(event: number): void {

@@ -104,13 +104,13 @@ export function layoutReplicas(input: ReplicasInput): ReplicasMarks {
   const isSmall = size.width < NARROW_WIDTH || bounds.height < SHORT_HEIGHT;
   const identify = createIdentityFactory(input.selection);
   const activePods = getActiveMatchingPods(input);
-  const wanted = set?.wanted ?? 0;
+  const desired = set?.wanted ?? 0;
   const side = isSmall ? 30 : 48;
   const gap = isSmall ? 6 : 12;
   const top = bounds.y + (isSmall ? 44 : Math.max(56, bounds.height * 0.15));
-  const count = Math.max(wanted, activePods.length);
+  const count = Math.max(desired, activePods.length);
   const row = count * (side + gap) - gap;
-  const start = bounds.x + bounds.width / 2 - (wanted * (side + gap) - gap) / 2;
+  const start = bounds.x + bounds.width / 2 - (desired * (side + gap) - gap) / 2;
   const slots: SlotMark[] = !show.has('wanted')
     ? []
     : Array.from({ length: count }, (_, i) => {
@@ -118,7 +118,7 @@ export function layoutReplicas(input: ReplicasInput): ReplicasMarks {
         const state =
           pod === undefined
             ? 'missing'
-            : i >= wanted && show.has('surplus')
+            : i >= desired && show.has('surplus')
               ? 'surplus'
               : pod.isReady
                 ? 'taken'
@@ -140,7 +140,7 @@ export function layoutReplicas(input: ReplicasInput): ReplicasMarks {
       ? {
           x: start - pad,
           y: top - pad,
-          width: Math.max(row, wanted * (side + gap) - gap) + 2 * pad,
+          width: Math.max(row, desired * (side + gap) - gap) + 2 * pad,
           height: side + 2 * pad,
           ...identify(
             input.manager,
@@ -157,7 +157,7 @@ export function layoutReplicas(input: ReplicasInput): ReplicasMarks {
         ? {
             x: bounds.x + bounds.width / 2,
             y: top - pad - 12,
-            text: texts.wanted(wanted, show.has('labels') ? formatFirstLabel(set.selector) : ''),
+            text: texts.wanted(desired, show.has('labels') ? formatFirstLabel(set.selector) : ''),
           }
         : null,
     controller,

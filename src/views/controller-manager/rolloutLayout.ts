@@ -85,11 +85,11 @@ export function layoutRollout(input: RolloutInput): RolloutMarks {
   const { size, bounds, show, selection, deployment, texts } = input;
   const identify = createIdentityFactory(selection);
   const isSmall = size.width < NARROW_WIDTH;
-  const wanted = deployment?.wanted ?? 0;
+  const desired = deployment?.wanted ?? 0;
   const { surge, unavailable } = deployment?.update ?? { surge: 0, unavailable: 0 };
   const { most: maxPods, least: minAvailable } = getRolloutLimits(
     { maxSurge: surge, maxUnavailable: unavailable },
-    wanted,
+    desired,
   );
   const gap = 8;
   const side = Math.min(64, (bounds.height - (isSmall ? 64 : 144)) / Math.max(1, maxPods) - gap);
@@ -159,12 +159,12 @@ export function layoutRollout(input: RolloutInput): RolloutMarks {
     ...size,
     pods,
     lines: [
-      ...layoutBoundLine('most', maxPods, texts.atMost(maxPods), `${wanted} + maxSurge ${surge}`),
+      ...layoutBoundLine('most', maxPods, texts.atMost(maxPods), `${desired} + maxSurge ${surge}`),
       ...layoutBoundLine(
         'least',
         minAvailable,
         texts.atLeast(minAvailable),
-        `${wanted} − maxUnavailable ${unavailable}`,
+        `${desired} − maxUnavailable ${unavailable}`,
       ),
     ],
     ...setMarks,

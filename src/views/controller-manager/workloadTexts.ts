@@ -1,7 +1,8 @@
 /** Texts of the replicas and rollout figures. */
 export const texts = {
   en: {
-    replicas: (wanted: number, actual: number) => `${wanted} pods are wanted, ${actual} are there`,
+    replicas: (desired: number, actual: number) =>
+      `${desired} pods are wanted, ${actual} are there`,
     wanted: (count: number, label: string) =>
       label === '' ? `pods wanted: ${count}` : `pods wanted: ${count} with ${label}`,
     controller: 'controller',
@@ -24,7 +25,8 @@ export const texts = {
     states: { starting: 'not ready', ready: 'ready', ending: 'ends', waiting: 'without a node' },
   },
   ko: {
-    replicas: (wanted: number, actual: number) => `파드 ${wanted}개를 원하고 ${actual}개가 있어요`,
+    replicas: (desired: number, actual: number) =>
+      `파드 ${desired}개를 원하고 ${actual}개가 있어요`,
     wanted: (count: number, label: string) =>
       label === '' ? `파드 ${count}개를 원함` : `${label} 파드 ${count}개를 원함`,
     controller: '컨트롤러',

@@ -56,7 +56,7 @@ function ConnectedStorePanel({ instant, size, variant, side }: PanelProps) {
   const besideRef = useRef(beside);
   besideRef.current = beside;
   const queryKey = useCallback(
-    (query: Queries['etcdKey']['ask']) =>
+    (query: Queries['etcdKey']['request']) =>
       session.query('etcdKey', {
         ...query,
         ...(besideRef.current && { beside: besideRef.current }),
@@ -68,7 +68,7 @@ function ConnectedStorePanel({ instant, size, variant, side }: PanelProps) {
     async (member: string, to: number) => {
       // To show the event, first switch to the branch that contains it.
       if (name !== undefined) await session.switchBranch(name);
-      const reached = await session.query('etcdReached', { member, revision: to });
+      const reached = await session.query('etcdRevisionReached', { member, revision: to });
       if (reached === null) return false;
       session.step({ step: reached.event + 1 });
       setPosition({ member, revision: null });

@@ -1,7 +1,8 @@
 import type { ClientView } from '../../sim/client/types';
 import { type Layer, setAttrs, setTexts } from '../../viz/svg';
 import type { ClientBoxMark } from './figureClients';
-import { PHONE_MAX_WIDTH, type RingFigureMarks } from './figureLayout';
+import { PHONE_MAX_WIDTH } from './figureGeometry';
+import type { RingFigureMarks } from './figureLayout';
 import type { RaftWorld } from './raftWorld';
 import type { Point } from './ringGeometry';
 import type { MemberMark } from './ringMembers';
@@ -45,14 +46,14 @@ export function withCopies(
     ...ring,
     members: members.map((member) =>
       adjustValueMarks(
-        show.has('leader') && member.look === 'leader' ? member : hideRole(member),
+        show.has('leader') && member.appearance === 'leader' ? member : hideRole(member),
         ring.width,
       ),
     ),
     stage: {
       ...stage,
       // In-flight messages already show the client's responses, and latency is irrelevant here.
-      boxes: boxes.map((box) => ({ ...box, words: [] })),
+      boxes: boxes.map((box) => ({ ...box, textLines: [] })),
       counts: isCenterNeeded
         ? []
         : [{ id: 'etcd', ...center, anchor: 'middle', text: 'etcd', tone: 'strong' }],
@@ -90,8 +91,10 @@ export function withShortKeys(world: RaftWorld, width: number): RaftWorld {
 
 /** Draws every running member as a follower, since roles are irrelevant here. */
 export function hideRole(member: MemberMark): MemberMark {
-  const { look } = member;
-  return look === 'stopped' || look === 'paused' ? member : { ...member, look: 'follower' };
+  const { appearance } = member;
+  return appearance === 'stopped' || appearance === 'paused'
+    ? member
+    : { ...member, appearance: 'follower' };
 }
 
 /**
@@ -102,7 +105,7 @@ function adjustValueMarks(member: MemberMark, width: number): MemberMark {
   const values = member.values.map((value) => {
     const half = value.width / 2 + 4;
     const x = Math.min(width - half, Math.max(half, value.x));
-    const uncommitted = value.uncommitted && member.look !== 'stopped';
+    const uncommitted = value.uncommitted && member.appearance !== 'stopped';
     return { ...value, x, y: Math.max(14, value.y), uncommitted };
   });
   return { ...member, values };

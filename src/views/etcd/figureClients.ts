@@ -102,7 +102,10 @@ export function layoutClientBoxes(
     const { beside, bounds } = context;
     const isOperator = beside !== undefined && boxes.length === 0;
     const position = isOperator
-      ? { x: Math.min(beside.x + 9 * beside.r, bounds.x + bounds.width - size.width / 2), y: beside.y }
+      ? {
+          x: Math.min(beside.x + 9 * beside.r, bounds.x + bounds.width - size.width / 2),
+          y: beside.y,
+        }
       : findBoxPosition(size, firstTarget ?? target, boxes, context);
     boxes.push({
       id: client.id,

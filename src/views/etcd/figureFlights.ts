@@ -32,7 +32,7 @@ export interface FlightOptions {
   /** Returns a label that takes precedence over the default one, or null to keep the default. */
   readonly adds?: (flight: FlightView) => string | null;
   /** Replaces the default labels, for a figure that has its own. */
-  readonly says?: (flight: FlightView) => string | null;
+  readonly getLabel?: (flight: FlightView) => string | null;
   /**
    * Without animation, the fraction of the route at which the label is placed. Defaults to the
    * middle.
@@ -154,9 +154,9 @@ function layoutFlight(
 /** Returns the text on a message, or null if its shape is enough. */
 function getPayloadLabel(
   flight: FlightView,
-  { getTermLabel, okLabel, says }: FlightOptions,
+  { getTermLabel, okLabel, getLabel }: FlightOptions,
 ): string | null {
-  if (says !== undefined) return says(flight);
+  if (getLabel !== undefined) return getLabel(flight);
   const { type, label } = flight;
   if (type === 'App' || type === 'Prop')
     return label.includes('=') && !label.startsWith('commit=') ? label : getTermLabel(flight);

@@ -1,6 +1,6 @@
 /** Layout of the table that aligns the members' logs by index. */
 
-import type { MemberView } from '../../sim/etcd/types';
+import type { MemberView } from '../../sim/etcd/viewTypes';
 import { getMemberAppearance } from './memberDescription';
 import type { RaftTexts } from './raftTexts';
 import { findPartitionSide, getLeaders, type RaftWorld } from './raftWorld';
@@ -43,7 +43,7 @@ export interface LogMarks {
 export interface RowMark {
   readonly id: string;
   readonly name: string;
-  readonly appearance: MemberMark['look'];
+  readonly appearance: MemberMark['appearance'];
   readonly roleLabel: string;
   readonly term: string;
   readonly y: number;

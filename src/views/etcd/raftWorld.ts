@@ -1,5 +1,5 @@
 import type { ClientView } from '../../sim/client/types';
-import type { ElectionView, InvariantLampView, MemberView } from '../../sim/etcd/types';
+import type { ElectionView, InvariantStatusView, MemberView } from '../../sim/etcd/viewTypes';
 import type { FlightView, NetworkView } from '../../sim/network/types';
 import type { ViewObject } from '../../sim/viewObject';
 
@@ -10,7 +10,7 @@ export interface RaftWorld {
   readonly clients: readonly ClientView[];
   readonly flights: readonly FlightView[];
   readonly network: NetworkView | null;
-  readonly lamp: InvariantLampView | null;
+  readonly invariantStatus: InvariantStatusView | null;
   /** Present only in lesson figures. */
   readonly election: ElectionView | null;
 }
@@ -28,14 +28,14 @@ export function readRaftWorld(
   const clients: ClientView[] = [];
   const flights: FlightView[] = [];
   let network: NetworkView | null = null;
-  let lamp: InvariantLampView | null = null;
+  let invariantStatus: InvariantStatusView | null = null;
   let election: ElectionView | null = null;
   for (const object of objects.values()) {
     if (object.kind === 'member') members.push(object);
     else if (object.kind === 'client') clients.push(object);
     else if (object.kind === 'flight') flights.push(object);
     else if (object.kind === 'network') network = object;
-    else if (object.kind === 'lamp') lamp = object;
+    else if (object.kind === 'lamp') invariantStatus = object;
     else if (object.kind === 'election') election = object;
   }
   const byName = (a: { name: string }, b: { name: string }) =>
@@ -48,7 +48,7 @@ export function readRaftWorld(
     }),
     flights,
     network,
-    lamp,
+    invariantStatus,
     election,
   };
 }

@@ -264,7 +264,7 @@ function layoutPlainMember(
     ballots: [],
     cells: [],
     values: [],
-    words: [],
+    labels: [],
     label: member.name,
     selected,
     differs: false,
@@ -333,7 +333,7 @@ function layoutClientBox(
     width,
     height: geometry.isNarrow ? 28 : 48,
     member: '',
-    words: [],
+    textLines: [],
     outcome: 'ok',
   };
 }
@@ -412,7 +412,7 @@ function layoutRevisionFlights(
     isNarrow: geometry.isNarrow,
     getTermLabel: () => null,
     okLabel: '',
-    says: ({ id }) => ends.get(id)?.[2] ?? null,
+    getLabel: ({ id }) => ends.get(id)?.[2] ?? null,
     writtenAt({ from, type }) {
       const [id = ''] = from.split(' ');
       const [start, end] = ends.get(id) ?? [];

@@ -1,7 +1,7 @@
 /** Layout of the Raft ring: members, links, clients, messages and the background. */
 
 import type { ClientView } from '../../sim/client/types';
-import type { MemberView } from '../../sim/etcd/types';
+import type { MemberView } from '../../sim/etcd/viewTypes';
 import type { NetworkView } from '../../sim/network/types';
 import { type CrowdMark, type FlightMark, getFlightShape, layoutFlights } from './flightLayout';
 import type { RaftTexts } from './raftTexts';
@@ -114,7 +114,7 @@ export function layoutRing(input: RingInput): RingMarks {
       ),
     )
     .map(moveCellsOffLabels);
-  const memberLabels = members.flatMap(({ words }) => words);
+  const memberLabels = members.flatMap(({ labels }) => labels);
   const drawnFlights = isSteady
     ? world.flights.filter((flight) => getFlightShape(flight) !== 'beat')
     : world.flights;

@@ -1,6 +1,6 @@
 /** Lays out one member of the Raft ring with its timers, labels, ballots and latest entries. */
 
-import type { LogCell, MemberAppearance, MemberView } from '../../sim/etcd/types';
+import type { LogCell, MemberAppearance, MemberView } from '../../sim/etcd/viewTypes';
 import { buildArcPath } from '../../viz/svg';
 import { getMemberAppearance } from './memberDescription';
 import type { RaftTexts } from './raftTexts';
@@ -21,7 +21,7 @@ export interface MemberMark extends Point {
   /** Radius. */
   readonly r: number;
   readonly term: string;
-  readonly look: MemberAppearance;
+  readonly appearance: MemberAppearance;
   readonly timer: string;
   readonly tick: {
     readonly x1: number;
@@ -47,7 +47,7 @@ export interface MemberMark extends Point {
   }[];
   /** The values that the member holds, shown in lesson figures. */
   readonly values: readonly ValueMark[];
-  readonly words: readonly {
+  readonly labels: readonly {
     readonly x: number;
     readonly y: number;
     readonly anchor: 'start' | 'middle' | 'end';
@@ -110,7 +110,11 @@ export function layoutMember(
         ? placement.cells
         : { x: at.x - (3 * CELL_WIDTH) / 2, y: at.y + MEMBER_RADIUS + TIMER_ARC_OFFSET + 6 },
     ),
-    words: lines.map((line, i) => ({ ...line, ...placement.words, y: placement.words.y + i * 17 })),
+    labels: lines.map((line, i) => ({
+      ...line,
+      ...placement.labelPosition,
+      y: placement.labelPosition.y + i * 17,
+    })),
     label: `${texts.memberName(
       member.name,
       getAppearanceLabel(appearance, texts),
@@ -142,7 +146,7 @@ function placeLabels(
     // An upper member has its neighbor below it, and a lower member above it.
     if (at.y < center.y && above > 12)
       return {
-        words: { x, y: above, anchor: 'middle' as const },
+        labelPosition: { x, y: above, anchor: 'middle' as const },
         cells: {
           x: at.x - (3 * CELL_WIDTH) / 2,
           y: at.y + MEMBER_RADIUS + TIMER_ARC_OFFSET + 6 + bounds.below,
@@ -150,21 +154,21 @@ function placeLabels(
       };
     const y = at.y + MEMBER_RADIUS + QUORUM_ARC_OFFSET + 14 + bounds.below;
     return {
-      words: { x, y, anchor: 'middle' as const },
+      labelPosition: { x, y, anchor: 'middle' as const },
       cells: { x: at.x - (3 * CELL_WIDTH) / 2, y: y + lines * 17 - 12 },
     };
   }
   const x = at.x + (isRight ? 1 : -1) * (MEMBER_RADIUS + QUORUM_ARC_OFFSET + 10);
   const y = at.y - (lines === 1 ? 8 : 16);
   return {
-    words: { x, y, anchor: isRight ? ('start' as const) : ('end' as const) },
+    labelPosition: { x, y, anchor: isRight ? ('start' as const) : ('end' as const) },
     cells: { x: isRight ? x : x - 3 * CELL_WIDTH, y: y + lines * 17 - 4 },
   };
 }
 
 /** Whether a small mark at this point would overlap one of the labels. */
-export function overlapsLabels(at: Point, words: MemberMark['words']): boolean {
-  return words.some(({ x, y, text, anchor }) => {
+export function overlapsLabels(at: Point, labels: MemberMark['labels']): boolean {
+  return labels.some(({ x, y, text, anchor }) => {
     const half = (text.length * CHAR_WIDTH) / 2;
     const middle = x + (anchor === 'start' ? half : anchor === 'end' ? -half : 0);
     return Math.abs(at.x - middle) < half + 8 && Math.abs(at.y - (y - 4)) < 14;
@@ -177,8 +181,8 @@ export function moveCellsOffLabels(
   _i: number,
   all: readonly MemberMark[],
 ): MemberMark {
-  const words = all.flatMap((other) => (other === member ? [] : other.words));
-  if (!member.cells.some(({ x, y }) => overlapsLabels({ x: x + CELL_WIDTH / 2, y: y + 9 }, words)))
+  const labels = all.flatMap((other) => (other === member ? [] : other.labels));
+  if (!member.cells.some(({ x, y }) => overlapsLabels({ x: x + CELL_WIDTH / 2, y: y + 9 }, labels)))
     return member;
   const y = member.y + MEMBER_RADIUS + TIMER_ARC_OFFSET + (member.ballots.length > 0 ? 22 : 6);
   return {
@@ -234,7 +238,7 @@ export function layoutMemberBody(member: MemberView, at: Point, r: number) {
   return {
     id: member.id,
     name: member.name,
-    look: getMemberAppearance(member),
+    appearance: getMemberAppearance(member),
     x: at.x,
     y: at.y,
     r,

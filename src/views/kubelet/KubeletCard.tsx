@@ -76,8 +76,8 @@ export const kubeletTexts = {
     off: 'The machine is off, and everything on it.',
     pods: 'Pods on the machine',
     noPods: 'None.',
-    cpuUsage: (used: number, wanted: number) =>
-      `uses ${used} CPU${used < wanted ? `, throttled from ${wanted}` : ''}`,
+    cpuUsage: (used: number, desired: number) =>
+      `uses ${used} CPU${used < desired ? `, throttled from ${desired}` : ''}`,
     lastResponse: (peer: string, took: string) => `the last answer of ${peer} took ${took}`,
     images: 'Images on its disk',
   },
@@ -86,8 +86,8 @@ export const kubeletTexts = {
     off: '머신이 꺼져서 그 위의 모든 것이 멈췄어요.',
     pods: '이 머신의 파드',
     noPods: '없어요.',
-    cpuUsage: (used: number, wanted: number) =>
-      `CPU ${used} 사용${used < wanted ? `, ${wanted}에서 스로틀링됨` : ''}`,
+    cpuUsage: (used: number, desired: number) =>
+      `CPU ${used} 사용${used < desired ? `, ${desired}에서 스로틀링됨` : ''}`,
     lastResponse: (peer: string, took: string) => `${peer}의 마지막 응답: ${took}`,
     images: '디스크에 있는 이미지',
   },

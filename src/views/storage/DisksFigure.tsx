@@ -414,9 +414,7 @@ function layoutRowNotes(row: DiskRow, canvas: DiskCanvas): Mark[] {
       .flatMap(([text, className]) =>
         wrapMarkText(text, size, width - 8, className).map((line) => ({ line, className })),
       )
-      .map(({ line, className }, i) =>
-        markText(line, 2, (i + 0.5) * 1.35 * size, size, className),
-      );
+      .map(({ line, className }, i) => markText(line, 2, (i + 0.5) * 1.35 * size, size, className));
     const at = { x: 0, y: 0, width, height: (markTexts.length * 1.35 + 0.5) * size };
     const label = parts.map(([text]) => text).join(' ');
     return createMark(`${row.key} ${layer} of ${id}`, 'plain', layer, at, label, markTexts);

@@ -21,7 +21,7 @@ import {
   putNode,
 } from '../../../src/sim/scheduler/framework/nodeCache';
 import { buildProfile, type EnabledPlugin } from '../../../src/sim/scheduler/framework/profile';
-import { REGISTRY } from '../../../src/sim/scheduler/plugins';
+import { PLUGINS } from '../../../src/sim/scheduler/plugins';
 import {
   defaultPreemption,
   findCandidates,
@@ -100,9 +100,7 @@ export const schedulerDriver: Driver = Object.assign(
 );
 
 const factories = new Map(
-  REGISTRY.flatMap(({ name, create }) =>
-    create ? [[name, create as PluginFactory] as const] : [],
-  ),
+  PLUGINS.flatMap(({ name, create }) => (create ? [[name, create as PluginFactory] as const] : [])),
 );
 
 /**

@@ -48,7 +48,7 @@ it('a process is offered the actions that its status allows', () => {
       members: [],
       leader: null,
       network: null,
-      lamp: null,
+      invariantStatus: null,
       key: null,
       nextName: 'e1',
     };

@@ -44,7 +44,7 @@ const lab = createScenario({
 });
 
 const SCENARIO_BY_TARGET: Readonly<Record<string, Scenario>> = {
-  laboratory: lab,
+  lab: lab,
   kubernetes,
   cloud: createScenario({ nodes: 2, cloud: {} }),
 };
@@ -103,7 +103,7 @@ describe.each(definitions.map((verb) => [verb.name, verb] as const))(
     it('is rejected in a scenario without its component', () => {
       const action = parseExample(verb);
       expect(checkAction(action, known(home), [])).toEqual([]);
-      const elsewhere = verb.requires === 'laboratory' ? cluster : lab;
+      const elsewhere = verb.requires === 'lab' ? cluster : lab;
       const isEverywhere = verb.requires === 'network' || verb.requires === 'process';
       if (!isEverywhere) {
         const [finding] = checkAction(action, known(elsewhere), ['timeline', 0]);

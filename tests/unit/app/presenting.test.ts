@@ -29,14 +29,14 @@ async function withLeaderStopped(step = 6) {
   const branchedAt = app.store.getState().instant.at;
   changeView(app.store, { reducedMotion: true });
   await app.session.act([{ do: 'crash', target: 'e4' }]);
-  await app.session.computed();
+  await app.session.waitUntilComputed();
   return { ...app, left: branchedAt };
 }
 
 describe('a branch created by the presenter', () => {
   it('reports as missed the write that waits for a leader, but not the heal', async () => {
     const { session } = await withLeaderStopped(4);
-    expect(await session.query('missed', {})).toEqual([
+    expect(await session.query('missedActions', {})).toEqual([
       expect.objectContaining({ do: 'put', client: 'writer-2' }),
     ]);
   });
@@ -62,7 +62,7 @@ describe('a branch created by the presenter', () => {
     const { store, session } = await withLeaderStopped();
     // By this time the network has healed.
     session.step({ at: 8_000_000 });
-    await session.settled();
+    await session.waitUntilSettled();
     const { objects, at } = store.getState().instant;
     const { members } = layoutRing({
       world: readRaftWorld(objects),
@@ -75,20 +75,20 @@ describe('a branch created by the presenter', () => {
       still: true,
     });
     const [top, next] = members;
-    expect(next?.words).toHaveLength(1);
+    expect(next?.labels).toHaveLength(1);
     expect(
-      top?.cells.filter(({ x, y }) => overlapsLabels({ x: x + 12, y: y + 9 }, next?.words ?? [])),
+      top?.cells.filter(({ x, y }) => overlapsLabels({ x: x + 12, y: y + 9 }, next?.labels ?? [])),
     ).toEqual([]);
   });
 
   it('can be stepped through with the clicker, and going back leaves it where it began', async () => {
     const { store, session, left: branchedAt } = await withLeaderStopped();
     session.nextLessonStep();
-    await session.settled();
+    await session.waitUntilSettled();
     expect(store.getState().instant.at).toBeGreaterThan(branchedAt + 1_000_000);
     for (const branch of ['B', 'A']) {
       session.previousLessonStep();
-      await session.settled();
+      await session.waitUntilSettled();
       expect(store.getState().branches.current).toBe(branch);
     }
     expect(store.getState().instant.at).toBe(branchedAt);
@@ -102,7 +102,7 @@ it("the clicker gets past questions, also on a scenario's own branch", async () 
   const steps = store.getState().run?.lesson.steps ?? [];
   for (const { at } of steps.slice(1)) {
     session.nextLessonStep();
-    await session.settled();
+    await session.waitUntilSettled();
     expect(store.getState().instant.at).toBe(at);
   }
 });
@@ -168,11 +168,11 @@ it('the clicker steps through a run without a lesson, and back', async () => {
   );
   changeView(store, { reducedMotion: true });
   session.nextLessonStep();
-  await session.settled();
+  await session.waitUntilSettled();
   expect(store.getState().instant.at).toBeGreaterThan(0);
   expect(store.getState().instant.at).toBeLessThan(6_000_000);
   session.previousLessonStep();
-  await session.settled();
+  await session.waitUntilSettled();
   expect(store.getState().instant.at).toBe(0);
 });
 
@@ -193,14 +193,14 @@ it('the clicker stops at each pod of an ordered start, but not in the idle time 
     await formatLink({ route: { kind: 'custom', document }, view: { t: 0 } }),
   );
   changeView(store, { reducedMotion: true });
-  await session.computed();
+  await session.waitUntilComputed();
   async function after(press: () => void) {
     const { at } = store.getState().instant;
     press();
     await expect
       .poll(() => store.getState().instant.at, { interval: 5, timeout: 15_000 })
       .not.toBe(at);
-    return (await session.query('whyShort', { id: 'statefulset/default/db' }))?.summary;
+    return (await session.query('shortfall', { id: 'statefulset/default/db' }))?.summary;
   }
   for (const gist of ['0/3', '1/3', '2/3', '3/3', '3/3'])
     expect(await after(session.nextLessonStep)).toBe(gist);

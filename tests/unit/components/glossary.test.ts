@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { findTermsInText, GLOSSARY, markTerms } from '../../../src/components/glossary';
+import { findTermsInText, markTerms } from '../../../src/components/glossaryMatching';
+import { GLOSSARY } from '../../../src/i18n/glossary';
 import { renderNarration } from '../../../src/player/narration';
 
 const findMarkedTerms = (text: string, lang: 'en' | 'ko', known: readonly string[] = []) =>

@@ -2,18 +2,18 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import {
+  describeEvictionOptions,
+  formatCountRange,
+  formatMessageHeadline,
+  getMessageNotes,
+} from '../../../src/explain/pending/describeDiagnosis';
 import { EXAMPLE_FAILED_MESSAGE } from '../../../src/explain/pending/exampleDump';
 import {
   type ParsedFailedMessage,
   parseFailedMessage,
   recognizeReason,
 } from '../../../src/explain/pending/failedMessage';
-import {
-  describeEvictionOptions,
-  formatCountRange,
-  formatMessageHeadline,
-  getMessageNotes,
-} from '../../../src/explain/pending/pendingTexts';
 
 const parseLine = (text: string) => parseFailedMessage(text) as ParsedFailedMessage;
 const summarizeReasons = ({ fragments, tail }: ParsedFailedMessage) =>
@@ -83,8 +83,8 @@ test('a truncated message is flagged and yields only reasons that it contains', 
       true,
       complete.fragments.slice(0, known.length).map(({ id }) => id),
     ]);
-    for (const { hurdle, min, max } of line.funnel)
-      expect(complete.funnel.find((item) => item.hurdle === hurdle)?.max).toSatisfy(
+    for (const { hurdle, least, most } of line.funnel)
+      expect(complete.funnel.find((item) => item.hurdle === hurdle)?.most).toSatisfy(
         (real) => min <= real && real <= max,
       );
   }

@@ -126,7 +126,7 @@ describe('seeking', () => {
             await fresh.query('fingerprint', {}),
           );
           // A claim with a state fingerprint makes both players hash their worlds.
-          const claim = { fingerprint: '00000000', way: '' };
+          const claim = { fingerprint: '00000000', checksums: '' };
           expect(await player.query('proof', claim)).toEqual(await fresh.query('proof', claim));
           expect(frame.step).toBe(history.stepAt(times.at(-1) ?? 0));
         },

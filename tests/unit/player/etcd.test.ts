@@ -40,7 +40,7 @@ describe('the etcd store query', () => {
     const late = await viewAt(player, 6 * second);
     for (let revision = 2; revision <= late.newest; revision += 1) {
       const view = await viewAt(player, 6 * second, late.member, revision);
-      const reached = await player.query('etcdReached', { member: late.member, revision });
+      const reached = await player.query('etcdRevisionReached', { member: late.member, revision });
       if (reached === null) throw new Error(`revision ${revision} was reached`);
       await player.seek({ step: reached.event + 1 });
       const then = await player.query('etcd', { member: late.member, revision: null });

@@ -40,7 +40,7 @@ function createPlayerPair() {
       expect(frame).toEqual(await whole.seek(to));
       return frame;
     },
-    async ask<Q extends QueryName>(name: Q, ask: Queries[Q]['ask']) {
+    async ask<Q extends QueryName>(name: Q, ask: Queries[Q]['request']) {
       const answer = await long.query(name, ask);
       expect(answer).toEqual(await whole.query(name, ask));
       return answer;
@@ -136,7 +136,7 @@ describe('a run that is too long to keep in memory', () => {
     await load({ ...input, actions: [{ at: 31 * MINUTE, action }] });
     await seek({ at: 33 * MINUTE });
     await ask('traceHash', {});
-    expect(await ask('diverge', { actions: [] })).not.toBeNull();
+    expect(await ask('divergence', { actions: [] })).not.toBeNull();
   });
 });
 

@@ -124,7 +124,7 @@ it('a branch that keeps a cluster running for hours is compared before its end i
       onRestarted: () => {},
     },
   );
-  const divergence = await player.query('diverge', { actions: [] });
+  const divergence = await player.query('divergence', { actions: [] });
   player.close();
   expect(divergence?.here?.at).toBeLessThan(10e6);
   expect(run.isComplete).toBe(false);

@@ -153,7 +153,7 @@ function writeMissingFixtures(): void {
 }
 
 function getClusterForTarget(on: AnyActionDefinition['requires']): object {
-  if (on === 'laboratory') return { lab: {} };
+  if (on === 'lab') return { lab: {} };
   if (on === 'cloud') return { nodes: 1, cloud: {} };
   return on === 'kubernetes' ? { nodes: 1 } : { clients: [{ name: 'c1' }] };
 }

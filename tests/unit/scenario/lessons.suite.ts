@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { noteChapters } from '../../../src/features/home/claims';
+import type { LocalizedText } from '../../../src/i18n/text';
 import {
   resolveAllAnswers,
   resolveAnswer,
@@ -9,7 +10,7 @@ import {
 import { findMatchingVariant, renderNarration } from '../../../src/player/narration';
 import type { FactValue } from '../../../src/player/types';
 import { checkExpectation, getOutcome } from '../../../src/scenario/outcome';
-import type { Bilingual, TextVariant } from '../../../src/scenario/types';
+import type { TextVariant } from '../../../src/scenario/types';
 import {
   type ActionPhrase,
   getBranchLetters,
@@ -33,7 +34,7 @@ const RUNS = [
   ...OLDER_LESSONS.map((scenario) => [`older ${scenario.id}`, scenario.seed, scenario] as const),
 ];
 
-function findMissingFacts(text: Bilingual | null | undefined, facts: Facts): string[] {
+function findMissingFacts(text: LocalizedText | null | undefined, facts: Facts): string[] {
   if (text == null) return [];
   return (['en', 'ko'] as const).flatMap((lang) =>
     renderNarration(text[lang], facts, lang).flatMap((segment) =>

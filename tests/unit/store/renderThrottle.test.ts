@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { InvariantLampView } from '../../../src/sim/etcd/types';
+import type { InvariantStatusView } from '../../../src/sim/etcd/viewTypes';
 import { EMPTY_INSTANT } from '../../../src/store/instant';
 import { getRenderSlot, isCrowded } from '../../../src/store/renderThrottle';
 import { ViewObjects } from '../../../src/store/viewObjects';
@@ -12,7 +12,7 @@ function createInstant(played: number | null, count: number) {
     violations: [],
     switchedOff: [],
     rules: [],
-  } as unknown as InvariantLampView;
+  } as unknown as InvariantStatusView;
   const objects = ViewObjects.of(
     Array.from({ length: count }, (_, i) => [`flight/${i}`, lamp] as const),
   );

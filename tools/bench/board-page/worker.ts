@@ -1,9 +1,9 @@
 import { getTransferables } from '../../../src/player/wire';
 import { readDocument } from '../../../src/scenario/read';
-import { randomInteger as drawInteger } from '../../../src/sim/kernel/random';
+import { randomInteger } from '../../../src/sim/kernel/random';
 import type { Node, Pod } from '../../../src/sim/kube/types';
 import { buildBoard } from '../../../src/sim/scheduler/boardQueries';
-import { scheduler as part } from '../../../src/sim/scheduler/component';
+import { scheduler as schedulerModule } from '../../../src/sim/scheduler/component';
 import {
   createSnapshot,
   EMPTY_NODE_CACHE,
@@ -38,12 +38,13 @@ const parsed = readDocument({
   cluster: { nodes: 0 },
 });
 if (!('scenario' in parsed)) throw new Error(JSON.stringify(parsed.findings));
-const initialScheduler = part.bootstrap(parsed.scenario.cluster, 1, [])[0]?.state as SchedulerState; // the scheduler is the only entity created
+const initialScheduler = schedulerModule.bootstrap(parsed.scenario.cluster, 1, [])[0]
+  ?.state as SchedulerState; // the scheduler is the only entity created
 
 let randomCount = 0;
-function randomInteger(max: number): number {
+function nextRandomInteger(max: number): number {
   randomCount += 1;
-  return drawInteger(1, 'board', randomCount, { min: 0, max });
+  return randomInteger(1, 'board', randomCount, { min: 0, max });
 }
 
 function createNode(name: string, i: number): Node {
@@ -62,7 +63,7 @@ function createNode(name: string, i: number): Node {
 }
 
 function createPod(name: string, cpu: number, spec: Partial<Pod['spec']>): Pod {
-  const resources = { requests: { cpu: `${cpu}m`, memory: `${1 + randomInteger(4)}Gi` } };
+  const resources = { requests: { cpu: `${cpu}m`, memory: `${1 + nextRandomInteger(4)}Gi` } };
   return {
     apiVersion: 'v1',
     kind: 'Pod',
@@ -70,7 +71,7 @@ function createPod(name: string, cpu: number, spec: Partial<Pod['spec']>): Pod {
       ...BASE_METADATA,
       name,
       namespace: 'default',
-      labels: { app: `app-${randomInteger(9)}` },
+      labels: { app: `app-${nextRandomInteger(9)}` },
     },
     status: {},
     spec: { containers: [{ name: 'app', image: 'app', resources }], ...spec },
@@ -84,7 +85,9 @@ function replacePods(cache: NodeCache, pool: string, from: number, count: number
     const nodeName = `${pool}-${(i * 37) % NODE_COUNT}`;
     next = placePod(
       next,
-      createPod(`${pool}-7b9f6c5d4-${i % POD_COUNT}`, 100 * (1 + randomInteger(12)), { nodeName }),
+      createPod(`${pool}-7b9f6c5d4-${i % POD_COUNT}`, 100 * (1 + nextRandomInteger(12)), {
+        nodeName,
+      }),
       nodeName,
     );
   }
@@ -115,7 +118,7 @@ const getCurrentCluster = () => ({
   currentNode: '',
 });
 
-const QUERY_HANDLERS: Readonly<Record<string, (ask: never) => unknown>> = {
+const QUERY_HANDLERS: Readonly<Record<string, (request: never) => unknown>> = {
   change(fraction: number) {
     event += 1;
     if (fraction === 1) [shown, other] = [other, shown];
@@ -127,11 +130,11 @@ const QUERY_HANDLERS: Readonly<Record<string, (ask: never) => unknown>> = {
         fraction * POD_COUNT,
       );
   },
-  schedulingBoard(ask) {
+  schedulingBoard(request) {
     const pods = [shown.pod, ...[...shown.cache.placed.values()].map(({ pod }) => pod)];
     // The worst case: the pod is tried again after each change.
     return {
-      ...buildBoard(pods, [shown.scheduler], () => -1, ask),
+      ...buildBoard(pods, [shown.scheduler], () => -1, request),
       attempts: [{ event, at: event * 100_000 }],
     };
   },
@@ -144,7 +147,7 @@ const QUERY_HANDLERS: Readonly<Record<string, (ask: never) => unknown>> = {
     };
   },
   schedulingPacking: () => buildPackingView(getCurrentCluster()),
-  schedulingTopology: (ask) => buildTopologyView(getCurrentCluster(), ask),
+  schedulingTopology: (request) => buildTopologyView(getCurrentCluster(), request),
   schedulingProfiles: () => buildProfilesView(getCurrentCluster(), [], []),
 };
 

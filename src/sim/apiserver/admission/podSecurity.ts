@@ -164,13 +164,13 @@ function checkNamespaceLabels({
  * Running pods are left alone. The user who sets the label gets one warning per set of violations.
  */
 function warnAboutExistingPods(
-  turn: ApiServerContext,
+  ctx: ApiServerContext,
   namespace: string,
   standard: PodSecurityStandard,
 ): string[] {
   const podsByReasons = new Map<string, { readonly first: string; readonly others: number }>();
-  for (const pod of listCachedByPrefix(turn, `${REGISTRY_PREFIX}pods/${namespace}/`) as Pod[]) {
-    const reasons = findViolations(pod, standard, turn.state.release.minor)
+  for (const pod of listCachedByPrefix(ctx, `${REGISTRY_PREFIX}pods/${namespace}/`) as Pod[]) {
+    const reasons = findViolations(pod, standard, ctx.state.release.minor)
       .map(([reason]) => reason)
       .join(', ');
     const { first = pod.metadata.name, others = -1 } = podsByReasons.get(reasons) ?? {};

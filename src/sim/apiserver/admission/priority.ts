@@ -86,8 +86,8 @@ function preservePriority(
 }
 
 /** A race can leave two defaults, in which case the lower value wins. */
-function findDefaultClass(turn: ApiServerContext): PriorityClass | undefined {
-  const classes = listCachedByPrefix(turn, `${REGISTRY_PREFIX}priorityclasses/`) as PriorityClass[];
+function findDefaultClass(ctx: ApiServerContext): PriorityClass | undefined {
+  const classes = listCachedByPrefix(ctx, `${REGISTRY_PREFIX}priorityclasses/`) as PriorityClass[];
   const defaults = classes.filter(({ globalDefault }) => globalDefault);
   return defaults.sort((a, b) => a.value - b.value)[0];
 }

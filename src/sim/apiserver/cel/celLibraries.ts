@@ -421,7 +421,7 @@ export class Authorizer {
   ) {}
 }
 class Decision {
-  constructor(readonly said: ReturnType<Authorize>) {}
+  constructor(readonly decision: ReturnType<Authorize>) {}
 }
 const extendCheck = ({ authorize, question }: Authorizer, extra: AuthorizerCheck) =>
   new Authorizer(authorize, { ...question, ...extra });
@@ -440,8 +440,8 @@ const AUTHORIZER_FUNCTIONS: FunctionTable = {
     chargeCost(350_000);
     return new Decision(authorize({ ...question, verb }));
   },
-  'Decision.allowed(): bool': ({ said }: Decision) => said.isAllowed,
-  'Decision.reason(): string': ({ said }: Decision) => said.reason,
+  'Decision.allowed(): bool': ({ decision: said }: Decision) => said.isAllowed,
+  'Decision.reason(): string': ({ decision: said }: Decision) => said.reason,
 };
 
 /** The type of namespace receivers, such as `sets` in `sets.contains`. */

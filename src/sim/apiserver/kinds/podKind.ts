@@ -52,7 +52,7 @@ export const podKind = defineKind({
     });
   },
   prepareForUpdate: preserveStatus,
-  renewed: hasSpecChanged,
+  bumpsGeneration: hasSpecChanged,
   validate: (object, before) => {
     const { spec } = object as Pod;
     if (before === null)

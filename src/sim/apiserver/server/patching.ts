@@ -205,16 +205,16 @@ function orderMergedItems(
   live: readonly unknown[],
   isSame: (a: unknown, b: unknown) => boolean,
 ): readonly unknown[] {
-  const indexIn = (list: readonly unknown[], item: unknown) =>
+  const findPosition = (list: readonly unknown[], item: unknown) =>
     list.findIndex((element) => isSame(element, item));
-  const named = items.filter((item) => indexIn(order, item) >= 0);
-  named.sort((a, b) => indexIn(order, a) - indexIn(order, b));
-  const others = items.filter((item) => indexIn(order, item) < 0);
-  others.sort((a, b) => indexIn(live, a) - indexIn(live, b));
+  const named = items.filter((item) => findPosition(order, item) >= 0);
+  named.sort((a, b) => findPosition(order, a) - findPosition(order, b));
+  const others = items.filter((item) => findPosition(order, item) < 0);
+  others.sort((a, b) => findPosition(live, a) - findPosition(live, b));
   const result: unknown[] = [];
   while (named.length > 0 || others.length > 0) {
     const [left, right] = [others[0], named[0]];
-    const [a, b] = [indexIn(live, left), indexIn(live, right)];
+    const [a, b] = [findPosition(live, left), findPosition(live, right)];
     const takeOther = named.length === 0 || (others.length > 0 && a >= 0 && b >= 0 && a < b);
     result.push(takeOther ? others.shift() : named.shift());
   }

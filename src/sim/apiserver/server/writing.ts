@@ -1,58 +1,36 @@
+/** The write stages that name, mutate and validate an object before it is stored. */
+
 import { createRangeRequest } from '../../etcd/mvcc/keys';
-import { canonicalJson, isSameJson } from '../../kernel/json';
+import { isSameJson } from '../../kernel/json';
 import { formatTimestamp } from '../../kube/time';
 import type { KubeObject, ObjectMeta, Pod, Status } from '../../kube/types';
 import { getAdmissionObjects, recordMutation, runMutatingAdmission } from '../admission/chain';
 import { getRequestNamespace } from '../admission/plugin';
-import { KINDS } from '../kinds';
 import { type FieldErrors, invalidValue } from '../kinds/fieldErrors';
 import { getField, type Kind, withField } from '../kinds/kind';
 import { validateObjectMeta } from '../kinds/metadataRules';
 import { DISALLOWED_BY_POLICY } from '../kinds/podRules';
-import { TOKEN_REQUEST } from '../kinds/rbacKinds';
 import {
-  conversionErrorStatus,
   type ManagedFields,
-  serverSideApply,
   updateManagedFields,
   withManagedFields,
 } from '../managed-fields/fieldManager';
-import { asFields } from '../managed-fields/shapes';
-import { formatGoValue } from '../managed-fields/structuredMerge';
-import type { InFlightRequest, Reply, StageResult } from '../types';
-import { findStrictErrors, formatStrictErrors, parseBody } from './bodyText';
-import { decodeKind, getGoJsonTypeName } from './decoding';
-import { deleteCollection, isDryRun, isReadyForRemoval, prepareDeletion } from './deletion';
-import {
-  type ApiServerContext,
-  buildOptimisticTxn,
-  callEtcd,
-  REGISTRY_PREFIX,
-  withResourceVersion,
-} from './etcdClient';
-import { acquireEventLease } from './housekeeping';
-import { getContentType, isApply } from './negotiation';
-import {
-  applyJsonPatch,
-  applyMergePatch,
-  applyStrategicMergePatch,
-  isJsonObject,
-} from './patching';
+import type { InFlightRequest, StageResult } from '../types';
+import { deleteCollection, prepareDeletion } from './deletion';
+import { type ApiServerContext, callEtcd, REGISTRY_PREFIX } from './etcdClient';
+import { isApply } from './negotiation';
 import { generateRandomName, generateUid } from './randomValues';
 import { fetchPage, getRegistryKey } from './reading';
+import { PASSED, WAITS } from './stageResults';
 import {
   alreadyExistsStatus,
   badRequestStatus,
   conflictStatus,
-  deletedStatus,
   forbiddenStatus,
-  internalErrorStatus,
   invalidStatus,
   notFoundStatus,
   OBJECT_MODIFIED_MESSAGE,
-  REJECTED_STATUS,
   rejectWith,
-  SUCCESS_STATUS,
 } from './status';
 import {
   applyScale,
@@ -62,146 +40,7 @@ import {
   stampPhaseTransitionTime,
   toScale,
 } from './subresources';
-
-/**
- * The write stages of the pipeline. Each write is one etcd transaction, which is retried after a
- * concurrent update.
- */
-
-const PASSED: StageResult = { event: 'PASSED' };
-const WAITS: StageResult = { event: 'WAITS' };
-
-function isStatus(value: KubeObject | Status | null): value is Status {
-  return value?.kind === 'Status' && value.apiVersion === 'v1';
-}
-
-/** Decodes the body as an object of the path's API version. */
-export function runDecodingStage(_ctx: ApiServerContext, incoming: InFlightRequest): StageResult {
-  const { info, request } = incoming;
-  if (!['create', 'update', 'patch'].includes(info.verb)) return PASSED;
-  const expected = getExpectedType(incoming);
-  const parsed =
-    typeof request.body === 'string'
-      ? parseBody(request.body, getContentType(incoming).endsWith('yaml'))
-      : null;
-  if (typeof parsed === 'string')
-    return rejectWith(badRequestStatus(getParseErrorPrefix(incoming, expected) + parsed));
-  const inFlight = parsed === null ? incoming : { ...incoming, parsed };
-  if (info.verb === 'patch') return { event: 'PASSED', flight: inFlight };
-  const body = getBody(inFlight);
-  if (!isJsonObject(body))
-    return rejectWith(
-      badRequestStatus(`the object provided is unrecognized (must be of type ${expected.kind})`),
-    );
-  const errorMessage = checkBodyVersion(body, expected);
-  if (errorMessage !== '') return rejectWith(badRequestStatus(errorMessage));
-  const decoded = decodeTyped(inFlight, expected, body);
-  if (isStatus(decoded.object)) return rejectWith(decoded.object);
-  // An eviction is a delete that first checks the pod's disruption budget.
-  const effectiveInfo =
-    info.subresource === 'eviction' ? ({ ...info, verb: 'delete' } as const) : info;
-  return {
-    event: 'PASSED',
-    flight: {
-      ...inFlight,
-      ...decoded,
-      object: decoded.object,
-      sent: decoded.object,
-      info: effectiveInfo,
-    },
-  };
-}
-
-function getBody({ parsed, request }: InFlightRequest): unknown {
-  return parsed === undefined ? request.body : parsed.value;
-}
-
-/** Returns the text that precedes the parser's own message. */
-function getParseErrorPrefix(inFlight: InFlightRequest, { kind }: ExpectedType): string {
-  const type = getContentType(inFlight);
-  if (isApply(inFlight)) return 'error decoding YAML: error converting YAML to JSON: ';
-  if (inFlight.info.verb === 'patch')
-    return type.includes('strategic') ? '' : 'error decoding patch: ';
-  const parserPrefix = type.endsWith('yaml') ? '' : "couldn't get version/kind; json parse error: ";
-  return `the object provided is unrecognized (must be of type ${kind}): ${parserPrefix}`;
-}
-
-type ExpectedType = Pick<Kind, 'apiVersion' | 'kind'>;
-
-/** Some subresources have their own types. */
-function getExpectedType({ info, kind }: InFlightRequest): ExpectedType {
-  if (info.subresource === 'scale') return SCALE_KIND;
-  if (info.subresource === 'token') return TOKEN_REQUEST;
-  if (info.subresource === 'binding') return { apiVersion: 'v1', kind: 'Binding' };
-  if (info.subresource === 'eviction') return { apiVersion: 'policy/v1', kind: 'Eviction' };
-  return kind as Kind; // routing has set the kind
-}
-
-/** Returns the error if the body's apiVersion or kind does not match the path, otherwise ''. */
-function checkBodyVersion(body: Readonly<Record<string, unknown>>, expected: ExpectedType): string {
-  const { apiVersion = expected.apiVersion, kind = expected.kind } = body;
-  if (apiVersion === expected.apiVersion && kind === expected.kind) return '';
-  const version = String(apiVersion).replace(/^.*\//, '');
-  const messagePrefix = `${kind} in version "${version}" cannot be handled as a ${expected.kind}`;
-  if (!KINDS.some((item) => item.apiVersion === apiVersion && item.kind === kind))
-    return `${messagePrefix}: no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/api/legacyscheme/scheme.go:30"`;
-  if (apiVersion !== expected.apiVersion)
-    return `the API version in the data (${apiVersion}) does not match the expected API version (${expected.apiVersion})`;
-  return `${messagePrefix}: converting (v1.${kind}) to (core.${expected.kind}): unknown conversion`;
-}
-
-interface DecodedObject {
-  readonly object: KubeObject | Status;
-  readonly warnings: readonly string[];
-  /** Set by server-side apply, which computes the managed fields itself. */
-  readonly owners?: ManagedFields;
-}
-
-/**
- * Decodes the known fields. Unknown fields are rejected, warned about or ignored according to
- * `fieldValidation`.
- */
-function decodeTyped(
-  { info, warnings, parsed, request }: InFlightRequest,
-  expected: ExpectedType,
-  body: unknown,
-  toStatus = (detail: string) => {
-    const { apiVersion, kind } = expected;
-    const version = apiVersion.replace(/^.*\//, '');
-    return badRequestStatus(
-      `${kind} in version "${version}" cannot be handled as a ${kind}: ${detail}`,
-    );
-  },
-  strictErrors = parsed?.doubts ?? [],
-): DecodedObject {
-  const { apiVersion, kind } = expected;
-  // An empty managedFields list clears the owners like a single empty entry, but decoding would
-  // drop it.
-  const isCleared = isSameJson(asFields(asFields(body).metadata).managedFields, []);
-  const normalized = isCleared
-    ? applyMergePatch(body, { metadata: { managedFields: [{}] } })
-    : body;
-  const { value, unknown, error } = decodeKind(expected, normalized);
-  if (error !== '') return { object: toStatus(error), warnings };
-  const canRescanText = info.verb !== 'patch' && strictErrors[0]?.startsWith('duplicate');
-  const fieldErrors = canRescanText
-    ? findStrictErrors(String(request.body), unknown)
-    : [...strictErrors, ...unknown.map((path) => `unknown field "${path}"`)];
-  const { fieldValidation = 'Warn' } = info.query;
-  if (fieldErrors.length > 0 && fieldValidation === 'Strict')
-    return {
-      object: toStatus(`strict decoding error: ${formatStrictErrors(fieldErrors)}`),
-      warnings,
-    };
-  const decoded = value as KubeObject; // decoded as the expected type
-  const object =
-    decoded.metadata === undefined ? { ...decoded, metadata: {} as ObjectMeta } : decoded;
-  const isNamed = object.apiVersion === apiVersion && object.kind === kind;
-  return {
-    object: isNamed ? object : { ...object, apiVersion, kind },
-    warnings: fieldValidation === 'Ignore' ? warnings : [...new Set([...warnings, ...fieldErrors])],
-  };
-}
+import { applyRequestPatch, type DecodedObject, decodeApplyPatch, isStatus } from './writeDecoding';
 
 export function runNamingStage(_ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
   const { object } = inFlight;
@@ -309,7 +148,7 @@ function prepareCreate(
     uid: generateUid(ctx),
     creationTimestamp: formatTimestamp(ctx.state.epoch, ctx.now),
     resourceVersion: '',
-    ...(kind.renewed !== null && { generation: 1 }),
+    ...(kind.bumpsGeneration !== null && { generation: 1 }),
   };
   const { deletionTimestamp, deletionGracePeriodSeconds, namespace: _, ...desired } = body.metadata;
   const metadata = { ...desired, name, ...(kind.isNamespaced && { namespace: info.namespace }) };
@@ -405,7 +244,7 @@ function prepareUpdateOrDelete(
   const canBumpGeneration = info.subresource !== 'status' && info.subresource !== 'binding';
   const { generation = 0 } = before.metadata;
   const versioned =
-    canBumpGeneration && kind.renewed?.(object, before) === true
+    canBumpGeneration && kind.bumpsGeneration?.(object, before) === true
       ? { ...object, metadata: { ...object.metadata, generation: generation + 1 } }
       : object;
   return finishMutation(resolved, versioned);
@@ -543,103 +382,6 @@ function resolveDesiredObject(
   return isScale ? { ...admission, object: applyScale(admission.object, before, kind) } : admission;
 }
 
-function decodeApplyPatch(
-  ctx: ApiServerContext,
-  inFlight: InFlightRequest,
-  before: KubeObject | null,
-  live: KubeObject | null,
-): DecodedObject {
-  const { warnings, parsed, info } = inFlight;
-  const desired = getBody(inFlight) ?? {};
-  const fail = (detail: string): DecodedObject => ({ object: badRequestStatus(detail), warnings });
-  if (!isJsonObject(desired))
-    return fail(
-      `error decoding YAML: error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${Array.isArray(desired) ? 'array' : typeof desired} into Go value of type map[string]interface {}`,
-    );
-  const result = serverSideApply(ctx, inFlight, { before, live, wanted: desired });
-  if (!('owners' in result)) return { object: result, warnings };
-  if (parsed?.doubts.length && info.query.fieldValidation === 'Strict')
-    return fail(
-      `error strict decoding YAML: error converting YAML to JSON: ${formatStrictErrors(parsed.doubts)}`,
-    );
-  const { value, owners } = result;
-  const toStatus = (detail: string) => conversionErrorStatus(value, toConverterError(detail));
-  const expected = getExpectedType(inFlight);
-  const decoded = decodeTyped(inFlight, expected, value, toStatus);
-  if (expected !== inFlight.kind || !inFlight.kind.custom || isStatus(decoded.object))
-    return { ...decoded, owners };
-  // Apply does not prune a custom resource, so a null stays and validation rejects it.
-  return {
-    ...decoded,
-    object: { ...(value as KubeObject), metadata: decoded.object.metadata },
-    owners,
-  };
-}
-
-/**
- * A value merged as maps is converted rather than decoded, which words number errors differently
- * (runtime/converter.go).
- */
-function toConverterError(detail: string): string {
-  const [, digits, type] =
-    /^json: cannot unmarshal number (\S+ )?into .* of type (string|int\d+)$/.exec(detail) ?? [];
-  return type === undefined ? detail : `cannot convert ${digits ? 'float64' : 'int64'} to ${type}`;
-}
-
-/** endpoints/handlers/patch.go. */
-function applyRequestPatch(
-  inFlight: InFlightRequest,
-  expected: ExpectedType,
-  before: KubeObject,
-): DecodedObject {
-  const body = getBody(inFlight);
-  const type = getContentType(inFlight);
-  const fail = (object: Status): DecodedObject => ({ object, warnings: inFlight.warnings });
-  const invalidPatch = (shown: string, detail: string) =>
-    invalidStatus({ apiVersion: '', kind: '' }, '', [invalidValue('patch', shown, detail)]);
-  const decodePatched = (value: unknown, strictErrors?: readonly string[]) =>
-    decodeTyped(
-      inFlight,
-      expected,
-      value,
-      (detail) => invalidPatch(canonicalJson(value), detail),
-      strictErrors,
-    );
-  if (type === 'application/json-patch+json') {
-    const unmarshalError = (value: unknown, go: string) =>
-      fail(
-        badRequestStatus(
-          `error decoding patch: json: cannot unmarshal ${getGoJsonTypeName(value)} into Go value of type ${go}`,
-        ),
-      );
-    if (!Array.isArray(body)) return unmarshalError(body, '[]handlers.jsonPatchOp');
-    const nonObject = body.find((item) => !isJsonObject(item));
-    if (nonObject !== undefined)
-      return nonObject === null
-        ? fail(REJECTED_STATUS)
-        : unmarshalError(nonObject, 'handlers.jsonPatchOp');
-    const { value, error } = applyJsonPatch(before, body);
-    if (error !== '') return fail(REJECTED_STATUS);
-    const unknown = body.flatMap((item, i) =>
-      Object.keys(asFields(item))
-        .filter((name) => !['op', 'path', 'from', 'value'].includes(name))
-        .map((name) => `unknown field "[${i}].${name}"`),
-    );
-    const strictErrors = [...(inFlight.parsed?.doubts ?? []), ...unknown].map(
-      (item) => `json patch ${item}`,
-    );
-    return decodePatched(value, strictErrors);
-  }
-  if (!isJsonObject(body))
-    return fail(badRequestStatus('error decoding patch: json: cannot unmarshal'));
-  if (type === 'application/merge-patch+json') return decodePatched(applyMergePatch(before, body));
-  const { value, error } = applyStrategicMergePatch(expected.kind, before, body);
-  if (error !== '') return fail(internalErrorStatus(error));
-  return decodeTyped(inFlight, expected, value, (detail) =>
-    invalidPatch(formatGoValue(body), toConverterError(detail)),
-  );
-}
-
 export function runValidationStage(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
   const { object, existing, info, kind: routedKind } = inFlight;
   const kind = routedKind as Kind; // routing has set the kind
@@ -668,70 +410,4 @@ export function runValidationStage(ctx: ApiServerContext, inFlight: InFlightRequ
   if (causes.length > 0) return rejectWith(invalidStatus(kind, object.metadata.name, causes));
   const warnings = [...new Set([...inFlight.warnings, ...kind.getWarnings(object, existing)])];
   return { event: 'PASSED', flight: { ...inFlight, warnings } };
-}
-
-export function runStorageStage(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
-  const { object, existing, request, info } = inFlight;
-  const kind = inFlight.kind as Kind; // routing has set the kind
-  const isNew = existing === null;
-  const resourceVersion = inFlight.sent?.metadata.resourceVersion ?? '';
-  if (info.verb === 'create' && isNew && resourceVersion !== '' && resourceVersion !== '0')
-    return rejectWith(
-      internalErrorStatus('resourceVersion should not be set on objects to be created'),
-    );
-  // A no-op update writes nothing and uses no revision.
-  if (!isNew && object !== null && isSameJson(object, existing) && !isReadyForRemoval(object))
-    return { event: 'ANSWERED', reply: { code: 200, body: toResponseObject(inFlight, existing) } };
-  if (isDryRun(inFlight))
-    return { event: 'ANSWERED', reply: buildWriteReply(inFlight, object ?? existing) };
-  const lease = kind.type === 'Event' && object !== null ? acquireEventLease(ctx) : 0;
-  if (lease === null) return WAITS;
-  const { name, namespace = '' } = (object ?? existing)?.metadata ?? {};
-  const key = getRegistryKey(kind, namespace, name ?? '');
-  const revision = Number(existing?.metadata.resourceVersion ?? 0);
-  // A pod with no grace period is marked first and removed by the next write.
-  const shouldRemove = object === null || (info.verb !== 'delete' && isReadyForRemoval(object));
-  callEtcd(
-    ctx,
-    buildOptimisticTxn(key, shouldRemove ? null : object, revision, lease),
-    'write',
-    request.id,
-  );
-  return WAITS;
-}
-
-/**
- * Handles a successful transaction. Returns the response, or the request if it has another write to
- * make.
- */
-export function completeWrite(
-  _ctx: ApiServerContext,
-  inFlight: InFlightRequest,
-  revision: number,
-): Reply | InFlightRequest {
-  const { object, existing, info } = inFlight;
-  const stored = withResourceVersion((object ?? existing) as KubeObject, revision); // one of the two was written
-  if (info.verb === 'delete' && object !== null && isReadyForRemoval(object))
-    return { ...inFlight, object: null, existing: stored, isCurrent: true };
-  return buildWriteReply(inFlight, stored);
-}
-
-function buildWriteReply(inFlight: InFlightRequest, object: KubeObject | null): Reply {
-  const { info, existing } = inFlight;
-  const kind = inFlight.kind as Kind; // routing has set the kind
-  const stored = object as KubeObject; // there is always an object to report
-  const { name, uid } = stored.metadata;
-  if (info.subresource === 'binding' || info.subresource === 'eviction')
-    return { code: 201, body: SUCCESS_STATUS };
-  if (info.verb === 'delete' && inFlight.object === null && !kind.returnsDeleted)
-    return { code: 200, body: deletedStatus(kind, name, uid) };
-  const isNew = existing === null;
-  return { code: isNew ? 201 : 200, body: toResponseObject(inFlight, stored) };
-}
-
-function toResponseObject({ info, kind }: InFlightRequest, object: KubeObject): KubeObject {
-  if (info.subresource === 'scale') return toScale(object, kind);
-  const { resourceVersion, ...metadata } = object.metadata;
-  // A dry run has no resourceVersion, and Go omits empty strings.
-  return resourceVersion === '' ? ({ ...object, metadata } as KubeObject) : object;
 }

@@ -1,3 +1,5 @@
+/** Registry of the consistency lab's replication protocols. */
+
 import type { Protocol } from '../runtime/replication';
 import type { ProtocolSpec } from '../types';
 import { leaderlessProtocol } from './leaderless';

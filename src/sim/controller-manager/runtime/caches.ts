@@ -91,7 +91,7 @@ export const RESOURCES: Readonly<Record<CacheName, Omit<InformerOptions, 'query'
   priorityclasses: { apiVersion: 'scheduling.k8s.io/v1', resource: 'priorityclasses' },
 };
 
-/** Returns the object with this key (see `keyOf`), or null if the cache does not have it. */
+/** Returns the object with this key (see `getObjectKey`), or null if the cache does not have it. */
 export function getCached<C extends CacheName>({ informers }: Caches, cache: C, key: string) {
   return (informers[cache]?.objects.get(key) ?? null) as CachedTypes[C] | null;
 }

@@ -3,7 +3,7 @@ import type { ApiResult, RequestOptions } from '../../kube/client/apiClient';
 import { selectorMatches } from '../../kube/labelSelectors';
 import type { KubeObject, LabelSelector, OwnerReference } from '../../kube/types';
 import { type CacheName, getControllerRef, RESOURCES } from './caches';
-import { callApi, failSync, type SyncContext, type SyncTask } from './syncRunner';
+import { callApi, failSync, type SyncContext, type SyncTask } from './controller';
 
 /** Request builders, and adoption and release of controlled objects (controller_ref_manager.go). */
 
@@ -38,7 +38,7 @@ export function* discoverOwnerResource({ apiVersion, kind }: OwnerReference) {
   return { apiVersion, resource: found.name, isNamespaced: found.namespaced, hasScale };
 }
 
-/** Builds a request that reads an object from the server by its key (see `keyOf`). */
+/** Builds a request that reads an object from the server by its key (see `getObjectKey`). */
 export function buildGetRequest(cache: CacheName, key: string): RequestOptions {
   const [name = '', namespace] = key.split('/').reverse();
   return { method: 'GET', path: buildApiPath(RESOURCES[cache], { namespace, name }) };

@@ -6,7 +6,7 @@
 
 import { assert } from '../../kernel/assert';
 import { createChart, memoizeTransitions, setup } from '../../kernel/machine';
-import type { Body, EntityId, EventId, Micros } from '../../kernel/types';
+import type { EventId, Micros } from '../../kernel/types';
 import {
   type ApiResult,
   type InformerOptions,
@@ -14,190 +14,43 @@ import {
   sendRequest,
   sendRequestAfter,
 } from '../../kube/client/apiClient';
-import { type InformerChange, startInformer } from '../../kube/client/informer';
+import { startInformer } from '../../kube/client/informer';
 import { recordEvent } from '../../kube/client/recorder';
 import {
-  addKey,
-  addKeyAt,
   addRateLimited,
   type BucketRate,
   countRequeues,
   forgetFailures,
   markKeyDone,
-  type RateLimiter,
   reserveToken,
   takeKey,
-  type WorkQueue,
 } from '../../kube/client/workqueue';
-import { addNote, type StepContext, setTimer } from '../../kube/processLifecycle';
+import { addNote, setTimer } from '../../kube/processLifecycle';
 import type { ClusterEnvironment } from '../../kube/release';
-import type { KubeObject, ObjectReference, Status } from '../../kube/types';
-import type { ManagerFlags, NumberFlag } from '../managerFlags';
-import type {
-  ActiveSync,
-  Caches,
-  ControllerState,
-  ControllersState,
-  ExternalResponse,
-  RecordedResponse,
-  Worker,
-  WorkerStage,
-} from '../types';
-import type { CachedTypes, CacheName } from './caches';
+import type { KubeObject, ObjectReference } from '../../kube/types';
+import type { ManagerFlags } from '../managerFlags';
+import type { ActiveSync, Caches, RecordedResponse, Worker, WorkerStage } from '../types';
+import {
+  type Controller,
+  type ExternalReply,
+  type NumberSetting,
+  PERIODIC_KEY,
+  type SyncBody,
+  type SyncContext,
+  type SyncEffect,
+  type SyncRequestTag,
+  type SyncTask,
+} from './controller';
+import {
+  enqueueKey,
+  getCaches,
+  getControllerState,
+  type ManagerContext,
+  setControllerState,
+  setQueueWithCause,
+  updateControllerMemory,
+} from './controllerState';
 
-/** Definition of a controller. `M` is the type of its memory. */
-export interface Controller<M = unknown> {
-  /** Name in `--controllers` and in its Events, such as `deployment-controller`. */
-  readonly name: string;
-  /** Its service account in kube-system, if that differs from `name`. */
-  readonly account?: string;
-  /**
-   * RBAC rules for a controller that Kubernetes does not have, written as in `bootstrapPolicy.json`. The API server
-   * creates the account, a ClusterRole and its binding. Upstream controllers already have theirs.
-   */
-  readonly rules?: readonly string[];
-  /** Source component of its Events, if that differs from `name`. */
-  readonly eventSource?: string;
-  /** The controller starts only if this flag is set, regardless of --controllers. */
-  readonly requiredFlag?: 'allocate-node-cidrs';
-  /** If set, `PERIODIC_KEY` is synced at startup and again this long after each such sync. */
-  readonly period?: NumberSetting;
-  /** Number of keys synced concurrently, or the flag that sets it. */
-  readonly workers: NumberSetting;
-  /** After this many consecutive failures a key is dropped until the next change. */
-  readonly retries: number;
-  readonly limiter?: RateLimiter;
-  /** Factors applied to --kube-api-qps and --kube-api-burst for this controller's client. */
-  readonly rateLimitMultiplier?: { readonly qps: number; readonly burst: number };
-  /** Initial memory. */
-  readonly memory: M;
-  /** Change handlers, by the name of the shared cache to watch. */
-  readonly eventHandlers: {
-    readonly [C in CacheName]?: (
-      change: InformerChange<CachedTypes[C]>,
-      ctx: ControllerContext<M>,
-    ) => void;
-  };
-  /** Informers that start with this controller and are not shared, by name. */
-  readonly privateInformers?: Readonly<Record<string, InformerOptions>>;
-  /** Handles changes from private informers and from informers that a sync has started. */
-  readonly onPrivateChange?: (change: InformerChange, ctx: ControllerContext<M>) => void;
-  /** Whether the workers must wait for a private informer. */
-  readonly isWaitingForPrivateInformers?: (ctx: ControllerContext<M>) => boolean;
-  /** Shared caches that it reads without handling their changes. */
-  readonly readOnlyCaches?: readonly CacheName[];
-  sync(ctx: SyncContext<M>): SyncTask;
-}
-
-/** A number, a flag name, or a function that reads a flag of a different manager. */
-type NumberSetting = number | NumberFlag | ((flags: ManagerFlags) => number);
-
-/** Queue key of a periodic sync. No object can have this key. */
-export const PERIODIC_KEY = '*';
-
-/** Erases the memory type, so that each controller's types stay local to it. */
-export function defineController<M>(definition: Controller<M>): Controller {
-  return definition as unknown as Controller;
-}
-
-/** What a controller's event handlers can read and do. */
-export interface ControllerContext<M = unknown> extends ClusterEnvironment {
-  /** Flags by their real names, such as `flags['node-monitor-period']`. */
-  readonly flags: ManagerFlags;
-  readonly now: Micros;
-  /** The current event. Use it only to record the cause of a later decision. */
-  readonly event: EventId;
-  readonly caches: Caches;
-  readonly memory: M;
-  updateMemory(change: (memory: M) => M): void;
-  /** Adds a key to this controller's queue, now or after a delay. */
-  enqueue(key: string, after?: Micros): void;
-}
-
-/** What a sync can read and do. Caches and memory are snapshots from the start of the sync. */
-export interface SyncContext<M = unknown> extends ControllerContext<M> {
-  readonly key: string;
-  /** The caches as of the latest response, for a sync that reads them again. */
-  readonly latestCaches: Caches;
-  /** Records a Kubernetes Event about an object, with the controller as its source. */
-  recordEvent(
-    object: KubeObject | ObjectReference,
-    type: 'Normal' | 'Warning',
-    reason: string,
-    message: string,
-  ): void;
-  /** Adds a note to the trace. `cause` is an earlier event that led to it. */
-  note(reason: string, data: Readonly<Record<string, unknown>>, cause?: EventId): void;
-  /** Starts an informer unless one with this name exists. */
-  startInformer(name: string, watchSpec: InformerOptions): void;
-  /** Requeues the current key with a backoff that grows until a sync succeeds. */
-  enqueueRateLimited(): void;
-}
-
-/** A sync or a part of one, written as a generator of effects. */
-export type SyncTask<T = void> = Generator<SyncEffect, T, unknown>;
-export type SyncEffect =
-  | { readonly type: 'ask'; readonly request: RequestOptions }
-  | {
-      readonly type: 'party';
-      readonly to: EntityId;
-      readonly question: Body;
-      readonly timeout: Micros;
-    }
-  | { readonly type: 'together'; readonly tasks: readonly SyncTask<unknown>[] }
-  | { readonly type: 'fail'; readonly error: string; readonly isFinal: boolean };
-
-export function* callApi(request: RequestOptions): SyncTask<ApiResult> {
-  // The runner resumes the generator with the response.
-  return (yield { type: 'ask', request }) as ApiResult;
-}
-
-/**
- * Sends a request to a service other than the API server. The request gets a `ticket`, which the
- * reply must include.
- */
-export function* callExternalService(
-  to: EntityId,
-  question: Body,
-  timeout: Micros,
-): SyncTask<ExternalResponse> {
-  return (yield { type: 'party', to, question, timeout }) as ExternalResponse;
-}
-
-export interface ExternalReply extends Body, ExternalResponse {
-  readonly ticket: SyncRequestTag & { readonly starts: number };
-}
-
-/** Runs tasks concurrently and resumes when all have finished. */
-export function* runConcurrently<T>(tasks: readonly SyncTask<T>[]): SyncTask<T[]> {
-  return (yield { type: 'together', tasks }) as T[]; // one result per task
-}
-
-/**
- * Ends the sync with an error, to be retried unless `isFinal` is set. Do not call it inside
- * `runConcurrently`.
- */
-export function* failSync(error: string, isFinal = false): SyncTask<never> {
-  yield { type: 'fail', error, isFinal };
-  throw new Error('nobody goes on with a sync that has failed');
-}
-
-/** Returns the response body, or fails the sync if the response is an error. */
-export function* unwrapResponse<O>({
-  error,
-  body,
-}: Pick<ApiResult, 'error' | 'body'>): SyncTask<O> {
-  if (error !== '') yield* failSync(error, isNamespaceTerminatingError(body));
-  return body as O;
-}
-
-/** Nothing can be created in a terminating namespace, so a retry is pointless. */
-export function isNamespaceTerminatingError(body: unknown): boolean {
-  const causes = (body as Status | null)?.details?.causes ?? [];
-  return causes.some(({ reason }) => reason === 'NamespaceTerminating');
-}
-
-type ManagerContext = StepContext<ControllersState>;
 type WorkerEvent = { readonly type: 'TAKEN' | 'ASKED' | 'DONE' };
 
 /** Statechart of a worker. */
@@ -245,62 +98,6 @@ export function rateToInterval(rate: number): Micros {
 export function resolveNumberSetting({ state }: ManagerContext, setting: NumberSetting): number {
   if (typeof setting === 'function') return setting(state.flags);
   return typeof setting === 'number' ? setting : state.flags[setting];
-}
-
-/** Body of a controller's timer or request. */
-export interface ControllerBody extends Body {
-  readonly controller: string;
-}
-interface SyncBody extends ControllerBody {
-  readonly type: 'SYNC';
-  readonly worker: number;
-  readonly number: number;
-}
-/** Identifies the sync and the request (index `asked`) that a response belongs to. */
-interface SyncRequestTag extends SyncBody {
-  readonly asked: number;
-}
-
-export function getControllerState(ctx: ManagerContext, name: string): ControllerState {
-  const found = ctx.state.controllers[name];
-  assert(found !== undefined, `${name} runs`);
-  return found;
-}
-
-export function getCaches({ state: { connection, controlled } }: ManagerContext): Caches {
-  return { informers: connection.informers, controlled };
-}
-
-export function setControllerState(
-  ctx: ManagerContext,
-  name: string,
-  change: Partial<ControllerState>,
-): void {
-  const { controllers } = ctx.state;
-  const next = { ...getControllerState(ctx, name), ...change };
-  ctx.state = { ...ctx.state, controllers: { ...controllers, [name]: next } };
-}
-
-/** Adds a key to a controller's queue, now or after a delay. */
-export function enqueueKey(ctx: ManagerContext, name: string, key: string, after: Micros): void {
-  const { queue } = getControllerState(ctx, name);
-  setQueueWithCause(
-    ctx,
-    name,
-    key,
-    after <= 0 ? addKey(queue, key) : addKeyAt(queue, key, ctx.now + after),
-  );
-}
-
-/** Stores the queue and records the current event as a cause of the key's next sync. */
-function setQueueWithCause(ctx: ManagerContext, name: string, key: string, queue: WorkQueue): void {
-  const { because } = getControllerState(ctx, name);
-  const causes = because.get(key) ?? [];
-  const { id } = ctx.event;
-  setControllerState(ctx, name, {
-    queue,
-    because: causes.at(-1) === id ? because : because.with(key, [...causes, id]),
-  });
 }
 
 /** Gives waiting keys to idle workers. Each sync starts after a short delay. */
@@ -404,10 +201,7 @@ function resumeSync(
   // The sync may have failed while this response was in flight.
   if (syncing?.number !== number) return;
   const run = SyncRun.resume(ctx, controller, worker, syncing);
-  run.handleResponse(
-    { asked, at: ctx.now, answer: response, caches: getCaches(ctx) },
-    true,
-  );
+  run.handleResponse({ asked, at: ctx.now, answer: response, caches: getCaches(ctx) }, true);
   updateWorkerAfterStep(ctx, run);
 }
 
@@ -509,14 +303,14 @@ class SyncRun implements SyncContext {
     this.advance({ task: this.controller.sync(this), fork: null, index: 0 }, undefined);
   }
 
-  handleResponse(heard: RecordedResponse, isLive: boolean): void {
+  handleResponse(response: RecordedResponse, isLive: boolean): void {
     this.isLive = isLive;
-    this.now = heard.at;
-    this.syncing = { ...this.syncing, heard: [...this.syncing.heard, heard] };
-    const branch = this.waiting.get(heard.asked);
+    this.now = response.at;
+    this.syncing = { ...this.syncing, heard: [...this.syncing.heard, response] };
+    const branch = this.waiting.get(response.asked);
     assert(branch !== undefined, 'an answer belongs to a request');
-    this.waiting.delete(heard.asked);
-    this.advance(branch, heard.answer);
+    this.waiting.delete(response.asked);
+    this.advance(branch, response.answer);
   }
 
   private advance(branch: TaskBranch, value: unknown): void {
@@ -649,12 +443,4 @@ class SyncRun implements SyncContext {
     if (this.isLive)
       addNote(this.ctx, reason, { controller: this.controller.name, ...data }, cause);
   }
-}
-
-export function updateControllerMemory(
-  ctx: ManagerContext,
-  name: string,
-  change: (memory: unknown) => unknown,
-): void {
-  setControllerState(ctx, name, { memory: change(getControllerState(ctx, name).memory) });
 }

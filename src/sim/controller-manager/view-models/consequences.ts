@@ -226,13 +226,13 @@ const SUCCESSOR_KINDS: readonly FactKind[] = ['unschedulable', 'placed', 'pendin
  */
 function selectKeyFacts(facts: readonly RunFact[]): RunFact[][] {
   const pickMostImportant = (group: readonly RunFact[]) => {
-    const kind = FACT_KINDS.find((one) => group.some((fact) => fact.kind === one));
+    const kind = FACT_KINDS.find((candidate) => group.some((fact) => fact.kind === candidate));
     return group.filter((fact) => fact.kind === kind);
   };
   const first = pickMostImportant(facts);
-  const told = new Map(first.map(({ id, kind }) => [id, kind]));
+  const kindsById = new Map(first.map(({ id, kind }) => [id, kind]));
   const addsInformation = ({ id, kind }: RunFact) => {
-    const describedKind = told.get(id);
+    const describedKind = kindsById.get(id);
     return (
       describedKind === undefined ||
       (POD_END_KINDS.includes(describedKind) && SUCCESSOR_KINDS.includes(kind))

@@ -185,10 +185,10 @@ function* tryRequest(
   return (result as EndpointResponse).answer; // one result per request
 }
 
-function* sendAll(asks: readonly CtlRequest[], isAfresh: boolean): Program<EndpointResponse[]> {
-  const results = yield { step: 'ask', asks, ...(isAfresh && { isAfresh }) };
+function* sendAll(requests: readonly CtlRequest[], isAfresh: boolean): Program<EndpointResponse[]> {
+  const results = yield { step: 'ask', asks: requests, ...(isAfresh && { isAfresh }) };
   if (results === null || typeof results === 'string') return fail('context canceled');
-  return results.map((result, i) => ({ ...result, endpoint: asks[i]?.at ?? '' }));
+  return results.map((result, i) => ({ ...result, endpoint: requests[i]?.at ?? '' }));
 }
 
 /** Sends one request and ends the program if it fails. */

@@ -19,7 +19,7 @@ import {
 } from './memberContext';
 import { applyConfChange, stampMessage } from './membership';
 import { resolveRequest } from './pendingRequests';
-import { resolveAppliedReads, takeReadStates, handleApplied as tellApplied } from './requests';
+import { handleApplied, resolveAppliedReads, takeReadStates } from './requests';
 
 /**
  * The Ready loop, after etcd server/etcdserver/raft.go. A leader sends while its disk writes; other
@@ -195,7 +195,7 @@ function applyCommitted(ctx: MemberContext): void {
     const result = applyCommand(before, command, member.config.kv);
     member.store = result.store;
     if (before.leases !== result.store.leases) syncLeaseExpiry(ctx, before);
-    if (command.op === 'kv') tellApplied(ctx, command, before, result);
+    if (command.op === 'kv') handleApplied(ctx, command, before, result);
     else if (command.origin === member.config.name)
       resolveRequest(ctx, command.request, {
         ok: result.error === null,

@@ -82,7 +82,7 @@ export interface ApiResult {
 export interface Informer extends InformerOptions {
   /** The reflector's state. */
   readonly chart: ChartState<unknown>;
-  /** Objects by `keyOf`. */
+  /** Objects by `getObjectKey`. */
   readonly objects: SortedMap<KubeObject>;
   /** The newest resourceVersion seen; '' = none. */
   readonly version: string;

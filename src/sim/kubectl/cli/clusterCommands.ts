@@ -408,7 +408,7 @@ function defineConfigCommand(
 ): KubectlCommand {
   return {
     ...{ name: `config ${name}`, description: about, usage, flags: {}, ...overrides },
-    // biome-ignore lint/correctness/useYield: it asks nobody
+    // biome-ignore lint/correctness/useYield: the command sends no request
     *run(shell) {
       shell.out(getOutput(shell));
     },

@@ -148,28 +148,28 @@ function* simulateAction(
     createObjectLookup(world),
     command,
   ];
-  const fates = trialAction.objects.map((manifest, i): DryRunOutcome => {
+  const outcomes = trialAction.objects.map((manifest, i): DryRunOutcome => {
     const errors = complaints.filter(({ task }) => task === i).flatMap(listErrorMessages);
     const lines = printed[i] ?? [];
-    const said = errors.length > 0 ? '' : (lines.find((line) => !isWarning(line)) ?? '');
-    const difference = said.endsWith(' configured')
+    const output = errors.length > 0 ? '' : (lines.find((line) => !isWarning(line)) ?? '');
+    const difference = output.endsWith(' configured')
       ? diffObjects(before(manifest), after(manifest))
       : [];
     const unmodeledFields =
-      said === ''
+      output === ''
         ? []
         : findUnmodeledFields(after(manifest) ?? manifest, history.runContext.cluster.kube);
     const modelWarnings = unmodeledFields.map(
       ({ message, remedy }) => `Warning: Orrery: ${message}; ${remedy}`,
     );
     return {
-      output: said,
+      output: output,
       errors,
       warnings: [...lines.filter(isWarning), ...modelWarnings],
       diff: difference,
     };
   });
-  return { state: 'over', outcomes: fates, duration: took };
+  return { state: 'over', outcomes: outcomes, duration: took };
 }
 
 function isWarning(line: string): boolean {

@@ -1,7 +1,7 @@
 import type { RequestOptions } from '../../kube/client/apiClient';
 import { findClosestMatch } from '../../suggest';
 import { createClientError, formatErrors, type KubectlError } from '../errors';
-import { withIdentity } from '../speaker';
+import { withIdentity } from '../identity';
 import { KUBECTL_COMMANDS, UNMODELED_COMMANDS } from './kubectlCommands';
 import {
   CONTEXT_NAMESPACE_FILE,

@@ -27,7 +27,7 @@ export interface Plugin {
    * Events that may help a pod that this plugin rejected. Other events do not requeue it. Defaults
    * to `ALL_EVENTS`.
    */
-  readonly wokenBy?: readonly RegisteredEvent[];
+  readonly eventsToRegister?: readonly RegisteredEvent[];
   /** A pod rejected here is gated and not attempted. */
   preEnqueue?(pod: Pod): Refusal | null;
   /** Returns non-negative integers that sort waiting pods, lowest first. */
@@ -65,7 +65,7 @@ export interface Plugin {
   /** Polled every second after the reserved objects are written, until the pod can be bound. */
   preBind?(binding: PreBindInput): PreBindResult;
   /** Not an extension point: exposes what the plugin counts to spread a pod, for display. */
-  spreads?(pod: Pod, snapshot: Snapshot): readonly SpreadConstraintInfo[];
+  getSpreadConstraints?(pod: Pod, snapshot: Snapshot): readonly SpreadConstraintInfo[];
 }
 
 export interface SpreadConstraintInfo {

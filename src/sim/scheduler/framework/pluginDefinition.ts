@@ -3,7 +3,10 @@ import type { isFeatureEnabled } from '../../kube/release';
 import type { ConfigError, ExtensionPoint, PluginRef, ProfileConfig } from '../schedulerConfig';
 import type { PluginFactory } from './framework';
 
-/** Everything that profiles, validation and the JSON Schema know about a plugin. A factory that takes args needs their schema. */
+/**
+ * Describes a plugin for profiles, validation and the JSON Schema. A plugin whose factory takes
+ * args must also give their schema.
+ */
 export type PluginDefinition = RegisteredPlugin &
   (
     | {

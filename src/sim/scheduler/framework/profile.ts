@@ -3,7 +3,7 @@
 import type { Release } from '../../kube/release';
 import { isFeatureEnabled } from '../../kube/release';
 import type { Pod } from '../../kube/types';
-import { REGISTRY } from '../plugins';
+import { PLUGINS } from '../plugins';
 import { getEnabledPlugins, getMultiPointPlugins, getPluginNamesForPoint } from '../profileConfig';
 import {
   EXTENSION_POINTS,
@@ -72,7 +72,7 @@ function createPlugins(release: Release, config: ProfileConfig): EnabledPlugin[]
     [getMultiPointPlugins(config), ...pluginsByPoint.values()].flat().map(({ name }) => name),
   );
   const enabled = [...names].flatMap((name) => {
-    const { create, featureGate } = REGISTRY.find((definition) => definition.name === name) ?? {};
+    const { create, featureGate } = PLUGINS.find((definition) => definition.name === name) ?? {};
     if (featureGate !== undefined && !isFeatureEnabled(release, featureGate)) return [];
     // The schema validated that the args belong to this plugin.
     const plugin = create?.(release, getPluginArgs(config, name) as never);

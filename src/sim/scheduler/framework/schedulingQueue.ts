@@ -261,9 +261,9 @@ function isPodWorthRequeuing(
 ): boolean {
   const rejectingPlugins = gate === null ? refusedBy : [gate.plugin];
   return profile.some(
-    ({ plugin: { name, wokenBy = ALL_EVENTS } }) =>
+    ({ plugin: { name, eventsToRegister = ALL_EVENTS } }) =>
       rejectingPlugins.includes(name) &&
-      wokenBy.some(
+      eventsToRegister.some(
         ({ resource, actions, hint }) =>
           resource === event.resource &&
           actions.includes(event.action) &&

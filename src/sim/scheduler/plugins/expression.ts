@@ -4,7 +4,7 @@ import type { PluginFactory } from '../framework/framework';
 import { createArgsSchema } from '../framework/pluginArgs';
 import type { PluginDefinition } from '../framework/pluginDefinition';
 import { EXPRESSION_PLUGIN, getScoreExpression } from '../schedulerConfig';
-import { expression as expressionSchema } from '../scoringLimits';
+import { expressionSchema } from '../scoringLimits';
 
 /** A user-defined score as a CEL expression, in place of a plugin that would be written in Go. */
 export const expressionPlugin: PluginFactory<{ readonly expression?: string }> = (

@@ -1,4 +1,4 @@
-/** Registry of the scheduler's plugin factories. */
+/** Registry of the scheduler's plugins. */
 
 import type { PluginDefinition } from '../framework/pluginDefinition';
 import type { ExtensionPoint } from '../schedulerConfig';
@@ -27,7 +27,7 @@ import { volumeZoneDefinition } from './volumeZone';
  * Plugins in their default order, with their weights and the points that the real ones extend
  * (apis/config/v1/default_plugins.go).
  */
-export const REGISTERED = [
+export const PLUGIN_TABLE = [
   schedulingGatesDefinition,
   prioritySortDefinition,
   nodeUnschedulableDefinition,
@@ -49,9 +49,11 @@ export const REGISTERED = [
   defaultBinderDefinition,
   expressionDefinition,
 ] as const;
-export const REGISTRY: readonly PluginDefinition[] = REGISTERED;
 
-type PluginTableRow = (typeof REGISTERED)[number];
+/** `PLUGIN_TABLE` without its literal types, so that optional fields can be read. */
+export const PLUGINS: readonly PluginDefinition[] = [...PLUGIN_TABLE];
+
+type PluginTableRow = (typeof PLUGIN_TABLE)[number];
 export type PluginName = PluginTableRow['name'];
 type PluginsAtPoint<P extends ExtensionPoint, R = PluginTableRow> = R extends PluginTableRow
   ? [P & R['points'][number]] extends [never]

@@ -34,7 +34,7 @@ export const interPodAffinity: PluginFactory<InterPodAffinityArgs> = (
   { hardPodAffinityWeight = 1, ignorePreferredTermsOfExistingPods = false } = {},
 ) => ({
   name: 'InterPodAffinity',
-  wokenBy: [
+  eventsToRegister: [
     {
       resource: 'AssignedPod',
       actions: ['Add', 'UpdatePodLabel', 'Delete'],

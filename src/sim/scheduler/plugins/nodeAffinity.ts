@@ -30,7 +30,7 @@ export const nodeAffinity: PluginFactory<NodeAffinityArgs> = (_release, { addedA
     );
   return {
     name: 'NodeAffinity',
-    wokenBy: [
+    eventsToRegister: [
       {
         resource: 'Node',
         actions: ['Add', 'UpdateNodeLabel'],

@@ -7,7 +7,7 @@ import type { PluginDefinition } from '../framework/pluginDefinition';
  */
 export const nodeName: PluginFactory = () => ({
   name: 'NodeName',
-  wokenBy: [{ resource: 'Node', actions: ['Add'] }],
+  eventsToRegister: [{ resource: 'Node', actions: ['Add'] }],
   filter: ({ spec: { nodeName = '' } }, node) =>
     nodeName === '' || nodeName === node.name
       ? null

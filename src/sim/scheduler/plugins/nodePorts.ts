@@ -5,7 +5,7 @@ import { FILTER_POINTS, type PluginDefinition } from '../framework/pluginDefinit
 /** Ensures that each host port is used only once per node (plugins/nodeports). */
 export const nodePorts: PluginFactory = () => ({
   name: 'NodePorts',
-  wokenBy: [
+  eventsToRegister: [
     {
       resource: 'AssignedPod',
       actions: ['Delete'],

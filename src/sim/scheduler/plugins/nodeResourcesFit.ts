@@ -79,7 +79,7 @@ export const nodeResourcesFit: PluginFactory<FitArgs> = (
   };
   return {
     name: 'NodeResourcesFit',
-    wokenBy: [
+    eventsToRegister: [
       { resource: 'AssignedPod', actions: ['Delete'] },
       {
         resource: 'AssignedPod',

@@ -14,7 +14,7 @@ export const UNSCHEDULABLE_TAINT: Taint = {
 /** Keeps new pods off a cordoned node (plugins/nodeunschedulable). */
 export const nodeUnschedulable: PluginFactory = () => ({
   name: 'NodeUnschedulable',
-  wokenBy: [
+  eventsToRegister: [
     {
       resource: 'Node',
       actions: ['Add', 'UpdateNodeTaint'],

@@ -11,7 +11,7 @@ import type { NodeInfo, Refusal, Snapshot } from '../types';
  */
 export const nodeVolumeLimits: PluginFactory = () => ({
   name: 'NodeVolumeLimits',
-  wokenBy: [
+  eventsToRegister: [
     { resource: 'CSINode', actions: ['Add'] },
     {
       resource: 'CSINode',

@@ -74,7 +74,7 @@ export const podTopologySpread: PluginFactory<PodTopologySpreadArgs> = (
   };
   return {
     name: 'PodTopologySpread',
-    wokenBy: [
+    eventsToRegister: [
       {
         resource: 'AssignedPod',
         actions: ['Add', 'UpdatePodLabel', 'Delete'],
@@ -87,7 +87,7 @@ export const podTopologySpread: PluginFactory<PodTopologySpreadArgs> = (
         hint: isSchedulableAfterNodeChange,
       },
     ],
-    spreads: (pod, snapshot) =>
+    getSpreadConstraints: (pod, snapshot) =>
       (['DoNotSchedule', 'ScheduleAnyway'] as const).flatMap((action) => {
         const constraints = getConstraints(pod, snapshot, action);
         const isDefault = getPodConstraints(pod).length === 0;

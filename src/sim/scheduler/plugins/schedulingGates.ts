@@ -4,7 +4,7 @@ import type { PluginDefinition } from '../framework/pluginDefinition';
 /** Holds a pod back until all its scheduling gates are removed (plugins/schedulinggates). */
 export const schedulingGates: PluginFactory = () => ({
   name: 'SchedulingGates',
-  wokenBy: [{ resource: 'TargetPod', actions: ['UpdatePodSchedulingGatesEliminated'] }],
+  eventsToRegister: [{ resource: 'TargetPod', actions: ['UpdatePodSchedulingGatesEliminated'] }],
   preEnqueue: ({ spec: { schedulingGates = [] } }) => {
     if (schedulingGates.length === 0) return null;
     const gates = schedulingGates.map(({ name }) => name).join(' ');

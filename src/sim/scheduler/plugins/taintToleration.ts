@@ -8,7 +8,7 @@ import { podToleratesTaint } from '../framework/taints';
 /** Keeps pods off nodes whose taints they do not tolerate (plugins/tainttoleration). */
 export const taintToleration: PluginFactory = (release) => ({
   name: 'TaintToleration',
-  wokenBy: [
+  eventsToRegister: [
     {
       resource: 'Node',
       actions: ['Add', 'UpdateNodeTaint'],

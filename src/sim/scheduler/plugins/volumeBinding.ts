@@ -11,10 +11,10 @@ import {
   bindVolumeToClaim,
   type PersistentVolumeClaim as Claim,
   canNodeAccessVolume,
-  getPodClaims as claimsOf,
   findMatchingVolume,
   formatNotOwnerError,
   getCapacityBytes,
+  getPodClaims,
   getRequestedBytes,
   getStorageClassName,
   getVolumeRejection,
@@ -59,7 +59,7 @@ export const volumeBinding: PluginFactory<VolumeBindingArgs> = (
   { bindTimeoutSeconds = 600 } = {},
 ) => ({
   name: 'VolumeBinding',
-  wokenBy: [
+  eventsToRegister: [
     {
       resource: 'StorageClass',
       actions: ['Add', 'Update'],
@@ -76,13 +76,13 @@ export const volumeBinding: PluginFactory<VolumeBindingArgs> = (
     { resource: 'CSINode', actions: ['Add'] },
   ],
   preFilter: (pod, snapshot) => {
-    const claimUses = claimsOf(pod);
+    const claimUses = getPodClaims(pod);
     if (claimUses.length === 0) return 'skip';
     const [refusal] = claimUses.flatMap(
       (claimUse) => checkClaimUsable(claimUse, pod, snapshot) ?? [],
     );
     if (refusal !== undefined) return { refusal };
-    const claims = getPodClaims(snapshot, pod);
+    const claims = findPodClaims(snapshot, pod);
     const unbound = claims
       .filter((claim) => !isBound(claim) && !isDelayedBinding(snapshot, claim))
       .map((claim) => ({
@@ -119,7 +119,7 @@ export const volumeBinding: PluginFactory<VolumeBindingArgs> = (
   },
   reserve: (pod, node, snapshot) => {
     const { staticBindings, toProvision } = findPodVolumes(
-      getDelayedClaims(getPodClaims(snapshot, pod), snapshot),
+      getDelayedClaims(findPodClaims(snapshot, pod), snapshot),
       node,
     );
     return [
@@ -139,8 +139,8 @@ export const volumeBinding: PluginFactory<VolumeBindingArgs> = (
 const NONE_TO_BIND = "node(s) didn't find available persistent volumes to bind";
 const NO_SUCH_VOLUME = 'node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)';
 
-function getPodClaims(snapshot: Snapshot, pod: Pod): Claim[] {
-  return claimsOf(pod).flatMap(({ key }) => findClaim(snapshot, key) ?? []);
+function findPodClaims(snapshot: Snapshot, pod: Pod): Claim[] {
+  return getPodClaims(pod).flatMap(({ key }) => findClaim(snapshot, key) ?? []);
 }
 
 /** Decided by the binder's annotation, regardless of the phase. */

@@ -15,7 +15,7 @@ import type { NodeInfo } from '../types';
  */
 export const volumeRestrictions: PluginFactory = () => ({
   name: 'VolumeRestrictions',
-  wokenBy: [
+  eventsToRegister: [
     {
       resource: 'AssignedPod',
       actions: ['Delete'],

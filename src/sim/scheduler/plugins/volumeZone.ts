@@ -25,7 +25,7 @@ import type { NodeInfo, Refusal, Snapshot } from '../types';
  */
 export const volumeZone: PluginFactory = () => ({
   name: 'VolumeZone',
-  wokenBy: [
+  eventsToRegister: [
     {
       resource: 'StorageClass',
       actions: ['Add'],

@@ -4,7 +4,7 @@ import { useState } from 'react';
 import type { Action } from '../../../actions/registry';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import type { RequestChoices } from '../../../sim/apiserver/gateView';
-import type { RequestTrace } from '../../../sim/apiserver/requestTraces';
+import type { RequestTrace } from '../../../sim/apiserver/traceBuilder';
 import { buildApiPath } from '../../../sim/kube/api';
 import type { ClientIdentity } from '../../../sim/kubectl/types';
 import { getActionObstacle } from '../../../store/acting';
@@ -152,7 +152,7 @@ export function WhatIfForm({
     await session.act([
       buildRequestAction(values, senders.find(([key]) => key === values.who)?.[2]),
     ]);
-    await session.settled();
+    await session.waitUntilSettled();
     session.step({ at: store.getState().instant.at + RESPONSE_WAIT_MICROS });
   }
   const renderSelect = (

@@ -1,6 +1,6 @@
 import { FLAG_NAMES, type FlagName } from '../../../sim/apiserver/commandLine';
-import type { RequestTrace, StageOutcome, TraceStage } from '../../../sim/apiserver/requestTraces';
-import { getFlagDefinition } from '../flagTexts';
+import type { RequestTrace, StageOutcome, TraceStage } from '../../../sim/apiserver/traceBuilder';
+import { getFlagDescription } from '../flagTexts';
 
 /** Texts of the request pipeline. Server output is never translated. */
 
@@ -182,7 +182,7 @@ const en = {
     'advertise-address': 'The address that the Service kubernetes leads to.',
     'cert-dir': 'Where its own certificate lies. Ignored when --tls-cert-file is given.',
   },
-  describeFlag: (name: FlagName) => getFlagDefinition(name).description.en,
+  describeFlag: (name: FlagName) => getFlagDescription(name).description.en,
   causes: {
     same: 'No difference.',
     unread: 'This request never comes to a stage that reads the option.',
@@ -302,7 +302,7 @@ const ko: typeof en = {
     'advertise-address': 'kubernetes 서비스가 가리키는 주소예요.',
     'cert-dir': '자기 인증서를 두는 곳이에요. --tls-cert-file이 있으면 무시해요.',
   },
-  describeFlag: (name) => getFlagDefinition(name).description.ko,
+  describeFlag: (name) => getFlagDescription(name).description.ko,
   causes: {
     same: '달라지지 않아요.',
     unread: '이 요청은 그 옵션을 읽는 단계를 지나지 않아요.',

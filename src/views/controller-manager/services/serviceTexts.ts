@@ -25,8 +25,8 @@ const en = {
   selectorHint: 'A pod is chosen if it has every label of the selector, in the same namespace.',
   chosen: (name: string) => `${name} has every label of the selector.`,
   left: (name: string) => `${name} has gone, or the selector does not choose it.`,
-  miss: (name: string, wanted: string, has: string) =>
-    has ? `${name} has ${has}, not ${wanted}.` : `${name} lacks ${wanted}.`,
+  miss: (name: string, desired: string, has: string) =>
+    has ? `${name} has ${has}, not ${desired}.` : `${name} lacks ${desired}.`,
   lacks: (label: string) => `lacks ${label}`,
   entry: {
     ready: 'Requests may go to this address.',
@@ -138,8 +138,8 @@ const ko: ServiceTexts = {
   selectorHint: '같은 네임스페이스에서 셀렉터의 라벨을 모두 가진 파드가 선택돼요.',
   chosen: (name) => `${name}: 셀렉터의 라벨을 모두 가졌어요.`,
   left: (name) => `${name}: 사라졌거나 셀렉터에 맞지 않아요.`,
-  miss: (name, wanted, has) =>
-    has ? `${name}: ${wanted} 대신 ${has} 라벨이 있어요.` : `${name}: ${wanted} 라벨이 없어요.`,
+  miss: (name, desired, has) =>
+    has ? `${name}: ${desired} 대신 ${has} 라벨이 있어요.` : `${name}: ${desired} 라벨이 없어요.`,
   lacks: (label) => `${label} 없음`,
   entry: {
     ready: '이 주소로 요청을 보낼 수 있어요.',

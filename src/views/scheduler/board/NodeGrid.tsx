@@ -79,7 +79,7 @@ export function NodeGrid(props: GridProps) {
     estimateSize: () => rowHeight,
     overscan: 1,
   });
-  // biome-ignore lint/correctness/useExhaustiveDependencies: it remembers the sizes of another pitch
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the virtualizer caches sizes, so it must remeasure when the pitch changes
   useEffect(() => virtual.measure(), [virtual, rowHeight]);
   const active = cursor?.row ?? -1;
   useEffect(

@@ -127,9 +127,9 @@ export const QueueStrip = memo(function QueueStrip({
  * Formats one line per resource, such as `node: added, resized`. Kinds without a translation keep
  * their names.
  */
-function formatRequeueEvents({ wokenBy }: WaitingPod, lang: Lang): string {
+function formatRequeueEvents({ eventsToRegister }: WaitingPod, lang: Lang): string {
   const translate = (name: string) => boardTexts[lang].events[name] ?? name;
-  return Object.entries(wokenBy)
+  return Object.entries(eventsToRegister)
     .map(
       ([resource, actions]) => `\n· ${translate(resource)}: ${actions.map(translate).join(', ')}`,
     )

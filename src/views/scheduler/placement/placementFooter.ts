@@ -45,7 +45,7 @@ export function layoutFooter(ctx: PlacementContext): Footer {
         : smallFontSize;
     const height = Math.round(size * (isNarrow ? 1.2 : 1.4));
     if (title !== '' && !isNarrow) {
-      const words = [{ text: title, x: 0, y: 11, size: smallFontSize, className: 'quiet' }];
+      const markTexts = [{ text: title, x: 0, y: 11, size: smallFontSize, className: 'quiet' }];
       marks.push({
         key: title,
         className: 'plain',
@@ -54,7 +54,7 @@ export function layoutFooter(ctx: PlacementContext): Footer {
         y,
         width: 0,
         height: 22,
-        texts: words,
+        texts: markTexts,
       });
       y += 22;
     }

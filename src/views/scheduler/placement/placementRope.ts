@@ -94,7 +94,7 @@ export function layoutRope(frame: PlacementFrame): Mark[] {
 function layoutPoints(frame: PlacementFrame): Mark[] {
   const { boxes, show, lang, largeFontSize, isNarrow, nodesArea, review } = frame;
   if (!review?.nodes.some(({ score }) => score !== null)) return [];
-  const words = texts[lang];
+  const labels = texts[lang];
   const { middle, sums, line } = getRopeGeometry(frame);
   const [title, number] = isNarrow ? [40, 34] : [80, 56];
   const maxPoints = Math.max(2 * MAX_NODE_SCORE, ...boxes.map((box) => sumShownPoints(frame, box)));
@@ -153,7 +153,7 @@ function layoutPoints(frame: PlacementFrame): Mark[] {
       const scores = boxes.flatMap((box) => getPluginScore(frame, box, plugin) ?? []);
       const weight = scores[0]?.weight ?? 1;
       const name =
-        words.scoreNames[layer] + (show.has('weights') && weight !== 1 ? ` × ${weight}` : '');
+        labels.scoreNames[layer] + (show.has('weights') && weight !== 1 ? ` × ${weight}` : '');
       // Weights are applied only once the sums are shown, so that the learner can predict the
       // result.
       const points = scores.map(({ score }) => score * (show.has('sums') ? weight : 1));
@@ -162,7 +162,7 @@ function layoutPoints(frame: PlacementFrame): Mark[] {
         i,
         name,
         points,
-        `${plugin}: ${words.scoreHints[layer]} ${words.weightHint(weight)}`,
+        `${plugin}: ${labels.scoreHints[layer]} ${labels.weightHint(weight)}`,
       );
     }),
     {
@@ -177,9 +177,9 @@ function layoutPoints(frame: PlacementFrame): Mark[] {
     ...layoutRow(
       'sums',
       SCORE_LAYERS.length,
-      new Set(review.nodes.map(({ score }) => score?.total)).size === 1 ? words.tie : words.sum,
+      new Set(review.nodes.map(({ score }) => score?.total)).size === 1 ? labels.tie : labels.sum,
       boxes.map((box) => sumShownPoints(frame, box)),
-      words.sumOfShown,
+      labels.sumOfShown,
     ),
   ];
 }

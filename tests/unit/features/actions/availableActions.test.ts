@@ -4,7 +4,7 @@ import { getAvailableActions } from '../../../../src/actions/registry';
 import { getLatestOutcome } from '../../../../src/features/actions/LastActionStatus';
 import type { ClientView } from '../../../../src/sim/client/types';
 import type { TimelineView } from '../../../../src/sim/contract';
-import type { MemberView } from '../../../../src/sim/etcd/types';
+import type { MemberView } from '../../../../src/sim/etcd/viewTypes';
 import type { LinkView, NetworkView } from '../../../../src/sim/network/types';
 import { findLeader, getNextMemberName } from '../../../../src/store/selectors';
 import { createEvent } from '../../../support/fixturePlayer';
@@ -34,7 +34,7 @@ const listActions = (
     members: [target],
     leader: currentLeader,
     network: createNetwork(target.name, reach),
-    lamp: null,
+    invariantStatus: null,
     key: null,
     nextName: 'e9',
   })

@@ -25,12 +25,12 @@ async function openConsole(lag: number) {
     moment: { at: 3_000_000 },
     ...{ bookmarks: [], beside: null, proof: null, selection: null },
   });
-  await session.settled();
+  await session.waitUntilSettled();
   const query: typeof session.query = async (name, ask) => {
     const answer = await session.query(name, ask);
     const { playback, instant } = store.getState();
     if (name === 'transcript' && isPlaying(playback)) session.seek({ at: instant.at + lag });
-    await session.settled();
+    await session.waitUntilSettled();
     return answer;
   };
   // The console uses nothing else of the page.

@@ -14,8 +14,8 @@ import { openApp } from '../../../support/testApp';
 const { session, store } = await openApp('#/s/replicas-heal?t=12s&mode=explore', 'replicas-heal');
 
 async function dryRun(action: NonNullable<DryRunRequest['action']>) {
-  let progress = await session.query('rehearsal', { ticket: 1, action });
-  while (progress.state === 'going') progress = await session.query('rehearsal', { ticket: 1 });
+  let progress = await session.query('dryRun', { ticket: 1, action });
+  while (progress.state === 'going') progress = await session.query('dryRun', { ticket: 1 });
   if (progress.state !== 'over') throw new Error(progress.reason);
   return progress.outcomes;
 }
@@ -90,13 +90,13 @@ describe('manifest import and export', () => {
       '30 a document must be a mapping',
     ]);
     expect(await session.query('traceHash', {})).toEqual(before);
-    expect((await session.query('exported', { isPortable: false })).namespaces).not.toContain(
-      'shop',
-    );
+    expect(
+      (await session.query('exportedObjects', { isPortable: false })).namespaces,
+    ).not.toContain('shop');
   });
 
   test('a change shows its diff against the live object, and an edit shows its error at its line', async () => {
-    const { text } = await session.query('exported', {
+    const { text } = await session.query('exportedObjects', {
       id: 'replicaset/default/web',
       isPortable: true,
     });
@@ -115,7 +115,7 @@ describe('manifest import and export', () => {
   });
 
   test('an export includes the objects that the object owns', async () => {
-    const { text } = await session.query('exported', {
+    const { text } = await session.query('exportedObjects', {
       id: 'replicaset/default/web',
       withOwned: true,
       isPortable: false,
@@ -128,9 +128,9 @@ describe('manifest import and export', () => {
     const action = createApplyAction([{ name: 'a.yaml', text: MIXED }], pieces, good);
     expect(action.files['a.yaml']).toBe(MIXED);
     await session.act([action]);
-    await session.computed();
+    await session.waitUntilComputed();
     session.seek({ at: 14e6 });
-    await session.settled();
+    await session.waitUntilSettled();
     const kubectl = store.getState().instant.objects.get('kubectl/kubectl');
     expect(
       kubectl?.kind === 'kubectl' &&
@@ -141,10 +141,10 @@ describe('manifest import and export', () => {
       'service/s created',
       'job.batch/j created',
     ]);
-    const { text } = await session.query('exported', { isPortable: true });
+    const { text } = await session.query('exportedObjects', { isPortable: true });
     expect(text).not.toMatch(/uid|resourceVersion|status:|clusterIP/);
     await session.undo();
-    await session.settled();
+    await session.waitUntilSettled();
     expect(
       (await validateManifests(text)).fates.map(({ output, errors }) => output || errors),
     ).toEqual([

@@ -71,11 +71,11 @@ async function openRun(at: number, document: unknown = minority) {
     moment: { at },
     selection: null,
   });
-  await session.computed();
-  await session.settled();
+  await session.waitUntilComputed();
+  await session.waitUntilSettled();
   const go = async (to: Parameters<typeof session.step>[0]) => {
     session.step(to);
-    await session.settled();
+    await session.waitUntilSettled();
   };
   const getFingerprint = async () => (await session.query('fingerprint', {})).fingerprint;
   /** Captures everything that undo must restore. */

@@ -61,7 +61,7 @@ async function openSession(moment: 'poster' | { at: number } = 'poster') {
   async function play(ticks: number): Promise<void> {
     for (let count = 0; count < ticks; count += 1) {
       manualClock.tick(50);
-      await session.settled();
+      await session.waitUntilSettled();
     }
   }
   return { store, player, session, hand: manualClock, kept: lessonStops, at, play };
@@ -90,7 +90,7 @@ describe('a session', () => {
     session.play();
     await play(1);
     manualClock.tick(3_600_000);
-    await session.settled();
+    await session.waitUntilSettled();
     // The gap counts as a tenth of a second at 10×; the next tick is 50 ms as usual.
     expect(at()).toBe(second);
     await play(1);
@@ -103,7 +103,7 @@ describe('a session', () => {
     session.play();
     await play(3);
     session.pause();
-    await session.settled();
+    await session.waitUntilSettled();
     const move = { watch: 50, until: 10 * second };
     expect(player.requestedMoves).toEqual([move, move, 'here']);
     expect(at()).toBe(0.1 * second);
@@ -124,7 +124,7 @@ describe('a session', () => {
     changeView(store, { reducedMotion: true });
     session.nextLessonStep();
     expect(manualClock.isAsked).toBe(false);
-    await session.settled();
+    await session.waitUntilSettled();
     expect(at()).toBe(5 * second);
   });
 
@@ -133,7 +133,7 @@ describe('a session', () => {
     session.nextLessonStep();
     await play(2);
     session.nextLessonStep();
-    await session.settled();
+    await session.waitUntilSettled();
     expect(at()).toBe(5 * second);
     expect(store.getState().playback.state).toBe('paused');
   });
@@ -144,7 +144,7 @@ describe('a session', () => {
     await play(3);
     expect(store.getState().playback.state).toBe('atEnd');
     session.toggle();
-    await session.settled();
+    await session.waitUntilSettled();
     expect(at()).toBe(0);
     expect(store.getState().playback.state).toBe('playing');
   });
@@ -152,11 +152,11 @@ describe('a session', () => {
   it('keeps single steps in order and replaces absolute seeks', async () => {
     const { session, at, player } = await openSession({ at: 0 });
     for (let count = 0; count < 3; count += 1) session.step('next');
-    await session.settled();
+    await session.waitUntilSettled();
     expect(at()).toBe(3 * second);
     player.requestedMoves.length = 0;
     for (let to = 4; to < 9; to += 1) session.seek({ at: to * second });
-    await session.settled();
+    await session.waitUntilSettled();
     expect(player.requestedMoves.length).toBeLessThanOrEqual(2);
     expect(at()).toBe(8 * second);
   });
@@ -165,7 +165,7 @@ describe('a session', () => {
     const { store, session, at, player } = await openSession({ at: 3 * second });
     player.failNext = new Error('the worker is gone');
     session.step('next');
-    await session.settled();
+    await session.waitUntilSettled();
     expect(store.getState().playback).toMatchObject({
       state: 'broken',
       message: 'the worker is gone',

@@ -78,7 +78,7 @@ test.each([
     library: new Proxy(library, { get: () => () => new Promise(noop) }),
   });
   session.step({ at: 4_000_000 });
-  await session.settled();
+  await session.waitUntilSettled();
   address.pushMoment();
   if (meanwhile === 'clicked') location.hash = '#/s/first-election';
   if (meanwhile === 'opened') void address.open(hash, {});

@@ -32,7 +32,7 @@ const link: Link = {
     bookmarks: [2_000_000],
     fingerprint: '01234567',
     engine: '2',
-    way: `bg~${'A'.repeat(48)}`,
+    checksums: `bg~${'A'.repeat(48)}`,
   },
 };
 const shareOptions = { what: 'moment', changes: true, lang: null, theme: null } as const;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { toEventView } from '../../../../src/player/viewEvent';
+import { toEventView } from '../../../../src/player/eventView';
 import type { FlagChanges, Flags } from '../../../../src/sim/apiserver/commandLine';
 import { buildApiServerView } from '../../../../src/sim/apiserver/observer';
 import { dealHand } from '../../../../src/sim/apiserver/server/fairness';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { type Action, getAvailableActions } from '../../../../src/actions/registry';
-import { toEventView } from '../../../../src/player/viewEvent';
+import { toEventView } from '../../../../src/player/eventView';
 import { getByPath, getOutcome } from '../../../../src/scenario/outcome';
 import { parseCloudFlags } from '../../../../src/sim/cloud-controller-manager/cloudFlags';
 import { cloudProvider } from '../../../../src/sim/cloud-controller-manager/provider';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { toEventView } from '../../../../src/player/viewEvent';
+import { toEventView } from '../../../../src/player/eventView';
 import type { MemberState } from '../../../../src/sim/etcd/types';
 import type { ApiRequest } from '../../../../src/sim/kube/api';
 import { parseTime } from '../../../../src/sim/kube/time';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { BranchCache } from '../../../../src/player/branchCache';
-import { toEventView } from '../../../../src/player/viewEvent';
+import { toEventView } from '../../../../src/player/eventView';
 import { readDocument } from '../../../../src/scenario/read';
 import type { ClientState } from '../../../../src/sim/client/types';
 import type { MemberState } from '../../../../src/sim/etcd/types';

@@ -3,7 +3,7 @@ import { FILTER_STAGES, KNOWN_REASONS } from '../../../../src/explain/pending/kn
 import type { Node, Pod } from '../../../../src/sim/kube/types';
 import { getNodeClusterEvents } from '../../../../src/sim/scheduler/framework/clusterEvents';
 import { buildProfile } from '../../../../src/sim/scheduler/framework/profile';
-import { REGISTRY } from '../../../../src/sim/scheduler/plugins';
+import { PLUGINS } from '../../../../src/sim/scheduler/plugins';
 import { nodeName } from '../../../../src/sim/scheduler/plugins/nodeName';
 import {
   getPluginNamesForPoint,
@@ -27,7 +27,7 @@ const UNUSED_EXTENSION_POINTS: Readonly<Record<string, readonly ExtensionPoint[]
   DefaultPreemption: ['preEnqueue'],
 };
 
-const FACTORIES = REGISTRY.flatMap(({ name, create }) => (create ? [[name, create] as const] : []));
+const FACTORIES = PLUGINS.flatMap(({ name, create }) => (create ? [[name, create] as const] : []));
 
 it.each(FACTORIES)('%s implements the extension points that the registry lists', (name, create) => {
   const plugin = create(RELEASE);

@@ -79,7 +79,13 @@ describe('the node strip', () => {
     expect(nodes[0]?.label).toBe('node n1, side A, leader, term 2, x=549');
     expect(nodes[3]).toMatchObject({ variant: 'campaigning', isBehind: true, value: 'x=249' });
     const calm = strip(HEALTHY_LANE).nodes;
-    expect(calm.map(({ variant }) => variant)).toEqual(['leads', 'plain', 'plain', 'paused', 'stopped']);
+    expect(calm.map(({ variant }) => variant)).toEqual([
+      'leads',
+      'plain',
+      'plain',
+      'paused',
+      'stopped',
+    ]);
     expect(calm[4]?.label).toBe('node n5, stopped, term 1, never written');
   });
 

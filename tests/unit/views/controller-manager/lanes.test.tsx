@@ -22,9 +22,9 @@ afterAll(() => {
 async function renderAt(seconds: number): Promise<void> {
   await act(async () => {
     root.render(null);
-    await app.session.computed();
+    await app.session.waitUntilComputed();
     app.session.step({ at: Math.round(seconds * 1e6) });
-    await app.session.settled();
+    await app.session.waitUntilSettled();
   });
   const { instant } = app.store.getState();
   await act(async () =>
@@ -81,7 +81,7 @@ test('a controller can be disabled, and its pods are then not created', async ()
   click('replicaset-controller name');
   await act(async () => {
     container.querySelector<HTMLElement>('p button')?.click();
-    await app.session.settled();
+    await app.session.waitUntilSettled();
   });
   await renderAt(42);
   expect(container.querySelector('s')?.textContent).toBe('replicaset');

@@ -3,7 +3,7 @@ import { readDocument } from '../../../../src/scenario/read';
 import { queryHandlers } from '../../../../src/sim/apiserver/queries';
 import { buildHeartbeatsView } from '../../../../src/sim/controller-manager/view-models/heartbeatsView';
 import { explainShortfall } from '../../../../src/sim/controller-manager/view-models/workloads';
-import { answers as kubelet } from '../../../../src/sim/kubelet/queries';
+import { queryHandlers as kubelet } from '../../../../src/sim/kubelet/queries';
 import { summarizeHealth } from '../../../../src/views/apiserver/ObjectCard';
 import { objectCardTexts } from '../../../../src/views/apiserver/objectTexts';
 import { webDeployment } from '../../../support/kubeCluster';

@@ -70,8 +70,10 @@ test('no member is drawn as leader until the narration mentions one', async () =
   const named = lesson.findIndex(({ say }) => say.some(({ text }) => text.en.includes('leader')));
   for (const [step] of lesson.entries()) {
     const { members } = await layoutStepEnd(step, DESKTOP);
-    const marked = members.filter(({ look }) => look !== 'follower' && look !== 'stopped');
-    expect(marked.map(({ look, term }) => [look, term])).toEqual(
+    const marked = members.filter(
+      ({ appearance }) => appearance !== 'follower' && appearance !== 'stopped',
+    );
+    expect(marked.map(({ appearance, term }) => [appearance, term])).toEqual(
       step < named ? [] : [['leader', 'leader']],
     );
   }

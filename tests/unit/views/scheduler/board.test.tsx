@@ -185,10 +185,10 @@ describe('in a run', () => {
     expect(shown?.metadata.name).toBe('checkout-2');
     expect(unowned.first).toEqual([{ key: 'default/mailer', schedulerName: 'typo' }]);
     const { gated, unschedulable } = queues[0]?.lanes ?? expect.fail('no queue');
-    expect(gated.first.map(({ wokenBy }) => wokenBy)).toEqual([
+    expect(gated.first.map(({ eventsToRegister }) => eventsToRegister)).toEqual([
       { TargetPod: ['UpdatePodSchedulingGatesEliminated'] },
     ]);
-    expect(unschedulable.first[0]?.wokenBy.TargetPod).toContain('UpdatePodToleration');
+    expect(unschedulable.first[0]?.eventsToRegister.TargetPod).toContain('UpdatePodToleration');
     expect(unschedulable.first[0]?.until).toBeGreaterThan(305e6);
   });
 

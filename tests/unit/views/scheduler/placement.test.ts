@@ -55,7 +55,7 @@ const LESSONS = IDS.map((id) => {
   const ever = new Set(scenario.lesson.flatMap(({ scene }) => scene?.show ?? []));
   const steps = scenario.lesson.map(({ scene }, i) => {
     const film = new ScenePlayback(
-      buildScene(place, i, [answers]) ?? expect.fail(`${id} lacks a scene`),
+      buildScene(place, i, [queryHandlers]) ?? expect.fail(`${id} lacks a scene`),
       0,
     );
     const input: PlacementInput = {

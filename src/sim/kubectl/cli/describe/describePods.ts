@@ -1,4 +1,4 @@
-import { formatLabelSelector, NONE_CELL as NONE } from '../../../apiserver/kinds/columns';
+import { formatLabelSelector, NONE_CELL } from '../../../apiserver/kinds/columns';
 import { getNodeRoles } from '../../../apiserver/kinds/nodeKind';
 import { getPodQos } from '../../../apiserver/kinds/podKind';
 import { buildApiPath } from '../../../kube/api';
@@ -77,7 +77,7 @@ type FullPod = Pod & {
   readonly status: { readonly ephemeralContainerStatuses?: readonly ContainerStatus[] };
 };
 
-const NONE_CELL = `\t${NONE}`;
+const TABBED_NONE = `\t${NONE_CELL}`;
 
 function formatProbeHandler({ exec, httpGet, tcpSocket, grpc }: FullProbe): string {
   if (exec) return `exec ${formatGoList(exec.command)}`;
@@ -181,9 +181,9 @@ function describeMounts({ volumeMounts = [], volumeDevices = [] }: Container): L
     ({ devicePath, name }) => `${devicePath} from ${name}`,
   );
   return [
-    sectionIfAny('Mounts', mounts, NONE_CELL),
+    sectionIfAny('Mounts', mounts, TABBED_NONE),
     // Without mounts, the real kubectl also prints `<none>` here, above the devices.
-    devices.length > 0 && [`Devices:${mounts.length > 0 ? '' : NONE_CELL}`, indentLines(devices)],
+    devices.length > 0 && [`Devices:${mounts.length > 0 ? '' : TABBED_NONE}`, indentLines(devices)],
   ];
 }
 
@@ -200,7 +200,7 @@ function describeContainer(
         .map(
           (item) => `${item[portField] ?? 0}/${item.protocol}${item.name ? ` (${item.name})` : ''}`,
         )
-        .join(', ') || NONE,
+        .join(', ') || NONE_CELL,
     );
   const split = (words: readonly string[] = []) => words.flatMap((word) => word.split('\n'));
   const seccomp = container.securityContext?.seccompProfile;
@@ -228,7 +228,7 @@ function describeContainer(
     sectionIfAny(
       'Environment',
       env?.map((item) => describeEnvVar(item, container, pod)),
-      NONE_CELL,
+      TABBED_NONE,
     ),
     describeMounts(container),
   ];
@@ -280,7 +280,7 @@ export function describePodTemplate({ metadata, spec }: PodTemplate): Lines {
     optionalField('Service Account', spec.serviceAccountName),
     describeNamedItems('Init Containers', containers(spec.initContainers)),
     describeNamedItems('Containers', containers(spec.containers)),
-    describeNamedItems('Volumes', volumes) || field('Volumes', NONE),
+    describeNamedItems('Volumes', volumes) || field('Volumes', NONE_CELL),
     describeTopologySpread(spec),
     optionalField('Priority Class Name', spec.priorityClassName),
     describePlacement(spec),
@@ -309,7 +309,7 @@ function describePod(pod: FullPod, shell: Shell): Lines[] {
     optionalField('Priority Class Name', spec.priorityClassName),
     optionalField('Runtime Class Name', spec.runtimeClassName),
     optionalField('Service Account', spec.serviceAccountName),
-    field('Node', spec.nodeName ? `${spec.nodeName}/${status.hostIP ?? ''}` : NONE),
+    field('Node', spec.nodeName ? `${spec.nodeName}/${status.hostIP ?? ''}` : NONE_CELL),
     optionalField('Start Time', status.startTime && formatTimestamp(status.startTime)),
     describeLabelsAndAnnotations(metadata),
     hasEnded
@@ -329,7 +329,7 @@ function describePod(pod: FullPod, shell: Shell): Lines[] {
     sectionIfAny(
       'IPs',
       status.podIPs?.map(({ ip }) => field('IP', ip)),
-      NONE_CELL,
+      TABBED_NONE,
     ),
     describeController(metadata),
     optionalField('NominatedNodeName', status.nominatedNodeName),
@@ -344,7 +344,7 @@ function describePod(pod: FullPod, shell: Shell): Lines[] {
       'Readiness Gates',
       spec.readinessGates?.map(({ conditionType }) => [
         conditionType,
-        status.conditions?.find(({ type }) => type === conditionType)?.status ?? NONE,
+        status.conditions?.find(({ type }) => type === conditionType)?.status ?? NONE_CELL,
       ]),
     ),
     describeStatusTable(
@@ -354,7 +354,7 @@ function describePod(pod: FullPod, shell: Shell): Lines[] {
     sectionIfAny(
       'Volumes',
       spec.volumes?.map((item) => section(String(item.name), describeVolumeSource(item))),
-      NONE_CELL,
+      TABBED_NONE,
     ),
     field('QoS Class', status.qosClass ?? getPodQos(spec)),
     describePlacement(spec),
@@ -452,7 +452,7 @@ function* describeNode(node: Node, shell: Shell): Program<Lines> {
   const taints = sortByKey(spec.taints ?? [], ({ effect, key }) => `${effect},${key}`);
   return [
     describeName(metadata),
-    field('Roles', getNodeRoles(metadata.labels ?? {}).join(',') || NONE),
+    field('Roles', getNodeRoles(metadata.labels ?? {}).join(',') || NONE_CELL),
     describeLabelsAndAnnotations(metadata),
     describeCreationTime(metadata),
     multilineField(

@@ -1,8 +1,8 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
-import type { InvariantLampView } from '../../../../../src/sim/etcd/types';
+import type { InvariantStatusView } from '../../../../../src/sim/etcd/viewTypes';
 import { summarizeLogs } from '../../../../../src/views/etcd/LogPanel';
-import { InvariantLamp, summarizeRing } from '../../../../../src/views/etcd/RaftPanel';
+import { InvariantIndicator, summarizeRing } from '../../../../../src/views/etcd/RaftPanel';
 import { raftTexts } from '../../../../../src/views/etcd/raftTexts';
 import { readRaftWorld } from '../../../../../src/views/etcd/raftWorld';
 import { WORLDS } from './worlds';
@@ -15,10 +15,16 @@ const RULES = {
   oneVotePerTerm: true,
 };
 
-const renderLamp = (overrides: Partial<InvariantLampView>): string =>
+const renderLamp = (overrides: Partial<InvariantStatusView>): string =>
   renderToStaticMarkup(
-    <InvariantLamp
-      lamp={{ kind: 'lamp', violations: [], switchedOff: [], rules: RULES, ...overrides }}
+    <InvariantIndicator
+      invariantStatus={{
+        kind: 'lamp',
+        violations: [],
+        switchedOff: [],
+        rules: RULES,
+        ...overrides,
+      }}
       texts={raftTexts.en}
       onSelect={() => {}}
     />,

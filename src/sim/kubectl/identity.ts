@@ -1,3 +1,5 @@
+/** Applies a client's identity to its API requests. */
+
 import type { RequestOptions } from '../kube/client/apiClient';
 import type { ClientIdentity } from './types';
 
@@ -5,9 +7,9 @@ import type { ClientIdentity } from './types';
  * Adds an identity's credentials and impersonation headers to a request. A repeated header is
  * joined with commas.
  */
-export function withIdentity(apiRequest: RequestOptions, by: ClientIdentity): RequestOptions {
-  if (by === undefined) return apiRequest;
-  const { token, user, groups = [], anonymous, as, asGroups = [] } = by;
+export function withIdentity(apiRequest: RequestOptions, identity: ClientIdentity): RequestOptions {
+  if (identity === undefined) return apiRequest;
+  const { token, user, groups = [], anonymous, as, asGroups = [] } = identity;
   return {
     ...apiRequest,
     ...(anonymous && { credentials: null }),
@@ -17,7 +19,7 @@ export function withIdentity(apiRequest: RequestOptions, by: ClientIdentity): Re
     }),
     headers: {
       ...apiRequest.headers,
-      ...lowercaseHeaders(by.headers),
+      ...lowercaseHeaders(identity.headers),
       ...(as !== undefined && { 'impersonate-user': as }),
       ...(asGroups.length > 0 && { 'impersonate-group': asGroups.join(', ') }),
     },

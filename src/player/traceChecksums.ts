@@ -1,31 +1,35 @@
 import type { History } from './history';
 
 /**
- * A link's way (`w=`) lets a replay find where it first differs from the linked run. After each 24th of the events, the
- * way holds twelve bits of a rolling hash over their times, kinds, senders, receivers and types. A wrong replay is caught
- * at the right 24th with a probability of 4095 in 4096.
+ * A link's trace checksums (`w=`) let a replay find where it first differs from the linked run.
+ * After each 24th of the events, they hold twelve bits of a rolling hash over the events' times,
+ * kinds, senders, receivers and types. A wrong replay is caught at the right 24th with a
+ * probability of 4095 in 4096.
  */
 
 const CHECKSUM_SAMPLES = 24;
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 
 /** Returns the number of events in base 36, `~`, and 48 characters of samples. */
-export function encodeWay(history: History, step: number): string {
+export function encodeTraceChecksums(history: History, step: number): string {
   return `${step.toString(36)}~${computeSamples(history, step).join('')}`;
 }
 
-/** Returns the virtual times between which the run leaves the way, or null if it follows the whole way. */
-export function findDeparture(
+/**
+ * Returns the virtual times between which the run first differs from the checksums, or null if all
+ * of them match.
+ */
+export function findChecksumMismatch(
   history: History,
-  way: string,
+  checksums: string,
 ): { readonly from: number; readonly to: number } | null {
-  const match = /^([0-9a-z]{1,6})~([\w-]{48})$/.exec(way);
+  const match = /^([0-9a-z]{1,6})~([\w-]{48})$/.exec(checksums);
   if (match === null) return null;
   const step = Number.parseInt(match[1] ?? '0', 36);
   const samples = match[2] ?? '';
-  const own = computeSamples(history, step);
+  const ownSamples = computeSamples(history, step);
   for (let i = 0; i < CHECKSUM_SAMPLES; i += 1) {
-    const isSame = own[i] === samples.slice(2 * i, 2 * i + 2);
+    const isSame = ownSamples[i] === samples.slice(2 * i, 2 * i + 2);
     if (isSame && getSampleStep(step, i) <= history.length) continue;
     return {
       from: history.getTimeAtStep(Math.min(getSampleStep(step, i - 1), history.length)),

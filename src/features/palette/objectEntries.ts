@@ -1,3 +1,5 @@
+/** Turns view objects into command palette entries. */
+
 import type { ActionScene, EntityView } from '../../actions/definition';
 import type { LocalizedText } from '../../i18n/text';
 import type {
@@ -7,7 +9,7 @@ import type {
   PodView,
   WorkloadView,
 } from '../../sim/apiserver/objectViews';
-import type { MemberView } from '../../sim/etcd/types';
+import type { MemberView } from '../../sim/etcd/viewTypes';
 import type { EntityId } from '../../sim/kernel/types';
 import type { ViewObject } from '../../sim/viewObject';
 import { describeMemberRole } from '../../views/etcd/memberDescription';

@@ -2,7 +2,7 @@ import { memo, type ReactNode } from 'react';
 import { useCopy } from '../../hooks/useCopy';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatRunTime } from '../../player/narration';
-import type { TranscriptEntry as Typed } from '../../player/types';
+import type { TranscriptEntry } from '../../player/types';
 import { changeView, type State, select } from '../../store/store';
 import { goToEvent } from '../inspector/chainNavigation';
 import { consoleTexts } from './consoleTexts';
@@ -11,12 +11,12 @@ import { consoleTexts } from './consoleTexts';
  * One command in the transcript. Each query returns all commands as new objects, so the memo
  * compares them by value.
  */
-export const TranscriptEntry = memo(
-  function TranscriptEntry({ typed }: { typed: Typed }) {
+export const TranscriptItem = memo(
+  function TranscriptItem({ entry }: { entry: TranscriptEntry }) {
     const { store, session } = useOrrery();
     const labels = consoleTexts[useOrreryState(({ view }) => view.lang)];
     const [copyState, copy] = useCopy();
-    const { event, since, source, member, line, stdin, chunks, hasChanged } = typed;
+    const { event, since, source, member, line, stdin, chunks, hasChanged } = entry;
     const time = formatRunTime(since);
     const names =
       member === '' ? getObjectIdsByName(store.getState()) : new Map<string, string[]>();
@@ -25,11 +25,11 @@ export const TranscriptEntry = memo(
       changeView(store, { inspectorOpen: true });
     };
     return (
-      <div className="dock-entry" data-command={line} data-running={typed.isRunning || undefined}>
+      <div className="dock-entry" data-command={line} data-running={entry.isRunning || undefined}>
         <div className="dock-line">
           <code lang="en">{line}</code>
           <span className="dock-margin">
-            {typed.isRunning && <b>{labels.isRunning}</b>}
+            {entry.isRunning && <b>{labels.isRunning}</b>}
             {chunks.length > 0 && (
               <button
                 type="button"
@@ -64,17 +64,17 @@ export const TranscriptEntry = memo(
         )}
         <pre lang="en" data-output="">
           {chunks.map(({ text, isError }, i) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: what was printed only grows at its end
+            // biome-ignore lint/suspicious/noArrayIndexKey: output is only appended
             <span key={i} className={!isError ? undefined : getStderrClassName(text)}>
               {isError ? text : linkObjectNames(text, line, names, pick)}
             </span>
           ))}
-          {typed.isInterrupted && '^C'}
+          {entry.isInterrupted && '^C'}
         </pre>
       </div>
     );
   },
-  (previous, next) => JSON.stringify(previous.typed) === JSON.stringify(next.typed),
+  (previous, next) => JSON.stringify(previous.entry) === JSON.stringify(next.entry),
 );
 
 /** Not everything on stderr is an error. */
@@ -131,7 +131,7 @@ function linkObjectNames(
     if (id === undefined || matchingIds.length > 1) continue;
     parts.push(
       text.slice(from, match.index),
-      // biome-ignore lint/a11y: a stop of Tab for each name would bury the field
+      // biome-ignore lint/a11y: a Tab stop for each name would make the input hard to reach
       <span key={match.index} data-names={id} onClick={() => pick(id)}>
         {word}
       </span>,

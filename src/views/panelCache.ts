@@ -22,7 +22,7 @@ export async function loadPanelComponent(load: PanelLoader): Promise<PanelCompon
   return memoized;
 }
 
-/** Starts to fetch the named panels and their feet. A failure is ignored here: the panel reports it when it is shown. */
+/** Starts to fetch the named panels and their footers. A failure is ignored here: the panel reports it when it is shown. */
 export function prefetchPanels(names: readonly string[]): void {
   for (const id of names.flatMap((name) => [name, `${name}/foot`])) {
     const load = PANEL_LOADERS[id];
