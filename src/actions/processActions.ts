@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { withParticle } from '../i18n/korean';
 import { parseActorAddress } from '../sim/consistency/runtime/actor';
 import type { LabSpec } from '../sim/consistency/types';
-import type { MemberView } from '../sim/etcd/types';
+import type { MemberView } from '../sim/etcd/viewTypes';
 import { getEntityKind } from '../sim/hosts';
 import { formatSuggestion } from '../sim/suggest';
 import {

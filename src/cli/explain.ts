@@ -3,6 +3,25 @@
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import {
+  canEvictionHelp,
+  describeEvictionOptions,
+  describeFix,
+  describeRemedy,
+  describeReplicaFit,
+  explainMissingRemedies,
+  explainPreemptionFragment,
+  FULL_DUMP_COMMAND,
+  formatCountRange,
+  formatDiagnosisHeadline,
+  formatMessageHeadline,
+  getDiagnosisNotes,
+  getFirstStep,
+  getMessageNotes,
+  needsFullDump,
+  SHORT_DUMP_COMMAND,
+  shouldCountReplicas,
+} from '../explain/pending/describeDiagnosis';
+import {
   buildSearch,
   type Diagnosis,
   diagnose,
@@ -19,29 +38,10 @@ import {
 } from '../explain/pending/dump';
 import { decodeDumpBytes } from '../explain/pending/dumpText';
 import { parseFailedMessage } from '../explain/pending/failedMessage';
-import type { SuggestedFix } from '../explain/pending/fixSuggesters';
 import { explainReason } from '../explain/pending/knownReasons';
-import {
-  canEvictionHelp,
-  describeEvictionOptions,
-  describeFix,
-  describeRemedy,
-  describeReplicaFit,
-  explainMissingRemedies,
-  explainPreemptionFragment,
-  FULL_DUMP_COMMAND,
-  formatCountRange,
-  formatDiagnosisHeadline,
-  formatMessageHeadline,
-  getDiagnosisNotes,
-  getFirstStep,
-  getMessageNotes,
-  needsFullDump,
-  pendingTexts,
-  SHORT_DUMP_COMMAND,
-  shouldCountReplicas,
-} from '../explain/pending/pendingTexts';
+import { pendingTexts } from '../explain/pending/pendingTexts';
 import { computeReplicaFit, type ReplicaFit } from '../explain/pending/remedies';
+import type { SuggestedFix } from '../explain/pending/suggestedFix';
 import { getObjectKey } from '../sim/kube/api';
 import { formatReleaseVersion, type Release } from '../sim/kube/release';
 import type { Io } from './io';

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { encodePayload } from '../../src/protocols/link/link';
-import type { MemberView } from '../../src/sim/etcd/types';
+import type { MemberView } from '../../src/sim/etcd/viewTypes';
 import type { ViewObject } from '../../src/sim/viewObject';
 import { expect, open, test } from './support/test';
 

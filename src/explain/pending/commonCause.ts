@@ -22,19 +22,18 @@ import type {
 } from '../../sim/scheduler/types';
 import { findClosestMatch } from '../../sim/suggest';
 import { formatResourceAmount, shortenLabelKey } from '../refusalTexts';
+import { getContainersWithPaths, getDaemonPodNode } from './capacityFixes';
 import { type Dump, filterByKind, isKindComplete } from './dump';
 import { toYamlLines } from './dumpText';
 import { createEdit, formatEditsAsDiff, formatKubectlCommand } from './edits';
 import { recognizeReason } from './failedMessage';
+import { FILTER_STAGES, KNOWN_REASONS, type RecognizedReason } from './knownReasons';
 import {
   classifyTaint,
   findAbsentLabels,
   formatRequirement,
-  getContainersWithPaths,
-  getDaemonPodNode,
   isNodeReservedForOthers,
-} from './fixSuggesters';
-import { FILTER_STAGES, KNOWN_REASONS, type RecognizedReason } from './knownReasons';
+} from './nodeSelectionFixes';
 import type { SchedulingSearch } from './remedies';
 
 /**

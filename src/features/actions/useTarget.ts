@@ -3,7 +3,7 @@
 import type { AvailableAction, EntityView, ToolbarButton } from '../../actions/definition';
 import { getAvailableActions } from '../../actions/registry';
 import { useOrreryState } from '../../hooks/useOrrery';
-import type { MemberView } from '../../sim/etcd/types';
+import type { MemberView } from '../../sim/etcd/viewTypes';
 import { getVisiblePanels } from '../../store/panelSelectors';
 import { buildActionScene, findLeader, findMember, getMembers } from '../../store/selectors';
 import type { State } from '../../store/store';

@@ -7,14 +7,9 @@ import type { KubeObject } from '../kube/types';
 import { getBoundRole } from './auth/rbacAuthorizer';
 import type { Flags } from './commandLine';
 import { parseCsvLine } from './flags';
-import {
-  describePodDetail,
-  findLastSentRequest,
-  getApiServerState,
-  getRequestTrace,
-  type RequestTrace,
-} from './requestTraces';
+import { findLastSentRequest, getApiServerState, getRequestTrace } from './requestTraces';
 import { parseRequestInfo } from './server/requestInfo';
+import { describePodDetail, type RequestTrace } from './traceBuilder';
 import type { ApiServerState } from './types';
 
 /**

@@ -1,18 +1,18 @@
 import { isConditionTrue } from '../apiserver/objectViews';
 import { getCached, listCached } from '../controller-manager/runtime/caches';
 import {
-  buildGetRequest,
-  buildPatchRequest,
-  buildUpdateRequest,
-} from '../controller-manager/runtime/controllerRef';
-import {
   callApi,
   defineController,
   failSync,
   PERIODIC_KEY,
   type SyncContext,
   type SyncTask,
-} from '../controller-manager/runtime/syncRunner';
+} from '../controller-manager/runtime/controller';
+import {
+  buildGetRequest,
+  buildPatchRequest,
+  buildUpdateRequest,
+} from '../controller-manager/runtime/controllerRef';
 import { isSameJson } from '../kernel/json';
 import { getObjectKey } from '../kube/api';
 import type { Labels, Node } from '../kube/types';

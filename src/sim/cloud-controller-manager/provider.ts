@@ -1,4 +1,4 @@
-import { callExternalService, type SyncTask } from '../controller-manager/runtime/syncRunner';
+import { callExternalService, type SyncTask } from '../controller-manager/runtime/controller';
 import type { ExternalResponse } from '../controller-manager/types';
 import { failInvariant } from '../kernel/assert';
 import type { Body, Component, EntityId, EventId } from '../kernel/types';

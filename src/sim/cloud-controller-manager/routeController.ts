@@ -1,6 +1,5 @@
 import { cidrToPrefix } from '../apiserver/kinds/addressRules';
 import { listCached } from '../controller-manager/runtime/caches';
-import { buildPatchRequest } from '../controller-manager/runtime/controllerRef';
 import {
   callApi,
   defineController,
@@ -9,7 +8,8 @@ import {
   runConcurrently,
   type SyncContext,
   type SyncTask,
-} from '../controller-manager/runtime/syncRunner';
+} from '../controller-manager/runtime/controller';
+import { buildPatchRequest } from '../controller-manager/runtime/controllerRef';
 import { formatTimestamp } from '../kube/time';
 import type { Node } from '../kube/types';
 import { createCloudFlagGetter } from './cloudFlags';

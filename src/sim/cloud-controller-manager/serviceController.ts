@@ -2,14 +2,14 @@
 
 import { parseBool } from '../apiserver/flags';
 import { getCached, listCached } from '../controller-manager/runtime/caches';
-import { buildPatchRequest } from '../controller-manager/runtime/controllerRef';
 import {
   callApi,
   defineController,
   failSync,
   type SyncContext,
   type SyncTask,
-} from '../controller-manager/runtime/syncRunner';
+} from '../controller-manager/runtime/controller';
+import { buildPatchRequest } from '../controller-manager/runtime/controllerRef';
 import type { ExternalResponse } from '../controller-manager/types';
 import { isSameJson } from '../kernel/json';
 import { SortedMap } from '../kernel/sortedMap';

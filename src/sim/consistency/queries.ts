@@ -9,7 +9,7 @@ import type {
   RunHistory,
   StatechartActor,
 } from '../contract';
-import { explainEvent } from '../etcd/explain';
+import { explainEvent } from '../etcd/explainEvent';
 import { getEntityKind } from '../hosts';
 import { type ChartShape, getChartShape } from '../kernel/chartShape';
 import type { PendingEvent } from '../kernel/types';

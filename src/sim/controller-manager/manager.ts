@@ -34,8 +34,8 @@ import {
 import { taintEvictionController } from './controllers/taintEviction';
 import { ttlAfterFinishedController } from './controllers/ttlAfterFinished';
 import { isControllerEnabled, parseManagerFlags } from './managerFlags';
+import type { Controller } from './runtime/controller';
 import { createManagerProcess } from './runtime/managerProcess';
-import type { Controller } from './runtime/syncRunner';
 
 /**
  * All built-in controllers. To add one, create a file or folder next to this one and list it here.

@@ -5,7 +5,7 @@ import { createEventFilter } from '../eventIndex';
 import type { SimEvent } from '../kernel/types';
 import { findMember, parseMemberName } from './members';
 import { getQuorumSize, getVoterIds } from './raft/commit';
-import type { ElectionView } from './types';
+import type { ElectionView } from './viewTypes';
 
 /**
  * Returns the latest election with all its votes, including those that arrived after it was won (a

@@ -9,7 +9,7 @@ import {
   STRATEGIC_PATCH_HEADERS,
   type TaskEffect,
   type TaskTerminal,
-} from './tasks';
+} from './taskSteps';
 import type { DrainProgress, EvictingPod, KubectlOperation, RequestResult } from './types';
 
 /**

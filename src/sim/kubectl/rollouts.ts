@@ -13,15 +13,15 @@ import type {
   ReplicaSet,
 } from '../kube/types';
 import { createClientError } from './errors';
+import { selectObjects } from './resourceLookup';
 import {
   checkResponse,
   formatObjectName,
   type KubectlTask,
   requestApi,
   STRATEGIC_PATCH_HEADERS,
-  selectObjects,
   type TaskTerminal,
-} from './tasks';
+} from './taskSteps';
 import type { KubectlOperation } from './types';
 
 /**

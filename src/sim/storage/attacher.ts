@@ -10,7 +10,7 @@ import {
   type SyncContext,
   type SyncTask,
   unwrapResponse,
-} from '../controller-manager/runtime/syncRunner';
+} from '../controller-manager/runtime/controller';
 import type { CSINode, VolumeAttachment } from '../kube/storage';
 import { formatTimestamp } from '../kube/time';
 import {

@@ -1,10 +1,10 @@
 import { callCloud } from '../cloud-controller-manager/provider';
 import { getCached, listCached, RESOURCES } from '../controller-manager/runtime/caches';
+import { callApi, type SyncTask, unwrapResponse } from '../controller-manager/runtime/controller';
 import {
   buildUpdateRequest,
   STRATEGIC_PATCH_HEADERS,
 } from '../controller-manager/runtime/controllerRef';
-import { callApi, type SyncTask, unwrapResponse } from '../controller-manager/runtime/syncRunner';
 import type { Caches, ExternalResponse } from '../controller-manager/types';
 import { randomUint32 } from '../kernel/random';
 import { buildApiPath } from '../kube/api';

@@ -3,7 +3,6 @@
 import { callCloud } from '../cloud-controller-manager/provider';
 import type { VolumePlugin } from '../controller-manager/controllers/persistentVolume';
 import { getCached } from '../controller-manager/runtime/caches';
-import { buildGetRequest } from '../controller-manager/runtime/controllerRef';
 import {
   type Controller,
   callApi,
@@ -12,7 +11,8 @@ import {
   type SyncContext,
   type SyncTask,
   unwrapResponse,
-} from '../controller-manager/runtime/syncRunner';
+} from '../controller-manager/runtime/controller';
+import { buildGetRequest } from '../controller-manager/runtime/controllerRef';
 import { SortedMap } from '../kernel/sortedMap';
 import { getObjectKey } from '../kube/api';
 import {

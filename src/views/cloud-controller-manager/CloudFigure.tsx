@@ -4,7 +4,8 @@ import './cloud.css';
 import type { FigureProps, NumbersTableBuilder } from '../../hooks/viewProps';
 import { CLOUD_RESOURCE_TYPES } from '../../sim/cloud-controller-manager/types';
 import { NARROW_PAPER, SheetFigure, type SheetSpec, WIDE_PAPER } from '../../viz/SheetFigure';
-import { itemExists, layoutCloud } from './cloudLayout';
+import { itemExists } from './cloudItems';
+import { layoutCloud } from './cloudLayout';
 import { cloudTexts } from './cloudTexts';
 
 export const sheets: SheetSpec = {

@@ -3,12 +3,12 @@
 import { formatRunTime } from '../../player/narration';
 import type { Size } from '../../scenario/panel';
 import type { MetricMean } from '../../sim/controller-manager/autoscaling';
+import type { TemplateRevision } from '../../sim/controller-manager/view-models/podHistories';
 import type {
   PodCountSample,
   PodGroup,
   PodRow,
   ScalingView,
-  TemplateRevision,
   WorkloadHistory,
 } from '../../sim/controller-manager/view-models/workloadHistory';
 import { getTimeTicks } from '../../viz/axis';

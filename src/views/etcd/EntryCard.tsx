@@ -1,5 +1,5 @@
 import { useOrreryState } from '../../hooks/useOrrery';
-import type { LogCell, MemberView } from '../../sim/etcd/types';
+import type { LogCell, MemberView } from '../../sim/etcd/viewTypes';
 import { getMajority, getMembers, getVoters } from '../../store/selectors';
 import { useCardTranslate } from '../cards/cardLabels';
 import { CardHead, Fields, LazyWhyCard } from '../cards/cardParts';

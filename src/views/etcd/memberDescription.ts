@@ -1,5 +1,5 @@
 import type { LocalizedText } from '../../i18n/text';
-import type { MemberAppearance, MemberView } from '../../sim/etcd/types';
+import type { MemberAppearance, MemberView } from '../../sim/etcd/viewTypes';
 import type { NetworkView } from '../../sim/network/types';
 
 /** Describes a member's current state, as a shape and as text. */

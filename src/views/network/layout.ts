@@ -2,7 +2,7 @@
 
 import type { ProcessView } from '../../actions/definition';
 import type { LaneView } from '../../sim/consistency/laneView';
-import type { MemberView } from '../../sim/etcd/types';
+import type { MemberView } from '../../sim/etcd/viewTypes';
 import type { LinkView, NetworkView } from '../../sim/network/types';
 import type { ViewObject } from '../../sim/viewObject';
 import { raftTexts } from '../etcd/raftTexts';

@@ -1,6 +1,6 @@
 import type { EntitySlot } from '../../../src/sim/kernel/types';
 import type { KubeObject } from '../../../src/sim/kube/types';
-import { createPatchForManifest } from '../../../src/sim/kubectl/tasks';
+import { createPatchForManifest } from '../../../src/sim/kubectl/applyTask';
 import type { KubectlState, Manifest } from '../../../src/sim/kubectl/types';
 import { KubeCluster } from '../../support/kubeCluster';
 import { compareExactly } from './compare';

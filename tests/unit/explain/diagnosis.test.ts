@@ -1,6 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
+  describeFix,
+  describeRemedy,
+  formatDiagnosisHeadline,
+  getDiagnosisNotes,
+} from '../../../src/explain/pending/describeDiagnosis';
+import {
   buildSearch,
   type Diagnosis,
   diagnose,
@@ -16,12 +22,6 @@ import {
   createExampleDump,
   EXAMPLE_FAILED_MESSAGE,
 } from '../../../src/explain/pending/exampleDump';
-import {
-  describeFix,
-  describeRemedy,
-  formatDiagnosisHeadline,
-  getDiagnosisNotes,
-} from '../../../src/explain/pending/pendingTexts';
 import { computeReplicaFit } from '../../../src/explain/pending/remedies';
 import { validatePodSpec } from '../../../src/sim/apiserver/kinds/podRules';
 import { reviewScheduling } from '../../../src/sim/scheduler/review';

@@ -10,6 +10,7 @@ import { TOKEN_REQUEST } from '../kinds/rbacKinds';
 import type { ApiServerContext } from '../server/etcdClient';
 import { generateUid } from '../server/randomValues';
 import { getRegistryKey } from '../server/reading';
+import { PASSED } from '../server/stageResults';
 import {
   badRequestStatus,
   conflictStatus,
@@ -41,7 +42,6 @@ import { EMPTY_ATTRIBUTES, getUserRules, joinErrors } from './rbacAuthorizer';
  */
 
 type StageHandler = (ctx: ApiServerContext, inFlight: InFlightRequest) => StageResult;
-const PASSED: StageResult = { event: 'PASSED' };
 
 const REVIEW_STAGE_HANDLERS: Partial<Record<RequestStage, StageHandler>> = {
   naming: (_ctx, { info, object }) =>

@@ -38,6 +38,7 @@ import { getRequestTimeout } from './options';
 import { buildPageReply, getRegistryKey, runReadStage } from './reading';
 import { getNextStage, type StageEvent } from './requestChart';
 import { parseRequestInfo } from './requestInfo';
+import { PASSED } from './stageResults';
 import {
   badRequestStatus,
   formatGroupResource,
@@ -51,18 +52,11 @@ import {
 import { serveUnscheduledPodStream } from './subresources';
 import { parseResponseFormat, toPartialMetadataReply, toTable } from './table';
 import { getUncachedWrites } from './watchCache';
-import {
-  completeWrite,
-  runDecodingStage,
-  runMutationStage,
-  runNamingStage,
-  runStorageStage,
-  runValidationStage,
-} from './writing';
+import { runDecodingStage } from './writeDecoding';
+import { completeWrite, runStorageStage } from './writeStorage';
+import { runMutationStage, runNamingStage, runValidationStage } from './writing';
 
 type StageHandler = (ctx: ApiServerContext, inFlight: InFlightRequest) => StageResult;
-
-const PASSED: StageResult = { event: 'PASSED' };
 
 const STAGE_HANDLERS: Readonly<Record<Exclude<RequestStage, 'answered'>, StageHandler>> = {
   cors: ({ state }, inFlight) =>

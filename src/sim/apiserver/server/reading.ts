@@ -12,6 +12,7 @@ import { recordAuditEvent } from './audit';
 import { findAnyKindByEtcdKey } from './crdControllers';
 import { type ApiServerContext, callEtcd, decodeStoredObject } from './etcdClient';
 import { setInFlight } from './fairness';
+import { WAITS } from './stageResults';
 import {
   badRequestStatus,
   expiredStatus,
@@ -36,8 +37,6 @@ import {
  * Serves get, list and watch: from etcd when the newest state is required, otherwise from the watch
  * cache.
  */
-
-const WAITS: StageResult = { event: 'WAITS' };
 
 export function runReadStage(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
   const { info } = inFlight;

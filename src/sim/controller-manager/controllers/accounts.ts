@@ -5,14 +5,14 @@ import { selectorMatches } from '../../kube/labelSelectors';
 import type { PolicyRule } from '../../kube/rbac';
 import type { Namespace } from '../../kube/types';
 import { getCached, listCached, RESOURCES } from '../runtime/caches';
-import { buildUpdateRequest } from '../runtime/controllerRef';
 import {
   type ControllerContext,
   callApi,
   defineController,
   isNamespaceTerminatingError,
   unwrapResponse,
-} from '../runtime/syncRunner';
+} from '../runtime/controller';
+import { buildUpdateRequest } from '../runtime/controllerRef';
 
 /** The ServiceAccount, root CA publisher and ClusterRole aggregation controllers. */
 

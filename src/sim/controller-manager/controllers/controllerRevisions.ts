@@ -4,13 +4,13 @@ import { isSameJson } from '../../kernel/json';
 import { buildApiPath } from '../../kube/api';
 import type { ControllerRevision, DaemonSet, KubeObject } from '../../kube/types';
 import { type CacheName, listControlledBy, listOrphans, RESOURCES } from '../runtime/caches';
+import { callApi, type SyncContext, type SyncTask, unwrapResponse } from '../runtime/controller';
 import {
   buildGetRequest,
   buildUpdateRequest,
   claimObjects,
   newControllerRef,
 } from '../runtime/controllerRef';
-import { callApi, type SyncContext, type SyncTask, unwrapResponse } from '../runtime/syncRunner';
 import { computeTemplateHash } from './deployment/revisions';
 
 /**

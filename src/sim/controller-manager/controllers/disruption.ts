@@ -16,8 +16,6 @@ import {
   listCachedInNamespace,
   resolveControllerRef,
 } from '../runtime/caches';
-import { buildUpdateRequest, discoverOwnerResource } from '../runtime/controllerRef';
-import { isReady } from '../runtime/pods';
 import {
   type ControllerContext,
   callApi,
@@ -25,7 +23,9 @@ import {
   type SyncContext,
   type SyncTask,
   unwrapResponse,
-} from '../runtime/syncRunner';
+} from '../runtime/controller';
+import { buildUpdateRequest, discoverOwnerResource } from '../runtime/controllerRef';
+import { isReady } from '../runtime/pods';
 import { resolveIntOrPercent } from './deployment/rollout';
 
 /**

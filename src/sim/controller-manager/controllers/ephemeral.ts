@@ -8,14 +8,14 @@ import {
 } from '../../kube/storage';
 import type { Pod } from '../../kube/types';
 import { getCached, listCachedInNamespace, RESOURCES } from '../runtime/caches';
-import { newControllerRef } from '../runtime/controllerRef';
 import {
   callApi,
   defineController,
   failSync,
   type SyncContext,
   type SyncTask,
-} from '../runtime/syncRunner';
+} from '../runtime/controller';
+import { newControllerRef } from '../runtime/controllerRef';
 
 /**
  * Creates the claims of a pod's ephemeral volumes. They are deleted with the pod

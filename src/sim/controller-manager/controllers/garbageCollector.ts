@@ -11,7 +11,6 @@ import { type InformerChange, startInformer, stopInformer } from '../../kube/cli
 import type { StepContext } from '../../kube/processLifecycle';
 import type { KubeObject, OwnerReference } from '../../kube/types';
 import { type CacheName, getCached, listCached, RESOURCES } from '../runtime/caches';
-import { discoverOwnerResource, STRATEGIC_PATCH_HEADERS } from '../runtime/controllerRef';
 import {
   type ControllerContext,
   callApi,
@@ -20,7 +19,8 @@ import {
   type SyncContext,
   type SyncTask,
   unwrapResponse,
-} from '../runtime/syncRunner';
+} from '../runtime/controller';
+import { discoverOwnerResource, STRATEGIC_PATCH_HEADERS } from '../runtime/controllerRef';
 import type { ControllersState } from '../types';
 
 /**

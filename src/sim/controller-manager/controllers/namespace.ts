@@ -5,8 +5,6 @@ import { isAtLeastRelease } from '../../kube/release';
 import { formatTimestamp, toRunMicros } from '../../kube/time';
 import type { Condition, KubeList, Namespace, Pod } from '../../kube/types';
 import { getCached } from '../runtime/caches';
-import { aggregateErrors, buildGetRequest, buildUpdateRequest } from '../runtime/controllerRef';
-import { isPodTerminal } from '../runtime/pods';
 import {
   callApi,
   defineController,
@@ -15,7 +13,9 @@ import {
   type SyncContext,
   type SyncTask,
   unwrapResponse,
-} from '../runtime/syncRunner';
+} from '../runtime/controller';
+import { aggregateErrors, buildGetRequest, buildUpdateRequest } from '../runtime/controllerRef';
+import { isPodTerminal } from '../runtime/pods';
 
 const SECOND = 1_000_000;
 

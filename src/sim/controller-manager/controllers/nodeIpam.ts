@@ -6,8 +6,8 @@ import { getObjectKey } from '../../kube/api';
 import type { InformerChange } from '../../kube/client/informer';
 import type { Node } from '../../kube/types';
 import { getCached } from '../runtime/caches';
+import { callApi, defineController, failSync, type SyncContext } from '../runtime/controller';
 import { buildPatchRequest } from '../runtime/controllerRef';
-import { callApi, defineController, failSync, type SyncContext } from '../runtime/syncRunner';
 import { recordNodeEvent } from './nodeLifecycle';
 
 /** Pod CIDRs allocated to registered nodes. */

@@ -6,19 +6,19 @@ import { isAtLeastRelease } from '../../kube/release';
 import { formatTimestamp, toRunMicros } from '../../kube/time';
 import type { Lease, Node, NodeCondition, Pod, Taint } from '../../kube/types';
 import { getCached, listCached } from '../runtime/caches';
-import { buildGetRequest, buildPatchRequest, buildUpdateRequest } from '../runtime/controllerRef';
-import { isReady, listPodsOnNode } from '../runtime/pods';
 import {
   type ControllerContext,
   callApi,
   defineController,
   failSync,
   PERIODIC_KEY,
-  rateToInterval,
   runConcurrently,
   type SyncContext,
   type SyncTask,
-} from '../runtime/syncRunner';
+} from '../runtime/controller';
+import { buildGetRequest, buildPatchRequest, buildUpdateRequest } from '../runtime/controllerRef';
+import { isReady, listPodsOnNode } from '../runtime/pods';
+import { rateToInterval } from '../runtime/syncRunner';
 
 const SECOND = 1_000_000;
 

@@ -26,8 +26,6 @@ import {
 } from '../../kube/storage';
 import type { KubeObject } from '../../kube/types';
 import { getCached, listCached, listCachedInNamespace, RESOURCES } from '../runtime/caches';
-import { buildGetRequest, buildUpdateRequest } from '../runtime/controllerRef';
-import { isPodTerminal } from '../runtime/pods';
 import {
   type Controller,
   type ControllerContext,
@@ -36,7 +34,9 @@ import {
   type SyncContext,
   type SyncTask,
   unwrapResponse,
-} from '../runtime/syncRunner';
+} from '../runtime/controller';
+import { buildGetRequest, buildUpdateRequest } from '../runtime/controllerRef';
+import { isPodTerminal } from '../runtime/pods';
 
 /**
  * Binds claims and volumes in four writes, and can resume from stored state after any of them

@@ -5,13 +5,6 @@ import type { InformerChange } from '../../kube/client/informer';
 import { parseTime } from '../../kube/time';
 import type { Node, Pod, PodStatus } from '../../kube/types';
 import { getCached, listCached } from '../runtime/caches';
-import { buildGetRequest } from '../runtime/controllerRef';
-import {
-  buildDisruptionStatus,
-  isPodTerminal,
-  isReady,
-  patchStatusAndDeletePod,
-} from '../runtime/pods';
 import {
   type ControllerContext,
   callApi,
@@ -20,7 +13,14 @@ import {
   runConcurrently,
   type SyncContext,
   type SyncTask,
-} from '../runtime/syncRunner';
+} from '../runtime/controller';
+import { buildGetRequest } from '../runtime/controllerRef';
+import {
+  buildDisruptionStatus,
+  isPodTerminal,
+  isReady,
+  patchStatusAndDeletePod,
+} from '../runtime/pods';
 
 /** gcCheckPeriod and quarantineTime in gc_controller.go. */
 const GC_CHECK_PERIOD_MICROS = 20_000_000;

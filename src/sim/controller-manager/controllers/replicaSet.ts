@@ -22,6 +22,17 @@ import {
   RESOURCES,
   resolveControllerRef,
 } from '../runtime/caches';
+import {
+  type Controller,
+  type ControllerContext,
+  callApi,
+  defineController,
+  failSync,
+  runConcurrently,
+  type SyncContext,
+  type SyncTask,
+  unwrapResponse,
+} from '../runtime/controller';
 import { buildUpdateRequest, claimObjects } from '../runtime/controllerRef';
 import {
   areExpectationsSatisfied,
@@ -40,17 +51,6 @@ import {
   observeDeletion,
   slowStartBatch,
 } from '../runtime/pods';
-import {
-  type Controller,
-  type ControllerContext,
-  callApi,
-  defineController,
-  failSync,
-  runConcurrently,
-  type SyncContext,
-  type SyncTask,
-  unwrapResponse,
-} from '../runtime/syncRunner';
 
 /** Keeps the number of pods that a ReplicaSet specifies (pkg/controller/replicaset). */
 export const replicaSetController = defineController<Expectations>({

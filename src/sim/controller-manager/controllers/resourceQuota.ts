@@ -13,7 +13,6 @@ import {
 import { formatTimestamp } from '../../kube/time';
 import type { KubeList, KubeObject, Pod, Service } from '../../kube/types';
 import { type CacheName, getCached, listCachedInNamespace } from '../runtime/caches';
-import { buildUpdateRequest } from '../runtime/controllerRef';
 import {
   type ControllerContext,
   callApi,
@@ -21,7 +20,8 @@ import {
   type SyncContext,
   type SyncTask,
   unwrapResponse,
-} from '../runtime/syncRunner';
+} from '../runtime/controller';
+import { buildUpdateRequest } from '../runtime/controllerRef';
 import { discoverNamespacedResources } from './namespace';
 
 /**

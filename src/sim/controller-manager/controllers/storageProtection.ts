@@ -12,7 +12,6 @@ import {
 } from '../../kube/storage';
 import type { KubeList, Pod } from '../../kube/types';
 import { type CacheName, getCached, listCachedInNamespace, RESOURCES } from '../runtime/caches';
-import { buildUpdateRequest } from '../runtime/controllerRef';
 import {
   type ControllerContext,
   callApi,
@@ -20,7 +19,8 @@ import {
   type SyncContext,
   type SyncTask,
   unwrapResponse,
-} from '../runtime/syncRunner';
+} from '../runtime/controller';
+import { buildUpdateRequest } from '../runtime/controllerRef';
 
 /**
  * Keeps a deleted claim while a scheduled pod references it, even a terminated one

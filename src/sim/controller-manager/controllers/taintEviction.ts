@@ -6,15 +6,15 @@ import type { InformerChange } from '../../kube/client/informer';
 import type { Node, Pod, Taint, Toleration } from '../../kube/types';
 import { toleratesTaint } from '../../scheduler/framework/taints';
 import { getCached } from '../runtime/caches';
-import { buildGetRequest } from '../runtime/controllerRef';
-import { buildDisruptionStatus, listPodsOnNode, patchStatusAndDeletePod } from '../runtime/pods';
 import {
   type ControllerContext,
   callApi,
   defineController,
   type SyncContext,
   type SyncTask,
-} from '../runtime/syncRunner';
+} from '../runtime/controller';
+import { buildGetRequest } from '../runtime/controllerRef';
+import { buildDisruptionStatus, listPodsOnNode, patchStatusAndDeletePod } from '../runtime/pods';
 
 /**
  * Deletes pods that do not tolerate a NoExecute taint of their node, or whose toleration has

@@ -4,14 +4,14 @@ import type { InformerChange } from '../../kube/client/informer';
 import { type BatchJob, getJobFinishedCondition } from '../../kube/jobs';
 import { toRunMicros } from '../../kube/time';
 import { getCached } from '../runtime/caches';
-import { buildGetRequest } from '../runtime/controllerRef';
 import {
   type ControllerContext,
   callApi,
   defineController,
   type SyncContext,
   unwrapResponse,
-} from '../runtime/syncRunner';
+} from '../runtime/controller';
+import { buildGetRequest } from '../runtime/controllerRef';
 
 /**
  * Deletes a Job, pods first, `ttlSecondsAfterFinished` after it finishes

@@ -39,22 +39,26 @@ import { getLeaseTimes, type ManagerFlags, parseManagerFlags } from '../managerF
 import type { ControllersState, ControllersView } from '../types';
 import { type CacheName, RESOURCES, updateOwnerIndex } from './caches';
 import {
-  assignIdleWorkers,
-  beginSync,
   type Controller,
   type ControllerBody,
   type ControllerContext,
   type ExternalReply,
+  PERIODIC_KEY,
+} from './controller';
+import {
   enqueueKey,
   getCaches,
   getControllerState,
+  setControllerState,
+  updateControllerMemory,
+} from './controllerState';
+import {
+  assignIdleWorkers,
+  beginSync,
   handleExternalReply,
   handleSyncResponse,
   IDLE_WORKER,
-  PERIODIC_KEY,
   resolveNumberSetting,
-  setControllerState,
-  updateControllerMemory,
 } from './syncRunner';
 
 /** Defines a process that runs controllers. */

@@ -5,7 +5,6 @@ import type { ApiResult } from '../../kube/client/apiClient';
 import { formatTimestamp, toRunMicros } from '../../kube/time';
 import type { Condition, KubeObject, Node, Pod, PodStatus, PodTemplate } from '../../kube/types';
 import { listCached, RESOURCES } from './caches';
-import { newControllerRef, STRATEGIC_PATCH_HEADERS } from './controllerRef';
 import {
   type ControllerContext,
   callApi,
@@ -13,7 +12,8 @@ import {
   runConcurrently,
   type SyncContext,
   type SyncTask,
-} from './syncRunner';
+} from './controller';
+import { newControllerRef, STRATEGIC_PATCH_HEADERS } from './controllerRef';
 
 /** Helpers shared by all controllers that manage pods (pkg/controller/controller_utils.go). */
 

@@ -23,8 +23,8 @@ import type { KubectlState } from '../../kubectl/types';
 import { isCut } from '../../network/state';
 import { CONTROLLERS, getClusterControllers } from '../manager';
 import { getCached, listControlledBy } from '../runtime/caches';
+import { type Controller, PERIODIC_KEY } from '../runtime/controller';
 import { isPodActive } from '../runtime/pods';
-import { type Controller, PERIODIC_KEY } from '../runtime/syncRunner';
 import type { ControllerState, ControllersState } from '../types';
 import type { OwnerChain } from './ownerChain';
 

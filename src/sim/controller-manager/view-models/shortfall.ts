@@ -3,130 +3,26 @@
  */
 
 import { formatPodStatus } from '../../apiserver/kinds/podColumns';
-import type { ExplanationValues } from '../../explanation';
-import type { Micros } from '../../kernel/types';
-import {
-  getPodClaims,
-  getUniqueVolumeName,
-  type PersistentVolume,
-  type PersistentVolumeClaim,
-  type VolumeAttachment,
-} from '../../kube/storage';
-import { toRunMicros } from '../../kube/time';
-import type {
-  Condition,
-  Deployment,
-  KubeEvent,
-  KubeObject,
-  Node,
-  Pod,
-  ReplicaSet,
-} from '../../kube/types';
+import type { Deployment, KubeObject, Pod, ReplicaSet } from '../../kube/types';
 import { getRevisionHash } from '../controllers/controllerRevisions';
 import { splitNewAndOldReplicaSets } from '../controllers/deployment/revisions';
 import { isActiveSet, planOldReplicaSetsScaleDown } from '../controllers/deployment/rollout';
-import { getTimeUntilAvailable, isPodActive, isPodTerminal, isReady } from '../runtime/pods';
+import { isPodActive, isPodTerminal } from '../runtime/pods';
+import { getReplicaCounts, getStatefulPodNames, type WorkloadObject } from './ownerChain';
+import { diagnosePod, diagnosePods, formatExitState } from './podShortfall';
 import {
-  getObjectId,
-  getReplicaCounts,
-  getStatefulPodNames,
-  type ObjectIndex,
-  type WorkloadObject,
-} from './ownerChain';
-
-/** Diagnosis of why a workload lacks ready pods. */
-export interface Shortfall {
-  readonly cause: ShortfallCause;
-  /** The controller rule by which this cause also blocks other pods. */
-  readonly rule?: 'predecessor' | 'rolling' | 'recreating' | 'forbidden' | 'outdated';
-  readonly values: ExplanationValues;
-  readonly evidence: readonly Evidence[];
-  /** Every cause among the pods, each with one example pod. The diagnosis follows the first. */
-  readonly troubles?: readonly (Pick<Shortfall, 'cause' | 'values'> & {
-    readonly id: string;
-    readonly count: number;
-  })[];
-  readonly retryAt?: Micros | null;
-}
-
-/** Pod-level causes. Those that will not resolve on their own come first. */
-const POD_CAUSES = [
-  'unconfirmed',
-  'nodeSilent',
-  'claimMissing',
-  'claimUnbound',
-  'unschedulable',
-  'gated',
-  'image',
-  'config',
-  'mount',
-  'diskHeld',
-  'outOfMemory',
-  'killedByProbe',
-  'outlived',
-  'crashes',
-  'probe',
-  'readinessGate',
-  'unjudged',
-  'attaching',
-  'ending',
-  'initializing',
-  'starting',
-  'warming',
-] as const;
-
-export type ShortfallCause =
-  | (typeof POD_CAUSES)[number]
-  | 'quota'
-  | 'webhook'
-  | 'refused'
-  | 'noLeader'
-  | 'switchedOff'
-  | 'syncFails'
-  | 'behind'
-  | 'deleted'
-  | 'paused'
-  | 'suspended'
-  | 'partition'
-  | 'onDelete'
-  | 'noNodes'
-  | 'backOff'
-  | 'failed'
-  | 'running'
-  | 'complete'
-  | 'notDue'
-  | 'missed'
-  | 'never'
-  | 'managed'
-  | 'whole';
-
-export interface Evidence {
-  readonly object: KubeObject;
-  /**
-   * Returns the object's message verbatim. It is also applied to earlier versions, to find when the
-   * message first appeared.
-   */
-  readonly getMessage: (version: never) => string;
-  readonly event?: KubeEvent | undefined;
-}
-
-/** The objects, plus runtime facts that no object records. */
-export interface DiagnosisScope extends ObjectIndex {
-  readonly epoch: Micros;
-  readonly now: Micros;
-  isKubeletRunning(node: string): boolean;
-  /**
-   * Returns the end of the Job's latest backoff. Its key may be synced earlier for other reasons.
-   */
-  getJobBackoffEnd(job: KubeObject): Micros;
-  getControllerStatus(object: KubeObject): {
-    readonly controller: string;
-    readonly absence: 'noLeader' | 'switchedOff' | null;
-    /** Error of the last sync, or ''. */
-    readonly error: string;
-    readonly retryAt: Micros | null;
-  };
-}
+  appendEvidence,
+  conditionEvidence,
+  createEvidence,
+  createShortfall,
+  type DiagnosisScope,
+  type Evidence,
+  finalizerEvidence,
+  findCondition,
+  prependEvidence,
+  type Shortfall,
+  type ShortfallCause,
+} from './shortfallEvidence';
 
 export function diagnoseWorkload(scope: DiagnosisScope, owner: WorkloadObject): Shortfall {
   if (owner.metadata.deletionTimestamp !== undefined)
@@ -146,10 +42,6 @@ export function diagnoseWorkload(scope: DiagnosisScope, owner: WorkloadObject): 
     default:
       return diagnosePodSet(scope, owner);
   }
-}
-
-function finalizerEvidence(object: KubeObject): Evidence {
-  return createEvidence(object, ({ metadata }) => (metadata.finalizers ?? []).join(', '));
 }
 
 /**
@@ -433,208 +325,6 @@ function diagnoseController(scope: DiagnosisScope, owner: WorkloadObject): Short
   return createShortfall(absence ?? 'behind', createEvidence(owner), { controller });
 }
 
-/** Returns null if all pods are available. */
-function diagnosePods(
-  scope: DiagnosisScope,
-  owner: WorkloadObject,
-  pods: readonly Pod[],
-): Shortfall | null {
-  const diagnoses = pods
-    .filter(
-      (pod) =>
-        !isPodActive(pod) ||
-        getTimeUntilAvailable(pod, owner.spec?.minReadySeconds ?? 0, scope) !== 0,
-    )
-    .map((pod) => ({ id: getObjectId(pod), diagnosis: diagnosePod(scope, pod) }));
-  const byCause = POD_CAUSES.flatMap((cause) => {
-    const sameCause = diagnoses.filter(({ diagnosis }) => diagnosis.cause === cause);
-    return sameCause.slice(0, 1).map((item) => ({ ...item, count: sameCause.length }));
-  });
-  if (byCause[0] === undefined) return null;
-  const troubles = byCause.map(({ id, count, diagnosis: { cause, values } }) => ({
-    id,
-    count,
-    cause,
-    values,
-  }));
-  return { ...prependEvidence([createEvidence(owner)], byCause[0].diagnosis), troubles };
-}
-
-function diagnosePod(scope: DiagnosisScope, pod: Pod): Shortfall {
-  const { nodeName = '', readinessGates = [] } = pod.spec;
-  const node = scope.get<Node>(`node/${nodeName}`);
-  const events = scope.getEvents(pod);
-  const findLastEvent = (pattern: RegExp) =>
-    events.findLast(({ reason, message }) => pattern.test(`${reason} ${message}`));
-  const createPodShortfall = (
-    cause: ShortfallCause,
-    event?: KubeEvent,
-    getMessage?: (item: Pod) => string,
-  ) => createShortfall(cause, { ...createEvidence(pod, getMessage), event }, { node: nodeName });
-  if (nodeName !== '' && !(node && isReady(node) && scope.isKubeletRunning(nodeName)))
-    return appendEvidence(
-      createPodShortfall(pod.metadata.deletionTimestamp ? 'unconfirmed' : 'nodeSilent'),
-      node ? [conditionEvidence(node, 'Ready')] : [],
-    );
-  if (!isPodActive(pod))
-    return createPodShortfall(
-      'ending',
-      findLastEvent(/^Killing/),
-      finalizerEvidence(pod).getMessage as (item: Pod) => string,
-    );
-  if (nodeName === '') return diagnoseUnscheduledPod(scope, pod);
-  if (isReady(pod)) return createPodShortfall('warming');
-  const waitingMessage = formatWaitingState(pod);
-  if (/^\w*Image/.test(waitingMessage))
-    return createPodShortfall('image', findLastEvent(/^Failed Failed to pull/), formatWaitingState);
-  if (/^CreateContainer/.test(waitingMessage))
-    return createPodShortfall('config', undefined, formatWaitingState);
-  const [ended, survivor] = findOutlivedContainer(pod);
-  if (ended && survivor)
-    return createShortfall('outlived', createEvidence(pod), {
-      container: ended.name,
-      by: survivor.name,
-    });
-  const unready = getUnreadyContainers(pod);
-  const wasKilled = findLastEvent(/^Killing .* failed \w+ probe/) !== undefined;
-  // A container killed by a probe may be running again. It counts as recovered once it has run
-  // twice as long as last time.
-  const isDown = unready.some(({ state, lastState: { terminated: end } }) => {
-    if (!state.running) return state.terminated ?? end;
-    if (!wasKilled || !end?.startedAt || !end.finishedAt) return false;
-    const ended = toRunMicros(scope.epoch, end.finishedAt);
-    const began = toRunMicros(scope.epoch, state.running.startedAt);
-    return scope.now - began < 2 * (ended - toRunMicros(scope.epoch, end.startedAt));
-  });
-  if (isDown) {
-    if (formatExitState(pod).includes('OOMKilled'))
-      return createPodShortfall('outOfMemory', findLastEvent(/^BackOff/), formatExitState);
-    if (wasKilled)
-      return createPodShortfall(
-        'killedByProbe',
-        findLastEvent(/^Unhealthy (Liveness|Startup)/),
-        formatExitState,
-      );
-    return createPodShortfall('crashes', findLastEvent(/^BackOff/), formatExitState);
-  }
-  const probe = findLastEvent(/^Unhealthy/);
-  if (probe && unready.some(({ state }) => state.running))
-    return createPodShortfall('probe', probe);
-  const disk =
-    node && diagnoseVolumeAttachment(scope, pod, node, findLastEvent(/^FailedAttachVolume/));
-  if (disk) return disk;
-  if (events.at(-1)?.reason === 'FailedMount') return createPodShortfall('mount', events.at(-1));
-  if (readinessGates.length > 0 && findCondition(pod, 'ContainersReady')?.status === 'True')
-    return createShortfall('readinessGate', conditionEvidence(pod, 'Ready'));
-  const init = pod.status.initContainerStatuses?.find(
-    ({ state, ready }) => state.running && !ready,
-  );
-  if (init) return createShortfall('initializing', createEvidence(pod), { container: init.name });
-  return createPodShortfall('starting', events.at(-1));
-}
-
-/** Returns a container that has terminated permanently, and one that keeps the pod running. */
-function findOutlivedContainer({ spec: { restartPolicy = 'Always' }, status }: Pod) {
-  const statuses = restartPolicy === 'Always' ? [] : (status.containerStatuses ?? []);
-  return [
-    statuses.find(
-      ({ state: { terminated: end } }) => end && (restartPolicy === 'Never' || !end.exitCode),
-    ),
-    statuses.find(({ state }) => state.running),
-  ] as const;
-}
-
-/** Returns null if the pod is not waiting for a volume to attach. */
-function diagnoseVolumeAttachment(
-  scope: DiagnosisScope,
-  pod: Pod,
-  node: Node,
-  event?: KubeEvent,
-): Shortfall | null {
-  for (const { key, name: by } of getPodClaims(pod)) {
-    const name = scope.get<PersistentVolumeClaim>(`persistentvolumeclaim/${key}`)?.spec.volumeName;
-    const volume = scope.get<PersistentVolume>(`persistentvolume/${name}`);
-    const disk = volume ? getUniqueVolumeName(volume) : '';
-    const isAttachedTo = ({ status }: Node) =>
-      status.volumesAttached?.some((item) => item.name === disk);
-    if (disk === '' || isAttachedTo(node)) continue;
-    const attachments = (scope.objects as VolumeAttachment[]).filter(
-      ({ kind, spec }) => kind === 'VolumeAttachment' && spec.source.persistentVolumeName === name,
-    );
-    const holder = (scope.objects as Node[]).find(
-      (item) => item.kind === 'Node' && isAttachedTo(item),
-    );
-    // A volume that nothing attaches is not waited for.
-    if (!holder && attachments.length === 0 && !node.status.volumesInUse?.includes(disk)) continue;
-    const ownAttachment = attachments.find(({ spec }) => spec.nodeName === pod.spec.nodeName);
-    const attachment = ownAttachment ?? attachments[0];
-    const attachedNode = attachment?.spec.nodeName ?? (holder ?? node).metadata.name;
-    const cause = attachedNode === pod.spec.nodeName ? 'attaching' : 'diskHeld';
-    const moreEvidence =
-      holder && !ownAttachment
-        ? createEvidence(holder, (item) => (isAttachedTo(item) ? `volumesAttached: ${disk}` : ''))
-        : attachment &&
-          createEvidence(
-            attachment,
-            ({ status }) =>
-              (status?.detachError ?? status?.attachError)?.message ??
-              `attached: ${status?.attached}`,
-          );
-    return appendEvidence(
-      createShortfall(cause, { ...createEvidence(pod), event }, { by, node: attachedNode }),
-      moreEvidence ? [moreEvidence] : [],
-    );
-  }
-  return null;
-}
-
-function diagnoseUnscheduledPod(scope: DiagnosisScope, pod: Pod): Shortfall {
-  const verdict = findCondition(pod, 'PodScheduled');
-  const evidence = conditionEvidence(pod, 'PodScheduled');
-  if (pod.spec.schedulingGates?.length) return createShortfall('gated', evidence);
-  // A claim that waits for its first consumer is not the cause if the pod fits on no node.
-  for (const { key, name: by } of getPodClaims(pod)) {
-    const claim = scope.get<PersistentVolumeClaim>(`persistentvolumeclaim/${key}`);
-    if (claim === undefined) return createShortfall('claimMissing', evidence, { by });
-    const isBlamed =
-      verdict === undefined
-        ? claim.metadata.annotations?.['volume.kubernetes.io/selected-node']
-        : /volume/i.test(verdict.message ?? '');
-    if (claim.status?.phase === 'Bound' || !isBlamed) continue;
-    // Prefer the failure to the uninformative "Provisioning" Event that follows it.
-    const events = scope.getEvents(claim);
-    const event = events.findLast(({ reason }) => reason === 'ProvisioningFailed') ?? events.at(-1);
-    return appendEvidence(createShortfall('claimUnbound', evidence, { by }), [
-      { ...createEvidence(claim), event },
-    ]);
-  }
-  const isRefused = verdict?.status === 'False' && verdict.reason !== 'SchedulingGated';
-  return createShortfall(isRefused ? 'unschedulable' : 'unjudged', evidence, {
-    by: pod.spec.schedulerName ?? '',
-  });
-}
-
-function getUnreadyContainers({ status, spec }: Pod) {
-  return [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])].filter(
-    ({ ready, state }) =>
-      !ready && (spec.restartPolicy === 'Always' || state.terminated?.exitCode !== 0),
-  );
-}
-
-function formatWaitingState(pod: Pod): string {
-  const waiting = getUnreadyContainers(pod).find(({ state }) => state.waiting?.message)?.state
-    .waiting;
-  return waiting ? `${waiting.reason}: ${waiting.message}` : '';
-}
-
-/** Formats the exit state as `kubectl describe` does. */
-function formatExitState(pod: Pod): string {
-  const [end] = getUnreadyContainers(pod).flatMap(
-    ({ state, lastState }) => state.terminated ?? lastState.terminated ?? [],
-  );
-  return pod.status.message ?? (end ? `Reason: ${end.reason}, Exit Code: ${end.exitCode}` : '');
-}
-
 /** Returns the first status column that `kubectl get` would show. */
 export function getStatusSummary(object: WorkloadObject): string {
   if (object.kind === 'Pod') return formatPodStatus(object as Pod);
@@ -645,39 +335,4 @@ export function getStatusSummary(object: WorkloadObject): string {
 
 function getOwnedPods(scope: DiagnosisScope, owner: KubeObject): readonly Pod[] {
   return scope.getChildren<Pod>(owner, 'Pod');
-}
-
-function findCondition(object: KubeObject, type: string): Condition | undefined {
-  return (object as WorkloadObject).status?.conditions?.find((item) => item.type === type);
-}
-
-function createEvidence<O extends KubeObject>(
-  object: O,
-  getMessage: (version: O) => string = () => '',
-): Evidence {
-  return { object, getMessage };
-}
-
-function conditionEvidence(object: KubeObject, type: string): Evidence {
-  return createEvidence(object, (version) => {
-    const { reason, message } = findCondition(version, type) ?? {};
-    return [reason, message].filter(Boolean).join(': ');
-  });
-}
-
-function createShortfall(
-  cause: ShortfallCause,
-  evidence: Evidence,
-  values: ExplanationValues = {},
-): Shortfall {
-  const { kind, metadata } = evidence.object;
-  return { cause, values: { kind, name: metadata.name, ...values }, evidence: [evidence] };
-}
-
-function prependEvidence(owners: readonly Evidence[], inner: Shortfall): Shortfall {
-  return { ...inner, evidence: [...owners, ...inner.evidence] };
-}
-
-function appendEvidence(outer: Shortfall, moreEvidence: readonly Evidence[]): Shortfall {
-  return { ...outer, evidence: [...outer.evidence, ...moreEvidence] };
 }

@@ -3,16 +3,8 @@
 import type { QueryContext } from '../../contract';
 import type { Micros } from '../../kernel/types';
 import { getObjectKey } from '../../kube/api';
-import { getRolloutLimits } from '../../kube/fenceposts';
 import { toRunMicros } from '../../kube/time';
-import type {
-  ControllerRevision,
-  DaemonSet,
-  Deployment,
-  KubeObject,
-  Pod,
-  ReplicaSet,
-} from '../../kube/types';
+import type { KubeObject, Pod } from '../../kube/types';
 import {
   type AutoscalerStates,
   HPA_CONTROLLER_NAME,
@@ -20,16 +12,8 @@ import {
   type PodMetricSample,
   type ScaleCalculation,
 } from '../autoscaling';
-import { getRevisionHash } from '../controllers/controllerRevisions';
-import { getDaemonUpdateLimits } from '../controllers/daemonset/planning';
-import { areTemplatesEqual, splitNewAndOldReplicaSets } from '../controllers/deployment/revisions';
-import {
-  getAvailableReplicas,
-  getDesiredReplicas,
-  sumReplicas,
-} from '../controllers/deployment/rollout';
 import { getControllerRef } from '../runtime/caches';
-import { isPodActive, isPodTerminal, isReady } from '../runtime/pods';
+import { isPodActive, isReady } from '../runtime/pods';
 import {
   getObjectId,
   getReplicaCounts,
@@ -37,13 +21,27 @@ import {
   isWorkload,
   type WorkloadObject,
 } from './ownerChain';
+import {
+  createRevisionLookup,
+  getPodOwners,
+  type ObjectHistory,
+  type PodOwner,
+  type PodStateSpan,
+  type RevisionLookup,
+  type TemplateRevision,
+  toStateSpans,
+} from './podHistories';
 import { getPartition } from './shortfall';
+import {
+  buildCalculations,
+  type Calculation,
+  getReplicaBounds,
+  type ReplicaBounds,
+} from './workloadCalculations';
 import {
   buildShortfallView,
   getObjectHeader,
-  getObjectHistory,
   getRunSnapshot,
-  type ObjectVersion,
   type RunSnapshot,
   type ShortfallLink,
   type ShortfallView,
@@ -77,21 +75,7 @@ export interface PodCountSample extends ReplicaBounds {
   readonly renewed: number;
   readonly unready: number;
 }
-interface ReplicaBounds {
-  readonly wanted?: number;
-  readonly most?: number;
-  readonly least?: number;
-  readonly maxReplicas?: number;
-  readonly minReplicas?: number;
-}
-/**
- * A pod template's revision. Present only if the workload has had pods of more than one template.
- */
-export interface TemplateRevision {
-  readonly age: 'old' | 'new';
-  /** The images that distinguish this revision from the others. */
-  readonly images: readonly string[];
-}
+
 /** The pods of one owner. */
 export interface PodGroup extends Pick<ShortfallLink, 'id' | 'type' | 'name' | 'summary'> {
   /** Current number of pods per status, or `unready`. */
@@ -113,39 +97,6 @@ export interface PodRow extends Pick<ShortfallLink, 'id' | 'name' | 'summary'> {
   readonly failureAt: Micros | null;
   readonly spans: readonly PodStateSpan[];
 }
-interface PodStateSpan {
-  readonly at: Micros;
-  readonly state: PodState;
-  readonly isNew: boolean;
-}
-type PodState = 'unready' | 'ready' | 'ending' | 'over';
-
-/** A calculation whose last line is the result of the others. */
-export interface Calculation {
-  readonly lines: readonly (readonly [CalculationTerm, number, sign?: '+' | '−'])[];
-  /** The spec fields behind the calculation, as written in a manifest. */
-  readonly fields: string;
-}
-type CalculationTerm =
-  | 'available'
-  | 'useless'
-  | 'mustStay'
-  | 'mayGo'
-  | 'most'
-  | 'there'
-  | 'mayCome'
-  | 'wanted'
-  | 'ready'
-  | 'lacking'
-  | 'held'
-  | 'updated'
-  | 'toUpdate'
-  | 'succeeded'
-  | 'toSucceed'
-  | 'tolerated'
-  | 'failed'
-  | 'restarts'
-  | 'mayFail';
 
 /** Limits that fit a panel, so the result is as small for 2,000 pods as for 20. */
 const MAX_SHOWN = { groups: 3, rows: 16, levels: 400 };
@@ -239,114 +190,6 @@ function countOccurrences<T extends string>(values: readonly T[]): [T, number][]
     .map((item) => [item, values.filter((other) => other === item).length]);
 }
 
-/** All versions stored under one name while it had one owner. A StatefulSet reuses pod names. */
-interface ObjectHistory {
-  readonly versions: readonly ObjectVersion[];
-  readonly last: KubeObject;
-}
-
-function getChildHistories(run: RunSnapshot, owner: KubeObject): ObjectHistory[] {
-  const { uid } = owner.metadata;
-  const ids = new Set([
-    ...(getObjectHistory(run.moment.history).children.get(uid) ?? []),
-    ...run.getChildren(owner).map(getObjectId),
-  ]);
-  return [...ids].flatMap((id) => {
-    const versions = run
-      .getVersions(id)
-      .map((item) =>
-        item.object && getControllerRef(item.object)?.uid === uid
-          ? item
-          : { ...item, object: null },
-      );
-    const last = versions.findLast(({ object }) => object !== null)?.object;
-    return last ? { versions, last } : [];
-  });
-}
-
-interface PodOwner {
-  readonly owner: WorkloadObject;
-  readonly deletedAt: Micros | null;
-  readonly podHistories: readonly ObjectHistory[];
-}
-
-function getPodOwners(run: RunSnapshot, root: KubeObject): PodOwner[] {
-  const getPodHistories = (owner: KubeObject) =>
-    getChildHistories(run, owner).filter(({ last }) => last.kind === 'Pod');
-  const childOwners = getChildHistories(run, root).filter(({ last }) => isWorkload(last));
-  if (childOwners.length === 0)
-    return [{ owner: root, deletedAt: null, podHistories: getPodHistories(root) }];
-  return childOwners.map(({ last, versions }) => {
-    const present = run.get(getObjectId(last));
-    // A Deployment recreates a deleted ReplicaSet with the same name.
-    const versionsByUid = new Map(
-      versions.flatMap(({ object }) => (object ? [[object.metadata.uid, object] as const] : [])),
-    );
-    return {
-      owner: present ?? last,
-      deletedAt: present ? null : (versions.at(-1)?.at ?? null),
-      podHistories: [...versionsByUid.values()].flatMap(getPodHistories),
-    };
-  });
-}
-
-/** Returns the revision of a pod or of a Deployment's ReplicaSet. */
-type RevisionLookup = (object: KubeObject) => TemplateRevision | null;
-
-function createRevisionLookup(
-  run: RunSnapshot,
-  root: WorkloadObject,
-  podOwners: readonly PodOwner[],
-): RevisionLookup {
-  const template = root.spec?.template;
-  if (!template || !['Deployment', 'StatefulSet', 'DaemonSet'].includes(root.kind))
-    return () => null;
-  const hasSets = root.kind === 'Deployment';
-  const getHash = (item?: KubeObject) =>
-    item && (hasSets ? item.metadata.labels?.['pod-template-hash'] : getRevisionHash(item));
-  const newest =
-    root.status?.updateRevision ??
-    getHash(
-      hasSets
-        ? podOwners.find(({ owner }) =>
-            areTemplatesEqual(owner.spec?.template ?? template, template),
-          )?.owner
-        : run
-            .getChildren<ControllerRevision>(root, 'ControllerRevision')
-            .toSorted((a, b) => a.revision - b.revision)
-            .at(-1),
-    );
-  const specs = new Map([[newest, template.spec]]);
-  for (const { versions } of podOwners.flatMap(({ podHistories }) => podHistories))
-    for (const { object } of versions) if (object) specs.set(getHash(object), (object as Pod).spec);
-  const getImages = (spec?: Pod['spec']) =>
-    spec?.containers.flatMap(({ image }) => image ?? []) ?? [];
-  const isDistinguishing = (image: string) =>
-    [...specs.values()].some((spec) => !getImages(spec).includes(image));
-  const revisions = new Map(
-    [...specs].map(([hash, spec]): [typeof hash, TemplateRevision] => [
-      hash,
-      { age: hash === newest ? 'new' : 'old', images: getImages(spec).filter(isDistinguishing) },
-    ]),
-  );
-  return (object) =>
-    revisions.size > 1 && object !== root ? (revisions.get(getHash(object)) ?? null) : null;
-}
-
-function toStateSpans({ versions }: ObjectHistory, getRevision: RevisionLookup): PodStateSpan[] {
-  const getPodState = (pod: Pod | null): PodState => {
-    if (pod === null || isPodTerminal(pod)) return 'over';
-    return !isPodActive(pod) ? 'ending' : isReady(pod) ? 'ready' : 'unready';
-  };
-  return versions
-    .map(({ at, object }) => ({
-      at,
-      state: getPodState(object as Pod | null),
-      isNew: object !== null && getRevision(object)?.age === 'new',
-    }))
-    .filter(({ state }, i, all) => state !== all[i - 1]?.state);
-}
-
 interface HistoryChange {
   readonly at: Micros;
   readonly limits?: ReplicaBounds;
@@ -411,18 +254,6 @@ function buildPodCountSamples(
     });
   }
   return [...slices.values()];
-}
-
-function getReplicaBounds(owner: WorkloadObject): ReplicaBounds {
-  const { kind, spec } = owner;
-  const { wanted: count } = getReplicaCounts(owner);
-  if (kind === 'CronJob') return {};
-  if (kind === 'Job') return { most: spec?.parallelism ?? 1 };
-  if (spec?.strategy?.rollingUpdate)
-    return { wanted: count, ...getRolloutLimits(spec.strategy.rollingUpdate, count) };
-  if (kind !== 'DaemonSet' || spec?.updateStrategy?.type === 'OnDelete') return { wanted: count };
-  const { surge, unavailable } = getDaemonUpdateLimits(owner as DaemonSet, count);
-  return { wanted: count, most: count + surge, least: Math.max(0, count - unavailable) };
 }
 
 /** Uses the container's finish time, from which the Job controller counts its backoff. */
@@ -506,124 +337,4 @@ function buildPodGroup(
 function getDisplayStatus(pod: Pod): string {
   const { summary } = getObjectHeader(pod);
   return summary === 'Running' && !isReady(pod) ? 'unready' : summary;
-}
-
-function buildCalculations(run: RunSnapshot, owner: WorkloadObject): Calculation[] {
-  const { kind, spec = {}, status = {} } = owner;
-  const { have, wanted: count } = getReplicaCounts(owner);
-  if (kind === 'CronJob')
-    return run
-      .getChildren(owner, 'Job')
-      .slice(-1)
-      .flatMap((job) => buildCalculations(run, job));
-  if (kind === 'Job') return buildJobCalculations(run, owner);
-  const { most = count, least } = getReplicaBounds(owner);
-  const { maxSurge = 0, maxUnavailable = 0 } =
-    (spec.strategy ?? spec.updateStrategy)?.rollingUpdate ?? {};
-  const lacking = buildCalculation('lacking', '', ['wanted', count], ['ready', have, '−']);
-  if (kind === 'StatefulSet' && status.updateRevision !== status.currentRevision) {
-    const updatableNames = new Set(getStatefulPodNames(owner).slice(getPartition(owner)));
-    const updated = run
-      .getChildren(owner, 'Pod')
-      .filter(
-        (pod) =>
-          updatableNames.has(pod.metadata.name) && getRevisionHash(pod) === status.updateRevision,
-      );
-    return [
-      buildCalculation(
-        'toUpdate',
-        `partition: ${getPartition(owner)}`,
-        ['wanted', count],
-        ['held', count - updatableNames.size, '−'],
-        ['updated', updated.length, '−'],
-      ),
-      lacking,
-    ];
-  }
-  if (least === undefined) return [lacking];
-  const buildScaleDownCalculation = (ready: number, unavailableOld: number) =>
-    buildCalculation(
-      'mayGo',
-      `${least} = ${count} − ${count - least} (maxUnavailable: ${maxUnavailable})`,
-      ['available', ready],
-      ['useless', unavailableOld, '+'],
-      ['mustStay', least, '−'],
-    );
-  const buildScaleUpCalculation = (requested: number) =>
-    buildCalculation(
-      'mayCome',
-      `${most} = ${count} + ${most - count} (maxSurge: ${maxSurge})`,
-      ['most', most],
-      ['there', requested, '−'],
-    );
-  if (kind === 'DaemonSet') {
-    const pods = run.getChildren<Pod>(owner, 'Pod').filter(isPodActive);
-    if ((status.updatedNumberScheduled ?? 0) >= pods.length) return [lacking];
-    return [
-      most > count
-        ? buildScaleUpCalculation(pods.length)
-        : buildScaleDownCalculation(status.numberAvailable ?? 0, 0),
-    ];
-  }
-  const sets = run.getChildren<ReplicaSet>(owner, 'ReplicaSet');
-  const { old } = splitNewAndOldReplicaSets(owner as Deployment, sets);
-  if (sumReplicas(old, getDesiredReplicas) === 0) return [lacking];
-  // Restates the scale-down budget of `planOldReplicaSetsScaleDown` in visible terms: an old pod
-  // that is already scaled away does not count.
-  const countStayingPods = (set: ReplicaSet) =>
-    Math.min(getDesiredReplicas(set), getAvailableReplicas(set) ?? 0);
-  return [
-    buildScaleDownCalculation(
-      sumReplicas(sets, countStayingPods),
-      sumReplicas(old, getDesiredReplicas) - sumReplicas(old, countStayingPods),
-    ),
-    buildScaleUpCalculation(sumReplicas(sets, getDesiredReplicas)),
-  ];
-}
-
-function buildJobCalculations(run: RunSnapshot, job: WorkloadObject): Calculation[] {
-  const { completions, backoffLimit = 0, backoffLimitPerIndex, template } = job.spec ?? {};
-  const { have, wanted: count } = getReplicaCounts(job);
-  const completionCalculation = buildCalculation(
-    'toSucceed',
-    `completions: ${completions ?? '<unset>'}`,
-    ['wanted', count],
-    ['succeeded', have, '−'],
-  );
-  if (backoffLimitPerIndex !== undefined) return [completionCalculation];
-  const restarts = run
-    .getChildren<Pod>(job, 'Pod')
-    .filter(isPodActive)
-    .flatMap(({ status }) => [
-      ...(status.initContainerStatuses ?? []),
-      ...(status.containerStatuses ?? []),
-    ])
-    .reduce((total, { restartCount }) => total + restartCount, 0);
-  const failed = job.status?.failed ?? 0;
-  // Restarts and failures are each compared with the limit separately.
-  const countsRestarts = template?.spec.restartPolicy === 'OnFailure' && restarts > failed;
-  return [
-    completionCalculation,
-    buildCalculation(
-      'mayFail',
-      `backoffLimit: ${backoffLimit}`,
-      ['tolerated', backoffLimit],
-      countsRestarts ? ['restarts', restarts, '−'] : ['failed', failed, '−'],
-    ),
-  ];
-}
-
-function buildCalculation(
-  result: CalculationTerm,
-  fields: string,
-  ...terms: Calculation['lines']
-): Calculation {
-  const value = terms.reduce(
-    (total, [, number, sign]) => (sign === '−' ? total - number : total + number),
-    0,
-  );
-  return {
-    fields,
-    lines: [...terms.filter(([, number, sign]) => sign !== '+' || number > 0), [result, value]],
-  };
 }

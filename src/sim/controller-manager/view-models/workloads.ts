@@ -34,13 +34,8 @@ import {
   isWorkload,
   type WorkloadObject,
 } from './ownerChain';
-import {
-  type DiagnosisScope,
-  diagnoseWorkload,
-  type Evidence,
-  getStatusSummary,
-  type Shortfall,
-} from './shortfall';
+import { diagnoseWorkload, getStatusSummary } from './shortfall';
+import type { DiagnosisScope, Evidence, Shortfall } from './shortfallEvidence';
 
 /** A workload's diagnosis, with the time since which each object has reported its message. */
 

@@ -8,7 +8,7 @@ import type { KvLimits, Membership } from '../kv/types';
 import { getEtcdRelease, toMemberId } from '../members';
 import type { Entry, RaftOptions } from '../raft/types';
 import type { Disk, EtcdSpec, LogCommand, MemberConfig } from '../types';
-import { createEmptyDisk, createMemberFromDisk } from './lifecycle';
+import { createEmptyDisk, createMemberFromDisk } from './memberDisk';
 import { createMembership, getMemberIdentity } from './membership';
 
 /** etcd server/etcdserver/raft.go: maxInflightMsgs. */

@@ -1,18 +1,16 @@
-import { AppendList } from '../../kernel/appendList';
+/**
+ * Starts and stops a member's process, connects it to its peers, and bootstraps its cluster
+ * (etcdserver server.go, NewServer). Also an operator's actions on the data directory.
+ */
+
 import { compactStore } from '../kv/apply';
-import { INACTIVE_LESSOR } from '../kv/leases';
-import type { KvStore, Membership } from '../kv/types';
+import type { Membership } from '../kv/types';
 import { closeAllWatchers } from '../kv/watch';
-import { EMPTY_CONFIGURATION } from '../raft/configuration';
 import { getTermAt, lastIndex } from '../raft/log';
-import { createRaft } from '../raft/raft';
-import type { Configuration, Entry, RaftLog } from '../raft/types';
+import type { Entry } from '../raft/types';
 import type {
   DialAnswerBody,
   DialBody,
-  Disk,
-  JoinProgress,
-  LogCommand,
   MemberBody,
   MemberConfig,
   MemberContext,
@@ -24,7 +22,6 @@ import type {
   StampedMessage,
 } from '../types';
 import { startCompactor } from './compactor';
-import { EMPTY_STORE } from './database';
 import { CONNECTION_LOST, REMOVED } from './errors';
 import {
   emitServerNote,
@@ -32,8 +29,8 @@ import {
   isInAppliedMembership,
   sendMessage,
   startTicker,
-  stepRaft,
 } from './memberContext';
+import { createEmptyDisk, createSnapshotDisk, mountDisk } from './memberDisk';
 import {
   createConfChange,
   createMembership,
@@ -41,114 +38,7 @@ import {
   getMemberIdentity,
   notifyRemovedMember,
 } from './membership';
-import { getRequestTimeout } from './pendingRequests';
 import { processReady } from './ready';
-import { getPublishRequestId, handleRequest } from './requests';
-
-/**
- * The life of a member's process: loading its data directory, connecting to peers and admitting
- * clients (etcdserver server.go, NewServer and publish). Also an operator's actions on the data
- * directory.
- */
-
-/**
- * Creates a stopped member from its disk: a follower with no leader, applied up to its backend's
- * index.
- */
-export function createMemberFromDisk(
-  config: MemberConfig,
-  disk: Disk,
-  starts: number,
-): MemberState {
-  const { snapshot, backend } = disk;
-  const raft = createRaft({
-    id: config.name,
-    options: config.raft,
-    hardState: disk.hardState,
-    log: getLogAfterSnapshot(disk.log, snapshot),
-    config: backend.config,
-    applied: backend.index,
-    draws: starts * 1_000_000,
-  });
-  return {
-    config,
-    status: 'stopped',
-    leaving: false,
-    joining: null,
-    exit: '',
-    clusterState: findMemberRecord(config.founders, config.name) === undefined ? 'existing' : 'new',
-    connected: {},
-    restored: null,
-    compactor: null,
-    raft,
-    disk,
-    sync: null,
-    appended: [],
-    committedBy: [],
-    delayed: [],
-    slowDisk: null,
-    syncs: 0,
-    store: backend.store,
-    phase: 0,
-    ticks: 0,
-    tickDueAt: -1,
-    starts,
-    roleSince: 0,
-    leadElectedAt: null,
-    heard: {},
-    waiting: [],
-    watchers: [],
-    toldRevision: backend.store.revision,
-    lessor: INACTIVE_LESSOR,
-    defrag: null,
-    inbox: [],
-  };
-}
-
-function getLogAfterSnapshot(log: RaftLog, snapshot: Disk['snapshot']): RaftLog {
-  const dropCount = snapshot.index - log.snapshot.index;
-  const entries = log.entries.drop(dropCount);
-  const last = entries.last?.index ?? snapshot.index;
-  return {
-    snapshot: { index: snapshot.index, term: snapshot.term, config: snapshot.config, data: null },
-    entries,
-    stable: last,
-  };
-}
-
-/** Creates a data directory that holds a snapshot and no later entries. */
-function createSnapshotDisk(store: KvStore, index: number, term: number): Disk {
-  const names = Object.keys(store.cluster.members);
-  const learners = names.filter((name) => store.cluster.members[name]?.isLearner);
-  const voters = names.filter((name) => !learners.includes(name));
-  const config: Configuration = { ...EMPTY_CONFIGURATION, voters, learners };
-  return {
-    identity: null,
-    hardState: { term, vote: null, commit: index },
-    log: { snapshot: { index, term, config, data: null }, entries: AppendList.of(), stable: index },
-    snapshot: { index, term, config, store },
-    backend: { index, config, store },
-  };
-}
-
-/**
- * Creates an empty data directory. etcd's log starts with one entry per initial member, which later
- * members apply first. The simulated log starts after those entries, so every member starts from
- * the initial membership.
- */
-export function createEmptyDisk(initialCluster: Membership): Disk {
-  return createSnapshotDisk({ ...EMPTY_STORE, cluster: initialCluster }, 0, 0);
-}
-
-/**
- * Replaces the data directory and leaves the process stopped. Host properties, such as a slow disk
- * and the flags, are kept.
- */
-function mountDisk(ctx: MemberContext, disk: Disk): void {
-  const { starts, syncs, slowDisk, config, clusterState, restored } = ctx.member;
-  const hostState = { syncs, slowDisk, clusterState, restored, roleSince: ctx.now };
-  ctx.member = { ...createMemberFromDisk(config, disk, starts), ...hostState };
-}
 
 /**
  * After it starts, etcd checks for active peers every 50 ms before it skips ticks (etcdserver
@@ -478,62 +368,6 @@ function adoptIdentity(ctx: MemberContext, identity: MemberIdentity): void {
     peers.filter((peer) => peer !== name),
   );
   startServerTimers(ctx);
-}
-
-/**
- * A process serves clients once it has published itself through the log and applied that entry,
- * which proves that it has caught up and that a quorum exists. The initial members' entries precede
- * the simulated log, so they wait for the first leader's entry instead.
- */
-export function advanceJoin(ctx: MemberContext): void {
-  const getStage = () => ctx.member.joining?.stage;
-  if (getStage() === 'blocked' && ctx.member.raft.lead !== null) publish(ctx);
-  const { raft, joining } = ctx.member;
-  const isBootstrapped =
-    getStage() === 'founding' &&
-    raft.lead !== null &&
-    getTermAt(raft.log, raft.applied) === raft.term;
-  if (joining === null || !(isBootstrapped || getStage() === 'joined')) return;
-  ctx.member.joining = null;
-  if (!isBootstrapped) {
-    ctx.effects.push({ kind: 'cancel', key: 'join' });
-    emitServerNote(ctx, 'joined', { applied: raft.applied });
-  }
-  // A client that has given up was never admitted, so its request is dropped.
-  for (const request of joining.held)
-    if ((request.deadline ?? ctx.now) >= ctx.now) handleRequest(ctx, request);
-  processReady(ctx);
-}
-
-function publish(ctx: MemberContext): void {
-  const { member } = ctx;
-  const { name } = member.config;
-  const kv = { op: 'publish', name, id: member.disk.identity?.member ?? '' } as const;
-  const data: LogCommand = {
-    op: 'kv',
-    kv,
-    token: null,
-    origin: name,
-    request: getPublishRequestId(member),
-  };
-  setJoinStage(ctx, 'published');
-  ctx.effects.push({
-    kind: 'timer',
-    key: 'join',
-    after: getRequestTimeout(ctx),
-    body: { type: 'PUBLISH' },
-  });
-  stepRaft(ctx, { type: 'propose', data, size: 16 });
-  processReady(ctx);
-}
-
-/** The publish proposal timed out. */
-export function retryPublish(ctx: MemberContext): void {
-  setJoinStage(ctx, 'blocked');
-}
-
-function setJoinStage({ member }: MemberContext, stage: JoinProgress['stage']): void {
-  if (member.joining !== null) member.joining = { ...member.joining, stage };
 }
 
 /** Erases the data directory and stops the process. */

@@ -15,9 +15,9 @@ import type { RaftOptions } from '../raft/types';
 import type { MemberBody, MemberContext, MemberState, RuleName, StampedMessage } from '../types';
 import { compactWhenDue } from './compactor';
 import { createRpcError, NO_LEADER, REMOVED } from './errors';
+import { advanceJoin, retryPublish } from './join';
 import {
   admitMessage,
-  advanceJoin,
   dialPeers,
   discoverCluster,
   exitProcess,
@@ -26,7 +26,6 @@ import {
   isEtcdctlRequest,
   markDisconnected,
   restoreFromSnapshot,
-  retryPublish,
   startProcess,
   stopProcess,
   wipeDataDir,

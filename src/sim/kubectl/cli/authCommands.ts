@@ -1,5 +1,5 @@
 import { getApiGroup } from '../../apiserver/server/status';
-import { discoverKind, matchKindName } from '../tasks';
+import { discoverKind, matchKindName } from '../resourceLookup';
 import { URL_VERBS } from './createAccess';
 import { buildRuleRows } from './describe/describeSettings';
 import { createPrinter } from './objectPrinters';

@@ -2,7 +2,7 @@ import { getApiGroup } from '../../apiserver/server/status';
 import { buildApiPath } from '../../kube/api';
 import { RBAC_GROUP } from '../../kube/rbac';
 import type { KubeObject } from '../../kube/types';
-import { discoverKind, matchKindName } from '../tasks';
+import { discoverKind, matchKindName } from '../resourceLookup';
 import type { Fields } from '../threeWayPatch';
 import {
   type CreateGenerator,

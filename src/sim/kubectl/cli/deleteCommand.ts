@@ -1,12 +1,7 @@
 import type { KubeObject } from '../../kube/types';
 import { createRequestError } from '../errors';
-import {
-  FORCE_DELETE_WARNING,
-  formatObjectName,
-  formatQualifiedKind,
-  getResponseUid,
-  PROPAGATION_POLICIES,
-} from '../tasks';
+import { formatObjectName, formatQualifiedKind } from '../taskSteps';
+import { FORCE_DELETE_WARNING, getResponseUid, PROPAGATION_POLICIES } from '../tasks';
 import {
   type FlagSpecs,
   fatal,

@@ -3,8 +3,8 @@ import { isJsonObject } from '../../apiserver/server/patching';
 import { isSameJson } from '../../kernel/json';
 import { buildApiPath } from '../../kube/api';
 import type { KubeList, KubeObject, Status } from '../../kube/types';
+import { withLastApplied } from '../applyTask';
 import { createRequestError } from '../errors';
-import { withLastApplied } from '../tasks';
 import { createThreeWayMergePatch, type Fields } from '../threeWayPatch';
 import { fatal, type Program, type Shell, sendRequest } from './program';
 import {

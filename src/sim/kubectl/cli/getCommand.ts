@@ -5,7 +5,7 @@ import type { RequestOptions } from '../../kube/client/apiClient';
 import { compareQuantities, parseQuantityNanos } from '../../kube/quantity';
 import type { KubeList, KubeObject, Status } from '../../kube/types';
 import { createRequestError, type KubectlError } from '../errors';
-import { formatObjectName } from '../tasks';
+import { formatObjectName } from '../taskSteps';
 import type { RequestResult } from '../types';
 import { compareStrings, formatGoValue, getGoTypeName } from './goFormat';
 import { evaluateJsonPath, type JsonPath, parseRelaxedJsonPath, TemplateError } from './jsonPath';

@@ -7,7 +7,7 @@ import type { RequestOptions } from '../../kube/client/apiClient';
 import { parseSelectorOrError } from '../../kube/labelSelectors';
 import type { KubeObject, Node } from '../../kube/types';
 import { advanceEviction, getPodsForDeletion } from '../drain';
-import { STRATEGIC_PATCH_HEADERS } from '../tasks';
+import { STRATEGIC_PATCH_HEADERS } from '../taskSteps';
 import type { EvictingPod } from '../types';
 import { getSortedMapEntries } from './describe/describeLayout';
 import {

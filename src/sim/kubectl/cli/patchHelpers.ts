@@ -1,7 +1,7 @@
 import type { RequestOptions } from '../../kube/client/apiClient';
 import type { KubeObject } from '../../kube/types';
 import { createRequestError } from '../errors';
-import { STRATEGIC_PATCH_HEADERS } from '../tasks';
+import { STRATEGIC_PATCH_HEADERS } from '../taskSteps';
 import { createThreeWayMergePatch, type Fields } from '../threeWayPatch';
 import type { RequestResult } from '../types';
 import { fatal, type Program, type Shell, sendRequest } from './program';

@@ -4,7 +4,7 @@ import type { Micros } from '../../kernel/types';
 import type { WatchedChange } from '../../kube/api';
 import type { RequestOptions } from '../../kube/client/apiClient';
 import { createClientError, createRequestError, type KubectlError } from '../errors';
-import type { TaskEffect, TaskTerminal } from '../tasks';
+import type { TaskEffect, TaskTerminal } from '../taskSteps';
 import type { RequestResult } from '../types';
 
 /**

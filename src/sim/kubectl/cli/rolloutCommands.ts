@@ -13,7 +13,7 @@ import type {
   StatefulSet,
 } from '../../kube/types';
 import { undoRollout } from '../rollouts';
-import { formatObjectName } from '../tasks';
+import { formatObjectName } from '../taskSteps';
 import { indentLines } from './describe/describeLayout';
 import { describePodTemplate } from './describe/describePods';
 import { interceptRequests, loadTargetObjects, patchObject } from './patchHelpers';

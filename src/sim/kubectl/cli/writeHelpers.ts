@@ -12,7 +12,7 @@ import { getApiGroup } from '../../apiserver/server/status';
 import { buildApiPath } from '../../kube/api';
 import { matchesRequirements, parseSelectorOrError } from '../../kube/labelSelectors';
 import type { KubeObject } from '../../kube/types';
-import { withLastApplied } from '../tasks';
+import { withLastApplied } from '../applyTask';
 import type { RequestResult } from '../types';
 import {
   type FlagSpecs,

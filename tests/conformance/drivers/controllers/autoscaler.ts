@@ -3,7 +3,7 @@
 import type { AutoscalerStates } from '../../../../src/sim/controller-manager/autoscaling';
 import { autoscalerController } from '../../../../src/sim/controller-manager/controllers/podautoscaler';
 import { parseManagerFlags } from '../../../../src/sim/controller-manager/managerFlags';
-import type { SyncContext } from '../../../../src/sim/controller-manager/runtime/syncRunner';
+import type { SyncContext } from '../../../../src/sim/controller-manager/runtime/controller';
 import { SortedMap } from '../../../../src/sim/kernel/sortedMap';
 import type { Autoscaler } from '../../../../src/sim/kube/autoscalers';
 import { formatTimestamp } from '../../../../src/sim/kube/time';

@@ -3,11 +3,9 @@
 import { KINDS } from '../../../../src/sim/apiserver/kinds';
 import type { Kind } from '../../../../src/sim/apiserver/kinds/kind';
 import { PROVIDER_ID } from '../../../../src/sim/cloud-controller-manager/types';
+import { PERIODIC_KEY } from '../../../../src/sim/controller-manager/runtime/controller';
 import { STRATEGIC_PATCH_HEADERS } from '../../../../src/sim/controller-manager/runtime/controllerRef';
-import {
-  IDLE_WORKER,
-  PERIODIC_KEY,
-} from '../../../../src/sim/controller-manager/runtime/syncRunner';
+import { IDLE_WORKER } from '../../../../src/sim/controller-manager/runtime/syncRunner';
 import type { ControllersState } from '../../../../src/sim/controller-manager/types';
 import { listMembers } from '../../../../src/sim/etcd/members';
 import type { KeyChange } from '../../../../src/sim/etcd/mvcc/types';
@@ -376,12 +374,21 @@ function toStoreChange(
     return before === undefined
       ? null
       : { what: 'remove', ref: getObjectRef(before), object: before };
-  const object = JSON.parse(kv.value) as KubeObject;
+  const object = parseStoredObject(kv);
   const isMarked =
     object.metadata.deletionTimestamp !== undefined &&
     before?.metadata.deletionTimestamp === undefined;
   const what = kv.version === 1 ? 'create' : isMarked ? 'delete' : 'update';
   return { what, ref: getObjectRef(object), object };
+}
+
+/** `settle` lists all changes again after each round, so each version is parsed only once. */
+const parsedObjects = new WeakMap<KeyChange['kv'], KubeObject>();
+
+function parseStoredObject(kv: KeyChange['kv']): KubeObject {
+  const object = parsedObjects.get(kv) ?? (JSON.parse(kv.value) as KubeObject);
+  parsedObjects.set(kv, object);
+  return object;
 }
 
 export function getObjectRef({ kind, metadata }: KubeObject): string {

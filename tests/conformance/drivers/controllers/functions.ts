@@ -55,6 +55,10 @@ import {
 } from '../../../../src/sim/controller-manager/controllers/taintEviction';
 import { validateLeaseTimes } from '../../../../src/sim/controller-manager/managerFlags';
 import {
+  runConcurrently,
+  type SyncTask,
+} from '../../../../src/sim/controller-manager/runtime/controller';
+import {
   areExpectationsSatisfied,
   type Expectations,
   expectCreations,
@@ -63,10 +67,6 @@ import {
   observeDeletion,
   slowStartBatch,
 } from '../../../../src/sim/controller-manager/runtime/pods';
-import {
-  runConcurrently,
-  type SyncTask,
-} from '../../../../src/sim/controller-manager/runtime/syncRunner';
 import { SortedMap } from '../../../../src/sim/kernel/sortedMap';
 import { buildLeaseRecord } from '../../../../src/sim/kube/client/leaderElection';
 import {

@@ -7,7 +7,7 @@ import { getTranslator } from '../../../../src/hooks/useTexts';
 import { en as pageEn } from '../../../../src/i18n/en';
 import { ko as pageKo } from '../../../../src/i18n/ko';
 import type { ClientView, OperationView } from '../../../../src/sim/client/types';
-import type { MemberView } from '../../../../src/sim/etcd/types';
+import type { MemberView } from '../../../../src/sim/etcd/viewTypes';
 import type { NetworkView } from '../../../../src/sim/network/types';
 import { getLastOperationSelection } from '../../../../src/store/selectors';
 import { createOrreryStore } from '../../../../src/store/store';

@@ -4,13 +4,11 @@ import { layoutLessonAreas } from '../../../../src/features/lesson/lessonLayout'
 import type { History } from '../../../../src/player/history';
 import { resolveMoment } from '../../../../src/player/lessonResolver';
 import { buildGateView, getRequestChoices } from '../../../../src/sim/apiserver/gateView';
-import {
-  type PipelineQuery,
-  queryPipeline,
-  type RequestTrace,
-} from '../../../../src/sim/apiserver/requestTraces';
+import { type PipelineQuery, queryPipeline } from '../../../../src/sim/apiserver/requestTraces';
+import type { RequestTrace } from '../../../../src/sim/apiserver/traceBuilder';
 import type { QueryContext } from '../../../../src/sim/contract';
-import { getGateScale, layoutGate } from '../../../../src/views/apiserver/gate/gateLayout';
+import { getGateScale } from '../../../../src/views/apiserver/gate/gateGeometry';
+import { layoutGate } from '../../../../src/views/apiserver/gate/gateLayout';
 import {
   describeAuthorizerDecisions,
   findDivergence,

@@ -11,7 +11,6 @@ import {
   RESOURCES,
   resolveControllerRef,
 } from '../../runtime/caches';
-import { buildGetRequest, buildUpdateRequest, newControllerRef } from '../../runtime/controllerRef';
 import {
   type ControllerContext,
   callApi,
@@ -21,7 +20,8 @@ import {
   type SyncContext,
   type SyncTask,
   unwrapResponse,
-} from '../../runtime/syncRunner';
+} from '../../runtime/controller';
+import { buildGetRequest, buildUpdateRequest, newControllerRef } from '../../runtime/controllerRef';
 import {
   formatZonedTime,
   getMostRecentScheduleTime,

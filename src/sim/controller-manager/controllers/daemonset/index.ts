@@ -15,6 +15,16 @@ import {
   resolveControllerRef,
 } from '../../runtime/caches';
 import {
+  type ControllerContext,
+  callApi,
+  defineController,
+  failSync,
+  runConcurrently,
+  type SyncContext,
+  type SyncTask,
+  unwrapResponse,
+} from '../../runtime/controller';
+import {
   aggregateErrors,
   buildGetRequest,
   buildPatchRequest,
@@ -31,16 +41,6 @@ import {
   lowerExpectations,
   slowStartBatch,
 } from '../../runtime/pods';
-import {
-  type ControllerContext,
-  callApi,
-  defineController,
-  failSync,
-  runConcurrently,
-  type SyncContext,
-  type SyncTask,
-  unwrapResponse,
-} from '../../runtime/syncRunner';
 import {
   claimControllerRevisions,
   createControllerRevision,

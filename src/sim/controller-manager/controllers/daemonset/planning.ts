@@ -7,8 +7,8 @@ import { parseTime } from '../../../kube/time';
 import type { DaemonSet, Node, Pod, PodSpec, PodTemplate, Toleration } from '../../../kube/types';
 import { podToleratesTaint } from '../../../scheduler/framework/taints';
 import { matchesRequiredNodeAffinity } from '../../../scheduler/plugins/nodeAffinity';
+import type { SyncContext } from '../../runtime/controller';
 import { getTimeUntilAvailable, isPodActive, isPodTerminal, isReady } from '../../runtime/pods';
-import type { SyncContext } from '../../runtime/syncRunner';
 import { getRevisionHash, REVISION_HASH_LABEL } from '../controllerRevisions';
 import { resolveIntOrPercent } from '../deployment/rollout';
 

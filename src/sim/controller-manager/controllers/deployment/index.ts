@@ -14,7 +14,6 @@ import {
   RESOURCES,
   resolveControllerRef,
 } from '../../runtime/caches';
-import { buildUpdateRequest, claimObjects } from '../../runtime/controllerRef';
 import {
   type ControllerContext,
   callApi,
@@ -24,7 +23,8 @@ import {
   type SyncContext,
   type SyncTask,
   unwrapResponse,
-} from '../../runtime/syncRunner';
+} from '../../runtime/controller';
+import { buildUpdateRequest, claimObjects } from '../../runtime/controllerRef';
 import {
   calculateDeploymentStatus,
   calculateRolloutStatus,

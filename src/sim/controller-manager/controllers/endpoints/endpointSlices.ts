@@ -15,13 +15,6 @@ import {
 import type { KubeObject, Labels, Pod, Service } from '../../../kube/types';
 import { getCached, getControllerRef, listCachedInNamespace } from '../../runtime/caches';
 import {
-  aggregateErrors,
-  buildGetRequest,
-  buildUpdateRequest,
-  newControllerRef,
-} from '../../runtime/controllerRef';
-import { isReady } from '../../runtime/pods';
-import {
   type ControllerContext,
   callApi,
   defineController,
@@ -29,7 +22,14 @@ import {
   isNamespaceTerminatingError,
   type SyncContext,
   type SyncTask,
-} from '../../runtime/syncRunner';
+} from '../../runtime/controller';
+import {
+  aggregateErrors,
+  buildGetRequest,
+  buildUpdateRequest,
+  newControllerRef,
+} from '../../runtime/controllerRef';
+import { isReady } from '../../runtime/pods';
 import {
   buildCreateRequest,
   computeTriggerTimeAnnotation,

@@ -7,8 +7,6 @@ import type { EndpointPort, Endpoints } from '../../../kube/endpoints';
 import { isAtLeastRelease } from '../../../kube/release';
 import type { Pod, Service } from '../../../kube/types';
 import { getCached } from '../../runtime/caches';
-import { buildGetRequest, buildUpdateRequest } from '../../runtime/controllerRef';
-import { isReady } from '../../runtime/pods';
 import {
   callApi,
   failSync,
@@ -16,7 +14,9 @@ import {
   type SyncContext,
   type SyncTask,
   unwrapResponse,
-} from '../../runtime/syncRunner';
+} from '../../runtime/controller';
+import { buildGetRequest, buildUpdateRequest } from '../../runtime/controllerRef';
+import { isReady } from '../../runtime/pods';
 import {
   buildCreateRequest,
   computeTriggerTimeAnnotation,

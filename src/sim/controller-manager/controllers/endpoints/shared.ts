@@ -7,14 +7,14 @@ import type { EndpointPort } from '../../../kube/endpoints';
 import { selectorMatches } from '../../../kube/labelSelectors';
 import type { KubeObject, Labels, Pod, Service } from '../../../kube/types';
 import { type CacheName, getCached, listCachedInNamespace, RESOURCES } from '../../runtime/caches';
-import { isPodTerminal, isReady } from '../../runtime/pods';
 import {
   type Controller,
   type ControllerContext,
   defineController,
   type SyncContext,
   type SyncTask,
-} from '../../runtime/syncRunner';
+} from '../../runtime/controller';
+import { isPodTerminal, isReady } from '../../runtime/pods';
 
 /**
  * Logic shared by the Endpoints and EndpointSlice controllers for finding the pods behind a Service

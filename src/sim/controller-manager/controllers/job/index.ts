@@ -22,6 +22,15 @@ import {
   listOrphans,
   resolveControllerRef,
 } from '../../runtime/caches';
+import {
+  type ControllerContext,
+  callApi,
+  defineController,
+  failSync,
+  runConcurrently,
+  type SyncContext,
+  type SyncTask,
+} from '../../runtime/controller';
 import { buildPatchRequest, buildUpdateRequest, claimObjects } from '../../runtime/controllerRef';
 import {
   areExpectationsSatisfied,
@@ -34,15 +43,6 @@ import {
   lowerExpectations,
   slowStartBatch,
 } from '../../runtime/pods';
-import {
-  type ControllerContext,
-  callApi,
-  defineController,
-  failSync,
-  runConcurrently,
-  type SyncContext,
-  type SyncTask,
-} from '../../runtime/syncRunner';
 import {
   addUncountedPods,
   countUntrackedPods,

@@ -27,14 +27,14 @@ import {
   type ScaleCalculation,
 } from '../../autoscaling';
 import { getCached, listCachedInNamespace } from '../../runtime/caches';
-import { buildUpdateRequest } from '../../runtime/controllerRef';
 import {
   type ControllerContext,
   callApi,
   defineController,
   type SyncContext,
   type SyncTask,
-} from '../../runtime/syncRunner';
+} from '../../runtime/controller';
+import { buildUpdateRequest } from '../../runtime/controllerRef';
 import {
   type AutoscalerSettings,
   calculateResourceReplicas,

@@ -12,8 +12,6 @@ import {
   listOrphans,
   resolveControllerRef,
 } from '../../runtime/caches';
-import { aggregateErrors, buildUpdateRequest, claimObjects } from '../../runtime/controllerRef';
-import { getTimeUntilAvailable, isPodTerminal, isReady, slowStartBatch } from '../../runtime/pods';
 import {
   type ControllerContext,
   callApi,
@@ -21,7 +19,9 @@ import {
   failSync,
   type SyncContext,
   type SyncTask,
-} from '../../runtime/syncRunner';
+} from '../../runtime/controller';
+import { aggregateErrors, buildUpdateRequest, claimObjects } from '../../runtime/controllerRef';
+import { getTimeUntilAvailable, isPodTerminal, isReady, slowStartBatch } from '../../runtime/pods';
 import {
   claimControllerRevisions,
   createControllerRevision,

@@ -14,8 +14,8 @@ import type {
   StatefulSet,
 } from '../../../kube/types';
 import { getCached, RESOURCES } from '../../runtime/caches';
+import { callApi, type SyncContext, type SyncTask } from '../../runtime/controller';
 import { aggregateErrors, buildUpdateRequest, newControllerRef } from '../../runtime/controllerRef';
-import { callApi, type SyncContext, type SyncTask } from '../../runtime/syncRunner';
 import { REVISION_HASH_LABEL } from '../controllerRevisions';
 
 type PodControlContext = Pick<SyncContext, 'caches' | 'recordEvent'>;

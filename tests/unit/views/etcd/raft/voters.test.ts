@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { MemberView } from '../../../../../src/sim/etcd/types';
+import type { MemberView } from '../../../../../src/sim/etcd/viewTypes';
 import { layoutSeats, layoutVoters } from '../../../../../src/views/etcd/figureVoters';
 import { raftTexts } from '../../../../../src/views/etcd/raftTexts';
 import { createMemberView } from '../../../../support/memberView';

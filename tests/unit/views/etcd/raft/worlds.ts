@@ -1,5 +1,5 @@
 import type { ClientView } from '../../../../../src/sim/client/types';
-import type { LogCell, MemberView } from '../../../../../src/sim/etcd/types';
+import type { LogCell, MemberView } from '../../../../../src/sim/etcd/viewTypes';
 import type { FlightView, NetworkView } from '../../../../../src/sim/network/types';
 import type { ViewObject } from '../../../../../src/sim/viewObject';
 import { createMemberView as shared } from '../../../../support/memberView';

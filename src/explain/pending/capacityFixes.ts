@@ -1,0 +1,273 @@
+/** Suggests fixes for a pod that needs a port, resources or a volume that a node cannot provide. */
+
+import type { ExplanationValues } from '../../sim/explanation';
+import { toMilliValue, toWholeUnits } from '../../sim/kube/quantity';
+import type { Pod, Resources } from '../../sim/kube/types';
+import { getPodPriority, withoutPod } from '../../sim/scheduler/framework/nodeCache';
+import { getPodRequests, isScalarResource } from '../../sim/scheduler/framework/podRequests';
+import type { Snapshot } from '../../sim/scheduler/types';
+import { formatResourceAmount } from '../refusalTexts';
+import { applyEditsToObject, createEdit, type FieldPath, formatKubectlCommand } from './edits';
+import {
+  createFix,
+  REQUIRED_AFFINITY,
+  type RefusalContext,
+  type SuggestedFix,
+} from './suggestedFix';
+
+export function getContainersWithPaths({ spec }: Pod) {
+  return (['containers', 'initContainers'] as const).flatMap((list) =>
+    (spec[list] ?? []).map((container, i) => ({ container, path: ['spec', list, i] })),
+  );
+}
+
+export function suggestFreeingPort(ctx: RefusalContext): SuggestedFix | null {
+  const { pod, refusal } = ctx;
+  const port = Number(refusal.operands[0]?.port);
+  const portValues = { port, holder: `${refusal.operands[0]?.pod} (${ctx.info.name})` };
+  const edits = getContainersWithPaths(pod).flatMap(({ container: { ports = [] }, path }) =>
+    ports.flatMap(({ hostPort }, i) =>
+      hostPort === port ? createEdit(pod, [...path, 'ports', i, 'hostPort']) : [],
+    ),
+  );
+  if (pod.spec.hostNetwork !== true) return createFix('port', portValues, edits);
+  // With hostNetwork, every container port is a host port.
+  const hostNetworkOff = createEdit(pod, ['spec', 'hostNetwork']);
+  return (
+    suggestMovingPods(ctx, { port }) ??
+    createFix('port', portValues, [hostNetworkOff, ...edits], { isLastResort: true })
+  );
+}
+
+export function suggestFreeingResources(ctx: RefusalContext): SuggestedFix | null {
+  const { pod, refusal } = ctx;
+  const reductions = refusal.operands.map((shortage) => suggestSmallerRequest(pod, shortage));
+  const needsEviction = reductions.some((item) => item?.type !== 'less');
+  // Moving pods cannot free more than the node's allocatable amount.
+  const oversized = reductions.find(
+    (item) => Number(item?.values.request) > Number(item?.values.allocatable),
+  );
+  return oversized ?? (needsEviction ? suggestMovingPods(ctx) : null) ?? reductions[0] ?? null;
+}
+
+/** Cuts the largest requests first, until the total fits. */
+function suggestSmallerRequest(pod: Pod, shortage: ExplanationValues): SuggestedFix | null {
+  const resource = String(shortage.resource);
+  if (resource === 'pods') return null;
+  const free = Math.max(0, Number(shortage.allocatable) - Number(shortage.used));
+  const parse = resource === 'cpu' ? toMilliValue : toWholeUnits;
+  const page = /^hugepages-(.*)/.exec(resource)?.[1];
+  const step =
+    toWholeUnits(page) || (/^(memory|ephemeral-storage)$/.test(resource) && free >= MIB ? MIB : 1);
+  const holders: { path: FieldPath; container: { readonly resources?: Resources } }[] = [
+    ...getContainersWithPaths(pod),
+    { container: pod.spec, path: ['spec'] },
+  ];
+  const requests = holders.map(({ container }) => parse(container.resources?.requests?.[resource]));
+  const buildEdits = (caps: readonly number[]) =>
+    holders.flatMap(({ container, path }, i) => {
+      const cap = (caps[i] ?? 0) * step;
+      if (cap >= (requests[i] ?? 0)) return [];
+      // For resources that cannot be overcommitted, limit and request must be equal.
+      const isBoth =
+        isScalarResource(resource) && container.resources?.limits?.[resource] !== undefined;
+      return (isBoth ? ['requests', 'limits'] : ['requests']).map((list) =>
+        createEdit(
+          pod,
+          [...path, 'resources', list, resource],
+          formatResourceAmount(resource, cap),
+        ),
+      );
+    });
+  const getTotalRequest = (caps: readonly number[]) => {
+    const next = applyEditsToObject(pod, buildEdits(caps)) ?? pod;
+    // Containers may not request more than their pod does.
+    const variants = next.spec.resources
+      ? [next, { ...next, spec: { ...next.spec, resources: {} } }]
+      : [next];
+    return Math.max(...variants.map((item) => getPodRequests(item).requests[resource] ?? 0));
+  };
+  const maxCap = Math.floor(free / step);
+  const fits = (cap: number) => getTotalRequest(requests.map(() => cap)) <= free;
+  // Usually cutting only the largest request is enough, and no search is needed.
+  const guess = Math.floor((Math.max(...requests) - Number(shortage.request) + free) / step);
+  const level =
+    guess >= 0 && fits(guess) && !fits(guess + 1) ? guess : findHighest(0, maxCap, fits);
+  let caps = requests.map(() => level);
+  // An init container runs alone, so it may keep more than containers that run together.
+  if (buildEdits(caps).length > 1)
+    for (const i of requests.keys())
+      caps = caps.with(
+        i,
+        findHighest(level, maxCap, (cap) => getTotalRequest(caps.with(i, cap)) <= free),
+      );
+  const remainingRequest = getTotalRequest(caps);
+  if (remainingRequest > free) return null;
+  const less = Number(shortage.request) - remainingRequest;
+  return createFix(
+    remainingRequest === 0 ? 'without' : 'less',
+    { ...shortage, less },
+    buildEdits(caps),
+    {
+      amount: less / Number(shortage.request),
+      isLastResort: remainingRequest === 0,
+    },
+  );
+}
+
+const MIB = 1024 * 1024;
+
+/**
+ * Binary search for the highest integer in a range that satisfies a monotonic predicate. Returns
+ * the lowest if none does.
+ */
+function findHighest(from: number, to: number, predicate: (value: number) => boolean): number {
+  if (predicate(to)) return to;
+  let [low, high] = [from, Math.min(to, 2 ** 50)];
+  while (low < high) {
+    const middle = Math.ceil((low + high) / 2);
+    if (predicate(middle)) low = middle;
+    else high = middle - 1;
+  }
+  return low;
+}
+
+/** pkg/apis/scheduling/types.go. */
+const SYSTEM_CRITICAL_PRIORITY = 2_000_000_000;
+
+/** Static and DaemonSet pods would return to the same node, and the cluster needs critical pods. */
+function isMovable(pod: Pod): boolean {
+  const { ownerReferences = [], annotations = {} } = pod.metadata;
+  return (
+    getPodPriority(pod) < SYSTEM_CRITICAL_PRIORITY &&
+    !('kubernetes.io/config.mirror' in annotations) &&
+    !ownerReferences.some(({ kind }) => kind === 'DaemonSet' || kind === 'Node')
+  );
+}
+
+function isOwnerless({ metadata }: Pod): boolean {
+  return !metadata.ownerReferences?.some(({ controller }) => controller);
+}
+
+/** Returns the node that a DaemonSet created this pod for, or '' for any other pod. */
+export function getDaemonPodNode({ metadata, spec }: Pod): string {
+  if (!metadata.ownerReferences?.some(({ kind }) => kind === 'DaemonSet')) return '';
+  const [term] = spec.affinity?.nodeAffinity?.[REQUIRED_AFFINITY]?.nodeSelectorTerms ?? [];
+  return term?.matchFields?.find(({ operator }) => operator === 'In')?.values?.[0] ?? '';
+}
+
+/**
+ * Removes all movable pods, then puts back the important and small ones while the pod still fits.
+ */
+export function suggestMovingPods(
+  { info, refusal, recheck }: RefusalContext,
+  portValues: ExplanationValues = {},
+): SuggestedFix | null {
+  const resource = String(refusal.operands.at(-1)?.resource);
+  const getRequest = (item: Pod) => getPodRequests(item).requests[resource] ?? 0;
+  const movable = info.pods
+    .filter(isMovable)
+    .sort(
+      (a, b) =>
+        Number(isOwnerless(a)) - Number(isOwnerless(b)) ||
+        getPodPriority(a) - getPodPriority(b) ||
+        getRequest(b) - getRequest(a),
+    );
+  const isEnough = (removed: readonly Pod[]) =>
+    recheck([], removed.reduce(withoutPod, info)) === null;
+  const singlePod = movable.find((item) => isEnough([item]));
+  if (singlePod !== undefined) return createMoveFix([singlePod], portValues);
+  if (!isEnough(movable)) return null;
+  let removed = movable.slice(
+    0,
+    1 + findHighest(0, movable.length, (count) => !isEnough(movable.slice(0, count))),
+  );
+  for (const item of removed.toReversed()) {
+    const fewer = removed.filter((other) => other !== item);
+    if (isEnough(fewer)) removed = fewer;
+  }
+  return createMoveFix(removed, portValues);
+}
+
+function createMoveFix(pods: readonly Pod[], portValues: ExplanationValues = {}): SuggestedFix {
+  const ownerless = pods.filter(isOwnerless).map(({ metadata }) => metadata.name);
+  const values = {
+    ...portValues,
+    lost: ownerless.join(', '),
+    count: pods.length,
+    pod: pods[0]?.metadata.name ?? '',
+  };
+  return createFix(
+    'move',
+    values,
+    pods.map((item) => createEdit(item, [])),
+    {
+      amount: 1 + pods.length + ownerless.length,
+      commands: pods.map(({ metadata }) =>
+        formatKubectlCommand('delete', 'pod', '-n', metadata.namespace ?? '', metadata.name),
+      ),
+    },
+  );
+}
+
+/** Returns the name of a volume's claim, or undefined if it has none. */
+export function getVolumeClaimName(
+  { metadata }: Pod,
+  volume: Readonly<Record<string, unknown>>,
+): string | undefined {
+  if (volume.ephemeral !== undefined) return `${metadata.name}-${volume.name}`;
+  // It was decoded as a Volume.
+  return (volume.persistentVolumeClaim as { readonly claimName: string } | undefined)?.claimName;
+}
+
+export function getPlacedPods({ nodes }: Snapshot): Pod[] {
+  return [...nodes.values()].flatMap(({ pods }) => pods);
+}
+
+/** Handles a ReadWriteOncePod claim that is held by a pod on another node. */
+export function suggestMovingClaimHolder({
+  pod,
+  snapshot,
+  recheck,
+}: RefusalContext): SuggestedFix | null {
+  const getClaimNames = (item: Pod) =>
+    (item.spec.volumes ?? []).flatMap((volume) => getVolumeClaimName(item, volume) ?? []);
+  const podClaims = getClaimNames(pod);
+  const holder = getPlacedPods(snapshot).find(
+    (item) =>
+      item.metadata.namespace === pod.metadata.namespace &&
+      isMovable(item) &&
+      getClaimNames(item).some((name) => podClaims.includes(name)) &&
+      recheck([createEdit(item, [])]) === null,
+  );
+  return holder === undefined ? null : createMoveFix([holder]);
+}
+
+const LOCAL_VOLUME_TYPES = [
+  'emptyDir',
+  'configMap',
+  'secret',
+  'projected',
+  'downwardAPI',
+  'hostPath',
+];
+
+/** A volume cannot move, so on this node the pod runs without it or not at all. */
+export function suggestDroppingVolume({ pod, recheck }: RefusalContext): SuggestedFix | null {
+  const candidates = (pod.spec.volumes ?? []).flatMap((volume, i) =>
+    LOCAL_VOLUME_TYPES.some((volumeType) => volumeType in volume)
+      ? []
+      : {
+          volume,
+          edit: createEdit(pod, ['spec', 'volumes', i], { name: volume.name, emptyDir: {} }),
+        },
+  );
+  const found =
+    candidates.find(
+      (item) =>
+        recheck(candidates.filter((other) => other !== item).map(({ edit }) => edit)) !== null,
+    ) ?? candidates[0];
+  if (found === undefined) return null;
+  const claim = getVolumeClaimName(pod, found.volume) ?? String(found.volume.name);
+  return createFix('volume', { claim }, [found.edit], { isLastResort: true, amount: 2 });
+}

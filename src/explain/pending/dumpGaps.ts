@@ -1,0 +1,201 @@
+/**
+ * Finds what a cluster dump lacks, and which of the scheduler's recorded reasons cannot be checked
+ * without it.
+ */
+
+import { getObjectKey } from '../../sim/kube/api';
+import {
+  getStorageClassName,
+  type PersistentVolumeClaim,
+  type StorageClass,
+} from '../../sim/kube/storage';
+import type { Node, Pod } from '../../sim/kube/types';
+import { DEFAULT_SCHEDULER, getSchedulerName } from '../../sim/scheduler/schedulerConfig';
+import type { SchedulingReview } from '../../sim/scheduler/types';
+import { getVolumeClaimName } from './capacityFixes';
+import {
+  type Dump,
+  filterByKind,
+  hasUnreadableObjects,
+  isHandwritten,
+  isKindComplete,
+} from './dump';
+import { parseFailedMessage } from './failedMessage';
+import { type FilterStage, KNOWN_REASONS, type RecognizedReason } from './knownReasons';
+import type { SchedulingSearch } from './remedies';
+
+/** Something that the dump does not allow checking. */
+export type DumpGap =
+  | 'volumes'
+  | 'ownClaims'
+  | 'attach'
+  | 'namespaces'
+  | 'devices'
+  | 'admission'
+  | 'pods'
+  | 'broken'
+  | 'configuration'
+  | 'rules'
+  | 'budgets'
+  | 'owners'
+  | 'release';
+/**
+ * These gaps affect only the chosen node, the victims or the wording. All others may hide a
+ * rejection.
+ */
+export const HARMLESS_GAPS: readonly DumpGap[] = ['budgets', 'owners', 'release'];
+
+export function findProfile({ profiles }: Dump, { spec }: Pod) {
+  return profiles.find((item) => getSchedulerName(item) === spec.schedulerName);
+}
+
+/**
+ * A claim missing from the dump is not necessarily missing from the cluster. Returns the same pod
+ * if all volumes can be checked.
+ */
+export function withoutUncheckableVolumes(dump: Dump, pod: Pod): Pod {
+  const { objects, kinds } = dump;
+  const isRecorded = (id: RecognizedReason['id'], name = '') =>
+    getRecordedReasons(pod).some((item) => item.id === id && item.name === name);
+  const isKnown = (volume: Readonly<Record<string, unknown>>) => {
+    const name = getVolumeClaimName(pod, volume);
+    if (name === undefined) return true;
+    const claims = filterByKind<PersistentVolumeClaim>(objects, 'PersistentVolumeClaim');
+    const claim = claims.find((item) => getObjectKey(item) === `${pod.metadata.namespace}/${name}`);
+    if (claim === undefined)
+      return (
+        isRecorded('noClaim', name) ||
+        (isKindComplete(dump, 'PersistentVolumeClaim') &&
+          !('ephemeral' in volume && isHandwritten(pod)))
+      );
+    const findNamed = (kind: string, objectName: string) =>
+      objects.find((item) => item.kind === kind && item.metadata.name === objectName);
+    const { volumeName } = claim.spec;
+    if (volumeName)
+      return (
+        isKindComplete(dump, 'PersistentVolume') ||
+        findNamed('PersistentVolume', volumeName) !== undefined
+      );
+    const storageClass = findNamed('StorageClass', getStorageClassName(claim)) as
+      | StorageClass
+      | undefined;
+    // No controller has processed a handwritten claim yet.
+    if (storageClass?.volumeBindingMode !== 'WaitForFirstConsumer')
+      return (
+        !isHandwritten(claim) &&
+        (storageClass !== undefined ||
+          getStorageClassName(claim) === '' ||
+          isKindComplete(dump, 'StorageClass') ||
+          isRecorded('unbound'))
+      );
+    if (
+      storageClass.provisioner !== 'kubernetes.io/no-provisioner' ||
+      kinds.has('PersistentVolume')
+    )
+      return true;
+    // kubectl prints nothing for a kind without objects. A dump with claims and classes is assumed
+    // to include volumes, unless a bound claim shows that some are missing.
+    if (hasUnreadableObjects(dump) || claims.some(({ status }) => status?.phase === 'Bound'))
+      return false;
+    return isRecorded('noVolume') || !(isHandwritten(claim) || isHandwritten(storageClass));
+  };
+  const { volumes = [] } = pod.spec;
+  if (volumes.every(isKnown)) return pod;
+  const checkedVolumes = volumes.map((item) =>
+    isKnown(item) ? item : { name: item.name, emptyDir: {} },
+  );
+  return { ...pod, spec: { ...pod.spec, volumes: checkedVolumes } };
+}
+
+export function usesUnknownScheduler(dump: Dump, pod: Pod): boolean {
+  return (
+    (pod.spec.schedulerName || DEFAULT_SCHEDULER) !== DEFAULT_SCHEDULER &&
+    findProfile(dump, pod) === undefined
+  );
+}
+
+/** The filter stages in which each gap may hide a rejection. */
+export const STAGES_HIDDEN_BY_GAP: Partial<Record<DumpGap, readonly FilterStage[]>> = {
+  volumes: ['pod', 'disks', 'attach', 'volumes', 'zone'],
+  namespaces: ['company'],
+  devices: ['pod', 'devices'],
+  pods: ['ports', 'room', 'disks', 'attach', 'company'],
+  broken: ['ports', 'room', 'disks', 'attach', 'spread', 'company'],
+};
+
+/** Returns a reason in the pod's own condition that this dump can neither confirm nor rule out. */
+export function findUncheckedReason(dump: Dump, pod: Pod, gaps: readonly DumpGap[]) {
+  return getRecordedReasons(pod).find(({ id }) => {
+    if (id === 'gated' || id === 'noNodes') return false;
+    if (id === 'unknown' || id === 'storage') return true;
+    if (id === 'enforced') return findProfile(dump, pod) === undefined;
+    if (id === 'attach' && !dump.kinds.has('CSINode')) return true;
+    return gaps.some((gap) =>
+      STAGES_HIDDEN_BY_GAP[gap]?.some((hurdle) => hurdle === KNOWN_REASONS[id].hurdle),
+    );
+  });
+}
+
+/**
+ * A message that is not a list of reasons, such as a binding error, counts as one unknown reason.
+ */
+export function getRecordedReasons(
+  pod: Pod,
+): readonly (RecognizedReason & { readonly reason: string })[] {
+  const reason = getRecordedMessage(pod);
+  return reason === ''
+    ? []
+    : (parseFailedMessage(reason)?.fragments ?? [{ id: 'unknown', name: '', reason }]);
+}
+
+export function getRecordedMessage({ status }: Pod): string {
+  const condition = status.conditions?.find(({ type }) => type === 'PodScheduled');
+  return condition?.status === 'False' ? (condition.message ?? '') : '';
+}
+
+export function findGaps(
+  dump: Dump,
+  pod: Pod,
+  { release }: SchedulingSearch,
+  review?: SchedulingReview,
+): DumpGap[] {
+  const { kinds, objects } = dump;
+  const { spec, metadata } = pod;
+  const pods = filterByKind<Pod>(objects, 'Pod');
+  const isReal = filterByKind<Node>(objects, 'Node').some(({ status }) => status.nodeInfo?.bootID);
+  const isChecked = withoutUncheckableVolumes(dump, pod) === pod;
+  const hasClaims =
+    spec.volumes?.some((item) => getVolumeClaimName(pod, item) !== undefined) === true;
+  const usesNamespaceLabels = ({ spec: { affinity } }: Pod) =>
+    [affinity?.podAffinity, affinity?.podAntiAffinity]
+      .flatMap((rules) => rules?.requiredDuringSchedulingIgnoredDuringExecution ?? [])
+      .flatMap(({ namespaceSelector: { matchLabels = {}, matchExpressions = [] } = {} }) => [
+        ...Object.keys(matchLabels),
+        ...matchExpressions.map(({ key }) => key),
+      ])
+      .some((key) => key !== 'kubernetes.io/metadata.name');
+  const hasGap: Readonly<Record<DumpGap, boolean>> = {
+    volumes: !isChecked,
+    ownClaims: dump.templates.some((item) => item.pod === pod && item.hasOwnClaims),
+    attach: isChecked && hasClaims && isReal && !kinds.has('CSINode'),
+    namespaces: !kinds.has('Namespace') && [pod, ...pods].some(usesNamespaceLabels),
+    devices: 'resourceClaims' in spec,
+    admission:
+      isHandwritten(pod) &&
+      (Boolean(spec.runtimeClassName) ||
+        (Boolean(spec.priorityClassName) && spec.priority === undefined)),
+    // A real node also runs kube-system pods, so a single namespace means that pods are missing.
+    pods: isReal && new Set(pods.map((item) => item.metadata.namespace)).size < 2,
+    broken: hasUnreadableObjects(dump),
+    configuration: dump.configurationFaults > 0 && findProfile(dump, pod) === undefined,
+    rules: usesUnknownScheduler(dump, pod),
+    budgets: review?.preemption != null && !kinds.has('PodDisruptionBudget'),
+    owners:
+      review?.nodes.some(({ score }) => score !== null) === true &&
+      metadata.ownerReferences !== undefined &&
+      spec.topologySpreadConstraints === undefined &&
+      !(kinds.has('ReplicaSet') && kinds.has('Service')),
+    release: release.minor < 32 || release.minor > 34,
+  };
+  return (Object.keys(hasGap) as DumpGap[]).filter((gap) => hasGap[gap]);
+}

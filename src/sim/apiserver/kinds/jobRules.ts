@@ -1,0 +1,386 @@
+/**
+ * Generates a Job's selector, and validates its spec and updates to it
+ * (pkg/apis/batch/validation).
+ */
+
+import { canonicalJson, isSameJson } from '../../kernel/json';
+import type { FailureRule, BatchJob as Job, JobSpec } from '../../kube/jobs';
+import { selectorMatches } from '../../kube/labelSelectors';
+import type { PodTemplate } from '../../kube/types';
+import {
+  duplicate,
+  errorsIf,
+  type FieldErrors,
+  invalidValue,
+  NO_ERRORS,
+  required,
+  tooLongError,
+  validateEach,
+  validateEnum,
+  validateImmutable,
+  validateNonNegative,
+} from './fieldErrors';
+import { checkQualifiedName, validateDomainPrefixedPath, validateWith } from './metadataRules';
+import { applyDeepDefaults } from './podDefaults';
+import { validatePodTemplate } from './podRules';
+import { withTemplateLabels } from './workloadRules';
+
+const NON_NEGATIVE_FIELDS = [
+  'parallelism',
+  'completions',
+  'activeDeadlineSeconds',
+  'backoffLimit',
+  'ttlSecondsAfterFinished',
+  'backoffLimitPerIndex',
+  'maxFailedIndexes',
+] as const;
+
+const CONTROLLER_UID_LABEL = 'batch.kubernetes.io/controller-uid';
+
+function getGeneratedLabels({ metadata: { name, uid } }: Job) {
+  return {
+    'controller-uid': uid,
+    'job-name': name,
+    [CONTROLLER_UID_LABEL]: uid,
+    'batch.kubernetes.io/job-name': name,
+  };
+}
+
+/** Selecting by UID ensures that no two Jobs count the same pod (strategy.go). */
+export function generateSelector(job: Job): Job {
+  const { metadata, spec } = job;
+  const generated = applyDeepDefaults(job, {
+    spec: {
+      selector: { matchLabels: { [CONTROLLER_UID_LABEL]: metadata.uid } },
+      template: { metadata: { labels: getGeneratedLabels(job) } },
+    },
+  });
+  // In Go, labels defaulted from the template are the same map, so they gain the generated labels
+  // too.
+  const { labels, ...unlabeled } = metadata;
+  return labels === spec.template.metadata?.labels
+    ? withTemplateLabels({ ...generated, metadata: unlabeled })
+    : generated;
+}
+
+export function validateGeneratedSelector(job: Job): FieldErrors {
+  const { selector, template } = job.spec;
+  const labels = template.metadata?.labels ?? {};
+  return [
+    ...Object.entries(getGeneratedLabels(job))
+      .filter(([key, value]) => labels[key] !== value)
+      .map(([key, value]) => {
+        const [field, detail] = [`spec.template.metadata.labels[${key}]`, `must be '${value}'`];
+        return key in labels ? invalidValue(field, labels, detail) : required(field, detail);
+      }),
+    ...errorsIf(
+      !selectorMatches(selector, getGeneratedLabels(job)),
+      invalidValue('spec.selector', selector, '`selector` not auto-generated'),
+    ),
+  ];
+}
+
+export function validateJobSpec(spec: JobSpec, field: string): FieldErrors {
+  const { podFailurePolicy, managedBy, template } = spec;
+  const { restartPolicy } = template.spec;
+  const restart = `${field}.template.spec.restartPolicy`;
+  return [
+    ...NON_NEGATIVE_FIELDS.flatMap((name) => validateNonNegative(`${field}.${name}`, spec[name])),
+    ...errorsIf(
+      spec.maxFailedIndexes !== undefined && spec.backoffLimitPerIndex === undefined,
+      required(`${field}.backoffLimitPerIndex`, 'when maxFailedIndexes is specified'),
+    ),
+    ...(managedBy === undefined
+      ? NO_ERRORS
+      : validateDomainPrefixedPath(`${field}.managedBy`, managedBy)),
+    ...errorsIf((managedBy ?? '').length > 63, tooLongError(`${field}.managedBy`, 63)),
+    ...validateEnum(`${field}.completionMode`, spec.completionMode, ['NonIndexed', 'Indexed']),
+    ...validateIndexedFields(spec, field),
+    ...validateEach(podFailurePolicy?.rules, `${field}.podFailurePolicy.rules`, (rule, at) =>
+      validateFailureRule(rule, at, spec),
+    ),
+    ...validateSuccessPolicy(spec, `${field}.successPolicy.rules`),
+    ...validateEnum(
+      `${field}.podReplacementPolicy`,
+      spec.podReplacementPolicy,
+      podFailurePolicy ? ['Failed'] : ['Failed', 'TerminatingOrFailed'],
+    ),
+    ...validatePodTemplate(template, `${field}.template`),
+    // `Always` is the default, so it is reported as a missing value.
+    ...(restartPolicy === 'Always'
+      ? [required(restart, 'valid values: "OnFailure", "Never"')]
+      : validateEnum(restart, restartPolicy, ['OnFailure', 'Never'])),
+    ...errorsIf(
+      podFailurePolicy !== undefined && restartPolicy === 'OnFailure',
+      invalidValue(
+        restart,
+        restartPolicy,
+        'only "Never" is supported when podFailurePolicy is specified',
+      ),
+    ),
+  ];
+}
+
+/** maxParallelismForIndexedJob. */
+const MAX_INDEXED_PARALLELISM = 100_000;
+
+function validateIndexedFields(spec: JobSpec, field: string): FieldErrors {
+  const { completionMode, completions, parallelism = 0, maxFailedIndexes } = spec;
+  if (completionMode !== 'Indexed')
+    return (['backoffLimitPerIndex', 'maxFailedIndexes', 'successPolicy'] as const)
+      .filter((name) => spec[name] !== undefined)
+      .map((name) =>
+        invalidValue(`${field}.${name}`, spec[name], 'requires indexed completion mode'),
+      );
+  const mode = 'when completion mode is Indexed';
+  return [
+    ...errorsIf(completions === undefined, required(`${field}.completions`, mode)),
+    ...errorsIf(
+      parallelism > MAX_INDEXED_PARALLELISM,
+      invalidValue(
+        `${field}.parallelism`,
+        parallelism,
+        `must be less than or equal to ${MAX_INDEXED_PARALLELISM} ${mode}`,
+      ),
+    ),
+    ...errorsIf(
+      Number(maxFailedIndexes) > Number(completions),
+      invalidValue(
+        `${field}.maxFailedIndexes`,
+        maxFailedIndexes,
+        'must be less than or equal to completions',
+      ),
+    ),
+  ];
+}
+
+function validateSuccessPolicy(
+  { successPolicy, completionMode, completions = 0 }: JobSpec,
+  field: string,
+): FieldErrors {
+  if (successPolicy === undefined || completionMode !== 'Indexed') return NO_ERRORS;
+  if (!successPolicy.rules?.length)
+    return [
+      required(field, 'at least one rules must be specified when the successPolicy is specified'),
+    ];
+  return validateEach(
+    successPolicy.rules,
+    field,
+    ({ succeededCount: count, succeededIndexes: text }, at) => {
+      const indexCount = text ? countIndexes(text, completions) : 0;
+      const atMost = (max: number, what: string) =>
+        errorsIf(
+          Number(count) > max,
+          invalidValue(
+            `${at}.succeededCount`,
+            count,
+            `must be less than or equal to ${max} (the number of ${what})`,
+          ),
+        );
+      return [
+        ...errorsIf(
+          (count ?? text) === undefined,
+          required(at, 'at least one of succeededCount or succeededIndexes must be specified'),
+        ),
+        ...errorsIf(
+          typeof indexCount === 'string',
+          invalidValue(
+            `${at}.succeededIndexes`,
+            text,
+            `error parsing succeededIndexes: ${indexCount}`,
+          ),
+        ),
+        ...validateNonNegative(`${at}.succeededCount`, count),
+        ...atMost(completions, 'specified completions'),
+        ...(text === undefined
+          ? NO_ERRORS
+          : atMost(Number(indexCount) || 0, 'indexes in the specified succeededIndexes field')),
+      ];
+    },
+  );
+}
+
+/** Returns the number of indexes in a list such as `0,2-5`, or an error message. */
+function countIndexes(text: string, completions: number): number | string {
+  let [count, last] = [0, -1];
+  for (const part of text.split(',')) {
+    const ends = part.split('-');
+    if (ends.length > 2)
+      return `the fragment "${part}" violates the requirement that an index interval can have at most two parts separated by '-'`;
+    for (const end of ends) {
+      const index = Number(end);
+      if (!/^\d+$/.test(end)) return `cannot convert string to integer for index: "${end}"`;
+      if (index >= completions) return `too large index: "${end}"`;
+      if (index <= last) return `non-increasing order, previous: ${last}, current: ${index}`;
+      last = index;
+    }
+    count += last - Number(ends[0]) + 1;
+  }
+  return count;
+}
+
+/** Requires one of the supported values, and lists them for an empty value too. */
+function validateRequiredEnum(
+  field: string,
+  value: string,
+  supported: readonly string[],
+): FieldErrors {
+  return value === ''
+    ? [required(field, `valid values: ["${supported.join('" "')}"]`)]
+    : validateEnum(field, value, supported);
+}
+
+function validateFailureRule(
+  { action, onExitCodes, onPodConditions }: FailureRule,
+  field: string,
+  spec: JobSpec,
+): FieldErrors {
+  const detail = onExitCodes
+    ? 'specifying both OnExitCodes and OnPodConditions is not supported'
+    : 'specifying one of OnExitCodes and OnPodConditions is required';
+  return [
+    ...validateRequiredEnum(`${field}.action`, action, ['Count', 'FailIndex', 'FailJob', 'Ignore']),
+    ...errorsIf(
+      action === 'FailIndex' && spec.backoffLimitPerIndex === undefined,
+      invalidValue(`${field}.action`, action, 'requires the backoffLimitPerIndex to be set'),
+    ),
+    ...(onExitCodes
+      ? validateOnExitCodes(onExitCodes, `${field}.onExitCodes`, spec.template)
+      : NO_ERRORS),
+    ...validateEach(onPodConditions, `${field}.onPodConditions`, ({ type, status }, at) => [
+      ...validateWith(`${at}.type`, type, checkQualifiedName),
+      ...validateRequiredEnum(`${at}.status`, status, ['False', 'True', 'Unknown']),
+    ]),
+    ...errorsIf(!onExitCodes === !onPodConditions, {
+      reason: 'FieldValueInvalid',
+      message: `Invalid value: ${detail}`,
+      field,
+    }),
+  ];
+}
+
+function validateOnExitCodes(
+  { containerName, operator, values }: NonNullable<FailureRule['onExitCodes']>,
+  field: string,
+  { spec }: PodTemplate,
+): FieldErrors {
+  const names = [...spec.containers, ...(spec.initContainers ?? [])].map(({ name }) => name);
+  const list = `${field}.values`;
+  return [
+    ...validateRequiredEnum(`${field}.operator`, operator, ['In', 'NotIn']),
+    ...errorsIf(
+      containerName !== undefined && !names.includes(containerName),
+      invalidValue(
+        `${field}.containerName`,
+        containerName,
+        'must be one of the container or initContainer names in the pod template',
+      ),
+    ),
+    ...errorsIf(values.length === 0, invalidValue(list, values, 'at least one value is required')),
+    ...validateEach(values, list, (code, at, i) => [
+      ...errorsIf(
+        operator === 'In' && code === 0,
+        invalidValue(at, code, 'must not be 0 for the In operator'),
+      ),
+      ...errorsIf(values.indexOf(code) < i, duplicate(at, code)),
+    ]),
+    ...errorsIf(
+      values.some((code, i) => code < (values[i - 1] ?? code)),
+      invalidValue(list, values, 'must be ordered'),
+    ),
+  ];
+}
+
+const IMMUTABLE_FIELDS = [
+  'completionMode',
+  'podFailurePolicy',
+  'backoffLimitPerIndex',
+  'managedBy',
+  'successPolicy',
+] as const;
+
+export function validateJobUpdate(spec: JobSpec, { spec: old, status }: Job): FieldErrors {
+  const { completions } = spec;
+  // A queue controller may still change the placement of a suspended Job that has never started.
+  const getImmutablePart =
+    old.suspend && !status.startTime ? omitSchedulingFields : (template: PodTemplate) => template;
+  return [
+    ...(spec.completionMode === 'Indexed'
+      ? errorsIf(
+          completions !== undefined &&
+            completions !== old.completions &&
+            completions !== spec.parallelism,
+          invalidValue(
+            'spec.completions',
+            completions,
+            'can only be modified in tandem with spec.parallelism',
+          ),
+        )
+      : validateImmutable('spec.completions', completions, old.completions)),
+    ...validateImmutable('spec.selector', spec.selector, old.selector),
+    ...(isSameJson(getImmutablePart(spec.template), getImmutablePart(old.template))
+      ? NO_ERRORS
+      : [invalidValue('spec.template', toGoTemplate(spec.template), 'field is immutable')]),
+    ...IMMUTABLE_FIELDS.flatMap((name) => validateImmutable(`spec.${name}`, spec[name], old[name])),
+  ];
+}
+
+function omitSchedulingFields({ spec }: PodTemplate): PodTemplate {
+  const { nodeSelector, tolerations, schedulingGates, ...rest } = spec;
+  const { nodeAffinity, ...affinity } = spec.affinity ?? {};
+  return { spec: { ...rest, affinity } };
+}
+
+/**
+ * The real server prints a template as its internal struct (pkg/apis/core/types.go): fields in
+ * order, each with its zero value (null unless given here). Structs are keyed by the field that
+ * holds them. For other structs, only the fields that are set are printed.
+ */
+const CONTAINER_STRUCT = `Name="" Image="" Command Args WorkingDir="" Ports EnvFrom Env Resources ResizePolicy RestartPolicy
+  RestartPolicyRules VolumeMounts VolumeDevices LivenessProbe ReadinessProbe StartupProbe Lifecycle TerminationMessagePath
+  TerminationMessagePolicy ImagePullPolicy SecurityContext Stdin=false StdinOnce=false TTY=false`;
+const GO_STRUCTS: Readonly<Record<string, string>> = {
+  Spec: `Volumes InitContainers Containers EphemeralContainers RestartPolicy TerminationGracePeriodSeconds
+    ActiveDeadlineSeconds DNSPolicy NodeSelector ServiceAccountName="" AutomountServiceAccountToken NodeName=""
+    SecurityContext ImagePullSecrets Hostname="" Subdomain="" SetHostnameAsFQDN Affinity SchedulerName Tolerations
+    HostAliases PriorityClassName="" Priority PreemptionPolicy DNSConfig ReadinessGates RuntimeClassName Overhead
+    EnableServiceLinks TopologySpreadConstraints OS SchedulingGates ResourceClaims Resources HostnameOverride`,
+  'Spec.SecurityContext': `HostNetwork=false HostPID=false HostIPC=false ShareProcessNamespace HostUsers SELinuxOptions
+    WindowsOptions RunAsUser RunAsGroup RunAsNonRoot SupplementalGroups SupplementalGroupsPolicy FSGroup
+    FSGroupChangePolicy Sysctls SeccompProfile AppArmorProfile SELinuxChangePolicy`,
+  Containers: CONTAINER_STRUCT,
+  InitContainers: CONTAINER_STRUCT,
+  Resources: 'Limits Requests Claims',
+  Env: 'Name Value="" ValueFrom',
+  Ports: 'Name="" HostPort=0 ContainerPort Protocol HostIP=""',
+};
+
+function toGoTemplate({ metadata = {}, spec }: PodTemplate): object {
+  // In the internal type, the host namespace fields belong to the security context.
+  const securityContext = {
+    ...spec,
+    ...(spec as { readonly securityContext?: object }).securityContext,
+  };
+  return {
+    ...JSON.parse(canonicalJson(metadata)),
+    Spec: toGoStruct({ ...spec, securityContext }, 'Spec'),
+  };
+}
+
+function toGoStruct(value: unknown, name: string, parent = ''): unknown {
+  const fields = GO_STRUCTS[`${parent}.${name}`] ?? GO_STRUCTS[name];
+  if (fields === undefined || !value) return value;
+  if (Array.isArray(value)) return value.map((item) => toGoStruct(item, name));
+  const valuesByName = new Map(
+    Object.entries(value).map(([key, item]) => [key.toLowerCase(), item]),
+  );
+  return Object.fromEntries(
+    fields.split(/\s+/).map((text) => {
+      const [field = '', zero = 'null'] = text.split('=');
+      return [
+        field,
+        toGoStruct(valuesByName.get(field.toLowerCase()), field, name) ?? JSON.parse(zero),
+      ];
+    }),
+  );
+}

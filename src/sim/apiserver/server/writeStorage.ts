@@ -1,0 +1,87 @@
+/**
+ * Stores a write and builds its reply. Each write is one etcd transaction, which is retried after
+ * a concurrent update.
+ */
+
+import { isSameJson } from '../../kernel/json';
+import type { KubeObject } from '../../kube/types';
+import type { Kind } from '../kinds/kind';
+import type { InFlightRequest, Reply, StageResult } from '../types';
+import { isDryRun, isReadyForRemoval } from './deletion';
+import {
+  type ApiServerContext,
+  buildOptimisticTxn,
+  callEtcd,
+  withResourceVersion,
+} from './etcdClient';
+import { acquireEventLease } from './housekeeping';
+import { getRegistryKey } from './reading';
+import { WAITS } from './stageResults';
+import { deletedStatus, internalErrorStatus, rejectWith, SUCCESS_STATUS } from './status';
+import { toScale } from './subresources';
+
+export function runStorageStage(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
+  const { object, existing, request, info } = inFlight;
+  const kind = inFlight.kind as Kind; // routing has set the kind
+  const isNew = existing === null;
+  const resourceVersion = inFlight.sent?.metadata.resourceVersion ?? '';
+  if (info.verb === 'create' && isNew && resourceVersion !== '' && resourceVersion !== '0')
+    return rejectWith(
+      internalErrorStatus('resourceVersion should not be set on objects to be created'),
+    );
+  // A no-op update writes nothing and uses no revision.
+  if (!isNew && object !== null && isSameJson(object, existing) && !isReadyForRemoval(object))
+    return { event: 'ANSWERED', reply: { code: 200, body: toResponseObject(inFlight, existing) } };
+  if (isDryRun(inFlight))
+    return { event: 'ANSWERED', reply: buildWriteReply(inFlight, object ?? existing) };
+  const lease = kind.type === 'Event' && object !== null ? acquireEventLease(ctx) : 0;
+  if (lease === null) return WAITS;
+  const { name, namespace = '' } = (object ?? existing)?.metadata ?? {};
+  const key = getRegistryKey(kind, namespace, name ?? '');
+  const revision = Number(existing?.metadata.resourceVersion ?? 0);
+  // A pod with no grace period is marked first and removed by the next write.
+  const shouldRemove = object === null || (info.verb !== 'delete' && isReadyForRemoval(object));
+  callEtcd(
+    ctx,
+    buildOptimisticTxn(key, shouldRemove ? null : object, revision, lease),
+    'write',
+    request.id,
+  );
+  return WAITS;
+}
+
+/**
+ * Handles a successful transaction. Returns the response, or the request if it has another write to
+ * make.
+ */
+export function completeWrite(
+  _ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  revision: number,
+): Reply | InFlightRequest {
+  const { object, existing, info } = inFlight;
+  const stored = withResourceVersion((object ?? existing) as KubeObject, revision); // one of the two was written
+  if (info.verb === 'delete' && object !== null && isReadyForRemoval(object))
+    return { ...inFlight, object: null, existing: stored, isCurrent: true };
+  return buildWriteReply(inFlight, stored);
+}
+
+function buildWriteReply(inFlight: InFlightRequest, object: KubeObject | null): Reply {
+  const { info, existing } = inFlight;
+  const kind = inFlight.kind as Kind; // routing has set the kind
+  const stored = object as KubeObject; // there is always an object to report
+  const { name, uid } = stored.metadata;
+  if (info.subresource === 'binding' || info.subresource === 'eviction')
+    return { code: 201, body: SUCCESS_STATUS };
+  if (info.verb === 'delete' && inFlight.object === null && !kind.returnsDeleted)
+    return { code: 200, body: deletedStatus(kind, name, uid) };
+  const isNew = existing === null;
+  return { code: isNew ? 201 : 200, body: toResponseObject(inFlight, stored) };
+}
+
+function toResponseObject({ info, kind }: InFlightRequest, object: KubeObject): KubeObject {
+  if (info.subresource === 'scale') return toScale(object, kind);
+  const { resourceVersion, ...metadata } = object.metadata;
+  // A dry run has no resourceVersion, and Go omits empty strings.
+  return resourceVersion === '' ? ({ ...object, metadata } as KubeObject) : object;
+}

@@ -1,0 +1,361 @@
+/**
+ * Builds one request's trace: its sender, the facts and changes of each stage, and the response.
+ */
+
+import { isSameJson } from '../kernel/json';
+import type { ApiRequest } from '../kube/api';
+import type { KubeObject, Pod, Status } from '../kube/types';
+import { getNextStage } from './server/requestChart';
+import { parseRequestInfo } from './server/requestInfo';
+import type {
+  ApiServerState,
+  AuthorizerDecision,
+  InFlightRequest,
+  Reply,
+  RequestStage,
+} from './types';
+
+/**
+ * What happened to a request at each stage. A run stores nothing for this: the event that produced
+ * the response is replayed with a listener attached.
+ */
+export interface RequestTrace extends Pick<ApiRequest, 'id' | 'method' | 'path'> {
+  readonly verb: string;
+  /** For example `create pods/web`. */
+  readonly summary: string;
+  /**
+   * The presented token and certificate, the browser origin, and the user that the server
+   * identified; '' = none.
+   */
+  readonly token: string;
+  readonly certificate: string;
+  readonly origin: string;
+  readonly user: string;
+  /** The user to impersonate; '' = none. */
+  readonly impersonatedUser: string;
+  /** True if the request was sent from kubectl. */
+  readonly isManual: boolean;
+  /** The resource as a role would name it, such as `pods/log`, or a non-resource path. */
+  readonly resource: string;
+  readonly namespace: string;
+  readonly name: string;
+  /** What the request's pod specifies besides an image, such as `privileged: true`. */
+  readonly detail: string;
+  /** Decisions of the authorization modes, in the order in which they were consulted. */
+  readonly decisions: readonly AuthorizerDecision[];
+  /** The stage at which the request is waiting or was answered; null = it is not in a server. */
+  readonly stage: TraceStage | null;
+  readonly steps: readonly {
+    readonly stage: TraceStage;
+    readonly outcome: StageOutcome;
+    /** Details in the server's wording, most important first. */
+    readonly facts: readonly string[];
+    readonly changes: readonly MutationDiff[];
+  }[];
+  /** The admission plugin that rejected the request; '' = none. */
+  readonly rejectedBy: string;
+  /** The error with which the client gave up. `isDown` = the server it called was not running. */
+  readonly loss?: { readonly error: string; readonly isDown: boolean };
+  readonly response: {
+    readonly code: number;
+    readonly reason: string;
+    readonly message: string;
+    /** Headers, warnings and body. The body of a list is omitted. */
+    readonly verbatim: string;
+    /** True if a browser would let a page of the request's origin read the response. */
+    readonly isCorsAllowed: boolean;
+  } | null;
+}
+export type TraceStage = Exclude<RequestStage, 'answered'>;
+/** `idle` = the stage had nothing to do; `ahead` = the request has not reached it. */
+export type StageOutcome = 'passed' | 'idle' | 'stopped' | 'waiting' | 'ahead';
+interface MutationDiff {
+  readonly by: string;
+  readonly lines: readonly string[];
+}
+
+export const isFromKubectl = ({ client }: ApiRequest) => client.startsWith('kubectl/');
+
+export function summarizeRequest(request: ApiRequest): string {
+  const { isResource, verb, resource, subresource, name, path } = parseRequestInfo(request);
+  if (!isResource) return `${request.method.toLowerCase()} ${path}`;
+  return `${verb} ${[resource, name || getNameFromBody(request), subresource].filter(Boolean).join('/')}`;
+}
+
+function getNameFromBody({ body }: ApiRequest): string {
+  const { metadata } = (body ?? {}) as Partial<KubeObject>; // the body can be anything; only strings are used
+  const name = metadata?.name || metadata?.generateName;
+  return typeof name === 'string' ? name : '';
+}
+
+export function describePodDetail(body: unknown): string {
+  // The body is not validated yet, so it is searched as text.
+  const text = JSON.stringify((body as Partial<Pod> | null | undefined)?.spec ?? {});
+  const [, name, value] = /"(privileged|containerPort)":(\w+)/.exec(text) ?? [];
+  return name === undefined ? '' : `${name}: ${value}`;
+}
+
+function getPresentedCredentials({ credentials }: ApiRequest) {
+  return {
+    token: credentials !== null && 'token' in credentials ? credentials.token : '',
+    certificate:
+      credentials !== null && 'certificate' in credentials
+        ? credentials.certificate.commonName
+        : '',
+  };
+}
+
+/**
+ * Names a request's sender, such as `replicaset-controller` or `bob (--as)`. A token is resolved to
+ * its user; '' = unknown.
+ */
+export function describeSender(
+  request: ApiRequest,
+  code: number | null,
+  { options }: ApiServerState,
+): string {
+  const { credentials, headers } = request;
+  if (code === 401) return '';
+  const shortenUser = (user: string) => user.replace(/^.*:/, '');
+  const impersonated = headers?.['impersonate-user'];
+  if (impersonated) return `${shortenUser(impersonated)} (--as)`;
+  if (credentials !== null && 'account' in credentials) return credentials.account;
+  const { token, certificate } = getPresentedCredentials(request);
+  if (token === '') return shortenUser(certificate || 'anonymous');
+  return shortenUser(
+    options.tokens.find((tokenUser) => tokenUser.token === token)?.name ?? getTokenSubject(token),
+  );
+}
+
+function getTokenSubject(token: string): string {
+  const [, claims = ''] = token.split('.');
+  try {
+    return String(JSON.parse(atob(claims.replaceAll('-', '+').replaceAll('_', '/'))).sub);
+  } catch {
+    // Not a JWT: the token came from a token file that the server no longer has.
+    return 'token';
+  }
+}
+
+/** Lists the stages that the statechart takes a read or a write through. */
+function listStages(isRead: boolean): TraceStage[] {
+  const stages: TraceStage[] = [];
+  for (let stage: RequestStage = 'cors'; stage !== 'answered'; ) {
+    stages.push(stage);
+    if (stage === 'storage' || stage === 'reading') break;
+    stage = getNextStage(stage, isRead && stage === 'negotiation' ? 'READS' : 'PASSED');
+  }
+  return stages;
+}
+
+export function buildTrace(
+  request: ApiRequest,
+  inFlight?: InFlightRequest,
+  reply?: Reply,
+): RequestTrace {
+  const { id, method, path, headers } = request;
+  const info = parseRequestInfo(request);
+  const { verb, namespace, resource, subresource } = info;
+  const stages = listStages(['get', 'list', 'watch'].includes(verb));
+  const reached = stages.indexOf(inFlight?.stage as TraceStage); // -1 if the request is not in a server
+  const end = inFlight && reply && isStorageError(inFlight, reply) ? stages.length - 1 : reached;
+  const steps = stages.map((stage, i): RequestTrace['steps'][number] => {
+    if (inFlight === undefined || i > end)
+      return { stage, outcome: 'ahead', facts: [], changes: [] };
+    const isComplete = i < end || (reply !== undefined && reply.code < 400);
+    const facts = getStageFacts(stage, inFlight, i === end, reply).filter((fact): fact is string =>
+      Boolean(fact),
+    );
+    const haltedOutcome = reply === undefined ? 'waiting' : 'stopped';
+    const isSkipped = i >= reached && i < end && inFlight.tries === 0;
+    const changes = getStageDiffs(stage, inFlight);
+    const passed =
+      (isSkipped || CONDITIONAL_STAGES.includes(stage)) && facts.length + changes.length === 0
+        ? 'idle'
+        : 'passed';
+    return { stage, outcome: isComplete ? passed : haltedOutcome, facts, changes };
+  });
+  return {
+    ...{ id, method, path, verb, namespace, steps },
+    ...getPresentedCredentials(request),
+    summary: summarizeRequest(request),
+    origin: headers?.origin ?? '',
+    user: inFlight?.user?.name ?? '',
+    impersonatedUser: headers?.['impersonate-user'] ?? '',
+    isManual: isFromKubectl(request),
+    resource: info.isResource ? `${resource}${subresource && '/'}${subresource}` : info.path,
+    name: info.name || getNameFromBody(request),
+    detail: describePodDetail(request.body),
+    decisions: end < stages.indexOf('authorization') ? [] : (inFlight?.decisions ?? []),
+    stage: stages[end] ?? null,
+    rejectedBy: inFlight?.refusedBy ?? '',
+    response:
+      inFlight === undefined || reply === undefined ? null : describeResponse(inFlight, reply),
+  };
+}
+
+/**
+ * True for not-found, already-exists and conflict errors. They belong to the storage stage,
+ * although the model detects them at the start of an attempt.
+ */
+function isStorageError({ stage, refusedBy }: InFlightRequest, { code, body }: Reply): boolean {
+  const isWriteAttempt = stage === 'mutation' || stage === 'validation';
+  // A field manager conflict, unlike these, has causes.
+  return (
+    isWriteAttempt &&
+    refusedBy === '' &&
+    (code === 404 || code === 409) &&
+    !(body as Status).details?.causes
+  );
+}
+
+/** Stages that act only on certain requests. */
+const CONDITIONAL_STAGES: readonly TraceStage[] = ['cors', 'audit', 'impersonation', 'fairness'];
+const ALLOW_ORIGIN = 'access-control-allow-origin';
+
+function getStageFacts(
+  stage: TraceStage,
+  inFlight: InFlightRequest,
+  isLast: boolean,
+  reply?: Reply,
+): readonly (string | false | undefined)[] {
+  const { request, info, identity, user, decisions = [], kind, flow } = inFlight;
+  const { headers = {} } = request;
+  const fact = (name: string, value: string | undefined) => value && `${name}: ${value}`;
+  const decisionLines = decisions
+    .toReversed()
+    .map(
+      ({ mode, isAllowed, reason }) => reason || `${mode}: ${isAllowed ? 'Allow' : 'NoOpinion'}`,
+    );
+  const { metadata, details } = (reply?.body ?? {}) as Partial<KubeObject & Status>;
+  switch (stage) {
+    case 'cors':
+      return [
+        fact('origin', headers.origin),
+        fact(ALLOW_ORIGIN, (inFlight.headers ?? reply?.headers)?.[ALLOW_ORIGIN]),
+      ];
+    case 'authentication':
+      return [
+        identity?.error,
+        fact('user', identity?.user?.name),
+        fact('groups', identity?.user?.groups.join(', ')),
+        fact('by', identity?.by),
+      ];
+    case 'audit':
+      return [fact('audit-id', inFlight.headers?.['audit-id'])];
+    case 'impersonation':
+      if (isLast) return decisionLines.toReversed();
+      return 'impersonate-user' in headers
+        ? [fact('user', user?.name), fact('groups', user?.groups.join(', '))]
+        : [];
+    case 'fairness':
+      return [
+        fact('level', flow?.level),
+        fact('FlowSchema', flow?.schema),
+        fact('flow', flow?.distinguisher),
+      ];
+    case 'authorization':
+      return decisionLines;
+    case 'routing':
+      return [kind === null ? info.path : `${kind.apiVersion} ${kind.kind} ${info.subresource}`];
+    case 'negotiation':
+      return [fact('content-type', headers['content-type']), fact('accept', headers.accept)];
+    case 'decoding':
+      return [
+        fact('kind', inFlight.sent?.kind),
+        fact('fieldValidation', info.query.fieldValidation),
+      ];
+    case 'naming':
+      return [fact('namespace', info.namespace), fact('name', info.name)];
+    case 'mutation':
+    case 'admission':
+      return [isLast && fact('plugin', inFlight.refusedBy || inFlight.paused?.plugin)];
+    case 'validation':
+      return isLast
+        ? (details?.causes ?? []).map(({ field, message }) => `${field}: ${message}`)
+        : [];
+    case 'storage':
+    case 'reading':
+      return [
+        fact('dryRun', info.query.dryRun),
+        fact('resourceVersion', metadata?.resourceVersion),
+      ];
+  }
+}
+
+const STATUS_TEXTS: Readonly<Record<number, string>> = {
+  200: 'OK',
+  201: 'Created',
+  202: 'Accepted',
+  204: 'No Content',
+};
+
+function describeResponse(
+  inFlight: InFlightRequest,
+  { code, body, headers: replyHeaders }: Reply,
+): RequestTrace['response'] {
+  const headers = { ...inFlight.headers, ...replyHeaders };
+  const isText = typeof body === 'string';
+  const { reason = '', message = '' } = (
+    code < 400 ? {} : isText ? { message: body } : body
+  ) as Partial<Status>;
+  const lines = [
+    ...Object.entries(headers).map(([name, value]) => `${name}: ${value}`),
+    ...inFlight.warnings.map((text) => `warning: 299 - ${JSON.stringify(text)}`),
+  ];
+  if (code >= 400 || !['list', 'watch'].includes(inFlight.info.verb))
+    lines.push(isText ? body : JSON.stringify(body, null, 2));
+  return {
+    code,
+    reason: STATUS_TEXTS[code] ?? reason,
+    message,
+    verbatim: lines.join('\n'),
+    isCorsAllowed: ALLOW_ORIGIN in headers,
+  };
+}
+
+/**
+ * The strategy prepares an object just before validation. All other changes happen in mutating
+ * admission.
+ */
+function getStageDiffs(
+  stage: TraceStage,
+  { mutations, existing, info }: InFlightRequest,
+): MutationDiff[] {
+  return mutations.flatMap(({ by, object }, i) => {
+    const before = mutations[i - 1]?.object ?? (info.verb === 'create' ? null : existing);
+    if (before === null || stage !== (by === 'strategy' ? 'validation' : 'mutation')) return [];
+    const lines = diffJson(before, object, '');
+    return lines.length === 0 ? [] : [{ by, lines }];
+  });
+}
+
+/** Lists changed fields as lines such as `+ spec.priority: 0`. A new list is shown item by item. */
+function diffJson(before: unknown, after: unknown, path: string): string[] {
+  if (isSameJson(before, after)) return [];
+  // managedFields is as long as the object itself, and the response shows it.
+  if (path === 'metadata.managedFields') return [`~ ${path}`];
+  const from = before ?? (Array.isArray(after) ? [] : before);
+  if (isObjectOrArray(from) && isObjectOrArray(after))
+    return Object.keys({ ...from, ...after }).flatMap((key) =>
+      diffJson(
+        from[key],
+        after[key],
+        Array.isArray(after) ? `${path}[${key}]` : `${path}${path && '.'}${key}`,
+      ),
+    );
+  const line = (sign: string, value: unknown) =>
+    value === undefined ? [] : [`${sign} ${path}: ${formatInline(value)}`];
+  return [...line('-', before), ...line('+', after)];
+}
+
+function isObjectOrArray(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null;
+}
+
+function formatInline(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(formatInline).join(', ')}]`;
+  if (!isObjectOrArray(value)) return value === '' ? '""' : String(value);
+  const fields = Object.entries(value).filter(([, fieldValue]) => fieldValue !== undefined);
+  return `{${fields.map(([key, fieldValue]) => `${key}: ${formatInline(fieldValue)}`).join(', ')}}`;
+}

@@ -1,0 +1,180 @@
+/**
+ * What a controller is written with: its definition, its contexts and the effects that a sync
+ * yields.
+ */
+
+import type { Body, EntityId, EventId, Micros } from '../../kernel/types';
+import type { ApiResult, InformerOptions, RequestOptions } from '../../kube/client/apiClient';
+import type { InformerChange } from '../../kube/client/informer';
+import type { RateLimiter } from '../../kube/client/workqueue';
+import type { ClusterEnvironment } from '../../kube/release';
+import type { KubeObject, ObjectReference, Status } from '../../kube/types';
+import type { ManagerFlags, NumberFlag } from '../managerFlags';
+import type { Caches, ExternalResponse } from '../types';
+import type { CachedTypes, CacheName } from './caches';
+
+/** Definition of a controller. `M` is the type of its memory. */
+export interface Controller<M = unknown> {
+  /** Name in `--controllers` and in its Events, such as `deployment-controller`. */
+  readonly name: string;
+  /** Its service account in kube-system, if that differs from `name`. */
+  readonly account?: string;
+  /**
+   * RBAC rules for a controller that Kubernetes does not have, written as in `bootstrapPolicy.json`. The API server
+   * creates the account, a ClusterRole and its binding. Upstream controllers already have theirs.
+   */
+  readonly rules?: readonly string[];
+  /** Source component of its Events, if that differs from `name`. */
+  readonly eventSource?: string;
+  /** The controller starts only if this flag is set, regardless of --controllers. */
+  readonly requiredFlag?: 'allocate-node-cidrs';
+  /** If set, `PERIODIC_KEY` is synced at startup and again this long after each such sync. */
+  readonly period?: NumberSetting;
+  /** Number of keys synced concurrently, or the flag that sets it. */
+  readonly workers: NumberSetting;
+  /** After this many consecutive failures a key is dropped until the next change. */
+  readonly retries: number;
+  readonly limiter?: RateLimiter;
+  /** Factors applied to --kube-api-qps and --kube-api-burst for this controller's client. */
+  readonly rateLimitMultiplier?: { readonly qps: number; readonly burst: number };
+  /** Initial memory. */
+  readonly memory: M;
+  /** Change handlers, by the name of the shared cache to watch. */
+  readonly eventHandlers: {
+    readonly [C in CacheName]?: (
+      change: InformerChange<CachedTypes[C]>,
+      ctx: ControllerContext<M>,
+    ) => void;
+  };
+  /** Informers that start with this controller and are not shared, by name. */
+  readonly privateInformers?: Readonly<Record<string, InformerOptions>>;
+  /** Handles changes from private informers and from informers that a sync has started. */
+  readonly onPrivateChange?: (change: InformerChange, ctx: ControllerContext<M>) => void;
+  /** Whether the workers must wait for a private informer. */
+  readonly isWaitingForPrivateInformers?: (ctx: ControllerContext<M>) => boolean;
+  /** Shared caches that it reads without handling their changes. */
+  readonly readOnlyCaches?: readonly CacheName[];
+  sync(ctx: SyncContext<M>): SyncTask;
+}
+
+/** A number, a flag name, or a function that reads a flag of a different manager. */
+export type NumberSetting = number | NumberFlag | ((flags: ManagerFlags) => number);
+
+/** Queue key of a periodic sync. No object can have this key. */
+export const PERIODIC_KEY = '*';
+
+/** Erases the memory type, so that each controller's types stay local to it. */
+export function defineController<M>(definition: Controller<M>): Controller {
+  return definition as unknown as Controller;
+}
+
+/** What a controller's event handlers can read and do. */
+export interface ControllerContext<M = unknown> extends ClusterEnvironment {
+  /** Flags by their real names, such as `flags['node-monitor-period']`. */
+  readonly flags: ManagerFlags;
+  readonly now: Micros;
+  /** The current event. Use it only to record the cause of a later decision. */
+  readonly event: EventId;
+  readonly caches: Caches;
+  readonly memory: M;
+  updateMemory(change: (memory: M) => M): void;
+  /** Adds a key to this controller's queue, now or after a delay. */
+  enqueue(key: string, after?: Micros): void;
+}
+
+/** What a sync can read and do. Caches and memory are snapshots from the start of the sync. */
+export interface SyncContext<M = unknown> extends ControllerContext<M> {
+  readonly key: string;
+  /** The caches as of the latest response, for a sync that reads them again. */
+  readonly latestCaches: Caches;
+  /** Records a Kubernetes Event about an object, with the controller as its source. */
+  recordEvent(
+    object: KubeObject | ObjectReference,
+    type: 'Normal' | 'Warning',
+    reason: string,
+    message: string,
+  ): void;
+  /** Adds a note to the trace. `cause` is an earlier event that led to it. */
+  note(reason: string, data: Readonly<Record<string, unknown>>, cause?: EventId): void;
+  /** Starts an informer unless one with this name exists. */
+  startInformer(name: string, watchSpec: InformerOptions): void;
+  /** Requeues the current key with a backoff that grows until a sync succeeds. */
+  enqueueRateLimited(): void;
+}
+
+/** A sync or a part of one, written as a generator of effects. */
+export type SyncTask<T = void> = Generator<SyncEffect, T, unknown>;
+export type SyncEffect =
+  | { readonly type: 'ask'; readonly request: RequestOptions }
+  | {
+      readonly type: 'party';
+      readonly to: EntityId;
+      readonly question: Body;
+      readonly timeout: Micros;
+    }
+  | { readonly type: 'together'; readonly tasks: readonly SyncTask<unknown>[] }
+  | { readonly type: 'fail'; readonly error: string; readonly isFinal: boolean };
+
+export function* callApi(request: RequestOptions): SyncTask<ApiResult> {
+  // The runner resumes the generator with the response.
+  return (yield { type: 'ask', request }) as ApiResult;
+}
+
+/**
+ * Sends a request to a service other than the API server. The request gets a `ticket`, which the
+ * reply must include.
+ */
+export function* callExternalService(
+  to: EntityId,
+  question: Body,
+  timeout: Micros,
+): SyncTask<ExternalResponse> {
+  return (yield { type: 'party', to, question, timeout }) as ExternalResponse;
+}
+
+export interface ExternalReply extends Body, ExternalResponse {
+  readonly ticket: SyncRequestTag & { readonly starts: number };
+}
+
+/** Runs tasks concurrently and resumes when all have finished. */
+export function* runConcurrently<T>(tasks: readonly SyncTask<T>[]): SyncTask<T[]> {
+  return (yield { type: 'together', tasks }) as T[]; // one result per task
+}
+
+/**
+ * Ends the sync with an error, to be retried unless `isFinal` is set. Do not call it inside
+ * `runConcurrently`.
+ */
+export function* failSync(error: string, isFinal = false): SyncTask<never> {
+  yield { type: 'fail', error, isFinal };
+  throw new Error('nobody goes on with a sync that has failed');
+}
+
+/** Returns the response body, or fails the sync if the response is an error. */
+export function* unwrapResponse<O>({
+  error,
+  body,
+}: Pick<ApiResult, 'error' | 'body'>): SyncTask<O> {
+  if (error !== '') yield* failSync(error, isNamespaceTerminatingError(body));
+  return body as O;
+}
+
+/** Nothing can be created in a terminating namespace, so a retry is pointless. */
+export function isNamespaceTerminatingError(body: unknown): boolean {
+  const causes = (body as Status | null)?.details?.causes ?? [];
+  return causes.some(({ reason }) => reason === 'NamespaceTerminating');
+}
+
+/** Body of a controller's timer or request. */
+export interface ControllerBody extends Body {
+  readonly controller: string;
+}
+export interface SyncBody extends ControllerBody {
+  readonly type: 'SYNC';
+  readonly worker: number;
+  readonly number: number;
+}
+/** Identifies the sync and the request (index `asked`) that a response belongs to. */
+export interface SyncRequestTag extends SyncBody {
+  readonly asked: number;
+}

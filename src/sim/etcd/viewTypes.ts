@@ -1,0 +1,136 @@
+/** Types of the views of etcd members, elections and invariants. */
+
+import type { Progress, Role } from './raft/types';
+import type { RuleName } from './types';
+
+/** View of one log entry. */
+export interface LogCell {
+  readonly index: number;
+  readonly term: number;
+  readonly kind: 'empty' | 'write' | 'config';
+  /** The entry's content, such as `x=1` or `add e4`; '' for an empty entry. */
+  readonly label: string;
+}
+
+/** The state that a member's shape shows. Stopped and paused take precedence over the role. */
+export type MemberAppearance =
+  | 'leader'
+  | 'follower'
+  | 'precandidate'
+  | 'candidate'
+  | 'learner'
+  | 'stopped'
+  | 'paused';
+
+export interface MemberView {
+  readonly kind: 'member';
+  /** Entity id `etcd/e1` and its short name `e1`. */
+  readonly id: string;
+  readonly name: string;
+  readonly status: 'running' | 'stopped' | 'paused';
+  /** Active state of the member's statechart. */
+  readonly role: Role;
+  /** True if the member started after bootstrap and does not accept clients yet. */
+  readonly isJoining: boolean;
+  /** True if the data directory is empty. */
+  readonly isEmpty: boolean;
+  /** Name of a restored data directory that is not in use yet. */
+  readonly restoredTo?: string;
+  /** The exact message with which the process exited by itself; '' if it has not. */
+  readonly exit: string;
+  readonly membership: 'voter' | 'learner' | 'outgoing' | 'none';
+  readonly term: number;
+  /** Short names of members. */
+  readonly vote: string | null;
+  readonly lead: string | null;
+  readonly commit: number;
+  readonly applied: number;
+  /** First and last index held; first = snapshot index + 1. */
+  readonly first: number;
+  readonly last: number;
+  readonly lastTerm: number;
+  readonly snapshot: { readonly index: number; readonly term: number };
+  /** The last 64 entries, ascending. */
+  readonly log: readonly LogCell[];
+  /** Highest index on the member's disk, and the time at which the write in progress completes. */
+  readonly durable: number;
+  readonly syncingUntil: number | null;
+  /** Duration of each disk write set by an action, in microseconds; null for normal latency. */
+  readonly slowDisk: number | null;
+  /** Election timer, absent for a leader or a member that may not campaign. */
+  readonly timer: {
+    readonly startedAt: number;
+    readonly dueAt: number;
+    /** The randomized timeout and its maximum, in microseconds. */
+    readonly timeout: number;
+    readonly timeoutMax: number;
+  } | null;
+  /** Leader only. */
+  readonly heartbeatDueAt: number | null;
+  readonly quorumCheck: {
+    readonly startedAt: number;
+    readonly dueAt: number;
+    /** Members that responded since the last check, including the leader. */
+    readonly active: readonly string[];
+    readonly needed: number;
+    /** False when the check would fail if it happened now. */
+    readonly passing: boolean;
+  } | null;
+  readonly transferee: string | null;
+  /** Time at which the member became leader; null if it is not the leader. */
+  readonly leaderSince: number | null;
+  /** Ballots that a (pre-)candidate has received, itself included. */
+  readonly ballots: readonly {
+    readonly from: string;
+    readonly granted: boolean;
+    readonly because: string;
+  }[];
+  /** Leader's view of the others. */
+  readonly progress: readonly {
+    readonly name: string;
+    readonly state: Progress['state'];
+    readonly match: number;
+    readonly next: number;
+    readonly paused: boolean;
+    readonly inflight: number;
+    readonly recentActive: boolean;
+  }[];
+  /** Client requests that wait at this member. */
+  readonly waiting: readonly {
+    readonly label: string;
+    readonly since: number;
+    readonly dueAt: number;
+  }[];
+}
+
+/** An election, for lesson figures. It is derived from the trace, so frames do not contain it. */
+export interface ElectionView {
+  readonly kind: 'election';
+  readonly id: string;
+  readonly term: number;
+  /** Number of voters, and the number of votes needed to win. */
+  readonly voterCount: number;
+  readonly needed: number;
+  /** Candidates in the order in which they campaigned. */
+  readonly candidates: readonly {
+    /** Short names of the candidate and of its voters, in the order in which the votes arrived. */
+    readonly name: string;
+    readonly votes: readonly string[];
+    readonly isWon: boolean;
+  }[];
+}
+
+/** The invariant indicator, which is off while `violations` is empty. */
+export interface InvariantStatusView {
+  readonly kind: 'lamp';
+  readonly violations: readonly {
+    readonly invariant: string;
+    readonly message: string;
+    readonly events: readonly number[];
+    readonly at: number;
+  }[];
+  /** Rules that are switched off now, e.g. `ownTermCommit`. */
+  readonly switchedOff: readonly string[];
+  /** Every rule that can be switched, and whether it is on at all members. */
+  readonly rules: Readonly<Record<RuleName, boolean>>;
+}

@@ -1,0 +1,157 @@
+/**
+ * Resolves kinds through the API server's discovery, and selects the objects that a command names.
+ */
+
+import { KIND_VERSIONS } from '../apiserver/kinds';
+import { defineKind, type Kind } from '../apiserver/kinds/kind';
+import { isJsonObject } from '../apiserver/server/patching';
+import { getApiGroup } from '../apiserver/server/status';
+import { buildApiPath } from '../kube/api';
+import type { KubeList } from '../kube/types';
+import { createClientError } from './errors';
+import { checkResponse, requestApi, type TaskEffect, type TaskTerminal } from './taskSteps';
+import type { Manifest, ObjectSelector, RequestResult } from './types';
+
+/** Returns null after reporting that the manifest cannot be applied. */
+export function* resolveManifestKind(
+  terminal: TaskTerminal,
+  manifest: Manifest,
+  file: string,
+): Generator<TaskEffect, Kind | null, RequestResult> {
+  const { apiVersion, kind, metadata } = manifest;
+  const unset = Object.entries({ apiVersion, kind }).flatMap(([field, value]) =>
+    typeof value === 'string' && value !== '' ? [] : `${field} not set`,
+  );
+  if (unset.length > 0) {
+    const details = unset.length === 1 ? unset[0] : `[${unset.join(', ')}]`;
+    terminal.fail(
+      createClientError(
+        `error validating ${JSON.stringify(file)}: error validating data: ${details}; if you choose to ignore these errors, turn validation off with --validate=false`,
+      ),
+    );
+    return null;
+  }
+  const match = yield* discoverKind(
+    terminal,
+    (item) => item.kind === kind && item.apiVersion === apiVersion,
+  );
+  if (match !== undefined) return match;
+  const { name = '', namespace = '' } = isJsonObject(metadata) ? metadata : {};
+  terminal.fail(
+    createClientError(
+      `resource mapping not found for name: "${name}" namespace: "${namespace}" from "${file}": no matches for kind "${kind}" in version "${apiVersion}"\nensure CRDs are installed first`,
+    ),
+  );
+  return null;
+}
+
+interface DiscoveryList {
+  readonly items?: readonly {
+    readonly versions: readonly {
+      readonly resources?: readonly {
+        readonly resource: string;
+        readonly singularResource: string;
+        readonly shortNames?: readonly string[];
+        readonly scope: string;
+        readonly responseKind: Readonly<Record<'group' | 'version' | 'kind', string>>;
+      }[];
+    }[];
+  }[];
+}
+
+/**
+ * Built-in kinds come from kubectl's cache, others from discovery. Discovered kinds have no Go type
+ * with list merge keys.
+ */
+export function* discoverKind(
+  { printed }: TaskTerminal,
+  matches: (kind: Kind) => boolean,
+): Generator<TaskEffect, Kind | undefined, RequestResult> {
+  const builtIn = KIND_VERSIONS.find(matches);
+  if (builtIn !== undefined) return builtIn;
+  const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
+  const { body } = yield* requestApi({ method: 'GET', path: '/apis', headers: { accept } });
+  return (
+    (body as DiscoveryList | null)?.items
+      ?.flatMap(({ versions }) => versions.flatMap(({ resources }) => resources ?? []))
+      // The real kubectl maps a whole file before applying any of it, so CRDs from the same file
+      // are not known yet.
+      .filter(
+        ({ resource, responseKind }) =>
+          !printed.some((line) =>
+            line.includes(`apiextensions.k8s.io/${resource}.${responseKind.group} created`),
+          ),
+      )
+      .map(
+        ({
+          resource,
+          singularResource: singular,
+          shortNames = [],
+          scope,
+          responseKind: { group, version, kind },
+        }) =>
+          defineKind({
+            apiVersion: `${group}/${version}`,
+            kind,
+            type: '',
+            resource,
+            singular,
+            shortNames,
+            isNamespaced: scope === 'Namespaced',
+          }),
+      )
+      .find(matches)
+  );
+}
+
+interface ObjectSelection {
+  readonly kind: Kind;
+  /** Undefined for a cluster-scoped kind. */
+  readonly namespace: string | undefined;
+  readonly names: readonly string[];
+}
+
+/**
+ * Resolves a command's objects, listing them if it uses a selector. Returns null after reporting
+ * that there are none.
+ */
+export function* selectObjects(
+  terminal: TaskTerminal,
+  objectSelector: ObjectSelector,
+): Generator<TaskEffect, ObjectSelection | null, RequestResult> {
+  const kind = yield* resolveTypeArg(terminal, objectSelector.type);
+  if (kind === null) return null;
+  const namespace = kind.isNamespaced ? objectSelector.namespace : undefined;
+  if (objectSelector.name !== '') return { kind, namespace, names: [objectSelector.name] };
+  const selector =
+    objectSelector.selector === ''
+      ? ''
+      : `labelSelector=${encodeURIComponent(objectSelector.selector)}&`;
+  const path = `${buildApiPath(kind, { namespace })}?${selector}limit=500`;
+  const response = yield* requestApi({ method: 'GET', path });
+  if (!checkResponse(terminal, response)) return null;
+  const names = (response.body as KubeList).items
+    .map(({ metadata }) => metadata.name)
+    .slice(0, objectSelector.first ?? undefined);
+  if (names.length > 0) return { kind, namespace, names };
+  terminal.print('No resources found');
+  return null;
+}
+
+/** Matches a kind by any of its names, optionally with the group: `deployments.apps`. */
+export function matchKindName(typeArg: string): (kind: Kind) => boolean {
+  const [type = '', ...group] = typeArg.toLowerCase().split('.');
+  return (kind) =>
+    [kind.resource, kind.singular, ...kind.shortNames].includes(type) &&
+    [getApiGroup(kind.apiVersion), ''].includes(group.join('.'));
+}
+
+function* resolveTypeArg(
+  terminal: TaskTerminal,
+  typeArg: string,
+): Generator<TaskEffect, Kind | null, RequestResult> {
+  const match = yield* discoverKind(terminal, matchKindName(typeArg));
+  if (match !== undefined) return match;
+  terminal.fail(createClientError(`the server doesn't have a resource type "${typeArg}"`));
+  return null;
+}

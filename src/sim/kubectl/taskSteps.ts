@@ -1,0 +1,71 @@
+/**
+ * The type of a kubectl task, and the steps that tasks share: send a request, check its response
+ * and name an object in the output.
+ */
+
+import type { Kind } from '../apiserver/kinds/kind';
+import { getApiGroup } from '../apiserver/server/status';
+import type { Micros } from '../kernel/types';
+import type { RequestOptions } from '../kube/client/apiClient';
+import { createRequestError, type KubectlError } from './errors';
+import type { DrainProgress, RequestResult, SavedFile } from './types';
+
+/**
+ * A task is a generator that yields effects and resumes with their results. The generator is never
+ * stored: it is replayed from the start with all results so far.
+ */
+export type KubectlTask = Generator<TaskEffect, void, RequestResult>;
+
+export type TaskEffect =
+  | { readonly kind: 'answer'; readonly ask: RequestOptions }
+  /** Opens a watch and waits for the object's deletion. */
+  | { readonly kind: 'deletion'; readonly ask: RequestOptions }
+  | { readonly kind: 'pause'; readonly after: Micros };
+
+/** A task's access to files and output. */
+export interface TaskTerminal {
+  readonly input: SavedFile | undefined;
+  /** Call only after the task's last effect: code before an effect runs again on each replay. */
+  write(name: string, file: SavedFile): void;
+  /** State from the previous task; `carryOver` passes state to the next one. */
+  readonly carriedOver: DrainProgress | undefined;
+  carryOver(rest: DrainProgress): void;
+  /** The lines printed by the command's earlier tasks. */
+  readonly printed: readonly string[];
+  print(line: string): void;
+  fail(fault: KubectlError): void;
+}
+
+export function* requestApi(
+  request: RequestOptions,
+): Generator<TaskEffect, RequestResult, RequestResult> {
+  return yield { kind: 'answer', ask: request };
+}
+
+export function buildWriteParams(manager: string): string {
+  return `fieldManager=${encodeURIComponent(manager)}&fieldValidation=Strict`;
+}
+
+export const STRATEGIC_PATCH_HEADERS = { 'content-type': 'application/strategic-merge-patch+json' };
+
+/** Prints the response's warnings, reports its error, and returns whether it succeeded. */
+export function checkResponse(
+  terminal: TaskTerminal,
+  response: RequestResult,
+  context = '',
+): boolean {
+  for (const warning of response.warnings) terminal.print(`Warning: ${warning}`);
+  if (response.error !== '') terminal.fail(createRequestError(response, context));
+  return response.error === '';
+}
+
+/** For example `deployment.apps`. */
+export function formatQualifiedKind(kind: Kind): string {
+  const group = getApiGroup(kind.apiVersion);
+  return group === '' ? kind.singular : `${kind.singular}.${group}`;
+}
+
+/** For example `deployment.apps/web`. */
+export function formatObjectName(kind: Kind, name: string): string {
+  return `${formatQualifiedKind(kind)}/${name}`;
+}

@@ -1,0 +1,70 @@
+/** The cloud figure's input, and the positions of its columns and wires. */
+
+import type { CloudView } from '../../sim/cloud-controller-manager/queries';
+import type { FlightView } from '../../sim/network/types';
+import type { Area } from '../../viz/marks';
+import type { CloudTexts } from './cloudTexts';
+
+/** The size and font size of the drawing. */
+export interface CloudCanvas {
+  readonly width: number;
+  readonly height: number;
+  readonly type: number;
+  /** True if the drawing grows taller rather than let its rows get too low. */
+  readonly scrolls: boolean;
+  /**
+   * Omits the controllers between the two sides, so that the rows keep their labels in little
+   * space.
+   */
+  readonly isCompact?: boolean;
+}
+
+export interface CloudLayoutData {
+  readonly view: CloudView;
+  readonly at: number;
+  /** In-flight messages that a lesson follows. */
+  readonly flights: readonly FlightView[];
+  readonly show: ReadonlySet<string>;
+  readonly labels: CloudTexts;
+}
+
+export interface LayoutContext
+  extends CloudCanvas,
+    CloudLayoutData,
+    ReturnType<typeof computeColumns> {
+  readonly small: number;
+}
+
+/** On a narrow canvas, a call is drawn under its controller instead of beside it. */
+export function computeColumns({ width, type, isCompact }: CloudCanvas) {
+  const isNarrow = width < 44 * type;
+  const side = width * (isCompact ? 0.485 : isNarrow ? (width < 480 ? 0.268 : 0.29) : 0.255);
+  const pad = width * (isNarrow ? 0.014 : 0.016);
+  const outside = width - 1 - pad - side + (isNarrow ? pad : 0);
+  const border = outside - pad;
+  const keeper = side + pad;
+  const keeperEnd = isNarrow ? border - pad : keeper + width * 0.21;
+  return { isNarrow, side, pad, outside, border, controllerX: keeper, controllerEndX: keeperEnd };
+}
+
+export function getSideArea(
+  { side, outside, isNarrow, pad }: LayoutContext,
+  lane: Area,
+  sideIndex: number,
+): Area {
+  return sideIndex === 0
+    ? { ...lane, x: 1, width: side - 1 }
+    : { ...lane, x: outside, width: side - (isNarrow ? 2 * pad : 0) };
+}
+
+/** The wire points at the call's subject, as far as its labels stay within the band. */
+export function getWireY(
+  { small, isNarrow, isCompact }: LayoutContext,
+  lane: Area,
+  target: Area = lane,
+): number {
+  if (isCompact) return lane.y + lane.height - small * 0.3;
+  const [above, below] = isNarrow ? [small * 1.9, small * 1.7] : [small * 0.2, small * 1.4];
+  const preferredY = Math.min(target.y + target.height / 2, lane.y + lane.height - below);
+  return Math.max(lane.y + above, preferredY);
+}
