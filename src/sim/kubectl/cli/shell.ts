@@ -89,7 +89,10 @@ function parsePipelines(line: string): Pipeline[] | string {
       if (file === null) return `a file's name must follow ${op}`;
       // `2>&1 >file` sends errors to the original standard output.
       if (op !== '<' && stage.stderr === 'joined') delete stage.stderr;
-      Object.assign(stage, op === '<' ? { from: file } : { to: file, isAppended: op === '>>' });
+      Object.assign(
+        stage,
+        op === '<' ? { inputFile: file } : { outputFile: file, isAppended: op === '>>' },
+      );
       continue;
     }
     if (!['|', '&&', '||', ';'].includes(op))
