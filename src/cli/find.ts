@@ -47,8 +47,8 @@ export async function runFindCommand(
     io.out(FIND_USAGE);
     return 0;
   }
-  if (options.ask.goal === '') return refuse(FIND_USAGE.trimEnd());
-  let { ask } = options;
+  if (options.request.goal === '') return refuse(FIND_USAGE.trimEnd());
+  let { request } = options;
   if (options.scenario !== null) {
     const loaded = await loadInput(options.scenario, { seed: null, until: null }, io);
     if ('errors' in loaded) return refuse(loaded.errors.join('\n'));
@@ -58,13 +58,13 @@ export async function runFindCommand(
       actions.length === 0
         ? { ...loaded.document, seed }
         : parse(serializeWithActions(loaded.document, { seed, actions, comment: '' }));
-    ask = { ...ask, document };
+    request = { ...request, document };
   }
   try {
-    return await runSearch(resolveSearch(ask), () => createWorker(ask), options, io);
+    return await runSearch(resolveSearch(request), () => createWorker(request), options, io);
   } catch (error) {
     if (!(error instanceof SearchRequestError)) throw error;
-    return refuse(`asking for "${ask.goal}": ${error.message}`);
+    return refuse(`asking for "${request.goal}": ${error.message}`);
   }
 }
 

@@ -133,7 +133,7 @@ export function readFindOptions(args: readonly string[]) {
     ...(kinds !== undefined && { kinds }),
   };
   return {
-    ask: request,
+    request,
     scenario: values.scenario ?? null,
     ...parseShard(values.shard ?? '0/1'),
     workers: parseInteger('workers', 1, 1_024) ?? null,

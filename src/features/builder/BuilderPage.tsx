@@ -118,7 +118,7 @@ function DraftEditor({ draft, hasLesson }: { readonly draft: Draft; readonly has
   const problems = 'problems' in parsed ? parsed.problems : NO_PROBLEMS;
   const lastValid = useLastNonNull(deferredDraft.name, 'scenario' in parsed ? parsed : null);
   const scenario = lastValid?.scenario ?? null;
-  const { preview, doubts, answers, isTrying } = usePreview(
+  const { preview, warnings, answers, isTrying } = usePreview(
     draftKey,
     lastValid,
     (view) => void run(view),
@@ -126,14 +126,14 @@ function DraftEditor({ draft, hasLesson }: { readonly draft: Draft; readonly has
   const isValid = problems.length === 0;
   const marks = useMemo(
     () =>
-      (isValid ? locateFindings(deferredDraft.text, doubts) : problems)
+      (isValid ? locateFindings(deferredDraft.text, warnings) : problems)
         .map((finding) => ({
           ...finding,
           message: `${finding.message}; ${finding.remedy}`,
           isWarning: isValid,
         }))
         .sort((a, b) => a.line - b.line),
-    [isValid, deferredDraft.text, doubts, problems],
+    [isValid, deferredDraft.text, warnings, problems],
   );
   const notes = useMemo(
     () =>

@@ -32,10 +32,13 @@ interface Props {
 /** The pane next to the editor: the running lesson, the cluster form, or the guide. */
 export function SidePane({ draftKey, hasLesson, isStale, lesson, cluster }: Props) {
   const labels = useBuilderTexts();
-  const [chosen, choose] = useState<{ readonly turn: number; readonly pane: Pane } | null>(null);
+  const [chosen, choose] = useState<{ readonly draftKey: number; readonly pane: Pane } | null>(
+    null,
+  );
   const panes = PANES.filter((candidate) => hasLesson || candidate !== 'lesson');
   const pane =
-    panes.find((candidate) => chosen?.turn === draftKey && candidate === chosen.pane) ?? panes[0];
+    panes.find((candidate) => chosen?.draftKey === draftKey && candidate === chosen.pane) ??
+    panes[0];
   return (
     <section className="bd-side-pane" aria-label={labels.panes}>
       <header>
@@ -45,7 +48,7 @@ export function SidePane({ draftKey, hasLesson, isStale, lesson, cluster }: Prop
             type="button"
             className="quiet"
             aria-pressed={candidate === pane}
-            onClick={() => choose({ turn: draftKey, pane: candidate })}
+            onClick={() => choose({ draftKey, pane: candidate })}
           >
             {labels.pane[candidate]}
           </button>

@@ -258,7 +258,7 @@ export function usePreview(
   }, [hasReport, lastResult, parsed, lang]);
   return {
     preview,
-    doubts: warnings,
+    warnings,
     answers: (hasReport ? lastResult.verdict : EMPTY_REPORT).answers,
     isTrying: isChecking,
   };

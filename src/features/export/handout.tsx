@@ -58,7 +58,7 @@ export async function buildHandout(
   const { scenario, lang, steps, figure } = script;
   const labels = exportTexts[lang].paper;
   const { panels, styles, charsByFont } = await renderPanels(script, job);
-  const questions = steps.flatMap(({ asked, film }) => (film && asked) ?? []);
+  const questions = steps.flatMap(({ scriptQuestion, film }) => (film && scriptQuestion) ?? []);
   const getQuestionTitle = (question: ScriptQuestion) =>
     labels.question(questions.indexOf(question) + 1);
   const allPanels = panels.flat();
@@ -69,17 +69,23 @@ export async function buildHandout(
   }
 
   const pages: string[][] = [[]];
-  for (const { index, asked } of steps.filter(({ film }) => film !== null)) {
+  for (const { index, scriptQuestion } of steps.filter(({ film }) => film !== null)) {
     const page = pages.at(-1) ?? [];
     page.push(
       ...(panels[index] ?? []).map((stepPanel) => renderPanel(getPanelLabel(stepPanel), stepPanel)),
     );
-    if (asked === null) continue;
+    if (scriptQuestion === null) continue;
     // Keep a question with the last row of pictures: beside one, or below two.
     const row = page.splice(
       figure.choicesPlacement === 'beside' && page.length % 2 === 0 ? -2 : -1,
     );
-    page.push(html('div.asking', ...row, renderQuestion(getQuestionTitle(asked), asked, script)));
+    page.push(
+      html(
+        'div.asking',
+        ...row,
+        renderQuestion(getQuestionTitle(scriptQuestion), scriptQuestion, script),
+      ),
+    );
     pages.push([]);
   }
   const title = scenario.title[lang];
@@ -201,7 +207,7 @@ function renderQuestion(
 /** Lists the correct answer and explains each option. */
 function renderAnswer(
   name: string,
-  { ask, question, options, answer, formatText }: ScriptQuestion,
+  { figureQuestion, question, options, answer, formatText }: ScriptQuestion,
   { lang }: LessonScript,
 ): string {
   const renderLine = (kind: string, mark: string, what: string, why = '') =>
@@ -210,23 +216,28 @@ function renderAnswer(
       text('b', mark),
       html('p', text('span', what), ' ', escapeHtml(formatText(why))),
     );
-  const explanation = findMatchingVariant(ask.explain, answer?.facts ?? {})?.text[lang];
+  const explanation = findMatchingVariant(figureQuestion.explain, answer?.facts ?? {})?.text[lang];
   const lines: string[] = [];
-  if (ask.kind === 'choice' && answer?.kind === 'choice')
-    ask.options.forEach(({ because }, i) => {
+  if (figureQuestion.kind === 'choice' && answer?.kind === 'choice')
+    figureQuestion.options.forEach(({ because }, i) => {
       const what = options[i] ?? '';
       if (i === answer.option) lines.unshift(renderLine('right', `✓ ${i + 1}`, what, explanation));
-      else lines.push(renderLine('wrong', `✗ ${i + 1}`, what, (because ?? ask.because)?.[lang]));
+      else
+        lines.push(
+          renderLine('wrong', `✗ ${i + 1}`, what, (because ?? figureQuestion.because)?.[lang]),
+        );
     });
-  else if (ask.kind === 'entity' && answer?.kind === 'entity') {
+  else if (figureQuestion.kind === 'entity' && answer?.kind === 'entity') {
     const right = answer.entity.slice(answer.entity.lastIndexOf('/') + 1);
     const formatEntity = (entityName: string) =>
-      ask.among === 'zone' ? `${lessonTexts[lang].zone} ${entityName}` : entityName;
+      figureQuestion.among === 'zone' ? `${lessonTexts[lang].zone} ${entityName}` : entityName;
     lines.push(renderLine('right', '✓', formatEntity(right), explanation));
-    for (const [other, because] of Object.entries(ask.others))
+    for (const [other, because] of Object.entries(figureQuestion.others))
       if (other !== right) lines.push(renderLine('wrong', '✗', formatEntity(other), because[lang]));
-    if (ask.because !== null)
-      lines.push(renderLine('wrong', '✗', exportTexts[lang].paper.others, ask.because[lang]));
+    if (figureQuestion.because !== null)
+      lines.push(
+        renderLine('wrong', '✗', exportTexts[lang].paper.others, figureQuestion.because[lang]),
+      );
   } else lines.push(renderLine('wrong', '–', exportTexts[lang].paper.noAnswer));
   return html('div.answer', text('h3', `${name} · ${question}`), html('ol', ...lines));
 }

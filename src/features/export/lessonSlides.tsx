@@ -42,11 +42,11 @@ export interface ScriptStep {
   /** Null if the step's events did not occur in this run. */
   readonly film: ScenePlayback | null;
   readonly clauses: readonly string[];
-  readonly asked: ScriptQuestion | null;
+  readonly scriptQuestion: ScriptQuestion | null;
 }
 
 export interface ScriptQuestion {
-  readonly ask: FigureQuestion;
+  readonly figureQuestion: FigureQuestion;
   readonly question: string;
   /** Empty if the answer is an entity in the figure. */
   readonly options: readonly string[];
@@ -81,8 +81,8 @@ export async function buildLessonScript(
       clauses: (step.scene?.clauses ?? []).map(({ say }) =>
         renderText(findMatchingVariant(say, facts)?.text[lang] ?? '', facts),
       ),
-      asked: figureQuestion && {
-        ask: figureQuestion,
+      scriptQuestion: figureQuestion && {
+        figureQuestion: figureQuestion,
         question: renderText(figureQuestion.question[lang], facts),
         options:
           figureQuestion.kind === 'choice'
@@ -163,12 +163,12 @@ export function LessonSlide({ script, index, millis, isSingleStep }: LessonSlide
   if (step === undefined || shot === undefined)
     throw new Error('this step does not come in the run');
   const previousStep = isEnd || isSingleStep ? undefined : steps[index - 1];
-  const isAnswering = previousStep?.asked != null && shot.shownClauses === 0;
+  const isAnswering = previousStep?.scriptQuestion != null && shot.shownClauses === 0;
   const narratedStep = isAnswering ? previousStep : step;
   const clauses = isEnd ? [script.takeaway] : narratedStep.clauses;
-  const question = isEnd ? undefined : narratedStep.asked?.question;
-  const openQuestion = !isEnd && shot.isOver ? step.asked : null;
-  const scriptQuestion = openQuestion ?? previousStep?.asked ?? null;
+  const question = isEnd ? undefined : narratedStep.scriptQuestion?.question;
+  const openQuestion = !isEnd && shot.isOver ? step.scriptQuestion : null;
+  const scriptQuestion = openQuestion ?? previousStep?.scriptQuestion ?? null;
   const isAnswerShown =
     openQuestion === null &&
     scriptQuestion !== null &&
@@ -176,7 +176,7 @@ export function LessonSlide({ script, index, millis, isSingleStep }: LessonSlide
   const correctOption =
     isAnswerShown && scriptQuestion.answer?.kind === 'choice' ? scriptQuestion.answer.option : null;
   const { bounds, aside } = layoutLessonAreas(FIGURE_SIZE, figure.choicesPlacement);
-  const isCentered = isSingleStep && (isEnd || !step.asked?.options.length);
+  const isCentered = isSingleStep && (isEnd || !step.scriptQuestion?.options.length);
   const { number, total } = getStepPosition(scenario, index);
   const length = `${clauses.join(' ')}${question ?? ''}`.replace(/[가-힣]/g, '..').length;
   return (
@@ -233,7 +233,7 @@ export function LessonSlide({ script, index, millis, isSingleStep }: LessonSlide
 const READING_TIME_MS = { after: 700, min: 3_000, perChar: 45, question: 4_000 };
 
 function getStepSeconds({ steps, takeaway }: LessonScript, index: number): number {
-  const { film, clauses, asked } = steps[index] ?? { clauses: [takeaway] };
+  const { film, clauses, scriptQuestion } = steps[index] ?? { clauses: [takeaway] };
   if (film === null) return 0;
   const readingMs = clauses.join(' ').replace(/[가-힣]/g, '..').length * READING_TIME_MS.perChar;
   const narrationMs = Math.max(
@@ -241,7 +241,7 @@ function getStepSeconds({ steps, takeaway }: LessonScript, index: number): numbe
     readingMs,
     READING_TIME_MS.min,
   );
-  return Math.ceil((narrationMs + (asked ? READING_TIME_MS.question : 0)) / 1_000);
+  return Math.ceil((narrationMs + (scriptQuestion ? READING_TIME_MS.question : 0)) / 1_000);
 }
 
 /** `step` is 0-based; null means the whole lesson with its takeaway. */

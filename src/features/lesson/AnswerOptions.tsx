@@ -106,7 +106,7 @@ function AnchoredOptions({
   const lang = useOrreryState(({ view }) => view.lang);
   const guessed = useOrreryState(({ guesses }) => guesses[activeQuestion.index]);
   const stepFacts = useStepFacts(activeQuestion.index);
-  const { index, ask, state } = activeQuestion;
+  const { index, question, state } = activeQuestion;
   const answer = state === 'answered' ? (guessed?.answer ?? null) : null;
   const needsAnswer = state === 'answered' && guessed !== undefined && answer === null;
   useEffect(() => {
@@ -114,7 +114,7 @@ function AnchoredOptions({
   }, [needsAnswer, store, session, index]);
   const guess = guessed?.state === 'guessed' ? guessed.guess : null;
   // After a wrong guess, options that were neither chosen nor correct make way for the explanation.
-  const options = listOptions(ask, guess, answer, lang).filter(
+  const options = listOptions(question, guess, answer, lang).filter(
     (item) =>
       answer === null ||
       guess === null ||
@@ -129,7 +129,7 @@ function AnchoredOptions({
   const placement = useOptionsPlacement(
     stage,
     list,
-    ask.at,
+    question.at,
     { stage: size, aside, isPhone },
     key,
     isAnswered,
@@ -155,13 +155,13 @@ function AnchoredOptions({
               }
         }
       >
-        {ask.kind === 'entity' && state === 'open' && <li className="pick">{labels.pick}</li>}
+        {question.kind === 'entity' && state === 'open' && <li className="pick">{labels.pick}</li>}
         {options.map((option, i) => {
           const isChosen = guess !== null && isSameGuess(option.guess, guess);
           const isCorrect = answer !== null && isCorrectGuess(option.guess, answer);
           const outcomeClass = answer === null ? '' : isCorrect ? 'correct' : 'incorrect';
           const explanation = isCorrect
-            ? (findMatchingVariant(ask.explain, facts)?.text[lang] ?? null)
+            ? (findMatchingVariant(question.explain, facts)?.text[lang] ?? null)
             : null;
           const reason = answer !== null && isChosen && !isCorrect ? option.because : explanation;
           return (
@@ -169,7 +169,7 @@ function AnchoredOptions({
               <button
                 type="button"
                 className={`option ${outcomeClass}`}
-                data-option={ask.kind === 'choice' ? i + 1 : undefined}
+                data-option={question.kind === 'choice' ? i + 1 : undefined}
                 disabled={state !== 'open'}
                 aria-pressed={state === 'open' ? isChosen : undefined}
                 onClick={() => lessonNavigation.answer(option.guess)}
@@ -179,7 +179,7 @@ function AnchoredOptions({
                     {isCorrect ? '✓' : '✗'}
                   </b>
                 ) : (
-                  ask.kind === 'choice' && <kbd>{i + 1}</kbd>
+                  question.kind === 'choice' && <kbd>{i + 1}</kbd>
                 )}
                 <span lang={lang}>
                   <InlineNarration
@@ -230,7 +230,7 @@ function getRowPosition({ y, height }: LessonAreas['aside'], stage: Size) {
  * in the figure.
  */
 function listOptions(
-  question: ActiveQuestion['ask'],
+  question: ActiveQuestion['question'],
   guess: Guess | null,
   answer: QuestionAnswer | null,
   lang: Lang,

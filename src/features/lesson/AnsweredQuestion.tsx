@@ -28,7 +28,7 @@ export default function AnsweredQuestion({
   const lang = useOrreryState(({ view }) => view.lang);
   const seed = useOrreryState(({ run }) => run?.input.seed ?? 0);
   const isComplete = useOrreryState(({ run }) => run?.isComplete ?? true);
-  const { index, ask, guess, state } = exploreQuestion;
+  const { index, question, guess, state } = exploreQuestion;
   const isRevealed = state === 'revealed';
   const answer = guess?.answer ?? null;
   useEffect(() => {
@@ -42,7 +42,7 @@ export default function AnsweredQuestion({
       <section className="question pinned" data-question={index}>
         <h3>{labels.yourGuess}</h3>
         <p>
-          <b>{formatGuess(guessed, ask, lang)}</b>
+          <b>{formatGuess(guessed, question, lang)}</b>
         </p>
         <p className="hint-text">{labels.pinned}</p>
       </section>
@@ -67,13 +67,13 @@ export default function AnsweredQuestion({
       <p className="verdict">
         {guessed !== null && (
           <>
-            {labels.yourGuess} <b>{formatGuess(guessed, ask, lang)}</b>
+            {labels.yourGuess} <b>{formatGuess(guessed, question, lang)}</b>
             {' · '}
           </>
         )}
-        {labels.actualAnswer} <b data-answer>{formatAnswer(answer, ask, lang)}</b>
+        {labels.actualAnswer} <b data-answer>{formatAnswer(answer, question, lang)}</b>
       </p>
-      <AnswerExplanation ask={ask} guess={guessed} answer={answer} lang={lang} />
+      <AnswerExplanation question={question} guess={guessed} answer={answer} lang={lang} />
       <p className="question-foot">
         <button type="button" className="link" onClick={() => address.reseed(getNextSeed(seed))}>
           {labels.tryAnotherSeed}
@@ -88,18 +88,18 @@ export default function AnsweredQuestion({
 
 /** Explains why the chosen option is wrong, and what the run shows. */
 function AnswerExplanation(props: {
-  ask: LessonQuestion;
+  question: LessonQuestion;
   guess: Guess | null;
   answer: QuestionAnswer;
   lang: Lang;
 }) {
-  const { ask, guess, answer, lang } = props;
+  const { question, guess, answer, lang } = props;
   const { facts } = answer;
   const wrongReason =
-    ask.kind === 'choice' && guess?.kind === 'choice' && !isCorrectGuess(guess, answer)
-      ? (ask.options[guess.option]?.because ?? null)
+    question.kind === 'choice' && guess?.kind === 'choice' && !isCorrectGuess(guess, answer)
+      ? (question.options[guess.option]?.because ?? null)
       : null;
-  const explanation = findMatchingVariant(ask.explain, facts)?.text ?? null;
+  const explanation = findMatchingVariant(question.explain, facts)?.text ?? null;
   return (
     <>
       {wrongReason !== null && (

@@ -17,9 +17,13 @@ interface Props {
 /** For a question answered by picking an entity, makes each candidate clickable. */
 export function Candidates(props: Props) {
   const activeQuestion = useActiveQuestion();
-  if (activeQuestion?.state !== 'open' || activeQuestion.ask.kind !== 'entity') return null;
+  if (activeQuestion?.state !== 'open' || activeQuestion.question.kind !== 'entity') return null;
   return (
-    <CandidateButtons index={activeQuestion.index} among={activeQuestion.ask.among} {...props} />
+    <CandidateButtons
+      index={activeQuestion.index}
+      among={activeQuestion.question.among}
+      {...props}
+    />
   );
 }
 

@@ -81,7 +81,7 @@ export function LessonFigure(props: {
         arrivedMessages={shot.arrivedMessages}
         lang={lang}
         titles={titles}
-        questionAnchor={isAsking ? activeQuestion.ask.at : ''}
+        questionAnchor={isAsking ? activeQuestion.question.at : ''}
         reducedMotion={still}
         selection={selection}
         onSelect={onSelect}

@@ -20,8 +20,8 @@ interface Props {
  */
 export default function QuestionMarker(props: Props) {
   const activeQuestion = useActiveQuestion();
-  if (activeQuestion?.state !== 'open' || !activeQuestion.ask.at.includes('/')) return null;
-  return <MarkerBox key={activeQuestion.index} at={activeQuestion.ask.at} {...props} />;
+  if (activeQuestion?.state !== 'open' || !activeQuestion.question.at.includes('/')) return null;
+  return <MarkerBox key={activeQuestion.index} at={activeQuestion.question.at} {...props} />;
 }
 
 function MarkerBox({ at, stage, size, aside }: Props & { at: string }) {

@@ -44,7 +44,11 @@ const NumberField = lazyComponent(() => import('./NumberField'));
 const OrderField = lazyComponent(() => import('./OrderField'));
 
 /** A question that blocks the run. It cannot leak the answer, which has not been queried yet. */
-function OpenQuestion({ exploreQuestion: { index, ask } }: { exploreQuestion: ExploreQuestion }) {
+function OpenQuestion({
+  exploreQuestion: { index, question },
+}: {
+  exploreQuestion: ExploreQuestion;
+}) {
   const { store, session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const facts = useOrreryState(({ run }) => run?.lesson.steps[index]?.facts);
@@ -58,15 +62,15 @@ function OpenQuestion({ exploreQuestion: { index, ask } }: { exploreQuestion: Ex
   return (
     <section className="question" data-question={index} aria-label={labels.predict}>
       <h3>{labels.predict}</h3>
-      <Sentences text={ask.question} facts={facts ?? {}} />
-      {ask.kind === 'choice' && (
-        <ChoiceField options={ask.options} facts={facts ?? {}} lang={lang} onGuess={send} />
+      <Sentences text={question.question} facts={facts ?? {}} />
+      {question.kind === 'choice' && (
+        <ChoiceField options={question.options} facts={facts ?? {}} lang={lang} onGuess={send} />
       )}
-      {ask.kind === 'entity' && <EntityField among={ask.among} onGuess={send} />}
-      {ask.kind === 'order' && (
-        <OrderField options={ask.options} facts={facts ?? {}} lang={lang} onGuess={send} />
+      {question.kind === 'entity' && <EntityField among={question.among} onGuess={send} />}
+      {question.kind === 'order' && (
+        <OrderField options={question.options} facts={facts ?? {}} lang={lang} onGuess={send} />
       )}
-      {ask.kind === 'number' && <NumberField unit={ask.unit} onGuess={send} />}
+      {question.kind === 'number' && <NumberField unit={question.unit} onGuess={send} />}
       <p className="question-foot">
         <span>{labels.waits}</span>
         <button

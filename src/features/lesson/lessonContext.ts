@@ -40,7 +40,7 @@ export function useLessonPlaybackState<T>(selector: (state: LessonPlaybackState)
 /** A question that is waiting for a guess, or whose answer the run is showing. */
 export interface ActiveQuestion {
   readonly index: number;
-  readonly ask: FigureQuestion;
+  readonly question: FigureQuestion;
   readonly state: 'open' | 'answering' | 'answered';
 }
 
@@ -59,9 +59,13 @@ export function useActiveQuestion(): ActiveQuestion | null {
   const isRevealed = useLessonPlaybackState(
     ({ shot }) => shot !== null && (shot.isOver || shot.at >= reveal),
   );
-  if (ownQuestion !== null && isOver) return { index: step, ask: ownQuestion, state: 'open' };
+  if (ownQuestion !== null && isOver) return { index: step, question: ownQuestion, state: 'open' };
   if (previousQuestion === null || lesson?.[step] === undefined) return null;
-  return { index: step - 1, ask: previousQuestion, state: isRevealed ? 'answered' : 'answering' };
+  return {
+    index: step - 1,
+    question: previousQuestion,
+    state: isRevealed ? 'answered' : 'answering',
+  };
 }
 
 const NO_FACTS: Facts = {};

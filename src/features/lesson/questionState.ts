@@ -12,7 +12,7 @@ import { isGuided, type Store } from '../../store/store';
 
 export interface ExploreQuestion {
   readonly index: number;
-  readonly ask: LessonQuestion;
+  readonly question: LessonQuestion;
   readonly state: 'open' | 'pinned' | 'revealed';
   readonly guess: Guesses[number] | undefined;
 }
@@ -33,12 +33,12 @@ export function useQuestions(): readonly ExploreQuestion[] {
       const stop = steps[index]?.at ?? null;
       if (ask === null || stop === null || at < stop) return [];
       const guess = guesses[index];
-      if (index === open) return [{ index, ask, state: 'open', guess }];
+      if (index === open) return [{ index, question: ask, state: 'open', guess }];
       if (guess === undefined) return [];
       const reveal = getRevealTime(steps, index, end);
-      if (at < reveal) return [{ index, ask, state: 'pinned', guess }];
+      if (at < reveal) return [{ index, question: ask, state: 'pinned', guess }];
       const last = Math.max(index + 1, findLessonStepAt(steps, reveal));
-      return currentStep <= last ? [{ index, ask, state: 'revealed', guess }] : [];
+      return currentStep <= last ? [{ index, question: ask, state: 'revealed', guess }] : [];
     });
   }, [run, at, end, guesses, isFreeMode]);
 }

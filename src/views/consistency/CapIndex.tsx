@@ -48,7 +48,7 @@ export default function CapIndex({
 }
 
 /** Draws the index as SVG. */
-export function drawCapIndex(svg: SVGSVGElement, { lines, places, words }: CapIndexMarks): void {
+export function drawCapIndex(svg: SVGSVGElement, { lines, places, labels }: CapIndexMarks): void {
   const root = select(svg);
   getOrCreateLayer(root, 'lines')
     .selectAll<SVGPathElement, CapIndexMarks['lines'][number]>('path')
@@ -56,8 +56,8 @@ export function drawCapIndex(svg: SVGSVGElement, { lines, places, words }: CapIn
     .join('path')
     .call(setAttrs, { d: ({ path }) => path });
   getOrCreateLayer(root, 'words')
-    .selectAll<SVGTextElement, CapIndexMarks['words'][number]>('text')
-    .data(words, ({ id }) => id)
+    .selectAll<SVGTextElement, CapIndexMarks['labels'][number]>('text')
+    .data(labels, ({ id }) => id)
     .join('text')
     .call(setAttrs, { x: ({ x }) => x, y: ({ y }) => y, 'text-anchor': ({ anchor }) => anchor })
     .call(setTexts, ({ text }) => text);

@@ -4,7 +4,7 @@ export interface CapIndexMarks {
   readonly height: number;
   readonly lines: readonly { readonly id: string; readonly path: string }[];
   readonly places: readonly IndexNodeMark[];
-  readonly words: readonly {
+  readonly labels: readonly {
     readonly id: string;
     readonly x: number;
     readonly y: number;
@@ -54,7 +54,7 @@ export function layoutCapIndex(isNarrow: boolean, texts: CapIndexTexts): CapInde
     height: isNarrow ? 456 : 220,
     lines: [...triangle.lines, ...tree.lines],
     places: [...triangle.places, ...tree.places],
-    words: tree.words,
+    labels: tree.labels,
   };
 }
 
@@ -110,7 +110,7 @@ function layoutTree(
       ),
       createNodeMark('etcd', etcd[0], etcd[1], EDGE_RADIUS, 'etcd', texts),
     ],
-    words: [
+    labels: [
       { id: 'root', x: root[0], y: root[1], text: texts.question, anchor: 'middle' },
       {
         id: 'cut',

@@ -22,7 +22,7 @@ export const sheets: SheetSpec = {
     ko: ['지금은 잡이 없어요.', '잡이나 크론잡을 적용하면 여기에 그려져요.'],
   },
   panelLayers: ['tries', 'limit', 'schedule', 'minutes', 'warning'],
-  layout,
+  layout: layoutJobs,
 };
 
 export default function JobsFigure(props: FigureProps) {
@@ -33,7 +33,7 @@ export function JobsPanel(props: PanelProps) {
   return <SheetPanel {...props} sheets={sheets} />;
 }
 
-function layout(input: SheetInput): Mark[] {
+function layoutJobs(input: SheetInput): Mark[] {
   const { instant, show, lang, isNarrow } = input;
   const view = instant.objects.get('jobs');
   if (view?.kind !== 'jobs') return [];

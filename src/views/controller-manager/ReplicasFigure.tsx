@@ -4,12 +4,12 @@ import type { FigureProps } from '../../hooks/viewProps';
 import { Drawing } from '../../viz/Drawing';
 import { drawReplicas } from './drawWorkload';
 import { layoutReplicas, readWorkloadViews } from './replicasLayout';
-import { texts as allTexts } from './workloadTexts';
+import { texts as workloadTexts } from './workloadTexts';
 
 /** Lesson figure that compares desired and actual pods. */
 export default function ReplicasFigure(props: FigureProps) {
   const { instant, size, bounds, variant, show, lang, selection, onSelect } = props;
-  const texts = allTexts[lang];
+  const texts = workloadTexts[lang];
   const world = useMemo(() => readWorkloadViews(instant.objects), [instant.objects]);
   const replicaSet = world.sets.at(-1) ?? null;
   const marks = useMemo(

@@ -5,12 +5,12 @@ import { Drawing } from '../../viz/Drawing';
 import { drawRollout } from './drawWorkload';
 import { readWorkloadViews } from './replicasLayout';
 import { layoutRollout } from './rolloutLayout';
-import { texts as allTexts } from './workloadTexts';
+import { texts as workloadTexts } from './workloadTexts';
 
 /** Lesson figure that shows a rolling update. */
 export default function RolloutFigure(props: FigureProps) {
   const { instant, size, bounds, variant, show, lang, selection, onSelect } = props;
-  const texts = allTexts[lang];
+  const texts = workloadTexts[lang];
   const world = useMemo(
     () => ({
       ...readWorkloadViews(instant.objects),

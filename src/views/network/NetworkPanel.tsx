@@ -28,7 +28,7 @@ import { layoutNetwork, readNetwork } from './layout';
 import { buildSummaryRows, formatProbability, formatSeconds } from './linkFormat';
 import { PresetMenu } from './PresetMenu';
 import type { Lang, NetworkTexts } from './texts';
-import { texts as allTexts } from './texts';
+import { texts as networkTexts } from './texts';
 
 interface NetworkPanelProps {
   readonly objects: ObjectSource;
@@ -86,7 +86,7 @@ export function NetworkPanel(props: NetworkPanelProps) {
   const { objects, selection, onSelect, cutting, onCutting, onAct, lang, variant } = props;
   const { isReadOnly = false } = props;
   const [isEditing, setEditing] = useState(false);
-  const texts = allTexts[lang];
+  const texts = networkTexts[lang];
   const world = useMemo(() => readNetwork(objects), [objects]);
   const { network } = world;
   if (network === null) return <p className="hint-text">{texts.empty}</p>;

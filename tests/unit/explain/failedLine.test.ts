@@ -85,7 +85,7 @@ test('a truncated message is flagged and yields only reasons that it contains', 
     ]);
     for (const { hurdle, least, most } of line.funnel)
       expect(complete.funnel.find((item) => item.hurdle === hurdle)?.most).toSatisfy(
-        (real) => min <= real && real <= max,
+        (real) => least <= real && real <= most,
       );
   }
 });
