@@ -145,7 +145,7 @@ async function runSearch(
 function addReport({ best, ...tally }: ShardTotals, report: BatchReport): ShardTotals {
   return {
     batches: tally.batches + 1,
-    runs: tally.runs + report.countRuns,
+    runs: tally.runs + report.runs,
     shrinking: tally.shrinking + report.shrinking,
     finds: tally.finds + (isMatch(report) ? 1 : 0),
     best: best === null || compareResults(report.best, best.best) < 0 ? report : best,

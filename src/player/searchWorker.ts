@@ -10,7 +10,7 @@ import { loadComponents } from '../sim/registry';
 
 /** Progress of a batch: the runs used from its budget, and whether it is shrinking a match. */
 export interface SearchProgress {
-  readonly countRuns: number;
+  readonly runs: number;
   readonly isShrinking: boolean;
 }
 
@@ -27,7 +27,7 @@ export async function runSearchBatch(
       if (!isShrinking) runs += 1;
       if (performance.now() - lastReportAt < PROGRESS_INTERVAL_MS) return;
       lastReportAt = performance.now();
-      onProgress({ countRuns: runs, isShrinking });
+      onProgress({ runs, isShrinking });
     });
   } catch (error) {
     if (error instanceof SearchRequestError) return error.refusal;

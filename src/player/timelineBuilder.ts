@@ -82,7 +82,7 @@ export class TimelineBuilder {
       side: getLeaderSide(cuts, leaderTerm.member, leaderTerm.to ?? endAt),
     }));
     bands.sort((a, b) => a.from - b.from || (a.member < b.member ? -1 : 1));
-    const timeline = { start: 0, endTerm: endAt, events: this.events, bands, cuts };
+    const timeline = { start: 0, end: endAt, events: this.events, bands, cuts };
     return this.isLandmarksOnly
       ? { ...timeline, ...this.addDetailAroundCursor(history) }
       : timeline;

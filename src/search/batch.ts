@@ -43,7 +43,7 @@ import { type PlannedFault, runTrial, type SearchPlan, type Trial } from './tria
 export interface BatchReport extends SearchWarnings {
   readonly batch: number;
   /** Runs used from the budget. A batch stops at the first run that meets the goal. */
-  readonly countRuns: number;
+  readonly runs: number;
   /**
    * Extra runs spent shrinking the match. `actionsBefore` is its number of actions before shrinking.
    */
@@ -120,7 +120,7 @@ class SearchBatch {
     const { runs, shrinking, failed, isConstant } = this;
     return {
       batch: batchIndex,
-      countRuns: runs,
+      runs,
       shrinking,
       actionsBefore: best.done.length,
       best: result,

@@ -67,7 +67,7 @@ export interface LeaderBandView {
 /** The whole run at a glance, for the timeline. Events are ascending by id. */
 export interface TimelineView {
   readonly start: number;
-  readonly endTerm: number;
+  readonly end: number;
   readonly events: readonly EventView[];
   /**
    * In a long, busy run, the time range around the cursor that has all events; outside it only

@@ -24,7 +24,7 @@ export interface LoadedRun {
 
 export const EMPTY_TIMELINE: TimelineView = {
   start: 0,
-  endTerm: 0,
+  end: 0,
   events: [],
   bands: [],
   cuts: [],

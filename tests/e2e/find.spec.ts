@@ -27,10 +27,10 @@ test('the page finds the same run as Node, and the link from either opens it', a
   const goal = FULL ? 'two-leaders' : 'etcd.leaderCount = 1';
   const search = resolveSearch({ goal });
   let report = await runBatch(search, 0);
-  let { countRuns } = report;
+  let { runs } = report;
   while (report.best.near < 1 && report.batch + 1 < search.batchSizes.length) {
     report = await runBatch(search, report.batch + 1);
-    countRuns += report.countRuns;
+    runs += report.runs;
   }
   const { best } = report;
   await open(page, await formatLink(createResultLink(best)));
@@ -44,7 +44,7 @@ test('the page finds the same run as Node, and the link from either opens it', a
   await page.getByText('What may vary').click();
   await page.getByLabel('a plain cluster').check();
   await button(page, 'Search').click();
-  await expect(searchStatus(page)).toContainText(`Found after ${countRuns} run`);
+  await expect(searchStatus(page)).toContainText(`Found after ${runs} run`);
   await expect(page.locator('.search-actions li')).toHaveCount(best.addedActions.length + 1);
   await page.keyboard.press('Enter');
   await expect.poll(() => snapshot(page)).toMatchObject({ at: best.at, selection: best.about });
@@ -130,6 +130,8 @@ if (FULL) {
   test("a lesson's search can be canceled, reports no match, and finds one with a rule off", async ({
     page,
   }) => {
+    // Two of its searches may take 45 s each.
+    test.slow();
     await open(page, '#/s/own-term?step=9');
     // Workers of the previous test may still be shutting down, so only new ones are counted.
     const earlierWorkers = new Set(page.workers());

@@ -84,7 +84,7 @@ export function createEvent(id: number, changes: Partial<EventView> = {}): Event
 /** Ten events, one per second. */
 export const tenEvents: TimelineView = {
   start: 0,
-  endTerm: 10 * second,
+  end: 10 * second,
   events: Array.from({ length: 10 }, (_, id) => createEvent(id)),
   bands: [],
   cuts: [],

@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { countUsableCores } from '../../src/cli/find/workerPool';
 import { type BenchResults, roundTo } from './measure';
 
-const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
+const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 /**
  * The ids of the cores that this process may use. For `0-7,12`, the ends of each range are enough.
  */

@@ -72,11 +72,11 @@ export function createJsonReporter(
   }
   return {
     async formatMatch(report) {
-      const { countRuns, shrinking, actionsBefore } = report;
+      const { runs, shrinking, actionsBefore } = report;
       return toJsonLine({
         kind: 'find',
         ...(await getMatchFields(report)),
-        runs: countRuns,
+        runs,
         shrinking,
         actionsBefore,
       });
@@ -119,8 +119,8 @@ export function createTextReporter(
   /** Different batches often shrink to the same run. */
   const firstBatchByFingerprint = new Map<string, number>();
   return {
-    async formatMatch({ batch, countRuns, actionsBefore, best }) {
-      const head = `Batch ${batch} found one in ${pluralize(countRuns, 'run')}`;
+    async formatMatch({ batch, runs, actionsBefore, best }) {
+      const head = `Batch ${batch} found one in ${pluralize(runs, 'run')}`;
       const earlier = firstBatchByFingerprint.get(best.fingerprint);
       if (earlier !== undefined) return `${head}: the same as batch ${earlier}.\n\n`;
       firstBatchByFingerprint.set(best.fingerprint, batch);

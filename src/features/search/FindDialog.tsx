@@ -245,7 +245,7 @@ function SearchOutcome({ findStore }: { readonly findStore: StoreApi<FindState> 
   const { runner, status } = search;
   const { matches } = runner;
   const { budget } = runner.search;
-  const runs = 'countRuns' in status ? formatGroupedNumber(status.countRuns) : '';
+  const runs = 'runs' in status ? formatGroupedNumber(status.runs) : '';
   const largerBudget = Math.min(budget * BUDGET_GROWTH_FACTOR, SEARCH_LIMITS.budget);
   const renderButton = (text: string, onClick: () => void) => (
     <button key={text} type="button" className="btn" data-next="" onClick={onClick}>
@@ -290,7 +290,7 @@ function SearchOutcome({ findStore }: { readonly findStore: StoreApi<FindState> 
       </div>
       {status.kind === 'searching' && (
         <label className="search-progress">
-          <progress value={status.countRuns} max={budget} />
+          <progress value={status.runs} max={budget} />
           {labels.progress(runs, formatGroupedNumber(budget))}
         </label>
       )}

@@ -16,16 +16,16 @@ import {
  */
 
 export type SearchStatus =
-  | { readonly kind: 'searching'; readonly countRuns: number; readonly isShrinking: boolean }
+  | { readonly kind: 'searching'; readonly runs: number; readonly isShrinking: boolean }
   /** `runs` counts the matching batch and all earlier ones. */
-  | { readonly kind: 'found'; readonly countRuns: number; readonly report: BatchReport }
+  | { readonly kind: 'found'; readonly runs: number; readonly report: BatchReport }
   /** `nearest` is null if no run came close. */
   | ({
       readonly kind: 'none';
-      readonly countRuns: number;
+      readonly runs: number;
       readonly nearest: BatchReport | null;
     } & SearchWarnings)
-  | { readonly kind: 'cancelled'; readonly countRuns: number }
+  | { readonly kind: 'cancelled'; readonly runs: number }
   | ({ readonly kind: 'refused' } & SearchProblem)
   | { readonly kind: 'failed'; readonly message: string };
 
@@ -80,7 +80,7 @@ export class SearchRunner {
   }
 
   cancel(): void {
-    if (this.workers.length > 0) this.finish({ kind: 'cancelled', countRuns: this.countRuns() });
+    if (this.workers.length > 0) this.finish({ kind: 'cancelled', runs: this.countRuns() });
   }
 
   private spawnWorker(): SearchWorker {
@@ -98,7 +98,7 @@ export class SearchRunner {
       // Batches after a match are not needed until the user asks for another.
       if (this.isNewMatch(this.reports.get(batch))) return;
     if (batch >= this.batches.length) return;
-    this.inProgress.set(batch, { countRuns: 0, isShrinking: false });
+    this.inProgress.set(batch, { runs: 0, isShrinking: false });
     worker.onmessage = ({ data }: MessageEvent<WorkerReply>) => this.onReply(worker, batch, data);
     worker.postMessage({
       id: 0,
@@ -136,10 +136,10 @@ export class SearchRunner {
       const report = this.reports.get(this.checkedBatches);
       if (report === undefined) return false;
       this.checkedBatches += 1;
-      this.checkedRuns += report.countRuns;
+      this.checkedRuns += report.runs;
       if (!this.isNewMatch(report)) continue;
       this.matches.push(report);
-      this.finish({ kind: 'found', countRuns: this.checkedRuns, report });
+      this.finish({ kind: 'found', runs: this.checkedRuns, report });
       return true;
     }
     const all = [...this.reports.values()].sort(
@@ -148,7 +148,7 @@ export class SearchRunner {
     const [first] = all;
     this.finish({
       kind: 'none',
-      countRuns: this.checkedRuns,
+      runs: this.checkedRuns,
       nearest: first !== undefined && first.best.near > 0 && first.best.near < 1 ? first : null,
       ...mergeWarnings(all),
     });
@@ -165,12 +165,12 @@ export class SearchRunner {
 
   private countRuns(): number {
     const all = [...this.reports.values(), ...this.inProgress.values()];
-    return all.reduce((sum, { countRuns }) => sum + countRuns, 0);
+    return all.reduce((sum, { runs }) => sum + runs, 0);
   }
 
   private reportProgress(): void {
     const isShrinking = [...this.inProgress.values()].some((progress) => progress.isShrinking);
-    this.onStatus({ kind: 'searching', countRuns: this.countRuns(), isShrinking });
+    this.onStatus({ kind: 'searching', runs: this.countRuns(), isShrinking });
   }
 
   private finish(status: SearchStatus): void {

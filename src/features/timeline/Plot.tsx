@@ -97,7 +97,7 @@ const ZOOM_STEP = 1.6;
 
 export function Plot(props: Props) {
   const { timeline, lanes, at, step, compress, variant, lang, ghosts } = props;
-  const { hiddenFrom = null, computedUntil = timeline.endTerm } = props;
+  const { hiddenFrom = null, computedUntil = timeline.end } = props;
   const box = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLDivElement>(null);
   const width = useElementWidth(box, 1010);

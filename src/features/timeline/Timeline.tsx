@@ -45,7 +45,7 @@ export function Timeline(props: TimelineProps) {
   const stop = hiddenFrom === null ? end.at : Math.min(end.at, hiddenFrom);
   const isWaiting = hiddenFrom !== null && at >= hiddenFrom;
   const timelineOrEmpty = useMemo(
-    () => timeline ?? { start: 0, endTerm: 0, events: [], bands: [], cuts: [] },
+    () => timeline ?? { start: 0, end: 0, events: [], bands: [], cuts: [] },
     [timeline],
   );
   const isAtStart = step <= 0 && at <= 0;
@@ -208,7 +208,7 @@ function PhoneScrubber(props: PhoneScrubberProps) {
   const frontier = Math.min(props.computedUntil ?? stop, stop);
   const box = useRef<HTMLDivElement>(null);
   const width = useElementWidth(box, 140);
-  const isHidden = stop < timeline.endTerm;
+  const isHidden = stop < timeline.end;
   const axis = useMemo(
     () =>
       createTimelineAxis(

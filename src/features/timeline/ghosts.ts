@@ -99,7 +99,7 @@ export function layoutGhostRows(
       y: rows[index] ?? 0,
       divergenceX: isDivergenceInView ? divergedX : null,
       left: toX(ghost.from),
-      right: toX(Math.min(end, ghost.timeline.endTerm)),
+      right: toX(Math.min(end, ghost.timeline.end)),
       marks: thinGhostMarks(events, (at) => axis.toX(at, width), width),
       bands: ghost.timeline.bands.flatMap((band): readonly GhostBand[] => {
         const [from, to] = [Math.max(band.from, ghost.from), Math.min(band.to ?? end, end)];

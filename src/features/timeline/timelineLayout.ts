@@ -75,7 +75,7 @@ const HIDDEN_WIDTH_FRACTION = 0.218;
 
 export function layoutTimeline(input: TimelineLayoutInput): TimelineLayout {
   const { timeline, width, compress, variant, hiddenFrom, lang } = input;
-  const end = hiddenFrom === null ? timeline.endTerm : Math.min(hiddenFrom, timeline.endTerm);
+  const end = hiddenFrom === null ? timeline.end : Math.min(hiddenFrom, timeline.end);
   const plotWidth = hiddenFrom === null ? width : Math.round(width * (1 - HIDDEN_WIDTH_FRACTION));
   const frontier = Math.min(input.computedUntil ?? end, end);
   // The user's lane omits invisible follow-up events.

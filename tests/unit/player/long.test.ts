@@ -85,7 +85,7 @@ describe('a run that is too long to keep in memory', () => {
     const { at } = await seek({ at: 30 * MINUTE });
     const [partial, all] = [await long.query('timeline', {}), await whole.query('timeline', {})];
     const { from = 0, to = 0 } = partial.detailed ?? {};
-    expect([from < at, at < to, to < partial.endTerm]).toEqual([true, true, true]);
+    expect([from < at, at < to, to < partial.end]).toEqual([true, true, true]);
     const near = ({ events }: typeof all) =>
       events.filter((event) => event.visible && event.at > from && event.at < to);
     expect(near(partial)).toEqual(near(all));

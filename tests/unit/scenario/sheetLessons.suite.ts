@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { getChallengeExplanation } from '../../../src/features/actions/branchTexts';
 import { computeLeaderStretches } from '../../../src/features/timeline/leaderBands';
-import { BranchCache } from '../../../src/player/branchCache';
 import type { History } from '../../../src/player/history';
 import { resolveFacts, resolveMoment } from '../../../src/player/lessonResolver';
 import { createFigureViewBuilder } from '../../../src/player/scene';
@@ -18,7 +17,6 @@ import * as heartbeats from '../../../src/views/kubelet/HeartbeatsFigure';
 import * as zones from '../../../src/views/network/ZonesFigure';
 import * as disks from '../../../src/views/storage/DisksFigure';
 import { getVisibleMarks, NARROW_PAPER, WIDE_PAPER } from '../../../src/viz/SheetFigure';
-import { getComponentModules } from '../../support/components';
 import { getCachedRun, KUBE_SEEDS, SHIPPED } from './shipped';
 
 /**
@@ -83,11 +81,7 @@ function runChallenge(id: string, buttonIndex = 0): (seconds: number) => string 
   const scenario = getLesson(id);
   const { at, actions } = scenario.summary?.actions[buttonIndex] ?? expect.fail('there is no task');
   const done = actions.map((action) => ({ at: at ?? 0, action }));
-  const history = new BranchCache(
-    scenario,
-    scenario.seed,
-    getComponentModules(scenario.cluster),
-  ).getComplete(done);
+  const history = getCachedRun(scenario, scenario.seed).runs.getComplete(done);
   return (seconds) => getFigureText(history, (at ?? 0) + seconds * 1_000_000);
 }
 
@@ -239,9 +233,7 @@ test('quiet-controllers has deleted the namespace by the time that its second bu
     now = at + after;
     return actions.map((action) => ({ at, action }));
   });
-  const history = new BranchCache(scenario, 42, getComponentModules(scenario.cluster)).getComplete(
-    done,
-  );
+  const history = getCachedRun(scenario, 42).runs.getComplete(done);
   expect(getFigureText(history, now)).toMatch(/nothing left gone$/);
 });
 
@@ -254,7 +246,7 @@ test('work-queue has one row for each deleted pod, and no old result beside them
 
 test('a partition side without an etcd member is not shown as leaderless', () => {
   const scenario = getLesson('one-binary');
-  const history = new BranchCache(scenario, 42, getComponentModules(scenario.cluster)).getComplete([
+  const history = getCachedRun(scenario, 42).runs.getComplete([
     { at: 1e6, action: { do: 'isolate', target: 'controller-manager-2' } },
   ]);
   history.stepAt(2e6);
@@ -262,7 +254,7 @@ test('a partition side without an etcd member is not shown as leaderless', () =>
   const bands = [{ member: 'e1', term: 2, from: 0, to: null, side: 'A' }];
   expect(cuts[0]?.sides).toHaveLength(2);
   expect(
-    computeLeaderStretches({ start: 0, endTerm: 2e6, events: [], bands, cuts }, 2e6, 2),
+    computeLeaderStretches({ start: 0, end: 2e6, events: [], bands, cuts }, 2e6, 2),
   ).toMatchObject([{ member: 'e1', side: '' }]);
 });
 

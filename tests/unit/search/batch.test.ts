@@ -30,9 +30,9 @@ async function findFirst(ask: SearchRequest): Promise<BatchReport> {
   let runs = 0;
   for (let number = 0; ; number += 1) {
     const report = await runBatch(search, number);
-    runs += report.countRuns;
+    runs += report.runs;
     if (report.best.near === 1 || number === search.batchSizes.length - 1)
-      return { ...report, countRuns: runs };
+      return { ...report, runs };
   }
 }
 
@@ -77,13 +77,13 @@ describe('an invariant violation', () => {
     'is found within 2,000 runs without %s, and shrunk (seed %i)',
     LONG,
     async (rule, seed) => {
-      const { best, countRuns } = await findFirst({
+      const { best, runs } = await findFirst({
         goal: 'broken-promise',
         off: [rule],
         budget: 2_000,
         seed,
       });
-      expect([best.near, countRuns <= 2_000]).toEqual([1, true]);
+      expect([best.near, runs <= 2_000]).toEqual([1, true]);
       expect(best.settings[`cluster.etcd.rules.${rule}`]).toBe(false);
       expectShrunk(best);
     },
@@ -137,8 +137,8 @@ describe('an invariant violation', () => {
   });
 
   it('is not found with all rules on, and the nearest run is returned', async () => {
-    const { best, countRuns } = await findFirst({ goal: 'broken-promise', budget: 40 });
-    expect([countRuns, best.near > 0, best.near < 1]).toEqual([40, true, true]);
+    const { best, runs } = await findFirst({ goal: 'broken-promise', budget: 40 });
+    expect([runs, best.near > 0, best.near < 1]).toEqual([40, true, true]);
     const { history, at } = replay(best.document);
     expect(at(history.length, 'raft.violations')).toBe(0);
   });

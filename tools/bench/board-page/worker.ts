@@ -142,8 +142,8 @@ const QUERY_HANDLERS: Readonly<Record<string, (request: never) => unknown>> = {
     const { scheduler, pod, snapshot } = getCurrentCluster();
     return {
       ...buildMatrixView(reviewScheduling(getProfileForPod(scheduler, pod), pod, snapshot)),
-      was: null,
-      isTried: true,
+      previousPod: null,
+      isAttempt: true,
     };
   },
   schedulingPacking: () => buildPackingView(getCurrentCluster()),

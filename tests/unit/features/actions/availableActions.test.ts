@@ -111,7 +111,7 @@ describe('the status of the last action', () => {
   });
   const timeline: TimelineView = {
     start: 0,
-    endTerm: 9,
+    end: 9,
     events: [userEvent, answer],
     bands: [],
     cuts: [],

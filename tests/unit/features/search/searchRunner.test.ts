@@ -38,7 +38,7 @@ describe('the search runner', () => {
     function report(batch: number, runs: number, near: number, actionName = ''): void {
       const actions = [{ at: batch, action: { do: actionName, target: `e${batch}` } }];
       const best = { near, fingerprint: String(batch), addedActions: actions, settings: {}, at: 0 };
-      const data = { id: 0, answer: { batch, countRuns: runs, best, blind: [], failed: null } };
+      const data = { id: 0, answer: { batch, runs, best, blind: [], failed: null } };
       const worker = pendingBatches.get(batch);
       pendingBatches.delete(batch);
       worker?.onmessage?.call(worker as Worker, { data } as MessageEvent);
@@ -53,23 +53,23 @@ describe('the search runner', () => {
     report(1, 7, 1, 'a');
     expect([now()?.kind, ...pendingBatches.keys()]).toEqual(['searching', 0]);
     report(0, size, 0.5);
-    expect(now()).toMatchObject({ kind: 'found', countRuns: size + 7, report: { batch: 1 } });
+    expect(now()).toMatchObject({ kind: 'found', runs: size + 7, report: { batch: 1 } });
     expect(alive.size).toBe(0);
     runner.findNext();
     report(3, 9, 1, 'b');
-    expect(now()).toMatchObject({ kind: 'found', countRuns: size + 21, report: { batch: 3 } });
+    expect(now()).toMatchObject({ kind: 'found', runs: size + 21, report: { batch: 3 } });
   });
 
   test('with a larger budget repeats only the batch that was cut short', () => {
     const { own: runner, asked: pendingBatches, report, now } = createRunner(size + 1);
     report(1, 1, 0);
     report(0, size, 0);
-    expect(now()).toMatchObject({ kind: 'none', countRuns: size + 1, nearest: null });
+    expect(now()).toMatchObject({ kind: 'none', runs: size + 1, nearest: null });
     runner.extendBudget(3 * size);
     expect([...pendingBatches.keys()]).toEqual([1, 2]);
     report(2, size, 0.5);
     report(1, size, 0.2);
-    expect(now()).toMatchObject({ kind: 'none', countRuns: 3 * size, nearest: { batch: 2 } });
+    expect(now()).toMatchObject({ kind: 'none', runs: 3 * size, nearest: { batch: 2 } });
   });
 });
 

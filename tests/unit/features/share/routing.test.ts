@@ -125,7 +125,7 @@ describe('the link of a moment', () => {
         input: opening.input,
         timeline: tenEvents,
         lesson: lessonAnswer,
-        computedUntil: tenEvents.endTerm,
+        computedUntil: tenEvents.end,
         isComplete: true,
       },
       playback: { state: 'paused' },

@@ -21,7 +21,7 @@ const event = (id: number, at: number, more: Partial<EventView> = {}): EventView
 /** The chain is 0 → 1 (bookkeeping, not drawn) → 2 → 3 (selected) → 4 → 5. Event 6 is unrelated. */
 const timeline: TimelineView = {
   start: 0,
-  endTerm: 1e6,
+  end: 1e6,
   events: [
     event(0, 0, { lane: 'client', shape: 'request' }),
     event(1, 100_000, { lane: 'you', shape: 'timer', visible: false, causes: [0] }),

@@ -37,7 +37,7 @@ export function createMinorityTimeline(): TimelineView {
   const rows = [...KEY_EVENTS, ...heartbeats].sort(([a], [b]) => a - b);
   return {
     start: 0,
-    endTerm: 12_000_000,
+    end: 12_000_000,
     events: rows.map(([millis, lane, shape, label], id) =>
       createEvent(id, millis * 1000, lane, shape, label),
     ),
@@ -65,7 +65,7 @@ export function createDenseTimeline(count: number): TimelineView {
     const lane = shape === 'heartbeat' ? 'net' : (lanes[(id * 3) % lanes.length] ?? 'net');
     return createEvent(id, Math.round((id * 60e6) / count), lane, shape, `event ${id}`);
   });
-  return { start: 0, endTerm: 60e6, events, bands: [], cuts: [] };
+  return { start: 0, end: 60e6, events, bands: [], cuts: [] };
 }
 
 function createEvent(

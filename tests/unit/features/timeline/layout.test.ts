@@ -235,7 +235,7 @@ describe('hit testing and keyboard navigation', () => {
 
 describe('an empty run', () => {
   it('has an empty layout', () => {
-    const timeline = { start: 0, endTerm: 0, events: [], bands: [], cuts: [] };
+    const timeline = { start: 0, end: 0, events: [], bands: [], cuts: [] };
     const result = layoutAt1440({ timeline });
     expect([result.marks, result.bands, result.bars, result.ticks]).toEqual([[], [], [], []]);
   });

@@ -73,7 +73,7 @@ describe('other branches', () => {
     const userEvent = event(7, 'heal', { at: 2e6, shape: 'user', lane: 'you' });
     const timeline: TimelineView = {
       start: 0,
-      endTerm: 9e6,
+      end: 9e6,
       events: [userEvent],
       bands: [],
       cuts: [],
