@@ -176,7 +176,7 @@ const remove = defineAction('delete', {
   },
   getAvailable: (scene) =>
     [...listObjectTargets(scene), ...scene.entities.filter(isStorage).map(toObjectTarget)]
-      .filter(({ view }) => view.kind !== 'pod' || !view.isTerminating)
+      .filter(({ view }) => view.kind !== 'pod' || !view.isEnding)
       .map((item) =>
         createObjectAction(item, {
           name: 'delete',

@@ -51,13 +51,13 @@ export const LIVE_ACTION_TYPE = 'deed';
 /** The MQTT topic for a class link's query, which holds its actions. Pages of version 0.4.0 subscribe to this name. */
 export const CLASS_ACTIONS_TOPIC = 'deeds';
 
-interface RenamedFields {
+export interface RenamedFields {
   /**
-   * Keys from the world down to the objects that have the fields. `*` matches every key or list item, and `lab/*` every key
+   * Keys from the root down to the objects that have the fields. `*` matches every key or list item, and `lab/*` every key
    * with that prefix. A user's object is never at such a path, so its keys are left alone.
    */
   readonly path: readonly string[];
-  /** Maps a field's current name to the name that state fingerprints hash. */
+  /** Maps a field's current name to its name in version 0.4.0. */
   readonly names: Readonly<Record<string, string>>;
 }
 
@@ -71,7 +71,7 @@ const ATTACH_DETACH_CONTROLLER = [
 ];
 const FAILED_DISK_OPERATIONS = ['memory', '*', 'nodes', '*', 'failed'];
 
-/** Renamed fields of the simulation's state. Entries apply in order, so a nested path comes before its parent. */
+/** Renamed fields of the simulation's state, which state fingerprints hash. Entries apply in order, so a nested path comes before its parent. */
 export const RENAMED_STATE_FIELDS: readonly RenamedFields[] = [
   { path: [...KUBECTL_COMMANDS, 'errors', '*'], names: { task: 'errand' } },
   { path: [...KUBECTL_COMMANDS, 'job'], names: { responses: 'heard' } },
@@ -90,4 +90,9 @@ export const RENAMED_STATE_FIELDS: readonly RenamedFields[] = [
     ],
     names: { operation: 'deed' },
   },
+];
+
+/** Renamed fields in the result of `window.orrery.machine()`. A path starts with the entity's id. */
+export const RENAMED_MACHINE_FIELDS: readonly RenamedFields[] = [
+  { path: ['lab/*', 'context'], names: { electionTimeout: 'patience' } },
 ];

@@ -29,6 +29,8 @@ import type { StorageView } from './storage/types';
  * NetworkView · `lamp` InvariantStatusView; in a consistency lab, `lab/<lane>` LaneView and `network`; in
  * lesson scenes also `revisions` RevisionsView, `placement` PlacementView and `lab/<lane>/<client>`
  * ReaderView.
+ *
+ * `window.orrery.snapshot()` exposes the objects of a frame, so their field names are public.
  */
 export type ViewObject =
   | MemberView

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { CAN_REPRODUCE_STATE_HASH } from '../../src/player/legacyFingerprint';
-import { listKeyPaths, runScript } from './commandLine';
-import { RECORDED_DIR, readRecorded } from './recorded';
+import { runScript } from './commandLine';
+import { listKeyPaths, RECORDED_DIR, readRecorded } from './recorded';
 
 interface RecordedCall {
   readonly script: string;

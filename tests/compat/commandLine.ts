@@ -37,18 +37,3 @@ export async function runScript(script: string, args: readonly string[], stdin =
   });
   return { exit, stdout, stderr };
 }
-
-/** Lists every key path of some JSON lines or of one JSON document, such as `nodes.[].name`. */
-export function listKeyPaths(text: string): string[] {
-  const paths = new Set<string>();
-  function visit(value: unknown, prefix: string): void {
-    if (typeof value !== 'object' || value === null) return;
-    for (const [key, field] of Object.entries(value)) {
-      const path = prefix + (Array.isArray(value) ? '[]' : key);
-      if (!Array.isArray(value)) paths.add(path);
-      visit(field, `${path}.`);
-    }
-  }
-  for (const document of text.trim().split(/(?<=\})\n(?=\{)/)) visit(JSON.parse(document), '');
-  return [...paths].sort();
-}

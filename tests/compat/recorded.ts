@@ -11,3 +11,18 @@ export function readRecordedText(name: string): string {
 export function readRecorded<T>(name: string): T {
   return JSON.parse(readRecordedText(name));
 }
+
+/** Lists every key path of some JSON lines or of one JSON document, such as `nodes.[].name`. */
+export function listKeyPaths(text: string): string[] {
+  const paths = new Set<string>();
+  function visit(value: unknown, prefix: string): void {
+    if (typeof value !== 'object' || value === null) return;
+    for (const [key, field] of Object.entries(value)) {
+      const path = prefix + (Array.isArray(value) ? '[]' : key);
+      if (!Array.isArray(value)) paths.add(path);
+      visit(field, `${path}.`);
+    }
+  }
+  for (const document of text.trim().split(/(?<=\})\n(?=\{)/)) visit(JSON.parse(document), '');
+  return [...paths].sort();
+}

@@ -1,7 +1,7 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { type Page, test as plainTest } from '@playwright/test';
-import { readRecorded } from '../compat/recorded';
+import { listKeyPaths, readRecorded } from '../compat/recorded';
 import { expect, getFingerprint, getTraceFingerprint, open, SMOKE, test } from './support/test';
 
 /** The recordings of tests/compat that need a browser; see its README. */
@@ -62,6 +62,22 @@ test('window.orrery.fingerprint() returns the recorded state hash', async ({ pag
   expect(await getTraceFingerprint(page)).toBe(moment.traceFingerprint);
   await expect(page.locator('[data-notice]')).toHaveCount(0);
 });
+
+const hookFields = readRecorded<{ link: string; machine?: string; keys: string[] }[]>('hooks.json');
+
+for (const { link, machine, keys } of hookFields)
+  test(`window.orrery keeps the fields of its results: ${link}`, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await open(page, link);
+    async function findLostKeys(): Promise<string[]> {
+      const result = await (machine === undefined
+        ? readSnapshot(page).then(({ objects }) => Object.values(objects as Fields))
+        : page.evaluate((entity) => window.orrery?.machine(entity), machine));
+      const present = new Set(listKeyPaths(JSON.stringify(result)));
+      return keys.filter((key) => !present.has(key));
+    }
+    await expect.poll(findLostKeys).toEqual([]);
+  });
 
 test('recorded browser data is still used', async ({ cold: page }) => {
   const stored =

@@ -1,9 +1,8 @@
 import { nextTask } from '../../player/nextTask';
 import type { Queries, SeekTarget } from '../../player/types';
-import { RENAMED_MACHINE_FIELDS, RENAMED_VIEW_FIELDS } from '../../protocols/aliases';
+import { RENAMED_MACHINE_FIELDS } from '../../protocols/aliases';
 import { restoreFieldNames } from '../../protocols/restoreFieldNames';
 import type { CausalChainView } from '../../sim/contract';
-import type { ViewObject } from '../../sim/viewObject';
 import { formatSelection } from '../../store/selection';
 import type { AddressBar } from '../../store/services/address';
 import type { Session } from '../../store/services/session';
@@ -96,9 +95,7 @@ export function createTestHooks({ store, session, address, startOver }: TestHook
         besideAt: beside?.at ?? null,
         view,
         ...rest,
-        objects: Object.fromEntries(
-          Object.entries(objects.toJSON()).map(([key, object]) => [key, toPublicObject(object)]),
-        ),
+        objects: objects.toJSON(),
       };
     },
     async fingerprint() {
@@ -139,12 +136,6 @@ export function createTestHooks({ store, session, address, startOver }: TestHook
     },
     settled,
   };
-}
-
-/** Scripts read the fields of a view object by the names that version 0.4.0 gave them. */
-function toPublicObject(object: ViewObject): unknown {
-  const renamed = RENAMED_VIEW_FIELDS.filter(({ path }) => path[0] === object.kind);
-  return restoreFieldNames({ [object.kind]: object }, renamed)[object.kind];
 }
 
 function waitForFirstPage(store: Store): Promise<void> {

@@ -66,7 +66,7 @@ function summarizeObject(object: ViewObject | undefined, lang: Lang): ObjectSumm
         : {
             what: `${object.type} ${object.name}`,
             rank: object.owner === '' ? 0 : 3,
-            facts: [object.summary, object.rolls?.image ?? ''],
+            facts: [object.gist, object.rolls?.image ?? ''],
           };
     case 'pod':
       return {

@@ -33,7 +33,7 @@ export default function LessonCard({ selection, stage, size }: Props) {
   // For a terminating pod, how it was scheduled is irrelevant.
   const isLeaving = useLessonPlaybackState(({ shot }) => {
     const object = shot?.objects.get(selection);
-    return object?.kind === 'pod' && object.isTerminating;
+    return object?.kind === 'pod' && object.isEnding;
   });
   // Pause the animation and move the cursor to its position, so that the query is about this
   // moment.

@@ -361,8 +361,8 @@ function getWhyEntries({ instant }: State): PaletteEntry[] {
       !WORKLOAD_ID_PATTERN.test(object.id)
     )
       return [];
-    if (object.kind === 'listed' ? !object.isBlocking : object.ready >= object.wanted) return [];
-    const summary = object.kind === 'listed' ? object.summary : `${object.ready}/${object.wanted}`;
+    if (object.kind === 'listed' ? !object.isInTheWay : object.ready >= object.wanted) return [];
+    const summary = object.kind === 'listed' ? object.gist : `${object.ready}/${object.wanted}`;
     return {
       id: `why/${object.id}`,
       group: 'commands',

@@ -54,7 +54,7 @@ export interface PodView {
   readonly milliCpu: number;
   readonly isReady: boolean;
   /** True if the pod has a deletion timestamp. */
-  readonly isTerminating: boolean;
+  readonly isEnding: boolean;
   /** View ID of the pod's controller, such as `replicaset/default/web-5d…`; '' = none. */
   readonly owner: string;
   readonly labels: Readonly<Record<string, string>>;
@@ -130,9 +130,9 @@ export interface ListedObjectView {
   /**
    * The most important fact about the object, such as its phase, priority or allowed disruptions.
    */
-  readonly summary: string;
+  readonly gist: string;
   /** True if something may be waiting on this object. */
-  readonly isBlocking: boolean;
+  readonly isInTheWay: boolean;
   /** Set only for workloads; '' = it has no controller. */
   readonly owner?: string;
   readonly rolls?: NonNullable<WorkloadView['rolls']>;
@@ -190,8 +190,8 @@ function buildInertView(
     type: 'withoutEffect',
     name,
     namespace,
-    summary: kind,
-    isBlocking: false,
+    gist: kind,
+    isInTheWay: false,
   };
 }
 
@@ -228,15 +228,15 @@ function buildListedView(object: ListedObject): ListedObjectView | null {
     kind: type,
     metadata: { name, namespace = '' },
   } = object;
-  const [summary, isBlocking = false] = summarized;
+  const [gist, isInTheWay = false] = summarized;
   return {
     kind: 'listed',
     id: `${type.toLowerCase()}/${getObjectKey(object)}`,
     type,
     name,
     namespace,
-    summary,
-    isBlocking,
+    gist,
+    isInTheWay,
     ...(WORKLOAD_KINDS.includes(type) && { owner: getOwnerViewId(object.metadata) }),
     ...((object.kind === 'StatefulSet' || object.kind === 'DaemonSet') &&
       getRolloutFields(object.spec.template)),
@@ -333,7 +333,7 @@ function buildPodView(pod: Pod): PodView {
     printedStatus: status === undefined ? '' : formatPodStatus(pod),
     milliCpu: isFinished ? 0 : (getPodRequests(pod).requests.cpu ?? 0),
     isReady: isConditionTrue(status?.conditions, 'Ready'),
-    isTerminating: metadata.deletionTimestamp !== undefined,
+    isEnding: metadata.deletionTimestamp !== undefined,
     owner: getOwnerViewId(metadata),
     labels,
     image: spec.containers[0]?.image ?? '',

@@ -206,7 +206,7 @@ export interface RunningView {
   readonly member: string;
   readonly state: 'opening' | 'open' | 'ended';
   /** Number of events that a watch has received, and the revision of the latest (0 if none). */
-  readonly eventCount: number;
+  readonly heard: number;
   readonly revision: number;
   /** Exact error that ended the activity; '' if it is still running or the client ended it. */
   readonly error: string;

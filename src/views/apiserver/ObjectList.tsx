@@ -30,8 +30,8 @@ export default function ObjectList() {
     .map((view) => ({
       ...view,
       namespace: view.namespace || 'default',
-      status: view.type === 'PodDisruptionBudget' ? texts.allowed(view.summary) : view.summary,
-      isReady: !view.isBlocking,
+      status: view.type === 'PodDisruptionBudget' ? texts.allowed(view.gist) : view.gist,
+      isReady: !view.isInTheWay,
     }));
   const groups = [
     { title: texts.deployments, rows: workloadRows.filter(({ type }) => type === 'Deployment') },

@@ -217,8 +217,8 @@ export function layoutRecordFrame(records: readonly Area[], etcd: Area): Wire[] 
   return [{ className: 'shelf of-etcd', path: connector + frame }];
 }
 
-export function getPodStateClass({ node, phase, isReady, isTerminating }: PodView): string {
-  if (isTerminating || phase === 'Succeeded') return 'ending';
+export function getPodStateClass({ node, phase, isReady, isEnding }: PodView): string {
+  if (isEnding || phase === 'Succeeded') return 'ending';
   if (phase === 'Failed') return 'failed';
   if (node === '') return 'pending';
   return isReady ? 'ready' : 'starting';

@@ -86,7 +86,7 @@ function RunningList({ running }: { running: readonly RunningView[] }) {
               <span className="answer">
                 {activity.error !== ''
                   ? activity.error
-                  : activity.eventCount > 0
+                  : activity.heard > 0
                     ? texts.eventsReceived(activity)
                     : ''}
               </span>
@@ -102,20 +102,20 @@ interface ClientTexts {
   readonly running: string;
   readonly state: Readonly<Record<RunningView['state'], string>>;
   /** Summary of the events that a watch has received. */
-  readonly eventsReceived: (watch: Pick<RunningView, 'eventCount' | 'revision'>) => string;
+  readonly eventsReceived: (watch: Pick<RunningView, 'heard' | 'revision'>) => string;
 }
 
 const en: ClientTexts = {
   running: 'Running',
   state: { opening: 'connecting', open: 'open', ended: 'ended' },
-  eventsReceived: ({ eventCount, revision }) =>
-    `${eventCount} ${eventCount === 1 ? 'change' : 'changes'}, up to revision ${revision}`,
+  eventsReceived: ({ heard, revision }) =>
+    `${heard} ${heard === 1 ? 'change' : 'changes'}, up to revision ${revision}`,
 };
 
 const ko: ClientTexts = {
   running: '실행 중',
   state: { opening: '연결 중', open: '열림', ended: '끝남' },
-  eventsReceived: ({ eventCount, revision }) => `변경 ${eventCount}개, 리비전 ${revision}까지`,
+  eventsReceived: ({ heard, revision }) => `변경 ${heard}개, 리비전 ${revision}까지`,
 };
 
 export const clientTexts: Readonly<Record<Lang, ClientTexts>> = { en, ko };

@@ -86,10 +86,8 @@ export function readWorkloadViews(objects: ObjectSource) {
 function getActiveMatchingPods({ pods, set }: ReplicasInput): readonly PodView[] {
   const selectorEntries = Object.entries(set?.selector ?? {});
   return pods.filter(
-    ({ isTerminating, labels }) =>
-      !isTerminating &&
-      set !== null &&
-      selectorEntries.every(([key, value]) => labels[key] === value),
+    ({ isEnding, labels }) =>
+      !isEnding && set !== null && selectorEntries.every(([key, value]) => labels[key] === value),
   );
 }
 
@@ -266,8 +264,8 @@ function stackPods(
   );
 }
 
-export function getPodBlockState({ isTerminating, isReady, node }: PodView): PodBlock['state'] {
-  if (isTerminating) return 'ending';
+export function getPodBlockState({ isEnding, isReady, node }: PodView): PodBlock['state'] {
+  if (isEnding) return 'ending';
   if (node === '') return 'waiting';
   return isReady ? 'ready' : 'starting';
 }
@@ -282,8 +280,8 @@ function layoutPodBlock(
 ): PodBlock {
   const state = getPodBlockState(pod);
   // The line "Status" of `kubectl describe pod` (kubectl/pkg/describe/describe.go, describePod).
-  const status = pod.isTerminating ? 'Terminating' : pod.phase;
-  const label = show.has('labels') && !pod.isTerminating ? formatFirstLabel(pod.labels) : '';
+  const status = pod.isEnding ? 'Terminating' : pod.phase;
+  const label = show.has('labels') && !pod.isEnding ? formatFirstLabel(pod.labels) : '';
   return {
     ...area,
     ...identify(pod.id, 'pods', `${pod.name}, ${texts.states[state]}`),

@@ -257,9 +257,7 @@ function sortPodsForStack({ pods, show }: RolloutInput, newestSetId: string): re
   // Sort by node so that the wires to the nodes do not cross.
   const byNode = (a: PodView, b: PodView) =>
     show.has('nodes') ? Number(a.node > b.node) - Number(a.node < b.node) : 0;
-  return pods
-    .filter(({ isTerminating }) => !isTerminating)
-    .sort((a, b) => rank(a) - rank(b) || byNode(a, b));
+  return pods.filter(({ isEnding }) => !isEnding).sort((a, b) => rank(a) - rank(b) || byNode(a, b));
 }
 
 /** Numbers the images in order of appearance, starting at 1. */
@@ -295,9 +293,7 @@ function layoutReplicaSets(
     .toReversed()
     .map((set, i): SetMark => {
       const isNew = set.id === newestSetId;
-      const ownedPods = pods.filter(
-        ({ owner, isTerminating }) => owner === set.id && !isTerminating,
-      );
+      const ownedPods = pods.filter(({ owner, isEnding }) => owner === set.id && !isEnding);
       const name = isNew ? texts.newSet : texts.oldSet;
       const detail = texts.podCount(ownedPods.length);
       const y = middle + (i === 0 ? -side - (isSmall ? 48 : 24) : isSmall ? 8 : 24);

@@ -259,8 +259,7 @@ function buildSummaryMarks({ view, labels, geometry, show, isNarrow }: LayoutCon
       'counted',
       'count',
       'card',
-      ({ stored }) =>
-        stored?.isTerminating === false && ['Pending', 'Running'].includes(stored.phase),
+      ({ stored }) => stored?.isEnding === false && ['Pending', 'Running'].includes(stored.phase),
     ),
     buildCountMark('real', 'truth', 'working', ({ isRunning }) => isRunning),
   ];
@@ -427,7 +426,7 @@ function buildPodMarks(
   const status = stored === null ? labels.forgotten : stored.printedStatus;
   const isUnready = status === 'Running' && stored?.isReady === false;
   const statusLabel = isUnready ? labels.notReady : status;
-  const isWrong = isRunning && (stored === null || stored.isTerminating);
+  const isWrong = isRunning && (stored === null || stored.isEnding);
   const key = `${pod.node} ${pod.id}`;
   const fill = isDimmed ? 'edited' : pod.isNew ? 'barrier' : 'working';
   return [
@@ -439,13 +438,13 @@ function buildPodMarks(
       target: {
         entity: `said-${pod.node}-${name}`,
         label:
-          `${labels.apiServerStatus(statusLabel)} ${stored?.isTerminating ? labels.ending : isUnready ? labels.unready : ''}`.trim(),
+          `${labels.apiServerStatus(statusLabel)} ${stored?.isEnding ? labels.ending : isUnready ? labels.unready : ''}`.trim(),
       },
       texts: layoutCentered(
         lower,
         [statusLabel, `${statusLabel.slice(0, 9)}…`, `${statusLabel.slice(0, 4)}…`],
         geometry.sizes.slice(isNarrow ? 1 : 2),
-        stored?.isTerminating && !isDimmed ? 'no' : 'quiet',
+        stored?.isEnding && !isDimmed ? 'no' : 'quiet',
       ).map((item) => ({ ...item, x: item.x + lower.x - area.x, y: item.y + lower.y - area.y })),
     },
     {

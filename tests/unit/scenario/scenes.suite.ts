@@ -175,7 +175,7 @@ describe('the figure at the end of a step', () => {
 
   test('has the five pods of the answer, and all four old ones while it asks how many stay', () => {
     const active = (number: number) =>
-      getStepEnd('rollout', number).pods.filter(({ isTerminating }) => !isTerminating);
+      getStepEnd('rollout', number).pods.filter(({ isEnding }) => !isEnding);
     expect(active(2)).toHaveLength(5);
     expect(active(5).filter(({ image }) => image === 'shop:2')).toHaveLength(4);
     expect(getStepEnd('rollout', 5).show).not.toContain('least');

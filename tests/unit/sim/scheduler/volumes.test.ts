@@ -409,7 +409,7 @@ test('applied storage objects are listed and have cards, even a volume that sets
   const listed = [...buildObjectViews(cluster.world)].flatMap(([, item]) =>
     item.kind === 'listed' ? item : [],
   );
-  expect(listed.map(({ id, summary, isBlocking }) => [id, summary, isBlocking])).toEqual([
+  expect(listed.map(({ id, gist, isInTheWay }) => [id, gist, isInTheWay])).toEqual([
     ['persistentvolumeclaim/default/c', 'Pending', true],
     ['persistentvolume/v', 'Available', false],
     ['priorityclass/high', '9', false],

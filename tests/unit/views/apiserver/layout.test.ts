@@ -264,6 +264,6 @@ test("the home page's command names an existing pod, with another seed too", () 
   const { command, objects } =
     findLessonOpening(scenario, getComponentModules(scenario.cluster)) ??
     expect.fail('nothing is typed');
-  const pods = collectClusterViews(objects).pods.filter(({ isTerminating }) => !isTerminating);
+  const pods = collectClusterViews(objects).pods.filter(({ isEnding }) => !isEnding);
   expect(pods.map(({ name }) => `kubectl delete pod ${name}`)).toContain(command);
 });
