@@ -10,8 +10,9 @@ export function declareVectorTests(files: readonly string[], driver = findDriver
     const { cases, close } = loadVectorCases(file, driver);
     afterAll(close);
     for (const { id, isSkipped, play } of cases)
-      test.skipIf(isSkipped)(id, { timeout: 60_000 }, async () =>
-        expect(await play()).toMatchObject({ id, status: 'passed' }),
-      );
+      test.skipIf(isSkipped)(id, { timeout: 60_000 }, async () => {
+        const result = await play();
+        expect(result, JSON.stringify(result)).toMatchObject({ id, status: 'passed' });
+      });
   });
 }

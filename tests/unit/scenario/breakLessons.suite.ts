@@ -1,12 +1,10 @@
 import { expect, test } from 'vitest';
-import { BranchCache } from '../../../src/player/branchCache';
 import { resolveMoment } from '../../../src/player/lessonResolver';
 import { getByPath, getOutcome } from '../../../src/scenario/outcome';
 import { observeWorld } from '../../../src/sim/observer';
 import { readWorkloadViews } from '../../../src/views/controller-manager/replicasLayout';
 import { layoutRollout } from '../../../src/views/controller-manager/rolloutLayout';
 import { texts } from '../../../src/views/controller-manager/workloadTexts';
-import { getComponentModules } from '../../support/components';
 import { getCachedRun, SEEDS, SHIPPED } from './shipped';
 
 /**
@@ -28,11 +26,9 @@ function readAfterButton(id: string, seed: number, buttonIndex: number, when: 's
   const last = scenario.lesson.at(-1) ?? expect.fail('there is no step');
   const pressed =
     at ?? (resolveMoment(getCachedRun(scenario, seed).history, last.stop)?.at ?? 0) + 1;
-  const history = new BranchCache(
-    scenario,
-    seed,
-    getComponentModules(scenario.cluster),
-  ).getComplete(actions.map((action) => ({ at: pressed, action })));
+  const history = getCachedRun(scenario, seed).runs.getComplete(
+    actions.map((action) => ({ at: pressed, action })),
+  );
   const time = when === 'end' ? scenario.until : pressed + (after ?? 0);
   const outcome = getOutcome(history.worldAt(history.stepAt(time)), history.runContext, time);
   return (path: string) => getByPath(outcome, path);

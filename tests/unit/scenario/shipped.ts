@@ -48,6 +48,8 @@ export interface ActionPhrase {
   readonly seed: number;
   readonly history: History;
   readonly branchOf: BranchLookup;
+  /** Computes further branches, reusing the events that they share with `history`. */
+  readonly runs: BranchCache;
 }
 
 const runCache = new WeakMap<Scenario, Map<number, ActionPhrase>>();
@@ -71,7 +73,7 @@ export function getCachedRun(scenario: Scenario, seed: number): ActionPhrase {
     letter === undefined
       ? null
       : runs.getComplete(letter === 'A' ? [] : (findBranch(scenario, letter)?.actions ?? []));
-  const run = { scenario, seed, history: runs.getComplete([]), branchOf };
+  const run = { scenario, seed, history: runs.getComplete([]), branchOf, runs };
   runCache.set(scenario, bySeed.set(seed, run));
   return run;
 }

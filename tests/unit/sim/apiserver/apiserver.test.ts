@@ -62,14 +62,13 @@ function send(
   const credentials = { certificate: { commonName: 'admin', organizations: ['system:masters'] } };
   const request = { type: 'ApiRequest', id, client: 'scheduler/scheduler', credentials };
   cluster.send(server, { ...request, method, path, body } as { type: string });
-  return () => {
-    const answered = () =>
-      cluster.events.find(
-        ({ body }) => body.type === 'ApiResponse' && 'id' in body && body.id === id,
-      );
-    cluster.runUntilTrue(() => answered() !== undefined, 70);
-    return answered()?.body as ApiResponse;
-  };
+  const since = cluster.events.length;
+  return () =>
+    cluster.runUntilEvent(
+      ({ body }) => body.type === 'ApiResponse' && 'id' in body && body.id === id,
+      70,
+      since,
+    ).body as ApiResponse;
 }
 
 function getEtcdLeader(cluster: KubeCluster): string {
@@ -240,9 +239,7 @@ describe('an etcd failure', () => {
     const cluster = createIdleCluster();
     const answer = send(cluster, server, { method: 'POST', path: maps, body: map('m') });
     // Wait until the leader has the write but has not responded.
-    cluster.runUntilTrue(({ events }) =>
-      events.some(({ body }) => JSON.stringify(body).includes('configmaps/default/m')),
-    );
+    cluster.runUntilEvent(({ body }) => JSON.stringify(body).includes('configmaps/default/m'));
     for (const id of cluster.findEntityIds(/^etcd\//)) cluster.send(id, { type: 'STOP' });
     for (const id of cluster.findEntityIds(/^etcd\//)) cluster.send(id, { type: 'START' });
     expect(formatResponse(answer())).toBe(

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ApiServerState } from '../../../../src/sim/apiserver/types';
 import { listMembers } from '../../../../src/sim/etcd/members';
+import type { SimEvent } from '../../../../src/sim/kernel/types';
 import type { KubeEvent, Node, Pod } from '../../../../src/sim/kube/types';
 import { KubeCluster } from '../../../support/kubeCluster';
 
@@ -17,7 +18,7 @@ function createEmptyCluster(
 ): KubeCluster {
   const cluster = new KubeCluster({ cluster: { nodes: 0 }, ...options });
   // Wait for leader election.
-  cluster.runUntilTrue((current) => findSchedulerEvents(current, 'elected').length > 0);
+  cluster.runUntilEvent(hasSchedulerNote('elected'));
   return cluster;
 }
 
@@ -74,12 +75,15 @@ function getEventMessages(cluster: KubeCluster, name: string): string[] {
 
 /** Returns the simulation events in which a scheduler recorded a note with this reason. */
 function findSchedulerEvents({ events }: KubeCluster, reason: string): KubeCluster['events'] {
-  return events.filter(
-    ({ to, notes }) => to.startsWith('scheduler/') && notes.some((note) => note.reason === reason),
-  );
+  return events.filter(hasSchedulerNote(reason));
 }
 
-/** Returns the times of those events, in seconds. */
+function hasSchedulerNote(reason: string): (event: SimEvent) => boolean {
+  return ({ to, notes }) =>
+    to.startsWith('scheduler/') && notes.some((note) => note.reason === reason);
+}
+
+/** Returns the times of the scheduler's notes with this reason, in seconds. */
 function getNoteTimes(cluster: KubeCluster, reason: string): number[] {
   return findSchedulerEvents(cluster, reason).map(({ at }) => at / 1_000_000);
 }
@@ -232,12 +236,11 @@ it("binds later by etcd's request timeout when the etcd leader is lost", () => {
   const baseline = createClusterOnFollower();
   addNode(baseline, 'node-a');
   sendPod(baseline, 'web');
-  baseline.runUntilTrue((current) => findSchedulerEvents(current, 'scheduled').length > 0);
+  baseline.runUntilEvent(hasSchedulerNote('scheduled'));
   const failed = baseline.fork();
   failed.send(`etcd/${getEtcdLeader(failed)}`, STOP);
   const [decided = 0] = getNoteTimes(baseline, 'scheduled');
-  for (const current of [baseline, failed])
-    current.runUntilTrue((it) => findSchedulerEvents(it, 'bound').length > 0);
+  for (const current of [baseline, failed]) current.runUntilEvent(hasSchedulerNote('bound'));
   const [rejected = 0] = getNoteTimes(failed, 'bindingRejected');
   expect(rejected - decided).toBeCloseTo(7, 1);
   expect(getEventMessages(failed, 'web')).toEqual([
@@ -256,7 +259,7 @@ it('schedules the pod after a restart in the middle of a cycle', () => {
   addNode(cluster, 'node-a');
   sendPod(cluster, 'web');
   // Wait until the scheduling cycle has started.
-  cluster.runUntilTrue((current) => findSchedulerEvents(current, 'transition').length > 0);
+  cluster.runUntilEvent(hasSchedulerNote('transition'));
   cluster.send(SCHEDULER, STOP);
   cluster.runFor(5);
   expect(isBound('web')(cluster)).toBe(false);
