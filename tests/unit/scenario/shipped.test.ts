@@ -6,6 +6,7 @@ import './lessons.suite';
 import './sheetLessons.suite';
 import './breakLessons.suite';
 import './scenes.suite';
+import './layouts.suite';
 import { afterAll } from 'vitest';
 import { evictOtherSeeds } from './shipped';
 

@@ -1,0 +1,110 @@
+/**
+ * Draws the end of every step of every lesson as the lesson page does, and checks the geometry.
+ * The browser tests measure real text and the HTML around the figure.
+ */
+
+import { Window } from 'happy-dom';
+import { createElement } from 'react';
+import { flushSync } from 'react-dom';
+import { createRoot } from 'react-dom/client';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { getFigureVariant, layoutLessonAreas } from '../../../src/features/lesson/lessonLayout';
+import { buildScene } from '../../../src/player/scene';
+import { type SceneFrame, ScenePlayback } from '../../../src/player/sceneTiming';
+import { findFigure } from '../../../src/scenario/figures';
+import type { Scenario } from '../../../src/scenario/types';
+import { loadQueryHandlersForCluster } from '../../../src/sim/registry';
+import { FIGURE_LOADERS } from '../../../src/views/figureLoaders';
+import { findSvgLayoutProblems } from '../../support/svgLayout';
+import { getCachedRun, SHIPPED } from './shipped';
+
+/** The size of the figure area in windows of 1366×768 and 390×844. */
+const SCREENS = [
+  { name: 'desktop', lang: 'en', size: { width: 1_366, height: 528 } },
+  { name: 'phone', lang: 'ko', size: { width: 390, height: 556 } },
+] as const;
+
+const components = await loadQueryHandlersForCluster();
+const LESSONS = SHIPPED.filter(({ figure }) => figure !== null);
+
+function getFinalFrames(scenario: Scenario): SceneFrame[] {
+  const { history, branchOf } = getCachedRun(scenario, scenario.seed);
+  const world = history.worldAt(0);
+  const context = { history, branchOf, world, at: 0, step: 0, branch: () => history };
+  return scenario.lesson.map((_, index) => {
+    const scene = buildScene(context, index, components) ?? expect.fail('a step has no scene');
+    return new ScenePlayback(scene, 0).getFrame(Number.POSITIVE_INFINITY);
+  });
+}
+
+async function findLessonProblems(scenario: Scenario): Promise<string[]> {
+  const figure = findFigure(scenario.figure ?? '') ?? expect.fail('the lesson has no figure');
+  const { default: Figure } = await FIGURE_LOADERS[figure.name]();
+  const frames = getFinalFrames(scenario);
+  const allLayers = new Set(scenario.lesson.flatMap(({ scene }) => scene?.show ?? []));
+  return SCREENS.flatMap(({ name, lang, size }) => {
+    const container = document.createElement('div');
+    const root = createRoot(container);
+    const problems = frames.flatMap((frame, index) => {
+      const { scene, ask } = scenario.lesson[index] ?? {};
+      const element = createElement(Figure, {
+        instant: frame,
+        size,
+        bounds: layoutLessonAreas(size, figure.choicesPlacement).bounds,
+        variant: getFigureVariant(size.width, false),
+        show: new Set(scene?.show),
+        allLayers,
+        arrivedMessages: frame.arrivedMessages,
+        lang,
+        titles: scenario.titles,
+        questionAnchor: ask && 'at' in ask ? ask.at : '',
+        reducedMotion: true,
+        selection: null,
+        onSelect: () => undefined,
+      });
+      flushSync(() => root.render(element));
+      return findSvgLayoutProblems(container, size).map(
+        (problem) => `${name}, step ${index + 1}: ${problem}`,
+      );
+    });
+    root.unmount();
+    return problems;
+  });
+}
+
+describe('lesson layouts', () => {
+  // A DOM environment would need its own process, which would compute every run again.
+  beforeAll(() => {
+    const window = new Window();
+    vi.stubGlobal('window', window);
+    for (const name of ['document', 'Element', 'Text'] as const) vi.stubGlobal(name, window[name]);
+    return () => window.happyDOM.close();
+  });
+  afterAll(async () => {
+    // React reads `window` in the tasks that it has already scheduled.
+    await new Promise((resolve) => setTimeout(resolve, 0));
+    await new Promise((resolve) => setImmediate(resolve));
+    vi.unstubAllGlobals();
+  });
+
+  test.each(LESSONS.map((scenario) => [scenario.id, scenario] as const))(
+    '%s fits its figure area in every step, on a desktop and on a phone',
+    async (_id, scenario) => {
+      expect(await findLessonProblems(scenario)).toEqual([]);
+    },
+  );
+
+  test.each([
+    ['<g transform="translate(95 0)"><rect width="10" height="10"/></g>', /outside the drawing/],
+    ['<circle cx="50" cy="95" r="10"/>', /outside the drawing/],
+    ['<path d="M0,NaN"/>', /not finite/],
+    ['<text x="50" y="50">a</text><text x="52" y="50">b</text>', /"a" overlaps "b"/],
+    ['<g class="marks"><g><text x="60" y="50" font-size="20">too long</text></g></g>', /outside/],
+  ])('the check reports %s', (markup, problem) => {
+    const container = document.createElement('div');
+    container.innerHTML = `<svg viewBox="0 0 100 100" width="100" height="100">${markup}</svg>`;
+    expect(findSvgLayoutProblems(container, { width: 100, height: 100 })).toEqual([
+      expect.stringMatching(problem),
+    ]);
+  });
+});
