@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { formatLink } from '../../src/protocols/link/link';
 import { BOARD_SCENARIO } from '../support/boardScenario';
-import { expect, expectAccessible, FULL_RUN, open, snapshot, test } from './support/test';
+import { expect, expectAccessible, open, snapshot, test } from './support/test';
 
 const FULL = process.env.ORRERY_FULL === '1';
 
@@ -15,70 +15,66 @@ async function moveTo(page: Page, target: Locator): Promise<void> {
   await page.mouse.move(x + width / 2, y + height / 2, { steps: 2 });
 }
 
-test(
-  'the scheduler board explains a decision, by pointer and by keyboard',
-  FULL_RUN,
-  async ({ page }) => {
-    await openBoard(page, 'light');
-    const why = page.locator('.ng-why');
-    const button = (name: string) => page.locator('#stage').getByRole('button', { name });
+test('the scheduler board explains a decision, by pointer and by keyboard', async ({ page }) => {
+  await openBoard(page, 'light');
+  const why = page.locator('.ng-why');
+  const button = (name: string) => page.locator('#stage').getByRole('button', { name });
 
-    await expect(page.locator('[data-acting] summary').first()).toHaveText('scheduler');
+  await expect(page.locator('[data-acting] summary').first()).toHaveText('scheduler');
 
-    await test.step('each message fragment highlights as many nodes as it counts, and a node highlights its fragments', async () => {
-      await expect(page.locator('[data-new=true]')).toHaveText('+ tolerates maintenance');
-      await button('Earlier attempt').click();
-      const fragments = page.locator('[data-fragment]');
-      await expect(fragments).toHaveCount(8);
-      for (const fragment of await fragments.all()) {
-        await fragment.focus();
-        await expect(fragment).toHaveAttribute('data-lit', 'true');
-        const count = Number.parseInt((await fragment.textContent()) ?? '', 10);
-        await expect(page.locator('[data-node][data-lit=true]')).toHaveCount(count);
-      }
-      for (const key of ['Tab', 'ArrowDown', 'ArrowDown', 'ArrowDown', 'End', 'ArrowLeft'])
-        await page.keyboard.press(key);
-      await expect(page.locator('[data-fragment][data-lit=true]')).toHaveText([
-        '1 Insufficient memory',
-        '2 Insufficient cpu',
-        '3 No preemption victims found for incoming pod',
-      ]);
-      await expect(why).toContainText('node-a2, InterPodAffinity: Not run: NodeResourcesFit');
-      // The grid handled the arrow keys, so the timeline did not move.
-      expect((await snapshot(page)).at).toBe(8e6);
-      await expectAccessible(page);
-      await button('go to 5.').click();
-      await button('Queue').click();
-      await expect(page.locator('[data-queue=unschedulable]')).toContainText('checkout-2');
-    });
+  await test.step('each message fragment highlights as many nodes as it counts, and a node highlights its fragments', async () => {
+    await expect(page.locator('[data-new=true]')).toHaveText('+ tolerates maintenance');
+    await button('Earlier attempt').click();
+    const fragments = page.locator('[data-fragment]');
+    await expect(fragments).toHaveCount(8);
+    for (const fragment of await fragments.all()) {
+      await fragment.focus();
+      await expect(fragment).toHaveAttribute('data-lit', 'true');
+      const count = Number.parseInt((await fragment.textContent()) ?? '', 10);
+      await expect(page.locator('[data-node][data-lit=true]')).toHaveCount(count);
+    }
+    for (const key of ['Tab', 'ArrowDown', 'ArrowDown', 'ArrowDown', 'End', 'ArrowLeft'])
+      await page.keyboard.press(key);
+    await expect(page.locator('[data-fragment][data-lit=true]')).toHaveText([
+      '1 Insufficient memory',
+      '2 Insufficient cpu',
+      '3 No preemption victims found for incoming pod',
+    ]);
+    await expect(why).toContainText('node-a2, InterPodAffinity: Not run: NodeResourcesFit');
+    // The grid handled the arrow keys, so the timeline did not move.
+    expect((await snapshot(page)).at).toBe(8e6);
+    await expectAccessible(page);
+    await button('go to 5.').click();
+    await button('Queue').click();
+    await expect(page.locator('[data-queue=unschedulable]')).toContainText('checkout-2');
+  });
 
-    await test.step('dragging a pod onto a node explains why it does not fit', async () => {
-      await button('Packing').click();
-      for (const [tile, node, answer] of [
-        ['button.board-tile', 'node-a1', 'Why not node-a1? cpu: wants 1500m, 800m free'],
-        ['[data-pod="default/db-2"]', 'node-b2', 'Why not node-b2? cpu: wants 3, 2500m free'],
-      ] as const) {
-        await moveTo(page, page.locator(tile));
-        await page.mouse.down();
-        await moveTo(page, page.locator(`[data-node=${node}]`));
-        await expect(why).toContainText(answer);
-        await page.mouse.up();
-      }
-      await page.getByRole('listbox', { name: 'Why not here?' }).focus();
-      for (const key of ['Control+Home', 'ArrowRight']) await page.keyboard.press(key);
-      await expect(why).toContainText('It is on node-a2.');
-    });
+  await test.step('dragging a pod onto a node explains why it does not fit', async () => {
+    await button('Packing').click();
+    for (const [tile, node, answer] of [
+      ['button.board-tile', 'node-a1', 'Why not node-a1? cpu: wants 1500m, 800m free'],
+      ['[data-pod="default/db-2"]', 'node-b2', 'Why not node-b2? cpu: wants 3, 2500m free'],
+    ] as const) {
+      await moveTo(page, page.locator(tile));
+      await page.mouse.down();
+      await moveTo(page, page.locator(`[data-node=${node}]`));
+      await expect(why).toContainText(answer);
+      await page.mouse.up();
+    }
+    await page.getByRole('listbox', { name: 'Why not here?' }).focus();
+    for (const key of ['Control+Home', 'ArrowRight']) await page.keyboard.press(key);
+    await expect(why).toContainText('It is on node-a2.');
+  });
 
-    await test.step('it alternates with the cluster map, and follows the selection', async () => {
-      await page.getByTitle('Views').click();
-      await button('Show the whole cluster').click();
-      await expect(page.locator('#stage [data-panel]')).toHaveAttribute('data-panel', 'cluster');
-      await page.getByTitle('Views').click();
-      await button('Show the scheduler’s board').click();
-      await expect(page.getByRole('combobox', { name: 'Pod' })).toHaveValue('default/db-2');
-    });
-  },
-);
+  await test.step('it alternates with the cluster map, and follows the selection', async () => {
+    await page.getByTitle('Views').click();
+    await button('Show the whole cluster').click();
+    await expect(page.locator('#stage [data-panel]')).toHaveAttribute('data-panel', 'cluster');
+    await page.getByTitle('Views').click();
+    await button('Show the scheduler’s board').click();
+    await expect(page.getByRole('combobox', { name: 'Pod' })).toHaveValue('default/db-2');
+  });
+});
 
 for (const theme of FULL ? (['light', 'dark', 'projector'] as const) : [])
   test(`every view of the board is accessible: ${theme}`, async ({ page }) => {

@@ -2,10 +2,10 @@ import type { Page } from '@playwright/test';
 import {
   expect,
   expectAccessible,
-  FULL_RUN,
   getFingerprint,
   loadNodeModel,
   open,
+  SMOKE,
   snapshot,
   test,
   waitUntilReady,
@@ -36,49 +36,49 @@ async function requestStatus(path: string): Promise<{ reason: string; message: s
   return (answer.body as unknown as { body: { reason: string; message: string } }).body;
 }
 
+test('commands stay on one branch, extend the run, and replay from the link', async ({
+  reloading: page,
+}) => {
+  await open(page, '#/s/playground?lang=en&t=55s');
+  await expect(page.locator('.dock-empty')).toContainText('No pods yet');
+  await type(page, 'kubectl create deployment web --image=nginx\nsleep 8\nkubectl get pod nope');
+  await field(page).fill('kubectl get po w');
+  await field(page).press('Tab');
+  await expect(field(page)).toHaveValue(/^kubectl get po web-\w+-\w+ $/);
+  await field(page).press('Enter');
+  await expect(outputs(page).last()).toContainText('Running');
+  await expect(page.locator('[data-changed="true"]')).toHaveCount(1);
+  expect(await snapshot(page)).toMatchObject({ branches: [{}, { name: 'B', actions: 4 }] });
+
+  const { reason, message } = await requestStatus('/api/v1/namespaces/default/pods/nope');
+  await expect(outputs(page).nth(2)).toHaveText(`Error from server (${reason}): ${message}`);
+
+  await expect(page).toHaveURL(/t=65\.\d+s/);
+  const before = [await getFingerprint(page), await outputs(page).allTextContents()] as const;
+  await expect(page).toHaveURL(new RegExp(`h=${before[0]}`));
+  await page.reload();
+  await waitUntilReady(page);
+  await expect(outputs(page)).toHaveText(before[1]);
+  expect(await getFingerprint(page)).toBe(before[0]);
+
+  await page.locator('[data-changed]').nth(1).click();
+  await expect(outputs(page)).toHaveCount(2);
+});
+
 test(
-  'commands stay on one branch, extend the run, and replay from the link',
-  FULL_RUN,
-  async ({ reloading: page }) => {
-    await open(page, '#/s/playground?lang=en&t=55s');
-    await expect(page.locator('.dock-empty')).toContainText('No pods yet');
-    await type(page, 'kubectl create deployment web --image=nginx\nsleep 8\nkubectl get pod nope');
-    await field(page).fill('kubectl get po w');
-    await field(page).press('Tab');
-    await expect(field(page)).toHaveValue(/^kubectl get po web-\w+-\w+ $/);
-    await field(page).press('Enter');
-    await expect(outputs(page).last()).toContainText('Running');
-    await expect(page.locator('[data-changed="true"]')).toHaveCount(1);
-    expect(await snapshot(page)).toMatchObject({ branches: [{}, { name: 'B', actions: 4 }] });
-
-    const { reason, message } = await requestStatus('/api/v1/namespaces/default/pods/nope');
-    await expect(outputs(page).nth(2)).toHaveText(`Error from server (${reason}): ${message}`);
-
-    await expect(page).toHaveURL(/t=65\.\d+s/);
-    const before = [await getFingerprint(page), await outputs(page).allTextContents()] as const;
-    await expect(page).toHaveURL(new RegExp(`h=${before[0]}`));
-    await page.reload();
-    await waitUntilReady(page);
-    await expect(outputs(page)).toHaveText(before[1]);
-    expect(await getFingerprint(page)).toBe(before[0]);
-
-    await page.locator('[data-changed]').nth(1).click();
-    await expect(outputs(page)).toHaveCount(2);
+  'a command waits for the previous one, and is refused if that never ends',
+  SMOKE,
+  async ({ page }) => {
+    await open(page, '#/s/playground?lang=en');
+    await expect(field(page)).toBeFocused();
+    await type(page, 'kubectl create deployment web --image=nginx:broken');
+    await type(page, 'kubectl rollout status deploy/web --timeout=5s');
+    await type(page, 'kubectl rollout status deploy/web');
+    await expect(outputs(page).nth(1)).toContainText('timed out waiting for the condition');
+    await type(page, 'kubectl set image deploy/web nginx=nginx');
+    await expect(page.locator('[data-refused]')).toContainText('deploy/web has not ended');
   },
 );
-
-test('a command waits for the previous one, and is refused if that never ends', async ({
-  page,
-}) => {
-  await open(page, '#/s/playground?lang=en');
-  await expect(field(page)).toBeFocused();
-  await type(page, 'kubectl create deployment web --image=nginx:broken');
-  await type(page, 'kubectl rollout status deploy/web --timeout=5s');
-  await type(page, 'kubectl rollout status deploy/web');
-  await expect(outputs(page).nth(1)).toContainText('timed out waiting for the condition');
-  await type(page, 'kubectl set image deploy/web nginx=nginx');
-  await expect(page.locator('[data-refused]')).toContainText('deploy/web has not ended');
-});
 
 test("etcdctl shows the scenario's commands, watch events, and a refusal", async ({ page }) => {
   await open(page, '#/s/disaster?lang=en&t=25s');

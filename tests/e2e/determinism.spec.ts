@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { build } from 'vite';
 import { parse } from 'yaml';
-import { expect, FULL_RUN, loadNodeModel, pickLessonPerFigure, test } from './support/test';
+import { expect, loadNodeModel, SMOKE, test } from './support/test';
 import type { TraceRequest } from './support/traces';
 
 /**
@@ -38,13 +38,13 @@ test.beforeAll(async ({ browser, baseURL }) => {
 });
 test.afterAll(() => blankPage.close());
 
-function hashInBrowser(what: TraceRequest): Promise<string> {
+function hashInBrowser(request: TraceRequest): Promise<string> {
   return blankPage.evaluate(
-    (request) =>
-      (globalThis as unknown as { traceHash(what: TraceRequest): Promise<string> }).traceHash(
-        request,
+    (data) =>
+      (globalThis as unknown as { traceHash(request: TraceRequest): Promise<string> }).traceHash(
+        data,
       ),
-    what,
+    request,
   );
 }
 
@@ -59,16 +59,14 @@ async function selectSeeds(document: unknown, bySeed: Record<string, string>) {
   );
 }
 
-/** Each figure exercises different components. */
-const DAILY = [...pickLessonPerFigure(), 'minority-leader', 'first-election'];
-
 for (const [name, bySeed] of Object.entries(hashes)) {
   // A scenario, or a scenario and one of its own branches.
   const [id = '', branch = 'A'] = name.split(' ');
   const document = () => parse(readFileSync(`public/scenarios/${id}.yaml`, 'utf8'));
 
-  const when = DAILY.includes(id) ? {} : FULL_RUN;
-  test(`${name}: Chromium's worker produces the same traces as Node`, when, async () => {
+  // This short run has both etcd and the Kubernetes controllers.
+  const details = name === 'replicas-heal' ? SMOKE : {};
+  test(`${name}: Chromium's worker produces the same traces as Node`, details, async () => {
     const seeds = await selectSeeds(document(), bySeed);
     expect(seeds).not.toHaveLength(0);
     for (const [seed, hash] of seeds)

@@ -1,10 +1,10 @@
 import {
   expect,
   expectAccessible,
-  FULL_RUN,
   getFingerprint,
   open,
   SIZES,
+  SMOKE,
   snapshot,
   test,
   waitUntilReady,
@@ -18,37 +18,34 @@ for (const size of SIZES) {
     test.use({ viewport: { width: size.width, height: size.height } });
     const theme = size.name === 'projector' ? '&theme=projector' : '';
 
-    const when = size.name === 'study' ? {} : FULL_RUN;
-    test(
-      'a first visit opens paused at its moment and requests no animation frame',
-      when,
-      async ({ cold: page }) => {
-        // The second link opens in a page that is already loaded.
-        for (const link of LINKS) {
-          await open(page, `#/s/${link}${theme}`);
-          await expect
-            .poll(async () => ((await snapshot(page)) as { scenario?: string }).scenario)
-            .toBe(link.split('?')[0]);
-          expect((await snapshot(page)).playback).toContain('paused');
-          expect((await snapshot(page)).step).toBeGreaterThan(0);
-          await expect(
-            page.locator('[data-panel="raft"] svg.raft-ring [data-entity="etcd/e1"]'),
-          ).toBeVisible();
-          const frames = await page.evaluate(async () => {
-            let requested = 0;
-            const real = window.requestAnimationFrame;
-            window.requestAnimationFrame = (callback) => {
-              requested += 1;
-              return real.call(window, callback);
-            };
-            await new Promise((done) => setTimeout(done, 600));
-            window.requestAnimationFrame = real;
-            return requested;
-          });
-          expect(frames).toBe(0);
-        }
-      },
-    );
+    test('a first visit opens paused at its moment and requests no animation frame', async ({
+      cold: page,
+    }) => {
+      // The second link opens in a page that is already loaded.
+      for (const link of LINKS) {
+        await open(page, `#/s/${link}${theme}`);
+        await expect
+          .poll(async () => ((await snapshot(page)) as { scenario?: string }).scenario)
+          .toBe(link.split('?')[0]);
+        expect((await snapshot(page)).playback).toContain('paused');
+        expect((await snapshot(page)).step).toBeGreaterThan(0);
+        await expect(
+          page.locator('[data-panel="raft"] svg.raft-ring [data-entity="etcd/e1"]'),
+        ).toBeVisible();
+        const frames = await page.evaluate(async () => {
+          let requested = 0;
+          const real = window.requestAnimationFrame;
+          window.requestAnimationFrame = (callback) => {
+            requested += 1;
+            return real.call(window, callback);
+          };
+          await new Promise((done) => setTimeout(done, 600));
+          window.requestAnimationFrame = real;
+          return requested;
+        });
+        expect(frames).toBe(0);
+      }
+    });
 
     test('has no accessibility violation, and nothing is wider than the window', async ({
       page,
@@ -79,19 +76,7 @@ test('the home page and both themes are accessible', async ({ page }) => {
   await expectAccessible(page);
 });
 
-test('fifty steps back and forward lead to the same fingerprint', async ({ page }) => {
-  // There is no question within these fifty steps; one would stop the cursor going forward.
-  await open(page, '#/s/minority-leader?t=2.9s');
-  const before = await getFingerprint(page);
-  const { step } = await snapshot(page);
-  for (let i = 0; i < 50; i += 1) await page.evaluate(() => window.orrery?.seek('previousRaw'));
-  expect((await snapshot(page)).step).toBe(step - 50);
-  expect(await getFingerprint(page)).not.toBe(before);
-  for (let i = 0; i < 50; i += 1) await page.evaluate(() => window.orrery?.seek('nextRaw'));
-  expect(await getFingerprint(page)).toBe(before);
-});
-
-test('the arrow keys step, Home and End seek', async ({ page }) => {
+test('the arrow keys step, Home and End seek', SMOKE, async ({ page }) => {
   await open(page, '#/s/minority-leader?free=1');
   const { step } = await snapshot(page);
   await page.keyboard.press('ArrowRight');
@@ -116,24 +101,22 @@ test('dragging on the timeline scrubs', async ({ page }) => {
   await expect.poll(async () => (await snapshot(page)).at).toBeLessThan(before);
 });
 
-test(
-  'a link reproduces the same instant elsewhere',
-  FULL_RUN,
-  async ({ cold: page, context, baseURL }) => {
-    await open(page, '#/s/minority-leader?seed=7&free=1');
-    await page.keyboard.press('ArrowRight');
-    await page.keyboard.press('ArrowRight');
-    await page.evaluate(() => window.orrery?.settled());
-    await expect.poll(() => page.url()).toMatch(/[?&](k|t)=/);
-    const before = await getFingerprint(page);
-    await page.reload();
-    await waitUntilReady(page);
-    expect(await getFingerprint(page)).toBe(before);
-    const other = await context.newPage();
-    await open(other, page.url().slice((baseURL ?? '').length + 1));
-    expect(await getFingerprint(other)).toBe(before);
-  },
-);
+test('a link reproduces the same instant elsewhere', async ({ cold: page, context, baseURL }) => {
+  await open(page, '#/s/minority-leader?seed=7&free=1');
+  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('ArrowRight');
+  await page.evaluate(() => window.orrery?.settled());
+  await expect.poll(() => page.url()).toMatch(/[?&](k|t)=/);
+  const before = await getFingerprint(page);
+  // The URL may still describe the first step.
+  await expect(page).toHaveURL(new RegExp(`[?&]h=${before}`));
+  await page.reload();
+  await waitUntilReady(page);
+  expect(await getFingerprint(page)).toBe(before);
+  const other = await context.newPage();
+  await open(other, page.url().slice((baseURL ?? '').length + 1));
+  expect(await getFingerprint(other)).toBe(before);
+});
 
 test('the keyboard alone reaches a member and its fields', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=2.92s');

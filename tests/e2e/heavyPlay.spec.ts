@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { formatLink } from '../../src/protocols/link/link';
-import { expect, FULL_RUN, open, snapshot, test } from './support/test';
+import { expect, open, snapshot, test } from './support/test';
 
 /**
  * Seven members with one second of latency, so everything sent during a second is in flight at
@@ -43,30 +43,28 @@ function countMessagesInFlight(page: Page): Promise<number> {
   });
 }
 
-test(
-  'with many messages in flight both drawings are up to date as soon as the run pauses',
-  FULL_RUN,
-  async ({ page }) => {
-    const route = { kind: 'custom', document: HEAVY } as const;
-    const link = await formatLink({ route, view: { t: START, seed: 42, rate: 1 } });
-    await open(page, link);
-    for (let pauses = 0; pauses < 4; pauses += 1) {
-      const { at: before } = await snapshot(page);
-      await page.keyboard.press('k');
-      await expect.poll(async () => (await snapshot(page)).at).toBeGreaterThan(before + 300_000);
-      await page.keyboard.press('k');
-      await page.evaluate(() => window.orrery?.settled());
-      const { at } = await snapshot(page);
-      expect(await countMessagesInFlight(page)).toBeGreaterThan(120);
-      const shown = await readDrawings(page);
-      // Seeking away and back gives the same picture.
-      await page.evaluate((to) => window.orrery?.seek({ at: to }), START - 5_000_000);
-      await page.evaluate(() => window.orrery?.settled());
-      const elsewhere = await readDrawings(page);
-      expect([elsewhere[0] === shown[0], elsewhere[1] === shown[1]]).toEqual([false, false]);
-      await page.evaluate((to) => window.orrery?.seek({ at: to }), at);
-      await page.evaluate(() => window.orrery?.settled());
-      expect(await readDrawings(page)).toEqual(shown);
-    }
-  },
-);
+test('with many messages in flight both drawings are up to date as soon as the run pauses', async ({
+  page,
+}) => {
+  const route = { kind: 'custom', document: HEAVY } as const;
+  const link = await formatLink({ route, view: { t: START, seed: 42, rate: 1 } });
+  await open(page, link);
+  for (let pauses = 0; pauses < 4; pauses += 1) {
+    const { at: before } = await snapshot(page);
+    await page.keyboard.press('k');
+    await expect.poll(async () => (await snapshot(page)).at).toBeGreaterThan(before + 300_000);
+    await page.keyboard.press('k');
+    await page.evaluate(() => window.orrery?.settled());
+    const { at } = await snapshot(page);
+    expect(await countMessagesInFlight(page)).toBeGreaterThan(120);
+    const shown = await readDrawings(page);
+    // Seeking away and back gives the same picture.
+    await page.evaluate((to) => window.orrery?.seek({ at: to }), START - 5_000_000);
+    await page.evaluate(() => window.orrery?.settled());
+    const elsewhere = await readDrawings(page);
+    expect([elsewhere[0] === shown[0], elsewhere[1] === shown[1]]).toEqual([false, false]);
+    await page.evaluate((to) => window.orrery?.seek({ at: to }), at);
+    await page.evaluate(() => window.orrery?.settled());
+    expect(await readDrawings(page)).toEqual(shown);
+  }
+});

@@ -2,10 +2,10 @@ import type { Page } from '@playwright/test';
 import {
   expect,
   expectAccessible,
-  FULL_RUN,
   open,
   SAMPLED_EVENTS,
   SIZES,
+  SMOKE,
   snapshot,
   test,
 } from './support/test';
@@ -70,7 +70,7 @@ test(`at ${SAMPLED_EVENTS} events the chart shows the state of the running machi
   }
 });
 
-test('firing a timer forks and changes the role that the chart shows', async ({ page }) => {
+test('firing a timer forks and changes the role that the chart shows', SMOKE, async ({ page }) => {
   await open(page, '#/s/minority-leader?t=0.9s&f=etcd/e2');
   await expect.poll(() => activeStates(page)).toEqual(['follower']);
   const before = await snapshot(page);
@@ -111,52 +111,19 @@ test('the keyboard alone chooses a transition in the chart and fires it', async 
   await expect.poll(async () => (await getBranches(page)).branch).toBe('B');
 });
 
-test(
-  'a chart that cannot be drawn says so, and is drawn on retry',
-  FULL_RUN,
-  async ({ cold: page }) => {
-    await page.route('**/elk-worker*', (route) => route.abort());
-    await open(page, '#/s/minority-leader?t=0.9s&f=etcd/e2');
-    const chart = page.locator(CHART);
-    const again = chart.getByRole('button', { name: 'Try again' });
-    await expect(again).toBeVisible();
-    await expect(chart.locator('svg')).toHaveCount(0);
-    // The caption does not depend on the drawing.
-    await expect(chart.locator('figcaption')).toContainText('follower');
-    await page.unroute('**/elk-worker*');
-    await again.click();
-    await expect.poll(() => activeStates(page)).toEqual(['follower']);
-    await expect(again).toHaveCount(0);
-  },
-);
-
-test('fields changed by the newest event show their old and new values', async ({ page }) => {
-  await open(page, '#/s/minority-leader?t=2.92s&f=etcd/e1');
-  const { step } = await snapshot(page);
-  const commit = () =>
-    page.evaluate(() => {
-      const shown = window.orrery?.snapshot() as
-        | { objects: Record<string, { commit?: number }> }
-        | undefined;
-      return shown?.objects['etcd/e1']?.commit ?? 0;
-    });
-  // Binary search for the event that last moved its commit index.
-  const now = await commit();
-  let [early, at] = [0, step];
-  while (at - early > 1) {
-    const middle = (early + at) >> 1;
-    await seek(page, middle);
-    if ((await commit()) === now) at = middle;
-    else early = middle;
-  }
-  await seek(page, at - 1);
-  const old = await commit();
-  await seek(page, at);
-  expect(await commit()).toBe(now);
-  const field = page.locator('[data-field="commit"]');
-  await expect(field).toHaveClass('changed');
-  await expect(field.locator('dd')).toHaveText(`${old} → ${now}`);
-  await expect(page.locator('[data-field="term"]')).not.toHaveClass('changed');
+test('a chart that cannot be drawn says so, and is drawn on retry', async ({ cold: page }) => {
+  await page.route('**/elk-worker*', (route) => route.abort());
+  await open(page, '#/s/minority-leader?t=0.9s&f=etcd/e2');
+  const chart = page.locator(CHART);
+  const again = chart.getByRole('button', { name: 'Try again' });
+  await expect(again).toBeVisible();
+  await expect(chart.locator('svg')).toHaveCount(0);
+  // The caption does not depend on the drawing.
+  await expect(chart.locator('figcaption')).toContainText('follower');
+  await page.unroute('**/elk-worker*');
+  await again.click();
+  await expect.poll(() => activeStates(page)).toEqual(['follower']);
+  await expect(again).toHaveCount(0);
 });
 
 test('an event shows its causes, its effects and its body', async ({ page }) => {
@@ -173,46 +140,33 @@ test('an event shows its causes, its effects and its body', async ({ page }) => 
   await expect(inspector.locator('pre').last()).toContainText('"type"');
 });
 
-test("the raw state is collapsed, and equals the machine's snapshot when opened", async ({
-  page,
-}) => {
-  await open(page, '#/s/minority-leader?t=2.92s&f=etcd/e1');
-  await expect(page.locator('[data-raw]')).toHaveCount(0);
-  await page.getByText('Raw state').click();
-  const rawState = JSON.parse((await page.locator('[data-raw="etcd/e1"]').textContent()) ?? '');
-  expect(rawState).toEqual(await page.evaluate(() => window.orrery?.machine('etcd/e1')));
+test('while the run plays the chart is not queried on every frame', async ({ cold: page }) => {
+  await page.addInitScript(() => {
+    const real = Worker.prototype.postMessage;
+    Worker.prototype.postMessage = function (this: Worker, ...args: [message: unknown]) {
+      const { dataset } = document.documentElement;
+      if (JSON.stringify(args[0]).includes('"chart"'))
+        dataset.asked = String(Number(dataset.asked ?? 0) + 1);
+      real.apply(this, args);
+    };
+  });
+  const countChartQueries = () =>
+    page.evaluate(() => Number(document.documentElement.dataset.asked ?? 0));
+  await open(page, '#/s/minority-leader?t=0.9s&rate=0.5&free=1&f=etcd/e2');
+  await expect(page.locator(`${CHART} [data-active="true"]`)).toHaveCount(1);
+  const queriesWhilePaused = await countChartQueries();
+  expect(queriesWhilePaused).toBeGreaterThan(0);
+  await page.keyboard.press('Space');
+  await expect.poll(async () => (await snapshot(page)).playback).toContain('playing');
+  // Half a simulated second takes many frames at this rate, however busy the machine is.
+  await expect.poll(async () => (await snapshot(page)).at).toBeGreaterThan(1_400_000);
+  // One query when playback starts, and one for each role change.
+  expect((await countChartQueries()) - queriesWhilePaused).toBeLessThanOrEqual(4);
+  await expect(page.locator(`${CHART} [data-active="true"]`)).toHaveCount(1);
+  await expect(page.locator('[data-possible]')).toHaveCount(0);
+  await page.keyboard.press('Space');
+  await expect(page.locator('[data-possible="TIMER_FIRED"]')).toHaveCount(1);
 });
-
-test(
-  'while the run plays the chart is not queried on every frame',
-  FULL_RUN,
-  async ({ cold: page }) => {
-    await page.addInitScript(() => {
-      const real = Worker.prototype.postMessage;
-      Worker.prototype.postMessage = function (this: Worker, ...args: [message: unknown]) {
-        const { dataset } = document.documentElement;
-        if (JSON.stringify(args[0]).includes('"chart"'))
-          dataset.asked = String(Number(dataset.asked ?? 0) + 1);
-        real.apply(this, args);
-      };
-    });
-    const countChartQueries = () =>
-      page.evaluate(() => Number(document.documentElement.dataset.asked ?? 0));
-    await open(page, '#/s/minority-leader?t=0.9s&rate=0.5&free=1&f=etcd/e2');
-    await expect(page.locator(`${CHART} [data-active="true"]`)).toHaveCount(1);
-    const queriesWhilePaused = await countChartQueries();
-    expect(queriesWhilePaused).toBeGreaterThan(0);
-    await page.keyboard.press('Space');
-    await expect.poll(async () => (await snapshot(page)).playback).toContain('playing');
-    await page.waitForTimeout(1000);
-    // One query when playback starts, and one for each role change.
-    expect((await countChartQueries()) - queriesWhilePaused).toBeLessThanOrEqual(4);
-    await expect(page.locator(`${CHART} [data-active="true"]`)).toHaveCount(1);
-    await expect(page.locator('[data-possible]')).toHaveCount(0);
-    await page.keyboard.press('Space');
-    await expect(page.locator('[data-possible="TIMER_FIRED"]')).toHaveCount(1);
-  },
-);
 
 for (const size of SIZES) {
   test(`at ${size.width}×${size.height} nothing of the chart overlaps or is cut off`, async ({

@@ -2,7 +2,6 @@ import type { Page } from '@playwright/test';
 import {
   expect,
   expectAccessible,
-  FULL_RUN,
   open,
   SAMPLED_EVENTS,
   SIZES,
@@ -60,34 +59,32 @@ test('a node, its client and an operation open with their charts and their state
   await expect.poll(async () => activeStates(page)).toEqual([await getMachineState(page, client)]);
 });
 
-test(
-  `at ${SAMPLED_EVENTS} events of a consistency lab the chart shows the machine's state`,
-  FULL_RUN,
-  async ({ page }) => {
-    test.slow();
-    await open(page, `#/s/${ID}?free=1`);
-    const { end } = await snapshot(page);
-    const targets = ['lab/etcd/n1', 'lab/always/n3', 'lab/etcd/c5', 'lab/etcd/n4', 'lab/always/c2'];
-    let state = 42;
-    for (let i = 0; i < SAMPLED_EVENTS; i += 1) {
-      state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
-      const step = 1 + Math.floor((state / 2 ** 32) * (end.step - 1));
-      const entity = targets[i % targets.length] ?? 'lab/etcd/n1';
-      await page.evaluate((to) => window.orrery?.seek({ step: to }), step);
-      const lane = entity.split('/').slice(0, 2).join('/');
-      // A client is selected through its store's card.
-      if (/\/n\d$/.test(entity)) {
-        await page.locator(`.cap-strip [data-entity="${entity}"]`).dispatchEvent('click');
-      } else {
-        await page.locator(`[data-entity="${lane}"] h3 button`).dispatchEvent('click');
-        await page.locator(`${CARD} [data-actor="${entity}"]`).click();
-      }
-      await expect(page.locator(CARD)).toHaveAttribute('data-entity', entity);
-      const value = await getMachineState(page, entity);
-      await expect.poll(() => activeStates(page), `${entity} at event ${step}`).toEqual([value]);
+test(`at ${SAMPLED_EVENTS} events of a consistency lab the chart shows the machine's state`, async ({
+  page,
+}) => {
+  test.slow();
+  await open(page, `#/s/${ID}?free=1`);
+  const { end } = await snapshot(page);
+  const targets = ['lab/etcd/n1', 'lab/always/n3', 'lab/etcd/c5', 'lab/etcd/n4', 'lab/always/c2'];
+  let state = 42;
+  for (let i = 0; i < SAMPLED_EVENTS; i += 1) {
+    state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
+    const step = 1 + Math.floor((state / 2 ** 32) * (end.step - 1));
+    const entity = targets[i % targets.length] ?? 'lab/etcd/n1';
+    await page.evaluate((to) => window.orrery?.seek({ step: to }), step);
+    const lane = entity.split('/').slice(0, 2).join('/');
+    // A client is selected through its store's card.
+    if (/\/n\d$/.test(entity)) {
+      await page.locator(`.cap-strip [data-entity="${entity}"]`).dispatchEvent('click');
+    } else {
+      await page.locator(`[data-entity="${lane}"] h3 button`).dispatchEvent('click');
+      await page.locator(`${CARD} [data-actor="${entity}"]`).click();
     }
-  },
-);
+    await expect(page.locator(CARD)).toHaveAttribute('data-entity', entity);
+    const value = await getMachineState(page, entity);
+    await expect.poll(() => activeStates(page), `${entity} at event ${step}`).toEqual([value]);
+  }
+});
 
 test('firing a transition creates a branch, and one that cannot be fired says why', async ({
   page,

@@ -11,8 +11,8 @@ const BROKEN = [
   ['a page that does not exist', '#/nowhere', ''],
 ] as const;
 
-for (const [what, hash, word] of BROKEN) {
-  test(`${what} leaves a working page with a message`, async ({ page }) => {
+for (const [description, hash, word] of BROKEN) {
+  test(`${description} leaves a working page with a message`, async ({ page }) => {
     await open(page, hash);
     const notice = page
       .getByRole('alert')

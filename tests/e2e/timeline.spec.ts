@@ -3,8 +3,8 @@ import { createQuestionLink, encodeSampleActions } from './support/links';
 import {
   expect,
   expectAccessible,
-  FULL_RUN,
   open,
+  SMOKE,
   snapshot,
   test,
   waitUntilReady,
@@ -30,23 +30,27 @@ function flags(page: Page) {
   return page.locator('[data-sign^="bookmark/"]');
 }
 
-test('a committed entry highlights exactly its transitive causes and effects', async ({ page }) => {
-  await open(page, '#/s/minority-leader?t=4.5s&free=1');
-  await page.locator('[data-foot="raft"] [data-cell="e4/106"]').first().click();
-  await expect.poll(() => getHighlightedEvents(page)).not.toEqual([]);
-  const chain = await page.evaluate(() => window.orrery?.chain() ?? null);
-  if (chain === null) throw new Error('the entry has no chain');
-  expect(chain.upstream.length).toBeGreaterThan(10);
-  const all = [...chain.upstream, chain.event, ...chain.downstream];
-  expect(await getHighlightedEvents(page)).toEqual(all.sort((a, b) => a - b));
-  // Causes are solid, effects are dashed, and everything else is dimmed.
-  await expect(page.locator('[data-layer="chain"] .tl-cause').first()).toBeAttached();
-  await expect(page.locator('[data-layer="chain"] .tl-effect').first()).toBeAttached();
-  const opacity = await page
-    .locator('[data-layer="marks"]')
-    .evaluate((layer) => getComputedStyle(layer).opacity);
-  expect(Number(opacity)).toBeCloseTo(0.3);
-});
+test(
+  'a committed entry highlights exactly its transitive causes and effects',
+  SMOKE,
+  async ({ page }) => {
+    await open(page, '#/s/minority-leader?t=4.5s&free=1');
+    await page.locator('[data-foot="raft"] [data-cell="e4/106"]').first().click();
+    await expect.poll(() => getHighlightedEvents(page)).not.toEqual([]);
+    const chain = await page.evaluate(() => window.orrery?.chain() ?? null);
+    if (chain === null) throw new Error('the entry has no chain');
+    expect(chain.upstream.length).toBeGreaterThan(10);
+    const all = [...chain.upstream, chain.event, ...chain.downstream];
+    expect(await getHighlightedEvents(page)).toEqual(all.sort((a, b) => a - b));
+    // Causes are solid, effects are dashed, and everything else is dimmed.
+    await expect(page.locator('[data-layer="chain"] .tl-cause').first()).toBeAttached();
+    await expect(page.locator('[data-layer="chain"] .tl-effect').first()).toBeAttached();
+    const opacity = await page
+      .locator('[data-layer="marks"]')
+      .evaluate((layer) => getComputedStyle(layer).opacity);
+    expect(Number(opacity)).toBeCloseTo(0.3);
+  },
+);
 
 test('playing stops exactly where a condition is met, and says why', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=1s&rate=10&free=1');
@@ -85,39 +89,35 @@ test('a member and a state make a custom condition', async ({ page }) => {
   await expect.poll(async () => (await snapshot(page)).at).toBe(3_165_480);
 });
 
-test(
-  'a bookmark survives a reload, can be named, followed and removed',
-  FULL_RUN,
-  async ({ reloading: page }) => {
-    await open(page, '#/s/minority-leader?t=2s&free=1');
-    await page.keyboard.press('b');
-    await expect(flags(page)).toHaveCount(1);
-    await expect.poll(() => page.url()).toContain('m=2s');
-    await page.keyboard.press('Shift+B');
-    const list = page.getByRole('dialog');
-    await list
-      .getByRole('textbox', { name: /Name of the bookmark/ })
-      .fill('before, or at the vote');
-    await page.keyboard.press('Escape');
-    await page.keyboard.press('End');
-    await expect.poll(() => page.url()).toMatch(/t=12s.*mn=/);
-    await page.reload();
-    await waitUntilReady(page);
-    await settled(page);
-    await expect(flags(page)).toHaveCount(1);
-    const box = await flags(page).boundingBox();
-    if (box === null) throw new Error('the flag is not drawn');
-    await page.mouse.click(box.x + 4, box.y + box.height / 2);
-    await expect.poll(async () => (await snapshot(page)).at).toBe(2_000_000);
-    await expect(flags(page)).toHaveAttribute(
-      'aria-label',
-      'Bookmark at 2.000\u00a0s: before, or at the vote',
-    );
-    await page.keyboard.press('Shift+B');
-    await list.getByRole('button', { name: /Remove the bookmark/ }).click();
-    await expect(flags(page)).toHaveCount(0);
-  },
-);
+test('a bookmark survives a reload, can be named, followed and removed', async ({
+  reloading: page,
+}) => {
+  await open(page, '#/s/minority-leader?t=2s&free=1');
+  await page.keyboard.press('b');
+  await expect(flags(page)).toHaveCount(1);
+  await expect.poll(() => page.url()).toContain('m=2s');
+  await page.keyboard.press('Shift+B');
+  const list = page.getByRole('dialog');
+  await list.getByRole('textbox', { name: /Name of the bookmark/ }).fill('before, or at the vote');
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('End');
+  await expect.poll(() => page.url()).toMatch(/t=12s.*mn=/);
+  await page.reload();
+  await waitUntilReady(page);
+  await settled(page);
+  await expect(flags(page)).toHaveCount(1);
+  const box = await flags(page).boundingBox();
+  if (box === null) throw new Error('the flag is not drawn');
+  await page.mouse.click(box.x + 4, box.y + box.height / 2);
+  await expect.poll(async () => (await snapshot(page)).at).toBe(2_000_000);
+  await expect(flags(page)).toHaveAttribute(
+    'aria-label',
+    'Bookmark at 2.000\u00a0s: before, or at the vote',
+  );
+  await page.keyboard.press('Shift+B');
+  await list.getByRole('button', { name: /Remove the bookmark/ }).click();
+  await expect(flags(page)).toHaveCount(0);
+});
 
 test('a search circles its matches, counts them and jumps to them', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=0s');
@@ -268,10 +268,14 @@ test('playback frames do not redraw any mark', async ({ page }) => {
       watcher.observe(layer, { attributes: true, childList: true, subtree: true });
     const at = () => Number(document.documentElement.getAttribute('data-time'));
     const before = at();
-    // The entry's chain is queried once more when playback starts.
-    await new Promise((done) => setTimeout(done, 200));
+    const playUntil = async (micros: number) => {
+      while (at() < micros) await new Promise(requestAnimationFrame);
+    };
+    // The entry's chain is queried once more when playback starts. The worker answers in order, so
+    // the chain has arrived once later frames have.
+    await playUntil(before + 100_000);
     count = 0;
-    await new Promise((done) => setTimeout(done, 600));
+    await playUntil(before + 400_000);
     watcher.disconnect();
     return { count, moved: at() - before };
   });
@@ -284,7 +288,7 @@ for (const [name, size, theme] of [
   ['projector', { width: 1024, height: 768 }, '&theme=projector'],
   ['phone', { width: 390, height: 844 }, '&theme=dark&lang=ko'],
 ] as const) {
-  test.describe(`${name}: bookmarks and conditions`, () => {
+  test.describe(`in the ${name} layout, bookmarks and conditions`, () => {
     test.use({ viewport: size });
     test('can be reached and are accessible', async ({ page }) => {
       await open(
