@@ -138,9 +138,9 @@ export function highlightMarks(marks: readonly Mark[], entity: string | null): M
 export type TextBoxLine = readonly [
   text: string,
   size: number,
-  look: string,
+  className: string,
   aside?: string,
-  look?: string,
+  asideClassName?: string,
 ];
 
 const LINE_HEIGHT_RATIO = 1.36;

@@ -29,7 +29,7 @@ import type { ClientBody, ClientContext, ClientOperation, ClientState } from './
  * An etcd client that behaves like etcdctl: it sends a request to one member and waits. After its
  * own timeout it gives up, and the outcome of a write is then unknown.
  */
-export const client: Component<ClientState> = { react: handleClientEvent };
+export const client: Component<ClientState> = { react };
 
 /** The lazily loaded etcdctl module. While it is undefined, no commands exist. */
 let etcdctl: typeof import('./etcdctl') | undefined;
@@ -38,10 +38,7 @@ export async function loadEtcdctl(): Promise<void> {
   etcdctl ??= await import('./etcdctl');
 }
 
-function handleClientEvent(
-  state: ClientState,
-  event: CurrentEvent,
-): readonly [ClientState, readonly Effect[]] {
+function react(state: ClientState, event: CurrentEvent): readonly [ClientState, readonly Effect[]] {
   const ctx: ClientContext = { event, client: { ...state }, effects: [] };
   // The cluster sends clients only these message bodies.
   handleEvent(ctx, event.body as ClientBody);

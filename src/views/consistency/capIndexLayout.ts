@@ -80,7 +80,7 @@ function layoutTree(
   dx: number,
   dy: number,
   texts: CapIndexTexts,
-): Pick<CapIndexMarks, 'lines' | 'places' | 'words'> {
+): Pick<CapIndexMarks, 'lines' | 'places' | 'labels'> {
   const at = (x: number, y: number) => [x + dx, y + dy] as const;
   const root = at(150, 26);
   const [partitioned, healthy] = [at(75, 92), at(225, 92)];

@@ -95,7 +95,7 @@ describe('npm run find', () => {
   test('builds a search request from its options', () => {
     const call =
       'no-write for 8s --off ownTermCommit --off oneVotePerTerm --keep-seed --seed 9 --actions 0 --kinds cuts,timing --vary a.b=3..7 --vary c=1ms..41ms --vary d=false,lease --vary d={min:\t1ms}';
-    expect(readFindOptions(call.split(' ')).ask).toEqual({
+    expect(readFindOptions(call.split(' ')).request).toEqual({
       goal: 'no-write for 8s',
       off: ['ownTermCommit', 'oneVotePerTerm'],
       ...{ keepsSeed: true, seed: 9, actions: 0, kinds: ['cuts', 'timing'] },
@@ -105,7 +105,7 @@ describe('npm run find', () => {
         d: [false, 'lease', { min: '1ms' }],
       },
     });
-    expect(readFindOptions(['x', '--fixed']).ask.settings).toEqual({});
+    expect(readFindOptions(['x', '--fixed']).request.settings).toEqual({});
   });
 
   test('reports a match with a link that sim replays to the same fingerprint, and saves the same run', async () => {
@@ -297,7 +297,8 @@ test('the Job manifest passes strict validation and creates a pod for each of fo
     '2/4',
     '3/4',
   ]);
-  for (const { ask } of calls) expect(resolveSearch(ask).batchSizes.length).toBeGreaterThan(3);
+  for (const { request } of calls)
+    expect(resolveSearch(request).batchSizes.length).toBeGreaterThan(3);
 });
 
 describe.runIf(FULL)('in real processes and threads', () => {
