@@ -91,7 +91,7 @@ export const crdKind = defineTypedKind<CustomResourceDefinition>({
   prepareForCreate: (definition) =>
     withStoredVersions(definition, { conditions: null, acceptedNames: EMPTY_CRD_NAMES }),
   prepareForUpdate: (definition, before) => withStoredVersions(definition, before.status),
-  bumpsGeneration: hasSpecChanged,
+  renewed: hasSpecChanged,
   validate: (definition, before) => {
     const { group, scope, names, versions, conversion, preserveUnknownFields } = definition.spec;
     const { name } = definition.metadata;
@@ -423,7 +423,7 @@ function createCustomKind(
       prepareForCreate: (object) => object,
       prepareForUpdate: (object) => object,
     }),
-    bumpsGeneration: (object, before) => !isSameJson(content(object), content(before)),
+    renewed: (object, before) => !isSameJson(content(object), content(before)),
     validate: (object, before) => [
       ...validateAgainstSchema(schema, object, '', before),
       ...validateScaleReplicas(object, subresources.scale),

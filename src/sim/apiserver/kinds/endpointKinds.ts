@@ -125,7 +125,7 @@ export const endpointSliceKind = defineTypedKind<EndpointSlice>({
       { ports: null },
     ),
   // Label changes count too, because labels identify the slice's Service.
-  bumpsGeneration: (slice, before) =>
+  renewed: (slice, before) =>
     !isSameJson(
       { ...slice, metadata: slice.metadata.labels },
       { ...before, metadata: before.metadata.labels },

@@ -27,7 +27,7 @@ const COMMON_KIND_FIELDS = {
   apiVersion: 'flowcontrol.apiserver.k8s.io/v1',
   isNamespaced: false,
   isUnconditional: false,
-  bumpsGeneration: hasSpecChanged,
+  renewed: hasSpecChanged,
   prepareForCreate: withEmptyStatus,
 };
 

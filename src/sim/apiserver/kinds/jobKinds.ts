@@ -68,7 +68,7 @@ export const jobKind = defineTypedKind<Job>({
     ...(job.spec.manualSelector ? job : generateSelector(job)),
     status: {},
   }),
-  bumpsGeneration: hasSpecChanged,
+  renewed: hasSpecChanged,
   getWarnings: getWorkloadWarnings,
   validate: (job, before) => {
     const { selector, template, manualSelector, completionMode, completions = 0 } = job.spec;
@@ -148,7 +148,7 @@ export const cronJobKind = defineTypedKind<CronJob>({
       },
     }),
   prepareForCreate: withEmptyStatus,
-  bumpsGeneration: hasSpecChanged,
+  renewed: hasSpecChanged,
   getWarnings: (cron, before) =>
     cron.metadata.generation === before?.metadata.generation
       ? []

@@ -62,7 +62,7 @@ export interface Kind extends Resource {
   /** Returns the warnings for an accepted write. */
   readonly getWarnings: (object: KubeObject, before: KubeObject | null) => readonly string[];
   /** Tests whether a change increments the generation; null = the kind has no generation. */
-  readonly bumpsGeneration: ((object: KubeObject, before: KubeObject) => boolean) | null;
+  readonly renewed: ((object: KubeObject, before: KubeObject) => boolean) | null;
   /** Returns the selectable fields besides `metadata.name` and `metadata.namespace`. */
   readonly fields: (object: KubeObject) => Readonly<Record<string, string>>;
   /**
@@ -138,7 +138,7 @@ export function defineKind(options: KindOptions): Kind {
     prepareForUpdate: preserveStatus,
     validate: () => NO_ERRORS,
     getWarnings: () => [],
-    bumpsGeneration: null,
+    renewed: null,
     fields: () => ({}),
     trigger: '',
     grace: null,
@@ -158,7 +158,7 @@ interface TypedStrategy<O> {
   readonly prepareForUpdate?: (object: O, before: O) => O;
   readonly validate?: (object: O, before: O | null) => FieldErrors;
   readonly getWarnings?: (object: O, before: O | null) => readonly string[];
-  readonly bumpsGeneration?: (object: O, before: O) => boolean;
+  readonly renewed?: (object: O, before: O) => boolean;
   readonly fields?: (object: O) => Readonly<Record<string, string>>;
 }
 

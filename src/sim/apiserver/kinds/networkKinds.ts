@@ -41,7 +41,7 @@ import { validatePortNumOrName } from './podRules';
  * on them (pkg/apis/networking).
  */
 
-const COMMON_KIND_FIELDS = { apiVersion: 'networking.k8s.io/v1', bumpsGeneration: hasSpecChanged };
+const COMMON_KIND_FIELDS = { apiVersion: 'networking.k8s.io/v1', renewed: hasSpecChanged };
 
 export interface Ingress extends KubeObject, Pick<Service, 'status'> {
   readonly spec: {

@@ -52,7 +52,7 @@ export const podKind = defineKind({
     });
   },
   prepareForUpdate: preserveStatus,
-  bumpsGeneration: hasSpecChanged,
+  renewed: hasSpecChanged,
   validate: (object, before) => {
     const { spec } = object as Pod;
     if (before === null)

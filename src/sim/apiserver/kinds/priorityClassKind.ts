@@ -38,7 +38,7 @@ export const priorityClassKind = defineKind({
   shortNames: ['pc'],
   subresources: [],
   applyDefaults: (object) => fillMissing(object, { preemptionPolicy: 'PreemptLowerPriority' }),
-  bumpsGeneration: () => false,
+  renewed: () => false,
   validate: (object, before) =>
     before === null
       ? validatePriorityClass(object as PriorityClass)

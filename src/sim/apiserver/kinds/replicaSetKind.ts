@@ -25,7 +25,7 @@ export const replicaSetKind = defineKind({
     });
   },
   prepareForCreate: (object) => ({ ...object, status: { replicas: 0 } }) as ReplicaSet,
-  bumpsGeneration: hasSpecChanged,
+  renewed: hasSpecChanged,
   getWarnings: getWorkloadWarnings,
   validate: (object, before) => {
     const { spec } = object as ReplicaSet;

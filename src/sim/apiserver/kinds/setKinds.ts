@@ -66,7 +66,7 @@ interface UpdateStrategy {
 const COMMON_KIND_FIELDS = {
   isNamespaced: true,
   categories: ['all'],
-  bumpsGeneration: hasSpecChanged,
+  renewed: hasSpecChanged,
   getWarnings: getWorkloadWarnings,
 };
 const STRATEGY_PATH = 'spec.updateStrategy';

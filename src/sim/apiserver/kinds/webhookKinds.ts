@@ -103,7 +103,7 @@ function defineWebhookConfigurationKind(name: string, defaults: object): Kind {
           clientConfig: applyPortDefault(hook.clientConfig),
         })),
       ),
-    bumpsGeneration: (object: WebhookConfiguration, before: WebhookConfiguration) =>
+    renewed: (object: WebhookConfiguration, before: WebhookConfiguration) =>
       !isSameJson(object.webhooks, before.webhooks),
     validate: ({ webhooks }: WebhookConfiguration) =>
       validateEachWithEarlier('webhooks', webhooks, validateWebhook),
@@ -246,7 +246,7 @@ export const policyKind = defineKind({
   ...COMMON_KIND_FIELDS,
   kind: 'ValidatingAdmissionPolicy',
   resource: 'validatingadmissionpolicies',
-  bumpsGeneration: hasSpecChanged,
+  renewed: hasSpecChanged,
   prepareForCreate: withEmptyStatus,
   applyDefaults: (object) =>
     applyMatchDefaults(object, 'matchConstraints', { failurePolicy: 'Fail' }),
@@ -391,7 +391,7 @@ export const policyBindingKind = defineKind({
   kind: 'ValidatingAdmissionPolicyBinding',
   resource: 'validatingadmissionpolicybindings',
   subresources: [],
-  bumpsGeneration: hasSpecChanged,
+  renewed: hasSpecChanged,
   applyDefaults: (object) => applyMatchDefaults(object, 'matchResources', {}),
   validate: (object) => {
     const {

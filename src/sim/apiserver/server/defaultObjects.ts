@@ -108,7 +108,7 @@ function buildWrites(
       uid: generateUid(usesOwnRandomStream ? { ...ctx, self: key } : ctx),
       creationTimestamp,
       resourceVersion: '',
-      ...(kind.bumpsGeneration !== null && { generation: 1 }),
+      ...(kind.renewed !== null && { generation: 1 }),
     };
     return buildOptimisticTxn(key, { apiVersion: kind.apiVersion, ...desired, metadata }, 0);
   });

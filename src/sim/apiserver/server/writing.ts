@@ -148,7 +148,7 @@ function prepareCreate(
     uid: generateUid(ctx),
     creationTimestamp: formatTimestamp(ctx.state.epoch, ctx.now),
     resourceVersion: '',
-    ...(kind.bumpsGeneration !== null && { generation: 1 }),
+    ...(kind.renewed !== null && { generation: 1 }),
   };
   const { deletionTimestamp, deletionGracePeriodSeconds, namespace: _, ...desired } = body.metadata;
   const metadata = { ...desired, name, ...(kind.isNamespaced && { namespace: info.namespace }) };
@@ -244,7 +244,7 @@ function prepareUpdateOrDelete(
   const canBumpGeneration = info.subresource !== 'status' && info.subresource !== 'binding';
   const { generation = 0 } = before.metadata;
   const versioned =
-    canBumpGeneration && kind.bumpsGeneration?.(object, before) === true
+    canBumpGeneration && kind.renewed?.(object, before) === true
       ? { ...object, metadata: { ...object.metadata, generation: generation + 1 } }
       : object;
   return finishMutation(resolved, versioned);
