@@ -13,7 +13,7 @@ export function drawStoreRow(svg: SVGSVGElement, marks: StoreRowMarks): void {
   drawSideBackgrounds(getOrCreateLayer(root, 'grounds'), marks);
   drawRegions(getOrCreateLayer(root, 'places'), marks);
   drawLinks(getOrCreateLayer(root, 'links'), marks);
-  drawTrails(getOrCreateLayer(root, 'ways'), marks.messages);
+  drawTrails(getOrCreateLayer(root, 'routes'), marks.messages);
   drawNodes(getOrCreateLayer(root, 'nodes'), marks.nodes);
   drawReaders(getOrCreateLayer(root, 'readers'), marks.readers);
   drawMessages(getOrCreateLayer(root, 'heads'), marks.messages);
