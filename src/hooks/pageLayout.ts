@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from 'react';
+import type { Theme } from '../protocols/theme';
 import type { LayoutVariant } from '../scenario/panel';
 import { getVisiblePanels, type PanelState } from '../store/panelSelectors';
-import type { Theme } from '../styles/theme';
 
 /** Chooses one of five page layouts, and a zoom factor, from the window size and the theme. */
 

@@ -1,7 +1,7 @@
 /** The user's guesses for a lesson's questions. */
 
 import type { QuestionAnswer, ResolvedStep } from '../player/types';
-import type { Guess } from '../scenario/guess';
+import type { Guess } from '../protocols/guess';
 import type { LessonStep } from '../scenario/types';
 
 /** Keyed by lesson step index. `answer` is queried only after the guess, and is null until then. */

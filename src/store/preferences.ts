@@ -1,7 +1,7 @@
 /** Settings that persist between visits. The app works without them if storage is denied. */
 
 import type { Lang } from '../i18n/text';
-import type { Theme } from '../styles/theme';
+import type { Theme } from '../protocols/theme';
 import type { View } from './view';
 
 export interface Preferences {

@@ -5,7 +5,7 @@
 
 import type { Lang } from '../i18n/text';
 import type { PlaybackRate } from '../player/playbackRate';
-import type { Theme } from '../styles/theme';
+import type { Theme } from '../protocols/theme';
 
 export interface View {
   readonly lang: Lang;

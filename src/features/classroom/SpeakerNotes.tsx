@@ -7,7 +7,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { GLOSSARY } from '../../i18n/glossary';
 import { findMatchingVariant, renderNarration } from '../../player/narration';
 import type { QuestionAnswer } from '../../player/types';
-import type { Guess } from '../../scenario/guess';
+import type { Guess } from '../../protocols/guess';
 import { isCorrectGuess } from '../../store/guesses';
 import { useLessonPlaybackState, useStepFacts } from '../lesson/lessonContext';
 import { InlineNarration } from '../lesson/Sentence';

@@ -1,7 +1,7 @@
 /** Reads a window's role (presenter, speaker view, follower, embed) from its URL. */
 
+import type { Theme } from '../../protocols/theme';
 import type { View } from '../../store/view';
-import type { Theme } from '../../styles/theme';
 
 /**
  * Parameters that belong to the window rather than to a link. They go before the `#`, so hash

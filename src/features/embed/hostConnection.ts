@@ -6,8 +6,8 @@ import {
   type HostCommandError,
   parseHostCommand,
 } from '../../protocols/embed/hostProtocol';
+import type { Guess } from '../../protocols/guess';
 import { formatLink } from '../../protocols/link/link';
-import type { Guess } from '../../scenario/guess';
 import { isCorrectGuess } from '../../store/guesses';
 import { findLessonStepAt, hasScenes } from '../../store/lessonSteps';
 import { isPlaying } from '../../store/playback';

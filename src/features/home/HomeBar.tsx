@@ -6,10 +6,10 @@ import { useState } from 'react';
 import { Menu } from '../../components/Menu';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import type { Theme } from '../../protocols/theme';
 import { FIND_DIALOG } from '../../store/place';
 import { changeView } from '../../store/store';
 import { getOtherLang } from '../../store/view';
-import type { Theme } from '../../styles/theme';
 import { useHomeTranslate } from './texts';
 
 /**

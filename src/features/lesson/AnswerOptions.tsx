@@ -9,8 +9,8 @@ import { getLayoutRect } from '../../hooks/useSize';
 import type { Lang } from '../../i18n/text';
 import { findMatchingVariant, renderNarration } from '../../player/narration';
 import type { QuestionAnswer } from '../../player/types';
+import type { Guess } from '../../protocols/guess';
 import type { Figure } from '../../scenario/figures';
-import type { Guess } from '../../scenario/guess';
 import type { Size } from '../../scenario/panel';
 import { isCorrectGuess } from '../../store/guesses';
 import {

@@ -9,7 +9,7 @@ import {
   toPlainText,
 } from '../../player/narration';
 import type { QuestionAnswer } from '../../player/types';
-import type { Guess } from '../../scenario/guess';
+import type { Guess } from '../../protocols/guess';
 import type { LessonQuestion } from '../../scenario/types';
 import { parseMemberName } from '../../sim/etcd/members';
 import { isCorrectGuess } from '../../store/guesses';

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
-import type { Guess } from '../../scenario/guess';
+import type { Guess } from '../../protocols/guess';
 import { getMembers } from '../../store/selectors';
 import { questionTexts } from './questionState';
 

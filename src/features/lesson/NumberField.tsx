@@ -2,7 +2,7 @@
 
 import { type FormEvent, useId, useState } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
-import type { Guess } from '../../scenario/guess';
+import type { Guess } from '../../protocols/guess';
 import { questionTexts } from './questionState';
 
 interface Props {

@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import type { Lang } from '../../i18n/text';
 import { type Facts, renderNarration, toPlainText } from '../../player/narration';
-import type { Guess } from '../../scenario/guess';
+import type { Guess } from '../../protocols/guess';
 import type { OrderOption } from '../../scenario/types';
 import { questionTexts } from './questionState';
 

@@ -1,6 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Orrery } from '../../hooks/useOrrery';
-import type { Guess } from '../../scenario/guess';
+import type { Guess } from '../../protocols/guess';
 import type { Guesses } from '../../store/guesses';
 import { clearAnswers, parseGuesses } from '../../store/guesses';
 import { parseSelection } from '../../store/selection';

@@ -1,5 +1,5 @@
 import type { Lang } from '../../i18n/text';
-import type { Theme } from '../../styles/theme';
+import type { Theme } from '../../protocols/theme';
 
 /** English and Korean texts for the lesson page. */
 interface LessonTexts {

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { Lang } from '../../i18n/text';
-import type { Guess } from '../../scenario/guess';
+import type { Guess } from '../../protocols/guess';
 import type { LessonQuestion } from '../../scenario/types';
 import { findOpenQuestion, type Guesses, getRevealTime } from '../../store/guesses';
 import { findLessonStepAt, getNextStop } from '../../store/lessonSteps';

@@ -6,6 +6,7 @@ import { GLOSSARY } from '../../i18n/glossary';
 import type { Lang, LocalizedText } from '../../i18n/text';
 import { chooseVariant, formatRunTime, renderNarration, toPlainText } from '../../player/narration';
 import { PLAYBACK_RATES } from '../../player/playbackRate';
+import type { Theme } from '../../protocols/theme';
 import type { Panel } from '../../scenario/panel';
 import { PANELS, type PanelName } from '../../scenario/panels';
 import { FLAG_NAMES } from '../../sim/apiserver/commandLine';
@@ -28,7 +29,6 @@ import {
   type Store,
 } from '../../store/store';
 import type { View } from '../../store/view';
-import type { Theme } from '../../styles/theme';
 import { selectVisibleChain } from '../inspector/chainNavigation';
 import { getStepPosition } from '../lesson/trackSegments';
 import { getActionEntries } from './actionEntries';

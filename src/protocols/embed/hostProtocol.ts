@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { Lang } from '../../i18n/text';
-import type { Guess } from '../../scenario/guess';
-import type { Theme } from '../../styles/theme';
+import type { Guess } from '../guess';
+import type { Theme } from '../theme';
 
 /**
  * The messages between a host page and the embedded Orrery (docs/embedding.md). This module does

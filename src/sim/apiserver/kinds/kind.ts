@@ -61,7 +61,10 @@ export interface Kind extends Resource {
   readonly validate: (object: KubeObject, before: KubeObject | null) => FieldErrors;
   /** Returns the warnings for an accepted write. */
   readonly getWarnings: (object: KubeObject, before: KubeObject | null) => readonly string[];
-  /** Tests whether a change increments the generation; null = the kind has no generation. */
+  /**
+   * Tests whether a change increments the generation; null = the kind has no generation. Watches
+   * and requests in flight hold their kind, so state fingerprints hash this field's name.
+   */
   readonly renewed: ((object: KubeObject, before: KubeObject) => boolean) | null;
   /** Returns the selectable fields besides `metadata.name` and `metadata.namespace`. */
   readonly fields: (object: KubeObject) => Readonly<Record<string, string>>;

@@ -1,2 +1,0 @@
-/** The color themes that the design tokens define. */
-export type Theme = 'light' | 'dark' | 'projector';
