@@ -1,6 +1,7 @@
 /** The scenario builder page. */
 
 import '../home/home.css';
+import '../home/homeBreakpoints.css';
 import './builder.css';
 import { useDeferredValue, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import CodeEditor, { type CodeEditorHandle } from '../../components/CodeEditor';

@@ -1,6 +1,7 @@
 /** The page shown when Orrery is embedded in an iframe. */
 
 import '../lesson/lessonPage.css';
+import '../lesson/lessonPageBreakpoints.css';
 import './embed.css';
 import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';

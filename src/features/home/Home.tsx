@@ -1,4 +1,5 @@
 import './home.css';
+import './homeBreakpoints.css';
 import { useEffect, useState } from 'react';
 import { Menu } from '../../components/Menu';
 import { useLayout } from '../../hooks/pageLayout';

@@ -1,6 +1,7 @@
 /** The lesson page. */
 
 import './lessonPage.css';
+import './lessonPageBreakpoints.css';
 import './scrolling.css';
 import { type MouseEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';

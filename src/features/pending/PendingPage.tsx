@@ -1,4 +1,5 @@
 import '../home/home.css';
+import '../home/homeBreakpoints.css';
 import './pending.css';
 import { useEffect, useRef, useState } from 'react';
 import {

@@ -10,8 +10,8 @@ import {
   LESSON_PATH,
 } from '../../../../src/features/home/lessonPath';
 import { toCatalogEntry } from '../../../../src/features/home/poster';
-import { modules } from '../../../architecture/files';
-import { graphOf } from '../../../architecture/imports';
+import { buildImportGraph } from '../../../architecture/importGraph';
+import { modules } from '../../../architecture/projectFiles';
 import { SHIPPED } from '../../scenario/shipped';
 
 const all = LESSON_PATH.flatMap(getChapterLessons);
@@ -80,7 +80,7 @@ it('lesson previews include every stylesheet that their figures import', () => {
     ([, name = '']) => join(dirname(loaders), `${name}.tsx`),
   );
   expect(figures.length).toBeGreaterThan(0);
-  const graph = graphOf(modules);
+  const graph = buildImportGraph(modules);
   const reached = new Set<string>();
   const reach = (file: string) => {
     if (reached.has(file)) return;
@@ -95,7 +95,7 @@ it('lesson previews include every stylesheet that their figures import', () => {
   );
   const listed = [
     ...readFileSync('src/views/figures.css', 'utf8').matchAll(/@import '(.+?)'/g),
-  ].map(([, name = '']) => join('src/components', name));
+  ].map(([, name = '']) => join('src/views', name));
   expect(
     [...new Set(sheets)].filter((sheet) => !listed.includes(sheet)),
     'import these sheets in src/views/figures.css',
