@@ -38,6 +38,18 @@ const SLOW_TEST_FILES = [
   'tests/unit/cli/kubectl.test.ts',
 ];
 
+/** Slow files that `npm test` (ORRERY_QUICK=1) leaves to CI, in order to finish in five minutes. */
+const CI_ONLY_FILES = [
+  'tests/unit/cli/cli.test.ts',
+  'tests/unit/cli/kubectl.test.ts',
+  'tests/unit/player/determinism.test.ts',
+  'tests/unit/player/labChart.test.ts',
+  'tests/unit/player/runLimits.test.ts',
+  'tests/unit/sim/apiserver/badManifests.test.ts',
+  'tests/unit/sim/controller-manager/convergence.test.ts',
+  'tests/unit/viz/statechart/layout.test.ts',
+];
+
 class SlowFirstSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const rank = ({ moduleId }: TestSpecification) =>
@@ -69,7 +81,7 @@ export default defineConfig({
           ...sharedOptions,
           name: 'node',
           include: ['tests/**/*.test.{ts,tsx}'],
-          exclude: DOM_TEST_FILES,
+          exclude: [...DOM_TEST_FILES, ...(process.env.ORRERY_QUICK === '1' ? CI_ONLY_FILES : [])],
           sequence: { groupOrder: 1 },
           setupFiles: ['tests/setup/properties.ts', 'tests/setup/determinismGuard.ts'],
         },

@@ -4,7 +4,7 @@
  */
 
 import { Report } from './report';
-import { runCheck, runPlaywright, runVitest, stopRunningSteps } from './steps';
+import { type Environment, runCheck, runPlaywright, runVitest, stopRunningSteps } from './steps';
 
 const SUITES = new Map<string, () => Promise<void>>([
   ['quick', runQuickSuite],
@@ -15,11 +15,11 @@ const SUITES = new Map<string, () => Promise<void>>([
 const [suiteName = '', ...playwrightArgs] = process.argv.slice(2);
 const report = new Report();
 
-/** Runs everything in Node, with the browser's smoke tests in parallel. */
+/** Runs the checks and most Vitest files, with the browser's smoke tests in parallel. */
 async function runQuickSuite(): Promise<void> {
   const checks = runStaticChecks();
   const build = runBuild();
-  const nodeTests = runNodeTests(checks);
+  const nodeTests = runNodeTests(checks, { ORRERY_QUICK: '1' });
   await Promise.all([nodeTests, runBrowserTests(build, ['--grep', '@smoke'])]);
 }
 
@@ -27,7 +27,7 @@ async function runBrowserSuite(): Promise<void> {
   await runBrowserTests(runBuild());
 }
 
-/** Runs the quick suite and then the browser suite, without building or testing anything twice. */
+/** Runs the checks, all Vitest files and then all browser tests, with one build. */
 async function runAllSuites(): Promise<void> {
   const checks = runStaticChecks();
   const build = runBuild();
@@ -57,10 +57,10 @@ async function runBuild(): Promise<boolean> {
 }
 
 /** Starts Vitest after the static checks, so that their results appear quickly. */
-async function runNodeTests(checks: Promise<void>): Promise<void> {
+async function runNodeTests(checks: Promise<void>, env: Environment = {}): Promise<void> {
   const section = report.addSection('unit, conformance, compatibility and architecture');
   await checks;
-  await runVitest(section);
+  await runVitest(section, env);
 }
 
 async function runBrowserTests(build: Promise<boolean>, filter: string[] = []): Promise<void> {

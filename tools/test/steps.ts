@@ -9,10 +9,13 @@ import { findChromium } from './chromium';
 import type { Section, TestCounts } from './report';
 import { V8_FLAGS } from './v8Flags';
 
+/** Environment variables that are added to those of this process. */
+export type Environment = Readonly<Record<string, string>>;
+
 interface Command {
   readonly program: string;
   readonly args: readonly string[];
-  readonly env?: Readonly<Record<string, string>>;
+  readonly env?: Environment;
 }
 
 const BIN_DIR = resolve('node_modules/.bin');
@@ -35,12 +38,12 @@ export async function runCheck(
   return succeeded;
 }
 
-export function runVitest(section: Section): Promise<void> {
+export function runVitest(section: Section, env: Environment): Promise<void> {
   const resultsFile = join(RESULTS_DIR, 'vitest.json');
   const args = ['run', '--reporter=default', '--reporter=json', `--outputFile.json=${resultsFile}`];
   return runTests<JsonTestResults>(
     section,
-    { program: 'vitest', args },
+    { program: 'vitest', args, env },
     resultsFile,
     (results) => ({ passed: results.numPassedTests, failed: results.numFailedTests }),
   );
