@@ -2,11 +2,11 @@
 
 import * as v from 'valibot';
 import {
-  auditPolicy,
+  auditPolicySchema,
   FLAG_NAMES,
   type FlagChanges,
   flagChangesSchema,
-  tokenFile,
+  tokenFileSchema,
 } from '../sim/apiserver/commandLine';
 import { CLOUD_ONLY_FLAGS } from '../sim/cloud-controller-manager/schema';
 import { CLOUD_MANAGER } from '../sim/cloud-controller-manager/types';
@@ -64,7 +64,7 @@ const flagsAction = defineAction('flags', {
   fields: {
     target: v.optional(name),
     set: flagChangesSchema([...FLAG_NAMES, ...MANAGER_FLAGS, ...CLOUD_ONLY_FLAGS]),
-    audit: v.optional(auditPolicy),
+    audit: v.optional(auditPolicySchema),
   },
   acceptsRoleAliases: false,
   validate: (action, lab, kube) =>
@@ -97,7 +97,7 @@ const tokensAction = defineAction('tokens', {
   description:
     'Writes the token `file` anew, on the machine of the API server `target` or of all. A server reads it when it starts, and never again.',
   example: { file: 'tok-alice,alice,1001' },
-  fields: { target: v.optional(name), file: tokenFile },
+  fields: { target: v.optional(name), file: tokenFileSchema },
   acceptsRoleAliases: false,
   validate: validateServerTarget,
   dispatch: (action, context) =>

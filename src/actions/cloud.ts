@@ -12,10 +12,10 @@ const getProviders = ({ entities }: ActionScene) =>
 
 function createAvailableAction(
   id: string,
-  line: LocalizedText,
+  paletteLabel: LocalizedText,
   action: AnyAction,
 ): AvailableAction {
-  return { id, paletteLabel: line, keywords: 'cloud provider', action };
+  return { id, paletteLabel, keywords: 'cloud provider', action };
 }
 
 const MACHINE_OPERATION_LABELS = {
@@ -54,8 +54,11 @@ const machineAction = defineAction('machine', {
           .slice(0, state === 'deleted' ? 1 : 2)
           .map((to) => {
             const [en, ko] = MACHINE_OPERATION_LABELS[to];
-            const line = { en: `${en} the machine of ${target}`, ko: `${target} 머신 ${ko}` };
-            return createAvailableAction(`machine/${target}/${to}`, line, {
+            const paletteLabel = {
+              en: `${en} the machine of ${target}`,
+              ko: `${target} 머신 ${ko}`,
+            };
+            return createAvailableAction(`machine/${target}/${to}`, paletteLabel, {
               do: 'machine',
               target,
               to,

@@ -78,22 +78,25 @@ export const labActions = [clients, reads] as const;
 
 /** Statechart events of a lab's processes that `fire` can trigger, with their descriptions. */
 export const LAB_FIRE_EVENTS: Readonly<Record<string, ActionPhrase>> = {
-  GIVE_UP: { en: (whom) => `let ${whom} give up`, ko: (whom) => `${whom} 기다림 중단` },
-  OUT_OF_TIME: { en: (whom) => `let ${whom} run out of time`, ko: (whom) => `${whom} 시간 초과` },
+  GIVE_UP: { en: (target) => `let ${target} give up`, ko: (target) => `${target} 기다림 중단` },
+  OUT_OF_TIME: {
+    en: (target) => `let ${target} run out of time`,
+    ko: (target) => `${target} 시간 초과`,
+  },
   REPLAY_SENT: {
-    en: (whom) => `let ${whom} hand its hints over`,
-    ko: (whom) => `${whom} 힌트 넘기기`,
+    en: (target) => `let ${target} hand its hints over`,
+    ko: (target) => `${target} 힌트 넘기기`,
   },
   DIGEST_SENT: {
-    en: (whom) => `let ${whom} compare with the next node`,
-    ko: (whom) => `${whom} 다음 노드와 비교`,
+    en: (target) => `let ${target} compare with the next node`,
+    ko: (target) => `${target} 다음 노드와 비교`,
   },
   ELECTION_DUE: {
-    en: (whom) => `let ${whom} stand for election`,
-    ko: (whom) => `${whom} 선거 출마`,
+    en: (target) => `let ${target} stand for election`,
+    ko: (target) => `${target} 선거 출마`,
   },
   TIMED_OUT: {
-    en: (whom) => `let ${whom} stop waiting for votes`,
-    ko: (whom) => `${whom} 투표 대기 중단`,
+    en: (target) => `let ${target} stop waiting for votes`,
+    ko: (target) => `${target} 투표 대기 중단`,
   },
 };

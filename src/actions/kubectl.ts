@@ -177,19 +177,22 @@ const remove = defineAction('delete', {
   getAvailable: (scene) =>
     [...listObjectTargets(scene), ...scene.entities.filter(isStorage).map(toObjectTarget)]
       .filter(({ view }) => view.kind !== 'pod' || !view.isEnding)
-      .map((item) =>
-        createObjectAction(item, {
+      .map((objectTarget) =>
+        createObjectAction(objectTarget, {
           name: 'delete',
           label: { en: 'Delete', ko: '삭제' },
-          paletteLabel: { en: `Delete ${item.commandArgs}`, ko: `${item.commandArgs} 삭제` },
+          paletteLabel: {
+            en: `Delete ${objectTarget.commandArgs}`,
+            ko: `${objectTarget.commandArgs} 삭제`,
+          },
           tooltip: {
-            en: `kubectl delete ${item.commandArgs}: whoever wants it to be there makes another one`,
-            ko: `kubectl delete ${item.commandArgs}: 있기를 바라는 쪽이 다시 만들어요`,
+            en: `kubectl delete ${objectTarget.commandArgs}: whoever wants it to be there makes another one`,
+            ko: `kubectl delete ${objectTarget.commandArgs}: 있기를 바라는 쪽이 다시 만들어요`,
           },
           action: {
             do: 'delete',
-            object: item.object,
-            ...item.scope,
+            object: objectTarget.object,
+            ...objectTarget.scope,
             ...NO_SELECTOR,
             gracePeriod: null,
           },
@@ -201,11 +204,11 @@ const NO_SELECTOR = { selector: '', first: null };
 
 /** An owned ReplicaSet is not scalable, because its owner would reset its size. */
 function isScalable(
-  item: EntityView,
-): item is WorkloadView | (ListedObjectView & { wanted: number }) {
-  return item.kind === 'workload'
-    ? (item as WorkloadView).owner === ''
-    : item.kind === 'listed' && 'wanted' in item;
+  entity: EntityView,
+): entity is WorkloadView | (ListedObjectView & { wanted: number }) {
+  return entity.kind === 'workload'
+    ? (entity as WorkloadView).owner === ''
+    : entity.kind === 'listed' && 'wanted' in entity;
 }
 
 const scale = defineAction('scale', {
@@ -225,25 +228,31 @@ const scale = defineAction('scale', {
   },
   getAvailable: (scene) =>
     scene.entities.filter(isScalable).flatMap((view) => {
-      const item = toObjectTarget(view);
+      const objectTarget = toObjectTarget(view);
       return [view.wanted + 1, view.wanted - 1]
         .filter((replicas) => replicas >= 0)
         .map((replicas) =>
-          createObjectAction(item, {
+          createObjectAction(objectTarget, {
             name: replicas > view.wanted ? 'grow' : 'shrink',
             label:
               replicas > view.wanted
                 ? { en: 'One more', ko: '하나 더' }
                 : { en: 'One less', ko: '하나 덜' },
             paletteLabel: {
-              en: `Scale ${item.commandArgs} to ${replicas}`,
-              ko: `${item.commandArgs} 레플리카 ${replicas}개로`,
+              en: `Scale ${objectTarget.commandArgs} to ${replicas}`,
+              ko: `${objectTarget.commandArgs} 레플리카 ${replicas}개로`,
             },
             tooltip: {
-              en: `kubectl scale ${item.commandArgs} --replicas=${replicas}`,
-              ko: `kubectl scale ${item.commandArgs} --replicas=${replicas}`,
+              en: `kubectl scale ${objectTarget.commandArgs} --replicas=${replicas}`,
+              ko: `kubectl scale ${objectTarget.commandArgs} --replicas=${replicas}`,
             },
-            action: { do: 'scale', object: item.object, ...item.scope, ...NO_SELECTOR, replicas },
+            action: {
+              do: 'scale',
+              object: objectTarget.object,
+              ...objectTarget.scope,
+              ...NO_SELECTOR,
+              replicas,
+            },
           }),
         );
     }),
@@ -352,19 +361,19 @@ const kill = defineAction('kill', {
   getAvailable: (scene) =>
     listObjectTargets(scene)
       .filter(({ view }) => view.kind === 'pod' && view.node !== '')
-      .map((item) =>
-        createObjectAction(item, {
+      .map((podTarget) =>
+        createObjectAction(podTarget, {
           name: 'stop',
           label: { en: 'Stop', ko: '정지' },
           paletteLabel: {
-            en: `Stop the containers of ${item.commandArgs} at once (kill)`,
-            ko: `${item.commandArgs} 컨테이너 정지(kill)`,
+            en: `Stop the containers of ${podTarget.commandArgs} at once (kill)`,
+            ko: `${podTarget.commandArgs} 컨테이너 정지(kill)`,
           },
           tooltip: {
             en: 'Its containers die at once; the kubelet of its node starts them again',
             ko: '컨테이너가 바로 죽어요. 노드의 kubelet이 다시 시작해요',
           },
-          action: { do: 'kill', target: item.object, ...item.scope, container: null },
+          action: { do: 'kill', target: podTarget.object, ...podTarget.scope, container: null },
         }),
       ),
 });
@@ -398,11 +407,11 @@ interface ObjectTarget<V extends ObjectView = ObjectView> {
 }
 
 /** Matches nodes, pods and the workloads that create pods. */
-const isNodeOrWorkload = (item: EntityView): item is ObjectView =>
-  item.kind === 'node' || 'owner' in item;
+const isNodeOrWorkload = (entity: EntityView): entity is ObjectView =>
+  entity.kind === 'node' || 'owner' in entity;
 
-const isStorage = (item: EntityView): item is ListedObjectView =>
-  item.id.startsWith('persistentvolume');
+const isStorage = (entity: EntityView): entity is ListedObjectView =>
+  entity.id.startsWith('persistentvolume');
 
 function listObjectTargets({ entities }: ActionScene): ObjectTarget[] {
   return entities.filter(isNodeOrWorkload).map(toObjectTarget);

@@ -24,10 +24,10 @@ const powerAction = defineAction('power', {
   description: 'All nodes with the label of a zone lose their power, or get it back.',
   example: { zone: 'a', to: 'off' },
   fields: { zone: name, to: v.picklist(['off', 'on'], 'write off or on') },
-  dispatch: ({ zone, to }, cluster) => {
+  dispatch: ({ zone, to }, context) => {
     const body = to === 'on' ? { type: 'START' } : { type: 'STOP', signal: 'KILL' };
-    return cluster.findEntities(/^kubelet\//).flatMap((id) => {
-      const stored = cluster.getStoredValue(id.replace('kubelet', '/registry/minions'));
+    return context.findEntities(/^kubelet\//).flatMap((id) => {
+      const stored = context.getStoredValue(id.replace('kubelet', '/registry/minions'));
       const { metadata }: Partial<Node> = JSON.parse(stored ?? '{}');
       return metadata?.labels?.[ZONE_LABEL] === zone ? { to: id, body } : [];
     });
@@ -39,8 +39,8 @@ const powerAction = defineAction('power', {
     for (const { zone, isOff } of kubelets.filter((item) => v.is(name, item.zone))) {
       const action = { do: 'power', zone, to: isOff ? 'on' : 'off' } as const;
       const id = `power/${zone}/${action.to}`;
-      const line = { en: `Turn zone ${zone} ${action.to}`, ko: powerLabels.ko(action) };
-      available.set(id, { id, paletteLabel: line, keywords: 'power outage', action });
+      const paletteLabel = { en: `Turn zone ${zone} ${action.to}`, ko: powerLabels.ko(action) };
+      available.set(id, { id, paletteLabel, keywords: 'power outage', action });
     }
     return [...available.values()];
   },
@@ -77,12 +77,12 @@ const podFaultAction = defineAction('afflict', {
     namespace: v.optional(v.string('write the name of a namespace'), 'default'),
     to: v.picklist(POD_FAULTS, `write one of ${POD_FAULTS.join(', ')}`),
   },
-  dispatch: ({ pod, namespace, to }, cluster) => {
+  dispatch: ({ pod, namespace, to }, context) => {
     const body = { type: 'AFFLICT', pod, namespace, to };
     const { spec } = JSON.parse(
-      cluster.getStoredValue(`/registry/pods/${namespace}/${pod}`) ?? '{}',
+      context.getStoredValue(`/registry/pods/${namespace}/${pod}`) ?? '{}',
     );
-    return cluster
+    return context
       .findEntities(/^kubelet\//)
       .filter((id) => pod.includes('=') || id === `kubelet/${spec?.nodeName}`)
       .map((id) => ({ to: id, body }));
@@ -120,12 +120,12 @@ const fillAction = defineAction('fill', {
     ),
   },
   validate: ({ target }, _lab, kube) =>
-    kube === null || kube.kubelets.some((item) => item.name === target)
+    kube === null || kube.kubelets.some((kubelet) => kubelet.name === target)
       ? null
       : { field: 'target', message: `${target} is no node`, remedy: 'name one of cluster.nodes' },
-  dispatch: ({ target, what, leaves }, cluster) => {
+  dispatch: ({ target, what, leaves }, context) => {
     const body = { type: 'FILL', what, leaves };
-    return cluster.findProcesses(target).map((to) => ({ to, body }));
+    return context.findProcesses(target).map((to) => ({ to, body }));
   },
   phrases: {
     en: ({ target, what, leaves }) =>
@@ -141,17 +141,17 @@ const loadAction = defineAction('load', {
     'So much work for processors comes to the pods with a label from now on; those that are ready share it.',
   example: { label: 'app=web', cpu: '900m' },
   fields: { label, cpu: quantity, namespace: v.optional(name, 'default') },
-  dispatch: ({ label, namespace, cpu }, cluster) => {
+  dispatch: ({ label, namespace, cpu }, context) => {
     const body: Load = { type: 'LOAD', label, namespace, milliCpu: toMilliValue(cpu) };
-    return cluster.findEntities(/^kubelet\//).map((to) => ({ to, body }));
+    return context.findEntities(/^kubelet\//).map((to) => ({ to, body }));
   },
   phrases: {
     en: ({ label, cpu }) => `set the load on ${label} to ${cpu} CPU`,
     ko: ({ label, cpu }) => `${label} 부하 CPU ${cpu}`,
   },
   getAvailable: (scene) =>
-    scene.entities.flatMap((item) =>
-      'scales' in item ? getLoadActions(item as ListedObjectView, scene) : [],
+    scene.entities.flatMap((entity) =>
+      'scales' in entity ? getLoadActions(entity as ListedObjectView, scene) : [],
     ),
 });
 
@@ -183,16 +183,22 @@ function getLoadActions(
   if (!v.is(label, targetLabel)) return [];
   return LOAD_STEPS.filter(({ delta }) => delta > 0 || milliCpu > 0).map(({ delta, ...tool }) => {
     const cpu = `${Math.max(0, milliCpu + delta)}m`;
-    const line = {
+    const paletteLabel = {
       en: `Set the load on ${targetLabel} to ${cpu} CPU`,
       ko: `${targetLabel} 부하 CPU ${cpu}`,
     };
     return {
       id: `${tool.name}/${id}`,
-      paletteLabel: line,
+      paletteLabel,
       keywords: `hpa autoscaler ${tool.label.en} ${tool.label.ko}`,
       action: { do: 'load', label: targetLabel, namespace, cpu },
-      tool: { ...tool, entity: id, secondaryEntity: scales, tooltip: line, disabledReason: null },
+      tool: {
+        ...tool,
+        entity: id,
+        secondaryEntity: scales,
+        tooltip: paletteLabel,
+        disabledReason: null,
+      },
     };
   });
 }

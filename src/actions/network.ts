@@ -57,7 +57,7 @@ const cutZones = defineAction('cutZones', {
   },
   dispatch: ({ zones }, context) => {
     const groups = zones.map(context.getHostsInZone);
-    const rest = context.getHosts().filter((item) => !groups.some((group) => group.includes(item)));
+    const rest = context.getHosts().filter((host) => !groups.some((group) => group.includes(host)));
     return [toNetworkMessage({ do: 'partition', groups: [...groups, rest] }, context)];
   },
   phrases: zonePhrases,
@@ -66,8 +66,8 @@ const cutZones = defineAction('cutZones', {
       .filter((zone, _, all) => all.length > 1 && v.is(targetSchema, zone))
       .map((zone) => {
         const action = { do: 'cutZones', zones: [zone] };
-        const line = { en: `Cut zone ${zone} off`, ko: zonePhrases.ko(action) };
-        return { id: `cutZones/${zone}`, paletteLabel: line, keywords: 'partition 분할', action };
+        const paletteLabel = { en: `Cut zone ${zone} off`, ko: zonePhrases.ko(action) };
+        return { id: `cutZones/${zone}`, paletteLabel, keywords: 'partition 분할', action };
       }),
 });
 
@@ -137,8 +137,8 @@ const isolate = defineAction('isolate', {
         en: `All links between ${name} and the others are cut`,
         ko: `${withParticle(name, '와/과')} 나머지 사이의 링크를 모두 끊어요`,
       }),
-      getAvailability: (item) =>
-        hasLinks(item, scene) && getConnectivity(item.name, scene) !== 'alone',
+      getAvailability: (view) =>
+        hasLinks(view, scene) && getConnectivity(view.name, scene) !== 'alone',
       action: (name) => ({ do: 'isolate', target: name }),
     }),
 });
@@ -172,8 +172,8 @@ const reconnect = defineAction('mend', {
         ko: `${name}의 끊긴 링크가 다시 메시지를 날라요`,
       }),
       replaces: 'isolate',
-      getAvailability: (item) =>
-        hasLinks(item, scene) && getConnectivity(item.name, scene) !== 'whole',
+      getAvailability: (view) =>
+        hasLinks(view, scene) && getConnectivity(view.name, scene) !== 'whole',
       action: (name) => ({ do: 'mend', from: name, to: null, oneWay: false }),
     }),
 });
@@ -217,12 +217,12 @@ const flap = defineAction('flap', {
   },
   hosts: (action) => [action.target],
   dispatch: ({ target: targetName, every }, context) => {
-    const members = context.getHosts();
+    const hosts = context.getHosts();
     const body: FlapperBody = {
       type: 'FLAP',
       target: context.resolveName(targetName),
       every,
-      members,
+      members: hosts,
     };
     return [{ to: FLAPPER_ID, body }];
   },
@@ -269,7 +269,7 @@ export function getConnectivity(
   { network }: Pick<ActionScene, 'network'>,
 ): Connectivity {
   const hostLinks = network?.links.filter(({ from, to }) => from === name || to === name) ?? [];
-  const cutCount = hostLinks.filter((item) => item.cut).length;
+  const cutCount = hostLinks.filter((hostLink) => hostLink.cut).length;
   if (cutCount === 0) return 'whole';
   return cutCount < hostLinks.length ? 'partly' : 'alone';
 }

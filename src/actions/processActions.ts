@@ -17,10 +17,7 @@ import {
   targetSchema,
 } from './definition';
 
-/**
- * Actions on the processes that components list in their metadata: restart, resume, crash, pause
- * and fire.
- */
+/** Actions on any simulated process: restart, resume, crash, pause and fire. */
 
 const isRunning = ({ status }: ProcessView) => status === 'running';
 const isLeader = ({ role }: MemberView) => role === 'leader';
@@ -174,8 +171,8 @@ const FIRE_HELP =
   'write a member, or what runs in a laboratory: lab/etcd/n1, lab/always/n1/operation/c1#4';
 
 /**
- * Defines the `fire` action for every process that runs a statechart, from the events in the
- * components' metadata.
+ * Defines the `fire` action for every process that runs a statechart, from the fireable events of
+ * each entity kind.
  */
 export function defineFireAction(
   eventsByKind: Readonly<Record<string, Readonly<Record<string, ActionPhrase>>>>,

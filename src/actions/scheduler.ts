@@ -49,9 +49,9 @@ const reconfigureAction = defineAction('reconfigure', {
       return { message: 'this changes nothing', remedy: 'add weights, strategy or expression' };
     return validateProfile(applyProfileChanges(profile, action))[0] ?? null;
   },
-  dispatch: ({ do: _, target, ...changes }, cluster) => {
+  dispatch: ({ do: _, target, ...changes }, context) => {
     const to = `scheduler/${target}`;
-    return cluster.has(to) ? [{ to, body: { type: 'RECONFIGURE', ...changes } }] : [];
+    return context.has(to) ? [{ to, body: { type: 'RECONFIGURE', ...changes } }] : [];
   },
   phrases: {
     en: (action) => `reconfigure ${action.profile ?? action.target}: ${formatChanges(action)}`,

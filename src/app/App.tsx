@@ -35,15 +35,19 @@ const ExplorePage = lazyComponent(
   },
 );
 
-const Lesson = lazyComponent(
+const LessonPage = lazyComponent(
   async () => ({ default: (await import('../features/lesson/LessonPage')).LessonPage }),
   {
     isPage: true,
   },
 );
 
-const Pending = lazyComponent(() => import('../features/pending/PendingPage'), { isPage: true });
-const Builder = lazyComponent(() => import('../features/builder/BuilderPage'), { isPage: true });
+const PendingPage = lazyComponent(() => import('../features/pending/PendingPage'), {
+  isPage: true,
+});
+const BuilderPage = lazyComponent(() => import('../features/builder/BuilderPage'), {
+  isPage: true,
+});
 
 const Embed = lazyComponent(() => import('../features/embed/Embed'), { isPage: true });
 const Classroom = lazyComponent(() => import('../features/classroom/Classroom'));
@@ -52,8 +56,8 @@ const Classroom = lazyComponent(() => import('../features/classroom/Classroom'))
 const Announcer = lazyComponent(() => import('./shell/Announcer'));
 
 // Each dialog is fetched when it is opened for the first time.
-const Keys = lazyComponent(() => import('./shell/KeysDialog'), { Frame: DialogErrorFrame });
-const Palette = lazyComponent(() => import('../features/palette/PaletteDialog'), {
+const KeysDialog = lazyComponent(() => import('./shell/KeysDialog'), { Frame: DialogErrorFrame });
+const PaletteDialog = lazyComponent(() => import('../features/palette/PaletteDialog'), {
   Frame: DialogErrorFrame,
 });
 const OpenDialog = lazyComponent(() => import('../features/share/OpenDialog'), {
@@ -65,7 +69,7 @@ const ManifestsDialog = lazyComponent(() => import('../features/manifests/Manife
 const ShareDialog = lazyComponent(() => import('../features/share/ShareDialog'), {
   Frame: DialogErrorFrame,
 });
-const MomentCode = lazyComponent(() => import('../features/share/MomentQrCode'), {
+const MomentQrCode = lazyComponent(() => import('../features/share/MomentQrCode'), {
   Frame: DialogErrorFrame,
 });
 const OfflineDialog = lazyComponent(() => import('../features/offline/OfflineDialog'), {
@@ -74,7 +78,7 @@ const OfflineDialog = lazyComponent(() => import('../features/offline/OfflineDia
 const FindDialog = lazyComponent(() => import('../features/search/FindDialog'), {
   Frame: DialogErrorFrame,
 });
-const Presenting = lazyComponent(() => import('./shell/PresentationMode'));
+const PresentationMode = lazyComponent(() => import('./shell/PresentationMode'));
 
 export function App({ orrery }: { orrery: Orrery }) {
   const { store, address } = orrery;
@@ -98,7 +102,7 @@ function Page() {
   const isExplore = page === 'stage';
   const isInClassroom = useOrreryState(({ view }) => view.classroom !== null);
   const isSpeaker = useOrreryState(({ view }) => view.role === 'speaker');
-  const run = useCallback(
+  const handleCommand = useCallback(
     (command: Command) =>
       runCommand(command, {
         store,
@@ -110,26 +114,26 @@ function Page() {
   );
   useKeyboard(
     isExplore ? findCommand : findGlobalCommand,
-    run,
+    handleCommand,
     useOrreryState(({ view }) => view.letterKeys),
   );
   if (isSpeaker)
     return (
       <>
         <Classroom />
-        <Dialogs onCommand={run} />
+        <Dialogs onCommand={handleCommand} />
       </>
     );
   return (
     <>
       <SkipLinks isExplore={isExplore} />
       {page === 'gallery' && <Home />}
-      {page === 'pending' && <Pending />}
-      {page === 'build' && <Builder />}
-      {page === 'lesson' && <Lesson />}
+      {page === 'pending' && <PendingPage />}
+      {page === 'build' && <BuilderPage />}
+      {page === 'lesson' && <LessonPage />}
       {isExplore && <ExplorePage layout={layout} />}
       {isInClassroom && <Classroom />}
-      <Dialogs onCommand={run} />
+      <Dialogs onCommand={handleCommand} />
       {/* A lesson announces its own narration. */}
       {page !== 'lesson' && <Announcer />}
     </>
@@ -137,9 +141,9 @@ function Page() {
 }
 
 /** Focuses the panel's Tab stop if it has one, otherwise the surrounding region. */
-function focusPanel(number: number): void {
+function focusPanel(panelNumber: number): void {
   const stage = document.getElementById('stage');
-  const panel = stage?.querySelectorAll('[data-panel]')[number - 1];
+  const panel = stage?.querySelectorAll('[data-panel]')[panelNumber - 1];
   const tabStop = panel?.querySelector<HTMLElement | SVGElement>('[tabindex="0"]');
   (tabStop ?? stage)?.focus();
 }
@@ -194,15 +198,15 @@ function Dialogs({ onCommand }: { onCommand: (command: Command) => void }) {
   const findOpen = useOrreryState(({ view }) => view.findOpen);
   return (
     <>
-      {keysOpen && <Keys />}
-      {paletteOpen && <Palette onCommand={onCommand} />}
+      {keysOpen && <KeysDialog />}
+      {paletteOpen && <PaletteDialog onCommand={onCommand} />}
       {incoming !== null && <OpenDialog incoming={incoming} />}
       {manifests !== null && hasRun && <ManifestsDialog request={manifests} />}
       {shareOpen && hasRun && <ShareDialog />}
-      {qrOpen && hasRun && <MomentCode />}
+      {qrOpen && hasRun && <MomentQrCode />}
       {offlineOpen && <OfflineDialog />}
       {findOpen && <FindDialog />}
-      {presenting !== null && <Presenting />}
+      {presenting !== null && <PresentationMode />}
       {isBlack && <Blackout />}
     </>
   );

@@ -57,7 +57,7 @@ store.subscribe((after, before) => {
     after.place === before.place ? getPreferenceChanges(before.view, after.view) : null;
   if (changes !== null) writePreferences(getStorage, changes);
   if (after.done !== before.done) writeProgress(getStorage, after.done);
-  if (after.place !== before.place) void fetchPanels(after.place);
+  if (after.place !== before.place) void prefetchScenarioPanels(after.place);
 });
 document.addEventListener('visibilitychange', () => {
   // Keep playing in a classroom, where another window may be following.
@@ -71,29 +71,29 @@ const element = document.getElementById('root');
 if (element === null) throw new Error('index.html has an element with id "root"');
 const root = createRoot(element);
 renderApp(0);
-followCursor(store, session);
+subscribeToCursor(store, session);
 trackLessonProgress(store);
 if (!isEmbed) {
   listenForDropAndPaste(window, (incoming) => changeView(store, { incoming }));
   restoreAfterReload(store);
 }
-let stopFollowing = address.start();
+let stopAddressSync = address.start();
 let resetCount = 0;
 window.orrery = createTestHooks({
   store,
   session,
   address,
   startOver() {
-    stopFollowing();
+    stopAddressSync();
     window.history.replaceState(null, '', window.location.pathname);
     store.setState(createOrreryStore(getInitialView(), readProgress(getStorage)).getState());
     resetCount += 1;
     renderApp(resetCount);
     const start = () => {
-      stopFollowing = address.start();
+      stopAddressSync = address.start();
     };
     window.addEventListener('hashchange', start, { once: true });
-    stopFollowing = () => window.removeEventListener('hashchange', start);
+    stopAddressSync = () => window.removeEventListener('hashchange', start);
   },
 });
 void window.orrery.ready.then(async () => {
@@ -163,10 +163,10 @@ function renderApp(pageKey: number): void {
  * Prefetches a scenario's panels while the worker computes its run. A panel that fails to load
  * shows its own error.
  */
-async function fetchPanels(place: AppLocation): Promise<void> {
-  if (place.page !== 'stage' || place.route.kind !== 'scenario') return;
-  const scenario = await library.find(place.route.id).catch(() => null);
-  const names = place.panels ?? scenario?.panels ?? [];
+async function prefetchScenarioPanels(appLocation: AppLocation): Promise<void> {
+  if (appLocation.page !== 'stage' || appLocation.route.kind !== 'scenario') return;
+  const scenario = await library.find(appLocation.route.id).catch(() => null);
+  const names = appLocation.panels ?? scenario?.panels ?? [];
   prefetchPanels(names);
 }
 
@@ -249,7 +249,7 @@ function hasRun(page: State['place']['page']): boolean {
  * Keeps the selection's causal chain and the compared branch in sync with the cursor. Returns an
  * unsubscribe function.
  */
-function followCursor(store: Store, session: Session): () => void {
+function subscribeToCursor(store: Store, session: Session): () => void {
   let requestedKey = '';
   const onStateChange = (state: State) => {
     if (state.beside !== null && state.beside.at !== state.instant.at)

@@ -114,8 +114,8 @@ function readOptions(args: readonly string[], io: Io) {
   return { subject, files, release, json: values.json };
 }
 
-function suggestPods(dump: Dump, near: readonly string[]): string {
-  if (near.length > 0) return `did you mean ${formatNames(near)}?`;
+function suggestPods(dump: Dump, nearMatches: readonly string[]): string {
+  if (nearMatches.length > 0) return `did you mean ${formatNames(nearMatches)}?`;
   const pods = listPods(dump);
   const waiting = pods.filter(({ isWaiting }) => isWaiting).map(({ key }) => key);
   if (pods.length === 0) return `the dump has no pods: ${SHORT_DUMP_COMMAND}`;
@@ -160,11 +160,13 @@ function formatText(diagnosis: Diagnosis, replicas: ReplicaFit, release: Release
   const formatChanges = (changeLists: readonly (readonly SuggestedFix[])[]) =>
     (changeLists[0] ?? [])
       .flatMap((change, i) => {
-        const all = changeLists.slice(0, MAX_LISTED).flatMap((changeList) => changeList[i] ?? []);
+        const sameChanges = changeLists
+          .slice(0, MAX_LISTED)
+          .flatMap((changeList) => changeList[i] ?? []);
         const lines = [
-          ...new Set(all.map((item) => describeFix(item, 'en')[1])),
+          ...new Set(sameChanges.map((item) => describeFix(item, 'en')[1])),
           ...change.diff,
-          ...new Set(all.flatMap(({ commands }) => commands)),
+          ...new Set(sameChanges.flatMap(({ commands }) => commands)),
         ];
         if (printed.has(lines.join())) return `(${describeFix(change, 'en')[0]}: as above)`;
         printed.add(lines.join());
@@ -270,34 +272,42 @@ function toJson(diagnosis: Diagnosis, replicas: ReplicaFit, { problems }: Dump, 
 }
 
 function explainMessage(text: string, json: boolean, io: Io): number {
-  const line = parseFailedMessage(text);
-  if (line === null) {
+  const failedMessage = parseFailedMessage(text);
+  if (failedMessage === null) {
     io.err(`this is no message of the scheduler; for a pod add --cluster DUMP\n\n${USAGE}`);
     return 2;
   }
-  const fragments = line.fragments.map((item) => ({
+  const fragments = failedMessage.fragments.map((item) => ({
     ...item,
     ...explainReason(item, 'en'),
-    evictionCanHelp: canEvictionHelp(line, item.id),
+    evictionCanHelp: canEvictionHelp(failedMessage, item.id),
   }));
-  const tail = line.tail.map((item) => ({ ...item, ...explainPreemptionFragment(item, 'en') }));
-  const summary = formatMessageHeadline(line, 'en').join(' ');
-  const notes = [...getMessageNotes(line, 'en'), ...describeEvictionOptions(line, 'en')];
+  const tail = failedMessage.tail.map((item) => ({
+    ...item,
+    ...explainPreemptionFragment(item, 'en'),
+  }));
+  const summary = formatMessageHeadline(failedMessage, 'en').join(' ');
+  const notes = [
+    ...getMessageNotes(failedMessage, 'en'),
+    ...describeEvictionOptions(failedMessage, 'en'),
+  ];
   const formatFragments = (list: typeof tail) =>
     list.flatMap(({ count, reason, title, advice }) => [
       `  ${count === null ? '' : `${count} `}${reason}`,
       `      ${title}. ${advice}`,
     ]);
-  const funnel = line.funnel.map(
+  const funnel = failedMessage.funnel.map(
     (item) => `  ${formatCountRange(item)} ${TEXTS.stages[item.hurdle]}`,
   );
   const output = joinParagraphs(
     [summary],
     formatFragments(fragments),
     tail.length > 0 && ['Preemption:', ...formatFragments(tail)],
-    funnel.length > 0 && [`How far the ${line.nodes} came:`, ...funnel],
+    funnel.length > 0 && [`How far the ${failedMessage.nodes} came:`, ...funnel],
     notes,
   );
-  io.out(`${json ? JSON.stringify({ summary, ...line, fragments, tail, notes }) : output}\n`);
-  return line.isCut || [...fragments, ...tail].some(({ id }) => id === 'unknown') ? 3 : 0;
+  io.out(
+    `${json ? JSON.stringify({ summary, ...failedMessage, fragments, tail, notes }) : output}\n`,
+  );
+  return failedMessage.isCut || [...fragments, ...tail].some(({ id }) => id === 'unknown') ? 3 : 0;
 }

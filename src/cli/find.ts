@@ -84,7 +84,7 @@ async function runSearch(
     io,
     batchNumbers.reduce((sum, number) => sum + (search.batchSizes[number] ?? 0), 0),
   );
-  let tally: ShardTotals = {
+  let totals: ShardTotals = {
     batches: 0,
     runs: 0,
     shrinking: 0,
@@ -112,28 +112,28 @@ async function runSearch(
       stopped,
       onRun,
     })) {
-      tally = addReport(tally, report);
+      totals = addReport(totals, report);
       if (!isMatch(report)) continue;
       const text = await reporter.formatMatch(report);
       progress.clear();
       io.out(text);
     }
     progress.clear();
-    io.out(await reporter.formatSummary(tally, receivedSignals.length > 0));
-    if (out !== null && tally.best !== null) {
-      writeFileSync(out, stringify(tally.best.best.document, { aliasDuplicateObjects: false }));
-      const which = tally.finds > 0 ? 'simplest find' : 'nearest run, which is no find,';
-      io.err(`The ${which} is saved as ${out}; "npm run sim -- ${out}" plays it again.\n`);
+    io.out(await reporter.formatSummary(totals, receivedSignals.length > 0));
+    if (out !== null && totals.best !== null) {
+      writeFileSync(out, stringify(totals.best.best.document, { aliasDuplicateObjects: false }));
+      const description = totals.finds > 0 ? 'simplest find' : 'nearest run, which is no find,';
+      io.err(`The ${description} is saved as ${out}; "npm run sim -- ${out}" plays it again.\n`);
     }
     if (receivedSignals.includes('SIGTERM')) return 128 + constants.signals.SIGTERM;
     // With one of its rules off, Raft is expected to trip its own assertions.
     if (
-      !tally.failed?.isOfModel ||
+      !totals.failed?.isOfModel ||
       Object.values(search.scenario.cluster.etcd.rules).includes(false)
     )
       return 0;
     io.err(
-      `The model has failed in ${pluralize(tally.failed.runs, 'run')}: ${tally.failed.message}\n`,
+      `The model has failed in ${pluralize(totals.failed.runs, 'run')}: ${totals.failed.message}\n`,
     );
     return 1;
   } finally {
@@ -142,14 +142,14 @@ async function runSearch(
   }
 }
 
-function addReport({ best, ...tally }: ShardTotals, report: BatchReport): ShardTotals {
+function addReport({ best, ...totals }: ShardTotals, report: BatchReport): ShardTotals {
   return {
-    batches: tally.batches + 1,
-    runs: tally.runs + report.runs,
-    shrinking: tally.shrinking + report.shrinking,
-    finds: tally.finds + (isMatch(report) ? 1 : 0),
+    batches: totals.batches + 1,
+    runs: totals.runs + report.runs,
+    shrinking: totals.shrinking + report.shrinking,
+    finds: totals.finds + (isMatch(report) ? 1 : 0),
     best: best === null || compareResults(report.best, best.best) < 0 ? report : best,
-    ...mergeWarnings(best === null ? [report] : [tally, report]),
+    ...mergeWarnings(best === null ? [report] : [totals, report]),
   };
 }
 

@@ -127,8 +127,10 @@ function getBranchActions(
 ): readonly UserAction[] {
   const name =
     requestedName ?? (scenarioBranches.length === 0 ? linkBranches.at(-1)?.name : undefined) ?? 'A';
-  const found = linkBranches.find((branch) => branch.name === name);
-  return found?.actions ?? scenarioBranches[name.charCodeAt(0) - 'B'.charCodeAt(0)]?.actions ?? [];
+  const linkBranch = linkBranches.find((branch) => branch.name === name);
+  return (
+    linkBranch?.actions ?? scenarioBranches[name.charCodeAt(0) - 'B'.charCodeAt(0)]?.actions ?? []
+  );
 }
 
 function loadRouteScenario(

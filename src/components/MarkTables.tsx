@@ -128,9 +128,9 @@ function readMarkTables(page: Element): readonly MarkTable[] {
 }
 
 function getTableBounds(container: HTMLElement): CSSProperties {
-  const other = container.parentElement?.querySelector<HTMLElement>('.options, .lesson-summary');
-  if (other == null || container.matches('.small')) return {};
-  const { offsetLeft, offsetTop } = other;
+  const overlay = container.parentElement?.querySelector<HTMLElement>('.options, .lesson-summary');
+  if (overlay == null || container.matches('.small')) return {};
+  const { offsetLeft, offsetTop } = overlay;
   return offsetLeft > container.clientWidth / 3 ? { width: offsetLeft } : { height: offsetTop - 8 };
 }
 

@@ -70,12 +70,14 @@ export function NotStoredWarning({
   readonly file: string;
 }) {
   const labels = storedTextLabels[useOrreryState(({ view }) => view.lang)];
-  const unstored = [...useMemoryFallback(({ texts }) => texts)].filter(([key]) =>
+  const unstoredTexts = [...useMemoryFallback(({ texts }) => texts)].filter(([key]) =>
     key.startsWith(prefix),
   );
-  if (unstored.length === 0) return null;
+  if (unstoredTexts.length === 0) return null;
   function download(): void {
-    const parts = unstored.map(([key, text]) => `# ${key.slice(prefix.length).trim()}\n${text}\n`);
+    const parts = unstoredTexts.map(
+      ([key, text]) => `# ${key.slice(prefix.length).trim()}\n${text}\n`,
+    );
     saveFile(file, parts.join('\n'), 'text/plain');
     useMemoryFallback.setState(({ unsaved }) => ({
       unsaved: unsaved.filter((key) => !key.startsWith(prefix)),

@@ -14,7 +14,8 @@ import type { ByPlugin } from '../sim/scheduler/plugins';
 export function describeRefusal({ plugin, reasons, operands }: FilterRefusal, lang: Lang): string {
   if (plugin === 'NodeUnschedulable') return refusalTexts[lang].cordoned;
   const descriptions = operands.flatMap(
-    (item) => OPERAND_DESCRIBERS[plugin as keyof typeof OPERAND_DESCRIBERS]?.(item, lang) ?? [],
+    (operand) =>
+      OPERAND_DESCRIBERS[plugin as keyof typeof OPERAND_DESCRIBERS]?.(operand, lang) ?? [],
   );
   return (descriptions.length === 0 ? reasons : descriptions).join('; ');
 }
@@ -34,7 +35,10 @@ export function formatResourceAmount(resource: string, amount: number): string {
   return [...BINARY_UNITS, ...DECIMAL_UNITS]
     .filter(([, size]) => amount % size === 0)
     .map(([unit, size]) => `${amount / size}${unit}`)
-    .reduce((best, item) => (item.length < best.length ? item : best), String(amount));
+    .reduce(
+      (best, candidate) => (candidate.length < best.length ? candidate : best),
+      String(amount),
+    );
 }
 
 /** Strips a well-known prefix: `topology.kubernetes.io/zone=a` becomes `zone=a`. */

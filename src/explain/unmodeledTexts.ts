@@ -4,7 +4,7 @@ import { CRD_KIND, type GapText, type GapTranslations } from '../sim/unmodeled';
 
 /** Translations of the warnings about fields that the simulation does not model. */
 
-const IDLE_KIND_REMEDIES_KO: Readonly<Record<InertKind, string>> = {
+const INERT_KIND_REMEDIES_KO: Readonly<Record<InertKind, string>> = {
   Ingress: '실제로는 인그레스 컨트롤러가 이것을 보고 요청을 보내요',
   IngressClass: '여기에 적힌 컨트롤러는 이곳에서 돌지 않아요',
   NetworkPolicy: '실제로는 네트워크 플러그인이 이것을 보고 트래픽을 걸러요',
@@ -23,7 +23,7 @@ const ko: GapTranslations = {
     kind === CRD_KIND
       ? '새 종류는 제공되고 스키마로 검증돼요'
       : `이 ${kind} 오브젝트는 저장되지만 아무 효과가 없어요`,
-    IDLE_KIND_REMEDIES_KO[kind as InertKind], // the gap matches only these kinds
+    INERT_KIND_REMEDIES_KO[kind as InertKind], // the gap matches only these kinds
   ],
   runs: describeGuessKo('끝없이 도는', '실제로는 끝나거나, 실패하거나, 없는 명령일 수 있어요'),
   idles: describeGuessKo(

@@ -76,9 +76,9 @@ export function useBranchKey(): string {
  */
 export function useChart(id: string, state: string): ChartView | null {
   const isPaused = useIsPaused();
-  const moment = useMomentKey();
+  const momentKey = useMomentKey();
   const branch = useBranchKey();
-  const key = isPaused ? `${moment} ${id}` : `${branch} ${id} ${state}`;
+  const key = isPaused ? `${momentKey} ${id}` : `${branch} ${id} ${state}`;
   const answer = usePlayerQuery('chart', { entity: id }, key);
   const lastChart = useRef<{ readonly id: string; readonly chart: ChartView | null } | null>(null);
   if (answer !== undefined) lastChart.current = { id, chart: answer };
@@ -93,11 +93,11 @@ const OBJECT_POLL_MS = 400;
  */
 export function useKubeObject(id: string): Queries['kubeObject']['response'] | undefined {
   const isPaused = useIsPaused();
-  const moment = useMomentKey();
+  const momentKey = useMomentKey();
   const answer = useLatestQuery(
     'kubeObject',
     { id },
-    `${moment} ${id}`,
+    `${momentKey} ${id}`,
     isPaused ? 0 : OBJECT_POLL_MS,
   );
   return answer === null || answer?.id === id ? answer : undefined;

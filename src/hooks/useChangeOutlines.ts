@@ -16,7 +16,7 @@ const MAX_CHANGED_MARKS = 8;
  * Without motion nothing draws the eye to changes, so they are outlined, in lessons and in Explore.
  * `subscribe` reports each frame before it is drawn, and returns an unsubscribe function.
  */
-export function useChangeOutlines(subscribe: (onStill: () => void) => () => void): void {
+export function useChangeOutlines(subscribe: (onFrame: () => void) => () => void): void {
   const { store, box } = useOrrery();
   useEffect(() => {
     const getRoot = () => box?.current ?? document.body;
@@ -26,7 +26,7 @@ export function useChangeOutlines(subscribe: (onStill: () => void) => () => void
     /** A newly opened panel has no previous frame to compare with. */
     let previousContainers = new Set<Element | null>();
     let frame = 0;
-    function outline(): void {
+    function outlineChanges(): void {
       frame = 0;
       for (const old of getRoot().querySelectorAll('[data-changed]'))
         old.removeAttribute('data-changed');
@@ -45,7 +45,7 @@ export function useChangeOutlines(subscribe: (onStill: () => void) => () => void
         for (const mark of changed) findBodyShape(mark).setAttribute('data-changed', '');
     }
     function scheduleOutline(): void {
-      frame ||= requestAnimationFrame(outline);
+      frame ||= requestAnimationFrame(outlineChanges);
     }
     // Panels may be redrawn in different frames.
     const observer = new MutationObserver(scheduleOutline);

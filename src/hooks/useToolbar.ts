@@ -89,12 +89,12 @@ export function useToolbar(): {
     [],
   );
 
-  const leave = useCallback(() => {
+  const releaseFocus = useCallback(() => {
     hasFocus.current = false;
     if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
   }, []);
 
-  return { ref, handlers: { onKeyDown, onFocus, onBlur, onClick }, releaseFocus: leave };
+  return { ref, handlers: { onKeyDown, onFocus, onBlur, onClick }, releaseFocus };
 }
 
 function queryTools(toolbar: HTMLElement | null): HTMLElement[] {

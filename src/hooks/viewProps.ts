@@ -50,8 +50,8 @@ export interface FigureProps {
   /** The union of the layers of all steps. If absent, it is the same as `show`. */
   readonly allLayers?: ReadonlySet<string>;
   /**
-   * An animation from `instant`, with the layers `shown` there, to these objects. `progress` runs
-   * from 0 to 1.
+   * An animation from `instant`, with the layers `shown` there, to these objects. `share` runs from
+   * 0 to 1.
    */
   readonly transition?: {
     readonly shown: ReadonlySet<string>;

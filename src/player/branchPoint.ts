@@ -17,9 +17,12 @@ export function getBranchPointTime(
 ): number | null {
   const maxLength = Math.max(first.length, second.length);
   for (let i = 0; i < maxLength; i += 1) {
-    const [here, there] = [first[i], second[i]];
-    if (JSON.stringify(here) === JSON.stringify(there)) continue;
-    return Math.min(here?.at ?? Number.POSITIVE_INFINITY, there?.at ?? Number.POSITIVE_INFINITY);
+    const [firstAction, secondAction] = [first[i], second[i]];
+    if (JSON.stringify(firstAction) === JSON.stringify(secondAction)) continue;
+    return Math.min(
+      firstAction?.at ?? Number.POSITIVE_INFINITY,
+      secondAction?.at ?? Number.POSITIVE_INFINITY,
+    );
   }
   return null;
 }

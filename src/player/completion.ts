@@ -31,7 +31,7 @@ export function getCompletions(
       return [...completeEtcdctl(world, words, word), ...(program || !word ? [] : ['etcdctl'])];
     return program === undefined ? PROGRAMS : listFileNames(world);
   };
-  return [...new Set(getCandidates())].filter((item) => item.startsWith(word)).sort();
+  return [...new Set(getCandidates())].filter((candidate) => candidate.startsWith(word)).sort();
 }
 
 const PROGRAMS = 'kubectl etcdctl sleep clear cat ls echo grep head tail sort wc base64'.split(' ');
@@ -45,7 +45,7 @@ function getNextWords(names: readonly string[], words: readonly string[]): strin
 }
 
 function completeEtcdctl(world: ClusterWorld, words: readonly string[], word: string): string[] {
-  const positional = words.filter((item) => !item.startsWith('-'));
+  const positional = words.filter((token) => !token.startsWith('-'));
   const command = CTL_COMMANDS.find(({ name }) =>
     `${positional.join(' ')} `.startsWith(`${name} `),
   );

@@ -47,10 +47,10 @@ export class EventPacer {
     const { segment, history } = this;
     if (segment === null) return this.from;
     const { at, pointIndex } = getScenePosition(segment, this.timing, this.millis);
-    const here = segment.points[pointIndex] ?? this.from;
-    const next = segment.points[pointIndex + 1] ?? here;
+    const currentPoint = segment.points[pointIndex] ?? this.from;
+    const next = segment.points[pointIndex + 1] ?? currentPoint;
     // Invisible events, such as heartbeats, happen at their own virtual time.
-    return { at, step: Math.max(here.step, Math.min(history.stepAt(at), next.step - 1)) };
+    return { at, step: Math.max(currentPoint.step, Math.min(history.stepAt(at), next.step - 1)) };
   }
 
   /**

@@ -304,9 +304,9 @@ export class History {
 
   /** The parts of the scenario that components have refused so far. */
   get refused(): readonly RefusedInput[] {
-    const parts = new Set(Object.values(this.modules));
+    const uniqueModules = new Set(Object.values(this.modules));
     const timeline = this.input.scenario.timeline.map(({ action }) => action);
-    return [...parts].flatMap(
+    return [...uniqueModules].flatMap(
       (componentModule) =>
         componentModule.getRefusedInputs?.(
           this.latestWorld,

@@ -379,13 +379,13 @@ export class InProcessPlayer implements Player {
     lesson: () => this.requireRun().view.lesson,
     breaks: async ({ specs, isSet }) => {
       const run = this.requireRun();
-      const hits = new BreakpointScanner(specs);
-      if (isSet) run.breakpoints = hits;
-      while (!hits.scan(run.history)) {
+      const scanner = new BreakpointScanner(specs);
+      if (isSet) run.breakpoints = scanner;
+      while (!scanner.scan(run.history)) {
         await nextTask();
         this.assertCurrent(run);
       }
-      return [...hits.hits];
+      return [...scanner.hits];
     },
     event: ({ id }) => {
       const { history } = this.requireRun();

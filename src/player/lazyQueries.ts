@@ -160,10 +160,15 @@ const playerQueryHandlers: {
   },
   missedActions({ history, branch }) {
     const getWaitingEntries = (run: History) => run.worldAt(run.length).script.waiting;
-    const [here, there] = [getWaitingEntries(history), getWaitingEntries(branch([]))];
+    const [waitingInBranch, waitingInOriginal] = [
+      getWaitingEntries(history),
+      getWaitingEntries(branch([])),
+    ];
     return history.input.scenario.timeline
       .filter(({ when }) => when !== null)
-      .flatMap(({ action }, i) => (here.includes(i) && !there.includes(i) ? [action] : []));
+      .flatMap(({ action }, i) =>
+        waitingInBranch.includes(i) && !waitingInOriginal.includes(i) ? [action] : [],
+      );
   },
   notes: ({ history, branch }, { reason, actions }) => [
     ...getNoteIndex(reason)(actions === undefined ? history : branch(actions), true),
@@ -267,12 +272,12 @@ function explainDelivery(
 ): DeliveryExplanation {
   const { kind, body, from, to } = event;
   const getMessageType = (message: Body) => component?.getMessageName?.(message) ?? message.type;
-  const ends = { from: getShortName(from), to: getShortName(to) };
+  const endpoints = { from: getShortName(from), to: getShortName(to) };
   if (event.notes.some(({ reason }) => reason === 'dropped'))
-    return createExplanation('droppedStopped', { ...ends, type: getMessageType(body) });
+    return createExplanation('droppedStopped', { ...endpoints, type: getMessageType(body) });
   if (kind === 'dropped') {
     const { message, reason } = body as DroppedBody;
-    const values = { ...ends, type: getMessageType(message) };
+    const values = { ...endpoints, type: getMessageType(message) };
     return createExplanation(reason === 'cut' ? 'droppedCut' : 'droppedLoss', values);
   }
   if (kind === 'action') return createExplanation('action', { label: toEventView(event).label });
@@ -280,7 +285,7 @@ function explainDelivery(
     return createExplanation('timer', { who: getShortName(to), name: body.type });
   const cause = history.event(event.causes.at(-1) ?? -1);
   const because = cause === undefined ? '' : toEventView(cause).label;
-  return createExplanation('message', { ...ends, type: getMessageType(body) }, because);
+  return createExplanation('message', { ...endpoints, type: getMessageType(body) }, because);
 }
 
 /** Builds an actor's statechart view: the machine's structure with its current guard results. */
@@ -323,11 +328,11 @@ function buildTransitionViews(
  * events take priority; ticks and heartbeats are reported only if nothing else differs. Null if the
  * branches are identical.
  */
-async function findDivergence(here: History, there: History): Promise<Divergence | null> {
+async function findDivergence(activeRun: History, otherRun: History): Promise<Divergence | null> {
   const isVisible = (event: SimEvent) => toEventView(event).visible;
   return (
-    (await findFirstDifference(here, there, isVisible)) ??
-    findFirstDifference(here, there, () => true)
+    (await findFirstDifference(activeRun, otherRun, isVisible)) ??
+    findFirstDifference(activeRun, otherRun, () => true)
   );
 }
 
@@ -337,17 +342,19 @@ interface Divergence {
 }
 
 async function findFirstDifference(
-  here: History,
-  there: History,
+  activeRun: History,
+  otherRun: History,
   isRelevant: (event: SimEvent) => boolean,
 ): Promise<Divergence | null> {
   // A long run's shared prefix is not recomputed for the comparison.
-  const since = here.isLong ? (getBranchPointTime(here.input, there.input) ?? here.endAt) - 1 : -1;
-  const hereEvents = iterateEffects(here, since, isRelevant);
-  const thereEvents = iterateEffects(there, since, isRelevant);
+  const since = activeRun.isLong
+    ? (getBranchPointTime(activeRun.input, otherRun.input) ?? activeRun.endAt) - 1
+    : -1;
+  const activeEvents = iterateEffects(activeRun, since, isRelevant);
+  const otherEvents = iterateEffects(otherRun, since, isRelevant);
   for (;;) {
-    const a = (await hereEvents.next()).value ?? null;
-    const b = (await thereEvents.next()).value ?? null;
+    const a = (await activeEvents.next()).value ?? null;
+    const b = (await otherEvents.next()).value ?? null;
     if (a === null && b === null) return null;
     if (a === null || b === null || getEventKey(a) !== getEventKey(b))
       return { here: a && toEventView(a), there: b && toEventView(b) };

@@ -50,9 +50,9 @@ function* sliceCanonicalJson(root: object): Generator<string> {
 }
 
 function splitIntoPieces(value: object): (string | object)[] {
-  const piece = (field: unknown) =>
+  const toPiece = (field: unknown) =>
     typeof field === 'object' && field !== null ? field : (canonicalJson(field) ?? '');
-  if ('toJSON' in value && typeof value.toJSON === 'function') return [piece(value.toJSON())];
+  if ('toJSON' in value && typeof value.toJSON === 'function') return [toPiece(value.toJSON())];
   const isList = Array.isArray(value);
   const fields = isList
     ? value.entries()
@@ -63,7 +63,7 @@ function splitIntoPieces(value: object): (string | object)[] {
   for (const [key, field] of fields)
     pieces.push(
       (pieces.length > 1 ? ',' : '') + (isList ? '' : `${JSON.stringify(key)}:`),
-      piece(field),
+      toPiece(field),
     );
   pieces.push(isList ? ']' : '}');
   return pieces;

@@ -41,10 +41,10 @@ export function buildScene(
       const fact = facts[name];
       return fact?.kind === 'member' ? fact.name : fact?.kind === 'text' ? fact.value : placeholder;
     }) ?? null;
-  const patterns = step.scene.fly.map((item) => ({
-    ...item,
-    from: resolveName(item.from),
-    to: resolveName(item.to),
+  const patterns = step.scene.fly.map((flightPattern) => ({
+    ...flightPattern,
+    from: resolveName(flightPattern.from),
+    to: resolveName(flightPattern.to),
   }));
   const previousPatterns = lesson[index - 1]?.scene?.fly ?? [];
   const flights = findFlights(history, from, to, patterns).map((view) =>
@@ -89,7 +89,7 @@ export function indexByPoints(
 ): Pick<SceneOutline, 'points' | 'flights' | 'clauses'> {
   const ends = flights.flatMap(({ start, end }) => [start, end]);
   const points = sortUniqueInstants([from, to, ...ends, ...moments]);
-  const findPointIndex = (instant: Instant) => points.findIndex((item) => isSame(item, instant));
+  const findPointIndex = (instant: Instant) => points.findIndex((point) => isSame(point, instant));
   return {
     points,
     flights: flights.map(
@@ -205,7 +205,7 @@ function isSame(a: Instant, b: Instant): boolean {
 /** Many instants share a microsecond, so the event count orders them. */
 function sortUniqueInstants(instants: readonly Instant[]): Instant[] {
   const sorted = [...instants].sort((a, b) => a.step - b.step || a.at - b.at);
-  return sorted.filter((item, i) => i === 0 || !isSame(item, sorted[i - 1] ?? item));
+  return sorted.filter((instant, i) => i === 0 || !isSame(instant, sorted[i - 1] ?? instant));
 }
 
 /**

@@ -167,12 +167,12 @@ export function getScenePosition(
   const isOver = millis >= total;
   const passed = isOver ? points.length - 1 : times.findLastIndex((time) => time <= millis);
   const pointIndex = Math.max(0, passed);
-  const here = points[pointIndex];
-  if (here === undefined) throw new Error('a scene has at least one point');
-  const next = points[pointIndex + 1] ?? here;
+  const currentPoint = points[pointIndex];
+  if (currentPoint === undefined) throw new Error('a scene has at least one point');
+  const next = points[pointIndex + 1] ?? currentPoint;
   const [from = 0, to = from] = times.slice(pointIndex);
   const fraction = to > from ? Math.min(1, Math.max(0, (millis - from) / (to - from))) : 0;
-  const at = Math.round(here.at + (next.at - here.at) * fraction);
+  const at = Math.round(currentPoint.at + (next.at - currentPoint.at) * fraction);
   const inFlight: FlightView[] = [];
   const arrivedMessages: FlightView[] = [];
   scene.flights.forEach(({ view, startFraction, endFraction, end }, i) => {

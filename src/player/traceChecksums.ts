@@ -52,7 +52,10 @@ function computeSamples(history: History, step: number): string[] {
     for (; next < getSampleStep(step, i); next += 1) {
       const event = history.event(next);
       if (event === undefined) break;
-      hash = fnv1a(hash, `${event.at} ${event.kind} ${event.from} ${event.to} ${event.body.type}`);
+      hash = combineHashes(
+        hash,
+        `${event.at} ${event.kind} ${event.from} ${event.to} ${event.body.type}`,
+      );
     }
     const bits = (hash ^ (hash >>> 12) ^ (hash >>> 24)) & 0xfff;
     samples.push(`${ALPHABET[bits >>> 6]}${ALPHABET[bits & 63]}`);
@@ -61,7 +64,7 @@ function computeSamples(history: History, step: number): string[] {
 }
 
 /** 32-bit FNV-1a: short, and the same on every platform. */
-function fnv1a(start: number, text: string): number {
+function combineHashes(start: number, text: string): number {
   let hash = start;
   for (let i = 0; i < text.length; i += 1) {
     hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);

@@ -68,10 +68,11 @@ interface ConsoleEventIndex {
 const getConsoleEventIndex = createRunIndex(
   (): ConsoleEventIndex => ({ events: { kubectl: [], etcdctl: [] }, numbers: new Map() }),
   ({ events }, event) => {
-    const has = (...reasons: string[]) => event.notes.some((item) => reasons.includes(item.reason));
-    if (event.to === 'kubectl/kubectl' && has('typed', 'ended')) events.kubectl.push(event);
+    const hasNote = (...reasons: string[]) =>
+      event.notes.some((note) => reasons.includes(note.reason));
+    if (event.to === 'kubectl/kubectl' && hasNote('typed', 'ended')) events.kubectl.push(event);
     if (!event.to.startsWith('client/')) return;
-    if (event.body.type === 'ETCDCTL' || event.body.type === 'QUIT' || has('answer', 'watched'))
+    if (event.body.type === 'ETCDCTL' || event.body.type === 'QUIT' || hasNote('answer', 'watched'))
       events.etcdctl.push(event);
   },
 );
@@ -140,12 +141,15 @@ function getEtcdctlEntries(history: History, step: number): TranscriptEntry[] {
     }
     if (body.type === 'QUIT' && body.signal === 'INT') {
       const before = getClientState(client, event.id);
-      for (const item of processes)
-        if (item.client === client && isRunning(item, before)) item.entry.isInterrupted = true;
+      for (const etcdctlProcess of processes)
+        if (etcdctlProcess.client === client && isRunning(etcdctlProcess, before))
+          etcdctlProcess.entry.isInterrupted = true;
     }
     for (const { reason, data } of event.notes) {
-      const findLastProcess = (matches: (item: EtcdctlProcess) => boolean) =>
-        processes.findLast((item) => item.client === client && matches(item));
+      const findLastProcess = (matches: (etcdctlProcess: EtcdctlProcess) => boolean) =>
+        processes.findLast(
+          (etcdctlProcess) => etcdctlProcess.client === client && matches(etcdctlProcess),
+        );
       if (reason === 'watched') {
         const text = data.error ? `${data.error}\n` : formatWatchEvents(body as WatchResponseBody);
         const watch = findLastProcess(({ number }) => number === data.watch);
@@ -155,17 +159,18 @@ function getEtcdctlEntries(history: History, step: number): TranscriptEntry[] {
       const isNamed = ({ label }: EtcdctlProcess) => label === data.label;
       // A long-running command produces more output later.
       const requester =
-        findLastProcess((item) => isNamed(item) && item.entry.since === data.sentAt) ??
-        (data.sentAt === event.at ? findLastProcess(isNamed) : undefined);
+        findLastProcess(
+          (etcdctlProcess) => isNamed(etcdctlProcess) && etcdctlProcess.entry.since === data.sentAt,
+        ) ?? (data.sentAt === event.at ? findLastProcess(isNamed) : undefined);
       if (requester === undefined) continue;
       const [text, isError] = [String(data.text), data.outcome !== 'ok'];
       if (text !== '') requester.entry.chunks.push({ text: text.replace(/\n?$/, '\n'), isError });
       requester.entry.hasChanged ||= !isError && hasWritten(requester.label, text);
     }
   }
-  return processes.map((item) => ({
-    ...item.entry,
-    isRunning: isRunning(item, getClientState(item.client, step)),
+  return processes.map((etcdctlProcess) => ({
+    ...etcdctlProcess.entry,
+    isRunning: isRunning(etcdctlProcess, getClientState(etcdctlProcess.client, step)),
   }));
 }
 

@@ -49,8 +49,8 @@ export function computeWhatIf(
   const whatIfRun = branch([...history.input.actions, crash]);
   const { lesson } = history.input.scenario;
   const from = { at, step };
-  const actionInstant = instantAt(whatIfRun, crash.at);
-  const horizon = instantAt(whatIfRun, Math.min(at + WHAT_IF_DURATION_US, whatIfRun.endAt));
+  const actionInstant = getInstantAt(whatIfRun, crash.at);
+  const horizon = getInstantAt(whatIfRun, Math.min(at + WHAT_IF_DURATION_US, whatIfRun.endAt));
   const questionStep = question === null ? undefined : lesson[question];
   const questionInstant =
     questionStep === undefined ? null : resolveMoment(history, questionStep.stop);
@@ -62,7 +62,7 @@ export function computeWhatIf(
   const lessonEnd =
     questionInstant !== null && questionInstant.at <= horizon.at
       ? questionInstant
-      : instantAt(history, horizon.at);
+      : getInstantAt(history, horizon.at);
   return {
     isHeld,
     stopped: buildWhatIfOutcome(
@@ -99,9 +99,9 @@ export function computeSummaryWhatIf(
     const [from, actionInstant, to] = [Math.max(0, at - 1), at, Math.min(at + after, run.endAt)];
     const { scene, ...rest } = buildWhatIfOutcome(
       run,
-      instantAt(run, from),
-      instantAt(run, to),
-      instantAt(run, actionInstant),
+      getInstantAt(run, from),
+      getInstantAt(run, to),
+      getInstantAt(run, actionInstant),
       components,
     );
     return { ...rest, scene: { ...scene, minDuration: SUMMARY_SCENE_US } };
@@ -109,7 +109,7 @@ export function computeSummaryWhatIf(
   return { isHeld: false, stopped: buildRunOutcome(whatIfRun), lesson: buildRunOutcome(history) };
 }
 
-function instantAt(history: History, at: number): Instant {
+function getInstantAt(history: History, at: number): Instant {
   return { at, step: history.stepAt(at) };
 }
 
@@ -127,7 +127,7 @@ function getSpoilerLimit(whatIfRun: History, index: number, questionTime: number
     (ref) => ref && resolveMoment(whatIfRun, ref),
   );
   if (branchStop && (!revealed || branchStop.step <= revealed.step)) return branchStop;
-  return instantAt(whatIfRun, revealed ? Math.min(questionTime, revealed.at - 1) : questionTime);
+  return getInstantAt(whatIfRun, revealed ? Math.min(questionTime, revealed.at - 1) : questionTime);
 }
 
 function getEventsBetween(history: History, from: number, to: number): SimEvent[] {
@@ -165,7 +165,7 @@ function buildWhatIfOutcome(
   const events = getEventsBetween(history, actionInstant.step, to.step);
   const keyInstants = events
     .filter((event) => isActionEvent(event) || isKeyEvent(event, hasClients))
-    .map(({ at }) => instantAt(history, at));
+    .map(({ at }) => getInstantAt(history, at));
   // For Kubernetes, the lesson's own stops mark what is worth seeing.
   const stops = (cluster.kube === null ? [] : lesson)
     .flatMap(({ stop, scene }) => [...(scene?.through ?? []), stop])
@@ -259,7 +259,7 @@ function summarizeOutcome(
     .flat();
   const getDrawnClients = (objects: readonly ViewObject[]) =>
     objects.filter((item) => item.kind === 'client').filter(({ id }) => isDrawn(id));
-  const count = (outcome: 'ok' | 'failed' | 'unknown') =>
+  const countOutcomes = (outcome: 'ok' | 'failed' | 'unknown') =>
     getDrawnClients(after).reduce((sum, { counts }) => sum + counts[outcome], 0) -
     getDrawnClients(before).reduce((sum, { counts }) => sum + counts[outcome], 0);
   const requests = getDrawnClients(after)
@@ -282,8 +282,8 @@ function summarizeOutcome(
     hasMajority: majoritySide.length > 0,
     requests,
     requestCounts: {
-      ok: count('ok'),
-      all: count('ok') + count('failed') + count('unknown') + waiting,
+      ok: countOutcomes('ok'),
+      all: countOutcomes('ok') + countOutcomes('failed') + countOutcomes('unknown') + waiting,
     },
     pods: { all: pods.length, ready: pods.filter(({ isReady }) => isReady).length },
   };

@@ -66,9 +66,9 @@ class WorkerPlayer implements Player {
     this.worker = this.startWorker();
   }
 
-  async open(input: RunInput, opening: OpenOptions, listener: PlayerListener): Promise<OpenResult> {
+  async open(input: RunInput, options: OpenOptions, listener: PlayerListener): Promise<OpenResult> {
     this.cursor = null;
-    return this.openInWorker({ input, opening, listener }, opening);
+    return this.openInWorker({ input, opening: options, listener }, options);
   }
 
   async seek(to: CursorMove, within?: number): Promise<Frame> {
@@ -82,13 +82,13 @@ class WorkerPlayer implements Player {
     name: Q,
     request: Queries[Q]['request'],
   ): Promise<Queries[Q]['response']> {
-    return this.sendCall({ call: 'query', name, request: request });
+    return this.sendCall({ call: 'query', name, request });
   }
 
-  follow(done: readonly UserAction[], now: number): Promise<void> {
+  follow(newActions: readonly UserAction[], now: number): Promise<void> {
     // A replacement worker needs these updates too.
-    if (this.session !== null) this.session = withLiveUpdate(this.session, done, now);
-    return this.sendCall({ call: 'follow', done, now });
+    if (this.session !== null) this.session = withLiveUpdate(this.session, newActions, now);
+    return this.sendCall({ call: 'follow', done: newActions, now });
   }
 
   close(): void {
@@ -117,7 +117,7 @@ class WorkerPlayer implements Player {
   /** Opens a run in the worker, holding back other calls until that is done. */
   private async openInWorker(
     session: Omit<OpenSession, 'id'>,
-    opening: OpenOptions,
+    options: OpenOptions,
   ): Promise<OpenResult> {
     const { input, listener } = session;
     const id = this.nextCallId;
@@ -126,7 +126,7 @@ class WorkerPlayer implements Player {
     const { frame, run, isEarly } = await this.sendCall<WireOpenResult>({
       call: 'open',
       input,
-      opening,
+      opening: options,
     });
     const opened = { frame, run: this.decoder.unpack(run), isEarly };
     if (listener === this.session?.listener) {
@@ -230,14 +230,17 @@ class WorkerPlayer implements Player {
 
 function withLiveUpdate(
   session: OpenSession,
-  done: readonly UserAction[],
+  newActions: readonly UserAction[],
   now: number,
 ): OpenSession {
-  const { input, opening } = session;
-  if (opening.branch === 'A')
-    return { ...session, input: { ...input, actions: [...input.actions, ...done], now } };
-  const others = { ...opening.otherBranches, A: [...(opening.otherBranches.A ?? []), ...done] };
-  return { ...session, input: { ...input, now }, opening: { ...opening, otherBranches: others } };
+  const { input, opening: options } = session;
+  if (options.branch === 'A')
+    return { ...session, input: { ...input, actions: [...input.actions, ...newActions], now } };
+  const otherBranches = {
+    ...options.otherBranches,
+    A: [...(options.otherBranches.A ?? []), ...newActions],
+  };
+  return { ...session, input: { ...input, now }, opening: { ...options, otherBranches } };
 }
 
 /**

@@ -81,9 +81,13 @@ function checkCluster({ cluster }: Scenario): Finding[] {
   const findings: Finding[] = [];
   const path = ['cluster', 'etcd'];
   const allMembers = [...etcd.members, ...etcd.learners];
-  for (const item of allMembers.filter((name) => RESERVED_NAMES.includes(name)))
+  for (const reservedName of allMembers.filter((name) => RESERVED_NAMES.includes(name)))
     findings.push(
-      createFinding(path, `${item} stands for whoever it is`, 'give the member another name'),
+      createFinding(
+        path,
+        `${reservedName} stands for whoever it is`,
+        'give the member another name',
+      ),
     );
   if (new Set(etcd.learners).size < etcd.learners.length)
     findings.push(
@@ -234,13 +238,13 @@ function checkReferences(scenario: Scenario): Finding[] {
       .filter((name) => !members.includes(name))
       .map((name) => createUnknownMemberFinding(path, name, members));
     const { commit, event } = condition;
-    for (const item of [event?.member, event?.from, event?.to])
-      if (item != null && item !== 'network' && !participants.includes(item))
+    for (const participant of [event?.member, event?.from, event?.to])
+      if (participant != null && participant !== 'network' && !participants.includes(participant))
         problems.push(
           createFinding(
             path,
-            `there is no member or client ${item}`,
-            formatSuggestion(item, participants),
+            `there is no member or client ${participant}`,
+            formatSuggestion(participant, participants),
           ),
         );
     if (event !== undefined && !eventTypes.includes(event.type))
@@ -358,8 +362,8 @@ function listBranchReferences({ lesson, expect }: Scenario) {
     if (ask.kind === 'entity' || ask.kind === 'number') add(ask.answer, [...path, 'answer']);
     if (ask.kind === 'choice')
       ask.options.forEach(({ if: test }, j) => {
-        for (const item of test === null ? [] : 'all' in test ? test.all : [test])
-          if ('path' in item) add(item, [...path, 'options', j, 'if']);
+        for (const subtest of test === null ? [] : 'all' in test ? test.all : [test])
+          if ('path' in subtest) add(subtest, [...path, 'options', j, 'if']);
       });
   });
   return references;
@@ -433,8 +437,8 @@ function listMomentReferences(scenario: Scenario): Reference[] {
   function addTest(test: RunTest | null, path: Reference['path']): void {
     if (test === null || 'fact' in test) return;
     if ('all' in test)
-      test.all.forEach((item) => {
-        addTest(item, path);
+      test.all.forEach((subtest) => {
+        addTest(subtest, path);
       });
     else if ('moment' in test) add(test.moment, path);
     else if ('before' in test) for (const name of test.before) add(name, path);

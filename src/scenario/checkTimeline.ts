@@ -49,7 +49,7 @@ export function checkTimeline(scenario: Scenario): Finding[] {
     // A name can be reused once that host's data is wiped.
     const isWiped = (name: string) =>
       getPossiblyEarlierActions(timeline, i).some(
-        (item) => item.do === 'wipe' && item.target === name,
+        (earlierAction) => earlierAction.do === 'wipe' && earlierAction.target === name,
       );
     if (
       entry.action.do === 'addMember' &&
@@ -110,7 +110,7 @@ export function createUnknownMemberFinding(
 
 /** A name like the next member's is probably not a typo, so suggest adding a member. */
 function suggestMember(name: string, known: readonly string[]): string {
-  const isNext = name === `e${known.filter((item) => /^e\d$/.test(item)).length + 1}`;
+  const isNext = name === `e${known.filter((knownName) => /^e\d$/.test(knownName)).length + 1}`;
   return isNext && known.includes('e1')
     ? `write members: ${name.slice(1)} under cluster.etcd, or name one of ${known.join(', ')}`
     : formatSuggestion(name, known);

@@ -103,7 +103,7 @@ function matchesEvent(event: SimEvent, pattern: EventPattern): boolean {
   if (body === type && (event.kind === 'message' || event.kind === 'dropped')) {
     const fields = {
       ...event.body,
-      ...('message' in event.body ? { message: messageType(event.body.message) } : {}),
+      ...('message' in event.body ? { message: getMessageType(event.body.message) } : {}),
     };
     return (
       (pattern.member === null || getShortName(event.to) === pattern.member) &&
@@ -118,7 +118,7 @@ function matchesEvent(event: SimEvent, pattern: EventPattern): boolean {
   );
 }
 
-function messageType(message: unknown): unknown {
+function getMessageType(message: unknown): unknown {
   return (message as { type?: unknown } | null)?.type;
 }
 

@@ -98,7 +98,7 @@ type Schema = v.GenericSchema;
 export function toFindings(schema: Schema, issues: readonly Issue[]): Finding[] {
   const findings = issues.flatMap((issue) => convertIssue(schema, issue));
   const unique = new Map(
-    findings.map((item) => [`${item.message} at ${JSON.stringify(item.path)}`, item]),
+    findings.map((finding) => [`${finding.message} at ${JSON.stringify(finding.path)}`, finding]),
   );
   return [...unique.values()];
 }
@@ -192,9 +192,9 @@ function reportUnionMismatch(schema: Schema, issue: Issue, path: DocumentPath): 
     const alternative = likelyShape as unknown as Schema;
     const inner = v.safeParse(alternative, input);
     if (!inner.success)
-      return toFindings(alternative, inner.issues).map((item) => ({
-        ...item,
-        path: [...path, ...item.path],
+      return toFindings(alternative, inner.issues).map((finding) => ({
+        ...finding,
+        path: [...path, ...finding.path],
       }));
   }
   const { message, remedy } = describeIssue(issue, getFieldNames(shapes));

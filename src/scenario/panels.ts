@@ -146,7 +146,7 @@ const namespacePanel = definePanel({
 });
 
 /** Panel that shows the controllers as lanes of one process. */
-const lanesPanel = definePanel({
+const controllersPanel = definePanel({
   name: 'controllers',
   title: { en: 'Controllers', ko: '컨트롤러' },
   area: 'main',
@@ -209,7 +209,7 @@ const storePanel = definePanel({
   },
 });
 
-/** The `copies` figure as a live panel on the viewer's branch. */
+/** The `owners` figure as a live panel on the viewer's branch. */
 const copiesPanel = definePanel({
   name: 'copies',
   title: { en: 'Picture', ko: '그림' },
@@ -344,7 +344,7 @@ export const PANELS = [
   placementPanel,
   pipelinePanel,
   disksPanel,
-  lanesPanel,
+  controllersPanel,
   heartbeatsPanel,
   cloudPanel,
   zonesPanel,

@@ -50,7 +50,7 @@ const commit = v.strictObject({
 });
 
 /** In a consistency lab, a name includes its lane: `etcd/c5`. */
-const party = v.union(
+const participantName = v.union(
   [name, v.pipe(v.string(), v.regex(/^[a-z][a-z0-9-]*\/[a-z][a-z0-9-]*$/))],
   'write a name such as e1, or in a laboratory etcd/c5',
 );
@@ -58,8 +58,8 @@ const party = v.union(
 const event = v.strictObject({
   type: v.pipe(v.string('write a message type or a kind of note'), v.minLength(1)),
   member: v.optional(v.nullable(name), null),
-  from: v.optional(v.nullable(party), null),
-  to: v.optional(v.nullable(party), null),
+  from: v.optional(v.nullable(participantName), null),
+  to: v.optional(v.nullable(participantName), null),
   where: v.optional(v.record(v.string(), scalar), {}),
 });
 

@@ -54,8 +54,8 @@ export function parseScenarioFile(text: string, lineCounter = new LineCounter())
   const allDocuments = [...parseAllDocuments(text, options)];
   const isEmpty = ({ contents, errors }: Document) =>
     errors.length === 0 && (contents === null || (isScalar(contents) && contents.value === null));
-  const scenarioIndex = allDocuments.findIndex((item) =>
-    /^orrery\//.test(String(item.get?.('apiVersion'))),
+  const scenarioIndex = allDocuments.findIndex((yamlDocument) =>
+    /^orrery\//.test(String(yamlDocument.get?.('apiVersion'))),
   );
   const position = Math.max(0, scenarioIndex);
   const manifests =
@@ -70,7 +70,7 @@ export function parseScenarioFile(text: string, lineCounter = new LineCounter())
       : [];
   return {
     scenario: allDocuments[position] ?? new Document(null),
-    manifests: manifests.filter((item, i) => i !== position && !isEmpty(item)),
+    manifests: manifests.filter((yamlDocument, i) => i !== position && !isEmpty(yamlDocument)),
   };
 }
 
@@ -151,8 +151,10 @@ function toCombinedValue({ scenario, manifests }: ScenarioFile): unknown {
   const value: unknown = scenario.toJS({ maxAliasCount: MAX_ALIASES });
   if (manifests.length === 0 || typeof value !== 'object' || value === null) return value;
   const { objects = [] } = value as { readonly objects?: unknown };
-  const others = manifests.map((item) => item.toJS({ maxAliasCount: MAX_ALIASES }) as unknown);
-  return Array.isArray(objects) ? { ...value, objects: [...objects, ...others] } : value;
+  const manifestValues = manifests.map(
+    (manifest) => manifest.toJS({ maxAliasCount: MAX_ALIASES }) as unknown,
+  );
+  return Array.isArray(objects) ? { ...value, objects: [...objects, ...manifestValues] } : value;
 }
 
 /**
@@ -212,14 +214,17 @@ export function locateFindings(text: string, findings: readonly Finding[]): Prob
   const file = parseScenarioFile(text, lines);
   // Findings about a parsed scenario use the current key names, and the text may have the old ones.
   const hasKey = (path: Finding['path']) => file.scenario.hasIn(path);
-  return findings.map((item) =>
-    locateFinding(file, lines, { ...item, path: toWrittenPath(item.path, hasKey) }),
+  return findings.map((finding) =>
+    locateFinding(file, lines, { ...finding, path: toWrittenPath(finding.path, hasKey) }),
   );
 }
 
 function dedupeProblems(problems: readonly Problem[]): Problem[] {
   const unique = new Map(
-    problems.map((item) => [`${item.line} ${item.column} ${item.message} ${item.remedy}`, item]),
+    problems.map((problem) => [
+      `${problem.line} ${problem.column} ${problem.message} ${problem.remedy}`,
+      problem,
+    ]),
   );
   return [...unique.values()];
 }

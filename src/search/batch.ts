@@ -114,7 +114,7 @@ class SearchBatch {
       search,
       this.modules,
     );
-    const blind = search.goal.parts.flatMap(({ path, event, text }, i) =>
+    const unobservedParts = search.goal.parts.flatMap(({ path, event, text }, i) =>
       this.observedGoalParts.has(i) ? [] : (path ?? (event === undefined ? [] : text)),
     );
     const { runs, shrinking, failed, isConstant } = this;
@@ -124,7 +124,7 @@ class SearchBatch {
       shrinking,
       actionsBefore: best.done.length,
       best: result,
-      blind,
+      blind: unobservedParts,
       failed,
       isConstant,
     };
@@ -219,8 +219,8 @@ class SearchBatch {
   private runPlan(plan: SearchPlan, parent: Trial | null): Trial | null {
     const key = getSetupKey(plan);
     if (!this.scenarios.has(key)) {
-      const read = readDocument(buildPlanDocument(this.search, plan));
-      this.scenarios.set(key, 'scenario' in read ? read.scenario : null);
+      const readResult = readDocument(buildPlanDocument(this.search, plan));
+      this.scenarios.set(key, 'scenario' in readResult ? readResult.scenario : null);
     }
     const scenario = this.scenarios.get(key) ?? null;
     if (scenario === null) return null;
@@ -263,14 +263,26 @@ class SearchBatch {
     if (scenario.cluster.kube !== null) return [];
     const plan = getExecutedPlan(trial);
     const at = trial.triggers.find(({ state }) => state.world.step >= trial.peak.step);
-    const trigger = trial.peak.near > 0 ? at : trial.triggers.find(({ what }) => what === 'leader');
-    const withFault = [0, 1, 2].flatMap((further) =>
+    const trigger =
+      trial.peak.near > 0
+        ? at
+        : trial.triggers.find(({ what: triggerKind }) => triggerKind === 'leader');
+    const withFault = [0, 1, 2].flatMap((targetOffset) =>
       trigger === undefined || plan.actions.length >= maxActions
         ? []
         : this.getApplicableFaults(plan)
-            .map((fault) => ({ fault, what: trigger.what, nth: trigger.nth, plus: 0, further }))
+            .map((fault) => ({
+              fault,
+              what: trigger.what,
+              nth: trigger.nth,
+              plus: 0,
+              further: targetOffset,
+            }))
             .map((planned) => ({ ...plan, actions: [...plan.actions, planned] }))
-            .map((item) => ({ candidate: item, rank: 1_000 * further + this.randomInt(2_000) })),
+            .map((item) => ({
+              candidate: item,
+              rank: 1_000 * targetOffset + this.randomInt(2_000),
+            })),
     );
     const otherSettings = Array.from({ length: plan.actions.length > 0 ? 12 : 0 }, () => ({
       candidate: this.randomizePlan(plan),
@@ -312,13 +324,13 @@ class SearchBatch {
     const next = triggers.findIndex(({ state }) => state.world.step >= peak.step);
     // A fault that blocks controllers must be in place before they act.
     const first = Math.max(0, next - (this.search.scenario.cluster.kube === null ? 0 : 3));
-    const near =
+    const nearbyTriggers =
       peak.near > 0 && next >= 0 ? triggers.slice(first, next + 1 + this.randomInt(3)) : [];
-    const what = this.pickRandom([...new Set(triggers.map((trigger) => trigger.what))]);
+    const triggerKind = this.pickRandom([...new Set(triggers.map((trigger) => trigger.what))]);
     const trigger = this.pickRandom(
-      near.length > 0 && this.randomInt(4) > 0
-        ? near
-        : triggers.filter((item) => item.what === what),
+      nearbyTriggers.length > 0 && this.randomInt(4) > 0
+        ? nearbyTriggers
+        : triggers.filter((item) => item.what === triggerKind),
     );
     const candidates =
       this.untriedFaults.length > 0 ? this.untriedFaults : this.getApplicableFaults(plan);
@@ -330,12 +342,12 @@ class SearchBatch {
       trigger.what === 'clock'
         ? 1_000 * this.randomInt(Math.ceil(until / 8_000))
         : (this.pickRandom(ACTION_DELAYS_US) ?? 0);
-    const further = this.randomInt(2) === 0 ? 0 : this.randomInt(5);
-    const planned = { fault, what: trigger.what, nth: trigger.nth, plus, further };
+    const targetOffset = this.randomInt(2) === 0 ? 0 : this.randomInt(5);
+    const planned = { fault, what: trigger.what, nth: trigger.nth, plus, further: targetOffset };
     // A lasting goal may need a majority down, and the first of two such faults makes no progress
     // alone.
     if (this.search.goal.lasts > 0 && this.randomInt(4) === 0)
-      return [planned, { ...planned, further: further + 1 }];
+      return [planned, { ...planned, further: targetOffset + 1 }];
     const undoFault = FAULTS.find(({ name }) => name === fault.undone);
     if (undoFault === undefined || this.randomInt(3) > 0) return [planned];
     return [

@@ -37,10 +37,10 @@ function createEventProbe({
     before,
     event,
     world,
-    watched,
+    runContext,
   ) => {
     const matchesEvent = (fieldValues: typeof where) =>
-      compileCondition({ event: { ...pattern, where: fieldValues }, after: '' }, watched)(
+      compileCondition({ event: { ...pattern, where: fieldValues }, after: '' }, runContext)(
         event,
         world,
       );

@@ -229,16 +229,16 @@ export function createFaultEntry(
   world: ClusterWorld,
   runContext: RunContext,
 ): PlainDocument | null {
-  const { names: machines, voters } = getVisibleHosts(world, runContext);
+  const { names: hosts, voters } = getVisibleHosts(world, runContext);
   const objects = <O>(resource: string) => {
     const outcome: Partial<Pick<ObjectOutcome, 'objects'>> = getOutcome(world, runContext);
     return Object.values(outcome.objects?.[resource] ?? {}) as O[];
   };
-  const components = machines.filter((name) =>
+  const components = hosts.filter((name) =>
     CONTROL_PLANE_KINDS.some((kind) => world.entities.get(`${kind}/${name}`) !== undefined),
   );
   const hasKube = runContext.cluster.kube !== null;
-  const candidates = fault.getCandidates({ voters, hosts: machines, components, objects, hasKube });
+  const candidates = fault.getCandidates({ voters, hosts, components, objects, hasKube });
   const first = Math.max(
     0,
     candidates.findIndex(([host]) => host === actor),

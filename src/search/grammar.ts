@@ -190,7 +190,7 @@ function compileClause(clause: GoalClause): GoalPart {
   if (kind === 'event' && name !== '')
     return compileEventClause(text, name, value.match(/\S+/g) ?? []);
   if (kind === 'path' && value !== '') return parsePathPart(text, name, sign, parseLiteral(value));
-  const names = PRESET_GOALS.map((item) => item.name);
+  const names = PRESET_GOALS.map((presetGoal) => presetGoal.name);
   const [en, ko] = suggestName(text, names);
   throw createSearchError(
     text === ''
@@ -232,5 +232,5 @@ function parsePathPart(text: string, path: string, sign: string, expected: Liter
       ],
       ['write a number, or use = or ~', '숫자를 쓰거나 = 또는 ~ 기호를 쓰세요'],
     );
-  return { text, criterion: { kind: 'path', path, sign, expected: expected }, path };
+  return { text, criterion: { kind: 'path', path, sign, expected }, path };
 }

@@ -68,23 +68,25 @@ interface CommittedPosition {
 function scoreUnsafeElection(
   world: ClusterWorld,
   members: readonly MemberState[],
-  promised: CommittedPosition,
+  committed: CommittedPosition,
 ): number {
   const lacks = (log: RaftLog) =>
-    promised.index > log.snapshot.index && getTermAt(log, promised.index) !== promised.term;
+    committed.index > log.snapshot.index && getTermAt(log, committed.index) !== committed.term;
   let near = 0;
   for (const { disk, raft } of members) {
     if (!lacks(disk.log)) continue;
     const wouldVote = (log: RaftLog) => isUpToDate(log, lastIndex(disk.log), lastTerm(disk.log));
-    const voters = members.filter((item) => wouldVote(item.disk.log));
+    const voters = members.filter((member) => wouldVote(member.disk.log));
     const needed = getQuorumSize(raft.config.voters.length);
     if (voters.length < needed) continue;
-    const certain = voters.filter((item) => item.status === 'stopped' || wouldVote(item.raft.log));
-    const leaders = members.filter(
-      (item) => item.status === 'running' && item.raft.role === 'leader',
+    const certain = voters.filter(
+      (member) => member.status === 'stopped' || wouldVote(member.raft.log),
     );
-    const cutOff = certain.filter((item) =>
-      leaders.every(({ raft: { id } }) => isCutBetween(world.network, id, item.raft.id)),
+    const leaders = members.filter(
+      (member) => member.status === 'running' && member.raft.role === 'leader',
+    );
+    const cutOff = certain.filter((member) =>
+      leaders.every(({ raft: { id } }) => isCutBetween(world.network, id, member.raft.id)),
     );
     const runningCutOff = cutOff.filter(({ status }) => status === 'running');
     const steps = [certain, cutOff, runningCutOff].map(({ length }) =>
@@ -101,10 +103,10 @@ function scoreUnsafeElection(
  */
 function scoreSafetyRisk(
   world: ClusterWorld,
-  promised: CommittedPosition | undefined,
+  committed: CommittedPosition | undefined,
 ): ProbeReading<never> {
   const members = listMembers(world).filter(({ raft }) => raft.config.voters.includes(raft.id));
-  let near = promised === undefined ? 0 : scoreUnsafeElection(world, members, promised);
+  let near = committed === undefined ? 0 : scoreUnsafeElection(world, members, committed);
   for (const { raft: first, status } of members)
     for (const { raft: other, status: otherStatus } of members) {
       if (first === other) continue;
@@ -257,7 +259,7 @@ function getAcknowledgedOperation(
   const written = isRead ? `${STEADY_CLIENTS.key}=${text}` : String(label).replace('put ', '');
   const entry = listMembers(world)
     .flatMap(({ raft }) => raft.log.entries.slice().filter(({ index }) => index <= raft.commit))
-    .findLast((item) => formatEntry(item) === written);
+    .findLast((logEntry) => formatEntry(logEntry) === written);
   // An entry compacted into a snapshot has no index to check.
   if (entry === undefined && (!isRead || /^\d+$/.test(String(text)))) return null;
   return {
@@ -391,7 +393,7 @@ function createObjectProbe<M>(
   };
 }
 
-/** `says` receives the object's name. */
+/** `describe` receives the object's name. */
 function toObjectReading(
   object: KubeObject | undefined,
   description: (name: string) => LocalizedText,
@@ -409,7 +411,7 @@ export const pendingWithRoom = createObjectProbe(({ all }) => {
     const nodePods = pods.filter(({ spec }) => spec.nodeName === node.metadata.name);
     const allocatable = getNodeAllocatable(node);
     const getRequested = (resource: string) =>
-      nodePods.reduce((sum, item) => sum + (getPodRequests(item).requests[resource] ?? 0), 0);
+      nodePods.reduce((sum, nodePod) => sum + (getPodRequests(nodePod).requests[resource] ?? 0), 0);
     return (
       nodePods.length < (allocatable.pods ?? 0) &&
       getPodRequests(pod).needs.every(
@@ -448,7 +450,7 @@ export const tooManyPods = createObjectProbe(
           metadata.namespace === namespace && selectorMatches(spec.selector, metadata.labels ?? {}),
       ).length;
     const owners = [...all<Deployment>('deployments'), ...all<Deployment>('statefulsets')];
-    const match = owners.find((item) => countRunning(item) > item.spec.replicas);
+    const match = owners.find((workload) => countRunning(workload) > workload.spec.replicas);
     const liveUids = all<Pod>('pods').flatMap(({ metadata }) =>
       metadata.deletionTimestamp ? [] : metadata.uid,
     );
@@ -472,8 +474,8 @@ export const tooManyPods = createObjectProbe(
 export const rollingOut = createObjectProbe<Readonly<Record<string, string>>>(
   ({ all }, before = {}) => {
     const memory = { ...before };
-    const rolling = all<Deployment>('deployments').filter((item) => {
-      const { spec, status, metadata } = item;
+    const rolling = all<Deployment>('deployments').filter((deployment) => {
+      const { spec, status, metadata } = deployment;
       const template = JSON.stringify(spec.template);
       // The same test as `kubectl rollout status`.
       const isComplete =
@@ -481,8 +483,8 @@ export const rollingOut = createObjectProbe<Readonly<Record<string, string>>>(
         [status.updatedReplicas, status.replicas, status.availableReplicas].every(
           (count) => (count ?? 0) === spec.replicas,
         );
-      if (isComplete) memory[getObjectKey(item)] = template;
-      return (memory[getObjectKey(item)] ?? template) !== template;
+      if (isComplete) memory[getObjectKey(deployment)] = template;
+      return (memory[getObjectKey(deployment)] ?? template) !== template;
     });
     const [match] = rolling;
     if (match === undefined) return { near: 0, memory };

@@ -29,10 +29,10 @@ export function buildSearchResult(
   const { at, step, about, near } = peak;
   const baseDocument = buildPlanDocument(search, plan);
   const baseTimeline = Array.isArray(baseDocument.timeline) ? baseDocument.timeline : [];
-  const added = done.filter((item) => item.at <= at).map(({ entry }) => entry);
+  const addedEntries = done.filter((item) => item.at <= at).map(({ entry }) => entry);
   // Long enough to show the consequences.
   const until = serializeDuration(Math.max(Math.ceil(at / 1e6) * 1e6 + 3e6, search.scenario.until));
-  const document = { ...baseDocument, until, timeline: [...baseTimeline, ...added] };
+  const document = { ...baseDocument, until, timeline: [...baseTimeline, ...addedEntries] };
   const scenario = parseScenarioOrThrow(document);
   const { system, world } = compileRun({ scenario, seed: plan.seed, actions: [] }, modules);
   let digest = EMPTY_DIGEST;
@@ -45,7 +45,7 @@ export function buildSearchResult(
   const before = timed.slice(0, baseTimeline.length).filter((item) => item.at <= at);
   const isListable =
     before.length <= MAX_READABLE_ACTIONS && scenario.timeline.every((item) => item.at !== null);
-  const changed = Object.entries(plan.settings).filter(
+  const changedSettings = Object.entries(plan.settings).filter(
     ([path, value]) => value !== getByPath(search.document, path),
   );
   const description = localize((lang) => {
@@ -63,7 +63,7 @@ export function buildSearchResult(
     fingerprint: formatFingerprint(digest),
     addedActions: timed.slice(baseTimeline.length),
     scenarioActions: isListable ? before : null,
-    settings: Object.fromEntries(changed),
+    settings: Object.fromEntries(changedSettings),
   };
   return {
     ...result,

@@ -20,7 +20,10 @@ export interface SearchResult {
    * A complete document with the settings, seed and actions, and lesson steps that narrate them.
    */
   readonly document: PlainDocument;
-  /** The telling instant: its time, the events before it, what is to be selected there, and the trace's fingerprint. */
+  /**
+   * The key instant: its time, the number of events before it, what to select there, and the
+   * trace's fingerprint.
+   */
   readonly at: Micros;
   readonly step: number;
   readonly about: string;
@@ -79,16 +82,17 @@ export function describeRun(
   lang: Lang,
 ) {
   const { partOfScenario } = texts[lang];
-  const toLines = (all: readonly UserAction[], kind: 'given' | 'added') =>
-    all.map(({ at, action }) => ({
+  const toLines = (userActions: readonly UserAction[], kind: 'given' | 'added') =>
+    userActions.map(({ at, action }) => ({
       at,
       kind,
       words: describeAction(action, lang) + (kind === 'given' ? ` (${partOfScenario})` : ''),
     }));
-  const done = [...toLines(scenarioActions ?? [], 'given'), ...toLines(addedActions, 'added')].sort(
-    (a, b) => a.at - b.at,
-  );
-  return [...done, { at, kind: 'end' as const, words: summary[lang] }];
+  const actionLines = [
+    ...toLines(scenarioActions ?? [], 'given'),
+    ...toLines(addedActions, 'added'),
+  ].sort((a, b) => a.at - b.at);
+  return [...actionLines, { at, kind: 'end' as const, words: summary[lang] }];
 }
 
 /** Lists how a run differs from the scenario that it is based on. */
@@ -151,14 +155,17 @@ export interface SearchWarnings {
 }
 
 /** Merges the warnings of several batches. An empty list gives no warnings. */
-export function mergeWarnings(all: readonly SearchWarnings[]): SearchWarnings {
-  const failed = all.flatMap((item) => item.failed ?? []);
+export function mergeWarnings(batchWarnings: readonly SearchWarnings[]): SearchWarnings {
+  const failed = batchWarnings.flatMap((item) => item.failed ?? []);
   const representative = failed.find(({ isOfModel }) => isOfModel) ?? failed[0];
   const runs = failed.reduce((sum, item) => sum + item.runs, 0);
   return {
-    blind: all[0]?.blind.filter((part) => all.every(({ blind }) => blind.includes(part))) ?? [],
+    blind:
+      batchWarnings[0]?.blind.filter((part) =>
+        batchWarnings.every(({ blind }) => blind.includes(part)),
+      ) ?? [],
     failed: representative === undefined ? null : { ...representative, runs },
-    isConstant: all.some(({ isConstant }) => isConstant),
+    isConstant: batchWarnings.some(({ isConstant }) => isConstant),
   };
 }
 

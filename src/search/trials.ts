@@ -124,12 +124,12 @@ export function runTrial(
     // A run that just improved gets time to improve further, and a goal that holds is followed for
     // its full duration.
     const end = Math.max(scenario.until, Math.min(peak.at, scenario.until) + scenario.until / 2);
-    const isBegun = held !== null && held.since <= end;
+    const isHolding = held !== null && held.since <= end;
     const next = catchModelError(() =>
-      step(system, world, isBegun ? Number.POSITIVE_INFINITY : end),
+      step(system, world, isHolding ? Number.POSITIVE_INFINITY : end),
     );
     // If no events remain, a goal that holds will hold forever.
-    if (next === null && isBegun) state = { ...state, peak: createBestScore(1, state, goal) };
+    if (next === null && isHolding) state = { ...state, peak: createBestScore(1, state, goal) };
     if (next instanceof ModelError) failure = { message: next.message, isOfModel: true };
     else if (world.step >= MAX_TRIAL_EVENTS)
       failure = {

@@ -492,7 +492,7 @@ export interface RunHistory {
   view(event: SimEvent): EventView;
 }
 
-/** The point of a run that a query is about. Later events do not change the result. */
+/** The point in a run that a query is about. Later events do not change the result. */
 export interface QueryContext {
   readonly history: RunHistory;
   readonly world: ClusterWorld;
@@ -510,9 +510,9 @@ export interface QueryHandlers {
   /** The entity kinds that these handlers cover. */
   readonly kinds: readonly string[];
   /** The component's own queries, by globally unique name. The page calls them with `query`. */
-  readonly queries: Readonly<Record<string, (moment: QueryContext, request: never) => unknown>>;
+  readonly queries: Readonly<Record<string, (context: QueryContext, request: never) => unknown>>;
   /** Explains the state of the selection; null if the selection belongs to another component. */
-  explain?(moment: QueryContext, selection: string): Explanation | null;
+  explain?(context: QueryContext, selection: string): Explanation | null;
   /**
    * Explains an event at one of the component's entities; null if there is nothing to add to the
    * received message.
@@ -527,17 +527,17 @@ export interface QueryHandlers {
    * Returns the latest event for a selection; null if there is none or the selection belongs to
    * another component.
    */
-  findEvent?(moment: QueryContext, selection: string): EventId | null;
+  findEvent?(context: QueryContext, selection: string): EventId | null;
   /**
    * Builds extra view objects for lesson figures, under the component's own keys. Computed only for
    * the few instants of a scene.
    */
   buildFigureViews?(
-    moment: QueryContext,
+    context: QueryContext,
     lesson: LessonContext,
   ): Iterable<readonly [string, object]>;
   /** Returns the statechart that runs at an address, or null. */
-  actor?(moment: QueryContext, address: string): StatechartActor | null;
+  actor?(context: QueryContext, address: string): StatechartActor | null;
 }
 
 /** The lesson that figure views are built for. */

@@ -44,7 +44,7 @@ export function getVisibleHosts(
 }
 
 /**
- * Creates the view of the world that action definitions use. `getProcessKinds` are the entity kinds
+ * Creates the view of the world that action definitions use. `processKinds` are the entity kinds
  * that count as processes.
  */
 export function createActionContext(
@@ -56,7 +56,7 @@ export function createActionContext(
   const ids = [...world.entities.keys()];
   const resolveName = (name: string) => resolveMemberAlias(world, name);
   return {
-    resolveName: resolveName,
+    resolveName,
     getHosts: () => getHostNames(ids, modules),
     getHostsInZone: (zone) => zones[zone] ?? [],
     findProcesses: (name) => {

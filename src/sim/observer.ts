@@ -101,11 +101,11 @@ function isUndelivered({ kind, notes }: SimEvent): boolean {
  */
 export function toPastMessageView(event: SimEvent): FlightView | null {
   const { id, at, from, to, causes } = event;
-  const ended = { from, to, cause: causes[0] ?? -1 };
+  const route = { from, to, cause: causes[0] ?? -1 };
   if (event.kind === 'dropped') {
     const { message, sentAt, dueAt, reason } = event.body as DroppedBody;
     return createMessageView(`flight/d${id}`, message, {
-      ...ended,
+      ...route,
       sentAt,
       dueAt,
       dropped: {
@@ -119,7 +119,7 @@ export function toPastMessageView(event: SimEvent): FlightView | null {
   if (event.kind !== 'message' || getObserver(getEntityKind(from)).describeMessage === undefined)
     return null;
   return createMessageView(`flight/d${id}`, event.body, {
-    ...ended,
+    ...route,
     sentAt: event.sentAt,
     dueAt: at,
     dropped: isUndelivered(event) ? { at, reason: 'stopped', fraction: 1 } : null,

@@ -73,7 +73,7 @@ const IMAGE_FIELD = /^Pod\.spec\.(initC|c)ontainers\.\d+\.image$/;
 /** Matches up to about 16Mi, including `128m` and `128`, where the unit is a mistake. */
 const TINY_MEMORY_LIMIT = /^(([1-9]|1[0-6])Mi?|[1-9]\d{0,3}(Ki|k)|[1-9]\d{0,6}m?)$/;
 
-/** What one would expect of the idle kinds. */
+/** What a real cluster would do with each inert kind. */
 const INERT_KIND_HINTS = {
   Ingress: 'a real ingress controller routes requests by it',
   IngressClass: 'the controller that it names does not run here',

@@ -96,7 +96,7 @@ export function getInitialBranchSet(
   const scenarioBranches = getScenarioBranches(scenario, lang);
   // A link's branch replaces the scenario's branch of the same name.
   const list = [ORIGINAL_BRANCH, ...scenarioBranches, ...linked].filter(
-    (item, i, all) => all.findLastIndex(({ name }) => name === item.name) === i,
+    (branch, i, all) => all.findLastIndex(({ name }) => name === branch.name) === i,
   );
   const newestLinked = linked.at(-1)?.name;
   return {
@@ -121,8 +121,8 @@ export function addActions(
   if (current.parent !== null && isPresent) {
     const extended = { ...current, actions: [...current.actions, ...newActions] };
     const list = branches.list.map((item) => (item === current ? extended : item));
-    const forest = { list, current: current.name };
-    return recordEdit(branches, cursor, forest, {
+    const branchSet = { list, current: current.name };
+    return recordEdit(branches, cursor, branchSet, {
       kind: 'act',
       actions: newActions,
       evicted: null,
@@ -137,8 +137,8 @@ export function addActions(
     parent: current.name,
     from: firstAt,
   };
-  const forest = { list: [...list, branch], current: name };
-  return recordEdit(branches, cursor, forest, { kind: 'act', actions: newActions, evicted });
+  const branchSet = { list: [...list, branch], current: name };
+  return recordEdit(branches, cursor, branchSet, { kind: 'act', actions: newActions, evicted });
 }
 
 /**
@@ -156,22 +156,22 @@ export function addActionsAtStart(
   const keptActions = current.actions.filter(
     ({ at, action }) => at > 0 || !kinds.has(getActionKind(action)),
   );
-  const changed = [...newActions, ...keptActions];
+  const mergedActions = [...newActions, ...keptActions];
   if (current.parent !== null) {
     const list = branches.list.map((item) =>
-      item === current ? { ...item, actions: changed, from: 0 } : item,
+      item === current ? { ...item, actions: mergedActions, from: 0 } : item,
     );
-    const forest = { list, current: current.name };
-    return recordEdit(branches, cursor, forest, {
+    const branchSet = { list, current: current.name };
+    return recordEdit(branches, cursor, branchSet, {
       kind: 'act',
       actions: newActions,
       evicted: null,
     });
   }
   const { list, name, evicted } = allocateBranchName(branches);
-  const branch: Branch = { name, label: '', actions: changed, parent: current.name, from: 0 };
-  const forest = { list: [...list, branch], current: name };
-  return recordEdit(branches, cursor, forest, { kind: 'act', actions: newActions, evicted });
+  const branch: Branch = { name, label: '', actions: mergedActions, parent: current.name, from: 0 };
+  const branchSet = { list: [...list, branch], current: name };
+  return recordEdit(branches, cursor, branchSet, { kind: 'act', actions: newActions, evicted });
 }
 
 /** `reads` is set per lane; every other kind applies to the whole run. */
@@ -188,7 +188,7 @@ function allocateBranchName({ list, current }: BranchSet): {
   readonly name: string;
   readonly evicted: Branch | null;
 } {
-  const freeName = BRANCH_NAMES.find((name) => list.every((item) => item.name !== name));
+  const freeName = BRANCH_NAMES.find((name) => list.every((branch) => branch.name !== name));
   if (freeName !== undefined) return { list, name: freeName, evicted: null };
   const evicted = list.find(({ name, parent }) => parent !== null && name !== current) ?? null;
   if (evicted === null) return { list, name: 'D', evicted };
@@ -198,30 +198,30 @@ function allocateBranchName({ list, current }: BranchSet): {
 /** The removed branch's children are reparented to its parent. */
 function removeBranch(list: readonly Branch[], removed: Branch): Branch[] {
   return list
-    .filter((item) => item !== removed)
-    .map((item) =>
-      item.parent === removed.name
-        ? { ...item, parent: removed.parent, from: Math.min(removed.from, item.from) }
-        : item,
+    .filter((branch) => branch !== removed)
+    .map((branch) =>
+      branch.parent === removed.name
+        ? { ...branch, parent: removed.parent, from: Math.min(removed.from, branch.from) }
+        : branch,
     );
 }
 
 function recordEdit(
   before: Branches,
   cursor: Cursor,
-  forest: BranchSet,
+  branchSet: BranchSet,
   edit: BranchEdit,
 ): Branches {
   const { list, current, past } = before;
   return {
-    ...forest,
+    ...branchSet,
     past: [...past, { forest: { list, current }, cursor, edit }].slice(-MAX_UNDO_ENTRIES),
     future: [],
   };
 }
 
 export function switchToBranch(branches: Branches, name: string): Branches {
-  return branches.list.some((item) => item.name === name)
+  return branches.list.some((branch) => branch.name === name)
     ? { ...branches, current: name }
     : branches;
 }
@@ -233,15 +233,15 @@ export function renameBranch(
   cursor: Cursor,
 ): Branches {
   const label = rawLabel.trim().slice(0, MAX_BRANCH_LABEL_CHARS);
-  const before = branches.list.find((item) => item.name === name);
+  const before = branches.list.find((branch) => branch.name === name);
   if (before === undefined || before.label === label) return branches;
-  const list = branches.list.map((item) => (item === before ? { ...item, label } : item));
-  const forest = { list, current: branches.current };
-  return recordEdit(branches, cursor, forest, { kind: 'rename', name, label });
+  const list = branches.list.map((branch) => (branch === before ? { ...branch, label } : branch));
+  const branchSet = { list, current: branches.current };
+  return recordEdit(branches, cursor, branchSet, { kind: 'rename', name, label });
 }
 
 export function dropBranch(branches: Branches, name: string, cursor: Cursor): Branches {
-  const removed = branches.list.find((item) => item.name === name);
+  const removed = branches.list.find((branch) => branch.name === name);
   if (removed === undefined || removed.parent === null) return branches;
   const list = removeBranch(branches.list, removed);
   const current = branches.current === name ? removed.parent : branches.current;

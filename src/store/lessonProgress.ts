@@ -40,20 +40,20 @@ function updateVisit(
   lesson: string,
   change: (before: Omit<LessonVisit, 'lesson'>) => Omit<LessonVisit, 'lesson'>,
 ): void {
-  store.setState(({ done }) => {
-    const before = findVisit(done, lesson) ?? { step: 0, isFinished: false };
+  store.setState(({ done: progress }) => {
+    const before = findVisit(progress, lesson) ?? { step: 0, isFinished: false };
     return {
-      done: [...done.filter((entry) => entry.lesson !== lesson), { lesson, ...change(before) }],
+      done: [...progress.filter((visit) => visit.lesson !== lesson), { lesson, ...change(before) }],
     };
   });
 }
 
-export function findVisit(done: LessonProgress, lesson: string): LessonVisit | null {
-  return done.find((entry) => entry.lesson === lesson) ?? null;
+export function findVisit(progress: LessonProgress, lesson: string): LessonVisit | null {
+  return progress.find((visit) => visit.lesson === lesson) ?? null;
 }
 
-export function isLessonFinished(done: LessonProgress, lesson: string): boolean {
-  return findVisit(done, lesson)?.isFinished ?? false;
+export function isLessonFinished(progress: LessonProgress, lesson: string): boolean {
+  return findVisit(progress, lesson)?.isFinished ?? false;
 }
 
 const STORAGE_KEY = 'orrery.lessons';
@@ -71,12 +71,12 @@ export function readProgress(getStorage: () => KeyValueStorage): LessonProgress 
  * Only the latest visit overrides what is stored; another tab may have newer progress for other
  * lessons.
  */
-export function writeProgress(getStorage: () => KeyValueStorage, done: LessonProgress): void {
+export function writeProgress(getStorage: () => KeyValueStorage, progress: LessonProgress): void {
   const merged = new Map<string, LessonVisit>();
-  for (const entry of [...done, ...readProgress(getStorage), ...done.slice(-1)]) {
-    const isFinished = entry.isFinished || merged.get(entry.lesson)?.isFinished === true;
-    merged.delete(entry.lesson);
-    merged.set(entry.lesson, { ...entry, isFinished });
+  for (const visit of [...progress, ...readProgress(getStorage), ...progress.slice(-1)]) {
+    const isFinished = visit.isFinished || merged.get(visit.lesson)?.isFinished === true;
+    merged.delete(visit.lesson);
+    merged.set(visit.lesson, { ...visit, isFinished });
   }
   try {
     getStorage().setItem(STORAGE_KEY, JSON.stringify([...merged.values()]));

@@ -66,12 +66,12 @@ export const EMPTY_RUN_STATE: Omit<State, 'place' | 'view' | 'done'> = {
 
 export function createOrreryStore(
   view: Partial<View> = {},
-  done: LessonProgress = NO_PROGRESS,
+  progress: LessonProgress = NO_PROGRESS,
 ): Store {
   return createStore<State>()(() => ({
     ...EMPTY_RUN_STATE,
     place: { page: 'opening' },
-    done,
+    done: progress,
     view: { ...DEFAULT_VIEW, ...view },
   }));
 }

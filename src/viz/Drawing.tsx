@@ -77,14 +77,14 @@ function useRovingFocus(
   svg: RefObject<SVGSVGElement | null>,
   onSelect: (id: string | null) => void,
 ) {
-  const current = useRef<string | null>(null);
+  const focusedId = useRef<string | null>(null);
 
   // After each draw, exactly one mark is reachable with Tab. New marks have no Tab stop, so nothing
   // needs to change while the current one still exists.
   const tabStop = useRef<SVGGElement | null>(null);
   useEffect(() => {
     const { current: before } = tabStop;
-    const focusedEntity = current.current ?? before?.dataset.entity;
+    const focusedEntity = focusedId.current ?? before?.dataset.entity;
     if (before?.isConnected === true && before.dataset.entity === focusedEntity) return;
     const marks = queryMarks(svg.current);
     tabStop.current =
@@ -102,7 +102,7 @@ function useRovingFocus(
         event.preventDefault();
         event.stopPropagation();
         if (next !== null) {
-          current.current = next.dataset.entity ?? null;
+          focusedId.current = next.dataset.entity ?? null;
           mark.setAttribute('tabindex', '-1');
           next.setAttribute('tabindex', '0');
           tabStop.current = next;
@@ -123,8 +123,8 @@ function useRovingFocus(
     (event: { target: EventTarget }) => {
       const mark = findMark(event.target);
       if (mark === null) return;
-      current.current = mark.dataset.entity ?? null;
-      onSelect(current.current);
+      focusedId.current = mark.dataset.entity ?? null;
+      onSelect(focusedId.current);
     },
     [onSelect],
   );

@@ -147,7 +147,7 @@ export function SheetPanel(props: PanelProps & { readonly sheets: SheetSpec }) {
       : (input: SheetInput) => layoutEmptyState(sheets, input);
   const drawing = layoutSheets(
     { ...sheets, layout },
-    { instant, size, bounds: bounds, show, lang, selection },
+    { instant, size, bounds, show, lang, selection },
   );
   // The toolbar and the workload view follow the workload that is drawn.
   const workload = drawing.marks.marks

@@ -324,9 +324,9 @@ export function interpolateMarks(
       return { ...mark, opacity: getSpanProgress(mark.timeSpan ?? [FADE_SPLIT_FRACTION, 1]) };
     const hasSwitched = progress >= (mark.timeSpan?.[0] ?? 1);
     const current = hasSwitched ? mark : previous;
-    const texts = (current.texts ?? []).map((word, i) => {
-      const [a = word, b = word] = [previous.texts?.[i], mark.texts?.[i]];
-      return { ...word, x: smoothstep(a.x, b.x, progress), y: smoothstep(a.y, b.y, progress) };
+    const texts = (current.texts ?? []).map((textMark, i) => {
+      const [a = textMark, b = textMark] = [previous.texts?.[i], mark.texts?.[i]];
+      return { ...textMark, x: smoothstep(a.x, b.x, progress), y: smoothstep(a.y, b.y, progress) };
     });
     return { ...current, ...interpolateAreas([previous, mark], progress), texts };
   });

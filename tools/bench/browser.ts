@@ -27,7 +27,7 @@ const UNTHROTTLED: NetworkProfile = { bytesPerSecond: Number.POSITIVE_INFINITY, 
 export async function withBrowserHarness<T>(
   work: (harness: BrowserHarness) => Promise<T>,
   {
-    line = UNTHROTTLED,
+    line: networkProfile = UNTHROTTLED,
     dist,
     root,
   }: {
@@ -54,7 +54,7 @@ export async function withBrowserHarness<T>(
           worker: { format: 'es' },
         }),
       });
-    const server = await startThrottledServer(dist ?? outDir, line);
+    const server = await startThrottledServer(dist ?? outDir, networkProfile);
     const asRoot = process.getuid?.() === 0;
     const browser = await playwright.launch({
       executablePath,

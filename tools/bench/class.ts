@@ -56,10 +56,10 @@ async function benchFollowers(
     externalBroker ?? `ws://127.0.0.1:${(server.address() as AddressInfo).port}${BROKER_PATH}`;
   const relay = await createRelay(broker);
   const secret = generateSecret();
-  let [isUp, voteCount] = [false, 0];
+  let [isPresenterConnected, voteCount] = [false, 0];
   const presenter = startPresenting(relay.address, secret, {
     line(state) {
-      isUp = state === 'connected';
+      isPresenterConnected = state === 'connected';
     },
     tally({ polls }) {
       voteCount = Object.values(polls.poll ?? {}).reduce((sum, votes) => sum + votes, 0);
@@ -115,7 +115,7 @@ async function benchFollowers(
     if (phones.length % 100 === 0)
       await waitUntil(() => connectedCount >= phones.length, 'phones have joined');
   }
-  await waitUntil(() => isUp && connectedCount >= count, 'all have joined');
+  await waitUntil(() => isPresenterConnected && connectedCount >= count, 'all have joined');
   for (let i = 0; i < PRESSES; i += 1) {
     await press(true);
     await Promise.all([waitForAllFollowers(), sleep(300)]);
@@ -124,7 +124,7 @@ async function benchFollowers(
 
   // The presenter continues while disconnected, and the class votes meanwhile.
   relay.setDisconnected(true);
-  await waitUntil(() => !isUp, 'the presenter is cut off');
+  await waitUntil(() => !isPresenterConnected, 'the presenter is cut off');
   await press(false);
   for (const [i, phone] of phones.entries()) phone.vote('poll', String(i % 3));
   await sleep(4_000);

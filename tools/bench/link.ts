@@ -39,7 +39,7 @@ export async function benchLink(): Promise<BenchResults> {
 
 /** Typical actions of a user in a lesson: partitions, crashes, restarts and heals. */
 export function createFiftyActions(until: number): UserAction[] {
-  const kinds: readonly Action[] = [
+  const sampleActions: readonly Action[] = [
     { do: 'isolate', target: 'follower' },
     {
       do: 'partition',
@@ -57,6 +57,6 @@ export function createFiftyActions(until: number): UserAction[] {
   ];
   return Array.from({ length: 50 }, (_, i) => ({
     at: Math.round(((i + 1) * until) / 52 / 1_000) * 1_000 + i * 137,
-    action: kinds[i % kinds.length] ?? { do: 'heal' },
+    action: sampleActions[i % sampleActions.length] ?? { do: 'heal' },
   }));
 }

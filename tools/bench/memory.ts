@@ -59,13 +59,13 @@ export async function measureHeap(name: string, hours: number): Promise<HeapMeas
   const bounds = createLimitsUpTo(Number.MAX_SAFE_INTEGER);
   const getHeapMb = createHeapMeter();
   const bare = await measureBareHeap(input, hours, getHeapMb);
-  const [sender, receiver] = [new RunViewEncoder(), new RunViewDecoder()];
-  const onGrown = (run: RunView) => receiver.unpack(structuredClone(sender.pack(run)));
+  const [encoder, decoder] = [new RunViewEncoder(), new RunViewDecoder()];
+  const onProgress = (run: RunView) => decoder.unpack(structuredClone(encoder.pack(run)));
   const player = new InProcessPlayer(bounds);
   let { frame } = await player.open(
     input,
     { at: 'start', branch: 'A', otherBranches: {}, breaks: [] },
-    { onProgress: onGrown, onRestarted: () => {} },
+    { onProgress, onRestarted: () => {} },
   );
   const [computed, played] = [[getHeapMb()], [getHeapMb()]];
   while (frame.at < frame.end.at) {
@@ -114,9 +114,9 @@ export function getGrowthPerHour(heapSizes: readonly number[]): number {
 /** `memory [etcd|kubernetes] [HOURS]` */
 export async function benchMemory({ names }: { names: readonly string[] }): Promise<BenchResults> {
   const [name = 'etcd', hours = '8'] = names;
-  const heapSizes = Number(hours) >= 3 ? await measureHeap(name, Number(hours)) : null;
-  if (heapSizes === null) return { usage: 'memory [etcd|kubernetes] [HOURS, 3 or more]' };
-  const { events, failure, computed, played, bare } = heapSizes;
+  const measurements = Number(hours) >= 3 ? await measureHeap(name, Number(hours)) : null;
+  if (measurements === null) return { usage: 'memory [etcd|kubernetes] [HOURS, 3 or more]' };
+  const { events, failure, computed, played, bare } = measurements;
   return {
     events,
     ...(failure !== null && { failure }),

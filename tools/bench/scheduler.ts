@@ -58,7 +58,7 @@ export async function benchScheduler(): Promise<BenchResults> {
   const speed = await measureMachineSpeed();
   const [raft = 0] = Object.values(speed).map(Number);
   const initialState = scheduler.bootstrap(createIdleScenario(0).cluster, 42, [])[0]
-    ?.state as SchedulerState; // the only scheduler
+    ?.state as SchedulerState; // The cluster has only one scheduler.
   const nodes = Array.from({ length: NODE_COUNT }, (_, i) => createNode(i));
   const running = Array.from({ length: RUNNING_POD_COUNT }, (_, i) =>
     createPod('old', i, `${100 + (i % 7) * 100}m`, { nodeName: `node-${i % NODE_COUNT}` }),
@@ -119,11 +119,11 @@ function scheduleWithAlgorithm(
   let next = 0;
   return pods.reduce((cache, pod) => {
     const snapshot = createSnapshot(cache, next);
-    const found = findFeasibleNodes(profile, pod, snapshot);
-    next = found.next;
-    const [best] = scoreNodes(profile, pod, found, { snapshot }).tied;
+    const filterResult = findFeasibleNodes(profile, pod, snapshot);
+    next = filterResult.next;
+    const [best] = scoreNodes(profile, pod, filterResult, { snapshot }).tied;
     if (best !== undefined) return placePod(cache, pod, best);
-    const { preemption } = runPostFilter(profile, pod, snapshot, found);
+    const { preemption } = runPostFilter(profile, pod, snapshot, filterResult);
     if (preemption === null) return cache;
     return placePod(
       preemption.victims.map(getObjectKey).reduce(dropPod, cache),

@@ -125,12 +125,12 @@ async function renderFirstFigure(
   if (figure === null || show === undefined) return null;
   const { default: Figure } = await FIGURE_LOADERS[figure.name]();
   if (scene === null) return null;
-  const shot = new ScenePlayback(scene, 0).getFrame(Number.POSITIVE_INFINITY);
-  const ever = new Set(scenario.lesson.flatMap((step) => step.scene?.show ?? []));
+  const frame = new ScenePlayback(scene, 0).getFrame(Number.POSITIVE_INFINITY);
+  const allLayers = new Set(scenario.lesson.flatMap((step) => step.scene?.show ?? []));
   const draw = async (lang: Lang): Promise<FigureMarkup[Lang]> => {
     const props = {
-      ...createStaticProps(shot, show),
-      allLayers: ever,
+      ...createStaticProps(frame, show),
+      allLayers,
       lang,
       titles: scenario.titles,
     };

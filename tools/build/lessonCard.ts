@@ -59,13 +59,14 @@ export function createCardRenderer(css: string) {
     );
     if (paints.length === 0) return;
     for (const selector of rule.selectors.filter((item) => !/:(?:hover|focus|root|:)/.test(item))) {
-      const needs = selector.replace(/\(.*\)/gs, '').match(/(?<=\.)[\w-]+/g) ?? [];
+      const requiredClasses = selector.replace(/\(.*\)/gs, '').match(/(?<=\.)[\w-]+/g) ?? [];
       // Only one selector of a parenthesized list counts; assume that the first is the most
       // specific.
       const item = selector.replace(/,[^)]*\)/g, ')');
-      const count = (pattern: RegExp) => item.match(pattern)?.length ?? 0;
-      const weight = 100 * count(/[.[]|:(?!is|not|has)/g) + count(/(?:^|[\s(])[a-z]/g);
-      rules.push({ selector, requiredClasses: needs, specificity: weight, declarations: paints });
+      const countMatches = (pattern: RegExp) => item.match(pattern)?.length ?? 0;
+      const specificity =
+        100 * countMatches(/[.[]|:(?!is|not|has)/g) + countMatches(/(?:^|[\s(])[a-z]/g);
+      rules.push({ selector, requiredClasses, specificity, declarations: paints });
     }
   });
   rules.sort((item, otherRule) => item.specificity - otherRule.specificity);
@@ -80,20 +81,20 @@ export function createCardRenderer(css: string) {
     const styles = new Map<Element, Map<string, string>>();
     for (const { selector, requiredClasses, declarations } of rules)
       if (requiredClasses.every((name) => classes.has(name)))
-        for (const mark of document.body.querySelectorAll(selector))
-          styles.set(mark, new Map([...(styles.get(mark) ?? []), ...declarations]));
-    const getInheritedValue = (mark: Element | null, name: string): string | undefined =>
-      mark === null
+        for (const element of document.body.querySelectorAll(selector))
+          styles.set(element, new Map([...(styles.get(element) ?? []), ...declarations]));
+    const getInheritedValue = (element: Element | null, name: string): string | undefined =>
+      element === null
         ? tokens.get(name)
-        : (styles.get(mark)?.get(name) ?? getInheritedValue(mark.parentElement, name));
-    const resolveVariables = (mark: Element, value: string): string =>
+        : (styles.get(element)?.get(name) ?? getInheritedValue(element.parentElement, name));
+    const resolveVariables = (element: Element, value: string): string =>
       value.replace(/var\(([\w-]+)(?:, ([^()]*(?:\([^()]*\))?))?\)/g, (_all, name, otherRule) =>
-        resolveVariables(mark, getInheritedValue(mark, name) ?? otherRule ?? 'inherit'),
+        resolveVariables(element, getInheritedValue(element, name) ?? otherRule ?? 'inherit'),
       );
-    for (const [mark, style] of styles)
+    for (const [element, style] of styles)
       for (const [name, value] of style)
         if (PAINT_PROPERTY.test(name))
-          mark.setAttribute(name, resolveColorMix(resolveVariables(mark, value)));
+          element.setAttribute(name, resolveColorMix(resolveVariables(element, value)));
     let top = 0;
     const drawings = [...document.body.querySelectorAll('svg')].map((drawing) => {
       const size = resolveVariables(drawing, getInheritedValue(drawing, 'font-size') ?? '14px');

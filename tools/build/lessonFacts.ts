@@ -56,9 +56,9 @@ export async function getLessonFacts(
   scenario: Scenario,
   record: readonly LessonFacts[],
 ): Promise<LessonFacts> {
-  const of = `${scenario.id} ${hashScenario(scenario)}`;
-  if (scenario.lesson.length === 0) return { of, steps: [], answers: [], summary: {} };
-  const recordedFacts = record.find((entry) => entry.of === of);
+  const scenarioKey = `${scenario.id} ${hashScenario(scenario)}`;
+  if (scenario.lesson.length === 0) return { of: scenarioKey, steps: [], answers: [], summary: {} };
+  const recordedFacts = record.find((entry) => entry.of === scenarioKey);
   if (recordedFacts !== undefined) return recordedFacts;
   const runs = new BranchCache(
     scenario,

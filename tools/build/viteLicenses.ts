@@ -143,20 +143,20 @@ function resolvePackageFolder(name: string, from: string): string {
 
 function readPackageWork(folder: string): BundledWork {
   const { name, version, license, repository } = readManifest(folder);
-  const licence = String(license)
+  const allowedLicense = String(license)
     .replace(/[()]/g, '')
     .split(' OR ')
     .find((alternative) =>
       alternative.split(' AND ').every((part) => ALLOWED_LICENSES.includes(part)),
     );
-  if (licence === undefined)
+  if (allowedLicense === undefined)
     throw new Error(`${name} is bundled, but its licence ${license} is not allowed`);
   const files = [folder, join(folder, 'dist')]
     .filter((directory) => existsSync(directory) && (directory === folder || folder !== '.'))
     .flatMap((directory) => readdirSync(directory).map((file) => [directory, file] as const))
     .filter(([, file]) => /^(?:licen[cs]e|copying|notice)/i.test(file));
   const texts = files.map((path) => readFileSync(join(...path), 'utf8').trim());
-  if (texts.length === 0 && licence === 'MIT') texts.push(...buildMitNotice(folder));
+  if (texts.length === 0 && allowedLicense === 'MIT') texts.push(...buildMitNotice(folder));
   if (texts.length === 0) throw new Error(`${name} is bundled, but has no file with its licence`);
   // Only Vite's own helper is bundled, not its dependencies.
   const text = texts.join('\n\n').replace(/# Licenses of bundled dependencies[\s\S]*/, '');
@@ -165,10 +165,10 @@ function readPackageWork(folder: string): BundledWork {
     .replace(/^github(?:\.com)?:/, '');
   const source = path === '' ? '' : `https://${/^[^/]*\./.test(path) ? '' : 'github.com/'}${path}`;
   return {
-    group: licence === 'OFL-1.1' ? 'fonts' : 'code',
+    group: allowedLicense === 'OFL-1.1' ? 'fonts' : 'code',
     name,
     version,
-    license: licence,
+    license: allowedLicense,
     source,
     text,
   };

@@ -204,7 +204,7 @@ function unwrapType(type: number): number {
 }
 
 /**
- * `formatTypeName` is the name used in fields.json. The API server's patching code, which reads the
+ * `typeName` is the name used in fields.json. The API server's patching code, which reads the
  * marks, explains them.
  */
 function addMergeRules(typeName: string, struct: number): void {

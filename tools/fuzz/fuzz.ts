@@ -38,7 +38,7 @@ export async function runFuzzCommand(args: readonly string[], io: Io): Promise<n
   });
   const runs = Number(values.runs);
   const firstSeed = Number(values.seed);
-  const networkModes = NETWORK_MODES.filter((item) => item === (values.network ?? item));
+  const networkModes = NETWORK_MODES.filter((mode) => mode === (values.network ?? mode));
   if (
     networkModes.length === 0 ||
     !AREAS.includes(positionals[0] ?? '') ||
@@ -65,8 +65,8 @@ async function fuzzInvariants(
 ): Promise<number> {
   let broken = 0;
   let events = 0;
-  const worlds = networkModes.flatMap((item) =>
-    Array.from({ length: runs }, (_, i) => [firstSeed + i, item] as const),
+  const worlds = networkModes.flatMap((mode) =>
+    Array.from({ length: runs }, (_, i) => [firstSeed + i, mode] as const),
   );
   for (const [seed, network] of worlds) {
     const result = await playWorld(seed, 'none', network);
@@ -95,11 +95,11 @@ function fuzzCheckers(runs: number, firstSeed: number, io: Io): number {
   let failed = 0;
   let violated = 0;
   for (let seed = firstSeed; seed < firstSeed + runs; seed += 1) {
-    const compared = compareCheckers(seed);
-    if (compared.violated) violated += 1;
-    if (compared.disagreement === null) continue;
+    const comparison = compareCheckers(seed);
+    if (comparison.violated) violated += 1;
+    if (comparison.disagreement === null) continue;
     failed += 1;
-    const { between, verdicts, history } = compared.disagreement;
+    const { between, verdicts, history } = comparison.disagreement;
     io.out(
       `seed ${seed}: ${between} disagree: ${verdicts.join(', ')}\n  ${JSON.stringify(history)}\n  replay it with: npm run fuzz -- checker --runs 1 --seed ${seed}\n`,
     );
@@ -119,12 +119,12 @@ async function fuzzWithRuleOff(
   const brokenSeeds = [];
   for (let seed = firstSeed; seed < firstSeed + runs; seed += 1) {
     const { violations, brokenAt } = await playWorld(seed, off);
-    const [item] = violations;
-    if (item === undefined) continue;
+    const [violation] = violations;
+    if (violation === undefined) continue;
     brokenSeeds.push(seed);
     if (brokenSeeds.length <= 3)
       io.out(
-        `world ${seed} at ${((brokenAt ?? 0) / 1_000_000).toFixed(3)} s: ${item.invariant}: ${item.message} (events ${item.events.join(', ')})\n`,
+        `world ${seed} at ${((brokenAt ?? 0) / 1_000_000).toFixed(3)} s: ${violation.invariant}: ${violation.message} (events ${violation.events.join(', ')})\n`,
       );
   }
   io.out(

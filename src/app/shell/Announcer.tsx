@@ -22,10 +22,10 @@ export default function Announcer() {
   const [announcement, setAnnouncement] = useState('');
   useChangeOutlines(
     useCallback(
-      (onStill) =>
+      (onCursorMove) =>
         store.subscribe(({ instant, run }, old) => {
           const hasMoved = instant.at !== old.instant.at || instant.step !== old.instant.step;
-          if (hasMoved && run?.input === old.run?.input) onStill();
+          if (hasMoved && run?.input === old.run?.input) onCursorMove();
         }),
       [store],
     ),
@@ -110,25 +110,25 @@ function describeViewChange(
 function describeMovement(before: State, after: State, translate: Translate): string | null {
   const { run, instant } = after;
   if (run === null || before.run?.input !== run.input) return null;
-  const step = describeStepChange(before, after, translate);
-  const passed = sliceEvents(run.timeline.events, before.instant.step, instant.step);
-  if (isPlaying(after.playback)) return summarizeEvents(passed, translate);
+  const stepText = describeStepChange(before, after, translate);
+  const passedEvents = sliceEvents(run.timeline.events, before.instant.step, instant.step);
+  if (isPlaying(after.playback)) return summarizeEvents(passedEvents, translate);
   const isAtEnd = after.playback.state === 'atEnd';
   if (isPlaying(before.playback)) {
     const time = formatRunTime(instant.at);
     const breakpoint = findBreakHitAt(after.marks, instant.at);
-    const paused = isAtEnd
+    const pauseText = isAtEnd
       ? translate('say.end')
       : breakpoint === null
         ? translate('say.paused', { time })
         : translate('say.met', { time, label: breakpoint.label });
-    return step === null ? paused : `${step} ${paused}`;
+    return stepText === null ? pauseText : `${stepText} ${pauseText}`;
   }
   if (before.instant.step === instant.step && before.instant.at === instant.at) return null;
   const label = instant.event?.label ?? '';
   const position = translate('say.event', { time: formatRunTime(instant.at), label });
   if (isAtEnd) return `${position} ${translate('say.end')}`;
-  return step === null ? position : `${step} ${position}`;
+  return stepText === null ? position : `${stepText} ${position}`;
 }
 
 function describeStepChange(before: State, after: State, translate: Translate): string | null {
@@ -139,10 +139,10 @@ function describeStepChange(before: State, after: State, translate: Translate): 
   return translate('say.step', getStepPosition(after.run.input.scenario, index));
 }
 
-function summarizeEvents(passed: readonly EventView[], translate: Translate): string | null {
-  const last = passed.findLast((event) => ANNOUNCED_SHAPES.has(event.shape));
+function summarizeEvents(events: readonly EventView[], translate: Translate): string | null {
+  const last = events.findLast((event) => ANNOUNCED_SHAPES.has(event.shape));
   if (last === undefined) return null;
-  const count = passed.filter((event) => event.visible).length;
+  const count = events.filter((event) => event.visible).length;
   return translate('say.events', { count, label: last.label });
 }
 

@@ -211,6 +211,6 @@ function parseValues(list: string): unknown[] {
 /** Returns evenly spaced integers, including both ends. */
 function getEvenSteps(min: number, max: number): number[] {
   if (!(min <= max)) return [];
-  const at = (i: number) => Math.round(min + ((max - min) * i) / (MAX_RANGE_VALUES - 1));
-  return [...new Set(Array.from({ length: MAX_RANGE_VALUES }, (_, i) => at(i)))];
+  const getStep = (i: number) => Math.round(min + ((max - min) * i) / (MAX_RANGE_VALUES - 1));
+  return [...new Set(Array.from({ length: MAX_RANGE_VALUES }, (_, i) => getStep(i)))];
 }

@@ -10,7 +10,7 @@ import type { SearchWorkerMessage } from './searchWorker';
 
 /** Runs one batch at a time. */
 export interface SearchWorker {
-  /** Rejects with an AskError if the goal is invalid. */
+  /** Rejects with a `SearchRequestError` if the goal is invalid. */
   runBatch(batch: number, onRun: OnRun): Promise<BatchReport>;
   /** Stops the worker, even during a batch. */
   close(): Promise<unknown>;

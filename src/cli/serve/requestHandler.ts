@@ -77,7 +77,8 @@ export async function handleApiRequest(
       ? responder
       : {
           ...responder,
-          onResponse: (answer) => responder.onResponse(addModelWarnings(requestLine, answer, kube)),
+          onResponse: (apiResponse) =>
+            responder.onResponse(addModelWarnings(requestLine, apiResponse, kube)),
         },
   );
   // A client closes the connection when it stops watching.
@@ -141,12 +142,12 @@ function createResponder(
   encode: (body: object) => object,
 ): Responder {
   return {
-    onResponse(answer) {
-      writeHead(response, answer);
-      const isStream = answer.body === null;
+    onResponse(apiResponse) {
+      writeHead(response, apiResponse);
+      const isStream = apiResponse.body === null;
       // Clients wait for a watch's headers before any event occurs.
       if (isStream) response.flushHeaders();
-      else response.end(serializeResponse(answer, encode), onSent);
+      else response.end(serializeResponse(apiResponse, encode), onSent);
     },
     onWatchEvents({ events, ends }: ApiWatch) {
       const lines = events

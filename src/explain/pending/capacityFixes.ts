@@ -42,10 +42,10 @@ export function suggestFreeingPort(ctx: RefusalContext): SuggestedFix | null {
 export function suggestFreeingResources(ctx: RefusalContext): SuggestedFix | null {
   const { pod, refusal } = ctx;
   const reductions = refusal.operands.map((shortage) => suggestSmallerRequest(pod, shortage));
-  const needsEviction = reductions.some((item) => item?.type !== 'less');
+  const needsEviction = reductions.some((fix) => fix?.type !== 'less');
   // Moving pods cannot free more than the node's allocatable amount.
   const oversized = reductions.find(
-    (item) => Number(item?.values.request) > Number(item?.values.allocatable),
+    (fix) => Number(fix?.values.request) > Number(fix?.values.allocatable),
   );
   return oversized ?? (needsEviction ? suggestMovingPods(ctx) : null) ?? reductions[0] ?? null;
 }
@@ -56,9 +56,10 @@ function suggestSmallerRequest(pod: Pod, shortage: ExplanationValues): Suggested
   if (resource === 'pods') return null;
   const free = Math.max(0, Number(shortage.allocatable) - Number(shortage.used));
   const parse = resource === 'cpu' ? toMilliValue : toWholeUnits;
-  const page = /^hugepages-(.*)/.exec(resource)?.[1];
+  const pageSize = /^hugepages-(.*)/.exec(resource)?.[1];
   const step =
-    toWholeUnits(page) || (/^(memory|ephemeral-storage)$/.test(resource) && free >= MIB ? MIB : 1);
+    toWholeUnits(pageSize) ||
+    (/^(memory|ephemeral-storage)$/.test(resource) && free >= MIB ? MIB : 1);
   const holders: { path: FieldPath; container: { readonly resources?: Resources } }[] = [
     ...getContainersWithPaths(pod),
     { container: pod.spec, path: ['spec'] },
@@ -69,9 +70,9 @@ function suggestSmallerRequest(pod: Pod, shortage: ExplanationValues): Suggested
       const cap = (caps[i] ?? 0) * step;
       if (cap >= (requests[i] ?? 0)) return [];
       // For resources that cannot be overcommitted, limit and request must be equal.
-      const isBoth =
+      const mustSetLimit =
         isScalarResource(resource) && container.resources?.limits?.[resource] !== undefined;
-      return (isBoth ? ['requests', 'limits'] : ['requests']).map((list) =>
+      return (mustSetLimit ? ['requests', 'limits'] : ['requests']).map((list) =>
         createEdit(
           pod,
           [...path, 'resources', list, resource],
@@ -85,7 +86,7 @@ function suggestSmallerRequest(pod: Pod, shortage: ExplanationValues): Suggested
     const variants = next.spec.resources
       ? [next, { ...next, spec: { ...next.spec, resources: {} } }]
       : [next];
-    return Math.max(...variants.map((item) => getPodRequests(item).requests[resource] ?? 0));
+    return Math.max(...variants.map((variant) => getPodRequests(variant).requests[resource] ?? 0));
   };
   const maxCap = Math.floor(free / step);
   const fits = (cap: number) => getTotalRequest(requests.map(() => cap)) <= free;
@@ -164,7 +165,7 @@ export function suggestMovingPods(
   portValues: ExplanationValues = {},
 ): SuggestedFix | null {
   const resource = String(refusal.operands.at(-1)?.resource);
-  const getRequest = (item: Pod) => getPodRequests(item).requests[resource] ?? 0;
+  const getRequest = (pod: Pod) => getPodRequests(pod).requests[resource] ?? 0;
   const movable = info.pods
     .filter(isMovable)
     .sort(
@@ -175,15 +176,15 @@ export function suggestMovingPods(
     );
   const isEnough = (removed: readonly Pod[]) =>
     recheck([], removed.reduce(withoutPod, info)) === null;
-  const singlePod = movable.find((item) => isEnough([item]));
+  const singlePod = movable.find((pod) => isEnough([pod]));
   if (singlePod !== undefined) return createMoveFix([singlePod], portValues);
   if (!isEnough(movable)) return null;
   let removed = movable.slice(
     0,
     1 + findHighest(0, movable.length, (count) => !isEnough(movable.slice(0, count))),
   );
-  for (const item of removed.toReversed()) {
-    const fewer = removed.filter((other) => other !== item);
+  for (const pod of removed.toReversed()) {
+    const fewer = removed.filter((other) => other !== pod);
     if (isEnough(fewer)) removed = fewer;
   }
   return createMoveFix(removed, portValues);
@@ -200,7 +201,7 @@ function createMoveFix(pods: readonly Pod[], portValues: ExplanationValues = {})
   return createFix(
     'move',
     values,
-    pods.map((item) => createEdit(item, [])),
+    pods.map((pod) => createEdit(pod, [])),
     {
       amount: 1 + pods.length + ownerless.length,
       commands: pods.map(({ metadata }) =>
@@ -230,15 +231,15 @@ export function suggestMovingClaimHolder({
   snapshot,
   recheck,
 }: RefusalContext): SuggestedFix | null {
-  const getClaimNames = (item: Pod) =>
-    (item.spec.volumes ?? []).flatMap((volume) => getVolumeClaimName(item, volume) ?? []);
+  const getClaimNames = (candidate: Pod) =>
+    (candidate.spec.volumes ?? []).flatMap((volume) => getVolumeClaimName(candidate, volume) ?? []);
   const podClaims = getClaimNames(pod);
   const holder = getPlacedPods(snapshot).find(
-    (item) =>
-      item.metadata.namespace === pod.metadata.namespace &&
-      isMovable(item) &&
-      getClaimNames(item).some((name) => podClaims.includes(name)) &&
-      recheck([createEdit(item, [])]) === null,
+    (candidate) =>
+      candidate.metadata.namespace === pod.metadata.namespace &&
+      isMovable(candidate) &&
+      getClaimNames(candidate).some((name) => podClaims.includes(name)) &&
+      recheck([createEdit(candidate, [])]) === null,
   );
   return holder === undefined ? null : createMoveFix([holder]);
 }
@@ -262,12 +263,12 @@ export function suggestDroppingVolume({ pod, recheck }: RefusalContext): Suggest
           edit: createEdit(pod, ['spec', 'volumes', i], { name: volume.name, emptyDir: {} }),
         },
   );
-  const found =
+  const blocking =
     candidates.find(
-      (item) =>
-        recheck(candidates.filter((other) => other !== item).map(({ edit }) => edit)) !== null,
+      (candidate) =>
+        recheck(candidates.filter((other) => other !== candidate).map(({ edit }) => edit)) !== null,
     ) ?? candidates[0];
-  if (found === undefined) return null;
-  const claim = getVolumeClaimName(pod, found.volume) ?? String(found.volume.name);
-  return createFix('volume', { claim }, [found.edit], { isLastResort: true, amount: 2 });
+  if (blocking === undefined) return null;
+  const claim = getVolumeClaimName(pod, blocking.volume) ?? String(blocking.volume.name);
+  return createFix('volume', { claim }, [blocking.edit], { isLastResort: true, amount: 2 });
 }

@@ -64,7 +64,7 @@ export function findCommonCause(
 ): CommonCause | null {
   const { nodes } = review;
   if (review.refused !== null) return findClaimCause(dump, search.pod, review.refused);
-  if (nodes.every((item) => hasReason(item, 'enforced'))) return createCause('excluded', {});
+  if (nodes.every((node) => hasReason(node, 'enforced'))) return createCause('excluded', {});
   const pinnedNode = getDaemonPodNode(search.pod);
   if (pinnedNode !== '') return findPinnedNodeCause(pinnedNode, nodes);
   return (
@@ -85,14 +85,16 @@ function createCause(
 }
 
 function hasReason({ refusals }: NodeRefusals, id: RecognizedReason['id']): boolean {
-  return refusals.some(({ reasons }) => reasons.some((item) => recognizeReason(item).id === id));
+  return refusals.some(({ reasons }) =>
+    reasons.some((reason) => recognizeReason(reason).id === id),
+  );
 }
 
 function getOperands({ refusals }: NodeRefusals, plugin: string): readonly ExplanationValues[] {
-  return refusals.find((item) => item.plugin === plugin)?.operands ?? [];
+  return refusals.find((refusal) => refusal.plugin === plugin)?.operands ?? [];
 }
 
-/** A headline fits three names. */
+/** Lists the first three names, which is all that fits in a headline. */
 export function formatFirstFew(names: readonly string[]): string {
   return [...names.slice(0, 3), ...(names.length > 3 ? ['…'] : [])].join(', ');
 }
@@ -169,7 +171,7 @@ function findClaimCause(
 
 function hasVolumeOfClass({ objects }: Dump, name: unknown): boolean {
   return filterByKind<PersistentVolume>(objects, 'PersistentVolume').some(
-    (item) => getStorageClassName(item) === name,
+    (volume) => getStorageClassName(volume) === name,
   );
 }
 
@@ -179,13 +181,13 @@ function findSharedOperand(
   field: string,
 ): ExplanationValues | undefined {
   return lists[0]?.find((first) =>
-    lists.every((list) => list.some((item) => item[field] === first[field])),
+    lists.every((list) => list.some((operand) => operand[field] === first[field])),
   );
 }
 
 function findVolumeCause(dump: Dump, { pod, nodes }: SchedulingReview): CommonCause | null {
-  const unmet = nodes.map((item) =>
-    getOperands(item, 'VolumeBinding').filter(({ why }) => why === 'noVolume' || why === 'unfit'),
+  const unmet = nodes.map((node) =>
+    getOperands(node, 'VolumeBinding').filter(({ why }) => why === 'noVolume' || why === 'unfit'),
   );
   const values = findSharedOperand(unmet, 'claim');
   if (values === undefined) return null;
@@ -225,8 +227,8 @@ function findLabelCause({ pod, snapshot }: SchedulingSearch): CommonCause | null
 
 /** Returns a request that no node could satisfy even when empty. */
 function findOversizedRequest(nodes: readonly NodeRefusals[]): ExplanationValues | undefined {
-  const oversized = nodes.map((item) =>
-    getOperands(item, 'NodeResourcesFit').filter(
+  const oversized = nodes.map((node) =>
+    getOperands(node, 'NodeResourcesFit').filter(
       ({ request, allocatable }) => Number(request) > Number(allocatable),
     ),
   );
@@ -266,7 +268,7 @@ function findPodAffinityCause(
   { pod, snapshot }: SchedulingSearch,
   nodes: readonly NodeRefusals[],
 ): CommonCause | null {
-  if (!nodes.every((item) => hasReason(item, 'seeks'))) return null;
+  if (!nodes.every((node) => hasReason(node, 'seeks'))) return null;
   const placed = [...snapshot.nodes.values()].flatMap(({ pods }) => pods);
   const terms =
     pod.spec.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
@@ -324,11 +326,11 @@ function findUnavailableNodesCause(
       !refusals.some(({ plugin }) => /^(NodeAffinity|VolumeBinding|VolumeZone)$/.test(plugin)),
   );
   const descriptions: string[] = [];
-  for (const item of accepted) {
-    const taint = findBlockingTaint(search, item);
+  for (const node of accepted) {
+    const taint = findBlockingTaint(search, node);
     if (taint?.reason.id === 'unwell')
-      descriptions.push(`${item.name} (${shortenLabelKey(taint.key)})`);
-    else if (hasReason(item, 'cordoned')) descriptions.push(`${item.name} (cordoned)`);
+      descriptions.push(`${node.name} (${shortenLabelKey(taint.key)})`);
+    else if (hasReason(node, 'cordoned')) descriptions.push(`${node.name} (cordoned)`);
     else return null;
   }
   if (descriptions.length === 0) return null;
@@ -349,10 +351,10 @@ export function getQuickDiagnosis(search: SchedulingSearch): {
   const { profile, pod, snapshot } = search;
   const filters = profile
     .filter(({ plugin }) => plugin.preFilter ?? plugin.filter)
-    .map((item) => createNodeFilter([item], pod, snapshot));
+    .map((profileEntry) => createNodeFilter([profileEntry], pod, snapshot));
   const nodes = snapshot.order.map((name) => ({
     name,
-    refusals: filters.flatMap((runFilter) => runFilter(snapshot.nodes.get(name) as NodeInfo) ?? []), // the order contains only known nodes
+    refusals: filters.flatMap((runFilter) => runFilter(snapshot.nodes.get(name) as NodeInfo) ?? []), // `order` contains only known nodes
   }));
   const pinnedNode = getDaemonPodNode(pod);
   return {
@@ -369,16 +371,16 @@ function findNearestNodeReason(
   nodes: readonly NodeRefusals[],
 ): RecognizedReason | null {
   const unavailable = findUnavailableNodesCause(search, nodes)?.nodes;
-  const distances = nodes.map((item) => {
-    if (unavailable?.includes(item.name)) return 0;
-    const hasNone = getOperands(item, 'NodeResourcesFit').some(
+  const distances = nodes.map((node) => {
+    if (unavailable?.includes(node.name)) return 0;
+    const hasNone = getOperands(node, 'NodeResourcesFit').some(
       ({ allocatable }) => allocatable === 0,
     );
-    const losesData = item.refusals.some(({ plugin }) => /^Volume(Binding|Zone)$/.test(plugin));
-    const drawbacks = [hasNone, losesData, findBlockingTaint(search, item)?.isForOthers].filter(
+    const losesData = node.refusals.some(({ plugin }) => /^Volume(Binding|Zone)$/.test(plugin));
+    const drawbacks = [hasNone, losesData, findBlockingTaint(search, node)?.isForOthers].filter(
       Boolean,
     );
-    return drawbacks.length * search.profile.length + item.refusals.length;
+    return drawbacks.length * search.profile.length + node.refusals.length;
   });
   const minDistance = Math.min(...distances);
   const nearestNodes = nodes.filter((_, i) => distances[i] === minDistance);
@@ -388,7 +390,7 @@ function findNearestNodeReason(
   const getWeight = (text: string) => {
     const { hurdle, isFixedByEviction } = KNOWN_REASONS[recognizeReason(text).id];
     return isFixedByEviction
-      ? FILTER_STAGES.length + reasonTexts.filter((item) => item === text).length
+      ? FILTER_STAGES.length + reasonTexts.filter((reasonText) => reasonText === text).length
       : FILTER_STAGES.indexOf(hurdle ?? 'pod');
   };
   const [text] = [...new Set(reasonTexts)].sort((a, b) => getWeight(b) - getWeight(a));

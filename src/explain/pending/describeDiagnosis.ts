@@ -171,11 +171,13 @@ function formatChangeValues({ values }: SuggestedFix): ExplanationValues {
           BYTE_UNITS.find(([, unitSize]) =>
             amounts.every((amount) => amount % unitSize === 0),
           )) || ['', 1];
-  const [allocatableText, taken, free, wants] = amounts.map((amount) => `${amount / size}${unit}`);
+  const [allocatableText, usedText, freeText, requestText] = amounts.map(
+    (amount) => `${amount / size}${unit}`,
+  );
   return {
     resource: resource === 'cpu' ? 'CPU' : resource,
     less: formatResourceAmount(resource, Number(less)),
-    sum: `${allocatableText} − ${taken} = ${free} < ${wants}`,
+    sum: `${allocatableText} − ${usedText} = ${freeText} < ${requestText}`,
   };
 }
 
@@ -303,8 +305,8 @@ export function canEvictionHelp(
   );
 }
 
-export function describeEvictionOptions(line: ParsedFailedMessage, lang: Lang): string[] {
-  const { fragments, tail, silent } = line;
+export function describeEvictionOptions(message: ParsedFailedMessage, lang: Lang): string[] {
+  const { fragments, tail, silent } = message;
   // Since 1.34, a node that is smaller than the request is counted among those where preemption
   // does not help.
   const hopeless = tail.find(({ id }) => id === 'hopeless')?.count ?? 0;
@@ -315,20 +317,20 @@ export function describeEvictionOptions(line: ParsedFailedMessage, lang: Lang): 
   const tooSmall = fragments.some(({ id }) => KNOWN_REASONS[id].hurdle === 'room')
     ? hopeless - hopelessByOtherReasons
     : 0;
-  const sentences = [true, false].flatMap((yields) => {
-    const matching = fragments.filter(({ id }) => canEvictionHelp(line, id) === yields);
+  const sentences = [true, false].flatMap((canHelp) => {
+    const matching = fragments.filter(({ id }) => canEvictionHelp(message, id) === canHelp);
     const titles = [
       ...new Set(matching.map((fragment) => lowerFirst(explainReason(fragment, lang).title))),
     ].join('; ');
-    return titles === '' ? [] : pendingTexts[lang][yields ? 'canEvict' : 'cannotEvict'](titles);
+    return titles === '' ? [] : pendingTexts[lang][canHelp ? 'canEvict' : 'cannotEvict'](titles);
   });
   return tooSmall > 0 ? [pendingTexts[lang].tooSmall(tooSmall), ...sentences] : sentences;
 }
 
 /** Returns notes on how to read the message's counts. */
-export function getMessageNotes(line: ParsedFailedMessage, lang: Lang): string[] {
+export function getMessageNotes(message: ParsedFailedMessage, lang: Lang): string[] {
   const texts = pendingTexts[lang];
-  const { nodes, counted, silent, isCut, earlier, order, fragments } = line;
+  const { nodes, counted, silent, isCut, earlier, order, fragments } = message;
   return [
     nodes !== null && counted > nodes && texts.overlap(counted, nodes),
     fragments.some(({ id }) => KNOWN_REASONS[id].hurdle !== 'pod') && texts.firstOnly,

@@ -146,9 +146,9 @@ export function findPod(dump: Dump, query: string): Pod | string[] {
     (pod) => getBareName(pod) === name || `${pod.metadata.namespace}/${getBareName(pod)}` === name,
   ];
   for (const matcher of matchers) {
-    const [preferredNodes, ...others] = pods.filter(matcher);
-    if (preferredNodes !== undefined)
-      return others.length === 0 ? preferredNodes : [preferredNodes, ...others].map(getObjectKey);
+    const [match, ...others] = pods.filter(matcher);
+    if (match !== undefined)
+      return others.length === 0 ? match : [match, ...others].map(getObjectKey);
   }
   const last = name.replace(/.*\//, '');
   const suggestion = findClosestMatch(last, pods.map(getBareName));
@@ -245,7 +245,7 @@ export function buildSearch(
   const { nodeName, ...spec } = withoutUncheckableVolumes(dump, original).spec;
   const profile = buildProfile(release, findProfile(dump, original));
   if (nodeName) {
-    const snapshot = buildSnapshotFromObjects(dump.objects.filter((item) => item !== original));
+    const snapshot = buildSnapshotFromObjects(dump.objects.filter((object) => object !== original));
     return { profile, release, pod: { ...original, spec, status: {} }, snapshot };
   }
   const snapshot = snapshotCache.get(dump) ?? buildSnapshotFromObjects(dump.objects);
@@ -262,9 +262,9 @@ function getStateWithoutSearch(dump: Dump, pod: Pod): DiagnosedState | null {
   if (spec.schedulingGates !== undefined) return 'gated';
   if (usesUnknownScheduler(dump, pod)) {
     const isActive = filterByKind<Pod>(dump.objects, 'Pod').some(
-      (item) =>
-        item.spec.schedulerName === spec.schedulerName &&
-        (item.spec.nodeName || (!item.spec.schedulingGates && getRecordedMessage(item))),
+      (other) =>
+        other.spec.schedulerName === spec.schedulerName &&
+        (other.spec.nodeName || (!other.spec.schedulingGates && getRecordedMessage(other))),
     );
     return isActive ? 'otherScheduler' : 'noScheduler';
   }
@@ -279,10 +279,10 @@ function isUnseen({ objects }: Dump, pod: Pod): boolean {
   // While a volume is being provisioned for the pod, the scheduler has written only to the claim.
   return !getPodClaims(pod).some(({ key }) =>
     filterByKind<PersistentVolumeClaim>(objects, 'PersistentVolumeClaim').some(
-      (item) =>
-        getObjectKey(item) === key &&
-        !item.spec.volumeName &&
-        item.metadata.annotations?.[SELECTED_NODE_ANNOTATION],
+      (claim) =>
+        getObjectKey(claim) === key &&
+        !claim.spec.volumeName &&
+        claim.metadata.annotations?.[SELECTED_NODE_ANNOTATION],
     ),
   );
 }
@@ -302,10 +302,10 @@ function hasWaited(dump: Dump, pod: Pod): boolean {
     [
       ...objects.map(({ metadata }) => metadata.creationTimestamp),
       ...filterByKind<Node>(objects, 'Node').flatMap(({ status }) =>
-        status.conditions?.map((item) => item.lastHeartbeatTime),
+        status.conditions?.map((condition) => condition.lastHeartbeatTime),
       ),
       ...filterByKind<Pod>(objects, 'Pod').flatMap(({ status }) =>
-        status.conditions?.map((item) => item.lastTransitionTime),
+        status.conditions?.map((condition) => condition.lastTransitionTime),
       ),
     ].reduce((max, time) => Math.max(max, parseTime(time ?? '') || 0), 0);
   newestTimes.set(dump, newest);
@@ -330,10 +330,10 @@ function getStateDetail(dump: Dump, pod: Pod, state: DiagnosedState): string {
   const { spec, status } = pod;
   if (state === 'nominated') {
     const terminatingVictims = filterByKind<Pod>(dump.objects, 'Pod').filter(
-      (item) =>
-        item.spec.nodeName === status.nominatedNodeName &&
-        item.metadata.deletionTimestamp !== undefined &&
-        getPodPriority(item) < getPodPriority(pod),
+      (other) =>
+        other.spec.nodeName === status.nominatedNodeName &&
+        other.metadata.deletionTimestamp !== undefined &&
+        getPodPriority(other) < getPodPriority(pod),
     );
     return formatFirstFew(terminatingVictims.map(({ metadata }) => metadata.name));
   }

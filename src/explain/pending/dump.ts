@@ -114,7 +114,10 @@ export function* readDump(files: readonly DumpFile[]): ProgressTask<Dump> {
   }
   const objects = [...acc.objects.values()];
   const admit = createAdmitter(objects);
-  const templates = [...acc.templates.values()].map((item) => ({ ...item, pod: admit(item.pod) }));
+  const templates = [...acc.templates.values()].map((template) => ({
+    ...template,
+    pod: admit(template.pod),
+  }));
   const [release = null] = filterByKind<Node>(objects, 'Node')
     .flatMap(({ status }) => parseRelease(status.nodeInfo?.kubeletVersion ?? '') ?? [])
     .sort((a, b) => b.minor - a.minor || b.patch - a.patch);
@@ -127,7 +130,7 @@ export function filterByKind<O extends KubeObject>(
   objects: readonly KubeObject[],
   kind: O['kind'],
 ): O[] {
-  return objects.filter((item): item is O => item.kind === kind);
+  return objects.filter((object): object is O => object.kind === kind);
 }
 
 export function hasUnreadableObjects({ problems, configurationFaults }: Dump): boolean {
@@ -204,9 +207,9 @@ function addValue(acc: DumpAccumulator, value: unknown, listKind: string, depth 
   const kind = typeof fields.kind === 'string' ? fields.kind : listKind;
   const items = Array.isArray(value) ? value : fields.items;
   if (Array.isArray(items) && depth < 4) {
-    const inner = kind.replace(/List$/, '');
-    acc.kinds.add(inner);
-    return items.flatMap((item) => addValue(acc, item, inner, depth + 1));
+    const itemKind = kind.replace(/List$/, '');
+    acc.kinds.add(itemKind);
+    return items.flatMap((item) => addValue(acc, item, itemKind, depth + 1));
   }
   if (kind === '') return ['no Kubernetes object: it has no kind'];
   if (kind === 'KubeSchedulerConfiguration') {
@@ -334,7 +337,7 @@ function addConfiguration(acc: DumpAccumulator, fields: Fields): string[] {
   if (!result.success) return result.issues.map(formatIssue);
   const errors = validateSchedulers(result.output, []);
   const [first] = Object.values(compileSchedulerSpec(result.output).configurations);
-  if (first?.profiles.some((item) => getScoreExpression(item) !== undefined))
+  if (first?.profiles.some((profile) => getScoreExpression(profile) !== undefined))
     return [formatError('profiles', `kube-scheduler has no plugin ${EXPRESSION_PLUGIN}`)];
   if (errors.length === 0) acc.profiles.unshift(...(first?.profiles ?? []));
   return errors.map(({ path, message }) => formatError(path.join('.'), message));
@@ -386,5 +389,5 @@ function createMissingNamespaces(
         metadata: { name, labels: { 'kubernetes.io/metadata.name': name } },
       }),
     )
-    .filter((item) => typeof item !== 'string');
+    .filter((decoded) => typeof decoded !== 'string');
 }

@@ -46,7 +46,7 @@ export type DumpGap =
 export const HARMLESS_GAPS: readonly DumpGap[] = ['budgets', 'owners', 'release'];
 
 export function findProfile({ profiles }: Dump, { spec }: Pod) {
-  return profiles.find((item) => getSchedulerName(item) === spec.schedulerName);
+  return profiles.find((profile) => getSchedulerName(profile) === spec.schedulerName);
 }
 
 /**
@@ -56,7 +56,7 @@ export function findProfile({ profiles }: Dump, { spec }: Pod) {
 export function withoutUncheckableVolumes(dump: Dump, pod: Pod): Pod {
   const { objects, kinds } = dump;
   const isRecorded = (id: RecognizedReason['id'], name = '') =>
-    getRecordedReasons(pod).some((item) => item.id === id && item.name === name);
+    getRecordedReasons(pod).some((reason) => reason.id === id && reason.name === name);
   const isKnown = (volume: Readonly<Record<string, unknown>>) => {
     const name = getVolumeClaimName(pod, volume);
     if (name === undefined) return true;
@@ -69,7 +69,7 @@ export function withoutUncheckableVolumes(dump: Dump, pod: Pod): Pod {
           !('ephemeral' in volume && isHandwritten(pod)))
       );
     const findNamed = (kind: string, objectName: string) =>
-      objects.find((item) => item.kind === kind && item.metadata.name === objectName);
+      objects.find((object) => object.kind === kind && object.metadata.name === objectName);
     const { volumeName } = claim.spec;
     if (volumeName)
       return (
@@ -101,8 +101,8 @@ export function withoutUncheckableVolumes(dump: Dump, pod: Pod): Pod {
   };
   const { volumes = [] } = pod.spec;
   if (volumes.every(isKnown)) return pod;
-  const checkedVolumes = volumes.map((item) =>
-    isKnown(item) ? item : { name: item.name, emptyDir: {} },
+  const checkedVolumes = volumes.map((volume) =>
+    isKnown(volume) ? volume : { name: volume.name, emptyDir: {} },
   );
   return { ...pod, spec: { ...pod.spec, volumes: checkedVolumes } };
 }
@@ -131,7 +131,7 @@ export function findUncheckedReason(dump: Dump, pod: Pod, gaps: readonly DumpGap
     if (id === 'enforced') return findProfile(dump, pod) === undefined;
     if (id === 'attach' && !dump.kinds.has('CSINode')) return true;
     return gaps.some((gap) =>
-      STAGES_HIDDEN_BY_GAP[gap]?.some((hurdle) => hurdle === KNOWN_REASONS[id].hurdle),
+      STAGES_HIDDEN_BY_GAP[gap]?.some((stage) => stage === KNOWN_REASONS[id].hurdle),
     );
   });
 }

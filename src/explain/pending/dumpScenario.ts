@@ -51,7 +51,9 @@ export function buildScenarioFromDump(
       !/Succeeded|Failed/.test(item.status.phase ?? ''),
   );
   const pod = withoutUncheckableVolumes(dump, selectedPod);
-  const claims = (pod.spec.volumes ?? []).flatMap((item) => getVolumeClaimName(pod, item) ?? []);
+  const claims = (pod.spec.volumes ?? []).flatMap(
+    (candidate) => getVolumeClaimName(pod, candidate) ?? [],
+  );
   const classes = new Map(
     [pod, ...placed].flatMap(getPriorityClasses).map((item) => [item.metadata.name, item]),
   );
@@ -88,9 +90,9 @@ export function buildScenarioFromDump(
   } = pod.spec;
   const pendingManifest = toPodManifest(pod, {
     ...{ nodeSelector, affinity, topologySpreadConstraints, schedulerName, schedulingGates },
-    tolerations: tolerations?.map((item) => ({
-      ...item,
-      key: item.key && toPersistentTaintKey(item.key),
+    tolerations: tolerations?.map((toleration) => ({
+      ...toleration,
+      key: toleration.key && toPersistentTaintKey(toleration.key),
     })),
     volumes: claims.map((claimName, i) => ({
       name: `claim-${i}`,
@@ -205,10 +207,12 @@ function toPodManifest(pod: Pod, extraSpec: object) {
     : [];
   const spec = {
     containers: containers.map(stripContainer),
-    initContainers: [...overheadSidecar, ...(initContainers ?? [])].map((item: Container, i) => ({
-      ...stripContainer(item, containers.length + i),
-      ...(item.restartPolicy === undefined && { image: 'busybox', command: ['true'] }),
-    })),
+    initContainers: [...overheadSidecar, ...(initContainers ?? [])].map(
+      (container: Container, i) => ({
+        ...stripContainer(container, containers.length + i),
+        ...(container.restartPolicy === undefined && { image: 'busybox', command: ['true'] }),
+      }),
+    ),
     resources,
     priorityClassName: getPriorityClasses(pod)[0]?.metadata.name,
     ...extraSpec,
@@ -240,7 +244,7 @@ function getPriorityClasses({ spec: { priority: value = 0, preemptionPolicy } }:
  */
 function getStorageObjects({ objects }: Dump, keys: readonly string[]): object[] {
   const claims = filterByKind<PersistentVolumeClaim>(objects, 'PersistentVolumeClaim').filter(
-    (item) => keys.includes(getObjectKey(item)),
+    (candidate) => keys.includes(getObjectKey(candidate)),
   );
   if (claims.length === 0) return [];
   const volumes = filterByKind<PersistentVolume>(objects, 'PersistentVolume').filter(

@@ -14,9 +14,11 @@ export type DumpChunk =
 /** PowerShell's `>` writes UTF-16, and not every tool writes a byte order mark. */
 export function decodeDumpBytes(bytes: Uint8Array): string {
   const [first, second] = bytes;
-  const isLittle = first === 0xff || (first !== 0 && second === 0);
-  const isBig = first === 0xfe || first === 0;
-  return new TextDecoder(isLittle ? 'utf-16le' : isBig ? 'utf-16be' : 'utf-8').decode(bytes);
+  const isLittleEndian = first === 0xff || (first !== 0 && second === 0);
+  const isBigEndian = first === 0xfe || first === 0;
+  return new TextDecoder(isLittleEndian ? 'utf-16le' : isBigEndian ? 'utf-16be' : 'utf-8').decode(
+    bytes,
+  );
 }
 
 /** Removes what editors, terminals and chats add, while preserving line numbers. */

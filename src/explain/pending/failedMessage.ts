@@ -136,8 +136,8 @@ function unescapePastedText(text: string): string {
 function findHeadlessStart(text: string): number | undefined {
   const from = Math.max(0, text.length - 20_000);
   for (const { index, 0: count } of text.slice(from).matchAll(/\b(?:\d+ )?(?=[A-Za-z])/g)) {
-    const found = matchKnownReason(text.slice(from + index + count.length));
-    if (found !== undefined && KNOWN_REASONS[found.id].hurdle !== null) return from + index;
+    const match = matchKnownReason(text.slice(from + index + count.length));
+    if (match !== undefined && KNOWN_REASONS[match.id].hurdle !== null) return from + index;
   }
   return undefined;
 }
@@ -148,14 +148,14 @@ interface Cursor {
 }
 
 function consume(cursor: Cursor, source: string): string | undefined {
-  const taken = new RegExp(`^\\s*(?:${source})\\s*`).exec(cursor.rest)?.[0];
-  cursor.rest = cursor.rest.slice(taken?.length ?? 0);
-  return taken;
+  const consumed = new RegExp(`^\\s*(?:${source})\\s*`).exec(cursor.rest)?.[0];
+  cursor.rest = cursor.rest.slice(consumed?.length ?? 0);
+  return consumed;
 }
 
 function parseFragments(cursor: Cursor): ParsedFragment[] {
-  const found: ParsedFragment[] = [];
-  if (new RegExp(`^\\s*${PREEMPTION_PATTERN}`).test(cursor.rest)) return found;
+  const fragments: ParsedFragment[] = [];
+  if (new RegExp(`^\\s*${PREEMPTION_PATTERN}`).test(cursor.rest)) return fragments;
   do {
     const number = consume(cursor, '\\d[\\d\\n]{0,8}(?=\\s|$)');
     const count = number === undefined ? null : Number(number.replace(/\s/g, ''));
@@ -163,21 +163,21 @@ function parseFragments(cursor: Cursor): ParsedFragment[] {
     const { length, ...reason } = matchReason(text);
     cursor.rest = text.slice(length);
     cursor.isCut ||= reason.id === 'cut';
-    if (length > 0) found.push({ count, ...reason });
+    if (length > 0) fragments.push({ count, ...reason });
   } while (consume(cursor, ',') !== undefined);
   if (consume(cursor, '\\.{3}|…') !== undefined) cursor.isCut = true;
   consume(cursor, '\\.*');
-  return found;
+  return fragments;
 }
 
 function parsePreemptionTail(cursor: Cursor): ParsedFragment[] {
-  const found: ParsedFragment[] = [];
+  const fragments: ParsedFragment[] = [];
   const parseAside = () => {
     consume(cursor, ',?');
     const known = matchKnownReason(cursor.rest);
     if (known === undefined || KNOWN_REASONS[known.id].hurdle !== null) return;
     const { length, ...reason } = known;
-    found.push({ count: null, ...reason });
+    fragments.push({ count: null, ...reason });
     cursor.rest = cursor.rest.slice(length);
   };
   parseAside();
@@ -186,16 +186,18 @@ function parsePreemptionTail(cursor: Cursor): ParsedFragment[] {
     /^[,\s]+|[,\s]+$/g,
     '',
   );
-  if (other) found.push({ count: null, id: 'unknown', name: '', reason: other });
+  if (other) fragments.push({ count: null, id: 'unknown', name: '', reason: other });
   const head = consume(cursor, `,?\\s*${PREEMPTION_PATTERN}\\s*(?:${HEAD_PATTERN})?`)?.replace(
     /[^\d/]/g,
     '',
   );
   const lead = `preemption: ${head && `${head} nodes are available: `}`;
   if (head !== undefined)
-    found.push(...parseFragments(cursor).map((item, i) => (i === 0 ? { ...item, lead } : item)));
+    fragments.push(
+      ...parseFragments(cursor).map((fragment, i) => (i === 0 ? { ...fragment, lead } : fragment)),
+    );
   parseAside();
-  return found;
+  return fragments;
 }
 
 type ReasonMatch = Omit<ParsedFragment, 'count'> & { readonly length: number };
@@ -210,9 +212,9 @@ function matchReason(text: string): ReasonMatch {
     (form !== reason && form.startsWith(reason)) ||
     (known === undefined && form.includes('*') && reason.startsWith(form.split('*')[0] ?? ''));
   // `Insufficient mem…` is truncated, not a resource name.
-  const isWhole = known !== undefined && known.id !== 'resource';
+  const isComplete = known !== undefined && known.id !== 'resource';
   const isCut =
-    !isWhole && (hasDots || (remainder.trim() === '' && REASON_PATTERNS.some(isPrefixOfForm)));
+    !isComplete && (hasDots || (remainder.trim() === '' && REASON_PATTERNS.some(isPrefixOfForm)));
   if (isCut) return { id: 'cut', name: '', reason, length };
   return known ?? { id: 'unknown', name: '', reason, length };
 }
@@ -222,8 +224,8 @@ function matchKnownReason(text: string): ReasonMatch | undefined {
   let best: ReasonMatch | undefined;
   for (const { id, form, pattern } of REASON_PATTERNS) {
     pattern.lastIndex = 0;
-    const [whole = '', ...captures] = pattern.exec(text) ?? [];
-    const { length } = whole.trimEnd();
+    const [matchedText = '', ...captures] = pattern.exec(text) ?? [];
+    const { length } = matchedText.trimEnd();
     if (length <= (best?.length ?? 0)) continue;
     const names = captures.map((name) => name.replaceAll('\n', '').trim());
     const [name = ''] = names;
@@ -279,5 +281,5 @@ function computeFunnel(
 }
 
 function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, item) => total + item, 0);
+  return numbers.reduce((total, value) => total + value, 0);
 }

@@ -73,11 +73,11 @@ function suggestLooserSpread({
   const { missing, domain, count, least, maxSkew } = refusal.operands[0] ?? {};
   const constraints = pod.spec.topologySpreadConstraints ?? [];
   const constraint = constraints.find(
-    (item) =>
-      item.whenUnsatisfiable === 'DoNotSchedule' &&
+    (candidate) =>
+      candidate.whenUnsatisfiable === 'DoNotSchedule' &&
       (missing === undefined
-        ? item.maxSkew === maxSkew && node.metadata.labels?.[item.topologyKey] === domain
-        : item.topologyKey === missing),
+        ? candidate.maxSkew === maxSkew && node.metadata.labels?.[candidate.topologyKey] === domain
+        : candidate.topologyKey === missing),
   );
   if (constraint === undefined) return null;
   const path = ['spec', 'topologySpreadConstraints', constraints.indexOf(constraint)];
@@ -86,7 +86,7 @@ function suggestLooserSpread({
   if (missing !== undefined) {
     // A topology key may appear only once per whenUnsatisfiable value.
     const hasSameKey = constraints.some(
-      (item) => item !== constraint && item.topologyKey === constraint.topologyKey,
+      (candidate) => candidate !== constraint && candidate.topologyKey === constraint.topologyKey,
     );
     return createFix(
       'anyway',

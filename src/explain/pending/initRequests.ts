@@ -7,10 +7,10 @@ import { getPodRequests } from '../../sim/scheduler/framework/podRequests';
  * sidecar counts as a regular container.
  */
 export function findDominantInitContainer(pod: Pod, resource: string) {
-  const allInit = pod.spec.initContainers ?? [];
+  const allInitContainers = pod.spec.initContainers ?? [];
   const getRequestWithOnly = (included?: Container) => {
-    const initContainers = allInit.filter(
-      (item) => item === included || item.restartPolicy === 'Always',
+    const initContainers = allInitContainers.filter(
+      (container) => container === included || container.restartPolicy === 'Always',
     );
     return (
       getPodRequests({ ...pod, spec: { ...pod.spec, initContainers } }).requests[resource] ?? 0
@@ -18,6 +18,8 @@ export function findDominantInitContainer(pod: Pod, resource: string) {
   };
   const [request, running] = [getPodRequests(pod).requests[resource] ?? 0, getRequestWithOnly()];
   const init =
-    request > running ? allInit.find((item) => getRequestWithOnly(item) === request) : undefined;
+    request > running
+      ? allInitContainers.find((container) => getRequestWithOnly(container) === request)
+      : undefined;
   return init ? { name: init.name, request, running } : null;
 }

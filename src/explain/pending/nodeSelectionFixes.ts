@@ -118,9 +118,9 @@ export function findAbsentLabels({ spec }: Pod, snapshot: Snapshot) {
   return requirements.flatMap((requirement) => {
     const { key, values } = requirement;
     const existingValues = getLabelValues(snapshot, key);
-    if (values.some((item) => existingValues.includes(item))) return [];
+    if (values.some((labelValue) => existingValues.includes(labelValue))) return [];
     const isPlatform = PLATFORM_LABEL_PATTERN.test(key);
-    const isNear = (item: string) => findClosestMatch(values[0] ?? '', [item]) !== null;
+    const isNear = (labelValue: string) => findClosestMatch(values[0] ?? '', [labelValue]) !== null;
     const first = isPlatform ? undefined : existingValues.find(isNear);
     // If several values are similar, as zones and hosts are, one of a series is missing, which is
     // not a typo.
@@ -176,7 +176,8 @@ export function suggestNodeLabel({
   )
     return null;
   // Do not copy a typo onto a node.
-  if (findAbsentLabels(pod, snapshot).some((item) => item.key === key && item.near)) return null;
+  if (findAbsentLabels(pod, snapshot).some((absent) => absent.key === key && absent.near))
+    return null;
   const [value = ''] = String(values).split(',');
   const args = [`${key}=${value}`, ...(has === undefined ? [] : ['--overwrite'])];
   const edit = createEdit(node, ['metadata', 'labels', key], value);
@@ -218,7 +219,7 @@ export function suggestLooserAffinity(ctx: RefusalContext): SuggestedFix | null 
     );
     return requirements
       .filter(({ rule, has }) => !isRequirementMet(rule, has))
-      .map((item) => ({ ...item, isAlone: requirements.length === 1 }));
+      .map((requirement) => ({ ...requirement, isAlone: requirements.length === 1 }));
   });
   const first = unmet.filter((term) => term.length > 0).sort((a, b) => a.length - b.length)[0]?.[0];
   if (first === undefined)

@@ -71,10 +71,10 @@ export function* findRemedies(
   { nodes }: SchedulingReview,
 ): ProgressTask<readonly Remedy[]> {
   const pinnedNode = getDaemonPodNode(search.pod);
-  const refusing = nodes.filter(
+  const rejectingNodes = nodes.filter(
     ({ name, refusals }) => refusals.length > 0 && (pinnedNode === '' || name === pinnedNode),
   );
-  if (refusing.length === 0) return [];
+  if (rejectingNodes.length === 0) return [];
   const root = new WhatIfSearch(search, getNodeCache(search.snapshot));
   const nodesWithVolumes = nodes.filter(
     ({ refusals }) => !refusals.some(({ plugin }) => /^Volume(Binding|Zone)$/.test(plugin)),
@@ -83,18 +83,18 @@ export function* findRemedies(
   const volumeNode =
     nodesWithVolumes.length === 1 && nodes.length > 1 ? nodesWithVolumes[0]?.name : undefined;
   const remedies: Remedy[] = [];
-  for (const { name } of refusing)
-    yield remedies.push(findRemedyForNode(root, name, name === volumeNode)) / refusing.length;
+  for (const { name } of rejectingNodes)
+    yield remedies.push(findRemedyForNode(root, name, name === volumeNode)) / rejectingNodes.length;
   for (const [rank, remedy] of remedies
     .sort(compareBySize)
     .slice(0, MAX_NODES_WITH_ALTERNATIVE)
     .entries()) {
     const { node, changes } = remedy;
     if (!changes.some(({ type }) => /label|unselect|accept/.test(type))) continue;
-    const other = findRemedyForNode(root, node, node !== volumeNode);
-    const isAsSmall = other.stuck === null && other.changes.length <= changes.length;
-    if (isAsSmall && getRemedySignature(other) !== getRemedySignature(remedy))
-      remedies[rank] = { ...remedy, instead: other.changes };
+    const alternative = findRemedyForNode(root, node, node !== volumeNode);
+    const isAsSmall = alternative.stuck === null && alternative.changes.length <= changes.length;
+    if (isAsSmall && getRemedySignature(alternative) !== getRemedySignature(remedy))
+      remedies[rank] = { ...remedy, instead: alternative.changes };
     yield 1;
   }
   return remedies;
@@ -151,13 +151,13 @@ function findRemedyForNode(root: WhatIfSearch, name: string, prefersLabel: boole
     const info = search.snapshot.nodes.get(name) as NodeInfo; // no edit deletes a node
     return removedPods.size === 0
       ? info
-      : info.pods.filter((item) => removedPods.has(getObjectKey(item))).reduce(withoutPod, info);
+      : info.pods.filter((pod) => removedPods.has(getObjectKey(pod))).reduce(withoutPod, info);
   };
   let whatIf = root;
   let filtersToCheck = filters;
   for (;;) {
     const [current, info] = [whatIf, getNodeInfo(whatIf)];
-    const filter = filtersToCheck.find((item) => current.runFilter(item, info) !== null);
+    const filter = filtersToCheck.find((candidate) => current.runFilter(candidate, info) !== null);
     const refusal = filter && current.runFilter(filter, info);
     if (!filter || !refusal || info.node === null)
       return { node: name, changes, instead: [], stuck: null };
@@ -176,8 +176,8 @@ function findRemedyForNode(root: WhatIfSearch, name: string, prefersLabel: boole
       return { node: name, changes: [], instead: [], stuck: refusal };
     changes.push(change);
     // Filters can evaluate a node with fewer pods without rerunning PreFilter, as in preemption.
-    const isHere = ({ key }: FieldEdit) => info.pods.some((item) => getObjectKey(item) === key);
-    if (change.type === 'move' && change.edits.every(isHere))
+    const isOnThisNode = ({ key }: FieldEdit) => info.pods.some((pod) => getObjectKey(pod) === key);
+    if (change.type === 'move' && change.edits.every(isOnThisNode))
       for (const { key } of change.edits) removedPods.add(key);
     else whatIf = current.withEdits(change.edits);
     filtersToCheck = change.type === 'less' || change.type === 'without' ? [filter] : filters;

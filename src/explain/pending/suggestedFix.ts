@@ -40,7 +40,7 @@ export interface RefusalContext {
   /** Reruns the same filter after some edits, or with different pods on the node. */
   recheck(edits: readonly FieldEdit[], info?: NodeInfo): PluginRefusal | null;
   /** Caches a fix that is the same for many nodes. */
-  memoize(key: string, make: () => SuggestedFix): SuggestedFix;
+  memoize(key: string, create: () => SuggestedFix): SuggestedFix;
 }
 
 export function createFix(

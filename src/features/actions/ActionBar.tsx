@@ -44,11 +44,11 @@ export default function ActionBar() {
   );
   // Hide etcd's "Write" and "Rules" above Kubernetes panels, where they would seem to apply to
   // those panels.
-  const hasEtcd =
+  const showsEtcdMenus =
     (usePanelSubject() === undefined && !(hasNodes && showsOnlyKubePanels)) ||
     isMemberSelected ||
     proposing;
-  const [open, setOpen] = useState<MenuName | null>(null);
+  const [openMenu, setOpenMenu] = useState<MenuName | null>(null);
   const { ref, handlers, releaseFocus } = useToolbar();
   const usedPointer = useRef(false);
 
@@ -57,9 +57,9 @@ export default function ActionBar() {
     [store],
   );
   const getMenuProps = (name: MenuName) => ({
-    isOpen: open === name && !proposing,
+    isOpen: openMenu === name && !proposing,
     onOpen: (isOpen: boolean) => {
-      setOpen((current) => (isOpen ? name : current === name ? null : current));
+      setOpenMenu((current) => (isOpen ? name : current === name ? null : current));
       if (isOpen) setProposing(false);
     },
   });
@@ -72,7 +72,7 @@ export default function ActionBar() {
     if (usedPointer.current) releaseFocus();
     else ref.current?.querySelector<HTMLElement>('details[open] > summary')?.focus();
   };
-  const [read, members] = [getMenuProps('read'), getMenuProps('members')];
+  const [readMenu, membersMenu] = [getMenuProps('read'), getMenuProps('members')];
   return (
     <div
       className="action-bar"
@@ -106,7 +106,7 @@ export default function ActionBar() {
               {labels[kind]}
             </button>
           ))}
-        {hasEtcd && (
+        {showsEtcdMenus && (
           <>
             <Menu
               label={labels.write}
@@ -116,11 +116,11 @@ export default function ActionBar() {
             >
               <WriteForm onDone={createDoneHandler(setProposing)} />
             </Menu>
-            <Menu label={labels.read} title={labels.sendRead} {...read}>
-              <ReadForm onDone={createDoneHandler(read.onOpen)} />
+            <Menu label={labels.read} title={labels.sendRead} {...readMenu}>
+              <ReadForm onDone={createDoneHandler(readMenu.onOpen)} />
             </Menu>
-            <Menu label={labels.members} title={labels.members} {...members}>
-              <MembersMenu onDone={createDoneHandler(members.onOpen)} />
+            <Menu label={labels.members} title={labels.members} {...membersMenu}>
+              <MembersMenu onDone={createDoneHandler(membersMenu.onOpen)} />
             </Menu>
             <Menu label={labels.rules} title={labels.rules} {...getMenuProps('rules')}>
               <RulesMenu />
@@ -213,11 +213,11 @@ function MembersMenu({ onDone }: { onDone: () => void }) {
   const run = useOrreryState((state) => state.run);
   const allMembers = getMembers(objects);
   const members = allMembers.filter(({ membership }) => membership !== 'none');
-  const voters = getVoters(members).length;
-  const scripted = run?.input.scenario.timeline.map(({ action }) => action) ?? [];
+  const voterCount = getVoters(members).length;
+  const scriptedActions = run?.input.scenario.timeline.map(({ action }) => action) ?? [];
   const name = getNextMemberName([
     ...allMembers.map((member) => member.name),
-    ...getAddedMembers(scripted),
+    ...getAddedMembers(scriptedActions),
   ]);
   const isDisabled = obstacle !== 'none';
   const renderButton = (label: string, ariaLabel: string, action: Action) => (
@@ -237,7 +237,9 @@ function MembersMenu({ onDone }: { onDone: () => void }) {
   return (
     <div className="members-sheet">
       <p className="hint-text">
-        {isDisabled ? labels.obstacle[obstacle] : labels.voters(voters, getMajority(voters))}
+        {isDisabled
+          ? labels.obstacle[obstacle]
+          : labels.voters(voterCount, getMajority(voterCount))}
       </p>
       <ul className="member-rows">
         {members.map((member) => (
@@ -286,8 +288,8 @@ function RulesMenu() {
   const labels = actionBarTexts[useOrreryState(({ view }) => view.lang)];
   const { session } = useOrrery();
   const obstacle = useOrreryState(getActionObstacle);
-  const quorum = useOrreryState(selectQuorumIndicator);
-  if (quorum === null) return null;
+  const invariantStatus = useOrreryState(selectInvariantStatus);
+  if (invariantStatus === null) return null;
   return (
     <fieldset className="rules-sheet">
       <legend className="hint-text">
@@ -297,7 +299,7 @@ function RulesMenu() {
         <label key={rule} data-rule={rule}>
           <input
             type="checkbox"
-            checked={quorum.rules[rule]}
+            checked={invariantStatus.rules[rule]}
             disabled={obstacle !== 'none'}
             onChange={({ target }) =>
               void session.act([{ do: 'set', rule, to: target.checked, target: null }])
@@ -313,9 +315,9 @@ function RulesMenu() {
   );
 }
 
-function selectQuorumIndicator({ instant }: State): InvariantStatusView | null {
-  const quorum = instant.objects.get('lamp');
-  return quorum?.kind === 'lamp' ? quorum : null;
+function selectInvariantStatus({ instant }: State): InvariantStatusView | null {
+  const invariantStatus = instant.objects.get('lamp');
+  return invariantStatus?.kind === 'lamp' ? invariantStatus : null;
 }
 
 const CONSISTENCY_LEVELS: readonly Consistency[] = ['linearizable', 'serializable', 'leader-local'];
@@ -331,7 +333,7 @@ function ReadForm({ onDone }: { onDone: () => void }) {
   const member = useTargetMember();
   const id = useId();
   const [key, setKey] = useState('x');
-  const [kind, setKind] = useState<Consistency>('linearizable');
+  const [consistency, setConsistency] = useState<Consistency>('linearizable');
   const [targetMember, setTargetMember] = useState(member?.name ?? 'leader');
   const keyError = validateKey(key, labels);
 
@@ -344,7 +346,7 @@ function ReadForm({ onDone }: { onDone: () => void }) {
         client: VIEWER_CLIENT,
         member: targetMember,
         key,
-        consistency: kind,
+        consistency,
         timeout: CLIENT_TIMEOUT_US,
       },
     ]);
@@ -365,10 +367,12 @@ function ReadForm({ onDone }: { onDone: () => void }) {
         <select
           id={id}
           className="mono"
-          value={kind}
+          value={consistency}
           aria-describedby={`${id}-means`}
           onChange={(event) =>
-            setKind(CONSISTENCY_LEVELS.find((level) => level === event.target.value) ?? kind)
+            setConsistency(
+              CONSISTENCY_LEVELS.find((level) => level === event.target.value) ?? consistency,
+            )
           }
         >
           {CONSISTENCY_LEVELS.map((level) => (
@@ -379,7 +383,9 @@ function ReadForm({ onDone }: { onDone: () => void }) {
         </select>
       </div>
       <p id={`${id}-means`} className="field-help">
-        {kind === 'linearizable' && usesLeaseReads ? labels.lease : labels.kinds[kind]}
+        {consistency === 'linearizable' && usesLeaseReads
+          ? labels.lease
+          : labels.kinds[consistency]}
       </p>
       <MemberSelect value={targetMember} onChange={setTargetMember} />
       <SubmitButton label={labels.sendRead} isDisabled={keyError !== null} />

@@ -19,13 +19,13 @@ import {
 
 /** Lists the run's branches, with buttons to switch, rename, drop, compare, undo and redo. */
 export default function BranchBar() {
-  const buttons = useOrreryState(selectChallengeButtons);
+  const challengeButtons = useOrreryState(selectChallengeButtons);
   const { session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const branches = useOrreryState((state) => state.branches);
   const isSplit = useOrreryState(({ beside }) => beside !== null);
   const { ref, handlers } = useToolbar();
-  const [renaming, setRenaming] = useState<string | null>(null);
+  const [renamingBranch, setRenamingBranch] = useState<string | null>(null);
   const labels = branchTexts[lang];
   const { list, past, future } = branches;
   const current = getCurrentBranch(branches);
@@ -43,12 +43,12 @@ export default function BranchBar() {
       >
         <b className="branch-title">{labels.branches}</b>
         {sortByLetter(list).map((branch) =>
-          renaming === branch.name ? (
+          renamingBranch === branch.name ? (
             <BranchNameInput
               key={branch.name}
               branch={branch}
               label={labels.nameLabel(branch.name)}
-              onDone={() => setRenaming(null)}
+              onDone={() => setRenamingBranch(null)}
             />
           ) : (
             <button
@@ -60,18 +60,19 @@ export default function BranchBar() {
               aria-current={branch.name === current.name ? 'true' : undefined}
               onClick={() => void session.switchBranch(branch.name)}
             >
-              <b>{branch.name}</b> <span>{describeBranch(branch, list, lang, buttons)}</span>
+              <b>{branch.name}</b>{' '}
+              <span>{describeBranch(branch, list, lang, challengeButtons)}</span>
             </button>
           ),
         )}
-        {current.parent !== null && renaming === null && (
+        {current.parent !== null && renamingBranch === null && (
           <>
             <button
               type="button"
               data-tool
               className="minor"
               title={labels.renameTitle(current.name)}
-              onClick={() => setRenaming(current.name)}
+              onClick={() => setRenamingBranch(current.name)}
             >
               {labels.rename}
             </button>
@@ -95,7 +96,7 @@ export default function BranchBar() {
             title="Ctrl+Z"
             onClick={() => void session.undo()}
           >
-            {labels.undo(describeBranchEdit(last.edit, last.forest.list, lang, buttons))}
+            {labels.undo(describeBranchEdit(last.edit, last.forest.list, lang, challengeButtons))}
           </button>
         )}
         {next !== undefined && (
@@ -106,7 +107,7 @@ export default function BranchBar() {
             title="Ctrl+Shift+Z"
             onClick={() => void session.redo()}
           >
-            {labels.redo(describeBranchEdit(next.edit, next.forest.list, lang, buttons))}
+            {labels.redo(describeBranchEdit(next.edit, next.forest.list, lang, challengeButtons))}
           </button>
         )}
         {other !== undefined && (
@@ -118,7 +119,7 @@ export default function BranchBar() {
             title={
               isSplit
                 ? labels.singleBranch
-                : labels.compareWith(formatBranchTitle(other, list, lang, buttons))
+                : labels.compareWith(formatBranchTitle(other, list, lang, challengeButtons))
             }
             onClick={() => void session.compareWith(isSplit ? null : other.name)}
           >
@@ -133,7 +134,9 @@ export default function BranchBar() {
       )}
       {evicted !== null && (
         <p className="branch-note" role="status">
-          {labels.evicted(formatBranchTitle(evicted, last?.forest.list ?? list, lang, buttons))}
+          {labels.evicted(
+            formatBranchTitle(evicted, last?.forest.list ?? list, lang, challengeButtons),
+          )}
         </p>
       )}
     </section>

@@ -31,14 +31,14 @@ interface CompareHeaderProps {
 
 /** Names the branch that a side shows. The other side also has a branch picker. */
 export function CompareHeader(props: CompareHeaderProps) {
-  const buttons = useOrreryState(selectChallengeButtons);
+  const challengeButtons = useOrreryState(selectChallengeButtons);
   const { branch, list, side, at, isTab, isShown, onShow, onChoose } = props;
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const labels = branchTexts[lang];
   const name = (
     <>
-      <b>{branch.name}</b> <span>{describeBranch(branch, list, lang, buttons)}</span>
+      <b>{branch.name}</b> <span>{describeBranch(branch, list, lang, challengeButtons)}</span>
     </>
   );
   const others = sortByLetter(list).filter(
@@ -62,7 +62,7 @@ export function CompareHeader(props: CompareHeaderProps) {
         >
           {others.map((candidate) => (
             <option key={candidate.name} value={candidate.name}>
-              {formatBranchTitle(candidate, list, lang, buttons)}
+              {formatBranchTitle(candidate, list, lang, challengeButtons)}
             </option>
           ))}
         </select>

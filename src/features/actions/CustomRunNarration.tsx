@@ -29,32 +29,35 @@ export default function CustomRunNarration() {
   const lang = useOrreryState(({ view }) => view.lang);
   const run = useOrreryState((state) => state.run);
   const branches = useOrreryState((state) => state.branches);
-  const buttons = useOrreryState(selectChallengeButtons);
+  const challengeButtons = useOrreryState(selectChallengeButtons);
   const explanation = useOrreryState(
     ({ instant, run }) => run && getChallengeExplanation(run.input, instant.at),
   )?.[lang];
   // A challenge replaces the lesson's ending, so a list of the skipped ending would look like its
   // result.
-  const isTask = useOrreryState(isLastActionFromChallenge);
+  const isChallenge = useOrreryState(isLastActionFromChallenge);
   const key = `${useBranchKey()} ${JSON.stringify(run?.input.actions)}`;
-  const missed = usePlayerQuery('missedActions', run?.isComplete === true ? {} : null, key) ?? [];
+  const missedActions =
+    usePlayerQuery('missedActions', run?.isComplete === true ? {} : null, key) ?? [];
   const userActions = getUserActions({ run, branches }).map(({ action }) => action);
   const labels = branchTexts[lang];
-  const yours = labels.youChanged(describeUserActions(userActions, lang, buttons));
+  const userActionsText = labels.youChanged(
+    describeUserActions(userActions, lang, challengeButtons),
+  );
   const consequence = useLatestConsequence(key);
   const otherLang = useOrreryState(({ view }) => getSecondLang(view, consequence));
   const narration = explanation ?? consequence?.[lang];
   return (
     <>
       <p data-own-run aria-live="polite">
-        {narration ?? yours}
+        {narration ?? userActionsText}
       </p>
       {!explanation && otherLang !== null && <p lang={otherLang}>{consequence?.[otherLang]}</p>}
       <p>
-        {narration && `${yours} `}
-        {!isTask &&
-          missed.length > 0 &&
-          labels.missed(missed.map((item) => describeAction(item, lang)).join(', '))}{' '}
+        {narration && `${userActionsText} `}
+        {!isChallenge &&
+          missedActions.length > 0 &&
+          labels.missed(missedActions.map((item) => describeAction(item, lang)).join(', '))}{' '}
         <button type="button" className="btn" onClick={() => void session.returnToOriginalRun()}>
           {labels.back}
         </button>{' '}
@@ -68,15 +71,15 @@ export default function CustomRunNarration() {
  * Describes the latest consequence of the user's last action, with its time. Null if there is none
  * or the run has no Kubernetes.
  */
-function useLatestConsequence(branch: string): { en: string; ko: string } | null {
+function useLatestConsequence(branchKey: string): { en: string; ko: string } | null {
   const { store } = useOrrery();
   const requestKey = useOrreryState((state) => JSON.stringify(getConsequencesQuery(state)));
-  const isStill = useIsPaused();
+  const isPaused = useIsPaused();
   // While the run is still being computed, query again at each pause.
   const progressKey = useOrreryState(
-    ({ run, instant }) => run?.isComplete || (isStill && instant.at),
+    ({ run, instant }) => run?.isComplete || (isPaused && instant.at),
   );
-  const cacheKey = `${branch} ${requestKey}`;
+  const cacheKey = `${branchKey} ${requestKey}`;
   const answer = usePlayerQuery(
     'consequences',
     getConsequencesQuery(store.getState()),
@@ -85,21 +88,22 @@ function useLatestConsequence(branch: string): { en: string; ko: string } | null
   // Keep the previous sentence until the next response arrives.
   const lastAnswer = useRef({ about: cacheKey, all: answer });
   if (answer !== undefined) lastAnswer.current = { about: cacheKey, all: answer };
-  const all = lastAnswer.current.about === cacheKey ? lastAnswer.current.all : undefined;
-  const newest = useOrreryState((state) => {
+  const consequences = lastAnswer.current.about === cacheKey ? lastAnswer.current.all : undefined;
+  const latestConsequence = useOrreryState((state) => {
     const { at, end } = state.instant;
     const lastActionAt = getUserActions(state).findLast((item) => item.at <= at)?.at ?? at;
     return (
-      all?.findLast((item) => Math.min(item.at, end.at) <= at && item.at > lastActionAt) ?? null
+      consequences?.findLast((item) => Math.min(item.at, end.at) <= at && item.at > lastActionAt) ??
+      null
     );
   });
-  if (newest === null) return null;
-  const { since, summaries } = newest;
+  if (latestConsequence === null) return null;
+  const { since, summaries } = latestConsequence;
   const userActionKeys = getUserActions(store.getState()).map(({ action }) =>
     JSON.stringify(action),
   );
   // Components do not know the action types, but everything a run has performed is a valid action.
-  const scriptedActions = (newest.actions as readonly Action[]).filter(
+  const scriptedActions = (latestConsequence.actions as readonly Action[]).filter(
     (item) => !userActionKeys.includes(JSON.stringify(item)),
   );
   if (scriptedActions.length === 0 && summaries.length === 0) return null;
@@ -108,7 +112,7 @@ function useLatestConsequence(branch: string): { en: string; ko: string } | null
       scriptedActions.length > 0
         ? branchTexts[lang].meanwhile(describeActions(scriptedActions, lang))
         : '';
-    return `${formatRunTime(since)} · ${meanwhileText} ${describeConsequence(newest, lang)}`.trim();
+    return `${formatRunTime(since)} · ${meanwhileText} ${describeConsequence(latestConsequence, lang)}`.trim();
   };
   return { en: format('en'), ko: format('ko') };
 }

@@ -13,7 +13,7 @@ import { goToEvent } from '../inspector/chainNavigation';
 import { describeUserActions, isLastActionFromChallenge } from './branchTexts';
 import { actionBarTexts } from './texts';
 
-const SECOND = 1_000_000;
+const SECOND_US = 1_000_000;
 
 /** Shows the outcome of the user's last action, or why no action is possible now. */
 export function LastActionStatus() {
@@ -22,8 +22,9 @@ export function LastActionStatus() {
   const obstacle = useOrreryState(getActionObstacle);
   const now = useOrreryState(({ instant }) => instant.at);
   // A lesson's challenge is meant to play to the end, so reaching it is not an obstacle.
-  const isTask = useOrreryState(isLastActionFromChallenge);
-  if (obstacle === 'none' || (obstacle === 'end' && isTask)) return <LatestOutcome now={now} />;
+  const isChallenge = useOrreryState(isLastActionFromChallenge);
+  if (obstacle === 'none' || (obstacle === 'end' && isChallenge))
+    return <LatestOutcome now={now} />;
   return (
     <p className="last-action" data-obstacle={obstacle}>
       {labels.obstacle[obstacle]}
@@ -31,7 +32,7 @@ export function LastActionStatus() {
         <button
           type="button"
           className="link"
-          onClick={() => session.step({ at: Math.max(0, now - SECOND) })}
+          onClick={() => session.step({ at: Math.max(0, now - SECOND_US) })}
         >
           {labels.goBack}
         </button>
@@ -53,7 +54,7 @@ function LatestOutcome({ now }: { now: number }) {
   const last = getLatestOutcome({ timeline, actions: input.actions, userClient, commands, now });
   if (last === null) return null;
   const { event } = last;
-  const when = formatRunTime(last.at);
+  const timeText = formatRunTime(last.at);
   return (
     <p className="last-action" data-last={last.kind}>
       <b>{labels.you}</b>
@@ -63,10 +64,10 @@ function LatestOutcome({ now }: { now: number }) {
         <OutcomeDetails last={last} now={now} lang={lang} />
       )}
       {event === null ? (
-        <time>{when}</time>
+        <time>{timeText}</time>
       ) : (
         <button type="button" className="link" onClick={() => goToEvent(store, session, event)}>
-          <time>{when}</time>
+          <time>{timeText}</time>
         </button>
       )}
     </p>
@@ -131,7 +132,7 @@ function OutcomeDetails({
   );
 }
 
-/** The latest news about the user's last action: the action itself, a response, or a rejection. */
+/** The latest outcome of the user's last action: the action itself, a response, or a rejection. */
 type ActionOutcome =
   | {
       readonly kind: 'action';
@@ -194,22 +195,22 @@ export function getLatestOutcome({
   if (command !== undefined)
     return { kind: 'command', at, command, event: actionEvent?.id ?? null };
   const rejection = actionEvent === null ? null : findRejection(timeline.events, actionEvent, now);
-  const answered = findLatestAnswered(userClient);
-  if (answered !== null && (answered.answeredAt ?? 0) >= at) {
-    const answeredAt = answered.answeredAt ?? 0;
-    const event = findAnswerEventId(timeline.events, answered);
-    return { kind: 'answer', at: answeredAt, operation: answered, event };
+  const answeredOperation = findLatestAnsweredOperation(userClient);
+  if (answeredOperation !== null && (answeredOperation.answeredAt ?? 0) >= at) {
+    const answeredAt = answeredOperation.answeredAt ?? 0;
+    const event = findAnswerEventId(timeline.events, answeredOperation);
+    return { kind: 'answer', at: answeredAt, operation: answeredOperation, event };
   }
   if (rejection !== null)
     return { kind: 'refusal', at: rejection.at, text: rejection.label, event: rejection.id };
-  const waiting = isRequest(action)
+  const pendingOperation = isRequest(action)
     ? userClient?.operations.findLast((candidate) => candidate.outcome === 'waiting')
     : undefined;
-  if (waiting !== undefined)
+  if (pendingOperation !== undefined)
     return {
       kind: 'waiting',
-      at: waiting.sentAt,
-      operation: waiting,
+      at: pendingOperation.sentAt,
+      operation: pendingOperation,
       event: actionEvent?.id ?? null,
     };
   return { kind: 'action', at, action, event: actionEvent?.id ?? null };
@@ -246,7 +247,7 @@ function findRejection(
   return match ?? null;
 }
 
-function findLatestAnswered(userClient: ClientView | null): OperationView | null {
+function findLatestAnsweredOperation(userClient: ClientView | null): OperationView | null {
   let newest: OperationView | null = null;
   for (const candidate of userClient?.operations ?? []) {
     if (candidate.answeredAt !== null && candidate.answeredAt >= (newest?.answeredAt ?? 0))

@@ -184,28 +184,30 @@ export function describeUserActions(
 /** Returns the branch's label if it has one, otherwise its actions since the fork. */
 export function describeBranch(
   branch: Branch,
-  list: readonly Branch[],
+  branches: readonly Branch[],
   lang: Lang,
   buttons?: ChallengeButtons,
 ): string {
   if (branch.label !== '') return branch.label;
   if (branch.parent === null) return branchTexts[lang].original;
-  return describeUserActions(getActionsSinceFork(branch, list), lang, buttons);
+  return describeUserActions(getActionsSinceFork(branch, branches), lang, buttons);
 }
 
 /** The letter plus the description, such as `B stop e4`. */
 export function formatBranchTitle(
   branch: Branch,
-  list: readonly Branch[],
+  branches: readonly Branch[],
   lang: Lang,
   buttons?: ChallengeButtons,
 ): string {
-  return `${branch.name} ${describeBranch(branch, list, lang, buttons)}`;
+  return `${branch.name} ${describeBranch(branch, branches, lang, buttons)}`;
 }
 
-function getActionsSinceFork(branch: Branch, list: readonly Branch[]) {
-  const parent = list.find(({ name }) => name === branch.parent)?.actions ?? [];
-  const sharedCount = branch.actions.findIndex((action, i) => !isSameAction(action, parent[i]));
+function getActionsSinceFork(branch: Branch, branches: readonly Branch[]) {
+  const parentActions = branches.find(({ name }) => name === branch.parent)?.actions ?? [];
+  const sharedCount = branch.actions.findIndex(
+    (action, i) => !isSameAction(action, parentActions[i]),
+  );
   const sinceFork = branch.actions.slice(Math.max(0, sharedCount));
   return sinceFork.map(({ action }) => action);
 }
@@ -217,7 +219,7 @@ function isSameAction(a: UserAction, b: UserAction | undefined): boolean {
 /** Describes an edit for the "Undo:" and "Redo:" buttons. */
 export function describeBranchEdit(
   edit: BranchEdit,
-  list: readonly Branch[],
+  branches: readonly Branch[],
   lang: Lang,
   buttons?: ChallengeButtons,
 ): string {
@@ -230,13 +232,13 @@ export function describeBranchEdit(
         buttons,
       );
     case 'drop':
-      return labels.dropped(formatBranchTitle(edit.branch, list, lang, buttons));
+      return labels.dropped(formatBranchTitle(edit.branch, branches, lang, buttons));
     case 'rename':
       return labels.renamed(edit.name, edit.label);
   }
 }
 
 /** Sorting by letter keeps each branch in place when another is dropped. */
-export function sortByLetter(list: readonly Branch[]): readonly Branch[] {
-  return list.toSorted((a, b) => (a.name < b.name ? -1 : 1));
+export function sortByLetter(branches: readonly Branch[]): readonly Branch[] {
+  return branches.toSorted((a, b) => (a.name < b.name ? -1 : 1));
 }

@@ -52,8 +52,8 @@ export default function BuilderPage() {
   const labels = useBuilderTexts();
   const lang = useOrreryState(({ view }) => view.lang);
   const isReady = useInitialDraft();
-  const open = useDrafts((state) => state.open);
-  const hasLesson = LESSON_KEY_PATTERN.test(open.text);
+  const currentDraft = useDrafts((state) => state.open);
+  const hasLesson = LESSON_KEY_PATTERN.test(currentDraft.text);
   return (
     <div className="page home bd">
       <header className="home-bar">
@@ -65,7 +65,7 @@ export default function BuilderPage() {
         <HeaderActions />
       </header>
       <Notice />
-      {isReady && <DraftEditor draft={open} hasLesson={hasLesson} />}
+      {isReady && <DraftEditor draft={currentDraft} hasLesson={hasLesson} />}
     </div>
   );
 }
@@ -119,13 +119,13 @@ function DraftEditor({ draft, hasLesson }: { readonly draft: Draft; readonly has
   const problems = 'problems' in parsed ? parsed.problems : NO_PROBLEMS;
   const lastValid = useLastNonNull(deferredDraft.name, 'scenario' in parsed ? parsed : null);
   const scenario = lastValid?.scenario ?? null;
-  const { preview, warnings, answers, isTrying } = usePreview(
+  const { preview, warnings, answers, isChecking } = usePreview(
     draftKey,
     lastValid,
-    (view) => void run(view),
+    (view) => void runDraft(view),
   );
   const isValid = problems.length === 0;
-  const marks = useMemo(
+  const diagnostics = useMemo(
     () =>
       (isValid ? locateFindings(deferredDraft.text, warnings) : problems)
         .map((finding) => ({
@@ -136,7 +136,7 @@ function DraftEditor({ draft, hasLesson }: { readonly draft: Draft; readonly has
         .sort((a, b) => a.line - b.line),
     [isValid, deferredDraft.text, warnings, problems],
   );
-  const notes = useMemo(
+  const answerFindings = useMemo(
     () =>
       locateFindings(deferredDraft.text, isValid ? answers : []).map((finding) => ({
         ...finding,
@@ -148,14 +148,14 @@ function DraftEditor({ draft, hasLesson }: { readonly draft: Draft; readonly has
   const editorState = editorStates.get(name) ?? {};
   editorStates.set(name, editorState);
 
-  function change(...changes: DraftChange[]): void {
+  function applyChanges(...changes: DraftChange[]): void {
     const next = applyDraftChanges(useDrafts.getState().open.text, changes);
     if (next === null) setRejectedDraft(draft);
     else saveDraft({ name, text: next });
   }
 
   /** Adds a browser history entry, so that Back returns to the builder. */
-  async function run(view: LinkViewState = {}): Promise<void> {
+  async function runDraft(view: LinkViewState = {}): Promise<void> {
     const { text: source } = useDrafts.getState().open;
     const current = parseScenario(source);
     if ('problems' in current)
@@ -175,7 +175,7 @@ function DraftEditor({ draft, hasLesson }: { readonly draft: Draft; readonly has
 
   return (
     <main id="stage" tabIndex={-1}>
-      <DraftBar draft={draft} onRun={() => void run()} />
+      <DraftBar draft={draft} onRun={() => void runDraft()} />
       <RunActionsNotice draft={draft} />
       <div className={hasLesson ? 'bd-sides with-lesson' : 'bd-sides'}>
         <SidePane
@@ -191,7 +191,7 @@ function DraftEditor({ draft, hasLesson }: { readonly draft: Draft; readonly has
                   draftDocument={lastDocument ?? {}}
                   isLocked={draftDocument === null}
                   problems={draftDocument === null ? NO_PROBLEMS : problems}
-                  onChange={change}
+                  onChange={applyChanges}
                 />
               </div>
               <ClusterSketch scenario={scenario} isStale={problems.length > 0} />
@@ -213,22 +213,26 @@ function DraftEditor({ draft, hasLesson }: { readonly draft: Draft; readonly has
             ref={editor}
             value={text}
             label={labels.text}
-            problems={marks}
+            problems={diagnostics}
             stateKey={editorState}
             onChange={(editedText) => saveDraft({ name, text: editedText })}
             onCursor={(editedText, at) => preview?.goTo(findStepAtOffset(editedText, at))}
-            onSubmit={() => void run()}
+            onSubmit={() => void runDraft()}
           />
           <div className="bd-problems">
             <p role="status">
               {!isValid && <b>{labels.problems(problems.length)}</b>}
-              {isValid && marks.length > 0 && <strong>{labels.warnings(marks.length)}</strong>}
-              {isValid && marks.length === 0 && (isTrying ? labels.checking : labels.noProblems)}{' '}
+              {isValid && diagnostics.length > 0 && (
+                <strong>{labels.warnings(diagnostics.length)}</strong>
+              )}
+              {isValid &&
+                diagnostics.length === 0 &&
+                (isChecking ? labels.checking : labels.noProblems)}{' '}
               {draftDocument === null && !hasLesson && labels.broken}{' '}
               {rejectedDraft === draft && <b>{labels.cannotWrite}</b>}
             </p>
             <ul>
-              {[...marks, ...notes].map(({ line, column, message }, i) => (
+              {[...diagnostics, ...answerFindings].map(({ line, column, message }, i) => (
                 <li key={`${line} ${column} ${message}`}>
                   <button
                     type="button"
@@ -237,7 +241,7 @@ function DraftEditor({ draft, hasLesson }: { readonly draft: Draft; readonly has
                   >
                     {labels.line(line)}
                   </button>
-                  {i < marks.length ? (
+                  {i < diagnostics.length ? (
                     <span lang="en">{message}</span>
                   ) : (
                     <span className="hint-text">{message}</span>
@@ -286,15 +290,15 @@ function DraftBar({ draft, onRun }: { readonly draft: Draft; readonly onRun: () 
   const { address } = useOrrery();
   const labels = useBuilderTexts();
   const { all, unsaved, deleted, skippedFiles } = useDrafts();
-  const [copied, copy] = useCopy();
+  const [copyStatus, copy] = useCopy();
   const [link, setLink] = useState({ of: '', url: '' });
   const [unreadableFile, setUnreadableFile] = useState('');
   const url = link.of === draft.text ? link.url : '';
-  const reach = getLinkReach(url.length);
+  const linkReach = getLinkReach(url.length);
   const [needsManualCopy, setNeedsManualCopy] = useState(false);
   useEffect(() => {
-    if (copied !== 'idle') setNeedsManualCopy(copied === 'failed');
-  }, [copied]);
+    if (copyStatus !== 'idle') setNeedsManualCopy(copyStatus === 'failed');
+  }, [copyStatus]);
 
   async function copyLink(): Promise<void> {
     const { text } = draft;
@@ -350,7 +354,7 @@ function DraftBar({ draft, onRun }: { readonly draft: Draft; readonly onRun: () 
           {labels.download}
         </button>
         <button type="button" className="btn" aria-live="polite" onClick={() => void copyLink()}>
-          {copied === 'copied' ? labels.copied : labels.copyLink}
+          {copyStatus === 'copied' ? labels.copied : labels.copyLink}
         </button>
         <button type="button" className="btn primary" onClick={onRun}>
           {labels.run}
@@ -364,7 +368,9 @@ function DraftBar({ draft, onRun }: { readonly draft: Draft; readonly onRun: () 
       <div className="bd-alerts" role="alert">
         {unsaved.length > 0 && <p>{labels.unsaved(unsaved.join(', '))}</p>}
         {unreadableFile !== '' && <p>{labels.unreadable(unreadableFile)}</p>}
-        {reach !== 'everywhere' && <p>{reach === 'fileOnly' ? labels.tooLong : labels.longLink}</p>}
+        {linkReach !== 'everywhere' && (
+          <p>{linkReach === 'fileOnly' ? labels.tooLong : labels.longLink}</p>
+        )}
         {needsManualCopy && url !== '' && (
           <p>
             {labels.failed}

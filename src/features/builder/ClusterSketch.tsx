@@ -35,7 +35,7 @@ function ClusterSummary({ cluster: { etcd, kube, lab }, timeline }: Scenario) {
   const nodes = kube?.kubelets ?? [];
   const formatTotal = (getValue: (node: KubeletSpec) => number) =>
     formatNumber(nodes.reduce((total, node) => total + getValue(node), 0));
-  const largest = Math.max(...nodes.map(getCpuCores), 0.001);
+  const maxCpuCores = Math.max(...nodes.map(getCpuCores), 0.001);
   const drawnNodes = nodes.slice(0, MAX_DRAWN_NODES);
   const zones = [...new Set(drawnNodes.map(({ labels }) => labels[ZONE_LABEL]))];
   return (
@@ -66,7 +66,7 @@ function ClusterSummary({ cluster: { etcd, kube, lab }, timeline }: Scenario) {
                   .map((node) => (
                     <span key={node.name} className="bd-node" data-tainted={node.taints.length > 0}>
                       <code>{node.name}</code>
-                      <i style={{ width: Math.max(4, (96 * getCpuCores(node)) / largest) }} />
+                      <i style={{ width: Math.max(4, (96 * getCpuCores(node)) / maxCpuCores) }} />
                       {node.taints.length > 0 && <span className="sr-only">{labels.tainted}</span>}
                     </span>
                   ))}

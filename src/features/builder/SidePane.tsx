@@ -32,12 +32,13 @@ interface Props {
 /** The pane next to the editor: the running lesson, the cluster form, or the guide. */
 export function SidePane({ draftKey, hasLesson, isStale, lesson, cluster }: Props) {
   const labels = useBuilderTexts();
-  const [chosen, choose] = useState<{ readonly draftKey: number; readonly pane: Pane } | null>(
-    null,
-  );
+  const [chosenPane, setChosenPane] = useState<{
+    readonly draftKey: number;
+    readonly pane: Pane;
+  } | null>(null);
   const panes = PANES.filter((candidate) => hasLesson || candidate !== 'lesson');
   const pane =
-    panes.find((candidate) => chosen?.draftKey === draftKey && candidate === chosen.pane) ??
+    panes.find((candidate) => chosenPane?.draftKey === draftKey && candidate === chosenPane.pane) ??
     panes[0];
   return (
     <section className="bd-side-pane" aria-label={labels.panes}>
@@ -48,7 +49,7 @@ export function SidePane({ draftKey, hasLesson, isStale, lesson, cluster }: Prop
             type="button"
             className="quiet"
             aria-pressed={candidate === pane}
-            onClick={() => choose({ draftKey, pane: candidate })}
+            onClick={() => setChosenPane({ draftKey, pane: candidate })}
           >
             {labels.pane[candidate]}
           </button>
@@ -57,7 +58,7 @@ export function SidePane({ draftKey, hasLesson, isStale, lesson, cluster }: Prop
       </header>
       {pane === 'lesson' && lesson}
       {pane === 'cluster' && cluster}
-      {pane === 'guide' && <Guide onOpened={() => choose(null)} />}
+      {pane === 'guide' && <Guide onOpened={() => setChosenPane(null)} />}
     </section>
   );
 }

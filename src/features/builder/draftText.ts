@@ -186,7 +186,7 @@ export const FIELD_FORMATS = {
             .join(', ')
         : null,
     parse(text) {
-      const pairs = allOrNull(splitList(text).map((child) => /^([\w./-]+)=([\w.-]*)$/.exec(child)));
+      const pairs = allOrNull(splitList(text).map((item) => /^([\w./-]+)=([\w.-]*)$/.exec(item)));
       return pairs && Object.fromEntries(pairs.map(([, key, value]) => [key, value]));
     },
   },
@@ -195,12 +195,12 @@ export const FIELD_FORMATS = {
     format: (value) =>
       Array.isArray(value) && value.every(isRecord)
         ? value
-            .map((child) => `${child.key}${child.value ? `=${child.value}` : ''}:${child.effect}`)
+            .map((item) => `${item.key}${item.value ? `=${item.value}` : ''}:${item.effect}`)
             .join(', ')
         : null,
     parse: (text) =>
-      allOrNull(
-        splitList(text).map((child) => /^([\w./-]+)(?:=([\w.-]*))?:(\w+)$/.exec(child)),
-      )?.map(([, key, value, effect]) => ({ key, ...(value && { value }), effect })) ?? null,
+      allOrNull(splitList(text).map((item) => /^([\w./-]+)(?:=([\w.-]*))?:(\w+)$/.exec(item)))?.map(
+        ([, key, value, effect]) => ({ key, ...(value && { value }), effect }),
+      ) ?? null,
   },
 } as const satisfies Readonly<Record<string, FieldFormat>>;

@@ -108,9 +108,9 @@ export function createBlankDraft(blank: string): void {
  * A fork, file or link never overwrites a draft. If an identical draft exists, that one is opened.
  */
 export function importDraft({ name, text }: Draft): void {
-  const same = [...getState().all].find(([, existingText]) => existingText === text);
-  if (same === undefined) saveDraftCopy({ name, text });
-  else openDraft(same[0]);
+  const identicalDraft = [...getState().all].find(([, existingText]) => existingText === text);
+  if (identicalDraft === undefined) saveDraftCopy({ name, text });
+  else openDraft(identicalDraft[0]);
 }
 
 /** Imports the text under the name in its metadata. */
@@ -216,7 +216,7 @@ function removeFromStorage(name: string): void {
 function findFreeName(requestedName: string): string {
   const { all } = getState();
   let name = requestedName;
-  for (let number = 2; all.has(name); number += 1) name = `${requestedName}-${number}`;
+  for (let suffix = 2; all.has(name); suffix += 1) name = `${requestedName}-${suffix}`;
   return name;
 }
 

@@ -46,17 +46,17 @@ export interface Preview {
 function createPreview(page: Orrery): Preview {
   const store = createOrreryStore();
   const session = createSession({ store, createPlayer, clock: browserClock, onLessonStop() {} });
-  let latestTicket = 0;
+  let latestRequestId = 0;
   /** May be a step that has been typed but is not in the run yet. */
   let editedStep: number | null = null;
 
   function showStep(scenario: Scenario, step: number, isReturn: boolean, route = getRoute()): void {
     if (route === null) return;
-    const last = scenario.lesson.length - (scenario.summary === null ? 1 : 0);
+    const lastStep = scenario.lesson.length - (scenario.summary === null ? 1 : 0);
     const explicit = { lang: false, theme: false, rate: false };
     const place = { page: 'lesson', route, explicit, notice: null } as const;
     store.setState({
-      place: { ...place, step: Math.min(step, last), ...(isReturn && { isReturn }) },
+      place: { ...place, step: Math.min(step, lastStep), ...(isReturn && { isReturn }) },
       selection: null,
     });
   }
@@ -96,14 +96,14 @@ function createPreview(page: Orrery): Preview {
   return {
     orrery: { ...page, store, session, box: createRef() },
     async show({ scenario, document }) {
-      const ticket = ++latestTicket;
+      const requestId = ++latestRequestId;
       const route = { kind: 'custom', document } as const;
       const { opening } = await resolveLink(
         { link: { route, view: {} }, problems: [] },
         '',
         page.library,
       );
-      if (ticket !== latestTicket || opening === null) return null;
+      if (requestId !== latestRequestId || opening === null) return null;
       const step = getStep();
       const { playback, instant, run } = store.getState();
       // Replace a player that has crashed or grown too large.
@@ -115,13 +115,13 @@ function createPreview(page: Orrery): Preview {
         store.setState({ run: { ...run, input: opening.input }, guesses: {} });
       if (store.getState().run?.input !== opening.input)
         await session.open({ ...opening, beside: null, moment: 'start' });
-      if (ticket !== latestTicket) return null;
+      if (requestId !== latestRequestId) return null;
       // After an edit, show the end of the step with its question instead of replaying the
       // animation.
       showStep(scenario, editedStep ?? step ?? 0, step !== null, route);
       await session.waitUntilComputed();
-      const report = ticket === latestTicket ? await buildRunReport(store.getState()) : null;
-      return ticket === latestTicket ? report : null;
+      const report = requestId === latestRequestId ? await buildRunReport(store.getState()) : null;
+      return requestId === latestRequestId ? report : null;
     },
     goTo(step) {
       const scenario = store.getState().run?.input.scenario;
@@ -130,7 +130,7 @@ function createPreview(page: Orrery): Preview {
       editedStep = step;
     },
     close() {
-      latestTicket += 1;
+      latestRequestId += 1;
       session.close();
       store.setState({ place: { page: 'opening' } });
       editedStep = null;
@@ -245,14 +245,14 @@ export function usePreview(
   const isChecking = preview !== null && lastResult.documentJson !== documentJson;
   const hasReport = preview !== null && !isChecking;
   const warnings = useMemo(() => {
-    const all = hasReport
+    const allWarnings = hasReport
       ? lastResult.verdict.warnings
       : parsed
         ? collectDocumentWarnings(parsed.scenario, lang)
         : [];
     // A run's assumptions are not problems of the document.
     return [
-      ...all.filter((warning) => !('isAssumed' in warning)),
+      ...allWarnings.filter((warning) => !('isAssumed' in warning)),
       ...getSearchGoalWarnings(parsed?.scenario, lang),
     ];
   }, [hasReport, lastResult, parsed, lang]);
@@ -260,7 +260,7 @@ export function usePreview(
     preview,
     warnings,
     answers: (hasReport ? lastResult.verdict : EMPTY_REPORT).answers,
-    isTrying: isChecking,
+    isChecking,
   };
 }
 

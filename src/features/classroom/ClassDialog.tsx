@@ -13,7 +13,7 @@ export function ClassDialog({ room }: { readonly room: Room }) {
   const labels = useClassTexts();
   const { store } = useOrrery();
   const { connection, joinLink, tally } = useStore(room.state);
-  const [copied, copy] = useCopy();
+  const [copyStatus, copy] = useCopy();
   const onClose = () => changeView(store, { classroom: 'joined' });
   if (connection === null)
     return (
@@ -40,7 +40,7 @@ export function ClassDialog({ room }: { readonly room: Room }) {
       <div className="class-join">
         {joinLink !== '' && <code data-join>{joinLink}</code>}
         <button type="button" className="link" onClick={() => copy(joinLink)}>
-          {labels.copy[copied]}
+          {labels.copy[copyStatus]}
         </button>
         <button type="button" className="link" onClick={room.end}>
           {labels.end}

@@ -16,7 +16,7 @@ import { useClassTexts } from './classTexts';
 import { buildPageUrl, createRoom, parseBrokerUrl, type Room } from './room';
 import { getPollId } from './stateSync';
 import { accessTabStorage } from './tabStorage';
-import { leadSchema, readTabJson } from './windowMessages';
+import { readTabJson, savedClassSchema } from './windowMessages';
 
 const Speaker = lazyComponent(() => import('./Speaker'), { isPage: true });
 
@@ -29,7 +29,7 @@ function getOrCreateRoom(orrery: Orrery): Room {
   const room = createRoom(orrery);
   rooms.set(orrery.store, room);
   const { role } = orrery.store.getState().view;
-  const savedClass = readTabJson(leadSchema, 'led');
+  const savedClass = readTabJson(savedClassSchema, 'led');
   if (role === 'own' ? accessTabStorage('windows') !== null : role !== 'follower')
     room.joinWindows();
   if (role === 'own' && savedClass !== null) room.lead(savedClass);
@@ -42,25 +42,31 @@ export default function Classroom() {
   const { store } = orrery;
   const room = getOrCreateRoom(orrery);
   const role = useOrreryState(({ view }) => view.role);
-  const requested = useOrreryState(({ view }) => view.classroom);
-  const [blocked, setBlocked] = useState('');
+  const classroomView = useOrreryState(({ view }) => view.classroom);
+  const [blockedLink, setBlockedLink] = useState('');
   useEffect(() => {
     const current = store.getState().view.classroom;
-    if (current !== requested || current === 'joined' || (role === 'own' && current === 'class'))
+    if (
+      current !== classroomView ||
+      current === 'joined' ||
+      (role === 'own' && current === 'class')
+    )
       return;
     changeView(store, { classroom: 'joined' });
     if (current === 'class') return room.askForClass();
     const link = `${buildPageUrl({ mode: 'speaker', room: room.joinWindows() })}${location.hash}`;
-    const opened = window.open(link, 'orrery-speaker', 'popup,width=1280,height=800');
-    if (opened === null) setBlocked(link);
-  }, [requested, role, room, store]);
+    const popup = window.open(link, 'orrery-speaker', 'popup,width=1280,height=800');
+    if (popup === null) setBlockedLink(link);
+  }, [classroomView, role, room, store]);
   if (role === 'speaker') return <Speaker room={room} />;
   if (role === 'follower') return <Follower room={room} />;
   return (
     role === 'own' && (
       <>
-        {blocked !== '' && <PopupBlockedDialog link={blocked} onClose={() => setBlocked('')} />}
-        {requested === 'class' ? <ClassDialog room={room} /> : <Attendance room={room} />}
+        {blockedLink !== '' && (
+          <PopupBlockedDialog link={blockedLink} onClose={() => setBlockedLink('')} />
+        )}
+        {classroomView === 'class' ? <ClassDialog room={room} /> : <Attendance room={room} />}
       </>
     )
   );
@@ -93,7 +99,7 @@ function Attendance({ room }: { readonly room: Room }) {
   const labels = useClassTexts();
   const { store } = useOrrery();
   const { connection, tally, round, isGarbled } = useStore(room.state);
-  const poll = useOrreryState((state) => getPollId(state, round));
+  const pollId = useOrreryState((state) => getPollId(state, round));
   const isLesson = useOrreryState(({ place }) => place.page === 'lesson');
   if (isGarbled)
     return (
@@ -102,9 +108,9 @@ function Attendance({ room }: { readonly room: Room }) {
       </p>
     );
   if (connection === null || (connection === 'connected' && !isLesson)) return null;
-  const votes = Object.values(tally.polls[poll] ?? {}).reduce((sum, count) => sum + count, 0);
+  const votes = Object.values(tally.polls[pollId] ?? {}).reduce((sum, count) => sum + count, 0);
   const count =
-    poll === '' ? labels.following(tally.present) : labels.answered(votes, tally.present);
+    pollId === '' ? labels.following(tally.present) : labels.answered(votes, tally.present);
   return (
     <button
       type="button"

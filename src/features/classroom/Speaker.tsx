@@ -37,7 +37,7 @@ export default function Speaker({ room }: { readonly room: Room }) {
   const frame = useRef<HTMLIFrameElement>(null);
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the handler only removes the focus, so that Space never repeats a button
-    <div className="speaker" data-shows={page} onMouseDown={keepFocusAway}>
+    <div className="speaker" data-shows={page} onMouseDown={preventButtonFocus}>
       <SpeakerHeader room={room} />
       <section className="speaker-projector">
         <h2>{labels.classSees}</h2>
@@ -49,7 +49,7 @@ export default function Speaker({ room }: { readonly room: Room }) {
   );
 }
 
-function keepFocusAway(event: MouseEvent): void {
+function preventButtonFocus(event: MouseEvent): void {
   if (!(event.target instanceof Element) || event.target.closest('button') === null) return;
   event.preventDefault();
   if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
@@ -58,7 +58,7 @@ function keepFocusAway(event: MouseEvent): void {
 function SpeakerHeader({ room }: { readonly room: Room }) {
   const labels = useClassTexts();
   const { store } = useOrrery();
-  const wall = useStore(room.state, (state) => state.projector);
+  const projector = useStore(room.state, (state) => state.projector);
   const isGarbled = useStore(room.state, (state) => state.isGarbled);
   const title = useOrreryState(({ run, view }) => run?.input.scenario.title[view.lang]);
   const isBlack = useOrreryState(({ view }) => view.isBlack);
@@ -71,23 +71,30 @@ function SpeakerHeader({ room }: { readonly room: Room }) {
   const stepStartedAt = useMemo(() => Date.now(), [step, title]);
   const [plannedMinutes, setPlannedMinutes] = useState(accessTabStorage('planned') ?? '45');
   const projectorStatus =
-    wall === null ? labels.projectorClosed : isBlack ? labels.isBlack : labels.projectorConnected;
+    projector === null
+      ? labels.projectorClosed
+      : isBlack
+        ? labels.isBlack
+        : labels.projectorConnected;
   return (
     <header>
       <h1>{title ?? labels.speaker}</h1>
-      <p role="status" data-line={wall === null || isBlack || isGarbled ? 'lost' : 'connected'}>
+      <p
+        role="status"
+        data-line={projector === null || isBlack || isGarbled ? 'lost' : 'connected'}
+      >
         {isGarbled ? labels.garbled : projectorStatus}
       </p>
-      {wall !== null && (
+      {projector !== null && (
         <button
           type="button"
           className="link"
           onClick={() => changeView(store, { classroom: 'class' })}
         >
-          {wall.line === null
+          {projector.line === null
             ? labels.class
-            : wall.line === 'connected'
-              ? labels.following(wall.tally?.present ?? 0)
+            : projector.line === 'connected'
+              ? labels.following(projector.tally?.present ?? 0)
               : labels.noConnection}
         </button>
       )}
@@ -132,7 +139,7 @@ function ProjectorMirror({ room, frame }: ProjectorFrameProps) {
   const { width, height } =
     useStore(room.state, (state) => state.projector) ?? DEFAULT_PROJECTOR_SIZE;
   const [box, size] = useSize<HTMLDivElement>();
-  const [address] = useState(
+  const [mirrorUrl] = useState(
     () => `${buildPageUrl({ mode: 'mirror', room: room.joinWindows() })}${location.hash}`,
   );
   const scale = Math.min(1, (size?.width ?? 0) / width, (size?.height ?? 0) / height);
@@ -142,7 +149,7 @@ function ProjectorMirror({ room, frame }: ProjectorFrameProps) {
         <iframe
           ref={frame}
           title={labels.classSees}
-          src={address}
+          src={mirrorUrl}
           style={{ width, height, scale }}
         />
       </div>
@@ -188,10 +195,10 @@ function NextStepPreview({ nextLesson }: { readonly nextLesson: string | null })
   const input = useOrreryState(({ run }) => run?.input);
   const lang = useOrreryState(({ view }) => view.lang);
   const lessonLabels = lessonTexts[lang];
-  const step = useLessonPlaybackState((screen) => screen.step) + 1;
+  const step = useLessonPlaybackState((state) => state.step) + 1;
   const facts =
     useOrreryState(({ run }) => run?.lesson.steps[step]?.facts ?? run?.lesson.summary) ?? {};
-  const isAsking = useActiveQuestion()?.state === 'open';
+  const isQuestionOpen = useActiveQuestion()?.state === 'open';
   // biome-ignore lint/correctness/useExhaustiveDependencies: `input` identifies the run that is queried.
   const previewContext = useMemo(
     () => ({
@@ -223,7 +230,11 @@ function NextStepPreview({ nextLesson }: { readonly nextLesson: string | null })
     <section className="speaker-next">
       <h2>
         {labels.nextShows(
-          isAsking ? lessonLabels.showMe : isPastEnd ? lessonLabels.nextLesson : lessonLabels.next,
+          isQuestionOpen
+            ? lessonLabels.showMe
+            : isPastEnd
+              ? lessonLabels.nextLesson
+              : lessonLabels.next,
         )}
       </h2>
       {isPastEnd ? (

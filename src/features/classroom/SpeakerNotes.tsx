@@ -45,7 +45,7 @@ export function Notes() {
   const labels = useClassTexts();
   const lang = useOrreryState(({ view }) => view.lang);
   const scenario = useOrreryState(({ run }) => run?.input.scenario);
-  const step = useLessonPlaybackState((screen) => screen.step);
+  const step = useLessonPlaybackState((state) => state.step);
   const facts = useStepFacts(step);
   const summaryFacts = useOrreryState(({ run }) => run?.lesson.summary) ?? {};
   if (scenario === undefined || step < 0) return null;
@@ -109,11 +109,15 @@ interface VotesProps {
 
 /** Shows the votes on this step's question, or on the question that this step answers. */
 export function Votes(props: VotesProps) {
-  const first = useOrreryState((state) => getPollId(state, 1));
+  const firstPollId = useOrreryState((state) => getPollId(state, 1));
   const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson);
-  const index = Number(first.split('/')[1]);
+  const index = Number(firstPollId.split('/')[1]);
   const ask = getFigureQuestion(lesson?.[index]);
-  return ask && <Poll key={first} question={first.slice(2)} index={index} ask={ask} {...props} />;
+  return (
+    ask && (
+      <Poll key={firstPollId} question={firstPollId.slice(2)} index={index} ask={ask} {...props} />
+    )
+  );
 }
 
 /** Time for peer discussion between the two votes. */
@@ -185,7 +189,7 @@ function Poll(props: VotesProps & { question: string; index: number; ask: Figure
 
   const phase = discussionStartedAt !== null ? 'talk' : round === 1 ? 'first' : 'second';
   const correctRow = rows.find(({ guess }) => answer !== null && isCorrectGuess(guess, answer));
-  const share =
+  const correctShare =
     correctRow === undefined || countAllVotes(1) < 5 ? null : getVoteShare(1, correctRow.guess);
   return (
     <section className="speaker-votes" aria-label={labels.votes}>
@@ -253,8 +257,10 @@ function Poll(props: VotesProps & { question: string; index: number; ask: Figure
       <p>
         {labels.hands(countAllVotes(round), Math.min(9, rows.length))}{' '}
         {/* Discussion helps most when 35 to 70% are correct (Crouch and Mazur, Peer Instruction: ten years, 2001). */}
-        {isOpen && round === 1 && share !== null && (
-          <b>{labels.advice[share < 0.35 ? 'explain' : share > 0.7 ? 'goOn' : 'talk']}</b>
+        {isOpen && round === 1 && correctShare !== null && (
+          <b>
+            {labels.advice[correctShare < 0.35 ? 'explain' : correctShare > 0.7 ? 'goOn' : 'talk']}
+          </b>
         )}
       </p>
     </section>
@@ -284,8 +290,10 @@ function useCandidates(frame: VotesProps['frame'], question: string, isEnabled: 
   useEffect(() => {
     if (!isEnabled) return;
     const timer = setInterval(() => {
-      const all = [...(frame.current?.contentDocument?.querySelectorAll('[data-candidate]') ?? [])];
-      const candidateIds = all.map((element) => element.getAttribute('data-candidate')).join();
+      const elements = [
+        ...(frame.current?.contentDocument?.querySelectorAll('[data-candidate]') ?? []),
+      ];
+      const candidateIds = elements.map((element) => element.getAttribute('data-candidate')).join();
       if (candidateIds !== '') setIds(accessTabStorage(`things ${question}`, candidateIds) ?? '');
     }, 200);
     return () => clearInterval(timer);

@@ -35,31 +35,31 @@ export type BrokerEvent =
 
 const postEvent = (brokerEvent: BrokerEvent) => postMessage(brokerEvent);
 const postConnectionState = (state: FollowState) => postEvent({ type: 'line', state });
-let leaderConnection: PresenterSession | null = null;
-let followerConnection: FollowerSession | null = null;
+let presenterSession: PresenterSession | null = null;
+let followerSession: FollowerSession | null = null;
 
 addEventListener('message', ({ data: command }: MessageEvent<BrokerCommand>) => {
   switch (command.type) {
     case 'lead': {
       const secret = command.secret ?? generateSecret();
       postEvent({ type: 'room', room: getRoomId(secret), secret });
-      leaderConnection = startPresenting(command.broker, secret, {
+      presenterSession = startPresenting(command.broker, secret, {
         line: postConnectionState,
         tally: (tally) => postEvent({ type: 'tally', tally }),
       });
       return;
     }
     case 'follow':
-      followerConnection = startFollowing(command.broker, command, {
+      followerSession = startFollowing(command.broker, command, {
         line: postConnectionState,
         show: (showing) => postEvent({ type: 'show', showing }),
       });
       return;
     case 'show':
-      return leaderConnection?.show(command.showing);
+      return presenterSession?.show(command.showing);
     case 'vote':
-      return followerConnection?.vote(command.poll, command.choice);
+      return followerSession?.vote(command.poll, command.choice);
     case 'end':
-      void (leaderConnection?.end() ?? followerConnection?.close())?.finally(close);
+      void (presenterSession?.end() ?? followerSession?.close())?.finally(close);
   }
 });

@@ -198,8 +198,8 @@ export function createRoom(orrery: Orrery) {
     return name;
   }
 
-  function setRound(to: RoomState['round']): void {
-    state.setState({ round: to });
+  function setRound(nextRound: RoomState['round']): void {
+    state.setState({ round: nextRound });
     windowPublisher?.republish();
   }
 
@@ -293,12 +293,12 @@ export function createRoom(orrery: Orrery) {
     store.setState({ guesses });
   }
 
-  function setDetached(isAlone: boolean): void {
-    if (isAlone === state.getState().isDetached) return;
-    state.setState({ isDetached: isAlone });
-    changeView(store, { isLed: !isAlone });
+  function setDetached(isDetached: boolean): void {
+    if (isDetached === state.getState().isDetached) return;
+    state.setState({ isDetached });
+    changeView(store, { isLed: !isDetached });
     mirror.cancel();
-    if (!isAlone && receivedState !== null) void mirror.show(receivedState);
+    if (!isDetached && receivedState !== null) void mirror.show(receivedState);
   }
 
   state.subscribe(

@@ -51,12 +51,14 @@ const REPORT_INTERVAL_MS = 1_000;
 function getPlaybackPosition({ store }: Orrery): Pick<PresenterState, 'isPlaying' | 'millis'> {
   const { place, playback, view } = store.getState();
   if (place.page !== 'lesson') return { isPlaying: isPlaying(playback), millis: null };
-  const screen = getLessonContextStore(store).getState()?.lessonPlayback.playbackStore.getState();
-  if (screen?.step !== place.step) {
-    const plays = place.isReturn !== true && !view.reducedMotion;
-    return { isPlaying: plays, millis: plays ? 0 : null };
+  const playbackState = getLessonContextStore(store)
+    .getState()
+    ?.lessonPlayback.playbackStore.getState();
+  if (playbackState?.step !== place.step) {
+    const willPlay = place.isReturn !== true && !view.reducedMotion;
+    return { isPlaying: willPlay, millis: willPlay ? 0 : null };
   }
-  const { state, millis } = screen;
+  const { state, millis } = playbackState;
   return { isPlaying: state === 'playing', millis: state === 'over' ? null : Math.round(millis) };
 }
 
@@ -80,7 +82,7 @@ function getStateKey(orrery: Orrery): string | null {
   if (place.page === 'opening') return null;
   if (!('route' in place)) return NO_RUN_LINK;
   if (run === null || playback.state === 'loading') return null;
-  const film = getPlaybackPosition(orrery);
+  const playbackPosition = getPlaybackPosition(orrery);
   const moment =
     place.page === 'stage' && playback.state === 'playing'
       ? [
@@ -94,7 +96,7 @@ function getStateKey(orrery: Orrery): string | null {
       : getMomentKey(state);
   if (moment === null) return null;
   const pageKey = [place.page, run.input.scenario.id, place.page === 'lesson' && state.selection];
-  const position = film.isPlaying || film.millis;
+  const position = playbackPosition.isPlaying || playbackPosition.millis;
   return JSON.stringify([pageKey, moment, position, clearAnswers(guesses), pickSyncedView(view)]);
 }
 
@@ -106,18 +108,19 @@ async function buildSharedState(
 ): Promise<SharedWindowState> {
   const state = orrery.store.getState();
   const { place, playback, guesses, view, selection } = state;
-  const film = getPlaybackPosition(orrery);
+  const playbackPosition = getPlaybackPosition(orrery);
   const { route, view: linkView } = await (withFingerprint
     ? orrery.address.getMomentLink()
     : buildLink(state));
   const { lang: _lang, theme: _theme, ...moment } = linkView;
-  const card = place.page === 'lesson' && selection?.kind === 'entity' && { focus: selection.id };
+  const focusParams = place.page === 'lesson' &&
+    selection?.kind === 'entity' && { focus: selection.id };
   // Never share a live run's link, which contains its token.
   const isRun = route.kind === 'scenario' || route.kind === 'custom';
   return {
-    link: isRun ? await formatLink({ route, view: { ...moment, ...card } }) : NO_RUN_LINK,
+    link: isRun ? await formatLink({ route, view: { ...moment, ...focusParams } }) : NO_RUN_LINK,
     cue,
-    ...film,
+    ...playbackPosition,
     until: playback.state === 'playing' ? playback.until : null,
     passed: Object.keys(guesses).map(Number),
     poll: getPollId(state, round),
@@ -150,19 +153,19 @@ export function publishSharedState(
   let lastKey: string | null = null;
   let cue = 0;
   let millis = 0;
-  let ticket = 0;
+  let latestRequestId = 0;
   let cursorKey = '';
-  let unsubscribeFromFilm: (() => void) | undefined;
+  let unsubscribeFromPlayback: (() => void) | undefined;
 
   async function report(withFingerprint = false): Promise<void> {
-    const ownTicket = ++ticket;
+    const requestId = ++latestRequestId;
     // Building the link fails if the run has been closed in the meantime.
     const shown = await buildSharedState(orrery, cue, round(), withFingerprint).catch(() => null);
-    if (shown === null || ownTicket !== ticket) return;
+    if (shown === null || requestId !== latestRequestId) return;
     publish(shown);
     const { place, playback } = store.getState();
-    const isStill = playback.state === 'paused' || playback.state === 'atEnd';
-    if (!addsFingerprint || withFingerprint || place.page !== 'stage' || !isStill) return;
+    const isPaused = playback.state === 'paused' || playback.state === 'atEnd';
+    if (!addsFingerprint || withFingerprint || place.page !== 'stage' || !isPaused) return;
     cue += 1;
     await report(true);
   }
@@ -174,22 +177,27 @@ export function publishSharedState(
   function moveCursorToStep({ place, run, guesses }: State): void {
     if (place.page !== 'lesson' || run === null) cursorKey = '';
     else {
-      const name = [run.input.scenario.id, run.input.seed, place.step, Object.keys(guesses)].join();
-      if (name === cursorKey) return;
-      cursorKey = name;
+      const nextCursorKey = [
+        run.input.scenario.id,
+        run.input.seed,
+        place.step,
+        Object.keys(guesses),
+      ].join();
+      if (nextCursorKey === cursorKey) return;
+      cursorKey = nextCursorKey;
       session.step(getInitialSeekTarget({ step: place.step + 1 }, run.input.scenario));
     }
   }
 
   function checkForChange(): void {
-    const name = getStateKey(orrery);
-    const film = getPlaybackPosition(orrery).millis ?? 0;
-    const isRewound = film < millis;
-    millis = film;
-    const isSame = name === lastKey && !isRewound;
+    const stateKey = getStateKey(orrery);
+    const positionMs = getPlaybackPosition(orrery).millis ?? 0;
+    const isRewound = positionMs < millis;
+    millis = positionMs;
+    const isSame = stateKey === lastKey && !isRewound;
     // Store null too: a seek during playback ends with the same key and must still be reported.
-    lastKey = name;
-    if (name === null || isSame) return;
+    lastKey = stateKey;
+    if (stateKey === null || isSame) return;
     cue = Math.max(cue + 1, Date.now());
     void report();
     moveCursorToStep(store.getState());
@@ -206,21 +214,21 @@ export function publishSharedState(
     });
   }
 
-  function onFilm(): void {
-    unsubscribeFromFilm?.();
-    unsubscribeFromFilm = getLessonContextStore(store)
+  function subscribeToPlayback(): void {
+    unsubscribeFromPlayback?.();
+    unsubscribeFromPlayback = getLessonContextStore(store)
       .getState()
       ?.lessonPlayback.playbackStore.subscribe(scheduleCheck);
   }
   const unsubscribers = [
     store.subscribe(scheduleCheck),
-    getLessonContextStore(store).subscribe(onFilm),
+    getLessonContextStore(store).subscribe(subscribeToPlayback),
   ];
   const interval = setInterval(
     () => lastKey !== null && getPlaybackPosition(orrery).isPlaying && void report(),
     REPORT_INTERVAL_MS,
   );
-  onFilm();
+  subscribeToPlayback();
   scheduleCheck();
   return {
     republish() {
@@ -228,10 +236,10 @@ export function publishSharedState(
       scheduleCheck();
     },
     stop() {
-      ticket += 1;
+      latestRequestId += 1;
       isScheduled = false;
       clearInterval(interval);
-      for (const unsubscribe of [...unsubscribers, unsubscribeFromFilm]) unsubscribe?.();
+      for (const unsubscribe of [...unsubscribers, unsubscribeFromPlayback]) unsubscribe?.();
     },
   };
 }
@@ -248,16 +256,18 @@ export interface StateMirror {
 /** Shows the state that another window published. Followers in a class keep their own guesses. */
 export function createMirror(orrery: Orrery): StateMirror {
   const { store, session, address } = orrery;
-  let last: { readonly cue: number; readonly at: number } | null = null;
-  let ticket = 0;
-  let completedTicket = 0;
-  let unsubscribeFromFilm: (() => void) | undefined;
+  let lastReport: { readonly cue: number; readonly at: number } | null = null;
+  let latestRequestId = 0;
+  let completedRequestId = 0;
+  let unsubscribeFromPlayback: (() => void) | undefined;
 
   function syncGuesses(shown: PresenterState | SharedWindowState): void {
     const localGuesses = store.getState().guesses;
-    const skipped = shown.passed.map((step) => [step, { state: 'skipped', answer: null }]);
+    const skippedGuesses = shown.passed.map((step) => [step, { state: 'skipped', answer: null }]);
     const guesses: Guesses =
-      'guesses' in shown ? shown.guesses : { ...Object.fromEntries(skipped), ...localGuesses };
+      'guesses' in shown
+        ? shown.guesses
+        : { ...Object.fromEntries(skippedGuesses), ...localGuesses };
     if (JSON.stringify(clearAnswers(guesses)) !== JSON.stringify(clearAnswers(localGuesses)))
       store.setState({ guesses });
   }
@@ -265,23 +275,27 @@ export function createMirror(orrery: Orrery): StateMirror {
   async function show(
     shown: PresenterState | SharedWindowState,
     view: LinkViewState,
-    ownTicket: number,
+    requestId: number,
   ): Promise<void> {
     const { link } = await parseLink(shown.link);
-    if (ownTicket !== ticket) return;
-    const before = last;
-    last = { cue: shown.cue, at: link.view.t ?? 0 };
+    if (requestId !== latestRequestId) return;
+    const previousReport = lastReport;
+    lastReport = { cue: shown.cue, at: link.view.t ?? 0 };
     const { place, instant } = store.getState();
     // Catch up only when behind the previous report, because a jump is worse than a second's delay.
-    if (before?.cue === shown.cue && (place.page !== 'stage' || instant.at >= before.at)) return;
+    if (
+      previousReport?.cue === shown.cue &&
+      (place.page !== 'stage' || instant.at >= previousReport.at)
+    )
+      return;
     const step = (link.view.step ?? 1) - 1;
-    const cueFilm = () =>
+    const syncPlayback = () =>
       getLessonContextStore(store)
         .getState()
         ?.lessonPlayback.syncTo({ ...shown, step });
-    unsubscribeFromFilm?.();
-    unsubscribeFromFilm = getLessonContextStore(store).subscribe(cueFilm);
-    cueFilm();
+    unsubscribeFromPlayback?.();
+    unsubscribeFromPlayback = getLessonContextStore(store).subscribe(syncPlayback);
+    syncPlayback();
     // Sync guesses first so that an open question does not block the seek. Opening another run
     // clears them anyway.
     const isSameLesson =
@@ -289,7 +303,7 @@ export function createMirror(orrery: Orrery): StateMirror {
     if (isSameLesson) syncGuesses(shown);
     const hash = await formatLink({ ...link, view: { ...link.view, ...view } });
     await address.open(hash, { cameFrom: shown.cameFrom, view: 'view' in shown ? shown.view : {} });
-    if (ownTicket !== ticket) return;
+    if (requestId !== latestRequestId) return;
     syncGuesses(shown);
     if (!shown.isPlaying || store.getState().place.page !== 'stage') return;
     if (shown.until !== null) session.playTo(shown.until);
@@ -299,17 +313,17 @@ export function createMirror(orrery: Orrery): StateMirror {
   return {
     async show(shown, view = {}) {
       // A repeated report must not cancel the update in progress.
-      if (last?.cue === shown.cue && completedTicket !== ticket) return;
-      const ownTicket = ++ticket;
-      await show(shown, view, ownTicket);
-      if (ownTicket === ticket) completedTicket = ownTicket;
+      if (lastReport?.cue === shown.cue && completedRequestId !== latestRequestId) return;
+      const requestId = ++latestRequestId;
+      await show(shown, view, requestId);
+      if (requestId === latestRequestId) completedRequestId = requestId;
     },
     cancel() {
-      completedTicket = ++ticket;
-      last = null;
-      unsubscribeFromFilm?.();
+      completedRequestId = ++latestRequestId;
+      lastReport = null;
+      unsubscribeFromPlayback?.();
       getLessonContextStore(store).getState()?.lessonPlayback.syncTo(null);
     },
-    isBusy: () => completedTicket !== ticket,
+    isBusy: () => completedRequestId !== latestRequestId,
   };
 }

@@ -37,7 +37,7 @@ export type WindowMessage =
 
 export const handsSchema = v.record(v.string(), nonNegativeNumber);
 
-export const leadSchema = v.object({
+export const savedClassSchema = v.object({
   broker: v.string(),
   page: v.optional(v.string()),
   secret: v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/)),

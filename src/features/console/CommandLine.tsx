@@ -38,7 +38,7 @@ export function CommandLine({ tool, isRunning, isNarrow, onInterrupt }: Props) {
   const [text, setText] = useState('');
   const [completions, setCompletions] = useState<readonly string[]>([]);
   /** How far ↑ has gone back in the history, and what the field held before. */
-  const recalled = useRef({ back: 0, draft: '' });
+  const historyPosition = useRef({ back: 0, draft: '' });
   const caret = useRef<number | null>(null);
 
   function setLine(next: string, at = next.length): void {
@@ -86,12 +86,12 @@ export function CommandLine({ tool, isRunning, isNarrow, onInterrupt }: Props) {
     if (matches.length > 1) setCompletions(matches);
   }
 
-  function recall(direction: 1 | -1): void {
+  function recallHistory(direction: 1 | -1): void {
     const { history } = consoleStore.getState();
-    const { back, draft } = recalled.current;
+    const { back, draft } = historyPosition.current;
     const next = Math.min(Math.max(0, back + direction), history.length);
-    recalled.current = { back: next, draft: back === 0 ? text : draft };
-    setLine(next === 0 ? recalled.current.draft : (history.at(-next) ?? ''));
+    historyPosition.current = { back: next, draft: back === 0 ? text : draft };
+    setLine(next === 0 ? historyPosition.current.draft : (history.at(-next) ?? ''));
   }
 
   /** Returns false if the command is incomplete, so that Enter starts a new line. */
@@ -100,7 +100,7 @@ export function CommandLine({ tool, isRunning, isNarrow, onInterrupt }: Props) {
     if (lines === null) return false;
     if (text !== '') void submitLines(orrery, lines);
     else if (!isRunPlaying && !isBusy) void advanceTime(orrery, DEFAULT_WAIT_SECONDS);
-    recalled.current.back = 0;
+    historyPosition.current.back = 0;
     setLine('');
     return true;
   }
@@ -120,8 +120,8 @@ export function CommandLine({ tool, isRunning, isNarrow, onInterrupt }: Props) {
     if (key === 'Enter') return submit();
     // On an empty line, Tab moves the focus as usual.
     if (key === 'Tab' && text !== '') void complete(textarea);
-    else if (key === 'ArrowUp' && !text.slice(0, from).includes('\n')) recall(1);
-    else if (key === 'ArrowDown' && !text.slice(to).includes('\n')) recall(-1);
+    else if (key === 'ArrowUp' && !text.slice(0, from).includes('\n')) recallHistory(1);
+    else if (key === 'ArrowDown' && !text.slice(to).includes('\n')) recallHistory(-1);
     else if (key === 'Escape' && completions.length > 0) setCompletions([]);
     else if (key === 'Escape') document.getElementById('stage')?.focus();
     else if (key === '`' && text === '') {

@@ -39,18 +39,18 @@ export default function ConsoleDock({ layout }: { layout: PageLayout }) {
       data-console={isBusy ? 'busy' : 'ready'}
     >
       <header className="dock-head">
-        {tools.map((item) => (
+        {tools.map((toolName) => (
           <button
-            key={item}
+            key={toolName}
             type="button"
             className="dock-tab"
-            aria-pressed={item === tool}
+            aria-pressed={toolName === tool}
             onClick={() => {
-              consoleStore.setState({ tool: item, refused: null });
+              consoleStore.setState({ tool: toolName, refused: null });
               changeView(orrery.store, { consoleLine: '' });
             }}
           >
-            {item}
+            {toolName}
           </button>
         ))}
         {tool === 'etcdctl' && <MemberSelect />}
@@ -93,8 +93,10 @@ function MemberSelect() {
       .sort()
       .join(' '),
   ).split(' ');
-  const first = useOrreryState(({ run }) => run?.input.scenario.cluster.etcd.members[0] ?? '');
-  const member = useStore(consoleStore, (state) => state.member) ?? first;
+  const firstMember = useOrreryState(
+    ({ run }) => run?.input.scenario.cluster.etcd.members[0] ?? '',
+  );
+  const member = useStore(consoleStore, (state) => state.member) ?? firstMember;
   return (
     <label className="dock-member">
       {labels.member}
@@ -118,17 +120,17 @@ function useTranscript(tool: ConsoleTool): readonly TranscriptEntry[] | undefine
   const step = useOrreryState(({ instant }) => instant.step);
   // Undoing a command and entering another leaves the branch's name and length unchanged, so the
   // key needs this too.
-  const newest = useOrreryState(({ run }) => run?.input.actions.at(-1));
+  const lastAction = useOrreryState(({ run }) => run?.input.actions.at(-1));
   const isLoading = useOrreryState(({ playback }) => playback.state === 'loading');
-  const key = `${tool} ${useBranchKey()} ${step} ${newest?.at} ${isLoading}`;
-  const answer = useLatestQuery(
+  const key = `${tool} ${useBranchKey()} ${step} ${lastAction?.at} ${isLoading}`;
+  const transcript = useLatestQuery(
     'transcript',
     { tool },
     key,
     useIsPaused() ? 0 : TRANSCRIPT_POLL_MS,
   );
-  return answer?.every(({ member }) => (member === '') === (tool === 'kubectl'))
-    ? answer
+  return transcript?.every(({ member }) => (member === '') === (tool === 'kubectl'))
+    ? transcript
     : undefined;
 }
 
@@ -137,8 +139,8 @@ function Transcript({ tool, isNarrow }: { tool: ConsoleTool; isNarrow: boolean }
   const labels = consoleTexts[useOrreryState(({ view }) => view.lang)];
   const { cleared, refused, waiting, history } = useStore(consoleStore);
   const transcript = useTranscript(tool);
-  const shown = transcript?.filter(({ event }) => !cleared.includes(event)) ?? [];
-  const isRunning = shown.some((item) => item.isRunning && item.source === '');
+  const visibleEntries = transcript?.filter(({ event }) => !cleared.includes(event)) ?? [];
+  const isRunning = visibleEntries.some((item) => item.isRunning && item.source === '');
   const screen = useRef<HTMLDivElement>(null);
   const content = useRef<HTMLDivElement>(null);
   /** Do not auto-scroll while the user has scrolled up. */
@@ -183,7 +185,7 @@ function Transcript({ tool, isNarrow }: { tool: ConsoleTool; isNarrow: boolean }
     >
       <div ref={content}>
         <div role="log" aria-label={tool}>
-          {shown.map((entry) => (
+          {visibleEntries.map((entry) => (
             <TranscriptItem key={`${entry.event} ${entry.line}`} entry={entry} />
           ))}
           {refused !== null && (

@@ -105,7 +105,7 @@ function linkObjectNames(
   text: string,
   line: string,
   names: ReadonlyMap<string, readonly string[]>,
-  pick: (id: string) => void,
+  selectObject: (id: string) => void,
 ): ReactNode {
   const parts: ReactNode[] = [];
   let from = 0;
@@ -132,7 +132,7 @@ function linkObjectNames(
     parts.push(
       text.slice(from, match.index),
       // biome-ignore lint/a11y: a Tab stop for each name would make the input hard to reach
-      <span key={match.index} data-names={id} onClick={() => pick(id)}>
+      <span key={match.index} data-names={id} onClick={() => selectObject(id)}>
         {word}
       </span>,
     );

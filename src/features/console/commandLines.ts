@@ -35,30 +35,30 @@ export function splitCommands(text: string, defaultTool: ConsoleTool): ConsoleLi
       : /^k(ubectl)?\b/.test(command)
         ? 'kubectl'
         : defaultTool;
-    const [mark, , delimiter] = HEREDOC_PATTERN.exec(command) ?? [];
-    if (mark === undefined) {
+    const [heredocMarker, , delimiter] = HEREDOC_PATTERN.exec(command) ?? [];
+    if (heredocMarker === undefined) {
       if (tool === 'etcdctl' && /^(etcdctl +)?(-\S+ +)*txn\b/.test(command)) {
         // `txn` reads all remaining lines: comparisons, success requests and failure requests, each
         // ended by an empty line.
         if (rows.length === 0 || (rows.length < 3 && rows.at(-1) !== '')) return null;
-        if (rows.filter((item) => item.trim() === '').length < 2) return null;
+        if (rows.filter((textRow) => textRow.trim() === '').length < 2) return null;
         command = [command, ...rows.splice(0)].join('\n');
       }
       lines.push({ tool, command, source: command });
       continue;
     }
-    const length = rows.findIndex((item) => item.trim() === delimiter);
+    const length = rows.findIndex((textRow) => textRow.trim() === delimiter);
     if (length < 0) return null;
     const body = rows.splice(0, length + 1);
-    const stdin = body.slice(0, -1).map((item) => `${item}\n`);
-    const [stripped, written] = [
-      command.replace(` ${mark}`, '').replace(mark, '').trim(),
+    const stdin = body.slice(0, -1).map((textRow) => `${textRow}\n`);
+    const [stripped, originalText] = [
+      command.replace(` ${heredocMarker}`, '').replace(heredocMarker, '').trim(),
       [command, ...body].join('\n'),
     ];
     lines.push(
       tool === 'etcdctl'
-        ? { tool, command: `${stripped}\n${stdin.join('')}`, source: written }
-        : { tool, command: stripped, stdin: stdin.join(''), source: written },
+        ? { tool, command: `${stripped}\n${stdin.join('')}`, source: originalText }
+        : { tool, command: stripped, stdin: stdin.join(''), source: originalText },
     );
   }
   return lines;
@@ -77,7 +77,10 @@ export function applyCompletion(word: string, completions: readonly string[]): s
   const [first = word] = completions;
   if (completions.length === 1) return /[=/]$/.test(first) ? first : `${first} `;
   let length = word.length;
-  while (length < first.length && completions.every((item) => item[length] === first[length]))
+  while (
+    length < first.length &&
+    completions.every((completion) => completion[length] === first[length])
+  )
     length += 1;
   return first.slice(0, length);
 }

@@ -61,11 +61,11 @@ export function resetConsoleForRun(runKey: string): void {
     consoleStore.setState({ ...PER_RUN_DEFAULTS, runKey });
 }
 
-const SECOND = 1_000_000;
+const SECOND_US = 1_000_000;
 /** If a command ends within this time, jump to its end instead of playing it. */
-const QUICK_COMMAND_MICROS = 2 * SECOND;
+const QUICK_COMMAND_MICROS = 2 * SECOND_US;
 /** Simulated typing time, so that `get pods` after `create` sees what the controllers did. */
-const TYPING_DELAY_MICROS = 2 * SECOND;
+const TYPING_DELAY_MICROS = 2 * SECOND_US;
 const NO_TIME_LIMIT = Number.MAX_SAFE_INTEGER;
 /** How far an empty line advances the clock. */
 export const DEFAULT_WAIT_SECONDS = 10;
@@ -73,10 +73,12 @@ export const DEFAULT_WAIT_SECONDS = 10;
 const MAX_CHARS = { command: 16_384, stdin: 4_000_000 };
 
 export async function submitLines(orrery: Orrery, lines: readonly ConsoleLine[]): Promise<void> {
-  const written = lines.map((line) => line.source);
+  const sourceLines = lines.map((line) => line.source);
   consoleStore.setState(({ waiting, history }) => ({
     waiting: [...waiting, ...lines],
-    history: [...history.filter((entry) => !written.includes(entry)), ...written].slice(-500),
+    history: [...history.filter((entry) => !sourceLines.includes(entry)), ...sourceLines].slice(
+      -500,
+    ),
   }));
   if (consoleStore.getState().isBusy) return;
   consoleStore.setState({ isBusy: true });
@@ -118,11 +120,11 @@ async function executeLine(orrery: Orrery, line: ConsoleLine, isTyped: boolean):
     return refuse(labels.tooLong, labels.tooLongRemedy);
 
   const { scenario, actions } = run.input;
-  const known = getKnownNames(
+  const knownNames = getKnownNames(
     scenario.cluster,
     [...scenario.timeline, ...actions].map(({ action }) => action),
   );
-  const member = consoleStore.getState().member ?? known.members[0] ?? 'leader';
+  const member = consoleStore.getState().member ?? knownNames.members[0] ?? 'leader';
   const action: Action =
     tool === 'kubectl'
       ? { do: 'kubectl', command, ...(stdin !== undefined && { stdin }) }
@@ -134,10 +136,10 @@ async function executeLine(orrery: Orrery, line: ConsoleLine, isTyped: boolean):
           timeout: CLIENT_TIMEOUT_US,
         };
   // Validate as a link would, so that every action created here can be restored from a link.
-  const [finding] = checkAction(action, known, []);
+  const [finding] = checkAction(action, knownNames, []);
   if (finding !== undefined) return refuse(finding.message, finding.remedy);
-  const blocking = tool === 'kubectl' ? await waitForRunningCommand(orrery) : null;
-  if (blocking !== null) return refuse(labels.blocks(blocking), labels.blocksRemedy);
+  const blockingCommand = tool === 'kubectl' ? await waitForRunningCommand(orrery) : null;
+  if (blockingCommand !== null) return refuse(labels.blocks(blockingCommand), labels.blocksRemedy);
   // Future events may reuse the ids of commands that were cleared in another branch.
   const { step } = store.getState().instant;
   consoleStore.setState(({ cleared }) => ({
@@ -282,7 +284,7 @@ export async function clearTranscript({ session }: Orrery, tool: ConsoleTool): P
 export async function advanceTime(orrery: Orrery, seconds: number): Promise<void> {
   await orrery.session.waitUntilSettled();
   const { instant, run } = orrery.store.getState();
-  const at = instant.at + seconds * SECOND;
+  const at = instant.at + seconds * SECOND_US;
   if (at >= instant.end.at && run?.input.scenario.cluster.kube != null)
     await performAction(orrery, { do: 'kubectl', command: `sleep ${seconds}` });
   await seekTo(orrery, at);

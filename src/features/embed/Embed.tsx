@@ -27,13 +27,16 @@ import { type EmbedViewProps, fitFigure, isShortFrame } from './fitToFrame';
 import { connectHost } from './hostConnection';
 
 const LessonCard = lazyComponent(() => import('../lesson/LessonCard'));
-const Explored = lazyComponent(() => import('./EmbeddedExplore'));
+const EmbeddedExplore = lazyComponent(() => import('./EmbeddedExplore'));
 
 /** Shows the figure, its narration and the controls (docs/embedding.md). */
 export default function Embed() {
-  const page = useOrrery();
+  const parentOrrery = useOrrery();
   // With `box` set, a lesson stores no guesses and does not link to the next lesson.
-  const orrery = useMemo(() => ({ ...page, box: { current: document.body } }), [page]);
+  const orrery = useMemo(
+    () => ({ ...parentOrrery, box: { current: document.body } }),
+    [parentOrrery],
+  );
   const [{ ui, origin, invalidParams }] = useState(() => parseEmbedOptions(location.search));
   const labels = useEmbedTexts();
   const currentPage = useOrreryState((state) => state.place.page);
@@ -65,7 +68,7 @@ export default function Embed() {
         {currentPage === 'lesson' ? (
           <EmbeddedLesson renderFooter={renderFooter} />
         ) : currentPage === 'stage' ? (
-          <Explored renderFooter={renderFooter} />
+          <EmbeddedExplore renderFooter={renderFooter} />
         ) : (
           currentPage !== 'opening' && (
             <p className="embed-empty" role="alert">
@@ -169,10 +172,10 @@ function getFigureBounds(
 function FullWindowLink() {
   const { store, session, address } = useOrrery();
   const labels = useEmbedTexts();
-  const moment = useOrreryState(getMomentKey);
+  const momentKey = useOrreryState(getMomentKey);
   const [url, setUrl] = useState(location.pathname + location.hash);
   useEffect(() => {
-    if (moment === null) return;
+    if (momentKey === null) return;
     let isCurrent = true;
     const state = store.getState();
     void buildLink(state)
@@ -181,7 +184,7 @@ function FullWindowLink() {
     return () => {
       isCurrent = false;
     };
-  }, [store, address, moment]);
+  }, [store, address, momentKey]);
   return (
     <a
       className="embed-open-link"

@@ -15,7 +15,7 @@ import { switchToLesson } from '../playback/switchMode';
 import { useEmbedTexts } from './embedTexts';
 import { type EmbedViewProps, fitInto } from './fitToFrame';
 
-const Failure = lazyComponent(() => import('../explore/RunFailure'));
+const RunFailure = lazyComponent(() => import('../explore/RunFailure'));
 
 /**
  * Explore in an iframe: the run's first panel at any moment. Tools and the inspector need the full
@@ -41,7 +41,7 @@ export default function EmbeddedExplore({ renderFooter }: EmbedViewProps) {
   );
   return (
     <>
-      <div className="embed-text">{isBroken ? <Failure /> : <ArticleNarration />}</div>
+      <div className="embed-text">{isBroken ? <RunFailure /> : <ArticleNarration />}</div>
       <main
         ref={pictureRef}
         id="stage"

@@ -19,7 +19,7 @@ import { getPreferredHeight } from './fitToFrame';
 
 /** The connection to the host page: executes its commands in order and notifies it of changes. */
 
-const SECOND = 1_000_000;
+const SECOND_US = 1_000_000;
 
 /**
  * Returns the current position, with time in microseconds and a 0-based step. Null while loading or
@@ -35,10 +35,12 @@ function getPosition(store: Store) {
     const step = steps === 0 ? -1 : findLessonStepAt(run.lesson.steps, instant.at);
     return { scenario, steps, step, at: instant.at, k: instant.step, playing: isPlaying(playback) };
   }
-  const screen = getLessonContextStore(store).getState()?.lessonPlayback.playbackStore.getState();
-  if (place.page !== 'lesson' || screen?.step !== place.step) return null;
-  const { at, step: k } = screen.shot ?? instant;
-  return { scenario, steps, step: place.step, at, k, playing: screen.state === 'playing' };
+  const playbackState = getLessonContextStore(store)
+    .getState()
+    ?.lessonPlayback.playbackStore.getState();
+  if (place.page !== 'lesson' || playbackState?.step !== place.step) return null;
+  const { at, step: k } = playbackState.shot ?? instant;
+  return { scenario, steps, step: place.step, at, k, playing: playbackState.state === 'playing' };
 }
 
 /**
@@ -46,31 +48,34 @@ function getPosition(store: Store) {
  * function.
  */
 function onAnyChange(store: Store, listener: () => void): () => void {
-  let unsubscribeFromFilm: (() => void) | undefined;
-  function onFilm(): void {
-    unsubscribeFromFilm?.();
-    unsubscribeFromFilm = getLessonContextStore(store)
+  let unsubscribeFromPlayback: (() => void) | undefined;
+  function subscribeToPlayback(): void {
+    unsubscribeFromPlayback?.();
+    unsubscribeFromPlayback = getLessonContextStore(store)
       .getState()
       ?.lessonPlayback.playbackStore.subscribe(listener);
   }
-  const unsubscribers = [store.subscribe(listener), getLessonContextStore(store).subscribe(onFilm)];
-  onFilm();
+  const unsubscribers = [
+    store.subscribe(listener),
+    getLessonContextStore(store).subscribe(subscribeToPlayback),
+  ];
+  subscribeToPlayback();
   return () => {
-    for (const unsubscribe of [...unsubscribers, unsubscribeFromFilm]) unsubscribe?.();
+    for (const unsubscribe of [...unsubscribers, unsubscribeFromPlayback]) unsubscribe?.();
   };
 }
 
 /** Resolves once a run is shown, or to null if the URL names no run. */
 function waitForPosition(store: Store): Promise<ReturnType<typeof getPosition>> {
   return new Promise((resolve) => {
-    const stop = onAnyChange(store, check);
+    const unsubscribe = onAnyChange(store, check);
     function check(): void {
       const { place, playback } = store.getState();
       const hasNoRun =
         playback.state === 'broken' || !('route' in place || place.page === 'opening');
       const position = getPosition(store);
       if (position === null && !hasNoRun) return;
-      stop();
+      unsubscribe();
       resolve(hasNoRun ? null : position);
     }
     check();
@@ -107,8 +112,8 @@ export function connectHost({ store, session, address }: Orrery, origin: string)
       view: state.place.page === 'lesson' ? 'lesson' : 'explore',
       step: step + 1,
       steps,
-      t: at / SECOND,
-      end: scenario.until / SECOND,
+      t: at / SECOND_US,
+      end: scenario.until / SECOND_US,
       playing,
       lang: state.view.lang,
       theme: state.view.theme,
@@ -121,12 +126,12 @@ export function connectHost({ store, session, address }: Orrery, origin: string)
     await session.waitUntilComputed();
     const t = getTime();
     const { run, guesses } = store.getState();
-    const passed = (run?.input.scenario.lesson ?? []).flatMap(({ ask }, i) =>
+    const skippedGuesses = (run?.input.scenario.lesson ?? []).flatMap(({ ask }, i) =>
       ask !== null && (run?.lesson.steps[i]?.at ?? t) < t
         ? [[i, { state: 'skipped', answer: null }]]
         : [],
     );
-    store.setState({ guesses: { ...Object.fromEntries(passed), ...guesses } });
+    store.setState({ guesses: { ...Object.fromEntries(skippedGuesses), ...guesses } });
     const { route, view } = await buildLink(store.getState());
     const { k: _k, step: _step, ...rest } = view;
     await address.open(await formatLink({ route, view: { ...rest, t } }), {});
@@ -145,26 +150,26 @@ export function connectHost({ store, session, address }: Orrery, origin: string)
   async function executeCommand(command: HostCommand): Promise<HostCommandError | undefined> {
     const position = await waitForPosition(store);
     if (position === null) return NO_RUN_ERROR;
-    const film =
+    const lessonContext =
       store.getState().place.page === 'lesson' ? getLessonContextStore(store).getState() : null;
     const { steps, scenario, playing } = position;
     switch (command.type) {
       case 'play':
-        if (!playing) (film?.lessonPlayback.toggle ?? session.play)();
+        if (!playing) (lessonContext?.lessonPlayback.toggle ?? session.play)();
         return;
       case 'pause':
-        (film?.lessonPlayback ?? session).pause();
+        (lessonContext?.lessonPlayback ?? session).pause();
         return;
       case 'step':
-        if (command.by === 1) (film?.lessonNavigation.next ?? session.nextLessonStep)();
-        else (film?.lessonNavigation.back ?? session.previousLessonStep)();
+        if (command.by === 1) (lessonContext?.lessonNavigation.next ?? session.nextLessonStep)();
+        else (lessonContext?.lessonNavigation.back ?? session.previousLessonStep)();
         return;
       case 'seek': {
         if ('t' in command) {
-          const end = scenario.until / SECOND;
+          const end = scenario.until / SECOND_US;
           if (command.t > end)
             return { path: 't', message: 'the run is over by then', remedy: `write 0 to ${end}` };
-          await seekTime(() => Math.round(command.t * SECOND));
+          await seekTime(() => Math.round(command.t * SECOND_US));
         } else if (command.step > steps) {
           const remedy = steps === 0 ? 'seek by t' : `write 1 to ${steps}`;
           return { path: 'step', message: 'there is no such step', remedy };
@@ -195,7 +200,7 @@ export function connectHost({ store, session, address }: Orrery, origin: string)
       session.query('event', { id: k - 1 }).then(
         (result) =>
           result &&
-          post({ type: 'event', t: result.event.at / SECOND, k, label: result.event.label }),
+          post({ type: 'event', t: result.event.at / SECOND_US, k, label: result.event.label }),
         // The query fails if the run has been closed.
         () => undefined,
       );
@@ -210,9 +215,9 @@ export function connectHost({ store, session, address }: Orrery, origin: string)
 
   let height = 0;
   function postHeight(): void {
-    const preferred = getPreferredHeight(innerWidth);
-    if (preferred !== height) post({ type: 'height', height: preferred });
-    height = preferred;
+    const preferredHeight = getPreferredHeight(innerWidth);
+    if (preferredHeight !== height) post({ type: 'height', height: preferredHeight });
+    height = preferredHeight;
   }
 
   const unsubscribers = [

@@ -2,7 +2,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useTranslate } from '../../hooks/useTexts';
 import { changeView } from '../../store/store';
 import { Hint } from '../lesson/Hint';
-import { MatchStory } from '../lesson/Narration';
+import { MatchDescription } from '../lesson/Narration';
 import { useLesson } from '../lesson/useLesson';
 import { NoteMargin } from './NoteMargin';
 import { ConsoleButton, ModeSwitch, SearchButton, SeedField, ShareButton } from './TopBar';
@@ -19,7 +19,7 @@ export default function ArticleFooter() {
   return (
     <>
       {lesson !== null && <NoteMargin code={lesson.step.noteRef} />}
-      <MatchStory />
+      <MatchDescription />
       <Hint />
       <ArticleSettings />
       {lesson !== null && (

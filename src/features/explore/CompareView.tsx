@@ -45,7 +45,7 @@ export default function CompareView({ layout }: { layout: PageLayout }) {
   const widthRatio = (size?.width ?? 0) / neededWidth;
   const hasBoth = widthRatio >= MIN_ZOOM;
   const isSmall = layout === 'projector' && widthRatio < PROJECTOR_SCALE;
-  const shared = { layout, isHalf: hasBoth, isSmall, tab, differing: differingIds };
+  const sharedProps = { layout, isHalf: hasBoth, isSmall, tab, differing: differingIds };
   // On a phone the branches are stacked, so that the second is not hidden behind a tab.
   const isStacked = !hasBoth && isCluster && layout === 'article';
   const headerProps = { list: branches.list, isTab: !hasBoth && !isStacked };
@@ -70,8 +70,8 @@ export default function CompareView({ layout }: { layout: PageLayout }) {
       onChoose={(name) => void session.compareWith(name)}
     />
   );
-  const ownSide = <PanelGrid {...shared} instant={instant} side="own" />;
-  const otherSide = <PanelGrid {...shared} instant={beside} side="other" />;
+  const ownSide = <PanelGrid {...sharedProps} instant={instant} side="own" />;
+  const otherSide = <PanelGrid {...sharedProps} instant={beside} side="other" />;
   return (
     <section
       ref={ref}

@@ -36,7 +36,7 @@ const VIEWS_LABEL = { en: 'Views', ko: '다른 보기' } as const;
  */
 function ViewSwitcher() {
   const lang = useOrreryState(({ view }) => view.lang);
-  const hasMany = useOrreryState((state) =>
+  const hasManyViews = useOrreryState((state) =>
     getVisiblePanels(state).some(({ name }) => shareSlot(name, 'cluster')),
   );
   const [isOpen, setOpen] = useState(false);
@@ -45,7 +45,7 @@ function ViewSwitcher() {
     PANELS.filter(({ figure }) => (figure === lessonFigure) === isLessonFigure).map((other) => (
       <SwapPanelButton key={other.name} other={other} />
     ));
-  const others = (
+  const otherButtons = (
     <>
       {renderButtons(false)}
       <NetworkButton />
@@ -59,15 +59,15 @@ function ViewSwitcher() {
   return (
     <>
       {renderButtons(true)}
-      {hasMany ? (
+      {hasManyViews ? (
         <Menu label={VIEWS_LABEL[lang]} title={VIEWS_LABEL[lang]} isOpen={isOpen} onOpen={setOpen}>
           {/* biome-ignore lint/a11y: it only handles clicks that bubble from its buttons, which the keyboard triggers too */}
           <div className="menu-list" onClick={close}>
-            {others}
+            {otherButtons}
           </div>
         </Menu>
       ) : (
-        others
+        otherButtons
       )}
     </>
   );
@@ -77,7 +77,7 @@ function ViewSwitcher() {
 function SwapPanelButton({ other }: { other: Panel<PanelName> }) {
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
-  const isOffered = useOrreryState((state) => {
+  const isAvailable = useOrreryState((state) => {
     const shownPanels = getVisiblePanels(state);
     if (
       other.figure !== undefined &&
@@ -89,7 +89,7 @@ function SwapPanelButton({ other }: { other: Panel<PanelName> }) {
       !shownPanels.includes(other) && shownPanels.some(({ name }) => shareSlot(name, other.name))
     );
   });
-  if (!isOffered) return null;
+  if (!isAvailable) return null;
   const swapPanel = () =>
     store.setState((state) => {
       const { place } = state;

@@ -38,9 +38,9 @@ export function Panels({ layout, hasTools = true }: { layout: PageLayout; hasToo
   const isAbove = isLong || getLayoutVariant(layout) === 'study';
   // Exposed for CSS: a `:has()` selector at this level would restyle all panels whenever a mark is
   // added or removed.
-  const main = useOrreryState((state) => getVisiblePanels(state)[0]?.name);
+  const mainPanelName = useOrreryState((state) => getVisiblePanels(state)[0]?.name);
   return (
-    <div className="panels-column" data-main={main}>
+    <div className="panels-column" data-main={mainPanelName}>
       {isAbove && tools}
       <PanelGrid layout={layout} instant={instant} tools={isAbove ? null : tools} />
     </div>
@@ -90,7 +90,7 @@ export function PanelGrid(props: PanelGridProps) {
       ? []
       : layoutPanels(items, { ...size, variant: getLayoutVariant(layout), isHalf });
   const toolsSlotIndex = findToolsSlot(slots, items);
-  const shared = { variant, side, isHalf, differing };
+  const sharedProps = { variant, side, isHalf, differing };
   return (
     <div ref={ref} className={`panel-layout ${variant}`}>
       {slots.map((slot, i) => {
@@ -109,7 +109,7 @@ export function PanelGrid(props: PanelGridProps) {
             isFirst={i === 0}
             instant={instant}
             tools={i === toolsSlotIndex ? tools : null}
-            {...shared}
+            {...sharedProps}
           />
         );
       })}
@@ -199,10 +199,10 @@ function useThrottledInstant(
 }
 
 /** The active tab is the one chosen by the user, unless a panel has been opened since. */
-function useActiveTab(names: string, shared: TabState | undefined): TabState {
+function useActiveTab(names: string, sharedTabState: TabState | undefined): TabState {
   const isCutting = useOrreryState(({ view }) => view.cutting !== null);
   const localState = useState<string | null>(null);
-  const [activeTab, setActiveTab] = shared ?? localState;
+  const [activeTab, setActiveTab] = sharedTabState ?? localState;
   const previousNames = useRef(names);
   useEffect(() => {
     const before = previousNames.current.split(' ');
@@ -283,8 +283,8 @@ function toLayoutItem(
 
 /** Returns the index of the last slot that does not scroll. */
 function findToolsSlot(slots: readonly PanelSlot[], items: readonly LayoutItem[]): number {
-  const long = new Set(items.filter(({ isLong }) => isLong).map(({ id }) => id));
-  return slots.findLastIndex(({ panels }) => !panels.some((id) => long.has(id)));
+  const scrollableIds = new Set(items.filter(({ isLong }) => isLong).map(({ id }) => id));
+  return slots.findLastIndex(({ panels }) => !panels.some((id) => scrollableIds.has(id)));
 }
 
 interface LazyPanelProps extends PanelProps {

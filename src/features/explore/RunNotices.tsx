@@ -46,12 +46,12 @@ function RestartedNotice({ at }: { at: number }) {
 function ComputingNotice({ until }: { until: number }) {
   const { session } = useOrrery();
   const labels = runNoticeTexts[useOrreryState(({ view }) => view.lang)];
-  const computed = useOrreryState(({ run }) => run?.computedUntil ?? 0);
+  const computedUntil = useOrreryState(({ run }) => run?.computedUntil ?? 0);
   const text = labels.computing(formatRunTime(until));
   return (
     <div className="run-progress" role="status">
       <span>{text}</span>
-      <progress value={Math.min(1, computed / until)} aria-label={text} />
+      <progress value={Math.min(1, computedUntil / until)} aria-label={text} />
       <button type="button" className="link" onClick={() => session.cancelSeek()}>
         {labels.stay}
       </button>

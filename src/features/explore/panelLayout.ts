@@ -48,11 +48,11 @@ export function layoutPanels(
   bounds: LayoutBounds,
 ): readonly PanelSlot[] {
   const isTight = bounds.isHalf || bounds.variant !== 'study';
-  const sized = items.map((item) => ({
+  const sizedItems = items.map((item) => ({
     ...item,
     minSize: isTight ? item.minSharedSize : item.minSize,
   }));
-  const [first, ...others] = sortByArea(sized);
+  const [first, ...others] = sortByArea(sizedItems);
   if (first === undefined) return [];
   if (bounds.variant === 'article') return layoutStacked(moveLongToEnd([first, ...others]), bounds);
   if (bounds.variant === 'projector' && !first.isLong && others.length > 0)
@@ -168,9 +168,9 @@ function pickFittingBeside(
 ): LayoutItem[] {
   let remaining = width - first.minSize.width;
   return others.filter((item) => {
-    const needed = PANEL_COLUMN_GAP + item.minSize.width;
-    if (item.area !== area || needed > remaining) return false;
-    remaining -= needed;
+    const neededWidth = PANEL_COLUMN_GAP + item.minSize.width;
+    if (item.area !== area || neededWidth > remaining) return false;
+    remaining -= neededWidth;
     return true;
   });
 }
@@ -178,8 +178,8 @@ function pickFittingBeside(
 /** Distributes the width in proportion to the minimum widths. */
 function distributeWidth(columns: readonly LayoutItem[], width: number): number[] {
   const usableWidth = width - PANEL_COLUMN_GAP * (columns.length - 1);
-  const needed = columns.reduce((sum, { minSize }) => sum + minSize.width, 0);
-  return columns.map(({ minSize }) => Math.floor((usableWidth * minSize.width) / needed));
+  const neededWidth = columns.reduce((sum, { minSize }) => sum + minSize.width, 0);
+  return columns.map(({ minSize }) => Math.floor((usableWidth * minSize.width) / neededWidth));
 }
 
 interface ColumnSpec extends Size {
@@ -214,13 +214,13 @@ function layoutFirstColumn({
   const all = [top, ...lower];
   const sorted = [...all.filter((row) => !isLong(row)), ...all.filter(isLong)];
   // Spare height goes to the main panel and to long panels.
-  const spare = Math.max(0, height - getTotalHeight(sorted));
+  const spareHeight = Math.max(0, height - getTotalHeight(sorted));
   const growingRows = sorted.filter((row) => row === top || isLong(row));
   const heightLimit = first.maxHeight ?? Number.POSITIVE_INFINITY;
   let y = 0;
   return sorted.flatMap((row, i) => {
     const preferredHeight =
-      row.height + (growingRows.includes(row) ? Math.floor(spare / growingRows.length) : 0);
+      row.height + (growingRows.includes(row) ? Math.floor(spareHeight / growingRows.length) : 0);
     const slotHeight = Math.max(
       row.height,
       Math.min(preferredHeight, row === top ? heightLimit : preferredHeight),

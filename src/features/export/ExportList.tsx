@@ -84,7 +84,7 @@ export default function ExportList() {
               <span>
                 {target.title} {target === video.target && video.choice}
               </span>
-              {Object.entries(target.files).map(([extension, make]) => {
+              {Object.entries(target.files).map(([extension, exporter]) => {
                 const name = [id, target.name, ...(target.isTimeIndependent ? [] : moment)]
                   .filter(Boolean)
                   .join('-');
@@ -99,7 +99,7 @@ export default function ExportList() {
                       void startExport(
                         extension in MIME_TYPES ? `${name}.${extension}` : name,
                         extension,
-                        make,
+                        exporter,
                       )
                     }
                   >
@@ -153,10 +153,10 @@ export default function ExportList() {
 }
 
 /** Caches the result; a failed call is retried next time. */
-function memoizeAsync<T>(make: () => Promise<T>): () => Promise<T> {
+function memoizeAsync<T>(compute: () => Promise<T>): () => Promise<T> {
   let cached: Promise<T> | null = null;
   return () => {
-    cached ??= make().catch((error: unknown) => {
+    cached ??= compute().catch((error: unknown) => {
       cached = null;
       throw error;
     });
@@ -172,25 +172,29 @@ function useExportJob(pixelRatio: number) {
   const controller = useRef<AbortController | null>(null);
   useEffect(() => () => controller.current?.abort(), []);
 
-  async function startExport(name: string, extension: string, make: FileExporter): Promise<void> {
+  async function startExport(
+    name: string,
+    extension: string,
+    exporter: FileExporter,
+  ): Promise<void> {
     if (progress !== null) return;
     controller.current?.abort();
     controller.current = new AbortController();
-    const open = controller.current.signal;
-    const work = new AbortController();
-    const { signal } = work;
+    const listSignal = controller.current.signal;
+    const jobController = new AbortController();
+    const { signal } = jobController;
     // Cancel takes effect immediately, even while waiting for the run or the network.
     const cancelled = new Promise<never>((_, reject) =>
-      open.addEventListener('abort', () => reject(open.reason)),
+      listSignal.addEventListener('abort', () => reject(listSignal.reason)),
     );
-    const reportProgress = (done: number, all: number) =>
-      signal.aborted || setProgress({ share: done / all });
+    const reportProgress = (done: number, total: number) =>
+      signal.aborted || setProgress({ share: done / total });
     const trigger = document.activeElement;
     setProgress({});
     setStatus(exportTexts[lang].exporting(name));
     try {
       const file = await Promise.race([
-        make({ signal, reportProgress: reportProgress, pixelRatio, listSignal: open }),
+        exporter({ signal, reportProgress, pixelRatio, listSignal }),
         cancelled,
       ]);
       if (file !== null) saveFile(name, file, MIME_TYPES[extension] ?? '');
@@ -198,10 +202,12 @@ function useExportJob(pixelRatio: number) {
     } catch (error) {
       const reason = error instanceof Error ? error.message : '';
       setStatus(
-        open.aborted ? exportTexts[lang].cancelled : `${shareTexts[lang].fileFailed} ${reason}`,
+        listSignal.aborted
+          ? exportTexts[lang].cancelled
+          : `${shareTexts[lang].fileFailed} ${reason}`,
       );
     }
-    work.abort();
+    jobController.abort();
     // The focused Cancel button is about to disappear.
     if (document.activeElement?.closest('.export-progress') && trigger instanceof HTMLElement)
       trigger.focus();
@@ -226,7 +232,7 @@ function useVideoExport(
   const from = useOrreryState(({ instant: { at, end } }) =>
     at < Math.min(until, end.at) ? at : 0,
   );
-  const [chosen, setChosen] = useState(0);
+  const [choiceIndex, setChoiceIndex] = useState(0);
   const [loadedScript, setLoadedScript] = useState<LessonScript | null>(null);
   useEffect(() => {
     // Errors are reported when the user requests a file.
@@ -245,7 +251,7 @@ function useVideoExport(
           seconds: loadedScript === null ? 0 : createLessonVideo(loadedScript, onlyStep).seconds,
           reel: async () => createLessonVideo(await getScript(), onlyStep),
         }));
-  const { seconds = 0, reel } = choices[chosen] ?? {};
+  const { seconds = 0, reel } = choices[choiceIndex] ?? {};
   const canEncode = 'VideoEncoder' in window;
   const webm: FileExporter = async (job) => {
     const file = reel && (await (await loadEncoders()).encodeWebm(await reel(), job));
@@ -262,7 +268,7 @@ function useVideoExport(
     target: {
       title: labels.video,
       name: 'video',
-      ...(step !== null && chosen === 1 && { isTimeIndependent: true }),
+      ...(step !== null && choiceIndex === 1 && { isTimeIndependent: true }),
       files: { ...(canEncode && { webm }), gif },
     },
     note: notes.filter(Boolean).join(' '),
@@ -270,8 +276,8 @@ function useVideoExport(
       <select
         aria-label={labels.videoRange}
         data-file="film"
-        value={chosen}
-        onChange={(event) => setChosen(Number(event.currentTarget.value))}
+        value={choiceIndex}
+        onChange={(event) => setChoiceIndex(Number(event.currentTarget.value))}
       >
         {choices.map(({ label, seconds: duration }, i) => (
           <option key={step === null ? duration : label} value={i}>

@@ -181,9 +181,9 @@ export async function decodeImage({ svg }: SvgImage): Promise<HTMLImageElement> 
 }
 
 /** `pixelRatio` is the number of image pixels per CSS pixel. */
-export async function toPng(still: SvgImage, pixelRatio: number): Promise<Blob> {
-  const { width, height } = still;
-  const image = await decodeImage(still);
+export async function toPng(svgImage: SvgImage, pixelRatio: number): Promise<Blob> {
+  const { width, height } = svgImage;
+  const image = await decodeImage(svgImage);
   await waitForImageFonts(image);
   const scale = Math.min(pixelRatio, MAX_CANVAS_SIDE / Math.max(width, height));
   const canvas = document.createElement('canvas');
@@ -201,11 +201,11 @@ export async function toPng(still: SvgImage, pixelRatio: number): Promise<Blob> 
  */
 export async function waitForImageFonts(image: HTMLImageElement): Promise<boolean> {
   const context = new OffscreenCanvas(256, 256).getContext('2d', { willReadFrequently: true });
-  let [before, stableCount, attempts] = ['', 0, 0];
+  let [previousPixels, stableCount, attempts] = ['', 0, 0];
   for (; context !== null && stableCount < 3 && attempts < 40; attempts += 1) {
     context.drawImage(image, 0, 0, 256, 256);
-    const now = new Uint32Array(context.getImageData(0, 0, 256, 256).data.buffer).join();
-    [before, stableCount] = [now, now === before ? stableCount + 1 : 0];
+    const pixels = new Uint32Array(context.getImageData(0, 0, 256, 256).data.buffer).join();
+    [previousPixels, stableCount] = [pixels, pixels === previousPixels ? stableCount + 1 : 0];
     await new Promise((resolve) => setTimeout(resolve, 40));
   }
   return attempts === stableCount + 1;
@@ -253,10 +253,14 @@ function renderRotated(
   for (const animation of element.getAnimations()) animation.cancel();
   const upright = renderElement(element, ctx);
   element.style.transform = transform;
-  const about = new DOMMatrix()
+  const rotation = new DOMMatrix()
     .translate(x + left, y + top)
     .multiply(new DOMMatrix([a, b, c, d, e, f]));
-  return renderTag('g', { transform: formatMatrix(about.translate(-x - left, -y - top)) }, upright);
+  return renderTag(
+    'g',
+    { transform: formatMatrix(rotation.translate(-x - left, -y - top)) },
+    upright,
+  );
 }
 
 function formatMatrix({ a, b, c, d, e, f }: DOMMatrix): string {
@@ -279,10 +283,10 @@ function renderPseudoElement(
   for (const name of style) standIn.style.setProperty(name, style.getPropertyValue(name));
   element.setAttribute('data-stood-in', side);
   element[side === 'before' ? 'prepend' : 'append'](standIn);
-  const drawn = renderElement(standIn, ctx);
+  const markup = renderElement(standIn, ctx);
   standIn.remove();
   element.removeAttribute('data-stood-in');
-  return drawn;
+  return markup;
 }
 
 function renderContent(
@@ -334,11 +338,12 @@ function renderFormField(
 ): string {
   const { type, value, checked } = element as HTMLInputElement;
   if (type === 'range') return '';
-  const chosen = element instanceof HTMLSelectElement ? element.selectedOptions[0]?.text : value;
+  const displayValue =
+    element instanceof HTMLSelectElement ? element.selectedOptions[0]?.text : value;
   if (type === 'checkbox' || type === 'radio')
     return renderText(checked ? '☑' : '☐', box, style, ctx);
   const x = box.x + Number.parseFloat(style.paddingLeft);
-  return renderText(chosen ?? '', { ...box, x }, style, ctx);
+  return renderText(displayValue ?? '', { ...box, x }, style, ctx);
 }
 
 /** Renders a text node with the line breaks that the browser chose. */
@@ -398,7 +403,10 @@ function renderSvgElement(
   const styles = Object.entries({ ...overrides, ...diffStyles(style, NON_INHERITED_DEFAULTS) }).map(
     ([name, value]) => [
       name,
-      value.replace(/url\("[^#]*#(.+?)"\)/, (_, to: string) => `url(#${addDefinition(to, ctx)})`),
+      value.replace(
+        /url\("[^#]*#(.+?)"\)/,
+        (_, defId: string) => `url(#${addDefinition(defId, ctx)})`,
+      ),
     ],
   );
   const isText = element instanceof SVGTextContentElement;
@@ -483,12 +491,12 @@ function recordChars(
  * Embeds the font slices that cover the characters. Throws if one cannot be fetched, because the
  * file would look different.
  */
-export async function embedFonts(letters: CaptureContext['charsByFont']): Promise<string> {
+export async function embedFonts(charsByFont: CaptureContext['charsByFont']): Promise<string> {
   const faces = [...document.styleSheets]
     .flatMap((item) => [...item.cssRules])
     .filter((rule) => rule instanceof CSSFontFaceRule);
   const used = new Set<CSSFontFaceRule>();
-  for (const [families, text] of letters) {
+  for (const [families, text] of charsByFont) {
     // If two slices cover a character, the later one wins.
     const candidates = families
       .split(',')
@@ -529,9 +537,9 @@ function coversCodePoint({ style }: CSSFontFaceRule, code: number): boolean {
 }
 
 async function embedFontFace({ style, parentStyleSheet }: CSSFontFaceRule): Promise<string> {
-  const [, address = ''] = /url\("?([^")]+)/.exec(style.getPropertyValue('src')) ?? [];
-  const response = await fetch(new URL(address, parentStyleSheet?.href ?? document.baseURI));
-  if (!response.ok) throw new Error(`${address}: ${response.status}`);
+  const [, fontUrl = ''] = /url\("?([^")]+)/.exec(style.getPropertyValue('src')) ?? [];
+  const response = await fetch(new URL(fontUrl, parentStyleSheet?.href ?? document.baseURI));
+  if (!response.ok) throw new Error(`${fontUrl}: ${response.status}`);
   const bytes = new Uint8Array(await response.arrayBuffer());
   const data = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
   const overrides = diffStyles(style, {

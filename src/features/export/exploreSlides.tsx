@@ -44,7 +44,7 @@ const MAX_WAIT_FRAMES = 600;
 
 /** `waitUntilDrawn` resolves when all of the panels' queries have been answered. */
 async function renderOffscreenPanels(
-  page: Orrery,
+  orrery: Orrery,
   store: Store,
   session: Session,
   { signal }: ExportJob,
@@ -59,15 +59,15 @@ async function renderOffscreenPanels(
     signal,
     store.getState().view.lang,
   )(
-    <OrreryContext value={{ ...page, store, session: { ...session, query }, box: createRef() }}>
+    <OrreryContext value={{ ...orrery, store, session: { ...session, query }, box: createRef() }}>
       <ExploreSlide />
     </OrreryContext>,
   );
   async function waitUntilDrawn(): Promise<void> {
     do {
-      const waiting = [...pendingQueries];
+      const queries = [...pendingQueries];
       pendingQueries.clear();
-      await Promise.allSettled(waiting);
+      await Promise.allSettled(queries);
       // One task for React to render the response, and one for the queries that follow.
       await nextTask();
       await nextTask();
@@ -76,7 +76,11 @@ async function renderOffscreenPanels(
   }
   const isLoading = () =>
     !slide.querySelector('.panel-space') || slide.querySelector('.panel-space:empty');
-  for (let waited = 0; isLoading() && waited < MAX_WAIT_FRAMES && !signal.aborted; waited += 1)
+  for (
+    let waitedFrames = 0;
+    isLoading() && waitedFrames < MAX_WAIT_FRAMES && !signal.aborted;
+    waitedFrames += 1
+  )
     await waitForFrames(1);
   for (let pass = 0; pass < 2; pass += 1) {
     await waitUntilDrawn();
@@ -89,13 +93,13 @@ async function renderOffscreenPanels(
  * Returns the verdicts and scores that the scheduler board would show now, or null if no pod has
  * been attempted.
  */
-export async function readSchedulerVerdicts(page: Orrery, job: ExportJob): Promise<Rows | null> {
-  const store = cloneStore(page.store.getState());
+export async function readSchedulerVerdicts(orrery: Orrery, job: ExportJob): Promise<Rows | null> {
+  const store = cloneStore(orrery.store.getState());
   store.setState(({ place, view }) => ({
     place: place.page === 'stage' ? { ...place, panels: ['scheduler'] } : place,
     view: { ...view, tab: '', networkOpen: false },
   }));
-  const { slide } = await renderOffscreenPanels(page, store, page.session, job);
+  const { slide } = await renderOffscreenPanels(orrery, store, orrery.session, job);
   const table = slide.querySelector('.ng-matrix, .ng-brief');
   return table && readTableRows(table);
 }
@@ -105,7 +109,7 @@ export async function readSchedulerVerdicts(page: Orrery, job: ExportJob): Promi
  * player, so the user's cursor does not move.
  */
 export function createExploreVideo(
-  page: Orrery,
+  orrery: Orrery,
   from: number,
   until: number,
   seconds: number,
@@ -113,7 +117,7 @@ export function createExploreVideo(
   return {
     seconds,
     async *frames(rate, job) {
-      const state = page.store.getState();
+      const state = orrery.store.getState();
       const { run, view, branches, selection, workload } = state;
       if (run === null) return;
       const store = cloneStore(state);
@@ -130,19 +134,19 @@ export function createExploreVideo(
       await session.open({ ...opening, beside: null, proof: null, moment: 'start' });
       await session.waitUntilComputed();
       await session.waitUntilSettled();
-      const { playback, run: whole } = store.getState();
+      const { playback, run: computedRun } = store.getState();
       if (playback.state === 'broken') throw new Error(playback.message);
       store.setState({ guesses: state.guesses });
       showFrame(store, await player.seek({ at: from }), null);
-      const { slide, waitUntilDrawn } = await renderOffscreenPanels(page, store, session, job);
-      const times = getVisibleTimes((whole ?? run).timeline);
+      const { slide, waitUntilDrawn } = await renderOffscreenPanels(orrery, store, session, job);
+      const times = getVisibleTimes((computedRun ?? run).timeline);
       let finalImage: SvgImage | null = null;
       for (let frame = 0; frame < seconds * rate; frame += 1) {
         if (finalImage !== null && frame % rate === 0) return;
         const image: SvgImage = finalImage ?? (await captureSvgImage(slide, ''));
         yield image;
-        const { at, end: ending } = store.getState().instant;
-        const end = Math.min(until, ending.at);
+        const { at, end: runEnd } = store.getState().instant;
+        const end = Math.min(until, runEnd.at);
         if (at >= end) {
           finalImage = image;
           continue;

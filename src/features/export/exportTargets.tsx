@@ -77,8 +77,10 @@ export function getLessonTargets(
 ): ExportTarget[] {
   const labels = exportTexts[lang];
   function getMillis(): number {
-    const screen = getLessonContextStore(store).getState()?.lessonPlayback.playbackStore.getState();
-    return screen?.state === 'paused' ? screen.millis : Number.POSITIVE_INFINITY;
+    const playbackState = getLessonContextStore(store)
+      .getState()
+      ?.lessonPlayback.playbackStore.getState();
+    return playbackState?.state === 'paused' ? playbackState.millis : Number.POSITIVE_INFINITY;
   }
   async function renderSlide({ signal }: ExportJob): Promise<HTMLElement> {
     const element = (
@@ -242,7 +244,8 @@ async function withExportLayout<T>(
     // A panel reports the width that it was drawn for.
     const isDrawn = () =>
       !isSlide || Number(panelElement.dataset.width) === panelElement.clientWidth;
-    for (let waited = 0; !isDrawn() && waited < 300; waited += 1) await waitForFrames(1);
+    for (let waitedFrames = 0; !isDrawn() && waitedFrames < 300; waitedFrames += 1)
+      await waitForFrames(1);
     await waitForFrames(2);
     await Promise.allSettled(
       panelElement

@@ -19,7 +19,7 @@ import { exportTexts } from './texts';
  * A printed lesson has one picture per clause; clauses that become true together share one. A page
  * ends with a question and the next opens with the run's answer; explanations are on the last page.
  * The markup is a string, shared by printing and the HTML file, and all scenario text goes through
- * `escaped`.
+ * `escapeHtml`.
  */
 export interface Handout {
   readonly title: string;
@@ -136,23 +136,23 @@ async function renderPanels(script: LessonScript, job: ExportJob) {
   const styleToClass = (_: string, style: string) =>
     ` class="${classes.get(style) ?? classes.set(style, `s${classes.size}`).get(style)}"`;
   const panels = script.steps.map((): HandoutPanel[] => []);
-  let done = 0;
+  let doneCount = 0;
   for (const { index, film, clauses } of script.steps) {
     let clauseCount = 0;
-    for (const shot of film === null
+    for (const frame of film === null
       ? []
       : getKeyframeTimes(film).map((millis) => film.getFrame(millis))) {
-      done += 1;
-      job.reportProgress(done, total);
-      if (shot.shownClauses === clauseCount && !shot.isOver) continue;
+      doneCount += 1;
+      job.reportProgress(doneCount, total);
+      if (frame.shownClauses === clauseCount && !frame.isOver) continue;
       await nextTask();
-      const drawn = await captureSvgContent(
+      const capture = await captureSvgContent(
         draw(
           <div className="slide">
             <SlideFigure
               script={script}
               index={index}
-              shot={shot}
+              shot={frame}
               size={size}
               bounds={bounds}
               variant="projector"
@@ -161,22 +161,22 @@ async function renderPanels(script: LessonScript, job: ExportJob) {
           </div>,
         ),
       );
-      for (const [family, chars] of drawn.charsByFont)
+      for (const [family, chars] of capture.charsByFont)
         charsByFont.set(family, (charsByFont.get(family) ?? '') + chars);
-      const marks = drawn.marks.replace(/<[^>]*>/g, (startTag) =>
+      const marks = capture.marks.replace(/<[^>]*>/g, (startTag) =>
         startTag
-          .replace(/( id="|url\(#)d/g, `$1p${done}d`)
+          .replace(/( id="|url\(#)d/g, `$1p${doneCount}d`)
           .replace(/ style="([^"]*)"/, styleToClass),
       );
-      const now = clauses.slice(clauseCount, shot.shownClauses).join(' ');
-      const head = { viewBox, role: 'img', 'aria-label': now };
+      const clauseText = clauses.slice(clauseCount, frame.shownClauses).join(' ');
+      const svgAttributes = { viewBox, role: 'img', 'aria-label': clauseText };
       panels[index]?.push({
         number: getStepPosition(script.scenario, index).number,
-        picture: renderTag('svg', head, marks),
+        picture: renderTag('svg', svgAttributes, marks),
         earlierText: clauses.slice(0, clauseCount).join(' '),
-        currentText: now,
+        currentText: clauseText,
       });
-      ({ shownClauses: clauseCount } = shot);
+      ({ shownClauses: clauseCount } = frame);
     }
   }
   const styles = [...classes].map(([style, name]) => `.${name}{${style}}`).join('\n');
@@ -210,30 +210,37 @@ function renderAnswer(
   { figureQuestion, question, options, answer, formatText }: ScriptQuestion,
   { lang }: LessonScript,
 ): string {
-  const renderLine = (kind: string, mark: string, what: string, why = '') =>
+  const renderLine = (kind: string, mark: string, optionText: string, reason = '') =>
     html(
       `li.${kind}`,
       text('b', mark),
-      html('p', text('span', what), ' ', escapeHtml(formatText(why))),
+      html('p', text('span', optionText), ' ', escapeHtml(formatText(reason))),
     );
   const explanation = findMatchingVariant(figureQuestion.explain, answer?.facts ?? {})?.text[lang];
   const lines: string[] = [];
   if (figureQuestion.kind === 'choice' && answer?.kind === 'choice')
     figureQuestion.options.forEach(({ because }, i) => {
-      const what = options[i] ?? '';
-      if (i === answer.option) lines.unshift(renderLine('right', `✓ ${i + 1}`, what, explanation));
+      const optionText = options[i] ?? '';
+      if (i === answer.option)
+        lines.unshift(renderLine('right', `✓ ${i + 1}`, optionText, explanation));
       else
         lines.push(
-          renderLine('wrong', `✗ ${i + 1}`, what, (because ?? figureQuestion.because)?.[lang]),
+          renderLine(
+            'wrong',
+            `✗ ${i + 1}`,
+            optionText,
+            (because ?? figureQuestion.because)?.[lang],
+          ),
         );
     });
   else if (figureQuestion.kind === 'entity' && answer?.kind === 'entity') {
-    const right = answer.entity.slice(answer.entity.lastIndexOf('/') + 1);
+    const correctName = answer.entity.slice(answer.entity.lastIndexOf('/') + 1);
     const formatEntity = (entityName: string) =>
       figureQuestion.among === 'zone' ? `${lessonTexts[lang].zone} ${entityName}` : entityName;
-    lines.push(renderLine('right', '✓', formatEntity(right), explanation));
+    lines.push(renderLine('right', '✓', formatEntity(correctName), explanation));
     for (const [other, because] of Object.entries(figureQuestion.others))
-      if (other !== right) lines.push(renderLine('wrong', '✗', formatEntity(other), because[lang]));
+      if (other !== correctName)
+        lines.push(renderLine('wrong', '✗', formatEntity(other), because[lang]));
     if (figureQuestion.because !== null)
       lines.push(
         renderLine('wrong', '✗', exportTexts[lang].paper.others, figureQuestion.because[lang]),
@@ -247,7 +254,12 @@ function renderFooter({ takeaway, lang }: LessonScript, url: string): string {
   const labels = exportTexts[lang].paper;
   const isShort = url.length <= MAX_QR_CHARS;
   const { size, path } = encodeQrPath(isShort ? url : '');
-  const head = { class: 'code', viewBox: `0 0 ${size} ${size}`, role: 'img', 'aria-label': 'QR' };
+  const svgAttributes = {
+    class: 'code',
+    viewBox: `0 0 ${size} ${size}`,
+    role: 'img',
+    'aria-label': 'QR',
+  };
   return html(
     'footer',
     html(
@@ -257,7 +269,7 @@ function renderFooter({ takeaway, lang }: LessonScript, url: string): string {
       renderTag('a', { href: url }, escapeHtml(isShort ? url : `${url.slice(0, 60)}…`)),
       isLocalUrl(url) ? text('p', labels.local) : '',
     ),
-    isShort ? renderTag('svg', head, renderTag('path', { d: path })) : '',
+    isShort ? renderTag('svg', svgAttributes, renderTag('path', { d: path })) : '',
   );
 }
 

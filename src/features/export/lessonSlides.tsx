@@ -82,7 +82,7 @@ export async function buildLessonScript(
         renderText(findMatchingVariant(say, facts)?.text[lang] ?? '', facts),
       ),
       scriptQuestion: figureQuestion && {
-        figureQuestion: figureQuestion,
+        figureQuestion,
         question: renderText(figureQuestion.question[lang], facts),
         options:
           figureQuestion.kind === 'choice'
@@ -265,9 +265,9 @@ export function createLessonVideo(script: LessonScript, step: number | null): Vi
               isSingleStep={step !== null}
             />
           );
-          const still: SvgImage = finalImage ?? (await captureSvgImage(draw(slide), ''));
-          if (millis >= total) finalImage = still;
-          yield still;
+          const image: SvgImage = finalImage ?? (await captureSvgImage(draw(slide), ''));
+          if (millis >= total) finalImage = image;
+          yield image;
         }
       }
     },

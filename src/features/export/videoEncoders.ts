@@ -23,19 +23,19 @@ async function* paintFrames(
   let [frame, paintedSvg] = [0, ''];
   let loadsFontsInstantly: boolean | null = null;
   const fontHolders = new Map<string, HTMLImageElement>();
-  for await (const still of video.frames(rate, job)) {
-    if (still.svg !== paintedSvg) {
-      const image = await decodeImage(still);
+  for await (const svgImage of video.frames(rate, job)) {
+    if (svgImage.svg !== paintedSvg) {
+      const image = await decodeImage(svgImage);
       // Waiting for fonts takes longer than everything else. Chromium has them immediately while
       // another image holds the same fonts; test once whether this browser does.
-      const fontStyles = still.svg.slice(still.svg.lastIndexOf('<style'));
+      const fontStyles = svgImage.svg.slice(svgImage.svg.lastIndexOf('<style'));
       if (!fontHolders.has(fontStyles)) {
         fontHolders.set(fontStyles, image);
         await waitForImageFonts(image);
       } else if (loadsFontsInstantly !== true)
         loadsFontsInstantly = (await waitForImageFonts(image)) && loadsFontsInstantly === null;
       context.drawImage(image, 0, 0, context.canvas.width, context.canvas.height);
-      paintedSvg = still.svg;
+      paintedSvg = svgImage.svg;
     }
     await nextTask();
     job.signal.throwIfAborted();

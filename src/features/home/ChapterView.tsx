@@ -12,7 +12,7 @@ export function ChapterView({ chapter }: { readonly chapter: HomeChapter }) {
   const done = useOrreryState((state) => state.done);
   const id = getLessonToResume(done, chapter.lessons);
   const next = chapter.lessons.find((lesson) => lesson.id === id) ?? null;
-  const featured = next ?? chapter.lessons[0];
+  const featuredLesson = next ?? chapter.lessons[0];
   return (
     <>
       <div className="home-headline">
@@ -31,10 +31,10 @@ export function ChapterView({ chapter }: { readonly chapter: HomeChapter }) {
             <LessonRow key={lesson.id} lesson={lesson} isNext={lesson.id === id} done={done} />
           ))}
         </ul>
-        {featured !== undefined && (
+        {featuredLesson !== undefined && (
           <div className="home-cta">
-            <FirstPicture lesson={featured} sizeName="narrow" />
-            <BeginButton lesson={featured} caption="lesson" />
+            <FirstPicture lesson={featuredLesson} sizeName="narrow" />
+            <BeginButton lesson={featuredLesson} caption="lesson" />
           </div>
         )}
       </div>

@@ -11,7 +11,7 @@ import { Notice } from '../notices/Notice';
 import { Chapters } from './Chapters';
 import { ChapterView } from './ChapterView';
 import { BeginButton, CommandIntro, FirstPicture } from './FirstPicture';
-import { HomeBar, Readiness } from './HomeBar';
+import { HomeBar, OfflineStatus } from './HomeBar';
 import { buildHomeChapters, type HomeChapter } from './homeChapters';
 import { getLessonToResume } from './lessonPath';
 import { NoteView } from './NoteView';
@@ -45,21 +45,21 @@ function LessonPath({ entries }: { readonly entries: readonly CatalogEntry[] }) 
   const next = getLessonToResume(done, allLessons);
   const currentChapter = chapters.find(({ lessons }) => lessons.some(({ id }) => id === next));
   // A returning user starts with their current chapter open.
-  const [shown, setShown] = useState<HomeSection>(
+  const [shownSection, setShownSection] = useState<HomeSection>(
     allLessons.some(({ id }) => done.some(({ lesson }) => lesson === id)) &&
       currentChapter !== undefined
       ? currentChapter.id
       : 'beginning',
   );
-  const chapter = chapters.find(({ id }) => id === shown);
+  const chapter = chapters.find(({ id }) => id === shownSection);
   const toggleSection = (section: HomeSection) =>
-    setShown(section === shown ? 'beginning' : section);
+    setShownSection(section === shownSection ? 'beginning' : section);
   return (
     <>
-      <main id="stage" tabIndex={-1} data-shown={chapter === undefined ? shown : 'chapter'}>
+      <main id="stage" tabIndex={-1} data-shown={chapter === undefined ? shownSection : 'chapter'}>
         {chapter !== undefined ? (
           <ChapterView key={chapter.id} chapter={chapter} />
-        ) : shown === 'note' ? (
+        ) : shownSection === 'note' ? (
           <NoteView entries={entries.filter(({ isExample }) => !isExample)} chapters={chapters} />
         ) : (
           <FeaturedLesson entries={allLessons} next={next} />
@@ -73,7 +73,7 @@ function LessonPath({ entries }: { readonly entries: readonly CatalogEntry[] }) 
       />
       <QuickLinks
         examples={entries.filter(({ isExample }) => isExample)}
-        isNote={shown === 'note'}
+        isNote={shownSection === 'note'}
         onNote={() => toggleSection('note')}
       />
     </>
@@ -91,11 +91,11 @@ function FeaturedLesson({
   const translate = useHomeTranslate();
   const { lang, theme } = useOrreryState(({ view }) => view);
   const sizeName = useLayout(theme) === 'article' ? 'narrow' : 'wide';
-  const isNew = useOrreryState(({ done }) => done.length === 0);
+  const isFirstVisit = useOrreryState(({ done }) => done.length === 0);
   const lesson = entries.find(({ id }) => id === next) ?? entries[0];
   if (lesson === undefined) return null;
-  const isTyped = isNew && lesson.command !== undefined;
-  const question = isTyped ? translate('home.whatThen') : lesson.question?.[lang];
+  const showsCommandIntro = isFirstVisit && lesson.command !== undefined;
+  const question = showsCommandIntro ? translate('home.whatThen') : lesson.question?.[lang];
   return (
     <>
       <div className="home-headline">
@@ -109,7 +109,7 @@ function FeaturedLesson({
           </p>
         )}
       </div>
-      {isTyped ? (
+      {showsCommandIntro ? (
         <CommandIntro lesson={lesson} sizeName={sizeName} />
       ) : (
         <div className="home-hero home-intro">
@@ -174,7 +174,7 @@ function QuickLinks({
       <button type="button" className="btn" aria-pressed={isNote} onClick={onNote}>
         {translate('jump.note')}
       </button>
-      <Readiness opensDialog />
+      <OfflineStatus opensDialog />
       {hasProgress && !canStore() && (
         <p className="hint-text" role="status">
           {translate('home.notKept')}

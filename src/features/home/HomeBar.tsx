@@ -16,7 +16,7 @@ import { useHomeTranslate } from './texts';
  * The offline status. It sits in the header, where it can grow without shifting the layout, or in
  * the footer on a phone.
  */
-export const Readiness = lazyComponent(() => import('../offline/OfflineStatus'));
+export const OfflineStatus = lazyComponent(() => import('../offline/OfflineStatus'));
 
 export function HomeBar() {
   const translate = useHomeTranslate();
@@ -27,7 +27,7 @@ export function HomeBar() {
         <Logo />
         Orrery
       </h1>
-      <Readiness opensDialog />
+      <OfflineStatus opensDialog />
       <button
         type="button"
         className="home-search"

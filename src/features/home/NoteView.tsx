@@ -24,7 +24,7 @@ export function getClaimLink({ id, notes }: CatalogEntry, code: string): string 
 export function NoteView({ entries, chapters }: Props) {
   const translate = useHomeTranslate();
   const lang = useOrreryState(({ view }) => view.lang);
-  const onPath = new Set(chapters.flatMap(({ lessons }) => lessons.map(({ id }) => id)));
+  const idsOnPath = new Set(chapters.flatMap(({ lessons }) => lessons.map(({ id }) => id)));
   const orderedLessons = chapters.flatMap(({ lessons }): readonly CatalogEntry[] => lessons);
   const lines = note
     .flatMap(({ claims }) => claims)
@@ -36,7 +36,7 @@ export function NoteView({ entries, chapters }: Props) {
   const others = {
     key: 'others',
     title: translate('note.others'),
-    shownBy: entries.filter(({ id }) => !onPath.has(id)),
+    shownBy: entries.filter(({ id }) => !idsOnPath.has(id)),
   };
   return (
     <>

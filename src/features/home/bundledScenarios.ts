@@ -42,9 +42,9 @@ export function fetchHeadStart(scenario: Scenario): Promise<HeadStart> | null {
 }
 
 /** Returns the loaders keyed by scenario id. */
-function toLazyLoaders<T>(loads: Readonly<Record<string, () => Promise<T>>>) {
+function toLazyLoaders<T>(loadersByPath: Readonly<Record<string, () => Promise<T>>>) {
   return new Map(
-    Object.entries(loads).map(([path, load]) => [
+    Object.entries(loadersByPath).map(([path, load]) => [
       path.replace(/.*\/|\.yaml$/g, ''),
       lazyImport(load),
     ]),

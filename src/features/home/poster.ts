@@ -143,7 +143,7 @@ export function layoutEtcdPoster(
   const hasLog = members.some((member) => member.log.length > 0);
   const backgroundWidth = hasLog ? RING_BACKGROUND_WIDTH : POSTER_SIZE.width;
   const shift = hasLog ? 0 : POSTER_SIZE.width / 2 - RING.x;
-  const placed = members.map((member, index) => ({
+  const placedMembers = members.map((member, index) => ({
     name: member.name,
     key: member.id,
     appearance: getMemberAppearance(member),
@@ -153,8 +153,8 @@ export function layoutEtcdPoster(
   const sides = network?.sides ?? [];
   return {
     backgroundWidth,
-    members: placed,
-    links: layoutLinks(placed, network),
+    members: placedMembers,
+    links: layoutLinks(placedMembers, network),
     cut: sides.length === 2 ? layoutPartition(members, sides, { backgroundWidth, shift }) : null,
     ...(hasLog ? layoutLogs(members, sides) : { cells: [], stair: '' }),
     cellSize: CELL,
@@ -170,12 +170,12 @@ function getRingPoint(position: number, count: number, shift: number): Point {
 }
 
 function layoutLinks(
-  placed: readonly MiniMember[],
+  placedMembers: readonly MiniMember[],
   network: NetworkView | null,
 ): MiniLayout['links'] {
   const cuts = new Set(network?.cuts.map(({ from, to }) => `${from} ${to}`));
-  return placed.flatMap((from, index) =>
-    placed.slice(index + 1).flatMap((to) => {
+  return placedMembers.flatMap((from, index) =>
+    placedMembers.slice(index + 1).flatMap((to) => {
       const names = `${from.name} ${to.name}`;
       const back = `${to.name} ${from.name}`;
       return cuts.has(names) || cuts.has(back) ? [] : [{ key: names, from, to }];
@@ -250,8 +250,8 @@ function layoutLogs(
       ),
   );
   const stair = rows.map(({ member, y }, index) => {
-    const shown = Math.min(Math.max(member.commit - first + 1, 0), CELL.columns);
-    const x = CELL.x + shown * CELL.pitchX - 1;
+    const committedColumns = Math.min(Math.max(member.commit - first + 1, 0), CELL.columns);
+    const x = CELL.x + committedColumns * CELL.pitchX - 1;
     const bottom = y + CELL.pitchY - 2;
     return index === 0 ? `M${x} ${y - 6}V${bottom}` : `H${x}V${bottom}`;
   });
@@ -290,13 +290,15 @@ const MARGIN = 34;
 
 /** One row of nodes for each of the first lanes, with the partition line through all of them. */
 function layoutLabPoster(lanes: readonly LaneView[]): MiniLayout {
-  const shown = lanes.slice(0, MAX_LAB_ROWS);
+  const shownLanes = lanes.slice(0, MAX_LAB_ROWS);
   const { width, height } = POSTER_SIZE;
-  const first = shown[0]?.nodes ?? [];
-  const order = [...first].sort((a, b) => (a.side < b.side ? -1 : a.side > b.side ? 1 : 0));
-  const pitch = (width - 2 * MARGIN) / Math.max(1, order.length - 1);
-  const rows = shown.map(({ nodes, id }, row) =>
-    order.map((column, i): MiniMember & { readonly side: string } => {
+  const firstLaneNodes = shownLanes[0]?.nodes ?? [];
+  const sortedNodes = [...firstLaneNodes].sort((a, b) =>
+    a.side < b.side ? -1 : a.side > b.side ? 1 : 0,
+  );
+  const pitch = (width - 2 * MARGIN) / Math.max(1, sortedNodes.length - 1);
+  const rows = shownLanes.map(({ nodes, id }, row) =>
+    sortedNodes.map((column, i): MiniMember & { readonly side: string } => {
       const node = nodes.find(({ name }) => name === column.name) ?? column;
       return {
         key: `${id}/${column.name}`,
@@ -304,12 +306,14 @@ function layoutLabPoster(lanes: readonly LaneView[]): MiniLayout {
         appearance: getLabNodeAppearance(node),
         text: node.term === null ? '' : String(node.term),
         x: MARGIN + i * pitch,
-        y: (height * (row + 1)) / (shown.length + 1),
+        y: (height * (row + 1)) / (shownLanes.length + 1),
         side: node.side,
       };
     }),
   );
-  const partitionIndex = order.findIndex((node, i) => i > 0 && node.side !== order[i - 1]?.side);
+  const partitionIndex = sortedNodes.findIndex(
+    (node, i) => i > 0 && node.side !== sortedNodes[i - 1]?.side,
+  );
   const x = MARGIN + (partitionIndex - 0.5) * pitch;
   return {
     backgroundWidth: width,

@@ -12,7 +12,7 @@ import { cardTexts } from '../../views/cards/cardTexts';
 import { selectVisibleChain } from './chainNavigation';
 
 // Loaded when the first consistency lab event is shown.
-const OperationPart = lazyComponent(() => import('../../views/consistency/OperationSection'));
+const OperationSection = lazyComponent(() => import('../../views/consistency/OperationSection'));
 
 /** Shows an event's raw body and the decisions that it led to. */
 export default function EventCard({ id }: { id: number }) {
@@ -41,7 +41,7 @@ function EventBody({ event, causes, body, notes }: NonNullable<Queries['event'][
         <EntityLinks ids={event.entities} />
       </section>
       {event.entities.some((entity) => entity.startsWith('lab/')) && (
-        <OperationPart event={event.id} />
+        <OperationSection event={event.id} />
       )}
       <LazyWhyCard selection={`event/${event.id}`} />
       <EventChain event={event} causes={causes} />

@@ -57,16 +57,17 @@ function PreviousVerdict({ index, aside }: { index: number; aside: LessonAreas['
   const question = getFigureQuestion(
     useOrreryState(({ run }) => run?.input.scenario.lesson[index]),
   );
-  const guessed = useOrreryState(({ guesses }) => guesses[index]);
+  const guessRecord = useOrreryState(({ guesses }) => guesses[index]);
   const stepFacts = useStepFacts(index);
-  const needsAnswer = guessed?.state === 'guessed' && guessed.answer === null;
+  const needsAnswer = guessRecord?.state === 'guessed' && guessRecord.answer === null;
   useEffect(() => {
     if (needsAnswer) void fetchAnswer(store, session, index);
   }, [needsAnswer, store, session, index]);
-  if (question === null || guessed?.state !== 'guessed' || guessed.answer === null) return null;
-  const { guess, answer } = guessed;
-  const chosenOption = listOptions(question, guess, answer, lang).find((item) =>
-    isSameGuess(item.guess, guess),
+  if (question === null || guessRecord?.state !== 'guessed' || guessRecord.answer === null)
+    return null;
+  const { guess, answer } = guessRecord;
+  const chosenOption = listOptions(question, guess, answer, lang).find((option) =>
+    isSameGuess(option.guess, guess),
   );
   if (chosenOption === undefined) return null;
   const isCorrect = isCorrectGuess(guess, answer);
@@ -104,15 +105,15 @@ function AnchoredOptions({
   const { store, session } = useOrrery();
   const { lessonNavigation } = useLessonContext();
   const lang = useOrreryState(({ view }) => view.lang);
-  const guessed = useOrreryState(({ guesses }) => guesses[activeQuestion.index]);
+  const guessRecord = useOrreryState(({ guesses }) => guesses[activeQuestion.index]);
   const stepFacts = useStepFacts(activeQuestion.index);
   const { index, question, state } = activeQuestion;
-  const answer = state === 'answered' ? (guessed?.answer ?? null) : null;
-  const needsAnswer = state === 'answered' && guessed !== undefined && answer === null;
+  const answer = state === 'answered' ? (guessRecord?.answer ?? null) : null;
+  const needsAnswer = state === 'answered' && guessRecord !== undefined && answer === null;
   useEffect(() => {
     if (needsAnswer) void fetchAnswer(store, session, index);
   }, [needsAnswer, store, session, index]);
-  const guess = guessed?.state === 'guessed' ? guessed.guess : null;
+  const guess = guessRecord?.state === 'guessed' ? guessRecord.guess : null;
   // After a wrong guess, options that were neither chosen nor correct make way for the explanation.
   const options = listOptions(question, guess, answer, lang).filter(
     (item) =>
@@ -242,9 +243,9 @@ function listOptions(
       guess: { kind: 'choice', option },
       because: because?.[lang] ?? null,
     }));
-  const picked = guess?.kind === 'entity' ? [guess.entity] : [];
-  const correct = answer?.kind === 'entity' ? [answer.entity] : [];
-  return [...new Set([...correct, ...picked])].map((entity) => {
+  const pickedEntities = guess?.kind === 'entity' ? [guess.entity] : [];
+  const correctEntities = answer?.kind === 'entity' ? [answer.entity] : [];
+  return [...new Set([...correctEntities, ...pickedEntities])].map((entity) => {
     const name = entity.slice(entity.lastIndexOf('/') + 1);
     const text = question.among === 'zone' ? `${lessonTexts[lang].zone} ${name}` : name;
     const because = (question.others[name] ?? question.because)?.[lang] ?? null;
@@ -370,10 +371,10 @@ export function findFigureRect(stage: HTMLElement | null, name: string): Rect | 
 
 function getBoundingRect(rects: readonly Rect[]): Rect | null {
   if (rects.length === 0) return null;
-  const x = Math.min(...rects.map((item) => item.x));
-  const y = Math.min(...rects.map((item) => item.y));
-  const width = Math.max(...rects.map((item) => item.x + item.width)) - x;
-  const height = Math.max(...rects.map((item) => item.y + item.height)) - y;
+  const x = Math.min(...rects.map((rect) => rect.x));
+  const y = Math.min(...rects.map((rect) => rect.y));
+  const width = Math.max(...rects.map((rect) => rect.x + rect.width)) - x;
+  const height = Math.max(...rects.map((rect) => rect.y + rect.height)) - y;
   return { x, y, width, height };
 }
 
@@ -398,6 +399,8 @@ function measureElements(stage: HTMLElement | null, selectors: string): readonly
 function getVisibleShapes(element: Element): readonly Element[] {
   const body = element.querySelector('.body, .plate, rect');
   if (element.hasAttribute('data-entity') && body !== null) return [body];
-  const leaves = [...element.querySelectorAll('*')].filter((item) => item.childElementCount === 0);
+  const leaves = [...element.querySelectorAll('*')].filter(
+    (descendant) => descendant.childElementCount === 0,
+  );
   return leaves.length === 0 ? [element] : leaves;
 }

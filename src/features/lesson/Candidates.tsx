@@ -32,7 +32,7 @@ function CandidateButtons({ index, among, stage, size }: Props & { index: number
   const lang = useOrreryState(({ view }) => view.lang);
   const objects = useLessonPlaybackState(({ shot }) => shot?.objects);
   const guess = useOrreryState(({ guesses }) => guesses[index]);
-  const picked =
+  const pickedEntity =
     guess?.state === 'guessed' && guess.guess.kind === 'entity' ? guess.guess.entity : null;
   const members = useMemo(
     () =>
@@ -56,7 +56,7 @@ function CandidateButtons({ index, among, stage, size }: Props & { index: number
           <button
             type="button"
             aria-label={id.slice(id.lastIndexOf('/') + 1)}
-            aria-pressed={picked === id}
+            aria-pressed={pickedEntity === id}
             data-option={i + 1}
             data-candidate={id}
             style={{ left: rect.x, top: rect.y, width: rect.width, height: rect.height }}
@@ -87,8 +87,8 @@ function useEntityRects(
       const ids =
         typeof idsOrKind === 'string' ? findDrawnIds(stage.current, idsOrKind) : idsOrKind;
       const measured = ids.flatMap((id) => {
-        const element = findFigureRect(stage.current, id);
-        return element === null ? [] : [[id, element] as const];
+        const rect = findFigureRect(stage.current, id);
+        return rect === null ? [] : [[id, rect] as const];
       });
       // The figure's code may still be loading.
       if (measured.length === 0) frame = requestAnimationFrame(measure);

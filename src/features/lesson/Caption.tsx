@@ -9,7 +9,7 @@ import { getQuestionHorizon } from '../../store/store';
 import { LessonButton, ShareButton, Title, TitleText } from '../explore/TopBar';
 import { KeysButton, LangButton, PaletteButton, ThemeButton } from '../explore/ViewButtons';
 import { Transport } from '../timeline/Timeline';
-import { LazyQuestions, OwnRun, useHasUserActions } from './Narration';
+import { CustomRunNarration, LazyQuestions, useHasUserActions } from './Narration';
 import { Sentences } from './Sentence';
 import { useLesson } from './useLesson';
 
@@ -49,7 +49,7 @@ export default function Caption() {
               <TitleText />
             </h1>
             {lesson === null ? (
-              <OwnRun />
+              <CustomRunNarration />
             ) : (
               <Sentences text={lesson.text} rendered={lesson.sentences} />
             )}

@@ -19,7 +19,7 @@ export function Controls() {
 function StepTrack() {
   const labels = lessonTexts[useOrreryState(({ view }) => view.lang)];
   const scenario = useOrreryState(({ run }) => run?.input.scenario);
-  const step = useLessonPlaybackState((screen) => screen.step);
+  const step = useLessonPlaybackState((playback) => playback.step);
   const { lessonNavigation } = useLessonContext();
   const segments = useMemo(
     () => buildSegments(scenario?.lesson ?? [], scenario?.summary != null),
@@ -63,11 +63,13 @@ function StepProgress() {
  * being computed.
  */
 function useIsLate(): boolean {
-  const shownStep = useLessonPlaybackState((screen) => screen.step);
-  const isUnmarked = useLessonPlaybackState((screen) => screen.awaitingVerdictAt === screen.step);
+  const shownStep = useLessonPlaybackState((playback) => playback.step);
+  const isAwaitingVerdict = useLessonPlaybackState(
+    (playback) => playback.awaitingVerdictAt === playback.step,
+  );
   const isBehind =
     useOrreryState(({ place }) => place.page === 'lesson' && place.step !== shownStep) ||
-    isUnmarked;
+    isAwaitingVerdict;
   const [isLate, setLate] = useState(false);
   useEffect(() => {
     if (!isBehind) return;
@@ -84,12 +86,12 @@ function StepButtons() {
   const isLate = useIsLate();
   const labels = lessonTexts[useOrreryState(({ view }) => view.lang)];
   const { lessonNavigation, lessonPlayback } = useLessonContext();
-  const state = useLessonPlaybackState((screen) => screen.state);
-  const isFirst = useLessonPlaybackState((screen) => screen.step <= 0);
+  const state = useLessonPlaybackState((playback) => playback.state);
+  const isFirst = useLessonPlaybackState((playback) => playback.step <= 0);
   const isLast =
     useOrreryState(({ run }) => run?.input.scenario.lesson.length) ===
-    useLessonPlaybackState((screen) => screen.step);
-  const step = useLessonPlaybackState((screen) => screen.step);
+    useLessonPlaybackState((playback) => playback.step);
+  const step = useLessonPlaybackState((playback) => playback.step);
   const isEmbedded = useOrrery().box !== undefined;
   const isAtEnd = useOrreryState(
     ({ run }) =>
@@ -102,7 +104,7 @@ function StepButtons() {
   const isGuessed = useOrreryState(
     ({ guesses }) => activeQuestion !== null && guesses[activeQuestion.index]?.state === 'guessed',
   );
-  const isAsking = activeQuestion?.state === 'open' && !isGuessed;
+  const isQuestionOpen = activeQuestion?.state === 'open' && !isGuessed;
   // After the last lesson on the path, Next opens the list of lessons.
   const isFinal = useOrreryState(
     ({ run }) => getNextLessonId(run?.input.scenario.id ?? '') === null,
@@ -111,7 +113,7 @@ function StepButtons() {
   const nextLabel =
     isLast && !isEmbedded
       ? lastStepLabel
-      : isAsking
+      : isQuestionOpen
         ? labels.showMe
         : leadsBack
           ? labels.done
@@ -135,7 +137,7 @@ function StepButtons() {
       </button>
       <button
         type="button"
-        className={`btn next ${state === 'over' && !isAsking && !hasNoNext ? 'primary' : ''}`}
+        className={`btn next ${state === 'over' && !isQuestionOpen && !hasNoNext ? 'primary' : ''}`}
         disabled={state === 'coming' || (hasNoNext && state === 'over')}
         onClick={lessonNavigation.next}
         aria-label={nextLabel}

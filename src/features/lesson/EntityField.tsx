@@ -17,14 +17,14 @@ export default function EntityField({
   const lang = useOrreryState(({ view }) => view.lang);
   const objects = useOrreryState(({ instant }) => instant.objects);
   const selection = useOrreryState((state) => state.selection);
-  const [picked, setPicked] = useState<string | null>(null);
+  const [pickedId, setPickedId] = useState<string | null>(null);
   const initialSelection = useRef(selection);
   const labels = questionTexts[lang];
   const prefix = among === 'member' ? 'etcd/' : `${among}/`;
   // A selection made before the question is not an answer.
   useEffect(() => {
     if (selection === initialSelection.current) return;
-    if (selection?.kind === 'entity' && selection.id.startsWith(prefix)) setPicked(selection.id);
+    if (selection?.kind === 'entity' && selection.id.startsWith(prefix)) setPickedId(selection.id);
   }, [selection, prefix]);
   const getShortName = (id: string) => id.slice(id.lastIndexOf('/') + 1);
   // Zones are not entities, so derive them from the kubelets.
@@ -39,15 +39,15 @@ export default function EntityField({
   );
   return (
     <div className="pick">
-      <p>{picked === null ? labels.pick : labels.picked(getShortName(picked))}</p>
+      <p>{pickedId === null ? labels.pick : labels.picked(getShortName(pickedId))}</p>
       <div className="pick-members">
         {choices.map(({ id, name }) => (
           <button
             key={id}
             type="button"
             className="btn mono"
-            aria-pressed={picked === id}
-            onClick={() => setPicked(id)}
+            aria-pressed={pickedId === id}
+            onClick={() => setPickedId(id)}
           >
             {name}
           </button>
@@ -56,8 +56,8 @@ export default function EntityField({
       <button
         type="button"
         className="btn primary"
-        disabled={picked === null}
-        onClick={() => picked !== null && onGuess({ kind: 'entity', entity: picked })}
+        disabled={pickedId === null}
+        onClick={() => pickedId !== null && onGuess({ kind: 'entity', entity: pickedId })}
       >
         {labels.submit}
       </button>

@@ -13,12 +13,12 @@ import { lessonTexts } from './lessonTexts';
  */
 export function FigureNumbers() {
   const figure = useOrreryState(({ run }) => run?.input.scenario.figure ?? null);
-  const steps = useOrreryState(({ run }) => run?.input.scenario.lesson.length ?? 0);
-  const step = useLessonPlaybackState((screen) => screen.step);
+  const stepCount = useOrreryState(({ run }) => run?.input.scenario.lesson.length ?? 0);
+  const step = useLessonPlaybackState((playback) => playback.step);
   const load = figure === null ? undefined : NUMBERS_LOADERS[figure];
   const activeQuestion = useActiveQuestion();
-  const isAsking = activeQuestion !== null && activeQuestion.state !== 'answered';
-  if (load === undefined || isAsking || step < 0 || step >= steps) return null;
+  const isQuestionOpen = activeQuestion !== null && activeQuestion.state !== 'answered';
+  if (load === undefined || isQuestionOpen || step < 0 || step >= stepCount) return null;
   return <NumbersToggle key={step} load={load} />;
 }
 
@@ -67,8 +67,8 @@ function NumbersToggle({ load }: { load: () => Promise<NumbersTableBuilder> }) {
 function NumbersTable({ getNumbers }: { getNumbers: NumbersTableBuilder }) {
   const lang = useOrreryState(({ view }) => view.lang);
   const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson);
-  const step = useLessonPlaybackState((screen) => screen.step);
-  const shot = useLessonPlaybackState((screen) => screen.shot);
+  const step = useLessonPlaybackState((playback) => playback.step);
+  const shot = useLessonPlaybackState((playback) => playback.shot);
   if (shot === null) return null;
   const show = new Set(lesson?.[step]?.scene?.show);
   const { caption, columns, rows } = getNumbers({ instant: shot, show, lang });

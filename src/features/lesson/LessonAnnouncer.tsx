@@ -28,14 +28,14 @@ const MAX_ANNOUNCED_ITEMS = 4;
  */
 export default function LessonAnnouncer() {
   const lang = useOrreryState(({ view }) => view.lang);
-  const step = useLessonPlaybackState((screen) => screen.step);
+  const step = useLessonPlaybackState((playback) => playback.step);
   const isOver = useLessonPlaybackState(({ state }) => state === 'over');
   const { playbackStore } = useLessonContext().lessonPlayback;
   useChangeOutlines(
     useCallback(
-      (onStill) =>
+      (onFrameChange) =>
         playbackStore.subscribe(({ shot }, old) => {
-          if (shot !== old.shot && old.shot !== null) onStill();
+          if (shot !== old.shot && old.shot !== null) onFrameChange();
         }),
       [playbackStore],
     ),

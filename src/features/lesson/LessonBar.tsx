@@ -50,7 +50,7 @@ export function LessonBar() {
 }
 
 // Loaded on first use.
-const Source = lazyComponent(() => import('./SourceDialog'));
+const SourceDialog = lazyComponent(() => import('./SourceDialog'));
 const ScenarioWarnings = lazyComponent(() => import('../notices/ScenarioWarnings'));
 
 const THEMES: readonly Theme[] = ['light', 'dark', 'projector'];
@@ -65,7 +65,7 @@ function MoreMenu() {
     <>
       {isSourceOpen && (
         <Suspense fallback={null}>
-          <Source onClose={() => setSourceOpen(false)} />
+          <SourceDialog onClose={() => setSourceOpen(false)} />
         </Suspense>
       )}
       <Menu label={labels.more} title={labels.more} isOpen={isOpen} onOpen={setOpen}>

@@ -31,7 +31,7 @@ export default function LessonCard({ selection, stage, size }: Props) {
   const at = useLessonPlaybackState(({ shot }) => shot?.at ?? 0);
   const step = useLessonPlaybackState(({ shot }) => shot?.step ?? 0);
   // For a terminating pod, how it was scheduled is irrelevant.
-  const isLeaving = useLessonPlaybackState(({ shot }) => {
+  const isTerminating = useLessonPlaybackState(({ shot }) => {
     const object = shot?.objects.get(selection);
     return object?.kind === 'pod' && object.isEnding;
   });
@@ -83,7 +83,7 @@ export default function LessonCard({ selection, stage, size }: Props) {
     ?.querySelector(`[data-entity="${selection}"]`)
     ?.getAttribute('aria-label');
   const canAct = useOrreryState((state) => getActionObstacle(state) === 'none');
-  const running = useOrreryState(
+  const runningMember = useOrreryState(
     ({ instant }) =>
       getMembers(instant.objects).find(({ id, status }) => id === selection && status === 'running')
         ?.name,
@@ -91,8 +91,9 @@ export default function LessonCard({ selection, stage, size }: Props) {
   // While the run is revealing an answer, a what-if would give it away.
   const isAnswering = useActiveQuestion()?.state === 'answering';
   // The builder's preview has no Explore to switch to.
-  const stoppable = canAct && !isAnswering && box === undefined ? (running ?? null) : null;
-  function whatIf(member: string): void {
+  const stoppableMember =
+    canAct && !isAnswering && box === undefined ? (runningMember ?? null) : null;
+  function startWhatIf(member: string): void {
     select(store, null);
     lessonPlayback.playbackStore.setState({ whatIf: member });
   }
@@ -113,7 +114,7 @@ export default function LessonCard({ selection, stage, size }: Props) {
   const name = getDisplayName(shortName);
   // Explaining a pod's placement needs scores, which have their own lessons.
   const mayExplain = topic === 'scheduler' || !selection.startsWith('pod/');
-  const explanation = mayExplain && !isLeaving ? answer : null;
+  const explanation = mayExplain && !isTerminating ? answer : null;
   const sentence =
     explanation === null
       ? (label ?? whyLabels.nothing)
@@ -156,8 +157,8 @@ export default function LessonCard({ selection, stage, size }: Props) {
           </p>
         )}
         <p className="why-links">
-          {stoppable !== null && (
-            <button type="button" className="link" onClick={() => whatIf(stoppable)}>
+          {stoppableMember !== null && (
+            <button type="button" className="link" onClick={() => startWhatIf(stoppableMember)}>
               {labels.whatIf}
             </button>
           )}

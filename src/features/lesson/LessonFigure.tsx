@@ -38,14 +38,17 @@ export function LessonFigure(props: {
   const selection = useOrreryState((state) => formatSelection(state.selection));
   const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson);
   const titles = useOrreryState(({ run }) => run?.input.scenario.titles) ?? NO_TITLES;
-  const shot = useLessonPlaybackState((screen) => screen.shot);
-  const step = useLessonPlaybackState((screen) => screen.step);
+  const shot = useLessonPlaybackState((playback) => playback.shot);
+  const step = useLessonPlaybackState((playback) => playback.step);
   const layers = lesson?.[Math.min(step, lesson.length - 1)]?.scene?.show ?? NO_LAYERS;
   const show = useMemo(() => new Set([...layers, ...(whatIfLayers ?? [])]), [layers, whatIfLayers]);
-  const ever = useMemo(() => new Set(lesson?.flatMap(({ scene }) => scene?.show ?? [])), [lesson]);
+  const allLayers = useMemo(
+    () => new Set(lesson?.flatMap(({ scene }) => scene?.show ?? [])),
+    [lesson],
+  );
   const activeQuestion = useActiveQuestion();
-  const isAsking = activeQuestion?.state === 'open' && !whatIfLayers;
-  const isSelectionDisabled = isAsking || whatIfLayers !== undefined;
+  const isQuestionOpen = activeQuestion?.state === 'open' && !whatIfLayers;
+  const isSelectionDisabled = isQuestionOpen || whatIfLayers !== undefined;
   const onSelect = useCallback(
     (id: string | null) => {
       // Any explanation would reveal the answer.
@@ -76,12 +79,12 @@ export function LessonFigure(props: {
         bounds={bounds}
         variant={getFigureVariant(size.width, isProjector)}
         show={show}
-        allLayers={ever}
+        allLayers={allLayers}
         transition={transition === null || still ? null : { ...transition, shown: previousLayers }}
         arrivedMessages={shot.arrivedMessages}
         lang={lang}
         titles={titles}
-        questionAnchor={isAsking ? activeQuestion.question.at : ''}
+        questionAnchor={isQuestionOpen ? activeQuestion.question.at : ''}
         reducedMotion={still}
         selection={selection}
         onSelect={onSelect}

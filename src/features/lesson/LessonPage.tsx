@@ -39,9 +39,9 @@ import { useLessonKeys } from './useLessonKeys';
 // Loaded lazily, because it includes the texts of all explanations.
 const LessonCard = lazyComponent(() => import('./LessonCard'));
 // Used only on phones.
-const Unknown = lazyComponent(() => import('./QuestionMarker'));
+const QuestionMarker = lazyComponent(() => import('./QuestionMarker'));
 // Loaded after the first picture, because it includes the study note.
-const End = lazyComponent(() => import('./LessonSummary'));
+const LessonSummary = lazyComponent(() => import('./LessonSummary'));
 const WhatIf = lazyComponent(() => import('./WhatIf'));
 
 /**
@@ -72,8 +72,8 @@ export function useLessonPlayback(next: CatalogEntry | null): LessonContextValue
   // A different run needs new playback state, because its scenes differ.
   // biome-ignore lint/correctness/useExhaustiveDependencies: `input` identifies the run that is queried.
   const lessonContext = useMemo(() => {
-    const scene = (step: number) => session.query('scene', { step });
-    const playback = createLessonPlayback({ store, scene, clock: browserClock });
+    const fetchScene = (step: number) => session.query('scene', { step });
+    const playback = createLessonPlayback({ store, scene: fetchScene, clock: browserClock });
     return {
       lessonPlayback: playback,
       lessonNavigation: createLessonNavigation(orrery, playback, () => onEnd.current()),
@@ -90,19 +90,19 @@ export function useLessonPlayback(next: CatalogEntry | null): LessonContextValue
 /** Shows the step that the URL names, and pauses while the tab is hidden. */
 function useStepFromRoute(
   { lessonPlayback, lessonNavigation }: LessonContextValue,
-  isRunning: boolean,
+  hasRun: boolean,
 ): void {
   const { store, box } = useOrrery();
   const step = useOrreryState(({ place }) => (place.page === 'lesson' ? place.step : 0));
   const isReturn = useOrreryState(
     ({ place }) => place.page === 'lesson' && place.isReturn === true,
   );
-  useEffect(() => (isRunning && !box ? persistGuesses(store) : undefined), [store, isRunning, box]);
+  useEffect(() => (hasRun && !box ? persistGuesses(store) : undefined), [store, hasRun, box]);
   useEffect(() => {
-    if (!isRunning) return;
+    if (!hasRun) return;
     lessonNavigation.arrive(step);
     lessonPlayback.showStep(step, isReturn ? 'ended' : 'playing');
-  }, [lessonPlayback, lessonNavigation, isRunning, step, isReturn]);
+  }, [lessonPlayback, lessonNavigation, hasRun, step, isReturn]);
   useEffect(() => {
     const onHidden = () =>
       document.hidden && store.getState().view.classroom === null && lessonPlayback.pause();
@@ -118,7 +118,7 @@ function LessonFrame({ next }: { readonly next: CatalogEntry | null }) {
   const { box } = useOrrery();
   const slideZoom = useSlideScale();
   const zoom = box ? 1 : slideZoom;
-  const whatIf = useLessonPlaybackState((screen) => screen.whatIf ?? null);
+  const whatIf = useLessonPlaybackState((playback) => playback.whatIf ?? null);
 
   /**
    * Moves focus off clicked buttons, so that Space does not repeat them and the arrow keys control
@@ -156,9 +156,9 @@ function LessonStep({ next }: { readonly next: CatalogEntry | null }) {
   const [figureScale, setFigureScale] = useState<FigureScale | null>(null);
   const choicesPlacement =
     (figure === null ? null : findFigure(figure))?.choicesPlacement ?? 'beside';
-  const steps = useOrreryState(({ run }) => run?.input.scenario.lesson.length ?? 0);
-  const isEnd = useLessonPlaybackState((screen) => steps > 0 && screen.step >= steps);
-  const hasBegun = useLessonPlaybackState((screen) => screen.step >= 0);
+  const stepCount = useOrreryState(({ run }) => run?.input.scenario.lesson.length ?? 0);
+  const isEnd = useLessonPlaybackState((playback) => stepCount > 0 && playback.step >= stepCount);
+  const hasBegun = useLessonPlaybackState((playback) => playback.step >= 0);
   const isProjector = useOrreryState(({ view }) => view.theme === 'projector');
   const areas = useMemo(() => {
     if (size === null) return null;
@@ -194,14 +194,14 @@ function LessonStep({ next }: { readonly next: CatalogEntry | null }) {
             />
             <Candidates stage={stage} size={size} />
             {getFigureVariant(size.width, false) === 'article' && (
-              <Unknown stage={stage} size={size} aside={areas.aside} />
+              <QuestionMarker stage={stage} size={size} aside={areas.aside} />
             )}
             {selection !== null && (
               <LessonCard key={selection} selection={selection} stage={stage} size={size} />
             )}
             <FigureNumbers />
             {hasBegun && (
-              <End
+              <LessonSummary
                 next={next}
                 stage={stage}
                 size={size}

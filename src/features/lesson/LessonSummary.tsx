@@ -24,7 +24,7 @@ interface Props {
    * Receives the scale at which the figure fits above the text. Null if it needs no scaling or does
    * not fit at all.
    */
-  readonly onFigureScale: (still: FigureScale | null) => void;
+  readonly onFigureScale: (figureScale: FigureScale | null) => void;
 }
 
 /** Shows what the study note claims, what to try, and the next lesson. */
@@ -32,7 +32,7 @@ export default function LessonSummary({ next, stage, size, aside, onFigureScale 
   const lang = useOrreryState(({ view }) => view.lang);
   const scenario = useOrreryState(({ run }) => run?.input.scenario);
   const facts = useOrreryState(({ run }) => run?.lesson.summary) ?? {};
-  const step = useLessonPlaybackState((screen) => screen.step);
+  const step = useLessonPlaybackState((playback) => playback.step);
   const { lessonNavigation, lessonPlayback } = useLessonContext();
   const box = useRef<HTMLDivElement>(null);
   const isShown = scenario?.summary != null && step >= scenario.lesson.length;

@@ -31,7 +31,7 @@ export function Narration() {
           <LazyQuestions />
           <StepButtons lesson={lesson} />
           <NoteMargin code={lesson.step.noteRef} />
-          <MatchStory />
+          <MatchDescription />
         </>
       )}
       <Hint />
@@ -40,7 +40,7 @@ export function Narration() {
 }
 
 /** A search result opens at its last step, so the events that led there are listed below. */
-export function MatchStory() {
+export function MatchDescription() {
   const lang = useOrreryState(({ view }) => view.lang);
   const scenario = useOrreryState(({ run }) => run?.input.scenario);
   if (scenario?.id !== 'found') return null;
@@ -111,7 +111,7 @@ function StepButtons({ lesson }: { lesson: CurrentLessonStep }) {
   );
 }
 
-export const OwnRun = lazyComponent(() => import('../actions/CustomRunNarration'));
+export const CustomRunNarration = lazyComponent(() => import('../actions/CustomRunNarration'));
 
 export function useHasUserActions(): boolean {
   return useOrreryState((state) => getUserActions(state).length > 0);
@@ -128,7 +128,7 @@ function NoLesson() {
   if (useHasUserActions())
     return (
       <div className="sentences">
-        <OwnRun />
+        <CustomRunNarration />
       </div>
     );
   return (
@@ -148,7 +148,7 @@ function StepDots({ index, total }: { index: number; total: number }) {
   const { store, session } = useOrrery();
   const scenario = useOrreryState(({ run }) => run?.input.scenario);
   if (scenario === undefined) return null;
-  // The description is shown on the lesson page.
+  // The summary is shown on the lesson page.
   const goTo = (step: number) =>
     step < scenario.lesson.length
       ? session.goToLessonStep(step)

@@ -19,7 +19,7 @@ import {
 import { Sentence, Sentences } from './Sentence';
 
 // Loaded after the first guess.
-const Answered = lazyComponent(() => import('./AnsweredQuestion'));
+const AnsweredQuestion = lazyComponent(() => import('./AnsweredQuestion'));
 
 /** Shows the current questions below their narration. */
 export default function Questions() {
@@ -31,7 +31,7 @@ export default function Questions() {
         question.state === 'open' ? (
           <OpenQuestion key={`${seed} ${question.index}`} exploreQuestion={question} />
         ) : (
-          <Answered key={`${seed} ${question.index}`} exploreQuestion={question} />
+          <AnsweredQuestion key={`${seed} ${question.index}`} exploreQuestion={question} />
         ),
       )}
     </>

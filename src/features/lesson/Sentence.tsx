@@ -30,8 +30,8 @@ export function Sentences(props: {
 }) {
   const { text, facts = {}, rendered } = props;
   const primaryLang = useOrreryState(({ view }) => view.lang);
-  const second = useOrreryState(({ view }) => getSecondLang(view, text));
-  return (second === null ? [primaryLang] : [primaryLang, second]).map((lang) => (
+  const secondLang = useOrreryState(({ view }) => getSecondLang(view, text));
+  return (secondLang === null ? [primaryLang] : [primaryLang, secondLang]).map((lang) => (
     <Sentence
       key={lang}
       segments={rendered?.[lang] ?? renderNarration(text[lang], facts, lang)}
@@ -52,7 +52,7 @@ export function InlineNarration({ segments, lang }: SentenceProps) {
         switch (segment.kind) {
           case 'text':
             return (
-              <Unbroken
+              <NoBreakText
                 key={key}
                 text={segment.text.slice(getTermSuffix(segments, index - 1).length)}
               />
@@ -97,14 +97,14 @@ function getTermSuffix(segments: readonly Segment[], index: number): string {
 }
 
 /** Prevents line breaks within names such as node-2. */
-function Unbroken({ text }: { readonly text: string }) {
+function NoBreakText({ text }: { readonly text: string }) {
   const match = /[a-z]+-[a-z]?\d+[가-힣]*/.exec(text);
   if (match === null) return text;
   return (
     <>
       {text.slice(0, match.index)}
       <span className="nowrap">{match[0]}</span>
-      <Unbroken text={text.slice(match.index + match[0].length)} />
+      <NoBreakText text={text.slice(match.index + match[0].length)} />
     </>
   );
 }

@@ -13,7 +13,7 @@ export default function SourceDialog({ onClose }: { onClose(): void }) {
   const lang = useOrreryState(({ view }) => view.lang);
   const id = useOrreryState(({ run }) => run?.input.scenario.id ?? '');
   const [source, loadSource] = useSource();
-  const [state, copy] = useCopy();
+  const [copyStatus, copy] = useCopy();
   const labels = lessonTexts[lang];
   const sharingLabels = shareTexts[lang];
   return (
@@ -57,9 +57,9 @@ export default function SourceDialog({ onClose }: { onClose(): void }) {
                   data-first-focus
                   onClick={() => source !== 'coming' && copy(source.text)}
                 >
-                  {state === 'idle' ? labels.copy : sharingLabels[state]}
+                  {copyStatus === 'idle' ? labels.copy : sharingLabels[copyStatus]}
                   <span className="sr-only" role="status">
-                    {state === 'idle' ? '' : sharingLabels[state]}
+                    {copyStatus === 'idle' ? '' : sharingLabels[copyStatus]}
                   </span>
                 </button>
               </p>

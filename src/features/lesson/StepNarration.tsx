@@ -32,7 +32,7 @@ export function StepNarration() {
   const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson);
   const summary = useOrreryState(({ run }) => run?.input.scenario.summary ?? null);
   const summaryFacts = useOrreryState(({ run }) => run?.lesson.summary);
-  const step = useLessonPlaybackState((screen) => screen.step);
+  const step = useLessonPlaybackState((playback) => playback.step);
   const trueClauseCount = useLessonPlaybackState(
     ({ shot }) => shot?.shownClauses ?? Number.POSITIVE_INFINITY,
   );
@@ -50,14 +50,14 @@ export function StepNarration() {
     };
   }, [lesson, shownStep, facts, topic]);
   const question = getFigureQuestion(lesson?.[shownStep]);
-  const isAsking = isAnswering || isOver;
+  const isQuestionShown = isAnswering || isOver;
   const box = useRef<HTMLDivElement>(null);
   useClauseLineBreaks(box, `${shownStep} ${lang} ${showsBothLanguages}`);
-  const second = getSecondLang(
+  const secondLang = getSecondLang(
     { lang, bothLanguages: showsBothLanguages },
     lesson?.[shownStep]?.say[0]?.text ?? summary?.takeaway,
   );
-  const langs = second === null ? [lang] : [lang, second];
+  const langs = secondLang === null ? [lang] : [lang, secondLang];
   return (
     <div id="narration" aria-live="polite">
       {/* `LessonAnnouncer` announces this text. */}
@@ -87,8 +87,8 @@ export function StepNarration() {
             {question !== null && (
               // A new element when the question is asked, so that it is announced then.
               <b
-                key={String(isAsking)}
-                className={isAsking ? 'step-question' : 'step-question later'}
+                key={String(isQuestionShown)}
+                className={isQuestionShown ? 'step-question' : 'step-question later'}
               >
                 <InlineNarration
                   segments={renderNarration(question.question[textLang], facts, textLang)}

@@ -68,7 +68,7 @@ export default function WhatIf({ what }: { readonly what: string | number }) {
     };
   }, [session, originState, what, question]);
 
-  const playOn = useCallback(() => {
+  const continuePastQuestion = useCallback(() => {
     setFutures(null);
     setSide('stopped');
     setQuestion(null);
@@ -102,19 +102,30 @@ export default function WhatIf({ what }: { readonly what: string | number }) {
       }
       if (at > (originState.shot?.at ?? 0)) session.step({ at, step });
     }
-    const moves: LessonNavigation = {
+    const navigation: LessonNavigation = {
       ...lessonContext.lessonNavigation,
       // A clicker has only Next and Back, and neither may lose the presenter's place.
       next() {
         if (playback.playbackStore.getState().state === 'playing') playback.finish();
-        else if (futures !== 'failed' && futures?.isHeld && side === 'stopped') playOn();
+        else if (futures !== 'failed' && futures?.isHeld && side === 'stopped')
+          continuePastQuestion();
         else back();
       },
       back,
       explore: () => void explore(),
     };
-    return { lessonPlayback: playback, lessonNavigation: moves };
-  }, [store, session, lessonContext, originState, member, button, futures, side, playOn]);
+    return { lessonPlayback: playback, lessonNavigation: navigation };
+  }, [
+    store,
+    session,
+    lessonContext,
+    originState,
+    member,
+    button,
+    futures,
+    side,
+    continuePastQuestion,
+  ]);
   useEffect(() => {
     const { lessonPlayback } = whatIfContext;
     // The summary has no animation, so the what-if plays as the last step.
@@ -136,7 +147,7 @@ export default function WhatIf({ what }: { readonly what: string | number }) {
         futures={futures === 'failed' ? null : futures}
         side={side}
         hasNote={button === undefined}
-        onPlayOn={playOn}
+        onPlayOn={continuePastQuestion}
       />
       <WhatIfControls
         step={originState.step}
@@ -164,13 +175,13 @@ function StopNarration(props: {
   const labels = whatIfTexts[lang];
   const result = futures === 'failed' ? null : futures;
   const narration = result && describeWhatIf(result, lang);
-  const waiting = futures === null ? lessonTexts[lang].computing : labels.failed;
+  const statusText = futures === null ? lessonTexts[lang].computing : labels.failed;
   return (
     <div className="step-text what-if" id="narration" lang={lang} aria-live="polite">
       <p>
         <b className={side === 'stopped' ? '' : 'later'}>{labels.stops(member)}</b>{' '}
         <span className={side === 'stopped' && (isOver || futures === 'failed') ? '' : 'later'}>
-          {narration?.stopped ?? waiting}
+          {narration?.stopped ?? statusText}
         </span>{' '}
         <span className={isOver ? 'otherwise' : 'otherwise later'}>{narration?.lesson}</span>
       </p>
@@ -189,9 +200,13 @@ function ChallengeNarration(props: {
   const facts = useOrreryState(({ run }) => run?.lesson.summary) ?? {};
   const isOver = useLessonPlaybackState(({ state }) => state === 'over');
   const labels = whatIfTexts[lang];
-  const because = toPlainText(renderNarration(button.because?.[lang] ?? '', facts, lang));
+  const explanation = toPlainText(renderNarration(button.because?.[lang] ?? '', facts, lang));
   const narration =
-    futures === null ? lessonTexts[lang].computing : futures === 'failed' ? labels.failed : because;
+    futures === null
+      ? lessonTexts[lang].computing
+      : futures === 'failed'
+        ? labels.failed
+        : explanation;
   return (
     <div className="step-text what-if" id="narration" lang={lang} aria-live="polite">
       <p>
@@ -220,15 +235,15 @@ function WhatIfFigure(props: {
     [size, choicesPlacement, isProjector],
   );
   const finalLayers = useOrreryState(({ run }) => run?.input.scenario.lesson.at(-1)?.scene?.show);
-  const step = useLessonPlaybackState((screen) => screen.step);
+  const step = useLessonPlaybackState((playback) => playback.step);
   const hasVotes = useOrreryState(({ run }) =>
     run?.input.scenario.lesson[step]?.scene?.show.includes('votes'),
   );
   // Draw the layers that the narration mentions, even if the step has not introduced them.
   const extraLayers = useMemo(() => {
-    const both = futures === null ? [] : [futures.stopped, futures.lesson];
-    const hasPods = futures?.isHeld === false && both.some(({ pods }) => pods.all > 0);
-    const hasClients = both.some(({ requests }) => requests.length > 0);
+    const outcomes = futures === null ? [] : [futures.stopped, futures.lesson];
+    const hasPods = futures?.isHeld === false && outcomes.some(({ pods }) => pods.all > 0);
+    const hasClients = outcomes.some(({ requests }) => requests.length > 0);
     return ['leader', ...(hasClients ? ['clients'] : []), ...((hasPods && finalLayers) || [])];
   }, [futures, finalLayers]);
   const labels = whatIfTexts[lang];
@@ -308,7 +323,7 @@ function WhatIfControls(props: {
   const { step, member, label, side, onSide } = props;
   const { lessonNavigation, lessonPlayback } = useLessonContext();
   const lang = useOrreryState(({ view }) => view.lang);
-  const number = useOrreryState(({ run }) =>
+  const stepNumber = useOrreryState(({ run }) =>
     run ? getStepPosition(run.input.scenario, step).number : 1,
   );
   const labels = whatIfTexts[lang];
@@ -332,7 +347,7 @@ function WhatIfControls(props: {
           {lessonTexts[lang].exploreHere}
         </button>
         <button type="button" className="btn primary" onClick={lessonNavigation.back}>
-          {labels.back(number)}
+          {labels.back(stepNumber)}
         </button>
       </div>
     </footer>

@@ -3,8 +3,8 @@ import type { Figure } from '../../scenario/figures';
 import type { LayoutVariant, Size } from '../../scenario/panel';
 
 /**
- * Divides the lesson area, identically for all steps: the figure goes in `figureBounds`, and
- * options and notes go in `aside`, beside or below it.
+ * Divides the lesson area, identically for all steps: the figure goes in `bounds`, and options and
+ * notes go in `aside`, beside or below it.
  */
 export interface LessonAreas {
   readonly bounds: FigureProps['bounds'];

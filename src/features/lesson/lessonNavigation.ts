@@ -43,8 +43,8 @@ export function createLessonNavigation(
     const scenario = getScenario();
     const { place } = store.getState();
     if (place.page !== 'lesson' || scenario === null) return;
-    const last = scenario.lesson.length - (scenario.summary === null ? 1 : 0);
-    if (step > last) {
+    const lastStep = scenario.lesson.length - (scenario.summary === null ? 1 : 0);
+    if (step > lastStep) {
       // Only a summary tells the user that Next will leave the lesson.
       if (isSearchResult(store.getState())) goToPreviousPage(store);
       else if (scenario.summary === null) lessonPlayback.finish();
@@ -126,12 +126,12 @@ export function createLessonNavigation(
       if (shot === null) return;
       lessonPlayback.pause();
       if (selection !== undefined) select(store, parseSelection(selection));
-      const isTask = selection === undefined && step === getScenario()?.lesson.length;
+      const isChallenge = selection === undefined && step === getScenario()?.lesson.length;
       switchToExplore(store, session, {
         step,
         at: shot.at,
         events: shot.step,
-        isChallenge: isTask,
+        isChallenge,
       });
       address.pushMoment();
     },
@@ -145,9 +145,9 @@ const GUESSES_KEY = 'orrery.guesses';
  */
 export function persistGuesses(store: Store): () => void {
   const { run } = store.getState();
-  const name = run === null ? '' : `${run.input.scenario.id} ${run.input.seed}`;
+  const runKey = run === null ? '' : `${run.input.scenario.id} ${run.input.seed}`;
   if (Object.keys(store.getState().guesses).length === 0) {
-    const stored = readStoredGuesses(name);
+    const stored = readStoredGuesses(runKey);
     if (stored !== null) store.setState({ guesses: stored });
   }
   return store.subscribe(({ guesses }, before) => {
@@ -155,20 +155,23 @@ export function persistGuesses(store: Store): () => void {
     // Correct answers are not stored; they are queried from the run each time.
     const withoutAnswers = clearAnswers(guesses);
     try {
-      window.sessionStorage.setItem(GUESSES_KEY, JSON.stringify({ name, guesses: withoutAnswers }));
+      window.sessionStorage.setItem(
+        GUESSES_KEY,
+        JSON.stringify({ name: runKey, guesses: withoutAnswers }),
+      );
     } catch {
       // Without storage, the questions are asked again after a reload.
     }
   });
 }
 
-function readStoredGuesses(name: string): Guesses | null {
+function readStoredGuesses(runKey: string): Guesses | null {
   try {
     const stored = JSON.parse(window.sessionStorage.getItem(GUESSES_KEY) ?? 'null') as {
       readonly name: string;
       readonly guesses: unknown;
     } | null;
-    return stored?.name === name ? parseGuesses(stored.guesses) : null;
+    return stored?.name === runKey ? parseGuesses(stored.guesses) : null;
   } catch {
     return null;
   }

@@ -76,7 +76,7 @@ export function createLessonPlayback({
   const loop = createDrawingLoop(clock, (seconds) =>
     setPosition(playbackStore.getState().millis + Math.min(seconds, MAX_FRAME_SECONDS) * 1_000),
   );
-  let latestTicket = 0;
+  let latestRequestId = 0;
   let syncTarget: SyncTarget | null = null;
 
   const getSteps = () => store.getState().run?.input.scenario.lesson ?? [];
@@ -104,18 +104,19 @@ export function createLessonPlayback({
   }
 
   async function showStep(step: number, start: StepStart): Promise<void> {
-    latestTicket += 1;
-    const ticket = latestTicket;
+    latestRequestId += 1;
+    const requestId = latestRequestId;
     loop.stop();
     const steps = getSteps();
-    const last = Math.min(step, steps.length - 1);
-    const scene = await loadScene(last);
-    if (ticket !== latestTicket) return;
+    const sceneStep = Math.min(step, steps.length - 1);
+    const scene = await loadScene(sceneStep);
+    if (requestId !== latestRequestId) return;
     // The summary shows the last step's final frame.
-    const isEnd = step > last;
-    const film = scene === null ? null : new ScenePlayback(scene, getLeadInMillis(steps, last));
-    const isStill = store.getState().view.reducedMotion || isEnd || start === 'ended';
-    const millis = film === null || isStill ? Number.POSITIVE_INFINITY : 0;
+    const isEnd = step > sceneStep;
+    const film =
+      scene === null ? null : new ScenePlayback(scene, getLeadInMillis(steps, sceneStep));
+    const skipsAnimation = store.getState().view.reducedMotion || isEnd || start === 'ended';
+    const millis = film === null || skipsAnimation ? Number.POSITIVE_INFINITY : 0;
     const shot = film?.getFrame(millis) ?? null;
     const isOver = shot?.isOver !== false;
     const state = isOver ? 'over' : 'playing';
@@ -123,7 +124,7 @@ export function createLessonPlayback({
     if (!isOver) loop.start();
     applySyncTarget();
     // Prefetch the next step.
-    if (last + 1 < steps.length) void loadScene(last + 1);
+    if (sceneStep + 1 < steps.length) void loadScene(sceneStep + 1);
   }
 
   function play(from: number): void {
@@ -154,8 +155,12 @@ export function createLessonPlayback({
     if (film === null) return;
     if (!store.getState().view.reducedMotion) play(0);
     else {
-      const stills = getKeyframeTimes(film);
-      setPosition(stills.find((still) => still > millis) ?? stills[0] ?? Number.POSITIVE_INFINITY);
+      const keyframeTimes = getKeyframeTimes(film);
+      setPosition(
+        keyframeTimes.find((keyframeTime) => keyframeTime > millis) ??
+          keyframeTimes[0] ??
+          Number.POSITIVE_INFINITY,
+      );
     }
   }
 
@@ -176,7 +181,7 @@ export function createLessonPlayback({
       applySyncTarget();
     },
     close() {
-      latestTicket += 1;
+      latestRequestId += 1;
       loop.stop();
     },
   };
@@ -185,8 +190,8 @@ export function createLessonPlayback({
 /**
  * The pause before movement starts: shorter after a question, when the user is already watching.
  */
-export function getLeadInMillis(getSteps: readonly LessonStep[], step: number): number {
-  return getSteps[step - 1]?.ask == null ? LEAD_IN_MS.sentence : LEAD_IN_MS.answer;
+export function getLeadInMillis(steps: readonly LessonStep[], step: number): number {
+  return steps[step - 1]?.ask == null ? LEAD_IN_MS.sentence : LEAD_IN_MS.answer;
 }
 
 /** Returns the time at which each clause becomes true; the last is the end of the step. */

@@ -48,9 +48,9 @@ export function layoutOptions(input: OptionsLayoutInput): OptionsPlacement {
   const clampTop = (top: number) =>
     Math.max(TOP_MARGIN, Math.min(top, stage.height - BOTTOM_MARGIN - height));
   if (isPhone) return { left, top: clampTop(aside.y), width, lines: [] };
-  const inColumn = others.filter((item) => item.x + item.width / 2 > left);
+  const rectsInColumn = others.filter((item) => item.x + item.width / 2 > left);
   const findTop = (preferredTop: number) =>
-    findFreeTop(clampTop(preferredTop), height, inColumn, clampTop);
+    findFreeTop(clampTop(preferredTop), height, rectsInColumn, clampTop);
   if (target === null) return { left, top: findTop((stage.height - height) / 2), width, lines: [] };
   const isInTheWay = target.x + target.width > left;
   if (isInTheWay) {
@@ -82,12 +82,12 @@ export function layoutOptions(input: OptionsLayoutInput): OptionsPlacement {
 function findFreeTop(
   preferredTop: number,
   height: number,
-  others: readonly Rect[],
+  obstacles: readonly Rect[],
   clampTop: (top: number) => number,
 ): number {
   const isFree = (top: number) =>
-    others.every((item) => top >= item.y + item.height || top + height <= item.y);
-  const candidates = others.flatMap(({ y, height: itemHeight }) => [
+    obstacles.every((item) => top >= item.y + item.height || top + height <= item.y);
+  const candidates = obstacles.flatMap(({ y, height: itemHeight }) => [
     y - LAYER_GAP - height,
     y + itemHeight + LAYER_GAP,
   ]);

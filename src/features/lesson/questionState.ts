@@ -27,13 +27,13 @@ export function useQuestions(): readonly ExploreQuestion[] {
     if (run === null || isFreeMode) return [];
     const { lesson } = run.input.scenario;
     const { steps } = run.lesson;
-    const open = findOpenQuestion(lesson, steps, guesses, at);
+    const openIndex = findOpenQuestion(lesson, steps, guesses, at);
     const currentStep = findLessonStepAt(steps, at);
     return lesson.flatMap(({ ask }, index): ExploreQuestion[] => {
       const stop = steps[index]?.at ?? null;
       if (ask === null || stop === null || at < stop) return [];
       const guess = guesses[index];
-      if (index === open) return [{ index, question: ask, state: 'open', guess }];
+      if (index === openIndex) return [{ index, question: ask, state: 'open', guess }];
       if (guess === undefined) return [];
       const reveal = getRevealTime(steps, index, end);
       if (at < reveal) return [{ index, question: ask, state: 'pinned', guess }];

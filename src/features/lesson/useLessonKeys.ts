@@ -12,7 +12,7 @@ export function useLessonKeys(stage?: RefObject<HTMLElement | null>): void {
   const { store } = useOrrery();
   const { lessonPlayback, lessonNavigation } = useLessonContext();
   const letterKeys = useOrreryState(({ view }) => view.letterKeys);
-  const run = useCallback(
+  const handleCommand = useCallback(
     (command: LessonCommand) => {
       switch (command) {
         case 'next':
@@ -46,7 +46,7 @@ export function useLessonKeys(stage?: RefObject<HTMLElement | null>): void {
     },
     [lessonNavigation, lessonPlayback, store, stage],
   );
-  useKeyboard(findLessonCommand, run, letterKeys);
+  useKeyboard(findLessonCommand, handleCommand, letterKeys);
 }
 
 /**

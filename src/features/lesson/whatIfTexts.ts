@@ -123,7 +123,10 @@ function describeFuture(
   const hasPods = pods.all + other.pods.all > 0;
   const getMinorityLeaders = ({ leaders }: WhatIfOutcome) =>
     leaders.filter((leader) => !leader.hasMajority).map(({ name }) => name);
-  const [here, there] = [getMinorityLeaders(future), getMinorityLeaders(other)];
+  const [minorityLeaders, otherMinorityLeaders] = [
+    getMinorityLeaders(future),
+    getMinorityLeaders(other),
+  ];
   const majorityStatements = leaders
     .filter((leader) => leader.hasMajority)
     .map(({ name, after }) =>
@@ -131,17 +134,20 @@ function describeFuture(
         ? healedAfter !== null && healedAfter <= after
           ? labels.healedFirst(name, formatFactDuration(healedAfter))
           : labels.elected(name, formatFactDuration(after))
-        : there.includes(name)
+        : otherMinorityLeaders.includes(name)
           ? labels.leadsWithMajority(name)
           : labels.leads(name),
     );
   // If there is a leader with a majority, skip one that is isolated in both runs.
-  const stale = majorityStatements.length > 0 ? here.filter((name) => !there.includes(name)) : here;
+  const staleLeaders =
+    majorityStatements.length > 0
+      ? minorityLeaders.filter((name) => !otherMinorityLeaders.includes(name))
+      : minorityLeaders;
   const leaderStatements =
-    stale.length > 0
+    staleLeaders.length > 0
       ? [
           ...majorityStatements,
-          hasMajority ? labels.leadsWithoutMajority(stale) : labels.noSide(stale),
+          hasMajority ? labels.leadsWithoutMajority(staleLeaders) : labels.noSide(staleLeaders),
         ]
       : majorityStatements;
   const hasDuplicateLabels = new Set(requests.map(({ label }) => label)).size < requests.length;
@@ -164,22 +170,24 @@ export function describeWhatIf(
   lang: Lang,
 ): { readonly stopped: string; readonly lesson: string } {
   const labels = whatIfTexts[lang];
-  const here = describeFuture(futures.stopped, futures.lesson, labels);
-  const there = describeFuture(futures.lesson, futures.stopped, labels);
-  const differing = there.filter((statements, i) => statements.join() !== here[i]?.join());
+  const stoppedStatements = describeFuture(futures.stopped, futures.lesson, labels);
+  const lessonStatements = describeFuture(futures.lesson, futures.stopped, labels);
+  const differingStatements = lessonStatements.filter(
+    (statements, i) => statements.join() !== stoppedStatements[i]?.join(),
+  );
   const joinStatements = (all: readonly string[]) => `${all.join(lang === 'ko' ? '. ' : '; ')}.`;
   return {
     // Capitalize only ordinary words; names and commands stay lowercase.
-    stopped: joinStatements(here.flat()).replace(
+    stopped: joinStatements(stoppedStatements.flat()).replace(
       /^(no|nobody|only|there)\b/,
       (word) => word[0]?.toUpperCase() + word.slice(1),
     ),
     lesson:
-      differing.length === 0
+      differingStatements.length === 0
         ? labels.same
         : labels.inLesson(
             joinStatements(
-              differing.flatMap((statements) =>
+              differingStatements.flatMap((statements) =>
                 statements.length > 0 ? statements : labels.noRequest,
               ),
             ),

@@ -28,8 +28,8 @@ interface ManifestDraft extends ManifestFile {
   readonly editorState: object;
 }
 
-const createDraft = (text: ManifestFile): ManifestDraft => ({
-  ...text,
+const createDraft = (file: ManifestFile): ManifestDraft => ({
+  ...file,
   isEdited: false,
   editorState: {},
 });
@@ -156,16 +156,16 @@ const BLANK_DRAFTS = [createDraft({ name: EXAMPLE_DRAFT.name, text: '' })];
  */
 function mergeDrafts(
   before: readonly ManifestDraft[],
-  arrived: readonly ManifestFile[],
+  incomingFiles: readonly ManifestFile[],
 ): readonly ManifestDraft[] {
-  const shouldKeep = (item: ManifestDraft) =>
-    item !== EXAMPLE_DRAFT &&
-    (item.isEdited ||
-      item.name.startsWith('pasted') ||
-      !arrived.some(({ name }) => name === item.name));
+  const shouldKeep = (draft: ManifestDraft) =>
+    draft !== EXAMPLE_DRAFT &&
+    (draft.isEdited ||
+      draft.name.startsWith('pasted') ||
+      !incomingFiles.some(({ name }) => name === draft.name));
   const merged = before.filter(shouldKeep);
   const names = new Set(merged.map(({ name }) => name));
-  for (const { name, text } of arrived) {
+  for (const { name, text } of incomingFiles) {
     let freeName = name;
     for (let i = 2; names.has(freeName); i += 1) freeName = name.replace(/(\.\w+)?$/, `-${i}$1`);
     names.add(freeName);
@@ -177,12 +177,12 @@ function mergeDrafts(
 export function KubectlEditEditor({ line, onDone }: { line: string; onDone: () => void }) {
   const { session } = useOrrery();
   const labels = manifestTexts[useOrreryState(({ view }) => view.lang)];
-  const moment = useMomentKey();
+  const momentKey = useMomentKey();
   const [drafts, setDrafts] = useDrafts(
     line,
     () => savedDrafts.get(line)?.filter(({ isEdited }) => isEdited) ?? [],
   );
-  const [live, setLive] = useState<{ text: string; error: string } | null>(null);
+  const [liveObject, setLiveObject] = useState<{ text: string; error: string } | null>(null);
   const [isCompared, setCompared] = useState(true);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: the object depends on the cursor
@@ -194,21 +194,22 @@ export function KubectlEditEditor({ line, onDone }: { line: string; onDone: () =
       (dryRun) => {
         const { output: text = '', errors = [] } =
           dryRun.state === 'over' ? (dryRun.outcomes[0] ?? {}) : {};
-        setLive({ text, error: dryRun.state === 'over' ? errors.join('\n') : dryRun.reason });
+        setLiveObject({ text, error: dryRun.state === 'over' ? errors.join('\n') : dryRun.reason });
         if (text !== '')
           setDrafts((before) => (before[0]?.isEdited ? before : [createDraft({ name: '', text })]));
       },
-      (error: Error) => controller.signal.aborted || setLive({ text: '', error: error.message }),
+      (error: Error) =>
+        controller.signal.aborted || setLiveObject({ text: '', error: error.message }),
     );
     return () => controller.abort();
-  }, [session, line, moment, setDrafts]);
+  }, [session, line, momentKey, setDrafts]);
 
   const [draft] = drafts;
-  if (live === null) return <p aria-busy="true">{labels.fetching}</p>;
+  if (liveObject === null) return <p aria-busy="true">{labels.fetching}</p>;
   if (draft === undefined)
     return (
       <p role="alert" className="mono manifest-error">
-        {live.error || labels.unanswered}
+        {liveObject.error || labels.unanswered}
       </p>
     );
   return (
@@ -217,13 +218,13 @@ export function KubectlEditEditor({ line, onDone }: { line: string; onDone: () =
       onChange={setDrafts}
       onDone={onDone}
       line={line}
-      original={isCompared && live.text !== '' ? live.text : undefined}
+      original={isCompared && liveObject.text !== '' ? liveObject.text : undefined}
       note=""
     >
       <button
         type="button"
-        disabled={live.text === '' || draft.text === live.text}
-        onClick={() => setDrafts([{ ...draft, text: live.text, isEdited: false }])}
+        disabled={liveObject.text === '' || draft.text === liveObject.text}
+        onClick={() => setDrafts([{ ...draft, text: liveObject.text, isEdited: false }])}
       >
         {labels.startOver}
       </button>
@@ -273,7 +274,7 @@ function ManifestEditor({
   const isTooLarge = drafts.reduce((sum, { text }) => sum + text.length, 0) > MAX_MANIFEST_CHARS;
   const { verdict, progress } = useDryRun(drafts, line, canceledDrafts !== drafts && !isTooLarge);
   const draft =
-    drafts.find(({ name }) => name === cursorTarget.file) ?? (drafts[0] as ManifestDraft); // there is always at least one
+    drafts.find(({ name }) => name === cursorTarget.file) ?? (drafts[0] as ManifestDraft); // There is always at least one draft.
   const problems = useMemo(
     () => verdict?.findings.filter(({ file }) => file === draft.name) ?? [],
     [verdict, draft.name],
@@ -297,9 +298,9 @@ function ManifestEditor({
     if (verdict.unanswered === null)
       savedDrafts.set(
         line ?? '',
-        drafts.map((item) => ({
-          ...item,
-          isEdited: item.isEdited && errors.some(({ file }) => file === item.name),
+        drafts.map((fileDraft) => ({
+          ...fileDraft,
+          isEdited: fileDraft.isEdited && errors.some(({ file }) => file === fileDraft.name),
         })),
       );
     // Seek to kubectl's response, which the status line then shows.
@@ -332,25 +333,25 @@ function ManifestEditor({
       <div className="manifest-editor" data-form={line === undefined ? 'apply' : 'edit'}>
         {drafts.length > 1 && (
           <ul className="manifest-files" aria-label={labels.files}>
-            {drafts.map((item) => (
-              <li key={item.name}>
+            {drafts.map((fileDraft) => (
+              <li key={fileDraft.name}>
                 <button
                   type="button"
                   className="mono"
-                  aria-current={item === draft}
-                  title={item.name}
-                  onClick={() => setCursorTarget({ file: item.name })}
+                  aria-current={fileDraft === draft}
+                  title={fileDraft.name}
+                  onClick={() => setCursorTarget({ file: fileDraft.name })}
                 >
-                  {item.name}
+                  {fileDraft.name}
                 </button>
                 <b className="manifest-error">
-                  {errors.filter(({ file }) => file === item.name).length || ''}
+                  {errors.filter(({ file }) => file === fileDraft.name).length || ''}
                 </b>
                 <button
                   type="button"
                   className="quiet"
-                  aria-label={labels.remove(item.name)}
-                  onClick={() => onChange(drafts.filter((other) => other !== item))}
+                  aria-label={labels.remove(fileDraft.name)}
+                  onClick={() => onChange(drafts.filter((other) => other !== fileDraft))}
                 >
                   <span aria-hidden="true">✕</span>
                 </button>
@@ -368,7 +369,9 @@ function ManifestEditor({
           autoFocus
           onChange={(text) =>
             onChange(
-              drafts.map((item) => (item === draft ? { ...item, text, isEdited: true } : item)),
+              drafts.map((fileDraft) =>
+                fileDraft === draft ? { ...fileDraft, text, isEdited: true } : fileDraft,
+              ),
             )
           }
           onSubmit={setSubmittedText}
@@ -469,7 +472,7 @@ function Findings({
 }) {
   const labels = manifestTexts[useOrreryState(({ view }) => view.lang)];
   const { findings, accepted, unanswered, texts: files } = verdict;
-  const taken = [...accepted].flatMap(([{ file, line }, outcome]) =>
+  const acceptedOutputs = [...accepted].flatMap(([{ file, line }, outcome]) =>
     outcome?.output ? { file, line, ...outcome } : [],
   );
   const renderLineLink = (file: string, line: number) => (
@@ -495,7 +498,7 @@ function Findings({
             <samp lang="en">{message}</samp>
           </li>
         ))}
-      {taken.slice(0, MAX_LISTED_ACCEPTED).map(({ file, line, output, diff }) => (
+      {acceptedOutputs.slice(0, MAX_LISTED_ACCEPTED).map(({ file, line, output, diff }) => (
         <li key={`${file} ${line} ${output}`} data-finding="taken">
           {renderLineLink(file, line)}
           <samp lang="en">{output}</samp>
@@ -509,8 +512,8 @@ function Findings({
           )}
         </li>
       ))}
-      {taken.length > MAX_LISTED_ACCEPTED && (
-        <li>{labels.more(taken.length - MAX_LISTED_ACCEPTED)}</li>
+      {acceptedOutputs.length > MAX_LISTED_ACCEPTED && (
+        <li>{labels.more(acceptedOutputs.length - MAX_LISTED_ACCEPTED)}</li>
       )}
     </ul>
   );

@@ -54,7 +54,7 @@ function ExportView({ id }: { readonly id: string | undefined }) {
   );
   const [filter, setFilter] = useState({ kind: '', namespace: '' });
   const [isPortable, setPortable] = useState(false);
-  const [copied, copy] = useCopy();
+  const [copyStatus, copy] = useCopy();
   const isWholeCluster = scope === 'cluster' || id === undefined;
   const exportRequest = {
     isPortable,
@@ -130,7 +130,7 @@ function ExportView({ id }: { readonly id: string | undefined }) {
           )}
         </p>
         <button type="button" className="btn" disabled={!answer?.count} onClick={() => copy(text)}>
-          {labels.copy[copied]}
+          {labels.copy[copyStatus]}
         </button>
         <button
           type="button"

@@ -37,7 +37,7 @@ export function* parseManifestDocuments({
   text,
 }: ManifestFile): Generator<ManifestDocument> {
   const counter = new LineCounter();
-  const lineAt = (offset = 0) => Math.max(1, counter.linePos(offset).line);
+  const getLineAt = (offset = 0) => Math.max(1, counter.linePos(offset).line);
   const createInvalidDocument = (line: number, parseError: string): ManifestDocument => ({
     file,
     line,
@@ -47,7 +47,7 @@ export function* parseManifestDocuments({
     lines: new Map(),
   });
   function createDocument(value: unknown, node: unknown): ManifestDocument {
-    const line = lineAt(isNode(node) ? node.range?.[0] : 0);
+    const line = getLineAt(isNode(node) ? node.range?.[0] : 0);
     if (!isObject(value)) return createInvalidDocument(line, 'a document must be a mapping');
     const { kind, metadata } = value;
     const title = [kind, isObject(metadata) && metadata.name].filter(
@@ -59,7 +59,7 @@ export function* parseManifestDocuments({
       title: title.join(' '),
       manifest: value,
       parseError: '',
-      lines: new Map(walkFieldLines(node, '', lineAt)),
+      lines: new Map(walkFieldLines(node, '', getLineAt)),
     };
   }
   if (text.includes('\0'))
@@ -77,7 +77,7 @@ export function* parseManifestDocuments({
     } = document;
     try {
       if (error !== undefined) {
-        yield createInvalidDocument(lineAt(error.pos[0]), `yaml: ${error.message}`);
+        yield createInvalidDocument(getLineAt(error.pos[0]), `yaml: ${error.message}`);
         continue;
       }
       const value: unknown = JSON.parse(JSON.stringify(document.toJS() ?? null));
@@ -88,11 +88,11 @@ export function* parseManifestDocuments({
           createDocument(item, isSeq(nodes) ? nodes.items[i] : contents),
         );
       else if (value !== null) yield createDocument(value, contents);
-    } catch (thrown) {
+    } catch (caughtError) {
       // Thrown for undefined, circular or excessively expanding aliases.
       yield createInvalidDocument(
-        lineAt(contents?.range[0] ?? range[0]),
-        `yaml: ${(thrown as Error).message.split('\n')[0]}`,
+        getLineAt(contents?.range[0] ?? range[0]),
+        `yaml: ${(caughtError as Error).message.split('\n')[0]}`,
       );
     }
   }
@@ -105,7 +105,7 @@ function isObject(value: unknown): value is Manifest {
 function* walkFieldLines(
   node: unknown,
   path: string,
-  lineAt: (offset?: number) => number,
+  getLineAt: (offset?: number) => number,
 ): Generator<[string, number]> {
   const children = isMap(node)
     ? node.items.map(({ key, value }) => [isScalar(key) ? key.value : '', key, value])
@@ -113,8 +113,8 @@ function* walkFieldLines(
       ? node.items.map((item, i) => [i, item, item])
       : [];
   for (const [name, keyNode, value] of children) {
-    if (isNode(keyNode)) yield [`${path}${name}`, lineAt(keyNode.range?.[0])];
-    yield* walkFieldLines(value, `${path}${name}.`, lineAt);
+    if (isNode(keyNode)) yield [`${path}${name}`, getLineAt(keyNode.range?.[0])];
+    yield* walkFieldLines(value, `${path}${name}.`, getLineAt);
   }
 }
 
@@ -154,7 +154,7 @@ function findMessageLines({ line, lines }: ManifestDocument, message: string): n
   const paths = [
     matchPaths(/unknown field \\?"([^"\\]+)/g),
     matchPaths(/Go struct field \w*\.(\S+) of type/g).map(
-      (path) => [...lines.keys()].find((item) => stripIndices(item) === path) ?? path,
+      (path) => [...lines.keys()].find((linePath) => stripIndices(linePath) === path) ?? path,
     ),
     matchPaths(
       /(?:^|[\s[])([a-z][\w.[\]/-]*): (?:Invalid|Required|Unsupported|Forbidden|Duplicate|Not found|Too )/g,
@@ -188,9 +188,9 @@ export function createApplyAction(
   docs: readonly ManifestDocument[],
   accepted: ReadonlySet<ManifestDocument>,
 ) {
-  const applied = texts.flatMap(({ name, text }): [string, string][] => {
+  const appliedFiles = texts.flatMap(({ name, text }): [string, string][] => {
     const fileDocs = docs.filter(({ file }) => file === name);
-    const acceptedDocs = fileDocs.filter((item) => accepted.has(item));
+    const acceptedDocs = fileDocs.filter((doc) => accepted.has(doc));
     if (acceptedDocs.length === 0) return [];
     const isWhole = acceptedDocs.length === fileDocs.length && texts.length <= MAX_NAMED_FILES;
     return [
@@ -204,8 +204,8 @@ export function createApplyAction(
   });
   const files: [string, string][] =
     texts.length <= MAX_NAMED_FILES
-      ? applied
-      : [['manifests.yaml', applied.map(([, text]) => text).join('---\n')]];
+      ? appliedFiles
+      : [['manifests.yaml', appliedFiles.map(([, text]) => text).join('---\n')]];
   const command = `kubectl apply ${files.map(([name]) => `-f ${name}`).join(' ')}`;
   const originals =
     texts.length <= MAX_NAMED_FILES ? texts.map(({ name, text }) => [name, text]) : [];

@@ -111,7 +111,7 @@ export function useDryRun(
   isEnabled: boolean,
 ) {
   const { session } = useOrrery();
-  const moment = useMomentKey();
+  const momentKey = useMomentKey();
   const [verdict, setVerdict] = useState<DryRunVerdict | null>(null);
   const [progress, setProgress] = useState<DryRunProgress | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the response depends on the cursor
@@ -124,23 +124,26 @@ export function useDryRun(
       const docs = await parseInWorker(texts, signal, (done) =>
         setProgress({ stage: 'reading', done, total: 0 }),
       );
-      const readable = docs.filter(({ manifest }) => manifest !== null);
+      const parsedDocs = docs.filter(({ manifest }) => manifest !== null);
       const onProgress = (done: number) =>
-        setProgress({ stage: 'asking', done, total: readable.length });
+        setProgress({ stage: 'asking', done, total: parsedDocs.length });
       const action =
         line === undefined
           ? ({
               do: 'apply',
-              objects: readable.flatMap(({ manifest }) => (manifest ? [manifest] : [])),
+              objects: parsedDocs.flatMap(({ manifest }) => (manifest ? [manifest] : [])),
             } as const)
           : ({ do: 'kubectl', command: line, stdin: texts[0]?.text ?? '' } as const);
       const shouldDryRun =
-        readable.length > 0 && (line === undefined || readable.length === docs.length);
+        parsedDocs.length > 0 && (line === undefined || parsedDocs.length === docs.length);
       const result = shouldDryRun
         ? await runDryRun(session.query, action, signal, onProgress)
         : null;
       const outcomes = new Map(
-        readable.map((doc, i) => [doc, result?.state === 'over' ? result.outcomes[i] : undefined]),
+        parsedDocs.map((doc, i) => [
+          doc,
+          result?.state === 'over' ? result.outcomes[i] : undefined,
+        ]),
       );
       const findings = docs.flatMap((doc) => getManifestFindings(doc, outcomes.get(doc)));
       // An edit is saved completely or not at all.
@@ -176,6 +179,6 @@ export function useDryRun(
       controller.abort();
       setProgress(null);
     };
-  }, [session, texts, line, isEnabled, moment]);
+  }, [session, texts, line, isEnabled, momentKey]);
   return { verdict, progress };
 }

@@ -34,7 +34,7 @@ function getCursorContext(table: FieldTable, text: string, start: number): Curso
   });
   const getSiblings = (at: number) => {
     const { depth = 0, isItem = false } = rows[at] ?? {};
-    const found = new Map<string, string>();
+    const siblings = new Map<string, string>();
     for (const direction of isItem ? [1] : [-1, 1])
       for (
         let i = at + direction, row = rows[i];
@@ -43,10 +43,10 @@ function getCursorContext(table: FieldTable, text: string, start: number): Curso
       ) {
         if (row.key === '' || row.depth > depth) continue;
         if (row.depth < depth || (row.isItem && direction > 0)) break;
-        found.set(row.key, row.value);
+        siblings.set(row.key, row.value);
         if (row.isItem) break;
       }
-    return found;
+    return siblings;
   };
   const currentRow = text.slice(0, start).split('\n').length - 1;
   const path: string[] = [];
@@ -80,13 +80,19 @@ function unwrapType(type: string): string {
 }
 
 function getFields({ types }: FieldTable, type: string): ReadonlyMap<string, string> {
-  const found = Object.hasOwn(types, type) ? types[type] : undefined;
-  return new Map(found === undefined || Array.isArray(found) ? [] : Object.entries(found));
+  const definition = Object.hasOwn(types, type) ? types[type] : undefined;
+  return new Map(
+    definition === undefined || Array.isArray(definition) ? [] : Object.entries(definition),
+  );
 }
 
 function getAllowedValues({ types }: FieldTable, type: string): readonly string[] {
-  const found = types[unwrapType(type)];
-  return Array.isArray(found) ? found : unwrapType(type) === 'boolean' ? ['true', 'false'] : [];
+  const definition = types[unwrapType(type)];
+  return Array.isArray(definition)
+    ? definition
+    : unwrapType(type) === 'boolean'
+      ? ['true', 'false']
+      : [];
 }
 
 /** Formats a type like `kubectl explain`. */

@@ -7,8 +7,8 @@ export type ParserMessage = number | readonly ManifestDocument[];
 
 addEventListener('message', ({ data }: MessageEvent<readonly ManifestFile[]>) => {
   const docs: ManifestDocument[] = [];
-  for (const text of data)
-    for (const doc of parseManifestDocuments(text))
+  for (const file of data)
+    for (const doc of parseManifestDocuments(file))
       if (docs.push(doc) % 20 === 0) postMessage(docs.length);
   postMessage(docs);
 });

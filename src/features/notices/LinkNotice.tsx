@@ -28,12 +28,12 @@ export default function LinkNotice({ notice }: { notice: LinkNoticeData }) {
 function BrokenLinkNotice({ notice }: { notice: Extract<LinkNoticeData, { kind: 'broken' }> }) {
   const translate = useTranslate();
   const { address } = useOrrery();
-  const isOnStage = useOrreryState(({ place }) => place.page === 'stage');
-  const [copied, copy] = useCopy();
+  const isExplore = useOrreryState(({ place }) => place.page === 'stage');
+  const [copyStatus, copy] = useCopy();
   return (
     <section className="notice" role="status">
       <p>
-        <b>{translate('broken.title')}</b> {translate(isOnStage ? 'broken.kept' : 'broken.nothing')}
+        <b>{translate('broken.title')}</b> {translate(isExplore ? 'broken.kept' : 'broken.nothing')}
       </p>
       <ul>
         {notice.problems.map((problem) => (
@@ -56,7 +56,7 @@ function BrokenLinkNotice({ notice }: { notice: Extract<LinkNoticeData, { kind: 
       </label>
       <p className="buttons">
         <button type="button" className="btn" onClick={() => copy(notice.raw)}>
-          {translate(copied === 'copied' ? 'broken.copied' : 'broken.copy')}
+          {translate(copyStatus === 'copied' ? 'broken.copied' : 'broken.copy')}
         </button>
         <button type="button" className="btn" onClick={() => address.dismissNotice()}>
           {translate('broken.dismiss')}
@@ -258,7 +258,7 @@ const ko: MismatchTexts = {
 
 export const mismatchTexts: Readonly<Record<Lang, MismatchTexts>> = { en, ko };
 
-type ClampMessage = (requested: string, instead: string) => string;
+type ClampMessage = (requested: string, used: string) => string;
 
 /** Messages for link parameters that do not fit the run. */
 export const clampTexts: Readonly<
@@ -268,26 +268,24 @@ export const clampTexts: Readonly<
   >
 > = {
   en: {
-    t: (requested, instead) => `The link asks for t = ${requested}; this run ends at ${instead}.`,
-    step: (requested, instead) =>
-      instead === ''
+    t: (requested, used) => `The link asks for t = ${requested}; this run ends at ${used}.`,
+    step: (requested, used) =>
+      used === ''
         ? `The link asks for step ${requested}; this scenario has no lesson.`
-        : `The link asks for step ${requested}; here is step ${instead}.`,
+        : `The link asks for step ${requested}; here is step ${used}.`,
     f: (requested) => `The link points to ${requested}, which is not in this run.`,
-    b: (requested, instead) => `The link asks for branch ${requested}; here is branch ${instead}.`,
+    b: (requested, used) => `The link asks for branch ${requested}; here is branch ${used}.`,
     d: (requested) => `Branch ${requested}, which the link wants beside it, does not exist.`,
     dismiss: 'Hide this message',
   },
   ko: {
-    t: (requested, instead) =>
-      `링크는 t = ${requested}을 가리키는데, 이 실행은 ${instead}에 끝나요.`,
-    step: (requested, instead) =>
-      instead === ''
+    t: (requested, used) => `링크는 t = ${requested}을 가리키는데, 이 실행은 ${used}에 끝나요.`,
+    step: (requested, used) =>
+      used === ''
         ? `링크는 ${requested}단계를 가리키는데, 이 시나리오에는 레슨이 없어요.`
-        : `링크는 ${requested}단계를 가리키는데, 여기는 ${instead}단계예요.`,
+        : `링크는 ${requested}단계를 가리키는데, 여기는 ${used}단계예요.`,
     f: (requested) => `링크가 가리키는 ${requested}, 이 실행에는 없어요.`,
-    b: (requested, instead) =>
-      `링크가 말하는 갈래 ${requested} 대신 갈래 ${instead}를 보여 드려요.`,
+    b: (requested, used) => `링크가 말하는 갈래 ${requested} 대신 갈래 ${used}를 보여 드려요.`,
     d: (requested) => `링크가 나란히 보려는 갈래 ${requested}, 여기에는 없어요.`,
     dismiss: '이 메시지 숨기기',
   },

@@ -28,7 +28,7 @@ const loadYamlParser = lazyImport(() => import('../../scenario/yaml'));
 export default function ScenarioWarnings() {
   const { session } = useOrrery();
   const run = useOrreryState((state) => state.run);
-  const isUntouched = useOrreryState(({ branches }) => branches.current === 'A');
+  const isOriginalBranch = useOrreryState(({ branches }) => branches.current === 'A');
   const source = useOrreryState(({ view }) => view.source);
   const lang = useOrreryState(({ view }) => view.lang);
   const labels = warningTexts[lang];
@@ -38,7 +38,7 @@ export default function ScenarioWarnings() {
   const scenario = run?.input.scenario;
 
   useEffect(() => {
-    if (run === null || !isUntouched) return;
+    if (run === null || !isOriginalBranch) return;
     let isCurrent = true;
     void collectRunWarnings(run, session.query, lang).then(async (allFindings) => {
       const findings = allFindings.filter(({ mayBeIntentional }) => !mayBeIntentional);
@@ -50,10 +50,10 @@ export default function ScenarioWarnings() {
     return () => {
       isCurrent = false;
     };
-  }, [run, session, isUntouched, source, lang]);
+  }, [run, session, isOriginalBranch, source, lang]);
 
-  if (warnings.length === 0 || !isUntouched || dismissedScenario === scenario) return null;
-  const dismiss = (
+  if (warnings.length === 0 || !isOriginalBranch || dismissedScenario === scenario) return null;
+  const dismissButton = (
     <p className="buttons">
       <button type="button" className="btn" onClick={() => setDismissedScenario(scenario)}>
         {labels.dismiss}
@@ -81,9 +81,9 @@ export default function ScenarioWarnings() {
             </li>
           ))}
         </ul>
-        {isOnlyAssumptions && dismiss}
+        {isOnlyAssumptions && dismissButton}
       </details>
-      {!isOnlyAssumptions && dismiss}
+      {!isOnlyAssumptions && dismissButton}
     </section>
   );
 }

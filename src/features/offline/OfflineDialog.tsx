@@ -106,13 +106,13 @@ function Download({ size }: { readonly size: string }) {
   const name = scenario === undefined ? 'orrery.html' : `orrery-${scenario.id}.html`;
   /** A number is the progress in percent. */
   const [state, setState] = useState<number | 'saved' | 'cancelled' | 'failed' | null>(null);
-  const running = useRef<AbortController | null>(null);
-  useEffect(() => () => running.current?.abort(), []);
+  const controllerRef = useRef<AbortController | null>(null);
+  useEffect(() => () => controllerRef.current?.abort(), []);
 
   async function download(): Promise<void> {
     const controller = new AbortController();
     const { signal } = controller;
-    running.current = controller;
+    controllerRef.current = controller;
     setState(0);
     try {
       const onProgress = (fraction: number) =>
@@ -127,7 +127,7 @@ function Download({ size }: { readonly size: string }) {
   }
 
   function cancel(): void {
-    running.current?.abort();
+    controllerRef.current?.abort();
     setState('cancelled');
   }
 

@@ -62,11 +62,11 @@ function createUrlResolver(
     const binary = binaries[entry];
     if (binary !== undefined) return createBlobUrl(entry, decodeBase64(binary));
     if (sources[entry] === undefined) return undefined;
-    const needed = new Map([[entry, sources[entry]]]);
-    for (const [, code] of needed)
+    const neededSources = new Map([[entry, sources[entry]]]);
+    for (const [, code] of neededSources)
       for (const [, name = ''] of code.matchAll(DEPENDENCY_PATTERN))
-        needed.set(name, sources[name] ?? '');
-    const bundle: WorkerBundle = { entry, sources: Object.fromEntries(needed), loader };
+        neededSources.set(name, sources[name] ?? '');
+    const bundle: WorkerBundle = { entry, sources: Object.fromEntries(neededSources), loader };
     return createBlobUrl(entry, `self.orreryThread=${JSON.stringify(bundle)};${loader}`);
   });
 }

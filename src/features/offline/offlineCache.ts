@@ -42,8 +42,8 @@ export async function fetchContents(): Promise<BuildContents> {
  */
 export async function cacheAutomatically(store: Store, savesData: boolean): Promise<void> {
   if (!canCacheOffline()) return;
-  const isWanted = !savesData && window.top === window && store.getState().view.role === 'own';
-  if (isWanted || navigator.serviceWorker.controller !== null) await cacheForOffline(store);
+  const shouldCache = !savesData && window.top === window && store.getState().view.role === 'own';
+  if (shouldCache || navigator.serviceWorker.controller !== null) await cacheForOffline(store);
 }
 
 /**

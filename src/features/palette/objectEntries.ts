@@ -15,11 +15,11 @@ import type { ViewObject } from '../../sim/viewObject';
 import { describeMemberRole } from '../../views/etcd/memberDescription';
 
 /** Palette entries for all visible objects. */
-export function listPaletteEntries(
+export function listObjectEntries(
   objects: readonly ViewObject[],
   scene: ActionScene,
-): PaletteEntry[] {
-  return Object.entries(SEARCH_ENTRIES).flatMap(([kind, toEntry]) =>
+): ObjectEntry[] {
+  return Object.entries(ENTRY_BUILDERS_BY_KIND).flatMap(([kind, toEntry]) =>
     objects
       .filter((object) => object.kind === kind)
       .map((object) => toEntry(object as never, scene)),
@@ -27,8 +27,8 @@ export function listPaletteEntries(
 }
 
 /** Builds palette entries from view objects, by object kind. Other kinds are not listed. */
-const SEARCH_ENTRIES: Readonly<
-  Record<string, (object: never, scene: ActionScene) => PaletteEntry>
+const ENTRY_BUILDERS_BY_KIND: Readonly<
+  Record<string, (object: never, scene: ActionScene) => ObjectEntry>
 > = {
   member: (member: MemberView, { network }) => ({
     ...toEntityEntry(member),
@@ -40,14 +40,14 @@ const SEARCH_ENTRIES: Readonly<
     detail: { en: 'client', ko: '클라이언트' },
   }),
   apiserver: toEntityEntry,
-  workload: ({ type, ...view }: WorkloadView) => toSearchResult(view, type),
-  listed: (view: ListedObjectView) => toSearchResult(view, view.type),
-  pod: (view: PodView) => toSearchResult(view, 'Pod'),
-  node: (view: NodeView) => toSearchResult(view, 'Node'),
+  workload: ({ type, ...view }: WorkloadView) => toEntryWithKind(view, type),
+  listed: (view: ListedObjectView) => toEntryWithKind(view, view.type),
+  pod: (view: PodView) => toEntryWithKind(view, 'Pod'),
+  node: (view: NodeView) => toEntryWithKind(view, 'Node'),
   scheduler: toEntityEntry,
   controllers: toEntityEntry,
   // The detail distinguishes the kubelet from its node, which has the same name.
-  kubelet: (kubelet: EntityView) => toSearchResult(kubelet, 'kubelet'),
+  kubelet: (kubelet: EntityView) => toEntryWithKind(kubelet, 'kubelet'),
   kubectl: toEntityEntry,
   storage: toEntityEntry,
   provider: toEntityEntry,
@@ -55,17 +55,17 @@ const SEARCH_ENTRIES: Readonly<
   network: () => ({ id: 'network', title: { en: 'Network', ko: '네트워크' } }),
 };
 
-function toEntityEntry({ id, name }: EntityView): PaletteEntry {
+function toEntityEntry({ id, name }: EntityView): ObjectEntry {
   return { id, title: { en: name, ko: name }, keywords: id };
 }
 
 /** Objects of different kinds can share a name, so each result shows its kind. */
-function toSearchResult({ id, name }: Pick<ObjectView, 'id' | 'name'>, kind: string): PaletteEntry {
+function toEntryWithKind({ id, name }: Pick<ObjectView, 'id' | 'name'>, kind: string): ObjectEntry {
   return { id, title: { en: name, ko: name }, detail: { en: kind, ko: kind }, keywords: id };
 }
 
 /** A visible object that the palette can find. */
-interface PaletteEntry {
+interface ObjectEntry {
   readonly id: EntityId;
   readonly title: LocalizedText;
   readonly detail?: LocalizedText;

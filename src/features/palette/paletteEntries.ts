@@ -33,7 +33,7 @@ import { selectVisibleChain } from '../inspector/chainNavigation';
 import { getStepPosition } from '../lesson/trackSegments';
 import { getActionEntries } from './actionEntries';
 import { getAuthoringEntries } from './authoringEntries';
-import { listPaletteEntries } from './objectEntries';
+import { listObjectEntries } from './objectEntries';
 import { inBothLanguages, type PaletteEntry, searchEntries } from './paletteEntry';
 import { type ExampleQuery, paletteTexts } from './paletteTexts';
 import { getTypedEntries } from './typedCommands';
@@ -91,7 +91,7 @@ const BOARD_TABS = [
   {
     tab: 'matrix',
     title: { en: 'Scheduler: what each plugin says', ko: '스케줄러: 플러그인별 판정' },
-    words: `plugins filtering matrix 필터 ${getPluginNamesForPoint('filter').join(' ')}`,
+    keywords: `plugins filtering matrix 필터 ${getPluginNamesForPoint('filter').join(' ')}`,
     lesson: 'feasible',
     at: '10s',
   },
@@ -101,14 +101,14 @@ const BOARD_TABS = [
       en: 'Scheduler: scoring, and a rule of your own',
       ko: '스케줄러: 점수 설정과 직접 쓰는 규칙',
     },
-    words: `CEL scores plugins weights strategy profiles 가중치 전략 표현식 스코어링 플러그인 ${[...getPluginNamesForPoint('score'), ...SCORING_STRATEGIES].join(' ')}`,
+    keywords: `CEL scores plugins weights strategy profiles 가중치 전략 표현식 스코어링 플러그인 ${[...getPluginNamesForPoint('score'), ...SCORING_STRATEGIES].join(' ')}`,
     lesson: 'score',
     at: '10s',
   },
   {
     tab: 'queue',
     title: { en: 'Scheduler: the queue', ko: '스케줄러: 큐' },
-    words: `back-off backoffQ activeQ gated 백오프 대기열 ${[...getPluginNamesForPoint('preEnqueue'), ...getPluginNamesForPoint('queueSort')].join(' ')}`,
+    keywords: `back-off backoffQ activeQ gated 백오프 대기열 ${[...getPluginNamesForPoint('preEnqueue'), ...getPluginNamesForPoint('queueSort')].join(' ')}`,
     lesson: 'two-of-six',
     at: '15s',
   },
@@ -119,11 +119,11 @@ function getBoardEntries({ place, run }: State, catalog: readonly CatalogEntry[]
   const hasScheduler = place.page === 'stage' && run?.input.scenario.cluster.kube != null;
   return BOARD_TABS.filter(
     ({ lesson }) => hasScheduler || catalog.some(({ id }) => id === lesson),
-  ).map(({ tab, title, words, lesson, at }) => ({
+  ).map(({ tab, title, keywords, lesson, at }) => ({
     id: `view/board/${tab}`,
     group: 'view',
     title,
-    keywords: words,
+    keywords,
     run: ({ store, navigate }) => {
       if (!hasScheduler) return navigate(`/s/${lesson}?t=${at}&free=1&tab=${tab}`);
       showPanel(store, 'scheduler', true);
@@ -140,7 +140,7 @@ const FEATURED_VIEWS = [
       en: 'Autoscaler (HPA): pods follow the load',
       ko: '오토스케일러(HPA): 부하를 따라가는 파드 수',
     },
-    words:
+    keywords:
       'HorizontalPodAutoscaler horizontal pod autoscaling scale metrics cpu 오토스케일링 자동 확장 스케일',
     example: 'workloads',
     view: 'of=deployment/default/api&f=deployment/default/api',
@@ -148,21 +148,22 @@ const FEATURED_VIEWS = [
   {
     name: 'disks',
     title: { en: 'Storage: claims, volumes and disks', ko: '스토리지: 클레임, 볼륨, 디스크' },
-    words: 'PersistentVolumeClaim PVC PV StorageClass CSI attachment 저장소 퍼시스턴트',
+    keywords: 'PersistentVolumeClaim PVC PV StorageClass CSI attachment 저장소 퍼시스턴트',
     example: 'provider',
     view: 'p=disks',
   },
   {
     name: 'drain',
     title: { en: 'Drain a node', ko: '노드 비우기(drain)' },
-    words: 'kubectl cordon evict eviction disruption budget PodDisruptionBudget PDB 축출 중단 예산',
+    keywords:
+      'kubectl cordon evict eviction disruption budget PodDisruptionBudget PDB 축출 중단 예산',
     example: 'services',
     view: 'p=cluster&f=node/node-a',
   },
 ] as const;
 
 function getFeaturedEntries(catalog: readonly CatalogEntry[]): PaletteEntry[] {
-  return FEATURED_VIEWS.flatMap(({ name, title, words, example, view }): PaletteEntry | [] => {
+  return FEATURED_VIEWS.flatMap(({ name, title, keywords, example, view }): PaletteEntry | [] => {
     const exampleEntry = catalog.find(({ id }) => id === example);
     if (exampleEntry === undefined) return [];
     return {
@@ -170,7 +171,7 @@ function getFeaturedEntries(catalog: readonly CatalogEntry[]): PaletteEntry[] {
       group: 'scenarios',
       title,
       detail: exampleEntry.title,
-      keywords: words,
+      keywords,
       run: ({ navigate }) => navigate(`/s/${example}?${view}`),
     };
   });
@@ -343,7 +344,7 @@ function showPanel(store: Store, name: PanelName, isShown: boolean): void {
 
 /** The entities that exist at the current instant. */
 function getEntityEntries({ instant }: State): PaletteEntry[] {
-  return listPaletteEntries([...instant.objects.values()], buildActionScene(instant.objects)).map(
+  return listObjectEntries([...instant.objects.values()], buildActionScene(instant.objects)).map(
     ({ id, ...searchFields }) => ({
       id: `entity/${id}`,
       group: 'entities',
@@ -501,7 +502,7 @@ function getViewEntries({ view, run }: State): PaletteEntry[] {
     id: `view/${id}`,
     group: 'view',
     title,
-    keywords: keywords,
+    keywords,
     run: ({ store }) => changeView(store, changes),
   });
   const openFileEntry: PaletteEntry = {

@@ -106,14 +106,14 @@ function parseTimeCommand(
 
 function parseEventCommand([, digits = '']: RegExpExecArray, state: State): PaletteEntry[] {
   const id = Number(digits);
-  const found = state.run?.timeline.events.find((candidate) => candidate.id === id);
-  if (found === undefined || found.at > getSeekLimit(state)) return [];
+  const event = state.run?.timeline.events.find((candidate) => candidate.id === id);
+  if (event === undefined || event.at > getSeekLimit(state)) return [];
   return [
     {
       id: `typed/event/${id}`,
       group: 'typed',
       title: { en: `Go to event ${id}`, ko: `이벤트 ${id}번으로 이동` },
-      detail: inBothLanguages(found.label),
+      detail: inBothLanguages(event.label),
       run: ({ pick, session }) => {
         pick({ kind: 'event', id });
         session.step({ step: id + 1 });

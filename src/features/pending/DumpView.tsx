@@ -27,7 +27,13 @@ import {
 import { Matrix } from '../../views/scheduler/board/Matrix';
 import type { DumpSummary } from './dumpWorker';
 import { usePendingStore } from './pendingStore';
-import { Copyable, MAX_NODE_MARKS, MoreButton, Notes, useExpandableList } from './pendingWidgets';
+import {
+  CopyableLines,
+  MAX_NODE_MARKS,
+  MoreButton,
+  Notes,
+  useExpandableList,
+} from './pendingWidgets';
 import { usePendingTexts } from './texts';
 
 const VIEWS = ['message', 'board'] as const;
@@ -47,7 +53,7 @@ export function DumpView({ summary }: { readonly summary: DumpSummary }) {
     >
       <PodList summary={summary} />
       {diagnosis && (
-        <DiagnosisView key={diagnosis.key} found={diagnosis} view={view} onView={setView} />
+        <DiagnosisView key={diagnosis.key} diagnosis={diagnosis} view={view} onView={setView} />
       )}
     </div>
   );
@@ -57,7 +63,7 @@ function PodList({ summary: { pods } }: { readonly summary: DumpSummary }) {
   const { lang, labels, answerLabels } = usePendingTexts();
   const { picked, pick, diagnosis } = usePendingStore();
   const [query, setQuery] = useState('');
-  const waiting = useMemo(() => pods.filter(({ isWaiting }) => isWaiting), [pods]);
+  const waitingPods = useMemo(() => pods.filter(({ isWaiting }) => isWaiting), [pods]);
   const hasSeveralNamespaces = useMemo(
     () => new Set(pods.map(({ key }) => key.split('/')[0])).size > 1,
     [pods],
@@ -65,13 +71,13 @@ function PodList({ summary: { pods } }: { readonly summary: DumpSummary }) {
   const searchText = query.trim().toLowerCase();
   const matches = pods.filter(({ key, isWaiting }) =>
     searchText === ''
-      ? isWaiting || key === picked || waiting.length === 0
+      ? isWaiting || key === picked || waitingPods.length === 0
       : key.includes(searchText),
   );
   const list = useExpandableList(matches, 40);
   return (
     <section className="wp-pods">
-      <h2 className="wp-head">{labels.waiting(waiting.length, pods.length)}</h2>
+      <h2 className="wp-head">{labels.waiting(waitingPods.length, pods.length)}</h2>
       <input
         type="search"
         aria-label={labels.find}
@@ -111,21 +117,21 @@ function PodList({ summary: { pods } }: { readonly summary: DumpSummary }) {
 }
 
 function DiagnosisView({
-  found,
+  diagnosis,
   view,
   onView,
 }: {
-  readonly found: Diagnosis;
+  readonly diagnosis: Diagnosis;
   readonly view: DiagnosisTab;
   readonly onView: (view: DiagnosisTab) => void;
 }) {
   const { lang, labels, answerLabels } = usePendingTexts();
-  const { review, remedies, message, state } = found;
+  const { review, remedies, message, state } = diagnosis;
   const link = useMessageHighlight(review.wording);
   const node =
-    link.picked ||
-    (message === '' || getFirstStep(found, lang) ? '' : (remedies[0]?.[0]?.node ?? ''));
-  if (review.nodes.length === 0) return <DiagnosisNotes found={found} />;
+    link.pickedNode ||
+    (message === '' || getFirstStep(diagnosis, lang) ? '' : (remedies[0]?.[0]?.node ?? ''));
+  if (review.nodes.length === 0) return <DiagnosisNotes diagnosis={diagnosis} />;
   const wasAttempted = ['unschedulable', 'preempts', 'nominated'].includes(state);
   return (
     <>
@@ -139,37 +145,42 @@ function DiagnosisView({
                 : labels.ifScheduledNow}
           </h2>
           {message !== '' &&
-            VIEWS.map((item) => (
+            VIEWS.map((tab) => (
               <button
-                key={item}
+                key={tab}
                 type="button"
-                aria-pressed={item === view}
-                onClick={() => onView(item)}
+                aria-pressed={tab === view}
+                onClick={() => onView(tab)}
               >
-                {labels.views[item]}
+                {labels.views[tab]}
               </button>
             ))}
         </div>
-        {message === '' && <DiagnosisNotes found={found} />}
+        {message === '' && <DiagnosisNotes diagnosis={diagnosis} />}
         {view === 'message' && message !== '' ? (
           <MessageBreakdown wording={review.wording} link={link} node={node} />
         ) : (
           <div className="wp-board">
-            {message !== '' && <FailedMessage wording={review.wording} link={link} />}
-            {found.gaps.includes('volumes') && (
+            {message !== '' && <FailedMessage wording={review.wording} highlight={link} />}
+            {diagnosis.gaps.includes('volumes') && (
               <p className="wp-unchecked">
                 <b>{answerLabels.withoutVolumes}</b>
               </p>
             )}
-            <Matrix review={review} link={link} lang={lang} height={message === '' ? 260 : 300} />
+            <Matrix
+              review={review}
+              highlight={link}
+              lang={lang}
+              height={message === '' ? 260 : 300}
+            />
           </div>
         )}
-        {message !== '' && <DiagnosisNotes found={found} />}
+        {message !== '' && <DiagnosisNotes diagnosis={diagnosis} />}
       </section>
       <Remedies
-        found={found}
+        diagnosis={diagnosis}
         node={node}
-        revealedNode={view === 'message' && message !== '' ? link.picked : ''}
+        revealedNode={view === 'message' && message !== '' ? link.pickedNode : ''}
         onPick={link.pick}
       />
     </>
@@ -185,9 +196,9 @@ interface LinkedNodeProps {
 /** Shows the scheduler's message one fragment per line, each with the nodes that it counts. */
 function MessageBreakdown({
   wording,
-  ...linked
+  ...linkedNodeProps
 }: LinkedNodeProps & { readonly wording: MessageParts }) {
-  const end = wording.findLastIndex((item) => typeof item !== 'string' && item.of === 'filter') + 2;
+  const end = wording.findLastIndex((part) => typeof part !== 'string' && part.of === 'filter') + 2;
   return (
     <div className="wp-counted">
       <p className="mono" lang="en">
@@ -202,11 +213,11 @@ function MessageBreakdown({
                 key={piece.reason}
                 fragment={piece}
                 punctuation={String(wording[i + 1])}
-                {...linked}
+                {...linkedNodeProps}
               />
             ),
         )}
-      <FailedMessage wording={wording.slice(end)} link={linked.link} />
+      <FailedMessage wording={wording.slice(end)} highlight={linkedNodeProps.link} />
     </div>
   );
 }
@@ -227,7 +238,7 @@ function FragmentNodes({
   );
   const isOpen = link.pressed === fragment;
   const { title, advice } = explainReason(recognizeReason(reason), lang);
-  const shown = list.rest.includes(node) ? list.shown.with(-1, node) : list.shown;
+  const shownNodes = list.rest.includes(node) ? list.shown.with(-1, node) : list.shown;
   return (
     <div className="wp-fragment">
       <button
@@ -247,7 +258,7 @@ function FragmentNodes({
         </p>
       )}
       <div className="wp-marks">
-        {shown.map((name) => (
+        {shownNodes.map((name) => (
           <button
             key={name}
             type="button"
@@ -276,14 +287,14 @@ function shortenNodeName(name: string): string {
   return host.length > 20 ? `${host.slice(0, 8)}…${host.slice(-11)}` : host;
 }
 
-function DiagnosisNotes({ found }: { readonly found: Diagnosis }) {
+function DiagnosisNotes({ diagnosis }: { readonly diagnosis: Diagnosis }) {
   const { lang, labels, answerLabels } = usePendingTexts();
   const { replicas, paste } = usePendingStore();
-  const { recorded, review } = found;
+  const { recorded, review } = diagnosis;
   const hasNodes = review.nodes.length > 0;
   return (
     <div className="wp-notes">
-      {shouldCountReplicas(found) && (
+      {shouldCountReplicas(diagnosis) && (
         <p data-replicas={replicas?.count}>
           <b>{replicas ? describeReplicaFit(replicas, lang) : labels.counting}</b>{' '}
           {replicas?.next && replicas.count > 0 && (
@@ -309,34 +320,34 @@ function DiagnosisNotes({ found }: { readonly found: Diagnosis }) {
           )}
         </p>
       )}
-      <Notes notes={getDiagnosisNotes(found, lang)} />
-      {needsFullDump(found) && <Copyable lines={[FULL_DUMP_COMMAND]} />}
+      <Notes notes={getDiagnosisNotes(diagnosis, lang)} />
+      {needsFullDump(diagnosis) && <CopyableLines lines={[FULL_DUMP_COMMAND]} />}
     </div>
   );
 }
 
 function Remedies({
-  found,
+  diagnosis,
   node,
   revealedNode,
   onPick,
 }: {
-  readonly found: Diagnosis;
+  readonly diagnosis: Diagnosis;
   /** A node whose card is scrolled into view; on a phone the card is far below the names. */
   readonly revealedNode: string;
   readonly node: string;
   readonly onPick: (node: string) => void;
 }) {
   const { lang, labels } = usePendingTexts();
-  const { remedies: rows, feasible, review } = found;
-  const step = getFirstStep(found, lang);
-  const unadvised = explainMissingRemedies(found, lang);
+  const { remedies: rows, feasible, review } = diagnosis;
+  const step = getFirstStep(diagnosis, lang);
+  const noRemedyText = explainMissingRemedies(diagnosis, lang);
   const list = useExpandableList(rows, 7);
   const card = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (revealedNode !== '') card.current?.scrollIntoView({ block: 'nearest' });
   }, [revealedNode]);
-  const selectedRemedy = rows.flat().find((item) => item.node === node);
+  const selectedRemedy = rows.flat().find((remedy) => remedy.node === node);
   return (
     <section className="wp-remedies">
       {step && (
@@ -346,17 +357,17 @@ function Remedies({
             <div className="wp-step">
               <h3>{step.title}</h3>
               <p>{step.about}</p>
-              {step.lines.length > 0 && <Copyable lines={step.lines} />}
+              {step.lines.length > 0 && <CopyableLines lines={step.lines} />}
             </div>
           </div>
         </>
       )}
-      <h2 className="wp-head">{step && found.cause ? labels.workarounds : labels.smallest}</h2>
+      <h2 className="wp-head">{step && diagnosis.cause ? labels.workarounds : labels.smallest}</h2>
       <div aria-live="polite" ref={card}>
         {selectedRemedy ? (
           <RemedyCard remedy={selectedRemedy} />
-        ) : unadvised ? (
-          <p>{unadvised}</p>
+        ) : noRemedyText ? (
+          <p>{noRemedyText}</p>
         ) : rows.length === 0 ? (
           <p>{feasible.length < review.nodes.length ? labels.asking : labels.allTake}</p>
         ) : (
@@ -370,7 +381,7 @@ function Remedies({
               <li key={first.node}>
                 <button
                   type="button"
-                  aria-pressed={[first, ...others].some((item) => item === selectedRemedy)}
+                  aria-pressed={[first, ...others].some((remedy) => remedy === selectedRemedy)}
                   onClick={() => onPick(first.node)}
                 >
                   <span className="mono">
@@ -384,7 +395,7 @@ function Remedies({
         )}
         {list.rest.length > 0 && (
           <li>
-            <button type="button" onClick={list.grow}>
+            <button type="button" onClick={list.showMore}>
               <span className="mono">{labels.more(list.rest.flat().length)}</span>
               {labels.larger}
             </button>
@@ -399,7 +410,7 @@ function RemedyCard({ remedy }: { readonly remedy: Remedy }) {
   const { lang, labels } = usePendingTexts();
   const { node, changes, instead, stuck } = remedy;
   const renderChanges = (list: readonly SuggestedFix[]) =>
-    [...list.entries()].map(([index, item]) => <ChangeStep key={index} change={item} />);
+    [...list.entries()].map(([index, change]) => <ChangeStep key={index} change={change} />);
   return (
     <div className="wp-card" data-remedy={node}>
       <p className="mono">{node}</p>
@@ -418,10 +429,10 @@ function RemedyCard({ remedy }: { readonly remedy: Remedy }) {
 function ChangeStep({ change }: { readonly change: SuggestedFix }) {
   const { lang } = usePendingTexts();
   const [title, about] = describeFix(change, lang);
-  const [used = 0, all = 0, request = 0] = ['used', 'allocatable', 'request'].map((name) =>
+  const [used = 0, allocatable = 0, request = 0] = ['used', 'allocatable', 'request'].map((name) =>
     Number(change.values[name] ?? 0),
   );
-  const free = Math.max(0, all - used);
+  const free = Math.max(0, allocatable - used);
   return (
     <div className="wp-step">
       <h3>{title}</h3>
@@ -440,7 +451,7 @@ function ChangeStep({ change }: { readonly change: SuggestedFix }) {
           )}
         </div>
       )}
-      <Copyable lines={[...change.diff, ...change.commands]} />
+      <CopyableLines lines={[...change.diff, ...change.commands]} />
     </div>
   );
 }

@@ -8,7 +8,7 @@ import {
 } from '../../explain/pending/describeDiagnosis';
 import type { ParsedFailedMessage, ParsedFragment } from '../../explain/pending/failedMessage';
 import { explainReason, type FilterStage, KNOWN_REASONS } from '../../explain/pending/knownReasons';
-import { Copyable, MAX_NODE_MARKS, Notes } from './pendingWidgets';
+import { CopyableLines, MAX_NODE_MARKS, Notes } from './pendingWidgets';
 import { usePendingTexts } from './texts';
 
 /**
@@ -19,8 +19,8 @@ export function MessageView({ line }: { readonly line: ParsedFailedMessage }) {
   const { lang, labels, answerLabels } = usePendingTexts();
   const [highlighted, setHighlighted] = useState<FilterStage | null>(null);
   const { nodes, fragments, tail, funnel } = line;
-  const toggle = (hurdle: FilterStage | null) =>
-    setHighlighted(hurdle === highlighted ? null : hurdle);
+  const toggle = (stage: FilterStage | null) =>
+    setHighlighted(stage === highlighted ? null : stage);
   const renderFragment = (
     fragment: ParsedFragment,
     index: number,
@@ -99,7 +99,7 @@ export function MessageView({ line }: { readonly line: ParsedFailedMessage }) {
           </div>
           <div className="wp-notes">
             <p>{labels.forNames}</p>
-            <Copyable lines={[SHORT_DUMP_COMMAND]} />
+            <CopyableLines lines={[SHORT_DUMP_COMMAND]} />
           </div>
         </div>
       </section>

@@ -17,7 +17,7 @@ import { DumpFooter } from './DumpFooter';
 import { DumpView } from './DumpView';
 import { MessageView } from './MessageView';
 import { usePendingStore } from './pendingStore';
-import { Copyable, FileButton, Problems } from './pendingWidgets';
+import { CopyableLines, FileButton, Problems } from './pendingWidgets';
 import { usePendingTexts } from './texts';
 
 /**
@@ -107,9 +107,11 @@ function useHeadline(): readonly string[] {
   if (summary.pods.length === 0) return labels.nothing;
   if (diagnosis !== null) return formatDiagnosisHeadline(diagnosis, replicas, lang);
   if (picked !== '') return [labels.asking];
-  const placed = summary.pods.filter(({ state }) => state === 'placed').length;
+  const placedCount = summary.pods.filter(({ state }) => state === 'placed').length;
   return [
-    placed > 0 && placed === summary.podCount ? labels.allPlaced(placed) : labels.noneWaits,
+    placedCount > 0 && placedCount === summary.podCount
+      ? labels.allPlaced(placedCount)
+      : labels.noneWaits,
     labels.pickAny,
   ];
 }
@@ -198,7 +200,7 @@ function InputPrompt() {
         <ul className="wp-sources">
           <li>
             {renderOption(labels.all)}
-            <Copyable lines={[SHORT_DUMP_COMMAND]} />
+            <CopyableLines lines={[SHORT_DUMP_COMMAND]} />
           </li>
           <li>
             {renderOption(labels.message)}

@@ -14,21 +14,21 @@ export function useExpandableList<T>(items: readonly T[], initialCount: number) 
   return {
     shown: items.slice(0, count),
     rest: items.slice(count),
-    grow: () => setCount(Math.max(2 * count, count + 100)),
+    showMore: () => setCount(Math.max(2 * count, count + 100)),
   };
 }
 
 export function MoreButton({
   rest,
-  grow,
+  showMore,
 }: {
   readonly rest: readonly unknown[];
-  readonly grow: () => void;
+  readonly showMore: () => void;
 }) {
   const { labels } = usePendingTexts();
   return (
     rest.length > 0 && (
-      <button type="button" className="link wp-more" onClick={grow}>
+      <button type="button" className="link wp-more" onClick={showMore}>
         {labels.more(rest.length)}
       </button>
     )
@@ -36,9 +36,9 @@ export function MoreButton({
 }
 
 /** Diff lines or commands with a Copy button. */
-export function Copyable({ lines }: { readonly lines: readonly string[] }) {
+export function CopyableLines({ lines }: { readonly lines: readonly string[] }) {
   const { labels } = usePendingTexts();
-  const [state, copy] = useCopy();
+  const [copyStatus, copy] = useCopy();
   return (
     <div className="wp-copy">
       <pre className="mono" lang="en">
@@ -54,7 +54,7 @@ export function Copyable({ lines }: { readonly lines: readonly string[] }) {
         aria-live="polite"
         onClick={() => copy(lines.join('\n'))}
       >
-        {labels.copy[state]}
+        {labels.copy[copyStatus]}
       </button>
     </div>
   );

@@ -47,9 +47,14 @@ interface BranchingDeps {
 export function skipQuestion(store: Store): void {
   const { run, guesses, instant } = store.getState();
   if (run === null || !isGuided(store.getState())) return;
-  const open = findOpenQuestion(run.input.scenario.lesson, run.lesson.steps, guesses, instant.at);
-  if (open === null || run.lesson.steps[open]?.at !== instant.at) return;
-  store.setState({ guesses: { ...guesses, [open]: { state: 'skipped', answer: null } } });
+  const openIndex = findOpenQuestion(
+    run.input.scenario.lesson,
+    run.lesson.steps,
+    guesses,
+    instant.at,
+  );
+  if (openIndex === null || run.lesson.steps[openIndex]?.at !== instant.at) return;
+  store.setState({ guesses: { ...guesses, [openIndex]: { state: 'skipped', answer: null } } });
 }
 
 export function createBranching({
@@ -173,10 +178,10 @@ export function createBranching({
     switchBranch: (name) =>
       enqueue(async () => {
         const { branches, instant, beside } = store.getState();
-        const before = branches.current;
+        const previousBranch = branches.current;
         await applyChange({ branches: switchToBranch(branches, name), cursor: { at: instant.at } });
         // Switching to the compared branch swaps the two sides.
-        if (beside?.name === name) await compare(before, null);
+        if (beside?.name === name) await compare(previousBranch, null);
       }),
     returnToOriginalRun: () =>
       enqueue(async () => {
@@ -221,7 +226,7 @@ export function createBranching({
     toggleBreak(spec) {
       // Update the checkbox immediately; the hits follow when the query returns.
       store.setState(({ marks }) => {
-        const others = marks.breaks.filter((branch) => !isSameBreak(branch, spec));
+        const others = marks.breaks.filter((breakSpec) => !isSameBreak(breakSpec, spec));
         const breaks = others.length < marks.breaks.length ? others : [...others, spec];
         return { marks: { ...marks, breaks, hits: [] } };
       });

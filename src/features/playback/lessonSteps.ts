@@ -25,7 +25,7 @@ interface LessonStepsDeps {
   readonly step: (target: SeekTarget) => void;
   readonly play: (until: number) => void;
   readonly onLessonStop: () => void;
-  readonly leaveOwnRun: () => void;
+  readonly returnToOriginalRun: () => void;
 }
 
 /** A run without narration is divided into about this many stops. */
@@ -60,7 +60,7 @@ export function createLessonSteps({
   step,
   play,
   onLessonStop,
-  leaveOwnRun,
+  returnToOriginalRun,
 }: LessonStepsDeps): LessonSteps {
   function jumpTo(run: LoadedRun | null, stop: number | null): void {
     if (run === null || stop === null) return;
@@ -128,14 +128,14 @@ export function createLessonSteps({
         onLessonStop();
       }
     }),
-    previousLessonStep: withStops(false, (genericStop) => {
+    previousLessonStep: withStops(false, (genericStops) => {
       const { run, instant } = store.getState();
       const stop =
-        genericStop === null
+        genericStops === null
           ? getPreviousStop(run?.lesson.steps ?? [], instant.at)
-          : genericStop.findLast((at) => at < instant.at);
+          : genericStops.findLast((at) => at < instant.at);
       if (stop != null) jumpTo(run, stop);
-      else if (getUserActions(store.getState()).length > 0) leaveOwnRun();
+      else if (getUserActions(store.getState()).length > 0) returnToOriginalRun();
       else goToPreviousPage(store);
     }),
     goToLessonStep(index) {

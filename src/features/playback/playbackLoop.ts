@@ -59,12 +59,15 @@ export function createPlaybackLoop({
     const seekQueue = getSeekQueue();
     if (playback.state !== 'playing' || run === null || seekQueue === null || isScrubbing) return;
     pendingSeconds += elapsed;
-    const wait = view.reducedMotion ? REDUCED_MOTION_FRAME_SECONDS : 0;
-    if (seekQueue.busy || pendingSeconds < wait) return;
+    const minFrameSeconds = view.reducedMotion ? REDUCED_MOTION_FRAME_SECONDS : 0;
+    if (seekQueue.busy || pendingSeconds < minFrameSeconds) return;
     skipsFrame = !skipsFrame && isCrowded(store.getState());
     if (skipsFrame) return;
-    const played = Math.min(pendingSeconds, wait + MAX_TICK_SECONDS);
-    dispatchPlayback(store, { type: 'MEASURED', factor: meter.record(pendingSeconds, played) });
+    const playedSeconds = Math.min(pendingSeconds, minFrameSeconds + MAX_TICK_SECONDS);
+    dispatchPlayback(store, {
+      type: 'MEASURED',
+      factor: meter.record(pendingSeconds, playedSeconds),
+    });
     pendingSeconds = 0;
     const goal = Math.min(
       playback.until ?? instant.end.at,
@@ -79,12 +82,12 @@ export function createPlaybackLoop({
     const end = Math.min(goal, run.computedUntil, run.timeline.detailed?.to ?? goal);
     if (end <= instant.at) return;
     if (view.rate === 'events') {
-      seekQueue.send({ watch: played * 1_000, until: end });
+      seekQueue.send({ watch: playedSeconds * 1_000, until: end });
       return;
     }
     const at = advanceTime({
       at: instant.at,
-      wallSeconds: played,
+      wallSeconds: playedSeconds,
       rate: view.rate,
       visibleTimes: getVisibleTimes(run.timeline),
       compress: view.compress,

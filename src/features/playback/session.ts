@@ -39,7 +39,7 @@ interface SessionDeps {
 export function createSession({ store, createPlayer, clock, onLessonStop }: SessionDeps): Session {
   let player = createPlayer();
   let seekQueue: SeekQueue | null = null;
-  let latestTicket = 0;
+  let latestRequestId = 0;
   let openPromise: Promise<void> = Promise.resolve();
   let lastOptions: OpenRunOptions | null = null;
   /** The initial target, if it had not been computed when the run was opened. */
@@ -96,7 +96,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
     moment: SeekTarget,
     extraState: Partial<State>,
   ): Promise<boolean> {
-    const ticket = ++latestTicket;
+    const requestId = ++latestRequestId;
     seekQueue?.close();
     seekQueue = null;
     const others = forest.list.filter(({ name }) => name !== forest.current);
@@ -110,23 +110,23 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
           breaks: store.getState().marks.breaks,
         },
         {
-          onProgress: (grown) => {
-            if (ticket !== latestTicket) return;
+          onProgress: (grownRun) => {
+            if (requestId !== latestRequestId) return;
             store.setState((state) => ({
-              ...toRunState(grown, input, state),
-              instant: applyGrowth(state.instant, grown),
+              ...toRunState(grownRun, input, state),
+              instant: applyGrowth(state.instant, grownRun),
             }));
             seekQueue?.resume();
           },
-          onFailed: (error) => ticket === latestTicket && onError(error),
+          onFailed: (error) => requestId === latestRequestId && onError(error),
           onRestarted: (restartFrame) => {
-            if (ticket !== latestTicket) return;
+            if (requestId !== latestRequestId) return;
             showFrame(store, restartFrame, null);
             store.setState({ restartedAt: restartFrame.at });
           },
         },
       );
-      if (ticket !== latestTicket) return false;
+      if (requestId !== latestRequestId) return false;
       const instant = applyFrame(EMPTY_INSTANT, frame);
       deferredTarget = isEarly ? moment : null;
       seekQueue = createSeekQueue({
@@ -145,31 +145,31 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
       if (isEarly) seek(moment);
       return true;
     } catch (error) {
-      if (ticket === latestTicket) onError(error);
+      if (requestId === latestRequestId) onError(error);
       return false;
     }
   }
 
-  async function start(next: OpenRunOptions): Promise<void> {
-    lastOptions = next;
+  async function start(options: OpenRunOptions): Promise<void> {
+    lastOptions = options;
     dispatchPlayback(store, { type: 'LOAD' });
     syncLoop();
-    const { forest, bookmarks, selection } = next;
+    const { forest, bookmarks, selection } = options;
     const branches = createBranches(forest.list, forest.current);
-    await openBranch(next.input, branches, next.moment, {
+    await openBranch(options.input, branches, options.moment, {
       selection,
-      workload: next.workload ?? '',
+      workload: options.workload ?? '',
       branches,
       beside: null,
       guesses: {},
       chain: null,
       marks: { ...store.getState().marks, bookmarks, search: '' },
     });
-    if (next.beside !== null) await branching.compareWith(next.beside);
+    if (options.beside !== null) await branching.compareWith(options.beside);
   }
 
-  function open(next: OpenRunOptions): Promise<void> {
-    openPromise = start(next);
+  function open(options: OpenRunOptions): Promise<void> {
+    openPromise = start(options);
     return openPromise;
   }
 
@@ -179,7 +179,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
     step,
     play,
     onLessonStop,
-    leaveOwnRun: () => void branching.returnToOriginalRun(),
+    returnToOriginalRun: () => void branching.returnToOriginalRun(),
   });
   const branching = createBranching({
     store,
@@ -286,7 +286,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
         check(store.getState());
       }),
     close() {
-      latestTicket += 1;
+      latestRequestId += 1;
       playbackLoop.stop();
       seekQueue?.close();
       seekQueue = null;

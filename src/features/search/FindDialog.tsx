@@ -112,10 +112,12 @@ function SearchForm({ findStore }: { readonly findStore: StoreApi<FindState> }) 
   const labels = findTexts[useOrreryState(({ view }) => view.lang)];
   const values = useStore(findStore, (state) => state.values);
   const hasSearch = useStore(findStore, ({ search }) => search !== null);
-  const isHere = useOrreryState(({ run }) => run !== null) && searchesCurrentScenario(values);
-  const currentDocument = useCurrentDocument(isHere);
-  const document = isHere && typeof currentDocument === 'object' ? currentDocument : null;
-  const isWaiting = isHere && document === null;
+  const usesCurrentScenario =
+    useOrreryState(({ run }) => run !== null) && searchesCurrentScenario(values);
+  const currentDocument = useCurrentDocument(usesCurrentScenario);
+  const document =
+    usesCurrentScenario && typeof currentDocument === 'object' ? currentDocument : null;
+  const isWaiting = usesCurrentScenario && document === null;
   const parsedForm = useMemo(() => parseSearchForm(values, document), [values, document]);
   const { request } = parsedForm;
   const isUnfinished = values.pieces.some(
@@ -157,9 +159,14 @@ function SearchForm({ findStore }: { readonly findStore: StoreApi<FindState> }) 
         document={document}
         onChange={change}
       />
-      <SearchOptions values={values} parsedForm={parsedForm} isHere={isHere} onChange={change} />
+      <SearchOptions
+        values={values}
+        parsedForm={parsedForm}
+        isHere={usesCurrentScenario}
+        onChange={change}
+      />
       <div role="alert" className="search-errors">
-        {isHere && currentDocument === 'failed' && (
+        {usesCurrentScenario && currentDocument === 'failed' && (
           <p>
             <b>{labels.loadFailed}</b>
           </p>
@@ -180,11 +187,12 @@ function SearchForm({ findStore }: { readonly findStore: StoreApi<FindState> }) 
           >
             {hasSearch ? labels.searchHere : labels.search}
           </button>
-          {isHere && (currentDocument === 'failed' || ('problem' in request && !isUnfinished)) && (
-            <button type="button" className="btn" onClick={() => change({ here: false })}>
-              {labels.searchPlainCluster}
-            </button>
-          )}
+          {usesCurrentScenario &&
+            (currentDocument === 'failed' || ('problem' in request && !isUnfinished)) && (
+              <button type="button" className="btn" onClick={() => change({ here: false })}>
+                {labels.searchPlainCluster}
+              </button>
+            )}
         </p>
       )}
     </form>

@@ -171,9 +171,9 @@ function ClauseEditor(props: {
         >
           {(['etcd', 'kubernetes'] as const).map((group) => (
             <optgroup key={group} label={labels.groups[group]}>
-              {PRESET_GOALS.filter(({ domain }) => domain.name === group).map((ready) => (
-                <option key={ready.name} value={ready.name}>
-                  {ready.phrase[lang]}
+              {PRESET_GOALS.filter(({ domain }) => domain.name === group).map((presetGoal) => (
+                <option key={presetGoal.name} value={presetGoal.name}>
+                  {presetGoal.phrase[lang]}
                 </option>
               ))}
             </optgroup>
@@ -264,7 +264,7 @@ function InlineInput(props: {
 }) {
   const { label, value, hint, suggestions, onChange } = props;
   const id = useId();
-  const matching = suggestions?.filter(([name]) =>
+  const matchingSuggestions = suggestions?.filter(([name]) =>
     name.toLowerCase().includes(value.toLowerCase()),
   );
   return (
@@ -278,9 +278,9 @@ function InlineInput(props: {
         value={value}
         onChange={({ target }) => onChange(target.value)}
       />
-      {matching && (
+      {matchingSuggestions && (
         <datalist id={id}>
-          {matching.slice(0, MAX_SUGGESTIONS).map(([name, description]) => (
+          {matchingSuggestions.slice(0, MAX_SUGGESTIONS).map(([name, description]) => (
             <option key={name} value={name} label={description} />
           ))}
         </datalist>
@@ -322,7 +322,7 @@ function usePaths(document: PlainDocument | null): readonly Suggestion[] | null 
       finish('answer' in data ? (data.answer as Suggestion[]) : null);
     worker.onerror = () => finish(null);
     const request = { goal: TRIVIAL_GOAL, document };
-    worker.postMessage({ id: 0, call: 'paths', request: request } satisfies WorkerRequest);
+    worker.postMessage({ id: 0, call: 'paths', request } satisfies WorkerRequest);
     return () => worker.terminate();
   }, [document]);
   return paths;

@@ -32,15 +32,15 @@ export function SearchOptions({ values, parsedForm, isHere, onChange }: Props) {
     budget = 0,
     off = [],
   } = { ...defaults, ...('goal' in request && request) };
-  const where = isHere ? labels.here : labels.plain;
+  const scopeLabel = isHere ? labels.here : labels.plain;
   return (
     <details className="search-options">
       <summary>
         {labels.vary}{' '}
         <span>
           {defaults === null
-            ? where
-            : labels.summary(where, maxActions, formatGroupedNumber(budget))}
+            ? scopeLabel
+            : labels.summary(scopeLabel, maxActions, formatGroupedNumber(budget))}
         </span>
         {off.map((rule) => (
           <span key={rule} className="search-off">
@@ -67,7 +67,7 @@ export function SearchOptions({ values, parsedForm, isHere, onChange }: Props) {
       {defaults !== null && (
         <OptionFields
           values={values}
-          usual={defaults}
+          defaults={defaults}
           settings={parsedForm.settings}
           onChange={onChange}
         />
@@ -78,13 +78,13 @@ export function SearchOptions({ values, parsedForm, isHere, onChange }: Props) {
 
 function OptionFields(
   props: Pick<Props, 'values' | 'onChange'> &
-    Pick<ParsedSearchForm, 'settings'> & { usual: ResolvedSearch },
+    Pick<ParsedSearchForm, 'settings'> & { defaults: ResolvedSearch },
 ) {
-  const { values, usual, settings, onChange } = props;
+  const { values, defaults, settings, onChange } = props;
   const lang = useOrreryState(({ view }) => view.lang);
   const labels = findTexts[lang];
-  const { cluster } = usual.scenario;
-  const kinds = values.kinds ?? usual.kinds;
+  const { cluster } = defaults.scenario;
+  const kinds = values.kinds ?? defaults.kinds;
   const renderNumberField = (name: keyof SearchFormValues['numbers'], label: string) => (
     <label>
       {label}
@@ -92,8 +92,8 @@ function OptionFields(
         {...CODE_INPUT_PROPS}
         inputMode={name === 'until' ? 'text' : 'numeric'}
         size={{ budget: 8, until: 5, actions: 3, seed: 3 }[name]}
-        placeholder={String(usual[name])}
-        value={values.numbers[name] ?? usual[name]}
+        placeholder={String(defaults[name])}
+        value={values.numbers[name] ?? defaults[name]}
         onChange={({ target }) =>
           onChange({ numbers: { ...values.numbers, [name]: target.value } })
         }
@@ -171,8 +171,8 @@ function OptionFields(
 }
 
 /** Keeps the order of `all`, so that the click order does not change the search. */
-function toggleItem<T>(all: readonly T[], chosen: readonly T[], item: T): T[] {
-  return all.filter((candidate) => chosen.includes(candidate) !== (candidate === item));
+function toggleItem<T>(allItems: readonly T[], selectedItems: readonly T[], item: T): T[] {
+  return allItems.filter((candidate) => selectedItems.includes(candidate) !== (candidate === item));
 }
 
 function Row({ name, children }: { readonly name: string; readonly children: ReactNode }) {

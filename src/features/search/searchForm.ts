@@ -17,7 +17,9 @@ import {
 } from '../../search/grammar';
 import { type ResolvedSearch, resolveSearch, type SearchRequest } from '../../search/request';
 
-/** The Find dialog's form values, which may be invalid, and their conversion to an `Ask`. */
+/**
+ * The Find dialog's form values, which may be invalid, and their conversion to a `SearchRequest`.
+ */
 
 export interface GoalSentenceValues {
   readonly pieces: readonly GoalClause[];
@@ -130,15 +132,15 @@ export function parseSearchForm(
     'problem' in goalSearch
       ? catchSearchError(() => resolveSearch({ goal: TRIVIAL_GOAL, ...documentField }))
       : goalSearch;
-  const usual = 'problem' in baseSearch ? null : baseSearch;
+  const defaults = 'problem' in baseSearch ? null : baseSearch;
   const settings = {
-    ...toSettingChoices(usual?.availableSettings ?? {}, false),
-    ...toSettingChoices(usual?.settings ?? {}, form.variesDefaults),
+    ...toSettingChoices(defaults?.availableSettings ?? {}, false),
+    ...toSettingChoices(defaults?.settings ?? {}, form.variesDefaults),
     ...form.settings,
   };
-  if ('problem' in goalSearch) return { defaults: usual, settings, request: goalSearch };
+  if ('problem' in goalSearch) return { defaults, settings, request: goalSearch };
   const request = catchSearchError((): SearchRequest => {
-    const ticked = Object.entries(settings).filter(([, { isOn }]) => isOn);
+    const enabledSettings = Object.entries(settings).filter(([, { isOn }]) => isOn);
     const numbers = Object.entries(form.numbers).filter(([, text]) => text.trim() !== '');
     const fullRequest: SearchRequest = {
       goal: form.text.trim(),
@@ -151,7 +153,7 @@ export function parseSearchForm(
       ),
       ...(form.kinds !== null && { kinds: form.kinds }),
       settings: Object.fromEntries(
-        ticked.map(([path, setting]) => [path, parseValues(path, setting.values)]),
+        enabledSettings.map(([path, setting]) => [path, parseValues(path, setting.values)]),
       ),
       keepsSeed: form.keepsSeed,
       // The consistency lab's stores have no Raft rules, and the dialog shows none for them.
@@ -160,7 +162,7 @@ export function parseSearchForm(
     resolveSearch(fullRequest);
     return fullRequest;
   });
-  return { defaults: usual, settings, request: request };
+  return { defaults, settings, request };
 }
 
 function catchSearchError<T>(action: () => T): T | SearchProblem {

@@ -43,7 +43,7 @@ export class SearchRunner {
   private checkedBatches = 0;
   private checkedRuns = 0;
 
-  /** Throws AskError. */
+  /** Throws `SearchRequestError`. */
   constructor(
     private request: SearchRequest,
     private readonly workerPool: {
@@ -142,15 +142,15 @@ export class SearchRunner {
       this.finish({ kind: 'found', runs: this.checkedRuns, report });
       return true;
     }
-    const all = [...this.reports.values()].sort(
+    const sortedReports = [...this.reports.values()].sort(
       (a, b) => compareResults(a.best, b.best) || a.batch - b.batch,
     );
-    const [first] = all;
+    const [first] = sortedReports;
     this.finish({
       kind: 'none',
       runs: this.checkedRuns,
       nearest: first !== undefined && first.best.near > 0 && first.best.near < 1 ? first : null,
-      ...mergeWarnings(all),
+      ...mergeWarnings(sortedReports),
     });
     return true;
   }

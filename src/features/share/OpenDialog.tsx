@@ -72,8 +72,8 @@ function openInBuilder(store: Store, { name, text, files = [] }: IncomingInput):
   window.location.hash = BUILDER_PAGE.link;
 }
 
-function openInManifestEditor(store: Store, arrived: IncomingInput): void {
-  changeView(store, { incoming: null, manifests: { kind: 'apply', arrived } });
+function openInManifestEditor(store: Store, input: IncomingInput): void {
+  changeView(store, { incoming: null, manifests: { kind: 'apply', arrived: input } });
 }
 
 /** A node dump or a scheduler message outside a scenario goes to the Pending tool. */

@@ -123,7 +123,7 @@ function FileBody() {
   const { store, library } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const id = useOrreryState(({ run }) => run?.input.scenario.id ?? '');
-  const count = useOrreryState(({ run }) => run?.input.actions.length ?? 0);
+  const actionCount = useOrreryState(({ run }) => run?.input.actions.length ?? 0);
   const labels = shareTexts[lang];
   const [changes, setChanges] = useState(true);
   const [status, setStatus] = useState('');
@@ -139,7 +139,7 @@ function FileBody() {
         <code>{name}</code>
         <code className="hint-text">{labels.run(name)}</code>
       </p>
-      {count > 0 && (
+      {actionCount > 0 && (
         <fieldset className="share-include">
           <legend className="label">{labels.include}</legend>
           <label>
@@ -148,7 +148,7 @@ function FileBody() {
               checked={changes}
               onChange={(event) => setChanges(event.currentTarget.checked)}
             />
-            {labels.changes} ({count})
+            {labels.changes} ({actionCount})
           </label>
         </fieldset>
       )}
@@ -197,7 +197,7 @@ function LinkBody({ link, what, onFile }: Props) {
   const [changes, setChanges] = useState(true);
   const [withLang, setWithLang] = useState(explicit?.lang ?? false);
   const [withTheme, setWithTheme] = useState(explicit?.theme ?? false);
-  const shared = useMemo(
+  const sharedLink = useMemo(
     () =>
       buildSharedLink(link, {
         what,
@@ -207,7 +207,7 @@ function LinkBody({ link, what, onFile }: Props) {
       }),
     [link, what, changes, withLang, withTheme, lang, theme],
   );
-  const appUrl = useLinkUrl(shared);
+  const appUrl = useLinkUrl(sharedLink);
   // Static preview pages are not built in development.
   const url = import.meta.env.DEV ? appUrl : toPreviewUrl(appUrl);
   const reach = getLinkReach(url.length);
@@ -286,7 +286,7 @@ function CopyButton(props: {
   readonly isMain?: boolean;
 }) {
   const labels = shareTexts[useOrreryState(({ view }) => view.lang)];
-  const [state, copy] = useCopy();
+  const [copyStatus, copy] = useCopy();
   // The link is built shortly after the dialog opens; an earlier click copies it as soon as it is
   // ready.
   const [isCopyPending, setCopyPending] = useState(false);
@@ -301,9 +301,9 @@ function CopyButton(props: {
       className={props.isMain === true ? 'btn primary' : 'btn'}
       onClick={() => setCopyPending(true)}
     >
-      {state === 'idle' ? props.label : labels[state]}
+      {copyStatus === 'idle' ? props.label : labels[copyStatus]}
       <span className="sr-only" role="status">
-        {state === 'idle' ? '' : labels[state]}
+        {copyStatus === 'idle' ? '' : labels[copyStatus]}
       </span>
     </button>
   );

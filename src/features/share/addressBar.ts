@@ -42,7 +42,7 @@ const WRITE_DEBOUNCE_MS = 400;
 const loadPacking = lazyImport(() => import('../../scenario/packBranches'));
 
 export function createAddressBar({ bar, store, session, library }: AddressBarDeps): AddressBar {
-  let latestTicket = 0;
+  let latestRequestId = 0;
   let lastHash = '';
   let openPromise: Promise<void> = Promise.resolve();
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -51,19 +51,19 @@ export function createAddressBar({ bar, store, session, library }: AddressBarDep
   /** Whether the next paused moment gets its own history entry. */
   let shouldPush = false;
   /** The connection to a live run's server. */
-  let live: LiveRun | null = null;
+  let liveRun: LiveRun | null = null;
 
   const isEmbed = () => store.getState().view.role === 'embed';
 
   async function openCurrentHash(extras: OpenExtras = {}): Promise<void> {
     const raw = bar.location.hash;
-    const ticket = ++latestTicket;
+    const requestId = ++latestRequestId;
     clearTimeout(timer);
     shouldPush = false;
     lastHash = raw;
     const parsed = await parseLink(raw);
     const resolution = await resolveLink(parsed, raw, library).catch(() => null);
-    if (ticket !== latestTicket) return;
+    if (requestId !== latestRequestId) return;
     if (resolution === null) {
       const { place } = store.getState();
       const notice = { kind: 'unfetched' } as const;
@@ -73,15 +73,15 @@ export function createAddressBar({ bar, store, session, library }: AddressBarDep
       return;
     }
     await applyResolution(resolution, extras);
-    if (ticket === latestTicket) writtenKey = getMomentKey(store.getState());
+    if (requestId === latestRequestId) writtenKey = getMomentKey(store.getState());
   }
 
   async function applyResolution(
     { place, view, opening, ...rest }: LinkResolution,
     { view: extraView, cameFrom }: OpenExtras,
   ): Promise<void> {
-    live?.close();
-    live = rest.live ?? null;
+    liveRun?.close();
+    liveRun = rest.live ?? null;
     const { run, branches } = store.getState();
     const isSameRun =
       opening !== null &&
@@ -109,7 +109,7 @@ export function createAddressBar({ bar, store, session, library }: AddressBarDep
         await session.compareWith(opening.beside);
       await session.waitUntilSettled();
     } else await session.open(opening);
-    if (live !== null) followLiveRun(live);
+    if (liveRun !== null) followLiveRun(liveRun);
     // Verification fails if the run is closed first, which needs no message.
     if (opening?.proof != null)
       await verifyFingerprint(opening.proof, opening.moment).catch(() => undefined);
@@ -119,7 +119,7 @@ export function createAddressBar({ bar, store, session, library }: AddressBarDep
   function followLiveRun(source: LiveRun): void {
     source.follow(
       (message) => session.follow(message.type === 'now' ? [] : [message.action], message.now),
-      () => live === source && session.pause(),
+      () => liveRun === source && session.pause(),
     );
     session.play();
   }
@@ -130,8 +130,8 @@ export function createAddressBar({ bar, store, session, library }: AddressBarDep
     moment: SeekTarget,
   ): Promise<void> {
     const { fingerprint, checksums } = claim;
-    const { run: shown, playback } = store.getState();
-    if (shown === null) return;
+    const { run: shownRun, playback } = store.getState();
+    if (shownRun === null) return;
     // A distant moment may still be computing, and the user may navigate elsewhere meanwhile.
     if (playback.state === 'seeking') {
       await session.waitUntilSettled();
@@ -140,9 +140,9 @@ export function createAddressBar({ bar, store, session, library }: AddressBarDep
     const { found, ok } = await session.query('proof', claim);
     if (ok) return;
     const { at } = store.getState().instant;
-    const departs = await session.query('checksumMismatch', { checksums });
+    const divergence = await session.query('checksumMismatch', { checksums });
     const { place } = store.getState();
-    if (place.page !== 'stage' || store.getState().run?.input !== shown.input) return;
+    if (place.page !== 'stage' || store.getState().run?.input !== shownRun.input) return;
     // A damaged link already has a notice, which explains the difference.
     if (place.notice !== null) return;
     const notice: FingerprintMismatch = {
@@ -153,7 +153,7 @@ export function createAddressBar({ bar, store, session, library }: AddressBarDep
       expected: fingerprint,
       actual: found,
       hasCheckpoints: checksums !== '',
-      divergence: departs,
+      divergence,
     };
     store.setState({ place: { ...place, notice } });
   }
@@ -179,14 +179,14 @@ export function createAddressBar({ bar, store, session, library }: AddressBarDep
     const state = store.getState();
     const momentKey = getMomentKey(state);
     if (momentKey === null || momentKey === writtenKey) return;
-    const [ticket, hashAtStart] = [latestTicket, bar.location.hash];
+    const [requestId, hashAtStart] = [latestRequestId, bar.location.hash];
     // The fingerprint query fails if the run is closed or crashes meanwhile.
     const link = await buildFingerprintedLink().catch(() => null);
     if (link === null) return;
     const hash = await formatLink(withStepLabel(link, state));
     if (getMomentKey(store.getState()) !== momentKey) return;
     // Do not overwrite a link that was followed meanwhile.
-    if (ticket !== latestTicket || hashAtStart !== bar.location.hash) return;
+    if (requestId !== latestRequestId || hashAtStart !== bar.location.hash) return;
     writtenKey = momentKey;
     lastHash = hash;
     // An iframe shares its history with the host page, so never push there.
@@ -271,9 +271,9 @@ function withStepLabel(link: Link, { place, run }: State): Link {
   const { step, ...view } = link.view;
   const isCurrentRoute =
     'route' in place && JSON.stringify(place.route) === JSON.stringify(link.route);
-  const number =
+  const stepLabel =
     step && run && isCurrentRoute ? getStepLabels(run.input.scenario)[step - 1] : undefined;
-  return number === undefined ? link : { ...link, view: { ...view, number } };
+  return stepLabel === undefined ? link : { ...link, view: { ...view, number: stepLabel } };
 }
 
 /** In a run that differs, the link's time and event count may not both match. */
@@ -354,8 +354,11 @@ export async function buildLink(state: State): Promise<Link> {
 
 /** Returns the workload that is drawn although something else is selected; '' if none. */
 function getPinnedWorkload(state: State): string {
-  const isImplied = findRootWorkload(state.instant.objects, formatSelection(state.selection) ?? '');
-  return !isImplied && getOpenPanelNames(state).includes('workload') ? state.workload : '';
+  const impliedWorkload = findRootWorkload(
+    state.instant.objects,
+    formatSelection(state.selection) ?? '',
+  );
+  return !impliedWorkload && getOpenPanelNames(state).includes('workload') ? state.workload : '';
 }
 
 /**
@@ -374,13 +377,14 @@ async function getBranchParams({ run, branches, beside }: State): Promise<Partia
   const packing = userBranches.length === 0 ? null : await loadPacking();
   const actions = packing?.packBranches(userBranches, scenarioBranches.size);
   const defaultBranch = scenarioBranches.size === 0 ? (userBranches.at(-1)?.name ?? 'A') : 'A';
-  const split = beside?.name ?? null;
+  const comparedBranch = beside?.name ?? null;
   return {
     ...(actions !== undefined && { actions }),
-    ...((branches.current !== defaultBranch || (scenarioBranches.size > 0 && split === null)) && {
+    ...((branches.current !== defaultBranch ||
+      (scenarioBranches.size > 0 && comparedBranch === null)) && {
       branch: branches.current,
     }),
-    ...(split !== null && { beside: split }),
+    ...(comparedBranch !== null && { beside: comparedBranch }),
   };
 }
 

@@ -26,8 +26,8 @@ export async function clampLinkView(
 ): Promise<ClampedLink> {
   const { t, step, number, focus, branch, beside, ...rest } = view;
   const clamps: LinkAdjustment[] = [];
-  const addClamp = (part: LinkAdjustment['part'], requested: string, instead: string) =>
-    clamps.push({ part, requested: requested, used: instead });
+  const addClamp = (part: LinkAdjustment['part'], requested: string, used: string) =>
+    clamps.push({ part, requested, used });
   const clamped: { -readonly [K in keyof LinkViewState]: LinkViewState[K] } = { ...rest };
 
   if (t !== undefined) {
@@ -38,11 +38,12 @@ export async function clampLinkView(
   // The summary counts as one more step.
   const length = scenario.lesson.length + (scenario.summary === null ? 0 : 1);
   if (number !== undefined) {
-    const numbers = getStepLabels(scenario);
+    const stepLabels = getStepLabels(scenario);
     const baseLabel = String(Math.max(1, Number.parseInt(number, 10)));
-    const found = [number, baseLabel].find((label) => numbers.includes(label)) ?? numbers.at(-1);
-    if (found !== undefined) clamped.step = numbers.indexOf(found) + 1;
-    if (found !== number) addClamp('step', number, found ?? '');
+    const matchedLabel =
+      [number, baseLabel].find((label) => stepLabels.includes(label)) ?? stepLabels.at(-1);
+    if (matchedLabel !== undefined) clamped.step = stepLabels.indexOf(matchedLabel) + 1;
+    if (matchedLabel !== number) addClamp('step', number, matchedLabel ?? '');
   } else if (step !== undefined && scenario.lesson.length > 0) {
     clamped.step = Math.min(Math.max(step, 1), length);
     if (clamped.step !== step) addClamp('step', String(step), String(clamped.step));
@@ -52,13 +53,13 @@ export async function clampLinkView(
     if (await entityMayExist(focus, scenario, forest)) clamped.focus = focus;
     else addClamp('f', focus.replace(/^\w+\//, ''), '');
   }
-  const letters = forest.list.map(({ name }) => name);
+  const branchNames = forest.list.map(({ name }) => name);
   if (branch !== undefined) {
-    if (letters.includes(branch)) clamped.branch = branch;
-    else addClamp('b', branch, letters[0] ?? 'A');
+    if (branchNames.includes(branch)) clamped.branch = branch;
+    else addClamp('b', branch, branchNames[0] ?? 'A');
   }
   if (beside !== undefined) {
-    if (letters.includes(beside)) clamped.beside = beside;
+    if (branchNames.includes(beside)) clamped.beside = beside;
     else addClamp('d', beside, '');
   }
   return { view: clamped, clamps };

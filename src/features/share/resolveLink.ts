@@ -44,7 +44,7 @@ export async function resolveLink(
   library: Library,
 ): Promise<LinkResolution> {
   const { route, view } = parsed.link;
-  const problems = parsed.problems.map(toNoticedProblem);
+  const problems = parsed.problems.map(toNoticeProblem);
   const notice = createBrokenNotice(problems, raw);
   switch (route.kind) {
     case 'gallery':
@@ -106,8 +106,8 @@ async function resolveLive(
     loadLiveRun(),
     loadScenarioReader(),
   ]);
-  const source = await connectToLiveRun(token);
-  const { document, seed, actions, now } = source.initial;
+  const liveRun = await connectToLiveRun(token);
+  const { document, seed, actions, now } = liveRun.initial;
   const parsedDocument = readDocument(document);
   if (!('scenario' in parsedDocument)) throw new Error('a server plays scenarios that can be read');
   const route = { kind: 'live', token, document } as const;
@@ -118,33 +118,38 @@ async function resolveLive(
     problems,
     raw,
   );
-  const run = { ...ORIGINAL_BRANCH, actions };
+  const branch = { ...ORIGINAL_BRANCH, actions };
   return {
     place,
     view: resolved.view,
     opening: resolved.opening && {
       ...resolved.opening,
       input: { scenario: parsedDocument.scenario, seed, actions, now },
-      forest: { list: [run], current: run.name },
+      forest: { list: [branch], current: branch.name },
       beside: null,
       moment: { at: Math.min(view.t ?? now, now) },
     },
-    live: source,
+    live: liveRun,
   };
 }
 
 async function resolveRun(
   route: RunRoute,
   scenario: Scenario,
-  requested: LinkViewState,
+  requestedView: LinkViewState,
   problems: readonly LinkNoticeProblem[],
   raw: string,
 ): Promise<LinkResolution> {
-  const { branches, findings } = await readBranches(requested.actions, scenario);
-  const initialForest = getInitialBranchSet(scenario, requested.lang ?? 'en', branches, undefined);
-  const { view, clamps } = await clampLinkView(requested, scenario, initialForest);
+  const { branches, findings } = await readBranches(requestedView.actions, scenario);
+  const initialForest = getInitialBranchSet(
+    scenario,
+    requestedView.lang ?? 'en',
+    branches,
+    undefined,
+  );
+  const { view, clamps } = await clampLinkView(requestedView, scenario, initialForest);
   const forest = { ...initialForest, current: view.branch ?? initialForest.current };
-  const documentProblems = findings.map(
+  const actionProblems = findings.map(
     ({ message, remedy }): LinkNoticeProblem => ({
       kind: 'invalid',
       part: 'a',
@@ -152,7 +157,7 @@ async function resolveRun(
     }),
   );
   const { panels, unknownNames } = parsePanelNames(view.panels ?? []);
-  const unknown = unknownNames.map(
+  const panelProblems = unknownNames.map(
     (name): LinkNoticeProblem => ({
       kind: 'invalid',
       part: 'p',
@@ -164,8 +169,8 @@ async function resolveRun(
     theme: view.theme !== undefined,
     rate: view.rate !== undefined,
   };
-  const notice = createRunNotice([...problems, ...unknown, ...documentProblems], raw, clamps);
-  const isLesson = hasScenes(scenario) && !needsExplore(requested);
+  const notice = createRunNotice([...problems, ...panelProblems, ...actionProblems], raw, clamps);
+  const isLesson = hasScenes(scenario) && !needsExplore(requestedView);
   return {
     place: isLesson
       ? { page: 'lesson', route, explicit, step: (view.step ?? 1) - 1, notice }
@@ -201,7 +206,7 @@ async function resolveRun(
   };
 }
 
-type Unpacked = {
+type UnpackedBranches = {
   readonly branches: readonly UnpackedBranch[];
   readonly findings: readonly { readonly message: string; readonly remedy: string }[];
 };
@@ -210,7 +215,7 @@ type Unpacked = {
  * The action parser includes every action definition, so it is loaded only for links that have
  * actions.
  */
-async function readBranches(packed: unknown, scenario: Scenario): Promise<Unpacked> {
+async function readBranches(packed: unknown, scenario: Scenario): Promise<UnpackedBranches> {
   if (packed === undefined) return { branches: [], findings: [] };
   const { unpackBranches } = await loadBranchReader();
   return unpackBranches(packed, scenario);
@@ -300,7 +305,7 @@ function createBrokenNotice(
   return problems.length === 0 ? null : { kind: 'broken', problems, raw };
 }
 
-function toNoticedProblem({ kind, part, message }: LinkProblem): LinkNoticeProblem {
+function toNoticeProblem({ kind, part, message }: LinkProblem): LinkNoticeProblem {
   return { kind, part, detail: message };
 }
 

@@ -11,13 +11,13 @@ import { LAST_POSITION_KEY, type LastPosition } from './restoreAfterReload';
  */
 export function savePositionOnLeave(store: Store, address: AddressBar): void {
   let preparedLink = '';
-  let ticket = 0;
+  let latestRequestId = 0;
   async function prepare(state: State): Promise<void> {
-    const ownTicket = ++ticket;
+    const requestId = ++latestRequestId;
     // A live run has no instant to return to.
     const hasMoment = 'route' in state.place && state.place.route.kind !== 'live' && state.run;
     const link = hasMoment ? await buildLink(state).then(formatLink, () => '') : '';
-    if (ownTicket === ticket) preparedLink = link.slice(1);
+    if (requestId === latestRequestId) preparedLink = link.slice(1);
   }
   const getLinkInputs = ({ place, run, branches, beside, selection, marks, view }: State) => [
     ...[place, run?.input, branches.current, branches.list, beside?.name],

@@ -124,10 +124,10 @@ function StateBreakpointForm() {
       .map(({ id }) => id)
       .join(' '),
   );
-  const [picked, setPicked] = useState('');
+  const [pickedEntity, setPickedEntity] = useState('');
   const [pickedState, setPickedState] = useState('');
   const members = names === '' ? [] : names.split(' ');
-  const entity = members.includes(picked) ? picked : (members[0] ?? '');
+  const entity = members.includes(pickedEntity) ? pickedEntity : (members[0] ?? '');
   const chart = usePlayerQuery('chart', entity === '' ? null : { entity }, entity);
   const states = (chart?.states ?? []).map(({ path }) => path);
   const state = states.includes(pickedState) ? pickedState : (states.at(-1) ?? '');
@@ -145,7 +145,7 @@ function StateBreakpointForm() {
         className="mono"
         aria-label={labels.entity}
         value={entity}
-        onChange={(event) => setPicked(event.target.value)}
+        onChange={(event) => setPickedEntity(event.target.value)}
       >
         {members.map((id) => (
           <option key={id}>{id}</option>
@@ -179,15 +179,15 @@ function BookmarkList() {
   const horizon = useOrreryState(getQuestionHorizon);
   const now = useOrreryState(({ instant }) => instant.at);
   const labels = bookmarkTexts[lang];
-  const shown = bookmarks.filter(({ at }) => horizon === null || at <= horizon);
-  const hiddenCount = bookmarks.length - shown.length;
+  const visibleBookmarks = bookmarks.filter(({ at }) => horizon === null || at <= horizon);
+  const hiddenCount = bookmarks.length - visibleBookmarks.length;
   const isHere = bookmarks.some(({ at }) => at === now);
   return (
     <div className="marks-bookmarks">
       <h2 className="label">{labels.bookmarks}</h2>
       {bookmarks.length === 0 && <p className="hint-text">{labels.noBookmarks}</p>}
       <ul className="plain">
-        {shown.map(({ at, label }) => (
+        {visibleBookmarks.map(({ at, label }) => (
           <li key={at}>
             <button
               type="button"
@@ -248,7 +248,7 @@ function EventSearch() {
   const matches = found ?? NO_MATCHES;
   const matchIndex = matches.indexOf(currentEvent);
 
-  const change = (to: string) =>
+  const setSearch = (to: string) =>
     store.setState(({ marks }) => ({ marks: { ...marks, search: to } }));
   const jump = (direction: 1 | -1) => {
     const id = findNextMatch(matches, currentEvent, direction);
@@ -256,7 +256,7 @@ function EventSearch() {
   };
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
     if (event.key === 'Enter') jump(event.shiftKey ? -1 : 1);
-    else if (event.key === 'Escape' && search !== '') change('');
+    else if (event.key === 'Escape' && search !== '') setSearch('');
     else return;
     event.preventDefault();
     event.stopPropagation();
@@ -275,7 +275,7 @@ function EventSearch() {
           spellCheck={false}
           placeholder={labels.searchHint}
           value={search}
-          onChange={(event) => change(event.target.value)}
+          onChange={(event) => setSearch(event.target.value)}
           onKeyDown={onKeyDown}
         />
         <button

@@ -87,7 +87,7 @@ export function Canvas({
         ))}
         {[...plotLayout.sketched, ...(computing === null ? [] : [computing])].map((stretch) => {
           const kind = stretch === computing ? 'computing' : 'sketched';
-          const labels = timelineTexts[lang][kind];
+          const label = timelineTexts[lang][kind];
           return (
             <HatchedRegion
               key={kind + stretch.x}
@@ -97,7 +97,7 @@ export function Canvas({
               height={frame.veil}
               middle={frame.veil / 2}
               fill={hatch}
-              text={estimateLabelWidth(labels, frame.font) < stretch.width ? labels : ''}
+              text={estimateLabelWidth(label, frame.font) < stretch.width ? label : ''}
             />
           );
         })}

@@ -366,9 +366,9 @@ function useExtras(): TimelineExtras | null {
     if (cachedExtras !== null) return;
     let isMounted = true;
     loadExtras().then(
-      ({ timelineExtras: parts }) => {
-        cachedExtras = parts;
-        if (isMounted) setExtras(parts);
+      ({ timelineExtras: loadedExtras }) => {
+        cachedExtras = loadedExtras;
+        if (isMounted) setExtras(loadedExtras);
       },
       // Offline, the timeline works without them.
       () => undefined,

@@ -38,10 +38,10 @@ export function computeEmphasis(
   found: readonly number[] | null,
 ): Emphasis {
   // Events hidden by an open question are ignored, so that even dimming reveals nothing.
-  const shown = new Map(
+  const shownEvents = new Map(
     events.filter(({ at }) => at <= plotLayout.end).map((event) => [event.id, event]),
   );
-  const isShown = (id: number) => shown.has(id);
+  const isShown = (id: number) => shownEvents.has(id);
   const matches = (found ?? []).filter(isShown);
   const visibleChain = chain !== null && isShown(chain.event) ? chain : null;
   const upstream =
@@ -61,7 +61,7 @@ export function computeEmphasis(
 
   const getAnchor = createAnchorFinder(plotLayout);
   const toSortedEvents = (ids: readonly number[]) =>
-    [...ids].sort((a, b) => a - b).flatMap((id) => shown.get(id) ?? []);
+    [...ids].sort((a, b) => a - b).flatMap((id) => shownEvents.get(id) ?? []);
   const effects = visibleChain === null ? [] : [visibleChain.event, ...downstream];
   return {
     roles,
@@ -195,14 +195,14 @@ function groupEventsByMark(
       getOwnMarkKey(event) ?? event.causes.map((id) => markKeyByEvent.get(id)).find(isDefined);
     if (key !== undefined) markKeyByEvent.set(event.id, key);
   }
-  const members = new Map<string, number[]>();
+  const eventsByMark = new Map<string, number[]>();
   for (const [id, key] of markKeyByEvent) {
-    const ids = members.get(key);
-    if (ids === undefined) members.set(key, [id]);
+    const ids = eventsByMark.get(key);
+    if (ids === undefined) eventsByMark.set(key, [id]);
     else ids.push(id);
   }
-  for (const ids of members.values()) ids.sort((a, b) => a - b);
-  return members;
+  for (const ids of eventsByMark.values()) ids.sort((a, b) => a - b);
+  return eventsByMark;
 }
 
 function isDefined(key: string | undefined): key is string {

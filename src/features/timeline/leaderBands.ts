@@ -23,8 +23,8 @@ export interface BandMark {
 
 const INDENT = 8;
 
-export function countBandRows(list: readonly LeaderStretch[]): number {
-  return list.reduce((max, { row, rows }) => Math.max(max, row + rows), 0);
+export function countBandRows(stretches: readonly LeaderStretch[]): number {
+  return stretches.reduce((max, { row, rows }) => Math.max(max, row + rows), 0);
 }
 
 /** The rows' geometry and font size. */
@@ -40,11 +40,11 @@ interface BandContext {
 }
 
 export function layoutBandMarks(
-  list: readonly LeaderStretch[],
+  stretches: readonly LeaderStretch[],
   { bands: { top, height, gap }, font }: BandStyle,
   { axis, width, lang }: BandContext,
 ): readonly BandMark[] {
-  const shown = list.filter(({ from, to }) => to >= axis.start && from <= axis.end);
+  const shown = stretches.filter(({ from, to }) => to >= axis.start && from <= axis.end);
   return shown.map((stretch): BandMark => {
     const left = Math.max(0, axis.toX(stretch.from, width));
     const right = Math.min(width, axis.toX(stretch.to, width));
@@ -138,24 +138,26 @@ export function computeLeaderStretches(
     leaders: bands.filter((band) => band.from <= span.from && (band.to ?? end) >= span.to),
     cut: cuts.find((cut) => cut.from <= span.from && (cut.to ?? end) >= span.to),
   }));
-  const needed = moments.map(({ leaders, cut }) => cut?.sides.length ?? leaders.length);
-  const rows = Math.min(maxRows, Math.max(1, ...needed));
+  const rowCounts = moments.map(({ leaders, cut }) => cut?.sides.length ?? leaders.length);
+  const rows = Math.min(maxRows, Math.max(1, ...rowCounts));
 
-  const finished: LeaderStretch[] = [];
-  let open: LeaderStretch[] = [];
+  const finishedStretches: LeaderStretch[] = [];
+  let openStretches: LeaderStretch[] = [];
   for (const { from, to, leaders, cut } of moments) {
     const slots =
       cut === undefined
-        ? getUnpartitionedSlots(leaders, rows, open)
+        ? getUnpartitionedSlots(leaders, rows, openStretches)
         : getPartitionedSlots(leaders, rows, cut.sides);
     const next = slots.map((slot) => {
-      const continued = open.find((before) => isSameSlot(before, slot));
+      const continued = openStretches.find((before) => isSameSlot(before, slot));
       return { ...slot, from: continued?.from ?? from, to };
     });
-    finished.push(...open.filter((before) => !next.some((slot) => isSameSlot(before, slot))));
-    open = next;
+    finishedStretches.push(
+      ...openStretches.filter((before) => !next.some((slot) => isSameSlot(before, slot))),
+    );
+    openStretches = next;
   }
-  return [...finished, ...open].sort((a, b) => a.from - b.from || a.row - b.row);
+  return [...finishedStretches, ...openStretches].sort((a, b) => a.from - b.from || a.row - b.row);
 }
 
 function getUnpartitionedSlots(
@@ -192,8 +194,10 @@ function getPartitionedSlots(
   sides: TimelineView['cuts'][number]['sides'],
 ): readonly BandSlot[] {
   const sideLeaders = sides.map((side) => {
-    const here = leaders.filter((band) => side.members.includes(getMemberName(band.member)));
-    const newest = here.sort((a, b) => b.term - a.term)[0];
+    const leadersOnSide = leaders.filter((band) =>
+      side.members.includes(getMemberName(band.member)),
+    );
+    const newest = leadersOnSide.sort((a, b) => b.term - a.term)[0];
     return { side, newest };
   });
   // With more sides than rows, prefer those that have a leader.

@@ -43,8 +43,8 @@ export function thinMarks(
   width: number,
   scale = 1,
 ): ThinnedMarks {
-  const drawn = lanes.map((lane) => mergeHeartbeats(mergeOverlapping(lane, scale)));
-  if (countMarks(drawn) <= MAX_MARKS) return indexMarks(drawn);
+  const groupsByLane = lanes.map((lane) => mergeHeartbeats(mergeOverlapping(lane, scale)));
+  if (countMarks(groupsByLane) <= MAX_MARKS) return indexMarks(groupsByLane);
   // Too dense for shapes, so draw bars. Only actions and errors keep their shapes.
   for (let pixels = 4; ; pixels *= 1.6) {
     const bars = lanes.map((lane) => toBars(lane, pixels, scale));

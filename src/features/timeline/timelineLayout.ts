@@ -79,23 +79,30 @@ export function layoutTimeline(input: TimelineLayoutInput): TimelineLayout {
   const plotWidth = hiddenFrom === null ? width : Math.round(width * (1 - HIDDEN_WIDTH_FRACTION));
   const frontier = Math.min(input.computedUntil ?? end, end);
   // The user's lane omits invisible follow-up events.
-  const known = timeline.events.filter(
+  const computedEvents = timeline.events.filter(
     (event) => event.at <= frontier && (event.visible || event.lane !== 'you'),
   );
   const ghosts = variant === 'study' ? getVisibleGhosts(input.ghosts ?? [], hiddenFrom) : [];
   const { start, detailed } = timeline;
   // Do not compress idle time if events were omitted, because gaps may not be idle.
-  const base = createTimelineAxis(known, ghosts, { start, frontier, end }, compress && !detailed);
+  const base = createTimelineAxis(
+    computedEvents,
+    ghosts,
+    { start, frontier, end },
+    compress && !detailed,
+  );
   const axis = getZoomedAxis({ base, width: plotWidth }, input.zoom ?? ZOOM_TO_FIT);
   const toX = (at: number) => axis.toX(at, plotWidth);
   const isFolded = (at: number) => axis.breaks.some(({ from, to }) => at > from && at < to);
   // Compute each position once; there may be ten thousand events.
-  const events = known.flatMap((event) => {
+  const events = computedEvents.flatMap((event) => {
     const x = isFolded(event.at) ? -1 : toX(event.at);
     return x >= 0 && x <= plotWidth ? [{ event, x }] : [];
   });
 
-  const usedLanes = input.lanes.filter((lane) => known.some((event) => event.lane === lane));
+  const usedLanes = input.lanes.filter((lane) =>
+    computedEvents.some((event) => event.lane === lane),
+  );
   const maxBandRows = variant === 'study' && usedLanes.length > 4 ? 2 : 3;
   const leaderStretches = computeLeaderStretches(
     timeline,
@@ -154,17 +161,21 @@ function toSpan(from: number, to: number): TimelineLayout['computing'] {
  * yet is never folded.
  */
 export function createTimelineAxis(
-  known: readonly EventView[],
+  computedEvents: readonly EventView[],
   ghosts: readonly GhostLane[],
   { start, frontier, end }: Readonly<Record<'start' | 'frontier' | 'end', number>>,
   compress: boolean,
 ): TimeAxis {
   if (!compress) return createLinearAxis(start, end);
-  const times = known.flatMap(({ at, visible }) => (visible ? [at] : []));
-  const unknown = frontier < end ? range(frontier, end, MIN_FOLDED_GAP_US) : [];
-  const others = ghosts.flatMap((ghost) => getGhostEvents(ghost, end).map(({ at }) => at));
-  const all = [...times, ...unknown, ...others];
-  return createCompressedAxis(others.length === 0 ? all : all.sort((a, b) => a - b), start, end);
+  const times = computedEvents.flatMap(({ at, visible }) => (visible ? [at] : []));
+  const uncomputedTimes = frontier < end ? range(frontier, end, MIN_FOLDED_GAP_US) : [];
+  const ghostTimes = ghosts.flatMap((ghost) => getGhostEvents(ghost, end).map(({ at }) => at));
+  const allTimes = [...times, ...uncomputedTimes, ...ghostTimes];
+  return createCompressedAxis(
+    ghostTimes.length === 0 ? allTimes : allTimes.sort((a, b) => a - b),
+    start,
+    end,
+  );
 }
 
 /** The vertical layout for a variant. Unused lanes give their space to the others. */

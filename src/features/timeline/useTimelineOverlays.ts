@@ -47,8 +47,8 @@ export function useTimelineOverlays(): TimelineOverlays & { readonly branch: str
   );
   const questions = useMemo(() => {
     if (run === null || free) return EMPTY;
-    const waiting = isWaiting ? horizon : null;
-    return getQuestionSigns(run.input.scenario.lesson, run.lesson.steps, guesses, waiting);
+    const openQuestionAt = isWaiting ? horizon : null;
+    return getQuestionSigns(run.input.scenario.lesson, run.lesson.steps, guesses, openQuestionAt);
   }, [run, guesses, isWaiting, horizon, free]);
   const found = useMemo(
     () =>
@@ -102,13 +102,13 @@ export function getQuestionSigns(
   lesson: readonly LessonStep[],
   steps: readonly ResolvedStep[],
   guesses: Guesses,
-  waiting: number | null,
+  openQuestionAt: number | null,
 ): readonly TimelineQuestion[] {
   return lesson.flatMap(({ ask }, index): readonly TimelineQuestion[] => {
     const at = steps[index]?.at ?? null;
     if (ask === null || at === null) return [];
     const guess = guesses[index];
-    const unanswered = at === waiting ? 'open' : 'ahead';
+    const unanswered = at === openQuestionAt ? 'open' : 'ahead';
     const answered = guess?.state === 'skipped' ? 'skipped' : 'answered';
     return [{ at, step: index + 1, state: guess === undefined ? unanswered : answered }];
   });

@@ -125,7 +125,7 @@ function parseMessage<T>(schema: v.GenericSchema<unknown, T>, text: string): T |
 }
 
 export interface PresenterSession {
-  show(showing: PresenterState): void;
+  show(presenterState: PresenterState): void;
   /** Tells followers that the class is over, and clears the retained messages on the broker. */
   end(): Promise<void>;
 }
@@ -168,26 +168,27 @@ export function startPresenting(
     },
   });
 
-  function signState(showing: PresenterState | null): string {
+  function signState(presenterState: PresenterState | null): string {
     // Based on the clock, so that it also increases across a reload.
     number = Math.max(number + 1, Date.now());
-    const body = JSON.stringify({ number, showing });
+    const body = JSON.stringify({ number, showing: presenterState });
     return `${publicKey}${bytesToHex(ed25519.sign(utf8ToBytes(body), key))}${body}`;
   }
 
-  function show(showing: PresenterState): void {
-    current = showing;
-    if (showing.poll !== '' && !polls.has(showing.poll)) polls.set(showing.poll, new Map());
+  function show(presenterState: PresenterState): void {
+    current = presenterState;
+    if (presenterState.poll !== '' && !polls.has(presenterState.poll))
+      polls.set(presenterState.poll, new Map());
     for (const old of [...polls.keys()].slice(0, -MAX_POLLS)) polls.delete(old);
-    const pieces = showing.link.split(/\?(.*)/s, 2).map((piece, i) => {
+    const pieces = presenterState.link.split(/\?(.*)/s, 2).map((piece, i) => {
       if (piece.length <= MAX_INLINE_CHARS) return piece;
       if (sent[i] !== piece) connection.publish(PAYLOAD_TOPICS[i] ?? '', piece, true);
       sent[i] = piece;
       return `@${digest(utf8ToBytes(piece))}`;
     });
-    connection.publish('state', signState({ ...showing, link: pieces.join('?') }), true);
+    connection.publish('state', signState({ ...presenterState, link: pieces.join('?') }), true);
     clearTimeout(repeatTimer);
-    repeatTimer = setTimeout(() => show(showing), STATE_REPEAT_MS);
+    repeatTimer = setTimeout(() => show(presenterState), STATE_REPEAT_MS);
   }
 
   const tallyTimer = setInterval(() => {
@@ -254,13 +255,13 @@ export function startFollowing(
   { room, voter }: { readonly room: string; readonly voter: string },
   listeners: {
     readonly line: (state: FollowState) => void;
-    readonly show: (showing: PresenterState) => void;
+    readonly show: (presenterState: PresenterState) => void;
   },
 ): FollowerSession {
   const payloads = new Map<string, string>();
   let ownVote = { poll: '', choice: '' };
-  let newest = 0;
-  let waiting: PresenterState | null = null;
+  let newestNumber = 0;
+  let pendingState: PresenterState | null = null;
   let state: FollowState = 'connecting';
   let timeoutTimer: ReturnType<typeof setTimeout> | undefined;
 
@@ -276,13 +277,13 @@ export function startFollowing(
 
   /** Delivers the pending state once all payloads that it refers to have arrived. */
   function deliverWhenComplete(): void {
-    if (waiting === null) return;
-    const pieces = waiting.link
+    if (pendingState === null) return;
+    const pieces = pendingState.link
       .split(/\?(.*)/s, 2)
       .map((piece) => (piece.startsWith('@') ? payloads.get(piece.slice(1)) : piece));
     if (pieces.includes(undefined)) return;
-    listeners.show({ ...waiting, link: pieces.join('?') });
-    waiting = null;
+    listeners.show({ ...pendingState, link: pieces.join('?') });
+    pendingState = null;
   }
 
   const connection = connectToBroker(broker, room, ['state', ...PAYLOAD_TOPICS], {
@@ -300,15 +301,16 @@ export function startFollowing(
       // whole class.
       if (getSigningRoom(text) !== room) return;
       const body = text.slice(192);
-      if ((parseMessage(sequenceSchema, body)?.number ?? Number.POSITIVE_INFINITY) <= newest)
+      if ((parseMessage(sequenceSchema, body)?.number ?? Number.POSITIVE_INFINITY) <= newestNumber)
         return;
       const message = parseMessage(stateSchema, body);
       if (message === null) return setState('unreadable');
       // A presenter that was away or has just started has not received the vote.
-      if (newest === 0 || message.number - newest > 1.5 * STATE_REPEAT_MS) publishVote();
-      newest = message.number;
+      if (newestNumber === 0 || message.number - newestNumber > 1.5 * STATE_REPEAT_MS)
+        publishVote();
+      newestNumber = message.number;
       setState(message.showing === null ? 'over' : 'connected');
-      waiting = message.showing;
+      pendingState = message.showing;
       deliverWhenComplete();
     },
   });

@@ -52,7 +52,7 @@ export interface LinkViewState {
   readonly free?: true;
   /** User actions as plain data; the caller validates them. */
   readonly actions?: unknown;
-  /** The world's fingerprint at the linked moment; `engine` is the version that computed it. */
+  /** The trace's fingerprint at the linked moment; `engine` is the version that computed it. */
   readonly fingerprint?: string;
   readonly engine?: string;
   /**

@@ -117,7 +117,7 @@ function parsePastedCommandLine(line: unknown): unknown {
   return Object.fromEntries(flags);
 }
 
-export const tokenFile = v.pipe(
+export const tokenFileSchema = v.pipe(
   v.string('write the lines of the file: token,user,uid,"group1,group2"'),
   v.maxLength(20_000),
 );
@@ -129,7 +129,7 @@ const omitStages = v.optional(
 export const AUDIT_LEVELS = ['None', 'Metadata', 'Request', 'RequestResponse'] as const;
 
 /** Accepts a real audit.k8s.io Policy. The first rule that matches a request applies. */
-export const auditPolicy = v.strictObject({
+export const auditPolicySchema = v.strictObject({
   apiVersion: v.optional(v.literal('audit.k8s.io/v1')),
   kind: v.optional(v.literal('Policy')),
   omitStages,
@@ -157,7 +157,7 @@ export const auditPolicy = v.strictObject({
     v.minLength(1, 'write at least one rule, such as { level: Metadata }'),
   ),
 });
-export type AuditPolicy = v.InferOutput<typeof auditPolicy>;
+export type AuditPolicy = v.InferOutput<typeof auditPolicySchema>;
 export type AuditRule = AuditPolicy['rules'][number];
 
 /** Flags that make the server read a token file or audit policy that the scenario provides. */

@@ -77,7 +77,7 @@ function createInitialState(
     epoch,
     seed,
     release,
-    machine: apiserver.machines[at] as ApiServerHost, // there is one host per name
+    machine: apiserver.machines[at] as ApiServerHost, // There is one host per name.
     options: DEFAULT_SERVER_OPTIONS,
     failure: null,
     etcd: {

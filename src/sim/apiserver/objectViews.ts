@@ -205,7 +205,7 @@ function buildObjectView(object: KubeObject): ObjectView | null {
     case 'Node':
       return buildNodeView(object as Node);
     default:
-      return buildListedView(object as ListedObject); // or a kind that has no summary
+      return buildListedView(object as ListedObject); // A kind without a summary yields null.
   }
 }
 

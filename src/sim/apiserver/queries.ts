@@ -147,26 +147,21 @@ function findConflicts(
           uid !== metadata.uid &&
           name === metadata.name &&
           namespace === metadata.namespace &&
-          containers.some((candidate) => isRunning(candidate, at)),
+          containers.some((other) => isRunning(other, at)),
       );
       return hasDuplicate ? getShortName(id) : [];
     });
   if (kind !== 'PodDisruptionBudget') return [];
   const neighbors = listStoredObjects(getNewestStore(listMembers(world))).filter(
-    (candidate) =>
-      candidate.metadata.namespace === metadata.namespace &&
-      candidate.metadata.uid !== metadata.uid,
+    (other) =>
+      other.metadata.namespace === metadata.namespace && other.metadata.uid !== metadata.uid,
   );
   const selectsPod = (budget: object, pod: KubeObject) =>
     selectorMatches((budget as PodDisruptionBudget).spec.selector, pod.metadata.labels);
-  const pods = neighbors.filter(
-    (candidate) => candidate.kind === 'Pod' && selectsPod(rest, candidate),
-  );
+  const pods = neighbors.filter((other) => other.kind === 'Pod' && selectsPod(rest, other));
   return neighbors
-    .filter(
-      (candidate) => candidate.kind === kind && pods.some((pod) => selectsPod(candidate, pod)),
-    )
-    .map((candidate) => candidate.metadata.name);
+    .filter((other) => other.kind === kind && pods.some((pod) => selectsPod(other, pod)))
+    .map((other) => other.metadata.name);
 }
 
 /** A response sent by an API server. */
@@ -190,8 +185,8 @@ function getRecentResponses(
   for (let event = step - 1; event >= 0 && responses.length < MAX_RESULTS; event -= 1) {
     const { to, at, notes } = history.event(event) ?? { to: '', at: 0, notes: [] };
     if (to !== id) continue;
-    for (const { reason: createReason, data } of notes) {
-      if (createReason !== 'replied') continue;
+    for (const { reason, data } of notes) {
+      if (reason !== 'replied') continue;
       const { request, method, path, code } = data as unknown as RepliedNote; // every `replied` note has this shape
       if (path.includes('/leases')) continue;
       const client = request.slice(0, request.indexOf('#'));
@@ -222,8 +217,8 @@ function searchAuditLog(
   for (let event = step - 1; event >= 0 && entries.length < MAX_RESULTS; event -= 1) {
     const { to, at, notes } = history.event(event) ?? { to: '', at: 0, notes: [] };
     if (to !== id) continue;
-    for (const { reason: createReason, data } of notes.toReversed())
-      if (createReason === 'audited' && JSON.stringify(data).includes(word))
+    for (const { reason, data } of notes.toReversed())
+      if (reason === 'audited' && JSON.stringify(data).includes(word))
         entries.push({ at, line: data as AuditEvent });
   }
   return entries.slice(0, MAX_RESULTS);
@@ -264,11 +259,11 @@ function listObjectEvents(
         (namespace === undefined || involved.namespace === namespace),
     )
     .map((kubeEvent) => {
-      const { type, reason: createReason, message, count, series, metadata } = kubeEvent;
+      const { type, reason, message, count, series, metadata } = kubeEvent;
       return {
         name: metadata.name,
         type,
-        reason: createReason,
+        reason,
         message,
         count: series?.count ?? count ?? 1,
         ...locateKubeEvent(moment, kubeEvent, epoch),

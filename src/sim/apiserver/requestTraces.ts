@@ -112,11 +112,11 @@ function tracePendingRequest(
   );
 }
 
-function captureTrace(request: ApiRequest, play: () => void): RequestTrace | null {
+function captureTrace(request: ApiRequest, replay: () => void): RequestTrace | null {
   let trace: RequestTrace | null = null;
   observeReplies((inFlight, reply) => {
     if (inFlight.request.id === request.id) trace = buildTrace(request, inFlight, reply);
-  }, play);
+  }, replay);
   return trace;
 }
 
@@ -251,15 +251,15 @@ function listRequests({ history, step, world }: QueryContext, { among, search }:
 export function queryPipeline(moment: QueryContext, query: PipelineQuery) {
   const { history } = moment;
   const requests = listRequests(moment, query);
-  const byId = (requestId = '') =>
+  const findArrivalById = (requestId = '') =>
     requestId === '' ? undefined : findLastArrival(moment, ({ id }) => id === requestId);
   const isUnfiltered = query.among === 'all' && query.search === '';
-  const chosen = byId(query.request);
+  const chosen = findArrivalById(query.request);
   const inTransit = chosen === undefined && isUnfiltered ? traceRequestInTransit(moment) : null;
   const arrival =
     chosen ??
     (isUnfiltered ? findLastArrival(moment, isFromKubectl) : undefined) ??
-    byId(requests[0]?.id);
+    findArrivalById(requests[0]?.id);
   if (inTransit !== null || arrival === undefined)
     return { requests, trace: inTransit, variant: null, option: '', options: [] as string[] };
   const trace = getRequestTrace(moment, arrival.request);

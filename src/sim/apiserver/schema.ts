@@ -7,12 +7,12 @@ import { integer, name } from '../valueSchemas';
 import {
   AUDIT_FILE_FLAGS,
   applyFlagChanges,
-  auditPolicy,
+  auditPolicySchema,
   commandLineSchema,
   FLAG_NAMES,
   type Flags,
   TOKEN_FILE_FLAGS,
-  tokenFile,
+  tokenFileSchema,
 } from './commandLine';
 import type { ApiServerSpec } from './types';
 
@@ -37,8 +37,8 @@ export const apiserverSchema = v.pipe(
     flags: v.optional(commandLine, {}),
     /** Additional flags for individual servers, by server name. */
     flagsOf: v.optional(v.record(name, commandLine), {}),
-    tokens: v.optional(tokenFile),
-    audit: v.optional(auditPolicy),
+    tokens: v.optional(tokenFileSchema),
+    audit: v.optional(auditPolicySchema),
   }),
   v.forward(
     v.check(

@@ -157,23 +157,24 @@ export function buildTrace(
   const info = parseRequestInfo(request);
   const { verb, namespace, resource, subresource } = info;
   const stages = listStages(['get', 'list', 'watch'].includes(verb));
-  const reached = stages.indexOf(inFlight?.stage as TraceStage); // -1 if the request is not in a server
-  const end = inFlight && reply && isStorageError(inFlight, reply) ? stages.length - 1 : reached;
+  const reachedIndex = stages.indexOf(inFlight?.stage as TraceStage); // -1 if the request is not in a server
+  const lastIndex =
+    inFlight && reply && isStorageError(inFlight, reply) ? stages.length - 1 : reachedIndex;
   const steps = stages.map((stage, i): RequestTrace['steps'][number] => {
-    if (inFlight === undefined || i > end)
+    if (inFlight === undefined || i > lastIndex)
       return { stage, outcome: 'ahead', facts: [], changes: [] };
-    const isComplete = i < end || (reply !== undefined && reply.code < 400);
-    const facts = getStageFacts(stage, inFlight, i === end, reply).filter((fact): fact is string =>
-      Boolean(fact),
+    const isComplete = i < lastIndex || (reply !== undefined && reply.code < 400);
+    const facts = getStageFacts(stage, inFlight, i === lastIndex, reply).filter(
+      (fact): fact is string => Boolean(fact),
     );
     const haltedOutcome = reply === undefined ? 'waiting' : 'stopped';
-    const isSkipped = i >= reached && i < end && inFlight.tries === 0;
+    const isSkipped = i >= reachedIndex && i < lastIndex && inFlight.tries === 0;
     const changes = getStageDiffs(stage, inFlight);
-    const passed =
+    const completedOutcome =
       (isSkipped || CONDITIONAL_STAGES.includes(stage)) && facts.length + changes.length === 0
         ? 'idle'
         : 'passed';
-    return { stage, outcome: isComplete ? passed : haltedOutcome, facts, changes };
+    return { stage, outcome: isComplete ? completedOutcome : haltedOutcome, facts, changes };
   });
   return {
     ...{ id, method, path, verb, namespace, steps },
@@ -186,8 +187,8 @@ export function buildTrace(
     resource: info.isResource ? `${resource}${subresource && '/'}${subresource}` : info.path,
     name: info.name || getNameFromBody(request),
     detail: describePodDetail(request.body),
-    decisions: end < stages.indexOf('authorization') ? [] : (inFlight?.decisions ?? []),
-    stage: stages[end] ?? null,
+    decisions: lastIndex < stages.indexOf('authorization') ? [] : (inFlight?.decisions ?? []),
+    stage: stages[lastIndex] ?? null,
     rejectedBy: inFlight?.refusedBy ?? '',
     response:
       inFlight === undefined || reply === undefined ? null : describeResponse(inFlight, reply),
@@ -221,7 +222,7 @@ function getStageFacts(
 ): readonly (string | false | undefined)[] {
   const { request, info, identity, user, decisions = [], kind, flow } = inFlight;
   const { headers = {} } = request;
-  const fact = (name: string, value: string | undefined) => value && `${name}: ${value}`;
+  const formatFact = (name: string, value: string | undefined) => value && `${name}: ${value}`;
   const decisionLines = decisions
     .toReversed()
     .map(
@@ -231,45 +232,48 @@ function getStageFacts(
   switch (stage) {
     case 'cors':
       return [
-        fact('origin', headers.origin),
-        fact(ALLOW_ORIGIN, (inFlight.headers ?? reply?.headers)?.[ALLOW_ORIGIN]),
+        formatFact('origin', headers.origin),
+        formatFact(ALLOW_ORIGIN, (inFlight.headers ?? reply?.headers)?.[ALLOW_ORIGIN]),
       ];
     case 'authentication':
       return [
         identity?.error,
-        fact('user', identity?.user?.name),
-        fact('groups', identity?.user?.groups.join(', ')),
-        fact('by', identity?.by),
+        formatFact('user', identity?.user?.name),
+        formatFact('groups', identity?.user?.groups.join(', ')),
+        formatFact('by', identity?.by),
       ];
     case 'audit':
-      return [fact('audit-id', inFlight.headers?.['audit-id'])];
+      return [formatFact('audit-id', inFlight.headers?.['audit-id'])];
     case 'impersonation':
       if (isLast) return decisionLines.toReversed();
       return 'impersonate-user' in headers
-        ? [fact('user', user?.name), fact('groups', user?.groups.join(', '))]
+        ? [formatFact('user', user?.name), formatFact('groups', user?.groups.join(', '))]
         : [];
     case 'fairness':
       return [
-        fact('level', flow?.level),
-        fact('FlowSchema', flow?.schema),
-        fact('flow', flow?.distinguisher),
+        formatFact('level', flow?.level),
+        formatFact('FlowSchema', flow?.schema),
+        formatFact('flow', flow?.distinguisher),
       ];
     case 'authorization':
       return decisionLines;
     case 'routing':
       return [kind === null ? info.path : `${kind.apiVersion} ${kind.kind} ${info.subresource}`];
     case 'negotiation':
-      return [fact('content-type', headers['content-type']), fact('accept', headers.accept)];
+      return [
+        formatFact('content-type', headers['content-type']),
+        formatFact('accept', headers.accept),
+      ];
     case 'decoding':
       return [
-        fact('kind', inFlight.sent?.kind),
-        fact('fieldValidation', info.query.fieldValidation),
+        formatFact('kind', inFlight.sent?.kind),
+        formatFact('fieldValidation', info.query.fieldValidation),
       ];
     case 'naming':
-      return [fact('namespace', info.namespace), fact('name', info.name)];
+      return [formatFact('namespace', info.namespace), formatFact('name', info.name)];
     case 'mutation':
     case 'admission':
-      return [isLast && fact('plugin', inFlight.refusedBy || inFlight.paused?.plugin)];
+      return [isLast && formatFact('plugin', inFlight.refusedBy || inFlight.paused?.plugin)];
     case 'validation':
       return isLast
         ? (details?.causes ?? []).map(({ field, message }) => `${field}: ${message}`)
@@ -277,8 +281,8 @@ function getStageFacts(
     case 'storage':
     case 'reading':
       return [
-        fact('dryRun', info.query.dryRun),
-        fact('resourceVersion', metadata?.resourceVersion),
+        formatFact('dryRun', info.query.dryRun),
+        formatFact('resourceVersion', metadata?.resourceVersion),
       ];
   }
 }
@@ -344,9 +348,9 @@ function diffJson(before: unknown, after: unknown, path: string): string[] {
         Array.isArray(after) ? `${path}[${key}]` : `${path}${path && '.'}${key}`,
       ),
     );
-  const line = (sign: string, value: unknown) =>
+  const formatLine = (sign: string, value: unknown) =>
     value === undefined ? [] : [`${sign} ${path}: ${formatInline(value)}`];
-  return [...line('-', before), ...line('+', after)];
+  return [...formatLine('-', before), ...formatLine('+', after)];
 }
 
 function isObjectOrArray(value: unknown): value is Readonly<Record<string, unknown>> {

@@ -12,7 +12,7 @@ import {
   KILLED,
   RETRY_BACKOFF_MICROS,
   sendRequest,
-  setTimer,
+  setPodTimer,
   shouldRetry,
 } from './operations';
 import {
@@ -49,7 +49,7 @@ function handleEvent(ctx: ClientContext, body: ClientBody): void {
   const { spec, members } = ctx.client;
   switch (body.type) {
     case 'START':
-      if (spec.loop !== 'none') setTimer(ctx, 'loop', spec.start, { type: 'LOOP' });
+      if (spec.loop !== 'none') setPodTimer(ctx, 'loop', spec.start, { type: 'LOOP' });
       return;
     case 'SEND': {
       const { operation, to } = body;
@@ -103,7 +103,7 @@ function sendLoopRequest(ctx: ClientContext): void {
     spec.member === 'any' ? (members[looped % members.length] ?? 'leader') : spec.member;
   ctx.client.looped += 1;
   sendOperation(ctx, { operation, to: `etcd/${member}`, timeout: spec.timeout }, true);
-  if (spec.loop === 'open') setTimer(ctx, 'loop', spec.every, { type: 'LOOP' });
+  if (spec.loop === 'open') setPodTimer(ctx, 'loop', spec.every, { type: 'LOOP' });
 }
 
 function sendOperation(
@@ -124,7 +124,7 @@ function sendOperation(
     looped,
   };
   sendRequest(ctx, to, `${ctx.event.to}#${number}`, operation, deadline);
-  if (timeout !== null) setTimer(ctx, `giveup/${number}`, timeout, { type: 'GIVE_UP', number });
+  if (timeout !== null) setPodTimer(ctx, `giveup/${number}`, timeout, { type: 'GIVE_UP', number });
   ctx.client.waiting = [...ctx.client.waiting, pending];
 }
 
@@ -162,7 +162,7 @@ function handleResponse(ctx: ClientContext, body: ResponseBody): void {
   } else if (body.ok)
     finishOperation(ctx, pending, 'ok', pending.operation.op === 'get' ? (body.value ?? '') : 'OK');
   else if (pending.deadline !== null && shouldRetry(pending.operation, body, pending.retries))
-    setTimer(ctx, `again/${body.id}`, RETRY_BACKOFF_MICROS, { type: 'AGAIN', id: body.id });
+    setPodTimer(ctx, `again/${body.id}`, RETRY_BACKOFF_MICROS, { type: 'AGAIN', id: body.id });
   else
     finishOperation(
       ctx,

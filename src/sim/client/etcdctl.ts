@@ -22,7 +22,7 @@ import {
   RETRY_BACKOFF_MICROS,
   sendLocal,
   sendRequest,
-  setTimer,
+  setPodTimer,
   shouldRetry,
 } from './operations';
 import { endCommandStreams, openWatch, sendKeepAlive } from './streams';
@@ -164,12 +164,12 @@ function reportOutput(
   finishOperation(ctx, { ...operation, to: to || operation.to }, outcome, text, code);
 }
 
-function endCommand(ctx: ClientContext, command: EtcdctlCommand, ending: CtlExit): void {
+function endCommand(ctx: ClientContext, command: EtcdctlCommand, exit: CtlExit): void {
   const { client } = ctx;
   client.commands = client.commands.filter(({ number }) => number !== command.number);
   endCommandStreams(ctx, command.number);
-  if (ending === null && client.waiting.every(({ number }) => number !== command.number)) return;
-  const { text = '', isError, answer, kv } = ending ?? {};
+  if (exit === null && client.waiting.every(({ number }) => number !== command.number)) return;
+  const { text = '', isError, answer, kv } = exit ?? {};
   const failure = kv === undefined ? 'failed' : getErrorOutcome({ op: 'kv', kv }, text);
   reportOutput(ctx, command, isError ? failure : 'ok', text, answer?.grpc);
 }
@@ -205,7 +205,7 @@ function sendStepRequests(
     requests[0]?.kv.op === 'authLogin' && (timeout !== null || isLongRunning(before.call));
   const remaining = isLogin ? before.call.dialTimeout : deadline && Math.max(0, deadline - now);
   if (remaining === null) ctx.effects.push(cancelTimer(`giveup/${number}`));
-  else setTimer(ctx, `giveup/${number}`, remaining, { type: 'GIVE_UP', number });
+  else setPodTimer(ctx, `giveup/${number}`, remaining, { type: 'GIVE_UP', number });
 }
 
 /** Finds the unanswered request with this ID, and its command. */
@@ -258,7 +258,7 @@ function dispatchRequest(ctx: ClientContext, id: string, failed = ''): void {
     command.shell.endpoints.map((endpoint) => toMemberId(parseEndpointHost(endpoint))),
   ))
     if (member !== failed) sendLocal(ctx, member, `${id}${CONNECT_ID_SUFFIX}`, { op: 'connect' });
-  setTimer(ctx, `again/${id}`, REDIAL_DELAY_MICROS, { type: 'AGAIN', id });
+  setPodTimer(ctx, `again/${id}`, REDIAL_DELAY_MICROS, { type: 'AGAIN', id });
 }
 
 export function resendCommandRequest(ctx: ClientContext, id: string): void {
@@ -281,7 +281,7 @@ function retryRequest(
   const [{ to }, { id, retries }] = found;
   updateRequest(ctx, found, { retries: retries + 1 }, hasOtherEndpoints(found) ? '' : to);
   if (hasOtherEndpoints(found)) dispatchRequest(ctx, id, to);
-  else setTimer(ctx, `again/${id}`, after, { type: 'AGAIN', id });
+  else setPodTimer(ctx, `again/${id}`, after, { type: 'AGAIN', id });
 }
 
 /** The request never reached a server, so any request may be resent (WaitForReady). */

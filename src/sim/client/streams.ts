@@ -9,7 +9,7 @@ import {
   createOperation,
   finishOperation,
   sendLocal,
-  setTimer,
+  setPodTimer,
 } from './operations';
 import type { ClientContext, ClientWatch, KeepAlive } from './types';
 
@@ -98,10 +98,10 @@ function handleWatchEvents(ctx: ClientContext, watch: ClientWatch, body: WatchRe
 }
 
 /** Pings an idle watch connection, or reopens the watch if the previous ping went unanswered. */
-export function pingWatch(ctx: ClientContext, number: number, sent: boolean): void {
+export function pingWatch(ctx: ClientContext, number: number, isPingSent: boolean): void {
   const watch = ctx.client.watches.find((candidate) => candidate.number === number);
   if (watch === undefined || watch.state === 'canceled') return;
-  if (sent) {
+  if (isPingSent) {
     reopenWatch(ctx, watch);
     return;
   }
@@ -132,9 +132,9 @@ function schedulePing(
   ctx: ClientContext,
   { number }: ClientWatch,
   delay: number,
-  sent = false,
+  isPingSent = false,
 ): void {
-  setTimer(ctx, `ping/${number}`, delay, { type: 'PING', number, sent });
+  setPodTimer(ctx, `ping/${number}`, delay, { type: 'PING', number, sent: isPingSent });
 }
 
 function emitWatchNote(
@@ -176,7 +176,7 @@ export function sendKeepAlive(ctx: ClientContext, options: Omit<KeepAlive, 'requ
   const others = ctx.client.keepAlives.filter((renewal) => renewal.lease !== lease);
   ctx.client.keepAlives = [...others, { ...options, request }];
   sendLocal(ctx, to, request, { op: 'leaseKeepAlive', id: lease });
-  setTimer(ctx, `keep/${lease}`, KEEP_ALIVE_RETRY_MICROS, { type: 'KEEP_ALIVE', lease });
+  setPodTimer(ctx, `keep/${lease}`, KEEP_ALIVE_RETRY_MICROS, { type: 'KEEP_ALIVE', lease });
 }
 
 /**
@@ -235,7 +235,7 @@ export function handleKeepAliveResponse(
   client.keepAlives = client.keepAlives.map((other) =>
     other === renewal ? { ...renewal, to: event.from, request: '', ...session } : other,
   );
-  setTimer(ctx, `keep/${renewal.lease}`, Math.floor(ttl / 3), {
+  setPodTimer(ctx, `keep/${renewal.lease}`, Math.floor(ttl / 3), {
     type: 'KEEP_ALIVE',
     lease: renewal.lease,
   });

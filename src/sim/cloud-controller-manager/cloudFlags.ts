@@ -67,13 +67,13 @@ export function parseCloudFlags(
   const line = Object.fromEntries(
     CLOUD_FLAGS.flatMap((name) => (rest[name] === undefined ? [] : [[name, rest[name]]])),
   );
-  const [shared, cloudValues] = [
+  const [managerFlags, cloudValues] = [
     parseManagerFlags(line, release),
     parseFlags(CLOUD_FLAG_PARSERS, line),
   ];
   if (typeof cloudValues === 'string') return cloudValues;
-  if (typeof shared === 'string') return shared;
-  const flags = { ...shared, ...cloudValues, controllers: parseList(controllers) };
+  if (typeof managerFlags === 'string') return managerFlags;
+  const flags = { ...managerFlags, ...cloudValues, controllers: parseList(controllers) };
   const errors = flags.controllers
     .map(resolveControllerName)
     .filter((name) => !['*', ...CONTROLLER_ALIASES.values()].includes(name))

@@ -28,7 +28,7 @@ import { type CloudMachine, PROVIDER_NODE_LABELS, UNINITIALIZED_TAINT } from './
 const SHUTDOWN_TAINT = { key: 'node.cloudprovider.kubernetes.io/shutdown', effect: 'NoSchedule' };
 
 function hasTaint({ spec }: Node, { key }: { readonly key: string }): boolean {
-  return spec?.taints?.some((item) => item.key === key) === true;
+  return spec?.taints?.some((taint) => taint.key === key) === true;
 }
 
 function getInstanceRef({ metadata, spec }: Node) {
@@ -134,10 +134,13 @@ function getNodeAddresses(
     : [...addresses, ...(status?.addresses?.filter(isHostname) ?? [])];
   const providedIps =
     metadata.annotations?.['alpha.kubernetes.io/provided-node-ip']?.split(',') ?? [];
-  const chosen = providedIps.map((ip) => all.filter(({ address }) => address === ip));
-  if (chosen.some(({ length }) => length === 0)) return null;
-  const preferred = chosen.flat();
-  return [...preferred, ...all.filter(({ type }) => preferred.every((item) => item.type !== type))];
+  const matchesByIp = providedIps.map((ip) => all.filter(({ address }) => address === ip));
+  if (matchesByIp.some(({ length }) => length === 0)) return null;
+  const preferred = matchesByIp.flat();
+  return [
+    ...preferred,
+    ...all.filter(({ type }) => preferred.every((other) => other.type !== type)),
+  ];
 }
 
 function* updateNodeAddresses(node: Node, machine: CloudMachine): SyncTask {
@@ -150,7 +153,7 @@ function* updateNodeAddresses(node: Node, machine: CloudMachine): SyncTask {
 
 function* refreshAddresses({ caches }: SyncContext<null>): SyncTask {
   for (const node of listCached(caches, 'nodes').filter(
-    (item) => !hasTaint(item, UNINITIALIZED_TAINT),
+    (candidate) => !hasTaint(candidate, UNINITIALIZED_TAINT),
   )) {
     const { error, body } = yield* callCloud('InstanceMetadata', getInstanceRef(node));
     if (error === '') yield* updateNodeAddresses(node, body);
@@ -180,17 +183,17 @@ export const cloudNodeLifecycleController = defineController({
 
 function* checkInstance(ctx: SyncContext<null>, node: Node): SyncTask {
   const { name, uid } = node.metadata;
-  const exists = yield* callCloud('InstanceExists', getInstanceRef(node));
-  if (exists.error !== '') return;
-  if (!exists.body) {
+  const existsReply = yield* callCloud('InstanceExists', getInstanceRef(node));
+  if (existsReply.error !== '') return;
+  if (!existsReply.body) {
     ctx.note('machineMissing', { node: name });
     const message = `Deleting node ${name} because it does not exist in the cloud provider`;
     ctx.recordEvent({ kind: 'Node', name, uid }, 'Normal', 'DeletingNode', message);
     yield* callApi({ ...buildGetRequest('nodes', name), method: 'DELETE' });
     return;
   }
-  const isOff = yield* callCloud('InstanceShutdown', getInstanceRef(node));
-  if (isOff.error !== '' || !isOff.body || hasTaint(node, SHUTDOWN_TAINT)) return;
+  const shutdownReply = yield* callCloud('InstanceShutdown', getInstanceRef(node));
+  if (shutdownReply.error !== '' || !shutdownReply.body || hasTaint(node, SHUTDOWN_TAINT)) return;
   ctx.note('machineShutDown', { node: name });
   yield* setShutdownTaint(node, true);
 }

@@ -130,6 +130,6 @@ function buildProviderView({ entities }: ClusterWorld): ProviderView {
     kind: 'provider',
     id: PROVIDER_ID,
     name: 'cloud',
-    machines: state.machines.filter((item) => item.state !== 'unborn'),
+    machines: state.machines.filter((machine) => machine.state !== 'unborn'),
   }));
 }

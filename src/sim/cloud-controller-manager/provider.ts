@@ -2,7 +2,7 @@ import { callExternalService, type SyncTask } from '../controller-manager/runtim
 import type { ExternalResponse } from '../controller-manager/types';
 import { failInvariant } from '../kernel/assert';
 import type { Body, Component, EntityId, EventId } from '../kernel/types';
-import { addNote, type StepContext, setTimer } from '../kube/processLifecycle';
+import { addNote, type StepContext, setPodTimer } from '../kube/processLifecycle';
 import {
   type CloudCall,
   type CloudCallName,
@@ -143,11 +143,11 @@ function acceptCall(ctx: ProviderContext, cloudCall: CloudCall): void {
   const { call, about } = cloudCall;
   // A dry run on a copy shows whether anything must be provisioned. Errors and repeated calls
   // respond quickly.
-  const trial = { ...ctx };
-  executeCall(trial, cloudCall);
+  const dryRun = { ...ctx };
+  executeCall(dryRun, cloudCall);
   const needsProvisioning =
-    trial.state.loadBalancers.length > loadBalancers.length ||
-    (trial.state.volumes !== volumes && call !== 'DeleteVolume');
+    dryRun.state.loadBalancers.length > loadBalancers.length ||
+    (dryRun.state.volumes !== volumes && call !== 'DeleteVolume');
   const logged: LoggedCall = {
     call,
     about,
@@ -159,7 +159,7 @@ function acceptCall(ctx: ProviderContext, cloudCall: CloudCall): void {
   };
   updateState(ctx, { calls: [...calls, logged].slice(-MAX_LOGGED_CALLS) });
   const work: PendingWork = { type: 'WORK', asked: cloudCall, from, arrival };
-  setTimer(
+  setPodTimer(
     ctx,
     `work/${arrival}`,
     terms.latency + (needsProvisioning ? terms.provisioning : 0),
@@ -183,8 +183,13 @@ function completeCall(
   const answer = { code, said: summary, event: ctx.event.id, at: ctx.now };
   updateState(ctx, {
     calls: calls
-      .filter((item) => item.call !== call || item.about !== about || item.answer?.said !== summary)
-      .map((item) => (item.event === arrival ? { ...item, answer } : item)),
+      .filter(
+        (loggedCall) =>
+          loggedCall.call !== call ||
+          loggedCall.about !== about ||
+          loggedCall.answer?.said !== summary,
+      )
+      .map((loggedCall) => (loggedCall.event === arrival ? { ...loggedCall, answer } : loggedCall)),
   });
   const resourceType = getCallResourceType(call);
   const causes = (code === 503 ? ['outage'] : [resourceType, `${resourceType}/${about}`]).flatMap(
@@ -240,7 +245,7 @@ function findMachine(
   { name, providerID }: CloudCalls['InstanceExists'][0],
 ) {
   const machine = providerID
-    ? state.machines.find((item) => item.providerID === providerID)
+    ? state.machines.find((candidate) => candidate.providerID === providerID)
     : findByName(state.machines, name);
   return machine?.state === 'running' || machine?.state === 'shutdown' ? machine : undefined;
 }
@@ -276,7 +281,7 @@ const CALL_HANDLERS: {
     const { routes } = ctx.state;
     const { targetNode: name, destinationCIDR } = route;
     if (!findMachine(ctx, { name, providerID: '' })) return INSTANCE_NOT_FOUND;
-    const current = routes.find((item) => item.destinationCIDR === destinationCIDR);
+    const current = routes.find((other) => other.destinationCIDR === destinationCIDR);
     if (current)
       return current.targetNode === name
         ? null
@@ -295,16 +300,19 @@ const CALL_HANDLERS: {
 
   GetLoadBalancer: ({ state }, { name }) => findByName(state.loadBalancers, name) !== undefined,
   EnsureLoadBalancer(ctx, desired) {
-    const items = ctx.state.loadBalancers;
-    const current = findByName(items, desired.name);
-    const isFree = (ip: string) => items.every((item) => item === current || item.ip !== ip);
+    const balancers = ctx.state.loadBalancers;
+    const current = findByName(balancers, desired.name);
+    const isFree = (ip: string) =>
+      balancers.every((balancer) => balancer === current || balancer.ip !== ip);
     const ip = desired.ip || current?.ip || LOAD_BALANCER_ADDRESSES.find(isFree);
     if (!ip || !isFree(ip)) return new CloudError(409, `${ip ?? 'every address'} is in use`);
     const created = { ...desired, ip };
     const quotaError = current ? null : checkQuota(ctx, 'loadBalancers');
     if (quotaError) return quotaError;
     updateState(ctx, {
-      loadBalancers: current ? updateByName(items, created.name, created) : [...items, created],
+      loadBalancers: current
+        ? updateByName(balancers, created.name, created)
+        : [...balancers, created],
     });
     return created;
   },
@@ -331,7 +339,7 @@ const CALL_HANDLERS: {
     const attachedMachine = findByName(volumes, name)?.attachedTo;
     if (attachedMachine)
       return new CloudError(409, `volume ${name} is attached to ${attachedMachine}`);
-    return updateState(ctx, { volumes: volumes.filter((item) => item.name !== name) });
+    return updateState(ctx, { volumes: volumes.filter((volume) => volume.name !== name) });
   },
   ControllerPublishVolume(ctx, { name, machine }) {
     const volume = findByName(ctx.state.volumes, name);

@@ -288,7 +288,9 @@ function buildServicePairs(run: RunSnapshot, { loadBalancers }: ProviderState): 
 function buildClaimPairs(run: RunSnapshot, { volumes }: ProviderState): ResourcePair[] {
   const persistentVolumes = listObjectsOfKind<PersistentVolume>(run, 'PersistentVolume');
   function getDiskName({ metadata, spec }: PersistentVolumeClaim): string | undefined {
-    const volume = persistentVolumes.find((item) => item.metadata.name === spec.volumeName)?.spec;
+    const volume = persistentVolumes.find(
+      (candidate) => candidate.metadata.name === spec.volumeName,
+    )?.spec;
     return volume
       ? (volume.csi?.volumeHandle ?? volume.gcePersistentDisk?.pdName)
       : `pvc-${metadata.uid}`;
@@ -336,7 +338,11 @@ const getTracedCalls = createRunIndex(
       return;
     }
     const pending = calls.findLast(
-      (item) => item.from === to && item.call === call && item.about === about && !item.answer,
+      (tracedCall) =>
+        tracedCall.from === to &&
+        tracedCall.call === call &&
+        tracedCall.about === about &&
+        !tracedCall.answer,
     );
     if (pending && !isLost) pending.answer = { code, said, at, event };
   },
@@ -348,13 +354,17 @@ const NOTABLE_CALL_HOLD_MICROS = 4_000_000;
 function summarizeCalls({ history, step, at }: QueryContext, resourceType: CloudResourceType) {
   const calls = getTracedCalls(history)
     .filter(({ event, call }) => event < step && getCallResourceType(call) === resourceType)
-    .map((item) => (item.answer && item.answer.event >= step ? { ...item, answer: null } : item));
+    .map((tracedCall) =>
+      tracedCall.answer && tracedCall.answer.event >= step
+        ? { ...tracedCall, answer: null }
+        : tracedCall,
+    );
   const isRejected = ({ answer }: TracedCall) => answer !== null && answer.code !== 200;
   const notable = calls.findLast(
-    (item) =>
-      isRejected(item) ||
-      item.answer?.said === 'true' ||
-      (!item.call.startsWith('List') && item.call !== 'InstanceShutdown'),
+    (tracedCall) =>
+      isRejected(tracedCall) ||
+      tracedCall.answer?.said === 'true' ||
+      (!tracedCall.call.startsWith('List') && tracedCall.call !== 'InstanceShutdown'),
   );
   const last =
     notable && at - (notable.answer?.at ?? notable.at) < NOTABLE_CALL_HOLD_MICROS

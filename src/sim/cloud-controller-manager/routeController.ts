@@ -38,28 +38,32 @@ export const routeController = defineController({
     const { error, body: routes } = yield* callCloud('ListRoutes', {});
     if (error !== '') yield* failSync(`error listing routes: ${error}`);
     const nodes = listCached(ctx.latestCaches, 'nodes');
-    const routesByKey = new Map(routes.map((item) => [getRouteKey(item), item]));
+    const routesByKey = new Map(routes.map((cloudRoute) => [getRouteKey(cloudRoute), cloudRoute]));
     const validRoutes = new Set<CloudRoute>();
-    const missing: (readonly [Node, CloudRoute])[] = [];
+    const missingRoutes: (readonly [Node, CloudRoute])[] = [];
     for (const node of nodes)
       for (const desired of getDesiredRoutes(node)) {
         const existing = routesByKey.get(getRouteKey(desired));
         if (existing && hasSameAddresses(existing, desired)) validRoutes.add(existing);
-        else missing.push([node, desired]);
+        else missingRoutes.push([node, desired]);
       }
     const staleRoutes = routes.filter(
-      (item) => (item.blackhole || !validRoutes.has(item)) && isResponsibleForRoute(ctx, item),
+      (cloudRoute) =>
+        (cloudRoute.blackhole || !validRoutes.has(cloudRoute)) &&
+        isResponsibleForRoute(ctx, cloudRoute),
     );
-    yield* runInBatches(staleRoutes.map((item) => callCloud('DeleteRoute', item)));
-    const failed = yield* runInBatches(
-      missing.map(([node, route]) => createRoute(ctx, node, route)),
+    yield* runInBatches(staleRoutes.map((cloudRoute) => callCloud('DeleteRoute', cloudRoute)));
+    const failedNodes = yield* runInBatches(
+      missingRoutes.map(([node, route]) => createRoute(ctx, node, route)),
     );
     const nodesToUpdate = nodes.filter(
-      (node) => hasPodCidr(node) || routes.some((item) => item.targetNode === node.metadata.name),
+      (node) =>
+        hasPodCidr(node) ||
+        routes.some((cloudRoute) => cloudRoute.targetNode === node.metadata.name),
     );
     yield* runConcurrently(
       nodesToUpdate.map((node) =>
-        updateNetworkingCondition(ctx, node, hasPodCidr(node) && !failed.includes(node)),
+        updateNetworkingCondition(ctx, node, hasPodCidr(node) && !failedNodes.includes(node)),
       ),
     );
   },
@@ -124,9 +128,9 @@ function* createRoute(
   const { error } = yield* callCloud('CreateRoute', route);
   if (error === '') return null;
   const { name, uid } = node.metadata;
-  const took = ctx.now - since;
-  const after = took < 1e6 ? `${took / 1e3}ms` : `${took / 1e6}s`;
-  const message = `Could not create route ${uid} ${route.destinationCIDR} for node ${name} after ${after}: ${error}`;
+  const elapsed = ctx.now - since;
+  const elapsedText = elapsed < 1e6 ? `${elapsed / 1e3}ms` : `${elapsed / 1e6}s`;
+  const message = `Could not create route ${uid} ${route.destinationCIDR} for node ${name} after ${elapsedText}: ${error}`;
   ctx.recordEvent(
     { apiVersion: 'v1', kind: 'Node', name, uid },
     'Warning',
@@ -145,7 +149,12 @@ function* updateNetworkingCondition(
   const [status, reason, message] = isRouted
     ? ['False', 'RouteCreated', 'RouteController created a route']
     : ['True', 'NoRouteCreated', 'RouteController failed to create a route'];
-  if (node.status?.conditions?.some((item) => item.type === type && item.status === status)) return;
+  if (
+    node.status?.conditions?.some(
+      (condition) => condition.type === type && condition.status === status,
+    )
+  )
+    return;
   const now = formatTimestamp(ctx.epoch, ctx.now);
   const conditions = [
     { type, status, lastHeartbeatTime: now, lastTransitionTime: now, reason, message },

@@ -160,12 +160,12 @@ function getLoadBalancerRef(service: Service) {
 function* runStep<R extends ExternalResponse>(
   ctx: ServiceSyncContext,
   service: Service,
-  what: string,
+  stepName: string,
   operation: SyncTask<R>,
 ): SyncTask<R> {
   const reply = yield* operation;
   if (reply.error === '') return reply;
-  const error = `failed to ${what}: ${reply.error}`;
+  const error = `failed to ${stepName}: ${reply.error}`;
   ctx.recordEvent(
     service,
     'Warning',
@@ -222,13 +222,13 @@ function* ensureLoadBalancer(ctx: ServiceSyncContext, service: Service): SyncTas
 
 function* releaseLoadBalancer(ctx: ServiceSyncContext, service: Service): SyncTask {
   const balancer = getLoadBalancerRef(service);
-  const exists = yield* runStep(
+  const existsReply = yield* runStep(
     ctx,
     service,
     'check if load balancer exists before cleanup',
     callCloud('GetLoadBalancer', balancer),
   );
-  if (exists.body) {
+  if (existsReply.body) {
     ctx.recordEvent(service, 'Normal', 'DeletingLoadBalancer', 'Deleting load balancer');
     yield* runStep(
       ctx,
@@ -311,8 +311,8 @@ function* updateHosts(
       );
     return;
   }
-  const exists = yield* callCloud('GetLoadBalancer', getLoadBalancerRef(service));
-  if (exists.error === '' && !exists.body) return;
+  const existsReply = yield* callCloud('GetLoadBalancer', getLoadBalancerRef(service));
+  if (existsReply.error === '' && !existsReply.body) return;
   const overflowSuffix =
     hosts.length > MAX_NODE_NAMES_TO_LOG ? ` <${hosts.length - MAX_NODE_NAMES_TO_LOG} more>` : '';
   const message = `Error updating load balancer with new hosts [${hosts.slice(0, MAX_NODE_NAMES_TO_LOG).join(' ')}${overflowSuffix}] [node names limited, total number of nodes: ${hosts.length}], error: ${error}`;

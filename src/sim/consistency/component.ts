@@ -27,13 +27,11 @@ export const consistencyLab: ComponentModule = {
     const { nodes } = getLabSpec({ cluster });
     return { names: nodes, voters: nodes };
   },
-  *view(snapshot) {
-    for (const lane of getLaneViews(snapshot)) yield [lane.id, lane];
+  *view(context) {
+    for (const lane of getLaneViews(context)) yield [lane.id, lane];
   },
-  outcome: (snapshot) => ({
-    lab: Object.fromEntries(
-      getLaneViews(snapshot).map((lane) => [lane.name, getLaneOutcome(lane)]),
-    ),
+  outcome: (context) => ({
+    lab: Object.fromEntries(getLaneViews(context).map((lane) => [lane.name, getLaneOutcome(lane)])),
   }),
   actors: ({ world, at, runContext }, entity) =>
     getEntityActors(world, getLabSpec(runContext), entity, at),

@@ -7,7 +7,7 @@ import { getShortName, type LabRequest, type LabResponse } from './runtime/repli
 export const labObserver: ComponentObserver = {
   kinds: ['lab'],
   describe: describeLabEvent,
-  describeMessage: describeFlight,
+  describeMessage: describeLabMessage,
   isHighVolume: true,
 };
 
@@ -15,7 +15,7 @@ export const labObserver: ComponentObserver = {
  * Labels an in-flight message of a node or client. Only the types that lessons show are
  * distinguished.
  */
-function describeFlight(body: Body): MessageDescription {
+function describeLabMessage(body: Body): MessageDescription {
   const { type } = body;
   // Lab clients and nodes exchange these two message types.
   if (type === 'Request') {

@@ -113,16 +113,16 @@ const MAX_RECENT_EVENTS = 6;
 const MAX_LOOKBACK_EVENTS = 5_000;
 
 function getRecentEvents({ history, step }: QueryContext, entity: string): EventView[] {
-  const found: EventView[] = [];
+  const events: EventView[] = [];
   for (
     let id = step - 1;
-    id >= Math.max(0, step - MAX_LOOKBACK_EVENTS) && found.length < MAX_RECENT_EVENTS;
+    id >= Math.max(0, step - MAX_LOOKBACK_EVENTS) && events.length < MAX_RECENT_EVENTS;
     id -= 1
   ) {
     const event = history.event(id);
-    if (event?.to === entity || event?.from === entity) found.push(history.view(event));
+    if (event?.to === entity || event?.from === entity) events.push(history.view(event));
   }
-  return found;
+  return events;
 }
 
 /** Replaced and canceled timers are still in the queue and must be skipped. */
@@ -251,8 +251,6 @@ function matchesAddress(
   if (address?.machine == null) return request === null;
   return machine.id === address.machine && request === address.request;
 }
-
-/** Finds how a lab statechart reached its current state. */
 
 /** Returns an actor's latest transition, or null if it has taken none. */
 function findLastTransition(
@@ -407,9 +405,9 @@ function queryRecordedHistory(
 ): { readonly text: string } | null {
   const { scenario, seed } = history.input;
   const { lab } = history.runContext.cluster;
-  const found = lab?.lanes.find(({ name }) => name === lane);
-  if (lab === null || found === undefined) return null;
-  return { text: formatRecordedHistory({ scenario, seed, world, at, engine }, lab, found) };
+  const laneSpec = lab?.lanes.find(({ name }) => name === lane);
+  if (lab === null || laneSpec === undefined) return null;
+  return { text: formatRecordedHistory({ scenario, seed, world, at, engine }, lab, laneSpec) };
 }
 
 /**

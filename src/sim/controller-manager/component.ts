@@ -10,9 +10,9 @@ import type { ControllersState } from './types';
 export const controllers: ComponentModule = {
   kinds: ['controllers'],
   // The cast is safe because every entity bootstrapped here has this process's state.
-  createResolver: (cluster, parts) => () =>
+  createResolver: (cluster, modules) => () =>
     asStaticPod(
-      createControllerManager(getClusterControllers({ cluster, modules: parts })),
+      createControllerManager(getClusterControllers({ cluster, modules })),
     ) as unknown as Component,
   bootstrap: ({ kube }, seed) =>
     (kube?.controllers.names ?? []).map((name) => ({

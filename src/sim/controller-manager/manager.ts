@@ -38,7 +38,8 @@ import type { Controller } from './runtime/controller';
 import { createManagerProcess } from './runtime/managerProcess';
 
 /**
- * All built-in controllers. To add one, create a file or folder next to this one and list it here.
+ * All built-in controllers. To add one, create a file or folder in the controllers folder and list
+ * it here.
  */
 export const CONTROLLERS: readonly Controller[] = [
   deploymentController,

@@ -11,9 +11,9 @@ import type { ElectionView } from './viewTypes';
  * Returns the latest election with all its votes, including those that arrived after it was won (a
  * leader forgets its voters). Null if no member has campaigned.
  */
-export function findLatestElection(moment: QueryContext): ElectionView | null {
-  const { world } = moment;
-  const events = getElectionEvents(moment);
+export function findLatestElection(context: QueryContext): ElectionView | null {
+  const { world } = context;
+  const events = getElectionEvents(context);
   const candidacies = findLatestCandidacies(events);
   const newest = candidacies.at(-1);
   const member = newest === undefined ? null : findMember(world, newest.name);

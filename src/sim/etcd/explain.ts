@@ -67,23 +67,23 @@ function explainEntry(
   if (lead === null)
     return createExplanation('notCommitted', { index, count: 0, needed: 0, who: '' });
   const { raft } = lead;
-  const missing = findCommitBlockers(raft, index);
-  if (missing === null) return createExplanation('awaits', { who: name, index, lead: raft.id });
+  const blockers = findCommitBlockers(raft, index);
+  if (blockers === null) return createExplanation('awaits', { who: name, index, lead: raft.id });
   const reasons = [
-    ...missing.replicated.map(
+    ...blockers.replicated.map(
       (id): Reason =>
         createAckReason(history, findAckEvent(raft.progress[id], index), raft.id, id, index),
     ),
-    ...missing.missing.map((id) => explainMissingAck(history, world, lead, id, index)),
+    ...blockers.missing.map((id) => explainMissingAck(history, world, lead, id, index)),
   ];
   const values = {
     who: raft.id,
     index,
-    count: missing.replicated.length,
-    needed: missing.needed,
+    count: blockers.replicated.length,
+    needed: blockers.needed,
     term: raft.term,
   };
-  const code = missing.blockedByOwnTermRule ? 'ownTermRule' : 'notCommitted';
+  const code = blockers.blockedByOwnTermRule ? 'ownTermRule' : 'notCommitted';
   return createExplanation(code, values, '', reasons);
 }
 

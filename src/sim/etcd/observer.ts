@@ -24,7 +24,7 @@ import { isPromotable, lacksQuorum } from './raft/roles';
 import type { ConfChange, Entry, Message } from './raft/types';
 import { toLogCommand } from './server/database';
 import { getTickTime } from './server/memberContext';
-import { describePeerFlight, describeStoreEvent } from './storeObserver';
+import { describeInFlightPeerMessage, describeStoreEvent } from './storeObserver';
 import type { MemberState } from './types';
 import type { InvariantStatusView, LogCell, MemberView } from './viewTypes';
 
@@ -37,7 +37,7 @@ const cache = new WeakMap<MemberState, MemberView>();
  */
 export function viewMember(
   state: MemberState,
-  recall: EventLookup,
+  getEvent: EventLookup,
   cluster: MemberState,
 ): MemberView {
   const membership = getMembership(state, cluster);
@@ -79,7 +79,7 @@ export function viewMember(
     ballots: Object.entries(raft.votes).map(([from, { granted, event }]) => ({
       from,
       granted,
-      because: findVoteReason(config.name, from, event, recall),
+      because: findVoteReason(config.name, from, event, getEvent),
     })),
     progress: isLeader ? viewProgress(state) : [],
     waiting: state.waiting.map((request) => ({
@@ -168,11 +168,11 @@ function findVoteReason(
   candidate: string,
   voter: string,
   ballotEvent: number,
-  recall: EventLookup,
+  getEvent: EventLookup,
 ): string {
-  for (const cause of recall(ballotEvent)?.causes ?? []) {
-    const causeEvent = recall(cause);
-    for (const source of [causeEvent, ...(causeEvent?.causes.map(recall) ?? [])]) {
+  for (const cause of getEvent(ballotEvent)?.causes ?? []) {
+    const causeEvent = getEvent(cause);
+    for (const source of [causeEvent, ...(causeEvent?.causes.map(getEvent) ?? [])]) {
       const note = source?.notes.find(
         ({ reason, about, data }) => reason === 'vote' && about === voter && data.to === candidate,
       );
@@ -188,7 +188,7 @@ function findVoteReason(
 export function viewInvariantStatus(
   checker: RaftInvariantState,
   members: readonly MemberState[],
-  recall: EventLookup,
+  getEvent: EventLookup,
 ): InvariantStatusView {
   const off = new Set<string>();
   for (const { config } of members) {
@@ -198,7 +198,7 @@ export function viewInvariantStatus(
     kind: 'lamp',
     violations: checker.violations.map((violation) => ({
       ...violation,
-      at: recall(violation.events.at(-1) ?? -1)?.at ?? 0,
+      at: getEvent(violation.events.at(-1) ?? -1)?.at ?? 0,
     })),
     switchedOff: [...off].sort(),
     rules: {
@@ -284,7 +284,7 @@ export function isRaftMessage(body: Body): body is Body & Message {
 export const etcdObserver: ComponentObserver = {
   kinds: ['etcd'],
   describe,
-  describeMessage: describeFlight,
+  describeMessage: describeMemberMessage,
 };
 
 function describe(event: SimEvent): EventDescription {
@@ -292,8 +292,8 @@ function describe(event: SimEvent): EventDescription {
 }
 
 /** Describes an in-flight message of a member. Returns null for any other message. */
-function describeFlight(body: Body): MessageDescription | null {
-  const description = describePeerFlight(body) ?? describeClientFlight(body);
+function describeMemberMessage(body: Body): MessageDescription | null {
+  const description = describeInFlightPeerMessage(body) ?? describeClientFlight(body);
   if (description !== null || !isRaftMessage(body)) return description;
   const { type, term = 0, reject } = body;
   return { type, term, label: formatRaftMessage(body), reject: reject === true };

@@ -101,19 +101,20 @@ function queryEtcd(moment: QueryContext, query: EtcdQuery): EtcdView | null {
   const { member, revision } = query;
   const { history, world, step } = moment;
   const members = listStartedMembers(world);
-  const shown = members.find(({ config }) => config.name === member) ?? pickDefaultMember(members);
-  if (shown === undefined) return null;
+  const shownMember =
+    members.find(({ config }) => config.name === member) ?? pickDefaultMember(members);
+  if (shownMember === undefined) return null;
   const newest = getNewestRevision(members);
-  const at = revision === null || revision > newest ? shown.store.revision : revision;
+  const at = revision === null || revision > newest ? shownMember.store.revision : revision;
   return {
     step,
     stores: members.map((state) => viewStore(state, newest)),
-    member: shown.config.name,
+    member: shownMember.config.name,
     newest,
     revision: at,
-    ...viewKeys(shown.store, at),
-    writes: viewWrites(shown.store),
-    leases: viewLeases(shown, members),
+    ...viewKeys(shownMember.store, at),
+    writes: viewWrites(shownMember.store),
+    leases: viewLeases(shownMember, members),
     watches: viewWatches(world, members, createWatchHistory(history, step)),
     txns: listTransactions(history, step),
   };
@@ -125,12 +126,12 @@ const MAX_DRAWN_WRITES = 16;
 /** Builds the leader's revision axis with its watches. Returns null if there is no store. */
 function buildRevisionsView({ history, world, step }: QueryContext): RevisionsView | null {
   const members = listStartedMembers(world);
-  const shown = pickDefaultMember(members);
-  if (shown === undefined) return null;
+  const shownMember = pickDefaultMember(members);
+  if (shownMember === undefined) return null;
   const newest = getNewestRevision(members);
-  const store = viewStore(shown, newest);
+  const store = viewStore(shownMember, newest);
   const watches = viewWatches(world, members, createWatchHistory(history, step));
-  const writes = viewWrites(shown.store).slice(-MAX_DRAWN_WRITES);
+  const writes = viewWrites(shownMember.store).slice(-MAX_DRAWN_WRITES);
   const events = writes.map(({ revision }) =>
     findLastNotedEvent(
       history,
@@ -301,8 +302,8 @@ function findTxnExecution(history: RunHistory, step: number, txn: TxnLookup): Tx
     const index = findRequestIndex(findMember(world, name), txn.id);
     if (index === null) continue;
     const event = findCrossingEvent(history, step, name, ({ raft }) => raft.applied >= index);
-    const found = event === null ? null : replayAppliedTxn(history, event, name, txn.id);
-    if (found !== null) return found;
+    const execution = event === null ? null : replayAppliedTxn(history, event, name, txn.id);
+    if (execution !== null) return execution;
   }
   return null;
 }

@@ -82,11 +82,10 @@ export const etcd = v.strictObject({
   compacted: v.optional(integer(0, 100_000), 0),
 });
 
-/** Presets supply the defaults that the schema leaves open. */
-
 /**
- * etcd presets: --heartbeat-interval 100 ms, --election-timeout 1000 ms (server/embed/config.go).
- * The `paper` preset uses the values of the reference workload W.
+ * Defaults that the schema leaves open, by preset. etcd presets: --heartbeat-interval 100 ms,
+ * --election-timeout 1000 ms (server/embed/config.go). The `paper` preset uses the values of the
+ * reference workload W.
  */
 const ETCD_PRESETS = {
   'etcd-3.5': {

@@ -139,7 +139,7 @@ function describePeerMessage(body: Body): EventDescription | null {
 }
 
 /** Describes a non-Raft message between members while it is in flight. */
-export function describePeerFlight(body: Body): MessageDescription | null {
+export function describeInFlightPeerMessage(body: Body): MessageDescription | null {
   const description = describePeerMessage(body);
   if (description === null) return null;
   const type = body.type.endsWith('Answer') ? 'Response' : 'Request';

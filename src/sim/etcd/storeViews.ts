@@ -255,7 +255,7 @@ function addChange(write: { puts: string[]; deletes: string[] }, { type, kv }: K
 /** Returns a key's value at a revision, if readable, and all its retained versions. */
 export function viewKeyHistory(store: Mvcc, key: string, revision: number): KeyHistoryView {
   const [history] = getKeyHistories(store, { key, end: '' });
-  const found =
+  const version =
     checkReadRevision(store, revision) === null ? (history?.at(revision) ?? null) : null;
   const versions: KeyView[] = [];
   for (const kv of history ?? []) {
@@ -264,9 +264,12 @@ export function viewKeyHistory(store: Mvcc, key: string, revision: number): KeyH
   }
   return {
     current:
-      found === null
+      version === null
         ? null
-        : { ...viewKey(found, MAX_VALUE_BYTES), isWhole: found.value.length <= MAX_VALUE_BYTES },
+        : {
+            ...viewKey(version, MAX_VALUE_BYTES),
+            isWhole: version.value.length <= MAX_VALUE_BYTES,
+          },
     versions,
   };
 }

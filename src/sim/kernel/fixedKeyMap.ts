@@ -11,8 +11,8 @@ export class FixedKeyMap<V> implements Iterable<readonly [string, V]> {
     private readonly positions: ReadonlyMap<string, number>,
     private readonly items: Vector<V>,
     /**
-     * Numerous values of one kind, stored separately so that changing another value does not copy
-     * them. Their positions are negative.
+     * Values of the bulk keys, stored separately so that changing another value does not copy them.
+     * Their positions are negative.
      */
     private readonly fleet: Vector<V>,
     /** Cache of the keys for each prefix that has been queried, shared by all versions. */
@@ -26,11 +26,11 @@ export class FixedKeyMap<V> implements Iterable<readonly [string, V]> {
   ): FixedKeyMap<V> {
     const sorted = [...new Map(entries)].sort(([a], [b]) => (a < b ? -1 : 1));
     const single: V[] = [];
-    const many: V[] = [];
+    const bulkValues: V[] = [];
     const positions = new Map<string, number>();
     for (const [key, value] of sorted)
-      positions.set(key, bulkKeys?.has(key) ? -many.push(value) : single.push(value) - 1);
-    return new FixedKeyMap(positions, Vector.of(single), Vector.of(many));
+      positions.set(key, bulkKeys?.has(key) ? -bulkValues.push(value) : single.push(value) - 1);
+    return new FixedKeyMap(positions, Vector.of(single), Vector.of(bulkValues));
   }
 
   private at(position: number): V | undefined {

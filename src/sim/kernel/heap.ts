@@ -66,14 +66,14 @@ interface Tree<T> {
 function merge<T extends Ordered>(a: Tree<T> | null, b: Tree<T> | null): Tree<T> | null {
   if (a === null) return b;
   if (b === null) return a;
-  const first = a.item.at < b.item.at || (a.item.at === b.item.at && a.item.seq < b.item.seq);
-  return first ? joinTrees(a, merge(a.right, b)) : joinTrees(b, merge(b.right, a));
+  const isAFirst = a.item.at < b.item.at || (a.item.at === b.item.at && a.item.seq < b.item.seq);
+  return isAFirst ? joinTrees(a, merge(a.right, b)) : joinTrees(b, merge(b.right, a));
 }
 
 function joinTrees<T>(top: Tree<T>, right: Tree<T> | null): Tree<T> {
   const left = top.left;
-  const shortLeft = left === null || (right !== null && left.rank < right.rank);
-  return shortLeft
+  const isLeftShorter = left === null || (right !== null && left.rank < right.rank);
+  return isLeftShorter
     ? { item: top.item, rank: (left?.rank ?? 0) + 1, left: right, right: left }
     : { item: top.item, rank: (right?.rank ?? 0) + 1, left, right };
 }

@@ -22,10 +22,10 @@ export function runUntil<N>(
   onEvent: (event: SimEvent, world: World<N>) => void = () => {},
 ): World<N> {
   let world = start;
-  const last = limit.at ?? Number.POSITIVE_INFINITY;
-  const steps = limit.step ?? Number.POSITIVE_INFINITY;
-  while (world.step < steps) {
-    const next = step(system, world, last);
+  const endTime = limit.at ?? Number.POSITIVE_INFINITY;
+  const maxSteps = limit.step ?? Number.POSITIVE_INFINITY;
+  while (world.step < maxSteps) {
+    const next = step(system, world, endTime);
     if (next === null) break;
     world = next[0];
     onEvent(next[1], world);

@@ -168,16 +168,16 @@ function runEntity<N>(
   if (slot === undefined) failInvariant(`there is an entity ${event.to}`);
   let [state, effects] = system.components(event.to).react(slot.state, event);
   if (cause !== undefined) {
-    const caused = [...effects];
-    addCause(caused, 0, cause);
-    effects = caused;
+    const effectsWithCause = [...effects];
+    addCause(effectsWithCause, 0, cause);
+    effects = effectsWithCause;
   }
   const timers = key === '' ? slot.timers : slot.timers.without(key);
   const applied = applyEffects(system, draft, event.to, timers, effects, event);
-  const changed = state !== slot.state;
-  if (changed || applied.timers !== slot.timers)
+  const isChanged = state !== slot.state;
+  if (isChanged || applied.timers !== slot.timers)
     draft.entities = draft.entities.with(event.to, { state, timers: applied.timers });
-  if (changed)
+  if (isChanged)
     draft.witness = system.checkInvariants(draft.witness, {
       id: event.to,
       before: slot.state,

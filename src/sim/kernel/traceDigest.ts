@@ -54,7 +54,10 @@ function hashText(seed: number, text: string): number {
   return hash;
 }
 
-/** One-to-one in each argument, so a difference in a single event survives all later events. */
+/**
+ * Mixes a word into a hash. It is one-to-one in each argument, so a difference in a single event
+ * survives all later events.
+ */
 function mixWord(hash: number, word: number): number {
   const product = Math.imul(Math.imul(hash, 0x9e3779b1) ^ word, 0x85ebca6b);
   return product ^ (product >>> 15);

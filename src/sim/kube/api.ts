@@ -121,16 +121,16 @@ export interface Resource {
  */
 export function buildApiPath(
   { apiVersion, resource }: Resource,
-  to: {
+  target: {
     readonly namespace?: string | undefined;
     readonly name?: string;
     readonly sub?: string;
   } = {},
 ): string {
   const root = apiVersion.includes('/') ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
-  const namespacePath = to.namespace === undefined ? '' : `/namespaces/${to.namespace}`;
-  const namePath = to.name === undefined ? '' : `/${to.name}`;
-  return `${root}${namespacePath}/${resource}${namePath}${to.sub === undefined ? '' : `/${to.sub}`}`;
+  const namespacePath = target.namespace === undefined ? '' : `/namespaces/${target.namespace}`;
+  const namePath = target.name === undefined ? '' : `/${target.name}`;
+  return `${root}${namespacePath}/${resource}${namePath}${target.sub === undefined ? '' : `/${target.sub}`}`;
 }
 
 /**

@@ -65,17 +65,17 @@ export function parseCronSchedule(text: string): CronSchedule | string {
 
 function parseRange(range: string, bounds: FieldBounds): number[] | string {
   const { min, max } = bounds;
-  const [span = '', stride, ...slashes] = range.split('/');
-  const [low = '', high, ...hyphens] = /^[*?](-|$)/.test(span)
+  const [span = '', stride, ...extraSteps] = range.split('/');
+  const [low = '', high, ...extraBounds] = /^[*?](-|$)/.test(span)
     ? [`${min}`, `${max}`]
     : span.split('-');
   const first = parseNumber(low, bounds);
   if (typeof first === 'string') return first;
-  if (hyphens.length > 0) return `too many hyphens: ${range}`;
+  if (extraBounds.length > 0) return `too many hyphens: ${range}`;
   // `5/10` runs to the end of the range.
   const last = parseNumber(high ?? (stride === undefined ? low : `${max}`), bounds);
   if (typeof last === 'string') return last;
-  if (slashes.length > 0) return `too many slashes: ${range}`;
+  if (extraSteps.length > 0) return `too many slashes: ${range}`;
   const step = parseNumber(stride ?? '1', { min, max });
   if (typeof step === 'string') return step;
   if (first < min) return `beginning of range (${first}) below minimum (${min}): ${range}`;

@@ -54,10 +54,10 @@ export function toRequirements({
   matchLabels = {},
   matchExpressions = [],
 }: LabelSelector): Requirement[] {
-  const equal = Object.entries(matchLabels).map(
+  const labelRequirements = Object.entries(matchLabels).map(
     ([key, value]): Requirement => ({ key, operator: 'In', values: [value] }),
   );
-  return [...equal, ...matchExpressions];
+  return [...labelRequirements, ...matchExpressions];
 }
 
 /**

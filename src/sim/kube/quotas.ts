@@ -68,17 +68,17 @@ export function getQuotaNamesForResource(resource: string, hard: ResourceList = 
  * timestamp.
  */
 export function getQuotaUsage(resource: string, object: KubeObject, time: string): ResourceList {
-  const stored = { [`count/${resource}`]: '1' };
-  if (resource === 'pods' && !isPodChargedToQuota(object as Pod, time)) return stored;
-  const counted = { ...stored, [resource]: '1' };
-  if (resource === 'pods') return { ...counted, ...getPodUsage((object as Pod).spec) };
-  if (resource === 'services') return { ...counted, ...getServiceUsage(object as Service) };
-  if (resource !== 'persistentvolumeclaims') return counted;
+  const objectCount = { [`count/${resource}`]: '1' };
+  if (resource === 'pods' && !isPodChargedToQuota(object as Pod, time)) return objectCount;
+  const counts = { ...objectCount, [resource]: '1' };
+  if (resource === 'pods') return { ...counts, ...getPodUsage((object as Pod).spec) };
+  if (resource === 'services') return { ...counts, ...getServiceUsage(object as Service) };
+  if (resource !== 'persistentvolumeclaims') return counts;
   const claim = object as PersistentVolumeClaim;
   const size = claim.spec.resources?.requests?.storage ?? '0';
   const classPrefix = getStorageClassName(claim) + STORAGE_CLASS_INFIX;
   return {
-    ...counted,
+    ...counts,
     'requests.storage': size,
     [classPrefix + resource]: '1',
     [`${classPrefix}requests.storage`]: size,

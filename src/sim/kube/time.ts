@@ -7,7 +7,7 @@ import type { Micros } from '../kernel/types';
  * simulation must not use `Date`.
  */
 
-const SECOND = 1_000_000;
+const MICROS_PER_SECOND = 1_000_000;
 const SECONDS_PER_DAY = 86_400;
 
 /** For example `2026-01-01T00:00:07Z`, truncated to whole seconds (apimachinery meta/v1 Time). */
@@ -17,7 +17,7 @@ export function formatTimestamp(epoch: Micros, now: Micros): string {
 
 /** For example `2026-01-01T00:00:07.250000Z` (meta/v1 MicroTime), as Leases and Events use. */
 export function formatMicroTime(epoch: Micros, now: Micros): string {
-  const micros = (epoch + now) % SECOND;
+  const micros = (epoch + now) % MICROS_PER_SECOND;
   return `${formatDateTime(epoch + now)}.${String(micros).padStart(6, '0')}Z`;
 }
 
@@ -28,7 +28,7 @@ export function toRunMicros(epoch: Micros, time: string): Micros {
 
 /** Formats an age as tables do: `12s`, `5m3s`, `47h`, `3y20d` (apimachinery pkg/util/duration). */
 export function formatHumanDuration(duration: Micros): string {
-  const seconds = Math.trunc(duration / SECOND);
+  const seconds = Math.trunc(duration / MICROS_PER_SECOND);
   if (seconds < -1) return '<invalid>';
   if (seconds < 120) return `${Math.max(0, seconds)}s`;
   const minutes = Math.floor(seconds / 60);
@@ -44,8 +44,13 @@ export function formatHumanDuration(duration: Micros): string {
   return years < 8 ? formatTwoUnits(years, 'y', days % 365, 'd') : `${years}y`;
 }
 
-function formatTwoUnits(large: number, unit: string, small: number, smaller: string): string {
-  return small === 0 ? `${large}${unit}` : `${large}${unit}${small}${smaller}`;
+function formatTwoUnits(
+  large: number,
+  largeUnit: string,
+  small: number,
+  smallUnit: string,
+): string {
+  return small === 0 ? `${large}${largeUnit}` : `${large}${largeUnit}${small}${smallUnit}`;
 }
 
 const RFC3339 =
@@ -67,12 +72,12 @@ export function parseTime(text: string): number {
     (Number(match[9] ?? 0) * 60 + Number(match[10] ?? 0)) * (match[8] === '-' ? -1 : 1);
   const seconds =
     daysFromCivil(year, month, day) * SECONDS_PER_DAY + (hour * 60 + minute - offset) * 60 + second;
-  return seconds * SECOND + Number((match[7] ?? '').slice(0, 6).padEnd(6, '0'));
+  return seconds * MICROS_PER_SECOND + Number((match[7] ?? '').slice(0, 6).padEnd(6, '0'));
 }
 
 function formatDateTime(micros: Micros): string {
   assert(Number.isSafeInteger(micros), 'an instant is a whole number of microseconds');
-  const seconds = Math.floor(micros / SECOND);
+  const seconds = Math.floor(micros / MICROS_PER_SECOND);
   const days = Math.floor(seconds / SECONDS_PER_DAY);
   const rest = seconds - days * SECONDS_PER_DAY;
   const clock = [Math.floor(rest / 3600), Math.floor(rest / 60) % 60, rest % 60]

@@ -187,15 +187,15 @@ function* applyServerSide(
     if (clientSideEntries.length === 0) break;
     const entries = liveMetadata.managedFields ?? [];
     const applyEntries = entries.filter(
-      (item) => item.manager === manager && item.operation === 'Apply' && !item.subresource,
+      (entry) => entry.manager === manager && entry.operation === 'Apply' && !entry.subresource,
     );
     const mergedEntries = [...applyEntries, ...clientSideEntries];
     const fieldsV1 = mergedEntries.reduce<FieldPaths>(
-      (set, item) => union(set, item.fieldsV1),
+      (set, entry) => union(set, entry.fieldsV1),
       undefined,
     );
     const value = [
-      ...entries.filter((item) => !mergedEntries.includes(item)),
+      ...entries.filter((entry) => !mergedEntries.includes(entry)),
       { ...mergedEntries[0], manager, operation: 'Apply', fieldsV1 },
     ];
     response = yield* patch('json-patch+json', buildWriteParams(manager), [
@@ -273,7 +273,9 @@ function createApplyPatch({ type }: Kind, live: KubeObject, desired: KubeObject)
 
 /** Like `createApplyPatch`, for a raw manifest. Returns `{}` unless the kind is built in. */
 export function createPatchForManifest(live: KubeObject, file: Manifest): Fields {
-  const kind = KINDS.find((item) => item.kind === live.kind && item.apiVersion === live.apiVersion);
+  const kind = KINDS.find(
+    (candidate) => candidate.kind === live.kind && candidate.apiVersion === live.apiVersion,
+  );
   return kind === undefined
     ? {}
     : createApplyPatch(kind, live, withLastApplied(withNamespace(file, kind)));

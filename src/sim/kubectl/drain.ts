@@ -64,7 +64,7 @@ export function* drainNode(terminal: TaskTerminal, operation: DrainOperation): D
     else if (next !== null) pods.push(next);
   }
   if (pods.length > 0) {
-    const due = Math.min(...pods.map((item) => item.due));
+    const due = Math.min(...pods.map((evictingPod) => evictingPod.due));
     yield { kind: 'pause', after: (due - slept) * 1_000_000 };
     return terminal.carryOver({ slept: due, pods, errors });
   }
@@ -120,9 +120,9 @@ export function* getPodsForDeletion(operation: DrainOperation) {
   for (const pod of (response.body as KubeList<Pod>).items)
     decisions.push({ pod, ...(yield* filterPod(pod, operation)) });
   const formatMessages = (severity: 'error' | 'warning') =>
-    [...new Set(decisions.flatMap((item) => item[severity] ?? []))].map(
+    [...new Set(decisions.flatMap((decision) => decision[severity] ?? []))].map(
       (message) =>
-        `${message}: ${decisions.flatMap((item) => (item[severity] === message ? getObjectKey(item.pod) : [])).join(', ')}`,
+        `${message}: ${decisions.flatMap((decision) => (decision[severity] === message ? getObjectKey(decision.pod) : [])).join(', ')}`,
     );
   return {
     pods: decisions.filter(({ skip, error }) => !skip && !error).map(({ pod }) => pod),
@@ -159,7 +159,7 @@ function* filterPod(
   }
   if (metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined) return { skip: true };
   if (!isLive) return {};
-  if (!operation.deleteEmptyDirData && spec.volumes?.some((item) => 'emptyDir' in item))
+  if (!operation.deleteEmptyDirData && spec.volumes?.some((volume) => 'emptyDir' in volume))
     return { error: 'Pods with local storage (use --delete-emptydir-data to override)' };
   if (owner !== undefined) return {};
   // The real kubectl also prints "cannot delete" twice.

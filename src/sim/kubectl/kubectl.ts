@@ -14,7 +14,7 @@ import {
   sendRequest,
   settleRequests,
 } from '../kube/client/apiClient';
-import { addNote, createProcess, type StepContext, setTimer } from '../kube/processLifecycle';
+import { addNote, createProcess, type StepContext, setPodTimer } from '../kube/processLifecycle';
 import type { KubeList, Node } from '../kube/types';
 import type { LineCallback } from './cli/terminal';
 import { cordonNode, drainNode } from './drain';
@@ -52,12 +52,12 @@ export const kubectlProcess = createProcess<KubectlState>({
   resetState: (state) => ({ ...state, connection: resetConnection(state.connection) }),
   start: (ctx) => {
     if (ctx.state.objects.length > 0)
-      setTimer(ctx, 'ready', READY_POLL_INTERVAL_US, { type: 'READY' });
+      setPodTimer(ctx, 'ready', READY_POLL_INTERVAL_US, { type: 'READY' });
   },
   handleEvent,
 });
 
-/** Undefined until a run uses the console, in which case there are no console lines. */
+/** Loaded only for runs that have console lines; undefined otherwise. */
 let consoleModule: typeof import('./cli/terminal') | undefined;
 
 export async function loadConsole(): Promise<void> {
@@ -151,7 +151,7 @@ function onResponse(ctx: KubectlContext, response: ApiResult): void {
   if (what.type === 'READY_SEEN') {
     if (code === 200 && !areNodesInitializing(ctx, body))
       startCommand(ctx, { verb: 'apply', objects: ctx.state.objects, file: SCENARIO_OBJECTS_FILE });
-    else setTimer(ctx, 'ready', READY_POLL_INTERVAL_US, { type: 'READY' });
+    else setPodTimer(ctx, 'ready', READY_POLL_INTERVAL_US, { type: 'READY' });
   }
   if (what.type === 'FOR_LINE') consoleModule?.onLineResponse(ctx, response);
   if (what.type === 'FLOOD') sendFloodRequest(ctx, what as FloodMessage);
@@ -231,8 +231,8 @@ function advanceCommand(ctx: KubectlContext, initial: RunningCommand): void {
         ctx.state = { ...ctx.state, files: ctx.state.files.with(name, file) };
       },
       carriedOver: command.left,
-      carryOver: (left) => {
-        carry.left = left;
+      carryOver: (progress) => {
+        carry.left = progress;
       },
       printed: command.printed,
       print: (line) => lines.push(line),
@@ -271,7 +271,7 @@ function performEffect(
   { number, order: operation }: RunningCommand,
 ): void {
   const callback: CommandCallback = { type: 'FOR_COMMAND', number };
-  if (effect.kind === 'pause') setTimer(ctx, `command/${number}`, effect.after, callback);
+  if (effect.kind === 'pause') setPodTimer(ctx, `command/${number}`, effect.after, callback);
   else sendRequest(ctx, withIdentity(effect.ask, operation.by), callback);
 }
 

@@ -44,8 +44,8 @@ export function createTaintPatch(
     (taint: Taint) =>
       taint.key === key && [taint.effect, ''].includes(effect);
   const before = spec?.taints ?? [];
-  const added = changes.filter((taint) => !taint.endsWith('-')).map(parseTaint);
-  const removed = changes.filter((taint) => taint.endsWith('-')).map(parseTaint);
+  const added = changes.filter((change) => !change.endsWith('-')).map(parseTaint);
+  const removed = changes.filter((change) => change.endsWith('-')).map(parseTaint);
   const duplicates = added
     .filter((taint) => before.some(matchesTaint(taint)))
     .map(({ key }) => key);

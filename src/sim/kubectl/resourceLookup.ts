@@ -33,7 +33,7 @@ export function* resolveManifestKind(
   }
   const match = yield* discoverKind(
     terminal,
-    (item) => item.kind === kind && item.apiVersion === apiVersion,
+    (candidate) => candidate.kind === kind && candidate.apiVersion === apiVersion,
   );
   if (match !== undefined) return match;
   const { name = '', namespace = '' } = isJsonObject(metadata) ? metadata : {};

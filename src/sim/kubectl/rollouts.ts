@@ -78,7 +78,7 @@ function* setImage(
   for (const listName of ['initContainers', 'containers'] as const) {
     const containers = live.spec.template.spec[listName] ?? [];
     const matching = containers.filter(({ name }) => container === '*' || name === container);
-    const changed = matching.filter((item) => item.image !== image);
+    const changed = matching.filter((candidate) => candidate.image !== image);
     isFound ||= matching.length > 0;
     if (changed.length === 0) continue;
     spec[`$setElementOrder/${listName}`] = containers.map(({ name }) => ({ name }));
@@ -177,8 +177,8 @@ const ANNOTATIONS_TO_SKIP = [
   ),
 ];
 
-function fromReplicaSet(live: Deployment, set: ReplicaSet): Revision {
-  const template = applyMergePatch(set.spec.template, {
+function fromReplicaSet(live: Deployment, replicaSet: ReplicaSet): Revision {
+  const template = applyMergePatch(replicaSet.spec.template, {
     metadata: { labels: { 'pod-template-hash': null } },
   });
   const pickAnnotations = ({ metadata }: KubeObject, isKept: boolean) =>
@@ -187,10 +187,10 @@ function fromReplicaSet(live: Deployment, set: ReplicaSet): Revision {
     );
   const annotations = Object.fromEntries([
     ...pickAnnotations(live, true),
-    ...pickAnnotations(set, false),
+    ...pickAnnotations(replicaSet, false),
   ]);
   return {
-    number: Number(set.metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0),
+    number: Number(replicaSet.metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0),
     isCurrent: isSameJson(template, live.spec.template),
     patch: {
       headers: { 'content-type': 'application/json-patch+json' },
@@ -258,9 +258,9 @@ function getExposedPorts({ containers }: Pod['spec'], requestedPort: number | un
   const declaredPorts = containers.flatMap(({ ports = [] }) => ports);
   const numbers = requestedPort
     ? [requestedPort]
-    : [...new Set(declaredPorts.map((item) => item.containerPort))];
+    : [...new Set(declaredPorts.map((declared) => declared.containerPort))];
   return numbers.flatMap((port, i) => {
-    const samePort = declaredPorts.filter((item) => item.containerPort === port);
+    const samePort = declaredPorts.filter((declared) => declared.containerPort === port);
     return (samePort.length > 0 ? samePort : [{ protocol: 'TCP' }]).map(({ protocol = 'TCP' }) => ({
       ...(numbers.length > 1 && { name: `port-${i + 1}` }),
       ...(samePort.length > 1 && { name: `port-${i + 1}-${protocol.toLowerCase()}` }),

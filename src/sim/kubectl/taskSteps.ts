@@ -33,7 +33,7 @@ export interface TaskTerminal {
   /** The lines printed by the command's earlier tasks. */
   readonly printed: readonly string[];
   print(line: string): void;
-  fail(fault: KubectlError): void;
+  fail(error: KubectlError): void;
 }
 
 export function* requestApi(

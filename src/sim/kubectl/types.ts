@@ -181,8 +181,8 @@ export interface OutputChunk {
 }
 
 /**
- * The state of a console line while it runs. `heard` holds the results received so far, with their
- * times.
+ * The state of a console line while it runs. `responses` holds the results received so far, with
+ * their times.
  */
 export interface ShellJob {
   /** The files when the line started. */

@@ -38,9 +38,9 @@ export const kubelet: ComponentModule = {
   kinds: ['kubelet', FLEET_ID],
   createResolver: ({ kube }) => {
     const baseProcess = kube?.cloud ? withCloudPowerReports(kubeletProcess) : kubeletProcess;
-    const item = hasFleet(kube) ? withBatchedTimers(baseProcess) : baseProcess;
+    const nodeProcess = hasFleet(kube) ? withBatchedTimers(baseProcess) : baseProcess;
     // The cast is safe because each entity is bootstrapped with the matching state.
-    return (id) => (id === FLEET_ID ? fleetComponent : item) as unknown as Component;
+    return (id) => (id === FLEET_ID ? fleetComponent : nodeProcess) as unknown as Component;
   },
   bootstrap: ({ kube }, seed) => {
     const neighbours = kube?.kubelets.map(({ name }) => name) ?? [];
@@ -63,7 +63,10 @@ export const kubelet: ComponentModule = {
   outcome: ({ world, at }) => ({
     get machines() {
       return Object.fromEntries(
-        getKubeletStates(world).map((item) => [item.spec.name, getHostUsage(item, at)]),
+        getKubeletStates(world).map((kubeletState) => [
+          kubeletState.spec.name,
+          getHostUsage(kubeletState, at),
+        ]),
       );
     },
     get reallyRunning() {

@@ -12,8 +12,8 @@ import {
 import { type KubeletContext, recordKubeletEvent } from './kubeletContext';
 
 /**
- * The ConfigMaps and Secrets that pods need. The kubelet watches exactly those that its own pods
- * reference (pkg/kubelet/util/manager/watch_based_manager.go).
+ * Mounts a pod's volumes and resolves the ConfigMaps and Secrets that it needs. The kubelet watches
+ * exactly those that its own pods reference (pkg/kubelet/util/manager/watch_based_manager.go).
  */
 
 /**
@@ -51,7 +51,7 @@ function getMountedVolumes(pod: Pod): Volume[] {
     ...volumeMounts,
     ...volumeDevices,
   ]);
-  return (pod.spec.volumes ?? []).filter(({ name }) => mounts.some((item) => item.name === name));
+  return (pod.spec.volumes ?? []).filter(({ name }) => mounts.some((mount) => mount.name === name));
 }
 
 interface ConfigReference extends ConfigMapReference {
@@ -99,12 +99,12 @@ function getInformer({ state }: KubeletContext, pod: Pod, reference: ConfigRefer
 
 export function watchConfigMaps(ctx: KubeletContext, pod: Pod): void {
   const { namespace = '' } = pod.metadata;
-  for (const item of getPodReferences(pod)) {
-    const query = `fieldSelector=metadata.name%3D${encodeURIComponent(item.name ?? '')}`;
-    if (getInformer(ctx, pod, item) === undefined)
-      startInformer(ctx, getInformerName(pod, item), {
+  for (const reference of getPodReferences(pod)) {
+    const query = `fieldSelector=metadata.name%3D${encodeURIComponent(reference.name ?? '')}`;
+    if (getInformer(ctx, pod, reference) === undefined)
+      startInformer(ctx, getInformerName(pod, reference), {
         apiVersion: 'v1',
-        resource: `${item.kind}s`,
+        resource: `${reference.kind}s`,
         namespace,
         query,
       });
@@ -116,7 +116,7 @@ export function releaseConfigMaps(ctx: KubeletContext): void {
   const { connection, workers } = ctx.state;
   const isNeeded = (name: string) =>
     [...workers.values()].some(({ pod }) =>
-      getPodReferences(pod).some((item) => getInformerName(pod, item) === name),
+      getPodReferences(pod).some((reference) => getInformerName(pod, reference) === name),
     );
   for (const name in connection.informers)
     if (/^(configmap|secret)\//.test(name) && !isNeeded(name)) stopInformer(ctx, name);
@@ -154,7 +154,7 @@ export function checkEnvironment(
   container: Container,
 ): string | undefined {
   return getEnvReferences(container)
-    .map((item) => checkReference(ctx, pod, item))
+    .map((reference) => checkReference(ctx, pod, reference))
     .find(Boolean);
 }
 
@@ -178,10 +178,10 @@ export function mountVolumes(ctx: KubeletContext, pod: Pod): Micros | null {
     clearFetchedVolumes(ctx, pod.metadata.uid);
     return now + wait;
   };
-  const claimed = getPodClaims(pod)
+  const claimVolumes = getPodClaims(pod)
     .filter((claimUse) => volumes.some(({ name }) => name === claimUse.volume))
     .map((claimUse) => ({ name: claimUse.volume, ...resolveClaimVolume(ctx, pod, claimUse) }));
-  for (const item of claimed)
+  for (const item of claimVolumes)
     if ('asked' in item)
       return (
         now +
@@ -189,7 +189,7 @@ export function mountVolumes(ctx: KubeletContext, pod: Pod): Micros | null {
           ? RECONCILE_PERIOD_MICROS
           : WATCH_SYNC_TIMEOUT_MICROS)
       );
-  const unbound = claimed.filter((item) => 'error' in item);
+  const unbound = claimVolumes.filter((item) => 'error' in item);
   if (unbound.length > 0) {
     const names = unbound
       .map(({ name }) => name)
@@ -204,7 +204,7 @@ export function mountVolumes(ctx: KubeletContext, pod: Pod): Micros | null {
   const attachDeadline = waitForAttachedDisks(
     ctx,
     pod,
-    claimed.filter((item) => 'spec' in item),
+    claimVolumes.filter((item) => 'spec' in item),
   );
   if (attachDeadline !== null) return attachDeadline;
   const failures = volumes.flatMap((volume) => {
@@ -214,7 +214,7 @@ export function mountVolumes(ctx: KubeletContext, pod: Pod): Micros | null {
     return error ? `MountVolume.SetUp failed for volume "${volume.name}" : ${error}` : [];
   });
   failures.push(
-    ...claimed.flatMap((item) => ('spec' in item && checkVolumeNodeAffinity(ctx, item)) || []),
+    ...claimVolumes.flatMap((item) => ('spec' in item && checkVolumeNodeAffinity(ctx, item)) || []),
   );
   if (failures.length > 0)
     return retry(

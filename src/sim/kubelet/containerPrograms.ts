@@ -161,7 +161,7 @@ const SHELL_TOKEN_PATTERN = /'[^']*'|"[^"]*"|&&|\|\||[;\n|]|[^\s;&|'"]+/g;
 /** Interprets a command or shell script statement by statement. */
 function interpretCommand(
   words: readonly string[],
-  server: ContainerProgram,
+  baseProgram: ContainerProgram,
   onAssumption?: (assumption: CommandAssumption, statement: readonly string[]) => void,
 ): ContainerProgram {
   const isShell = /^(.*\/)?(ba|da|a)?sh$/.test(words[0] ?? '') && words[1] === '-c';
@@ -178,7 +178,7 @@ function interpretCommand(
   let uncertainStatement: readonly string[] | null = null;
   let errexit = false;
   const buildProgram = (change: Partial<ContainerProgram>): ContainerProgram => ({
-    ...server,
+    ...baseProgram,
     ends: null,
     answers: null,
     stops: stopDelay,
@@ -225,8 +225,8 @@ function interpretCommand(
       );
       const isPid1 = first === 'exec' || statements.length === 1;
       return buildProgram({
-        answers: server.answers === null ? null : at,
-        ...(isPid1 && { stops: server.stops }),
+        answers: baseProgram.answers === null ? null : at,
+        ...(isPid1 && { stops: baseProgram.stops }),
       });
     }
     if (at === Number.POSITIVE_INFINITY) return buildProgram({});
@@ -278,9 +278,9 @@ export function getCommandDuration(words: readonly string[]): Micros {
 export function simulateProbe(
   program: ContainerProgram,
   probe: Probe,
-  at: { readonly address: string; readonly age: Micros; readonly ports: Container['ports'] },
+  container: { readonly address: string; readonly age: Micros; readonly ports: Container['ports'] },
 ): string | null {
-  const { address, age, ports = [] } = at;
+  const { address, age, ports = [] } = container;
   const { exec, httpGet, tcpSocket, grpc } = probe;
   const isUp = program.answers !== null && age >= program.answers;
   const isSilent = isHung(program, age);
@@ -335,6 +335,6 @@ export function findNextProgramChange(
   age: Micros,
 ): Micros | null {
   const changes = [answers ?? -1, hangs, ...files.flatMap(({ from, to }) => [from, to])];
-  const later = changes.filter((item) => item > age && item < Number.MAX_SAFE_INTEGER);
+  const later = changes.filter((changeAt) => changeAt > age && changeAt < Number.MAX_SAFE_INTEGER);
   return later.length === 0 ? null : Math.min(...later);
 }

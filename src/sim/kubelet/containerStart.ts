@@ -124,10 +124,10 @@ function ensureImage(ctx: KubeletContext, pod: Pod, container: Container): Worke
     recordKubeletEvent(ctx, pod, 'Warning', 'InspectFailed', nameError, name);
     return failContainerStart(ctx, pod, name, { reason: 'InvalidImageName', message: nameError });
   }
-  const full = normalizeImageReference(image);
-  const isPresent = state.machine.images.has(full);
+  const fullReference = normalizeImageReference(image);
+  const isPresent = state.machine.images.has(fullReference);
   const policy =
-    container.imagePullPolicy ?? (full.endsWith(':latest') ? 'Always' : 'IfNotPresent');
+    container.imagePullPolicy ?? (fullReference.endsWith(':latest') ? 'Always' : 'IfNotPresent');
   if (isPresent && policy !== 'Always') {
     const suffix = isAtLeastRelease(state.release, 35) ? ' and can be accessed by the pod' : '';
     const message = `Container image "${image}" already present on machine${suffix}`;
@@ -152,7 +152,8 @@ function ensureImage(ctx: KubeletContext, pod: Pod, container: Container): Worke
   recordKubeletEvent(ctx, pod, 'Normal', 'Pulling', `Pulling image "${image}"`, name);
   const from = Math.max(now, state.pullsUntil);
   const until =
-    from + getPullDuration(isPresent || isPullQueued(ctx, full) ? 0 : getImageBytes(ctx, image));
+    from +
+    getPullDuration(isPresent || isPullQueued(ctx, fullReference) ? 0 : getImageBytes(ctx, image));
   ctx.state = { ...ctx.state, pullsUntil: until };
   return { until, container: name, pull: { askedAt: now, from } };
 }
@@ -168,11 +169,11 @@ function getImageBytes({ state }: KubeletContext, image: string): number {
 }
 
 /** Whether another pod has already queued a pull of the same image. */
-function isPullQueued({ state }: KubeletContext, full: string): boolean {
+function isPullQueued({ state }: KubeletContext, fullReference: string): boolean {
   for (const { pod, round } of state.workers.values()) {
     if (round === null || round.pull === null) continue;
     const { image = '' } = findContainer(pod, round.container) ?? {};
-    if (normalizeImageReference(image) === full) return true;
+    if (normalizeImageReference(image) === fullReference) return true;
   }
   return false;
 }
@@ -267,7 +268,7 @@ export function finishContainerStart(ctx: KubeletContext, uid: string): void {
   const imageSpec = getImageSpecForStart(ctx, image);
   const { state, now, self } = ctx;
   const last = findLatestContainer(getRuntimePod(ctx, uid), name);
-  const started = withContainer(state.machine, uid, {
+  const nextHost = withContainer(state.machine, uid, {
     name,
     image: normalizeImageReference(image),
     program: inferProgram(container, imageSpec),
@@ -276,7 +277,7 @@ export function finishContainerStart(ctx: KubeletContext, uid: string): void {
     now,
     stream: `${self}/container`,
   });
-  setHostState(ctx, started);
+  setHostState(ctx, nextHost);
   schedulePressureChecks(ctx);
   startPeerRequests(ctx, uid);
   setWaitingReason(ctx, uid, name, null);
@@ -296,10 +297,10 @@ function getImageSpecForStart(ctx: KubeletContext, image: string): ImageSpec | n
   const imageSpec = findImageSpec(spec.images, image);
   if (imageSpec === null || imageSpec.exits === null) return imageSpec;
   const { first, before = Number.POSITIVE_INFINITY } = imageSpec;
-  const full = normalizeImageReference(image);
-  const count = (machine.starts?.[full] ?? 0) + 1;
+  const fullReference = normalizeImageReference(image);
+  const count = (machine.starts?.[fullReference] ?? 0) + 1;
   if (first !== undefined)
-    setHostState(ctx, { ...machine, starts: { ...machine.starts, [full]: count } });
+    setHostState(ctx, { ...machine, starts: { ...machine.starts, [fullReference]: count } });
   return count > (first ?? count) || ctx.now >= before ? { ...imageSpec, exits: 0 } : imageSpec;
 }
 

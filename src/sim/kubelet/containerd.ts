@@ -52,16 +52,16 @@ export function findLatestContainer(pod: RuntimePod | null, name: string): Runti
  * free.
  */
 export function withSandbox(
-  machine: HostState,
+  host: HostState,
   pod: Pod,
   { first, size }: Ipv4Range,
   now: Micros,
 ): HostState | null {
   const { uid, name, namespace = '' } = pod.metadata;
   const used = new Set(
-    [...machine.pods.values()].map(({ sandbox }) => sandbox?.isReady && sandbox.address),
+    [...host.pods.values()].map(({ sandbox }) => sandbox?.isReady && sandbox.address),
   );
-  let last = machine.lastAddress;
+  let last = host.lastAddress;
   // Search after the last assigned address, as the host-local plugin does. The address .1 belongs
   // to the host.
   for (let tries = 0; tries < size - 3; tries += 1) {
@@ -73,20 +73,20 @@ export function withSandbox(
       name,
       namespace,
       containers: [],
-      ...machine.pods.get(uid),
+      ...host.pods.get(uid),
       sandbox,
     };
-    return { ...machine, pods: machine.pods.with(uid, runtimePod), lastAddress: last };
+    return { ...host, pods: host.pods.with(uid, runtimePod), lastAddress: last };
   }
   return null;
 }
 
 /** Tears down a pod's sandbox. Its exited containers stay until the pod is removed. */
-export function withoutSandbox(machine: HostState, uid: string): HostState {
-  const pod = machine.pods.get(uid);
-  if (pod === undefined || pod.sandbox === null) return machine;
+export function withoutSandbox(host: HostState, uid: string): HostState {
+  const pod = host.pods.get(uid);
+  if (pod === undefined || pod.sandbox === null) return host;
   const sandbox = { ...pod.sandbox, isReady: false };
-  return { ...machine, pods: machine.pods.with(uid, { ...pod, sandbox }) };
+  return { ...host, pods: host.pods.with(uid, { ...pod, sandbox }) };
 }
 
 interface ContainerStart {
@@ -100,12 +100,12 @@ interface ContainerStart {
   readonly stream: string;
 }
 
-export function withContainer(machine: HostState, uid: string, start: ContainerStart): HostState {
-  const pod = machine.pods.get(uid);
-  if (pod === undefined) return machine;
+export function withContainer(host: HostState, uid: string, start: ContainerStart): HostState {
+  const pod = host.pods.get(uid);
+  if (pod === undefined) return host;
   const { name, image, program, cgroup, restarts, now, stream } = start;
   const container: RuntimeContainer = {
-    id: generateContainerId(stream, machine.made),
+    id: generateContainerId(stream, host.made),
     name,
     image,
     restarts,
@@ -126,7 +126,7 @@ export function withContainer(machine: HostState, uid: string, start: ContainerS
       pod.fault === undefined ? container : withContainerFault(container, pod.fault, now),
     ],
   };
-  return { ...machine, pods: machine.pods.with(uid, next), made: machine.made + 1 };
+  return { ...host, pods: host.pods.with(uid, next), made: host.made + 1 };
 }
 
 /**
@@ -242,8 +242,8 @@ export function killContainers(
  * Boots a host after a power loss. containerd knows only that the containers that were running are
  * gone.
  */
-export function bootHost(machine: HostState, now: Micros): HostState {
-  const poweredOffAt = machine.offSince ?? now;
+export function bootHost(host: HostState, now: Micros): HostState {
+  const poweredOffAt = host.offSince ?? now;
   const end: ContainerEnd = { at: now, exitCode: 255, reason: 'Unknown' };
   const markLost = (pod: RuntimePod): RuntimePod => ({
     ...pod,
@@ -252,6 +252,6 @@ export function bootHost(machine: HostState, now: Micros): HostState {
       isRunning(candidate, poweredOffAt) ? { ...candidate, end } : candidate,
     ),
   });
-  const pods = SortedMap.of([...machine.pods].map(([uid, pod]) => [uid, markLost(pod)] as const));
-  return { ...machine, boots: machine.boots + 1, offSince: null, pods };
+  const pods = SortedMap.of([...host.pods].map(([uid, pod]) => [uid, markLost(pod)] as const));
+  return { ...host, boots: host.boots + 1, offSince: null, pods };
 }

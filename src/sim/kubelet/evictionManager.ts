@@ -1,5 +1,5 @@
 import type { Micros } from '../kernel/types';
-import { setTimer } from '../kube/processLifecycle';
+import { setPodTimer } from '../kube/processLifecycle';
 import { addQuantities, canonicalizeQuantity, toWholeUnits } from '../kube/quantity';
 import type { Container, Pod } from '../kube/types';
 import { getPodRequests } from '../scheduler/framework/podRequests';
@@ -48,7 +48,9 @@ export const INITIAL_EVICTION_STATE: EvictionManagerState = {
 };
 
 function getRunningContainers(ctx: KubeletContext, uid: string): RuntimeContainer[] {
-  return getRuntimePod(ctx, uid)?.containers.filter((item) => isRunning(item, ctx.now)) ?? [];
+  return (
+    getRuntimePod(ctx, uid)?.containers.filter((container) => isRunning(container, ctx.now)) ?? []
+  );
 }
 
 function getAllRunningContainers(ctx: KubeletContext): RuntimeContainer[] {
@@ -71,8 +73,10 @@ function getPodUsage(
   resource: EvictionResource,
   containerName?: string,
 ): number {
-  return sumBy(getRunningContainers(ctx, metadata.uid), (item) =>
-    item.name === (containerName ?? item.name) ? getContainerBytes(item, resource, ctx.now) : 0,
+  return sumBy(getRunningContainers(ctx, metadata.uid), (container) =>
+    container.name === (containerName ?? container.name)
+      ? getContainerBytes(container, resource, ctx.now)
+      : 0,
   );
 }
 
@@ -80,8 +84,8 @@ function getPodUsage(
 export function getAvailableBytes(ctx: KubeletContext, resource: EvictionResource): number {
   const { spec, machine } = ctx.state;
   const images = resource === DISK ? sumBy([...machine.images.values()], Number) : 0;
-  const used = sumBy(getAllRunningContainers(ctx), (item) =>
-    getContainerBytes(item, resource, ctx.now),
+  const used = sumBy(getAllRunningContainers(ctx), (container) =>
+    getContainerBytes(container, resource, ctx.now),
   );
   return toWholeUnits(spec.capacity[resource]) - (machine.taken?.[resource] ?? 0) - images - used;
 }
@@ -103,19 +107,19 @@ export function schedulePressureChecks(ctx: KubeletContext): void {
   if (freeMemory < 0 || growthRate > 0) {
     const after =
       freeMemory < 0 ? 0 : Math.ceil(((freeMemory + running.length) / growthRate) * SECOND);
-    setTimer(ctx, 'oom', after, { type: 'OUT_OF_MEMORY' });
+    setPodTimer(ctx, 'oom', after, { type: 'OUT_OF_MEMORY' });
   }
   const needsCheck =
     growthRate > 0 ||
     evicted !== null ||
     Object.keys(conditions).length > 0 ||
     running.some(({ program }) => program.uses.disk !== undefined) ||
-    state.spec.eviction.thresholds.some((item) => isThresholdMet(ctx, item));
+    state.spec.eviction.thresholds.some((threshold) => isThresholdMet(ctx, threshold));
   if (!needsCheck) return;
   const from = lookedAt ?? state.startedAt;
   const period = evicted === null ? MONITORING_PERIOD_MICROS : SECOND;
   const due = from + Math.max(1, Math.ceil((now - from) / period)) * period;
-  setTimer(ctx, 'pressure', due - now, { type: 'PRESSURE' });
+  setPodTimer(ctx, 'pressure', due - now, { type: 'PRESSURE' });
 }
 
 function updateEvictionState(ctx: KubeletContext, change: Partial<EvictionManagerState>): void {
@@ -154,8 +158,8 @@ export function synchronizeEvictions(ctx: KubeletContext): readonly Eviction[] {
 function updatePressureConditions(ctx: KubeletContext): EvictionThreshold | undefined {
   const { now, state } = ctx;
   const { thresholds, transition } = state.spec.eviction;
-  const metSince = thresholds.map((item, i) =>
-    isThresholdMet(ctx, item) ? (state.pressure.metSince[i] ?? now) : null,
+  const metSince = thresholds.map((threshold, i) =>
+    isThresholdMet(ctx, threshold) ? (state.pressure.metSince[i] ?? now) : null,
   );
   const conditions = Object.fromEntries(
     Object.entries(state.pressure.conditions).filter(([, at]) => now - at < transition),
@@ -176,14 +180,16 @@ function updatePressureConditions(ctx: KubeletContext): EvictionThreshold | unde
 function checkStorageLimits(ctx: KubeletContext, pod: Pod): Eviction[] {
   const getLimit = ({ resources }: Container) => resources?.limits?.[DISK];
   const limited = getAllContainers(pod).filter(
-    (item) =>
-      getLimit(item) !== undefined &&
-      (pod.spec.containers.includes(item) || item.restartPolicy === 'Always'),
+    (container) =>
+      getLimit(container) !== undefined &&
+      (pod.spec.containers.includes(container) || container.restartPolicy === 'Always'),
   );
   if (limited.length === 0) return [];
-  const total = limited.map((item) => getLimit(item) ?? '0').reduce((a, b) => addQuantities(a, b));
+  const total = limited
+    .map((container) => getLimit(container) ?? '0')
+    .reduce((a, b) => addQuantities(a, b));
   const offender = limited.find(
-    (item) => getPodUsage(ctx, pod, DISK, item.name) > toWholeUnits(getLimit(item)),
+    (container) => getPodUsage(ctx, pod, DISK, container.name) > toWholeUnits(getLimit(container)),
   );
   const message =
     getPodUsage(ctx, pod, DISK) > toWholeUnits(total)
@@ -208,7 +214,8 @@ function reclaimResource(
   recordKubeletEvent(ctx, getNodeReference(ctx), 'Warning', 'EvictionThresholdMet', attempt);
   if (resource === DISK) removeUnusedImages(ctx);
   const [pod] = rankForEviction(ctx, pods, resource);
-  if (pod === undefined || !thresholds.some((item) => isThresholdMet(ctx, item))) return [];
+  if (pod === undefined || !thresholds.some((candidate) => isThresholdMet(ctx, candidate)))
+    return [];
   let message = `The node was low on resource: ${resource}. Threshold quantity: ${threshold.quantity}, available: ${availableText}. `;
   for (const { name, resources } of getAllContainers(pod)) {
     const used = getPodUsage(ctx, pod, resource, name);
@@ -294,10 +301,10 @@ export function findOomVictim(ctx: KubeletContext): { uid: string; name: string 
     return Math.min(999, Math.max(3, burstableScore));
   };
   const scored = getActivePods(ctx).flatMap((pod) =>
-    getAllContainers(pod).flatMap((item) => {
-      const used = getPodUsage(ctx, pod, 'memory', item.name);
-      const score = toPerMille(used) + getOomScoreAdjustment(pod, item);
-      return used > 0 ? { uid: pod.metadata.uid, name: item.name, score } : [];
+    getAllContainers(pod).flatMap((container) => {
+      const used = getPodUsage(ctx, pod, 'memory', container.name);
+      const score = toPerMille(used) + getOomScoreAdjustment(pod, container);
+      return used > 0 ? { uid: pod.metadata.uid, name: container.name, score } : [];
     }),
   );
   return scored.sort((a, b) => b.score - a.score)[0];

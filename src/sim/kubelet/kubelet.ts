@@ -159,7 +159,7 @@ function handleEvent(ctx: KubeletContext): void {
 }
 
 function handleApiMessage(ctx: KubeletContext): void {
-  const hadPods = hasSynced(ctx, 'pods');
+  const hadPodsSynced = hasSynced(ctx, 'pods');
   const received = handleClientEvent(ctx);
   if (received === null) return;
   for (const response of received.results)
@@ -170,14 +170,14 @@ function handleApiMessage(ctx: KubeletContext): void {
       !handleMirrorResponse(ctx, response)
     )
       handleRecorderResult(ctx, response);
-  const pods = received.changes.filter(
+  const podChanges = received.changes.filter(
     ({ informer }) => informer === 'pods',
   ) as InformerChange<Pod>[];
   if (received.changes.some(({ informer }) => informer === 'nodes')) scheduleNodeStatusUpdate(ctx);
-  for (const change of pods.sort(compareByCreationTime)) onPodChange(ctx, change);
+  for (const change of podChanges.sort(compareByCreationTime)) onPodChange(ctx, change);
   if (ctx.state.storage) reconcileDisks(ctx, received.changes);
-  if (!hadPods || received.changes.length > 0) syncMirrorPod(ctx);
-  if (!hadPods && hasSynced(ctx, 'pods')) {
+  if (!hadPodsSynced || received.changes.length > 0) syncMirrorPod(ctx);
+  if (!hadPodsSynced && hasSynced(ctx, 'pods')) {
     removeOrphans(ctx);
     schedulePressureChecks(ctx);
   }

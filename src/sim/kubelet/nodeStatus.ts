@@ -7,7 +7,7 @@ import { buildApiPath } from '../kube/api';
 import { type ApiResult, sendRequest } from '../kube/client/apiClient';
 import { getCached } from '../kube/client/informer';
 import { canKubeletSetLabel } from '../kube/labelSelectors';
-import { setTimer } from '../kube/processLifecycle';
+import { setPodTimer } from '../kube/processLifecycle';
 import { formatReleaseVersion } from '../kube/release';
 import { formatMicroTime, formatTimestamp } from '../kube/time';
 import type { Lease, Node, NodeCondition } from '../kube/types';
@@ -46,11 +46,11 @@ export const INITIAL_NODE_STATUS_STATE: NodeStatusState = {
 export function startNode(ctx: KubeletContext): void {
   recordKubeletEvent(ctx, getNodeReference(ctx), 'Normal', 'Starting', 'Starting kubelet.');
   retryRegistration(ctx);
-  setTimer(ctx, 'lease', 0, { type: 'LEASE' });
+  setPodTimer(ctx, 'lease', 0, { type: 'LEASE' });
   const { readyAfter } = ctx.state.spec;
   if (readyAfter === undefined) return;
   updateNodeState(ctx, { lacksPlugin: true });
-  setTimer(ctx, 'plugin', readyAfter, { type: 'NETWORK_PLUGIN' });
+  setPodTimer(ctx, 'plugin', readyAfter, { type: 'NETWORK_PLUGIN' });
 }
 
 /** Events about a node use its name as the UID. */
@@ -65,7 +65,7 @@ function getRetryDelay(failures: number): Micros {
 }
 
 function retryRegistration(ctx: KubeletContext): void {
-  setTimer(ctx, 'register', getRetryDelay(ctx.state.node.failures), { type: 'REGISTER' });
+  setPodTimer(ctx, 'register', getRetryDelay(ctx.state.node.failures), { type: 'REGISTER' });
 }
 
 /** Handles this module's timers. Returns whether the event was one of them. */
@@ -97,12 +97,12 @@ export function handleNodeResponse(ctx: KubeletContext, response: ApiResult): bo
     case 'NODE_REPORTED':
       // The next check will find the same difference and retry.
       if (error !== '')
-        setTimer(ctx, 'nodeStatus', STATUS_UPDATE_PERIOD_MICROS, { type: 'NODE_STATUS' });
+        setPodTimer(ctx, 'nodeStatus', STATUS_UPDATE_PERIOD_MICROS, { type: 'NODE_STATUS' });
       return true;
     case 'LEASE_FOUND':
       if (error === '') writeLease(ctx, body as Lease);
       else if (code === 404) writeLease(ctx, null);
-      else setTimer(ctx, 'lease', getRetryDelay(Number.POSITIVE_INFINITY), { type: 'LEASE' });
+      else setPodTimer(ctx, 'lease', getRetryDelay(Number.POSITIVE_INFINITY), { type: 'LEASE' });
       return true;
     case 'NODE_LEASE_WRITTEN':
       updateNodeState(ctx, { lease: error === '' ? (body as Lease) : null });
@@ -130,16 +130,16 @@ function registerNode(ctx: KubeletContext): void {
   const cloudOwnedLabels: readonly string[] = isInCloud
     ? Object.values(PROVIDER_NODE_LABELS).flat()
     : [];
-  const system = { 'kubernetes.io/os': 'linux', 'kubernetes.io/arch': 'amd64' };
-  const beta = Object.entries(system).map(([key, value]) => [`beta.${key}`, value]);
+  const systemLabels = { 'kubernetes.io/os': 'linux', 'kubernetes.io/arch': 'amd64' };
+  const betaLabels = Object.entries(systemLabels).map(([key, value]) => [`beta.${key}`, value]);
   const body = {
     apiVersion: 'v1',
     kind: 'Node',
     metadata: {
       name,
       labels: {
-        ...Object.fromEntries(beta),
-        ...system,
+        ...Object.fromEntries(betaLabels),
+        ...systemLabels,
         'kubernetes.io/hostname': name,
         ...Object.fromEntries(
           Object.entries(spec.labels).filter(([key]) => !cloudOwnedLabels.includes(key)),
@@ -295,7 +295,7 @@ export function scheduleNodeStatusUpdate(ctx: KubeletContext): void {
       ? now
       : nextCheck
     : Math.max(nextCheck, (reportedAt ?? now) + STATUS_REPORT_PERIOD_MICROS + reportDelay);
-  setTimer(ctx, 'nodeStatus', due - now, { type: 'NODE_STATUS' });
+  setPodTimer(ctx, 'nodeStatus', due - now, { type: 'NODE_STATUS' });
 }
 
 /**
@@ -400,7 +400,7 @@ function fetchLease(ctx: KubeletContext): void {
 function scheduleLeaseRenewal(ctx: KubeletContext): void {
   const { state, now, self } = ctx;
   const jitter = randomFraction(state.seed, `${self}/lease`, now);
-  setTimer(ctx, 'lease', Math.round(LEASE_RENEW_INTERVAL_MICROS * (1 + 0.04 * jitter)), {
+  setPodTimer(ctx, 'lease', Math.round(LEASE_RENEW_INTERVAL_MICROS * (1 + 0.04 * jitter)), {
     type: 'LEASE',
   });
 }

@@ -143,7 +143,7 @@ function generateContainerStatus(
   const last = findLatestContainer(runtime, name);
   const old = (
     isInit ? previousStatus.initContainerStatuses : previousStatus.containerStatuses
-  )?.find((item) => item.name === name);
+  )?.find((candidate) => candidate.name === name);
   const waitingReason = reasons[name];
   if (last === null) {
     const isWaitingForOthers = (pod.spec.initContainers ?? []).length > 0;
@@ -163,7 +163,9 @@ function generateContainerStatus(
   }
   const running = isRunning(last, now);
   const state = toContainerState(last, now, epoch);
-  const previous = runtime?.containers.findLast((item) => item.name === name && item !== last);
+  const previous = runtime?.containers.findLast(
+    (candidate) => candidate.name === name && candidate !== last,
+  );
   // A container that could not be restarted is waiting, and its previous exit becomes lastState.
   const isWaiting =
     !running && waitingReason !== undefined && shouldRestartContainer(pod, last.end?.exitCode ?? 0);
@@ -210,44 +212,44 @@ export function getPodPhase(
   isOver: boolean,
 ): PodStatus['phase'] {
   const { initContainers = [], containers, restartPolicy = 'Always' } = spec;
-  const find = ({ name }: Container) =>
-    statuses.find((containerState) => containerState.name === name);
-  const count = { initializing: 0, failed: 0, waiting: 0, running: 0, stopped: 0, succeeded: 0 };
-  const regularStatuses = containers.map(find);
+  const findStatus = ({ name }: Container) =>
+    statuses.find((containerStatus) => containerStatus.name === name);
+  const counts = { initializing: 0, failed: 0, waiting: 0, running: 0, stopped: 0, succeeded: 0 };
+  const regularStatuses = containers.map(findStatus);
   const hasStarted = regularStatuses.some(
-    (containerState) => containerState?.state.waiting === undefined,
+    (containerStatus) => containerStatus?.state.waiting === undefined,
   );
   for (const container of initContainers) {
-    const containerState = find(container);
-    const isUp = containerState?.state.running !== undefined;
+    const containerStatus = findStatus(container);
+    const isUp = containerStatus?.state.running !== undefined;
     if (isSidecar(container)) {
-      if (isUp) count.running += 1;
-      else if (containerState?.state.waiting !== undefined && !hasRun(containerState))
-        count.waiting += 1;
+      if (isUp) counts.running += 1;
+      else if (containerStatus?.state.waiting !== undefined && !hasRun(containerStatus))
+        counts.waiting += 1;
       if (
         !hasStarted &&
-        containerState?.started !== true &&
-        containerState?.state.terminated === undefined
+        containerStatus?.started !== true &&
+        containerStatus?.state.terminated === undefined
       )
-        count.initializing += 1;
+        counts.initializing += 1;
       continue;
     }
-    const exitCode = (containerState?.state.terminated ?? containerState?.lastState.terminated)
+    const exitCode = (containerStatus?.state.terminated ?? containerStatus?.lastState.terminated)
       ?.exitCode;
-    if (isUp || exitCode === undefined) count.initializing += 1;
-    else if (exitCode !== 0) count.failed += 1;
+    if (isUp || exitCode === undefined) counts.initializing += 1;
+    else if (exitCode !== 0) counts.failed += 1;
   }
-  for (const containerState of regularStatuses) {
-    if (containerState?.state.running !== undefined) count.running += 1;
-    else if (containerState?.state.terminated !== undefined || hasRun(containerState)) {
-      count.stopped += 1;
-      if (containerState?.state.terminated?.exitCode === 0) count.succeeded += 1;
-    } else count.waiting += 1;
+  for (const containerStatus of regularStatuses) {
+    if (containerStatus?.state.running !== undefined) counts.running += 1;
+    else if (containerStatus?.state.terminated !== undefined || hasRun(containerStatus)) {
+      counts.stopped += 1;
+      if (containerStatus?.state.terminated?.exitCode === 0) counts.succeeded += 1;
+    } else counts.waiting += 1;
   }
-  if (count.failed > 0 && restartPolicy === 'Never') return 'Failed';
-  if (count.initializing > 0 || count.waiting > 0) return 'Pending';
-  if (count.running > 0) return 'Running';
-  const isSuccess = count.stopped === count.succeeded;
+  if (counts.failed > 0 && restartPolicy === 'Never') return 'Failed';
+  if (counts.initializing > 0 || counts.waiting > 0) return 'Pending';
+  if (counts.running > 0) return 'Running';
+  const isSuccess = counts.stopped === counts.succeeded;
   if (isOver) return isSuccess ? 'Succeeded' : 'Failed';
   if (restartPolicy === 'Always') return 'Running';
   if (isSuccess) return 'Succeeded';
@@ -273,7 +275,8 @@ function generateConditions(
   const { initContainers = [], containers } = pod.spec;
   const ready = generateReadiness(
     [...initContainers.filter(isSidecar), ...containers].filter(
-      ({ name }) => statuses.find((item) => item.name === name)?.ready !== true,
+      ({ name }) =>
+        statuses.find((containerStatus) => containerStatus.name === name)?.ready !== true,
     ),
     phase,
   );
@@ -320,10 +323,12 @@ function generateInitialized(
   phase: PodStatus['phase'],
 ): Omit<ConditionValue, 'type'> {
   if (phase === 'Succeeded') return { status: 'True', reason: 'PodCompleted' };
-  const find = (name: string) => statuses.find((item) => item.name === name);
-  const hasStarted = spec.containers.some(({ name }) => find(name)?.state.waiting === undefined);
+  const findStatus = (name: string) => statuses.find((item) => item.name === name);
+  const hasStarted = spec.containers.some(
+    ({ name }) => findStatus(name)?.state.waiting === undefined,
+  );
   const missing = (spec.initContainers ?? []).filter((item) => {
-    const status = find(item.name);
+    const status = findStatus(item.name);
     return isSidecar(item) ? status?.started !== true : status?.ready !== true;
   });
   if (hasStarted || missing.length === 0) return { status: 'True' };

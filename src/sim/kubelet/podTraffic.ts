@@ -8,7 +8,7 @@ import type { CurrentEvent, Effect, Micros } from '../kernel/types';
 import { getObjectKey } from '../kube/api';
 import { listCached, startInformer } from '../kube/client/informer';
 import type { PodCall } from '../kube/endpoints';
-import { addNote, setTimer } from '../kube/processLifecycle';
+import { addNote, setPodTimer } from '../kube/processLifecycle';
 import type { Pod } from '../kube/types';
 import { isRunning } from './containerd';
 import { isHung } from './containerPrograms';
@@ -70,7 +70,7 @@ function schedulePeerRequest(
   { every }: PeerRequestSpec,
   body: PeerRequestTimer,
 ): void {
-  setTimer(ctx, `ask/${body.uid}`, every, body);
+  setPodTimer(ctx, `ask/${body.uid}`, every, body);
 }
 
 /** Returns whether the event belonged to this module. */

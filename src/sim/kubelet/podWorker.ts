@@ -7,7 +7,7 @@ import { createChart, setup } from '../kernel/machine';
 import { randomFraction } from '../kernel/random';
 import type { Micros } from '../kernel/types';
 import { formatIpv4 } from '../kube/addresses';
-import { addNote, setTimer } from '../kube/processLifecycle';
+import { addNote, setPodTimer } from '../kube/processLifecycle';
 import { formatTimestamp, parseTime } from '../kube/time';
 import type { Pod } from '../kube/types';
 import { clearFetchedVolumes, unmountDisks } from './claimedVolumes';
@@ -167,14 +167,14 @@ export function handlePodTimer(ctx: KubeletContext, uid: string): void {
 function finishSandboxCreation(ctx: KubeletContext, pod: Pod): boolean {
   const range = getPodCidr(ctx.state);
   if (range === null) return false;
-  const machine = withSandbox(ctx.state.machine, pod, range, ctx.now);
-  if (machine !== null) setHostState(ctx, machine);
+  const host = withSandbox(ctx.state.machine, pod, range, ctx.now);
+  if (host !== null) setHostState(ctx, host);
   else {
     const id = pod.metadata.uid.replaceAll('-', '').repeat(2);
     const message = `Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "${id}": plugin type="ptp" failed (add): failed to allocate for range 0: no IP addresses available in range set: ${formatIpv4(range.first + 1)}-${formatIpv4(range.first + range.size - 2)}`;
     recordKubeletEvent(ctx, pod, 'Warning', 'FailedCreatePodSandBox', message);
   }
-  return machine !== null;
+  return host !== null;
 }
 
 /**
@@ -218,7 +218,7 @@ function enforceActiveDeadline(ctx: KubeletContext, uid: string): void {
   const due = start + seconds * SECOND;
   if (now < due) {
     const body = { type: 'POD_DEADLINE', uid };
-    setTimer(ctx, `deadline/${uid}`, getNextRelistTime(ctx, due - 1) - now, body);
+    setPodTimer(ctx, `deadline/${uid}`, getNextRelistTime(ctx, due - 1) - now, body);
     return;
   }
   const reason = 'DeadlineExceeded';
@@ -328,7 +328,7 @@ function enterStep(
 
 function scheduleWorker(ctx: KubeletContext, uid: string, at: Micros): void {
   const body = { type: 'POD', uid };
-  setTimer(ctx, `pod/${uid}`, at - ctx.now, body);
+  setPodTimer(ctx, `pod/${uid}`, at - ctx.now, body);
 }
 
 /**
@@ -359,10 +359,7 @@ function findNextContainerChange(runtime: RuntimePod | null, after: Micros): Mic
   if (runtime === null) return null;
   const changes = [
     runtime.sandbox?.since ?? 0,
-    ...runtime.containers.flatMap(({ startedAt, end: finishTermination }) => [
-      startedAt,
-      finishTermination?.at ?? 0,
-    ]),
+    ...runtime.containers.flatMap(({ startedAt, end }) => [startedAt, end?.at ?? 0]),
   ].filter((at) => at > after);
   return changes.length === 0 ? null : Math.min(...changes);
 }

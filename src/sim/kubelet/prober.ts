@@ -1,5 +1,5 @@
 import type { Micros } from '../kernel/types';
-import { setTimer } from '../kube/processLifecycle';
+import { setPodTimer } from '../kube/processLifecycle';
 import type { Container, Pod, Probe } from '../kube/types';
 import { findLatestContainer, isRunning } from './containerd';
 import { findNextProgramChange, simulateProbe } from './containerPrograms';
@@ -51,7 +51,9 @@ export function getProbeResult(
   container: Pick<RuntimeContainer, 'id' | 'name'>,
   type: ProbeType,
 ): ProbeWorker['result'] | null {
-  const probe = probes.find((item) => item.container === container.name && item.type === type);
+  const probe = probes.find(
+    (candidate) => candidate.container === container.name && candidate.type === type,
+  );
   if (probe === undefined) return null;
   return probe.target === container.id ? probe.result : INITIAL_RESULTS[type];
 }
@@ -119,7 +121,7 @@ function scheduleProbe(ctx: KubeletContext, uid: string, probe: ProbeWorker): vo
     container: probe.container,
     probe: probe.type,
   };
-  setTimer(ctx, key, due - ctx.now, body);
+  setPodTimer(ctx, key, due - ctx.now, body);
 }
 
 function getProbeSpec(pod: Pod | undefined, { container, type }: ProbeWorker): Probe | null {
@@ -161,13 +163,16 @@ export function runProbe(ctx: KubeletContext, body: object): boolean {
   // Only `scheduleProbe` sets these timers.
   const { uid, container: name, probe: type } = body as ProbeTimerBody;
   const worker = getPodWorker(ctx, uid);
-  const probe = worker?.probes.find((item) => item.container === name && item.type === type);
+  const probe = worker?.probes.find(
+    (candidate) => candidate.container === name && candidate.type === type,
+  );
   const runtime = getRuntimePod(ctx, uid);
   const container = findLatestContainer(runtime, name);
   if (worker === null || probe === undefined || container === null) return false;
   const spec = getProbeSpec(worker.pod, probe);
   if (spec === null || !isRunning(container, ctx.now)) return false;
-  const { ports } = getProbedContainers(worker.pod).find((item) => item.name === name) ?? {};
+  const { ports } =
+    getProbedContainers(worker.pod).find((candidate) => candidate.name === name) ?? {};
   const failure = simulateProbe(container.program, spec, {
     address: runtime?.sandbox?.address ?? '',
     age: ctx.now - container.startedAt,
@@ -200,7 +205,7 @@ export function runProbe(ctx: KubeletContext, body: object): boolean {
     isOnHold,
     probedAt: ctx.now,
   };
-  const probes = worker.probes.map((item) => (item === probe ? next : item));
+  const probes = worker.probes.map((candidate) => (candidate === probe ? next : candidate));
   updatePodWorker(ctx, uid, { probes });
   scheduleProbe(ctx, uid, next);
   return result !== probe.result;

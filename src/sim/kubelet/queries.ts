@@ -41,8 +41,8 @@ function explainReadiness(moment: QueryContext, key: string): ReadinessExplanati
   const { world } = moment;
   const stored = listStoredObjects(getNewestStore(listMembers(world)));
   const pod = stored.find(
-    (item): item is Pod =>
-      item.kind === 'Pod' && `${item.metadata.namespace}/${item.metadata.name}` === key,
+    (object): object is Pod =>
+      object.kind === 'Pod' && `${object.metadata.namespace}/${object.metadata.name}` === key,
   );
   const node = pod?.spec.nodeName ?? '';
   if (pod === undefined || node === '' || pod.metadata.deletionTimestamp !== undefined) return null;
@@ -59,10 +59,10 @@ function explainReadiness(moment: QueryContext, key: string): ReadinessExplanati
   if (kubelet.status !== 'running') return createExplanation('podUntended', values);
   const worker = kubelet.workers.get(pod.metadata.uid);
   if (worker === undefined) return createExplanation('podUnheard', values);
-  const host = stored.find(({ kind, metadata }) => kind === 'Node' && metadata.name === node);
+  const nodeObject = stored.find(({ kind, metadata }) => kind === 'Node' && metadata.name === node);
   if (
     isConditionTrue(worker.status.conditions, 'Ready') &&
-    !isConditionTrue((host as Node | undefined)?.status.conditions, 'Ready')
+    !isConditionTrue((nodeObject as Node | undefined)?.status.conditions, 'Ready')
   )
     return createExplanation('podDoubted', values);
   const lastEvent = getLastEventReason(moment, node, pod.metadata.name);
@@ -99,8 +99,8 @@ function describeWorkerState(
 function explainUnreadyContainers({ status, probes }: PodWorker): Reason[] {
   return (status.containerStatuses ?? [])
     .filter(({ ready }) => !ready)
-    .map((item) => {
-      const { name: member, state } = item;
+    .map((containerStatus) => {
+      const { name: member, state } = containerStatus;
       if (state.waiting !== undefined) {
         const { reason = '', message = '' } = state.waiting;
         return createReason('containerWaits', { member, reason, message });
@@ -109,7 +109,7 @@ function explainUnreadyContainers({ status, probes }: PodWorker): Reason[] {
         const { exitCode, reason = '' } = state.terminated;
         return createReason('containerEnded', { member, exitCode, reason });
       }
-      return explainProbe(item, probes);
+      return explainProbe(containerStatus, probes);
     });
 }
 

@@ -59,8 +59,8 @@ export function getImageDigest(image: string): string {
  * Returns an image's key in a scenario's `images` table. A key without a tag applies to all tags.
  */
 export function getImageTableKey(image: string): string {
-  const full = normalizeImageReference(image);
-  return /[:@]/.test(image.replace(/^.*\//, '')) ? full : withoutVersion(full);
+  const fullReference = normalizeImageReference(image);
+  return /[:@]/.test(image.replace(/^.*\//, '')) ? fullReference : withoutVersion(fullReference);
 }
 
 /** Returns the table's entry for an image, or null. */
@@ -68,12 +68,12 @@ export function findImageSpec(
   images: Readonly<Record<string, ImageSpec>>,
   image: string,
 ): ImageSpec | null {
-  const full = normalizeImageReference(image);
-  return images[full] ?? images[withoutVersion(full)] ?? null;
+  const fullReference = normalizeImageReference(image);
+  return images[fullReference] ?? images[withoutVersion(fullReference)] ?? null;
 }
 
-function withoutVersion(full: string): string {
-  return full.replace(/(:[^:/]*|@.*)$/, '');
+function withoutVersion(fullReference: string): string {
+  return fullReference.replace(/(:[^:/]*|@.*)$/, '');
 }
 
 /** Tags whose name implies that they do not exist. */
@@ -85,12 +85,12 @@ export function getPullError(image: string, imageSpec: ImageSpec | null): string
   const reference = parseImageReference(image);
   if (reference === null) return null;
   const { host, repository, version } = reference;
-  const full = normalizeImageReference(image);
-  const prefix = `failed to pull and unpack image "${full}": failed to resolve reference "${full}"`;
+  const fullReference = normalizeImageReference(image);
+  const prefix = `failed to pull and unpack image "${fullReference}": failed to resolve reference "${fullReference}"`;
   if (host.endsWith('.invalid'))
     return `${prefix}: failed to do request: Head "https://${host}/v2/${repository}/manifests/${version.slice(1)}": dial tcp: lookup ${host}: no such host`;
   if (imageSpec === null ? UNPUBLISHED_TAG_PATTERN.test(version) : imageSpec.missing)
-    return `rpc error: code = NotFound desc = ${prefix}: ${full}: not found`;
+    return `rpc error: code = NotFound desc = ${prefix}: ${fullReference}: not found`;
   return null;
 }
 

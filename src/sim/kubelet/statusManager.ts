@@ -1,6 +1,6 @@
 import { buildApiPath } from '../kube/api';
 import { type ApiResult, type RequestPurpose, sendRequest } from '../kube/client/apiClient';
-import { setTimer } from '../kube/processLifecycle';
+import { setPodTimer } from '../kube/processLifecycle';
 import type { Pod, PodStatus } from '../kube/types';
 import type { KubeletContext } from './kubeletContext';
 import { getPodWorker, getRuntimePod, updatePodWorker } from './kubeletContext';
@@ -146,7 +146,7 @@ export function handleStatusResponse(
     finishPod(ctx, uid);
   } else if (error !== '') {
     ctx.state = { ...ctx.state, sending: '' };
-    setTimer(ctx, 'statuses', SYNC_PERIOD_MICROS, { type: 'STATUSES' });
+    setPodTimer(ctx, 'statuses', SYNC_PERIOD_MICROS, { type: 'STATUSES' });
   } else if (what.type === 'POD_DELETED') {
     updatePodWorker(ctx, uid, { isDeleted: true });
     finishPod(ctx, uid);

@@ -75,7 +75,7 @@ function computeContainerCpu(
 function distributeLoads(state: KubeletState, now: Micros): Map<RuntimeContainer, number> {
   const { machine, loads = [] } = state;
   const shares = new Map<RuntimeContainer, number>();
-  const add = ({ metadata, spec }: Pod, milliCpu: number) => {
+  const addShare = ({ metadata, spec }: Pod, milliCpu: number) => {
     const pod = machine.pods.get(metadata.uid);
     const first =
       pod &&
@@ -84,7 +84,7 @@ function distributeLoads(state: KubeletState, now: Micros): Map<RuntimeContainer
   };
   for (const { namespace, label, milliCpu } of loads) {
     const peers = getReadyPeers(state, namespace, label);
-    for (const peer of peers) add(peer, milliCpu / peers.length);
+    for (const peer of peers) addShare(peer, milliCpu / peers.length);
   }
   for (const { pod } of state.workers.values()) {
     if (getAnnotatedLoad(pod) <= 0) continue;
@@ -94,7 +94,7 @@ function distributeLoads(state: KubeletState, now: Micros): Map<RuntimeContainer
       (other) => getAnnotatedLoad(other) > 0 && getWorkloadSelector(other) === label,
     );
     if (peers.some(({ metadata }) => metadata.uid === uid))
-      add(pod, getAnnotatedLoad(pod) / peers.length);
+      addShare(pod, getAnnotatedLoad(pod) / peers.length);
   }
   return shares;
 }
@@ -202,6 +202,6 @@ export function getContainerBytes(
   return Math.floor(bytes + (grows * (now - container.startedAt)) / 1_000_000);
 }
 
-export function sumBy<T>(items: readonly T[], amount: (item: T) => number): number {
-  return items.reduce((sum, item) => sum + amount(item), 0);
+export function sumBy<T>(items: readonly T[], getAmount: (item: T) => number): number {
+  return items.reduce((sum, item) => sum + getAmount(item), 0);
 }

@@ -23,11 +23,11 @@ export function handleNetworkEvent(
     about: 'network',
     data: { cuts: Object.keys(next.cuts).length },
   };
-  const [after, postings] = scheduleRedials(
+  const [after, deliveries] = scheduleRedials(
     { ...next, cutSince: since, isClean: isClean(next) },
     event,
   );
-  return [after, [note], postings];
+  return [after, [note], deliveries];
 }
 
 function applyNetworkAction(net: NetworkState, action: NetworkAction): NetworkState {

@@ -1,6 +1,6 @@
 /**
- * The flapper isolates a member and reconnects it, for half a period each. Every change is an
- * event, so its effects can be traced.
+ * ID and messages of the flapper, which isolates a member and reconnects it, for half a period
+ * each. Every change is an event, so its effects can be traced.
  */
 export const FLAPPER_ID = 'you/flapper';
 

@@ -58,12 +58,12 @@ export function createLinkLookup(getHost: HostLookup): LinkLookup {
 
 function createLink(from: EntityId, to: EntityId, getHost: HostLookup): Link {
   const [fromHost, toHost] = [getHost(from), getHost(to)];
-  const address = (id: EntityId, ownHost: typeof fromHost, peerHost: typeof fromHost) => {
+  const getAddress = (id: EntityId, ownHost: typeof fromHost, peerHost: typeof fromHost) => {
     // An entity with a null host is colocated with its peer.
     const name = ownHost === null ? peerHost : ownHost;
     return name == null ? id : toHostId(name);
   };
-  const ends = [address(from, fromHost, toHost), address(to, toHost, fromHost)] as const;
+  const ends = [getAddress(from, fromHost, toHost), getAddress(to, toHost, fromHost)] as const;
   const hostKey = getLinkKey(...ends);
   return {
     key: getLinkKey(from, to),

@@ -95,14 +95,14 @@ function openContext(
  * removed.
  */
 function commitContext(ctx: ConnectionContext, causes: readonly EventId[]): NetworkState {
-  const { net, ends, before, chart, ways, since, postings, now } = ctx;
+  const { net, ends, before, chart, ways, since, postings: deliveries, now } = ctx;
   const key = getConnectionKey(...ends);
   if (chart.value === 'open')
     return before === undefined ? net : { ...net, connections: net.connections.without(key) };
   const due = isBroken(ctx) ? ctx.nextDialAt : getEarliestDue(ways);
   if (due !== null && due !== before?.due) {
     const delivery: Delivery = { fate: 'wakes', after: due - now, key };
-    postings.push({ now, from: ends[0], to: ends[1], body: { type: 'WAKE' }, causes, delivery });
+    deliveries.push({ now, from: ends[0], to: ends[1], body: { type: 'WAKE' }, causes, delivery });
   }
   const connection: Connection = { ends, chart, ways: [...ways], since, due };
   return { ...net, connections: net.connections.with(key, connection) };
@@ -130,7 +130,7 @@ function transitionChart(
 function setDirection(ctx: ConnectionContext, side: 0 | 1, direction: DirectionState | null): void {
   ctx.ways[side] = direction;
   if (isBroken(ctx)) return;
-  const isMissing = ctx.ways.some((item) => item !== null);
+  const isMissing = ctx.ways.some((other) => other !== null);
   if (isMissing !== (ctx.chart.value === 'retransmitting'))
     transitionChart(ctx, isMissing ? 'MISSING' : 'ACKNOWLEDGED');
 }
@@ -386,15 +386,15 @@ export function scheduleRedials(
   { id, at: now }: CurrentEvent,
 ): readonly [NetworkState, readonly NetworkDelivery[]] {
   let next = net;
-  const postings: NetworkDelivery[] = [];
+  const deliveries: NetworkDelivery[] = [];
   for (const [key, { ends, chart, due }] of net.connections) {
     if (chart.value !== 'broken' || due !== null) continue;
     const ctx = openContext(next, key, { now, from: ends[0], to: ends[1], extraCauses: [id] });
     ctx.nextDialAt = getNextDialTime(ctx);
     next = commitContext(ctx, [id]);
-    postings.push(...ctx.postings);
+    deliveries.push(...ctx.postings);
   }
-  return [next, postings];
+  return [next, deliveries];
 }
 
 /** Queues in-flight messages that a new partition dropped for retransmission. */
@@ -405,14 +405,16 @@ export function onMessagesSevered(
 ): readonly [NetworkState, readonly NetworkDelivery[]] {
   if (net.spec.raw) return [net, []];
   let next = net;
-  const postings: NetworkDelivery[] = [];
+  const deliveries: NetworkDelivery[] = [];
   for (const { from, to } of getFirstPerDirection(severedMessages)) {
     const ctx = openContext(next, getConnectionKey(from, to), { now, from, to, extraCauses: [id] });
     if (isBroken(ctx)) continue;
     const directionMessages = severedMessages.filter(
-      (item) => item.from === from && item.to === to,
+      (message) => message.from === from && message.to === to,
     );
-    const lost = directionMessages.map((item): OutgoingMessage => ({ ...item, now: item.sentAt }));
+    const lost = directionMessages.map(
+      (message): OutgoingMessage => ({ ...message, now: message.sentAt }),
+    );
     const side = from === ctx.ends[0] ? 0 : 1;
     const direction = ctx.ways[side];
     const since = directionMessages[0]?.sentAt ?? now;
@@ -425,14 +427,14 @@ export function onMessagesSevered(
       waiting: [...lost, ...(direction?.waiting ?? [])],
     });
     next = commitContext(ctx, [id]);
-    postings.push(...ctx.postings);
+    deliveries.push(...ctx.postings);
   }
-  return [next, postings];
+  return [next, deliveries];
 }
 
 function getFirstPerDirection(severedMessages: readonly PendingEvent[]): readonly PendingEvent[] {
   return severedMessages.filter(
     ({ from, to }, i) =>
-      severedMessages.findIndex((item) => item.from === from && item.to === to) === i,
+      severedMessages.findIndex((message) => message.from === from && message.to === to) === i,
   );
 }

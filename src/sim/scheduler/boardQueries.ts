@@ -95,9 +95,10 @@ export function queryBoard(
   );
   const podAttempts = view.pod === null ? [] : getAttempts(view.pod);
   // An earlier pod may have had the same name.
-  const first = podAttempts.findIndex((item) => {
-    item.uid ??= getSchedulerBeforeEvent(history, item.event)?.cycle?.queued.pod.metadata.uid ?? '';
-    return item.uid === view.pod?.metadata.uid;
+  const first = podAttempts.findIndex((attempt) => {
+    attempt.uid ??=
+      getSchedulerBeforeEvent(history, attempt.event)?.cycle?.queued.pod.metadata.uid ?? '';
+    return attempt.uid === view.pod?.metadata.uid;
   });
   return {
     ...view,
@@ -137,7 +138,7 @@ export function buildBoard(
     sorted.find(({ last }) => last >= 0) ??
     sorted[0];
   const matching = sorted.filter(({ key }) => key.includes(query.search));
-  const isOwned = (pod: Pod) => schedulers.some((item) => isResponsibleForPod(item, pod));
+  const isOwned = (pod: Pod) => schedulers.some((scheduler) => isResponsibleForPod(scheduler, pod));
   const unowned = waiting.filter(({ pod }) => !isOwned(pod));
   return {
     pod: shown?.pod ?? null,
@@ -155,9 +156,9 @@ export function buildBoard(
 function truncateList<T, U>(
   items: readonly T[],
   max: number,
-  view: (item: T) => U,
+  toView: (item: T) => U,
 ): TruncatedList<U> {
-  return { first: items.slice(0, max).map(view), count: items.length };
+  return { first: items.slice(0, max).map(toView), count: items.length };
 }
 
 function isWorking(state: SchedulerState): boolean {
@@ -168,9 +169,11 @@ function isWorking(state: SchedulerState): boolean {
 function getActiveSchedulers(schedulers: readonly SchedulerState[]): readonly SchedulerState[] {
   const getProfileNames = ({ configuration }: SchedulerState) =>
     configuration.profiles.map(getSchedulerName).join();
-  return schedulers.filter((item) => {
-    const replicas = schedulers.filter((other) => getProfileNames(other) === getProfileNames(item));
-    return replicas.some(isWorking) ? isWorking(item) : item === replicas[0];
+  return schedulers.filter((scheduler) => {
+    const replicas = schedulers.filter(
+      (other) => getProfileNames(other) === getProfileNames(scheduler),
+    );
+    return replicas.some(isWorking) ? isWorking(scheduler) : scheduler === replicas[0];
   });
 }
 
@@ -180,16 +183,16 @@ function buildQueueView(state: SchedulerState): QueueView {
     [...queue.order[part].values()].flatMap((key) => queue.pods.get(key) ?? []);
   const phases = new Map([...bindings.values()].map(({ queued, node }) => [queued, `→ ${node}`]));
   if (cycle !== null) phases.set(cycle.queued, String(cycle.chart.value));
-  const buildLane = (pods: readonly QueuedPod[], getUntil: (item: QueuedPod) => Micros | null) =>
-    truncateList(pods, MAX_PODS_PER_LANE, (item) => ({
-      key: getObjectKey(item.pod),
-      priority: getPodPriority(item.pod),
-      attempts: item.attempts,
-      since: item.since,
-      phase: phases.get(item) ?? '',
-      until: isWorking(state) ? getUntil(item) : null,
-      gate: item.gate,
-      eventsToRegister: getRequeueEvents(state, item),
+  const buildLane = (pods: readonly QueuedPod[], getUntil: (queued: QueuedPod) => Micros | null) =>
+    truncateList(pods, MAX_PODS_PER_LANE, (queued) => ({
+      key: getObjectKey(queued.pod),
+      priority: getPodPriority(queued.pod),
+      attempts: queued.attempts,
+      since: queued.since,
+      phase: phases.get(queued) ?? '',
+      until: isWorking(state) ? getUntil(queued) : null,
+      gate: queued.gate,
+      eventsToRegister: getRequeueEvents(state, queued),
     }));
   const unschedulablePods = listSubQueue('unschedulablePods');
   return {
@@ -200,11 +203,11 @@ function buildQueueView(state: SchedulerState): QueueView {
       active: buildLane(listSubQueue('activeQ'), () => null),
       backoff: buildLane(
         [...listSubQueue('backoffQ'), ...listSubQueue('errorBackoffQ')],
-        (item) => item.backoffEnd,
+        (queued) => queued.backoffEnd,
       ),
       unschedulable: buildLane(
         unschedulablePods.filter(({ gate }) => gate === null),
-        (item) => getUnschedulableFlushTime(item, state.worksSince ?? 0),
+        (queued) => getUnschedulableFlushTime(queued, state.worksSince ?? 0),
       ),
       gated: buildLane(
         unschedulablePods.filter(({ gate }) => gate !== null),
@@ -220,8 +223,8 @@ function getRequeueEvents(
 ): WaitingPod['eventsToRegister'] {
   const pluginNames = gate === null ? refusedBy : [gate.plugin];
   const actionsByResource: Record<string, readonly string[]> = {};
-  for (const { plugin } of getProfileForPod(state, pod).filter((item) =>
-    pluginNames.includes(item.plugin.name),
+  for (const { plugin } of getProfileForPod(state, pod).filter((enabled) =>
+    pluginNames.includes(enabled.plugin.name),
   ))
     for (const { resource, actions } of plugin.eventsToRegister ?? ALL_EVENTS)
       actionsByResource[resource] = [
@@ -263,7 +266,7 @@ export async function queryTrialProfile(
   moment: QueryContext,
   query: PodQuery & { readonly profile: ProfileConfig },
 ) {
-  const input = withSchedulingInput(moment, query, (item) => item);
+  const input = withSchedulingInput(moment, query, (schedulingInput) => schedulingInput);
   if (input === null) return null;
   if (getScoreExpression(query.profile) !== undefined) await loadCel();
   return buildMatrixView(
@@ -291,7 +294,7 @@ export function queryProfiles(
   query: PodQuery & { readonly sides: readonly string[] },
 ) {
   const configured = getActiveSchedulers(getSchedulerStates(moment.world)).flatMap(
-    (item) => item.configuration.profiles,
+    (scheduler) => scheduler.configuration.profiles,
   );
   return withSchedulingInput(moment, query, (input) =>
     buildProfilesView(input, configured, query.sides),
@@ -378,13 +381,13 @@ function buildSheet<T>(
 function withSchedulingInput<T>(
   moment: QueryContext,
   { pod: key, event }: PodQuery,
-  view: (input: SchedulingInput) => T,
+  buildView: (input: SchedulingInput) => T,
 ): T | null {
   if (event !== undefined) {
     const scheduler = getSchedulerBeforeEvent(moment.history, event);
     if (scheduler?.cycle == null) return null;
     const { queued, snapshot } = scheduler.cycle;
-    return view({ scheduler, pod: queued.pod, snapshot, currentNode: '' });
+    return buildView({ scheduler, pod: queued.pod, snapshot, currentNode: '' });
   }
   const objects = getStoredObjects(moment);
   const stored = objects.filter(isPod).find((item) => getObjectKey(item) === key);
@@ -395,7 +398,7 @@ function withSchedulingInput<T>(
   // A bound pod is removed from its node first, or it would compete with itself.
   const { nodeName: currentNode = '', ...spec } = stored.spec;
   const snapshot = buildSnapshotFromObjects(objects.filter((item) => item !== stored));
-  return view({ scheduler, pod: { ...stored, spec }, snapshot, currentNode });
+  return buildView({ scheduler, pod: { ...stored, spec }, snapshot, currentNode });
 }
 
 /**

@@ -84,7 +84,7 @@ function getPointsByNode(scores: readonly NodeScore[]) {
       const pointsByPlugin = plugins.map(({ plugin, score, weight }) => [plugin, score * weight]);
       const deciding = plugins
         .filter(isDeciding)
-        .reduce((sum, item) => sum + item.score * item.weight, 0);
+        .reduce((sum, pluginScore) => sum + pluginScore.score * pluginScore.weight, 0);
       return [node, { total, deciding, ...Object.fromEntries(pointsByPlugin) }];
     }),
   );
@@ -143,9 +143,9 @@ function buildSchedulerView(id: string, state: SchedulerState): SchedulerView {
     isLeading: isLeading(state),
     configuration: state.file,
     strategies: Object.fromEntries(
-      state.file.profiles.map((item) => [
-        getSchedulerName(item),
-        getScoringStrategy(item).type ?? 'LeastAllocated',
+      state.file.profiles.map((profile) => [
+        getSchedulerName(profile),
+        getScoringStrategy(profile).type ?? 'LeastAllocated',
       ]),
     ),
     cycle:

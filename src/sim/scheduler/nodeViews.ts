@@ -94,7 +94,7 @@ function toPodTile(pod: Pod): PodTile {
   // If any container has no limit, the pod has none.
   const sumLimits = (resource: string, parse: typeof toWholeUnits) => {
     const limits = pod.spec.containers.map(({ resources }) => parse(resources?.limits?.[resource]));
-    return limits.includes(0) ? 0 : sumBy(limits, (item) => item);
+    return limits.includes(0) ? 0 : sumBy(limits, (limit) => limit);
   };
   return [
     getObjectKey(pod),
@@ -121,8 +121,8 @@ function isFeasible({ refusals }: Pick<NodeReview, 'refusals'>): boolean {
   return refusals.length === 0;
 }
 
-function sumBy<T>(items: readonly T[], value: (item: T) => number): number {
-  return items.reduce((sum, item) => sum + value(item), 0);
+function sumBy<T>(items: readonly T[], getValue: (item: T) => number): number {
+  return items.reduce((sum, item) => sum + getValue(item), 0);
 }
 
 /**
@@ -204,7 +204,7 @@ export function buildTopologyView(
     const key = levels[depth] ?? '';
     const groups =
       key === ''
-        ? group.map((item) => [item.name, [item]] as const)
+        ? group.map((node) => [node.name, [node]] as const)
         : [...groupByLabel(group, key)];
     return groups.flatMap(([name, members]) => {
       const path = `${parentPath}/${name}`;
@@ -264,7 +264,7 @@ function getTopologyLevels(
   const isLevel = (key: string) =>
     key === ZONE_LABEL ||
     /(^|\/)rack$/.test(key) ||
-    spreads.some((item) => item.topologyKey === key);
+    spreads.some((spread) => spread.topologyKey === key);
   return [...keys]
     .filter((key) => key !== HOSTNAME_LABEL && isLevel(key))
     .sort((a, b) => groupByLabel(nodes, a).size - groupByLabel(nodes, b).size);

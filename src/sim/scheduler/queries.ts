@@ -121,7 +121,9 @@ function getSchedulerActor(
 ): StatechartActor | null {
   const name = /^scheduler\/([^/]+)$/.exec(address)?.[1];
   const state =
-    name === undefined ? undefined : getSchedulerStates(world).find((item) => item.name === name);
+    name === undefined
+      ? undefined
+      : getSchedulerStates(world).find((scheduler) => scheduler.name === name);
   if (name === undefined || state === undefined) return null;
   const chart = state.cycle?.chart ?? { value: 'idle', context: {} };
   return {
@@ -160,10 +162,11 @@ function findLatestAttempt(
   step: number,
   key: string,
 ): SchedulingAttempt | null {
-  const known = findAttemptInState(world, key);
-  const decisionEvent = known === null ? findDecisionEvent(history, world, step, key) : null;
+  const currentAttempt = findAttemptInState(world, key);
+  const decisionEvent =
+    currentAttempt === null ? findDecisionEvent(history, world, step, key) : null;
   return decisionEvent === null
-    ? known
+    ? currentAttempt
     : findAttemptInState(history.worldAt(decisionEvent + 1), key);
 }
 
@@ -205,10 +208,10 @@ function explainPod(
   const responsible = getSchedulerStates(world).filter((item) => isResponsibleForPod(item, pod));
   if (responsible.length === 0)
     return createExplanation('podOfNobody', { ...values, scheduler: schedulerName });
-  const working = responsible.find((item) => item.status === 'running' && isLeading(item));
-  if (working === undefined)
+  const leader = responsible.find((item) => item.status === 'running' && isLeading(item));
+  if (leader === undefined)
     return createExplanation('noScheduler', { ...values, scheduler: schedulerName });
-  const { cycle, bindings, queue } = working;
+  const { cycle, bindings, queue } = leader;
   const binding = bindings.get(key);
   if (binding !== undefined)
     return createExplanation(binding.phase === 'PreBind' ? 'podPreBinding' : 'podBinding', {
@@ -225,14 +228,14 @@ function explainPod(
   if (queued?.gate != null)
     return createExplanation('podGated', values, queued.gate.reasons.join(', '));
   if (queued?.last != null) {
-    const refused = findDecisionEvent(history, world, step, key, 'unschedulable');
-    const at = refused === null ? undefined : history.event(refused)?.at;
-    const dated = { ...values, ...(at !== undefined && { tried: (at / 1e6).toFixed(1) }) };
+    const refusalEvent = findDecisionEvent(history, world, step, key, 'unschedulable');
+    const at = refusalEvent === null ? undefined : history.event(refusalEvent)?.at;
+    const valuesWithTime = { ...values, ...(at !== undefined && { tried: (at / 1e6).toFixed(1) }) };
     return explainAttempt(
       queued.last,
-      dated,
-      refused,
-      refused === null ? null : reviewAttemptAtEvent(history, refused),
+      valuesWithTime,
+      refusalEvent,
+      refusalEvent === null ? null : reviewAttemptAtEvent(history, refusalEvent),
     );
   }
   const condition = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled');

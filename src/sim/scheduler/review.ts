@@ -32,14 +32,14 @@ export function reviewScheduling(profile: Profile, pod: Pod, snapshot: Snapshot)
   const postFilter = feasible.length === 0 ? runPostFilter(profile, pod, snapshot, filtered) : null;
   const filters = profile
     .filter(({ plugin }) => plugin.preFilter !== undefined || plugin.filter !== undefined)
-    .map((item) => {
-      const preFilterResult = runPreFilterPlugins([item], pod, snapshot);
+    .map((enabled) => {
+      const preFilterResult = runPreFilterPlugins([enabled], pod, snapshot);
       const isSkipped = preFilterResult.filters.length === 0 && preFilterResult.refused === null;
       return {
-        plugin: item.plugin.name,
+        plugin: enabled.plugin.name,
         isSkipped,
         preFilterResult,
-        runFilter: createNodeFilter([item], pod, snapshot),
+        runFilter: createNodeFilter([enabled], pod, snapshot),
       };
     });
   const evaluated = new Set([...feasible, ...filtered.refusals.map(({ node }) => node)]);
@@ -81,7 +81,7 @@ export function reviewScheduling(profile: Profile, pod: Pod, snapshot: Snapshot)
  */
 export function buildSnapshotFromObjects(objects: readonly KubeObject[]): Snapshot {
   const listKind = <O extends KubeObject>(kind: string) =>
-    objects.filter((item): item is O => item.kind === kind);
+    objects.filter((object): object is O => object.kind === kind);
   const placed = [];
   const nominated = [];
   for (const pod of listKind<Pod>('Pod')) {
@@ -92,7 +92,7 @@ export function buildSnapshotFromObjects(objects: readonly KubeObject[]): Snapsh
   }
   const informers = Object.entries(LISTER_RESOURCES).map(([resource, { kind }]) => [
     resource,
-    { objects: SortedMap.of(listKind(kind).map((item) => [getObjectKey(item), item])) },
+    { objects: SortedMap.of(listKind(kind).map((object) => [getObjectKey(object), object])) },
   ]);
   const cache = buildNodeCache(listKind<Node>('Node'), placed);
   return createSnapshot(cache, 0, nominated, Object.fromEntries(informers));

@@ -1,9 +1,3 @@
-/**
- * KubeSchedulerConfiguration: resolves a profile's plugins at each extension point, and reports why
- * kube-scheduler would reject it. It works on names only, because a document is validated before
- * any plugin is loaded.
- */
-
 /** KubeSchedulerConfiguration: its types, defaults and accessors. `profileConfig.ts` has what depends on the registered plugins. */
 
 export interface SchedulerConfiguration {

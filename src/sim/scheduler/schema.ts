@@ -126,7 +126,11 @@ function compileConfiguration(raw: RawProcess) {
   const { leaderElect, resourceName = lease } = raw.leaderElection;
   const profiles = raw.profiles.length === 0 ? [{}] : raw.profiles;
   return {
-    profiles: profiles.map((item) => ({ schedulerName, percentageOfNodesToScore, ...item })),
+    profiles: profiles.map((profileConfig) => ({
+      schedulerName,
+      percentageOfNodesToScore,
+      ...profileConfig,
+    })),
     podInitialBackoffSeconds,
     podMaxBackoffSeconds,
     leaderElection: { leaderElect, resourceName },
@@ -140,14 +144,14 @@ function compileConfiguration(raw: RawProcess) {
 export function validateSchedulers(raw: RawScheduler, processes: readonly string[]): ConfigError[] {
   const isTaken = (replicaName: string) =>
     processes.indexOf(replicaName) !== processes.lastIndexOf(replicaName);
-  const otherErrors = raw.others.flatMap((item, i) => {
-    const errors = validateProcess(item);
+  const otherErrors = raw.others.flatMap((other, i) => {
+    const errors = validateProcess(other);
     if (
-      item.name === PRIMARY_SCHEDULER ||
-      getReplicaNames(item.name, item.replicas).some(isTaken)
+      other.name === PRIMARY_SCHEDULER ||
+      getReplicaNames(other.name, other.replicas).some(isTaken)
     ) {
       const remedy = 'give it a name of its own, such as my-scheduler';
-      errors.push({ path: ['name'], message: `the name ${item.name} is taken`, remedy });
+      errors.push({ path: ['name'], message: `the name ${other.name} is taken`, remedy });
     }
     return prefixErrorPaths(['others', i], errors);
   });
@@ -168,7 +172,9 @@ function validateProcess(raw: RawProcess): ConfigError[] {
       ...(nameless.length > 0
         ? nameless
         : findDuplicates(profiles.map(getSchedulerName), 'schedulerName', nameRemedy)),
-      ...profiles.flatMap((item, i) => prefixErrorPaths([i], validateProfile(item))),
+      ...profiles.flatMap((profileConfig, i) =>
+        prefixErrorPaths([i], validateProfile(profileConfig)),
+      ),
     ],
   );
   if (raw.podMaxBackoffSeconds < raw.podInitialBackoffSeconds)

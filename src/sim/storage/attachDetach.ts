@@ -139,7 +139,7 @@ function getPodsOnNode({ pods }: DiskSync, node: string): Pod[] {
 
 function* syncDisk(ctx: SyncContext<AttachmentStates>, hasInTree: boolean): SyncTask {
   const volumes = listCached(ctx.caches, 'persistentvolumes').filter(
-    (item) => getUniqueVolumeName(item) === ctx.key,
+    (candidate) => getUniqueVolumeName(candidate) === ctx.key,
   );
   const saved = ctx.memory.get(ctx.key);
   const volume = volumes[0] ?? saved?.volume;
@@ -154,7 +154,7 @@ function* syncDisk(ctx: SyncContext<AttachmentStates>, hasInTree: boolean): Sync
     ctx,
     volume,
     nodes,
-    pods: volumes.flatMap((item) => getPodsUsingVolume(ctx, item, nodes)),
+    pods: volumes.flatMap((candidate) => getPodsUsingVolume(ctx, candidate, nodes)),
   };
   const desiredNodes = new Set(diskSync.pods.map(({ spec }) => spec.nodeName ?? ''));
   for (const node of nodes.keys()) updateObservedState(diskSync, node, desiredNodes.has(node));
@@ -345,12 +345,12 @@ function* detach(diskSync: DiskSync, node: string): SyncTask {
   const { is, doing, isMounted, unwantedSince } = getAttachmentState(diskSync, node);
   if (is === 'absent' && doing === null) return updateAttachmentState(diskSync, node, null);
   if (!canStartOperation(diskSync, node, 'detach')) return;
-  const cached = getCached(ctx.caches, 'nodes', node);
+  const cachedNode = getCached(ctx.caches, 'nodes', node);
   const remaining = (unwantedSince ?? ctx.now) + MAX_UNMOUNT_WAIT_MICROS - ctx.now;
-  const isHealthy = cached !== null && isReady(cached) && isAtLeastRelease(ctx.release, 25);
+  const isHealthy = cachedNode !== null && isReady(cachedNode) && isAtLeastRelease(ctx.release, 25);
   const isOutOfService =
     isAtLeastRelease(ctx.release, 26) &&
-    cached?.spec.taints?.some(({ key }) => key === 'node.kubernetes.io/out-of-service');
+    cachedNode?.spec.taints?.some(({ key }) => key === 'node.kubernetes.io/out-of-service');
   const isForced =
     isOutOfService ||
     (remaining <= 0 && !isHealthy && !ctx.flags['disable-force-detach-on-timeout']);
@@ -358,8 +358,8 @@ function* detach(diskSync: DiskSync, node: string): SyncTask {
   if (isMounted && !isForced) return;
   // Check the live Node, because a cache is not enough to detach a disk
   // (verifyVolumeIsSafeToDetach).
-  const live = yield* updateVolumesAttached(ctx, node, null);
-  if (live?.status.volumesInUse?.includes(ctx.key) && !isForced) return;
+  const liveNode = yield* updateVolumesAttached(ctx, node, null);
+  if (liveNode?.status.volumesInUse?.includes(ctx.key) && !isForced) return;
   if (isMounted)
     ctx.note('forceDetach', {
       volume: volume.metadata.name,
@@ -400,13 +400,15 @@ function reportMultiAttachError(
   if (getAttachmentState(diskSync, node).isRefusalTold) return;
   updateAttachmentState(diskSync, node, { isRefusalTold: true });
   const { name } = diskSync.volume.metadata;
-  const users = holders
+  const holderPods = holders
     .flatMap((item) => getPodsOnNode(diskSync, item))
     .map(({ metadata }) => metadata);
   diskSync.ctx.note('multiAttach', { volume: name, node, holder: holders.join() });
   for (const pod of getPodsOnNode(diskSync, node)) {
-    const sameNamespace = users.filter(({ namespace }) => namespace === pod.metadata.namespace);
-    const otherCount = users.length - sameNamespace.length;
+    const sameNamespace = holderPods.filter(
+      ({ namespace }) => namespace === pod.metadata.namespace,
+    );
+    const otherCount = holderPods.length - sameNamespace.length;
     const podsText = [
       sameNamespace.length > 0 && `pod(s) ${sameNamespace.map((item) => item.name).join(', ')}`,
       otherCount > 0 && `${otherCount} pod(s) in different namespaces`,
@@ -443,18 +445,23 @@ function* startOperation(diskSync: DiskSync, node: string, operation: AttachOper
       yield* runDiskOperation(operation, volume, node),
     );
   const name = getAttachmentName(volume, node);
-  const at = STORAGE_INFORMERS[ATTACHMENTS_INFORMER];
+  const attachmentResource = STORAGE_INFORMERS[ATTACHMENTS_INFORMER];
   const spec = {
     attacher: csi.driver,
     nodeName: node,
     source: { persistentVolumeName: volume.metadata.name },
   };
-  const body = { apiVersion: at.apiVersion, kind: 'VolumeAttachment', metadata: { name }, spec };
+  const body = {
+    apiVersion: attachmentResource.apiVersion,
+    kind: 'VolumeAttachment',
+    metadata: { name },
+    spec,
+  };
   if (operation === 'attach' && getAttachment(ctx.caches, name)) return;
   const { code, error } = yield* callApi(
     operation === 'attach'
-      ? { method: 'POST', path: buildApiPath(at), body }
-      : { method: 'DELETE', path: buildApiPath(at, { name }) },
+      ? { method: 'POST', path: buildApiPath(attachmentResource), body }
+      : { method: 'DELETE', path: buildApiPath(attachmentResource, { name }) },
   );
   if (error === '' || code === (operation === 'attach' ? 409 : 404)) return;
   const failurePrefix =
@@ -478,7 +485,9 @@ function* updateVolumesAttached(
   if (result.code === 404) return null;
   const node = yield* unwrapResponse<Node>(result);
   if (isInVolumesAttached(node, key) === (devicePath !== null)) return node;
-  const attached = (node.status.volumesAttached ?? []).filter((item) => item.name !== key);
+  const attached = (node.status.volumesAttached ?? []).filter(
+    (attachedVolume) => attachedVolume.name !== key,
+  );
   if (devicePath !== null) attached.push({ name: key, devicePath });
   // The list is written as a whole, and another worker may be updating it for another disk.
   const { resourceVersion } = node.metadata;

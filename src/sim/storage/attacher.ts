@@ -147,12 +147,12 @@ function* performOperation(
   const volume = getCached(caches, 'persistentvolumes', name);
   if (volume === null) return `persistentvolume "${name}" not found`;
   if (!volume.spec.csi) return 'pv spec contained non-csi source that was not migrated';
-  const node = getCached(caches, 'csinodes', nodeName) as CSINode | null;
+  const csiNode = getCached(caches, 'csinodes', nodeName) as CSINode | null;
   const machine =
-    node?.spec.drivers?.find((driver) => driver.name === CSI_DRIVER)?.nodeID ??
+    csiNode?.spec.drivers?.find((driver) => driver.name === CSI_DRIVER)?.nodeID ??
     attachment.metadata.annotations?.[NODE_ID_ANNOTATION];
   if (machine === undefined)
-    return node
+    return csiNode
       ? `CSINode ${nodeName} does not contain driver ${CSI_DRIVER}`
       : `csinode.storage.k8s.io "${nodeName}" not found`;
   if (operation === 'attach') {

@@ -162,13 +162,13 @@ export function chooseTopologyValue(
 ): string | undefined {
   const selected = getSelectedNode(claim);
   if (selected !== '') return getCached(caches, 'nodes', selected)?.metadata.labels?.[key];
-  const allowed = allowedTopologies
+  const allowedValues = allowedTopologies
     .flatMap(({ matchLabelExpressions = [] }) => matchLabelExpressions)
     .flatMap((expression) => (expression.key === key ? expression.values : []));
-  const present = listCached(caches, 'nodes').flatMap(
+  const nodeValues = listCached(caches, 'nodes').flatMap(
     ({ metadata }) => metadata.labels?.[key] ?? [],
   );
-  const values = [...new Set(allowedTopologies.length > 0 ? allowed : present)].sort();
+  const values = [...new Set(allowedTopologies.length > 0 ? allowedValues : nodeValues)].sort();
   const { name } = claim.metadata;
   const [, stem = name, ordinal = '0'] = /([^-]*)-(\d{1,9})$/.exec(name) ?? [];
   return values[(randomUint32(0, stem, 0) + Number(ordinal)) % values.length];
@@ -178,8 +178,9 @@ const BYTES_PER_GIB = 2 ** 30;
 
 /** Disks come in whole gibibytes and attach to one machine at a time. */
 export function* createDisk(name: string, claim: Claim, zone: string) {
-  const shared = claim.spec.accessModes?.find((mode) => mode.endsWith('Many'));
-  if (shared) return { code: 400, error: `access mode ${shared} is not supported`, zone, size: '' };
+  const sharedMode = claim.spec.accessModes?.find((mode) => mode.endsWith('Many'));
+  if (sharedMode)
+    return { code: 400, error: `access mode ${sharedMode} is not supported`, zone, size: '' };
   const size = Math.ceil(getRequestedBytes(claim) / BYTES_PER_GIB);
   const { code, error, body } = yield* callCloud('CreateVolume', {
     name,

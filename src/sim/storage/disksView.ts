@@ -63,7 +63,7 @@ export interface DiskItem extends DiskDiagnosis {
   readonly isReady?: boolean;
   /**
    * For a node: `off` if its machine is powered off or gone, `silent` if only its kubelet is
-   * unreachable. For a volume, see `isFresh`.
+   * unreachable. For a volume: `fresh` if it was just provisioned to replace another.
    */
   readonly news?: 'off' | 'silent' | 'fresh';
   /** Whole seconds since creation, and since deletion. */
@@ -148,24 +148,24 @@ const FRESH_DISK_SECONDS = 300;
 export function buildDisksView(moment: QueryContext): DisksView | null {
   const run = getRunSnapshot(moment);
   const listByKind = <O extends KubeObject>(kind: O['kind']) =>
-    run.objects.filter((item): item is O => item.kind === kind);
+    run.objects.filter((object): object is O => object.kind === kind);
   const volumes = listByKind<Volume>('PersistentVolume');
   const attachments = listByKind<VolumeAttachment>('VolumeAttachment');
-  const users = new Map(
-    listByKind('PersistentVolumeClaim').map((item) => [getObjectKey(item), [] as Pod[]]),
+  const podsByClaim = new Map(
+    listByKind('PersistentVolumeClaim').map((object) => [getObjectKey(object), [] as Pod[]]),
   );
   for (const pod of listByKind<Pod>('Pod'))
-    for (const key of new Set(getPodClaims(pod).map((use) => use.key)))
-      users.set(key, [...(users.get(key) ?? []), pod]);
+    for (const key of new Set(getPodClaims(pod).map((reference) => reference.key)))
+      podsByClaim.set(key, [...(podsByClaim.get(key) ?? []), pod]);
   const unclaimedVolumes = new Set(volumes);
   const sharedObjects = { run, volumes, attachments, nodes: listByKind<Node>('Node') };
-  const claimRows = [...users].map(([key, pods]) => {
+  const claimRows = [...podsByClaim].map(([key, pods]) => {
     const claim = run.get<Claim>(`persistentvolumeclaim/${key}`);
     const volume = volumes.find(
-      (item) =>
+      (object) =>
         claim &&
-        isVolumeBoundToClaim(item, claim) &&
-        (claim.spec.volumeName || getObjectKey(item)) === getObjectKey(item),
+        isVolumeBoundToClaim(object, claim) &&
+        (claim.spec.volumeName || getObjectKey(object)) === getObjectKey(object),
     );
     if (volume) unclaimedVolumes.delete(volume);
     return buildRow({ ...sharedObjects, key, pods, claim, volume });
@@ -175,7 +175,7 @@ export function buildDisksView(moment: QueryContext): DisksView | null {
   );
   const futureRows = sets.flatMap((set) =>
     buildFutureRows(set)
-      .filter(({ key }) => !users.has(key))
+      .filter(({ key }) => !podsByClaim.has(key))
       .slice(0, MAX_FUTURE_PODS),
   );
   const rows = [
@@ -238,18 +238,18 @@ function buildRow(context: RowContext): DiskRow {
     : volume
       ? []
       : [createMissingItem(`persistentvolumeclaim/${key}`, { cause: 'missing', isTrouble: true })];
-  const attached = getVolumeAttachments(context).map((item) => {
+  const attachmentItems = getVolumeAttachments(context).map((item) => {
     const diagnosis = diagnoseAttachment(context, item);
     const isAttached = item.status?.attached === true;
     const status = isTerminating(item) ? 'detaching' : isAttached ? 'attached' : 'attaching';
     return { ...toItemWithHolds(item, diagnosis), name: item.spec.nodeName, status };
   });
   const hosts = pods.filter(({ status }) => status.phase === 'Running').map(getNodeName);
-  const listed = getNodesListingDisk(context).map((node) => ({
+  const listingNodeItems = getNodesListingDisk(context).map((node) => ({
     ...createMissingItem(getObjectId(node), { cause: 'listed' }),
     status: 'attached',
   }));
-  const mounted = [...new Set(volume ? hosts : [])].map((name) => ({
+  const mountingNodeItems = [...new Set(volume ? hosts : [])].map((name) => ({
     ...createMissingItem(`node/${name}`, { cause: 'direct' }),
     status: 'mounted',
   }));
@@ -267,7 +267,9 @@ function buildRow(context: RowContext): DiskRow {
     volumes: (volume ? [toItemWithHolds(volume, diagnoseVolume(run, volume))] : []).map((item) =>
       isFresh(context, item) ? { ...item, news: 'fresh' } : item,
     ),
-    nodes: ([attached, listed].find(({ length }) => length > 0) ?? mounted).map((item) => ({
+    nodes: (
+      [attachmentItems, listingNodeItems].find(({ length }) => length > 0) ?? mountingNodeItems
+    ).map((item) => ({
       ...item,
       ...getNodeNews(run, item.name),
     })),
@@ -309,7 +311,7 @@ function toDiskItem(
     ...diagnosis,
     isTrouble:
       Boolean(diagnosis.stoppedComponent) ||
-      !NORMAL_CAUSES.some((item) => item === diagnosis.cause),
+      !NORMAL_CAUSES.some((cause) => cause === diagnosis.cause),
     id: getObjectId(object),
     name,
     status: deletionTimestamp ? 'Terminating' : getStatusSummary(object),
@@ -352,8 +354,10 @@ function diagnosePod(context: RowContext, pod: Pod): DiskDiagnosis {
     };
   const attachments = getVolumeAttachments(context);
   const localAttachment = attachments.find(({ spec }) => spec.nodeName === getNodeName(pod));
-  const last = run.getEvents(pod).at(-1);
-  const message = /^Failed(Mount|Attach)/.test(last?.reason ?? '') ? formatEvent(last) : undefined;
+  const lastEvent = run.getEvents(pod).at(-1);
+  const message = /^Failed(Mount|Attach)/.test(lastEvent?.reason ?? '')
+    ? formatEvent(lastEvent)
+    : undefined;
   const isShared = volume?.spec.accessModes?.some((mode) => mode.endsWith('Many'));
   const hosts = [
     ...attachments.map(({ spec }) => spec.nodeName),
@@ -393,25 +397,25 @@ function diagnoseClaim({ run, pods, volumes }: RowContext, claim: Claim): DiskDi
   if (claim.status?.phase === 'Bound') return { cause: pods.length > 0 ? 'bound' : 'kept' };
   if (claim.status?.phase === 'Lost')
     return { cause: 'lost', by: volumeName, verbatimMessage: eventText };
-  const binder = nameIfControllerOff(run, 'persistentvolume-binder-controller');
+  const binder = getStoppedControllerName(run, 'persistentvolume-binder-controller');
   if (binder !== '') return { cause: 'off', by: binder };
   if (volumeName) {
-    const item = run.get<Volume>(`persistentvolume/${volumeName}`);
-    return item &&
-      (isVolumeBoundToClaim(item, claim) ||
-        !(item.spec.claimRef || findVolumeMismatch(item, claim)))
+    const volume = run.get<Volume>(`persistentvolume/${volumeName}`);
+    return volume &&
+      (isVolumeBoundToClaim(volume, claim) ||
+        !(volume.spec.claimRef || findVolumeMismatch(volume, claim)))
       ? { cause: 'found', by: volumeName }
       : { cause: 'named', by: volumeName, verbatimMessage: eventText };
   }
-  const passed: Partial<Record<VolumeRejection, number>> = {};
-  const fitting = volumes.filter((item) => {
-    const unfitReason = getVolumeRejection(item, claim);
-    if (unfitReason !== null) passed[unfitReason] = (passed[unfitReason] ?? 0) + 1;
-    return unfitReason === null;
+  const rejectionCounts: Partial<Record<VolumeRejection, number>> = {};
+  const matchingVolumes = volumes.filter((volume) => {
+    const rejection = getVolumeRejection(volume, claim);
+    if (rejection !== null) rejectionCounts[rejection] = (rejectionCounts[rejection] ?? 0) + 1;
+    return rejection === null;
   });
   const storageClass = run.get<StorageClass>(`storageclass/${getStorageClassName(claim)}`);
   const isDelayed = storageClass?.volumeBindingMode === 'WaitForFirstConsumer';
-  if (fitting.some((item) => !isDelayed || isVolumeBoundToClaim(item, claim)))
+  if (matchingVolumes.some((volume) => !isDelayed || isVolumeBoundToClaim(volume, claim)))
     return { cause: 'found' };
   const isProvisioned =
     storageClass !== undefined && !getCsiDriverName(storageClass).startsWith('kubernetes.io/');
@@ -420,7 +424,7 @@ function diagnoseClaim({ run, pods, volumes }: RowContext, claim: Claim): DiskDi
   if (
     isDelayed &&
     !claim.metadata.annotations?.[SELECTED_NODE_ANNOTATION] &&
-    (isProvisioned || fitting.length > 0)
+    (isProvisioned || matchingVolumes.length > 0)
   )
     return { cause: 'consumer', by: getStorageClassName(claim), verbatimMessage: eventText };
   const hasFailed = events.some(({ message }) => message?.startsWith('failed to provision'));
@@ -429,26 +433,26 @@ function diagnoseClaim({ run, pods, volumes }: RowContext, claim: Claim): DiskDi
       cause: hasFailed ? 'declined' : 'ordered',
       by: provisionerName ?? storageClass.provisioner,
       verbatimMessage: eventText,
-      stoppedComponent: nameIfSidecarStopped(run, 'provisioner'),
+      stoppedComponent: getStoppedSidecarName(run, 'provisioner'),
     };
   return {
     cause: getStorageClassName(claim) && !storageClass ? 'noClass' : 'noVolume',
     by: getStorageClassName(claim),
     verbatimMessage: eventText,
-    rejectedVolumes: passed,
+    rejectedVolumes: rejectionCounts,
   };
 }
 
 function diagnoseVolume(run: RunSnapshot, volume: Volume): DiskDiagnosis {
   const { spec, status } = volume;
   const by = spec.claimRef?.name;
-  const deletes = spec.persistentVolumeReclaimPolicy === 'Delete';
+  const hasDeletePolicy = spec.persistentVolumeReclaimPolicy === 'Delete';
   switch (status?.phase) {
     case 'Bound':
-      return { cause: deletes ? 'deletes' : 'retains', by };
+      return { cause: hasDeletePolicy ? 'deletes' : 'retains', by };
     case 'Released':
       return {
-        cause: deletes ? 'doomed' : 'released',
+        cause: hasDeletePolicy ? 'doomed' : 'released',
         by,
         verbatimMessage: formatEvent(run.getEvents(volume).at(-1)),
       };
@@ -462,7 +466,7 @@ function diagnoseVolume(run: RunSnapshot, volume: Volume): DiskDiagnosis {
 function diagnoseAttachment({ run }: RowContext, attachment: VolumeAttachment): DiskDiagnosis {
   const { spec, status } = attachment;
   const by = spec.attacher;
-  const stoppedName = nameIfSidecarStopped(run, 'attacher');
+  const stoppedName = getStoppedSidecarName(run, 'attacher');
   const message = (isTerminating(attachment) ? status?.detachError : status?.attachError)?.message;
   if (isTerminating(attachment))
     return {
@@ -493,7 +497,7 @@ function describeHold(context: RowContext, { kind }: KubeObject, finalizer: stri
     by: names.slice(0, 3).join(', ') + (names.length > 3 ? ` +${names.length - 3}` : ''),
     stoppedComponent: stoppedName,
   });
-  const protector = nameIfControllerOff(run, `${kind.toLowerCase()}-protection-controller`);
+  const protector = getStoppedControllerName(run, `${kind.toLowerCase()}-protection-controller`);
   if (finalizer === PROTECTION_FINALIZERS.PersistentVolumeClaim)
     return createHold(
       'unused',
@@ -508,14 +512,14 @@ function describeHold(context: RowContext, { kind }: KubeObject, finalizer: stri
     );
   if (finalizer.startsWith('external-attacher/'))
     return kind === 'VolumeAttachment'
-      ? createHold('detached', [], nameIfSidecarStopped(run, 'attacher'))
+      ? createHold('detached', [], getStoppedSidecarName(run, 'attacher'))
       : createHold(
           'unattached',
           getVolumeAttachments(context).map(({ spec }) => spec.nodeName),
-          nameIfSidecarStopped(run, 'attacher'),
+          getStoppedSidecarName(run, 'attacher'),
         );
   return finalizer.startsWith('external-provisioner.')
-    ? createHold('destroyed', [], nameIfSidecarStopped(run, 'provisioner'))
+    ? createHold('destroyed', [], getStoppedSidecarName(run, 'provisioner'))
     : createHold('removed');
 }
 
@@ -560,11 +564,11 @@ function getNodesListingDisk({ nodes, volume }: RowContext): Node[] {
     : [];
 }
 
-function nameIfControllerOff({ leader }: RunSnapshot, controller: string): string {
+function getStoppedControllerName({ leader }: RunSnapshot, controller: string): string {
   return leader?.controllers[controller] === undefined ? controller : '';
 }
 
-function nameIfSidecarStopped({ moment: { world } }: RunSnapshot, sidecar: string): string {
+function getStoppedSidecarName({ moment: { world } }: RunSnapshot, sidecar: string): string {
   const { status = 'running' } = Object(world.entities.get(`storage/${sidecar}`)?.state);
   return status === 'running' ? '' : sidecar;
 }

@@ -98,22 +98,22 @@ function* syncClaim(ctx: ProvisionerContext, provisioner: string): SyncTask {
     claim.spec.volumeName
   )
     return forget();
-  const volume = getProvisionedVolumeName(claim);
-  if (entry?.isDone && getProvisionedVolumeName(entry.claim) === volume) return;
-  if (!entry && getCached(caches, 'persistentvolumes', volume)) return;
+  const volumeName = getProvisionedVolumeName(claim);
+  if (entry?.isDone && getProvisionedVolumeName(entry.claim) === volumeName) return;
+  if (!entry && getCached(caches, 'persistentvolumes', volumeName)) return;
   const storageClass = getCached(caches, 'storageclasses', getStorageClassName(claim));
   if (storageClass === null)
     return yield* failSync(`storageClass "${getStorageClassName(claim)}" not found`);
-  const node = getSelectedNode(claim);
+  const nodeName = getSelectedNode(claim);
   if (
     storageClass.provisioner !== provisioner ||
-    (storageClass.volumeBindingMode !== 'Immediate' && node === '')
+    (storageClass.volumeBindingMode !== 'Immediate' && nodeName === '')
   )
     return forget();
   const warn = (message: string) =>
     ctx.recordEvent(claim, 'Warning', 'ProvisioningFailed', message);
-  if (node !== '' && getCached(caches, 'nodes', node) === null) {
-    warn(`failed to get target node: node "${node}" not found`);
+  if (nodeName !== '' && getCached(caches, 'nodes', nodeName) === null) {
+    warn(`failed to get target node: node "${nodeName}" not found`);
     forget();
     return yield* unwrapResponse(yield* callApi(createUnselectNodeRequest(claim)));
   }
@@ -131,7 +131,7 @@ function* syncClaim(ctx: ProvisionerContext, provisioner: string): SyncTask {
     );
     // After a timeout or an outage, the disk may exist anyway (checkError).
     if (provisioned.code !== 0 && provisioned.code !== 503) forget();
-    if (provisioned.code === 429 && node !== '')
+    if (provisioned.code === 429 && nodeName !== '')
       return yield* unwrapResponse(yield* callApi(createUnselectNodeRequest(claim)));
     return yield* failSync(provisioned.error);
   }
@@ -143,12 +143,12 @@ function* syncClaim(ctx: ProvisionerContext, provisioner: string): SyncTask {
   );
   if (error !== '') return yield* failSync(error);
   ctx.updateMemory((inProgress) => inProgress.with(key, { claim, isDone: true }));
-  ctx.note('provisioned', { claim: key, volume });
+  ctx.note('provisioned', { claim: key, volume: volumeName });
   ctx.recordEvent(
     claim,
     'Normal',
     'ProvisioningSucceeded',
-    `Successfully provisioned volume ${volume}`,
+    `Successfully provisioned volume ${volumeName}`,
   );
   // Another claim may have taken the name in the meantime.
   ctx.enqueue(key);

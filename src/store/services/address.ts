@@ -1,3 +1,5 @@
+/** The interface through which the UI reads and changes the page's URL. */
+
 /** The interface of the service that keeps the URL and the open run in sync. */
 
 import type { Link } from '../../protocols/link/link';

@@ -1,3 +1,7 @@
+/**
+ * The interface through which the UI controls the open run: playback, lesson steps and branches.
+ */
+
 /** The interface of the service that opens, plays and branches a run. */
 
 import type { Action } from '../../actions/registry';

@@ -79,9 +79,9 @@ export default function ApiServerCard({ id }: { id: string }) {
 function RecentResponses({ id }: { id: string }) {
   const { store } = useOrrery();
   const texts = apiServerTexts[useOrreryState(({ view }) => view.lang)];
-  const isStill = useIsPaused();
+  const isPaused = useIsPaused();
   const responses =
-    usePlayerQuery('apiResponses', isStill ? { id } : null, `${useMomentKey()} ${id}`) ?? [];
+    usePlayerQuery('apiResponses', isPaused ? { id } : null, `${useMomentKey()} ${id}`) ?? [];
   if (responses.length === 0) return null;
   return (
     <section>

@@ -27,8 +27,10 @@ import { CardHead, EntityLinks, Fields, LazyWhyCard, RecentEvents } from '../car
 import { FaultButtons } from '../kubelet/FaultButtons';
 import { type ObjectTexts, objectCardTexts } from './objectTexts';
 
-const WhyShort = lazyComponent(() => import('../controller-manager/ShortfallExplanation'));
-const WhyDisk = lazyComponent(async () => ({
+const ShortfallExplanation = lazyComponent(
+  () => import('../controller-manager/ShortfallExplanation'),
+);
+const DiskExplanation = lazyComponent(async () => ({
   default: (await import('../storage/DisksPanel')).DiskExplanation,
 }));
 const WhyWaiting = lazyComponent(() => import('../controller-manager/services/WhyWaiting'));
@@ -71,8 +73,8 @@ export default function ObjectCard({ id }: { id: string }) {
         sentence={object === null ? cardTexts.absent : [object.kind, status].join(' ').trim()}
       />
       {object !== null && <ManifestButtons id={id} object={object} cardTexts={cardTexts} />}
-      {WORKLOAD_ID_PATTERN.test(id) && <WhyShort id={id} />}
-      {hasDisk(object) && <WhyDisk id={id} />}
+      {WORKLOAD_ID_PATTERN.test(id) && <ShortfallExplanation id={id} />}
+      {hasDisk(object) && <DiskExplanation id={id} />}
       {/^(service|namespace)\//.test(id) && <WhyWaiting id={id} />}
       <HealthSummary details={details} cardTexts={cardTexts} />
       <Explanations id={id} object={object} cardTexts={cardTexts} />
@@ -129,15 +131,15 @@ function ManifestButtons({
 }) {
   const { store } = useOrrery();
   const { name, namespace = 'default' } = object.metadata;
-  const [first, group, resource] = id.split('/');
-  const line = `kubectl edit ${first === 'custom' ? `${resource}.${group}` : first}/${name}${namespace === 'default' ? '' : ` -n ${namespace}`}`;
+  const [kind, group, resource] = id.split('/');
+  const command = `kubectl edit ${kind === 'custom' ? `${resource}.${group}` : kind}/${name}${namespace === 'default' ? '' : ` -n ${namespace}`}`;
   return (
     <p className="buttons">
       <button
         type="button"
         className="btn"
-        title={line}
-        onClick={() => tryOpenKubectlEdit(store, line)}
+        title={command}
+        onClick={() => tryOpenKubectlEdit(store, command)}
       >
         {cardTexts.edit}
       </button>
@@ -225,8 +227,8 @@ export function summarizeHealth(
 /** Each explanation renders only if it applies. */
 function Explanations(props: { id: string; object: KubeObject | null; cardTexts: ObjectTexts }) {
   const { id, object, cardTexts } = props;
-  const isStill = useIsPaused();
-  if (!isStill)
+  const isPaused = useIsPaused();
+  if (!isPaused)
     return (
       <section>
         <p className="hint">{cardTexts.pauseForWhy}</p>

@@ -297,13 +297,13 @@ export function AuditLog({ server: { id, name: target, machine } }: Props) {
 function AuditLines({ id }: { id: string }) {
   const texts = useSettingsTexts();
   const [word, setWord] = useState('');
-  const isStill = useIsPaused();
+  const isPaused = useIsPaused();
   const lines = usePlayerQuery(
     'auditLog',
-    isStill ? { id, word } : null,
+    isPaused ? { id, word } : null,
     `${useMomentKey()} ${id} ${word}`,
   );
-  if (!isStill) return <p>{texts.pause}</p>;
+  if (!isPaused) return <p>{texts.pause}</p>;
   return (
     <>
       <input

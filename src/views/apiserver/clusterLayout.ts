@@ -77,8 +77,8 @@ export function layoutCluster(input: ExploreLayoutInput): ClusterMarks {
 }
 
 /**
- * Below this width the nodes go under the other boxes. Below the height that follows, the records
- * go beside etcd.
+ * Below NARROW_WIDTH the nodes go under the other boxes. Below SHORT_HEIGHT the records go beside
+ * etcd.
  */
 const NARROW_WIDTH = 470;
 const SHORT_HEIGHT = 400;
@@ -151,7 +151,7 @@ function listWorkloads({ workloads, listed, pods }: ClusterViews) {
 function layoutComponentBoxes(input: ExploreLayoutInput, geometry: ClusterGeometry): MapSection {
   const { world, texts, panelTexts } = input;
   const section: MapSection = { shapes: [], textLabels: [], wires: [], routes: [] };
-  const waiting = world.pods.filter(({ node }) => node === '');
+  const pendingPods = world.pods.filter(({ node }) => node === '');
   const topLevelWorkloads = listWorkloads(world).filter(({ owner }) => owner === '');
   const featured =
     topLevelWorkloads.find(({ wanted, ready }) => wanted !== ready) ?? topLevelWorkloads[0];
@@ -160,7 +160,7 @@ function layoutComponentBoxes(input: ExploreLayoutInput, geometry: ClusterGeomet
       featured === undefined
         ? panelTexts.idle
         : panelTexts.wanted(featured.name, featured.wanted, featured.ready),
-    scheduler: panelTexts.waiting(waiting.length),
+    scheduler: panelTexts.waiting(pendingPods.length),
   };
   for (const kind of ['kubectl', 'controllers', 'scheduler'] as const) {
     const instance = pickActiveInstance<ClusterViews[typeof kind][number]>(world[kind]);
@@ -172,8 +172,8 @@ function layoutComponentBoxes(input: ExploreLayoutInput, geometry: ClusterGeomet
         layoutProcessBox(instance, geometry.kubectl, ['kubectl'], SMALL_TYPOGRAPHY),
       );
     else {
-      const working = instance.isLeading ? details[instance.kind] : panelTexts.standby;
-      const detail = instance.status === 'running' ? working : panelTexts[instance.status];
+      const runningDetail = instance.isLeading ? details[instance.kind] : panelTexts.standby;
+      const detail = instance.status === 'running' ? runningDetail : panelTexts[instance.status];
       section.shapes.push(
         layoutProcessBox(
           instance,
@@ -187,17 +187,17 @@ function layoutComponentBoxes(input: ExploreLayoutInput, geometry: ClusterGeomet
   }
   // Pending pods are drawn under the scheduler as far as they fit, followed by a count of the rest.
   const { x: left, y, width: boxWidth, height } = geometry.scheduler;
-  const needed = waiting.reduce(
+  const neededWidth = pendingPods.reduce(
     (sum, pod) => sum + (pod.milliCpu * geometry.scale || ZERO_CPU_POD_WIDTH),
     0,
   );
-  const available = waiting.length > 1 && needed > boxWidth ? boxWidth - 32 : boxWidth;
+  const available = pendingPods.length > 1 && neededWidth > boxWidth ? boxWidth - 32 : boxWidth;
   let x = left;
-  for (const [i, pod] of waiting.entries()) {
+  for (const [i, pod] of pendingPods.entries()) {
     const width = Math.min(available, pod.milliCpu * geometry.scale || ZERO_CPU_POD_WIDTH);
     if (x + width > left + available) {
       section.textLabels.push(
-        createDetailLabel({ x: x + 2, y: y + height + 23 }, `+${waiting.length - i}`),
+        createDetailLabel({ x: x + 2, y: y + height + 23 }, `+${pendingPods.length - i}`),
       );
       break;
     }
@@ -284,11 +284,11 @@ function layoutEtcd(input: ExploreLayoutInput, { gate, etcd, isLow }: ClusterGeo
     size.width - x,
     SMALL_TYPOGRAPHY.detail,
   );
-  const first = isLow
+  const firstRecordPosition = isLow
     ? { x: x + 156, y: etcd.y - 2 }
     : { x: RECORD_GAP + 1, y: etcd.y + etcd.height + 20 };
   const pitch = RECORD_SIZE.width + RECORD_GAP;
-  const available = size.width - first.x;
+  const available = size.width - firstRecordPosition.x;
   const workloads = listWorkloads(world);
   const { length } = workloads;
   const count =
@@ -301,7 +301,7 @@ function layoutEtcd(input: ExploreLayoutInput, { gate, etcd, isLow }: ClusterGeo
       const type = texts.kinds[`${item.type.toLowerCase()}s`] ?? item.type;
       return layoutRecord(
         { ...item, type },
-        { ...RECORD_SIZE, ...first, x: first.x + i * pitch },
+        { ...RECORD_SIZE, ...firstRecordPosition, x: firstRecordPosition.x + i * pitch },
         SMALL_TYPOGRAPHY,
       );
     });
@@ -312,14 +312,20 @@ function layoutEtcd(input: ExploreLayoutInput, { gate, etcd, isLow }: ClusterGeo
   );
   if (count > 0 && count < length)
     markTexts.push(
-      createDetailLabel({ x: first.x + count * pitch + 4, y: first.y + 25 }, `+${length - count}`),
+      createDetailLabel(
+        { x: firstRecordPosition.x + count * pitch + 4, y: firstRecordPosition.y + 25 },
+        `+${length - count}`,
+      ),
     );
   const route = routeToApiServer(gate, etcd);
-  const holder = isLow ? { ...etcd, width: first.x - RECORD_GAP - etcd.x } : etcd;
+  const etcdArea = isLow ? { ...etcd, width: firstRecordPosition.x - RECORD_GAP - etcd.x } : etcd;
   return {
     shapes: [...members, ...records],
     textLabels: markTexts,
-    wires: [{ className: '', path: toPolylinePath(route) }, ...layoutRecordFrame(records, holder)],
+    wires: [
+      { className: '', path: toPolylinePath(route) },
+      ...layoutRecordFrame(records, etcdArea),
+    ],
     routes: world.members.map(({ id }) => [id, route]),
   };
 }
@@ -332,9 +338,12 @@ function layoutNodes(
   const { world, panelTexts } = input;
   const section: MapSection = { shapes: [], textLabels: [], wires: [], routes: [] };
   const available = area.height - 24;
-  const shown = world.kubelets.slice(0, Math.max(1, Math.floor(available / NODE_ROW_HEIGHT.min)));
-  const pitch = Math.min(NODE_ROW_HEIGHT.max, available / shown.length);
-  for (const [i, kubelet] of shown.entries()) {
+  const visibleKubelets = world.kubelets.slice(
+    0,
+    Math.max(1, Math.floor(available / NODE_ROW_HEIGHT.min)),
+  );
+  const pitch = Math.min(NODE_ROW_HEIGHT.max, available / visibleKubelets.length);
+  for (const [i, kubelet] of visibleKubelets.entries()) {
     const { id, name, status } = kubelet;
     const node = world.nodes.find((candidate) => candidate.name === name);
     const pods = world.pods.filter((pod) => pod.node === name);
@@ -374,8 +383,8 @@ function layoutNodes(
     addConnection(section, input, kubelet, route);
   }
   const at = { x: area.x, y: area.y + area.height - 6 };
-  const others = world.kubelets.length - shown.length;
-  if (others > 0) section.textLabels.push(createDetailLabel(at, panelTexts.more(others)));
+  const hiddenCount = world.kubelets.length - visibleKubelets.length;
+  if (hiddenCount > 0) section.textLabels.push(createDetailLabel(at, panelTexts.more(hiddenCount)));
   else if (world.pods.some(({ milliCpu }) => milliCpu === 0))
     section.textLabels.push(createDetailLabel(at, panelTexts.noCpuRequest));
   else if (world.pods.length > 0) {

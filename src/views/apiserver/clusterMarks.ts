@@ -58,21 +58,21 @@ export type ClusterViews = ReturnType<typeof collectClusterViews>;
 
 export function collectClusterViews(objects: ObjectSource) {
   const views = [...objects.values()];
-  const ofKind = <K extends ViewObject['kind']>(kind: K) =>
-    views.filter((item): item is Extract<ViewObject, { readonly kind: K }> => item.kind === kind);
+  const filterByKind = <K extends ViewObject['kind']>(kind: K) =>
+    views.filter((view): view is Extract<ViewObject, { readonly kind: K }> => view.kind === kind);
   return {
-    servers: ofKind('apiserver'),
-    scheduler: ofKind('scheduler'),
-    controllers: ofKind('controllers'),
-    kubelets: ofKind('kubelet'),
-    kubectl: ofKind('kubectl'),
-    members: ofKind('member').sort((a, b) => (a.name < b.name ? -1 : 1)),
-    nodes: ofKind('node'),
-    workloads: ofKind('workload').sort((a, b) => (a.id < b.id ? -1 : 1)),
-    listed: ofKind('listed'),
-    pods: ofKind('pod'),
-    flights: ofKind('flight'),
-    network: ofKind('network')[0],
+    servers: filterByKind('apiserver'),
+    scheduler: filterByKind('scheduler'),
+    controllers: filterByKind('controllers'),
+    kubelets: filterByKind('kubelet'),
+    kubectl: filterByKind('kubectl'),
+    members: filterByKind('member').sort((a, b) => (a.name < b.name ? -1 : 1)),
+    nodes: filterByKind('node'),
+    workloads: filterByKind('workload').sort((a, b) => (a.id < b.id ? -1 : 1)),
+    listed: filterByKind('listed'),
+    pods: filterByKind('pod'),
+    flights: filterByKind('flight'),
+    network: filterByKind('network')[0],
   };
 }
 
@@ -95,10 +95,10 @@ export function layoutProcessBox(
   { id, status = '' }: ComponentInstance,
   area: Area,
   [name, detail = '']: readonly [string, string?],
-  type: Typography,
+  typography: Typography,
 ): MapShape {
   const { x, y, width, height } = area;
-  const at = { x: x + type.inset, y: y + height / 2 };
+  const at = { x: x + typography.inset, y: y + height / 2 };
   return {
     ...area,
     id,
@@ -107,8 +107,8 @@ export function layoutProcessBox(
     accentPath: getStripePath(area),
     textLabels: layoutLabelLines(
       at,
-      [name, truncateMiddle(detail, width - type.inset - 4, type.detail)],
-      type,
+      [name, truncateMiddle(detail, width - typography.inset - 4, typography.detail)],
+      typography,
     ),
   };
 }
@@ -126,13 +126,19 @@ export function getStripePath({ x, y, height }: Area): string {
 export function layoutLabelLines(
   at: Point & Pick<MapLabel, 'anchor'>,
   [name, detail = '']: readonly [string, string?],
-  type: Typography,
+  typography: Typography,
 ): MapLabel[] {
-  const first = { ...at, text: name, size: type.name, tone: 'name' } as const;
-  if (detail === '') return [{ ...first, y: at.y + type.name * 0.35 }];
+  const first = { ...at, text: name, size: typography.name, tone: 'name' } as const;
+  if (detail === '') return [{ ...first, y: at.y + typography.name * 0.35 }];
   return [
     { ...first, y: at.y - 3 },
-    { ...at, y: at.y + type.detail * 2 - 10, text: detail, size: type.detail, tone: 'detail' },
+    {
+      ...at,
+      y: at.y + typography.detail * 2 - 10,
+      text: detail,
+      size: typography.detail,
+      tone: 'detail',
+    },
   ];
 }
 
@@ -144,10 +150,10 @@ export function layoutApiServer(
   { servers }: ClusterViews,
   area: Area,
   lines: readonly [string, string?],
-  type: Typography,
+  typography: Typography,
 ): MapShape {
   const server = pickActiveInstance(servers);
-  const y = area.y - type.name - (lines.length > 1 ? 12 : 0);
+  const y = area.y - typography.name - (lines.length > 1 ? 12 : 0);
   return {
     ...area,
     id: server?.id ?? '',
@@ -155,7 +161,7 @@ export function layoutApiServer(
     className: `gate ${server?.status}`,
     accentPath:
       getStripePath(area) + getStripePath({ ...area, x: area.x + area.width - STRIPE_WIDTH }),
-    textLabels: layoutLabelLines({ ...getCenter(area), y }, lines, type),
+    textLabels: layoutLabelLines({ ...getCenter(area), y }, lines, typography),
   };
 }
 
@@ -185,10 +191,13 @@ export function layoutEtcdMembers({ members }: ClusterViews, area: Area): MapSha
 export function layoutRecord(
   { id, type: kind, name }: Pick<WorkloadView, 'id' | 'name'> & { readonly type: string },
   area: Area,
-  type: Typography,
+  typography: Typography,
 ): MapShape {
-  const lines = [kind, truncateMiddle(name, area.width - 12, type.detail)] as const;
-  const markTexts = layoutLabelLines(getCenter(area), lines, { ...type, name: type.detail });
+  const lines = [kind, truncateMiddle(name, area.width - 12, typography.detail)] as const;
+  const markTexts = layoutLabelLines(getCenter(area), lines, {
+    ...typography,
+    name: typography.detail,
+  });
   return {
     ...area,
     id,
@@ -264,7 +273,7 @@ export function truncateMiddle(text: string, width: number, size: number): strin
 export function withSelection(shapes: readonly MapShape[], selection: string | null): MapShape[] {
   // Selecting a Node highlights its kubelet's box.
   const id = selection?.replace(/^node\//, 'kubelet/');
-  return shapes.map((item) =>
-    item.id === id ? { ...item, className: `${item.className} selected` } : item,
+  return shapes.map((shape) =>
+    shape.id === id ? { ...shape, className: `${shape.className} selected` } : shape,
   );
 }

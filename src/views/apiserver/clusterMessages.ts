@@ -104,11 +104,14 @@ export function layoutWire({ servers }: ClusterViews, id: string, route: readonl
   return { className: isWatch ? `watch ${getColorClass(id)}` : '', path: toPolylinePath(route) };
 }
 
-function layoutCapsule({ x, y }: Point, text: string, type: Typography) {
-  const height = text === '' ? 12 : type.detail * 2;
-  const width = text === '' ? 12 : estimateLabelWidth(text, type.detail) + type.inset;
+function layoutCapsule({ x, y }: Point, text: string, typography: Typography) {
+  const height = text === '' ? 12 : typography.detail * 2;
+  const width = text === '' ? 12 : estimateLabelWidth(text, typography.detail) + typography.inset;
   const area = { x: x - width / 2, y: y - height / 2, width, height };
-  const markTexts = layoutLabelLines(getCenter(area), [text], { ...type, name: type.detail });
+  const markTexts = layoutLabelLines(getCenter(area), [text], {
+    ...typography,
+    name: typography.detail,
+  });
   return { ...area, radius: height / 2, textLabels: markTexts };
 }
 

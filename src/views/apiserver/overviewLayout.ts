@@ -75,7 +75,7 @@ export function layoutOverview(
       .slice(0, 1)
       .map((view) => layoutProcessBox(view, box(i), [names[kind], descriptions[kind]], type)),
   );
-  const small = { ...type, name: type.detail };
+  const smallTypography = { ...type, name: type.detail };
   const layoutPods = (area: Area, name: string) =>
     world.pods
       .filter((pod) => pod.node === name)
@@ -92,14 +92,14 @@ export function layoutOverview(
         const markTexts = layoutLabelLines(
           getCenter(podArea),
           [pitch < 100 ? '' : pod.name],
-          small,
+          smallTypography,
         );
         return {
           ...podArea,
           id: pod.id,
           className,
           radius: 4,
-          textLabels: markTexts.map((word) => ({ ...word, tone: 'output-text' })),
+          textLabels: markTexts.map((label) => ({ ...label, tone: 'output-text' })),
         };
       });
   const kubelets = world.kubelets.slice(0, 3);
@@ -110,7 +110,7 @@ export function layoutOverview(
       ...layoutEtcdMembers(world, etcd),
       ...boxes,
       ...kubelets.flatMap((view, i) => [
-        layoutProcessBox(view, node(i), [view.name], small),
+        layoutProcessBox(view, node(i), [view.name], smallTypography),
         ...layoutPods(node(i), view.name),
       ]),
     ],

@@ -188,7 +188,7 @@ export function RecentEvents({ entity }: { entity: string }) {
   );
 }
 
-// Loaded with its texts on the first selection.
+// Lazily loaded, together with its texts, on the first selection.
 const WhyCard = lazyComponent(() => import('./WhyCard'));
 
 /** Explains a selection, if an explanation exists. */

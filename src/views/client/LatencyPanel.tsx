@@ -130,8 +130,8 @@ function useCompletedRequests(side: PanelProps['side']): readonly CompletedReque
   const otherBranch = useOrreryState(({ branches, beside }) =>
     side === 'own' ? undefined : branches.list.find(({ name }) => name === beside?.name),
   );
-  const length = useOrreryState(({ instant }) => instant.end.step);
-  const key = `${branch} ${length} ${otherBranch?.name} ${otherBranch?.actions.length}`;
+  const stepCount = useOrreryState(({ instant }) => instant.end.step);
+  const key = `${branch} ${stepCount} ${otherBranch?.name} ${otherBranch?.actions.length}`;
   const query = { reason: 'answer', ...(otherBranch && { actions: otherBranch.actions }) };
   const notes = useLatestQuery('notes', query, key, POLL_INTERVAL_MS) ?? NO_NOTES;
   return useMemo(() => notes.map(toCompletedRequest), [notes]);
@@ -233,11 +233,11 @@ const EndedRows = memo(
     );
   },
   // During playback every frame has a new array, usually with the same contents.
-  (request, next) =>
-    request.texts === next.texts &&
-    request.onSelect === next.onSelect &&
-    request.ended.length === next.ended.length &&
-    request.ended.at(-1) === next.ended.at(-1),
+  (request, nextProps) =>
+    request.texts === nextProps.texts &&
+    request.onSelect === nextProps.onSelect &&
+    request.ended.length === nextProps.ended.length &&
+    request.ended.at(-1) === nextProps.ended.at(-1),
 );
 
 /** A dot, a cross and an open diamond. A waiting request has no end marker. */

@@ -26,22 +26,22 @@ export interface RequestsAtCursor {
  */
 export function getRequestsAt(
   now: number,
-  answers: readonly CompletedRequest[],
+  completed: readonly CompletedRequest[],
   clients: readonly ClientView[],
 ): RequestsAtCursor {
   const count = bisectRight(
-    answers.map(({ at }) => at),
+    completed.map(({ at }) => at),
     now,
   );
-  const answeredLater = answers.slice(count).filter(({ sentAt }) => sentAt <= now);
-  const answeredKeys = new Set(answers.map(getRequestKey));
+  const answeredLater = completed.slice(count).filter(({ sentAt }) => sentAt <= now);
+  const answeredKeys = new Set(completed.map(getRequestKey));
   const neverAnswered = clients.flatMap(({ name, operations }) =>
     operations
       .filter(({ outcome }) => outcome === 'waiting')
       .map(({ label, member, sentAt }): SentRequest => ({ client: name, label, member, sentAt }))
       .filter((request) => !answeredKeys.has(getRequestKey(request))),
   );
-  return { ended: answers.slice(0, count), waiting: [...answeredLater, ...neverAnswered] };
+  return { ended: completed.slice(0, count), waiting: [...answeredLater, ...neverAnswered] };
 }
 
 const getRequestKey = ({ client, label, sentAt }: SentRequest) => `${client} ${sentAt} ${label}`;
@@ -170,12 +170,12 @@ function layoutRequestMarks({ requests, now, selection, texts }: LatencyInput, x
     const { at, sentAt, client, outcome } = answer;
     const cell = [x(at), y(at - sentAt)].map((pixel) => Math.round(pixel / MERGE_CELL_PX));
     const key = `${client} ${outcome} ${cell.join(' ')}`;
-    const before = cells.get(key);
+    const existing = cells.get(key);
     // A merged mark represents the selected request if it contains it.
-    const keepsSelected = before !== undefined && selection === `event/${before.newest.event}`;
+    const keepsSelected = existing !== undefined && selection === `event/${existing.newest.event}`;
     cells.set(key, {
-      newest: keepsSelected ? before.newest : answer,
-      count: (before?.count ?? 0) + 1,
+      newest: keepsSelected ? existing.newest : answer,
+      count: (existing?.count ?? 0) + 1,
     });
   }
   const ended = [...cells].map(([key, { newest, count }]): RequestMark => {

@@ -22,7 +22,7 @@ export interface LatencyTexts {
 }
 
 /** Formats `1 ms`, `850 ms`, `5 s`. Durations of a second or more are shown in seconds. */
-function duration(micros: number): string {
+function formatLatency(micros: number): string {
   return micros < 1_000_000
     ? formatFactDuration(micros)
     : `${Number((micros / 1_000_000).toFixed(2))}\u00a0s`;
@@ -36,13 +36,13 @@ const en: LatencyTexts = {
   outcomes: { ok: 'answered', failed: 'failed', unknown: 'unknown', waiting: 'waiting' },
   columns: ['request', 'client', 'member', 'answered at', 'took', 'outcome'],
   earlier: (count) => `${count} earlier ones are in the drawing.`,
-  duration,
+  duration: formatLatency,
   time: formatRunTime,
   median: (value) => `median ${value}`,
   ended: ({ client, label, member, at, sentAt, outcome }, others) =>
-    `${client}: ${label} at ${member}, ${en.outcomes[outcome]} after ${duration(at - sentAt)}, at ${formatRunTime(at)}${others === 0 ? '' : `, and ${others} more like it`}`,
+    `${client}: ${label} at ${member}, ${en.outcomes[outcome]} after ${formatLatency(at - sentAt)}, at ${formatRunTime(at)}${others === 0 ? '' : `, and ${others} more like it`}`,
   waiting: ({ client, label, member }, micros) =>
-    `${client}: ${label} at ${member}, waiting for ${duration(micros)}`,
+    `${client}: ${label} at ${member}, waiting for ${formatLatency(micros)}`,
 };
 
 const ko: LatencyTexts = {
@@ -53,13 +53,13 @@ const ko: LatencyTexts = {
   outcomes: { ok: '응답', failed: '실패', unknown: '결과 모름', waiting: '대기 중' },
   columns: ['요청', '클라이언트', '멤버', '응답 시각', '걸린 시간', '결과'],
   earlier: (count) => `이전 요청 ${count}개는 그림에 있습니다.`,
-  duration,
+  duration: formatLatency,
   time: formatRunTime,
   median: (value) => `중앙값 ${value}`,
   ended: ({ client, label, member, at, sentAt, outcome }, others) =>
-    `${client}: ${member}에 ${label}, ${duration(at - sentAt)} 뒤 ${ko.outcomes[outcome]}, ${formatRunTime(at)}${others === 0 ? '' : `, 비슷한 요청 ${others}개 더`}`,
+    `${client}: ${member}에 ${label}, ${formatLatency(at - sentAt)} 뒤 ${ko.outcomes[outcome]}, ${formatRunTime(at)}${others === 0 ? '' : `, 비슷한 요청 ${others}개 더`}`,
   waiting: ({ client, label, member }, micros) =>
-    `${client}: ${member}에 ${label}, ${duration(micros)}째 대기 중`,
+    `${client}: ${member}에 ${label}, ${formatLatency(micros)}째 대기 중`,
 };
 
 export const latencyTexts: Readonly<Record<Lang, LatencyTexts>> = { en, ko };

@@ -44,15 +44,15 @@ export default function CloudPanel({ instant, side, size, variant, isHalf }: Pan
   const height = isPage ? 460 : size.height - footerHeight;
   // An Event on only one side would misalign the rows of two branches.
   if (isHalf) show.delete('event');
-  const isBare = isHalf && width < 620;
+  const isCompact = isHalf && width < 620;
   const layoutData = { view, at: instant.at, flights: [], show, labels };
   const layoutAtSize = (type: number) =>
-    layoutCloud(layoutData, { width, height, type, scrolls: true, isCompact: isBare });
+    layoutCloud(layoutData, { width, height, type, scrolls: true, isCompact });
   const countLabels = ({ marks }: typeof smallest) =>
     marks.flatMap(({ texts = [] }) => texts).length;
   const smallest = layoutAtSize(14);
   const layout =
-    FONT_SIZES.filter((type) => width >= (isBare ? 21 : 44) * type)
+    FONT_SIZES.filter((type) => width >= (isCompact ? 21 : 44) * type)
       .map(layoutAtSize)
       .find(
         (candidate) =>

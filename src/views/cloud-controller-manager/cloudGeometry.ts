@@ -42,9 +42,9 @@ export function computeColumns({ width, type, isCompact }: CloudCanvas) {
   const pad = width * (isNarrow ? 0.014 : 0.016);
   const outside = width - 1 - pad - side + (isNarrow ? pad : 0);
   const border = outside - pad;
-  const keeper = side + pad;
-  const keeperEnd = isNarrow ? border - pad : keeper + width * 0.21;
-  return { isNarrow, side, pad, outside, border, controllerX: keeper, controllerEndX: keeperEnd };
+  const controllerX = side + pad;
+  const controllerEndX = isNarrow ? border - pad : controllerX + width * 0.21;
+  return { isNarrow, side, pad, outside, border, controllerX, controllerEndX };
 }
 
 export function getSideArea(

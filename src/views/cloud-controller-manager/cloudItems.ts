@@ -72,7 +72,7 @@ export function layoutHeadings(
   lane: Area,
 ): Mark[] {
   const { view, labels, small } = ctx;
-  const right = view.terms.rights[resourceType] ?? 'granted';
+  const permission = view.terms.rights[resourceType] ?? 'granted';
   const quota = resourceType === 'machines' ? null : (view.terms.quota[resourceType] ?? null);
   return labels.resourceTypes[resourceType].map(([name, explanation], sideIndex) => {
     const at = getSideArea(ctx, lane, sideIndex);
@@ -80,13 +80,14 @@ export function layoutHeadings(
     const [limitExplanation = '', ...limits] =
       sideIndex === 0
         ? []
-        : right !== 'granted'
-          ? labels[right]
+        : permission !== 'granted'
+          ? labels[permission]
           : quota === null
             ? []
             : labels.quota(count, quota);
     const nameWithCount = count > 4 ? `${name} · ${count}` : name;
-    const texts = limits.length > 0 ? [...limits.map((item) => `${name}: ${item}`), ...limits] : [];
+    const texts =
+      limits.length > 0 ? [...limits.map((limit) => `${name}: ${limit}`), ...limits] : [];
     const className = limits.length > 0 ? 'strong no' : 'quiet';
     return {
       ...createTextBox(
@@ -214,13 +215,13 @@ function layoutItemLabels(
   };
   if (at.height >= (type + small) * 1.45)
     return [...layoutName(type, y - small * 0.68), ...layoutState(0, y + type * 0.68)];
-  const after = estimateMarkTextWidth(name, small, 'mono') + small * 0.6;
-  const [aside] = [
-    ...layoutState(Math.max(after, available * 0.42), y),
-    ...layoutState(after, y),
-    ...layoutState(after, y, [sign]),
+  const nameWidth = estimateMarkTextWidth(name, small, 'mono') + small * 0.6;
+  const [stateLabel] = [
+    ...layoutState(Math.max(nameWidth, available * 0.42), y),
+    ...layoutState(nameWidth, y),
+    ...layoutState(nameWidth, y, [sign]),
   ];
-  if (aside) return [...layoutName(small, y), aside];
+  if (stateLabel) return [...layoutName(small, y), stateLabel];
   const isAddress = item.state === 'range' || item.state === 'route';
   return [...(isAddress ? layoutState(0, y) : []), ...layoutName(small, y)].slice(0, 1);
 }

@@ -66,7 +66,7 @@ export function layoutCloud(data: CloudLayoutData, canvas: CloudCanvas) {
   const countSlots = (maxRows: number) =>
     bands.map(({ pairs }) => (pairs.length > maxRows ? 3 : Math.max(minSlots, pairs.length)));
   const getRowPitch = (maxRows: number) =>
-    free / countSlots(maxRows).reduce((sum, item) => sum + item, 0);
+    free / countSlots(maxRows).reduce((sum, slots) => sum + slots, 0);
   const maxRows = [8, 6, 4].find((item) => getRowPitch(item) >= small * 1.7) ?? (scrolls ? 4 : 3);
   const pitch = Math.max(
     scrolls ? small * (ctx.isNarrow && !isCompact ? 1.8 : 1.55) : 0,
@@ -142,7 +142,7 @@ function layoutFrames(
   const { outage, latency } = view.terms;
   const y = title / 2;
   const fault = outage ? labels.outage : latency >= SECOND ? labels.slow(latency / SECOND) : [];
-  const heading = (texts: readonly string[], x: number, available: number, className = '') =>
+  const layoutHeading = (texts: readonly string[], x: number, available: number, className = '') =>
     fitMarkText(texts, [type, small, small - 2, 12], available, {
       x,
       y,
@@ -157,7 +157,7 @@ function layoutFrames(
       view.hasLeader ? labels.manager : labels.noManager,
       [],
     ),
-    texts: heading(
+    texts: layoutHeading(
       ['cloud-controller-manager', 'cloud-contr.-manager'],
       span / 2,
       span + 4,
@@ -167,7 +167,7 @@ function layoutFrames(
   return [
     {
       ...createTextBox('cluster', 'plain', area(0, 0, side, title), labels.cluster[1], []),
-      texts: heading([labels.cluster[0]], 0, side),
+      texts: layoutHeading([labels.cluster[0]], 0, side),
     },
     ...(ctx.isCompact ? [] : [manager]),
     {
@@ -178,7 +178,7 @@ function layoutFrames(
         outage ? labels.outageExplanation : labels.providerExplanation,
         [],
       ),
-      texts: heading(
+      texts: layoutHeading(
         fault.length > 0 ? [`${labels.provider}: ${fault[0]}`, ...fault] : [labels.provider],
         outside - border,
         side - 4,
@@ -263,7 +263,7 @@ function layoutCall(
   const about = shortenName(callState.about);
 
   const [near, far] = [isNarrow ? controllerX + 6 : controllerEndX - pad * 0.7, outside - 1];
-  const apart = isNarrow ? 4 : type * 0.35;
+  const wireOffset = isNarrow ? 4 : type * 0.35;
   const start = isNarrow ? controllerX : controllerEndX;
   const available = ctx.isCompact ? ctx.side - pad : (isNarrow ? controllerEndX : border) - start;
   const gloss = labels.glosses[`${call} ${said}`];
@@ -326,7 +326,7 @@ function layoutCall(
     return [
       layoutLabel(
         'call',
-        callTexts.map((item) => `${item} →`),
+        callTexts.map((text) => `${text} →`),
         y,
         textClass,
         0,
@@ -335,18 +335,18 @@ function layoutCall(
     ];
   }
   return [
-    ...layoutArrow('call', near, near + Math.max(1, (far - near) * out), y - apart, ''),
-    layoutLabel('call', callTexts, y - apart - small * 1.6, textClass),
+    ...layoutArrow('call', near, near + Math.max(1, (far - near) * out), y - wireOffset, ''),
+    layoutLabel('call', callTexts, y - wireOffset - small * 1.6, textClass),
     ...(back > 0
       ? [
           ...layoutArrow(
             'answer',
             far,
             far - (far - near) * back,
-            y + apart,
+            y + wireOffset,
             isRefusal ? 'refusal' : '',
           ),
-          layoutLabel('answer', answer, y + apart + small * 0.1, isRefusal ? 'no' : textClass),
+          layoutLabel('answer', answer, y + wireOffset + small * 0.1, isRefusal ? 'no' : textClass),
         ]
       : noResponseText
         ? [layoutLabel('silence', [noResponseText], y, isLost ? 'no' : 'quiet')]

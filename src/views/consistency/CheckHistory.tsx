@@ -33,7 +33,7 @@ const MAX_EXPANDED_HISTORIES = 3;
 export default function CheckHistory({ check, lang }: { check: CheckFile; lang: Lang }) {
   const texts = checkTexts[lang];
   const id = useId();
-  const { checking, start, stop } = useCheck(check);
+  const { checkState, start, stop } = useCheck(check);
   const [budget, setBudget] = useState<number>(SEARCH_BUDGETS[1]);
   const [file, setFile] = useState<File | null>(null);
   const [isDragOver, setDragOver] = useState(false);
@@ -88,7 +88,7 @@ export default function CheckHistory({ check, lang }: { check: CheckFile; lang: 
             </option>
           ))}
         </select>
-        {checking?.state === 'running' ? (
+        {checkState?.state === 'running' ? (
           <button type="button" className="btn" onClick={stop}>
             {texts.stop}
           </button>
@@ -100,17 +100,17 @@ export default function CheckHistory({ check, lang }: { check: CheckFile; lang: 
           )
         )}
       </div>
-      {checking !== null && <CheckResult checking={checking} texts={texts} />}
+      {checkState !== null && <CheckResult checkState={checkState} texts={texts} />}
     </section>
   );
 }
 
-function CheckResult({ checking, texts }: { checking: CheckState; texts: CheckTexts }) {
-  const { judged, problems, state } = checking;
+function CheckResult({ checkState, texts }: { checkState: CheckState; texts: CheckTexts }) {
+  const { judged, problems, state } = checkState;
   return (
     <>
       <p className="check-state" role="status" data-state={state}>
-        {getStatusText(checking, texts)}
+        {getStatusText(checkState, texts)}
       </p>
       {problems.length > 0 && (
         <ul className="check-problems">
@@ -125,7 +125,7 @@ function CheckResult({ checking, texts }: { checking: CheckState; texts: CheckTe
         <HistoryResult
           key={history.position}
           history={history}
-          isOpen={(checking.count ?? 0) <= MAX_EXPANDED_HISTORIES}
+          isOpen={(checkState.count ?? 0) <= MAX_EXPANDED_HISTORIES}
           texts={texts}
         />
       ))}
@@ -297,7 +297,7 @@ const EMPTY_CHECK = { count: null, judged: [], problems: [], message: '' };
 
 /** Checks one file at a time. A new file cancels the previous check. */
 function useCheck(check: CheckFile) {
-  const [checking, setChecking] = useState<CheckState | null>(null);
+  const [checkState, setChecking] = useState<CheckState | null>(null);
   const cancelRef = useRef<(() => void) | null>(null);
   useEffect(() => () => cancelRef.current?.(), []);
 
@@ -342,7 +342,7 @@ function useCheck(check: CheckFile) {
       });
     });
   }
-  return { checking, start, stop };
+  return { checkState, start, stop };
 }
 
 /** Why a key has or lacks a legal order: a sentence and its supporting points. */

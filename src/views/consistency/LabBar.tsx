@@ -19,7 +19,7 @@ import { readLabObjects } from './laneSummary';
 import { getNetworkPresets, type NetworkPreset } from './networkPresets';
 
 type MenuName = 'cut' | 'machine' | 'reads' | 'knobs';
-/** More than this do not fit in the row. */
+/** More read mode selects than this do not fit in the row. */
 const MAX_INLINE_READ_SELECTS = 2;
 
 /** All actions on the lab's hosts, in one row above its stores. */
@@ -29,26 +29,26 @@ export default function LabBar({ layout }: { layout: PageLayout }) {
   const isPartitioned = useOrreryState(
     ({ instant }) => (findNetwork(instant.objects)?.cuts.length ?? 0) > 0,
   );
-  const status = useOrreryState(({ instant }) => getHostStatuses(instant.objects.values()));
+  const hostStatuses = useOrreryState(({ instant }) => getHostStatuses(instant.objects.values()));
   const objects = useOrreryState(({ instant }) => instant.objects);
   const { lanes } = useMemo(() => readLabObjects(objects), [objects]);
   const { session } = useOrrery();
   const obstacle = useOrreryState(getActionObstacle);
-  const [open, setOpen] = useState<MenuName | null>(null);
+  const [openMenu, setOpenMenu] = useState<MenuName | null>(null);
   const { ref, handlers } = useToolbar();
   const getMenuProps = (name: MenuName) => ({
-    isOpen: open === name,
+    isOpen: openMenu === name,
     onOpen: (isOpen: boolean) =>
-      setOpen((current) => (isOpen ? name : current === name ? null : current)),
+      setOpenMenu((current) => (isOpen ? name : current === name ? null : current)),
   });
   const perform = (actions: readonly Action[]) => {
-    setOpen(null);
+    setOpenMenu(null);
     void session.act(actions);
   };
-  const [first] = lanes;
-  const sliders = first !== undefined && <Sliders first={first} barTexts={barTexts} />;
+  const [firstLane] = lanes;
+  const sliders = firstLane !== undefined && <Sliders firstLane={firstLane} barTexts={barTexts} />;
   const configurableLanes = getLanesWithReadModes(lanes);
-  const reads = configurableLanes.length > 0 && (
+  const readModeSelects = configurableLanes.length > 0 && (
     <ReadModeSelects lanes={configurableLanes} barTexts={barTexts} />
   );
   // A two-column layout is too narrow for everything, and a projector needs the rows for its
@@ -100,7 +100,7 @@ export default function LabBar({ layout }: { layout: PageLayout }) {
         <Menu label={barTexts.machine} title={barTexts.machineTitle} {...getMenuProps('machine')}>
           <ul className="menu-list">
             {nodes.map((name) => {
-              const current = status.split(' ')[nodes.indexOf(name)];
+              const current = hostStatuses.split(' ')[nodes.indexOf(name)];
               return (
                 <li key={name}>
                   {current === 'stopped'
@@ -133,7 +133,7 @@ export default function LabBar({ layout }: { layout: PageLayout }) {
           <Menu label={barTexts.settings} title={barTexts.settingsTitle} {...getMenuProps('knobs')}>
             <span className="lab-knobs">
               {sliders}
-              {reads}
+              {readModeSelects}
             </span>
           </Menu>
         ) : (
@@ -142,14 +142,14 @@ export default function LabBar({ layout }: { layout: PageLayout }) {
             <span className="lab-knobs">
               {sliders}
               {configurableLanes.length <= MAX_INLINE_READ_SELECTS || layout === 'article' ? (
-                reads
+                readModeSelects
               ) : (
                 <Menu
                   label={barTexts.readsMenu}
                   title={barTexts.readsTitle}
                   {...getMenuProps('reads')}
                 >
-                  {reads}
+                  {readModeSelects}
                 </Menu>
               )}
             </span>
@@ -182,7 +182,7 @@ const REQUEST_INTERVAL_STOPS = [20_000, 50_000, 100_000, 200_000, 500_000, 1_000
  * Sliders for the latency between hosts and the clients' request rate. Both apply from the start of
  * the run.
  */
-function Sliders({ first, barTexts }: { first: LaneView; barTexts: LabBarTexts }) {
+function Sliders({ firstLane, barTexts }: { firstLane: LaneView; barTexts: LabBarTexts }) {
   const roundTrip = useOrreryState(({ instant }) =>
     getMaxRoundTrip(findNetwork(instant.objects)?.links ?? []),
   );
@@ -193,7 +193,7 @@ function Sliders({ first, barTexts }: { first: LaneView; barTexts: LabBarTexts }
         label={barTexts.distance}
         title={barTexts.distanceTitle}
         stops={ROUND_TRIP_STOPS}
-        now={roundTrip}
+        currentValue={roundTrip}
         format={(micros) => barTexts.roundTrip(formatMillis(micros))}
         toAction={createLatencyAction}
       />
@@ -202,8 +202,8 @@ function Sliders({ first, barTexts }: { first: LaneView; barTexts: LabBarTexts }
         label={barTexts.clients}
         title={barTexts.clientsTitle}
         stops={REQUEST_INTERVAL_STOPS}
-        now={first.pace}
-        format={(micros) => barTexts.rate(first.recent.clients.length, formatMillis(micros))}
+        currentValue={firstLane.pace}
+        format={(micros) => barTexts.rate(firstLane.recent.clients.length, formatMillis(micros))}
         toAction={createPaceAction}
       />
     </>
@@ -290,7 +290,7 @@ function StartSlider({
   label,
   title,
   stops,
-  now,
+  currentValue,
   format,
   toAction,
 }: {
@@ -299,14 +299,14 @@ function StartSlider({
   readonly label: ReactNode;
   readonly title: string;
   readonly stops: readonly number[];
-  readonly now: number;
+  readonly currentValue: number;
   readonly format: (value: number) => string;
   /** Must be the same function on every render. */
   readonly toAction: (value: number) => Action;
 }) {
   const id = useId();
   const { pendingValue, setPendingValue } = useStartSetting(toAction);
-  const shown = pendingValue ?? now;
+  const displayedValue = pendingValue ?? currentValue;
   return (
     <span className="lab-knob" data-knob={name} title={title} data-busy={pendingValue !== null}>
       <label htmlFor={id}>{label}</label>
@@ -316,8 +316,8 @@ function StartSlider({
         type="range"
         min={0}
         max={stops.length - 1}
-        value={stops.reduce((best, stop, i) => (shown >= stop ? i : best), 0)}
-        aria-valuetext={format(shown)}
+        value={stops.reduce((best, stop, i) => (displayedValue >= stop ? i : best), 0)}
+        aria-valuetext={format(displayedValue)}
         // Arrow keys move the slider, not the timeline cursor.
         onKeyDown={(event) => {
           if (event.key.startsWith('Arrow')) event.stopPropagation();
@@ -327,7 +327,7 @@ function StartSlider({
           if (stop !== undefined) setPendingValue(stop);
         }}
       />
-      <output htmlFor={id}>{format(shown)}</output>
+      <output htmlFor={id}>{format(displayedValue)}</output>
     </span>
   );
 }

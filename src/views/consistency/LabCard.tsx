@@ -108,9 +108,9 @@ function ActorCard({ id, lane }: { id: string; lane: LaneView }) {
   const lang = useOrreryState(({ view }) => view.lang);
   const inspectorTexts = labInspectorTexts[lang];
   const register = useRegisterName();
-  const isStill = useIsPaused();
+  const isPaused = useIsPaused();
   const moment = useMomentKey();
-  const answer = usePlayerQuery('actor', isStill ? { entity: id } : null, `${moment} ${id}`);
+  const answer = usePlayerQuery('actor', isPaused ? { entity: id } : null, `${moment} ${id}`);
   const chart = useChart(id, getActorState(lane, id));
   const fire = useFireEvent(id);
   const client = lane.recent.clients.find(({ name }) => id === `${lane.id}/${name}`);
@@ -125,26 +125,26 @@ function ActorCard({ id, lane }: { id: string; lane: LaneView }) {
         sentence={describeActor(lane, id, register, inspectorTexts)}
       />
       {/* A request is short-lived, so its outdated chart is hidden during playback. */}
-      {chart === null || (isRequest && !isStill) ? (
+      {chart === null || (isRequest && !isPaused) ? (
         state
       ) : (
         <StatechartFigure
           key={id}
           chart={chart}
           lang={lang}
-          isPaused={isStill}
+          isPaused={isPaused}
           onFire={fire}
           fallback={state}
         />
       )}
       {answer === undefined ? (
-        !isStill && <p>{inspectorTexts.pause}</p>
+        !isPaused && <p>{inspectorTexts.pause}</p>
       ) : (
         <ActorDetails answer={answer} entity={id} />
       )}
       {client !== undefined && <OperationList lane={lane} client={client} />}
       {answer !== undefined && (
-        <WhatNext timers={toDueRows(answer, t)} chart={chart} onFire={fire} />
+        <WhatNext timers={toTimerRows(answer, t)} chart={chart} onFire={fire} />
       )}
       {answer !== undefined && !isRequest && answer.recent.length > 0 && (
         <section>
@@ -270,7 +270,7 @@ function formatField(value: ChartField['value'], unit: ChartField['unit'], none:
 /**
  * Names each timer by the event that it delivers. The key distinguishes timers of the same kind.
  */
-function toDueRows({ timers }: LabActorView, t: Translate<CardLabelKey>) {
+function toTimerRows({ timers }: LabActorView, t: Translate<CardLabelKey>) {
   return timers.map(({ at, name, key }) => ({
     key: `${key} ${at}`,
     at,

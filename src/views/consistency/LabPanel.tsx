@@ -46,7 +46,7 @@ export interface CapPanelProps {
    */
   readonly showsDetails?: boolean;
   /** Renders an overlay on each store's row of nodes, such as the partition tool. */
-  readonly renderOverlay?: ((paper: StripCanvas) => ReactNode) | null;
+  readonly renderOverlay?: ((canvas: StripCanvas) => ReactNode) | null;
   /** Checks a recorded history; null hides that section. */
   readonly check?: CheckFile | null;
   /** Saves a lane's client history up to the cursor; null hides the button. */
@@ -55,7 +55,7 @@ export interface CapPanelProps {
 
 // Loaded when their sections are opened.
 const loadChecker = lazyImport(() => import('../../player/historyCheckClient'));
-const NoteIndex = lazyComponent(() => import('./CapIndex'));
+const CapIndex = lazyComponent(() => import('./CapIndex'));
 const CheckHistory = lazyComponent(() => import('./CheckHistory'));
 const PbsExplorer = lazyComponent(() => import('./PbsExplorer'));
 
@@ -118,7 +118,7 @@ export default function LabPanel({ instant, size, variant, side, isHalf }: Panel
 /** Starts the checker's worker once its code has loaded. */
 function startLazyCheck(
   request: CheckRequest,
-  onProgress: (news: CheckProgress) => void,
+  onProgress: (progress: CheckProgress) => void,
 ): () => void {
   let cancel: (() => void) | null = null;
   let isCanceled = false;
@@ -151,7 +151,7 @@ export function CapPanel(props: CapPanelProps) {
   if (lanes.length === 0) return <p className="hint-text">{texts.empty}</p>;
   const scale = variant === 'projector' ? PROJECTOR_SCALE : 1;
   const { columns, laneWidth, plane, planeWidth } = arrangeLanes(width, lanes.length, scale);
-  const shared = { lanes, scale, selection, tableView, lang, texts, onSelect };
+  const sharedProps = { lanes, scale, selection, tableView, lang, texts, onSelect };
   const hasMore = onOpen !== null || estimate !== null || check !== null;
   return (
     <div className={`cap ${variant} ${plane}`} lang={lang}>
@@ -165,7 +165,7 @@ export function CapPanel(props: CapPanelProps) {
         {lanes.map((lane, position) => (
           <Lane
             key={lane.id}
-            {...shared}
+            {...sharedProps}
             lane={lane}
             position={position}
             network={network}
@@ -187,14 +187,14 @@ export function CapPanel(props: CapPanelProps) {
         >
           {tableView ? texts.drawing : texts.table}
         </button>
-        {showsDetails && <PacelcPlane {...shared} width={planeWidth} />}
+        {showsDetails && <PacelcPlane {...sharedProps} width={planeWidth} />}
         {showsDetails && <LettersTable lanes={lanes} lang={lang} texts={texts} />}
       </div>
       {hasMore && showsDetails && (
         <div className="cap-more">
           {onOpen !== null && (
             <CollapsibleSection title={texts.sections.note}>
-              <NoteIndex lang={lang} width={width} scale={scale} onOpen={onOpen} />
+              <CapIndex lang={lang} width={width} scale={scale} onOpen={onOpen} />
             </CollapsibleSection>
           )}
           {estimate !== null && (

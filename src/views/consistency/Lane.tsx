@@ -44,7 +44,7 @@ interface LaneProps {
   readonly lang: Lang;
   readonly texts: LabPanelTexts;
   readonly onSelect: (id: string | null) => void;
-  readonly renderOverlay: ((paper: StripCanvas) => ReactNode) | null;
+  readonly renderOverlay: ((canvas: StripCanvas) => ReactNode) | null;
   readonly onSave: ((lane: string) => void) | null;
 }
 
@@ -54,9 +54,9 @@ interface LaneProps {
 export function Lane(props: LaneProps) {
   const { lane, position, width, scale, selection, lang, texts, tableView, onSelect } = props;
   const title = lane.title[lang];
-  const wide = width / scale;
+  const referenceWidth = width / scale;
   const check = summarizeCheck(lane, texts);
-  const copies = summarizeReplicas(lane, texts);
+  const replicaSummary = summarizeReplicas(lane, texts);
   return (
     <section
       className={`cap-lane lane-${position}`}
@@ -78,14 +78,20 @@ export function Lane(props: LaneProps) {
       {tableView ? (
         <NodeTable lane={lane} register={props.register} texts={texts} onSelect={onSelect} />
       ) : (
-        <NodeStrip {...props} title={title} wide={wide} />
+        <NodeStrip {...props} title={title} referenceWidth={referenceWidth} />
       )}
       <div
         className="cap-scroll"
         // A scrollable region must be reachable by keyboard.
         tabIndex={tableView ? 0 : undefined}
       >
-        <SideTable lane={lane} title={title} width={wide} showsAll={tableView} texts={texts} />
+        <SideTable
+          lane={lane}
+          title={title}
+          width={referenceWidth}
+          showsAll={tableView}
+          texts={texts}
+        />
       </div>
       <ErrorSummary lane={lane} showsAll={tableView} texts={texts} />
       <p className="cap-verdict">{summarizeSides(lane, texts)}</p>
@@ -101,19 +107,26 @@ export function Lane(props: LaneProps) {
         <OperationTable lane={lane} texts={texts} onSelect={onSelect} />
       ) : (
         props.span !== null && (
-          <ClientTimeline {...props} span={props.span} title={title} wide={wide} />
+          <ClientTimeline
+            {...props}
+            span={props.span}
+            title={title}
+            referenceWidth={referenceWidth}
+          />
         )
       )}
       <div className="cap-counts">
         <p>{formatCheckCounts(lane, texts)}</p>
         <p>
-          {copies.lost !== null && (
+          {replicaSummary.lost !== null && (
             <>
-              <span className={copies.isLossy ? 'bad' : undefined}>{copies.lost}</span>
+              <span className={replicaSummary.isLossy ? 'bad' : undefined}>
+                {replicaSummary.lost}
+              </span>
               {' · '}
             </>
           )}
-          {copies.copies}
+          {replicaSummary.copies}
         </p>
         {props.onSave !== null && (
           <button
@@ -130,13 +143,14 @@ export function Lane(props: LaneProps) {
   );
 }
 
-type LaneDrawingProps = LaneProps & { readonly title: string; readonly wide: number };
+type LaneDrawingProps = LaneProps & { readonly title: string; readonly referenceWidth: number };
 
 function NodeStrip(props: LaneDrawingProps) {
-  const { lane, network, wide, selection, register, texts, title, scale, onSelect } = props;
+  const { lane, network, referenceWidth, selection, register, texts, title, scale, onSelect } =
+    props;
   const marks = useMemo(
-    () => layoutStrip({ lane, network, width: wide, selection, register, texts }),
-    [lane, network, wide, selection, register, texts],
+    () => layoutStrip({ lane, network, width: referenceWidth, selection, register, texts }),
+    [lane, network, referenceWidth, selection, register, texts],
   );
   return (
     <div className="cap-canvas">
@@ -154,10 +168,10 @@ function NodeStrip(props: LaneDrawingProps) {
 }
 
 function ClientTimeline(props: LaneDrawingProps & { readonly span: TimeSpan }) {
-  const { lane, span, wide, selection, texts, title, scale, onSelect } = props;
+  const { lane, span, referenceWidth, selection, texts, title, scale, onSelect } = props;
   const marks = useMemo(
-    () => layoutClients({ lane, span, width: wide, selection, texts }),
-    [lane, span, wide, selection, texts],
+    () => layoutClients({ lane, span, width: referenceWidth, selection, texts }),
+    [lane, span, referenceWidth, selection, texts],
   );
   return (
     <Drawing

@@ -13,9 +13,9 @@ import { labInspectorTexts } from './inspectorTexts';
  * that currently handle it.
  */
 export default function OperationSection({ event }: { event: number }) {
-  const isStill = useIsPaused();
+  const isPaused = useIsPaused();
   const moment = useMomentKey();
-  const answer = usePlayerQuery('operation', isStill ? { event } : null, `${moment} ${event}`);
+  const answer = usePlayerQuery('operation', isPaused ? { event } : null, `${moment} ${event}`);
   return answer == null ? null : <OperationFields operation={answer} event={event} />;
 }
 

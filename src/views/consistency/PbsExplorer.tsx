@@ -46,8 +46,8 @@ export default function PbsExplorer({ estimate, measured, lang, scale, width }: 
   const [legs, setLegs] = useState<LegName>('disk');
   const { answer, failed } = useEstimate(estimate, quorum, legs);
   const { n, r, w } = quorum;
-  const isSafe = quorumsOverlap(quorum);
-  const sum = `R + W = ${r + w} ${isSafe ? '>' : '≤'} N = ${n}`;
+  const hasOverlap = quorumsOverlap(quorum);
+  const sum = `R + W = ${r + w} ${hasOverlap ? '>' : '≤'} N = ${n}`;
   const updateQuorum = (change: Partial<Quorum>) =>
     setQuorum((old) => clampQuorum({ ...old, ...change }));
   return (
@@ -76,7 +76,7 @@ export default function PbsExplorer({ estimate, measured, lang, scale, width }: 
         <div className="pbs-region">
           <QuorumGrid quorum={quorum} caption={texts.grid} />
           <div>
-            <p className="pbs-sum">{isSafe ? texts.overlap(sum) : texts.noOverlap(sum)}</p>
+            <p className="pbs-sum">{hasOverlap ? texts.overlap(sum) : texts.noOverlap(sum)}</p>
             <p className="hint-text">{texts.grid}</p>
           </div>
         </div>
@@ -86,7 +86,7 @@ export default function PbsExplorer({ estimate, measured, lang, scale, width }: 
         <Charts
           answer={answer}
           measured={measured}
-          isSafe={isSafe}
+          hasOverlap={hasOverlap}
           width={width / scale}
           scale={scale}
           texts={texts}
@@ -99,14 +99,14 @@ export default function PbsExplorer({ estimate, measured, lang, scale, width }: 
 function Charts({
   answer,
   measured,
-  isSafe,
+  hasOverlap,
   width,
   scale,
   texts,
 }: {
   answer: EstimateWithTimes;
   measured: MeasuredStaleness | null;
-  isSafe: boolean;
+  hasOverlap: boolean;
   width: number;
   scale: number;
   texts: PbsTexts;
@@ -123,7 +123,7 @@ function Charts({
           times: answer.waits,
           curves: [{ name: 'consistent', shares: answer.consistent }],
           dots: measured?.points ?? [],
-          shaded: isSafe,
+          shaded: hasOverlap,
           xTitle: texts.wait,
         }}
       >

@@ -105,19 +105,19 @@ function isShown({ protocol, order }: LaneView, show: ReadonlySet<string>): bool
 
 /** Returns a table of client results by store and side, which the figure has no space for. */
 export const getStoreNumbers: NumbersTableBuilder = ({ instant, show, lang }) => {
-  const storyTexts = STORE_FIGURE_TEXTS[lang];
+  const figureTexts = STORE_FIGURE_TEXTS[lang];
   const lanes = readLabObjects(instant.objects).lanes.filter((lane) => isShown(lane, show));
   const { from = 0, to = 0 } = lanes[0]?.window ?? {};
   return {
-    caption: storyTexts.tableCaption(formatFactDuration(to - from)),
-    columns: storyTexts.columns,
+    caption: figureTexts.tableCaption(formatFactDuration(to - from)),
+    columns: figureTexts.columns,
     rows: lanes.flatMap((lane) =>
       getLaneSides(lane).map((side) => {
         const findRow = (f: 'read' | 'write') =>
           lane.rows.find((row) => row.side === side && row.f === f);
         const [reads, writes] = [findRow('read'), findRow('write')];
         const formatOutOf = ({ ok, offered } = { ok: 0, offered: 0 }) =>
-          storyTexts.outOf(ok, offered);
+          figureTexts.outOf(ok, offered);
         return [
           lane.title[lang],
           lane.nodes

@@ -81,21 +81,21 @@ function layoutTree(
   dy: number,
   texts: CapIndexTexts,
 ): Pick<CapIndexMarks, 'lines' | 'places' | 'labels'> {
-  const at = (x: number, y: number) => [x + dx, y + dy] as const;
-  const root = at(150, 26);
-  const [partitioned, healthy] = [at(75, 92), at(225, 92)];
+  const toPoint = (x: number, y: number) => [x + dx, y + dy] as const;
+  const root = toPoint(150, 26);
+  const [partitioned, healthy] = [toPoint(75, 92), toPoint(225, 92)];
   const leaves = [
-    { id: 'PA', text: 'A', to: at(38, 150), from: partitioned },
-    { id: 'PC', text: 'C', to: at(112, 150), from: partitioned },
-    { id: 'EL', text: 'L', to: at(188, 150), from: healthy },
-    { id: 'EC', text: 'C', to: at(262, 150), from: healthy },
+    { id: 'PA', text: 'A', to: toPoint(38, 150), from: partitioned },
+    { id: 'PC', text: 'C', to: toPoint(112, 150), from: partitioned },
+    { id: 'EL', text: 'L', to: toPoint(188, 150), from: healthy },
+    { id: 'EC', text: 'C', to: toPoint(262, 150), from: healthy },
   ] as const;
-  const etcd = at(187, 200);
+  const etcd = toPoint(187, 200);
   const line = (id: string, a: readonly [number, number], b: readonly [number, number]) => ({
     id,
     path: `M${a[0]} ${a[1]}L${b[0]} ${b[1]}`,
   });
-  const [pc, ec] = [at(112, 150), at(262, 150)];
+  const [pc, ec] = [toPoint(112, 150), toPoint(262, 150)];
   return {
     lines: [
       line('root-cut', [root[0], root[1] + 8], [partitioned[0], partitioned[1] - 14]),

@@ -128,7 +128,7 @@ function layoutProof(
   { verdict }: LaneView,
   bars: readonly BarMark[],
   scale: number,
-  edge: number,
+  rightEdge: number,
 ): ProofMark | null {
   const { proof } = verdict;
   const read = bars.find(({ operation }) => operation === proof?.read.id);
@@ -137,7 +137,7 @@ function layoutProof(
   const from = proof.against.ret === null ? against.x : proof.against.ret * scale;
   const isBelow = read.y >= against.y;
   const gap = formatMillis(proof.gap);
-  const isTight = read.x + 5 + estimateTextWidth(gap) > edge;
+  const isTight = read.x + 5 + estimateTextWidth(gap) > rightEdge;
   const y = isBelow ? read.y - 24 : read.y + 12;
   return {
     boxes: [against, read].map(({ id, x, y, width, caption }) => ({
@@ -205,10 +205,12 @@ interface BarInput {
 
 function layoutBars(input: BarInput): readonly BarMark[] {
   const { client, span } = input;
-  const shown = client.operations.filter(
+  const visibleOperations = client.operations.filter(
     ({ call, ret }) => call <= span.to && (ret === null || ret >= span.from),
   );
-  return shown.map((operation, i) => layoutBar(operation, shown[i + 1] ?? null, input));
+  return visibleOperations.map((operation, i) =>
+    layoutBar(operation, visibleOperations[i + 1] ?? null, input),
+  );
 }
 
 function layoutBar(
@@ -219,8 +221,8 @@ function layoutBar(
   const { span, scale, y, texts, selection } = input;
   const start = Math.max(operation.call, span.from) * scale;
   const end = Math.min(operation.ret ?? span.to, span.to) * scale;
-  const edge = span.to * scale;
-  const until = next === null ? edge : Math.max(start, next.call * scale);
+  const rightEdge = span.to * scale;
+  const until = next === null ? rightEdge : Math.max(start, next.call * scale);
   // An operation that timed out got no response either.
   const isOpen = operation.ret === null || !['ok', 'fail'].includes(operation.outcome);
   const width = Math.max(MIN_BAR_WIDTH[operation.f], isOpen ? 0 : end - start);
@@ -241,7 +243,7 @@ function layoutBar(
     width,
     variant: getBarVariant(operation),
     tail: isOpen
-      ? { x: start, width: Math.max(0, until - start - 2), faint: Math.max(0, edge - until) }
+      ? { x: start, width: Math.max(0, until - start - 2), faint: Math.max(0, rightEdge - until) }
       : null,
     caption,
     reach: isOpen ? until - start : Math.max(width, Math.min(until - start, labeledWidth)),

@@ -34,7 +34,7 @@ function drawRows(root: Layer, { rows, edges, left, width }: ClientsMarks): void
 }
 
 function drawBars(root: Layer, bars: readonly BarMark[]): void {
-  const all = root
+  const joined = root
     .selectAll<SVGGElement, BarMark>('g.bar')
     .data(bars, ({ id }) => id)
     .join((enter) => {
@@ -47,7 +47,7 @@ function drawBars(root: Layer, bars: readonly BarMark[]): void {
       group.append('text');
       return group;
     });
-  const groups = filterChanged(all).call(setAttrs, {
+  const groups = filterChanged(joined).call(setAttrs, {
     class: ({ variant, tail, selected }) =>
       `bar ${variant}${tail === null ? '' : ' open'}${selected ? ' selected' : ''}`,
     role: 'button',

@@ -71,7 +71,7 @@ function drawTrails(root: Layer, points: readonly PointMark[]): void {
 }
 
 function drawPoints(root: Layer, points: readonly PointMark[]): void {
-  const all = root
+  const joined = root
     .selectAll<SVGGElement, PointMark>('g.point')
     .data(points, ({ id }) => id)
     .join((enter) => {
@@ -83,7 +83,7 @@ function drawPoints(root: Layer, points: readonly PointMark[]): void {
       group.append('g').attr('class', 'words');
       return group;
     });
-  const groups = filterChanged(all).call(setAttrs, {
+  const groups = filterChanged(joined).call(setAttrs, {
     class: ({ position, selected }) => `point lane-${position}${selected ? ' selected' : ''}`,
     role: 'button',
     'data-entity': ({ id }) => id,

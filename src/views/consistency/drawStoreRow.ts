@@ -23,7 +23,7 @@ export function drawStoreRow(svg: SVGSVGElement, marks: StoreRowMarks): void {
 function drawRegions(root: Layer, { regions, distances, separators }: StoreRowMarks): void {
   root
     .selectAll('rect')
-    .data(regions, (_place, i) => i)
+    .data(regions, (_region, i) => i)
     .join('rect')
     .call(setAttrs, {
       x: ({ x }) => x,
@@ -41,19 +41,19 @@ function drawRegions(root: Layer, { regions, distances, separators }: StoreRowMa
 }
 
 /** Draws the path that each message has traveled. */
-function drawTrails(root: Layer, ways: readonly MessageMark[]): void {
+function drawTrails(root: Layer, messages: readonly MessageMark[]): void {
   root
     .selectAll('path')
-    .data(ways)
+    .data(messages)
     .join('path')
     .call(setAttrs, { class: ({ variant }) => `route ${variant}`, d: ({ path }) => path });
 }
 
 /** Messages are drawn above hosts and readers. */
-function drawMessages(root: Layer, ways: readonly MessageMark[]): void {
+function drawMessages(root: Layer, messages: readonly MessageMark[]): void {
   const groups = root
     .selectAll<SVGGElement, MessageMark>('g')
-    .data(ways, ({ id }) => id)
+    .data(messages, ({ id }) => id)
     .join((enter) => {
       const group = enter.append('g');
       group.append('rect').attr('y', -14).attr('height', 28).attr('rx', 14);

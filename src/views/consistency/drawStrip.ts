@@ -86,7 +86,7 @@ export function drawLinks(root: Layer, { links, crosses }: StripMarks): void {
 }
 
 export function drawNodes(root: Layer, nodes: readonly NodeMark[]): void {
-  const all = root
+  const joined = root
     .selectAll<SVGGElement, NodeMark>('g.node')
     .data(nodes, ({ id }) => id)
     .join((enter) => {
@@ -98,7 +98,7 @@ export function drawNodes(root: Layer, nodes: readonly NodeMark[]): void {
       group.append('text').attr('class', 'value');
       return group;
     });
-  const groups = filterChanged(all).call(setAttrs, {
+  const groups = filterChanged(joined).call(setAttrs, {
     class: ({ variant, selected }) => `node ${variant}${selected ? ' selected' : ''}`,
     role: 'button',
     'data-entity': ({ id }) => id,

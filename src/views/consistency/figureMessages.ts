@@ -115,38 +115,43 @@ function getRoute(
   { nodes, readers, cut, bow, isSmall }: MessagesInput,
 ): Route | null {
   const locate = (id: string) => {
-    const node = nodes.find((item) => item.id === id);
+    const node = nodes.find((candidate) => candidate.id === id);
     if (node !== undefined) return { x: node.x, y: node.y, half: node.r, isNode: true };
-    const box = readers.find((item) => item.id === id);
+    const box = readers.find((candidate) => candidate.id === id);
     if (box === undefined) return null;
     const half = box.width / 2;
     return { x: box.x + half, y: box.y + box.height / 2, half, isNode: false };
   };
   const [a, b] = [locate(from), locate(to)];
   if (a === null || b === null) return null;
-  const right = b.x > a.x ? 1 : -1;
-  const cutBetween = (start: Point, end: Point) => {
+  const direction = b.x > a.x ? 1 : -1;
+  const getCutFraction = (start: Point, end: Point) => {
     const share = cut === null ? 0 : (cut - start.x) / (end.x - start.x);
     return share > 0 && share < 1 ? share : null;
   };
-  const hasNodeBetween = nodes.some(({ x }) => (x - a.x) * right > 0 && (b.x - x) * right > 0);
+  const hasNodeBetween = nodes.some(
+    ({ x }) => (x - a.x) * direction > 0 && (b.x - x) * direction > 0,
+  );
   if (bow > 0 && a.isNode && b.isNode && hasNodeBetween) {
     // Leftward messages arc above the row and rightward ones below, so that a request and its
     // response do not share a line.
-    const side = -right;
+    const side = -direction;
     const rowWidth = Math.max(...nodes.map(({ x }) => x)) - Math.min(...nodes.map(({ x }) => x));
     const rise = (Math.abs(b.x - a.x) / rowWidth) * bow;
-    const getRimPoint = (item: typeof a) => ({ x: item.x, y: item.y - side * (item.half + 6) });
+    const getRimPoint = (endpoint: typeof a) => ({
+      x: endpoint.x,
+      y: endpoint.y - side * (endpoint.half + 6),
+    });
     const [start, end] = [getRimPoint(a), getRimPoint(b)];
     const control = { x: (a.x + b.x) / 2, y: start.y - side * 2 * rise };
-    return { from: start, control, to: end, cutAt: cutBetween(start, end) };
+    return { from: start, control, to: end, cutAt: getCutFraction(start, end) };
   }
   // On a phone the elements are so close that messages run from center to center to stay visible.
-  const edge = isSmall ? 0 : right;
+  const edge = isSmall ? 0 : direction;
   const start = { x: a.x + edge * a.half, y: a.y };
   const end = { x: b.x - edge * b.half, y: b.y };
   const control = { x: (start.x + end.x) / 2, y: a.y };
-  return { from: start, control, to: end, cutAt: cutBetween(start, end) };
+  return { from: start, control, to: end, cutAt: getCutFraction(start, end) };
 }
 
 function interpolate(a: Point, b: Point, share: number): Point {

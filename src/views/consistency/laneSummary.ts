@@ -17,7 +17,7 @@ import type { LabPanelTexts, LetterTexts } from './labTexts';
  * are setting names, so they are not translated.
  */
 export function describeConfiguration(spec: ProtocolSpec, nodes: number): string {
-  return [...getConfigurationParts(spec, nodes)].filter((word) => word !== '').join(', ');
+  return [...getConfigurationParts(spec, nodes)].filter((part) => part !== '').join(', ');
 }
 
 function getConfigurationParts(spec: ProtocolSpec, nodes: number): readonly string[] {
@@ -55,7 +55,7 @@ function getConfigurationParts(spec: ProtocolSpec, nodes: number): readonly stri
         `${spec.reads} reads`,
         spec.failover === 'quorumElection' ? 'election' : spec.failover,
         spec.minReplicas > 0 ? `min replicas ${spec.minReplicas}` : '',
-      ].filter((word) => word !== 'none');
+      ].filter((part) => part !== 'none');
     case 'timeline':
       return ['record timeline', nodeCount, `${spec.reads} reads`, `${spec.mastership} master`];
     case 'multiMaster':
@@ -274,7 +274,7 @@ function describeSide(tally: SideTally, { verdict }: LabPanelTexts): readonly st
   const { offered, sent, ok, refused, timedOut, stale } = tally;
   if (offered === 0) return [verdict.nothing];
   const [sentText, open] = [formatCount(sent), sent - ok - refused - timedOut];
-  const ends =
+  const outcomes =
     ok === 0 && timedOut > 0 && refused === 0
       ? [verdict.allTimedOut(formatCount(timedOut), sentText)]
       : ok === 0 && refused > 0 && timedOut === 0
@@ -285,7 +285,7 @@ function describeSide(tally: SideTally, { verdict }: LabPanelTexts): readonly st
             timedOut > 0 ? verdict.timedOut(formatCount(timedOut)) : '',
           ];
   return [
-    ...ends,
+    ...outcomes,
     ok === 0 && open > 0 ? verdict.open(formatCount(open)) : '',
     stale > 0 || ok < offered ? verdict.stale(formatCount(stale)) : '',
   ].filter((part) => part !== '');

@@ -149,7 +149,7 @@ export function layoutCurve(input: CurveInput): CurveMarks {
   const end = times.at(-1) ?? 1;
   const toX = (ms: number) => plot.left + ((plot.right - plot.left) * ms) / end;
   const toY = (share: number) => plot.bottom - (plot.bottom - plot.top) * share;
-  const path = (shares: readonly number[]) =>
+  const buildPath = (shares: readonly number[]) =>
     `M${times.map((ms, i) => `${roundToTenth(toX(ms))} ${roundToTenth(toY(shares[i] ?? 0))}`).join('L')}`;
   return {
     width,
@@ -158,7 +158,7 @@ export function layoutCurve(input: CurveInput): CurveMarks {
     shaded,
     xTicks: getUnitTicks(end, 4, 'ms').map(({ at, text }) => ({ at: toX(at), text })),
     yTicks: getPercentTicks(2).map(({ at, text }) => ({ at: toY(at), text })),
-    curves: curves.map(({ name, shares }) => ({ name, path: path(shares) })),
+    curves: curves.map(({ name, shares }) => ({ name, path: buildPath(shares) })),
     dots: dots
       .filter(({ wait }) => wait <= end)
       .map(({ wait, share }) => ({ id: `${wait}`, x: toX(wait), y: toY(share) })),

@@ -91,26 +91,26 @@ export function layoutPlane(input: PlaneInput): PlaneMarks {
       ? createShareAxis(plot.left, plot.right)
       : createLatencyAxis(plot.left, plot.right, slowest);
   const yAxis = createShareAxis(plot.bottom, plot.top);
-  const at = ({ x, y }: PlanePoint) => ({ x: xAxis.at(x), y: yAxis.at(y) });
+  const toPixels = ({ x, y }: PlanePoint) => ({ x: xAxis.at(x), y: yAxis.at(y) });
   const trails = placed.map(({ lane }) =>
     view === 'pacelc'
-      ? lane.point.trail.map(({ latency, answered }) => at({ x: latency, y: answered }))
+      ? lane.point.trail.map(({ latency, answered }) => toPixels({ x: latency, y: answered }))
       : [],
   );
   const titles = placeLabels(
-    placed.map(({ lane, place }) => ({ ...at(place), title: lane.title[lang] })),
-    placed.flatMap(({ place }, i) => sampleTrail([...(trails[i] ?? []), at(place)])),
+    placed.map(({ lane, place }) => ({ ...toPixels(place), title: lane.title[lang] })),
+    placed.flatMap(({ place }, i) => sampleTrail([...(trails[i] ?? []), toPixels(place)])),
     { left: plot.left, right: width + 2, top: 0, bottom: plot.bottom },
   );
   return {
     width,
     height,
     plot,
-    xTicks: xAxis.ticks.map(({ at, text }) => ({ at: xAxis.at(at), text })),
-    yTicks: yAxis.ticks.map(({ at, text }) => ({ at: yAxis.at(at), text })),
+    xTicks: xAxis.ticks.map(({ at: toPixels, text }) => ({ at: xAxis.at(toPixels), text })),
+    yTicks: yAxis.ticks.map(({ at: toPixels, text }) => ({ at: yAxis.at(toPixels), text })),
     xTitle: view === 'partition' ? texts.answered : texts.latency,
     points: placed.map(({ lane, position, place }, i): PointMark => {
-      const point = at(place);
+      const point = toPixels(place);
       return {
         id: lane.id,
         position,
@@ -260,12 +260,12 @@ function getNearPlacements(
   lines: readonly string[],
 ): readonly LabelPlacement[] {
   const height = lines.length * LABEL_LINE_HEIGHT;
-  const both = (dx: number, top: number) =>
+  const placeOnBothSides = (dx: number, top: number) =>
     [1, -1].map((direction) => createPlacement(lines, direction, x + direction * dx, top));
   return [
-    ...both(12, y - height / 2),
-    ...both(10, y + 9),
-    ...both(10, y - 9 - height),
+    ...placeOnBothSides(12, y - height / 2),
+    ...placeOnBothSides(10, y + 9),
+    ...placeOnBothSides(10, y - 9 - height),
     createPlacement(lines, 0, x, y + 12),
     createPlacement(lines, 0, x, y - 12 - height),
   ];

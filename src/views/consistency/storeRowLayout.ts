@@ -231,7 +231,7 @@ const SMALL_READER_BOX = { width: 52, height: 32 };
 function computeMetrics(
   { bounds, size, position, count, variant, lane, show }: StoreRowInput,
   readers: readonly ReaderView[],
-  places: StripForm['places'],
+  regions: StripForm['places'],
 ): RowMetrics {
   const isSmall = variant === 'article';
   const rowHeight = bounds.height / count;
@@ -240,7 +240,7 @@ function computeMetrics(
   const r = isSmall ? 17 : rowHeight < 250 ? 28 : 32;
   const top = isSmall ? 26 : Math.max(30, rowHeight * (count > 1 ? 0.14 : 0.1));
   const y =
-    places.length > 1
+    regions.length > 1
       ? rowHeight * 0.5
       : count === 1
         ? rowHeight * 0.4
@@ -259,10 +259,10 @@ function computeMetrics(
       from: bounds.x + getReaderSpace(0),
       to: bounds.x + bounds.width - getReaderSpace(-1),
       isStory: true,
-      places,
+      places: regions,
     },
     top,
-    fact: y + r + (isSmall ? 44 : places.length > 1 ? 48 : rowHeight < 250 ? 52 : 64),
+    fact: y + r + (isSmall ? 44 : regions.length > 1 ? 48 : rowHeight < 250 ? 52 : 64),
     box,
     isSmall,
   };
@@ -275,10 +275,14 @@ function getEndReaders({ nodes }: LaneView, readers: readonly ReaderView[]): Rea
 }
 
 /** In lessons about distance, a client in the leader's region shows nothing of interest. */
-function isInLeaderRegion({ nodes }: LaneView, places: StripForm['places'], name: string): boolean {
+function isInLeaderRegion(
+  { nodes }: LaneView,
+  regions: StripForm['places'],
+  name: string,
+): boolean {
   const leader = nodes.find(({ leads }) => leads)?.name ?? '';
   return (
-    places.length > 1 && places.some((region) => region.includes(name) && region.includes(leader))
+    regions.length > 1 && regions.some((region) => region.includes(name) && region.includes(leader))
   );
 }
 
@@ -335,16 +339,16 @@ function layoutReader(
  * region.
  */
 function groupIntoRegions({ nodes }: LaneView, network: NetworkView | null): string[][] {
-  const times = (network?.links ?? []).map(({ latency }) => getMinLatency(latency));
-  const near = REMOTE_LATENCY_FACTOR * Math.min(...times);
+  const latencies = (network?.links ?? []).map(({ latency }) => getMinLatency(latency));
+  const maxLocalLatency = REMOTE_LATENCY_FACTOR * Math.min(...latencies);
   const regions: string[][] = [];
   for (const { name } of nodes) {
     const region = regions.at(-1);
-    const before = region?.at(-1);
+    const previousNode = region?.at(-1);
     if (
       region !== undefined &&
-      before !== undefined &&
-      getLatencyBetween(network, before, name) <= near
+      previousNode !== undefined &&
+      getLatencyBetween(network, previousNode, name) <= maxLocalLatency
     )
       region.push(name);
     else regions.push([name]);
@@ -391,13 +395,13 @@ function layoutRegion(
 
 /** Labels the latency from each region to the next. */
 function layoutRegionLatencies(
-  places: StripForm['places'],
+  regions: StripForm['places'],
   nodes: StripMarks['nodes'],
   network: NetworkView | null,
   { y }: StripForm,
 ): LabelMark[] {
-  return places.slice(1).flatMap((names, i) => {
-    const [left, right] = [places[i]?.at(-1), names[0]];
+  return regions.slice(1).flatMap((names, i) => {
+    const [left, right] = [regions[i]?.at(-1), names[0]];
     if (left === undefined || right === undefined) return [];
     const [from, to] = [left, right].map((name) => nodes.find((node) => node.name === name)?.x);
     const millis = Math.round(getLatencyBetween(network, left, right) / 1_000);

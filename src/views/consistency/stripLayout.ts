@@ -121,36 +121,42 @@ export function layoutStrip(input: StripInput): StripMarks {
   const sides = getLaneSides(lane);
   const regionGaps = REGION_GAP * Math.max(0, form.places.length - 1);
   const availableWidth = form.to - form.from - (isStory ? 0 : cut * (sides.length - 1));
-  const each = availableWidth / Math.max(1, lane.nodes.length + regionGaps);
-  const grounds: SideBackgroundMark[] = [];
+  const slotWidth = availableWidth / Math.max(1, lane.nodes.length + regionGaps);
+  const backgrounds: SideBackgroundMark[] = [];
   const nodes: NodeMark[] = [];
   let x = form.from;
   for (const [i, side] of sides.entries()) {
     const sideNodes = lane.nodes.filter((node) => node.side === side);
-    const ground = each * sideNodes.length;
+    const ground = slotWidth * sideNodes.length;
     const last = i === sides.length - 1 && i > 0;
-    const nodeInput = { ...input, form, each };
-    const first = nodes.length;
+    const nodeInput = { ...input, form, slotWidth };
+    const firstNodeIndex = nodes.length;
     sideNodes.forEach((node, k) => {
       const regionIndex = form.places.findIndex((names) => names.includes(node.name));
       nodes.push(
-        layoutNode(node, x + each * (k + 0.5 + REGION_GAP * Math.max(0, regionIndex)), nodeInput),
+        layoutNode(
+          node,
+          x + slotWidth * (k + 0.5 + REGION_GAP * Math.max(0, regionIndex)),
+          nodeInput,
+        ),
       );
     });
     const mark = layoutSideBackground(side, { x, ground, last }, input);
-    grounds.push(isStory ? { ...mark, ...UNLABELED, x: getSideStart(nodes, first, cut) } : mark);
+    backgrounds.push(
+      isStory ? { ...mark, ...UNLABELED, x: getSideStart(nodes, firstNodeIndex, cut) } : mark,
+    );
     x += ground + (isStory ? 0 : cut);
   }
   return {
     width,
     height: form.height,
     // In a lesson each background extends to the next partition or to the figure's edge.
-    grounds: grounds.map((background, i) =>
+    grounds: backgrounds.map((background, i) =>
       isStory
-        ? { ...background, width: (grounds[i + 1]?.x ?? width + cut) - cut - background.x }
+        ? { ...background, width: (backgrounds[i + 1]?.x ?? width + cut) - cut - background.x }
         : background,
     ),
-    cuts: grounds
+    cuts: backgrounds
       .slice(1)
       .map((ground) => ({ id: ground.id, x: ground.x - cut / 2, scale: isStory ? cut / 15 : 1 })),
     ...layoutLinks(nodes, { ...input, form }),
@@ -196,9 +202,9 @@ function getSideStart(nodes: readonly NodeMark[], first: number, cut: number): n
 function layoutNode(
   node: LabNodeView,
   x: number,
-  input: StripInputWithForm & { readonly each: number },
+  input: StripInputWithForm & { readonly slotWidth: number },
 ): NodeMark {
-  const { lane, selection, register, texts, form, each } = input;
+  const { lane, selection, register, texts, form, slotWidth } = input;
   const { strip } = texts;
   const leader = lane.nodes.find(({ leads, status }) => leads && status === 'running');
   const values = formatSiblings(node.values);
@@ -208,7 +214,7 @@ function layoutNode(
     name: node.name,
     x,
     y: form.y,
-    r: Math.max(form.r / 2, Math.min(form.r, each / 2 - (form.isStory ? 0 : CROSS_SIZE))),
+    r: Math.max(form.r / 2, Math.min(form.r, slotWidth / 2 - (form.isStory ? 0 : CROSS_SIZE))),
     // Lesson figures do not highlight candidates, since elections are another lesson's topic.
     variant:
       form.isStory && node.status === 'running' && !node.leads ? 'plain' : getNodeAppearance(node),
@@ -345,10 +351,10 @@ function describeLeadership(
   family: 'raft' | 'primary',
   leads: boolean,
   running: readonly LabNodeView[],
-  all: readonly LabNodeView[],
+  allNodes: readonly LabNodeView[],
   strip: LabPanelTexts['strip'],
 ): string {
-  const isMajority = running.length > all.length / 2;
+  const isMajority = running.length > allNodes.length / 2;
   if (leads) return strip.both(strip.leads[family], isMajority ? strip.majority : strip.noMajority);
   return isMajority ? strip.both(strip.majority, strip.noLeader[family]) : strip.noLeader[family];
 }

@@ -29,7 +29,7 @@ export const sheets: SheetSpec = {
     ko: ['지금은 파드를 원하는 쪽이 없어요.', '디플로이먼트를 적용하면 여기에 그려져요.'],
   },
   panelLayers: ['owner', 'chain', 'pods', 'warning', 'retry', 'quota', 'needs'],
-  layout,
+  layout: layoutOwners,
 };
 
 export default function OwnersFigure(props: FigureProps) {
@@ -62,7 +62,7 @@ const MAX_POD_SLOTS = 3;
 const SECOND = 1_000_000;
 const LINE_HEIGHT = 1.35;
 
-function layout(input: SheetInput): Mark[] {
+function layoutOwners(input: SheetInput): Mark[] {
   const { instant, show, lang, isNarrow } = input;
   const view = instant.objects.get('owners');
   if (view?.kind !== 'owners') return [];
@@ -335,9 +335,9 @@ function layoutPods(ctx: LayoutContext, areas: ChainAreas): Mark[] {
         },
       ];
     const { id, name, node, isReady, printedStatus } = pod;
-    const short = `${name.split('-')[0]}-…${name.slice(-5)}`;
+    const shortName = `${name.split('-')[0]}-…${name.slice(-5)}`;
     const podMark = {
-      ...layoutSlot(areas.pods, i, [name, short, name.slice(-5)], 'mono'),
+      ...layoutSlot(areas.pods, i, [name, shortName, name.slice(-5)], 'mono'),
       key: id,
       className: isReady ? 'working' : 'card vacant',
       target: { entity: id, label: `${name}: ${printedStatus}` },
@@ -373,7 +373,7 @@ function layoutQuota(ctx: LayoutContext, { quota: area, pods }: ChainAreas, link
     const rows = Object.entries(quota.hard).map(
       ([name, hard]) => [name, labels.usage(quota.used[name] ?? '?', hard)] as const,
     );
-    const is = { entity: 'quota', label: labels.limits(quota.name) };
+    const quotaTarget = { entity: 'quota', label: labels.limits(quota.name) };
     const [pad, left, top, step] = isNarrow ? [12, 132, 13, 18] : [20, 20, 51, 25];
     const markTexts = [
       markText(`${labels.quota} ${quota.name}`, pad, 22, fontSize, 'strong own'),
@@ -396,7 +396,7 @@ function layoutQuota(ctx: LayoutContext, { quota: area, pods }: ChainAreas, link
         className: 'barrier',
         layer: 'quota',
         timeSpan: LATE_SPAN,
-        target: { ...is, entity: 'quota-bar' },
+        target: { ...quotaTarget, entity: 'quota-bar' },
       });
     marks.push({
       ...area,
@@ -404,7 +404,7 @@ function layoutQuota(ctx: LayoutContext, { quota: area, pods }: ChainAreas, link
       className: 'card accent',
       layer: 'quota',
       timeSpan: LATE_SPAN,
-      target: is,
+      target: quotaTarget,
       texts: markTexts,
     });
   }

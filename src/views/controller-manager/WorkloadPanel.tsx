@@ -21,17 +21,13 @@ import {
 } from './workloadHistoryLayout';
 import { formatWorkloadHeadline, texts } from './workloadHistoryTexts';
 
-/**
- * Width of the calculation column including its gap. The next constant is the height of the text
- * above and below the chart.
- */
+/** Width of the calculation column, including its gap. */
 const CALCULATION_WIDTH = 248;
+/** Height of the text above and below the chart. */
 const TEXT_ROWS_HEIGHT = 92;
-/**
- * Width of the calculation column at projector font size. The next constant is its height when
- * stacked below the chart.
- */
+/** Width of the calculation column at projector font size. */
 const PROJECTOR_CALCULATION_WIDTH = 304;
+/** Height of the calculation column when it is stacked below the chart. */
 const STACKED_CALCULATION_HEIGHT = 112;
 
 /**
@@ -41,15 +37,15 @@ const STACKED_CALCULATION_HEIGHT = 112;
 export default function WorkloadPanel({ instant, size, side, variant }: PanelProps) {
   const { store } = useOrrery();
   const labels = texts[useOrreryState(({ view }) => view.lang)];
-  const selected = useOrreryState(({ selection }) =>
+  const selectedId = useOrreryState(({ selection }) =>
     selection?.kind === 'entity' ? selection.id : '',
   );
   const isMaximized = useOrreryState(({ view }) => view.maximized);
-  const [clicked, setClicked] = useState<string | null>(null);
+  const [clickedId, setClickedId] = useState<string | null>(null);
   // The workload stays shown while a node or an event is selected, and after the selected pod is
   // deleted.
   const rememberedId = useOrreryState(({ workload }) => workload);
-  const chosenId = findRootWorkload(instant.objects, selected) ?? rememberedId;
+  const chosenId = findRootWorkload(instant.objects, selectedId) ?? rememberedId;
   const history = usePanelQuery('workloadHistory', { ids: [chosenId] }, side);
   // The query result may still belong to the previous run.
   const shownId =
@@ -108,12 +104,12 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
   };
   const chart = layoutWorkloadHistory(history, instant.at, canvas, labels);
   const marks = chart.marks.map((mark) =>
-    mark.target?.entity === selected && selected !== shortfall.id
+    mark.target?.entity === selectedId && selectedId !== shortfall.id
       ? { ...mark, className: 'plain chosen' }
       : mark,
   );
   function handleSelect(id: string | null): void {
-    setClicked(id);
+    setClickedId(id);
     if (id?.includes('/')) select(store, { kind: 'entity', id });
   }
   function openExplanation(): void {
@@ -152,7 +148,7 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
           onSelect={handleSelect}
         />
         <p aria-live="polite">
-          {marks.find(({ target }) => target?.entity === clicked)?.target?.label}
+          {marks.find(({ target }) => target?.entity === clickedId)?.target?.label}
         </p>
       </div>
       <div className="workload-history-sums">

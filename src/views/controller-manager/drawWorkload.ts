@@ -38,7 +38,7 @@ export function drawReplicas(svg: SVGSVGElement, marks: ReplicasMarks): void {
     className: 'node',
     getNamePosition: ({ x, y, height }) => ({ x: x + 16, y: y + height - 12 }),
   });
-  const places = getOrCreateLayer(root, 'places')
+  const slots = getOrCreateLayer(root, 'places')
     .selectAll<SVGGElement, ReplicasMarks['slots'][number]>('g')
     .data(marks.slots, (_, i) => String(i))
     .join((enter) => {
@@ -50,7 +50,7 @@ export function drawReplicas(svg: SVGSVGElement, marks: ReplicasMarks): void {
       ...BUTTON_ATTRS,
       class: ({ state, selected }) => withSelectedClass(`place ${state}`, selected),
     });
-  places.select('.body').call(setAttrs, AREA_ATTRS);
+  slots.select('.body').call(setAttrs, AREA_ATTRS);
   drawPods(getOrCreateLayer(root, 'pods'), marks.pods);
   drawTexts(
     getOrCreateLayer(root, 'titles'),
@@ -167,7 +167,7 @@ interface LabeledBox extends Area {
 
 function drawBoxes(
   root: Layer,
-  items: readonly LabeledBox[],
+  boxes: readonly LabeledBox[],
   options: {
     readonly className: string;
     readonly getNamePosition: (box: LabeledBox) => { readonly x: number; readonly y: number };
@@ -175,7 +175,7 @@ function drawBoxes(
 ): void {
   const groups = root
     .selectAll<SVGGElement, LabeledBox>('g')
-    .data(items, ({ id }) => id)
+    .data(boxes, ({ id }) => id)
     .join((enter) => {
       const group = enter.append('g').attr('tabindex', -1);
       group.append('rect').attr('class', 'body');
@@ -208,10 +208,10 @@ function drawBoxes(
     .call(setTexts, ({ detail = '' }) => detail);
 }
 
-function drawPods(root: Layer, items: readonly (PodBlock & { readonly tone?: string })[]): void {
+function drawPods(root: Layer, pods: readonly (PodBlock & { readonly tone?: string })[]): void {
   const groups = root
     .selectAll<SVGGElement, PodBlock & { readonly tone?: string }>('g')
-    .data(items, ({ id }) => id)
+    .data(pods, ({ id }) => id)
     .join((enter) => {
       const group = enter.append('g').attr('tabindex', -1);
       group.append('rect').attr('class', 'body').attr('rx', 4);
@@ -246,7 +246,7 @@ function drawPods(root: Layer, items: readonly (PodBlock & { readonly tone?: str
 
 function drawTexts(
   root: Layer,
-  items: readonly {
+  textMarks: readonly {
     readonly x: number;
     readonly y: number;
     readonly text: string;
@@ -254,8 +254,8 @@ function drawTexts(
   }[],
 ): void {
   root
-    .selectAll<SVGTextElement, (typeof items)[number]>('text')
-    .data(items)
+    .selectAll<SVGTextElement, (typeof textMarks)[number]>('text')
+    .data(textMarks)
     .join('text')
     .call(setAttrs, { class: ({ className: name }) => name, x: ({ x }) => x, y: ({ y }) => y })
     .call(setTexts, ({ text }) => text);

@@ -64,18 +64,18 @@ export interface ReplicasInput extends Pick<FigureProps, 'size' | 'bounds' | 'sh
 
 /** Collects the views that the workload figures need, in a stable order. */
 export function readWorkloadViews(objects: ObjectSource) {
-  const all = [...objects.values()];
+  const views = [...objects.values()];
   const byAge = (a: { createdAt: string; name: string }, b: { createdAt: string; name: string }) =>
     a.createdAt === b.createdAt ? (a.name < b.name ? -1 : 1) : a.createdAt < b.createdAt ? -1 : 1;
-  const workloads = all.filter((item) => item.kind === 'workload').sort(byAge);
+  const workloads = views.filter((view) => view.kind === 'workload').sort(byAge);
   return {
     deployment: workloads.find(({ type }) => type === 'Deployment') ?? null,
     sets: workloads.filter(({ type }) => type === 'ReplicaSet'),
-    pods: all.filter((item) => item.kind === 'pod').sort(byAge),
-    nodes: all
-      .filter((item) => item.kind === 'kubelet')
+    pods: views.filter((view) => view.kind === 'pod').sort(byAge),
+    nodes: views
+      .filter((view) => view.kind === 'kubelet')
       .map(({ id, name, status }) => ({ id, name, isGone: status === 'stopped' })),
-    manager: all.find((item) => item.kind === 'controllers')?.id ?? 'controllers',
+    manager: views.find((view) => view.kind === 'controllers')?.id ?? 'controllers',
   };
 }
 
@@ -107,7 +107,7 @@ export function layoutReplicas(input: ReplicasInput): ReplicasMarks {
   const gap = isSmall ? 6 : 12;
   const top = bounds.y + (isSmall ? 44 : Math.max(56, bounds.height * 0.15));
   const count = Math.max(desired, activePods.length);
-  const row = count * (side + gap) - gap;
+  const rowWidth = count * (side + gap) - gap;
   const start = bounds.x + bounds.width / 2 - (desired * (side + gap) - gap) / 2;
   const slots: SlotMark[] = !show.has('wanted')
     ? []
@@ -138,7 +138,7 @@ export function layoutReplicas(input: ReplicasInput): ReplicasMarks {
       ? {
           x: start - pad,
           y: top - pad,
-          width: Math.max(row, desired * (side + gap) - gap) + 2 * pad,
+          width: Math.max(rowWidth, desired * (side + gap) - gap) + 2 * pad,
           height: side + 2 * pad,
           ...identify(
             input.manager,
@@ -217,8 +217,8 @@ function layoutNodes(
   }));
   const ctx = { identify, texts, show };
   const blocks = boxes.flatMap((box) => {
-    const podWidth = pods.filter(({ node }) => node === box.name);
-    return stackPods(podWidth, { ...box, x: box.x + 16, width: box.width - 24 }, pod, ctx);
+    const nodePods = pods.filter(({ node }) => node === box.name);
+    return stackPods(nodePods, { ...box, x: box.x + 16, width: box.width - 24 }, pod, ctx);
   });
   const unscheduled = pods.filter(({ node }) => node === '');
   const podWidth = Math.min(
@@ -226,16 +226,16 @@ function layoutNodes(
     bounds.width / Math.max(1, unscheduled.length) - 8,
   );
   const start = bounds.x + (bounds.width - unscheduled.length * (podWidth + 8) + 8) / 2;
-  const waiting = unscheduled.map((item, i) =>
+  const pendingBlocks = unscheduled.map((pendingPod, i) =>
     layoutPodBlock(
-      item,
+      pendingPod,
       { x: start + i * (podWidth + 8), y: above + margin, width: podWidth, height: pod },
       ctx,
     ),
   );
   return {
     nodes: show.has('nodes') ? boxes : [],
-    pods: show.has('pods') ? [...blocks, ...waiting] : [],
+    pods: show.has('pods') ? [...blocks, ...pendingBlocks] : [],
   };
 }
 

@@ -205,7 +205,7 @@ function layoutNodes(
   const row = Math.min(Math.max(stack.row, 56), (stack.row * stack.rows) / nodes.length);
   const width = Math.min(144, stack.x - bounds.x - 28);
   const x = Math.max(bounds.x, stack.x - width - 64);
-  const needed = pods.at(-1)?.milliCpu ?? 0;
+  const podMilliCpu = pods.at(-1)?.milliCpu ?? 0;
   return nodes
     .toSorted((a, b) => (a.name < b.name ? -1 : 1))
     .map(({ id, name, isCordoned, allocatable }, i) => {
@@ -213,7 +213,7 @@ function layoutNodes(
         (sum, pod) => sum + (pod.node === name ? pod.milliCpu : 0),
         0,
       );
-      const isFull = requestedCpu + needed > toMilliValue(allocatable.cpu);
+      const isFull = requestedCpu + podMilliCpu > toMilliValue(allocatable.cpu);
       const detail = texts.node[isCordoned ? 'closed' : isFull ? 'full' : 'free'];
       return {
         x,

@@ -240,7 +240,7 @@ function layoutGroups(ctx: LayoutContext): Mark[] {
 function layoutGroupHeader(
   { width, left, labels }: LayoutContext,
   { id, name, type, summary, statusCounts, revision, deletedAt }: PodGroup,
-  hidden: number,
+  hiddenCount: number,
   y: number,
 ): Mark {
   const state = deletedAt === null ? summary : labels.deleted(formatRunTime(deletedAt));
@@ -249,7 +249,8 @@ function layoutGroupHeader(
   const counts = statusCounts
     .map(([status, count]) => `${count} ${status === 'unready' ? labels.unready : status}`)
     .join(', ');
-  const more = hidden > 0 && (deletedAt === null || counts !== '') ? labels.more(hidden) : '';
+  const more =
+    hiddenCount > 0 && (deletedAt === null || counts !== '') ? labels.more(hiddenCount) : '';
   const textVariants = [
     [version, head, more && counts, more],
     [version, head, more],
@@ -271,11 +272,12 @@ function layoutGroupHeader(
   };
 }
 
-function formatRevision(edition: TemplateRevision | null, labels: WorkloadHistoryTexts): string {
-  if (edition === null) return '';
-  return [labels.ages[edition.age], ...edition.images.map((image) => image.split('/').at(-1))].join(
-    ' · ',
-  );
+function formatRevision(revision: TemplateRevision | null, labels: WorkloadHistoryTexts): string {
+  if (revision === null) return '';
+  return [
+    labels.ages[revision.age],
+    ...revision.images.map((image) => image.split('/').at(-1)),
+  ].join(' · ');
 }
 
 function layoutPodRow(

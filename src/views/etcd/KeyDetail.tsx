@@ -37,22 +37,22 @@ interface KeyDetailProps {
 /** Shows one key at a revision: its value, its metadata and all retained versions. */
 export const KeyDetail = memo(function KeyDetail(props: KeyDetailProps) {
   const { name, member, revision, cacheKey, queryKey, toYaml, onRevision, texts } = props;
-  const answer = useKeyHistory({ name, member, revision, cacheKey, queryKey });
+  const history = useKeyHistory({ name, member, revision, cacheKey, queryKey });
   return (
     <div className="etcd-key" data-key={name}>
       <h4>{name}</h4>
-      {answer?.current == null ? (
-        <p className="hint-text">{answer == null ? texts.loading : texts.keyMissing}</p>
+      {history?.current == null ? (
+        <p className="hint-text">{history == null ? texts.loading : texts.keyMissing}</p>
       ) : (
         <>
-          <KeyMetadata kv={answer.current} />
-          <KeyValueViewer key={name} kv={answer.current} toYaml={toYaml} texts={texts} />
+          <KeyMetadata kv={history.current} />
+          <KeyValueViewer key={name} kv={history.current} toYaml={toYaml} texts={texts} />
         </>
       )}
-      {answer != null && answer.versions.length > 0 && (
+      {history != null && history.versions.length > 0 && (
         <VersionTable
-          versions={answer.versions}
-          shownRevision={answer.current?.mod ?? revision}
+          versions={history.versions}
+          shownRevision={history.current?.mod ?? revision}
           onRevision={onRevision}
           texts={texts}
         />
@@ -101,26 +101,26 @@ function KeyValueViewer({
 }) {
   const text = decodeAsText(kv.value);
   const yaml = useYaml(kv.isWhole ? text : null, toYaml);
-  const [picked, setPicked] = useState<ValueFormat | null>(null);
-  const forms: readonly ValueFormat[] = [
+  const [pickedFormat, setPickedFormat] = useState<ValueFormat | null>(null);
+  const formats: readonly ValueFormat[] = [
     ...(text === null ? [] : (['text'] as const)),
     ...(yaml === null ? [] : (['yaml'] as const)),
     'hex',
   ];
-  const preferred = picked ?? (yaml === null ? 'text' : 'yaml');
-  const form = forms.includes(preferred) ? preferred : (forms[0] ?? 'hex');
+  const preferred = pickedFormat ?? (yaml === null ? 'text' : 'yaml');
+  const format = formats.includes(preferred) ? preferred : (formats[0] ?? 'hex');
   const shownBytes = formatThousands(kv.value.length);
   const size = formatThousands(kv.size);
   return (
-    <div className="etcd-value" data-form={form}>
+    <div className="etcd-value" data-form={format}>
       <div className="etcd-forms">
-        {forms.length > 1 &&
-          forms.map((option) => (
+        {formats.length > 1 &&
+          formats.map((option) => (
             <button
               key={option}
               type="button"
-              aria-pressed={option === form}
-              onClick={() => setPicked(option)}
+              aria-pressed={option === format}
+              onClick={() => setPickedFormat(option)}
             >
               {texts.formats[option]}
             </button>
@@ -134,7 +134,9 @@ function KeyValueViewer({
       ) : (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable area must be reachable by keyboard
         <section tabIndex={0} aria-label={texts.value}>
-          <pre>{form === 'hex' ? <HexDump value={kv.value} /> : form === 'yaml' ? yaml : text}</pre>
+          <pre>
+            {format === 'hex' ? <HexDump value={kv.value} /> : format === 'yaml' ? yaml : text}
+          </pre>
         </section>
       )}
     </div>

@@ -32,8 +32,8 @@ export function KeyTree({ view, selectedKey, onSelectKey, texts }: KeyTreeProps)
     });
   }, [keys, writes, revision, closed]);
   function toggle(path: string, open: boolean): void {
-    setClosed((before) => {
-      const next = new Set(before);
+    setClosed((previous) => {
+      const next = new Set(previous);
       if (open) next.delete(path);
       else next.add(path);
       return next;
@@ -125,11 +125,11 @@ const Row = memo(
       </div>
     );
   },
-  (before, after) =>
-    before.isSelected === after.isSelected &&
-    before.isTabStop === after.isTabStop &&
-    before.texts === after.texts &&
-    isSameRow(before.row, after.row),
+  (prevProps, nextProps) =>
+    prevProps.isSelected === nextProps.isSelected &&
+    prevProps.isTabStop === nextProps.isTabStop &&
+    prevProps.texts === nextProps.texts &&
+    isSameRow(prevProps.row, nextProps.row),
 );
 
 function isSameRow(a: TreeRow, b: TreeRow): boolean {
@@ -163,7 +163,7 @@ function useTreeKeyboard({ rows, selectedKey, onToggle, onSelectKey }: TreeKeybo
   const ref = useRef<HTMLDivElement>(null);
   const [focusedPath, setFocusedPath] = useState<string | null>(null);
   const hasRow = (path: string | null) => rows.some((row) => row.path === path);
-  const stop = hasRow(focusedPath)
+  const tabStopPath = hasRow(focusedPath)
     ? focusedPath
     : hasRow(selectedKey)
       ? selectedKey
@@ -178,7 +178,7 @@ function useTreeKeyboard({ rows, selectedKey, onToggle, onSelectKey }: TreeKeybo
 
   function onKeyDown(event: KeyboardEvent): void {
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
-    const index = rows.findIndex(({ path }) => path === stop);
+    const index = rows.findIndex(({ path }) => path === tabStopPath);
     const row = rows[index];
     if (row === undefined) return;
     switch (event.key) {
@@ -219,5 +219,5 @@ function useTreeKeyboard({ rows, selectedKey, onToggle, onSelectKey }: TreeKeybo
     if (path !== undefined) setFocusedPath(path);
   }
 
-  return { ref, stop, onKeyDown, onFocus };
+  return { ref, stop: tabStopPath, onKeyDown, onFocus };
 }

@@ -14,7 +14,7 @@ import { type RaftTexts, raftTexts } from './raftTexts';
 import { type RaftWorld, readRaftWorld } from './raftWorld';
 
 // Loaded when the table view is first opened.
-const TableTwin = lazyComponent(() => import('./RaftTable'));
+const RaftTable = lazyComponent(() => import('./RaftTable'));
 
 /** Scale on a projector, so that no text is smaller than 18 px. */
 const PROJECTOR_SCALE = 1.5;
@@ -48,7 +48,7 @@ export default function LogPanel({ instant, size, variant, side, differing }: Pa
           </button>
         </figcaption>
         {tableView ? (
-          <TableTwin world={world} now={instant.at} texts={texts} onSelect={onSelect} />
+          <RaftTable world={world} now={instant.at} texts={texts} onSelect={onSelect} />
         ) : (
           <LogFigure
             world={world}
@@ -100,8 +100,10 @@ export function summarizeLogs(world: RaftWorld, texts: RaftTexts): string {
   if (conflictIndex !== null) return texts.logSummary.differ(conflictIndex);
   const commit = Math.max(0, ...world.members.map((member) => member.commit));
   const last = Math.max(0, ...world.members.map((member) => member.last));
-  const same = world.members.every((member) => member.last === last && member.commit === commit);
-  return same && commit === last ? texts.logSummary.same : texts.logSummary.behind(commit);
+  const areEqual = world.members.every(
+    (member) => member.last === last && member.commit === commit,
+  );
+  return areEqual && commit === last ? texts.logSummary.same : texts.logSummary.behind(commit);
 }
 
 function findFirstConflict(world: RaftWorld): number | null {

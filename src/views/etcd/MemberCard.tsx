@@ -42,10 +42,10 @@ function MemberDetails({ member }: { member: MemberView }) {
   const hasLeader = useOrreryState(({ instant }) =>
     getMembers(instant.objects).some(isRunningLeader),
   );
-  const isStill = useIsPaused();
+  const isPaused = useIsPaused();
   const chart = useChart(member.id, `${member.status} ${member.role}`);
   const fire = useFireEvent(member.name);
-  const role = <StateLine role={member.role} />;
+  const stateLine = <StateLine role={member.role} />;
   return (
     <article data-entity={member.id} data-state={getMemberAppearance(member)}>
       <CardHead
@@ -54,15 +54,15 @@ function MemberDetails({ member }: { member: MemberView }) {
         sentence={describeMemberRole(member, network)[lang]}
       />
       {chart === null ? (
-        role
+        stateLine
       ) : (
         <StatechartFigure
           key={member.id}
           chart={chart}
           lang={lang}
-          isPaused={isStill}
+          isPaused={isPaused}
           onFire={fire}
-          fallback={role}
+          fallback={stateLine}
         />
       )}
       <MemberFields member={member} />
@@ -72,7 +72,7 @@ function MemberDetails({ member }: { member: MemberView }) {
       <Ballots member={member} />
       <ProgressTable member={member} />
       {member.status !== 'stopped' && (
-        <WhatNext timers={toDueRows(member, t)} chart={chart} onFire={fire} />
+        <WhatNext timers={toTimerRows(member, t)} chart={chart} onFire={fire} />
       )}
       <RecentEvents entity={member.id} />
       <RawState entity={member.id} />
@@ -80,7 +80,7 @@ function MemberDetails({ member }: { member: MemberView }) {
   );
 }
 
-function toDueRows(member: MemberView, t: Translate<CardLabelKey>): readonly TimerRow[] {
+function toTimerRows(member: MemberView, t: Translate<CardLabelKey>): readonly TimerRow[] {
   return listPendingTimers(member).map(({ at, text, values, tone }) => ({
     key: `${text} ${at}`,
     at,
@@ -96,12 +96,12 @@ function isRunningLeader({ role, status }: MemberView): boolean {
 /** Lists a member's fields. Those that the latest event changed also show their old value. */
 function MemberFields({ member }: { member: MemberView }) {
   const t = useCardTranslate();
-  const isStill = useIsPaused();
+  const isPaused = useIsPaused();
   const moment = useMomentKey();
   const hasEvent = useOrreryState(({ instant }) => instant.event !== null);
-  const query = isStill && hasEvent ? { entity: member.id } : null;
+  const query = isPaused && hasEvent ? { entity: member.id } : null;
   const answer = usePlayerQuery('before', query, `${moment} ${member.id}`);
-  const before = isStill && answer?.kind === 'member' ? answer : null;
+  const before = isPaused && answer?.kind === 'member' ? answer : null;
   return (
     <section>
       <h3>{t('inspector.fields')}</h3>
@@ -237,7 +237,7 @@ export function listPendingTimers(member: MemberView): readonly PendingTimer[] {
     getSyncTimer(member),
     ...getRequestTimers(member),
   ]
-    .filter((due) => due !== null)
+    .filter((timer) => timer !== null)
     .sort((a, b) => a.at - b.at);
 }
 

@@ -65,7 +65,7 @@ export default function RaftPanel({ instant, size, variant, side, differing }: P
           selection={selection}
           differing={differing}
           texts={texts}
-          still={reducedMotion}
+          reducedMotion={reducedMotion}
           isSteady={isSteady}
           scale={scale}
           caption={getRingAriaLabel(world, texts)}

@@ -175,7 +175,7 @@ function drawNumbers(root: Layer, { numbers }: AxisMarks): void {
 }
 
 function drawWrites(root: Layer, { writes }: AxisMarks): void {
-  const all = root
+  const joined = root
     .selectAll<SVGGElement, WriteMark>('g.write')
     .data(writes, ({ id }) => id)
     .join((enter) => {
@@ -185,7 +185,7 @@ function drawWrites(root: Layer, { writes }: AxisMarks): void {
       group.append('title');
       return group;
     });
-  const groups = filterChanged(all).call(setAttrs, {
+  const groups = filterChanged(joined).call(setAttrs, {
     class: ({ kind, isShown }) => `write ${kind}${isShown ? ' shown' : ''}`,
     'data-entity': ({ id }) => id,
     'aria-pressed': ({ isShown }) => String(isShown),
@@ -240,7 +240,7 @@ function drawStrokes(root: Layer, { strokes }: AxisMarks): void {
  * Draws one lane per watch: its command, the revisions it received, and any error that ended it.
  */
 function drawLanes(root: Layer, lanes: readonly WatchLaneMark[]): void {
-  const all = root
+  const joined = root
     .selectAll<SVGGElement, WatchLaneMark>('g.lane')
     .data(lanes, ({ id }) => id)
     .join((enter) => {
@@ -259,7 +259,7 @@ function drawLanes(root: Layer, lanes: readonly WatchLaneMark[]): void {
       group.append('g').attr('class', 'error');
       return group;
     });
-  const groups = filterChanged(all).call(setAttrs, {
+  const groups = filterChanged(joined).call(setAttrs, {
     class: ({ isOpen, selected, cross }) =>
       ['lane', isOpen ? 'open' : '', cross === null ? '' : 'canceled', selected ? 'selected' : '']
         .filter((name) => name !== '')

@@ -28,7 +28,17 @@ interface RingDrawingProps extends RingInput {
 /** The ring of members, their links and the messages between them. */
 export const RingDrawing = memo(function RingDrawing(props: RingDrawingProps) {
   const { scale, caption, onSelect, renderOverlay, skipMembers, ...input } = props;
-  const { world, now, width, height, selection, differing, texts, still, isSteady = false } = input;
+  const {
+    world,
+    now,
+    width,
+    height,
+    selection,
+    differing,
+    texts,
+    reducedMotion,
+    isSteady = false,
+  } = input;
   const marks = useMemo(
     () =>
       layoutRing({
@@ -39,10 +49,10 @@ export const RingDrawing = memo(function RingDrawing(props: RingDrawingProps) {
         selection,
         differing,
         texts,
-        still,
+        reducedMotion,
         isSteady,
       }),
-    [world, now, width, height, scale, selection, differing, texts, still, isSteady],
+    [world, now, width, height, scale, selection, differing, texts, reducedMotion, isSteady],
   );
   return (
     <div className="raft-canvas">

@@ -59,11 +59,7 @@ export default function RingFigure(props: FigureProps) {
       selection,
       isLarge,
     };
-    const ring = withCopies(
-      layoutRingFigure({ ...input, titles, ever: allLayers }),
-      world.clients,
-      show,
-    );
+    const ring = withCopies(layoutRingFigure({ ...input, titles, allLayers }), world.clients, show);
     return show.has('leases') && leases?.kind === 'leases' ? withLease(ring, leases, input) : ring;
   }, [
     world,

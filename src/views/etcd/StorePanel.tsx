@@ -211,7 +211,7 @@ export interface StorePanelProps {
   readonly view: EtcdView | null | undefined;
   /** The requested position. `view` may still belong to an earlier one. */
   readonly position: StorePosition;
-  readonly onPositionChange: (place: StorePosition) => void;
+  readonly onPositionChange: (position: StorePosition) => void;
   /** Identifies the run and all its actions. */
   readonly run: string;
   readonly queryKey: QueryKey;
@@ -406,7 +406,7 @@ function PositionBar({
   texts,
 }: StoreContentsProps) {
   const { member, revision } = view;
-  const [missing, setMissing] = useState<string | null>(null);
+  const [keyWithoutEvent, setKeyWithoutEvent] = useState<string | null>(null);
   const positionKey = `${member} ${revision}`;
   const isReached = revision > 1 && revision <= store.revision;
   return (
@@ -427,14 +427,16 @@ function PositionBar({
           className="etcd-tool"
           title={texts.goToTitle(member, formatThousands(revision))}
           onClick={() =>
-            void onGoTo(member, revision).then((found) => setMissing(found ? null : positionKey))
+            void onGoTo(member, revision).then((found) =>
+              setKeyWithoutEvent(found ? null : positionKey),
+            )
           }
         >
           {texts.goTo}
         </button>
       )}
       <span className="hint-text" role="status">
-        {missing === positionKey ? texts.noEvent : ''}
+        {keyWithoutEvent === positionKey ? texts.noEvent : ''}
       </span>
     </p>
   );

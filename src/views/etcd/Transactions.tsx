@@ -115,13 +115,13 @@ function CompareBox({ txn, texts }: { txn: TxnView; texts: StoreTexts }) {
 }
 
 function describeTxnOutcome(txn: TxnView, texts: StoreTexts): string {
-  const { client, at: index, member, requestedAt, revision, wrote, error } = txn;
+  const { client, at: appliedAt, member, requestedAt, revision, wrote, error } = txn;
   const requestText = texts.txnAt(
     client.slice('client/'.length),
-    index ?? member,
+    appliedAt ?? member,
     formatSeconds(requestedAt),
   );
   if (revision === null) return error === '' ? `${requestText}, ${texts.txnOpen}` : requestText;
-  const number = formatThousands(revision);
-  return `${requestText}, ${wrote ? texts.txnWrote(number) : texts.txnRead(number)}`;
+  const revisionText = formatThousands(revision);
+  return `${requestText}, ${wrote ? texts.txnWrote(revisionText) : texts.txnRead(revisionText)}`;
 }

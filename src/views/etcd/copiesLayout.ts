@@ -71,19 +71,19 @@ const FULL_KEYS_MIN_WIDTH = 1_280;
  */
 export function withShortKeys(world: RaftWorld, width: number): RaftWorld {
   if (width >= FULL_KEYS_MIN_WIDTH) return world;
-  const shortenLabel = <T extends { readonly label: string }>(item: T): T => {
-    const { label } = item;
+  const shortenLabel = <T extends { readonly label: string }>(labeled: T): T => {
+    const { label } = labeled;
     const start = label.indexOf('/');
-    if (start < 0 || label.length <= MAX_SHORT_KEY_CHARS) return item;
-    return { ...item, label: `${label.slice(0, start)}…${label.slice(label.lastIndexOf('/'))}` };
+    if (start < 0 || label.length <= MAX_SHORT_KEY_CHARS) return labeled;
+    return { ...labeled, label: `${label.slice(0, start)}…${label.slice(label.lastIndexOf('/'))}` };
   };
   return {
     ...world,
     members: world.members.map((member) => ({ ...member, log: member.log.map(shortenLabel) })),
     // Client writes are matched to log entries by label, so they must be shortened too.
-    clients: world.clients.map((item) => ({
-      ...item,
-      operations: item.operations.map(shortenLabel),
+    clients: world.clients.map((client) => ({
+      ...client,
+      operations: client.operations.map(shortenLabel),
     })),
     flights: world.flights.map(shortenLabel),
   };

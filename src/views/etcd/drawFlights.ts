@@ -119,7 +119,7 @@ function bundleByStyle(flights: readonly FlightMark[]): FlightBundle[] {
     .map(([className, { ways, glyphs }]) => ({
       id: className,
       className,
-      trails: [...ways].map(([route, travelled]) => getTrailPath(route, travelled)).join(''),
+      trails: [...ways].map(([route, progress]) => getTrailPath(route, progress)).join(''),
       glyphs,
       title: '',
       entity: null,

@@ -121,7 +121,7 @@ export function drawVotes(root: Layer, votes: readonly VotesMark[]): void {
     .call(setAttrs, { x: ({ enough }) => enough?.x ?? 0, y: ({ y, half }) => y - half - 12 })
     .call(setTexts, ({ enough }) => enough?.text ?? '');
   row.each(function drawVoteSlots({ slots, y, half }) {
-    const all = select(this)
+    const slotGroups = select(this)
       .selectAll<SVGGElement, VotesMark['slots'][number]>('g.place')
       .data(slots)
       .join((enter) => {
@@ -131,8 +131,8 @@ export function drawVotes(root: Layer, votes: readonly VotesMark[]): void {
         return group;
       })
       .call(setAttrs, { class: ({ state }) => `place ${state}` });
-    all.select('path').call(setAttrs, { d: ({ x }) => getDiamondPath({ x, y }, half) });
-    all
+    slotGroups.select('path').call(setAttrs, { d: ({ x }) => getDiamondPath({ x, y }, half) });
+    slotGroups
       .select('text')
       .call(setAttrs, { x: ({ x }) => x, y: y + half + 22 })
       .call(setTexts, ({ name }) => name);

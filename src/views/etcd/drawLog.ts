@@ -87,12 +87,14 @@ function joinTexts<T>(root: Layer, name: string, data: readonly T[], key: (item:
  * cheaper than creating them.
  */
 function joinReusingElements<E extends SVGElement, T>(
-  all: Selection<E, T, SVGGElement, unknown>,
+  selection: Selection<E, T, SVGGElement, unknown>,
   data: readonly T[],
   key: (item: T) => string,
 ) {
-  const drawn = new Set(all.data().map(key));
-  return data.some((item) => drawn.has(key(item))) ? all.data(data, key) : all.data(data);
+  const drawn = new Set(selection.data().map(key));
+  return data.some((item) => drawn.has(key(item)))
+    ? selection.data(data, key)
+    : selection.data(data);
 }
 
 function drawSlots(root: Layer, { slots, rows, fold, cell }: LogMarks): void {
@@ -115,7 +117,7 @@ function drawSlots(root: Layer, { slots, rows, fold, cell }: LogMarks): void {
 function drawRows(root: Layer, { rows, width, headers }: LogMarks): void {
   // Only the full form has space for role labels and numbers next to the cells.
   const isFull = headers.length > 0;
-  const all = root
+  const joined = root
     .selectAll<SVGGElement, RowMark>('g.row')
     .data(rows, ({ id }) => id)
     .join((enter) => {
@@ -125,7 +127,7 @@ function drawRows(root: Layer, { rows, width, headers }: LogMarks): void {
         group.append('text').attr('class', name).attr('y', 18);
       return group;
     });
-  const groups = filterChanged(all, `${width} ${isFull}`).call(setAttrs, {
+  const groups = filterChanged(joined, `${width} ${isFull}`).call(setAttrs, {
     role: 'button',
     'data-entity': ({ id }) => id,
     'data-state': ({ appearance }) => appearance,
@@ -171,7 +173,7 @@ function drawRows(root: Layer, { rows, width, headers }: LogMarks): void {
 }
 
 function drawCells(root: Layer, { cells, cell }: LogMarks): void {
-  const all = joinReusingElements(
+  const joined = joinReusingElements(
     root.selectAll<SVGGElement, CellMark>('g.cell'),
     cells,
     ({ id }) => id,
@@ -181,7 +183,7 @@ function drawCells(root: Layer, { cells, cell }: LogMarks): void {
     group.append('text');
     return group;
   });
-  const groups = filterChanged(all, `${cell.width} ${cell.height}`).call(setAttrs, {
+  const groups = filterChanged(joined, `${cell.width} ${cell.height}`).call(setAttrs, {
     class: ({ odd, uncommitted }) =>
       `cell ${odd ? 'odd' : 'even'}${uncommitted ? ' uncommitted' : ''}`,
     role: 'button',

@@ -52,7 +52,7 @@ export function drawMessages(svg: SVGSVGElement, { flights, crowds }: RingMarks)
 }
 
 function drawMembers(root: Layer, members: readonly MemberMark[]): void {
-  const all = root
+  const joined = root
     .selectAll<SVGGElement, MemberMark>('g.member')
     .data(members, ({ id }) => id)
     .join((enter) => {
@@ -72,8 +72,8 @@ function drawMembers(root: Layer, members: readonly MemberMark[]): void {
       group.append('path').attr('class', 'brackets');
       return group;
     });
-  drawTimers(all);
-  const groups = filterChanged(all, '', withoutTimers).call(setAttrs, {
+  drawTimers(joined);
+  const groups = filterChanged(joined, '', withoutTimers).call(setAttrs, {
     role: 'button',
     'data-entity': ({ id }) => id,
     'data-state': ({ appearance }) => appearance,
@@ -198,7 +198,7 @@ function drawBallots(root: MemberGroup, { ballots }: MemberMark): void {
 }
 
 function drawCells(root: MemberGroup, { cells }: MemberMark): void {
-  const all = (root as Selection<SVGGElement, unknown, null, undefined>)
+  const joined = (root as Selection<SVGGElement, unknown, null, undefined>)
     .selectAll<SVGGElement, MemberMark['cells'][number]>('g')
     .data(cells, ({ id }) => id)
     .join((enter) => {
@@ -212,7 +212,7 @@ function drawCells(root: MemberGroup, { cells }: MemberMark): void {
       group.append('text');
       return group;
     });
-  const groups = filterChanged(all).call(setAttrs, {
+  const groups = filterChanged(joined).call(setAttrs, {
     class: ({ odd, uncommitted }) =>
       `mini ${odd ? 'odd' : 'even'}${uncommitted ? ' uncommitted' : ''}`,
   });
@@ -238,7 +238,7 @@ function drawLabels(root: MemberGroup, { labels }: MemberMark): void {
 }
 
 function drawClients(root: Layer, clients: RingMarks['clients']): void {
-  const all = root
+  const joined = root
     .selectAll<SVGGElement, RingMarks['clients'][number]>('g.client')
     .data(clients, ({ id }) => id)
     .join((enter) => {
@@ -249,7 +249,7 @@ function drawClients(root: Layer, clients: RingMarks['clients']): void {
       group.append('text').attr('class', 'line second').attr('x', 0).attr('y', 40);
       return group;
     });
-  const groups = filterChanged(all).call(setAttrs, {
+  const groups = filterChanged(joined).call(setAttrs, {
     role: 'button',
     'data-entity': ({ id }) => id,
     'aria-label': ({ name, lines }) => [name, ...lines.map(({ text }) => text)].join(', '),
@@ -264,24 +264,24 @@ function drawClients(root: Layer, clients: RingMarks['clients']): void {
 }
 
 /** Draws the ring's background, split by any network partition. */
-export function drawBackground(root: Layer, ground: RingBackground): void {
+export function drawBackground(root: Layer, background: RingBackground): void {
   root
     .selectAll<SVGPathElement, RingBackground['pieces'][number]>('path.piece')
-    .data(ground.pieces, ({ id }) => id)
+    .data(background.pieces, ({ id }) => id)
     .join('path')
     .call(setAttrs, { class: 'piece', d: ({ path }) => path });
   root
     .selectAll<SVGPathElement, RingBackground['pieces'][number]>('path.hatch')
     .data(
-      ground.pieces.filter(({ hatched }) => hatched),
+      background.pieces.filter(({ hatched }) => hatched),
       ({ id }) => id,
     )
     .join('path')
     .call(setAttrs, { class: 'hatch', d: ({ path }) => path });
-  drawSideLabels(root, ground);
+  drawSideLabels(root, background);
   root
     .selectAll<SVGPathElement, NonNullable<RingBackground['scissors']>>('path.scissors')
-    .data(ground.scissors === null ? [] : [ground.scissors])
+    .data(background.scissors === null ? [] : [background.scissors])
     .join('path')
     .call(setAttrs, {
       class: 'scissors',

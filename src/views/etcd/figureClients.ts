@@ -30,7 +30,7 @@ interface Circle extends Point {
   readonly r: number;
 }
 
-/** What is already placed when a client box is positioned. `room` is the available area. */
+/** What is already placed when a client box is positioned. */
 export interface ClientLayoutContext {
   readonly members: readonly Circle[];
   readonly counts: readonly Omit<TextLine, 'tone'>[];
@@ -142,7 +142,7 @@ const SEARCH_GRID_STEP = 8;
 function findBoxPosition(
   size: { readonly width: number; readonly height: number },
   target: Circle,
-  taken: readonly Box[],
+  placedBoxes: readonly Box[],
   context: ClientLayoutContext,
 ): Point {
   const { members, bounds, isNarrow } = context;
@@ -158,14 +158,14 @@ function findBoxPosition(
   const preferred = { x: Math.min(right + gap + size.width / 2, maxX), y: target.y };
   let best = {
     ...preferred,
-    cost: getPlacementCost({ ...preferred, ...size }, preferred, target, taken, context),
+    cost: getPlacementCost({ ...preferred, ...size }, preferred, target, placedBoxes, context),
   };
   if (best.cost === 0) return preferred;
   const top = bounds.y + size.height / 2 + 8;
   const bottom = bounds.y + bounds.height - size.height / 2 - 4;
   for (let x = preferred.x; x >= bounds.x + size.width / 2; x -= SEARCH_GRID_STEP)
     for (let y = top; y <= bottom; y += SEARCH_GRID_STEP) {
-      const cost = getPlacementCost({ x, y, ...size }, preferred, target, taken, context);
+      const cost = getPlacementCost({ x, y, ...size }, preferred, target, placedBoxes, context);
       if (cost < best.cost) best = { x, y, cost };
     }
   return { x: best.x, y: best.y };
@@ -178,7 +178,7 @@ function getPlacementCost(
   box: Box,
   preferred: Point,
   target: Circle,
-  taken: readonly Box[],
+  placedBoxes: readonly Box[],
   { members, line, isNarrow, isCrowded }: ClientLayoutContext,
 ): number {
   // Prefers the same column to the same row, and fills it downward.
@@ -186,7 +186,7 @@ function getPlacementCost(
     Math.abs(box.y - preferred.y) * (box.y < preferred.y ? 2 : 1) +
     Math.abs(box.x - preferred.x) * 3;
   const minVerticalGap = (isNarrow ? 28 : 76) - (isCrowded ? INLINE_RESPONSE_HEIGHT : 0);
-  for (const other of taken)
+  for (const other of placedBoxes)
     if (
       Math.abs(box.x - other.x) < (box.width + other.width) / 2 + 8 &&
       Math.abs(box.y - other.y) < (box.height + other.height) / 2 + minVerticalGap
@@ -276,18 +276,18 @@ function layoutResponseLines(
     }));
   }
   const lines = isLarge ? responseLines.flatMap(wrapLargeLine) : responseLines;
-  const under = { ...elapsedLine, x: box.x, y: bottom + 24, anchor: 'middle' as const };
+  const elapsedBelow = { ...elapsedLine, x: box.x, y: bottom + 24, anchor: 'middle' as const };
   // The link to a member below would cross the elapsed time.
   const isCrossed =
-    target.y > under.y &&
+    target.y > elapsedBelow.y &&
     (Math.abs(target.x - box.x) * (bottom + 12 - box.y)) / (target.y - box.y) <
       (estimateMonoWidth(elapsedLine.text) * (isLarge ? LARGE_TEXT_SCALE : 1)) / 2;
   // Low in the figure the partition line is right above the box, so large text leaves space only
   // for the response.
   const isAbove = isLow ? !(isLarge && lines.length > 0) : isCrossed;
   const above = isAbove ? [...lines, elapsedLine] : lines;
-  const stackLines = (all: readonly LineContent[]) =>
-    all.map((line, i) => ({
+  const stackLines = (stackedLines: readonly LineContent[]) =>
+    stackedLines.map((line, i) => ({
       ...line,
       ...alignWithinBounds(
         box,
@@ -295,7 +295,7 @@ function layoutResponseLines(
         bounds,
         isNarrow,
       ),
-      y: top - 12 - (all.length - 1 - i) * (isLarge ? 22 : 20),
+      y: top - 12 - (stackedLines.length - 1 - i) * (isLarge ? 22 : 20),
     }));
   // Uses a shorter text rather than overlap a member or the figure's top edge.
   const shorter =
@@ -307,7 +307,7 @@ function layoutResponseLines(
     ) ??
       alternatives.at(-1) ??
       []),
-    ...(isLow || isCrossed ? [] : [under]),
+    ...(isLow || isCrossed ? [] : [elapsedBelow]),
   ];
 }
 

@@ -121,7 +121,7 @@ export function layoutVotes(
       half,
       title:
         hasRivals && (isNarrow || member?.role === 'follower') ? name : `${name}, ${roleLabel}`,
-      slots: Array.from({ length: voterCount }, (_place, i) => ({
+      slots: Array.from({ length: voterCount }, (_slot, i) => ({
         x: x + i * step,
         state: i < votes.length ? 'taken' : i === votes.length && !isOver ? 'next' : 'free',
         name: votes[i] ?? '',

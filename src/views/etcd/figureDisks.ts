@@ -28,19 +28,19 @@ export function layoutDisk(
   diskLabel: string,
 ): DiskMark {
   // Skips etcd's own entries, such as a member's publish, which are not key-value writes.
-  const holds =
+  const latestWrite =
     log.findLast(({ label, index }) => label.includes('=') && index <= durable)?.label ?? '';
-  const takes = slowDisk === null ? '' : formatFactDuration(slowDisk);
+  const latencyText = slowDisk === null ? '' : formatFactDuration(slowDisk);
   const remaining = (syncingUntil ?? now) - now;
   return {
     id,
     x,
     y: y + 1.8 * r,
     scale: roundToTenth(r / 26),
-    label: [name, diskLabel, holds, takes].join(' '),
-    latestWrite: holds,
+    label: [name, diskLabel, latestWrite, latencyText].join(' '),
+    latestWrite,
     isEmpty,
-    latencyText: takes,
+    latencyText,
     progress: remaining > 0 && slowDisk ? Math.max(0, 1 - remaining / slowDisk) : null,
   };
 }

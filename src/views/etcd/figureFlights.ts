@@ -22,7 +22,7 @@ export interface FlightOptions {
   readonly getEnd: (entity: string) => RouteEnd | null;
   readonly line: CutLine | null;
   readonly trailLength: number;
-  readonly still: boolean;
+  readonly reducedMotion: boolean;
   readonly isNarrow: boolean;
   /** Returns the term label if the lesson is about terms, otherwise null. */
   readonly getTermLabel: (flight: FlightView) => string | null;
@@ -30,14 +30,14 @@ export interface FlightOptions {
   /** Scale of the text on a message. */
   readonly scale?: number;
   /** Returns a label that takes precedence over the default one, or null to keep the default. */
-  readonly adds?: (flight: FlightView) => string | null;
+  readonly getOverrideLabel?: (flight: FlightView) => string | null;
   /** Replaces the default labels, for a figure that has its own. */
   readonly getLabel?: (flight: FlightView) => string | null;
   /**
    * Without animation, the fraction of the route at which the label is placed. Defaults to the
    * middle.
    */
-  readonly writtenAt?: (flight: FlightView) => number;
+  readonly getLabelFraction?: (flight: FlightView) => number;
 }
 
 export function layoutFigureFlights(
@@ -53,10 +53,12 @@ export function layoutFigureFlights(
 
 /** An arrived message leaves the end of its trail. One per route is enough. */
 export function layoutArrivedFlights(
-  landed: readonly FlightView[],
+  arrivedFlights: readonly FlightView[],
   options: FlightOptions,
 ): readonly FlightMark[] {
-  const latestByRoute = new Map(landed.map((flight) => [`${flight.from}>${flight.to}`, flight]));
+  const latestByRoute = new Map(
+    arrivedFlights.map((flight) => [`${flight.from}>${flight.to}`, flight]),
+  );
   return [...latestByRoute.values()].flatMap((flight) => {
     const route = getStraightRoute(flight, options);
     if (route === null) return [];
@@ -107,7 +109,7 @@ function layoutFlight(
   options: FlightOptions,
   now: number,
 ): FlightMark {
-  const { line, trailLength, still, getEnd, isNarrow, scale = 1 } = options;
+  const { line, trailLength, reducedMotion, getEnd, isNarrow, scale = 1 } = options;
   const { dropped, sentAt, dueAt } = flight;
   const [a, b] = [getEnd(flight.from), getEnd(flight.to)];
   const areMembers = a !== null && b !== null && 'r' in a && 'r' in b;
@@ -121,17 +123,21 @@ function layoutFlight(
       : Math.min(dropped?.fraction ?? 1, 1 - 16 / length);
   const animatedProgress =
     cutAt === null ? elapsedFraction : Math.min(elapsedFraction, 0.5) * 2 * cutAt;
-  const progress = dropped !== null ? stop : still ? (cutAt ?? 1) : animatedProgress;
+  const progress = dropped !== null ? stop : reducedMotion ? (cutAt ?? 1) : animatedProgress;
   const at = getPointOnRoute(route, progress);
   const trailStart = getPointOnRoute(
     route,
-    still ? 0 : Math.max(0, progress - trailLength / length),
+    reducedMotion ? 0 : Math.max(0, progress - trailLength / length),
   );
   const text =
-    dropped === null ? (options.adds?.(flight) ?? getPayloadLabel(flight, options)) : null;
+    dropped === null
+      ? (options.getOverrideLabel?.(flight) ?? getPayloadLabel(flight, options))
+      : null;
   // Without animation the whole route is drawn, with the arrowhead at its end and the label in the
   // middle.
-  const written = still ? getPointOnRoute(route, options.writtenAt?.(flight) ?? 0.5) : at;
+  const labelPosition = reducedMotion
+    ? getPointOnRoute(route, options.getLabelFraction?.(flight) ?? 0.5)
+    : at;
   return {
     id: flight.id,
     shape: getFlightShape(flight),
@@ -141,10 +147,11 @@ function layoutFlight(
     route,
     progress,
     ended: dropped !== null,
-    label: text === null ? null : { x: written.x, y: written.y + 5, anchor: 'middle', text },
+    label:
+      text === null ? null : { x: labelPosition.x, y: labelPosition.y + 5, anchor: 'middle', text },
     event: dropped === null ? flight.cause : getEndEvent(flight),
     title: `${flight.type} ${flight.label}`.trim(),
-    outline: getOutlinePath(flight, text, { at, written, still, isNarrow, scale }),
+    outline: getOutlinePath(flight, text, { at, labelPosition, reducedMotion, isNarrow, scale }),
     fade: { from: trailStart, to: at },
     isAsking: flight.type === 'Vote' || flight.type === 'PreVote',
     hasArrived: false,
@@ -167,9 +174,9 @@ function getPayloadLabel(
 
 interface GlyphPlacement {
   readonly at: Point & { readonly angle: number };
-  readonly written: Point;
+  readonly labelPosition: Point;
   readonly scale: number;
-  readonly still: boolean;
+  readonly reducedMotion: boolean;
   readonly isNarrow: boolean;
 }
 
@@ -178,12 +185,12 @@ function getOutlinePath(
   text: string | null,
   placement: GlyphPlacement,
 ): string {
-  const { at, written, still, isNarrow, scale } = placement;
-  const head = still && flight.dropped === null ? getArrowheadPath(at) : '';
+  const { at, labelPosition, reducedMotion, isNarrow, scale } = placement;
+  const head = reducedMotion && flight.dropped === null ? getArrowheadPath(at) : '';
   if (flight.dropped !== null) return getCrossPath(at, isNarrow ? 5 : 7);
   if (text !== null)
-    return `${head}${getCapsulePath(written, estimateMonoWidth(text) * scale + 22)}`;
-  if (still) return head;
+    return `${head}${getCapsulePath(labelPosition, estimateMonoWidth(text) * scale + 22)}`;
+  if (reducedMotion) return head;
   if (flight.type.includes('Vote')) return getDiamondPath(at, isNarrow ? 10 : 14);
   return `M${roundToTenth(at.x - 6)} ${roundToTenth(at.y)}a6 6 0 1 0 12 0a6 6 0 1 0 -12 0Z`;
 }
@@ -202,9 +209,9 @@ function getCapsulePath({ x, y }: Point, width: number): string {
 }
 
 function getArrowheadPath({ x, y, angle }: Point & { readonly angle: number }): string {
-  const corner = (offsetDegrees: number, length: number) => {
+  const getCorner = (offsetDegrees: number, length: number) => {
     const radians = ((angle + offsetDegrees) * Math.PI) / 180;
     return `${roundToTenth(x - length * Math.cos(radians))} ${roundToTenth(y - length * Math.sin(radians))}`;
   };
-  return `M${roundToTenth(x)} ${roundToTenth(y)}L${corner(28, 15)}L${corner(-28, 15)}Z`;
+  return `M${roundToTenth(x)} ${roundToTenth(y)}L${getCorner(28, 15)}L${getCorner(-28, 15)}Z`;
 }

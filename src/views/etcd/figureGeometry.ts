@@ -24,7 +24,7 @@ export interface RingFigureInput
   /** True on a projector, where values and responses are as large as names. */
   readonly isLarge?: boolean;
   readonly titles?: FigureProps['titles'];
-  readonly ever?: FigureProps['allLayers'];
+  readonly allLayers?: FigureProps['allLayers'];
 }
 
 /** The ring's position, which stays fixed throughout a lesson. */
@@ -42,7 +42,7 @@ export function computeGeometry({
   bounds,
   world,
   show,
-  ever,
+  allLayers,
 }: RingFigureInput): RingGeometry {
   const hasClients = world.clients.length > 0;
   const n = world.members.length;
@@ -53,7 +53,7 @@ export function computeGeometry({
   const maxX = Math.max(0, ...unitPositions.map(({ x }) => x));
   const maxY = Math.max(0, ...unitPositions.map(({ y }) => y));
   // Leaves space for a second entry above the first member.
-  const topOffset = ever?.has('empty') ? 22 : 0;
+  const topOffset = allLayers?.has('empty') ? 22 : 0;
   if (size.width < PHONE_MAX_WIDTH) {
     const [radius, r] = [92, 26];
     // Votes go below the lowest member.
@@ -72,7 +72,7 @@ export function computeGeometry({
   }
   // Clients go next to the ring; votes start there and may extend past the figure's area. Two
   // clients of one member need more distance, which only a small ring can spare.
-  const minClientSpace = n <= 3 && ever?.has('titled') ? 180 : 120;
+  const minClientSpace = n <= 3 && allLayers?.has('titled') ? 180 : 120;
   const sideSpace = !hasClients ? 56 : bounds.width < WIDE_FIGURE_WIDTH ? minClientSpace : 98 + 112;
   const maxRadius = hasClients ? 208 : 240;
   // In a short figure, a client of the lower members can be on their side of a partition only below

@@ -90,7 +90,7 @@ export function layoutRingFigure(input: RingFigureInput): RingFigureMarks {
   const isShown = ({ id }: { readonly id: string }) =>
     show.has('removed') || removedMembers.every((other) => other.id !== id);
   const bodies = circles.map((other) => ({ ...other, hasDisk: show.has('disks') }));
-  const ground = layoutFigureBackground(
+  const background = layoutFigureBackground(
     world,
     size,
     isNarrow ? bounds.height : size.height,
@@ -110,14 +110,14 @@ export function layoutRingFigure(input: RingFigureInput): RingFigureMarks {
     ? layoutClientBoxes(clients, now, {
         members: circles,
         counts,
-        line: ground.line,
-        bounds: bounds,
+        line: background.line,
+        bounds,
         isNarrow,
         isLarge: input.isLarge === true,
         // Two clients of one member are stacked at any width.
         isCrowded: bounds.width < WIDE_FIGURE_WIDTH ? world.clients.length > 2 : isPair,
         isPair,
-        questionAnchor: questionAnchor,
+        questionAnchor,
         texts,
         ...(seats !== null && { beside: seats[0] }),
       })
@@ -125,15 +125,15 @@ export function layoutRingFigure(input: RingFigureInput): RingFigureMarks {
   const ends = new Map<string, RouteEnd>([...circles, ...boxes].map((end) => [end.id, end]));
   const flightOptions: FlightOptions = {
     getEnd: (entity) => ends.get(entity) ?? null,
-    line: ground.line,
+    line: background.line,
     trailLength: 0.6 * radius,
-    still: reducedMotion,
+    reducedMotion,
     isNarrow,
     getTermLabel: ({ term }) =>
       !show.has('terms') ? null : isNarrow ? String(term) : texts.figure.term(term),
     okLabel: texts.figure.ok,
     scale: input.isLarge ? LARGE_TEXT_SCALE : 1,
-    adds: (flight) => getLayerFlightLabel(input, flight),
+    getOverrideLabel: (flight) => getLayerFlightLabel(input, flight),
     // Commands and responses are shown at the client instead.
     ...(seats !== null && { getLabel: () => null }),
   };
@@ -150,7 +150,7 @@ export function layoutRingFigure(input: RingFigureInput): RingFigureMarks {
   });
   return {
     ...size,
-    background: ground,
+    background,
     links: layoutLinks(world, ends, boxes, [...world.flights, ...arrivedMessages]),
     members: members.filter(isShown),
     flights: [
@@ -278,13 +278,13 @@ function layoutLinks(
       const side = findPartitionSide(world, member.name);
       if (member !== other && side?.members.includes(other.name)) join(member.id, other.id);
     }
-  const isApart = (a: string, b: string) => {
+  const isPartitioned = (a: string, b: string) => {
     const side = findPartitionSide(world, a.slice(a.indexOf('/') + 1));
     return side !== null && b.startsWith('etcd/') && !side.members.includes(b.slice(5));
   };
   return [...pairs].flatMap(([id, [a, b]]) => {
     const [from, to] = [ends.get(a), ends.get(b)];
-    if (from === undefined || to === undefined || isApart(a, b)) return [];
+    if (from === undefined || to === undefined || isPartitioned(a, b)) return [];
     return [{ id, x1: from.x, y1: from.y, x2: to.x, y2: to.y, cut: false, oneWay: null }];
   });
 }

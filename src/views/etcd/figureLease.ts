@@ -36,13 +36,13 @@ export function withLease(
   { byMember, hasEnded, quitClients }: LeasesView,
   { now, texts, isLarge }: { now: number; texts: RaftTexts; isLarge: boolean },
 ): LeaseMarks {
-  const [first] = Object.values(byMember).flat();
+  const [firstLease] = Object.values(byMember).flat();
   const mean = (axis: 'x' | 'y') =>
     ring.members.reduce((sum, member) => sum + member[axis], 0) / ring.members.length;
   const isNarrow = ring.width < PHONE_MAX_WIDTH;
   const dial = { x: mean('x'), y: mean('y') + (isNarrow ? 16 : 0), r: isNarrow ? 29 : 48 };
   const members = ring.members.map((member) => {
-    const [key] = byMember[member.name]?.find(({ id }) => id === first?.id)?.keys ?? [];
+    const [key] = byMember[member.name]?.find(({ id }) => id === firstLease?.id)?.keys ?? [];
     const y = member.y + (member.y < dial.y ? 1 : -1) * (member.r + (isNarrow ? 16 : 20));
     const measureValue = (text: string) => ({ text, width: getValueWidth(text, isLarge) });
     return {
@@ -53,9 +53,9 @@ export function withLease(
   });
   const boxes = ring.stage.boxes.map((box) => ({ ...box, isDead: quitClients.includes(box.id) }));
   const marks = { ...ring, members, stage: { ...ring.stage, boxes, counts: [] } };
-  if (first === undefined && !hasEnded) return marks;
-  const [expiry] = first?.expiries ?? [];
-  const ttlMicros = (first?.ttl ?? 0) * 1e6;
+  if (firstLease === undefined && !hasEnded) return marks;
+  const [expiry] = firstLease?.expiries ?? [];
+  const ttlMicros = (firstLease?.ttl ?? 0) * 1e6;
   const remainingMicros = expiry === undefined ? ttlMicros : Math.max(0, expiry.endsAt - now);
   const lineSegments = members
     .flatMap(({ values }) => values)

@@ -72,9 +72,9 @@ export function layoutFigureBackground(
     { x: size.width, y: size.height },
     { x: 0, y: size.height },
   ];
-  const [first, second, more] = world.network?.sides ?? [];
+  const [first, second, third] = world.network?.sides ?? [];
   const line =
-    first !== undefined && second !== undefined && more === undefined
+    first !== undefined && second !== undefined && third === undefined
       ? findCutLine(world, first.members, center, axes)
       : null;
   if (line === null)

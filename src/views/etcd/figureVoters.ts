@@ -57,10 +57,10 @@ export function layoutVoters(
   // The path always has six corners so that it can be animated. The corners of non-voters collapse
   // onto the axis.
   const getOutlinePath = (isIncluded: (seat: Seat) => boolean) => {
-    const corner = (seat: Seat, down: number) =>
+    const formatCorner = (seat: Seat, down: number) =>
       `${roundToTenth(isIncluded(seat) ? seat.x : top.x)} ${roundToTenth((isIncluded(seat) ? seat.y : left.y) + down * r)}`;
-    const corners = [top, right].map((seat) => corner(seat, 0));
-    return `M${[...corners, ...[right, bottom, left].map((seat) => corner(seat, 2.15)), corner(left, 0)].join('L')}Z`;
+    const corners = [top, right].map((seat) => formatCorner(seat, 0));
+    return `M${[...corners, ...[right, bottom, left].map((seat) => formatCorner(seat, 2.15)), formatCorner(left, 0)].join('L')}Z`;
   };
   const voterCount = seats.filter(isVoter).length;
   const formatQuorum = (n: number) => texts.figure.of(Math.floor(n / 2) + 1, n);

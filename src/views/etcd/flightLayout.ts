@@ -85,7 +85,7 @@ export function layoutFlights(
   getPosition: (entity: string) => Point | null,
   now: number,
   line: CutLine | null,
-  still: boolean,
+  reducedMotion: boolean,
   /** Labels already placed, which message labels must not cover. */
   existingLabels: readonly TextMark[],
 ): { readonly marks: readonly FlightMark[]; readonly crowds: readonly CrowdMark[] } {
@@ -100,13 +100,13 @@ export function layoutFlights(
     return entry;
   };
   for (const flight of flights) getEdge(flight).count += 1;
-  const drawn: FlightView[] = [];
+  const drawnFlights: FlightView[] = [];
   const marks: FlightMark[] = [];
   for (const flight of flights) {
     const { edge, count } = getEdge(flight);
     if (edge === null || count > MAX_FLIGHTS_PER_EDGE) continue;
-    drawn.push(flight);
-    marks.push(layoutFlight(flight, edge, now, still));
+    drawnFlights.push(flight);
+    marks.push(layoutFlight(flight, edge, now, reducedMotion));
   }
   const crowds: CrowdMark[] = [];
   for (const [id, { edge, count }] of edges) {
@@ -120,7 +120,9 @@ export function layoutFlights(
   }
   if (marks.length > MAX_INDIVIDUAL_FLIGHTS) return { marks, crowds };
   return {
-    marks: still ? withNumbers(marks, drawn) : withLabels(marks, drawn, existingLabels),
+    marks: reducedMotion
+      ? withNumbers(marks, drawnFlights)
+      : withLabels(marks, drawnFlights, existingLabels),
     crowds,
   };
 }
@@ -167,7 +169,7 @@ function layoutFlight(
   flight: FlightView,
   { route, cutAt }: Edge,
   now: number,
-  still: boolean,
+  reducedMotion: boolean,
 ): FlightMark {
   const { dropped, sentAt, dueAt } = flight;
   const elapsedFraction = Math.min(1, Math.max(0, (now - sentAt) / Math.max(1, dueAt - sentAt)));
@@ -178,7 +180,7 @@ function layoutFlight(
   const progress =
     dropped !== null
       ? stop
-      : still
+      : reducedMotion
         ? REDUCED_MOTION_PROGRESS * (cutAt ?? 1)
         : getProgress(elapsedFraction, cutAt);
   const at = getPointOnRoute(route, progress);

@@ -279,7 +279,7 @@ function findConflictIndexes(members: readonly MemberView[], from: number): numb
       if (index >= from) terms.set(index, (terms.get(index) ?? new Set()).add(term));
     }
   }
-  return [...terms].filter(([, seen]) => seen.size > 1).map(([index]) => index);
+  return [...terms].filter(([, indexTerms]) => indexTerms.size > 1).map(([index]) => index);
 }
 
 /**

@@ -209,15 +209,15 @@ function buildClientRows(
 ): readonly ClientRow[] {
   const rows = new Map<string, ClientRow>();
   for (const watch of watches) {
-    const before = rows.get(watch.client);
+    const previousRow = rows.get(watch.client);
     rows.set(watch.client, {
       client: watch.client,
       latestWatch: watch,
       received: new Map([
-        ...(before?.received ?? getReadValues(watch.client, clients, writes)),
+        ...(previousRow?.received ?? getReadValues(watch.client, clients, writes)),
         ...watch.receivedRevisions.map((revision, i) => [revision, watch.values[i] ?? ''] as const),
       ]),
-      error: watch.error !== '' || watch.delivered > 0 ? watch.error : (before?.error ?? ''),
+      error: watch.error !== '' || watch.delivered > 0 ? watch.error : (previousRow?.error ?? ''),
     });
   }
   return [...rows.values()];
@@ -408,12 +408,12 @@ function layoutRevisionFlights(
     },
     line: null,
     trailLength: 120,
-    still: reducedMotion,
+    reducedMotion,
     isNarrow: geometry.isNarrow,
     getTermLabel: () => null,
     okLabel: '',
     getLabel: ({ id }) => ends.get(id)?.[2] ?? null,
-    writtenAt({ from, type }) {
+    getLabelFraction({ from, type }) {
       const [id = ''] = from.split(' ');
       const [start, end] = ends.get(id) ?? [];
       const low = Math.max(start?.y ?? 0, end?.y ?? 0);

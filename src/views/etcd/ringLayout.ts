@@ -59,7 +59,7 @@ export interface RingInput {
   readonly selection: string | null;
   readonly differing: ReadonlySet<string>;
   readonly texts: RaftTexts;
-  readonly still: boolean;
+  readonly reducedMotion: boolean;
   /** True if heartbeats are too frequent to see, so they are drawn as a steady bar. */
   readonly isSteady?: boolean;
 }
@@ -69,7 +69,7 @@ const MIN_HEIGHT = 300;
 const MIN_WIDTH_FOR_CLIENTS = 640;
 
 export function layoutRing(input: RingInput): RingMarks {
-  const { world, now, width, selection, differing, texts, still, isSteady = false } = input;
+  const { world, now, width, selection, differing, texts, reducedMotion, isSteady = false } = input;
   const compact = width < 480;
   const { height, axes } = getRingSize(input);
   const withClients = width >= MIN_WIDTH_FOR_CLIENTS && world.clients.length > 0;
@@ -98,7 +98,7 @@ export function layoutRing(input: RingInput): RingMarks {
   const clientPositions = new Map(
     clients.map((client): [string, Point] => [client.id, { x: client.x + 6, y: client.y }]),
   );
-  const ground = layoutBackground(world, { width, height }, center, axes, texts);
+  const background = layoutBackground(world, { width, height }, center, axes, texts);
   const getPosition = (entity: string) =>
     positions.get(entity) ?? clientPositions.get(entity) ?? null;
   const members = world.members
@@ -122,17 +122,17 @@ export function layoutRing(input: RingInput): RingMarks {
     drawnFlights,
     getPosition,
     now,
-    ground.line,
-    still,
+    background.line,
+    reducedMotion,
     memberLabels,
   );
   return {
     width,
     height,
     background:
-      ground.scissors !== null && overlapsLabels(ground.scissors, memberLabels)
-        ? { ...ground, scissors: null }
-        : ground,
+      background.scissors !== null && overlapsLabels(background.scissors, memberLabels)
+        ? { ...background, scissors: null }
+        : background,
     links: layoutLinks(world, positions, isSteady),
     members,
     flights: marks,
@@ -223,10 +223,10 @@ function layoutClients(
   differing: ReadonlySet<string>,
   getMaxChars: (y: number) => number,
 ): ClientMark[] {
-  const shown = clients.slice(0, 4);
-  const step = Math.min(92, (height - 40) / Math.max(1, shown.length));
-  const top = height / 2 - rise - ((shown.length - 1) * step) / 2;
-  return shown.map((client, i) => {
+  const visibleClients = clients.slice(0, 4);
+  const step = Math.min(92, (height - 40) / Math.max(1, visibleClients.length));
+  const top = height / 2 - rise - ((visibleClients.length - 1) * step) / 2;
+  return visibleClients.map((client, i) => {
     const newest = client.operations.at(-1);
     const y = top + i * step;
     const maxChars = getMaxChars(y);

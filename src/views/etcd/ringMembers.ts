@@ -179,9 +179,9 @@ export function overlapsLabels(at: Point, labels: MemberMark['labels']): boolean
 export function moveCellsOffLabels(
   member: MemberMark,
   _i: number,
-  all: readonly MemberMark[],
+  members: readonly MemberMark[],
 ): MemberMark {
-  const labels = all.flatMap((other) => (other === member ? [] : other.labels));
+  const labels = members.flatMap((other) => (other === member ? [] : other.labels));
   if (!member.cells.some(({ x, y }) => overlapsLabels({ x: x + CELL_WIDTH / 2, y: y + 9 }, labels)))
     return member;
   const y = member.y + MEMBER_RADIUS + TIMER_ARC_OFFSET + (member.ballots.length > 0 ? 22 : 6);
@@ -291,15 +291,15 @@ function getQuorumCheckArc(member: MemberView, at: Point, now: number): string {
 function layoutBallots(member: MemberView, at: Point): MemberMark['ballots'] {
   if (member.role !== 'candidate' && member.role !== 'precandidate') return [];
   return member.ballots.map(({ from, granted, because }, i) => {
-    const place = getPointAtAngle(
+    const position = getPointAtAngle(
       at,
       MEMBER_RADIUS + QUORUM_ARC_OFFSET + 6,
       180 + (i - (member.ballots.length - 1) / 2) * 26,
     );
     return {
       id: from,
-      x: place.x,
-      y: place.y,
+      x: position.x,
+      y: position.y,
       granted,
       title: `${from} ${granted ? '✓' : '✕'} ${because}`.trim(),
     };

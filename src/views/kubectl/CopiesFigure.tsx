@@ -215,14 +215,14 @@ function buildStoredMarks(context: LayoutContext, kind: string): Mark[] {
       target: { entity: `stored-${field}`, label },
     };
   });
-  const is = { entity: view.id, label: labels.stored(name) };
+  const storedTarget = { entity: view.id, label: labels.stored(name) };
   return [
     {
       ...area,
       key: 'stored',
       className: 'card accent',
       layer: 'stored',
-      target: is,
+      target: storedTarget,
       texts: layoutTitle(context, name, 'strong own'),
     },
     ...rows,

@@ -126,13 +126,13 @@ export function layoutHeartbeats(
     const lane = height
       ? area(0, y, width, height)
       : area(left, y + (pitch + nameHeight - laneHeight) / 2, width - left, laneHeight);
-    return draw(lane).map((item) => ({ ...item, layer: item.layer || layer }));
+    return draw(lane).map((rowMark) => ({ ...rowMark, layer: rowMark.layer || layer }));
   });
   const axis = nodes.length > 0 ? layoutAxis(ctx, span, step, top - 4) : [];
   return {
     width,
     height: getYBelow(rows),
-    marks: [...axis, ...marks].map((item): Mark => ({ timeSpan: LATE_SPAN, ...item })),
+    marks: [...axis, ...marks].map((rowMark): Mark => ({ timeSpan: LATE_SPAN, ...rowMark })),
   };
 }
 
@@ -143,7 +143,7 @@ function layoutAxis(ctx: LayoutContext, span: number, step: number, y: number): 
     { length: Math.ceil(span / tickStep) },
     (_, i) => view.since + i * tickStep,
   );
-  const watcher = [markText(labels.controller, 0, y / 2, small, 'quiet')];
+  const controllerLabel = [markText(labels.controller, 0, y / 2, small, 'quiet')];
   return [
     line('axis', area(left, y, width - left, 0)),
     ...ticks.flatMap((tick) => [
@@ -160,7 +160,7 @@ function layoutAxis(ctx: LayoutContext, span: number, step: number, y: number): 
             'plain',
             area(0, 0, left - 8, y),
             labels.controllerHint,
-            watcher,
+            controllerLabel,
             `controllers/${view.manager}`,
           ),
         ]),
@@ -170,11 +170,14 @@ function layoutAxis(ctx: LayoutContext, span: number, step: number, y: number): 
 function buildRows(ctx: LayoutContext): StripRow[] {
   const { view, labels } = ctx;
   if (view.zones.length === 0) return [createRemarkRow(ctx, 'beats', 'empty', ...labels.empty)];
-  const [off] = view.disabled;
-  const outage = view.manager === '' ? labels.noManager : off && labels.switchedOff(off);
+  const [disabledController] = view.disabled;
+  const outage =
+    view.manager === ''
+      ? labels.noManager
+      : disabledController && labels.switchedOff(disabledController);
   const timedNode = view.zones
     .flatMap(({ nodes }) => nodes)
-    .find((item) => item.silentSince !== null);
+    .find((node) => node.silentSince !== null);
   return [
     ...(outage
       ? [createRemarkRow(ctx, 'zones', 'outage', outage, labels.timersRestart, 'strong no')]
@@ -337,8 +340,8 @@ function buildNodeRows(ctx: LayoutContext, node: NodeStrip, isTimed: boolean): S
       'baseline',
     ),
     mark(`${id} beats`, 'plain', { ...lane, width: timeToX(now) - lane.x }, labels.beats),
-    ...(show.has('grace') ? node.intervals : []).flatMap((item) =>
-      layoutIntervalBar(ctx, lane, id, item, getBarStyle(ctx, item)),
+    ...(show.has('grace') ? node.intervals : []).flatMap((interval) =>
+      layoutIntervalBar(ctx, lane, id, interval, getBarStyle(ctx, interval)),
     ),
     ...beats.map((time, i) =>
       line(
@@ -350,8 +353,8 @@ function buildNodeRows(ctx: LayoutContext, node: NodeStrip, isTimed: boolean): S
   ];
   const drawTaintLane = (lane: Area) => [
     layoutRowTitle(ctx, lane, `taints ${id}`, 'taint', labels.taint),
-    ...node.taints.flatMap((item) => {
-      const shortTaints = item.state
+    ...node.taints.flatMap((taintInterval) => {
+      const shortTaints = taintInterval.state
         .replaceAll(/node\.(cloudprovider\.)?kubernetes\.io\//g, '')
         .split(' ');
       const [first = ''] = shortTaints;
@@ -360,8 +363,8 @@ function buildNodeRows(ctx: LayoutContext, node: NodeStrip, isTimed: boolean): S
         first,
         first.replace(/.*:/, ''),
       ];
-      const explanation = `${item.state.replaceAll(' ', ', ')}. ${labels.taint}`;
-      return layoutIntervalBar(ctx, lane, id, item, {
+      const explanation = `${taintInterval.state.replaceAll(' ', ', ')}. ${labels.taint}`;
+      return layoutIntervalBar(ctx, lane, id, taintInterval, {
         className: 'card',
         names,
         explanation,
@@ -395,11 +398,11 @@ function getBarStyle(
   { state, from, to, allowed = 0 }: (NodeStrip | PodStrip)['intervals'][number],
 ): BarStyle {
   if (state !== 'grace' && state !== 'toleration') {
-    const [[className, ink], [explanation = '', ...names]] = [
+    const [[className, textClass], [explanation = '', ...names]] = [
       STATE_CLASSES[state],
       labels.states[state],
     ];
-    return { className, textClass: ink, explanation, names };
+    return { className, textClass, explanation, names };
   }
   const time = labels.seconds(allowed);
   const [name, explanation] = labels[state](time);
@@ -423,28 +426,28 @@ function buildPodRows(
 ): StripRow[] {
   const { labels, show, now, type, small, timeToX } = ctx;
   const isStateful = pod.owner === 'StatefulSet';
-  function layoutPodEnd(lane: Area, key: string, time: number, runs = false): Mark[] {
+  function layoutPodEnd(lane: Area, key: string, time: number, isRunning = false): Mark[] {
     if (time > now) return [];
-    const [text, explanation] = runs ? labels.stillRunning : labels.ended;
+    const [text, explanation] = isRunning ? labels.stillRunning : labels.ended;
     const at = { ...lane, x: timeToX(time), width: ctx.width - timeToX(time) };
     const markTexts = fitMarkText([text], [type, small], at.width - 6, {
       x: 6,
       y: at.height / 2,
-      className: runs ? 'strong no' : 'quiet',
+      className: isRunning ? 'strong no' : 'quiet',
     });
     return [mark(`${key} end`, 'plain', at, explanation, markTexts)];
   }
-  const layoutPodLifetime = (lane: Area, key: string, item: PodStrip, explanation: string) => [
+  const layoutPodLifetime = (lane: Area, key: string, podStrip: PodStrip, explanation: string) => [
     // A replacement with the same name has taken over the entity ID.
     layoutRowTitle(
       ctx,
       lane,
       key,
-      item.key.replace(/.*\//, ''),
+      podStrip.key.replace(/.*\//, ''),
       explanation,
-      item === pod && replacement?.key === pod.key ? key : `pod/${item.key}`,
+      podStrip === pod && replacement?.key === pod.key ? key : `pod/${podStrip.key}`,
     ),
-    ...item.intervals.flatMap(({ allowed, ...interval }) => {
+    ...podStrip.intervals.flatMap(({ allowed, ...interval }) => {
       const shownInterval =
         allowed === undefined
           ? interval
@@ -453,13 +456,15 @@ function buildPodRows(
             : { ...interval, state: 'unready' as const };
       const style = getBarStyle(ctx, shownInterval);
       const staleReadyLabels =
-        item === pod && isSilent && shownInterval.state === 'ready' ? [labels.countsAsReady] : [];
+        podStrip === pod && isSilent && shownInterval.state === 'ready'
+          ? [labels.countsAsReady]
+          : [];
       return layoutIntervalBar(ctx, lane, key, shownInterval, {
         ...style,
         names: [...staleReadyLabels, ...style.names],
       });
     }),
-    ...layoutPodEnd(lane, key, item.intervals.at(-1)?.to ?? Infinity, item.runs),
+    ...layoutPodEnd(lane, key, podStrip.intervals.at(-1)?.to ?? Infinity, podStrip.runs),
   ];
   const podRow: StripRow = {
     layer: isStateful ? 'stateful' : 'pods',

@@ -1,7 +1,7 @@
 /** Texts of the heartbeats figure. */
 
 /** Pairs a label with the explanation shown when it is clicked. */
-function pair(text: string, explanation: string) {
+function labelWithHint(text: string, explanation: string) {
   return [text, explanation] as const;
 }
 
@@ -14,7 +14,7 @@ function createTimeFormatter(minute: string, second: string) {
 }
 
 const en = {
-  empty: pair(
+  empty: labelWithHint(
     'The node controller has not heard of any node.',
     'A node appears here when its kubelet has registered it and a controller-manager runs.',
   ),
@@ -31,14 +31,14 @@ const en = {
   replacedAfter: (time: string) => `pod replaced after ${time}`,
   stopwatch: (node: string) => `Counted from the last sign of life that arrived from ${node}.`,
   grace: (time: string) =>
-    pair(
+    labelWithHint(
       `grace period: ${time}`,
       `A node may be silent for ${time}: --node-monitor-grace-period, or --node-startup-grace-period before its first report.`,
     ),
   monitorPeriod: (time: string) =>
     ` The controller looks every ${time}, hence the gaps at the ends.`,
   toleration: (time: string) =>
-    pair(
+    labelWithHint(
       `tolerates it for ${time}`,
       `The pod may stay ${time} under the taint: its tolerationSeconds. If the taint goes before that, it is not evicted.`,
     ),
@@ -74,27 +74,30 @@ const en = {
   pod: (owner: string): string =>
     owner ? `a pod on this node, owned by a ${owner}.` : 'a pod on this node, without an owner.',
   replacement: (node: string) =>
-    pair(
+    labelWithHint(
       node ? `new pod on ${node}` : 'new pod, no node yet',
       'Pods never move. This is the next one that the same owner made.',
     ),
-  nameTaken: pair(
+  nameTaken: labelWithHint(
     'no new pod: the name is taken',
     'A StatefulSet has at most one pod of each name. The old one has to be gone first.',
   ),
   cutShort: (waited: number, time: string) => `${waited} of ${time}`,
-  ended: pair('over', 'The pod was removed, or its programs have ended for good.'),
-  stillRunning: pair(
+  ended: labelWithHint('over', 'The pod was removed, or its programs have ended for good.'),
+  stillRunning: labelWithHint(
     'still runs!',
     'It has gone from the API server, but its kubelet has not heard that. A namesake may run beside it.',
   ),
   countsAsReady: 'counts as ready',
-  replacementQuestion: pair('a new pod?', 'Guess first; then it is drawn here.'),
-  noReplacement: pair('no new pod', 'No owner has made another in its place.'),
+  replacementQuestion: labelWithHint('a new pod?', 'Guess first; then it is drawn here.'),
+  noReplacement: labelWithHint('no new pod', 'No owner has made another in its place.'),
   morePods: (count: number) =>
-    pair(`+ ${count} more on this node`, 'Click the node’s name to see up to 30 of its pods.'),
+    labelWithHint(
+      `+ ${count} more on this node`,
+      'Click the node’s name to see up to 30 of its pods.',
+    ),
   moreNodes: (count: number, down: number) =>
-    pair(
+    labelWithHint(
       `+ ${count} more, ${down} of them not ready`,
       'Nodes in trouble are drawn first. Choose any other in the toolbar to see it here.',
     ),
@@ -105,23 +108,23 @@ const en = {
   zoneRule:
     'FullDisruption: no node is ready. PartialDisruption: at least three are not, and their share has reached --unhealthy-zone-threshold.',
   holds: {
-    allDown: pair(
+    allDown: labelWithHint(
       'Nothing is evicted: no node at all is ready.',
       'Then the fault is more likely its own connection. It even takes its NoExecute taints back.',
     ),
-    small: pair(
+    small: labelWithHint(
       'No further node loses its pods: too much of a small zone is down.',
       'Up to --large-cluster-size-threshold nodes the rate is 0 then. Taints that are there already stay.',
     ),
-    slow: pair(
+    slow: labelWithHint(
       'Eviction is slowed: too much of this zone is down.',
       'In a large zone --secondary-node-eviction-rate holds then.',
     ),
-    noRate: pair(
+    noRate: labelWithHint(
       'No further node loses its pods: the rate is set to 0.',
       'See --node-eviction-rate and --secondary-node-eviction-rate.',
     ),
-    turns: pair(
+    turns: labelWithHint(
       'Nodes wait for their turn to get NoExecute.',
       '--node-eviction-rate keeps all their pods from moving at once.',
     ),
@@ -138,7 +141,7 @@ const en = {
 export type HeartbeatsTexts = typeof en;
 
 const ko: HeartbeatsTexts = {
-  empty: pair(
+  empty: labelWithHint(
     '노드 컨트롤러가 아는 노드가 없어요.',
     'kubelet이 노드를 등록하고 controller-manager가 돌면 여기에 나타나요.',
   ),
@@ -154,13 +157,13 @@ const ko: HeartbeatsTexts = {
   replacedAfter: (time) => `${time} 만에 파드 대체`,
   stopwatch: (node) => `${node}에서 마지막 생존 신호가 온 때부터 쟀어요.`,
   grace: (time) =>
-    pair(
+    labelWithHint(
       `유예 시간 ${time}`,
       `노드는 ${time}까지 조용해도 돼요. --node-monitor-grace-period이고, 첫 보고 전에는 --node-startup-grace-period예요.`,
     ),
   monitorPeriod: (time) => ` 컨트롤러가 ${time}마다 확인해서 양 끝에 틈이 생겨요.`,
   toleration: (time) =>
-    pair(
+    labelWithHint(
       `${time} 동안 견딤`,
       `파드는 taint를 ${time} 동안 견뎌요(tolerationSeconds). 그 전에 taint가 사라지면 축출되지 않아요.`,
     ),
@@ -194,27 +197,27 @@ const ko: HeartbeatsTexts = {
   taint: 'NoSchedule은 새 파드를 막고, NoExecute는 있던 파드도 내보내요.',
   pod: (owner) => `이 노드의 파드예요. ${owner ? `소유자: ${owner}.` : '소유자는 없어요.'}`,
   replacement: (node) =>
-    pair(
+    labelWithHint(
       node ? `${node}에 새 파드` : '새 파드, 아직 노드 없음',
       '파드는 옮겨 가지 않아요. 같은 소유자가 그다음에 만든 파드예요.',
     ),
-  nameTaken: pair(
+  nameTaken: labelWithHint(
     '새 파드 없음: 이름이 사용 중',
     '스테이트풀셋에는 이름마다 파드가 하나뿐이에요. 옛 파드가 먼저 사라져야 해요.',
   ),
   cutShort: (waited, time) => `${time} 중 ${waited}초`,
-  ended: pair('끝남', '파드가 치워졌거나 프로그램이 완전히 끝났어요.'),
-  stillRunning: pair(
+  ended: labelWithHint('끝남', '파드가 치워졌거나 프로그램이 완전히 끝났어요.'),
+  stillRunning: labelWithHint(
     '아직 돌아요!',
     'API 서버에서는 사라졌지만 kubelet은 그 소식을 못 들었어요. 같은 이름의 파드와 함께 돌 수 있어요.',
   ),
   countsAsReady: '준비된 것으로 봄',
-  replacementQuestion: pair('새 파드?', '먼저 맞혀 보세요. 답은 여기에 그려져요.'),
-  noReplacement: pair('새 파드 없음', '대신할 파드를 만든 소유자가 없어요.'),
+  replacementQuestion: labelWithHint('새 파드?', '먼저 맞혀 보세요. 답은 여기에 그려져요.'),
+  noReplacement: labelWithHint('새 파드 없음', '대신할 파드를 만든 소유자가 없어요.'),
   morePods: (count) =>
-    pair(`+ 이 노드에 ${count}개 더`, '노드 이름을 누르면 파드를 30개까지 볼 수 있어요.'),
+    labelWithHint(`+ 이 노드에 ${count}개 더`, '노드 이름을 누르면 파드를 30개까지 볼 수 있어요.'),
   moreNodes: (count, down) =>
-    pair(
+    labelWithHint(
       `+ 노드 ${count}개 더, 그중 ${down}개는 준비 안 됨`,
       '문제가 있는 노드부터 그려요. 다른 노드는 도구 막대에서 고르면 나와요.',
     ),
@@ -225,23 +228,23 @@ const ko: HeartbeatsTexts = {
   zoneRule:
     'FullDisruption은 준비된 노드가 없을 때, PartialDisruption은 준비 안 된 노드가 셋 이상이고 비율이 --unhealthy-zone-threshold에 닿을 때예요.',
   holds: {
-    allDown: pair(
+    allDown: labelWithHint(
       '아무것도 축출하지 않아요. 준비된 노드가 하나도 없어요.',
       '이럴 때는 자기 연결이 문제일 가능성이 더 커요. 붙였던 NoExecute도 거둬요.',
     ),
-    small: pair(
+    small: labelWithHint(
       '노드를 더 비우지 않아요. 작은 존에서 너무 많이 멈췄어요.',
       '노드 수가 --large-cluster-size-threshold 이하면 속도가 0이 돼요. 이미 붙은 taint는 남아요.',
     ),
-    slow: pair(
+    slow: labelWithHint(
       '축출을 늦춰요. 이 존에서 너무 많이 멈췄어요.',
       '큰 존에서는 이때 --secondary-node-eviction-rate를 따라요.',
     ),
-    noRate: pair(
+    noRate: labelWithHint(
       '노드를 더 비우지 않아요. 속도가 0으로 설정됐어요.',
       '--node-eviction-rate와 --secondary-node-eviction-rate를 보세요.',
     ),
-    turns: pair(
+    turns: labelWithHint(
       '노드들이 NoExecute를 받을 차례를 기다려요.',
       '--node-eviction-rate가 파드가 한꺼번에 몰리는 것을 막아요.',
     ),

@@ -98,8 +98,8 @@ function formatLinkQuality(
   texts: NetworkTexts,
   isRaw: boolean,
 ): string {
-  const formatBoth = (print: (link: LinkView) => string) =>
-    [...new Set(links.map(print))].join(' / ');
+  const formatBoth = (format: (link: LinkView) => string) =>
+    [...new Set(links.map(format))].join(' / ');
   const { jitter, loss, duplicate } = texts.quality;
   return [
     `${jitter} ${formatBoth((link) => formatMillis(link.jitter))}`,

@@ -260,14 +260,14 @@ interface MarkKeysProps {
  * group, and Enter cuts.
  */
 function useMarkKeys({ svg, members, cutting, onCutting, onCut, onSelect }: MarkKeysProps) {
-  const current = useRef<string | null>(null);
+  const focusedId = useRef<string | null>(null);
   const isCutting = cutting !== null;
   const wasCutting = useRef(false);
 
   // After each render, exactly one mark is reachable with Tab.
   useEffect(() => {
     const focusable = queryMarks(svg.current, isCutting);
-    const tabStop = focusable.find(({ dataset }) => dataset.entity === current.current);
+    const tabStop = focusable.find(({ dataset }) => dataset.entity === focusedId.current);
     makeTabStop(queryMarks(svg.current, false), tabStop ?? focusable[0]);
   });
 
@@ -299,7 +299,7 @@ function useMarkKeys({ svg, members, cutting, onCutting, onCut, onSelect }: Mark
 
   function moveTo(next: SVGGElement | null): void {
     if (next === null) return;
-    current.current = next.dataset.entity ?? null;
+    focusedId.current = next.dataset.entity ?? null;
     makeTabStop(queryMarks(svg.current, false), next);
     next.focus();
   }
@@ -322,8 +322,8 @@ function useMarkKeys({ svg, members, cutting, onCutting, onCut, onSelect }: Mark
   function onClick({ target }: { readonly target: EventTarget }): void {
     const mark = target instanceof Element ? target.closest<SVGGElement>('g[data-entity]') : null;
     if (mark === null || isCutting) return;
-    current.current = mark.dataset.entity ?? null;
-    onSelect(current.current);
+    focusedId.current = mark.dataset.entity ?? null;
+    onSelect(focusedId.current);
   }
 
   return { onKeyDown, onClick };

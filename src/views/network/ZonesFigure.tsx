@@ -126,8 +126,8 @@ function layoutZones(input: SheetInput): Mark[] {
       return [
         buildZoneMark(context, zone, frame),
         ...(i === 0 ? [] : buildBorderMarks(context, zone, frame)),
-        ...zone.components.filter(isDrawn).map((part, n) =>
-          buildComponentMark(context, part, {
+        ...zone.components.filter(isDrawn).map((component, n) =>
+          buildComponentMark(context, component, {
             ...inside,
             y: frame.y + geometry.title + n * geometry.part,
             height: geometry.part - geometry.edge / 2,
@@ -204,13 +204,13 @@ function buildSummaryMarks({ view, labels, geometry, show, isNarrow }: LayoutCon
     key: 'counted' | 'real',
     layer: string,
     className: string,
-    counts: (pod: ZonePod) => boolean,
+    isCounted: (pod: ZonePod) => boolean,
   ): Mark {
     const [name = '', brief = '', label = ''] = labels[key];
     const numbers = names
       .map(
-        (item) =>
-          `${includedPods.filter((pod) => pod.workload === item && counts(pod)).length} ${item}`,
+        (workloadName) =>
+          `${includedPods.filter((pod) => pod.workload === workloadName && isCounted(pod)).length} ${workloadName}`,
       )
       .join(', ');
     return {
@@ -303,7 +303,10 @@ function buildBorderMarks(
   frame: Area,
 ): Mark[] {
   const gap = { ...frame, x: frame.x - geometry.gap, width: geometry.gap };
-  const is = { entity: `border-${name}`, label: isCutFromPrevious ? labels.cut : labels.link };
+  const borderTarget = {
+    entity: `border-${name}`,
+    label: isCutFromPrevious ? labels.cut : labels.link,
+  };
   const linkLine = {
     ...gap,
     y: gap.y + geometry.title + geometry.part * 1.4,
@@ -324,7 +327,7 @@ function buildBorderMarks(
       key: `border ${name} ${isCutFromPrevious}`,
       className: 'plain',
       layer: '',
-      target: is,
+      target: borderTarget,
       texts: isCutFromPrevious ? [cross] : [],
     },
   ];
@@ -344,21 +347,21 @@ function buildComponentMark(
   actual: ZoneComponent,
   area: Area,
 ): Mark {
-  const part = show.has('clock') ? actual : { ...actual, state: getBelievedState(actual) };
-  const [long, short, explanation] = labels.states[part.state];
-  const isActive = part.state === 'leads' || part.state === 'works';
-  const isHealthy = isActive || ['follows', 'serves', 'standsBy'].includes(part.state);
+  const component = show.has('clock') ? actual : { ...actual, state: getBelievedState(actual) };
+  const [long, short, explanation] = labels.states[component.state];
+  const isActive = component.state === 'leads' || component.state === 'works';
+  const isHealthy = isActive || ['follows', 'serves', 'standsBy'].includes(component.state);
   return {
     ...area,
-    key: part.id,
-    className: isActive ? 'edited accent' : part.state === 'stopped' ? 'vacant' : 'card',
+    key: component.id,
+    className: isActive ? 'edited accent' : component.state === 'stopped' ? 'vacant' : 'card',
     layer: 'parts',
-    target: { entity: part.id, label: `${part.name} ${explanation}` },
+    target: { entity: component.id, label: `${component.name} ${explanation}` },
     texts: layoutNameAndState(
       area,
       geometry.edge,
       geometry.sizes.slice(1),
-      [labels.parts[part.kind], ''],
+      [labels.parts[component.kind], ''],
       [isNarrow ? [short] : [long, short], isActive ? 'strong own' : isHealthy ? 'quiet' : 'no'],
     ),
   };
@@ -445,7 +448,11 @@ function buildPodMarks(
         [statusLabel, `${statusLabel.slice(0, 9)}…`, `${statusLabel.slice(0, 4)}…`],
         geometry.sizes.slice(isNarrow ? 1 : 2),
         stored?.isEnding && !isDimmed ? 'no' : 'quiet',
-      ).map((item) => ({ ...item, x: item.x + lower.x - area.x, y: item.y + lower.y - area.y })),
+      ).map((textMark) => ({
+        ...textMark,
+        x: textMark.x + lower.x - area.x,
+        y: textMark.y + lower.y - area.y,
+      })),
     },
     {
       ...body,

@@ -92,8 +92,14 @@ export function layoutNetwork(input: CanvasInput): NetworkMarks {
   });
   // A new partition replaces the old one, so the background is drawn undivided until it is applied.
   const visibleWorld = groups === null ? world : { ...world, network: null };
-  const ground = layoutBackground(visibleWorld, { width, height }, center, axes, raftTexts[lang]);
-  return { width, height, ground, members, links: layoutLinks(input, members, center) };
+  const background = layoutBackground(
+    visibleWorld,
+    { width, height },
+    center,
+    axes,
+    raftTexts[lang],
+  );
+  return { width, height, ground: background, members, links: layoutLinks(input, members, center) };
 }
 
 function getMemberSide(world: NetworkWorld, name: string): string {

@@ -64,12 +64,12 @@ export interface ZonePod {
 export function buildZonesView(objects: ObjectSource): ZonesView {
   const views = [...objects.values()];
   const getViews = <K extends ViewObject['kind']>(kind: K) =>
-    views.filter((item): item is Extract<ViewObject, { kind: K }> => item.kind === kind);
+    views.filter((view): view is Extract<ViewObject, { kind: K }> => view.kind === kind);
   const [network] = getViews('network');
   const cuts = new Set(network?.cuts.flatMap(({ from, to }) => [`${from} ${to}`, `${to} ${from}`]));
-  const canReach = (item: string, other: string) => !cuts.has(`${item} ${other}`);
+  const canReach = (host: string, other: string) => !cuts.has(`${host} ${other}`);
   const arePartitioned = (hosts: readonly string[], others: readonly string[]) =>
-    others.length > 0 && hosts.every((item) => others.every((other) => !canReach(item, other)));
+    others.length > 0 && hosts.every((host) => others.every((other) => !canReach(host, other)));
 
   const voters = getViews('member').filter(({ membership }) => membership === 'voter');
   const runningVoters = voters.filter(({ status }) => status === 'running');
@@ -85,15 +85,16 @@ export function buildZonesView(objects: ObjectSource): ZonesView {
       leader !== undefined &&
       runningVoters.some((item) => canReach(name, item.name) && canReach(item.name, leader.name)),
   );
-  function getComponentState(item: ComponentView): ZoneComponent['state'] {
-    if (item.status !== 'running') return item.status;
-    if (item.kind === 'apiserver') return servers.includes(item) ? 'serves' : 'cannotWrite';
-    if (item.kind === 'member') {
-      if (item.role === 'leader') return item === leader ? 'leads' : 'alone';
-      return leader !== undefined && item.lead === leader.name ? 'follows' : 'leaderless';
+  function getComponentState(component: ComponentView): ZoneComponent['state'] {
+    if (component.status !== 'running') return component.status;
+    if (component.kind === 'apiserver')
+      return servers.includes(component) ? 'serves' : 'cannotWrite';
+    if (component.kind === 'member') {
+      if (component.role === 'leader') return component === leader ? 'leads' : 'alone';
+      return leader !== undefined && component.lead === leader.name ? 'follows' : 'leaderless';
     }
-    if (!item.isLeading) return 'standsBy';
-    return servers.some(({ name }) => canReach(name, item.name)) ? 'works' : 'alone';
+    if (!component.isLeading) return 'standsBy';
+    return servers.some(({ name }) => canReach(name, component.name)) ? 'works' : 'alone';
   }
   const components = COMPONENT_KINDS.flatMap((kind) => getViews(kind)).map(
     (item): ZoneComponent => ({
@@ -109,7 +110,7 @@ export function buildZonesView(objects: ObjectSource): ZonesView {
     isReady: getViews('node').some((item) => item.name === name && item.isReady),
   }));
 
-  const running = getViews('kubelet').flatMap(({ name: node, pods }) =>
+  const runningPods = getViews('kubelet').flatMap(({ name: node, pods }) =>
     pods
       .filter((pod) => pod.containers.some((item) => item.isRunning))
       .map(({ id }) => ({ id, node })),
@@ -117,17 +118,20 @@ export function buildZonesView(objects: ObjectSource): ZonesView {
   const storedPods = getViews('pod').toSorted((a, b) =>
     a.createdAt + a.id < b.createdAt + b.id ? -1 : 1,
   );
-  const isSame = (item: (typeof running)[number]) => (other: typeof item) =>
-    item.id === other.id && item.node === other.node;
-  const findWorkload = (id = '') => getViews('workload').find((item) => item.id === id);
-  function toZonePod({ id, node }: (typeof running)[number], storedPod: PodView | null): ZonePod {
+  const isSamePod = (pod: (typeof runningPods)[number]) => (other: typeof pod) =>
+    pod.id === other.id && pod.node === other.node;
+  const findWorkload = (id = '') => getViews('workload').find((workload) => workload.id === id);
+  function toZonePod(
+    { id, node }: (typeof runningPods)[number],
+    storedPod: PodView | null,
+  ): ZonePod {
     const deployment = findWorkload(findWorkload(storedPod?.owner)?.owner);
     const statefulSet = /^statefulset\/.*\/(.*)/.exec(storedPod?.owner ?? '')?.[1];
     return {
       id,
       name: id.slice(id.lastIndexOf('/') + 1),
       node,
-      isRunning: running.some(isSame({ id, node })),
+      isRunning: runningPods.some(isSamePod({ id, node })),
       stored: storedPod,
       workload: deployment?.name ?? statefulSet ?? '',
       isStateful: statefulSet !== undefined,
@@ -154,8 +158,8 @@ export function buildZonesView(objects: ObjectSource): ZonesView {
     })),
     pods: [
       ...storedPods.map((item) => toZonePod(item, item)),
-      ...running
-        .filter((item) => !storedPods.some(isSame(item)))
+      ...runningPods
+        .filter((item) => !storedPods.some(isSamePod(item)))
         .map((item) => toZonePod(item, null)),
     ],
   };

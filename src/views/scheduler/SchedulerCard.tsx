@@ -104,7 +104,7 @@ function LazyDetails({ title, children }: { title: string; children: ReactNode }
 
 function CycleChart({ scheduler: { id, status, cycle } }: { scheduler: SchedulerView }) {
   const lang = useOrreryState(({ view }) => view.lang);
-  const isStill = useIsPaused();
+  const isPaused = useIsPaused();
   const chart = useChart(id, `${status} ${cycle?.phase}`);
   // None of its transitions can be fired manually.
   return (
@@ -113,7 +113,7 @@ function CycleChart({ scheduler: { id, status, cycle } }: { scheduler: Scheduler
         startsExpanded
         chart={chart}
         lang={lang}
-        isPaused={isStill}
+        isPaused={isPaused}
         onFire={() => {}}
       />
     )

@@ -137,7 +137,7 @@ export function ScoringForm({ target, profile, preview }: FormProps) {
 
 type ExpressionValidation = ExpressionError | 'sound' | 'awaited' | 'unfetched';
 
-const fetchCel = lazyImport(() => import('../../sim/scheduler/framework/cel'));
+const loadCel = lazyImport(() => import('../../sim/scheduler/framework/cel'));
 
 /** Lazy-loads the CEL compiler, and retries on each keystroke if loading failed. */
 function useExpressionValidation(source: string): ExpressionValidation {
@@ -145,7 +145,7 @@ function useExpressionValidation(source: string): ExpressionValidation {
     typeof import('../../sim/scheduler/framework/cel') | 'awaited' | 'unfetched'
   >('awaited');
   useEffect(() => {
-    fetchCel().then(setLibrary, () => source !== '' && setLibrary('unfetched'));
+    loadCel().then(setLibrary, () => source !== '' && setLibrary('unfetched'));
   }, [source]);
   if (source === '') return 'sound';
   const result = typeof library === 'string' ? library : library.compileScoreExpression(source);

@@ -88,7 +88,8 @@ export function layoutDisks({ set, rows }: DisksView, canvas: DiskCanvas) {
   if (names.length <= 1)
     return { marks: layoutPodSequence(set, rows, canvas), height: canvas.height };
   const gap = width * (isCramped(canvas) ? 0.036 : 0.045);
-  const getColumnShare = (name: Column) => (name !== 'nodes' ? 1 : isCramped(canvas) ? 0.78 : 0.6);
+  const getColumnShare = (column: Column) =>
+    column !== 'nodes' ? 1 : isCramped(canvas) ? 0.78 : 0.6;
   const sum = (columnNames: readonly Column[]) =>
     columnNames.reduce((total, item) => total + getColumnShare(item), 0);
   const unit = (width - 4 - gap * (names.length - 1)) / sum(names);
@@ -126,9 +127,9 @@ export function layoutDisks({ set, rows }: DisksView, canvas: DiskCanvas) {
       ...layoutRow(row, y, grid).map((item) => ({ ...item, key: `${row.key} ${item.key}` })),
     );
     y += getRowDepth(row) * pitch;
-    for (const createNote of notes[i] ?? []) {
-      marks.push({ ...createNote, y: y - pitch * 0.1 });
-      y += createNote.height;
+    for (const note of notes[i] ?? []) {
+      marks.push({ ...note, y: y - pitch * 0.1 });
+      y += note.height;
     }
   }
   return { marks, height: y };
@@ -174,7 +175,7 @@ function layoutPodSequence(
       : layoutPlaceholder('pods', claims, at, large);
     return [
       ...(i > 0 ? createArrowMarks(shaft, `after ${key}`, 'pods', [0, 1]) : []),
-      ...podMarks.map((item) => ({ ...item, key: `${key} ${item.key}` })),
+      ...podMarks.map((podMark) => ({ ...podMark, key: `${key} ${podMark.key}` })),
     ];
   });
   if (set === null) return pods;
@@ -304,11 +305,12 @@ function layoutItem(
   const facts = isCramped(canvas)
     ? [status, ...age]
     : [!news && estimateMarkTextWidth(joined, type * 0.85) > available ? status : joined];
-  const holding = isDeleted(diskItem)
+  const releaseTexts = isDeleted(diskItem)
     ? diskItem.holds.map((hold) => describeRelease(hold, labels))
     : [];
   const isReplacementPod = hasAge && show.has('heir');
-  const tone = isQuestion || holding.length > 0 || (isReplacementPod && isDisk) ? 'strong own' : '';
+  const tone =
+    isQuestion || releaseTexts.length > 0 || (isReplacementPod && isDisk) ? 'strong own' : '';
   // The stylesheet rounds a disk's corners by half of its lid.
   const lid = isDisk ? (type < 18 ? 10 : 18) : 0;
   const step = type * (isCramped(canvas) ? 1.12 : 1.3);
@@ -345,7 +347,7 @@ function layoutItem(
       className,
       column,
       at,
-      isQuestion ? labels.guess : holding.join(' ') || explainDiskItem(diskItem, labels),
+      isQuestion ? labels.guess : releaseTexts.join(' ') || explainDiskItem(diskItem, labels),
       markTexts,
     ),
     ...(isDisk

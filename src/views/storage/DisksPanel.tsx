@@ -28,13 +28,13 @@ export default function DisksPanel({ instant, size, side, variant }: PanelProps)
   const show = new Set(
     useOrreryState((state) => getLessonLayers(state, 'disks')) ?? sheets.panelLayers,
   );
-  const selected = useOrreryState(({ selection }) =>
+  const selectedId = useOrreryState(({ selection }) =>
     selection?.kind === 'entity' ? selection.id : '',
   );
-  const [clicked, setClicked] = useState('');
-  const [pinned, setPinned] = useState('');
+  const [clickedId, setClickedId] = useState('');
+  const [pinnedRowKey, setPinnedRowKey] = useState('');
   const [search, setSearch] = useState('');
-  useEffect(() => setClicked(selected), [selected]);
+  useEffect(() => setClickedId(selectedId), [selectedId]);
   const view = useDisks(side);
   const labels = diskTexts[lang];
   if (view === undefined) return <div data-busy />;
@@ -52,17 +52,20 @@ export default function DisksPanel({ instant, size, side, variant }: PanelProps)
   const layout = layoutAtSize(
     [20, 18, 16].find((type) => width >= 46 * type && layoutAtSize(type).height <= height) ?? 14,
   );
-  const marks = highlightMarks(layout.marks, clicked);
-  const findRow = (entity: string) => rows.find((item) => rowHasItem(item, getObjectId(entity)));
+  const marks = highlightMarks(layout.marks, clickedId);
+  const findRow = (entity: string) =>
+    rows.find((candidate) => rowHasItem(candidate, getObjectId(entity)));
   // Do not fall back to another row if the pinned one is gone: a second Delete would hit the wrong
   // object.
   const row =
-    findRow(clicked) ??
-    (pinned ? rows.find(({ key }) => key === pinned) : (rows.find(isTroubled) ?? rows[0]));
+    findRow(clickedId) ??
+    (pinnedRowKey
+      ? rows.find(({ key }) => key === pinnedRowKey)
+      : (rows.find(isTroubled) ?? rows[0]));
   const rowNeedingVolume = row?.remedy ? row : rows.find(({ remedy }) => remedy);
-  function pick(entity: string | null): void {
-    setClicked(entity ?? '');
-    setPinned(findRow(entity ?? '')?.key ?? pinned);
+  function handleSelect(entity: string | null): void {
+    setClickedId(entity ?? '');
+    setPinnedRowKey(findRow(entity ?? '')?.key ?? pinnedRowKey);
     if (entity && instant.objects.get(entity)) select(store, { kind: 'entity', id: entity });
   }
   return (
@@ -86,15 +89,15 @@ export default function DisksPanel({ instant, size, side, variant }: PanelProps)
           marks={{ width, height: layout.height, marks }}
           draw={drawMarks}
           scale={1}
-          onSelect={pick}
+          onSelect={handleSelect}
         />
       </div>
       {side === 'own' && (
-        <footer onClickCapture={() => setPinned(row?.key ?? pinned)}>
+        <footer onClickCapture={() => setPinnedRowKey(row?.key ?? pinnedRowKey)}>
           <code>{row?.key.replace(/^default\//, '')}</code>
           {(['pods', 'claims', 'volumes'] as const).map((column) => {
             const items = row?.[column] ?? [];
-            const item = items.find(({ id }) => id === clicked) ?? items[0];
+            const item = items.find(({ id }) => id === clickedId) ?? items[0];
             return (
               <ActionButton
                 key={column}
@@ -110,7 +113,7 @@ export default function DisksPanel({ instant, size, side, variant }: PanelProps)
         </footer>
       )}
       <p aria-live="polite">
-        {marks.find(({ target }) => target?.entity === clicked)?.target?.label ??
+        {marks.find(({ target }) => target?.entity === clickedId)?.target?.label ??
           (show.has('guards') && labels.hint)}
       </p>
     </div>
@@ -191,7 +194,7 @@ export function DiskExplanation({ id }: { readonly id: string }) {
 /** Shown when the "Why 0/3?" explanation ends at this claim. */
 export function AddVolume({ id }: { readonly id: string }) {
   const labels = diskTexts[useOrreryState(({ view }) => view.lang)];
-  const row = useDisks('own')?.rows.find((item) => rowHasItem(item, id));
+  const row = useDisks('own')?.rows.find((candidate) => rowHasItem(candidate, id));
   if (row?.claims[0] === undefined) return null;
   return (
     <p className="why-disk">
@@ -260,7 +263,7 @@ export function createDeleteAction(diskItem: DiskItem | undefined): Action | nul
 /** Returns undefined while the query is pending. */
 function useDisks(side: BranchSide): DisksView | null | undefined {
   const views = usePanelQuery('figureViews', { figure: 'disks' }, side);
-  return views && (views.map(([, item]) => item).find((item) => item.kind === 'disks') ?? null);
+  return views && (views.map(([, view]) => view).find((view) => view.kind === 'disks') ?? null);
 }
 
 /** The keys of finalizers, notes and placeholders end with their object's ID. */

@@ -71,14 +71,14 @@ export default function StatechartFigure({
     },
     [status, onFire],
   );
-  const ofEdge = useCallback(
+  const getEdgeTransition = useCallback(
     (edge: string) => (marks === null ? null : findEdgeTransition(marks, status, edge)),
     [marks, status],
   );
   const handlers = useChartInteraction(svg, {
     onSelect: setSelected,
     onFire: fire,
-    getEdgeTransition: ofEdge,
+    getEdgeTransition,
   });
   return (
     <figure

@@ -427,17 +427,17 @@ function buildLoopEdge(loop: TransitionBundle, box: Box): EdgeMark {
 }
 
 /** The transitions are listed above the arrow, and "any state" below it. */
-function buildAnyStateEdge(stub: TransitionBundle, box: Box): EdgeMark {
+function buildAnyStateEdge(anyStateEdge: TransitionBundle, box: Box): EdgeMark {
   const y = box.y + box.height / 2;
-  const x = box.x - measureAnyStateEdge(stub);
+  const x = box.x - measureAnyStateEdge(anyStateEdge);
   return {
-    id: stub.id,
+    id: anyStateEdge.id,
     points: [
       { x, y },
       { x: box.x, y },
     ],
     anyStateLabel: { x, y: y + LABEL_LINE_HEIGHT - 2 },
-    lines: layoutLabelLines(stub, x, y - 3 - stub.height),
+    lines: layoutLabelLines(anyStateEdge, x, y - 3 - anyStateEdge.height),
   };
 }
 

@@ -88,11 +88,11 @@ export function measureChart(
     const group = transitions.filter((transition) => getBundleId(transition) === id);
     const lines = group.map((transition): LabelLine => {
       const hasReason = showsReason && transition === last;
-      const because = hasReason
+      const reasonRowWidths = hasReason
         ? wrapReason(chart.last?.because ?? '').map(measureReasonWidth)
         : [];
       const { event, guard } = transition;
-      return { id: transition.id, event, guard: guard?.name ?? '', reasonRowWidths: because };
+      return { id: transition.id, event, guard: guard?.name ?? '', reasonRowWidths };
     });
     const { source = '', target = '' } = group[0] ?? {};
     const hasInlineGuards = inlinesGuards && lines.filter(({ guard }) => guard !== '').length > 1;

@@ -44,7 +44,7 @@ const lab = createScenario({
 });
 
 const SCENARIO_BY_TARGET: Readonly<Record<string, Scenario>> = {
-  lab: lab,
+  lab,
   kubernetes,
   cloud: createScenario({ nodes: 2, cloud: {} }),
 };

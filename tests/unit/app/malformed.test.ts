@@ -12,9 +12,9 @@ import { diagnose, findPod, listPods } from '../../../src/explain/pending/diagno
 import { createMirror } from '../../../src/features/classroom/stateSync';
 import {
   handsSchema,
-  leadSchema,
   parseWindowMessage,
   readTabJson,
+  savedClassSchema,
 } from '../../../src/features/classroom/windowMessages';
 import { readWindowRole } from '../../../src/features/classroom/windowRole';
 import { resolveLink } from '../../../src/features/share/resolveLink';
@@ -228,7 +228,7 @@ describe('files', () => {
       const found = [
         theme,
         lang,
-        readTabJson(leadSchema, 'led'),
+        readTabJson(savedClassSchema, 'led'),
         readTabJson(handsSchema, 'hands'),
       ];
       return found.some((item) => item !== null);

@@ -72,7 +72,7 @@ describe('a branch created by the presenter', () => {
       selection: null,
       differing: new Set(),
       texts: raftTexts.en,
-      still: true,
+      reducedMotion: true,
     });
     const [top, next] = members;
     expect(next?.labels).toHaveLength(1);

@@ -39,7 +39,7 @@ const parsed = readDocument({
 });
 if (!('scenario' in parsed)) throw new Error(JSON.stringify(parsed.findings));
 const initialScheduler = schedulerModule.bootstrap(parsed.scenario.cluster, 1, [])[0]
-  ?.state as SchedulerState; // the scheduler is the only entity created
+  ?.state as SchedulerState; // The scheduler is the only entity created.
 
 let randomCount = 0;
 function nextRandomInteger(max: number): number {

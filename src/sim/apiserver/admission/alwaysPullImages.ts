@@ -49,6 +49,6 @@ export const alwaysPullImages: AdmissionPlugin<Pod> = {
 };
 
 function hasNewImage({ object, before }: AdmissionAttributes<Pod>): boolean {
-  const old = before === null ? [] : getAllContainers(before.spec).map(({ image }) => image);
-  return getAllContainers(object.spec).some(({ image }) => !old.includes(image));
+  const oldImages = before === null ? [] : getAllContainers(before.spec).map(({ image }) => image);
+  return getAllContainers(object.spec).some(({ image }) => !oldImages.includes(image));
 }

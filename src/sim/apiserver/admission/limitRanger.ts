@@ -99,23 +99,23 @@ function checkLimit(
       const rule = `${end} ${name} usage per ${type} is ${bound}`;
       if (amounts[order[0]][name] === undefined) return `${rule}.  No ${order[0]} is specified`;
       const side = end === 'minimum' ? -1 : 1;
-      const violating = order.find(
+      const violatingType = order.find(
         (amountType) =>
           side * (toMilliValue(amounts[amountType][name] ?? bound) - toMilliValue(bound)) > 0,
       );
-      return violating === undefined
+      return violatingType === undefined
         ? []
-        : `${rule}, but ${violating} is ${amounts[violating][name]}`;
+        : `${rule}, but ${violatingType} is ${amounts[violatingType][name]}`;
     };
   const checkRatio = ([name, bound]: [string, string]) => {
     const rule = `${name} max limit to request ratio per ${type} is ${bound}, but`;
-    const size = (amountType: Amount) => toMilliValue(amounts[amountType][name]);
+    const getMilliAmount = (amountType: Amount) => toMilliValue(amounts[amountType][name]);
     const missingType = (['request', 'limit'] as const).find(
-      (amountType) => size(amountType) === 0,
+      (amountType) => getMilliAmount(amountType) === 0,
     );
     if (missingType !== undefined)
       return `${rule} no ${missingType} is specified or ${missingType} is 0`;
-    const ratio = size('limit') / size('request');
+    const ratio = getMilliAmount('limit') / getMilliAmount('request');
     return ratio * 1000 > toMilliValue(bound)
       ? `${rule} provided ratio is ${ratio.toFixed(6)}`
       : [];

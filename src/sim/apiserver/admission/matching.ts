@@ -41,8 +41,8 @@ function matchesResource(
     rule.scope !== (kind.isNamespaced ? 'Cluster' : 'Namespaced') &&
     includesOrWildcard(rule.operations, operation) &&
     (!rule.resourceNames?.length || rule.resourceNames.includes(name)) &&
-    rule.resources?.some((item) => {
-      const [resource = '', sub = ''] = item.split('/');
+    rule.resources?.some((pattern) => {
+      const [resource = '', sub = ''] = pattern.split('/');
       return (
         includesOrWildcard([resource], kind.resource) && includesOrWildcard([sub], subresource)
       );
@@ -63,7 +63,7 @@ export function matchesRules(
     return (
       matchPolicy !== 'Exact' &&
       listServedKinds(attributes).some(
-        (item) => item.prefix === kind.prefix && matchesGroupVersion(rule, item),
+        (servedKind) => servedKind.prefix === kind.prefix && matchesGroupVersion(rule, servedKind),
       )
     );
   });
@@ -75,7 +75,9 @@ export function matchesSelectors(
 ) {
   const { ctx, inFlight, kind, subresource, object, before } = attributes;
   if (
-    ![object, before].some((item) => item && selectorMatches(objectSelector, item.metadata?.labels))
+    ![object, before].some(
+      (candidate) => candidate && selectorMatches(objectSelector, candidate.metadata?.labels),
+    )
   )
     return false;
   const isNamespaceKind = kind.kind === 'Namespace';

@@ -55,8 +55,10 @@ export const nodeRestriction: AdmissionPlugin = {
   },
 };
 
-function checkOwnName(what: string, node: string, name: string): string {
-  return name === node ? '' : `can only access ${what} with the same name as the requesting node`;
+function checkOwnName(objectLabel: string, node: string, name: string): string {
+  return name === node
+    ? ''
+    : `can only access ${objectLabel} with the same name as the requesting node`;
 }
 
 const OWN_PODS_PHRASE = 'pods with spec.nodeName set to itself';
@@ -95,8 +97,8 @@ function checkMirrorPod(node: string, pod: Pod): string {
     return `pod does not have "${MIRROR_POD_ANNOTATION}" annotation, ${nodeLabel} can only create mirror pods`;
   if (pod.spec.nodeName !== node) return `${nodeLabel} can only create ${OWN_PODS_PHRASE}`;
   const [owner, second] = pod.metadata.ownerReferences ?? [];
-  const ownerError = (what: string) =>
-    `${nodeLabel} can only create pods with ${what} owner reference set to itself`;
+  const ownerError = (qualifier: string) =>
+    `${nodeLabel} can only create pods with ${qualifier} owner reference set to itself`;
   if (second !== undefined) return ownerError('a single');
   if (owner?.apiVersion !== 'v1' || owner.kind !== 'Node' || owner.name !== node)
     return ownerError('an');
@@ -145,9 +147,9 @@ export function listApiObjectReferences(spec: PodSpec): string[] {
     ),
   ];
   const fields = holders.flatMap((holder) => Object.keys(holder as object));
-  return API_OBJECT_REFERENCES.filter(([field]) => fields.some((item) => field.test(item))).map(
-    ([, what]) => what,
-  );
+  return API_OBJECT_REFERENCES.filter(([pattern]) =>
+    fields.some((fieldName) => pattern.test(fieldName)),
+  ).map(([, resource]) => resource);
 }
 
 function checkNodeWrite(node: string, { name, object, before }: AdmissionAttributes): string {
@@ -159,7 +161,7 @@ function checkNodeWrite(node: string, { name, object, before }: AdmissionAttribu
     .sort()
     .join(', ');
   if (before === null) return labels && `${notAllowedPrefix} set the following labels: ${labels}`;
-  const differs = (select: (item: Node) => unknown) =>
+  const differs = (select: (nodeObject: Node) => unknown) =>
     !isSameJson(select(object as Node) ?? [], select(before as Node) ?? []);
   if (differs(({ spec }) => spec?.taints)) return `${notAllowedPrefix} modify taints`;
   if (differs(({ metadata }) => metadata.ownerReferences))
@@ -180,8 +182,8 @@ function checkClaimWrite(
   { subresource, object, before }: AdmissionAttributes,
 ): string {
   if (subresource !== 'status') return 'may only update PVC status';
-  const [current, old] = [object, before].map((item) => {
-    const { metadata, spec, status } = item as PersistentVolumeClaim;
+  const [current, old] = [object, before].map((claim) => {
+    const { metadata, spec, status } = claim as PersistentVolumeClaim;
     return [
       { ...metadata, resourceVersion: '', managedFields: [] },
       spec,

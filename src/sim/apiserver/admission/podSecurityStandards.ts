@@ -27,12 +27,16 @@ export function findViolations(
     containers: getAllContainers(spec),
     minor,
   };
-  const stricter =
+  const restrictedChecks =
     standard.level === 'baseline' ? [] : RESTRICTED_CHECKS.filter(({ since }) => since <= minor);
   const isWindows = minor >= 25 && pod.spec.os?.name === 'windows';
   const checks = [
-    ...BASELINE_CHECKS.filter((check) => !stricter.some(({ replaces }) => replaces === check)),
-    ...stricter.filter(({ isLinuxOnly }) => !(isLinuxOnly && isWindows)).map(({ check }) => check),
+    ...BASELINE_CHECKS.filter(
+      (check) => !restrictedChecks.some(({ replaces }) => replaces === check),
+    ),
+    ...restrictedChecks
+      .filter(({ isLinuxOnly }) => !(isLinuxOnly && isWindows))
+      .map(({ check }) => check),
   ];
   return checks.map((check) => check(pod)).filter(([, detail]) => detail !== '');
 }
@@ -121,8 +125,8 @@ function findOffenders(
 ) {
   const toValues = (result: CheckResult) => (result ? [result].flat().map(String) : []);
   const podValues = toValues(podContext && check(podContext));
-  const containerValues = containers.map((item) =>
-    toValues(check(item.securityContext ?? {}, item)),
+  const containerValues = containers.map((container) =>
+    toValues(check(container.securityContext ?? {}, container)),
   );
   const names = containers.filter((_, i) => containerValues[i]?.length).map(({ name }) => name);
   const offenders = joinNonEmpty(
@@ -175,7 +179,7 @@ const BASELINE_CAPABILITIES =
 
 function describeExtraCapabilities(pod: CheckedPod, allowed: RegExp): string {
   const { offenders, values } = findOffenders(pod, ({ capabilities }) =>
-    capabilities?.add?.filter((item) => !allowed.test(item)),
+    capabilities?.add?.filter((capability) => !allowed.test(capability)),
   );
   return (
     offenders &&
@@ -216,7 +220,7 @@ function checkVolumeTypes({ spec: { volumes = [] } }: CheckedPod): Violation {
   const getRestrictedTypes = (volume: object) =>
     Object.keys(volume).filter((field) => !ALLOWED_VOLUME_FIELDS.test(field));
   const names = volumes
-    .filter((item) => getRestrictedTypes(item).length > 0)
+    .filter((volume) => getRestrictedTypes(volume).length > 0)
     .map(({ name }) => String(name));
   const types = formatNamedList(
     'restricted volume type',
@@ -252,7 +256,7 @@ function checkProbeHosts(pod: CheckedPod): Violation {
     ] as Handler[];
     return (
       pod.minor >= 34 &&
-      handlers.flatMap((item) => item?.httpGet?.host || item?.tcpSocket?.host || [])
+      handlers.flatMap((handler) => handler?.httpGet?.host || handler?.tcpSocket?.host || [])
     );
   });
   const reason = 'probe or lifecycle host';
@@ -292,7 +296,7 @@ function checkSeLinux(pod: CheckedPod): Violation {
       pod.spec.securityContext,
     );
   const { offenders } = findByFields('type', 'user', 'role');
-  const what = joinNonEmpty(
+  const details = joinNonEmpty(
     '; ',
     formatNamedList('type', findByFields('type').values),
     findByFields('user').offenders && 'user may not be set',
@@ -300,7 +304,7 @@ function checkSeLinux(pod: CheckedPod): Violation {
   );
   return [
     'seLinuxOptions',
-    offenders && `${offenders} set forbidden securityContext.seLinuxOptions: ${what}`,
+    offenders && `${offenders} set forbidden securityContext.seLinuxOptions: ${details}`,
   ];
 }
 

@@ -55,10 +55,10 @@ function resolvePriority(attributes: AdmissionAttributes, pod: Pod): AdmissionDe
   if (name !== '' && priorityClass === undefined)
     return forbid(attributes, `no PriorityClass with name ${name} was found`);
   const { value = 0, preemptionPolicy = 'PreemptLowerPriority' } = priorityClass ?? {};
-  const rejectExplicitValue = (what: string, computed: number | string) =>
+  const rejectExplicitValue = (fieldDescription: string, computed: number | string) =>
     forbid(
       attributes,
-      `the ${what} must not be provided in pod spec; priority admission controller computed ${computed} from the given PriorityClass name`,
+      `the ${fieldDescription} must not be provided in pod spec; priority admission controller computed ${computed} from the given PriorityClass name`,
     );
   if (specPriority !== undefined && specPriority !== value)
     return rejectExplicitValue(`integer value of priority (${specPriority})`, value);

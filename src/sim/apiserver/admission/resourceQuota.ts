@@ -52,12 +52,12 @@ export const resourceQuota: AdmissionPlugin<KubeObject | null, ChargeProgress> =
       else if (conflicts === MAX_CONFLICT_RETRIES) return { refused: response.body as Status };
       else conflicts += 1;
     }
-    const charged = chargeQuotas(
+    const chargedQuotas = chargeQuotas(
       attributes,
       listQuotas(attributes).filter(({ metadata }) => !done.includes(metadata.name)),
     );
-    if (typeof charged === 'string') return forbid(attributes, charged);
-    const [next] = charged;
+    if (typeof chargedQuotas === 'string') return forbid(attributes, chargedQuotas);
+    const [next] = chargedQuotas;
     if (next === undefined || isDryRun) return ALLOWED;
     // A server updates a namespace's quotas for one request at a time, so that it does not conflict
     // with itself.
@@ -104,10 +104,10 @@ function listQuotas({ ctx, namespace, response }: AdmissionAttributes): Resource
   if (response?.code !== 200) return cachedQuotas;
   const written = response.body as ResourceQuota;
   const { uid, resourceVersion } = written.metadata;
-  return cachedQuotas.map((item) =>
-    item.metadata.uid === uid && Number(item.metadata.resourceVersion) < Number(resourceVersion)
+  return cachedQuotas.map((quota) =>
+    quota.metadata.uid === uid && Number(quota.metadata.resourceVersion) < Number(resourceVersion)
       ? written
-      : item,
+      : quota,
   );
 }
 
@@ -134,7 +134,7 @@ function chargeQuotas(
     if (names.some((name) => quota.status?.used?.[name] === undefined))
       return `status unknown for quota: ${quota.metadata.name}, resources: ${names.join(',')}`;
   }
-  const charged: ResourceQuota[] = [];
+  const chargedQuotas: ResourceQuota[] = [];
   for (const quota of applicable) {
     const { hard = {}, used = {} } = quota.status ?? {};
     const requested = getUsageIncrease(attributes, quota, getResourceNames(quota));
@@ -147,9 +147,12 @@ function chargeQuotas(
     if (exceeded.length > 0)
       return `exceeded quota: ${quota.metadata.name}, requested: ${formatAmounts(requested)}, used: ${formatAmounts(used)}, limited: ${formatAmounts(hard)}`;
     if (sums.length > 0)
-      charged.push({ ...quota, status: { hard, used: { ...used, ...Object.fromEntries(sums) } } });
+      chargedQuotas.push({
+        ...quota,
+        status: { hard, used: { ...used, ...Object.fromEntries(sums) } },
+      });
   }
-  return charged;
+  return chargedQuotas;
 }
 
 /** Returns only increases. Decreases are released by the quota controller. */
@@ -159,9 +162,9 @@ function getUsageIncrease(
   names: readonly string[],
 ): ResourceList {
   const time = formatTimestamp(ctx.state.epoch, ctx.now);
-  const getUsage = (item: KubeObject | null) =>
-    item !== null && isInScope(quota, item)
-      ? getQuotaUsage(formatGroupResource(kind), item, time)
+  const getUsage = (version: KubeObject | null) =>
+    version !== null && isInScope(quota, version)
+      ? getQuotaUsage(formatGroupResource(kind), version, time)
       : {};
   const [current, old] = [getUsage(object), getUsage(before)];
   const changes = names.map(
@@ -174,16 +177,16 @@ function getUsageIncrease(
 function describeMissingRequests({ spec }: Pod, names: readonly string[]): string {
   if (Object.keys({ ...spec.resources?.requests, ...spec.resources?.limits }).length > 0) return '';
   const missing = names.flatMap((name) => {
-    const [, what, resource] = /^(?:(requests|limits)\.)?(cpu|memory)$/.exec(name) ?? [];
+    const [, amountType, resource] = /^(?:(requests|limits)\.)?(cpu|memory)$/.exec(name) ?? [];
     if (resource === undefined) return [];
     const unspecifiedContainers = getAllContainers(spec).filter(
       ({ resources }) =>
-        resources?.[what === 'limits' ? what : 'requests']?.[resource] === undefined,
+        resources?.[amountType === 'limits' ? amountType : 'requests']?.[resource] === undefined,
     );
     return unspecifiedContainers.length === 0
       ? []
       : `${name} for: ${unspecifiedContainers
-          .map((item) => item.name)
+          .map((container) => container.name)
           .sort()
           .join(',')}`;
   });

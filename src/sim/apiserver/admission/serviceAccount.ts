@@ -119,7 +119,7 @@ function limitSecretReferences(
     return '';
   const errorSuffix = `is not allowed because service account ${metadata.name} does not reference that`;
   const checkSecret = (subject: string, name: string | undefined) =>
-    name === undefined || secrets.some((item) => item.name === name)
+    name === undefined || secrets.some((reference) => reference.name === name)
       ? []
       : `${subject} secret.secretName="${name}" ${errorSuffix} secret`;
   const [first = ''] = [
@@ -136,16 +136,16 @@ function limitSecretReferences(
             (valueFrom as { secretKeyRef?: NameReference }).secretKeyRef?.name,
           ),
         ),
-        ...envFrom.flatMap((item) =>
+        ...envFrom.flatMap((reference) =>
           checkSecret(
             `${subject} envFrom referencing`,
-            (item as { secretRef?: NameReference }).secretRef?.name,
+            (reference as { secretRef?: NameReference }).secretRef?.name,
           ),
         ),
       ];
     }),
     ...((spec as SharedAccountFields).imagePullSecrets ?? []).flatMap(({ name }, i) =>
-      imagePullSecrets.some((item) => item.name === name)
+      imagePullSecrets.some((reference) => reference.name === name)
         ? []
         : `imagePullSecrets[${i}].name="${name}" ${errorSuffix} imagePullSecret`,
     ),
@@ -161,7 +161,7 @@ function mountToken(ctx: ApiServerContext, pod: Pod): Pod {
   const { volumes = [] } = pod.spec;
   const existingName = volumes
     .map(({ name }) => String(name))
-    .find((item) => item.startsWith(TOKEN_VOLUME_PREFIX));
+    .find((volumeName) => volumeName.startsWith(TOKEN_VOLUME_PREFIX));
   const name = existingName ?? generateRandomName(ctx, TOKEN_VOLUME_PREFIX);
   const mount = { name, readOnly: true, mountPath: TOKEN_MOUNT_PATH };
   const mounted = mapContainers(pod, (container) => {

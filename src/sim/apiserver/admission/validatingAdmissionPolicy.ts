@@ -186,8 +186,9 @@ function evaluateValidations(
   param: KubeObject | null,
   findings: Findings,
 ): PolicyFailure[] {
-  const met = evaluateMatchConditions(attributes, policy.spec.matchConditions, param);
-  if (met !== true) return met === false ? [] : [{ message: met, isError: true, index: 0 }];
+  const matchResult = evaluateMatchConditions(attributes, policy.spec.matchConditions, param);
+  if (matchResult !== true)
+    return matchResult === false ? [] : [{ message: matchResult, isError: true, index: 0 }];
   const { ctx, inFlight, kind } = attributes;
   const { named, validations, annotations } = getPolicyPrograms(policy);
   const activation = buildCelActivation(

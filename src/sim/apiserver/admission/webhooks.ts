@@ -50,9 +50,11 @@ function listWebhooks(
 function shouldCall(hook: ConfiguredWebhook, attributes: AdmissionAttributes): boolean | Status {
   if (!matchesRules(attributes, hook, hook.rules) || !matchesSelectors(attributes, hook))
     return false;
-  const met = evaluateMatchConditions(attributes, hook.matchConditions);
-  if (typeof met === 'boolean') return met;
-  return hook.failurePolicy === 'Fail' && forbiddenStatus(attributes.kind, attributes.name, met);
+  const matchResult = evaluateMatchConditions(attributes, hook.matchConditions);
+  if (typeof matchResult === 'boolean') return matchResult;
+  return (
+    hook.failurePolicy === 'Fail' && forbiddenStatus(attributes.kind, attributes.name, matchResult)
+  );
 }
 
 /** A call in progress, with the pods' scripted behavior at the time it was sent. */
@@ -132,10 +134,10 @@ function toAdmissionDecision(
   const { name, clientConfig, timeoutSeconds } = hook;
   if (error === '') {
     const { deny, warn } = conduct;
-    const denied = `admission webhook "${name}" denied the request: ${deny || 'Forbidden'}`;
+    const denialMessage = `admission webhook "${name}" denied the request: ${deny || 'Forbidden'}`;
     return {
       ...(warn && { warnings: [warn] }),
-      ...(deny !== undefined && { refused: createFailureStatus(403, 'Forbidden', denied) }),
+      ...(deny !== undefined && { refused: createFailureStatus(403, 'Forbidden', denialMessage) }),
     };
   }
   if (hook.failurePolicy === 'Ignore')
@@ -190,56 +192,62 @@ export const mutatingAdmissionWebhook: AdmissionPlugin<KubeObject | null, Mutati
     const outcome = toAdmissionDecision(memo.called, error, annotationKey);
     const patched =
       error === '' && !outcome.refused ? applyLabelPatch(attributes, conduct.labels) : null;
-    const round = withCurrentObject(memo, patched ?? object);
-    const ran = hook.reinvocationPolicy === 'IfNeeded' ? [...round.ran, hook] : round.ran;
-    const audited = {
+    const progress = withCurrentObject(memo, patched ?? object);
+    const ran = hook.reinvocationPolicy === 'IfNeeded' ? [...progress.ran, hook] : progress.ran;
+    const auditRecord = {
       configuration: hook.configuration,
       webhook: hook.name,
       mutated: patched !== null,
     };
     return {
       ...outcome,
-      annotations: { ...outcome.annotations, [annotationKey]: JSON.stringify(audited) },
+      annotations: { ...outcome.annotations, [annotationKey]: JSON.stringify(auditRecord) },
       ...(patched && { mutations: [{ by: hook.name, object: patched }], reinvokes: true }),
-      ...(!outcome.refused && callNext(attributes, { ...round, ran }, index + 1)),
+      ...(!outcome.refused && callNext(attributes, { ...progress, ran }, index + 1)),
     };
   },
 };
 
-function withCurrentObject(round: MutatingProgress, object: KubeObject | null): MutatingProgress {
+function withCurrentObject(
+  progress: MutatingProgress,
+  object: KubeObject | null,
+): MutatingProgress {
   return {
-    ...round,
+    ...progress,
     object,
-    outdated: isSameJson(round.object, object) ? round.outdated : round.ran,
+    outdated: isSameJson(progress.object, object) ? progress.outdated : progress.ran,
   };
 }
 
 function callNext(
   attributes: AdmissionAttributes,
-  round: MutatingProgress,
+  progress: MutatingProgress,
   from: number,
 ): AdmissionDecision<MutatingProgress> {
-  for (const [index, hook] of [...round.hooks.entries()].slice(from)) {
-    if (attributes.isReinvoked && !round.outdated.includes(hook)) continue;
-    const decision = shouldCall(hook, { ...attributes, object: round.object });
+  for (const [index, hook] of [...progress.hooks.entries()].slice(from)) {
+    if (attributes.isReinvoked && !progress.outdated.includes(hook)) continue;
+    const decision = shouldCall(hook, { ...attributes, object: progress.object });
     if (decision === false) continue;
     if (decision !== true) return { refused: decision };
     return {
-      memo: { ...round, called: callWebhook(attributes, hook, index) },
+      memo: { ...progress, called: callWebhook(attributes, hook, index) },
       waits: { behind: getWaiterId(attributes) },
     };
   }
-  return { memo: round };
+  return { memo: progress };
 }
 
 /** Returns null if nothing changes. */
 function applyLabelPatch(
   { object, kind, subresource }: AdmissionAttributes,
-  added: PendingCall['conduct']['labels'],
+  addedLabels: PendingCall['conduct']['labels'],
 ) {
-  if (object === null || added.every(([key, value]) => object.metadata?.labels?.[key] === value))
+  if (
+    object === null ||
+    addedLabels.every(([key, value]) => object.metadata?.labels?.[key] === value)
+  )
     return null;
-  const labels = { ...object.metadata?.labels, ...Object.fromEntries(added) };
+  const labels = { ...object.metadata?.labels, ...Object.fromEntries(addedLabels) };
   const patched = { ...object, metadata: { ...object.metadata, labels } };
   return subresource === '' ? kind.applyDefaults(patched) : patched;
 }

@@ -98,7 +98,7 @@ export function authenticateToken(
   token: string,
   targetAudiences: readonly string[],
 ): AuthenticationResult {
-  const tokenUser = ctx.state.options.tokens.find((item) => item.token === token);
+  const tokenUser = ctx.state.options.tokens.find((candidate) => candidate.token === token);
   if (tokenUser !== undefined && targetAudiences.includes(TOKEN_ISSUER)) {
     const { token: _, ...user } = tokenUser;
     return { ...authenticatedAs('token file', user), audiences: [TOKEN_ISSUER] };
@@ -116,7 +116,7 @@ export function authenticateToken(
     return reject('go-jose/go-jose: error in cryptographic primitive');
   // The signature is valid, so `createServiceAccountToken` wrote this payload.
   const claims = JSON.parse(atob(payload.replaceAll('-', '+').replaceAll('_', '/'))) as TokenClaims;
-  const audiences = claims.aud.filter((item) => targetAudiences.includes(item));
+  const audiences = claims.aud.filter((candidate) => targetAudiences.includes(candidate));
   if (audiences.length === 0)
     return reject(
       `token audiences ${formatGoStringList(claims.aud)} is invalid for the target audiences ${formatGoStringList(targetAudiences)}`,
@@ -129,7 +129,7 @@ export function authenticateToken(
 
 /** Formats a list as Go's %q does: `["a" "b"]`. */
 export function formatGoStringList(texts: readonly string[]): string {
-  return `[${texts.map((item) => JSON.stringify(item)).join(' ')}]`;
+  return `[${texts.map((text) => JSON.stringify(text)).join(' ')}]`;
 }
 
 /**
@@ -168,7 +168,7 @@ export function createServiceAccountToken(ctx: ApiServerContext, claims: TokenCl
 function encodeJwtSegment(value: object): string {
   const ascii = canonicalJson(value).replace(
     /[^ -~]/g,
-    (item) => `\\u${item.charCodeAt(0).toString(16).padStart(4, '0')}`,
+    (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
   return btoa(ascii).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }

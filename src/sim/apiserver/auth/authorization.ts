@@ -149,32 +149,32 @@ const AUTHENTICATION_GROUP = 'authentication.k8s.io';
  */
 export function impersonate(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
   const { headers = {}, path } = inFlight.request;
-  const impersonationHeaders = Object.keys(headers).filter((item) =>
-    item.startsWith('impersonate-'),
+  const impersonationHeaders = Object.keys(headers).filter((text) =>
+    text.startsWith('impersonate-'),
   );
   if (impersonationHeaders.length === 0) return { event: 'PASSED' };
   const { 'impersonate-user': name = '', 'impersonate-uid': uid = '' } = headers;
   const getHeaderValues = (header: string) => headers[header]?.split(', ') ?? [];
   const groups = getHeaderValues('impersonate-group');
   const extra = impersonationHeaders
-    .filter((item) => item.startsWith(IMPERSONATE_EXTRA_PREFIX))
+    .filter((text) => text.startsWith(IMPERSONATE_EXTRA_PREFIX))
     .map(
-      (item) =>
+      (text) =>
         [
-          item.slice(IMPERSONATE_EXTRA_PREFIX.length).replaceAll('%2f', '/'),
-          getHeaderValues(item),
+          text.slice(IMPERSONATE_EXTRA_PREFIX.length).replaceAll('%2f', '/'),
+          getHeaderValues(text),
         ] as const,
     );
   // `shown` is the reference as Go prints it.
   const parts = [
-    ...groups.map((item) => ({ resource: 'groups', name: item, shown: `{Group  ${item}    }` })),
+    ...groups.map((text) => ({ resource: 'groups', name: text, shown: `{Group  ${text}    }` })),
     ...extra.flatMap(([subresource, values]) =>
-      values.map((item) => ({
+      values.map((text) => ({
         group: AUTHENTICATION_GROUP,
         resource: 'userextras',
         subresource,
-        name: item,
-        shown: `{UserExtra  ${item}  ${AUTHENTICATION_GROUP}/v1  ${subresource}}`,
+        name: text,
+        shown: `{UserExtra  ${text}  ${AUTHENTICATION_GROUP}/v1  ${subresource}}`,
       })),
     ),
     ...(uid === ''
@@ -257,10 +257,10 @@ export function checkWritePrivileges(
   const escalationError = checkEscalation(cache, user, info, role.rules ?? []);
   if (escalationError !== '') return forbiddenStatus(kind, name, escalationError);
   // An aggregation rule could collect any permission.
-  const aggregates = [object, existing].some(
-    (item: Role | null) => item?.aggregationRule?.clusterRoleSelectors?.length,
+  const hasAggregationRule = [object, existing].some(
+    (version: Role | null) => version?.aggregationRule?.clusterRoleSelectors?.length,
   );
-  return aggregates && checkEscalation(cache, user, info, CLUSTER_ADMIN_RULES) !== ''
+  return hasAggregationRule && checkEscalation(cache, user, info, CLUSTER_ADMIN_RULES) !== ''
     ? forbiddenStatus(kind, name, 'must have cluster-admin privileges to use the aggregationRule')
     : null;
 }

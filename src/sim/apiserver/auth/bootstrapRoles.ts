@@ -46,8 +46,8 @@ export const BOOTSTRAP_POLICY: readonly (Role | RoleBinding)[] = [
   })),
   ...Object.entries(policy.bindings).map(([key, [role = '', ...subjectLines]]) => {
     const head = createBootstrapHeader('RoleBinding', key);
-    const subjects = subjectLines.map((item) => {
-      const [kind = '', name = '', namespace] = item.split(' ');
+    const subjects = subjectLines.map((subjectLine) => {
+      const [kind = '', name = '', namespace] = subjectLine.split(' ');
       return namespace === undefined
         ? { kind, apiGroup: RBAC_GROUP, name }
         : { kind, name, namespace };

@@ -131,7 +131,7 @@ function listPodDependencies(cache: WatchCache, pod: Pod): string[] {
   const { namespace = '', annotations } = pod.metadata;
   // A node creates mirror pods itself, and could reference anything that it wants to read.
   if (annotations?.['kubernetes.io/config.mirror'] !== undefined) return [];
-  const claimed = getPodClaims(pod).flatMap(({ key }) => [
+  const claimDependencies = getPodClaims(pod).flatMap(({ key }) => [
     `persistentvolumeclaims/${key}`,
     ...listRelatedObjects<PersistentVolume>(cache, getClaimIndexKey(key)).flatMap(
       ({ metadata, spec }) => [
@@ -141,7 +141,7 @@ function listPodDependencies(cache: WatchCache, pod: Pod): string[] {
     ),
   ]);
   const account = `serviceaccounts/${namespace}/${pod.spec.serviceAccountName ?? ''}`;
-  return [account, ...listConfigReferences(pod.spec, namespace), ...claimed];
+  return [account, ...listConfigReferences(pod.spec, namespace), ...claimDependencies];
 }
 
 /** Fields at any depth of a spec that refer to a ConfigMap or Secret that a kubelet needs. */

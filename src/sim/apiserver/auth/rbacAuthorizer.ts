@@ -21,17 +21,17 @@ export function authorizeRbac(
   user: UserInfo,
   attributes: AuthorizerAttributes,
 ): AuthorizerDecision {
-  const missing: string[] = [];
+  const missingRoleErrors: string[] = [];
   for (const [binding, indexKey] of iterateBindings(cache, user, attributes.namespace)) {
     const role = getBoundRole(cache, binding);
-    if (role === null) missing.push(formatMissingRole(binding));
+    if (role === null) missingRoleErrors.push(formatMissingRole(binding));
     else if (role.rules?.some((rule) => ruleAllows(rule, attributes)))
       return { mode: 'RBAC', isAllowed: true, reason: formatAllowReason(binding, indexKey) };
   }
   return {
     mode: 'RBAC',
     isAllowed: false,
-    reason: missing.length > 0 ? `RBAC: ${joinErrors(missing)}` : '',
+    reason: missingRoleErrors.length > 0 ? `RBAC: ${joinErrors(missingRoleErrors)}` : '',
   };
 }
 
@@ -68,7 +68,7 @@ function formatAllowReason(
 ): string {
   const { name, namespace = '' } = metadata;
   const subject = subjects?.find(
-    (item) => getSubjectIndexKey(namespace, item) === indexKey,
+    (candidate) => getSubjectIndexKey(namespace, candidate) === indexKey,
   ) as Subject; // the binding was found through this subject
   const subjectName =
     subject.kind === 'ServiceAccount'
@@ -93,7 +93,8 @@ export function ruleAllows(rule: PolicyRule, attributes: AuthorizerAttributes): 
   if (!includesOrWildcard(rule.verbs, verb)) return false;
   if (!attributes.isResource)
     return nonResourceURLs.some(
-      (item) => item === path || (item.endsWith('*') && path.startsWith(item.replace(/\*+$/, ''))),
+      (pattern) =>
+        pattern === path || (pattern.endsWith('*') && path.startsWith(pattern.replace(/\*+$/, ''))),
     );
   return (
     includesOrWildcard(rule.apiGroups, group) &&
@@ -112,8 +113,10 @@ export function ruleAllows(rule: PolicyRule, attributes: AuthorizerAttributes): 
 export function getUserRules(cache: WatchCache, user: UserInfo, namespace: string) {
   const bindings = [...iterateBindings(cache, user, namespace)].map(([binding]) => binding);
   return {
-    rules: bindings.flatMap((item) => getBoundRole(cache, item)?.rules ?? []),
-    errors: bindings.filter((item) => getBoundRole(cache, item) === null).map(formatMissingRole),
+    rules: bindings.flatMap((binding) => getBoundRole(cache, binding)?.rules ?? []),
+    errors: bindings
+      .filter((binding) => getBoundRole(cache, binding) === null)
+      .map(formatMissingRole),
   };
 }
 
@@ -203,7 +206,8 @@ export function checkEscalation(
     lines.add(`{${target}, Verbs:${formatGoStringList(verbs)}}`);
   if (lines.size === 0) return '';
   // This message names a missing role by the request's resource.
-  const missing = errors.map((item) => item.replace(/^\w+/, resource));
-  const unresolved = errors.length > 0 ? `; resolution errors: [${joinErrors(missing)}]` : '';
+  const missingRoleErrors = errors.map((error) => error.replace(/^\w+/, resource));
+  const unresolved =
+    errors.length > 0 ? `; resolution errors: [${joinErrors(missingRoleErrors)}]` : '';
   return `user ${JSON.stringify(user.name)} (groups=${formatGoStringList(user.groups)}) is attempting to grant RBAC permissions not currently held:\n${[...lines].sort().join('\n')}${unresolved}`;
 }

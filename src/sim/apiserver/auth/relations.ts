@@ -9,7 +9,7 @@ import type { WatchCache } from '../types';
  */
 
 type Relations = WatchCache['relations'];
-const NONE: readonly string[] = [];
+const NO_KEYS: readonly string[] = [];
 
 /**
  * A service account is indexed by its full user name. `scope` is the binding's namespace; '' =
@@ -31,16 +31,16 @@ export function getClaimIndexKey(claim: string): string {
 }
 
 function getIndexKeys(key: string, object: KubeObject | null): readonly string[] {
-  if (object === null) return NONE;
+  if (object === null) return NO_KEYS;
   if (key.startsWith('/registry/pods/')) {
     const node = (object as Partial<Pod>).spec?.nodeName;
-    return node ? [getNodeIndexKey(node)] : NONE;
+    return node ? [getNodeIndexKey(node)] : NO_KEYS;
   }
   if (key.startsWith('/registry/persistentvolumes/')) {
     const claim = (object as Partial<PersistentVolume>).spec?.claimRef;
-    return claim ? [getClaimIndexKey(`${claim.namespace}/${claim.name}`)] : NONE;
+    return claim ? [getClaimIndexKey(`${claim.namespace}/${claim.name}`)] : NO_KEYS;
   }
-  if (!/^\/registry\/(cluster)?rolebindings\//.test(key)) return NONE;
+  if (!/^\/registry\/(cluster)?rolebindings\//.test(key)) return NO_KEYS;
   const { subjects = [], metadata } = object as RoleBinding;
   return subjects.map((subject) => getSubjectIndexKey(metadata.namespace ?? '', subject));
 }
@@ -58,7 +58,7 @@ export function updateRelations(
   if (getIndexKeys(key, object).join('\0') === getIndexKeys(key, before).join('\0'))
     return relations;
   return relations
-    .withAll(getRelationEntries(key, before).map(([at]) => [at, null]))
+    .withAll(getRelationEntries(key, before).map(([entryKey]) => [entryKey, null]))
     .withAll(getRelationEntries(key, object));
 }
 

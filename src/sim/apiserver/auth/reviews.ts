@@ -323,8 +323,8 @@ function resolveBoundObject(
   const { namespace, name: account } = inFlight.info;
   const object = getCachedObject(ctx, kind, namespace, name);
   if (object === undefined) return rejectWith(notFoundStatus(kind, name));
-  const pod = kind === podKind ? (object as Pod).spec : null;
-  if (pod !== null && pod.serviceAccountName !== account)
+  const podSpec = kind === podKind ? (object as Pod).spec : null;
+  if (podSpec !== null && podSpec.serviceAccountName !== account)
     return rejectWith(
       badRequestStatus(
         `cannot bind token for serviceaccount "${account}" to pod running with different serviceaccount name.`,
@@ -334,11 +334,11 @@ function resolveBoundObject(
     const detail = `the UID in the bound object reference (${uid}) does not match the UID in record. The object might have been deleted and then recreated`;
     return rejectWith(conflictStatus({ ...kind, resource: type }, name, detail));
   }
-  const node = pod?.nodeName;
+  const nodeName = podSpec?.nodeName;
   return {
     [kind.singular]: { name, uid: object.metadata.uid },
-    ...(node && {
-      node: { name: node, uid: getCachedObject(ctx, nodeKind, '', node)?.metadata.uid },
+    ...(nodeName && {
+      node: { name: nodeName, uid: getCachedObject(ctx, nodeKind, '', nodeName)?.metadata.uid },
     }),
   };
 }

@@ -117,11 +117,11 @@ function formatValue(value: unknown): string {
 const RADIX: Readonly<Record<string, number>> = { d: 10, x: 16, X: 16, o: 8, b: 2 };
 
 function format(text: string, values: List): string {
-  let used = 0;
+  let usedCount = 0;
   return text.replace(/%(?:\.(\d\d?))?(.?)/g, (_, digits = '6', verb: string) => {
     if (verb === '%') return verb;
-    if (used >= values.length) throwCelError(`index ${used} out of range`);
-    const value = values[used++];
+    if (usedCount >= values.length) throwCelError(`index ${usedCount} out of range`);
+    const value = values[usedCount++];
     if (verb === 's') return join([typeof value === 'object' ? formatValue(value) : String(value)]);
     if (verb === 'f' && typeof value === 'number') return value.toFixed(Number(digits));
     if (!(verb in RADIX) || typeof value !== 'bigint') throwCelError('error during formatting');
@@ -286,10 +286,10 @@ function parseCidr(text: string): CIDR {
 }
 
 function formatIp({ bits }: IP): string {
-  const numbers = (pattern: RegExp) =>
+  const parseGroups = (pattern: RegExp) =>
     (bits.match(pattern) ?? []).map((group) => Number.parseInt(group, 2));
-  if (bits.length === 32) return numbers(/.{8}/g).join('.');
-  const text = numbers(/.{16}/g)
+  if (bits.length === 32) return parseGroups(/.{8}/g).join('.');
+  const text = parseGroups(/.{16}/g)
     .map((group) => group.toString(16))
     .join(':');
   const [zeros] = (text.match(/\b0(:0)+\b/g) ?? []).sort((a, b) => b.length - a.length);

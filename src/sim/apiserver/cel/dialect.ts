@@ -36,8 +36,8 @@ export function getSemanticsOverride(node: ASTNode): NodeOverride | null {
         ? null
         : { check: (checker, _, fallback) => fallback() && checker.getType('map') };
     case 'call': {
-      const [name, [field, more]] = node.args;
-      if (field === undefined || more !== undefined) return null;
+      const [name, [field, secondOperand]] = node.args;
+      if (field === undefined || secondOperand !== undefined) return null;
       return name === 'has'
         ? overrideHas(field)
         : name === 'duration'
@@ -136,14 +136,14 @@ type Fold = readonly [string, (items: readonly (readonly [unknown, () => unknown
 const shortCircuitOn = (decisive: boolean): Fold => [
   'bool',
   (items) => {
-    let failed: unknown;
+    let firstError: unknown;
     for (const [, value] of items)
       try {
         if (value() === decisive) return decisive;
       } catch (error) {
-        failed ??= error;
+        firstError ??= error;
       }
-    if (failed !== undefined) throw failed;
+    if (firstError !== undefined) throw firstError;
     return !decisive;
   },
 ];
@@ -179,13 +179,13 @@ function overrideComprehension(
     check: (checker, scope) => {
       dynType = checker.getType('dyn');
       checker.check(range, scope);
-      for (const item of bodies) checker.check(item, bindVariables(scope));
+      for (const expression of bodies) checker.check(expression, bindVariables(scope));
       return checker.getType(result);
     },
     evaluate: (evaluator, scope) => {
       const collection = evaluator.run(range, scope);
       const entries = Array.isArray(collection)
-        ? collection.map((item, i) => [BigInt(i), item])
+        ? collection.map((expression, i) => [BigInt(i), expression])
         : (getMapEntries(collection) ?? throwCelError('no such overload'));
       chargeCost(entries.length);
       return fold(

@@ -138,7 +138,7 @@ function adaptNode(node: ASTNode, declarations: CelDeclarations): void {
     if (type === undefined)
       throw createCelError(`undefined field '${node.args[1]}'`, getOperatorRange(node));
     if (type !== null)
-      overrideNode(node, { check: (checker, _, usual) => usual() && checker.getType(type) });
+      overrideNode(node, { check: (checker, _, fallback) => fallback() && checker.getType(type) });
   } else if (node.op === 'call' || node.op === 'rcall') {
     const [name] = node.args;
     if (!FUNCTION_NAMES.has(name))
@@ -174,10 +174,10 @@ function formatCompileError(source: string, error: CelLibraryError): [number, st
     const name =
       getCalledFunctionName(node).replace(/_$/, '') ||
       (types.length === 1 ? node.op : `_${node.op}_`);
-    const applied = `${node.op === 'rcall' ? `${types.shift()}.` : ''}(${types.join(', ')})`;
+    const signature = `${node.op === 'rcall' ? `${types.shift()}.` : ''}(${types.join(', ')})`;
     return [
       getOperatorRange(node).start,
-      `found no matching overload for '${name}' applied to '${applied}'`,
+      `found no matching overload for '${name}' applied to '${signature}'`,
     ];
   }
   if (error.name !== 'ParseError') return [at, summary];
@@ -244,7 +244,7 @@ export interface CelActivation {
  */
 export function createEvaluator(
   activation: CelActivation,
-  named: ReadonlyMap<string, Program>,
+  variablePrograms: ReadonlyMap<string, Program>,
   budget: number,
 ) {
   const { objects, authorize, resource } = activation;
@@ -263,7 +263,7 @@ export function createEvaluator(
       : { error: formatRuntimeError(error as CelLibraryError) };
   };
   const variables = {};
-  for (const [name, program] of named) {
+  for (const [name, program] of variablePrograms) {
     let result: ReturnType<typeof evaluate> | undefined;
     const get = () => {
       if (result === undefined) {

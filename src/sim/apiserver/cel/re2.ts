@@ -150,13 +150,13 @@ export function findAll(text: string, pattern: string, max: number): string[] {
   chargeCost(steps.length - LIMITS.steps);
   const matches: string[] = [];
   const visited = new Set<number>();
-  let last = -1;
+  let lastEnd = -1;
   for (let from = 0; from <= text.length && matches.length !== max; ) {
     const end = findMatchEnd(steps, text, from, visited);
     // An empty match directly after another match does not count.
-    if (end > last) {
+    if (end > lastEnd) {
       matches.push(text.slice(from, end));
-      last = end;
+      lastEnd = end;
     }
     if (end >= 0) visited.clear();
     from = Math.max(end, from + ((text.codePointAt(from) ?? 0) > 0xffff ? 2 : 1));

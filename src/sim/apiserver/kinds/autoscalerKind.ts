@@ -111,7 +111,10 @@ export const autoscalerKind = defineTypedKind<Autoscaler>({
   ],
   columns: [
     NAME_COLUMN,
-    column<Autoscaler>('Reference', ({ spec: { scaleTargetRef: to } }) => `${to.kind}/${to.name}`),
+    column<Autoscaler>(
+      'Reference',
+      ({ spec: { scaleTargetRef: target } }) => `${target.kind}/${target.name}`,
+    ),
     column<Autoscaler>('Targets', ({ spec, status }) =>
       joinTruncated(
         spec.metrics.map((metric, i) => formatMetricTarget(metric, status.currentMetrics?.[i])),
@@ -169,8 +172,8 @@ export const autoscalerV1Kind: Kind = {
       currentMetrics,
     } = (object as Partial<Autoscaler>).status ?? {};
     const utilization = metrics.map(getCpuUtilization).find(Boolean);
-    const used = currentMetrics?.find(({ resource }) => resource?.name === 'cpu')?.resource?.current
-      ?.averageUtilization;
+    const currentUtilization = currentMetrics?.find(({ resource }) => resource?.name === 'cpu')
+      ?.resource?.current?.averageUtilization;
     return {
       ...object,
       apiVersion: 'autoscaling/v1',
@@ -179,7 +182,9 @@ export const autoscalerV1Kind: Kind = {
         ...(lastScaleTime && { lastScaleTime }),
         currentReplicas,
         desiredReplicas,
-        ...(used !== undefined && { currentCPUUtilizationPercentage: used }),
+        ...(currentUtilization !== undefined && {
+          currentCPUUtilizationPercentage: currentUtilization,
+        }),
       },
     };
   },
@@ -199,8 +204,8 @@ function validateObjectReference({ kind, name }: ScaleTargetReference, field: st
 const METRIC_SOURCE_TYPES = ['ContainerResource', 'External', 'Object', 'Pods', 'Resource'];
 
 function validateMetric(metric: Metric, field: string): FieldErrors {
-  const populated = METRIC_SOURCE_FIELDS.filter((name) => name in metric);
-  const [[first = 'object'], expected] = [populated, getMetricSourceName(metric)];
+  const populatedSources = METRIC_SOURCE_FIELDS.filter((name) => name in metric);
+  const [[first = 'object'], expected] = [populatedSources, getMetricSourceName(metric)];
   const source = metric[first];
   const typeErrors = validateEnum(`${field}.type`, metric.type, METRIC_SOURCE_TYPES);
   return [
@@ -210,11 +215,11 @@ function validateMetric(metric: Metric, field: string): FieldErrors {
     ...(expected === undefined
       ? typeErrors
       : errorsIf(
-          !populated.includes(expected),
+          !populatedSources.includes(expected),
           required(`${field}.${expected}`, 'must populate information for the given metric source'),
         )),
-    ...populated
-      .filter((name) => populated.length > 1 && name !== expected)
+    ...populatedSources
+      .filter((name) => populatedSources.length > 1 && name !== expected)
       .map((name) =>
         forbiddenField(`${field}.${name}`, 'must populate the given metric source only'),
       ),
@@ -247,8 +252,8 @@ function validateMetricSource(
   field: string,
   source: MetricSourceName,
 ): FieldErrors {
-  const [other, neither, both] = TARGET_RULES[source];
-  const targetCount = [target.averageValue, target[other]].filter(
+  const [alternativeField, neitherSetError, bothSetError] = TARGET_RULES[source];
+  const targetCount = [target.averageValue, target[alternativeField]].filter(
     (entry) => entry !== undefined,
   ).length;
   const { type = '', averageUtilization: utilization = 1 } = target;
@@ -286,10 +291,13 @@ function validateMetricSource(
       utilization < 1,
       invalidValue(`${at}.averageUtilization`, utilization, 'must be greater than 0'),
     ),
-    ...errorsIf(targetCount === 0, required(`${at}.${metric ? 'averageValue' : other}`, neither)),
     ...errorsIf(
-      targetCount === 2 && both !== '',
-      forbiddenField(`${at}.${metric ? other : 'averageValue'}`, both),
+      targetCount === 0,
+      required(`${at}.${metric ? 'averageValue' : alternativeField}`, neitherSetError),
+    ),
+    ...errorsIf(
+      targetCount === 2 && bothSetError !== '',
+      forbiddenField(`${at}.${metric ? alternativeField : 'averageValue'}`, bothSetError),
     ),
   ];
 }
@@ -298,9 +306,9 @@ function validateScalingRules(
   { stabilizationWindowSeconds: seconds = 0, selectPolicy, policies }: ScalingRules,
   field: string,
 ): FieldErrors {
-  const atMost = (at: string, value: number, max: number) =>
+  const validateAtMost = (at: string, value: number, max: number) =>
     errorsIf(value > max, invalidValue(at, value, `must be less than or equal to ${max}`));
-  const positive = (at: string, value: number) =>
+  const validatePositive = (at: string, value: number) =>
     errorsIf(value <= 0, invalidValue(at, value, 'must be greater than zero'));
   const windowField = `${field}.stabilizationWindowSeconds`;
   return [
@@ -308,13 +316,13 @@ function validateScalingRules(
       seconds < 0,
       invalidValue(windowField, seconds, 'must be greater than or equal to zero'),
     ),
-    ...atMost(windowField, seconds, 3600),
+    ...validateAtMost(windowField, seconds, 3600),
     ...validateEnum(`${field}.selectPolicy`, selectPolicy, ['Disabled', 'Max', 'Min']),
     ...validateEach(policies, `${field}.policies`, ({ type, value, periodSeconds }, at) => [
       ...validateEnum(`${at}.type`, type, ['Percent', 'Pods']),
-      ...positive(`${at}.value`, value),
-      ...positive(`${at}.periodSeconds`, periodSeconds),
-      ...atMost(`${at}.periodSeconds`, periodSeconds, 1800),
+      ...validatePositive(`${at}.value`, value),
+      ...validatePositive(`${at}.periodSeconds`, periodSeconds),
+      ...validateAtMost(`${at}.periodSeconds`, periodSeconds, 1800),
     ]),
   ];
 }
@@ -323,11 +331,11 @@ function validateScalingRules(
 function formatMetricTarget(metric: Metric, measured: Metric | undefined): string {
   const source = getMetricSourceName(metric) ?? 'resource';
   const { name, target } = metric[source] ?? {};
-  const [other] = TARGET_RULES[source];
-  const targetField = target?.averageValue === undefined ? other : 'averageValue';
+  const [alternativeField] = TARGET_RULES[source];
+  const targetField = target?.averageValue === undefined ? alternativeField : 'averageValue';
   const pair = [measured?.[source]?.current?.[targetField], target?.[targetField]]
     .map((value) => (typeof value === 'number' ? `${value}%` : (value ?? '<unknown>')))
     .join('/');
   if (name !== undefined) return `${name}: ${pair}`;
-  return targetField === other ? pair : `${pair} (avg)`;
+  return targetField === alternativeField ? pair : `${pair} (avg)`;
 }

@@ -14,7 +14,7 @@ export interface Column {
   readonly isWide?: true;
   /** Absent = string. */
   readonly type?: 'integer' | 'number' | 'boolean' | 'date';
-  readonly cell: (object: KubeObject, since: AgeFormatter) => string | number | boolean | null;
+  readonly cell: (object: KubeObject, formatAge: AgeFormatter) => string | number | boolean | null;
 }
 
 /** Formats a timestamp as an age such as `5m3s`, or `<unknown>` if it is missing. */
@@ -23,7 +23,7 @@ export type AgeFormatter = (time: string | null | undefined) => string;
 /** Defines a column that only receives objects of type `O`. */
 export function column<O extends KubeObject>(
   name: string,
-  cell: (object: O, since: AgeFormatter) => ReturnType<Column['cell']>,
+  cell: (object: O, formatAge: AgeFormatter) => ReturnType<Column['cell']>,
 ): Column {
   return { name, cell: cell as Column['cell'] };
 }
@@ -31,7 +31,7 @@ export function column<O extends KubeObject>(
 /** Defines a column that only `-o wide` shows. */
 export function wideColumn<O extends KubeObject>(
   name: string,
-  cell: (object: O, since: AgeFormatter) => string | number,
+  cell: (object: O, formatAge: AgeFormatter) => string | number,
 ): Column {
   return { ...column(name, cell), isWide: true };
 }
@@ -51,7 +51,9 @@ export function joinTruncated(items: readonly string[], max = 3, separator = ','
 }
 
 export const NAME_COLUMN = column('Name', ({ metadata }) => metadata.name);
-export const AGE_COLUMN = column('Age', ({ metadata }, since) => since(metadata.creationTimestamp));
+export const AGE_COLUMN = column('Age', ({ metadata }, formatAge) =>
+  formatAge(metadata.creationTimestamp),
+);
 /** The default column for kinds without their own printer. */
 export const CREATED_AT_COLUMN: Column = {
   ...column('Created At', ({ metadata }) => metadata.creationTimestamp ?? ''),

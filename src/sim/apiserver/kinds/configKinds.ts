@@ -90,7 +90,7 @@ export const secretKind = defineTypedKind<Secret>({
       : Object.entries({ certificate: data['tls.crt'], key: data['tls.key'] })
           .filter(([, bytes = '']) => !atob(bytes).includes('-----BEGIN '))
           .slice(0, 1)
-          .map(([what]) => `tls: failed to find any PEM data in ${what} input`),
+          .map(([inputName]) => `tls: failed to find any PEM data in ${inputName} input`),
   fields: ({ type = '' }) => ({ type }),
   columns: [
     NAME_COLUMN,

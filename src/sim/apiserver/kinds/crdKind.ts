@@ -236,9 +236,9 @@ function validateVersions(versions: readonly CrdVersion[]): FieldErrors {
 
 /** A field that is equal in all versions is validated once, under its v1beta1 path. */
 function validatePerVersionFields(versions: readonly CrdVersion[]): FieldErrors {
-  const part = <P extends keyof CrdVersion>(
+  const validateField = <P extends keyof CrdVersion>(
     name: P,
-    rule: (part: CrdVersion[P] | undefined, field: string) => FieldErrors,
+    rule: (validateField: CrdVersion[P] | undefined, field: string) => FieldErrors,
   ) =>
     versions.every((version) => isSameJson(version[name], versions[0]?.[name]))
       ? rule(versions[0]?.[name], `spec.${name === 'schema' ? 'validation' : name}`)
@@ -246,12 +246,12 @@ function validatePerVersionFields(versions: readonly CrdVersion[]): FieldErrors 
           rule(version[name], `${at}.${name}`),
         );
   return [
-    ...part('schema', (schema, at) =>
+    ...validateField('schema', (schema, at) =>
       schema?.openAPIV3Schema
         ? validateStructuralSchema(schema.openAPIV3Schema, `${at}.openAPIV3Schema`)
         : NO_ERRORS,
     ),
-    ...part<'subresources'>('subresources', ({ scale } = {}, at) =>
+    ...validateField<'subresources'>('subresources', ({ scale } = {}, at) =>
       (['spec', 'status'] as const).flatMap((root) =>
         scale
           ? validateJsonPath(
@@ -262,7 +262,7 @@ function validatePerVersionFields(versions: readonly CrdVersion[]): FieldErrors 
           : NO_ERRORS,
       ),
     ),
-    ...part('additionalPrinterColumns', (columns, field) =>
+    ...validateField('additionalPrinterColumns', (columns, field) =>
       validateEach(columns, field, validatePrinterColumn),
     ),
   ];
@@ -297,10 +297,10 @@ function validateCrdUpdate(
   { spec }: CustomResourceDefinition,
   before: CustomResourceDefinition,
 ): FieldErrors {
-  const served = isCrdConditionTrue(before, 'Established') ? before.spec : spec;
+  const servedSpec = isCrdConditionTrue(before, 'Established') ? before.spec : spec;
   return [
-    ...validateImmutable('spec.scope', spec.scope, served.scope),
-    ...validateImmutable('spec.names.kind', spec.names.kind, served.names.kind),
+    ...validateImmutable('spec.scope', spec.scope, servedSpec.scope),
+    ...validateImmutable('spec.names.kind', spec.names.kind, servedSpec.names.kind),
     ...validateImmutable('spec.group', spec.group, before.spec.group),
     ...validateImmutable('spec.names.plural', spec.names.plural, before.spec.names.plural),
   ];
@@ -337,8 +337,8 @@ function validateApiApproval({ metadata, spec }: CustomResourceDefinition): Fiel
   if (!/(^|\.)(k8s|kubernetes)\.io$/.test(spec.group) || /^(unapproved|\w+:\/\/.)/.test(approval))
     return NO_ERRORS;
   const field = `metadata.annotations[${APPROVAL_ANNOTATION}]`;
-  const formatDetail = (how: string) =>
-    `protected groups must have approval annotation "${APPROVAL_ANNOTATION}"${how}, see https://github.com/kubernetes/enhancements/pull/1111`;
+  const formatDetail = (qualifier: string) =>
+    `protected groups must have approval annotation "${APPROVAL_ANNOTATION}"${qualifier}, see https://github.com/kubernetes/enhancements/pull/1111`;
   return [
     approval === ''
       ? required(field, formatDetail(''))
@@ -390,7 +390,7 @@ function createCustomKind(
     ...(applySchemaDefaults(schema, object) as KubeObject),
     apiVersion: targetVersion,
   });
-  const content = ({ apiVersion, metadata, ...rest }: KubeObject) =>
+  const getContent = ({ apiVersion, metadata, ...rest }: KubeObject) =>
     applySchemaDefaults(schema, rest);
   return defineKind({
     apiVersion,
@@ -423,7 +423,7 @@ function createCustomKind(
       prepareForCreate: (object) => object,
       prepareForUpdate: (object) => object,
     }),
-    renewed: (object, before) => !isSameJson(content(object), content(before)),
+    renewed: (object, before) => !isSameJson(getContent(object), getContent(before)),
     validate: (object, before) => [
       ...validateAgainstSchema(schema, object, '', before),
       ...validateScaleReplicas(object, subresources.scale),
@@ -458,11 +458,11 @@ function toColumn({ name, type, jsonPath, priority = 0 }: PrinterColumn): Column
     name,
     ...(type !== 'string' && { type }),
     ...(priority > 0 && { isWide: true }),
-    cell: (object, since) => {
+    cell: (object, formatAge) => {
       const value = evaluateJsonPath(object, jsonPath);
       if (value == null) return null;
       if (type === 'string') return stringifyValue(value);
-      if (type === 'date') return typeof value === 'string' ? since(value) : null;
+      if (type === 'date') return typeof value === 'string' ? formatAge(value) : null;
       if (type === 'boolean') return typeof value === 'boolean' ? value : null;
       return typeof value === 'number' ? value : null;
     },

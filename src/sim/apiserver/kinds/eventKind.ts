@@ -63,13 +63,16 @@ const INVOLVED_OBJECT_FIELDS = {
   'involvedObject.fieldPath': 'fieldPath',
 } as const;
 
-function formatFirstSeen({ firstTimestamp, eventTime }: KubeEvent, since: AgeFormatter): string {
-  return since(firstTimestamp ?? eventTime);
+function formatFirstSeen(
+  { firstTimestamp, eventTime }: KubeEvent,
+  formatAge: AgeFormatter,
+): string {
+  return formatAge(firstTimestamp ?? eventTime);
 }
 
-function formatLastSeen(event: KubeEvent, since: AgeFormatter): string {
+function formatLastSeen(event: KubeEvent, formatAge: AgeFormatter): string {
   const last = event.series?.lastObservedTime ?? event.lastTimestamp;
-  return last == null ? formatFirstSeen(event, since) : since(last);
+  return last == null ? formatFirstSeen(event, formatAge) : formatAge(last);
 }
 
 /** For example `kubelet, node-a`. Newer clients use the `reporting*` fields instead of `source`. */

@@ -115,22 +115,22 @@ function validateRule(
       required(at, 'at least one of resourceRules and nonResourceRules has to be non-empty'),
     ...resourceRules.flatMap((item, i) => {
       const field = `${at}.resourceRules[${i}]`;
-      const supply = 'must supply at least one';
+      const requirement = 'must supply at least one';
       const namespaceMessage = item.clusterScope
         ? ''
-        : `resource rules that are not cluster scoped ${supply} namespace`;
+        : `resource rules that are not cluster scoped ${requirement} namespace`;
       return [
         checkVerbs(field, item.verbs),
         checkList(
           `${field}.apiGroups`,
           'api groups',
-          `resource rules ${supply} api group`,
+          `resource rules ${requirement} api group`,
           item.apiGroups,
         ),
         checkList(
           `${field}.resources`,
           'resources',
-          `resource rules ${supply} resource`,
+          `resource rules ${requirement} resource`,
           item.resources,
         ),
         checkList(`${field}.namespaces`, 'namespaces', namespaceMessage, item.namespaces),
@@ -150,13 +150,13 @@ function validateRule(
 /** `emptyMessage` is the error for an empty list; '' = an empty list is allowed. */
 function checkList(
   field: string,
-  what: string,
+  noun: string,
   emptyMessage: string,
   names: readonly string[] = [],
 ) {
   if (names.length === 0) return emptyMessage !== '' && required(field, emptyMessage);
   const isMixed = names.length > 1 && names.includes('*');
-  return isMixed && invalidValue(field, names, `if '*' is present, must not specify other ${what}`);
+  return isMixed && invalidValue(field, names, `if '*' is present, must not specify other ${noun}`);
 }
 
 const SUPPORTED_VERBS = 'create delete deletecollection get list patch proxy update watch'.split(
@@ -181,15 +181,15 @@ function validateSubject(subject: FlowSubject, at: string): FieldErrors {
   const [, kindField] = SUBJECT_FIELDS.find(([kind]) => kind === subject.kind) ?? [];
   if (kindField === undefined)
     return [unsupported(`${at}.kind`, subject.kind ?? '', ['Group', 'ServiceAccount', 'User'])];
-  const named = subject[kindField];
+  const details = subject[kindField];
   return collectErrors(
-    !named &&
+    !details &&
       required(
         `${at}.${kindField}`,
         `${kindField} is required when subject kind is '${subject.kind}'`,
       ),
-    named && !named.name && required(`${at}.${kindField}.name`),
-    named &&
+    details && !details.name && required(`${at}.${kindField}.name`),
+    details &&
       kindField === 'serviceAccount' &&
       !subject[kindField]?.namespace &&
       required(`${at}.${kindField}.namespace`, 'must specify namespace for service account'),
@@ -250,9 +250,8 @@ function applyLevelDefaults(object: KubeObject): KubeObject {
 function validatePriorityLevel(level: PriorityLevel): FieldErrors {
   const { type, limited, exempt } = level.spec;
   const at = limited ? 'spec.limited' : 'spec.exempt';
-  const { nominalConcurrencyShares: shares = 0, lendablePercent: lent = 0 } =
-    limited ?? exempt ?? {};
-  const { borrowingLimitPercent: borrowed = 0, limitResponse } = limited ?? {};
+  const { nominalConcurrencyShares: shares = 0, lendablePercent = 0 } = limited ?? exempt ?? {};
+  const { borrowingLimitPercent: borrowingLimit = 0, limitResponse } = limited ?? {};
   return collectErrors(
     (type === 'Exempt') !== (level.metadata.name === 'exempt') &&
       invalidValue('spec.type', type, "must be 'Exempt' if and only if `name` is 'exempt'"),
@@ -269,12 +268,16 @@ function validatePriorityLevel(level: PriorityLevel): FieldErrors {
     ...(type === 'Limited' && limitResponse
       ? validateLimitResponse(limitResponse.type, limitResponse.queuing)
       : []),
-    (lent < 0 || lent > 100) &&
-      invalidValue(`${at}.lendablePercent`, lent, 'must be between 0 and 100, inclusive'),
-    borrowed < 0 &&
+    (lendablePercent < 0 || lendablePercent > 100) &&
+      invalidValue(
+        `${at}.lendablePercent`,
+        lendablePercent,
+        'must be between 0 and 100, inclusive',
+      ),
+    borrowingLimit < 0 &&
       invalidValue(
         `${at}.borrowingLimitPercent`,
-        borrowed,
+        borrowingLimit,
         'if specified, must be a non-negative integer',
       ),
     checkMandatorySpec(level),

@@ -75,7 +75,7 @@ function createBootstrapObject<S>(kind: string, name: string, spec: S, status = 
  * (registry/flowcontrol/ensurer).
  */
 export function reconcileFlowObject(existing: KubeObject, desired: object): KubeObject {
-  const { spec } = desired as PriorityLevel; // or a FlowSchema
+  const { spec } = desired as PriorityLevel; // A FlowSchema is handled the same way.
   const { annotations, generation = 1 } = existing.metadata;
   // Users may change the shares of the exempt level.
   if (annotations?.[AUTO_UPDATE_ANNOTATION] !== 'true' || spec.exempt !== undefined)

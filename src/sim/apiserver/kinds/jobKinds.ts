@@ -106,11 +106,11 @@ export const jobKind = defineTypedKind<Job>({
       ({ spec: { completions, parallelism = 0 }, status }) =>
         `${status.succeeded ?? 0}/${completions ?? (parallelism > 1 ? `1 of ${parallelism}` : 1)}`,
     ),
-    column<Job>('Duration', ({ status: { startTime, completionTime } }, since) => {
+    column<Job>('Duration', ({ status: { startTime, completionTime } }, formatAge) => {
       if (!startTime) return '';
       return completionTime
         ? formatHumanDuration(toRunMicros(0, completionTime) - toRunMicros(0, startTime))
-        : since(startTime);
+        : formatAge(startTime);
     }),
     AGE_COLUMN,
     ...TEMPLATE_COLUMNS,
@@ -137,8 +137,8 @@ export const cronJobKind = defineTypedKind<CronJob>({
   isNamespaced: true,
   shortNames: ['cj'],
   categories: ['all'],
-  applyDefaults: (cron) =>
-    applyDeepDefaults(cron, {
+  applyDefaults: (cronJob) =>
+    applyDeepDefaults(cronJob, {
       spec: {
         concurrencyPolicy: 'Allow',
         suspend: false,
@@ -149,15 +149,15 @@ export const cronJobKind = defineTypedKind<CronJob>({
     }),
   prepareForCreate: withEmptyStatus,
   renewed: hasSpecChanged,
-  getWarnings: (cron, before) =>
-    cron.metadata.generation === before?.metadata.generation
+  getWarnings: (cronJob, before) =>
+    cronJob.metadata.generation === before?.metadata.generation
       ? []
       : [
-          ...(before ? [] : getNameWarnings(cron)),
-          ...getPodWarnings(cron.spec.jobTemplate.spec.template, `${JOB_SPEC_PATH}.template.`),
+          ...(before ? [] : getNameWarnings(cronJob)),
+          ...getPodWarnings(cronJob.spec.jobTemplate.spec.template, `${JOB_SPEC_PATH}.template.`),
         ],
   validate: ({ metadata: { name }, spec }) => {
-    const job = spec.jobTemplate.spec;
+    const jobSpec = spec.jobTemplate.spec;
     return [
       ...validateSchedule(spec.schedule),
       ...validateNonNegative('spec.startingDeadlineSeconds', spec.startingDeadlineSeconds),
@@ -169,16 +169,16 @@ export const cronJobKind = defineTypedKind<CronJob>({
         'Forbid',
         'Replace',
       ]),
-      ...validateJobSpec(job, JOB_SPEC_PATH),
+      ...validateJobSpec(jobSpec, JOB_SPEC_PATH),
       ...errorsIf(
-        job.selector !== undefined,
+        jobSpec.selector !== undefined,
         invalidValue(
           `${JOB_SPEC_PATH}.selector`,
-          job.selector,
+          jobSpec.selector,
           '`selector` will be auto-generated',
         ),
       ),
-      ...validateEnum(`${JOB_SPEC_PATH}.manualSelector`, job.manualSelector || undefined, [
+      ...validateEnum(`${JOB_SPEC_PATH}.manualSelector`, jobSpec.manualSelector || undefined, [
         'nil',
         'false',
       ]),
@@ -203,14 +203,14 @@ export const cronJobKind = defineTypedKind<CronJob>({
       type: 'boolean',
     },
     integerColumn<CronJob>('Active', ({ status }) => status.active?.length),
-    column<CronJob>('Last Schedule', ({ status }, since) =>
-      status.lastScheduleTime ? since(status.lastScheduleTime) : NONE_CELL,
+    column<CronJob>('Last Schedule', ({ status }, formatAge) =>
+      status.lastScheduleTime ? formatAge(status.lastScheduleTime) : NONE_CELL,
     ),
     AGE_COLUMN,
     ...TEMPLATE_COLUMNS.map((templateColumn) => ({
       ...templateColumn,
-      ...column<CronJob>(templateColumn.name, (cron, since) =>
-        templateColumn.cell(withField(cron, 'spec', cron.spec.jobTemplate.spec), since),
+      ...column<CronJob>(templateColumn.name, (cronJob, formatAge) =>
+        templateColumn.cell(withField(cronJob, 'spec', cronJob.spec.jobTemplate.spec), formatAge),
       ),
     })),
   ],

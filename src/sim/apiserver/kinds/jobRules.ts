@@ -83,7 +83,7 @@ export function validateGeneratedSelector(job: Job): FieldErrors {
 export function validateJobSpec(spec: JobSpec, field: string): FieldErrors {
   const { podFailurePolicy, managedBy, template } = spec;
   const { restartPolicy } = template.spec;
-  const restart = `${field}.template.spec.restartPolicy`;
+  const restartField = `${field}.template.spec.restartPolicy`;
   return [
     ...NON_NEGATIVE_FIELDS.flatMap((name) => validateNonNegative(`${field}.${name}`, spec[name])),
     ...errorsIf(
@@ -108,12 +108,12 @@ export function validateJobSpec(spec: JobSpec, field: string): FieldErrors {
     ...validatePodTemplate(template, `${field}.template`),
     // `Always` is the default, so it is reported as a missing value.
     ...(restartPolicy === 'Always'
-      ? [required(restart, 'valid values: "OnFailure", "Never"')]
-      : validateEnum(restart, restartPolicy, ['OnFailure', 'Never'])),
+      ? [required(restartField, 'valid values: "OnFailure", "Never"')]
+      : validateEnum(restartField, restartPolicy, ['OnFailure', 'Never'])),
     ...errorsIf(
       podFailurePolicy !== undefined && restartPolicy === 'OnFailure',
       invalidValue(
-        restart,
+        restartField,
         restartPolicy,
         'only "Never" is supported when podFailurePolicy is specified',
       ),
@@ -132,15 +132,15 @@ function validateIndexedFields(spec: JobSpec, field: string): FieldErrors {
       .map((name) =>
         invalidValue(`${field}.${name}`, spec[name], 'requires indexed completion mode'),
       );
-  const mode = 'when completion mode is Indexed';
+  const condition = 'when completion mode is Indexed';
   return [
-    ...errorsIf(completions === undefined, required(`${field}.completions`, mode)),
+    ...errorsIf(completions === undefined, required(`${field}.completions`, condition)),
     ...errorsIf(
       parallelism > MAX_INDEXED_PARALLELISM,
       invalidValue(
         `${field}.parallelism`,
         parallelism,
-        `must be less than or equal to ${MAX_INDEXED_PARALLELISM} ${mode}`,
+        `must be less than or equal to ${MAX_INDEXED_PARALLELISM} ${condition}`,
       ),
     ),
     ...errorsIf(
@@ -168,13 +168,13 @@ function validateSuccessPolicy(
     field,
     ({ succeededCount: count, succeededIndexes: text }, at) => {
       const indexCount = text ? countIndexes(text, completions) : 0;
-      const atMost = (max: number, what: string) =>
+      const validateAtMost = (max: number, limitName: string) =>
         errorsIf(
           Number(count) > max,
           invalidValue(
             `${at}.succeededCount`,
             count,
-            `must be less than or equal to ${max} (the number of ${what})`,
+            `must be less than or equal to ${max} (the number of ${limitName})`,
           ),
         );
       return [
@@ -191,10 +191,13 @@ function validateSuccessPolicy(
           ),
         ),
         ...validateNonNegative(`${at}.succeededCount`, count),
-        ...atMost(completions, 'specified completions'),
+        ...validateAtMost(completions, 'specified completions'),
         ...(text === undefined
           ? NO_ERRORS
-          : atMost(Number(indexCount) || 0, 'indexes in the specified succeededIndexes field')),
+          : validateAtMost(
+              Number(indexCount) || 0,
+              'indexes in the specified succeededIndexes field',
+            )),
       ];
     },
   );
@@ -265,7 +268,7 @@ function validateOnExitCodes(
   { spec }: PodTemplate,
 ): FieldErrors {
   const names = [...spec.containers, ...(spec.initContainers ?? [])].map(({ name }) => name);
-  const list = `${field}.values`;
+  const valuesField = `${field}.values`;
   return [
     ...validateRequiredEnum(`${field}.operator`, operator, ['In', 'NotIn']),
     ...errorsIf(
@@ -276,8 +279,11 @@ function validateOnExitCodes(
         'must be one of the container or initContainer names in the pod template',
       ),
     ),
-    ...errorsIf(values.length === 0, invalidValue(list, values, 'at least one value is required')),
-    ...validateEach(values, list, (code, at, i) => [
+    ...errorsIf(
+      values.length === 0,
+      invalidValue(valuesField, values, 'at least one value is required'),
+    ),
+    ...validateEach(values, valuesField, (code, at, i) => [
       ...errorsIf(
         operator === 'In' && code === 0,
         invalidValue(at, code, 'must not be 0 for the In operator'),
@@ -286,7 +292,7 @@ function validateOnExitCodes(
     ]),
     ...errorsIf(
       values.some((code, i) => code < (values[i - 1] ?? code)),
-      invalidValue(list, values, 'must be ordered'),
+      invalidValue(valuesField, values, 'must be ordered'),
     ),
   ];
 }

@@ -79,14 +79,14 @@ export interface Kind extends Resource {
    */
   readonly grace: ((object: KubeObject, requested: number | undefined) => number) | null;
   /**
-   * Allocates unique values such as IP addresses; null = none needed. `draw` returns a random
-   * number below a bound. A string result means that the range is exhausted.
+   * Allocates unique values such as IP addresses; null = none needed. `randomBelow` returns a
+   * random integer below a bound. A string result means that the range is exhausted.
    */
   readonly allocated:
     | ((
         object: KubeObject,
         others: readonly KubeObject[],
-        draw: (below: number) => number,
+        randomBelow: (bound: number) => number,
         range: AddressRange,
       ) => KubeObject | FieldErrors | string)
     | null;

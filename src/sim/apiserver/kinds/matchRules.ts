@@ -114,10 +114,10 @@ export function validateEachWithEarlier<T>(
 function validateWildcardList(
   field: string,
   list: readonly string[] | undefined,
-  what: string,
+  noun: string,
 ): FieldErrors {
   if (!list?.length) return [required(field)];
-  const detail = `if '*' is present, must not specify other ${what}`;
+  const detail = `if '*' is present, must not specify other ${noun}`;
   return errorsIf(list.length > 1 && list.includes('*'), invalidValue(field, list, detail));
 }
 
@@ -147,8 +147,8 @@ export function validateMatchRule(rule: MatchRule, field: string): FieldErrors {
 }
 
 function validateResourceList(field: string, resources: readonly string[]): FieldErrors {
-  const formatWildcardError = (wildcard: string, what: string) =>
-    `if '${wildcard}' is present, must not specify ${what}`;
+  const formatWildcardError = (wildcard: string, conflict: string) =>
+    `if '${wildcard}' is present, must not specify ${conflict}`;
   return [
     ...errorsIf(resources.length === 0, required(field)),
     ...validateEachWithEarlier(field, resources, (item, at, earlier) => {
@@ -219,13 +219,13 @@ export function validateClientConfig(
     return [required(field, 'exactly one of url or service is required')];
   if (service !== undefined) return validateServiceReference(service, `${field}.service`);
   const { scheme, user, host, query, fragment } = splitUrl(url ?? '');
-  const [at, formatHint] = [`${field}.url`, '; desired format: https://host[/path]'];
+  const [at, hint] = [`${field}.url`, '; desired format: https://host[/path]'];
   return [
     ...errorsIf(
       scheme !== 'https',
-      invalidValue(at, scheme, `'https' is the only allowed URL scheme${formatHint}`),
+      invalidValue(at, scheme, `'https' is the only allowed URL scheme${hint}`),
     ),
-    ...errorsIf(!host, invalidValue(at, host, `host must be specified${formatHint}`)),
+    ...errorsIf(!host, invalidValue(at, host, `host must be specified${hint}`)),
     ...errorsIf(user, invalidValue(at, user, 'user information is not permitted in the URL')),
     ...errorsIf(fragment, invalidValue(at, fragment, 'fragments are not permitted in the URL')),
     ...errorsIf(query, invalidValue(at, query, 'query parameters are not permitted in the URL')),
@@ -242,10 +242,10 @@ function validateServiceReference(service: ServiceReference, field: string): Fie
     ...validateServiceRefPort(service, field),
     ...validateWith(`${field}.path`, path, () => [
       ...(/^[^/]/.test(path) ? ["must start with a '/'"] : []),
-      ...segments.flatMap((item, i) =>
-        item === ''
+      ...segments.flatMap((segment, i) =>
+        segment === ''
           ? `segment[${i}] may not be empty`
-          : checkDnsSubdomain(item).map((problem) => `segment[${i}]: ${problem}`),
+          : checkDnsSubdomain(segment).map((problem) => `segment[${i}]: ${problem}`),
       ),
     ]),
   ];

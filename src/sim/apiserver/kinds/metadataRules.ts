@@ -35,8 +35,8 @@ function formatRegexError(
   pattern: string,
   ...examples: readonly string[]
 ): string {
-  const shown = examples.map((example) => `'${example}'`).join(',  or ');
-  return `${message} (e.g. ${shown}, regex used for validation is '${pattern}')`;
+  const exampleList = examples.map((example) => `'${example}'`).join(',  or ');
+  return `${message} (e.g. ${exampleList}, regex used for validation is '${pattern}')`;
 }
 
 const SUBDOMAIN_ERROR = formatRegexError(
@@ -203,10 +203,12 @@ const MAX_ANNOTATION_BYTES = 256 * 1024;
 export function validateAnnotations(field: string, annotations: Labels = {}): FieldErrors {
   const entries = Object.entries(annotations);
   const size = entries.reduce((sum, [key, value]) => sum + key.length + value.length, 0);
-  const keys = entries.flatMap(([key]) =>
+  const keyErrors = entries.flatMap(([key]) =>
     checkQualifiedName(key.toLowerCase()).map((problem) => invalidValue(field, key, problem)),
   );
-  return size <= MAX_ANNOTATION_BYTES ? keys : [...keys, tooLongError(field, MAX_ANNOTATION_BYTES)];
+  return size <= MAX_ANNOTATION_BYTES
+    ? keyErrors
+    : [...keyErrors, tooLongError(field, MAX_ANNOTATION_BYTES)];
 }
 
 /**
@@ -251,14 +253,14 @@ function validateNoNewFinalizers({ finalizers = [] }: ObjectMeta, old: ObjectMet
   if (old.deletionTimestamp === undefined) return NO_ERRORS;
   const added = finalizers.filter((finalizer) => old.finalizers?.includes(finalizer) !== true);
   if (added.length === 0) return NO_ERRORS;
-  const shown = added.map((finalizer) => JSON.stringify(finalizer)).join(', ');
-  const detail = `no new finalizers can be added if the object is being deleted, found new finalizers []string{${shown}}`;
+  const finalizerList = added.map((finalizer) => JSON.stringify(finalizer)).join(', ');
+  const detail = `no new finalizers can be added if the object is being deleted, found new finalizers []string{${finalizerList}}`;
   return [forbiddenField('metadata.finalizers', detail)];
 }
 
 function validateOwnerReferences(owners: readonly OwnerReference[] = []): FieldErrors {
   const field = 'metadata.ownerReferences';
-  const empty = owners
+  const emptyFieldErrors = owners
     .flatMap((owner) =>
       (['apiVersion', 'kind', 'name', 'uid'] as const).filter((name) => owner[name] === ''),
     )
@@ -270,10 +272,10 @@ function validateOwnerReferences(owners: readonly OwnerReference[] = []): FieldE
       ),
     );
   const [first, second] = owners.filter(({ controller }) => controller === true);
-  if (first === undefined || second === undefined) return empty;
+  if (first === undefined || second === undefined) return emptyFieldErrors;
   const [a, b] = [first, second].map(({ kind, name }) => `${kind}/${name}`);
   const detail = `Only one reference can have Controller set to true. Found "true" in references for ${a} and ${b}`;
-  return [...empty, invalidValue(field, owners, detail)];
+  return [...emptyFieldErrors, invalidValue(field, owners, detail)];
 }
 
 /** Finalizers that need no domain prefix (pkg/apis/core/helper, standardFinalizers). */

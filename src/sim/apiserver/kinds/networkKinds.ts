@@ -228,8 +228,10 @@ export const ingressClassKind = defineTypedKind<IngressClass>({
   columns: [
     NAME_COLUMN,
     column<IngressClass>('Controller', ({ spec }) => spec.controller ?? ''),
-    column<IngressClass>('Parameters', ({ spec: { parameters: to } }) =>
-      to ? `${[to.kind, to.apiGroup].filter(Boolean).join('.')}/${to.name}` : NONE_CELL,
+    column<IngressClass>('Parameters', ({ spec: { parameters: reference } }) =>
+      reference
+        ? `${[reference.kind, reference.apiGroup].filter(Boolean).join('.')}/${reference.name}`
+        : NONE_CELL,
     ),
     AGE_COLUMN,
   ],

@@ -189,23 +189,23 @@ function validateValueCount(operator: string, count: number, field: string): Fie
 /** Of two duplicate constraints, the first one is reported. */
 export function validateSpreadConstraint(
   spread: TopologySpreadConstraint,
-  later: readonly TopologySpreadConstraint[],
+  laterConstraints: readonly TopologySpreadConstraint[],
   field: string,
 ): FieldErrors {
   const { topologyKey, whenUnsatisfiable, minDomains } = spread;
-  const positive = (name: 'maxSkew' | 'minDomains') =>
+  const validatePositive = (name: 'maxSkew' | 'minDomains') =>
     (spread[name] ?? 1) > 0
       ? NO_ERRORS
       : [invalidValue(`${field}.${name}`, spread[name], 'must be greater than zero')];
   const minDomainsMessage = `can only use minDomains if whenUnsatisfiable=DoNotSchedule, not ${whenUnsatisfiable}`;
   return [
-    ...positive('maxSkew'),
+    ...validatePositive('maxSkew'),
     ...(topologyKey === '' ? [required(`${field}.topologyKey`, 'can not be empty')] : NO_ERRORS),
     ...validateEnum(`${field}.whenUnsatisfiable`, whenUnsatisfiable, [
       'DoNotSchedule',
       'ScheduleAnyway',
     ]),
-    ...(later.some(
+    ...(laterConstraints.some(
       (other) => other.topologyKey === topologyKey && other.whenUnsatisfiable === whenUnsatisfiable,
     )
       ? [
@@ -215,7 +215,7 @@ export function validateSpreadConstraint(
           ),
         ]
       : NO_ERRORS),
-    ...positive('minDomains'),
+    ...validatePositive('minDomains'),
     ...(minDomains === undefined || whenUnsatisfiable === 'DoNotSchedule'
       ? NO_ERRORS
       : [invalidValue(`${field}.minDomains`, minDomains, minDomainsMessage)]),

@@ -31,8 +31,8 @@ export const podColumns: readonly Column[] = [
   wideColumn<Pod>('Nominated Node', ({ status }) => status.nominatedNodeName || NONE_CELL),
   wideColumn<Pod>('Readiness Gates', ({ spec, status }) => {
     const gates = spec.readinessGates ?? [];
-    const met = gates.filter(({ conditionType }) => hasCondition(status, conditionType));
-    return gates.length === 0 ? NONE_CELL : `${met.length}/${gates.length}`;
+    const metGates = gates.filter(({ conditionType }) => hasCondition(status, conditionType));
+    return gates.length === 0 ? NONE_CELL : `${metGates.length}/${gates.length}`;
   }),
 ];
 
@@ -44,10 +44,10 @@ export function formatPodStatus({ metadata, spec, status }: Pod): string {
   const isFinished = status.phase === 'Succeeded' || status.phase === 'Failed';
   if (metadata.deletionTimestamp !== undefined && !isFinished)
     return status.reason === 'NodeLost' ? 'Unknown' : 'Terminating';
-  const gated = status.conditions?.some(
+  const isGated = status.conditions?.some(
     ({ type, reason }) => type === 'PodScheduled' && reason === 'SchedulingGated',
   );
-  const phase = gated === true ? 'SchedulingGated' : status.reason || (status.phase ?? '');
+  const phase = isGated === true ? 'SchedulingGated' : status.reason || (status.phase ?? '');
   const initStatus = formatInitStatus(
     spec.initContainers ?? [],
     status.initContainerStatuses ?? [],
@@ -101,7 +101,7 @@ function formatTermination({
 }
 
 /** While the pod is initializing, the restarts of its init containers are shown. */
-function formatRestarts({ spec, status }: Pod, since: AgeFormatter): string {
+function formatRestarts({ spec, status }: Pod, formatAge: AgeFormatter): string {
   const inits = status.initContainerStatuses ?? [];
   const isStarting =
     formatInitStatus(spec.initContainers ?? [], inits) !== null &&
@@ -116,7 +116,7 @@ function formatRestarts({ spec, status }: Pod, since: AgeFormatter): string {
   const last = finishTimes.at(-1);
   return restarts === 0 || last === undefined
     ? String(restarts)
-    : `${restarts} (${since(last)} ago)`;
+    : `${restarts} (${formatAge(last)} ago)`;
 }
 
 function isRunningAndReady({ ready, state }: ContainerStatus): boolean {

@@ -91,8 +91,10 @@ function applySpecDefaults(spec: PodSpec): PodSpec {
 /** Defaults for pods, including those that templates do not get. */
 export function applyPodDefaults(spec: PodSpec): PodSpec {
   const defaulted = fillMissing(applySpecDefaults(spec), { enableServiceLinks: true });
-  const applyPodOnlyDefaults = (item: Container) =>
-    applyRequestDefaults(spec.hostNetwork ? applyDeepDefaults(item, HOST_NETWORK_DEFAULTS) : item);
+  const applyPodOnlyDefaults = (container: Container) =>
+    applyRequestDefaults(
+      spec.hostNetwork ? applyDeepDefaults(container, HOST_NETWORK_DEFAULTS) : container,
+    );
   return replaceIfChanged(defaulted, {
     containers: mapIfChanged(defaulted.containers, applyPodOnlyDefaults),
     initContainers: mapIfChanged(defaulted.initContainers, applyPodOnlyDefaults),

@@ -166,8 +166,11 @@ function validatePodUpdate(spec: PodSpec, old: PodSpec): FieldErrors {
   for (const list of ['containers', 'initContainers'] as const)
     if ((spec[list] ?? []).length !== (old[list] ?? []).length)
       return [forbiddenField(`spec.${list}`, 'pod updates may not add or remove containers')];
-  const deadline = validateDeadlineUpdate(spec.activeDeadlineSeconds, old.activeDeadlineSeconds);
-  if (deadline.length > 0 && spec.activeDeadlineSeconds !== undefined) return deadline;
+  const deadlineErrors = validateDeadlineUpdate(
+    spec.activeDeadlineSeconds,
+    old.activeDeadlineSeconds,
+  );
+  if (deadlineErrors.length > 0 && spec.activeDeadlineSeconds !== undefined) return deadlineErrors;
   // The scheduler has not seen a gated pod, so its choice of nodes may still be narrowed.
   const isGated = (old.schedulingGates ?? []).length > 0;
   const getImmutablePart = (podSpec: PodSpec) =>
@@ -193,7 +196,7 @@ function validatePodUpdate(spec: PodSpec, old: PodSpec): FieldErrors {
         ),
       ];
   return [
-    ...deadline,
+    ...deadlineErrors,
     ...validateTolerationUpdate(spec.tolerations, old.tolerations),
     ...validateNoNewGates(spec, old),
     ...(isGated
@@ -207,15 +210,17 @@ function validateDeadlineUpdate(
   current: number | undefined,
   previous: number | undefined,
 ): FieldErrors {
-  const invalid = (detail: string) => [invalidValue('spec.activeDeadlineSeconds', current, detail)];
+  const deadlineError = (detail: string) => [
+    invalidValue('spec.activeDeadlineSeconds', current, detail),
+  ];
   if (current === undefined)
     return previous === undefined
       ? NO_ERRORS
-      : invalid('must not update from a positive integer to nil value');
+      : deadlineError('must not update from a positive integer to nil value');
   if (current < 0 || current >= 2 ** 31)
-    return invalid('must be between 0 and 2147483647, inclusive');
+    return deadlineError('must be between 0 and 2147483647, inclusive');
   return current > (previous ?? current)
-    ? invalid('must be less than or equal to previous value')
+    ? deadlineError('must be less than or equal to previous value')
     : NO_ERRORS;
 }
 
@@ -293,9 +298,9 @@ function validateTolerationUpdate(
   current: readonly Toleration[] = [],
   previous: readonly Toleration[] = [],
 ): FieldErrors {
-  const key = ({ tolerationSeconds: _, ...rest }: Toleration) => rest;
+  const omitSeconds = ({ tolerationSeconds: _, ...rest }: Toleration) => rest;
   const isKept = (old: Toleration) =>
-    current.some((toleration) => isSameJson(key(toleration), key(old)));
+    current.some((toleration) => isSameJson(omitSeconds(toleration), omitSeconds(old)));
   const detail = 'existing toleration can not be modified except its tolerationSeconds';
   return previous.every(isKept) ? NO_ERRORS : [forbiddenField('spec.tolerations', detail)];
 }

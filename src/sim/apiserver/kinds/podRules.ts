@@ -434,9 +434,9 @@ export function validateResourceRequirements(
   { requests = {}, limits = {} }: Resources = {},
   field: string,
 ): FieldErrors {
-  const validateAmounts = (quantities: Readonly<Record<string, string>>, where: string) =>
+  const validateAmounts = (quantities: Readonly<Record<string, string>>, amountType: string) =>
     Object.entries(quantities).flatMap(([name, amount]) =>
-      validateResourceQuantity(name, amount, `${field}.${where}[${name}]`),
+      validateResourceQuantity(name, amount, `${field}.${amountType}[${name}]`),
     );
   return [
     ...validateAmounts(limits, 'limits'),
@@ -457,7 +457,7 @@ function validateResourceQuantity(name: string, amount: string, field: string): 
     return [
       ...(OTHER_RESOURCE_PATTERN.test(name) ? [] : ['type or fully qualified']),
       'for containers',
-    ].map((end) => invalidValue(field, name, `must be a standard resource ${end}`));
+    ].map((suffix) => invalidValue(field, name, `must be a standard resource ${suffix}`));
   if ((parseQuantityNanos(amount) ?? 0n) < 0n)
     return [invalidValue(field, amount, 'must be greater than or equal to 0')];
   const isValidAmount = isDivisible(name) || toMilliValue(amount) % 1000 === 0;

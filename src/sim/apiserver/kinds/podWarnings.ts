@@ -104,18 +104,18 @@ export function getPodWarnings({ metadata, spec }: PodTemplate, prefix: string):
 
 function addContainerWarnings({ resources, env }: Container, field: string, warnIf: WarnIf): void {
   for (const name of ['memory', 'ephemeral-storage'])
-    for (const where of ['limits', 'requests'] as const) {
-      const amount = resources?.[where]?.[name];
+    for (const amountType of ['limits', 'requests'] as const) {
+      const amount = resources?.[amountType]?.[name];
       warnIf(
         amount && (parseQuantityNanos(amount) ?? 0n) % 1_000_000_000n,
-        `${field}.resources.${where}[${name}]`,
+        `${field}.resources.${amountType}[${name}]`,
         `fractional byte value "${amount}" is invalid, must be an integer`,
       );
     }
   env?.forEach(({ name, value }, i) => {
     const isExtended = value?.includes(`$(${name})`) && value !== `$(${name})`;
     warnIf(
-      !isExtended && env.findIndex((item) => item.name === name) < i,
+      !isExtended && env.findIndex((envVar) => envVar.name === name) < i,
       `${field}.env[${i}]`,
       `hides previous definition of "${name}", which may be dropped when using apply`,
     );
@@ -152,11 +152,11 @@ function addNodeLabelWarnings(
       checkLabel(key, `affinity.nodeAffinity.${field}.matchExpressions[${i}].key`);
     });
   for (const key in nodeSelector) checkLabel(key, `nodeSelector[${key}]`, '');
-  affinity?.nodeAffinity?.[REQUIRED_FIELD]?.nodeSelectorTerms.forEach((item, i) => {
-    checkTerm(item, `${REQUIRED_FIELD}.nodeSelectorTerms[${i}]`);
+  affinity?.nodeAffinity?.[REQUIRED_FIELD]?.nodeSelectorTerms.forEach((term, i) => {
+    checkTerm(term, `${REQUIRED_FIELD}.nodeSelectorTerms[${i}]`);
   });
-  affinity?.nodeAffinity?.[PREFERRED_FIELD]?.forEach((item, i) => {
-    checkTerm(item.preference, `${PREFERRED_FIELD}[${i}].preference`);
+  affinity?.nodeAffinity?.[PREFERRED_FIELD]?.forEach((term, i) => {
+    checkTerm(term.preference, `${PREFERRED_FIELD}[${i}].preference`);
   });
   topologySpreadConstraints?.forEach(({ topologyKey, labelSelector }, i) => {
     checkLabel(topologyKey, `topologySpreadConstraints[${i}].topologyKey`);

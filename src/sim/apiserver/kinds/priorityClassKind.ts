@@ -56,9 +56,9 @@ export const priorityClassKind = defineKind({
 });
 
 function validatePriorityClass(priorityClass: PriorityClass): FieldErrors {
-  const tooHigh = `maximum allowed value of a user defined priority is ${MAX_USER_PRIORITY}`;
+  const tooHighMessage = `maximum allowed value of a user defined priority is ${MAX_USER_PRIORITY}`;
   const valueErrors =
-    priorityClass.value > MAX_USER_PRIORITY ? [forbiddenField('value', tooHigh)] : NO_ERRORS;
+    priorityClass.value > MAX_USER_PRIORITY ? [forbiddenField('value', tooHighMessage)] : NO_ERRORS;
   return [
     ...(priorityClass.metadata.name.startsWith('system-')
       ? validateSystemClass(priorityClass)
@@ -75,9 +75,10 @@ function validateSystemClass({
   value,
   globalDefault,
 }: PriorityClass): FieldErrors {
-  const reserved = "priority class names with 'system-' prefix are reserved for system use only";
+  const reservedMessage =
+    "priority class names with 'system-' prefix are reserved for system use only";
   const forbid = (detail: string) => [
-    forbiddenField('metadata.name', `${reserved}. error: ${detail}`),
+    forbiddenField('metadata.name', `${reservedMessage}. error: ${detail}`),
   ];
   const systemClass = SYSTEM_PRIORITY_CLASSES.find((candidate) => candidate.name === name);
   if (systemClass === undefined) return forbid(`${name} is not a known system priority class`);

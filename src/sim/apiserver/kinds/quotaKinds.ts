@@ -92,23 +92,23 @@ function validateResourceName(
   field: string,
   name: string,
   pattern = STANDARD_RESOURCE_PATTERN,
-  what = 'resource',
+  expectation = 'resource',
 ): FieldErrors {
   const causes = validateWith(field, name, checkQualifiedName);
   return causes.length > 0
     ? causes
-    : validateStandardName(field, name, pattern, `${what} type or fully qualified`);
+    : validateStandardName(field, name, pattern, `${expectation} type or fully qualified`);
 }
 
 function validateStandardName(
   field: string,
   name: string,
   pattern: RegExp,
-  what: string,
+  expectation: string,
 ): FieldErrors {
   return name.includes('/') || pattern.test(name)
     ? NO_ERRORS
-    : [invalidValue(field, name, `must be a standard ${what}`)];
+    : [invalidValue(field, name, `must be a standard ${expectation}`)];
 }
 
 const BOUNDS = ['max', 'min', 'default', 'defaultRequest', 'maxLimitRequestRatio'] as const;
@@ -164,22 +164,24 @@ const BOUND_ORDER_RULES = [
 
 function validateBoundOrder(limit: LimitRangeItem, name: string, field: string): FieldErrors {
   type Bound = (typeof BOUNDS)[number];
-  const at = (bound: Bound) => limit[bound]?.[name];
-  const boundError = (blamed: Bound, detail: string, shown = blamed) =>
-    invalidValue(`${field}.${blamed}[${name}]`, at(shown), detail);
-  const causes = BOUND_ORDER_RULES.flatMap(([low, lowLabel, high, highLabel, blamed, shown]) => {
-    const [a, b] = [at(low), at(high)];
-    return a && b && compareQuantities(a, b) > 0
-      ? [
-          boundError(
-            blamed,
-            `${lowLabel} value ${a} is greater than ${highLabel} value ${b}`,
-            shown,
-          ),
-        ]
-      : [];
-  });
-  const [max, min, defaultLimit, request, ratio] = BOUNDS.map(at);
+  const getBound = (bound: Bound) => limit[bound]?.[name];
+  const boundError = (reportedBound: Bound, detail: string, shownBound = reportedBound) =>
+    invalidValue(`${field}.${reportedBound}[${name}]`, getBound(shownBound), detail);
+  const causes = BOUND_ORDER_RULES.flatMap(
+    ([low, lowLabel, high, highLabel, reportedBound, shownBound]) => {
+      const [a, b] = [getBound(low), getBound(high)];
+      return a && b && compareQuantities(a, b) > 0
+        ? [
+            boundError(
+              reportedBound,
+              `${lowLabel} value ${a} is greater than ${highLabel} value ${b}`,
+              shownBound,
+            ),
+          ]
+        : [];
+    },
+  );
+  const [max, min, defaultLimit, request, ratio] = BOUNDS.map(getBound);
   if (ratio && toMilliValue(ratio) < 1000)
     causes.push(boundError('maxLimitRequestRatio', `ratio ${ratio} is less than 1`));
   const maxRatio = toMilliValue(max) / toMilliValue(min);
@@ -273,20 +275,20 @@ const SCOPE_RESOURCE_PATTERNS = new Map([
 function validateScopes({ hard = {}, scopes, scopeSelector }: ResourceQuota['spec']): FieldErrors {
   const terms = scopeSelector?.matchExpressions ?? [];
   const field = 'spec.scopeSelector.matchExpressions';
-  const validateScopeResources = (scope: string, at: string, shown: unknown) =>
+  const validateScopeResources = (scope: string, at: string, shownValue: unknown) =>
     Object.keys(hard)
       .filter(
         (name) =>
           QUOTA_RESOURCE_PATTERN.test(name) &&
           SCOPE_RESOURCE_PATTERNS.get(scope)?.test(name) === false,
       )
-      .map(() => invalidValue(at, shown, 'unsupported scope applied to resource'));
+      .map(() => invalidValue(at, shownValue, 'unsupported scope applied to resource'));
   const validateNoConflicts = (scopeNames: readonly string[], at: string) =>
     ['BestEffort', 'Terminating']
       .filter((entry) => scopeNames.includes(entry) && scopeNames.includes(`Not${entry}`))
       .map(() => invalidValue(at, scopes, 'conflicting scopes'));
   // The real server prints its internal struct.
-  const shown = {
+  const shownValue = {
     MatchExpressions: terms.map((entry) => ({
       ScopeName: entry.scopeName,
       Operator: entry.operator,
@@ -302,7 +304,7 @@ function validateScopes({ hard = {}, scopes, scopeSelector }: ResourceQuota['spe
     ...validateNoConflicts(scopes ?? [], 'spec.scopes'),
     ...terms.flatMap(({ scopeName, operator, values }) => [
       ...(SCOPE_RESOURCE_PATTERNS.has(scopeName)
-        ? validateScopeResources(scopeName, field, shown)
+        ? validateScopeResources(scopeName, field, shownValue)
         : [invalidValue(`${field}.scopeName`, scopeName, 'unsupported scope')]),
       ...(SCOPE_RESOURCE_PATTERNS.has(scopeName) &&
       !scopeName.endsWith('Class') &&

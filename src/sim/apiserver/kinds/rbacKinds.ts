@@ -71,7 +71,7 @@ export const reviewKinds = Object.entries({
 /** The request and response type of a service account's `token` subresource. */
 export const TOKEN_REQUEST = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest' };
 
-function defineRbacKind(name: string, rules: Partial<Kind>): Kind {
+function defineRbacKind(name: string, strategy: Partial<Kind>): Kind {
   return defineKind({
     apiVersion: `${RBAC_GROUP}/v1`,
     kind: name,
@@ -80,7 +80,7 @@ function defineRbacKind(name: string, rules: Partial<Kind>): Kind {
     subresources: [],
     name: checkPathSegment,
     isCreatedByUpdate: true,
-    ...rules,
+    ...strategy,
   });
 }
 
@@ -110,19 +110,19 @@ function validatePolicyRule(at: string, rule: PolicyRule, isNamespaced: boolean)
   const { apiGroups, resources, resourceNames, nonResourceURLs: paths = [] } = rule;
   const requireField = (field: keyof PolicyRule, detail: string) =>
     rule[field]?.length ? NO_ERRORS : [required(`${at}.${field}`, detail)];
-  const verbs = requireField('verbs', 'verbs must contain at least one value');
+  const verbErrors = requireField('verbs', 'verbs must contain at least one value');
   if (paths.length === 0)
     return [
-      ...verbs,
+      ...verbErrors,
       ...requireField('apiGroups', 'resource rules must supply at least one api group'),
       ...requireField('resources', 'resource rules must supply at least one resource'),
     ];
   const urlError = (detail: string) => [invalidValue(`${at}.nonResourceURLs`, paths, detail)];
-  const isBoth = [apiGroups, resources, resourceNames].some((list) => list?.length);
+  const hasResourceFields = [apiGroups, resources, resourceNames].some((list) => list?.length);
   return [
-    ...verbs,
+    ...verbErrors,
     ...(isNamespaced ? urlError('namespaced rules cannot apply to non-resource URLs') : NO_ERRORS),
-    ...(isBoth
+    ...(hasResourceFields
       ? urlError('rules cannot apply to both regular resources and non-resource URLs')
       : NO_ERRORS),
   ];

@@ -66,19 +66,19 @@ function joinPath(field: string, name: string): string {
 const META_FIELDS = ['apiVersion', 'kind', 'metadata'];
 
 /**
- * Removes the fields that the schema does not declare, adding their paths to `unknown`, and the
- * nulls that it does not allow.
+ * Removes the fields that the schema does not declare, adding their paths to `unknownPaths`, and
+ * the nulls that it does not allow.
  */
 export function pruneUnknownFields(
   schema: CrdSchema,
   value: unknown,
-  unknown: string[],
+  unknownPaths: string[],
   field = '',
 ): unknown {
   const { items, 'x-kubernetes-preserve-unknown-fields': preservesUnknown } = schema;
   if (Array.isArray(value))
     return items
-      ? value.map((item, i) => pruneUnknownFields(items, item, unknown, `${field}[${i}]`))
+      ? value.map((item, i) => pruneUnknownFields(items, item, unknownPaths, `${field}[${i}]`))
       : value;
   if (!isMap(value)) return value;
   const isObject = field === '' || schema['x-kubernetes-embedded-resource'];
@@ -87,10 +87,10 @@ export function pruneUnknownFields(
       const propertySchema = getPropertySchema(schema, name);
       if ((isObject && META_FIELDS.includes(name)) || (preservesUnknown && !propertySchema))
         return [[name, item]];
-      if (!propertySchema) unknown.push(joinPath(field, name));
+      if (!propertySchema) unknownPaths.push(joinPath(field, name));
       return !propertySchema || (item === null && !propertySchema.nullable)
         ? []
-        : [[name, pruneUnknownFields(propertySchema, item, unknown, joinPath(field, name))]];
+        : [[name, pruneUnknownFields(propertySchema, item, unknownPaths, joinPath(field, name))]];
     }),
   );
 }
@@ -273,8 +273,8 @@ const SCHEMA_TYPES = ['array', 'boolean', 'integer', 'number', 'object', 'string
 
 /** Validates the schema itself. It must be structural: every field declares its type. */
 export function validateStructuralSchema(root: CrdSchema, field: string): FieldErrors {
-  const parts = [...walkSchema(root, field, 'at the root')];
-  const forbidden = parts.flatMap(([subschema, at]) => [
+  const subschemas = [...walkSchema(root, field, 'at the root')];
+  const forbiddenErrors = subschemas.flatMap(([subschema, at]) => [
     ...validateEnum(`${at}.type`, subschema.type || undefined, SCHEMA_TYPES),
     ...errorsIf(
       subschema.$ref !== undefined,
@@ -295,7 +295,7 @@ export function validateStructuralSchema(root: CrdSchema, field: string): FieldE
       ),
     ),
   ]);
-  const structuralErrors = parts.flatMap(([subschema, at, where]) => [
+  const structuralErrors = subschemas.flatMap(([subschema, at, location]) => [
     ...errorsIf(
       subschema.type === 'array' && !subschema.items,
       required(`${at}.items`, 'must be specified'),
@@ -304,33 +304,33 @@ export function validateStructuralSchema(root: CrdSchema, field: string): FieldE
       !subschema.type &&
         !subschema['x-kubernetes-int-or-string'] &&
         !subschema['x-kubernetes-preserve-unknown-fields'],
-      required(`${at}.type`, `must not be empty ${where}`),
+      required(`${at}.type`, `must not be empty ${location}`),
     ),
     ...errorsIf(
       at === field && (subschema.type || 'object') !== 'object',
       invalidValue(`${at}.type`, subschema.type, 'must be object at the root'),
     ),
   ]);
-  const defaults = parts.flatMap(([subschema, at]) =>
+  const defaultErrors = subschemas.flatMap(([subschema, at]) =>
     validateAgainstSchema(subschema, subschema.default).map((cause) => ({
       ...cause,
       field: [at, 'default', cause.field].filter(Boolean).join('.'),
     })),
   );
-  return [...(structuralErrors.length > 0 ? structuralErrors : defaults), ...forbidden];
+  return [...(structuralErrors.length > 0 ? structuralErrors : defaultErrors), ...forbiddenErrors];
 }
 
 function* walkSchema(
   schema: CrdSchema,
   field: string,
-  where: string,
+  location: string,
 ): Generator<readonly [CrdSchema, string, string]> {
   const { items, properties = {}, additionalProperties: additional } = schema;
-  const inside = 'for specified object fields';
+  const fieldsLocation = 'for specified object fields';
   if (typeof additional === 'object')
-    yield* walkSchema(additional, `${field}.additionalProperties`, inside);
+    yield* walkSchema(additional, `${field}.additionalProperties`, fieldsLocation);
   if (items) yield* walkSchema(items, `${field}.items`, 'for specified array items');
-  for (const [name, item] of Object.entries(properties))
-    yield* walkSchema(item, `${field}.properties[${name}]`, inside);
-  yield [schema, field, where];
+  for (const [name, propertySchema] of Object.entries(properties))
+    yield* walkSchema(propertySchema, `${field}.properties[${name}]`, fieldsLocation);
+  yield [schema, field, location];
 }

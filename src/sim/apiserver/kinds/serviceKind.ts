@@ -201,7 +201,7 @@ function dropTypeDependentFields(
   const rest = { ...spec };
   for (const name of obsoleteFields) if (isSameJson(spec[name], old[name])) delete rest[name];
   const hasOldNodePort = ({ nodePort }: Port) =>
-    !nodePort || old.ports?.some((item) => item.nodePort === nodePort);
+    !nodePort || old.ports?.some((oldPort) => oldPort.nodePort === nodePort);
   if (isInternal && ports?.every(hasOldNodePort))
     rest.ports = ports.map(({ nodePort: _, ...port }) => port);
   return rest;
@@ -242,8 +242,8 @@ function validateServiceSpec(spec: DefaultedServiceSpec): FieldErrors {
       'RequireDualStack',
       'SingleStack',
     ]),
-    ...validateEach(spec.externalIPs, 'spec.externalIPs', (item, at) =>
-      validateWith(at, item, checkIpAddress),
+    ...validateEach(spec.externalIPs, 'spec.externalIPs', (address, at) =>
+      validateWith(at, address, checkIpAddress),
     ),
     ...validateEnum('spec.type', type, SERVICE_TYPES),
     ...ports.flatMap(({ nodePort }, i) =>
@@ -282,7 +282,7 @@ function validateServiceSpec(spec: DefaultedServiceSpec): FieldErrors {
 function isDuplicatePort(ports: readonly Port[], i: number, key: 'port' | 'nodePort'): boolean {
   return ports
     .slice(0, i)
-    .some((item) => item[key] === ports[i]?.[key] && item.protocol === ports[i]?.protocol);
+    .some((other) => other[key] === ports[i]?.[key] && other.protocol === ports[i]?.protocol);
 }
 
 function validateTrafficFields(spec: DefaultedServiceSpec): FieldErrors {
@@ -297,7 +297,7 @@ function validateTrafficFields(spec: DefaultedServiceSpec): FieldErrors {
       ranges && spec.type !== 'LoadBalancer',
       forbiddenField(rangesField, "may only be used when `type` is 'LoadBalancer'"),
     ),
-    ...validateEach(ranges, rangesField, (item, at) => validateWith(at, item.trim(), checkCidr)),
+    ...validateEach(ranges, rangesField, (range, at) => validateWith(at, range.trim(), checkCidr)),
     ...(isExternallyAccessible(spec)
       ? validateEnum(policyField, policy, ['Cluster', 'Local'])
       : errorsIf(
@@ -311,7 +311,7 @@ function validateTrafficFields(spec: DefaultedServiceSpec): FieldErrors {
 function validateServicePort(port: Port, position: number, allPorts: readonly Port[]): FieldErrors {
   const field = `spec.ports[${position}]`;
   const { name = '' } = port;
-  const isTaken = name !== '' && allPorts.findIndex((item) => item.name === name) !== position;
+  const isTaken = name !== '' && allPorts.findIndex((other) => other.name === name) !== position;
   return [
     ...(name === '' && allPorts.length > 1 ? [required(`${field}.name`)] : NO_ERRORS),
     ...validateOptional(`${field}.name`, name, checkDnsLabel),
@@ -372,7 +372,7 @@ function getNodePortError(port: number, taken: ReadonlySet<number | undefined>):
 function allocateAddressAndPorts(
   object: KubeObject,
   others: readonly KubeObject[],
-  randomBelow: (below: number) => number,
+  randomBelow: (bound: number) => number,
   range: AddressRange,
 ): KubeObject | FieldErrors | string {
   const spec = getSpec(object);
@@ -388,23 +388,26 @@ function allocateAddressAndPorts(
         'this cluster is not configured for dual-stack services',
       ),
     ];
-  const rest = others.filter(({ metadata }) => metadata.uid !== object.metadata.uid).map(getSpec);
+  const otherSpecs = others
+    .filter(({ metadata }) => metadata.uid !== object.metadata.uid)
+    .map(getSpec);
   const address = allocateClusterIp(
     spec,
-    new Set(rest.map(({ clusterIP }) => clusterIP)),
+    new Set(otherSpecs.map(({ clusterIP }) => clusterIP)),
     randomBelow,
     range,
   );
   if (address === '') return 'failed to allocate a serviceIP: range is full';
   // A Service keeps its address even if the server's range has changed.
   const isKept = others.some(
-    (item) => item.metadata.uid === object.metadata.uid && getSpec(item).clusterIP === address,
+    (service) =>
+      service.metadata.uid === object.metadata.uid && getSpec(service).clusterIP === address,
   );
   if (address === null || !(isKept || isInServiceRange(range, address))) {
     const detail = `failed to allocate IP ${spec.clusterIP}: ${address === null ? 'provided IP is already allocated' : 'the provided network does not match the current range'}`;
     return [invalidValue('spec.clusterIPs', [spec.clusterIP], detail)];
   }
-  const portFields = allocateNodePorts(spec, rest, randomBelow);
+  const portFields = allocateNodePorts(spec, otherSpecs, randomBelow);
   if ('length' in portFields) return portFields;
   const allocation = {
     clusterIP: address,
@@ -422,12 +425,12 @@ function allocateAddressAndPorts(
 function allocateNodePorts(
   spec: DefaultedServiceSpec,
   others: readonly DefaultedServiceSpec[],
-  randomBelow: (below: number) => number,
+  randomBelow: (bound: number) => number,
 ): Partial<DefaultedServiceSpec> | FieldErrors {
   const taken = new Set(
-    others.flatMap((item) => [
-      item.healthCheckNodePort,
-      ...(item.ports ?? []).map(({ nodePort }) => nodePort),
+    others.flatMap((other) => [
+      other.healthCheckNodePort,
+      ...(other.ports ?? []).map(({ nodePort }) => nodePort),
     ]),
   );
   const allocatesPorts = spec.type !== 'ClusterIP' && spec.allocateLoadBalancerNodePorts !== false;
@@ -435,7 +438,7 @@ function allocateNodePorts(
   for (const [i, port] of (spec.ports ?? []).entries()) {
     // TCP and UDP on the same port share a node port.
     const findSharedNodePort = (allPorts: readonly Port[] = []) =>
-      allPorts.find((item) => item.port === port.port && item.nodePort)?.nodePort;
+      allPorts.find((other) => other.port === port.port && other.nodePort)?.nodePort;
     const requested = port.nodePort ?? findSharedNodePort(ports) ?? findSharedNodePort(spec.ports);
     const detail =
       requested && requested !== findSharedNodePort(ports) && getNodePortError(requested, taken);
@@ -456,7 +459,7 @@ function allocateNodePorts(
 function allocateClusterIp(
   { clusterIP = '' }: DefaultedServiceSpec,
   taken: ReadonlySet<string | undefined>,
-  randomBelow: (below: number) => number,
+  randomBelow: (bound: number) => number,
   range: AddressRange,
 ): string | null {
   if (clusterIP === 'None') return clusterIP;
@@ -478,7 +481,7 @@ function allocateClusterIp(
 
 function pickFreePort(
   taken: ReadonlySet<number | undefined>,
-  randomBelow: (below: number) => number,
+  randomBelow: (bound: number) => number,
 ): number {
   let port: number;
   do port = NODE_PORT_RANGE.first + randomBelow(NODE_PORT_RANGE.last - NODE_PORT_RANGE.first + 1);
@@ -493,7 +496,7 @@ function formatExternalIps({ spec, status }: Service): string {
   const ingressAddresses = (status?.loadBalancer?.ingress ?? []).map(
     ({ ip, hostname }) => ip || hostname,
   );
-  const balancerAddresses = ingressAddresses.filter((item) => item !== undefined).sort();
+  const balancerAddresses = ingressAddresses.filter((address) => address !== undefined).sort();
   return [...balancerAddresses, ...externalIps].join(',') || '<pending>';
 }
 

@@ -105,7 +105,7 @@ export const statefulSetKind = defineTypedKind<StatefulSet>({
   name: checkDnsLabel,
   applyDefaults: (set, release) => {
     const isGateOff = release && !isFeatureEnabled(release, 'MaxUnavailableStatefulSet');
-    const gated = release && { maxUnavailable: isGateOff ? () => undefined : 1 };
+    const gatedDefaults = release && { maxUnavailable: isGateOff ? () => undefined : 1 };
     const { type, rollingUpdate } = set.spec.updateStrategy ?? {};
     const needsPartition = !type || (type === 'RollingUpdate' && rollingUpdate !== undefined);
     return applyDeepDefaults(set, {
@@ -116,7 +116,7 @@ export const statefulSetKind = defineTypedKind<StatefulSet>({
         revisionHistoryLimit: 10,
         updateStrategy: {
           type: 'RollingUpdate',
-          ...(needsPartition && { rollingUpdate: { partition: 0, ...gated } }),
+          ...(needsPartition && { rollingUpdate: { partition: 0, ...gatedDefaults } }),
         },
         persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Retain', whenScaled: 'Retain' },
         template: applyTemplateDefaults,
@@ -210,22 +210,22 @@ function validateStatefulSetStrategy({ type, rollingUpdate }: UpdateStrategy = {
       ),
       ...validateMax100Percent(at, maxUnavailable),
     ];
-  const rolling = rollingUpdate
+  const goRollingUpdate = rollingUpdate
     ? { Partition: rollingUpdate.partition ?? 0, MaxUnavailable: null }
     : null;
   return type === 'OnDelete'
     ? errorsIf(
-        rolling !== null,
+        goRollingUpdate !== null,
         invalidValue(
           `${STRATEGY_PATH}.rollingUpdate`,
-          rolling,
+          goRollingUpdate,
           "only allowed for updateStrategy 'RollingUpdate'",
         ),
       )
     : [
         invalidValue(
           STRATEGY_PATH,
-          { Type: type, RollingUpdate: rolling },
+          { Type: type, RollingUpdate: goRollingUpdate },
           "must be 'RollingUpdate' or 'OnDelete'",
         ),
       ];
@@ -313,9 +313,11 @@ function validateDaemonSetStrategy({ type, rollingUpdate }: UpdateStrategy = {})
   if (type === 'OnDelete') return NO_ERRORS;
   const { maxUnavailable = 0, maxSurge = 0 } = rollingUpdate ?? {};
   if (type !== 'RollingUpdate') {
-    const rolling = rollingUpdate ? { MaxUnavailable: maxUnavailable, MaxSurge: maxSurge } : null;
+    const goRollingUpdate = rollingUpdate
+      ? { MaxUnavailable: maxUnavailable, MaxSurge: maxSurge }
+      : null;
     return [
-      unsupported(STRATEGY_PATH, { Type: type, RollingUpdate: rolling }, [
+      unsupported(STRATEGY_PATH, { Type: type, RollingUpdate: goRollingUpdate }, [
         'RollingUpdate',
         'OnDelete',
       ]),
@@ -382,15 +384,17 @@ export const replicationControllerKind = defineTypedKind<ReplicationController>(
   shortNames: ['rc'],
   subresources: ['scale', 'status'],
   prefix: '/registry/controllers/',
-  applyDefaults: (set) => {
-    const { template, selector = template.metadata?.labels } = set.spec;
+  applyDefaults: (controller) => {
+    const { template, selector = template.metadata?.labels } = controller.spec;
     const spec =
-      selector === set.spec.selector ? set.spec : { ...set.spec, ...(selector && { selector }) };
-    return applyDeepDefaults(withTemplateLabels({ ...set, spec }), {
+      selector === controller.spec.selector
+        ? controller.spec
+        : { ...controller.spec, ...(selector && { selector }) };
+    return applyDeepDefaults(withTemplateLabels({ ...controller, spec }), {
       spec: { replicas: 1, template: applyTemplateDefaults },
     });
   },
-  prepareForCreate: (set) => ({ ...set, status: { replicas: 0 } }),
+  prepareForCreate: (controller) => ({ ...controller, status: { replicas: 0 } }),
   validate: ({ spec: { minReadySeconds, selector, replicas, template } }) => [
     ...validateNonNegative('spec.minReadySeconds', minReadySeconds),
     ...errorsIf(selector === undefined, required('spec.selector')),

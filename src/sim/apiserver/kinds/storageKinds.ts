@@ -191,8 +191,8 @@ export const csiNodeKind = defineKind({
   subresources: [],
   // Go writes both lists as null when they are empty.
   applyDefaults: (object) => {
-    const drivers = (object as CSINode).spec?.drivers?.map((item) =>
-      fillMissing(item, { topologyKeys: null }),
+    const drivers = (object as CSINode).spec?.drivers?.map((driver) =>
+      fillMissing(driver, { topologyKeys: null }),
     );
     return withField(object, 'spec', { drivers: drivers ?? null });
   },
@@ -246,7 +246,7 @@ export const csiDriverKind = defineTypedKind<CSIDriver>({
         'ReadWriteOnceWithFSType',
       ]),
       ...tokenRequests.flatMap(({ audience, expirationSeconds: seconds = 600 }, i) =>
-        tokenRequests.findIndex((item) => item.audience === audience) < i
+        tokenRequests.findIndex((other) => other.audience === audience) < i
           ? [duplicate(`spec.tokenRequests[${i}].audience`, audience)]
           : errorsIf(
               seconds < 600,
@@ -461,12 +461,12 @@ function normalizeAffinityLabels(volume: Volume): string {
 }
 
 function validateVolumeUpdate(volume: Volume, before: Volume): FieldErrors {
-  const source = 'spec.persistentvolumesource';
+  const sourceField = 'spec.persistentvolumesource';
   const { volumeMode } = volume.spec;
   return [
     ...errorsIf(
       !isSameJson(getVolumeSources(volume), getVolumeSources(before)),
-      forbiddenField(source, `${source} is immutable after creation`),
+      forbiddenField(sourceField, `${sourceField} is immutable after creation`),
     ),
     ...validateImmutable('volumeMode', volumeMode, before.spec.volumeMode),
     ...errorsIf(
@@ -571,13 +571,13 @@ function validateCsiNodeDrivers({ spec }: CSINode, before: CSINode | null): Fiel
   return (spec.drivers ?? []).flatMap((driver, i, all) => {
     const { name, nodeID, allocatable } = driver;
     const at = `spec.drivers[${i}]`;
-    const old = before?.spec.drivers?.find((item) => item.name === name);
+    const old = before?.spec.drivers?.find((other) => other.name === name);
     return [
       ...errorsIf(name === '', required(`${at}.name`)),
       ...validateWith(`${at}.name`, name, (text) => checkDnsSubdomain(text.toLowerCase())),
       ...errorsIf(nodeID === '', required(`${at}.nodeID`)),
       ...validateNonNegative(`${at}.allocatable.count`, allocatable?.count),
-      ...errorsIf(all.findIndex((item) => item.name === name) < i, duplicate(`${at}.name`, name)),
+      ...errorsIf(all.findIndex((other) => other.name === name) < i, duplicate(`${at}.name`, name)),
       ...validateImmutable('spec.drivers', toGoDriver(driver), toGoDriver(old ?? driver)),
     ];
   });
@@ -589,6 +589,6 @@ function toGoDriver({
   topologyKeys = null,
   allocatable,
 }: NonNullable<CSINode['spec']['drivers']>[number]) {
-  const count = allocatable ? { Count: allocatable.count ?? null } : null;
-  return { Name: name, NodeID: nodeID, TopologyKeys: topologyKeys, Allocatable: count };
+  const goAllocatable = allocatable ? { Count: allocatable.count ?? null } : null;
+  return { Name: name, NodeID: nodeID, TopologyKeys: topologyKeys, Allocatable: goAllocatable };
 }

@@ -70,9 +70,9 @@ function setFieldIfChanged(object: KubeObject, field: string, value: unknown): K
 
 function lengthColumn<O extends KubeObject>(
   name: string,
-  list: (object: O) => readonly unknown[] | undefined,
+  getList: (object: O) => readonly unknown[] | undefined,
 ): Column {
-  return { ...column<O>(name, (object) => list(object)?.length ?? 0), type: 'integer' };
+  return { ...column<O>(name, (object) => getList(object)?.length ?? 0), type: 'integer' };
 }
 
 function applyPortDefault<T extends { readonly service?: object }>(holder: T | undefined) {
@@ -153,18 +153,21 @@ function validateWebhook(hook: Webhook, at: string, earlier: readonly Webhook[])
     ...validateClientConfig(hook.clientConfig, `${at}.clientConfig`),
     ...validateMatchConditions(`${at}.matchConditions`, hook.matchConditions ?? [], false),
     ...validateReviewVersions(`${at}.admissionReviewVersions`, hook.admissionReviewVersions ?? []),
-    ...errorsIf(name && earlier.some((item) => item.name === name), duplicate(`${at}.name`, name)),
+    ...errorsIf(
+      name && earlier.some((other) => other.name === name),
+      duplicate(`${at}.name`, name),
+    ),
   ];
 }
 
 function validateReviewVersions(field: string, versions: readonly string[]): FieldErrors {
   if (versions.length === 0) return [required(field, 'must specify one of v1, v1beta1')];
   return [
-    ...validateEachWithEarlier(field, versions, (item, at, earlier) =>
+    ...validateEachWithEarlier(field, versions, (version, at, earlier) =>
       validateWith(
         at,
-        item,
-        earlier.includes(item) ? () => ['duplicate version'] : checkDns1035Label,
+        version,
+        earlier.includes(version) ? () => ['duplicate version'] : checkDns1035Label,
       ),
     ),
     ...errorsIf(
@@ -191,19 +194,19 @@ function validateMatchConditions(
 ): FieldErrors {
   return [
     ...validateMaxItems(field, conditions, 64),
-    ...validateEachWithEarlier(field, conditions, (item, at, earlier) => [
+    ...validateEachWithEarlier(field, conditions, (condition, at, earlier) => [
       ...validateExpression(
         `${at}.expression`,
-        item.expression,
-        compileMatchCondition(item, hasParams),
+        condition.expression,
+        compileMatchCondition(condition, hasParams),
         '',
       ),
-      ...(item.name
-        ? validateWith(`${at}.name`, item.name, checkQualifiedName)
+      ...(condition.name
+        ? validateWith(`${at}.name`, condition.name, checkQualifiedName)
         : [required(`${at}.name`)]),
       ...errorsIf(
-        item.name && earlier.some(({ name }) => name === item.name),
-        duplicate(`${at}.name`, item.name),
+        condition.name && earlier.some(({ name }) => name === condition.name),
+        duplicate(`${at}.name`, condition.name),
       ),
     ]),
   ];
@@ -318,7 +321,7 @@ function validatePolicy(policy: AdmissionPolicy): FieldErrors {
           'valueExpression is not specified',
         ),
         ...errorsIf(
-          earlier.some((item) => item.key === key),
+          earlier.some((other) => other.key === key),
           duplicate(`${at}.key`, key),
         ),
       ],
@@ -407,9 +410,9 @@ export const policyBindingKind = defineKind({
         : [required('spec.policyName')]),
       ...(paramRef ? validateParamRef(paramRef, 'spec.paramRef') : NO_ERRORS),
       ...validateMatchResources('spec.matchResources', matchResources),
-      ...validateEachWithEarlier(field, actions, (item, at, earlier) => [
-        ...validateEnum(at, item, ['Audit', 'Deny', 'Warn']),
-        ...errorsIf(earlier.includes(item), duplicate(at, item)),
+      ...validateEachWithEarlier(field, actions, (action, at, earlier) => [
+        ...validateEnum(at, action, ['Audit', 'Deny', 'Warn']),
+        ...errorsIf(earlier.includes(action), duplicate(at, action)),
       ]),
       ...errorsIf(
         actions.includes('Deny') && actions.includes('Warn'),
@@ -516,7 +519,7 @@ function validateApiService({ metadata: { name }, spec }: ApiService): FieldErro
   };
   const forbidSkipVerify = (detail: string) =>
     errorsIf(skipsVerify, invalidValue('spec.insecureSkipTLSVerify', true, detail));
-  const bytes = `${Math.floor(caBundle.replaceAll('=', '').length * 0.75)} bytes`;
+  const caBundleSize = `${Math.floor(caBundle.replaceAll('=', '').length * 0.75)} bytes`;
   return [
     ...errorsIf(
       name && name !== `${version}.${group}`,
@@ -539,7 +542,11 @@ function validateApiService({ metadata: { name }, spec }: ApiService): FieldErro
       ? [
           ...errorsIf(
             caBundle,
-            invalidValue('spec.caBundle', bytes, 'local APIServices may not have a caBundle'),
+            invalidValue(
+              'spec.caBundle',
+              caBundleSize,
+              'local APIServices may not have a caBundle',
+            ),
           ),
           ...forbidSkipVerify('local APIServices may not have insecureSkipTLSVerify'),
         ]

@@ -253,11 +253,15 @@ function capUpdateManagers(entries: ManagedFields): ManagedFields {
     const { apiVersion, time, fieldsV1 } = second;
     const first = updaters.find((entry) => entry.apiVersion === apiVersion);
     if (first === second) continue;
-    const ancient: FieldOwner = { manager: 'ancient-changes', operation: 'Update', apiVersion };
+    const ancientOwner: FieldOwner = {
+      manager: 'ancient-changes',
+      operation: 'Update',
+      apiVersion,
+    };
     const other =
-      updaters.find((entry) => entry !== second && isSameManager(entry, ancient)) ?? first;
+      updaters.find((entry) => entry !== second && isSameManager(entry, ancientOwner)) ?? first;
     const rest = entries.filter((entry) => entry !== other && entry !== second);
-    return capUpdateManagers(withEntry(rest, ancient, time, union(other?.fieldsV1, fieldsV1)));
+    return capUpdateManagers(withEntry(rest, ancientOwner, time, union(other?.fieldsV1, fieldsV1)));
   }
   return entries;
 }
@@ -357,13 +361,17 @@ export function serverSideApply(
   const rejection = validateApplyPatch(write, desired);
   if (rejection !== null) return rejection;
   const storedEntries = getEndpointEntries(write, before);
-  const first: FieldOwner = { ...owner, manager: 'before-first-apply', operation: 'Update' };
+  const beforeFirstApply: FieldOwner = {
+    ...owner,
+    manager: 'before-first-apply',
+    operation: 'Update',
+  };
   const entries =
     storedEntries.length > 0
       ? storedEntries
-      : recordUpdate({ ...write, owner: first }, NO_ENTRIES, null, live ?? {});
-  const last = entries.find((entry) => isSameManager(entry, owner));
-  const others = entries.filter((entry) => entry !== last);
+      : recordUpdate({ ...write, owner: beforeFirstApply }, NO_ENTRIES, null, live ?? {});
+  const lastEntry = entries.find((entry) => isSameManager(entry, owner));
+  const others = entries.filter((entry) => entry !== lastEntry);
 
   const liveValue = normalizeAsGo(shape, live ?? {});
   const claims = excludeSubtrees(toFieldSet(shape, desired), write.ignored);
@@ -372,7 +380,7 @@ export function serverSideApply(
   const next = pruneFields(
     shape,
     mergeValues(shape, liveValue, desired),
-    last?.fieldsV1,
+    lastEntry?.fieldsV1,
     union(owned, STRIPPED_FIELDS),
   );
   const { changed, removed } = compareOwnable(write, liveValue, next, false);
@@ -387,7 +395,7 @@ export function serverSideApply(
     if (conflicts !== null) return conflicts;
   }
   const rest = others.flatMap((entry) => removeFields(entry, union(changed, removed)));
-  const time = isSameJson(liveValue, next) ? last?.time : write.time;
+  const time = isSameJson(liveValue, next) ? lastEntry?.time : write.time;
   const value = rebaseOnStored(
     shape,
     isKubectl ? updateLastApplied(shape, next, desired) : next,
@@ -447,14 +455,14 @@ function findConflicts(others: ManagedFields, changed: FieldPaths): Status | nul
       field,
     })),
   );
-  const [only] = causes;
-  if (only === undefined) return null;
+  const [firstCause] = causes;
+  if (firstCause === undefined) return null;
   const lines = conflicting.map(({ managerLabel, paths }) =>
     [`conflicts with ${managerLabel}:`, ...paths].join('\n- '),
   );
   const summary =
     causes.length === 1
-      ? `1 conflict: ${only.message}: ${only.field}`
+      ? `1 conflict: ${firstCause.message}: ${firstCause.field}`
       : `${causes.length} conflicts: ${lines.join('\n')}`;
   return createFailureStatus(409, 'Conflict', `Apply failed with ${summary}`, { causes });
 }
@@ -471,16 +479,16 @@ function getAnnotations(object: unknown): Fields {
  */
 function getClientSideAppliedFields({ shape, owner }: ManagedWrite, live: unknown): FieldPaths {
   const text = asString(getAnnotations(live)[LAST_APPLIED_ANNOTATION]);
-  let file: Fields;
+  let manifest: Fields;
   try {
-    file = asFields(JSON.parse(text || '{}'));
+    manifest = asFields(JSON.parse(text || '{}'));
   } catch {
     return undefined;
   }
-  if (file.apiVersion !== owner.apiVersion || validateShape(shape, file).length > 0)
+  if (manifest.apiVersion !== owner.apiVersion || validateShape(shape, manifest).length > 0)
     return undefined;
-  const { changed, removed } = compareValues(shape, file, live, false);
-  return difference(toFieldSet(shape, file), union(changed, removed));
+  const { changed, removed } = compareValues(shape, manifest, live, false);
+  return difference(toFieldSet(shape, manifest), union(changed, removed));
 }
 
 /**
@@ -491,14 +499,14 @@ function updateLastApplied(shape: Shape, object: unknown, desired: Fields): unkn
   if (!getAnnotations(object)[LAST_APPLIED_ANNOTATION]) return object;
   const { annotations: provided, ...metadata } = asFields(desired.metadata);
   const { [LAST_APPLIED_ANNOTATION]: _, ...annotations } = asFields(provided);
-  const file = { ...desired, metadata: provided ? { ...metadata, annotations } : metadata };
+  const manifest = { ...desired, metadata: provided ? { ...metadata, annotations } : metadata };
   return mergeValues(shape, object, {
-    metadata: { annotations: { [LAST_APPLIED_ANNOTATION]: toLastAppliedJson(file) } },
+    metadata: { annotations: { [LAST_APPLIED_ANNOTATION]: toLastAppliedJson(manifest) } },
   });
 }
 
 /** Serializes a manifest as Go's JSON encoder does. */
-export function toLastAppliedJson(file: object): string {
-  const escapeChar = (letter: string) => `\\u00${letter.charCodeAt(0).toString(16)}`;
-  return `${canonicalJson(file).replace(/[<>&]/g, escapeChar)}\n`;
+export function toLastAppliedJson(manifest: object): string {
+  const escapeChar = (char: string) => `\\u00${char.charCodeAt(0).toString(16)}`;
+  return `${canonicalJson(manifest).replace(/[<>&]/g, escapeChar)}\n`;
 }

@@ -162,7 +162,7 @@ function packStep(step: string): string {
 }
 
 function escapeToken(text: string): string {
-  return text.replace(/[ ()%']/g, (letter) => `%${letter.charCodeAt(0).toString(16)}`);
+  return text.replace(/[ ()%']/g, (char) => `%${char.charCodeAt(0).toString(16)}`);
 }
 
 function unpack(text: string): FieldSet {

@@ -86,15 +86,15 @@ export function compareValues(shape: Shape, a: unknown, b: unknown, isTyped: boo
     removed = addChild(removed, step, comparison.removed);
   };
   if (shape.form === 'list') {
-    const [old, current, item] = [
+    const [old, current, itemShape] = [
       groupByPathElement(shape, a),
       groupByPathElement(shape, b),
       shape.item ?? ANY_SHAPE,
     ];
     for (const [step, items] of current)
-      add(step, compareItems(item, old.get(step) ?? [], items, isTyped));
+      add(step, compareItems(itemShape, old.get(step) ?? [], items, isTyped));
     for (const [step, items] of old)
-      if (!current.has(step)) add(step, compareItems(item, items, [], isTyped));
+      if (!current.has(step)) add(step, compareItems(itemShape, items, [], isTyped));
   } else {
     const old = asFields(a);
     const current = asFields(b);

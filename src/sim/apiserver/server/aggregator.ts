@@ -3,7 +3,7 @@ import type { Micros } from '../../kernel/types';
 import { type ApiRequest, buildApiPath } from '../../kube/api';
 import { METRICS_API_VERSION } from '../../kube/autoscalers';
 import { SERVICE_NAME_LABEL } from '../../kube/endpoints';
-import { setTimer } from '../../kube/processLifecycle';
+import { setPodTimer } from '../../kube/processLifecycle';
 import { formatTimestamp } from '../../kube/time';
 import type { Condition, KubeObject } from '../../kube/types';
 import { KIND_VERSIONS } from '../kinds';
@@ -79,8 +79,8 @@ export function createBuiltInApiServices(epoch: Micros) {
     conditions: [{ ...LOCAL_AVAILABLE_CONDITION, lastTransitionTime: formatTimestamp(epoch, 0) }],
   };
   return Object.keys(GROUP_PRIORITIES)
-    .filter((served) => KIND_VERSIONS.some(({ apiVersion }) => apiVersion === served))
-    .map((served) => ({ ...createLocalApiService(served, 'onstart'), status }));
+    .filter((groupVersion) => KIND_VERSIONS.some(({ apiVersion }) => apiVersion === groupVersion))
+    .map((groupVersion) => ({ ...createLocalApiService(groupVersion, 'onstart'), status }));
 }
 
 function listRemoteApiServices(ctx: ApiServerContext): ApiService[] {
@@ -132,14 +132,16 @@ export function withAggregation(
           } as unknown as ApiService,
         ]
       : [];
-    const others = [...metricsServices, ...listRemoteApiServices(ctx)].filter(
+    const apiServices = [...metricsServices, ...listRemoteApiServices(ctx)].filter(
       ({ spec }) => group === '' || spec.group === group,
     );
-    const rank = ({ spec }: ApiService) =>
+    const getRank = ({ spec }: ApiService) =>
       (spec.groupPriorityMinimum ?? 0) * 1001 + (spec.versionPriority ?? 0);
     return {
       ...result,
-      reply: others.sort((a, b) => rank(b) - rank(a)).reduce(addToDiscovery, result.reply),
+      reply: apiServices
+        .sort((a, b) => getRank(b) - getRank(a))
+        .reduce(addToDiscovery, result.reply),
     };
   };
 }
@@ -188,7 +190,7 @@ const [RESYNC_MICROS, PROBE_TIMEOUT_MICROS, BASE_BACKOFF_MICROS] = [30_000_000, 
 
 function scheduleCheck(ctx: ApiServerContext, waiter: string, after = 0, index = 0): void {
   const check: AvailabilityCheck = { type: 'CHECK_API', waiter, index, error: '' };
-  setTimer(ctx, `available/${waiter}`, after, check);
+  setPodTimer(ctx, `available/${waiter}`, after, check);
 }
 
 /** Returns the APIService names of a CRD's served versions. */
@@ -243,13 +245,15 @@ export function enqueueChangedApiServices(
  * resync makes up for it.
  */
 export function syncApiService(ctx: ApiServerContext): ApiRequest[] {
-  const due = ctx.event.body as AvailabilityCheck;
+  const pendingCheck = ctx.event.body as AvailabilityCheck;
   const request = ctx.state.cache.isReady
-    ? (syncAutoRegistration(ctx, due.waiter) ?? syncAvailability(ctx, due))
+    ? (syncAutoRegistration(ctx, pendingCheck.waiter) ?? syncAvailability(ctx, pendingCheck))
     : null;
   if (request === null) return [];
-  scheduleCheck(ctx, due.waiter, RESYNC_MICROS);
-  return [createLoopbackRequest(ctx, `${ctx.self}#${due.waiter}@${ctx.event.id}`, request)];
+  scheduleCheck(ctx, pendingCheck.waiter, RESYNC_MICROS);
+  return [
+    createLoopbackRequest(ctx, `${ctx.self}#${pendingCheck.waiter}@${ctx.event.id}`, request),
+  ];
 }
 
 /**
@@ -269,13 +273,16 @@ function syncAutoRegistration(ctx: ApiServerContext, name: string): LoopbackRequ
   return isOrphaned ? { method: 'DELETE', path: buildApiPath(apiServiceKind, { name }) } : null;
 }
 
-function syncAvailability(ctx: ApiServerContext, due: AvailabilityCheck): LoopbackRequest | null {
-  const apiService = getApiService(ctx, due.waiter);
+function syncAvailability(
+  ctx: ApiServerContext,
+  pendingCheck: AvailabilityCheck,
+): LoopbackRequest | null {
+  const apiService = getApiService(ctx, pendingCheck.waiter);
   if (apiService === undefined) return null;
   const condition =
     apiService.spec.service === undefined
       ? LOCAL_AVAILABLE_CONDITION
-      : probeAvailability(ctx, apiService, apiService.spec.service, due);
+      : probeAvailability(ctx, apiService, apiService.spec.service, pendingCheck);
   const { lastTransitionTime: since, ...old } = getAvailableCondition(apiService) ?? { status: '' };
   if (condition === null || isSameJson(condition, old)) return null;
   const lastTransitionTime =
@@ -283,7 +290,7 @@ function syncAvailability(ctx: ApiServerContext, due: AvailabilityCheck): Loopba
   const body = { ...apiService, status: { conditions: [{ ...condition, lastTransitionTime }] } };
   return {
     method: 'PUT',
-    path: buildApiPath(apiServiceKind, { name: due.waiter, sub: 'status' }),
+    path: buildApiPath(apiServiceKind, { name: pendingCheck.waiter, sub: 'status' }),
     body,
   };
 }
@@ -293,7 +300,7 @@ function probeAvailability(
   ctx: ApiServerContext,
   { spec }: ApiService,
   reference: ServiceReference,
-  due: AvailabilityCheck,
+  pendingCheck: AvailabilityCheck,
 ): Condition | null {
   const { service, portName, slices, addresses } = resolveBackend(ctx, reference);
   const serviceLabel = `service/${reference.name} in "${reference.namespace}"`;
@@ -327,13 +334,13 @@ function probeAvailability(
       'MissingEndpoints',
       `endpointslices for ${serviceLabel} have no addresses with port name "${portName}"`,
     );
-  const { type, waiter, index, error } = due;
+  const { type, waiter, index, error } = pendingCheck;
   if (type === 'CHECK_API') {
-    const over = { type: 'PROBE_OVER', waiter, index } as const;
+    const callEnded = { type: 'PROBE_OVER', waiter, index } as const;
     const { delay } = getScriptedBehavior(service);
     callPods(ctx, addresses.slice(0, 5), {
       name: waiter,
-      over,
+      over: callEnded,
       until: ctx.now + PROBE_TIMEOUT_MICROS,
       delay,
     });

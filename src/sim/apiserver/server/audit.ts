@@ -75,11 +75,11 @@ function getAuditAnnotations({
   stage,
 }: InFlightRequest): InFlightRequest['annotations'] {
   if (decisions === undefined || stage === 'impersonation') return annotations;
-  const allowed = decisions.find(({ isAllowed }) => isAllowed);
+  const allowDecision = decisions.find(({ isAllowed }) => isAllowed);
   return {
-    'authorization.k8s.io/decision': allowed ? 'allow' : 'forbid',
+    'authorization.k8s.io/decision': allowDecision ? 'allow' : 'forbid',
     'authorization.k8s.io/reason':
-      allowed?.reason ?? decisions.flatMap(({ reason }) => reason || []).join('\n'),
+      allowDecision?.reason ?? decisions.flatMap(({ reason }) => reason || []).join('\n'),
     ...annotations,
   };
 }
@@ -177,8 +177,8 @@ function ruleMatchesResource({ namespaces, resources }: AuditRule, info: Request
 }
 
 function matchesAnyOrEmpty<T>(
-  listed: readonly T[] | undefined,
+  list: readonly T[] | undefined,
   predicate: (candidate: T) => boolean,
 ): boolean {
-  return listed === undefined || listed.length === 0 || listed.some(predicate);
+  return list === undefined || list.length === 0 || list.some(predicate);
 }

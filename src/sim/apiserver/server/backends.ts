@@ -1,6 +1,6 @@
 import type { Micros } from '../../kernel/types';
 import { type EndpointSlice, type PodCall, SERVICE_NAME_LABEL } from '../../kube/endpoints';
-import { setTimer } from '../../kube/processLifecycle';
+import { setPodTimer } from '../../kube/processLifecycle';
 import type { Service } from '../../kube/types';
 import { parseGoDuration } from '../flags';
 import type { ServiceReference } from '../kinds/matchRules';
@@ -127,8 +127,8 @@ export function onPodReply(ctx: ApiServerContext): void {
     scheduleCallEnd(ctx, after, { ...over, error: isRefused ? refusal : distrust });
 }
 
-export function scheduleCallEnd(ctx: ApiServerContext, after: Micros, over: CallEnded): void {
+export function scheduleCallEnd(ctx: ApiServerContext, after: Micros, callEnded: CallEnded): void {
   // A new probe of an APIService replaces the previous one.
-  const keySuffix = over.type === 'PROBE_OVER' ? '' : over.index;
-  setTimer(ctx, `call/${over.waiter}/${keySuffix}`, after, over);
+  const keySuffix = callEnded.type === 'PROBE_OVER' ? '' : callEnded.index;
+  setPodTimer(ctx, `call/${callEnded.waiter}/${keySuffix}`, after, callEnded);
 }

@@ -35,10 +35,10 @@ const JSON_STRING_PATTERN = /"[^"\\]*(?:\\.[^"\\]*)*"/g;
 const JSON_TOKEN_PATTERN = new RegExp(`(${JSON_STRING_PATTERN.source})\\s*(:)?|[{}[\\],]`, 'g');
 
 /**
- * Lists the unknown and duplicate fields of valid JSON in text order (sigs.k8s.io/json). `unknown`
- * holds the paths that the type lacks.
+ * Lists the unknown and duplicate fields of valid JSON in text order (sigs.k8s.io/json).
+ * `unknownPaths` holds the paths that the type lacks.
  */
-export function findStrictErrors(text: string, unknown: readonly string[] = []): string[] {
+export function findStrictErrors(text: string, unknownPaths: readonly string[] = []): string[] {
   const errors = new Set<string>();
   const stack: { at: string | number; readonly seen: Set<string> }[] = [];
   for (const [token, quoted = '', colon] of text.matchAll(JSON_TOKEN_PATTERN)) {
@@ -49,10 +49,10 @@ export function findStrictErrors(text: string, unknown: readonly string[] = []):
     else if (colon !== undefined && inner !== undefined) {
       const name: string = JSON.parse(quoted);
       inner.at = name;
-      if (inner.seen.has(name) || unknown.length > 0) {
+      if (inner.seen.has(name) || unknownPaths.length > 0) {
         const steps = stack.map(({ at }) => (typeof at === 'number' ? `[${at}]` : `.${at}`));
         const path = steps.join('').replace(/^\./, '');
-        if (unknown.includes(path)) errors.add(`unknown field "${path}"`);
+        if (unknownPaths.includes(path)) errors.add(`unknown field "${path}"`);
         else if (inner.seen.has(name)) errors.add(`duplicate field "${path}"`);
       }
       inner.seen.add(name);

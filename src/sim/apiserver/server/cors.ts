@@ -57,7 +57,7 @@ function validateOriginPattern(pattern: string): string {
  * all of them.
  */
 function describeRegexpError(pattern: string): string {
-  const count = (sign: string) => pattern.replace(/\\./g, '').split(sign).length;
+  const count = (char: string) => pattern.replace(/\\./g, '').split(char).length;
   if (/^[*+?]/.test(pattern)) return `missing argument to repetition operator: \`${pattern[0]}\``;
   if (count('[') > count(']'))
     return `missing closing ]: \`${pattern.slice(pattern.lastIndexOf('['))}\``;

@@ -1,6 +1,6 @@
 import { isSameJson } from '../../kernel/json';
 import { type ApiRequest, buildApiPath } from '../../kube/api';
-import { setTimer } from '../../kube/processLifecycle';
+import { setPodTimer } from '../../kube/processLifecycle';
 import { formatTimestamp, toRunMicros } from '../../kube/time';
 import type { Condition } from '../../kube/types';
 import { findKindByEtcdKey } from '../kinds';
@@ -66,7 +66,8 @@ export function findCustomKindForRequest(
   { client }: ApiRequest,
 ): Kind | null {
   const kind = getCrdKinds(ctx, resource, group).find(
-    (item) => item.apiVersion === `${group}/${version}` && item.resource === resource,
+    (candidate) =>
+      candidate.apiVersion === `${group}/${version}` && candidate.resource === resource,
   );
   return kind && (kind.custom?.isServed || client === ctx.self) ? kind : null;
 }
@@ -108,7 +109,7 @@ export function syncCrds(ctx: ApiServerContext): ApiRequest[] {
     const next = acceptNames(
       ctx,
       definition,
-      definitions.filter((item) => item.spec.group === spec.group),
+      definitions.filter((other) => other.spec.group === spec.group),
     );
     if (isSameJson(next, definition)) return syncEstablished(ctx, definition);
     // Handle one definition per group at a time, or two could get the same name.
@@ -153,7 +154,9 @@ function setCondition(
   definition: CustomResourceDefinition,
   condition: Condition,
 ): CustomResourceDefinition {
-  const conditionsByType = new Map(definition.status.conditions?.map((item) => [item.type, item]));
+  const conditionsByType = new Map(
+    definition.status.conditions?.map((existing) => [existing.type, existing]),
+  );
   const old = conditionsByType.get(condition.type);
   const lastTransitionTime =
     (old?.status === condition.status && old.lastTransitionTime) ||
@@ -183,27 +186,27 @@ function acceptNames(
   group: readonly CustomResourceDefinition[],
 ): CustomResourceDefinition {
   const { spec, status } = definition;
-  const taken = group
-    .filter((item) => item !== definition)
-    .flatMap((item) =>
-      NAME_CONFLICT_REASONS.flatMap(([nameField]) => item.status.acceptedNames?.[nameField] ?? []),
+  const takenNames = group
+    .filter((other) => other !== definition)
+    .flatMap((other) =>
+      NAME_CONFLICT_REASONS.flatMap(([nameField]) => other.status.acceptedNames?.[nameField] ?? []),
     );
   const names = new Map<string, unknown>(Object.entries(spec.names));
   let namesCondition = createCondition('NoConflicts');
   for (const [nameField, reason] of NAME_CONFLICT_REASONS) {
     const previous = (status.acceptedNames ?? EMPTY_CRD_NAMES)[nameField];
-    const used = [spec.names[nameField] ?? []]
+    const conflicts = [spec.names[nameField] ?? []]
       .flat()
-      .filter((name) => taken.includes(name))
+      .filter((name) => takenNames.includes(name))
       .map((name) => `"${name}" is already in use`);
-    if (used.length === 0) continue;
+    if (conflicts.length === 0) continue;
     if (previous === undefined) names.delete(nameField);
     else names.set(nameField, previous);
     namesCondition = {
       ...namesCondition,
       status: 'False',
       reason,
-      message: used.length === 1 ? used.join() : `[${used.join(', ')}]`,
+      message: conflicts.length === 1 ? conflicts.join() : `[${conflicts.join(', ')}]`,
     };
   }
   const acceptedNames = Object.fromEntries(names) as unknown as CrdNames; // each name comes from the spec or from the accepted names
@@ -231,19 +234,19 @@ function syncEstablished(
   ctx: ApiServerContext,
   definition: CustomResourceDefinition,
 ): ApiRequest[] {
-  const accepted = definition.status.conditions?.find(({ type }) => type === 'NamesAccepted');
-  if (accepted?.status !== 'True' || isCrdConditionTrue(definition, 'Established')) return [];
+  const namesAccepted = definition.status.conditions?.find(({ type }) => type === 'NamesAccepted');
+  if (namesAccepted?.status !== 'True' || isCrdConditionTrue(definition, 'Established')) return [];
   const { epoch, options } = ctx.state;
-  const remaining =
-    toRunMicros(epoch, accepted.lastTransitionTime ?? '') + ESTABLISH_DELAY_MICROS - ctx.now;
-  if (options['apiserver-count'] <= 1 || remaining <= 0)
+  const remainingMicros =
+    toRunMicros(epoch, namesAccepted.lastTransitionTime ?? '') + ESTABLISH_DELAY_MICROS - ctx.now;
+  if (options['apiserver-count'] <= 1 || remainingMicros <= 0)
     return [
       createStatusUpdate(
         ctx,
         setCondition(ctx, definition, createCondition('InitialNamesAccepted')),
       ),
     ];
-  setTimer(ctx, `establish/${definition.metadata.name}`, remaining, { type: 'ESTABLISH' });
+  setPodTimer(ctx, `establish/${definition.metadata.name}`, remainingMicros, { type: 'ESTABLISH' });
   return [];
 }
 
@@ -286,7 +289,7 @@ function finalizeCrd(ctx: ApiServerContext, definition: CustomResourceDefinition
       );
   const metadata = {
     ...definition.metadata,
-    finalizers: finalizers.filter((item) => item !== CLEANUP_FINALIZER),
+    finalizers: finalizers.filter((finalizer) => finalizer !== CLEANUP_FINALIZER),
   };
   return [
     createStatusUpdate(

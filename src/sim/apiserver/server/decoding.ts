@@ -310,8 +310,8 @@ function decodeBytes(value: unknown, location: FieldLocation, state: DecodeState
 function decodeTime(value: unknown, location: FieldLocation, state: DecodeState): unknown {
   if (typeof value !== 'string') return recordMismatch(value, 'string', location, state);
   if (!Number.isNaN(parseTime(value))) return value;
-  const [layout, first] = ['2006-01-02T15:04:05Z07:00', '2006'];
+  const [layout, yearLayout] = ['2006-01-02T15:04:05Z07:00', '2006'];
   if (state.error === '')
-    state.error = `parsing time "${value}" as "${layout}": cannot parse "${value}" as "${first}"`;
+    state.error = `parsing time "${value}" as "${layout}": cannot parse "${value}" as "${yearLayout}"`;
   return undefined;
 }

@@ -1,5 +1,5 @@
 import type { TxnResponse } from '../../etcd/mvcc/types';
-import { setTimer } from '../../kube/processLifecycle';
+import { setPodTimer } from '../../kube/processLifecycle';
 import { isAtLeastRelease } from '../../kube/release';
 import { formatTimestamp } from '../../kube/time';
 import type { KubeObject } from '../../kube/types';
@@ -82,8 +82,8 @@ export function ensureDefaultObjects(ctx: ApiServerContext): void {
   if (writes.length === 0) ctx.state = { ...ctx.state, stocking: 'done' };
   while (writes.length > 0) {
     const batch = writes.splice(0, MAX_TXN_OPS);
-    const compare = batch.flatMap((item) => item.compare);
-    const success = batch.flatMap((item) => item.success);
+    const compare = batch.flatMap((write) => write.compare);
+    const success = batch.flatMap((write) => write.success);
     callEtcd(ctx, { op: 'txn', compare, success, failure: [] }, 'stock');
   }
 }
@@ -94,7 +94,7 @@ function buildWrites(
 ) {
   const creationTimestamp = formatTimestamp(ctx.state.epoch, ctx.now);
   return objects.flatMap((desired) => {
-    const kind = KINDS.find((item) => item.kind === desired.kind) as Kind; // every default object has a served kind
+    const kind = KINDS.find((candidate) => candidate.kind === desired.kind) as Kind; // every default object has a served kind
     const key = getRegistryKey(kind, desired.metadata.namespace ?? '', desired.metadata.name);
     const existing = ctx.state.cache.objects.get(key);
     if (existing !== undefined) {
@@ -125,5 +125,5 @@ export function onDefaultObjectsWritten(
   const stocking = response?.succeeded === true ? response.rev : 'paused';
   ctx.state = { ...ctx.state, stocking };
   if (stocking === 'paused')
-    setTimer(ctx, 'stock', response === undefined ? 1_000_000 : 10_000, { type: 'STOCK' });
+    setPodTimer(ctx, 'stock', response === undefined ? 1_000_000 : 10_000, { type: 'STOCK' });
 }

@@ -66,7 +66,10 @@ export function prepareDeletion(
   before: KubeObject,
 ): KubeObject | Status | null {
   const { name } = before.metadata;
-  if (kind.type === 'PriorityClass' && SYSTEM_PRIORITY_CLASSES.some((item) => item.name === name))
+  if (
+    kind.type === 'PriorityClass' &&
+    SYSTEM_PRIORITY_CLASSES.some((systemClass) => systemClass.name === name)
+  )
     return forbiddenStatus(kind, name, 'this is a system priority class and cannot be deleted');
   const options = getDeleteOptions(inFlight);
   const preconditionError = checkPreconditions(kind, before, options);
@@ -171,7 +174,7 @@ function getGcFinalizers(
     policy === 'Orphan' ? ORPHAN_FINALIZER : policy === 'Foreground' ? FOREGROUND_FINALIZER : '';
   // Without a policy, the existing finalizers apply, or else the kind's default.
   const others = before.filter(
-    (item) => item !== ORPHAN_FINALIZER && item !== FOREGROUND_FINALIZER,
+    (finalizer) => finalizer !== ORPHAN_FINALIZER && finalizer !== FOREGROUND_FINALIZER,
   );
   if (policy === '' && orphanDependents === undefined)
     return ORPHAN_BY_DEFAULT_KINDS.has(type) && others.length === before.length
@@ -193,7 +196,7 @@ function withFinalizers(object: KubeObject, finalizers: readonly string[]): Kube
 function applyGracePeriod(
   { state, now }: ApiServerContext,
   before: KubeObject,
-  grace: NonNullable<Kind['grace']>,
+  getGracePeriod: NonNullable<Kind['grace']>,
   { gracePeriodSeconds: requested }: DeleteOptions,
 ): KubeObject | null {
   const { deletionTimestamp, deletionGracePeriodSeconds = 0 } = before.metadata;
@@ -201,16 +204,17 @@ function applyGracePeriod(
   if (deletionTimestamp === undefined)
     return markDeleted(
       before,
-      grace(before, requested),
-      (seconds) => now + seconds * SECOND,
+      getGracePeriod(before, requested),
+      (seconds) => now + seconds * MICROS_PER_SECOND,
       epoch,
     );
   if (deletionGracePeriodSeconds === 0) return null;
   if (requested === undefined || requested >= deletionGracePeriodSeconds) return before;
-  const since = toRunMicros(epoch, deletionTimestamp) - deletionGracePeriodSeconds * SECOND;
-  return markDeleted(before, requested, (seconds) => since + seconds * SECOND, epoch);
+  const since =
+    toRunMicros(epoch, deletionTimestamp) - deletionGracePeriodSeconds * MICROS_PER_SECOND;
+  return markDeleted(before, requested, (seconds) => since + seconds * MICROS_PER_SECOND, epoch);
 }
-const SECOND = 1_000_000;
+const MICROS_PER_SECOND = 1_000_000;
 
 function markDeletedNow({ state, now }: ApiServerContext, before: KubeObject): KubeObject {
   return before.metadata.deletionTimestamp === undefined
@@ -221,7 +225,7 @@ function markDeletedNow({ state, now }: ApiServerContext, before: KubeObject): K
 function markDeleted(
   before: KubeObject,
   seconds: number,
-  end: (seconds: number) => number,
+  getDeletionTime: (seconds: number) => number,
   epoch: number,
 ): KubeObject {
   const { generation, deletionTimestamp } = before.metadata;
@@ -229,7 +233,7 @@ function markDeleted(
   const metadata: ObjectMeta = {
     ...before.metadata,
     ...(isNew && { generation: generation + 1 }),
-    deletionTimestamp: formatTimestamp(epoch, end(seconds)),
+    deletionTimestamp: formatTimestamp(epoch, getDeletionTime(seconds)),
     deletionGracePeriodSeconds: seconds,
   };
   return { ...before, metadata };
@@ -263,7 +267,7 @@ export function deleteCollection(
   kind: Kind,
 ): StageResult {
   const { request, info } = inFlight;
-  const list = inFlight.object as unknown as KubeList; // `intend` has waited for the list
+  const list = inFlight.object as unknown as KubeList; // The mutation stage has waited for the list.
   const { items } = list;
   if (items.length === 0) return { event: 'ANSWERED', reply: { code: 200, body: list } };
   const options = FORWARDED_DELETE_PARAMS.filter((name) => info.query[name] !== undefined);
@@ -286,8 +290,8 @@ export function finishCollectionItem(
   { request }: InFlightRequest,
 ): { readonly inFlight: InFlightRequest; readonly reply: Reply } | null {
   const id = request.id.slice(0, request.id.lastIndexOf('/'));
-  const inFlight = state.inFlight.find((item) => item.request.id === id);
-  const isLast = !state.inFlight.some((item) => item.request.id.startsWith(`${id}/`));
+  const inFlight = state.inFlight.find((other) => other.request.id === id);
+  const isLast = !state.inFlight.some((other) => other.request.id.startsWith(`${id}/`));
   return inFlight === undefined || !isLast
     ? null
     : { inFlight, reply: { code: 200, body: inFlight.object ?? {} } };

@@ -1,7 +1,7 @@
 import type { ResponseBody } from '../../etcd/types';
 import { isSameJson } from '../../kernel/json';
 import { type ApiRequest, buildApiPath } from '../../kube/api';
-import { setTimer } from '../../kube/processLifecycle';
+import { setPodTimer } from '../../kube/processLifecycle';
 import type { KubeObject } from '../../kube/types';
 import { endpointSliceKind, endpointsKind } from '../kinds/endpointKinds';
 import { getField, type Kind } from '../kinds/kind';
@@ -37,15 +37,15 @@ export function reconcileEndpoints(ctx: ApiServerContext): ApiRequest[] {
   const { options, etcd, cache, masterLease } = ctx.state;
   const { 'endpoint-reconciler-type': type, 'advertise-address': ownAddress } = options;
   if (type === 'none') return [];
-  setTimer(ctx, 'advertise', RECONCILE_INTERVAL_MICROS, { type: 'ADVERTISE' });
+  setPodTimer(ctx, 'advertise', RECONCILE_INTERVAL_MICROS, { type: 'ADVERTISE' });
   // The same reconcile ensures the Service (CreateOrUpdateMasterServiceIfNeeded).
   if (isBootstrapped(ctx) && getKubernetesObject(ctx, serviceKind) === undefined)
     ctx.state = { ...ctx.state, founded: 0 };
   if (type === 'master-count') {
-    const published = getAddresses(getKubernetesObject(ctx, endpointsKind));
+    const publishedAddresses = getAddresses(getKubernetesObject(ctx, endpointsKind));
     return publishEndpoints(
       ctx,
-      limitToMasterCount(published, ownAddress, options['apiserver-count']),
+      limitToMasterCount(publishedAddresses, ownAddress, options['apiserver-count']),
     );
   }
   if (etcd.calls.some(({ what }) => what === 'masterLease')) return [];
@@ -84,8 +84,8 @@ export function onMasterLeaseResponse(
     ctx.state = { ...ctx.state, masterLease: 0 };
     return [];
   }
-  const alive = listCachedByPrefix(ctx, MASTER_LEASES_PREFIX).flatMap(getAddresses);
-  return publishEndpoints(ctx, [...new Set([ip, ...alive])].sort());
+  const liveAddresses = listCachedByPrefix(ctx, MASTER_LEASES_PREFIX).flatMap(getAddresses);
+  return publishEndpoints(ctx, [...new Set([ip, ...liveAddresses])].sort());
 }
 
 /**
@@ -93,11 +93,11 @@ export function onMasterLeaseResponse(
  * wrapping around (instancecount.go).
  */
 function limitToMasterCount(
-  published: readonly string[],
+  publishedAddresses: readonly string[],
   ownAddress: string,
   count: number,
 ): string[] {
-  const addresses = [...new Set([ownAddress, ...published])].sort();
+  const addresses = [...new Set([ownAddress, ...publishedAddresses])].sort();
   while (addresses.length > count)
     addresses.splice((addresses.indexOf(ownAddress) + 1) % addresses.length, 1);
   return addresses;

@@ -5,7 +5,7 @@ import { DEADLINE_EXCEEDED, LEADER_CHANGED, NO_LEADER, TIMEOUT } from '../../etc
 import { isReadOperation } from '../../etcd/server/pendingRequests';
 import type { RequestBody, ResponseBody } from '../../etcd/types';
 import type { StepContext } from '../../kube/processLifecycle';
-import { setTimer } from '../../kube/processLifecycle';
+import { setPodTimer } from '../../kube/processLifecycle';
 import type { KubeObject } from '../../kube/types';
 import { packEntry, unpackEntry } from '../managed-fields/fieldSets';
 import type { ApiServerState, EtcdCall, EtcdConnection, EtcdPurpose } from '../types';
@@ -22,20 +22,22 @@ export const REGISTRY_PREFIX = '/registry/';
 export const MASTER_LEASES_PREFIX = `${REGISTRY_PREFIX}masterleases/`;
 
 /**
- * Sends a call to etcd. `toRequestId` is the in-flight request that needs the result; '' = the
- * server itself.
+ * Sends a call to etcd. `requestId` is the in-flight request that needs the result; '' = the server
+ * itself.
  */
 export function callEtcd(
   ctx: ApiServerContext,
   kv: KvRequest | LocalRequest,
-  what: EtcdPurpose,
+  purpose: EtcdPurpose,
   requestId = '',
 ): void {
   const { etcd } = ctx.state;
   const id = nextCallId(ctx);
   const to = etcd.isOpen ? getCurrentEndpoint(etcd) : '';
   if (to !== '') sendToMember(ctx, id, to, kv);
-  setEtcd(ctx, { calls: [...etcd.calls, { id, to, kv, for: requestId, what, since: ctx.now }] });
+  setEtcd(ctx, {
+    calls: [...etcd.calls, { id, to, kv, for: requestId, what: purpose, since: ctx.now }],
+  });
 }
 
 /**
@@ -48,7 +50,8 @@ export function openStream(ctx: ApiServerContext, kv: LocalRequest): string {
   const unreachable = { type: 'UNREACHABLE', peer: getCurrentEndpoint(etcd) };
   sendToMember(ctx, id, unreachable.peer, kv);
   // If the connection is already broken, only this timer would report the request as lost.
-  if (!etcd.isOpen && kv.op === 'watch') setTimer(ctx, 'dial', CONNECT_TIMEOUT_MICROS, unreachable);
+  if (!etcd.isOpen && kv.op === 'watch')
+    setPodTimer(ctx, 'dial', CONNECT_TIMEOUT_MICROS, unreachable);
   return id;
 }
 
@@ -133,7 +136,7 @@ function failOver(ctx: ApiServerContext, after: number): void {
   const { endpoints, at } = ctx.state.etcd;
   ctx.state = { ...ctx.state, cache: { ...ctx.state.cache, stream: '' } };
   setEtcd(ctx, { at: (at + 1) % endpoints.length, isOpen: false });
-  setTimer(ctx, 'connect', after, { type: 'CONNECT' });
+  setPodTimer(ctx, 'connect', after, { type: 'CONNECT' });
 }
 
 /** gRPC waits one second before it retries the same addresses (backoff, BaseDelay). */
@@ -182,7 +185,7 @@ export function completeEtcdCall(ctx: ApiServerContext, response: ResponseBody):
  */
 const KEEPALIVE_TIMEOUT_MICROS = 10_000_000;
 
-/** Returns '' if there is none. */
+/** Returns the member that has left a call unanswered for too long, or '' if there is none. */
 export function findUnresponsiveMember({ state, now }: ApiServerContext): string {
   const { calls } = state.etcd;
   return (

@@ -47,8 +47,8 @@ function checkAndDecrementBudget({
   const { items } = response.body as Partial<KubeList<PodDisruptionBudget>>;
   // The response is not a list, so it is the updated budget.
   if (items === undefined) return ALLOWED;
-  const [budget, second] = items.filter(({ spec }) => selectorMatches(spec.selector, labels));
-  if (second !== undefined)
+  const [budget, secondBudget] = items.filter(({ spec }) => selectorMatches(spec.selector, labels));
+  if (secondBudget !== undefined)
     return {
       refused: internalErrorStatus(
         'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.',

@@ -1,6 +1,6 @@
 import { sha256Hex } from '../../kernel/sha256';
 import { type ApiRequest, buildApiPath } from '../../kube/api';
-import { addNote, setTimer } from '../../kube/processLifecycle';
+import { addNote, setPodTimer } from '../../kube/processLifecycle';
 import { formatTimestamp } from '../../kube/time';
 import { flowSchemaKind, priorityLevelKind } from '../kinds/flowKinds';
 import {
@@ -47,7 +47,7 @@ export function isFlowControlChange({ key }: CacheChange): boolean {
  */
 export function syncFlowControl(ctx: ApiServerContext): ApiRequest[] {
   const { options, fairness } = ctx.state;
-  const [reads, writes] = [
+  const [maxReads, maxWrites] = [
     options['max-requests-inflight'],
     options['max-mutating-requests-inflight'],
   ];
@@ -56,49 +56,54 @@ export function syncFlowControl(ctx: ApiServerContext): ApiRequest[] {
     seats: number | null,
     queuing: Queuing | null = null,
   ): PriorityLevelState => ({
-    ...(fairness.levels.find((item) => item.name === name) ?? INITIAL_LEVEL_STATS),
+    ...(fairness.levels.find((flowObject) => flowObject.name === name) ?? INITIAL_LEVEL_STATS),
     name,
     seats,
     queuing,
   });
   if (!options['enable-priority-and-fairness']) {
     setFairness(ctx, {
-      levels: [buildLevel('readOnly', reads || null), buildLevel('mutating', writes || null)],
+      levels: [buildLevel('readOnly', maxReads || null), buildLevel('mutating', maxWrites || null)],
     });
     return [];
   }
-  const stored = withMandatory<PriorityLevel>(ctx, priorityLevelKind);
+  const storedLevels = withMandatory<PriorityLevel>(ctx, priorityLevelKind);
   const getShares = ({ spec }: PriorityLevel) =>
     (spec.limited ?? spec.exempt)?.nominalConcurrencyShares ?? 0;
-  const sum = stored.reduce((all, item) => all + getShares(item), 0);
-  const levels = stored.map((item) => {
-    const { limited: classifyByMethod } = item.spec;
+  const totalShares = storedLevels.reduce((all, flowObject) => all + getShares(flowObject), 0);
+  const levels = storedLevels.map((flowObject) => {
+    const { limited } = flowObject.spec;
     // A level with no shares still serves one request at a time (queueset.go,
     // canAccommodateSeatsLocked).
-    const seats = Math.max(1, Math.ceil(((reads + writes) * getShares(item)) / sum));
+    const seats = Math.max(
+      1,
+      Math.ceil(((maxReads + maxWrites) * getShares(flowObject)) / totalShares),
+    );
     return buildLevel(
-      item.metadata.name,
-      classifyByMethod ? seats : null,
-      classifyByMethod?.limitResponse?.queuing,
+      flowObject.metadata.name,
+      limited ? seats : null,
+      limited?.limitResponse?.queuing,
     );
   });
   const findLevel = ({ spec }: FlowSchema) =>
-    stored.find(({ metadata }) => metadata.name === spec.priorityLevelConfiguration.name);
+    storedLevels.find(({ metadata }) => metadata.name === spec.priorityLevelConfiguration.name);
   const all = withMandatory<FlowSchema>(ctx, flowSchemaKind);
   const schemas = all
     .filter(findLevel)
     // Schemas with equal precedence stay in name order.
     .sort((a, b) => a.spec.matchingPrecedence - b.spec.matchingPrecedence)
-    .map((item) => ({
-      name: item.metadata.name,
-      spec: item.spec,
+    .map((flowObject) => ({
+      name: flowObject.metadata.name,
+      spec: flowObject.spec,
       headers: {
-        'x-kubernetes-pf-flowschema-uid': item.metadata.uid ?? '',
-        'x-kubernetes-pf-prioritylevel-uid': findLevel(item)?.metadata.uid ?? '',
+        'x-kubernetes-pf-flowschema-uid': flowObject.metadata.uid ?? '',
+        'x-kubernetes-pf-prioritylevel-uid': findLevel(flowObject)?.metadata.uid ?? '',
       },
     }));
   setFairness(ctx, { schemas, levels });
-  return all.flatMap((item) => syncDanglingCondition(ctx, item, findLevel(item) === undefined));
+  return all.flatMap((flowObject) =>
+    syncDanglingCondition(ctx, flowObject, findLevel(flowObject) === undefined),
+  );
 }
 
 const INITIAL_LEVEL_STATS = { served: -1, rejected: 0, retryAfter: 1, raisedAt: -1, drops: [] };
@@ -106,7 +111,7 @@ const INITIAL_LEVEL_STATS = { served: -1, rejected: 0, retryAfter: 1, raisedAt: 
 /** `exempt` and `catch-all` apply even while they are not stored. */
 function withMandatory<O>(ctx: ApiServerContext, { kind, prefix }: typeof flowSchemaKind): O[] {
   const missing = MANDATORY_FLOW_OBJECTS.filter(
-    (item) => item.kind === kind && !ctx.state.cache.objects.has(prefix + item.metadata.name),
+    (object) => object.kind === kind && !ctx.state.cache.objects.has(prefix + object.metadata.name),
   );
   return [...listCachedByPrefix(ctx, prefix), ...missing] as O[]; // all have the given kind
 }
@@ -160,7 +165,7 @@ export function runFairnessStage(ctx: ApiServerContext, incoming: InFlightReques
       flight: inFlight,
       reply: rejectTooManyRequests(ctx, flow, 'queue-full'),
     };
-  const queued = { ...flow, queue: hand[lengths.indexOf(shortest)] ?? 0 };
+  const queuedFlow = { ...flow, queue: hand[lengths.indexOf(shortest)] ?? 0 };
   const timeoutTimer: QueueTimeout = { type: 'QUEUE_OVER', id: inFlight.request.id };
   // A request waits for a quarter of its timeout, and at most a minute
   // (filters/priority-and-fairness.go, getRequestWaitContext).
@@ -168,10 +173,10 @@ export function runFairnessStage(ctx: ApiServerContext, incoming: InFlightReques
     Math.floor(getRequestTimeout(ctx.state.options, inFlight.info) / 4),
     60_000_000,
   );
-  setTimer(ctx, `queue/${timeoutTimer.id}`, after, timeoutTimer);
-  addNote(ctx, 'enqueued', { request: timeoutTimer.id, ...queued });
+  setPodTimer(ctx, `queue/${timeoutTimer.id}`, after, timeoutTimer);
+  addNote(ctx, 'enqueued', { request: timeoutTimer.id, ...queuedFlow });
   setFairness(ctx, { isQueuing: true });
-  return { event: 'WAITS', flight: { ...inFlight, flow: queued } };
+  return { event: 'WAITS', flight: { ...inFlight, flow: queuedFlow } };
 }
 
 export interface QueueTimeout {
@@ -194,7 +199,7 @@ function classifyByFlowSchema(
   const schema = state.fairness.schemas.find(({ spec }) =>
     spec.rules?.some(
       (rule) =>
-        rule.subjects?.some((item) => matchesSubject(item, user)) &&
+        rule.subjects?.some((subject) => matchesSubject(subject, user)) &&
         matchesRule(rule, info, request),
     ),
   );
@@ -240,14 +245,16 @@ function matchesRule(rule: FlowRule, info: RequestInfo, { method }: ApiRequest) 
           urls?.some((url) => path.startsWith(url.replace(/\/?\*?$/, '/')))),
     );
   return rule.resourceRules?.some(
-    (item) =>
-      includesOrWildcard(item.verbs, verb) &&
-      includesOrWildcard(item.apiGroups, group) &&
+    (resourceRule) =>
+      includesOrWildcard(resourceRule.verbs, verb) &&
+      includesOrWildcard(resourceRule.apiGroups, group) &&
       includesOrWildcard(
-        item.resources,
+        resourceRule.resources,
         subresource === '' ? resource : `${resource}/${subresource}`,
       ) &&
-      (namespace === '' ? item.clusterScope : includesOrWildcard(item.namespaces, namespace)),
+      (namespace === ''
+        ? resourceRule.clusterScope
+        : includesOrWildcard(resourceRule.namespaces, namespace)),
   );
 }
 
@@ -278,7 +285,7 @@ export function setInFlight(
   const at =
     inFlight.at(-1)?.request === request
       ? inFlight.length - 1
-      : inFlight.findIndex((item) => item.request === request);
+      : inFlight.findIndex((other) => other.request === request);
   const before = inFlight[at];
   if (before === undefined) return;
   ctx.state = {
@@ -299,7 +306,7 @@ function updateOccupancy(
   if (inFlight.stage !== 'fairness')
     return { ...byLevel, [level]: { taken: taken + delta, queues } };
   const before = queues[queue] ?? [];
-  const after = delta > 0 ? [...before, inFlight] : before.filter((item) => item !== inFlight);
+  const after = delta > 0 ? [...before, inFlight] : before.filter((other) => other !== inFlight);
   const next = { ...queues, [queue]: after };
   if (after.length === 0) delete next[queue];
   return { ...byLevel, [level]: { taken, queues: next } };
@@ -352,9 +359,9 @@ export function dequeueNextRequest(ctx: ApiServerContext): InFlightRequest | nul
       : dispatchable[0];
   if (name === undefined) return null;
   const { queues } = getOccupancy(seating, name);
-  const numbers = Object.keys(queues).map(Number);
-  const last = findLevel(name)?.served ?? -1;
-  const served = numbers.find((item) => item > last) ?? numbers[0] ?? 0;
+  const queueIndexes = Object.keys(queues).map(Number);
+  const lastServed = findLevel(name)?.served ?? -1;
+  const served = queueIndexes.find((item) => item > lastServed) ?? queueIndexes[0] ?? 0;
   const next = queues[served]?.[0] as InFlightRequest; // empty queues are omitted
   setLevel(ctx, name, (item) => ({ ...item, served }));
   ctx.effects.push({ kind: 'cancel', key: `queue/${next.request.id}` });
@@ -368,9 +375,9 @@ export function rejectTooManyRequests(
   why: 'concurrency-limit' | 'queue-full' | 'time-out',
 ): Reply {
   const second = Math.floor(ctx.now / 1_000_000);
-  setLevel(ctx, flow.level, (item) => ({
-    ...(flow.schema === '' ? item : recordDrop(item, second)),
-    rejected: item.rejected + 1,
+  setLevel(ctx, flow.level, (level) => ({
+    ...(flow.schema === '' ? level : recordDrop(level, second)),
+    rejected: level.rejected + 1,
   }));
   const retryAfter =
     ctx.state.fairness.levels.find(({ name }) => name === flow.level)?.retryAfter ?? 1;
@@ -391,7 +398,7 @@ function recordDrop(level: PriorityLevelState, second: number): PriorityLevelSta
   if (last?.second === second)
     return { ...level, drops: drops.with(-1, { second, count: last.count + 1 }) };
   const recentDrops = drops.reduce(
-    (sum, item) => sum + (second - item.second <= retryAfter ? item.count : 0),
+    (sum, drop) => sum + (second - drop.second <= retryAfter ? drop.count : 0),
     0,
   );
   const next = {
@@ -413,7 +420,7 @@ function setLevel(
   change: (level: PriorityLevelState) => PriorityLevelState,
 ): void {
   setFairness(ctx, {
-    levels: ctx.state.fairness.levels.map((item) => (item.name === name ? change(item) : item)),
+    levels: ctx.state.fairness.levels.map((level) => (level.name === name ? change(level) : level)),
   });
 }
 

@@ -14,21 +14,24 @@ interface HealthCheck {
   readonly name: string;
   readonly isReadinessOnly?: true;
   /** Returns the check's error; '' = it passes. */
-  fault(state: ApiServerState, inFlight: InFlightRequest): string;
+  getError(state: ApiServerState, inFlight: InFlightRequest): string;
 }
 
-const checkEtcd: HealthCheck['fault'] = (_state, { revision }) =>
+const checkEtcd: HealthCheck['getError'] = (_state, { revision }) =>
   revision === null ? 'error getting data from etcd: context deadline exceeded' : '';
-const checkPostStartHook: HealthCheck['fault'] = ({ isServing }) =>
+const checkPostStartHook: HealthCheck['getError'] = ({ isServing }) =>
   isServing ? '' : 'not finished';
 
 const CHECKS: readonly HealthCheck[] = [
-  { name: 'ping', fault: () => '' },
-  { name: 'etcd', fault: checkEtcd },
-  { name: 'etcd-readiness', isReadinessOnly: true, fault: checkEtcd },
-  { name: 'poststarthook/rbac/bootstrap-roles', fault: checkPostStartHook },
-  { name: 'poststarthook/scheduling/bootstrap-system-priority-classes', fault: checkPostStartHook },
-  { name: 'poststarthook/priority-and-fairness-config-producer', fault: checkPostStartHook },
+  { name: 'ping', getError: () => '' },
+  { name: 'etcd', getError: checkEtcd },
+  { name: 'etcd-readiness', isReadinessOnly: true, getError: checkEtcd },
+  { name: 'poststarthook/rbac/bootstrap-roles', getError: checkPostStartHook },
+  {
+    name: 'poststarthook/scheduling/bootstrap-system-priority-classes',
+    getError: checkPostStartHook,
+  },
+  { name: 'poststarthook/priority-and-fairness-config-producer', getError: checkPostStartHook },
 ];
 
 /** The default of --etcd-healthcheck-timeout and --etcd-readycheck-timeout. */
@@ -47,7 +50,7 @@ export function serveHealth(ctx: ApiServerContext, inFlight: InFlightRequest): S
   const activeChecks = checks.filter(
     ({ name }) => singleCheck !== undefined || !excluded.includes(name),
   );
-  if (inFlight.waits === 0 && activeChecks.some(({ fault }) => fault === checkEtcd)) {
+  if (inFlight.waits === 0 && activeChecks.some(({ getError }) => getError === checkEtcd)) {
     callEtcd(
       ctx,
       createRangeRequest({ key: `${REGISTRY_PREFIX}health`, end: '' }),
@@ -57,7 +60,7 @@ export function serveHealth(ctx: ApiServerContext, inFlight: InFlightRequest): S
     return awaitDelay(ctx, inFlight, ETCD_CHECK_TIMEOUT_MICROS);
   }
   cancelEtcdCalls(ctx, request.id);
-  const failed = activeChecks.filter(({ fault }) => fault(ctx.state, inFlight) !== '');
+  const failed = activeChecks.filter(({ getError }) => getError(ctx.state, inFlight) !== '');
   const respond = (body: Reply['body']): StageResult => ({
     event: 'ANSWERED',
     reply: { code: failed.length > 0 ? 500 : 200, body },
@@ -65,7 +68,7 @@ export function serveHealth(ctx: ApiServerContext, inFlight: InFlightRequest): S
   if (failed.length === 0 && (singleCheck !== undefined || !('verbose' in info.query)))
     return respond('ok');
   if (singleCheck !== undefined)
-    return respond(`internal server error: ${failed[0]?.fault(ctx.state, inFlight)}\n`);
+    return respond(`internal server error: ${failed[0]?.getError(ctx.state, inFlight)}\n`);
   const lines = checks.map((check) => {
     if (failed.includes(check)) return `[-]${check.name} failed: reason withheld`;
     return `[+]${check.name} ${activeChecks.includes(check) ? 'ok' : 'excluded: ok'}`;

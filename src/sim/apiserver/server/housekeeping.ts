@@ -2,7 +2,7 @@ import type { KvResponse } from '../../etcd/kv/types';
 import { createRangeRequest } from '../../etcd/mvcc/keys';
 import type { ApiRequest } from '../../kube/api';
 import { buildApiPath } from '../../kube/api';
-import { setTimer } from '../../kube/processLifecycle';
+import { setPodTimer } from '../../kube/processLifecycle';
 import { findKindByResource } from '../kinds';
 import { SYSTEM_PRIORITY_CLASSES } from '../kinds/priorityClassKind';
 import { getAddressAtOffset } from '../kinds/serviceKind';
@@ -42,10 +42,10 @@ export function acquireEventLease(ctx: ApiServerContext): number | null {
 
 export function onEventLeaseGranted(
   ctx: ApiServerContext,
-  granted: Extract<KvResponse, { op: 'leaseGrant' }>,
+  grant: Extract<KvResponse, { op: 'leaseGrant' }>,
 ): void {
-  const until = ctx.now + granted.ttl * 1_000_000;
-  ctx.state = { ...ctx.state, eventLease: { id: granted.id, until, used: 0 } };
+  const until = ctx.now + grant.ttl * 1_000_000;
+  ctx.state = { ...ctx.state, eventLease: { id: grant.id, until, used: 0 } };
 }
 
 /** The default of --etcd-compaction-interval. */
@@ -53,7 +53,7 @@ const COMPACTION_INTERVAL_MICROS = 300_000_000;
 const COMPACT_REV_KEY = 'compact_rev_key';
 
 export function scheduleCompaction(ctx: ApiServerContext): void {
-  setTimer(ctx, 'compact', COMPACTION_INTERVAL_MICROS, { type: 'COMPACT' });
+  setPodTimer(ctx, 'compact', COMPACTION_INTERVAL_MICROS, { type: 'COMPACT' });
 }
 
 /**

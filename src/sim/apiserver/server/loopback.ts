@@ -5,7 +5,7 @@
 
 import type { Micros } from '../../kernel/types';
 import type { ApiRequest } from '../../kube/api';
-import { setTimer } from '../../kube/processLifecycle';
+import { setPodTimer } from '../../kube/processLifecycle';
 import type { InFlightRequest, StageResult } from '../types';
 import type { ApiServerContext } from './etcdClient';
 
@@ -51,7 +51,7 @@ export function awaitDelay(
 ): StageResult {
   const waiting = beginWait(inFlight);
   const timer: WaitElapsed = { type: 'WAIT_OVER', id: waiting.awaits };
-  setTimer(ctx, `wait/${timer.id}`, after, timer);
+  setPodTimer(ctx, `wait/${timer.id}`, after, timer);
   return { event: 'WAITS', flight: waiting };
 }
 

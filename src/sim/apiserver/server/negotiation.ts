@@ -46,10 +46,13 @@ export function isApply(inFlight: Pick<InFlightRequest, 'request' | 'info'>): bo
 export function negotiateMediaTypes(inFlight: InFlightRequest): Status | null {
   const { request, info } = inFlight;
   const accept = request.headers?.accept ?? '*/*';
-  const acceptedTypes = accept.split(',').map((item) => (item.split(';')[0] ?? '').trim());
+  const acceptedTypes = accept
+    .split(',')
+    .map((mediaType) => (mediaType.split(';')[0] ?? '').trim());
   if (
     !acceptedTypes.some(
-      (item) => item === '*/*' || item === 'application/*' || BODY_TYPES.includes(item),
+      (mediaType) =>
+        mediaType === '*/*' || mediaType === 'application/*' || BODY_TYPES.includes(mediaType),
     )
   )
     return createFailureStatus(
@@ -138,8 +141,8 @@ function validateFieldManager(inFlight: InFlightRequest): StatusCause[] {
       message: 'Too long: may not be more than 128 bytes',
       field: 'fieldManager',
     });
-  for (const { 0: letter, index } of name.matchAll(/\p{C}/gu)) {
-    const code = letter.codePointAt(0)?.toString(16).toUpperCase().padStart(4, '0');
+  for (const { 0: char, index } of name.matchAll(/\p{C}/gu)) {
+    const code = char.codePointAt(0)?.toString(16).toUpperCase().padStart(4, '0');
     causes.push(
       invalidValue('fieldManager', name, `invalid character U+${code} (at position ${index})`),
     );

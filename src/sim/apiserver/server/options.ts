@@ -31,11 +31,11 @@ export function parseServerOptions(host: ApiServerHost): ServerOptions | string 
   if (typeof tokens === 'string') return tokens;
   const isSigned =
     values['tls-cert-file'] !== '' || values['cert-dir'].replace(/\/$/, '') === PKI_DIR;
-  const advertised = values['advertise-address'];
+  const advertiseAddress = values['advertise-address'];
   return {
     ...values,
     'anonymous-auth': values['anonymous-auth'] && !hasAlwaysAllow(host.flags),
-    'advertise-address': isWildcardAddress(advertised) ? host.address : advertised,
+    'advertise-address': isWildcardAddress(advertiseAddress) ? host.address : advertiseAddress,
     tokens,
     services,
     audit: values['audit-policy-file'] && values['audit-log-path'] ? host.audit : null,
@@ -142,9 +142,11 @@ function validateAdmissionPlugins(values: FlagValues): string[] {
       .filter((name) => !ADMISSION_PLUGINS.some((plugin) => plugin.name === name))
       .map((name) => `${flag} plugin "${name}" is unknown`),
   );
-  const both = values[enableFlag].filter((name) => values[disableFlag].includes(name)).sort();
-  if (both.length > 0)
-    errors.push(`[${both.join(' ')}] in ${enableFlag} and ${disableFlag} overlapped`);
+  const overlapping = values[enableFlag]
+    .filter((name) => values[disableFlag].includes(name))
+    .sort();
+  if (overlapping.length > 0)
+    errors.push(`[${overlapping.join(' ')}] in ${enableFlag} and ${disableFlag} overlapped`);
   return errors;
 }
 

@@ -36,8 +36,8 @@ export function applyJsonPatch(before: object, patch: readonly unknown[]): Patch
   // The library mutates its input.
   const value = structuredClone(before);
   try {
-    const failed = applyPatch(value, patch as Operation[]).find((error) => error !== null);
-    return { value, error: failed?.message ?? '' };
+    const firstError = applyPatch(value, patch as Operation[]).find((error) => error !== null);
+    return { value, error: firstError?.message ?? '' };
   } catch (error) {
     // The library throws for some invalid patches instead of returning an error.
     return { value, error: String(error) };

@@ -8,7 +8,7 @@ import type { RangeResponse, TxnResponse } from '../../etcd/mvcc/types';
 import type { ResponseBody } from '../../etcd/types';
 import { assert } from '../../kernel/assert';
 import type { ApiRequest, ApiResponse } from '../../kube/api';
-import { addNote, setTimer } from '../../kube/processLifecycle';
+import { addNote, setPodTimer } from '../../kube/processLifecycle';
 import type { KubeList, KubeObject, Status } from '../../kube/types';
 import { runValidatingAdmission } from '../admission/chain';
 import { authenticate } from '../auth/authentication';
@@ -109,9 +109,16 @@ function getEffectiveTimeout(
 /**
  * One timer serves all requests. It fires no later than the deadline of a request that arrives now.
  */
-function scheduleDeadlineCheck(ctx: ApiServerContext, due: readonly number[] = []): void {
-  const after = Math.min(ctx.state.options['request-timeout'], MAX_WRITE_TIMEOUT_MICROS, ...due);
-  setTimer(ctx, 'deadline', Math.max(0, after), { type: 'DEADLINE' });
+function scheduleDeadlineCheck(
+  ctx: ApiServerContext,
+  remainingTimes: readonly number[] = [],
+): void {
+  const after = Math.min(
+    ctx.state.options['request-timeout'],
+    MAX_WRITE_TIMEOUT_MICROS,
+    ...remainingTimes,
+  );
+  setPodTimer(ctx, 'deadline', Math.max(0, after), { type: 'DEADLINE' });
 }
 
 function rejectInvalidTimeout({ info: { query, verb } }: InFlightRequest): StageResult | null {
@@ -150,7 +157,7 @@ export function receiveRequest(ctx: ApiServerContext, request: ApiRequest): void
   const { inFlight } = ctx.state;
   if (inFlight.length === 0) scheduleDeadlineCheck(ctx);
   if (incoming.info.query.timeout)
-    setTimer(ctx, `deadline/${request.id}`, getEffectiveTimeout(ctx, incoming), {
+    setPodTimer(ctx, `deadline/${request.id}`, getEffectiveTimeout(ctx, incoming), {
       type: 'DEADLINE',
     });
   ctx.state = { ...ctx.state, inFlight: [...inFlight, incoming] };
@@ -335,12 +342,12 @@ export function onEtcdResponse(
 function onObjectConfirmed(
   ctx: ApiServerContext,
   inFlight: InFlightRequest,
-  found: KubeObject | null,
+  stored: KubeObject | null,
 ): void {
   const { unconfirmed, existing, stage } = inFlight;
-  const current = { ...inFlight, existing: found, isCurrent: true, unconfirmed: null };
+  const current = { ...inFlight, existing: stored, isCurrent: true, unconfirmed: null };
   if (unconfirmed === null) advanceRequest(ctx, current);
-  else if (found?.metadata.resourceVersion === existing?.metadata.resourceVersion)
+  else if (stored?.metadata.resourceVersion === existing?.metadata.resourceVersion)
     sendReply(ctx, current, unconfirmed);
   else advanceRequest(ctx, { ...current, refusedBy: '', stage: getNextStage(stage, 'CONFLICTED') });
 }
@@ -356,9 +363,9 @@ function onWriteResponse(
         ...ctx.state,
         unseen: [...getUncachedWrites(ctx), withResourceVersion(inFlight.object, rev)],
       };
-    const done = completeWrite(ctx, inFlight, rev);
-    if ('code' in done) sendReply(ctx, inFlight, done);
-    else advanceRequest(ctx, done);
+    const outcome = completeWrite(ctx, inFlight, rev);
+    if ('code' in outcome) sendReply(ctx, inFlight, outcome);
+    else advanceRequest(ctx, outcome);
     return;
   }
   const [first] = responses;
@@ -381,20 +388,20 @@ export function resumeReaders(ctx: ApiServerContext): void {
 /** Times out the requests that are past their deadline. */
 export function expireRequests(ctx: ApiServerContext): void {
   for (const inFlight of ctx.state.inFlight) {
-    const time = getEffectiveTimeout(ctx, inFlight);
+    const timeout = getEffectiveTimeout(ctx, inFlight);
     // A loopback response may have ended another request in this list.
-    if (inFlight.since + time > ctx.now || !ctx.state.inFlight.includes(inFlight)) continue;
+    if (inFlight.since + timeout > ctx.now || !ctx.state.inFlight.includes(inFlight)) continue;
     cancelEtcdCalls(ctx, inFlight.request.id);
     const message =
-      time !== MAX_WRITE_TIMEOUT_MICROS
+      timeout !== MAX_WRITE_TIMEOUT_MICROS
         ? 'Timeout: request did not complete within the allotted timeout'
         : 'Timeout: request did not complete within requested timeout - context deadline exceeded';
     sendReply(ctx, inFlight, toErrorReply(timeoutStatus(message)));
   }
-  const due = ctx.state.inFlight.map(
-    (item) => item.since + getEffectiveTimeout(ctx, item) - ctx.now,
+  const remainingTimes = ctx.state.inFlight.map(
+    (pending) => pending.since + getEffectiveTimeout(ctx, pending) - ctx.now,
   );
-  if (due.length > 0) scheduleDeadlineCheck(ctx, due);
+  if (remainingTimes.length > 0) scheduleDeadlineCheck(ctx, remainingTimes);
 }
 
 function runRoutingStage(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
@@ -421,7 +428,7 @@ function runRoutingStage(ctx: ApiServerContext, inFlight: InFlightRequest): Stag
     return rejectWith(METHOD_NOT_ALLOWED_STATUS);
   const isServed =
     kind !== null &&
-    (subresource === '' || kind.subresources.some((item) => item === subresource)) &&
+    (subresource === '' || kind.subresources.some((served) => served === subresource)) &&
     // Pods are namespaced, and nodes are not.
     (kind.isNamespaced
       ? namespace !== '' || name === ''

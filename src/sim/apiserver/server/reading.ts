@@ -4,7 +4,7 @@ import { COMPACTED } from '../../etcd/server/errors';
 import { randomInteger } from '../../kernel/random';
 import type { ApiResponse } from '../../kube/api';
 import { parseSelectorOrError } from '../../kube/labelSelectors';
-import { setTimer } from '../../kube/processLifecycle';
+import { setPodTimer } from '../../kube/processLifecycle';
 import type { KubeList, KubeObject, Status } from '../../kube/types';
 import type { Kind } from '../kinds/kind';
 import type { InFlightRequest, Reply, RequestInfo, StageResult, Watcher } from '../types';
@@ -65,8 +65,9 @@ function validateListQuery(kind: Kind, { query }: RequestInfo): Status | null {
     return badRequestStatus(
       `invalid selector: '${fieldSelector}'; can't understand '${fieldSelector}'`,
     );
-  const unknown = fields.find(({ key }) => !(key in getSelectableFields(kind, EMPTY_OBJECT)));
-  if (unknown !== undefined) return badRequestStatus(formatFieldSelectorError(kind, unknown.key));
+  const unknownField = fields.find(({ key }) => !(key in getSelectableFields(kind, EMPTY_OBJECT)));
+  if (unknownField !== undefined)
+    return badRequestStatus(formatFieldSelectorError(kind, unknownField.key));
   if (query.continue !== undefined && resourceVersion !== '' && resourceVersion !== '0')
     return badRequestStatus('specifying resource version is not allowed when using continue');
   return /^\d*$/.test(resourceVersion)
@@ -152,8 +153,8 @@ function waitForCache(
   const timeoutTimer: CacheWaitTimeout = { type: 'TOO_LATE', id };
   // A read that is already waiting is checked again on every change.
   if (inFlight.revision !== revision || inFlight.tries === 0) {
-    setTimer(ctx, `late/${id}`, CACHE_WAIT_TIMEOUT_MICROS, timeoutTimer);
-    setTimer(ctx, 'progress', PROGRESS_INTERVAL_MICROS, { type: 'PROGRESS' });
+    setPodTimer(ctx, `late/${id}`, CACHE_WAIT_TIMEOUT_MICROS, timeoutTimer);
+    setPodTimer(ctx, 'progress', PROGRESS_INTERVAL_MICROS, { type: 'PROGRESS' });
     requestWatchProgress(ctx);
   }
   return { event: 'WAITS', flight: { ...inFlight, revision, tries: 1 } };
@@ -170,7 +171,7 @@ export interface CacheWaitTimeout {
 export function checkProgress(ctx: ApiServerContext): void {
   if (!ctx.state.inFlight.some(isWaitingForCache)) return;
   requestWatchProgress(ctx);
-  setTimer(ctx, 'progress', PROGRESS_INTERVAL_MICROS, { type: 'PROGRESS' });
+  setPodTimer(ctx, 'progress', PROGRESS_INTERVAL_MICROS, { type: 'PROGRESS' });
 }
 
 function isWaitingForCache({ stage, revision, tries }: InFlightRequest): boolean {

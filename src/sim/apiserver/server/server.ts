@@ -6,7 +6,7 @@ import type { ResponseBody } from '../../etcd/types';
 import { SortedMap } from '../../kernel/sortedMap';
 import type { Component } from '../../kernel/types';
 import type { ApiHangUp, ApiRefused, ApiRequest } from '../../kube/api';
-import { createProcess, failToStart, setTimer } from '../../kube/processLifecycle';
+import { createProcess, failToStart, setPodTimer } from '../../kube/processLifecycle';
 import type { UnreachableBody } from '../../network/types';
 import {
   type AuditPolicy,
@@ -133,7 +133,7 @@ const apiServerProcess = createProcess<ApiServerState>({
     }
     ctx.state = { ...ctx.state, options, failure: null };
     watchEtcd(ctx);
-    setTimer(ctx, 'tend', MAINTENANCE_INTERVAL_MICROS, { type: 'TEND' });
+    setPodTimer(ctx, 'tend', MAINTENANCE_INTERVAL_MICROS, { type: 'TEND' });
     scheduleCompaction(ctx);
     scrapeKubelets(ctx);
   },
@@ -229,7 +229,7 @@ function handleEvent(ctx: ApiServerContext): void {
       runCrdControllers(ctx);
       sendBookmarks(ctx);
       ctx.state = { ...ctx.state, founded: 0, stocking: 0 };
-      setTimer(ctx, 'tend', MAINTENANCE_INTERVAL_MICROS, { type: 'TEND' });
+      setPodTimer(ctx, 'tend', MAINTENANCE_INTERVAL_MICROS, { type: 'TEND' });
       return;
     case 'ADVERTISE':
       sendLoopbackRequests(ctx, reconcileEndpoints(ctx));

@@ -69,7 +69,7 @@ export function toTable(
   { query }: Pick<RequestInfo, 'query'>,
   body: KubeObject | KubeList,
 ): Table {
-  const since = createAgeFormatter(ctx);
+  const formatAge = createAgeFormatter(ctx);
   // Compare kinds, because a custom resource can have its own `items` field.
   const isList = body.kind !== kind.kind;
   const items = isList ? (body as KubeList).items : [body as KubeObject];
@@ -85,7 +85,7 @@ export function toTable(
       priority: isWide === true ? 1 : 0,
     })),
     rows: items.map((object) => ({
-      cells: kind.columns.map(({ cell }) => cell(object, since)),
+      cells: kind.columns.map(({ cell }) => cell(object, formatAge)),
       ...getRowObject(object, query.includeObject),
     })),
   };

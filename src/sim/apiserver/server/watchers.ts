@@ -1,7 +1,7 @@
 import type { SortedMap } from '../../kernel/sortedMap';
 import type { ApiWatch, Resource, WatchedChange } from '../../kube/api';
 import { isRequirementMet, tryParseSelector } from '../../kube/labelSelectors';
-import { setTimer } from '../../kube/processLifecycle';
+import { setPodTimer } from '../../kube/processLifecycle';
 import type { KubeObject, Requirement } from '../../kube/types';
 import type { Kind } from '../kinds/kind';
 import type { ApiServerState, CacheChange, RequestInfo, Watcher } from '../types';
@@ -38,7 +38,9 @@ function createFilter(kind: Kind, { namespace, name, query }: RequestInfo): Obje
     if (kind.isNamespaced && namespace !== '' && metadata.namespace !== namespace) return false;
     if (name !== '' && metadata.name !== name) return false;
     return (
-      labels.every((item) => isRequirementMet(item, metadata.labels?.[item.key])) &&
+      labels.every((requirement) =>
+        isRequirementMet(requirement, metadata.labels?.[requirement.key]),
+      ) &&
       (fields.length === 0 || matchesFields(kind, object, fields))
     );
   };
@@ -50,7 +52,9 @@ function matchesFields(
   requirements: readonly Requirement[],
 ): boolean {
   const values = getSelectableFields(kind, object);
-  return requirements.every((item) => isRequirementMet(item, values[item.key]));
+  return requirements.every((requirement) =>
+    isRequirementMet(requirement, values[requirement.key]),
+  );
 }
 
 export function getSelectableFields(
@@ -76,7 +80,8 @@ function getWatcherTopic({ kind, info }: Pick<Watcher, 'kind' | 'info'>): string
 
 function getExactFieldMatch({ query }: RequestInfo, field: string): string | undefined {
   const fields = tryParseSelector(query.fieldSelector ?? '') ?? [];
-  return fields.find((item) => item.key === field && item.operator === 'In')?.values?.[0];
+  return fields.find((requirement) => requirement.key === field && requirement.operator === 'In')
+    ?.values?.[0];
 }
 
 function formatTopic({ prefix }: Kind, field: string, value: string): string {
@@ -85,24 +90,29 @@ function formatTopic({ prefix }: Kind, field: string, value: string): string {
 
 /** Returns the topics whose watchers a change can match. */
 function getChangeTopics(kind: Kind, { object, before }: CacheChange): readonly string[] {
-  const either = object ?? before;
-  if (either === null) return [];
-  const topics = [kind.prefix, formatTopic(kind, NAME_FIELD, either.metadata.name)];
+  const changedObject = object ?? before;
+  if (changedObject === null) return [];
+  const topics = [kind.prefix, formatTopic(kind, NAME_FIELD, changedObject.metadata.name)];
   if (kind.trigger === '') return topics;
-  const values = [object, before].map((item) =>
-    item === null ? undefined : kind.fields(item)[kind.trigger],
+  const values = [object, before].map((version) =>
+    version === null ? undefined : kind.fields(version)[kind.trigger],
   );
   const triggerValues = [...new Set(values)].filter((value) => value !== undefined);
   return [...topics, ...triggerValues.map((value) => formatTopic(kind, kind.trigger, value))];
 }
 
 /** Opens a watch. It starts with all existing objects, or with the changes since its revision. */
-export function openWatcher(ctx: ApiServerContext, watcher: Watcher, until: number): void {
+export function openWatcher(ctx: ApiServerContext, watcher: Watcher, timeout: number): void {
   const { cache, watchers } = ctx.state;
   const { from, kind, info, id } = watcher;
   if (from > 0 && from < cache.oldest) {
-    const gone = expiredStatus(`too old resource version: ${from} (${cache.oldest})`);
-    sendWatchEvents(ctx, watcher, [{ type: 'ERROR', object: gone as unknown as KubeObject }], true);
+    const expired = expiredStatus(`too old resource version: ${from} (${cache.oldest})`);
+    sendWatchEvents(
+      ctx,
+      watcher,
+      [{ type: 'ERROR', object: expired as unknown as KubeObject }],
+      true,
+    );
     return;
   }
   const filter = getObjectFilter(kind, info);
@@ -113,7 +123,7 @@ export function openWatcher(ctx: ApiServerContext, watcher: Watcher, until: numb
   const registered = { ...watcher, from: Math.max(from, cache.revision) };
   setWatchers(ctx, watchers.with(topicKey, [...(watchers.get(topicKey) ?? []), registered]));
   const timeoutTimer: WatchTimeout = { type: 'WATCH_OVER', id };
-  setTimer(ctx, `watch/${id}`, until, timeoutTimer);
+  setPodTimer(ctx, `watch/${id}`, timeout, timeoutTimer);
 }
 
 /** The timer for a watch's timeout. */
@@ -218,10 +228,10 @@ export function findUnwatchedResources(
     if (kind === null) continue;
     const { namespace } = object.metadata;
     const isWatched = standsIn.some(
-      (item) =>
-        item.resource === kind.resource &&
-        item.apiVersion === kind.apiVersion &&
-        (item.namespace ?? namespace) === namespace,
+      (watched) =>
+        watched.resource === kind.resource &&
+        watched.apiVersion === kind.apiVersion &&
+        (watched.namespace ?? namespace) === namespace,
     );
     if (!isWatched) kinds.add(kind);
   }
@@ -261,7 +271,7 @@ function sendWatchEvents(
   const events =
     form === ''
       ? convertEvents(kind, changes)
-      : changes.map((item) => convertWatchEvent(ctx, watcher, item));
+      : changes.map((change) => convertWatchEvent(ctx, watcher, change));
   const body: ApiWatch = { type: 'ApiWatch', id, events, ...(ends && { ends }) };
   ctx.effects.push({ kind: 'send', to: client, body });
 }
@@ -314,7 +324,7 @@ export function closeWatchers(
 ): void {
   let { watchers } = ctx.state;
   for (const [topicKey, topicWatchers] of watchers) {
-    const remaining = topicWatchers.filter((item) => !shouldClose(item));
+    const remaining = topicWatchers.filter((other) => !shouldClose(other));
     if (remaining.length === topicWatchers.length) continue;
     watchers =
       remaining.length === 0 ? watchers.without(topicKey) : watchers.with(topicKey, remaining);
@@ -323,10 +333,10 @@ export function closeWatchers(
       ctx.effects.push({ kind: 'cancel', key: `watch/${watcher.id}` });
       if (watcher.audited)
         recordAuditEvent(ctx, watcher.audited, 'ResponseComplete', { code: 200, body: '' });
-      const last = watcher.wantsBookmarks
+      const finalEvents = watcher.wantsBookmarks
         ? [createBookmark(watcher.kind, ctx.state.cache.revision)]
         : [];
-      if (notifyClient) sendWatchEvents(ctx, watcher, last, true);
+      if (notifyClient) sendWatchEvents(ctx, watcher, finalEvents, true);
     }
   }
   setWatchers(ctx, watchers);

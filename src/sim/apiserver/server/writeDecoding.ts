@@ -106,7 +106,7 @@ function checkBodyVersion(body: Readonly<Record<string, unknown>>, expected: Exp
   if (apiVersion === expected.apiVersion && kind === expected.kind) return '';
   const version = String(apiVersion).replace(/^.*\//, '');
   const messagePrefix = `${kind} in version "${version}" cannot be handled as a ${expected.kind}`;
-  if (!KINDS.some((item) => item.apiVersion === apiVersion && item.kind === kind))
+  if (!KINDS.some((candidate) => candidate.apiVersion === apiVersion && candidate.kind === kind))
     return `${messagePrefix}: no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/api/legacyscheme/scheme.go:30"`;
   if (apiVersion !== expected.apiVersion)
     return `the API version in the data (${apiVersion}) does not match the expected API version (${expected.apiVersion})`;
@@ -218,8 +218,8 @@ export function applyRequestPatch(
   const body = getBody(inFlight);
   const type = getContentType(inFlight);
   const fail = (object: Status): DecodedObject => ({ object, warnings: inFlight.warnings });
-  const invalidPatch = (shown: string, detail: string) =>
-    invalidStatus({ apiVersion: '', kind: '' }, '', [invalidValue('patch', shown, detail)]);
+  const invalidPatch = (patchText: string, detail: string) =>
+    invalidStatus({ apiVersion: '', kind: '' }, '', [invalidValue('patch', patchText, detail)]);
   const decodePatched = (value: unknown, strictErrors?: readonly string[]) =>
     decodeTyped(
       inFlight,
@@ -229,10 +229,10 @@ export function applyRequestPatch(
       strictErrors,
     );
   if (type === 'application/json-patch+json') {
-    const unmarshalError = (value: unknown, go: string) =>
+    const unmarshalError = (value: unknown, goType: string) =>
       fail(
         badRequestStatus(
-          `error decoding patch: json: cannot unmarshal ${getGoJsonTypeName(value)} into Go value of type ${go}`,
+          `error decoding patch: json: cannot unmarshal ${getGoJsonTypeName(value)} into Go value of type ${goType}`,
         ),
       );
     if (!Array.isArray(body)) return unmarshalError(body, '[]handlers.jsonPatchOp');
@@ -243,12 +243,12 @@ export function applyRequestPatch(
         : unmarshalError(nonObject, 'handlers.jsonPatchOp');
     const { value, error } = applyJsonPatch(before, body);
     if (error !== '') return fail(REJECTED_STATUS);
-    const unknown = body.flatMap((item, i) =>
+    const unknownFieldErrors = body.flatMap((item, i) =>
       Object.keys(asFields(item))
         .filter((name) => !['op', 'path', 'from', 'value'].includes(name))
         .map((name) => `unknown field "[${i}].${name}"`),
     );
-    const strictErrors = [...(inFlight.parsed?.doubts ?? []), ...unknown].map(
+    const strictErrors = [...(inFlight.parsed?.doubts ?? []), ...unknownFieldErrors].map(
       (item) => `json patch ${item}`,
     );
     return decodePatched(value, strictErrors);

@@ -160,7 +160,7 @@ function prepareCreate(
     owners,
   );
   if ('event' in admission) return admission;
-  const named = {
+  const namedObject = {
     ...admission.object,
     metadata: { ...admission.object.metadata, ...serverFields },
   };
@@ -168,7 +168,7 @@ function prepareCreate(
   return finishMutation(
     admission,
     kind.prepareForCreate(
-      isGeneratedName && !kind.isNamespaced ? kind.applyDefaults(named) : named,
+      isGeneratedName && !kind.isNamespaced ? kind.applyDefaults(namedObject) : namedObject,
     ),
   );
 }
@@ -225,10 +225,10 @@ function prepareUpdateOrDelete(
   if (info.verb === 'delete') {
     const requested = runMutatingAdmission(ctx, incoming, getAdmissionObjects(incoming));
     if ('event' in requested) return requested;
-    const marked = prepareDeletion(ctx, incoming, kind, before);
-    return isStatus(marked)
-      ? rejectWith(marked)
-      : { event: 'PASSED', flight: { ...requested.flight, object: marked } };
+    const deletion = prepareDeletion(ctx, incoming, kind, before);
+    return isStatus(deletion)
+      ? rejectWith(deletion)
+      : { event: 'PASSED', flight: { ...requested.flight, object: deletion } };
   }
   const resolved = resolveDesiredObject(ctx, incoming, kind, before);
   if ('event' in resolved) return resolved;
@@ -303,12 +303,12 @@ const OMIT_EMPTY_FIELDS = ['annotations', 'finalizers', 'labels', 'ownerReferenc
 function omitEmptyFields<M extends Pick<ObjectMeta, (typeof OMIT_EMPTY_FIELDS)[number]>>(
   metadata: M,
 ): M {
-  const empty = OMIT_EMPTY_FIELDS.filter(
+  const emptyFields = OMIT_EMPTY_FIELDS.filter(
     (name) => Object.keys(metadata[name] ?? { some: '' }).length === 0,
   );
-  if (empty.length === 0) return metadata;
+  if (emptyFields.length === 0) return metadata;
   const rest = { ...metadata };
-  for (const name of empty) delete rest[name];
+  for (const name of emptyFields) delete rest[name];
   return rest;
 }
 

@@ -96,7 +96,7 @@ function labelKey(
   initial: RegisterValue,
   result: LabelAccumulator,
 ): void {
-  const { sightings: observedReads, phantoms } = matchReadsToWrites(ops, initial);
+  const { observedReads, phantoms } = matchReadsToWrites(ops, initial);
   result.lists.phantom.push(...phantoms);
   const ackedWrites = ops.filter(({ f, outcome }) => f === 'write' && outcome === 'ok');
   const findMissedWrite = createMissedWriteFinder(ackedWrites);
@@ -155,7 +155,7 @@ function matchReadsToWrites(ops: readonly HistoryOperation[], initial: RegisterV
       observedReads.push({ read, write, writeEnd: startOfTime, writeCall: startOfTime });
     else phantoms.push(read.id);
   }
-  return { sightings: observedReads, phantoms };
+  return { observedReads, phantoms };
 }
 
 /**

@@ -112,16 +112,16 @@ function dropUnobservedOps(ops: readonly HistoryOperation[]): HistoryOperation[]
   const needed = getObservedValues(ops.filter((op) => !isIndeterminate(op)));
   let open = ops.filter(isIndeterminate);
   const useful = new Set<HistoryOperation>();
-  for (let grows = true; grows; ) {
-    const found = open.filter(({ f, value = null, to = null }) =>
+  for (let hasGrown = true; hasGrown; ) {
+    const observedOps = open.filter(({ f, value = null, to = null }) =>
       needed.has(f === 'cas' ? to : value),
     );
-    for (const op of found) {
+    for (const op of observedOps) {
       useful.add(op);
       for (const value of getExpectedValues(op)) needed.add(value);
     }
     open = open.filter((op) => !useful.has(op));
-    grows = found.length > 0;
+    hasGrown = observedOps.length > 0;
   }
   return ops.filter((op) => !isIndeterminate(op) || useful.has(op));
 }

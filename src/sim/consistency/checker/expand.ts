@@ -66,7 +66,7 @@ export function expandConfigs(
         if (mayComeNext(op) && isApplicable(op, config.value))
           open.push({ config: applyOp(config, op), isIdle: false });
       for (const op of getUsefulOptionalOps(config, {
-        left: remaining,
+        remaining,
         optional,
         now: getEndTime(target),
       }))
@@ -100,11 +100,11 @@ function applyObservations(
 function getUsefulOptionalOps(
   { value, taken }: RegisterConfig,
   {
-    left: remaining,
+    remaining,
     optional,
     now,
   }: Pick<ExpandOptions, 'optional'> & {
-    readonly left: readonly HistoryOperation[];
+    readonly remaining: readonly HistoryOperation[];
     readonly now: number;
   },
 ): HistoryOperation[] {

@@ -37,15 +37,15 @@ export interface IncrementalState {
 const DEFAULT_MAX_CONFIGS = 8;
 
 /**
- * Creates the state before the first operation. `configsMax` configurations are kept when zones do
- * not suffice.
+ * Creates the state before the first operation. At most `maxConfigs` configurations are kept when
+ * zones do not suffice.
  */
 export function createIncrementalState(
   initial: RegisterValue,
-  configsMax = DEFAULT_MAX_CONFIGS,
+  maxConfigs = DEFAULT_MAX_CONFIGS,
 ): IncrementalState {
   return {
-    configsMax,
+    configsMax: maxConfigs,
     verdict: true,
     violation: null,
     initial,
@@ -101,7 +101,9 @@ function searchFullHistory(
   if (certificate.kind !== 'witness') return { cannot: 'too many configurations' };
   const byId = new Map(ops.map((op) => [op.id, op]));
   const order = certificate.order.flatMap(({ op }) => byId.get(op) ?? []);
-  return { engine: createSetEngineFromOrder(order, { initial, configsMax, seen: observation }) };
+  return {
+    engine: createSetEngineFromOrder(order, { initial, maxConfigs: configsMax, observation }),
+  };
 }
 
 /**
@@ -130,14 +132,14 @@ interface ConfigSetEngine {
   readonly configsMax: number;
 }
 
-function createSetEngine(initial: RegisterValue, configsMax: number): ConfigSetEngine {
+function createSetEngine(initial: RegisterValue, maxConfigs: number): ConfigSetEngine {
   return {
     kind: 'sets',
     configs: [{ value: initial, taken: [] }],
     unsettled: [],
     pending: [],
     isPartial: false,
-    configsMax,
+    configsMax: maxConfigs,
   };
 }
 
@@ -147,11 +149,11 @@ function observeSets(sets: ConfigSetEngine, observation: Observation): EngineSte
   const pending = sortByCall([...sets.pending, ...newlyEnded.filter(isPending)]);
   const unsettled = [...sets.unsettled, ...answered].sort((a, b) => getEndTime(a) - getEndTime(b));
   const horizon = getHorizon(observation);
-  const settled = unsettled.filter((op) => getEndTime(op) < horizon).length;
+  const settledCount = unsettled.filter((op) => getEndTime(op) < horizon).length;
 
-  const past = settleEnded({ ...sets, ends: unsettled, count: settled, pending });
+  const past = settleEnded({ ...sets, ends: unsettled, count: settledCount, pending });
   if (!('configs' in past)) return past;
-  const rest = unsettled.slice(settled);
+  const rest = unsettled.slice(settledCount);
   // Open operations may or may not have taken effect. Open reads have no value yet.
   const possiblyApplied = sortByCall([...pending, ...open.filter(({ f }) => f !== 'read')]);
   const present = settleEnded({
@@ -233,18 +235,22 @@ function settleEnded({
 
 /**
  * Restarts from a legal order found by the full search, using the configuration after the last
- * settled operation. `seen` must contain all ended operations.
+ * settled operation. The observation must contain all ended operations.
  */
 function createSetEngineFromOrder(
   order: readonly HistoryOperation[],
   {
     initial,
-    configsMax,
-    seen,
-  }: { readonly initial: RegisterValue; readonly configsMax: number; readonly seen: Observation },
+    maxConfigs,
+    observation,
+  }: {
+    readonly initial: RegisterValue;
+    readonly maxConfigs: number;
+    readonly observation: Observation;
+  },
 ): ConfigSetEngine {
-  const { newlyEnded } = seen;
-  const horizon = getHorizon(seen);
+  const { newlyEnded } = observation;
+  const horizon = getHorizon(observation);
   const isSettled = (op: HistoryOperation) => getEndTime(op) < horizon;
   const past = order.slice(0, order.findLastIndex(isSettled) + 1);
   const answered = newlyEnded.filter(({ outcome }) => outcome === 'ok');
@@ -264,7 +270,7 @@ function createSetEngineFromOrder(
       .sort((a, b) => getEndTime(a) - getEndTime(b)),
     pending: sortByCall(newlyEnded.filter(isPending)),
     isPartial: true,
-    configsMax,
+    configsMax: maxConfigs,
   };
 }
 

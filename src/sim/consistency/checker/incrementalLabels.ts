@@ -87,9 +87,9 @@ export function labelNewReads(
   if (labelsWithWrites === null) return null;
   const reads = ended.filter(({ f, outcome }) => f === 'read' && outcome === 'ok');
   if (reads.length === 0) return [labelsWithWrites, []];
-  const { sightings, phantoms } = matchReadsToWrites(labelsWithWrites, reads);
-  const next = withObservedReads(labelsWithWrites, reads, sightings);
-  const anomalous = sightings
+  const { sightings: observedReads, phantoms } = matchReadsToWrites(labelsWithWrites, reads);
+  const next = withObservedReads(labelsWithWrites, reads, observedReads);
+  const anomalous = observedReads
     .map((observedRead) => labelRead(next, observedRead))
     .filter((label) => label !== null);
   return [next, [...phantoms.map(labelPhantom), ...anomalous]];
@@ -104,19 +104,19 @@ function withWrites(
   for (const op of [...ended, ...open]) {
     if (op.f === 'cas' && op.outcome !== 'fail') return null;
     if (op.f !== 'write') continue;
-    const text = toValueKey(op.value ?? null);
-    const changed = changes.get(text);
-    const existing = changed === undefined ? labels.writes.get(text) : changed;
+    const valueKey = toValueKey(op.value ?? null);
+    const changed = changes.get(valueKey);
+    const existing = changed === undefined ? labels.writes.get(valueKey) : changed;
     if (op.outcome === 'fail') {
       if (existing?.id !== op.id) continue;
-      if (labels.read.has(text)) return null;
-      changes.set(text, null);
+      if (labels.read.has(valueKey)) return null;
+      changes.set(valueKey, null);
       continue;
     }
     const isNew = existing === undefined || existing === null;
-    if (isNew ? labels.read.has(text) : existing.id !== op.id) return null;
+    if (isNew ? labels.read.has(valueKey) : existing.id !== op.id) return null;
     if ((op.value ?? null) === labels.initial) return null;
-    changes.set(text, op);
+    changes.set(valueKey, op);
   }
   return changes.size === 0 ? labels : withAnswered(labels, changes, ended);
 }
@@ -149,19 +149,19 @@ function matchReadsToWrites(
   { writes, initial }: IncrementalLabels,
   reads: readonly HistoryOperation[],
 ) {
-  const sightings: ObservedRead[] = [];
+  const observedReads: ObservedRead[] = [];
   const phantoms: HistoryOperation[] = [];
   const startOfTime = Number.NEGATIVE_INFINITY;
   for (const read of reads) {
     const value = read.value ?? null;
     const write = writes.get(toValueKey(value)) ?? null;
     if (write !== null && getEndTime(read) >= write.call)
-      sightings.push({ read, write, written: getEndTime(write), writeCall: write.call });
+      observedReads.push({ read, write, written: getEndTime(write), writeCall: write.call });
     else if (write === null && value === initial)
-      sightings.push({ read, write, written: startOfTime, writeCall: startOfTime });
+      observedReads.push({ read, write, written: startOfTime, writeCall: startOfTime });
     else phantoms.push(read);
   }
-  return { sightings, phantoms };
+  return { sightings: observedReads, phantoms };
 }
 
 function withObservedReads(
@@ -169,12 +169,12 @@ function withObservedReads(
   reads: readonly HistoryOperation[],
   newReads: readonly ObservedRead[],
 ): IncrementalLabels {
-  let { sightings } = labels;
+  let { sightings: observedReads } = labels;
   const byClient = new Map(labels.ownSightings);
   for (const observedRead of newReads) {
     const { client } = observedRead.read;
-    sightings = appendPrefixMax(
-      sightings,
+    observedReads = appendPrefixMax(
+      observedReads,
       observedRead,
       getEndTime(observedRead.read),
       observedRead.writeCall,
@@ -186,8 +186,8 @@ function withObservedReads(
     );
   }
   const values = reads.map(({ value }) => toValueKey(value ?? null));
-  const read = labels.read.withAll(values.map((text) => [text, true] as const));
-  return { ...labels, sightings, ownSightings: byClient, read };
+  const read = labels.read.withAll(values.map((valueKey) => [valueKey, true] as const));
+  return { ...labels, sightings: observedReads, ownSightings: byClient, read };
 }
 
 function labelRead(labels: IncrementalLabels, observedRead: ObservedRead): LabeledRead | null {
@@ -201,15 +201,15 @@ function labelRead(labels: IncrementalLabels, observedRead: ObservedRead): Label
     versionsBehind: countVersionsBehind(labels, observedRead),
     staleForMs: read.call - getEndTime(missed),
   };
-  const ownAnswered = labels.ownAnswered.get(client) ?? AppendList.of();
-  const ownSightings = labels.ownSightings.get(client) ?? AppendList.of();
+  const clientWrites = labels.ownAnswered.get(client) ?? AppendList.of();
+  const clientReads = labels.ownSightings.get(client) ?? AppendList.of();
   return {
     read,
     phantom: false,
     stale,
     inversion: newerRead !== null,
-    readYourWrites: findMissedWrite(ownAnswered, observedRead) !== null,
-    monotonicReads: findNewerRead(ownSightings, observedRead) !== null,
+    readYourWrites: findMissedWrite(clientWrites, observedRead) !== null,
+    monotonicReads: findNewerRead(clientReads, observedRead) !== null,
     culprit: {
       read: id,
       wrote: write?.id ?? null,
@@ -243,10 +243,10 @@ function findMissedWrite(
 
 /** Returns an earlier read of a write that began after the returned write ended. */
 function findNewerRead(
-  sightings: PrefixMaxList<ObservedRead>,
+  observedReads: PrefixMaxList<ObservedRead>,
   { read, written }: ObservedRead,
 ): ObservedRead | null {
-  const candidate = findLargestBelow(sightings, read.call);
+  const candidate = findLargestBelow(observedReads, read.call);
   return candidate !== undefined && candidate.writeCall > written ? candidate : null;
 }
 

@@ -40,7 +40,9 @@ function readDocument(document: unknown, report: ReportProblem): OperationHistor
   }
   if (!('histories' in document)) return readHistory(document, '', report);
   if (Array.isArray(document.histories))
-    return document.histories.flatMap((item, i) => readHistory(item, `histories[${i}]`, report));
+    return document.histories.flatMap((rawHistory, i) =>
+      readHistory(rawHistory, `histories[${i}]`, report),
+    );
   report('histories', 'not a list', 'write a list of histories');
   return [];
 }
@@ -76,13 +78,13 @@ function readOperations(
   report: ReportProblem,
 ): HistoryOperation[] {
   const ops: { readonly op: HistoryOperation; readonly path: string }[] = [];
-  raw.forEach((item, i) => {
+  raw.forEach((rawOp, i) => {
     const opPath = `${path}[${i}]`;
-    if (!isRecord(item)) {
+    if (!isRecord(rawOp)) {
       report(opPath, 'not an operation', 'write an object with id, client, key, f, …');
       return;
     }
-    const op = readOperation(item, opPath, report);
+    const op = readOperation(rawOp, opPath, report);
     if (op !== null) ops.push({ op, path: opPath });
   });
   checkIds(ops, report);

@@ -267,29 +267,29 @@ export function* exploreOrders(
   frontier: Frontier,
   { budget, slice }: { readonly budget: number; readonly slice: number },
 ): Generator<number, Exploration, boolean | undefined> {
-  const walk = new OrderBuilder(encoded, frontier);
+  const builder = new OrderBuilder(encoded, frontier);
   const visited = new Set<string>();
   const frames: SearchFrame[] = [];
-  const best = new LongestOrder(walk, frontier);
+  const best = new LongestOrder(builder, frontier);
   for (;;) {
-    walk.takeObservations();
+    builder.takeObservations();
     best.update();
     if (frontier.left === 0)
       return {
         state: 'found',
-        order: getOrderedOps(walk),
+        order: getOrderedOps(builder),
         blocked: null,
         configurations: visited.size,
       };
-    const key = walk.key();
+    const key = builder.key();
     if (!visited.has(key)) {
       if (visited.size >= budget) return { ...best.end('exhausted'), configurations: visited.size };
       visited.add(key);
       if (visited.size % slice === 0 && (yield visited.size) === true)
         return { ...best.end('exhausted'), configurations: visited.size };
-      frames.push({ depth: walk.depth, choices: walk.getChoices(), chosen: 0 });
+      frames.push({ depth: builder.depth, choices: builder.getChoices(), chosen: 0 });
     }
-    if (!advance(frames, walk, best))
+    if (!advance(frames, builder, best))
       return { ...best.end('impossible'), configurations: visited.size };
   }
 }
@@ -297,14 +297,14 @@ export function* exploreOrders(
 /**
  * Takes the next choice of the deepest configuration that has one left. Returns false if none has.
  */
-function advance(frames: SearchFrame[], walk: OrderBuilder, best: LongestOrder): boolean {
+function advance(frames: SearchFrame[], builder: OrderBuilder, best: LongestOrder): boolean {
   for (let frame = frames.at(-1); frame !== undefined; frame = frames.at(-1)) {
     best.beforeBacktrack(frame.depth);
-    walk.backtrackTo(frame.depth);
+    builder.backtrackTo(frame.depth);
     const position = frame.choices[frame.chosen];
     if (position !== undefined) {
       frame.chosen += 1;
-      walk.take(position);
+      builder.take(position);
       return true;
     }
     frames.pop();
@@ -312,8 +312,8 @@ function advance(frames: SearchFrame[], walk: OrderBuilder, best: LongestOrder):
   return false;
 }
 
-function getOrderedOps(walk: OrderBuilder): EncodedOp[] {
-  return walk.positionsFrom(0).map((position) => walk.op(position));
+function getOrderedOps(builder: OrderBuilder): EncodedOp[] {
+  return builder.positionsFrom(0).map((position) => builder.op(position));
 }
 
 /** Remembers the order that left the fewest required operations. */
@@ -325,7 +325,7 @@ class LongestOrder {
   private common = 0;
 
   constructor(
-    private readonly walk: OrderBuilder,
+    private readonly builder: OrderBuilder,
     private readonly frontier: Frontier,
   ) {}
 
@@ -337,14 +337,14 @@ class LongestOrder {
 
   /** Copies the order only on backtracking, not whenever it grows, and copies only the new part. */
   beforeBacktrack(depth: number): void {
-    if (this.isCurrent && this.walk.depth > depth) this.saveOrder();
+    if (this.isCurrent && this.builder.depth > depth) this.saveOrder();
     this.common = Math.min(this.common, depth);
   }
 
   private saveOrder(): void {
     this.positions.length = this.common;
-    this.positions.push(...this.walk.positionsFrom(this.common));
-    this.common = this.walk.depth;
+    this.positions.push(...this.builder.positionsFrom(this.common));
+    this.common = this.builder.depth;
     this.isCurrent = false;
   }
 
@@ -354,15 +354,15 @@ class LongestOrder {
    */
   end(state: Exploration['state']): Omit<Exploration, 'configurations'> {
     this.beforeBacktrack(0);
-    this.walk.backtrackTo(0);
-    for (const position of this.positions) this.walk.take(position);
-    this.walk.extendGreedily();
-    const order = getOrderedOps(this.walk);
+    this.builder.backtrackTo(0);
+    for (const position of this.positions) this.builder.take(position);
+    this.builder.extendGreedily();
+    const order = getOrderedOps(this.builder);
     // Extending the order of a stopped search may happen to complete it.
     if (this.frontier.left === 0) return { state: 'found', order, blocked: null };
     const blocked = this.frontier
       .next()
-      .map((position) => this.walk.op(position))
+      .map((position) => this.builder.op(position))
       .filter(({ optional }) => !optional)
       .reduce<EncodedOp | null>(
         (first, op) => (first === null || op.end < first.end ? op : first),
@@ -493,8 +493,12 @@ class OrderBuilder {
 
   /** Takes every matching observation. It changes nothing, so waiting would gain nothing. */
   takeObservations(): void {
-    for (let found = this.findObservation(); found !== undefined; found = this.findObservation())
-      this.take(found);
+    for (
+      let position = this.findObservation();
+      position !== undefined;
+      position = this.findObservation()
+    )
+      this.take(position);
   }
 
   private findObservation(): number | undefined {

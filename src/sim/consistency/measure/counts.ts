@@ -109,7 +109,7 @@ export function tallyRequests(
 
 export function sumTallies(tallies: readonly RequestTally[]): RequestTally {
   const sum = (getCount: (tally: RequestTally) => number) =>
-    tallies.reduce((total, item) => total + getCount(item), 0);
+    tallies.reduce((total, tally) => total + getCount(tally), 0);
   return {
     offered: sum(({ offered }) => offered),
     ok: sum(({ ok }) => ok),

@@ -130,10 +130,10 @@ export function groupRangesBySide(
     someVisits.map((visit) => getRequestRange(visit.client, visit.from, visit.to));
   // Without a partition there is one group. Otherwise requests are grouped by the side of the
   // contacted node.
-  if (sides.length === 0) return [{ side: '', stretches: toRanges(visits) }];
+  if (sides.length === 0) return [{ side: '', ranges: toRanges(visits) }];
   return sides.map(({ letter, members }) => ({
     side: letter,
-    stretches: toRanges(visits.filter(({ node }) => members.includes(node))),
+    ranges: toRanges(visits.filter(({ node }) => members.includes(node))),
   }));
 }
 
@@ -159,11 +159,11 @@ function measurePacelc(
   }));
   const to = Math.min(at, (last?.to ?? at + 1) - 1);
   const during = last === null ? [] : groupRangesBySide(clients, last.sides, last.from, to);
-  const sides = during.map(({ side, stretches }) => ({
+  const sides = during.map(({ side, ranges }) => ({
     side,
-    tally: sumTallies(stretches.map((range) => tallyRequests(range, marks))),
+    tally: sumTallies(ranges.map((range) => tallyRequests(range, marks))),
   }));
-  const partitionRanges = during.flatMap(({ stretches }) => stretches);
+  const partitionRanges = during.flatMap(({ ranges }) => ranges);
   const { offered, ok } = sumTallies(sides.map(({ tally }) => tally));
   const roundTrip = getMajorityRoundTrip(world.network, lab.nodes);
   return {

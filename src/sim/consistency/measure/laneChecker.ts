@@ -122,12 +122,17 @@ function updateLabels(
   until: Micros,
 ): Pick<Checkpoint, 'keys' | 'labels'> {
   const incremental = advanceKeys(checkpoint.keys, slice, until);
-  if (incremental.labelled && checkpoint.labels !== null)
-    return { keys: incremental.keys, labels: countLabels(checkpoint.labels, incremental.found) };
+  if (incremental.isLabeled && checkpoint.labels !== null)
+    return {
+      keys: incremental.keys,
+      labels: countLabels(checkpoint.labels, incremental.labeledReads),
+    };
   const fromScratch = advanceKeys(new Map(), getHistorySince(clients, [], until), until);
   return {
     keys: fromScratch.keys,
-    labels: fromScratch.labelled ? countLabels(EMPTY_LABEL_COUNTS, fromScratch.found) : null,
+    labels: fromScratch.isLabeled
+      ? countLabels(EMPTY_LABEL_COUNTS, fromScratch.labeledReads)
+      : null,
   };
 }
 
@@ -170,7 +175,7 @@ type KeyStates = ReadonlyMap<string, KeyState>;
 interface AdvancedKeys {
   readonly keys: KeyStates;
   /** Labels of the reads that ended, sorted by ID. */
-  readonly found: readonly LabeledRead[];
+  readonly labeledReads: readonly LabeledRead[];
 }
 
 const INITIAL_KEY_STATE: KeyState = {
@@ -179,27 +184,27 @@ const INITIAL_KEY_STATE: KeyState = {
 };
 
 /**
- * Advances every key to `now`. `labelled` is false if the labels contradict earlier ones or cannot
- * be determined; `found` is then empty.
+ * Advances every key to `now`. `isLabeled` is false if the labels contradict earlier ones or cannot
+ * be determined; `labeledReads` is then empty.
  */
 function advanceKeys(
   keys: KeyStates,
   { ended, open }: HistorySlice,
   now: number,
-): AdvancedKeys & { readonly labelled: boolean } {
+): AdvancedKeys & { readonly isLabeled: boolean } {
   const next = new Map(keys);
-  const found: LabeledRead[] = [];
-  let labelled = true;
+  const labeledReads: LabeledRead[] = [];
+  let isLabeled = true;
   for (const [key, keyOps] of groupByKey(ended, open)) {
     const before = keys.get(key) ?? INITIAL_KEY_STATE;
     const live = observeOperations(before.live, keyOps.ended, keyOps.open, now);
     const step = labelNewReads(before.labels, keyOps.ended, keyOps.open);
-    if (step === null) labelled = false;
-    else found.push(...step[1]);
+    if (step === null) isLabeled = false;
+    else labeledReads.push(...step[1]);
     next.set(key, { live, labels: step?.[0] ?? before.labels });
   }
-  found.sort((a, b) => a.read.id - b.read.id);
-  return { keys: next, found: labelled ? found : [], labelled };
+  labeledReads.sort((a, b) => a.read.id - b.read.id);
+  return { keys: next, labeledReads: isLabeled ? labeledReads : [], isLabeled };
 }
 
 function groupByKey(ended: readonly HistoryOperation[], open: readonly HistoryOperation[]) {

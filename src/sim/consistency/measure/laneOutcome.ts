@@ -103,7 +103,7 @@ function formatHealthyLetters(letters: LaneView['letters']['healthy']): string {
 /** The request ranges of one side. */
 export interface SideRanges {
   readonly side: string;
-  readonly stretches: readonly RequestRange[];
+  readonly ranges: readonly RequestRange[];
 }
 
 /**
@@ -113,9 +113,9 @@ export function buildLaneTable(
   sides: readonly SideRanges[],
   marks: AnomalyMarks,
 ): { readonly rows: readonly LabRow[]; readonly errors: readonly LabError[] } {
-  const sideCounts = sides.map(({ side, stretches }) => {
+  const sideCounts = sides.map(({ side, ranges }) => {
     const counts = { write: createCounts(), read: createCounts(), refusals: [] };
-    for (const range of stretches) countRange(range, counts, marks);
+    for (const range of ranges) countRange(range, counts, marks);
     return { side, counts };
   });
   return {

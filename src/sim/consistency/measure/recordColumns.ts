@@ -187,8 +187,8 @@ export function findAnomalyMark(
 ): AnomalyMark | null {
   const list = marks.get(client);
   if (list === undefined) return null;
-  const found = list.at(countWhile(list, (entry) => entry.id < id));
-  return found?.id === id ? found.mark : null;
+  const candidate = list.at(countWhile(list, (entry) => entry.id < id));
+  return candidate?.id === id ? candidate.mark : null;
 }
 
 /** Counts a client's marked reads with from ≤ id < to, optionally only those of one kind. */

@@ -24,6 +24,6 @@ const PROTOCOLS: Readonly<Record<ProtocolKind, unknown>> = {
 };
 
 export function getProtocol(kind: ProtocolKind): Protocol<ProtocolKind> {
-  // The cast is safe: each protocol reads only the states that its own `found` created.
+  // The cast is safe: each protocol reads only the node states that it created itself.
   return PROTOCOLS[kind] as Protocol<ProtocolKind>;
 }

@@ -50,7 +50,7 @@ const raftNode: Component<RaftNode> = { react };
 /** One elected leader and a replicated log, using the simulation's own Raft and etcd member. */
 export const raftProtocol: Protocol<'raft', RaftNode> = {
   kind: 'raft',
-  found: createRaftNode,
+  createNode: createRaftNode,
   component: raftNode,
   status: ({ member }) => member.status,
   replica({ member }, key) {

@@ -131,7 +131,7 @@ const timelineNode: NodeProcess<TimelineNode> = {
 /** Every record has a master that numbers its versions; all replicas apply them in that order. */
 export const timelineProtocol: Protocol<'timeline', ProcessState<TimelineNode>> = {
   kind: 'timeline',
-  found({ spec, lane, name, nodes, fsync }) {
+  createNode({ spec, lane, name, nodes, fsync }) {
     const [master] = nodes;
     assert(master !== undefined, 'a lane has a first node');
     return createStoppedProcess<TimelineNode>({
@@ -277,15 +277,15 @@ function runPeriodicCheck(node: TimelineNode, now: Micros): Reaction<TimelineNod
  * too, which forks the timeline.
  */
 function takeOver(node: TimelineNode): Reaction<TimelineNode> {
-  const old = getCurrentEpoch(node);
-  const reign = { epoch: old.epoch + 1, master: node.name, start: node.log.length };
+  const oldEpoch = getCurrentEpoch(node);
+  const newEpoch = { epoch: oldEpoch.epoch + 1, master: node.name, start: node.log.length };
   const next: TimelineNode = {
     ...node,
     role: getNextRole(node.role, 'TAKEN_OVER'),
-    reigns: [...node.reigns, reign],
+    reigns: [...node.reigns, newEpoch],
     confirmed: {},
   };
-  const data = { from: old.master, epoch: reign.epoch, start: reign.start };
+  const data = { from: oldEpoch.master, epoch: newEpoch.epoch, start: newEpoch.start };
   return [
     next,
     [
@@ -448,9 +448,11 @@ function shouldTakeOver(node: TimelineNode, now: Micros): boolean {
  */
 function getCommonLogLength(node: TimelineNode, otherEpochs: readonly MasterEpoch[]): number {
   const { reigns, log } = node;
-  let same = 0;
-  while (isSameEpoch(reigns[same], otherEpochs[same])) same += 1;
-  const ends = [reigns[same], otherEpochs[same]].map((reign) => reign?.start ?? log.length);
+  let sharedCount = 0;
+  while (isSameEpoch(reigns[sharedCount], otherEpochs[sharedCount])) sharedCount += 1;
+  const ends = [reigns[sharedCount], otherEpochs[sharedCount]].map(
+    (epoch) => epoch?.start ?? log.length,
+  );
   return Math.min(log.length, ...ends);
 }
 

@@ -78,7 +78,7 @@ const singleNode: NodeProcess<SingleNode> = {
 /** One node holds the data. All others reach it over the network or not at all. */
 export const singleProtocol: Protocol<'single', ProcessState<SingleNode>> = {
   kind: 'single',
-  found({ lane, name, nodes, fsync }) {
+  createNode({ lane, name, nodes, fsync }) {
     const [owner] = nodes;
     assert(owner !== undefined, 'a lane has a first node');
     return createStoppedProcess<SingleNode>({

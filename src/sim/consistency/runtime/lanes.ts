@@ -114,9 +114,9 @@ function createNodeEntities(
       fsync: lab.fsync,
     }),
   );
-  const others = protocol.others?.(setups) ?? [];
+  const others = protocol.createOtherEntities?.(setups) ?? [];
   return [
-    ...setups.map((setup): [EntityId, unknown] => [setup.id, protocol.found(setup)]),
+    ...setups.map((setup): [EntityId, unknown] => [setup.id, protocol.createNode(setup)]),
     ...others.map(({ name, state }): [EntityId, unknown] => [
       toLaneEntityId(lane.name, name),
       state,

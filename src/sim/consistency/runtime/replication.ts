@@ -128,7 +128,7 @@ interface ReplicaView {
 export interface Protocol<K extends ProtocolSpec['kind'], S = unknown> {
   readonly kind: K;
   /** Creates a node that has not started yet. */
-  found(setup: NodeSetup<K>): S;
+  createNode(setup: NodeSetup<K>): S;
   /**
    * Handles START, STOP, PAUSE, RESUME and all other events. `withLifecycle` builds it from a
    * `NodeProcess`.
@@ -152,7 +152,7 @@ export interface Protocol<K extends ProtocolSpec['kind'], S = unknown> {
    * Creates the lane's other entities, such as sentinels, with their short names and initial
    * states.
    */
-  readonly others?: (
+  readonly createOtherEntities?: (
     setups: readonly NodeSetup<K>[],
   ) => readonly { readonly name: string; readonly state: S }[];
 }

@@ -20,15 +20,15 @@ export class TransitionLog implements TransitionRecorder {
   record({ id, to, body, notes }: SimEvent): void {
     for (const { of, from, event } of this.pending)
       if (of === 'process')
-        this.keep(to, { event: id, transition: toTransitionId(from, event), because: '' });
+        this.append(to, { event: id, transition: toTransitionId(from, event), because: '' });
     this.pending.length = 0;
     // Raft reports its own transitions in notes, including guards and reasons.
     for (const { reason, data } of notes)
       if (reason === 'transition') {
         const { taken, because } = data;
-        this.keep(to, { event: id, transition: String(taken), because: String(because) });
+        this.append(to, { event: id, transition: String(taken), because: String(because) });
       }
-    if (body.type === 'STOP') this.keep(to, { event: id, transition: '', because: '' });
+    if (body.type === 'STOP') this.append(to, { event: id, transition: '', because: '' });
   }
 
   last(
@@ -36,12 +36,12 @@ export class TransitionLog implements TransitionRecorder {
     step: number,
     isKnown: (transition: string) => boolean,
   ): TakenTransition | null {
-    const found = this.byEntity
+    const latest = this.byEntity
       .get(entity)
       ?.findLast(
         ({ event, transition }) => event < step && (transition === '' || isKnown(transition)),
       );
-    return found === undefined || found.transition === '' ? null : found;
+    return latest === undefined || latest.transition === '' ? null : latest;
   }
 
   until(step: number): TransitionLog {
@@ -55,7 +55,7 @@ export class TransitionLog implements TransitionRecorder {
     );
   }
 
-  private keep(entity: string, taken: TakenTransition): void {
+  private append(entity: string, taken: TakenTransition): void {
     const transitions = this.byEntity.get(entity);
     if (transitions === undefined) this.byEntity.set(entity, [taken]);
     else transitions.push(taken);

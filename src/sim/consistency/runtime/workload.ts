@@ -97,9 +97,9 @@ export function getRequestInterval({ paces }: LabClientSpec): Micros {
 }
 
 function findLastPace(paces: readonly Pace[], predicate: (pace: Pace) => boolean): Pace {
-  const found = paces.findLast(predicate);
-  assert(found !== undefined, 'a client has a pace from its first request on');
-  return found;
+  const lastPace = paces.findLast(predicate);
+  assert(lastPace !== undefined, 'a client has a pace from its first request on');
+  return lastPace;
 }
 
 /**

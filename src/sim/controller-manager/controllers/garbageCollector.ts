@@ -277,13 +277,13 @@ function* removeOwnerReferences(
 ): SyncTask {
   const { uid, resourceVersion } = object.metadata;
   const path = getObjectPath(ctx, key, object);
-  const ownerReferences = uids.map((item) => ({ $patch: 'delete', uid: item }));
+  const ownerReferences = uids.map((owner) => ({ $patch: 'delete', uid: owner }));
   let response = yield* callApi(
     buildMetadataPatch(path, STRATEGIC_PATCH_HEADERS, { uid, ownerReferences }),
   );
   // Custom resources do not support strategic merge patches (operations.go, patch).
   if (response.code === 415) {
-    const rest = getOwnerReferences(object).filter((item) => !uids.includes(item.uid));
+    const rest = getOwnerReferences(object).filter((owner) => !uids.includes(owner.uid));
     response = yield* callApi(
       buildMetadataPatch(path, MERGE_PATCH_HEADERS, {
         resourceVersion,
@@ -342,21 +342,21 @@ function* waitForDependents(ctx: SyncContext<OwnerGraph>, object: KubeObject): S
  * gone.
  */
 function* attemptToDeleteItem(ctx: SyncContext<OwnerGraph>, object: KubeObject): SyncTask {
-  const gone: string[] = [];
-  const waiting: string[] = [];
+  const absentOwners: string[] = [];
+  const waitingOwners: string[] = [];
   for (const owner of getOwnerReferences(object)) {
     const state = yield* classifyOwner(ctx, object, owner);
-    if (state === 'absent') gone.push(owner.uid);
-    if (state === 'waiting') waiting.push(owner.uid);
+    if (state === 'absent') absentOwners.push(owner.uid);
+    if (state === 'waiting') waitingOwners.push(owner.uid);
   }
-  const lostOwners = [...gone, ...waiting];
+  const lostOwners = [...absentOwners, ...waitingOwners];
   if (lostOwners.length === 0) return;
   if (lostOwners.length < getOwnerReferences(object).length) {
     yield* removeOwnerReferences(ctx, ctx.key, object, lostOwners);
     return;
   }
   // An owner that waits for this object also waits for this object's dependents.
-  const dependentKeys = waiting.length > 0 ? getDependentKeys(ctx.memory, object) : [];
+  const dependentKeys = waitingOwners.length > 0 ? getDependentKeys(ctx.memory, object) : [];
   const propagationPolicy = dependentKeys.length > 0 ? 'Foreground' : getPropagationPolicy(object);
   const mayBeCycle = dependentKeys.some((key) => {
     const dependent = findCachedObject(ctx, key);

@@ -132,7 +132,7 @@ function* syncNamespace(ctx: SyncContext<null>): SyncTask {
   ctx.note('emptied', { namespace: ctx.key });
   const finalized = {
     ...namespace,
-    spec: { finalizers: finalizers.filter((item) => item !== 'kubernetes') },
+    spec: { finalizers: finalizers.filter((finalizer) => finalizer !== 'kubernetes') },
   };
   const response = yield* callApi(buildUpdateRequest('namespaces', finalized, 'finalize'));
   if (response.code !== 404) yield* unwrapResponse(response);
@@ -168,8 +168,8 @@ export function* discoverNamespacedResources(
     yield* callApi({ method: 'GET', path, headers: { accept } }),
   );
   return items.flatMap(({ metadata: { name: group = '' }, versions }) => {
-    for (const item of versions)
-      if (item.freshness === 'Stale') stale.push(`${group}/${item.version}`);
+    for (const groupVersion of versions)
+      if (groupVersion.freshness === 'Stale') stale.push(`${group}/${groupVersion.version}`);
     const { version = '', resources = [] } = versions[0] ?? {};
     const apiVersion = group === '' ? version : `${group}/${version}`;
     return resources
@@ -229,12 +229,12 @@ function* deleteCollection(
 ): SyncTask<string> {
   const { group, version, resource } = kind;
   const path = buildApiPath(kind, { namespace: ctx.key });
-  const deleted = yield* callApi({
+  const deleteResponse = yield* callApi({
     method: 'DELETE',
     path,
     body: { propagationPolicy: 'Background' },
   });
-  if (deleted.error !== '') return deleted.error;
+  if (deleteResponse.error !== '') return deleteResponse.error;
   const { error, body } = yield* callApi({ method: 'GET', path });
   if (error !== '') return error;
   const { items } = body as KubeList;
@@ -243,7 +243,7 @@ function* deleteCollection(
   remaining.resources.push(...items.map(() => `${resource}.${group}`));
   remaining.finalizers.push(...finalizers);
   const running = isPodResource(kind)
-    ? (deleted.body as KubeList<Pod>).items.filter((pod) => !isPodTerminal(pod))
+    ? (deleteResponse.body as KubeList<Pod>).items.filter((pod) => !isPodTerminal(pod))
     : [];
   const grace = Math.max(0, ...running.map(({ spec }) => spec.terminationGracePeriodSeconds ?? 0));
   const isWithinGracePeriod =
@@ -276,7 +276,7 @@ function buildConditionMessages({
   const formatCounts = (names: string[], connector: string) =>
     [...new Set(names)].map(
       (name) =>
-        `${name} ${connector} ${names.filter((item) => item === name).length} resource instances`,
+        `${name} ${connector} ${names.filter((other) => other === name).length} resource instances`,
     );
   return {
     NamespaceDeletionDiscoveryFailure: formatList(
@@ -304,7 +304,7 @@ export function updateDeletionConditions(
   messages: ConditionMessages,
   time: string,
 ): Condition[] {
-  const byType = new Map(before.map((item) => [item.type, item]));
+  const byType = new Map(before.map((condition) => [condition.type, condition]));
   for (const [type, okReason, okMessage, failureReason] of CONDITIONS) {
     const failureMessage = messages[type] ?? '';
     const [status, reason, message] =

@@ -70,10 +70,10 @@ function allocateCidr(ctx: SyncContext<CidrAllocations>): Ipv4Range | null {
   const { flags, memory, key } = ctx;
   const clusterRange = parseIpv4Cidr(flags['cluster-cidr']) as Ipv4Range; // validated when the manager started
   const size = 2 ** (32 - flags['node-cidr-mask-size']);
-  const taken = [...memory.held.values()];
+  const allocatedRanges = [...memory.held.values()];
   for (let offset = 0; offset < clusterRange.size; ) {
     const first = clusterRange.first + ((memory.next + offset) % clusterRange.size);
-    const overlap = taken.find(
+    const overlap = allocatedRanges.find(
       (range) => range.first < first + size && first < range.first + range.size,
     );
     if (overlap === undefined) {

@@ -63,10 +63,10 @@ export interface VolumePlugin {
 }
 
 export function createBinderWithPlugin(plugin: VolumePlugin): Controller {
-  const reads = [...(volumeBinder.readOnlyCaches ?? []), 'nodes'] as const;
+  const readOnlyCaches = [...(volumeBinder.readOnlyCaches ?? []), 'nodes'] as const;
   return {
     ...volumeBinder,
-    readOnlyCaches: reads,
+    readOnlyCaches,
     sync: (ctx) => syncKey(ctx as BinderContext, plugin),
   }; // the context's memory is the binder's
 }

@@ -119,11 +119,11 @@ export function* claimObjects<O extends KubeObject>(
       ownerReferences: [newControllerRef(owner)],
       ...(finalizers && { finalizers }),
     };
-    const adopted = yield* callApi(buildPatchRequest(cache, object, { metadata }));
-    if (adopted.error === '') {
+    const adoptResponse = yield* callApi(buildPatchRequest(cache, object, { metadata }));
+    if (adoptResponse.error === '') {
       ctx.note('adopted', { object: getObjectKey(object), owner: getObjectKey(owner) });
       claimed.push(object);
-    } else if (adopted.code !== 404) errors.push(adopted.error);
+    } else if (adoptResponse.code !== 404) errors.push(adoptResponse.error);
   }
   if (errors.length > 0) yield* failSync(aggregateErrors(errors));
   return claimed;

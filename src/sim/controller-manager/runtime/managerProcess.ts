@@ -30,7 +30,7 @@ import {
   createProcess,
   failToStart,
   type StepContext,
-  setTimer,
+  setPodTimer,
 } from '../../kube/processLifecycle';
 import type { Release } from '../../kube/release';
 import { getApiServerIds, getNearestApiServerIndex, type KubeSpec } from '../../spec';
@@ -80,7 +80,7 @@ export interface ManagerDefinition {
 interface WiredManager extends ManagerDefinition {
   /** The controllers that handle each shared cache's changes, by cache name. */
   readonly subscribers: ReadonlyMap<string, readonly Controller[]>;
-  readonly withOwnCaches: readonly Controller[];
+  readonly privateSubscribers: readonly Controller[];
 }
 
 /** Workers are capped because each one takes space in every state snapshot of a run. */
@@ -98,7 +98,7 @@ export function createManagerProcess(definition: ManagerDefinition): Component<C
         controllers.filter(({ eventHandlers }) => cache in eventHandlers),
       ]),
     ),
-    withOwnCaches: controllers.filter(({ onPrivateChange }) => onPrivateChange),
+    privateSubscribers: controllers.filter(({ onPrivateChange }) => onPrivateChange),
   };
   return createProcess<ControllersState>({
     resetState: (state) => ({
@@ -187,7 +187,7 @@ function scheduleResync(ctx: ManagerContext): void {
   const period =
     flags['min-resync-period'] * (1 + randomFraction(seed, `${ctx.self}/resync`, starts));
   if (period > 0)
-    setTimer(ctx, 'resync', Math.max(Math.round(period), 1_000_000), { type: 'RESYNC' });
+    setPodTimer(ctx, 'resync', Math.max(Math.round(period), 1_000_000), { type: 'RESYNC' });
 }
 
 /** Replays the cache contents as no-op updates. The server is not contacted. */
@@ -265,10 +265,10 @@ function dispatchChange(
   change: InformerChange,
   affected: Set<Controller>,
 ): void {
-  const interested = manager.subscribers.get(change.informer);
-  if (interested !== undefined)
+  const subscribers = manager.subscribers.get(change.informer);
+  if (subscribers !== undefined)
     ctx.state = { ...ctx.state, controlled: updateOwnerIndex(ctx.state.controlled, change) };
-  for (const controller of interested ?? manager.withOwnCaches) {
+  for (const controller of subscribers ?? manager.privateSubscribers) {
     const before = ctx.state;
     notifyController(ctx, controller, change);
     if (ctx.state !== before) affected.add(controller);
@@ -354,7 +354,7 @@ function runWorkers(ctx: ManagerContext, controller: Controller): void {
   if (next === 0 || next === alarm) return;
   const body: ControllerBody = { type: 'QUEUE', controller: name };
   setControllerState(ctx, name, { alarm: next });
-  setTimer(ctx, `queue/${name}`, Math.max(0, next - ctx.now), body);
+  setPodTimer(ctx, `queue/${name}`, Math.max(0, next - ctx.now), body);
 }
 
 interface ManagerReplica extends Pick<ControllersState, 'name' | 'line'> {

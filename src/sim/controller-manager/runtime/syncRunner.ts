@@ -25,7 +25,7 @@ import {
   reserveToken,
   takeKey,
 } from '../../kube/client/workqueue';
-import { addNote, setTimer } from '../../kube/processLifecycle';
+import { addNote, setPodTimer } from '../../kube/processLifecycle';
 import type { ClusterEnvironment } from '../../kube/release';
 import type { KubeObject, ObjectReference } from '../../kube/types';
 import type { ManagerFlags } from '../managerFlags';
@@ -117,7 +117,7 @@ export function assignIdleWorkers(ctx: ManagerContext, { name }: Controller): vo
     setControllerState(ctx, name, { queue: rest, syncs: number, because: because.without(key) });
     setWorker(ctx, name, worker, 'TAKEN', syncing);
     const body: SyncBody = { type: 'SYNC', controller: name, worker, number };
-    setTimer(
+    setPodTimer(
       ctx,
       `sync/${name}/${worker}`,
       ctx.state.syncTime[name] ?? DEFAULT_SYNC_MICROS,
@@ -281,11 +281,11 @@ class SyncRun implements SyncContext {
     syncing: ActiveSync,
   ): SyncRun {
     const { heard } = syncing;
-    const known = suspendedRuns.get(heard);
-    if (known !== undefined) {
+    const suspendedRun = suspendedRuns.get(heard);
+    if (suspendedRun !== undefined) {
       suspendedRuns.delete(heard);
-      known.ctx = ctx;
-      return known;
+      suspendedRun.ctx = ctx;
+      return suspendedRun;
     }
     const run = new SyncRun(ctx, controller, worker, { ...syncing, heard: [] });
     run.now = run.inputs.at;
@@ -330,8 +330,8 @@ class SyncRun implements SyncContext {
     else if (effect.tasks.length === 0) this.advance(branch, []);
     else {
       const fork: Fork = { branch, results: [], pending: effect.tasks.length };
-      for (const [place, task] of effect.tasks.entries())
-        this.advance({ task, fork, index: place }, undefined);
+      for (const [taskIndex, task] of effect.tasks.entries())
+        this.advance({ task, fork, index: taskIndex }, undefined);
     }
   }
 
@@ -363,7 +363,7 @@ class SyncRun implements SyncContext {
     ctx.effects.push({ kind: 'send', to, body });
     const error = 'context deadline exceeded';
     const timeoutReply: ExternalReply = { type: 'NO_REPLY', ticket, code: 0, body: null, error };
-    setTimer(ctx, getTimeoutTimerKey(ticket), timeout, timeoutReply);
+    setPodTimer(ctx, getTimeoutTimerKey(ticket), timeout, timeoutReply);
   }
 
   private send(original: RequestOptions): void {

@@ -48,8 +48,8 @@ interface RunFact {
 }
 
 /**
- * Sentence templates, most important first. Only the top ones are used when several things happen
- * at once.
+ * Fact kinds, most important first. Only the top ones are described when several things happen at
+ * once.
  */
 const FACT_KINDS = [
   'leaseLost',
@@ -145,13 +145,13 @@ function* getStoredFacts(history: QueryContext['history']): Generator<RunFact> {
     let before: FactKind | null = null;
     for (const { at, object } of versions) {
       const pod = isPod ? (object as Pod | null) : null;
-      const node =
+      const nodeKind =
         isPod || object === null
           ? 'nodeGone'
           : isReady(object as Node)
             ? 'nodeReady'
             : 'nodeNotReady';
-      const kind: FactKind = isPod ? getPodFactKind(pod, before) : node;
+      const kind: FactKind = isPod ? getPodFactKind(pod, before) : nodeKind;
       const detail = (kind === 'ended' ? pod?.status?.phase : pod?.spec.nodeName) ?? '';
       if (kind !== before) yield { at, kind, id, by: '', detail };
       before = kind;

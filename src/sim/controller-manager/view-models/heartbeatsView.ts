@@ -219,7 +219,7 @@ function formatTaints(node: Node): string {
     ({ key, effect }) => effect === 'NoSchedule' && /\/(unreachable|not-ready|shutdown)$/.test(key),
   );
   return [...getNoExecuteTaints(node), ...noScheduleTaints]
-    .map((item) => `${item.key}:${item.effect}`)
+    .map((taint) => `${taint.key}:${taint.effect}`)
     .join(' ');
 }
 
@@ -259,7 +259,7 @@ function buildNodeStrip(
 function isRunningOnHost({ world, now }: ViewContext, node: string, uid: string): boolean {
   const { machine } = (world.entities.get(`kubelet/${node}`)?.state ?? {}) as Partial<KubeletState>;
   const containers = machine?.offSince === null ? (machine.pods.get(uid)?.containers ?? []) : [];
-  return containers.some((item) => isRunning(item, now * SECOND));
+  return containers.some((container) => isRunning(container, now * SECOND));
 }
 
 /** Pods of these owners are exceptions, so they are listed after the usual case. */
@@ -309,7 +309,7 @@ function toIntervals<O, State extends string>(
   getState: (version: Version<O>) => State | '',
 ): StateInterval<State>[] {
   const transitions = versions
-    .map((item) => ({ ...item, state: getState(item) }))
+    .map((version) => ({ ...version, state: getState(version) }))
     .filter(({ state }, i, all) => state !== all[i - 1]?.state);
   return transitions.flatMap(({ state, at, allowed }, i) =>
     state === ''
@@ -369,11 +369,11 @@ class ManagerEventLog {
     }
     if (kind === 'dropped' || !to.startsWith('controllers/')) return;
     const when = { id, at: at / SECOND };
-    const ends =
+    const endsProcess =
       ['STOP', 'FLAGS'].includes(body.type) || notes.some(({ reason }) => reason === 'exited');
-    if (ends || body.type === 'PAUSE') this.inactiveManagers.add(to);
+    if (endsProcess || body.type === 'PAUSE') this.inactiveManagers.add(to);
     else if (notes.length > 0 || body.type === 'RESUME') this.inactiveManagers.delete(to);
-    if (ends && to === this.evictingManager) this.clearScheduledEvictions(when);
+    if (endsProcess && to === this.evictingManager) this.clearScheduledEvictions(when);
     if (body.type === 'ApiWatch')
       this.recordWatchEvents(when, body as ApiWatch, !this.inactiveManagers.has(to));
     if (body.type === 'ApiResponse' && this.listRequests.delete((body as ApiResponse).id))
@@ -438,10 +438,10 @@ class ManagerEventLog {
       if (predecessor) predecessor.replacement = record;
     }
     const last = record.versions.at(-1);
-    const isLeaving = (item: Version<Pod>) =>
-      item.isGone ||
-      !!item.object.metadata.deletionTimestamp ||
-      item.object.status?.phase === 'Failed';
+    const isLeaving = (podVersion: Version<Pod>) =>
+      podVersion.isGone ||
+      !!podVersion.object.metadata.deletionTimestamp ||
+      podVersion.object.status?.phase === 'Failed';
     if (owner && owner.kind !== 'DaemonSet' && isLeaving(version) && !(last && isLeaving(last)))
       getOrInsert(this.vacancies, slotKey, []).push(record);
     record.versions.push({ ...version, allowed: last?.allowed });

@@ -409,7 +409,7 @@ export function buildManagersView(moment: QueryContext, chain: OwnerChain | null
   }
   const pod = getEntityStates<KubectlState>(moment, 'kubectl')
     .flatMap(({ files }) => [...files.values()].map(({ read }) => read))
-    .find((item): item is Pod => item.kind === 'Pod');
+    .find((object): object is Pod => object.kind === 'Pod');
   const { command = [] } = (pod?.spec.containers[0] ?? {}) as { command?: readonly string[] };
   return {
     ...buildLanesView(moment),

@@ -42,10 +42,10 @@ function getChildHistories(run: RunSnapshot, owner: KubeObject): ObjectHistory[]
   return [...ids].flatMap((id) => {
     const versions = run
       .getVersions(id)
-      .map((item) =>
-        item.object && getControllerRef(item.object)?.uid === uid
-          ? item
-          : { ...item, object: null },
+      .map((version) =>
+        version.object && getControllerRef(version.object)?.uid === uid
+          ? version
+          : { ...version, object: null },
       );
     const last = versions.findLast(({ object }) => object !== null)?.object;
     return last ? { versions, last } : [];
@@ -90,8 +90,11 @@ export function createRevisionLookup(
   if (!template || !['Deployment', 'StatefulSet', 'DaemonSet'].includes(root.kind))
     return () => null;
   const hasSets = root.kind === 'Deployment';
-  const getHash = (item?: KubeObject) =>
-    item && (hasSets ? item.metadata.labels?.['pod-template-hash'] : getRevisionHash(item));
+  const getHash = (revisionObject?: KubeObject) =>
+    revisionObject &&
+    (hasSets
+      ? revisionObject.metadata.labels?.['pod-template-hash']
+      : getRevisionHash(revisionObject));
   const newest =
     root.status?.updateRevision ??
     getHash(

@@ -61,7 +61,7 @@ export function diagnosePod(scope: DiagnosisScope, pod: Pod): Shortfall {
   const createPodShortfall = (
     cause: ShortfallCause,
     event?: KubeEvent,
-    getMessage?: (item: Pod) => string,
+    getMessage?: (version: Pod) => string,
   ) => createShortfall(cause, { ...createEvidence(pod, getMessage), event }, { node: nodeName });
   if (nodeName !== '' && !(node && isReady(node) && scope.isKubeletRunning(nodeName)))
     return appendEvidence(
@@ -72,7 +72,7 @@ export function diagnosePod(scope: DiagnosisScope, pod: Pod): Shortfall {
     return createPodShortfall(
       'ending',
       findLastEvent(/^Killing/),
-      finalizerEvidence(pod).getMessage as (item: Pod) => string,
+      finalizerEvidence(pod).getMessage as (version: Pod) => string,
     );
   if (nodeName === '') return diagnoseUnscheduledPod(scope, pod);
   if (isReady(pod)) return createPodShortfall('warming');
@@ -95,8 +95,8 @@ export function diagnosePod(scope: DiagnosisScope, pod: Pod): Shortfall {
     if (!state.running) return state.terminated ?? end;
     if (!wasKilled || !end?.startedAt || !end.finishedAt) return false;
     const ended = toRunMicros(scope.epoch, end.finishedAt);
-    const began = toRunMicros(scope.epoch, state.running.startedAt);
-    return scope.now - began < 2 * (ended - toRunMicros(scope.epoch, end.startedAt));
+    const startedAt = toRunMicros(scope.epoch, state.running.startedAt);
+    return scope.now - startedAt < 2 * (ended - toRunMicros(scope.epoch, end.startedAt));
   });
   if (isDown) {
     if (formatExitState(pod).includes('OOMKilled'))
@@ -146,10 +146,10 @@ function diagnoseVolumeAttachment(
   for (const { key, name: by } of getPodClaims(pod)) {
     const name = scope.get<PersistentVolumeClaim>(`persistentvolumeclaim/${key}`)?.spec.volumeName;
     const volume = scope.get<PersistentVolume>(`persistentvolume/${name}`);
-    const disk = volume ? getUniqueVolumeName(volume) : '';
+    const uniqueVolumeName = volume ? getUniqueVolumeName(volume) : '';
     const isAttachedTo = ({ status }: Node) =>
-      status.volumesAttached?.some((item) => item.name === disk);
-    if (disk === '' || isAttachedTo(node)) continue;
+      status.volumesAttached?.some((item) => item.name === uniqueVolumeName);
+    if (uniqueVolumeName === '' || isAttachedTo(node)) continue;
     const attachments = (scope.objects as VolumeAttachment[]).filter(
       ({ kind, spec }) => kind === 'VolumeAttachment' && spec.source.persistentVolumeName === name,
     );
@@ -157,14 +157,21 @@ function diagnoseVolumeAttachment(
       (item) => item.kind === 'Node' && isAttachedTo(item),
     );
     // A volume that nothing attaches is not waited for.
-    if (!holder && attachments.length === 0 && !node.status.volumesInUse?.includes(disk)) continue;
+    if (
+      !holder &&
+      attachments.length === 0 &&
+      !node.status.volumesInUse?.includes(uniqueVolumeName)
+    )
+      continue;
     const ownAttachment = attachments.find(({ spec }) => spec.nodeName === pod.spec.nodeName);
     const attachment = ownAttachment ?? attachments[0];
     const attachedNode = attachment?.spec.nodeName ?? (holder ?? node).metadata.name;
     const cause = attachedNode === pod.spec.nodeName ? 'attaching' : 'diskHeld';
     const moreEvidence =
       holder && !ownAttachment
-        ? createEvidence(holder, (item) => (isAttachedTo(item) ? `volumesAttached: ${disk}` : ''))
+        ? createEvidence(holder, (item) =>
+            isAttachedTo(item) ? `volumesAttached: ${uniqueVolumeName}` : '',
+          )
         : attachment &&
           createEvidence(
             attachment,
@@ -181,7 +188,7 @@ function diagnoseVolumeAttachment(
 }
 
 function diagnoseUnscheduledPod(scope: DiagnosisScope, pod: Pod): Shortfall {
-  const verdict = findCondition(pod, 'PodScheduled');
+  const scheduledCondition = findCondition(pod, 'PodScheduled');
   const evidence = conditionEvidence(pod, 'PodScheduled');
   if (pod.spec.schedulingGates?.length) return createShortfall('gated', evidence);
   // A claim that waits for its first consumer is not the cause if the pod fits on no node.
@@ -189,9 +196,9 @@ function diagnoseUnscheduledPod(scope: DiagnosisScope, pod: Pod): Shortfall {
     const claim = scope.get<PersistentVolumeClaim>(`persistentvolumeclaim/${key}`);
     if (claim === undefined) return createShortfall('claimMissing', evidence, { by });
     const isBlamed =
-      verdict === undefined
+      scheduledCondition === undefined
         ? claim.metadata.annotations?.['volume.kubernetes.io/selected-node']
-        : /volume/i.test(verdict.message ?? '');
+        : /volume/i.test(scheduledCondition.message ?? '');
     if (claim.status?.phase === 'Bound' || !isBlamed) continue;
     // Prefer the failure to the uninformative "Provisioning" Event that follows it.
     const events = scope.getEvents(claim);
@@ -200,7 +207,8 @@ function diagnoseUnscheduledPod(scope: DiagnosisScope, pod: Pod): Shortfall {
       { ...createEvidence(claim), event },
     ]);
   }
-  const isRefused = verdict?.status === 'False' && verdict.reason !== 'SchedulingGated';
+  const isRefused =
+    scheduledCondition?.status === 'False' && scheduledCondition.reason !== 'SchedulingGated';
   return createShortfall(isRefused ? 'unschedulable' : 'unjudged', evidence, {
     by: pod.spec.schedulerName ?? '',
   });

@@ -115,8 +115,8 @@ export function listObjectsOfKind<O extends KubeObject>(
   namespace?: string,
 ): O[] {
   return run.objects.filter(
-    (item): item is O =>
-      item.kind === kind && (namespace === undefined || item.metadata.namespace === namespace),
+    (object): object is O =>
+      object.kind === kind && (namespace === undefined || object.metadata.namespace === namespace),
   );
 }
 
@@ -128,20 +128,21 @@ export function buildServicesView(moment: QueryContext, { id }: { readonly id: s
   const run = getRunSnapshot(moment);
   const services = listObjectsOfKind<Service>(run, 'Service');
   const userServices = services.filter(
-    (item) => getObjectId(item) !== 'service/default/kubernetes',
+    (object) => getObjectId(object) !== 'service/default/kubernetes',
   );
   const shown =
-    services.find((item) => getObjectId(item) === id) ??
+    services.find((object) => getObjectId(object) === id) ??
     userServices.find(({ metadata }) => metadata.namespace !== 'kube-system') ??
     userServices[0];
   const exposable = (['Deployment', 'ReplicaSet', 'Pod'] as const)
     .flatMap((kind) => listObjectsOfKind<KubeObject>(run, kind) as (Pod | Deployment)[])
     .filter(
-      (item) => getControllerRef(item) === null && (item.kind !== 'Pod' || item.metadata.labels),
+      (object) =>
+        getControllerRef(object) === null && (object.kind !== 'Pod' || object.metadata.labels),
     )
-    .map((item) => ({
-      id: getObjectId(item),
-      hasPorts: (item.kind === 'Pod' ? item : item.spec.template).spec.containers.some(
+    .map((object) => ({
+      id: getObjectId(object),
+      hasPorts: (object.kind === 'Pod' ? object : object.spec.template).spec.containers.some(
         ({ ports }) => ports?.length,
       ),
     }));
@@ -199,11 +200,17 @@ function buildBackends(
   for (const slice of listObjectsOfKind<EndpointSlice>(run, 'EndpointSlice', namespace)) {
     if (slice.metadata.labels?.[SERVICE_NAME_LABEL] !== name) continue;
     // No controller removes manually written endpoints.
-    const lags = hasPodSelector(service) && getControllerRef(slice) !== null;
-    for (const item of slice.endpoints ?? []) {
-      const pod = item.targetRef?.name ?? '';
-      const id = pod ? `pod/${namespace}/${pod}` : item.addresses.join();
-      rows.set(id, { id, name: pod, pod: null, endpoint: toEndpointEntry(item), isStale: lags });
+    const isManaged = hasPodSelector(service) && getControllerRef(slice) !== null;
+    for (const sliceEndpoint of slice.endpoints ?? []) {
+      const pod = sliceEndpoint.targetRef?.name ?? '';
+      const id = pod ? `pod/${namespace}/${pod}` : sliceEndpoint.addresses.join();
+      rows.set(id, {
+        id,
+        name: pod,
+        pod: null,
+        endpoint: toEndpointEntry(sliceEndpoint),
+        isStale: isManaged,
+      });
     }
   }
   for (const pod of selectedPods) {
@@ -234,11 +241,11 @@ function findNearMisses(selector: Labels, pods: readonly Pod[]): SelectorNearMis
     const [failed, another] = terms.filter(([key, value]) => labels[key] !== value);
     if (failed === undefined || another !== undefined) continue;
     const podLabels = Object.entries(labels);
-    const near =
+    const closestLabel =
       podLabels.find(([key]) => key === failed[0]) ??
       podLabels.find(([key, value]) => value === failed[1] && !(key in selector));
-    const [wanted, has] = [failed.join('='), near?.join('=') ?? ''];
-    if (near || terms.length > 1)
+    const [wanted, has] = [failed.join('='), closestLabel?.join('=') ?? ''];
+    if (closestLabel || terms.length > 1)
       found.set(`${wanted} ${has}`, { id: getObjectId(pod), name, wanted, has });
   }
   const getCommonPrefixLength = ({ wanted, has }: SelectorNearMiss) =>
@@ -299,7 +306,7 @@ export function buildLoadBalancerView(
     result?.type === 'Warning' ? `${result.reason}: ${getPlainEventMessage(result)}` : '';
   const provider = run.moment.world.entities.get(PROVIDER_ID)?.state as ProviderState | undefined;
   const loadBalancer = provider?.loadBalancers.findLast(
-    (item) => item.service === getObjectKey(service),
+    (candidate) => candidate.service === getObjectKey(service),
   );
   const isLocal = service.spec.externalTrafficPolicy === 'Local';
   const hosts = (loadBalancer?.hosts ?? []).filter(
@@ -393,15 +400,15 @@ export function buildNamespaceView(
   const terminatingPods = content.filter(
     ({ kind, metadata }) => kind === 'Pod' && metadata.deletionTimestamp,
   );
-  const silent = findUnavailableApis(run);
-  const work = object && run.getControllerStatus(object);
+  const unavailableApis = findUnavailableApis(run);
+  const controllerStatus = object && run.getControllerStatus(object);
   const deletedAt = object?.metadata.deletionTimestamp;
   function diagnoseNamespace(): [NamespaceView['cause'], detail?: readonly string[]] {
     if (!object || !deletedAt) return [object ? 'active' : 'gone'];
     const finalizers = [...(object.spec?.finalizers ?? []), ...(object.metadata.finalizers ?? [])];
     if (!finalizers.includes('kubernetes')) return ['finalizer', finalizers];
-    if (work?.absence) return [work.absence];
-    if (silent.length > 0) return ['silent', silent.map(({ group }) => group)];
+    if (controllerStatus?.absence) return [controllerStatus.absence];
+    if (unavailableApis.length > 0) return ['silent', unavailableApis.map(({ group }) => group)];
     const blockingFinalizers = withFinalizers.flatMap(
       ({ metadata }) => (metadata.deletionTimestamp && metadata.finalizers) || [],
     );
@@ -423,7 +430,7 @@ export function buildNamespaceView(
     detail: [...new Set(detail)].join(', '),
     now: moment.at,
     deletedAt: deletedAt ? toRunMicros(run.epoch, deletedAt) : null,
-    retryAt: work?.retryAt ?? null,
+    retryAt: controllerStatus?.retryAt ?? null,
     hasAccount: run.get(`serviceaccount/${name}/default`) !== undefined,
     service: service ? buildServiceView(run, service) : null,
     held: [...new Set([...withFinalizers, ...terminatingPods])]
@@ -435,7 +442,7 @@ export function buildNamespaceView(
         finalizers: item.metadata.finalizers ?? [],
       })),
     apis: [...countsByGroup].map(([group, count]) => ({ group: group || 'core', left: count })),
-    silent,
+    silent: unavailableApis,
     conditions: (object?.status?.conditions ?? [])
       .filter(({ status }) => status === 'True')
       .map(({ reason = '', message = '' }) => ({ reason, message })),

@@ -119,7 +119,10 @@ function diagnosePodSet(scope: DiagnosisScope, set: WorkloadObject): Shortfall {
   if (spec?.updateStrategy?.type === 'OnDelete')
     return createShortfall(
       'onDelete',
-      createEvidence(set, (item) => `updateStrategy.type: ${item.spec?.updateStrategy?.type}`),
+      createEvidence(
+        set,
+        (version) => `updateStrategy.type: ${version.spec?.updateStrategy?.type}`,
+      ),
     );
   const partition = getPartition(set);
   const updatableNames = new Set(getStatefulPodNames(set).slice(partition));
@@ -132,7 +135,7 @@ function diagnosePodSet(scope: DiagnosisScope, set: WorkloadObject): Shortfall {
   return isBlocked
     ? createShortfall(
         'partition',
-        createEvidence(set, (item) => `rollingUpdate.partition: ${getPartition(item)}`),
+        createEvidence(set, (version) => `rollingUpdate.partition: ${getPartition(version)}`),
         { partition },
       )
     : diagnoseController(scope, set);
@@ -173,15 +176,15 @@ const TEMPLATE_CAUSES: readonly ShortfallCause[] = [
 function diagnoseOrdinals(scope: DiagnosisScope, set: WorkloadObject): Shortfall {
   const pods = new Map(getOwnedPods(scope, set).map((pod) => [pod.metadata.name, pod]));
   const names = getStatefulPodNames(set);
-  const gap = names.findIndex((name) => !pods.has(name));
-  if (gap > 0 && set.spec?.podManagementPolicy !== 'Parallel')
-    for (const before of names.slice(0, gap)) {
+  const firstMissingIndex = names.findIndex((name) => !pods.has(name));
+  if (firstMissingIndex > 0 && set.spec?.podManagementPolicy !== 'Parallel')
+    for (const before of names.slice(0, firstMissingIndex)) {
       const problem = diagnosePods(scope, set, [pods.get(before) as Pod]); // it comes before the gap
       if (problem !== null)
         return {
           ...problem,
           rule: 'predecessor',
-          values: { ...problem.values, before, next: names[gap] ?? '' },
+          values: { ...problem.values, before, next: names[firstMissingIndex] ?? '' },
         };
     }
   return diagnosePodSet(scope, set);
@@ -204,7 +207,7 @@ function diagnoseJob(scope: DiagnosisScope, job: WorkloadObject): Shortfall {
   if (spec.parallelism === 0)
     return createShortfall(
       'suspended',
-      createEvidence(job, (item) => `spec.parallelism: ${item.spec?.parallelism}`),
+      createEvidence(job, (version) => `spec.parallelism: ${version.spec?.parallelism}`),
     );
   if ((spec.managedBy ?? JOB_CONTROLLER) !== JOB_CONTROLLER)
     return createShortfall(
@@ -222,7 +225,7 @@ function diagnoseJob(scope: DiagnosisScope, job: WorkloadObject): Shortfall {
     if (obstacle !== null) return obstacle;
     const retryAt = scope.getJobBackoffEnd(job);
     if (failed > 0 && retryAt > scope.now) {
-      const evidence = createEvidence(job, (item) => `status.failed: ${item.status?.failed}`);
+      const evidence = createEvidence(job, (version) => `status.failed: ${version.status?.failed}`);
       return {
         ...appendEvidence(createShortfall('backOff', evidence, { failed }), lastFailed),
         retryAt,

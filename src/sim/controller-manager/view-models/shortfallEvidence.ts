@@ -104,7 +104,9 @@ export function finalizerEvidence(object: KubeObject): Evidence {
 }
 
 export function findCondition(object: KubeObject, type: string): Condition | undefined {
-  return (object as WorkloadObject).status?.conditions?.find((item) => item.type === type);
+  return (object as WorkloadObject).status?.conditions?.find(
+    (condition) => condition.type === type,
+  );
 }
 
 export function createEvidence<O extends KubeObject>(

@@ -172,10 +172,10 @@ function buildScalingView(
   const last = memory?.get(getObjectKey(hpa))?.last;
   if (last === undefined) return null;
   const shownPods = new Set(groups.flatMap(({ rows }) => rows.map(({ name }) => name)));
-  const averages = last.averages.map((item) => ({
-    ...item,
-    pods: item.pods.filter(({ name }) => shownPods.has(name)),
-    tally: countOccurrences(item.pods.map(({ standing }) => standing)),
+  const averages = last.averages.map((calculation) => ({
+    ...calculation,
+    pods: calculation.pods.filter(({ name }) => shownPods.has(name)),
+    tally: countOccurrences(calculation.pods.map(({ standing }) => standing)),
   }));
   return {
     ...last,
@@ -187,7 +187,7 @@ function buildScalingView(
 function countOccurrences<T extends string>(values: readonly T[]): [T, number][] {
   return [...new Set(values)]
     .sort()
-    .map((item) => [item, values.filter((other) => other === item).length]);
+    .map((value) => [value, values.filter((other) => other === value).length]);
 }
 
 interface HistoryChange {

@@ -125,9 +125,9 @@ export function getWorkloadChangeTimes(
       ? new Set([...children.values()].flatMap((childIds) => [...childIds]))
       : getDescendantIds(history, id);
   const times: Micros[] = [];
-  for (const member of ids) {
+  for (const memberId of ids) {
     let before = '';
-    for (const { at, object } of versions.get(member) ?? []) {
+    for (const { at, object } of versions.get(memberId) ?? []) {
       const current = object === null ? '' : getCountedState(object);
       if (current === before) continue;
       before = current;
@@ -144,8 +144,8 @@ export function getWorkloadChangeTimes(
 export function getDescendantIds(history: QueryContext['history'], id: string): Set<string> {
   const { versions, children } = getObjectHistory(history);
   const ids = new Set([id]);
-  for (const member of ids)
-    for (const uid of new Set(versions.get(member)?.map(({ object }) => object?.metadata.uid)))
+  for (const memberId of ids)
+    for (const uid of new Set(versions.get(memberId)?.map(({ object }) => object?.metadata.uid)))
       for (const child of children.get(uid ?? '') ?? []) ids.add(child);
   return ids;
 }

@@ -310,13 +310,16 @@ const memberAdd: CtlCommand = {
   },
 };
 
-function defineEndpointCommand(name: string, does: 'status' | 'health' | 'defrag'): CtlCommand {
+function defineEndpointCommand(
+  name: string,
+  operation: 'status' | 'health' | 'defrag',
+): CtlCommand {
   return {
     name,
     usage: `${name} [--cluster]`,
     flags: ['cluster'],
     arity: [0, 0],
-    parse: ({ flags }) => ({ does, isCluster: flags.cluster === true }),
+    parse: ({ flags }) => ({ does: operation, isCluster: flags.cluster === true }),
   };
 }
 
@@ -352,13 +355,13 @@ const elect: CtlCommand = {
   },
 };
 
-function defineFileCommand(name: string, does: 'save' | 'inspect'): CtlCommand {
+function defineFileCommand(name: string, operation: 'save' | 'inspect'): CtlCommand {
   return {
     name,
     usage: `${name} <file>`,
     flags: [],
     arity: [1, 1],
-    parse: ({ args: [file = ''] }) => ({ does, file }),
+    parse: ({ args: [file = ''] }) => ({ does: operation, file }),
   };
 }
 

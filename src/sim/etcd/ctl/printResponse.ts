@@ -339,16 +339,19 @@ export function printSnapshotStatus(
   { format }: PrintOptions,
 ): string {
   const hash = sha256Hex(JSON.stringify([...changes])).slice(0, 8);
-  const [number, totalKey, totalSize] = [
+  const [hashNumber, totalKey, totalSize] = [
     Number.parseInt(hash, 16),
     changes.length,
     bytes.allocated,
   ];
-  if (format === 'json') return stringifyJson({ hash: number, revision, totalKey, totalSize });
+  if (format === 'json') return stringifyJson({ hash: hashNumber, revision, totalKey, totalSize });
   if (format === 'fields')
-    return formatFields({ Hash: number, Revision: revision, Keys: totalKey, Size: totalSize }).join(
-      '\n',
-    );
+    return formatFields({
+      Hash: hashNumber,
+      Revision: revision,
+      Keys: totalKey,
+      Size: totalSize,
+    }).join('\n');
   const rows = [[hash, revision, totalKey, formatBytes(totalSize)]];
   return format === 'table'
     ? printTable(['HASH', 'REVISION', 'TOTAL KEYS', 'TOTAL SIZE'], rows)

@@ -83,7 +83,7 @@ type ProgramContext = CtlEnvironment & PrintOptions & { readonly token?: string 
 
 /** Thrown to end a program with an error. */
 class ProgramFailure {
-  constructor(readonly ending: NonNullable<CtlExit>) {}
+  constructor(readonly exit: NonNullable<CtlExit>) {}
 }
 
 function fail(text: string, cause: Pick<NonNullable<CtlExit>, 'answer' | 'kv'> = {}): never {
@@ -93,16 +93,16 @@ function fail(text: string, cause: Pick<NonNullable<CtlExit>, 'answer' | 'kv'> =
 /** Replays a program with the results so far, and returns its next step or its exit. */
 export function getNextStep(
   call: CtlCall,
-  shell: CtlEnvironment,
+  environment: CtlEnvironment,
   results: readonly CtlStepResult[],
 ): IteratorResult<CtlStep, CtlExit> {
-  const program = runProgram(call, shell);
+  const program = runProgram(call, environment);
   try {
     let next = program.next();
     for (const result of results) next = program.next(result);
     return next;
   } catch (error) {
-    if (error instanceof ProgramFailure) return { done: true, value: error.ending };
+    if (error instanceof ProgramFailure) return { done: true, value: error.exit };
     throw error;
   }
 }
@@ -137,16 +137,16 @@ export function formatCtlCall(call: CtlCall): string {
   }
 }
 
-function* runProgram(call: CtlCall, shell: CtlEnvironment): Program {
-  const anonymous = { ...shell, format: call.format };
+function* runProgram(call: CtlCall, environment: CtlEnvironment): Program {
+  const anonymous = { ...environment, format: call.format };
   if (call.does === 'inspect')
     return {
       text: printSnapshotStatus(
-        shell.file ?? fail(`stat ${call.file}: no such file or directory`),
+        environment.file ?? fail(`stat ${call.file}: no such file or directory`),
         anonymous,
       ),
     };
-  if (call.does === 'restore') return yield* restoreSnapshot(call, shell);
+  if (call.does === 'restore') return yield* restoreSnapshot(call, environment);
   const context = { ...anonymous, ...(yield* logIn(call, anonymous)) };
   switch (call.does) {
     case 'request':
@@ -157,7 +157,7 @@ function* runProgram(call: CtlCall, shell: CtlEnvironment): Program {
     case 'defrag':
       return yield* runOnEndpoints(
         call.does,
-        call.isCluster ? yield* listMemberEndpoints(context) : shell.endpoints,
+        call.isCluster ? yield* listMemberEndpoints(context) : environment.endpoints,
         context,
       );
     case 'lock':
@@ -271,14 +271,14 @@ function* listMemberEndpoints(context: ProgramContext): Program<string[]> {
 }
 
 function* runOnEndpoints(
-  does: 'status' | 'health' | 'defrag',
+  command: 'status' | 'health' | 'defrag',
   endpoints: readonly string[],
   context: ProgramContext,
 ): Program {
   const { token } = context;
   const toRequests = (kv: CtlRequest['kv'], targets: readonly string[]) =>
     targets.map((at) => ({ kv, at, ...(token !== undefined && { token }) }));
-  if (does === 'health') {
+  if (command === 'health') {
     // An endpoint is healthy if a linearizable read succeeds or is denied permission. In 3.5 it
     // must also have no alarm.
     const readResults = yield* sendAll(
@@ -306,13 +306,13 @@ function* runOnEndpoints(
   }
   const responses: EndpointResponse[] = [];
   for (const at of endpoints)
-    responses.push(...(yield* sendAll(toRequests({ op: does }, [at]), true)));
+    responses.push(...(yield* sendAll(toRequests({ op: command }, [at]), true)));
   const failed = responses.filter(({ answer }) => !answer.ok);
   const [first, second] = responses;
   // With a single endpoint, only the error is reported, as for every other command.
   if (first !== undefined && second === undefined && !first.answer.ok) fail(first.answer.error);
   const lines =
-    does === 'status'
+    command === 'status'
       ? [
           ...failed.map(
             ({ endpoint, answer }) =>
@@ -344,15 +344,15 @@ const getDefaultDataDirs = (name: string) => ['', `${name}.etcd`, '/var/lib/etcd
 /** Writes a data directory on the member's host. It needs no running etcd. */
 function* restoreSnapshot(
   call: Extract<CtlCall, { does: 'restore' }>,
-  shell: CtlEnvironment,
+  environment: CtlEnvironment,
 ): Program {
   const { token, bump, directory } = call;
-  if (bump > 0 && shell.release === '3.4') fail('unknown flag: --bump-revision');
-  const at = call.name || parseEndpointHost(shell.endpoints[0] ?? '');
+  if (bump > 0 && environment.release === '3.4') fail('unknown flag: --bump-revision');
+  const at = call.name || parseEndpointHost(environment.endpoints[0] ?? '');
   const members = call.members.length > 0 || call.name !== '' ? call.members : [at];
   if (!members.includes(at))
     fail(`couldn't find local name "${at}" in the initial cluster configuration`);
-  const store = shell.file ?? fail(`open ${call.file}: no such file or directory`);
+  const store = environment.file ?? fail(`open ${call.file}: no such file or directory`);
   const beside = getDefaultDataDirs(at).includes(directory) ? '' : directory;
   const result = yield { step: 'restore', at, how: { store, members, token, bump, beside } };
   const error = Array.isArray(result) ? result[0].answer.error : 'context canceled';

@@ -140,11 +140,11 @@ function applyAuthRemoval(auth: AuthState, request: AuthRequest): AuthResult {
   const { op, name } = request as AuthRequest & { readonly name: string };
   if (enabled && name === ROOT) return INVALID_AUTH_MANAGEMENT;
   if (op === 'authUserDelete') {
-    const others = SortedMap.of(
+    const updatedTokens = SortedMap.of(
       [...tokens].map(([token, owner]) => [token, owner === name ? '' : owner]),
     );
     return users.has(name)
-      ? withChange(auth, { users: users.without(name), tokens: others })
+      ? withChange(auth, { users: users.without(name), tokens: updatedTokens })
       : USER_NOT_FOUND;
   }
   if (!roles.has(name)) return ROLE_NOT_FOUND;

@@ -91,12 +91,12 @@ const SECOND = 1_000_000;
 function extendLeases(ctx: MemberContext): void {
   const { member } = ctx;
   const { tick, raft } = member.config;
-  const extend = raft.electionTick * tick;
+  const extensionMicros = raft.electionTick * tick;
   const expiry: Record<string, number> = {};
   for (const { id, ttl } of member.store.leases.values())
-    expiry[id] = ctx.now + ttl * SECOND + extend;
+    expiry[id] = ctx.now + ttl * SECOND + extensionMicros;
   member.lessor = { isPrimary: true, expiry };
-  emitServerNote(ctx, 'leasesExtended', { leases: member.store.leases.size, by: extend });
+  emitServerNote(ctx, 'leasesExtended', { leases: member.store.leases.size, by: extensionMicros });
   scheduleLeaseCheck(ctx);
 }
 
@@ -184,16 +184,16 @@ export function demoteLessor(ctx: MemberContext): void {
  * Only the leader knows a lease's expiry, so the request is served locally on the leader and
  * forwarded otherwise.
  */
-export function forwardLeaseRequest(ctx: MemberContext, waiting: PendingRequest): void {
+export function forwardLeaseRequest(ctx: MemberContext, pending: PendingRequest): void {
   const { raft, config } = ctx.member;
-  const { operation } = waiting;
+  const { operation } = pending;
   // Only keep-alive and time-to-live requests reach this function, so the casts are safe.
   const kv = (operation as Extract<Operation, { op: 'kv' }>).kv as LeaseForwardBody['kv'];
   if (raft.lead === config.name) {
-    resolveRequest(ctx, waiting.id, toRequestResult(serveLeaseRequest(ctx, kv)));
+    resolveRequest(ctx, pending.id, toRequestResult(serveLeaseRequest(ctx, kv)));
     return;
   }
-  const body: LeaseForwardBody = { type: 'LeaseForward', id: waiting.id, peer: config.name, kv };
+  const body: LeaseForwardBody = { type: 'LeaseForward', id: pending.id, peer: config.name, kv };
   sendMessage(ctx, getPeerId(ctx, raft.lead ?? ''), body);
 }
 

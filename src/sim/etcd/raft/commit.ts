@@ -18,8 +18,8 @@ import {
 /** Moves the leader's commit index to what a majority holds, if the own-term rule allows it. */
 export function maybeCommit(ctx: RaftContext): boolean {
   const { node } = ctx;
-  const reached = getCommittedIndex(node.config, (id) => node.progress[id]?.match);
-  const index = Math.min(reached, lastIndex(node.log));
+  const quorumIndex = getCommittedIndex(node.config, (id) => node.progress[id]?.match);
+  const index = Math.min(quorumIndex, lastIndex(node.log));
   if (index <= node.commit || isBlockedByOwnTermRule(node, index)) return false;
   const causes = getCommitCauses(node.config, node.progress, index);
   addNote(ctx, { kind: 'commit', from: node.commit, to: index, causes });
@@ -62,14 +62,14 @@ interface CommitBlockers {
 export function findCommitBlockers(state: RaftState, index: Index): CommitBlockers | null {
   if (index <= state.commit) return null;
   const voters = getVoterIds(state.config);
-  const held = voters.filter((id) => (state.progress[id]?.match ?? 0) >= index);
-  const reached = getCommittedIndex(state.config, (id) => state.progress[id]?.match) >= index;
+  const holders = voters.filter((id) => (state.progress[id]?.match ?? 0) >= index);
+  const hasQuorum = getCommittedIndex(state.config, (id) => state.progress[id]?.match) >= index;
   return {
     index,
-    replicated: held,
-    missing: voters.filter((id) => !held.includes(id)),
+    replicated: holders,
+    missing: voters.filter((id) => !holders.includes(id)),
     needed: getQuorumSize(state.config.voters.length),
-    blockedByOwnTermRule: reached && isBlockedByOwnTermRule(state, index),
+    blockedByOwnTermRule: hasQuorum && isBlockedByOwnTermRule(state, index),
   };
 }
 

@@ -82,7 +82,9 @@ export function createRaft(durable: DurableState): RaftState {
   return { ...state, ...randomizeElectionTimeout(state) };
 }
 
-/** Ready handling follows etcd-io/raft rawnode.go (Ready, HasReady, MustSync). */
+/**
+ * No pending output. Ready handling follows etcd-io/raft rawnode.go (Ready, HasReady, MustSync).
+ */
 const EMPTY_READY: PendingReady = {
   messages: [],
   afterAppend: [],
@@ -117,12 +119,12 @@ export function takeReady(
   const last = lastIndex(state.log);
   const entries = sliceEntries(state.log, state.offered + 1, last);
   const hardState: HardState = { term, vote, commit };
-  const taken: RaftDraft = isDraft ? state : createRaftDraft(state);
-  taken.offered = last;
-  taken.saved = hardState;
-  taken.ready = EMPTY_READY;
+  const draft: RaftDraft = isDraft ? state : createRaftDraft(state);
+  draft.offered = last;
+  draft.saved = hardState;
+  draft.ready = EMPTY_READY;
   return {
-    state: taken,
+    state: draft,
     ready: {
       entries,
       hardState,

@@ -285,12 +285,12 @@ function getInitialIds({ founders, name }: MemberConfig, from: string) {
 const DISCOVERY_ATTEMPTS = 4;
 const DISCOVERY_INTERVAL_MICROS = 500_000;
 
-export function discoverCluster(ctx: MemberContext, left: number): void {
+export function discoverCluster(ctx: MemberContext, attemptsLeft: number): void {
   const { config, joining, clusterState } = ctx.member;
   const others = config.peers.filter((name) => name !== config.name);
-  if (left > 0 && others.length > 0) {
+  if (attemptsLeft > 0 && others.length > 0) {
     dialPeers(ctx, others);
-    const body: MemberBody = { type: 'DISCOVER', left: left - 1 };
+    const body: MemberBody = { type: 'DISCOVER', left: attemptsLeft - 1 };
     ctx.effects.push({ kind: 'timer', key: 'join', after: DISCOVERY_INTERVAL_MICROS, body });
   } else if (clusterState === 'new') bootstrapCluster(ctx);
   else if (joining?.refusedBy === undefined)

@@ -44,7 +44,7 @@ export function addPendingRequest(
 ): PendingRequest {
   const timeout = getRequestTimeout(ctx);
   const { id, client, operation, deadline } = request;
-  const waiting: PendingRequest = {
+  const pendingRequest: PendingRequest = {
     id,
     client,
     operation,
@@ -56,10 +56,10 @@ export function addPendingRequest(
     stage,
     readIndex: 0,
   };
-  ctx.member.waiting = [...ctx.member.waiting, waiting];
+  ctx.member.waiting = [...ctx.member.waiting, pendingRequest];
   const body = { type: 'REQUEST_TIMEOUT', id };
   ctx.effects.push({ kind: 'timer', key: `request/${id}`, after: timeout, body });
-  return waiting;
+  return pendingRequest;
 }
 
 /** etcd's ReqTimeout: 5 s for queueing and processing, plus two election timeouts (etcdserver config.go). */
@@ -70,9 +70,9 @@ export function getRequestTimeout(ctx: MemberContext): number {
 
 /** Fails a request whose server-side timeout has passed. */
 export function expireRequest(ctx: MemberContext, id: string): void {
-  const waiting = ctx.member.waiting.find((candidate) => candidate.id === id);
-  if (waiting === undefined) return;
-  resolveRequest(ctx, id, toErrorResult(getTimeoutError(ctx, waiting)));
+  const pendingRequest = ctx.member.waiting.find((candidate) => candidate.id === id);
+  if (pendingRequest === undefined) return;
+  resolveRequest(ctx, id, toErrorResult(getTimeoutError(ctx, pendingRequest)));
 }
 
 /**
@@ -81,9 +81,10 @@ export function expireRequest(ctx: MemberContext, id: string): void {
  */
 const LEADER_ONLY_OPS = ['leaseKeepAlive', 'leaseTTL', 'memberPromote'];
 
-function getTimeoutError(ctx: MemberContext, waiting: PendingRequest): RpcError {
-  const { operation, stage } = waiting;
-  if (stage !== 'blocked') return createRpcError('Unavailable', getTimeoutMessage(ctx, waiting));
+function getTimeoutError(ctx: MemberContext, pendingRequest: PendingRequest): RpcError {
+  const { operation, stage } = pendingRequest;
+  if (stage !== 'blocked')
+    return createRpcError('Unavailable', getTimeoutMessage(ctx, pendingRequest));
   if (operation.op === 'kv' && LEADER_ONLY_OPS.includes(operation.kv.op))
     return createRpcError('Unavailable', NO_LEADER);
   // The server returns Go's context error unchanged. Only the gRPC version in 3.5 maps it to a
@@ -95,12 +96,13 @@ function getTimeoutError(ctx: MemberContext, waiting: PendingRequest): RpcError 
 /** Answers a request if it is still pending. */
 export function resolveRequest(ctx: MemberContext, id: string, result: RequestResult): void {
   const { member } = ctx;
-  const waiting = member.waiting.find((candidate) => candidate.id === id);
-  if (waiting === undefined) return;
+  const pendingRequest = member.waiting.find((candidate) => candidate.id === id);
+  if (pendingRequest === undefined) return;
   member.waiting = member.waiting.filter((candidate) => candidate.id !== id);
   ctx.effects.push({ kind: 'cancel', key: `request/${id}` });
-  if (isReadOperation(waiting.operation)) ctx.effects.push({ kind: 'cancel', key: `retry/${id}` });
-  sendResponse(ctx, waiting, result);
+  if (isReadOperation(pendingRequest.operation))
+    ctx.effects.push({ kind: 'cancel', key: `retry/${id}` });
+  sendResponse(ctx, pendingRequest, result);
 }
 
 /**
@@ -144,25 +146,34 @@ export function updatePendingRequest(ctx: MemberContext, next: PendingRequest): 
 const READ_RETRY_MICROS = 500_000;
 
 /** Asks Raft for the index that a linearizable read must have seen. */
-export function beginRead(ctx: MemberContext, waiting: PendingRequest): void {
-  stepRaft(ctx, { type: 'readIndex', context: waiting.id });
+export function beginRead(ctx: MemberContext, pendingRequest: PendingRequest): void {
+  stepRaft(ctx, { type: 'readIndex', context: pendingRequest.id });
   if (ctx.member.config.release === '3.4') return;
-  const body = { type: 'READ_RETRY', id: waiting.id };
-  ctx.effects.push({ kind: 'timer', key: `retry/${waiting.id}`, after: READ_RETRY_MICROS, body });
+  const body = { type: 'READ_RETRY', id: pendingRequest.id };
+  ctx.effects.push({
+    kind: 'timer',
+    key: `retry/${pendingRequest.id}`,
+    after: READ_RETRY_MICROS,
+    body,
+  });
 }
 
 export function retryRead(ctx: MemberContext, id: string): void {
-  const waiting = ctx.member.waiting.find(
+  const pendingRequest = ctx.member.waiting.find(
     (pending) => pending.id === id && pending.stage === 'reading',
   );
-  if (waiting !== undefined) beginRead(ctx, waiting);
+  if (pendingRequest !== undefined) beginRead(ctx, pendingRequest);
 }
 
 /** A leader change fails the reads that wait for their index (ErrLeaderChanged). */
 export function failPendingReads(ctx: MemberContext): void {
-  for (const waiting of ctx.member.waiting) {
-    if (waiting.stage !== 'reading') continue;
-    resolveRequest(ctx, waiting.id, toErrorResult(createRpcError('Unavailable', LEADER_CHANGED)));
+  for (const pendingRequest of ctx.member.waiting) {
+    if (pendingRequest.stage !== 'reading') continue;
+    resolveRequest(
+      ctx,
+      pendingRequest.id,
+      toErrorResult(createRpcError('Unavailable', LEADER_CHANGED)),
+    );
   }
 }
 
@@ -174,12 +185,12 @@ const CONNECTION_TIMEOUT_MICROS = 5_000_000;
  * (parseProposeCtxErr): leader failure if this member was elected after the request began, else a
  * lost connection, else a plain timeout.
  */
-function getTimeoutMessage(ctx: MemberContext, waiting: PendingRequest): string {
-  if (isReadOperation(waiting.operation)) return TIMEOUT;
+function getTimeoutMessage(ctx: MemberContext, pendingRequest: PendingRequest): string {
+  if (isReadOperation(pendingRequest.operation)) return TIMEOUT;
   const { raft, leadElectedAt, config } = ctx.member;
   if (leadElectedAt !== null) {
     const previousLost = leadElectedAt - 2 * config.raft.electionTick * config.tick;
-    if (waiting.since > previousLost && waiting.since < leadElectedAt)
+    if (pendingRequest.since > previousLost && pendingRequest.since < leadElectedAt)
       return TIMEOUT_LEADER_FAILURE;
   }
   if (raft.lead === null) return TIMEOUT;

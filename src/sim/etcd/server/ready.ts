@@ -145,10 +145,10 @@ function sendAll(ctx: MemberContext, messages: readonly Message[]): void {
 
 /** Removes a delayed message's record and returns the event that caused it. */
 function takeDelayCause({ member }: MemberContext, message: Message): readonly EventId[] {
-  const found = member.delayed.find((delayed) => delayed.message === message);
-  if (found === undefined) return [];
-  member.delayed = member.delayed.filter((delayed) => delayed !== found);
-  return [found.event];
+  const record = member.delayed.find((delayed) => delayed.message === message);
+  if (record === undefined) return [];
+  member.delayed = member.delayed.filter((delayed) => delayed !== record);
+  return [record.event];
 }
 
 /** Returns the events that appended these entries. */

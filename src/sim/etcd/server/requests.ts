@@ -158,21 +158,23 @@ function serveKvRequest(ctx: MemberContext, requester: Requester, operation: KvO
  * Proposes a request. Without a known leader, the proposal blocks until there is one (raft node.go,
  * propc).
  */
-function proposeRequest(ctx: MemberContext, waiting: PendingRequest): void {
+function proposeRequest(ctx: MemberContext, pendingRequest: PendingRequest): void {
   const { member } = ctx;
-  const { operation } = waiting;
-  if (operation.op === 'get' || waiting.stage !== 'blocked' || member.raft.lead === null) return;
+  const { operation } = pendingRequest;
+  if (operation.op === 'get' || pendingRequest.stage !== 'blocked' || member.raft.lead === null)
+    return;
   // A request whose client has given up is never proposed.
-  if ((waiting.deadline ?? ctx.now) < ctx.now) return;
+  if ((pendingRequest.deadline ?? ctx.now) < ctx.now) return;
   if (operation.op === 'kv' && isLocalRequest(operation.kv)) {
-    if (isMembershipRequest(operation.kv)) proposeMembershipChange(ctx, waiting, operation.kv);
-    else forwardLeaseRequest(ctx, waiting);
+    if (isMembershipRequest(operation.kv))
+      proposeMembershipChange(ctx, pendingRequest, operation.kv);
+    else forwardLeaseRequest(ctx, pendingRequest);
     return;
   }
-  const [data, size] = toProposal(operation, member.config.name, waiting.id);
+  const [data, size] = toProposal(operation, member.config.name, pendingRequest.id);
   const error = stepRaft(ctx, { type: 'propose', data, size });
-  if (error === null) updatePendingRequest(ctx, { ...waiting, stage: 'proposed' });
-  else resolveRequest(ctx, waiting.id, toErrorResult(DROPPED));
+  if (error === null) updatePendingRequest(ctx, { ...pendingRequest, stage: 'proposed' });
+  else resolveRequest(ctx, pendingRequest.id, toErrorResult(DROPPED));
 }
 
 function toProposal(
@@ -194,8 +196,8 @@ function toProposal(
 
 /** Proposes the requests that were waiting for a leader. */
 export function proposeBlocked(ctx: MemberContext): void {
-  for (const waiting of ctx.member.waiting) {
-    if (waiting.stage === 'blocked') proposeRequest(ctx, waiting);
+  for (const pendingRequest of ctx.member.waiting) {
+    if (pendingRequest.stage === 'blocked') proposeRequest(ctx, pendingRequest);
   }
 }
 
@@ -232,9 +234,9 @@ function raiseAlarm(
     origin: name,
     request: request.id,
   };
-  const waiting = addPendingRequest(ctx, request, 'blocked');
+  const pendingRequest = addPendingRequest(ctx, request, 'blocked');
   if (stepRaft(ctx, { type: 'propose', data, size: 16 }) !== null)
-    resolveRequest(ctx, waiting.id, toErrorResult(DROPPED));
+    resolveRequest(ctx, pendingRequest.id, toErrorResult(DROPPED));
 }
 
 /** Returns the request ID of this process's publish entry. */
@@ -435,10 +437,10 @@ function noteRequest(
 export function takeReadStates(ctx: MemberContext, states: PendingReady['readStates']): void {
   if (states.length === 0) return;
   for (const state of states) {
-    const waiting = ctx.member.waiting.find((pending) => pending.id === state.context);
-    if (waiting?.stage === 'reading') {
-      updatePendingRequest(ctx, { ...waiting, stage: 'applying', readIndex: state.index });
-      ctx.effects.push({ kind: 'cancel', key: `retry/${waiting.id}` });
+    const pendingRequest = ctx.member.waiting.find((pending) => pending.id === state.context);
+    if (pendingRequest?.stage === 'reading') {
+      updatePendingRequest(ctx, { ...pendingRequest, stage: 'applying', readIndex: state.index });
+      ctx.effects.push({ kind: 'cancel', key: `retry/${pendingRequest.id}` });
     }
   }
   resolveAppliedReads(ctx);
@@ -447,13 +449,14 @@ export function takeReadStates(ctx: MemberContext, states: PendingReady['readSta
 /** Answers the reads whose index is applied. */
 export function resolveAppliedReads(ctx: MemberContext): void {
   const { member } = ctx;
-  for (const waiting of member.waiting) {
-    if (waiting.stage !== 'applying' || waiting.readIndex > member.raft.applied) continue;
+  for (const pendingRequest of member.waiting) {
+    if (pendingRequest.stage !== 'applying' || pendingRequest.readIndex > member.raft.applied)
+      continue;
     const { length } = ctx.effects;
-    resolveRequest(ctx, waiting.id, readFromStore(ctx, waiting.operation));
+    resolveRequest(ctx, pendingRequest.id, readFromStore(ctx, pendingRequest.operation));
     // The read may only have waited for a disk write caused by another request, so its own event is
     // added as a cause.
-    if (waiting.event !== ctx.event) addCause(ctx.effects, length, waiting.event);
+    if (pendingRequest.event !== ctx.event) addCause(ctx.effects, length, pendingRequest.event);
   }
 }
 

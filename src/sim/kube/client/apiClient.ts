@@ -13,7 +13,7 @@ import type {
   Resource,
 } from '../api';
 import type { ProcessState, StepContext } from '../processLifecycle';
-import { setTimer } from '../processLifecycle';
+import { setPodTimer } from '../processLifecycle';
 import type { KubeObject, Status } from '../types';
 
 /** A process's connection to the API server (client-go rest), with its pending requests. */
@@ -135,11 +135,14 @@ function getUserAgent(entity: EntityId): string {
   return USER_AGENTS[kind] ?? kind;
 }
 
-/** Sends a request and returns its ID. `listen` later returns the result, tagged with `what`. */
+/**
+ * Sends a request and returns its ID. `handleClientEvent` later returns the result, tagged with
+ * `purpose`.
+ */
 export function sendRequest<S extends ConnectedState>(
   ctx: StepContext<S>,
   options: RequestOptions,
-  what: RequestPurpose,
+  purpose: RequestPurpose,
 ): string {
   const { connection } = ctx.state;
   const { credentials, servers, at, sent, open, calls } = connection;
@@ -155,14 +158,14 @@ export function sendRequest<S extends ConnectedState>(
     ...requestFields,
   };
   const isWaiting = !open.includes(to);
-  const pending = { request, to, what, isWaiting, retries, because: ctx.event.id };
+  const pending = { request, to, what: purpose, isWaiting, retries, because: ctx.event.id };
   setConnection(ctx, { ...connection, sent: sent + 1, calls: [...calls, pending] });
   if (!isWaiting) ctx.effects.push({ kind: 'send', to, body: request });
-  else if (!calls.some((entry) => entry.isWaiting && entry.to === to))
+  else if (!calls.some((call) => call.isWaiting && call.to === to))
     dial(ctx, to, DIAL_BACKOFF_MICROS.initial);
   if (timeout !== undefined) {
     const timeoutBody: TimeoutBody = { type: 'API_TIMEOUT', id };
-    setTimer(ctx, `timeout/${id}`, timeout, timeoutBody);
+    setPodTimer(ctx, `timeout/${id}`, timeout, timeoutBody);
   }
   return id;
 }
@@ -182,17 +185,17 @@ interface DialBody extends Body {
 function dial<S extends ConnectedState>(ctx: StepContext<S>, to: EntityId, wait: Micros): void {
   ctx.effects.push({ kind: 'send', to, body: { type: 'ApiDial' } });
   const body: DialBody = { type: 'API_DIAL', to, wait };
-  setTimer(ctx, `dial/${to}`, wait, body);
+  setPodTimer(ctx, `dial/${to}`, wait, body);
 }
 
 /** Marks the connection as open and sends the requests that were waiting for it. */
 function onConnectionAccepted<S extends ConnectedState>(ctx: StepContext<S>, from: EntityId): void {
   markDisconnected(ctx, from);
   const { connection } = ctx.state;
-  const calls = connection.calls.map((entry) => {
-    if (!entry.isWaiting || entry.to !== from) return entry;
-    ctx.effects.push({ kind: 'send', to: from, body: entry.request, causes: [entry.because] });
-    return { ...entry, isWaiting: false };
+  const calls = connection.calls.map((call) => {
+    if (!call.isWaiting || call.to !== from) return call;
+    ctx.effects.push({ kind: 'send', to: from, body: call.request, causes: [call.because] });
+    return { ...call, isWaiting: false };
   });
   setConnection(ctx, { ...connection, open: [...connection.open, from], calls });
 }
@@ -200,7 +203,7 @@ function onConnectionAccepted<S extends ConnectedState>(ctx: StepContext<S>, fro
 /** Marks the connection as closed and stops dialing. */
 function markDisconnected<S extends ConnectedState>(ctx: StepContext<S>, server: EntityId): void {
   const { connection } = ctx.state;
-  const open = connection.open.filter((entry) => entry !== server);
+  const open = connection.open.filter((call) => call !== server);
   setConnection(ctx, { ...connection, open });
   ctx.effects.push({ kind: 'cancel', key: `dial/${server}` });
 }
@@ -211,18 +214,20 @@ export interface DelayedRequestBody extends Body {
   readonly what: RequestPurpose;
 }
 
-/** Sends a request after a delay, for throttling or a retry. `listen` handles the timer. */
+/**
+ * Sends a request after a delay, for throttling or a retry. `handleClientEvent` handles the timer.
+ */
 export function sendRequestAfter<S extends ConnectedState>(
   ctx: StepContext<S>,
   after: Micros,
   options: RequestOptions,
-  what: RequestPurpose,
+  purpose: RequestPurpose,
 ): void {
   const { connection } = ctx.state;
   const sent = connection.sent + 1;
-  const body: DelayedRequestBody = { type: 'API_CALL', ask: options, what };
+  const body: DelayedRequestBody = { type: 'API_CALL', ask: options, what: purpose };
   setConnection(ctx, { ...connection, sent });
-  setTimer(ctx, `call/${sent}`, after, body);
+  setPodTimer(ctx, `call/${sent}`, after, body);
 }
 
 /** Cancels a request that is not needed any more, such as a watch. */
@@ -248,12 +253,12 @@ export function setConnection<S extends ConnectedState>(
 
 export function removePendingRequests<S extends ConnectedState>(
   ctx: StepContext<S>,
-  done: readonly PendingRequest[],
+  finishedRequests: readonly PendingRequest[],
 ): void {
   const { connection } = ctx.state;
-  const calls = connection.calls.filter((entry) => !done.includes(entry));
+  const calls = connection.calls.filter((call) => !finishedRequests.includes(call));
   setConnection(ctx, { ...connection, calls });
-  for (const { request } of done)
+  for (const { request } of finishedRequests)
     ctx.effects.push({ kind: 'cancel', key: `timeout/${request.id}` });
 }
 
@@ -274,7 +279,7 @@ export function settleRequests<S extends ConnectedState>(
   }
   if (body.type === 'API_RETRY') {
     for (const { request, to } of calls.filter(
-      (entry) => entry.request.id === (body as TimeoutBody).id,
+      (call) => call.request.id === (body as TimeoutBody).id,
     ))
       ctx.effects.push({ kind: 'send', to, body: request });
     return [];
@@ -283,20 +288,20 @@ export function settleRequests<S extends ConnectedState>(
     onConnectionAccepted(ctx, ctx.event.from);
     return [];
   }
-  const ended = findFailedRequests(ctx, body);
+  const failure = findFailedRequests(ctx, body);
   if (body.type === 'API_DIAL' && (body as DialBody).wait < DIAL_BACKOFF_MICROS.max) {
     const { to, wait } = body as DialBody;
-    if (ended.calls.length > 0) dial(ctx, to, wait * 2);
+    if (failure.calls.length > 0) dial(ctx, to, wait * 2);
     return [];
   }
   if (body.type === 'ApiRefused') markDisconnected(ctx, ctx.event.from);
   if (body.type === 'UNREACHABLE') markDisconnected(ctx, ctx.event.from);
-  if (ended.calls.length === 0) return [];
-  removePendingRequests(ctx, ended.calls);
-  if (ended.isLost) switchToNextServer(ctx);
-  return ended.calls.map((entry) => ({
-    ...toApiResult(entry, { code: 0, body: null }),
-    error: ended.error(entry),
+  if (failure.calls.length === 0) return [];
+  removePendingRequests(ctx, failure.calls);
+  if (failure.isLost) switchToNextServer(ctx);
+  return failure.calls.map((call) => ({
+    ...toApiResult(call, { code: 0, body: null }),
+    error: failure.error(call),
   }));
 }
 
@@ -312,12 +317,12 @@ function scheduleRetry<S extends ConnectedState>(
   const seconds = code === 429 || code >= 500 ? headers?.['retry-after'] : undefined;
   if (seconds === undefined || pending.retries === 0) return false;
   const { connection } = ctx.state;
-  const calls = connection.calls.map((entry) =>
-    entry === pending ? { ...entry, retries: entry.retries - 1 } : entry,
+  const calls = connection.calls.map((call) =>
+    call === pending ? { ...call, retries: call.retries - 1 } : call,
   );
   setConnection(ctx, { ...connection, calls });
   const retryBody: TimeoutBody = { type: 'API_RETRY', id };
-  setTimer(ctx, `again/${id}`, Number(seconds) * 1_000_000, retryBody);
+  setPodTimer(ctx, `again/${id}`, Number(seconds) * 1_000_000, retryBody);
   return true;
 }
 
@@ -332,8 +337,8 @@ function findFailedRequests<S extends ConnectedState>(
     readonly why?: string;
     readonly peer?: string;
   };
-  const formatError = (why: string) => (entry: PendingRequest) =>
-    `${formatGoMethod(entry.request.method)} "${entry.request.path}": ${why}`;
+  const formatError = (why: string) => (call: PendingRequest) =>
+    `${formatGoMethod(call.request.method)} "${call.request.path}": ${why}`;
   switch (body.type) {
     case 'API_TIMEOUT':
       return {
@@ -347,11 +352,10 @@ function findFailedRequests<S extends ConnectedState>(
           id === '' ? to === ctx.event.from : request.id === id,
         ),
         isLost: true,
-        error: (entry: PendingRequest) =>
+        error: (call: PendingRequest) =>
           formatError(
-            why ??
-              (id === '' && !entry.isWaiting ? 'EOF' : 'dial tcp: connect: connection refused'),
-          )(entry),
+            why ?? (id === '' && !call.isWaiting ? 'EOF' : 'dial tcp: connect: connection refused'),
+          )(call),
       };
     case 'UNREACHABLE':
       return {
@@ -370,7 +374,7 @@ function findFailedRequests<S extends ConnectedState>(
   }
 }
 
-/** Formats `POST` as Go does: `DaemonNodeEntry`. */
+/** Formats `POST` as Go does: `Post`. */
 function formatGoMethod(method: Method): string {
   return method.charAt(0) + method.slice(1).toLowerCase();
 }

@@ -6,7 +6,7 @@ import { SortedMap } from '../../kernel/sortedMap';
 import type { Body } from '../../kernel/types';
 import { type ApiWatch, buildApiPath, getObjectKey, type WatchedChange } from '../api';
 import type { StepContext } from '../processLifecycle';
-import { addNote, setTimer } from '../processLifecycle';
+import { addNote, setPodTimer } from '../processLifecycle';
 import type { KubeList, KubeObject, Status } from '../types';
 import {
   type ApiResult,
@@ -74,10 +74,10 @@ export function startInformer<S extends ConnectedState>(
   name: string,
   options: InformerOptions,
 ): void {
-  const [started] = reflectorChart.start({});
+  const [initialChart] = reflectorChart.start({});
   setInformer(ctx, name, {
     ...options,
-    chart: started,
+    chart: initialChart,
     objects: SortedMap.of(),
     version: '',
     heardAt: ctx.now,
@@ -372,7 +372,7 @@ function backOff<S extends ConnectedState>(
   const wait = Math.min(BACKOFF_MICROS.initial * 2 ** informer.failures, BACKOFF_MICROS.max);
   const after = Math.round(wait * (1 + randomJitter(ctx, name)));
   const body: RelistBody = { type: 'RELIST', informer: name };
-  setTimer(ctx, `relist/${name}`, after, body);
+  setPodTimer(ctx, `relist/${name}`, after, body);
   return after;
 }
 

@@ -3,7 +3,7 @@ import { randomFraction, randomUint32 } from '../../kernel/random';
 import type { Body, Micros } from '../../kernel/types';
 import { buildApiPath } from '../api';
 import type { StepContext } from '../processLifecycle';
-import { addNote, exitProcess, setTimer } from '../processLifecycle';
+import { addNote, exitProcess, setPodTimer } from '../processLifecycle';
 import { formatMicroTime } from '../time';
 import type { Lease } from '../types';
 import { type ApiResult, sendRequest } from './apiClient';
@@ -106,12 +106,19 @@ export function buildLeaseRecord(
 ): LeaseRecord | null {
   const renewTime = formatMicroTime(epoch, now);
   const leaseDurationSeconds = Math.floor(times.duration / 1_000_000);
-  const fresh = { holderIdentity: holder, leaseDurationSeconds };
-  if (lease === null) return { ...fresh, acquireTime: renewTime, renewTime, leaseTransitions: 0 };
+  const holderFields = { holderIdentity: holder, leaseDurationSeconds };
+  if (lease === null)
+    return { ...holderFields, acquireTime: renewTime, renewTime, leaseTransitions: 0 };
   const { holderIdentity = '', acquireTime = renewTime, leaseTransitions = 0 } = lease.spec;
-  if (holderIdentity === holder) return { ...fresh, acquireTime, renewTime, leaseTransitions };
+  if (holderIdentity === holder)
+    return { ...holderFields, acquireTime, renewTime, leaseTransitions };
   if (holderIdentity !== '' && isLeaseValid(lease, seenAt, now)) return null;
-  return { ...fresh, acquireTime: renewTime, renewTime, leaseTransitions: leaseTransitions + 1 };
+  return {
+    ...holderFields,
+    acquireTime: renewTime,
+    renewTime,
+    leaseTransitions: leaseTransitions + 1,
+  };
 }
 
 /** The duration comes from the record itself. */
@@ -222,16 +229,16 @@ function writeLease<S extends CandidateState>(
     return;
   }
   const timeout = getRequestTimeout(times);
-  const what: LeaseWritePurpose = { type: 'LEASE_WRITTEN', isBlind };
+  const purpose: LeaseWritePurpose = { type: 'LEASE_WRITTEN', isBlind };
   if (current === null) {
     const metadata = { name, namespace: LEASE_NAMESPACE };
     const body = { apiVersion: LEASE_RESOURCE.apiVersion, kind: 'Lease', metadata, spec };
     const path = buildApiPath(LEASE_RESOURCE, { namespace: LEASE_NAMESPACE });
-    sendRequest(ctx, { method: 'POST', path, body, timeout }, what);
+    sendRequest(ctx, { method: 'POST', path, body, timeout }, purpose);
     return;
   }
   const path = buildApiPath(LEASE_RESOURCE, { namespace: LEASE_NAMESPACE, name });
-  sendRequest(ctx, { method: 'PUT', path, body: { ...current, spec }, timeout }, what);
+  sendRequest(ctx, { method: 'PUT', path, body: { ...current, spec }, timeout }, purpose);
 }
 
 /** Called when an attempt failed or another candidate holds the lease. */
@@ -251,7 +258,7 @@ function scheduleRetry<S extends CandidateState>(ctx: StepContext<S>): void {
 }
 
 function scheduleAttempt<S extends CandidateState>(ctx: StepContext<S>, after: Micros): void {
-  setTimer(ctx, 'election', after, { type: 'ELECTION' });
+  setPodTimer(ctx, 'election', after, { type: 'ELECTION' });
 }
 
 /**
@@ -304,7 +311,7 @@ export function handleElectionResult<S extends CandidateState>(
   const { retryPeriod, renewDeadline } = ctx.state.election.times;
   updateElection(ctx, { since: ctx.now + retryPeriod, tries: 0 });
   scheduleAttempt(ctx, retryPeriod);
-  setTimer(ctx, 'renewDeadline', retryPeriod + renewDeadline, { type: 'RENEW_DEADLINE' });
+  setPodTimer(ctx, 'renewDeadline', retryPeriod + renewDeadline, { type: 'RENEW_DEADLINE' });
   return wasLeading ? 'heard' : 'elected';
 }
 

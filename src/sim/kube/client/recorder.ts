@@ -105,7 +105,7 @@ export function recordEvent<S extends RecordingState>(
       : { ...before, count: before.count + 1 };
   // An Event over the rate limit is counted but not written.
   const budget = recorder.budgets.get(spamKey) ?? 0;
-  const [wait, spent] = reserveToken(budget, SPAM_FILTER_RATE, ctx.now);
+  const [wait, nextBudget] = reserveToken(budget, SPAM_FILTER_RATE, ctx.now);
   updateRecorder(ctx, {
     said: recorder.said.with(key, logEntry),
     // Drop the oldest message, so that the next new one is the tenth again.
@@ -113,7 +113,7 @@ export function recordEvent<S extends RecordingState>(
       aggregateKey,
       isCombined ? { ...aggregate, messages: aggregate.messages.slice(1) } : aggregate,
     ),
-    budgets: recorder.budgets.with(spamKey, wait > 0 ? budget : spent),
+    budgets: recorder.budgets.with(spamKey, wait > 0 ? budget : nextBudget),
   });
   if (wait > 0) return;
   const { host = '' } = recorder.source;
@@ -197,7 +197,7 @@ function sendWrite<S extends RecordingState>(
   after = 0,
 ): void {
   const { component = '' } = event.source;
-  const what: EventWritePurpose = { type: 'EVENT_WRITTEN', component };
+  const purpose: EventWritePurpose = { type: 'EVENT_WRITTEN', component };
   const { namespace, name } = event.metadata;
   const { count, lastTimestamp, message } = event;
   const request: RequestOptions = isNew
@@ -208,8 +208,8 @@ function sendWrite<S extends RecordingState>(
         headers: { 'content-type': 'application/strategic-merge-patch+json' },
         body: { count, lastTimestamp, message },
       };
-  if (after > 0) sendRequestAfter(ctx, after, request, what);
-  else sendRequest(ctx, request, what);
+  if (after > 0) sendRequestAfter(ctx, after, request, purpose);
+  else sendRequest(ctx, request, purpose);
 }
 
 /**

@@ -155,13 +155,13 @@ function computeDelay(
     case 'bucket':
       return reserveToken(bucket, limiter, now);
     case 'maxOf': {
-      let [longest, next] = [0, bucket];
-      for (const entry of limiter.of) {
-        const [wait, after] = computeDelay(entry, failureCount, next, now);
-        longest = Math.max(longest, wait);
-        next = after;
+      let [maxDelay, next] = [0, bucket];
+      for (const innerLimiter of limiter.of) {
+        const [wait, nextBucket] = computeDelay(innerLimiter, failureCount, next, now);
+        maxDelay = Math.max(maxDelay, wait);
+        next = nextBucket;
       }
-      return [longest, next];
+      return [maxDelay, next];
     }
   }
 }

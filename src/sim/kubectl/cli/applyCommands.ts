@@ -91,8 +91,8 @@ function* applyFiles(shell: Shell): Program {
   const [first] = appliedObjects;
   if (first === undefined) return;
   const items = appliedObjects.map(({ object }) => stripManagedFields(shell, object));
-  const listPath = { apiVersion: 'v1', kind: 'List', items, metadata: {} } as unknown as KubeObject;
-  shell.out(formatObject(shell, first.kind, appliedObjects.length > 1 ? listPath : first.object));
+  const list = { apiVersion: 'v1', kind: 'List', items, metadata: {} } as unknown as KubeObject;
+  shell.out(formatObject(shell, first.kind, appliedObjects.length > 1 ? list : first.object));
 }
 
 function stripManagedFields(shell: Shell, object: KubeObject): KubeObject {

@@ -33,7 +33,7 @@ function requireNoArgs({ args }: Shell, command: string): void {
 }
 
 const getCommaSeparated = (shell: Shell, flag: string) =>
-  shell.getStrings(flag).flatMap((item) => item.split(','));
+  shell.getStrings(flag).flatMap((value) => value.split(','));
 
 function* runEvents(shell: Shell): Program {
   requireNoArgs(shell, 'events');
@@ -62,7 +62,7 @@ function* runEvents(shell: Shell): Program {
     ? []
     : [['NAMESPACE', 'LAST SEEN', 'TYPE', 'REASON', 'OBJECT', 'MESSAGE']];
   const formatRows = (kubeEvents: readonly KubeEvent[]) => {
-    const rows = [...heading, ...kubeEvents.map((item) => toEventRow(shell, item))];
+    const rows = [...heading, ...kubeEvents.map((kubeEvent) => toEventRow(shell, kubeEvent))];
     heading = [];
     return write(rows.map((row) => row.slice(isAllNamespaces ? 0 : 1)));
   };
@@ -90,7 +90,7 @@ function* runEvents(shell: Shell): Program {
     parseTime(series?.lastObservedTime ?? lastTimestamp ?? eventTime ?? '') || 0;
   const items = (list.items as readonly KubeEvent[])
     .filter(matchesType)
-    .map((item): KubeEvent => ({ ...item, apiVersion: 'v1', kind: 'Event' }))
+    .map((kubeEvent): KubeEvent => ({ ...kubeEvent, apiVersion: 'v1', kind: 'Event' }))
     .sort((a, b) => getLastSeen(a) - getLastSeen(b));
   if (items.length === 0)
     shell.err(`No events found${isAllNamespaces ? '' : ` in ${namespace} namespace`}.\n`);
@@ -147,10 +147,10 @@ function* fetchServedVersions(shell: Shell) {
       })).items,
     );
   return groups.flatMap(({ metadata: { name: group = '' }, versions }) =>
-    versions.map((item) => ({
-      ...item,
+    versions.map((version) => ({
+      ...version,
       group,
-      apiVersion: group === '' ? item.version : `${group}/${item.version}`,
+      apiVersion: group === '' ? version.version : `${group}/${version.version}`,
     })),
   );
 }
@@ -167,25 +167,31 @@ function* runApiResources(shell: Shell): Program {
   if (!['', 'name', 'kind'].includes(order)) fatal('--sort-by accepts only name or kind');
   const versions = yield* fetchServedVersions(shell);
   const allResources = versions.flatMap(({ resources = [], group, apiVersion }) =>
-    resources.map((item) => ({
-      ...item,
+    resources.map((apiResource) => ({
+      ...apiResource,
       group,
       apiVersion,
-      isNamespaced: item.scope === 'Namespaced',
+      isNamespaced: apiResource.scope === 'Namespaced',
     })),
   );
-  const getSortKey = (item: (typeof allResources)[number]) =>
-    order === 'name' ? item.resource : order === 'kind' ? item.responseKind.kind : item.group;
+  const getSortKey = (apiResource: (typeof allResources)[number]) =>
+    order === 'name'
+      ? apiResource.resource
+      : order === 'kind'
+        ? apiResource.responseKind.kind
+        : apiResource.group;
   const selected = allResources
     .filter(
-      (item) =>
+      (apiResource) =>
         allResources.find(
-          ({ group, resource }) => group === item.group && resource === item.resource,
-        ) === item &&
-        item.group === shell.getString('api-group', item.group) &&
-        item.isNamespaced === shell.getBool('namespaced', item.isNamespaced) &&
-        getCommaSeparated(shell, 'verbs').every((verb) => item.verbs.includes(verb)) &&
-        getCommaSeparated(shell, 'categories').every((name) => item.categories?.includes(name)),
+          ({ group, resource }) => group === apiResource.group && resource === apiResource.resource,
+        ) === apiResource &&
+        apiResource.group === shell.getString('api-group', apiResource.group) &&
+        apiResource.isNamespaced === shell.getBool('namespaced', apiResource.isNamespaced) &&
+        getCommaSeparated(shell, 'verbs').every((verb) => apiResource.verbs.includes(verb)) &&
+        getCommaSeparated(shell, 'categories').every((name) =>
+          apiResource.categories?.includes(name),
+        ),
     )
     .sort(
       (a, b) =>
@@ -193,12 +199,17 @@ function* runApiResources(shell: Shell): Program {
     );
   const rows = [
     ['NAME', 'SHORTNAMES', 'APIVERSION', 'NAMESPACED', 'KIND', 'VERBS', 'CATEGORIES'],
-    ...selected.map(({ shortNames = [], categories = [], ...item }) =>
+    ...selected.map(({ shortNames = [], categories = [], ...apiResource }) =>
       format === 'name'
-        ? [[item.resource, item.group].filter(Boolean).join('.')]
+        ? [[apiResource.resource, apiResource.group].filter(Boolean).join('.')]
         : [
-            ...[item.resource, shortNames.join(','), item.apiVersion, String(item.isNamespaced)],
-            ...[item.responseKind.kind, item.verbs.join(','), categories.join(',')],
+            ...[
+              apiResource.resource,
+              shortNames.join(','),
+              apiResource.apiVersion,
+              String(apiResource.isNamespaced),
+            ],
+            ...[apiResource.responseKind.kind, apiResource.verbs.join(','), categories.join(',')],
           ],
     ),
   ].slice(format === 'name' || shell.getBool('no-headers') ? 1 : 0);
@@ -334,7 +345,7 @@ function formatFields(
   return Object.entries(resolved.properties ?? {})
     .sort(([a], [b]) => compareStrings(a, b))
     .map(([name, field]) => {
-      const values = field.enum?.map((item) => (item === '' ? '""' : item)) ?? [];
+      const values = field.enum?.map((value) => (value === '' ? '""' : value)) ?? [];
       const enumPreview = `${values.slice(0, 4).join(', ')}${values.length > 4 ? ', ....' : ''}`;
       return [
         `${indent}${name}\t<${formatTypeName(field)}>${resolved.required?.includes(name) ? ' -required-' : ''}\n`,
@@ -401,13 +412,13 @@ const getContextNamespace = (shell: Shell) =>
 /** There is one cluster, one user and one context; only the namespace can be changed. */
 function defineConfigCommand(
   name: string,
-  about: string,
+  description: string,
   usage: string,
   getOutput: (shell: Shell) => string,
   overrides: Partial<KubectlCommand> = {},
 ): KubectlCommand {
   return {
-    ...{ name: `config ${name}`, description: about, usage, flags: {}, ...overrides },
+    ...{ name: `config ${name}`, description, usage, flags: {}, ...overrides },
     // biome-ignore lint/correctness/useYield: the command sends no request
     *run(shell) {
       shell.out(getOutput(shell));

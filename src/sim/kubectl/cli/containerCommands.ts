@@ -35,9 +35,9 @@ const parseUsage = (usage: Readonly<Record<string, string | undefined>> = {}): R
   cpu: toMilliValue(usage.cpu),
   memory: toWholeUnits(usage.memory),
 });
-const sumUsage = (items: readonly ResourceUsage[]): ResourceUsage => ({
-  cpu: items.reduce((sum, item) => sum + item.cpu, 0),
-  memory: items.reduce((sum, item) => sum + item.memory, 0),
+const sumUsage = (usages: readonly ResourceUsage[]): ResourceUsage => ({
+  cpu: usages.reduce((sum, usage) => sum + usage.cpu, 0),
+  memory: usages.reduce((sum, usage) => sum + usage.memory, 0),
 });
 const formatUsageCells = ({ cpu, memory }: ResourceUsage) =>
   [`${cpu}m`, `${Math.floor(memory / 2 ** 20)}Mi`] as const;
@@ -56,7 +56,7 @@ function* fetchMetrics<Sample>(shell: Shell, resource: 'pods' | 'nodes', namespa
     method: 'GET',
     path: '/apis',
   });
-  if (!groups.some((item) => METRICS_API_VERSION.startsWith(`${item.name}/`)))
+  if (!groups.some((group) => METRICS_API_VERSION.startsWith(`${group.name}/`)))
     fatal('Metrics API not available');
   function* read<T>(apiVersion: string): Program<readonly T[]> {
     const path = buildApiPath({ apiVersion, resource }, { namespace });
@@ -99,15 +99,15 @@ function printUsageTable(
   header: readonly string[],
   rows: readonly (readonly string[])[],
 ) {
-  const items = shell.getBool('no-headers') ? rows : [header, ...rows];
-  shell.out(formatTable(items.map((row) => [...row, ''])));
+  const tableRows = shell.getBool('no-headers') ? rows : [header, ...rows];
+  shell.out(formatTable(tableRows.map((row) => [...row, ''])));
 }
 
 function* topNodes(shell: Shell): Program {
   type Sample = Pick<Node, 'metadata'> & { readonly usage: Record<string, string> };
   const { objects, samples } = yield* fetchMetrics<Sample>(shell, 'nodes');
   if (samples.length === 0) fatal('metrics not available yet');
-  const nodes = new Map(objects.map((item) => [item.metadata.name, item as Node]));
+  const nodes = new Map(objects.map((node) => [node.metadata.name, node as Node]));
   const usages = samples.map(({ metadata: { name }, usage }) => ({ name, use: parseUsage(usage) }));
   const rows = sortByUsage(shell, usages).map(({ name, use }) => {
     const available = parseUsage(

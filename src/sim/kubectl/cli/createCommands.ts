@@ -36,7 +36,8 @@ export interface CreateGenerator extends Omit<ValidatedCommandSpec, 'run'> {
 
 export function getBuiltInKind(name: string, apiVersion?: string): Kind {
   const match = KIND_VERSIONS.find(
-    (item) => item.kind === name && item.apiVersion === (apiVersion ?? item.apiVersion),
+    (candidate) =>
+      candidate.kind === name && candidate.apiVersion === (apiVersion ?? candidate.apiVersion),
   );
   return match ?? fatal(`the server doesn't have a resource type "${name}"`);
 }
@@ -184,12 +185,12 @@ function parsePort(text: string): number {
 function defineServiceGenerator(
   type: string,
   flags: CreateGenerator['flags'],
-  about: string,
+  description: string,
 ): CreateGenerator {
   return {
     name: `create service ${type.toLowerCase()}`,
     aliases: [`create svc ${type.toLowerCase()}`],
-    description: about,
+    description,
     usage: type === 'ExternalName' ? 'NAME --external-name=HOST' : 'NAME --tcp=PORT[:TARGET]',
     flags: { tcp: 'list', ...flags },
     numericFlags: ['node-port'],
@@ -241,12 +242,12 @@ function buildIngress(shell: Shell): Fields {
       fatal(
         `rule ${rule} is invalid and should be in format host/path=svcname:svcport[,tls[=secret]]`,
       );
-    const item = {
+    const httpPath = {
       path: path.replace(/\*$/, ''),
       pathType: path.endsWith('*') ? 'Prefix' : 'Exact',
       backend: toBackend(name, port),
     };
-    paths.set(host, [...(paths.get(host) ?? []), item]);
+    paths.set(host, [...(paths.get(host) ?? []), httpPath]);
     if (tls && (host || secret) && ![...hostsBySecret.values()].flat().includes(host))
       hostsBySecret.set(secret, [...(hostsBySecret.get(secret) ?? []), host].filter(Boolean));
   }
@@ -417,7 +418,7 @@ function buildDisruptionBudget(shell: Shell): Fields {
     matchLabels: omitEmpty(
       Object.fromEntries(terms.filter(isEqualityTerm).map(({ key, values }) => [key, values?.[0]])),
     ),
-    matchExpressions: omitEmpty(terms.filter((item) => !isEqualityTerm(item))),
+    matchExpressions: omitEmpty(terms.filter((requirement) => !isEqualityTerm(requirement))),
   };
   return {
     spec: {

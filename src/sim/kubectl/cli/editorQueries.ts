@@ -97,16 +97,16 @@ const OBJECT_TIMEOUT_US = 65_000_000;
 
 function* simulateAction(
   { history, world: start, at }: QueryContext,
-  trialAction: NonNullable<DryRunRequest['action']>,
+  dryRunAction: NonNullable<DryRunRequest['action']>,
 ): Generator<number, DryRunResult> {
-  const scheduledAction = { at: at + 1, action: trialAction };
+  const scheduledAction = { at: at + 1, action: dryRunAction };
   const getCommands = (snapshot: ClusterWorld) =>
     (snapshot.entities.get(KUBECTL_ID) as { state: KubectlState }).state.commands;
-  const isTrialCommand = ({ since, order, line }: RunningCommand) =>
+  const isDryRunCommand = ({ since, order, line }: RunningCommand) =>
     since > at &&
-    (trialAction.do === 'apply'
-      ? order.verb === 'apply' && order.objects === trialAction.objects
-      : line === trialAction.command);
+    (dryRunAction.do === 'apply'
+      ? order.verb === 'apply' && order.objects === dryRunAction.objects
+      : line === dryRunAction.command);
   /** Printed lines, by object index. */
   const printed: string[][] = [];
   let [world, deadline, pauseAtStep] = [
@@ -124,7 +124,7 @@ function* simulateAction(
     );
     if (next.step === world.step) return { state: 'unanswered', reason: '' };
     world = next;
-    command = getCommands(world).findLast(isTrialCommand);
+    command = getCommands(world).findLast(isDryRunCommand);
     printed[task] = [...(printed[task] ?? []), ...(command?.output.slice(output.length) ?? [])];
     if ((command?.task ?? 0) > task) deadline = world.at + OBJECT_TIMEOUT_US;
     const connectionError = command?.errors.find(
@@ -135,24 +135,24 @@ function* simulateAction(
     pauseAtStep += EVENTS_PER_QUERY;
     yield task;
   }
-  const took = command.endedAt - at;
-  if (trialAction.do === 'kubectl') {
+  const duration = command.endedAt - at;
+  if (dryRunAction.do === 'kubectl') {
     const outcome = getLineOutcome(command);
-    const why = outcome.errors.find(isConnectionError);
-    return why === undefined
-      ? { state: 'over', outcomes: [outcome], duration: took }
-      : { state: 'unanswered', reason: why };
+    const connectionMessage = outcome.errors.find(isConnectionError);
+    return connectionMessage === undefined
+      ? { state: 'over', outcomes: [outcome], duration }
+      : { state: 'unanswered', reason: connectionMessage };
   }
-  const [before, after, { errors: complaints }] = [
+  const [before, after, { errors: commandErrors }] = [
     createObjectLookup(start),
     createObjectLookup(world),
     command,
   ];
-  const outcomes = trialAction.objects.map((manifest, i): DryRunOutcome => {
-    const errors = complaints.filter(({ task }) => task === i).flatMap(listErrorMessages);
+  const outcomes = dryRunAction.objects.map((manifest, i): DryRunOutcome => {
+    const errors = commandErrors.filter(({ task }) => task === i).flatMap(listErrorMessages);
     const lines = printed[i] ?? [];
     const output = errors.length > 0 ? '' : (lines.find((line) => !isWarning(line)) ?? '');
-    const difference = output.endsWith(' configured')
+    const diff = output.endsWith(' configured')
       ? diffObjects(before(manifest), after(manifest))
       : [];
     const unmodeledFields =
@@ -163,13 +163,13 @@ function* simulateAction(
       ({ message, remedy }) => `Warning: Orrery: ${message}; ${remedy}`,
     );
     return {
-      output: output,
+      output,
       errors,
       warnings: [...lines.filter(isWarning), ...modelWarnings],
-      diff: difference,
+      diff,
     };
   });
-  return { state: 'over', outcomes: outcomes, duration: took };
+  return { state: 'over', outcomes, duration };
 }
 
 function isWarning(line: string): boolean {
@@ -228,10 +228,10 @@ function createObjectLookup(world: ClusterWorld): (manifest: Manifest) => KubeOb
   );
   return (manifest) => {
     // The cast is safe: the server has accepted the manifest.
-    const item = manifest as unknown as KubeObject;
+    const accepted = manifest as unknown as KubeObject;
     return (
-      objectsByKey.get(toKey(item, item.metadata.namespace || 'default')) ??
-      objectsByKey.get(toKey(item, ''))
+      objectsByKey.get(toKey(accepted, accepted.metadata.namespace || 'default')) ??
+      objectsByKey.get(toKey(accepted, ''))
     );
   };
 }
@@ -241,8 +241,6 @@ function diffObjects(before: KubeObject | undefined, after: KubeObject | undefin
   const lines = formatDiffHunks(toYaml(toPortable(before)), toYaml(toPortable(after))).split('\n');
   return lines.slice(1, -1).map((line) => (line.startsWith('@@') ? ' …' : line));
 }
-
-// ---- Objects as YAML ----
 
 /**
  * Selects one object by `id`, optionally with the objects that it owns. Without `id`, selects all
@@ -263,34 +261,35 @@ export function exportObjects(
 ) {
   const stored = listStoredObjects(world);
   const objects = stored.map(({ object }) => object);
-  const root = stored.find((item) => item.id === id)?.object;
+  const root = stored.find((candidate) => candidate.id === id)?.object;
   const selected = new Set(
     id !== undefined
-      ? objects.filter((item) => item === root)
+      ? objects.filter((candidate) => candidate === root)
       : objects.filter(
-          (item) =>
-            (!kind || item.kind === kind) && (!namespace || getNamespace(item) === namespace),
+          (candidate) =>
+            (!kind || candidate.kind === kind) &&
+            (!namespace || getNamespace(candidate) === namespace),
         ),
   );
   // Set iteration also visits elements added along the way, so ownership is followed transitively.
   for (const owner of withOwned ? selected : [])
-    for (const item of objects)
-      if (item.metadata.ownerReferences?.some(({ uid }) => uid === owner.metadata.uid))
-        selected.add(item);
+    for (const candidate of objects)
+      if (candidate.metadata.ownerReferences?.some(({ uid }) => uid === owner.metadata.uid))
+        selected.add(candidate);
   const included = [...selected].filter(
-    (item) => !isPortable || item === root || !isClusterManaged(item, objects),
+    (candidate) => !isPortable || candidate === root || !isClusterManaged(candidate, objects),
   );
-  const getApplyRank = (item: KubeObject) =>
-    APPLY_ORDER.includes(item.kind) ? APPLY_ORDER.indexOf(item.kind) : APPLY_ORDER.length;
+  const getApplyRank = (candidate: KubeObject) =>
+    APPLY_ORDER.includes(candidate.kind) ? APPLY_ORDER.indexOf(candidate.kind) : APPLY_ORDER.length;
   return {
     text: included
       .toSorted((a, b) => getApplyRank(a) - getApplyRank(b))
-      .map((item) => toYaml(isPortable ? toPortable(item) : item))
+      .map((candidate) => toYaml(isPortable ? toPortable(candidate) : candidate))
       .join('---\n'),
     count: included.length,
     leftOut: selected.size - included.length,
-    kinds: [...new Set(objects.map((item) => item.kind))].sort(),
-    namespaces: objects.filter((item) => item.kind === 'Namespace').map(getNamespace),
+    kinds: [...new Set(objects.map((candidate) => candidate.kind))].sort(),
+    namespaces: objects.filter((candidate) => candidate.kind === 'Namespace').map(getNamespace),
   };
 }
 
@@ -325,11 +324,11 @@ const CLUSTER_MANAGED_MARKERS = [
 
 function isClusterManaged({ kind, metadata }: KubeObject, objects: readonly KubeObject[]): boolean {
   const { namespace = '', name, ownerReferences = [], labels, annotations } = metadata;
-  const isOwningService = (item: KubeObject) =>
-    item.kind === 'Service' &&
-    item.metadata.name === name &&
-    item.metadata.namespace === namespace &&
-    'selector' in (item as ObjectWithSpec).spec;
+  const isOwningService = (candidate: KubeObject) =>
+    candidate.kind === 'Service' &&
+    candidate.metadata.name === name &&
+    candidate.metadata.namespace === namespace &&
+    'selector' in (candidate as ObjectWithSpec).spec;
   return (
     CLUSTER_MANAGED_PATTERN.test(`${kind} ${namespace}/${name}`) ||
     ownerReferences.some(({ controller }) => controller) ||
@@ -416,7 +415,7 @@ function omitPath(value: unknown, [key = '', ...rest]: readonly string[]): unkno
     : { ...others, [key]: pruned };
 }
 
-// ---- The field table ----
+// The API types and kinds known to the cluster, for the editor.
 
 export interface FieldTable {
   /** The types from `fields.json`, plus those defined by CRDs. */
@@ -435,9 +434,9 @@ export function buildFieldTable({ world }: QueryContext): FieldTable {
     if (items !== undefined) return `[]${registerType(items, name)}`;
     if (typeof values === 'object') return `map[string]${registerType(values, name)}`;
     if (schema.enum === undefined && properties === undefined) return type;
-    const fields = Object.entries(properties ?? {}).map(([key, item]) => [
+    const fields = Object.entries(properties ?? {}).map(([key, propertySchema]) => [
       key,
-      `${registerType(item, `${name}.${key}`)}${required.includes(key) ? '!' : ''}`,
+      `${registerType(propertySchema, `${name}.${key}`)}${required.includes(key) ? '!' : ''}`,
     ]);
     types[name] = schema.enum?.map(String) ?? Object.fromEntries(fields);
     return name;

@@ -85,7 +85,7 @@ function evaluateActions(
   isStrict: boolean,
   steps: { left: number },
 ) {
-  const found: unknown[][] = [];
+  const results: unknown[][] = [];
   for (let i = 0; i < path.length; i += 1) {
     const action = path[i] ?? [];
     if (action.includes('end')) throwTemplateError('not in range, nothing to end');
@@ -93,7 +93,7 @@ function evaluateActions(
     steps.left -= 1 + values.length;
     if (steps.left < 0) throwTemplateError('Orrery does not follow a template so far');
     if (!action.includes('range')) {
-      found.push(values);
+      results.push(values);
       continue;
     }
     const from = i + 1;
@@ -103,9 +103,9 @@ function evaluateActions(
     }
     for (const item of values)
       for (const result of evaluateActions(path.slice(from, i), item, isStrict, steps))
-        found.push(result);
+        results.push(result);
   }
-  return found;
+  return results;
 }
 
 function evaluateAction(action: PathAction, value: unknown, isStrict: boolean): unknown[] {
@@ -185,14 +185,14 @@ function createFieldStep(input: string): PathStep {
   if (input === '*') return (values) => values.flatMap(getChildren);
   const name = input.replaceAll('\\', '');
   return (values, isStrict) => {
-    const found = values.flatMap((item) =>
+    const fieldValues = values.flatMap((item) =>
       isJsonObject(item) && Object.hasOwn(item, name) && item[name] !== undefined
         ? [item[name]]
         : [],
     );
-    if (isStrict && values.length > 0 && found.length === 0)
+    if (isStrict && values.length > 0 && fieldValues.length === 0)
       throwTemplateError(`${name} is not found`);
-    return found;
+    return fieldValues;
   };
 }
 

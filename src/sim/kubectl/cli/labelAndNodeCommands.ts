@@ -51,11 +51,11 @@ import {
  */
 
 /** Returns the changes by key; a null value removes the key. */
-function parseChanges(pairs: readonly string[], markKind: 'label' | 'annotation') {
+function parseChanges(pairs: readonly string[], metadataKind: 'label' | 'annotation') {
   const changes = new Map<string, string | null>();
   for (const pair of pairs) {
     const [, key = pair.slice(0, -1), value = null] = /^([^=]*)=(.*)$/s.exec(pair) ?? [];
-    if (markKind === 'label' && value !== null) {
+    if (metadataKind === 'label' && value !== null) {
       if (value.includes('=')) fatal(`invalid label spec: ${pair}`);
       const errors = checkLabelValue(value);
       if (errors.length > 0)
@@ -63,7 +63,7 @@ function parseChanges(pairs: readonly string[], markKind: 'label' | 'annotation'
     }
     if (changes.has(key) && (changes.get(key) === null) !== (value === null))
       fatal(
-        markKind === 'label'
+        metadataKind === 'label'
           ? 'can not both modify and remove a label in the same command'
           : `can not both modify and remove the following annotation(s) in the same command: ${key}`,
       );
@@ -72,13 +72,13 @@ function parseChanges(pairs: readonly string[], markKind: 'label' | 'annotation'
   return [...changes];
 }
 
-function* runLabelOrAnnotate(shell: Shell, markKind: 'label' | 'annotation'): Program {
-  const [args, pairs] = getResourcesAndPairs(shell, markKind);
-  const changes = parseChanges(pairs, markKind);
+function* runLabelOrAnnotate(shell: Shell, metadataKind: 'label' | 'annotation'): Program {
+  const [args, pairs] = getResourcesAndPairs(shell, metadataKind);
+  const changes = parseChanges(pairs, metadataKind);
   const [isList, mayOverwrite] = [shell.getBool('list'), shell.getBool('overwrite')];
   if (args.length === 0 && !shell.hasFlag('filename'))
     fatal('one or more resources must be specified as <resource> <name> or <resource>/<name>');
-  if (changes.length === 0 && !isList) fatal(`at least one ${markKind} update is required`);
+  if (changes.length === 0 && !isList) fatal(`at least one ${metadataKind} update is required`);
   if (isList && shell.hasFlag('output')) fatal('--list and --output may not be specified together');
   const objects = yield* loadTargetObjects(shell, args);
   const isSingle = objects.length === 1 && !shell.getBool('all') && !shell.hasFlag('selector');
@@ -86,15 +86,15 @@ function* runLabelOrAnnotate(shell: Shell, markKind: 'label' | 'annotation'): Pr
   if (resourceVersion !== '' && objects.length > 0 && !isSingle)
     fatal('--resource-version may only be used with a single resource');
   for (const info of objects) {
-    const field = `${markKind}s` as const;
+    const field = `${metadataKind}s` as const;
     const before = new Map(Object.entries(info.object.metadata[field] ?? {}));
     const effectiveChanges = changes.filter(([key, value]) => value !== (before.get(key) ?? null));
     const conflicts = effectiveChanges
       .filter(([key, value]) => value !== null && before.has(key) && !mayOverwrite)
-      .filter(([key]) => markKind === 'label' || key !== 'kubernetes.io/change-cause')
+      .filter(([key]) => metadataKind === 'label' || key !== 'kubernetes.io/change-cause')
       .map(([key]) => `'${key}' already has a value (${before.get(key)})`);
     if (conflicts.length > 0) {
-      if (markKind === 'label')
+      if (metadataKind === 'label')
         for (const conflict of conflicts) shell.fail(`${conflict}, and --overwrite is false`);
       else
         shell.fail(
@@ -116,15 +116,15 @@ function* runLabelOrAnnotate(shell: Shell, markKind: 'label' | 'annotation'): Pr
         shell.out(`${isSingle ? '' : ' '}${key}=${value}\n`);
       continue;
     }
-    for (const [key, value] of markKind === 'label' ? changes : [])
+    for (const [key, value] of metadataKind === 'label' ? changes : [])
       if (value === null && !before.has(key)) shell.out(`label "${key}" not found.\n`);
     // kubectl prints "unlabeled" if the object's JSON became shorter.
     const isShorter = JSON.stringify(desired).length < JSON.stringify(info.object).length;
     const prefix = effectiveChanges.length === 0 ? 'not ' : isShorter && !mayOverwrite ? 'un' : '';
     yield* patchObject(shell, info, {
       desired,
-      operation: markKind === 'label' ? `${prefix}labeled` : 'annotated',
-      manager: markKind === 'label' ? 'kubectl-label' : 'kubectl-annotate',
+      operation: metadataKind === 'label' ? `${prefix}labeled` : 'annotated',
+      manager: metadataKind === 'label' ? 'kubectl-label' : 'kubectl-annotate',
       patch: { headers: MERGE_PATCH_HEADERS, body },
     });
   }
@@ -161,17 +161,17 @@ function* runTaint(shell: Shell): Program {
     fatal(`all resources must be specified before taint changes: ${misplacedArg}`);
   if (args.length === 0) fatal('one or more resources must be specified as <resource> <name>');
   if (changes.length === 0) fatal('at least one taint update is required');
-  const added = changes.filter((item) => !item.endsWith('-')).map(parseTaint);
-  const removed = changes.filter((item) => item.endsWith('-')).map(parseTaint);
-  const matchesTaint = (item: Taint) => (nonNode: Taint) =>
-    item.key === nonNode.key && [nonNode.effect, ''].includes(item.effect);
-  const duplicate = added.find((item, i) => added.slice(0, i).some(matchesTaint(item)));
+  const added = changes.filter((change) => !change.endsWith('-')).map(parseTaint);
+  const removed = changes.filter((change) => change.endsWith('-')).map(parseTaint);
+  const matchesTaint = (taint: Taint) => (other: Taint) =>
+    taint.key === other.key && [other.effect, ''].includes(taint.effect);
+  const duplicate = added.find((taint, i) => added.slice(0, i).some(matchesTaint(taint)));
   if (duplicate !== undefined)
     failUsage(
       'taint',
       `duplicated taints with the same key and effect: {${duplicate.key} ${duplicate.value ?? ''} ${duplicate.effect} <nil>}`,
     );
-  const contradictory = removed.filter((item) => added.some(matchesTaint(item)));
+  const contradictory = removed.filter((taint) => added.some(matchesTaint(taint)));
   if (contradictory.length > 0)
     fatal(
       `can not both modify and remove the following taint(s) in the same command: ${contradictory.map(({ key, effect }) => `${key}=${effect}`).join(', ')}`,
@@ -184,8 +184,10 @@ function* runTaint(shell: Shell): Program {
   const mayOverwrite = shell.getBool('overwrite');
   for (const info of yield* loadTargetObjects(shell, args)) {
     const before: readonly Taint[] = (info.object as Node).spec?.taints ?? [];
-    const conflicts = added.filter((item) => before.some(matchesTaint(item))).map(({ key }) => key);
-    const absent = removed.filter((item) => !before.some(matchesTaint(item)));
+    const conflicts = added
+      .filter((taint) => before.some(matchesTaint(taint)))
+      .map(({ key }) => key);
+    const absent = removed.filter((taint) => !before.some(matchesTaint(taint)));
     if (conflicts.length > 0 && !mayOverwrite) {
       shell.fail(
         `node ${info.name} already has ${conflicts.join()} taint(s) with same effect(s) and --overwrite is false`,
@@ -197,7 +199,7 @@ function* runTaint(shell: Shell): Program {
     if (absent.length > 0) continue;
     // New taints come first, and the whole list is sent.
     const remaining = before.filter(
-      (item) => ![...added, ...removed].some((replaced) => matchesTaint(replaced)(item)),
+      (taint) => ![...added, ...removed].some((replaced) => matchesTaint(replaced)(taint)),
     );
     const taints = [...added, ...remaining];
     const body = { spec: { taints: taints.length === 0 ? null : taints } };
@@ -335,7 +337,7 @@ function* evictPods(shell: Shell, node: string, timeout: number): Program<readon
   });
   const errors: string[] = [];
   for (let slept = 0; pods.length > 0; ) {
-    const due = Math.min(...pods.map((item) => item.due));
+    const due = Math.min(...pods.map((evictingPod) => evictingPod.due));
     if (due > slept) yield* sleep((due - slept) * 1_000_000);
     slept = due;
     const remainingPods: EvictingPod[] = [];

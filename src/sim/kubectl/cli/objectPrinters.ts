@@ -49,7 +49,7 @@ function addWireDefaults(value: PrintableObject): object {
     return { ...value, items: value.items.map(addWireDefaults) };
   const { status } = value as Partial<Pod>;
   if (value.kind !== 'Pod' || !Array.isArray(status?.conditions)) return value;
-  const conditions = status.conditions.map((item) => ({ lastProbeTime: null, ...item }));
+  const conditions = status.conditions.map((condition) => ({ lastProbeTime: null, ...condition }));
   return { ...value, status: { ...status, conditions } };
 }
 

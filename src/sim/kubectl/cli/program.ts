@@ -88,14 +88,14 @@ export function toWellFormed(text: string): string {
 
 /** Ends a command; caught by the shell. */
 export class FatalError {
-  constructor(readonly fault: KubectlError) {}
+  constructor(readonly error: KubectlError) {}
 }
 
 /**
  * Ends the command immediately. A string is kubectl's own message and gets the prefix `error: `.
  */
-export function fatal(fault: KubectlError | string): never {
-  throw new FatalError(typeof fault === 'string' ? createClientError(fault) : fault);
+export function fatal(error: KubectlError | string): never {
+  throw new FatalError(typeof error === 'string' ? createClientError(error) : error);
 }
 
 /** Fails the command for a feature of the real kubectl that is not modeled. */

@@ -211,9 +211,9 @@ function* runExpose(shell: Shell): Program {
   const [serviceKind, print] = [getBuiltInKind('Service'), createResultPrinter(shell)];
   const getOptionalFlag = (flag: string) => shell.getString(flag) || undefined;
   // For `expose`, --selector is the Service's selector and does not filter objects.
-  const text: Shell['getString'] = (flag, fallback) =>
+  const getStringWithoutSelector: Shell['getString'] = (flag, fallback) =>
     flag === 'selector' ? '' : shell.getString(flag, fallback);
-  for (const info of yield* fetchNamedObjects({ ...shell, getString: text })) {
+  for (const info of yield* fetchNamedObjects({ ...shell, getString: getStringWithoutSelector })) {
     const { kind, object, namespace } = info;
     if (kind.type === '' || !EXPOSABLE_KINDS.includes(kind.kind))
       fatal(

@@ -53,17 +53,20 @@ export function* runKubectl(words: readonly string[], io: ConsoleIo): Program<nu
     const match = findCommand(words);
     if (match === null) return handleUnknownCommand(words, io);
     const [command, parsedFlags] = [match.command, parseFlags(match.command, match.words)];
-    const text = (flag: string, fallback = '') => parsedFlags.values.get(flag)?.at(-1) ?? fallback;
+    const getString = (flag: string, fallback = '') =>
+      parsedFlags.values.get(flag)?.at(-1) ?? fallback;
     const shell: Shell = {
       ...io,
       args: parsedFlags.args,
       argsAfterDash: parsedFlags.rest,
       hasFlag: (flag) => parsedFlags.values.has(flag),
-      getBool: (flag, fallback = false) => text(flag, String(fallback)) === 'true',
-      getString: text,
+      getBool: (flag, fallback = false) => getString(flag, String(fallback)) === 'true',
+      getString,
       getStrings: (flag) => parsedFlags.values.get(flag) ?? [],
-      namespace: text('namespace') || (io.read(CONTEXT_NAMESPACE_FILE) ?? '').trim() || 'default',
-      fail: (fault) => errors.push(typeof fault === 'string' ? createClientError(fault) : fault),
+      namespace:
+        getString('namespace') || (io.read(CONTEXT_NAMESPACE_FILE) ?? '').trim() || 'default',
+      fail: (failure) =>
+        errors.push(typeof failure === 'string' ? createClientError(failure) : failure),
       exit(exitCode) {
         code = exitCode;
       },
@@ -72,7 +75,7 @@ export function* runKubectl(words: readonly string[], io: ConsoleIo): Program<nu
     else yield* withIdentityFlags(command.run(shell), shell);
   } catch (error) {
     if (!(error instanceof FatalError)) throw error;
-    errors.push(error.fault);
+    errors.push(error.error);
   }
   for (const line of formatErrors(errors)) io.err(`${line}\n`);
   return code || Math.min(1, errors.length);

@@ -46,7 +46,9 @@ function* runScale(shell: Shell): Program {
     { ...shell, fail: (error) => errors.push(error) },
     yield* resolveExplicitTargets(shell, shell.args),
   );
-  const messages = errors.map((item) => (typeof item === 'string' ? item : item.status?.message));
+  const messages = errors.map((error) =>
+    typeof error === 'string' ? error : error.status?.message,
+  );
   if (objects.length === 0 && !messages.includes(undefined))
     fatal(['no objects passed to scale', ...messages].join(' '));
   if (version !== '' && objects.length > 1)
@@ -158,7 +160,7 @@ function* setImage(shell: Shell): Program {
       const matching = [
         ...toObjectList(spec.initContainers),
         ...toObjectList(spec.containers),
-      ].filter((item) => name === '*' || item.name === name);
+      ].filter((candidate) => name === '*' || candidate.name === name);
       if (matching.length === 0) shell.fail(`unable to find container named "${name}"`);
       for (const container of matching) container.image = image.join('=');
     }
@@ -211,13 +213,14 @@ function* setResources(shell: Shell): Program {
     const containers = selectContainers(shell, spec);
     if (containers.length === 0)
       shell.fail(`unable to find container named ${shell.getString('containers')}`);
-    for (const item of containers) item.resources = applyMergePatch(item.resources, patch);
+    for (const container of containers)
+      container.resources = applyMergePatch(container.resources, patch);
   });
 }
 
 /** One variable for each key of the ConfigMap or Secret that `--from` names. */
 function* loadEnvFromSource(shell: Shell): Program<Container[]> {
-  const keys = shell.getStrings('keys').flatMap((item) => item.split(','));
+  const keys = shell.getStrings('keys').flatMap((keyList) => keyList.split(','));
   if (!shell.hasFlag('from'))
     return keys.length === 0
       ? []
@@ -278,9 +281,9 @@ function* setEnv(shell: Shell): Program {
     else if (pair.endsWith('-')) removed.push(pair.slice(0, -1));
     else fatal(`unknown environment variable: ${pair}`);
   }
-  const added = [...literals, ...(yield* loadEnvFromSource(shell))].map((item) => ({
-    ...item,
-    name: `${shell.getString('prefix')}${item.name}`,
+  const added = [...literals, ...(yield* loadEnvFromSource(shell))].map((envVar) => ({
+    ...envVar,
+    name: `${shell.getString('prefix')}${envVar.name}`,
   }));
   const messages = {
     operation: 'env updated',
@@ -299,14 +302,14 @@ function* setEnv(shell: Shell): Program {
       for (const container of containers) {
         const before = toObjectList(container.env);
         const conflict = before.find((old) =>
-          added.some((item: Container) => item.name === old.name && item.value !== old.value),
+          added.some((envVar: Container) => envVar.name === old.name && envVar.value !== old.value),
         );
         if (conflict !== undefined && !shell.getBool('overwrite', true))
           fatal(
             `${kind.resource}/${name} '${conflict.name}' already has a value (${conflict.value ?? ''}), and --overwrite is false`,
           );
-        const byName = new Map([...before, ...added].map((item) => [item.name, item]));
-        const env = [...byName.values()].filter((item) => !removed.includes(item.name));
+        const byName = new Map([...before, ...added].map((envVar) => [envVar.name, envVar]));
+        const env = [...byName.values()].filter((envVar) => !removed.includes(envVar.name));
         if (shell.getBool('list'))
           shell.out(
             `# ${kind.kind} ${name}, container ${container.name}\n${env.map(formatEnvVar).join('')}`,

@@ -241,12 +241,12 @@ const TOOLS: Readonly<Record<string, ShellTool>> = {
     run([program = '', ...files], _, io) {
       const [, skipped = '0', columns] =
         /^\s*(?:NR\s*>\s*(\d+)\s*)?\{\s*print ([$\dNF, ]+)\}\s*$/.exec(program) ?? [];
-      const columnRefs = columns?.split(',').map((item) => /^ *\$(\d+|NF) *$/.exec(item)?.[1]);
+      const columnRefs = columns?.split(',').map((column) => /^ *\$(\d+|NF) *$/.exec(column)?.[1]);
       if (columnRefs === undefined || columnRefs.includes(undefined))
         throw new Error("only columns are modelled: 'NR>1 {print $1, $NF}'");
       const print = (line: string) => {
         const fields = [line.replace(/\n$/, ''), ...line.trim().split(/\s+/)];
-        return `${columnRefs.map((item) => fields.at(item === 'NF' ? -1 : Number(item)) ?? '').join(' ')}\n`;
+        return `${columnRefs.map((columnRef) => fields.at(columnRef === 'NF' ? -1 : Number(columnRef)) ?? '').join(' ')}\n`;
       };
       return readLines(files, io).slice(Number(skipped)).map(print).join('');
     },
@@ -267,7 +267,7 @@ const TOOLS: Readonly<Record<string, ShellTool>> = {
       options === ''
         ? `${toBase64(readInput(files, io))}\n`
         : new TextDecoder().decode(
-            Uint8Array.from(atob(readInput(files, io)), (item) => item.charCodeAt(0)),
+            Uint8Array.from(atob(readInput(files, io)), (char) => char.charCodeAt(0)),
           ),
   },
 };

@@ -7,7 +7,7 @@ import {
   removePendingRequests,
   sendRequest,
 } from '../../kube/client/apiClient';
-import { addNote, type StepContext, setTimer } from '../../kube/processLifecycle';
+import { addNote, type StepContext, setPodTimer } from '../../kube/processLifecycle';
 import type { Status } from '../../kube/types';
 import type { KubeSpec } from '../../spec';
 import type {
@@ -232,7 +232,7 @@ function resumeLine(
   const [next, ...unread] = job.unread;
   if (before.job.isListening) ctx.effects.push({ kind: 'cancel', key });
   saveCommand(ctx, command);
-  if (effect.kind === 'pause') setTimer(ctx, key, effect.after, callback);
+  if (effect.kind === 'pause') setPodTimer(ctx, key, effect.after, callback);
   else if (effect.kind === 'answer') sendRequest(ctx, effect.ask, callback);
   else if (effect.kind !== 'changes') {
     closeStream(ctx, job);
@@ -245,7 +245,7 @@ function resumeLine(
   else {
     saveCommand(ctx, { ...command, job: { ...job, isListening: true } });
     if (effect.within !== null)
-      setTimer(ctx, key, Math.max(0, Math.round(effect.within)), callback);
+      setPodTimer(ctx, key, Math.max(0, Math.round(effect.within)), callback);
   }
 }
 

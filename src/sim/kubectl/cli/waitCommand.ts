@@ -31,7 +31,7 @@ function createConditionMatcher(expression: string): (object: KubeObject) => boo
     const { conditions, observedGeneration } = Object((object as { status?: unknown }).status);
     const condition = (Array.isArray(conditions) ? conditions : [])
       .filter(isJsonObject)
-      .find((item) => String(item.type).toLowerCase() === type);
+      .find((candidate) => String(candidate.type).toLowerCase() === type);
     // A condition observed for an older generation does not count.
     const conditionGeneration = condition?.observedGeneration ?? observedGeneration;
     if (condition === undefined || conditionGeneration < (object.metadata.generation ?? 0))
@@ -69,7 +69,7 @@ function createJsonPathMatcher(expression: string): (object: KubeObject) => bool
 function* runWait(shell: Shell): Program {
   const forArg = shell.getString('for');
   const [isDeletion, isCreation] = ['delete', 'create'].map(
-    (item) => forArg.toLowerCase() === item,
+    (keyword) => forArg.toLowerCase() === keyword,
   );
   let isMet = (_: KubeObject) => true;
   if (/^condition=/i.test(forArg))

@@ -134,7 +134,7 @@ export function runPreFilterPlugins(
   const lists: (readonly string[])[] = [];
   const intersectNames = () => {
     const [first, ...others] = lists;
-    return first?.filter((name) => others.every((item) => item.includes(name))) ?? null;
+    return first?.filter((name) => others.every((list) => list.includes(name))) ?? null;
   };
   for (const { plugin } of profile) {
     const result = plugin.preFilter?.(pod, snapshot) ?? 'pass';
@@ -188,13 +188,13 @@ function runFiltersWithNominatedPods(
 ): NodeRefusal | null {
   if (nominated.length === 0) return runFilterPlugins(filters, pod, node);
   const others = nominated.filter(
-    (item) =>
-      item.node === node.name &&
-      getPodPriority(item.pod) >= getPodPriority(pod) &&
-      getObjectKey(item.pod) !== getObjectKey(pod),
+    (nomination) =>
+      nomination.node === node.name &&
+      getPodPriority(nomination.pod) >= getPodPriority(pod) &&
+      getObjectKey(nomination.pod) !== getObjectKey(pod),
   );
   if (others.length > 0) {
-    const withNominated = others.reduce((info, item) => withPod(info, item.pod), node);
+    const withNominated = others.reduce((info, nomination) => withPod(info, nomination.pod), node);
     const refusal = runFilterPlugins(filters, pod, withNominated);
     if (refusal !== null) return refusal;
   }
@@ -257,10 +257,10 @@ export function scoreNodes(
     (i): NodeScore => {
       const node = nodes[i] as NodeInfo; // the index is in range
       const plugins = columns.map(({ plugin, weight, raw, scores, scorer }) => {
-        const item = { plugin, weight, raw: raw[i] ?? 0, score: scores[i] ?? 0 };
+        const pluginScore = { plugin, weight, raw: raw[i] ?? 0, score: scores[i] ?? 0 };
         return isDetailed
-          ? { ...item, operands: scorer.operands?.(pod, node, indexes[i] ?? 0) ?? [] }
-          : item;
+          ? { ...pluginScore, operands: scorer.operands?.(pod, node, indexes[i] ?? 0) ?? [] }
+          : pluginScore;
       });
       return { node: node.name, plugins, total: totals[i] ?? 0 };
     },
@@ -285,13 +285,13 @@ function runScorePlugins(
     const { score } = scorer;
     const raw = new Array<number>(nodes.length);
     for (let i = 0; i < nodes.length; i += 1) {
-      const item = score(pod, nodes[i] as NodeInfo, snapshot, indexes[i] ?? 0); // the index is in range
-      if (typeof item === 'string')
-        return `running Score plugins: plugin "${plugin.name}" failed with: ${item}`;
-      raw[i] = item;
+      const result = score(pod, nodes[i] as NodeInfo, snapshot, indexes[i] ?? 0); // the index is in range
+      if (typeof result === 'string')
+        return `running Score plugins: plugin "${plugin.name}" failed with: ${result}`;
+      raw[i] = result;
     }
     const scores = scorer.normalize?.(raw) ?? raw;
-    const invalid = scores.find((item) => !(item >= 0 && item <= MAX_NODE_SCORE));
+    const invalid = scores.find((result) => !(result >= 0 && result <= MAX_NODE_SCORE));
     if (invalid !== undefined)
       return `applying score defaultWeights on Score plugins: plugin "${plugin.name}" returns an invalid score ${invalid}, it should in the range of [0, ${MAX_NODE_SCORE}] after normalizing`;
     columns.push({ plugin: plugin.name, weight, scorer, raw, scores });

@@ -9,7 +9,7 @@ import {
 } from '../../kernel/machine';
 import { randomFraction, randomInteger } from '../../kernel/random';
 import { getObjectKey } from '../../kube/api';
-import { addNote, setTimer } from '../../kube/processLifecycle';
+import { addNote, setPodTimer } from '../../kube/processLifecycle';
 import type { FilterResult, QueuedPod, SchedulingAttempt, SchedulingCycle } from '../types';
 import { findFeasibleNodes, runPostFilter, scoreNodes } from './algorithm';
 import { beginBinding } from './binding';
@@ -66,20 +66,24 @@ export function beginCycle(ctx: SchedulerContext, queued: QueuedPod): void {
     ...createSnapshot(cache, nextStart, queue.nominated, connection.informers),
     chance: randomFraction(seed, `${ctx.self}/preemption`, queued.entry),
   };
-  const found = findFeasibleNodes(getProfileForPod(ctx.state, queued.pod), queued.pod, snapshot);
-  updateSchedulerState(ctx, { nextStart: found.next });
+  const filterResult = findFeasibleNodes(
+    getProfileForPod(ctx.state, queued.pod),
+    queued.pod,
+    snapshot,
+  );
+  updateSchedulerState(ctx, { nextStart: filterResult.next });
   const cycle: SchedulingCycle = {
     queued,
     chart: IDLE,
     startedAt: ctx.now,
     snapshot,
-    found,
+    found: filterResult,
     events: [],
   };
   transitionCycle(
     ctx,
     cycle,
-    ['POPPED', found.refused === null ? 'DONE' : 'REFUSED'],
+    ['POPPED', filterResult.refused === null ? 'DONE' : 'REFUSED'],
     `attempt ${queued.attempts}`,
   );
 }
@@ -88,30 +92,30 @@ export function beginCycle(ctx: SchedulerContext, queued: QueuedPod): void {
 export function advanceCycle(ctx: SchedulerContext): void {
   const { cycle } = ctx.state;
   if (cycle === null) return;
-  const { queued, snapshot, found } = cycle;
+  const { queued, snapshot, found: filterResult } = cycle;
   const { pod } = queued;
   const profile = getProfileForPod(ctx.state, pod);
-  const attempt = createAttempt(cycle, found);
-  const { feasible } = found;
+  const attempt = createAttempt(cycle, filterResult);
+  const { feasible } = filterResult;
   if (cycle.chart.value === 'Filter') {
-    const fits = `${feasible.length}/${snapshot.order.length} nodes are feasible`;
+    const feasibleText = `${feasible.length}/${snapshot.order.length} nodes are feasible`;
     const [first] = feasible;
-    if (first === undefined) transitionCycle(ctx, cycle, ['NONE_FITS'], fits);
-    else if (feasible.length > 1) transitionCycle(ctx, cycle, ['SEVERAL_FIT'], fits);
+    if (first === undefined) transitionCycle(ctx, cycle, ['NONE_FITS'], feasibleText);
+    else if (feasible.length > 1) transitionCycle(ctx, cycle, ['SEVERAL_FIT'], feasibleText);
     else {
-      transitionCycle(ctx, cycle, ['ONE_FITS'], fits);
+      transitionCycle(ctx, cycle, ['ONE_FITS'], feasibleText);
       handleScheduled(ctx, cycle, { ...attempt, tied: feasible, node: first });
     }
     return;
   }
   if (cycle.chart.value === 'PostFilter') {
-    const { wording, ...postFilter } = runPostFilter(profile, pod, snapshot, found);
+    const { wording, ...postFilter } = runPostFilter(profile, pod, snapshot, filterResult);
     const message = joinMessageParts(wording);
     transitionCycle(ctx, cycle, ['DONE'], message);
     handleUnschedulable(ctx, cycle, { ...attempt, ...postFilter, message });
     return;
   }
-  const { scores, tied, error: message } = scoreNodes(profile, pod, found, { snapshot });
+  const { scores, tied, error: message } = scoreNodes(profile, pod, filterResult, { snapshot });
   if (message !== undefined) {
     transitionCycle(ctx, cycle, ['ERROR'], message);
     addNote(ctx, 'unschedulable', { pod: getObjectKey(pod), message });
@@ -126,9 +130,9 @@ export function advanceCycle(ctx: SchedulerContext): void {
 
 function createAttempt(
   { startedAt, snapshot }: SchedulingCycle,
-  found: FilterResult,
+  filterResult: FilterResult,
 ): SchedulingAttempt {
-  const { refused, refusals, narrowedBy, feasible } = found;
+  const { refused, refusals, narrowedBy, feasible } = filterResult;
   return {
     at: startedAt,
     nodes: snapshot.order.length,
@@ -217,5 +221,5 @@ function transitionCycle(
   });
   if (duration === undefined) return;
   const causes = steps[0] === 'POPPED' ? [cycle.queued.because] : [];
-  setTimer(ctx, 'scheduling', duration, { type: 'SCHEDULING' }, causes);
+  setPodTimer(ctx, 'scheduling', duration, { type: 'SCHEDULING' }, causes);
 }

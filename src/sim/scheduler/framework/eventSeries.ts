@@ -7,7 +7,7 @@ import {
   sendRequestAfter,
 } from '../../kube/client/apiClient';
 import { toObjectReference } from '../../kube/client/recorder';
-import { setTimer } from '../../kube/processLifecycle';
+import { setPodTimer } from '../../kube/processLifecycle';
 import { formatMicroTime } from '../../kube/time';
 import type { KubeEvent, Pod } from '../../kube/types';
 import { getSchedulerName } from '../schedulerConfig';
@@ -52,18 +52,18 @@ export function recordPodEvent(
   schedulerName = getSchedulerName(pod.spec),
 ): void {
   const { now, state } = ctx;
-  const { told, epoch, name: host } = state;
+  const { told: seriesByKey, epoch, name: host } = state;
   const { name, namespace = 'default', uid, resourceVersion } = pod.metadata;
   const key = [type, action, reason, namespace, name, uid, resourceVersion].join('/');
-  const before = told.get(key);
+  const before = seriesByKey.get(key);
   if (before !== undefined) {
     const repeated = { ...before, count: before.count + 1, at: now };
-    updateSchedulerState(ctx, { told: told.with(key, repeated) });
+    updateSchedulerState(ctx, { told: seriesByKey.with(key, repeated) });
     if (repeated.count === 2) writeSeries(ctx, repeated);
     return;
   }
   // Events at the same instant differ in their last digits, as real nanoseconds would.
-  const nanos = BigInt(epoch + now) * 1000n + BigInt(told.size % 1000);
+  const nanos = BigInt(epoch + now) * 1000n + BigInt(seriesByKey.size % 1000);
   const event: KubeEvent = {
     apiVersion: 'v1',
     kind: 'Event',
@@ -83,22 +83,22 @@ export function recordPodEvent(
     reportingComponent: schedulerName,
     reportingInstance: `${schedulerName}-${host}`,
   };
-  if (told.size === 0) setTimer(ctx, 'series', SERIES_FINISH_MICROS, { type: 'SERIES' });
+  if (seriesByKey.size === 0) setPodTimer(ctx, 'series', SERIES_FINISH_MICROS, { type: 'SERIES' });
   const first: RecordedEventSeries = { name: event.metadata.name, namespace, count: 1, at: now };
-  updateSchedulerState(ctx, { told: told.with(key, first) });
+  updateSchedulerState(ctx, { told: seriesByKey.with(key, first) });
   sendEventRequest(ctx, { method: 'POST', path: buildApiPath(EVENTS, { namespace }), body: event });
 }
 
 /** Runs every six minutes while any Event is remembered (finishSeries). */
 export function finishSeries(ctx: SchedulerContext): void {
-  let { told } = ctx.state;
-  for (const [key, event] of told) {
+  let { told: seriesByKey } = ctx.state;
+  for (const [key, event] of seriesByKey) {
     if (event.at > ctx.now - SERIES_FINISH_MICROS) continue;
     if (event.count > 2) writeSeries(ctx, event);
-    told = told.without(key);
+    seriesByKey = seriesByKey.without(key);
   }
-  updateSchedulerState(ctx, { told });
-  if (told.size > 0) setTimer(ctx, 'series', SERIES_FINISH_MICROS, { type: 'SERIES' });
+  updateSchedulerState(ctx, { told: seriesByKey });
+  if (seriesByKey.size > 0) setPodTimer(ctx, 'series', SERIES_FINISH_MICROS, { type: 'SERIES' });
 }
 
 function writeSeries(
@@ -121,9 +121,9 @@ function sendEventRequest(ctx: SchedulerContext, request: RequestOptions): void 
 /** Any response from a server is final. Returns whether the response belonged to this module. */
 export function handleEventResponse(ctx: SchedulerContext, { what, code }: ApiResult): boolean {
   if (what.type !== 'EVENT_TOLD') return false;
-  const { ask, tries } = what as EventRequestTag;
+  const { ask: request, tries } = what as EventRequestTag;
   if (code === 0 && tries < MAX_TRIES)
-    sendRequestAfter(ctx, RETRY_DELAY_MICROS, ask, {
+    sendRequestAfter(ctx, RETRY_DELAY_MICROS, request, {
       ...what,
       tries: tries + 1,
     } as EventRequestTag);

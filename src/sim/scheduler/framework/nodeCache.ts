@@ -49,7 +49,7 @@ export function withPod(info: NodeInfo, pod: Pod): NodeInfo {
 export function withoutPod(info: NodeInfo, pod: Pod): NodeInfo {
   return withPodRequests(
     info,
-    info.pods.filter((item) => item !== pod),
+    info.pods.filter((other) => other !== pod),
     pod,
     -1,
   );
@@ -111,12 +111,14 @@ export function putNode(cache: NodeCache, node: Node): NodeCache {
   const isKnown = info.node !== null && getZoneKey(info.node) === zone;
   if (isKnown) return { ...cache, nodes };
   const others = info.node === null ? cache.zones : removeFromZone(cache.zones, name);
-  const existingZone = others.find((item) => item.name === zone);
+  const existingZone = others.find((candidate) => candidate.name === zone);
   const zones =
     existingZone === undefined
       ? [...others, { name: zone, nodes: [name] }]
-      : others.map((item) =>
-          item === existingZone ? { ...item, nodes: [...item.nodes, name] } : item,
+      : others.map((candidate) =>
+          candidate === existingZone
+            ? { ...candidate, nodes: [...candidate.nodes, name] }
+            : candidate,
         );
   return { ...cache, nodes, zones };
 }
@@ -164,7 +166,7 @@ export function dropPod(cache: NodeCache, key: string): NodeCache {
 
 /** The object's kind must be in `LISTER_RESOURCES`. */
 export function getListerResource({ kind }: KubeObject): string {
-  return Object.entries(LISTER_RESOURCES).find(([, item]) => item.kind === kind)?.[0] ?? '';
+  return Object.entries(LISTER_RESOURCES).find(([, resource]) => resource.kind === kind)?.[0] ?? '';
 }
 
 /**
@@ -176,7 +178,10 @@ export function assumeObject(cache: NodeCache, object: KubeObject): NodeCache {
 }
 
 export function forgetAssumedObject(cache: NodeCache, { metadata }: KubeObject): NodeCache {
-  return { ...cache, assumed: cache.assumed.filter((item) => item.metadata.uid !== metadata.uid) };
+  return {
+    ...cache,
+    assumed: cache.assumed.filter((object) => object.metadata.uid !== metadata.uid),
+  };
 }
 
 function withAssumed(objects: SortedMap<KubeObject>, object: KubeObject): SortedMap<KubeObject> {

@@ -51,7 +51,9 @@ function findProfileConfig(
   { configuration }: ConfiguredScheduler,
   { spec }: Pod,
 ): ProfileConfig | undefined {
-  return configuration.profiles.find((item) => getSchedulerName(item) === getSchedulerName(spec));
+  return configuration.profiles.find(
+    (config) => getSchedulerName(config) === getSchedulerName(spec),
+  );
 }
 
 /** A scheduler ignores pods whose schedulerName matches none of its profiles. */

@@ -19,7 +19,7 @@ import {
   startLeaseRelease,
 } from '../../kube/client/leaderElection';
 import { createRecorder, handleRecorderResult } from '../../kube/client/recorder';
-import { createProcess, setTimer } from '../../kube/processLifecycle';
+import { createProcess, setPodTimer } from '../../kube/processLifecycle';
 import type { Node, Pod } from '../../kube/types';
 import { applyProfileChanges } from '../profileConfig';
 import { getSchedulerName, type ProfileChanges } from '../schedulerConfig';
@@ -145,7 +145,7 @@ function shutDown(ctx: SchedulerContext): void {
   const isDone = isFirstSignal
     ? !startLeaseRelease(ctx)
     : handleClientEvent(ctx)?.results.some((response) => handleReleaseResult(ctx, response));
-  if (isDone) setTimer(ctx, 'exit', 0, { type: ctx.state.ending ?? 'STOP' });
+  if (isDone) setPodTimer(ctx, 'exit', 0, { type: ctx.state.ending ?? 'STOP' });
 }
 
 function handleApiMessage(ctx: SchedulerContext): void {
@@ -197,7 +197,7 @@ function scheduleNext(ctx: SchedulerContext): void {
   if (next === ctx.state.flushAt) return;
   updateSchedulerState(ctx, { flushAt: next });
   if (next === null) ctx.effects.push({ kind: 'cancel', key: 'flush' });
-  else setTimer(ctx, 'flush', next - ctx.now, { type: 'FLUSH' });
+  else setPodTimer(ctx, 'flush', next - ctx.now, { type: 'FLUSH' });
 }
 
 function shouldSchedulePod(ctx: SchedulerContext, { pod }: QueuedPod): boolean {

@@ -91,7 +91,7 @@ export const balancedAllocationDefinition = {
       v.pipe(
         createResourcesSchema(1),
         v.check(
-          (all) => isDistinct(all.map((fraction) => fraction.name)),
+          (all) => isDistinct(all.map((resource) => resource.name)),
           'name each resource once',
         ),
       ),

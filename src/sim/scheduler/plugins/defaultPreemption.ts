@@ -83,7 +83,7 @@ export function getIneligibilityReason({
   if (isBeforeFilter || refusal?.code === 'UnschedulableAndUnresolvable') return null;
   const pods = snapshot.nodes.get(nominated)?.pods ?? [];
   return pods.some(
-    (item) => getPodPriority(item) < getPodPriority(pod) && isTerminatingByPreemption(item),
+    (other) => getPodPriority(other) < getPodPriority(pod) && isTerminatingByPreemption(other),
   )
     ? 'not eligible due to a terminating pod on the nominated node.'
     : null;
@@ -109,7 +109,7 @@ function selectVictimsOnNode(
 ): PreemptionCandidate | NodeReasons {
   const node = info.name;
   const lowerPriority = info.pods
-    .filter((item) => getPodPriority(item) < getPodPriority(pod))
+    .filter((other) => getPodPriority(other) < getPodPriority(pod))
     .sort(
       (a, b) =>
         getPodPriority(b) - getPodPriority(a) || compareStrings(getStartTime(a), getStartTime(b)),
@@ -122,14 +122,14 @@ function selectVictimsOnNode(
   const protectedPods = new Set(
     budgets.flatMap((budget) => findBudgetViolations(budget, lowerPriority)),
   );
-  for (const item of lowerPriority.toSorted(
+  for (const other of lowerPriority.toSorted(
     (a, b) => Number(protectedPods.has(b)) - Number(protectedPods.has(a)),
   )) {
-    const withReprieved = withPod(remaining, item);
+    const withReprieved = withPod(remaining, other);
     if (filter(withReprieved) === null) remaining = withReprieved;
   }
-  const victims = lowerPriority.filter((item) => !remaining.pods.includes(item));
-  return { node, victims, violations: victims.filter((item) => protectedPods.has(item)).length };
+  const victims = lowerPriority.filter((other) => !remaining.pods.includes(other));
+  return { node, victims, violations: victims.filter((other) => protectedPods.has(other)).length };
 }
 
 /**
@@ -163,7 +163,7 @@ function compareStrings(a: string, b: string): number {
 }
 
 function sumPriorities({ victims }: PreemptionCandidate): number {
-  return victims.reduce((sum, item) => sum + getPodPriority(item) + 2 ** 31, 0);
+  return victims.reduce((sum, victim) => sum + getPodPriority(victim) + 2 ** 31, 0);
 }
 
 /**
@@ -189,9 +189,12 @@ export function pickOneNodeForPreemption(
     TIE_BREAKERS.find(([, compare]) => compare(a, b) !== 0);
   const [best, second] = allCandidates.toSorted((a, b) => findDecidingRule(a, b)?.[1](a, b) ?? 0);
   if (best === undefined) return null;
-  const getLosingRule = (item = best) =>
-    item === best ? null : (findDecidingRule(best, item)?.[0] ?? 'first');
-  const candidates = allCandidates.map((item) => ({ ...item, lostBy: getLosingRule(item) }));
+  const getLosingRule = (candidate = best) =>
+    candidate === best ? null : (findDecidingRule(best, candidate)?.[0] ?? 'first');
+  const candidates = allCandidates.map((candidate) => ({
+    ...candidate,
+    lostBy: getLosingRule(candidate),
+  }));
   return { ...best, candidates, decidedBy: getLosingRule(second) };
 }
 

@@ -97,7 +97,7 @@ export const interPodAffinity: PluginFactory<InterPodAffinityArgs> = (
     const getDomainWeight = (domain: string) => sums().get(domain)?.sum ?? 0;
     return {
       score: (_pod, node) =>
-        getNodeDomains(node).reduce((sum, item) => sum + getDomainWeight(item), 0),
+        getNodeDomains(node).reduce((sum, domain) => sum + getDomainWeight(domain), 0),
       operands: (_pod, node) =>
         getNodeDomains(node)
           .filter((domain) => sums().has(domain))
@@ -124,9 +124,9 @@ function getRequiredAntiAffinityTerms({ spec }: Pod): readonly PodAffinityTerm[]
 /** Preferred anti-affinity terms get a negative weight. */
 function getWeightedTerms({ spec: { affinity } }: Pod) {
   return [affinity?.podAffinity, affinity?.podAntiAffinity].flatMap((rules, i) =>
-    (rules?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map((item) => ({
-      term: item.podAffinityTerm,
-      weight: i === 0 ? item.weight : -item.weight,
+    (rules?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map((preference) => ({
+      term: preference.podAffinityTerm,
+      weight: i === 0 ? preference.weight : -preference.weight,
     })),
   );
 }

@@ -97,7 +97,7 @@ function restrictToNamedNodes(terms: readonly NodeSelectorTerm[]): PluginPreFilt
     const lists = matchFields.filter(isNameRequirement).map(({ values = [] }) => values);
     const [first, ...others] = lists;
     if (first === undefined) return 'pass';
-    for (const name of first) if (others.every((item) => item.includes(name))) names.add(name);
+    for (const name of first) if (others.every((list) => list.includes(name))) names.add(name);
   }
   if (terms.length === 0) return 'pass';
   return names.size === 0
@@ -129,7 +129,10 @@ function meetsTerm({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm
   const { name, labels } = node.metadata;
   return (
     matchesRequirements(matchExpressions, labels) &&
-    matchFields.every((item) => item.key === 'metadata.name' && isRequirementMet(item, name))
+    matchFields.every(
+      (fieldRequirement) =>
+        fieldRequirement.key === 'metadata.name' && isRequirementMet(fieldRequirement, name),
+    )
   );
 }
 

@@ -263,7 +263,7 @@ const shape = v.pipe(
   v.array(v.strictObject({ utilization: percentage, score: integer(0, 10) })),
   v.minLength(1, 'at least one point must be specified'),
   v.check(
-    (points) => points.every((item, i) => item.utilization > (points[i - 1]?.utilization ?? -1)),
+    (points) => points.every((point, i) => point.utilization > (points[i - 1]?.utilization ?? -1)),
     'values must be sorted in increasing order',
   ),
 );

@@ -44,7 +44,7 @@ interface Attachment {
 function mayAttachVolumes(pod: Pod): boolean {
   return (
     getPodClaims(pod).length > 0 ||
-    (pod.spec.volumes ?? []).some((item) => getMigratedAttachments(item).length > 0)
+    (pod.spec.volumes ?? []).some((volume) => getMigratedAttachments(volume).length > 0)
   );
 }
 
@@ -88,8 +88,11 @@ function checkVolumeLimits(
   const attached = node.pods.flatMap((other) => getAttachments(other, snapshot));
   const exceeded = [...getDriverLimits(csiNode)].flatMap(([driver, limit]) => {
     const count = (attachments: readonly Attachment[]) =>
-      new Set(attachments.filter((item) => item.driver === driver).map(({ handle }) => handle))
-        .size;
+      new Set(
+        attachments
+          .filter((attachment) => attachment.driver === driver)
+          .map(({ handle }) => handle),
+      ).size;
     const used = count(attached);
     const request = count([...attached, ...podAttachments]) - used;
     return request > 0 && used + request > limit

@@ -64,13 +64,14 @@ export const podTopologySpread: PluginFactory<PodTopologySpreadArgs> = (
     snapshot: Snapshot,
     action: Constraint['whenUnsatisfiable'],
   ) => {
-    const hasAction = (item: TopologySpreadConstraint) => item.whenUnsatisfiable === action;
+    const hasAction = (constraint: TopologySpreadConstraint) =>
+      constraint.whenUnsatisfiable === action;
     const podConstraints = getPodConstraints(pod);
     if (podConstraints.length > 0) return podConstraints.filter(hasAction);
     const selector = defaults.some(hasAction) ? getDefaultSelector(pod, snapshot) : [];
     return selector.length === 0
       ? []
-      : defaults.filter(hasAction).map((item) => ({ ...item, selector }));
+      : defaults.filter(hasAction).map((constraint) => ({ ...constraint, selector }));
   };
   return {
     name: 'PodTopologySpread',
@@ -92,14 +93,14 @@ export const podTopologySpread: PluginFactory<PodTopologySpreadArgs> = (
         const constraints = getConstraints(pod, snapshot, action);
         const isDefault = getPodConstraints(pod).length === 0;
         const requiredConstraints = isDefault && defaultingType === 'System' ? [] : constraints;
-        return constraints.map((item) => ({
-          ...item,
+        return constraints.map((constraint) => ({
+          ...constraint,
           isHard: action === 'DoNotSchedule',
           isDefault,
-          countsItself: constraintMatchesPod(item, pod, pod),
+          countsItself: constraintMatchesPod(constraint, pod, pod),
           countOnNode: (node: NodeInfo) =>
-            hasTopologyKeys(node, requiredConstraints) && isIncluded(pod, node, item)
-              ? countMatchingPods(node, pod, item)
+            hasTopologyKeys(node, requiredConstraints) && isIncluded(pod, node, constraint)
+              ? countMatchingPods(node, pod, constraint)
               : null,
         }));
       }),
@@ -128,10 +129,10 @@ interface Constraint extends TopologySpreadConstraint {
 }
 
 function getPodConstraints({ metadata, spec }: Pod): readonly Constraint[] {
-  return (spec.topologySpreadConstraints ?? []).map((item) => {
-    const { labelSelector } = resolveMatchLabelKeys(item, metadata.labels);
+  return (spec.topologySpreadConstraints ?? []).map((constraint) => {
+    const { labelSelector } = resolveMatchLabelKeys(constraint, metadata.labels);
     return {
-      ...item,
+      ...constraint,
       selector: labelSelector === undefined ? null : toRequirements(labelSelector),
     };
   });
@@ -349,16 +350,20 @@ function createScorer(
 }
 
 function getHardConstraints(pod: Pod): readonly Constraint[] {
-  return getPodConstraints(pod).filter((item) => item.whenUnsatisfiable === 'DoNotSchedule');
+  return getPodConstraints(pod).filter(
+    (constraint) => constraint.whenUnsatisfiable === 'DoNotSchedule',
+  );
 }
 
 function isSchedulableAfterPodChange(pod: Pod, { before, after }: ClusterEvent): boolean {
   const constraints = getHardConstraints(pod);
   // The pod was then rejected by a profile's default constraints, whose selector is not known here.
   if (constraints.length === 0) return true;
-  const isMatched = (item: Constraint, other: unknown) =>
-    other !== null && constraintMatchesPod(item, pod, other as Pod);
-  return constraints.some((item) => isMatched(item, before) !== isMatched(item, after));
+  const isMatched = (constraint: Constraint, other: unknown) =>
+    other !== null && constraintMatchesPod(constraint, pod, other as Pod);
+  return constraints.some(
+    (constraint) => isMatched(constraint, before) !== isMatched(constraint, after),
+  );
 }
 
 function isSchedulableAfterNodeChange(pod: Pod, { action, before, after }: ClusterEvent): boolean {

@@ -222,9 +222,9 @@ function getDelayedClaims(claims: readonly Claim[], snapshot: Snapshot): Delayed
     .map((claim) => {
       const allVolumes = [...snapshot.objects.persistentvolumes.values()] as Volume[];
       const volumes = allVolumes.filter(
-        (item) => getStorageClassName(item) === getStorageClassName(claim),
+        (volume) => getStorageClassName(volume) === getStorageClassName(claim),
       );
-      const fitting = volumes.filter((item) => getVolumeRejection(item, claim) === null);
+      const fitting = volumes.filter((volume) => getVolumeRejection(volume, claim) === null);
       return { claim, storageClass: findStorageClass(snapshot, claim), volumes, fitting };
     });
 }
@@ -244,8 +244,11 @@ function findPodVolumes(delayedClaims: readonly DelayedClaim[], node: Node) {
     const { claim, storageClass, fitting } = delayedClaim;
     const operands = { claim: claim.metadata.name, class: getStorageClassName(claim) };
     const selected = claim.metadata.annotations?.[SELECTED_NODE_ANNOTATION];
-    const free = selected === undefined ? fitting.filter((item) => !staticBindings.has(item)) : [];
-    const volume = findMatchingVolume(claim, free, (item) => canNodeAccessVolume(node, item));
+    const free =
+      selected === undefined ? fitting.filter((candidate) => !staticBindings.has(candidate)) : [];
+    const volume = findMatchingVolume(claim, free, (candidate) =>
+      canNodeAccessVolume(node, candidate),
+    );
     if (volume !== null) staticBindings.set(volume, claim);
     else if (selected !== undefined && selected !== node.metadata.name)
       unmet.push({ why: 'promised', ...operands, node: selected });
@@ -279,7 +282,7 @@ function canProvisionFor(storageClass: StorageClass, { metadata }: Node): boolea
  * than a bound one.
  */
 function describeNearMiss({ claim, volumes }: DelayedClaim, node: Node): ExplanationValues {
-  const reachable = volumes.filter((item) => canNodeAccessVolume(node, item));
+  const reachable = volumes.filter((candidate) => canNodeAccessVolume(node, candidate));
   const volume = reachable.find(({ spec }) => spec.claimRef === undefined) ?? reachable[0];
   const request = getRequestedBytes(claim);
   const unfit = volume && getVolumeRejection(volume, claim);
@@ -304,10 +307,10 @@ function checkBindings({
   const node = snapshot.nodes.get(name)?.node;
   if (!node) return { error: `failed to get node "${name}": node "${name}" not found` };
   if (isGone) return { error: `pod does not exist any more: pod "${pod.metadata.name}" not found` };
-  const results = written.map((item) =>
-    item.kind === 'PersistentVolume'
-      ? checkStaticBinding(item as Volume, node, snapshot)
-      : checkProvisioning(item, node, snapshot),
+  const results = written.map((object) =>
+    object.kind === 'PersistentVolume'
+      ? checkStaticBinding(object as Volume, node, snapshot)
+      : checkProvisioning(object, node, snapshot),
   );
   return results.find((result) => result !== 'done') ?? 'done';
 }

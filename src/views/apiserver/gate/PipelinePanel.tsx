@@ -73,14 +73,14 @@ const Pipeline = memo(function Pipeline({ side, isWide }: { side: BranchSide; is
   const stage =
     currentPick?.stage ?? divergence?.stage ?? (explained && pickDefaultStage(explained));
   const draft = createRequestDraft(trace, result.requestChoices);
-  const renderTrack = (item: RequestTrace) => (
+  const renderTrack = (rowTrace: RequestTrace) => (
     <StageTrack
-      trace={item}
-      isVariant={item === variant}
-      chosen={item === explained ? stage : null}
+      trace={rowTrace}
+      isVariant={rowTrace === variant}
+      chosen={rowTrace === explained ? stage : null}
       texts={texts}
       onChoose={(next) =>
-        setPickedStage({ traceKey: shownKey, stage: next, isVariant: item === variant })
+        setPickedStage({ traceKey: shownKey, stage: next, isVariant: rowTrace === variant })
       }
     />
   );

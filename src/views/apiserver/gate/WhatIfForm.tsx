@@ -77,7 +77,7 @@ export function createRequestDraft(
 ): RequestDraft {
   // A namespace that the scenario created is most likely the relevant one.
   const namespace =
-    requestChoices.namespaces.findLast((item) => item !== 'default' && !item.startsWith('kube-')) ??
+    requestChoices.namespaces.findLast((name) => name !== 'default' && !name.startsWith('kube-')) ??
     'default';
   const blank = { who: 'admin', verb: 'create', what: 'pod', name: 'test', namespace } as const;
   if (!trace?.isManual) return blank;
@@ -98,7 +98,7 @@ function getSenderKey(
   { tokens }: RequestChoices,
 ): string {
   if (impersonatedUser !== '') return `as ${impersonatedUser}`;
-  if (tokens.some((item) => item.token === token)) return `token ${token}`;
+  if (tokens.some((credential) => credential.token === token)) return `token ${token}`;
   if (token !== '') return user === '' ? 'wrong' : `as ${user}`;
   if (certificate === '') return 'nobody';
   return certificate === 'kubernetes-admin' ? 'admin' : `as ${certificate}`;
@@ -109,7 +109,9 @@ function getObjectChoice({
   detail,
 }: RequestTrace): RequestFormValues['what'] | undefined {
   if (resource !== 'pods')
-    return (['deployment', 'configmap', 'secret'] as const).find((item) => `${item}s` === resource);
+    return (['deployment', 'configmap', 'secret'] as const).find(
+      (choice) => `${choice}s` === resource,
+    );
   if (detail === 'privileged: true') return 'privileged';
   return Number(detail.replace('containerPort:', '')) > 65_535 ? 'invalid' : 'pod';
 }
@@ -184,7 +186,7 @@ export function WhatIfForm({
       {renderSelect('who', senders)}
       {renderSelect(
         'verb',
-        Object.keys(VERB_METHODS).map((item) => [item]),
+        Object.keys(VERB_METHODS).map((choice) => [choice]),
       )}
       {renderSelect('what', Object.entries(texts.objectChoices))}
       <input
@@ -198,7 +200,7 @@ export function WhatIfForm({
       />
       {renderSelect(
         'namespace',
-        namespaces.map((item) => [item, `-n ${item}`]),
+        namespaces.map((choice) => [choice, `-n ${choice}`]),
       )}
       <button type="submit" className="btn primary" disabled={!canAct}>
         {texts.send}

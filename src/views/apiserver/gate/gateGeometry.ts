@@ -82,19 +82,19 @@ const VERTICAL_OFFSETS = { stages: [17, 48, 75, 102, 133, 172], server: 150, sto
 
 /**
  * Scales the figure down if even its smallest preset does not fit, so that nothing is hidden under
- * the answers.
+ * the lesson's answer choices.
  */
 export function getGateScale(
   { width, height }: Area,
-  ever: ReadonlySet<string>,
-  show = ever,
+  allLayers: ReadonlySet<string>,
+  show = allLayers,
 ): number {
   const isNarrow = width < NARROW_WIDTH;
   const preset = isNarrow ? SIZE_PRESETS.narrow : SIZE_PRESETS.small;
   const { head, single, pipeline, pipelineWithNotes, foot } = preset;
   const requiredHeight =
     head +
-    (hasFlagLayers(ever) ? single + pipeline : pipelineWithNotes) +
+    (hasFlagLayers(allLayers) ? single + pipeline : pipelineWithNotes) +
     foot +
     12 +
     getExtraFlagHeight(show, preset);

@@ -107,7 +107,7 @@ function layoutStage(
   const notes = getStageNotes(input, figureStage);
   const middle = { x, anchor: 'middle' } as const;
   const tone = figureStage === 'mutation' ? 'detail' : 'name';
-  const tight = Math.min(1, server.width / (33 * type.name));
+  const fontScale = Math.min(1, server.width / (33 * type.name));
   const top = y - geometry.radius - type.small * 3.4;
   // The vertical layout has one slot for the term or the notes, and etcd has no other place for its
   // name.
@@ -123,7 +123,7 @@ function layoutStage(
         ...layoutTextRows(beside, right, type.small, 'detail', 14),
       ]
     : [
-        ...layoutTextRows([title], { ...middle, y: top }, type.name * tight, tone),
+        ...layoutTextRows([title], { ...middle, y: top }, type.name * fontScale, tone),
         ...layoutTextRows(
           figureStage === 'storage' ? [] : term.split(/ (?=[a-z])/),
           { ...middle, y: top + type.small * 1.5 },
@@ -134,7 +134,7 @@ function layoutStage(
         ...layoutTextRows(
           figureStage === 'storage' ? notes.flatMap((note) => note.split(/(?<=:) /)) : notes,
           { ...middle, y: y + radius * 2.5 },
-          type.note * tight,
+          type.note * fontScale,
           'detail',
         ),
       ];

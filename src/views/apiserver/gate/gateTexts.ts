@@ -68,13 +68,13 @@ export function findDivergence(
   }: { trace: RequestTrace | null; variant: RequestTrace | null; option: string },
   texts: GateTexts,
 ): { stage: TraceStage; cause: string } | null {
-  const name = FLAG_NAMES.find((item) => option.startsWith(`--${item}=`));
+  const name = FLAG_NAMES.find((flag) => option.startsWith(`--${flag}=`));
   if (trace?.response == null || variant === null || name === undefined) return null;
   const { causes } = texts;
-  const at = trace.steps.findIndex(
+  const stepIndex = trace.steps.findIndex(
     (step, i) => JSON.stringify(step) !== JSON.stringify(variant.steps[i]),
   );
-  const divergentStep = trace.steps[at];
+  const divergentStep = trace.steps[stepIndex];
   if (divergentStep === undefined) {
     const flagStep = variant.steps.find(({ stage }) => stage === (FLAG_STAGES[name] ?? 'mutation'));
     if (flagStep === undefined || flagStep.outcome === 'ahead')
@@ -88,26 +88,26 @@ export function findDivergence(
   }
   const listPlugins = ({ steps, rejectedBy, stage }: RequestTrace) =>
     [
-      ...(steps[at]?.changes ?? []).map(({ by }) => by),
+      ...(steps[stepIndex]?.changes ?? []).map(({ by }) => by),
       stage === divergentStep.stage ? rejectedBy : '',
     ].filter(Boolean);
-  const findPluginOnlyIn = (item: RequestTrace, other: RequestTrace) =>
-    listPlugins(item).find((plugin) => !listPlugins(other).includes(plugin));
-  const because = (cause: string) => ({ stage: divergentStep.stage, cause });
+  const findPluginOnlyIn = (source: RequestTrace, other: RequestTrace) =>
+    listPlugins(source).find((plugin) => !listPlugins(other).includes(plugin));
+  const withCause = (cause: string) => ({ stage: divergentStep.stage, cause });
   if (name.endsWith('-plugins')) {
     // Adding or removing a plugin can change which others run. The flag's value shows which one was
     // switched.
     const isListed = (plugin: string) => option.split(/[=,]/).includes(plugin);
     const enables = name === 'enable-admission-plugins';
-    const [gone, added] = [findPluginOnlyIn(trace, variant), findPluginOnlyIn(variant, trace)];
-    if (added && enables && isListed(added)) return because(causes.added(added));
-    if (gone && isListed(gone) !== enables) return because(causes.gone(gone));
-    if (added) return because(causes.added(added));
+    const [removed, added] = [findPluginOnlyIn(trace, variant), findPluginOnlyIn(variant, trace)];
+    if (added && enables && isListed(added)) return withCause(causes.added(added));
+    if (removed && isListed(removed) !== enables) return withCause(causes.gone(removed));
+    if (added) return withCause(causes.added(added));
   }
   if (name === 'authorization-mode' && divergentStep.stage === 'authentication')
-    return because(causes.anonymous);
+    return withCause(causes.anonymous);
   const causesByOption: Readonly<Record<string, string>> = causes.options;
-  return because(causesByOption[option] ?? texts.describeFlag(name));
+  return withCause(causesByOption[option] ?? texts.describeFlag(name));
 }
 
 const en = {

@@ -163,12 +163,12 @@ function renderManager(manager: ManagerReplicaView, lease: ReactNode, ctx: LaneR
       {disabled.length > 0 && (
         <div className="lanes-fold">
           {renderMark(`${name} off`, 'name', ...labels.off)}
-          {disabled.map((item) =>
+          {disabled.map((controller) =>
             renderMark(
-              `${name} ${item} name`,
+              `${name} ${controller} name`,
               'quiet',
-              <s>{stripControllerSuffix(item)}</s>,
-              `${item}: ${labels.off[1]}`,
+              <s>{stripControllerSuffix(controller)}</s>,
+              `${controller}: ${labels.off[1]}`,
             ),
           )}
         </div>

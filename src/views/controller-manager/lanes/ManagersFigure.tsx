@@ -21,7 +21,7 @@ export const sheets: SheetSpec = {
     ko: ['controller-manager가 없어요.', '쿠버네티스 클러스터에만 있어요.'],
   },
   panelLayers: ['process', 'second', 'lease', 'countdown', 'pods', 'turns'],
-  layout,
+  layout: layoutManagersFigure,
 };
 
 export default function ManagersFigure(props: FigureProps) {
@@ -60,7 +60,7 @@ interface LayoutContext extends SheetInput {
   readonly now: number;
 }
 
-function layout(input: SheetInput): Mark[] {
+function layoutManagersFigure(input: SheetInput): Mark[] {
   const { instant, isNarrow, lang, show } = input;
   const view = instant.objects.get('managers');
   if (view?.kind !== 'managers') return [];
@@ -102,23 +102,23 @@ function layoutManagers({ view, labels, geometry, now, show, isNarrow }: LayoutC
         y: pitch / 2 - 2.5,
         className,
       });
-    const all = view.names.filter((name) => !manager.disabled.includes(name));
-    const visibleNames = all
+    const enabledNames = view.names.filter((name) => !manager.disabled.includes(name));
+    const visibleNames = enabledNames
       .filter((name) => fitLabel(stripControllerSuffix(name), '').length > 0)
       .slice(0, maxCells - 1);
-    const rest = all.filter((name) => !visibleNames.includes(name));
+    const hiddenNames = enabledNames.filter((name) => !visibleNames.includes(name));
     const lanes = [
       ...visibleNames.map((name) => ({
         name,
         text: stripControllerSuffix(name),
         why: labels.controllerHint(name),
       })),
-      ...(rest.length > 0
+      ...(hiddenNames.length > 0
         ? [
             {
               name: 'rest',
-              text: labels.others(rest.length),
-              why: rest.map(stripControllerSuffix).join(', '),
+              text: labels.others(hiddenNames.length),
+              why: hiddenNames.map(stripControllerSuffix).join(', '),
             },
           ]
         : []),

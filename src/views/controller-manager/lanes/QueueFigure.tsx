@@ -18,7 +18,7 @@ export const sheets: SheetSpec = {
     ko: ['레플리카셋 컨트롤러가 돌지 않아요.', '큐는 리더인 controller-manager에만 있어요.'],
   },
   panelLayers: ['changes', 'queue', 'keys', 'worker', 'counts', 'server', 'ladder'],
-  layout,
+  layout: layoutQueue,
 };
 
 export default function QueueFigure(props: FigureProps) {
@@ -56,7 +56,7 @@ interface LayoutContext extends SheetInput {
   readonly geometry: typeof WIDE_GEOMETRY;
 }
 
-function layout(input: SheetInput): Mark[] {
+function layoutQueue(input: SheetInput): Mark[] {
   const { instant, isNarrow, lang } = input;
   const view = instant.objects.get('queue');
   if (view?.kind !== 'queue') return [];
@@ -242,10 +242,10 @@ function layoutChanges({
       target: { entity: `change-${id}`, label: labels.enqueuedKey(name, key) },
       texts: fitMarkText(
         (name === stripDefaultNamespace(key) ? [name, `…${name.slice(-4)}`] : [labels.pod]).flatMap(
-          (item) =>
+          (subject) =>
             replicas === null
-              ? `${item} ${labels.changeKind(isDeleted)}`
-              : labels.scaled(item, replicas),
+              ? `${subject} ${labels.changeKind(isDeleted)}`
+              : labels.scaled(subject, replicas),
         ),
         [fontSize, fontSize - 2],
         bounds.width - fontSize / 2,
@@ -307,7 +307,7 @@ function layoutKeys(ctx: LayoutContext): Mark[] {
       },
     );
   function layoutAddCount(key: string, position: number) {
-    const count = view.changes.filter((item) => item.key === key).length;
+    const count = view.changes.filter((change) => change.key === key).length;
     if (count < 2 || (isNarrow && position > 0)) return [];
     return (isNarrow ? [labels.added(count).join(' ')] : labels.added(count)).map((text, i) =>
       markText(
@@ -320,15 +320,15 @@ function layoutKeys(ctx: LayoutContext): Mark[] {
     );
   }
   return [
-    ...waiting.slice(0, MAX_SHOWN_KEYS).map((item, i) => ({
+    ...waiting.slice(0, MAX_SHOWN_KEYS).map((queuedKey, i) => ({
       ...chip,
       x: queue.x + queue.width * (0.72 - i * 0.46) - chip.width / 2,
       y: queue.y + (queue.height - chip.height) / 2,
-      key: `${item.key} ${syncs + 1 + i}`,
+      key: `${queuedKey.key} ${syncs + 1 + i}`,
       className: 'edited accent',
       layer: 'keys',
-      target: { entity: `waiting-${i}`, label: labels.waits(item) },
-      texts: [...fitKey(item.key), ...layoutAddCount(item.key, i)],
+      target: { entity: `waiting-${i}`, label: labels.waits(queuedKey) },
+      texts: [...fitKey(queuedKey.key), ...layoutAddCount(queuedKey.key, i)],
     })),
     ...working.slice(0, 1).map(({ key, pendingRequest }) => ({
       ...chip,
@@ -340,16 +340,16 @@ function layoutKeys(ctx: LayoutContext): Mark[] {
       target: { entity: 'taken', label: labels.works(key, pendingRequest) },
       texts: fitKey(key),
     })),
-    ...delayed.slice(0, 1).flatMap((item) => {
-      const rung = view.ladder.findIndex(({ failures }) => failures === item.failures);
+    ...delayed.slice(0, 1).flatMap((queuedKey) => {
+      const rung = view.ladder.findIndex(({ failures }) => failures === queuedKey.failures);
       if (rung < 0) return [];
       return {
         ...getRungArea(ctx, rung),
-        key: working.length === 0 ? `${item.key} ${syncs}` : 'delayed',
+        key: working.length === 0 ? `${queuedKey.key} ${syncs}` : 'delayed',
         className: 'card denied',
         layer: 'ladder',
-        target: { entity: 'delayed', label: labels.failed(item) },
-        texts: fitKey(item.key),
+        target: { entity: 'delayed', label: labels.failed(queuedKey) },
+        texts: fitKey(queuedKey.key),
       };
     }),
   ];

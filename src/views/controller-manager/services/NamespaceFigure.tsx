@@ -42,7 +42,7 @@ export const sheets: SheetSpec = {
     'conditions',
     'retry',
   ],
-  layout,
+  layout: layoutNamespace,
 };
 
 export default function NamespaceFigure(props: FigureProps) {
@@ -63,7 +63,7 @@ const SECOND = 1_000_000;
  * The namespace fills the canvas until its Service is gone, then shrinks to make space for the APIs
  * that the controller queries.
  */
-function layout({ instant, show, lang, isNarrow }: SheetInput): Mark[] {
+function layoutNamespace({ instant, show, lang, isNarrow }: SheetInput): Mark[] {
   const view = instant.objects.get('namespace');
   if (view?.kind !== 'namespace') return [];
   const canvas = isNarrow ? NARROW_PAPER : WIDE_PAPER;
@@ -263,11 +263,11 @@ function layoutApiQueries(
   const responses = [
     ...wellKnownApis.map(([group, holds]) => ({
       title: `${group}: ${holds}`,
-      apis: view.apis.filter((item) => item.group === group),
+      apis: view.apis.filter((api) => api.group === group),
     })),
     { title: labels.others(others.length), apis: others },
   ];
-  const [silent] = view.silent;
+  const [unresponsiveApi] = view.silent;
   const controllerArea = isNarrow
     ? area(0, frame.height + 4, frame.width, 24)
     : area(490, 85, 180, 130);
@@ -284,14 +284,14 @@ function layoutApiQueries(
       getRowArea(i),
       className,
     );
-    return [link, responseMark].map((item) => ({
-      ...item,
+    return [link, responseMark].map((mark) => ({
+      ...mark,
       timeSpan: [0.5 + 0.08 * i, 0.68 + 0.08 * i],
     }));
   }
   const marks = [
     isNarrow
-      ? line('trunk', area(6, controllerArea.y + 24, 0, 14.5 + 26 * (silent ? 4 : 3)))
+      ? line('trunk', area(6, controllerArea.y + 24, 0, 14.5 + 26 * (unresponsiveApi ? 4 : 3)))
       : connectAreas('tends', { ...controllerArea, x: frame.width, width: 0 }, controllerArea),
     createTextBox(
       'controller',
@@ -309,7 +309,7 @@ function layoutApiQueries(
           ],
     ),
     ...responses.flatMap(({ title, apis }, i) => {
-      const remaining = apis.reduce((sum, item) => sum + item.left, 0);
+      const remaining = apis.reduce((sum, api) => sum + api.left, 0);
       const explanation = labels.answered(apis.map(({ group }) => group).join(', '), remaining);
       return layoutQuery(
         i,
@@ -323,18 +323,22 @@ function layoutApiQueries(
       );
     }),
   ];
-  if (silent === undefined) return marks;
+  if (unresponsiveApi === undefined) return marks;
   const at = getRowArea(responses.length);
   marks.push(
     ...layoutQuery(
       responses.length,
-      createTextBox('silent', 'vacant denied', at, `APIService ${silent.name}, ${silent.message}`, [
-        [silent.group, small + 1, 'mono strong', labels.noResponse, 'strong no'],
-      ]),
+      createTextBox(
+        'silent',
+        'vacant denied',
+        at,
+        `APIService ${unresponsiveApi.name}, ${unresponsiveApi.message}`,
+        [[unresponsiveApi.group, small + 1, 'mono strong', labels.noResponse, 'strong no']],
+      ),
       'waiting',
     ),
   );
-  const { service } = silent;
+  const { service } = unresponsiveApi;
   if (service === null) return marks;
   const stem = area(at.x + at.width / 2, at.y + at.height, 0, isNarrow ? 10 : 22);
   const title = `${labels.service} ${service.name}`;

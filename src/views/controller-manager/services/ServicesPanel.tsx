@@ -20,19 +20,19 @@ const HEADER_AND_FOOTER_HEIGHT = 128;
 export default function ServicesPanel({ instant, size, side, variant }: PanelProps) {
   const { store, session } = useOrrery();
   const labels = texts[useOrreryState(({ view }) => view.lang)];
-  const selected = useOrreryState(({ selection }) =>
+  const selectedId = useOrreryState(({ selection }) =>
     selection?.kind === 'entity' ? selection.id : '',
   );
   const [id, setId] = useState('');
   const [targetId, setTargetId] = useState('');
-  const [clicked, setClicked] = useState<string | null>(null);
+  const [clickedId, setClickedId] = useState<string | null>(null);
   useEffect(() => {
-    if (selected.startsWith('service/')) setId(selected);
-  }, [selected]);
+    if (selectedId.startsWith('service/')) setId(selectedId);
+  }, [selectedId]);
   const result = usePanelQuery('services', { id }, side);
   if (result === undefined) return <div data-busy />;
   const { service, choices, exposable } = result;
-  const target = exposable.find((item) => item.id === targetId) ?? exposable[0];
+  const target = exposable.find((workload) => workload.id === targetId) ?? exposable[0];
   const width = Math.min(1_200, size.width - (variant === 'article' ? 0 : 12));
   const columnWidth = width / (service?.balancer ? 4 : 3);
   const isNarrow = columnWidth < 160;
@@ -46,11 +46,11 @@ export default function ServicesPanel({ instant, size, side, variant }: PanelPro
   const style = { labels, type, small, isNarrow };
   const marks = highlightMarks(
     service ? layoutService(service, bounds, style) : layoutServicePlaceholders(bounds, style),
-    clicked,
+    clickedId,
   );
   const height = Math.max(0, ...marks.map((mark) => mark.y + mark.height)) + 4;
   function handleSelect(entity: string | null): void {
-    setClicked(entity);
+    setClickedId(entity);
     const object = entity === 'balancer' ? service?.id : entity;
     if (object && instant.objects.get(object)) select(store, { kind: 'entity', id: object });
   }
@@ -92,7 +92,7 @@ export default function ServicesPanel({ instant, size, side, variant }: PanelPro
           onSelect={handleSelect}
         />
         <p aria-live="polite">
-          {marks.find(({ target }) => target?.entity === clicked)?.target?.label}
+          {marks.find(({ target }) => target?.entity === clickedId)?.target?.label}
         </p>
       </div>
       {side === 'own' && (
@@ -102,7 +102,7 @@ export default function ServicesPanel({ instant, size, side, variant }: PanelPro
               <ObjectSelect
                 label={labels.target}
                 value={target.id}
-                ids={exposable.map((item) => item.id)}
+                ids={exposable.map((workload) => workload.id)}
                 onChange={setTargetId}
               />
               {[labels.expose, labels.exposeAsLoadBalancer].map((buttonLabel, i) => (

@@ -284,7 +284,7 @@ function buildServiceLines(
         ['', small / 2, ''],
         [labels.selector, small, 'quiet'],
         ...selectorTerms.map(
-          (item): TextBoxLine => [item, item.length > 14 ? small : type, 'mono own'],
+          (term): TextBoxLine => [term, term.length > 14 ? small : type, 'mono own'],
         ),
       ];
 }
@@ -308,7 +308,7 @@ function buildBalancerLines(
     [labels.balancer, type, 'strong'],
     [address || '<pending>', type, address ? 'mono own' : 'mono'],
     ...(lines.length > maxLines ? [...lines.slice(0, maxLines - 1), '…'] : lines).map(
-      (item): TextBoxLine => [item, small, warning ? 'no' : 'quiet'],
+      (textLine): TextBoxLine => [textLine, small, warning ? 'no' : 'quiet'],
     ),
   ];
 }

@@ -44,7 +44,7 @@ export default function BoardPanel({ instant, size, variant, side, isHalf }: Pan
   const [search, setSearch] = useState('');
   const board = usePanelQuery('schedulingBoard', { pod: chosenPod, search }, side);
   const requestedTab = useOrreryState(
-    ({ view }) => TABS.find((item) => item === view.tab) ?? 'matrix',
+    ({ view }) => TABS.find((name) => name === view.tab) ?? 'matrix',
   );
   // Only the active branch can be reconfigured.
   const tab = requestedTab === 'scoring' && side === 'other' ? 'matrix' : requestedTab;
@@ -127,7 +127,7 @@ interface PodBoardProps {
 const PodBoard = memo(function PodBoard(props: PodBoardProps) {
   const { board, pod, tab, isHalf, side, lang, onChoose } = props;
   const { session } = useOrrery();
-  const other = useOtherBranch(side);
+  const otherBranch = useOtherBranch(side);
   const labels = boardTexts[lang];
   // Unless an earlier attempt is pinned, the board follows each new one.
   const [pinnedEvent, setPinnedEvent] = useState<number>();
@@ -138,7 +138,7 @@ const PodBoard = memo(function PodBoard(props: PodBoardProps) {
   const tabProps = { pod: getObjectKey(pod), side, lang };
 
   async function goTo({ event }: AttemptRef): Promise<void> {
-    if (other !== undefined) await session.switchBranch(other.name);
+    if (otherBranch !== undefined) await session.switchBranch(otherBranch.name);
     onChoose(getObjectKey(pod));
     setPinnedEvent(undefined);
     session.step({ step: event + 1 });
@@ -212,20 +212,25 @@ const Tabs = memo(function Tabs({
 }: Pick<PodBoardProps, 'tab' | 'isHalf' | 'lang'>) {
   const { store } = useOrrery();
   const labels = boardTexts[lang];
-  const show = (item: string) => changeView(store, { tab: item === TABS[0] ? '' : item });
+  const selectTab = (name: string) => changeView(store, { tab: name === TABS[0] ? '' : name });
   return isHalf ? (
-    <select aria-label={labels.view} value={tab} onChange={({ target }) => show(target.value)}>
-      {TABS.map((item) => (
-        <option key={item} value={item}>
-          {labels.tabs[item]}
+    <select aria-label={labels.view} value={tab} onChange={({ target }) => selectTab(target.value)}>
+      {TABS.map((name) => (
+        <option key={name} value={name}>
+          {labels.tabs[name]}
         </option>
       ))}
     </select>
   ) : (
     <span className="board-tabs">
-      {TABS.map((item) => (
-        <button key={item} type="button" aria-pressed={item === tab} onClick={() => show(item)}>
-          {labels.tabs[item]}
+      {TABS.map((name) => (
+        <button
+          key={name}
+          type="button"
+          aria-pressed={name === tab}
+          onClick={() => selectTab(name)}
+        >
+          {labels.tabs[name]}
         </button>
       ))}
     </span>
@@ -321,7 +326,7 @@ const MatrixTab = memo(function MatrixTab({
     event !== undefined,
   );
   const messageParts = useMemo(() => unpackMessageParts(matrix?.wording ?? []), [matrix]);
-  const link = useMessageHighlight(messageParts);
+  const highlight = useMessageHighlight(messageParts);
   const [outlined, setOutlined] = useState('');
   const { store } = useOrrery();
   // Selecting the node makes the toolbar show its actions.
@@ -358,15 +363,15 @@ const MatrixTab = memo(function MatrixTab({
         {matrix.tied.length > 1 && labels.tiedNodes(matrix.tied.length)}{' '}
         {changes !== null && labels.changesSince(changes)}
       </p>
-      {messageParts.length > 0 && <FailedMessage wording={messageParts} link={link} />}
+      {messageParts.length > 0 && <FailedMessage wording={messageParts} highlight={highlight} />}
       <ScoringError error={matrix.error} />
       {preemption !== null && (
         <p className="board-note" data-victims>
           {labels.preempts(preemption.node, matrix.pod.spec.priority ?? 0)}{' '}
           {preemption.victims
             .map(
-              (item) =>
-                `${formatPodName(getObjectKey(item))} (${labels.priority(item.spec.priority ?? 0)})`,
+              (victim) =>
+                `${formatPodName(getObjectKey(victim))} (${labels.priority(victim.spec.priority ?? 0)})`,
             )
             .join(', ')}
         </p>
@@ -376,7 +381,7 @@ const MatrixTab = memo(function MatrixTab({
       ) : (
         <Matrix
           review={matrix}
-          link={link}
+          highlight={highlight}
           lang={lang}
           height={height}
           outlined={outlined}
@@ -406,10 +411,10 @@ function ScoringTab({ name, ...tabProps }: TabProps & { readonly name: string })
   // Serialized to a string, because the scheduler's view is a new object in every frame.
   const serializedForm = useOrreryState(({ instant }) => {
     const profiles = [...instant.objects.values()]
-      .filter((item) => item.kind === 'scheduler')
+      .filter((view) => view.kind === 'scheduler')
       .sort((a, b) => Number(b.isLeading) - Number(a.isLeading))
-      .flatMap((item) =>
-        item.configuration.profiles.map((profile) => ({ target: item.name, profile })),
+      .flatMap((view) =>
+        view.configuration.profiles.map((profile) => ({ target: view.name, profile })),
       );
     return JSON.stringify(
       profiles.find(({ profile }) => getSchedulerName(profile) === name) ?? profiles[0] ?? null,
@@ -443,7 +448,7 @@ function TrialPreview({
     side,
     event !== undefined,
   );
-  const link = useMessageHighlight(
+  const highlight = useMessageHighlight(
     useMemo(() => unpackMessageParts(matrix?.wording ?? []), [matrix]),
   );
   if (!matrix?.order.length) return <EmptyResult result={matrix} lang={lang} />;
@@ -453,7 +458,7 @@ function TrialPreview({
         <b>{labels.trial(labels.choice(matrix.tied))}</b>
       </p>
       <ScoringError error={matrix.error} />
-      <Matrix review={matrix} link={link} lang={lang} isBrief />
+      <Matrix review={matrix} highlight={highlight} lang={lang} isBrief />
     </div>
   );
 }
@@ -477,7 +482,7 @@ const TopologyTab = memo(function TopologyTab({ pod, side, lang }: TabProps) {
   const toggle = useCallback(
     (path: string) =>
       setToggled((old) =>
-        old.includes(path) ? old.filter((item) => item !== path) : [...old, path],
+        old.includes(path) ? old.filter((other) => other !== path) : [...old, path],
       ),
     [],
   );

@@ -14,8 +14,8 @@ export interface MessageHighlight {
   readonly pressed: MessageFragment | null;
   /** The hovered node, or else the picked one, or ''. */
   readonly node: string;
-  readonly picked: string;
-  hoverFragment(at: MessageFragment | null): void;
+  readonly pickedNode: string;
+  hoverFragment(fragment: MessageFragment | null): void;
   press(fragment: MessageFragment | null): void;
   hoverNode(name: string): void;
   pick(name: string): void;
@@ -36,7 +36,7 @@ export function useMessageHighlight(parts: MessageParts): MessageHighlight {
       highlighted,
       pressed,
       node: hovered || picked,
-      picked,
+      pickedNode: picked,
       hoverFragment,
       press,
       hoverNode,
@@ -69,31 +69,31 @@ export function getFragmentLetter(index: number): string {
 /** Renders the `FailedScheduling` text exactly, so copying it yields nothing extra. */
 export function FailedMessage({
   wording: parts,
-  link,
+  highlight,
 }: {
   wording: MessageParts;
-  link: MessageHighlight;
+  highlight: MessageHighlight;
 }) {
   const fragments = getFragments(parts);
   return (
     <p className="failed-message mono" lang="en">
       {parts.map((part) => {
         if (typeof part === 'string') return part;
-        const toggle = () => link.press(link.pressed === part ? null : part);
+        const toggle = () => highlight.press(highlight.pressed === part ? null : part);
         return (
           // biome-ignore lint/a11y/useSemanticElements: a button does not break across lines with its sentence
           <span
             key={`${part.of} ${part.reason}`}
             role="button"
             tabIndex={0}
-            aria-pressed={link.pressed === part}
+            aria-pressed={highlight.pressed === part}
             data-fragment={part.of}
             data-letter={
               part.of === 'filter' ? getFragmentLetter(fragments.indexOf(part)) : undefined
             }
             data-lit={
-              link.highlighted === part ||
-              (link.highlighted === null && fragmentCountsNode(part, link.node))
+              highlight.highlighted === part ||
+              (highlight.highlighted === null && fragmentCountsNode(part, highlight.node))
             }
             onClick={toggle}
             onKeyDown={(event) => {
@@ -101,10 +101,10 @@ export function FailedMessage({
               event.preventDefault();
               toggle();
             }}
-            onPointerEnter={() => link.hoverFragment(part)}
-            onPointerLeave={() => link.hoverFragment(null)}
-            onFocus={() => link.hoverFragment(part)}
-            onBlur={() => link.hoverFragment(null)}
+            onPointerEnter={() => highlight.hoverFragment(part)}
+            onPointerLeave={() => highlight.hoverFragment(null)}
+            onFocus={() => highlight.hoverFragment(part)}
+            onBlur={() => highlight.hoverFragment(null)}
           >
             {part.text}
           </span>

@@ -38,7 +38,7 @@ interface MatrixProps {
    * The result of `useMessageHighlight` for the review's message, shared with the message
    * component.
    */
-  readonly link: MessageHighlight;
+  readonly highlight: MessageHighlight;
   readonly lang: Lang;
   /** Height available for rows, in pixels. Further rows scroll. */
   readonly height?: number;
@@ -58,7 +58,7 @@ const VERDICTS = ['passed', 'refused', 'wouldRefuse', 'notRun', 'skipped', 'unas
  */
 export const Matrix = memo(function Matrix({
   review,
-  link,
+  highlight,
   lang,
   height = 420,
   outlined = '',
@@ -75,7 +75,7 @@ export const Matrix = memo(function Matrix({
   const ranks = useMemo(() => new Uint32Array(count).map((_, i) => i), [count]);
   // With very many nodes, show only those that the pressed fragment counts, which would otherwise
   // be off screen.
-  const fragmentFilter = count > MAX_UNVIRTUALIZED_ROWS ? link.pressed : null;
+  const fragmentFilter = count > MAX_UNVIRTUALIZED_ROWS ? highlight.pressed : null;
   const rowIndexes = useMemo(() => {
     const ordered = isRanked ? ranks : matrix.order;
     return fragmentFilter === null
@@ -92,17 +92,21 @@ export const Matrix = memo(function Matrix({
   const uniformNote = formatUniformPoints(best, uniformPlugins, lang);
   // Rounded up, so that one more point for the best node does not rescale every bar.
   const span = Math.ceil(getDecidingPoints(best, uniformPlugins) / 50) * 50;
-  const active =
-    link.picked === '' ? -1 : rowIndexes.indexOf(unpackNames(matrix).indexOf(link.picked));
+  const activeRow =
+    highlight.pickedNode === ''
+      ? -1
+      : rowIndexes.indexOf(unpackNames(matrix).indexOf(highlight.pickedNode));
   const column = Math.min(requestedColumn, filters.length + 1);
-  const explanationRef = useScrollIntoView(active < 0 ? '' : `${link.picked} ${column}`);
+  const explanationRef = useScrollIntoView(
+    activeRow < 0 ? '' : `${highlight.pickedNode} ${column}`,
+  );
   const hasZones = matrix.hasZones && width >= 58 * em;
   const nameChars =
     Math.min(isNarrow ? 14 : 26, Math.max(8, matrix.maxNameLength)) + (hasZones ? 11 : 0);
 
   function buildRow(index: number): GridRow {
     const row = getRowAt(index) as MatrixRow; // the grid requests only valid rows
-    const isHighlighted = fragmentCountsNode(link.highlighted, row.name);
+    const isHighlighted = fragmentCountsNode(highlight.highlighted, row.name);
     const verdicts = filters.map(({ plugin, index }): GridCell => {
       const verdict = getFilterVerdict(matrix, row, index);
       return {
@@ -184,7 +188,7 @@ export const Matrix = memo(function Matrix({
     },
   ];
   const widths = filters.map(({ isSkipped }) => (isSkipped ? '1.5em' : 'minmax(1.5em, 2.25em)'));
-  const picked = getRowAt(active);
+  const pickedRow = getRowAt(activeRow);
   const isInLegend = (verdict: FilterVerdict) =>
     verdict === 'unasked' ? matrix.asked < count : verdict !== 'skipped' || hasSkipped;
   return (
@@ -200,20 +204,20 @@ export const Matrix = memo(function Matrix({
         getRow={buildRow}
         rowHeight={isNarrow && !isBrief ? 4 * em : pitch}
         height={height}
-        cursor={active < 0 ? null : { row: active, column }}
+        cursor={activeRow < 0 ? null : { row: activeRow, column }}
         onCursor={(cursor) => {
-          link.pick(getNameAt(cursor?.row ?? null));
-          link.hoverNode('');
-          if (fragmentFilter === null) link.press(null);
+          highlight.pick(getNameAt(cursor?.row ?? null));
+          highlight.hoverNode('');
+          if (fragmentFilter === null) highlight.press(null);
           setColumn(cursor?.column ?? 0);
         }}
         onPress={(at) => at.column === 0 && onNode?.(getNameAt(at.row))}
-        onHover={(row) => link.hoverNode(getNameAt(row))}
+        onHover={(row) => highlight.hoverNode(getNameAt(row))}
         reveal={
-          link.highlighted === null
+          highlight.highlighted === null
             ? -1
             : rowIndexes.findIndex((i) =>
-                fragmentCountsNode(link.highlighted, unpackNames(matrix)[i] ?? ''),
+                fragmentCountsNode(highlight.highlighted, unpackNames(matrix)[i] ?? ''),
               )
         }
       />
@@ -238,7 +242,7 @@ export const Matrix = memo(function Matrix({
           </span>
         )}
         {fragmentFilter !== null && (
-          <button type="button" className="link" onClick={() => link.press(null)}>
+          <button type="button" className="link" onClick={() => highlight.press(null)}>
             {labels.showAll(rowIndexes.length, count)}
           </button>
         )}
@@ -247,12 +251,12 @@ export const Matrix = memo(function Matrix({
         </button>
       </div>
       <div ref={explanationRef} className="ng-why" aria-live="polite">
-        {picked === undefined ? (
+        {pickedRow === undefined ? (
           <p className="hint-text">{labels.hint}</p>
         ) : (
           <CellExplanation
             matrix={matrix}
-            row={picked}
+            row={pickedRow}
             index={filters[column - 1]?.index ?? null}
             lang={lang}
           />
@@ -320,7 +324,7 @@ function UnscoredOutcome({ matrix, row, lang }: RowProps) {
   );
 }
 
-/** `at` is the index of the filter to explain, or null for the node as a whole. */
+/** `index` is the index of the filter to explain, or null for the node as a whole. */
 function CellExplanation({
   matrix,
   row,
@@ -338,7 +342,7 @@ function CellExplanation({
       </p>
     );
   const refusals = withoutCordonTaint(row.refusals).map(
-    (item) => `${describeRefusal(item, lang)} (${item.plugin}).`,
+    (refusal) => `${describeRefusal(refusal, lang)} (${refusal.plugin}).`,
   );
   const sentences = [
     ...(refusals.length > 0 ? refusals : [labels.feasible]),
@@ -357,10 +361,12 @@ function CellExplanation({
   );
 }
 
-export function describeCell({ matrix, row, lang }: RowProps, at: number): string {
+export function describeCell({ matrix, row, lang }: RowProps, filterIndex: number): string {
   const labels = matrixTexts[lang];
-  const plugin = matrix.filters[at]?.plugin ?? '';
-  const refusal = [...row.refusals, matrix.refused].find((item) => item?.plugin === plugin);
+  const plugin = matrix.filters[filterIndex]?.plugin ?? '';
+  const refusal = [...row.refusals, matrix.refused].find(
+    (candidate) => candidate?.plugin === plugin,
+  );
   const rejectionText = refusal ? `${describeRefusal(refusal, lang)}.` : '';
   const notRunReason = row.wasAsked
     ? labels.stopped(row.refusals[0]?.plugin ?? '')
@@ -391,7 +397,7 @@ export function describeCell({ matrix, row, lang }: RowProps, at: number): strin
   const changeNote = row.changed.includes(plugin)
     ? [refusal ? labels.passedBefore : labels.refusedBefore]
     : [];
-  return [...sentences[getFilterVerdict(matrix, row, at)], ...changeNote].join(' ');
+  return [...sentences[getFilterVerdict(matrix, row, filterIndex)], ...changeNote].join(' ');
 }
 
 function describeWhyNotEvaluated(

@@ -45,7 +45,7 @@ interface GridProps {
   /** The grid has few rows, but they summarize very many nodes. */
   readonly isDense?: boolean;
   readonly getRow: (row: number) => GridRow;
-  /** Height of one row, followed by the visible height of the grid, in pixels. */
+  /** Height of one row, in pixels. `height` is the visible height of the grid. */
   readonly rowHeight: number;
   readonly height: number;
   readonly cursor: GridCursor | null;
@@ -72,7 +72,7 @@ export function NodeGrid(props: GridProps) {
     count <= MAX_UNSCROLLED_NODES ? count : 1,
     Math.floor(props.height / rowHeight),
   );
-  const virtual = useVirtualizer({
+  const virtualizer = useVirtualizer({
     count,
     enabled: isLong,
     getScrollElement: () => body.current,
@@ -80,20 +80,20 @@ export function NodeGrid(props: GridProps) {
     overscan: 1,
   });
   // biome-ignore lint/correctness/useExhaustiveDependencies: the virtualizer caches sizes, so it must remeasure when the pitch changes
-  useEffect(() => virtual.measure(), [virtual, rowHeight]);
-  const active = cursor?.row ?? -1;
+  useEffect(() => virtualizer.measure(), [virtualizer, rowHeight]);
+  const activeRow = cursor?.row ?? -1;
   useEffect(
-    () => scrollRowIntoView(body.current, active, rowHeight, page),
-    [active, rowHeight, page],
+    () => scrollRowIntoView(body.current, activeRow, rowHeight, page),
+    [activeRow, rowHeight, page],
   );
   useEffect(
     () => scrollRowIntoView(body.current, reveal, rowHeight, page),
     [reveal, rowHeight, page],
   );
   const inView = isLong
-    ? virtual.getVirtualItems().map(({ index }) => index)
+    ? virtualizer.getVirtualItems().map(({ index }) => index)
     : Array.from({ length: count }, (_, i) => i);
-  const rows = active < 0 || inView.includes(active) ? inView : [...inView, active];
+  const rows = activeRow < 0 || inView.includes(activeRow) ? inView : [...inView, activeRow];
   const renderedRows = useIncrementalRows(
     isLong || props.isDense ? props.source : null,
     rows,
@@ -109,7 +109,7 @@ export function NodeGrid(props: GridProps) {
           {...rowAttributes}
         >
           {[...cells.entries()].map(([column, cell]) => {
-            const isActive = row === active && column === cursor?.column;
+            const isActive = row === activeRow && column === cursor?.column;
             const activeAttributes = isActive && {
               id: `${id}${row}-${column}`,
               'aria-selected': true,

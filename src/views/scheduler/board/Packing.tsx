@@ -62,12 +62,12 @@ export const Packing = memo(function Packing({
   );
   const list = useRef<HTMLDivElement>(null);
   const handle = useRef<HTMLButtonElement>(null);
-  const [picked, pick] = useState('');
-  const [scrolled, setScrolled] = useState(0);
+  const [pickedNode, pick] = useState('');
+  const [scrolledRows, setScrolledRows] = useState(0);
   const count = packing.boxes.ends.length;
   const { columns, isDense } = layout;
   const height = count <= MAX_UNSCROLLED_NODES ? layout.rows * layout.height : maxHeight;
-  const first = isDense ? Math.min(scrolled, layout.rows - 1) : 0;
+  const first = isDense ? Math.min(scrolledRows, layout.rows - 1) : 0;
   const rows = isDense
     ? Math.min(layout.rows - first, Math.ceil(height / layout.height) + 1)
     : layout.rows;
@@ -79,7 +79,7 @@ export const Packing = memo(function Packing({
       }),
     [packing, layout, first, rows],
   );
-  const active = picked === '' ? -1 : unpackNames(packing).indexOf(picked);
+  const activeIndex = pickedNode === '' ? -1 : unpackNames(packing).indexOf(pickedNode);
 
   function pickAt({ x, y }: Point): void {
     if (x < 0 || x >= columns * layout.width || y < 0 || y > height) return;
@@ -97,7 +97,9 @@ export const Packing = memo(function Packing({
 
   function onKeyDown(event: KeyboardEvent): void {
     const from =
-      active < 0 ? null : { row: Math.floor(active / columns), column: active % columns };
+      activeIndex < 0
+        ? null
+        : { row: Math.floor(activeIndex / columns), column: activeIndex % columns };
     const page = Math.max(1, Math.floor(height / layout.height));
     const to = moveCursor(event, from, { rows: layout.rows, columns, page });
     if (to === null && (event.key !== 'Escape' || from === null)) return;
@@ -116,11 +118,11 @@ export const Packing = memo(function Packing({
       : refusal
         ? describeRefusal(refusal, lang)
         : labels.fits;
-  const box = getPackedItem(packing.boxes, active);
+  const box = getPackedItem(packing.boxes, activeIndex);
   const size = { width: columns * layout.width, height: rows * layout.height };
   // For a canvas, the accessible list has only the picked node and its neighbors, and reports the
   // total count.
-  const accessibleIndexes = isDense ? range(active - 2, active + 3) : range(0, count);
+  const accessibleIndexes = isDense ? range(activeIndex - 2, activeIndex + 3) : range(0, count);
   return (
     <div className="verdicts">
       {ruler}
@@ -149,12 +151,12 @@ export const Packing = memo(function Packing({
           role="listbox"
           tabIndex={0}
           aria-label={labels.whyNotHere}
-          aria-activedescendant={active < 0 ? undefined : `${id}${active}`}
+          aria-activedescendant={activeIndex < 0 ? undefined : `${id}${activeIndex}`}
           style={{ maxHeight: height }}
           onKeyDown={onKeyDown}
           onClick={(event) => pickAt(getPointerPosition(event.currentTarget, event))}
           onScroll={({ currentTarget }) =>
-            setScrolled(Math.floor(currentTarget.scrollTop / layout.height))
+            setScrolledRows(Math.floor(currentTarget.scrollTop / layout.height))
           }
         >
           <div aria-hidden="true" style={{ height: layout.rows * layout.height }}>
@@ -165,25 +167,25 @@ export const Packing = memo(function Packing({
             )}
           </div>
           {accessibleIndexes.map((i) => {
-            const item = getPackedItem(packing.boxes, i);
+            const nodeBox = getPackedItem(packing.boxes, i);
             return (
-              item && (
+              nodeBox && (
                 // biome-ignore lint/a11y/useFocusableInteractive: the list keeps the focus and names its active node
                 <div
-                  key={item.name}
+                  key={nodeBox.name}
                   id={`${id}${i}`}
                   role="option"
-                  aria-selected={i === active}
+                  aria-selected={i === activeIndex}
                   aria-posinset={i + 1}
                   aria-setsize={count}
-                  aria-label={`${item.name}: ${describeBox(item)}`}
-                  data-node={item.name}
+                  aria-label={`${nodeBox.name}: ${describeBox(nodeBox)}`}
+                  data-node={nodeBox.name}
                   style={getNodeCell(layout, i)}
                 >
                   {!isDense && (
                     <>
-                      <span className="mono">{item.name}</span>
-                      <small>{describeBox(item)}</small>
+                      <span className="mono">{nodeBox.name}</span>
+                      <small>{describeBox(nodeBox)}</small>
                     </>
                   )}
                 </div>
@@ -215,7 +217,9 @@ function NodeAnswer({
 }: Pick<PackingProps, 'packing' | 'lang'> & { readonly box: NodeBox }) {
   const labels = boardTexts[lang];
   const isCurrentNode = box.name === packing.currentNode;
-  const reasons = box.refusals.map((item) => `${describeRefusal(item, lang)} (${item.plugin}).`);
+  const reasons = box.refusals.map(
+    (refusal) => `${describeRefusal(refusal, lang)} (${refusal.plugin}).`,
+  );
   const head = isCurrentNode
     ? labels.runsOn
     : reasons.length > 0
@@ -294,7 +298,7 @@ function useTileDrag(
       select(container).call(tileDrag),
     ];
     return () => {
-      for (const item of selections) item.on('.drag', null);
+      for (const selection of selections) selection.on('.drag', null);
     };
   }, [list, handle]);
   return dragPosition;
@@ -320,9 +324,9 @@ function CanvasMarks({ marks, width, height, top }: MarksProps & { readonly top:
     const paint = () => canvas.current && paintPackingCanvas(canvas.current, marks, top);
     paint();
     // A canvas must be repainted when the theme changes.
-    const themes = new MutationObserver(paint);
-    themes.observe(document.documentElement, { attributeFilter: ['data-theme'] });
-    return () => themes.disconnect();
+    const themeObserver = new MutationObserver(paint);
+    themeObserver.observe(document.documentElement, { attributeFilter: ['data-theme'] });
+    return () => themeObserver.disconnect();
   }, [marks, top]);
   const ratio = window.devicePixelRatio;
   return (

@@ -123,7 +123,7 @@ const OPERATOR_SYMBOLS: Readonly<Record<string, string>> = {
 };
 
 function formatRequirements(requirements: readonly Requirement[]): string {
-  const print = ({ key, operator, values = [] }: Requirement) =>
+  const formatRequirement = ({ key, operator, values = [] }: Requirement) =>
     `${operator === 'DoesNotExist' ? '!' : ''}${shortenLabelKey(key)}${OPERATOR_SYMBOLS[operator] ?? ''}${values.join('|')}`;
-  return requirements.map(print).join(', ');
+  return requirements.map(formatRequirement).join(', ');
 }

@@ -51,18 +51,18 @@ export const Profiles = memo(function Profiles({ profiles, lang, height, onSides
 
   function buildRow(index: number): GridRow {
     const { name = '', sides: results = [] } = getPackedItem(rows, index) ?? {};
-    const cells = results.map((item, i): GridCell => {
+    const cells = results.map((result, i): GridCell => {
       const tied = sides[i]?.tied ?? [];
       const isBest = tied.includes(name);
       return {
         className: 'ng-result',
         'data-chosen': isBest,
         children:
-          item.score === null ? (
-            <span className="ng-reason">{describeUnscored(item, i)}</span>
+          result.score === null ? (
+            <span className="ng-reason">{describeUnscored(result, i)}</span>
           ) : (
             <ScoreBar
-              score={item.score}
+              score={result.score}
               uniformPlugins={sides[i]?.uniformPlugins ?? []}
               best={best}
               tie={isBest && tied.length > 1 ? labels.tie : ''}
@@ -77,7 +77,7 @@ export const Profiles = memo(function Profiles({ profiles, lang, height, onSides
   }
 
   const explanationRef = useScrollIntoView(String(cursor?.row ?? ''));
-  const picked = getPackedItem(rows, cursor?.row ?? -1);
+  const pickedRow = getPackedItem(rows, cursor?.row ?? -1);
   return (
     <div className="verdicts" data-narrow={isNarrow}>
       {ruler}
@@ -117,7 +117,7 @@ export const Profiles = memo(function Profiles({ profiles, lang, height, onSides
         getRow={buildRow}
         rowHeight={pitch}
         height={height}
-        cursor={picked === undefined ? null : cursor}
+        cursor={pickedRow === undefined ? null : cursor}
         onCursor={setCursor}
       />
       <ScoreLegend
@@ -127,11 +127,11 @@ export const Profiles = memo(function Profiles({ profiles, lang, height, onSides
         )}
       />
       <div ref={explanationRef} className="ng-why board-tables" aria-live="polite">
-        {picked === undefined && <p className="hint-text">{labels.hint}</p>}
-        {[...(picked?.sides ?? []).entries()].map(([i, item]) => (
+        {pickedRow === undefined && <p className="hint-text">{labels.hint}</p>}
+        {[...(pickedRow?.sides ?? []).entries()].map(([i, item]) => (
           <div key={i}>
             <b>
-              {picked?.name}: {sides[i]?.name}
+              {pickedRow?.name}: {sides[i]?.name}
             </b>
             {item.score === null ? (
               <p>{describeUnscored(item, i)}</p>

@@ -95,7 +95,7 @@ export const Topology = memo(function Topology({
   }
 
   const explanationRef = useScrollIntoView(String(cursor?.row ?? ''));
-  const picked = getPackedItem(topology.branches, cursor?.row ?? -1);
+  const pickedBranch = getPackedItem(topology.branches, cursor?.row ?? -1);
   const heads = [
     labels.domain,
     constraint ? labels.counted : labels.allPods,
@@ -141,7 +141,7 @@ export const Topology = memo(function Topology({
         getRow={buildRow}
         rowHeight={pitch}
         height={height}
-        cursor={picked === undefined ? null : cursor}
+        cursor={pickedBranch === undefined ? null : cursor}
         onCursor={setCursor}
         onPress={({ row, column }) => {
           const branch = getPackedItem(topology.branches, row);
@@ -149,11 +149,15 @@ export const Topology = memo(function Topology({
         }}
       />
       <p ref={explanationRef} className="ng-why" aria-live="polite">
-        {picked && (
+        {pickedBranch && (
           <>
-            <b>{formatBranchName(picked)}:</b> {describeBranch(picked)}.{' '}
-            {picked.skew !== null &&
-              labels.skewSum(picked.skew + topology.minCount, topology.minCount, picked.skew)}
+            <b>{formatBranchName(pickedBranch)}:</b> {describeBranch(pickedBranch)}.{' '}
+            {pickedBranch.skew !== null &&
+              labels.skewSum(
+                pickedBranch.skew + topology.minCount,
+                topology.minCount,
+                pickedBranch.skew,
+              )}
           </>
         )}
       </p>

@@ -109,7 +109,11 @@ export function buildNodeMarks(
       Math.min(innerHeight, (MAX_FILL_RATIO * innerHeight * memory) / packing.maxAllocatable[1]),
     );
   let used: CpuAndMemory = [0, 0];
-  const mark = (kind: PackingMark['kind'], [cpu, memory]: CpuAndMemory, pod = ''): PackingMark => {
+  const createMark = (
+    kind: PackingMark['kind'],
+    [cpu, memory]: CpuAndMemory,
+    pod = '',
+  ): PackingMark => {
     const minSize = pod === '' ? 0 : MIN_TILE_SIZE;
     const width = Math.max(minSize, cpuToPixels(used[0] + cpu) - cpuToPixels(used[0]));
     // Without memory a tile would be a line, so use the node's full height.
@@ -127,29 +131,30 @@ export function buildNodeMarks(
   };
   const buildLimitMarks = (requests: CpuAndMemory, [cpu, memory]: CpuAndMemory) =>
     !layout.isDense && (cpu > requests[0] || memory > requests[1])
-      ? [mark('limit', [Math.max(cpu, requests[0]), Math.max(memory, requests[1])])]
+      ? [createMark('limit', [Math.max(cpu, requests[0]), Math.max(memory, requests[1])])]
       : [];
   const isFeasible = box.refusals.length === 0;
-  const marks = [mark(isFeasible ? 'open' : 'closed', box.allocatable)];
+  const marks = [createMark(isFeasible ? 'open' : 'closed', box.allocatable)];
   for (const [key, requests, limits] of box.tiles) {
-    marks.push(...buildLimitMarks(requests, limits), mark('pod', requests, key));
+    marks.push(...buildLimitMarks(requests, limits), createMark('pod', requests, key));
     used = [used[0] + requests[0], packing.isFlat ? 0 : used[1] + requests[1]];
   }
-  if (!packing.isFlat && box.tiles.length > 0) marks.push(mark('free', getFreeResources(box)));
+  if (!packing.isFlat && box.tiles.length > 0)
+    marks.push(createMark('free', getFreeResources(box)));
   const [key, requests, limits] = packing.tile;
   if (box.name === packing.currentNode)
-    marks.push(...buildLimitMarks(requests, limits), mark('home', requests, key));
-  else marks.push(mark(isFeasible ? 'fits' : 'refused', requests, key));
+    marks.push(...buildLimitMarks(requests, limits), createMark('home', requests, key));
+  else marks.push(createMark(isFeasible ? 'fits' : 'refused', requests, key));
   return marks;
 }
 
 export function getFreeResources({ allocatable, tiles }: NodeBox): CpuAndMemory {
-  const free = (axis: 0 | 1) =>
+  const getFree = (axis: 0 | 1) =>
     Math.max(
       0,
       tiles.reduce((rest, [, requests]) => rest - requests[axis], allocatable[axis]),
     );
-  return [free(0), free(1)];
+  return [getFree(0), getFree(1)];
 }
 
 export function drawPackingSvg(svg: SVGSVGElement, marks: readonly PackingMark[]): void {

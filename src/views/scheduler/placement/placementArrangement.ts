@@ -35,11 +35,11 @@ export function getPlacementView({ instant }: PlacementContext): PlacementView |
 
 /** Includes hosts that have not joined yet. */
 export function getKubeletViews({ instant }: PlacementContext): KubeletView[] {
-  return [...instant.objects.values()].filter((item) => item.kind === 'kubelet');
+  return [...instant.objects.values()].filter((view) => view.kind === 'kubelet');
 }
 
 export function isHostOff(ctx: PlacementContext, node: string | undefined): boolean {
-  return getKubeletViews(ctx).some((item) => item.name === node && item.isOff);
+  return getKubeletViews(ctx).some((kubelet) => kubelet.name === node && kubelet.isOff);
 }
 
 export function centerText(
@@ -51,27 +51,27 @@ export function centerText(
   return fitMarkText(names, [largeFontSize, smallFontSize], area.width - POD_GAP, position);
 }
 
-export function layoutPodAt(ctx: PlacementContext, item: PlacementPod, area: Area): Mark {
-  const { metadata, spec } = item.pod;
+export function layoutPodAt(ctx: PlacementContext, placementPod: PlacementPod, area: Area): Mark {
+  const { metadata, spec } = placementPod.pod;
   const isPoweredOff = isHostOff(ctx, spec.nodeName);
   const description = texts[ctx.lang].pod(
     metadata.name,
-    formatCpu(item.requests.cpu),
+    formatCpu(placementPod.requests.cpu),
     spec.nodeName ?? '',
   );
   return {
     ...area,
     key: metadata.uid,
-    className: `placed-pod${item.isNew ? ' fresh' : ''}${isPoweredOff || metadata.deletionTimestamp ? ' ending' : ''}`,
-    layer: isUnscheduled(item) ? 'waiting' : 'pods',
+    className: `placed-pod${placementPod.isNew ? ' fresh' : ''}${isPoweredOff || metadata.deletionTimestamp ? ' ending' : ''}`,
+    layer: isUnscheduled(placementPod) ? 'waiting' : 'pods',
     // Use a separate entity, because the pod's own view would still report it as healthy.
     target: isPoweredOff
       ? {
           entity: `dark-${metadata.name}`,
           label: `${description} ${zoneTexts[ctx.lang].unnoticed}`,
         }
-      : { entity: item.id, label: description },
-    texts: centerText(ctx, getPodNameVariants(item).slice(-1), area),
+      : { entity: placementPod.id, label: description },
+    texts: centerText(ctx, getPodNameVariants(placementPod).slice(-1), area),
   };
 }
 
@@ -139,18 +139,20 @@ export interface Domain {
 
 export function groupNodesByDomain({ nodes }: PlacementContext, key: string): Domain[] {
   const getDomainName = ({ node }: PlacementNode) => node.metadata.labels?.[key];
-  return [...new Set(nodes.flatMap((item) => getDomainName(item) ?? []))].map((name) => ({
-    name,
-    nodes: nodes.filter((item) => getDomainName(item) === name),
-  }));
+  return [...new Set(nodes.flatMap((placementNode) => getDomainName(placementNode) ?? []))].map(
+    (name) => ({
+      name,
+      nodes: nodes.filter((placementNode) => getDomainName(placementNode) === name),
+    }),
+  );
 }
 
 export function layoutZone(ctx: PlacementContext, { name, nodes }: Domain, area: Area): Mark {
   const { lang, largeFontSize, isNarrow } = ctx;
   const labels = zoneTexts[lang];
-  const isPoweredOff = nodes.every((item) => isHostOff(ctx, item.name));
+  const isPoweredOff = nodes.every((node) => isHostOff(ctx, node.name));
   const line = { x: isNarrow ? 6 : 12, y: isNarrow ? 13 : 22, size: largeFontSize };
-  const label = labels.zoneNodes(name, nodes.map((item) => item.name).join(', '));
+  const label = labels.zoneNodes(name, nodes.map((node) => node.name).join(', '));
   return {
     ...area,
     key: `zone ${name}`,

@@ -108,13 +108,16 @@ function buildKubectlBlock({ instant }: PlacementContext): FooterBlock[] {
   const kubectl = instant.objects.get('kubectl/kubectl');
   const command = kubectl?.kind === 'kubectl' ? kubectl.commands.at(-1) : undefined;
   if (command === undefined) return [];
-  const is = { entity: 'kubectl/kubectl', label: [command.line, ...command.output].join(': ') };
+  const clickTarget = {
+    entity: 'kubectl/kubectl',
+    label: [command.line, ...command.output].join(': '),
+  };
   const segments = [
-    { text: `$ ${command.line}   `, className: 'quiet', target: is },
+    { text: `$ ${command.line}   `, className: 'quiet', target: clickTarget },
     // A drain prints the same line every five seconds.
     ...[...new Set(command.output)]
       .slice(-MAX_OUTPUT_LINES)
-      .map((line) => ({ text: `${line} `, className: 'strong', target: is })),
+      .map((line) => ({ text: `${line} `, className: 'strong', target: clickTarget })),
   ];
   return [{ layer: 'kubectl', title: '', segments }];
 }

@@ -58,8 +58,8 @@ export interface NodeBox extends Area, PlacementNode {
 
 export const isUnscheduled = ({ pod }: PlacementPod): boolean => !pod.spec.nodeName;
 
-export const isInFocus = ({ podGroups }: PlacementSubjects, item: PlacementPod): boolean =>
-  podGroups.some((group) => group.includes(item));
+export const isInFocus = ({ podGroups }: PlacementSubjects, placementPod: PlacementPod): boolean =>
+  podGroups.some((group) => group.includes(placementPod));
 
 /** Object timestamps have one-second resolution. */
 const TIMESTAMP_RESOLUTION_MICROS = 1_000_000;
@@ -71,14 +71,16 @@ export function getPlacementSubjects({ objects }: FigureProps['instant']): Place
   const newPods = pods
     .filter(({ isNew }) => isNew)
     .sort((a, b) => a.createdAt - b.createdAt || (a.id < b.id ? -1 : 1));
-  for (const item of newPods) {
-    const owner = item.pod.metadata.ownerReferences?.[0]?.uid ?? item.id;
-    byOwner.set(owner, [...(byOwner.get(owner) ?? []), item] as [PlacementPod]); // the array has at least this pod
+  for (const placementPod of newPods) {
+    const owner = placementPod.pod.metadata.ownerReferences?.[0]?.uid ?? placementPod.id;
+    byOwner.set(owner, [...(byOwner.get(owner) ?? []), placementPod] as [PlacementPod]); // the array has at least this pod
   }
   const newest = newPods.at(-1)?.createdAt ?? 0;
   const podGroups = [...byOwner.values()].filter((group) =>
     group.some(
-      (item) => isUnscheduled(item) || item.createdAt >= newest - TIMESTAMP_RESOLUTION_MICROS,
+      (placementPod) =>
+        isUnscheduled(placementPod) ||
+        placementPod.createdAt >= newest - TIMESTAMP_RESOLUTION_MICROS,
     ),
   );
   const byLatestAttempt = podGroups.flat().sort((a, b) => b.decisionEvent - a.decisionEvent);

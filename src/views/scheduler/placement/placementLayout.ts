@@ -75,14 +75,14 @@ function layoutInFrame(frame: PlacementFrame): Arrangement {
     ...frame.boxes.flatMap((box) => layoutFilterResult(frame, box)),
     ...pending.marks,
     ...layoutRope(frame),
-    ...frame.pods.flatMap((item) => {
-      const podArea = podAreas.get(item.id);
+    ...frame.pods.flatMap((placementPod) => {
+      const podArea = podAreas.get(placementPod.id);
       return podArea === undefined
         ? []
         : [
-            ...layoutNomination(frame, item, podArea),
-            layoutPod(frame, item, podArea),
-            ...layoutCountdown(frame, item, podArea),
+            ...layoutNomination(frame, placementPod, podArea),
+            layoutPod(frame, placementPod, podArea),
+            ...layoutCountdown(frame, placementPod, podArea),
           ];
     }),
     ...layoutTrialAnimation(frame, podAreas),
@@ -92,7 +92,9 @@ function layoutInFrame(frame: PlacementFrame): Arrangement {
 }
 
 function getNodeReview({ review, show }: PlacementFrame, { name }: NodeBox) {
-  return show.has('verdicts') ? review?.nodes.find((item) => item.name === name) : undefined;
+  return show.has('verdicts')
+    ? review?.nodes.find((nodeReview) => nodeReview.name === name)
+    : undefined;
 }
 
 /**
@@ -121,13 +123,13 @@ function getNameFontSize(
 function getHeaderEndX(frame: PlacementFrame, box: NodeBox): number {
   const { pad, smallFontSize } = frame;
   const tag = layoutTags(frame, box).at(-1);
-  const taken = tag
+  const contentEndX = tag
     ? tag.x + tag.width
     : box.x + pad + estimateMarkTextWidth(box.name, getNameFontSize(frame, box), 'mono');
   const cpu =
     estimateMarkTextWidth(formatCpu(box.allocatable.cpu), smallFontSize, 'mono') + POD_GAP;
   const edge = box.x + box.width;
-  return taken + cpu <= edge - pad ? edge - pad : Math.max(taken, edge) + POD_GAP + cpu;
+  return contentEndX + cpu <= edge - pad ? edge - pad : Math.max(contentEndX, edge) + POD_GAP + cpu;
 }
 
 function layoutNode(frame: PlacementFrame, box: NodeBox): Mark {
@@ -306,14 +308,14 @@ function layoutTrialAnimation(frame: PlacementFrame, podAreas: ReadonlyMap<strin
   if (subject === null || review === null || start === undefined || !isUnscheduled(subject))
     return [];
   const layer = show.has('verdicts') ? 'verdicts' : 'asked';
-  const via = boxes.map((box) => getTrialArea(frame, box, subject));
+  const trialAreas = boxes.map((box) => getTrialArea(frame, box, subject));
   return [
     {
       ...start,
       key: `${layer} ${subject.decisionEvent}`,
       className: 'trial probe',
       layer,
-      waypoints: via,
+      waypoints: trialAreas,
     },
   ];
 }
@@ -335,7 +337,7 @@ function layoutPendingPods(frame: PlacementFrame): { podAreas: Map<string, Area>
   let { x, y } = pendingArea;
   for (const group of podGroups) {
     const [first] = group;
-    const needs = getPodRequirements(first, frame);
+    const requirements = getPodRequirements(first, frame);
     const naturalSize = getPodSize(first);
     const size = {
       width: Math.min(width, naturalSize.width),
@@ -352,7 +354,7 @@ function layoutPendingPods(frame: PlacementFrame): { podAreas: Map<string, Area>
         y: y + Math.floor(i / columns) * (size.height + POD_GAP),
       };
       podAreas.set(item.id, podArea);
-      if (needs.length === 0 || isUnscheduled(item)) return;
+      if (requirements.length === 0 || isUnscheduled(item)) return;
       const markTexts =
         form === 'cards' || group.length > 1 ? [] : layoutPodLabel(frame, item, podArea, []);
       marks.push({
@@ -383,7 +385,7 @@ function layoutPendingPods(frame: PlacementFrame): { podAreas: Map<string, Area>
       y +
       Math.ceil(group.length / columns) * (size.height + POD_GAP) +
       (form === 'cards' && !isNarrow ? 12 : 0);
-    const lines = needs.flatMap(({ title, items }) =>
+    const lines = requirements.flatMap(({ title, items }) =>
       isNarrow
         ? wrapMarkText(`${title}: ${items.join(', ')}`, smallFontSize, width).map((text) => ({
             text,
@@ -405,7 +407,7 @@ function layoutPendingPods(frame: PlacementFrame): { podAreas: Map<string, Area>
       group.length === 1 &&
       lines.every((line) => indent + estimateMarkTextWidth(line.text, line.size) <= width);
     const height = lines.length * step;
-    const label = `${name}: ${needs.map(({ title, items, phase }) => `${title} ${items.join(', ')}. ${texts[lang].does[phase]}`).join(' ')}`;
+    const label = `${name}: ${requirements.map(({ title, items, phase }) => `${title} ${items.join(', ')}. ${texts[lang].does[phase]}`).join(' ')}`;
     if (lines.length > 0)
       marks.push({
         ...(isBeside
@@ -426,7 +428,7 @@ function layoutPendingPods(frame: PlacementFrame): { podAreas: Map<string, Area>
 
 function layoutPodLabel(
   { largeFontSize, smallFontSize }: PlacementFrame,
-  item: PlacementPod,
+  placementPod: PlacementPod,
   area: Area,
   notes: readonly string[],
 ): MarkText[] {
@@ -443,16 +445,21 @@ function layoutPodLabel(
         });
   const line = { x, y: y - note.length * smallFontSize * 0.6, className: 'mono middle' };
   const names = [size, smallFontSize].flatMap((fontSize) =>
-    fitMarkText(getPodNameVariants(item), [fontSize], width - (fontSize > 14 ? 16 : 4), line),
+    fitMarkText(
+      getPodNameVariants(placementPod),
+      [fontSize],
+      width - (fontSize > 14 ? 16 : 4),
+      line,
+    ),
   );
   return [...names.slice(0, 1), ...note];
 }
 
-function layoutPod(frame: PlacementFrame, item: PlacementPod, area: Area): Mark {
-  const { metadata } = item.pod;
-  const notes = getPodNoteVariants(item, frame);
-  const markTexts = frame.form === 'cards' ? [] : layoutPodLabel(frame, item, area, notes);
-  if (frame.form === 'rope' && isUnscheduled(item) && markTexts.length === 0)
+function layoutPod(frame: PlacementFrame, placementPod: PlacementPod, area: Area): Mark {
+  const { metadata } = placementPod.pod;
+  const notes = getPodNoteVariants(placementPod, frame);
+  const markTexts = frame.form === 'cards' ? [] : layoutPodLabel(frame, placementPod, area, notes);
+  if (frame.form === 'rope' && isUnscheduled(placementPod) && markTexts.length === 0)
     markTexts.push({
       text: metadata.name,
       x: area.width / 2,
@@ -460,24 +467,24 @@ function layoutPod(frame: PlacementFrame, item: PlacementPod, area: Area): Mark 
       size: frame.smallFontSize,
       className: 'mono middle quiet',
     });
-  const label = describePlacementPod(item, frame.lang);
+  const label = describePlacementPod(placementPod, frame.lang);
   return {
     ...area,
     key: metadata.uid,
-    className: `placed-pod${isInFocus(frame, item) ? ' fresh' : ''}${metadata.deletionTimestamp ? ' ending' : ''}`,
-    layer: isUnscheduled(item) || !frame.show.has('pods') ? 'waiting' : 'pods',
-    target: { entity: item.id, label },
+    className: `placed-pod${isInFocus(frame, placementPod) ? ' fresh' : ''}${metadata.deletionTimestamp ? ' ending' : ''}`,
+    layer: isUnscheduled(placementPod) || !frame.show.has('pods') ? 'waiting' : 'pods',
+    target: { entity: placementPod.id, label },
     texts: markTexts,
   };
 }
 
 function layoutNomination(
   { boxes, lang, smallFontSize, isNarrow }: PlacementFrame,
-  item: PlacementPod,
+  placementPod: PlacementPod,
   podArea: Area,
 ): Mark[] {
-  const box = boxes.find(({ name }) => name === item.pod.status.nominatedNodeName);
-  if (box === undefined || !isUnscheduled(item)) return [];
+  const box = boxes.find(({ name }) => name === placementPod.pod.status.nominatedNodeName);
+  if (box === undefined || !isUnscheduled(placementPod)) return [];
   const { x, y, width, height } = box;
   const text = `nominatedNodeName: ${box.name}`;
   const layer = 'nomination';
@@ -488,7 +495,7 @@ function layoutNomination(
       y: podArea.y + podArea.height + POD_GAP,
       width: estimateMarkTextWidth(text, smallFontSize, 'mono'),
       height: isNarrow ? 18 : 32,
-      key: `nominated ${item.id}`,
+      key: `nominated ${placementPod.id}`,
       className: 'plain',
       layer,
       target: { entity: `nominated-${box.name}`, label: texts[lang].nominated(box.name) },
@@ -501,8 +508,8 @@ function layoutNomination(
  * Lays out a shrinking bar along the pod's bottom edge, and the remaining seconds in the node's
  * result area.
  */
-function layoutCountdown(frame: PlacementFrame, item: PlacementPod, podArea: Area): Mark[] {
-  const { countdown, pod } = item;
+function layoutCountdown(frame: PlacementFrame, placementPod: PlacementPod, podArea: Area): Mark[] {
+  const { countdown, pod } = placementPod;
   const box = frame.boxes.find(({ name }) => name === pod.spec.nodeName);
   if (countdown === null || countdown.seconds === 0 || box === undefined) return [];
   const secondsLeft = Math.min(
@@ -515,7 +522,7 @@ function layoutCountdown(frame: PlacementFrame, item: PlacementPod, podArea: Are
     ...getResultArea(frame, box),
     ...(!frame.isNarrow && { y: podArea.y, height: podArea.height }),
   };
-  const text = labels.left(getPodNameVariants(item).at(-1) ?? '', Math.ceil(secondsLeft));
+  const text = labels.left(getPodNameVariants(placementPod).at(-1) ?? '', Math.ceil(secondsLeft));
   const width = (podArea.width * secondsLeft) / countdown.seconds;
   return [
     {
@@ -523,13 +530,13 @@ function layoutCountdown(frame: PlacementFrame, item: PlacementPod, podArea: Are
       y: podArea.y + podArea.height - 4,
       width,
       height: 4,
-      key: `${layer} fuse ${item.id}`,
+      key: `${layer} fuse ${placementPod.id}`,
       className: 'warning-bar',
       layer,
     },
     {
       ...area,
-      key: `${layer} ${item.id}`,
+      key: `${layer} ${placementPod.id}`,
       className: 'plain',
       layer,
       target: {

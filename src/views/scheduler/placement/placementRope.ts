@@ -24,8 +24,8 @@ function getPluginScore(
   plugin: string,
 ): PluginScore | undefined {
   return review?.nodes
-    .find((item) => item.name === name)
-    ?.score?.plugins.find((item) => item.plugin === plugin);
+    .find((candidate) => candidate.name === name)
+    ?.score?.plugins.find((candidate) => candidate.plugin === plugin);
 }
 
 function sumShownPoints(frame: PlacementFrame, box: NodeBox): number {
@@ -110,7 +110,7 @@ function layoutPoints(frame: PlacementFrame): Mark[] {
     const className = layer === 'sums' ? 'strong' : '';
     const textBase = { y: line / 2, size: largeFontSize };
     const half = title + number;
-    const is = { entity: `points-${layer}`, label };
+    const clickTarget = { entity: `points-${layer}`, label };
     return [
       {
         x: middle - half,
@@ -120,7 +120,7 @@ function layoutPoints(frame: PlacementFrame): Mark[] {
         key: `points ${layer}`,
         className: 'plain',
         layer,
-        target: is,
+        target: clickTarget,
         texts: [
           {
             ...textBase,
@@ -144,7 +144,7 @@ function layoutPoints(frame: PlacementFrame): Mark[] {
         key: `bar ${layer} ${i}`,
         className: layer === 'sums' && boxes[i]?.name === review.node ? 'amount best' : 'amount',
         layer,
-        target: is,
+        target: clickTarget,
       })),
     ];
   };

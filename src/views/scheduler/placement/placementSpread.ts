@@ -52,19 +52,21 @@ export function arrangeBySpread(ctx: PlacementContext): Arrangement {
   // Desired pods that do not exist yet also wait. Marks are keyed by index, so each animates to its
   // place.
   const podMarks = Array.from({ length: Math.max(replicas, pods.length) }, (_, i): Mark => {
-    const item = pods[i];
-    const stack = stacks.find((candidate) => item !== undefined && candidate.pods.includes(item));
+    const placementPod = pods[i];
+    const stack = stacks.find(
+      (candidate) => placementPod !== undefined && candidate.pods.includes(placementPod),
+    );
     // The first pod to leave is drawn last, so that no other has to move up.
     const queueIndex = Math.max(replicas, pods.length) - 1 - i;
-    const area = (item && stack?.getSlot(stack.pods.indexOf(item))) ?? {
+    const area = (placementPod && stack?.getSlot(stack.pods.indexOf(placementPod))) ?? {
       x: lobby.x + (queueIndex % columns) * stride,
       y: lobby.y + (isNarrow ? 56 : 112) + Math.floor(queueIndex / columns) * (height + POD_GAP),
       width: stride - POD_GAP,
       height,
     };
     const key = `copy ${i} ${JSON.stringify(rule)}`;
-    if (item !== undefined) return { ...layoutPodAt(ctx, item, area), key };
-    const is = { entity: `wanted-${i}`, label: zoneTexts[lang].wanted };
+    if (placementPod !== undefined) return { ...layoutPodAt(ctx, placementPod, area), key };
+    const clickTarget = { entity: `wanted-${i}`, label: zoneTexts[lang].wanted };
     const markTexts = centerText(
       ctx,
       labels.map(([, value]) => value),
@@ -75,7 +77,7 @@ export function arrangeBySpread(ctx: PlacementContext): Arrangement {
       key,
       className: 'placed-pod fresh',
       layer: 'waiting',
-      target: is,
+      target: clickTarget,
       texts: markTexts,
     };
   });
@@ -95,7 +97,7 @@ export function arrangeBySpread(ctx: PlacementContext): Arrangement {
 
 function buildStacks(
   ctx: PlacementContext,
-  field: Area,
+  nodesArea: Area,
   pods: readonly PlacementPod[],
 ): DomainStack[] {
   const { ever, isNarrow, nodes } = ctx;
@@ -108,18 +110,18 @@ function buildStacks(
   }));
   const [gap, pad, head] = isNarrow ? [4, 6, 56] : [16, 12, 96];
   const unjoinedCount = Math.max(0, getKubeletViews(ctx).length - nodes.length);
-  const width = (field.width + gap) / (domains.length + unjoinedCount) - gap;
+  const width = (nodesArea.width + gap) / (domains.length + unjoinedCount) - gap;
   const maxPods = Math.max(3, ...domains.map((item) => item.pods.length));
-  const stride = Math.min(64, (field.height - head) / maxPods);
+  const stride = Math.min(64, (nodesArea.height - head) / maxPods);
   return domains.map((domain, i) => {
-    const x = field.x + i * (width + gap);
-    const slot = (position: number) => ({
+    const x = nodesArea.x + i * (width + gap);
+    const getSlot = (position: number) => ({
       x: x + pad,
-      y: field.y + field.height - pad - (position + 1) * stride + POD_GAP,
+      y: nodesArea.y + nodesArea.height - pad - (position + 1) * stride + POD_GAP,
       width: width - 2 * pad,
       height: stride - POD_GAP,
     });
-    return { ...domain, area: { ...field, x, width }, getSlot: slot };
+    return { ...domain, area: { ...nodesArea, x, width }, getSlot };
   });
 }
 
@@ -161,13 +163,18 @@ function layoutConstraint(
 ): Mark {
   const labels = zoneTexts[lang];
   const { maxSkew, nodeTaintsPolicy: policy, topologyKey } = rule;
-  const is = { entity: 'rule', label: labels.ruleHint(topologyKey, maxSkew) };
-  return layoutTextLines({ key: `rule ${maxSkew} ${policy}`, layer: 'spread', x, y, target: is }, [
-    ...(isNarrow ? [] : [[labels.rule, smallFontSize, 'quiet'] as const]),
-    [labels.ahead(maxSkew), largeFontSize],
-    [`maxSkew: ${maxSkew}`, smallFontSize, 'mono'],
-    ...(policy ? [[`nodeTaintsPolicy: ${policy}`, smallFontSize, 'mono strong own'] as const] : []),
-  ]);
+  const clickTarget = { entity: 'rule', label: labels.ruleHint(topologyKey, maxSkew) };
+  return layoutTextLines(
+    { key: `rule ${maxSkew} ${policy}`, layer: 'spread', x, y, target: clickTarget },
+    [
+      ...(isNarrow ? [] : [[labels.rule, smallFontSize, 'quiet'] as const]),
+      [labels.ahead(maxSkew), largeFontSize],
+      [`maxSkew: ${maxSkew}`, smallFontSize, 'mono'],
+      ...(policy
+        ? [[`nodeTaintsPolicy: ${policy}`, smallFontSize, 'mono strong own'] as const]
+        : []),
+    ],
+  );
 }
 
 function layoutDomainCount(
@@ -181,18 +188,18 @@ function layoutDomainCount(
   if (template === undefined) return [];
   const isTainted = ({ node }: PlacementNode) =>
     node.spec.taints?.some(
-      (item) => item.effect !== 'PreferNoSchedule' && !podToleratesTaint(template, item),
+      (taint) => taint.effect !== 'PreferNoSchedule' && !podToleratesTaint(template, taint),
     );
   // Terminating pods are skipped, as in countPodsMatchSelector.
   const count = pods.filter(({ pod }) => pod.metadata.deletionTimestamp === undefined).length;
   const isExcluded = rule.nodeTaintsPolicy === 'Honor' && nodes.every(isTainted);
-  const is = {
+  const clickTarget = {
     entity: `count-${name}`,
     label: isExcluded ? labels.honorHint : labels.counted(count),
   };
   const position = { x: getSlot(0).x, y: area.y + (isNarrow ? 22 : 40) };
   return [
-    layoutTextLines({ ...position, key: `count ${name}`, layer: 'counts', target: is }, [
+    layoutTextLines({ ...position, key: `count ${name}`, layer: 'counts', target: clickTarget }, [
       isExcluded
         ? [labels.leftOut, largeFontSize, 'strong own']
         : [labels.pods(count), largeFontSize],
@@ -214,7 +221,10 @@ function layoutDomainResult(
   if (verdict === undefined || node === undefined) return [];
   const [refusal] = verdict.refusals;
   const { count, least } = (refusal?.plugin === 'PodTopologySpread' && refusal.operands[0]) || {};
-  const is = { entity: `verdict-${name}`, label: describePlacementNode(node, verdict, lang) };
+  const clickTarget = {
+    entity: `verdict-${name}`,
+    label: describePlacementNode(node, verdict, lang),
+  };
   const isSkewed = typeof count === 'number';
   // A free slot is shown only while a pod is unscheduled.
   if (!isSkewed && !(subject !== null && isUnscheduled(subject))) return [];
@@ -231,7 +241,7 @@ function layoutDomainResult(
       key: `verdict ${name}`,
       className: refusal === undefined ? 'trial' : 'trial over',
       layer: 'verdicts',
-      target: is,
+      target: clickTarget,
       texts: fitMarkText(
         [...textVariants, sign],
         [largeFontSize, smallFontSize],
@@ -255,7 +265,7 @@ function layoutFirstRejection(ctx: PlacementContext, stacks: readonly DomainStac
     const [x, y] = [first.x, first.y + first.height + 8];
     const width = last.x + last.width - x;
     const size = bounds.width < 900 ? smallFontSize : 16;
-    const is = {
+    const clickTarget = {
       entity: `reason-${i}`,
       label: texts[lang].counts(part.nodes.toSorted().join(', ')),
     };
@@ -265,7 +275,7 @@ function layoutFirstRejection(ctx: PlacementContext, stacks: readonly DomainStac
     );
     return [
       { key: `brace ${i}`, className: 'warning-bar', layer: 'reasons', x, y, width, height: 3 },
-      layoutTextLines({ key: `reason ${i}`, layer: 'reasons', x, y: y + 6, target: is }, [
+      layoutTextLines({ key: `reason ${i}`, layer: 'reasons', x, y: y + 6, target: clickTarget }, [
         ...(ctx.isNarrow ? [] : [[zoneTexts[lang].oldEvent, smallFontSize, 'quiet'] as const]),
         ...lines,
       ]),

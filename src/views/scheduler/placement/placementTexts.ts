@@ -73,7 +73,7 @@ export function getPodRequirements(
   const items = [
     ...(requests.cpu ? [formatCpu(requests.cpu)] : []),
     ...(requests.memory ? [labels.memory(formatResourceAmount('memory', requests.memory))] : []),
-    ...rules.flatMap((createRule) => (createRule.phase === 'filter' ? createRule.items : [])),
+    ...rules.flatMap((rule) => (rule.phase === 'filter' ? rule.items : [])),
   ];
   return [{ title: labels.needs, items, phase: 'filter' }];
 }
@@ -202,7 +202,7 @@ export function describePlacementNode(
   const resourcesText = labels.requested(formatCpu(requested.cpu), formatCpu(allocatable.cpu));
   if (verdict === undefined) return `${name}: ${resourcesText}`;
   const reasons = withoutCordonTaint(verdict.refusals).map(
-    (item) => `${describeRefusal(item, lang)} (${item.plugin})`,
+    (refusal) => `${describeRefusal(refusal, lang)} (${refusal.plugin})`,
   );
   return `${name}: ${reasons.length === 0 ? `${labels.passes} ${resourcesText}` : reasons.join('; ')}`;
 }

@@ -19,7 +19,9 @@ import { describePlacementNode, formatCpu, texts } from './placementTexts';
 import { segmentBetween } from './placementZones';
 
 function getActivePodsOnNode({ pods }: PlacementContext, { name }: PlacementNode): PlacementPod[] {
-  return pods.filter((item) => item.pod.spec.nodeName === name && !hasTerminated(item));
+  return pods.filter(
+    (placementPod) => placementPod.pod.spec.nodeName === name && !hasTerminated(placementPod),
+  );
 }
 
 /** Shows the first node's CPU twice on one scale: as used and as requested. */
@@ -51,19 +53,19 @@ export function arrangeByUsage(ctx: PlacementContext): Arrangement {
   const running = getKubeletViews(ctx).find(({ name }) => name === node.name)?.pods ?? [];
   const podMarks: Mark[] = [];
   let [used, requested] = [0, 0];
-  for (const item of getActivePodsOnNode(ctx, node)) {
-    const podUsage = running.find(({ id }) => id === item.id)?.cpu.used ?? 0;
-    const request = item.requests.cpu ?? 0;
+  for (const placementPod of getActivePodsOnNode(ctx, node)) {
+    const podUsage = running.find(({ id }) => id === placementPod.id)?.cpu.used ?? 0;
+    const request = placementPod.requests.cpu ?? 0;
     const podArea = { ...row, x: row.x + requested * unit, width: Math.max(2, request * unit - 2) };
-    const { name } = item.pod.metadata;
+    const { name } = placementPod.pod.metadata;
     const position = show.has('seats')
       ? { x: podArea.x, y: podArea.y + podHeight - gauge.height }
       : { x: gauge.x + used * unit, y: gauge.y };
-    podMarks.push(layoutRequestBox(ctx, item, podArea, gauge.height), {
+    podMarks.push(layoutRequestBox(ctx, placementPod, podArea, gauge.height), {
       ...position,
       width: Math.max(0, podUsage * unit - 2),
       height: gauge.height,
-      key: `use ${item.id}`,
+      key: `use ${placementPod.id}`,
       className: 'busy',
       layer: 'use',
       target: {
@@ -81,7 +83,7 @@ export function arrangeByUsage(ctx: PlacementContext): Arrangement {
     if (empty.width > 0)
       podMarks.push({
         ...empty,
-        key: `empty ${item.id}`,
+        key: `empty ${placementPod.id}`,
         className: 'machine',
         layer: 'seats',
         texts: fitMarkText([labels.empty], [smallFontSize], empty.width, middle),
@@ -90,12 +92,12 @@ export function arrangeByUsage(ctx: PlacementContext): Arrangement {
     requested += request;
   }
   const layoutBar = (layer: 'use' | 'pods', area: Area, text: string): Mark[] => {
-    const is = { entity: `all-${layer}`, label: labels.explanations[layer] };
+    const clickTarget = { entity: `all-${layer}`, label: labels.explanations[layer] };
     return [
       layoutTextLines({ key: `sum ${layer}`, layer, x: area.x, y: area.y - line }, [
         [text, largeFontSize],
       ]),
-      { ...area, key: `gauge ${layer}`, className: 'machine', layer, target: is },
+      { ...area, key: `gauge ${layer}`, className: 'machine', layer, target: clickTarget },
     ];
   };
   const percent = labels.busy(Math.floor((used * 100) / allocatableCpu));
@@ -111,27 +113,27 @@ export function arrangeByUsage(ctx: PlacementContext): Arrangement {
     ),
     ...layoutBar('pods', row, labels.requested(requested / 1_000, formatCpu(allocatableCpu))),
     { ...gauge, width: used * unit, key: 'used', className: 'busy', layer: 'use' },
-    ...ctx.pods.filter(isUnscheduled).flatMap((item, i) => {
-      const width = (item.requests.cpu ?? 0) * unit - 2;
+    ...ctx.pods.filter(isUnscheduled).flatMap((placementPod, i) => {
+      const width = (placementPod.requests.cpu ?? 0) * unit - 2;
       const position = {
         x: gauge.x,
         y: top + (i * pendingHeight) / 2,
         width,
         height: pendingHeight / 2 - 12,
       };
-      const overflows = requested + (item.requests.cpu ?? 0) > allocatableCpu;
+      const overflows = requested + (placementPod.requests.cpu ?? 0) > allocatableCpu;
       const trial = {
         ...next,
         width,
-        key: `trial ${item.id}`,
+        key: `trial ${placementPod.id}`,
         className: 'trial over',
         layer: 'pods',
       };
       return [
         ...(overflows
-          ? [{ ...trial, texts: centerText(ctx, [item.pod.metadata.name], trial) }]
+          ? [{ ...trial, texts: centerText(ctx, [placementPod.pod.metadata.name], trial) }]
           : []),
-        ...layoutPendingPod(ctx, item, position, { node, unit }),
+        ...layoutPendingPod(ctx, placementPod, position, { node, unit }),
       ];
     }),
     ...spreadNameLabels(podMarks, row.x),
@@ -143,14 +145,14 @@ export function arrangeByUsage(ctx: PlacementContext): Arrangement {
 function spreadNameLabels(marks: readonly Mark[], left: number): Mark[] {
   let nextFreeX = left;
   return marks.map((mark) => {
-    const [word] = mark.texts ?? [];
-    if (word === undefined || word.y < mark.height) return mark;
+    const [textMark] = mark.texts ?? [];
+    if (textMark === undefined || textMark.y < mark.height) return mark;
     const end = Math.max(
-      mark.x + word.x,
-      nextFreeX + estimateMarkTextWidth(word.text, word.size, word.className),
+      mark.x + textMark.x,
+      nextFreeX + estimateMarkTextWidth(textMark.text, textMark.size, textMark.className),
     );
-    nextFreeX = end + word.size;
-    return { ...mark, texts: [{ ...word, x: end - mark.x }] };
+    nextFreeX = end + textMark.size;
+    return { ...mark, texts: [{ ...textMark, x: end - mark.x }] };
   });
 }
 
@@ -160,14 +162,14 @@ function spreadNameLabels(marks: readonly Mark[], left: number): Mark[] {
  */
 function layoutRequestBox(
   ctx: PlacementContext,
-  item: PlacementPod,
+  placementPod: PlacementPod,
   podArea: Area,
   reservedHeight: number,
 ): Mark {
   const { largeFontSize, smallFontSize, lang } = ctx;
-  const { name } = item.pod.metadata;
+  const { name } = placementPod.pod.metadata;
   const [x, y] = [podArea.width / 2, (podArea.height - reservedHeight) / 2];
-  const cpu = formatCpu(item.requests.cpu);
+  const cpu = formatCpu(placementPod.requests.cpu);
   const inside = [
     ...fitMarkText([name], [largeFontSize, smallFontSize], podArea.width, {
       x,
@@ -188,14 +190,14 @@ function layoutRequestBox(
     className: 'mono quiet right',
   };
   return {
-    ...layoutPodAt(ctx, item, podArea),
-    texts: inside[0]?.text === name || isUnscheduled(item) ? inside : [nameBelow],
+    ...layoutPodAt(ctx, placementPod, podArea),
+    texts: inside[0]?.text === name || isUnscheduled(placementPod) ? inside : [nameBelow],
   };
 }
 
 function layoutPendingPod(
   ctx: PlacementContext,
-  item: PlacementPod,
+  placementPod: PlacementPod,
   position: Area,
   { node, unit }: { readonly node: PlacementNode; readonly unit: number },
 ): Mark[] {
@@ -204,12 +206,12 @@ function layoutPendingPod(
   const {
     metadata: { name },
     spec,
-  } = item.pod;
+  } = placementPod.pod;
   const beside = {
     x: position.x + position.width + largeFontSize * 0.6,
     y: position.y + position.height / 2 - largeFontSize * 0.7,
   };
-  const verdict = item.review?.nodes.find((nodeReview) => nodeReview.name === node.name);
+  const verdict = placementPod.review?.nodes.find((nodeReview) => nodeReview.name === node.name);
   const reasons = verdict?.refusals[0]?.reasons;
   const limit = spec.containers.reduce(
     (sum, { resources }) => sum + toMilliValue(resources?.limits?.cpu),
@@ -217,11 +219,15 @@ function layoutPendingPod(
   );
   const marks: Mark[] = [];
   if (reasons !== undefined) {
-    const is = { entity: `verdict-${name}`, label: describePlacementNode(node, verdict, lang) };
+    const clickTarget = {
+      entity: `verdict-${name}`,
+      label: describePlacementNode(node, verdict, lang),
+    };
     marks.push(
-      layoutTextLines({ ...beside, key: `refused ${name}`, layer: 'verdicts', target: is }, [
-        [`✗ ${reasons.join(', ')}`, largeFontSize, 'mono no'],
-      ]),
+      layoutTextLines(
+        { ...beside, key: `refused ${name}`, layer: 'verdicts', target: clickTarget },
+        [[`✗ ${reasons.join(', ')}`, largeFontSize, 'mono no']],
+      ),
     );
   } else if (limit > 0) {
     const width = Math.min(limit * unit, bounds.x + bounds.width - position.x);
@@ -236,7 +242,7 @@ function layoutPendingPod(
       texts: [
         {
           ...line,
-          text: `${name}: ${labels.request(formatCpu(item.requests.cpu))}`,
+          text: `${name}: ${labels.request(formatCpu(placementPod.requests.cpu))}`,
           x: beside.x - position.x,
           className: '',
         },
@@ -249,7 +255,7 @@ function layoutPendingPod(
       ],
     });
   }
-  return [...marks, layoutRequestBox(ctx, item, position, 0)];
+  return [...marks, layoutRequestBox(ctx, placementPod, position, 0)];
 }
 
 /**
@@ -317,7 +323,7 @@ export function arrangeBySchedulers(ctx: PlacementContext): Arrangement {
     // The node's name goes at the bottom, because lines enter from above.
     marks.push({
       ...mark,
-      texts: (mark.texts ?? []).map((word) => ({ ...word, y: box.height - word.y })),
+      texts: (mark.texts ?? []).map((textMark) => ({ ...textMark, y: box.height - textMark.y })),
     });
     marks.push(...layoutRejectedPods(ctx, node, box));
     let x = box.x + pad;
@@ -337,7 +343,10 @@ export function arrangeBySchedulers(ctx: PlacementContext): Arrangement {
   for (const item of pods.filter(isUnscheduled)) {
     const { schedulerName: name = '' } = item.pod.spec;
     const schedulerArea = getSchedulerArea(name);
-    const is = { entity: `names-${item.pod.metadata.name}`, label: labels.schedulerNameHint(name) };
+    const clickTarget = {
+      entity: `names-${item.pod.metadata.name}`,
+      label: labels.schedulerNameHint(name),
+    };
     const size =
       estimateMarkTextWidth(name, largeFontSize, 'mono') < schedulerArea.width
         ? largeFontSize
@@ -349,7 +358,7 @@ export function arrangeBySchedulers(ctx: PlacementContext): Arrangement {
           layer: 'schedulers',
           x: schedulerArea.x,
           y: top + podHeight + POD_GAP,
-          target: is,
+          target: clickTarget,
         },
         [
           ['schedulerName', smallFontSize, 'quiet'],
@@ -389,11 +398,12 @@ function layoutRejectedPods(
     .filter(({ pod }) => pod.spec.nodeName === name && pod.status.phase === 'Failed')
     .map(({ id, pod: { metadata, status } }, i) => {
       const text = `✗ ${metadata.name}: ${status.reason ?? status.phase}`;
-      const is = { entity: id, label: status.message ?? text };
+      const clickTarget = { entity: id, label: status.message ?? text };
       const y = box.y + box.height + POD_GAP + i * largeFontSize * 1.4;
-      return layoutTextLines({ key: `rejected ${id}`, layer: 'pods', x: box.x, y, target: is }, [
-        [text, largeFontSize, 'mono strong no'],
-      ]);
+      return layoutTextLines(
+        { key: `rejected ${id}`, layer: 'pods', x: box.x, y, target: clickTarget },
+        [[text, largeFontSize, 'mono strong no']],
+      );
     });
 }
 
@@ -404,12 +414,18 @@ function layoutPodEvents(
   position: Pick<Area, 'x' | 'y'>,
 ): Mark {
   const seconds = Math.floor((instant.at - createdAt) / 1_000_000);
-  const is = { entity: `events-${pod.metadata.name}`, label: usageTexts[lang].explanations.events };
-  return layoutTextLines({ ...position, key: is.entity, layer: 'events', target: is }, [
-    [`${pod.metadata.name}, ${texts[lang].later(seconds)}`, smallFontSize, 'quiet'],
-    [`Status: ${pod.status.phase}`, largeFontSize, 'mono'],
-    [`Events: ${events.join(', ') || '<none>'}`, largeFontSize, 'mono strong'],
-  ]);
+  const clickTarget = {
+    entity: `events-${pod.metadata.name}`,
+    label: usageTexts[lang].explanations.events,
+  };
+  return layoutTextLines(
+    { ...position, key: clickTarget.entity, layer: 'events', target: clickTarget },
+    [
+      [`${pod.metadata.name}, ${texts[lang].later(seconds)}`, smallFontSize, 'quiet'],
+      [`Status: ${pod.status.phase}`, largeFontSize, 'mono'],
+      [`Events: ${events.join(', ') || '<none>'}`, largeFontSize, 'mono strong'],
+    ],
+  );
 }
 
 export const usageTexts = {

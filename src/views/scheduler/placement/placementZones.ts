@@ -70,9 +70,9 @@ export function arrangeByZones(ctx: PlacementContext): Arrangement {
   marks.push(
     ...layoutRequirement(ctx, lobby),
     ...layoutPodTraffic(ctx, podAreas, field),
-    ...pods.flatMap((item) => {
-      const podArea = podAreas.get(item.id);
-      return podArea === undefined ? [] : layoutPodAt(ctx, item, podArea);
+    ...pods.flatMap((placementPod) => {
+      const podArea = podAreas.get(placementPod.id);
+      return podArea === undefined ? [] : layoutPodAt(ctx, placementPod, podArea);
     }),
   );
   return { marks, under: field.y + field.height };
@@ -82,12 +82,12 @@ function layoutRequirement(ctx: PlacementContext, { x, y }: Area): Mark[] {
   const { subject, lang, largeFontSize, smallFontSize } = ctx;
   const [requirement] = subject === null ? [] : getPodRequirements(subject, ctx);
   if (requirement === undefined) return [];
-  const is = {
+  const clickTarget = {
     entity: 'wish',
     label: `${requirement.items.join(', ')}: ${texts[lang].does[requirement.phase]}`,
   };
   return [
-    layoutTextLines({ key: is.label, layer: 'rules', x, y, target: is }, [
+    layoutTextLines({ key: clickTarget.label, layer: 'rules', x, y, target: clickTarget }, [
       [`${subject?.pod.metadata.name}: ${requirement.title}`, smallFontSize, 'quiet'],
       ...requirement.items.map((item): TextLine => [item, largeFontSize]),
     ]),
@@ -103,7 +103,7 @@ type Point = Pick<Area, 'x' | 'y'>;
 function layoutPodTraffic(
   ctx: PlacementContext,
   podAreas: ReadonlyMap<string, Area>,
-  field: Area,
+  nodesArea: Area,
 ): Mark[] {
   const { instant, pods, lang, largeFontSize } = ctx;
   const labels = zoneTexts[lang];
@@ -121,9 +121,9 @@ function layoutPodTraffic(
     const [from, to] = [podAreas.get(id), podAreas.get(peer?.id ?? '')];
     if (from === undefined || to === undefined || isHostOff(ctx, pod.spec.nodeName)) return [];
     // A longer route runs lower and ends further out, so that routes do not cross.
-    const reach = Math.abs(to.x - from.x) / field.width;
+    const reach = Math.abs(to.x - from.x) / nodesArea.width;
     const top = from.y + from.height;
-    const y = top + (field.y + field.height - top) * Math.min(0.8, 0.15 + reach);
+    const y = top + (nodesArea.y + nodesArea.height - top) * Math.min(0.8, 0.15 + reach);
     const [start, end] = [from.x + from.width / 2, to.x + to.width * reach];
     const waypoints = [
       { x: start, y: top },
@@ -145,7 +145,7 @@ function layoutPodTraffic(
     );
     if (roundTrip != null) {
       const took = formatFactDuration(roundTrip.took);
-      const is = {
+      const clickTarget = {
         entity: `way-${name}`,
         label: isLost ? labels.lost(peerName) : labels.took(name, peerName, took),
       };
@@ -155,7 +155,7 @@ function layoutPodTraffic(
       marks.push({
         ...layoutBadge(getPointAlong(segments, 0.5), line),
         key: `took ${id}`,
-        target: is,
+        target: clickTarget,
         timeSpan: [0.9, 1],
       });
     }

@@ -69,7 +69,7 @@ function runCase(testCase: Record<string, unknown>): CaseFailure | null {
     // response.
     cluster.runFor(0.02);
     const path = request.path.replace('$continue', encodeURIComponent(token));
-    const answer = sendRequest(cluster, { ...request, path }, only.user);
+    const answer = sendStatusRequest(cluster, { ...request, path }, only.user);
     const failure = findUnmetExpectation(applyLaterExpectation(expect, later?.expect), answer);
     if (failure !== null)
       return { ...failure, message: `${request.verb} ${path}: ${failure.message}` };
@@ -78,7 +78,7 @@ function runCase(testCase: Record<string, unknown>): CaseFailure | null {
   return null;
 }
 
-function sendRequest(
+function sendStatusRequest(
   cluster: KubeCluster,
   { verb, path, body, raw, auth, ...request }: VectorRequest,
   user: ApiCase['user'],

@@ -57,7 +57,7 @@ export function countStaleReads(clientRecords: ClientRecords): number {
   return checkRecords(clientRecords).anomalies?.stale.length ?? Number.NaN;
 }
 
-type LeaderlessNodeState = ReturnType<typeof leaderlessProtocol.found>;
+type LeaderlessNodeState = ReturnType<typeof leaderlessProtocol.createNode>;
 
 function getNodeState(world: ClusterWorld, lane: string, node: string): LeaderlessNodeState {
   // Every node of these lanes is a leaderless one.

@@ -9,7 +9,7 @@ function getPrimaryLogValues(world: ClusterWorld, lane: string): Set<string> {
   let best: { term: number; values: Set<string> } | null = null;
   for (const [id, { state }] of world.entities) {
     if (!/\/n\d+$/.test(id) || !id.startsWith(`lab/${lane}/`)) continue;
-    const { inner } = state as ReturnType<typeof primaryProtocol.found>;
+    const { inner } = state as ReturnType<typeof primaryProtocol.createNode>;
     if (inner.what !== 'node' || inner.role !== 'primary') continue;
     const values = new Set([...inner.log.entries].map(({ value }) => value));
     if (best === null || inner.term > best.term) best = { term: inner.term, values };

@@ -177,7 +177,7 @@ describe('a primary elected by its members', () => {
 function getNodeLogs(world: ClusterWorld, lane: string): string[][] {
   return [...world.entities].flatMap(([id, { state }]) => {
     if (!/\/n\d+$/.test(id) || !id.startsWith(`lab/${lane}/`)) return [];
-    const { inner } = state as ReturnType<typeof primaryProtocol.found>;
+    const { inner } = state as ReturnType<typeof primaryProtocol.createNode>;
     return inner.what === 'node' ? [[...inner.log.entries].map(({ value }) => value)] : [];
   });
 }

@@ -26,7 +26,7 @@ const THREE = [
 function getCopies(world: ClusterWorld, lane: string, what: 'x' | 'committed' = 'x'): string[] {
   return FIVE_NODES.map((name) => {
     const state = world.entities.get(`lab/${lane}/${name}`)?.state;
-    const { inner } = state as ReturnType<typeof twoPhaseProtocol.found>;
+    const { inner } = state as ReturnType<typeof twoPhaseProtocol.createNode>;
     if (what === 'x') return inner.registers.x ?? '';
     return [...inner.committed].map((tx) => tx.slice(tx.lastIndexOf('/') + 1)).join(' ');
   });

@@ -302,8 +302,8 @@ function MessageAndMatrix({ review }: { readonly review: SchedulingReview }) {
   const link = useMessageHighlight(review.wording);
   return (
     <>
-      <FailedMessage wording={review.wording} link={link} />
-      <Matrix review={review} link={link} lang="en" />
+      <FailedMessage wording={review.wording} highlight={link} />
+      <Matrix review={review} highlight={link} lang="en" />
     </>
   );
 }

@@ -24,7 +24,7 @@ import type { CoordinatedOperation, LeaderlessNode } from './types';
  */
 export const leaderlessProtocol: Protocol<'leaderless', ProcessState<LeaderlessNode>> = {
   kind: 'leaderless',
-  found: (setup) =>
+  createNode: (setup) =>
     createStoppedProcess({
       setup,
       copies: {},

@@ -139,7 +139,8 @@ export function handleHintsDelivered(
   for (const [key, versions] of Object.entries(held)) {
     const deliveredVersions = delivered[key] ?? [];
     const undelivered = versions.filter(
-      ({ by, stamp }) => !deliveredVersions.some((item) => item.by === by && item.stamp === stamp),
+      ({ by, stamp }) =>
+        !deliveredVersions.some((version) => version.by === by && version.stamp === stamp),
     );
     if (undelivered.length > 0) rest[key] = undelivered;
   }
@@ -148,6 +149,6 @@ export function handleHintsDelivered(
   const event = Object.keys(hints).length === 0 ? 'HINTS_GONE' : 'HINTS_LEFT';
   const next = { ...node, hints, value: getNextNodeState(node.value, event) };
   if (!isDone) return [next, []];
-  const replays = node.replays.filter((item) => item !== owner);
+  const replays = node.replays.filter((name) => name !== owner);
   return [{ ...next, replays }, [{ kind: 'cancel', key: `replay/${owner}` }]];
 }

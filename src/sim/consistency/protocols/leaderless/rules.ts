@@ -155,8 +155,11 @@ function compareVersions(a: Version, b: Version): number {
 }
 
 /** Merges several responses for one key. */
-function mergeAll(resolve: ConflictResolution, answers: readonly Versions[]): Versions {
-  return answers.reduce((merged, version) => mergeVersions(resolve, merged, version), NO_VERSIONS);
+function mergeAll(resolve: ConflictResolution, responses: readonly Versions[]): Versions {
+  return responses.reduce(
+    (merged, versions) => mergeVersions(resolve, merged, versions),
+    NO_VERSIONS,
+  );
 }
 
 /** Merges the versions of several keys into those held. */

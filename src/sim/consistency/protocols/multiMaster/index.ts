@@ -12,7 +12,7 @@ import type { MultiMasterNode } from './types';
  */
 export const multiMasterProtocol: Protocol<'multiMaster', ProcessState<MultiMasterNode>> = {
   kind: 'multiMaster',
-  found: ({ spec, lane, name, nodes, clockOffset, fsync }) =>
+  createNode: ({ spec, lane, name, nodes, clockOffset, fsync }) =>
     createStoppedProcess<MultiMasterNode>({
       spec,
       lane,

@@ -171,7 +171,11 @@ export const revTree: MergeStrategy<RevTree> = {
       extended: false,
     };
     const path = parent === null ? [winner] : [markExtended(parent), winner];
-    return { revisions: SortedMap.of(path.map((left) => [left.id, left])), winner, leaves: 1 };
+    return {
+      revisions: SortedMap.of(path.map((revision) => [revision.id, revision])),
+      winner,
+      leaves: 1,
+    };
   },
   merge(left, right) {
     const [large, small] =

@@ -35,7 +35,7 @@ function withReadMode(spec: PrimarySpec, mode: ReadMode): PrimarySpec {
 /** A primary that ships its log without waiting for all replicas, and a way to replace it. */
 export const primaryProtocol: Protocol<'primary', ProcessState<PrimaryState>> = {
   kind: 'primary',
-  found: createPrimaryNode,
+  createNode: createPrimaryNode,
   component: withLifecycle(nodeProcess),
   status: ({ status }) => status,
   replica({ status, inner }, key) {
@@ -64,7 +64,7 @@ export const primaryProtocol: Protocol<'primary', ProcessState<PrimaryState>> = 
         ? { ...state, inner: { ...state.inner, spec: withReadMode(state.inner.spec, mode) } }
         : state,
   },
-  others: createSentinels,
+  createOtherEntities: createSentinels,
 };
 
 /**

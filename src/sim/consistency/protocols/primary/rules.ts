@@ -284,8 +284,6 @@ export function updateNode(
   };
 }
 
-// The exact errors of the products that the configurations model.
-
 /** MongoDB, NotWritablePrimary (10107); `not master` before 5.0. */
 const NOT_PRIMARY = 'not primary';
 /** MongoDB, NotPrimaryOrSecondary (13436): a member in ROLLBACK (repl/replication_coordinator_impl.cpp, service_entry_point). */

@@ -89,9 +89,7 @@ export interface PrimaryNode {
   readonly following: Tenure;
   readonly verified: number;
   readonly heardAt: Micros;
-  /**
-   * Number of random election timeouts drawn so far. `patience` is the current election timeout.
-   */
+  /** Number of random election timeouts drawn so far. `electionTimeout` is the current one. */
   readonly draws: number;
   readonly electionTimeout: Micros;
   /** As a candidate: whether this is a dry-run election, and the nodes that granted their vote. */

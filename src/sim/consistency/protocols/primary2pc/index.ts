@@ -55,7 +55,7 @@ function createTwoPhaseNode({
 /** A primary that commits a write only when every replica has prepared it. */
 export const twoPhaseProtocol: Protocol<'primary2pc', ProcessState<TwoPhaseNode>> = {
   kind: 'primary2pc',
-  found: createTwoPhaseNode,
+  createNode: createTwoPhaseNode,
   component: withLifecycle(nodeProcess),
   status: ({ status }) => status,
   replica({ status, inner }, key) {

@@ -215,8 +215,6 @@ export const coordinatorChart = createChart<unknown, { readonly type: string }>(
 export const getNextParticipantState = memoizeChart<ParticipantState>(participantChart, 'request');
 export const getNextCoordinatorState = memoizeChart<CoordinatorState>(coordinatorChart, 'request');
 
-// The exact errors that clients receive.
-
 /** MySQL, ER_XA_RBTIMEOUT (1613). */
 export const XA_ROLLBACK_TIMEOUT =
   'XA_RBTIMEOUT: Transaction branch was rolled back: took too long';

@@ -191,11 +191,9 @@ function* syncDaemonSet(ctx: SyncContext<DaemonSetMemory>): SyncTask {
   const pods = yield* claimObjects(ctx, 'pods', daemonSet, 'daemonsets', candidates);
   const { hash, old } = yield* constructHistory(ctx, daemonSet, pods);
   const nodeEntries = groupDaemonPodsByNode(daemonSet, listCached(caches, 'nodes'), pods);
-  const snapshotState = { daemonSet, hash, nodeEntries, now: ctx.now, epoch: ctx.epoch };
+  const snapshot = { daemonSet, hash, nodeEntries, now: ctx.now, epoch: ctx.epoch };
   const needsSync = areExpectationsSatisfied(ctx.memory.expected, key, ctx.now);
-  const error = needsSync
-    ? yield* syncNodes(ctx, snapshotState, planPodChanges(ctx, snapshotState))
-    : '';
+  const error = needsSync ? yield* syncNodes(ctx, snapshot, planPodChanges(ctx, snapshot)) : '';
   // Read the cache again, because it may already have some of the new pods (updateDaemonSetStatus).
   const latestPods = listControlledBy(ctx.latestCaches, 'pods', uid).filter(({ metadata }) =>
     selectorMatches(daemonSet.spec.selector, metadata.labels),
@@ -209,7 +207,7 @@ function* syncDaemonSet(ctx: SyncContext<DaemonSetMemory>): SyncTask {
       ? nodeEntries
       : groupDaemonPodsByNode(daemonSet, listCached(caches, 'nodes'), [...latestPods, ...adopted]);
   const status = calculateDaemonSetStatus(
-    { ...snapshotState, nodeEntries: latestEntries, now: ctx.now },
+    { ...snapshot, nodeEntries: latestEntries, now: ctx.now },
     needsSync ? generation : daemonSet.status?.observedGeneration,
   );
   yield* updateDaemonSetStatus(daemonSet, status, needsSync);
@@ -274,10 +272,10 @@ function* recordRevision(daemonSet: DaemonSet, revision: number): SyncTask<strin
 /** A rolling update proceeds only when no pod is missing, extra or terminated. */
 function planPodChanges(
   ctx: SyncContext<DaemonSetMemory>,
-  snapshotState: DaemonSetSnapshot,
+  snapshot: DaemonSetSnapshot,
 ): DaemonPodPlan {
-  const { daemonSet, nodeEntries } = snapshotState;
-  const { create, remove } = planOnePodPerNode(snapshotState);
+  const { daemonSet, nodeEntries } = snapshot;
+  const { create, remove } = planOnePodPerNode(snapshot);
   const terminated = nodeEntries
     .filter(({ shouldContinueRunning }) => shouldContinueRunning)
     .flatMap(({ node, pods }) =>
@@ -285,7 +283,7 @@ function planPodChanges(
     );
   const isSettled = create.length + remove.length + terminated.length === 0;
   return isSettled && daemonSet.spec.updateStrategy.type === 'RollingUpdate'
-    ? planRollingUpdate(snapshotState)
+    ? planRollingUpdate(snapshot)
     : { create, remove: [...terminated, ...remove] };
 }
 
@@ -336,11 +334,11 @@ function getTerminatedPodsToDelete(
 /** Creates and deletes the planned pods. Returns the aggregated errors, or ''. */
 function* syncNodes(
   ctx: SyncContext<DaemonSetMemory>,
-  snapshotState: DaemonSetSnapshot,
+  snapshot: DaemonSetSnapshot,
   plan: DaemonPodPlan,
 ): SyncTask<string> {
   const { key, now } = ctx;
-  const { daemonSet } = snapshotState;
+  const { daemonSet } = snapshot;
   const [nodes, pods] = [
     plan.create.slice(0, BURST_REPLICAS),
     plan.remove.slice(0, BURST_REPLICAS),
@@ -356,22 +354,22 @@ function* syncNodes(
       pods: pods.map(({ metadata }) => metadata.name),
     });
   const remainingNodes = [...nodes];
-  const started = yield* slowStartBatch(add, () =>
-    createPod(ctx, daemonSet, buildDaemonPodTemplate(snapshotState, remainingNodes.shift() ?? '')),
+  const createResult = yield* slowStartBatch(add, () =>
+    createPod(ctx, daemonSet, buildDaemonPodTemplate(snapshot, remainingNodes.shift() ?? '')),
   );
   const responses = yield* runConcurrently(pods.map((pod) => deletePod(ctx, daemonSet, pod)));
   const failedDeletes = responses.filter(({ error }) => error !== '');
   // Skipped and failed requests will never be observed.
   updateExpectations(ctx, (expectations) =>
     lowerExpectations(expectations, key, {
-      add: add - started.successes,
+      add: add - createResult.successes,
       del: failedDeletes.length,
     }),
   );
   const errors = failedDeletes
     .filter(({ code }) => code !== 404)
     .map(({ error }) => `unable to delete pods: ${error}`);
-  return aggregateErrors([started.error, ...errors].filter((error) => error !== ''));
+  return aggregateErrors([createResult.error, ...errors].filter((error) => error !== ''));
 }
 
 /**

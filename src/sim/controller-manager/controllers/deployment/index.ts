@@ -204,7 +204,7 @@ class Rollout {
     const addsCondition =
       hasProgressDeadline(this.deployment) &&
       getDeploymentCondition(status, 'Progressing') === null;
-    const found = newDeploymentCondition(
+    const foundCondition = newDeploymentCondition(
       'Progressing',
       'True',
       'FoundNewReplicaSet',
@@ -217,7 +217,7 @@ class Rollout {
     if (next.metadata !== metadata || addsCondition)
       yield* unwrapResponse(
         yield* this.updateStatus(
-          addsCondition ? withCondition(status, found) : status,
+          addsCondition ? withCondition(status, foundCondition) : status,
           next.metadata,
         ),
       );

@@ -66,8 +66,8 @@ function filterOutCondition(
 export function withoutCondition(status: DeploymentStatus, type: string): DeploymentStatus {
   const rest = filterOutCondition(status, type);
   if (rest.length === (status.conditions ?? []).length) return status;
-  const { conditions: _, ...numbers } = status;
-  return rest.length === 0 ? numbers : { ...status, conditions: rest };
+  const { conditions: _, ...counts } = status;
+  return rest.length === 0 ? counts : { ...status, conditions: rest };
 }
 
 /** Sums the counts of all ReplicaSets. Zero counts are omitted, as in Go. */
@@ -79,7 +79,7 @@ export function calculateDeploymentStatus(
 ): DeploymentStatus {
   const { metadata, spec, status } = deployment;
   const availableCount = sumReplicas(all, getAvailableReplicas);
-  const numbers = {
+  const counts = {
     observedGeneration: metadata.generation ?? 0,
     replicas: sumReplicas(all, ({ status }) => status.replicas),
     updatedReplicas: newest?.status.replicas ?? 0,
@@ -89,7 +89,7 @@ export function calculateDeploymentStatus(
   };
   const { conditions, collisionCount } = status;
   const next: DeploymentStatus = {
-    ...Object.fromEntries(Object.entries(numbers).filter(([, number]) => number > 0)),
+    ...Object.fromEntries(Object.entries(counts).filter(([, number]) => number > 0)),
     ...(conditions !== undefined && { conditions }),
     ...(collisionCount !== undefined && { collisionCount }),
   };

@@ -117,7 +117,7 @@ export function getPodIp({ status }: Pod): string {
   return status?.podIP ?? status?.podIPs?.[0]?.ip ?? '';
 }
 
-/** Mirrors upstream's ShouldPodBeInEndpoints. */
+/** Whether the pod has an IP and has not terminated (ShouldPodBeInEndpoints). */
 export function shouldPodBeInEndpoints(pod: Pod, withTerminating: boolean): boolean {
   if (isPodTerminal(pod) || getPodIp(pod) === '') return false;
   return withTerminating || pod.metadata.deletionTimestamp === undefined;

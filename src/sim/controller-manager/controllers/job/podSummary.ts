@@ -66,27 +66,31 @@ export function summarizeJobPods(
   const tracked = pods.filter(
     (pod) => hasTrackingFinalizer(pod) && !memory.released.includes(pod.metadata.uid),
   );
-  const valid = tracked.filter((pod) => isInRange(spec, pod));
-  const failedPods = valid.filter((pod) => hasFailed(spec, pod));
-  const successes = valid.filter(
+  const inRangePods = tracked.filter((pod) => isInRange(spec, pod));
+  const failedPods = inRangePods.filter((pod) => hasFailed(spec, pod));
+  const successes = inRangePods.filter(
     (pod) => hasSucceeded(pod) && !succeeded.includes(pod.metadata.uid),
   );
   const failures = failedPods.filter((pod) => !failed.includes(pod.metadata.uid));
   const active = pods.filter(isPodActive);
   const { completions = 0, backoffLimitPerIndex } = spec;
-  const done = collectIndexes(status.completedIndexes ?? '', successes, completions);
-  const perIndex = backoffLimitPerIndex === undefined ? [] : failedPods;
+  const succeededIndexes = collectIndexes(status.completedIndexes ?? '', successes, completions);
+  const perIndexFailedPods = backoffLimitPerIndex === undefined ? [] : failedPods;
   const exhaustsIndex = (pod: Pod) =>
     matchPodFailurePolicy(spec, pod).action === 'FailIndex' ||
     getIndexFailures(spec, pod).counted > Number(backoffLimitPerIndex);
-  const lost = collectIndexes(
+  const failedIndexes = collectIndexes(
     status.failedIndexes ?? '',
-    perIndex.filter(exhaustsIndex),
+    perIndexFailedPods.filter(exhaustsIndex),
     completions,
   );
-  const settled = [done, lost, collectIndexes('', active, completions)];
-  const waiting = perIndex
-    .filter((pod) => !settled.some((indexes) => indexes.has(getCompletionIndex(pod))))
+  const settledIndexSets = [
+    succeededIndexes,
+    failedIndexes,
+    collectIndexes('', active, completions),
+  ];
+  const retainedPods = perIndexFailedPods
+    .filter((pod) => !settledIndexSets.some((indexes) => indexes.has(getCompletionIndex(pod))))
     .sort(
       (a, b) =>
         getIndexFailures(spec, a).failures - getIndexFailures(spec, b).failures ||
@@ -99,7 +103,7 @@ export function summarizeJobPods(
     terminating: pods.filter((pod) => !isPodActive(pod) && !isPodTerminal(pod)),
     tracked,
     succeeded: isIndexed(spec)
-      ? done.size
+      ? succeededIndexes.size
       : (status.succeeded ?? 0) + succeeded.length + successes.length,
     failed:
       (status.failed ?? 0) +
@@ -110,9 +114,9 @@ export function summarizeJobPods(
       successes.map(getFinishedTime),
       failures.map(getFinishedTime),
     ),
-    succeededIndexes: done,
-    failedIndexes: lost,
-    retainedFailures: new Map(waiting.map((pod) => [getCompletionIndex(pod), pod])),
+    succeededIndexes,
+    failedIndexes,
+    retainedFailures: new Map(retainedPods.map((pod) => [getCompletionIndex(pod), pod])),
   };
 }
 

@@ -75,12 +75,12 @@ export function isFailureIgnored(spec: JobSpec, pod: Pod): boolean {
 /** Returns the index of the first successPolicy rule that is met, or -1 (success_policy.go). */
 export function findMetSuccessRule(
   { successPolicy, completions = 0 }: JobSpec,
-  done: CompletionIndexes,
+  doneIndexes: CompletionIndexes,
 ): number {
   return (successPolicy?.rules ?? []).findIndex(({ succeededIndexes, succeededCount = 0 }) => {
-    if (succeededIndexes === undefined) return done.size >= Math.max(1, succeededCount);
+    if (succeededIndexes === undefined) return doneIndexes.size >= Math.max(1, succeededCount);
     const required = [...collectIndexes(succeededIndexes, [], completions)];
-    const { length } = required.filter((index) => done.has(index));
+    const { length } = required.filter((index) => doneIndexes.has(index));
     return length > 0 && length >= (succeededCount || required.length);
   });
 }
@@ -148,7 +148,7 @@ export function getFinishedTime(pod: Pod): Micros {
   );
   const { deletionTimestamp = '', deletionGracePeriodSeconds = 0 } = metadata;
   const candidates = [
-    Math.max(...ends.map((suffix) => parseTime(suffix ?? ''))),
+    Math.max(...ends.map((finishedAt) => parseTime(finishedAt ?? ''))),
     parseTime(unready?.lastTransitionTime ?? ''),
     parseTime(deletionTimestamp) - deletionGracePeriodSeconds * SECOND,
   ];
@@ -196,12 +196,12 @@ export function collectIndexes(
   pods: readonly Pod[],
   completions: number,
 ): CompletionIndexes {
-  const found = new Set(pods.map(getCompletionIndex).filter((index) => index < completions));
+  const indexes = new Set(pods.map(getCompletionIndex).filter((index) => index < completions));
   for (const part of text.split(',')) {
     const [first = 0, last = first] = part.split('-').map(parseIndex);
-    for (let index = first; index <= last && index < completions; index += 1) found.add(index);
+    for (let index = first; index <= last && index < completions; index += 1) indexes.add(index);
   }
-  return found;
+  return indexes;
 }
 
 export function formatIndexes(indexes: CompletionIndexes): string {

@@ -125,7 +125,7 @@ function setCondition(
   message: string,
 ): void {
   const { conditions = [] } = state.status;
-  const index = conditions.findIndex((item) => item.type === type);
+  const index = conditions.findIndex((condition) => condition.type === type);
   const status = isTrue ? 'True' : 'False';
   const since =
     conditions[index]?.status === status ? conditions[index].lastTransitionTime : undefined;
@@ -163,7 +163,7 @@ function* fetchTargetScale({
   if (!BUILT_IN_TARGETS.test(`${apiVersion} ${kind}`)) {
     const { body } = yield* callApi({ method: 'GET', path: `/apis/${apiVersion}` });
     const { resources = [] }: { resources?: { kind: string; name: string }[] } = Object(body);
-    resource = resources.find((item) => item.kind === kind)?.name;
+    resource = resources.find((candidate) => candidate.kind === kind)?.name;
   }
   if (resource === undefined)
     return `no matches for kind "${kind}" in group "${apiVersion.split('/')[0]}"`;
@@ -241,11 +241,11 @@ function* rescale(
   state: AutoscalerSync,
   path: string,
   scale: Scale,
-  last: ScaleCalculation,
+  calculation: ScaleCalculation,
 ): SyncTask {
   const { ctx, hpa } = state;
-  const { target, current, desired } = last;
-  const message = `New size: ${desired}; reason: ${getRescaleReason(hpa, last)}`;
+  const { target, current, desired } = calculation;
+  const message = `New size: ${desired}; reason: ${getRescaleReason(hpa, calculation)}`;
   ctx.note('rescaled', { autoscaler: ctx.key, target, from: current, to: desired });
   const put = (latest: unknown) =>
     callApi({ method: 'PUT', path, body: { ...(latest as Scale), spec: { replicas: desired } } });
@@ -344,7 +344,7 @@ function* computeReplicasForMetrics(
   }
   state.status = {
     ...state.status,
-    currentMetrics: metrics.map((item, i) => toMetricStatus(item, averages[i])),
+    currentMetrics: metrics.map((metricSpec, i) => toMetricStatus(metricSpec, averages[i])),
   };
   const proposed = Math.max(...averages.map(({ replicas }) => replicas));
   if (failures[0] !== undefined && proposed < current) {
@@ -454,9 +454,11 @@ function getTargetPods(state: AutoscalerSync, selector: string): Pod[] | string 
     matchesRequirements(parsed, metadata.labels),
   );
   const competingAutoscalers = listCachedInNamespace(ctx.caches, CACHE, namespace).filter(
-    (item) => {
+    (autoscaler) => {
       const selectorText =
-        item.metadata.name === name ? selector : ctx.memory.get(getObjectKey(item))?.selector;
+        autoscaler.metadata.name === name
+          ? selector
+          : ctx.memory.get(getObjectKey(autoscaler))?.selector;
       const otherSelector = selectorText ? tryParseSelector(selectorText) : null;
       return (
         otherSelector !== null &&

@@ -83,11 +83,16 @@ export function calculateResourceReplicas(
     if (direction === 0 || standing !== 'missing') return null;
     return isPercent ? Math.floor((requested * Math.max(100, target)) / 100) : target;
   };
-  const filled = samples.map((item) => ({ ...item, assumed: getAssumedUsage(item) }));
-  const second = filled.some((item) => item.assumed !== null) ? computeMean(base, filled) : null;
+  const samplesWithAssumptions = samples.map((item) => ({
+    ...item,
+    assumed: getAssumedUsage(item),
+  }));
+  const second = samplesWithAssumptions.some((item) => item.assumed !== null)
+    ? computeMean(base, samplesWithAssumptions)
+    : null;
   const { ratio, pods: count } = second ?? first;
   const replicas = Math.ceil(ratio * count);
-  const calculation = { ...base, pods: filled, first, second, replicas: current };
+  const calculation = { ...base, pods: samplesWithAssumptions, first, second, replicas: current };
   if (1 - settings.tolerance <= ratio && ratio <= 1 + settings.tolerance)
     return { ...calculation, verdict: 'tolerated' };
   if (second !== null && (direction * (ratio - 1) < 0 || direction * (replicas - current) < 0))
@@ -102,8 +107,8 @@ function computeMean(
   const included = samples.filter(
     ({ standing, assumed }) => standing === 'counted' || assumed !== null,
   );
-  const used = sum(included.map((item) => item.assumed ?? item.used ?? 0));
-  const requested = sum(included.map((item) => item.requested));
+  const used = sum(included.map((sample) => sample.assumed ?? sample.used ?? 0));
+  const requested = sum(included.map((sample) => sample.requested));
   const value = Math.floor(isPercent ? (used * 100) / requested : used / included.length);
   return { pods: included.length, used, requested, value, ratio: value / target };
 }
@@ -165,9 +170,10 @@ function getPodRequest(
   const podLevelRequest = spec.resources?.requests?.[name];
   if (podLevelRequest !== undefined && container === undefined)
     return toMilliValue(podLevelRequest);
-  const sidecars = spec.initContainers?.filter((item) => item.restartPolicy === 'Always') ?? [];
+  const sidecars =
+    spec.initContainers?.filter((candidate) => candidate.restartPolicy === 'Always') ?? [];
   const containers = [...spec.containers, ...sidecars].filter(
-    (item) => item.name === (container ?? item.name),
+    (candidate) => candidate.name === (container ?? candidate.name),
   );
   const withoutRequest = containers.find(
     ({ resources }) => resources?.requests?.[name] === undefined,

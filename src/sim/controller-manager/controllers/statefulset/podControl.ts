@@ -89,10 +89,11 @@ function withStorage(statefulSet: StatefulSet, pod: Pod): Pod {
   );
   const storageMatches = claimVolumes.every(({ name, persistentVolumeClaim: { claimName } }) =>
     volumes.some(
-      (item) => item.name === name && Object(item.persistentVolumeClaim).claimName === claimName,
+      (volume) =>
+        volume.name === name && Object(volume.persistentVolumeClaim).claimName === claimName,
     ),
   );
-  const others = volumes.filter(({ name }) => !claimVolumes.some((item) => item.name === name));
+  const others = volumes.filter(({ name }) => !claimVolumes.some((volume) => volume.name === name));
   return storageMatches
     ? pod
     : { ...pod, spec: { ...pod.spec, volumes: [...claimVolumes, ...others] } };
@@ -225,7 +226,7 @@ function refersTo(reference: OwnerReference, { kind, metadata }: KubeObject): bo
 
 function hasStaleOwnerRef(claim: KubeObject | null, owner: KubeObject): boolean {
   return (claim?.metadata.ownerReferences ?? []).some(
-    (item) => refersTo(item, owner) && item.uid !== owner.metadata.uid,
+    (reference) => refersTo(reference, owner) && reference.uid !== owner.metadata.uid,
   );
 }
 
@@ -258,13 +259,15 @@ function getClaimsWithFixedOwners(
       return [];
     const { ownerReferences: references = [] } = claim.metadata;
     const others = references.filter(
-      (item) => !refersTo(item, statefulSet) && !refersTo(item, pod),
+      (reference) => !refersTo(reference, statefulSet) && !refersTo(reference, pod),
     );
     const desiredRefs =
-      owner === null || others.some((item) => item.controller) ? [] : [newControllerRef(owner)];
+      owner === null || others.some((reference) => reference.controller)
+        ? []
+        : [newControllerRef(owner)];
     if (
       isSameJson(
-        references.filter((item) => !others.includes(item)),
+        references.filter((reference) => !others.includes(reference)),
         desiredRefs,
       )
     )

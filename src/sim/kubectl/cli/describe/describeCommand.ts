@@ -132,8 +132,8 @@ function* describeEvents(
     'Type\tReason\tAge\tFrom\tMessage',
     '----\t------\t----\t----\t-------',
     // The scheduler's events have no lastTimestamp, so they sort first.
-    sortByKey(events, (item) => item.lastTimestamp ?? '').map((item) =>
-      formatEventRow(item, shell),
+    sortByKey(events, (event) => event.lastTimestamp ?? '').map((event) =>
+      formatEventRow(event, shell),
     ),
   );
 }
@@ -171,14 +171,14 @@ function* runDescribe(shell: Shell): Program {
   const fail = (failure: KubectlError | string) =>
     typeof failure === 'string' ? shell.fail(failure) : errors.push(failure);
   const objects = yield* fetchObjects({ ...shell, fail }, targets);
-  const [only, ...others] = targets;
-  if (only && others.length === 0 && args.length === 2 && errors[0]?.status?.code === 404) {
+  const [firstTarget, ...others] = targets;
+  if (firstTarget && others.length === 0 && args.length === 2 && errors[0]?.status?.code === 404) {
     // If no object has that name, treat it as a name prefix.
-    const similar = (yield* fetchObjects(shell, [{ ...only, name: '' }])).filter(({ name }) =>
-      name.startsWith(only.name),
+    const prefixMatches = (yield* fetchObjects(shell, [{ ...firstTarget, name: '' }])).filter(
+      ({ name }) => name.startsWith(firstTarget.name),
     );
-    for (const item of similar) shell.out(`${yield* describeObject(shell, item)}\n`);
-    if (similar.length > 0) return;
+    for (const item of prefixMatches) shell.out(`${yield* describeObject(shell, item)}\n`);
+    if (prefixMatches.length > 0) return;
   }
   let separator = '';
   for (const item of objects) {
@@ -187,7 +187,7 @@ function* runDescribe(shell: Shell): Program {
       separator = '\n\n';
     } catch (error) {
       if (!(error instanceof FatalError)) throw error;
-      errors.push(error.fault);
+      errors.push(error.error);
     }
   }
   for (const failure of new Map(

@@ -116,7 +116,7 @@ function* describeService({ metadata, spec, status }: FullService): Program<Line
 }
 
 function describePorts(ports: readonly EndpointPort[] | null | undefined): Lines {
-  const rows = (ports ?? []).map((item) => [item.name || UNSET, item.port ?? UNSET, item.protocol]);
+  const rows = (ports ?? []).map((port) => [port.name || UNSET, port.port ?? UNSET, port.protocol]);
   return rows.length > 0 && table('Name\tPort\tProtocol', rows);
 }
 
@@ -144,17 +144,17 @@ function describeEndpointSlice({
   ports,
   endpoints,
 }: EndpointSlice): Lines[] {
-  const describeEndpoint = (item: Endpoint & { readonly hostname?: string }) => [
-    field('- Addresses', item.addresses.join(', ')),
+  const describeEndpoint = (endpoint: Endpoint & { readonly hostname?: string }) => [
+    field('- Addresses', endpoint.addresses.join(', ')),
     indentLines([
-      section('Conditions', field('Ready', item.conditions?.ready ?? UNSET)),
-      field('Hostname', item.hostname ?? UNSET),
+      section('Conditions', field('Ready', endpoint.conditions?.ready ?? UNSET)),
+      field('Hostname', endpoint.hostname ?? UNSET),
       optionalField(
         'TargetRef',
-        item.targetRef && `${item.targetRef.kind ?? ''}/${item.targetRef.name ?? ''}`,
+        endpoint.targetRef && `${endpoint.targetRef.kind ?? ''}/${endpoint.targetRef.name ?? ''}`,
       ),
-      field('NodeName', item.nodeName ?? UNSET),
-      field('Zone', item.zone ?? UNSET),
+      field('NodeName', endpoint.nodeName ?? UNSET),
+      field('Zone', endpoint.zone ?? UNSET),
     ]),
   ];
   return [
@@ -180,8 +180,10 @@ function* formatIngressBackend(
       ? yield* fetchRelated(buildApiPath(coreResource('services'), { namespace, name }))
       : slices;
   if (error !== '') return `${title} (<error: ${error}>)`;
-  const port = (body as Service).spec.ports?.findLast((item) =>
-    backendPort?.number ? item.port === backendPort.number : item.name === backendPort?.name,
+  const port = (body as Service).spec.ports?.findLast((servicePort) =>
+    backendPort?.number
+      ? servicePort.port === backendPort.number
+      : servicePort.name === backendPort?.name,
   );
   return `${title} (${formatBackends(getListItems(slices), port?.name)})`;
 }

@@ -88,8 +88,8 @@ function formatProbeHandler({ exec, httpGet, tcpSocket, grpc }: FullProbe): stri
   // kubectl treats the whole string as a path, so even `?` is escaped.
   const escaped = path
     .replace(/^(?=[^/])/, '/')
-    .replace(/[^\w\-.~$&+,/:;=@]/gu, (item) =>
-      [...new TextEncoder().encode(item)]
+    .replace(/[^\w\-.~$&+,/:;=@]/gu, (char) =>
+      [...new TextEncoder().encode(char)]
         .map((byte) => `%${byte.toString(16).toUpperCase().padStart(2, '0')}`)
         .join(''),
     );
@@ -140,7 +140,7 @@ function describeEnvVar(variable: EnvVar, { resources }: Container, pod?: Pod): 
     // kubectl resolves only these two pod fields.
     const { fieldPath, apiVersion } = fieldRef;
     const metadataField = (['name', 'namespace'] as const).find(
-      (item) => fieldPath === `metadata.${item}`,
+      (fieldName) => fieldPath === `metadata.${fieldName}`,
     );
     return field(
       name,
@@ -198,7 +198,7 @@ function describeContainer(
       ports.length > 1 ? `${title}s` : title,
       ports
         .map(
-          (item) => `${item[portField] ?? 0}/${item.protocol}${item.name ? ` (${item.name})` : ''}`,
+          (port) => `${port[portField] ?? 0}/${port.protocol}${port.name ? ` (${port.name})` : ''}`,
         )
         .join(', ') || NONE_CELL,
     );
@@ -256,7 +256,7 @@ function describePlacement({ nodeSelector, tolerations = [] }: PodSpec): Lines {
 }
 
 function describeTopologySpread({ topologySpreadConstraints = [] }: PodSpec): Lines {
-  const lines = sortByKey(topologySpreadConstraints, (item) => item.topologyKey).map(
+  const lines = sortByKey(topologySpreadConstraints, (constraint) => constraint.topologyKey).map(
     ({ topologyKey, whenUnsatisfiable, maxSkew, labelSelector }) =>
       `${topologyKey}:${whenUnsatisfiable} when max skew ${maxSkew} is exceeded${labelSelector ? ` for selector ${formatLabelSelector(labelSelector)}` : ''}`,
   );

@@ -83,7 +83,7 @@ function* describeServiceAccount({
   const response = yield* listRelated(coreResource('secrets'), metadata.namespace);
   const namespaceSecrets = getListItems<Secret>(response);
   const isMissing = (name: string) =>
-    response.error === '' && !namespaceSecrets.some((item) => item.metadata.name === name);
+    response.error === '' && !namespaceSecrets.some((secret) => secret.metadata.name === name);
   const formatSecretNames = (refs: ServiceAccount['secrets'] = []) =>
     refs.map(({ name = '' }) => (isMissing(name) ? `${name} (not found)` : name));
   const tokens = namespaceSecrets.filter(
@@ -97,7 +97,7 @@ function* describeServiceAccount({
     describeLabelsAndAnnotations(metadata),
     multilineField('Image pull secrets', formatSecretNames(imagePullSecrets)),
     multilineField('Mountable secrets', formatSecretNames(secrets)),
-    multilineField('Tokens', formatSecretNames(tokens.map((item) => item.metadata))),
+    multilineField('Tokens', formatSecretNames(tokens.map((secret) => secret.metadata))),
   ];
 }
 
@@ -125,8 +125,8 @@ export function buildRuleRows(rules: readonly PolicyRule[]): string[][] {
     const [group, resource, name] = JSON.parse(key) as [string, string, string];
     rows.push({ verbs: [...verbs], group, resource, name, url: '' });
   }
-  return sortByKey(rows, (item) =>
-    [item.verbs.join(' '), item.group, item.resource, item.name, item.url, ''].join(']'),
+  return sortByKey(rows, (row) =>
+    [row.verbs.join(' '), row.group, row.resource, row.name, row.url, ''].join(']'),
   ).map(({ verbs, group, resource, name, url }) => [
     resource.replace(/^[^/]*/, (baseName) => (group === '' ? baseName : `${baseName}.${group}`)),
     `[${url}]`,
@@ -170,8 +170,9 @@ function describeQuotaScopes({ spec }: ResourceQuota, bullet: string): Lines {
   return [
     optionalField('Scopes', scopes.join(', ')),
     scopes.map(
-      (item) =>
-        item in SCOPE_DESCRIPTIONS && `${bullet} Matches all pods that ${SCOPE_DESCRIPTIONS[item]}`,
+      (scope) =>
+        scope in SCOPE_DESCRIPTIONS &&
+        `${bullet} Matches all pods that ${SCOPE_DESCRIPTIONS[scope]}`,
     ),
   ];
 }
@@ -202,16 +203,16 @@ function describeResourceQuota(quota: ResourceQuota): Lines[] {
 function describeLimits(ranges: readonly LimitRange[]): Lines {
   const rows = ranges
     .flatMap(({ spec }) => spec?.limits ?? [])
-    .flatMap((item) => {
+    .flatMap((limit) => {
       const bounds = [
-        item.min,
-        item.max,
-        item.defaultRequest,
-        item.default,
-        item.maxLimitRequestRatio,
+        limit.min,
+        limit.max,
+        limit.defaultRequest,
+        limit.default,
+        limit.maxLimitRequestRatio,
       ];
       const names = [...new Set(bounds.flatMap((list) => Object.keys(list ?? {})))].sort();
-      return names.map((name) => [item.type, name, ...bounds.map((list) => list?.[name] ?? '-')]);
+      return names.map((name) => [limit.type, name, ...bounds.map((list) => list?.[name] ?? '-')]);
     });
   return table(
     'Type\tResource\tMin\tMax\tDefault Request\tDefault Limit\tMax Limit/Request Ratio',
@@ -232,9 +233,9 @@ function* describeNamespace({ metadata, status }: Namespace): Program<Lines> {
   const ranges = getListItems<LimitRange>(
     requireSuccess(yield* listRelated(coreResource('limitranges'), metadata.name)),
   );
-  const rows = (status?.conditions ?? []).map((item) => [
-    ...[item.type, item.status, formatTimestamp(item.lastTransitionTime)],
-    ...[item.reason, item.message],
+  const rows = (status?.conditions ?? []).map((condition) => [
+    ...[condition.type, condition.status, formatTimestamp(condition.lastTransitionTime)],
+    ...[condition.reason, condition.message],
   ]);
   return [
     describeName(metadata),

@@ -217,8 +217,8 @@ function* describeClaim(claim: Claim, shell: Shell): Program<Lines> {
   );
   const users = pods.flatMap((pod) => {
     const uses = (pod.spec.volumes ?? []).filter(
-      (item) =>
-        (item.persistentVolumeClaim as VolumeSource | undefined)?.claimName === metadata.name,
+      (volume) =>
+        (volume.persistentVolumeClaim as VolumeSource | undefined)?.claimName === metadata.name,
     );
     const isOwner = metadata.ownerReferences?.some(({ uid }) => uid === pod.metadata.uid);
     return Array<string>(uses.length || (isOwner ? 1 : 0)).fill(pod.metadata.name);
@@ -271,7 +271,7 @@ function describePersistentVolume(volume: PersistentVolume, shell: Shell): Lines
     terms &&
       indentLines([
         field('Required Terms', ''),
-        indentLines(describeSelectorTerms(terms.map((item) => item.matchExpressions))),
+        indentLines(describeSelectorTerms(terms.map((term) => term.matchExpressions))),
       ]),
     field('Message', status?.message),
     section('Source', indentLines(describeVolumeSource(spec))),

@@ -96,17 +96,17 @@ function* describeDeployment({ metadata, spec, status }: Deployment): Program<Li
       yield* listRelated(replicaSets, metadata.namespace, { labelSelector }),
       metadata,
     ),
-    (item) => item.metadata.creationTimestamp,
+    (replicaSet) => replicaSet.metadata.creationTimestamp,
   );
-  const newest = sets.find((item) =>
-    isSameJson(withoutHash(item.spec.template), withoutHash(spec.template)),
+  const newest = sets.find((replicaSet) =>
+    isSameJson(withoutHash(replicaSet.spec.template), withoutHash(spec.template)),
   );
   const formatReplicaSets = (isNew: boolean) =>
     sets
-      .filter((item) => (item === newest) === isNew)
+      .filter((replicaSet) => (replicaSet === newest) === isNew)
       .map(
-        (item) =>
-          `${item.metadata.name} (${item.status.replicas ?? 0}/${item.spec.replicas} replicas created)`,
+        (replicaSet) =>
+          `${replicaSet.metadata.name} (${replicaSet.status.replicas ?? 0}/${replicaSet.spec.replicas} replicas created)`,
       )
       .join(', ') || NONE_CELL;
   const counts = Object.entries({
@@ -301,8 +301,8 @@ function describeScalingRules(title: string, rules: ScalingRules | undefined): L
     section(
       'Policies',
       policies.map(
-        (item) =>
-          `- Type: ${item.type}\tValue: ${item.value}\tPeriod: ${item.periodSeconds} seconds`,
+        (policy) =>
+          `- Type: ${policy.type}\tValue: ${policy.value}\tPeriod: ${policy.periodSeconds} seconds`,
       ),
     ),
   );
@@ -311,7 +311,12 @@ function describeScalingRules(title: string, rules: ScalingRules | undefined): L
 function describeAutoscaler({ metadata, spec, status }: Autoscaler): Lines[] {
   const { scaleTargetRef: target, behavior } = spec;
   const { currentReplicas = 0, desiredReplicas = 0, conditions = [] } = status;
-  const rows = conditions.map((item) => [item.type, item.status, item.reason, item.message]);
+  const rows = conditions.map((condition) => [
+    condition.type,
+    condition.status,
+    condition.reason,
+    condition.message,
+  ]);
   return [
     describeName(metadata),
     describeLabelsAndAnnotations(metadata),

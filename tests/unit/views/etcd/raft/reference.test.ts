@@ -34,7 +34,7 @@ function renderWorld(name: string, theme: 'light' | 'dark'): string {
     selection: 'etcd/e1',
     differing: new Set(),
     texts: raftTexts.en,
-    still: false,
+    reducedMotion: false,
   });
   drawRing(ring as unknown as SVGSVGElement, marks);
   const log = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
@@ -82,7 +82,7 @@ describe.each(Object.keys(WORLDS))('the world %s', (name) => {
         selection: null,
         differing: new Set(),
         texts: raftTexts.ko,
-        still: true,
+        reducedMotion: true,
       });
       members.forEach((a, i) => {
         expect(a.x - 44).toBeGreaterThanOrEqual(0);
