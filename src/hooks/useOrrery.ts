@@ -3,7 +3,7 @@
 import { createContext, type RefObject, useContext, useRef } from 'react';
 import { useStore } from 'zustand';
 import { getRenderSlot, type RenderSlot } from '../store/renderThrottle';
-import type { AddressBar } from '../store/services/address';
+import type { AddressBar } from '../store/services/addressBar';
 import type { Library } from '../store/services/library';
 import type { Session } from '../store/services/session';
 import type { State, Store } from '../store/store';

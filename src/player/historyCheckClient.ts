@@ -5,7 +5,10 @@ import { createSpareWorker } from './spareWorker';
 
 const spareWorker = createSpareWorker(
   () =>
-    new Worker(new URL('./checking.ts', import.meta.url), { type: 'module', name: 'orrery-check' }),
+    new Worker(new URL('./historyCheckWorker.ts', import.meta.url), {
+      type: 'module',
+      name: 'orrery-check',
+    }),
 );
 
 /**

@@ -6,7 +6,7 @@ import {
   listHostNames,
   listParticipantNames,
 } from '../sim/entityNames';
-import { getAddedMembers } from '../sim/etcd/names';
+import { getAddedMembers } from '../sim/etcd/metadata';
 import { formatSuggestion } from '../sim/suggest';
 import { checkLesson } from './checkLesson';
 import {

@@ -5,7 +5,7 @@ import { VIEWER_CLIENT } from '../sim/client/types';
 import type { LabSpec } from '../sim/consistency/types';
 import { listHostNames, listProcessNames } from '../sim/entityNames';
 import { validateCtlCommand } from '../sim/etcd/ctl/parseCtl';
-import { getAddedMembers } from '../sim/etcd/names';
+import { getAddedMembers } from '../sim/etcd/metadata';
 import type { ClusterSpec } from '../sim/spec';
 import { formatSuggestion } from '../sim/suggest';
 import { explainMissingProcess } from './checkKube';

@@ -1,19 +1,19 @@
 /** Lists the entities, processes, hosts, event types and lanes of a cluster without running it. */
 
-import { apiserverMetadata } from './apiserver/names';
-import { clientMetadata } from './client/names';
-import { cloudMetadata } from './cloud-controller-manager/names';
-import { labMetadata } from './consistency/names';
+import { apiserverMetadata } from './apiserver/metadata';
+import { clientMetadata } from './client/metadata';
+import { cloudMetadata } from './cloud-controller-manager/metadata';
+import { labMetadata } from './consistency/metadata';
 import type { ComponentMetadata } from './contract';
-import { controllersMetadata } from './controller-manager/names';
+import { controllersMetadata } from './controller-manager/metadata';
 import type { AnyAction } from './dispatch';
-import { etcdMetadata } from './etcd/names';
-import { kubectlMetadata } from './kubectl/names';
-import { kubeletMetadata } from './kubelet/names';
-import { networkMetadata } from './network/names';
-import { schedulerMetadata } from './scheduler/names';
+import { etcdMetadata } from './etcd/metadata';
+import { kubectlMetadata } from './kubectl/metadata';
+import { kubeletMetadata } from './kubelet/metadata';
+import { networkMetadata } from './network/metadata';
+import { schedulerMetadata } from './scheduler/metadata';
 import type { ClusterSpec } from './spec';
-import { storageMetadata } from './storage/names';
+import { storageMetadata } from './storage/metadata';
 
 /**
  * The metadata of all components. It is separate from `registry.ts` so that the page does not

@@ -8,7 +8,7 @@ import { parseQuantityNanos } from './kube/quantity';
 import { FEATURE_GATES } from './kube/release';
 import type { KubeObject } from './kube/types';
 import { type CommandAssumption, findCommandAssumptions } from './kubelet/containerPrograms';
-import { getImageBaseName, getImageNameError, getPullError } from './kubelet/registry';
+import { getImageBaseName, getImageNameError, getPullError } from './kubelet/imageRegistry';
 import type { KubeSpec } from './spec';
 import { PROVISIONERS } from './storage/types';
 

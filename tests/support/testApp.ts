@@ -7,7 +7,7 @@ import { resolveLink } from '../../src/features/share/resolveLink';
 import { InProcessPlayer } from '../../src/player/inProcessPlayer';
 import { parseLink } from '../../src/protocols/link/link';
 import { parseScenario } from '../../src/scenario/yaml';
-import type { AddressBar } from '../../src/store/services/address';
+import type { AddressBar } from '../../src/store/services/addressBar';
 import type { Library } from '../../src/store/services/library';
 import type { Session } from '../../src/store/services/session';
 import { createOrreryStore, type Store } from '../../src/store/store';

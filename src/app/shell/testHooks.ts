@@ -4,7 +4,7 @@ import { RENAMED_MACHINE_FIELDS } from '../../protocols/aliases';
 import { restoreFieldNames } from '../../protocols/restoreFieldNames';
 import type { CausalChainView } from '../../sim/contract';
 import { formatSelection } from '../../store/selection';
-import type { AddressBar } from '../../store/services/address';
+import type { AddressBar } from '../../store/services/addressBar';
 import type { Session } from '../../store/services/session';
 import type { Store } from '../../store/store';
 

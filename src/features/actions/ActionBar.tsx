@@ -1,4 +1,4 @@
-import { getActionObstacle } from '../../store/acting';
+import { getActionObstacle } from '../../store/actionSelectors';
 import '../../styles/actions.css';
 import type { FormEvent } from 'react';
 import { useCallback, useId, useRef, useState } from 'react';
@@ -8,7 +8,7 @@ import { Menu } from '../../components/Menu';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useToolbar } from '../../hooks/useToolbar';
 import { VIEWER_CLIENT } from '../../sim/client/types';
-import { getAddedMembers } from '../../sim/etcd/names';
+import { getAddedMembers } from '../../sim/etcd/metadata';
 import type { Consistency, RuleName } from '../../sim/etcd/types';
 import type { InvariantStatusView } from '../../sim/etcd/viewTypes';
 import { getVisiblePanels, shareSlot } from '../../store/panelSelectors';

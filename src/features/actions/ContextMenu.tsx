@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getCssZoom } from '../../hooks/useSize';
-import { getActionObstacle } from '../../store/acting';
+import { getActionObstacle } from '../../store/actionSelectors';
 import { parseSelection } from '../../store/selection';
 import { select } from '../../store/store';
 import { actionBarTexts } from './texts';

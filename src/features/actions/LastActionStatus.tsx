@@ -7,7 +7,7 @@ import type { ClientView, OperationView } from '../../sim/client/types';
 import { VIEWER_CLIENT } from '../../sim/client/types';
 import type { EventView, TimelineView } from '../../sim/contract';
 import type { KubectlCommand } from '../../sim/kubectl/types';
-import { getActionObstacle } from '../../store/acting';
+import { getActionObstacle } from '../../store/actionSelectors';
 import { findClient } from '../../store/selectors';
 import { goToEvent } from '../inspector/chainNavigation';
 import { describeUserActions, isLastActionFromChallenge } from './branchTexts';

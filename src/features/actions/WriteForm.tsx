@@ -4,7 +4,7 @@ import { CLIENT_TIMEOUT_US } from '../../actions/definition';
 import type { Action } from '../../actions/registry';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { VIEWER_CLIENT } from '../../sim/client/types';
-import { getActionObstacle } from '../../store/acting';
+import { getActionObstacle } from '../../store/actionSelectors';
 import { actionBarTexts } from './texts';
 import { useMemberNames, useTargetMember } from './useTarget';
 

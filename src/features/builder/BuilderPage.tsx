@@ -12,7 +12,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatLink, type LinkViewState } from '../../protocols/link/link';
 import type { Problem } from '../../scenario/types';
 import { locateFindings, parseScenario } from '../../scenario/yaml';
-import { BUILDER_PAGE, NEW_LESSON_PAGE } from '../../store/place';
+import { BUILDER_PAGE, NEW_LESSON_PAGE } from '../../store/appLocation';
 import type { CatalogEntry } from '../../store/services/library';
 import { changeView } from '../../store/store';
 import { HeaderActions } from '../home/HomeBar';

@@ -2,7 +2,7 @@ import { createStore } from 'zustand/vanilla';
 import { lazyImport } from '../../hooks/lazyModule';
 import type { Orrery } from '../../hooks/useOrrery';
 import type { FollowState, PresenterState, Tally } from '../../protocols/classroom/classProtocol';
-import type { AppLocation } from '../../store/place';
+import type { AppLocation } from '../../store/appLocation';
 import { changeView } from '../../store/store';
 import type { BrokerCommand, BrokerEvent } from './brokerWorker';
 import threadUrl from './brokerWorker?worker&url';

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { Lang } from '../../i18n/text';
 import type { FollowState, Tally } from '../../protocols/classroom/classProtocol';
-import { nonNegativeNumber, presenterStateSchema } from '../../protocols/classroom/showingSchema';
+import { nonNegativeNumber, presenterStateSchema } from '../../protocols/classroom/presenterState';
 import type { Theme } from '../../protocols/theme';
 import { parseGuesses } from '../../store/guesses';
 import { type SharedWindowState, SYNCED_VIEW_KEYS } from './stateSync';

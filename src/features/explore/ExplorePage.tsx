@@ -6,7 +6,7 @@ import { lazyComponent } from '../../hooks/lazyModule';
 import { hasInspectorColumn, type PageLayout } from '../../hooks/pageLayout';
 import { RenderSlotContext, useOrreryState } from '../../hooks/useOrrery';
 import { useTranslate } from '../../hooks/useTexts';
-import { isConsoleOpen } from '../../store/acting';
+import { isConsoleOpen } from '../../store/actionSelectors';
 import { getVisiblePanels } from '../../store/panelSelectors';
 import { Inspector } from '../inspector/Inspector';
 import { ArticleNarration, Narration } from '../lesson/Narration';

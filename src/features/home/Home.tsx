@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import { Menu } from '../../components/Menu';
 import { useLayout } from '../../hooks/pageLayout';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { BUILDER_PAGE, NEW_LESSON_PAGE, PENDING_PAGE } from '../../store/place';
+import { BUILDER_PAGE, NEW_LESSON_PAGE, PENDING_PAGE } from '../../store/appLocation';
 import type { CatalogEntry } from '../../store/services/library';
 import { changeView } from '../../store/store';
 import { Notice } from '../notices/Notice';

@@ -7,7 +7,7 @@ import { Menu } from '../../components/Menu';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Theme } from '../../protocols/theme';
-import { FIND_DIALOG } from '../../store/place';
+import { FIND_DIALOG } from '../../store/appLocation';
 import { changeView } from '../../store/store';
 import { getOtherLang } from '../../store/view';
 import { useHomeTranslate } from './texts';

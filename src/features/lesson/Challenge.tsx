@@ -2,7 +2,7 @@ import './summary.css';
 import { useEffect, useRef } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { renderNarration } from '../../player/narration';
-import { getActionObstacle } from '../../store/acting';
+import { getActionObstacle } from '../../store/actionSelectors';
 import { getUserActions } from '../../store/store';
 import { getChallengeExplanation } from '../actions/branchTexts';
 import { useNextLesson } from './LessonPage';

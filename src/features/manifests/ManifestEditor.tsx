@@ -2,7 +2,7 @@ import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import CodeEditor, { type CodeEditorHandle } from '../../components/CodeEditor';
 import { useMomentKey, usePlayerQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { getActionObstacle } from '../../store/acting';
+import { getActionObstacle } from '../../store/actionSelectors';
 import { changeView } from '../../store/store';
 import type { IncomingInput } from '../../store/view';
 import { actionBarTexts } from '../actions/texts';

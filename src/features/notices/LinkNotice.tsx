@@ -6,7 +6,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useTranslate } from '../../hooks/useTexts';
 import type { Lang } from '../../i18n/text';
 import { formatRunTime } from '../../player/narration';
-import type { FingerprintMismatch, LinkAdjustment, LinkNoticeData } from '../../store/place';
+import type { FingerprintMismatch, LinkAdjustment, LinkNoticeData } from '../../store/appLocation';
 
 /** Explains what was wrong with the opened link, without blocking the page. */
 

@@ -1,4 +1,4 @@
-import { BUILDER_PAGE, NEW_LESSON_PAGE } from '../../store/place';
+import { BUILDER_PAGE, NEW_LESSON_PAGE } from '../../store/appLocation';
 import { changeView, type State } from '../../store/store';
 import { forkIntoBuilder } from '../share/runAsFile';
 import type { PaletteEntry } from './paletteEntry';

@@ -10,15 +10,15 @@ import type { Theme } from '../../protocols/theme';
 import type { Panel } from '../../scenario/panel';
 import { PANELS, type PanelName } from '../../scenario/panels';
 import { FLAG_NAMES } from '../../sim/apiserver/commandLine';
-import { WORKLOAD_ID_PATTERN } from '../../sim/apiserver/names';
+import { WORKLOAD_ID_PATTERN } from '../../sim/apiserver/metadata';
 import { MANAGER_FLAGS } from '../../sim/controller-manager/flagNames';
 import { getPluginNamesForPoint } from '../../sim/scheduler/profileConfig';
 import { SCORING_STRATEGIES } from '../../sim/scheduler/schedulerConfig';
-import { getActionObstacle, hasConsole } from '../../store/acting';
+import { getActionObstacle, hasConsole } from '../../store/actionSelectors';
+import { PENDING_PAGE } from '../../store/appLocation';
 import { getCurrentBranch } from '../../store/branches';
 import { hasScenes } from '../../store/lessonSteps';
 import { getListedPanels, shareSlot } from '../../store/panelSelectors';
-import { PENDING_PAGE } from '../../store/place';
 import { buildActionScene } from '../../store/selectors';
 import type { CatalogEntry } from '../../store/services/library';
 import {

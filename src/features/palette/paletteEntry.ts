@@ -4,7 +4,7 @@ import { disassemble, getChoseong } from 'es-hangul';
 import type { Command } from '../../hooks/keymap';
 import type { LocalizedText } from '../../i18n/text';
 import type { Selection } from '../../store/selection';
-import type { AddressBar } from '../../store/services/address';
+import type { AddressBar } from '../../store/services/addressBar';
 import type { Library } from '../../store/services/library';
 import type { Session } from '../../store/services/session';
 import type { Store } from '../../store/store';

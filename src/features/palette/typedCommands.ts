@@ -1,6 +1,6 @@
 import { createReadActions, createWriteAction } from '../../actions/client';
 import { formatRunTime } from '../../player/narration';
-import { hasConsole } from '../../store/acting';
+import { hasConsole } from '../../store/actionSelectors';
 import type { State } from '../../store/store';
 import { changeView, getQuestionHorizon } from '../../store/store';
 import { buildTrack } from '../lesson/trackSegments';

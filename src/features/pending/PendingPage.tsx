@@ -9,7 +9,7 @@ import {
 } from '../../explain/pending/describeDiagnosis';
 import { createExampleDump, EXAMPLE_FAILED_MESSAGE } from '../../explain/pending/exampleDump';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { PENDING_PAGE } from '../../store/place';
+import { PENDING_PAGE } from '../../store/appLocation';
 import { changeView } from '../../store/store';
 import { HeaderActions } from '../home/HomeBar';
 import { Notice } from '../notices/Notice';

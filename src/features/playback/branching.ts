@@ -6,7 +6,7 @@
 import type { Action } from '../../actions/registry';
 import type { Player } from '../../player/types';
 import type { UserAction } from '../../scenario/types';
-import { getActionObstacle } from '../../store/acting';
+import { getActionObstacle } from '../../store/actionSelectors';
 import {
   addActions,
   addActionsAtStart,

@@ -7,7 +7,7 @@ import { formatLink, parseLink } from '../../protocols/link/link';
 import { containsLink, repairLink } from '../../protocols/link/repair';
 import type { Problem } from '../../scenario/types';
 import { parseScenario } from '../../scenario/yaml';
-import { BUILDER_PAGE, PENDING_PAGE } from '../../store/place';
+import { BUILDER_PAGE, PENDING_PAGE } from '../../store/appLocation';
 import { changeView, type Store } from '../../store/store';
 import type { IncomingInput } from '../../store/view';
 import { isManifestText, SCENARIO_PATTERN } from '../manifests/documents';

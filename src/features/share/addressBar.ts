@@ -1,14 +1,14 @@
 import { lazyImport } from '../../hooks/lazyModule';
 import type { SeekTarget } from '../../player/types';
 import { ENGINE, formatLink, type Link, parseLink } from '../../protocols/link/link';
+import type { FingerprintMismatch } from '../../store/appLocation';
 import type { BranchSet } from '../../store/branches';
 import { getScenarioBranches } from '../../store/branches';
 import { getOpenPanelNames } from '../../store/panelSelectors';
-import type { FingerprintMismatch } from '../../store/place';
 import { reducePlayback } from '../../store/playback';
 import { formatSelection } from '../../store/selection';
 import { findRootWorkload } from '../../store/selectors';
-import type { AddressBar, OpenExtras } from '../../store/services/address';
+import type { AddressBar, OpenExtras } from '../../store/services/addressBar';
 import type { Library } from '../../store/services/library';
 import type { ExpectedFingerprint, Session } from '../../store/services/session';
 import { type State, type Store, select } from '../../store/store';

@@ -2,8 +2,8 @@ import { formatRunTime } from '../../player/narration';
 import type { LinkViewState } from '../../protocols/link/link';
 import { getRunEnd } from '../../scenario/runEnd';
 import type { Scenario } from '../../scenario/types';
+import type { LinkAdjustment } from '../../store/appLocation';
 import { type BranchSet, getCurrentBranch } from '../../store/branches';
-import type { LinkAdjustment } from '../../store/place';
 import { getStepLabels } from '../lesson/trackSegments';
 
 /**

@@ -4,15 +4,15 @@ import { findPanel, PANELS, type PanelName } from '../../scenario/panels';
 import type { Scenario } from '../../scenario/types';
 import type { UnpackedBranch } from '../../scenario/unpackBranches';
 import { findClosestMatch } from '../../sim/suggest';
-import { getCurrentBranch, getInitialBranchSet, ORIGINAL_BRANCH } from '../../store/branches';
-import { hasScenes } from '../../store/lessonSteps';
 import type {
   AppLocation,
   LinkAdjustment,
   LinkNoticeData,
   LinkNoticeProblem,
   RunRoute,
-} from '../../store/place';
+} from '../../store/appLocation';
+import { getCurrentBranch, getInitialBranchSet, ORIGINAL_BRANCH } from '../../store/branches';
+import { hasScenes } from '../../store/lessonSteps';
 import { parseSelection } from '../../store/selection';
 import type { CatalogEntry, Library } from '../../store/services/library';
 import type { OpenRunOptions } from '../../store/services/session';

@@ -1,6 +1,6 @@
 import { formatLink } from '../../protocols/link/link';
 import { type Guesses, parseGuesses } from '../../store/guesses';
-import type { AddressBar } from '../../store/services/address';
+import type { AddressBar } from '../../store/services/addressBar';
 import { changeView, type Store } from '../../store/store';
 import { buildLink } from './addressBar';
 

@@ -5,7 +5,7 @@ import type { Lang } from '../../i18n/text';
 import { getRunEnd } from '../../scenario/runEnd';
 import type { RunInput } from '../../scenario/types';
 import { serializeDuration } from '../../sim/valueSchemas';
-import { BUILDER_PAGE } from '../../store/place';
+import { BUILDER_PAGE } from '../../store/appLocation';
 import type { Library } from '../../store/services/library';
 import { changeView, type Store } from '../../store/store';
 import { shareTexts } from './texts';

@@ -1,5 +1,5 @@
 import { formatLink } from '../../protocols/link/link';
-import type { AddressBar } from '../../store/services/address';
+import type { AddressBar } from '../../store/services/addressBar';
 import type { State, Store } from '../../store/store';
 import { buildLink } from './addressBar';
 import { LAST_POSITION_KEY, type LastPosition } from './restoreAfterReload';

@@ -9,7 +9,7 @@ import {
   type PresenterState,
   presenterStateSchema,
   shortString,
-} from './showingSchema';
+} from './presenterState';
 
 /**
  * The classroom follow-along protocol, over MQTT 3.1.1 on WebSocket with any broker;

@@ -3,7 +3,7 @@ import { getEtcdRelease } from '../etcd/members';
 import type { EtcdSpec } from '../etcd/types';
 import type { Component } from '../kernel/types';
 import { client as clientComponent, loadEtcdctl } from './client';
-import { getActionClients } from './names';
+import { getActionClients } from './metadata';
 import { getClientOutcome, viewClient } from './observer';
 import type { ClientSpec, ClientState } from './types';
 

@@ -1,7 +1,7 @@
 import type { ComponentObserver, EventView, MessageDescription } from '../contract';
 import { formatRaftMessage, isRaftMessage } from '../etcd/observer';
 import type { Body, Note, SimEvent } from '../kernel/types';
-import { getShortName, type LabRequest, type LabResponse } from './runtime/replication';
+import { getShortName, type LabRequest, type LabResponse } from './runtime/protocol';
 
 /** Describes the consistency lab's events for the timeline. */
 export const labObserver: ComponentObserver = {

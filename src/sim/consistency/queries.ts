@@ -18,7 +18,7 @@ import { getLatencyViews, getReaderViews } from './measure/readers';
 import { getLaneClients } from './measure/recordColumns';
 import { getFractionAtMost, type PbsSetting, samplePbs } from './quorums';
 import { type ActorAddress, getActorName, parseActorAddress } from './runtime/actor';
-import { type ChartTransition, setTransitionSink } from './runtime/replication';
+import { type ChartTransition, setTransitionSink } from './runtime/protocol';
 import type { LabClientState, LabOutcome } from './runtime/workloadTypes';
 import type { LabSpec, LaneSpec } from './types';
 

@@ -16,7 +16,7 @@ import { assert } from '../kernel/assert';
 import type { DroppedBody } from '../kernel/effects';
 import type { Body, Note, SimEvent } from '../kernel/types';
 import { formatKvRequest } from './kv/formatRequest';
-import { RAFT_MESSAGES } from './names';
+import { RAFT_MESSAGES } from './metadata';
 import { getQuorumSize, getVoterIds } from './raft/commit';
 import type { RaftInvariantState } from './raft/invariants';
 import { lastIndex, lastTerm } from './raft/log';

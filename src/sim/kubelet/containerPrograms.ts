@@ -1,6 +1,6 @@
 import type { Micros } from '../kernel/types';
 import type { Container, Probe } from '../kube/types';
-import { getImageBaseName, normalizeImageReference } from './registry';
+import { getImageBaseName, normalizeImageReference } from './imageRegistry';
 import type { ContainerProgram, ImageSpec, PodFault } from './types';
 
 /**

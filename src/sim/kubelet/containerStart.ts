@@ -1,10 +1,17 @@
 import type { Micros } from '../kernel/types';
 import { isAtLeastRelease, isFeatureEnabled } from '../kube/release';
 import type { Container, Pod } from '../kube/types';
-import { checkEnvironment } from './configMaps';
 import { findLatestContainer, withContainer } from './containerd';
 import { inferProgram } from './containerPrograms';
 import { schedulePressureChecks } from './evictionManager';
+import {
+  DEFAULT_IMAGE_BYTES,
+  findImageSpec,
+  getImageNameError,
+  getPullDuration,
+  getPullError,
+  normalizeImageReference,
+} from './imageRegistry';
 import type { KubeletContext } from './kubeletContext';
 import {
   getPodWorker,
@@ -15,14 +22,7 @@ import {
 } from './kubeletContext';
 import { scheduleNodeStatusUpdate } from './nodeStatus';
 import { startPeerRequests } from './podTraffic';
-import {
-  DEFAULT_IMAGE_BYTES,
-  findImageSpec,
-  getImageNameError,
-  getPullDuration,
-  getPullError,
-  normalizeImageReference,
-} from './registry';
+import { checkEnvironment } from './podVolumes';
 import type { Backoff, ImageSpec, PodSyncProgress, ReasonAndMessage } from './types';
 import { buildCgroup } from './usage';
 

@@ -4,7 +4,7 @@ import type { Micros } from '../kernel/types';
 import { formatIpv4, type Ipv4Range } from '../kube/addresses';
 import type { Pod } from '../kube/types';
 import { withFault } from './containerPrograms';
-import { DEFAULT_IMAGE_BYTES, findImageSpec, normalizeImageReference } from './registry';
+import { DEFAULT_IMAGE_BYTES, findImageSpec, normalizeImageReference } from './imageRegistry';
 import type {
   Cgroup,
   ContainerEnd,

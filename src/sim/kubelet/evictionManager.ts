@@ -5,6 +5,7 @@ import type { Container, Pod } from '../kube/types';
 import { getPodRequests } from '../scheduler/framework/podRequests';
 import { podToleratesTaint } from '../scheduler/framework/taints';
 import { isRunning } from './containerd';
+import { normalizeImageReference } from './imageRegistry';
 import {
   getRuntimePod,
   type KubeletContext,
@@ -13,7 +14,6 @@ import {
 } from './kubeletContext';
 import type { AdmissionRejection } from './nodeAdmission';
 import { getNodeReference, scheduleNodeStatusUpdate } from './nodeStatus';
-import { normalizeImageReference } from './registry';
 import type {
   EvictionManagerState,
   EvictionResource,

@@ -14,7 +14,6 @@ import { toWholeUnits } from '../kube/quantity';
 import { formatTimestamp } from '../kube/time';
 import type { Node, Pod } from '../kube/types';
 import { handleVolumeResponse, registerCsiDriver, unmountDisks } from './claimedVolumes';
-import { watchConfigMaps } from './configMaps';
 import { bootHost, killContainers, withPodFault } from './containerd';
 import {
   checkPressureAdmission,
@@ -44,6 +43,7 @@ import {
 } from './nodeStatus';
 import { evaluateReadinessGates } from './podStatus';
 import { handleApiServerCall, handlePodTraffic, startPeerRequests } from './podTraffic';
+import { watchConfigMaps } from './podVolumes';
 import {
   createPodWorker,
   getWorkerState,

@@ -11,8 +11,8 @@ import { setPodTimer } from '../kube/processLifecycle';
 import { formatReleaseVersion } from '../kube/release';
 import { formatMicroTime, formatTimestamp } from '../kube/time';
 import type { Lease, Node, NodeCondition } from '../kube/types';
+import { getImageDigest } from './imageRegistry';
 import { type KubeletContext, recordKubeletEvent } from './kubeletContext';
-import { getImageDigest } from './registry';
 import type { KubeletState, NodeStatusState } from './types';
 
 /**

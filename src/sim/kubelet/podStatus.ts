@@ -10,7 +10,7 @@ import type {
   PodStatus,
 } from '../kube/types';
 import { findLatestContainer, isRunning } from './containerd';
-import { getImageDigest } from './registry';
+import { getImageDigest } from './imageRegistry';
 import type { PodFailureReason, ReasonAndMessage, RuntimeContainer, RuntimePod } from './types';
 
 /** Generates a pod's status (pkg/kubelet/kubelet_pods.go, pkg/kubelet/status/generate.go). */

@@ -11,7 +11,6 @@ import { addNote, setPodTimer } from '../kube/processLifecycle';
 import { formatTimestamp, parseTime } from '../kube/time';
 import type { Pod } from '../kube/types';
 import { clearFetchedVolumes, unmountDisks } from './claimedVolumes';
-import { mountVolumes, releaseConfigMaps } from './configMaps';
 import { isRunning, stopContainer, withoutSandbox, withSandbox } from './containerd';
 import { getCommandDuration } from './containerPrograms';
 import {
@@ -32,6 +31,7 @@ import {
 } from './kubeletContext';
 import { getPodCidr, NETWORK_NOT_READY_MESSAGE } from './nodeStatus';
 import { getNextPodAction, type PodAction } from './podActions';
+import { mountVolumes, releaseConfigMaps } from './podVolumes';
 import {
   createProbeWorkers,
   getProbeResult,

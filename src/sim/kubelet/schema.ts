@@ -10,7 +10,7 @@ import {
 } from '../kube/quantity';
 import type { LinkSpec, Zones } from '../network/types';
 import { duration, integer, latency, name, positiveDuration } from '../valueSchemas';
-import { DEFAULT_IMAGE_BYTES, getImageTableKey } from './registry';
+import { DEFAULT_IMAGE_BYTES, getImageTableKey } from './imageRegistry';
 import { type EvictionThreshold, type ImageSpec, type KubeletSpec, ZONE_LABEL } from './types';
 
 const QUANTITY_HELP = 'write a quantity such as 2, 500m or 4Gi';

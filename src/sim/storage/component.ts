@@ -17,7 +17,7 @@ import { RBAC_GROUP } from '../kube/rbac';
 import type { ClusterSpec, KubeSpec } from '../spec';
 import { createAttachDetachController } from './attachDetach';
 import { attacherController } from './attacher';
-import { getSidecarNames } from './names';
+import { getSidecarNames } from './metadata';
 import { createProvisioner, inTreePlugin } from './provisioning';
 import type { StorageSpec, StorageView } from './types';
 import { PROVISIONERS } from './types';

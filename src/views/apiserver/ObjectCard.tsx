@@ -5,7 +5,7 @@ import { lazyComponent } from '../../hooks/lazyModule';
 import { useIsPaused, useKubeObject } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatRunTime } from '../../player/narration';
-import { WORKLOAD_ID_PATTERN } from '../../sim/apiserver/names';
+import { WORKLOAD_ID_PATTERN } from '../../sim/apiserver/metadata';
 import type { PodView, WorkloadView } from '../../sim/apiserver/objectViews';
 import type { ObjectDetails, RecordedEvent } from '../../sim/apiserver/queries';
 import { getPodClaims } from '../../sim/kube/storage';

@@ -14,7 +14,7 @@ import {
   TOKEN_FILE_FLAGS,
 } from '../../sim/apiserver/commandLine';
 import type { ApiServerView } from '../../sim/apiserver/types';
-import { getActionObstacle } from '../../store/acting';
+import { getActionObstacle } from '../../store/actionSelectors';
 import { type FlagDescription, getFlagDescription } from './flagTexts';
 import './serverSettings.css';
 

@@ -6,7 +6,7 @@ import type { Action } from '../../actions/registry';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatFactDuration, formatRunTime } from '../../player/narration';
 import { CLOUD_RESOURCE_TYPES } from '../../sim/cloud-controller-manager/types';
-import { getActionObstacle } from '../../store/acting';
+import { getActionObstacle } from '../../store/actionSelectors';
 import { buildActionScene } from '../../store/selectors';
 import { select } from '../../store/store';
 import { CardHead, Fields } from '../cards/cardParts';

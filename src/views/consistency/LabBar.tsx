@@ -13,7 +13,7 @@ import type { LaneView } from '../../sim/consistency/laneView';
 import { getReadModes, type ReadMode } from '../../sim/consistency/types';
 import { getTypicalLatency } from '../../sim/network/latency';
 import type { LinkView } from '../../sim/network/types';
-import { getActionObstacle } from '../../store/acting';
+import { getActionObstacle } from '../../store/actionSelectors';
 import { findNetwork } from '../../store/selectors';
 import { readLabObjects } from './laneSummary';
 import { getNetworkPresets, type NetworkPreset } from './networkPresets';

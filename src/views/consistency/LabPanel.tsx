@@ -10,7 +10,7 @@ import type { CheckProgress, CheckRequest } from '../../sim/consistency/checker/
 import { changeView } from '../../store/store';
 import { HatchPattern } from '../../viz/Drawing';
 import type { ObjectSource } from '../etcd/raftWorld';
-import { useCutOverlay } from '../network/Cutter';
+import { useCutOverlay } from '../network/useCutOverlay';
 import type { CheckFile } from './CheckHistory';
 import { getSharedSpan } from './clientsLayout';
 import { Lane } from './Lane';

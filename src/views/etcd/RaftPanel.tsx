@@ -9,7 +9,7 @@ import type { InvariantStatusView } from '../../sim/etcd/viewTypes';
 import { isPlaying } from '../../store/playback';
 import { getRenderSlot } from '../../store/renderThrottle';
 import type { State } from '../../store/store';
-import { useCutOverlay } from '../network/Cutter';
+import { useCutOverlay } from '../network/useCutOverlay';
 import { RingDrawing } from './RingDrawing';
 import type { RaftTexts } from './raftTexts';
 import { raftTexts } from './raftTexts';

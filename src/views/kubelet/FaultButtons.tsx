@@ -2,7 +2,7 @@ import { faultTexts, fillTexts } from '../../actions/kubelet';
 import type { Action } from '../../actions/registry';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { POD_FAULTS } from '../../sim/kubelet/types';
-import { getActionObstacle } from '../../store/acting';
+import { getActionObstacle } from '../../store/actionSelectors';
 
 /**
  * Buttons that inject faults into a host or one of its pods (`pod/default/web`). There are too many

@@ -18,7 +18,7 @@ import {
   splitIntoGroups,
   toggleMember,
 } from './cutGeometry';
-import { drawDraft } from './draw';
+import { drawDraft } from './drawNetwork';
 import type { CutTool, NetworkTexts } from './texts';
 
 interface CutOverlayProps {

@@ -18,17 +18,17 @@ import { HatchPattern } from '../../viz/Drawing';
 import type { ObjectSource } from '../etcd/raftWorld';
 import { getLeaders } from '../etcd/raftWorld';
 import { CutTools, useCutGesture } from './CutOverlay';
-import { useCutting } from './Cutter';
 import type { CutDraft } from './cutGeometry';
 import { createCutActions, layoutDraft, toggleMember } from './cutGeometry';
-import { drawDraft, drawNetwork } from './draw';
+import { drawDraft, drawNetwork } from './drawNetwork';
 import { LinkDetail, LinkEditor, SummaryTable } from './LinkDetail';
-import type { CanvasInput } from './layout';
-import { layoutNetwork, readNetwork } from './layout';
 import { buildSummaryRows, formatProbability, formatSeconds } from './linkFormat';
+import type { CanvasInput } from './networkLayout';
+import { layoutNetwork, readNetwork } from './networkLayout';
 import { PresetMenu } from './PresetMenu';
 import type { Lang, NetworkTexts } from './texts';
 import { texts as networkTexts } from './texts';
+import { useCutting } from './useCutOverlay';
 
 interface NetworkPanelProps {
   readonly objects: ObjectSource;

@@ -15,7 +15,7 @@ import {
   SCORING_STRATEGIES,
 } from '../../sim/scheduler/schedulerConfig';
 import { MAX_EXPRESSION_CHARS, MAX_PLUGIN_WEIGHT } from '../../sim/scheduler/scoringLimits';
-import { getActionObstacle } from '../../store/acting';
+import { getActionObstacle } from '../../store/actionSelectors';
 import './scoringForm.css';
 
 /**

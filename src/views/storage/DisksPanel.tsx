@@ -7,7 +7,7 @@ import { usePanelQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { BranchSide, PanelProps } from '../../hooks/viewProps';
 import type { DiskItem, DiskRow, DisksView } from '../../sim/storage/disksView';
-import { getActionObstacle } from '../../store/acting';
+import { getActionObstacle } from '../../store/actionSelectors';
 import { select } from '../../store/store';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks, highlightMarks } from '../../viz/marks';

@@ -4,7 +4,12 @@ import { AppendList } from '../../kernel/appendList';
 import { SortedMap } from '../../kernel/sortedMap';
 import type { CheckedHistory } from './checkHistory';
 import { getEndTime, getRelevantOps } from './encoding';
-import { expandConfigs, groupByEffect, type RegisterConfig, settleOperation } from './expand';
+import {
+  expandConfigs,
+  groupByEffect,
+  type RegisterConfig,
+  settleOperation,
+} from './expandConfigs';
 import type { HistoryProblem } from './parseHistory';
 import { DEFAULT_SEARCH_BUDGET, searchLinearization } from './search';
 import {

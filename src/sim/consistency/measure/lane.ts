@@ -4,7 +4,7 @@ import type { ClusterWorld, PartitionInterval } from '../../contract';
 import type { Micros } from '../../kernel/types';
 import type { LabClientView, LabNodeView, LabOperationView, LaneView } from '../laneView';
 import { getLaneProtocol } from '../runtime/lanes';
-import { toLaneEntityId } from '../runtime/replication';
+import { toLaneEntityId } from '../runtime/protocol';
 import { getRequestInterval } from '../runtime/workload';
 import type { LabClientState, LabRecord, OpenOperation } from '../runtime/workloadTypes';
 import type { LabSpec, LaneSpec, ProtocolSpec } from '../types';

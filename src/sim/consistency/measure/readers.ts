@@ -2,7 +2,7 @@
 
 import type { QueryContext } from '../../contract';
 import type { LabRecord, LatencyView, ReaderView } from '../laneView';
-import { getShortName } from '../runtime/replication';
+import { getShortName } from '../runtime/protocol';
 import type { LabClientState } from '../runtime/workloadTypes';
 import { getRequestRange, getSortedPercentile } from './counts';
 import { getSortedLatencies } from './pacelc';

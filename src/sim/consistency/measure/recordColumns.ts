@@ -6,7 +6,7 @@ import { AppendList } from '../../kernel/appendList';
 import type { Micros } from '../../kernel/types';
 import { countWhile } from '../checker/encoding';
 import type { LabeledRead } from '../checker/incrementalLabels';
-import { getShortName, toLaneEntityId } from '../runtime/replication';
+import { getShortName, toLaneEntityId } from '../runtime/protocol';
 import { countScheduledUntil, getScheduledTime, getTargetNode } from '../runtime/workload';
 import type { LabClientState, LabRecord } from '../runtime/workloadTypes';
 import type { LabSpec, LaneSpec } from '../types';

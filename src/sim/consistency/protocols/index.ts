@@ -1,6 +1,6 @@
 /** Registry of the consistency lab's replication protocols. */
 
-import type { Protocol } from '../runtime/replication';
+import type { Protocol } from '../runtime/protocol';
 import type { ProtocolSpec } from '../types';
 import { leaderlessProtocol } from './leaderless';
 import { multiMasterProtocol } from './multiMaster';

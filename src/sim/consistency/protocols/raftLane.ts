@@ -24,7 +24,7 @@ import {
   type Reaction,
   respondToRequest,
   toLaneEntityId,
-} from '../runtime/replication';
+} from '../runtime/protocol';
 import type { RaftSpec, ReadMode } from '../types';
 
 /** A lane's Raft node: an etcd member, plus the state that the lab needs beyond etcd. */

@@ -31,7 +31,7 @@ import {
   relayResponse,
   respondVia,
   toLaneEntityId,
-} from '../runtime/replication';
+} from '../runtime/protocol';
 import type { TimelineSpec } from '../types';
 
 /** The `master` numbers the versions of every record, and a `replica` applies them. */

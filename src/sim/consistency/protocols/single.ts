@@ -29,7 +29,7 @@ import {
   relayResponse,
   respondVia,
   toLaneEntityId,
-} from '../runtime/replication';
+} from '../runtime/protocol';
 
 /** The `owner` holds the data, and a `gateway` forwards requests. */
 type SingleRole = 'idle' | 'owner' | 'gateway';

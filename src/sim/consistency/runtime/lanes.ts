@@ -6,7 +6,7 @@ import { assert } from '../../kernel/assert';
 import type { Component, Effect, EntityId, Micros } from '../../kernel/types';
 import { getProtocol } from '../protocols';
 import type { LabSpec, LaneSpec, ProtocolSpec } from '../types';
-import { type NodeSetup, type Protocol, type ReadsBody, toLaneEntityId } from './replication';
+import { type NodeSetup, type Protocol, type ReadsBody, toLaneEntityId } from './protocol';
 import { getClientActors, labClient, startPace } from './workload';
 import type { LabClientSpec, LabClientState } from './workloadTypes';
 

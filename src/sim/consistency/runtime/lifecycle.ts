@@ -1,7 +1,7 @@
 /** Adds start, stop, pause and resume to a protocol's node process. */
 
 import type { Body, Component, CurrentEvent, Effect, Micros } from '../../kernel/types';
-import type { FireBody, NodeProcess, Reaction } from './replication';
+import type { FireBody, NodeProcess, Reaction } from './protocol';
 
 /** A node's process state around its protocol state. */
 export interface ProcessState<S> {

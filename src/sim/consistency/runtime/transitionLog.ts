@@ -1,6 +1,6 @@
 import type { TakenTransition, TransitionRecorder } from '../../contract';
 import type { SimEvent } from '../../kernel/types';
-import { type ChartTransition, setTransitionSink } from './replication';
+import { type ChartTransition, setTransitionSink } from './protocol';
 
 /** Records the transitions that the statecharts of lab processes take. */
 export class TransitionLog implements TransitionRecorder {

@@ -14,7 +14,7 @@ import {
   type LabResponse,
   memoizeChart,
   type Reaction,
-} from './replication';
+} from './protocol';
 import type {
   LabClientBody,
   LabClientSpec,

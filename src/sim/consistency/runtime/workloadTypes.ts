@@ -1,7 +1,7 @@
 import type { AppendList } from '../../kernel/appendList';
 import type { EntityId, Micros } from '../../kernel/types';
 import type { UnreachableBody } from '../../network/types';
-import type { FireBody, LabOperation, LabResponse } from './replication';
+import type { FireBody, LabOperation, LabResponse } from './protocol';
 
 /** Types of a lab client: its workload and its history. Times are in microseconds. */
 

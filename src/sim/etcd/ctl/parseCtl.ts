@@ -1,7 +1,7 @@
 import type { ActionValidationError } from '../../dispatch';
 import { formatSuggestion } from '../../suggest';
 import { hashPassword } from '../kv/passwordDigest';
-import { getAddedMembers } from '../names';
+import { getAddedMembers } from '../metadata';
 import { CTL_COMMANDS, parseTxn } from './commands';
 import {
   type CtlAction,

@@ -7,7 +7,7 @@ import type { RequestChoices } from '../../../sim/apiserver/gateView';
 import type { RequestTrace } from '../../../sim/apiserver/traceBuilder';
 import { buildApiPath } from '../../../sim/kube/api';
 import type { ClientIdentity } from '../../../sim/kubectl/types';
-import { getActionObstacle } from '../../../store/acting';
+import { getActionObstacle } from '../../../store/actionSelectors';
 import type { GateTexts } from './gateTexts';
 
 const VERB_METHODS = {

@@ -8,7 +8,7 @@ import { InProcessPlayer } from '../../../../src/player/inProcessPlayer';
 import { formatLink, parseLink } from '../../../../src/protocols/link/link';
 import { readDocument } from '../../../../src/scenario/read';
 import { unpackBranches } from '../../../../src/scenario/unpackBranches';
-import { getActionObstacle } from '../../../../src/store/acting';
+import { getActionObstacle } from '../../../../src/store/actionSelectors';
 import { getInitialBranchSet } from '../../../../src/store/branches';
 import { findDifferingIds } from '../../../../src/store/comparedBranch';
 import { findMember } from '../../../../src/store/selectors';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { LabOperation } from '../../../../src/sim/consistency/runtime/replication';
+import type { LabOperation } from '../../../../src/sim/consistency/runtime/protocol';
 import type { LeaderlessSpec } from '../../../../src/sim/consistency/types';
 import type { LatencyModel, NetworkSpec } from '../../../../src/sim/network/types';
 import { FIVE_NODES, healAction, MS, partitionAction, S } from './lab';

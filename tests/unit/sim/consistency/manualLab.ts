@@ -3,7 +3,7 @@ import type {
   LabOperation,
   LabRequest,
   LabResponse,
-} from '../../../../src/sim/consistency/runtime/replication';
+} from '../../../../src/sim/consistency/runtime/protocol';
 import type { ClusterSystem, ClusterWorld } from '../../../../src/sim/contract';
 import { step } from '../../../../src/sim/kernel/step';
 import type { Body, Micros } from '../../../../src/sim/kernel/types';

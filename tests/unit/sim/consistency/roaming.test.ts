@@ -4,7 +4,7 @@ import {
   getLaneClients,
   getNodeVisits,
 } from '../../../../src/sim/consistency/measure/recordColumns';
-import { getShortName } from '../../../../src/sim/consistency/runtime/replication';
+import { getShortName } from '../../../../src/sim/consistency/runtime/protocol';
 import type { ProtocolSpec } from '../../../../src/sim/consistency/types';
 import {
   createLabSpec,

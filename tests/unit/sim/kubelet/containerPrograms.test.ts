@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Container, Probe } from '../../../../src/sim/kube/types';
 import { inferProgram, simulateProbe } from '../../../../src/sim/kubelet/containerPrograms';
-import { findImageSpec, getPullError } from '../../../../src/sim/kubelet/registry';
+import { findImageSpec, getPullError } from '../../../../src/sim/kubelet/imageRegistry';
 import { findUnmodeledFields } from '../../../../src/sim/unmodeled';
 
 const program = (container: Partial<Container>) =>

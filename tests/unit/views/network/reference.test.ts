@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { layoutDraft } from '../../../../src/views/network/cutGeometry';
-import { drawDraft, drawNetwork } from '../../../../src/views/network/draw';
-import { layoutNetwork } from '../../../../src/views/network/layout';
+import { drawDraft, drawNetwork } from '../../../../src/views/network/drawNetwork';
 import { buildSummaryRows } from '../../../../src/views/network/linkFormat';
 import { formatNetworkStatus } from '../../../../src/views/network/NetworkPanel';
+import { layoutNetwork } from '../../../../src/views/network/networkLayout';
 import { texts } from '../../../../src/views/network/texts';
 import { expectReference } from '../reference';
 import { PICTURES } from './worlds';

@@ -3,7 +3,7 @@ import { LinkedMap } from '../../../kernel/linkedMap';
 import type { Micros } from '../../../kernel/types';
 import { createLabActor } from '../../runtime/actor';
 import { createStoppedProcess, type ProcessState } from '../../runtime/lifecycle';
-import type { Protocol } from '../../runtime/replication';
+import type { Protocol } from '../../runtime/protocol';
 import { Elements } from './elements';
 import { leaderlessNode } from './node';
 import {

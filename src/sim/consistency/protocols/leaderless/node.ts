@@ -10,7 +10,7 @@ import {
   type LabRequest,
   type NodeProcess,
   toLaneEntityId,
-} from '../../runtime/replication';
+} from '../../runtime/protocol';
 import {
   coordinateRead,
   coordinateWrite,

@@ -7,7 +7,7 @@ import {
   type LabRequest,
   respondToRequest,
   toLaneEntityId,
-} from '../../runtime/replication';
+} from '../../runtime/protocol';
 import { getKnownVersions, getReadableVersions, persistVersions, storeHints } from './replica';
 import {
   andThen,

@@ -2,7 +2,7 @@
 
 import type { Effect, Micros } from '../../../kernel/types';
 import { createTimer } from '../../runtime/lifecycle';
-import { toLaneEntityId } from '../../runtime/replication';
+import { toLaneEntityId } from '../../runtime/protocol';
 import {
   getNextNodeState,
   isAlive,

@@ -3,7 +3,7 @@
 import { createChart, setup } from '../../../kernel/machine';
 import { randomUint32 } from '../../../kernel/random';
 import type { Micros } from '../../../kernel/types';
-import { type LabOperation, memoizeChart, type Reaction } from '../../runtime/replication';
+import { type LabOperation, memoizeChart, type Reaction } from '../../runtime/protocol';
 import type { LeaderlessSpec } from '../../types';
 import { Elements } from './elements';
 import type {

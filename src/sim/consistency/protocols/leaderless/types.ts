@@ -1,6 +1,6 @@
 import type { LinkedMap } from '../../../kernel/linkedMap';
 import type { EventId, Micros } from '../../../kernel/types';
-import type { LabRequest, NodeSetup } from '../../runtime/replication';
+import type { LabRequest, NodeSetup } from '../../runtime/protocol';
 import type { Elements } from './elements';
 
 /** Types of a leaderless node: its replicas, its hints, and the operations that it coordinates. */

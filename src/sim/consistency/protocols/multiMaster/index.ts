@@ -1,7 +1,7 @@
 import type { EntityStatechart } from '../../../contract';
 import { createLabActor } from '../../runtime/actor';
 import { createStoppedProcess, type ProcessState, withLifecycle } from '../../runtime/lifecycle';
-import type { Protocol } from '../../runtime/replication';
+import type { Protocol } from '../../runtime/protocol';
 import { getMergeStrategy } from './merges';
 import { getKeyData, multiMasterChart, multiMasterNode } from './node';
 import type { MultiMasterNode } from './types';

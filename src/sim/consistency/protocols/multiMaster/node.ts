@@ -10,7 +10,7 @@ import {
   type Reaction,
   respondToRequest,
   toLaneEntityId,
-} from '../../runtime/replication';
+} from '../../runtime/protocol';
 import { getMergeStrategy } from './merges';
 import type {
   DataKind,

@@ -2,7 +2,7 @@
 
 import { AppendList } from '../../../kernel/appendList';
 import type { Micros } from '../../../kernel/types';
-import type { LabRequest } from '../../runtime/replication';
+import type { LabRequest } from '../../runtime/protocol';
 import type { MultiMasterSpec } from '../../types';
 
 /** `exchanging` means that a partner was sent a digest and has not responded yet. */

@@ -2,7 +2,7 @@
 
 import type { Effect, Micros } from '../../../kernel/types';
 import { createTimer } from '../../runtime/lifecycle';
-import { type Reaction, toLaneEntityId } from '../../runtime/replication';
+import { type Reaction, toLaneEntityId } from '../../runtime/protocol';
 import { failWaiting, writeEntry } from './replication';
 import {
   getElectionTimeout,

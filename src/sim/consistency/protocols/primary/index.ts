@@ -3,7 +3,7 @@
 import type { EntityStatechart } from '../../../contract';
 import { createLabActor } from '../../runtime/actor';
 import { createStoppedProcess, type ProcessState, withLifecycle } from '../../runtime/lifecycle';
-import type { NodeProcess, NodeSetup, Protocol } from '../../runtime/replication';
+import type { NodeProcess, NodeSetup, Protocol } from '../../runtime/protocol';
 import type { PrimarySpec, ReadMode } from '../../types';
 import { getSentinelName, handleElectionTimeout } from './elect';
 import { crashNode, type NodeBody, reactNode, startNode } from './node';

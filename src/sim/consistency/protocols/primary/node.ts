@@ -6,7 +6,7 @@
 import { unreachable } from '../../../kernel/assert';
 import type { CurrentEvent, Effect, Micros } from '../../../kernel/types';
 import { createTimer } from '../../runtime/lifecycle';
-import { type LabRequest, type Reaction, toLaneEntityId } from '../../runtime/replication';
+import { type LabRequest, type Reaction, toLaneEntityId } from '../../runtime/protocol';
 import {
   adoptTerm,
   becomePrimary,

@@ -8,7 +8,7 @@ import {
   type Reaction,
   respondToRequest,
   toLaneEntityId,
-} from '../../runtime/replication';
+} from '../../runtime/protocol';
 import {
   appendToLog,
   findCommonPoint,

@@ -6,7 +6,7 @@ import { AppendList } from '../../../kernel/appendList';
 import { createChart, setup } from '../../../kernel/machine';
 import { randomFraction } from '../../../kernel/random';
 import type { Micros } from '../../../kernel/types';
-import { type LabOperation, memoizeChart } from '../../runtime/replication';
+import { type LabOperation, memoizeChart } from '../../runtime/protocol';
 import type { PrimarySpec } from '../../types';
 import type {
   Oplog,

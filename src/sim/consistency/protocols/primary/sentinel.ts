@@ -2,7 +2,7 @@ import { unreachable } from '../../../kernel/assert';
 import { randomFraction } from '../../../kernel/random';
 import type { CurrentEvent, Effect, Micros } from '../../../kernel/types';
 import { createTimer } from '../../runtime/lifecycle';
-import { type Reaction, toLaneEntityId } from '../../runtime/replication';
+import { type Reaction, toLaneEntityId } from '../../runtime/protocol';
 import { getDownDeadline, mayExtendSession, pickPromotionCandidate } from './elect';
 import { getMajoritySize, getNextSentinelPhase } from './rules';
 import type { NodeReport, Sentinel, SentinelMessage, SentinelTimer } from './types';

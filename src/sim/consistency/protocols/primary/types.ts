@@ -1,6 +1,6 @@
 import type { AppendList } from '../../../kernel/appendList';
 import type { Micros } from '../../../kernel/types';
-import type { AcceptedRequests, LabRequest } from '../../runtime/replication';
+import type { AcceptedRequests, LabRequest } from '../../runtime/protocol';
 import type { PrimarySpec } from '../../types';
 
 /**

@@ -2,7 +2,7 @@
 
 import type { Effect, Micros } from '../../../kernel/types';
 import { createTimer } from '../../runtime/lifecycle';
-import { type Reaction, respondToRequest } from '../../runtime/replication';
+import { type Reaction, respondToRequest } from '../../runtime/protocol';
 import {
   applyDecision,
   getNextCoordinatorState,

@@ -4,7 +4,7 @@ import type { EntityStatechart } from '../../../contract';
 import { AppendList } from '../../../kernel/appendList';
 import { createLabActor } from '../../runtime/actor';
 import { createStoppedProcess, type ProcessState, withLifecycle } from '../../runtime/lifecycle';
-import type { NodeProcess, NodeSetup, Protocol } from '../../runtime/replication';
+import type { NodeProcess, NodeSetup, Protocol } from '../../runtime/protocol';
 import { abortTransaction } from './coordinate';
 import { crashNode, reactNode, startNode } from './node';
 import { coordinatorChart, getCoordinator, participantChart } from './rules';

@@ -8,7 +8,7 @@ import {
   type Reaction,
   respondToRequest,
   toLaneEntityId,
-} from '../../runtime/replication';
+} from '../../runtime/protocol';
 import type { Primary2pcSpec } from '../../types';
 import type {
   CoordinatorState,

@@ -1,6 +1,6 @@
 import type { AppendList } from '../../../kernel/appendList';
 import type { Micros } from '../../../kernel/types';
-import type { AcceptedRequests, LabOperation, LabRequest } from '../../runtime/replication';
+import type { AcceptedRequests, LabOperation, LabRequest } from '../../runtime/protocol';
 import type { Primary2pcSpec } from '../../types';
 
 /**

@@ -2,7 +2,7 @@ import { select } from 'd3-selection';
 import { getOrCreateLayer, type Layer, setAttrs, setTexts } from '../../viz/svg';
 import { drawBackground } from '../etcd/drawRing';
 import type { DraftMarks } from './cutGeometry';
-import type { LinkMark, NetworkMarks, NodeMark } from './layout';
+import type { LinkMark, NetworkMarks, NodeMark } from './networkLayout';
 
 /** Renders the network canvas's marks to SVG with D3. */
 export function drawNetwork(svg: SVGSVGElement, marks: NetworkMarks): void {
