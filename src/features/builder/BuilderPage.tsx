@@ -4,9 +4,9 @@ import '../home/home.css';
 import '../home/homeBreakpoints.css';
 import './builder.css';
 import { useDeferredValue, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import CodeEditor, { type CodeEditorHandle } from '../../components/CodeEditor';
 import { Menu } from '../../components/Menu';
 import { saveFile } from '../../components/saveFile';
+import YamlEditor, { type YamlEditorHandle } from '../../components/YamlEditor';
 import { useCopy } from '../../hooks/useCopy';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatLink, type LinkViewState } from '../../protocols/link/link';
@@ -110,7 +110,7 @@ function DraftEditor({ draft, hasLesson }: { readonly draft: Draft; readonly has
   const labels = useBuilderTexts();
   const { name, text } = draft;
   const draftKey = useDrafts((state) => state.draftKey);
-  const editor = useRef<CodeEditorHandle>(null);
+  const editor = useRef<YamlEditorHandle>(null);
   const [rejectedDraft, setRejectedDraft] = useState<Draft | null>(null);
   const draftDocument = useMemo(() => parseDraft(text), [text]);
   // Validation is deferred so that it does not block typing.
@@ -209,7 +209,7 @@ function DraftEditor({ draft, hasLesson }: { readonly draft: Draft; readonly has
               {labels.redo}
             </button>
           </header>
-          <CodeEditor
+          <YamlEditor
             ref={editor}
             value={text}
             label={labels.text}

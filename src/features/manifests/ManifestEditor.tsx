@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
-import CodeEditor, { type CodeEditorHandle } from '../../components/CodeEditor';
+import YamlEditor, { type YamlEditorHandle } from '../../components/YamlEditor';
 import { useMomentKey, usePlayerQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getActionObstacle } from '../../store/actionSelectors';
@@ -266,7 +266,7 @@ function ManifestEditor({
   const obstacle = useOrreryState(getActionObstacle);
   const remainingMicros = useOrreryState(({ instant }) => instant.end.at - instant.at);
   const table = usePlayerQuery('fieldTable', {}, '');
-  const editor = useRef<CodeEditorHandle>(null);
+  const editor = useRef<YamlEditorHandle>(null);
   const [cursorTarget, setCursorTarget] = useState<{ file: string; line?: number }>({ file: '' });
   const [canceledDrafts, setCanceledDrafts] = useState<readonly ManifestDraft[] | null>(null);
   /** The text for which Ctrl+Enter was pressed before validation finished. */
@@ -359,7 +359,7 @@ function ManifestEditor({
             ))}
           </ul>
         )}
-        <CodeEditor
+        <YamlEditor
           ref={editor}
           label={draft.name || labels.manifest}
           value={draft.text}

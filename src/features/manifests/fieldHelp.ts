@@ -1,4 +1,4 @@
-import type { Completions, HoverInfo } from '../../components/CodeEditor';
+import type { Completions, HoverInfo } from '../../components/YamlEditor';
 import type { FieldTable } from '../../sim/kubectl/cli/editorQueries';
 
 /**

@@ -337,7 +337,7 @@ function readElkLayout(
         const { path, name, isFrame } = state;
         return { ...box, path, name, isFrame, initialArrow: buildInitialArrow(state, box) };
       }),
-      edges: [...placed.flatMap(({ state, box }) => buildSideEdges(state, box)), ...edges],
+      edges: [...placed.flatMap(({ state, box }) => buildLateralEdges(state, box)), ...edges],
     },
     cost: bends * (LABEL_LINE_HEIGHT / 2) + height,
   };
@@ -402,7 +402,7 @@ function getEdgePoints({ sections = [] }: ElkExtendedEdge): readonly Point[] {
   ]);
 }
 
-function buildSideEdges({ anyStateEdge, loop }: StateShape, box: Box): readonly EdgeMark[] {
+function buildLateralEdges({ anyStateEdge, loop }: StateShape, box: Box): readonly EdgeMark[] {
   return [
     ...(anyStateEdge === null ? [] : [buildAnyStateEdge(anyStateEdge, box)]),
     ...(loop === null ? [] : [buildLoopEdge(loop, box)]),

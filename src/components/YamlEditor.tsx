@@ -1,4 +1,4 @@
-import './codeEditor.css';
+import './yamlEditor.css';
 import { acceptCompletion, autocompletion } from '@codemirror/autocomplete';
 import {
   defaultKeymap,
@@ -49,7 +49,7 @@ export interface HoverInfo {
   readonly text: string;
 }
 
-export interface CodeEditorHandle {
+export interface YamlEditorHandle {
   goTo(line: number, column?: number): void;
   undo(): void;
   redo(): void;
@@ -77,7 +77,7 @@ interface Props {
   /** Remounting with the same object and text restores the cursor and undo history. */
   readonly stateKey?: object;
   readonly autoFocus?: boolean;
-  readonly ref?: Ref<CodeEditorHandle>;
+  readonly ref?: Ref<YamlEditorHandle>;
 }
 
 const savedStates = new WeakMap<object, { readonly doc: string }>();
@@ -89,7 +89,7 @@ const dynamicConfig = new Compartment();
  * A YAML editor with undo that fills the height of `.code-editor`. Tab leaves it; Ctrl+] and Ctrl+[
  * indent.
  */
-export default function CodeEditor(props: Props) {
+export default function YamlEditor(props: Props) {
   const { value, label, problems, original, stateKey, ref } = props;
   const host = useRef<HTMLDivElement>(null);
   const editor = useRef<EditorView>(null);
