@@ -6,8 +6,10 @@ export type ImportGraph = ReadonlyMap<string, readonly string[]>;
 /** Matches `import … from '…'`, `export … from '…'`, `import '…'` and `import('…')`. */
 const IMPORT = /(?:^(?:import|export)\s+(?:[\w\s{},*$]*?\bfrom\s*)?|\bimport\(\s*)'([^']+)'/gm;
 
-function listSpecifiers(text: string): readonly string[] {
-  return [...text.matchAll(IMPORT)].map(([, specifier = '']) => specifier);
+function listSpecifiers(text: string, includeDynamic = true): readonly string[] {
+  return [...text.matchAll(IMPORT)]
+    .filter(([statement]) => includeDynamic || !statement.startsWith('import('))
+    .map(([, specifier = '']) => specifier);
 }
 
 export function listImportedPackages(text: string): readonly string[] {
@@ -18,10 +20,13 @@ export function listImportedPackages(text: string): readonly string[] {
  * Builds the graph of static, type-only and dynamic imports. A target that is not among `modules`,
  * such as a style sheet or a file outside `src`, keeps the path that the import spells.
  */
-export function buildImportGraph(modules: ReadonlyMap<string, string>): ImportGraph {
+export function buildImportGraph(
+  modules: ReadonlyMap<string, string>,
+  { includeDynamic = true } = {},
+): ImportGraph {
   return new Map(
     [...modules].map(([file, text]) => {
-      const targets = listSpecifiers(text)
+      const targets = listSpecifiers(text, includeDynamic)
         .filter((specifier) => specifier.startsWith('.'))
         .map((specifier) => posix.join(posix.dirname(file), specifier))
         .map(

@@ -80,7 +80,8 @@ it('lesson previews include every stylesheet that their figures import', () => {
     ([, name = '']) => join(dirname(loaders), `${name}.tsx`),
   );
   expect(figures.length).toBeGreaterThan(0);
-  const graph = buildImportGraph(modules);
+  // Code that loads on demand is not part of a first picture.
+  const graph = buildImportGraph(modules, { includeDynamic: false });
   const reached = new Set<string>();
   const reach = (file: string) => {
     if (reached.has(file)) return;
