@@ -6,7 +6,7 @@ import type { Operation } from '../sim/etcd/types';
 import {
   type AvailableAction,
   buildEntityActions,
-  CLIENT_TIMEOUT_US,
+  CLIENT_TIMEOUT_MICROS,
   clientTimeoutSchema,
   defineAction,
   type EntityView,
@@ -72,7 +72,7 @@ const get = defineAction('get', {
     ko: (action) =>
       `${formatTargetKo(action.member)}에서 ${action.key} 읽기, ${action.consistency}`,
   },
-  getAvailable: ({ key: lastKey, members }) =>
+  getAvailable: ({ lastWrittenKey: lastKey, members }) =>
     lastKey === null
       ? []
       : members
@@ -197,7 +197,7 @@ export function createReadActions(keyName: string, member: string): AvailableAct
       member,
       key: keyName,
       consistency,
-      timeout: CLIENT_TIMEOUT_US,
+      timeout: CLIENT_TIMEOUT_MICROS,
     },
   }));
 }
@@ -217,7 +217,7 @@ export function createWriteAction(keyName: string, value: string): AvailableActi
       member: 'leader',
       key: keyName,
       value,
-      timeout: CLIENT_TIMEOUT_US,
+      timeout: CLIENT_TIMEOUT_MICROS,
     },
   };
 }

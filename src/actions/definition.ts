@@ -113,9 +113,9 @@ export interface ActionScene {
   readonly network: NetworkView | null;
   readonly invariantStatus: InvariantStatusView | null;
   /** The most recently written key in any log. */
-  readonly key: string | null;
+  readonly lastWrittenKey: string | null;
   /** An unused name for the next member. */
-  readonly nextName: string;
+  readonly nextMemberName: string;
 }
 
 /** An action that can be performed now, as a toolbar button and a palette entry. */
@@ -127,7 +127,7 @@ export interface AvailableAction {
   readonly keywords: string;
   readonly action: AnyAction;
   /** The toolbar button, for actions on a single entity. */
-  readonly tool?: ToolbarButton;
+  readonly toolbarButton?: ToolbarButton;
 }
 
 export interface ToolbarButton {
@@ -229,7 +229,7 @@ export function buildEntityActions<E extends EntityView>(
       paletteLabel: template.paletteLabel(name),
       keywords: template.keywords ?? template.name,
       action: template.action(name),
-      tool: {
+      toolbarButton: {
         name: template.name,
         entity,
         label: template.label,
@@ -255,7 +255,7 @@ export const keySchema = v.pipe(
 export const clientTimeoutSchema = v.optional(durationOrNone, '5s');
 
 /** How long a viewer's request waits for a response: etcdctl's --command-timeout. */
-export const CLIENT_TIMEOUT_US = 5_000_000;
+export const CLIENT_TIMEOUT_MICROS = 5_000_000;
 
 /** A link must connect two different hosts. */
 export function validateLinkEnds({ from, to }: { readonly from: string; readonly to: string }) {

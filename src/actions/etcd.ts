@@ -66,21 +66,22 @@ const addMember = defineAction('addMember', {
     en: ({ member, learner }) => `add ${learner ? 'learner ' : ''}${member}`,
     ko: ({ member, learner }) => `${learner ? '러너 ' : ''}${member} 추가`,
   },
-  getAvailable: ({ leader, members, nextName }) => {
+  getAvailable: ({ leader, members, nextMemberName }) => {
     const removedMembers = members.filter(
       ({ isEmpty, membership, status }) => isEmpty && membership === 'none' && status === 'stopped',
     );
-    return (leader === null ? [] : [nextName, ...removedMembers.map(({ name }) => name)]).flatMap(
-      (member) =>
-        [false, true].map((learner) => ({
-          id: `add-${learner ? 'learner' : 'member'}${member === nextName ? '' : `/${member}`}`,
-          paletteLabel: {
-            en: `Add ${learner ? 'learner' : 'member'} ${member}`,
-            ko: `${learner ? '러너' : '멤버'} ${member} 추가`,
-          },
-          keywords: 'add join',
-          action: { do: 'addMember', member, learner },
-        })),
+    return (
+      leader === null ? [] : [nextMemberName, ...removedMembers.map(({ name }) => name)]
+    ).flatMap((member) =>
+      [false, true].map((learner) => ({
+        id: `add-${learner ? 'learner' : 'member'}${member === nextMemberName ? '' : `/${member}`}`,
+        paletteLabel: {
+          en: `Add ${learner ? 'learner' : 'member'} ${member}`,
+          ko: `${learner ? '러너' : '멤버'} ${member} 추가`,
+        },
+        keywords: 'add join',
+        action: { do: 'addMember', member, learner },
+      })),
     );
   },
 });

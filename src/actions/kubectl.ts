@@ -435,7 +435,7 @@ export function createObjectAction(
     paletteLabel,
     keywords: `kubectl ${action.do} ${tool.label.en} ${tool.label.ko}`,
     action,
-    tool: { ...tool, entity: id, disabledReason: null },
+    toolbarButton: { ...tool, entity: id, disabledReason: null },
   };
 }
 

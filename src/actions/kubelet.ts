@@ -192,7 +192,7 @@ function getLoadActions(
       paletteLabel,
       keywords: `hpa autoscaler ${tool.label.en} ${tool.label.ko}`,
       action: { do: 'load', label: targetLabel, namespace, cpu },
-      tool: {
+      toolbarButton: {
         ...tool,
         entity: id,
         secondaryEntity: scales,

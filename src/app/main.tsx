@@ -45,7 +45,7 @@ const session = createSession({
   },
 });
 const library = createLibrary(bundledScenarios);
-const address = createAddressBar({ bar: window, store, session, library });
+const address = createAddressBar({ browserWindow: window, store, session, library });
 
 writePageAttributes(document.documentElement, store);
 /** An embedded page stores nothing and accepts no dropped or pasted input. */
@@ -56,7 +56,8 @@ store.subscribe((after, before) => {
   const changes =
     after.place === before.place ? getPreferenceChanges(before.view, after.view) : null;
   if (changes !== null) writePreferences(getStorage, changes);
-  if (after.done !== before.done) writeProgress(getStorage, after.done);
+  if (after.lessonProgress !== before.lessonProgress)
+    writeProgress(getStorage, after.lessonProgress);
   if (after.place !== before.place) void prefetchScenarioPanels(after.place);
 });
 document.addEventListener('visibilitychange', () => {
@@ -252,7 +253,7 @@ function hasRun(page: State['place']['page']): boolean {
 function subscribeToCursor(store: Store, session: Session): () => void {
   let requestedKey = '';
   const onStateChange = (state: State) => {
-    if (state.beside !== null && state.beside.at !== state.instant.at)
+    if (state.comparedBranch !== null && state.comparedBranch.at !== state.instant.at)
       void session.syncComparedBranch();
     const chainKey = getChainKey(state);
     if (chainKey === requestedKey) return;

@@ -34,7 +34,7 @@ export function runCheckCommand(args: readonly string[], io: Io): number {
   let text: string;
   try {
     options = readOptions(args);
-    text = options.source === '-' ? io.input() : readFileSync(options.source, 'utf8');
+    text = options.source === '-' ? io.readStdin() : readFileSync(options.source, 'utf8');
   } catch (error) {
     return reportInvalidInput(
       io,

@@ -104,8 +104,8 @@ function readOptions(args: readonly string[], io: Io) {
   if (values.release !== undefined && release === null)
     throw new Error(`--release ${values.release}: write a release such as 1.33.5`);
   const readDumpFile = (name: string): DumpFile => {
-    const bytes = name === '-' ? io.bytes?.() : readFileSync(name);
-    return { name, text: bytes === undefined ? io.input() : decodeDumpBytes(bytes) };
+    const bytes = name === '-' ? io.readStdinBytes?.() : readFileSync(name);
+    return { name, text: bytes === undefined ? io.readStdin() : decodeDumpBytes(bytes) };
   };
   const files = values.cluster.map(readDumpFile);
   const positionalText = positionals.join(' ');
@@ -220,7 +220,7 @@ function formatText(diagnosis: Diagnosis, replicas: ReplicaFit, release: Release
     [explainMissingRemedies(diagnosis, 'en')].filter(Boolean),
     shouldCountReplicas(diagnosis) && [
       describeReplicaFit(replicas, 'en'),
-      ...(next ? [`${TEXTS.next} ${next.message}`] : []),
+      ...(next ? [`${TEXTS.nextReplicaMessage} ${next.message}`] : []),
       ...(next?.remedy
         ? [TEXTS.singleChange(next.remedy.node, describeRemedy(next.remedy, 'en'))]
         : []),

@@ -51,7 +51,7 @@ export async function loadInput(
   overrides: Overrides,
   io: Io = processIo,
 ): Promise<LoadedInput> {
-  if (source === '-') return loadFromText(io.input(), 'standard input', overrides);
+  if (source === '-') return loadFromText(io.readStdin(), 'standard input', overrides);
   if (existsSync(source)) return loadFromText(readFileSync(source, 'utf8'), source, overrides);
   if (source.includes('#/') || containsLink(source)) return loadFromLink(source, overrides);
   return loadById(source, overrides);

@@ -5,9 +5,9 @@ export interface Io {
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
   /** Reads all of standard input. */
-  readonly input: () => string;
+  readonly readStdin: () => string;
   /** Reads standard input as bytes, for input that may not be UTF-8. */
-  readonly bytes?: () => Uint8Array;
+  readonly readStdinBytes?: () => Uint8Array;
   /** Whether standard error is a terminal. */
   readonly isTerminal?: boolean;
 }
@@ -18,8 +18,8 @@ export type CliCommand = (args: readonly string[], io: Io) => number | Promise<n
 export const processIo: Io = {
   out: (text) => process.stdout.write(text),
   err: (text) => process.stderr.write(text),
-  input: () => readFileSync(0, 'utf8'),
-  bytes: () => readFileSync(0),
+  readStdin: () => readFileSync(0, 'utf8'),
+  readStdinBytes: () => readFileSync(0),
   isTerminal: process.stderr.isTTY,
 };
 

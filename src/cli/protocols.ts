@@ -20,11 +20,11 @@ export function reportProtocols(
   history: History,
   directory: string | null,
 ): Readonly<Record<string, ProtocolReport>> | null {
-  const { runContext, last, endAt, input } = history;
+  const { runContext, lastWorld, endAt, input } = history;
   const { cluster, cuts } = runContext;
   const { lab } = cluster;
   if (lab === null) return null;
-  const reports = reportLanes(last, lab, endAt, cuts);
+  const reports = reportLanes(lastWorld, lab, endAt, cuts);
   if (directory !== null) mkdirSync(directory, { recursive: true });
   return Object.fromEntries(
     lab.lanes.flatMap((lane) => {
@@ -38,7 +38,7 @@ export function reportProtocols(
             {
               scenario: input.scenario,
               seed: input.seed,
-              world: last,
+              world: lastWorld,
               at: endAt,
               engine: ENGINE,
             },

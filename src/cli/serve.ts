@@ -43,8 +43,8 @@ export async function runServeCommand(args: readonly string[], io: Io): Promise<
     return 2;
   }
   const { rate, seed, source: name } = options;
-  const input = name === undefined ? () => DEFAULT_SCENARIO : io.input;
-  const loaded = await loadInput(name ?? '-', { seed, until: null }, { ...io, input });
+  const input = name === undefined ? () => DEFAULT_SCENARIO : io.readStdin;
+  const loaded = await loadInput(name ?? '-', { seed, until: null }, { ...io, readStdin: input });
   if ('errors' in loaded) {
     io.err(`${loaded.errors.join('\n')}\n`);
     return 2;
@@ -59,10 +59,10 @@ export async function runServeCommand(args: readonly string[], io: Io): Promise<
     document: loaded.document,
     seed: loaded.input.seed,
     actions: loaded.input.actions,
-    site: existsSync(join(SITE_DIR, 'index.html')) ? SITE_DIR : null,
+    siteDir: existsSync(join(SITE_DIR, 'index.html')) ? SITE_DIR : null,
     port: options.port ?? DEFAULT_PORT,
     // An explicit port must not fall back to another.
-    isStrict: options.port !== null,
+    isPortStrict: options.port !== null,
     createPacer: (live) => createRealTimePacer(live, rate),
   });
   if ('taken' in session) {
@@ -96,8 +96,8 @@ export async function runServeCommand(args: readonly string[], io: Io): Promise<
 }
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 
-function formatPageHint({ site, address, token }: ServeSession): string {
-  return site === null
+function formatPageHint({ siteDir, address, token }: ServeSession): string {
+  return siteDir === null
     ? 'To see the cluster as well, run "npm run build" once and start this again.'
     : `The cluster on screen: http://${address}/#/live/${token}`;
 }

@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util';
 import { formatLink, type Route } from '../protocols/link/link';
 import { packActions } from '../scenario/packBranches';
-import { MAX_RUN_US } from '../scenario/schema';
+import { MAX_RUN_MICROS } from '../scenario/schema';
 import type { RunInput } from '../scenario/types';
 import { findScenarioWarnings } from '../scenario/warnings';
 import { findUnmodeledSettings } from '../sim/unmodeled';
@@ -98,20 +98,20 @@ function readOptions(args: readonly string[]) {
     throw new Error(`--seed ${values.seed}: write a whole number up to 4294967295`);
   }
   const until = values.until === undefined ? null : parseDuration(values.until);
-  if (until !== null && !(until > 0 && until <= MAX_RUN_US))
+  if (until !== null && !(until > 0 && until <= MAX_RUN_MICROS))
     throw new Error(`--until ${values.until}: write a duration up to 8784h, such as 60s`);
   const events = values.events === undefined ? null : Number(values.events);
   if (events !== null && !(Number.isInteger(events) && events > 0))
     throw new Error(`--events ${values.events}: write a whole number`);
   return {
     source: positionals[0],
-    events,
+    maxEvents: events,
     seed,
     until,
     json: values.json,
     trace: values.trace ?? null,
     hash: values.hash,
     link: values.link,
-    histories: values.histories ?? null,
+    historiesDir: values.histories ?? null,
   };
 }

@@ -31,9 +31,9 @@ interface SimulateOptions {
   readonly trace: string | null;
   readonly hash: boolean;
   /** The directory for the consistency lab's histories, or null. */
-  readonly histories: string | null;
+  readonly historiesDir: string | null;
   /** The event limit; null uses the page's limit. */
-  readonly events: number | null;
+  readonly maxEvents: number | null;
   /** The fingerprint that the link expects, or null. */
   readonly proof: LinkFingerprint | null;
 }
@@ -49,9 +49,9 @@ export async function simulate(
   io: Io,
 ): Promise<number> {
   const { scenario } = input;
-  const { events } = options;
+  const { maxEvents } = options;
   const components = await loadComponents(scenario.cluster, input);
-  const bounds = events === null ? DEFAULT_RUN_LIMITS : createLimitsUpTo(events);
+  const bounds = maxEvents === null ? DEFAULT_RUN_LIMITS : createLimitsUpTo(maxEvents);
   const runs = new BranchCache(scenario, input.seed, components, bounds);
   const history = runs.getComplete(input.actions);
   const getBranch: BranchLookup = (letter) =>
@@ -60,7 +60,7 @@ export async function simulate(
       : runs.getComplete(
           letter === 'A' ? [] : (scenario.branches[letter.charCodeAt(0) - 66]?.actions ?? []),
         );
-  const outcome = getOutcome(history.last, history.runContext, history.endAt);
+  const outcome = getOutcome(history.lastWorld, history.runContext, history.endAt);
   const expectations = scenario.expect.map((expectation) => {
     const run = getBranch(expectation.branch) ?? history;
     const moment =
@@ -87,14 +87,15 @@ export async function simulate(
   ];
   // A rejected object is only a warning, because a lesson may be about one. Use an expectation to
   // require it.
-  for (const refused of history.refused) io.err(`${formatFinding({ ...refused, atKey: false })}\n`);
+  for (const refused of history.refusedInputs)
+    io.err(`${formatFinding({ ...refused, atKey: false })}\n`);
   for (const warning of findLessonWarnings(history, getBranch))
     if (!warning.mayBeIntentional) io.err(`${formatFinding(warning)}\n`);
   const traceHash =
     options.hash || options.json || options.trace !== null
       ? hashTrace(history, options.trace)
       : null;
-  const protocols = reportProtocols(history, options.histories);
+  const protocols = reportProtocols(history, options.historiesDir);
   const proof = options.proof && (await verifyFingerprint(options.proof, history));
   const failed =
     history.failure !== null ||
@@ -171,7 +172,7 @@ function formatAnswer(
 function hashTrace(history: History, file: string | null): string {
   const hasher = createLineHasher();
   const fileDescriptor = file === null ? null : openSync(file, 'w');
-  for (const event of history.all()) {
+  for (const event of history.iterateEvents()) {
     const line = canonicalJson(event);
     hasher.add(line);
     if (fileDescriptor !== null) writeSync(fileDescriptor, `${line}\n`);
@@ -181,8 +182,8 @@ function hashTrace(history: History, file: string | null): string {
 }
 
 /** Lists the Kubernetes processes that are not running at the end. */
-function listDownProcesses({ last }: History) {
-  return [...last.entities].flatMap(([id, { state }]) => {
+function listDownProcesses({ lastWorld }: History) {
+  return [...lastWorld.entities].flatMap(([id, { state }]) => {
     if (!/^(apiserver|scheduler|controllers|kubelet)\//.test(id)) return [];
     // All of these have a status; only an API server can fail to start.
     const { status, failure } = state as Partial<ApiServerState>;
@@ -210,9 +211,9 @@ function formatKubernetesLines({ kubectl, pods }: Outcome): string[] {
  * Says why pods are still unscheduled, from their PodScheduled condition. Pods with the same reason
  * share a line.
  */
-function formatPendingPods({ last }: History): string[] {
+function formatPendingPods({ lastWorld }: History): string[] {
   const names = new Map<string, string[]>();
-  const pods = listStoredObjects(getNewestStore(listMembers(last))).filter(
+  const pods = listStoredObjects(getNewestStore(listMembers(lastWorld))).filter(
     (object): object is Pod => object.kind === 'Pod',
   );
   for (const { metadata, spec, status } of pods) {

@@ -15,7 +15,7 @@ const MARK_SELECTOR = 'svg [role="button"][aria-label]';
 interface MarkTable {
   readonly container: HTMLElement;
   readonly caption: string;
-  readonly names: readonly string[];
+  readonly markLabels: readonly string[];
   /** Keeps the table clear of a question's options and the summary text. */
   readonly bounds: CSSProperties;
 }
@@ -29,11 +29,11 @@ export function MarkTables() {
 }
 
 function Tables() {
-  const { store, box } = useOrrery();
+  const { store, containerRef } = useOrrery();
   const labels = markTableTexts[useOrreryState(({ view }) => view.lang)];
   const [tables, setTables] = useState<readonly MarkTable[]>([]);
   useEffect(() => {
-    const page = box?.current ?? document.body;
+    const page = containerRef?.current ?? document.body;
     let timer: ReturnType<typeof setTimeout> | undefined;
     function refresh(): void {
       timer = undefined;
@@ -53,14 +53,14 @@ function Tables() {
       observer.disconnect();
       clearTimeout(timer);
     };
-  }, [box]);
+  }, [containerRef]);
   useEffect(() => {
     for (const { container } of tables) container.dataset.twinned = '';
     return () => {
       for (const { container } of tables) delete container.dataset.twinned;
     };
   }, [tables]);
-  return tables.map(({ container, caption, names, bounds }) =>
+  return tables.map(({ container, caption, markLabels, bounds }) =>
     createPortal(
       <div className="mark-tables" style={bounds}>
         <button
@@ -75,7 +75,7 @@ function Tables() {
           <caption>{caption}</caption>
           <TableHead columns={labels.columns} />
           <tbody>
-            {names.map((name, i) => {
+            {markLabels.map((name, i) => {
               const [, subject = name, rest] = /^(.+?)[,:.] (.+)/s.exec(name) ?? [];
               return (
                 // biome-ignore lint/suspicious/noArrayIndexKey: a row must keep the focus while its text changes
@@ -123,7 +123,7 @@ function readMarkTables(page: Element): readonly MarkTable[] {
     const names = [...getMarksByLabel(container).keys()];
     if (names.length === 0 || page.querySelector(ownTableSelector) !== null) return [];
     const caption = [...container.querySelectorAll('svg[aria-label]')].map(getLabel).join(' · ');
-    return { container, caption, names, bounds: getTableBounds(container) };
+    return { container, caption, markLabels: names, bounds: getTableBounds(container) };
   });
 }
 
@@ -136,7 +136,7 @@ function getTableBounds(container: HTMLElement): CSSProperties {
 
 function areSameTables(before: readonly MarkTable[], current: readonly MarkTable[]): boolean {
   const serialize = (tables: readonly MarkTable[]) =>
-    JSON.stringify(tables.map(({ caption, names, bounds }) => [caption, names, bounds]));
+    JSON.stringify(tables.map(({ caption, markLabels, bounds }) => [caption, markLabels, bounds]));
   return (
     serialize(before) === serialize(current) &&
     current.every(({ container }, i) => container === before[i]?.container)

@@ -53,7 +53,7 @@ const OPERAND_DESCRIBERS: ByPlugin<
 > = {
   SchedulingGates: (v, lang) => refusalTexts[lang].gated(v),
   NodeUnschedulable: null,
-  NodeName: (v, lang) => refusalTexts[lang].named(v),
+  NodeName: (v, lang) => refusalTexts[lang].wrongNodeName(v),
   TaintToleration: (v, lang) => refusalTexts[lang].tainted(shortenLabelKey(String(v.taint))),
   NodeAffinity: describeRequirement,
   NodePorts: (v, lang) => refusalTexts[lang].portTaken(v),
@@ -62,7 +62,8 @@ const OPERAND_DESCRIBERS: ByPlugin<
   NodeVolumeLimits: describeVolume,
   VolumeBinding: describeVolume,
   VolumeZone: describeVolume,
-  PodTopologySpread: (v, lang) => describeMissingLabel(v, lang) ?? refusalTexts[lang].skewed(v),
+  PodTopologySpread: (v, lang) =>
+    describeMissingLabel(v, lang) ?? refusalTexts[lang].exceedsMaxSkew(v),
   InterPodAffinity: (v, lang) => describeMissingLabel(v, lang) ?? describePodAffinity(v, lang),
   DynamicResources: null,
   DefaultPreemption: null,
@@ -76,7 +77,8 @@ function describePodAffinity(v: ExplanationValues, lang: Lang): string {
   const texts = refusalTexts[lang];
   const domain = shortenLabelKey(String(v.domain));
   const isHostDomain = String(v.domain).startsWith(HOSTNAME_PREFIX);
-  if ('pod' in v) return isHostDomain ? texts.runs(v) : texts.runsIn(v, domain);
+  if ('pod' in v)
+    return isHostDomain ? texts.conflictingPodOnNode(v) : texts.conflictingPodInDomain(v, domain);
   return isHostDomain ? texts.noAffinityPod : texts.noAffinityPodIn(domain);
 }
 
@@ -98,7 +100,7 @@ function formatBytes(amount: unknown): string {
 
 function describeShortage(v: ExplanationValues, lang: Lang): string {
   const resource = String(v.resource);
-  if (resource === 'pods') return refusalTexts[lang].full(v);
+  if (resource === 'pods') return refusalTexts[lang].podLimitReached(v);
   const free = Math.max(0, Number(v.allocatable) - Number(v.used));
   return refusalTexts[lang].insufficient({
     resource,
@@ -114,29 +116,29 @@ function describeRequirement(
   const texts = refusalTexts[lang];
   const name = shortenLabelKey(String(key));
   const actual = has === undefined ? texts.noLabel(name) : has === '' ? name : `${name}=${has}`;
-  if (operator === 'NotIn' || operator === 'DoesNotExist') return texts.unwanted(actual);
+  if (operator === 'NotIn' || operator === 'DoesNotExist') return texts.excludedLabel(actual);
   if (operator === 'Exists' || (values === '' && has === undefined)) return actual;
   const sign = operator === 'Gt' ? '> ' : operator === 'Lt' ? '< ' : '';
-  return texts.wants(actual, sign + (String(values).replaceAll(',', texts.or) || "''"));
+  return texts.labelMismatch(actual, sign + (String(values).replaceAll(',', texts.or) || "''"));
 }
 
 export const refusalTexts = {
   en: {
     cordoned: 'cordoned',
     gated: (v: ExplanationValues) => `held by gate ${v.gates}`,
-    named: (v: ExplanationValues) => `wants node ${v.wanted}`,
+    wrongNodeName: (v: ExplanationValues) => `wants node ${v.wanted}`,
     tainted: (taint: string) => `taint ${taint}`,
     noLabel: (key: string) => `no label ${key}`,
-    wants: (actual: string, desired: string) => `${actual}, wants ${desired}`,
-    unwanted: (actual: string) => `${actual}, which it avoids`,
+    labelMismatch: (actual: string, desired: string) => `${actual}, wants ${desired}`,
+    excludedLabel: (actual: string) => `${actual}, which it avoids`,
     or: ' or ',
     portTaken: (v: ExplanationValues) => `port ${v.port} taken by ${v.pod}`,
-    full: (v: ExplanationValues) => `full: ${v.used} of ${v.allocatable} pods`,
+    podLimitReached: (v: ExplanationValues) => `full: ${v.used} of ${v.allocatable} pods`,
     insufficient: (v: ExplanationValues) => `${v.resource}: wants ${v.request}, ${v.free} free`,
-    skewed: (v: ExplanationValues) =>
+    exceedsMaxSkew: (v: ExplanationValues) =>
       `would make ${v.count} in ${v.domain} against ${v.least}, maxSkew ${v.maxSkew}`,
-    runs: (v: ExplanationValues) => `runs ${v.pod}`,
-    runsIn: (v: ExplanationValues, domain: string) => `${v.pod} runs in ${domain}`,
+    conflictingPodOnNode: (v: ExplanationValues) => `runs ${v.pod}`,
+    conflictingPodInDomain: (v: ExplanationValues, domain: string) => `${v.pod} runs in ${domain}`,
     noAffinityPod: 'runs no pod that it must be near',
     noAffinityPodIn: (domain: string) => `no pod that it must be near in ${domain}`,
     volumes: {
@@ -165,19 +167,19 @@ export const refusalTexts = {
   ko: {
     cordoned: 'cordon 상태',
     gated: (v: ExplanationValues) => `게이트 ${v.gates}에 막힘`,
-    named: (v: ExplanationValues) => `노드 ${v.wanted} 필요`,
+    wrongNodeName: (v: ExplanationValues) => `노드 ${v.wanted} 필요`,
     tainted: (taint: string) => `테인트 ${taint}`,
     noLabel: (key: string) => `${key} 라벨 없음`,
-    wants: (actual: string, desired: string) => `${actual}, ${desired} 필요`,
-    unwanted: (actual: string) => `${actual}, 파드가 피하는 값`,
+    labelMismatch: (actual: string, desired: string) => `${actual}, ${desired} 필요`,
+    excludedLabel: (actual: string) => `${actual}, 파드가 피하는 값`,
     or: ' 또는 ',
     portTaken: (v: ExplanationValues) => `포트 ${v.port}: ${v.pod}에서 사용 중`,
-    full: (v: ExplanationValues) => `가득 참: 파드 ${v.allocatable}개 중 ${v.used}개`,
+    podLimitReached: (v: ExplanationValues) => `가득 참: 파드 ${v.allocatable}개 중 ${v.used}개`,
     insufficient: (v: ExplanationValues) => `${v.resource}: ${v.request} 필요, ${v.free} 남음`,
-    skewed: (v: ExplanationValues) =>
+    exceedsMaxSkew: (v: ExplanationValues) =>
       `${v.domain}에 두면 ${v.count} 대 ${v.least}, maxSkew ${v.maxSkew}`,
-    runs: (v: ExplanationValues) => `${v.pod} 실행 중`,
-    runsIn: (v: ExplanationValues, domain: string) => `${domain}에 ${v.pod} 있음`,
+    conflictingPodOnNode: (v: ExplanationValues) => `${v.pod} 실행 중`,
+    conflictingPodInDomain: (v: ExplanationValues, domain: string) => `${domain}에 ${v.pod} 있음`,
     noAffinityPod: '가까이 있어야 할 파드가 없음',
     noAffinityPodIn: (domain: string) => `가까이 있어야 할 파드가 ${domain}에 없음`,
     volumes: {

@@ -33,8 +33,8 @@ export function isCharacterKey(cap: string): boolean {
 
 /** Returns all shortcuts of a command. */
 export function getCommandKeyCaps(command: Command): readonly string[] {
-  return KEY_ROWS.flatMap(({ presses }) =>
-    Object.entries(presses)
+  return KEY_ROWS.flatMap(({ bindings }) =>
+    Object.entries(bindings)
       .filter(([, boundCommand]) => boundCommand === command)
       .map(([press]) => formatKeyCap(press)),
   );
@@ -94,8 +94,8 @@ const GROUP_ORDER: readonly KeyGroup[] = ['time', 'causes', 'acting', 'view', 'p
 export function groupKeyRows(): readonly (readonly [KeyGroup, readonly KeyRow[]])[] {
   return GROUP_ORDER.map((group) => [
     group,
-    KEY_ROWS.filter(({ presses }) => {
-      const [command] = Object.values(presses);
+    KEY_ROWS.filter(({ bindings }) => {
+      const [command] = Object.values(bindings);
       return command !== undefined && COMMAND_GROUPS[command] === group;
     }),
   ]);

@@ -112,104 +112,116 @@ export type KeyDescriptionId =
   | 'black';
 
 export interface KeyRow<C extends string = Command> {
-  readonly text: KeyDescriptionId;
+  readonly descriptionId: KeyDescriptionId;
   /** As printed on the keys. */
-  readonly caps: readonly string[];
+  readonly shortcutKeys: readonly string[];
   /** Keys are in the format of `formatKeyPress`. */
-  readonly presses: Readonly<Record<string, C>>;
+  readonly bindings: Readonly<Record<string, C>>;
 }
 
 export const KEY_ROWS: readonly KeyRow[] = [
-  { text: 'playPause', caps: ['Space', 'K'], presses: { ' ': 'playPause', k: 'playPause' } },
   {
-    text: 'step',
-    caps: ['←', '→'],
-    presses: { arrowleft: 'stepBack', arrowright: 'stepForward' },
+    descriptionId: 'playPause',
+    shortcutKeys: ['Space', 'K'],
+    bindings: { ' ': 'playPause', k: 'playPause' },
   },
   {
-    text: 'raw',
-    caps: ['Alt ←', 'Alt →'],
-    presses: { 'alt+arrowleft': 'rawBack', 'alt+arrowright': 'rawForward' },
+    descriptionId: 'step',
+    shortcutKeys: ['←', '→'],
+    bindings: { arrowleft: 'stepBack', arrowright: 'stepForward' },
   },
   {
-    text: 'lesson',
-    caps: ['Shift ←', 'Shift →', 'PageUp', 'PageDown'],
-    presses: {
+    descriptionId: 'raw',
+    shortcutKeys: ['Alt ←', 'Alt →'],
+    bindings: { 'alt+arrowleft': 'rawBack', 'alt+arrowright': 'rawForward' },
+  },
+  {
+    descriptionId: 'lesson',
+    shortcutKeys: ['Shift ←', 'Shift →', 'PageUp', 'PageDown'],
+    bindings: {
       'shift+arrowleft': 'lessonBack',
       'shift+arrowright': 'lessonForward',
       pageup: 'lessonBack',
       pagedown: 'lessonForward',
     },
   },
-  { text: 'ends', caps: ['Home', 'End'], presses: { home: 'start', end: 'end' } },
-  { text: 'rate', caps: ['<', '>'], presses: { '<': 'slower', '>': 'faster' } },
+  { descriptionId: 'ends', shortcutKeys: ['Home', 'End'], bindings: { home: 'start', end: 'end' } },
+  { descriptionId: 'rate', shortcutKeys: ['<', '>'], bindings: { '<': 'slower', '>': 'faster' } },
   {
-    text: 'cause',
-    caps: ['[', ']'],
-    presses: { '[': 'cause', ']': 'effect' },
+    descriptionId: 'cause',
+    shortcutKeys: ['[', ']'],
+    bindings: { '[': 'cause', ']': 'effect' },
   },
-  { text: 'why', caps: ['Y'], presses: { y: 'why' } },
+  { descriptionId: 'why', shortcutKeys: ['Y'], bindings: { y: 'why' } },
   {
-    text: 'undo',
-    caps: ['Ctrl Z', 'Ctrl Shift Z'],
-    presses: {
+    descriptionId: 'undo',
+    shortcutKeys: ['Ctrl Z', 'Ctrl Shift Z'],
+    bindings: {
       'ctrl+z': 'undo',
       'ctrl+shift+z': 'redo',
       'ctrl+y': 'redo',
     },
   },
-  { text: 'split', caps: ['D'], presses: { d: 'split' } },
-  { text: 'bookmark', caps: ['B'], presses: { b: 'bookmark' } },
-  { text: 'marks', caps: ['Shift B'], presses: { 'shift+b': 'marks' } },
-  { text: 'cut', caps: ['X'], presses: { x: 'cutMode' } },
-  { text: 'propose', caps: ['C'], presses: { c: 'propose' } },
-  { text: 'console', caps: ['`'], presses: { '`': 'console' } },
+  { descriptionId: 'split', shortcutKeys: ['D'], bindings: { d: 'split' } },
+  { descriptionId: 'bookmark', shortcutKeys: ['B'], bindings: { b: 'bookmark' } },
+  { descriptionId: 'marks', shortcutKeys: ['Shift B'], bindings: { 'shift+b': 'marks' } },
+  { descriptionId: 'cut', shortcutKeys: ['X'], bindings: { x: 'cutMode' } },
+  { descriptionId: 'propose', shortcutKeys: ['C'], bindings: { c: 'propose' } },
+  { descriptionId: 'console', shortcutKeys: ['`'], bindings: { '`': 'console' } },
   {
-    text: 'panel',
-    caps: ['1', '2'],
-    presses: { '1': 'panel1', '2': 'panel2' },
+    descriptionId: 'panel',
+    shortcutKeys: ['1', '2'],
+    bindings: { '1': 'panel1', '2': 'panel2' },
   },
-  { text: 'maximize', caps: ['Z'], presses: { z: 'maximize' } },
-  { text: 'inspector', caps: ['I'], presses: { i: 'inspector' } },
-  { text: 'table', caps: ['T'], presses: { t: 'table' } },
-  { text: 'motion', caps: ['M'], presses: { m: 'motion' } },
-  { text: 'compress', caps: ['G'], presses: { g: 'compress' } },
+  { descriptionId: 'maximize', shortcutKeys: ['Z'], bindings: { z: 'maximize' } },
+  { descriptionId: 'inspector', shortcutKeys: ['I'], bindings: { i: 'inspector' } },
+  { descriptionId: 'table', shortcutKeys: ['T'], bindings: { t: 'table' } },
+  { descriptionId: 'motion', shortcutKeys: ['M'], bindings: { m: 'motion' } },
+  { descriptionId: 'compress', shortcutKeys: ['G'], bindings: { g: 'compress' } },
   {
-    text: 'palette',
-    caps: ['/', 'Ctrl K'],
-    presses: { '/': 'palette', 'ctrl+k': 'palette' },
+    descriptionId: 'palette',
+    shortcutKeys: ['/', 'Ctrl K'],
+    bindings: { '/': 'palette', 'ctrl+k': 'palette' },
   },
-  { text: 'share', caps: ['L'], presses: { l: 'share' } },
-  { text: 'present', caps: ['P'], presses: { p: 'present' } },
-  { text: 'qr', caps: ['Q'], presses: { q: 'qr' } },
-  { text: 'depth', caps: ['E'], presses: { e: 'depth' } },
-  { text: 'black', caps: ['.'], presses: { '.': 'black' } },
-  { text: 'speaker', caps: ['S'], presses: { s: 'speaker' } },
-  { text: 'class', caps: ['Shift S'], presses: { 'shift+s': 'class' } },
-  { text: 'escape', caps: ['Esc'], presses: { escape: 'escape' } },
-  { text: 'help', caps: ['?'], presses: { '?': 'help' } },
+  { descriptionId: 'share', shortcutKeys: ['L'], bindings: { l: 'share' } },
+  { descriptionId: 'present', shortcutKeys: ['P'], bindings: { p: 'present' } },
+  { descriptionId: 'qr', shortcutKeys: ['Q'], bindings: { q: 'qr' } },
+  { descriptionId: 'depth', shortcutKeys: ['E'], bindings: { e: 'depth' } },
+  { descriptionId: 'black', shortcutKeys: ['.'], bindings: { '.': 'black' } },
+  { descriptionId: 'speaker', shortcutKeys: ['S'], bindings: { s: 'speaker' } },
+  { descriptionId: 'class', shortcutKeys: ['Shift S'], bindings: { 'shift+s': 'class' } },
+  { descriptionId: 'escape', shortcutKeys: ['Esc'], bindings: { escape: 'escape' } },
+  { descriptionId: 'help', shortcutKeys: ['?'], bindings: { '?': 'help' } },
 ];
 
 /** The lesson page's shortcuts, including those that a clicker sends: the Page keys, `.` and B. */
 export const LESSON_KEY_ROWS: readonly KeyRow<LessonCommand>[] = [
-  { text: 'next', caps: ['→', 'PageDown'], presses: { arrowright: 'next', pagedown: 'next' } },
-  { text: 'back', caps: ['←', 'PageUp'], presses: { arrowleft: 'back', pageup: 'back' } },
-  { text: 'again', caps: ['R'], presses: { r: 'again' } },
-  { text: 'playPause', caps: ['Space'], presses: { ' ': 'toggle' } },
   {
-    text: 'answer',
-    caps: ['1', '…', '9'],
-    presses: Object.fromEntries(
+    descriptionId: 'next',
+    shortcutKeys: ['→', 'PageDown'],
+    bindings: { arrowright: 'next', pagedown: 'next' },
+  },
+  {
+    descriptionId: 'back',
+    shortcutKeys: ['←', 'PageUp'],
+    bindings: { arrowleft: 'back', pageup: 'back' },
+  },
+  { descriptionId: 'again', shortcutKeys: ['R'], bindings: { r: 'again' } },
+  { descriptionId: 'playPause', shortcutKeys: ['Space'], bindings: { ' ': 'toggle' } },
+  {
+    descriptionId: 'answer',
+    shortcutKeys: ['1', '…', '9'],
+    bindings: Object.fromEntries(
       [1, 2, 3, 4, 5, 6, 7, 8, 9].map((digit) => [digit, `answer${digit}`] as const),
     ),
   },
   // Handled by the browser.
-  { text: 'card', caps: ['Tab', 'Enter'], presses: {} },
-  { text: 'unfold', caps: ['V'], presses: { v: 'unfold' } },
-  { text: 'table', caps: ['T'], presses: { t: 'table' } },
-  { text: 'language', caps: ['L'], presses: { l: 'language' } },
-  { text: 'depth', caps: ['E'], presses: { e: 'explore' } },
-  { text: 'black', caps: ['.', 'B'], presses: { '.': 'black', b: 'black' } },
+  { descriptionId: 'card', shortcutKeys: ['Tab', 'Enter'], bindings: {} },
+  { descriptionId: 'unfold', shortcutKeys: ['V'], bindings: { v: 'unfold' } },
+  { descriptionId: 'table', shortcutKeys: ['T'], bindings: { t: 'table' } },
+  { descriptionId: 'language', shortcutKeys: ['L'], bindings: { l: 'language' } },
+  { descriptionId: 'depth', shortcutKeys: ['E'], bindings: { e: 'explore' } },
+  { descriptionId: 'black', shortcutKeys: ['.', 'B'], bindings: { '.': 'black', b: 'black' } },
 ];
 
 /** Commands that work on every page. */
@@ -224,15 +236,15 @@ const GLOBAL_COMMANDS: ReadonlySet<Command> = new Set([
   'escape',
 ]);
 
-export const GLOBAL_KEY_ROWS: readonly KeyRow[] = KEY_ROWS.filter(({ presses }) =>
-  Object.values(presses).some((command) => GLOBAL_COMMANDS.has(command)),
+export const GLOBAL_KEY_ROWS: readonly KeyRow[] = KEY_ROWS.filter(({ bindings }) =>
+  Object.values(bindings).some((command) => GLOBAL_COMMANDS.has(command)),
 );
 
 const COMMANDS_BY_KEY = indexByKey(KEY_ROWS);
 const LESSON_COMMANDS_BY_KEY = indexByKey(LESSON_KEY_ROWS);
 
 function indexByKey<C extends string>(rows: readonly KeyRow<C>[]): ReadonlyMap<string, C> {
-  return new Map(rows.flatMap(({ presses }) => Object.entries(presses)));
+  return new Map(rows.flatMap(({ bindings }) => Object.entries(bindings)));
 }
 
 /** Returns the command for a key press, or null. */
@@ -327,7 +339,7 @@ export function useKeyboard<C>(
   allowsCharacters: boolean,
   priority: 'first' | 'last' = 'last',
 ): void {
-  const box = useContext(OrreryContext)?.box;
+  const box = useContext(OrreryContext)?.containerRef;
   useEffect(() => {
     function onKey(event: KeyboardEvent): void {
       if (event.defaultPrevented || event.isComposing) return;

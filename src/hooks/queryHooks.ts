@@ -167,8 +167,8 @@ export function useLatestQuery<Q extends QueryName>(
 const PANEL_POLL_MS = 250;
 
 export function useOtherBranch(side: BranchSide) {
-  return useOrreryState(({ branches, beside }) =>
-    side === 'own' ? undefined : branches.list.find(({ name }) => name === beside?.name),
+  return useOrreryState(({ branches, comparedBranch }) =>
+    side === 'own' ? undefined : branches.list.find(({ name }) => name === comparedBranch?.name),
   );
 }
 
@@ -183,7 +183,9 @@ export function usePanelQuery<Q extends QueryName>(
   isPast = false,
 ) {
   const other = useOtherBranch(side);
-  const at = useOrreryState(({ beside }) => (other === undefined ? 0 : (beside?.at ?? 0)));
+  const at = useOrreryState(({ comparedBranch }) =>
+    other === undefined ? 0 : (comparedBranch?.at ?? 0),
+  );
   const moment = useOrreryState(({ instant }) =>
     isPast ? 0 : other === undefined ? instant.step : at,
   );

@@ -17,9 +17,9 @@ const MAX_CHANGED_MARKS = 8;
  * `subscribe` reports each frame before it is drawn, and returns an unsubscribe function.
  */
 export function useChangeOutlines(subscribe: (onFrame: () => void) => () => void): void {
-  const { store, box } = useOrrery();
+  const { store, containerRef } = useOrrery();
   useEffect(() => {
-    const getRoot = () => box?.current ?? document.body;
+    const getRoot = () => containerRef?.current ?? document.body;
     const queryMarks = () => [...getRoot().querySelectorAll(MARK_SELECTOR)];
     let previousLabels = new Set<string | null>();
     let previousAppearances = new Set<string>();
@@ -68,7 +68,7 @@ export function useChangeOutlines(subscribe: (onFrame: () => void) => () => void
       observer.disconnect();
       cancelAnimationFrame(frame);
     };
-  }, [subscribe, store, box]);
+  }, [subscribe, store, containerRef]);
 }
 
 /** Returns the mark's largest visible box or circle; its lines and text may span the picture. */

@@ -18,7 +18,7 @@ export interface Orrery {
   /**
    * The container element, when embedded in another page. Only key presses inside it are handled.
    */
-  readonly box?: RefObject<HTMLElement | null>;
+  readonly containerRef?: RefObject<HTMLElement | null>;
 }
 
 export const OrreryContext = createContext<Orrery | null>(null);

@@ -17,7 +17,7 @@ export interface PanelProps {
   /** Two branches share the panel area. */
   readonly isHalf: boolean;
   /** Entities that differ in the other branch; marked with ≠. */
-  readonly differing: ReadonlySet<string>;
+  readonly differingIds: ReadonlySet<string>;
 }
 
 export type NumbersTableBuilder = (
@@ -54,7 +54,7 @@ export interface FigureProps {
    * 0 to 1.
    */
   readonly transition?: {
-    readonly shown: ReadonlySet<string>;
+    readonly fromLayers: ReadonlySet<string>;
     readonly objects: ViewObjects;
     readonly share: number;
     /**

@@ -15,7 +15,7 @@ const MAX_CACHED_RUNS = 8;
 const MAX_CACHED_EVENTS = 1_000_000;
 
 /** How far a branch of a live run is simulated past the live time. */
-const LIVE_BRANCH_DURATION_US = 60_000_000;
+const LIVE_BRANCH_DURATION_MICROS = 60_000_000;
 
 /**
  * All branches of one scenario and seed. A branch is identified by its actions, and shared prefixes
@@ -85,7 +85,7 @@ export class BranchCache {
     const { scenario, liveRun } = this;
     return liveRun === null
       ? scenario
-      : { ...scenario, until: liveRun.computedUntil + LIVE_BRANCH_DURATION_US };
+      : { ...scenario, until: liveRun.computedUntil + LIVE_BRANCH_DURATION_MICROS };
   }
 
   private fork(actions: readonly UserAction[]): History {
@@ -123,7 +123,7 @@ function getScenarioKey(scenario: Scenario, seed: number): string {
 /** The cursor position at the time of a query, with access to the other branches. */
 export interface PlayerQueryContext extends QueryContext {
   readonly history: History;
-  readonly branchOf: BranchLookup;
+  readonly getPresetBranch: BranchLookup;
   /** Returns the run for a list of actions. */
   readonly branch: (actions: readonly UserAction[]) => History;
 }

@@ -68,7 +68,7 @@ function completeEtcdctl(world: ClusterWorld, words: readonly string[], word: st
 }
 
 function getConsoleFiles(world: ClusterWorld) {
-  return (world.entities.get('kubectl/kubectl')?.state as KubectlState | undefined)?.texts;
+  return (world.entities.get('kubectl/kubectl')?.state as KubectlState | undefined)?.consoleFiles;
 }
 
 function listFileNames(world: ClusterWorld): string[] {

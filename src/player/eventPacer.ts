@@ -2,8 +2,8 @@ import type { EventView } from '../sim/contract';
 import type { FlightView } from '../sim/network/types';
 import { drawsMessages, toPastMessageView } from '../sim/observer';
 import type { ViewObject } from '../sim/viewObject';
+import type { RunPosition } from './activeRun';
 import type { History } from './history';
-import type { Cursor } from './openRun';
 import { indexByPoints, placeFlight } from './scene';
 import {
   computeSceneTiming,
@@ -19,13 +19,13 @@ import {
  */
 export class EventPacer {
   private segment: SceneOutline | null;
-  private timing: SceneTiming = { times: [], flights: [], total: 0, isStill: true };
+  private timing: SceneTiming = { times: [], messageTimes: [], totalMillis: 0, isStatic: true };
   /** Screen milliseconds since the segment began. */
   private millis = 0;
 
   constructor(
     private readonly history: History,
-    private from: Cursor,
+    private from: RunPosition,
   ) {
     this.segment = this.loadSegment(from);
   }
@@ -33,8 +33,8 @@ export class EventPacer {
   /** Advances by screen milliseconds, waiting where the run has not been computed yet. */
   advance(millis: number): void {
     this.millis += millis;
-    while (this.segment === null || this.millis >= this.timing.total) {
-      const overshoot = this.segment === null ? 0 : this.millis - this.timing.total;
+    while (this.segment === null || this.millis >= this.timing.totalMillis) {
+      const overshoot = this.segment === null ? 0 : this.millis - this.timing.totalMillis;
       this.from = this.segment?.points.at(-1) ?? this.from;
       this.segment = this.loadSegment(this.from);
       this.millis = overshoot;
@@ -43,7 +43,7 @@ export class EventPacer {
   }
 
   /** The current position: an exact virtual instant, which may be between two events. */
-  get cursor(): Cursor {
+  get cursor(): RunPosition {
     const { segment, history } = this;
     if (segment === null) return this.from;
     const { at, pointIndex } = getScenePosition(segment, this.timing, this.millis);
@@ -59,19 +59,19 @@ export class EventPacer {
   positionMessages(objects: Map<string, ViewObject>): void {
     const { segment } = this;
     if (segment === null) return;
-    const followed = new Set(segment.flights.map(({ view }) => getMessageKey(view)));
+    const followed = new Set(segment.messages.map(({ view }) => getMessageKey(view)));
     for (const [key, object] of objects)
       if (object.kind === 'flight' && followed.has(getMessageKey(object))) objects.delete(key);
     const { inFlight } = getScenePosition(segment, this.timing, this.millis);
     const endTimes = new Map(
-      segment.flights.map(({ view }, i) => [view.id, this.timing.flights[i]?.to]),
+      segment.messages.map(({ view }, i) => [view.id, this.timing.messageTimes[i]?.to]),
     );
     for (const flight of inFlight)
       if (flight.dropped === null || this.millis < (endTimes.get(flight.id) ?? 0) + DROP_MARKER_MS)
         objects.set(flight.id, flight);
   }
 
-  private loadSegment(from: Cursor): SceneOutline | null {
+  private loadSegment(from: RunPosition): SceneOutline | null {
     const segment = buildSegment(this.history, from);
     if (segment !== null) this.timing = computeSceneTiming(segment, null);
     return segment;
@@ -97,7 +97,7 @@ interface PacedEvent {
 /**
  * Builds the next segment of visible events from a cursor; null if nothing more has been computed.
  */
-function buildSegment(history: History, from: Cursor): SceneOutline | null {
+function buildSegment(history: History, from: RunPosition): SceneOutline | null {
   const { computedUntil, isComplete, endAt, length } = history;
   const isDrawn = drawsMessages(history);
   const pacedEvents = history.timeline.events
@@ -122,14 +122,18 @@ function buildSegment(history: History, from: Cursor): SceneOutline | null {
       ({ event, flight }) => event.id < to.step && (flight === null || event.shape === 'role'),
     )
     .map(({ event: { at, id } }) => ({ at, step: id + 1 }));
-  return { ...indexByPoints(from, to, flights, [from, ...moments]), wait: null, minDuration: null };
+  return {
+    ...indexByPoints(from, to, flights, [from, ...moments]),
+    longestIdleMicros: null,
+    minDuration: null,
+  };
 }
 
 /**
  * Ends a segment after an event, preferably when no message is in flight; null if there are no more
  * events.
  */
-function findSegmentEnd(pacedEvents: readonly PacedEvent[]): Cursor | null {
+function findSegmentEnd(pacedEvents: readonly PacedEvent[]): RunPosition | null {
   const events = pacedEvents.slice(0, EVENTS_PER_SEGMENT).map(({ event }) => event);
   const isQuiet = ({ id, at }: EventView) =>
     pacedEvents.every(

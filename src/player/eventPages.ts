@@ -26,7 +26,7 @@ const MAX_CACHED_EVENTS = 500;
 interface PageContents {
   readonly events: SimEvent[];
   /** Checkpoints, ascending; the first is the world before the page. */
-  readonly worlds: ClusterWorld[];
+  readonly checkpoints: ClusterWorld[];
   /** The world after the page's last event. */
   end: ClusterWorld;
 }
@@ -40,7 +40,7 @@ interface Page {
   contents: PageContents | null;
   /** The page's memory while it is loaded. */
   bytes: number;
-  usedAt: number;
+  lastAccess: number;
 }
 
 /** Replays from a world up to an event count. */
@@ -83,8 +83,8 @@ export class EventPages {
     const last = this.pages[fullPages];
     if (partialPage !== null && last !== undefined) {
       const events = partialPage.events.slice(0, rest);
-      const worlds = partialPage.worlds.filter(({ step }) => step <= end.step);
-      last.contents = { events, worlds, end };
+      const worlds = partialPage.checkpoints.filter(({ step }) => step <= end.step);
+      last.contents = { events, checkpoints: worlds, end };
       last.bytes = events.reduce((sum, event) => sum + estimateEventBytes(event), 0);
     }
     this.length = end.step;
@@ -103,7 +103,7 @@ export class EventPages {
         anchor: before,
         contents: createEmptyPage(before),
         bytes: 0,
-        usedAt: 0,
+        lastAccess: 0,
       });
     }
     const pageIndex = this.pages.length - 1;
@@ -139,8 +139,8 @@ export class EventPages {
   /** Returns the latest checkpoint at or before `step`. */
   getCheckpointBefore(step: number): ClusterWorld {
     if (step <= 0) return this.start;
-    const { worlds } = this.loadPage(Math.floor(step / EVENTS_PER_PAGE));
-    return worlds.findLast((world) => world.step <= step) ?? this.start;
+    const { checkpoints } = this.loadPage(Math.floor(step / EVENTS_PER_PAGE));
+    return checkpoints.findLast((world) => world.step <= step) ?? this.start;
   }
 
   /** Number of events at or before `at`. */
@@ -169,7 +169,7 @@ export class EventPages {
       return page.contents !== null && !isNear;
     });
     let bytes = 0;
-    for (const page of evictable.sort((a, b) => b.usedAt - a.usedAt)) {
+    for (const page of evictable.sort((a, b) => b.lastAccess - a.lastAccess)) {
       bytes += page.bytes;
       if (bytes > this.maxBytes) page.contents = null;
     }
@@ -184,7 +184,7 @@ export class EventPages {
   private loadPage(pageIndex: number): PageContents {
     const page = this.getPage(pageIndex);
     this.accessCount += 1;
-    page.usedAt = this.accessCount;
+    page.lastAccess = this.accessCount;
     if (page.contents !== null) return page.contents;
     // The first page is always an anchor.
     const start = page.anchor ?? this.loadPage(pageIndex - 1).end;
@@ -202,17 +202,17 @@ export class EventPages {
    * most seeks end.
    */
   private write(contents: PageContents, event: SimEvent, after: ClusterWorld): void {
-    const { worlds, end: before } = contents;
-    const since = after.step - (worlds.at(-1)?.step ?? 0);
+    const { checkpoints, end: before } = contents;
+    const since = after.step - (checkpoints.at(-1)?.step ?? 0);
     const { sampleInterval } = this;
     if (sampleInterval === null) {
-      if (since >= CHECKPOINT_INTERVAL) worlds.push(after);
+      if (since >= CHECKPOINT_INTERVAL) checkpoints.push(after);
     } else if (
       since > 1 &&
       Math.ceil(before.at / sampleInterval) < Math.ceil(after.at / sampleInterval)
     ) {
       // An event exactly at a sample's instant belongs to that sample.
-      worlds.push(before);
+      checkpoints.push(before);
     }
     contents.events.push(event);
     contents.end = after;
@@ -220,7 +220,7 @@ export class EventPages {
 }
 
 function createEmptyPage(start: ClusterWorld): PageContents {
-  return { events: [], worlds: [start], end: start };
+  return { events: [], checkpoints: [start], end: start };
 }
 
 /**

@@ -64,8 +64,8 @@ export function withHeadStart(
       const rest = { isComplete: false, failure: null, timelines: {}, breakpoints: [] };
       return {
         frame,
-        run: { ...rest, computedUntil, end, lesson: { steps, poster: null } },
-        isEarly: false,
+        run: { ...rest, computedUntil, end, lesson: { steps, openingCursor: null } },
+        isTargetPending: false,
       };
     },
     query(name, request) {

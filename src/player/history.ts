@@ -36,7 +36,7 @@ import {
 import { TimelineBuilder, truncateIntervals } from './timelineBuilder';
 
 /** How far a live run appears to extend beyond its current time. */
-const LIVE_LOOKAHEAD_US = 5_000_000;
+const LIVE_LOOKAHEAD_MICROS = 5_000_000;
 
 /** Ends a run that has exceeded its limits. */
 class LimitExceededError extends Error {}
@@ -158,7 +158,7 @@ export class History {
     if (this.failure !== null) return this.latestWorld.at;
     const { now } = this.input;
     // A live run always extends somewhat past its current time.
-    return now === undefined ? this.until : now + LIVE_LOOKAHEAD_US;
+    return now === undefined ? this.until : now + LIVE_LOOKAHEAD_MICROS;
   }
 
   /** Nothing later than this can be known. */
@@ -303,7 +303,7 @@ export class History {
   }
 
   /** The parts of the scenario that components have refused so far. */
-  get refused(): readonly RefusedInput[] {
+  get refusedInputs(): readonly RefusedInput[] {
     const uniqueModules = new Set(Object.values(this.modules));
     const timeline = this.input.scenario.timeline.map(({ action }) => action);
     return [...uniqueModules].flatMap(
@@ -358,15 +358,15 @@ export class History {
   }
 
   /** Names and times of the script's entries and moments that have fired. */
-  get fired(): ClusterWorld['script']['fired'] {
+  get firedEntries(): ClusterWorld['script']['fired'] {
     return this.latestWorld.script.fired;
   }
 
-  get last(): ClusterWorld {
+  get lastWorld(): ClusterWorld {
     return this.latestWorld;
   }
 
-  *all(from = 0): Generator<SimEvent> {
+  *iterateEvents(from = 0): Generator<SimEvent> {
     for (let event = this.event(from); event !== undefined; event = this.event(event.id + 1))
       yield event;
   }

@@ -5,6 +5,7 @@ import type { ClusterWorld } from '../sim/contract';
 import { observeWorld } from '../sim/observer';
 import { loadComponents } from '../sim/registry';
 import type { ViewObject } from '../sim/viewObject';
+import { ActiveRun, BreakpointScanner, type RunPosition } from './activeRun';
 import { BranchCache, type PlayerQueryContext } from './branchCache';
 import type { EventPacer } from './eventPacer';
 import { toEventView } from './eventView';
@@ -13,7 +14,6 @@ import { ReadInterruptedError } from './history';
 import type { LazyQueryName } from './lazyQueries';
 import { PENDING_STEP } from './lessonResolver';
 import { nextTask } from './nextTask';
-import { BreakpointScanner, type Cursor, OpenRun } from './openRun';
 import { diffViews } from './patch';
 import type { RunLimits } from './runLimits';
 import type {
@@ -67,9 +67,9 @@ let lazyQueries: typeof import('./lazyQueries') | undefined;
 
 /** The reference player: everything runs in the caller's thread. */
 export class InProcessPlayer implements Player {
-  private runs: BranchCache | null = null;
-  private run: OpenRun | null = null;
-  private cursor: Cursor = { at: 0, step: 0 };
+  private branchCache: BranchCache | null = null;
+  private run: ActiveRun | null = null;
+  private cursor: RunPosition = { at: 0, step: 0 };
   private visibleObjects: ReadonlyMap<string, ViewObject> = new Map();
   private world: ClusterWorld | null = null;
   private listener: PlayerListener | null = null;
@@ -136,7 +136,7 @@ export class InProcessPlayer implements Player {
   }
 
   async open(input: RunInput, options: OpenOptions, listener: PlayerListener): Promise<OpenResult> {
-    const isBranch = this.listener !== null && this.runs?.matchesScenario(input) === true;
+    const isBranch = this.listener !== null && this.branchCache?.matchesScenario(input) === true;
     const run = await this.startRun(input, options);
     this.listener = listener;
     const since = performance.now();
@@ -152,14 +152,14 @@ export class InProcessPlayer implements Player {
     }
     const frame = this.buildFrame(target ?? run.resolveTarget('start', this.cursor), true);
     if (!run.isComplete) void this.computeInBackground(run, listener);
-    return { frame, run: run.view, isEarly: target === null };
+    return { frame, run: run.view, isTargetPending: target === null };
   }
 
   async seek(to: CursorMove, within = Number.POSITIVE_INFINITY): Promise<Frame> {
     const run = this.requireRun();
-    if (typeof to === 'object' && 'watch' in to) return this.advancePaced(run, to);
+    if (typeof to === 'object' && 'screenMillis' in to) return this.advancePaced(run, to);
     this.pacer = null;
-    const target = run.resolveTarget(to, this.cursor) ?? run.frontier;
+    const target = run.resolveTarget(to, this.cursor) ?? run.furthestPosition;
     return this.buildFrame(
       target.at <= within ? target : run.resolveTarget({ at: within }, target),
       false,
@@ -207,7 +207,7 @@ export class InProcessPlayer implements Player {
   }
 
   async follow(newActions: readonly UserAction[], now: number): Promise<void> {
-    const history = this.runs?.follow(newActions, now) ?? null;
+    const history = this.branchCache?.follow(newActions, now) ?? null;
     const { run, listener } = this;
     if (history === null || run === null || listener === null) return;
     const isIdle = run.isComplete;
@@ -218,7 +218,7 @@ export class InProcessPlayer implements Player {
   close(): void {
     this.run?.abandon();
     this.run = null;
-    this.runs = null;
+    this.branchCache = null;
     this.openCount += 1;
     this.visibleObjects = new Map();
   }
@@ -228,7 +228,7 @@ export class InProcessPlayer implements Player {
    * end of a long run.
    */
   private async waitForDivergence(
-    run: OpenRun,
+    run: ActiveRun,
     request: Queries['divergence']['request'],
   ): Promise<void> {
     lazyQueries ??= await import('./lazyQueries');
@@ -248,12 +248,15 @@ export class InProcessPlayer implements Player {
   }
 
   /** Plays event by event. At `until`, messages return to their true positions. */
-  private async advancePaced(run: OpenRun, { watch, until }: PacedAdvance): Promise<Frame> {
+  private async advancePaced(
+    run: ActiveRun,
+    { screenMillis, until }: PacedAdvance,
+  ): Promise<Frame> {
     const { EventPacer } = await import('./eventPacer');
     this.assertCurrent(run);
     this.pacer ??= new EventPacer(run.history, this.cursor);
     const { pacer } = this;
-    pacer.advance(watch);
+    pacer.advance(screenMillis);
     const { cursor } = pacer;
     if (cursor.at < until)
       return this.buildFrame(cursor, false, (objects) => pacer.positionMessages(objects));
@@ -261,14 +264,14 @@ export class InProcessPlayer implements Player {
     return this.buildFrame(run.resolveTarget({ at: until }, this.cursor), false);
   }
 
-  private async startRun(input: RunInput, options: OpenOptions): Promise<OpenRun> {
+  private async startRun(input: RunInput, options: OpenOptions): Promise<ActiveRun> {
     this.openCount += 1;
     const ticket = this.openCount;
     const modules = await loadComponents(input.scenario.cluster, [input, options.otherBranches]);
     if (ticket !== this.openCount) throw new SupersededError();
     // Branches of one scenario share their prefix, so they are kept together.
-    if (this.runs?.matchesScenario(input) !== true)
-      this.runs = new BranchCache(
+    if (this.branchCache?.matchesScenario(input) !== true)
+      this.branchCache = new BranchCache(
         input.scenario,
         input.seed,
         modules,
@@ -276,7 +279,7 @@ export class InProcessPlayer implements Player {
         getLiveState(input, options),
       );
     this.run?.abandon();
-    this.run = new OpenRun(this.runs, input, options);
+    this.run = new ActiveRun(this.branchCache, input, options);
     this.cursor = { at: 0, step: 0 };
     this.world = null;
     this.pacer = null;
@@ -284,7 +287,7 @@ export class InProcessPlayer implements Player {
   }
 
   /** Computes the rest of the run in slices, so that queries are handled in between. */
-  private async computeInBackground(run: OpenRun, { onProgress }: PlayerListener): Promise<void> {
+  private async computeInBackground(run: ActiveRun, { onProgress }: PlayerListener): Promise<void> {
     const since = performance.now();
     let due = since + PROGRESS_INTERVAL_MS;
     while (!run.isComplete) {
@@ -300,17 +303,17 @@ export class InProcessPlayer implements Player {
     }
   }
 
-  private requireRun(): OpenRun {
+  private requireRun(): ActiveRun {
     if (this.run === null) throw new Error('open a run first');
     return this.run;
   }
 
-  private assertCurrent(run: OpenRun): void {
+  private assertCurrent(run: ActiveRun): void {
     if (run !== this.run) throw new SupersededError();
   }
 
   private buildFrame(
-    cursor: Cursor | null,
+    cursor: RunPosition | null,
     isComplete: boolean,
     move: (objects: Map<string, ViewObject>) => void = () => {},
   ): Frame {
@@ -331,7 +334,7 @@ export class InProcessPlayer implements Player {
       step,
       end: { at: history.endAt, step: history.length },
       changed: diffViews(before, this.visibleObjects),
-      complete: isComplete,
+      isFullState: isComplete,
       event: event === undefined ? null : toEventView(event),
       failure,
     };
@@ -345,7 +348,7 @@ export class InProcessPlayer implements Player {
       world: this.world ?? history.worldAt(this.cursor.step),
       at: this.cursor.at,
       step: this.cursor.step,
-      branchOf: run.branchOf,
+      getPresetBranch: run.getPresetBranch,
       branch: (actions) => run.branch(actions),
     };
   }

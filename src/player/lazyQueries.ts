@@ -126,8 +126,8 @@ const playerQueryHandlers: {
     components: ComponentHandlers,
   ) => Queries[Q]['response'] | Promise<Queries[Q]['response']>;
 } = {
-  answer: ({ history, branchOf }, { step }) =>
-    resolveAnswer(history, branchOf, history.input.scenario.lesson, step),
+  answer: ({ history, getPresetBranch }, { step }) =>
+    resolveAnswer(history, getPresetBranch, history.input.scenario.lesson, step),
   chain(context, { selection }, components) {
     const event =
       parseEventSelection(selection) ??
@@ -140,8 +140,8 @@ const playerQueryHandlers: {
   },
   completions: async ({ world }, request) =>
     (await import('./completion')).getCompletions(world, request),
-  lessonWarnings: async ({ history, branchOf }) =>
-    (await import('./lessonWarnings')).findLessonWarnings(history, branchOf),
+  lessonWarnings: async ({ history, getPresetBranch }) =>
+    (await import('./lessonWarnings')).findLessonWarnings(history, getPresetBranch),
   commandEnd: async (context, request) =>
     (await import('./transcript')).findCommandEnd(context, request),
   transcript: async (context, request) =>
@@ -201,7 +201,7 @@ const playerQueryHandlers: {
   },
   async traceHash({ history }) {
     const hasher = createLineHasher();
-    for (const event of history.all()) {
+    for (const event of history.iterateEvents()) {
       hasher.add(canonicalJson(event));
       if (!history.isInMemory(event.id + 1)) await nextTask();
     }
@@ -370,7 +370,7 @@ async function* iterateEffects(
   since: number,
   isRelevant: (event: SimEvent) => boolean,
 ) {
-  for (const event of history.all(history.stepAt(since))) {
+  for (const event of history.iterateEvents(history.stepAt(since))) {
     if (!isActionEvent(event) && isRelevant(event)) yield event;
     if (!history.isInMemory(event.id + 1)) await nextTask();
   }

@@ -1,4 +1,4 @@
-import { RENAMED_STATE_FIELDS } from '../protocols/aliases';
+import { OLD_STATE_FIELD_NAMES, RENAMED_STATE_FIELDS } from '../protocols/aliases';
 import { restoreFieldNames } from '../protocols/restoreFieldNames';
 import type { ClusterWorld } from '../sim/contract';
 import { canonicalJson } from '../sim/kernel/json';
@@ -9,7 +9,7 @@ import { nextTask } from './nextTask';
 
 /**
  * Whether the state can still be written as those links hashed it. A renamed field needs only an entry in
- * `RENAMED_STATE_FIELDS`. Set this to false when the state changes in a way that the table cannot undo, such as a new
+ * the alias table. Set this to false when the state changes in a way that the table cannot undo, such as a new
  * field: such links are then checked by their trace checksums, event count and time (see `checkProof`).
  */
 export const CAN_REPRODUCE_STATE_HASH: boolean = true;
@@ -53,11 +53,14 @@ function splitIntoPieces(value: object): (string | object)[] {
   const toPiece = (field: unknown) =>
     typeof field === 'object' && field !== null ? field : (canonicalJson(field) ?? '');
   if ('toJSON' in value && typeof value.toJSON === 'function') return [toPiece(value.toJSON())];
+  // A Kubernetes object has no renamed fields, and a user may have given it any key.
+  if ('metadata' in value) return [canonicalJson(value)];
   const isList = Array.isArray(value);
   const fields = isList
     ? value.entries()
     : Object.entries(value)
         .filter(([, field]) => field !== undefined && typeof field !== 'function')
+        .map(([key, field]) => [OLD_STATE_FIELD_NAMES.get(key) ?? key, field] as const)
         .sort(([a], [b]) => (a < b ? -1 : 1));
   const pieces: (string | object)[] = [isList ? '[' : '{'];
   for (const [key, field] of fields)

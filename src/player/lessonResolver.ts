@@ -19,7 +19,7 @@ import type { History } from './history';
 import type { FactValue, QuestionAnswer, ResolvedStep } from './types';
 
 /** How far past the end of a scene to look for the delivery of a message. */
-export const MAX_FLIGHT_US = 2_000_000;
+export const MAX_FLIGHT_MICROS = 2_000_000;
 
 /** Returns a moment's position in this run; null if it never occurred or has not been computed. */
 export function resolveMoment(history: History, ref: MomentRef): MomentPosition | null {
@@ -36,7 +36,7 @@ interface MomentPosition {
 
 function locateMoment(history: History, ref: MomentRef): MomentPosition | null {
   if ('at' in ref) return { at: ref.at, step: history.stepAt(ref.at) };
-  const fired = history.fired[ref.moment];
+  const fired = history.firedEntries[ref.moment];
   if (fired === undefined) return null;
   const eventTime = history.event(fired.event)?.at ?? fired.at;
   if (ref.plus === 0 && eventTime === fired.at) return { at: fired.at, step: fired.event + 1 };
@@ -61,7 +61,7 @@ export class LessonResolver {
 
   constructor(
     private readonly history: History,
-    private readonly branchOf: BranchLookup,
+    private readonly getPresetBranch: BranchLookup,
   ) {}
 
   /** `isComplete` means that the other branches are also computed; some facts come from them. */
@@ -73,7 +73,7 @@ export class LessonResolver {
       const step = isComplete ? fullStep : { ...fullStep, facts: omitBranchFacts(fullStep.facts) };
       const resolved = steps.at(-1)?.isPending
         ? PENDING_STEP
-        : resolveStep(history, this.branchOf, step);
+        : resolveStep(history, this.getPresetBranch, step);
       const isPending = resolved.at === null && !history.isComplete;
       steps.push(isPending ? PENDING_STEP : resolved);
       if (resolvedSteps.length === steps.length - 1 && isFullyResolved(fullStep, resolved))
@@ -150,7 +150,7 @@ function toFactValue(value: unknown): FactValue | null {
 }
 
 function countEvents(history: History, spec: Extract<FactSpec, { count: unknown }>): number {
-  const [first, last] = spec.between.map((moment) => history.fired[moment]?.event);
+  const [first, last] = spec.between.map((moment) => history.firedEntries[moment]?.event);
   if (first === undefined || last === undefined) return 0;
   const matches = compileCondition({ event: spec.count, after: '' }, history.runContext);
   const world = history.worldAt(last);
@@ -167,7 +167,7 @@ type ExtremeFactSpec = Extract<FactSpec, { most: string } | { least: string }>;
 const extremeCache = new WeakMap<History, Map<string, FactValue | null>>();
 
 function resolveExtreme(history: History, spec: ExtremeFactSpec): FactValue | null {
-  const [from, to] = spec.between.map((name) => history.fired[name]?.event);
+  const [from, to] = spec.between.map((name) => history.firedEntries[name]?.event);
   if (from === undefined || to === undefined) return null;
   const cache = extremeCache.get(history) ?? new Map<string, FactValue | null>();
   extremeCache.set(history, cache);
@@ -200,7 +200,7 @@ function scanForExtreme(
 
 /** Returns a field of the message at a moment, or of the notes recorded then. */
 function getEventField(history: History, moment: string, field: string): unknown {
-  const event = history.event(history.fired[moment]?.event ?? -1);
+  const event = history.event(history.firedEntries[moment]?.event ?? -1);
   if (event === undefined) return undefined;
   return [event.body, ...event.notes.map(({ data }) => data)]
     .map((payload) => getMessageField(payload, field))
@@ -221,7 +221,7 @@ function getEventEndpoint(
   moment: string,
   end: 'from' | 'to',
 ): string | undefined {
-  return history.event(history.fired[moment]?.event ?? -1)?.[end];
+  return history.event(history.firedEntries[moment]?.event ?? -1)?.[end];
 }
 
 function getEndpointName(history: History, moment: string, end: 'from' | 'to'): FactValue | null {

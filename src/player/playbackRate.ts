@@ -93,11 +93,11 @@ interface AxisBreak {
 const BREAK_PIXELS = 26;
 const MAX_BREAKS = 6;
 /** Shorter gaps are not folded: they are easy to read, and playback barely shortens them. */
-export const MIN_FOLDED_GAP_US = 1 * MICROS_PER_SECOND;
+export const MIN_FOLDED_GAP_MICROS = 1 * MICROS_PER_SECOND;
 /** A gap is folded only if it takes more than this fraction of the axis. */
 const MIN_FOLDED_FRACTION = 1 / 8;
 /** Nothing is folded unless at least this much time remains. */
-const MIN_UNFOLDED_US = 0.1 * MICROS_PER_SECOND;
+const MIN_UNFOLDED_MICROS = 0.1 * MICROS_PER_SECOND;
 /** Fraction of the remaining time that stays on each side of a fold, as padding around events. */
 const FOLD_MARGIN_FRACTION = 0.08;
 
@@ -127,11 +127,11 @@ function findFolds(
   const longGaps: AxisBreak[] = [];
   for (const gap of byLength.slice(0, MAX_BREAKS)) {
     const length = gap.to - gap.from;
-    if (length <= MIN_FOLDED_GAP_US || length <= unfolded * MIN_FOLDED_FRACTION) break;
+    if (length <= MIN_FOLDED_GAP_MICROS || length <= unfolded * MIN_FOLDED_FRACTION) break;
     longGaps.push(gap);
     unfolded -= length;
   }
-  if (unfolded < MIN_UNFOLDED_US) return [];
+  if (unfolded < MIN_UNFOLDED_MICROS) return [];
   const folds = longGaps.map((gap) => {
     const margin = Math.min(unfolded * FOLD_MARGIN_FRACTION, (gap.to - gap.from) / 4);
     return { from: gap.from + margin, to: gap.to - margin };

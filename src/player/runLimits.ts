@@ -101,7 +101,7 @@ interface RunSize {
   isInMemory(id: number): boolean;
 }
 
-const HOUR_US = 3_600_000_000;
+const HOUR_MICROS = 3_600_000_000;
 /** A long run retains less than this fraction: etcd's log and what queries have indexed. */
 const RETAINED_FRACTION = 1 / 4;
 
@@ -115,7 +115,7 @@ export function isLongRun(
   until: number,
   limits: RunLimits,
 ) {
-  return at >= HOUR_US && bytes * Math.max(1, until / at) >= limits.longRunBytes;
+  return at >= HOUR_MICROS && bytes * Math.max(1, until / at) >= limits.longRunBytes;
 }
 
 /**
@@ -130,7 +130,7 @@ export function exceedsLimits(
 ): boolean {
   const { step, at, crowd } = world;
   if (crowd >= limits.eventsPerInstant || step >= limits.eventsPerRun) return true;
-  if (size.bytes * (at < HOUR_US ? 1 : RETAINED_FRACTION) >= limits.bytesPerRun) return true;
+  if (size.bytes * (at < HOUR_MICROS ? 1 : RETAINED_FRACTION) >= limits.bytesPerRun) return true;
   if (step % 100 !== 0) return false;
   if (countTimers(world, size.event(step - 1)?.to ?? '') > limits.timersPerEntity) return true;
   if (step % 10_000 !== 0 || step < limits.denseRunEvents) return false;

@@ -10,7 +10,7 @@ import { observeWorld, toPastMessageView } from '../sim/observer';
 import type { ViewObject } from '../sim/viewObject';
 import type { PlayerQueryContext } from './branchCache';
 import type { History } from './history';
-import { MAX_FLIGHT_US, resolveFacts, resolveMoment } from './lessonResolver';
+import { MAX_FLIGHT_MICROS, resolveFacts, resolveMoment } from './lessonResolver';
 import { diffViews } from './patch';
 import type { SceneOutline } from './sceneTiming';
 import type { LessonScene, SceneFlight, ScenePoint } from './types';
@@ -25,7 +25,7 @@ export interface Instant {
 
 /** Returns null if the step has no scene, or its moments did not occur in this run. */
 export function buildScene(
-  { history, branchOf }: PlayerQueryContext,
+  { history, getPresetBranch }: PlayerQueryContext,
   index: number,
   components: readonly QueryHandlers[],
 ): LessonScene | null {
@@ -35,7 +35,7 @@ export function buildScene(
   const to = resolveMoment(history, step.stop);
   const from = getSceneStart(history, lesson, index);
   if (to === null || from === null) return null;
-  const facts = resolveFacts(history, branchOf, step.facts);
+  const facts = resolveFacts(history, getPresetBranch, step.facts);
   const resolveName = (text: string | null) =>
     text?.replace(/^\{(\w+)\}$/, (placeholder, name: string) => {
       const fact = facts[name];
@@ -68,14 +68,14 @@ export function buildScene(
     ...waypoints.map((moment) => clampInstant(moment, from, to)),
     to,
   ];
-  const { points, clauses, ...rest } = indexByPoints(from, to, flights, stops);
+  const { points, clausePoints, ...rest } = indexByPoints(from, to, flights, stops);
   return {
     ...rest,
-    clauses: clauses.slice(0, clauseInstants.length),
-    ...(glides && { glides: clauses.filter((point) => point > 0) }),
+    clausePoints: clausePoints.slice(0, clauseInstants.length),
+    ...(glides && { animatedPoints: clausePoints.filter((point) => point > 0) }),
     points: buildScenePoints(history, points, components),
-    moments: moments.map((moment) => moment?.at ?? null),
-    wait: step.scene.wait,
+    clauseTimes: moments.map((moment) => moment?.at ?? null),
+    longestIdleMicros: step.scene.wait,
     minDuration: step.scene.lasts,
   };
 }
@@ -86,20 +86,20 @@ export function indexByPoints(
   to: Instant,
   flights: readonly PlacedFlight[],
   moments: readonly Instant[],
-): Pick<SceneOutline, 'points' | 'flights' | 'clauses'> {
+): Pick<SceneOutline, 'points' | 'messages' | 'clausePoints'> {
   const ends = flights.flatMap(({ start, end }) => [start, end]);
   const points = sortUniqueInstants([from, to, ...ends, ...moments]);
   const findPointIndex = (instant: Instant) => points.findIndex((point) => isSame(point, instant));
   return {
     points,
-    flights: flights.map(
+    messages: flights.map(
       ({ start, end, ...flight }): SceneFlight => ({
         ...flight,
         start: findPointIndex(start),
         end: findPointIndex(end),
       }),
     ),
-    clauses: moments.map(findPointIndex),
+    clausePoints: moments.map(findPointIndex),
   };
 }
 
@@ -123,7 +123,7 @@ export function findFlights(
   const candidates: FlightView[] = [];
   for (let id = from.step; id < history.length; id += 1) {
     const event = history.event(id);
-    if (event === undefined || event.at > to.at + MAX_FLIGHT_US) break;
+    if (event === undefined || event.at > to.at + MAX_FLIGHT_MICROS) break;
     const view =
       event.kind === 'message' || event.kind === 'dropped' ? toPastMessageView(event) : null;
     // Some messages take no time, and arrive at the very instant at which the window ends.

@@ -15,10 +15,10 @@ export interface SceneTiming {
   /** When each point of the scene is reached. */
   readonly times: readonly number[];
   /** When each message leaves and arrives; never too fast to follow. */
-  readonly flights: readonly { readonly from: number; readonly to: number }[];
-  readonly total: number;
+  readonly messageTimes: readonly { readonly from: number; readonly to: number }[];
+  readonly totalMillis: number;
   /** Nothing moves and no clause is delayed, so the final picture appears at once. */
-  readonly isStill: boolean;
+  readonly isStatic: boolean;
 }
 
 /** Screen durations, tuned on recordings of real runs. */
@@ -41,7 +41,10 @@ export const LEAD_IN_MS = { sentence: 1_200, answer: 600 } as const;
 
 /** The parts of a scene that determine its timing. */
 export interface SceneOutline
-  extends Pick<LessonScene, 'flights' | 'clauses' | 'wait' | 'minDuration' | 'glides'> {
+  extends Pick<
+    LessonScene,
+    'messages' | 'clausePoints' | 'longestIdleMicros' | 'minDuration' | 'animatedPoints'
+  > {
   readonly points: readonly Pick<ScenePoint, 'at' | 'step'>[];
 }
 
@@ -50,16 +53,17 @@ export interface SceneOutline
  * of a longer playback: it has no lead-in or final hold, and is never stretched.
  */
 export function computeSceneTiming(scene: SceneOutline, leadInMs: number | null): SceneTiming {
-  const { points, flights, clauses } = scene;
+  const { points, messages, clausePoints } = scene;
   const last = points.length - 1;
   const [lead, finalHold, minTotal] =
     leadInMs === null ? [0, 0, 0] : [leadInMs, FINAL_HOLD_MS, MIN_SCENE_MS];
   const isStill =
     leadInMs !== null &&
-    flights.length === 0 &&
-    clauses.every((point) => point === 0) &&
-    scene.wait === null;
-  if (isStill) return { times: points.map(() => 0), flights: [], total: 0, isStill };
+    messages.length === 0 &&
+    clausePoints.every((point) => point === 0) &&
+    scene.longestIdleMicros === null;
+  if (isStill)
+    return { times: points.map(() => 0), messageTimes: [], totalMillis: 0, isStatic: isStill };
   const constraints = getTimingConstraints(scene);
   const idleTimes = getIdleTimes(scene);
   const times: number[] = [];
@@ -81,12 +85,12 @@ export function computeSceneTiming(scene: SceneOutline, leadInMs: number | null)
   const stretchTime = (time: number) => lead + (time - lead) * stretch;
   return {
     times: times.map(stretchTime),
-    flights: flights.map((flight) => {
+    messageTimes: messages.map((flight) => {
       const [from, to] = getFlightTimes(flight, times);
       return { from: stretchTime(from), to: stretchTime(to) };
     }),
-    total: Math.max(minTotal, stretchTime(end) + finalHold),
-    isStill,
+    totalMillis: Math.max(minTotal, stretchTime(end) + finalHold),
+    isStatic: isStill,
   };
 }
 
@@ -107,13 +111,17 @@ interface TimingConstraint {
   readonly millis: number;
 }
 
-function getTimingConstraints({ flights, clauses, glides = [] }: SceneOutline): TimingConstraint[] {
-  const arrivals = flights
+function getTimingConstraints({
+  messages,
+  clausePoints,
+  animatedPoints = [],
+}: SceneOutline): TimingConstraint[] {
+  const arrivals = messages
     .filter(({ endFraction }) => endFraction === 1)
     .sort((a, b) => a.end - b.end);
-  const moments = [...new Set(clauses)].sort((a, b) => a - b);
+  const moments = [...new Set(clausePoints)].sort((a, b) => a - b);
   return [
-    ...flights.map((flight) => ({
+    ...messages.map((flight) => ({
       from: flight.start,
       to: flight.end,
       millis: getFlightDuration(flight),
@@ -124,20 +132,22 @@ function getTimingConstraints({ flights, clauses, glides = [] }: SceneOutline): 
         ? []
         : [{ from: before.end, to: arrival.end, millis: MIN_ARRIVAL_GAP_MS }];
     }),
-    ...glides.map((to) => ({ from: to - 1, to, millis: TRANSITION_MS })),
+    ...animatedPoints.map((to) => ({ from: to - 1, to, millis: TRANSITION_MS })),
     ...moments.slice(1).map((to, i) => ({ from: moments[i] ?? 0, to, millis: MIN_MOMENT_GAP_MS })),
   ];
 }
 
 /** For each point, the screen time before it during which no message is in flight. */
-function getIdleTimes({ points, flights, wait }: SceneOutline): number[] {
+function getIdleTimes({ points, messages, longestIdleMicros }: SceneOutline): number[] {
   const gaps = points.map(({ at }, point) => {
     const before = points[point - 1];
-    const isIdle = !flights.some(({ start, end }) => start < point && end >= point);
+    const isIdle = !messages.some(({ start, end }) => start < point && end >= point);
     return before === undefined || !isIdle ? 0 : (at - before.at) / 1_000;
   });
-  const longest = wait === null ? -1 : gaps.indexOf(Math.max(...gaps));
-  return gaps.map((gap, i) => (i === longest ? (wait ?? 0) / 1_000 : Math.min(MAX_IDLE_MS, gap)));
+  const longest = longestIdleMicros === null ? -1 : gaps.indexOf(Math.max(...gaps));
+  return gaps.map((gap, i) =>
+    i === longest ? (longestIdleMicros ?? 0) / 1_000 : Math.min(MAX_IDLE_MS, gap),
+  );
 }
 
 /** The state of a scene at a screen time. */
@@ -155,16 +165,16 @@ interface ScenePosition {
  * Figures position a message by its times, so it gets synthetic times over this span that match its
  * on-screen position.
  */
-const SYNTHETIC_FLIGHT_US = 1_000_000;
+const SYNTHETIC_FLIGHT_MICROS = 1_000_000;
 
 /** Returns the state `millis` after the scene began, clamped to its end. */
 export function getScenePosition(
   scene: SceneOutline,
-  { times, flights, total }: SceneTiming,
+  { times, messageTimes, totalMillis }: SceneTiming,
   millis: number,
 ): ScenePosition {
   const { points } = scene;
-  const isOver = millis >= total;
+  const isOver = millis >= totalMillis;
   const passed = isOver ? points.length - 1 : times.findLastIndex((time) => time <= millis);
   const pointIndex = Math.max(0, passed);
   const currentPoint = points[pointIndex];
@@ -175,8 +185,8 @@ export function getScenePosition(
   const at = Math.round(currentPoint.at + (next.at - currentPoint.at) * fraction);
   const inFlight: FlightView[] = [];
   const arrivedMessages: FlightView[] = [];
-  scene.flights.forEach(({ view, startFraction, endFraction, end }, i) => {
-    const flightTimes = flights[i] ?? { from: 0, to: 0 };
+  scene.messages.forEach(({ view, startFraction, endFraction, end }, i) => {
+    const flightTimes = messageTimes[i] ?? { from: 0, to: 0 };
     if (!isOver && millis < flightTimes.from && !(startFraction > 0)) return;
     const flightProgress =
       isOver || flightTimes.to <= flightTimes.from
@@ -190,8 +200,8 @@ export function getScenePosition(
     else
       inFlight.push({
         ...view,
-        sentAt: at - pathFraction * SYNTHETIC_FLIGHT_US,
-        dueAt: at + (1 - pathFraction) * SYNTHETIC_FLIGHT_US,
+        sentAt: at - pathFraction * SYNTHETIC_FLIGHT_MICROS,
+        dueAt: at + (1 - pathFraction) * SYNTHETIC_FLIGHT_MICROS,
         dropped: hasEnded && endFraction === dropped?.fraction ? dropped : null,
       });
   });
@@ -249,7 +259,7 @@ export class ScenePlayback {
   getFrame(millis: number): SceneFrame {
     const { scene, timing, objectsByPoint } = this;
     const { pointIndex, at, inFlight, arrivedMessages } = getScenePosition(scene, timing, millis);
-    const isOver = millis >= timing.total;
+    const isOver = millis >= timing.totalMillis;
     const objects = new Map(objectsByPoint[pointIndex]);
     for (const flight of inFlight) objects.set(flight.id, flight);
     return {
@@ -258,8 +268,8 @@ export class ScenePlayback {
       objects,
       arrivedMessages,
       shownClauses:
-        timing.isStill || isOver
-          ? scene.clauses.length
+        timing.isStatic || isOver
+          ? scene.clausePoints.length
           : this.countShownClauses(pointIndex, millis),
       isOver,
       transition: this.getTransition(pointIndex, millis, inFlight),
@@ -272,10 +282,10 @@ export class ScenePlayback {
     inFlight: readonly FlightView[],
   ): SceneFrame['transition'] {
     const { scene, timing, objectsByPoint } = this;
-    if (!scene.glides?.includes(pointIndex + 1)) return null;
+    if (!scene.animatedPoints?.includes(pointIndex + 1)) return null;
     const [from = 0, to = from] = timing.times.slice(pointIndex);
     // After a wait, the transition happens at the end instead of creeping through the whole wait.
-    const length = scene.wait === null ? to - from : TRANSITION_MS;
+    const length = scene.longestIdleMicros === null ? to - from : TRANSITION_MS;
     const objects = new Map(objectsByPoint[pointIndex + 1]);
     for (const flight of inFlight) objects.set(flight.id, flight);
     const timeRange = scene.points.slice(pointIndex, pointIndex + 2).map(({ at }) => at);
@@ -290,10 +300,11 @@ export class ScenePlayback {
   /** Clauses appear in reading order, so one that is already true waits for those before it. */
   private countShownClauses(pointIndex: number, millis: number): number {
     const { scene, timing } = this;
-    const waiting = scene.clauses.findIndex(
+    const waiting = scene.clausePoints.findIndex(
       (point, i) =>
-        scene.moments[i] !== null && (point > pointIndex || millis < (timing.times[point] ?? 0)),
+        scene.clauseTimes[i] !== null &&
+        (point > pointIndex || millis < (timing.times[point] ?? 0)),
     );
-    return waiting < 0 ? scene.clauses.length : waiting;
+    return waiting < 0 ? scene.clausePoints.length : waiting;
   }
 }

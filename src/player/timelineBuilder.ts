@@ -25,7 +25,7 @@ interface TimelineSource {
   readonly sampleInterval: number | null;
   readonly cuts: TimelineView['cuts'];
   event(id: number): SimEvent | undefined;
-  all(from: number): Iterable<SimEvent>;
+  iterateEvents(from: number): Iterable<SimEvent>;
   getTimeAtStep(step: number): Micros;
 }
 
@@ -39,7 +39,7 @@ const MAX_LONG_RUN_EVENTS = 5_000;
  * Beyond that limit, the number of pages before and after the cursor's page that are listed in
  * full.
  */
-const DETAILED_PAGES = { before: 3, behind: 6 };
+const DETAILED_PAGES = { before: 3, after: 6 };
 
 /**
  * Builds the timeline while a run grows. Each event is read once, and branches share the results
@@ -114,7 +114,7 @@ export class TimelineBuilder {
     // No viewer picks one of the thousands of messages in a high-volume run.
     this.isVisibleOnly ||= history.sampleInterval !== null;
     const added: EventView[] = [];
-    for (const event of history.all(this.scannedEvents)) {
+    for (const event of history.iterateEvents(this.scannedEvents)) {
       const view = toEventView(event);
       const isIncluded = view.visible
         ? !this.isLandmarksOnly || LANDMARK_SHAPES.includes(view.shape)
@@ -134,7 +134,7 @@ export class TimelineBuilder {
     history: TimelineSource,
   ): Pick<TimelineView, 'events' | 'detailed'> {
     const from = Math.max(0, this.page - DETAILED_PAGES.before) * EVENTS_PER_PAGE;
-    const to = Math.min((this.page + 1 + DETAILED_PAGES.behind) * EVENTS_PER_PAGE, history.length);
+    const to = Math.min((this.page + 1 + DETAILED_PAGES.after) * EVENTS_PER_PAGE, history.length);
     // During playback the window slides, so only newly included events are read.
     const [keptFrom, keptTo] = this.nearbyRange;
     const isKept = keptFrom <= from && from <= keptTo;

@@ -62,11 +62,11 @@ export async function findCommandEnd(
 interface ConsoleEventIndex {
   readonly events: Readonly<Record<ConsoleTool, SimEvent[]>>;
   /** etcdctl process numbers, by the id of their start event. */
-  readonly numbers: Map<number, number>;
+  readonly processNumbers: Map<number, number>;
 }
 
 const getConsoleEventIndex = createRunIndex(
-  (): ConsoleEventIndex => ({ events: { kubectl: [], etcdctl: [] }, numbers: new Map() }),
+  (): ConsoleEventIndex => ({ events: { kubectl: [], etcdctl: [] }, processNumbers: new Map() }),
   ({ events }, event) => {
     const hasNote = (...reasons: string[]) =>
       event.notes.some((note) => reasons.includes(note.reason));
@@ -127,7 +127,7 @@ interface EtcdctlProcess {
 }
 
 function getEtcdctlEntries(history: History, step: number): TranscriptEntry[] {
-  const { events, numbers } = getConsoleEventIndex(history);
+  const { events, processNumbers } = getConsoleEventIndex(history);
   const getClientState = (client: string, at: number) =>
     history.worldAt(at).entities.get(client)?.state as ClientState;
   const processes: EtcdctlProcess[] = [];
@@ -135,8 +135,8 @@ function getEtcdctlEntries(history: History, step: number): TranscriptEntry[] {
     if (event.id >= step) break;
     const [client, body] = [event.to, event.body as ClientBody];
     if (body.type === 'ETCDCTL') {
-      const number = numbers.get(event.id) ?? getClientState(client, event.id).sent + 1;
-      numbers.set(event.id, number);
+      const number = processNumbers.get(event.id) ?? getClientState(client, event.id).sent + 1;
+      processNumbers.set(event.id, number);
       processes.push(createProcess(event, body, number));
     }
     if (body.type === 'QUIT' && body.signal === 'INT') {

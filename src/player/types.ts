@@ -28,7 +28,7 @@ export interface Frame {
   readonly end: { readonly at: number; readonly step: number };
   readonly changed: readonly Change[];
   /** True when `changed` is the complete state, not a difference (a run was opened). */
-  readonly complete: boolean;
+  readonly isFullState: boolean;
   /** The newest event at or before the cursor; null before the first. */
   readonly event: EventView | null;
   /** Set if an assertion or a limit stopped the run. The run ends at the last good event. */
@@ -60,11 +60,11 @@ export type SeekTarget =
   | 'end';
 
 /**
- * Advances by `watch` screen milliseconds at event pace, but not past virtual time `until`.
- * Messages are drawn at their paced positions; seeking to `here` shows their true positions.
+ * Advances by `screenMillis` at event pace, but not past virtual time `until`. Messages are drawn
+ * at their paced positions; seeking to `here` shows their true positions.
  */
 export interface PacedAdvance {
-  readonly watch: number;
+  readonly screenMillis: number;
   readonly until: number;
 }
 export type CursorMove = SeekTarget | PacedAdvance;
@@ -106,7 +106,7 @@ export interface RunView {
   /** The points where the run meets a breakpoint condition. */
   readonly breakpoints: readonly BreakHit[];
   /** The parts of the scenario that the run refused. Absent if there are none. */
-  readonly refused?: readonly RefusedInput[];
+  readonly refusedInputs?: readonly RefusedInput[];
 }
 
 export interface OpenOptions {
@@ -126,7 +126,7 @@ export interface OpenResult {
   readonly frame: Frame;
   readonly run: RunView;
   /** The target has not been computed yet, so the frame shows the start of the run. */
-  readonly isEarly: boolean;
+  readonly isTargetPending: boolean;
 }
 
 /** Receives updates about an open run until another run is opened. */
@@ -143,23 +143,23 @@ export interface PlayerListener {
 export interface LessonScene {
   /** The significant instants from the start to the end of the step, in ascending order. */
   readonly points: readonly ScenePoint[];
-  readonly flights: readonly SceneFlight[];
+  readonly messages: readonly SceneFlight[];
   /** For each clause of the step's sentence, the point at which it becomes true. */
-  readonly clauses: readonly number[];
+  readonly clausePoints: readonly number[];
   /**
    * When the run reached each clause's moment, in microseconds; null if it did not or the clause
    * has none.
    */
-  readonly moments: readonly (number | null)[];
+  readonly clauseTimes: readonly (number | null)[];
   /** Screen microseconds for the longest idle period; null if it is collapsed. */
-  readonly wait: number | null;
+  readonly longestIdleMicros: number | null;
   /** Minimum total screen time in microseconds; null for no minimum. */
   readonly minDuration: number | null;
   /**
    * The points that the figure animates to from the previous point. Absent if the figure is not
    * animated.
    */
-  readonly glides?: readonly number[];
+  readonly animatedPoints?: readonly number[];
 }
 export interface ScenePoint {
   readonly at: number;
@@ -238,7 +238,7 @@ export type BreakSpec =
   | { readonly kind: 'state'; readonly entity: string; readonly state: string };
 
 export interface BreakHit {
-  readonly spec: number;
+  readonly specIndex: number;
   readonly event: number;
   readonly at: number;
   readonly label: string;
@@ -357,7 +357,7 @@ export interface Queries extends ComponentQueries {
   /**
    * Compares killing an etcd member at an instant with how the lesson continues. Neither is shown
    * past the zero-based step `question` (null for no limit), so as not to reveal its answer.
-   * `isHeld` means the branch was cut short for that reason.
+   * `isCutShort` means the branch ended early for that reason.
    */
   whatIf: {
     request: {
@@ -369,7 +369,7 @@ export interface Queries extends ComponentQueries {
     response: {
       readonly stopped: WhatIfOutcome;
       readonly lesson: WhatIfOutcome;
-      readonly isHeld: boolean;
+      readonly isCutShort: boolean;
     };
   };
   /**
@@ -397,13 +397,16 @@ export interface Queries extends ComponentQueries {
     request: { readonly checksums: string };
     response: { readonly from: number; readonly to: number } | null;
   };
-  /** The lesson's resolved stops and facts, and the poster's cursor. */
+  /**
+   * The lesson's resolved stops and facts, and the cursor of the frame that the scenario opens
+   * with.
+   */
   lesson: {
     request: Record<never, never>;
     response: {
       steps: readonly ResolvedStep[];
       /** Null until the run has been computed that far. */
-      poster: { at: number; step: number } | null;
+      openingCursor: { at: number; step: number } | null;
       /** Facts for the lesson's summary; absent until the run gets there. */
       summary?: ResolvedStep['facts'];
     };

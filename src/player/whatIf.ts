@@ -16,12 +16,12 @@ import type { Queries, WhatIfOutcome } from './types';
  */
 
 /** How long a continuation is followed: several elections, and longer than a client's timeout. */
-const WHAT_IF_DURATION_US = 10_000_000;
+const WHAT_IF_DURATION_MICROS = 10_000_000;
 /**
  * Screen time for a summary action: the maximum for a step, because it shows as much as several
  * steps.
  */
-const SUMMARY_SCENE_US = 6_000_000;
+const SUMMARY_SCENE_MICROS = 6_000_000;
 /** Maximum number of intermediate instants at which the animation pauses. */
 const MAX_STOPS = 8;
 
@@ -50,7 +50,7 @@ export function computeWhatIf(
   const { lesson } = history.input.scenario;
   const from = { at, step };
   const actionInstant = getInstantAt(whatIfRun, crash.at);
-  const horizon = getInstantAt(whatIfRun, Math.min(at + WHAT_IF_DURATION_US, whatIfRun.endAt));
+  const horizon = getInstantAt(whatIfRun, Math.min(at + WHAT_IF_DURATION_MICROS, whatIfRun.endAt));
   const questionStep = question === null ? undefined : lesson[question];
   const questionInstant =
     questionStep === undefined ? null : resolveMoment(history, questionStep.stop);
@@ -64,7 +64,7 @@ export function computeWhatIf(
       ? questionInstant
       : getInstantAt(history, horizon.at);
   return {
-    isHeld,
+    isCutShort: isHeld,
     stopped: buildWhatIfOutcome(
       whatIfRun,
       from,
@@ -104,9 +104,13 @@ export function computeSummaryWhatIf(
       getInstantAt(run, actionInstant),
       components,
     );
-    return { ...rest, scene: { ...scene, minDuration: SUMMARY_SCENE_US } };
+    return { ...rest, scene: { ...scene, minDuration: SUMMARY_SCENE_MICROS } };
   };
-  return { isHeld: false, stopped: buildRunOutcome(whatIfRun), lesson: buildRunOutcome(history) };
+  return {
+    isCutShort: false,
+    stopped: buildRunOutcome(whatIfRun),
+    lesson: buildRunOutcome(history),
+  };
 }
 
 function getInstantAt(history: History, at: number): Instant {
@@ -185,7 +189,7 @@ function buildWhatIfOutcome(
       type === 'VoteResp' ? !reject : isDrawn(from) || isDrawn(to),
     )
     .map((view) => placeFlight(history, view, from, to, true));
-  const { points, clauses, ...rest } = indexByPoints(from, to, flights, [
+  const { points, clausePoints, ...rest } = indexByPoints(from, to, flights, [
     actionInstant,
     ...waypoints,
     to,
@@ -215,8 +219,8 @@ function buildWhatIfOutcome(
   return {
     scene: {
       ...rest,
-      clauses,
-      ...(glides && { glides: clauses.filter((point) => point > 0) }),
+      clausePoints,
+      ...(glides && { animatedPoints: clausePoints.filter((point) => point > 0) }),
       points: buildScenePoints(history, points, components).map((point) => ({
         ...point,
         changed: point.changed.map((change) =>
@@ -225,8 +229,8 @@ function buildWhatIfOutcome(
             : change,
         ),
       })),
-      moments: [actionInstant, ...waypoints, to].map(({ at }) => at),
-      wait: null,
+      clauseTimes: [actionInstant, ...waypoints, to].map(({ at }) => at),
+      longestIdleMicros: null,
       minDuration: null,
     },
     actions: timelineActions.map(({ action }) => action),

@@ -39,11 +39,11 @@ async function handleRequest(request: WorkerRequest): Promise<unknown> {
         onProgress: (run) => reply({ id, grown: encoder.pack(run) }),
         onRestarted: () => {},
       });
-      const { frame, run, isEarly } = opened;
+      const { frame, run, isTargetPending } = opened;
       return {
         frame: toWireFrame(frame),
         run: encoder.pack(run),
-        isEarly,
+        isTargetPending,
       } satisfies WireOpenResult;
     }
     case 'seek':

@@ -31,7 +31,7 @@ interface OpenSession {
   /** Id of the call that opened the run. */
   readonly id: number;
   readonly input: RunInput;
-  readonly opening: OpenOptions;
+  readonly openOptions: OpenOptions;
   readonly listener: PlayerListener;
 }
 
@@ -62,13 +62,13 @@ class WorkerPlayer implements Player {
   private restarts = 0;
   private watchdog: ReturnType<typeof setInterval> | undefined;
 
-  constructor(private readonly create: () => Worker) {
+  constructor(private readonly createWorker: () => Worker) {
     this.worker = this.startWorker();
   }
 
   async open(input: RunInput, options: OpenOptions, listener: PlayerListener): Promise<OpenResult> {
     this.cursor = null;
-    return this.openInWorker({ input, opening: options, listener }, options);
+    return this.openInWorker({ input, openOptions: options, listener }, options);
   }
 
   async seek(to: CursorMove, within?: number): Promise<Frame> {
@@ -99,7 +99,7 @@ class WorkerPlayer implements Player {
   }
 
   private startWorker(): Worker {
-    const worker = this.create();
+    const worker = this.createWorker();
     worker.onmessage = (event: MessageEvent<WorkerReply>) => {
       try {
         this.onReply(event.data);
@@ -123,15 +123,15 @@ class WorkerPlayer implements Player {
     const id = this.nextCallId;
     this.openCallId = id;
     this.session = { ...session, id };
-    const { frame, run, isEarly } = await this.sendCall<WireOpenResult>({
+    const { frame, run, isTargetPending } = await this.sendCall<WireOpenResult>({
       call: 'open',
       input,
       opening: options,
     });
-    const opened = { frame, run: this.decoder.unpack(run), isEarly };
+    const opened = { frame, run: this.decoder.unpack(run), isTargetPending };
     if (listener === this.session?.listener) {
       this.isComputing = !opened.run.isComplete;
-      if (!isEarly) this.cursor = { at: frame.at, step: frame.step };
+      if (!isTargetPending) this.cursor = { at: frame.at, step: frame.step };
     }
     return opened;
   }
@@ -171,10 +171,10 @@ class WorkerPlayer implements Player {
 
   /** Restores a new worker to the dead worker's position. */
   private async restoreSession(session: OpenSession): Promise<void> {
-    const at = this.cursor ?? session.opening.at;
+    const at = this.cursor ?? session.openOptions.at;
     try {
       const { frame, run } = await this.openInWorker(session, {
-        ...session.opening,
+        ...session.openOptions,
         at,
         waitForTarget: true,
       });
@@ -233,14 +233,14 @@ function withLiveUpdate(
   newActions: readonly UserAction[],
   now: number,
 ): OpenSession {
-  const { input, opening: options } = session;
+  const { input, openOptions: options } = session;
   if (options.branch === 'A')
     return { ...session, input: { ...input, actions: [...input.actions, ...newActions], now } };
   const otherBranches = {
     ...options.otherBranches,
     A: [...(options.otherBranches.A ?? []), ...newActions],
   };
-  return { ...session, input: { ...input, now }, opening: { ...options, otherBranches } };
+  return { ...session, input: { ...input, now }, openOptions: { ...options, otherBranches } };
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { RenamedFields } from './aliases';
+import { OLD_STATE_FIELD_NAMES, type RenamedFields } from './aliases';
 
 /** Returns a copy of `root` with the field names of version 0.4.0, as a list from the alias table gives them. */
 export function restoreFieldNames(
@@ -26,5 +26,17 @@ function renameAt(value: unknown, path: readonly string[], names: RenamedFields[
         : key === pattern;
       return [key, isMatch ? renameAt(field, rest, names) : field];
     }),
+  );
+}
+
+/** Returns a copy of JSON data in which the fields of `OLD_STATE_FIELD_NAMES` have their old names. */
+export function restoreDistinctiveNames(value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || 'metadata' in value) return value;
+  if (Array.isArray(value)) return value.map(restoreDistinctiveNames);
+  return Object.fromEntries(
+    Object.entries(value).map(([key, field]) => [
+      OLD_STATE_FIELD_NAMES.get(key) ?? key,
+      restoreDistinctiveNames(field),
+    ]),
   );
 }

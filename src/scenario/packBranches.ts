@@ -25,7 +25,7 @@ interface Branch {
   readonly label: string;
   readonly actions: readonly UserAction[];
   readonly parent: string | null;
-  readonly from: number;
+  readonly forkedAt: number;
 }
 
 /**
@@ -42,10 +42,10 @@ export function packBranches(branches: readonly Branch[], presetCount = 0): unkn
   if (userBranches.length === 1 && isNext && only.label === '' && only.parent === 'A')
     return packActions(only.actions);
   return {
-    b: userBranches.map(({ name, parent, from, label, actions }) => [
+    b: userBranches.map(({ name, parent, forkedAt, label, actions }) => [
       name,
       parent,
-      from,
+      forkedAt,
       label,
       packActions(actions),
     ]),

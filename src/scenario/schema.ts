@@ -348,7 +348,7 @@ const expectation = v.pipe(
 
 export const API_VERSION = 'orrery/v1';
 /** A leap year. */
-export const MAX_RUN_US = 8_784 * 3_600_000_000;
+export const MAX_RUN_MICROS = 8_784 * 3_600_000_000;
 /** The viewer's lane comes above the components' lanes. */
 export const LANES = ['you', ...getLaneIds()];
 const TOPICS = ['etcd', 'apiserver', 'scheduler', 'controllers', 'cloud', 'capstone'] as const;
@@ -473,7 +473,7 @@ export const documentSchema = v.strictObject({
   }),
   seed: v.optional(integer(0, 4_294_967_295), 1),
   until: v.optional(
-    v.pipe(positiveDuration, v.maxValue(MAX_RUN_US, 'a run lasts at most a year: 8784h')),
+    v.pipe(positiveDuration, v.maxValue(MAX_RUN_MICROS, 'a run lasts at most a year: 8784h')),
     '20s',
   ),
   rate: v.optional(v.pipe(v.number(), v.minValue(0.1), v.maxValue(100)), 1),

@@ -16,7 +16,7 @@ export interface UnpackedBranch {
   readonly label: string;
   readonly actions: readonly UserAction[];
   readonly parent: string;
-  readonly from: number;
+  readonly forkedAt: number;
 }
 
 const BRANCH_NAMES = ['B', 'C', 'D'];
@@ -36,7 +36,7 @@ export function unpackBranches(
     if (actions.length === 0) return { branches: [], findings };
     const name = BRANCH_NAMES[scenario.branches.length] ?? 'D';
     return {
-      branches: [{ name, label: '', actions, parent: 'A', from: actions[0]?.at ?? 0 }],
+      branches: [{ name, label: '', actions, parent: 'A', forkedAt: actions[0]?.at ?? 0 }],
       findings,
     };
   }
@@ -70,7 +70,7 @@ function readBranch(packed: unknown, scenario: Scenario) {
     label: label.slice(0, 60),
     actions,
     parent: typeof parent === 'string' ? parent : 'A',
-    from,
+    forkedAt: from,
   };
   return { branch, findings };
 }

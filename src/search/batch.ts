@@ -54,7 +54,7 @@ export interface BatchReport extends SearchWarnings {
 }
 
 /** Called after each run, with whether it was a shrinking run and the best score so far. */
-export type OnRun = (progress: { readonly isShrinking: boolean; readonly near: number }) => void;
+export type OnRun = (progress: { readonly isShrinking: boolean; readonly score: number }) => void;
 
 /** Runs the batch at a zero-based index. Throws `SearchRequestError`. */
 export async function runBatch(
@@ -77,11 +77,11 @@ const MAX_STALLED_MUTATIONS = 120;
 /** For a match with many actions, this many batch budgets are spent on finding a shorter one. */
 const RETRY_BUDGET_FACTOR = 4;
 /**
- * Delays between a trigger and its action. `UNDO_DELAYS_US` are those between an action and its
+ * Delays between a trigger and its action. `UNDO_DELAYS_MICROS` are those between an action and its
  * undo.
  */
-const ACTION_DELAYS_US = [0, 0, 0, 0, 2_000, 20_000, 200_000];
-const UNDO_DELAYS_US = [10_000, 100_000, 1_000_000, 3_000_000];
+const ACTION_DELAYS_MICROS = [0, 0, 0, 0, 2_000, 20_000, 200_000];
+const UNDO_DELAYS_MICROS = [10_000, 100_000, 1_000_000, 3_000_000];
 
 class SearchBatch {
   private randomCount = 0;
@@ -91,7 +91,7 @@ class SearchBatch {
   private readonly observedGoalParts = new Set<number>();
   private runs = 0;
   private shrinking = 0;
-  private nearest = 0;
+  private bestScore = 0;
   private isConstant = false;
   private failed: FailedRuns | null = null;
   /** The faults to pick from before any is repeated. */
@@ -110,7 +110,7 @@ class SearchBatch {
     const { search, batchIndex } = this;
     const best = this.searchBest(() => null);
     const result = buildSearchResult(
-      best.peak.near < 1 ? best : this.minimize(best),
+      best.peak.score < 1 ? best : this.minimize(best),
       search,
       this.modules,
     );
@@ -122,7 +122,7 @@ class SearchBatch {
       batch: batchIndex,
       runs,
       shrinking,
-      actionsBefore: best.done.length,
+      actionsBefore: best.injectedFaults.length,
       best: result,
       blind: unobservedParts,
       failed,
@@ -140,7 +140,7 @@ class SearchBatch {
    */
   private searchBest(start: () => SearchPlan | null): Trial {
     let best = this.climb(start());
-    while (best.peak.near < 1 && this.runs < this.budget) {
+    while (best.peak.score < 1 && this.runs < this.budget) {
       const next = this.climb(start());
       if (compareTrials(next, best) < 0) best = next;
     }
@@ -169,7 +169,7 @@ class SearchBatch {
     const triedPlans = new Set([getPlanKey(first.plan)]);
     for (
       let stalled = 0;
-      best.peak.near < 1 && stalled < MAX_STALLED_MUTATIONS && this.runs < this.budget;
+      best.peak.score < 1 && stalled < MAX_STALLED_MUTATIONS && this.runs < this.budget;
       stalled += 1
     ) {
       // The best trial is mutated most often; the others avoid dead ends.
@@ -182,10 +182,13 @@ class SearchBatch {
       triedPlans.add(getPlanKey(plan));
       if (trial === null) continue;
       this.recordTrial(trial);
-      if (trial.peak.near > best.peak.near)
+      if (trial.peak.score > best.peak.score)
         [stalled, followUps] = [0, this.getFollowUpPlans(trial)];
       // An added action that made no progress is not kept, or plans would fill up with them.
-      if (compareTrials(trial, parent) < 0 || trial.done.length <= parent.done.length)
+      if (
+        compareTrials(trial, parent) < 0 ||
+        trial.injectedFaults.length <= parent.injectedFaults.length
+      )
         population = [trial, ...population].sort(compareTrials).slice(0, POPULATION_SIZE);
       best = population[0] ?? best;
     }
@@ -199,8 +202,8 @@ class SearchBatch {
         [this.failed, { ...failure, runs: 1 }].map((failed) => ({ failed, blind: [], isConstant })),
       ).failed;
     this.runs += 1;
-    this.nearest = Math.max(this.nearest, peak.near);
-    this.onRun({ isShrinking: false, near: this.nearest });
+    this.bestScore = Math.max(this.bestScore, peak.score);
+    this.onRun({ isShrinking: false, score: this.bestScore });
   }
 
   private randomInt(count: number): number {
@@ -231,7 +234,7 @@ class SearchBatch {
       { goal: this.search.goal, modules: this.modules },
       shared,
     );
-    for (const part of trial.read) this.observedGoalParts.add(part);
+    for (const part of trial.observedGoalParts) this.observedGoalParts.add(part);
     return trial;
   }
 
@@ -264,16 +267,16 @@ class SearchBatch {
     const plan = getExecutedPlan(trial);
     const at = trial.triggers.find(({ state }) => state.world.step >= trial.peak.step);
     const trigger =
-      trial.peak.near > 0
+      trial.peak.score > 0
         ? at
-        : trial.triggers.find(({ what: triggerKind }) => triggerKind === 'leader');
+        : trial.triggers.find(({ triggerKind }) => triggerKind === 'leader');
     const withFault = [0, 1, 2].flatMap((targetOffset) =>
       trigger === undefined || plan.actions.length >= maxActions
         ? []
         : this.getApplicableFaults(plan)
             .map((fault) => ({
               fault,
-              what: trigger.what,
+              what: trigger.triggerKind,
               nth: trigger.nth,
               plus: 0,
               further: targetOffset,
@@ -295,7 +298,7 @@ class SearchBatch {
 
   /** An undo applies only if the plan has the fault that it undoes. */
   private getApplicableFaults({ actions }: SearchPlan): FaultDefinition[] {
-    const undoes = (name: string) => (item: FaultDefinition) => item.undone === name;
+    const undoes = (name: string) => (item: FaultDefinition) => item.undoneBy === name;
     const plannedFaults = actions.map(({ fault }) => fault);
     return this.faults.filter(
       ({ name }) => plannedFaults.some(undoes(name)) || !FAULTS.some(undoes(name)),
@@ -325,12 +328,14 @@ class SearchBatch {
     // A fault that blocks controllers must be in place before they act.
     const first = Math.max(0, next - (this.search.scenario.cluster.kube === null ? 0 : 3));
     const nearbyTriggers =
-      peak.near > 0 && next >= 0 ? triggers.slice(first, next + 1 + this.randomInt(3)) : [];
-    const triggerKind = this.pickRandom([...new Set(triggers.map((trigger) => trigger.what))]);
+      peak.score > 0 && next >= 0 ? triggers.slice(first, next + 1 + this.randomInt(3)) : [];
+    const triggerKind = this.pickRandom([
+      ...new Set(triggers.map((trigger) => trigger.triggerKind)),
+    ]);
     const trigger = this.pickRandom(
       nearbyTriggers.length > 0 && this.randomInt(4) > 0
         ? nearbyTriggers
-        : triggers.filter((item) => item.what === triggerKind),
+        : triggers.filter((item) => item.triggerKind === triggerKind),
     );
     const candidates =
       this.untriedFaults.length > 0 ? this.untriedFaults : this.getApplicableFaults(plan);
@@ -339,20 +344,26 @@ class SearchBatch {
     if (trigger === undefined || fault === undefined) return [];
     const { until } = this.search.scenario;
     const plus =
-      trigger.what === 'clock'
+      trigger.triggerKind === 'clock'
         ? 1_000 * this.randomInt(Math.ceil(until / 8_000))
-        : (this.pickRandom(ACTION_DELAYS_US) ?? 0);
+        : (this.pickRandom(ACTION_DELAYS_MICROS) ?? 0);
     const targetOffset = this.randomInt(2) === 0 ? 0 : this.randomInt(5);
-    const planned = { fault, what: trigger.what, nth: trigger.nth, plus, further: targetOffset };
+    const planned = {
+      fault,
+      what: trigger.triggerKind,
+      nth: trigger.nth,
+      plus,
+      further: targetOffset,
+    };
     // A lasting goal may need a majority down, and the first of two such faults makes no progress
     // alone.
-    if (this.search.goal.lasts > 0 && this.randomInt(4) === 0)
+    if (this.search.goal.holdMicros > 0 && this.randomInt(4) === 0)
       return [planned, { ...planned, further: targetOffset + 1 }];
-    const undoFault = FAULTS.find(({ name }) => name === fault.undone);
+    const undoFault = FAULTS.find(({ name }) => name === fault.undoneBy);
     if (undoFault === undefined || this.randomInt(3) > 0) return [planned];
     return [
       planned,
-      { ...planned, fault: undoFault, plus: plus + (this.pickRandom(UNDO_DELAYS_US) ?? 0) },
+      { ...planned, fault: undoFault, plus: plus + (this.pickRandom(UNDO_DELAYS_MICROS) ?? 0) },
     ];
   }
 
@@ -363,22 +374,22 @@ class SearchBatch {
    */
   private minimize(match: Trial): Trial {
     const best = this.shrink(match);
-    if (best.done.length <= MAX_READABLE_ACTIONS) return best;
+    if (best.injectedFaults.length <= MAX_READABLE_ACTIONS) return best;
     const { search, batchIndex } = this;
     const budgets = search.batchSizes.with(batchIndex, RETRY_BUDGET_FACTOR * this.budget);
-    const narrower = { ...search, batchSizes: budgets, actions: best.done.length - 1 };
+    const narrower = { ...search, batchSizes: budgets, actions: best.injectedFaults.length - 1 };
     const retry = new SearchBatch(narrower, batchIndex, this.modules, () => this.countShrinking());
-    const plannedActions = best.done.map(({ planned }) => planned);
+    const plannedActions = best.injectedFaults.map(({ planned }) => planned);
     const next = retry.searchBest(() => ({
       ...best.plan,
       actions: plannedActions.slice(0, this.randomInt(plannedActions.length)),
     }));
-    return next.peak.near === 1 ? this.minimize(next) : best;
+    return next.peak.score === 1 ? this.minimize(next) : best;
   }
 
   private countShrinking(): void {
     this.shrinking += 1;
-    this.onRun({ isShrinking: true, near: 1 });
+    this.onRun({ isShrinking: true, score: 1 });
   }
 
   /** Repeatedly takes the first simpler plan that still meets the goal. */
@@ -391,7 +402,7 @@ class SearchBatch {
         triedPlans.add(getPlanKey(plan));
         const trial = this.runPlan(plan, best);
         this.countShrinking();
-        if (trial?.peak.near !== 1 || (isEarlier && trial.peak.at >= best.peak.at)) continue;
+        if (trial?.peak.score !== 1 || (isEarlier && trial.peak.at >= best.peak.at)) continue;
         simpler = trial;
         break;
       }
@@ -404,10 +415,10 @@ class SearchBatch {
 /** Orders by score, then by how long the run stayed at that score, then by fewer actions. */
 function compareTrials(a: Trial, b: Trial): number {
   const getDurationScore = ({ peak }: Trial) =>
-    peak.near === 0 ? 0 : Math.round(Math.log10(1 + peak.until - peak.at) / 2);
+    peak.score === 0 ? 0 : Math.round(Math.log10(1 + peak.until - peak.at) / 2);
   return (
-    b.peak.near - a.peak.near ||
+    b.peak.score - a.peak.score ||
     getDurationScore(b) - getDurationScore(a) ||
-    a.done.length - b.done.length
+    a.injectedFaults.length - b.injectedFaults.length
   );
 }

@@ -18,12 +18,12 @@ export function compileProbe(criterion: Criterion): Probe<never> {
     }
     case 'moment':
       return (_, { at }, { script }) => ({
-        near: (script.fired[criterion.name]?.at ?? Number.POSITIVE_INFINITY) <= at ? 1 : 0,
+        score: (script.fired[criterion.name]?.at ?? Number.POSITIVE_INFINITY) <= at ? 1 : 0,
       });
     case 'event':
       return createEventProbe(criterion);
     case 'path':
-      return createComparisonProbe(criterion.path, criterion.sign, criterion.expected);
+      return createComparisonProbe(criterion.path, criterion.operator, criterion.expected);
   }
 }
 
@@ -48,7 +48,7 @@ function createEventProbe({
     const count = before.memory?.count ?? 0;
     if (matchesEvent(where))
       return {
-        near: Math.min(1, (count + 1) / times),
+        score: Math.min(1, (count + 1) / times),
         memory: { count: count + 1, hasBeenSeen: true },
       };
     // Track whether the fields exist at all, to detect misspelled ones.
@@ -65,7 +65,7 @@ function createEventProbe({
 }
 
 /** Interval between readings in a consistency lab, whose outcome is slow to compute. */
-const LAB_SAMPLE_INTERVAL_US = 500_000;
+const LAB_SAMPLE_INTERVAL_MICROS = 500_000;
 
 /** When a path was last read, and whether it has ever had a value (`hasBeenSeen`). */
 export interface PathProbeMemory {
@@ -84,13 +84,13 @@ function createComparisonProbe(
     readers.set(runContext, reader);
     if (!reader.isChangedBy(event)) return before;
     const isFresh =
-      Math.floor(event.at / LAB_SAMPLE_INTERVAL_US) ===
-      Math.floor((before.memory?.at ?? -1) / LAB_SAMPLE_INTERVAL_US);
+      Math.floor(event.at / LAB_SAMPLE_INTERVAL_MICROS) ===
+      Math.floor((before.memory?.at ?? -1) / LAB_SAMPLE_INTERVAL_MICROS);
     if (runContext.cluster.lab !== null && isFresh) return before;
     const value = reader.read(world, event.at);
     const hasValue = value !== undefined && typeof value !== 'object';
     const memory = { at: event.at, hasBeenSeen: hasValue || before.memory?.hasBeenSeen === true };
-    if (!hasValue) return { near: 0, memory };
+    if (!hasValue) return { score: 0, memory };
     const difference = Number(value === '' ? Number.NaN : value) - Number(expected);
     const isSame = String(value) === String(expected);
     const holds = {
@@ -105,7 +105,7 @@ function createComparisonProbe(
     const valueText = String(value).slice(0, 200);
     const score = holds ? 1 : Number.isNaN(difference) ? 0 : 1 / (2 + Math.abs(difference));
     return {
-      near: score,
+      score,
       description: { en: `${path} is ${valueText}`, ko: `${path} = ${valueText}` },
       memory,
     };

@@ -27,9 +27,9 @@ export interface FaultDefinition {
   readonly name: string;
   readonly kind: FaultKind;
   /** If absent, the fault applies to every cluster. */
-  readonly on?: 'etcd' | 'voters' | 'kubernetes';
+  readonly appliesTo?: 'etcd' | 'voters' | 'kubernetes';
   /** The name of the fault that undoes this one, which is often injected a little later. */
-  readonly undone?: string;
+  readonly undoneBy?: string;
   /** Lists each way to inject the fault now, as the affected host and a timeline entry. */
   getCandidates(targets: FaultTargets): readonly (readonly [whom: string, entry: PlainDocument])[];
 }
@@ -57,7 +57,7 @@ function forEachDeployment(
 const createScaleFault = (delta: number): FaultDefinition => ({
   name: `scale${delta}`,
   kind: 'kubectl',
-  on: 'kubernetes',
+  appliesTo: 'kubernetes',
   getCandidates: forEachDeployment(({ spec }) => ({
     do: 'scale',
     replicas: Math.max(1, spec.replicas + delta),
@@ -71,8 +71,8 @@ function createControlPlaneFaults(group: 'voters' | 'components'): FaultDefiniti
   return actionPairs.map(([actionName, undone]) => ({
     name: `${actionName} ${group}`,
     kind: 'control-plane',
-    on: 'kubernetes',
-    ...(undone !== undefined && { undone }),
+    appliesTo: 'kubernetes',
+    ...(undone !== undefined && { undoneBy: undone }),
     getCandidates: (targets) =>
       forEachTarget(targets[group], (target) => ({ do: actionName, target })),
   }));
@@ -82,7 +82,7 @@ export const FAULTS: readonly FaultDefinition[] = [
   {
     name: 'crash',
     kind: 'crashes',
-    undone: 'restart',
+    undoneBy: 'restart',
     getCandidates: (targets) =>
       forEachTarget(getDefaultTargets(targets), (target) => ({ do: 'crash', target })),
   },
@@ -95,26 +95,26 @@ export const FAULTS: readonly FaultDefinition[] = [
   {
     name: 'alone',
     kind: 'cuts',
-    undone: 'heal',
+    undoneBy: 'heal',
     // Unlike `isolate`, a partition replaces earlier cuts.
     getCandidates: (targets) =>
       forEachTarget(getDefaultTargets(targets), (name) => ({
         do: 'partition',
         groups: [[name], targets.hosts.filter((other) => other !== name)],
       })),
-    on: 'voters',
+    appliesTo: 'voters',
   },
   {
     name: 'isolate',
     kind: 'cuts',
-    undone: 'heal',
+    undoneBy: 'heal',
     getCandidates: (targets) =>
       forEachTarget(getDefaultTargets(targets), (target) => ({ do: 'isolate', target })),
   },
   {
     name: 'cut',
     kind: 'cuts',
-    on: 'voters',
+    appliesTo: 'voters',
     getCandidates: ({ voters }) =>
       voters.map((from, i) => [from, { do: 'cut', from, to: voters[(i + 1) % voters.length] }]),
   },
@@ -122,41 +122,41 @@ export const FAULTS: readonly FaultDefinition[] = [
   {
     name: 'pause',
     kind: 'timing',
-    undone: 'resume',
-    on: 'voters',
+    undoneBy: 'resume',
+    appliesTo: 'voters',
     getCandidates: ({ voters }) => forEachTarget(voters, (target) => ({ do: 'pause', target })),
   },
   {
     name: 'resume',
     kind: 'timing',
-    on: 'voters',
+    appliesTo: 'voters',
     getCandidates: ({ voters }) => forEachTarget(voters, (target) => ({ do: 'resume', target })),
   },
   {
     name: 'timeout',
     kind: 'timing',
-    on: 'etcd',
+    appliesTo: 'etcd',
     getCandidates: ({ voters }) =>
       forEachTarget(voters, (target) => ({ do: 'fire', target, event: 'TIMER_FIRED' })),
   },
   {
     name: 'slow',
     kind: 'timing',
-    on: 'etcd',
+    appliesTo: 'etcd',
     getCandidates: ({ voters }) =>
       forEachTarget(voters, (target) => ({ do: 'slow', target, disk: '300ms' })),
   },
   {
     name: 'cordon',
     kind: 'kubectl',
-    on: 'kubernetes',
+    appliesTo: 'kubernetes',
     getCandidates: (targets) =>
       forEachTarget(getNodeNames(targets), (node) => ({ do: 'cordon', node })),
   },
   {
     name: 'taint',
     kind: 'kubectl',
-    on: 'kubernetes',
+    appliesTo: 'kubernetes',
     getCandidates: (targets) =>
       forEachTarget(getNodeNames(targets), (node) => ({
         do: 'taint',
@@ -168,7 +168,7 @@ export const FAULTS: readonly FaultDefinition[] = [
   {
     name: 'update',
     kind: 'kubectl',
-    on: 'kubernetes',
+    appliesTo: 'kubernetes',
     getCandidates: forEachDeployment(({ spec }) => {
       const [{ image = '', name: container } = {}] = spec.template.spec.containers;
       const next = image.replace(/\d+(?=\D*$)/, (version) => String(Number(version) + 1));
@@ -182,7 +182,7 @@ export const FAULTS: readonly FaultDefinition[] = [
   {
     name: 'force',
     kind: 'kubectl',
-    on: 'kubernetes',
+    appliesTo: 'kubernetes',
     getCandidates: ({ objects }) =>
       objects<Pod>('pods').map(({ metadata: { name, namespace }, spec }) => [
         spec.nodeName ?? '',
@@ -192,7 +192,7 @@ export const FAULTS: readonly FaultDefinition[] = [
   {
     name: 'empty',
     kind: 'kubectl',
-    on: 'kubernetes',
+    appliesTo: 'kubernetes',
     getCandidates: ({ objects }) =>
       objects('namespaces')
         .filter(({ metadata }) => !/^(default$|kube-)/.test(metadata.name))
@@ -213,7 +213,8 @@ export function getAvailableFaults(
     etcd: kube === null && lab === null,
   };
   return FAULTS.filter(
-    ({ kind, on }) => kinds.includes(kind) && (on === undefined || isSupported[on]),
+    ({ kind, appliesTo }) =>
+      kinds.includes(kind) && (appliesTo === undefined || isSupported[appliesTo]),
   );
 }
 
@@ -255,13 +256,13 @@ export function detectTrigger({ to, notes }: SimEvent, { kube }: RunContext['clu
   for (const { reason, data } of notes) {
     if (kube !== null) {
       if (reason === 'scheduled' || reason === 'bound')
-        return { what: reason, actor: String(data.node) };
+        return { triggerKind: reason, actor: String(data.node) };
     } else if (reason === 'role' && data.to !== 'follower')
-      return { what: String(data.to), actor: getShortName(to) };
+      return { triggerKind: String(data.to), actor: getShortName(to) };
     else if (reason === 'vote' && data.granted === true && data.pre !== true)
-      return { what: reason, actor: getShortName(to) };
+      return { triggerKind: reason, actor: getShortName(to) };
     else if (reason === 'commit' || reason === 'append')
-      return { what: reason, actor: getShortName(to) };
+      return { triggerKind: reason, actor: getShortName(to) };
   }
   return null;
 }

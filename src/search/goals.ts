@@ -106,7 +106,7 @@ export interface PresetGoal {
   readonly definition: LocalizedText;
   readonly domain: SearchDomain;
   /** How long the goal must hold, unless the sentence says otherwise. */
-  readonly lasts?: string;
+  readonly holdDuration?: string;
   /** Clients that the goal adds to the run. */
   readonly clients?: readonly PlainDocument[];
   /** The goal is about the Raft algorithm, so all its settings may vary. */
@@ -207,7 +207,7 @@ export const PRESET_GOALS: readonly PresetGoal[] = [
       ko: '1초마다 쓰는 클라이언트가 어느 쓰기부터 그동안 “ok”를 듣지 못해요.',
     },
     domain: ETCD_DOMAIN,
-    lasts: '5s',
+    holdDuration: '5s',
     clients: [WRITER],
   },
   {
@@ -221,7 +221,7 @@ export const PRESET_GOALS: readonly PresetGoal[] = [
       ko: '리퀘스트가 들어갈 노드가 있는데도 그동안 노드를 받지 못해요.',
     },
     domain: KUBERNETES_DOMAIN,
-    lasts: '60s',
+    holdDuration: '60s',
     document: createScaleScenario(6),
     setup: TWO_PER_NODE_SETUP,
   },
@@ -233,7 +233,7 @@ export const PRESET_GOALS: readonly PresetGoal[] = [
       ko: '그동안 실제로 도는 파드가 레플리카 수보다 많아요.',
     },
     domain: KUBERNETES_DOMAIN,
-    lasts: '60s',
+    holdDuration: '60s',
     document: createScaleScenario(1),
     setup: TWO_PER_NODE_SETUP,
   },
@@ -245,7 +245,7 @@ export const PRESET_GOALS: readonly PresetGoal[] = [
       ko: '템플릿이 바뀐 디플로이먼트가 그동안 완료되지 않아요. 쿠버네티스는 10분 뒤에 그렇다고 알릴 뿐, 계속 시도해요.',
     },
     domain: KUBERNETES_DOMAIN,
-    lasts: '11m',
+    holdDuration: '11m',
     document: {
       ...KUBERNETES_DOMAIN.document,
       // One node is spare.
@@ -270,7 +270,7 @@ export const PRESET_GOALS: readonly PresetGoal[] = [
     },
     domain: KUBERNETES_DOMAIN,
     setup: TWO_PER_NODE_SETUP,
-    lasts: '10m',
+    holdDuration: '10m',
     document: {
       ...KUBERNETES_DOMAIN.document,
       objects: [

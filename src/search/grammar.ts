@@ -20,7 +20,7 @@ export interface Goal {
   /** All parts must hold at the same time. */
   readonly parts: readonly GoalPart[];
   /** How long they must hold. */
-  readonly lasts: Micros;
+  readonly holdMicros: Micros;
   /** The preset goals among the parts. */
   readonly presets: readonly PresetGoal[];
   readonly domain: SearchDomain;
@@ -50,7 +50,7 @@ export type Criterion =
   | {
       readonly kind: 'path';
       readonly path: string;
-      readonly sign: string;
+      readonly operator: string;
       readonly expected: Literal;
     };
 
@@ -94,7 +94,7 @@ export interface GoalClause {
   readonly kind: string;
   /** The path, event type or moment name. */
   readonly name: string;
-  readonly sign: string;
+  readonly operator: string;
   /** The value that a path is compared with, or the rest of an event clause. */
   readonly value: string;
 }
@@ -102,15 +102,15 @@ export interface GoalClause {
 export const createClause = (kind: string): GoalClause => ({
   kind,
   name: '',
-  sign: '>=',
+  operator: '>=',
   value: '',
 });
 
 export const findPresetGoal = ({ kind }: GoalClause) =>
   PRESET_GOALS.find(({ name }) => name === kind);
 
-export function formatClause({ kind, name, sign, value }: GoalClause): string {
-  const words = kind !== 'path' ? [kind, name, value] : value ? [name, sign, value] : [name];
+export function formatClause({ kind, name, operator, value }: GoalClause): string {
+  const words = kind !== 'path' ? [kind, name, value] : value ? [name, operator, value] : [name];
   return words.join(' ').trim();
 }
 
@@ -121,12 +121,12 @@ export function formatClause({ kind, name, sign, value }: GoalClause): string {
  * value. `lasts` is null if no duration is given.
  */
 export function splitGoalSentence(sentence: string): {
-  pieces: readonly GoalClause[];
-  lasts: string | null;
+  clauses: readonly GoalClause[];
+  duration: string | null;
 } {
   const words = sentence.trim().split(/\s+/);
   const lasts = words.at(-2) === 'for' ? (words.splice(-2)[1] ?? null) : null;
-  return { lasts, pieces: words.join(' ').split(' and ').map(parseClause) };
+  return { duration: lasts, clauses: words.join(' ').split(' and ').map(parseClause) };
 }
 
 const OPERATOR_PATTERN = COMPARISONS.join('|');
@@ -142,10 +142,10 @@ function parseClause(text: string): GoalClause {
     new RegExp(`^(\\S+) (${OPERATOR_PATTERN}) (.+)$`).exec(text) ??
     new RegExp(`^(\\S*[^\\s<>!=])(${OPERATOR_PATTERN})([^\\s=]+)$`).exec(text) ??
     [];
-  return { kind: 'path', name: path, sign, value };
+  return { kind: 'path', name: path, operator: sign, value };
 }
 
-const MAX_DURATION_US = 3_600_000_000;
+const MAX_DURATION_MICROS = 3_600_000_000;
 const KUBERNETES_PATH =
   /^(pods|objects|machines|reallyRunning|scores|queues|kubectl|events\.reasons)\b/;
 
@@ -154,17 +154,17 @@ const KUBERNETES_PATH =
  * another easier.
  */
 export function getDefaultDuration(clauses: readonly GoalClause[]): string | undefined {
-  const durations = clauses.flatMap((clause) => findPresetGoal(clause)?.lasts ?? []);
+  const durations = clauses.flatMap((clause) => findPresetGoal(clause)?.holdDuration ?? []);
   return durations.sort((a, b) => parseDuration(b) - parseDuration(a))[0];
 }
 
 /** Compiles a sentence in the syntax of `splitGoalSentence`. Throws `SearchRequestError`. */
 export function parseGoal(sentence: string): Goal {
-  const { pieces, lasts: statedDuration } = splitGoalSentence(sentence);
-  const presets = PRESET_GOALS.filter(({ name }) => pieces.some(({ kind }) => kind === name));
-  const durationText = statedDuration ?? getDefaultDuration(pieces) ?? '0s';
+  const { clauses, duration: statedDuration } = splitGoalSentence(sentence);
+  const presets = PRESET_GOALS.filter(({ name }) => clauses.some(({ kind }) => kind === name));
+  const durationText = statedDuration ?? getDefaultDuration(clauses) ?? '0s';
   const lasts = parseDuration(durationText);
-  if (!(lasts <= MAX_DURATION_US))
+  if (!(lasts <= MAX_DURATION_MICROS))
     throw createSearchError(
       [
         `"${durationText}" is no duration up to an hour`,
@@ -172,24 +172,25 @@ export function parseGoal(sentence: string): Goal {
       ],
       ['write one like 500ms, 5s or 2m', '500ms, 5s, 2m처럼 쓰세요'],
     );
-  const parts = pieces.map(compileClause);
+  const parts = clauses.map(compileClause);
   const hasKube =
     presets.some(({ domain }) => domain === KUBERNETES_DOMAIN) ||
     parts.some(
       ({ path, event }) => KUBERNETES_PATH.test(path ?? '') || needsKubernetes(event ?? ''),
     );
-  return { parts, lasts, presets, domain: hasKube ? KUBERNETES_DOMAIN : ETCD_DOMAIN };
+  return { parts, holdMicros: lasts, presets, domain: hasKube ? KUBERNETES_DOMAIN : ETCD_DOMAIN };
 }
 
 function compileClause(clause: GoalClause): GoalPart {
-  const { kind, name, sign, value } = clause;
+  const { kind, name, operator, value } = clause;
   const [text, preset] = [formatClause(clause), findPresetGoal(clause)];
   if (preset !== undefined) return { text, criterion: { kind: 'ready', name: preset.name } };
   if (kind === 'moment' && name !== '' && value === '')
     return { text, criterion: { kind, name }, moment: name };
   if (kind === 'event' && name !== '')
     return compileEventClause(text, name, value.match(/\S+/g) ?? []);
-  if (kind === 'path' && value !== '') return parsePathPart(text, name, sign, parseLiteral(value));
+  if (kind === 'path' && value !== '')
+    return parsePathPart(text, name, operator, parseLiteral(value));
   const names = PRESET_GOALS.map((presetGoal) => presetGoal.name);
   const [en, ko] = suggestName(text, names);
   throw createSearchError(
@@ -232,5 +233,5 @@ function parsePathPart(text: string, path: string, sign: string, expected: Liter
       ],
       ['write a number, or use = or ~', '숫자를 쓰거나 = 또는 ~ 기호를 쓰세요'],
     );
-  return { text, criterion: { kind: 'path', path, sign, expected }, path };
+  return { text, criterion: { kind: 'path', path, operator: sign, expected }, path };
 }

@@ -16,11 +16,11 @@ export function getPlanKey(plan: SearchPlan): string {
 }
 
 /** Drops the actions whose trigger never occurred. */
-export function getExecutedPlan({ plan, done }: Trial): SearchPlan {
+export function getExecutedPlan({ plan, injectedFaults }: Trial): SearchPlan {
   return {
     ...plan,
     actions: plan.actions.filter((plannedFault) =>
-      done.some(({ planned }) => planned === plannedFault),
+      injectedFaults.some(({ planned }) => planned === plannedFault),
     ),
   };
 }

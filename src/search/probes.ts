@@ -31,7 +31,7 @@ export interface ProbeReading<M = unknown> {
    * The score: 1 if the goal holds, and lower the further the run is from it. Only the order of
    * values matters.
    */
-  readonly near: number;
+  readonly score: number;
   /** The subject, as a link selects it: `pod/default/web-1`. The default is the event. */
   readonly about?: string;
   /** Describes the state or, if the goal does not hold, why the run is close. */
@@ -129,7 +129,7 @@ function scoreSafetyRisk(
         near = Math.max(near, 0.1);
     }
   return {
-    near,
+    score: near,
     description:
       RISK_DESCRIPTIONS[near >= 0.7 ? 'electable' : near >= 0.4 ? 'differing' : 'restless'],
   };
@@ -202,10 +202,10 @@ function describeViolation(
 export const safetyViolation: Probe<readonly Ballot[]> = (before, event, world) => {
   const checker = world.witness as RaftInvariantState;
   const [broken] = checker.violations;
-  if (before.near === 1 || (broken === undefined && !affectsRaft(event))) return before;
+  if (before.score === 1 || (broken === undefined && !affectsRaft(event))) return before;
   const memory = [...(before.memory ?? []), ...getBallots(event)];
   if (broken !== undefined)
-    return { near: 1, description: describeViolation(broken, checker, memory, event) };
+    return { score: 1, description: describeViolation(broken, checker, memory, event) };
   const { last, length } = checker.committed;
   return {
     ...scoreSafetyRisk(world, last ? { index: length, term: last.term } : undefined),
@@ -225,14 +225,14 @@ export const twoLeaders: Probe = (before, event, world) => {
       en: 'one leads while another campaigns',
       ko: '하나가 리더인데 다른 하나가 출마해요',
     };
-    return { near: first && contenders > 1 ? 0.5 : 0, description };
+    return { score: first && contenders > 1 ? 0.5 : 0, description };
   }
   const old = first.term === other.term ? null : (first.term < other.term ? first : other).id;
   const description = {
     en: `${first.id} leads term ${first.term}, and ${other.id} term ${other.term}${old ? `. Raft allows that: ${old} gets no new write through` : ''}`,
     ko: `${first.id}: 임기 ${first.term}의 리더, ${other.id}: 임기 ${other.term}의 리더${old ? `. Raft가 허용하는 일이에요. ${old}의 새 쓰기는 통과하지 못해요` : ''}`,
   };
-  return { near: 1, description };
+  return { score: 1, description };
 };
 
 /**
@@ -291,7 +291,7 @@ export const lostWrite: Probe<readonly AcknowledgedOperation[]> = (before, event
       en: `${lost.written} had its “ok”, and now something else is committed in its place, at index ${lost.index}`,
       ko: `${lost.written} 쓰기는 “ok”를 받았는데, 그 자리(인덱스 ${lost.index})에 다른 것이 커밋됐어요`,
     };
-    return { near: 1, about: `event/${lost.event}`, description, memory };
+    return { score: 1, about: `event/${lost.event}`, description, memory };
   }
   // A deposed leader may lack the write without harm.
   const newest = members.find(
@@ -306,7 +306,7 @@ export const lostWrite: Probe<readonly AcknowledgedOperation[]> = (before, event
     ko: '가장 새 리더에게 “ok”를 받은 쓰기가 없어요',
   };
   return {
-    ...(isAtStake ? { near: 0.95, description } : scoreSafetyRisk(world, memory.at(-1))),
+    ...(isAtStake ? { score: 0.95, description } : scoreSafetyRisk(world, memory.at(-1))),
     memory,
   };
 };
@@ -332,34 +332,34 @@ export const staleRead: Probe<readonly AcknowledgedOperation[]> = (before, event
       en: `a read returns ${en}, though a client had heard of ${newer.written} before it was sent${isAllowed ? '. etcd allows that of a serializable read, which one member answers alone; by default reads are linearizable' : ''}`,
       ko: `읽기 결과: ${ko}. 그 전에 이미 ${newer.written} 값을 들은 클라이언트가 있어요${isAllowed ? '. 멤버 혼자 답하는 serializable 읽기에서는 허용돼요. 기본값은 linearizable이에요' : ''}`,
     };
-    return { near: 1, description, memory };
+    return { score: 1, description, memory };
   }
   const isBehind = listMembers(world).some(({ raft }) => lastIndex(raft.log) < acknowledged.index);
   const description = {
     en: 'a member lags behind, but no read shows it',
     ko: '뒤처진 멤버가 있지만 읽기에는 드러나지 않아요',
   };
-  return { near: isBehind ? 0.5 : 0, description, memory };
+  return { score: isBehind ? 0.5 : 0, description, memory };
 };
 
 /** Holds from when a write is sent until the next "ok". Its subject is the sending event. */
 export const noWrite: Probe = (before, { id, at, to, notes }, world) => {
   if (to !== `client/${STEADY_CLIENTS.writer}`) return before;
   if (notes.some(({ reason, data }) => reason === 'answer' && data.outcome === 'ok'))
-    return { near: 0 };
+    return { score: 0 };
   // The cast is safe: the event is at a client.
   const writer = world.entities.get(to)?.state as ClientState | undefined;
   const sent = writer?.waiting.find(({ sentAt }) => sentAt === at);
-  if (sent === undefined || before.near === 1) return before;
+  if (sent === undefined || before.score === 1) return before;
   const description = {
     en: `since it sent “${sent.label}”, the writer has heard no “ok”`,
     ko: `“${sent.label}” 요청을 보낸 뒤로 “ok”를 한 번도 듣지 못했어요`,
   };
-  return { near: 1, about: `event/${id}`, description };
+  return { score: 1, about: `event/${id}`, description };
 };
 
 interface ClusterObjects {
-  readonly all: <O extends KubeObject>(resource: string) => readonly O[];
+  readonly listObjects: <O extends KubeObject>(resource: string) => readonly O[];
   /** Pods with a container that is really running, whatever the API server reports. */
   readonly listRunningPods: () => readonly Pod[];
 }
@@ -389,7 +389,7 @@ function createObjectProbe<M>(
           )
           .flatMap(({ uid }) => workers.get(uid)?.pod ?? []);
       });
-    return read({ all, listRunningPods }, before.memory);
+    return read({ listObjects: all, listRunningPods }, before.memory);
   };
 }
 
@@ -398,13 +398,13 @@ function toObjectReading(
   object: KubeObject | undefined,
   description: (name: string) => LocalizedText,
 ): ProbeReading<never> {
-  if (object === undefined) return { near: 0 };
+  if (object === undefined) return { score: 0 };
   const about = `${object.kind.toLowerCase()}/${getObjectKey(object)}`;
-  return { near: 1, about, description: description(object.metadata.name) };
+  return { score: 1, about, description: description(object.metadata.name) };
 }
 
-export const pendingWithRoom = createObjectProbe(({ all }) => {
-  const pods = all<Pod>('pods').filter(
+export const pendingWithRoom = createObjectProbe(({ listObjects }) => {
+  const pods = listObjects<Pod>('pods').filter(
     ({ status }) => !/Succeeded|Failed/.test(status?.phase ?? ''),
   );
   const hasRoom = (node: Node, pod: Pod) => {
@@ -422,7 +422,8 @@ export const pendingWithRoom = createObjectProbe(({ all }) => {
   const waiting = pods.filter(
     ({ spec, metadata }) => !spec.nodeName && !metadata.deletionTimestamp,
   );
-  const findFittingNode = (pod: Pod) => all<Node>('nodes').find((node) => hasRoom(node, pod));
+  const findFittingNode = (pod: Pod) =>
+    listObjects<Node>('nodes').find((node) => hasRoom(node, pod));
   const match = waiting.find(findFittingNode);
   const node = match && findFittingNode(match);
   if (match === undefined || node === undefined) {
@@ -430,7 +431,7 @@ export const pendingWithRoom = createObjectProbe(({ all }) => {
       en: 'a pod waits, but no node has room',
       ko: '기다리는 파드는 있지만 자리 있는 노드가 없어요',
     };
-    return { near: waiting.length > 0 ? 0.5 : 0, description };
+    return { score: waiting.length > 0 ? 0.5 : 0, description };
   }
   const nodeName = node.metadata.name;
   // Cordoned and not-ready nodes also have taints.
@@ -442,16 +443,19 @@ export const pendingWithRoom = createObjectProbe(({ all }) => {
 });
 
 export const tooManyPods = createObjectProbe(
-  ({ all, listRunningPods }) => {
+  ({ listObjects, listRunningPods }) => {
     const pods = listRunningPods();
     const countRunning = ({ spec, metadata: { namespace } }: Deployment) =>
       pods.filter(
         ({ metadata }) =>
           metadata.namespace === namespace && selectorMatches(spec.selector, metadata.labels ?? {}),
       ).length;
-    const owners = [...all<Deployment>('deployments'), ...all<Deployment>('statefulsets')];
+    const owners = [
+      ...listObjects<Deployment>('deployments'),
+      ...listObjects<Deployment>('statefulsets'),
+    ];
     const match = owners.find((workload) => countRunning(workload) > workload.spec.replicas);
-    const liveUids = all<Pod>('pods').flatMap(({ metadata }) =>
+    const liveUids = listObjects<Pod>('pods').flatMap(({ metadata }) =>
       metadata.deletionTimestamp ? [] : metadata.uid,
     );
     // A kubelet's own copy of a pod shows whether it has seen the deletion.
@@ -472,9 +476,9 @@ export const tooManyPods = createObjectProbe(
  * a rollout.
  */
 export const rollingOut = createObjectProbe<Readonly<Record<string, string>>>(
-  ({ all }, before = {}) => {
+  ({ listObjects }, before = {}) => {
     const memory = { ...before };
-    const rolling = all<Deployment>('deployments').filter((deployment) => {
+    const rolling = listObjects<Deployment>('deployments').filter((deployment) => {
       const { spec, status, metadata } = deployment;
       const template = JSON.stringify(spec.template);
       // The same test as `kubectl rollout status`.
@@ -487,11 +491,11 @@ export const rollingOut = createObjectProbe<Readonly<Record<string, string>>>(
       return (memory[getObjectKey(deployment)] ?? template) !== template;
     });
     const [match] = rolling;
-    if (match === undefined) return { near: 0, memory };
+    if (match === undefined) return { score: 0, memory };
     const { selector, template, replicas } = match.spec;
     const getImages = ({ containers }: Pick<Pod['spec'], 'containers'>) =>
       containers.map(({ image }) => image).join();
-    const ownedPods = all<Pod>('pods').filter(
+    const ownedPods = listObjects<Pod>('pods').filter(
       ({ metadata }) =>
         metadata.namespace === match.metadata.namespace &&
         selectorMatches(selector, metadata.labels ?? {}),
@@ -516,12 +520,14 @@ function isReady({ status }: Pod | Node): boolean {
   );
 }
 
-export const terminating = createObjectProbe(({ all }) => {
-  const match = all('namespaces').find(({ metadata }) => metadata.deletionTimestamp !== undefined);
-  const notReadyNodes = all<Node>('nodes').flatMap((node) =>
+export const terminating = createObjectProbe(({ listObjects }) => {
+  const match = listObjects('namespaces').find(
+    ({ metadata }) => metadata.deletionTimestamp !== undefined,
+  );
+  const notReadyNodes = listObjects<Node>('nodes').flatMap((node) =>
     isReady(node) ? [] : node.metadata.name,
   );
-  const nodeName = all<Pod>('pods').find(
+  const nodeName = listObjects<Pod>('pods').find(
     ({ metadata, spec }) =>
       metadata.namespace === match?.metadata.name && notReadyNodes.includes(spec.nodeName ?? ''),
   )?.spec.nodeName;

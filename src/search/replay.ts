@@ -22,14 +22,14 @@ import type { Trial } from './trials';
 
 /** Writes a trial as a document, and replays it from that document to verify that it reproduces. */
 export function buildSearchResult(
-  { plan, done, peak }: Trial,
+  { plan, injectedFaults, peak }: Trial,
   search: ResolvedSearch,
   modules: ComponentModules,
 ): SearchResult {
-  const { at, step, about, near } = peak;
+  const { at, step, about, score } = peak;
   const baseDocument = buildPlanDocument(search, plan);
   const baseTimeline = Array.isArray(baseDocument.timeline) ? baseDocument.timeline : [];
-  const addedEntries = done.filter((item) => item.at <= at).map(({ entry }) => entry);
+  const addedEntries = injectedFaults.filter((item) => item.at <= at).map(({ entry }) => entry);
   // Long enough to show the consequences.
   const until = serializeDuration(Math.max(Math.ceil(at / 1e6) * 1e6 + 3e6, search.scenario.until));
   const document = { ...baseDocument, until, timeline: [...baseTimeline, ...addedEntries] };
@@ -49,15 +49,15 @@ export function buildSearchResult(
     ([path, value]) => value !== getByPath(search.document, path),
   );
   const description = localize((lang) => {
-    const { nearest, tooShort } = texts[lang];
+    const { closestPoint, tooShort } = texts[lang];
     const details = peak.descriptions.map((item) => item[lang]);
-    if (near === 1) return details.join('; ') || search.sentence;
+    if (score === 1) return details.join('; ') || search.sentence;
     // For a goal with a duration, a score of 0.5 means that it held at least briefly.
-    if (search.goal.lasts > 0 && near >= 0.5) details.push(tooShort);
-    return details.length === 0 ? nearest : `${nearest}: ${details.join('; ')}`;
+    if (search.goal.holdMicros > 0 && score >= 0.5) details.push(tooShort);
+    return details.length === 0 ? closestPoint : `${closestPoint}: ${details.join('; ')}`;
   });
   const result: SearchResult = {
-    ...{ document, at, step, about, near },
+    ...{ document, at, step, about, near: score },
     summary: description,
     setup: search.sourcePreset?.setup ?? null,
     fingerprint: formatFingerprint(digest),
@@ -79,7 +79,7 @@ const localize = (getText: (lang: Lang) => string): LocalizedText => ({
 /**
  * A step stops this long after its action, because nothing is visible at the action's own instant.
  */
-const STEP_DELAY_US = 100_000;
+const STEP_DELAY_MICROS = 100_000;
 /** The schema's limits on lesson steps and text length. */
 const LESSON_LIMITS = { steps: 20, chars: 2_000 };
 
@@ -115,7 +115,9 @@ function buildLesson(
     lesson: stops.map((at, i) => {
       const halfway = Math.floor(((stops[i + 1] ?? at) - at) / 2);
       // The first step shows the cluster before any action.
-      const stop = serializeDuration(at + (at === 0 ? halfway : Math.min(STEP_DELAY_US, halfway)));
+      const stop = serializeDuration(
+        at + (at === 0 ? halfway : Math.min(STEP_DELAY_MICROS, halfway)),
+      );
       return {
         stop,
         say: joinLines(' · ', at),

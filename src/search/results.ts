@@ -128,7 +128,7 @@ export function describeSetup(
 }
 
 export function formatDisabledRule(rule: (typeof OPTIONAL_RAFT_RULES)[number], lang: Lang): string {
-  return `${texts[lang].without} ${RULE_TEXTS[lang][rule]}`;
+  return `${texts[lang].withoutRule} ${RULE_TEXTS[lang][rule]}`;
 }
 
 /** Returns a label for a common setting, or else its path. */
@@ -183,9 +183,9 @@ export function formatCaveats(
       part.startsWith('event ') ? labels.noEvent(part) : labels.noPath(part),
     ),
     ...(failed === null ? [] : [labels.failed(failed)]),
-    ...(isConstant ? [labels.constant] : []),
+    ...(isConstant ? [labels.heldFromStart] : []),
     labels.searchScope(clusterKind, serializeDuration(scenario.until)),
-    ...(goal.lasts > 0 ? [labels.followed] : []),
+    ...(goal.holdMicros > 0 ? [labels.followedWhileHeld] : []),
   ];
 }
 
@@ -201,7 +201,7 @@ const en = {
     'cluster.network.latency': 'time in the network',
     'cluster.nodes': 'nodes',
   },
-  without: 'Without the rule:',
+  withoutRule: 'Without the rule:',
   isOff: 'off',
   isOn: 'on',
   range: (min: string, max: string) => `${min} to ${max}`,
@@ -209,14 +209,14 @@ const en = {
   seed: (seed: string) => `seed ${seed}`,
   plusScenarioSteps: 'the scenario’s own steps happen too',
   partOfScenario: 'part of the scenario',
-  nearest: 'here it comes nearest',
+  closestPoint: 'here it comes nearest',
   notFound: 'Not found, only the nearest: ',
   noPath: (path: string) => `The path ${path} led nowhere in any run: is it spelt right?`,
   noEvent: (part: string) => `No run had anything like “${part}”, with whatever values.`,
   failed: ({ runs, message }: FailedRuns) =>
     `An error or a bound ended ${runs} of the runs early, so these show nothing: ${message}.`,
-  constant: 'In some runs it was so from the start to the end; a find is what becomes so.',
-  followed: 'What had begun was followed for as long as it held.',
+  heldFromStart: 'In some runs it was so from the start to the end; a find is what becomes so.',
+  followedWhileHeld: 'What had begun was followed for as long as it held.',
   tooShort: 'but not for long enough',
   lab: 'a laboratory',
   etcd: 'etcd alone',
@@ -237,7 +237,7 @@ const ko: typeof en = {
     'cluster.network.latency': '네트워크 지연',
     'cluster.nodes': '노드 수',
   },
-  without: '끈 규칙:',
+  withoutRule: '끈 규칙:',
   isOff: '끔',
   isOn: '켬',
   range: (min, max) => `${min}~${max}`,
@@ -245,14 +245,14 @@ const ko: typeof en = {
   seed: (seed) => `시드 ${seed}`,
   plusScenarioSteps: '시나리오가 원래 하는 일에 더해서',
   partOfScenario: '원래 시나리오에 있는 일',
-  nearest: '가장 가까운 순간',
+  closestPoint: '가장 가까운 순간',
   notFound: '찾지 못함, 가장 가까운 것: ',
   noPath: (path) => `${path} 경로에는 어느 실행에서도 값이 없었어요. 철자가 맞나요?`,
   noEvent: (part) => `값이 무엇이든 이런 이벤트는 어느 실행에도 없었어요: “${part}”.`,
   failed: ({ runs, message }) =>
     `실행 ${runs}개는 오류나 한도로 도중에 끝나서 아무것도 보여 주지 못해요: ${message}.`,
-  constant: '처음부터 끝까지 그런 실행도 있었어요. 도중에 그렇게 되는 것만 찾아요.',
-  followed: '일단 시작된 것은 이어지는 동안 끝까지 지켜봤어요.',
+  heldFromStart: '처음부터 끝까지 그런 실행도 있었어요. 도중에 그렇게 되는 것만 찾아요.',
+  followedWhileHeld: '일단 시작된 것은 이어지는 동안 끝까지 지켜봤어요.',
   tooShort: '하지만 충분히 오래가지 않아요',
   lab: '실험실',
   etcd: 'etcd만',

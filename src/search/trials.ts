@@ -22,7 +22,7 @@ import type { Probe, ProbeReading } from './probes';
  */
 export interface PlannedFault {
   readonly fault: FaultDefinition;
-  /** The trigger kind. The fault follows its `nth` occurrence (from 1) by `plus` microseconds. */
+  /** The fault follows the `nth` occurrence (from 1) of this kind of trigger by `delayMicros`. */
   readonly what: string;
   readonly nth: number;
   readonly plus: Micros;
@@ -42,17 +42,21 @@ interface TrialState {
   readonly system: ClusterSystem;
   readonly world: ClusterWorld;
   readonly counts: Readonly<Record<string, number>>;
-  readonly done: readonly InjectedFault[];
+  readonly injectedFaults: readonly InjectedFault[];
   readonly readings: readonly ProbeReading<never>[];
   /**
    * Since when all goal parts hold, for which subject, and from which event; null if they do not.
    */
-  readonly held: { readonly since: Micros; readonly about: string; readonly began: number } | null;
+  readonly goalHeld: {
+    readonly since: Micros;
+    readonly about: string;
+    readonly startEvent: number;
+  } | null;
   /**
    * The goal has been false at some point. What holds from the start, such as no pod being ready,
    * is not a match.
    */
-  readonly isArmed: boolean;
+  readonly hasGoalBeenFalse: boolean;
   /** The best score so far. */
   readonly peak: BestScore;
 }
@@ -65,7 +69,7 @@ interface InjectedFault {
 
 export interface BestScore {
   /** The score; 1 is a match. */
-  readonly near: number;
+  readonly score: number;
   /** When the score was reached, after how many events, and until when it lasted. */
   readonly at: Micros;
   readonly step: number;
@@ -77,7 +81,7 @@ export interface BestScore {
 }
 
 export interface Trigger {
-  readonly what: string;
+  readonly triggerKind: string;
   readonly nth: number;
   readonly actor: string;
   readonly state: TrialState;
@@ -87,10 +91,10 @@ export interface Trial {
   readonly plan: SearchPlan;
   readonly peak: BestScore;
   /** The faults injected before the run ended, in time order. */
-  readonly done: readonly InjectedFault[];
+  readonly injectedFaults: readonly InjectedFault[];
   readonly triggers: readonly Trigger[];
   /** Indexes of the goal parts that have had a value to read. */
-  readonly read: readonly number[];
+  readonly observedGoalParts: readonly number[];
   /** The goal held from the start of the run to its end. */
   readonly isConstant: boolean;
   /** Why the run ended early, and whether the model or the search ended it; null if it did not. */
@@ -119,12 +123,12 @@ export function runTrial(
     ? injectFaults(resumed, plan, runContext)
     : createTrialState(scenario, goal, modules);
   let failure: Trial['failure'] = null;
-  while (state.peak.near < 1) {
-    const { held, system, world, counts, peak } = state;
+  while (state.peak.score < 1) {
+    const { goalHeld, system, world, counts, peak } = state;
     // A run that just improved gets time to improve further, and a goal that holds is followed for
     // its full duration.
     const end = Math.max(scenario.until, Math.min(peak.at, scenario.until) + scenario.until / 2);
-    const isHolding = held !== null && held.since <= end;
+    const isHolding = goalHeld !== null && goalHeld.since <= end;
     const next = catchModelError(() =>
       step(system, world, isHolding ? Number.POSITIVE_INFINITY : end),
     );
@@ -142,24 +146,33 @@ export function runTrial(
     const isDue =
       clocks < CLOCK_TRIGGERS && next[1].at >= (clocks * scenario.until) / CLOCK_TRIGGERS;
     const detected =
-      detectTrigger(next[1], scenario.cluster) ?? (isDue ? { what: 'clock', actor: '' } : null);
+      detectTrigger(next[1], scenario.cluster) ??
+      (isDue ? { triggerKind: 'clock', actor: '' } : null);
     if (detected === null || next[1].at > end) continue;
-    const nth = (counts[detected.what] ?? 0) + 1;
+    const nth = (counts[detected.triggerKind] ?? 0) + 1;
     if (nth > MAX_TRIGGERS_PER_KIND) continue;
     const trigger = {
       ...detected,
       nth,
-      state: { ...state, counts: { ...counts, [detected.what]: nth } },
+      state: { ...state, counts: { ...counts, [detected.triggerKind]: nth } },
     };
     triggers.push(trigger);
     state = injectFaults(trigger, plan, runContext);
   }
   const { peak, readings, world } = state;
-  const done = state.done.filter(({ at }) => at <= world.at).sort((a, b) => a.at - b.at);
+  const done = state.injectedFaults.filter(({ at }) => at <= world.at).sort((a, b) => a.at - b.at);
   const read = readings.flatMap(({ memory }, i) =>
     (memory as PathProbeMemory | undefined)?.hasBeenSeen ? i : [],
   );
-  return { plan, peak, done, triggers, read, failure, isConstant: !state.isArmed };
+  return {
+    plan,
+    peak,
+    injectedFaults: done,
+    triggers,
+    observedGoalParts: read,
+    failure,
+    isConstant: !state.hasGoalBeenFalse,
+  };
 }
 
 /** An assertion or a limit ends the run there, as on the page. */
@@ -180,16 +193,16 @@ function createTrialState(
   return {
     ...compileRun({ scenario, seed: scenario.seed, actions: [] }, modules),
     counts: {},
-    done: [],
-    readings: goalParts.map(() => ({ near: 0 })),
-    held: null,
-    isArmed: false,
-    peak: { near: 0, at: 0, step: 0, until: 0, about: '', descriptions: [] },
+    injectedFaults: [],
+    readings: goalParts.map(() => ({ score: 0 })),
+    goalHeld: null,
+    hasGoalBeenFalse: false,
+    peak: { score: 0, at: 0, step: 0, until: 0, about: '', descriptions: [] },
   };
 }
 
-const isTriggeredBy = (plannedFault: PlannedFault, { what, nth }: Trigger) =>
-  plannedFault.what === what && plannedFault.nth === nth;
+const isTriggeredBy = (plannedFault: PlannedFault, { triggerKind, nth }: Trigger) =>
+  plannedFault.what === triggerKind && plannedFault.nth === nth;
 
 /** Returns the triggers up to the first at which the two plans differ, or all of them. */
 function getSharedTriggers({ triggers, plan: before }: Trial, plan: SearchPlan): Trigger[] {
@@ -226,7 +239,10 @@ function injectFaults(
     state = {
       ...state,
       system: withExtraAction(state.system, { at, action: parsed.output as Action }),
-      done: [...state.done, { planned, at, entry: { at: serializeDuration(at), ...entry } }],
+      injectedFaults: [
+        ...state.injectedFaults,
+        { planned, at, entry: { at: serializeDuration(at), ...entry } },
+      ],
     };
   }
   return state;
@@ -241,21 +257,21 @@ function scoreEvent(
   runContext: RunContext,
 ) {
   const readings = probes.map((probe, i) =>
-    probe(state.readings[i] ?? { near: 0 }, event, world, runContext),
+    probe(state.readings[i] ?? { score: 0 }, event, world, runContext),
   );
-  const mean = readings.reduce((sum, { near }) => sum + near, 0) / readings.length;
-  const isArmed = state.isArmed || (mean < 1 && event.at > 0);
+  const mean = readings.reduce((sum, { score }) => sum + score, 0) / readings.length;
+  const isArmed = state.hasGoalBeenFalse || (mean < 1 && event.at > 0);
   const score = isArmed ? mean : 0;
   const about = readings.map((reading) => reading.about).join();
-  const begun = { since: event.at, about, began: event.id };
-  const held = score < 1 ? null : state.held?.about === about ? state.held : begun;
+  const begun = { since: event.at, about, startEvent: event.id };
+  const held = score < 1 ? null : state.goalHeld?.about === about ? state.goalHeld : begun;
   // Scored in quarters, so that holding for an instant longer is not progress.
-  const quarters = held === null ? 0 : Math.floor((4 * (event.at - held.since)) / goal.lasts);
-  const near = goal.lasts === 0 ? score : (score + Math.min(1, quarters / 4)) / 2;
+  const quarters = held === null ? 0 : Math.floor((4 * (event.at - held.since)) / goal.holdMicros);
+  const near = goal.holdMicros === 0 ? score : (score + Math.min(1, quarters / 4)) / 2;
   const { peak } = state;
-  const next = { ...state, world, readings, held, isArmed };
-  if (near > peak.near) next.peak = createBestScore(near, next, goal);
-  else if (near === peak.near && peak.until >= state.world.at)
+  const next = { ...state, world, readings, goalHeld: held, hasGoalBeenFalse: isArmed };
+  if (near > peak.score) next.peak = createBestScore(near, next, goal);
+  else if (near === peak.score && peak.until >= state.world.at)
     next.peak = { ...peak, until: event.at };
   return next;
 }
@@ -265,17 +281,17 @@ function scoreEvent(
  */
 function createBestScore(
   near: number,
-  { world: { at, step }, readings, held }: TrialState,
+  { world: { at, step }, readings, goalHeld }: TrialState,
   goal: Goal,
 ): BestScore {
-  const event = goal.lasts > 0 && held !== null ? held.began : step - 1;
+  const event = goal.holdMicros > 0 && goalHeld !== null ? goalHeld.startEvent : step - 1;
   const about = readings.find((reading) => reading.about !== undefined)?.about ?? `event/${event}`;
   return {
-    near,
+    score: near,
     at,
     step,
     until: at,
     about,
-    descriptions: readings.flatMap(({ near, description }) => (near > 0 && description) || []),
+    descriptions: readings.flatMap(({ score, description }) => (score > 0 && description) || []),
   };
 }

@@ -56,7 +56,7 @@ export function drawsMessages({ modules }: Pick<RunContext, 'modules'>): boolean
 }
 
 /** How long a dropped message stays visible, in virtual time. */
-const DROPPED_MESSAGE_LINGER_US = 120_000;
+const DROPPED_MESSAGE_LINGER_MICROS = 120_000;
 
 function* listInFlightMessages(world: ClusterWorld): Generator<FlightView> {
   for (const pending of world.queue.items()) {
@@ -83,7 +83,7 @@ function* listDroppedMessages(
 ): Generator<FlightView> {
   for (let id = world.step - 1; id >= 0; id -= 1) {
     const event = getEvent(id);
-    if (event === undefined || event.at < at - DROPPED_MESSAGE_LINGER_US) return;
+    if (event === undefined || event.at < at - DROPPED_MESSAGE_LINGER_MICROS) return;
     const messageView =
       event.kind === 'dropped' || isUndelivered(event) ? toPastMessageView(event) : null;
     if (messageView !== null) yield messageView;

@@ -40,7 +40,7 @@ export type AppLocation =
       readonly panels?: readonly PanelName[];
       readonly notice: LinkNoticeData | null;
       /** The 0-based lesson step from which Explore was opened, if any. */
-      readonly cameFrom?: number;
+      readonly fromLessonStep?: number;
     }
   | {
       /** The run on the lesson page. */
@@ -66,13 +66,13 @@ export type LinkNoticeData =
   /** The link's scenario could not be fetched. */
   | { readonly kind: 'unfetched' }
   /** The link asks for something that the run does not have; the nearest match is shown. */
-  | { readonly kind: 'adjusted'; readonly clamps: readonly LinkAdjustment[] }
-  | { readonly kind: 'missing'; readonly id: string; readonly near: readonly string[] }
+  | { readonly kind: 'adjusted'; readonly adjustments: readonly LinkAdjustment[] }
+  | { readonly kind: 'missing'; readonly id: string; readonly similarIds: readonly string[] }
   | {
       readonly kind: 'broken';
       readonly problems: readonly LinkNoticeProblem[];
       readonly raw: string;
-      readonly clamps?: readonly LinkAdjustment[];
+      readonly adjustments?: readonly LinkAdjustment[];
     };
 
 export interface LinkAdjustment {

@@ -17,7 +17,7 @@ export interface Branch {
    * parent.
    */
   readonly parent: string | null;
-  readonly from: number;
+  readonly forkedAt: number;
 }
 
 /** The state that undo restores. */
@@ -42,7 +42,7 @@ export type BranchEdit =
   | { readonly kind: 'drop'; readonly branch: Branch }
   | { readonly kind: 'rename'; readonly name: string; readonly label: string };
 export interface UndoEntry {
-  readonly forest: BranchSet;
+  readonly branchSet: BranchSet;
   readonly cursor: Cursor;
   readonly edit: BranchEdit;
 }
@@ -56,7 +56,13 @@ const BRANCH_NAMES = ['A', 'B', 'C', 'D'];
 export const MAX_BRANCH_LABEL_CHARS = 60;
 const MAX_UNDO_ENTRIES = 100;
 
-export const ORIGINAL_BRANCH: Branch = { name: 'A', label: '', actions: [], parent: null, from: 0 };
+export const ORIGINAL_BRANCH: Branch = {
+  name: 'A',
+  label: '',
+  actions: [],
+  parent: null,
+  forkedAt: 0,
+};
 export const INITIAL_BRANCHES: Branches = {
   list: [ORIGINAL_BRANCH],
   current: 'A',
@@ -81,7 +87,7 @@ export function getScenarioBranches({ branches }: Scenario, lang: Lang): Branch[
       label: label[lang],
       actions,
       parent: 'A',
-      from: actions[0]?.at ?? 0,
+      forkedAt: actions[0]?.at ?? 0,
     }),
   );
 }
@@ -135,7 +141,7 @@ export function addActions(
     label: '',
     actions: [...keptActions, ...newActions],
     parent: current.name,
-    from: firstAt,
+    forkedAt: firstAt,
   };
   const branchSet = { list: [...list, branch], current: name };
   return recordEdit(branches, cursor, branchSet, { kind: 'act', actions: newActions, evicted });
@@ -159,7 +165,7 @@ export function addActionsAtStart(
   const mergedActions = [...newActions, ...keptActions];
   if (current.parent !== null) {
     const list = branches.list.map((item) =>
-      item === current ? { ...item, actions: mergedActions, from: 0 } : item,
+      item === current ? { ...item, actions: mergedActions, forkedAt: 0 } : item,
     );
     const branchSet = { list, current: current.name };
     return recordEdit(branches, cursor, branchSet, {
@@ -169,7 +175,13 @@ export function addActionsAtStart(
     });
   }
   const { list, name, evicted } = allocateBranchName(branches);
-  const branch: Branch = { name, label: '', actions: mergedActions, parent: current.name, from: 0 };
+  const branch: Branch = {
+    name,
+    label: '',
+    actions: mergedActions,
+    parent: current.name,
+    forkedAt: 0,
+  };
   const branchSet = { list: [...list, branch], current: name };
   return recordEdit(branches, cursor, branchSet, { kind: 'act', actions: newActions, evicted });
 }
@@ -201,7 +213,11 @@ function removeBranch(list: readonly Branch[], removed: Branch): Branch[] {
     .filter((branch) => branch !== removed)
     .map((branch) =>
       branch.parent === removed.name
-        ? { ...branch, parent: removed.parent, from: Math.min(removed.from, branch.from) }
+        ? {
+            ...branch,
+            parent: removed.parent,
+            forkedAt: Math.min(removed.forkedAt, branch.forkedAt),
+          }
         : branch,
     );
 }
@@ -215,7 +231,7 @@ function recordEdit(
   const { list, current, past } = before;
   return {
     ...branchSet,
-    past: [...past, { forest: { list, current }, cursor, edit }].slice(-MAX_UNDO_ENTRIES),
+    past: [...past, { branchSet: { list, current }, cursor, edit }].slice(-MAX_UNDO_ENTRIES),
     future: [],
   };
 }
@@ -258,11 +274,11 @@ export function undoBranchEdit(branches: Branches, cursor: Cursor): UndoResult |
   const last = branches.past.at(-1);
   if (last === undefined) return null;
   const { list, current } = branches;
-  const redoEntry = { forest: { list, current }, cursor, edit: last.edit };
+  const redoEntry = { branchSet: { list, current }, cursor, edit: last.edit };
   return {
     cursor: last.cursor,
     branches: {
-      ...last.forest,
+      ...last.branchSet,
       past: branches.past.slice(0, -1),
       future: [...branches.future, redoEntry],
     },
@@ -273,11 +289,11 @@ export function redoBranchEdit(branches: Branches, cursor: Cursor): UndoResult |
   const next = branches.future.at(-1);
   if (next === undefined) return null;
   const { list, current } = branches;
-  const undoEntry = { forest: { list, current }, cursor, edit: next.edit };
+  const undoEntry = { branchSet: { list, current }, cursor, edit: next.edit };
   return {
     cursor: next.cursor,
     branches: {
-      ...next.forest,
+      ...next.branchSet,
       past: [...branches.past, undoEntry],
       future: branches.future.slice(0, -1),
     },

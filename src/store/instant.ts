@@ -30,7 +30,7 @@ export const EMPTY_INSTANT: Instant = {
 
 /** Unchanged objects keep their identity, so selectors by key do not rerender. */
 export function applyFrame(instant: Instant, frame: Frame, isPlayed = false): Instant {
-  const base = frame.complete ? ViewObjects.of() : instant.objects;
+  const base = frame.isFullState ? ViewObjects.of() : instant.objects;
   const objects =
     frame.changed.length === 0
       ? base

@@ -21,7 +21,9 @@ export const NO_PROGRESS: LessonProgress = [];
 /** The subset of the store that is used, which avoids a circular import. */
 interface ProgressStore {
   setState(
-    change: (state: { readonly done: LessonProgress }) => { readonly done: LessonProgress },
+    change: (state: { readonly lessonProgress: LessonProgress }) => {
+      readonly lessonProgress: LessonProgress;
+    },
   ): void;
 }
 
@@ -40,10 +42,13 @@ function updateVisit(
   lesson: string,
   change: (before: Omit<LessonVisit, 'lesson'>) => Omit<LessonVisit, 'lesson'>,
 ): void {
-  store.setState(({ done: progress }) => {
+  store.setState(({ lessonProgress: progress }) => {
     const before = findVisit(progress, lesson) ?? { step: 0, isFinished: false };
     return {
-      done: [...progress.filter((visit) => visit.lesson !== lesson), { lesson, ...change(before) }],
+      lessonProgress: [
+        ...progress.filter((visit) => visit.lesson !== lesson),
+        { lesson, ...change(before) },
+      ],
     };
   });
 }

@@ -19,7 +19,7 @@ export interface LoadedRun {
   /** Whether the run and its other branches are fully computed. */
   readonly isComplete: boolean;
   /** The parts of the document that the cluster rejected, if any. */
-  readonly refused?: RunView['refused'];
+  readonly refused?: RunView['refusedInputs'];
 }
 
 export const EMPTY_TIMELINE: TimelineView = {

@@ -63,8 +63,8 @@ export function buildActionScene(objects: ObjectLookup): ActionScene {
     leader: findLeader(members),
     network: findNetwork(objects),
     invariantStatus: quorum?.kind === 'lamp' ? quorum : null,
-    key: findLastWrittenKey(members),
-    nextName: getNextMemberName(members.map(({ name }) => name)),
+    lastWrittenKey: findLastWrittenKey(members),
+    nextMemberName: getNextMemberName(members.map(({ name }) => name)),
   };
 }
 

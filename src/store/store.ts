@@ -30,9 +30,9 @@ export interface State {
   readonly workload: string;
   readonly branches: Branches;
   /** The other branches' timelines, by name. */
-  readonly ghosts: Readonly<Record<string, TimelineView>>;
+  readonly branchTimelines: Readonly<Record<string, TimelineView>>;
   /** The branch being compared with the current one, or null. */
-  readonly beside: ComparedBranch | null;
+  readonly comparedBranch: ComparedBranch | null;
   readonly guesses: Guesses;
   /** The selection's causes and effects, or null. */
   readonly chain: CausalChainView | null;
@@ -43,21 +43,21 @@ export interface State {
    */
   readonly restartedAt: number | null;
   /** Lesson progress, including earlier visits. */
-  readonly done: LessonProgress;
+  readonly lessonProgress: LessonProgress;
   readonly view: View;
 }
 export type Store = StoreApi<State>;
 
 /** The state when no run is open. */
-export const EMPTY_RUN_STATE: Omit<State, 'place' | 'view' | 'done'> = {
+export const EMPTY_RUN_STATE: Omit<State, 'place' | 'view' | 'lessonProgress'> = {
   run: null,
   instant: EMPTY_INSTANT,
   playback: LOADING_PLAYBACK,
   selection: null,
   workload: '',
   branches: INITIAL_BRANCHES,
-  ghosts: {},
-  beside: null,
+  branchTimelines: {},
+  comparedBranch: null,
   guesses: {},
   chain: null,
   marks: NO_MARKS,
@@ -71,7 +71,7 @@ export function createOrreryStore(
   return createStore<State>()(() => ({
     ...EMPTY_RUN_STATE,
     place: { page: 'opening' },
-    done: progress,
+    lessonProgress: progress,
     view: { ...DEFAULT_VIEW, ...view },
   }));
 }

@@ -9,14 +9,19 @@ export interface Bookmark {
 export interface TimelineMarks {
   /** Sorted by time. */
   readonly bookmarks: readonly Bookmark[];
-  readonly breaks: readonly BreakSpec[];
+  readonly breakpoints: readonly BreakSpec[];
   /** Where this run hits the breakpoints, sorted by time. */
-  readonly hits: readonly BreakHit[];
+  readonly breakpointHits: readonly BreakHit[];
   /** The event search text. */
   readonly search: string;
 }
 
-export const NO_MARKS: TimelineMarks = { bookmarks: [], breaks: [], hits: [], search: '' };
+export const NO_MARKS: TimelineMarks = {
+  bookmarks: [],
+  breakpoints: [],
+  breakpointHits: [],
+  search: '',
+};
 
 /** Adds a bookmark, or removes the one at that time. */
 export function toggleBookmark(marks: TimelineMarks, at: number, label: string): TimelineMarks {
@@ -44,10 +49,10 @@ export function isSameBreak(a: BreakSpec, b: BreakSpec): boolean {
 }
 
 /** Returns the time of the first hit after `at`, or null. */
-export function getNextBreakTime({ hits }: TimelineMarks, at: number): number | null {
-  return hits.find((hit) => hit.at > at)?.at ?? null;
+export function getNextBreakTime({ breakpointHits }: TimelineMarks, at: number): number | null {
+  return breakpointHits.find((hit) => hit.at > at)?.at ?? null;
 }
 
-export function findBreakHitAt({ hits }: TimelineMarks, at: number): BreakHit | null {
-  return hits.find((hit) => hit.at === at) ?? null;
+export function findBreakHitAt({ breakpointHits }: TimelineMarks, at: number): BreakHit | null {
+  return breakpointHits.find((hit) => hit.at === at) ?? null;
 }

@@ -63,7 +63,7 @@ function layoutSheets(
   const scale = Math.max(0.25, getFontSize(paper) / paper.type);
   const from = getVisibleMarks(sheets, {
     instant,
-    show: transition?.shown ?? show,
+    show: transition?.fromLayers ?? show,
     lang,
     isNarrow,
     canvas: paper,
@@ -184,6 +184,7 @@ export function SheetPanel(props: PanelProps & { readonly sheets: SheetSpec }) {
 export function getLessonLayers({ run, place, instant, branches }: State, name: string) {
   if (run === null || place.page !== 'stage' || branches.current !== 'A') return undefined;
   const { lesson, figure } = run.input.scenario;
-  if (figure !== name || (place.cameFrom ?? lesson.length) === lesson.length) return undefined;
+  if (figure !== name || (place.fromLessonStep ?? lesson.length) === lesson.length)
+    return undefined;
   return lesson[findLessonStepAt(run.lesson.steps, instant.at)]?.scene?.show;
 }

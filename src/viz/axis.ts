@@ -51,10 +51,10 @@ export function formatTick(at: number, step: number, hasUnit: boolean): string {
 
 /** `4.106 s` */
 export function formatTime(micros: number): string {
-  return `${formatSeconds(micros)}${NO_BREAK_SPACE}s`;
+  return `${formatSecondsNumber(micros)}${NO_BREAK_SPACE}s`;
 }
 
 /** `4.106`. Truncates rather than rounds, so the time shown has always been reached. */
-export function formatSeconds(micros: number): string {
+export function formatSecondsNumber(micros: number): string {
   return (Math.floor(micros / 1000) / 1000).toFixed(3);
 }

@@ -32,8 +32,8 @@ export async function runScript(script: string, args: readonly string[], stdin =
     err: (text) => {
       stderr += text;
     },
-    input: () => stdin.toString(),
-    bytes: () => stdin,
+    readStdin: () => stdin.toString(),
+    readStdinBytes: () => stdin,
   });
   return { exit, stdout, stderr };
 }

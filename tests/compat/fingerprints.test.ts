@@ -2,8 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { loadInput } from '../../src/cli/input';
 import { checkProof, computeFingerprint } from '../../src/player/fingerprint';
 import { createHistory } from '../../src/player/history';
-import { CAN_REPRODUCE_STATE_HASH } from '../../src/player/legacyFingerprint';
+import {
+  CAN_REPRODUCE_STATE_HASH,
+  computeStateFingerprint,
+} from '../../src/player/legacyFingerprint';
 import type { ProofClaim } from '../../src/player/types';
+import { OLD_STATE_FIELD_NAMES } from '../../src/protocols/aliases';
 import { parseLink } from '../../src/protocols/link/link';
 import { readRecorded } from './recorded';
 
@@ -77,4 +81,14 @@ describe('a link that does not fit its replay', () => {
     expect((await check('00000000')).ok).toBe(true);
     expect((await check('t00000000')).ok).toBe(false);
   });
+});
+
+test("a key of a user's object is hashed as it is, even if a state field has that new name", async () => {
+  const hash = (state: object) => computeStateFingerprint(state as never);
+  for (const [name, oldName] of OLD_STATE_FIELD_NAMES) {
+    expect(await hash({ [name]: 1 })).toBe(await hash({ [oldName]: 1 }));
+    expect(await hash({ metadata: {}, spec: { [name]: 1 } })).not.toBe(
+      await hash({ metadata: {}, spec: { [oldName]: 1 } }),
+    );
+  }
 });

@@ -22,7 +22,7 @@ export async function followLink(hash: string): Promise<readonly [string, string
     addEventListener: ignore,
     removeEventListener: ignore,
   };
-  const address = createAddressBar({ bar, store, session, library });
+  const address = createAddressBar({ browserWindow: bar, store, session, library });
   await address.retryOpen();
   const shared = await address.toUrl(await address.getMomentLink());
   const { place } = store.getState();

@@ -314,6 +314,7 @@ for (const [minPixels, options] of [
       expect(await findSmallControls(page, minPixels, '.lesson-page')).toEqual([]);
       for (const hash of EXPLORED) {
         await open(page, `${hash}&lang=en`);
+        await expect(page.locator('.explore-page [data-panel]').first()).toBeVisible();
         expect(await findSmallControls(page, minPixels, '.explore-page')).toEqual([]);
       }
     });

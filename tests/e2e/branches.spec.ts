@@ -4,6 +4,7 @@ import {
   expect,
   expectAccessible,
   getFingerprint,
+  getTraceFingerprint,
   open,
   SMOKE,
   test,
@@ -104,7 +105,7 @@ test.describe('a branch', () => {
     await settled(page);
     const originalFingerprint = await getFingerprint(page);
     await expect.poll(() => page.url()).toMatch(/[?&]a=/);
-    await expect(page).toHaveURL(new RegExp(`[?&]h=${originalFingerprint}`));
+    await expect(page).toHaveURL(new RegExp(`[?&]h=${await getTraceFingerprint(page)}`));
     await page.reload();
     await waitUntilReady(page);
     await settled(page);

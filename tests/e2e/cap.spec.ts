@@ -30,7 +30,7 @@ async function tallyTrace(...lanes: readonly string[]): Promise<Record<string, n
   history.complete();
   return lanes.map((lane) => {
     const counts: Record<string, number> = {};
-    for (const event of history.all()) {
+    for (const event of history.iterateEvents()) {
       if (event.at > CURSOR_SECONDS * 1_000_000) break;
       countResponse(event, lane, counts);
     }

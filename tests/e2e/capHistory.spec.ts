@@ -42,7 +42,11 @@ test('a history can be saved as a file, and the page and the CLI give it the sam
     output += words;
   };
   expect(
-    runCheckCommand([file, '--json'], { out: appendOutput, err: appendOutput, input: () => '' }),
+    runCheckCommand([file, '--json'], {
+      out: appendOutput,
+      err: appendOutput,
+      readStdin: () => '',
+    }),
   ).toBe(1);
   const [result] = JSON.parse(output).histories;
 

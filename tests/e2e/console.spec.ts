@@ -3,6 +3,7 @@ import {
   expect,
   expectAccessible,
   getFingerprint,
+  getTraceFingerprint,
   loadNodeModel,
   open,
   SMOKE,
@@ -29,7 +30,7 @@ async function requestStatus(path: string): Promise<{ reason: string; message: s
   if (!('scenario' in read)) throw new Error(JSON.stringify(read));
   const history = await createHistory({ scenario: read.scenario, seed: 1, actions: [] });
   history.complete();
-  const answer = [...history.all()].findLast(
+  const answer = [...history.iterateEvents()].findLast(
     ({ to, kind }) => to === 'kubectl/kubectl' && kind === 'message',
   );
   if (answer === undefined) throw new Error('the API server has not answered');
@@ -55,7 +56,7 @@ test('commands stay on one branch, extend the run, and replay from the link', as
 
   await expect(page).toHaveURL(/t=65\.\d+s/);
   const before = [await getFingerprint(page), await outputs(page).allTextContents()] as const;
-  await expect(page).toHaveURL(new RegExp(`h=${before[0]}`));
+  await expect(page).toHaveURL(new RegExp(`h=${await getTraceFingerprint(page)}`));
   await page.reload();
   await waitUntilReady(page);
   await expect(outputs(page)).toHaveText(before[1]);

@@ -45,7 +45,7 @@ async function replayStoreStates(): Promise<readonly Readonly<Record<string, str
       'command' in entry ? [[Number.parseFloat(entry.at), entry.command]] : [],
     ),
   );
-  for (const event of history.all()) {
+  for (const event of history.iterateEvents()) {
     const answer = event.notes.find(({ reason }) => reason === 'answer');
     if (answer === undefined || answer.data.outcome !== 'ok') continue;
     const command = lines.get(Number(answer.data.sentAt) / 1_000_000) ?? '';

@@ -2,6 +2,7 @@ import {
   expect,
   expectAccessible,
   getFingerprint,
+  getTraceFingerprint,
   open,
   SIZES,
   SMOKE,
@@ -109,7 +110,7 @@ test('a link reproduces the same instant elsewhere', async ({ cold: page, contex
   await expect.poll(() => page.url()).toMatch(/[?&](k|t)=/);
   const before = await getFingerprint(page);
   // The URL may still describe the first step.
-  await expect(page).toHaveURL(new RegExp(`[?&]h=${before}`));
+  await expect(page).toHaveURL(new RegExp(`[?&]h=${await getTraceFingerprint(page)}`));
   await page.reload();
   await waitUntilReady(page);
   expect(await getFingerprint(page)).toBe(before);

@@ -92,7 +92,7 @@ export const tenEvents: TimelineView = {
 
 export const lessonAnswer: Queries['lesson']['response'] = {
   steps: [2, 5, 8].map((at) => ({ at: at * second, step: at, facts: {}, reveal: null })),
-  poster: { at: 5 * second, step: 5 },
+  openingCursor: { at: 5 * second, step: 5 },
 };
 
 export function createCompleteRun(branch: string): RunView {
@@ -116,7 +116,7 @@ export class FixturePlayer implements Player {
 
   async open(_input: RunInput, { at, branch }: OpenOptions): Promise<OpenResult> {
     this.at = this.resolve(at);
-    return { frame: this.frame(true), run: createCompleteRun(branch), isEarly: false };
+    return { frame: this.frame(true), run: createCompleteRun(branch), isTargetPending: false };
   }
 
   async seek(to: CursorMove): Promise<Frame> {
@@ -228,12 +228,12 @@ export class FixturePlayer implements Player {
   private resolve(to: CursorMove): number {
     if (typeof to === 'object') {
       // In this run a simulated second takes one second on screen.
-      if ('watch' in to) return Math.min(to.until, this.at + to.watch * 1_000);
+      if ('screenMillis' in to) return Math.min(to.until, this.at + to.screenMillis * 1_000);
       if ('at' in to) return to.at;
       return 'step' in to ? to.step * second : (lessonAnswer.steps[to.lessonStep]?.at ?? 0);
     }
     const moves = { here: 0, next: 1, nextRaw: 1, previous: -1, previousRaw: -1 } as const;
-    if (to === 'poster') return lessonAnswer.poster?.at ?? 0;
+    if (to === 'poster') return lessonAnswer.openingCursor?.at ?? 0;
     if (to === 'start') return 0;
     if (to === 'end') return 10 * second;
     return this.at + moves[to] * second;
@@ -250,7 +250,7 @@ export class FixturePlayer implements Player {
       step,
       end: { at: 10 * second, step: 10 },
       changed: complete ? keyed : [],
-      complete,
+      isFullState: complete,
       event: tenEvents.events[step - 1] ?? null,
       failure: null,
     };

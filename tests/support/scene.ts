@@ -32,10 +32,10 @@ export function createScene({
 }: TestScene): LessonScene {
   return {
     points: points.map((at, step) => ({ at: at * 1_000, step, changed: [] })),
-    flights: flights.map((flight, i) => createSceneMessage(flight, i, points)),
-    clauses: clauses.map((point) => point ?? 0),
-    moments: clauses.map((point) => (point === null ? null : (points[point] ?? 0) * 1_000)),
-    wait: wait === null ? null : wait * 1_000,
+    messages: flights.map((flight, i) => createSceneMessage(flight, i, points)),
+    clausePoints: clauses.map((point) => point ?? 0),
+    clauseTimes: clauses.map((point) => (point === null ? null : (points[point] ?? 0) * 1_000)),
+    longestIdleMicros: wait === null ? null : wait * 1_000,
     minDuration: null,
   };
 }

@@ -51,7 +51,7 @@ export async function openApp(hash: string, ...extraIds: readonly string[]): Pro
 /** Like `openApp`, but returns while the run is still being computed. */
 export async function startApp(hash: string, ...extraIds: readonly string[]): Promise<TestApp> {
   const library = createTestLibrary('minority-leader', 'first-election', ...extraIds);
-  const { place, opening, view } = await resolveLink(await parseLink(hash), hash, library);
+  const { place, openOptions, view } = await resolveLink(await parseLink(hash), hash, library);
   const store = createOrreryStore(view);
   const session = createSession({
     store,
@@ -66,6 +66,11 @@ export async function startApp(hash: string, ...extraIds: readonly string[]): Pr
     removeEventListener: () => undefined,
   };
   store.setState({ place });
-  if (opening !== null) await session.open(opening);
-  return { store, session, library, address: createAddressBar({ bar, store, session, library }) };
+  if (openOptions !== null) await session.open(openOptions);
+  return {
+    store,
+    session,
+    library,
+    address: createAddressBar({ browserWindow: bar, store, session, library }),
+  };
 }

@@ -85,7 +85,7 @@ async function openBranches(harness: BrowserHarness) {
       label: '',
       actions: branchActions,
       parent: 'A',
-      from: branchActions[0].at,
+      forkedAt: branchActions[0].at,
     })),
   );
   const hash = await formatLink({

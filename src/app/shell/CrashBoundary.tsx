@@ -19,7 +19,7 @@ interface Props {
 /** Catches any render error and shows a page that can restore the user's position. */
 export class CrashBoundary extends Component<Props, { readonly error: Error | null }> {
   override state = { error: null };
-  private hasBroken = false;
+  private hasCrashed = false;
 
   static getDerivedStateFromError(error: unknown): { error: Error } {
     return { error: error instanceof Error ? error : new Error(String(error)) };
@@ -32,9 +32,9 @@ export class CrashBoundary extends Component<Props, { readonly error: Error | nu
       <CrashPage
         error={error}
         orrery={this.props.orrery}
-        hasBrokenBefore={this.hasBroken}
+        hasBrokenBefore={this.hasCrashed}
         onRestored={() => {
-          this.hasBroken = true;
+          this.hasCrashed = true;
           this.setState({ error: null });
         }}
       />

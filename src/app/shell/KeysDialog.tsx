@@ -42,7 +42,7 @@ export default function KeysDialog() {
                 <h3 className="label">{labels.groups[group]}</h3>
                 <dl className="keys">
                   {rows.map((row) => (
-                    <ShortcutRow key={row.text} row={row} />
+                    <ShortcutRow key={row.descriptionId} row={row} />
                   ))}
                 </dl>
               </section>
@@ -65,12 +65,12 @@ export default function KeysDialog() {
   );
 }
 
-function ShortcutRow({ row }: { row: Pick<KeyRow, 'text' | 'caps'> }) {
+function ShortcutRow({ row }: { row: Pick<KeyRow, 'descriptionId' | 'shortcutKeys'> }) {
   const { lang, letterKeys } = useOrreryState(({ view }) => view);
   return (
     <div>
       <dt>
-        {row.caps.map((cap) =>
+        {row.shortcutKeys.map((cap) =>
           letterKeys || !isCharacterKey(cap) ? (
             <kbd key={cap}>{cap}</kbd>
           ) : (
@@ -81,7 +81,7 @@ function ShortcutRow({ row }: { row: Pick<KeyRow, 'text' | 'caps'> }) {
           ),
         )}
       </dt>
-      <dd>{keysTexts[lang].keys[row.text]}</dd>
+      <dd>{keysTexts[lang].keys[row.descriptionId]}</dd>
     </div>
   );
 }
@@ -104,8 +104,8 @@ function SingleKeySwitch() {
         onChange={(event) => changeView(store, { letterKeys: event.currentTarget.checked })}
       />
       <span>
-        <b>{labels.single}</b>
-        <span className="hint-text">{labels.singleHint}</span>
+        <b>{labels.singleKeyShortcuts}</b>
+        <span className="hint-text">{labels.singleKeyHint}</span>
       </span>
     </label>
   );
@@ -115,9 +115,9 @@ interface KeysTexts {
   /** The description of each shortcut. */
   readonly keys: Readonly<Record<KeyDescriptionId | 'title' | 'close' | 'hint', string>>;
   readonly groups: Readonly<Record<KeyGroup | 'lesson', string>>;
-  readonly single: string;
+  readonly singleKeyShortcuts: string;
   /** Explains the switch and which keys always work. */
-  readonly singleHint: string;
+  readonly singleKeyHint: string;
   readonly off: string;
 }
 
@@ -173,8 +173,8 @@ const en: KeysTexts = {
     view: 'View',
     page: 'Page',
   },
-  single: 'Single-key shortcuts',
-  singleHint:
+  singleKeyShortcuts: 'Single-key shortcuts',
+  singleKeyHint:
     'Off: only Space, arrows, Page keys, Home, End, Esc and Ctrl combinations do something.',
   off: 'off',
 };
@@ -231,8 +231,8 @@ const ko: KeysTexts = {
     view: '보기',
     page: '페이지',
   },
-  single: '한 글자 단축키',
-  singleHint: '끄면 스페이스, 화살표, Page 키, Home, End, Esc와 Ctrl 조합만 동작해요.',
+  singleKeyShortcuts: '한 글자 단축키',
+  singleKeyHint: '끄면 스페이스, 화살표, Page 키, Home, End, Esc와 Ctrl 조합만 동작해요.',
   off: '꺼짐',
 };
 

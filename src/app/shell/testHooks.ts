@@ -1,7 +1,7 @@
 import { nextTask } from '../../player/nextTask';
 import type { Queries, SeekTarget } from '../../player/types';
 import { RENAMED_MACHINE_FIELDS } from '../../protocols/aliases';
-import { restoreFieldNames } from '../../protocols/restoreFieldNames';
+import { restoreDistinctiveNames, restoreFieldNames } from '../../protocols/restoreFieldNames';
 import type { CausalChainView } from '../../sim/contract';
 import { formatSelection } from '../../store/selection';
 import type { AddressBar } from '../../store/services/addressBar';
@@ -75,8 +75,17 @@ export function createTestHooks({ store, session, address, startOver }: TestHook
       startOver();
     },
     snapshot() {
-      const { place, run, instant, playback, selection, view, branches, beside, ghosts } =
-        store.getState();
+      const {
+        place,
+        run,
+        instant,
+        playback,
+        selection,
+        view,
+        branches,
+        comparedBranch,
+        branchTimelines,
+      } = store.getState();
       const { objects, ...rest } = instant;
       return {
         page: place.page,
@@ -90,9 +99,9 @@ export function createTestHooks({ store, session, address, startOver }: TestHook
           label,
           actions: actions.length,
         })),
-        ghosts: Object.keys(ghosts),
-        beside: beside?.name ?? null,
-        besideAt: beside?.at ?? null,
+        ghosts: Object.keys(branchTimelines),
+        beside: comparedBranch?.name ?? null,
+        besideAt: comparedBranch?.at ?? null,
         view,
         ...rest,
         objects: objects.toJSON(),
@@ -124,9 +133,10 @@ export function createTestHooks({ store, session, address, startOver }: TestHook
     },
     async machine(entity) {
       const machine = await session.query('snapshot', { entity });
-      return restoreFieldNames({ [entity]: machine }, RENAMED_MACHINE_FIELDS)[
-        entity
-      ] as typeof machine;
+      return restoreFieldNames(
+        { [entity]: restoreDistinctiveNames(machine) },
+        RENAMED_MACHINE_FIELDS,
+      )[entity] as typeof machine;
     },
     chain() {
       const { chain } = store.getState();

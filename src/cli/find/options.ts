@@ -21,7 +21,7 @@ export const FIND_USAGE = `usage: npm run find -- CONDITION [--scenario FILE] [-
 Searches for a run in which CONDITION holds, shrinks it, and prints its link.
 
 Find me a run where …
-${PRESET_GOALS.map(({ name, phrase, lasts }) => `  ${name.padEnd(19)}${phrase.en}${lasts ? ` (for ${lasts})` : ''}`).join('\n')}
+${PRESET_GOALS.map(({ name, phrase, holdDuration }) => `  ${name.padEnd(19)}${phrase.en}${holdDuration ? ` (for ${holdDuration})` : ''}`).join('\n')}
 
 CONDITION is PART [and PART …] [for DURATION], and a PART is one of
   a name from above                       'no-write for 8s'

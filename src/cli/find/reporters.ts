@@ -110,11 +110,11 @@ export function createTextReporter(
     ];
     return lines.map((textLine) => `  ${textLine}\n`).join('');
   }
-  const { parts, presets, lasts } = search.goal;
+  const { parts, presets, holdMicros } = search.goal;
   const goalText =
     parts
       .map(({ text }) => presets.find(({ name }) => name === text)?.phrase.en ?? text)
-      .join(' and ') + (lasts > 0 ? `, for ${lasts / 1_000_000} s` : '');
+      .join(' and ') + (holdMicros > 0 ? `, for ${holdMicros / 1_000_000} s` : '');
   const shardSuffix = shards > 1 ? ` of shard ${shard}/${shards}` : '';
   /** Different batches often shrink to the same run. */
   const firstBatchByFingerprint = new Map<string, number>();

@@ -19,7 +19,7 @@ interface ServerDeps {
   /** The bearer token that grants cluster admin access and access to the run's stream. */
   readonly token: string;
   /** The folder of the built page, or null. */
-  readonly site: string | null;
+  readonly siteDir: string | null;
   /** Streams the run to pages; null if there is no page. */
   readonly broadcaster: RunBroadcaster | null;
   /** Called after each response and each batch of watch events is sent. */
@@ -101,12 +101,12 @@ function createRequestListener({
   live,
   pacer,
   token,
-  site,
+  siteDir,
   broadcaster,
   onSent,
   isVerbatim,
 }: ServerDeps) {
-  const page = site === null ? null : sirv(site, { dev: true });
+  const page = siteDir === null ? null : sirv(siteDir, { dev: true });
 
   async function handleRequest(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const path = request.url ?? '/';

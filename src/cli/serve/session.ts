@@ -21,7 +21,7 @@ export interface ServeSession {
   readonly certificate: string;
   /** The bearer token that every API request needs. */
   readonly token: string;
-  readonly site: string | null;
+  readonly siteDir: string | null;
   close(): Promise<void>;
 }
 
@@ -31,14 +31,14 @@ interface ServeSessionOptions {
   readonly seed: number;
   readonly actions: readonly UserAction[];
   /** The folder of the built page, or null. */
-  readonly site: string | null;
+  readonly siteDir: string | null;
   /** 0 picks any free port. */
   readonly port: number;
   /** Fail rather than use another port. */
-  readonly isStrict: boolean;
+  readonly isPortStrict: boolean;
   readonly createPacer: (live: LiveRun) => Pacer;
   /** How long the cluster runs before the first request, in microseconds. */
-  readonly headStart?: number;
+  readonly warmUpMicros?: number;
   readonly onSent?: () => void;
   /** Omits Orrery's own warnings, for comparison with a real cluster's output. */
   readonly isVerbatim?: boolean;
@@ -57,8 +57,8 @@ const MAX_DURATION = '8784h';
 export async function openSession(
   options: ServeSessionOptions,
 ): Promise<ServeSession | { readonly taken: number; readonly free: number }> {
-  const { headStart = HEAD_START_MICROS, site, seed, actions } = options;
-  const document = withCurrentStartTime(options.document, headStart);
+  const { warmUpMicros = HEAD_START_MICROS, siteDir, seed, actions } = options;
+  const document = withCurrentStartTime(options.document, warmUpMicros);
   const parsed = readDocument(document);
   if (!('scenario' in parsed))
     throw new Error(parsed.findings.map(({ message }) => message).join('; '));
@@ -69,16 +69,16 @@ export async function openSession(
     { scenario, seed, actions },
     await loadComponents(scenario.cluster, [scenario, actions]),
   );
-  while (!live.advance(headStart));
+  while (!live.advance(warmUpMicros));
   const pacer = options.createPacer(live);
-  const broadcaster = site === null ? null : createRunBroadcaster(live, document);
+  const broadcaster = siteDir === null ? null : createRunBroadcaster(live, document);
   const token = randomBytes(24).toString('base64url');
   const { onSent, isVerbatim = false } = options;
   const apiPort = await createApiPort({
     live,
     pacer,
     token,
-    site,
+    siteDir,
     broadcaster,
     isVerbatim,
     ...(onSent !== undefined && { onSent }),
@@ -90,13 +90,13 @@ export async function openSession(
   };
   let port = await apiPort.listen(options.port);
   for (let next = options.port + 1; port === null; next += 1) port = await apiPort.listen(next);
-  if (options.isStrict && port !== options.port) {
+  if (options.isPortStrict && port !== options.port) {
     await close();
     return { taken: options.port, free: port };
   }
   const address = `127.0.0.1:${port}`;
   const { certificate } = apiPort;
-  return { live, document, port, address, certificate, token, site, close };
+  return { live, document, port, address, certificate, token, siteDir, close };
 }
 
 /**

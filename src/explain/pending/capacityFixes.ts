@@ -24,7 +24,7 @@ export function getContainersWithPaths({ spec }: Pod) {
 export function suggestFreeingPort(ctx: RefusalContext): SuggestedFix | null {
   const { pod, refusal } = ctx;
   const port = Number(refusal.operands[0]?.port);
-  const portValues = { port, holder: `${refusal.operands[0]?.pod} (${ctx.info.name})` };
+  const portValues = { port, holder: `${refusal.operands[0]?.pod} (${ctx.nodeInfo.name})` };
   const edits = getContainersWithPaths(pod).flatMap(({ container: { ports = [] }, path }) =>
     ports.flatMap(({ hostPort }, i) =>
       hostPort === port ? createEdit(pod, [...path, 'ports', i, 'hostPort']) : [],
@@ -161,12 +161,12 @@ export function getDaemonPodNode({ metadata, spec }: Pod): string {
  * Removes all movable pods, then puts back the important and small ones while the pod still fits.
  */
 export function suggestMovingPods(
-  { info, refusal, recheck }: RefusalContext,
+  { nodeInfo, refusal, recheck }: RefusalContext,
   portValues: ExplanationValues = {},
 ): SuggestedFix | null {
   const resource = String(refusal.operands.at(-1)?.resource);
   const getRequest = (pod: Pod) => getPodRequests(pod).requests[resource] ?? 0;
-  const movable = info.pods
+  const movable = nodeInfo.pods
     .filter(isMovable)
     .sort(
       (a, b) =>
@@ -175,7 +175,7 @@ export function suggestMovingPods(
         getRequest(b) - getRequest(a),
     );
   const isEnough = (removed: readonly Pod[]) =>
-    recheck([], removed.reduce(withoutPod, info)) === null;
+    recheck([], removed.reduce(withoutPod, nodeInfo)) === null;
   const singlePod = movable.find((pod) => isEnough([pod]));
   if (singlePod !== undefined) return createMoveFix([singlePod], portValues);
   if (!isEnough(movable)) return null;

@@ -59,15 +59,15 @@ export function formatDiagnosisHeadline(
   if (state === 'fits') {
     if (wanted !== null && replicas?.next && replicas.count < wanted)
       return [texts.fits(v), texts.onlySomeReplicas(replicas.count, wanted)];
-    if (diagnosis.isUnseen) return [texts.fits(v), texts.notYet];
-    if (diagnosis.gaps.includes('configuration')) return [texts.fits(v), texts.byDefault];
-    if (!diagnosis.isCertain) return [texts.fits(v), texts.unchecked];
+    if (diagnosis.isUnseen) return [texts.fits(v), texts.notSeenByScheduler];
+    if (diagnosis.gaps.includes('configuration')) return [texts.fits(v), texts.defaultProfileUsed];
+    if (!diagnosis.isCertain) return [texts.fits(v), texts.notFullyChecked];
     return [
       texts.fits(v),
       diagnosis.recorded
         ? texts.reasonGone
         : node === ''
-          ? texts.tied(review.tied.length)
+          ? texts.tiedNodes(review.tied.length)
           : texts.wouldGoTo(v),
     ];
   }
@@ -80,7 +80,7 @@ export function formatDiagnosisHeadline(
   }
   if (state !== 'unschedulable') return texts.states[state](v);
   const noFitText = diagnosis.ownNode
-    ? texts.daemon(v.pod, diagnosis.ownNode)
+    ? texts.daemonSetPod(v.pod, diagnosis.ownNode)
     : texts.fitsNowhere(v);
   if (diagnosis.cause)
     return [noFitText, texts.causes[diagnosis.cause.type](diagnosis.cause.values)[0]];
@@ -90,12 +90,12 @@ export function formatDiagnosisHeadline(
       noFitText,
       `${formatUnknownRefusal(review.refused) ?? explainReason(recognizeReason(review.refused.reasons.join(', ')), lang).title}.`,
     ];
-  if (best === undefined) return [noFitText, diagnosis.isWithheld ? texts.unchecked : ''];
+  if (best === undefined) return [noFitText, diagnosis.isWithheld ? texts.notFullyChecked : ''];
   const getReasonTitle = (reason = '') => explainReason(recognizeReason(reason), lang).title;
   if (best.stuck !== null)
     return [
       noFitText,
-      `${formatUnknownRefusal(best.stuck) ?? getReasonTitle(best.stuck.reasons[0])}. ${texts.hopeless}`,
+      `${formatUnknownRefusal(best.stuck) ?? getReasonTitle(best.stuck.reasons[0])}. ${texts.noPodChangeHelps}`,
     ];
   const [first, second] = best.changes;
   const refusals = review.nodes.find(({ name }) => name === best.node)?.refusals ?? [];
@@ -134,7 +134,10 @@ export function getFirstStep({ cause, isUnseen, state }: Diagnosis, lang: Lang) 
     ];
     return {
       title: texts.checkScheduler,
-      about: state === 'fits' ? `${texts.mayBeNew} ${texts.lease}` : texts.lease,
+      about:
+        state === 'fits'
+          ? `${texts.mayBeNew} ${texts.schedulerLeaseHint}`
+          : texts.schedulerLeaseHint,
       lines,
     };
   }
@@ -154,7 +157,7 @@ export function shouldCountReplicas({ review, state, isWithheld, ownNode }: Diag
 /** Returns why some rejecting nodes get no remedy, or '' if all get one. */
 export function explainMissingRemedies({ isWithheld, ownNode }: Diagnosis, lang: Lang): string {
   return isWithheld
-    ? pendingTexts[lang].withheld
+    ? pendingTexts[lang].noFixOffered
     : ownNode && pendingTexts[lang].onlyDaemonNode(ownNode);
 }
 
@@ -198,8 +201,8 @@ export function describeRemedy({ changes, stuck }: Remedy, lang: Lang): string {
   return stuck === null
     ? changes.map((change) => describeFix(change, lang)[0]).join(', ')
     : stuck.plugin === 'NodeResourcesFit'
-      ? pendingTexts[lang].immovable
-      : pendingTexts[lang].stuck(stuck.plugin);
+      ? pendingTexts[lang].noPodToMove
+      : pendingTexts[lang].noFixForPlugin(stuck.plugin);
 }
 
 export function describeReplicaFit({ count, next, mended }: ReplicaFit, lang: Lang): string {
@@ -231,9 +234,9 @@ export function getDiagnosisNotes(
         running: formatResourceAmount(resource, init.running),
       });
     }),
-    ...(state === 'starting' ? [texts.kubelet] : []),
+    ...(state === 'starting' ? [texts.waitingForKubelet] : []),
     ...(isUnseen && state !== 'fits' && state !== 'unseen'
-      ? [`${texts.mayBeNew} ${texts.lease}`]
+      ? [`${texts.mayBeNew} ${texts.schedulerLeaseHint}`]
       : []),
     ...(refused && !cause
       ? [explainReason(recognizeReason(refused.reasons.join(', ')), lang).advice]
@@ -262,18 +265,18 @@ export function formatMessageHeadline(
     .sort((a, b) => (b.count ?? 0) - (a.count ?? 0));
   const [main = { id: 'cut', name: '' } as const] = [...furthest, ...fragments, ...tail];
   const { title } = explainReason(main, lang);
-  if (KNOWN_REASONS[main.id].hurdle === 'pod') return [texts.unasked, `${title}.`];
+  if (KNOWN_REASONS[main.id].hurdle === 'pod') return [texts.noNodeEvaluated, `${title}.`];
   if (nodes === null) return [texts.partialMessage, `${title}.`];
   const before = funnel.at(-2);
-  if (isCut && tail.length === 0) return [texts.nodesRefuse(nodes), texts.cutShort];
+  if (isCut && tail.length === 0) return [texts.nodesRefuse(nodes), texts.messageTruncated];
   if (before === undefined) return [texts.nodesRefuse(nodes), `${title}.`];
   const resourcesIndex = funnel.findIndex(({ hurdle }) => hurdle === 'room');
   const [beforeResources, afterResources] = [funnel[resourcesIndex - 1], funnel[resourcesIndex]];
   return [
     texts.nodesRefuse(nodes),
     beforeResources && afterResources && order !== 'early'
-      ? texts.rightKind(formatCountRange(beforeResources), formatCountRange(afterResources))
-      : texts.furthest(formatCountRange(before), title),
+      ? texts.matchingNodes(formatCountRange(beforeResources), formatCountRange(afterResources))
+      : texts.closestNodes(formatCountRange(before), title),
   ];
 }
 
@@ -332,10 +335,10 @@ export function getMessageNotes(message: ParsedFailedMessage, lang: Lang): strin
   const texts = pendingTexts[lang];
   const { nodes, counted, silent, isCut, earlier, order, fragments } = message;
   return [
-    nodes !== null && counted > nodes && texts.overlap(counted, nodes),
-    fragments.some(({ id }) => KNOWN_REASONS[id].hurdle !== 'pod') && texts.firstOnly,
-    silent > 0 && (isCut ? texts.cut(silent) : texts.silent(silent)),
+    nodes !== null && counted > nodes && texts.overlappingReasons(counted, nodes),
+    fragments.some(({ id }) => KNOWN_REASONS[id].hurdle !== 'pod') && texts.firstFilterOnly,
+    silent > 0 && (isCut ? texts.truncatedReasons(silent) : texts.nodesWithoutReason(silent)),
     order !== 'present' && texts[order],
-    earlier > 0 && texts.earlier(earlier + 1),
+    earlier > 0 && texts.earlierMessages(earlier + 1),
   ].flatMap((note) => note || []);
 }

@@ -227,7 +227,7 @@ export function diagnoseWithoutRemedies(dump: Dump, pod: Pod, search: Scheduling
     remedies: [],
     gaps,
     isCertain: gaps.every((gap) => HARMLESS_GAPS.includes(gap)),
-    wanted: dump.templates.find((item) => item.pod === pod)?.wanted ?? null,
+    wanted: dump.templates.find((item) => item.pod === pod)?.replicasToCreate ?? null,
   };
 }
 
@@ -386,7 +386,9 @@ const MAX_QUICK_DIAGNOSES = 40;
 
 /** Lists pending pods first, and among them those without a node. */
 export function listPods(dump: Dump): readonly PodListEntry[] {
-  const idle = new Set(dump.templates.filter(({ wanted }) => !wanted).map(({ pod }) => pod));
+  const idle = new Set(
+    dump.templates.filter(({ replicasToCreate }) => !replicasToCreate).map(({ pod }) => pod),
+  );
   let diagnosedCount = 0;
   const entries = getDumpPods(dump).map((pod): PodListEntry => {
     const state = getStateWithoutSearch(dump, pod);

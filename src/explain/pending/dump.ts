@@ -40,7 +40,7 @@ export interface Dump {
   /** Profiles of every KubeSchedulerConfiguration. */
   readonly profiles: readonly ProfileConfig[];
   /** How many of the problems come from configurations, which were dropped because of them. */
-  readonly configurationFaults: number;
+  readonly configurationProblemCount: number;
   /**
    * Release of the newest kubelet, since none may be newer than the control plane. Null if no node
    * reports one.
@@ -53,7 +53,7 @@ export interface WorkloadTemplate {
   /**
    * Replicas that are still to be created, or null if the workload already exists in the cluster.
    */
-  readonly wanted: number | null;
+  readonly replicasToCreate: number | null;
   readonly hasOwnClaims: boolean;
 }
 export interface DumpProblem {
@@ -87,7 +87,7 @@ interface DumpAccumulator {
   readonly templates: Map<string, WorkloadTemplate>;
   readonly kinds: Set<string>;
   readonly profiles: ProfileConfig[];
-  configurationFaults: number;
+  configurationProblemCount: number;
 }
 
 export function* readDump(files: readonly DumpFile[]): ProgressTask<Dump> {
@@ -96,7 +96,7 @@ export function* readDump(files: readonly DumpFile[]): ProgressTask<Dump> {
     templates: new Map(),
     kinds: new Set(),
     profiles: [],
-    configurationFaults: 0,
+    configurationProblemCount: 0,
   };
   const problems: DumpProblem[] = [];
   const size = files.reduce((sum, { text }) => sum + text.length, 0);
@@ -133,8 +133,8 @@ export function filterByKind<O extends KubeObject>(
   return objects.filter((object): object is O => object.kind === kind);
 }
 
-export function hasUnreadableObjects({ problems, configurationFaults }: Dump): boolean {
-  return problems.length > configurationFaults;
+export function hasUnreadableObjects({ problems, configurationProblemCount }: Dump): boolean {
+  return problems.length > configurationProblemCount;
 }
 
 /**
@@ -214,7 +214,7 @@ function addValue(acc: DumpAccumulator, value: unknown, listKind: string, depth 
   if (kind === '') return ['no Kubernetes object: it has no kind'];
   if (kind === 'KubeSchedulerConfiguration') {
     const errors = addConfiguration(acc, fields);
-    acc.configurationFaults += errors.length;
+    acc.configurationProblemCount += errors.length;
     return errors.map((error) => `${kind}: ${error}`);
   }
   const { managedFields: _, ...metadata } = asRecord(fields.metadata);
@@ -299,7 +299,7 @@ function buildTemplate(kind: string, fields: Fields): WorkloadTemplate | string 
   const desiredReplicas = uid !== undefined ? null : typeof count === 'number' ? count : 1;
   return {
     pod: pod as Pod,
-    wanted: desiredReplicas,
+    replicasToCreate: desiredReplicas,
     hasOwnClaims: spec.volumeClaimTemplates != null,
   };
 }

@@ -187,7 +187,7 @@ export function findGaps(
     // A real node also runs kube-system pods, so a single namespace means that pods are missing.
     pods: isReal && new Set(pods.map((item) => item.metadata.namespace)).size < 2,
     broken: hasUnreadableObjects(dump),
-    configuration: dump.configurationFaults > 0 && findProfile(dump, pod) === undefined,
+    configuration: dump.configurationProblemCount > 0 && findProfile(dump, pod) === undefined,
     rules: usesUnknownScheduler(dump, pod),
     budgets: review?.preemption != null && !kinds.has('PodDisruptionBudget'),
     owners:

@@ -25,7 +25,7 @@ import { withoutUncheckableVolumes } from './dumpGaps';
 
 /** The scenario document, or the sizes if the dump is too large to run. */
 export type DumpScenarioResult =
-  | { readonly document: object; readonly renamed: number }
+  | { readonly document: object; readonly renamedCount: number }
   | { readonly tooLarge: DumpSize; readonly maxSize: DumpSize };
 type DumpSize = Readonly<Record<'nodes' | 'objects', number>>;
 
@@ -146,7 +146,7 @@ export function buildScenarioFromDump(
   );
   return {
     document: JSON.parse(serialized),
-    renamed: [...names].filter(([from, to]) => from !== to).length,
+    renamedCount: [...names].filter(([from, to]) => from !== to).length,
   };
 }
 

@@ -66,7 +66,7 @@ export function isNodeReservedForOthers(
   );
 }
 
-export function suggestToleration({ pod, node, info }: RefusalContext): SuggestedFix | null {
+export function suggestToleration({ pod, node, nodeInfo }: RefusalContext): SuggestedFix | null {
   const taint = findUntoleratedTaint(pod, node);
   if (taint === undefined) return null;
   const { key, value = '', effect } = taint;
@@ -85,7 +85,7 @@ export function suggestToleration({ pod, node, info }: RefusalContext): Suggeste
   );
   const taintLabel = shortenLabelKey(value === '' ? key : `${key}=${value}`);
   return createFix('tolerate', { taint: taintLabel }, [edit], {
-    isLastResort: id !== 'taint' || isNodeReservedForOthers(pod, taint, info),
+    isLastResort: id !== 'taint' || isNodeReservedForOthers(pod, taint, nodeInfo),
     amount: id === 'taint' ? 1 : 2,
   });
 }

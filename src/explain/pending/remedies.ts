@@ -165,7 +165,7 @@ function findRemedyForNode(root: WhatIfSearch, name: string, prefersLabel: boole
       ...current.search,
       release,
       node: info.node,
-      info,
+      nodeInfo: info,
       refusal,
       prefersLabel,
       recheck: (edits, other) =>

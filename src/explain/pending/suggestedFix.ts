@@ -6,7 +6,10 @@ import type { Node, Pod } from '../../sim/kube/types';
 import type { NodeInfo, PluginRefusal, Snapshot } from '../../sim/scheduler/types';
 import { type FieldEdit, formatEditsAsDiff } from './edits';
 
-/** One suggested change to the pod or the cluster. */
+/**
+ * One suggested change to the pod or the cluster; `of` says which of the two it changes. The field
+ * names are part of `explain --json`.
+ */
 export interface SuggestedFix {
   // biome-ignore format: a row
   readonly type: 'uncordon' | 'tolerate' | 'recover' | 'label' | 'respell' | 'unselect' | 'accept' | 'port' | 'less' | 'without' | 'move' | 'honor' | 'minDomains' | 'skew' | 'anyway' | 'near' | 'apart' | 'theirs' | 'volume';
@@ -31,7 +34,7 @@ export interface SuggestedFix {
 export interface RefusalContext {
   readonly pod: Pod;
   readonly node: Node;
-  readonly info: NodeInfo;
+  readonly nodeInfo: NodeInfo;
   readonly snapshot: Snapshot;
   readonly release: Release;
   readonly refusal: PluginRefusal;

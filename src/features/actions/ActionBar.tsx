@@ -2,7 +2,7 @@ import { getActionObstacle } from '../../store/actionSelectors';
 import '../../styles/actions.css';
 import type { FormEvent } from 'react';
 import { useCallback, useId, useRef, useState } from 'react';
-import { CLIENT_TIMEOUT_US } from '../../actions/definition';
+import { CLIENT_TIMEOUT_MICROS } from '../../actions/definition';
 import type { Action } from '../../actions/registry';
 import { Menu } from '../../components/Menu';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -88,7 +88,7 @@ export default function ActionBar() {
         ref={ref}
         className="action-bar-tools"
         role="toolbar"
-        aria-label={labels.bar}
+        aria-label={labels.toolbarLabel}
         {...handlers}
       >
         <EntityTools {...getMenuProps('member')} />
@@ -148,11 +148,16 @@ function EntityTools({ isOpen, onOpen }: { isOpen: boolean; onOpen: (isOpen: boo
   const { target, tools, all } = useTarget();
   const obstacle = useOrreryState(getActionObstacle);
   if (target === null) return null;
-  const toolNames = new Set(tools.map(({ tool }) => tool.name));
+  const toolNames = new Set(tools.map(({ toolbarButton }) => toolbarButton.name));
   return (
     <>
-      <Menu label={<b>{target.name}</b>} title={labels.choose} isOpen={isOpen} onOpen={onOpen}>
-        <ul className="menu-list" aria-label={labels.choose}>
+      <Menu
+        label={<b>{target.name}</b>}
+        title={labels.chooseTarget}
+        isOpen={isOpen}
+        onOpen={onOpen}
+      >
+        <ul className="menu-list" aria-label={labels.chooseTarget}>
           {all.map(({ id, name, kind }) => (
             <li key={id}>
               <button
@@ -173,8 +178,8 @@ function EntityTools({ isOpen, onOpen }: { isOpen: boolean; onOpen: (isOpen: boo
           ))}
         </ul>
       </Menu>
-      {tools.map(({ tool, action }) => {
-        const { name, replaces, disabledReason, tooltip, label } = tool;
+      {tools.map(({ toolbarButton, action }) => {
+        const { name, replaces, disabledReason, tooltip, label } = toolbarButton;
         const isDisabled = obstacle !== 'none' || disabledReason !== null;
         const title =
           obstacle !== 'none' ? labels.obstacle[obstacle] : (disabledReason ?? tooltip)[lang];
@@ -258,7 +263,7 @@ function MembersMenu({ onDone }: { onDone: () => void }) {
           </li>
         ))}
       </ul>
-      {isStrict && <p className="hint-text">{labels.strict}</p>}
+      {isStrict && <p className="hint-text">{labels.strictReconfigHint}</p>}
       <div className="sheet-foot">
         {renderButton(labels.addVoter(name), labels.addVoter(name), {
           do: 'addMember',
@@ -347,7 +352,7 @@ function ReadForm({ onDone }: { onDone: () => void }) {
         member: targetMember,
         key,
         consistency,
-        timeout: CLIENT_TIMEOUT_US,
+        timeout: CLIENT_TIMEOUT_MICROS,
       },
     ]);
     onDone();
@@ -384,7 +389,7 @@ function ReadForm({ onDone }: { onDone: () => void }) {
       </div>
       <p id={`${id}-means`} className="field-help">
         {consistency === 'linearizable' && usesLeaseReads
-          ? labels.lease
+          ? labels.leaseReadHint
           : labels.kinds[consistency]}
       </p>
       <MemberSelect value={targetMember} onChange={setTargetMember} />

@@ -23,7 +23,7 @@ export default function BranchBar() {
   const { session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const branches = useOrreryState((state) => state.branches);
-  const isSplit = useOrreryState(({ beside }) => beside !== null);
+  const isSplit = useOrreryState(({ comparedBranch }) => comparedBranch !== null);
   const { ref, handlers } = useToolbar();
   const [renamingBranch, setRenamingBranch] = useState<string | null>(null);
   const labels = branchTexts[lang];
@@ -96,7 +96,9 @@ export default function BranchBar() {
             title="Ctrl+Z"
             onClick={() => void session.undo()}
           >
-            {labels.undo(describeBranchEdit(last.edit, last.forest.list, lang, challengeButtons))}
+            {labels.undo(
+              describeBranchEdit(last.edit, last.branchSet.list, lang, challengeButtons),
+            )}
           </button>
         )}
         {next !== undefined && (
@@ -107,7 +109,9 @@ export default function BranchBar() {
             title="Ctrl+Shift+Z"
             onClick={() => void session.redo()}
           >
-            {labels.redo(describeBranchEdit(next.edit, next.forest.list, lang, challengeButtons))}
+            {labels.redo(
+              describeBranchEdit(next.edit, next.branchSet.list, lang, challengeButtons),
+            )}
           </button>
         )}
         {other !== undefined && (
@@ -129,13 +133,13 @@ export default function BranchBar() {
       </div>
       {other === undefined && last === undefined && next === undefined && (
         <p className="branch-note" role="status">
-          {labels.onlyOne}
+          {labels.nothingToCompare}
         </p>
       )}
       {evicted !== null && (
         <p className="branch-note" role="status">
           {labels.evicted(
-            formatBranchTitle(evicted, last?.forest.list ?? list, lang, challengeButtons),
+            formatBranchTitle(evicted, last?.branchSet.list ?? list, lang, challengeButtons),
           )}
         </p>
       )}

@@ -18,7 +18,7 @@ import {
 
 interface CompareHeaderProps {
   readonly branch: Branch;
-  readonly list: readonly Branch[];
+  readonly branches: readonly Branch[];
   readonly side: 'own' | 'other';
   /** The time shown. During playback the other side may lag slightly. */
   readonly at: number;
@@ -32,16 +32,16 @@ interface CompareHeaderProps {
 /** Names the branch that a side shows. The other side also has a branch picker. */
 export function CompareHeader(props: CompareHeaderProps) {
   const challengeButtons = useOrreryState(selectChallengeButtons);
-  const { branch, list, side, at, isTab, isShown, onShow, onChoose } = props;
+  const { branch, branches, side, at, isTab, isShown, onShow, onChoose } = props;
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const labels = branchTexts[lang];
   const name = (
     <>
-      <b>{branch.name}</b> <span>{describeBranch(branch, list, lang, challengeButtons)}</span>
+      <b>{branch.name}</b> <span>{describeBranch(branch, branches, lang, challengeButtons)}</span>
     </>
   );
-  const others = sortByLetter(list).filter(
+  const others = sortByLetter(branches).filter(
     (candidate) => candidate.name !== store.getState().branches.current,
   );
   return (
@@ -62,7 +62,7 @@ export function CompareHeader(props: CompareHeaderProps) {
         >
           {others.map((candidate) => (
             <option key={candidate.name} value={candidate.name}>
-              {formatBranchTitle(candidate, list, lang, challengeButtons)}
+              {formatBranchTitle(candidate, branches, lang, challengeButtons)}
             </option>
           ))}
         </select>
@@ -117,11 +117,11 @@ export function WhatChanged({
   return (
     <div className="what-changed" data-changed={divergence === null ? 'nothing' : 'something'}>
       <p>
-        <b>{labels.changed}</b>{' '}
+        <b>{labels.whatChanged}</b>{' '}
         {divergence === null
-          ? labels.same
+          ? labels.noDivergence
           : isHidden
-            ? labels.hidden
+            ? labels.divergenceHidden
             : summary !== ''
               ? `${summary} ${labels.divergeAt(formatRunTime(divergedAt))}`
               : `${labels.divergeAt(formatRunTime(divergedAt))} ${names.length === 0 ? labels.membersEqual : labels.differs(names.join(', '))}`}
@@ -132,13 +132,13 @@ export function WhatChanged({
             branch={current}
             event={divergence.here}
             onGo={(id) => goToEvent(store, session, id)}
-            emptyText={labels.nothingMore}
+            emptyText={labels.noMoreEvents}
           />
           <FirstDifferentEvent
             branch={name}
             event={divergence.there}
             onGo={(id) => void goToOtherBranch(id)}
-            emptyText={labels.nothingMore}
+            emptyText={labels.noMoreEvents}
           />
         </ul>
       )}

@@ -62,24 +62,24 @@ export function ContextMenu() {
       ref={menu}
       popover="auto"
       className="menu-list pointer-menu"
-      aria-label={actionBarTexts[lang].choose}
+      aria-label={actionBarTexts[lang].chooseTarget}
       data-menu={anchor.id}
       onToggle={({ newState }) => newState === 'closed' && setAnchor(null)}
     >
       {tools
-        .filter(({ tool }) => tool.disabledReason === null)
-        .map(({ id, tool, action }) => (
+        .filter(({ toolbarButton }) => toolbarButton.disabledReason === null)
+        .map(({ id, toolbarButton, action }) => (
           <li key={id}>
             <button
               type="button"
-              title={tool.tooltip[lang]}
+              title={toolbarButton.tooltip[lang]}
               disabled={isDisabled}
               onClick={() => {
                 menu.current?.hidePopover();
                 void session.act([action]);
               }}
             >
-              {tool.label[lang]}
+              {toolbarButton.label[lang]}
             </button>
           </li>
         ))}

@@ -57,7 +57,9 @@ export default function CustomRunNarration() {
         {narration && `${userActionsText} `}
         {!isChallenge &&
           missedActions.length > 0 &&
-          labels.missed(missedActions.map((item) => describeAction(item, lang)).join(', '))}{' '}
+          labels.skippedActions(
+            missedActions.map((item) => describeAction(item, lang)).join(', '),
+          )}{' '}
         <button type="button" className="btn" onClick={() => void session.returnToOriginalRun()}>
           {labels.back}
         </button>{' '}
@@ -110,7 +112,7 @@ function useLatestConsequence(branchKey: string): { en: string; ko: string } | n
   const format = (lang: 'en' | 'ko') => {
     const meanwhileText =
       scriptedActions.length > 0
-        ? branchTexts[lang].meanwhile(describeActions(scriptedActions, lang))
+        ? branchTexts[lang].upcomingActions(describeActions(scriptedActions, lang))
         : '';
     return `${formatRunTime(since)} · ${meanwhileText} ${describeConsequence(latestConsequence, lang)}`.trim();
   };

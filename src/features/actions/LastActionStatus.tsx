@@ -13,7 +13,7 @@ import { goToEvent } from '../inspector/chainNavigation';
 import { describeUserActions, isLastActionFromChallenge } from './branchTexts';
 import { actionBarTexts } from './texts';
 
-const SECOND_US = 1_000_000;
+const SECOND_MICROS = 1_000_000;
 
 /** Shows the outcome of the user's last action, or why no action is possible now. */
 export function LastActionStatus() {
@@ -32,7 +32,7 @@ export function LastActionStatus() {
         <button
           type="button"
           className="link"
-          onClick={() => session.step({ at: Math.max(0, now - SECOND_US) })}
+          onClick={() => session.step({ at: Math.max(0, now - SECOND_MICROS) })}
         >
           {labels.goBack}
         </button>
@@ -122,7 +122,7 @@ function OutcomeDetails({
       {last.kind === 'waiting' ? (
         <span className="wait">{labels.waiting(formatFactDuration(now - last.at))}</span>
       ) : isRead && outcome === 'ok' && text === '' ? (
-        <span className="ok">{labels.noValue}</span>
+        <span className="ok">{labels.keyNotFound}</span>
       ) : (
         <span className={outcome === 'ok' ? 'mono ok' : 'mono fail'} lang="en">
           {text}

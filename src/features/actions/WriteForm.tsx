@@ -1,6 +1,6 @@
 import type { FormEvent } from 'react';
 import { useId, useState } from 'react';
-import { CLIENT_TIMEOUT_US } from '../../actions/definition';
+import { CLIENT_TIMEOUT_MICROS } from '../../actions/definition';
 import type { Action } from '../../actions/registry';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { VIEWER_CLIENT } from '../../sim/client/types';
@@ -31,7 +31,7 @@ export function WriteForm({ onDone }: { onDone: () => void }) {
       member: targetMember,
       key,
       value,
-      timeout: CLIENT_TIMEOUT_US,
+      timeout: CLIENT_TIMEOUT_MICROS,
     };
     void session.act([put]);
     onDone();
@@ -61,10 +61,10 @@ export function WriteForm({ onDone }: { onDone: () => void }) {
 
 export function validateKey(
   key: string,
-  labels: { readonly noKey: string; readonly longKey: string },
+  labels: { readonly keyRequired: string; readonly keyTooLong: string },
 ): string | null {
-  if (key === '') return labels.noKey;
-  return key.length > MAX_KEY_CHARS ? labels.longKey : null;
+  if (key === '') return labels.keyRequired;
+  return key.length > MAX_KEY_CHARS ? labels.keyTooLong : null;
 }
 
 /** The submit button, with the reason it is blocked or else a note on the timeout. */
@@ -131,7 +131,7 @@ export function MemberSelect({
   const names = useMemberNames();
   return (
     <div className="action-field">
-      <label htmlFor={id}>{labels.at}</label>
+      <label htmlFor={id}>{labels.atMember}</label>
       <select id={id} value={value} onChange={(event) => onChange(event.target.value)}>
         <option value="leader">{labels.leader}</option>
         {names.map((name) => (

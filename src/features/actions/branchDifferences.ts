@@ -33,13 +33,13 @@ export function listBranchDifferences(
   const significant = allDifferences.filter(({ rank }) => rank < LOWEST_PRIORITY_RANK);
   return (significant.length > 0 ? significant : allDifferences)
     .sort((a, b) => a.rank - b.rank)
-    .map(({ what, here, there }) => ({ what, here, there }));
+    .map(({ label, here, there }) => ({ what: label, here, there }));
 }
 
 const LOWEST_PRIORITY_RANK = 4;
 
 interface ObjectSummary {
-  readonly what: string;
+  readonly label: string;
   /** Lower ranks are listed first. */
   readonly rank: number;
   /** Only the first fact that differs is reported. */
@@ -52,7 +52,7 @@ function summarizeObject(object: ViewObject | undefined, lang: Lang): ObjectSumm
   switch (object?.kind) {
     case 'workload':
       return {
-        what: `${object.type} ${object.name}`,
+        label: `${object.type} ${object.name}`,
         rank: object.owner ? LOWEST_PRIORITY_RANK : 0,
         facts: [
           `${object.ready}/${object.wanted}`,
@@ -64,20 +64,20 @@ function summarizeObject(object: ViewObject | undefined, lang: Lang): ObjectSumm
       return object.type === 'withoutEffect'
         ? null
         : {
-            what: `${object.type} ${object.name}`,
+            label: `${object.type} ${object.name}`,
             rank: object.owner === '' ? 0 : 3,
             facts: [object.gist, object.rolls?.image ?? ''],
           };
     case 'pod':
       return {
-        what: `${labels.pod} ${object.name}`,
+        label: `${labels.pod} ${object.name}`,
         rank: 1,
         facts: [object.node || 'Pending', object.printedStatus, formatReadiness(object)],
         isCountedByOwner: object.owner !== '',
       };
     case 'node':
       return {
-        what: `${labels.node} ${object.name}`,
+        label: `${labels.node} ${object.name}`,
         rank: 2,
         facts: [`${formatReadiness(object)}${object.isCordoned ? ',SchedulingDisabled' : ''}`],
       };
@@ -87,7 +87,7 @@ function summarizeObject(object: ViewObject | undefined, lang: Lang): ObjectSumm
     case 'kubelet':
     case 'member':
       return {
-        what: `${object.kind === 'member' ? 'etcd ' : object.kind === 'kubelet' ? 'kubelet ' : ''}${object.name}`,
+        label: `${object.kind === 'member' ? 'etcd ' : object.kind === 'kubelet' ? 'kubelet ' : ''}${object.name}`,
         rank: 2,
         facts: [labels.statuses[object.status] ?? object.status],
       };

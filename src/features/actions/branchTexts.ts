@@ -12,8 +12,8 @@ interface BranchTexts {
   readonly branches: string;
   readonly original: string;
   readonly youChanged: (actions: string) => string;
-  readonly missed: (actions: string) => string;
-  readonly meanwhile: (actions: string) => string;
+  readonly skippedActions: (actions: string) => string;
+  readonly upcomingActions: (actions: string) => string;
   readonly back: string;
   readonly rename: string;
   readonly renameTitle: (name: string) => string;
@@ -28,8 +28,8 @@ interface BranchTexts {
   readonly compareWith: (title: string) => string;
   readonly singleBranch: string;
   readonly evicted: (name: string) => string;
-  readonly onlyOne: string;
-  readonly split: string;
+  readonly nothingToCompare: string;
+  readonly sideBySide: string;
   readonly comparedBranch: string;
   readonly pod: string;
   readonly node: string;
@@ -37,21 +37,21 @@ interface BranchTexts {
   readonly statuses: Readonly<Record<string, string>>;
   readonly sameReadyCounts: string;
   readonly more: (count: number) => string;
-  readonly changed: string;
-  readonly same: string;
-  readonly hidden: string;
+  readonly whatChanged: string;
+  readonly noDivergence: string;
+  readonly divergenceHidden: string;
   readonly divergeAt: (time: string) => string;
   readonly differs: (names: string) => string;
   readonly membersEqual: string;
-  readonly nothingMore: string;
+  readonly noMoreEvents: string;
 }
 
 const en: BranchTexts = {
   branches: 'Branches',
   original: 'original run',
   youChanged: (actions) => `You changed the run: ${actions}.`,
-  missed: (actions) => `Planned, but no longer coming: ${actions}.`,
-  meanwhile: (actions) => `The scenario goes on: ${actions}.`,
+  skippedActions: (actions) => `Planned, but no longer coming: ${actions}.`,
+  upcomingActions: (actions) => `The scenario goes on: ${actions}.`,
   back: 'Back to the original',
   rename: 'Rename',
   renameTitle: (name) => `Give branch ${name} a name of your own`,
@@ -67,9 +67,9 @@ const en: BranchTexts = {
   compareWith: (title) => `Side by side with ${title}`,
   singleBranch: 'One branch',
   evicted: (name) => `Four branches at most: the oldest, ${name}, gave way. Undo brings it back.`,
-  onlyOne:
+  nothingToCompare:
     'There is nothing to compare yet. Act on the cluster: the future that you leave stays here.',
-  split: 'Two branches side by side',
+  sideBySide: 'Two branches side by side',
   comparedBranch: 'Branch beside',
   pod: 'Pod',
   node: 'Node',
@@ -77,21 +77,21 @@ const en: BranchTexts = {
   statuses: { running: 'running', stopped: 'stopped', paused: 'paused' },
   sameReadyCounts: 'At this moment as many pods and nodes are ready in both.',
   more: (count) => `And ${count} more.`,
-  changed: 'What changed?',
-  same: 'The same so far: up to the end of the run both branches go the same way.',
-  hidden: 'The two part behind the open question.',
+  whatChanged: 'What changed?',
+  noDivergence: 'The same so far: up to the end of the run both branches go the same way.',
+  divergenceHidden: 'The two part behind the open question.',
   divergeAt: (time) => `They go different ways from ${time} on.`,
   differs: (names) => `Now ≠ ${names}.`,
   membersEqual: 'At this moment every member is the same.',
-  nothingMore: 'nothing more happens',
+  noMoreEvents: 'nothing more happens',
 };
 
 const ko: BranchTexts = {
   branches: '갈래',
   original: '원래 실행',
   youChanged: (actions) => `실행을 직접 바꿨어요: ${actions}.`,
-  missed: (actions) => `예정됐지만 이제 일어나지 않는 일: ${actions}.`,
-  meanwhile: (actions) => `시나리오가 이어져요: ${actions}.`,
+  skippedActions: (actions) => `예정됐지만 이제 일어나지 않는 일: ${actions}.`,
+  upcomingActions: (actions) => `시나리오가 이어져요: ${actions}.`,
   back: '원래대로 돌아가기',
   rename: '이름 변경',
   renameTitle: (name) => `갈래 ${name}에 이름 붙이기`,
@@ -107,8 +107,9 @@ const ko: BranchTexts = {
   singleBranch: '하나만 보기',
   evicted: (name) =>
     `갈래는 넷까지예요. 가장 오래된 ${withParticle(name, '이/가')} 자리를 비켰고, 실행 취소로 되살릴 수 있어요.`,
-  onlyOne: '아직 비교할 것이 없어요. 클러스터에 무언가 해 보면, 떠나온 미래가 여기 남아요.',
-  split: '나란한 두 갈래',
+  nothingToCompare:
+    '아직 비교할 것이 없어요. 클러스터에 무언가 해 보면, 떠나온 미래가 여기 남아요.',
+  sideBySide: '나란한 두 갈래',
   comparedBranch: '옆에 둘 갈래',
   pod: '파드',
   node: '노드',
@@ -116,13 +117,13 @@ const ko: BranchTexts = {
   statuses: { running: '실행 중', stopped: '중지', paused: '일시 정지' },
   sameReadyCounts: '이 순간에는 준비된 파드와 노드의 수가 양쪽에서 같아요.',
   more: (count) => `그 밖에 ${count}개.`,
-  changed: '무엇이 달라졌나요?',
-  same: '아직 같아요. 실행이 끝날 때까지 두 갈래가 같은 길을 가요.',
-  hidden: '두 갈래는 열린 질문 뒤에서 갈라져요.',
+  whatChanged: '무엇이 달라졌나요?',
+  noDivergence: '아직 같아요. 실행이 끝날 때까지 두 갈래가 같은 길을 가요.',
+  divergenceHidden: '두 갈래는 열린 질문 뒤에서 갈라져요.',
   divergeAt: (time) => `${time}부터 서로 다른 길을 가요.`,
   differs: (names) => `지금 ≠ ${names}.`,
   membersEqual: '이 순간에는 모든 멤버가 같아요.',
-  nothingMore: '더 일어나는 일이 없어요',
+  noMoreEvents: '더 일어나는 일이 없어요',
 };
 
 export const branchTexts: Readonly<Record<Lang, BranchTexts>> = { en, ko };

@@ -6,9 +6,9 @@ import type { Consistency, RuleName } from '../../sim/etcd/types';
 import type { ActionObstacle } from '../../store/actionSelectors';
 
 interface ActionBarTexts {
-  readonly bar: string;
-  readonly member: (name: string) => string;
-  readonly choose: string;
+  readonly toolbarLabel: string;
+  readonly actOnMember: (name: string) => string;
+  readonly chooseTarget: string;
   readonly obstacle: Readonly<Record<Exclude<ActionObstacle, 'none'>, string>>;
   readonly goBack: string;
   readonly apply: string;
@@ -21,21 +21,21 @@ interface ActionBarTexts {
   readonly rules: string;
   readonly key: string;
   readonly value: string;
-  readonly at: string;
+  readonly atMember: string;
   readonly leader: string;
   readonly kind: string;
   readonly kinds: Readonly<Record<Consistency, string>>;
-  readonly lease: string;
+  readonly leaseReadHint: string;
   readonly sendWrite: string;
   readonly sendRead: string;
-  readonly noKey: string;
-  readonly longKey: string;
+  readonly keyRequired: string;
+  readonly keyTooLong: string;
   readonly timeoutNote: string;
   readonly voters: (count: number, needed: number) => string;
   readonly membership: Readonly<Record<'voter' | 'learner' | 'outgoing' | 'none', string>>;
   readonly addVoter: (name: string) => string;
   readonly addLearner: (name: string) => string;
-  readonly strict: string;
+  readonly strictReconfigHint: string;
   readonly promote: string;
   readonly remove: string;
   readonly memberAction: (action: string, name: string) => string;
@@ -43,13 +43,13 @@ interface ActionBarTexts {
   readonly rule: Readonly<Record<RuleName, string>>;
   readonly you: string;
   readonly waiting: (since: string) => string;
-  readonly noValue: string;
+  readonly keyNotFound: string;
 }
 
 const en: ActionBarTexts = {
-  bar: 'Act on the cluster',
-  member: (name) => `Act on ${name}`,
-  choose: 'Whom to act on',
+  toolbarLabel: 'Act on the cluster',
+  actOnMember: (name) => `Act on ${name}`,
+  chooseTarget: 'Whom to act on',
   obstacle: {
     end: 'The run ends here: what you do would have no time to show. Go back, then act.',
     broken: 'The run has stopped. Restore it, then act.',
@@ -65,7 +65,7 @@ const en: ActionBarTexts = {
   rules: 'Rules',
   key: 'Key',
   value: 'Value',
-  at: 'At member',
+  atMember: 'At member',
   leader: 'the leader',
   kind: 'Kind',
   kinds: {
@@ -75,18 +75,18 @@ const en: ActionBarTexts = {
     'leader-local':
       'Whoever believes that it leads answers from its own store, unasked. Raft without etcd’s check.',
   },
-  lease:
+  leaseReadHint:
     'Sees every write that was answered before it, as long as clocks are honest: the leader trusts its lease and asks nobody.',
   sendWrite: 'Write to etcd',
   sendRead: 'Read from etcd',
-  noKey: 'Write a key, for instance x.',
-  longKey: 'A key has at most 256 characters. Shorten it.',
+  keyRequired: 'Write a key, for instance x.',
+  keyTooLong: 'A key has at most 256 characters. Shorten it.',
   timeoutNote: 'You give up after 5 s without an answer.',
   voters: (count, needed) => `${count} voters, a majority is ${needed}`,
   membership: { voter: 'voter', learner: 'learner', outgoing: 'leaving', none: 'no member' },
   addVoter: (name) => `Add voter ${name}`,
   addLearner: (name) => `Add learner ${name}`,
-  strict: 'etcd adds nobody until all voters have been connected for 5 s.',
+  strictReconfigHint: 'etcd adds nobody until all voters have been connected for 5 s.',
   promote: 'Promote',
   remove: 'Remove',
   memberAction: (action, name) => `${action} ${name}`,
@@ -95,13 +95,13 @@ const en: ActionBarTexts = {
   rule: RULE_TEXTS.en,
   you: 'You',
   waiting: (since) => `no answer yet, ${since}`,
-  noValue: 'no such key',
+  keyNotFound: 'no such key',
 };
 
 const ko: ActionBarTexts = {
-  bar: '클러스터에 해 보기',
-  member: (name) => `${name}에 해 보기`,
-  choose: '대상',
+  toolbarLabel: '클러스터에 해 보기',
+  actOnMember: (name) => `${name}에 해 보기`,
+  chooseTarget: '대상',
   obstacle: {
     end: '실행이 여기서 끝나서, 무엇을 해도 나타날 시간이 없어요. 뒤로 간 다음에 해 보세요.',
     broken: '실행이 멈췄어요. 되살린 다음에 해 보세요.',
@@ -117,7 +117,7 @@ const ko: ActionBarTexts = {
   rules: '규칙',
   key: '키',
   value: '값',
-  at: '받을 멤버',
+  atMember: '받을 멤버',
   leader: '리더',
   kind: '종류',
   kinds: {
@@ -126,18 +126,18 @@ const ko: ActionBarTexts = {
     'leader-local':
       '스스로 리더라고 믿는 멤버가 묻지 않고 자기 저장소에서 답해요. etcd의 확인이 빠진 Raft예요.',
   },
-  lease:
+  leaseReadHint:
     '시계가 정직한 동안은 먼저 응답받은 쓰기를 모두 봐요. 리더는 리스를 믿고 아무에게도 묻지 않아요.',
   sendWrite: 'etcd에 쓰기',
   sendRead: 'etcd에서 읽기',
-  noKey: '키를 적어 주세요. 예: x',
-  longKey: '키는 256자까지예요. 줄여 주세요.',
+  keyRequired: '키를 적어 주세요. 예: x',
+  keyTooLong: '키는 256자까지예요. 줄여 주세요.',
   timeoutNote: '응답이 없으면 5초 뒤에 포기해요.',
   voters: (count, needed) => `투표 멤버 ${count}, 과반수 ${needed}`,
   membership: { voter: '투표 멤버', learner: '러너', outgoing: '나가는 중', none: '멤버 아님' },
   addVoter: (name) => `투표 멤버 ${name} 추가`,
   addLearner: (name) => `러너 ${name} 추가`,
-  strict: '투표 멤버가 모두 5초 이상 연결돼 있어야 추가할 수 있어요.',
+  strictReconfigHint: '투표 멤버가 모두 5초 이상 연결돼 있어야 추가할 수 있어요.',
   promote: '승격',
   remove: '제거',
   memberAction: (action, name) => `${name} ${action}`,
@@ -146,7 +146,7 @@ const ko: ActionBarTexts = {
   rule: RULE_TEXTS.ko,
   you: '나',
   waiting: (since) => `아직 응답 없음, ${since}`,
-  noValue: '그런 키 없음',
+  keyNotFound: '그런 키 없음',
 };
 
 export const actionBarTexts: Readonly<Record<Lang, ActionBarTexts>> = { en, ko };

@@ -9,7 +9,7 @@ import { buildActionScene, findLeader, findMember, getMembers } from '../../stor
 import type { State } from '../../store/store';
 
 /** An available action that has a toolbar button. */
-type ToolbarAction = AvailableAction & { readonly tool: ToolbarButton };
+type ToolbarAction = AvailableAction & { readonly toolbarButton: ToolbarButton };
 
 /** Returns the toolbar's target (the selected entity, or a sensible default) and its buttons. */
 export function useTarget(): {
@@ -22,7 +22,7 @@ export function useTarget(): {
   const selected = useOrreryState(selectEntityId);
   const objects = useOrreryState(({ instant }) => instant.objects);
   const actions = getToolbarActions(objects);
-  const targetIds = new Set(actions.map(({ tool }) => toTargetId(tool.entity)));
+  const targetIds = new Set(actions.map(({ toolbarButton }) => toTargetId(toolbarButton.entity)));
   // Of the entities that share a target id, keep the first.
   const all = buildActionScene(objects).entities.filter(({ id }) =>
     targetIds.delete(toTargetId(id)),
@@ -66,14 +66,14 @@ export function getEntityActions(
 ): readonly ToolbarAction[] {
   const targetId = toTargetId(id);
   return [
-    ...actions.filter(({ tool }) => toTargetId(tool.entity) === targetId),
-    ...actions.filter(({ tool }) => tool.secondaryEntity === id),
+    ...actions.filter(({ toolbarButton }) => toTargetId(toolbarButton.entity) === targetId),
+    ...actions.filter(({ toolbarButton }) => toolbarButton.secondaryEntity === id),
   ];
 }
 
 export function getToolbarActions(objects: State['instant']['objects']): readonly ToolbarAction[] {
   return getAvailableActions(buildActionScene(objects)).filter(
-    (available): available is ToolbarAction => available.tool !== undefined,
+    (available): available is ToolbarAction => available.toolbarButton !== undefined,
   );
 }
 

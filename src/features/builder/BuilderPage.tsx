@@ -52,7 +52,7 @@ export default function BuilderPage() {
   const labels = useBuilderTexts();
   const lang = useOrreryState(({ view }) => view.lang);
   const isReady = useInitialDraft();
-  const currentDraft = useDrafts((state) => state.open);
+  const currentDraft = useDrafts((state) => state.currentDraft);
   const hasLesson = LESSON_KEY_PATTERN.test(currentDraft.text);
   return (
     <div className="page home bd">
@@ -73,12 +73,12 @@ export default function BuilderPage() {
 /** Opens the last draft, or the text passed in by a fork or a link. */
 function useInitialDraft(): boolean {
   const { store } = useOrrery();
-  const { blank, template } = useBuilderTexts();
+  const { blankScenario, template } = useBuilderTexts();
   const incoming = useOrreryState(({ view }) => view.handed);
   const [isReady, setReady] = useState(false);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a change of language must not reopen the draft
   useLayoutEffect(() => {
-    resumeLastDraft(blank);
+    resumeLastDraft(blankScenario);
     setReady(true);
     // A page in the back/forward cache misses storage events from other tabs.
     const eventTypes = ['storage', 'pageshow'];
@@ -149,14 +149,14 @@ function DraftEditor({ draft, hasLesson }: { readonly draft: Draft; readonly has
   editorStates.set(name, editorState);
 
   function applyChanges(...changes: DraftChange[]): void {
-    const next = applyDraftChanges(useDrafts.getState().open.text, changes);
+    const next = applyDraftChanges(useDrafts.getState().currentDraft.text, changes);
     if (next === null) setRejectedDraft(draft);
     else saveDraft({ name, text: next });
   }
 
   /** Adds a browser history entry, so that Back returns to the builder. */
   async function runDraft(view: LinkViewState = {}): Promise<void> {
-    const { text: source } = useDrafts.getState().open;
+    const { text: source } = useDrafts.getState().currentDraft;
     const current = parseScenario(source);
     if ('problems' in current)
       return editor.current?.goTo(current.problems[0]?.line ?? 1, current.problems[0]?.column);
@@ -228,7 +228,7 @@ function DraftEditor({ draft, hasLesson }: { readonly draft: Draft; readonly has
               {isValid &&
                 diagnostics.length === 0 &&
                 (isChecking ? labels.checking : labels.noProblems)}{' '}
-              {draftDocument === null && !hasLesson && labels.broken}{' '}
+              {draftDocument === null && !hasLesson && labels.parseFailed}{' '}
               {rejectedDraft === draft && <b>{labels.cannotWrite}</b>}
             </p>
             <ul>
@@ -289,7 +289,7 @@ const MAX_FILE_BYTES = 2 * 1024 * 1024;
 function DraftBar({ draft, onRun }: { readonly draft: Draft; readonly onRun: () => void }) {
   const { address } = useOrrery();
   const labels = useBuilderTexts();
-  const { all, unsaved, deleted, skippedFiles } = useDrafts();
+  const { textsByName, unsavedNames, lastDeleted, skippedFiles } = useDrafts();
   const [copyStatus, copy] = useCopy();
   const [link, setLink] = useState({ of: '', url: '' });
   const [unreadableFile, setUnreadableFile] = useState('');
@@ -335,11 +335,12 @@ function DraftBar({ draft, onRun }: { readonly draft: Draft; readonly onRun: () 
         </label>
         <DraftMenu draft={draft} onFile={(file) => void openFile(file)} />
         <p className="hint-text" role="status">
-          {!unsaved.includes(draft.name) && (all.has(draft.name) ? labels.saved : labels.untouched)}
-          {deleted !== null && (
+          {!unsavedNames.includes(draft.name) &&
+            (textsByName.has(draft.name) ? labels.saved : labels.notYetSaved)}
+          {lastDeleted !== null && (
             <>
               {' · '}
-              {labels.deleted(deleted.name)}{' '}
+              {labels.deleted(lastDeleted.name)}{' '}
               <button type="button" className="link" onClick={restoreDeletedDraft}>
                 {labels.restore}
               </button>
@@ -366,14 +367,14 @@ function DraftBar({ draft, onRun }: { readonly draft: Draft; readonly onRun: () 
         </p>
       )}
       <div className="bd-alerts" role="alert">
-        {unsaved.length > 0 && <p>{labels.unsaved(unsaved.join(', '))}</p>}
+        {unsavedNames.length > 0 && <p>{labels.unsaved(unsavedNames.join(', '))}</p>}
         {unreadableFile !== '' && <p>{labels.unreadable(unreadableFile)}</p>}
         {linkReach !== 'everywhere' && (
           <p>{linkReach === 'fileOnly' ? labels.tooLong : labels.longLink}</p>
         )}
         {needsManualCopy && url !== '' && (
           <p>
-            {labels.failed}
+            {labels.copyFailed}
             <input
               readOnly
               className="mono"
@@ -459,7 +460,7 @@ function DraftMenu({
   readonly onFile: (file: File) => void;
 }) {
   const labels = useBuilderTexts();
-  const all = useDrafts((state) => state.all);
+  const all = useDrafts((state) => state.textsByName);
   const [isOpen, setOpen] = useState(false);
   const fileInput = useRef<HTMLInputElement>(null);
   const renderItem = (text: string, onSelect: () => void, isPressed?: boolean) => (
@@ -487,14 +488,15 @@ function DraftMenu({
           </div>
         )}
         <div className="menu-list">
-          {renderItem(labels.newDraft, () => createBlankDraft(labels.blank))}
+          {renderItem(labels.newDraft, () => createBlankDraft(labels.blankScenario))}
           {renderItem(labels.newLesson, () =>
             saveDraftCopy({ name: 'my-lesson', text: labels.template }),
           )}
           <StartFrom onChosen={() => setOpen(false)} />
           {renderItem(labels.duplicate, () => saveDraftCopy(draft))}
           {renderItem(labels.openFile, () => fileInput.current?.click())}
-          {all.has(draft.name) && renderItem(labels.remove, () => deleteOpenDraft(labels.blank))}
+          {all.has(draft.name) &&
+            renderItem(labels.remove, () => deleteOpenDraft(labels.blankScenario))}
         </div>
       </Menu>
       <input

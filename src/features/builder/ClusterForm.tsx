@@ -53,11 +53,11 @@ export function ClusterForm({ isLocked, ...form }: FormState & { readonly isLock
             }
             isWide
           />
-          <Field label={labels.until} keyPath={['until']} placeholder="20s" />
-          <Field label={labels.seed} keyPath={['seed']} as="number" placeholder="1" />
+          <Field label={labels.duration} keyPath={['until']} placeholder="20s" />
+          <Field label={labels.seed} keyPath={['seed']} formatName="number" placeholder="1" />
         </div>
         <h2>{labels.etcdAndNetwork}</h2>
-        {isLab ? <p className="hint-text">{labels.isLab}</p> : <EtcdFields />}
+        {isLab ? <p className="hint-text">{labels.labNotice}</p> : <EtcdFields />}
         {!isLab && <KubernetesFields />}
       </fieldset>
     </FormContext>
@@ -67,14 +67,14 @@ export function ClusterForm({ isLocked, ...form }: FormState & { readonly isLock
 function EtcdFields() {
   const labels = useBuilderTexts();
   const { draftDocument, onChange } = useContext(FormContext);
-  const presets = { 'etcd-3.5': '3.5', 'etcd-3.4': '3.4', paper: labels.paper };
+  const presets = { 'etcd-3.5': '3.5', 'etcd-3.4': '3.4', paper: labels.raftPaperPreset };
   const preset = String(getValueAtPath(draftDocument, PRESET_PATH) ?? 'etcd-3.5');
   return (
     <div className="bd-fields">
       <Field
         label={labels.members}
         keyPath={['cluster', 'etcd', 'members']}
-        as="members"
+        formatName="members"
         placeholder="3"
       />
       <label className="bd-field">
@@ -92,13 +92,13 @@ function EtcdFields() {
       <Field
         label={labels.latency}
         keyPath={['cluster', 'network', 'latency']}
-        as="latency"
+        formatName="latency"
         placeholder="1ms-5ms"
       />
       <Field
         label={labels.loss}
         keyPath={['cluster', 'network', 'loss']}
-        as="number"
+        formatName="number"
         placeholder="0"
       />
     </div>
@@ -135,11 +135,11 @@ function KubernetesFields() {
             <Field
               label={labels.apiservers}
               keyPath={API_SERVERS_PATH}
-              as="number"
+              formatName="number"
               placeholder="1"
             />
             {!Array.isArray(nodes) && (
-              <Field label={labels.nodes} keyPath={NODES_PATH} as="number" isRequired />
+              <Field label={labels.nodes} keyPath={NODES_PATH} formatName="number" isRequired />
             )}
             <label className="bd-checkbox beside">
               <input
@@ -177,12 +177,12 @@ function useSectionToggle() {
 }
 
 const COLUMNS = [
-  { key: 'name', as: 'text', placeholder: '' },
-  { key: 'cpu', as: 'number', placeholder: '4' },
-  { key: 'memory', as: 'text', placeholder: '8Gi' },
-  { key: 'zone', as: 'text', placeholder: '' },
-  { key: 'labels', as: 'labels', placeholder: '' },
-  { key: 'taints', as: 'taints', placeholder: '' },
+  { key: 'name', formatName: 'text', placeholder: '' },
+  { key: 'cpu', formatName: 'number', placeholder: '4' },
+  { key: 'memory', formatName: 'text', placeholder: '8Gi' },
+  { key: 'zone', formatName: 'text', placeholder: '' },
+  { key: 'labels', formatName: 'labels', placeholder: '' },
+  { key: 'taints', formatName: 'taints', placeholder: '' },
 ] as const;
 
 function NodeRows({ nodes, onChange }: { readonly nodes: unknown } & Pick<FormState, 'onChange'>) {
@@ -249,7 +249,7 @@ function NodeRows({ nodes, onChange }: { readonly nodes: unknown } & Pick<FormSt
         </button>
         {rows.length > MAX_NODE_ROWS && (
           <span className="hint-text">
-            {labels.moreNodes(rows.length - MAX_NODE_ROWS)}: {labels.inText}
+            {labels.moreNodes(rows.length - MAX_NODE_ROWS)}: {labels.seeYaml}
           </span>
         )}
       </p>
@@ -262,7 +262,7 @@ interface FieldProps {
   /** The number of the node that the field belongs to. */
   readonly nodeNumber?: number;
   readonly keyPath: KeyPath;
-  readonly as?: keyof typeof FIELD_FORMATS;
+  readonly formatName?: keyof typeof FIELD_FORMATS;
   readonly placeholder?: string;
   readonly isWide?: boolean;
   /** The field has no default, so leaving it empty restores its previous value. */
@@ -279,7 +279,7 @@ function Field({
   label,
   nodeNumber,
   keyPath,
-  as = 'text',
+  formatName = 'text',
   placeholder,
   isWide,
   isRequired,
@@ -287,7 +287,7 @@ function Field({
   const labels = useBuilderTexts();
   const { draftDocument, problems, onChange } = useContext(FormContext);
   const id = useId();
-  const { format, parse } = FIELD_FORMATS[as];
+  const { format, parse } = FIELD_FORMATS[formatName];
   const value = getValueAtPath(draftDocument, keyPath);
   const displayValue = value == null ? '' : format(value);
   // Keep the raw input while typing: reformatting partial input such as `0.` or `disk=ssd,` would
@@ -309,9 +309,9 @@ function Field({
   const problem = problems.find(
     (candidate) =>
       candidate.path === path ||
-      (as !== 'number' && /^[.[]/.test(candidate.path.replace(path, ''))),
+      (formatName !== 'number' && /^[.[]/.test(candidate.path.replace(path, ''))),
   );
-  const remedy = isUnparsable ? labels.write(EXAMPLES[as] ?? '') : problem?.remedy;
+  const remedy = isUnparsable ? labels.formatHint(EXAMPLES[formatName] ?? '') : problem?.remedy;
 
   function onType(text: string): void {
     setPendingInput({ text, isLeft: false, over: displayValue });
@@ -338,9 +338,9 @@ function Field({
           aria-label={nodeNumber === undefined ? undefined : `${label} ${nodeNumber}`}
           aria-invalid={remedy !== undefined}
           aria-describedby={remedy === undefined ? undefined : id}
-          title={EXAMPLES[as]}
+          title={EXAMPLES[formatName]}
           disabled={displayValue === null}
-          placeholder={displayValue === null ? labels.inText : placeholder}
+          placeholder={displayValue === null ? labels.seeYaml : placeholder}
           value={activeInput?.text ?? displayValue ?? ''}
           onChange={({ target }) => onType(target.value)}
           onBlur={commitInput}

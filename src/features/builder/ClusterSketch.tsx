@@ -21,7 +21,7 @@ export function ClusterSketch(props: {
     <section className="bd-sketch" aria-label={labels.preview} data-old={isStale}>
       <h2>{isStale && scenario !== null ? labels.lastValid : labels.preview}</h2>
       {scenario === null ? (
-        <p className="hint-text">{labels.nothingYet}</p>
+        <p className="hint-text">{labels.noPreview}</p>
       ) : (
         <ClusterSummary {...scenario} />
       )}

@@ -80,7 +80,7 @@ export function LessonBox({
   readonly scenario: Scenario | null;
 }) {
   const labels = useBuilderTexts();
-  if (scenario === null || preview === null) return <p className="bd-empty">{labels.nothingYet}</p>;
+  if (scenario === null || preview === null) return <p className="bd-empty">{labels.noPreview}</p>;
   if (!hasScenes(scenario)) return <p className="bd-empty">{labels.noFigure}</p>;
   return <RunningLesson preview={preview} />;
 }
@@ -95,7 +95,7 @@ function RunningLesson({ preview: { orrery } }: { readonly preview: Preview }) {
   return (
     <div ref={containerRef} className="bd-lesson">
       <div
-        ref={(element) => void Object.assign(orrery.box ?? {}, { current: element })}
+        ref={(element) => void Object.assign(orrery.containerRef ?? {}, { current: element })}
         style={{ zoom }}
       >
         <OrreryContext value={orrery}>{isLoaded && size !== null && <Lesson />}</OrreryContext>

@@ -17,15 +17,15 @@ export interface Draft {
 
 interface DraftsState {
   /** Texts by name. */
-  readonly all: ReadonlyMap<string, string>;
+  readonly textsByName: ReadonlyMap<string, string>;
   /** A new draft is added to `all` only on its first edit. */
-  readonly open: Draft;
+  readonly currentDraft: Draft;
   /** Increments when another draft is opened. Renaming does not change it. */
   readonly draftKey: number;
   /** Names of the drafts that exist only in memory. */
-  readonly unsaved: readonly string[];
+  readonly unsavedNames: readonly string[];
   /** The last deleted draft, which can be restored. */
-  readonly deleted: Draft | null;
+  readonly lastDeleted: Draft | null;
   /** Files from the last manifest import that were not manifests. */
   readonly skippedFiles: readonly string[];
   /** The text that was run last, and the run's latest input. */
@@ -36,11 +36,11 @@ const DRAFT_KEY_PREFIX = 'orrery.draft/';
 const LAST_DRAFT_KEY = 'orrery.lastDraft';
 
 export const useDrafts = create<DraftsState>(() => ({
-  all: new Map(),
-  open: { name: '', text: '' },
+  textsByName: new Map(),
+  currentDraft: { name: '', text: '' },
   draftKey: 0,
-  unsaved: [],
-  deleted: null,
+  unsavedNames: [],
+  lastDeleted: null,
   skippedFiles: [],
   lastRun: null,
 }));
@@ -60,38 +60,42 @@ function tryStorage<T>(access: () => T): T | null {
 
 /** Loads the stored drafts, including changes made by other tabs. */
 export function reloadDrafts(): void {
-  const { all, open, unsaved } = getState();
+  const { textsByName, currentDraft, unsavedNames } = getState();
   const stored = tryStorage(() => Object.entries<string>(localStorage)) ?? [];
   const drafts = new Map([
     ...stored
       .filter(([key]) => key.startsWith(DRAFT_KEY_PREFIX))
       .map(([key, text]) => [key.slice(DRAFT_KEY_PREFIX.length), text] as const),
-    ...[...all].filter(([name]) => unsaved.includes(name)),
+    ...[...textsByName].filter(([name]) => unsavedNames.includes(name)),
   ]);
-  for (const [name, text] of drafts) if (!unsaved.includes(name)) lastSeenTexts.set(name, text);
-  setState({ all: drafts, open: { ...open, text: drafts.get(open.name) ?? open.text } });
+  for (const [name, text] of drafts)
+    if (!unsavedNames.includes(name)) lastSeenTexts.set(name, text);
+  setState({
+    textsByName: drafts,
+    currentDraft: { ...currentDraft, text: drafts.get(currentDraft.name) ?? currentDraft.text },
+  });
 }
 
 /** Opens the draft last used in this tab, else in any tab, else a new one with the text `blank`. */
 export function resumeLastDraft(blank: string): void {
   reloadDrafts();
-  const { all, open } = getState();
+  const { textsByName, currentDraft } = getState();
   const last = tryStorage(
     () => sessionStorage.getItem(LAST_DRAFT_KEY) ?? localStorage.getItem(LAST_DRAFT_KEY),
   );
-  const name = [open.name, last, ...all.keys()].find(
-    (candidate) => candidate !== null && all.has(candidate),
+  const name = [currentDraft.name, last, ...textsByName.keys()].find(
+    (candidate) => candidate !== null && textsByName.has(candidate),
   );
   if (name == null) createBlankDraft(blank);
   else openDraft(name);
 }
 
 export function openDraft(name: string): void {
-  const text = getState().all.get(name);
+  const text = getState().textsByName.get(name);
   if (text === undefined) return;
-  setState(({ open, draftKey }) => ({
-    open: { name, text },
-    draftKey: draftKey + Number(name !== open.name),
+  setState(({ currentDraft, draftKey }) => ({
+    currentDraft: { name, text },
+    draftKey: draftKey + Number(name !== currentDraft.name),
   }));
   tryStorage(() => sessionStorage.setItem(LAST_DRAFT_KEY, name));
   tryStorage(() => localStorage.setItem(LAST_DRAFT_KEY, name));
@@ -99,7 +103,7 @@ export function openDraft(name: string): void {
 
 export function createBlankDraft(blank: string): void {
   setState(({ draftKey }) => ({
-    open: { name: findFreeName('my-cluster'), text: blank },
+    currentDraft: { name: findFreeName('my-cluster'), text: blank },
     draftKey: draftKey + 1,
   }));
 }
@@ -108,7 +112,9 @@ export function createBlankDraft(blank: string): void {
  * A fork, file or link never overwrites a draft. If an identical draft exists, that one is opened.
  */
 export function importDraft({ name, text }: Draft): void {
-  const identicalDraft = [...getState().all].find(([, existingText]) => existingText === text);
+  const identicalDraft = [...getState().textsByName].find(
+    ([, existingText]) => existingText === text,
+  );
   if (identicalDraft === undefined) saveDraftCopy({ name, text });
   else openDraft(identicalDraft[0]);
 }
@@ -132,9 +138,12 @@ export function saveDraft({ name, text }: Draft): void {
       localStorage.setItem(DRAFT_KEY_PREFIX + name, text);
       lastSeenTexts.set(name, text);
     }) !== null;
-  setState(({ all, unsaved }) => ({
-    all: new Map(all).set(name, text),
-    unsaved: [...unsaved.filter((otherName) => otherName !== name), ...(isSaved ? [] : [name])],
+  setState(({ textsByName, unsavedNames }) => ({
+    textsByName: new Map(textsByName).set(name, text),
+    unsavedNames: [
+      ...unsavedNames.filter((otherName) => otherName !== name),
+      ...(isSaved ? [] : [name]),
+    ],
   }));
   openDraft(name);
 }
@@ -151,7 +160,7 @@ function saveConflictCopy(name: string, text: string): void {
 /** Appends manifest files verbatim to the open draft. Its run applies them first. */
 export async function addManifests(files: readonly (File | FileSystemEntry)[]): Promise<void> {
   const { texts, skipped } = await readManifestFiles(files, new AbortController().signal, () => {});
-  const { name, text } = getState().open;
+  const { name, text } = getState().currentDraft;
   const manifests = texts.filter((file) => isManifestText(file.text));
   const appended = manifests.map(
     (file) => `---\n# ${file.name}\n${file.text.replace(/^---\n/, '').trimEnd()}\n`,
@@ -181,46 +190,47 @@ export function trackDraftRun(store: Store, text: string): void {
 }
 
 export function renameDraft(requestedName: string): void {
-  const { open, draftKey } = getState();
-  if (requestedName === '' || requestedName === open.name) return;
+  const { currentDraft, draftKey } = getState();
+  if (requestedName === '' || requestedName === currentDraft.name) return;
   const name = findFreeName(requestedName);
-  saveDraft({ name, text: open.text });
+  saveDraft({ name, text: currentDraft.text });
   setState({ draftKey });
   // If storage has no space for both names, keep the stored copy: it is the only one that would
   // survive the page.
-  const { unsaved } = getState();
-  if (!unsaved.includes(name) || unsaved.includes(open.name)) removeFromStorage(open.name);
+  const { unsavedNames } = getState();
+  if (!unsavedNames.includes(name) || unsavedNames.includes(currentDraft.name))
+    removeFromStorage(currentDraft.name);
 }
 
 export function deleteOpenDraft(blank: string): void {
-  const { open } = getState();
-  removeFromStorage(open.name);
-  setState({ deleted: open });
+  const { currentDraft } = getState();
+  removeFromStorage(currentDraft.name);
+  setState({ lastDeleted: currentDraft });
   resumeLastDraft(blank);
 }
 
 export function restoreDeletedDraft(): void {
-  const { deleted } = getState();
-  if (deleted !== null) saveDraftCopy(deleted);
-  setState({ deleted: null });
+  const { lastDeleted } = getState();
+  if (lastDeleted !== null) saveDraftCopy(lastDeleted);
+  setState({ lastDeleted: null });
 }
 
 function removeFromStorage(name: string): void {
   tryStorage(() => localStorage.removeItem(DRAFT_KEY_PREFIX + name));
-  setState(({ all, unsaved }) => ({
-    all: new Map([...all].filter(([otherName]) => otherName !== name)),
-    unsaved: unsaved.filter((otherName) => otherName !== name),
+  setState(({ textsByName, unsavedNames }) => ({
+    textsByName: new Map([...textsByName].filter(([otherName]) => otherName !== name)),
+    unsavedNames: unsavedNames.filter((otherName) => otherName !== name),
   }));
 }
 
 function findFreeName(requestedName: string): string {
-  const { all } = getState();
+  const { textsByName } = getState();
   let name = requestedName;
-  for (let suffix = 2; all.has(name); suffix += 1) name = `${requestedName}-${suffix}`;
+  for (let suffix = 2; textsByName.has(name); suffix += 1) name = `${requestedName}-${suffix}`;
   return name;
 }
 
 // Registered globally, so that it also warns while the draft's run is open instead of the builder.
 globalThis.window?.addEventListener('beforeunload', (event) => {
-  if (getState().unsaved.length > 0) event.preventDefault();
+  if (getState().unsavedNames.length > 0) event.preventDefault();
 });

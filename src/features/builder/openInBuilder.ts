@@ -16,7 +16,7 @@ export function openInBuilder(store: Store): void {
   const canonical = stringifySorted(document);
   reloadDrafts();
   const text =
-    [view.source, ...useDrafts.getState().all.values()].find((candidate) => {
+    [view.source, ...useDrafts.getState().textsByName.values()].find((candidate) => {
       const parsed = parseScenario(candidate);
       return 'document' in parsed && stringifySorted(parsed.document) === canonical;
     }) ?? serializeWithActions(document, { seed: document.seed ?? 1, actions: [], comment: '' });

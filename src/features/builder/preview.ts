@@ -94,16 +94,16 @@ function createPreview(page: Orrery): Preview {
   }
 
   return {
-    orrery: { ...page, store, session, box: createRef() },
+    orrery: { ...page, store, session, containerRef: createRef() },
     async show({ scenario, document }) {
       const requestId = ++latestRequestId;
       const route = { kind: 'custom', document } as const;
-      const { opening } = await resolveLink(
+      const { openOptions } = await resolveLink(
         { link: { route, view: {} }, problems: [] },
         '',
         page.library,
       );
-      if (requestId !== latestRequestId || opening === null) return null;
+      if (requestId !== latestRequestId || openOptions === null) return null;
       const step = getStep();
       const { playback, instant, run } = store.getState();
       // Replace a player that has crashed or grown too large.
@@ -112,9 +112,9 @@ function createPreview(page: Orrery): Preview {
         run?.isComplete &&
         serializeWithoutText(run.input.scenario) === serializeWithoutText(scenario)
       )
-        store.setState({ run: { ...run, input: opening.input }, guesses: {} });
-      if (store.getState().run?.input !== opening.input)
-        await session.open({ ...opening, beside: null, moment: 'start' });
+        store.setState({ run: { ...run, input: openOptions.input }, guesses: {} });
+      if (store.getState().run?.input !== openOptions.input)
+        await session.open({ ...openOptions, comparedBranchName: null, moment: 'start' });
       if (requestId !== latestRequestId) return null;
       // After an edit, show the end of the step with its question instead of replaying the
       // animation.

@@ -24,7 +24,7 @@ export function ClassDialog({ room }: { readonly room: Room }) {
           ) : (
             <>
               <h2>{labels.class}</h2>
-              <p>{labels.notFromFile}</p>
+              <p>{labels.unavailableFromFile}</p>
             </>
           )
         }
@@ -34,7 +34,7 @@ export function ClassDialog({ room }: { readonly room: Room }) {
     <QrScreen url={joinLink} caption={labels.scan} onClose={onClose}>
       <p role="status">
         {connection === 'connected'
-          ? labels.following(tally.present)
+          ? labels.followerCount(tally.present)
           : labels.connectionStates[connection]}
       </p>
       <div className="class-join">
@@ -114,10 +114,10 @@ function StartClassForm({ room, onClose }: { readonly room: Room; readonly onClo
       {problem !== null ? (
         <p role="alert">{labels[problem]}</p>
       ) : broker === serverConfig?.broker ? (
-        <p className="hint-text">{labels.ownBroker}</p>
+        <p className="hint-text">{labels.sameOriginBrokerHint}</p>
       ) : (
         <p className="hint-text">
-          {labels.anyBroker} <code>npm start -- --class</code>
+          {labels.brokerHint} <code>npm start -- --class</code>
         </p>
       )}
       <footer>

@@ -84,7 +84,7 @@ function PopupBlockedDialog({
     <Modal className="class-dialog" label={labels.speaker} onClose={onClose}>
       {(close) => (
         <>
-          <p>{labels.blocked}</p>
+          <p>{labels.popupBlocked}</p>
           <a className="link" href={link} target="orrery-speaker" onClick={close}>
             {labels.openSpeaker}
           </a>
@@ -98,19 +98,19 @@ function PopupBlockedDialog({
 function Attendance({ room }: { readonly room: Room }) {
   const labels = useClassTexts();
   const { store } = useOrrery();
-  const { connection, tally, round, isGarbled } = useStore(room.state);
-  const pollId = useOrreryState((state) => getPollId(state, round));
+  const { connection, tally, voteRound, hasUnreadableMessage } = useStore(room.state);
+  const pollId = useOrreryState((state) => getPollId(state, voteRound));
   const isLesson = useOrreryState(({ place }) => place.page === 'lesson');
-  if (isGarbled)
+  if (hasUnreadableMessage)
     return (
       <p className="class-count hint-text" role="status">
-        {labels.garbled}
+        {labels.unreadableMessage}
       </p>
     );
   if (connection === null || (connection === 'connected' && !isLesson)) return null;
   const votes = Object.values(tally.polls[pollId] ?? {}).reduce((sum, count) => sum + count, 0);
   const count =
-    pollId === '' ? labels.following(tally.present) : labels.answered(votes, tally.present);
+    pollId === '' ? labels.followerCount(tally.present) : labels.answered(votes, tally.present);
   return (
     <button
       type="button"
@@ -125,7 +125,7 @@ function Attendance({ room }: { readonly room: Room }) {
 /** A student's phone. It connects to a broker on another host only with the student's consent. */
 function Follower({ room }: { readonly room: Room }) {
   const labels = useClassTexts();
-  const { connection, isDetached, hasBegun } = useStore(room.state);
+  const { connection, isDetached, isShowingRun } = useStore(room.state);
   const [broker] = useState(() => {
     const params = new URLSearchParams(location.search);
     const isValidRoom = /^[\da-f]{20}$/.test(params.get('room') ?? '');
@@ -146,7 +146,7 @@ function Follower({ room }: { readonly room: Room }) {
   // A class URL always bypasses the cache, so reloading gets the newest version.
   const reload = useContext(ReloadContext);
 
-  if (broker === null || !hasBegun)
+  if (broker === null || !isShowingRun)
     return (
       <Modal
         key={String(isAllowed)}
@@ -159,7 +159,7 @@ function Follower({ room }: { readonly room: Room }) {
             <h2>{labels.join}</h2>
             <p role="status">
               {broker === null
-                ? labels.damaged
+                ? labels.truncatedLink
                 : !isAllowed
                   ? labels.connectConsent(broker.host)
                   : connection === 'connected'
@@ -190,7 +190,11 @@ function Follower({ room }: { readonly room: Room }) {
         )}
       </Modal>
     );
-  const connectedStatus = isDetached ? labels.detached : hasVoted ? labels.voted : labels.youFollow;
+  const connectedStatus = isDetached
+    ? labels.detached
+    : hasVoted
+      ? labels.voted
+      : labels.followingClass;
   return createPortal(
     <aside className="class-bar" aria-label={labels.join} data-line={connection}>
       <p role="status">

@@ -59,7 +59,7 @@ function SpeakerHeader({ room }: { readonly room: Room }) {
   const labels = useClassTexts();
   const { store } = useOrrery();
   const projector = useStore(room.state, (state) => state.projector);
-  const isGarbled = useStore(room.state, (state) => state.isGarbled);
+  const isGarbled = useStore(room.state, (state) => state.hasUnreadableMessage);
   const title = useOrreryState(({ run, view }) => run?.input.scenario.title[view.lang]);
   const isBlack = useOrreryState(({ view }) => view.isBlack);
   const step = useOrreryState(({ place }) => (place.page === 'lesson' ? place.step : -1));
@@ -74,7 +74,7 @@ function SpeakerHeader({ room }: { readonly room: Room }) {
     projector === null
       ? labels.projectorClosed
       : isBlack
-        ? labels.isBlack
+        ? labels.screenBlackedOut
         : labels.projectorConnected;
   return (
     <header>
@@ -83,7 +83,7 @@ function SpeakerHeader({ room }: { readonly room: Room }) {
         role="status"
         data-line={projector === null || isBlack || isGarbled ? 'lost' : 'connected'}
       >
-        {isGarbled ? labels.garbled : projectorStatus}
+        {isGarbled ? labels.unreadableMessage : projectorStatus}
       </p>
       {projector !== null && (
         <button
@@ -94,7 +94,7 @@ function SpeakerHeader({ room }: { readonly room: Room }) {
           {projector.line === null
             ? labels.class
             : projector.line === 'connected'
-              ? labels.following(projector.tally?.present ?? 0)
+              ? labels.followerCount(projector.tally?.present ?? 0)
               : labels.noConnection}
         </button>
       )}
@@ -205,7 +205,7 @@ function NextStepPreview({ nextLesson }: { readonly nextLesson: string | null })
       lessonNavigation,
       lessonPlayback: createLessonPlayback({
         store,
-        scene: (step) => session.query('scene', { step }),
+        fetchScene: (step) => session.query('scene', { step }),
         clock: browserClock,
       }),
     }),
@@ -270,7 +270,7 @@ function ExploreControls() {
   const isPlaying = useOrreryState(({ playback }) => playback.state === 'playing');
   return (
     <footer className="control">
-      <p>{labels.workInFrame}</p>
+      <p>{labels.mirrorHint}</p>
       <div className="steps">
         {hasLesson && (
           <button

@@ -85,8 +85,8 @@ function PersonalNote({ name }: { readonly name: string }) {
   return (
     <>
       <textarea
-        aria-label={labels.ownNote}
-        placeholder={labels.ownNote}
+        aria-label={labels.personalNoteHint}
+        placeholder={labels.personalNoteHint}
         value={text}
         onChange={({ target }) => write(target.value)}
         // A presentation clicker's keys must still work while the textarea has focus.
@@ -129,7 +129,7 @@ function Poll(props: VotesProps & { question: string; index: number; ask: Figure
   const { room, frame, question, index, ask } = props;
   const labels = useClassTexts();
   const lang = useOrreryState(({ view }) => view.lang);
-  const { round, projector } = useStore(room.state);
+  const { voteRound, projector } = useStore(room.state);
   const answer = useAnswer(index);
   const facts = { ...useStepFacts(index), ...useStepFacts(index + 1), ...answer?.facts };
   // In a lesson with scenes, the next step gives the explanation.
@@ -165,7 +165,7 @@ function Poll(props: VotesProps & { question: string; index: number; ask: Figure
 
   function addHands(guess: Guess | undefined, delta: number): void {
     if (guess === undefined) return;
-    const name = `${round} ${JSON.stringify(guess)}`;
+    const name = `${voteRound} ${JSON.stringify(guess)}`;
     const next = { ...hands, [name]: Math.max(0, (hands[name] ?? 0) + delta) };
     accessTabStorage(`hands ${question}`, JSON.stringify(next));
     setHands(next);
@@ -187,7 +187,7 @@ function Poll(props: VotesProps & { question: string; index: number; ask: Figure
     return () => removeEventListener('keydown', onKey, true);
   });
 
-  const phase = discussionStartedAt !== null ? 'talk' : round === 1 ? 'first' : 'second';
+  const phase = discussionStartedAt !== null ? 'talk' : voteRound === 1 ? 'first' : 'second';
   const correctRow = rows.find(({ guess }) => answer !== null && isCorrectGuess(guess, answer));
   const correctShare =
     correctRow === undefined || countAllVotes(1) < 5 ? null : getVoteShare(1, correctRow.guess);
@@ -210,7 +210,7 @@ function Poll(props: VotesProps & { question: string; index: number; ask: Figure
               ` ${formatMinutesSeconds(discussionStartedAt + DISCUSSION_MS - Math.max(now, discussionStartedAt))}`}
           </button>
         ))}
-        <span>{round === 2 && labels.before}</span>
+        <span>{voteRound === 2 && labels.before}</span>
         <span>{labels.now}</span>
       </div>
       {rows.map(({ guess, text, because }, i) => {
@@ -243,11 +243,11 @@ function Poll(props: VotesProps & { question: string; index: number; ask: Figure
                 </small>
               )}
             </span>
-            <span className="before">{round === 2 && countVotes(1, guess)}</span>
-            <span className="now">{countVotes(round, guess)}</span>
+            <span className="before">{voteRound === 2 && countVotes(1, guess)}</span>
+            <span className="now">{countVotes(voteRound, guess)}</span>
             <span className="share">
-              <i style={{ width: `${100 * getVoteShare(round, guess)}%` }} />
-              {round === 2 && countAllVotes(1) > 0 && (
+              <i style={{ width: `${100 * getVoteShare(voteRound, guess)}%` }} />
+              {voteRound === 2 && countAllVotes(1) > 0 && (
                 <u style={{ left: `${100 * getVoteShare(1, guess)}%` }} />
               )}
             </span>
@@ -255,9 +255,9 @@ function Poll(props: VotesProps & { question: string; index: number; ask: Figure
         );
       })}
       <p>
-        {labels.hands(countAllVotes(round), Math.min(9, rows.length))}{' '}
+        {labels.voteCountHint(countAllVotes(voteRound), Math.min(9, rows.length))}{' '}
         {/* Discussion helps most when 35 to 70% are correct (Crouch and Mazur, Peer Instruction: ten years, 2001). */}
-        {isOpen && round === 1 && correctShare !== null && (
+        {isOpen && voteRound === 1 && correctShare !== null && (
           <b>
             {labels.advice[correctShare < 0.35 ? 'explain' : correctShare > 0.7 ? 'goOn' : 'talk']}
           </b>

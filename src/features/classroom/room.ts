@@ -22,9 +22,9 @@ export interface RoomState {
   /** The projector window's last reported state, or null if there is none. */
   readonly projector: ProjectorState | null;
   /** The last message on some topic from another presenter window could not be parsed. */
-  readonly isGarbled: boolean;
+  readonly hasUnreadableMessage: boolean;
   /** The first vote on a question, or the second vote after discussion. */
-  readonly round: 1 | 2;
+  readonly voteRound: 1 | 2;
   /** The connection state of the class that this window leads or follows. */
   readonly connection: FollowState | null;
   readonly joinLink: string;
@@ -32,7 +32,7 @@ export interface RoomState {
   /** This follower has stopped following and navigates independently. */
   readonly isDetached: boolean;
   /** The presenter is showing a run. */
-  readonly hasBegun: boolean;
+  readonly isShowingRun: boolean;
 }
 
 export interface ClassConfig {
@@ -83,16 +83,16 @@ export function createRoom(orrery: Orrery) {
   const params = new URLSearchParams(location.search);
   const state = createStore<RoomState>()(() => ({
     projector: null,
-    isGarbled: false,
-    round: 1,
+    hasUnreadableMessage: false,
+    voteRound: 1,
     connection: null,
     joinLink: '',
     tally: EMPTY_TALLY,
     isDetached: false,
-    hasBegun: false,
+    isShowingRun: false,
   }));
   const mirror = createMirror(orrery);
-  const round = () => state.getState().round;
+  const round = () => state.getState().voteRound;
   let channel: BroadcastChannel | null = null;
   let worker: Worker | null = null;
   /** Only the window used last publishes its state; otherwise windows would echo each other. */
@@ -144,8 +144,8 @@ export function createRoom(orrery: Orrery) {
     if (message === null) unreadableTopics.add(Object(data).type === 'wall' ? 'wall' : 'shown');
     else if (message.type === 'gone') unreadableTopics.clear();
     else unreadableTopics.delete(message.type);
-    if (unreadableTopics.size > 0 !== state.getState().isGarbled)
-      state.setState({ isGarbled: unreadableTopics.size > 0 });
+    if (unreadableTopics.size > 0 !== state.getState().hasUnreadableMessage)
+      state.setState({ hasUnreadableMessage: unreadableTopics.size > 0 });
     switch (message?.type) {
       case 'hello':
         postProjectorState();
@@ -169,7 +169,7 @@ export function createRoom(orrery: Orrery) {
         windowPublisher?.stop();
         windowPublisher = null;
         latestMessage = message;
-        state.setState({ round: message.round });
+        state.setState({ voteRound: message.round });
         applyLatestMessage();
     }
   }
@@ -198,8 +198,8 @@ export function createRoom(orrery: Orrery) {
     return name;
   }
 
-  function setRound(nextRound: RoomState['round']): void {
-    state.setState({ round: nextRound });
+  function setRound(nextRound: RoomState['voteRound']): void {
+    state.setState({ voteRound: nextRound });
     windowPublisher?.republish();
   }
 
@@ -247,7 +247,7 @@ export function createRoom(orrery: Orrery) {
       if (workerEvent.type !== 'show' || workerEvent.showing.link === NO_RUN_LINK) return;
       clearFirstRoundGuess(workerEvent.showing);
       receivedState = workerEvent.showing;
-      state.setState({ hasBegun: true });
+      state.setState({ isShowingRun: true });
       if (!state.getState().isDetached) void mirror.show(receivedState);
     });
     const room = params.get('room') ?? '';
@@ -302,7 +302,7 @@ export function createRoom(orrery: Orrery) {
   }
 
   state.subscribe(
-    (current, before) => current.round !== before.round && classPublisher?.republish(),
+    (current, before) => current.voteRound !== before.voteRound && classPublisher?.republish(),
   );
 
   return {

@@ -126,7 +126,8 @@ async function buildSharedState(
     poll: getPollId(state, round),
     guesses: clearAnswers(guesses),
     view: pickSyncedView(view),
-    ...(place.page === 'stage' && place.cameFrom !== undefined && { cameFrom: place.cameFrom }),
+    ...(place.page === 'stage' &&
+      place.fromLessonStep !== undefined && { cameFrom: place.fromLessonStep }),
   };
 }
 
@@ -302,7 +303,10 @@ export function createMirror(orrery: Orrery): StateMirror {
       'route' in place && JSON.stringify(place.route) === JSON.stringify(link.route);
     if (isSameLesson) syncGuesses(shown);
     const hash = await formatLink({ ...link, view: { ...link.view, ...view } });
-    await address.open(hash, { cameFrom: shown.cameFrom, view: 'view' in shown ? shown.view : {} });
+    await address.open(hash, {
+      fromLessonStep: shown.cameFrom,
+      view: 'view' in shown ? shown.view : {},
+    });
     if (requestId !== latestRequestId) return;
     syncGuesses(shown);
     if (!shown.isPlaying || store.getState().place.page !== 'stage') return;

@@ -149,7 +149,7 @@ export function CommandLine({ tool, isRunning, isNarrow, onInterrupt }: Props) {
           className="mono"
           rows={text.split('\n').length}
           value={text}
-          aria-label={labels.field(tool)}
+          aria-label={labels.inputLabel(tool)}
           placeholder={isBusy ? '' : isNarrow ? labels.shortHint : hint}
           spellCheck={false}
           autoCapitalize="off"

@@ -46,7 +46,7 @@ export default function ConsoleDock({ layout }: { layout: PageLayout }) {
             className="dock-tab"
             aria-pressed={toolName === tool}
             onClick={() => {
-              consoleStore.setState({ tool: toolName, refused: null });
+              consoleStore.setState({ tool: toolName, rejectedLine: null });
               changeView(orrery.store, { consoleLine: '' });
             }}
           >
@@ -58,10 +58,10 @@ export default function ConsoleDock({ layout }: { layout: PageLayout }) {
         <button
           type="button"
           className="quiet"
-          title={labels.passLabel(DEFAULT_WAIT_SECONDS)}
+          title={labels.advanceTimeLabel(DEFAULT_WAIT_SECONDS)}
           onClick={() => void advanceTime(orrery, DEFAULT_WAIT_SECONDS)}
         >
-          {labels.pass(DEFAULT_WAIT_SECONDS)}
+          {labels.advanceTime(DEFAULT_WAIT_SECONDS)}
         </button>
         {layout !== 'article' && (
           <button
@@ -69,7 +69,7 @@ export default function ConsoleDock({ layout }: { layout: PageLayout }) {
             className="quiet"
             onClick={() => consoleStore.setState({ isTall: !isTall })}
           >
-            {isTall ? labels.lower : labels.taller}
+            {isTall ? labels.shrink : labels.expand}
           </button>
         )}
         <button
@@ -137,9 +137,9 @@ function useTranscript(tool: ConsoleTool): readonly TranscriptEntry[] | undefine
 function Transcript({ tool, isNarrow }: { tool: ConsoleTool; isNarrow: boolean }) {
   const orrery = useOrrery();
   const labels = consoleTexts[useOrreryState(({ view }) => view.lang)];
-  const { cleared, refused, waiting, history } = useStore(consoleStore);
+  const { clearedEventIds, rejectedLine, queuedLines, history } = useStore(consoleStore);
   const transcript = useTranscript(tool);
-  const visibleEntries = transcript?.filter(({ event }) => !cleared.includes(event)) ?? [];
+  const visibleEntries = transcript?.filter(({ event }) => !clearedEventIds.includes(event)) ?? [];
   const isRunning = visibleEntries.some((item) => item.isRunning && item.source === '');
   const screen = useRef<HTMLDivElement>(null);
   const content = useRef<HTMLDivElement>(null);
@@ -188,21 +188,21 @@ function Transcript({ tool, isNarrow }: { tool: ConsoleTool; isNarrow: boolean }
           {visibleEntries.map((entry) => (
             <TranscriptItem key={`${entry.event} ${entry.line}`} entry={entry} />
           ))}
-          {refused !== null && (
+          {rejectedLine !== null && (
             <div className="dock-entry" data-refused="">
               <div className="dock-line">
-                <code lang="en">{refused.line}</code>
+                <code lang="en">{rejectedLine.line}</code>
                 <span className="dock-margin">{labels.notRun}</span>
               </div>
               <pre>
-                <span className="dock-error">{`${refused.message}\n`}</span>
-                {refused.remedy}
+                <span className="dock-error">{`${rejectedLine.message}\n`}</span>
+                {rejectedLine.remedy}
               </pre>
             </div>
           )}
         </div>
-        {transcript?.length === 0 && refused === null && <Suggestions tool={tool} />}
-        {waiting.map(({ command }, i) => (
+        {transcript?.length === 0 && rejectedLine === null && <Suggestions tool={tool} />}
+        {queuedLines.map(({ command }, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the same line can be queued twice
           <div key={i} className="dock-line waits">
             <code lang="en">{command}</code>
@@ -247,7 +247,8 @@ function Suggestions({ tool }: { tool: ConsoleTool }) {
   return (
     <div className="dock-empty">
       <p>
-        <b>{suggestionSet === 'bare' ? labels.noPods : labels.nothing}</b> {labels.tryOne}
+        <b>{suggestionSet === 'bare' ? labels.noPods : labels.emptyTranscript}</b>{' '}
+        {labels.examplesHint}
       </p>
       {SUGGESTED_COMMANDS[suggestionSet].map((line) => (
         <button

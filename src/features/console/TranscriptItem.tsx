@@ -58,7 +58,7 @@ export const TranscriptItem = memo(
         </div>
         {stdin !== '' && (
           <details>
-            <summary>{labels.input(stdin.trimEnd().split('\n').length)}</summary>
+            <summary>{labels.stdinSummary(stdin.trimEnd().split('\n').length)}</summary>
             <pre lang="en">{stdin}</pre>
           </details>
         )}

@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import { CLIENT_TIMEOUT_US } from '../../actions/definition';
+import { CLIENT_TIMEOUT_MICROS } from '../../actions/definition';
 import type { Action } from '../../actions/registry';
 import type { Orrery } from '../../hooks/useOrrery';
 import type { ConsoleTool } from '../../player/types';
@@ -30,10 +30,10 @@ interface ConsoleState {
   readonly tool: ConsoleTool | null;
   readonly member: string | null;
   /** Event ids of the commands hidden by Ctrl+L. */
-  readonly cleared: readonly number[];
-  readonly refused: RejectedLine | null;
+  readonly clearedEventIds: readonly number[];
+  readonly rejectedLine: RejectedLine | null;
   /** Lines that were entered but have not started. */
-  readonly waiting: readonly ConsoleLine[];
+  readonly queuedLines: readonly ConsoleLine[];
   readonly isBusy: boolean;
   /** Oldest first. */
   readonly history: readonly string[];
@@ -43,9 +43,9 @@ interface ConsoleState {
 const PER_RUN_DEFAULTS = {
   tool: null,
   member: null,
-  cleared: [],
-  refused: null,
-  waiting: [],
+  clearedEventIds: [],
+  rejectedLine: null,
+  queuedLines: [],
 } as const;
 export const consoleStore = createStore<ConsoleState>()(() => ({
   ...PER_RUN_DEFAULTS,
@@ -61,11 +61,11 @@ export function resetConsoleForRun(runKey: string): void {
     consoleStore.setState({ ...PER_RUN_DEFAULTS, runKey });
 }
 
-const SECOND_US = 1_000_000;
+const SECOND_MICROS = 1_000_000;
 /** If a command ends within this time, jump to its end instead of playing it. */
-const QUICK_COMMAND_MICROS = 2 * SECOND_US;
+const QUICK_COMMAND_MICROS = 2 * SECOND_MICROS;
 /** Simulated typing time, so that `get pods` after `create` sees what the controllers did. */
-const TYPING_DELAY_MICROS = 2 * SECOND_US;
+const TYPING_DELAY_MICROS = 2 * SECOND_MICROS;
 const NO_TIME_LIMIT = Number.MAX_SAFE_INTEGER;
 /** How far an empty line advances the clock. */
 export const DEFAULT_WAIT_SECONDS = 10;
@@ -74,8 +74,8 @@ const MAX_CHARS = { command: 16_384, stdin: 4_000_000 };
 
 export async function submitLines(orrery: Orrery, lines: readonly ConsoleLine[]): Promise<void> {
   const sourceLines = lines.map((line) => line.source);
-  consoleStore.setState(({ waiting, history }) => ({
-    waiting: [...waiting, ...lines],
+  consoleStore.setState(({ queuedLines, history }) => ({
+    queuedLines: [...queuedLines, ...lines],
     history: [...history.filter((entry) => !sourceLines.includes(entry)), ...sourceLines].slice(
       -500,
     ),
@@ -85,14 +85,14 @@ export async function submitLines(orrery: Orrery, lines: readonly ConsoleLine[])
   for (let line = dequeueLine(); line !== undefined; line = dequeueLine())
     // Queries fail if the run is closed or crashes meanwhile; a crashed run shows its own error.
     await executeLine(orrery, line, line === lines[0]).catch(() =>
-      consoleStore.setState({ waiting: [] }),
+      consoleStore.setState({ queuedLines: [] }),
     );
   consoleStore.setState({ isBusy: false });
 }
 
 function dequeueLine(): ConsoleLine | undefined {
-  const [line, ...waiting] = consoleStore.getState().waiting;
-  if (line !== undefined) consoleStore.setState({ waiting, refused: null });
+  const [line, ...waiting] = consoleStore.getState().queuedLines;
+  if (line !== undefined) consoleStore.setState({ queuedLines: waiting, rejectedLine: null });
   return line;
 }
 
@@ -108,14 +108,14 @@ async function executeLine(orrery: Orrery, line: ConsoleLine, isTyped: boolean):
   // Lines pasted after a rejected line depend on it, so they are dropped.
   const refuse = (message: string, remedy: string) =>
     consoleStore.setState({
-      refused: { line: command.slice(0, 500), message, remedy },
-      waiting: [],
+      rejectedLine: { line: command.slice(0, 500), message, remedy },
+      queuedLines: [],
     });
   if (command === 'clear') return clearTranscript(orrery, tool);
   const [, sleepSeconds] = /^sleep +(\d{1,4})$/.exec(command) ?? [];
   if (tool === 'etcdctl' && sleepSeconds !== undefined)
     return advanceTime(orrery, Number(sleepSeconds));
-  if (playback.state === 'broken') return refuse(labels.broken, labels.brokenRemedy);
+  if (playback.state === 'broken') return refuse(labels.runFailed, labels.runFailedRemedy);
   if (command.length > MAX_CHARS.command || (stdin?.length ?? 0) > MAX_CHARS.stdin)
     return refuse(labels.tooLong, labels.tooLongRemedy);
 
@@ -133,18 +133,19 @@ async function executeLine(orrery: Orrery, line: ConsoleLine, isTyped: boolean):
           client: VIEWER_CLIENT,
           member,
           command: command.replace(/^(ETCDCTL_API=3 +)?etcdctl +/, ''),
-          timeout: CLIENT_TIMEOUT_US,
+          timeout: CLIENT_TIMEOUT_MICROS,
         };
   // Validate as a link would, so that every action created here can be restored from a link.
   const [finding] = checkAction(action, knownNames, []);
   if (finding !== undefined) return refuse(finding.message, finding.remedy);
   const blockingCommand = tool === 'kubectl' ? await waitForRunningCommand(orrery) : null;
-  if (blockingCommand !== null) return refuse(labels.blocks(blockingCommand), labels.blocksRemedy);
+  if (blockingCommand !== null)
+    return refuse(labels.commandStillRunning(blockingCommand), labels.stillRunningRemedy);
   // Future events may reuse the ids of commands that were cleared in another branch.
   const { step } = store.getState().instant;
-  consoleStore.setState(({ cleared }) => ({
+  consoleStore.setState(({ clearedEventIds }) => ({
     tool,
-    cleared: cleared.filter((event) => event < step),
+    clearedEventIds: clearedEventIds.filter((event) => event < step),
   }));
   if (stdin === undefined && tryOpenKubectlEdit(store, command)) return waitForEditor(orrery);
 
@@ -154,7 +155,7 @@ async function executeLine(orrery: Orrery, line: ConsoleLine, isTyped: boolean):
     await seekTo(orrery, at + TYPING_DELAY_MICROS);
   await performAction(orrery, action);
   staleHash = window.location.hash;
-  const isAwaited = /\bsleep\b/.test(command) || consoleStore.getState().waiting.length > 0;
+  const isAwaited = /\bsleep\b/.test(command) || consoleStore.getState().queuedLines.length > 0;
   const end = await session.query('commandEnd', {
     tool,
     within: isAwaited ? NO_TIME_LIMIT : QUICK_COMMAND_MICROS,
@@ -261,7 +262,7 @@ async function performAction(orrery: Orrery, action: Action): Promise<void> {
 
 /** Ctrl+C. */
 export async function interruptCommand(orrery: Orrery, tool: ConsoleTool): Promise<void> {
-  consoleStore.setState({ waiting: [] });
+  consoleStore.setState({ queuedLines: [] });
   const action: Action =
     tool === 'kubectl' ? { do: 'interrupt' } : { do: 'quit', client: VIEWER_CLIENT, signal: 'INT' };
   await performAction(orrery, action);
@@ -274,9 +275,9 @@ export async function interruptCommand(orrery: Orrery, tool: ConsoleTool): Promi
 export async function clearTranscript({ session }: Orrery, tool: ConsoleTool): Promise<void> {
   const transcript = await session.query('transcript', { tool });
   const finishedEvents = transcript.filter(({ isRunning }) => !isRunning).map(({ event }) => event);
-  consoleStore.setState(({ cleared }) => ({
-    cleared: [...new Set([...cleared, ...finishedEvents])],
-    refused: null,
+  consoleStore.setState(({ clearedEventIds }) => ({
+    clearedEventIds: [...new Set([...clearedEventIds, ...finishedEvents])],
+    rejectedLine: null,
   }));
 }
 
@@ -284,7 +285,7 @@ export async function clearTranscript({ session }: Orrery, tool: ConsoleTool): P
 export async function advanceTime(orrery: Orrery, seconds: number): Promise<void> {
   await orrery.session.waitUntilSettled();
   const { instant, run } = orrery.store.getState();
-  const at = instant.at + seconds * SECOND_US;
+  const at = instant.at + seconds * SECOND_MICROS;
   if (at >= instant.end.at && run?.input.scenario.cluster.kube != null)
     await performAction(orrery, { do: 'kubectl', command: `sleep ${seconds}` });
   await seekTo(orrery, at);

@@ -34,7 +34,7 @@ export default function Embed() {
   const parentOrrery = useOrrery();
   // With `box` set, a lesson stores no guesses and does not link to the next lesson.
   const orrery = useMemo(
-    () => ({ ...parentOrrery, box: { current: document.body } }),
+    () => ({ ...parentOrrery, containerRef: { current: document.body } }),
     [parentOrrery],
   );
   const [{ ui, origin, invalidParams }] = useState(() => parseEmbedOptions(location.search));
@@ -60,7 +60,7 @@ export default function Embed() {
         <div className="embed-notices">
           {invalidParams.map((name) => (
             <p key={name} role="alert">
-              {labels.unread[name]}
+              {labels.invalidParam[name]}
             </p>
           ))}
           {(currentPage === 'lesson' || currentPage === 'stage') && <Notice />}
@@ -72,7 +72,7 @@ export default function Embed() {
         ) : (
           currentPage !== 'opening' && (
             <p className="embed-empty" role="alert">
-              {labels.nothing}{' '}
+              {labels.nothingToShow}{' '}
               <a
                 className="link"
                 href={location.pathname + location.hash}
@@ -117,13 +117,18 @@ function LessonScene() {
     () => getFigureBounds(size, choicesPlacement),
     [size, choicesPlacement],
   );
-  useLessonKeys(useOrrery().box);
+  useLessonKeys(useOrrery().containerRef);
   return (
     <>
       <div className="embed-text">
         <StepNarration />
         <div className="embed-options">
-          <AnswerOptions stage={stage} size={size} aside={figureBounds} choicesPlacement="below" />
+          <AnswerOptions
+            figureRef={stage}
+            size={size}
+            aside={figureBounds}
+            choicesPlacement="below"
+          />
         </div>
       </div>
       <div ref={pictureRef} className="embed-picture">
@@ -137,9 +142,9 @@ function LessonScene() {
           {box !== null && (
             <>
               <LessonFigure size={size} bounds={figureBounds} still={null} />
-              <Candidates stage={stage} size={size} />
+              <Candidates figureRef={stage} size={size} />
               {selection !== null && (
-                <LessonCard key={selection} selection={selection} stage={stage} size={size} />
+                <LessonCard key={selection} selection={selection} figureRef={stage} size={size} />
               )}
             </>
           )}

@@ -9,8 +9,9 @@ export const embedTexts = {
     play: 'Play',
     time: 'Time of the run',
     lesson: 'Lesson',
-    nothing: 'The address of this frame names no lesson and no run. Copy it again from Share.',
-    unread: {
+    nothingToShow:
+      'The address of this frame names no lesson and no run. Copy it again from Share.',
+    invalidParam: {
       ui: 'ui= in the address cannot be read. Write full, min or none.',
       origin:
         'origin= in the address cannot be read, so no messages are exchanged. Write that of the page around this frame, such as https://example.org.',
@@ -22,8 +23,8 @@ export const embedTexts = {
     play: '재생',
     time: '실행 시각',
     lesson: '레슨',
-    nothing: '이 프레임의 주소에는 레슨도 실행도 없어요. 공유에서 다시 복사해 주세요.',
-    unread: {
+    nothingToShow: '이 프레임의 주소에는 레슨도 실행도 없어요. 공유에서 다시 복사해 주세요.',
+    invalidParam: {
       ui: '주소의 ui= 값을 읽을 수 없어요. full, min, none 중에서 써 주세요.',
       origin:
         '주소의 origin= 값을 읽을 수 없어서 메시지를 주고받지 않아요. https://example.org처럼 이 프레임을 담은 페이지의 출처를 써 주세요.',

@@ -19,7 +19,7 @@ import { getPreferredHeight } from './fitToFrame';
 
 /** The connection to the host page: executes its commands in order and notifies it of changes. */
 
-const SECOND_US = 1_000_000;
+const SECOND_MICROS = 1_000_000;
 
 /**
  * Returns the current position, with time in microseconds and a 0-based step. Null while loading or
@@ -39,7 +39,7 @@ function getPosition(store: Store) {
     .getState()
     ?.lessonPlayback.playbackStore.getState();
   if (place.page !== 'lesson' || playbackState?.step !== place.step) return null;
-  const { at, step: k } = playbackState.shot ?? instant;
+  const { at, step: k } = playbackState.sceneFrame ?? instant;
   return { scenario, steps, step: place.step, at, k, playing: playbackState.state === 'playing' };
 }
 
@@ -112,8 +112,8 @@ export function connectHost({ store, session, address }: Orrery, origin: string)
       view: state.place.page === 'lesson' ? 'lesson' : 'explore',
       step: step + 1,
       steps,
-      t: at / SECOND_US,
-      end: scenario.until / SECOND_US,
+      t: at / SECOND_MICROS,
+      end: scenario.until / SECOND_MICROS,
       playing,
       lang: state.view.lang,
       theme: state.view.theme,
@@ -166,10 +166,10 @@ export function connectHost({ store, session, address }: Orrery, origin: string)
         return;
       case 'seek': {
         if ('t' in command) {
-          const end = scenario.until / SECOND_US;
+          const end = scenario.until / SECOND_MICROS;
           if (command.t > end)
             return { path: 't', message: 'the run is over by then', remedy: `write 0 to ${end}` };
-          await seekTime(() => Math.round(command.t * SECOND_US));
+          await seekTime(() => Math.round(command.t * SECOND_MICROS));
         } else if (command.step > steps) {
           const remedy = steps === 0 ? 'seek by t' : `write 1 to ${steps}`;
           return { path: 'step', message: 'there is no such step', remedy };
@@ -200,7 +200,7 @@ export function connectHost({ store, session, address }: Orrery, origin: string)
       session.query('event', { id: k - 1 }).then(
         (result) =>
           result &&
-          post({ type: 'event', t: result.event.at / SECOND_US, k, label: result.event.label }),
+          post({ type: 'event', t: result.event.at / SECOND_MICROS, k, label: result.event.label }),
         // The query fails if the run has been closed.
         () => undefined,
       );

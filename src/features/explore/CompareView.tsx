@@ -27,7 +27,7 @@ export default function CompareView({ layout }: { layout: PageLayout }) {
   const translate = useTranslate();
   const { session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
-  const beside = useOrreryState((state) => state.beside);
+  const beside = useOrreryState((state) => state.comparedBranch);
   const branches = useOrreryState((state) => state.branches);
   const instant = useOrreryState((state) => state.instant);
   // With less width than this, the branches are shown one at a time.
@@ -45,10 +45,10 @@ export default function CompareView({ layout }: { layout: PageLayout }) {
   const widthRatio = (size?.width ?? 0) / neededWidth;
   const hasBoth = widthRatio >= MIN_ZOOM;
   const isSmall = layout === 'projector' && widthRatio < PROJECTOR_SCALE;
-  const sharedProps = { layout, isHalf: hasBoth, isSmall, tab, differing: differingIds };
+  const sharedProps = { layout, isHalf: hasBoth, usesDesktopScale: isSmall, tab, differingIds };
   // On a phone the branches are stacked, so that the second is not hidden behind a tab.
   const isStacked = !hasBoth && isCluster && layout === 'article';
-  const headerProps = { list: branches.list, isTab: !hasBoth && !isStacked };
+  const headerProps = { branches: branches.list, isTab: !hasBoth && !isStacked };
   const ownHeader = (
     <CompareHeader
       {...headerProps}
@@ -76,7 +76,7 @@ export default function CompareView({ layout }: { layout: PageLayout }) {
     <section
       ref={ref}
       className={hasBoth ? 'compare both' : 'compare'}
-      aria-label={branchTexts[lang].split}
+      aria-label={branchTexts[lang].sideBySide}
       style={{ '--waiting': JSON.stringify(translate('stage.loading')) } as CSSProperties}
       data-split={hasBoth ? 'both' : isStacked ? 'stacked' : isOtherShown ? 'other' : 'own'}
     >

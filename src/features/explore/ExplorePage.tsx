@@ -56,7 +56,7 @@ export function ExplorePage({ layout }: { layout: PageLayout }) {
   const hasPainted = useDeferredValue(run !== null, false);
   const isLoading = useOrreryState(({ playback }) => playback.state === 'loading');
   const inspectorOpen = useOrreryState(({ view }) => view.inspectorOpen);
-  const isSplit = useOrreryState(({ beside }) => beside !== null);
+  const isSplit = useOrreryState(({ comparedBranch }) => comparedBranch !== null);
   const isMaximized = useOrreryState(({ view }) => view.maximized);
   const hasFailed = useOrreryState(
     ({ playback, instant }) =>
@@ -73,7 +73,9 @@ export function ExplorePage({ layout }: { layout: PageLayout }) {
   );
   const isChallengeActive = useOrreryState(
     ({ place, run }) =>
-      place.page === 'stage' && run !== null && place.cameFrom === run.input.scenario.lesson.length,
+      place.page === 'stage' &&
+      run !== null &&
+      place.fromLessonStep === run.input.scenario.lesson.length,
   );
   const isConsoleShown = useOrreryState(isConsoleOpen);
   const isLab = useOrreryState(({ run }) => run?.input.scenario.cluster.lab != null);

@@ -19,11 +19,11 @@ export function NoteMargin({ code }: { code: string }) {
             topic: claim.topic[lang],
           })}
         </b>{' '}
-        <StruckText text={claim.claim[lang]} wrong={claim.wrong?.[lang]} />
+        <StruckText text={claim.claim[lang]} wrong={claim.incorrectPart?.[lang]} />
       </p>
       {otherLang !== null && (
         <p lang={otherLang}>
-          <StruckText text={claim.claim[otherLang]} wrong={claim.wrong?.[otherLang]} />
+          <StruckText text={claim.claim[otherLang]} wrong={claim.incorrectPart?.[otherLang]} />
         </p>
       )}
       {claim.remark !== null && (

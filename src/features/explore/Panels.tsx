@@ -58,10 +58,10 @@ interface PanelGridProps {
    * For a projector too narrow for two branches: panels are tabbed as on a projector, but drawn as
    * on a desktop.
    */
-  readonly isSmall?: boolean;
+  readonly usesDesktopScale?: boolean;
   /** The active tab, shared when two branches are shown. */
   readonly tab?: TabState;
-  readonly differing?: ReadonlySet<string>;
+  readonly differingIds?: ReadonlySet<string>;
   /** The toolbar, placed after the last panel that does not scroll. */
   readonly tools?: ReactNode;
   readonly panels?: readonly Panel[];
@@ -70,10 +70,10 @@ interface PanelGridProps {
 
 /** Lays out the panels of one branch. */
 export function PanelGrid(props: PanelGridProps) {
-  const { layout, instant, side = 'own', isHalf = false, differing = NO_IDS } = props;
+  const { layout, instant, side = 'own', isHalf = false, differingIds = NO_IDS } = props;
   const { tools = null, panels = PANELS, loaders = PANEL_LOADERS } = props;
   const [ref, size] = useSize<HTMLDivElement>();
-  const variant = props.isSmall === true ? 'study' : getLayoutVariant(layout);
+  const variant = props.usesDesktopScale === true ? 'study' : getLayoutVariant(layout);
   const names = useOrreryState((state) =>
     getVisiblePanels(state, panels)
       .map(({ name }) => name)
@@ -90,7 +90,7 @@ export function PanelGrid(props: PanelGridProps) {
       ? []
       : layoutPanels(items, { ...size, variant: getLayoutVariant(layout), isHalf });
   const toolsSlotIndex = findToolsSlot(slots, items);
-  const sharedProps = { variant, side, isHalf, differing };
+  const sharedProps = { variant, side, isHalf, differingIds };
   return (
     <div ref={ref} className={`panel-layout ${variant}`}>
       {slots.map((slot, i) => {
@@ -134,22 +134,22 @@ function PanelFrame(props: PanelFrameProps) {
   const { slot, part, minHeight, tabs, onTab, isFirst, tools, ...panelProps } = props;
   const [ref, size] = useSize<HTMLDivElement>();
   const instant = useThrottledInstant(panelProps.instant, isFirst);
-  const { x, y, width, height, isOpen } = slot;
-  const position: CSSProperties = { left: x, top: y, width, height: isOpen ? 'auto' : height };
+  const { x, y, width, height, canGrow } = slot;
+  const position: CSSProperties = { left: x, top: y, width, height: canGrow ? 'auto' : height };
   const isLong = tabs.some((tab) => tab.isScrollable);
   return (
     <div
-      className={`panel-frame${isOpen ? ' open' : isLong ? ' long' : ''}`}
+      className={`panel-frame${canGrow ? ' open' : isLong ? ' long' : ''}`}
       style={panelProps.variant === 'article' ? undefined : { ...position, minHeight: height }}
     >
-      {tabs.length > 1 && <Tabs tabs={tabs} shown={part} onTab={onTab} />}
+      {tabs.length > 1 && <Tabs tabs={tabs} activeTab={part} onTab={onTab} />}
       <div
         ref={ref}
         className={`panel-space ${part.area}`}
         style={panelProps.variant === 'article' || part.isScrollable ? undefined : { minHeight }}
         data-side={panelProps.side}
         data-width={size?.width}
-        {...(part.isFoot ? { 'data-foot': part.name } : { 'data-panel': part.name })}
+        {...(part.isFooter ? { 'data-foot': part.name } : { 'data-panel': part.name })}
       >
         <PanelErrorBoundary key={part.id}>
           <RenderSlotContext value={isFirst ? null : 'log'}>
@@ -166,17 +166,17 @@ function PanelFrame(props: PanelFrameProps) {
 
 interface TabsProps {
   readonly tabs: readonly PanelPart[];
-  readonly shown: PanelPart;
+  readonly activeTab: PanelPart;
   readonly onTab: (id: string) => void;
 }
 
-function Tabs({ tabs, shown, onTab }: TabsProps) {
+function Tabs({ tabs, activeTab, onTab }: TabsProps) {
   const lang = useOrreryState(({ view }) => view.lang);
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset cannot be laid out as a row
     <div className="panel-tabs" role="group" aria-label={panelTexts[lang].tabs}>
       {tabs.map(({ id, title }) => (
-        <button key={id} type="button" aria-pressed={id === shown.id} onClick={() => onTab(id)}>
+        <button key={id} type="button" aria-pressed={id === activeTab.id} onClick={() => onTab(id)}>
           {title[lang]}
         </button>
       ))}
@@ -217,7 +217,7 @@ function useActiveTab(names: string, sharedTabState: TabState | undefined): TabS
 interface PanelPart extends PanelSection {
   readonly id: string;
   readonly name: string;
-  readonly isFoot: boolean;
+  readonly isFooter: boolean;
   readonly area: LayoutItem['area'];
   readonly minHalfSize: Size | null;
   readonly isScrollable: boolean;
@@ -236,14 +236,14 @@ function getPanelParts(
     const main = {
       ...panel,
       id: name,
-      isFoot: false,
+      isFooter: false,
       isScrollable,
       load: getLoader(loaders, name),
     };
     if (footer === undefined) return [main];
     const below = {
       name,
-      isFoot: true,
+      isFooter: true,
       area: 'below',
       minHalfSize: null,
       isScrollable: false,
@@ -276,14 +276,16 @@ function toLayoutItem(
       minHalfSize === null
         ? resolvedMinSize
         : { ...minHalfSize, height: minHalfSize.height * heightScale },
-    isLong: isScrollable,
+    isScrollable,
     ...(maxHeight !== undefined && { maxHeight }),
   };
 }
 
 /** Returns the index of the last slot that does not scroll. */
 function findToolsSlot(slots: readonly PanelSlot[], items: readonly LayoutItem[]): number {
-  const scrollableIds = new Set(items.filter(({ isLong }) => isLong).map(({ id }) => id));
+  const scrollableIds = new Set(
+    items.filter(({ isScrollable }) => isScrollable).map(({ id }) => id),
+  );
   return slots.findLastIndex(({ panels }) => !panels.some((id) => scrollableIds.has(id)));
 }
 

@@ -53,7 +53,7 @@ function ComputingNotice({ until }: { until: number }) {
       <span>{text}</span>
       <progress value={Math.min(1, computedUntil / until)} aria-label={text} />
       <button type="button" className="link" onClick={() => session.cancelSeek()}>
-        {labels.stay}
+        {labels.cancelSeek}
       </button>
     </div>
   );

@@ -64,10 +64,10 @@ export function TimelineStrip({ layout }: { layout: PageLayout }) {
       },
       onRate: (to: PlaybackRate) => changeView(store, { rate: to }),
       onCompress: (on: boolean) => changeView(store, { compress: on }),
-      onBranch: (name: string) => void session.switchBranch(name),
-      onBookmark: (to: number) =>
+      onSwitchBranch: (name: string) => void session.switchBranch(name),
+      onRemoveBookmark: (to: number) =>
         store.setState((state) => ({ marks: dropBookmark(state.marks, to) })),
-      onMarks: () => changeView(store, { marksOpen: !store.getState().view.marksOpen }),
+      onToggleMarks: () => changeView(store, { marksOpen: !store.getState().view.marksOpen }),
     }),
     [store, session],
   );
@@ -91,7 +91,7 @@ export function TimelineStrip({ layout }: { layout: PageLayout }) {
         lanes={lanes}
         playing={isPlaying(playback)}
         rate={rate}
-        realRate={
+        actualRate={
           playback.state === 'playing' && playback.factor < 1 && rate !== 'events'
             ? rate * playback.factor
             : null

@@ -10,7 +10,7 @@ export interface LayoutItem {
   readonly minSize: Size;
   /** The minimum size when space is shared. */
   readonly minSharedSize: Size;
-  readonly isLong: boolean;
+  readonly isScrollable: boolean;
   /** The panel cannot use more height than this. */
   readonly maxHeight?: number;
 }
@@ -23,7 +23,7 @@ export interface PanelSlot extends Size {
   readonly x: number;
   readonly y: number;
   /** Nothing is beside or below the slot, so it can grow and the page scrolls. */
-  readonly isOpen: boolean;
+  readonly canGrow: boolean;
 }
 
 export interface LayoutBounds extends Size {
@@ -55,7 +55,7 @@ export function layoutPanels(
   const [first, ...others] = sortByArea(sizedItems);
   if (first === undefined) return [];
   if (bounds.variant === 'article') return layoutStacked(moveLongToEnd([first, ...others]), bounds);
-  if (bounds.variant === 'projector' && !first.isLong && others.length > 0)
+  if (bounds.variant === 'projector' && !first.isScrollable && others.length > 0)
     return layoutProjector(first, others, bounds);
   return layoutDesktop(first, others, bounds);
 }
@@ -68,16 +68,19 @@ function sortByArea(items: readonly LayoutItem[]): LayoutItem[] {
 
 /** Long panels go last, so that nothing is hidden after them. */
 function moveLongToEnd(items: readonly LayoutItem[]): LayoutItem[] {
-  return [...items.filter(({ isLong }) => !isLong), ...items.filter(({ isLong }) => isLong)];
+  return [
+    ...items.filter(({ isScrollable }) => !isScrollable),
+    ...items.filter(({ isScrollable }) => isScrollable),
+  ];
 }
 
 /** A phone stacks all panels vertically. */
 function layoutStacked(items: readonly LayoutItem[], { width }: LayoutBounds): PanelSlot[] {
   let y = 0;
-  return items.map(({ id, minSize, isLong }, i) => {
+  return items.map(({ id, minSize, isScrollable }, i) => {
     const slot = { panels: [id], x: 0, y, width, height: minSize.height };
     y += minSize.height + ROW_GAP;
-    return { ...slot, isOpen: isLong && i === items.length - 1 };
+    return { ...slot, canGrow: isScrollable && i === items.length - 1 };
   });
 }
 
@@ -95,7 +98,7 @@ function layoutProjector(
   const left = width - PANEL_COLUMN_GAP - right;
   const createSlot = (items: readonly LayoutItem[]) => {
     const minHeight = getMaxHeight(items) + (items.length > 1 ? TAB_BAR_HEIGHT : 0);
-    return { panels: getIds(items), y: 0, height: Math.max(height, minHeight), isOpen: false };
+    return { panels: getIds(items), y: 0, height: Math.max(height, minHeight), canGrow: false };
   };
   if (left < first.minSize.width || right < getMaxWidth(others))
     return [{ ...createSlot([first, ...others]), x: 0, width }];
@@ -117,12 +120,12 @@ function layoutDesktop(
   const [width = bounds.width] = widths;
   const isAlone = columns.length === 1;
   const firstColumn = layoutFirstColumn({
-    first,
-    sides,
-    under,
+    mainItem: first,
+    sideItems: sides,
+    itemsBelow: under,
     width,
     height: bounds.height,
-    isAlone,
+    isOnlyColumn: isAlone,
   });
   const height = Math.max(bounds.height, ...firstColumn.map((slot) => slot.y + slot.height));
   const slotHeight = Math.max(height, getMaxHeight(columns));
@@ -139,7 +142,7 @@ function layoutDesktop(
         y: 0,
         width: columnWidth,
         height: slotHeight,
-        isOpen: false,
+        canGrow: false,
       };
     }),
   ];
@@ -183,11 +186,11 @@ function distributeWidth(columns: readonly LayoutItem[], width: number): number[
 }
 
 interface ColumnSpec extends Size {
-  readonly first: LayoutItem;
-  readonly sides: readonly LayoutItem[];
-  readonly under: readonly LayoutItem[];
+  readonly mainItem: LayoutItem;
+  readonly sideItems: readonly LayoutItem[];
+  readonly itemsBelow: readonly LayoutItem[];
   /** There are no other columns. */
-  readonly isAlone: boolean;
+  readonly isOnlyColumn: boolean;
 }
 
 /**
@@ -195,28 +198,28 @@ interface ColumnSpec extends Size {
  * not fit.
  */
 function layoutFirstColumn({
-  first,
-  sides,
-  under,
+  mainItem,
+  sideItems,
+  itemsBelow,
   width,
   height,
-  isAlone,
+  isOnlyColumn,
 }: ColumnSpec): PanelSlot[] {
-  const top = { items: [first], height: getMaxHeight([first, ...sides]) };
-  const rows = under.map((item) => ({ items: [item], height: item.minSize.height }));
+  const top = { items: [mainItem], height: getMaxHeight([mainItem, ...sideItems]) };
+  const rows = itemsBelow.map((item) => ({ items: [item], height: item.minSize.height }));
   const getTotalHeight = (all: typeof rows) =>
     all.reduce((total, row) => total + ROW_GAP + row.height, -ROW_GAP);
-  const isCrowded = under.length > 1 && getTotalHeight([top, ...rows]) > height;
+  const isCrowded = itemsBelow.length > 1 && getTotalHeight([top, ...rows]) > height;
   const lower = isCrowded
-    ? [{ items: [...under], height: getMaxHeight(under) + TAB_BAR_HEIGHT }]
+    ? [{ items: [...itemsBelow], height: getMaxHeight(itemsBelow) + TAB_BAR_HEIGHT }]
     : rows;
-  const isLong = ({ items }: typeof top) => items.some((item) => item.isLong);
+  const isLong = ({ items }: typeof top) => items.some((item) => item.isScrollable);
   const all = [top, ...lower];
   const sorted = [...all.filter((row) => !isLong(row)), ...all.filter(isLong)];
   // Spare height goes to the main panel and to long panels.
   const spareHeight = Math.max(0, height - getTotalHeight(sorted));
   const growingRows = sorted.filter((row) => row === top || isLong(row));
-  const heightLimit = first.maxHeight ?? Number.POSITIVE_INFINITY;
+  const heightLimit = mainItem.maxHeight ?? Number.POSITIVE_INFINITY;
   let y = 0;
   return sorted.flatMap((row, i) => {
     const preferredHeight =
@@ -226,14 +229,21 @@ function layoutFirstColumn({
       Math.min(preferredHeight, row === top ? heightLimit : preferredHeight),
     );
     const isLast = i === sorted.length - 1;
-    const isOpen = isAlone && isLast && isLong(row) && (row !== top || sides.length === 0);
-    const aside = row === top ? sides : [];
+    const isOpen = isOnlyColumn && isLast && isLong(row) && (row !== top || sideItems.length === 0);
+    const aside = row === top ? sideItems : [];
     const sideWidth = aside.reduce(
       (total, { minSize }) => total + PANEL_COLUMN_GAP + minSize.width,
       0,
     );
     const slots: PanelSlot[] = [
-      { panels: getIds(row.items), x: 0, y, width: width - sideWidth, height: slotHeight, isOpen },
+      {
+        panels: getIds(row.items),
+        x: 0,
+        y,
+        width: width - sideWidth,
+        height: slotHeight,
+        canGrow: isOpen,
+      },
     ];
     let x = width - sideWidth;
     for (const { id, minSize } of aside) {
@@ -243,7 +253,7 @@ function layoutFirstColumn({
         y,
         width: minSize.width,
         height: slotHeight,
-        isOpen: false,
+        canGrow: false,
       });
       x += PANEL_COLUMN_GAP + minSize.width;
     }

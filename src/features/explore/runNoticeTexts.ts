@@ -7,7 +7,7 @@ import type { LimitReport, PeriodicSetting } from '../../player/runLimits';
 
 interface RunNoticeTexts {
   readonly computing: (until: string) => string;
-  readonly stay: string;
+  readonly cancelSeek: string;
   /** Explains why a run was too large. The responsible setting is named after it. */
   readonly tooLarge: (excess: LimitReport) => string;
   readonly endsAt: (at: string) => string;
@@ -43,7 +43,7 @@ export const SETTING_LABELS: Readonly<
 
 const en: RunNoticeTexts = {
   computing: (until) => `The run is being computed up to ${until}.`,
-  stay: 'Stay here',
+  cancelSeek: 'Stay here',
   tooLarge({ events, within, most, asked, setting }) {
     const eventRate = `${formatGroupedNumber(events)} events in ${formatSpan(within)}`;
     const why =
@@ -65,7 +65,7 @@ const en: RunNoticeTexts = {
 
 const ko: RunNoticeTexts = {
   computing: (until) => `${until}까지 실행을 계산하고 있어요.`,
-  stay: '여기 있기',
+  cancelSeek: '여기 있기',
   tooLarge({ events, within, most, asked, setting }) {
     const eventRate = `${formatSpan(within)} 동안 이벤트가 ${formatGroupedNumber(events)}개 생겼어요`;
     const why =

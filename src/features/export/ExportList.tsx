@@ -261,7 +261,7 @@ function useVideoExport(
   const gif: FileExporter = async (job) =>
     reel ? (await loadEncoders()).encodeGif(await reel(), job) : null;
   const notes = [
-    !canEncode && (isSecureContext ? labels.noEncoder : labels.insecure),
+    !canEncode && (isSecureContext ? labels.noEncoder : labels.webmNeedsHttps),
     seconds > GIF.seconds && labels.gifTruncated(GIF.seconds),
   ];
   return {

@@ -35,7 +35,7 @@ function ExploreSlide() {
 
 function cloneStore(state: State): Store {
   const store = createOrreryStore();
-  store.setState({ ...state, beside: null, view: { ...state.view, cutting: null } });
+  store.setState({ ...state, comparedBranch: null, view: { ...state.view, cutting: null } });
   return store;
 }
 
@@ -59,7 +59,9 @@ async function renderOffscreenPanels(
     signal,
     store.getState().view.lang,
   )(
-    <OrreryContext value={{ ...orrery, store, session: { ...session, query }, box: createRef() }}>
+    <OrreryContext
+      value={{ ...orrery, store, session: { ...session, query }, containerRef: createRef() }}
+    >
       <ExploreSlide />
     </OrreryContext>,
   );
@@ -130,8 +132,13 @@ export function createExploreVideo(
         clock: browserClock,
         onLessonStop() {},
       });
-      const opening = { input: run.input, forest: branches, selection, workload, bookmarks: [] };
-      await session.open({ ...opening, beside: null, proof: null, moment: 'start' });
+      const opening = { input: run.input, branchSet: branches, selection, workload, bookmarks: [] };
+      await session.open({
+        ...opening,
+        comparedBranchName: null,
+        expectedFingerprint: null,
+        moment: 'start',
+      });
       await session.waitUntilComputed();
       await session.waitUntilSettled();
       const { playback, run: computedRun } = store.getState();
@@ -154,7 +161,7 @@ export function createExploreVideo(
         const pace = { at: from, wallSeconds: (frame + 1) / rate, compress: view.compress, end };
         const next = await player.seek(
           view.rate === 'events'
-            ? { watch: 1_000 / rate, until: end }
+            ? { screenMillis: 1_000 / rate, until: end }
             : { at: Math.floor(advanceTime({ ...pace, rate: view.rate, visibleTimes: times })) },
         );
         flushSync(() => showFrame(store, next, null));

@@ -89,7 +89,7 @@ export function getLessonTargets(
     return createOffscreenRenderer(signal, lang)(element);
   }
   async function createHandout(job: ExportJob) {
-    const linkOptions = { what: 'run', changes: false, lang, theme: null } as const;
+    const linkOptions = { scope: 'run', includesChanges: false, lang, theme: null } as const;
     const url = await address.toUrl(buildSharedLink(await address.getMomentLink(), linkOptions));
     return buildHandout(await script(), url, job);
   }
@@ -212,7 +212,7 @@ export function getRunTargets({ store, session }: Orrery, lang: Lang): ExportTar
     for (let from = 0; ; ) {
       const { lines, next, events } = await session.query('trace', { from });
       signal.throwIfAborted();
-      if (store.getState().run?.input !== input) throw new Error(labels.changed);
+      if (store.getState().run?.input !== input) throw new Error(labels.runChanged);
       chunks.push(new Blob([lines]));
       if (next >= events) return new Blob(chunks);
       reportProgress(next, events);

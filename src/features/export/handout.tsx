@@ -56,7 +56,7 @@ export async function buildHandout(
   job: ExportJob,
 ): Promise<Handout> {
   const { scenario, lang, steps, figure } = script;
-  const labels = exportTexts[lang].paper;
+  const labels = exportTexts[lang].handoutPage;
   const { panels, styles, charsByFont } = await renderPanels(script, job);
   const questions = steps.flatMap(({ scriptQuestion, film }) => (film && scriptQuestion) ?? []);
   const getQuestionTitle = (question: ScriptQuestion) =>
@@ -96,7 +96,11 @@ export async function buildHandout(
     renderAnswer(getQuestionTitle(question), question, script),
   );
   const markup = [
-    html('header', text('h1', title), text('p', questions.length > 0 ? labels.how : 'Orrery')),
+    html(
+      'header',
+      text('h1', title),
+      text('p', questions.length > 0 ? labels.instructions : 'Orrery'),
+    ),
     ...sections,
     answerKey.length > 0
       ? html('section', text('h2', labels.answers), ...answerKey, renderFooter(script, url))
@@ -152,7 +156,7 @@ async function renderPanels(script: LessonScript, job: ExportJob) {
             <SlideFigure
               script={script}
               index={index}
-              shot={frame}
+              sceneFrame={frame}
               size={size}
               bounds={bounds}
               variant="projector"
@@ -200,7 +204,9 @@ function renderQuestion(
     'div.question',
     text('h3', name),
     text('p', question),
-    options.length > 0 ? html('ol', ...items) : text('p.blank', exportTexts[lang].paper.mark),
+    options.length > 0
+      ? html('ol', ...items)
+      : text('p.blank', exportTexts[lang].handoutPage.circleAnswer),
   );
 }
 
@@ -243,15 +249,20 @@ function renderAnswer(
         lines.push(renderLine('wrong', '✗', formatEntity(other), because[lang]));
     if (figureQuestion.because !== null)
       lines.push(
-        renderLine('wrong', '✗', exportTexts[lang].paper.others, figureQuestion.because[lang]),
+        renderLine(
+          'wrong',
+          '✗',
+          exportTexts[lang].handoutPage.otherOptions,
+          figureQuestion.because[lang],
+        ),
       );
-  } else lines.push(renderLine('wrong', '–', exportTexts[lang].paper.noAnswer));
+  } else lines.push(renderLine('wrong', '–', exportTexts[lang].handoutPage.noAnswer));
   return html('div.answer', text('h3', `${name} · ${question}`), html('ol', ...lines));
 }
 
 /** A link too long for a QR code is also too long to type, so it is only clickable. */
 function renderFooter({ takeaway, lang }: LessonScript, url: string): string {
-  const labels = exportTexts[lang].paper;
+  const labels = exportTexts[lang].handoutPage;
   const isShort = url.length <= MAX_QR_CHARS;
   const { size, path } = encodeQrPath(isShort ? url : '');
   const svgAttributes = {
@@ -265,9 +276,9 @@ function renderFooter({ takeaway, lang }: LessonScript, url: string): string {
     html(
       'div',
       text('p.takeaway', takeaway),
-      text('p', isShort ? labels.watch : labels.tooLong),
+      text('p', isShort ? labels.linkCaption : labels.tooLong),
       renderTag('a', { href: url }, escapeHtml(isShort ? url : `${url.slice(0, 60)}…`)),
-      isLocalUrl(url) ? text('p', labels.local) : '',
+      isLocalUrl(url) ? text('p', labels.localLinkWarning) : '',
     ),
     isShort ? renderTag('svg', svgAttributes, renderTag('path', { d: path })) : '',
   );

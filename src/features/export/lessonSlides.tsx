@@ -53,7 +53,7 @@ export interface ScriptQuestion {
   /** Null if the run yields no answer. */
   readonly answer: QuestionAnswer | null;
   /** Simulated time from which the figure shows the answer, in microseconds. */
-  readonly reveal: number;
+  readonly revealAt: number;
   /** Fills the run's facts into one of the question's texts. */
   formatText(text: string): string;
 }
@@ -89,7 +89,7 @@ export async function buildLessonScript(
             ? figureQuestion.options.map(({ text }) => renderText(text[lang], facts))
             : [],
         answer: answer && { ...answer, facts: { ...facts, ...answer.facts } },
-        reveal: reveal ?? Number.POSITIVE_INFINITY,
+        revealAt: reveal ?? Number.POSITIVE_INFINITY,
         formatText: (text) => renderText(text, { ...facts, ...answer?.facts }),
       },
     };
@@ -108,29 +108,29 @@ interface SlideFigureProps
   extends Pick<FigureProps, 'size' | 'bounds' | 'variant' | 'reducedMotion'> {
   readonly script: LessonScript;
   readonly index: number;
-  readonly shot: SceneFrame;
+  readonly sceneFrame: SceneFrame;
 }
 
 /** The figure without text or options. */
-export function SlideFigure({ script, index, shot, ...rest }: SlideFigureProps) {
+export function SlideFigure({ script, index, sceneFrame, ...rest }: SlideFigureProps) {
   const { lesson, titles } = script.scenario;
   const getLayers = (step: number) => lesson[step]?.scene?.show;
   const show = new Set(getLayers(index));
-  const { transition } = shot;
+  const { transition } = sceneFrame;
   const previousLayers = transition?.isFirst ? new Set(getLayers(index - 1) ?? show) : show;
   return (
     <div className="slide-figure" style={rest.size}>
       <script.FigureComponent
         {...rest}
-        instant={shot}
+        instant={sceneFrame}
         show={show}
         allLayers={new Set(lesson.flatMap(({ scene }) => scene?.show ?? []))}
         transition={
           transition === null || rest.reducedMotion
             ? null
-            : { ...transition, shown: previousLayers }
+            : { ...transition, fromLayers: previousLayers }
         }
-        arrivedMessages={shot.arrivedMessages}
+        arrivedMessages={sceneFrame.arrivedMessages}
         lang={script.lang}
         titles={titles}
         questionAnchor=""
@@ -172,7 +172,7 @@ export function LessonSlide({ script, index, millis, isSingleStep }: LessonSlide
   const isAnswerShown =
     openQuestion === null &&
     scriptQuestion !== null &&
-    (shot.isOver || shot.at >= scriptQuestion.reveal);
+    (shot.isOver || shot.at >= scriptQuestion.revealAt);
   const correctOption =
     isAnswerShown && scriptQuestion.answer?.kind === 'choice' ? scriptQuestion.answer.option : null;
   const { bounds, aside } = layoutLessonAreas(FIGURE_SIZE, figure.choicesPlacement);
@@ -198,7 +198,7 @@ export function LessonSlide({ script, index, millis, isSingleStep }: LessonSlide
         <SlideFigure
           script={script}
           index={step.index}
-          shot={shot}
+          sceneFrame={shot}
           size={FIGURE_SIZE}
           bounds={isCentered ? { ...bounds, x: (FIGURE_SIZE.width - bounds.width) / 2 } : bounds}
           variant="study"
@@ -237,7 +237,7 @@ function getStepSeconds({ steps, takeaway }: LessonScript, index: number): numbe
   if (film === null) return 0;
   const readingMs = clauses.join(' ').replace(/[가-힣]/g, '..').length * READING_TIME_MS.perChar;
   const narrationMs = Math.max(
-    (film?.timing.total ?? 0) + READING_TIME_MS.after,
+    (film?.timing.totalMillis ?? 0) + READING_TIME_MS.after,
     readingMs,
     READING_TIME_MS.min,
   );
@@ -253,7 +253,7 @@ export function createLessonVideo(script: LessonScript, step: number | null): Vi
     async *frames(rate, { signal }) {
       const draw = createOffscreenRenderer(signal, script.lang);
       for (const index of indices) {
-        const total = script.steps[index]?.film?.timing.total ?? 0;
+        const total = script.steps[index]?.film?.timing.totalMillis ?? 0;
         let finalImage: SvgImage | null = null;
         for (let frame = 0; frame < getStepSeconds(script, index) * rate; frame += 1) {
           const millis = (frame * 1_000) / rate;

@@ -9,7 +9,7 @@ import { useHomeTranslate } from './texts';
 export function ChapterView({ chapter }: { readonly chapter: HomeChapter }) {
   const translate = useHomeTranslate();
   const lang = useOrreryState(({ view }) => view.lang);
-  const done = useOrreryState((state) => state.done);
+  const done = useOrreryState((state) => state.lessonProgress);
   const id = getLessonToResume(done, chapter.lessons);
   const next = chapter.lessons.find((lesson) => lesson.id === id) ?? null;
   const featuredLesson = next ?? chapter.lessons[0];
@@ -28,7 +28,7 @@ export function ChapterView({ chapter }: { readonly chapter: HomeChapter }) {
       <div className="home-hero home-chapter">
         <ul className="home-lessons">
           {chapter.lessons.map((lesson) => (
-            <LessonRow key={lesson.id} lesson={lesson} isNext={lesson.id === id} done={done} />
+            <LessonRow key={lesson.id} lesson={lesson} isNext={lesson.id === id} progress={done} />
           ))}
         </ul>
         {featuredLesson !== undefined && (
@@ -45,14 +45,14 @@ export function ChapterView({ chapter }: { readonly chapter: HomeChapter }) {
 interface LessonRowProps {
   readonly lesson: HomeLesson;
   readonly isNext: boolean;
-  readonly done: LessonProgress;
+  readonly progress: LessonProgress;
 }
 
-function LessonRow({ lesson, isNext, done }: LessonRowProps) {
+function LessonRow({ lesson, isNext, progress }: LessonRowProps) {
   const translate = useHomeTranslate();
   const lang = useOrreryState(({ view }) => view.lang);
   const { id, title, minutes, question, isOptional } = lesson;
-  const isDone = isLessonFinished(done, id);
+  const isDone = isLessonFinished(progress, id);
   const facts = [
     translate('lesson.minutes', { count: minutes }),
     ...(isOptional ? [translate('lesson.beside')] : []),
@@ -60,7 +60,7 @@ function LessonRow({ lesson, isNext, done }: LessonRowProps) {
   ];
   return (
     <li data-scenario={id} className={isDone ? 'done' : isNext ? 'next' : ''}>
-      <a href={getLessonLink(id, done)}>
+      <a href={getLessonLink(id, progress)}>
         <svg width="24" height="24" aria-hidden="true">
           {isDone ? (
             <path d="M4 11l5 6l9 -12" className="home-check" />

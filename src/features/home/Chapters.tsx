@@ -8,8 +8,8 @@ import { useHomeTranslate } from './texts';
 interface Props {
   readonly chapters: readonly HomeChapter[];
   /** The id of the lesson to continue with. */
-  readonly next: string | null;
-  readonly shown: number | null;
+  readonly nextLessonId: string | null;
+  readonly selectedChapter: number | null;
   readonly onShow: (chapter: number) => void;
 }
 
@@ -29,17 +29,17 @@ export function Chapters({ chapters, ...rest }: Props) {
 
 function ChapterItem({
   chapter,
-  next,
-  shown,
+  nextLessonId,
+  selectedChapter,
   onShow,
 }: Omit<Props, 'chapters'> & { readonly chapter: HomeChapter }) {
   const translate = useHomeTranslate();
   const lang = useOrreryState(({ view }) => view.lang);
-  const done = useOrreryState((state) => state.done);
+  const done = useOrreryState((state) => state.lessonProgress);
   const progress = getChapterProgress(chapter, done);
   const count = progress.lessons.length;
   const isDone = progress.done === count;
-  const isCurrent = progress.lessons.some(({ id }) => id === next);
+  const isCurrent = progress.lessons.some(({ id }) => id === nextLessonId);
   const { minutes } = progress;
   const progressText = isDone
     ? translate('path.done')
@@ -56,7 +56,7 @@ function ChapterItem({
       <h2 className="path-name">
         <button
           type="button"
-          aria-pressed={shown === chapter.id}
+          aria-pressed={selectedChapter === chapter.id}
           aria-describedby={`chapter-${chapter.id}`}
           onClick={() => onShow(chapter.id)}
         >
@@ -66,7 +66,10 @@ function ChapterItem({
       <p className="path-description">{chapter.promise[lang]}</p>
       <span className="path-bar" aria-hidden="true">
         {progress.lessons.map(({ id }) => (
-          <i key={id} className={isLessonFinished(done, id) ? 'done' : id === next ? 'next' : ''} />
+          <i
+            key={id}
+            className={isLessonFinished(done, id) ? 'done' : id === nextLessonId ? 'next' : ''}
+          />
         ))}
       </span>
       <p className="path-count" id={`chapter-${chapter.id}`}>

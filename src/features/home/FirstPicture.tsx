@@ -28,7 +28,7 @@ export function BeginButton({
 }) {
   const translate = useHomeTranslate();
   const lang = useOrreryState(({ view }) => view.lang);
-  const done = useOrreryState((state) => state.done);
+  const done = useOrreryState((state) => state.lessonProgress);
   const { id, title, minutes: count } = lesson;
   return (
     <a className="home-start" href={getLessonLink(id, done)}>
@@ -118,7 +118,7 @@ export function FirstPicture({
   const { id } = lesson;
   const title = useOrreryState(({ view }) => lesson.title[view.lang]);
   const picture = usePicture(id);
-  const done = useOrreryState((state) => state.done);
+  const done = useOrreryState((state) => state.lessonProgress);
   return (
     <a
       className="home-picture"

@@ -39,7 +39,7 @@ export function Home() {
 type HomeSection = 'beginning' | 'note' | HomeChapter['id'];
 
 function LessonPath({ entries }: { readonly entries: readonly CatalogEntry[] }) {
-  const done = useOrreryState((state) => state.done);
+  const done = useOrreryState((state) => state.lessonProgress);
   const chapters = buildHomeChapters(entries);
   const allLessons = chapters.flatMap(({ lessons }) => lessons);
   const next = getLessonToResume(done, allLessons);
@@ -67,8 +67,8 @@ function LessonPath({ entries }: { readonly entries: readonly CatalogEntry[] }) 
       </main>
       <Chapters
         chapters={chapters}
-        next={next}
-        shown={chapter?.id ?? null}
+        nextLessonId={next}
+        selectedChapter={chapter?.id ?? null}
         onShow={toggleSection}
       />
       <QuickLinks
@@ -91,7 +91,7 @@ function FeaturedLesson({
   const translate = useHomeTranslate();
   const { lang, theme } = useOrreryState(({ view }) => view);
   const sizeName = useLayout(theme) === 'article' ? 'narrow' : 'wide';
-  const isFirstVisit = useOrreryState(({ done }) => done.length === 0);
+  const isFirstVisit = useOrreryState(({ lessonProgress }) => lessonProgress.length === 0);
   const lesson = entries.find(({ id }) => id === next) ?? entries[0];
   if (lesson === undefined) return null;
   const showsCommandIntro = isFirstVisit && lesson.command !== undefined;
@@ -138,7 +138,7 @@ function QuickLinks({
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const [isOpen, setOpen] = useState(false);
-  const hasProgress = useOrreryState(({ done }) => done.length > 0);
+  const hasProgress = useOrreryState(({ lessonProgress }) => lessonProgress.length > 0);
   return (
     <footer className="home-shortcuts">
       <span>{translate('jump.label')}</span>

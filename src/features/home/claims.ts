@@ -11,7 +11,7 @@ interface Claim {
   readonly topic: LocalizedText;
   readonly claim: LocalizedText;
   /** The false part of the claim. Absent if it is true or merely oversimplified. */
-  readonly wrong?: LocalizedText;
+  readonly incorrectPart?: LocalizedText;
   readonly remark: LocalizedText | null;
 }
 interface NoteChapter {
@@ -60,7 +60,7 @@ const etcd: readonly Claim[] = [
       en: 'PACELC completes CAP: under a partition choose A or C, else choose latency or consistency. etcd is PC/EC and gives great weight to availability.',
       ko: 'PACELC는 분할이 없을 때 지연 시간과 일관성 중 무엇을 고르는지까지 말한다. etcd는 CP/EC이고 가용성을 크게 챙긴다.',
     },
-    wrong: { en: 'and gives great weight to availability', ko: '가용성을 크게 챙긴다' },
+    incorrectPart: { en: 'and gives great weight to availability', ko: '가용성을 크게 챙긴다' },
     remark: {
       en: 'PC/EC gives up availability and latency for consistency. E is the same system at times without a partition.',
       ko: 'PC/EC는 일관성을 위해 가용성과 지연 시간을 내줘요. E는 분할이 없을 때의 같은 시스템이에요.',
@@ -88,7 +88,7 @@ const apiserver: readonly Claim[] = [
       en: 'kube-apiserver lets one use the cluster’s API; every request passes it first and is then handed on.',
       ko: '모든 요청은 apiserver를 먼저 거쳐 다른 곳으로 전달된다.',
     },
-    wrong: { en: 'and is then handed on', ko: '다른 곳으로 전달된다' },
+    incorrectPart: { en: 'and is then handed on', ko: '다른 곳으로 전달된다' },
     remark: {
       en: 'It does not hand requests on: it stores the new state, and the others watch.',
       ko: '요청을 넘겨주지는 않아요. 새 상태를 저장하면 다른 쪽이 지켜보다가 알아채요.',
@@ -131,7 +131,7 @@ const scheduler: readonly Claim[] = [
       en: 'Filtering checks resource needs (cpu, memory, storage), where requests and limits come in; scoring then looks for the best of what is left.',
       ko: '필터링은 리소스 요구를 확인하고(request와 limit), 스코어링은 남은 노드 중 최적을 찾는다.',
     },
-    wrong: { en: 'and limits', ko: '와 limit' },
+    incorrectPart: { en: 'and limits', ko: '와 limit' },
     remark: {
       en: 'Requests decide; limits do not take part.',
       ko: 'request가 정해요. limit은 끼지 않아요.',
@@ -144,7 +144,7 @@ const scheduler: readonly Claim[] = [
       en: 'nodeSelector: label nodes, name the label in the pod (listed under scoring).',
       ko: 'nodeSelector는 라벨로 노드를 지정한다(스코어링 항목).',
     },
-    wrong: { en: 'listed under scoring', ko: '스코어링 항목' },
+    incorrectPart: { en: 'listed under scoring', ko: '스코어링 항목' },
     remark: { en: 'It is a filter.', ko: '필터예요.' },
   },
   {
@@ -172,7 +172,7 @@ const scheduler: readonly Claim[] = [
       en: 'Taint effects: NoSchedule keeps pods away; NoExecute schedules them but evicts; PreferNoSchedule keeps them away if possible. A toleration lets a pod run there nevertheless.',
       ko: 'taint 효과는 NoSchedule, NoExecute(뜨지만 축출), PreferNoSchedule이고 toleration이 있으면 뜬다.',
     },
-    wrong: { en: 'schedules them but', ko: '뜨지만' },
+    incorrectPart: { en: 'schedules them but', ko: '뜨지만' },
     remark: {
       en: 'NoExecute also blocks scheduling, and evicts what runs.',
       ko: 'NoExecute는 배치도 막고, 돌던 파드도 내보내요.',
@@ -185,7 +185,7 @@ const scheduler: readonly Claim[] = [
       en: 'Network topology is considered to improve bandwidth and latency, e.g. same subnet.',
       ko: '네트워크 토폴로지를 고려해 같은 서브넷에 배치한다.',
     },
-    wrong: { en: 'is considered', ko: '고려해 같은 서브넷에 배치한다' },
+    incorrectPart: { en: 'is considered', ko: '고려해 같은 서브넷에 배치한다' },
     remark: {
       en: 'Not by default: topology labels, affinity or an own plugin do it.',
       ko: '기본으로는 아니에요. 토폴로지 라벨과 어피니티, 또는 직접 만든 플러그인이 해요.',
@@ -228,7 +228,7 @@ const controllers: readonly Claim[] = [
       en: 'Replication controller: takes node states from the apiserver and keeps spare nodes ready.',
       ko: 'replication controller는 노드 상태를 받아 대기 노드를 준비한다.',
     },
-    wrong: {
+    incorrectPart: {
       en: 'takes node states from the apiserver and keeps spare nodes ready',
       ko: '노드 상태를 받아 대기 노드를 준비한다',
     },
@@ -313,7 +313,7 @@ const cloud: readonly Claim[] = [
       en: 'Volume controller: creates volumes, attaches them to nodes and mounts them.',
       ko: '볼륨 컨트롤러: 볼륨을 만들어 노드에 붙이고 마운트한다.',
     },
-    wrong: { en: 'Volume controller:', ko: '볼륨 컨트롤러:' },
+    incorrectPart: { en: 'Volume controller:', ko: '볼륨 컨트롤러:' },
     remark: {
       en: 'Today that is CSI’s work, outside the cloud-controller-manager.',
       ko: '지금은 cloud-controller-manager 밖에서 CSI 드라이버가 해요.',

@@ -63,7 +63,7 @@ export function layoutPoster(scenario: Scenario, modules: ComponentModules): Min
   const history = new History(input, modules);
   for (;;) {
     const { at = 0 } = resolveMoment(history, scenario.poster) ?? { at: Number.POSITIVE_INFINITY };
-    if (history.isComplete || history.last.at > at) break;
+    if (history.isComplete || history.lastWorld.at > at) break;
     history.extend(EVENTS_PER_CHECK);
   }
   const at = resolveMoment(history, scenario.poster)?.at ?? 0;
@@ -106,7 +106,7 @@ export function findLessonOpening(
   while (!history.isComplete) {
     history.extend(EVENTS_PER_CHECK);
     // Skip the initial command that applies the scenario's own objects.
-    const firstCommand = getObjectsAt(history.last.at)
+    const firstCommand = getObjectsAt(history.lastWorld.at)
       .find((object) => object.kind === 'kubectl')
       ?.commands.at(scenario.cluster.kube?.objects.length ? 1 : 0);
     if (firstCommand?.endedAt == null) continue;

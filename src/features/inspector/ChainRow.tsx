@@ -93,7 +93,7 @@ function WhySentence({ event }: { event: number }) {
   if (answer === undefined) return <p className="why-sentence" aria-busy="true" />;
   return (
     <p className="why-sentence" role="status">
-      {answer === null ? labels.nothing : labels.sentence[answer.code](answer.values)}{' '}
+      {answer === null ? labels.noExplanation : labels.sentence[answer.code](answer.values)}{' '}
       {answer !== null && answer.because !== '' && <code lang="en">{answer.because}</code>}
     </p>
   );

@@ -27,7 +27,7 @@ import { InlineNarration } from './Sentence';
 import { getFigureQuestion } from './trackSegments';
 
 interface Props {
-  readonly stage: RefObject<HTMLElement | null>;
+  readonly figureRef: RefObject<HTMLElement | null>;
   readonly size: Size;
   readonly aside: LessonAreas['aside'];
   readonly choicesPlacement: Figure['choicesPlacement'];
@@ -72,7 +72,7 @@ function PreviousVerdict({ index, aside }: { index: number; aside: LessonAreas['
   if (chosenOption === undefined) return null;
   const isCorrect = isCorrectGuess(guess, answer);
   const { yourGuess, correctAnswer } = lessonTexts[lang];
-  const verdictText = `${chosenOption.text} (${yourGuess}): ${isCorrect ? correctAnswer : (chosenOption.because ?? '')}`;
+  const verdictText = `${chosenOption.text} (${yourGuess}): ${isCorrect ? correctAnswer : (chosenOption.explanation ?? '')}`;
   return (
     <p className="earlier-guess" lang={lang} style={{ left: aside.x, width: aside.width }}>
       <b data-right={isCorrect} aria-hidden="true">
@@ -92,12 +92,12 @@ interface AnswerOption {
   readonly text: string;
   readonly guess: Guess;
   /** Why the option is wrong, shown to a user who chose it. */
-  readonly because: string | null;
+  readonly explanation: string | null;
 }
 
 function AnchoredOptions({
   activeQuestion,
-  stage,
+  figureRef,
   size,
   aside,
   choicesPlacement,
@@ -128,7 +128,7 @@ function AnchoredOptions({
   const key = `${lang} ${answer === null} ${options.length} ${size.width} ${size.height}`;
   const isAnswered = answer !== null;
   const placement = useOptionsPlacement(
-    stage,
+    figureRef,
     list,
     question.at,
     { stage: size, aside, isPhone },
@@ -156,7 +156,9 @@ function AnchoredOptions({
               }
         }
       >
-        {question.kind === 'entity' && state === 'open' && <li className="pick">{labels.pick}</li>}
+        {question.kind === 'entity' && state === 'open' && (
+          <li className="pick">{labels.pickHint}</li>
+        )}
         {options.map((option, i) => {
           const isChosen = guess !== null && isSameGuess(option.guess, guess);
           const isCorrect = answer !== null && isCorrectGuess(option.guess, answer);
@@ -164,7 +166,8 @@ function AnchoredOptions({
           const explanation = isCorrect
             ? (findMatchingVariant(question.explain, facts)?.text[lang] ?? null)
             : null;
-          const reason = answer !== null && isChosen && !isCorrect ? option.because : explanation;
+          const reason =
+            answer !== null && isChosen && !isCorrect ? option.explanation : explanation;
           return (
             <li key={option.key}>
               <button
@@ -241,7 +244,7 @@ function listOptions(
       key: text.en,
       text: text[lang],
       guess: { kind: 'choice', option },
-      because: because?.[lang] ?? null,
+      explanation: because?.[lang] ?? null,
     }));
   const pickedEntities = guess?.kind === 'entity' ? [guess.entity] : [];
   const correctEntities = answer?.kind === 'entity' ? [answer.entity] : [];
@@ -249,7 +252,7 @@ function listOptions(
     const name = entity.slice(entity.lastIndexOf('/') + 1);
     const text = question.among === 'zone' ? `${lessonTexts[lang].zone} ${name}` : name;
     const because = (question.others[name] ?? question.because)?.[lang] ?? null;
-    return { key: entity, text, guess: { kind: 'entity', entity }, because };
+    return { key: entity, text, guess: { kind: 'entity', entity }, explanation: because };
   });
 }
 
@@ -266,10 +269,10 @@ interface ConnectorLinesProps {
 
 /** Connects every option to the figure, and after the reveal only the correct one. */
 function ConnectorLines({ placement, options, answer, size }: ConnectorLinesProps) {
-  if (placement === null || placement.lines.length === 0) return null;
+  if (placement === null || placement.connectorPaths.length === 0) return null;
   return (
     <svg className="lines" width={size.width} height={size.height} aria-hidden="true">
-      {placement.lines.map((line, i) => {
+      {placement.connectorPaths.map((line, i) => {
         const option = options[i];
         const isCorrect =
           answer !== null && option !== undefined && isCorrectGuess(option.guess, answer);
@@ -329,7 +332,7 @@ function useOptionsPlacement(
         ...latest.current,
         target,
         isEntity,
-        others: otherLayers,
+        obstacles: otherLayers,
         entityRects,
         heights,
         gap,
@@ -358,7 +361,7 @@ function keepPosition(
   const isUnmoved = before.left === next.left && before.top === next.top;
   return isUnmoved
     ? next
-    : { ...before, top: Math.max(0, Math.min(before.top, maxTop)), lines: [] };
+    : { ...before, top: Math.max(0, Math.min(before.top, maxTop)), connectorPaths: [] };
 }
 
 /**

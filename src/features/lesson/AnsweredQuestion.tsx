@@ -44,7 +44,7 @@ export default function AnsweredQuestion({
         <p>
           <b>{formatGuess(guessed, question, lang)}</b>
         </p>
-        <p className="hint-text">{labels.pinned}</p>
+        <p className="hint-text">{labels.guessPending}</p>
       </section>
     );
   }
@@ -79,7 +79,7 @@ export default function AnsweredQuestion({
           {labels.tryAnotherSeed}
         </button>
         <button type="button" className="link" onClick={() => resetQuestion(store, session, index)}>
-          {labels.again}
+          {labels.askAgain}
         </button>
       </p>
     </section>

@@ -10,7 +10,7 @@ import { lessonTexts } from './lessonTexts';
 import type { Rect } from './optionsLayout';
 
 interface Props {
-  readonly stage: RefObject<HTMLElement | null>;
+  readonly figureRef: RefObject<HTMLElement | null>;
   readonly size: Size;
 }
 
@@ -27,10 +27,15 @@ export function Candidates(props: Props) {
   );
 }
 
-function CandidateButtons({ index, among, stage, size }: Props & { index: number; among: string }) {
+function CandidateButtons({
+  index,
+  among,
+  figureRef,
+  size,
+}: Props & { index: number; among: string }) {
   const { lessonNavigation } = useLessonContext();
   const lang = useOrreryState(({ view }) => view.lang);
-  const objects = useLessonPlaybackState(({ shot }) => shot?.objects);
+  const objects = useLessonPlaybackState(({ sceneFrame }) => sceneFrame?.objects);
   const guess = useOrreryState(({ guesses }) => guesses[index]);
   const pickedEntity =
     guess?.state === 'guessed' && guess.guess.kind === 'entity' ? guess.guess.entity : null;
@@ -42,7 +47,7 @@ function CandidateButtons({ index, among, stage, size }: Props & { index: number
     [objects],
   );
   const rects = useEntityRects(
-    stage,
+    figureRef,
     among === 'member' ? members.map(({ id }) => id) : among,
     size,
   );

@@ -52,8 +52,10 @@ function StepTrack() {
 
 /** Shows how much of the step has played. */
 function StepProgress() {
-  const fraction = useLessonPlaybackState(({ film, millis, state }) =>
-    film === null || state === 'over' ? 1 : Math.min(1, millis / film.timing.total),
+  const fraction = useLessonPlaybackState(({ scenePlayback, millis, state }) =>
+    scenePlayback === null || state === 'over'
+      ? 1
+      : Math.min(1, millis / scenePlayback.timing.totalMillis),
   );
   return <i style={{ '--passed': `${100 * fraction}%` } as React.CSSProperties} />;
 }
@@ -92,7 +94,7 @@ function StepButtons() {
     useOrreryState(({ run }) => run?.input.scenario.lesson.length) ===
     useLessonPlaybackState((playback) => playback.step);
   const step = useLessonPlaybackState((playback) => playback.step);
-  const isEmbedded = useOrrery().box !== undefined;
+  const isEmbedded = useOrrery().containerRef !== undefined;
   const isAtEnd = useOrreryState(
     ({ run }) =>
       run?.input.scenario.summary === null && step === run.input.scenario.lesson.length - 1,
@@ -130,8 +132,8 @@ function StepButtons() {
           labels.play
         ) : (
           <>
-            <span className="long">{labels.again}</span>
-            <span className="short">{labels.againShort}</span>
+            <span className="long">{labels.replay}</span>
+            <span className="short">{labels.replayShort}</span>
           </>
         )}
       </button>

@@ -39,7 +39,7 @@ export default function EntityField({
   );
   return (
     <div className="pick">
-      <p>{pickedId === null ? labels.pick : labels.picked(getShortName(pickedId))}</p>
+      <p>{pickedId === null ? labels.pickHint : labels.picked(getShortName(pickedId))}</p>
       <div className="pick-members">
         {choices.map(({ id, name }) => (
           <button

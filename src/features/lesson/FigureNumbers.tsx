@@ -68,7 +68,7 @@ function NumbersTable({ getNumbers }: { getNumbers: NumbersTableBuilder }) {
   const lang = useOrreryState(({ view }) => view.lang);
   const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson);
   const step = useLessonPlaybackState((playback) => playback.step);
-  const shot = useLessonPlaybackState((playback) => playback.shot);
+  const shot = useLessonPlaybackState((playback) => playback.sceneFrame);
   if (shot === null) return null;
   const show = new Set(lesson?.[step]?.scene?.show);
   const { caption, columns, rows } = getNumbers({ instant: shot, show, lang });

@@ -34,8 +34,8 @@ export default function LessonAnnouncer() {
   useChangeOutlines(
     useCallback(
       (onFrameChange) =>
-        playbackStore.subscribe(({ shot }, old) => {
-          if (shot !== old.shot && old.shot !== null) onFrameChange();
+        playbackStore.subscribe(({ sceneFrame }, old) => {
+          if (sceneFrame !== old.sceneFrame && old.sceneFrame !== null) onFrameChange();
         }),
       [playbackStore],
     ),

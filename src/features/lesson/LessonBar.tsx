@@ -83,7 +83,7 @@ function MoreMenu() {
             checked={view.bothLanguages}
             onChange={(event) => changeView(store, { bothLanguages: event.currentTarget.checked })}
           />
-          {labels.both}
+          {labels.bothLanguages}
         </label>
         <label>
           <input
@@ -91,7 +91,7 @@ function MoreMenu() {
             checked={view.reducedMotion}
             onChange={(event) => changeView(store, { reducedMotion: event.currentTarget.checked })}
           />
-          {labels.motion}
+          {labels.reduceMotion}
         </label>
         <label>
           {labels.theme}

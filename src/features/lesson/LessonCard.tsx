@@ -17,22 +17,22 @@ import type { Rect } from './optionsLayout';
 
 interface Props {
   readonly selection: string;
-  readonly stage: RefObject<HTMLElement | null>;
+  readonly figureRef: RefObject<HTMLElement | null>;
   readonly size: Size;
 }
 
 /** A popover that gives one reason for an entity's state, with a link to its details in Explore. */
-export default function LessonCard({ selection, stage, size }: Props) {
-  const { store, session, box } = useOrrery();
+export default function LessonCard({ selection, figureRef, size }: Props) {
+  const { store, session, containerRef } = useOrrery();
   const { lessonPlayback, lessonNavigation } = useLessonContext();
   const lang = useOrreryState(({ view }) => view.lang);
   const titles = useOrreryState(({ run }) => run?.input.scenario.titles);
   const topic = useOrreryState(({ run }) => run?.input.scenario.topic);
-  const at = useLessonPlaybackState(({ shot }) => shot?.at ?? 0);
-  const step = useLessonPlaybackState(({ shot }) => shot?.step ?? 0);
+  const at = useLessonPlaybackState(({ sceneFrame }) => sceneFrame?.at ?? 0);
+  const step = useLessonPlaybackState(({ sceneFrame }) => sceneFrame?.step ?? 0);
   // For a terminating pod, how it was scheduled is irrelevant.
-  const isTerminating = useLessonPlaybackState(({ shot }) => {
-    const object = shot?.objects.get(selection);
+  const isTerminating = useLessonPlaybackState(({ sceneFrame }) => {
+    const object = sceneFrame?.objects.get(selection);
     return object?.kind === 'pod' && object.isEnding;
   });
   // Pause the animation and move the cursor to its position, so that the query is about this
@@ -65,7 +65,7 @@ export default function LessonCard({ selection, stage, size }: Props) {
     null,
   );
   useLayoutEffect(() => {
-    const { current } = stage;
+    const { current } = figureRef;
     if (current === null) return;
     // After a return from Explore, the card mounts before the figure.
     const observer = new MutationObserver(measure);
@@ -77,9 +77,9 @@ export default function LessonCard({ selection, stage, size }: Props) {
     observer.observe(current, { childList: true, subtree: true });
     measure();
     return () => observer.disconnect();
-  }, [stage, selection, size]);
+  }, [figureRef, selection, size]);
   // If no decision explains the entity, the card shows its accessible label.
-  const label = stage.current
+  const label = figureRef.current
     ?.querySelector(`[data-entity="${selection}"]`)
     ?.getAttribute('aria-label');
   const canAct = useOrreryState((state) => getActionObstacle(state) === 'none');
@@ -92,7 +92,7 @@ export default function LessonCard({ selection, stage, size }: Props) {
   const isAnswering = useActiveQuestion()?.state === 'answering';
   // The builder's preview has no Explore to switch to.
   const stoppableMember =
-    canAct && !isAnswering && box === undefined ? (runningMember ?? null) : null;
+    canAct && !isAnswering && containerRef === undefined ? (runningMember ?? null) : null;
   function startWhatIf(member: string): void {
     select(store, null);
     lessonPlayback.playbackStore.setState({ whatIf: member });
@@ -117,7 +117,7 @@ export default function LessonCard({ selection, stage, size }: Props) {
   const explanation = mayExplain && !isTerminating ? answer : null;
   const sentence =
     explanation === null
-      ? (label ?? whyLabels.nothing)
+      ? (label ?? whyLabels.noExplanation)
       : whyLabels.sentence[explanation.code](withDisplayNames(explanation.values));
   const reason = explanation === null ? null : pickMainReason(explanation.reasons, shortName);
   const term = explanation === null ? findTermForEntity(selection) : null;

@@ -38,7 +38,7 @@ export function LessonFigure(props: {
   const selection = useOrreryState((state) => formatSelection(state.selection));
   const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson);
   const titles = useOrreryState(({ run }) => run?.input.scenario.titles) ?? NO_TITLES;
-  const shot = useLessonPlaybackState((playback) => playback.shot);
+  const shot = useLessonPlaybackState((playback) => playback.sceneFrame);
   const step = useLessonPlaybackState((playback) => playback.step);
   const layers = lesson?.[Math.min(step, lesson.length - 1)]?.scene?.show ?? NO_LAYERS;
   const show = useMemo(() => new Set([...layers, ...(whatIfLayers ?? [])]), [layers, whatIfLayers]);
@@ -80,7 +80,9 @@ export function LessonFigure(props: {
         variant={getFigureVariant(size.width, isProjector)}
         show={show}
         allLayers={allLayers}
-        transition={transition === null || still ? null : { ...transition, shown: previousLayers }}
+        transition={
+          transition === null || still ? null : { ...transition, fromLayers: previousLayers }
+        }
         arrivedMessages={shot.arrivedMessages}
         lang={lang}
         titles={titles}

@@ -62,7 +62,7 @@ export function useLessonPlayback(next: CatalogEntry | null): LessonContextValue
   const { store, session } = orrery;
   const onEnd = useRef(() => {});
   onEnd.current = async () => {
-    if (orrery.box) return;
+    if (orrery.containerRef) return;
     const currentLink = await formatLink(await buildLink(store.getState()));
     if (next !== null)
       changeView(store, { ledFrom: { ...store.getState().view.ledFrom, [next.id]: currentLink } });
@@ -73,7 +73,7 @@ export function useLessonPlayback(next: CatalogEntry | null): LessonContextValue
   // biome-ignore lint/correctness/useExhaustiveDependencies: `input` identifies the run that is queried.
   const lessonContext = useMemo(() => {
     const fetchScene = (step: number) => session.query('scene', { step });
-    const playback = createLessonPlayback({ store, scene: fetchScene, clock: browserClock });
+    const playback = createLessonPlayback({ store, fetchScene, clock: browserClock });
     return {
       lessonPlayback: playback,
       lessonNavigation: createLessonNavigation(orrery, playback, () => onEnd.current()),
@@ -92,15 +92,18 @@ function useStepFromRoute(
   { lessonPlayback, lessonNavigation }: LessonContextValue,
   hasRun: boolean,
 ): void {
-  const { store, box } = useOrrery();
+  const { store, containerRef } = useOrrery();
   const step = useOrreryState(({ place }) => (place.page === 'lesson' ? place.step : 0));
   const isReturn = useOrreryState(
     ({ place }) => place.page === 'lesson' && place.isReturn === true,
   );
-  useEffect(() => (hasRun && !box ? persistGuesses(store) : undefined), [store, hasRun, box]);
+  useEffect(
+    () => (hasRun && !containerRef ? persistGuesses(store) : undefined),
+    [store, hasRun, containerRef],
+  );
   useEffect(() => {
     if (!hasRun) return;
-    lessonNavigation.arrive(step);
+    lessonNavigation.onStepEntered(step);
     lessonPlayback.showStep(step, isReturn ? 'ended' : 'playing');
   }, [lessonPlayback, lessonNavigation, hasRun, step, isReturn]);
   useEffect(() => {
@@ -115,9 +118,9 @@ function useStepFromRoute(
 }
 
 function LessonFrame({ next }: { readonly next: CatalogEntry | null }) {
-  const { box } = useOrrery();
+  const { containerRef } = useOrrery();
   const slideZoom = useSlideScale();
-  const zoom = box ? 1 : slideZoom;
+  const zoom = containerRef ? 1 : slideZoom;
   const whatIf = useLessonPlaybackState((playback) => playback.whatIf ?? null);
 
   /**
@@ -147,7 +150,7 @@ function LessonFrame({ next }: { readonly next: CatalogEntry | null }) {
 }
 
 function LessonStep({ next }: { readonly next: CatalogEntry | null }) {
-  const { box } = useOrrery();
+  const { containerRef } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const isLed = useOrreryState(({ view }) => view.isLed);
   const figure = useOrreryState(({ run }) => run?.input.scenario.figure ?? null);
@@ -172,14 +175,14 @@ function LessonStep({ next }: { readonly next: CatalogEntry | null }) {
 
   return (
     <>
-      {!box && <LessonBar />}
+      {!containerRef && <LessonBar />}
       <Notice />
       <StepNarration />
       <main
         ref={stage}
         className="lesson-figure"
-        id={box ? undefined : 'stage'}
-        role={box && 'group'}
+        id={containerRef ? undefined : 'stage'}
+        role={containerRef && 'group'}
         tabIndex={-1}
         aria-label={labels.picture}
       >
@@ -187,23 +190,23 @@ function LessonStep({ next }: { readonly next: CatalogEntry | null }) {
           <>
             <LessonFigure size={areas.size} bounds={areas.bounds} still={figureScale} />
             <AnswerOptions
-              stage={stage}
+              figureRef={stage}
               size={size}
               aside={areas.aside}
               choicesPlacement={choicesPlacement}
             />
-            <Candidates stage={stage} size={size} />
+            <Candidates figureRef={stage} size={size} />
             {getFigureVariant(size.width, false) === 'article' && (
-              <QuestionMarker stage={stage} size={size} aside={areas.aside} />
+              <QuestionMarker figureRef={stage} size={size} aside={areas.aside} />
             )}
             {selection !== null && (
-              <LessonCard key={selection} selection={selection} stage={stage} size={size} />
+              <LessonCard key={selection} selection={selection} figureRef={stage} size={size} />
             )}
             <FigureNumbers />
             {hasBegun && (
               <LessonSummary
-                next={next}
-                stage={stage}
+                nextLesson={next}
+                figureRef={stage}
                 size={size}
                 aside={areas.aside}
                 onFigureScale={setFigureScale}

@@ -3,12 +3,12 @@ import { changeView } from '../../store/store';
 
 /** Opens the Find dialog with the goal from the lesson's summary. */
 export function LessonSearchButton({ className }: { readonly className: string }) {
-  const { store, box } = useOrrery();
+  const { store, containerRef } = useOrrery();
   const label = useOrreryState(({ run, view }) =>
     view.role === 'embed' ? undefined : run?.input.scenario.summary?.find?.label[view.lang],
   );
   // Embeds and the builder's preview have no dialogs.
-  if (label === undefined || box !== undefined) return null;
+  if (label === undefined || containerRef !== undefined) return null;
   return (
     <button
       type="button"

@@ -16,8 +16,8 @@ import { InlineNarration } from './Sentence';
 
 interface Props {
   /** The next lesson, or null after the last. */
-  readonly next: CatalogEntry | null;
-  readonly stage: RefObject<HTMLElement | null>;
+  readonly nextLesson: CatalogEntry | null;
+  readonly figureRef: RefObject<HTMLElement | null>;
   readonly size: Size;
   readonly aside: LessonAreas['aside'];
   /**
@@ -28,7 +28,13 @@ interface Props {
 }
 
 /** Shows what the study note claims, what to try, and the next lesson. */
-export default function LessonSummary({ next, stage, size, aside, onFigureScale }: Props) {
+export default function LessonSummary({
+  nextLesson,
+  figureRef,
+  size,
+  aside,
+  onFigureScale,
+}: Props) {
   const lang = useOrreryState(({ view }) => view.lang);
   const scenario = useOrreryState(({ run }) => run?.input.scenario);
   const facts = useOrreryState(({ run }) => run?.lesson.summary) ?? {};
@@ -40,7 +46,7 @@ export default function LessonSummary({ next, stage, size, aside, onFigureScale 
   useLayoutEffect(() => {
     let frame = 0;
     function measure(): void {
-      const picture = stage.current?.querySelector<HTMLElement>('.picture') ?? null;
+      const picture = figureRef.current?.querySelector<HTMLElement>('.picture') ?? null;
       const marks = measureMarks(picture);
       const availableHeight = size.height - (box.current?.offsetHeight ?? 0);
       // The figure's code may still be loading.
@@ -53,7 +59,7 @@ export default function LessonSummary({ next, stage, size, aside, onFigureScale 
     if (isShown && getFigureVariant(size.width, false) === 'article') measure();
     else onFigureScale(null);
     return () => cancelAnimationFrame(frame);
-  }, [stage, size, onFigureScale, isShown, next, lang]);
+  }, [figureRef, size, onFigureScale, isShown, nextLesson, lang]);
   if (scenario?.summary == null || step < scenario.lesson.length) return null;
   const { note, card, challenge, actions: buttons } = scenario.summary;
   const claim = findClaim(note);
@@ -70,9 +76,12 @@ export default function LessonSummary({ next, stage, size, aside, onFigureScale 
         <section>
           {claim !== null && (
             <blockquote>
-              <h2>{claim.wrong ? labels.wrongNote : labels.note}</h2>
+              <h2>{claim.incorrectPart ? labels.wrongNote : labels.note}</h2>
               <p>
-                <StruckText text={labels.quoted(claim.claim[lang])} wrong={claim.wrong?.[lang]} />
+                <StruckText
+                  text={labels.quoted(claim.claim[lang])}
+                  wrong={claim.incorrectPart?.[lang]}
+                />
               </p>
             </blockquote>
           )}
@@ -111,11 +120,11 @@ export default function LessonSummary({ next, stage, size, aside, onFigureScale 
         </button>
         <LessonSearchButton className="btn" />
       </section>
-      {next !== null && (
+      {nextLesson !== null && (
         <section className="next-lesson">
           <h2>{labels.nextLesson}</h2>
           <p>
-            <a href={`#/s/${next.id}`}>{next.title[lang]}</a>
+            <a href={`#/s/${nextLesson.id}`}>{nextLesson.title[lang]}</a>
           </p>
         </section>
       )}

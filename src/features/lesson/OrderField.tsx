@@ -30,7 +30,7 @@ export default function OrderField({ options, facts, lang, onGuess }: Props) {
   };
   return (
     <div className="ordering">
-      <p>{labels.order}</p>
+      <p>{labels.orderHint}</p>
       <ol>
         {order.map((option, position) => {
           const text = toPlainText(renderNarration(options[option]?.text[lang] ?? '', facts, lang));
@@ -40,7 +40,7 @@ export default function OrderField({ options, facts, lang, onGuess }: Props) {
               <button
                 type="button"
                 className="quiet"
-                aria-label={labels.earlier(text)}
+                aria-label={labels.moveEarlier(text)}
                 disabled={position === 0}
                 onClick={() => swap(position - 1)}
               >
@@ -49,7 +49,7 @@ export default function OrderField({ options, facts, lang, onGuess }: Props) {
               <button
                 type="button"
                 className="quiet"
-                aria-label={labels.later(text)}
+                aria-label={labels.moveLater(text)}
                 disabled={position === order.length - 1}
                 onClick={() => swap(position)}
               >

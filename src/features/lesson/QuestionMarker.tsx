@@ -9,7 +9,7 @@ import type { LessonAreas } from './lessonLayout';
 import type { Rect } from './optionsLayout';
 
 interface Props {
-  readonly stage: RefObject<HTMLElement | null>;
+  readonly figureRef: RefObject<HTMLElement | null>;
   readonly size: Size;
   readonly aside: LessonAreas['aside'];
 }
@@ -24,27 +24,29 @@ export default function QuestionMarker(props: Props) {
   return <MarkerBox key={activeQuestion.index} at={activeQuestion.question.at} {...props} />;
 }
 
-function MarkerBox({ at, stage, size, aside }: Props & { at: string }) {
+function MarkerBox({ at, figureRef, size, aside }: Props & { at: string }) {
   const [placement, setPlacement] = useState<MarkerPlacement | null>(null);
   const { width } = size;
   const height = aside.y;
   useLayoutEffect(() => {
     let frame = 0;
     function measure(): void {
-      const target = findFigureRect(stage.current, at);
+      const target = findFigureRect(figureRef.current, at);
       // The figure's code may still be loading.
       if (target === null) frame = requestAnimationFrame(measure);
       else
-        setPlacement(placeMarker(target, { width, height }, measureOccupiedRects(stage.current)));
+        setPlacement(
+          placeMarker(target, { width, height }, measureOccupiedRects(figureRef.current)),
+        );
     }
     measure();
     return () => cancelAnimationFrame(frame);
-  }, [stage, at, width, height]);
+  }, [figureRef, at, width, height]);
   if (placement === null) return null;
-  const { line, ...box } = placement;
+  const { connectorPath, ...box } = placement;
   return (
     <svg className="lines unknown" width={width} height={size.height} aria-hidden="true">
-      <path d={line} className="possible-answer" />
+      <path d={connectorPath} className="possible-answer" />
       <rect {...box} rx="4" className="possible-answer" />
       <text x={box.x + box.width / 2} y={box.y + box.height / 2 + 7}>
         ?
@@ -70,7 +72,7 @@ function measureOccupiedRects(stage: HTMLElement | null): readonly Rect[] {
 
 interface MarkerPlacement extends Rect {
   /** The SVG path from the target to the box. */
-  readonly line: string;
+  readonly connectorPath: string;
 }
 
 const MARKER_SIZE = { width: 48, height: 32, edge: 4 };
@@ -106,7 +108,7 @@ export function placeMarker(
       box.x + box.width <= bounds.width - MARKER_SIZE.edge &&
       box.y + box.height <= bounds.height;
     if (isInside && !occupied.some((rect) => overlaps(rect, box)))
-      return { ...box, line: `M${edge.x} ${edge.y}L${near.x} ${near.y}` };
+      return { ...box, connectorPath: `M${edge.x} ${edge.y}L${near.x} ${near.y}` };
   }
   return null;
 }

@@ -72,7 +72,7 @@ function OpenQuestion({
       )}
       {question.kind === 'number' && <NumberField unit={question.unit} onGuess={send} />}
       <p className="question-foot">
-        <span>{labels.waits}</span>
+        <span>{labels.waitingForAnswer}</span>
         <button
           type="button"
           className="skip-question"

@@ -34,7 +34,7 @@ export function StepNarration() {
   const summaryFacts = useOrreryState(({ run }) => run?.lesson.summary);
   const step = useLessonPlaybackState((playback) => playback.step);
   const trueClauseCount = useLessonPlaybackState(
-    ({ shot }) => shot?.shownClauses ?? Number.POSITIVE_INFINITY,
+    ({ sceneFrame }) => sceneFrame?.shownClauses ?? Number.POSITIVE_INFINITY,
   );
   const isOver = useLessonPlaybackState(({ state }) => state === 'over');
   const isAnswering = useActiveQuestion()?.state === 'answering' && trueClauseCount === 0;

@@ -54,7 +54,7 @@ export default function WhatIf({ what }: { readonly what: string | number }) {
   const [side, setSide] = useState<Side>('stopped');
   useEffect(() => {
     let isCurrent = true;
-    const { at = 0, step = 0 } = originState.shot ?? {};
+    const { at = 0, step = 0 } = originState.sceneFrame ?? {};
     const request =
       typeof what === 'number'
         ? session.query('summaryWhatIf', { actionIndex: what })
@@ -78,17 +78,17 @@ export default function WhatIf({ what }: { readonly what: string | number }) {
     const scene = futures === null || futures === 'failed' ? null : futures[side].scene;
     const playback = createLessonPlayback({
       store,
-      scene: async () => scene,
+      fetchScene: async () => scene,
       clock: browserClock,
     });
     // Keep showing the lesson's frame until the what-if is computed.
-    playback.playbackStore.setState({ step: originState.step, shot: originState.shot });
+    playback.playbackStore.setState({ step: originState.step, sceneFrame: originState.sceneFrame });
     function back(): void {
       lessonContext.lessonPlayback.playbackStore.setState({ whatIf: null });
       requestAnimationFrame(() => document.getElementById('stage')?.focus({ preventScroll: true }));
     }
     async function explore(): Promise<void> {
-      const { at = 0, step = 0 } = playback.playbackStore.getState().shot ?? {};
+      const { at = 0, step = 0 } = playback.playbackStore.getState().sceneFrame ?? {};
       const labels = whatIfTexts[store.getState().view.lang];
       lessonContext.lessonNavigation.explore();
       // Explore shows the challenge with its own buttons.
@@ -100,14 +100,14 @@ export default function WhatIf({ what }: { readonly what: string | number }) {
         if (current !== 'A') session.renameBranch(current, labels.ifStops(member));
         await session.waitUntilComputed();
       }
-      if (at > (originState.shot?.at ?? 0)) session.step({ at, step });
+      if (at > (originState.sceneFrame?.at ?? 0)) session.step({ at, step });
     }
     const navigation: LessonNavigation = {
       ...lessonContext.lessonNavigation,
       // A clicker has only Next and Back, and neither may lose the presenter's place.
       next() {
         if (playback.playbackStore.getState().state === 'playing') playback.finish();
-        else if (futures !== 'failed' && futures?.isHeld && side === 'stopped')
+        else if (futures !== 'failed' && futures?.isCutShort && side === 'stopped')
           continuePastQuestion();
         else back();
       },
@@ -242,7 +242,7 @@ function WhatIfFigure(props: {
   // Draw the layers that the narration mentions, even if the step has not introduced them.
   const extraLayers = useMemo(() => {
     const outcomes = futures === null ? [] : [futures.stopped, futures.lesson];
-    const hasPods = futures?.isHeld === false && outcomes.some(({ pods }) => pods.all > 0);
+    const hasPods = futures?.isCutShort === false && outcomes.some(({ pods }) => pods.all > 0);
     const hasClients = outcomes.some(({ requests }) => requests.length > 0);
     return ['leader', ...(hasClients ? ['clients'] : []), ...((hasPods && finalLayers) || [])];
   }, [futures, finalLayers]);
@@ -284,11 +284,11 @@ function WhatIfFigure(props: {
               }}
             >
               <p>
-                {labels.shown(formatFactDuration(span))}{' '}
+                {labels.shownDuration(formatFactDuration(span))}{' '}
                 {actions.length > 0 &&
-                  labels.meanwhile(describeUserActions(actions, lang, undefined))}
+                  labels.lessonActions(describeUserActions(actions, lang, undefined))}
               </p>
-              {futures.isHeld && (
+              {futures.isCutShort && (
                 <p>
                   {labels.stopsAtQuestion}{' '}
                   <button
@@ -299,7 +299,7 @@ function WhatIfFigure(props: {
                       stage.current?.focus({ preventScroll: true });
                     }}
                   >
-                    {labels.playOn}
+                    {labels.continueAnyway}
                   </button>
                 </p>
               )}
@@ -330,7 +330,7 @@ function WhatIfControls(props: {
   const names = { stopped: label?.[lang] ?? labels.ifStops(member), lesson: labels.asInLesson };
   return (
     <footer className="control what-if">
-      <fieldset aria-label={labels.futures}>
+      <fieldset aria-label={labels.runSwitchLabel}>
         {(['stopped', 'lesson'] as const).map((sideName) => (
           <button
             key={sideName}

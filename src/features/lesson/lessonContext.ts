@@ -57,7 +57,7 @@ export function useActiveQuestion(): ActiveQuestion | null {
   const previousQuestion = getFigureQuestion(lesson?.[step - 1]);
   const reveal = steps?.[step - 1]?.reveal ?? Number.POSITIVE_INFINITY;
   const isRevealed = useLessonPlaybackState(
-    ({ shot }) => shot !== null && (shot.isOver || shot.at >= reveal),
+    ({ sceneFrame }) => sceneFrame !== null && (sceneFrame.isOver || sceneFrame.at >= reveal),
   );
   if (ownQuestion !== null && isOver) return { index: step, question: ownQuestion, state: 'open' };
   if (previousQuestion === null || lesson?.[step] === undefined) return null;

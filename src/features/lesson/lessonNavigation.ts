@@ -20,7 +20,7 @@ export interface LessonNavigation {
   goTo(step: number): void;
   answer(guess: Guess): void;
   /** Called on arrival at a step by any route. Earlier questions count as skipped. */
-  arrive(step: number): void;
+  onStepEntered(step: number): void;
   /** Opens Explore at the current instant, optionally with a new selection. */
   explore(selection?: string): void;
 }
@@ -119,18 +119,18 @@ export function createLessonNavigation(
       // In a class the answer is a vote, and the presenter decides when to reveal.
       if (!store.getState().view.isLed) showStep(step + 1);
     },
-    arrive: (step) =>
+    onStepEntered: (step) =>
       store.setState(({ guesses }) => ({ guesses: skipEarlierQuestions(guesses, step) })),
     explore(selection) {
-      const { step, shot } = playbackStore.getState();
-      if (shot === null) return;
+      const { step, sceneFrame } = playbackStore.getState();
+      if (sceneFrame === null) return;
       lessonPlayback.pause();
       if (selection !== undefined) select(store, parseSelection(selection));
       const isChallenge = selection === undefined && step === getScenario()?.lesson.length;
       switchToExplore(store, session, {
         step,
-        at: shot.at,
-        events: shot.step,
+        at: sceneFrame.at,
+        events: sceneFrame.step,
         isChallenge,
       });
       address.pushMoment();

@@ -10,10 +10,10 @@ export interface LessonPlaybackState {
   /** 0-based, or −1 before the first step has loaded. One past the last step is the summary. */
   readonly step: number;
   /** Null if the scene's events did not occur in the run. */
-  readonly film: ScenePlayback | null;
+  readonly scenePlayback: ScenePlayback | null;
   /** Milliseconds since the step appeared. */
   readonly millis: number;
-  readonly shot: SceneFrame | null;
+  readonly sceneFrame: SceneFrame | null;
   readonly state: 'coming' | 'playing' | 'paused' | 'over';
   /** The step that Next cannot leave until the previous guess has been checked. */
   readonly awaitingVerdictAt?: number | null;
@@ -51,15 +51,15 @@ export type StepStart = 'playing' | 'ended';
 interface LessonPlaybackDeps {
   readonly store: Store;
   /** Fetches the scene of a 0-based step. */
-  readonly scene: (step: number) => Promise<LessonScene | null>;
+  readonly fetchScene: (step: number) => Promise<LessonScene | null>;
   readonly clock: FrameClock;
 }
 
 const INITIAL_STATE: LessonPlaybackState = {
   step: -1,
-  film: null,
+  scenePlayback: null,
   millis: 0,
-  shot: null,
+  sceneFrame: null,
   state: 'coming',
 };
 
@@ -68,7 +68,7 @@ const MAX_FRAME_SECONDS = 0.1;
 
 export function createLessonPlayback({
   store,
-  scene: fetchScene,
+  fetchScene,
   clock,
 }: LessonPlaybackDeps): LessonPlayback {
   const playbackStore = createStore<LessonPlaybackState>()(() => INITIAL_STATE);
@@ -94,13 +94,13 @@ export function createLessonPlayback({
   }
 
   function setPosition(millis: number): void {
-    const { film, state } = playbackStore.getState();
-    if (film === null) return;
-    const shot = film.getFrame(millis);
+    const { scenePlayback, state } = playbackStore.getState();
+    if (scenePlayback === null) return;
+    const shot = scenePlayback.getFrame(millis);
     if (shot.isOver) loop.stop();
     // Stepping through the keyframes of a finished step hides its question again.
     const nextState = state === 'over' ? 'paused' : state;
-    playbackStore.setState({ millis, shot, state: shot.isOver ? 'over' : nextState });
+    playbackStore.setState({ millis, sceneFrame: shot, state: shot.isOver ? 'over' : nextState });
   }
 
   async function showStep(step: number, start: StepStart): Promise<void> {
@@ -120,7 +120,14 @@ export function createLessonPlayback({
     const shot = film?.getFrame(millis) ?? null;
     const isOver = shot?.isOver !== false;
     const state = isOver ? 'over' : 'playing';
-    playbackStore.setState({ step, film, millis, shot, state, whatIf: null });
+    playbackStore.setState({
+      step,
+      scenePlayback: film,
+      millis,
+      sceneFrame: shot,
+      state,
+      whatIf: null,
+    });
     if (!isOver) loop.start();
     applySyncTarget();
     // Prefetch the next step.
@@ -128,8 +135,8 @@ export function createLessonPlayback({
   }
 
   function play(from: number): void {
-    const { film } = playbackStore.getState();
-    if (film === null || film.timing.isStill) return;
+    const { scenePlayback } = playbackStore.getState();
+    if (scenePlayback === null || scenePlayback.timing.isStatic) return;
     playbackStore.setState({ state: 'playing' });
     setPosition(from);
     loop.start();
@@ -141,8 +148,9 @@ export function createLessonPlayback({
   }
 
   function applySyncTarget(): void {
-    const { step, film } = playbackStore.getState();
-    if (syncTarget?.step !== step || film === null || store.getState().view.reducedMotion) return;
+    const { step, scenePlayback } = playbackStore.getState();
+    if (syncTarget?.step !== step || scenePlayback === null || store.getState().view.reducedMotion)
+      return;
     if (syncTarget.millis !== null && syncTarget.isPlaying) play(syncTarget.millis);
     else {
       pause();
@@ -151,11 +159,11 @@ export function createLessonPlayback({
   }
 
   function replay(): void {
-    const { film, millis } = playbackStore.getState();
-    if (film === null) return;
+    const { scenePlayback, millis } = playbackStore.getState();
+    if (scenePlayback === null) return;
     if (!store.getState().view.reducedMotion) play(0);
     else {
-      const keyframeTimes = getKeyframeTimes(film);
+      const keyframeTimes = getKeyframeTimes(scenePlayback);
       setPosition(
         keyframeTimes.find((keyframeTime) => keyframeTime > millis) ??
           keyframeTimes[0] ??
@@ -196,7 +204,7 @@ export function getLeadInMillis(steps: readonly LessonStep[], step: number): num
 
 /** Returns the time at which each clause becomes true; the last is the end of the step. */
 export function getKeyframeTimes({ scene, timing }: ScenePlayback): readonly number[] {
-  const moments = [...new Set(scene.clauses.map((point) => timing.times[point] ?? 0))].sort(
+  const moments = [...new Set(scene.clausePoints.map((point) => timing.times[point] ?? 0))].sort(
     (a, b) => a - b,
   );
   return [...moments.slice(0, -1), Number.POSITIVE_INFINITY];

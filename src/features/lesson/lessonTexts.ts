@@ -7,8 +7,8 @@ interface LessonTexts {
   readonly more: string;
   readonly explore: string;
   readonly otherLang: string;
-  readonly both: string;
-  readonly motion: string;
+  readonly bothLanguages: string;
+  readonly reduceMotion: string;
   readonly theme: string;
   readonly themes: Readonly<Record<Theme, string>>;
   readonly keys: string;
@@ -17,8 +17,8 @@ interface LessonTexts {
   readonly track: string;
   readonly goTo: (number: number, hasQuestion: boolean) => string;
   readonly back: string;
-  readonly again: string;
-  readonly againShort: string;
+  readonly replay: string;
+  readonly replayShort: string;
   readonly pause: string;
   readonly paused: string;
   readonly play: string;
@@ -29,7 +29,7 @@ interface LessonTexts {
   readonly done: string;
   readonly picture: string;
   readonly options: string;
-  readonly pick: string;
+  readonly pickHint: string;
   readonly zone: string;
   readonly yourGuess: string;
   readonly correctAnswer: string;
@@ -62,8 +62,8 @@ const en: LessonTexts = {
   more: 'More',
   explore: 'Explore',
   otherLang: '한국어',
-  both: 'Both languages',
-  motion: 'Less motion',
+  bothLanguages: 'Both languages',
+  reduceMotion: 'Less motion',
   theme: 'Colours',
   themes: { light: 'Light', dark: 'Dark', projector: 'Projector' },
   keys: 'Keyboard',
@@ -73,8 +73,8 @@ const en: LessonTexts = {
   goTo: (number, hasQuestion) =>
     hasQuestion ? `Step ${number}, with a question` : `Step ${number}`,
   back: 'Back',
-  again: 'Play again',
-  againShort: 'Again',
+  replay: 'Play again',
+  replayShort: 'Again',
   pause: 'Pause',
   paused: 'Time is paused.',
   play: 'Play',
@@ -86,7 +86,7 @@ const en: LessonTexts = {
   picture: 'Picture',
   options: 'Your guess',
   zone: 'Zone',
-  pick: 'Click it in the picture.',
+  pickHint: 'Click it in the picture.',
   yourGuess: 'your guess',
   correctAnswer: 'so it is',
   inspect: (name) => `Look inside ${name}`,
@@ -116,8 +116,8 @@ const ko: LessonTexts = {
   more: '더 보기',
   explore: '탐색',
   otherLang: 'English',
-  both: '두 언어 함께',
-  motion: '움직임 줄이기',
+  bothLanguages: '두 언어 함께',
+  reduceMotion: '움직임 줄이기',
   theme: '색',
   themes: { light: '밝게', dark: '어둡게', projector: '프로젝터' },
   keys: '단축키',
@@ -126,8 +126,8 @@ const ko: LessonTexts = {
   track: '단계',
   goTo: (number, hasQuestion) => (hasQuestion ? `${number}단계, 질문 있음` : `${number}단계`),
   back: '뒤로',
-  again: '다시 보기',
-  againShort: '다시',
+  replay: '다시 보기',
+  replayShort: '다시',
   pause: '멈춤',
   paused: '시간이 멈춰 있어요.',
   play: '재생',
@@ -139,7 +139,7 @@ const ko: LessonTexts = {
   picture: '그림',
   options: '예측',
   zone: '존',
-  pick: '그림에서 골라 누르세요.',
+  pickHint: '그림에서 골라 누르세요.',
   yourGuess: '내 예측',
   correctAnswer: '실제 결과',
   inspect: (name) => `${name} 안을 들여다보기`,

@@ -10,7 +10,7 @@ export interface OptionsPlacement {
   readonly top: number;
   readonly width: number;
   /** One SVG path per option. Empty if the options are directly below their subject. */
-  readonly lines: readonly string[];
+  readonly connectorPaths: readonly string[];
 }
 
 export interface Rect extends Size {
@@ -26,7 +26,7 @@ interface OptionsLayoutInput {
   /** An entity gets connector lines; a layer only gets the options placed next to it. */
   readonly isEntity: boolean;
   /** Other drawn elements, which the options should not cover. */
-  readonly others: readonly Rect[];
+  readonly obstacles: readonly Rect[];
   /** The bodies of other entities, which no line may cross. */
   readonly entityRects: readonly Rect[];
   /** The options' heights, from top to bottom. */
@@ -42,23 +42,29 @@ const LAYER_GAP = 24;
 
 /** Places the options in a column beside the figure, or below it on a phone. */
 export function layoutOptions(input: OptionsLayoutInput): OptionsPlacement {
-  const { stage, aside, target, isEntity, others, entityRects, heights, gap, isPhone } = input;
+  const { stage, aside, target, isEntity, obstacles, entityRects, heights, gap, isPhone } = input;
   const { x: left, width } = aside;
   const height = heights.reduce((sum, item) => sum + item + gap, -gap);
   const clampTop = (top: number) =>
     Math.max(TOP_MARGIN, Math.min(top, stage.height - BOTTOM_MARGIN - height));
-  if (isPhone) return { left, top: clampTop(aside.y), width, lines: [] };
-  const rectsInColumn = others.filter((item) => item.x + item.width / 2 > left);
+  if (isPhone) return { left, top: clampTop(aside.y), width, connectorPaths: [] };
+  const rectsInColumn = obstacles.filter((item) => item.x + item.width / 2 > left);
   const findTop = (preferredTop: number) =>
     findFreeTop(clampTop(preferredTop), height, rectsInColumn, clampTop);
-  if (target === null) return { left, top: findTop((stage.height - height) / 2), width, lines: [] };
+  if (target === null)
+    return { left, top: findTop((stage.height - height) / 2), width, connectorPaths: [] };
   const isInTheWay = target.x + target.width > left;
   if (isInTheWay) {
     const from = Math.min(left, Math.max(target.x, left - width / 2));
-    return { left: from, top: clampTop(target.y + target.height + LAYER_GAP), width, lines: [] };
+    return {
+      left: from,
+      top: clampTop(target.y + target.height + LAYER_GAP),
+      width,
+      connectorPaths: [],
+    };
   }
   const middle = target.y + target.height / 2;
-  if (!isEntity) return { left, top: findTop(middle - height / 2), width, lines: [] };
+  if (!isEntity) return { left, top: findTop(middle - height / 2), width, connectorPaths: [] };
   const top = findTop(middle - (heights[0] ?? 0) / 2);
   const start = target.x + target.width;
   // Omit the lines if they would cross another entity.
@@ -67,7 +73,7 @@ export function layoutOptions(input: OptionsLayoutInput): OptionsPlacement {
     (item) =>
       item.x < left && item.x + item.width > start && item.y + item.height > from && item.y < to,
   );
-  if (isBetween) return { left, top, width, lines: [] };
+  if (isBetween) return { left, top, width, connectorPaths: [] };
   const half = (left - start) / 2;
   let nextTop = top;
   const lines = heights.map((itemHeight) => {
@@ -75,7 +81,7 @@ export function layoutOptions(input: OptionsLayoutInput): OptionsPlacement {
     nextTop += itemHeight + gap;
     return `M${start} ${middle}C${start + half} ${middle} ${start + half} ${to} ${left} ${to}`;
   });
-  return { left, top, width, lines };
+  return { left, top, width, connectorPaths: lines };
 }
 
 /** Returns the free position nearest to the preferred one, or the preferred one if none is free. */

@@ -92,18 +92,18 @@ function playToReveal(store: Store, session: Session, index: number): void {
 
 interface QuestionTexts {
   readonly predict: string;
-  readonly waits: string;
+  readonly waitingForAnswer: string;
   readonly skip: string;
   readonly submit: string;
-  readonly pick: string;
+  readonly pickHint: string;
   readonly picked: (name: string) => string;
-  readonly order: string;
-  readonly earlier: (text: string) => string;
-  readonly later: (text: string) => string;
+  readonly orderHint: string;
+  readonly moveEarlier: (text: string) => string;
+  readonly moveLater: (text: string) => string;
   readonly number: string;
   readonly notANumber: string;
   readonly yourGuess: string;
-  readonly pinned: string;
+  readonly guessPending: string;
   readonly computing: string;
   readonly right: string;
   readonly wrong: string;
@@ -111,23 +111,23 @@ interface QuestionTexts {
   readonly skipped: string;
   readonly within: (tolerance: string) => string;
   readonly tryAnotherSeed: string;
-  readonly again: string;
+  readonly askAgain: string;
 }
 
 const en: QuestionTexts = {
   predict: 'Predict',
-  waits: 'The run waits for your answer.',
+  waitingForAnswer: 'The run waits for your answer.',
   skip: 'Skip',
   submit: 'That is my guess',
-  pick: 'Click it on the stage, or choose here.',
+  pickHint: 'Click it on the stage, or choose here.',
   picked: (name) => `You picked ${name}.`,
-  order: 'Bring them into the order in which you expect them.',
-  earlier: (text) => `Move earlier: ${text}`,
-  later: (text) => `Move later: ${text}`,
+  orderHint: 'Bring them into the order in which you expect them.',
+  moveEarlier: (text) => `Move earlier: ${text}`,
+  moveLater: (text) => `Move later: ${text}`,
   number: 'Your number',
   notANumber: 'Write a number, such as 12 or 1.5.',
   yourGuess: 'You predicted',
-  pinned: 'Your guess stays here until the run shows the answer.',
+  guessPending: 'Your guess stays here until the run shows the answer.',
   computing: 'The answer needs the whole run, which is still being computed.',
   right: 'So it is',
   wrong: 'It came differently',
@@ -135,23 +135,23 @@ const en: QuestionTexts = {
   skipped: 'You skipped this one',
   within: (tolerance) => `within ${tolerance}`,
   tryAnotherSeed: 'Try another seed',
-  again: 'Ask me again',
+  askAgain: 'Ask me again',
 };
 
 const ko: QuestionTexts = {
   predict: '예측',
-  waits: '답을 기다리고 있어요.',
+  waitingForAnswer: '답을 기다리고 있어요.',
   skip: '건너뛰기',
   submit: '이렇게 예측하기',
-  pick: '그림에서 누르거나 여기서 고르세요.',
+  pickHint: '그림에서 누르거나 여기서 고르세요.',
   picked: (name) => `고른 것: ${name}`,
-  order: '일어날 순서대로 놓아 보세요.',
-  earlier: (text) => `앞으로: ${text}`,
-  later: (text) => `뒤로: ${text}`,
+  orderHint: '일어날 순서대로 놓아 보세요.',
+  moveEarlier: (text) => `앞으로: ${text}`,
+  moveLater: (text) => `뒤로: ${text}`,
   number: '숫자',
   notANumber: '12나 1.5처럼 숫자를 써 주세요.',
   yourGuess: '예측한 답',
-  pinned: '실행이 답을 보여 줄 때까지 예측이 여기 남아 있어요.',
+  guessPending: '실행이 답을 보여 줄 때까지 예측이 여기 남아 있어요.',
   computing: '답을 알려면 실행 전체가 필요해요. 아직 계산하고 있어요.',
   right: '맞았어요',
   wrong: '다르게 되었어요',
@@ -159,7 +159,7 @@ const ko: QuestionTexts = {
   skipped: '건너뛴 질문이에요',
   within: (tolerance) => `오차 ${tolerance}`,
   tryAnotherSeed: '다른 시드로 해 보기',
-  again: '다시 물어보기',
+  askAgain: '다시 물어보기',
 };
 
 export const questionTexts: Readonly<Record<Lang, QuestionTexts>> = { en, ko };

@@ -8,16 +8,16 @@ import type { WhatIfOutcome } from '../../player/types';
 type RequestOutcome = WhatIfOutcome['requests'][number]['outcome'];
 
 interface WhatIfTexts {
-  readonly futures: string;
+  readonly runSwitchLabel: string;
   readonly ifStops: (name: string) => string;
   readonly asInLesson: string;
   readonly stops: (name: string) => string;
   readonly inLesson: (what: string) => string;
-  readonly same: string;
-  readonly leads: (name: string) => string;
+  readonly sameOutcome: string;
+  readonly stillLeader: (name: string) => string;
   readonly elected: (name: string, after: string) => string;
-  readonly healedFirst: (name: string, after: string) => string;
-  readonly noSide: (names: readonly string[]) => string;
+  readonly electedAfterHeal: (name: string, after: string) => string;
+  readonly noSideHasMajority: (names: readonly string[]) => string;
   readonly leadsWithMajority: (name: string) => string;
   readonly leadsWithoutMajority: (names: readonly string[]) => string;
   readonly noLeaderYet: string;
@@ -26,26 +26,27 @@ interface WhatIfTexts {
   readonly noRequest: string;
   readonly answered: (ok: number, all: number) => string;
   readonly pods: (ready: number, all: number) => string;
-  readonly shown: (span: string) => string;
-  readonly meanwhile: (actions: string) => string;
+  readonly shownDuration: (span: string) => string;
+  readonly lessonActions: (actions: string) => string;
   readonly stopsAtQuestion: string;
-  readonly playOn: string;
+  readonly continueAnyway: string;
   readonly back: (number: number) => string;
   readonly failed: string;
 }
 
 const en: WhatIfTexts = {
-  futures: 'Which run is shown',
+  runSwitchLabel: 'Which run is shown',
   ifStops: (name) => `If ${name} stops`,
   asInLesson: 'As in the lesson',
   stops: (name) => `${name} stops.`,
   inLesson: (what) => `In the lesson, ${what}`,
-  same: 'The lesson comes to the same.',
-  leads: (name) => `${name} still leads`,
+  sameOutcome: 'The lesson comes to the same.',
+  stillLeader: (name) => `${name} still leads`,
   elected: (name, after) => `${name} is elected after ${after}`,
-  healedFirst: (name, after) =>
+  electedAfterHeal: (name, after) =>
     `only after the network has healed, ${after} later, is ${name} elected`,
-  noSide: (names) => `no side has a majority, so ${names.join(' and ')} can commit nothing`,
+  noSideHasMajority: (names) =>
+    `no side has a majority, so ${names.join(' and ')} can commit nothing`,
   leadsWithMajority: (name) => `${name} leads with a majority`,
   leadsWithoutMajority: (names) =>
     `${names.join(' and ')} ${names.length > 1 ? 'lead' : 'leads'} without a majority`,
@@ -65,26 +66,26 @@ const en: WhatIfTexts = {
       : all === 0
         ? 'there is no pod'
         : `the pod is ${ready === 0 ? 'not ' : ''}ready`,
-  shown: (span) => `These are the next ${span}.`,
-  meanwhile: (actions) => `As in the lesson, we also ${actions}.`,
+  shownDuration: (span) => `These are the next ${span}.`,
+  lessonActions: (actions) => `As in the lesson, we also ${actions}.`,
   stopsAtQuestion: 'It ends here: the lesson has a question about what follows.',
-  playOn: 'Play on anyway',
+  continueAnyway: 'Play on anyway',
   back: (number) => `Back to step ${number}`,
   failed: 'This run could not be computed.',
 };
 
 const ko: WhatIfTexts = {
-  futures: '보고 있는 실행',
+  runSwitchLabel: '보고 있는 실행',
   ifStops: (name) => `${withParticle(name, '이/가')} 멈추면`,
   asInLesson: '레슨대로라면',
   stops: (name) => `${withParticle(name, '이/가')} 멈춰요.`,
   inLesson: (what) => `레슨에서는 ${what}`,
-  same: '레슨에서도 결과는 같아요.',
-  leads: (name) => `${withParticle(name, '이/가')} 계속 이끌어요`,
+  sameOutcome: '레슨에서도 결과는 같아요.',
+  stillLeader: (name) => `${withParticle(name, '이/가')} 계속 이끌어요`,
   elected: (name, after) => `${after} 뒤에 ${withParticle(name, '이/가')} 뽑혀요`,
-  healedFirst: (name, after) =>
+  electedAfterHeal: (name, after) =>
     `${after} 뒤 네트워크가 이어지고 나서야 ${withParticle(name, '이/가')} 뽑혀요`,
-  noSide: (names) =>
+  noSideHasMajority: (names) =>
     `어느 쪽에도 과반수가 없어 ${withParticle(names.join(', '), '은/는')} 아무것도 커밋하지 못해요`,
   leadsWithMajority: (name) => `${withParticle(name, '은/는')} 과반수가 있는 리더예요`,
   leadsWithoutMajority: (names) =>
@@ -100,10 +101,10 @@ const ko: WhatIfTexts = {
   noRequest: '요청이 없어요',
   answered: (ok, all) => `요청 ${all}개 중 ${ok}개가 “ok”를 받아요`,
   pods: (ready, all) => (all === 0 ? '파드가 없어요' : `파드 ${all}개 중 ${ready}개가 준비됐어요`),
-  shown: (span) => `그 뒤 ${span} 동안의 일이에요.`,
-  meanwhile: (actions) => `그사이 레슨이 한 일: ${actions}.`,
+  shownDuration: (span) => `그 뒤 ${span} 동안의 일이에요.`,
+  lessonActions: (actions) => `그사이 레슨이 한 일: ${actions}.`,
   stopsAtQuestion: '그다음은 레슨에서 질문할 내용이라 여기까지만 봐요.',
-  playOn: '그래도 계속 보기',
+  continueAnyway: '그래도 계속 보기',
   back: (number) => `${number}단계로 돌아가기`,
   failed: '이 실행을 계산하지 못했어요.',
 };
@@ -132,11 +133,11 @@ function describeFuture(
     .map(({ name, after }) =>
       after !== null
         ? healedAfter !== null && healedAfter <= after
-          ? labels.healedFirst(name, formatFactDuration(healedAfter))
+          ? labels.electedAfterHeal(name, formatFactDuration(healedAfter))
           : labels.elected(name, formatFactDuration(after))
         : otherMinorityLeaders.includes(name)
           ? labels.leadsWithMajority(name)
-          : labels.leads(name),
+          : labels.stillLeader(name),
     );
   // If there is a leader with a majority, skip one that is isolated in both runs.
   const staleLeaders =
@@ -147,7 +148,9 @@ function describeFuture(
     staleLeaders.length > 0
       ? [
           ...majorityStatements,
-          hasMajority ? labels.leadsWithoutMajority(staleLeaders) : labels.noSide(staleLeaders),
+          hasMajority
+            ? labels.leadsWithoutMajority(staleLeaders)
+            : labels.noSideHasMajority(staleLeaders),
         ]
       : majorityStatements;
   const hasDuplicateLabels = new Set(requests.map(({ label }) => label)).size < requests.length;
@@ -184,7 +187,7 @@ export function describeWhatIf(
     ),
     lesson:
       differingStatements.length === 0
-        ? labels.same
+        ? labels.sameOutcome
         : labels.inLesson(
             joinStatements(
               differingStatements.flatMap((statements) =>

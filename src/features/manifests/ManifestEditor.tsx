@@ -209,7 +209,7 @@ export function KubectlEditEditor({ line, onDone }: { line: string; onDone: () =
   if (draft === undefined)
     return (
       <p role="alert" className="mono manifest-error">
-        {liveObject.error || labels.unanswered}
+        {liveObject.error || labels.noResponse}
       </p>
     );
   return (
@@ -280,7 +280,7 @@ function ManifestEditor({
     [verdict, draft.name],
   );
   const errors = verdict?.findings.filter(({ isWarning }) => !isWarning) ?? [];
-  const isValidated = verdict?.texts === drafts && progress === null;
+  const isValidated = verdict?.files === drafts && progress === null;
   const canSend = isValidated && verdict.accepted.size > 0 && obstacle === 'none';
   useEffect(() => {
     if (cursorTarget.line !== undefined) editor.current?.goTo(cursorTarget.line);
@@ -295,7 +295,7 @@ function ManifestEditor({
         : ({ do: 'kubectl', command: line, stdin: draft.text } as const);
     const { at } = store.getState().instant;
     // Accepted manifests are now in the run; only rejected ones still count as edits.
-    if (verdict.unanswered === null)
+    if (verdict.noResponseReason === null)
       savedDrafts.set(
         line ?? '',
         drafts.map((fileDraft) => ({
@@ -401,7 +401,7 @@ function ManifestEditor({
             )
           )}
           {obstacle === 'none' && (verdict?.durationMicros ?? 0) > remainingMicros && (
-            <p role="alert">{labels.tooLate}</p>
+            <p role="alert">{labels.runEndsTooSoon}</p>
           )}
           {note !== '' && <p className="hint-text">{note}</p>}
           {verdict !== null && <Findings verdict={verdict} onGo={setCursorTarget} />}
@@ -409,7 +409,7 @@ function ManifestEditor({
       </div>
       <footer>
         <p className="hint-text">
-          {obstacle === 'none' ? labels.keys : actionBarTexts[lang].obstacle[obstacle]}
+          {obstacle === 'none' ? labels.shortcutsHint : actionBarTexts[lang].obstacle[obstacle]}
         </p>
         <button
           type="button"
@@ -429,15 +429,17 @@ function ManifestEditor({
 }
 
 function summarizeVerdict(
-  { docs, accepted, unanswered }: DryRunVerdict,
+  { docs, accepted, noResponseReason }: DryRunVerdict,
   labels: (typeof manifestTexts)['en'],
   isEdit: boolean,
 ): string {
-  if (unanswered !== null) return labels.unanswered;
+  if (noResponseReason !== null) return labels.noResponse;
   if (docs.length === 0) return labels.empty;
   if ([...accepted.values()][0]?.output.startsWith('Edit cancelled')) return labels.unchanged;
   if (accepted.size === docs.length) return labels.accepted(accepted.size);
-  return isEdit ? labels.refused : labels.partly(accepted.size, docs.length - accepted.size);
+  return isEdit
+    ? labels.refused
+    : labels.partlyAccepted(accepted.size, docs.length - accepted.size);
 }
 
 function ValidationProgress({
@@ -471,7 +473,7 @@ function Findings({
   onGo: (cursorTarget: { file: string; line: number }) => void;
 }) {
   const labels = manifestTexts[useOrreryState(({ view }) => view.lang)];
-  const { findings, accepted, unanswered, texts: files } = verdict;
+  const { findings, accepted, noResponseReason, files } = verdict;
   const acceptedOutputs = [...accepted].flatMap(([{ file, line }, outcome]) =>
     outcome?.output ? { file, line, ...outcome } : [],
   );
@@ -482,9 +484,9 @@ function Findings({
   );
   return (
     <ul>
-      {unanswered && (
+      {noResponseReason && (
         <li className="mono manifest-error" lang="en">
-          {unanswered}
+          {noResponseReason}
         </li>
       )}
       {findings

@@ -111,7 +111,7 @@ function ExportView({ id }: { readonly id: string | undefined }) {
             checked={isPortable}
             onChange={({ target }) => setPortable(target.checked)}
           />
-          {labels.portable}
+          {labels.portableExportOption}
         </label>
       </div>
       <textarea
@@ -126,7 +126,7 @@ function ExportView({ id }: { readonly id: string | undefined }) {
         <p role="status">
           {lastAnswer && labels.exportedCount(lastAnswer.count, lastAnswer.leftOut)}
           {text.length > MAX_PREVIEW_CHARS && (
-            <span className="hint-text"> · {labels.shortened}</span>
+            <span className="hint-text"> · {labels.previewTruncated}</span>
           )}
         </p>
         <button type="button" className="btn" disabled={!answer?.count} onClick={() => copy(text)}>

@@ -81,14 +81,14 @@ export async function runDryRun(
 }
 
 export interface DryRunVerdict {
-  readonly texts: readonly ManifestFile[];
+  readonly files: readonly ManifestFile[];
   readonly docs: readonly ManifestDocument[];
   readonly findings: readonly ManifestFinding[];
   /** The documents without errors, each with kubectl's output. */
   readonly accepted: ReadonlyMap<ManifestDocument, DryRunOutcome | undefined>;
   readonly durationMicros: number;
   /** Why the cluster did not respond ('' if it timed out), or null if it did. */
-  readonly unanswered: string | null;
+  readonly noResponseReason: string | null;
 }
 
 export interface DryRunProgress {
@@ -149,25 +149,25 @@ export function useDryRun(
       // An edit is saved completely or not at all.
       const isRejected = line !== undefined && findings.some(({ isWarning }) => !isWarning);
       return {
-        texts,
+        files: texts,
         docs,
         findings,
         accepted: new Map(
           [...outcomes].filter(([, outcome]) => !isRejected && !outcome?.errors.length),
         ),
         durationMicros: result?.state === 'over' ? result.duration : 0,
-        unanswered: result?.state === 'unanswered' ? result.reason : null,
+        noResponseReason: result?.state === 'unanswered' ? result.reason : null,
       };
     }
     const timer = setTimeout(async () => {
       const nextVerdict = await validate().catch(
         (error: Error): DryRunVerdict => ({
-          texts,
+          files: texts,
           docs: [],
           findings: [],
           accepted: new Map(),
           durationMicros: 0,
-          unanswered: error.message,
+          noResponseReason: error.message,
         }),
       );
       if (signal.aborted) return;

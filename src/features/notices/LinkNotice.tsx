@@ -17,7 +17,7 @@ export default function LinkNotice({ notice }: { notice: LinkNoticeData }) {
     case 'missing':
       return <MissingScenarioNotice notice={notice} />;
     case 'adjusted':
-      return <AdjustedLinkNotice clamps={notice.clamps} />;
+      return <AdjustedLinkNotice clamps={notice.adjustments} />;
     case 'unfetched':
       return <FetchFailedNotice />;
     case 'mismatch':
@@ -45,9 +45,9 @@ function BrokenLinkNotice({ notice }: { notice: Extract<LinkNoticeData, { kind: 
           </li>
         ))}
       </ul>
-      {notice.clamps !== undefined && notice.clamps.length > 0 && (
+      {notice.adjustments !== undefined && notice.adjustments.length > 0 && (
         <p>
-          <ClampMessages clamps={notice.clamps} />
+          <ClampMessages clamps={notice.adjustments} />
         </p>
       )}
       <label>
@@ -76,10 +76,10 @@ function MissingScenarioNotice({
     <section className="notice" role="status">
       <p>
         <b>{translate('missing.title', { id: notice.id })}</b>{' '}
-        {notice.near.length > 0 && (
+        {notice.similarIds.length > 0 && (
           <>
             {translate('missing.near')}{' '}
-            {notice.near.map((id) => (
+            {notice.similarIds.map((id) => (
               <a key={id} className="link" href={`#/s/${id}`}>
                 {id}
               </a>
@@ -163,14 +163,15 @@ function MismatchDetails({
   if (divergence === null)
     return (
       <p className="difference" data-difference="print">
-        {hasCheckpoints ? labels.fingerprintOnlyDetail : labels.unlocated} {labels.fingerprint}:{' '}
-        {labels.inLink} <code>{expected}</code>, {labels.here} <code>{actual}</code>.
+        {hasCheckpoints ? labels.fingerprintOnlyDetail : labels.divergenceUnknown}{' '}
+        {labels.fingerprint}: {labels.inLink} <code>{expected}</code>, {labels.here}{' '}
+        <code>{actual}</code>.
       </p>
     );
   const [from, to] = [formatRunTime(divergence.from), formatRunTime(divergence.to)];
   return (
     <p className="difference" data-difference="way">
-      {labels.between(from, to)}{' '}
+      {labels.divergenceRange(from, to)}{' '}
       <button type="button" className="link" onClick={() => session.step({ at: divergence.from })}>
         {labels.goBefore(from)}
       </button>{' '}
@@ -196,14 +197,14 @@ interface MismatchTexts {
   readonly noCheckpoints: (time: string) => string;
   readonly show: string;
   readonly dismiss: string;
-  readonly between: (from: string, to: string) => string;
+  readonly divergenceRange: (from: string, to: string) => string;
   readonly goBefore: (time: string) => string;
   readonly goAfter: (time: string) => string;
   readonly fingerprint: string;
   readonly inLink: string;
   readonly here: string;
   readonly fingerprintOnlyDetail: string;
-  readonly unlocated: string;
+  readonly divergenceUnknown: string;
 }
 
 const en: MismatchTexts = {
@@ -219,7 +220,7 @@ const en: MismatchTexts = {
   noCheckpoints: (time) => `the state at t = ${time} is another one.`,
   show: 'Show difference',
   dismiss: 'Hide this message',
-  between: (from, to) =>
+  divergenceRange: (from, to) =>
     `Up to t = ${from} the events are those of the link; by t = ${to} they are not. The first one that differs lies between.`,
   goBefore: (time) => `Go to t = ${time}`,
   goAfter: (time) => `Go to t = ${time}`,
@@ -228,7 +229,8 @@ const en: MismatchTexts = {
   here: 'here',
   fingerprintOnlyDetail:
     'The link records the way to its moment, and this run follows it to the end. So the eight digits were changed, or the engine writes its state in another form.',
-  unlocated: 'The link does not record the way to its moment, so the place cannot be named.',
+  divergenceUnknown:
+    'The link does not record the way to its moment, so the place cannot be named.',
 };
 
 const ko: MismatchTexts = {
@@ -244,7 +246,7 @@ const ko: MismatchTexts = {
   noCheckpoints: (time) => `t = ${time}의 상태가 달라요.`,
   show: '차이 보기',
   dismiss: '이 메시지 숨기기',
-  between: (from, to) =>
+  divergenceRange: (from, to) =>
     `t = ${from}까지는 링크의 이벤트와 같고, t = ${to}에는 달라져 있어요. 처음 다른 이벤트는 그 사이에 있어요.`,
   goBefore: (time) => `t = ${time}로 이동`,
   goAfter: (time) => `t = ${time}로 이동`,
@@ -253,7 +255,7 @@ const ko: MismatchTexts = {
   here: '여기',
   fingerprintOnlyDetail:
     '링크에는 이 순간까지의 길이 적혀 있고, 이 실행은 그 길을 끝까지 따라가요. 여덟 자리 지문이 바뀌었거나, 엔진이 상태를 다른 형식으로 적은 거예요.',
-  unlocated: '링크에 이 순간까지의 길이 적혀 있지 않아서 어디서 달라지는지는 알 수 없어요.',
+  divergenceUnknown: '링크에 이 순간까지의 길이 적혀 있지 않아서 어디서 달라지는지는 알 수 없어요.',
 };
 
 export const mismatchTexts: Readonly<Record<Lang, MismatchTexts>> = { en, ko };

@@ -37,7 +37,7 @@ export default function OfflineDialog() {
             <OfflineOptions />
           ) : (
             <p>
-              {labels.isFile}{' '}
+              {labels.classroomFileNotice}{' '}
               <a className="link" href={site} target="_blank" rel="noreferrer">
                 {site}
               </a>
@@ -68,12 +68,12 @@ function OfflineOptions() {
       <section className="offline-stored" data-keeping={state}>
         <h3 className="label">{labels.browser}</h3>
         <p className="hint-text" role="status">
-          {labels.keeping[state]}
+          {labels.cacheStatus[state]}
         </p>
         {(state === 'notYet' || state === 'failed') && (
           <p className="buttons">
             <button type="button" className="btn" onClick={() => void cacheForOffline(store)}>
-              {labels.keep}
+              {labels.storeNow}
             </button>
             <span className="hint-text">{formatSize('stored')}</span>
           </p>
@@ -94,7 +94,12 @@ function selectScenario({ place, run }: State) {
  */
 async function buildStartLink(state: State): Promise<string> {
   if (selectScenario(state) === undefined) return '';
-  const linkOptions = { what: 'run', changes: true, lang: state.view.lang, theme: null } as const;
+  const linkOptions = {
+    scope: 'run',
+    includesChanges: true,
+    lang: state.view.lang,
+    theme: null,
+  } as const;
   return formatLink(buildSharedLink(await buildLink(state), linkOptions));
 }
 

@@ -17,10 +17,10 @@ export const offlineTexts = {
     cancelled: 'Cancelled. Nothing was saved.',
     failed:
       'A part could not be fetched, so nothing was saved. Check the connection and try again; if that does not help, reload the page.',
-    isFile:
+    classroomFileNotice:
       'This is the classroom file. To pass it on, copy it. Its links and any newer version are at',
     browser: 'In this browser',
-    keeping: {
+    cacheStatus: {
       ready: 'Ready for offline use: this address opens without a network.',
       fetching: 'Getting ready for offline use…',
       notYet: 'Not stored for offline use yet.',
@@ -29,7 +29,7 @@ export const offlineTexts = {
         'Cannot be stored for offline use here: that takes HTTPS and a window that may store data.',
     },
     readiness: { ready: 'Works offline', fetching: 'Storing for offline…', not: 'Needs a network' },
-    keep: 'Store now',
+    storeNow: 'Store now',
     newVersion: 'A new version is ready.',
     reload: 'Reload here',
     later: 'Later',
@@ -53,10 +53,10 @@ export const offlineTexts = {
     cancelled: '취소했어요. 아무것도 저장하지 않았어요.',
     failed:
       '일부를 가져오지 못해 저장하지 않았어요. 연결을 확인하고 다시 시도하세요. 그래도 안 되면 페이지를 새로 고치세요.',
-    isFile:
+    classroomFileNotice:
       '지금 보는 것이 수업용 파일이에요. 전하려면 파일을 복사하세요. 링크와 새 버전은 여기에 있어요:',
     browser: '이 브라우저에서',
-    keeping: {
+    cacheStatus: {
       ready: '오프라인 준비가 끝났어요. 이 주소는 네트워크 없이도 열려요.',
       fetching: '오프라인 사용을 준비하고 있어요…',
       notYet: '아직 오프라인용으로 저장하지 않았어요.',
@@ -65,7 +65,7 @@ export const offlineTexts = {
         '여기서는 오프라인용으로 저장할 수 없어요. HTTPS와 데이터를 저장할 수 있는 창이 필요해요.',
     },
     readiness: { ready: '오프라인 준비됨', fetching: '오프라인 준비 중…', not: '네트워크 필요' },
-    keep: '지금 저장',
+    storeNow: '지금 저장',
     newVersion: '새 버전이 준비됐어요.',
     reload: '이 자리에서 새로 고침',
     later: '나중에',

@@ -32,7 +32,7 @@ export default function PaletteDialog(props: { readonly onCommand: (command: Com
     address,
     library,
     runCommand: props.onCommand,
-    pick(selection) {
+    select(selection) {
       select(store, selection);
       // If the inspector has no column, open it so that the selection is visible.
       const layout = choosePageLayout(
@@ -180,9 +180,9 @@ function NoResults({
   return (
     <>
       <p>
-        {labels.none(query)} {isLesson && labels.actInExplore}
+        {labels.noMatches(query)} {isLesson && labels.actInExplore}
       </p>
-      <p className="label">{labels.typed}</p>
+      <p className="label">{labels.examplesHeading}</p>
       <dl className="palette-examples">
         {examples.map(({ query, description }) => (
           <div key={query}>
@@ -216,7 +216,7 @@ function PaletteItem({
 }) {
   const lang = useOrreryState(({ view }) => view.lang);
   const otherLang = useOrreryState(({ view }) => getSecondLang(view, entry.title));
-  const { id, group, title, detail, caps = [] } = entry;
+  const { id, group, title, detail, shortcutKeys = [] } = entry;
   // Entity names are untranslated identifiers, so they use a monospace font.
   const isMono = group === 'entities' && title.en === title.ko;
   return (
@@ -228,9 +228,9 @@ function PaletteItem({
         </span>
       )}
       {detail !== undefined && <span className="palette-detail">{detail[lang]}</span>}
-      {caps.length > 0 && (
+      {shortcutKeys.length > 0 && (
         <span className="palette-keys">
-          {caps.map((cap) => (
+          {shortcutKeys.map((cap) => (
             <kbd key={cap}>{cap}</kbd>
           ))}
         </span>

@@ -7,7 +7,7 @@ import type { PaletteEntry } from './paletteEntry';
 /** Palette entries for the actions that are currently possible. */
 export function getActionEntries(scene: ActionScene): PaletteEntry[] {
   const enabled = getAvailableActions(scene).filter(
-    ({ tool }) => (tool?.disabledReason ?? null) === null,
+    ({ toolbarButton }) => (toolbarButton?.disabledReason ?? null) === null,
   );
   return [...enabled.map(toActionEntry), ...getPresetEntries(scene)];
 }

@@ -296,7 +296,7 @@ function getCommandEntries(state: State): PaletteEntry[] {
       id: `command/${command}`,
       group: 'commands',
       title: COMMAND_TITLES[command],
-      caps: getCommandKeyCaps(command),
+      shortcutKeys: getCommandKeyCaps(command),
       run: (ctx) => ctx.runCommand(command),
     }));
 }
@@ -349,7 +349,7 @@ function getEntityEntries({ instant }: State): PaletteEntry[] {
       id: `entity/${id}`,
       group: 'entities',
       ...searchFields,
-      run: ({ pick }) => pick({ kind: 'entity', id }),
+      run: ({ select }) => select({ kind: 'entity', id }),
     }),
   );
 }
@@ -370,7 +370,7 @@ function getWhyEntries({ instant }: State): PaletteEntry[] {
       title: { en: `Why ${summary}?`, ko: `왜 ${summary}일까요?` },
       detail: inBothLanguages(`${object.type} ${object.name}`),
       keywords: 'not ready stuck 이유 원인',
-      run: ({ pick }) => pick({ kind: 'entity', id: object.id }),
+      run: ({ select }) => select({ kind: 'entity', id: object.id }),
     };
   });
 }
@@ -404,9 +404,9 @@ function getFlagEntries(
     title: inBothLanguages(`--${setting}`),
     detail,
     keywords: `${kind} flags options switches 플래그 스위치`,
-    run: ({ store, pick }) => {
+    run: ({ store, select }) => {
       changeView(store, { setting, inspectorOpen: true });
-      pick({ kind: 'entity', id });
+      select({ kind: 'entity', id });
     },
   }));
 }

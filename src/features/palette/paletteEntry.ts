@@ -22,7 +22,7 @@ export interface PaletteEntry {
   /** Additional search keywords, in any language. */
   readonly keywords?: string;
   /** Keyboard shortcuts for the same command. */
-  readonly caps?: readonly string[];
+  readonly shortcutKeys?: readonly string[];
   readonly run: (ctx: PaletteContext) => void;
 }
 
@@ -45,7 +45,7 @@ export interface PaletteContext {
   readonly library: Library;
   readonly runCommand: (command: Command) => void;
   /** Selects something and shows it in the inspector. */
-  readonly pick: (selection: Selection) => void;
+  readonly select: (selection: Selection) => void;
   /** Navigates to a URL fragment. */
   readonly navigate: (fragment: string) => void;
 }

@@ -15,10 +15,10 @@ interface PaletteTexts {
   readonly placeholderHome: string;
   readonly groups: Readonly<Record<PaletteGroup, string>>;
   /** Shown when nothing matches. */
-  readonly none: (query: string) => string;
+  readonly noMatches: (query: string) => string;
   readonly actInExplore: string;
   /** The heading above the example queries. */
-  readonly typed: string;
+  readonly examplesHeading: string;
   readonly examples: readonly ExampleQuery[];
   readonly examplesHome: readonly ExampleQuery[];
   readonly keys: { readonly move: string; readonly choose: string; readonly close: string };
@@ -41,9 +41,9 @@ const en: PaletteTexts = {
     scenarios: 'Scenarios',
     words: 'Words',
   },
-  none: (query) => `Nothing fits “${query}”.`,
+  noMatches: (query) => `Nothing fits “${query}”.`,
   actInExplore: 'To act on the cluster, go to Explore: Esc, then E.',
-  typed: 'What can be typed',
+  examplesHeading: 'What can be typed',
   examples: [
     { query: 'seed 7', description: 'the same scenario with another seed' },
     { query: 't 4.1s', description: 'go to a time' },
@@ -77,9 +77,9 @@ const ko: PaletteTexts = {
     scenarios: '시나리오',
     words: '용어',
   },
-  none: (query) => `“${query}”에 맞는 것이 없어요.`,
+  noMatches: (query) => `“${query}”에 맞는 것이 없어요.`,
   actInExplore: '클러스터는 탐색에서 조작해요. Esc 다음 E를 누르세요.',
-  typed: '이렇게 입력할 수 있어요',
+  examplesHeading: '이렇게 입력할 수 있어요',
   examples: [
     { query: '시드 7', description: '같은 시나리오를 다른 시드로' },
     { query: '시간 4.1s', description: '그 시각으로 이동' },

@@ -114,8 +114,8 @@ function parseEventCommand([, digits = '']: RegExpExecArray, state: State): Pale
       group: 'typed',
       title: { en: `Go to event ${id}`, ko: `이벤트 ${id}번으로 이동` },
       detail: inBothLanguages(event.label),
-      run: ({ pick, session }) => {
-        pick({ kind: 'event', id });
+      run: ({ select, session }) => {
+        select({ kind: 'event', id });
         session.step({ step: id + 1 });
       },
     },

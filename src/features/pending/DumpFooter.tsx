@@ -26,20 +26,21 @@ const RELEASES = [
 /** Shows the dump's source, the Kubernetes release whose rules apply, and further actions. */
 export function DumpFooter({ summary }: { readonly summary: DumpSummary }) {
   const { labels } = usePendingTexts();
-  const { files, picked, release, runnable, read, pick, clear } = usePendingStore();
+  const { files, selectedPodKey, release, scenarioResult, read, selectPod, clear } =
+    usePendingStore();
   const [isConfirming, setConfirming] = useState(false);
   return (
     <>
       <p>
         <span>{files.map(({ name }) => name || labels.pasted).join(', ')}</span>:{' '}
-        {labels.contents(summary.nodes, summary.podCount)} {labels.private}
+        {labels.contents(summary.nodes, summary.podCount)} {labels.privacyNote}
       </p>
       <select
         className="btn"
         aria-label={labels.release}
         title={labels.release}
         value={release}
-        onChange={({ currentTarget }) => pick(picked, currentTarget.value)}
+        onChange={({ currentTarget }) => selectPod(selectedPodKey, currentTarget.value)}
       >
         {[...new Set([summary.release, ...RELEASES])].map((version) => (
           <option key={version}>{version}</option>
@@ -51,7 +52,7 @@ export function DumpFooter({ summary }: { readonly summary: DumpSummary }) {
       <button type="button" className="btn" onClick={clear}>
         {labels.startOver}
       </button>
-      {picked !== '' && summary.nodes > 0 && (
+      {selectedPodKey !== '' && summary.nodes > 0 && (
         <button
           type="button"
           className="btn primary"
@@ -61,9 +62,9 @@ export function DumpFooter({ summary }: { readonly summary: DumpSummary }) {
           {labels.explore}
         </button>
       )}
-      {isConfirming && runnable && (
+      {isConfirming && scenarioResult && (
         <Modal className="wp-dialog" label={labels.explore} onClose={() => setConfirming(false)}>
-          {(close) => <ExploreConfirmation runnable={runnable} onClose={close} />}
+          {(close) => <ExploreConfirmation runnable={scenarioResult} onClose={close} />}
         </Modal>
       )}
     </>
@@ -92,9 +93,10 @@ function ExploreConfirmation({
       {'document' in runnable ? (
         <>
           <p>
-            {labels.run} {runnable.renamed > 0 && labels.renamed(runnable.renamed)}
+            {labels.runScopeNote}{' '}
+            {runnable.renamedCount > 0 && labels.renamed(runnable.renamedCount)}
           </p>
-          <p>{labels.address}</p>
+          <p>{labels.urlPrivacyNote}</p>
         </>
       ) : (
         <p>

@@ -43,13 +43,13 @@ type DiagnosisTab = (typeof VIEWS)[number];
  * Lists the dump's pods and, for the selected one, why each node rejects it and what would help.
  */
 export function DumpView({ summary }: { readonly summary: DumpSummary }) {
-  const { diagnosis, picked } = usePendingStore();
+  const { diagnosis, selectedPodKey } = usePendingStore();
   const [view, setView] = useState<DiagnosisTab>('message');
   return (
     <div
       className="wp-columns"
       data-pod={diagnosis?.key}
-      aria-busy={picked !== (diagnosis?.key ?? '')}
+      aria-busy={selectedPodKey !== (diagnosis?.key ?? '')}
     >
       <PodList summary={summary} />
       {diagnosis && (
@@ -61,7 +61,7 @@ export function DumpView({ summary }: { readonly summary: DumpSummary }) {
 
 function PodList({ summary: { pods } }: { readonly summary: DumpSummary }) {
   const { lang, labels, answerLabels } = usePendingTexts();
-  const { picked, pick, diagnosis } = usePendingStore();
+  const { selectedPodKey, selectPod, diagnosis } = usePendingStore();
   const [query, setQuery] = useState('');
   const waitingPods = useMemo(() => pods.filter(({ isWaiting }) => isWaiting), [pods]);
   const hasSeveralNamespaces = useMemo(
@@ -71,7 +71,7 @@ function PodList({ summary: { pods } }: { readonly summary: DumpSummary }) {
   const searchText = query.trim().toLowerCase();
   const matches = pods.filter(({ key, isWaiting }) =>
     searchText === ''
-      ? isWaiting || key === picked || waitingPods.length === 0
+      ? isWaiting || key === selectedPodKey || waitingPods.length === 0
       : key.includes(searchText),
   );
   const list = useExpandableList(matches, 40);
@@ -86,14 +86,18 @@ function PodList({ summary: { pods } }: { readonly summary: DumpSummary }) {
         autoComplete="off"
         value={query}
         onChange={({ currentTarget }) => setQuery(currentTarget.value)}
-        onKeyDown={({ key }) => key === 'Enter' && matches[0] && pick(matches[0].key)}
+        onKeyDown={({ key }) => key === 'Enter' && matches[0] && selectPod(matches[0].key)}
       />
       <ul>
         {list.shown.map(({ key, name, reason, isTooLarge, state: initialState }) => {
           const state = diagnosis?.key === key ? diagnosis.state : initialState;
           return (
             <li key={key}>
-              <button type="button" aria-pressed={key === picked} onClick={() => pick(key)}>
+              <button
+                type="button"
+                aria-pressed={key === selectedPodKey}
+                onClick={() => selectPod(key)}
+              >
                 {hasSeveralNamespaces && <small className="mono">{key.split('/')[0]}</small>}
                 <b className="mono">{name}</b>
                 <span>
@@ -101,7 +105,7 @@ function PodList({ summary: { pods } }: { readonly summary: DumpSummary }) {
                   reason.id !== 'unknown' &&
                   (state === 'unschedulable' || state === 'refused')
                     ? isTooLarge
-                      ? answerLabels.larger
+                      ? answerLabels.largerThanAnyNode
                       : explainReason(reason, lang).title
                     : state && labels.states[state]}
                 </span>
@@ -158,13 +162,13 @@ function DiagnosisView({
         </div>
         {message === '' && <DiagnosisNotes diagnosis={diagnosis} />}
         {view === 'message' && message !== '' ? (
-          <MessageBreakdown wording={review.wording} link={link} node={node} />
+          <MessageBreakdown wording={review.wording} highlight={link} node={node} />
         ) : (
           <div className="wp-board">
             {message !== '' && <FailedMessage wording={review.wording} highlight={link} />}
             {diagnosis.gaps.includes('volumes') && (
               <p className="wp-unchecked">
-                <b>{answerLabels.withoutVolumes}</b>
+                <b>{answerLabels.volumesNotChecked}</b>
               </p>
             )}
             <Matrix
@@ -188,7 +192,7 @@ function DiagnosisView({
 }
 
 interface LinkedNodeProps {
-  readonly link: MessageHighlight;
+  readonly highlight: MessageHighlight;
   /** The node whose remedy is shown. */
   readonly node: string;
 }
@@ -217,7 +221,7 @@ function MessageBreakdown({
               />
             ),
         )}
-      <FailedMessage wording={wording.slice(end)} highlight={linkedNodeProps.link} />
+      <FailedMessage wording={wording.slice(end)} highlight={linkedNodeProps.highlight} />
     </div>
   );
 }
@@ -227,7 +231,7 @@ const compareNames = new Intl.Collator('en', { numeric: true }).compare;
 function FragmentNodes({
   fragment,
   punctuation,
-  link,
+  highlight,
   node,
 }: LinkedNodeProps & { readonly fragment: MessageFragment; readonly punctuation: string }) {
   const { lang } = usePendingTexts();
@@ -236,7 +240,7 @@ function FragmentNodes({
     useMemo(() => nodes.toSorted(compareNames), [nodes]),
     MAX_NODE_MARKS,
   );
-  const isOpen = link.pressed === fragment;
+  const isOpen = highlight.pressed === fragment;
   const { title, advice } = explainReason(recognizeReason(reason), lang);
   const shownNodes = list.rest.includes(node) ? list.shown.with(-1, node) : list.shown;
   return (
@@ -246,7 +250,7 @@ function FragmentNodes({
         className="mono"
         lang="en"
         aria-expanded={isOpen}
-        onClick={() => link.press(isOpen ? null : fragment)}
+        onClick={() => highlight.press(isOpen ? null : fragment)}
       >
         <b>{text.slice(0, -reason.length)}</b>
         {reason}
@@ -266,11 +270,12 @@ function FragmentNodes({
             title={name}
             data-node={name}
             data-lit={
-              link.highlighted === fragment ||
-              (link.highlighted?.of === 'preemption' && fragmentCountsNode(link.highlighted, name))
+              highlight.highlighted === fragment ||
+              (highlight.highlighted?.of === 'preemption' &&
+                fragmentCountsNode(highlight.highlighted, name))
             }
             aria-pressed={name === node}
-            onClick={() => link.pick(name)}
+            onClick={() => highlight.pick(name)}
           >
             {shortenNodeName(name)}
           </button>
@@ -299,7 +304,7 @@ function DiagnosisNotes({ diagnosis }: { readonly diagnosis: Diagnosis }) {
           <b>{replicas ? describeReplicaFit(replicas, lang) : labels.counting}</b>{' '}
           {replicas?.next && replicas.count > 0 && (
             <>
-              {answerLabels.next} <code lang="en">{replicas.next.message}</code>{' '}
+              {answerLabels.nextReplicaMessage} <code lang="en">{replicas.next.message}</code>{' '}
               {replicas.next.remedy &&
                 answerLabels.singleChange(
                   replicas.next.remedy.node,
@@ -352,7 +357,7 @@ function Remedies({
     <section className="wp-remedies">
       {step && (
         <>
-          <h2 className="wp-head">{labels.first}</h2>
+          <h2 className="wp-head">{labels.firstRemedy}</h2>
           <div className="wp-card wp-first">
             <div className="wp-step">
               <h3>{step.title}</h3>
@@ -369,9 +374,11 @@ function Remedies({
         ) : noRemedyText ? (
           <p>{noRemedyText}</p>
         ) : rows.length === 0 ? (
-          <p>{feasible.length < review.nodes.length ? labels.asking : labels.allTake}</p>
+          <p>
+            {feasible.length < review.nodes.length ? labels.checkingNodes : labels.fitsAllNodes}
+          </p>
         ) : (
-          node !== '' && <p className="wp-card">{labels.noChange(node)}</p>
+          node !== '' && <p className="wp-card">{labels.fitsNode(node)}</p>
         )}
       </div>
       <ul>
@@ -397,7 +404,7 @@ function Remedies({
           <li>
             <button type="button" onClick={list.showMore}>
               <span className="mono">{labels.more(list.rest.flat().length)}</span>
-              {labels.larger}
+              {labels.needLargerChanges}
             </button>
           </li>
         )}
@@ -418,7 +425,7 @@ function RemedyCard({ remedy }: { readonly remedy: Remedy }) {
       {renderChanges(changes)}
       {instead.length > 0 && (
         <details>
-          <summary>{`${labels.or}: ${describeRemedy({ ...remedy, changes: instead }, lang)}`}</summary>
+          <summary>{`${labels.alternative}: ${describeRemedy({ ...remedy, changes: instead }, lang)}`}</summary>
           {renderChanges(instead)}
         </details>
       )}

@@ -64,7 +64,7 @@ export function MessageView({ line }: { readonly line: ParsedFailedMessage }) {
       <section className="wp-funnel">
         {nodes !== null && funnel.length > 0 && (
           <>
-            <h2 className="wp-head">{labels.howFar}</h2>
+            <h2 className="wp-head">{labels.filterProgress}</h2>
             {[{ hurdle: null, least: nodes, most: nodes }, ...funnel].map((step) => (
               <button
                 key={step.hurdle}
@@ -86,7 +86,7 @@ export function MessageView({ line }: { readonly line: ParsedFailedMessage }) {
       <section className="wp-read">
         <div className="wp-pair">
           <h2 className="wp-head">{labels.yourMessage}</h2>
-          <p className="wp-head">{labels.means}</p>
+          <p className="wp-head">{labels.meaning}</p>
         </div>
         {nodes !== null && fragments.length > 0 && (
           <p className="mono" lang="en">{`0/${nodes} nodes are available:`}</p>
@@ -98,7 +98,7 @@ export function MessageView({ line }: { readonly line: ParsedFailedMessage }) {
             <Notes notes={describeEvictionOptions(line, lang)} />
           </div>
           <div className="wp-notes">
-            <p>{labels.forNames}</p>
+            <p>{labels.pasteDumpHint}</p>
             <CopyableLines lines={[SHORT_DUMP_COMMAND]} />
           </div>
         </div>

@@ -26,9 +26,9 @@ import { usePendingTexts } from './texts';
  */
 export default function PendingPage() {
   const { lang, labels } = usePendingTexts();
-  const { progress, line, summary, failure, read, clear } = usePendingStore();
+  const { progress, failedMessage, summary, failure, read, clear } = usePendingStore();
   const dump = summary !== null && summary.pods.length > 0 ? summary : null;
-  const mode = progress !== null ? 'reading' : line ? 'line' : dump ? 'dump' : 'empty';
+  const mode = progress !== null ? 'reading' : failedMessage ? 'line' : dump ? 'dump' : 'empty';
   const [headline, emphasis] = useHeadline();
   const main = useRef<HTMLElement>(null);
   usePastedInput();
@@ -63,7 +63,7 @@ export default function PendingPage() {
           )}
           {summary && <Problems problems={summary.problems} />}
           {mode === 'empty' && <InputPrompt />}
-          {line && <MessageView line={line} />}
+          {failedMessage && <MessageView line={failedMessage} />}
           {dump && <DumpView summary={dump} />}
           {progress !== null && (
             <div className="wp-reading">
@@ -81,11 +81,11 @@ export default function PendingPage() {
           <DumpFooter summary={dump} />
         ) : (
           <>
-            {line && <AnotherMessageInput />}
+            {failedMessage && <AnotherMessageInput />}
             <p>
-              {labels.private} {!line && labels.offline}
+              {labels.privacyNote} {!failedMessage && labels.offline}
             </p>
-            {line && (
+            {failedMessage && (
               <button type="button" className="btn" onClick={clear}>
                 {labels.startOver}
               </button>
@@ -100,18 +100,19 @@ export default function PendingPage() {
 
 function useHeadline(): readonly string[] {
   const { lang, labels } = usePendingTexts();
-  const { progress, line, summary, diagnosis, replicas, picked } = usePendingStore();
+  const { progress, failedMessage, summary, diagnosis, replicas, selectedPodKey } =
+    usePendingStore();
   if (progress !== null) return [labels.reading];
-  if (line !== null) return formatMessageHeadline(line, lang);
-  if (summary === null) return labels.invite;
-  if (summary.pods.length === 0) return labels.nothing;
+  if (failedMessage !== null) return formatMessageHeadline(failedMessage, lang);
+  if (summary === null) return labels.intro;
+  if (summary.pods.length === 0) return labels.nothingFound;
   if (diagnosis !== null) return formatDiagnosisHeadline(diagnosis, replicas, lang);
-  if (picked !== '') return [labels.asking];
+  if (selectedPodKey !== '') return [labels.checkingNodes];
   const placedCount = summary.pods.filter(({ state }) => state === 'placed').length;
   return [
     placedCount > 0 && placedCount === summary.podCount
       ? labels.allPlaced(placedCount)
-      : labels.noneWaits,
+      : labels.noPendingPods,
     labels.pickAny,
   ];
 }
@@ -196,7 +197,7 @@ function InputPrompt() {
         )}
       </div>
       <section>
-        <h2 className="wp-head">{labels.what}</h2>
+        <h2 className="wp-head">{labels.whatToPaste}</h2>
         <ul className="wp-sources">
           <li>
             {renderOption(labels.all)}
@@ -207,7 +208,7 @@ function InputPrompt() {
             <button
               type="button"
               className="btn mono"
-              title={labels.tryLine}
+              title={labels.tryExampleMessage}
               onClick={() => paste(EXAMPLE_FAILED_MESSAGE)}
             >
               0/25 nodes are available: …
@@ -235,8 +236,8 @@ function AnotherMessageInput() {
   return (
     <input
       className="mono"
-      aria-label={labels.anotherLine}
-      placeholder={labels.anotherLine}
+      aria-label={labels.pasteAnother}
+      placeholder={labels.pasteAnother}
       spellCheck={false}
       autoComplete="off"
       onKeyDown={({ key, currentTarget: { value } }) =>

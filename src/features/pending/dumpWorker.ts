@@ -42,11 +42,11 @@ export interface DumpSummary {
 export interface DumpResults {
   /** From 0 to 1, or null when nothing is being read. */
   readonly progress: number | null;
-  readonly line: ParsedFailedMessage | null;
+  readonly failedMessage: ParsedFailedMessage | null;
   readonly summary: DumpSummary | null;
   readonly diagnosis: Diagnosis | null;
   readonly replicas: ReplicaFit | null;
-  readonly runnable: DumpScenarioResult | null;
+  readonly scenarioResult: DumpScenarioResult | null;
   readonly failure: string;
 }
 
@@ -86,13 +86,13 @@ async function handleRequest(
     const search = buildSearch(currentDump, pod, release);
     const initialDiagnosis = diagnoseWithoutRemedies(currentDump, pod, search);
     if (initialDiagnosis.review.nodes.length > EARLY_RESULT_NODE_COUNT)
-      postUpdate({ diagnosis: initialDiagnosis, replicas: null, runnable: null });
+      postUpdate({ diagnosis: initialDiagnosis, replicas: null, scenarioResult: null });
     const diagnosis = await runInSlices(withRemedies(initialDiagnosis, search), isCurrent);
     if (diagnosis === null) return;
     postUpdate({
       diagnosis,
       replicas: null,
-      runnable: buildScenarioFromDump(currentDump, pod, release),
+      scenarioResult: buildScenarioFromDump(currentDump, pod, release),
     });
     postUpdate({ replicas: await runInSlices(computeReplicaFit(search, diagnosis), isCurrent) });
     return;
@@ -124,7 +124,7 @@ async function handleRequest(
     release: formatReleaseVersion(getDumpRelease(parsedDump)),
     problems: parsedDump.problems,
   };
-  postUpdate({ progress: null, ...(line === null ? { summary } : { line }) });
+  postUpdate({ progress: null, ...(line === null ? { summary } : { failedMessage: line }) });
 }
 
 /**

@@ -6,26 +6,26 @@ import type { DumpRequest, DumpResults } from './dumpWorker';
 interface PendingState extends DumpResults {
   readonly files: readonly File[];
   /** The selected pod's key; '' if none. */
-  readonly picked: string;
+  readonly selectedPodKey: string;
   readonly release: string;
 }
 interface PendingStore extends PendingState {
   read(files: readonly File[]): void;
   paste(text: string, name?: string): void;
-  pick(key: string, release?: string): void;
+  selectPod(key: string, release?: string): void;
   clear(): void;
 }
 
 const EMPTY: PendingState = {
   files: [],
-  picked: '',
+  selectedPodKey: '',
   release: '',
   progress: null,
-  line: null,
+  failedMessage: null,
   summary: null,
   diagnosis: null,
   replicas: null,
-  runnable: null,
+  scenarioResult: null,
   failure: '',
 };
 
@@ -66,12 +66,12 @@ function createPendingStore() {
       sendToWorker({ type: 'read', files }, (update) => {
         set({ ...update, release: update.summary?.release ?? '' });
         const first = update.summary?.pods[0];
-        if (first?.isWaiting) get().pick(first.key);
+        if (first?.isWaiting) get().selectPod(first.key);
       });
     },
     paste: (text, name = '') => get().read([new File([text], name)]),
-    pick(key, release = get().release) {
-      set({ picked: key, release, failure: '' });
+    selectPod(key, release = get().release) {
+      set({ selectedPodKey: key, release, failure: '' });
       sendToWorker({ type: 'pod', key, release }, set);
     },
     clear() {

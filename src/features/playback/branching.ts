@@ -37,7 +37,7 @@ interface BranchingDeps {
   /** Resolves when no seek is in progress. */
   readonly waitForSeeks: () => Promise<void>;
   /** Opens the current branch of `branches` at the cursor. */
-  readonly show: (branches: Branches, cursor: Cursor) => Promise<void>;
+  readonly openBranch: (branches: Branches, cursor: Cursor) => Promise<void>;
 }
 
 /**
@@ -64,7 +64,7 @@ export function createBranching({
   pause,
   play,
   waitForSeeks,
-  show,
+  openBranch,
 }: BranchingDeps): Branching {
   /** Operations run one at a time, because each builds on the previous one. */
   let queue: Promise<void> = Promise.resolve();
@@ -81,23 +81,24 @@ export function createBranching({
     change: { readonly branches: Branches; readonly cursor: Cursor } | null,
   ) {
     if (change === null) return;
-    const { run, branches, ghosts } = store.getState();
+    const { run, branches, branchTimelines } = store.getState();
     if (run === null) return;
     const { branches: next, cursor } = change;
     const isSame = hasSameCurrentBranch(branches, next);
     // Cached timelines of other branches are reused; a restored branch must be queried.
     const isKnown = next.list.every(
       (branch) =>
-        branch.name === next.current || (branch.name in ghosts && branches.list.includes(branch)),
+        branch.name === next.current ||
+        (branch.name in branchTimelines && branches.list.includes(branch)),
     );
     if (!isSame || !isKnown) {
       await showBranch(next, isSame ? getCursor() : cursor);
       return;
     }
-    const remainingGhosts = Object.entries(ghosts).filter(([name]) =>
+    const remainingGhosts = Object.entries(branchTimelines).filter(([name]) =>
       next.list.some((branch) => branch.name === name),
     );
-    store.setState({ branches: next, ghosts: Object.fromEntries(remainingGhosts) });
+    store.setState({ branches: next, branchTimelines: Object.fromEntries(remainingGhosts) });
   }
 
   /**
@@ -105,9 +106,9 @@ export function createBranching({
    * current one.
    */
   async function showBranch(branches: Branches, cursor: Cursor): Promise<void> {
-    await show(branches, cursor);
-    const { beside } = store.getState();
-    if (beside !== null) await compare(beside.name, null);
+    await openBranch(branches, cursor);
+    const { comparedBranch } = store.getState();
+    if (comparedBranch !== null) await compare(comparedBranch.name, null);
   }
 
   /** `previous` supplies the divergence if it is already known. */
@@ -115,7 +116,7 @@ export function createBranching({
     const { branches, instant } = store.getState();
     const other = branches.list.find((branch) => branch.name === name);
     if (other === undefined || name === branches.current) {
-      store.setState({ beside: null });
+      store.setState({ comparedBranch: null });
       return;
     }
     const { actions } = other;
@@ -123,12 +124,13 @@ export function createBranching({
     // The query fails if the run was closed or crashed; a crashed run shows its own error.
     if (otherSide === null) return;
     const { view, divergence } = otherSide;
-    const { branches: currentBranches, beside } = store.getState();
+    const { branches: currentBranches, comparedBranch } = store.getState();
     // Discard the result if the comparison was closed or changed meanwhile.
     const isStillOpen =
-      previous === null || (beside?.name === name && beside.divergence === divergence);
+      previous === null ||
+      (comparedBranch?.name === name && comparedBranch.divergence === divergence);
     if (currentBranches === branches && isStillOpen)
-      store.setState({ beside: createComparedBranch(name, view, divergence) });
+      store.setState({ comparedBranch: createComparedBranch(name, view, divergence) });
   }
 
   async function queryOtherSide(
@@ -177,11 +179,11 @@ export function createBranching({
     redo: () => enqueue(() => applyChange(redoBranchEdit(store.getState().branches, getCursor()))),
     switchBranch: (name) =>
       enqueue(async () => {
-        const { branches, instant, beside } = store.getState();
+        const { branches, instant, comparedBranch } = store.getState();
         const previousBranch = branches.current;
         await applyChange({ branches: switchToBranch(branches, name), cursor: { at: instant.at } });
         // Switching to the compared branch swaps the two sides.
-        if (beside?.name === name) await compare(previousBranch, null);
+        if (comparedBranch?.name === name) await compare(previousBranch, null);
       }),
     returnToOriginalRun: () =>
       enqueue(async () => {
@@ -196,8 +198,8 @@ export function createBranching({
       }),
     dropBranch: (name) =>
       enqueue(async () => {
-        const { branches, beside } = store.getState();
-        if (beside?.name === name) store.setState({ beside: null });
+        const { branches, comparedBranch } = store.getState();
+        if (comparedBranch?.name === name) store.setState({ comparedBranch: null });
         const { at } = store.getState().instant;
         await applyChange({ branches: dropBranch(branches, name, getCursor()), cursor: { at } });
       }),
@@ -208,33 +210,33 @@ export function createBranching({
     },
     compareWith: (name) =>
       enqueue(async () => {
-        if (name === null) return store.setState({ beside: null });
+        if (name === null) return store.setState({ comparedBranch: null });
         // Close the inspector sheet, which would cover one side.
         store.setState(({ view }) => ({ view: { ...view, inspectorOpen: null } }));
         await compare(name, null);
       }),
     async syncComparedBranch() {
-      const { beside, instant } = store.getState();
-      if (beside === null || isSyncing || beside.at === instant.at) return;
+      const { comparedBranch, instant } = store.getState();
+      if (comparedBranch === null || isSyncing || comparedBranch.at === instant.at) return;
       isSyncing = true;
       try {
-        await compare(beside.name, beside);
+        await compare(comparedBranch.name, comparedBranch);
       } finally {
         isSyncing = false;
       }
     },
-    toggleBreak(spec) {
+    toggleBreakpoint(spec) {
       // Update the checkbox immediately; the hits follow when the query returns.
       store.setState(({ marks }) => {
-        const others = marks.breaks.filter((breakSpec) => !isSameBreak(breakSpec, spec));
-        const breaks = others.length < marks.breaks.length ? others : [...others, spec];
-        return { marks: { ...marks, breaks, hits: [] } };
+        const others = marks.breakpoints.filter((breakSpec) => !isSameBreak(breakSpec, spec));
+        const breaks = others.length < marks.breakpoints.length ? others : [...others, spec];
+        return { marks: { ...marks, breakpoints: breaks, breakpointHits: [] } };
       });
       return enqueue(async () => {
-        const { breaks } = store.getState().marks;
-        const hits = await query('breaks', { specs: breaks, isSet: true });
-        if (store.getState().marks.breaks === breaks)
-          store.setState(({ marks }) => ({ marks: { ...marks, hits } }));
+        const { breakpoints } = store.getState().marks;
+        const hits = await query('breaks', { specs: breakpoints, isSet: true });
+        if (store.getState().marks.breakpoints === breakpoints)
+          store.setState(({ marks }) => ({ marks: { ...marks, breakpointHits: hits } }));
       });
     },
     async waitForEdits() {

@@ -6,15 +6,15 @@ import type { State, Store } from '../../store/store';
 
 /** Tracks the lesson page, whose route names the step. One past the last step is the summary. */
 export function trackLessonProgress(store: Store): () => void {
-  const onStateChange = ({ place, run, done }: State) => {
+  const onStateChange = ({ place, run, lessonProgress }: State) => {
     if (place.page !== 'lesson' || place.route.kind !== 'scenario') return;
     const { id } = place.route;
     const scenario = run?.input.scenario;
     // The previous lesson's run may still be loaded.
     if (scenario?.id !== id) return;
-    const visit = findVisit(done, id);
+    const visit = findVisit(lessonProgress, id);
     const isLast = place.step >= scenario.lesson.length - (scenario.summary === null ? 1 : 0);
-    const isRecorded = visit === done.at(-1) && visit?.step === place.step;
+    const isRecorded = visit === lessonProgress.at(-1) && visit?.step === place.step;
     if (!isRecorded) markLessonStep(store, id, place.step);
     else if (isLast && !visit.isFinished) markLessonFinished(store, id);
   };

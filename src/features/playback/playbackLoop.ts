@@ -82,7 +82,7 @@ export function createPlaybackLoop({
     const end = Math.min(goal, run.computedUntil, run.timeline.detailed?.to ?? goal);
     if (end <= instant.at) return;
     if (view.rate === 'events') {
-      seekQueue.send({ watch: playedSeconds * 1_000, until: end });
+      seekQueue.send({ screenMillis: playedSeconds * 1_000, until: end });
       return;
     }
     const at = advanceTime({

@@ -40,7 +40,10 @@ const COMMAND_HANDLERS: Readonly<Record<Command, (ctx: CommandContext) => void>>
   faster: createViewCommand(({ rate }) => ({ rate: getNextRate(rate, 1) })),
   inspector: createViewCommand(({ inspectorOpen }, { store, hasInspectorColumn }) => ({
     // A branch comparison takes over the inspector's column.
-    inspectorOpen: !(inspectorOpen ?? (hasInspectorColumn() && store.getState().beside === null)),
+    inspectorOpen: !(
+      inspectorOpen ??
+      (hasInspectorColumn() && store.getState().comparedBranch === null)
+    ),
   })),
   table: createViewCommand(({ tableView }) => ({ tableView: !tableView })),
   motion: createViewCommand(({ reducedMotion }) => ({ reducedMotion: !reducedMotion })),
@@ -60,12 +63,12 @@ const COMMAND_HANDLERS: Readonly<Record<Command, (ctx: CommandContext) => void>>
   },
   marks: createViewCommand(({ marksOpen }) => ({ marksOpen: !marksOpen })),
   split: ({ store, session }) => {
-    const { branches, beside } = store.getState();
+    const { branches, comparedBranch } = store.getState();
     const other = getBranchToCompare(branches);
     // With only one branch, show the branch bar, which explains how to create another.
     if (other === undefined)
       changeView(store, { branchesOpen: !store.getState().view.branchesOpen });
-    else void session.compareWith(beside === null ? other.name : null);
+    else void session.compareWith(comparedBranch === null ? other.name : null);
   },
   cutMode: createViewCommand(({ cutting }) =>
     // The network panel stays open after the partition is made, so that it can be healed there.

@@ -25,7 +25,7 @@ function getTargetTime(target: CursorMove, { run, instant }: State): number {
   if (run === null) return 0;
   const { scenario } = run.input;
   if (typeof target === 'object') {
-    if ('watch' in target) return 0;
+    if ('screenMillis' in target) return 0;
     if ('at' in target) return target.at;
     if ('step' in target) return zeroIfKnown(target.step <= instant.end.step);
     const step = run.lesson.steps[target.lessonStep];
@@ -38,7 +38,9 @@ function getTargetTime(target: CursorMove, { run, instant }: State): number {
     case 'end':
       return Number.POSITIVE_INFINITY;
     case 'poster':
-      return run.lesson.poster?.at ?? getExplicitTime(scenario.poster) ?? Number.POSITIVE_INFINITY;
+      return (
+        run.lesson.openingCursor?.at ?? getExplicitTime(scenario.poster) ?? Number.POSITIVE_INFINITY
+      );
     case 'nextRaw':
       return zeroIfKnown(instant.step < instant.end.step);
     case 'next':

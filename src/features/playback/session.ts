@@ -101,13 +101,13 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
     seekQueue = null;
     const others = forest.list.filter(({ name }) => name !== forest.current);
     try {
-      const { frame, run, isEarly } = await player.open(
+      const { frame, run, isTargetPending } = await player.open(
         input,
         {
           at: moment,
           branch: forest.current,
           otherBranches: Object.fromEntries(others.map(({ name, actions }) => [name, actions])),
-          breaks: store.getState().marks.breaks,
+          breaks: store.getState().marks.breakpoints,
         },
         {
           onProgress: (grownRun) => {
@@ -128,7 +128,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
       );
       if (requestId !== latestRequestId) return false;
       const instant = applyFrame(EMPTY_INSTANT, frame);
-      deferredTarget = isEarly ? moment : null;
+      deferredTarget = isTargetPending ? moment : null;
       seekQueue = createSeekQueue({
         seek: (to) => player.seek(to, getSeekLimit(to)),
         isComputed: (to) => getTimeToCompute(store.getState(), to, getSeekLimit(to)) === null,
@@ -142,7 +142,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
         instant,
         playback: reducePlayback(state.playback, { type: 'LOADED' }),
       }));
-      if (isEarly) seek(moment);
+      if (isTargetPending) seek(moment);
       return true;
     } catch (error) {
       if (requestId === latestRequestId) onError(error);
@@ -154,18 +154,19 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
     lastOptions = options;
     dispatchPlayback(store, { type: 'LOAD' });
     syncLoop();
-    const { forest, bookmarks, selection } = options;
-    const branches = createBranches(forest.list, forest.current);
+    const { branchSet, bookmarks, selection } = options;
+    const branches = createBranches(branchSet.list, branchSet.current);
     await openBranch(options.input, branches, options.moment, {
       selection,
       workload: options.workload ?? '',
       branches,
-      beside: null,
+      comparedBranch: null,
       guesses: {},
       chain: null,
       marks: { ...store.getState().marks, bookmarks, search: '' },
     });
-    if (options.beside !== null) await branching.compareWith(options.beside);
+    if (options.comparedBranchName !== null)
+      await branching.compareWith(options.comparedBranchName);
   }
 
   function open(options: OpenRunOptions): Promise<void> {
@@ -192,8 +193,8 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
       if (isWaitingForCompute()) seekQueue?.cancel();
       await seekQueue?.waitUntilSettled();
     },
-    async show(branches, cursor) {
-      const { run, beside, guesses } = store.getState();
+    async openBranch(branches, cursor) {
+      const { run, comparedBranch: beside, guesses } = store.getState();
       if (run === null) return;
       dispatchPlayback(store, { type: 'LOAD' });
       const { actions, name } = getCurrentBranch(branches);
@@ -201,7 +202,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
       const comparedBranch = beside?.name === name ? null : beside;
       await openBranch({ ...run.input, actions }, branches, cursor, {
         branches,
-        beside: comparedBranch,
+        comparedBranch,
         chain: null,
         guesses: clearAnswers(guesses),
       });
@@ -223,7 +224,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
       await open({
         ...lastOptions,
         input,
-        forest: branches,
+        branchSet: branches,
         moment: pendingTarget ?? { at: instant.at },
         selection,
       });
@@ -311,19 +312,19 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
 
 /** Converts the player's view of a run into store state. */
 function toRunState(
-  { timelines, lesson, breakpoints, computedUntil, isComplete, refused }: RunView,
+  { timelines, lesson, breakpoints, computedUntil, isComplete, refusedInputs }: RunView,
   input: RunInput,
   { branches, marks }: Pick<State, 'branches' | 'marks'>,
-): Pick<State, 'run' | 'ghosts' | 'marks'> {
+): Pick<State, 'run' | 'branchTimelines' | 'marks'> {
   const { [branches.current]: timeline = EMPTY_TIMELINE, ...others } = timelines;
   // A branch may have been dropped meanwhile.
   const ghosts = Object.entries(others).filter(([name]) =>
     branches.list.some((branch) => branch.name === name),
   );
   return {
-    run: { input, timeline, lesson, computedUntil, isComplete, refused },
-    ghosts: Object.fromEntries(ghosts),
-    marks: { ...marks, hits: breakpoints },
+    run: { input, timeline, lesson, computedUntil, isComplete, refused: refusedInputs },
+    branchTimelines: Object.fromEntries(ghosts),
+    marks: { ...marks, breakpointHits: breakpoints },
   };
 }
 

@@ -38,7 +38,7 @@ export function switchToExplore(
       route,
       explicit,
       notice: null,
-      cameFrom: step,
+      fromLessonStep: step,
       ...(panelToShow && { panels: [panelToShow.name] }),
     },
   });
@@ -49,14 +49,14 @@ export function switchToExplore(
  * instant.
  */
 export async function switchToLesson(store: Store, session: Session, to?: number): Promise<void> {
-  const { place, run, instant, branches, beside } = store.getState();
+  const { place, run, instant, branches, comparedBranch } = store.getState();
   if (place.page !== 'stage' || run === null || !hasScenes(run.input.scenario)) return;
   session.pause();
   // The lesson narrates the original run; actions from Explore stay on their branch.
-  if (beside !== null) await session.compareWith(null);
+  if (comparedBranch !== null) await session.compareWith(null);
   if (branches.current !== 'A') await session.switchBranch('A');
-  const { route, explicit, cameFrom } = place;
-  const step = to ?? cameFrom ?? Math.max(0, findLessonStepAt(run.lesson.steps, instant.at));
+  const { route, explicit, fromLessonStep } = place;
+  const step = to ?? fromLessonStep ?? Math.max(0, findLessonStepAt(run.lesson.steps, instant.at));
   store.setState({
     place: { page: 'lesson', route, explicit, notice: null, step, isReturn: true },
   });

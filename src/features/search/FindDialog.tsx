@@ -120,7 +120,7 @@ function SearchForm({ findStore }: { readonly findStore: StoreApi<FindState> }) 
   const isWaiting = usesCurrentScenario && document === null;
   const parsedForm = useMemo(() => parseSearchForm(values, document), [values, document]);
   const { request } = parsedForm;
-  const isUnfinished = values.pieces.some(
+  const isUnfinished = values.clauses.some(
     (piece) =>
       findPresetGoal(piece) === undefined &&
       (piece.name === '' || (piece.kind === 'path' && piece.value === '')),
@@ -162,7 +162,7 @@ function SearchForm({ findStore }: { readonly findStore: StoreApi<FindState> }) 
       <SearchOptions
         values={values}
         parsedForm={parsedForm}
-        isHere={usesCurrentScenario}
+        usesCurrentScenario={usesCurrentScenario}
         onChange={change}
       />
       <div role="alert" className="search-errors">
@@ -189,7 +189,11 @@ function SearchForm({ findStore }: { readonly findStore: StoreApi<FindState> }) 
           </button>
           {usesCurrentScenario &&
             (currentDocument === 'failed' || ('problem' in request && !isUnfinished)) && (
-              <button type="button" className="btn" onClick={() => change({ here: false })}>
+              <button
+                type="button"
+                className="btn"
+                onClick={() => change({ inCurrentScenario: false })}
+              >
                 {labels.searchPlainCluster}
               </button>
             )}
@@ -262,7 +266,7 @@ function SearchOutcome({ findStore }: { readonly findStore: StoreApi<FindState> 
   );
   const widenButton =
     largerBudget > budget &&
-    renderButton(labels.widen(formatGroupedNumber(largerBudget)), () =>
+    renderButton(labels.extendBudget(formatGroupedNumber(largerBudget)), () =>
       runner.extendBudget(largerBudget),
     );
   const last = status.kind === 'none' ? (status.nearest ?? matches.at(-1)) : undefined;
@@ -273,14 +277,15 @@ function SearchOutcome({ findStore }: { readonly findStore: StoreApi<FindState> 
         {status.kind === 'cancelled' && labels.cancelled(runs)}
         {status.kind === 'found' && (
           <>
-            <b>{matches.length > 1 ? labels.another(runs) : labels.found(runs)}</b>{' '}
+            <b>{matches.length > 1 ? labels.foundAnother(runs) : labels.found(runs)}</b>{' '}
             {status.report.actionsBefore > status.report.best.addedActions.length &&
               labels.shrunk(status.report.actionsBefore, status.report.best.addedActions.length)}
           </>
         )}
         {status.kind === 'none' && (
           <>
-            <b>{matches.length > 0 ? labels.noOther(runs) : labels.none(runs)}</b> {labels.noProof}{' '}
+            <b>{matches.length > 0 ? labels.noOtherMatch(runs) : labels.noMatch(runs)}</b>{' '}
+            {labels.noProof}{' '}
             {matches.length === 0 && `${formatCaveats(runner.search, status, lang).join(' ')} `}
             {last !== undefined && (matches.length > 0 ? labels.lastFound : labels.nearest)}
           </>

@@ -32,16 +32,16 @@ const CUSTOM_CLAUSE_KINDS = ['path', 'event', 'moment'] as const;
 export function GoalSentence({ sentence, defaults, document, onChange }: Props) {
   const lang = useOrreryState(({ view }) => view.lang);
   const labels = findTexts[lang];
-  const { pieces, lasts } = sentence;
+  const { clauses, duration } = sentence;
   const baseDocument = document ?? defaults?.goal.domain.document ?? null;
-  const paths = usePaths(pieces.some(({ kind }) => kind === 'path') ? baseDocument : null);
+  const paths = usePaths(clauses.some(({ kind }) => kind === 'path') ? baseDocument : null);
   const { moments = {}, timeline = [] } = defaults?.scenario ?? {};
   const momentNames = [
     ...Object.keys(moments),
     ...timeline.map(({ name }) => name).filter(Boolean),
   ];
-  const defaultDuration = getDefaultDuration(pieces);
-  const shownDuration = lasts ?? defaultDuration;
+  const defaultDuration = getDefaultDuration(clauses);
+  const shownDuration = duration ?? defaultDuration;
   const sentenceRef = useRef<HTMLParagraphElement>(null);
   /** The pressed button may be gone, so move the focus to the sentence's last matching control. */
   function updateClauses(
@@ -54,7 +54,7 @@ export function GoalSentence({ sentence, defaults, document, onChange }: Props) 
       [...(sentenceRef.current?.querySelectorAll<HTMLElement>(control) ?? [])].at(-1)?.focus(),
     );
   }
-  const notes = pieces.map((clause) => {
+  const notes = clauses.map((clause) => {
     if (clause.kind !== 'path') return findPresetGoal(clause)?.definition[lang];
     const value = paths?.find(([path]) => path === clause.name)?.[1];
     return paths === null ? labels.noPaths : value && labels.defaultOutcome(clause.name, value);
@@ -62,8 +62,8 @@ export function GoalSentence({ sentence, defaults, document, onChange }: Props) 
   return (
     <>
       <p className="search-goal" ref={sentenceRef}>
-        {labels.begin}{' '}
-        {pieces.map((clause, i) => (
+        {labels.sentenceStart}{' '}
+        {clauses.map((clause, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a clause is identified only by its position
           <Fragment key={i}>
             {i > 0 && `${labels.and} `}
@@ -72,30 +72,30 @@ export function GoalSentence({ sentence, defaults, document, onChange }: Props) 
               number={i + 1}
               paths={paths ?? []}
               moments={momentNames}
-              onChange={(next) => onChange(buildSentence(pieces.with(i, next), lasts))}
+              onChange={(next) => onChange(buildSentence(clauses.with(i, next), duration))}
             />
-            {pieces.length > 1 && (
+            {clauses.length > 1 && (
               <RemoveButton
                 label={labels.remove(i + 1)}
-                onClick={() => updateClauses(pieces.toSpliced(i, 1), lasts, 'select')}
+                onClick={() => updateClauses(clauses.toSpliced(i, 1), duration, 'select')}
               />
             )}{' '}
           </Fragment>
         ))}
         {shownDuration !== undefined && (
           <span className="search-duration">
-            {labels.lasting.before}{' '}
+            {labels.durationAffixes.before}{' '}
             <InlineInput
               label={labels.fields.lasts}
               value={shownDuration}
               hint={defaultDuration ?? '5s'}
-              onChange={(next) => onChange(buildSentence(pieces, next))}
+              onChange={(next) => onChange(buildSentence(clauses, next))}
             />{' '}
-            {labels.lasting.after}
+            {labels.durationAffixes.after}
             {defaultDuration === undefined && (
               <RemoveButton
                 label={labels.removeDuration}
-                onClick={() => updateClauses(pieces, null, 'select')}
+                onClick={() => updateClauses(clauses, null, 'select')}
               />
             )}
           </span>
@@ -106,7 +106,7 @@ export function GoalSentence({ sentence, defaults, document, onChange }: Props) 
         <button
           type="button"
           className="quiet"
-          onClick={() => updateClauses([...pieces, createClause('path')], lasts, '[data-kind]')}
+          onClick={() => updateClauses([...clauses, createClause('path')], duration, '[data-kind]')}
         >
           {labels.addClause}
         </button>
@@ -114,7 +114,7 @@ export function GoalSentence({ sentence, defaults, document, onChange }: Props) 
           <button
             type="button"
             className="quiet"
-            onClick={() => updateClauses(pieces, '1s', 'input')}
+            onClick={() => updateClauses(clauses, '1s', 'input')}
           >
             {labels.addDuration}
           </button>
@@ -153,17 +153,19 @@ function ClauseEditor(props: {
   const labels = findTexts[lang];
   const customKind = CUSTOM_CLAUSE_KINDS.find((kind) => kind === clause.kind);
   const names = customKind === 'event' ? listEventTypes() : moments;
-  const sign = COMPARISONS.find((comparison) => comparison === clause.sign) ?? '=';
+  const sign = COMPARISONS.find((comparison) => comparison === clause.operator) ?? '=';
   const setValue = (value: string) => onChange({ ...clause, value });
   return (
     <>
       <InlineSelect
         shown={
-          customKind === undefined ? findPresetGoal(clause)?.phrase[lang] : labels.own[customKind]
+          customKind === undefined
+            ? findPresetGoal(clause)?.phrase[lang]
+            : labels.customClauseLabels[customKind]
         }
       >
         <select
-          aria-label={labels.what(number)}
+          aria-label={labels.clauseLabel(number)}
           data-kind=""
           data-first-focus=""
           value={clause.kind}
@@ -178,7 +180,7 @@ function ClauseEditor(props: {
               ))}
             </optgroup>
           ))}
-          <optgroup label={labels.groups.own}>
+          <optgroup label={labels.groups.customClauseLabels}>
             {CUSTOM_CLAUSE_KINDS.map((kind) => (
               <option key={kind} value={kind}>
                 {labels.customOptions[kind]}
@@ -200,15 +202,15 @@ function ClauseEditor(props: {
       )}{' '}
       {customKind === 'path' && (
         <>
-          <InlineSelect shown={labels.signs[sign]}>
+          <InlineSelect shown={labels.operators[sign]}>
             <select
               aria-label={labels.fields.sign}
               value={sign}
-              onChange={({ target }) => onChange({ ...clause, sign: target.value })}
+              onChange={({ target }) => onChange({ ...clause, operator: target.value })}
             >
               {COMPARISONS.map((comparison) => (
                 <option key={comparison} value={comparison}>
-                  {labels.signs[comparison]}
+                  {labels.operators[comparison]}
                 </option>
               ))}
             </select>

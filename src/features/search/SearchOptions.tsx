@@ -15,14 +15,14 @@ import type { ParsedSearchForm, SearchFormValues } from './searchForm';
 interface Props {
   readonly values: SearchFormValues;
   readonly parsedForm: ParsedSearchForm;
-  readonly isHere: boolean;
+  readonly usesCurrentScenario: boolean;
   readonly onChange: (change: Partial<SearchFormValues>) => void;
 }
 
 /**
  * The collapsible "What may vary" section. When collapsed, it summarizes the options in one line.
  */
-export function SearchOptions({ values, parsedForm, isHere, onChange }: Props) {
+export function SearchOptions({ values, parsedForm, usesCurrentScenario, onChange }: Props) {
   const lang = useOrreryState(({ view }) => view.lang);
   const actionCount = useOrreryState(({ run }) => run?.input.actions.length ?? null);
   const labels = findTexts[lang];
@@ -32,11 +32,11 @@ export function SearchOptions({ values, parsedForm, isHere, onChange }: Props) {
     budget = 0,
     off = [],
   } = { ...defaults, ...('goal' in request && request) };
-  const scopeLabel = isHere ? labels.here : labels.plain;
+  const scopeLabel = usesCurrentScenario ? labels.currentScenario : labels.plainCluster;
   return (
     <details className="search-options">
       <summary>
-        {labels.vary}{' '}
+        {labels.optionsHeading}{' '}
         <span>
           {defaults === null
             ? scopeLabel
@@ -55,10 +55,10 @@ export function SearchOptions({ values, parsedForm, isHere, onChange }: Props) {
               <input
                 type="radio"
                 name="find-where"
-                checked={here === isHere}
-                onChange={() => onChange({ here })}
+                checked={here === usesCurrentScenario}
+                onChange={() => onChange({ inCurrentScenario: here })}
               />
-              {here ? labels.here : labels.plain}
+              {here ? labels.currentScenario : labels.plainCluster}
               {here && actionCount > 0 && `, ${labels.withUserActions(actionCount)}`}
             </label>
           ))}
@@ -84,7 +84,7 @@ function OptionFields(
   const lang = useOrreryState(({ view }) => view.lang);
   const labels = findTexts[lang];
   const { cluster } = defaults.scenario;
-  const kinds = values.kinds ?? defaults.kinds;
+  const kinds = values.faultKinds ?? defaults.kinds;
   const renderNumberField = (name: keyof SearchFormValues['numbers'], label: string) => (
     <label>
       {label}
@@ -109,7 +109,7 @@ function OptionFields(
           <Checkbox
             key={kind}
             isOn={kinds.includes(kind)}
-            onChange={() => onChange({ kinds: toggleItem(FAULT_KINDS, kinds, kind) })}
+            onChange={() => onChange({ faultKinds: toggleItem(FAULT_KINDS, kinds, kind) })}
           >
             {labels.kinds[kind]}
           </Checkbox>
@@ -145,15 +145,19 @@ function OptionFields(
           {OPTIONAL_RAFT_RULES.map((rule) => (
             <Checkbox
               key={rule}
-              isOn={values.off.includes(rule)}
-              onChange={() => onChange({ off: toggleItem(OPTIONAL_RAFT_RULES, values.off, rule) })}
+              isOn={values.disabledRules.includes(rule)}
+              onChange={() =>
+                onChange({
+                  disabledRules: toggleItem(OPTIONAL_RAFT_RULES, values.disabledRules, rule),
+                })
+              }
             >
               {RULE_TEXTS[lang][rule]}
             </Checkbox>
           ))}
         </Row>
       )}
-      <Row name={labels.chance}>
+      <Row name={labels.randomness}>
         <Checkbox
           isOn={!values.keepsSeed}
           onChange={() => onChange({ keepsSeed: !values.keepsSeed })}

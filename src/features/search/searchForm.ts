@@ -22,9 +22,9 @@ import { type ResolvedSearch, resolveSearch, type SearchRequest } from '../../se
  */
 
 export interface GoalSentenceValues {
-  readonly pieces: readonly GoalClause[];
+  readonly clauses: readonly GoalClause[];
   /** Null uses the preset goal's duration, if it has one. */
-  readonly lasts: string | null;
+  readonly duration: string | null;
   /** The same goal in the syntax of `parseGoal`. */
   readonly text: string;
 }
@@ -35,10 +35,10 @@ export interface SearchFormValues extends GoalSentenceValues {
    * Whether to search the current scenario. Null does so if the goal has custom clauses, which
    * refer to that scenario.
    */
-  readonly here: boolean | null;
+  readonly inCurrentScenario: boolean | null;
   readonly keepsSeed: boolean;
-  readonly kinds: readonly FaultKind[] | null;
-  readonly off: NonNullable<SearchRequest['off']>;
+  readonly faultKinds: readonly FaultKind[] | null;
+  readonly disabledRules: NonNullable<SearchRequest['off']>;
   readonly numbers: Readonly<Partial<Record<'actions' | 'budget' | 'seed' | 'until', string>>>;
   /** The settings that the user changed, by path. */
   readonly settings: Readonly<Record<string, SettingChoice>>;
@@ -61,8 +61,8 @@ export function buildSentence(
 ): GoalSentenceValues {
   const duration = lasts && normalizeDuration(lasts);
   return {
-    pieces,
-    lasts,
+    clauses: pieces,
+    duration: lasts,
     text: pieces.map(formatClause).join(' and ') + (duration ? ` for ${duration}` : ''),
   };
 }
@@ -93,18 +93,18 @@ export function createFormValues(find?: LessonSummary['find']): SearchFormValues
   );
   return {
     ...parseSentence(find?.goal ?? PRESET_GOALS[0]?.name ?? ''),
-    here: find?.here ?? null,
+    inCurrentScenario: find?.here ?? null,
     keepsSeed: find?.keepsSeed ?? false,
-    kinds: find?.kinds ?? null,
-    off: find?.off ?? [],
+    faultKinds: find?.kinds ?? null,
+    disabledRules: find?.off ?? [],
     numbers: Object.fromEntries(numbers),
     settings: toSettingChoices(find?.settings ?? {}, true),
     variesDefaults: find?.settings === undefined,
   };
 }
 
-export function searchesCurrentScenario({ here, pieces }: SearchFormValues): boolean {
-  return here ?? pieces.some((piece) => findPresetGoal(piece) === undefined);
+export function searchesCurrentScenario({ inCurrentScenario, clauses }: SearchFormValues): boolean {
+  return inCurrentScenario ?? clauses.some((piece) => findPresetGoal(piece) === undefined);
 }
 
 /** A goal that is valid for any cluster. */
@@ -151,13 +151,13 @@ export function parseSearchForm(
           name === 'until' ? normalizeDuration(text) : parseInteger(name, text),
         ]),
       ),
-      ...(form.kinds !== null && { kinds: form.kinds }),
+      ...(form.faultKinds !== null && { kinds: form.faultKinds }),
       settings: Object.fromEntries(
         enabledSettings.map(([path, setting]) => [path, parseValues(path, setting.values)]),
       ),
       keepsSeed: form.keepsSeed,
       // The consistency lab's stores have no Raft rules, and the dialog shows none for them.
-      off: goalSearch.scenario.cluster.lab === null ? form.off : [],
+      off: goalSearch.scenario.cluster.lab === null ? form.disabledRules : [],
     };
     resolveSearch(fullRequest);
     return fullRequest;

@@ -27,7 +27,8 @@ function LinkQrScreen({ link, onClose }: { readonly link: Link; readonly onClose
   const title = useOrreryState(({ run, view }) => run?.input.scenario.title[view.lang] ?? '');
   const url = useLinkUrl(
     useMemo(
-      () => buildSharedLink(link, { what: 'moment', changes: true, lang: null, theme: null }),
+      () =>
+        buildSharedLink(link, { scope: 'moment', includesChanges: true, lang: null, theme: null }),
       [link],
     ),
   );
@@ -40,7 +41,7 @@ function LinkQrScreen({ link, onClose }: { readonly link: Link; readonly onClose
     return (
       <QrScreen
         url={url.replace(/#.*/, searchedAt)}
-        caption={labels.qrOfSearch}
+        caption={labels.qrSearchCaption}
         onClose={onClose}
       />
     );

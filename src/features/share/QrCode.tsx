@@ -58,8 +58,8 @@ export function QrScreen({ url, caption, onClose, children }: QrScreenProps) {
             <input
               type="url"
               maxLength={MAX_QR_CHARS}
-              aria-label={labels.qrOwn}
-              placeholder={labels.qrOwn}
+              aria-label={labels.qrCustomUrl}
+              placeholder={labels.qrCustomUrl}
               value={shortUrl}
               onChange={({ target }) => setShortUrl(target.value)}
             />
@@ -68,7 +68,7 @@ export function QrScreen({ url, caption, onClose, children }: QrScreenProps) {
             {caption}
           </h2>
           {children}
-          {isLocalUrl(encodedUrl || url) && <p>{labels.local}</p>}
+          {isLocalUrl(encodedUrl || url) && <p>{labels.localLinkWarning}</p>}
           <button type="button" className="quiet" aria-label={labels.close} onClick={close}>
             <span aria-hidden="true">✕</span>
           </button>

@@ -88,7 +88,7 @@ function ShareTabs({ link }: { readonly link: Link }) {
   return (
     <div ref={ref}>
       <fieldset className="segments">
-        <legend className="sr-only">{labels.what}</legend>
+        <legend className="sr-only">{labels.kindLabel}</legend>
         {SHARE_KINDS.map((option) => (
           <label key={option} className={kind === option ? 'chosen' : ''}>
             <input
@@ -104,7 +104,7 @@ function ShareTabs({ link }: { readonly link: Link }) {
       <p className="hint-text share-about">{lessonLabels?.about[kind] ?? labels.about[kind]}</p>
       {hasSecret && (
         <p role="note">
-          <b>{labels.secret}</b>
+          <b>{labels.secretWarning}</b>
         </p>
       )}
       {kind === 'along' ? (
@@ -112,7 +112,7 @@ function ShareTabs({ link }: { readonly link: Link }) {
       ) : kind === 'file' ? (
         <FileBody />
       ) : (
-        <LinkBody link={link} what={kind} onFile={() => setKind('file')} />
+        <LinkBody link={link} scope={kind} onFile={() => setKind('file')} />
       )}
     </div>
   );
@@ -137,7 +137,7 @@ function FileBody() {
     <>
       <p className="share-file">
         <code>{name}</code>
-        <code className="hint-text">{labels.run(name)}</code>
+        <code className="hint-text">{labels.runCommand(name)}</code>
       </p>
       {actionCount > 0 && (
         <fieldset className="share-include">
@@ -184,12 +184,12 @@ function FileBody() {
 
 interface Props {
   readonly link: Link;
-  readonly what: 'moment' | 'run';
+  readonly scope: 'moment' | 'run';
   readonly onFile: () => void;
 }
 
 /** Shows the link, where its length works, what it includes, and the formats to copy it in. */
-function LinkBody({ link, what, onFile }: Props) {
+function LinkBody({ link, scope, onFile }: Props) {
   const { lang, theme } = useOrreryState(({ view }) => view);
   const explicit = useOrreryState(({ place }) => ('explicit' in place ? place.explicit : null));
   const title = useOrreryState(({ run, view }) => run?.input.scenario.title[view.lang] ?? '');
@@ -200,12 +200,12 @@ function LinkBody({ link, what, onFile }: Props) {
   const sharedLink = useMemo(
     () =>
       buildSharedLink(link, {
-        what,
-        changes,
+        scope,
+        includesChanges: changes,
         lang: withLang ? lang : null,
         theme: withTheme ? theme : null,
       }),
-    [link, what, changes, withLang, withTheme, lang, theme],
+    [link, scope, changes, withLang, withTheme, lang, theme],
   );
   const appUrl = useLinkUrl(sharedLink);
   // Static preview pages are not built in development.
@@ -213,7 +213,7 @@ function LinkBody({ link, what, onFile }: Props) {
   const reach = getLinkReach(url.length);
   const { t } = link.view;
   const name =
-    what === 'moment' && t !== undefined ? labels.moment(title, formatRunTime(t)) : title;
+    scope === 'moment' && t !== undefined ? labels.moment(title, formatRunTime(t)) : title;
   return (
     <>
       <label className="share-url">
@@ -227,9 +227,9 @@ function LinkBody({ link, what, onFile }: Props) {
         />
       </label>
       <p className={`share-length ${reach}`} role="status">
-        {labels.length(formatGroupedNumber(url.length))} · <b>{labels.reach[reach]}</b>
+        {labels.length(formatGroupedNumber(url.length))} · <b>{labels.lengthAdvice[reach]}</b>
       </p>
-      {isLocalUrl(url) && <p className="share-local">{labels.local}</p>}
+      {isLocalUrl(url) && <p className="share-local">{labels.localLinkWarning}</p>}
       <fieldset className="share-include">
         <legend className="label">{labels.include}</legend>
         {hasChanges(link) && <Checkbox text={labels.changes} on={changes} onChange={setChanges} />}

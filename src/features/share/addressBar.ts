@@ -31,7 +31,7 @@ interface BrowserWindow {
 }
 
 interface AddressBarDeps {
-  readonly bar: BrowserWindow;
+  readonly browserWindow: BrowserWindow;
   readonly store: Store;
   readonly session: Session;
   readonly library: Library;
@@ -41,7 +41,12 @@ const WRITE_DEBOUNCE_MS = 400;
 /** Packing imports every action definition, which home and lessons do not need. */
 const loadPacking = lazyImport(() => import('../../scenario/packBranches'));
 
-export function createAddressBar({ bar, store, session, library }: AddressBarDeps): AddressBar {
+export function createAddressBar({
+  browserWindow,
+  store,
+  session,
+  library,
+}: AddressBarDeps): AddressBar {
   let latestRequestId = 0;
   let lastHash = '';
   let openPromise: Promise<void> = Promise.resolve();
@@ -56,7 +61,7 @@ export function createAddressBar({ bar, store, session, library }: AddressBarDep
   const isEmbed = () => store.getState().view.role === 'embed';
 
   async function openCurrentHash(extras: OpenExtras = {}): Promise<void> {
-    const raw = bar.location.hash;
+    const raw = browserWindow.location.hash;
     const requestId = ++latestRequestId;
     clearTimeout(timer);
     shouldPush = false;
@@ -77,17 +82,20 @@ export function createAddressBar({ bar, store, session, library }: AddressBarDep
   }
 
   async function applyResolution(
-    { place, view, opening, ...rest }: LinkResolution,
-    { view: extraView, cameFrom }: OpenExtras,
+    { place, view, openOptions, ...rest }: LinkResolution,
+    { view: extraView, fromLessonStep }: OpenExtras,
   ): Promise<void> {
     liveRun?.close();
     liveRun = rest.live ?? null;
     const { run, branches } = store.getState();
     const isSameRun =
-      opening !== null &&
-      getRunKey(opening.input, opening.forest) === getRunKey(run?.input, branches);
+      openOptions !== null &&
+      getRunKey(openOptions.input, openOptions.branchSet) === getRunKey(run?.input, branches);
     store.setState((state) => ({
-      place: place.page === 'stage' && cameFrom !== undefined ? { ...place, cameFrom } : place,
+      place:
+        place.page === 'stage' && fromLessonStep !== undefined
+          ? { ...place, fromLessonStep }
+          : place,
       // Following a link closes all dialogs.
       view: {
         ...state.view,
@@ -97,22 +105,24 @@ export function createAddressBar({ bar, store, session, library }: AddressBarDep
         ...DIALOGS_CLOSED,
         ...extraView,
       },
-      ...(opening !== null &&
+      ...(openOptions !== null &&
         !isSameRun && { playback: reducePlayback(state.playback, { type: 'LOAD' }) }),
     }));
-    if (opening === null) session.close();
+    if (openOptions === null) session.close();
     else if (isSameRun) {
-      select(store, opening.selection);
-      if (opening.workload) store.setState({ workload: opening.workload });
-      session.step(opening.moment);
-      if (opening.beside !== (store.getState().beside?.name ?? null))
-        await session.compareWith(opening.beside);
+      select(store, openOptions.selection);
+      if (openOptions.workload) store.setState({ workload: openOptions.workload });
+      session.step(openOptions.moment);
+      if (openOptions.comparedBranchName !== (store.getState().comparedBranch?.name ?? null))
+        await session.compareWith(openOptions.comparedBranchName);
       await session.waitUntilSettled();
-    } else await session.open(opening);
+    } else await session.open(openOptions);
     if (liveRun !== null) followLiveRun(liveRun);
     // Verification fails if the run is closed first, which needs no message.
-    if (opening?.proof != null)
-      await verifyFingerprint(opening.proof, opening.moment).catch(() => undefined);
+    if (openOptions?.expectedFingerprint != null)
+      await verifyFingerprint(openOptions.expectedFingerprint, openOptions.moment).catch(
+        () => undefined,
+      );
   }
 
   /** Plays a live run as it progresses, until the user pauses. */
@@ -179,18 +189,18 @@ export function createAddressBar({ bar, store, session, library }: AddressBarDep
     const state = store.getState();
     const momentKey = getMomentKey(state);
     if (momentKey === null || momentKey === writtenKey) return;
-    const [requestId, hashAtStart] = [latestRequestId, bar.location.hash];
+    const [requestId, hashAtStart] = [latestRequestId, browserWindow.location.hash];
     // The fingerprint query fails if the run is closed or crashes meanwhile.
     const link = await buildFingerprintedLink().catch(() => null);
     if (link === null) return;
     const hash = await formatLink(withStepLabel(link, state));
     if (getMomentKey(store.getState()) !== momentKey) return;
     // Do not overwrite a link that was followed meanwhile.
-    if (requestId !== latestRequestId || hashAtStart !== bar.location.hash) return;
+    if (requestId !== latestRequestId || hashAtStart !== browserWindow.location.hash) return;
     writtenKey = momentKey;
     lastHash = hash;
     // An iframe shares its history with the host page, so never push there.
-    bar.history[isEmbed() ? 'replaceState' : method](null, '', hash);
+    browserWindow.history[isEmbed() ? 'replaceState' : method](null, '', hash);
   }
 
   function onChange(): void {
@@ -208,25 +218,26 @@ export function createAddressBar({ bar, store, session, library }: AddressBarDep
   return {
     start() {
       const onHash = () => {
-        if (bar.location.hash !== lastHash) openPromise = openCurrentHash();
+        if (browserWindow.location.hash !== lastHash) openPromise = openCurrentHash();
       };
-      bar.addEventListener('hashchange', onHash);
+      browserWindow.addEventListener('hashchange', onHash);
       const unsubscribe = store.subscribe(onChange);
       lastHash = '\0';
       onHash();
       return () => {
-        bar.removeEventListener('hashchange', onHash);
+        browserWindow.removeEventListener('hashchange', onHash);
         unsubscribe();
         clearTimeout(timer);
       };
     },
     async waitUntilOpened() {
       // The hashchange event fires in a separate task.
-      if (bar.location.hash !== lastHash) await new Promise((resolve) => setTimeout(resolve, 0));
+      if (browserWindow.location.hash !== lastHash)
+        await new Promise((resolve) => setTimeout(resolve, 0));
       await openPromise;
     },
     open(hash, extras) {
-      bar.history.replaceState(null, '', hash);
+      browserWindow.history.replaceState(null, '', hash);
       openPromise = openCurrentHash(extras);
       return openPromise;
     },
@@ -237,7 +248,7 @@ export function createAddressBar({ bar, store, session, library }: AddressBarDep
       const isDefault = store.getState().run?.input.scenario.seed === seed;
       const hash = await formatLink({ route, view: isDefault ? rest : { ...rest, seed } });
       if (isEmbed()) void this.open(hash, {});
-      else bar.location.hash = hash;
+      else browserWindow.location.hash = hash;
     },
     async getMomentLink() {
       session.pause();
@@ -247,7 +258,7 @@ export function createAddressBar({ bar, store, session, library }: AddressBarDep
       return buildFingerprintedLink();
     },
     async toUrl(link) {
-      return `${store.getState().view.pageForAll || bar.location.href.replace(/[?#].*/s, '')}${await formatLink(withStepLabel(link, store.getState()))}`;
+      return `${store.getState().view.pageForAll || browserWindow.location.href.replace(/[?#].*/s, '')}${await formatLink(withStepLabel(link, store.getState()))}`;
     },
     async retryOpen() {
       await openCurrentHash();
@@ -365,7 +376,11 @@ function getPinnedWorkload(state: State): string {
  * Returns link parameters for the user's branches. The scenario's own branches and the default
  * branch are omitted.
  */
-async function getBranchParams({ run, branches, beside }: State): Promise<Partial<Link['view']>> {
+async function getBranchParams({
+  run,
+  branches,
+  comparedBranch: beside,
+}: State): Promise<Partial<Link['view']>> {
   const scenario = run?.input.scenario;
   if (scenario === undefined) return {};
   const scenarioBranches = new Map(
@@ -390,7 +405,7 @@ async function getBranchParams({ run, branches, beside }: State): Promise<Partia
 
 /** A key that changes whenever the URL should; null while the run is playing or loading. */
 export function getMomentKey(state: State): string | null {
-  const { place, run, instant, selection, view, playback, branches, beside, marks } = state;
+  const { place, run, instant, selection, view, playback, branches, comparedBranch, marks } = state;
   if (place.page === 'lesson' && run !== null)
     return JSON.stringify([place.step, run.input.seed, view.lang, view.theme]);
   const isPaused = playback.state === 'paused' || playback.state === 'atEnd';
@@ -410,6 +425,12 @@ export function getMomentKey(state: State): string | null {
       view.option,
       getPinnedWorkload(state),
     ],
-    [branches.current, userBranches, beside?.name, marks.bookmarks, getOpenPanelNames(state)],
+    [
+      branches.current,
+      userBranches,
+      comparedBranch?.name,
+      marks.bookmarks,
+      getOpenPanelNames(state),
+    ],
   ]);
 }

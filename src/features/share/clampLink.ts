@@ -12,7 +12,7 @@ import { getStepLabels } from '../lesson/trackSegments';
 
 interface ClampedLink {
   readonly view: LinkViewState;
-  readonly clamps: readonly LinkAdjustment[];
+  readonly adjustments: readonly LinkAdjustment[];
 }
 
 /**
@@ -62,7 +62,7 @@ export async function clampLinkView(
     if (branchNames.includes(beside)) clamped.beside = beside;
     else addClamp('d', beside, '');
   }
-  return { view: clamped, clamps };
+  return { view: clamped, adjustments: clamps };
 }
 
 /** Only some kinds of entities are known before the run starts; any other name is accepted. */

@@ -33,7 +33,7 @@ export interface LinkResolution {
   readonly place: AppLocation;
   readonly view: Partial<View>;
   /** Null if there is no run to open. */
-  readonly opening: OpenRunOptions | null;
+  readonly openOptions: OpenRunOptions | null;
   /** The connection to a live run; absent for a local run. */
   readonly live?: LiveRun;
 }
@@ -50,14 +50,18 @@ export async function resolveLink(
     case 'gallery':
       return resolveHome(notice, view);
     case 'pending':
-      return { place: { page: 'pending', notice }, view: getRequestedView(view), opening: null };
+      return {
+        place: { page: 'pending', notice },
+        view: getRequestedView(view),
+        openOptions: null,
+      };
     case 'build': {
       const text = route.isNewLesson ? '' : route.text;
       const handed = text !== undefined && { handed: { name: '', text } };
       return {
         place: { page: 'build', notice },
         view: { ...getRequestedView(view), ...handed },
-        opening: null,
+        openOptions: null,
       };
     }
     case 'unknown':
@@ -122,11 +126,11 @@ async function resolveLive(
   return {
     place,
     view: resolved.view,
-    opening: resolved.opening && {
-      ...resolved.opening,
+    openOptions: resolved.openOptions && {
+      ...resolved.openOptions,
       input: { scenario: parsedDocument.scenario, seed, actions, now },
-      forest: { list: [branch], current: branch.name },
-      beside: null,
+      branchSet: { list: [branch], current: branch.name },
+      comparedBranchName: null,
       moment: { at: Math.min(view.t ?? now, now) },
     },
     live: liveRun,
@@ -147,7 +151,7 @@ async function resolveRun(
     branches,
     undefined,
   );
-  const { view, clamps } = await clampLinkView(requestedView, scenario, initialForest);
+  const { view, adjustments } = await clampLinkView(requestedView, scenario, initialForest);
   const forest = { ...initialForest, current: view.branch ?? initialForest.current };
   const actionProblems = findings.map(
     ({ message, remedy }): LinkNoticeProblem => ({
@@ -169,7 +173,11 @@ async function resolveRun(
     theme: view.theme !== undefined,
     rate: view.rate !== undefined,
   };
-  const notice = createRunNotice([...problems, ...panelProblems, ...actionProblems], raw, clamps);
+  const notice = createRunNotice(
+    [...problems, ...panelProblems, ...actionProblems],
+    raw,
+    adjustments,
+  );
   const isLesson = hasScenes(scenario) && !needsExplore(requestedView);
   return {
     place: isLesson
@@ -184,20 +192,20 @@ async function resolveRun(
       option: view.option ?? '',
       setting: '',
     },
-    opening: {
+    openOptions: {
       input: {
         scenario,
         seed: view.seed ?? scenario.seed,
         actions: getCurrentBranch(forest).actions,
       },
-      forest,
+      branchSet: forest,
       bookmarks: (view.bookmarks ?? []).map((at, i) => ({
         at,
         label: view.bookmarkNames?.[i] ?? '',
       })),
-      beside:
+      comparedBranchName:
         view.beside ?? (scenario.branches.length > 0 && view.branch === undefined ? 'B' : null),
-      proof: getExpectedFingerprint(view),
+      expectedFingerprint: getExpectedFingerprint(view),
       moment: getInitialSeekTarget(view, scenario),
       // A lesson starts with nothing selected, because a selection opens an explanation.
       selection: parseSelection(view.focus ?? (isLesson || view.workload ? null : scenario.focus)),
@@ -228,7 +236,7 @@ function getExpectedFingerprint({
   checksums,
   k,
   t,
-}: LinkViewState): OpenRunOptions['proof'] {
+}: LinkViewState): OpenRunOptions['expectedFingerprint'] {
   return fingerprint === undefined
     ? null
     : { fingerprint, engine: engine ?? '', checksums: checksums ?? '', step: k, at: t };
@@ -273,7 +281,7 @@ function getRequestedView({ lang, theme }: LinkViewState): Partial<View> {
 }
 
 function resolveHome(notice: LinkNoticeData | null, view: LinkViewState): LinkResolution {
-  return { place: { page: 'gallery', notice }, view: getRequestedView(view), opening: null };
+  return { place: { page: 'gallery', notice }, view: getRequestedView(view), openOptions: null };
 }
 
 function createMissingNotice(id: string, entries: readonly CatalogEntry[]): LinkNoticeData {
@@ -285,7 +293,7 @@ function createMissingNotice(id: string, entries: readonly CatalogEntry[]): Link
   return {
     kind: 'missing',
     id,
-    near: [...new Set([...(near === null ? [] : [near]), ...substringMatches])],
+    similarIds: [...new Set([...(near === null ? [] : [near]), ...substringMatches])],
   };
 }
 
@@ -294,8 +302,8 @@ function createRunNotice(
   raw: string,
   clamps: readonly LinkAdjustment[],
 ): LinkNoticeData | null {
-  if (problems.length > 0) return { kind: 'broken', problems, raw, clamps };
-  return clamps.length > 0 ? { kind: 'adjusted', clamps } : null;
+  if (problems.length > 0) return { kind: 'broken', problems, raw, adjustments: clamps };
+  return clamps.length > 0 ? { kind: 'adjusted', adjustments: clamps } : null;
 }
 
 function createBrokenNotice(

@@ -37,7 +37,7 @@ export async function addRunToSource(
   lang: Lang,
 ): Promise<string> {
   const { serializeWithActions } = await loadFileWriter();
-  const comment = shareTexts[lang].comment(actions.length);
+  const comment = shareTexts[lang].fileHeaderComment(actions.length);
   // Console commands may have extended the run.
   const end = getRunEnd(scenario, actions);
   const fields =

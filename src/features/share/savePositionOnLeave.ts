@@ -19,8 +19,16 @@ export function savePositionOnLeave(store: Store, address: AddressBar): void {
     const link = hasMoment ? await buildLink(state).then(formatLink, () => '') : '';
     if (requestId === latestRequestId) preparedLink = link.slice(1);
   }
-  const getLinkInputs = ({ place, run, branches, beside, selection, marks, view }: State) => [
-    ...[place, run?.input, branches.current, branches.list, beside?.name],
+  const getLinkInputs = ({
+    place,
+    run,
+    branches,
+    comparedBranch,
+    selection,
+    marks,
+    view,
+  }: State) => [
+    ...[place, run?.input, branches.current, branches.list, comparedBranch?.name],
     ...[selection, marks.bookmarks, view],
   ];
   void prepare(store.getState());

@@ -10,9 +10,9 @@ import type { Theme } from '../../protocols/theme';
  */
 
 interface ShareOptions {
-  readonly what: 'moment' | 'run';
+  readonly scope: 'moment' | 'run';
   /** Whether to include actions, branches and bookmarks. */
-  readonly changes: boolean;
+  readonly includesChanges: boolean;
   /** Null leaves it to the recipient's preference. */
   readonly lang: Lang | null;
   readonly theme: Theme | null;
@@ -21,7 +21,7 @@ interface ShareOptions {
 /** The first argument is the complete link to the moment, with its fingerprint. */
 export function buildSharedLink(
   { route, view }: Link,
-  { what, changes, lang, theme }: ShareOptions,
+  { scope, includesChanges, lang, theme }: ShareOptions,
 ): Link {
   const {
     step,
@@ -38,14 +38,14 @@ export function buildSharedLink(
   const { request, option, ...rest } = remaining;
   const { actions, branch, beside, bookmarks, ...base } = rest;
   // Without the actions it is a different run, with other event numbers and fingerprints.
-  const isSameRun = changes || actions === undefined;
+  const isSameRun = includesChanges || actions === undefined;
   // The scenario's own branches exist without any actions by the user.
   const withoutChanges = {
     ...base,
     ...(isSameRun && branch !== undefined && { branch }),
     ...(isSameRun && beside !== undefined && { beside }),
   };
-  const included = changes ? rest : withoutChanges;
+  const included = includesChanges ? rest : withoutChanges;
   const moment = {
     ...(step !== undefined && { step }),
     ...(t !== undefined && { t }),
@@ -61,7 +61,7 @@ export function buildSharedLink(
     route,
     view: {
       ...included,
-      ...(what === 'moment' && moment),
+      ...(scope === 'moment' && moment),
       ...(lang !== null && { lang }),
       ...(theme !== null && { theme }),
     },

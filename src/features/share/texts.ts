@@ -9,15 +9,15 @@ interface ShareTexts {
   readonly button: string;
   readonly title: string;
   readonly classroom: string;
-  readonly what: string;
+  readonly kindLabel: string;
   readonly whats: Readonly<Record<ShareKind, string>>;
   readonly about: Readonly<Record<ShareKind, string>>;
   /** Overrides for the lesson page, where the moment is a step and the run is the lesson. */
   readonly inLesson: Readonly<Record<'whats' | 'about', Partial<Record<ShareKind, string>>>>;
-  readonly local: string;
+  readonly localLinkWarning: string;
   readonly link: string;
   readonly length: (count: string) => string;
-  readonly reach: Readonly<Record<LinkReach, string>>;
+  readonly lengthAdvice: Readonly<Record<LinkReach, string>>;
   readonly include: string;
   readonly changes: string;
   readonly lang: string;
@@ -30,22 +30,22 @@ interface ShareTexts {
   readonly failed: string;
   readonly qr: string;
   readonly qrRemedy: string;
-  readonly qrOwn: string;
-  readonly qrOfSearch: string;
+  readonly qrCustomUrl: string;
+  readonly qrSearchCaption: string;
   readonly qrLabel: (title: string) => string;
   /** Explains why there is no QR code. */
   readonly qrTooLong: (length: string, max: number) => string;
   readonly download: string;
   readonly saved: (name: string) => string;
   readonly fileFailed: string;
-  readonly secret: string;
+  readonly secretWarning: string;
   readonly linkPending: string;
   readonly linkFailed: string;
   readonly fileInstead: string;
-  readonly run: (name: string) => string;
+  readonly runCommand: (name: string) => string;
   readonly moment: (title: string, time: string) => string;
   /** The comment at the top of a saved file. */
-  readonly comment: (count: number) => string;
+  readonly fileHeaderComment: (count: number) => string;
   readonly close: string;
   readonly fork: string;
 }
@@ -54,7 +54,7 @@ const en: ShareTexts = {
   button: 'Share',
   title: 'Share',
   classroom: 'Download for classroom…',
-  what: 'What is shared',
+  kindLabel: 'What is shared',
   whats: { moment: 'This moment', run: 'Whole run', file: 'Scenario file', along: 'Picture, data' },
   about: {
     moment: 'Opens paused at this moment and proves that the replay is the same.',
@@ -70,10 +70,10 @@ const en: ShareTexts = {
       along: 'The lesson on paper or as a video, and this step as a picture or a table.',
     },
   },
-  local: 'This address opens on this computer only. For a class: npm start -- --host',
+  localLinkWarning: 'This address opens on this computer only. For a class: npm start -- --host',
   link: 'Link',
   length: (count) => `${count} characters`,
-  reach: {
+  lengthAdvice: {
     everywhere: 'short enough for chat and mail',
     perhaps: 'may be cut by chat and mail',
     fileFirst: 'too long for most chats and mails: the scenario file is safer',
@@ -91,21 +91,22 @@ const en: ShareTexts = {
   failed: 'Not copied: take it from the field',
   qr: 'QR code',
   qrRemedy: 'Copy it from Share to your course page, and have that page’s address shown here.',
-  qrOwn: 'Address of your page',
-  qrOfSearch: 'The end of the lesson: search there for this run yourself',
+  qrCustomUrl: 'Address of your page',
+  qrSearchCaption: 'The end of the lesson: search there for this run yourself',
   qrLabel: (title) => `QR code of the link: ${title}`,
   qrTooLong: (length, max) =>
     `No QR code: the link has ${length} characters, and codes of more than ${max} do not scan from a projector.`,
   download: 'Download file',
   saved: (name) => `${name} is saved.`,
   fileFailed: 'The file could not be made.',
-  secret: 'This run has a Secret. Link, file and trace hold its values, readable for anybody.',
+  secretWarning:
+    'This run has a Secret. Link, file and trace hold its values, readable for anybody.',
   linkPending: 'Making the link…',
   linkFailed: 'The link could not be made: the run is not there.',
   fileInstead: 'Take the file instead',
-  run: (name) => `npm run sim -- ${name}`,
+  runCommand: (name) => `npm run sim -- ${name}`,
   moment: (title, time) => `${title}, t = ${time}`,
-  comment: (count) =>
+  fileHeaderComment: (count) =>
     count === 0
       ? ' Saved from Orrery.'
       : ` Saved from Orrery with ${count === 1 ? '1 action' : `${count} actions`} of the viewer at the end of the timeline.\n What was expected of the untouched run is left out.`,
@@ -117,7 +118,7 @@ const ko: ShareTexts = {
   button: '공유',
   title: '공유',
   classroom: '수업용 파일 내려받기…',
-  what: '공유할 것',
+  kindLabel: '공유할 것',
   whats: { moment: '이 순간', run: '전체 실행', file: '시나리오 파일', along: '그림·데이터' },
   about: {
     moment: '이 순간에 멈춘 채로 열리고, 같은 실행인지 스스로 확인해요.',
@@ -133,10 +134,10 @@ const ko: ShareTexts = {
       along: '레슨은 유인물이나 영상으로, 이 단계는 그림이나 표로 받아요.',
     },
   },
-  local: '이 주소는 이 컴퓨터에서만 열려요. 수업에서는 npm start -- --host',
+  localLinkWarning: '이 주소는 이 컴퓨터에서만 열려요. 수업에서는 npm start -- --host',
   link: '링크',
   length: (count) => `${count}자`,
-  reach: {
+  lengthAdvice: {
     everywhere: '메신저와 메일로 보낼 수 있는 길이예요',
     perhaps: '메신저와 메일에서 잘릴 수 있어요',
     fileFirst: '메신저와 메일에는 너무 길어요. 시나리오 파일이 더 안전해요',
@@ -154,22 +155,22 @@ const ko: ShareTexts = {
   failed: '복사하지 못했어요. 칸에서 가져가세요',
   qr: 'QR 코드',
   qrRemedy: '공유에서 링크를 복사해 강의 페이지에 올리고, 그 페이지 주소를 여기에 넣으세요.',
-  qrOwn: '내 페이지 주소',
-  qrOfSearch: '레슨의 끝이에요. 거기서 이 실행을 직접 찾아보세요',
+  qrCustomUrl: '내 페이지 주소',
+  qrSearchCaption: '레슨의 끝이에요. 거기서 이 실행을 직접 찾아보세요',
   qrLabel: (title) => `링크의 QR 코드: ${title}`,
   qrTooLong: (length, max) =>
     `QR 코드가 없어요. 링크가 ${length}자인데, ${max}자가 넘는 코드는 프로젝터에서 읽히지 않아요.`,
   download: '파일 내려받기',
   saved: (name) => `${name} 파일을 저장했어요.`,
   fileFailed: '파일을 만들지 못했어요.',
-  secret:
+  secretWarning:
     '이 실행에는 시크릿이 있어요. 링크, 파일, 트레이스에 그 값이 그대로 담겨 누구나 읽을 수 있어요.',
   linkPending: '링크를 만드는 중…',
   linkFailed: '링크를 만들지 못했어요. 실행이 없어요.',
   fileInstead: '파일로 받기',
-  run: (name) => `npm run sim -- ${name}`,
+  runCommand: (name) => `npm run sim -- ${name}`,
   moment: (title, time) => `${title}, t = ${time}`,
-  comment: (count) =>
+  fileHeaderComment: (count) =>
     count === 0
       ? ' Orrery에서 저장했어요.'
       : ` Orrery에서 저장했어요. 본 사람이 한 일 ${count}건이 타임라인 끝에 있어요.\n 손대지 않은 실행에 대한 기대(expect)는 뺐어요.`,

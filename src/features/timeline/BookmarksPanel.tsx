@@ -62,7 +62,7 @@ const BUILT_IN_BREAKPOINTS: readonly BreakSpec[] = [
 function BreakpointList() {
   const { session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
-  const breaks = useOrreryState(({ marks }) => marks.breaks);
+  const breaks = useOrreryState(({ marks }) => marks.breakpoints);
   const run = useOrreryState((state) => state.run);
   const branch = useOrreryState(({ branches }) => branches.current);
   const horizon = useOrreryState(getQuestionHorizon);
@@ -77,7 +77,9 @@ function BreakpointList() {
       <ul className="plain">
         {specs.map((spec, index) => {
           const name = describeBreakpoint(spec, lang);
-          const visibleHits = hits?.filter((hit) => hit.spec === index && isRevealed(hit, horizon));
+          const visibleHits = hits?.filter(
+            (hit) => hit.specIndex === index && isRevealed(hit, horizon),
+          );
           const next = visibleHits?.find(({ event }) => event > currentEvent);
           return (
             <li key={JSON.stringify(spec)}>
@@ -85,7 +87,7 @@ function BreakpointList() {
                 <input
                   type="checkbox"
                   checked={breaks.some((other) => isSameBreak(other, spec))}
-                  onChange={() => void session.toggleBreak(spec)}
+                  onChange={() => void session.toggleBreakpoint(spec)}
                 />
                 {name}
               </label>
@@ -135,12 +137,12 @@ function StateBreakpointForm() {
   if (members.length === 0) return null;
   const add = () => {
     const spec = { kind: 'state', entity, state } as const;
-    const isSet = store.getState().marks.breaks.some((other) => isSameBreak(other, spec));
-    if (state !== '' && !isSet) void session.toggleBreak(spec);
+    const isSet = store.getState().marks.breakpoints.some((other) => isSameBreak(other, spec));
+    if (state !== '' && !isSet) void session.toggleBreakpoint(spec);
   };
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset's legend cannot be laid out in a row
-    <div className="marks-custom" role="group" aria-label={labels.custom}>
+    <div className="marks-custom" role="group" aria-label={labels.stateBreakpoint}>
       <select
         className="mono"
         aria-label={labels.entity}
@@ -226,7 +228,7 @@ function BookmarkList() {
           className="btn"
           onClick={() => store.setState(({ marks }) => ({ marks: toggleBookmark(marks, now, '') }))}
         >
-          {labels.here}
+          {labels.addBookmark}
         </button>
       )}
     </div>
@@ -300,7 +302,7 @@ function EventSearch() {
       <p className="hint-text" role="status">
         {found !== null &&
           (matches.length === 0
-            ? labels.none
+            ? labels.noMatches
             : matchIndex < 0
               ? labels.count(matches.length)
               : labels.position(matchIndex + 1, matches.length))}

@@ -1,7 +1,7 @@
 import { memo, type ReactNode, type RefObject, useId, useLayoutEffect, useState } from 'react';
 import { getLayoutRect } from '../../hooks/useSize';
 import type { Lang } from '../../i18n/text';
-import { formatSeconds } from '../../viz/axis';
+import { formatSecondsNumber } from '../../viz/axis';
 import { LAYERS_ABOVE, LAYERS_BELOW } from './drawTimeline';
 import { LANE_LABELS } from './laneLabels';
 import { getTargetEventId, type TimelineTarget } from './targets';
@@ -17,7 +17,7 @@ interface CanvasProps {
   readonly plotLayout: TimelineLayout;
   readonly playheadX: number;
   /** An open question hides the rest of the run. */
-  readonly isHidden: boolean;
+  readonly hidesFuture: boolean;
   readonly isWide: boolean;
   readonly lang: Lang;
   /** The ring around the hovered or focused mark. */
@@ -36,13 +36,13 @@ export function Canvas({
   canvas,
   plotLayout,
   playheadX,
-  isHidden,
+  hidesFuture,
   isWide,
   lang,
   children,
 }: CanvasProps) {
   const [hatch, clip] = [useId(), useId()];
-  const { frame, plotWidth, width, computing } = plotLayout;
+  const { frame, plotWidth, width, computingRange } = plotLayout;
   const size = { width, height: frame.height };
   const veilX = playheadX < plotWidth ? Math.max(playheadX, 0) : plotWidth + OVERHANG;
   return (
@@ -55,7 +55,11 @@ export function Canvas({
       </svg>
       <div
         className="tl-veiled"
-        style={{ left: -OVERHANG, width: plotWidth + 2 * OVERHANG, height: frame.veil }}
+        style={{
+          left: -OVERHANG,
+          width: plotWidth + 2 * OVERHANG,
+          height: frame.futureOverlayBottom,
+        }}
       >
         <div
           className="tl-veil"
@@ -85,34 +89,36 @@ export function Canvas({
             clipPath={name === 'folds' ? `url(#${clip})` : undefined}
           />
         ))}
-        {[...plotLayout.sketched, ...(computing === null ? [] : [computing])].map((stretch) => {
-          const kind = stretch === computing ? 'computing' : 'sketched';
-          const label = timelineTexts[lang][kind];
-          return (
-            <HatchedRegion
-              key={kind + stretch.x}
-              kind={kind}
-              {...stretch}
-              y={0}
-              height={frame.veil}
-              middle={frame.veil / 2}
-              fill={hatch}
-              text={estimateLabelWidth(label, frame.font) < stretch.width ? label : ''}
-            />
-          );
-        })}
-        {isHidden && (
+        {[...plotLayout.keyEventRanges, ...(computingRange === null ? [] : [computingRange])].map(
+          (stretch) => {
+            const kind = stretch === computingRange ? 'computing' : 'sketched';
+            const label = timelineTexts[lang][kind];
+            return (
+              <HatchedRegion
+                key={kind + stretch.x}
+                kind={kind}
+                {...stretch}
+                y={0}
+                height={frame.futureOverlayBottom}
+                textY={frame.futureOverlayBottom / 2}
+                fill={hatch}
+                text={estimateLabelWidth(label, frame.fontSize) < stretch.width ? label : ''}
+              />
+            );
+          },
+        )}
+        {hidesFuture && (
           <HatchedRegion
             kind="hidden"
             x={plotWidth}
             y={isWide ? 20 : 0}
             width={width - plotWidth}
-            height={isWide ? frame.veil - 20 : frame.height - 2}
-            middle={frame.veil / 2}
+            height={isWide ? frame.futureOverlayBottom - 20 : frame.height - 2}
+            textY={frame.futureOverlayBottom / 2}
             fill={hatch}
             text={
               isWide &&
-              estimateLabelWidth(timelineTexts[lang].hidden, frame.font) < width - plotWidth
+              estimateLabelWidth(timelineTexts[lang].hidden, frame.fontSize) < width - plotWidth
                 ? timelineTexts[lang].hidden
                 : '?'
             }
@@ -130,18 +136,18 @@ interface HatchedRegionProps {
   readonly width: number;
   readonly height: number;
   /** The vertical center of the text. */
-  readonly middle: number;
+  readonly textY: number;
   /** The id of the hatch pattern. */
   readonly fill: string;
   readonly text: string;
 }
 
 /** A hatched part of the run that cannot be shown, labeled with the reason. */
-function HatchedRegion({ kind, middle, fill, text, ...box }: HatchedRegionProps) {
+function HatchedRegion({ kind, textY, fill, text, ...box }: HatchedRegionProps) {
   return (
     <g className={`tl-${kind}`}>
       <rect {...box} fill={`url(#${fill})`} />
-      <text x={box.x + box.width / 2} y={middle + 4} textAnchor="middle">
+      <text x={box.x + box.width / 2} y={textY + 4} textAnchor="middle">
         {text}
       </text>
     </g>
@@ -158,25 +164,27 @@ interface LaneProps {
 /** The lane names, left of the lanes. A line of text is 12 px high, like a lane. */
 export const LaneLabels = memo(function LaneLabels({ plotLayout, branch, lang }: LaneProps) {
   const labels = timelineTexts[lang];
-  const { frame, ghosts } = plotLayout;
-  const { bands, axisY, veil } = frame;
-  const hasBands = axisY !== null && bands.top < veil;
+  const { frame, branchRows } = plotLayout;
+  const { bands, axisY, futureOverlayBottom } = frame;
+  const hasBands = axisY !== null && bands.top < futureOverlayBottom;
   return (
     <div className="tl-lane-labels" aria-hidden="true">
-      {branch !== undefined && ghosts.length > 0 && (
+      {branch !== undefined && branchRows.length > 0 && (
         <span className="tl-branch" style={{ top: 3 }}>
           {labels.branch(branch)}
         </span>
       )}
       {frame.lanes.map(({ lane, y }) => (
         <span key={lane} style={{ top: y - 6 }}>
-          {lane === 'you' ? labels.you : (LANE_LABELS[lane]?.[lang] ?? lane)}
+          {lane === 'you' ? labels.userLane : (LANE_LABELS[lane]?.[lang] ?? lane)}
         </span>
       ))}
       {hasBands && (
-        <span style={{ top: Math.round((bands.top + veil) / 2) - 6 }}>{labels.leaders}</span>
+        <span style={{ top: Math.round((bands.top + futureOverlayBottom) / 2) - 6 }}>
+          {labels.leaders}
+        </span>
       )}
-      {ghosts.map(({ name, y }) => (
+      {branchRows.map(({ name, y }) => (
         <span key={name} style={{ top: y - 6 }}>
           {labels.branch(name)}
         </span>
@@ -194,7 +202,7 @@ interface PlayheadProps {
   /**
    * The playhead is outside the visible range. It is pinned to the edge so that it stays focusable.
    */
-  readonly isBeyond?: boolean;
+  readonly isOutOfView?: boolean;
   /** The line's height in pixels; defaults to the CSS value. */
   readonly height?: number;
   readonly lang: Lang;
@@ -207,10 +215,10 @@ interface PlayheadProps {
  */
 export function Playhead({ hasHandle, lang, x, ...props }: PlayheadProps) {
   const labels = timelineTexts[lang];
-  const { at, step, start, stop, isBeyond = false, height } = props;
+  const { at, step, start, stop, isOutOfView = false, height } = props;
   return (
     <div
-      className={isBeyond ? 'tl-playhead is-beyond' : 'tl-playhead'}
+      className={isOutOfView ? 'tl-playhead is-beyond' : 'tl-playhead'}
       role="slider"
       tabIndex={0}
       aria-label={labels.playhead}
@@ -218,7 +226,7 @@ export function Playhead({ hasHandle, lang, x, ...props }: PlayheadProps) {
       aria-valuemin={Math.floor(start)}
       aria-valuemax={Math.floor(Math.max(start, stop))}
       aria-valuenow={Math.floor(at)}
-      aria-valuetext={labels.position(formatSeconds(at), formatCurrentEvent(step, lang))}
+      aria-valuetext={labels.position(formatSecondsNumber(at), formatCurrentEvent(step, lang))}
       style={{ transform: `translateX(${Math.round(x * 2) / 2}px)`, height }}
     >
       {hasHandle && (

@@ -30,7 +30,7 @@ export function HoverCard(props: Props) {
   const mark =
     plotLayout.marks[plotLayout.markIndexByEvent.get(getTargetEventId(target) ?? -1) ?? -1];
   const sign = getTargetSign(target, signs);
-  const ghost = plotLayout.ghosts.find(({ name }) => name === getTargetBranch(target));
+  const ghost = plotLayout.branchRows.find(({ name }) => name === getTargetBranch(target));
   const x = mark === undefined ? (sign?.x ?? ghost?.left) : mark.x + mark.width / 2;
   if (x === undefined) return null;
   const width = Math.min(CARD_WIDTH, plotLayout.width);
@@ -46,7 +46,9 @@ export function HoverCard(props: Props) {
           <EventLines event={mark.event} count={mark.count} {...props} key={mark.event.id} />
         )}
         {sign !== null && <span>{describeSign(sign, lang)}</span>}
-        {ghost !== undefined && <span>{timelineTexts[lang].ghost(ghost.name, ghost.label)}</span>}
+        {ghost !== undefined && (
+          <span>{timelineTexts[lang].goToBranch(ghost.name, ghost.label)}</span>
+        )}
       </div>
     </div>
   );
@@ -82,7 +84,7 @@ function EventLines({ event, count, lang, onDescribe }: EventProps) {
       </span>
       {message !== null && (
         <div className="tl-message" lang="en" data-message={event.id}>
-          <p>{message.head}</p>
+          <p>{message.headline}</p>
           <code>{message.body}</code>
           {message.reasons.length > 0 && (
             <code className="tl-reasons">{message.reasons.join('\n')}</code>
@@ -113,7 +115,7 @@ const HEADLINE_FIELDS = ['term', 'index', 'logTerm', 'commit', 'reason'] as cons
 
 interface EventMessage {
   /** `AppResp  e5 → e1  term 4  index 104` */
-  readonly head: string;
+  readonly headline: string;
   readonly body: string;
   /** The decisions made during the event, one per line. */
   readonly reasons: readonly string[];
@@ -134,7 +136,7 @@ export function formatEventMessage({ event, body, notes }: EventDetails): EventM
     return isScalar(value) ? [`${name} ${value}`] : [];
   });
   return {
-    head: [type, route, ...fields].filter((part) => part !== '').join(' · '),
+    headline: [type, route, ...fields].filter((part) => part !== '').join(' · '),
     body: typeof body === 'string' ? body : (JSON.stringify(body) ?? String(body)),
     reasons: notes.map(formatNote),
   };

@@ -65,29 +65,29 @@ export interface PlotProps {
   /** The selection's causal chain: causes are solid, effects dashed, and other marks dimmed. */
   readonly chain?: TimelineChain | null;
   /** Other branches, drawn as thin lanes below the leader bands, starting where they diverge. */
-  readonly ghosts?: readonly GhostLane[];
-  /** The current branch's letter, such as `B`. Used only with `ghosts`. */
+  readonly otherBranches?: readonly GhostLane[];
+  /** The current branch's letter, such as `B`. Used only with `otherBranches`. */
   readonly branch?: string;
   readonly bookmarks?: readonly TimelineBookmark[];
   readonly questions?: readonly TimelineQuestion[];
   /** Breakpoint hits, drawn as small octagons. */
   readonly breakpoints?: readonly TimelineBreakpoint[];
   /** The ids of the events that match the search; null if there is no search. */
-  readonly found?: readonly number[] | null;
+  readonly matchedEventIds?: readonly number[] | null;
   onSeek(target: SeekTarget): void;
   onScrub(phase: ScrubPhase, at: number): void;
   onSelect(id: string | null): void;
   /** Fetches an event's details for the hover card; null if there is no such event. */
   onDescribe?(id: number): Promise<EventDetails | null>;
   /** Called when another branch is chosen. */
-  onBranch?(name: string): void;
+  onSwitchBranch?(name: string): void;
   /** Called to remove a bookmark. */
-  onBookmark?(at: number): void;
+  onRemoveBookmark?(at: number): void;
 }
 
 interface Props extends PlotProps {
   /** The latest time that may be shown. */
-  readonly stop: number;
+  readonly visibleUntil: number;
   /** Content beside the plot. */
   readonly children?: ReactNode;
 }
@@ -96,7 +96,7 @@ interface Props extends PlotProps {
 const ZOOM_STEP = 1.6;
 
 export function Plot(props: Props) {
-  const { timeline, lanes, at, step, compress, variant, lang, ghosts } = props;
+  const { timeline, lanes, at, step, compress, variant, lang, otherBranches } = props;
   const { hiddenFrom = null, computedUntil = timeline.end } = props;
   const box = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLDivElement>(null);
@@ -116,7 +116,13 @@ export function Plot(props: Props) {
       variant,
       hiddenFrom,
     };
-    return layoutTimeline({ ...visibleRange, computedUntil, lang, ghosts: ghosts ?? [], zoom });
+    return layoutTimeline({
+      ...visibleRange,
+      computedUntil,
+      lang,
+      otherBranches: otherBranches ?? [],
+      zoom,
+    });
   }, [
     timeline,
     laneNames,
@@ -126,17 +132,24 @@ export function Plot(props: Props) {
     hiddenFrom,
     computedUntil,
     lang,
-    ghosts,
+    otherBranches,
     zoom,
   ]);
   const view = useMemo(
-    () => ({ base: plotLayout.base, width: plotLayout.plotWidth }),
+    () => ({ fullAxis: plotLayout.fullAxis, width: plotLayout.plotWidth }),
     [plotLayout],
   );
   const { setView } = zoomControl;
   useLayoutEffect(() => setView(view), [setView, view]);
   const { signs, octagons } = useTimelineSigns(extras, plotLayout, timeline.events, props);
-  usePainting(canvas, { ...props, plotLayout, events: timeline.events, extras, signs, octagons });
+  usePainting(canvas, {
+    ...props,
+    plotLayout,
+    events: timeline.events,
+    extras,
+    signs,
+    breakpointMarks: octagons,
+  });
 
   const pick = (target: TimelineTarget) => {
     const [event, sign, branch] = [
@@ -149,7 +162,7 @@ export function Plot(props: Props) {
       // Put the cursor right after the event.
       props.onSeek({ step: event + 1 });
     } else if (sign !== null) props.onSeek({ at: sign.at });
-    else if (branch !== null) props.onBranch?.(branch);
+    else if (branch !== null) props.onSwitchBranch?.(branch);
   };
   const playheadX = plotLayout.axis.toX(at, plotLayout.plotWidth);
   const scrub = useScrub({
@@ -186,7 +199,7 @@ export function Plot(props: Props) {
     else if (key === 'Delete' || key === 'Backspace') {
       const sign = getTargetSign(target, signs);
       if (sign?.kind !== 'bookmark') return;
-      props.onBookmark?.(sign.at);
+      props.onRemoveBookmark?.(sign.at);
       if (canvas.current !== null)
         focusTarget(canvas.current, findNeighborTarget(plotLayout, signs, target, 'ArrowDown'));
     } else return;
@@ -241,7 +254,7 @@ export function Plot(props: Props) {
           canvas={canvas}
           plotLayout={plotLayout}
           playheadX={playheadX}
-          isHidden={hiddenFrom !== null}
+          hidesFuture={hiddenFrom !== null}
           isWide={variant === 'study'}
           lang={lang}
         >
@@ -251,9 +264,9 @@ export function Plot(props: Props) {
           at={at}
           step={step}
           start={timeline.start}
-          stop={props.stop}
+          stop={props.visibleUntil}
           x={Math.min(Math.max(playheadX, 0), plotWidth)}
-          isBeyond={playheadX < 0 || playheadX > plotWidth}
+          isOutOfView={playheadX < 0 || playheadX > plotWidth}
           height={plotLayout.frame.bottom}
           lang={lang}
           hasHandle={variant === 'study'}
@@ -315,18 +328,18 @@ function useTimelineSigns(
   return { signs, octagons };
 }
 
-interface PaintInput extends Pick<PlotProps, 'lang' | 'selection' | 'chain' | 'found'> {
+interface PaintInput extends Pick<PlotProps, 'lang' | 'selection' | 'chain' | 'matchedEventIds'> {
   readonly plotLayout: TimelineLayout;
   readonly events: readonly EventView[];
   readonly extras: TimelineExtras | null;
   readonly signs: readonly TimelineSign[];
-  readonly octagons: readonly Octagon[];
+  readonly breakpointMarks: readonly Octagon[];
 }
 
 /** Redraws only what changed. A playback frame draws nothing here. */
 function usePainting(canvas: RefObject<HTMLElement | null>, input: PaintInput): void {
-  const { plotLayout, events, extras, signs, octagons, lang, selection } = input;
-  const { chain = null, found = null } = input;
+  const { plotLayout, events, extras, signs, breakpointMarks, lang, selection } = input;
+  const { chain = null, matchedEventIds = null } = input;
   useLayoutEffect(() => {
     if (canvas.current !== null) drawTimeline(canvas.current, plotLayout, lang);
   }, [canvas, plotLayout, lang]);
@@ -337,17 +350,17 @@ function usePainting(canvas: RefObject<HTMLElement | null>, input: PaintInput): 
 
   useLayoutEffect(() => {
     if (canvas.current !== null)
-      extras?.drawSigns(canvas.current, plotLayout, signs, octagons, lang);
-  }, [canvas, extras, plotLayout, signs, octagons, lang]);
+      extras?.drawSigns(canvas.current, plotLayout, signs, breakpointMarks, lang);
+  }, [canvas, extras, plotLayout, signs, breakpointMarks, lang]);
 
   useLayoutEffect(() => {
     if (canvas.current === null || extras === null) return;
     extras.drawEmphasis(
       canvas.current,
       plotLayout,
-      extras.computeEmphasis(plotLayout, events, chain, found),
+      extras.computeEmphasis(plotLayout, events, chain, matchedEventIds),
     );
-  }, [canvas, extras, plotLayout, events, chain, found]);
+  }, [canvas, extras, plotLayout, events, chain, matchedEventIds]);
 
   useLayoutEffect(() => {
     if (canvas.current !== null)

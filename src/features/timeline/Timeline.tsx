@@ -24,17 +24,17 @@ export interface TimelineProps extends Omit<PlotProps, 'timeline' | 'variant'> {
   readonly playing: boolean;
   readonly rate: PlaybackRate;
   /** The speed actually achieved, when it is below `rate`. */
-  readonly realRate: number | null;
+  readonly actualRate: number | null;
   readonly reducedMotion: boolean;
   onPlay(): void;
   onPause(): void;
   onRate(rate: PlaybackRate): void;
   onCompress(on: boolean): void;
   /** Toggles the bookmarks and breakpoints panel. Absent if there is none. */
-  onMarks?(): void;
+  onToggleMarks?(): void;
   readonly marksOpen?: boolean;
   /** The number of active breakpoints. */
-  readonly conditions?: number;
+  readonly breakpointCount?: number;
   /** The breakpoint that stopped playback at the cursor, or null. */
   readonly stoppedBy?: string | null;
 }
@@ -51,8 +51,8 @@ export function Timeline(props: TimelineProps) {
   const isAtStart = step <= 0 && at <= 0;
   const isAtEnd = isWaiting || (step >= end.step && at >= end.at);
   const transport = { isAtStart, isAtEnd, playing, lang, isWaiting };
-  const { rate, realRate, compress, onRate, onCompress } = props;
-  const pace = { rate, realRate, compress, lang, onRate, onCompress };
+  const { rate, actualRate, compress, onRate, onCompress } = props;
+  const pace = { rate, actualRate, compress, lang, onRate, onCompress };
   const transportHandlers = { onSeek: props.onSeek, onPlay: props.onPlay, onPause: props.onPause };
   return (
     <section
@@ -65,7 +65,7 @@ export function Timeline(props: TimelineProps) {
       {variant === 'article' ? (
         <>
           <Transport {...transport} {...transportHandlers} kind="article" />
-          <PhoneScrubber {...props} timeline={timelineOrEmpty} stop={stop} />
+          <PhoneScrubber {...props} timeline={timelineOrEmpty} visibleUntil={stop} />
           <Readout at={at} step={step} lang={lang} isShort />
         </>
       ) : (
@@ -77,7 +77,7 @@ export function Timeline(props: TimelineProps) {
               <BreakpointsButton {...props} />
             </div>
           )}
-          <Plot {...props} timeline={timelineOrEmpty} variant={variant} stop={stop}>
+          <Plot {...props} timeline={timelineOrEmpty} variant={variant} visibleUntil={stop}>
             <Readout at={at} step={step} lang={lang} stoppedBy={props.stoppedBy ?? null} />
           </Plot>
         </>
@@ -88,14 +88,14 @@ export function Timeline(props: TimelineProps) {
 
 type PaceProps = Pick<
   TimelineProps,
-  'rate' | 'realRate' | 'compress' | 'lang' | 'onRate' | 'onCompress'
+  'rate' | 'actualRate' | 'compress' | 'lang' | 'onRate' | 'onCompress'
 >;
 
 /** Uses a native select, which works with any keyboard, touch screen and screen reader. */
 const PaceControls = memo(function PaceControls(props: PaceProps) {
-  const { rate, realRate, compress, lang, onRate, onCompress } = props;
+  const { rate, actualRate, compress, lang, onRate, onCompress } = props;
   const labels = timelineTexts[lang];
-  const isSlower = realRate !== null && realRate < getRateSpeed(rate) * 0.95;
+  const isSlower = actualRate !== null && actualRate < getRateSpeed(rate) * 0.95;
   const rates = [...new Set([...PLAYBACK_RATES, rate])].sort(
     (a, b) => getRateSpeed(a) - getRateSpeed(b),
   );
@@ -116,7 +116,7 @@ const PaceControls = memo(function PaceControls(props: PaceProps) {
         </select>
       </span>
       {isSlower ? (
-        <span className="tl-real-rate">{labels.realRate(formatRate(realRate))}</span>
+        <span className="tl-real-rate">{labels.actualRate(formatRate(actualRate))}</span>
       ) : (
         <button
           type="button"
@@ -131,33 +131,36 @@ const PaceControls = memo(function PaceControls(props: PaceProps) {
   );
 });
 
-type BreakpointsButtonProps = Pick<TimelineProps, 'lang' | 'onMarks' | 'marksOpen' | 'conditions'>;
+type BreakpointsButtonProps = Pick<
+  TimelineProps,
+  'lang' | 'onToggleMarks' | 'marksOpen' | 'breakpointCount'
+>;
 
 /** Opens the bookmarks and breakpoints panel, and shows the number of active breakpoints. */
 function BreakpointsButton({
   lang,
-  onMarks,
+  onToggleMarks,
   marksOpen = false,
-  conditions = 0,
+  breakpointCount = 0,
 }: BreakpointsButtonProps) {
   const labels = timelineTexts[lang];
-  if (onMarks === undefined) return null;
+  if (onToggleMarks === undefined) return null;
   return (
     <button
       type="button"
       className="tl-pause-when"
       aria-expanded={marksOpen}
       aria-haspopup="dialog"
-      onClick={onMarks}
+      onClick={onToggleMarks}
     >
       <svg className="tl-octagon" viewBox="-8 -8 16 16" width="14" height="14" aria-hidden="true">
         <path d="M-3 -7.2h6l4.2 4.2v6l-4.2 4.2h-6l-4.2 -4.2v-6z" />
       </svg>
       {labels.pauseWhen}
-      {conditions > 0 && (
+      {breakpointCount > 0 && (
         <b>
-          <span aria-hidden="true">{conditions}</span>
-          <span className="sr-only">{labels.conditions(conditions)}</span>
+          <span aria-hidden="true">{breakpointCount}</span>
+          <span className="sr-only">{labels.breakpointCount(breakpointCount)}</span>
         </b>
       )}
     </button>
@@ -199,25 +202,25 @@ function Readout({ at, step, lang, isShort = false, stoppedBy = null }: ReadoutP
 
 interface PhoneScrubberProps extends TimelineProps {
   readonly timeline: TimelineView;
-  readonly stop: number;
+  readonly visibleUntil: number;
 }
 
 /** On a phone the timeline is just a line to drag along. */
 function PhoneScrubber(props: PhoneScrubberProps) {
-  const { timeline, at, step, stop, compress, lang, onScrub } = props;
-  const frontier = Math.min(props.computedUntil ?? stop, stop);
+  const { timeline, at, step, visibleUntil, compress, lang, onScrub } = props;
+  const frontier = Math.min(props.computedUntil ?? visibleUntil, visibleUntil);
   const box = useRef<HTMLDivElement>(null);
   const width = useElementWidth(box, 140);
-  const isHidden = stop < timeline.end;
+  const isHidden = visibleUntil < timeline.end;
   const axis = useMemo(
     () =>
       createTimelineAxis(
         timeline.events,
         [],
-        { start: timeline.start, frontier, end: stop },
+        { start: timeline.start, frontier, end: visibleUntil },
         compress && !timeline.detailed,
       ),
-    [timeline, frontier, stop, compress],
+    [timeline, frontier, visibleUntil, compress],
   );
   // While a question is open, the line continues past the reachable part.
   const usableWidth = isHidden ? width * 0.78 : width;
@@ -232,14 +235,14 @@ function PhoneScrubber(props: PhoneScrubberProps) {
   return (
     <div className="tl-bar" ref={box} {...scrub.handlers}>
       <span className="tl-bar-past" style={{ width: x }} />
-      {frontier < stop && (
+      {frontier < visibleUntil && (
         <span className="tl-bar-computing" style={{ left: axis.toX(frontier, usableWidth) }} />
       )}
       <Playhead
         at={at}
         step={step}
         start={timeline.start}
-        stop={stop}
+        stop={visibleUntil}
         x={x}
         lang={lang}
         hasHandle={false}

@@ -10,7 +10,7 @@ interface BookmarkTexts {
   readonly close: string;
   readonly search: string;
   readonly searchHint: string;
-  readonly none: string;
+  readonly noMatches: string;
   readonly count: (count: number) => string;
   readonly position: (index: number, count: number) => string;
   readonly previousMatch: string;
@@ -21,13 +21,13 @@ interface BookmarkTexts {
   readonly hitCount: (count: number, isAll: boolean) => string;
   readonly next: string;
   readonly nextHitLabel: (name: string) => string;
-  readonly custom: string;
+  readonly stateBreakpoint: string;
   readonly entity: string;
   readonly becomes: string;
   readonly add: string;
   readonly bookmarks: string;
   readonly noBookmarks: string;
-  readonly here: string;
+  readonly addBookmark: string;
   readonly remove: (time: string) => string;
   readonly goTo: (time: string) => string;
   readonly label: (time: string) => string;
@@ -40,7 +40,7 @@ const en: BookmarkTexts = {
   close: 'Close',
   search: 'Search events',
   searchHint: 'commit e3',
-  none: 'No event has these words.',
+  noMatches: 'No event has these words.',
   count: (count) => (count === 1 ? '1 event' : `${count} events`),
   position: (index, count) => `${index} of ${count}`,
   previousMatch: 'Previous event found',
@@ -56,13 +56,13 @@ const en: BookmarkTexts = {
   hitCount: (count, isAll) => `${count === 0 ? 'never' : `${count}×`}${isAll ? '' : ' so far'}`,
   next: 'Next',
   nextHitLabel: (name) => `Go to the next time ${name}`,
-  custom: 'One member takes a state',
+  stateBreakpoint: 'One member takes a state',
   entity: 'Member',
   becomes: 'becomes',
   add: 'Add',
   bookmarks: 'Bookmarks',
   noBookmarks: 'None yet. B marks the moment on the stage.',
-  here: 'Bookmark this moment',
+  addBookmark: 'Bookmark this moment',
   remove: (time) => `Remove the bookmark at ${time}`,
   goTo: (time) => `Go to ${time}`,
   label: (time) => `Name of the bookmark at ${time}`,
@@ -78,7 +78,7 @@ const ko: BookmarkTexts = {
   close: '닫기',
   search: '이벤트 검색',
   searchHint: 'commit e3',
-  none: '이 말이 들어 있는 이벤트가 없어요.',
+  noMatches: '이 말이 들어 있는 이벤트가 없어요.',
   count: (count) => `이벤트 ${count}개`,
   position: (index, count) => `${count}개 중 ${index}번째`,
   previousMatch: '이전 검색 결과',
@@ -94,13 +94,13 @@ const ko: BookmarkTexts = {
   hitCount: (count, isAll) => `${isAll ? '' : '지금까지 '}${count === 0 ? '없음' : `${count}번`}`,
   next: '다음',
   nextHitLabel: (name) => `${name}: 다음으로 이동`,
-  custom: '한 멤버의 상태가 바뀔 때',
+  stateBreakpoint: '한 멤버의 상태가 바뀔 때',
   entity: '멤버',
   becomes: '새 상태',
   add: '추가',
   bookmarks: '책갈피',
   noBookmarks: '아직 없어요. B 키로 지금 이 순간을 표시해요.',
-  here: '이 순간에 책갈피 꽂기',
+  addBookmark: '이 순간에 책갈피 꽂기',
   remove: (time) => `${time} 책갈피 삭제`,
   goTo: (time) => `${time} 이동`,
   label: (time) => `${time} 책갈피 이름`,

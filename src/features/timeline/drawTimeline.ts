@@ -85,7 +85,7 @@ function drawBands(layer: Layer, textLayer: Layer, { bands, frame }: TimelineLay
       x: ({ textX }) => roundPixel(textX),
       // Center the text optically, with its baseline a third of the font size below the band's
       // middle.
-      y: ({ y, height }) => roundPixel(y + height / 2 + frame.font * 0.35),
+      y: ({ y, height }) => roundPixel(y + height / 2 + frame.fontSize * 0.35),
     })
     .call(setTexts, ({ text }) => text);
 }
@@ -123,11 +123,11 @@ function drawLabels(layer: Layer, { labels }: TimelineLayout): void {
     .call(setTexts, ({ text }) => text);
 }
 
-function drawFolds(layer: Layer, { folds, frame }: TimelineLayout, lang: Lang): void {
+function drawFolds(layer: Layer, { idleGaps, frame }: TimelineLayout, lang: Lang): void {
   const top = frame.histogram === null ? 0 : frame.histogram.bottom + 2;
   const foldGroups = layer
-    .selectAll<SVGGElement, TimelineLayout['folds'][number]>('g')
-    .data(folds)
+    .selectAll<SVGGElement, TimelineLayout['idleGaps'][number]>('g')
+    .data(idleGaps)
     .join((enter) => {
       const group = enter.append('g');
       group.append('title');
@@ -141,8 +141,8 @@ function drawFolds(layer: Layer, { folds, frame }: TimelineLayout, lang: Lang): 
   const slant = 5;
   foldGroups
     .select('title')
-    .call(setTexts, ({ skipped, text }) =>
-      skipped > 0 ? timelineTexts[lang].skipped(text.slice(1)) : '',
+    .call(setTexts, ({ skippedMicros, text }) =>
+      skippedMicros > 0 ? timelineTexts[lang].skipped(text.slice(1)) : '',
     );
   foldGroups
     .select('.tl-fold-bg')

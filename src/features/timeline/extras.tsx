@@ -149,10 +149,14 @@ const HIT_AREA_START = 'M0 -6';
 /**
  * Draws each other branch as one group: a thin line, leader bands, and all marks as a single path.
  */
-function drawGhosts(canvas: HTMLElement, { ghosts, plotWidth }: TimelineLayout, lang: Lang): void {
+function drawGhosts(
+  canvas: HTMLElement,
+  { branchRows, plotWidth }: TimelineLayout,
+  lang: Lang,
+): void {
   const rows = selectLayer(canvas, 'ghosts')
     .selectAll<SVGGElement, GhostRow>('.tl-ghost')
-    .data(ghosts, ({ name }) => name)
+    .data(branchRows, ({ name }) => name)
     .join((enter) => {
       const group = enter.append('g');
       group.attr('role', 'button').attr('tabindex', -1);
@@ -167,7 +171,7 @@ function drawGhosts(canvas: HTMLElement, { ghosts, plotWidth }: TimelineLayout, 
     .call(setAttrs, {
       class: 'tl-ghost',
       'data-branch': ({ name }) => name,
-      'aria-label': ({ name, label }) => timelineTexts[lang].ghost(name, label),
+      'aria-label': ({ name, label }) => timelineTexts[lang].goToBranch(name, label),
       transform: ({ y }) => `translate(0 ${y})`,
     });
   rows.select('.tl-ghost-bg').call(setAttrs, { d: `${HIT_AREA_START}H${plotWidth}v12H0z` });

@@ -14,7 +14,7 @@ export interface GhostLane {
   /** The user's name for the branch, or the action that created it: `cut e1 e2 | e3 e4 e5`. */
   readonly label: string;
   /** When it diverges from the current branch, in simulated microseconds. */
-  readonly from: number;
+  readonly divergesAt: number;
   readonly timeline: TimelineView;
 }
 
@@ -62,13 +62,16 @@ export function getVisibleGhosts(
   ghosts: readonly GhostLane[],
   hiddenFrom: number | null,
 ): readonly GhostLane[] {
-  const shown = ghosts.filter(({ from }) => hiddenFrom === null || from <= hiddenFrom);
+  const shown = ghosts.filter(({ divergesAt }) => hiddenFrom === null || divergesAt <= hiddenFrom);
   return shown.slice(0, MAX_GHOSTS);
 }
 
 /** Returns a ghost's visible events between its divergence and `end`. */
-export function getGhostEvents({ from, timeline }: GhostLane, end: number): readonly EventView[] {
-  return timeline.events.filter(({ at, visible }) => visible && at >= from && at <= end);
+export function getGhostEvents(
+  { divergesAt, timeline }: GhostLane,
+  end: number,
+): readonly EventView[] {
+  return timeline.events.filter(({ at, visible }) => visible && at >= divergesAt && at <= end);
 }
 
 interface GhostLayoutInput {
@@ -87,22 +90,22 @@ export function layoutGhostRows(
   const toX = (at: number) => Math.min(Math.max(axis.toX(at, width), 0), width);
   const isFolded = (at: number) => axis.breaks.some(({ from, to }) => at > from && at < to);
   return ghosts.slice(0, rows.length).map((ghost, index): GhostRow => {
-    const divergedX = axis.toX(ghost.from, width);
-    const isDivergenceInView = ghost.from <= end && divergedX >= 0 && divergedX <= width;
+    const divergedX = axis.toX(ghost.divergesAt, width);
+    const isDivergenceInView = ghost.divergesAt <= end && divergedX >= 0 && divergedX <= width;
     const events = getGhostEvents(ghost, end).filter(({ at }) => !isFolded(at));
-    const availableWidth = toX(ghost.from) - 2 * LABEL_GAP;
+    const availableWidth = toX(ghost.divergesAt) - 2 * LABEL_GAP;
     return {
       name: ghost.name,
       label: ghost.label,
       text: truncateLabel(ghost.label, availableWidth),
-      textX: toX(ghost.from) - LABEL_GAP,
+      textX: toX(ghost.divergesAt) - LABEL_GAP,
       y: rows[index] ?? 0,
       divergenceX: isDivergenceInView ? divergedX : null,
-      left: toX(ghost.from),
+      left: toX(ghost.divergesAt),
       right: toX(Math.min(end, ghost.timeline.end)),
       marks: thinGhostMarks(events, (at) => axis.toX(at, width), width),
       bands: ghost.timeline.bands.flatMap((band): readonly GhostBand[] => {
-        const [from, to] = [Math.max(band.from, ghost.from), Math.min(band.to ?? end, end)];
+        const [from, to] = [Math.max(band.from, ghost.divergesAt), Math.min(band.to ?? end, end)];
         const [left, right] = [toX(from), toX(to)];
         if (to <= from || right <= left) return [];
         return [{ x: left, width: right - left, tint: band.term % 2 === 1 ? 'odd' : 'even' }];

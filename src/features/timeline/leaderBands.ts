@@ -24,13 +24,13 @@ export interface BandMark {
 const INDENT = 8;
 
 export function countBandRows(stretches: readonly LeaderStretch[]): number {
-  return stretches.reduce((max, { row, rows }) => Math.max(max, row + rows), 0);
+  return stretches.reduce((max, { row, rowSpan }) => Math.max(max, row + rowSpan), 0);
 }
 
 /** The rows' geometry and font size. */
 interface BandStyle {
   readonly bands: { readonly top: number; readonly height: number; readonly gap: number };
-  readonly font: number;
+  readonly fontSize: number;
 }
 
 interface BandContext {
@@ -41,7 +41,7 @@ interface BandContext {
 
 export function layoutBandMarks(
   stretches: readonly LeaderStretch[],
-  { bands: { top, height, gap }, font }: BandStyle,
+  { bands: { top, height, gap }, fontSize }: BandStyle,
   { axis, width, lang }: BandContext,
 ): readonly BandMark[] {
   const shown = stretches.filter(({ from, to }) => to >= axis.start && from <= axis.end);
@@ -50,14 +50,14 @@ export function layoutBandMarks(
     const right = Math.min(width, axis.toX(stretch.to, width));
     const span = findWidestSpan(left, right, axis, width);
     const text = getLabelCandidates(stretch, lang).find(
-      (label) => estimateLabelWidth(label, font) + INDENT * 1.5 <= span.to - span.from,
+      (label) => estimateLabelWidth(label, fontSize) + INDENT * 1.5 <= span.to - span.from,
     );
     return {
       key: `${stretch.row}/${stretch.from}/${stretch.member ?? '-'}/${stretch.term}`,
       x: left,
       y: top + stretch.row * (height + gap),
       width: right - left,
-      height: stretch.rows * (height + gap) - gap,
+      height: stretch.rowSpan * (height + gap) - gap,
       tint: stretch.member === null ? null : stretch.term % 2 === 1 ? 'odd' : 'even',
       text: text ?? '',
       textX: span.from + INDENT,
@@ -71,7 +71,7 @@ function getLabelCandidates(
   lang: Lang,
 ): readonly string[] {
   const labels = timelineTexts[lang];
-  const prefix = side === '' ? '' : `${side.length > 1 ? labels.sideOf(side) : side}: `;
+  const prefix = side === '' ? '' : `${side.length > 1 ? labels.partitionSide(side) : side}: `;
   if (member === null) {
     const duration = labels.noLeaderFor(formatDuration(to - from));
     return [prefix + duration, prefix + labels.noLeader, labels.noLeader];
@@ -100,7 +100,7 @@ function findWidestSpan(left: number, right: number, axis: TimeAxis, width: numb
 interface LeaderStretch {
   readonly row: number;
   /** The number of rows covered: all for a connected cluster, one for a side. */
-  readonly rows: number;
+  readonly rowSpan: number;
   readonly from: number;
   readonly to: number;
   /** Null if there is no leader. */
@@ -166,10 +166,10 @@ function getUnpartitionedSlots(
   before: readonly BandSlot[],
 ): readonly BandSlot[] {
   const [only, second] = leaders;
-  if (only === undefined) return [{ row: 0, rows, member: null, term: 0, side: '' }];
+  if (only === undefined) return [{ row: 0, rowSpan: rows, member: null, term: 0, side: '' }];
   if (second === undefined || rows === 1) {
     const newest = leaders.reduce((best, band) => (band.term > best.term ? band : best), only);
-    return [{ row: 0, rows, member: newest.member, term: newest.term, side: '' }];
+    return [{ row: 0, rowSpan: rows, member: newest.member, term: newest.term, side: '' }];
   }
   // A healed cluster can briefly have two leaders. Each keeps its row, and a new one takes a free
   // row.
@@ -184,7 +184,7 @@ function getUnpartitionedSlots(
     if (!rowByBand.has(band) && free !== undefined) rowByBand.set(band, free);
   }
   return [...rowByBand].map(([band, row]) => {
-    return { row, rows: 1, member: band.member, term: band.term, side: '' };
+    return { row, rowSpan: 1, member: band.member, term: band.term, side: '' };
   });
 }
 
@@ -205,7 +205,7 @@ function getPartitionedSlots(
   const shown = isCrowded ? sideLeaders.filter(({ newest }) => newest !== undefined) : sideLeaders;
   return (shown.length > 0 ? shown : sideLeaders).slice(0, rows).map(({ side, newest }, row) => ({
     row,
-    rows: 1,
+    rowSpan: 1,
     member: newest === undefined ? null : newest.member,
     term: newest?.term ?? 0,
     side: side.letter,
@@ -220,7 +220,7 @@ function getMemberName(member: string): string {
 function isSameSlot(a: BandSlot, b: BandSlot): boolean {
   return (
     a.row === b.row &&
-    a.rows === b.rows &&
+    a.rowSpan === b.rowSpan &&
     a.member === b.member &&
     a.term === b.term &&
     a.side === b.side

@@ -36,7 +36,7 @@ export function findTargetAt(
   y: number,
   radius = 16,
 ): TimelineTarget | null {
-  const { frame, ghosts, plotWidth } = plotLayout;
+  const { frame, branchRows, plotWidth } = plotLayout;
   // A flag extends to the right of its pole.
   const getHorizontalDistance = (sign: TimelineSign) =>
     Math.abs(x - sign.x - (sign.kind === 'bookmark' ? 3 : 0));
@@ -49,7 +49,7 @@ export function findTargetAt(
   };
   const sign = findSignWithin(SIGN_HIT_RADIUS * frame.scale, 9);
   if (sign !== null) return sign;
-  const ghost = ghosts.find((row) => Math.abs(y - row.y) <= 6 && x >= 0 && x <= plotWidth);
+  const ghost = branchRows.find((row) => Math.abs(y - row.y) <= 6 && x >= 0 && x <= plotWidth);
   if (ghost !== undefined) return `branch/${ghost.name}`;
   const mark = findMarkAt(plotLayout, x, y, radius);
   return mark === null ? findSignWithin(radius, radius) : `event/${mark.event.id}`;
@@ -76,7 +76,7 @@ export function findNeighborTarget(
       // On a merged lane signs and marks have the same y; treat signs as above.
       return { target: `sign/${name}`, kind: 'sign' as const, order: at, x, y: y - 1 };
     }),
-    ...plotLayout.ghosts.map(({ name, left, y }) => {
+    ...plotLayout.branchRows.map(({ name, left, y }) => {
       return { target: `branch/${name}`, kind: 'branch' as const, order: 0, x: left, y };
     }),
   ];

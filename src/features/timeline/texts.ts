@@ -19,7 +19,7 @@ interface TimelineTexts {
   readonly rate: string;
   /** The speed setting that plays event by event. */
   readonly byEvents: string;
-  readonly realRate: (rate: string) => string;
+  readonly actualRate: (rate: string) => string;
   readonly compressed: string;
   readonly playhead: string;
   readonly position: (seconds: string, newest: string) => string;
@@ -28,7 +28,7 @@ interface TimelineTexts {
   readonly more: (count: number) => string;
   readonly leads: (member: string, term: number) => string;
   readonly noLeader: string;
-  readonly sideOf: (member: string) => string;
+  readonly partitionSide: (member: string) => string;
   readonly noLeaderFor: (duration: string) => string;
   readonly skipped: (duration: string) => string;
   readonly hidden: string;
@@ -36,11 +36,11 @@ interface TimelineTexts {
   readonly sketched: string;
   readonly leaders: string;
   /** The lane of the user's actions. */
-  readonly you: string;
+  readonly userLane: string;
   readonly branch: (name: string) => string;
   /** The branch without any actions by the user. */
   readonly original: string;
-  readonly ghost: (name: string, label: string) => string;
+  readonly goToBranch: (name: string, label: string) => string;
   readonly bookmark: (time: string, label: string) => string;
   readonly question: (step: string, state: string) => string;
   readonly questionStates: Readonly<Record<QuestionState, string>>;
@@ -49,7 +49,7 @@ interface TimelineTexts {
   readonly zoomOut: string;
   readonly fit: string;
   readonly pauseWhen: string;
-  readonly conditions: (count: number) => string;
+  readonly breakpointCount: (count: number) => string;
 }
 
 const en: TimelineTexts = {
@@ -65,7 +65,7 @@ const en: TimelineTexts = {
   answerFirst: 'The run waits for your answer',
   rate: 'Speed',
   byEvents: 'events',
-  realRate: (rate) => `reaches ${rate}`,
+  actualRate: (rate) => `reaches ${rate}`,
   compressed: 'idle time compressed',
   playhead: 'Playhead',
   position: (seconds, newest) => `${seconds} seconds, ${newest}`,
@@ -74,17 +74,17 @@ const en: TimelineTexts = {
   more: (count) => (count === 1 ? 'and 1 more here' : `and ${count} more here`),
   leads: (member, term) => `${member} leads term ${term}`,
   noLeader: 'no leader',
-  sideOf: (member) => `${member}’s side`,
+  partitionSide: (member) => `${member}’s side`,
   noLeaderFor: (duration) => `no leader for ${duration}`,
   skipped: (duration) => `${duration} without visible events, shortened`,
   hidden: 'Not shown until you answer',
   computing: 'Still being computed',
   sketched: 'Drawn in full when you go there',
   leaders: 'leaders',
-  you: 'you',
+  userLane: 'you',
   branch: (name) => `branch ${name}`,
   original: 'the run as it was',
-  ghost: (name, label) => `Go to branch ${name}${label === '' ? '' : `: ${label}`}`,
+  goToBranch: (name, label) => `Go to branch ${name}${label === '' ? '' : `: ${label}`}`,
   bookmark: (time, label) => `Bookmark at ${time}${label === '' ? '' : `: ${label}`}`,
   question: (step, state) => `Question of step ${step}, ${state}`,
   questionStates: {
@@ -98,7 +98,7 @@ const en: TimelineTexts = {
   zoomOut: 'Zoom out',
   fit: 'Show the whole run',
   pauseWhen: 'Pause when…',
-  conditions: (count) => (count === 1 ? '1 condition set' : `${count} conditions set`),
+  breakpointCount: (count) => (count === 1 ? '1 condition set' : `${count} conditions set`),
 };
 
 // Korean avoids particles after member names: whether it is 이 or 가 depends on the numeral.
@@ -115,7 +115,7 @@ const ko: TimelineTexts = {
   answerFirst: '답을 기다리는 중',
   rate: '속도',
   byEvents: '이벤트별',
-  realRate: (rate) => `실제 ${rate}`,
+  actualRate: (rate) => `실제 ${rate}`,
   compressed: '빈 시간 줄임',
   playhead: '재생 위치',
   position: (seconds, newest) => `${seconds}초, ${newest}`,
@@ -124,17 +124,17 @@ const ko: TimelineTexts = {
   more: (count) => `외 ${count}개`,
   leads: (member, term) => `${member} 리더, 임기 ${term}`,
   noLeader: '리더 없음',
-  sideOf: (member) => `${member} 쪽`,
+  partitionSide: (member) => `${member} 쪽`,
   noLeaderFor: (duration) => `${duration} 동안 리더 없음`,
   skipped: (duration) => `보이는 이벤트가 없는 ${duration} 줄임`,
   hidden: '답하면 이어져요',
   computing: '계산하는 중',
   sketched: '가까이 가면 자세히 보여요',
   leaders: '리더',
-  you: '나',
+  userLane: '나',
   branch: (name) => `갈래 ${name}`,
   original: '원래 실행',
-  ghost: (name, label) => `갈래 ${name}로 이동${label === '' ? '' : `: ${label}`}`,
+  goToBranch: (name, label) => `갈래 ${name}로 이동${label === '' ? '' : `: ${label}`}`,
   bookmark: (time, label) => `책갈피 ${time}${label === '' ? '' : `: ${label}`}`,
   question: (step, state) => `${step}단계 질문, ${state}`,
   questionStates: {
@@ -148,7 +148,7 @@ const ko: TimelineTexts = {
   zoomOut: '축소',
   fit: '전체 보기',
   pauseWhen: '멈출 조건',
-  conditions: (count) => `설정된 조건 ${count}개`,
+  breakpointCount: (count) => `설정된 조건 ${count}개`,
 };
 
 /**

@@ -54,7 +54,7 @@ export function thinMarks(
 
 interface MarkGroup {
   readonly mark: TimelineMark;
-  readonly members: number[];
+  readonly eventIds: number[];
 }
 
 function mergeOverlapping(lane: readonly PlacedEvent[], scale: number): readonly MarkGroup[] {
@@ -73,7 +73,7 @@ function mergeOverlapping(lane: readonly PlacedEvent[], scale: number): readonly
     const nearIndex = findOverlapping(Math.round(x), radius);
     const group = nearIndex === null ? undefined : groups[nearIndex];
     if (group !== undefined) {
-      group.members.push(event.id);
+      group.eventIds.push(event.id);
       continue;
     }
     const mark = {
@@ -87,7 +87,7 @@ function mergeOverlapping(lane: readonly PlacedEvent[], scale: number): readonly
       count: 1,
     };
     groupByPixel.set(Math.round(x), groups.length);
-    groups.push({ mark, members: [event.id] });
+    groups.push({ mark, eventIds: [event.id] });
   }
   return groups.sort((a, other) => a.mark.x - other.mark.x);
 
@@ -123,7 +123,7 @@ function mergeHeartbeats(groups: readonly MarkGroup[]): readonly MarkGroup[] {
     } else {
       const width = last.mark.x - first.mark.x;
       const mark: TimelineMark = { ...first.mark, shape: 'bar', width, height: 2 };
-      result.push({ mark, members: row.flatMap((group) => group.members) });
+      result.push({ mark, eventIds: row.flatMap((group) => group.eventIds) });
     }
     row = [];
   };
@@ -165,7 +165,7 @@ function toBars(lane: readonly PlacedEvent[], pixels: number, scale: number): re
       height,
       count: 1,
     };
-    return [{ mark, members: binEvents.map(({ event }) => event.id) }];
+    return [{ mark, eventIds: binEvents.map(({ event }) => event.id) }];
   });
   return [...bars, ...shapeGroups];
 }
@@ -177,11 +177,11 @@ function countMarks(lanes: readonly (readonly MarkGroup[])[]): number {
 function indexMarks(lanes: readonly (readonly MarkGroup[])[]): ThinnedMarks {
   const groups = lanes.flat();
   const markIndexByEvent = new Map<number, number>();
-  groups.forEach(({ members }, index) => {
-    for (const id of members) markIndexByEvent.set(id, index);
+  groups.forEach(({ eventIds }, index) => {
+    for (const id of eventIds) markIndexByEvent.set(id, index);
   });
   return {
-    marks: groups.map(({ mark, members }) => ({ ...mark, count: members.length })),
+    marks: groups.map(({ mark, eventIds }) => ({ ...mark, count: eventIds.length })),
     markIndexByEvent,
   };
 }

@@ -3,7 +3,7 @@ import type { Lang } from '../../i18n/text';
 import {
   createCompressedAxis,
   createLinearAxis,
-  MIN_FOLDED_GAP_US,
+  MIN_FOLDED_GAP_MICROS,
   type TimeAxis,
 } from '../../player/playbackRate';
 import type { EventShape, EventView, TimelineView } from '../../sim/contract';
@@ -40,7 +40,7 @@ export interface TimelineLayoutInput {
   /** How far the run has been computed. Later time is unknown rather than idle. */
   readonly computedUntil?: number;
   readonly lang: Lang;
-  readonly ghosts?: readonly GhostLane[];
+  readonly otherBranches?: readonly GhostLane[];
   readonly zoom?: Zoom;
 }
 
@@ -52,7 +52,7 @@ export interface TimelineLayout {
   /** The axis of the visible range. */
   readonly axis: TimeAxis;
   /** The axis of the whole run. */
-  readonly base: TimeAxis;
+  readonly fullAxis: TimeAxis;
   /** The latest time that may be shown, in simulated microseconds. */
   readonly end: number;
   readonly bars: readonly Bar[];
@@ -62,12 +62,12 @@ export interface TimelineLayout {
   readonly labels: readonly MarkLabel[];
   readonly bands: readonly BandMark[];
   readonly ticks: readonly Tick[];
-  readonly folds: readonly Fold[];
-  readonly ghosts: readonly GhostRow[];
+  readonly idleGaps: readonly Fold[];
+  readonly branchRows: readonly GhostRow[];
   /** The visible part of the range that is still being computed. */
-  readonly computing: { readonly x: number; readonly width: number } | null;
+  readonly computingRange: { readonly x: number; readonly width: number } | null;
   /** Ranges of a long run in which only key events are drawn. */
-  readonly sketched: readonly NonNullable<TimelineLayout['computing']>[];
+  readonly keyEventRanges: readonly NonNullable<TimelineLayout['computingRange']>[];
 }
 
 /** The fraction of the width used to indicate the hidden future. */
@@ -82,7 +82,7 @@ export function layoutTimeline(input: TimelineLayoutInput): TimelineLayout {
   const computedEvents = timeline.events.filter(
     (event) => event.at <= frontier && (event.visible || event.lane !== 'you'),
   );
-  const ghosts = variant === 'study' ? getVisibleGhosts(input.ghosts ?? [], hiddenFrom) : [];
+  const ghosts = variant === 'study' ? getVisibleGhosts(input.otherBranches ?? [], hiddenFrom) : [];
   const { start, detailed } = timeline;
   // Do not compress idle time if events were omitted, because gaps may not be idle.
   const base = createTimelineAxis(
@@ -91,7 +91,7 @@ export function layoutTimeline(input: TimelineLayoutInput): TimelineLayout {
     { start, frontier, end },
     compress && !detailed,
   );
-  const axis = getZoomedAxis({ base, width: plotWidth }, input.zoom ?? ZOOM_TO_FIT);
+  const axis = getZoomedAxis({ fullAxis: base, width: plotWidth }, input.zoom ?? ZOOM_TO_FIT);
   const toX = (at: number) => axis.toX(at, plotWidth);
   const isFolded = (at: number) => axis.breaks.some(({ from, to }) => at > from && at < to);
   // Compute each position once; there may be ten thousand events.
@@ -108,7 +108,7 @@ export function layoutTimeline(input: TimelineLayoutInput): TimelineLayout {
     timeline,
     frontier,
     variant === 'projector' ? 2 : maxBandRows,
-    usedLanes.includes('controllers') || (input.ghosts ?? []).length > 0,
+    usedLanes.includes('controllers') || (input.otherBranches ?? []).length > 0,
   );
   const frame = createFrame(variant, usedLanes, countBandRows(leaderStretches), ghosts.length);
   const folds = layoutFolds(axis, plotWidth);
@@ -127,7 +127,7 @@ export function layoutTimeline(input: TimelineLayoutInput): TimelineLayout {
     width,
     plotWidth,
     axis,
-    base,
+    fullAxis: base,
     end,
     bars:
       frame.histogram === null
@@ -142,17 +142,17 @@ export function layoutTimeline(input: TimelineLayoutInput): TimelineLayout {
       variant === 'study' ? layoutMarkLabels(marks, frame, computing?.x ?? plotWidth, folds) : [],
     bands: layoutBandMarks(leaderStretches, frame, { axis, width: plotWidth, lang }),
     ticks: frame.axisY === null ? [] : layoutTicks(axis, plotWidth, folds),
-    folds,
-    ghosts: layoutGhostRows(ghosts, { axis, width: plotWidth, end, rows: frame.ghosts }),
-    computing,
-    sketched: [
+    idleGaps: folds,
+    branchRows: layoutGhostRows(ghosts, { axis, width: plotWidth, end, rows: frame.branchLaneYs }),
+    computingRange: computing,
+    keyEventRanges: [
       detailed && toSpan(0, Math.min(toX(detailed.from), plotWidth)),
       detailed && toSpan(toX(detailed.to), computing?.x ?? plotWidth),
     ].flatMap((stretch) => (stretch && stretch.width > 0 ? [stretch] : [])),
   };
 }
 
-function toSpan(from: number, to: number): TimelineLayout['computing'] {
+function toSpan(from: number, to: number): TimelineLayout['computingRange'] {
   return from < to ? { x: Math.max(from, 0), width: to - Math.max(from, 0) } : null;
 }
 
@@ -168,7 +168,7 @@ export function createTimelineAxis(
 ): TimeAxis {
   if (!compress) return createLinearAxis(start, end);
   const times = computedEvents.flatMap(({ at, visible }) => (visible ? [at] : []));
-  const uncomputedTimes = frontier < end ? range(frontier, end, MIN_FOLDED_GAP_US) : [];
+  const uncomputedTimes = frontier < end ? range(frontier, end, MIN_FOLDED_GAP_MICROS) : [];
   const ghostTimes = ghosts.flatMap((ghost) => getGhostEvents(ghost, end).map(({ at }) => at));
   const allTimes = [...times, ...uncomputedTimes, ...ghostTimes];
   return createCompressedAxis(
@@ -184,20 +184,20 @@ export interface TimelineFrame {
   readonly lanes: readonly { readonly lane: string; readonly y: number }[];
   /** The distinct y positions of the lanes; only one if lanes are merged. */
   readonly rows: readonly number[];
-  readonly pitch: number;
+  readonly laneSpacing: number;
   readonly histogram: { readonly top: number; readonly bottom: number } | null;
   readonly bands: { readonly top: number; readonly height: number; readonly gap: number };
   /** Null where no axis is drawn. */
   readonly axisY: number | null;
   /** The y positions of other branches' lanes, below the bands. */
-  readonly ghosts: readonly number[];
+  readonly branchLaneYs: readonly number[];
   /** The bottom of the veil over the future, which does not cover other branches. */
-  readonly veil: number;
+  readonly futureOverlayBottom: number;
   /** The bottom of the playhead's line. */
   readonly bottom: number;
   /** The scale of shapes, and the font size. */
   readonly scale: number;
-  readonly font: number;
+  readonly fontSize: number;
   showsEvent(event: EventView): boolean;
 }
 
@@ -238,17 +238,17 @@ function createDesktopFrame(
     height: DESKTOP.height + ghostsHeight,
     lanes,
     rows: lanes.map(({ y }) => y),
-    pitch,
+    laneSpacing: pitch,
     histogram: { top: DESKTOP.histogramTop, bottom: DESKTOP.histogramBottom },
     bands,
     axisY: DESKTOP.axisY + ghostsHeight,
-    ghosts: Array.from({ length: ghosts }, (_, index) => {
+    branchLaneYs: Array.from({ length: ghosts }, (_, index) => {
       return DESKTOP.axisY + GHOST_PITCH * index + GHOST_PITCH / 2 + 1;
     }),
-    veil: DESKTOP.axisY,
+    futureOverlayBottom: DESKTOP.axisY,
     bottom: DESKTOP.axisY + ghostsHeight,
     scale: 1,
-    font: 12,
+    fontSize: 12,
     showsEvent: () => true,
   };
 }
@@ -263,15 +263,15 @@ function createProjectorFrame(usedLanes: readonly string[], bandRows: number): T
     height: 72,
     lanes: usedLanes.map((lane) => ({ lane, y })),
     rows: [y],
-    pitch: 20,
+    laneSpacing: 20,
     histogram: null,
     bands: { top, height: bandRows === 1 ? 26 : 22, gap: 3 },
     axisY: null,
-    ghosts: [],
-    veil: 72,
+    branchLaneYs: [],
+    futureOverlayBottom: 72,
     bottom: 72,
     scale: 1.65,
-    font: 20,
+    fontSize: 20,
     showsEvent: (event) => event.visible && PROJECTOR_SHAPES.has(event.shape),
   };
 }
@@ -346,7 +346,7 @@ function layoutMarkLabels(
       occupiedUntil = Math.max(occupiedUntil, mark.x + mark.width + LABEL_GAP);
       if (!LABELED_SHAPES.has(mark.shape) || !mark.event.visible) return [];
       const text = mark.event.label;
-      const size = estimateLabelWidth(text, frame.font);
+      const size = estimateLabelWidth(text, frame.fontSize);
       const [left, right] = getMarkExtent(mark);
       const limit = (row[index + 1]?.x ?? width + LABEL_MARGIN) - LABEL_MARGIN;
       const label = { key: mark.key, id: mark.event.id, y: y + 4, text };
@@ -379,7 +379,7 @@ interface Fold {
   readonly width: number;
   /** The skipped time, such as `+2.1 s`. */
   readonly text: string;
-  readonly skipped: number;
+  readonly skippedMicros: number;
 }
 
 const MIN_TICK_SPACING = 72;
@@ -389,7 +389,12 @@ function layoutFolds(axis: TimeAxis, width: number): readonly Fold[] {
   return axis.breaks.map(({ from, to }) => {
     const x = axis.toX(from, width);
     const skipped = to - from;
-    return { x, width: axis.toX(to, width) - x, text: `+${formatSkipped(skipped)}`, skipped };
+    return {
+      x,
+      width: axis.toX(to, width) - x,
+      text: `+${formatSkipped(skipped)}`,
+      skippedMicros: skipped,
+    };
   });
 }
 

@@ -22,7 +22,13 @@ import { timelineTexts } from './texts';
 
 type TimelineOverlays = Pick<
   TimelineProps,
-  'ghosts' | 'bookmarks' | 'questions' | 'breakpoints' | 'found' | 'stoppedBy' | 'conditions'
+  | 'otherBranches'
+  | 'bookmarks'
+  | 'questions'
+  | 'breakpoints'
+  | 'matchedEventIds'
+  | 'stoppedBy'
+  | 'breakpointCount'
 >;
 
 const EMPTY: readonly never[] = [];
@@ -31,12 +37,12 @@ const EMPTY: readonly never[] = [];
 export function useTimelineOverlays(): TimelineOverlays & { readonly branch: string } {
   const run = useOrreryState((state) => state.run);
   const branches = useOrreryState((state) => state.branches);
-  const timelines = useOrreryState((state) => state.ghosts);
+  const timelines = useOrreryState((state) => state.branchTimelines);
   const guesses = useOrreryState((state) => state.guesses);
   const { lang, free } = useOrreryState(({ view }) => view);
   const horizon = useOrreryState(getQuestionHorizon);
   const isWaiting = useOrreryState((state) => getQuestionHorizon(state) === state.instant.at);
-  const { bookmarks, hits, search, breaks } = useOrreryState(({ marks }) => marks);
+  const { bookmarks, breakpointHits, search, breakpoints } = useOrreryState(({ marks }) => marks);
   const stoppedBy = useOrreryState(({ marks, instant, playback }) =>
     isPlaying(playback) ? null : (findBreakHitAt(marks, instant.at)?.label ?? null),
   );
@@ -59,13 +65,13 @@ export function useTimelineOverlays(): TimelineOverlays & { readonly branch: str
   );
   return {
     branch: branches.current,
-    ghosts,
+    otherBranches: ghosts,
     bookmarks,
     questions,
-    breakpoints: hits,
-    found,
+    breakpoints: breakpointHits,
+    matchedEventIds: found,
     stoppedBy,
-    conditions: breaks.length,
+    breakpointCount: breakpoints.length,
   };
 }
 
@@ -82,7 +88,12 @@ export function getGhostLanes(
     const from = getBranchPointTime(current, branch);
     if (from === null) return [];
     return [
-      { name: branch.name, label: getBranchLabel(branch, timeline, originalLabel), from, timeline },
+      {
+        name: branch.name,
+        label: getBranchLabel(branch, timeline, originalLabel),
+        divergesAt: from,
+        timeline,
+      },
     ];
   });
 }
@@ -92,7 +103,7 @@ function getBranchLabel(branch: Branch, timeline: TimelineView, originalLabel: s
   if (branch.label !== '') return branch.label;
   if (branch.parent === null) return originalLabel;
   const firstAction = timeline.events.find(
-    ({ at, shape, visible }) => visible && shape === 'user' && at >= branch.from,
+    ({ at, shape, visible }) => visible && shape === 'user' && at >= branch.forkedAt,
   );
   return firstAction?.label ?? '';
 }

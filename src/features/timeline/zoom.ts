@@ -20,7 +20,7 @@ export interface Zoom {
 
 /** The whole axis and its unzoomed width in pixels. */
 export interface ZoomView {
-  readonly base: TimeAxis;
+  readonly fullAxis: TimeAxis;
   readonly width: number;
 }
 
@@ -31,24 +31,24 @@ const MIN_VISIBLE_MICROS = 5_000;
 
 /** Returns the axis of the visible range. Times outside it map outside 0 … width. */
 export function getZoomedAxis(view: ZoomView, zoom: Zoom): TimeAxis {
-  const { base, width } = view;
+  const { fullAxis, width } = view;
   const { fullWidth, offset } = getScrollGeometry(view, zoom);
-  if (offset === 0 && fullWidth === width) return base;
-  const start = base.toTime(offset, fullWidth);
-  const end = base.toTime(offset + width, fullWidth);
+  if (offset === 0 && fullWidth === width) return fullAxis;
+  const start = fullAxis.toTime(offset, fullWidth);
+  const end = fullAxis.toTime(offset + width, fullWidth);
   return {
     start,
     end,
-    breaks: base.breaks.filter(({ from, to }) => to > start && from < end),
+    breaks: fullAxis.breaks.filter(({ from, to }) => to > start && from < end),
     // Without rounding, a time exactly at an edge could fall out of view.
-    toX: (at) => Math.round((base.toX(at, fullWidth) - offset) * 1000) / 1000,
-    toTime: (x) => base.toTime(offset + Math.min(Math.max(x, 0), width), fullWidth),
+    toX: (at) => Math.round((fullAxis.toX(at, fullWidth) - offset) * 1000) / 1000,
+    toTime: (x) => fullAxis.toTime(offset + Math.min(Math.max(x, 0), width), fullWidth),
   };
 }
 
 /** Zooms by a factor, keeping the time under `x` in place. */
 export function zoomAround(view: ZoomView, zoom: Zoom, factor: number, x: number): Zoom {
-  const scale = Math.min(Math.max(zoom.scale * factor, 1), getMaxScale(view.base));
+  const scale = Math.min(Math.max(zoom.scale * factor, 1), getMaxScale(view.fullAxis));
   if (scale === zoom.scale) return zoom;
   return placeTimeAt(view, scale, getZoomedAxis(view, zoom).toTime(x, view.width), x);
 }
@@ -85,24 +85,27 @@ export function getVisibleRange(
 
 function placeTimeAt(view: ZoomView, scale: number, at: number, x: number): Zoom {
   const fullWidth = view.width * scale;
-  return createZoom(view, scale, fullWidth, view.base.toX(at, fullWidth) - x);
+  return createZoom(view, scale, fullWidth, view.fullAxis.toX(at, fullWidth) - x);
 }
 
 function createZoom(
-  { base, width }: ZoomView,
+  { fullAxis, width }: ZoomView,
   scale: number,
   fullWidth: number,
   offset: number,
 ): Zoom {
   if (scale <= 1) return ZOOM_TO_FIT;
-  return { scale, left: base.toTime(Math.min(Math.max(offset, 0), fullWidth - width), fullWidth) };
+  return {
+    scale,
+    left: fullAxis.toTime(Math.min(Math.max(offset, 0), fullWidth - width), fullWidth),
+  };
 }
 
-function getScrollGeometry({ base, width }: ZoomView, zoom: Zoom) {
+function getScrollGeometry({ fullAxis, width }: ZoomView, zoom: Zoom) {
   // A shorter axis (after a question opens) may allow less zoom than requested.
-  const scale = Math.min(zoom.scale, getMaxScale(base));
+  const scale = Math.min(zoom.scale, getMaxScale(fullAxis));
   const fullWidth = width * scale;
-  const offset = scale <= 1 ? 0 : Math.min(base.toX(zoom.left, fullWidth), fullWidth - width);
+  const offset = scale <= 1 ? 0 : Math.min(fullAxis.toX(zoom.left, fullWidth), fullWidth - width);
   return { fullWidth, offset };
 }
 

@@ -55,12 +55,12 @@ export const apiserver: ComponentModule = {
 function collectAddOns(
   { cloud }: KubeSpec,
   parts?: ComponentModules,
-): Pick<ApiServerState, 'addOns'> {
+): Pick<ApiServerState, 'addonAccountRules'> {
   const addOns = {
     ...(cloud && { [CLOUD_MANAGER]: CLOUD_MANAGER_RULES }),
     ...parts?.controllers?.accountRules,
   };
-  return Object.keys(addOns).length === 0 ? {} : { addOns };
+  return Object.keys(addOns).length === 0 ? {} : { addonAccountRules: addOns };
 }
 
 function createInitialState(
@@ -92,15 +92,15 @@ function createInitialState(
     ...(hasMetrics && { metrics: {} }),
     cache: EMPTY_WATCH_CACHE,
     inFlight: [],
-    seating: {},
+    occupancyByLevel: {},
     watchers: SortedMap.of(),
-    draws: 0,
+    randomCounter: 0,
     eventLease: null,
     compactor: { time: 0, revision: 0 },
-    founded: 0,
-    stocking: 0,
+    bootstrapObjectsEnsured: 0,
+    defaultObjectsSync: 0,
     masterLease: 0,
-    unseen: [],
+    uncachedAllocations: [],
     fairness: EMPTY_FAIRNESS_STATE,
     isServing: false,
   };

@@ -51,7 +51,7 @@ export function buildApiServerView(id: string, state: ApiServerState): ApiServer
     isReady: cache.isReady,
     machine: state.machine,
     failure: state.failure?.why ?? '',
-    barred: state.options.barred,
+    barred: state.options.unreachableReason,
     tokenUsers: state.options.tokens.map((tokenUser) => tokenUser.name),
     levels: state.fairness.levels.map(({ name, seats, rejected }) => {
       const levelRequests = inFlight.filter(({ flow }) => flow?.level === name);

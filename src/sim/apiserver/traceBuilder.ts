@@ -168,7 +168,7 @@ export function buildTrace(
       (fact): fact is string => Boolean(fact),
     );
     const haltedOutcome = reply === undefined ? 'waiting' : 'stopped';
-    const isSkipped = i >= reachedIndex && i < lastIndex && inFlight.tries === 0;
+    const isSkipped = i >= reachedIndex && i < lastIndex && inFlight.writeConflictCount === 0;
     const changes = getStageDiffs(stage, inFlight);
     const completedOutcome =
       (isSkipped || CONDITIONAL_STAGES.includes(stage)) && facts.length + changes.length === 0

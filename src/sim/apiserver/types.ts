@@ -45,7 +45,7 @@ export interface ServerOptions extends FlagValues {
   readonly audit: AuditPolicy | null;
   readonly services: AddressRange;
   /** Why clients cannot connect; null = they can. */
-  readonly barred: 'loopback' | 'self-signed' | null;
+  readonly unreachableReason: 'loopback' | 'self-signed' | null;
 }
 export interface TokenUser {
   readonly token: string;
@@ -66,7 +66,7 @@ export interface ApiServerState extends ProcessState {
   /** Names of the hosts that exist. A Node object can be created for a host that does not. */
   readonly nodes: readonly string[];
   /** Permissions of the add-on accounts installed with the cluster, by account name. */
-  readonly addOns?: Readonly<Record<string, readonly string[]>>;
+  readonly addonAccountRules?: Readonly<Record<string, readonly string[]>>;
   /** Latest resource usage reported by each node; absent = the cluster has no metrics. */
   readonly metrics?: Readonly<Record<string, ScrapeResponse>>;
   readonly cache: WatchCache;
@@ -76,14 +76,14 @@ export interface ApiServerState extends ProcessState {
    * The in-flight requests by priority level, to avoid scanning thousands. `setInFlight` updates
    * both.
    */
-  readonly seating: Readonly<Record<string, LevelOccupancy>>;
+  readonly occupancyByLevel: Readonly<Record<string, LevelOccupancy>>;
   /**
    * Watchers by topic (see `getWatcherTopic`), so that a change is only checked against those it
    * can match.
    */
   readonly watchers: SortedMap<readonly Watcher[]>;
   /** Counter of the random numbers used for generated names, UIDs and addresses. */
-  readonly draws: number;
+  readonly randomCounter: number;
   /**
    * The etcd lease that Events are attached to; null = none yet (storage/etcd3/lease_manager.go).
    */
@@ -93,13 +93,13 @@ export interface ApiServerState extends ProcessState {
   readonly masterLease: number;
   readonly fairness: FairnessState;
   /** Recently stored objects with allocated addresses, which the watch cache may not have yet. */
-  readonly unseen: readonly KubeObject[];
+  readonly uncachedAllocations: readonly KubeObject[];
   /** Number of this server's bootstrap objects that it has created or found. */
-  readonly founded: number;
+  readonly bootstrapObjectsEnsured: number;
   /** Extra bootstrap objects contributed by other components. */
   readonly addons?: readonly Addon[];
   /** The server reconciles the default objects as soon as its cache reaches this revision. */
-  readonly stocking: number | 'paused' | 'done';
+  readonly defaultObjectsSync: number | 'paused' | 'done';
   /** True once all bootstrap objects have been ensured; only then are clients accepted. */
   readonly isServing: boolean;
 }
@@ -122,7 +122,7 @@ export interface PriorityLevelState {
   /** Queue settings; null = a request that finds no seat is rejected. */
   readonly queuing: Queuing | null;
   /** Index of the queue that was served last. */
-  readonly served: number;
+  readonly lastServedQueue: number;
   readonly rejected: number;
   /**
    * The Retry-After value for rejected requests, when it was last raised, and recent rejection
@@ -130,7 +130,7 @@ export interface PriorityLevelState {
    */
   readonly retryAfter: number;
   readonly raisedAt: number;
-  readonly drops: readonly { readonly second: number; readonly count: number }[];
+  readonly recentRejections: readonly { readonly second: number; readonly count: number }[];
 }
 export interface RequestFlow {
   /** Name of the flow schema; '' = priority and fairness is off. */
@@ -189,7 +189,7 @@ export interface EtcdCall {
   readonly to: EntityId;
   readonly kv: KvRequest | LocalRequest;
   /** ID of the in-flight request that needs the result; '' = the server's own call. */
-  readonly for: string;
+  readonly waitingRequestId: string;
   readonly what: EtcdPurpose;
   /** When the call was last sent. */
   readonly since: Micros;
@@ -225,7 +225,7 @@ export interface WatchCache {
   /** Recent changes, for watches that resume from an older revision. */
   readonly window: AppendList<CacheChange>;
   /** Oldest revision that a watch can start from. */
-  readonly oldest: number;
+  readonly oldestWatchableRevision: number;
   /** ID of the etcd watch; '' = none. */
   readonly stream: string;
 }
@@ -362,15 +362,15 @@ export interface InFlightRequest {
    * `awaits` is the ID of the pending loopback request or timer ('' = none), `waits` counts them,
    * and `heard` is the last response.
    */
-  readonly awaits: string;
-  readonly waits: number;
-  readonly heard: Reply | undefined;
+  readonly pendingWaitId: string;
+  readonly waitCounter: number;
+  readonly lastResponse: Reply | undefined;
   /** A response that is valid if etcd confirms the cached object. */
-  readonly unconfirmed: Reply | null;
+  readonly unconfirmedReply: Reply | null;
   /** The minimum revision that the response must reflect; null = not known yet. */
   readonly revision: number | null;
   /** Number of writes that failed because of a concurrent update. */
-  readonly tries: number;
+  readonly writeConflictCount: number;
   readonly warnings: readonly string[];
 }
 
@@ -434,9 +434,9 @@ export interface Watcher extends Pick<ApiRequest, 'standsIn'> {
   readonly from: number;
   readonly wantsBookmarks: boolean;
   /** The watch request, kept if the audit log must record its end. */
-  readonly audited?: InFlightRequest;
+  readonly auditedRequest?: InFlightRequest;
   /** The representation used for each watch event. */
-  readonly form: ResponseFormat;
+  readonly responseFormat: ResponseFormat;
 }
 
 /** View model of an API server. */
@@ -451,7 +451,7 @@ export interface ApiServerView {
   readonly machine: ApiServerHost;
   /** The startup error; '' = none. */
   readonly failure: string;
-  readonly barred: ServerOptions['barred'];
+  readonly barred: ServerOptions['unreachableReason'];
   /** Users in the token file as read at startup. */
   readonly tokenUsers: readonly string[];
   readonly levels: readonly (Pick<PriorityLevelState, 'name' | 'seats' | 'rejected'> & {

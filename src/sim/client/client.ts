@@ -12,7 +12,7 @@ import {
   KILLED,
   RETRY_BACKOFF_MICROS,
   sendRequest,
-  setPodTimer,
+  setClientTimer,
   shouldRetry,
 } from './operations';
 import {
@@ -49,7 +49,7 @@ function handleEvent(ctx: ClientContext, body: ClientBody): void {
   const { spec, members } = ctx.client;
   switch (body.type) {
     case 'START':
-      if (spec.loop !== 'none') setPodTimer(ctx, 'loop', spec.start, { type: 'LOOP' });
+      if (spec.loop !== 'none') setClientTimer(ctx, 'loop', spec.start, { type: 'LOOP' });
       return;
     case 'SEND': {
       const { operation, to } = body;
@@ -93,17 +93,17 @@ function handleEvent(ctx: ClientContext, body: ClientBody): void {
 
 /** Sends the next request of the client's own load. */
 function sendLoopRequest(ctx: ClientContext): void {
-  const { spec, looped, members } = ctx.client;
+  const { spec, loopRequestCount, members } = ctx.client;
   if (spec.stop !== null && ctx.event.at >= spec.stop) return;
   const operation: Operation =
     spec.op === 'put'
-      ? { op: 'put', key: spec.key, value: String(looped + 1) }
+      ? { op: 'put', key: spec.key, value: String(loopRequestCount + 1) }
       : { op: 'get', key: spec.key, consistency: spec.consistency };
   const member =
-    spec.member === 'any' ? (members[looped % members.length] ?? 'leader') : spec.member;
-  ctx.client.looped += 1;
+    spec.member === 'any' ? (members[loopRequestCount % members.length] ?? 'leader') : spec.member;
+  ctx.client.loopRequestCount += 1;
   sendOperation(ctx, { operation, to: `etcd/${member}`, timeout: spec.timeout }, true);
-  if (spec.loop === 'open') setPodTimer(ctx, 'loop', spec.every, { type: 'LOOP' });
+  if (spec.loop === 'open') setClientTimer(ctx, 'loop', spec.every, { type: 'LOOP' });
 }
 
 function sendOperation(
@@ -121,10 +121,11 @@ function sendOperation(
     ...createOperation(ctx, { number, label: formatOperation(operation), to }),
     operation,
     deadline,
-    looped,
+    isFromLoadLoop: looped,
   };
   sendRequest(ctx, to, `${ctx.event.to}#${number}`, operation, deadline);
-  if (timeout !== null) setPodTimer(ctx, `giveup/${number}`, timeout, { type: 'GIVE_UP', number });
+  if (timeout !== null)
+    setClientTimer(ctx, `giveup/${number}`, timeout, { type: 'GIVE_UP', number });
   ctx.client.waiting = [...ctx.client.waiting, pending];
 }
 
@@ -162,7 +163,7 @@ function handleResponse(ctx: ClientContext, body: ResponseBody): void {
   } else if (body.ok)
     finishOperation(ctx, pending, 'ok', pending.operation.op === 'get' ? (body.value ?? '') : 'OK');
   else if (pending.deadline !== null && shouldRetry(pending.operation, body, pending.retries))
-    setPodTimer(ctx, `again/${body.id}`, RETRY_BACKOFF_MICROS, { type: 'AGAIN', id: body.id });
+    setClientTimer(ctx, `again/${body.id}`, RETRY_BACKOFF_MICROS, { type: 'AGAIN', id: body.id });
   else
     finishOperation(
       ctx,

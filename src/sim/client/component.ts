@@ -68,7 +68,7 @@ function createClientState(spec: ClientSpec, etcd: EtcdSpec): ClientState {
     files: [],
     members: etcd.members,
     sent: 0,
-    looped: 0,
+    loopRequestCount: 0,
     waiting: [],
     watches: [],
     keepAlives: [],

@@ -22,7 +22,7 @@ import {
   RETRY_BACKOFF_MICROS,
   sendLocal,
   sendRequest,
-  setPodTimer,
+  setClientTimer,
   shouldRetry,
 } from './operations';
 import { endCommandStreams, openWatch, sendKeepAlive } from './streams';
@@ -61,7 +61,12 @@ export function runCommand(
   if (call.does === 'request' && call.kv.op === 'watch') {
     const isRoaming = call.endpoints.length === 0;
     const request = { ...call.kv, needsLeader: true };
-    openWatch(ctx, { request, to: first, members: isRoaming ? client.members : hosts, isRoaming });
+    openWatch(ctx, {
+      request,
+      to: first,
+      members: isRoaming ? client.members : hosts,
+      usesDefaultEndpoints: isRoaming,
+    });
     return;
   }
   const [number, label] = [allocateNumber(ctx), formatCtlCall(call)];
@@ -76,7 +81,7 @@ export function runCommand(
     timeout,
     deadline: timeout === null ? null : event.at + timeout,
     to: hosts.length > 1 ? '' : first,
-    told: [],
+    completedStepResults: [],
     step: 'ask',
     asked: [],
     sent: 0,
@@ -94,8 +99,12 @@ function resumeCommand(
   before: EtcdctlCommand,
   ...results: CtlStepResult[]
 ): void {
-  const command = { ...before, told: [...before.told, ...results], asked: [] };
-  const next = getNextStep(command.call, command.shell, command.told);
+  const command = {
+    ...before,
+    completedStepResults: [...before.completedStepResults, ...results],
+    asked: [],
+  };
+  const next = getNextStep(command.call, command.shell, command.completedStepResults);
   if (next.done) endCommand(ctx, command, next.value);
   else performStep(ctx, command, next.value);
 }
@@ -182,7 +191,14 @@ function createCommandRequest(
 ): CommandRequest {
   const count = sent + position;
   const id = `${event.to}#${number}${count === 0 ? '' : `/${count}`}`;
-  return { ...request, id, since: event.at, isDialling: false, retries: 0, heard: null };
+  return {
+    ...request,
+    id,
+    since: event.at,
+    isAwaitingConnection: false,
+    retries: 0,
+    lastResponse: null,
+  };
 }
 
 function sendStepRequests(
@@ -205,7 +221,7 @@ function sendStepRequests(
     requests[0]?.kv.op === 'authLogin' && (timeout !== null || isLongRunning(before.call));
   const remaining = isLogin ? before.call.dialTimeout : deadline && Math.max(0, deadline - now);
   if (remaining === null) ctx.effects.push(cancelTimer(`giveup/${number}`));
-  else setPodTimer(ctx, `giveup/${number}`, remaining, { type: 'GIVE_UP', number });
+  else setClientTimer(ctx, `giveup/${number}`, remaining, { type: 'GIVE_UP', number });
 }
 
 /** Finds the unanswered request with this ID, and its command. */
@@ -215,7 +231,7 @@ function findOpenRequest(
 ): readonly [EtcdctlCommand, CommandRequest] | null {
   for (const command of client.commands) {
     const pending = command.asked.find(
-      (candidate) => candidate.id === id && candidate.heard === null,
+      (candidate) => candidate.id === id && candidate.lastResponse === null,
     );
     if (pending !== undefined) return [command, pending];
   }
@@ -249,7 +265,7 @@ function dispatchRequest(ctx: ClientContext, id: string, failed = ''): void {
   if (found === null) return;
   const [command, pending] = found;
   const to = pending.at === undefined ? command.to : toMemberId(parseEndpointHost(pending.at));
-  updateRequest(ctx, found, { isDialling: to === '' });
+  updateRequest(ctx, found, { isAwaitingConnection: to === '' });
   if (to !== '') {
     sendRequest(ctx, to, id, toOperation(pending), command.deadline);
     return;
@@ -258,7 +274,7 @@ function dispatchRequest(ctx: ClientContext, id: string, failed = ''): void {
     command.shell.endpoints.map((endpoint) => toMemberId(parseEndpointHost(endpoint))),
   ))
     if (member !== failed) sendLocal(ctx, member, `${id}${CONNECT_ID_SUFFIX}`, { op: 'connect' });
-  setPodTimer(ctx, `again/${id}`, REDIAL_DELAY_MICROS, { type: 'AGAIN', id });
+  setClientTimer(ctx, `again/${id}`, REDIAL_DELAY_MICROS, { type: 'AGAIN', id });
 }
 
 export function resendCommandRequest(ctx: ClientContext, id: string): void {
@@ -281,7 +297,7 @@ function retryRequest(
   const [{ to }, { id, retries }] = found;
   updateRequest(ctx, found, { retries: retries + 1 }, hasOtherEndpoints(found) ? '' : to);
   if (hasOtherEndpoints(found)) dispatchRequest(ctx, id, to);
-  else setPodTimer(ctx, `again/${id}`, after, { type: 'AGAIN', id });
+  else setClientTimer(ctx, `again/${id}`, after, { type: 'AGAIN', id });
 }
 
 /** The request never reached a server, so any request may be resent (WaitForReady). */
@@ -299,7 +315,7 @@ export function handleCommandResponse(ctx: ClientContext, answer: ResponseBody):
   if (found === null) return;
   const [command, pending] = found;
   if (isConnect) {
-    if (!pending.isDialling || !answer.ok) return;
+    if (!pending.isAwaitingConnection || !answer.ok) return;
     ctx.effects.push(cancelTimer(`again/${pending.id}`));
     updateRequest(ctx, found, {}, ctx.event.from);
     dispatchRequest(ctx, pending.id);
@@ -321,12 +337,12 @@ export function handleCommandResponse(ctx: ClientContext, answer: ResponseBody):
   else
     resumeIfAnswered(
       ctx,
-      updateRequest(ctx, found, { heard: { answer, took: ctx.event.at - pending.since } }),
+      updateRequest(ctx, found, { lastResponse: { answer, took: ctx.event.at - pending.since } }),
     );
 }
 
 function resumeIfAnswered(ctx: ClientContext, command: EtcdctlCommand): void {
-  const responses = command.asked.flatMap((pending) => pending.heard ?? []);
+  const responses = command.asked.flatMap((pending) => pending.lastResponse ?? []);
   if (responses.length === command.asked.length) resumeCommand(ctx, command, responses);
 }
 
@@ -345,7 +361,10 @@ function failOpenRequests(
       revision: 0,
       error,
     };
-    return { ...pending, heard: pending.heard ?? { answer, took: ctx.event.at - pending.since } };
+    return {
+      ...pending,
+      lastResponse: pending.lastResponse ?? { answer, took: ctx.event.at - pending.since },
+    };
   });
   return { ...command, asked };
 }

@@ -33,7 +33,7 @@ export function createOperation(
     outcome: 'waiting',
     answeredAt: null,
     text: '',
-    looped: false,
+    isFromLoadLoop: false,
   };
 }
 
@@ -58,7 +58,7 @@ export function sendLocal(ctx: ClientContext, to: string, id: string, kv: LocalR
   sendRequest(ctx, to, id, { op: 'kv', kv });
 }
 
-export function setPodTimer(
+export function setClientTimer(
   ctx: ClientContext,
   key: string,
   after: number,
@@ -147,7 +147,8 @@ export function finishOperation(
     about: name,
     data,
   });
-  if (operation.looped && loop === 'closed') setPodTimer(ctx, 'loop', every, { type: 'LOOP' });
+  if (operation.isFromLoadLoop && loop === 'closed')
+    setClientTimer(ctx, 'loop', every, { type: 'LOOP' });
   client.waiting = client.waiting.filter(({ number }) => number !== operation.number);
   client.done = [...client.done, { ...operation, outcome, text, code, answeredAt: event.at }].slice(
     -MAX_DONE_OPERATIONS,

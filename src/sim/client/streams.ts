@@ -9,7 +9,7 @@ import {
   createOperation,
   finishOperation,
   sendLocal,
-  setPodTimer,
+  setClientTimer,
 } from './operations';
 import type { ClientContext, ClientWatch, KeepAlive } from './types';
 
@@ -28,7 +28,7 @@ const REOPEN_BACKOFF_MICROS = 100_000;
 
 export function openWatch(
   ctx: ClientContext,
-  options: Pick<ClientWatch, 'request' | 'to' | 'members' | 'command' | 'isRoaming'>,
+  options: Pick<ClientWatch, 'request' | 'to' | 'members' | 'command' | 'usesDefaultEndpoints'>,
 ): void {
   const number = allocateNumber(ctx);
   const watch: ClientWatch = {
@@ -37,7 +37,7 @@ export function openWatch(
     stream: `${ctx.event.to}#${number}`,
     state: 'opening',
     next: options.request.startRev,
-    heard: 0,
+    streamMessageCount: 0,
     revision: 0,
     delivered: 0,
     events: [],
@@ -59,16 +59,20 @@ export function handleWatchResponse(
 ): number | undefined {
   const watch = ctx.client.watches.find(({ stream }) => stream === body.id);
   // A stream is ordered, so a repeated sequence number is a network duplicate.
-  if (watch === undefined || watch.state === 'canceled' || body.seq <= watch.heard) return;
+  if (watch === undefined || watch.state === 'canceled' || body.seq <= watch.streamMessageCount)
+    return;
   const isLeaderless = body.canceled?.compactRevision === 0;
   // A member that the user did not name is only a fallback until the named one is back, so its lack
   // of a leader is not fatal.
   const isFallbackMember =
-    isLeaderless && watch.isRoaming && watch.heard === 0 && watch.revision > 0;
+    isLeaderless &&
+    watch.usesDefaultEndpoints &&
+    watch.streamMessageCount === 0 &&
+    watch.revision > 0;
   if (body.closed === true || isFallbackMember) {
-    updateWatch(ctx, { ...watch, state: 'opening', heard: Number.MAX_SAFE_INTEGER });
+    updateWatch(ctx, { ...watch, state: 'opening', streamMessageCount: Number.MAX_SAFE_INTEGER });
     schedulePing(ctx, watch, REOPEN_BACKOFF_MICROS, true);
-  } else if (body.seq > watch.heard + 1) reopenWatch(ctx, watch);
+  } else if (body.seq > watch.streamMessageCount + 1) reopenWatch(ctx, watch);
   else if (watch.command !== undefined && (body.events.length > 0 || body.canceled !== undefined)) {
     removeWatch(ctx, watch);
     return watch.command;
@@ -85,7 +89,7 @@ function handleWatchEvents(ctx: ClientContext, watch: ClientWatch, body: WatchRe
   const next = updateWatch(ctx, {
     ...watch,
     state: 'open',
-    heard: body.seq,
+    streamMessageCount: body.seq,
     revision: body.revision,
     // Without a start revision, the watch starts after the revision at which it was created.
     next: last !== undefined ? last.kv.mod + 1 : watch.next > 0 ? watch.next : body.revision + 1,
@@ -120,7 +124,7 @@ function getNextMember(members: readonly string[], id: string): string {
 function reopenWatch(ctx: ClientContext, watch: ClientWatch): void {
   const member = getNextMember(watch.members, watch.to);
   const [to, stream] = [toMemberId(member), `${ctx.event.to}#${allocateNumber(ctx)}`];
-  updateWatch(ctx, { ...watch, to, stream, state: 'opening', heard: 0 });
+  updateWatch(ctx, { ...watch, to, stream, state: 'opening', streamMessageCount: 0 });
   sendLocal(ctx, to, stream, { ...watch.request, startRev: watch.next });
   schedulePing(ctx, watch, PING_INTERVAL_MICROS);
   const { name } = ctx.client.spec;
@@ -134,7 +138,7 @@ function schedulePing(
   delay: number,
   isPingSent = false,
 ): void {
-  setPodTimer(ctx, `ping/${number}`, delay, { type: 'PING', number, sent: isPingSent });
+  setClientTimer(ctx, `ping/${number}`, delay, { type: 'PING', number, sent: isPingSent });
 }
 
 function emitWatchNote(
@@ -176,7 +180,7 @@ export function sendKeepAlive(ctx: ClientContext, options: Omit<KeepAlive, 'requ
   const others = ctx.client.keepAlives.filter((renewal) => renewal.lease !== lease);
   ctx.client.keepAlives = [...others, { ...options, request }];
   sendLocal(ctx, to, request, { op: 'leaseKeepAlive', id: lease });
-  setPodTimer(ctx, `keep/${lease}`, KEEP_ALIVE_RETRY_MICROS, { type: 'KEEP_ALIVE', lease });
+  setClientTimer(ctx, `keep/${lease}`, KEEP_ALIVE_RETRY_MICROS, { type: 'KEEP_ALIVE', lease });
 }
 
 /**
@@ -235,7 +239,7 @@ export function handleKeepAliveResponse(
   client.keepAlives = client.keepAlives.map((other) =>
     other === renewal ? { ...renewal, to: event.from, request: '', ...session } : other,
   );
-  setPodTimer(ctx, `keep/${renewal.lease}`, Math.floor(ttl / 3), {
+  setClientTimer(ctx, `keep/${renewal.lease}`, Math.floor(ttl / 3), {
     type: 'KEEP_ALIVE',
     lease: renewal.lease,
   });

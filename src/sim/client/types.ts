@@ -43,7 +43,7 @@ export interface ClientOperation {
   /** The value read, or the error's exact text. */
   readonly text: string;
   /** True if the client's load loop sent the request. */
-  readonly looped: boolean;
+  readonly isFromLoadLoop: boolean;
 }
 
 /** A running etcdctl process. */
@@ -64,7 +64,7 @@ export interface EtcdctlCommand {
    * steps so far.
    */
   readonly to: EntityId;
-  readonly told: readonly CtlStepResult[];
+  readonly completedStepResults: readonly CtlStepResult[];
   /** The step that the command is blocked on. `asked` holds the requests of that step. */
   readonly step: 'ask' | 'restore' | 'watch' | 'hold';
   readonly asked: readonly CommandRequest[];
@@ -82,9 +82,9 @@ export interface CommandRequest extends CtlRequest {
   readonly id: string;
   readonly since: Micros;
   /** True while the request waits for an endpoint to accept a connection. */
-  readonly isDialling: boolean;
+  readonly isAwaitingConnection: boolean;
   readonly retries: number;
-  readonly heard: Omit<EndpointResponse, 'endpoint'> | null;
+  readonly lastResponse: Omit<EndpointResponse, 'endpoint'> | null;
 }
 
 /** A lease that the client keeps renewing. */
@@ -113,7 +113,7 @@ export interface ClientState {
   /** Number of requests sent so far. */
   readonly sent: number;
   /** Number of requests that the load loop has sent; it determines the next value to write. */
-  readonly looped: number;
+  readonly loopRequestCount: number;
   readonly waiting: readonly ClientOperation[];
   /** The last 16 finished operations, oldest first. */
   readonly done: readonly ClientOperation[];
@@ -130,7 +130,7 @@ export interface ClientWatch {
   /** Members on which the watch may resume. */
   readonly members: readonly string[];
   /** True if the user named no endpoints, so `members` lists all initial members. */
-  readonly isRoaming?: boolean;
+  readonly usesDefaultEndpoints?: boolean;
   /** Number of the command that waits for the watch's first event. */
   readonly command?: number;
   /** ID of the current stream. Each new connection gets a new ID. */
@@ -139,7 +139,7 @@ export interface ClientWatch {
   /** First revision not yet received; 0 starts from the latest. */
   readonly next: number;
   /** Number of messages received on this stream. */
-  readonly heard: number;
+  readonly streamMessageCount: number;
   /** Store revision that the member last reported. */
   readonly revision: number;
   /** Revision of the latest event; 0 if there is none yet. */

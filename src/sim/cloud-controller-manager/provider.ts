@@ -2,7 +2,7 @@ import { callExternalService, type SyncTask } from '../controller-manager/runtim
 import type { ExternalResponse } from '../controller-manager/types';
 import { failInvariant } from '../kernel/assert';
 import type { Body, Component, EntityId, EventId } from '../kernel/types';
-import { addNote, type StepContext, setPodTimer } from '../kube/processLifecycle';
+import { addNote, type StepContext, setProcessTimer } from '../kube/processLifecycle';
 import {
   type CloudCall,
   type CloudCallName,
@@ -159,7 +159,7 @@ function acceptCall(ctx: ProviderContext, cloudCall: CloudCall): void {
   };
   updateState(ctx, { calls: [...calls, logged].slice(-MAX_LOGGED_CALLS) });
   const work: PendingWork = { type: 'WORK', asked: cloudCall, from, arrival };
-  setPodTimer(
+  setProcessTimer(
     ctx,
     `work/${arrival}`,
     terms.latency + (needsProvisioning ? terms.provisioning : 0),

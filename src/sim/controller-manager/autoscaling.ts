@@ -94,7 +94,7 @@ export interface PodMetricSample {
    * How the pod is classified. `warming`: ready now, but not when its sample began. `missing`: it
    * has no sample.
    */
-  readonly standing:
+  readonly sampleCategory:
     | 'counted'
     | 'terminating'
     | 'failed'

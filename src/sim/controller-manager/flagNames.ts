@@ -48,7 +48,7 @@ export const MANAGER_FLAGS = [
 export type ManagerFlag = (typeof MANAGER_FLAGS)[number];
 
 /** The value after each `--name=`. */
-export type CommandLine = { readonly [N in ManagerFlag]?: string };
+export type RawManagerFlags = { readonly [N in ManagerFlag]?: string };
 
 export interface TargetedAction {
   readonly target?: string | undefined;

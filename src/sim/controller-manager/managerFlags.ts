@@ -10,7 +10,7 @@ import {
 import { parseIpv4Cidr } from '../kube/addresses';
 import type { LeaseTimes } from '../kube/client/leaderElection';
 import { isAtLeastRelease, type Release } from '../kube/release';
-import { type CommandLine, MANAGER_FLAGS, type ManagerFlag } from './flagNames';
+import { MANAGER_FLAGS, type ManagerFlag, type RawManagerFlags } from './flagNames';
 
 /**
  * Parses and validates the command line of kube-controller-manager. Defaults and error messages are
@@ -105,7 +105,7 @@ export function getManagerFlagDefault(name: ManagerFlag, release: Release): stri
 
 /** Returns the parsed flags, or the fatal error message of a manager that fails to start. */
 export function parseManagerFlags(
-  line: CommandLine,
+  line: RawManagerFlags,
   release: Release,
   registeredNames: readonly string[] = [],
 ): ManagerFlags | string {

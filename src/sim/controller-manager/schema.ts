@@ -5,18 +5,18 @@ import * as v from 'valibot';
 import { applyFlagChanges, commandLineSchema } from '../apiserver/commandLine';
 import { getReplicaNames } from '../spec';
 import { integer, name, positiveDuration } from '../valueSchemas';
-import { type CommandLine, MANAGER_FLAGS } from './flagNames';
+import { MANAGER_FLAGS, type RawManagerFlags } from './flagNames';
 import type { ControllersSpec } from './types';
 
 /** The flags in kubeadm's static pod manifest that affect the simulation. */
-const KUBEADM_FLAGS: CommandLine = {
+const KUBEADM_FLAGS: RawManagerFlags = {
   controllers: '*,bootstrapsigner,tokencleaner',
   'leader-elect': 'true',
   'use-service-account-credentials': 'true',
 };
 
 /** Flags that kubeadm adds for --pod-network-cidr. A cloud's routes point to these ranges. */
-const POD_NETWORK_FLAGS: CommandLine = {
+const POD_NETWORK_FLAGS: RawManagerFlags = {
   'allocate-node-cidrs': 'true',
   'cluster-cidr': '10.244.0.0/16',
 };

@@ -9,7 +9,7 @@ import type { TokenBucket, WorkQueue } from '../kube/client/workqueue';
 import type { FailableProcessState } from '../kube/processLifecycle';
 import type { Release } from '../kube/release';
 import type { KubeObject } from '../kube/types';
-import type { CommandLine } from './flagNames';
+import type { RawManagerFlags } from './flagNames';
 import type { ManagerFlags } from './managerFlags';
 
 /** Configuration of kube-controller-manager, one process that runs many controllers. */
@@ -17,7 +17,7 @@ import type { ManagerFlags } from './managerFlags';
 export interface ControllersSpec {
   /** Short names of the replicas. One leads and the others are on standby. */
   readonly names: readonly string[];
-  readonly line: CommandLine;
+  readonly line: RawManagerFlags;
   /** For each replica, the node whose kubelet reports it as a mirror pod. */
   readonly mirrorOn: readonly string[];
   /** Time that a worker takes from reading its caches to acting, by controller name. */
@@ -32,7 +32,7 @@ export interface ControllersState
   /** Node of the manager's mirror pod, or '' if it has none. */
   readonly node: string;
   /** Number of starts under earlier command lines. They do not count as restarts of this pod. */
-  readonly formerStarts: number;
+  readonly startsOfEarlierPods: number;
   readonly name: string;
   readonly release: Release;
   readonly connection: ApiConnection;
@@ -58,7 +58,7 @@ export interface Caches {
 export interface ControllerState {
   readonly queue: WorkQueue;
   /** Time of the next check for delayed keys, or 0 if none is scheduled. */
-  readonly alarm: Micros;
+  readonly delayedKeysCheckAt: Micros;
   /**
    * For each key, the events that enqueued it since a worker last took it. A key may have to wait
    * for a free worker.
@@ -91,13 +91,13 @@ export interface ActiveSync {
   readonly number: number;
   readonly since: Micros;
   /** Start time of the sync and its inputs at that time, or null if it has not started. */
-  readonly known: {
+  readonly capturedInputs: {
     readonly at: Micros;
     readonly caches: Caches;
     readonly memory: unknown;
   } | null;
   /** Responses received so far, in order of arrival. */
-  readonly heard: readonly RecordedResponse[];
+  readonly recordedResponses: readonly RecordedResponse[];
 }
 export interface RecordedResponse {
   /** Index of the request within the sync. */
@@ -115,7 +115,7 @@ export interface ControllersView {
   /** Entity ID, such as `controllers/controller-manager`. */
   readonly id: string;
   readonly name: string;
-  readonly line: CommandLine;
+  readonly line: RawManagerFlags;
   /** Startup error, or '' if the manager starts. */
   readonly failure: string;
   readonly status: 'running' | 'stopped' | 'paused';

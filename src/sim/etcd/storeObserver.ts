@@ -31,7 +31,7 @@ const HIGHER_PRIORITY_NOTES: ReadonlySet<string> = new Set([
   'joined',
 ]);
 
-const formatSeconds = (micros: unknown) => `${Number(micros) / 1_000_000} s`;
+const formatExactSeconds = (micros: unknown) => `${Number(micros) / 1_000_000} s`;
 
 function findNote(event: SimEvent, reason: string): Note | undefined {
   return event.notes.find((note) => note.reason === reason);
@@ -42,7 +42,7 @@ function describeNotes(event: SimEvent): EventDescription | null {
   const extended = findNote(event, 'leasesExtended');
   if (extended !== undefined && role !== undefined) {
     const { leases, by } = extended.data;
-    const label = `${role.about} ${role.data.to}, term ${role.data.term}, ${formatCount(leases, 'lease')} anew and ${formatSeconds(by)} longer`;
+    const label = `${role.about} ${role.data.to}, term ${role.data.term}, ${formatCount(leases, 'lease')} anew and ${formatExactSeconds(by)} longer`;
     return { lane: 'raft', shape: 'role', label, visible: true };
   }
   if (role !== undefined) return null;

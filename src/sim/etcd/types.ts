@@ -116,7 +116,7 @@ export interface DiskSync {
    * The server's view of Raft when the write began. It does not change until the server takes the
    * next Ready.
    */
-  readonly known: Pick<RaftState, 'lead' | 'term' | 'commit'>;
+  readonly raftStatusAtStart: Pick<RaftState, 'lead' | 'term' | 'commit'>;
   readonly disk: Disk;
   /** Messages to peers and to the member itself that are sent once the write completes. */
   readonly messages: readonly Message[];
@@ -261,7 +261,7 @@ export interface JoinProgress {
   /** During discovery: the cluster that a peer reported and that does not include this member. */
   readonly refusedBy?: string;
   /** Client requests held until the member is ready, oldest first. */
-  readonly held: readonly RequestBody[];
+  readonly heldRequests: readonly RequestBody[];
 }
 
 /**
@@ -322,7 +322,7 @@ export interface Defrag {
   readonly client: EntityId;
   readonly until: Micros;
   /** Client requests that arrived during the defragmentation, oldest first. */
-  readonly held: readonly RequestBody[];
+  readonly heldRequests: readonly RequestBody[];
 }
 
 export type MemberBody =

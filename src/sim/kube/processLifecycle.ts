@@ -71,7 +71,7 @@ export function createProcess<S extends ProcessState>(handlers: ProcessHandlers<
       if (status === 'running') ctx.state = { ...ctx.state, status: 'paused' };
     } else if (status === 'running' && type === 'EXIT') {
       terminate(ctx);
-      setPodTimer(ctx, 'restart', RESTART_DELAY_MICROS, { type: 'START' });
+      setProcessTimer(ctx, 'restart', RESTART_DELAY_MICROS, { type: 'START' });
     } else if (status === 'running') handlers.handleEvent(ctx);
     else if (status === 'stopped') refuseConnection(ctx);
     else ctx.state = { ...ctx.state, inbox: [...ctx.state.inbox, ctx.event] };
@@ -112,7 +112,7 @@ function refuseConnection<S>(ctx: StepContext<S>): void {
 /** Makes the process exit, losing its memory. */
 export function exitProcess<S>(ctx: StepContext<S>, why: string): void {
   addNote(ctx, 'exited', { why });
-  setPodTimer(ctx, 'exit', 0, { type: 'EXIT' });
+  setProcessTimer(ctx, 'exit', 0, { type: 'EXIT' });
 }
 
 export interface FailableProcessState extends ProcessState {
@@ -129,7 +129,7 @@ export function failToStart<S extends FailableProcessState>(
   ctx.state = { ...ctx.state, status: 'stopped', failure: { why, times: times + 1 } };
   addNote(ctx, 'exited', { why });
   const seconds = Math.min(10 << Math.min(times, 5), 300);
-  setPodTimer(ctx, 'restart', seconds * 1_000_000, { type: 'START' });
+  setProcessTimer(ctx, 'restart', seconds * 1_000_000, { type: 'START' });
 }
 
 /** Adds a note to the trace. `cause` is an earlier event that the note depends on. */
@@ -147,7 +147,7 @@ export function addNote<S>(
  * Sets a timer, replacing any with the same key. `causes` lists its causes besides the current
  * event.
  */
-export function setPodTimer<S>(
+export function setProcessTimer<S>(
   { effects }: StepContext<S>,
   key: string,
   after: Micros,

@@ -47,7 +47,7 @@ export function flattenList(manifest: Manifest): readonly Manifest[] {
  * (patcher.go).
  */
 const MAX_CONFLICT_RETRIES = 5;
-const CONFLICT_BACKOFF_US = 1_000_000;
+const CONFLICT_BACKOFF_MICROS = 1_000_000;
 
 export function* applyManifest(
   terminal: TaskTerminal,
@@ -128,7 +128,7 @@ export function* applyManifest(
         terminal.print(`${formatObjectName(kind, name)} configured`);
       return;
     }
-    if (tries > 0) yield { kind: 'pause', after: CONFLICT_BACKOFF_US };
+    if (tries > 0) yield { kind: 'pause', after: CONFLICT_BACKOFF_MICROS };
     current = yield* requestApi({ method: 'GET', path });
     if (current.error !== '') {
       terminal.fail(createRequestError(current));

@@ -47,9 +47,9 @@ function createKubectlState(kube: KubeSpec, seed: number): KubectlState {
     ),
     spec: kube,
     objects: kube.objects,
-    awaited: kube.cloud === undefined ? 0 : kube.kubelets.length,
+    awaitedNodeCount: kube.cloud === undefined ? 0 : kube.kubelets.length,
     files: SortedMap.of(),
-    texts: SortedMap.of(),
+    consoleFiles: SortedMap.of(),
     commands: [],
   };
 }

@@ -14,7 +14,12 @@ import {
   sendRequest,
   settleRequests,
 } from '../kube/client/apiClient';
-import { addNote, createProcess, type StepContext, setPodTimer } from '../kube/processLifecycle';
+import {
+  addNote,
+  createProcess,
+  type StepContext,
+  setProcessTimer,
+} from '../kube/processLifecycle';
 import type { KubeList, Node } from '../kube/types';
 import type { LineCallback } from './cli/terminal';
 import { cordonNode, drainNode } from './drain';
@@ -43,7 +48,7 @@ interface CommandCallback extends Body {
 }
 
 /** Interval between checks that the API server is serving. */
-const READY_POLL_INTERVAL_US = 500_000;
+const READY_POLL_INTERVAL_MICROS = 500_000;
 /** The file name under which a scenario's objects are applied. */
 export const SCENARIO_OBJECTS_FILE = 'objects.yaml';
 
@@ -52,7 +57,7 @@ export const kubectlProcess = createProcess<KubectlState>({
   resetState: (state) => ({ ...state, connection: resetConnection(state.connection) }),
   start: (ctx) => {
     if (ctx.state.objects.length > 0)
-      setPodTimer(ctx, 'ready', READY_POLL_INTERVAL_US, { type: 'READY' });
+      setProcessTimer(ctx, 'ready', READY_POLL_INTERVAL_MICROS, { type: 'READY' });
   },
   handleEvent,
 });
@@ -78,7 +83,7 @@ function handleEvent(ctx: KubectlContext): void {
         {
           method: 'GET',
           path: buildApiPath({ apiVersion: 'v1', resource: 'nodes' }),
-          timeout: READY_POLL_INTERVAL_US,
+          timeout: READY_POLL_INTERVAL_MICROS,
         },
         { type: 'READY_SEEN' },
       );
@@ -128,7 +133,7 @@ function sendFloodRequest(ctx: KubectlContext, message: FloodMessage): void {
 }
 
 /** How long to wait for a cloud's first nodes before applying the objects anyway. */
-const MAX_NODE_INIT_WAIT_US = 12_000_000;
+const MAX_NODE_INIT_WAIT_MICROS = 12_000_000;
 
 /**
  * Cloud nodes become schedulable one by one. Without waiting, the first node would get all the
@@ -139,8 +144,9 @@ function areNodesInitializing({ state, now }: KubectlContext, list: unknown): bo
   const isNotReady = ({ spec }: Node) =>
     spec?.taints?.some(({ key }) => /\/(uninitialized|not-ready|network-unavailable)$/.test(key));
   return (
-    now < MAX_NODE_INIT_WAIT_US &&
-    (items.length < state.awaited || (state.awaited > 0 && items.some(isNotReady)))
+    now < MAX_NODE_INIT_WAIT_MICROS &&
+    (items.length < state.awaitedNodeCount ||
+      (state.awaitedNodeCount > 0 && items.some(isNotReady)))
   );
 }
 
@@ -151,7 +157,7 @@ function onResponse(ctx: KubectlContext, response: ApiResult): void {
   if (what.type === 'READY_SEEN') {
     if (code === 200 && !areNodesInitializing(ctx, body))
       startCommand(ctx, { verb: 'apply', objects: ctx.state.objects, file: SCENARIO_OBJECTS_FILE });
-    else setPodTimer(ctx, 'ready', READY_POLL_INTERVAL_US, { type: 'READY' });
+    else setProcessTimer(ctx, 'ready', READY_POLL_INTERVAL_MICROS, { type: 'READY' });
   }
   if (what.type === 'FOR_LINE') consoleModule?.onLineResponse(ctx, response);
   if (what.type === 'FLOOD') sendFloodRequest(ctx, what as FloodMessage);
@@ -271,7 +277,7 @@ function performEffect(
   { number, order: operation }: RunningCommand,
 ): void {
   const callback: CommandCallback = { type: 'FOR_COMMAND', number };
-  if (effect.kind === 'pause') setPodTimer(ctx, `command/${number}`, effect.after, callback);
+  if (effect.kind === 'pause') setProcessTimer(ctx, `command/${number}`, effect.after, callback);
   else sendRequest(ctx, withIdentity(effect.ask, operation.by), callback);
 }
 

@@ -24,13 +24,13 @@ export interface KubectlState extends ProcessState {
   /** Manifests to apply as soon as the API server is serving. */
   readonly objects: readonly Manifest[];
   /** Number of nodes that the cloud provider must initialize before the manifests are applied. */
-  readonly awaited: number;
+  readonly awaitedNodeCount: number;
   /** All commands, in the order they were typed. */
   readonly commands: readonly RunningCommand[];
   /** Output of `kubectl get -o yaml`, by file name. */
   readonly files: SortedMap<SavedFile>;
   /** The console's files, by path. */
-  readonly texts: SortedMap<string>;
+  readonly consoleFiles: SortedMap<string>;
 }
 
 export interface SavedFile {
@@ -186,14 +186,14 @@ export interface OutputChunk {
  */
 export interface ShellJob {
   /** The files when the line started. */
-  readonly texts: SortedMap<string>;
+  readonly consoleFiles: SortedMap<string>;
   readonly stdin: string | undefined;
   readonly responses: readonly (readonly [Micros, RequestResult])[];
   /** Request id of the line's watch; '' if there is none. */
   readonly stream: string;
   /** The server has accepted the watch. */
   readonly isOpen?: boolean;
-  readonly unread: readonly (readonly WatchedChange[] | 'closed')[];
+  readonly unreadWatchEvents: readonly (readonly WatchedChange[] | 'closed')[];
   /** The line is waiting for a watch event. */
   readonly isListening: boolean;
 }

@@ -43,10 +43,10 @@ export const kubelet: ComponentModule = {
     return (id) => (id === FLEET_ID ? fleetComponent : nodeProcess) as unknown as Component;
   },
   bootstrap: ({ kube }, seed) => {
-    const neighbours = kube?.kubelets.map(({ name }) => name) ?? [];
+    const reachableNodes = kube?.kubelets.map(({ name }) => name) ?? [];
     const kubelets = (kube?.kubelets ?? []).map((spec, i) => ({
       id: `kubelet/${spec.name}`,
-      state: { ...createInitialState(spec, kube as KubeSpec, seed, i), neighbours }, // nodes exist only when kube is defined
+      state: { ...createInitialState(spec, kube as KubeSpec, seed, i), reachableNodes }, // nodes exist only when kube is defined
       autoStart: !spec.joinsLater,
       isFleetMember: hasFleet(kube),
     }));
@@ -148,7 +148,7 @@ function createInitialState(
   kube: KubeSpec,
   seed: number,
   position: number,
-): Omit<KubeletState, 'neighbours'> {
+): Omit<KubeletState, 'reachableNodes'> {
   const user = createClientCertificate(`system:node:${spec.name}`, 'system:nodes');
   return {
     status: 'stopped',
@@ -175,10 +175,10 @@ function createInitialState(
     fetched: {},
     ...(kube.storage && kube.storage.driver !== 'local' && { storage: kube.storage.driver }),
     backoffs: SortedMap.of(),
-    unsent: [],
-    sending: '',
+    unsentStatusPods: [],
+    statusInFlightPod: '',
     pullsUntil: 0,
-    draws: 0,
+    randomCounter: 0,
   };
 }
 
@@ -216,7 +216,8 @@ export function buildKubeletView(id: string, state: KubeletState, at: number): K
       ),
       cpu: getCpuUsage(pod),
       answer: pod.answer ?? null,
-      ...((pod.fault || pod.containers.some(({ healthy, end }) => healthy && !end)) && {
+      ...((pod.fault ||
+        pod.containers.some(({ programWithoutFault, end }) => programWithoutFault && !end)) && {
         isAfflicted: true as const,
       }),
     })),

@@ -13,8 +13,8 @@ const SECOND = 1_000_000;
 /** Any program not listed below serves until it is stopped, and then shuts down gracefully. */
 const DEFAULT_SERVER: ContainerProgram = {
   ends: null,
-  answers: 0,
-  stops: SECOND,
+  respondsAfter: 0,
+  sigtermExitDelay: SECOND,
   ports: [],
   isWebServer: false,
   uses: { milliCpu: 0, bytes: 0, grows: 0 },
@@ -34,11 +34,11 @@ export function inferProgram(container: Container, imageSpec: ImageSpec | null):
   const isShell = imageSpec === null && EXITING_IMAGES.test(name);
   const imageProgram: ContainerProgram = {
     ...DEFAULT_SERVER,
-    ...(isShell && { ends: { after: 0, exitCode: 0 }, answers: null }),
+    ...(isShell && { ends: { after: 0, exitCode: 0 }, respondsAfter: null }),
     ports: inferPorts(container, DEFAULT_PORTS[name]),
     isWebServer: DEFAULT_PORTS[name] === 80,
     ...(imageSpec !== null && {
-      answers: imageSpec.ready,
+      respondsAfter: imageSpec.ready,
       ...(imageSpec.hangs !== undefined && { hangs: imageSpec.hangs }),
       uses: imageSpec.uses,
       asks: imageSpec.asks,
@@ -60,7 +60,7 @@ export function withFault(
   fault: PodFault,
   age: Micros,
 ): ContainerProgram {
-  const { answers, uses } = program;
+  const { respondsAfter, uses } = program;
   // Usage is computed from the start time, so growth that begins later needs a negative offset.
   const addGrowth = (rate: number, { bytes, grows } = { bytes: 0, grows: 0 }) => ({
     bytes: bytes - (rate * age) / SECOND,
@@ -68,11 +68,14 @@ export function withFault(
   });
   switch (fault) {
     case 'startSlowly':
-      return { ...program, answers: answers === null ? null : answers + SLOW_START_MICROS };
+      return {
+        ...program,
+        respondsAfter: respondsAfter === null ? null : respondsAfter + SLOW_START_MICROS,
+      };
     case 'crash':
       return { ...program, ends: { after: age, exitCode: 1 } };
     case 'hang':
-      return { ...program, hangs: age + 1, ends: null, stops: null };
+      return { ...program, hangs: age + 1, ends: null, sigtermExitDelay: null };
     case 'leak':
       return { ...program, uses: { ...uses, ...addGrowth(LEAK_BYTES_PER_SECOND, uses) } };
     case 'fillDisk':
@@ -180,8 +183,8 @@ function interpretCommand(
   const buildProgram = (change: Partial<ContainerProgram>): ContainerProgram => ({
     ...baseProgram,
     ends: null,
-    answers: null,
-    stops: stopDelay,
+    respondsAfter: null,
+    sigtermExitDelay: stopDelay,
     files: [...files].map(([path, span]) => ({ path, ...span })),
     ...change,
   });
@@ -225,8 +228,8 @@ function interpretCommand(
       );
       const isPid1 = first === 'exec' || statements.length === 1;
       return buildProgram({
-        answers: baseProgram.answers === null ? null : at,
-        ...(isPid1 && { stops: baseProgram.stops }),
+        respondsAfter: baseProgram.respondsAfter === null ? null : at,
+        ...(isPid1 && { sigtermExitDelay: baseProgram.sigtermExitDelay }),
       });
     }
     if (at === Number.POSITIVE_INFINITY) return buildProgram({});
@@ -282,7 +285,7 @@ export function simulateProbe(
 ): string | null {
   const { address, age, ports = [] } = container;
   const { exec, httpGet, tcpSocket, grpc } = probe;
-  const isUp = program.answers !== null && age >= program.answers;
+  const isUp = program.respondsAfter !== null && age >= program.respondsAfter;
   const isSilent = isHung(program, age);
   if (exec !== undefined)
     return simulateExecProbe(program, exec.command ?? [], age, isUp && !isSilent);
@@ -331,10 +334,10 @@ function isWithin({ from, to }: ContainerProgram['files'][number], age: Micros):
 
 /** Returns when a probe's result may next differ from that at `age`, or null for never. */
 export function findNextProgramChange(
-  { answers, hangs = -1, files }: ContainerProgram,
+  { respondsAfter, hangs = -1, files }: ContainerProgram,
   age: Micros,
 ): Micros | null {
-  const changes = [answers ?? -1, hangs, ...files.flatMap(({ from, to }) => [from, to])];
+  const changes = [respondsAfter ?? -1, hangs, ...files.flatMap(({ from, to }) => [from, to])];
   const later = changes.filter((changeAt) => changeAt > age && changeAt < Number.MAX_SAFE_INTEGER);
   return later.length === 0 ? null : Math.min(...later);
 }

@@ -67,9 +67,9 @@ export function beginContainerStart(
   container: Container,
 ): WorkerStep | null {
   const worker = getPodWorker(ctx, uid);
-  if (worker === null || worker.round === null) return null;
-  const { pod, round } = worker;
-  return applyCrashLoopBackoff(ctx, pod, container, round.since)
+  if (worker === null || worker.activePodSync === null) return null;
+  const { pod, activePodSync } = worker;
+  return applyCrashLoopBackoff(ctx, pod, container, activePodSync.since)
     ? null
     : ensureImage(ctx, pod, container);
 }
@@ -170,9 +170,9 @@ function getImageBytes({ state }: KubeletContext, image: string): number {
 
 /** Whether another pod has already queued a pull of the same image. */
 function isPullQueued({ state }: KubeletContext, fullReference: string): boolean {
-  for (const { pod, round } of state.workers.values()) {
-    if (round === null || round.pull === null) continue;
-    const { image = '' } = findContainer(pod, round.container) ?? {};
+  for (const { pod, activePodSync } of state.workers.values()) {
+    if (activePodSync === null || activePodSync.pull === null) continue;
+    const { image = '' } = findContainer(pod, activePodSync.container) ?? {};
     if (normalizeImageReference(image) === fullReference) return true;
   }
   return false;
@@ -214,7 +214,7 @@ function createStartStep({ now }: KubeletContext, container: string): WorkerStep
 /** Returns the next step, or null if the pull failed. */
 export function finishImagePull(ctx: KubeletContext, uid: string): WorkerStep | null {
   const worker = getPodWorker(ctx, uid);
-  const { container: name = '', pull = null } = worker?.round ?? {};
+  const { container: name = '', pull = null } = worker?.activePodSync ?? {};
   if (worker === null || pull === null) return null;
   const { pod } = worker;
   const { state, now } = ctx;
@@ -254,7 +254,7 @@ export function finishImagePull(ctx: KubeletContext, uid: string): WorkerStep | 
 /** Starts the container, provided that its environment can be resolved. */
 export function finishContainerStart(ctx: KubeletContext, uid: string): void {
   const worker = getPodWorker(ctx, uid);
-  const name = worker?.round?.container ?? '';
+  const name = worker?.activePodSync?.container ?? '';
   const container = worker === null ? undefined : findContainer(worker.pod, name);
   if (worker === null || container === undefined) return;
   const message = checkEnvironment(ctx, worker.pod, container);

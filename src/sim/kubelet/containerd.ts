@@ -34,7 +34,7 @@ export function createHostState({ images, pulled, joinsLater }: KubeletSpec): Ho
     ),
     pods: SortedMap.of(),
     lastAddress: 1,
-    made: 0,
+    createdContainerCount: 0,
   };
 }
 
@@ -105,7 +105,7 @@ export function withContainer(host: HostState, uid: string, start: ContainerStar
   if (pod === undefined) return host;
   const { name, image, program, cgroup, restarts, now, stream } = start;
   const container: RuntimeContainer = {
-    id: generateContainerId(stream, host.made),
+    id: generateContainerId(stream, host.createdContainerCount),
     name,
     image,
     restarts,
@@ -126,7 +126,11 @@ export function withContainer(host: HostState, uid: string, start: ContainerStar
       pod.fault === undefined ? container : withContainerFault(container, pod.fault, now),
     ],
   };
-  return { ...host, pods: host.pods.with(uid, next), made: host.made + 1 };
+  return {
+    ...host,
+    pods: host.pods.with(uid, next),
+    createdContainerCount: host.createdContainerCount + 1,
+  };
 }
 
 /**
@@ -163,18 +167,18 @@ function withContainerFault(
   fault: PodFault,
   now: Micros,
 ): RuntimeContainer {
-  const { healthy = container.program, ...rest } = container;
+  const { programWithoutFault = container.program, ...rest } = container;
   const { cgroup, startedAt } = container;
   // A container that is already being stopped exits as planned.
   if (container.end?.at !== computeNaturalEnd(container.program, cgroup, startedAt)?.at)
     return container;
-  const program = withFault(healthy, fault, now - startedAt);
+  const program = withFault(programWithoutFault, fault, now - startedAt);
   const end = computeNaturalEnd(program, cgroup, startedAt);
   return {
     ...rest,
     program,
     end: end && { ...end, at: Math.max(end.at, now) },
-    ...(program !== healthy && { healthy }),
+    ...(program !== programWithoutFault && { programWithoutFault }),
   };
 }
 
@@ -212,10 +216,10 @@ export function stopContainer(
   const remainingGrace = Math.max(grace - hook, MIN_GRACE_MICROS);
   const stop = (candidate: RuntimeContainer): RuntimeContainer => {
     if (candidate.name !== name || !isRunning(candidate, now)) return candidate;
-    const { stops } = candidate.program;
-    const exitsInTime = stops !== null && stops <= remainingGrace;
+    const { sigtermExitDelay } = candidate.program;
+    const exitsInTime = sigtermExitDelay !== null && sigtermExitDelay <= remainingGrace;
     const end = exitsInTime
-      ? createContainerEnd(now + hook + stops, 0)
+      ? createContainerEnd(now + hook + sigtermExitDelay, 0)
       : createContainerEnd(now + hook + remainingGrace, SIGKILL_EXIT_CODE);
     return candidate.end !== null && candidate.end.at <= end.at ? candidate : { ...candidate, end };
   };

@@ -1,5 +1,5 @@
 import type { Micros } from '../kernel/types';
-import { setPodTimer } from '../kube/processLifecycle';
+import { setProcessTimer } from '../kube/processLifecycle';
 import { addQuantities, canonicalizeQuantity, toWholeUnits } from '../kube/quantity';
 import type { Container, Pod } from '../kube/types';
 import { getPodRequests } from '../scheduler/framework/podRequests';
@@ -41,7 +41,7 @@ const DISK = 'ephemeral-storage';
 const PRESSURE_CONDITION_TYPES = { memory: 'MemoryPressure', [DISK]: 'DiskPressure' } as const;
 
 export const INITIAL_EVICTION_STATE: EvictionManagerState = {
-  lookedAt: null,
+  lastObservedAt: null,
   metSince: [],
   conditions: {},
   evicted: null,
@@ -100,14 +100,14 @@ function isThresholdMet(ctx: KubeletContext, { resource, bytes }: EvictionThresh
  */
 export function schedulePressureChecks(ctx: KubeletContext): void {
   const { state, now } = ctx;
-  const { lookedAt, conditions, evicted } = state.pressure;
+  const { lastObservedAt, conditions, evicted } = state.pressure;
   const running = getAllRunningContainers(ctx);
   const growthRate = sumBy(running, ({ program }) => program.uses.grows);
   const freeMemory = getAvailableBytes(ctx, 'memory');
   if (freeMemory < 0 || growthRate > 0) {
     const after =
       freeMemory < 0 ? 0 : Math.ceil(((freeMemory + running.length) / growthRate) * SECOND);
-    setPodTimer(ctx, 'oom', after, { type: 'OUT_OF_MEMORY' });
+    setProcessTimer(ctx, 'oom', after, { type: 'OUT_OF_MEMORY' });
   }
   const needsCheck =
     growthRate > 0 ||
@@ -116,10 +116,10 @@ export function schedulePressureChecks(ctx: KubeletContext): void {
     running.some(({ program }) => program.uses.disk !== undefined) ||
     state.spec.eviction.thresholds.some((threshold) => isThresholdMet(ctx, threshold));
   if (!needsCheck) return;
-  const from = lookedAt ?? state.startedAt;
+  const from = lastObservedAt ?? state.startedAt;
   const period = evicted === null ? MONITORING_PERIOD_MICROS : SECOND;
   const due = from + Math.max(1, Math.ceil((now - from) / period)) * period;
-  setPodTimer(ctx, 'pressure', due - now, { type: 'PRESSURE' });
+  setProcessTimer(ctx, 'pressure', due - now, { type: 'PRESSURE' });
 }
 
 function updateEvictionState(ctx: KubeletContext, change: Partial<EvictionManagerState>): void {
@@ -135,7 +135,7 @@ export function synchronizeEvictions(ctx: KubeletContext): readonly Eviction[] {
   const pods = getActivePods(ctx).filter(
     ({ spec }) => (spec.priority ?? 0) < SYSTEM_CRITICAL_PRIORITY,
   );
-  updateEvictionState(ctx, { lookedAt: now });
+  updateEvictionState(ctx, { lastObservedAt: now });
   const isEvictionPending = pods.some(({ metadata }) => evicted?.uids.includes(metadata.uid));
   if (isEvictionPending && now < (evicted?.at ?? 0) + POD_CLEANUP_TIMEOUT_MICROS) return [];
   const threshold = updatePressureConditions(ctx);

@@ -117,8 +117,8 @@ const baseProcess = createProcess<KubeletState>({
     workers: SortedMap.of(),
     fetched: {},
     backoffs: SortedMap.of(),
-    unsent: [],
-    sending: '',
+    unsentStatusPods: [],
+    statusInFlightPod: '',
     pullsUntil: 0,
   }),
   start: (ctx) => {
@@ -337,7 +337,7 @@ function fillHostResource(ctx: KubeletContext, { what, leaves }: FillBody): void
 
 function runEvictionManager(ctx: KubeletContext): void {
   for (const [{ metadata }, failure] of synchronizeEvictions(ctx)) {
-    updatePodWorker(ctx, metadata.uid, { verdict: failure });
+    updatePodWorker(ctx, metadata.uid, { podFailureReason: failure });
     syncPod(ctx, metadata.uid);
   }
   schedulePressureChecks(ctx);

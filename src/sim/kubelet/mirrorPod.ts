@@ -2,7 +2,7 @@ import { randomUint32 } from '../kernel/random';
 import { buildApiPath } from '../kube/api';
 import { type ApiResult, type RequestOptions, sendRequest } from '../kube/client/apiClient';
 import { getCached } from '../kube/client/informer';
-import { setPodTimer } from '../kube/processLifecycle';
+import { setProcessTimer } from '../kube/processLifecycle';
 import { formatTimestamp } from '../kube/time';
 import type { Node, Pod, PodStatus } from '../kube/types';
 import type { KubeletContext } from './kubeletContext';
@@ -32,7 +32,7 @@ export function syncMirrorPod(ctx: KubeletContext): void {
 
 export function handleMirrorResponse(ctx: KubeletContext, { what, error }: ApiResult): boolean {
   if (what.type !== 'MIRROR') return false;
-  if (error !== '') setPodTimer(ctx, 'mirror', RETRY_DELAY_MICROS, what);
+  if (error !== '') setProcessTimer(ctx, 'mirror', RETRY_DELAY_MICROS, what);
   return true;
 }
 

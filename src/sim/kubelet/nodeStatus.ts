@@ -7,7 +7,7 @@ import { buildApiPath } from '../kube/api';
 import { type ApiResult, sendRequest } from '../kube/client/apiClient';
 import { getCached } from '../kube/client/informer';
 import { canKubeletSetLabel } from '../kube/labelSelectors';
-import { setPodTimer } from '../kube/processLifecycle';
+import { setProcessTimer } from '../kube/processLifecycle';
 import { formatReleaseVersion } from '../kube/release';
 import { formatMicroTime, formatTimestamp } from '../kube/time';
 import type { Lease, Node, NodeCondition } from '../kube/types';
@@ -46,11 +46,11 @@ export const INITIAL_NODE_STATUS_STATE: NodeStatusState = {
 export function startNode(ctx: KubeletContext): void {
   recordKubeletEvent(ctx, getNodeReference(ctx), 'Normal', 'Starting', 'Starting kubelet.');
   retryRegistration(ctx);
-  setPodTimer(ctx, 'lease', 0, { type: 'LEASE' });
+  setProcessTimer(ctx, 'lease', 0, { type: 'LEASE' });
   const { readyAfter } = ctx.state.spec;
   if (readyAfter === undefined) return;
-  updateNodeState(ctx, { lacksPlugin: true });
-  setPodTimer(ctx, 'plugin', readyAfter, { type: 'NETWORK_PLUGIN' });
+  updateNodeState(ctx, { isNetworkPluginMissing: true });
+  setProcessTimer(ctx, 'plugin', readyAfter, { type: 'NETWORK_PLUGIN' });
 }
 
 /** Events about a node use its name as the UID. */
@@ -65,7 +65,7 @@ function getRetryDelay(failures: number): Micros {
 }
 
 function retryRegistration(ctx: KubeletContext): void {
-  setPodTimer(ctx, 'register', getRetryDelay(ctx.state.node.failures), { type: 'REGISTER' });
+  setProcessTimer(ctx, 'register', getRetryDelay(ctx.state.node.failures), { type: 'REGISTER' });
 }
 
 /** Handles this module's timers. Returns whether the event was one of them. */
@@ -74,7 +74,7 @@ export function handleNodeTimer(ctx: KubeletContext, type: string): boolean {
   else if (type === 'LEASE') renewLease(ctx);
   else if (type === 'NODE_STATUS') patchNodeStatus(ctx);
   else if (type === 'NETWORK_PLUGIN') {
-    updateNodeState(ctx, { lacksPlugin: false });
+    updateNodeState(ctx, { isNetworkPluginMissing: false });
     scheduleNodeStatusUpdate(ctx);
   } else return false;
   return true;
@@ -97,12 +97,13 @@ export function handleNodeResponse(ctx: KubeletContext, response: ApiResult): bo
     case 'NODE_REPORTED':
       // The next check will find the same difference and retry.
       if (error !== '')
-        setPodTimer(ctx, 'nodeStatus', STATUS_UPDATE_PERIOD_MICROS, { type: 'NODE_STATUS' });
+        setProcessTimer(ctx, 'nodeStatus', STATUS_UPDATE_PERIOD_MICROS, { type: 'NODE_STATUS' });
       return true;
     case 'LEASE_FOUND':
       if (error === '') writeLease(ctx, body as Lease);
       else if (code === 404) writeLease(ctx, null);
-      else setPodTimer(ctx, 'lease', getRetryDelay(Number.POSITIVE_INFINITY), { type: 'LEASE' });
+      else
+        setProcessTimer(ctx, 'lease', getRetryDelay(Number.POSITIVE_INFINITY), { type: 'LEASE' });
       return true;
     case 'NODE_LEASE_WRITTEN':
       updateNodeState(ctx, { lease: error === '' ? (body as Lease) : null });
@@ -200,7 +201,7 @@ const NETWORK_NOT_READY_CONDITION = [
  * gets the range (conf_template).
  */
 export function getPodCidr(state: KubeletState): Ipv4Range | null {
-  if (state.node.lacksPlugin) return null;
+  if (state.node.isNetworkPluginMissing) return null;
   return parseIpv4Cidr(state.podRange || (getCachedNode(state)?.spec?.podCIDR ?? ''));
 }
 
@@ -295,7 +296,7 @@ export function scheduleNodeStatusUpdate(ctx: KubeletContext): void {
       ? now
       : nextCheck
     : Math.max(nextCheck, (reportedAt ?? now) + STATUS_REPORT_PERIOD_MICROS + reportDelay);
-  setPodTimer(ctx, 'nodeStatus', due - now, { type: 'NODE_STATUS' });
+  setProcessTimer(ctx, 'nodeStatus', due - now, { type: 'NODE_STATUS' });
 }
 
 /**
@@ -400,7 +401,7 @@ function fetchLease(ctx: KubeletContext): void {
 function scheduleLeaseRenewal(ctx: KubeletContext): void {
   const { state, now, self } = ctx;
   const jitter = randomFraction(state.seed, `${self}/lease`, now);
-  setPodTimer(ctx, 'lease', Math.round(LEASE_RENEW_INTERVAL_MICROS * (1 + 0.04 * jitter)), {
+  setProcessTimer(ctx, 'lease', Math.round(LEASE_RENEW_INTERVAL_MICROS * (1 + 0.04 * jitter)), {
     type: 'LEASE',
   });
 }

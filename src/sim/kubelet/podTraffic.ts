@@ -8,7 +8,7 @@ import type { CurrentEvent, Effect, Micros } from '../kernel/types';
 import { getObjectKey } from '../kube/api';
 import { listCached, startInformer } from '../kube/client/informer';
 import type { PodCall } from '../kube/endpoints';
-import { addNote, setPodTimer } from '../kube/processLifecycle';
+import { addNote, setProcessTimer } from '../kube/processLifecycle';
 import type { Pod } from '../kube/types';
 import { isRunning } from './containerd';
 import { isHung } from './containerPrograms';
@@ -53,7 +53,7 @@ export function getReadyPeers(state: KubeletState, namespace: string, label: str
     ({ metadata, spec, status }) =>
       metadata.deletionTimestamp === undefined &&
       status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') &&
-      state.neighbours.includes(spec.nodeName ?? ''),
+      state.reachableNodes.includes(spec.nodeName ?? ''),
   );
 }
 
@@ -70,7 +70,7 @@ function schedulePeerRequest(
   { every }: PeerRequestSpec,
   body: PeerRequestTimer,
 ): void {
-  setPodTimer(ctx, `ask/${body.uid}`, every, body);
+  setProcessTimer(ctx, `ask/${body.uid}`, every, body);
 }
 
 /** Returns whether the event belonged to this module. */
@@ -109,8 +109,8 @@ function isListening(pod: RuntimePod | null, now: Micros, port = 0): boolean {
       (port === 0 ||
         container.program.ports.length === 0 ||
         container.program.ports.includes(port)) &&
-      container.program.answers !== null &&
-      now >= container.startedAt + container.program.answers,
+      container.program.respondsAfter !== null &&
+      now >= container.startedAt + container.program.respondsAfter,
   );
 }
 

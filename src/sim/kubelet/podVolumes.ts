@@ -168,7 +168,7 @@ export function mountVolumes(ctx: KubeletContext, pod: Pod): Micros | null {
   const caches = volumes.flatMap(getVolumeReferences).map((item) => getInformer(ctx, pod, item));
   if (
     caches.some(
-      (item) => item?.hasSynced === false && now < item.heardAt + WATCH_SYNC_TIMEOUT_MICROS,
+      (item) => item?.hasSynced === false && now < item.lastReceivedAt + WATCH_SYNC_TIMEOUT_MICROS,
     )
   )
     return now + RECONCILE_PERIOD_MICROS;

@@ -7,7 +7,7 @@ import { createChart, setup } from '../kernel/machine';
 import { randomFraction } from '../kernel/random';
 import type { Micros } from '../kernel/types';
 import { formatIpv4 } from '../kube/addresses';
-import { addNote, setPodTimer } from '../kube/processLifecycle';
+import { addNote, setProcessTimer } from '../kube/processLifecycle';
 import { formatTimestamp, parseTime } from '../kube/time';
 import type { Pod } from '../kube/types';
 import { clearFetchedVolumes, unmountDisks } from './claimedVolumes';
@@ -91,9 +91,9 @@ export function createPodWorker(pod: Pod, now: Micros): PodWorker {
     pod,
     isGone: false,
     chart: idle,
-    round: null,
-    isBehind: false,
-    lookedAt: now,
+    activePodSync: null,
+    needsAnotherSync: false,
+    lastObservedAt: now,
     hasFailed: false,
     reasons: {},
     probes: createProbeWorkers(pod, now),
@@ -127,7 +127,7 @@ export function syncPod(ctx: KubeletContext, uid: string): void {
   const state = getWorkerState(worker);
   if (state === 'terminated') cleanUpTerminatedPod(ctx, uid);
   else if (state === 'terminating') shortenGracePeriod(ctx, worker);
-  else if (worker.round !== null) updatePodWorker(ctx, uid, { isBehind: true });
+  else if (worker.activePodSync !== null) updatePodWorker(ctx, uid, { needsAnotherSync: true });
   else beginSync(ctx, uid);
 }
 
@@ -137,7 +137,7 @@ export function handlePodTimer(ctx: KubeletContext, uid: string): void {
   const state = getWorkerState(worker);
   // A retry timer may fire after the pod has terminated.
   if (state === 'terminated') return;
-  if (worker.round === null) {
+  if (worker.activePodSync === null) {
     beginSync(ctx, uid);
     return;
   }
@@ -195,12 +195,12 @@ function waitForNetwork(ctx: KubeletContext, pod: Pod): Micros | null {
 
 function beginSync(ctx: KubeletContext, uid: string): void {
   const { now } = ctx;
-  updatePodWorker(ctx, uid, { lookedAt: now, hasFailed: false, isBehind: false });
+  updatePodWorker(ctx, uid, { lastObservedAt: now, hasFailed: false, needsAnotherSync: false });
   updateProbes(ctx, uid);
   enforceActiveDeadline(ctx, uid);
   updatePodStatus(ctx, uid);
-  const round = { since: now, until: now, container: '', done: [], pull: null };
-  updatePodWorker(ctx, uid, { round });
+  const round = { since: now, until: now, container: '', attemptedContainers: [], pull: null };
+  updatePodWorker(ctx, uid, { activePodSync: round });
   runPodActions(ctx, uid);
 }
 
@@ -218,20 +218,20 @@ function enforceActiveDeadline(ctx: KubeletContext, uid: string): void {
   const due = start + seconds * SECOND;
   if (now < due) {
     const body = { type: 'POD_DEADLINE', uid };
-    setPodTimer(ctx, `deadline/${uid}`, getNextRelistTime(ctx, due - 1) - now, body);
+    setProcessTimer(ctx, `deadline/${uid}`, getNextRelistTime(ctx, due - 1) - now, body);
     return;
   }
   const reason = 'DeadlineExceeded';
   const message = 'Pod was active on the node longer than the specified deadline';
   recordKubeletEvent(ctx, worker.pod, 'Normal', reason, message);
-  updatePodWorker(ctx, uid, { verdict: { reason, message } });
+  updatePodWorker(ctx, uid, { podFailureReason: { reason, message } });
 }
 
 /** Performs actions until none is left or one takes time. */
 function runPodActions(ctx: KubeletContext, uid: string): void {
   for (;;) {
     const worker = getPodWorker(ctx, uid);
-    if (worker === null || worker.round === null) return;
+    if (worker === null || worker.activePodSync === null) return;
     if (shouldTerminate(worker)) {
       beginTermination(ctx, worker);
       return;
@@ -239,7 +239,7 @@ function runPodActions(ctx: KubeletContext, uid: string): void {
     const action = getNextPodAction({
       pod: worker.pod,
       runtime: getRuntimePod(ctx, uid),
-      attempted: worker.round.done,
+      attempted: worker.activePodSync.attemptedContainers,
       now: ctx.now,
       isStarted: (container) => isContainerStarted(worker, container),
       getFailedProbe: (container) =>
@@ -253,8 +253,8 @@ function runPodActions(ctx: KubeletContext, uid: string): void {
   finishSync(ctx, uid);
 }
 
-export function shouldTerminate({ pod, isGone, status, verdict }: PodWorker): boolean {
-  if (verdict !== undefined) return true;
+export function shouldTerminate({ pod, isGone, status, podFailureReason }: PodWorker): boolean {
+  if (podFailureReason !== undefined) return true;
   const isFinal = status.phase === 'Failed' || status.phase === 'Succeeded';
   return isGone || isFinal || pod.metadata.deletionTimestamp !== undefined;
 }
@@ -262,7 +262,7 @@ export function shouldTerminate({ pod, isGone, status, verdict }: PodWorker): bo
 /** Returns whether the action takes time. */
 function performPodAction(
   ctx: KubeletContext,
-  { pod, round }: PodWorker,
+  { pod, activePodSync }: PodWorker,
   action: PodAction,
 ): boolean {
   const { uid } = pod.metadata;
@@ -272,7 +272,7 @@ function performPodAction(
       const retryAt = waitForNetwork(ctx, pod) ?? mountVolumes(ctx, pod);
       if (retryAt !== null) {
         // Wait outside a sync, so that a deletion is not blocked.
-        updatePodWorker(ctx, uid, { round: null });
+        updatePodWorker(ctx, uid, { activePodSync: null });
         scheduleWorker(ctx, uid, retryAt);
         return true;
       }
@@ -301,8 +301,11 @@ function performPodAction(
       return true;
     }
     case 'start': {
-      const done = [...(round?.done ?? []), action.container.name];
-      updatePodWorker(ctx, uid, { round: round === null ? null : { ...round, done } });
+      const done = [...(activePodSync?.attemptedContainers ?? []), action.container.name];
+      updatePodWorker(ctx, uid, {
+        activePodSync:
+          activePodSync === null ? null : { ...activePodSync, attemptedContainers: done },
+      });
       const step = beginContainerStart(ctx, uid, action.container);
       if (step === null) {
         updatePodWorker(ctx, uid, { hasFailed: true });
@@ -320,15 +323,15 @@ function enterStep(
   step: WorkerStep,
   type: WorkerEvent['type'],
 ): void {
-  const round = getPodWorker(ctx, uid)?.round ?? null;
-  updatePodWorker(ctx, uid, { round: round === null ? null : { ...round, ...step } });
+  const round = getPodWorker(ctx, uid)?.activePodSync ?? null;
+  updatePodWorker(ctx, uid, { activePodSync: round === null ? null : { ...round, ...step } });
   sendWorkerEvent(ctx, uid, type);
   scheduleWorker(ctx, uid, step.until);
 }
 
 function scheduleWorker(ctx: KubeletContext, uid: string, at: Micros): void {
   const body = { type: 'POD', uid };
-  setPodTimer(ctx, `pod/${uid}`, at - ctx.now, body);
+  setProcessTimer(ctx, `pod/${uid}`, at - ctx.now, body);
 }
 
 /**
@@ -339,18 +342,18 @@ function finishSync(ctx: KubeletContext, uid: string): void {
   sendWorkerEvent(ctx, uid, 'SETTLED');
   const worker = getPodWorker(ctx, uid);
   if (worker === null) return;
-  const { isBehind, hasFailed, lookedAt } = worker;
+  const { needsAnotherSync, hasFailed, lastObservedAt } = worker;
   const { state, now, self } = ctx;
   let due = Number.POSITIVE_INFINITY;
   if (hasFailed) {
-    const jitter = randomFraction(state.seed, `${self}/retry`, state.draws);
-    ctx.state = { ...state, draws: state.draws + 1 };
+    const jitter = randomFraction(state.seed, `${self}/retry`, state.randomCounter);
+    ctx.state = { ...state, randomCounter: state.randomCounter + 1 };
     due = getNextRelistTime(ctx, now + Math.round(RETRY_DELAY_MICROS * (1 + jitter / 2)));
   }
-  const change = findNextContainerChange(getRuntimePod(ctx, uid), lookedAt);
+  const change = findNextContainerChange(getRuntimePod(ctx, uid), lastObservedAt);
   if (change !== null) due = Math.min(due, getNextRelistTime(ctx, change));
-  updatePodWorker(ctx, uid, { round: null });
-  if (isBehind || due <= now) beginSync(ctx, uid);
+  updatePodWorker(ctx, uid, { activePodSync: null });
+  if (needsAnotherSync || due <= now) beginSync(ctx, uid);
   else if (due < Number.POSITIVE_INFINITY) scheduleWorker(ctx, uid, due);
 }
 
@@ -367,7 +370,7 @@ function findNextContainerChange(runtime: RuntimePod | null, after: Micros): Mic
 /** The pod's containers were changed externally. The kubelet notices at its next relist. */
 export function scheduleRelist(ctx: KubeletContext, uid: string): void {
   const worker = getPodWorker(ctx, uid);
-  if (worker !== null && worker.round === null)
+  if (worker !== null && worker.activePodSync === null)
     scheduleWorker(ctx, uid, getNextRelistTime(ctx, ctx.now));
 }
 
@@ -381,18 +384,21 @@ function getEffectiveGracePeriod({ metadata, spec }: Pod, max = Number.POSITIVE_
   return Math.max(1, Math.min(seconds, max));
 }
 
-function beginTermination(ctx: KubeletContext, { pod, verdict }: PodWorker): void {
+function beginTermination(ctx: KubeletContext, { pod, podFailureReason }: PodWorker): void {
   const { uid } = pod.metadata;
   stopProbes(ctx, uid);
   sendWorkerEvent(ctx, uid, 'DELETED');
-  const grace = getEffectiveGracePeriod(pod, verdict?.grace);
+  const grace = getEffectiveGracePeriod(pod, podFailureReason?.grace);
   updatePodWorker(ctx, uid, { grace });
   stopAllContainers(ctx, pod, grace);
 }
 
 /** Handles a repeated deletion or an eviction with a shorter grace period. */
-function shortenGracePeriod(ctx: KubeletContext, { pod, grace, verdict }: PodWorker): void {
-  const newGrace = getEffectiveGracePeriod(pod, verdict?.grace);
+function shortenGracePeriod(
+  ctx: KubeletContext,
+  { pod, grace, podFailureReason }: PodWorker,
+): void {
+  const newGrace = getEffectiveGracePeriod(pod, podFailureReason?.grace);
   if (newGrace >= grace) return;
   updatePodWorker(ctx, pod.metadata.uid, { grace: newGrace });
   stopAllContainers(ctx, pod, newGrace);
@@ -457,7 +463,7 @@ export function markPodTerminated(ctx: KubeletContext, uid: string): void {
 function finishTermination(ctx: KubeletContext, uid: string): void {
   setHostState(ctx, withoutSandbox(ctx.state.machine, uid));
   sendWorkerEvent(ctx, uid, 'STOPPED');
-  updatePodWorker(ctx, uid, { round: null });
+  updatePodWorker(ctx, uid, { activePodSync: null });
   updatePodStatus(ctx, uid);
   cleanUpTerminatedPod(ctx, uid);
 }

@@ -1,5 +1,5 @@
 import type { Micros } from '../kernel/types';
-import { setPodTimer } from '../kube/processLifecycle';
+import { setProcessTimer } from '../kube/processLifecycle';
 import type { Container, Pod, Probe } from '../kube/types';
 import { findLatestContainer, isRunning } from './containerd';
 import { findNextProgramChange, simulateProbe } from './containerPrograms';
@@ -38,7 +38,7 @@ export function createProbeWorkers(pod: Pod, now: Micros): ProbeWorker[] {
         target: '',
         result: INITIAL_RESULTS[type],
         last: null,
-        run: 0,
+        consecutiveResults: 0,
         isOnHold: false,
         probedAt: -1,
       })),
@@ -85,7 +85,7 @@ export function updateProbes(ctx: KubeletContext, uid: string): void {
     const container = findLatestContainer(runtime, probe.container);
     if (container === null || container.id === probe.target) return probe;
     const result = INITIAL_RESULTS[probe.type];
-    const reset = { result, last: null, run: 0, isOnHold: false, probedAt: -1 };
+    const reset = { result, last: null, consecutiveResults: 0, isOnHold: false, probedAt: -1 };
     return { ...probe, ...reset, target: container.id };
   });
   updatePodWorker(ctx, uid, { probes });
@@ -121,7 +121,7 @@ function scheduleProbe(ctx: KubeletContext, uid: string, probe: ProbeWorker): vo
     container: probe.container,
     probe: probe.type,
   };
-  setPodTimer(ctx, key, due - ctx.now, body);
+  setProcessTimer(ctx, key, due - ctx.now, body);
 }
 
 function getProbeSpec(pod: Pod | undefined, { container, type }: ProbeWorker): Probe | null {
@@ -188,7 +188,7 @@ export function runProbe(ctx: KubeletContext, body: object): boolean {
       name,
     );
   const last = failure === null ? 'success' : 'failure';
-  const run = probe.last === last ? probe.run + 1 : 1;
+  const run = probe.last === last ? probe.consecutiveResults + 1 : 1;
   const threshold =
     last === 'failure' ? (spec.failureThreshold ?? 3) : (spec.successThreshold ?? 1);
   const result = run < threshold ? probe.result : last;
@@ -200,7 +200,7 @@ export function runProbe(ctx: KubeletContext, body: object): boolean {
     ...probe,
     ...(isFirst && { since: ctx.now }),
     last,
-    run: isOnHold ? 0 : run,
+    consecutiveResults: isOnHold ? 0 : run,
     result,
     isOnHold,
     probedAt: ctx.now,

@@ -66,7 +66,7 @@ function explainReadiness(moment: QueryContext, key: string): ReadinessExplanati
   )
     return createExplanation('podDoubted', values);
   const lastEvent = getLastEventReason(moment, node, pod.metadata.name);
-  const container = worker.round?.container ?? '';
+  const container = worker.activePodSync?.container ?? '';
   const image = pod.spec.containers.find(({ name }) => name === container)?.image ?? container;
   const [sentence, because] = describeWorkerState(worker, image, container);
   const containerReasons = sentence === 'podNotReady' ? explainUnreadyContainers(worker) : [];
@@ -121,7 +121,7 @@ function explainProbe({ name: member }: ContainerStatus, probes: PodWorker['prob
   const probe = pendingProbes.find(({ last }) => last === 'failure') ?? pendingProbes[0];
   const type = probe?.type ?? '';
   return probe?.last === 'failure'
-    ? createReason('probeFails', { member, type, count: probe.run })
+    ? createReason('probeFails', { member, type, count: probe.consecutiveResults })
     : createReason('probeAwaited', { member, type });
 }
 

@@ -1,6 +1,6 @@
 import { buildApiPath } from '../kube/api';
 import { type ApiResult, type RequestPurpose, sendRequest } from '../kube/client/apiClient';
-import { setPodTimer } from '../kube/processLifecycle';
+import { setProcessTimer } from '../kube/processLifecycle';
 import type { Pod, PodStatus } from '../kube/types';
 import type { KubeletContext } from './kubeletContext';
 import { getPodWorker, getRuntimePod, updatePodWorker } from './kubeletContext';
@@ -46,7 +46,7 @@ export function updatePodStatus(ctx: KubeletContext, uid: string): void {
     release,
     hostAddress: address,
   };
-  const { verdict: failure } = worker;
+  const { podFailureReason: failure } = worker;
   setPodStatus(
     ctx,
     uid,
@@ -81,21 +81,21 @@ export function reconcileStatus(ctx: KubeletContext, before: Pod, { metadata, st
 
 export function enqueueStatus(ctx: KubeletContext, uid: string): void {
   const { state } = ctx;
-  if (state.unsent.includes(uid)) return;
-  ctx.state = { ...state, unsent: [...state.unsent, uid] };
+  if (state.unsentStatusPods.includes(uid)) return;
+  ctx.state = { ...state, unsentStatusPods: [...state.unsentStatusPods, uid] };
   sendNextStatus(ctx);
 }
 
 /** Starts on the next queued pod, unless a request is in flight. */
 function sendNextStatus(ctx: KubeletContext): void {
   const { state } = ctx;
-  if (state.sending !== '') return;
-  const uid = state.unsent.find((queuedUid) => needsUpdate(getPodWorker(ctx, queuedUid)));
+  if (state.statusInFlightPod !== '') return;
+  const uid = state.unsentStatusPods.find((queuedUid) => needsUpdate(getPodWorker(ctx, queuedUid)));
   if (uid === undefined) {
-    if (state.unsent.length > 0) ctx.state = { ...state, unsent: [] };
+    if (state.unsentStatusPods.length > 0) ctx.state = { ...state, unsentStatusPods: [] };
     return;
   }
-  ctx.state = { ...state, sending: uid };
+  ctx.state = { ...state, statusInFlightPod: uid };
   sendPodRequest(ctx, uid, 'STATUS_READ');
 }
 
@@ -145,8 +145,8 @@ export function handleStatusResponse(
     updatePodWorker(ctx, uid, { sentVersion: worker?.version ?? 0, isDeleted: true });
     finishPod(ctx, uid);
   } else if (error !== '') {
-    ctx.state = { ...ctx.state, sending: '' };
-    setPodTimer(ctx, 'statuses', SYNC_PERIOD_MICROS, { type: 'STATUSES' });
+    ctx.state = { ...ctx.state, statusInFlightPod: '' };
+    setProcessTimer(ctx, 'statuses', SYNC_PERIOD_MICROS, { type: 'STATUSES' });
   } else if (what.type === 'POD_DELETED') {
     updatePodWorker(ctx, uid, { isDeleted: true });
     finishPod(ctx, uid);
@@ -182,8 +182,12 @@ function onStatusStored(
 function finishPod(ctx: KubeletContext, uid: string): void {
   const { state } = ctx;
   const needsAnotherUpdate = needsUpdate(getPodWorker(ctx, uid));
-  const others = state.unsent.filter((queuedUid) => queuedUid !== uid);
-  ctx.state = { ...state, sending: '', unsent: needsAnotherUpdate ? [...others, uid] : others };
+  const others = state.unsentStatusPods.filter((queuedUid) => queuedUid !== uid);
+  ctx.state = {
+    ...state,
+    statusInFlightPod: '',
+    unsentStatusPods: needsAnotherUpdate ? [...others, uid] : others,
+  };
   sendNextStatus(ctx);
 }
 

@@ -59,7 +59,7 @@ export interface EvictionThreshold {
 }
 
 export interface EvictionManagerState {
-  readonly lookedAt: Micros | null;
+  readonly lastObservedAt: Micros | null;
   /** For each threshold, the time since when it is met, or null. */
   readonly metSince: readonly (Micros | null)[];
   /** Active conditions such as `DiskPressure`, with the time their cause was last seen. */
@@ -199,7 +199,7 @@ export interface KubeletState extends ProcessState {
   /** --cloud-provider=external: the cloud controller sets the node's zone and addresses. */
   readonly isInCloud?: true;
   /** Nodes that have a host. Only these can be reached. */
-  readonly neighbours: readonly string[];
+  readonly reachableNodes: readonly string[];
   readonly connection: ApiConnection;
   readonly recorder: EventRecorder;
   readonly loads?: readonly Load[];
@@ -220,13 +220,13 @@ export interface KubeletState extends ProcessState {
     Record<string, { readonly names: readonly string[]; readonly awaitedUntil: Micros | null }>
   >;
   /** Pods whose status has not been sent to the API server yet, in order of change. */
-  readonly unsent: readonly string[];
+  readonly unsentStatusPods: readonly string[];
   /** The pod whose status update is in flight, or ''. */
-  readonly sending: string;
+  readonly statusInFlightPod: string;
   /** Image pulls are serialized. This is when the last queued pull finishes. */
   readonly pullsUntil: Micros;
   /** Number of random numbers used so far. */
-  readonly draws: number;
+  readonly randomCounter: number;
 }
 
 /**
@@ -242,7 +242,7 @@ export interface KillContainerBody {
 /** State of node registration, lease renewal and status reporting. */
 export interface NodeStatusState {
   /** True until `readyAfter` has passed. */
-  readonly lacksPlugin?: boolean;
+  readonly isNetworkPluginMissing?: boolean;
   readonly isRegistered: boolean;
   /** Consecutive failed registration attempts. */
   readonly failures: number;
@@ -266,7 +266,7 @@ export interface HostState {
   /** Last octet of the most recently assigned pod address. */
   readonly lastAddress: number;
   /** Number of containers created so far. */
-  readonly made: number;
+  readonly createdContainerCount: number;
   /** Bytes used by something outside all pods. */
   readonly taken?: Readonly<Partial<Record<EvictionResource, number>>>;
   /** Start counts by full image reference, for images whose first starts behave differently. */
@@ -305,7 +305,7 @@ export interface RuntimeContainer {
   readonly startedAt: Micros;
   readonly program: ContainerProgram;
   /** The program without its injected fault. */
-  readonly healthy?: ContainerProgram;
+  readonly programWithoutFault?: ContainerProgram;
   readonly cgroup: Cgroup;
   /** When and how the container exits or exited, or null if it runs until stopped. */
   readonly end: ContainerEnd | null;
@@ -327,11 +327,11 @@ export interface ContainerEnd {
 export interface ContainerProgram {
   readonly ends: { readonly after: Micros; readonly exitCode: number } | null;
   /** Time from which it responds to probes, or null for never. */
-  readonly answers: Micros | null;
+  readonly respondsAfter: Micros | null;
   /** Time from which it accepts connections but does not respond. */
   readonly hangs?: Micros;
   /** Time it takes to exit after SIGTERM, or null if it ignores the signal. */
-  readonly stops: Micros | null;
+  readonly sigtermExitDelay: Micros | null;
   /** Ports it listens on. Empty means any port. */
   readonly ports: readonly number[];
   /** It serves static files and has no path other than `/`. */
@@ -360,11 +360,11 @@ export interface PodWorker {
   readonly isGone: boolean;
   readonly chart: ChartState<unknown>;
   /** The sync in progress, or null while idle. */
-  readonly round: PodSyncProgress | null;
+  readonly activePodSync: PodSyncProgress | null;
   /** Something changed during the sync, so another follows immediately. */
-  readonly isBehind: boolean;
+  readonly needsAnotherSync: boolean;
   /** When the worker last observed its containers. */
-  readonly lookedAt: Micros;
+  readonly lastObservedAt: Micros;
   /** A step of this sync failed and will be retried. */
   readonly hasFailed: boolean;
   /** Why containers do not start, by container name (reason_cache.go). */
@@ -379,7 +379,7 @@ export interface PodWorker {
   readonly sentVersion: number;
   /** The final deletion was sent to the API server. */
   readonly isDeleted: boolean;
-  readonly verdict?: PodFailureReason;
+  readonly podFailureReason?: PodFailureReason;
 }
 export interface ReasonAndMessage {
   /** `CrashLoopBackOff`, `ErrImagePull`. */
@@ -393,7 +393,7 @@ export interface PodSyncProgress {
   /** The container being handled, or '' for the whole pod. */
   readonly container: string;
   /** Containers whose start was attempted in this sync. */
-  readonly done: readonly string[];
+  readonly attemptedContainers: readonly string[];
   /** For an image pull: when it was requested, and when it started. */
   readonly pull: { readonly askedAt: Micros; readonly from: Micros } | null;
 }
@@ -410,7 +410,7 @@ export interface ProbeWorker {
   readonly result: 'unknown' | 'success' | 'failure';
   readonly last: 'success' | 'failure' | null;
   /** Number of consecutive results equal to `last`. */
-  readonly run: number;
+  readonly consecutiveResults: number;
   /** The probe has reached a final result and waits for a new container. */
   readonly isOnHold: boolean;
   readonly probedAt: Micros;

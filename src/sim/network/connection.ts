@@ -15,7 +15,7 @@ export interface Connection {
    * Retransmission state from the first end to the second, and back; null if everything is
    * acknowledged.
    */
-  readonly ways: DirectionStates;
+  readonly directionStates: DirectionStates;
   /** When the connection opened or broke. */
   readonly since: Micros;
   /** When the connection's timer fires next; null if only a network change can help. */
@@ -33,7 +33,7 @@ export interface DirectionState {
   /**
    * The receiver reported a gap, so the packet is retransmitted without waiting for the timeout.
    */
-  readonly isAskedFor: boolean;
+  readonly isFastRetransmit: boolean;
   /** The packet arrived, and only its acknowledgment is missing. */
   readonly hasArrived: boolean;
   /** Messages that the receiver does not have yet, in order. */

@@ -61,7 +61,7 @@ interface Traffic {
 /** Sums traffic per pair of hosts; all entities on a host share its links. */
 function sumTrafficByLink(net: NetworkState): Map<string, Traffic> {
   const traffic = new Map<string, Traffic>();
-  for (const { from, to, sent, dropped } of net.uses) {
+  for (const { from, to, sent, dropped } of net.linkUsages) {
     const { hostKey: key, isOutside } = net.linkBetween(from, to);
     if (isOutside) continue;
     const sum = traffic.get(key);

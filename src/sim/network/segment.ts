@@ -27,7 +27,7 @@ export function transmit(
   const rule = getLinkRule(net, link);
   const position = net.index[key];
   const usage =
-    (position === undefined ? undefined : net.uses.at(position)) ?? createLinkUsage(from, to);
+    (position === undefined ? undefined : net.linkUsages.at(position)) ?? createLinkUsage(from, to);
   const latency = sampleLinkLatency(net, rule, streams.first, usage.sent);
   const isLost = rule.loss > 0 && randomFraction(net.seed, streams.loss, usage.sent) < rule.loss;
   const lost = isLost ? 'loss' : net.cuts[hostKey] === true ? 'cut' : null;
@@ -51,7 +51,7 @@ export function duplicatePacket(
   const { key, streams } = link;
   const rule = getLinkRule(net, link);
   const position = net.index[key];
-  const usage = position === undefined ? undefined : net.uses.at(position);
+  const usage = position === undefined ? undefined : net.linkUsages.at(position);
   if (usage === undefined || rule.duplicate === 0) return null;
   const number = usage.sent - 1;
   if (randomFraction(net.seed, streams.copy, number) >= rule.duplicate) return null;
@@ -70,7 +70,7 @@ export function isAcknowledged(net: NetworkState, { from, to }: Omit<SentPacket,
   if (net.cuts[back.hostKey] === true) return false;
   const { loss } = getLinkRule(net, back);
   if (loss === 0) return true;
-  const sent = net.uses.at(net.index[net.linkBetween(from, to).key] ?? -1)?.sent ?? 0;
+  const sent = net.linkUsages.at(net.index[net.linkBetween(from, to).key] ?? -1)?.sent ?? 0;
   return randomFraction(net.seed, back.streams.acknowledgement, sent) >= loss;
 }
 
@@ -100,8 +100,8 @@ function recordLinkUsage(
   if (position === undefined) {
     return {
       ...net,
-      index: { ...net.index, [key]: net.uses.length },
-      uses: net.uses.append(usage),
+      index: { ...net.index, [key]: net.linkUsages.length },
+      linkUsages: net.linkUsages.append(usage),
     };
   }
   // Copied field by field: a spread is several times slower, and this runs for every message.
@@ -110,7 +110,7 @@ function recordLinkUsage(
     spec: net.spec,
     rules: net.rules,
     index: net.index,
-    uses: net.uses.with(position, usage),
+    linkUsages: net.linkUsages.with(position, usage),
     cuts: net.cuts,
     groups: net.groups,
     cutSince: net.cutSince,

@@ -44,7 +44,7 @@ export interface NetworkState {
   readonly rules: Readonly<Record<string, LinkRule>>;
   /** The index in `uses` of each link that has been used. */
   readonly index: Readonly<Record<string, number>>;
-  readonly uses: Vector<LinkUsage>;
+  readonly linkUsages: Vector<LinkUsage>;
   /**
    * The directed links that are cut, keyed `from>to`. `groups` keeps the last partition for
    * display.
@@ -87,7 +87,7 @@ export function createNetworkState(
     spec,
     rules,
     index: {},
-    uses: Vector.of(),
+    linkUsages: Vector.of(),
     cuts,
     groups: [],
     cutSince: null,

@@ -35,7 +35,7 @@ import type { ReachableBody, UnreachableBody } from './types';
  * Linux waits at least this long beyond the round trip before it retransmits (TCP_RTO_MIN), then
  * doubles the wait.
  */
-const TCP_RTO_MIN_US = 200_000;
+const TCP_RTO_MIN_MICROS = 200_000;
 /**
  * The first retransmission is a tail loss probe (RFC 8985). After the next one, no new data is
  * sent.
@@ -45,9 +45,9 @@ const TAIL_LOSS_PROBES = 1;
  * etcd peers close a connection after reading nothing for this long (rafthttp,
  * DefaultConnReadTimeout).
  */
-const READ_TIMEOUT_US = 5_000_000;
+const READ_TIMEOUT_MICROS = 5_000_000;
 /** Interval between connection attempts: Linux retransmits a SYN after one second (RFC 6298). */
-const REDIAL_INTERVAL_US = 1_000_000;
+const REDIAL_INTERVAL_MICROS = 1_000_000;
 
 /** A mutable working copy of a connection while one event is applied to it. */
 interface ConnectionContext {
@@ -58,7 +58,7 @@ interface ConnectionContext {
   /** Causes that this event adds to retransmitted messages. */
   readonly extraCauses: readonly EventId[];
   chart: Connection['chart'];
-  readonly ways: [DirectionState | null, DirectionState | null];
+  readonly directionStates: [DirectionState | null, DirectionState | null];
   since: Micros;
   /** For a broken connection, the time of the next connection attempt. */
   nextDialAt: Micros | null;
@@ -83,7 +83,7 @@ function openContext(
     before,
     extraCauses,
     chart: before?.chart ?? OPEN_CHART_STATE,
-    ways: before === undefined ? [null, null] : [...before.ways],
+    directionStates: before === undefined ? [null, null] : [...before.directionStates],
     since: before?.since ?? now,
     nextDialAt: before?.due ?? null,
     postings: [],
@@ -95,20 +95,20 @@ function openContext(
  * removed.
  */
 function commitContext(ctx: ConnectionContext, causes: readonly EventId[]): NetworkState {
-  const { net, ends, before, chart, ways, since, postings: deliveries, now } = ctx;
+  const { net, ends, before, chart, directionStates, since, postings: deliveries, now } = ctx;
   const key = getConnectionKey(...ends);
   if (chart.value === 'open')
     return before === undefined ? net : { ...net, connections: net.connections.without(key) };
-  const due = isBroken(ctx) ? ctx.nextDialAt : getEarliestDue(ways);
+  const due = isBroken(ctx) ? ctx.nextDialAt : getEarliestDue(directionStates);
   if (due !== null && due !== before?.due) {
     const delivery: Delivery = { fate: 'wakes', after: due - now, key };
     deliveries.push({ now, from: ends[0], to: ends[1], body: { type: 'WAKE' }, causes, delivery });
   }
-  const connection: Connection = { ends, chart, ways: [...ways], since, due };
+  const connection: Connection = { ends, chart, directionStates: [...directionStates], since, due };
   return { ...net, connections: net.connections.with(key, connection) };
 }
 
-function getEarliestDue(ways: Connection['ways']): Micros {
+function getEarliestDue(ways: Connection['directionStates']): Micros {
   return Math.min(...ways.map((direction) => direction?.due ?? Number.POSITIVE_INFINITY));
 }
 
@@ -128,9 +128,9 @@ function transitionChart(
  * Sets one direction's state, and moves the statechart only if that changes the connection's state.
  */
 function setDirection(ctx: ConnectionContext, side: 0 | 1, direction: DirectionState | null): void {
-  ctx.ways[side] = direction;
+  ctx.directionStates[side] = direction;
   if (isBroken(ctx)) return;
-  const isMissing = ctx.ways.some((other) => other !== null);
+  const isMissing = ctx.directionStates.some((other) => other !== null);
   if (isMissing !== (ctx.chart.value === 'retransmitting'))
     transitionChart(ctx, isMissing ? 'MISSING' : 'ACKNOWLEDGED');
 }
@@ -177,7 +177,7 @@ function sendOverConnection(
 
 function send(ctx: ConnectionContext, message: OutgoingMessage): void {
   const side = message.from === ctx.ends[0] ? 0 : 1;
-  const direction = ctx.ways[side];
+  const direction = ctx.directionStates[side];
   if (isBroken(ctx)) {
     sendUnconnected(ctx, side, message);
     return;
@@ -200,7 +200,7 @@ function createUnacknowledged(
   const { now } = ctx;
   const waiting = isLost ? [message] : [];
   const due = now + getRetransmitTimeout(ctx);
-  return { since: now, tries: 0, due, isAskedFor: false, hasArrived: !isLost, waiting };
+  return { since: now, tries: 0, due, isFastRetransmit: false, hasArrived: !isLost, waiting };
 }
 
 /** Queues a message behind unacknowledged data, because the receiver reads in order. */
@@ -210,18 +210,18 @@ function sendBehind(
   direction: DirectionState,
   message: OutgoingMessage,
 ): void {
-  let { due, isAskedFor } = direction;
+  let { due, isFastRetransmit } = direction;
   // A message is shown ending at a partition, whatever the message before it is waiting for.
   if (isCut(ctx.net, message.from, message.to)) transmitMessage(ctx, message);
-  else if (!isAskedFor && direction.tries <= TAIL_LOSS_PROBES && probeLink(ctx, message)) {
+  else if (!isFastRetransmit && direction.tries <= TAIL_LOSS_PROBES && probeLink(ctx, message)) {
     // Its acknowledgment immediately reveals the gap before it (RFC 8985, RACK).
-    isAskedFor = true;
+    isFastRetransmit = true;
     due = Math.min(due, ctx.now + getRoundTripTime(ctx));
   }
   setDirection(ctx, side, {
     ...direction,
     due,
-    isAskedFor,
+    isFastRetransmit,
     waiting: [...direction.waiting, message],
   });
 }
@@ -234,7 +234,7 @@ function sendUnconnected(ctx: ConnectionContext, side: 0 | 1, message: OutgoingM
   const { from, to } = message;
   if (isCut(ctx.net, from, to)) transmitMessage(ctx, message);
   else if (ctx.nextDialAt !== null) {
-    const waiting = [...(ctx.ways[side]?.waiting ?? []), message];
+    const waiting = [...(ctx.directionStates[side]?.waiting ?? []), message];
     setDirection(ctx, side, { ...createUnacknowledged(ctx, message, true), waiting });
   }
 }
@@ -281,7 +281,7 @@ function getRoundTripTime({ net, ends: [a, b] }: ConnectionContext): Micros {
 }
 
 function getRetransmitTimeout(ctx: ConnectionContext): Micros {
-  return getRoundTripTime(ctx) + TCP_RTO_MIN_US;
+  return getRoundTripTime(ctx) + TCP_RTO_MIN_MICROS;
 }
 
 /** Whether a connection's timer is still set for this time. */
@@ -301,12 +301,14 @@ export function onConnectionTimer(
   const { value } = ctx.chart;
   if (isBroken(ctx)) tryReconnect(ctx);
   else if (
-    ctx.ways.some((direction) => direction !== null && now >= direction.since + READ_TIMEOUT_US)
+    ctx.directionStates.some(
+      (direction) => direction !== null && now >= direction.since + READ_TIMEOUT_MICROS,
+    )
   )
     breakConnection(ctx);
   else
     for (const side of [0, 1] as const) {
-      const direction = ctx.ways[side];
+      const direction = ctx.directionStates[side];
       if (direction !== null && direction.due <= now) retransmit(ctx, side, direction);
     }
   const next = commitContext(ctx, [id]);
@@ -333,10 +335,10 @@ function retransmit(ctx: ConnectionContext, side: 0 | 1, direction: DirectionSta
     for (const message of waiting) send(ctx, message);
     return;
   }
-  const tries = direction.isAskedFor ? direction.tries : direction.tries + 1;
+  const tries = direction.isFastRetransmit ? direction.tries : direction.tries + 1;
   const wait = getRetransmitTimeout(ctx) * 2 ** Math.max(0, tries - TAIL_LOSS_PROBES);
-  const due = Math.min(now + wait, direction.since + READ_TIMEOUT_US);
-  const updated = { ...direction, tries, due, isAskedFor: false, hasArrived };
+  const due = Math.min(now + wait, direction.since + READ_TIMEOUT_MICROS);
+  const updated = { ...direction, tries, due, isFastRetransmit: false, hasArrived };
   const canSendMore = hasArrived && tries <= TAIL_LOSS_PROBES;
   setDirection(ctx, side, { ...updated, waiting: canSendMore ? [] : waiting });
   if (canSendMore) for (const message of waiting) send(ctx, message);
@@ -345,7 +347,7 @@ function retransmit(ctx: ConnectionContext, side: 0 | 1, direction: DirectionSta
 /** Breaks the connection, discards its queued messages and notifies both ends. */
 function breakConnection(ctx: ConnectionContext): void {
   transitionChart(ctx, 'SILENCE');
-  ctx.ways.fill(null);
+  ctx.directionStates.fill(null);
   ctx.nextDialAt = getNextDialTime(ctx);
   notifyEnds(ctx, 'UNREACHABLE');
 }
@@ -364,11 +366,11 @@ function tryReconnect(ctx: ConnectionContext): void {
   if (!probeLink(ctx, { from, to })) {
     ctx.nextDialAt = getNextDialTime(ctx);
     // Queued messages are discarded when connection attempts stop.
-    if (ctx.nextDialAt === null) ctx.ways.fill(null);
+    if (ctx.nextDialAt === null) ctx.directionStates.fill(null);
     return;
   }
-  const waiting = ctx.ways.flatMap((direction) => direction?.waiting ?? []);
-  ctx.ways.fill(null);
+  const waiting = ctx.directionStates.flatMap((direction) => direction?.waiting ?? []);
+  ctx.directionStates.fill(null);
   transitionChart(ctx, 'CONNECTED');
   if (ctx.ends.every(isMemberId)) notifyEnds(ctx, 'REACHABLE');
   for (const message of waiting) send(ctx, message);
@@ -377,7 +379,7 @@ function tryReconnect(ctx: ConnectionContext): void {
 /** Both ends redial continuously, but an attempt is simulated only if packets can get through. */
 function getNextDialTime({ net, ends: [a, b], since, now }: ConnectionContext): Micros | null {
   if (isCut(net, a, b) || isCut(net, b, a)) return null;
-  return since + (Math.floor((now - since) / REDIAL_INTERVAL_US) + 1) * REDIAL_INTERVAL_US;
+  return since + (Math.floor((now - since) / REDIAL_INTERVAL_MICROS) + 1) * REDIAL_INTERVAL_MICROS;
 }
 
 /** After a network change, schedules connection attempts for broken connections. */
@@ -416,13 +418,13 @@ export function onMessagesSevered(
       (message): OutgoingMessage => ({ ...message, now: message.sentAt }),
     );
     const side = from === ctx.ends[0] ? 0 : 1;
-    const direction = ctx.ways[side];
+    const direction = ctx.directionStates[side];
     const since = directionMessages[0]?.sentAt ?? now;
     setDirection(ctx, side, {
       since: Math.min(since, direction?.since ?? since),
       tries: direction?.tries ?? 0,
       due: direction?.due ?? Math.max(now + 1, since + getRetransmitTimeout(ctx)),
-      isAskedFor: false,
+      isFastRetransmit: false,
       hasArrived: false,
       waiting: [...lost, ...(direction?.waiting ?? [])],
     });

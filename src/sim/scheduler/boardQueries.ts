@@ -179,7 +179,7 @@ function getActiveSchedulers(schedulers: readonly SchedulerState[]): readonly Sc
 
 function buildQueueView(state: SchedulerState): QueueView {
   const { queue, cycle, bindings } = state;
-  const listSubQueue = (part: QueuedPod['part']) =>
+  const listSubQueue = (part: QueuedPod['subQueue']) =>
     [...queue.order[part].values()].flatMap((key) => queue.pods.get(key) ?? []);
   const phases = new Map([...bindings.values()].map(({ queued, node }) => [queued, `→ ${node}`]));
   if (cycle !== null) phases.set(cycle.queued, String(cycle.chart.value));
@@ -207,7 +207,7 @@ function buildQueueView(state: SchedulerState): QueueView {
       ),
       unschedulable: buildLane(
         unschedulablePods.filter(({ gate }) => gate === null),
-        (queued) => getUnschedulableFlushTime(queued, state.worksSince ?? 0),
+        (queued) => getUnschedulableFlushTime(queued, state.schedulingSince ?? 0),
       ),
       gated: buildLane(
         unschedulablePods.filter(({ gate }) => gate !== null),

@@ -117,14 +117,14 @@ function createInitialState(name: string, kube: KubeSpec, seed: number): Schedul
     ),
     election: createElection(name, configuration.leaderElection.resourceName),
     recorder: createRecorder({ component: getSchedulerName(configuration.profiles[0] ?? {}) }),
-    told: SortedMap.of(),
+    recentEventSeries: SortedMap.of(),
     cache: EMPTY_NODE_CACHE,
     queue: EMPTY_QUEUE,
     cycle: null,
     bindings: SortedMap.of(),
     nextStart: 0,
-    draws: 0,
-    worksSince: null,
+    randomCounter: 0,
+    schedulingSince: null,
     flushAt: null,
   };
 }
@@ -174,11 +174,11 @@ function getPodViewId({ pod: { metadata } }: Pick<QueuedPod, 'pod'>): string {
 }
 
 function buildQueuedPodView(queued: QueuedPod): QueuedPodView {
-  const { part, attempts, last, gate, backoffEnd } = queued;
-  const isTimed = part === 'backoffQ' || part === 'errorBackoffQ';
+  const { subQueue, attempts, last, gate, backoffEnd } = queued;
+  const isTimed = subQueue === 'backoffQ' || subQueue === 'errorBackoffQ';
   return {
     pod: getPodViewId(queued),
-    part,
+    part: subQueue,
     attempts,
     until: isTimed ? backoffEnd : null,
     message: gate?.reasons.join(', ') ?? last?.message ?? '',

@@ -48,7 +48,7 @@ export interface SchedulerState extends ProcessState {
   /** Records the leader election Events. */
   readonly recorder: EventRecorder;
   /** Recently recorded Events about pods. */
-  readonly told: SortedMap<RecordedEventSeries>;
+  readonly recentEventSeries: SortedMap<RecordedEventSeries>;
   readonly cache: NodeCache;
   readonly queue: SchedulingQueue;
   /** The current scheduling cycle, or null. */
@@ -58,9 +58,9 @@ export interface SchedulerState extends ProcessState {
   /** Index where the next search starts, so that all nodes are considered in rotation. */
   readonly nextStart: number;
   /** Number of random numbers used so far. */
-  readonly draws: number;
+  readonly randomCounter: number;
   /** When it began scheduling as the leader, or null while on standby or waiting for its caches. */
-  readonly worksSince: Micros | null;
+  readonly schedulingSince: Micros | null;
   /** Time of the next timed queue flush, or null if no pod waits for one. */
   readonly flushAt: Micros | null;
 }
@@ -135,15 +135,15 @@ export type QueuePart = 'activeQ' | 'backoffQ' | 'errorBackoffQ' | 'unschedulabl
 
 export interface QueuedPod {
   readonly pod: Pod;
-  readonly part: QueuePart;
+  readonly subQueue: QueuePart;
   /** Sort key within its sub-queue. */
-  readonly rank: string;
+  readonly queueSortKey: string;
   /** When the pod entered or re-entered the queue. */
   readonly since: Micros;
   readonly entry: number;
   readonly attempts: number;
   /** Number of attempts that found no node. */
-  readonly refusals: number;
+  readonly unschedulableCount: number;
   /** Number of consecutive errors. */
   readonly errors: number;
   /** Plugins that rejected the pod. Only their registered events requeue it. */
@@ -202,7 +202,7 @@ export interface SchedulingCycle {
 export interface FilterResult
   extends Pick<SchedulingAttempt, 'refused' | 'refusals' | 'narrowedBy' | 'feasible'> {
   /** Indexes of the feasible nodes in the snapshot's order. */
-  readonly places?: readonly number[];
+  readonly feasibleIndexes?: readonly number[];
   /** Index where the next search starts. */
   readonly next: number;
 }
@@ -231,7 +231,7 @@ export interface Snapshot extends Pick<NodeCache, 'nodes' | 'withAffinity'> {
    * Random number from 0 to 1 that picks where preemption starts among the eligible nodes. If
    * absent, it starts with the first.
    */
-  readonly chance?: number;
+  readonly preemptionOffsetFraction?: number;
   readonly nominated: readonly NominatedPod[];
 }
 

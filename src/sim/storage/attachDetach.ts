@@ -84,13 +84,13 @@ const CSI_TIMEOUT_MICROS: Micros = 120_000_000;
 const BACKOFF_MICROS = { initial: 500_000, max: 122_000_000 };
 
 const DETACHED_STATE: AttachmentState = {
-  is: 'absent',
-  doing: null,
+  attachStatus: 'absent',
+  attachOperationInProgress: null,
   until: 0,
   failed: null,
-  unwantedSince: null,
+  detachRequestedAt: null,
   isMounted: false,
-  isRefusalTold: false,
+  isMultiAttachReported: false,
 };
 
 function queueVolume(ctx: ControllerContext<AttachmentStates>, name = ''): void {
@@ -173,10 +173,10 @@ function populateActualState(
 ): SortedMap<AttachmentState> {
   let nodes = SortedMap.of<AttachmentState>();
   for (const { spec } of listVolumeAttachments(caches, volume))
-    nodes = nodes.with(spec.nodeName, { ...DETACHED_STATE, is: 'uncertain' });
+    nodes = nodes.with(spec.nodeName, { ...DETACHED_STATE, attachStatus: 'uncertain' });
   for (const node of listCached(caches, 'nodes'))
     if (isInVolumesAttached(node, key))
-      nodes = nodes.with(node.metadata.name, { ...DETACHED_STATE, is: 'attached' });
+      nodes = nodes.with(node.metadata.name, { ...DETACHED_STATE, attachStatus: 'attached' });
   return nodes;
 }
 
@@ -199,7 +199,7 @@ function getPodsUsingVolume(
   // A deleted Node stays managed as long as a pod wants a disk there
   // (desiredStateOfWorld.DeleteNode).
   const isManaged = (node = '') =>
-    states.get(node)?.unwantedSince === null ||
+    states.get(node)?.detachRequestedAt === null ||
     getCached(caches, 'nodes', node)?.metadata.annotations?.[
       'volumes.kubernetes.io/controller-managed-attach-detach'
     ] !== undefined;
@@ -234,34 +234,37 @@ function getAttachmentName({ spec: { csi } }: Volume, node: string): string {
  */
 function updateObservedState(diskSync: DiskSync, node: string, isDesired: boolean): void {
   const { ctx, volume } = diskSync;
-  const { is, doing, until, unwantedSince } = getAttachmentState(diskSync, node);
+  const { attachStatus, attachOperationInProgress, until, detachRequestedAt } = getAttachmentState(
+    diskSync,
+    node,
+  );
   const status = getCached(ctx.caches, 'nodes', node)?.status;
   updateAttachmentState(diskSync, node, {
-    unwantedSince: isDesired ? null : (unwantedSince ?? ctx.now),
+    detachRequestedAt: isDesired ? null : (detachRequestedAt ?? ctx.now),
     ...(status && { isMounted: status.volumesInUse?.includes(ctx.key) ?? false }),
   });
   const { csi } = volume.spec;
   if (csi === undefined) return;
   const attachment = getAttachment(ctx.caches, getAttachmentName(volume, node));
-  if (doing === null) {
+  if (attachOperationInProgress === null) {
     // The VolumeAttachment was deleted manually (VerifyVolumesAreAttached).
-    if (is === 'attached' && !attachment?.status?.attached)
-      updateAttachmentState(diskSync, node, { is: 'uncertain' });
+    if (attachStatus === 'attached' && !attachment?.status?.attached)
+      updateAttachmentState(diskSync, node, { attachStatus: 'uncertain' });
     return;
   }
-  const result = getOperationResult(attachment, doing);
-  if (result !== undefined) finishOperation(diskSync, node, doing, result);
+  const result = getOperationResult(attachment, attachOperationInProgress);
+  if (result !== undefined) finishOperation(diskSync, node, attachOperationInProgress, result);
   else if (ctx.now < until) ctx.enqueue(ctx.key, until - ctx.now);
   else
     finishOperation(
       diskSync,
       node,
-      doing,
-      `timed out waiting for external-attacher of ${csi.driver} CSI driver to ${doing} volume ${csi.volumeHandle}`,
+      attachOperationInProgress,
+      `timed out waiting for external-attacher of ${csi.driver} CSI driver to ${attachOperationInProgress} volume ${csi.volumeHandle}`,
     );
 }
 
-type AttachOperation = NonNullable<AttachmentState['doing']>;
+type AttachOperation = NonNullable<AttachmentState['attachOperationInProgress']>;
 
 /**
  * Returns '' on success, the error on failure, and undefined while pending (verifyAttachmentStatus,
@@ -286,8 +289,8 @@ function finishOperation(
   const { name } = diskSync.volume.metadata;
   if (error === '') {
     updateAttachmentState(diskSync, node, {
-      is: operation === 'attach' ? 'attached' : 'absent',
-      doing: null,
+      attachStatus: operation === 'attach' ? 'attached' : 'absent',
+      attachOperationInProgress: null,
       failed: null,
     });
     ctx.note(`${operation}ed`, { volume: name, node });
@@ -298,8 +301,8 @@ function finishOperation(
         ? Math.min(failed.wait * 2, BACKOFF_MICROS.max)
         : BACKOFF_MICROS.initial;
     updateAttachmentState(diskSync, node, {
-      is: 'uncertain',
-      doing: null,
+      attachStatus: 'uncertain',
+      attachOperationInProgress: null,
       until: ctx.now + wait,
       failed: { operation, wait },
     });
@@ -333,7 +336,11 @@ function isMultiAttachAllowed({ spec }: Volume): boolean {
 function canStartOperation(diskSync: DiskSync, node: string, operation: AttachOperation): boolean {
   const { ctx, volume, nodes } = diskSync;
   const state = getAttachmentState(diskSync, node);
-  if ((isMultiAttachAllowed(volume) ? [state] : [...nodes.values()]).some(({ doing }) => doing))
+  if (
+    (isMultiAttachAllowed(volume) ? [state] : [...nodes.values()]).some(
+      ({ attachOperationInProgress }) => attachOperationInProgress,
+    )
+  )
     return false;
   if (state.failed?.operation !== operation || ctx.now >= state.until) return true;
   ctx.enqueue(ctx.key, state.until - ctx.now);
@@ -342,11 +349,13 @@ function canStartOperation(diskSync: DiskSync, node: string, operation: AttachOp
 
 function* detach(diskSync: DiskSync, node: string): SyncTask {
   const { ctx, volume } = diskSync;
-  const { is, doing, isMounted, unwantedSince } = getAttachmentState(diskSync, node);
-  if (is === 'absent' && doing === null) return updateAttachmentState(diskSync, node, null);
+  const { attachStatus, attachOperationInProgress, isMounted, detachRequestedAt } =
+    getAttachmentState(diskSync, node);
+  if (attachStatus === 'absent' && attachOperationInProgress === null)
+    return updateAttachmentState(diskSync, node, null);
   if (!canStartOperation(diskSync, node, 'detach')) return;
   const cachedNode = getCached(ctx.caches, 'nodes', node);
-  const remaining = (unwantedSince ?? ctx.now) + MAX_UNMOUNT_WAIT_MICROS - ctx.now;
+  const remaining = (detachRequestedAt ?? ctx.now) + MAX_UNMOUNT_WAIT_MICROS - ctx.now;
   const isHealthy = cachedNode !== null && isReady(cachedNode) && isAtLeastRelease(ctx.release, 25);
   const isOutOfService =
     isAtLeastRelease(ctx.release, 26) &&
@@ -372,19 +381,19 @@ function* detach(diskSync: DiskSync, node: string): SyncTask {
 function* attach(diskSync: DiskSync, node: string): SyncTask {
   const { ctx, volume } = diskSync;
   if (
-    getAttachmentState(diskSync, node).is !== 'attached' &&
+    getAttachmentState(diskSync, node).attachStatus !== 'attached' &&
     canStartOperation(diskSync, node, 'attach')
   ) {
-    const holders = [...diskSync.nodes].flatMap(([name, { is }]) =>
-      is === 'attached' ? name : [],
+    const holders = [...diskSync.nodes].flatMap(([name, { attachStatus }]) =>
+      attachStatus === 'attached' ? name : [],
     );
     if (holders.length > 0 && !isMultiAttachAllowed(volume))
       reportMultiAttachError(diskSync, node, holders);
     else yield* startOperation(diskSync, node, 'attach');
   }
-  const { is, doing } = getAttachmentState(diskSync, node);
+  const { attachStatus, attachOperationInProgress } = getAttachmentState(diskSync, node);
   // A detach that has started runs to completion, even if a pod has come back.
-  const isAttached = is === 'attached' && doing === null;
+  const isAttached = attachStatus === 'attached' && attachOperationInProgress === null;
   const disk = volume.spec.gcePersistentDisk;
   const device = disk ? `/dev/disk/by-id/google-${disk.pdName}` : '';
   if (isAttached !== isInVolumesAttached(getCached(ctx.caches, 'nodes', node), ctx.key))
@@ -397,8 +406,8 @@ function reportMultiAttachError(
   node: string,
   holders: readonly string[],
 ): void {
-  if (getAttachmentState(diskSync, node).isRefusalTold) return;
-  updateAttachmentState(diskSync, node, { isRefusalTold: true });
+  if (getAttachmentState(diskSync, node).isMultiAttachReported) return;
+  updateAttachmentState(diskSync, node, { isMultiAttachReported: true });
   const { name } = diskSync.volume.metadata;
   const holderPods = holders
     .flatMap((item) => getPodsOnNode(diskSync, item))
@@ -434,7 +443,10 @@ function reportMultiAttachError(
 function* startOperation(diskSync: DiskSync, node: string, operation: AttachOperation): SyncTask {
   const { ctx, volume } = diskSync;
   const { csi } = volume.spec;
-  updateAttachmentState(diskSync, node, { doing: operation, until: ctx.now + CSI_TIMEOUT_MICROS });
+  updateAttachmentState(diskSync, node, {
+    attachOperationInProgress: operation,
+    until: ctx.now + CSI_TIMEOUT_MICROS,
+  });
   ctx.note(`${operation}ing`, { volume: volume.metadata.name, node });
   ctx.enqueue(ctx.key);
   if (csi === undefined)

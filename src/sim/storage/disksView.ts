@@ -289,7 +289,7 @@ function isFresh({ run, claim }: RowContext, { name, age }: DiskItem): boolean {
 }
 
 function getNodeNews(run: RunSnapshot, name: string): Pick<DiskItem, 'news'> {
-  const kubelet = run.moment.world.entities.get(`kubelet/${name}`)?.state as
+  const kubelet = run.queryContext.world.entities.get(`kubelet/${name}`)?.state as
     | KubeletState
     | undefined;
   if (kubelet && kubelet.machine.offSince !== null) return { news: 'off' };
@@ -568,7 +568,7 @@ function getStoppedControllerName({ leader }: RunSnapshot, controller: string): 
   return leader?.controllers[controller] === undefined ? controller : '';
 }
 
-function getStoppedSidecarName({ moment: { world } }: RunSnapshot, sidecar: string): string {
+function getStoppedSidecarName({ queryContext: { world } }: RunSnapshot, sidecar: string): string {
   const { status = 'running' } = Object(world.entities.get(`storage/${sidecar}`)?.state);
   return status === 'running' ? '' : sidecar;
 }

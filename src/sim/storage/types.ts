@@ -43,8 +43,8 @@ export type AttachmentStates = SortedMap<{
 /** The state of one disk on one node. */
 export interface AttachmentState {
   /** The attachment status; `uncertain` after a failed operation. */
-  readonly is: 'absent' | 'uncertain' | 'attached';
-  readonly doing: 'attach' | 'detach' | null;
+  readonly attachStatus: 'absent' | 'uncertain' | 'attached';
+  readonly attachOperationInProgress: 'attach' | 'detach' | null;
   /**
    * When the current operation times out, or when the failed one is retried. `failed` holds that
    * operation and its backoff.
@@ -52,7 +52,7 @@ export interface AttachmentState {
   readonly until: Micros;
   readonly failed: { readonly operation: 'attach' | 'detach'; readonly wait: Micros } | null;
   /** Since when no pod on the node has needed the disk; null = one does. */
-  readonly unwantedSince: Micros | null;
+  readonly detachRequestedAt: Micros | null;
   readonly isMounted: boolean;
-  readonly isRefusalTold: boolean;
+  readonly isMultiAttachReported: boolean;
 }

@@ -31,5 +31,5 @@ export interface AddressBar {
 export interface OpenExtras {
   readonly view?: Partial<View>;
   /** The lesson step from which Explore was entered. */
-  readonly cameFrom?: number | undefined;
+  readonly fromLessonStep?: number | undefined;
 }

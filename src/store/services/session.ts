@@ -42,12 +42,12 @@ export interface OpenRunOptions {
   /** The workload to draw. If absent, the selection determines it. */
   readonly workload?: string | undefined;
   readonly input: RunInput;
-  readonly forest: BranchSet;
+  readonly branchSet: BranchSet;
   readonly bookmarks: readonly Bookmark[];
   /** The letter of the branch to compare with. */
-  readonly beside: string | null;
+  readonly comparedBranchName: string | null;
   /** The fingerprint that the link expects for the moment, or null if it has none. */
-  readonly proof: ExpectedFingerprint | null;
+  readonly expectedFingerprint: ExpectedFingerprint | null;
   readonly moment: SeekTarget;
   readonly selection: Selection;
 }
@@ -83,7 +83,7 @@ export interface Branching {
   compareWith(name: string | null): Promise<void>;
   /** Moves the compared branch to the current instant. */
   syncComparedBranch(): Promise<void>;
-  toggleBreak(spec: BreakSpec): Promise<void>;
+  toggleBreakpoint(spec: BreakSpec): Promise<void>;
   /** Resolves when all queued operations have finished. */
   waitForEdits(): Promise<void>;
 }

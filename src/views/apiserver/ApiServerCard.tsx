@@ -28,7 +28,7 @@ export default function ApiServerCard({ id }: { id: string }) {
             <Fields
               isWide
               rows={[
-                { name: 'etcd', value: server.endpoint, to: `etcd/${server.endpoint}` },
+                { name: 'etcd', value: server.endpoint, targetId: `etcd/${server.endpoint}` },
                 { name: texts.revision, value: String(server.revision) },
               ]}
             />

@@ -196,24 +196,24 @@ export function summarizeHealth(
       const { status } = object as PodDisruptionBudget;
       const failed = conditions.find(({ reason }) => reason === 'SyncFailed');
       if (conflicts.length > 0) return [messages.overlaps(conflicts.join(', '))];
-      if (failed) return [messages.uncounted, failed];
-      if (!status?.expectedPods) return [messages.empty];
+      if (failed) return [messages.expectedPodsUnknown, failed];
+      if (!status?.expectedPods) return [messages.noExpectedPods];
       const { disruptionsAllowed, currentHealthy, desiredHealthy } = status;
       return [
-        `${messages.healthy(currentHealthy, desiredHealthy)} ${messages.allows(disruptionsAllowed)}`,
+        `${messages.healthy(currentHealthy, desiredHealthy)} ${messages.evictionsAllowed(disruptionsAllowed)}`,
       ];
     }
     case 'HorizontalPodAutoscaler':
       return (
-        matchCondition('AbleToScale', 'False', messages.idle) ??
-        matchCondition('ScalingActive', 'False', messages.idle) ??
-        matchCondition('ScalingLimited', 'True', messages.limited) ??
+        matchCondition('AbleToScale', 'False', messages.scalingInactive) ??
+        matchCondition('ScalingActive', 'False', messages.scalingInactive) ??
+        matchCondition('ScalingLimited', 'True', messages.scalingLimited) ??
         []
       );
     case 'Node': {
       const isOff = (object as Node).spec?.taints?.some(({ key }) => key.endsWith('/shutdown'));
       return (
-        matchCondition('Ready', 'Unknown', isOff ? messages.off : messages.unreachable) ??
+        matchCondition('Ready', 'Unknown', isOff ? messages.hostShutDown : messages.unreachable) ??
         matchCondition('Ready', 'False', messages.unready) ??
         matchCondition('NetworkUnavailable', 'True', messages.noRoute) ??
         []
@@ -240,7 +240,7 @@ function Explanations(props: { id: string; object: KubeObject | null; cardTexts:
     <>
       <LazyWhyCard
         selection={`ended/${id}`}
-        title={isTerminating ? cardTexts.whyEnds : cardTexts.whyGone}
+        title={isTerminating ? cardTexts.whyTerminating : cardTexts.whyGone}
       />
       {isPod(object) && (
         <>
@@ -251,7 +251,7 @@ function Explanations(props: { id: string; object: KubeObject | null; cardTexts:
           />
         </>
       )}
-      {object !== null && <LazyWhyCard selection={`made/${id}`} title={cardTexts.whyThere} />}
+      {object !== null && <LazyWhyCard selection={`made/${id}`} title={cardTexts.whyExists} />}
     </>
   );
 }
@@ -289,13 +289,13 @@ function ObjectFacts({ details, cardTexts }: { details: ObjectDetails; cardTexts
     .filter(({ name, value }) => name !== 'Status' && !EMPTY_CELL_VALUES.includes(value))
     .map((fact) =>
       fact.name in LINKED_COLUMN_KINDS
-        ? { ...fact, to: `${LINKED_COLUMN_KINDS[fact.name]}/${fact.value}` }
+        ? { ...fact, targetId: `${LINKED_COLUMN_KINDS[fact.name]}/${fact.value}` }
         : fact,
     );
   const claims = (isPod(object) ? getPodClaims(object) : []).map(({ volume, name, key }) => ({
     name: `Volume ${volume}`,
     value: name,
-    to: `persistentvolumeclaim/${key}`,
+    targetId: `persistentvolumeclaim/${key}`,
   }));
   const controlledBy =
     owner === undefined
@@ -304,7 +304,7 @@ function ObjectFacts({ details, cardTexts }: { details: ObjectDetails; cardTexts
           {
             name: 'Controlled By',
             value: `${owner.kind}/${owner.name}`,
-            to: [owner.kind.toLowerCase(), namespace, owner.name].filter(Boolean).join('/'),
+            targetId: [owner.kind.toLowerCase(), namespace, owner.name].filter(Boolean).join('/'),
           },
         ];
   return (

@@ -30,7 +30,7 @@ export default function ObjectList() {
     .map((view) => ({
       ...view,
       namespace: view.namespace || 'default',
-      status: view.type === 'PodDisruptionBudget' ? texts.allowed(view.gist) : view.gist,
+      status: view.type === 'PodDisruptionBudget' ? texts.evictionsAllowed(view.gist) : view.gist,
       isReady: !view.isInTheWay,
     }));
   const groups = [
@@ -38,7 +38,7 @@ export default function ObjectList() {
     { title: texts.replicaSets, rows: workloadRows.filter(({ type }) => type === 'ReplicaSet') },
     { title: texts.pods, rows: pods.map((pod) => ({ ...pod, status: pod.printedStatus })) },
     { title: texts.nodes, rows: nodeRows },
-    ...Object.entries(texts.listed).map(([kind, title]) => ({
+    ...Object.entries(texts.kindHeadings).map(([kind, title]) => ({
       title,
       rows: otherRows.filter(({ type }) => type === kind),
     })),

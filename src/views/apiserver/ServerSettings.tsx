@@ -129,7 +129,7 @@ export function StartupFailure({ message }: { message: string }) {
   if (message === '') return null;
   return (
     <section className="server-failure">
-      <h3>{texts.failed}</h3>
+      <h3>{texts.startFailure}</h3>
       <pre lang="en">{message}</pre>
     </section>
   );
@@ -168,7 +168,7 @@ function FlagForm<N extends string>({
   }
   return (
     <ActionForm action={edited.length === 0 ? null : { do: 'flags', target, set }} onDone={onDone}>
-      {!isSingleFlag && <p>{texts.empty}</p>}
+      {!isSingleFlag && <p>{texts.emptyFieldHint}</p>}
       {names.map((name) => {
         const { defaultValue, description, ignored } = describeFlag(name);
         return (
@@ -227,7 +227,7 @@ export function TokenFile({ server: { name: target, machine, tokenUsers, status 
       </ActionForm>
       <ActionForm
         action={machine.tokens === null ? null : { do: 'flags', target, set }}
-        label={texts.reread}
+        label={texts.restartAndReload}
       >
         {status !== 'stopped' && <p>{texts.knownUsers(tokenUsers.join(', '))}</p>}
       </ActionForm>
@@ -259,7 +259,7 @@ export function PriorityLevels({ server: { levels } }: Props) {
         </tbody>
       </table>
       <ActionForm action={FLOOD_ACTION} label={texts.flood(FLOOD_ACTION.callers)}>
-        <p>{texts.flooding}</p>
+        <p>{texts.floodHint}</p>
       </ActionForm>
     </CollapsibleSection>
   );
@@ -275,10 +275,10 @@ export function AuditLog({ server: { id, name: target, machine } }: Props) {
   const audit = { omitStages: ['RequestReceived'], rules } as const;
   return (
     <CollapsibleSection name="audit">
-      {machine.audit === null ? <p>{texts.unaudited}</p> : <AuditLines id={id} />}
+      {machine.audit === null ? <p>{texts.noAuditPolicy}</p> : <AuditLines id={id} />}
       <ActionForm
         action={{ do: 'flags', target, set: AUDIT_FILE_FLAGS, audit }}
-        label={texts.restartAudited}
+        label={texts.restartWithPolicy}
       >
         <label className="setting">
           {texts.level}
@@ -303,7 +303,7 @@ function AuditLines({ id }: { id: string }) {
     isPaused ? { id, word } : null,
     `${useMomentKey()} ${id} ${word}`,
   );
-  if (!isPaused) return <p>{texts.pause}</p>;
+  if (!isPaused) return <p>{texts.pauseToRead}</p>;
   return (
     <>
       <input
@@ -333,48 +333,48 @@ function AuditLines({ id }: { id: string }) {
 
 export const settingsTexts = {
   en: {
-    failed: 'Why it does not start',
+    startFailure: 'Why it does not start',
     options: 'Options',
     tokens: 'Token file',
     seats: 'Seats',
     audit: 'Audit log',
     runEnded: 'The run ends here. Go back, then act.',
-    empty: 'An empty field leaves its flag out: the grey default holds.',
+    emptyFieldHint: 'An empty field leaves its flag out: the grey default holds.',
     restartWith: 'Restart with these',
     restartWithOne: 'Restart with this',
     save: 'Save the file',
-    reread: 'Restart and read it',
+    restartAndReload: 'Restart and read it',
     knownUsers: (users: string) => `Known since its start: ${users || 'nobody'}.`,
     columns: ['level', 'taken', 'wait', '429'],
     flood: (count: number) => `Send ${count} requests`,
-    flooding: 'A controller gone wild lists all pods, many times at once. Who else has to wait?',
-    unaudited: 'Without a policy nothing is recorded.',
+    floodHint: 'A controller gone wild lists all pods, many times at once. Who else has to wait?',
+    noAuditPolicy: 'Without a policy nothing is recorded.',
     level: 'Record all but leases, at the level',
-    restartAudited: 'Restart with this policy',
-    pause: 'Pause to read the log.',
+    restartWithPolicy: 'Restart with this policy',
+    pauseToRead: 'Pause to read the log.',
     find: 'Find in the log',
     noLines: 'No such line so far.',
   },
   ko: {
-    failed: '시작하지 못하는 이유',
+    startFailure: '시작하지 못하는 이유',
     options: '옵션',
     tokens: '토큰 파일',
     seats: '좌석',
     audit: '감사 로그',
     runEnded: '실행이 여기서 끝나요. 뒤로 간 다음에 해 보세요.',
-    empty: '칸을 비우면 그 플래그를 빼고 회색 기본값을 써요.',
+    emptyFieldHint: '칸을 비우면 그 플래그를 빼고 회색 기본값을 써요.',
     restartWith: '이 값들로 재시작',
     restartWithOne: '이 값으로 재시작',
     save: '파일 저장',
-    reread: '재시작해서 읽기',
+    restartAndReload: '재시작해서 읽기',
     knownUsers: (users: string) => `시작할 때 읽은 사용자: ${users || '없음'}`,
     columns: ['레벨', '사용', '대기', '429'],
     flood: (count: number) => `요청 ${count}개 보내기`,
-    flooding: '폭주한 컨트롤러가 파드 목록을 한꺼번에 여러 번 요청해요. 또 누가 기다리게 될까요?',
-    unaudited: '정책이 없으면 아무것도 기록하지 않아요.',
+    floodHint: '폭주한 컨트롤러가 파드 목록을 한꺼번에 여러 번 요청해요. 또 누가 기다리게 될까요?',
+    noAuditPolicy: '정책이 없으면 아무것도 기록하지 않아요.',
     level: '리스를 뺀 모든 요청의 기록 수준',
-    restartAudited: '이 정책으로 재시작',
-    pause: '일시 정지하면 로그를 읽을 수 있어요.',
+    restartWithPolicy: '이 정책으로 재시작',
+    pauseToRead: '일시 정지하면 로그를 읽을 수 있어요.',
     find: '로그에서 찾기',
     noLines: '아직 그런 줄이 없어요.',
   },

@@ -61,12 +61,12 @@ export function layoutCluster(input: ExploreLayoutInput): ClusterMarks {
     layoutSection(input, geometry),
   );
   const routeMap = {
-    gate: geometry.gate,
+    apiServerArea: geometry.gate,
     routes: new Map(sections.flatMap(({ routes }) => routes)),
-    type: SMALL_TYPOGRAPHY,
+    typography: SMALL_TYPOGRAPHY,
   };
   const { trails, capsules } = layoutMessages(input, routeMap);
-  const gate = layoutApiServer(world, geometry.gate, [texts.gate], SMALL_TYPOGRAPHY);
+  const gate = layoutApiServer(world, geometry.gate, [texts.apiServer], SMALL_TYPOGRAPHY);
   return {
     ...size,
     shapes: withSelection([gate, ...sections.flatMap(({ shapes }) => shapes)], selection),
@@ -158,8 +158,8 @@ function layoutComponentBoxes(input: ExploreLayoutInput, geometry: ClusterGeomet
   const details = {
     controllers:
       featured === undefined
-        ? panelTexts.idle
-        : panelTexts.wanted(featured.name, featured.wanted, featured.ready),
+        ? panelTexts.scaledToZero
+        : panelTexts.replicaCounts(featured.name, featured.wanted, featured.ready),
     scheduler: panelTexts.waiting(pendingPods.length),
   };
   for (const kind of ['kubectl', 'controllers', 'scheduler'] as const) {
@@ -252,7 +252,7 @@ function layoutPartitionMark(
       ...{ x: x - 8, y: y - 8, width: 16, height: 16 },
       id: `link/${partition.from}-${partition.to}`,
       className: 'severed',
-      label: panelTexts.cut(name),
+      label: panelTexts.partitioned(name),
       accentPath: `M${x - 5} ${y - 5}l10 10m0 -10l-10 10`,
       textLabels: [],
     },
@@ -280,7 +280,7 @@ function layoutEtcd(input: ExploreLayoutInput, { gate, etcd, isLow }: ClusterGeo
   );
   const x = etcd.x + etcd.width + 8;
   const state = truncateMiddle(
-    panelTexts.store(leader?.name ?? '', revision),
+    panelTexts.etcdStatus(leader?.name ?? '', revision),
     size.width - x,
     SMALL_TYPOGRAPHY.detail,
   );

@@ -27,10 +27,10 @@ export interface ClusterLayoutInput
   readonly texts: ClusterTexts;
 }
 interface RouteMap {
-  readonly gate: Area;
+  readonly apiServerArea: Area;
   /** The route from each component on the map to the API server, by entity ID. */
   readonly routes: ReadonlyMap<string, readonly Point[]>;
-  readonly type: Typography;
+  readonly typography: Typography;
 }
 
 /**
@@ -56,12 +56,14 @@ export function layoutMessages(
     const capsule = layoutCapsule(
       hasLanded || reducedMotion ? route.rest : at,
       describeMessage(message, texts),
-      routeMap.type,
+      routeMap.typography,
     );
     // The last watch event stays visible if its wire has room for it.
     const isLast = message === arrivedMessages.at(-1) && world.flights.length === 0;
     const stays =
-      isLast && type === 'ApiWatch' && capsule.x > routeMap.gate.x + routeMap.gate.width;
+      isLast &&
+      type === 'ApiWatch' &&
+      capsule.x > routeMap.apiServerArea.x + routeMap.apiServerArea.width;
     if (hasLanded && !stays) continue;
     capsules.push({
       ...capsule,
@@ -79,7 +81,7 @@ export function layoutMessages(
  */
 export function layoutHeldRequests(
   { world, texts }: ClusterLayoutInput,
-  { gate, routes, type }: RouteMap,
+  { apiServerArea, routes, typography }: RouteMap,
   isShown: (label: string) => boolean = () => true,
 ): MapShape[] {
   const held = new Map<number, MapShape>();
@@ -89,7 +91,7 @@ export function layoutHeldRequests(
       const text = describeWrite(label, texts);
       if (y === undefined || text === '' || held.has(y) || !isShown(label)) continue;
       held.set(y, {
-        ...layoutCapsule({ x: getCenter(gate).x, y }, text, type),
+        ...layoutCapsule({ x: getCenter(apiServerArea).x, y }, text, typography),
         id,
         className: `capsule held ${getColorClass(from)}`,
         label: `${label}: ${stage}`,
@@ -121,18 +123,18 @@ function getProgress({ sentAt, dueAt, dropped }: FlightView, now: number): numbe
 }
 
 /** Returns null for messages that this map does not show, such as those between etcd members. */
-function getMessageRoute({ from, to, type }: FlightView, { gate, routes }: RouteMap) {
+function getMessageRoute({ from, to, type }: FlightView, { apiServerArea, routes }: RouteMap) {
   const isInbound = to.startsWith('apiserver/');
   if (!isInbound && !from.startsWith('apiserver/')) return null;
   const other = isInbound ? from : to;
   const points = [...(routes.get(other) ?? [])];
   const end = points.at(-1);
   if (end === undefined) return null;
-  const { x } = getCenter(gate);
+  const { x } = getCenter(apiServerArea);
   const rest = getPointAlong(points, 0.5);
   if (type !== 'ApiResponse') points.push({ x, y: end.y });
   // A watch event comes up from etcd.
-  if (type === 'ApiWatch') points.push({ x, y: gate.y + gate.height });
+  if (type === 'ApiWatch') points.push({ x, y: apiServerArea.y + apiServerArea.height });
   return { points: isInbound ? points : points.toReversed(), rest, tone: getColorClass(other) };
 }
 

@@ -7,7 +7,7 @@ export const clusterTexts = {
   en: {
     caption: (pods: number, nodes: number) =>
       `Control plane with ${nodes} ${nodes === 1 ? 'node' : 'nodes'} and ${pods} ${pods === 1 ? 'pod' : 'pods'}`,
-    gate: 'API server',
+    apiServer: 'API server',
     scheduler: 'scheduler',
     controllers: 'controllers',
     // Looked up by whichever resource a message names.
@@ -24,7 +24,7 @@ export const clusterTexts = {
   ko: {
     caption: (pods: number, nodes: number) =>
       `노드 ${nodes}개와 파드 ${pods}개가 있는 컨트롤 플레인`,
-    gate: 'API 서버',
+    apiServer: 'API 서버',
     scheduler: '스케줄러',
     controllers: '컨트롤러',
     kinds: { deployments: '디플로이먼트', replicasets: '레플리카셋', pods: '파드' },

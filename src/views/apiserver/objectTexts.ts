@@ -5,28 +5,30 @@ export const objectCardTexts = {
     edit: 'Edit',
     absent: 'Not there at this moment.',
     whyGone: 'Why is it gone?',
-    whyEnds: 'Why does it end?',
+    whyTerminating: 'Why does it end?',
     whyNotReady: 'Why is it not ready?',
     whyNoNode: 'Why has it no node?',
     whyNode: (node: string) => `Why on ${node}?`,
-    whyThere: 'Why is it there?',
+    whyExists: 'Why is it there?',
     pauseForWhy: 'Pause to see why it is as it is.',
     health: {
       healthy: (have: number, need: number) => `Healthy pods: ${have}. It insists on ${need}.`,
-      allows: (count: number): string =>
+      evictionsAllowed: (count: number): string =>
         count === 0
           ? 'So no healthy pod may be evicted, and a drain waits until there is one more.'
           : `So ${count} may be evicted.`,
-      empty: 'It expects no pod, so it protects none. Does its selector fit?',
+      noExpectedPods: 'It expects no pod, so it protects none. Does its selector fit?',
       overlaps: (others: string) =>
         `${others} selects some of the same pods. Their eviction fails, whatever either budget allows.`,
       duplicatePod: (nodes: string) =>
         `An older pod of this name still runs on ${nodes}, whose kubelet has not heard of its deletion.`,
-      limited: 'It would choose another size, but is held back:',
-      off: 'The provider reports its machine as shut down. So the taint out-of-service can safely free its pods and disks.',
+      scalingLimited: 'It would choose another size, but is held back:',
+      hostShutDown:
+        'The provider reports its machine as shut down. So the taint out-of-service can safely free its pods and disks.',
       noRoute: 'No route leads to its pods, so it gets no new ones.',
-      uncounted: 'It cannot tell how many pods there should be, so it allows no eviction.',
-      idle: 'It does not scale now, and says why:',
+      expectedPodsUnknown:
+        'It cannot tell how many pods there should be, so it allows no eviction.',
+      scalingInactive: 'It does not scale now, and says why:',
       unreachable:
         'Its kubelet is not heard: the machine may be dead, or only cut off. It gets no new pods, and the view “Heartbeats” shows when the old ones are evicted.',
       unready: 'Its kubelet says that it is not ready, so it gets no new pods.',
@@ -42,29 +44,30 @@ export const objectCardTexts = {
     edit: '편집',
     absent: '이 순간에는 없어요.',
     whyGone: '왜 사라졌을까요?',
-    whyEnds: '왜 끝날까요?',
+    whyTerminating: '왜 끝날까요?',
     whyNotReady: '왜 준비되지 않았을까요?',
     whyNoNode: '왜 노드가 없을까요?',
     whyNode: (node: string) => `왜 ${node}일까요?`,
-    whyThere: '왜 있을까요?',
+    whyExists: '왜 있을까요?',
     pauseForWhy: '일시 정지하면 왜 이런 상태인지 볼 수 있어요.',
     health: {
       healthy: (have: number, need: number) =>
         `정상인 파드는 ${have}개이고, 적어도 ${need}개를 요구해요.`,
-      allows: (count: number) =>
+      evictionsAllowed: (count: number) =>
         count === 0
           ? '그래서 정상인 파드는 축출할 수 없고, 하나 더 생길 때까지 drain이 기다려요.'
           : `그래서 ${count}개를 축출할 수 있어요.`,
-      empty: '기대하는 파드가 없어서 아무것도 지키지 않아요. 셀렉터가 맞나요?',
+      noExpectedPods: '기대하는 파드가 없어서 아무것도 지키지 않아요. 셀렉터가 맞나요?',
       overlaps: (others: string) =>
         `${others} 예산도 같은 파드를 골라요. 어느 쪽이 허용하든 그 파드의 축출은 실패해요.`,
       duplicatePod: (nodes: string) =>
         `같은 이름의 옛 파드가 ${nodes}에서 아직 돌아요. 그 kubelet은 삭제 소식을 못 들었어요.`,
-      limited: '다른 크기를 원하지만 한도에 걸려 있어요.',
-      off: '업체에 따르면 머신이 꺼져 있어요. 그러니 out-of-service 테인트로 파드와 디스크를 풀어도 안전해요.',
+      scalingLimited: '다른 크기를 원하지만 한도에 걸려 있어요.',
+      hostShutDown:
+        '업체에 따르면 머신이 꺼져 있어요. 그러니 out-of-service 테인트로 파드와 디스크를 풀어도 안전해요.',
       noRoute: '파드로 가는 경로가 없어서 새 파드가 오지 않아요.',
-      uncounted: '파드가 몇 개여야 하는지 알 수 없어서 축출을 허용하지 않아요.',
-      idle: '지금은 크기를 조절하지 않아요. 이유는 이래요.',
+      expectedPodsUnknown: '파드가 몇 개여야 하는지 알 수 없어서 축출을 허용하지 않아요.',
+      scalingInactive: '지금은 크기를 조절하지 않아요. 이유는 이래요.',
       unreachable:
         'kubelet의 소식이 없어요. 머신이 죽었을 수도, 끊겼을 뿐일 수도 있어요. 새 파드는 오지 않고, 있던 파드가 언제 축출되는지는 “생존 신호” 보기에 나와요.',
       unready: 'kubelet이 준비되지 않았다고 알려서 새 파드가 오지 않아요.',
@@ -86,14 +89,14 @@ export const clusterPanelTexts = {
     empty: 'No pods yet',
     waiting: (count: number): string =>
       count === 0 ? 'no pod waits' : `${count} ${count === 1 ? 'pod' : 'pods'} Pending`,
-    wanted: (name: string, desired: number, ready: number) =>
+    replicaCounts: (name: string, desired: number, ready: number) =>
       `${name}: ${desired} wanted, ${ready} ready`,
-    idle: 'no pods wanted',
+    scaledToZero: 'no pods wanted',
     standby: 'waits for its lease',
     stopped: 'stopped',
     paused: 'paused',
-    cut: (name: string) => `${name} is cut off`,
-    store: (leader: string, revision: number) =>
+    partitioned: (name: string) => `${name} is cut off`,
+    etcdStatus: (leader: string, revision: number) =>
       `${leader || 'nobody'} leads${revision > 0 ? `, revision ${revision}` : ''}`,
     cordoned: 'cordoned',
     tainted: 'tainted',
@@ -107,7 +110,7 @@ export const clusterPanelTexts = {
     replicaSets: 'ReplicaSets',
     pods: 'Pods',
     nodes: 'Nodes',
-    listed: {
+    kindHeadings: {
       StatefulSet: 'StatefulSets',
       ReplicationController: 'ReplicationControllers',
       HorizontalPodAutoscaler: 'Autoscalers',
@@ -126,7 +129,7 @@ export const clusterPanelTexts = {
       PriorityClass: 'Priority classes',
       withoutEffect: 'Stored, without effect',
     },
-    allowed: (count: string) => `${count} may be evicted`,
+    evictionsAllowed: (count: string) => `${count} may be evicted`,
     ready: (ready: number, desired: number) => `${ready} of ${desired} ready`,
   },
   ko: {
@@ -134,14 +137,14 @@ export const clusterPanelTexts = {
     columns: ['이름', '지도의 내용'],
     empty: '아직 파드가 없어요',
     waiting: (count: number) => (count === 0 ? '기다리는 파드 없음' : `Pending 파드 ${count}개`),
-    wanted: (name: string, desired: number, ready: number) =>
+    replicaCounts: (name: string, desired: number, ready: number) =>
       `${name}: ${desired}개 중 ${ready}개 준비`,
-    idle: '원하는 파드 없음',
+    scaledToZero: '원하는 파드 없음',
     standby: '리스를 기다리는 중',
     stopped: '정지됨',
     paused: '일시 정지됨',
-    cut: (name: string) => `${name} 연결 끊김`,
-    store: (leader: string, revision: number) =>
+    partitioned: (name: string) => `${name} 연결 끊김`,
+    etcdStatus: (leader: string, revision: number) =>
       `리더 ${leader || '없음'}${revision > 0 ? `, 리비전 ${revision}` : ''}`,
     cordoned: '새 파드 안 받음',
     tainted: '테인트 있음',
@@ -155,7 +158,7 @@ export const clusterPanelTexts = {
     replicaSets: '레플리카셋',
     pods: '파드',
     nodes: '노드',
-    listed: {
+    kindHeadings: {
       StatefulSet: '스테이트풀셋',
       ReplicationController: '레플리케이션 컨트롤러',
       HorizontalPodAutoscaler: '오토스케일러',
@@ -174,7 +177,7 @@ export const clusterPanelTexts = {
       PriorityClass: '우선순위 클래스',
       withoutEffect: '저장만 됨, 효과 없음',
     },
-    allowed: (count: string) => `${count}개 축출 가능`,
+    evictionsAllowed: (count: string) => `${count}개 축출 가능`,
     ready: (ready: number, desired: number) => `${desired}개 중 ${ready}개 준비`,
   },
 };

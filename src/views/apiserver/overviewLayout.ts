@@ -23,20 +23,20 @@ import { clusterTexts } from './clusterTexts';
 
 export const overviewTexts = {
   en: {
-    gate: 'checks every request',
+    apiServer: 'checks every request',
     controllers: 'keep the number of pods right',
     scheduler: 'chooses a node for each pod',
     etcd: 'remembers what you asked for',
     nodes: 'nodes',
-    run: 'run the pods',
+    nodesPurpose: 'run the pods',
   },
   ko: {
-    gate: '모든 요청을 검사해요',
+    apiServer: '모든 요청을 검사해요',
     controllers: '파드 수를 맞춰요',
     scheduler: '파드마다 노드를 골라요',
     etcd: '요청한 것을 기억해요',
     nodes: '노드',
-    run: '파드를 실행해요',
+    nodesPurpose: '파드를 실행해요',
   },
 };
 
@@ -106,7 +106,7 @@ export function layoutOverview(
   return {
     ...size,
     shapes: [
-      layoutApiServer(world, gate, [names.gate, descriptions.gate], type),
+      layoutApiServer(world, gate, [names.apiServer, descriptions.apiServer], type),
       ...layoutEtcdMembers(world, etcd),
       ...boxes,
       ...kubelets.flatMap((view, i) => [
@@ -126,7 +126,11 @@ export function layoutOverview(
         type,
       ),
       ...(type === LARGE_TYPOGRAPHY
-        ? layoutLabelLines({ x: node(0).x, y: 28 }, [descriptions.nodes, descriptions.run], type)
+        ? layoutLabelLines(
+            { x: node(0).x, y: 28 },
+            [descriptions.nodes, descriptions.nodesPurpose],
+            type,
+          )
         : []),
     ],
     capsules: [],

@@ -41,7 +41,7 @@ export function layoutPodJourney(input: JourneyInput): ClusterMarks {
   const geometry = computeGeometry(input.bounds);
   const { gate, etcd, type } = geometry;
   const shapes: MapShape[] = [
-    layoutApiServer(world, gate, [texts.gate], type),
+    layoutApiServer(world, gate, [texts.apiServer], type),
     ...layoutEtcdMembers(world, etcd),
   ];
   const wires: Wire[] = [];
@@ -83,7 +83,7 @@ export function layoutPodJourney(input: JourneyInput): ClusterMarks {
     );
   }
   shapes.push(...records, ...layoutContainer(input, geometry));
-  const routeMap = { gate, routes, type };
+  const routeMap = { apiServerArea: gate, routes, typography: type };
   const { trails, capsules } = layoutMessages(input, routeMap);
   return {
     ...size,

@@ -59,9 +59,9 @@ interface FieldRow {
   readonly name: string;
   readonly value: string;
   /** The id of the entity that the value refers to. A click selects it. */
-  readonly to?: string;
+  readonly targetId?: string;
   /** The previous value; absent or null if unchanged. */
-  readonly old?: string | null;
+  readonly previousValue?: string | null;
 }
 
 /**
@@ -72,15 +72,15 @@ export function Fields({ rows, isWide = false }: { rows: readonly FieldRow[]; is
   const labels = cardTexts[useOrreryState(({ view }) => view.lang)];
   return (
     <dl className={isWide ? 'fields wide' : 'fields'}>
-      {rows.map(({ name, value, to = '', old = null }) => (
-        <div key={name} className={old === null ? '' : 'changed'} data-field={name}>
+      {rows.map(({ name, value, targetId = '', previousValue = null }) => (
+        <div key={name} className={previousValue === null ? '' : 'changed'} data-field={name}>
           <dt>
             {name}
-            {old !== null && <span className="sr-only"> ({labels.changed})</span>}
+            {previousValue !== null && <span className="sr-only"> ({labels.changed})</span>}
           </dt>
           <dd>
-            {old !== null && <span className="old">{old} → </span>}
-            {to === '' ? value : <EntityLink id={to}>{value}</EntityLink>}
+            {previousValue !== null && <span className="old">{previousValue} → </span>}
+            {targetId === '' ? value : <EntityLink id={targetId}>{value}</EntityLink>}
           </dd>
         </div>
       ))}
@@ -236,13 +236,13 @@ export function WhatNext({ timers, chart, onFire }: WhatNextProps) {
       </section>
       {possible.length > 0 && (
         <section>
-          <h3>{labels.possible}</h3>
+          <h3>{labels.enabledTransitions}</h3>
           <ul className="possible">
             {possible.map((transition) => (
               <PossibleTransition key={transition.id} transition={transition} onFire={onFire} />
             ))}
           </ul>
-          {possible.some(({ fireable }) => fireable) && <p>{labels.forks}</p>}
+          {possible.some(({ fireable }) => fireable) && <p>{labels.firingCreatesBranch}</p>}
         </section>
       )}
     </>
@@ -270,7 +270,7 @@ function PossibleTransition(props: {
           {labels.fire}
         </button>
       ) : (
-        <span>{labels.comesWith[needs]}</span>
+        <span>{labels.triggers[needs]}</span>
       )}
     </li>
   );

@@ -13,12 +13,12 @@ interface CardTexts {
   readonly copied: string;
   readonly notCopied: string;
   readonly loading: string;
-  readonly possible: string;
+  readonly enabledTransitions: string;
   readonly fire: string;
   readonly fireEvent: (event: string, target: string) => string;
   /** What triggers a transition that the user cannot fire. */
-  readonly comesWith: Readonly<Record<'message' | 'clock' | 'start' | 'work', string>>;
-  readonly forks: string;
+  readonly triggers: Readonly<Record<'message' | 'clock' | 'start' | 'work', string>>;
+  readonly firingCreatesBranch: string;
   readonly causes: string;
   readonly noCauses: string;
   readonly effects: string;
@@ -34,16 +34,16 @@ const en: CardTexts = {
   copied: 'Copied',
   notCopied: 'The browser did not allow it. Select the text and copy it.',
   loading: 'Reading the state',
-  possible: 'Possible now',
+  enabledTransitions: 'Possible now',
   fire: 'Fire',
   fireEvent: (event, target) => `Fire ${event}, to ${target}`,
-  comesWith: {
+  triggers: {
     work: 'comes of its own work',
     message: 'comes with a message',
     clock: 'comes when its time is up',
     start: 'comes when the process starts',
   },
-  forks: 'Firing makes a branch; what you see now stays.',
+  firingCreatesBranch: 'Firing makes a branch; what you see now stays.',
   causes: 'Causes',
   noCauses: 'It has no cause in the run: time or you brought it.',
   effects: 'Effects',
@@ -64,16 +64,16 @@ const ko: CardTexts = {
   copied: '복사됨',
   notCopied: '브라우저가 허락하지 않았어요. 글을 골라 직접 복사해 주세요.',
   loading: '상태를 읽고 있어요',
-  possible: '지금 가능한 전이',
+  enabledTransitions: '지금 가능한 전이',
   fire: '일으키기',
   fireEvent: (event, target) => `${event} 일으키기, ${target} 상태로`,
-  comesWith: {
+  triggers: {
     work: '하던 일의 결과로 와요',
     message: '메시지와 함께 와요',
     clock: '때가 되면 와요',
     start: '프로세스가 시작할 때 와요',
   },
-  forks: '일으키면 새 갈래가 생기고, 지금 보는 것은 그대로 남아요.',
+  firingCreatesBranch: '일으키면 새 갈래가 생기고, 지금 보는 것은 그대로 남아요.',
   causes: '원인',
   noCauses: '실행 안에는 원인이 없어요. 시간이 되었거나 직접 한 일이에요.',
   effects: '결과',

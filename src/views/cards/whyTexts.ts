@@ -24,7 +24,7 @@ interface WhyTexts {
   readonly whyNotTitle: (index: number) => string;
   readonly whoLeads: string;
   readonly noLeaderTitle: string;
-  readonly nothing: string;
+  readonly noExplanation: string;
   readonly sentence: Readonly<Record<Explanation['code'], (v: ExplanationValues) => string>>;
   readonly reason: Readonly<
     Record<
@@ -59,7 +59,7 @@ const en: WhyTexts = {
   whyNotTitle: (index) => `Why is ${index} not committed?`,
   whoLeads: 'Who leads, and why?',
   noLeaderTitle: 'Why is there no leader?',
-  nothing: 'Nothing is known about it at this moment.',
+  noExplanation: 'Nothing is known about it at this moment.',
   sentence: {
     txnThen: (v) => `${v.who} applies a transaction. All that it compares holds: it takes “then”.`,
     txnElse: (v) =>
@@ -244,7 +244,7 @@ const ko: WhyTexts = {
   whyNotTitle: (index) => `${index}번은 왜 커밋되지 않았을까요?`,
   whoLeads: '누가, 왜 리더일까요?',
   noLeaderTitle: '왜 리더가 없을까요?',
-  nothing: '이 순간에는 알려진 것이 없어요.',
+  noExplanation: '이 순간에는 알려진 것이 없어요.',
   sentence: {
     txnThen: (v) =>
       `${addParticle(v.who, '이/가')} 트랜잭션을 적용해요. 비교가 모두 성립해 “then” 갈래로 가요.`,

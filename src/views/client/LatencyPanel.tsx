@@ -67,7 +67,7 @@ function LatencyFigure({ instant, size, variant, side }: PanelProps) {
     () => layoutLatency({ requests, now: instant.at, end, width, height, selection, texts }),
     [requests, instant.at, end, width, height, selection, texts],
   );
-  const isEmpty = requests.ended.length + requests.waiting.length === 0;
+  const isEmpty = requests.completed.length + requests.waiting.length === 0;
   return (
     <figure className={`latency ${variant}`}>
       <figcaption>
@@ -100,10 +100,12 @@ function LatencyFigure({ instant, size, variant, side }: PanelProps) {
                 />
               ))}
             </tbody>
-            <EndedRows ended={requests.ended} texts={texts} onSelect={onSelect} />
+            <EndedRows completed={requests.completed} texts={texts} onSelect={onSelect} />
           </table>
-          {requests.ended.length > MAX_TABLE_ROWS && (
-            <p className="hint-text">{texts.earlier(requests.ended.length - MAX_TABLE_ROWS)}</p>
+          {requests.completed.length > MAX_TABLE_ROWS && (
+            <p className="hint-text">
+              {texts.omittedRows(requests.completed.length - MAX_TABLE_ROWS)}
+            </p>
           )}
         </div>
       ) : (
@@ -127,8 +129,8 @@ const NO_NOTES: Queries['notes']['response'] = [];
  */
 function useCompletedRequests(side: PanelProps['side']): readonly CompletedRequest[] {
   const branch = useBranchKey();
-  const otherBranch = useOrreryState(({ branches, beside }) =>
-    side === 'own' ? undefined : branches.list.find(({ name }) => name === beside?.name),
+  const otherBranch = useOrreryState(({ branches, comparedBranch }) =>
+    side === 'own' ? undefined : branches.list.find(({ name }) => name === comparedBranch?.name),
   );
   const stepCount = useOrreryState(({ instant }) => instant.end.step);
   const key = `${branch} ${stepCount} ${otherBranch?.name} ${otherBranch?.actions.length}`;
@@ -164,7 +166,7 @@ function OutcomeCounts({ requests, texts }: { requests: RequestsAtCursor; texts:
     unknown: 0,
     waiting: requests.waiting.length,
   };
-  for (const { outcome } of requests.ended) counts[outcome] += 1;
+  for (const { outcome } of requests.completed) counts[outcome] += 1;
   return (Object.keys(counts) as OperationOutcome[])
     .filter((outcome) => counts[outcome] > 0)
     .map((outcome) => (
@@ -206,17 +208,17 @@ function Row({ request, answeredAt, duration, outcome, onSelect }: RowProps) {
 }
 
 interface EndedRowsProps {
-  readonly ended: readonly CompletedRequest[];
+  readonly completed: readonly CompletedRequest[];
   readonly texts: LatencyTexts;
   readonly onSelect: (id: string) => void;
 }
 
 /** Rows of completed requests, newest first. */
 const EndedRows = memo(
-  function EndedRows({ ended, texts, onSelect }: EndedRowsProps) {
+  function EndedRows({ completed, texts, onSelect }: EndedRowsProps) {
     return (
       <tbody>
-        {ended
+        {completed
           .slice(-MAX_TABLE_ROWS)
           .reverse()
           .map((request) => (
@@ -236,8 +238,8 @@ const EndedRows = memo(
   (request, nextProps) =>
     request.texts === nextProps.texts &&
     request.onSelect === nextProps.onSelect &&
-    request.ended.length === nextProps.ended.length &&
-    request.ended.at(-1) === nextProps.ended.at(-1),
+    request.completed.length === nextProps.completed.length &&
+    request.completed.at(-1) === nextProps.completed.at(-1),
 );
 
 /** A dot, a cross and an open diamond. A waiting request has no end marker. */
@@ -255,11 +257,11 @@ export function drawLatency(svg: SVGSVGElement, marks: LatencyMarks): void {
 }
 
 function drawAxes(root: Layer, marks: LatencyMarks): void {
-  const { left, right, top, bottom, durations, times, now, median } = marks;
+  const { left, right, top, bottom, durationTicks, timeTicks, cursorX, median } = marks;
   const lines = {
-    grid: durations.map(({ y }) => `M${left} ${y}H${right}`).join(''),
+    grid: durationTicks.map(({ y }) => `M${left} ${y}H${right}`).join(''),
     median: median === null ? '' : `M${left} ${median.y}H${right}`,
-    now: `M${now} ${top - 6}V${bottom}`,
+    now: `M${cursorX} ${top - 6}V${bottom}`,
   };
   root
     .selectAll<SVGPathElement, readonly [string, string]>('path')
@@ -267,8 +269,8 @@ function drawAxes(root: Layer, marks: LatencyMarks): void {
     .join('path')
     .call(setAttrs, { class: ([name]) => name, d: ([, d]) => d });
   const labels = [
-    ...durations.map((tick) => ({ ...tick, y: tick.y + 4, name: 'duration', anchor: 'end' })),
-    ...times.map((tick) => ({ ...tick, name: 'time', anchor: 'middle' })),
+    ...durationTicks.map((tick) => ({ ...tick, y: tick.y + 4, name: 'duration', anchor: 'end' })),
+    ...timeTicks.map((tick) => ({ ...tick, name: 'time', anchor: 'middle' })),
     ...(median === null
       ? []
       : [{ ...median, y: median.y - 5, name: 'median-label', anchor: 'end' }]),
@@ -299,8 +301,8 @@ function drawRequests(root: Layer, requests: readonly RequestMark[]): void {
       return group;
     });
   const groups = filterChanged(all).call(setAttrs, {
-    class: ({ isSelected, isFaint }) =>
-      `request${isSelected ? ' selected' : ''}${isFaint ? ' faint' : ''}`,
+    class: ({ isSelected, isDimmed }) =>
+      `request${isSelected ? ' selected' : ''}${isDimmed ? ' faint' : ''}`,
     'data-entity': ({ id }) => id,
     'data-outcome': ({ outcome }) => outcome,
     'aria-pressed': ({ isSelected }) => String(isSelected),
@@ -308,6 +310,6 @@ function drawRequests(root: Layer, requests: readonly RequestMark[]): void {
     transform: ({ x, y }) => `translate(${x} ${y})`,
   });
   groups.select('title').call(setTexts, ({ label }) => label);
-  groups.select('.tail').call(setAttrs, { d: ({ tail }) => `M${-tail} 0H0` });
+  groups.select('.tail').call(setAttrs, { d: ({ tailLength }) => `M${-tailLength} 0H0` });
   groups.select('.body').call(setAttrs, { d: ({ outcome }) => OUTCOME_SHAPES[outcome] });
 }

@@ -16,7 +16,7 @@ import type { LatencyTexts } from './latencyTexts';
 /** The requests that have been sent up to an instant. */
 export interface RequestsAtCursor {
   /** Completed requests in ascending time order. */
-  readonly ended: readonly CompletedRequest[];
+  readonly completed: readonly CompletedRequest[];
   readonly waiting: readonly SentRequest[];
 }
 
@@ -41,7 +41,7 @@ export function getRequestsAt(
       .map(({ label, member, sentAt }): SentRequest => ({ client: name, label, member, sentAt }))
       .filter((request) => !answeredKeys.has(getRequestKey(request))),
   );
-  return { ended: completed.slice(0, count), waiting: [...answeredLater, ...neverAnswered] };
+  return { completed: completed.slice(0, count), waiting: [...answeredLater, ...neverAnswered] };
 }
 
 const getRequestKey = ({ client, label, sentAt }: SentRequest) => `${client} ${sentAt} ${label}`;
@@ -54,10 +54,10 @@ export interface RequestMark {
   readonly x: number;
   readonly y: number;
   /** Horizontal distance from the send time to the end time. */
-  readonly tail: number;
+  readonly tailLength: number;
   readonly isSelected: boolean;
   /** True if another client is selected. */
-  readonly isFaint: boolean;
+  readonly isDimmed: boolean;
   readonly label: string;
 }
 
@@ -74,9 +74,9 @@ export interface LatencyMarks {
   readonly right: number;
   readonly top: number;
   readonly bottom: number;
-  readonly durations: readonly PlacedLabel[];
-  readonly times: readonly PlacedLabel[];
-  readonly now: number;
+  readonly durationTicks: readonly PlacedLabel[];
+  readonly timeTicks: readonly PlacedLabel[];
+  readonly cursorX: number;
   readonly median: PlacedLabel | null;
   readonly requests: readonly RequestMark[];
 }
@@ -110,11 +110,11 @@ const MERGE_CELL_PX = 4;
 
 export function layoutLatency(input: LatencyInput): LatencyMarks {
   const { requests, now, end, width, height, texts } = input;
-  const { ended, waiting } = requests;
+  const { completed, waiting } = requests;
   const left = PLOT_MARGIN.left;
   const right = Math.max(left + 1, width - PLOT_MARGIN.right);
   const bottom = height - PLOT_MARGIN.bottom;
-  const latencies = ended.map(({ at, sentAt }) => at - sentAt);
+  const latencies = completed.map(({ at, sentAt }) => at - sentAt);
   const longest = Math.max(
     AXIS_MAX_MICROS,
     ...waiting.map(({ sentAt }) => now - sentAt),
@@ -134,18 +134,18 @@ export function layoutLatency(input: LatencyInput): LatencyMarks {
     right,
     top: PLOT_MARGIN.top,
     bottom,
-    durations: Array.from({ length: decades + 1 }, (_, i) => {
+    durationTicks: Array.from({ length: decades + 1 }, (_, i) => {
       const micros = AXIS_MIN_MICROS * 10 ** i;
       return { x: left - 8, y: y(micros), text: texts.duration(micros) };
     }),
-    times: getTimeTicks(0, end, (MIN_TICK_SPACING * end) / (right - left)).map(
+    timeTicks: getTimeTicks(0, end, (MIN_TICK_SPACING * end) / (right - left)).map(
       ({ at, text }: Tick) => ({
         x: x(at),
         y: height - 4,
         text,
       }),
     ),
-    now: x(now),
+    cursorX: x(now),
     median:
       medianLatency === undefined
         ? null
@@ -166,7 +166,7 @@ function layoutRequestMarks({ requests, now, selection, texts }: LatencyInput, x
     ? selection.slice('client/'.length)
     : null;
   const cells = new Map<string, { readonly newest: CompletedRequest; readonly count: number }>();
-  for (const answer of requests.ended) {
+  for (const answer of requests.completed) {
     const { at, sentAt, client, outcome } = answer;
     const cell = [x(at), y(at - sentAt)].map((pixel) => Math.round(pixel / MERGE_CELL_PX));
     const key = `${client} ${outcome} ${cell.join(' ')}`;
@@ -186,10 +186,10 @@ function layoutRequestMarks({ requests, now, selection, texts }: LatencyInput, x
       outcome,
       x: x(at),
       y: y(at - sentAt),
-      tail: x(at) - x(sentAt),
+      tailLength: x(at) - x(sentAt),
       isSelected: selection === `event/${event}`,
-      isFaint: selectedClient !== null && selectedClient !== client,
-      label: texts.ended(newest, count - 1),
+      isDimmed: selectedClient !== null && selectedClient !== client,
+      label: texts.completedRequest(newest, count - 1),
     };
   });
   const waiting = requests.waiting.map((request, i): RequestMark => {
@@ -200,10 +200,10 @@ function layoutRequestMarks({ requests, now, selection, texts }: LatencyInput, x
       outcome: 'waiting',
       x: x(now),
       y: y(now - sentAt),
-      tail: x(now) - x(sentAt),
+      tailLength: x(now) - x(sentAt),
       isSelected: selectedClient === client,
-      isFaint: selectedClient !== null && selectedClient !== client,
-      label: texts.waiting(request, now - sentAt),
+      isDimmed: selectedClient !== null && selectedClient !== client,
+      label: texts.pendingRequest(request, now - sentAt),
     };
   });
   return [...ended, ...waiting];

@@ -12,13 +12,13 @@ export interface LatencyTexts {
   readonly outcomes: Readonly<Record<OperationOutcome, string>>;
   readonly columns: readonly string[];
   /** Note about the requests that a long table omits. */
-  readonly earlier: (count: number) => string;
+  readonly omittedRows: (count: number) => string;
   readonly duration: (micros: number) => string;
   readonly time: (micros: number) => string;
   readonly median: (duration: string) => string;
   /** `others` is the number of similar requests merged into the same mark. */
-  readonly ended: (answer: CompletedRequest, others: number) => string;
-  readonly waiting: (request: SentRequest, micros: number) => string;
+  readonly completedRequest: (answer: CompletedRequest, others: number) => string;
+  readonly pendingRequest: (request: SentRequest, micros: number) => string;
 }
 
 /** Formats `1 ms`, `850 ms`, `5 s`. Durations of a second or more are shown in seconds. */
@@ -35,13 +35,13 @@ const en: LatencyTexts = {
   none: 'No client has asked for anything so far.',
   outcomes: { ok: 'answered', failed: 'failed', unknown: 'unknown', waiting: 'waiting' },
   columns: ['request', 'client', 'member', 'answered at', 'took', 'outcome'],
-  earlier: (count) => `${count} earlier ones are in the drawing.`,
+  omittedRows: (count) => `${count} earlier ones are in the drawing.`,
   duration: formatLatency,
   time: formatRunTime,
   median: (value) => `median ${value}`,
-  ended: ({ client, label, member, at, sentAt, outcome }, others) =>
+  completedRequest: ({ client, label, member, at, sentAt, outcome }, others) =>
     `${client}: ${label} at ${member}, ${en.outcomes[outcome]} after ${formatLatency(at - sentAt)}, at ${formatRunTime(at)}${others === 0 ? '' : `, and ${others} more like it`}`,
-  waiting: ({ client, label, member }, micros) =>
+  pendingRequest: ({ client, label, member }, micros) =>
     `${client}: ${label} at ${member}, waiting for ${formatLatency(micros)}`,
 };
 
@@ -52,13 +52,13 @@ const ko: LatencyTexts = {
   none: '아직 요청을 보낸 클라이언트가 없습니다.',
   outcomes: { ok: '응답', failed: '실패', unknown: '결과 모름', waiting: '대기 중' },
   columns: ['요청', '클라이언트', '멤버', '응답 시각', '걸린 시간', '결과'],
-  earlier: (count) => `이전 요청 ${count}개는 그림에 있습니다.`,
+  omittedRows: (count) => `이전 요청 ${count}개는 그림에 있습니다.`,
   duration: formatLatency,
   time: formatRunTime,
   median: (value) => `중앙값 ${value}`,
-  ended: ({ client, label, member, at, sentAt, outcome }, others) =>
+  completedRequest: ({ client, label, member, at, sentAt, outcome }, others) =>
     `${client}: ${member}에 ${label}, ${formatLatency(at - sentAt)} 뒤 ${ko.outcomes[outcome]}, ${formatRunTime(at)}${others === 0 ? '' : `, 비슷한 요청 ${others}개 더`}`,
-  waiting: ({ client, label, member }, micros) =>
+  pendingRequest: ({ client, label, member }, micros) =>
     `${client}: ${member}에 ${label}, ${formatLatency(micros)}째 대기 중`,
 };
 

@@ -17,10 +17,10 @@ export const sheets: SheetSpec = {
     const view = objects.get('cloud');
     if (view?.kind !== 'border') return [];
     const messages = [...objects.values()].filter((item) => item.kind === 'flight');
-    const canvas = { ...(isNarrow ? NARROW_PAPER : WIDE_PAPER), scrolls: false };
+    const canvas = { ...(isNarrow ? NARROW_PAPER : WIDE_PAPER), canScroll: false };
     // Leave room for the link to the table in the upper corner of a wide figure.
     const topMargin = isNarrow ? 6 : 42;
-    const layoutData = { view, at, flights: messages, show, labels: cloudTexts[lang] };
+    const layoutData = { view, at, inFlightMessages: messages, show, labels: cloudTexts[lang] };
     return layoutCloud(layoutData, { ...canvas, height: canvas.height - topMargin }).marks.map(
       (item) => ({
         ...item,

@@ -45,9 +45,9 @@ export default function CloudPanel({ instant, side, size, variant, isHalf }: Pan
   // An Event on only one side would misalign the rows of two branches.
   if (isHalf) show.delete('event');
   const isCompact = isHalf && width < 620;
-  const layoutData = { view, at: instant.at, flights: [], show, labels };
+  const layoutData = { view, at: instant.at, inFlightMessages: [], show, labels };
   const layoutAtSize = (type: number) =>
-    layoutCloud(layoutData, { width, height, type, scrolls: true, isCompact });
+    layoutCloud(layoutData, { width, height, type, canScroll: true, isCompact });
   const countLabels = ({ marks }: typeof smallest) =>
     marks.flatMap(({ texts = [] }) => texts).length;
   const smallest = layoutAtSize(14);

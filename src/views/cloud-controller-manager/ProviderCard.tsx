@@ -103,7 +103,7 @@ export function CloudActionButtons({ machine }: { machine?: string | undefined }
   while (objects.get(`service/default/lb-${n}`)) n += 1;
   if (!machine)
     buttons.push({
-      label: labels.order,
+      label: labels.createLoadBalancer,
       title: `Service lb-${n}`,
       action: createLoadBalancerAction(`lb-${n}`),
     });

@@ -11,7 +11,7 @@ export interface CloudCanvas {
   readonly height: number;
   readonly type: number;
   /** True if the drawing grows taller rather than let its rows get too low. */
-  readonly scrolls: boolean;
+  readonly canScroll: boolean;
   /**
    * Omits the controllers between the two sides, so that the rows keep their labels in little
    * space.
@@ -23,7 +23,7 @@ export interface CloudLayoutData {
   readonly view: CloudView;
   readonly at: number;
   /** In-flight messages that a lesson follows. */
-  readonly flights: readonly FlightView[];
+  readonly inFlightMessages: readonly FlightView[];
   readonly show: ReadonlySet<string>;
   readonly labels: CloudTexts;
 }
@@ -32,7 +32,7 @@ export interface LayoutContext
   extends CloudCanvas,
     CloudLayoutData,
     ReturnType<typeof computeColumns> {
-  readonly small: number;
+  readonly smallFontSize: number;
 }
 
 /** On a narrow canvas, a call is drawn under its controller instead of beside it. */
@@ -59,12 +59,14 @@ export function getSideArea(
 
 /** The wire points at the call's subject, as far as its labels stay within the band. */
 export function getWireY(
-  { small, isNarrow, isCompact }: LayoutContext,
+  { smallFontSize, isNarrow, isCompact }: LayoutContext,
   lane: Area,
   target: Area = lane,
 ): number {
-  if (isCompact) return lane.y + lane.height - small * 0.3;
-  const [above, below] = isNarrow ? [small * 1.9, small * 1.7] : [small * 0.2, small * 1.4];
+  if (isCompact) return lane.y + lane.height - smallFontSize * 0.3;
+  const [above, below] = isNarrow
+    ? [smallFontSize * 1.9, smallFontSize * 1.7]
+    : [smallFontSize * 0.2, smallFontSize * 1.4];
   const preferredY = Math.min(target.y + target.height / 2, lane.y + lane.height - below);
   return Math.max(lane.y + above, preferredY);
 }

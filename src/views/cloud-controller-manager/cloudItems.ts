@@ -71,7 +71,7 @@ export function layoutHeadings(
   { resourceType, pairs }: ResourceBand,
   lane: Area,
 ): Mark[] {
-  const { view, labels, small } = ctx;
+  const { view, labels, smallFontSize } = ctx;
   const permission = view.terms.rights[resourceType] ?? 'granted';
   const quota = resourceType === 'machines' ? null : (view.terms.quota[resourceType] ?? null);
   return labels.resourceTypes[resourceType].map(([name, explanation], sideIndex) => {
@@ -99,7 +99,7 @@ export function layoutHeadings(
       ),
       texts: fitMarkText(
         [...texts, nameWithCount, name],
-        [small, Math.max(12, small - 2)],
+        [smallFontSize, Math.max(12, smallFontSize - 2)],
         at.width + 4,
         {
           x: 0,
@@ -117,14 +117,14 @@ export function layoutItems(
   lane: Area,
   usesCells: boolean,
 ): Mark[] {
-  const { labels, type, small } = ctx;
+  const { labels, type, smallFontSize } = ctx;
   if (pairs.length === 0)
     return [0, 1].map((sideIndex) => {
       const at = {
         ...getSideArea(ctx, lane, sideIndex),
         height: Math.min(lane.height, type * 4.4) - 4,
       };
-      const none: TextBoxLine = [labels.none, small, 'middle quiet'];
+      const none: TextBoxLine = [labels.none, smallFontSize, 'middle quiet'];
       return createTextBox(
         `no ${resourceType} ${sideIndex}`,
         'vacant',
@@ -181,7 +181,7 @@ export function shortenName(name: string): string {
  * left-aligned so that they can animate.
  */
 function layoutItemLabels(
-  { type, small }: LayoutContext,
+  { type, smallFontSize }: LayoutContext,
   item: CloudItem,
   states: readonly string[],
   at: Area,
@@ -195,7 +195,7 @@ function layoutItemLabels(
   const layoutState = (left: number, top: number, texts = states) =>
     fitMarkText(
       texts,
-      left > 0 ? [small, Math.max(12, small - 2)] : [small, 12, 11],
+      left > 0 ? [smallFontSize, Math.max(12, smallFontSize - 2)] : [smallFontSize, 12, 11],
       available - left,
       {
         x: x + left,
@@ -210,18 +210,18 @@ function layoutItemLabels(
     const truncations = [name, ...[16, 8, 3].map((n) => `${name.slice(0, n)}…${name.slice(-5)}`)];
     return [
       ...fitMarkText([name], [size], available, position),
-      ...fitMarkText(truncations, [small, 11], available, { ...position, className: '' }),
+      ...fitMarkText(truncations, [smallFontSize, 11], available, { ...position, className: '' }),
     ].slice(0, 1);
   };
-  if (at.height >= (type + small) * 1.45)
-    return [...layoutName(type, y - small * 0.68), ...layoutState(0, y + type * 0.68)];
-  const nameWidth = estimateMarkTextWidth(name, small, 'mono') + small * 0.6;
+  if (at.height >= (type + smallFontSize) * 1.45)
+    return [...layoutName(type, y - smallFontSize * 0.68), ...layoutState(0, y + type * 0.68)];
+  const nameWidth = estimateMarkTextWidth(name, smallFontSize, 'mono') + smallFontSize * 0.6;
   const [stateLabel] = [
     ...layoutState(Math.max(nameWidth, available * 0.42), y),
     ...layoutState(nameWidth, y),
     ...layoutState(nameWidth, y, [sign]),
   ];
-  if (stateLabel) return [...layoutName(small, y), stateLabel];
+  if (stateLabel) return [...layoutName(smallFontSize, y), stateLabel];
   const isAddress = item.state === 'range' || item.state === 'route';
-  return [...(isAddress ? layoutState(0, y) : []), ...layoutName(small, y)].slice(0, 1);
+  return [...(isAddress ? layoutState(0, y) : []), ...layoutName(smallFontSize, y)].slice(0, 1);
 }

@@ -42,9 +42,9 @@ const [FRESH_MICROS, CALL_VISIBLE_MICROS, EVENT_VISIBLE_MICROS] = [
 
 export function layoutCloud(data: CloudLayoutData, canvas: CloudCanvas) {
   const { view, show, at } = data;
-  const { width, type, scrolls, isCompact } = canvas;
+  const { width, type, canScroll, isCompact } = canvas;
   const small = Math.max(12, type - (isCompact ? 2 : 3));
-  const ctx = { ...data, ...canvas, ...computeColumns(canvas), small };
+  const ctx = { ...data, ...canvas, ...computeColumns(canvas), smallFontSize: small };
   const bands = view.bands.filter(({ resourceType }) => show.has(resourceType));
   const eventText =
     show.has('event') && view.latestEvent && at - view.latestEvent.at < EVENT_VISIBLE_MICROS
@@ -67,9 +67,9 @@ export function layoutCloud(data: CloudLayoutData, canvas: CloudCanvas) {
     bands.map(({ pairs }) => (pairs.length > maxRows ? 3 : Math.max(minSlots, pairs.length)));
   const getRowPitch = (maxRows: number) =>
     free / countSlots(maxRows).reduce((sum, slots) => sum + slots, 0);
-  const maxRows = [8, 6, 4].find((item) => getRowPitch(item) >= small * 1.7) ?? (scrolls ? 4 : 3);
+  const maxRows = [8, 6, 4].find((item) => getRowPitch(item) >= small * 1.7) ?? (canScroll ? 4 : 3);
   const pitch = Math.max(
-    scrolls ? small * (ctx.isNarrow && !isCompact ? 1.8 : 1.55) : 0,
+    canScroll ? small * (ctx.isNarrow && !isCompact ? 1.8 : 1.55) : 0,
     Math.min(type * 4.4, getRowPitch(maxRows)),
   );
   let y = title;
@@ -123,7 +123,7 @@ export function layoutCloud(data: CloudLayoutData, canvas: CloudCanvas) {
         ]
       : []),
   ];
-  const top = scrolls ? 2 : (canvas.height - y - below) / 2;
+  const top = canScroll ? 2 : (canvas.height - y - below) / 2;
   return {
     width,
     height: y + below + 4,
@@ -137,13 +137,23 @@ function layoutFrames(
   bottom: number,
   managerEnd: number,
 ): Mark[] {
-  const { view, labels, type, small, width, side, border, outside, controllerX, controllerEndX } =
-    ctx;
+  const {
+    view,
+    labels,
+    type,
+    smallFontSize,
+    width,
+    side,
+    border,
+    outside,
+    controllerX,
+    controllerEndX,
+  } = ctx;
   const { outage, latency } = view.terms;
   const y = title / 2;
   const fault = outage ? labels.outage : latency >= SECOND ? labels.slow(latency / SECOND) : [];
   const layoutHeading = (texts: readonly string[], x: number, available: number, className = '') =>
-    fitMarkText(texts, [type, small, small - 2, 12], available, {
+    fitMarkText(texts, [type, smallFontSize, smallFontSize - 2, 12], available, {
       x,
       y,
       className: `strong ${className}`,
@@ -195,19 +205,20 @@ function layoutController(
   lane: Area,
   head: number,
 ): Mark {
-  const { view, labels, type, small, pad, controllerX, controllerEndX, isNarrow } = ctx;
+  const { view, labels, type, smallFontSize, pad, controllerX, controllerEndX, isNarrow } = ctx;
   const [name, explanation] =
     resourceType === 'volumes' ? labels.drivers[view.driver] : labels.controllers[resourceType];
   const inset = isNarrow ? 4 : pad * 0.7;
   const [y, height] = isNarrow ? [lane.y - head, head + 1] : [lane.y, lane.height - 4];
   const at = area(controllerX + inset, y, controllerEndX - controllerX - 2 * inset, height);
   const isMissing = resourceType === 'volumes' && view.driver === 'nobody';
-  const label = hasController || isMissing ? explanation : `${explanation} ${labels.idle}`;
+  const label =
+    hasController || isMissing ? explanation : `${explanation} ${labels.controllerNotRunning}`;
   return {
     ...createTextBox(`keeper ${resourceType}`, hasController ? 'shaded' : 'vacant', at, label, []),
     texts: fitMarkText(
       [name],
-      [isNarrow || at.width < 10 * type ? small : type, small, 12],
+      [isNarrow || at.width < 10 * type ? smallFontSize : type, smallFontSize, 12],
       at.width - 4,
       {
         x: at.width / 2,
@@ -219,8 +230,11 @@ function layoutController(
 }
 
 /** Returns the call on the wire, with the progress of the call and its response from 0 to 1. */
-function getCallState({ flights, at, show }: LayoutContext, { resourceType, last }: ResourceBand) {
-  for (const { type, label, reject, sentAt, dueAt } of flights) {
+function getCallState(
+  { inFlightMessages, at, show }: LayoutContext,
+  { resourceType, last }: ResourceBand,
+) {
+  for (const { type, label, reject, sentAt, dueAt } of inFlightMessages) {
     const [, call = '', about = '', said = ''] = /^(\w+) ?([^:]*)(?:: (.*))?$/.exec(label) ?? [];
     if (!type.startsWith('Cloud') || getCallResourceType(call as CloudCallName) !== resourceType)
       continue;
@@ -257,8 +271,18 @@ function layoutCall(
   callState: CallState,
   y: number,
 ): Mark[] {
-  const { labels, show, type, small, pad, controllerX, controllerEndX, border, outside, isNarrow } =
-    ctx;
+  const {
+    labels,
+    show,
+    type,
+    smallFontSize,
+    pad,
+    controllerX,
+    controllerEndX,
+    border,
+    outside,
+    isNarrow,
+  } = ctx;
   const { call, said, out, back, isRefusal, isLost, isPast, age } = callState;
   const about = shortenName(callState.about);
 
@@ -266,7 +290,7 @@ function layoutCall(
   const wireOffset = isNarrow ? 4 : type * 0.35;
   const start = isNarrow ? controllerX : controllerEndX;
   const available = ctx.isCompact ? ctx.side - pad : (isNarrow ? controllerEndX : border) - start;
-  const gloss = labels.glosses[`${call} ${said}`];
+  const gloss = labels.resultDescriptions[`${call} ${said}`];
   const seconds = Math.floor(age / SECOND);
   const explanation = [
     `${call} ${about}`.trim() + (back > 0 ? `: ${said}.` : '.'),
@@ -300,9 +324,9 @@ function layoutCall(
     className: string,
     left = start,
   ): Mark {
-    const at = area(left, top, available, small * 1.5);
+    const at = area(left, top, available, smallFontSize * 1.5);
     const position = { x: available / 2, y: at.height / 2, className: `middle ${className}` };
-    const sizes = [small, Math.max(12, small - 2)];
+    const sizes = [smallFontSize, Math.max(12, smallFontSize - 2)];
     const [fit] = fitMarkText(texts, sizes, available - 6, position);
     const truncated = `${texts.at(-1)?.slice(0, Math.floor(available / estimateMarkTextWidth('n', 12)) - 3)}…`;
     return {
@@ -336,7 +360,7 @@ function layoutCall(
   }
   return [
     ...layoutArrow('call', near, near + Math.max(1, (far - near) * out), y - wireOffset, ''),
-    layoutLabel('call', callTexts, y - wireOffset - small * 1.6, textClass),
+    layoutLabel('call', callTexts, y - wireOffset - smallFontSize * 1.6, textClass),
     ...(back > 0
       ? [
           ...layoutArrow(
@@ -346,7 +370,12 @@ function layoutCall(
             y + wireOffset,
             isRefusal ? 'refusal' : '',
           ),
-          layoutLabel('answer', answer, y + wireOffset + small * 0.1, isRefusal ? 'no' : textClass),
+          layoutLabel(
+            'answer',
+            answer,
+            y + wireOffset + smallFontSize * 0.1,
+            isRefusal ? 'no' : textClass,
+          ),
         ]
       : noResponseText
         ? [layoutLabel('silence', [noResponseText], y, isLost ? 'no' : 'quiet')]

@@ -94,13 +94,13 @@ const en = {
       'Nobody orders disks here. storage: csi installs a driver.',
     ),
   },
-  idle: 'It does not run now.',
+  controllerNotRunning: 'It does not run now.',
   event: 'An Event, as kubectl get events prints it.',
   lost: labelWithHint('lost', 'It has not reached the provider.'),
   waiting: (seconds: number) =>
     labelWithHint(`no answer for ${seconds} s`, 'No answer has come back.'),
   ago: (seconds: number) => `That was ${seconds} s ago.`,
-  glosses: {
+  resultDescriptions: {
     'InstanceExists true': 'it exists',
     'InstanceExists false': 'no such machine',
     'InstanceShutdown true': 'it is off',
@@ -216,7 +216,7 @@ const en = {
     hide: 'Hide machines',
     grant: 'Grant rights',
   } as Readonly<Record<string, string>>,
-  order: 'Order a load balancer',
+  createLoadBalancer: 'Order a load balancer',
   card: {
     description: 'Rents out machines, routes, load balancers and disks.',
     settings: 'What the account has',
@@ -302,12 +302,12 @@ const ko: CloudTexts = {
       '디스크를 주문할 쪽이 없어요. storage: csi로 설치해요.',
     ),
   },
-  idle: '지금은 돌지 않아요.',
+  controllerNotRunning: '지금은 돌지 않아요.',
   event: 'kubectl get events에 나오는 이벤트예요.',
   lost: labelWithHint('유실', '업체에 닿지 못했어요.'),
   waiting: (seconds) => labelWithHint(`${seconds}초째 답 없음`, '답이 오지 않았어요.'),
   ago: (seconds) => `${seconds}초 전의 일이에요.`,
-  glosses: {
+  resultDescriptions: {
     'InstanceExists true': '있어요',
     'InstanceExists false': '그런 머신 없음',
     'InstanceShutdown true': '꺼져 있어요',
@@ -408,7 +408,7 @@ const ko: CloudTexts = {
     hide: '머신 숨기기',
     grant: '권한 주기',
   },
-  order: '로드밸런서 주문',
+  createLoadBalancer: '로드밸런서 주문',
   card: {
     description: '머신과 라우트, 로드밸런서, 디스크를 빌려줘요.',
     settings: '계정이 가진 것',

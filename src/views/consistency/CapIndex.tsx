@@ -48,7 +48,7 @@ export default function CapIndex({
 }
 
 /** Draws the index as SVG. */
-export function drawCapIndex(svg: SVGSVGElement, { lines, places, labels }: CapIndexMarks): void {
+export function drawCapIndex(svg: SVGSVGElement, { lines, nodes, labels }: CapIndexMarks): void {
   const root = select(svg);
   getOrCreateLayer(root, 'lines')
     .selectAll<SVGPathElement, CapIndexMarks['lines'][number]>('path')
@@ -63,7 +63,7 @@ export function drawCapIndex(svg: SVGSVGElement, { lines, places, labels }: CapI
     .call(setTexts, ({ text }) => text);
   const groups = getOrCreateLayer(root, 'places')
     .selectAll<SVGGElement, IndexNodeMark>('g')
-    .data(places, ({ id }) => id)
+    .data(nodes, ({ id }) => id)
     .join((enter) => {
       const group = enter.append('g').attr('tabindex', -1);
       group.append('rect').attr('class', 'body');

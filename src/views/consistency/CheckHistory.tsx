@@ -95,7 +95,7 @@ export default function CheckHistory({ check, lang }: { check: CheckFile; lang: 
         ) : (
           file !== null && (
             <button type="button" className="btn" onClick={() => void start(file, budget)}>
-              {texts.again}
+              {texts.checkAgain}
             </button>
           )
         )}
@@ -106,7 +106,7 @@ export default function CheckHistory({ check, lang }: { check: CheckFile; lang: 
 }
 
 function CheckResult({ checkState, texts }: { checkState: CheckState; texts: CheckTexts }) {
-  const { judged, problems, state } = checkState;
+  const { checkedHistories, problems, state } = checkState;
   return (
     <>
       <p className="check-state" role="status" data-state={state}>
@@ -121,7 +121,7 @@ function CheckResult({ checkState, texts }: { checkState: CheckState; texts: Che
           ))}
         </ul>
       )}
-      {judged.map((history) => (
+      {checkedHistories.map((history) => (
         <HistoryResult
           key={history.position}
           history={history}
@@ -134,16 +134,16 @@ function CheckResult({ checkState, texts }: { checkState: CheckState; texts: Che
 }
 
 function getStatusText(
-  { name, state, count, judged, problems, message }: CheckState,
+  { name, state, count, checkedHistories, problems, message }: CheckState,
   texts: CheckTexts,
 ) {
   switch (state) {
     case 'running':
-      return texts.running(name, judged.length, count);
+      return texts.running(name, checkedHistories.length, count);
     case 'done':
       return count === 0 ? texts.empty : name;
     case 'stopped':
-      return texts.stopped(judged.length, count);
+      return texts.stopped(checkedHistories.length, count);
     case 'refused':
       return texts.refused(name, problems.length);
     case 'tooLarge':
@@ -206,7 +206,7 @@ function AnomalySummary({ history, texts }: { history: CheckedHistory; texts: Ch
   const { anomalies, staleness, culprits } = history.verdict;
   if (anomalies === null) return <p>{texts.noLabels}</p>;
   const presentKinds = ANOMALY_KINDS.filter((label) => anomalies[label].length > 0);
-  if (presentKinds.length === 0) return <p>{texts.clean}</p>;
+  if (presentKinds.length === 0) return <p>{texts.noAnomalies}</p>;
   const staleReads = staleness ?? [];
   return (
     <>
@@ -226,7 +226,7 @@ function AnomalySummary({ history, texts }: { history: CheckedHistory; texts: Ch
       <ul>
         {(culprits ?? []).map(({ read, missed, seenBy }) => (
           <li key={read}>
-            {texts.culprit(
+            {texts.contradiction(
               describeOperation(read, history.mentioned, texts),
               describeOperation(missed ?? seenBy, history.mentioned, texts),
             )}
@@ -247,7 +247,8 @@ function KeyResult({
   texts: CheckTexts;
 }) {
   const { key, engine, configurations, certificate, linearizable } = verdict;
-  const methodText = engine === 'zones' ? texts.zones : texts.search(formatCount(configurations));
+  const methodText =
+    engine === 'zones' ? texts.zoneTest : texts.search(formatCount(configurations));
   const { summary, points } = explainCertificate(verdict, history, texts);
   const order = 'order' in certificate ? certificate.order : [];
   return (
@@ -265,7 +266,7 @@ function KeyResult({
       )}
       {certificate.kind === 'witness' && (
         <details>
-          <summary>{texts.witness(formatCount(order.length))}</summary>
+          <summary>{texts.legalOrder(formatCount(order.length))}</summary>
           <code>
             {order
               .slice(0, MAX_LISTED_OPS)
@@ -287,13 +288,13 @@ interface CheckState {
   readonly state: 'running' | 'done' | 'stopped' | 'refused' | 'tooLarge' | 'failed';
   /** Number of histories in the file; null if not known yet. */
   readonly count: number | null;
-  readonly judged: readonly CheckedHistory[];
+  readonly checkedHistories: readonly CheckedHistory[];
   readonly problems: readonly HistoryProblem[];
   /** The failure message; '' if the check did not fail. */
   readonly message: string;
 }
 
-const EMPTY_CHECK = { count: null, judged: [], problems: [], message: '' };
+const EMPTY_CHECK = { count: null, checkedHistories: [], problems: [], message: '' };
 
 /** Checks one file at a time. A new file cancels the previous check. */
 function useCheck(check: CheckFile) {
@@ -333,7 +334,10 @@ function useCheck(check: CheckFile) {
           case 'started':
             return { ...current, count: progress.count };
           case 'judged':
-            return { ...current, judged: [...current.judged, progress.history] };
+            return {
+              ...current,
+              checkedHistories: [...current.checkedHistories, progress.history],
+            };
           case 'done':
             return { ...current, state: 'done' };
           case 'failed':
@@ -361,18 +365,18 @@ function explainCertificate(
     case 'witness':
       return { summary: '', points: [] };
     case 'unwritten':
-      return { summary: texts.unwritten(describeOp(certificate.op)), points: [] };
+      return { summary: texts.unwrittenValue(describeOp(certificate.op)), points: [] };
     case 'early':
       return {
-        summary: texts.early(describeOp(certificate.read), describeOp(certificate.write)),
+        summary: texts.readBeforeWrite(describeOp(certificate.read), describeOp(certificate.write)),
         points: [],
       };
     case 'crossing': {
       const { first, second } = certificate;
       const point = (a: ClusterEvidence, b: ClusterEvidence) =>
-        texts.before(describeOp(a.endsFirst), describeOp(b.calledLast));
+        texts.endedBeforeCall(describeOp(a.endsFirst), describeOp(b.calledLast));
       return {
-        summary: texts.crossing(formatValue(first.value), formatValue(second.value)),
+        summary: texts.orderCycle(formatValue(first.value), formatValue(second.value)),
         points: [point(first, second), point(second, first)],
       };
     }
@@ -383,8 +387,8 @@ function explainCertificate(
       return {
         summary:
           certificate.kind === 'stuck'
-            ? texts.stuck(length, formatValue(certificate.holds), op)
-            : texts.exhausted(length, op),
+            ? texts.searchStuck(length, formatValue(certificate.holds), op)
+            : texts.budgetExhausted(length, op),
         points: [],
       };
     }
@@ -398,7 +402,7 @@ function describeOperation(
   texts: CheckTexts,
 ): string {
   const op = mentioned.find((candidate) => candidate.id === id);
-  if (op === undefined) return id === null ? texts.start : `#${id}`;
+  if (op === undefined) return id === null ? texts.initialValue : `#${id}`;
   const times = `${op.call}–${op.ret ?? '∞'}`;
   return texts.operation(op.id, `${op.client} ${formatCall(op)}`, times);
 }
@@ -425,7 +429,7 @@ interface CheckTexts {
   readonly budget: string;
   readonly configurations: (count: string) => string;
   readonly stop: string;
-  readonly again: string;
+  readonly checkAgain: string;
   readonly running: (name: string, judged: number, count: number | null) => string;
   readonly stopped: (judged: number, count: number | null) => string;
   readonly refused: (name: string, problems: number) => string;
@@ -438,20 +442,20 @@ interface CheckTexts {
     Record<'stale' | 'inversion' | 'phantom' | 'readYourWrites' | 'monotonicReads', string>
   >;
   readonly noLabels: string;
-  readonly clean: string;
+  readonly noAnomalies: string;
   readonly staleness: (versions: string, time: string) => string;
   readonly key: (key: string) => string;
-  readonly zones: string;
+  readonly zoneTest: string;
   readonly search: (configurations: string) => string;
-  readonly witness: (length: string) => string;
-  readonly unwritten: (op: string) => string;
-  readonly early: (read: string, write: string) => string;
-  readonly crossing: (first: string, second: string) => string;
-  readonly before: (ends: string, called: string) => string;
-  readonly start: string;
-  readonly stuck: (length: string, holds: string, op: string) => string;
-  readonly exhausted: (length: string, op: string) => string;
-  readonly culprit: (read: string, against: string) => string;
+  readonly legalOrder: (length: string) => string;
+  readonly unwrittenValue: (op: string) => string;
+  readonly readBeforeWrite: (read: string, write: string) => string;
+  readonly orderCycle: (first: string, second: string) => string;
+  readonly endedBeforeCall: (ends: string, called: string) => string;
+  readonly initialValue: string;
+  readonly searchStuck: (length: string, holds: string, op: string) => string;
+  readonly budgetExhausted: (length: string, op: string) => string;
+  readonly contradiction: (read: string, against: string) => string;
   readonly operation: (id: number, description: string, times: string) => string;
 }
 
@@ -464,7 +468,7 @@ export const checkTexts: Readonly<Record<Lang, CheckTexts>> = {
     budget: 'Budget for each key',
     configurations: (count) => `${count} configurations`,
     stop: 'Stop',
-    again: 'Check again',
+    checkAgain: 'Check again',
     running: (name, judged, count) =>
       count === null ? `Reading ${name}…` : `${name}: ${judged} of ${count} judged…`,
     stopped: (judged, count) =>
@@ -489,24 +493,24 @@ export const checkTexts: Readonly<Record<Lang, CheckTexts>> = {
       monotonicReads: 'that went back in time',
     },
     noLabels: 'Reads are not labelled: there is a cas, or a value is written twice.',
-    clean: 'No read is stale, inverted or a phantom.',
+    noAnomalies: 'No read is stale, inverted or a phantom.',
     staleness: (versions, time) =>
       `At most ${versions} versions behind; stale for at most ${time}, in the file’s unit.`,
     key: (key) => `key ${key}`,
-    zones: 'zone test',
+    zoneTest: 'zone test',
     search: (configurations) => `search, ${configurations} configurations`,
-    witness: (length) => `one legal order of ${length} operations`,
-    unwritten: (op) => `${op} saw a value that nobody can have written.`,
-    early: (read, write) => `${read} was over before ${write} was called.`,
-    crossing: (first, second) =>
+    legalOrder: (length) => `one legal order of ${length} operations`,
+    unwrittenValue: (op) => `${op} saw a value that nobody can have written.`,
+    readBeforeWrite: (read, write) => `${read} was over before ${write} was called.`,
+    orderCycle: (first, second) =>
       `Values ${first} and ${second} would each have to come before the other:`,
-    before: (ends, called) => `${ends} was over before ${called} was called`,
-    start: 'the initial value',
-    stuck: (length, holds, op) =>
+    endedBeforeCall: (ends, called) => `${ends} was over before ${called} was called`,
+    initialValue: 'the initial value',
+    searchStuck: (length, holds, op) =>
       `The longest order has ${length} operations; the register then holds ${holds}, and ${op} cannot be placed.`,
-    exhausted: (length, op) =>
+    budgetExhausted: (length, op) =>
       `The longest order so far has ${length} operations; ${op} was not placed yet. A larger budget may tell.`,
-    culprit: (read, against) => `${read} contradicts ${against}`,
+    contradiction: (read, against) => `${read} contradicts ${against}`,
     operation: (id, description, times) => `${description} (operation ${id}, ${times})`,
   },
   ko: {
@@ -517,7 +521,7 @@ export const checkTexts: Readonly<Record<Lang, CheckTexts>> = {
     budget: '키마다 예산',
     configurations: (count) => `구성 ${count}개`,
     stop: '멈추기',
-    again: '다시 검사',
+    checkAgain: '다시 검사',
     running: (name, judged, count) =>
       count === null ? `${name} 읽는 중…` : `${name}: ${count}개 중 ${judged}개 판정…`,
     stopped: (judged, count) =>
@@ -541,23 +545,23 @@ export const checkTexts: Readonly<Record<Lang, CheckTexts>> = {
       monotonicReads: '시간을 거스름',
     },
     noLabels: '읽기에 이름을 붙일 수 없어요. cas가 있거나 같은 값을 두 번 썼어요.',
-    clean: '옛 값, 뒤집힌 값, 없던 값을 읽은 적이 없어요.',
+    noAnomalies: '옛 값, 뒤집힌 값, 없던 값을 읽은 적이 없어요.',
     staleness: (versions, time) =>
       `최대 ${versions}개 버전, 파일의 시간 단위로 최대 ${time} 뒤처졌어요.`,
     key: (key) => `키 ${key}`,
-    zones: '구간 검사',
+    zoneTest: '구간 검사',
     search: (configurations) => `탐색, 구성 ${configurations}개`,
-    witness: (length) => `올바른 순서 하나, 연산 ${length}개`,
-    unwritten: (op) => `${op}: 아무도 썼을 수 없는 값을 봤어요.`,
-    early: (read, write) => `${write} 호출 전에 ${read} 완료.`,
-    crossing: (first, second) => `값 ${first}과 값 ${second}이 서로 먼저여야 해요:`,
-    before: (ends, called) => `${called} 호출 전에 ${ends} 완료`,
-    start: '처음 값',
-    stuck: (length, holds, op) =>
+    legalOrder: (length) => `올바른 순서 하나, 연산 ${length}개`,
+    unwrittenValue: (op) => `${op}: 아무도 썼을 수 없는 값을 봤어요.`,
+    readBeforeWrite: (read, write) => `${write} 호출 전에 ${read} 완료.`,
+    orderCycle: (first, second) => `값 ${first}과 값 ${second}이 서로 먼저여야 해요:`,
+    endedBeforeCall: (ends, called) => `${called} 호출 전에 ${ends} 완료`,
+    initialValue: '처음 값',
+    searchStuck: (length, holds, op) =>
       `가장 긴 순서는 연산 ${length}개예요. 그때 값은 ${holds}이고, 놓을 수 없는 연산은 ${op}.`,
-    exhausted: (length, op) =>
+    budgetExhausted: (length, op) =>
       `지금까지 가장 긴 순서는 연산 ${length}개예요. 아직 놓지 못한 연산은 ${op}. 예산을 늘리면 알 수도 있어요.`,
-    culprit: (read, against) => `${read} ↔ ${against}`,
+    contradiction: (read, against) => `${read} ↔ ${against}`,
     operation: (id, description, times) => `${description} (연산 ${id}, ${times})`,
   },
 };

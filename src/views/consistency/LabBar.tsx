@@ -65,7 +65,7 @@ export default function LabBar({ layout }: { layout: PageLayout }) {
       key={label}
       type="button"
       data-tool
-      title={isDisabled ? barTexts.atEnd : title}
+      title={isDisabled ? barTexts.runEnded : title}
       aria-disabled={isDisabled || isIdle}
       onClick={() => {
         if (!isDisabled && !isIdle) perform('do' in action ? [action] : action);
@@ -80,7 +80,7 @@ export default function LabBar({ layout }: { layout: PageLayout }) {
         ref={ref}
         className="action-bar-tools"
         role="toolbar"
-        aria-label={barTexts.bar}
+        aria-label={barTexts.toolbarLabel}
         {...handlers}
       >
         <Menu label={barTexts.cut} title={barTexts.cutTitle} {...getMenuProps('cut')}>
@@ -88,8 +88,8 @@ export default function LabBar({ layout }: { layout: PageLayout }) {
             {getNetworkPresets(nodes).map(({ kind, name, label, actions }) => (
               <li key={`${kind} ${label}`}>
                 {renderButton(
-                  [name, barTexts.situation[kind](label)].filter(Boolean).join('  '),
-                  barTexts.situationTitle[kind],
+                  [name, barTexts.networkPreset[kind](label)].filter(Boolean).join('  '),
+                  barTexts.networkPresetTitle[kind],
                   actions,
                 )}
               </li>
@@ -194,7 +194,7 @@ function Sliders({ firstLane, barTexts }: { firstLane: LaneView; barTexts: LabBa
         title={barTexts.distanceTitle}
         stops={ROUND_TRIP_STOPS}
         currentValue={roundTrip}
-        format={(micros) => barTexts.roundTrip(formatMillis(micros))}
+        format={(micros) => barTexts.roundTrip(toMillisInputValue(micros))}
         toAction={createLatencyAction}
       />
       <StartSlider
@@ -203,7 +203,9 @@ function Sliders({ firstLane, barTexts }: { firstLane: LaneView; barTexts: LabBa
         title={barTexts.clientsTitle}
         stops={REQUEST_INTERVAL_STOPS}
         currentValue={firstLane.pace}
-        format={(micros) => barTexts.rate(firstLane.recent.clients.length, formatMillis(micros))}
+        format={(micros) =>
+          barTexts.rate(firstLane.recent.clients.length, toMillisInputValue(micros))
+        }
         toAction={createPaceAction}
       />
     </>
@@ -240,7 +242,7 @@ function createPaceAction(every: number) {
   return { do: 'clients', every } as const;
 }
 
-function formatMillis(micros: number): string {
+function toMillisInputValue(micros: number): string {
   return String(micros / 1_000);
 }
 
@@ -361,11 +363,11 @@ function useStartSetting<T>(toAction: (value: T) => Action): {
 }
 
 interface LabBarTexts {
-  readonly bar: string;
+  readonly toolbarLabel: string;
   readonly cut: string;
   readonly cutTitle: string;
-  readonly situation: Readonly<Record<NetworkPreset['kind'], (label: string) => string>>;
-  readonly situationTitle: Readonly<Record<NetworkPreset['kind'], string>>;
+  readonly networkPreset: Readonly<Record<NetworkPreset['kind'], (label: string) => string>>;
+  readonly networkPresetTitle: Readonly<Record<NetworkPreset['kind'], string>>;
   readonly heal: string;
   readonly healTitle: string;
   readonly machine: string;
@@ -386,21 +388,21 @@ interface LabBarTexts {
   readonly readsIn: string;
   readonly reads: (lane: string) => string;
   readonly readsTitle: string;
-  readonly atEnd: string;
+  readonly runEnded: string;
 }
 
 export const labBarTexts: Readonly<Record<Lang, LabBarTexts>> = {
   en: {
-    bar: 'What can be done to the machines of all stores',
+    toolbarLabel: 'What can be done to the machines of all stores',
     cut: 'Cut',
     cutTitle: 'Cut the network for every store at once',
-    situation: {
+    networkPreset: {
       same: () => 'all near, 1 ms there and back',
       cross: (label) => `${label}, 80 ms there and back`,
       cut: (label) => label,
       flap: (label) => `${label} comes and goes`,
     },
-    situationTitle: {
+    networkPresetTitle: {
       same: 'Nothing is cut; every machine is near every other',
       cross: 'Nothing is cut; regions are far from each other',
       cut: 'Cut the network for every store at once',
@@ -426,19 +428,19 @@ export const labBarTexts: Readonly<Record<Lang, LabBarTexts>> = {
     readsIn: 'Reads in',
     reads: (lane) => `Reads in ${lane}`,
     readsTitle: 'What kind of read clients ask for, from the beginning of the run on',
-    atEnd: 'The run is over: go back to act',
+    runEnded: 'The run is over: go back to act',
   },
   ko: {
-    bar: '모든 저장소의 머신에 할 수 있는 일',
+    toolbarLabel: '모든 저장소의 머신에 할 수 있는 일',
     cut: '끊기',
     cutTitle: '모든 저장소의 네트워크를 한꺼번에 끊기',
-    situation: {
+    networkPreset: {
       same: () => '모두 가까움, 왕복 1 ms',
       cross: (label) => `${label}, 왕복 80 ms`,
       cut: (label) => label,
       flap: (label) => `${label} 연결이 끊겼다 이어졌다`,
     },
-    situationTitle: {
+    networkPresetTitle: {
       same: '끊긴 곳 없이 모든 머신이 서로 가까워요',
       cross: '끊긴 곳 없이 지역끼리 멀리 떨어져 있어요',
       cut: '모든 저장소의 네트워크를 한꺼번에 끊기',
@@ -464,6 +466,6 @@ export const labBarTexts: Readonly<Record<Lang, LabBarTexts>> = {
     readsIn: '읽기',
     reads: (lane) => `${lane} 읽기`,
     readsTitle: '클라이언트가 요청하는 읽기 종류, 실행 처음부터',
-    atEnd: '실행이 끝났어요. 되돌아가야 할 수 있어요',
+    runEnded: '실행이 끝났어요. 되돌아가야 할 수 있어요',
   },
 };

@@ -25,7 +25,7 @@ import {
   WhatNext,
 } from '../cards/cardParts';
 import { type LabInspectorTexts, labInspectorTexts } from './inspectorTexts';
-import { describeConfiguration, formatMillis } from './laneSummary';
+import { describeConfiguration, formatRoundedLatency } from './laneSummary';
 import { ActorLinks, useRegisterName } from './OperationSection';
 
 /** Inspector card for a lab store, or for a node, sentinel, client or request within it. */
@@ -138,7 +138,7 @@ function ActorCard({ id, lane }: { id: string; lane: LaneView }) {
         />
       )}
       {answer === undefined ? (
-        !isPaused && <p>{inspectorTexts.pause}</p>
+        !isPaused && <p>{inspectorTexts.pauseToRead}</p>
       ) : (
         <ActorDetails answer={answer} entity={id} />
       )}
@@ -244,7 +244,7 @@ function OperationRow({ operation, register }: { operation: LabOperationView; re
         {valueText}
         <span className="answer">
           {inspectorTexts.outcome[outcome]}
-          {ret !== null && `, ${formatMillis(ret - call)}`}
+          {ret !== null && `, ${formatRoundedLatency(ret - call)}`}
           {mark !== null && `, ${inspectorTexts.mark[mark]}`}
         </span>
       </button>
@@ -257,7 +257,7 @@ function toFieldRows(fields: LabActorView['fields'], none: string) {
   return fields.map(({ name, value, unit, old }) => ({
     name,
     value: formatField(value, unit, none),
-    old: old === undefined ? null : formatField(old, unit, none),
+    previousValue: old === undefined ? null : formatField(old, unit, none),
   }));
 }
 
@@ -292,7 +292,7 @@ function describeActor(
   if (node !== undefined) return describeNode(node, register, inspectorTexts);
   const hostName = `n${name.slice(1)}`;
   if (name.startsWith('w')) return inspectorTexts.watcher(hostName);
-  if (name.startsWith('r')) return inspectorTexts.roaming;
+  if (name.startsWith('r')) return inspectorTexts.roamingClient;
   const side = lane.nodes.find((candidate) => candidate.name === hostName)?.side ?? '';
   const kind = name.startsWith('s')
     ? inspectorTexts.setClient(hostName)

@@ -14,7 +14,7 @@ import {
   describeConfiguration,
   formatCheckCounts,
   formatCount,
-  formatMillis,
+  formatRoundedLatency,
   formatSpan,
   summarizeCheck,
   summarizeReplicas,
@@ -100,7 +100,7 @@ export function Lane(props: LaneProps) {
           <b>
             {check.sign} {check.verdict}
           </b>{' '}
-          {check.because}
+          {check.reason}
         </p>
       </div>
       {tableView ? (
@@ -229,7 +229,7 @@ function ErrorList({ errors, texts }: { errors: readonly LabError[]; texts: LabP
       {errors.map(({ side, text, count, after }) => (
         <li key={`${side} ${text}`}>
           <b>{formatCount(count)} ×</b> <code>{text}</code>{' '}
-          {texts.errorAfter(formatMillis(after), side)}
+          {texts.errorAfter(formatRoundedLatency(after), side)}
         </li>
       ))}
     </ul>
@@ -271,7 +271,7 @@ function SideTable({
   const columns = showsAll || width >= MIN_WIDTH_FOR_ALL_COLUMNS ? ALL_COLUMNS : COMPACT_COLUMNS;
   const { from, to } = lane.window;
   return (
-    <table className="cap-rows" aria-label={texts.rows(title)}>
+    <table className="cap-rows" aria-label={texts.resultsCaption(title)}>
       <thead>
         <tr>
           <th scope="col" colSpan={2}>
@@ -312,7 +312,7 @@ function formatCell(row: LabRow, column: Column): string {
   if (column === 'stale' && row.f === 'write') return '';
   const value = row[column];
   if (value === null) return '–';
-  return column === 'p50' || column === 'p99' ? formatMillis(value) : formatCount(value);
+  return column === 'p50' || column === 'p99' ? formatRoundedLatency(value) : formatCount(value);
 }
 
 function getCellTone(row: LabRow, column: Column): string {

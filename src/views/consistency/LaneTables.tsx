@@ -4,7 +4,7 @@ import { TableHead } from '../../components/TableHead';
 import { formatRunTime } from '../../player/narration';
 import type { LaneView } from '../../sim/consistency/laneView';
 import type { LabPanelTexts } from './labTexts';
-import { formatMillis } from './laneSummary';
+import { formatRoundedLatency } from './laneSummary';
 import { formatSiblings } from './stripLayout';
 
 interface LaneTableProps {
@@ -35,7 +35,9 @@ export function NodeTable({
             <td>{side === '' ? '–' : side}</td>
             <td>{status === 'running' ? role : strip.status[status]}</td>
             <td>{term ?? '–'}</td>
-            <td>{values.length === 0 ? strip.absent : `${register}=${formatSiblings(values)}`}</td>
+            <td>
+              {values.length === 0 ? strip.neverWritten : `${register}=${formatSiblings(values)}`}
+            </td>
           </tr>
         ))}
       </tbody>
@@ -63,7 +65,7 @@ export function OperationTable({ lane, texts, onSelect }: LaneTableProps) {
                 </td>
                 <td>{value ?? '–'}</td>
                 <td>{formatRunTime(call)}</td>
-                <td>{ret === null ? '–' : formatMillis(ret - call)}</td>
+                <td>{ret === null ? '–' : formatRoundedLatency(ret - call)}</td>
                 <td>
                   {clients.outcome[outcome]}
                   {mark !== null && <b className="suspect"> ? {clients.mark[mark]}</b>}

@@ -27,14 +27,14 @@ export function LettersTable({
               {lane.title[lang]}
             </h4>
             <dl>
-              {getLetterRows(lane.letters, letterTexts).map(({ letter, chips, missing }) => (
+              {getLetterRows(lane.letters, letterTexts).map(({ letter, chips, placeholder }) => (
                 <div key={letter} className="row">
                   <dt>
                     <DefinedTerm name={letter} definition={letterTexts.definitions[letter]}>
                       {letter}
                     </DefinedTerm>
                   </dt>
-                  {missing !== null && <dd className="missing">{missing}</dd>}
+                  {placeholder !== null && <dd className="missing">{placeholder}</dd>}
                   {chips.map((chip) => (
                     <dd key={chip.letter} data-letter={chip.letter} data-state={chip.state}>
                       <DefinedTerm

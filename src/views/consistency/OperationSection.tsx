@@ -50,7 +50,7 @@ function OperationFields({ operation, event }: { operation: OperationDetails; ev
           className="row"
           onClick={() => select(store, { kind: 'event', id: counterpartEvent })}
         >
-          {operation.called === event ? inspectorTexts.toAnswer : inspectorTexts.toCall}
+          {operation.called === event ? inspectorTexts.goToResponse : inspectorTexts.goToCall}
         </button>
       )}
     </section>

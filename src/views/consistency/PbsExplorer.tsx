@@ -64,20 +64,20 @@ export default function PbsExplorer({ estimate, measured, lang, scale, width }: 
           />
         ))}
         <label className="pbs-field">
-          <span>{texts.legs}</span>
+          <span>{texts.latencyModel}</span>
           <select value={legs} onChange={({ target }) => setLegs(parseLegName(target.value))}>
             {getLegNames(LEG_PRESETS).map((name) => (
               <option key={name} value={name}>
-                {texts.leg[name]}
+                {texts.latencyPresets[name]}
               </option>
             ))}
           </select>
         </label>
         <div className="pbs-region">
-          <QuorumGrid quorum={quorum} caption={texts.grid} />
+          <QuorumGrid quorum={quorum} caption={texts.gridLegend} />
           <div>
             <p className="pbs-sum">{hasOverlap ? texts.overlap(sum) : texts.noOverlap(sum)}</p>
-            <p className="hint-text">{texts.grid}</p>
+            <p className="hint-text">{texts.gridLegend}</p>
           </div>
         </div>
       </div>
@@ -127,11 +127,11 @@ function Charts({
           xTitle: texts.wait,
         }}
       >
-        {share !== undefined && <b>{texts.at(formatPercent(share), '0\u00a0ms')}</b>}
+        {share !== undefined && <b>{texts.shareAfter(formatPercent(share), '0\u00a0ms')}</b>}
         {measured !== null && <span className="hint-text">{texts.measured(measured.title)}</span>}
       </Chart>
       <Chart
-        title={texts.done}
+        title={texts.completedShare}
         scale={scale}
         input={{
           width,
@@ -367,18 +367,18 @@ interface EstimateWithTimes extends QuorumEstimate {
 interface PbsTexts {
   readonly intro: string;
   readonly slider: Readonly<Record<'n' | 'r' | 'w', string>>;
-  readonly legs: string;
-  readonly leg: Readonly<Record<LegName, string>>;
+  readonly latencyModel: string;
+  readonly latencyPresets: Readonly<Record<LegName, string>>;
   readonly overlap: (sum: string) => string;
   readonly noOverlap: (sum: string) => string;
   readonly consistent: string;
   readonly wait: string;
   readonly latency: string;
-  readonly done: string;
+  readonly completedShare: string;
   readonly reads: string;
   readonly writes: string;
-  readonly at: (share: string, ms: string) => string;
-  readonly grid: string;
+  readonly shareAfter: (share: string, ms: string) => string;
+  readonly gridLegend: string;
   readonly failed: string;
   readonly measured: (title: string) => string;
   readonly columns: readonly [string, string];
@@ -387,8 +387,8 @@ interface PbsTexts {
 const en: PbsTexts = {
   intro: 'One write and one read, played many times. Nothing is repaired and nothing fails.',
   slider: { n: 'N, replicas', r: 'R, answers a read waits for', w: 'W, acks a write waits for' },
-  legs: 'How long messages take',
-  leg: {
+  latencyModel: 'How long messages take',
+  latencyPresets: {
     ssd: 'LinkedIn, solid state',
     disk: 'LinkedIn, disks',
     exponential: 'exponential, mean 5 ms',
@@ -399,11 +399,11 @@ const en: PbsTexts = {
   consistent: 'P(a read sees the write)',
   wait: 'time since the write returned',
   latency: 'time since the call',
-  done: 'share that is done',
+  completedShare: 'share that is done',
   reads: 'reads',
   writes: 'writes',
-  at: (share, ms) => `${share} after ${ms}`,
-  grid: 'R to the right, W upwards; hatched: R\u00a0+\u00a0W\u00a0>\u00a0N',
+  shareAfter: (share, ms) => `${share} after ${ms}`,
+  gridLegend: 'R to the right, W upwards; hatched: R\u00a0+\u00a0W\u00a0>\u00a0N',
   failed: 'The estimate could not be made.',
   measured: (title) => `dots: measured, ${title}`,
   columns: ['time', 'share'],
@@ -416,8 +416,8 @@ const ko: PbsTexts = {
     r: 'R, 읽기가 기다리는 응답',
     w: 'W, 쓰기가 기다리는 확인',
   },
-  legs: '메시지가 걸리는 시간',
-  leg: {
+  latencyModel: '메시지가 걸리는 시간',
+  latencyPresets: {
     ssd: 'LinkedIn, SSD',
     disk: 'LinkedIn, 디스크',
     exponential: '지수 분포, 평균 5 ms',
@@ -428,11 +428,11 @@ const ko: PbsTexts = {
   consistent: 'P(읽기가 쓰기를 봄)',
   wait: '쓰기가 끝난 뒤 지난 시간',
   latency: '호출 뒤 지난 시간',
-  done: '끝난 비율',
+  completedShare: '끝난 비율',
   reads: '읽기',
   writes: '쓰기',
-  at: (share, ms) => `${ms} 뒤 ${share}`,
-  grid: '오른쪽으로 R, 위로 W. 빗금: R\u00a0+\u00a0W\u00a0>\u00a0N',
+  shareAfter: (share, ms) => `${ms} 뒤 ${share}`,
+  gridLegend: '오른쪽으로 R, 위로 W. 빗금: R\u00a0+\u00a0W\u00a0>\u00a0N',
   failed: '계산하지 못했어요.',
   measured: (title) => `점: 측정값, ${title}`,
   columns: ['시간', '비율'],

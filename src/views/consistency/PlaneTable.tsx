@@ -1,5 +1,5 @@
 import { TableHead } from '../../components/TableHead';
-import { formatMillis, formatPercent } from './laneSummary';
+import { formatPercent, formatRoundedLatency } from './laneSummary';
 import type { PacelcPlaneProps } from './planeProps';
 
 /** Table view of the PACELC plane and both scatter plots. */
@@ -17,7 +17,7 @@ export function PlaneTable({ lanes, lang, texts, onSelect }: PacelcPlaneProps) {
                 {title[lang]}
               </button>
             </th>
-            <td>{point.latency === null ? '–' : formatMillis(point.latency)}</td>
+            <td>{point.latency === null ? '–' : formatRoundedLatency(point.latency)}</td>
             <td>{formatOptionalShare(point.answered)}</td>
             <td>{formatOptionalShare(point.stale)}</td>
           </tr>

@@ -9,7 +9,7 @@ import { drawPlane } from './drawPlane';
 import { drawStoreRow } from './drawStoreRow';
 import { STORE_FIGURE_TEXTS } from './figureTexts';
 import { labTexts } from './labTexts';
-import { formatMillis, formatPercent, getLaneSides, readLabObjects } from './laneSummary';
+import { formatPercent, formatRoundedLatency, getLaneSides, readLabObjects } from './laneSummary';
 import { layoutPlane } from './planeLayout';
 import { layoutStoreRow } from './storeRowLayout';
 
@@ -34,7 +34,7 @@ export default function StoresFigure(props: FigureProps) {
           count={shownLanes.length}
           network={network}
           readers={readers.filter((reader) => reader.lane === lane.name)}
-          flights={flights.filter(({ from }) => from.startsWith(`${lane.id}/`))}
+          inFlightMessages={flights.filter(({ from }) => from.startsWith(`${lane.id}/`))}
           texts={labTexts[lang]}
           figureTexts={STORE_FIGURE_TEXTS[lang]}
         />
@@ -49,7 +49,7 @@ export default function StoresFigure(props: FigureProps) {
  */
 function PlaneFigure(props: FigureProps & { readonly lanes: readonly LaneView[] }) {
   const { instant, bounds, variant, selection, lang, onSelect } = props;
-  const { axes, someOld } = STORE_FIGURE_TEXTS[lang];
+  const { axes, someStale } = STORE_FIGURE_TEXTS[lang];
   const scale = variant === 'article' ? 1.1 : 1.6;
   const lanes = props.lanes.map((lane): LaneView => {
     const { latency, answered, stale } = lane.point;
@@ -61,7 +61,7 @@ function PlaneFigure(props: FigureProps & { readonly lanes: readonly LaneView[] 
       ...lane,
       title: {
         ...lane.title,
-        [lang]: `${lane.title[lang]}: ${formatMillis(median ?? latency ?? 0)}, ${formatPercent(answered ?? 0)}${stale ? ` ${someOld}` : ''}`,
+        [lang]: `${lane.title[lang]}: ${formatRoundedLatency(median ?? latency ?? 0)}, ${formatPercent(answered ?? 0)}${stale ? ` ${someStale}` : ''}`,
       },
       point: { ...lane.point, latency: median ?? latency, trail },
     };

@@ -3,7 +3,7 @@ export interface CapIndexMarks {
   readonly width: number;
   readonly height: number;
   readonly lines: readonly { readonly id: string; readonly path: string }[];
-  readonly places: readonly IndexNodeMark[];
+  readonly nodes: readonly IndexNodeMark[];
   readonly labels: readonly {
     readonly id: string;
     readonly x: number;
@@ -53,12 +53,12 @@ export function layoutCapIndex(isNarrow: boolean, texts: CapIndexTexts): CapInde
     width: isNarrow ? 300 : 620,
     height: isNarrow ? 456 : 220,
     lines: [...triangle.lines, ...tree.lines],
-    places: [...triangle.places, ...tree.places],
+    nodes: [...triangle.nodes, ...tree.nodes],
     labels: tree.labels,
   };
 }
 
-function layoutTriangle(texts: CapIndexTexts): Pick<CapIndexMarks, 'lines' | 'places'> {
+function layoutTriangle(texts: CapIndexTexts): Pick<CapIndexMarks, 'lines' | 'nodes'> {
   const corners = (['C', 'A', 'P'] as const).map((id) => {
     const [x, y] = TRIANGLE[id];
     return createNodeMark(id, x, y, CORNER_RADIUS, id, texts);
@@ -71,7 +71,7 @@ function layoutTriangle(texts: CapIndexTexts): Pick<CapIndexMarks, 'lines' | 'pl
   const { C, A, P } = TRIANGLE;
   return {
     lines: [{ id: 'triangle', path: `M${C.join(' ')}L${A.join(' ')}L${P.join(' ')}Z` }],
-    places: [...corners, ...edges],
+    nodes: [...corners, ...edges],
   };
 }
 
@@ -80,7 +80,7 @@ function layoutTree(
   dx: number,
   dy: number,
   texts: CapIndexTexts,
-): Pick<CapIndexMarks, 'lines' | 'places' | 'labels'> {
+): Pick<CapIndexMarks, 'lines' | 'nodes' | 'labels'> {
   const toPoint = (x: number, y: number) => [x + dx, y + dy] as const;
   const root = toPoint(150, 26);
   const [partitioned, healthy] = [toPoint(75, 92), toPoint(225, 92)];
@@ -104,7 +104,7 @@ function layoutTree(
       line('etcd-pc', pc, etcd),
       line('etcd-ec', ec, etcd),
     ],
-    places: [
+    nodes: [
       ...leaves.map(({ id, text, to }) =>
         createNodeMark(id, to[0], to[1], EDGE_RADIUS, text, texts),
       ),
@@ -132,7 +132,7 @@ function createNodeMark(
   text: string,
   texts: CapIndexTexts,
 ): IndexNodeMark {
-  return { id, x, y, r, text, isEtcd: id === 'etcd', label: texts.places[id] };
+  return { id, x, y, r, text, isEtcd: id === 'etcd', label: texts.nodeLabels[id] };
 }
 
 interface CapIndexTexts {
@@ -141,7 +141,7 @@ interface CapIndexTexts {
   readonly question: string;
   readonly partitioned: string;
   readonly healthy: string;
-  readonly places: Readonly<Record<IndexNodeName, string>>;
+  readonly nodeLabels: Readonly<Record<IndexNodeName, string>>;
 }
 
 const en: CapIndexTexts = {
@@ -150,7 +150,7 @@ const en: CapIndexTexts = {
   question: 'Is the network cut?',
   partitioned: 'cut',
   healthy: 'else',
-  places: {
+  nodeLabels: {
     C: 'C, consistency: open the scenario',
     A: 'A, availability: open the scenario',
     P: 'P, partition, which happens and is not picked: open the scenario',
@@ -171,7 +171,7 @@ const ko: CapIndexTexts = {
   question: '네트워크가 끊겼나요?',
   partitioned: '끊김',
   healthy: '그 밖',
-  places: {
+  nodeLabels: {
     C: 'C, 일관성: 시나리오 열기',
     A: 'A, 가용성: 시나리오 열기',
     P: 'P, 고르지 않아도 일어나는 네트워크 분할: 시나리오 열기',

@@ -2,7 +2,7 @@ import { formatRunTime } from '../../player/narration';
 import type { LabClientView, LabOperationView, LaneView } from '../../sim/consistency/laneView';
 import { getTimeTicks } from '../../viz/axis';
 import type { LabPanelTexts } from './labTexts';
-import { formatMillis, formatShortOperation } from './laneSummary';
+import { formatRoundedLatency, formatShortOperation } from './laneSummary';
 
 /**
  * Layout of the clients' operations, one row per client, on a time axis that all lanes share. In
@@ -16,10 +16,10 @@ export interface ClientsMarks {
   readonly origin: number;
   readonly rows: readonly RowMark[];
   /** Separators between the sides of a partition. */
-  readonly edges: readonly { readonly id: string; readonly y: number }[];
+  readonly separators: readonly { readonly id: string; readonly y: number }[];
   readonly bars: readonly BarMark[];
   /** The read that violates linearizability, and the operation that it contradicts. */
-  readonly proof: ProofMark | null;
+  readonly violation: ProofMark | null;
   readonly axis: {
     readonly y: number;
     readonly ticks: readonly { readonly x: number; readonly text: string }[];
@@ -48,8 +48,8 @@ interface ProofMark {
   readonly to: number;
   readonly y: number;
   /** Length of the vertical line to the measuring line. */
-  readonly rise: number;
-  readonly gap: string;
+  readonly connectorHeight: number;
+  readonly gapLabel: string;
   /** Position of the gap's label: after the read, or before the line if there is no space. */
   readonly labelPosition: { readonly x: number; readonly anchor: 'start' | 'end' };
 }
@@ -85,7 +85,7 @@ export function layoutClients(input: ClientsInput): ClientsMarks {
       span,
       scale,
       selection,
-      proof: pair,
+      violation: pair,
       texts,
     }),
   );
@@ -95,9 +95,9 @@ export function layoutClients(input: ClientsInput): ClientsMarks {
     left: LEFT_MARGIN,
     origin: LEFT_MARGIN + AXIS_INSET - span.from * scale,
     rows,
-    edges,
+    separators: edges,
     bars,
-    proof: layoutProof(lane, bars, scale, span.to * scale),
+    violation: layoutProof(lane, bars, scale, span.to * scale),
     axis: {
       y: last + 10,
       ticks: getTimeTicks(span.from, span.to, MIN_TICK_SPACING / scale).map(({ at, text }) => ({
@@ -136,7 +136,7 @@ function layoutProof(
   if (proof === null || read === undefined || against === undefined) return null;
   const from = proof.against.ret === null ? against.x : proof.against.ret * scale;
   const isBelow = read.y >= against.y;
-  const gap = formatMillis(proof.gap);
+  const gap = formatRoundedLatency(proof.gap);
   const isTight = read.x + 5 + estimateTextWidth(gap) > rightEdge;
   const y = isBelow ? read.y - 24 : read.y + 12;
   return {
@@ -149,8 +149,8 @@ function layoutProof(
     from,
     to: read.x,
     y,
-    rise: read.y === against.y ? 0 : y - (against.y + (isBelow ? 5 : -16)),
-    gap,
+    connectorHeight: read.y === against.y ? 0 : y - (against.y + (isBelow ? 5 : -16)),
+    gapLabel: gap,
     labelPosition: isTight ? { x: from - 5, anchor: 'end' } : { x: read.x + 5, anchor: 'start' },
   };
 }
@@ -165,10 +165,10 @@ export interface BarMark {
   readonly width: number;
   readonly variant: 'write' | 'read' | 'suspect' | 'refused';
   /** The dashed extension of an operation whose outcome is unknown; null if it was answered. */
-  readonly tail: { readonly x: number; readonly width: number; readonly faint: number } | null;
+  readonly tail: { readonly x: number; readonly width: number; readonly faintWidth: number } | null;
   readonly caption: BarLabel;
   /** Width of the pointer target. */
-  readonly reach: number;
+  readonly hitWidth: number;
   readonly selected: boolean;
   readonly label: string;
 }
@@ -199,7 +199,7 @@ interface BarInput {
   /**
    * The latest violation. Its read is boxed and needs no sign; the other operation keeps its label.
    */
-  readonly proof: { readonly read: string; readonly against: string } | null;
+  readonly violation: { readonly read: string; readonly against: string } | null;
   readonly texts: LabPanelTexts;
 }
 
@@ -228,9 +228,9 @@ function layoutBar(
   const width = Math.max(MIN_BAR_WIDTH[operation.f], isOpen ? 0 : end - start);
   const id = `event/${operation.event}`;
   const selected = selection === id;
-  const { proof } = input;
-  const isNamed = selected || proof?.against === operation.id;
-  const needsSign = operation.mark !== null && proof?.read !== operation.id;
+  const { violation } = input;
+  const isNamed = selected || violation?.against === operation.id;
+  const needsSign = operation.mark !== null && violation?.read !== operation.id;
   const caption = isOpen
     ? layoutOpenLabel(operation, { start, until, y, texts })
     : layoutBarLabel(operation, { start, width, until, y, isNamed, needsSign });
@@ -243,10 +243,14 @@ function layoutBar(
     width,
     variant: getBarVariant(operation),
     tail: isOpen
-      ? { x: start, width: Math.max(0, until - start - 2), faint: Math.max(0, rightEdge - until) }
+      ? {
+          x: start,
+          width: Math.max(0, until - start - 2),
+          faintWidth: Math.max(0, rightEdge - until),
+        }
       : null,
     caption,
-    reach: isOpen ? until - start : Math.max(width, Math.min(until - start, labeledWidth)),
+    hitWidth: isOpen ? until - start : Math.max(width, Math.min(until - start, labeledWidth)),
     selected,
     label: describeOperation(operation, texts),
   };
@@ -314,7 +318,7 @@ function describeOperation(operation: LabOperationView, texts: LabPanelTexts): s
     called: formatRunTime(call),
     outcome:
       outcome === 'ok' && ret !== null
-        ? clients.took(formatMillis(ret - call))
+        ? clients.took(formatRoundedLatency(ret - call))
         : clients.outcome[outcome],
     mark: mark === null ? '' : `, ${clients.mark[mark]}`,
   });

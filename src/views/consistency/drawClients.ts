@@ -13,7 +13,7 @@ export function drawClients(svg: SVGSVGElement, marks: ClientsMarks): void {
   drawAxis(getOrCreateLayer(root, 'axis'), marks);
 }
 
-function drawRows(root: Layer, { rows, edges, left, width }: ClientsMarks): void {
+function drawRows(root: Layer, { rows, separators, left, width }: ClientsMarks): void {
   const groups = root
     .selectAll<SVGGElement, ClientsMarks['rows'][number]>('g.client')
     .data(rows, ({ id }) => id)
@@ -27,8 +27,8 @@ function drawRows(root: Layer, { rows, edges, left, width }: ClientsMarks): void
   groups.select('path').call(setAttrs, { d: `M${left} 0H${width}` });
   groups.select('text').call(setTexts, ({ name }) => name);
   root
-    .selectAll<SVGPathElement, ClientsMarks['edges'][number]>('path.edge')
-    .data(edges, ({ id }) => id)
+    .selectAll<SVGPathElement, ClientsMarks['separators'][number]>('path.edge')
+    .data(separators, ({ id }) => id)
     .join('path')
     .call(setAttrs, { class: 'edge', d: ({ y }) => `M0 ${y}H${width}M0 ${y + 5}H${width}` });
 }
@@ -57,9 +57,11 @@ function drawBars(root: Layer, bars: readonly BarMark[]): void {
     'aria-pressed': ({ selected }) => String(selected),
     'aria-label': ({ label }) => label,
   });
-  groups
-    .select('.hit-area')
-    .call(setAttrs, { x: ({ x }) => x - 3, y: ({ y }) => y - 22, width: ({ reach }) => reach + 3 });
+  groups.select('.hit-area').call(setAttrs, {
+    x: ({ x }) => x - 3,
+    y: ({ y }) => y - 22,
+    width: ({ hitWidth }) => hitWidth + 3,
+  });
   groups.select('.body').call(setAttrs, {
     x: ({ x }) => x,
     y: ({ y }) => y - 10,
@@ -70,9 +72,9 @@ function drawBars(root: Layer, bars: readonly BarMark[]): void {
   });
   groups.select('.faint').call(setAttrs, {
     d: ({ tail, y }) =>
-      tail === null || tail.faint === 0
+      tail === null || tail.faintWidth === 0
         ? null
-        : `M${tail.x + tail.width + 2} ${y - 1}h${tail.faint}`,
+        : `M${tail.x + tail.width + 2} ${y - 1}h${tail.faintWidth}`,
   });
   groups.select('.cross').call(setAttrs, {
     d: ({ variant, x, y, width }) =>
@@ -88,10 +90,10 @@ function drawBars(root: Layer, bars: readonly BarMark[]): void {
     .call(setTexts, ({ caption }) => caption.text);
 }
 
-function drawProofBoxes(root: Layer, { proof }: ClientsMarks): void {
+function drawProofBoxes(root: Layer, { violation }: ClientsMarks): void {
   root
-    .selectAll<SVGRectElement, NonNullable<ClientsMarks['proof']>['boxes'][number]>('rect')
-    .data(proof?.boxes ?? [], ({ id }) => id)
+    .selectAll<SVGRectElement, NonNullable<ClientsMarks['violation']>['boxes'][number]>('rect')
+    .data(violation?.boxes ?? [], ({ id }) => id)
     .join('rect')
     .call(setAttrs, {
       rx: 4,
@@ -102,18 +104,18 @@ function drawProofBoxes(root: Layer, { proof }: ClientsMarks): void {
     });
 }
 
-function drawProofGap(root: Layer, { proof }: ClientsMarks): void {
-  const data = proof === null ? [] : [proof];
+function drawProofGap(root: Layer, { violation }: ClientsMarks): void {
+  const data = violation === null ? [] : [violation];
   root
-    .selectAll<SVGPathElement, NonNullable<ClientsMarks['proof']>>('path')
+    .selectAll<SVGPathElement, NonNullable<ClientsMarks['violation']>>('path')
     .data(data)
     .join('path')
     .call(setAttrs, {
-      d: ({ from, to, y, rise }) =>
-        `M${from} ${y - rise}V${y + 6}M${to} ${y - 6}V${y + 6}M${from} ${y}H${to}`,
+      d: ({ from, to, y, connectorHeight }) =>
+        `M${from} ${y - connectorHeight}V${y + 6}M${to} ${y - 6}V${y + 6}M${from} ${y}H${to}`,
     });
   root
-    .selectAll<SVGTextElement, NonNullable<ClientsMarks['proof']>>('text')
+    .selectAll<SVGTextElement, NonNullable<ClientsMarks['violation']>>('text')
     .data(data)
     .join('text')
     .call(setAttrs, {
@@ -121,7 +123,7 @@ function drawProofGap(root: Layer, { proof }: ClientsMarks): void {
       y: ({ y }) => y + 4,
       'text-anchor': ({ labelPosition }) => labelPosition.anchor,
     })
-    .call(setTexts, ({ gap }) => gap);
+    .call(setTexts, ({ gapLabel }) => gapLabel);
 }
 
 function drawAxis(root: Layer, { axis, left, width, origin }: ClientsMarks): void {

@@ -90,7 +90,7 @@ function drawPoints(root: Layer, points: readonly PointMark[]): void {
     'aria-pressed': ({ selected }) => String(selected),
     'aria-label': ({ label }) => label,
   });
-  groups.select('.leader').call(setAttrs, { d: ({ title }) => title.leader });
+  groups.select('.leader').call(setAttrs, { d: ({ title }) => title.leaderLine });
   for (const name of ['.hit-area', '.halo', '.body'])
     groups.select(name).call(setAttrs, { transform: ({ x, y }) => `translate(${x} ${y})` });
   for (const name of ['.halo', '.body'])

@@ -99,24 +99,27 @@ function drawReaders(root: Layer, readers: readonly ReaderMark[]): void {
     width: ({ width }) => width,
     height: ({ height }) => height,
   });
-  groups.each(function ({ x, y, width, height, text, fact }) {
+  groups.each(function ({ x, y, width, height, text, caption }) {
     const group: Layer = select(this);
     drawLabels(group, 'name', [{ x: x + width / 2, y: y + height / 2 + 6, text }]);
-    drawLabels(group, 'fact', fact === null ? [] : [{ ...fact, text: fact.head }]);
+    drawLabels(group, 'fact', caption === null ? [] : [{ ...caption, text: caption.heading }]);
     drawLabels(
       group,
       'detail',
-      fact?.lines.map((line, i) => ({
-        ...fact,
+      caption?.lines.map((line, i) => ({
+        ...caption,
         tone: 'plain',
-        y: fact.y + fact.drop * (i + 1),
+        y: caption.y + caption.lineSpacing * (i + 1),
         text: line,
       })) ?? [],
     );
   });
 }
 
-function drawCaptions(root: Layer, { title, letters, summary, clocks, pile }: StoreRowMarks): void {
+function drawCaptions(
+  root: Layer,
+  { title, capLabel, summary, clocks, unreplicatedWrites }: StoreRowMarks,
+): void {
   const head = root
     .selectAll('text.title')
     .data([title])
@@ -128,8 +131,8 @@ function drawCaptions(root: Layer, { title, letters, summary, clocks, pile }: St
     })
     .call(setAttrs, { x: ({ x }) => x, y: ({ y }) => y });
   head.select('.store').call(setTexts, ({ text }) => text);
-  head.select('.letters').call(setTexts, () => letters);
+  head.select('.letters').call(setTexts, () => capLabel);
   drawLabels(root, 'outcome', summary === null ? [] : [summary]);
   drawLabels(root, 'clock', clocks);
-  drawLabels(root, 'pile', pile);
+  drawLabels(root, 'pile', unreplicatedWrites);
 }

@@ -16,10 +16,13 @@ export function drawStrip(svg: SVGSVGElement, marks: StripMarks): void {
   drawNodes(getOrCreateLayer(root, 'nodes'), marks.nodes);
 }
 
-export function drawSideBackgrounds(root: Layer, { grounds, cuts, height }: StripMarks): void {
+export function drawSideBackgrounds(
+  root: Layer,
+  { backgrounds, partitionGaps, height }: StripMarks,
+): void {
   const groups = root
     .selectAll<SVGGElement, SideBackgroundMark>('g.ground')
-    .data(grounds, ({ id }) => id)
+    .data(backgrounds, ({ id }) => id)
     .join((enter) => {
       const group = enter.append('g').attr('class', 'ground');
       group.append('rect').attr('class', 'plain');
@@ -32,7 +35,7 @@ export function drawSideBackgrounds(root: Layer, { grounds, cuts, height }: Stri
     groups.select(name).call(setAttrs, { x: ({ x }) => x, width: ({ width }) => width, height });
   groups
     .select('.hatch')
-    .call(setAttrs, { visibility: ({ hatched }) => (hatched ? null : 'hidden') });
+    .call(setAttrs, { visibility: ({ isHatched }) => (isHatched ? null : 'hidden') });
   groups
     .select('.letter')
     .call(setAttrs, { x: ({ textX }) => textX, 'text-anchor': ({ anchor }) => anchor })
@@ -49,8 +52,8 @@ export function drawSideBackgrounds(root: Layer, { grounds, cuts, height }: Stri
     .call(setAttrs, { y: (_line, i, all) => (i - all.length + 1) * LABEL_LINE_HEIGHT })
     .call(setTexts, (line) => line);
   root
-    .selectAll<SVGPathElement, StripMarks['cuts'][number]>('path.scissors')
-    .data(cuts, ({ id }) => id)
+    .selectAll<SVGPathElement, StripMarks['partitionGaps'][number]>('path.scissors')
+    .data(partitionGaps, ({ id }) => id)
     .join('path')
     .call(setAttrs, {
       class: 'scissors',
@@ -60,7 +63,7 @@ export function drawSideBackgrounds(root: Layer, { grounds, cuts, height }: Stri
     });
 }
 
-export function drawLinks(root: Layer, { links, crosses }: StripMarks): void {
+export function drawLinks(root: Layer, { links, dropMarkers }: StripMarks): void {
   const groups = root
     .selectAll<SVGGElement, StripMarks['links'][number]>('g.link')
     .data(links, ({ id }) => id)
@@ -79,8 +82,8 @@ export function drawLinks(root: Layer, { links, crosses }: StripMarks): void {
   for (const name of ['.hit-area', '.body'])
     groups.select(name).call(setAttrs, { d: ({ x1, x2, y }) => `M${x1} ${y}H${x2}` });
   root
-    .selectAll<SVGPathElement, StripMarks['crosses'][number]>('path.cross')
-    .data(crosses, ({ id }) => id)
+    .selectAll<SVGPathElement, StripMarks['dropMarkers'][number]>('path.cross')
+    .data(dropMarkers, ({ id }) => id)
     .join('path')
     .call(setAttrs, { class: 'cross', d: ({ x, y }) => `M${x - 4.5} ${y - 4.5}l9 9m0 -9l-9 9` });
 }
@@ -125,7 +128,7 @@ export function drawNodes(root: Layer, nodes: readonly NodeMark[]): void {
     .select('.value')
     .call(setAttrs, {
       class: ({ isBehind }) => (isBehind ? 'value behind' : 'value'),
-      y: ({ drop }) => drop,
+      y: ({ valueOffsetY }) => valueOffsetY,
       'text-anchor': 'middle',
     })
     .call(setTexts, ({ value }) => value);

@@ -11,7 +11,7 @@ export type CaptionTone = 'plain' | 'bad' | 'old';
 
 interface ReaderCaption {
   readonly tone: CaptionTone;
-  readonly head: string;
+  readonly heading: string;
   readonly lines: readonly string[];
 }
 
@@ -39,16 +39,20 @@ export function getReaderCaption(
     askedAt !== null &&
     at - askedAt >= MIN_VISIBLE_WAIT_MICROS
   )
-    return { tone: 'plain', head: figureTexts.waits, lines: [formatInTensOfMillis(at - askedAt)] };
+    return {
+      tone: 'plain',
+      heading: figureTexts.waits,
+      lines: [formatInTensOfMillis(at - askedAt)],
+    };
   if (heard === null || !(hasNewResponse || show.has('answers'))) return null;
   const { outcome, value, sentAt, took, missed } = heard;
   if (outcome === 'info')
     return {
       tone: 'bad',
-      head: figureTexts.noResponse,
+      heading: figureTexts.noResponse,
       lines: [figureTexts.gaveUp(formatSpan(took))],
     };
-  if (outcome === 'fail') return { tone: 'bad', head: figureTexts.refused, lines: [] };
+  if (outcome === 'fail') return { tone: 'bad', heading: figureTexts.refused, lines: [] };
   // The last "ok" does not belong to the write in flight.
   if (value === null || (writes && askedAt !== null)) return null;
   const keyValue = `${key}=${value}`;
@@ -56,21 +60,21 @@ export function getReaderCaption(
   if (show.has('times'))
     return {
       tone: 'plain',
-      head: took < 1_000 ? figureTexts.atOnce : formatSpan(took),
+      heading: took < 1_000 ? figureTexts.immediately : formatSpan(took),
       lines: [keyValue],
     };
   if (writes) {
     // A write gets its timestamp from the writer's own host, which it reaches instantly.
-    const stamp = figureTexts.stamped(formatSpan(sentAt + ahead));
+    const stamp = figureTexts.timestamp(formatSpan(sentAt + ahead));
     return {
       tone: 'plain',
-      head: '“ok”',
+      heading: '“ok”',
       lines: show.has('clocks') ? [`${keyValue},`, stamp] : [keyValue],
     };
   }
   return missed === null
-    ? { tone: 'plain', head: figureTexts.answers, lines: [keyValue] }
-    : { tone: 'old', head: figureTexts.old, lines: figureTexts.missed(keyValue, missed) };
+    ? { tone: 'plain', heading: figureTexts.answers, lines: [keyValue] }
+    : { tone: 'old', heading: figureTexts.old, lines: figureTexts.missed(keyValue, missed) };
 }
 
 /** A running counter is shown in steps of 10 ms. */

@@ -32,7 +32,7 @@ interface Rect extends Point {
 }
 
 interface MessagesInput extends Pick<FigureProps, 'arrivedMessages' | 'reducedMotion' | 'show'> {
-  readonly flights: readonly FlightView[];
+  readonly inFlightMessages: readonly FlightView[];
   readonly lane: LaneView;
   readonly at: number;
   readonly key: string;
@@ -40,9 +40,9 @@ interface MessagesInput extends Pick<FigureProps, 'arrivedMessages' | 'reducedMo
   /** The clients that also send and receive messages. */
   readonly readers: readonly (Rect & { readonly id: string })[];
   /** Position of the partition; null if there is none. */
-  readonly cut: number | null;
+  readonly partitionX: number | null;
   /** Maximum arc height of a message between regions; 0 keeps it on the row. */
-  readonly bow: number;
+  readonly maxArcHeight: number;
   readonly isSmall: boolean;
   readonly figureTexts: StoreFigureTexts;
 }
@@ -51,11 +51,11 @@ interface MessagesInput extends Pick<FigureProps, 'arrivedMessages' | 'reducedMo
 const REDUCED_MOTION_PROGRESS = 0.62;
 
 export function layoutMessages(input: MessagesInput): MessageMark[] {
-  const { flights, arrivedMessages, show, reducedMotion, at } = input;
+  const { inFlightMessages, arrivedMessages, show, reducedMotion, at } = input;
   const delivered = show.has('times')
     ? arrivedMessages.flatMap((flight) => layoutDeliveredMessage(flight, input) ?? [])
     : [];
-  const inFlight = flights.flatMap((flight): MessageMark[] => {
+  const inFlight = inFlightMessages.flatMap((flight): MessageMark[] => {
     const route = getRoute(flight, input);
     if (route === null) return [];
     const { dropped, sentAt, dueAt } = flight;
@@ -63,11 +63,11 @@ export function layoutMessages(input: MessagesInput): MessageMark[] {
     // The simulation drops a message halfway along its link; the figure drops it at the partition
     // line.
     const progress =
-      route.cutAt === null
+      route.partitionFraction === null
         ? (dropped?.fraction ?? (reducedMotion ? REDUCED_MOTION_PROGRESS : share))
         : dropped !== null || reducedMotion
-          ? route.cutAt
-          : Math.min(share, 0.5) * 2 * route.cutAt;
+          ? route.partitionFraction
+          : Math.min(share, 0.5) * 2 * route.partitionFraction;
     const text = dropped === null ? getMessageLabel(flight, input) : '';
     return [
       {
@@ -107,12 +107,12 @@ interface Route {
   readonly control: Point;
   readonly to: Point;
   /** Fraction of the route at which it crosses the partition; null if it does not. */
-  readonly cutAt: number | null;
+  readonly partitionFraction: number | null;
 }
 
 function getRoute(
   { from, to }: Pick<FlightView, 'from' | 'to'>,
-  { nodes, readers, cut, bow, isSmall }: MessagesInput,
+  { nodes, readers, partitionX, maxArcHeight, isSmall }: MessagesInput,
 ): Route | null {
   const locate = (id: string) => {
     const node = nodes.find((candidate) => candidate.id === id);
@@ -126,32 +126,32 @@ function getRoute(
   if (a === null || b === null) return null;
   const direction = b.x > a.x ? 1 : -1;
   const getCutFraction = (start: Point, end: Point) => {
-    const share = cut === null ? 0 : (cut - start.x) / (end.x - start.x);
+    const share = partitionX === null ? 0 : (partitionX - start.x) / (end.x - start.x);
     return share > 0 && share < 1 ? share : null;
   };
   const hasNodeBetween = nodes.some(
     ({ x }) => (x - a.x) * direction > 0 && (b.x - x) * direction > 0,
   );
-  if (bow > 0 && a.isNode && b.isNode && hasNodeBetween) {
+  if (maxArcHeight > 0 && a.isNode && b.isNode && hasNodeBetween) {
     // Leftward messages arc above the row and rightward ones below, so that a request and its
     // response do not share a line.
     const side = -direction;
     const rowWidth = Math.max(...nodes.map(({ x }) => x)) - Math.min(...nodes.map(({ x }) => x));
-    const rise = (Math.abs(b.x - a.x) / rowWidth) * bow;
+    const rise = (Math.abs(b.x - a.x) / rowWidth) * maxArcHeight;
     const getRimPoint = (endpoint: typeof a) => ({
       x: endpoint.x,
       y: endpoint.y - side * (endpoint.half + 6),
     });
     const [start, end] = [getRimPoint(a), getRimPoint(b)];
     const control = { x: (a.x + b.x) / 2, y: start.y - side * 2 * rise };
-    return { from: start, control, to: end, cutAt: getCutFraction(start, end) };
+    return { from: start, control, to: end, partitionFraction: getCutFraction(start, end) };
   }
   // On a phone the elements are so close that messages run from center to center to stay visible.
   const edge = isSmall ? 0 : direction;
   const start = { x: a.x + edge * a.half, y: a.y };
   const end = { x: b.x - edge * b.half, y: b.y };
   const control = { x: (start.x + end.x) / 2, y: a.y };
-  return { from: start, control, to: end, cutAt: getCutFraction(start, end) };
+  return { from: start, control, to: end, partitionFraction: getCutFraction(start, end) };
 }
 
 function interpolate(a: Point, b: Point, share: number): Point {

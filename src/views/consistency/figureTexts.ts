@@ -9,17 +9,17 @@ export interface StoreFigureTexts {
   readonly readerAt: (role: string, node: string, result: string) => string;
   readonly letters: Readonly<Record<'CP' | 'AP', string>>;
   readonly answers: string;
-  readonly atOnce: string;
+  readonly immediately: string;
   readonly waits: string;
   readonly noResponse: string;
   readonly gaveUp: (time: string) => string;
   readonly refused: string;
   readonly old: string;
   readonly missed: (value: string, newest: string) => readonly [string, string];
-  readonly stamped: (time: string) => string;
+  readonly timestamp: (time: string) => string;
   readonly stale: (old: string, all: string) => string;
   /** Appended to the name of a point on the plane. */
-  readonly someOld: string;
+  readonly someStale: string;
   readonly axes: { readonly latency: string; readonly answered: string };
   readonly lost: (lost: string) => string;
   readonly noneLost: string;
@@ -40,16 +40,16 @@ export const STORE_FIGURE_TEXTS: Readonly<Record<Lang, StoreFigureTexts>> = {
     readerAt: (role, node, result) => `${role} beside ${node}${result === '' ? '' : `: ${result}`}`,
     letters: { CP: 'consistent: CP', AP: 'available: AP' },
     answers: 'answers',
-    atOnce: 'at once',
+    immediately: 'at once',
     waits: 'waits',
     noResponse: 'no answer',
     gaveUp: (time) => `after ${time}`,
     refused: 'refused',
     old: 'old answer',
     missed: (value, newest) => [`${value},`, `but ${newest} was written`],
-    stamped: (time) => `stamp ${time}`,
+    timestamp: (time) => `stamp ${time}`,
     stale: (old, all) => `${old} of ${all} answers are old`,
-    someOld: '(some\u00a0old)',
+    someStale: '(some\u00a0old)',
     axes: { latency: 'usual wait without a cut: slower →', answered: '↑ answered under a cut' },
     lost: (lost) => `writes gone after “ok”: ${lost}`,
     noneLost: 'no write is gone after “ok”',
@@ -66,16 +66,16 @@ export const STORE_FIGURE_TEXTS: Readonly<Record<Lang, StoreFigureTexts>> = {
     readerAt: (role, node, result) => `${node} 옆의 ${role}${result === '' ? '' : `: ${result}`}`,
     letters: { CP: '일관성: CP', AP: '가용성: AP' },
     answers: '답해요',
-    atOnce: '바로',
+    immediately: '바로',
     waits: '기다려요',
     noResponse: '답이 없어요',
     gaveUp: (time) => `${time} 뒤 포기`,
     refused: '거절당했어요',
     old: '오래된 답',
     missed: (value, newest) => [`${value},`, `그런데 ${newest}까지 쓰였어요`],
-    stamped: (time) => `찍힌 시각 ${time}`,
+    timestamp: (time) => `찍힌 시각 ${time}`,
     stale: (old, all) => `답 ${all}개 중 ${old}개가 낡았어요`,
-    someOld: '(일부\u00a0낡음)',
+    someStale: '(일부\u00a0낡음)',
     axes: { latency: '평소에 기다리는 시간: 느림 →', answered: '↑ 끊겼을 때 답한 비율' },
     lost: (lost) => `“ok” 뒤에 ${lost}개가 사라졌어요`,
     noneLost: '“ok” 받은 값이 모두 남았어요',

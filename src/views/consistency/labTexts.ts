@@ -12,7 +12,7 @@ export interface LabPanelTexts {
   >;
   readonly f: Readonly<Record<'write' | 'read' | 'add', string>>;
   readonly side: (letter: string) => string;
-  readonly rows: (title: string) => string;
+  readonly resultsCaption: (title: string) => string;
   readonly errorAfter: (ms: string, side: string) => string;
   readonly moreErrors: (kinds: number) => string;
   readonly noError: string;
@@ -49,8 +49,8 @@ export interface LabPanelTexts {
   readonly saveTitle: string;
   /** Titles of the collapsible sections. */
   readonly sections: Readonly<Record<'note' | 'pbs' | 'check', string>>;
-  readonly agree: string;
-  readonly differ: (values: number) => string;
+  readonly replicasAgree: string;
+  readonly replicasDiffer: (values: number) => string;
   readonly strip: {
     readonly link: (a: string, b: string, cut: boolean) => string;
     readonly caption: (title: string) => string;
@@ -58,8 +58,8 @@ export interface LabPanelTexts {
     readonly noLeader: Readonly<Record<'raft' | 'primary' | 'timeline', string>>;
     readonly majority: string;
     readonly noMajority: string;
-    readonly both: (first: string, second: string) => string;
-    readonly holds: string;
+    readonly joinPair: (first: string, second: string) => string;
+    readonly holdsData: string;
     readonly noCopy: string;
     readonly quorum: (have: number, need: number) => string;
     readonly running: (running: number, all: number) => string;
@@ -72,7 +72,7 @@ export interface LabPanelTexts {
       readonly term: string;
       readonly values: string;
     }) => string;
-    readonly absent: string;
+    readonly neverWritten: string;
     readonly columns: readonly [string, string, string, string, string];
   };
   readonly clients: {
@@ -146,7 +146,7 @@ const en: LabPanelTexts = {
   },
   f: { write: 'write', read: 'read', add: 'add' },
   side: (letter) => `side ${letter}`,
-  rows: (title) => `What clients got, by side: ${title}`,
+  resultsCaption: (title) => `What clients got, by side: ${title}`,
   errorAfter: (ms, side) =>
     side === '' ? `after ${ms} (median)` : `on ${side}, after ${ms} (median)`,
   moreErrors: (kinds) => `${kinds} rarer errors`,
@@ -184,8 +184,8 @@ const en: LabPanelTexts = {
   save: 'Save this history',
   saveTitle: 'What clients sent and heard until now, as JSON for a checker',
   sections: { note: 'From the note', pbs: 'Quorums', check: 'Check a history' },
-  agree: 'running copies agree',
-  differ: (values) => `running copies hold ${values} values`,
+  replicasAgree: 'running copies agree',
+  replicasDiffer: (values) => `running copies hold ${values} values`,
   strip: {
     link: (a, b, cut) => `link ${a} to ${b}${cut ? ', cut' : ''}`,
     caption: (title) => `Nodes of ${title}`,
@@ -193,8 +193,8 @@ const en: LabPanelTexts = {
     noLeader: { raft: 'no leader', primary: 'no primary', timeline: 'no master' },
     majority: 'majority',
     noMajority: 'no\u00a0majority',
-    both: (first, second) => `${first}, ${second}`,
-    holds: 'holds the data',
+    joinPair: (first, second) => `${first}, ${second}`,
+    holdsData: 'holds the data',
     noCopy: 'no copy here',
     quorum: (have, need) => `${have}\u00a0up, ${need}\u00a0needed`,
     running: (running, all) => `${running} of ${all} running`,
@@ -202,7 +202,7 @@ const en: LabPanelTexts = {
     term: (term) => `term ${term}`,
     node: ({ name, side, state, term, values }) =>
       `node ${name}${side === '' ? '' : `, side ${side}`}, ${state}${term}, ${values}`,
-    absent: 'never written',
+    neverWritten: 'never written',
     columns: ['node', 'side', 'state', 'term', 'value'],
   },
   clients: {
@@ -282,7 +282,7 @@ const ko: LabPanelTexts = {
   },
   f: { write: '쓰기', read: '읽기', add: '추가' },
   side: (letter) => `${letter}쪽`,
-  rows: (title) => `쪽별로 클라이언트가 받은 것: ${title}`,
+  resultsCaption: (title) => `쪽별로 클라이언트가 받은 것: ${title}`,
   errorAfter: (ms, side) => (side === '' ? `${ms} 뒤(중앙값)` : `${side}쪽, ${ms} 뒤(중앙값)`),
   moreErrors: (kinds) => `더 드문 오류 ${kinds}가지`,
   noError: '오류 없음',
@@ -318,8 +318,8 @@ const ko: LabPanelTexts = {
   save: '이 기록 저장',
   saveTitle: '클라이언트가 지금까지 보내고 들은 것, 검사기가 읽는 JSON',
   sections: { note: '노트에서', pbs: '쿼럼', check: '기록 검사' },
-  agree: '실행 중인 복제본이 모두 같아요',
-  differ: (values) => `실행 중인 복제본의 값 ${values}가지`,
+  replicasAgree: '실행 중인 복제본이 모두 같아요',
+  replicasDiffer: (values) => `실행 중인 복제본의 값 ${values}가지`,
   strip: {
     link: (a, b, cut) => `${a}와 ${b} 사이 링크${cut ? ', 끊김' : ''}`,
     caption: (title) => `${title}의 노드`,
@@ -327,8 +327,8 @@ const ko: LabPanelTexts = {
     noLeader: { raft: '리더 없음', primary: '프라이머리 없음', timeline: '마스터 없음' },
     majority: '과반수',
     noMajority: '과반수 아님',
-    both: (first, second) => `${first}, ${second}`,
-    holds: '데이터 있음',
+    joinPair: (first, second) => `${first}, ${second}`,
+    holdsData: '데이터 있음',
     noCopy: '복제본 없음',
     quorum: (have, need) => `${have}개\u00a0실행, ${need}개\u00a0필요`,
     running: (running, all) => `${all}개 중 ${running}개 실행`,
@@ -336,7 +336,7 @@ const ko: LabPanelTexts = {
     term: (term) => `임기 ${term}`,
     node: ({ name, side, state, term, values }) =>
       `노드 ${name}${side === '' ? '' : `, ${side}쪽`}, ${state}${term}, ${values}`,
-    absent: '쓰인 적 없음',
+    neverWritten: '쓰인 적 없음',
     columns: ['노드', '쪽', '상태', '임기', '값'],
   },
   clients: {

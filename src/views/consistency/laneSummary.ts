@@ -79,7 +79,7 @@ interface LetterRow {
   readonly letter: 'P' | 'E';
   readonly chips: readonly LetterChip[];
   /** Shown instead of chips while there is no data. */
-  readonly missing: string | null;
+  readonly placeholder: string | null;
 }
 
 /** A store is available if this fraction of scheduled requests succeeded on every side. */
@@ -94,7 +94,7 @@ export function getLetterRows(letters: LabLetters, texts: LetterTexts): readonly
         partition === null
           ? []
           : [getConsistencyChip(partition, texts), getAvailabilityChip(partition, texts)],
-      missing: partition === null ? texts.noPartition : null,
+      placeholder: partition === null ? texts.noPartition : null,
     },
     {
       letter: 'E',
@@ -102,7 +102,7 @@ export function getLetterRows(letters: LabLetters, texts: LetterTexts): readonly
         healthy === null
           ? []
           : [getConsistencyChip(healthy, texts), getLatencyChip(healthy, texts)],
-      missing: healthy === null ? texts.noHealthy : null,
+      placeholder: healthy === null ? texts.noHealthy : null,
     },
   ];
 }
@@ -159,7 +159,7 @@ function getLatencyChip(
 
 /** Formats both in milliseconds, or in microseconds if rounding would make them equal. */
 function formatDistinctly(p50: number, threshold: number): readonly [string, string] {
-  const [p50Text, thresholdText] = [formatMillis(p50), formatMillis(threshold)];
+  const [p50Text, thresholdText] = [formatRoundedLatency(p50), formatRoundedLatency(threshold)];
   if (p50Text !== thresholdText || p50 === threshold) return [p50Text, thresholdText];
   return [formatMicros(p50), formatMicros(threshold)];
 }
@@ -182,7 +182,7 @@ export function formatCount(count: number): string {
 }
 
 /** Formats `2.9 ms` or `1 000 ms`. A nonzero time that rounds to zero is `<0.1 ms`. */
-export function formatMillis(micros: number): string {
+export function formatRoundedLatency(micros: number): string {
   const tenths = Math.round(micros / 100);
   if (tenths === 0 && micros > 0) return `<0.1${NBSP}ms`;
   if (tenths === 0) return `0${NBSP}ms`;
@@ -191,7 +191,7 @@ export function formatMillis(micros: number): string {
 
 /** Formats a duration in a suitable unit: `640 ms`, `10 s`, `12.5 s`. */
 export function formatSpan(micros: number): string {
-  if (micros < 1_000_000) return formatMillis(micros);
+  if (micros < 1_000_000) return formatRoundedLatency(micros);
   return `${Math.round(micros / 100_000) / 10}${NBSP}s`;
 }
 
@@ -296,7 +296,7 @@ interface CheckSummary {
   readonly sign: '✓' | '?';
   readonly tone: 'ok' | 'broken' | 'unknown';
   readonly verdict: string;
-  readonly because: string;
+  readonly reason: string;
 }
 
 export function summarizeCheck(
@@ -306,18 +306,18 @@ export function summarizeCheck(
   const { linearizable, open, proof } = verdict;
   const { check } = texts;
   if (linearizable === 'unknown')
-    return { sign: '?', tone: 'unknown', verdict: check.unknown, because: check.undecided };
+    return { sign: '?', tone: 'unknown', verdict: check.unknown, reason: check.undecided };
   if (linearizable)
-    return { sign: '✓', tone: 'ok', verdict: check.yes, because: check.orderFound(open) };
+    return { sign: '✓', tone: 'ok', verdict: check.yes, reason: check.orderFound(open) };
   const because =
     proof === null
       ? check.noProof
       : check.proof(
           formatShortOperation(proof.read),
-          formatMillis(proof.gap),
+          formatRoundedLatency(proof.gap),
           formatShortOperation(proof.against),
         );
-  return { sign: '?', tone: 'broken', verdict: check.no, because };
+  return { sign: '?', tone: 'broken', verdict: check.no, reason: because };
 }
 
 /** Formats the checker's nonzero counts, and the time up to which it has checked. */
@@ -352,7 +352,7 @@ export function summarizeReplicas(
   texts: LabPanelTexts,
 ): { readonly copies: string; readonly lost: string | null; readonly isLossy: boolean } {
   return {
-    copies: divergence > 1 ? texts.differ(divergence) : texts.agree,
+    copies: divergence > 1 ? texts.replicasDiffer(divergence) : texts.replicasAgree,
     lost:
       durability === null
         ? null

@@ -73,10 +73,16 @@ const EXPONENTIAL: LegDistribution = { kind: 'exponential', lambda: 0.2 };
  * paper's exponential delays.
  */
 export const LEG_PRESETS = {
-  ssd: { write: SSD, other: SSD, wan: null, reach: 5, latency: 5 },
-  disk: { write: DISK, other: SSD, wan: null, reach: 50, latency: 20 },
-  exponential: { write: EXPONENTIAL, other: EXPONENTIAL, wan: null, reach: 40, latency: 40 },
-  wan: { write: DISK, other: SSD, wan: 75, reach: 120, latency: 240 },
+  ssd: { write: SSD, other: SSD, wanDelayMs: null, maxWaitMs: 5, maxLatencyMs: 5 },
+  disk: { write: DISK, other: SSD, wanDelayMs: null, maxWaitMs: 50, maxLatencyMs: 20 },
+  exponential: {
+    write: EXPONENTIAL,
+    other: EXPONENTIAL,
+    wanDelayMs: null,
+    maxWaitMs: 40,
+    maxLatencyMs: 40,
+  },
+  wan: { write: DISK, other: SSD, wanDelayMs: 75, maxWaitMs: 120, maxLatencyMs: 240 },
 } as const satisfies Readonly<Record<string, LegPreset>>;
 export type LegName = keyof typeof LEG_PRESETS;
 
@@ -84,16 +90,16 @@ interface LegPreset {
   readonly write: LegDistribution;
   readonly other: LegDistribution;
   /** One-way delay to a remote replica; null if all are equally near. */
-  readonly wan: number | null;
+  readonly wanDelayMs: number | null;
   /** Upper ends of the wait axis (`reach`) and the latency axis. */
-  readonly reach: number;
-  readonly latency: number;
+  readonly maxWaitMs: number;
+  readonly maxLatencyMs: number;
 }
 
 const SAMPLE_STEPS = 60;
 
 export function createQuorumQuery({ n, r, w }: Quorum, name: LegName): QuorumQuery {
-  const { write, other, wan, reach, latency } = LEG_PRESETS[name];
+  const { write, other, wanDelayMs, maxWaitMs, maxLatencyMs } = LEG_PRESETS[name];
   const getSampleTimes = (end: number) =>
     Array.from({ length: SAMPLE_STEPS + 1 }, (_, i) => (end * i) / SAMPLE_STEPS);
   return {
@@ -102,10 +108,10 @@ export function createQuorumQuery({ n, r, w }: Quorum, name: LegName): QuorumQue
       read: r,
       write: w,
       legs: { W: write, A: other, R: other, S: other },
-      wanOneWay: wan,
+      wanOneWay: wanDelayMs,
     },
-    waits: getSampleTimes(reach),
-    latencies: getSampleTimes(latency),
+    waits: getSampleTimes(maxWaitMs),
+    latencies: getSampleTimes(maxLatencyMs),
   };
 }
 

@@ -7,8 +7,8 @@ import {
   breakLines,
   estimateLabelWidth,
   formatCount,
-  formatMillis,
   formatPercent,
+  formatRoundedLatency,
   LABEL_LINE_HEIGHT,
   LANE_SHAPES,
 } from './laneSummary';
@@ -91,7 +91,7 @@ export function layoutPlane(input: PlaneInput): PlaneMarks {
       ? createShareAxis(plot.left, plot.right)
       : createLatencyAxis(plot.left, plot.right, slowest);
   const yAxis = createShareAxis(plot.bottom, plot.top);
-  const toPixels = ({ x, y }: PlanePoint) => ({ x: xAxis.at(x), y: yAxis.at(y) });
+  const toPixels = ({ x, y }: PlanePoint) => ({ x: xAxis.toPosition(x), y: yAxis.toPosition(y) });
   const trails = placed.map(({ lane }) =>
     view === 'pacelc'
       ? lane.point.trail.map(({ latency, answered }) => toPixels({ x: latency, y: answered }))
@@ -106,8 +106,8 @@ export function layoutPlane(input: PlaneInput): PlaneMarks {
     width,
     height,
     plot,
-    xTicks: xAxis.ticks.map(({ at: toPixels, text }) => ({ at: xAxis.at(toPixels), text })),
-    yTicks: yAxis.ticks.map(({ at: toPixels, text }) => ({ at: yAxis.at(toPixels), text })),
+    xTicks: xAxis.ticks.map(({ at: toPixels, text }) => ({ at: xAxis.toPosition(toPixels), text })),
+    yTicks: yAxis.ticks.map(({ at: toPixels, text }) => ({ at: yAxis.toPosition(toPixels), text })),
     xTitle: view === 'partition' ? texts.answered : texts.latency,
     points: placed.map(({ lane, position, place }, i): PointMark => {
       const point = toPixels(place);
@@ -117,7 +117,7 @@ export function layoutPlane(input: PlaneInput): PlaneMarks {
         shape: LANE_SHAPES[position % LANE_SHAPES.length] ?? 'circle',
         ...point,
         trail: trails[i] ?? [],
-        title: titles[i] ?? { ...point, anchor: 'start', lines: [], leader: null },
+        title: titles[i] ?? { ...point, anchor: 'start', lines: [], leaderLine: null },
         selected: selection === lane.id,
         label: texts.point(lane.title[lang], ...describeCoordinates(place, view, texts)),
       };
@@ -146,7 +146,7 @@ function describeCoordinates(
   const xText =
     view === 'partition'
       ? `${texts.answered} ${formatPercent(x)}`
-      : `${texts.latency} ${formatMillis(x)}`;
+      : `${texts.latency} ${formatRoundedLatency(x)}`;
   const yName = { pacelc: texts.answered, partition: texts.fresh, healthy: texts.stale }[view];
   return [xText, `${yName} ${formatPercent(y)}`];
 }
@@ -175,7 +175,7 @@ interface PointLabel {
   readonly anchor: 'start' | 'end' | 'middle';
   readonly lines: readonly string[];
   /** A line from the point to a label that had to move away from it. */
-  readonly leader: string | null;
+  readonly leaderLine: string | null;
 }
 
 interface Box {
@@ -214,7 +214,7 @@ function placeLabels(
       !taken.some((other) => boxesOverlap(bounds, other));
     const inside = candidates.filter(({ bounds }) => isInside(bounds, frame));
     const best = inside.find(isFree) ?? inside[0] ?? candidates[0];
-    if (best === undefined) return { x, y, anchor: 'start', lines: [title], leader: null };
+    if (best === undefined) return { x, y, anchor: 'start', lines: [title], leaderLine: null };
     taken.push(best.bounds);
     return best.label;
   });
@@ -249,7 +249,7 @@ function createPlacement(
       y: top + 11,
       anchor: direction > 0 ? 'start' : direction < 0 ? 'end' : 'middle',
       lines,
-      leader,
+      leaderLine: leader,
     },
   };
 }
@@ -312,7 +312,7 @@ function boxesOverlap(a: Box, b: Box): boolean {
 /** An axis of the plane. Latencies are in microseconds, and shares in [0, 1]. */
 interface Axis {
   /** Maps a value to its position in reference units, clamped to the axis. */
-  readonly at: (value: number) => number;
+  readonly toPosition: (value: number) => number;
   readonly ticks: readonly Tick[];
 }
 
@@ -334,12 +334,12 @@ function createLatencyAxis(from: number, to: number, slowest: number): Axis {
     at: AXIS_MIN_MICROS * 10 ** i,
     text: `${i === 0 ? '0.1' : formatCount(10 ** (i - 1))}\u00a0ms`,
   }));
-  return { at, ticks };
+  return { toPosition: at, ticks };
 }
 
 function createShareAxis(from: number, to: number): Axis {
   return {
-    at: (share) => from + (to - from) * Math.min(1, Math.max(0, share)),
+    toPosition: (share) => from + (to - from) * Math.min(1, Math.max(0, share)),
     ticks: getPercentTicks(5),
   };
 }

@@ -23,7 +23,7 @@ import { layoutStrip, type NodeMark, type StripForm, type StripMarks } from './s
 export interface StoreRowMarks extends StripMarks {
   readonly title: LabelMark;
   /** A label such as `consistent: CP`; '' until the lesson introduces it. */
-  readonly letters: string;
+  readonly capLabel: string;
   /** Line segments between this store and the one above, interrupted by a partition. */
   readonly separators: readonly { readonly from: number; readonly to: number }[];
   readonly regions: readonly RegionMark[];
@@ -37,7 +37,7 @@ export interface StoreRowMarks extends StripMarks {
   /**
    * Below the first host: a square for each write that only it has, and a cross for each lost one.
    */
-  readonly pile: readonly LabelMark[];
+  readonly unreplicatedWrites: readonly LabelMark[];
 }
 
 interface RegionMark {
@@ -60,7 +60,7 @@ export interface ReaderMark {
   readonly label: string;
   /** The line to the client's host. */
   readonly link: { readonly from: number; readonly to: number };
-  readonly fact: CaptionMark | null;
+  readonly caption: CaptionMark | null;
 }
 
 interface CaptionMark {
@@ -68,10 +68,10 @@ interface CaptionMark {
   readonly y: number;
   readonly anchor: 'start' | 'middle' | 'end';
   readonly tone: CaptionTone;
-  readonly head: string;
+  readonly heading: string;
   readonly lines: readonly string[];
   /** Line spacing below the heading. */
-  readonly drop: number;
+  readonly lineSpacing: number;
 }
 
 export interface StoreRowInput
@@ -92,7 +92,7 @@ export interface StoreRowInput
   readonly count: number;
   readonly network: NetworkView | null;
   readonly readers: readonly ReaderView[];
-  readonly flights: Parameters<typeof layoutMessages>[0]['flights'];
+  readonly inFlightMessages: Parameters<typeof layoutMessages>[0]['inFlightMessages'];
   readonly at: number;
   readonly selection: string | null;
   readonly texts: LabPanelTexts;
@@ -113,7 +113,7 @@ export function layoutStoreRow(input: StoreRowInput): StoreRowMarks {
       (candidate.writes || !isInLeaderRegion(lane, regions, candidate.node)),
   );
   const metrics = computeMetrics(input, readers, regions);
-  const { form, top, isSmall } = metrics;
+  const { stripDimensions, titleY, isSmall } = metrics;
   const key = input.readers[0]?.key ?? 'x';
   const strip = layoutStrip({
     lane,
@@ -122,7 +122,7 @@ export function layoutStoreRow(input: StoreRowInput): StoreRowMarks {
     selection,
     register: key,
     texts,
-    form,
+    form: stripDimensions,
   });
   const nodes = strip.nodes.map((node) => toFigureNode(node, input, isSmall ? '' : `${key}=`));
   const boxes = readers
@@ -142,22 +142,30 @@ export function layoutStoreRow(input: StoreRowInput): StoreRowMarks {
   return {
     ...strip,
     nodes,
-    pile: Array.from({ length: show.has('alone') ? lost + lane.alone : 0 }, (_write, i) => ({
-      x: (nodes[0]?.x ?? 0) + pitch * (1 - (i % WRITES_PER_ROW)),
-      y: metrics.fact + pitch * (Math.floor(i / WRITES_PER_ROW) + (isSmall ? 1.5 : -0.75)),
-      text: i < lost ? '×' : '■',
-      tone: i < lost ? 'bad' : 'plain',
-    })),
-    title: { x: bounds.x, y: top, text: show.has('names') ? lane.title[lang] : '' },
-    letters: show.has('letters') ? getCapLabel(lane, figureTexts) : '',
+    unreplicatedWrites: Array.from(
+      { length: show.has('alone') ? lost + lane.alone : 0 },
+      (_write, i) => ({
+        x: (nodes[0]?.x ?? 0) + pitch * (1 - (i % WRITES_PER_ROW)),
+        y: metrics.captionY + pitch * (Math.floor(i / WRITES_PER_ROW) + (isSmall ? 1.5 : -0.75)),
+        text: i < lost ? '×' : '■',
+        tone: i < lost ? 'bad' : 'plain',
+      }),
+    ),
+    title: { x: bounds.x, y: titleY, text: show.has('names') ? lane.title[lang] : '' },
+    capLabel: show.has('letters') ? getCapLabel(lane, figureTexts) : '',
     // Only the first store shows the scissors. On a phone the left part is reserved for the title.
-    cuts: strip.cuts.filter(({ x }) => position === 0 && !(isSmall && x < size.width * 0.4)),
-    separators: (position === 0 ? [] : strip.grounds).map(({ x, width }) => ({
+    partitionGaps: strip.partitionGaps.filter(
+      ({ x }) => position === 0 && !(isSmall && x < size.width * 0.4),
+    ),
+    separators: (position === 0 ? [] : strip.backgrounds).map(({ x, width }) => ({
       from: Math.max(bounds.x, x),
       to: Math.min(bounds.x + bounds.width, x + width),
     })),
-    regions: regions.map((names) => layoutRegion(names, nodes, form)),
-    distances: strip.cuts.length > 0 ? [] : layoutRegionLatencies(regions, nodes, network, form),
+    regions: regions.map((names) => layoutRegion(names, nodes, stripDimensions)),
+    distances:
+      strip.partitionGaps.length > 0
+        ? []
+        : layoutRegionLatencies(regions, nodes, network, stripDimensions),
     clocks: (show.has('clocks') ? nodes : []).map(({ name, x, y, r }) => {
       const ahead = input.readers.find(({ node }) => node === name)?.ahead ?? 0;
       const text = formatSpan(input.at + ahead);
@@ -174,14 +182,17 @@ export function layoutStoreRow(input: StoreRowInput): StoreRowMarks {
       key,
       nodes,
       readers: boxes,
-      cut: strip.cuts[0]?.x ?? null,
-      bow: regions.length > 1 ? form.y - top - form.r - (isSmall ? 24 : 40) : 0,
+      partitionX: strip.partitionGaps[0]?.x ?? null,
+      maxArcHeight:
+        regions.length > 1
+          ? stripDimensions.y - titleY - stripDimensions.r - (isSmall ? 24 : 40)
+          : 0,
       isSmall,
     }),
     summary: summary && {
       ...summary,
       x: Math.max(bounds.x + bounds.width / 2, besidePile),
-      y: metrics.fact,
+      y: metrics.captionY,
     },
   };
 }
@@ -217,10 +228,10 @@ function toFigureNode(
 
 /** Sizes of a store's row. The nodes take the width that the clients leave. */
 interface RowMetrics {
-  readonly form: StripForm;
+  readonly stripDimensions: StripForm;
   /** Baselines of the title and of the caption headings. */
-  readonly top: number;
-  readonly fact: number;
+  readonly titleY: number;
+  readonly captionY: number;
   readonly box: { readonly width: number; readonly height: number };
   readonly isSmall: boolean;
 }
@@ -231,7 +242,7 @@ const SMALL_READER_BOX = { width: 52, height: 32 };
 function computeMetrics(
   { bounds, size, position, count, variant, lane, show }: StoreRowInput,
   readers: readonly ReaderView[],
-  regions: StripForm['places'],
+  regions: StripForm['regions'],
 ): RowMetrics {
   const isSmall = variant === 'article';
   const rowHeight = bounds.height / count;
@@ -251,18 +262,18 @@ function computeMetrics(
   const getReaderSpace = (end: number) =>
     readers.some(({ node }) => node === lane.nodes.at(end)?.name) ? readerSpace : 0;
   return {
-    form: {
+    stripDimensions: {
       height: isLast ? size.height - bounds.y - rowHeight * position : rowHeight,
-      cut: isSmall ? 12 : 24,
+      partitionGap: isSmall ? 12 : 24,
       y,
       r,
       from: bounds.x + getReaderSpace(0),
       to: bounds.x + bounds.width - getReaderSpace(-1),
-      isStory: true,
-      places: regions,
+      isLessonFigure: true,
+      regions,
     },
-    top,
-    fact: y + r + (isSmall ? 44 : regions.length > 1 ? 48 : rowHeight < 250 ? 52 : 64),
+    titleY: top,
+    captionY: y + r + (isSmall ? 44 : regions.length > 1 ? 48 : rowHeight < 250 ? 52 : 64),
     box,
     isSmall,
   };
@@ -277,7 +288,7 @@ function getEndReaders({ nodes }: LaneView, readers: readonly ReaderView[]): Rea
 /** In lessons about distance, a client in the leader's region shows nothing of interest. */
 function isInLeaderRegion(
   { nodes }: LaneView,
-  regions: StripForm['places'],
+  regions: StripForm['regions'],
   name: string,
 ): boolean {
   const leader = nodes.find(({ leads }) => leads)?.name ?? '';
@@ -288,9 +299,9 @@ function isInLeaderRegion(
 
 function layoutReader(
   reader: ReaderView,
-  { nodes, cuts }: StripMarks,
+  { nodes, partitionGaps }: StripMarks,
   { bounds, lane, selection, figureTexts, show, arrivedMessages, at }: StoreRowInput,
-  { form, fact, box, isSmall }: RowMetrics,
+  { stripDimensions, captionY, box, isSmall }: RowMetrics,
 ): ReaderMark {
   const isLeft = reader.node === lane.nodes[0]?.name;
   const node = nodes.find(({ name }) => name === reader.node);
@@ -301,7 +312,7 @@ function layoutReader(
     : [bounds.x, bounds.x + bounds.width - box.width];
   const x = ends[isLeft ? 0 : 1] ?? 0;
   // A reader's caption represents its whole side.
-  const border = cuts[0]?.x ?? bounds.x + bounds.width / 2;
+  const border = partitionGaps[0]?.x ?? bounds.x + bounds.width / 2;
   const hasNewResponse = arrivedMessages.some(
     ({ type, to }) => type === 'Response' && to === reader.id,
   );
@@ -311,25 +322,25 @@ function layoutReader(
     id: reader.id,
     layer: getReaderLayer(reader),
     x,
-    y: form.y - box.height / 2,
+    y: stripDimensions.y - box.height / 2,
     ...box,
     text,
     selected: selection === reader.id,
     label: figureTexts.readerAt(
       text,
       reader.node,
-      caption === null ? '' : [caption.head, ...caption.lines].join(' '),
+      caption === null ? '' : [caption.heading, ...caption.lines].join(' '),
     ),
     link: isLeft ? { from: x + box.width, to: edge } : { from: edge, to: x },
-    fact: caption && {
+    caption: caption && {
       ...caption,
       // A phone shows two short lines instead of a long one.
       lines: isSmall ? caption.lines : [caption.lines.join(' ')],
-      ...(isSmall || form.places.length > 1
+      ...(isSmall || stripDimensions.regions.length > 1
         ? { x: isLeft ? bounds.x : bounds.x + bounds.width, anchor: isLeft ? 'start' : 'end' }
         : { x: ((isLeft ? bounds.x : bounds.x + bounds.width) + border) / 2, anchor: 'middle' }),
-      y: fact,
-      drop: isSmall ? 18 : 30,
+      y: captionY,
+      lineSpacing: isSmall ? 18 : 30,
     },
   };
 }
@@ -395,7 +406,7 @@ function layoutRegion(
 
 /** Labels the latency from each region to the next. */
 function layoutRegionLatencies(
-  regions: StripForm['places'],
+  regions: StripForm['regions'],
   nodes: StripMarks['nodes'],
   network: NetworkView | null,
   { y }: StripForm,

@@ -7,9 +7,13 @@ import { breakLines, getLaneSides } from './laneSummary';
 export interface StripMarks {
   readonly width: number;
   readonly height: number;
-  readonly grounds: readonly SideBackgroundMark[];
+  readonly backgrounds: readonly SideBackgroundMark[];
   /** The gaps between sides. */
-  readonly cuts: readonly { readonly id: string; readonly x: number; readonly scale: number }[];
+  readonly partitionGaps: readonly {
+    readonly id: string;
+    readonly x: number;
+    readonly scale: number;
+  }[];
   readonly links: readonly {
     readonly id: string;
     readonly x1: number;
@@ -22,7 +26,7 @@ export interface StripMarks {
     readonly label: string;
   }[];
   /** Marks where messages are dropped. */
-  readonly crosses: readonly { readonly id: string; readonly x: number; readonly y: number }[];
+  readonly dropMarkers: readonly { readonly id: string; readonly x: number; readonly y: number }[];
   readonly nodes: readonly NodeMark[];
 }
 
@@ -46,7 +50,7 @@ export interface SideBackgroundMark {
   readonly id: string;
   readonly x: number;
   readonly width: number;
-  readonly hatched: boolean;
+  readonly isHatched: boolean;
   readonly letter: string;
   /** Position and alignment of the letter and the text. */
   readonly textX: number;
@@ -64,7 +68,7 @@ export interface NodeMark {
   readonly variant: 'leads' | 'campaigning' | 'plain' | 'stopped' | 'paused';
   readonly value: string;
   /** Distance of the value below the node's center. */
-  readonly drop: number;
+  readonly valueOffsetY: number;
   /** True if the value differs from the leader's. */
   readonly isBehind: boolean;
   readonly selected: boolean;
@@ -87,7 +91,7 @@ interface StripInput {
 export interface StripForm {
   readonly height: number;
   /** Width of a partition gap, y of the row, and maximum node radius. */
-  readonly cut: number;
+  readonly partitionGap: number;
   readonly y: number;
   readonly r: number;
   /** Horizontal range of the nodes. The background extends to the canvas edges. */
@@ -97,12 +101,19 @@ export interface StripForm {
    * True in a lesson figure, where nodes keep their positions and a partition is an unlabeled gap
    * in the background between them.
    */
-  readonly isStory: boolean;
+  readonly isLessonFigure: boolean;
   /** Names of the nodes in each region, from left to right. Regions are drawn apart. */
-  readonly places: readonly (readonly string[])[];
+  readonly regions: readonly (readonly string[])[];
 }
 
-const PANEL_FORM = { height: 158, cut: 10, y: 70, r: 20, isStory: false, places: [] } as const;
+const PANEL_FORM = {
+  height: 158,
+  partitionGap: 10,
+  y: 70,
+  r: 20,
+  isLessonFigure: false,
+  regions: [],
+} as const;
 /** Gap between two regions, in units of one node's width. */
 const REGION_GAP = 1;
 /** Space for a cross next to a node. */
@@ -117,10 +128,11 @@ const MIN_SIDE_LABEL_WIDTH = 70;
 export function layoutStrip(input: StripInput): StripMarks {
   const { lane, width } = input;
   const form = input.form ?? { ...PANEL_FORM, from: 0, to: width };
-  const { cut, isStory } = form;
+  const { partitionGap, isLessonFigure } = form;
   const sides = getLaneSides(lane);
-  const regionGaps = REGION_GAP * Math.max(0, form.places.length - 1);
-  const availableWidth = form.to - form.from - (isStory ? 0 : cut * (sides.length - 1));
+  const regionGaps = REGION_GAP * Math.max(0, form.regions.length - 1);
+  const availableWidth =
+    form.to - form.from - (isLessonFigure ? 0 : partitionGap * (sides.length - 1));
   const slotWidth = availableWidth / Math.max(1, lane.nodes.length + regionGaps);
   const backgrounds: SideBackgroundMark[] = [];
   const nodes: NodeMark[] = [];
@@ -132,7 +144,7 @@ export function layoutStrip(input: StripInput): StripMarks {
     const nodeInput = { ...input, form, slotWidth };
     const firstNodeIndex = nodes.length;
     sideNodes.forEach((node, k) => {
-      const regionIndex = form.places.findIndex((names) => names.includes(node.name));
+      const regionIndex = form.regions.findIndex((names) => names.includes(node.name));
       nodes.push(
         layoutNode(
           node,
@@ -143,22 +155,29 @@ export function layoutStrip(input: StripInput): StripMarks {
     });
     const mark = layoutSideBackground(side, { x, ground, last }, input);
     backgrounds.push(
-      isStory ? { ...mark, ...UNLABELED, x: getSideStart(nodes, firstNodeIndex, cut) } : mark,
+      isLessonFigure
+        ? { ...mark, ...UNLABELED, x: getSideStart(nodes, firstNodeIndex, partitionGap) }
+        : mark,
     );
-    x += ground + (isStory ? 0 : cut);
+    x += ground + (isLessonFigure ? 0 : partitionGap);
   }
   return {
     width,
     height: form.height,
     // In a lesson each background extends to the next partition or to the figure's edge.
-    grounds: backgrounds.map((background, i) =>
-      isStory
-        ? { ...background, width: (backgrounds[i + 1]?.x ?? width + cut) - cut - background.x }
+    backgrounds: backgrounds.map((background, i) =>
+      isLessonFigure
+        ? {
+            ...background,
+            width: (backgrounds[i + 1]?.x ?? width + partitionGap) - partitionGap - background.x,
+          }
         : background,
     ),
-    cuts: backgrounds
-      .slice(1)
-      .map((ground) => ({ id: ground.id, x: ground.x - cut / 2, scale: isStory ? cut / 15 : 1 })),
+    partitionGaps: backgrounds.slice(1).map((ground) => ({
+      id: ground.id,
+      x: ground.x - partitionGap / 2,
+      scale: isLessonFigure ? partitionGap / 15 : 1,
+    })),
     ...layoutLinks(nodes, { ...input, form }),
     nodes,
   };
@@ -176,7 +195,7 @@ function layoutSideBackground(
     id: side,
     x,
     width: ground,
-    hatched: side !== '' && getLaneSides(lane).indexOf(side) % 2 === 0,
+    isHatched: side !== '' && getLaneSides(lane).indexOf(side) % 2 === 0,
     letter: side,
     textX: last ? x + ground - inset : x + inset,
     anchor: last ? 'end' : 'start',
@@ -188,7 +207,7 @@ function layoutSideBackground(
 }
 
 /** In a lesson, a side's caption is shown at its client instead. */
-const UNLABELED = { hatched: false, letter: '', labels: [] } as const;
+const UNLABELED = { isHatched: false, letter: '', labels: [] } as const;
 
 /**
  * Returns where the background of the side starting at this node begins. A partition runs midway
@@ -214,11 +233,16 @@ function layoutNode(
     name: node.name,
     x,
     y: form.y,
-    r: Math.max(form.r / 2, Math.min(form.r, slotWidth / 2 - (form.isStory ? 0 : CROSS_SIZE))),
+    r: Math.max(
+      form.r / 2,
+      Math.min(form.r, slotWidth / 2 - (form.isLessonFigure ? 0 : CROSS_SIZE)),
+    ),
     // Lesson figures do not highlight candidates, since elections are another lesson's topic.
     variant:
-      form.isStory && node.status === 'running' && !node.leads ? 'plain' : getNodeAppearance(node),
-    drop: form.r + 20,
+      form.isLessonFigure && node.status === 'running' && !node.leads
+        ? 'plain'
+        : getNodeAppearance(node),
+    valueOffsetY: form.r + 20,
     value: `${register}=${values === '' ? '–' : values}`,
     isBehind: leader !== undefined && formatSiblings(leader.values) !== values,
     selected: selection === node.id,
@@ -227,7 +251,7 @@ function layoutNode(
       side: node.side,
       state,
       term: node.term === null ? '' : `, ${strip.term(node.term)}`,
-      values: values === '' ? strip.absent : `${register}=${values}`,
+      values: values === '' ? strip.neverWritten : `${register}=${values}`,
     }),
   };
 }
@@ -255,9 +279,9 @@ function getNodeAppearance({ status, leads, role }: LabNodeView): NodeMark['vari
 function layoutLinks(
   nodes: readonly NodeMark[],
   { lane, network, selection, texts, form }: StripInputWithForm,
-): Pick<StripMarks, 'links' | 'crosses'> {
+): Pick<StripMarks, 'links' | 'dropMarkers'> {
   const links: StripMarks['links'][number][] = [];
-  const crosses: StripMarks['crosses'][number][] = [];
+  const crosses: StripMarks['dropMarkers'][number][] = [];
   const sideByName = new Map(lane.nodes.map(({ name, side }) => [name, side]));
   nodes.slice(1).forEach((right, i) => {
     const left = nodes[i];
@@ -271,7 +295,7 @@ function layoutLinks(
     const linkFields = { link, selected: selection === link };
     const cut = crossesSides || isLinkCut(network, left.name, right.name);
     // A lesson draws no cut link, since messages are visibly dropped there.
-    if (cut && form.isStory) return;
+    if (cut && form.isLessonFigure) return;
     if (!crossesSides) {
       const label = texts.strip.link(ends[0] ?? '', ends[1] ?? '', cut);
       links.push({ id, x1: from, x2: to, y: form.y, cut, ...linkFields, label });
@@ -283,7 +307,7 @@ function layoutLinks(
     links.push({
       id: `${id}-left`,
       x1: from,
-      x2: edge - form.cut / 2,
+      x2: edge - form.partitionGap / 2,
       y: form.y,
       cut,
       ...linkFields,
@@ -291,17 +315,17 @@ function layoutLinks(
     });
     links.push({
       id: `${id}-right`,
-      x1: edge + form.cut / 2,
+      x1: edge + form.partitionGap / 2,
       x2: to,
       y: form.y,
       cut,
       ...linkFields,
       label,
     });
-    crosses.push({ id: `${id}-left`, x: edge - form.cut / 2 - 7, y: form.y });
-    crosses.push({ id: `${id}-right`, x: edge + form.cut / 2 + 7, y: form.y });
+    crosses.push({ id: `${id}-left`, x: edge - form.partitionGap / 2 - 7, y: form.y });
+    crosses.push({ id: `${id}-right`, x: edge + form.partitionGap / 2 + 7, y: form.y });
   });
-  return { links, crosses };
+  return { links, dropMarkers: crosses };
 }
 
 /** Whether the link is cut in at least one direction. */
@@ -329,7 +353,7 @@ function describeSide(
   );
   switch (protocol.kind) {
     case 'single':
-      return leads ? strip.holds : strip.noCopy;
+      return leads ? strip.holdsData : strip.noCopy;
     case 'leaderless': {
       // With fewer replicas than nodes, which nodes count depends on the key.
       if (protocol.n !== nodes.length || protocol.sloppy) return runningText;
@@ -355,6 +379,9 @@ function describeLeadership(
   strip: LabPanelTexts['strip'],
 ): string {
   const isMajority = running.length > allNodes.length / 2;
-  if (leads) return strip.both(strip.leads[family], isMajority ? strip.majority : strip.noMajority);
-  return isMajority ? strip.both(strip.majority, strip.noLeader[family]) : strip.noLeader[family];
+  if (leads)
+    return strip.joinPair(strip.leads[family], isMajority ? strip.majority : strip.noMajority);
+  return isMajority
+    ? strip.joinPair(strip.majority, strip.noLeader[family])
+    : strip.noLeader[family];
 }

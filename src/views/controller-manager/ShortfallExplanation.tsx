@@ -20,7 +20,7 @@ export default function ShortfallExplanation({ id }: { readonly id: string }) {
   const labels = texts[useOrreryState(({ view }) => view.lang)];
   const shortfall = usePanelQuery('shortfall', { id }, 'own');
   if (shortfall?.id !== id) return null;
-  const { troubles = [] } = shortfall;
+  const { podCauses = [] } = shortfall;
   function goToEvent(event: number): void {
     select(store, { kind: 'event', id: event });
     session.step({ step: event + 1 });
@@ -57,7 +57,7 @@ export default function ShortfallExplanation({ id }: { readonly id: string }) {
           </li>
         ))}
       </ol>
-      {troubles.map((trouble, i) => {
+      {podCauses.map((trouble, i) => {
         const similarText = trouble.count > 1 ? labels.sameForOthers(trouble.count - 1) : '';
         return (
           <p key={trouble.cause}>

@@ -57,7 +57,7 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
   }, [store, shownId, isFirst]);
   if (history === undefined) return <div data-busy />;
   if (history === null) return <p className="workload-history">{labels.empty}</p>;
-  const { shortfall, choices, calculations, scaling } = history;
+  const { shortfall, selectableWorkloads, calculations, scaling } = history;
   const currentId = chosenId || shortfall.id;
   const chooser = (
     <select
@@ -65,7 +65,7 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
       value={currentId}
       onChange={({ target }) => handleSelect(target.value)}
     >
-      {[...new Set([...choices, currentId])].map((id) => (
+      {[...new Set([...selectableWorkloads, currentId])].map((id) => (
         <option key={id} value={id}>
           {id.replace('/default/', '/')}
         </option>

@@ -101,11 +101,17 @@ export function drawRollout(svg: SVGSVGElement, marks: RolloutMarks): void {
     .call(setTexts, ({ version }) => version);
   sets
     .select('.name')
-    .call(setAttrs, { x: ({ at }) => at.x, y: ({ at }) => at.y })
+    .call(setAttrs, {
+      x: ({ namePosition }) => namePosition.x,
+      y: ({ namePosition }) => namePosition.y,
+    })
     .call(setTexts, ({ name }) => name);
   sets
     .select('.detail')
-    .call(setAttrs, { x: ({ at }) => at.x, y: ({ at }) => at.y + 18 })
+    .call(setAttrs, {
+      x: ({ namePosition }) => namePosition.x,
+      y: ({ namePosition }) => namePosition.y + 18,
+    })
     .call(setTexts, ({ detail }) => detail);
   drawPods(getOrCreateLayer(root, 'pods'), marks.pods);
   const lines = getOrCreateLayer(root, 'lines')
@@ -136,7 +142,7 @@ export function drawRollout(svg: SVGSVGElement, marks: RolloutMarks): void {
       group.append('path').attr('class', 'rule');
       return group;
     })
-    .call(setAttrs, { class: ({ rule }) => (rule === null ? 'sum' : 'sum result') });
+    .call(setAttrs, { class: ({ ruleY }) => (ruleY === null ? 'sum' : 'sum result') });
   sums
     .select('.text')
     .call(setAttrs, { x: ({ from }) => from, y: ({ y }) => y })
@@ -147,7 +153,7 @@ export function drawRollout(svg: SVGSVGElement, marks: RolloutMarks): void {
     .call(setTexts, ({ number }) => number);
   // The result goes under a rule, as in written arithmetic.
   sums.select('.rule').call(setAttrs, {
-    d: ({ from, to, rule }) => (rule === null ? '' : `M${from} ${rule}H${to}`),
+    d: ({ from, to, ruleY }) => (ruleY === null ? '' : `M${from} ${ruleY}H${to}`),
   });
   drawTexts(
     getOrCreateLayer(root, 'deadlines'),

@@ -50,7 +50,7 @@ interface CalculationLine {
   readonly text: string;
   readonly number: string;
   /** The y of the rule above the result, or null if this line is not the result. */
-  readonly rule: number | null;
+  readonly ruleY: number | null;
 }
 interface LineMark extends MarkIdentity {
   readonly from: number;
@@ -68,7 +68,7 @@ interface SetMark extends Area, MarkIdentity {
   readonly name: string;
   readonly detail: string;
   /** Position of the name. */
-  readonly at: { readonly x: number; readonly y: number };
+  readonly namePosition: { readonly x: number; readonly y: number };
 }
 
 export interface RolloutInput extends Pick<FigureProps, 'size' | 'bounds' | 'show' | 'selection'> {
@@ -139,12 +139,12 @@ export function layoutRollout(input: RolloutInput): RolloutMarks {
   const ready = stack.filter(({ isReady }) => isReady).length;
   const setsContext = {
     x,
-    side,
+    podSize: side,
     versions,
     newestSetId,
     isSmall,
     identify,
-    middle: getStackTopY(maxPods / 2),
+    centerY: getStackTopY(maxPods / 2),
   };
   const setMarks = layoutReplicaSets(input, setsContext);
   const nodes = layoutNodes(input, { x, ground: baselineY, row: side + gap, rows: maxPods, gap });
@@ -244,7 +244,7 @@ function layoutCalculation(
     { text: texts.mayGo, number: String(Math.max(0, ready - minAvailable)) },
   ].map((entry, i) => {
     const y = first + i * row;
-    return { ...entry, from, to, y, rule: i < 2 ? null : y - row * 0.66 };
+    return { ...entry, from, to, y, ruleY: i < 2 ? null : y - row * 0.66 };
   });
 }
 
@@ -268,12 +268,12 @@ function numberVersions({ sets }: RolloutInput): ReadonlyMap<string, string> {
 
 interface ReplicaSetLayoutContext {
   readonly x: number;
-  readonly side: number;
+  readonly podSize: number;
   readonly versions: ReadonlyMap<string, string>;
   readonly newestSetId: string;
   readonly isSmall: boolean;
   readonly identify: ReturnType<typeof createIdentityFactory>;
-  readonly middle: number;
+  readonly centerY: number;
 }
 
 /**
@@ -282,7 +282,7 @@ interface ReplicaSetLayoutContext {
  */
 function layoutReplicaSets(
   { deployment, sets, pods, bounds, show, texts }: RolloutInput,
-  { versions, newestSetId, isSmall, identify, middle }: ReplicaSetLayoutContext,
+  { versions, newestSetId, isSmall, identify, centerY }: ReplicaSetLayoutContext,
 ): Pick<RolloutMarks, 'sets' | 'deployment' | 'wires'> {
   if (!show.has('sets') || deployment === null) return { sets: [], deployment: null, wires: [] };
   const hasBox = bounds.width >= NARROW_WIDTH;
@@ -296,7 +296,7 @@ function layoutReplicaSets(
       const ownedPods = pods.filter(({ owner, isEnding }) => owner === set.id && !isEnding);
       const name = isNew ? texts.newSet : texts.oldSet;
       const detail = texts.podCount(ownedPods.length);
-      const y = middle + (i === 0 ? -side - (isSmall ? 48 : 24) : isSmall ? 8 : 24);
+      const y = centerY + (i === 0 ? -side - (isSmall ? 48 : 24) : isSmall ? 8 : 24);
       return {
         x: left,
         y,
@@ -313,11 +313,13 @@ function layoutReplicaSets(
         version: texts.version(versions.get(set.image) ?? ''),
         name,
         detail,
-        at: isSmall ? { x: left, y: y + side + 16 } : { x: left + side + 12, y: y + side / 2 - 4 },
+        namePosition: isSmall
+          ? { x: left, y: y + side + 16 }
+          : { x: left + side + 12, y: y + side / 2 - 4 },
       };
     });
   if (!hasBox) return { sets: marks, deployment: null, wires: [] };
-  const box = { x: bounds.x, y: middle - 40, width: 112, height: 80 };
+  const box = { x: bounds.x, y: centerY - 40, width: 112, height: 80 };
   return {
     sets: marks,
     deployment: {
@@ -329,7 +331,7 @@ function layoutReplicaSets(
     wires: [
       ...marks.map(
         ({ x: at, y, height }) =>
-          `M${box.x + box.width} ${middle}H${at - 18}V${y + height / 2}H${at}`,
+          `M${box.x + box.width} ${centerY}H${at - 18}V${y + height / 2}H${at}`,
       ),
       ...(show.has('deadline')
         ? [`M${box.x + 4} ${box.y + box.height}V${box.y + REASON_OFFSET_Y - 18}`]

@@ -46,9 +46,9 @@ export function layoutWorkloadHistory(
   size: Size,
   labels: WorkloadHistoryTexts,
 ): WorkloadHistoryMarks {
-  const { levels, groups, shortfall } = history;
+  const { podCounts, groups, shortfall } = history;
   const left = size.width < 480 ? 116 : 152;
-  const from = Math.min(now, levels[0]?.at ?? now);
+  const from = Math.min(now, podCounts[0]?.at ?? now);
   // A retry far in the future is omitted, because it would compress the whole history.
   const retry =
     shortfall.retryAt != null && shortfall.retryAt - now < 3 * (now - from)
@@ -96,7 +96,7 @@ export function layoutWorkloadHistory(
 }
 
 function layoutChart({
-  history: { levels },
+  history: { podCounts },
   now,
   labels,
   left,
@@ -105,7 +105,7 @@ function layoutChart({
 }: LayoutContext) {
   const peak = Math.max(
     1,
-    ...levels.flatMap(({ ready, unready, most = 0, wanted = 0 }) => [
+    ...podCounts.flatMap(({ ready, unready, most = 0, wanted = 0 }) => [
       ready + unready,
       most,
       wanted,
@@ -116,19 +116,19 @@ function layoutChart({
   const isDrawn = (count?: number): count is number => count !== undefined && count <= 4 * peak;
   const top = Math.max(
     peak,
-    ...levels.flatMap((level) => [level.minReplicas, level.maxReplicas]).filter(isDrawn),
+    ...podCounts.flatMap((level) => [level.minReplicas, level.maxReplicas]).filter(isDrawn),
   );
   const countToY = (count: number) => baselineY - ((baselineY - TOP_MARGIN) * count) / top;
   const buildStepPath = (getCount: (level: PodCountSample) => number | undefined) =>
-    levels
+    podCounts
       .map((level, i) => {
-        const [count, before] = [getCount(level), levels[i - 1]];
+        const [count, before] = [getCount(level), podCounts[i - 1]];
         if (!isDrawn(count)) return '';
         const start = before && isDrawn(getCount(before)) ? 'V' : `M${timeToX(level.at)} `;
-        return `${start}${countToY(count)}H${timeToX(levels[i + 1]?.at ?? now)}`;
+        return `${start}${countToY(count)}H${timeToX(podCounts[i + 1]?.at ?? now)}`;
       })
       .join('');
-  const last = levels.at(-1);
+  const last = podCounts.at(-1);
   if (last === undefined) return { paths: [], marks: [] };
   const paths = [
     {
@@ -136,7 +136,10 @@ function layoutChart({
       d: `${buildStepPath(({ ready, unready }) => ready + unready)}V${baselineY}H${left}Z`,
     },
     { key: 'ready', d: `${buildStepPath(({ ready }) => ready)}V${baselineY}H${left}Z` },
-    { key: 'renewed', d: `${buildStepPath(({ renewed }) => renewed)}V${baselineY}H${left}Z` },
+    {
+      key: 'renewed',
+      d: `${buildStepPath(({ updatedReady }) => updatedReady)}V${baselineY}H${left}Z`,
+    },
     ...BOUND_KEYS.toSorted((a, b) => Number(b === 'wanted') - Number(a === 'wanted')).map(
       (key) => ({
         key,
@@ -150,7 +153,8 @@ function layoutChart({
     y: number,
     className: string,
   ): Mark => {
-    const share = key === 'ready' && last.renewed > 0 ? `, ${labels.renewed(last.renewed)}` : '';
+    const share =
+      key === 'ready' && last.updatedReady > 0 ? `, ${labels.renewed(last.updatedReady)}` : '';
     const text = labels.levels[key](last[key] ?? 0) + share;
     const width = Math.min(right, estimateMarkTextWidth(text, FONT_SIZE) + 4);
     return {
@@ -170,7 +174,7 @@ function layoutChart({
   }
   // Places a label between two lines, in the widest gap within its band.
   const findLabelY = (low: number, high: number) => {
-    const lineYs = [low, high, last.renewed, ...BOUND_KEYS.map((key) => last[key] ?? low)]
+    const lineYs = [low, high, last.updatedReady, ...BOUND_KEYS.map((key) => last[key] ?? low)]
       .filter((count) => count >= low && count <= high)
       .map(countToY)
       .sort((a, b) => a - b);
@@ -373,9 +377,9 @@ function describePodSample(
   const { pods = [], resource = '' } = scaling?.averages[0] ?? {};
   return pods
     .filter(({ name }) => name === pod)
-    .flatMap(({ standing, used, assumed }) => [
-      standing === 'counted' ? labels.counted : labels.sampleStatuses[standing],
-      standing === 'counted' ? formatMetricAmount(used ?? 0, resource) : '',
+    .flatMap(({ sampleCategory, used, assumed }) => [
+      sampleCategory === 'counted' ? labels.counted : labels.sampleStatuses[sampleCategory],
+      sampleCategory === 'counted' ? formatMetricAmount(used ?? 0, resource) : '',
       assumed === null ? '' : labels.assumed(formatMetricAmount(assumed, resource)),
     ]);
 }

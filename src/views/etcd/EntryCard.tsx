@@ -54,7 +54,7 @@ export default function EntryCard({ member, index }: { member: MemberView; index
 function HolderList({ entry, isCommitted }: { entry: LogCell; isCommitted: boolean }) {
   const t = useCardTranslate();
   const objects = useOrreryState(({ instant }) => instant.objects);
-  const { holders, count, total, needed } = getEntryHolders(entry, getMembers(objects));
+  const { holders, count, total, quorumSize } = getEntryHolders(entry, getMembers(objects));
   return (
     <section>
       <h3>{t('entry.holders', { index: entry.index })}</h3>
@@ -66,7 +66,7 @@ function HolderList({ entry, isCommitted }: { entry: LogCell; isCommitted: boole
       <p className="sum">
         {isCommitted
           ? t('entry.sumCommitted', { count, total })
-          : t('entry.sum', { count, total, needed })}
+          : t('entry.sum', { count, total, needed: quorumSize })}
       </p>
     </section>
   );
@@ -103,7 +103,7 @@ interface EntryHolders {
   /** Number of voters that hold the entry, of all voters, and of a majority. */
   readonly count: number;
   readonly total: number;
-  readonly needed: number;
+  readonly quorumSize: number;
 }
 
 export function getEntryHolders(entry: LogCell, members: readonly MemberView[]): EntryHolders {
@@ -113,7 +113,7 @@ export function getEntryHolders(entry: LogCell, members: readonly MemberView[]):
     presence: getEntryPresence(entry, member),
   }));
   const count = voters.filter((member) => getEntryPresence(entry, member).kind === 'same').length;
-  return { holders, count, total: voters.length, needed: getMajority(voters.length) };
+  return { holders, count, total: voters.length, quorumSize: getMajority(voters.length) };
 }
 
 export function findLogCell(member: MemberView, index: number): LogCell | null {

@@ -45,7 +45,7 @@ export function KeyTree({ view, selectedKey, onSelectKey, texts }: KeyTreeProps)
     onToggle: toggle,
     onSelectKey,
   });
-  if (rows.length === 0) return <p className="hint-text">{texts.emptyHere}</p>;
+  if (rows.length === 0) return <p className="hint-text">{texts.emptyAtRevision}</p>;
   return (
     <>
       <div

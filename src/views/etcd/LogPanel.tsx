@@ -22,7 +22,7 @@ const PROJECTOR_SCALE = 1.5;
 const BRIEF_LAYOUT_MAX_WIDTH = 560;
 
 /** The members' logs side by side, aligned by index. */
-export default function LogPanel({ instant, size, variant, side, differing }: PanelProps) {
+export default function LogPanel({ instant, size, variant, side, differingIds }: PanelProps) {
   const { store } = useOrrery();
   const { lang, tableView } = useOrreryState(({ view }) => view);
   const { selection, onSelect } = usePanelSelection(side);
@@ -54,7 +54,7 @@ export default function LogPanel({ instant, size, variant, side, differing }: Pa
             world={world}
             width={size.width}
             selection={selection}
-            differing={differing}
+            changedEntityIds={differingIds}
             texts={texts}
             form={isProjector ? 'tiny' : size.width < BRIEF_LAYOUT_MAX_WIDTH ? 'brief' : 'full'}
             scale={isProjector ? PROJECTOR_SCALE : 1}
@@ -77,10 +77,10 @@ interface LogFigureProps extends LogInput {
 /** The aligned logs, with the commit line through all rows. */
 const LogFigure = memo(function LogFigure(props: LogFigureProps) {
   const { scale, caption, onSelect, ...input } = props;
-  const { world, width, selection, differing, texts, form } = input;
+  const { world, width, selection, changedEntityIds, texts, form } = input;
   const marks = useMemo(
-    () => layoutLog({ world, width: width / scale, selection, differing, texts, form }),
-    [world, width, scale, selection, differing, texts, form],
+    () => layoutLog({ world, width: width / scale, selection, changedEntityIds, texts, form }),
+    [world, width, scale, selection, changedEntityIds, texts, form],
   );
   return (
     <Drawing

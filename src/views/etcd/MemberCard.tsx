@@ -106,11 +106,13 @@ function MemberFields({ member }: { member: MemberView }) {
     <section>
       <h3>{t('inspector.fields')}</h3>
       <Fields
-        rows={getMemberFields(member, before, t('inspector.none')).map(({ label, value, old }) => ({
-          name: t(label),
-          value,
-          old,
-        }))}
+        rows={getMemberFields(member, before, t('inspector.none')).map(
+          ({ label, value, previousValue }) => ({
+            name: t(label),
+            value,
+            previousValue,
+          }),
+        )}
       />
     </section>
   );
@@ -121,7 +123,7 @@ interface MemberField {
   readonly label: CardLabelKey;
   readonly value: string;
   /** The value before the latest event; null if it is unchanged or unknown. */
-  readonly old: string | null;
+  readonly previousValue: string | null;
 }
 
 /** Returns a member's fields, compared with its state before the latest event if that is known. */
@@ -133,7 +135,7 @@ export function getMemberFields(
   const previous = before === null ? null : formatFieldValues(before, none);
   return formatFieldValues(member, none).map(([label, value], i) => {
     const old = previous?.[i]?.[1] ?? value;
-    return { label, value, old: old === value ? null : old };
+    return { label, value, previousValue: old === value ? null : old };
   });
 }
 

@@ -24,7 +24,7 @@ const HEADER_HEIGHT = 24;
 const MAX_FLASHES_PER_SECOND = 3;
 
 /** Draws the ring of members and the messages between them. */
-export default function RaftPanel({ instant, size, variant, side, differing }: PanelProps) {
+export default function RaftPanel({ instant, size, variant, side, differingIds }: PanelProps) {
   const { lang, reducedMotion } = useOrreryState(({ view }) => view);
   const renderSlot = useOrreryState(getRenderSlot);
   const isSteady = useOrreryState(wouldHeartbeatsFlash);
@@ -63,10 +63,10 @@ export default function RaftPanel({ instant, size, variant, side, differing }: P
               : Math.floor((size.height - (hasHeader ? headerHeight : 0)) / scale)
           }
           selection={selection}
-          differing={differing}
+          changedEntityIds={differingIds}
           texts={texts}
           reducedMotion={reducedMotion}
-          isSteady={isSteady}
+          collapsesHeartbeats={isSteady}
           scale={scale}
           caption={getRingAriaLabel(world, texts)}
           onSelect={onSelect}
@@ -92,7 +92,7 @@ export function getRingAriaLabel(world: RaftWorld, texts: RaftTexts): string {
     sides.length > 1
       ? sides.map(({ members }) => members.join(' ')).join(' | ')
       : cuts.map(({ from, to }) => `${from}→${to}`).join(', ');
-  return `${texts.ring}: ${summarizeRing(world, texts)}${partition && `. ${texts.summary.cut}: ${partition}`}`;
+  return `${texts.ring}: ${summarizeRing(world, texts)}${partition && `. ${texts.summary.partitioned}: ${partition}`}`;
 }
 
 function hasInvariantWarning(invariantStatus: InvariantStatusView | null): boolean {
@@ -117,7 +117,7 @@ export function InvariantIndicator({
   if (violation === undefined) {
     return invariantStatus.switchedOff.length === 0 ? null : (
       <span className="quorum-indicator off">
-        {texts.rulesOff(invariantStatus.switchedOff.join(', '))}
+        {texts.disabledRules(invariantStatus.switchedOff.join(', '))}
       </span>
     );
   }
@@ -140,11 +140,16 @@ export function summarizeRing(world: RaftWorld, texts: RaftTexts): string {
   const [leader] = leaders;
   const [, second] = leaders;
   if (leader !== undefined && second !== undefined) {
-    return leader.term === second.term ? texts.summary.sameTerm(leader.term) : texts.summary.two;
+    return leader.term === second.term
+      ? texts.summary.sameTerm(leader.term)
+      : texts.summary.twoLeaders;
   }
   const candidate = world.members.find(
     ({ role, status }) => status === 'running' && (role === 'candidate' || role === 'precandidate'),
   );
-  if (candidate !== undefined && leader === undefined) return texts.summary.asking(candidate.name);
-  return leader === undefined ? texts.summary.none : texts.summary.one(leader.name, leader.term);
+  if (candidate !== undefined && leader === undefined)
+    return texts.summary.requestingVotes(candidate.name);
+  return leader === undefined
+    ? texts.summary.noLeader
+    : texts.summary.oneLeader(leader.name, leader.term);
 }

@@ -1,7 +1,7 @@
 import { TableHead } from '../../components/TableHead';
 import { getMemberAppearance } from './memberDescription';
 import type { RaftTexts } from './raftTexts';
-import { formatMillis, type RaftWorld } from './raftWorld';
+import { formatWholeMillis, type RaftWorld } from './raftWorld';
 import { getAppearanceLabel } from './ringMembers';
 
 /** Table view of the Raft members, for screen readers and for copying. */
@@ -36,7 +36,7 @@ export default function RaftTable({
               <td>{member.commit}</td>
               <td>{member.applied}</td>
               <td>{member.last}</td>
-              <td>{member.timer === null ? '–' : formatMillis(member.timer.dueAt - now)}</td>
+              <td>{member.timer === null ? '–' : formatWholeMillis(member.timer.dueAt - now)}</td>
               <td>
                 {member.log
                   .slice(-8)

@@ -57,7 +57,11 @@ export function RevisionSlider({
   const isCompacted = revision < compacted;
   const valueTextParts = [
     texts.sliderValue(formatThousands(revision), formatThousands(newest)),
-    isCompacted ? texts.sliderPast : revision > store.revision ? texts.sliderBeyond(member) : '',
+    isCompacted
+      ? texts.sliderCompacted
+      : revision > store.revision
+        ? texts.sliderNotYetApplied(member)
+        : '',
   ];
   return (
     <input
@@ -197,7 +201,7 @@ function drawWrites(root: Layer, { writes }: AxisMarks): void {
   groups.select('title').call(setTexts, ({ label }) => label);
   groups
     .selectAll<SVGTextElement, ValuePlate>('text')
-    .data(({ plate }) => (plate === undefined ? [] : [plate]))
+    .data(({ valueLabel }) => (valueLabel === undefined ? [] : [valueLabel]))
     .join('text')
     .call(setAttrs, { 'text-anchor': 'middle', y: 5 })
     .call(setTexts, ({ text }) => text);
@@ -206,8 +210,8 @@ function drawWrites(root: Layer, { writes }: AxisMarks): void {
 /**
  * A put is a filled square and a deletion is a cross. If there is space, the value itself is shown.
  */
-function getWritePath({ kind, plate }: WriteMark): string {
-  if (plate !== undefined) return getPlatePath(0, 0, plate);
+function getWritePath({ kind, valueLabel }: WriteMark): string {
+  if (valueLabel !== undefined) return getPlatePath(0, 0, valueLabel);
   return kind === 'put' ? 'M-3.5 -3.5h7v7h-7z' : 'M-3.5 -3.5l7 7m0 -7l-7 7';
 }
 
@@ -260,8 +264,8 @@ function drawLanes(root: Layer, lanes: readonly WatchLaneMark[]): void {
       return group;
     });
   const groups = filterChanged(joined).call(setAttrs, {
-    class: ({ isOpen, selected, cross }) =>
-      ['lane', isOpen ? 'open' : '', cross === null ? '' : 'canceled', selected ? 'selected' : '']
+    class: ({ isOpen, selected, cancelX }) =>
+      ['lane', isOpen ? 'open' : '', cancelX === null ? '' : 'canceled', selected ? 'selected' : '']
         .filter((name) => name !== '')
         .join(' '),
     'data-entity': ({ id }) => id,
@@ -283,26 +287,26 @@ function drawLanes(root: Layer, lanes: readonly WatchLaneMark[]): void {
     .select('.bar')
     .call(setAttrs, { d: ({ bar, y }) => (bar === null ? null : `M${bar.x1} ${y}H${bar.x2}`) });
   groups.select('.start').call(setAttrs, {
-    d: ({ start, cross, y }) =>
-      start === null || cross !== null ? null : `M${start} ${y - 5}V${y + 5}`,
+    d: ({ start, cancelX, y }) =>
+      start === null || cancelX !== null ? null : `M${start} ${y - 5}V${y + 5}`,
   });
   groups.select('.dots').call(setAttrs, {
-    d: ({ dots, plates, y }) =>
+    d: ({ dots, valueLabels, y }) =>
       (
-        plates?.map((plate) => getPlatePath(plate.x, y, plate)) ??
+        valueLabels?.map((plate) => getPlatePath(plate.x, y, plate)) ??
         dots.map((x) => `M${x - 3} ${y - 3}h6v6h-6z`)
       ).join(''),
   });
-  groups.each(function drawReceivedValues({ plates = [], y }) {
+  groups.each(function drawReceivedValues({ valueLabels = [], y }) {
     select(this)
       .selectAll<SVGTextElement, ValuePlate>('text.received')
-      .data(plates)
+      .data(valueLabels)
       .join('text')
       .call(setAttrs, { class: 'received', 'text-anchor': 'middle', x: ({ x }) => x, y: y + 5 })
       .call(setTexts, ({ text }) => text);
   });
   groups.select('.cross').call(setAttrs, {
-    d: ({ cross, y }) => (cross === null ? null : `M${cross - 4.5} ${y - 4.5}l9 9m0 -9l-9 9`),
+    d: ({ cancelX, y }) => (cancelX === null ? null : `M${cancelX - 4.5} ${y - 4.5}l9 9m0 -9l-9 9`),
   });
   groups
     .select('.title')

@@ -34,10 +34,10 @@ export const RingDrawing = memo(function RingDrawing(props: RingDrawingProps) {
     width,
     height,
     selection,
-    differing,
+    changedEntityIds,
     texts,
     reducedMotion,
-    isSteady = false,
+    collapsesHeartbeats = false,
   } = input;
   const marks = useMemo(
     () =>
@@ -47,12 +47,23 @@ export const RingDrawing = memo(function RingDrawing(props: RingDrawingProps) {
         width: width / scale,
         height,
         selection,
-        differing,
+        changedEntityIds,
         texts,
         reducedMotion,
-        isSteady,
+        collapsesHeartbeats,
       }),
-    [world, now, width, height, scale, selection, differing, texts, reducedMotion, isSteady],
+    [
+      world,
+      now,
+      width,
+      height,
+      scale,
+      selection,
+      changedEntityIds,
+      texts,
+      reducedMotion,
+      collapsesHeartbeats,
+    ],
   );
   return (
     <div className="raft-canvas">

@@ -116,7 +116,7 @@ function drawRingFigure(svg: SVGSVGElement, marks: LeaseMarks): void {
   drawRing(svg, marks);
   drawDisks(
     getOrCreateLayer(select(svg), 'disks').call(setAttrs, { 'data-layer': 'disks' }),
-    marks.stage.disks,
+    marks.lessonMarks.disks,
   );
   drawFiles(
     getOrCreateLayer(select(svg), 'files').call(setAttrs, { 'data-layer': 'file' }),

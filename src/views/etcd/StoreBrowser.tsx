@@ -31,8 +31,8 @@ function ConnectedStorePanel({ instant, size, variant, side }: PanelProps) {
   const [position, setPosition] = useState<StorePosition>(LATEST_POSITION);
   const moment = useMomentKey();
   const branch = useBranchKey();
-  const otherBranch = useOrreryState(({ branches, beside }) =>
-    side === 'own' ? undefined : branches.list.find(({ name }) => name === beside?.name),
+  const otherBranch = useOrreryState(({ branches, comparedBranch }) =>
+    side === 'own' ? undefined : branches.list.find(({ name }) => name === comparedBranch?.name),
   );
   const beside = otherBranch && { actions: otherBranch.actions, at: instant.at };
   // Identifies the branch being shown, so that query results are not reused for another one.

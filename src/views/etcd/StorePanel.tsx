@@ -53,7 +53,7 @@ function LeaseTable({ leases, now, onKey, onSelect, texts }: LeaseTableProps) {
     <section className="etcd-section etcd-leases">
       <h3>
         <span className="label">{texts.leases}</span>
-        <span className="hint-text">{hasExpiry ? texts.onlyLeader : texts.noLeader}</span>
+        <span className="hint-text">{hasExpiry ? texts.leaderTracksTtl : texts.noLeader}</span>
       </h3>
       <table className="etcd-table">
         <TableHead columns={texts.columns.lease} />
@@ -65,10 +65,10 @@ function LeaseTable({ leases, now, onKey, onSelect, texts }: LeaseTableProps) {
               </th>
               <td>{formatThousands(ttl)} s</td>
               <td>
-                {expiries.length === 0 && texts.uncounted}
+                {expiries.length === 0 && texts.ttlNotTracked}
                 {expiries.map(({ member, endsAt }) => (
                   <button key={member} type="button" onClick={() => onSelect(`etcd/${member}`)}>
-                    {texts.countedBy(formatThousands(getRemainingSeconds(endsAt, now)), member)}
+                    {texts.remainingTtl(formatThousands(getRemainingSeconds(endsAt, now)), member)}
                   </button>
                 ))}
               </td>
@@ -157,10 +157,10 @@ function Quota({ store, texts }: { store: StoreView; texts: StoreTexts }) {
       </div>
       {isAlarmed && (
         <p className="etcd-alarm">
-          <b>{texts.alarm(alarms.join(', '))}</b> {texts.alarmMeans} <code>{NO_SPACE}</code>
+          <b>{texts.alarm(alarms.join(', '))}</b> {texts.alarmExplanation} <code>{NO_SPACE}</code>
         </p>
       )}
-      {defragmentsUntil !== null && <p className="etcd-alarm">{texts.defragments}</p>}
+      {defragmentsUntil !== null && <p className="etcd-alarm">{texts.defragmenting}</p>}
     </section>
   );
 }
@@ -418,7 +418,7 @@ function PositionBar({
           className="etcd-tool"
           onClick={() => onPositionChange({ ...LATEST_POSITION, member: position.member })}
         >
-          {texts.follow}
+          {texts.followLatest}
         </button>
       )}
       {isReached && (
@@ -451,7 +451,7 @@ function EmptyStore({ texts, onWrite }: { texts: StoreTexts; onWrite: (() => voi
           {texts.write}
         </button>
       )}
-      <p className="hint-text">{texts.emptyHow}</p>
+      <p className="hint-text">{texts.emptyHint}</p>
     </div>
   );
 }

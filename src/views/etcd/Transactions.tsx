@@ -3,7 +3,7 @@
 import './store.css';
 import { memo, useState } from 'react';
 import type { TxnView } from '../../sim/etcd/storeViews';
-import { formatSeconds, formatThousands } from './formatStore';
+import { formatStoreTime, formatThousands } from './formatStore';
 import type { StoreTexts } from './storeTexts';
 
 interface TransactionsProps {
@@ -103,7 +103,9 @@ function CompareBox({ txn, texts }: { txn: TxnView; texts: StoreTexts }) {
                 <span className={holds ? 'yes' : 'no'} aria-hidden="true">
                   {holds ? '✓' : '✕'}
                 </span>
-                <span className="sr-only">{holds ? texts.holds : texts.fails}</span>{' '}
+                <span className="sr-only">
+                  {holds ? texts.comparePassed : texts.compareFailed}
+                </span>{' '}
               </>
             )}
             {text}
@@ -119,7 +121,7 @@ function describeTxnOutcome(txn: TxnView, texts: StoreTexts): string {
   const requestText = texts.txnAt(
     client.slice('client/'.length),
     appliedAt ?? member,
-    formatSeconds(requestedAt),
+    formatStoreTime(requestedAt),
   );
   if (revision === null) return error === '' ? `${requestText}, ${texts.txnOpen}` : requestText;
   const revisionText = formatThousands(revision);

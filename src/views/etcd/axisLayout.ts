@@ -37,7 +37,7 @@ export interface WriteMark {
   readonly isShown: boolean;
   readonly label: string;
   /** The written value, if a lesson figure has space for it; otherwise a symbol is drawn. */
-  readonly plate?: ValuePlate;
+  readonly valueLabel?: ValuePlate;
 }
 
 /** A value label positioned on the axis. */
@@ -155,7 +155,7 @@ function layoutFutureRange(
     width: width - start,
     textX: width - 4,
     anchor: 'end',
-    label: texts.beyond(member, revisionsBehind),
+    label: texts.notYetApplied(member, revisionsBehind),
   };
 }
 
@@ -249,8 +249,8 @@ export interface WatchLaneMark {
   readonly start: number | null;
   readonly dots: readonly number[];
   /** The received values, if a lesson figure has space for them; otherwise dots are drawn. */
-  readonly plates?: readonly ValuePlate[];
-  readonly cross: number | null;
+  readonly valueLabels?: readonly ValuePlate[];
+  readonly cancelX: number | null;
   /** The error text, wrapped into lines. */
   readonly error: readonly string[];
   readonly errorX: number;
@@ -329,7 +329,7 @@ function layoutLane(watch: WatchView, top: number, input: LanesInput): WatchLane
         : { x1: Math.min(start, reportedX), x2: reportedX },
     start,
     dots: receivedRevisions.map(x),
-    cross,
+    cancelX: cross,
     error: lines,
     errorX,
     errorY: top + LANE_HEIGHT + ERROR_LINE_HEIGHT - 2,

@@ -32,8 +32,8 @@ export function withCopies(
   show: ReadonlySet<string>,
 ): CopiesMarks {
   if (!show.has('copies')) return { ...ring, files: [] };
-  const { members, stage } = ring;
-  const { boxes } = stage;
+  const { members, lessonMarks } = ring;
+  const { clientBoxes } = lessonMarks;
   const center = {
     x: members.reduce((sum, { x }) => sum + x / members.length, 0),
     y: members.reduce((sum, { y }) => sum + y / members.length, 0) + 7,
@@ -50,15 +50,17 @@ export function withCopies(
         ring.width,
       ),
     ),
-    stage: {
-      ...stage,
+    lessonMarks: {
+      ...lessonMarks,
       // In-flight messages already show the client's responses, and latency is irrelevant here.
-      boxes: boxes.map((box) => ({ ...box, textLines: [] })),
+      clientBoxes: clientBoxes.map((box) => ({ ...box, textLines: [] })),
       counts: isCenterNeeded
         ? []
         : [{ id: 'etcd', ...center, anchor: 'middle', text: 'etcd', tone: 'strong' }],
     },
-    files: show.has('file') ? boxes.flatMap((box) => layoutFile(box, clients, ring.width)) : [],
+    files: show.has('file')
+      ? clientBoxes.flatMap((box) => layoutFile(box, clients, ring.width))
+      : [],
   };
 }
 
@@ -85,7 +87,7 @@ export function withShortKeys(world: RaftWorld, width: number): RaftWorld {
       ...client,
       operations: client.operations.map(shortenLabel),
     })),
-    flights: world.flights.map(shortenLabel),
+    inFlightMessages: world.inFlightMessages.map(shortenLabel),
   };
 }
 

@@ -97,8 +97,14 @@ function getStraightPath({ from, to }: NonNullable<FlightMark['fade']>): string 
   return `M${roundToTenth(from.x)} ${roundToTenth(from.y)}L${roundToTenth(to.x)} ${roundToTenth(to.y)}`;
 }
 
-function getFlightClassName({ shape, ended, small, hasArrived, isAsking }: FlightMark): string {
-  return `${shape}${ended ? ' ended' : ''}${small ? ' small' : ''}${hasArrived ? ' over' : ''}${isAsking ? ' asking' : ''}`;
+function getFlightClassName({
+  shape,
+  isDropped,
+  isSmall,
+  hasArrived,
+  isQuery,
+}: FlightMark): string {
+  return `${shape}${isDropped ? ' ended' : ''}${isSmall ? ' small' : ''}${hasArrived ? ' over' : ''}${isQuery ? ' asking' : ''}`;
 }
 
 /**
@@ -142,13 +148,15 @@ function getGlyphPath(mark: FlightMark): string {
 const outlineCache = new Map<string, string>();
 
 function getRotatedOutline(mark: FlightMark): string {
-  const { shape, ended, small, refused, angle } = mark;
-  const degrees = ended || shape === 'beat' ? 0 : Math.round(angle);
-  const key = `${shape} ${ended} ${small} ${refused} ${degrees}`;
+  const { shape, isDropped, isSmall, isRejected, angle } = mark;
+  const degrees = isDropped || shape === 'beat' ? 0 : Math.round(angle);
+  const key = `${shape} ${isDropped} ${isSmall} ${isRejected} ${degrees}`;
   let outline = outlineCache.get(key);
   if (outline === undefined) {
     outline =
-      !ended && shape === 'beat' ? getCirclePath(small ? 2.4 : 4.5) : getRotatedPath(mark, degrees);
+      !isDropped && shape === 'beat'
+        ? getCirclePath(isSmall ? 2.4 : 4.5)
+        : getRotatedPath(mark, degrees);
     outlineCache.set(key, outline);
   }
   return outline;
@@ -189,23 +197,23 @@ function getRotatedPath(mark: FlightMark, degrees: number): string {
  * Returns a glyph pointing right. A dropped message is a cross, a rejection gets an extra stroke,
  * and a response is small.
  */
-function getGlyphLines({ shape, ended, small, refused }: FlightMark): Polyline[] {
-  if (ended)
+function getGlyphLines({ shape, isDropped, isSmall, isRejected }: FlightMark): Polyline[] {
+  if (isDropped)
     return [
       [-5, -5, 5, 5],
       [5, -5, -5, 5],
     ];
-  const scale = small ? 0.62 : 1;
+  const scale = isSmall ? 0.62 : 1;
   switch (shape) {
     case 'append':
       return [
         [8 * scale, 0, -5 * scale, -6.5 * scale, -5 * scale, 6.5 * scale, 0],
-        ...(refused ? [[-9 * scale, -6 * scale, -9 * scale, 6 * scale]] : []),
+        ...(isRejected ? [[-9 * scale, -6 * scale, -9 * scale, 6 * scale]] : []),
       ];
     case 'vote':
       return [
         [7 * scale, 0, 0, 6 * scale, -7 * scale, 0, 0, -6 * scale, 0],
-        ...(refused ? [[-8, -8, 8, 8]] : []),
+        ...(isRejected ? [[-8, -8, 8, 8]] : []),
       ];
     case 'snapshot':
       return [[-6, -6, 3, -6, 7, -2, 7, 6, -6, 6, 0]];

@@ -108,19 +108,24 @@ export function drawVotes(root: Layer, votes: readonly VotesMark[]): void {
   row
     .select('.title')
     .call(setAttrs, {
-      x: ({ x, half }) => x - half,
-      y: ({ y, half }) => y - half - (half < 16 ? 12 : 30),
+      x: ({ x, slotHalfWidth }) => x - slotHalfWidth,
+      y: ({ y, slotHalfWidth }) => y - slotHalfWidth - (slotHalfWidth < 16 ? 12 : 30),
     })
     .call(setTexts, ({ title }) => title);
   row.select('.threshold').call(setAttrs, {
-    d: ({ y, half, enough }) =>
-      enough === null ? '' : `M${enough.x} ${y - half - 6}V${y + half + 6}`,
+    d: ({ y, slotHalfWidth, quorumMarker }) =>
+      quorumMarker === null
+        ? ''
+        : `M${quorumMarker.x} ${y - slotHalfWidth - 6}V${y + slotHalfWidth + 6}`,
   });
   row
     .select('.threshold-label')
-    .call(setAttrs, { x: ({ enough }) => enough?.x ?? 0, y: ({ y, half }) => y - half - 12 })
-    .call(setTexts, ({ enough }) => enough?.text ?? '');
-  row.each(function drawVoteSlots({ slots, y, half }) {
+    .call(setAttrs, {
+      x: ({ quorumMarker }) => quorumMarker?.x ?? 0,
+      y: ({ y, slotHalfWidth }) => y - slotHalfWidth - 12,
+    })
+    .call(setTexts, ({ quorumMarker }) => quorumMarker?.text ?? '');
+  row.each(function drawVoteSlots({ slots, y, slotHalfWidth }) {
     const slotGroups = select(this)
       .selectAll<SVGGElement, VotesMark['slots'][number]>('g.place')
       .data(slots)
@@ -131,10 +136,12 @@ export function drawVotes(root: Layer, votes: readonly VotesMark[]): void {
         return group;
       })
       .call(setAttrs, { class: ({ state }) => `place ${state}` });
-    slotGroups.select('path').call(setAttrs, { d: ({ x }) => getDiamondPath({ x, y }, half) });
+    slotGroups
+      .select('path')
+      .call(setAttrs, { d: ({ x }) => getDiamondPath({ x, y }, slotHalfWidth) });
     slotGroups
       .select('text')
-      .call(setAttrs, { x: ({ x }) => x, y: y + half + 22 })
+      .call(setAttrs, { x: ({ x }) => x, y: y + slotHalfWidth + 22 })
       .call(setTexts, ({ name }) => name);
   });
 }

@@ -47,11 +47,11 @@ function applyStripOffset(svg: SVGSVGElement, marks: LogMarks): LogMarks {
   };
 }
 
-function drawHeaders(root: Layer, { headers, fold }: LogMarks): void {
+function drawHeaders(root: Layer, { headers, collapsedRange }: LogMarks): void {
   joinTexts(root, 'head', headers, ({ id }) => id)
     .call(setAttrs, { x: ({ x }) => x, y: 40, 'text-anchor': ({ anchor }) => anchor })
     .call(setTexts, ({ text }) => text);
-  joinTexts(root, 'folded', fold === null ? [] : [fold], () => 'fold')
+  joinTexts(root, 'folded', collapsedRange === null ? [] : [collapsedRange], () => 'fold')
     .call(setAttrs, { x: ({ x }) => x + 15, y: 40, 'text-anchor': 'middle' })
     .call(setTexts, ({ text }) => text);
 }
@@ -97,20 +97,20 @@ function joinReusingElements<E extends SVGElement, T>(
     : selection.data(data);
 }
 
-function drawSlots(root: Layer, { slots, rows, fold, cell }: LogMarks): void {
+function drawSlots(root: Layer, { emptySlotsPath, rows, collapsedRange, cell }: LogMarks): void {
   root
     .selectAll<SVGPathElement, string>('path.slot')
-    .data([slots])
+    .data([emptySlotsPath])
     .join('path')
     .call(setAttrs, { class: 'slot', d: (path) => path });
   root
     .selectAll<SVGPathElement, RowMark>('path.fold')
-    .data(fold === null ? [] : rows, ({ id }) => id)
+    .data(collapsedRange === null ? [] : rows, ({ id }) => id)
     .join('path')
     .call(setAttrs, {
       class: 'fold',
       d: ({ y }) =>
-        `M${fold?.x ?? 0} ${y}h30v${cell.height}h-30zm6 0v${cell.height}m6 -${cell.height}v${cell.height}m6 -${cell.height}v${cell.height}m6 -${cell.height}v${cell.height}`,
+        `M${collapsedRange?.x ?? 0} ${y}h30v${cell.height}h-30zm6 0v${cell.height}m6 -${cell.height}v${cell.height}m6 -${cell.height}v${cell.height}m6 -${cell.height}v${cell.height}`,
     });
 }
 
@@ -184,8 +184,8 @@ function drawCells(root: Layer, { cells, cell }: LogMarks): void {
     return group;
   });
   const groups = filterChanged(joined, `${cell.width} ${cell.height}`).call(setAttrs, {
-    class: ({ odd, uncommitted }) =>
-      `cell ${odd ? 'odd' : 'even'}${uncommitted ? ' uncommitted' : ''}`,
+    class: ({ isOddTerm, uncommitted }) =>
+      `cell ${isOddTerm ? 'odd' : 'even'}${uncommitted ? ' uncommitted' : ''}`,
     role: 'button',
     'data-entity': ({ id }) => id,
     'data-cell': (mark) => mark.cell,

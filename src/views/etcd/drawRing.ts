@@ -21,16 +21,17 @@ import type { MemberMark } from './ringMembers';
  */
 export function drawRing(
   svg: SVGSVGElement,
-  marks: RingMarks & Partial<Pick<RingFigureMarks, 'stage'>>,
+  marks: RingMarks & Partial<Pick<RingFigureMarks, 'lessonMarks'>>,
 ): void {
   const root = select(svg);
   drawBackground(getOrCreateLayer(root, 'ground'), marks.background);
-  if (marks.stage !== undefined) drawVoters(getOrCreateLayer(root, 'fence'), marks.stage.voters);
+  if (marks.lessonMarks !== undefined)
+    drawVoters(getOrCreateLayer(root, 'fence'), marks.lessonMarks.voters);
   drawLinks(getOrCreateLayer(root, 'links'), marks.links);
-  drawFlights(getOrCreateLayer(root, 'flights'), marks.flights, marks.crowds);
+  drawFlights(getOrCreateLayer(root, 'flights'), marks.inFlightMessages, marks.messageGroups);
   drawMembers(getOrCreateLayer(root, 'members'), marks.members);
   drawClients(getOrCreateLayer(root, 'clients'), marks.clients);
-  if (marks.stage !== undefined) drawLessonLayers(root, marks.stage);
+  if (marks.lessonMarks !== undefined) drawLessonLayers(root, marks.lessonMarks);
 }
 
 /** Layers that a lesson can refer to carry their name in `data-layer`. */
@@ -41,14 +42,17 @@ function drawLessonLayers(
   const getNamedLayer = (name: string) =>
     getOrCreateLayer(root, name).call(setAttrs, { 'data-layer': name });
   getNamedLayer('members');
-  drawClientBoxes(getNamedLayer('clients'), stage.boxes);
+  drawClientBoxes(getNamedLayer('clients'), stage.clientBoxes);
   drawVotes(getNamedLayer('votes'), stage.votes);
   drawCounts(getNamedLayer('majority'), stage.counts);
 }
 
 /** Draws only the messages. Members and clients are updated in a frame that draws nothing else. */
-export function drawMessages(svg: SVGSVGElement, { flights, crowds }: RingMarks): void {
-  drawFlights(getOrCreateLayer(select(svg), 'flights'), flights, crowds);
+export function drawMessages(
+  svg: SVGSVGElement,
+  { inFlightMessages, messageGroups }: RingMarks,
+): void {
+  drawFlights(getOrCreateLayer(select(svg), 'flights'), inFlightMessages, messageGroups);
 }
 
 function drawMembers(root: Layer, members: readonly MemberMark[]): void {
@@ -106,22 +110,28 @@ function drawMembers(root: Layer, members: readonly MemberMark[]): void {
 
 /** Draws what changes between events: timer arcs and countdown labels. */
 function drawTimers(groups: Selection<SVGGElement, MemberMark, BaseType, unknown>): void {
-  groups.select('.timer').call(setAttrs, { d: ({ timer }) => timer });
+  groups.select('.timer').call(setAttrs, { d: ({ electionTimerArc }) => electionTimerArc });
   groups.select('.timer-tick').call(setAttrs, {
-    visibility: ({ tick }) => (tick === null ? 'hidden' : null),
-    x1: ({ tick }) => tick?.x1 ?? 0,
-    y1: ({ tick }) => tick?.y1 ?? 0,
-    x2: ({ tick }) => tick?.x2 ?? 0,
-    y2: ({ tick }) => tick?.y2 ?? 0,
+    visibility: ({ timeoutTick }) => (timeoutTick === null ? 'hidden' : null),
+    x1: ({ timeoutTick }) => timeoutTick?.x1 ?? 0,
+    y1: ({ timeoutTick }) => timeoutTick?.y1 ?? 0,
+    x2: ({ timeoutTick }) => timeoutTick?.x2 ?? 0,
+    y2: ({ timeoutTick }) => timeoutTick?.y2 ?? 0,
   });
-  groups.select('.check').call(setAttrs, { d: ({ check }) => check });
+  groups.select('.check').call(setAttrs, { d: ({ quorumCheckArc }) => quorumCheckArc });
   groups.each(function drawMemberLabels(mark) {
     drawLabels(select(this).select<SVGGElement>('.words'), mark);
   });
 }
 
 function withoutTimers(mark: MemberMark): object {
-  const { timer: _timer, tick: _tick, check: _check, labels: _words, ...rest } = mark;
+  const {
+    electionTimerArc: _timer,
+    timeoutTick: _tick,
+    quorumCheckArc: _check,
+    labels: _words,
+    ...rest
+  } = mark;
   return rest;
 }
 
@@ -213,8 +223,8 @@ function drawCells(root: MemberGroup, { cells }: MemberMark): void {
       return group;
     });
   const groups = filterChanged(joined).call(setAttrs, {
-    class: ({ odd, uncommitted }) =>
-      `mini ${odd ? 'odd' : 'even'}${uncommitted ? ' uncommitted' : ''}`,
+    class: ({ isOddTerm, uncommitted }) =>
+      `mini ${isOddTerm ? 'odd' : 'even'}${uncommitted ? ' uncommitted' : ''}`,
   });
   groups.select('.plate').call(setAttrs, { x: ({ x }) => x, y: ({ y }) => y });
   groups
@@ -273,7 +283,7 @@ export function drawBackground(root: Layer, background: RingBackground): void {
   root
     .selectAll<SVGPathElement, RingBackground['pieces'][number]>('path.hatch')
     .data(
-      background.pieces.filter(({ hatched }) => hatched),
+      background.pieces.filter(({ isHatched }) => isHatched),
       ({ id }) => id,
     )
     .join('path')
@@ -324,7 +334,8 @@ function drawLinks(root: Layer, links: RingMarks['links']): void {
     .data(links, ({ id }) => id)
     .join('line')
     .call(setAttrs, {
-      class: ({ cut, isBeating }) => (cut ? 'link cut' : isBeating ? 'link beating' : 'link'),
+      class: ({ cut, showsHeartbeats }) =>
+        cut ? 'link cut' : showsHeartbeats ? 'link beating' : 'link',
       x1: ({ x1 }) => x1,
       y1: ({ y1 }) => y1,
       x2: ({ x2 }) => x2,

@@ -34,14 +34,14 @@ interface Circle extends Point {
 export interface ClientLayoutContext {
   readonly members: readonly Circle[];
   readonly counts: readonly Omit<TextLine, 'tone'>[];
-  readonly line: CutLine | null;
+  readonly partitionLine: CutLine | null;
   readonly bounds: Point & { readonly width: number; readonly height: number };
   readonly isNarrow: boolean;
   readonly isLarge: boolean;
   /** True if there is space for only one line per client. */
   readonly isCrowded: boolean;
   /** True if two clients talk to one member, so their links need more distance to separate. */
-  readonly isPair: boolean;
+  readonly sharesMember: boolean;
   /** ID of the entity that a lesson question is attached to. */
   readonly questionAnchor: string;
   readonly texts: RaftTexts;
@@ -49,7 +49,7 @@ export interface ClientLayoutContext {
    * In membership lessons, the operator is placed level with this circle and its commands are
    * written out.
    */
-  readonly beside?: Point & { readonly r: number };
+  readonly operatorAnchor?: Point & { readonly r: number };
 }
 
 /** Average character widths of names at 20 px; `MONO_CHAR_WIDTH` is for monospace at 14 px. */
@@ -99,12 +99,15 @@ export function layoutClientBoxes(
     const firstTarget = context.members.find(
       ({ id }) => id === `etcd/${client.operations[0]?.member}`,
     );
-    const { beside, bounds } = context;
-    const isOperator = beside !== undefined && boxes.length === 0;
+    const { operatorAnchor, bounds } = context;
+    const isOperator = operatorAnchor !== undefined && boxes.length === 0;
     const position = isOperator
       ? {
-          x: Math.min(beside.x + 9 * beside.r, bounds.x + bounds.width - size.width / 2),
-          y: beside.y,
+          x: Math.min(
+            operatorAnchor.x + 9 * operatorAnchor.r,
+            bounds.x + bounds.width - size.width / 2,
+          ),
+          y: operatorAnchor.y,
         }
       : findBoxPosition(size, firstTarget ?? target, boxes, context);
     boxes.push({
@@ -154,7 +157,7 @@ function findBoxPosition(
   const right = Math.max(...level.map(({ x, r }) => x + r));
   const maxX = bounds.x + bounds.width - size.width / 2;
   const nearGap = bounds.height < SHORT_FIGURE_HEIGHT ? 16 : 48;
-  const gap = isNarrow ? (isLow ? -target.r : 20) : isLow && !context.isPair ? nearGap : 98;
+  const gap = isNarrow ? (isLow ? -target.r : 20) : isLow && !context.sharesMember ? nearGap : 98;
   const preferred = { x: Math.min(right + gap + size.width / 2, maxX), y: target.y };
   let best = {
     ...preferred,
@@ -179,7 +182,7 @@ function getPlacementCost(
   preferred: Point,
   target: Circle,
   placedBoxes: readonly Box[],
-  { members, line, isNarrow, isCrowded }: ClientLayoutContext,
+  { members, partitionLine, isNarrow, isCrowded }: ClientLayoutContext,
 ): number {
   // Prefers the same column to the same row, and fills it downward.
   let cost =
@@ -206,14 +209,15 @@ function getPlacementCost(
   }
   // Messages need some distance to travel.
   if (getDistanceToBox(target, box) - target.r < (isNarrow ? 16 : 60)) cost += 3_000;
-  if (line !== null) {
-    const side = Math.sign(getSignedDistance(line, target));
+  if (partitionLine !== null) {
+    const side = Math.sign(getSignedDistance(partitionLine, target));
     const corners = [-1, 1].flatMap((h) =>
       [-1, 1].map((v) => ({ x: box.x + (h * box.width) / 2, y: box.y + (v * box.height) / 2 })),
     );
-    if (corners.some((corner) => getSignedDistance(line, corner) * side < 16)) cost += 5_000;
+    if (corners.some((corner) => getSignedDistance(partitionLine, corner) * side < 16))
+      cost += 5_000;
     // The largest penalty: the client would appear to talk across the partition.
-    if (getSignedDistance(line, box) * side < 0) cost += 20_000;
+    if (getSignedDistance(partitionLine, box) * side < 0) cost += 20_000;
   }
   return cost;
 }
@@ -315,10 +319,10 @@ function layoutResponseLines(
 function layoutCommandLines(
   { label, outcome, text }: ClientView['operations'][number],
   box: Box,
-  { texts, isLarge, beside }: ClientLayoutContext,
+  { texts, isLarge, operatorAnchor }: ClientLayoutContext,
 ): TextLine[] {
   // A long error must clear the member and the outline around it.
-  const above = Math.max(box.height / 2 + (isLarge ? 38 : 24), 1.45 * (beside?.r ?? 0) + 8);
+  const above = Math.max(box.height / 2 + (isLarge ? 38 : 24), 1.45 * (operatorAnchor?.r ?? 0) + 8);
   const answer = outcome === 'waiting' ? '' : outcome === 'ok' ? texts.figure.ok : `✕ ${text}`;
   const answerLines = answer.match(/\S.{0,39}(?= |$)|\S+/g) ?? [''];
   return [label, ...answerLines].map((line, i) => ({

@@ -15,7 +15,7 @@ export interface CountMark extends Point {
 /** One slot per vote. A filled slot shows the voter's name. */
 export interface VotesMark extends Point {
   /** Half the width of a vote. */
-  readonly half: number;
+  readonly slotHalfWidth: number;
   readonly title: string;
   readonly slots: readonly {
     readonly x: number;
@@ -26,7 +26,7 @@ export interface VotesMark extends Point {
    * Marker after the deciding vote. Null until the election is won, since it would give away the
    * answer, unless rival candidates are shown.
    */
-  readonly enough: { readonly x: number; readonly text: string } | null;
+  readonly quorumMarker: { readonly x: number; readonly text: string } | null;
 }
 
 export function layoutMajorityCounts(
@@ -45,7 +45,7 @@ export function layoutMajorityCounts(
         id: 'needed',
         ...at,
         y: center.y,
-        text: texts.figure.of(needed, voterCount),
+        text: texts.figure.countInWords(needed, voterCount),
         tone: 'strong',
       },
       { id: 'majority', ...at, y: center.y + 26, text: texts.figure.majority, tone: 'plain' },
@@ -53,7 +53,7 @@ export function layoutMajorityCounts(
   }
   return sides.map(({ letter, members }): CountMark => {
     const sideCircles = circles.filter(({ id }) => members.includes(id.slice(5)));
-    const text = texts.figure.of(countActiveVoters(world.members, members), voterCount);
+    const text = texts.figure.countInWords(countActiveVoters(world.members, members), voterCount);
     const lowest = Math.max(...sideCircles.map(({ y }) => y));
     const base = sideCircles.filter(({ y }) => y > lowest - 4);
     const r = sideCircles[0]?.r ?? 0;
@@ -118,7 +118,7 @@ export function layoutVotes(
     return {
       x,
       y,
-      half,
+      slotHalfWidth: half,
       title:
         hasRivals && (isNarrow || member?.role === 'follower') ? name : `${name}, ${roleLabel}`,
       slots: Array.from({ length: voterCount }, (_slot, i) => ({
@@ -126,8 +126,10 @@ export function layoutVotes(
         state: i < votes.length ? 'taken' : i === votes.length && !isOver ? 'next' : 'free',
         name: votes[i] ?? '',
       })),
-      enough:
-        isWon || hasRivals ? { x: x + (needed - 0.5) * step, text: texts.figure.enough } : null,
+      quorumMarker:
+        isWon || hasRivals
+          ? { x: x + (needed - 0.5) * step, text: texts.figure.quorumReached }
+          : null,
     };
   });
 }

@@ -20,7 +20,7 @@ export type RouteEnd = (Point & { readonly r: number }) | ClientBoxMark;
 
 export interface FlightOptions {
   readonly getEnd: (entity: string) => RouteEnd | null;
-  readonly line: CutLine | null;
+  readonly partitionLine: CutLine | null;
   readonly trailLength: number;
   readonly reducedMotion: boolean;
   readonly isNarrow: boolean;
@@ -109,11 +109,11 @@ function layoutFlight(
   options: FlightOptions,
   now: number,
 ): FlightMark {
-  const { line, trailLength, reducedMotion, getEnd, isNarrow, scale = 1 } = options;
+  const { partitionLine, trailLength, reducedMotion, getEnd, isNarrow, scale = 1 } = options;
   const { dropped, sentAt, dueAt } = flight;
   const [a, b] = [getEnd(flight.from), getEnd(flight.to)];
   const areMembers = a !== null && b !== null && 'r' in a && 'r' in b;
-  const cutAt = areMembers ? findCutCrossing(route, a, b, line) : null;
+  const cutAt = areMembers ? findCutCrossing(route, a, b, partitionLine) : null;
   const elapsedFraction = Math.min(1, Math.max(0, (now - sentAt) / Math.max(1, dueAt - sentAt)));
   const length = Math.hypot(route.to.x - route.from.x, route.to.y - route.from.y) || 1;
   // An undeliverable message ends with a cross just before the member.
@@ -141,19 +141,19 @@ function layoutFlight(
   return {
     id: flight.id,
     shape: getFlightShape(flight),
-    small: false,
-    refused: flight.reject,
+    isSmall: false,
+    isRejected: flight.reject,
     ...at,
     route,
     progress,
-    ended: dropped !== null,
+    isDropped: dropped !== null,
     label:
       text === null ? null : { x: labelPosition.x, y: labelPosition.y + 5, anchor: 'middle', text },
     event: dropped === null ? flight.cause : getEndEvent(flight),
     title: `${flight.type} ${flight.label}`.trim(),
     outline: getOutlinePath(flight, text, { at, labelPosition, reducedMotion, isNarrow, scale }),
     fade: { from: trailStart, to: at },
-    isAsking: flight.type === 'Vote' || flight.type === 'PreVote',
+    isQuery: flight.type === 'Vote' || flight.type === 'PreVote',
     hasArrived: false,
   };
 }

@@ -41,11 +41,11 @@ import {
 } from './ringMembers';
 
 export interface RingFigureMarks extends RingMarks {
-  readonly stage: LessonMarks;
+  readonly lessonMarks: LessonMarks;
 }
 /** Marks that only lesson figures have. */
 export interface LessonMarks {
-  readonly boxes: readonly ClientBoxMark[];
+  readonly clientBoxes: readonly ClientBoxMark[];
   readonly votes: readonly VotesMark[];
   readonly disks: readonly DiskMark[];
   readonly voters: VotersMark | null;
@@ -110,22 +110,22 @@ export function layoutRingFigure(input: RingFigureInput): RingFigureMarks {
     ? layoutClientBoxes(clients, now, {
         members: circles,
         counts,
-        line: background.line,
+        partitionLine: background.partitionLine,
         bounds,
         isNarrow,
         isLarge: input.isLarge === true,
         // Two clients of one member are stacked at any width.
         isCrowded: bounds.width < WIDE_FIGURE_WIDTH ? world.clients.length > 2 : isPair,
-        isPair,
+        sharesMember: isPair,
         questionAnchor,
         texts,
-        ...(seats !== null && { beside: seats[0] }),
+        ...(seats !== null && { operatorAnchor: seats[0] }),
       })
     : [];
   const ends = new Map<string, RouteEnd>([...circles, ...boxes].map((end) => [end.id, end]));
   const flightOptions: FlightOptions = {
     getEnd: (entity) => ends.get(entity) ?? null,
-    line: background.line,
+    partitionLine: background.partitionLine,
     trailLength: 0.6 * radius,
     reducedMotion,
     isNarrow,
@@ -151,16 +151,16 @@ export function layoutRingFigure(input: RingFigureInput): RingFigureMarks {
   return {
     ...size,
     background,
-    links: layoutLinks(world, ends, boxes, [...world.flights, ...arrivedMessages]),
+    links: layoutLinks(world, ends, boxes, [...world.inFlightMessages, ...arrivedMessages]),
     members: members.filter(isShown),
-    flights: [
+    inFlightMessages: [
       ...layoutArrivedFlights(arrivedMessages, flightOptions),
-      ...layoutFigureFlights(world.flights, flightOptions, now),
+      ...layoutFigureFlights(world.inFlightMessages, flightOptions, now),
     ],
-    crowds: [],
+    messageGroups: [],
     clients: [],
-    stage: {
-      boxes: show.has('entries') ? boxes.map((box) => markLostWrite(box, input)) : boxes,
+    lessonMarks: {
+      clientBoxes: show.has('entries') ? boxes.map((box) => markLostWrite(box, input)) : boxes,
       votes: show.has('votes') ? layoutVotes(world.election, geometry, input) : [],
       disks: show.has('disks')
         ? world.members
@@ -198,8 +198,8 @@ function layoutFigureMember(
           : '',
     ...(show.has('timers')
       ? layoutElectionTimer(member, at, now, at.r)
-      : { timer: '', tick: null }),
-    check: '',
+      : { electionTimerArc: '', timeoutTick: null }),
+    quorumCheckArc: '',
     ballots: [],
     cells: [],
     labels:

@@ -51,8 +51,15 @@ export function withLease(
         key === undefined ? [] : [{ x: member.x, y, ...measureValue(key), uncommitted: false }],
     };
   });
-  const boxes = ring.stage.boxes.map((box) => ({ ...box, isDead: quitClients.includes(box.id) }));
-  const marks = { ...ring, members, stage: { ...ring.stage, boxes, counts: [] } };
+  const boxes = ring.lessonMarks.clientBoxes.map((box) => ({
+    ...box,
+    isDead: quitClients.includes(box.id),
+  }));
+  const marks = {
+    ...ring,
+    members,
+    lessonMarks: { ...ring.lessonMarks, clientBoxes: boxes, counts: [] },
+  };
   if (firstLease === undefined && !hasEnded) return marks;
   const [expiry] = firstLease?.expiries ?? [];
   const ttlMicros = (firstLease?.ttl ?? 0) * 1e6;

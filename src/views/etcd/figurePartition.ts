@@ -79,21 +79,21 @@ export function layoutFigureBackground(
       : null;
   if (line === null)
     return {
-      pieces: [{ id: 'whole', path: getPolygonPath(frame), hatched: false }],
+      pieces: [{ id: 'whole', path: getPolygonPath(frame), isHatched: false }],
       sideLabels: [],
       scissors: null,
-      line,
+      partitionLine: line,
     };
   const band = fitPartitionBand(line, members);
   return {
     pieces: [band.line, flipLine(band.line)].map((half, i) => ({
       id: `half ${i}`,
       path: getPolygonPath(clipPolygon(frame, half, band.half)),
-      hatched: false,
+      isHatched: false,
     })),
     sideLabels: [],
     scissors: placeScissors(band.line, { ...size, height }),
-    line: band.line,
+    partitionLine: band.line,
   };
 }
 

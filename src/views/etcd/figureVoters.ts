@@ -63,7 +63,7 @@ export function layoutVoters(
     return `M${[...corners, ...[right, bottom, left].map((seat) => formatCorner(seat, 2.15)), formatCorner(left, 0)].join('L')}Z`;
   };
   const voterCount = seats.filter(isVoter).length;
-  const formatQuorum = (n: number) => texts.figure.of(Math.floor(n / 2) + 1, n);
+  const formatQuorum = (n: number) => texts.figure.countInWords(Math.floor(n / 2) + 1, n);
   const name = `e${SEAT_COUNT}`;
   const isWhatIf = show.has('supposed');
   return {
@@ -75,7 +75,7 @@ export function layoutVoters(
       x: top.x,
       y: bottom.y + 3.6 * r + 26,
       text: isWhatIf
-        ? `${texts.figure.with(name)}: ${formatQuorum(voterCount + 1)}`
+        ? `${texts.figure.withVoter(name)}: ${formatQuorum(voterCount + 1)}`
         : `${texts.figure.majority}: ${formatQuorum(voterCount)}`,
     },
   };

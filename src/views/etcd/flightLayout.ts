@@ -21,8 +21,8 @@ interface TextMark extends Point {
 export interface FlightMark extends Point {
   readonly id: string;
   readonly shape: 'beat' | 'append' | 'vote' | 'snapshot' | 'control' | 'client-message';
-  readonly small: boolean;
-  readonly refused: boolean;
+  readonly isSmall: boolean;
+  readonly isRejected: boolean;
   /** Direction in degrees. */
   readonly angle: number;
   /** Shared by all messages on one edge. */
@@ -30,7 +30,7 @@ export interface FlightMark extends Point {
   /** Fraction of the route traveled, from 0 to 1. */
   readonly progress: number;
   /** True if the message was dropped here. It is drawn as a cross. */
-  readonly ended: boolean;
+  readonly isDropped: boolean;
   readonly label: TextMark | null;
   readonly title: string;
   /**
@@ -42,7 +42,7 @@ export interface FlightMark extends Point {
   /** The last part of the trail, drawn fading. If absent, the whole trail is drawn. */
   readonly fade?: { readonly from: Point; readonly to: Point };
   /** True for a request for the data that its response will carry. */
-  readonly isAsking?: boolean;
+  readonly isQuery?: boolean;
   /** True once the message has arrived and only the end of its trail remains. */
   readonly hasArrived?: boolean;
 }
@@ -133,13 +133,13 @@ interface Edge {
    * Fraction of the route at which it crosses the partition; null if there is no straight partition
    * line across it.
    */
-  readonly cutAt: number | null;
+  readonly partitionFraction: number | null;
 }
 
 function createEdge(from: Point | null, to: Point | null, line: CutLine | null): Edge | null {
   if (from === null || to === null) return null;
   const route = createRoute(from, to, MEMBER_GAP);
-  return { route, cutAt: findCutCrossing(route, from, to, line) };
+  return { route, partitionFraction: findCutCrossing(route, from, to, line) };
 }
 
 /**
@@ -167,7 +167,7 @@ export function findCutCrossing(
 
 function layoutFlight(
   flight: FlightView,
-  { route, cutAt }: Edge,
+  { route, partitionFraction }: Edge,
   now: number,
   reducedMotion: boolean,
 ): FlightMark {
@@ -176,28 +176,32 @@ function layoutFlight(
   // The simulation drops a message halfway along its link; the drawing drops it at the partition
   // line.
   const stop =
-    dropped === null ? 1 : dropped.reason === 'cut' && cutAt !== null ? cutAt : dropped.fraction;
+    dropped === null
+      ? 1
+      : dropped.reason === 'cut' && partitionFraction !== null
+        ? partitionFraction
+        : dropped.fraction;
   const progress =
     dropped !== null
       ? stop
       : reducedMotion
-        ? REDUCED_MOTION_PROGRESS * (cutAt ?? 1)
-        : getProgress(elapsedFraction, cutAt);
+        ? REDUCED_MOTION_PROGRESS * (partitionFraction ?? 1)
+        : getProgress(elapsedFraction, partitionFraction);
   const at = getPointOnRoute(route, progress);
   return {
     id: flight.id,
     shape: getFlightShape(flight),
-    small:
+    isSmall:
       flight.type.endsWith('Resp') ||
       flight.type === 'Response' ||
       (flight.type === 'App' && flight.label.startsWith('commit=')),
-    refused: flight.reject,
+    isRejected: flight.reject,
     x: at.x,
     y: at.y,
     angle: at.angle,
     route,
     progress,
-    ended: dropped !== null,
+    isDropped: dropped !== null,
     label: null,
     event: dropped === null ? flight.cause : Number(flight.id.slice('flight/d'.length)),
     title:
@@ -233,7 +237,7 @@ function withLabels(
     const flight = flights[i];
     if (flight === undefined || flight.label === '' || UNLABELED_TYPES.has(flight.type))
       return mark;
-    if (mark.ended || labeledKeys.size >= MAX_LABELS) return mark;
+    if (mark.isDropped || labeledKeys.size >= MAX_LABELS) return mark;
     if (labeledRoutes.has(mark.route)) return mark;
     const key = `${flight.from} ${flight.label}`;
     if (labeledKeys.has(key)) return mark;

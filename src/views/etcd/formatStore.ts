@@ -8,7 +8,7 @@ export function formatThousands(count: number): string {
 const THIN_SPACE = '\u202f';
 
 /** Microseconds as `5.801 s`. */
-export function formatSeconds(micros: number): string {
+export function formatStoreTime(micros: number): string {
   return `${(micros / 1_000_000).toFixed(3)} s`;
 }
 

@@ -19,7 +19,7 @@ export interface LogMarks {
     readonly strong: boolean;
     readonly differs: boolean;
   }[];
-  readonly fold: { readonly x: number; readonly text: string } | null;
+  readonly collapsedRange: { readonly x: number; readonly text: string } | null;
   readonly rows: readonly RowMark[];
   readonly cells: readonly CellMark[];
   /**
@@ -28,7 +28,7 @@ export interface LogMarks {
    */
   readonly origin: number;
   /** One path for all empty slots. */
-  readonly slots: string;
+  readonly emptySlotsPath: string;
   readonly partitions: readonly { readonly y: number }[];
   readonly commitLine: string;
   readonly commitLabel: { readonly x: number; readonly text: string } | null;
@@ -63,7 +63,7 @@ export interface CellMark {
   readonly x: number;
   readonly y: number;
   readonly text: string;
-  readonly odd: boolean;
+  readonly isOddTerm: boolean;
   readonly uncommitted: boolean;
   readonly applied: boolean;
   readonly snapshot: boolean;
@@ -75,7 +75,7 @@ export interface LogInput {
   readonly world: RaftWorld;
   readonly width: number;
   readonly selection: string | null;
-  readonly differing: ReadonlySet<string>;
+  readonly changedEntityIds: ReadonlySet<string>;
   readonly texts: RaftTexts;
   /** `brief` omits the role labels and the commit and applied columns. */
   readonly form: 'full' | 'brief' | 'tiny';
@@ -118,7 +118,7 @@ export function layoutLog(input: LogInput): LogMarks {
       strong: index > commit - 1 && index <= last,
       differs: conflictIndexes.includes(index),
     })),
-    fold: folded ? { x: left, text: `1…${from - 1}` } : null,
+    collapsedRange: folded ? { x: left, text: `1…${from - 1}` } : null,
     rows: world.members.map((member, i) =>
       layoutRow(world, member, rowLayout.tops[i] ?? HEADER_HEIGHT, getIndexX, { ...input, from }),
     ),
@@ -126,7 +126,7 @@ export function layoutLog(input: LogInput): LogMarks {
       layoutCells(member, rowLayout.tops[i] ?? HEADER_HEIGHT, from, selection, texts),
     ),
     origin: start - from * CELL_PITCH,
-    slots: world.members
+    emptySlotsPath: world.members
       .map(({ last }, i) =>
         getSlotsPath(
           Math.max(last, from - 1) + 1,
@@ -202,8 +202,8 @@ function layoutRow(
   getIndexX: (index: number) => number,
   options: Omit<LogInput, 'world'> & { readonly from: number },
 ): RowMark {
-  const { selection, differing, texts, from } = options;
-  const differs = differing.has(member.id);
+  const { selection, changedEntityIds, texts, from } = options;
+  const differs = changedEntityIds.has(member.id);
   const appearance = getMemberAppearance(member);
   const roleLabel = getAppearanceLabel(appearance, texts);
   return {
@@ -244,7 +244,7 @@ function layoutCells(
         x: entry.index * CELL_PITCH,
         y,
         text: String(entry.term),
-        odd: entry.term % 2 === 1,
+        isOddTerm: entry.term % 2 === 1,
         uncommitted,
         applied: entry.index === member.applied,
         snapshot: false,
@@ -260,7 +260,7 @@ function layoutCells(
     x: snapshot.index * CELL_PITCH,
     y,
     text: String(snapshot.term),
-    odd: snapshot.term % 2 === 1,
+    isOddTerm: snapshot.term % 2 === 1,
     uncommitted: false,
     applied: snapshot.index === member.applied,
     snapshot: true,

@@ -15,12 +15,12 @@ export interface RaftTexts {
   readonly majority: (count: number, total: number, enough: boolean) => string;
   readonly side: (letter: string) => string;
   readonly summary: {
-    readonly one: (name: string, term: number) => string;
-    readonly two: string;
-    readonly cut: string;
+    readonly oneLeader: (name: string, term: number) => string;
+    readonly twoLeaders: string;
+    readonly partitioned: string;
     readonly sameTerm: (term: number) => string;
-    readonly none: string;
-    readonly asking: (name: string) => string;
+    readonly noLeader: string;
+    readonly requestingVotes: (name: string) => string;
   };
   readonly logSummary: {
     readonly same: string;
@@ -45,19 +45,19 @@ export interface RaftTexts {
     commit: number,
   ) => string;
   readonly invariantBroken: (invariant: string, events: string) => string;
-  readonly rulesOff: (rules: string) => string;
+  readonly disabledRules: (rules: string) => string;
   readonly empty: string;
   /** Texts used only in lesson figures. */
   readonly figure: {
     readonly term: (term: number) => string;
-    readonly enough: string;
-    readonly of: (count: number, total: number) => string;
+    readonly quorumReached: string;
+    readonly countInWords: (count: number, total: number) => string;
     readonly majority: string;
     readonly ok: string;
     readonly disk: string;
     readonly learner: string;
     /** Labels a count that assumes that this member also votes. */
-    readonly with: (name: string) => string;
+    readonly withVoter: (name: string) => string;
     readonly after: (time: string) => string;
     /** Explains a client's error in plain words; null if the error is clear by itself. */
     readonly explainError: (text: string) => string | null;
@@ -114,12 +114,12 @@ const en: RaftTexts = {
     `${count} of ${total}, ${enough ? 'majority' : 'no majority'}`,
   side: (letter) => `side ${letter}`,
   summary: {
-    one: (name, term) => `${name} leads term ${term}`,
-    two: 'Two filled circles: two leaders, in different terms',
+    oneLeader: (name, term) => `${name} leads term ${term}`,
+    twoLeaders: 'Two filled circles: two leaders, in different terms',
     sameTerm: (term) => `Two leaders in one term, ${term}: that must never be`,
-    cut: 'The network is cut',
-    none: 'Nobody leads: the timers are running',
-    asking: (name) => `${name} asks for votes`,
+    partitioned: 'The network is cut',
+    noLeader: 'Nobody leads: the timers are running',
+    requestingVotes: (name) => `${name} asks for votes`,
   },
   logSummary: {
     same: 'All logs agree',
@@ -157,17 +157,17 @@ const en: RaftTexts = {
   memberName: (name, role, term, last, commit) =>
     `etcd member ${name}, ${role}, term ${term}, log ${last}, commit ${commit}`,
   invariantBroken: (invariant, events) => `${invariant} is broken: events ${events}`,
-  rulesOff: (rules) => `switched off: ${rules}`,
+  disabledRules: (rules) => `switched off: ${rules}`,
   empty: 'There are no members in this run.',
   figure: {
     term: (term) => `term ${term}`,
-    enough: 'enough',
-    of: (count, total) =>
+    quorumReached: 'enough',
+    countInWords: (count, total) =>
       `${ENGLISH_NUMBERS[count] ?? count} of ${ENGLISH_NUMBERS[total] ?? total}`,
     majority: 'a majority',
     disk: 'disk',
     learner: 'learner',
-    with: (name) => `with ${name}`,
+    withVoter: (name) => `with ${name}`,
     ok: 'ok',
     after: (time) => `after ${time}`,
     explainError: (text) => (TIMEOUT_ERRORS.has(text) ? 'its words for: no answer in time' : null),
@@ -204,12 +204,12 @@ const ko: RaftTexts = {
   majority: (count, total, enough) => `${total} 중 ${count}, ${enough ? '과반수' : '과반수 아님'}`,
   side: (letter) => `${letter}쪽`,
   summary: {
-    one: (name, term) => `임기 ${term}의 리더는 ${name}`,
-    two: '채워진 원이 둘: 임기가 다른 두 리더',
+    oneLeader: (name, term) => `임기 ${term}의 리더는 ${name}`,
+    twoLeaders: '채워진 원이 둘: 임기가 다른 두 리더',
     sameTerm: (term) => `임기 ${term}에 리더가 둘: 있어서는 안 되는 일이에요`,
-    cut: '네트워크가 끊겼어요',
-    none: '리더가 없어요. 타이머가 가고 있어요',
-    asking: (name) => `${name}의 투표 요청`,
+    partitioned: '네트워크가 끊겼어요',
+    noLeader: '리더가 없어요. 타이머가 가고 있어요',
+    requestingVotes: (name) => `${name}의 투표 요청`,
   },
   logSummary: {
     same: '모든 로그가 같아요',
@@ -247,16 +247,17 @@ const ko: RaftTexts = {
   memberName: (name, role, term, last, commit) =>
     `etcd 멤버 ${name}, ${role}, 임기 ${term}, 로그 ${last}, 커밋 ${commit}`,
   invariantBroken: (invariant, events) => `불변 조건이 깨졌어요: ${invariant} (이벤트 ${events})`,
-  rulesOff: (rules) => `꺼진 규칙: ${rules}`,
+  disabledRules: (rules) => `꺼진 규칙: ${rules}`,
   empty: '이 실행에는 멤버가 없어요.',
   figure: {
     term: (term) => `임기 ${term}`,
-    enough: '충분',
-    of: (count, total) => `${KOREAN_NUMBERS[total] ?? total} 중 ${KOREAN_NUMBERS[count] ?? count}`,
+    quorumReached: '충분',
+    countInWords: (count, total) =>
+      `${KOREAN_NUMBERS[total] ?? total} 중 ${KOREAN_NUMBERS[count] ?? count}`,
     majority: '과반수',
     disk: '디스크',
     learner: '러너',
-    with: (name) => `${name}까지 세면`,
+    withVoter: (name) => `${name}까지 세면`,
     ok: 'ok',
     after: (time) => `${time} 뒤`,
     explainError: (text) => (TIMEOUT_ERRORS.has(text) ? '제때 답이 없었다는 뜻이에요' : null),

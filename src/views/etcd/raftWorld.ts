@@ -8,7 +8,7 @@ export interface RaftWorld {
   /** In ring order: e1, e2, … e10. */
   readonly members: readonly MemberView[];
   readonly clients: readonly ClientView[];
-  readonly flights: readonly FlightView[];
+  readonly inFlightMessages: readonly FlightView[];
   readonly network: NetworkView | null;
   readonly invariantStatus: InvariantStatusView | null;
   /** Present only in lesson figures. */
@@ -46,7 +46,7 @@ export function readRaftWorld(
       const title = getTitle(client.id);
       return title === undefined ? client : { ...client, name: title };
     }),
-    flights,
+    inFlightMessages: flights,
     network,
     invariantStatus,
     election,
@@ -85,7 +85,7 @@ export function getLeaders<M extends Pick<MemberView, 'role' | 'status' | 'term'
 }
 
 /** Formats microseconds as `1 088 ms`, grouping digits with a thin space. */
-export function formatMillis(micros: number): string {
+export function formatWholeMillis(micros: number): string {
   return `${Math.max(0, Math.round(micros / 1000))
     .toString()
     .replace(/\B(?=(\d{3})+$)/g, '\u202f')} ms`;

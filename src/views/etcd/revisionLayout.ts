@@ -53,14 +53,14 @@ interface FigureGeometry {
   readonly isNarrow: boolean;
   readonly left: number;
   /** Distance between two revisions. */
-  readonly step: number;
+  readonly revisionSpacing: number;
   readonly top: number;
   readonly numbersY: number;
-  readonly platesY: number;
+  readonly valueLabelsY: number;
   readonly bottom: number;
   /** Radius of a member. */
   readonly r: number;
-  readonly plateHeight: number;
+  readonly valueLabelHeight: number;
   readonly laneY: (index: number) => number;
   readonly boxY: (index: number) => number;
 }
@@ -77,7 +77,7 @@ function computeGeometry({ size, bounds, view }: RevisionInput): FigureGeometry 
   const base = {
     isNarrow,
     left: bounds.x + nameColumnWidth,
-    step: (bounds.width - nameColumnWidth) / Math.max(MIN_REVISION_SLOTS, view.newest),
+    revisionSpacing: (bounds.width - nameColumnWidth) / Math.max(MIN_REVISION_SLOTS, view.newest),
   };
   if (isNarrow) {
     const top = bounds.y + 10;
@@ -85,10 +85,10 @@ function computeGeometry({ size, bounds, view }: RevisionInput): FigureGeometry 
       ...base,
       top,
       numbersY: top + 22,
-      platesY: top + 44,
+      valueLabelsY: top + 44,
       bottom: top + 86,
       r: 22,
-      plateHeight: 24,
+      valueLabelHeight: 24,
       boxY: (index) => top + 140 + index * 76,
       laneY: (index) => top + 170 + index * 76,
     };
@@ -101,10 +101,10 @@ function computeGeometry({ size, bounds, view }: RevisionInput): FigureGeometry 
     ...base,
     top,
     numbersY: top + 34,
-    platesY: top + 66,
+    valueLabelsY: top + 66,
     bottom,
     r: 32,
-    plateHeight: 32,
+    valueLabelHeight: 32,
     boxY: lane,
     laneY: lane,
   };
@@ -113,11 +113,14 @@ function computeGeometry({ size, bounds, view }: RevisionInput): FigureGeometry 
 export function layoutRevisions(input: RevisionInput): RevisionMarks {
   const { view, world, size, bounds, show, selection, texts } = input;
   const geometry = computeGeometry(input);
-  const x = (revision: number) => geometry.left + (revision - 0.5) * geometry.step;
+  const x = (revision: number) => geometry.left + (revision - 0.5) * geometry.revisionSpacing;
   const members = show.has('members')
     ? world.members.map((member, i) => {
         // Between two revision numbers, so that the route down to a client is clear.
-        const at = { x: geometry.left + 2 * (i + 1) * geometry.step, y: geometry.bottom };
+        const at = {
+          x: geometry.left + 2 * (i + 1) * geometry.revisionSpacing,
+          y: geometry.bottom,
+        };
         return layoutPlainMember(member, at, geometry.r, selection === member.id);
       })
     : [];
@@ -135,14 +138,19 @@ export function layoutRevisions(input: RevisionInput): RevisionMarks {
     },
     ring: {
       ...size,
-      background: { pieces: [createBackground(size)], sideLabels: [], scissors: null, line: null },
+      background: {
+        pieces: [createBackground(size)],
+        sideLabels: [],
+        scissors: null,
+        partitionLine: null,
+      },
       links: layoutWatchLinks(rows, members, geometry),
       members,
-      flights: layoutRevisionFlights(input, { geometry, x, rows, members }),
-      crowds: [],
+      inFlightMessages: layoutRevisionFlights(input, { geometry, x, rows, members }),
+      messageGroups: [],
       clients: [],
-      stage: {
-        boxes: rows.map((row, i) => layoutClientBox(row, i, geometry, input)),
+      lessonMarks: {
+        clientBoxes: rows.map((row, i) => layoutClientBox(row, i, geometry, input)),
         votes: [],
         disks: [],
         voters: null,
@@ -155,15 +163,15 @@ export function layoutRevisions(input: RevisionInput): RevisionMarks {
       width: bounds.width,
       height: geometry.bottom - geometry.top,
       name: texts.title,
-      empty: { x: x(1), y: geometry.platesY + 5, text: texts.figure.empty },
+      empty: { x: x(1), y: geometry.valueLabelsY + 5, text: texts.figure.empty },
       nameX: bounds.x + (geometry.isNarrow ? 10 : 24),
-      nameY: geometry.isNarrow ? geometry.bottom - 10 : geometry.platesY + 7,
+      nameY: geometry.isNarrow ? geometry.bottom - 10 : geometry.valueLabelsY + 7,
     },
   };
 }
 
 function createBackground({ width, height }: RevisionInput['size']) {
-  return { id: 'whole', path: `M0 0H${width}V${height}H0Z`, hatched: false };
+  return { id: 'whole', path: `M0 0H${width}V${height}H0Z`, isHatched: false };
 }
 
 /**
@@ -175,7 +183,7 @@ function layoutWrites(
   x: (revision: number) => number,
   texts: StoreTexts,
 ): Pick<AxisMarks, 'compactedRange' | 'numbers' | 'writes'> {
-  const end = x(compacted) - geometry.step / 2;
+  const end = x(compacted) - geometry.revisionSpacing / 2;
   return {
     compactedRange:
       compacted === 0
@@ -188,8 +196,8 @@ function layoutWrites(
     })),
     writes: writes.map((write) => ({
       ...layoutWriteMark(write, 0, x, texts),
-      y: geometry.platesY,
-      plate: layoutPlate(0, write.value, geometry),
+      y: geometry.valueLabelsY,
+      valueLabel: layoutPlate(0, write.value, geometry),
     })),
   };
 }
@@ -242,10 +250,10 @@ function getReadValues(
 function layoutPlate(
   x: number,
   text: string,
-  { step, plateHeight, isNarrow }: FigureGeometry,
+  { revisionSpacing, valueLabelHeight, isNarrow }: FigureGeometry,
 ): ValuePlate {
-  const width = Math.max(plateHeight, text.length * MONO_CHAR_WIDTH + (isNarrow ? 6 : 24));
-  return { x, text, width: Math.min(width, step - 2), height: plateHeight };
+  const width = Math.max(valueLabelHeight, text.length * MONO_CHAR_WIDTH + (isNarrow ? 6 : 24));
+  return { x, text, width: Math.min(width, revisionSpacing - 2), height: valueLabelHeight };
 }
 
 function layoutPlainMember(
@@ -258,9 +266,9 @@ function layoutPlainMember(
   return hideRole({
     ...body,
     term: '',
-    timer: '',
-    tick: null,
-    check: '',
+    electionTimerArc: '',
+    timeoutTick: null,
+    quorumCheckArc: '',
     ballots: [],
     cells: [],
     values: [],
@@ -290,8 +298,8 @@ function layoutClientLane(
   const right = bounds.x + bounds.width;
   return {
     id: `watch/${latestWatch.id}`,
-    top: y - geometry.plateHeight,
-    bottom: y + geometry.plateHeight,
+    top: y - geometry.valueLabelHeight,
+    bottom: y + geometry.valueLabelHeight,
     textY: y,
     y,
     title: '',
@@ -303,11 +311,11 @@ function layoutClientLane(
     reportedBar: null,
     start: null,
     dots: [],
-    plates,
-    cross: null,
+    valueLabels: plates,
+    cancelX: null,
     error: wrapWords(error, Math.floor((right - errorX) / MONO_CHAR_WIDTH)),
     errorX,
-    errorY: y + geometry.plateHeight / 2 + 22,
+    errorY: y + geometry.valueLabelHeight / 2 + 22,
     lineHeight: 20,
     isOpen: latestWatch.state === 'open' && latestWatch.isServed,
     selected: false,
@@ -373,14 +381,14 @@ function layoutRevisionFlights(
   const toEnd = (revision: number, y: number): RouteEnd => ({ x: x(revision), y, r: 0 });
   const ends = new Map<string, readonly [RouteEnd, RouteEnd, string]>();
   const moving: FlightView[] = [];
-  for (const flight of world.flights) {
+  for (const flight of world.inFlightMessages) {
     const { from, to, label, type } = flight;
     const client = type === 'Request' ? from : to;
     const row = rows.findIndex((candidate) => candidate.client === client);
     const member = members.find(({ id }) => id === (type === 'Request' ? to : from));
     let route: readonly [RouteEnd, RouteEnd, string] | null = null;
     if (type === 'Request' && label.startsWith('put ')) {
-      const next = toEnd(view.newest + 1, geometry.platesY);
+      const next = toEnd(view.newest + 1, geometry.valueLabelsY);
       const text = label.slice(label.lastIndexOf(' ') + 1);
       route = [{ ...next, x: size.width + 40 }, next, text];
     } else if (row >= 0 && member !== undefined) {
@@ -406,7 +414,7 @@ function layoutRevisionFlights(
       const [id = '', end] = name.split(' ');
       return ends.get(id)?.[end === 'from' ? 0 : 1] ?? null;
     },
-    line: null,
+    partitionLine: null,
     trailLength: 120,
     reducedMotion,
     isNarrow: geometry.isNarrow,

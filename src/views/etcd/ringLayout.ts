@@ -5,7 +5,7 @@ import type { MemberView } from '../../sim/etcd/viewTypes';
 import type { NetworkView } from '../../sim/network/types';
 import { type CrowdMark, type FlightMark, getFlightShape, layoutFlights } from './flightLayout';
 import type { RaftTexts } from './raftTexts';
-import { countActiveVoters, formatMillis, type RaftWorld } from './raftWorld';
+import { countActiveVoters, formatWholeMillis, type RaftWorld } from './raftWorld';
 import {
   type CutLine,
   clipPolygon,
@@ -33,12 +33,12 @@ export interface RingMarks {
     readonly y2: number;
     readonly cut: boolean;
     /** True if the link is highlighted in place of individual heartbeats. */
-    readonly isBeating?: true;
+    readonly showsHeartbeats?: true;
     readonly oneWay: (Point & { readonly angle: number }) | null;
   }[];
   readonly members: readonly MemberMark[];
-  readonly flights: readonly FlightMark[];
-  readonly crowds: readonly CrowdMark[];
+  readonly inFlightMessages: readonly FlightMark[];
+  readonly messageGroups: readonly CrowdMark[];
   readonly clients: readonly ClientMark[];
 }
 interface ClientMark extends Point {
@@ -57,11 +57,11 @@ export interface RingInput {
   /** Height available above the logs; null for the preferred height. */
   readonly height: number | null;
   readonly selection: string | null;
-  readonly differing: ReadonlySet<string>;
+  readonly changedEntityIds: ReadonlySet<string>;
   readonly texts: RaftTexts;
   readonly reducedMotion: boolean;
   /** True if heartbeats are too frequent to see, so they are drawn as a steady bar. */
-  readonly isSteady?: boolean;
+  readonly collapsesHeartbeats?: boolean;
 }
 
 const FULL_HEIGHT = 368;
@@ -69,7 +69,16 @@ const MIN_HEIGHT = 300;
 const MIN_WIDTH_FOR_CLIENTS = 640;
 
 export function layoutRing(input: RingInput): RingMarks {
-  const { world, now, width, selection, differing, texts, reducedMotion, isSteady = false } = input;
+  const {
+    world,
+    now,
+    width,
+    selection,
+    changedEntityIds,
+    texts,
+    reducedMotion,
+    collapsesHeartbeats = false,
+  } = input;
   const compact = width < 480;
   const { height, axes } = getRingSize(input);
   const withClients = width >= MIN_WIDTH_FOR_CLIENTS && world.clients.length > 0;
@@ -92,7 +101,7 @@ export function layoutRing(input: RingInput): RingMarks {
     withClients ? world.clients : [],
     now,
     { height, rise },
-    differing,
+    changedEntityIds,
     (y) => getMaxClientChars(y, width, leftPositions),
   );
   const clientPositions = new Map(
@@ -108,21 +117,21 @@ export function layoutRing(input: RingInput): RingMarks {
         positions.get(member.id) ?? center,
         center,
         now,
-        { selected: isSelected(selection, member.id), differs: differing.has(member.id) },
+        { selected: isSelected(selection, member.id), differs: changedEntityIds.has(member.id) },
         texts,
         width,
       ),
     )
     .map(moveCellsOffLabels);
   const memberLabels = members.flatMap(({ labels }) => labels);
-  const drawnFlights = isSteady
-    ? world.flights.filter((flight) => getFlightShape(flight) !== 'beat')
-    : world.flights;
+  const drawnFlights = collapsesHeartbeats
+    ? world.inFlightMessages.filter((flight) => getFlightShape(flight) !== 'beat')
+    : world.inFlightMessages;
   const { marks, crowds } = layoutFlights(
     drawnFlights,
     getPosition,
     now,
-    background.line,
+    background.partitionLine,
     reducedMotion,
     memberLabels,
   );
@@ -133,10 +142,10 @@ export function layoutRing(input: RingInput): RingMarks {
       background.scissors !== null && overlapsLabels(background.scissors, memberLabels)
         ? { ...background, scissors: null }
         : background,
-    links: layoutLinks(world, positions, isSteady),
+    links: layoutLinks(world, positions, collapsesHeartbeats),
     members,
-    flights: marks,
-    crowds,
+    inFlightMessages: marks,
+    messageGroups: crowds,
     clients,
   };
 }
@@ -187,7 +196,7 @@ function layoutLinks(
         cut: isCutForward && isCutBackward,
         ...(isSteady &&
           ((sendsHeartbeats(a, b) && !isCutForward) ||
-            (sendsHeartbeats(b, a) && !isCutBackward)) && { isBeating: true as const }),
+            (sendsHeartbeats(b, a) && !isCutBackward)) && { showsHeartbeats: true as const }),
         oneWay:
           isCutForward === isCutBackward
             ? null
@@ -244,7 +253,7 @@ function layoutClients(
                 tone: 'plain' as const,
               },
               newest.outcome === 'waiting'
-                ? { text: formatMillis(now - newest.sentAt), tone: 'wait' as const }
+                ? { text: formatWholeMillis(now - newest.sentAt), tone: 'wait' as const }
                 : {
                     text: truncateText(newest.text, Math.min(26, maxChars)),
                     tone: newest.outcome === 'ok' ? ('ok' as const) : ('fail' as const),
@@ -283,7 +292,7 @@ export interface RingBackground {
   readonly pieces: readonly {
     readonly id: string;
     readonly path: string;
-    readonly hatched: boolean;
+    readonly isHatched: boolean;
   }[];
   readonly sideLabels: readonly {
     readonly id: string;
@@ -295,7 +304,7 @@ export interface RingBackground {
   }[];
   /** Position of the scissors; null without a straight partition line. */
   readonly scissors: (Point & { readonly angle: number }) | null;
-  readonly line: CutLine | null;
+  readonly partitionLine: CutLine | null;
 }
 
 /** What the background depends on: the voters and the network partition. */
@@ -330,10 +339,10 @@ export function layoutBackground(
       : null;
   if (line === null) {
     return {
-      pieces: [{ id: 'whole', path: getPolygonPath(frame), hatched: false }],
+      pieces: [{ id: 'whole', path: getPolygonPath(frame), isHatched: false }],
       sideLabels: [],
       scissors: null,
-      line: null,
+      partitionLine: null,
     };
   }
   const voters = world.members.filter(({ membership }) => membership === 'voter').length;
@@ -343,7 +352,7 @@ export function layoutBackground(
     pieces: sides.map((side, i) => ({
       id: side.letter,
       path: getPolygonPath(clipPolygon(frame, halves[i] ?? line, HALF_GAP)),
-      hatched: 2 * countActiveVoters(world.members, side.members) <= voters,
+      isHatched: 2 * countActiveVoters(world.members, side.members) <= voters,
     })),
     sideLabels: sides.map((side, i) => {
       const corner = pickLabelCorner(halves[i] ?? line, size);
@@ -358,7 +367,7 @@ export function layoutBackground(
       };
     }),
     scissors: placeScissors(line, center, axes),
-    line,
+    partitionLine: line,
   };
 }
 

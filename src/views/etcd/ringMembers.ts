@@ -4,7 +4,7 @@ import type { LogCell, MemberAppearance, MemberView } from '../../sim/etcd/viewT
 import { buildArcPath } from '../../viz/svg';
 import { getMemberAppearance } from './memberDescription';
 import type { RaftTexts } from './raftTexts';
-import { formatMillis } from './raftWorld';
+import { formatWholeMillis } from './raftWorld';
 import {
   getPointAtAngle,
   MEMBER_RADIUS,
@@ -14,7 +14,7 @@ import {
   TIMER_ARC_OFFSET,
 } from './ringGeometry';
 
-/** A positioned member of the ring. `look` is its appearance, and `words` are its text labels. */
+/** A positioned member of the ring, with its appearance and text labels. */
 export interface MemberMark extends Point {
   readonly id: string;
   readonly name: string;
@@ -22,14 +22,14 @@ export interface MemberMark extends Point {
   readonly r: number;
   readonly term: string;
   readonly appearance: MemberAppearance;
-  readonly timer: string;
-  readonly tick: {
+  readonly electionTimerArc: string;
+  readonly timeoutTick: {
     readonly x1: number;
     readonly y1: number;
     readonly x2: number;
     readonly y2: number;
   } | null;
-  readonly check: string;
+  readonly quorumCheckArc: string;
   readonly ballots: readonly {
     readonly id: string;
     readonly x: number;
@@ -42,7 +42,7 @@ export interface MemberMark extends Point {
     readonly x: number;
     readonly y: number;
     readonly text: string;
-    readonly odd: boolean;
+    readonly isOddTerm: boolean;
     readonly uncommitted: boolean;
   }[];
   /** The values that the member holds, shown in lesson figures. */
@@ -101,7 +101,7 @@ export function layoutMember(
     ...layoutMemberBody(member, at, MEMBER_RADIUS),
     term: `T${member.term}`,
     ...layoutElectionTimer(member, at, now, MEMBER_RADIUS),
-    check: getQuorumCheckArc(member, at, now),
+    quorumCheckArc: getQuorumCheckArc(member, at, now),
     values: [],
     ballots: layoutBallots(member, at),
     cells: layoutRecentEntries(
@@ -205,7 +205,7 @@ function getStatusLines(
   const slowDiskLine =
     member.slowDisk === null
       ? null
-      : ({ text: texts.slowDisk(formatMillis(member.slowDisk)), tone: 'wait' } as const);
+      : ({ text: texts.slowDisk(formatWholeMillis(member.slowDisk)), tone: 'wait' } as const);
   if (appearance === 'leader') {
     const { quorumCheck, leaderSince } = member;
     const failing =
@@ -213,9 +213,9 @@ function getStatusLines(
     return [
       { text: texts.leaderOf(member.term), tone: 'strong' },
       failing
-        ? { text: texts.quorumCheck(formatMillis(quorumCheck.dueAt - now)), tone: 'wait' }
+        ? { text: texts.quorumCheck(formatWholeMillis(quorumCheck.dueAt - now)), tone: 'wait' }
         : (slowDiskLine ?? {
-            text: texts.leadsFor(formatMillis(now - (leaderSince ?? now))),
+            text: texts.leadsFor(formatWholeMillis(now - (leaderSince ?? now))),
             tone: 'plain',
           }),
     ];
@@ -254,22 +254,22 @@ export function layoutElectionTimer(
   at: Point,
   now: number,
   r: number,
-): Pick<MemberMark, 'timer' | 'tick'> {
+): Pick<MemberMark, 'electionTimerArc' | 'timeoutTick'> {
   const { timer } = member;
-  if (timer === null) return { timer: '', tick: null };
+  if (timer === null) return { electionTimerArc: '', timeoutTick: null };
   const toDegrees = (micros: number) =>
     Math.max(0, Math.min(1, micros / (timer.timeoutMax * 1.05))) * 360;
   const end = toDegrees(timer.timeout);
   const a = getPointAtAngle(at, r + TIMER_ARC_OFFSET - 5, end);
   const b = getPointAtAngle(at, r + TIMER_ARC_OFFSET + 5, end);
   return {
-    timer: buildArcPath(
+    electionTimerArc: buildArcPath(
       at,
       r + TIMER_ARC_OFFSET,
       Math.min(toDegrees(now - timer.startedAt), end),
       end,
     ),
-    tick: {
+    timeoutTick: {
       x1: roundToTenth(a.x),
       y1: roundToTenth(a.y),
       x2: roundToTenth(b.x),
@@ -314,7 +314,7 @@ function layoutRecentEntries(member: MemberView, from: Point): MemberMark['cells
     x: from.x + i * CELL_WIDTH,
     y: from.y,
     text: String(cell.term),
-    odd: cell.term % 2 === 1,
+    isOddTerm: cell.term % 2 === 1,
     uncommitted: cell.index > member.commit,
   }));
 }

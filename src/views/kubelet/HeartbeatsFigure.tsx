@@ -44,7 +44,7 @@ export const sheets: SheetSpec = {
   layout({ instant, show, lang, isNarrow, canvas = isNarrow ? NARROW_PAPER : WIDE_PAPER }) {
     const view = instant.objects.get('heartbeats');
     if (view?.kind !== 'heartbeats') return [];
-    return layoutHeartbeats(view, instant.at, show, texts[lang], { ...canvas, scrolls: false })
+    return layoutHeartbeats(view, instant.at, show, texts[lang], { ...canvas, canScroll: false })
       .marks;
   },
 };
@@ -84,7 +84,7 @@ export function HeartbeatsPanel({ instant, side, size, variant }: PanelProps) {
     width: size.width - (isPage ? 0 : RESERVED_SPACE.width),
     height: isPage ? 0 : size.height - RESERVED_SPACE.height,
     type: variant === 'projector' ? 18 : size.width < 900 ? 14 : 16,
-    scrolls: true,
+    canScroll: true,
   });
   const selectedMark = strip.marks.find(({ target }) => target?.entity === selectedId);
   const marks = highlightMarks(strip.marks, selectedId);

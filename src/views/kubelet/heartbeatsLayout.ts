@@ -30,7 +30,7 @@ interface StripCanvas {
   readonly height: number;
   readonly type: number;
   /** If true, the drawing grows taller rather than making its rows too short. */
-  readonly scrolls: boolean;
+  readonly canScroll: boolean;
 }
 
 interface LayoutContext extends StripCanvas {
@@ -39,7 +39,7 @@ interface LayoutContext extends StripCanvas {
   readonly labels: HeartbeatsTexts;
   /** Current time in seconds of the run. Later data in the view is not drawn. */
   readonly now: number;
-  readonly small: number;
+  readonly smallFontSize: number;
   /** Row titles go left of this x, or above their rows on a narrow canvas. */
   readonly left: number;
   readonly isNarrow: boolean;
@@ -98,14 +98,14 @@ export function layoutHeartbeats(
   const timeToX = (time: number) =>
     left + Math.min(1, Math.max(0, (time - since) / span)) * (width - left - 1);
   const small = Math.max(12, type - 2);
-  const ctx = { ...canvas, view, show, labels, now, small, left, isNarrow, timeToX };
+  const ctx = { ...canvas, view, show, labels, now, smallFontSize: small, left, isNarrow, timeToX };
   const rows = buildRows(ctx).filter(({ layer }) => show.has(layer));
   const top = type * 1.9;
   const freeHeight = rows.reduce((rest, row) => rest - (row.height ?? 0), canvas.height - top - 1);
   const pitch = Math.max(
-    canvas.scrolls ? type * (isNarrow ? 2.8 : 1.5) : 0,
+    canvas.canScroll ? type * (isNarrow ? 2.8 : 1.5) : 0,
     Math.min(
-      type * (canvas.scrolls ? 3.2 : 6),
+      type * (canvas.canScroll ? 3.2 : 6),
       freeHeight / (rows.filter((row) => !row.height).length || 1),
     ),
   );
@@ -137,19 +137,19 @@ export function layoutHeartbeats(
 }
 
 function layoutAxis(ctx: LayoutContext, span: number, step: number, y: number): Mark[] {
-  const { view, labels, small, left, width, isNarrow, timeToX } = ctx;
-  const tickStep = timeToX(view.since + step) - left < small * 4 ? 2 * step : step;
+  const { view, labels, smallFontSize, left, width, isNarrow, timeToX } = ctx;
+  const tickStep = timeToX(view.since + step) - left < smallFontSize * 4 ? 2 * step : step;
   const ticks = Array.from(
     { length: Math.ceil(span / tickStep) },
     (_, i) => view.since + i * tickStep,
   );
-  const controllerLabel = [markText(labels.controller, 0, y / 2, small, 'quiet')];
+  const controllerLabel = [markText(labels.controller, 0, y / 2, smallFontSize, 'quiet')];
   return [
     line('axis', area(left, y, width - left, 0)),
     ...ticks.flatMap((tick) => [
       line(`tick ${tick}`, area(timeToX(tick), y - 8, 0, 8)),
-      mark(`time ${tick}`, 'plain', area(timeToX(tick), 0, small * 3.5, y), labels.axis, [
-        markText(tick ? labels.time(tick) : '0', 4, y / 2, small, 'quiet'),
+      mark(`time ${tick}`, 'plain', area(timeToX(tick), 0, smallFontSize * 3.5, y), labels.axis, [
+        markText(tick ? labels.time(tick) : '0', 4, y / 2, smallFontSize, 'quiet'),
       ]),
     ]),
     ...(isNarrow
@@ -196,7 +196,7 @@ function buildRows(ctx: LayoutContext): StripRow[] {
 
 /** Creates a row of text across the strip, wrapped to as many lines as needed. */
 function createRemarkRow(
-  { width, small }: LayoutContext,
+  { width, smallFontSize }: LayoutContext,
   layer: string,
   key: string,
   text: string,
@@ -206,8 +206,8 @@ function createRemarkRow(
   const { texts, height } = layoutMessageText(
     text,
     area(0, 3, width, Infinity),
-    small,
-    small * 1.3,
+    smallFontSize,
+    smallFontSize * 1.3,
     className,
   );
   return {
@@ -231,7 +231,15 @@ function buildZoneRows(
   return [
     createRemarkRow(ctx, 'zones', `zone/${name}`, facts.join(' · '), labels.zoneRule),
     ...(hold
-      ? [createRemarkRow(ctx, 'zones', `hold ${name}`, ...labels.holds[hold], 'strong own')]
+      ? [
+          createRemarkRow(
+            ctx,
+            'zones',
+            `hold ${name}`,
+            ...labels.evictionLimits[hold],
+            'strong own',
+          ),
+        ]
       : []),
   ];
 }
@@ -248,11 +256,11 @@ function layoutRowTitle(
   explanation: string,
   entity = key,
 ): Mark {
-  const { type, small, left, isNarrow } = ctx;
+  const { type, smallFontSize, left, isNarrow } = ctx;
   const isNode = key.startsWith('node/');
   const x = isNode ? 0 : type * 0.8;
   const at = isNarrow
-    ? area(0, lane.y - small - 2, lane.width * 0.55, small + 2)
+    ? area(0, lane.y - smallFontSize - 2, lane.width * 0.55, smallFontSize + 2)
     : area(0, lane.y, left - 6, lane.height);
   const textVariants = [
     name,
@@ -263,7 +271,7 @@ function layoutRowTitle(
   const textPosition = { x, y: at.height / 2, className: isNode ? 'mono strong' : 'mono quiet' };
   const markTexts = fitMarkText(
     textVariants,
-    [isNode && !isNarrow ? type : small],
+    [isNode && !isNarrow ? type : smallFontSize],
     at.width - x,
     textPosition,
   );
@@ -286,7 +294,7 @@ function layoutIntervalBar(
   interval: StateInterval,
   style: BarStyle,
 ): Mark[] {
-  const { now, view, type, small, width, timeToX } = ctx;
+  const { now, view, type, smallFontSize, width, timeToX } = ctx;
   const { from, to, allowed } = interval;
   const { className, names, explanation, textClass = '' } = style;
   const due = from + (allowed ?? Infinity);
@@ -298,11 +306,16 @@ function layoutIntervalBar(
   const y = lane.height / 2;
   // Long bold labels are wider than estimated and would touch the next label.
   const fitLabel = (availableWidth: number, textVariants = names, x = 0) =>
-    fitMarkText(textVariants, [type, small], Math.min(availableWidth, availableWidth * 0.9 + 5), {
-      x: x + availableWidth / 2,
-      y,
-      className: `middle ${textClass}`,
-    });
+    fitMarkText(
+      textVariants,
+      [type, smallFontSize],
+      Math.min(availableWidth, availableWidth * 0.9 + 5),
+      {
+        x: x + availableWidth / 2,
+        y,
+        className: `middle ${textClass}`,
+      },
+    );
   if (allowed !== undefined && isOpen) {
     const outline = { ...at, width: timeToX(due) - at.x };
     const isMostlyOver = at.width > outline.width / 2;
@@ -320,7 +333,7 @@ function layoutIntervalBar(
   if (markTexts.length > 0 || !isOpen) return [barMark];
   // The bar is too short for its label and nothing follows it yet, so the label goes after it.
   const ahead = { ...at, x: at.x + at.width, width: width - at.x - at.width };
-  const name = fitMarkText(names, [type, small], ahead.width - 6, {
+  const name = fitMarkText(names, [type, smallFontSize], ahead.width - 6, {
     x: 6,
     y,
     className: textClass,
@@ -339,7 +352,7 @@ function buildNodeRows(ctx: LayoutContext, node: NodeStrip, isTimed: boolean): S
       area(lane.x, lane.y + lane.height / 2, timeToX(now) - lane.x, 0),
       'baseline',
     ),
-    mark(`${id} beats`, 'plain', { ...lane, width: timeToX(now) - lane.x }, labels.beats),
+    mark(`${id} beats`, 'plain', { ...lane, width: timeToX(now) - lane.x }, labels.heartbeatsHint),
     ...(show.has('grace') ? node.intervals : []).flatMap((interval) =>
       layoutIntervalBar(ctx, lane, id, interval, getBarStyle(ctx, interval)),
     ),
@@ -410,7 +423,9 @@ function getBarStyle(
     state === 'grace' && view.period > 0 ? labels.monitorPeriod(labels.seconds(view.period)) : '';
   const waited = to !== null && to <= now ? Math.round(to - from) : allowed;
   const names =
-    waited <= allowed - 1 ? [labels.cutShort(waited, time), labels.seconds(waited)] : [name, time];
+    waited <= allowed - 1
+      ? [labels.interruptedWait(waited, time), labels.seconds(waited)]
+      : [name, time];
   return {
     className: 'barrier',
     textClass: 'strong',
@@ -424,13 +439,13 @@ function buildPodRows(
   { replacement, ...pod }: NodeStrip['pods'][number],
   isSilent: boolean,
 ): StripRow[] {
-  const { labels, show, now, type, small, timeToX } = ctx;
+  const { labels, show, now, type, smallFontSize, timeToX } = ctx;
   const isStateful = pod.owner === 'StatefulSet';
   function layoutPodEnd(lane: Area, key: string, time: number, isRunning = false): Mark[] {
     if (time > now) return [];
     const [text, explanation] = isRunning ? labels.stillRunning : labels.ended;
     const at = { ...lane, x: timeToX(time), width: ctx.width - timeToX(time) };
-    const markTexts = fitMarkText([text], [type, small], at.width - 6, {
+    const markTexts = fitMarkText([text], [type, smallFontSize], at.width - 6, {
       x: 6,
       y: at.height / 2,
       className: isRunning ? 'strong no' : 'quiet',
@@ -499,7 +514,7 @@ function buildPodRows(
     const className = `right strong ${isCreated || isHiddenForQuestion ? '' : 'no'}`;
     const markTexts = fitMarkText(
       [text, replacement?.node ?? '✕'],
-      [type, small],
+      [type, smallFontSize],
       labelArea.width - 8,
       {
         x: labelArea.width - 8,
@@ -549,7 +564,7 @@ function createStopwatchRow(
       ...[0, 1].map((end) =>
         line(`clock ${end}`, area(rule.x + end * rule.width, rule.y - 4, 0, 8)),
       ),
-      mark('clock', 'plain', area(x, y, length, height), labels.stopwatch(node.name), [
+      mark('clock', 'plain', area(x, y, length, height), labels.silenceTimerHint(node.name), [
         markText(text, length / 2, height - 6 - type * 0.6, type, 'middle strong'),
       ]),
     ];

@@ -25,11 +25,12 @@ const en = {
   controller: 'node controller',
   controllerHint: 'All here is drawn as the node controller heard it. It cannot see the machines.',
   node: 'a machine. Its kubelet tells the API server that it is alive.',
-  beats:
+  heartbeatsHint:
     'Each stroke is a sign of life that arrived: a renewal of the node’s Lease, or now and then its whole status.',
   silentFor: (time: string) => `silent for ${time}`,
   replacedAfter: (time: string) => `pod replaced after ${time}`,
-  stopwatch: (node: string) => `Counted from the last sign of life that arrived from ${node}.`,
+  silenceTimerHint: (node: string) =>
+    `Counted from the last sign of life that arrived from ${node}.`,
   grace: (time: string) =>
     labelWithHint(
       `grace period: ${time}`,
@@ -82,7 +83,7 @@ const en = {
     'no new pod: the name is taken',
     'A StatefulSet has at most one pod of each name. The old one has to be gone first.',
   ),
-  cutShort: (waited: number, time: string) => `${waited} of ${time}`,
+  interruptedWait: (waited: number, time: string) => `${waited} of ${time}`,
   ended: labelWithHint('over', 'The pod was removed, or its programs have ended for good.'),
   stillRunning: labelWithHint(
     'still runs!',
@@ -107,7 +108,7 @@ const en = {
   evictionRate: (rate: number) => `eviction rate ${rate} nodes/s`,
   zoneRule:
     'FullDisruption: no node is ready. PartialDisruption: at least three are not, and their share has reached --unhealthy-zone-threshold.',
-  holds: {
+  evictionLimits: {
     allDown: labelWithHint(
       'Nothing is evicted: no node at all is ready.',
       'Then the fault is more likely its own connection. It even takes its NoExecute taints back.',
@@ -152,10 +153,10 @@ const ko: HeartbeatsTexts = {
   controller: '노드 컨트롤러',
   controllerHint: '모두 노드 컨트롤러가 들은 대로 그렸어요. 컨트롤러는 머신을 직접 보지 못해요.',
   node: '머신이에요. kubelet이 살아 있다고 API 서버에 알려요.',
-  beats: '세로줄은 도착한 생존 신호예요. 노드의 리스 갱신이고, 가끔은 전체 상태 보고예요.',
+  heartbeatsHint: '세로줄은 도착한 생존 신호예요. 노드의 리스 갱신이고, 가끔은 전체 상태 보고예요.',
   silentFor: (time) => `${time}째 조용함`,
   replacedAfter: (time) => `${time} 만에 파드 대체`,
-  stopwatch: (node) => `${node}에서 마지막 생존 신호가 온 때부터 쟀어요.`,
+  silenceTimerHint: (node) => `${node}에서 마지막 생존 신호가 온 때부터 쟀어요.`,
   grace: (time) =>
     labelWithHint(
       `유예 시간 ${time}`,
@@ -205,7 +206,7 @@ const ko: HeartbeatsTexts = {
     '새 파드 없음: 이름이 사용 중',
     '스테이트풀셋에는 이름마다 파드가 하나뿐이에요. 옛 파드가 먼저 사라져야 해요.',
   ),
-  cutShort: (waited, time) => `${time} 중 ${waited}초`,
+  interruptedWait: (waited, time) => `${time} 중 ${waited}초`,
   ended: labelWithHint('끝남', '파드가 치워졌거나 프로그램이 완전히 끝났어요.'),
   stillRunning: labelWithHint(
     '아직 돌아요!',
@@ -227,7 +228,7 @@ const ko: HeartbeatsTexts = {
   evictionRate: (rate) => `축출 속도 초당 노드 ${rate}개`,
   zoneRule:
     'FullDisruption은 준비된 노드가 없을 때, PartialDisruption은 준비 안 된 노드가 셋 이상이고 비율이 --unhealthy-zone-threshold에 닿을 때예요.',
-  holds: {
+  evictionLimits: {
     allDown: labelWithHint(
       '아무것도 축출하지 않아요. 준비된 노드가 하나도 없어요.',
       '이럴 때는 자기 연결이 문제일 가능성이 더 커요. 붙였던 NoExecute도 거둬요.',

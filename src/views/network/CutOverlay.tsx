@@ -32,8 +32,8 @@ interface CutOverlayProps {
   /** How the drawing arranges its members. The default is a ring. */
   readonly form?: 'ring' | 'row';
   readonly scale: number;
-  readonly cutting: CutDraft;
-  readonly onCutting: (cutting: CutDraft | null) => void;
+  readonly cutDraft: CutDraft;
+  readonly onCutDraftChange: (cutting: CutDraft | null) => void;
   readonly onAct: (actions: readonly Action[]) => void;
 }
 
@@ -43,33 +43,33 @@ interface CutOverlayProps {
  */
 export function CutOverlay(props: CutOverlayProps) {
   const { width, height, members, hiddenHosts, r, scale, form = 'ring' } = props;
-  const { cutting, onCutting, onAct } = props;
+  const { cutDraft, onCutDraftChange, onAct } = props;
   const svg = useRef<SVGSVGElement>(null);
   const { stroke, handlers } = useCutGesture({
     svg,
     members,
     hiddenHosts,
-    cutting,
-    onCutting,
+    cutDraft,
+    onCutDraftChange,
     onCut(actions) {
-      onCutting(null);
+      onCutDraftChange(null);
       onAct(actions);
     },
   });
   useLayoutEffect(() => {
     const element = svg.current;
     if (element === null) return;
-    drawDraft(element, layoutDraft({ width, height, members, r, form, cutting, stroke }));
+    drawDraft(element, layoutDraft({ width, height, members, r, form, cutting: cutDraft, stroke }));
     // Sets a class on the parent instead of using `:has`, which would be re-evaluated for every
     // moving mark.
     const parentClasses = element.parentElement?.classList;
     parentClasses?.toggle('with-draft', element.querySelector('.draft-gap') !== null);
     return () => parentClasses?.remove('with-draft');
-  }, [width, height, members, r, form, cutting, stroke]);
+  }, [width, height, members, r, form, cutDraft, stroke]);
   return (
     <svg
       ref={svg}
-      className={`cut-overlay ${cutting.tool}`}
+      className={`cut-overlay ${cutDraft.tool}`}
       aria-hidden="true"
       width={width * scale}
       height={height * scale}
@@ -106,7 +106,7 @@ export function CutTools({
         {cutting.missed === true
           ? texts.noSplit
           : groups === null
-            ? texts.cutting[tool]
+            ? texts.toolHints[tool]
             : oneWay
               ? texts.oneWayHint(group)
               : texts.sides(groups)}
@@ -155,8 +155,8 @@ interface CutGestureProps {
   readonly svg: RefObject<SVGSVGElement | null>;
   readonly members: readonly PlacedMember[];
   readonly hiddenHosts?: readonly string[];
-  readonly cutting: CutDraft | null;
-  readonly onCutting: (cutting: CutDraft) => void;
+  readonly cutDraft: CutDraft | null;
+  readonly onCutDraftChange: (cutting: CutDraft) => void;
   /** Called with the resulting actions when a stroke ends. */
   readonly onCut: (actions: readonly Action[]) => void;
 }
@@ -167,33 +167,33 @@ interface CutGestureProps {
  * previews the result.
  */
 export function useCutGesture(props: CutGestureProps) {
-  const { svg, members, hiddenHosts = [], cutting, onCutting, onCut } = props;
+  const { svg, members, hiddenHosts = [], cutDraft, onCutDraftChange, onCut } = props;
   const [visibleStroke, setVisibleStroke] = useState<Stroke | null>(null);
   /** The current press. The tap tool also uses it, without drawing a trail. */
   const activeStroke = useRef<Stroke | null>(null);
   const names = members.map(({ name }) => name);
 
   function updateGroup(tool: CutTool, group: readonly string[], oneWay: boolean): void {
-    const isSame = cutting?.group.join() === group.join() && (cutting.oneWay ?? false) === oneWay;
-    if (!isSame || cutting.missed === true) onCutting({ tool, group, oneWay });
+    const isSame = cutDraft?.group.join() === group.join() && (cutDraft.oneWay ?? false) === oneWay;
+    if (!isSame || cutDraft.missed === true) onCutDraftChange({ tool, group, oneWay });
   }
 
   function onPointerDown(event: PointerEvent<SVGSVGElement>): void {
-    if (cutting === null || event.button !== 0 || !event.isPrimary) return;
+    if (cutDraft === null || event.button !== 0 || !event.isPrimary) return;
     // Touching the drawing must not select or scroll while a partition is being drawn.
-    if (cutting.tool !== 'tap') event.currentTarget.setPointerCapture(event.pointerId);
-    const shape = cutting.tool === 'lasso' ? 'lasso' : 'line';
+    if (cutDraft.tool !== 'tap') event.currentTarget.setPointerCapture(event.pointerId);
+    const shape = cutDraft.tool === 'lasso' ? 'lasso' : 'line';
     activeStroke.current = { shape, points: [toSvgPoint(event)] };
   }
 
   function onPointerMove(event: PointerEvent<SVGSVGElement>): void {
-    if (cutting === null || activeStroke.current === null) return;
+    if (cutDraft === null || activeStroke.current === null) return;
     const stroke = extendStroke(activeStroke.current, toSvgPoint(event));
     activeStroke.current = stroke;
-    if (cutting.tool === 'tap' || isTap(stroke)) return;
+    if (cutDraft.tool === 'tap' || isTap(stroke)) return;
     setVisibleStroke(stroke);
     updateGroup(
-      cutting.tool,
+      cutDraft.tool,
       sortInMemberOrder(getSeparatedMembers(stroke, members)),
       isOneWay(event),
     );
@@ -202,24 +202,28 @@ export function useCutGesture(props: CutGestureProps) {
   function onPointerUp(event: PointerEvent<SVGSVGElement>): void {
     const stroke = activeStroke.current;
     endStroke();
-    if (cutting === null || stroke === null) return;
-    const { tool } = cutting;
+    if (cutDraft === null || stroke === null) return;
+    const { tool } = cutDraft;
     if (isTap(stroke)) {
       const member = findTappedMember(members, toSvgPoint(event));
       if (member !== null)
-        updateGroup(tool, toggleMember(names, cutting.group, member.name), cutting.oneWay ?? false);
+        updateGroup(
+          tool,
+          toggleMember(names, cutDraft.group, member.name),
+          cutDraft.oneWay ?? false,
+        );
       return;
     }
     if (tool === 'tap') return;
     const separated = getSeparatedMembers(extendStroke(stroke, toSvgPoint(event)), members);
     const actions = createCutActions([...names, ...hiddenHosts], separated, isOneWay(event));
-    if (actions === null) onCutting({ ...cutting, group: [], missed: true });
+    if (actions === null) onCutDraftChange({ ...cutDraft, group: [], missed: true });
     else onCut(actions);
   }
 
   /** Alt makes this stroke a one-way cut; the toggle button does so for all strokes. */
   function isOneWay({ altKey }: PointerEvent): boolean {
-    return altKey || cutting?.oneWay === true;
+    return altKey || cutDraft?.oneWay === true;
   }
 
   function endStroke(): void {
@@ -244,7 +248,7 @@ export function useCutGesture(props: CutGestureProps) {
 
   return {
     // A stroke canceled with Escape leaves no trail.
-    stroke: cutting === null ? null : visibleStroke,
+    stroke: cutDraft === null ? null : visibleStroke,
     handlers: { onPointerDown, onPointerMove, onPointerUp, onPointerCancel: endStroke },
   };
 }

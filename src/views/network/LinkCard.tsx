@@ -3,7 +3,7 @@ import type { LinkView } from '../../sim/network/types';
 import { findNetwork } from '../../store/selectors';
 import { useCardTranslate } from '../cards/cardLabels';
 import { CardHead, Fields } from '../cards/cardParts';
-import { formatLatency, formatMillis, formatProbability, getLinkEnds } from './linkFormat';
+import { formatLatency, formatLinkDelay, formatProbability, getLinkEnds } from './linkFormat';
 import { texts } from './texts';
 
 /**
@@ -25,7 +25,7 @@ export default function LinkCard({ id }: { id: string }) {
   const { columns } = texts[lang].editor;
   const buildRows = ({ latency, jitter, loss, duplicate, sent, dropped, cut }: LinkView) => [
     { name: texts[lang].columns[1], value: cut ? texts[lang].cutLabel : formatLatency(latency) },
-    { name: texts[lang].quality.jitter, value: formatMillis(jitter) },
+    { name: texts[lang].quality.jitter, value: formatLinkDelay(jitter) },
     { name: texts[lang].quality.loss, value: formatProbability(loss) },
     ...(network?.isRaw === true
       ? [{ name: texts[lang].quality.duplicate, value: formatProbability(duplicate) }]

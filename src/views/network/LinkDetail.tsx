@@ -17,7 +17,7 @@ import {
 } from './linkEdits';
 import {
   formatLatency,
-  formatMillis,
+  formatLinkDelay,
   formatProbability,
   getLinkDirections,
   getLinkEnds,
@@ -102,7 +102,7 @@ function formatLinkQuality(
     [...new Set(links.map(format))].join(' / ');
   const { jitter, loss, duplicate } = texts.quality;
   return [
-    `${jitter} ${formatBoth((link) => formatMillis(link.jitter))}`,
+    `${jitter} ${formatBoth((link) => formatLinkDelay(link.jitter))}`,
     `${loss} ${formatBoth((link) => formatProbability(link.loss))}`,
     ...(isRaw ? [`${duplicate} ${formatBoth((link) => formatProbability(link.duplicate))}`] : []),
   ].join(', ');

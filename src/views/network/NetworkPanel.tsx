@@ -22,7 +22,7 @@ import type { CutDraft } from './cutGeometry';
 import { createCutActions, layoutDraft, toggleMember } from './cutGeometry';
 import { drawDraft, drawNetwork } from './drawNetwork';
 import { LinkDetail, LinkEditor, SummaryTable } from './LinkDetail';
-import { buildSummaryRows, formatProbability, formatSeconds } from './linkFormat';
+import { buildSummaryRows, formatLinkTime, formatProbability } from './linkFormat';
 import type { CanvasInput } from './networkLayout';
 import { layoutNetwork, readNetwork } from './networkLayout';
 import { PresetMenu } from './PresetMenu';
@@ -36,8 +36,8 @@ interface NetworkPanelProps {
   readonly selection: string | null;
   readonly onSelect: (id: string | null) => void;
   /** The partition being drawn, or null. */
-  readonly cutting: CutDraft | null;
-  readonly onCutting: (cutting: CutDraft | null) => void;
+  readonly cutDraft: CutDraft | null;
+  readonly onCutDraftChange: (cutting: CutDraft | null) => void;
   /** Performs actions at the current instant. */
   readonly onAct: (actions: readonly Action[]) => void;
   readonly onClose: () => void;
@@ -63,14 +63,14 @@ const CONTROLS_HEIGHT = 24 + 4 + 154 + 32;
 export default function Network({ instant, size, variant, side }: PanelProps) {
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
-  const { cutting, ...controls } = useCutting();
+  const { cutDraft, ...controls } = useCutting();
   const isReadOnly = side === 'other';
   return (
     <NetworkPanel
       objects={instant.objects}
       {...usePanelSelection(side, true)}
       {...controls}
-      cutting={isReadOnly ? null : cutting}
+      cutDraft={isReadOnly ? null : cutDraft}
       onClose={() => changeView(store, { networkOpen: false, cutting: null })}
       isReadOnly={isReadOnly}
       lang={lang}
@@ -83,7 +83,7 @@ export default function Network({ instant, size, variant, side }: PanelProps) {
 
 /** Shows the links between members: their settings, traffic and partitions. */
 export function NetworkPanel(props: NetworkPanelProps) {
-  const { objects, selection, onSelect, cutting, onCutting, onAct, lang, variant } = props;
+  const { objects, selection, onSelect, cutDraft, onCutDraftChange, onAct, lang, variant } = props;
   const { isReadOnly = false } = props;
   const [isEditing, setEditing] = useState(false);
   const texts = networkTexts[lang];
@@ -97,10 +97,11 @@ export function NetworkPanel(props: NetworkPanelProps) {
   const link = selection?.startsWith('link/') === true ? selection.slice('link/'.length) : null;
   const statusText = formatNetworkStatus(network, texts);
   const onCut = (actions: readonly Action[]) => {
-    onCutting(null);
+    onCutDraftChange(null);
     onAct(actions);
   };
-  const startCutting = () => onCutting({ tool: variant === 'article' ? 'tap' : 'line', group: [] });
+  const startCutting = () =>
+    onCutDraftChange({ tool: variant === 'article' ? 'tap' : 'line', group: [] });
   const healable = canHeal(network);
   return (
     <figure className={`net ${variant}`} data-figure="network">
@@ -127,23 +128,23 @@ export function NetworkPanel(props: NetworkPanelProps) {
         height={Math.round(Math.min(maxHeight, Math.max(minHeight, availableHeight)))}
         r={r}
         selection={selection}
-        cutting={cutting}
+        cutDraft={cutDraft}
         texts={texts}
         lang={lang}
         scale={scale}
         caption={`${texts.canvas}: ${statusText}`}
-        onCutting={onCutting}
+        onCutDraftChange={onCutDraftChange}
         onCut={onCut}
         onSelect={onSelect}
       />
       {isReadOnly ? (
         <SummaryTable rows={buildSummaryRows(network, texts)} texts={texts} />
-      ) : cutting !== null ? (
+      ) : cutDraft !== null ? (
         <CutTools
           members={members}
-          cutting={cutting}
+          cutting={cutDraft}
           texts={texts}
-          onCutting={onCutting}
+          onCutting={onCutDraftChange}
           onCut={onCut}
         />
       ) : link !== null ? (
@@ -173,7 +174,7 @@ export function NetworkPanel(props: NetworkPanelProps) {
               className={healable ? 'btn' : 'btn primary'}
               onClick={startCutting}
             >
-              {healable ? texts.cutShort : texts.cut}
+              {healable ? texts.cutShortLabel : texts.cut}
             </button>
             <PresetMenu
               context={{ members, target, needsHealing: healable, isRaw: network.isRaw }}
@@ -199,7 +200,7 @@ export function NetworkPanel(props: NetworkPanelProps) {
 interface CanvasProps extends CanvasInput {
   readonly scale: number;
   readonly caption: string;
-  readonly onCutting: (cutting: CutDraft) => void;
+  readonly onCutDraftChange: (cutting: CutDraft) => void;
   readonly onCut: (actions: readonly Action[]) => void;
   readonly onSelect: (id: string | null) => void;
 }
@@ -208,29 +209,29 @@ interface CanvasProps extends CanvasInput {
  * Draws the members in a ring with their links and any partition. Supports selecting and drawing
  * partitions.
  */
-function Canvas({ scale, caption, onCutting, onCut, onSelect, ...input }: CanvasProps) {
-  const { world, width, height, r, selection, cutting, texts, lang } = input;
+function Canvas({ scale, caption, onCutDraftChange, onCut, onSelect, ...input }: CanvasProps) {
+  const { world, width, height, r, selection, cutDraft, texts, lang } = input;
   const svg = useRef<SVGSVGElement>(null);
   const marks = useMemo(
-    () => layoutNetwork({ world, width, height, r, selection, cutting, texts, lang }),
-    [world, width, height, r, selection, cutting, texts, lang],
+    () => layoutNetwork({ world, width, height, r, selection, cutDraft, texts, lang }),
+    [world, width, height, r, selection, cutDraft, texts, lang],
   );
   const { members } = marks;
-  const { stroke, handlers } = useCutGesture({ svg, members, cutting, onCutting, onCut });
+  const { stroke, handlers } = useCutGesture({ svg, members, cutDraft, onCutDraftChange, onCut });
   useLayoutEffect(() => {
     if (svg.current === null) return;
     drawNetwork(svg.current, marks);
     drawDraft(
       svg.current,
-      layoutDraft({ width, height, members: marks.members, r, cutting, stroke }),
+      layoutDraft({ width, height, members: marks.members, r, cutting: cutDraft, stroke }),
     );
-  }, [marks, width, height, r, cutting, stroke]);
-  const keys = useMarkKeys({ svg, members, cutting, onCutting, onCut, onSelect });
+  }, [marks, width, height, r, cutDraft, stroke]);
+  const keys = useMarkKeys({ svg, members, cutDraft, onCutDraftChange, onCut, onSelect });
   return (
     // biome-ignore lint/a11y/useSemanticElements: an SVG cannot be a fieldset; the marks inside are the buttons
     <svg
       ref={svg}
-      className={cutting === null ? 'net-canvas' : `net-canvas cutting ${cutting.tool}`}
+      className={cutDraft === null ? 'net-canvas' : `net-canvas cutting ${cutDraft.tool}`}
       role="group"
       aria-label={caption}
       aria-description={texts.canvasKeys}
@@ -248,8 +249,8 @@ function Canvas({ scale, caption, onCutting, onCut, onSelect, ...input }: Canvas
 interface MarkKeysProps {
   readonly svg: RefObject<SVGSVGElement | null>;
   readonly members: readonly { readonly id: string; readonly name: string }[];
-  readonly cutting: CutDraft | null;
-  readonly onCutting: (cutting: CutDraft) => void;
+  readonly cutDraft: CutDraft | null;
+  readonly onCutDraftChange: (cutting: CutDraft) => void;
   readonly onCut: (actions: readonly Action[]) => void;
   readonly onSelect: (id: string | null) => void;
 }
@@ -259,9 +260,9 @@ interface MarkKeysProps {
  * direction. While a partition is being drawn they visit only members, Space toggles one in the
  * group, and Enter cuts.
  */
-function useMarkKeys({ svg, members, cutting, onCutting, onCut, onSelect }: MarkKeysProps) {
+function useMarkKeys({ svg, members, cutDraft, onCutDraftChange, onCut, onSelect }: MarkKeysProps) {
   const focusedId = useRef<string | null>(null);
-  const isCutting = cutting !== null;
+  const isCutting = cutDraft !== null;
   const wasCutting = useRef(false);
 
   // After each render, exactly one mark is reachable with Tab.
@@ -289,9 +290,9 @@ function useMarkKeys({ svg, members, cutting, onCutting, onCut, onSelect }: Mark
     if (step !== undefined && !event.shiftKey) {
       moveTo(findNearestMark(queryMarks(svg.current, isCutting), mark, step, NAVIGATION_OPTIONS));
     } else if (event.key === 'Enter' || event.key === ' ') {
-      if (cutting === null) onSelect(mark.dataset.entity ?? null);
-      else if (event.key === ' ') toggleDraftMember(cutting, mark.dataset.entity ?? '');
-      else applyCut(cutting);
+      if (cutDraft === null) onSelect(mark.dataset.entity ?? null);
+      else if (event.key === ' ') toggleDraftMember(cutDraft, mark.dataset.entity ?? '');
+      else applyCut(cutDraft);
     } else return;
     event.preventDefault();
     event.stopPropagation();
@@ -309,13 +310,13 @@ function useMarkKeys({ svg, members, cutting, onCutting, onCut, onSelect }: Mark
     const names = members.map(({ name }) => name);
     if (member === undefined) return;
     const { missed: _missed, ...rest } = before;
-    onCutting({ ...rest, group: toggleMember(names, before.group, member.name) });
+    onCutDraftChange({ ...rest, group: toggleMember(names, before.group, member.name) });
   }
 
   function applyCut(draft: CutDraft): void {
     const names = members.map(({ name }) => name);
     const actions = createCutActions(names, draft.group, draft.oneWay === true);
-    if (actions === null) onCutting({ ...draft, missed: true });
+    if (actions === null) onCutDraftChange({ ...draft, missed: true });
     else onCut(actions);
   }
 
@@ -340,7 +341,7 @@ function queryMarks(svg: SVGSVGElement | null, membersOnly: boolean): SVGGElemen
 export function formatNetworkStatus(network: NetworkView, texts: NetworkTexts): string {
   const { flapping, sides, cuts, cutSince, links } = network;
   if (flapping.length > 0) return texts.flapping(flapping);
-  if (sides.length > 0 && cutSince !== null) return texts.cutAt(formatSeconds(cutSince));
+  if (sides.length > 0 && cutSince !== null) return texts.cutAt(formatLinkTime(cutSince));
   if (cuts.length > 0) return texts.someCut(cuts.length, links.length);
   const loss = Math.max(0, ...links.map((link) => link.loss));
   return loss > 0 ? texts.lossRate(formatProbability(loss)) : texts.connected;

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import type { Action } from '../../actions/registry';
-import { formatLatency, formatMillis, formatProbability, formatSpan } from './linkFormat';
+import { formatLatency, formatLinkDelay, formatProbability, formatSpan } from './linkFormat';
 import type { NetworkTexts, PresetName } from './texts';
 
 /** A menu of network presets, each with a description. */
@@ -101,7 +101,7 @@ function describePreset(
     case 'lossy':
       return presetDescriptions.lossy(
         formatProbability(WIFI_QUALITY.loss),
-        formatMillis(WIFI_QUALITY.jitter),
+        formatLinkDelay(WIFI_QUALITY.jitter),
         isRaw,
       );
     case 'twoCentres': {
@@ -117,8 +117,8 @@ function describePreset(
     case 'flapping':
       return presetDescriptions.flapping(
         target,
-        formatSpan(FLAP_PERIOD_US / 2),
-        formatSpan(FLAP_PERIOD_US),
+        formatSpan(FLAP_PERIOD_MICROS / 2),
+        formatSpan(FLAP_PERIOD_MICROS),
       );
   }
 }
@@ -144,7 +144,7 @@ export const WIFI_QUALITY = {
 /** Extra faults that only a raw network shows; connections hide them. */
 export const WIFI_RAW_QUALITY = { duplicate: 0.02, reorder: true } as const;
 /** The flapping host is cut off for half of each period. */
-export const FLAP_PERIOD_US = 3_000_000;
+export const FLAP_PERIOD_MICROS = 3_000_000;
 
 interface PresetContext {
   /** In ring order; the first half goes in the first data center. */
@@ -189,7 +189,7 @@ export function getPresetActions(
         ...others.map((to): Action => ({ do: 'cut', from: target, to, oneWay: true })),
       ];
     case 'flapping':
-      return [...clean, { do: 'flap', target, every: FLAP_PERIOD_US }];
+      return [...clean, { do: 'flap', target, every: FLAP_PERIOD_MICROS }];
   }
 }
 

@@ -285,7 +285,10 @@ function buildZoneMark(
     key: `zone ${zone.name}`,
     className: zone.isCutOff ? 'card denied' : 'card',
     layer: '',
-    target: { entity: `zone/${zone.name}`, label: zone.isCutOff ? labels.alone : labels.joined },
+    target: {
+      entity: `zone/${zone.name}`,
+      label: zone.isCutOff ? labels.isolatedZoneHint : labels.zoneHint,
+    },
     texts: layoutNameAndState(
       { width: frame.width, height: geometry.title },
       geometry.edge + 2,
@@ -361,7 +364,7 @@ function buildComponentMark(
       area,
       geometry.edge,
       geometry.sizes.slice(1),
-      [labels.parts[component.kind], ''],
+      [labels.componentNames[component.kind], ''],
       [isNarrow ? [short] : [long, short], isActive ? 'strong own' : isHealthy ? 'quiet' : 'no'],
     ),
   };
@@ -426,7 +429,7 @@ function buildPodMarks(
   const isHidden = show.has('doubt') && zone.isCutOff;
   const isDimmed = show.has('stateful') && !pod.isStateful;
   const title = pod.isStateful || stored === null ? name : stored.image;
-  const status = stored === null ? labels.forgotten : stored.printedStatus;
+  const status = stored === null ? labels.unknownToApiServer : stored.printedStatus;
   const isUnready = status === 'Running' && stored?.isReady === false;
   const statusLabel = isUnready ? labels.notReady : status;
   const isWrong = isRunning && (stored === null || stored.isEnding);
@@ -461,7 +464,7 @@ function buildPodMarks(
       layer: 'pods',
       target: {
         entity: pod.id,
-        label: `${name} ${isHidden ? labels.unknownOutcome : isRunning ? labels.runs : labels.idle}`,
+        label: `${name} ${isHidden ? labels.unknownOutcome : isRunning ? labels.podRunning : labels.podNotRunning}`,
       },
       texts: layoutCentered(
         body,

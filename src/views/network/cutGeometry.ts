@@ -118,7 +118,7 @@ export interface DraftMarks {
   readonly width: number;
   readonly height: number;
   /** Hatched areas: the sides without a majority, or the selected group. */
-  readonly hatches: readonly string[];
+  readonly hatchedAreas: readonly string[];
   /** Path of the gap between the sides. */
   readonly gap: string;
   readonly trail: string;
@@ -163,7 +163,7 @@ export function layoutDraft(input: {
   return {
     width,
     height,
-    hatches: buildHatchPaths(input, group, line, frame),
+    hatchedAreas: buildHatchPaths(input, group, line, frame),
     gap:
       line === null
         ? ''

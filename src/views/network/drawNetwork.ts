@@ -8,8 +8,8 @@ import type { LinkMark, NetworkMarks, NodeMark } from './networkLayout';
 export function drawNetwork(svg: SVGSVGElement, marks: NetworkMarks): void {
   const root = select(svg);
   // The Raft ring beside it already shows the counts, so only the letter is drawn here.
-  const letters = marks.ground.sideLabels.map((letter) => ({ ...letter, countLabel: '' }));
-  drawBackground(getOrCreateLayer(root, 'ground'), { ...marks.ground, sideLabels: letters });
+  const letters = marks.background.sideLabels.map((letter) => ({ ...letter, countLabel: '' }));
+  drawBackground(getOrCreateLayer(root, 'ground'), { ...marks.background, sideLabels: letters });
   drawLinks(getOrCreateLayer(root, 'links'), marks.links);
   drawLinkLabels(getOrCreateLayer(root, 'link-labels'), marks.links);
   drawMembers(getOrCreateLayer(root, 'members'), marks.members);
@@ -27,8 +27,8 @@ function drawLinks(root: Layer, links: readonly LinkMark[]): void {
       return group;
     })
     .call(setAttrs, {
-      class: ({ state, unusual, selected }) =>
-        `link ${state}${unusual ? ' unusual' : ''}${selected ? ' selected' : ''}`,
+      class: ({ state, isDegraded, selected }) =>
+        `link ${state}${isDegraded ? ' unusual' : ''}${selected ? ' selected' : ''}`,
       role: 'button',
       'data-entity': ({ id }) => id,
       'data-state': ({ state }) => state,
@@ -104,11 +104,14 @@ function buildCrossPath(r: number): string {
 }
 
 /** Draws the preview of a partition on top of the other layers. */
-export function drawDraft(svg: SVGSVGElement, { hatches, gap, trail, letters }: DraftMarks): void {
+export function drawDraft(
+  svg: SVGSVGElement,
+  { hatchedAreas, gap, trail, letters }: DraftMarks,
+): void {
   const root = getOrCreateLayer(select(svg), 'draft').call(setAttrs, { 'aria-hidden': 'true' });
   root
     .selectAll<SVGPathElement, string>('path.draft-hatch')
-    .data(hatches)
+    .data(hatchedAreas)
     .join((enter) => enter.insert('path', ':first-child'))
     .call(setAttrs, { class: 'draft-hatch', d: (path) => path });
   drawPath(root, 'draft-gap', gap);

@@ -208,9 +208,9 @@ export function toLinkFields({ latency, jitter, loss, duplicate, cut }: LinkView
         ? latency
         : null;
   return {
-    from: range === null ? '' : formatMillis(range.min),
-    to: range === null ? '' : formatMillis(range.max),
-    jitter: formatMillis(jitter),
+    from: range === null ? '' : toMillisInputValue(range.min),
+    to: range === null ? '' : toMillisInputValue(range.max),
+    jitter: toMillisInputValue(jitter),
     loss: formatPercent(loss),
     duplicate: formatPercent(duplicate),
     cut,
@@ -234,7 +234,7 @@ export function getCommonFields(links: readonly LinkView[]): LinkFields {
   };
 }
 
-function formatMillis(micros: number): string {
+function toMillisInputValue(micros: number): string {
   return String(micros / 1000);
 }
 

@@ -52,17 +52,17 @@ export function formatProbability(probability: number): string {
   return `${Math.round(probability * 1000) / 10}${NBSP}%`;
 }
 
-export function formatMillis(micros: number): string {
+export function formatLinkDelay(micros: number): string {
   return withMillisUnit(toMillisText(micros));
 }
 
 /** For example `500 ms` or `1.5 s`. */
 export function formatSpan(micros: number): string {
-  return micros < 1_000_000 ? formatMillis(micros) : `${micros / 1_000_000}${NBSP}s`;
+  return micros < 1_000_000 ? formatLinkDelay(micros) : `${micros / 1_000_000}${NBSP}s`;
 }
 
 /** Formats a time on the run's clock, truncated to milliseconds. */
-export function formatSeconds(micros: number): string {
+export function formatLinkTime(micros: number): string {
   return `${(Math.floor(micros / 1000) / 1000).toFixed(3)}${NBSP}s`;
 }
 

@@ -17,7 +17,7 @@ import type { Lang, NetworkTexts } from './texts';
 export interface NetworkMarks {
   readonly width: number;
   readonly height: number;
-  readonly ground: RingBackground;
+  readonly background: RingBackground;
   readonly members: readonly NodeMark[];
   readonly links: readonly LinkMark[];
 }
@@ -43,7 +43,7 @@ export interface LinkMark {
   /** For a one-way cut, the bar drawn near the blocked sender. */
   readonly bar: (Point & { readonly angle: number }) | null;
   /** The link is slower or lossier than the best links. */
-  readonly unusual: boolean;
+  readonly isDegraded: boolean;
   /** Describes how the link differs; shown on one link of each kind. */
   readonly caption:
     | (Point & { readonly text: string; readonly anchor: 'start' | 'middle' | 'end' })
@@ -59,7 +59,7 @@ export interface CanvasInput {
   /** Radius of a member's circle. */
   readonly r: number;
   readonly selection: string | null;
-  readonly cutting: CutDraft | null;
+  readonly cutDraft: CutDraft | null;
   readonly texts: NetworkTexts;
   readonly lang: Lang;
 }
@@ -67,23 +67,23 @@ export interface CanvasInput {
 const RING_MARGIN = 8;
 
 export function layoutNetwork(input: CanvasInput): NetworkMarks {
-  const { world, width, height, r, selection, cutting, texts, lang } = input;
+  const { world, width, height, r, selection, cutDraft, texts, lang } = input;
   const names = world.members.map(({ name }) => name);
   const center = { x: width / 2, y: height / 2 };
   const radius = Math.min(width, height) / 2 - r - RING_MARGIN;
   const axes: RingAxes = { x: Math.min(radius * 1.25, width / 2 - r - RING_MARGIN), y: radius };
-  const groups = splitIntoGroups(names, cutting?.group ?? []);
+  const groups = splitIntoGroups(names, cutDraft?.group ?? []);
   const members = world.members.map((member, i): NodeMark => {
     const { x, y } = getRingPosition(center, axes, i, names.length);
     const side =
-      cutting === null ? getMemberSide(world, member.name) : getSideLetter(groups, member.name);
+      cutDraft === null ? getMemberSide(world, member.name) : getSideLetter(groups, member.name);
     return {
       id: member.id,
       name: member.name,
       x,
       y,
       r,
-      isInGroup: cutting?.group.includes(member.name) ?? false,
+      isInGroup: cutDraft?.group.includes(member.name) ?? false,
       selected: selection === member.id || selection?.startsWith(`${member.id}/`) === true,
       state: member.status,
       flapping: world.network?.flapping.includes(member.name) ?? false,
@@ -99,7 +99,7 @@ export function layoutNetwork(input: CanvasInput): NetworkMarks {
     axes,
     raftTexts[lang],
   );
-  return { width, height, ground: background, members, links: layoutLinks(input, members, center) };
+  return { width, height, background, members, links: layoutLinks(input, members, center) };
 }
 
 function getMemberSide(world: NetworkWorld, name: string): string {
@@ -131,7 +131,7 @@ function layoutLinks(
         y2: b.y,
         state,
         bar: state !== 'oneWay' ? null : forward?.cut === true ? placeBar(a, b) : placeBar(b, a),
-        unusual: state !== 'cut' && kind !== getLinkKind(bestLink),
+        isDegraded: state !== 'cut' && kind !== getLinkKind(bestLink),
         kind,
         caption: null,
         selected: selection === `link/${id}`,

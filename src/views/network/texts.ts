@@ -8,13 +8,13 @@ export interface NetworkTexts {
   readonly someCut: (cut: number, all: number) => string;
   readonly lossRate: (share: string) => string;
   readonly flapping: (names: readonly string[]) => string;
-  readonly cutting: Readonly<Record<CutTool, string>>;
+  readonly toolHints: Readonly<Record<CutTool, string>>;
   readonly noSplit: string;
   readonly sides: (groups: readonly (readonly string[])[]) => string;
   readonly tools: string;
   readonly tool: Readonly<Record<CutTool, string>>;
   readonly cut: string;
-  readonly cutShort: string;
+  readonly cutShortLabel: string;
   readonly cutGroup: (group: readonly string[]) => string;
   readonly cutEmptyGroup: string;
   readonly oneWay: string;
@@ -102,7 +102,7 @@ const en: NetworkTexts = {
   lossRate: (share) => `${share} of messages are lost`,
   flapping: (names) =>
     names.length === 1 ? `${joinNames(names)} comes and goes` : `${joinNames(names)} come and go`,
-  cutting: {
+  toolHints: {
     line: 'Draw a line between members',
     lasso: 'Draw around members',
     tap: 'Tap members, then cut',
@@ -112,7 +112,7 @@ const en: NetworkTexts = {
   tools: 'How to cut',
   tool: { line: 'Line', lasso: 'Lasso', tap: 'Tap' },
   cut: 'Cut the network',
-  cutShort: 'Cut',
+  cutShortLabel: 'Cut',
   cutGroup: (group) => `Cut off ${joinNames(group)}`,
   cutEmptyGroup: 'Cut off',
   oneWay: 'One way',
@@ -203,7 +203,7 @@ const ko: NetworkTexts = {
   someCut: (cut, all) => `${all}개 방향 중 ${cut}개 끊김`,
   lossRate: (share) => `메시지의 ${share} 손실`,
   flapping: (names) => `${joinNames(names)} 연결이 끊겼다 이어졌다 해요`,
-  cutting: {
+  toolHints: {
     line: '멤버 사이로 선을 그으세요',
     lasso: '멤버를 둘러 그리세요',
     tap: '멤버를 누르고 끊으세요',
@@ -213,7 +213,7 @@ const ko: NetworkTexts = {
   tools: '끊는 방법',
   tool: { line: '선', lasso: '올가미', tap: '누르기' },
   cut: '네트워크 끊기',
-  cutShort: '끊기',
+  cutShortLabel: '끊기',
   cutGroup: (group) => `${joinNames(group)} 끊기`,
   cutEmptyGroup: '끊기',
   oneWay: '한 방향',

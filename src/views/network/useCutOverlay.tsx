@@ -34,14 +34,14 @@ export function useCutOverlay(side: BranchSide): ((drawing: HostDrawing) => Reac
 function Overlay({ drawing }: { drawing: HostDrawing }) {
   const controls = useCutting();
   const network = useOrreryState(({ instant }) => findNetwork(instant.objects));
-  if (controls.cutting === null) return null;
+  if (controls.cutDraft === null) return null;
   const hiddenHosts = new Set(network?.links.map(({ from }) => from));
   for (const { name } of drawing.members) hiddenHosts.delete(name);
   return (
     <CutOverlay
       {...drawing}
       {...controls}
-      cutting={controls.cutting}
+      cutDraft={controls.cutDraft}
       hiddenHosts={[...hiddenHosts]}
     />
   );
@@ -57,5 +57,5 @@ export function useCutting() {
       changeView(store, { cutting: next, ...(next !== null && { networkOpen: true }) }),
     [store],
   );
-  return { cutting, onAct, onCutting };
+  return { cutDraft: cutting, onAct, onCutDraftChange: onCutting };
 }

@@ -128,7 +128,7 @@ export function ScoringForm({ target, profile, preview }: FormProps) {
         >
           {labels.restart}
         </button>
-        <p className="hint-text">{obstacle === 'none' ? labels.effect : labels.over}</p>
+        <p className="hint-text">{obstacle === 'none' ? labels.restartHint : labels.runEnded}</p>
       </form>
       {preview?.(isValid ? applyProfileChanges(profile, changes) : null)}
     </>
@@ -166,11 +166,11 @@ function ExpressionField(props: {
       <div className="own">
         <label htmlFor={id}>{labels.customScore}</label>
         <select
-          aria-label={labels.pick}
+          aria-label={labels.examples}
           value=""
           onChange={(event) => onChange(event.target.value)}
         >
-          <option value="">{labels.pick}</option>
+          <option value="">{labels.examples}</option>
           {(['subnet', 'fewest', 'fullest'] as const).map((name) => (
             <option key={name} value={EXAMPLE_EXPRESSIONS[name]}>
               {labels[name]}
@@ -212,27 +212,27 @@ export const scoringTexts = {
   en: {
     strategy: 'Strategy of Fit',
     customScore: 'Your own score (CEL)',
-    pick: 'Examples',
+    examples: 'Examples',
     subnet: 'same subnet as its database',
     fewest: 'fewest pods',
     fullest: 'most cpu requested',
     sees: 'Gives each node 0 to 100. Sees pod, node, pods and nodes.',
     unfetched: 'The code that reads CEL could not be fetched.',
     restart: 'Restart with these',
-    effect: 'Pods that have a node stay where they are.',
-    over: 'The run ends here. Go back, then act.',
+    restartHint: 'Pods that have a node stay where they are.',
+    runEnded: 'The run ends here. Go back, then act.',
   },
   ko: {
     strategy: 'Fit의 전략',
     customScore: '직접 쓰는 점수(CEL)',
-    pick: '예시',
+    examples: '예시',
     subnet: '데이터베이스와 같은 서브넷',
     fewest: '파드가 가장 적은 노드',
     fullest: 'cpu 요청이 가장 많은 노드',
     sees: '노드마다 0~100점을 줘요. pod, node, pods, nodes를 볼 수 있어요.',
     unfetched: 'CEL을 읽는 코드를 가져오지 못했어요.',
     restart: '이 설정으로 재시작',
-    effect: '이미 노드가 있는 파드는 그대로 있어요.',
-    over: '실행이 여기서 끝나요. 뒤로 간 다음에 해 보세요.',
+    restartHint: '이미 노드가 있는 파드는 그대로 있어요.',
+    runEnded: '실행이 여기서 끝나요. 뒤로 간 다음에 해 보세요.',
   },
 };

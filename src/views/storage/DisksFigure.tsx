@@ -48,8 +48,8 @@ export const sheets: SheetSpec = {
       width: canvas.width,
       height: size,
     };
-    const markTexts = [markText(labels.bars, 2, size / 2, size, 'quiet')];
-    return [...marks, createMark('bars', 'plain', 'guards', at, labels.bars, markTexts)];
+    const markTexts = [markText(labels.finalizerLegend, 2, size / 2, size, 'quiet')];
+    return [...marks, createMark('bars', 'plain', 'guards', at, labels.finalizerLegend, markTexts)];
   },
 };
 
@@ -74,7 +74,7 @@ interface Grid extends DiskCanvas {
   }[];
   readonly gap: number;
   /** The vertical distance between items, and the height of each. */
-  readonly pitch: number;
+  readonly itemSpacing: number;
   readonly itemHeight: number;
 }
 
@@ -107,7 +107,7 @@ export function layoutDisks({ set, rows }: DisksView, canvas: DiskCanvas) {
   const pitch = Math.floor(
     Math.min(7 * type, Math.max((isCramped(canvas) ? 5 : 3.9) * type, evenPitch)),
   );
-  const grid = { ...canvas, columns, gap, pitch, itemHeight: pitch * 0.84 };
+  const grid = { ...canvas, columns, gap, itemSpacing: pitch, itemHeight: pitch * 0.84 };
   const marks = columns.map(({ name, ...at }) =>
     createMark(
       name,
@@ -197,7 +197,7 @@ function layoutPodSequence(
 
 /** Lays out a row's items, the links between them, and the finalizers at the ends of the links. */
 function layoutRow(row: DiskRow, top: number, grid: Grid): Mark[] {
-  const { columns, gap, pitch, itemHeight, show, labels, type } = grid;
+  const { columns, gap, itemSpacing, itemHeight, show, labels, type } = grid;
   const isQuestion = show.has('doubt') && row.claims.some(isDeleted);
   const isReplacementPod =
     show.has('heir') && (row.pods[0]?.age ?? Infinity) < (row.volumes[0]?.age ?? 0);
@@ -208,7 +208,7 @@ function layoutRow(row: DiskRow, top: number, grid: Grid): Mark[] {
         .flatMap(({ holds }) => holds.filter(({ by }) => by))
     : [];
   return columns.flatMap(({ name, x, width }) => {
-    const getSlot = (i: number) => ({ x, y: top + i * pitch, width, height: itemHeight });
+    const getSlot = (i: number) => ({ x, y: top + i * itemSpacing, width, height: itemHeight });
     if (isQuestion && name === 'nodes') return [];
     if (row[name].length === 0) return layoutPlaceholder(name, row.claims, getSlot(0), grid);
     const items = row[name].toSorted((a, b) => Number(!a.isTrouble) - Number(!b.isTrouble));
@@ -239,7 +239,7 @@ function layoutRow(row: DiskRow, top: number, grid: Grid): Mark[] {
         x: name === 'pods' ? x + width : x,
         y: at.y + itemHeight / 2,
         width: name === 'pods' ? gap : -gap,
-        height: -i * pitch,
+        height: -i * itemSpacing,
         timeSpan: [0.7, 1] as const,
       };
       return [
@@ -347,7 +347,9 @@ function layoutItem(
       className,
       column,
       at,
-      isQuestion ? labels.guess : releaseTexts.join(' ') || explainDiskItem(diskItem, labels),
+      isQuestion
+        ? labels.revealedNextStep
+        : releaseTexts.join(' ') || explainDiskItem(diskItem, labels),
       markTexts,
     ),
     ...(isDisk

@@ -145,7 +145,7 @@ export function DiskExplanation({ id }: { readonly id: string }) {
     const isDeleted = diskItem.deletedFor !== undefined;
     const holds = diskItem.holds.length > 0 && (
       <section className="why-disk">
-        <h3>{isDeleted ? labels.held : labels.guarded}</h3>
+        <h3>{isDeleted ? labels.whyTerminating : labels.whatBlocksDeletion}</h3>
         {diskItem.holds.map((hold) => (
           <p key={hold.finalizer}>
             <code>{hold.finalizer}</code>
@@ -162,7 +162,7 @@ export function DiskExplanation({ id }: { readonly id: string }) {
         .map((item, i) => ({
           name: `${labels.headings[column]} ${i > 0 ? i + 1 : ''}`,
           value: item.name,
-          to: item.id,
+          targetId: item.id,
         })),
     );
     return (

@@ -14,13 +14,13 @@ export function explainDiskItem(
   labels: DiskTexts,
 ): string {
   const list = Object.entries(rejectedVolumes).map(([reason, count]) =>
-    labels.counted(count, labels.unfit[reason as VolumeRejection]),
+    labels.counted(count, labels.mismatchReasons[reason as VolumeRejection]),
   );
   return (
     (news ? `${labels.news[news][1](name)} ` : '') +
     createTranslator(labels.causes)(cause, { name, by }) +
-    (list.length > 0 ? labels.passed(list.join(', ')) : '') +
-    (stoppedComponent && labels.absent(stoppedComponent))
+    (list.length > 0 ? labels.skippedVolumes(list.join(', ')) : '') +
+    (stoppedComponent && labels.controllerInactive(stoppedComponent))
   );
 }
 
@@ -30,8 +30,8 @@ export function describeRelease(
   labels: DiskTexts,
 ): string {
   return (
-    createTranslator(labels.until)(until, { by: by && labels.still(by) }) +
-    (stoppedComponent && labels.absent(stoppedComponent))
+    createTranslator(labels.finalizerConditions)(until, { by: by && labels.currentBlockers(by) }) +
+    (stoppedComponent && labels.controllerInactive(stoppedComponent))
   );
 }
 
@@ -42,9 +42,9 @@ export const diskTexts = {
     noVolume: 'no volume',
     notYet: 'not yet',
     deleted: 'you delete it',
-    guess: 'The next step tells.',
+    revealedNextStep: 'The next step tells.',
     finalizer: 'finalizer',
-    bars: 'A grey bar is a finalizer: it delays a deletion.',
+    finalizerLegend: 'A grey bar is a finalizer: it delays a deletion.',
     news: {
       off: ['off', (name: string) => `The machine of ${name} is off.`],
       silent: ['silent', (name: string) => `${name} is silent.`],
@@ -59,15 +59,15 @@ export const diskTexts = {
     hint: 'Click anything to see why it is so. A bar at an edge is a finalizer.',
     disk: 'Its disk',
     state: 'How does it stand?',
-    held: 'Deleted. What holds it?',
-    guarded: 'What would hold it, if deleted?',
+    whyTerminating: 'Deleted. What holds it?',
+    whatBlocksDeletion: 'What would hold it, if deleted?',
     formatSeconds: (seconds: number) =>
       seconds < 180 ? `${seconds} s` : `${Math.floor(seconds / 60)} min`,
     formatAge: (span: string) => `${span} old`,
     heldFor: (span: string) => `Held for ${span} so far by the finalizer`,
-    still: (names: string) => ` (now: ${names})`,
-    absent: (controller: string) => ` But the ${controller} is not at work.`,
-    passed: (list: string) => ` Volumes passed by: ${list}.`,
+    currentBlockers: (names: string) => ` (now: ${names})`,
+    controllerInactive: (controller: string) => ` But the ${controller} is not at work.`,
+    skippedVolumes: (list: string) => ` Volumes passed by: ${list}.`,
     counted: (count: number, what: string) => `${count} ${what}`,
     why: (status: string) => `Why ${status}?`,
     shown: (count: number, total: number) => `${count} of ${total}, those in trouble first`,
@@ -121,7 +121,7 @@ export const diskTexts = {
       direct:
         'The kubelet of {{name}} has mounted this volume. There is no VolumeAttachment for it.',
     },
-    until: {
+    finalizerConditions: {
       unused: 'The PVC protection controller lets go when no pod uses the claim{{by}}.',
       unbound: 'The PV protection controller lets go when no claim is bound to it{{by}}.',
       unattached: 'The driver’s attacher lets go when it is attached to no node{{by}}.',
@@ -129,7 +129,7 @@ export const diskTexts = {
       destroyed: 'The provisioner lets go when it has deleted the disk itself.',
       removed: 'Whoever it belongs to has to take it off.',
     },
-    unfit: {
+    mismatchReasons: {
       taken: 'taken',
       phase: 'not Available',
       selector: 'with other labels',
@@ -170,9 +170,9 @@ export const diskTexts = {
     noVolume: '볼륨 없음',
     notYet: '아직 없음',
     deleted: '삭제 요청',
-    guess: '다음 단계에서 알려 줘요.',
+    revealedNextStep: '다음 단계에서 알려 줘요.',
     finalizer: '파이널라이저',
-    bars: '회색 막대는 삭제를 늦추는 파이널라이저예요.',
+    finalizerLegend: '회색 막대는 삭제를 늦추는 파이널라이저예요.',
     news: {
       off: ['꺼짐', (name: string) => `${name} 머신이 꺼져 있어요.`],
       silent: ['조용함', (name: string) => `${name} 노드가 조용해요.`],
@@ -187,15 +187,15 @@ export const diskTexts = {
     hint: '무엇이든 누르면 이유가 나와요. 가장자리의 막대는 파이널라이저예요.',
     disk: '디스크',
     state: '지금 어떤 상태인가요?',
-    held: '지웠는데 무엇이 붙잡고 있나요?',
-    guarded: '지우면 무엇이 붙잡나요?',
+    whyTerminating: '지웠는데 무엇이 붙잡고 있나요?',
+    whatBlocksDeletion: '지우면 무엇이 붙잡나요?',
     formatSeconds: (seconds: number) =>
       seconds < 180 ? `${seconds}초` : `${Math.floor(seconds / 60)}분`,
     formatAge: (span: string) => `생긴 지 ${span}`,
     heldFor: (span: string) => `${span}째 붙잡고 있는 파이널라이저`,
-    still: (names: string) => `(지금은 ${names})`,
-    absent: (controller: string) => ` 그런데 ${controller}가 일하지 않아요.`,
-    passed: (list: string) => ` 지나친 볼륨: ${list}.`,
+    currentBlockers: (names: string) => `(지금은 ${names})`,
+    controllerInactive: (controller: string) => ` 그런데 ${controller}가 일하지 않아요.`,
+    skippedVolumes: (list: string) => ` 지나친 볼륨: ${list}.`,
     counted: (count: number, what: string) => `${what} ${count}개`,
     why: (status: string) => `왜 ${status}인가요?`,
     shown: (count: number, total: number) => `${total}개 중 ${count}개, 문제 있는 것부터`,
@@ -246,7 +246,7 @@ export const diskTexts = {
         'controller-manager가 직접 디스크를 {{name}} 노드에 붙였어요. 노드의 status에만 적혀 있어요.',
       direct: '{{name}}의 kubelet이 이 볼륨을 마운트했어요. VolumeAttachment는 없어요.',
     },
-    until: {
+    finalizerConditions: {
       unused: '클레임을 쓰는 파드가 없어지면 PVC 보호 컨트롤러가 놓아줘요{{by}}.',
       unbound: '묶인 클레임이 없어지면 PV 보호 컨트롤러가 놓아줘요{{by}}.',
       unattached: '어느 노드에도 붙어 있지 않으면 드라이버의 어태처가 놓아줘요{{by}}.',
@@ -254,7 +254,7 @@ export const diskTexts = {
       destroyed: '실제 디스크를 지우고 나면 프로비저너가 놓아줘요.',
       removed: '이 파이널라이저의 주인이 떼어 줘야 해요.',
     },
-    unfit: {
+    mismatchReasons: {
       taken: '임자 있음',
       phase: 'Available 아님',
       selector: '라벨 다름',

@@ -226,8 +226,8 @@ function buildElkGraph({ linked, routed }: ChartShape, attempt: LayoutAttempt): 
       })
       .map(buildLabelNode),
   ];
-  const edges = routed.flatMap(({ id, source, target, isDown }): ElkExtendedEdge[] => {
-    const [upper, lower] = isDown ? [source, target] : [target, source];
+  const edges = routed.flatMap(({ id, source, target, pointsDownward }): ElkExtendedEdge[] => {
+    const [upper, lower] = pointsDownward ? [source, target] : [target, source];
     return [
       { id: `${id} above`, sources: [upper], targets: [`${id} in`] },
       { id: `${id} below`, sources: [`${id} out`], targets: [lower] },
@@ -300,14 +300,14 @@ function readElkLayout(
     return { x, y, width, height };
   };
   const edges = routed.map((bundle): EdgeMark => {
-    const { id, isDown } = bundle;
+    const { id, pointsDownward } = bundle;
     const points = [
       ...(pointsByEdge.get(`${id} above`) ?? []),
       ...(pointsByEdge.get(`${id} below`) ?? []),
     ];
     const { x, y } = getNodeBox(id);
     const lines = layoutLabelLines(bundle, x + LABEL_GAP, y - LINE_PADDING);
-    return { id, points: isDown ? points : points.reverse(), anyStateLabel: null, lines };
+    return { id, points: pointsDownward ? points : points.reverse(), anyStateLabel: null, lines };
   });
   const placed = linked.map((state) => ({ state, box: getNodeBox(state.path) }));
   const occupied = [

@@ -49,7 +49,7 @@ export interface TransitionBundle {
   readonly id: string;
   readonly source: string;
   readonly target: string;
-  readonly isDown: boolean;
+  readonly pointsDownward: boolean;
   readonly lines: readonly LabelLine[];
   readonly hasInlineGuards: boolean;
   /** Size of the label. */
@@ -100,7 +100,7 @@ export function measureChart(
       id,
       source,
       target,
-      isDown: order.indexOf(source) < order.indexOf(target),
+      pointsDownward: order.indexOf(source) < order.indexOf(target),
       lines,
       hasInlineGuards,
       width: Math.max(...lines.map((line) => measureLineWidth(line, hasInlineGuards))),

@@ -36,11 +36,13 @@ beforeAll(async () => {
 async function runButtonAction(kind: string, button: string) {
   const availableActions = getAvailableActions(buildActionScene(before));
   const available = availableActions.find(
-    ({ tool }) => tool?.name === button && tool.entity.startsWith(`${kind}/`),
+    ({ toolbarButton }) =>
+      toolbarButton?.name === button && toolbarButton.entity.startsWith(`${kind}/`),
   );
-  if (available?.tool === undefined) throw new Error(`${button} is not offered for a ${kind}`);
+  if (available?.toolbarButton === undefined)
+    throw new Error(`${button} is not offered for a ${kind}`);
   const after = await getObjectsAt(ACTION_TIME + 10_000_000, available.action as Action);
-  const id = available.tool.entity;
+  const id = available.toolbarButton.entity;
   return { id, after, one: after.get(id) };
 }
 

@@ -49,10 +49,10 @@ it('a process is offered the actions that its status allows', () => {
       leader: null,
       network: null,
       invariantStatus: null,
-      key: null,
-      nextName: 'e1',
+      lastWrittenKey: null,
+      nextMemberName: 'e1',
     };
-    return getAvailableActions(scene).map(({ id, tool }) => [id, tool?.entity]);
+    return getAvailableActions(scene).map(({ id, toolbarButton }) => [id, toolbarButton?.entity]);
   };
   expect(offered('stopped')).toEqual([['restart/s1', 'scheduler/s1']]);
   expect(offered('running')).toEqual([

@@ -136,7 +136,7 @@ describe('the declarations of components', () => {
   it('name every event type that occurs, so that conditions can wait for it', () => {
     const happened = new Set<string>();
     for (const run of runs)
-      for (const { kind, body, notes } of run.all()) {
+      for (const { kind, body, notes } of run.iterateEvents()) {
         if (kind === 'message') happened.add(body.type);
         for (const { reason } of notes) happened.add(reason);
       }
@@ -150,7 +150,7 @@ describe('the declarations of components', () => {
     for (const run of [...runs, short]) {
       expect(run.length).toBeGreaterThan(0);
       const known = ['you', ...getLaneIds(), ...getClusterLanes(run.input.scenario.cluster)];
-      const usedLanes = new Set([...run.all()].map((event) => run.view(event).lane));
+      const usedLanes = new Set([...run.iterateEvents()].map((event) => run.view(event).lane));
       expect(known).toEqual(expect.arrayContaining([...usedLanes]));
     }
   });

@@ -109,8 +109,8 @@ describe('links', () => {
     [1_500_000, 'heal', {}],
   ];
   async function opens(hash: string): Promise<boolean> {
-    const { place, opening } = await resolveLink(await parseLink(hash), hash, library);
-    if (opening !== null) await startRun(opening.input);
+    const { place, openOptions } = await resolveLink(await parseLink(hash), hash, library);
+    if (openOptions !== null) await startRun(openOptions.input);
     const notice = 'notice' in place ? place.notice : null;
     // Opening the home page without a notice is correct only for the remains of a link to home.
     if (place.page === 'gallery' && notice === null) expect(hash).not.toMatch(/^#\/[sx]\/\w/);
@@ -219,7 +219,7 @@ describe('files', () => {
       );
       expect(store.getState().view.presenting).toBeNull();
       markLessonStep(store, 'quorum-loss', 1);
-      writeProgress(() => storage, store.getState().done);
+      writeProgress(() => storage, store.getState().lessonProgress);
       restoreAfterReload(store);
       store.setState({ place: shown.place, run: shown.run, playback: shown.playback });
       for (const item of Object.values(store.getState().guesses))

@@ -70,7 +70,7 @@ describe('a branch created by the presenter', () => {
       width: 420,
       height: 336,
       selection: null,
-      differing: new Set(),
+      changedEntityIds: new Set(),
       texts: raftTexts.en,
       reducedMotion: true,
     });
@@ -117,9 +117,9 @@ it('the second language is shown only when enabled and when its text differs', (
 it('a lesson shares its step, and its palette lists only what it can show', async () => {
   const { store, address } = await openApp('#/s/minority-leader?step=6');
   const link = await address.getMomentLink();
-  const plain = { changes: true, lang: null, theme: null };
-  expect(buildSharedLink(link, { ...plain, what: 'moment' }).view).toEqual({ step: 6 });
-  expect(buildSharedLink(link, { ...plain, what: 'run' }).view).toEqual({});
+  const plain = { includesChanges: true, lang: null, theme: null };
+  expect(buildSharedLink(link, { ...plain, scope: 'moment' }).view).toEqual({ step: 6 });
+  expect(buildSharedLink(link, { ...plain, scope: 'run' }).view).toEqual({});
   const state = store.getState();
   const entries = buildPaletteEntries(state, []);
   const examples = getExampleQueries(entries, state).map(({ query }) => query);

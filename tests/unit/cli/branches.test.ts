@@ -12,7 +12,7 @@ const branches = (['B', 'C'] as const).map((name, i) => ({
   label: '',
   actions: [{ at: 2_000_000, action: crash(`e${i + 2}`) }],
   parent: 'A',
-  from: 2_000_000,
+  forkedAt: 2_000_000,
 }));
 
 async function loadActions(id: string | object, view: LinkViewState): Promise<unknown> {

@@ -25,7 +25,7 @@ async function run(command: CliCommand, args: readonly string[], input = '') {
     err: (text) => {
       output.stderr += text;
     },
-    input: () => input,
+    readStdin: () => input,
   });
   return { status, ...output };
 }

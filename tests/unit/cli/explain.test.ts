@@ -11,7 +11,7 @@ async function explain(args: readonly string[], input: string) {
   const status = await runSimCommand(['explain', ...args], {
     out: appendOutput,
     err: appendOutput,
-    input: () => input,
+    readStdin: () => input,
   });
   return { status, said: output.join('') };
 }

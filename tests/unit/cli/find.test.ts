@@ -32,7 +32,7 @@ async function run(command: CliCommand, args: readonly string[], isTerminal = fa
     err: (text) => {
       output.stderr += text;
     },
-    input: () => '',
+    readStdin: () => '',
     isTerminal,
   });
   return { status, ...output };

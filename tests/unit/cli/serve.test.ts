@@ -48,9 +48,9 @@ async function open(port = 0, isStrict = false) {
     document,
     seed: 1,
     actions: [],
-    site: '.',
+    siteDir: '.',
     port,
-    isStrict,
+    isPortStrict: isStrict,
     createPacer: createOnDemandPace,
   });
   if ('live' in session) opened.push(session);

@@ -15,7 +15,7 @@ function runExplain(objects: readonly object[], more = '') {
   const status = runExplainCommand(['web', '--cluster', '-'], {
     out: appendTo('out'),
     err: appendTo('err'),
-    input,
+    readStdin: input,
   });
   return { ...output, status, headline: output.out.split('\n')[0] };
 }

@@ -19,7 +19,7 @@ function fakeTarget(...names: string[]) {
 
 describe('the keyboard', () => {
   it('maps every listed key to a command', () => {
-    for (const row of KEY_ROWS) expect(Object.keys(row.presses).length).toBeGreaterThan(0);
+    for (const row of KEY_ROWS) expect(Object.keys(row.bindings).length).toBeGreaterThan(0);
     expect(findCommand(press(' '))).toBe('playPause');
     expect(findCommand(press('K', { shiftKey: true }))).toBe('playPause');
     expect(findCommand(press('?', { shiftKey: true }))).toBe('help');
@@ -84,7 +84,7 @@ describe('the keyboard', () => {
   });
 
   it('binds no key to two commands', () => {
-    const presses = KEY_ROWS.flatMap((row) => Object.keys(row.presses));
+    const presses = KEY_ROWS.flatMap((row) => Object.keys(row.bindings));
     expect(new Set(presses).size).toBe(presses.length);
   });
 });

@@ -39,7 +39,7 @@ describe.each(SCENARIOS)('%s', (id) => {
       history.complete();
       for (const expectation of scenario.expect.filter(({ at }) => at === 'end')) {
         expect(
-          checkExpectation(expectation, getOutcome(history.last, history.runContext)),
+          checkExpectation(expectation, getOutcome(history.lastWorld, history.runContext)),
         ).toMatchObject({
           ok: true,
         });
@@ -138,7 +138,7 @@ describe('seeking', () => {
   test('names only earlier events as causes', () => {
     const history = createHistory(input);
     history.complete();
-    const wrong = [...history.all()].filter(({ id, causes }) =>
+    const wrong = [...history.iterateEvents()].filter(({ id, causes }) =>
       causes.some((cause) => cause >= id),
     );
     expect(wrong).toEqual([]);

@@ -41,7 +41,7 @@ class Viewer {
     await this.seek({ at: from });
     const frames: WatchedFrame[] = [];
     for (let millis = FRAME_MS; millis < maxMillis && this.instant.at < until; millis += FRAME_MS)
-      frames.push({ millis, instant: await this.seek({ watch: FRAME_MS, until }) });
+      frames.push({ millis, instant: await this.seek({ screenMillis: FRAME_MS, until }) });
     return frames;
   }
 }

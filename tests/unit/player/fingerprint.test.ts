@@ -18,13 +18,13 @@ function hashEvents(events: readonly SimEvent[]): string {
 }
 
 test('a fingerprint can be computed from the lines of a trace file', async () => {
-  const events = [...history.all()].map((event) => JSON.parse(canonicalJson(event)));
+  const events = [...history.iterateEvents()].map((event) => JSON.parse(canonicalJson(event)));
   for (const step of [history.length, 0, 999, 1_000, 1_001, 2_000])
     expect(await computeFingerprint(history, step)).toBe(hashEvents(events.slice(0, step)));
 });
 
 test('a fingerprint changes with any value of an early event', () => {
-  const events = [...history.all()].slice(0, 300);
+  const events = [...history.iterateEvents()].slice(0, 300);
   const index = events.findIndex(({ notes }) => notes.length > 0);
   const line = canonicalJson(events[index]);
   const changedLines = [...line.matchAll(/\d(?=[,}\]])|\w(?=")/g)].map(
@@ -45,5 +45,7 @@ test('a branch inherits only the digests of the events that it shares', async ()
   const branch = history.fork({ ...input, actions }, at);
   branch.complete();
   expect(branch.length).toBeGreaterThan(2_000);
-  expect(await computeFingerprint(branch, branch.length)).toBe(hashEvents([...branch.all()]));
+  expect(await computeFingerprint(branch, branch.length)).toBe(
+    hashEvents([...branch.iterateEvents()]),
+  );
 });

@@ -3,6 +3,7 @@ import { InProcessPlayer } from '../../../src/player/inProcessPlayer';
 import { computeStateFingerprint } from '../../../src/player/legacyFingerprint';
 import { nextTask } from '../../../src/player/nextTask';
 import type { RunView } from '../../../src/player/types';
+import { restoreDistinctiveNames } from '../../../src/protocols/restoreFieldNames';
 import { readDocument } from '../../../src/scenario/read';
 import type { UserAction } from '../../../src/scenario/types';
 import { findLastNotedEvent } from '../../../src/sim/eventIndex';
@@ -45,7 +46,7 @@ test('a live run equals a run that had all its actions from the start', () => {
     actions: liveActions,
   });
   whole.complete();
-  expect([...history.all()]).toEqual([...whole.all()]);
+  expect([...history.iterateEvents()]).toEqual([...whole.iterateEvents()]);
   // Seeking into the past still works after actions were added.
   expect(history.worldAt(100).step).toBe(100);
 });
@@ -90,7 +91,9 @@ test('notes added after the first query are found too', () => {
   findLastNotedEvent(history, before, '', '');
   history.follow([], 3 * SECOND);
   history.complete();
-  const event = [...history.all()].slice(before).findLast(({ notes }) => notes.length > 0);
+  const event = [...history.iterateEvents()]
+    .slice(before)
+    .findLast(({ notes }) => notes.length > 0);
   const { reason, about } = event?.notes[0] ?? expect.fail('somebody was elected');
   expect(findLastNotedEvent(history, history.length, reason, about)).toBe(event?.id);
 });
@@ -98,7 +101,7 @@ test('notes added after the first query are found too', () => {
 test('the state fingerprint of a large world lets others have their turn, and is the same', async () => {
   const history = createHistory({ scenario, seed: 3, actions: [], now: 3 * SECOND });
   history.complete();
-  const world = { ...history.last, ballast: Array(40).fill('x'.repeat(100_000)) };
+  const world = { ...history.lastWorld, ballast: Array(40).fill('x'.repeat(100_000)) };
   let answer: unknown;
   void computeStateFingerprint(world).then((found) => {
     answer = found;
@@ -106,5 +109,6 @@ test('the state fingerprint of a large world lets others have their turn, and is
   let turns = 0;
   for (; answer === undefined; turns += 1) await nextTask();
   expect(turns).toBeGreaterThan(10);
-  expect(answer).toBe(sha256Hex(canonicalJson(world)).slice(0, 8));
+  const withOldNames = restoreDistinctiveNames(JSON.parse(canonicalJson(world)));
+  expect(answer).toBe(sha256Hex(canonicalJson(withOldNames)).slice(0, 8));
 });

@@ -27,7 +27,7 @@ describe('a run that would have billions of events', () => {
     expect(history.limitReport?.setting).toEqual(setting);
     expect(history.length).toBeLessThanOrEqual(50_000);
     expect(history.length).toBeGreaterThan(5_000);
-    expect(history.endAt).toBe(history.last.at);
+    expect(history.endAt).toBe(history.lastWorld.at);
     expect(history.worldAt(100).step).toBe(100);
   });
 

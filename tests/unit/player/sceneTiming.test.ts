@@ -17,9 +17,9 @@ const LONG_FLIGHT = { start: 0, end: 1, to: 'etcd/e9' };
 describe('scene timing', () => {
   test('begins with reading time and holds the last frame', () => {
     const scene = createScene({ points: [0, 10], flights: [{ start: 0, end: 1, label: 'x=1' }] });
-    const { times, total } = computeSceneTiming(scene, lead);
+    const { times, totalMillis } = computeSceneTiming(scene, lead);
     expect(times[0]).toBe(1_200);
-    expect(total - (times[1] ?? 0)).toBe(800);
+    expect(totalMillis - (times[1] ?? 0)).toBe(800);
   });
 
   test('gives a message 700 ms, and a labeled message 900 ms', () => {
@@ -70,17 +70,17 @@ describe('scene timing', () => {
 
   test('stretches a short scene after the reading time', () => {
     const scene = createScene({ points: [0, 1], clauses: [1] });
-    const { times, total } = computeSceneTiming(scene, LEAD_IN_MS.answer);
-    expect(total).toBe(2_000);
+    const { times, totalMillis } = computeSceneTiming(scene, LEAD_IN_MS.answer);
+    expect(totalMillis).toBe(2_000);
     expect(times[0]).toBe(LEAD_IN_MS.answer);
   });
 
   test('shows a scene without motion at once', () => {
-    const { isStill, total } = computeSceneTiming(
+    const { isStatic, totalMillis } = computeSceneTiming(
       createScene({ points: [0], clauses: [null, null] }),
       lead,
     );
-    expect({ isStill, total }).toEqual({ isStill: true, total: 0 });
+    expect({ isStill: isStatic, total: totalMillis }).toEqual({ isStill: true, total: 0 });
   });
 
   test('starts a message later when its arrival is delayed, so that it does not crawl', () => {
@@ -88,8 +88,8 @@ describe('scene timing', () => {
       points: [0, 1, 2, 3, 4],
       flights: [1, 2, 3, 4].map((end) => ({ start: 0, end, to: 'etcd/e2' })),
     });
-    const { flights } = computeSceneTiming(scene, lead);
-    for (const { from, to } of flights) {
+    const { messageTimes } = computeSceneTiming(scene, lead);
+    for (const { from, to } of messageTimes) {
       expect(to - from).toBeGreaterThanOrEqual(700);
       expect(to - from).toBeLessThanOrEqual(1.35 * 700 + 1e-6);
     }
@@ -120,7 +120,7 @@ describe('a film', () => {
     clauses: [null, 1, null],
   });
   const film = new ScenePlayback(scene, lead);
-  const { times, total } = film.timing;
+  const { times, totalMillis } = film.timing;
 
   test('reveals clauses in reading order when the run reaches them', () => {
     expect(film.getFrame(0).shownClauses).toBe(1);
@@ -136,11 +136,11 @@ describe('a film', () => {
       const point = scene.points[times.lastIndexOf(time)];
       expect({ at, step }).toEqual({ at: point?.at, step: point?.step });
     }
-    expect(film.getFrame(total)).toMatchObject({ at: 20_000, isOver: true });
+    expect(film.getFrame(totalMillis)).toMatchObject({ at: 20_000, isOver: true });
   });
 
   test('shows a message at its screen position, and records that it has arrived', () => {
-    const { from, to } = film.timing.flights[0] ?? { from: 0, to: 0 };
+    const { from, to } = film.timing.messageTimes[0] ?? { from: 0, to: 0 };
     const shot = film.getFrame((from + to) / 2);
     const flight = shot.objects.get('flight/0');
     if (flight?.kind !== 'flight') throw new Error('it is on its way');
@@ -157,6 +157,6 @@ describe('a film', () => {
       return flight?.kind === 'flight' ? flight.dropped : undefined;
     };
     expect(dropped((times[2] ?? 0) - 50)).toBeNull();
-    expect(dropped(total)).toMatchObject({ fraction: 0.31 });
+    expect(dropped(totalMillis)).toMatchObject({ fraction: 0.31 });
   });
 });

@@ -16,7 +16,7 @@ function hashTrace(history: History): string {
   // Node's SHA-256 is faster than the page's, which the browser determinism test checks against the
   // same file.
   const hash = createHash('sha256');
-  for (const event of history.all()) hash.update(`${canonicalJson(event)}\n`);
+  for (const event of history.iterateEvents()) hash.update(`${canonicalJson(event)}\n`);
   return hash.digest('hex');
 }
 

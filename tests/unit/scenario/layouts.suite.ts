@@ -30,7 +30,14 @@ const LESSONS = SHIPPED.filter(({ figure }) => figure !== null);
 function getFinalFrames(scenario: Scenario): SceneFrame[] {
   const { history, branchOf } = getCachedRun(scenario, scenario.seed);
   const world = history.worldAt(0);
-  const context = { history, branchOf, world, at: 0, step: 0, branch: () => history };
+  const context = {
+    history,
+    getPresetBranch: branchOf,
+    world,
+    at: 0,
+    step: 0,
+    branch: () => history,
+  };
   return scenario.lesson.map((_, index) => {
     const scene = buildScene(context, index, components) ?? expect.fail('a step has no scene');
     return new ScenePlayback(scene, 0).getFrame(Number.POSITIVE_INFINITY);

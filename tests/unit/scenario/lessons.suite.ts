@@ -225,10 +225,10 @@ test('every line of the study note is shown by a step of a lesson', () => {
 });
 
 test('struck-out words occur once in their study note line, and have a correction', () => {
-  for (const { claim, wrong, remark } of noteChapters.flatMap(({ claims }) => claims)) {
-    if (wrong === undefined) continue;
+  for (const { claim, incorrectPart, remark } of noteChapters.flatMap(({ claims }) => claims)) {
+    if (incorrectPart === undefined) continue;
     expect(remark).not.toBeNull();
     for (const lang of ['en', 'ko'] as const)
-      expect(claim[lang].split(wrong[lang])).toHaveLength(2);
+      expect(claim[lang].split(incorrectPart[lang])).toHaveLength(2);
   }
 });

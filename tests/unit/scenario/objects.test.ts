@@ -143,7 +143,7 @@ kind: ConfigMap
 metadata: { name: last }
 `;
     const { history } = getCachedRun({ ...createScenario(text), id: 'broken' }, 1);
-    const findings = history.refused.map((one) => ({ ...one, atKey: false }));
+    const findings = history.refusedInputs.map((one) => ({ ...one, atKey: false }));
     const rows = text.split('\n');
     expect(
       locateFindings(text, findings).map(({ line, path, message }) => [
@@ -186,7 +186,7 @@ metadata: { name: last }
         'Deployment in version "v1" cannot be handled as a Deployment: json: cannot unmarshal string into Go struct field DeploymentSpec.spec.replicas of type int32',
       ],
     ]);
-    const outcome = getOutcome(history.last, history.runContext);
+    const outcome = getOutcome(history.lastWorld, history.runContext);
     for (const name of ['good', 'later', 'last'])
       expect(getByPath(outcome, `objects.configmaps.default/${name}.metadata.name`)).toBe(name);
   });
@@ -203,8 +203,10 @@ metadata: { name: last }
       },
       1,
     );
-    expect(getOutcome(history.last, history.runContext)).toMatchObject({ kubectl: { failed: 1 } });
-    expect(history.refused).toEqual([]);
+    expect(getOutcome(history.lastWorld, history.runContext)).toMatchObject({
+      kubectl: { failed: 1 },
+    });
+    expect(history.refusedInputs).toEqual([]);
   });
 });
 
@@ -226,7 +228,7 @@ moments:
 
   it('can be awaited by their paths', () => {
     const names = ['second', 'remove', 'asked', 'gone', 'heard'];
-    const order = names.map((name) => history.fired[name]?.event ?? Number.NaN);
+    const order = names.map((name) => history.firedEntries[name]?.event ?? Number.NaN);
     expect(order).toEqual(order.toSorted((a, b) => a - b));
   });
 

@@ -38,7 +38,7 @@ function getScene(scenario: Scenario, seed: number, index: number): LessonScene 
   const { history, branchOf } = getCachedRun(scenario, seed);
   const place = {
     history,
-    branchOf,
+    getPresetBranch: branchOf,
     world: history.worldAt(0),
     at: 0,
     step: 0,
@@ -89,31 +89,33 @@ function findTextProblems(
 
 describe.each(STEPS)('%s with seed %i, step %i', (_id, seed, number, scenario, step) => {
   test('reaches the moments of its clauses, in their order', () => {
-    const { points, clauses, moments } = getScene(scenario, seed, number - 1);
+    const { points, clausePoints, clauseTimes } = getScene(scenario, seed, number - 1);
     const awaited = (step.scene?.clauses ?? []).flatMap(({ when }, i) =>
       when === null ? [] : [i],
     );
     for (const i of awaited) {
-      expect(moments[i], `clause ${i + 1}`).toBeGreaterThanOrEqual(points[0]?.at ?? Number.NaN);
-      expect(moments[i], `clause ${i + 1}`).toBeLessThanOrEqual(points.at(-1)?.at ?? Number.NaN);
+      expect(clauseTimes[i], `clause ${i + 1}`).toBeGreaterThanOrEqual(points[0]?.at ?? Number.NaN);
+      expect(clauseTimes[i], `clause ${i + 1}`).toBeLessThanOrEqual(
+        points.at(-1)?.at ?? Number.NaN,
+      );
     }
-    const order = awaited.map((i) => clauses[i] ?? Number.NaN);
+    const order = awaited.map((i) => clausePoints[i] ?? Number.NaN);
     expect(order).toEqual([...order].sort((a, b) => a - b));
   });
 
   test('lasts from two to six seconds, or does not move at all', () => {
     const { timing } = createFilm(getScene(scenario, seed, number - 1), step);
-    if (timing.isStill) return;
-    expect(timing.total).toBeGreaterThanOrEqual(2_000);
-    expect(timing.total).toBeLessThanOrEqual(6_000);
+    if (timing.isStatic) return;
+    expect(timing.totalMillis).toBeGreaterThanOrEqual(2_000);
+    expect(timing.totalMillis).toBeLessThanOrEqual(6_000);
   });
 
   test('shows the messages that it follows, and has revealed every clause at its end', () => {
     const scene = getScene(scenario, seed, number - 1);
-    const seen = new Set<string>(scene.flights.map(({ view }) => view.type));
+    const seen = new Set<string>(scene.messages.map(({ view }) => view.type));
     for (const { type } of step.scene?.fly ?? []) expect([...seen]).toContain(type);
     const film = createFilm(scene, step);
-    expect(film.getFrame(film.timing.total).shownClauses).toBe(scene.clauses.length);
+    expect(film.getFrame(film.timing.totalMillis).shownClauses).toBe(scene.clausePoints.length);
   });
 
   test('is narrated in both languages, with numbers from the run', () => {
@@ -153,7 +155,7 @@ test('votes travel and are counted for two and a half seconds', () => {
     const step = scenario.lesson[counted];
     if (step === undefined) throw new Error('no votes are seen');
     const { timing } = createFilm(getScene(scenario, seed, counted), step);
-    const first = Math.min(...timing.flights.map(({ from }) => from));
+    const first = Math.min(...timing.messageTimes.map(({ from }) => from));
     expect((timing.times.at(-1) ?? 0) - first).toBeGreaterThanOrEqual(2_500 - 1);
   }
 });

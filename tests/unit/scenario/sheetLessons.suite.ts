@@ -260,7 +260,9 @@ test('a partition side without an etcd member is not shown as leaderless', () =>
 
 test('every message of one-binary can be drawn, that of a static pod too', () => {
   const { history } = getCachedRun(getLesson('one-binary'), 42);
-  expect([...history.all()].map((event) => toPastMessageView(event)?.type)).toContain('StaticPod');
+  expect([...history.iterateEvents()].map((event) => toPastMessageView(event)?.type)).toContain(
+    'StaticPod',
+  );
 });
 
 test.each([

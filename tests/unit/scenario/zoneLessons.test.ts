@@ -92,7 +92,7 @@ function createStepLayout(id: string, number: number) {
   const { scenario, history, branchOf } = getLessonRun(id);
   const place = {
     history,
-    branchOf,
+    getPresetBranch: branchOf,
     world: history.worldAt(0),
     at: 0,
     step: 0,
@@ -103,7 +103,7 @@ function createStepLayout(id: string, number: number) {
     0,
   );
   const shows = scenario.lesson.map(({ scene }) => scene?.show ?? []);
-  const layers = { show: new Set(shows[number - 1]), ever: new Set(shows.flat()) };
+  const layers = { show: new Set(shows[number - 1]), allLayers: new Set(shows.flat()) };
   return (size = DESKTOP, millis = Number.POSITIVE_INFINITY) =>
     layoutPlacement({
       ...layers,

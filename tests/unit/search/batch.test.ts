@@ -126,7 +126,7 @@ describe('an invariant violation', () => {
     const { best } = await findFirst({ goal: 'broken-promise', off: ['oneVotePerTerm'] });
     const [, one, other, voter] =
       /^(e\d) and (e\d) both lead .*: (e\d) has voted for both/.exec(best.summary.en) ?? [];
-    const given = [...replay(best.document).history.all()]
+    const given = [...replay(best.document).history.iterateEvents()]
       .slice(0, best.step)
       .filter(({ to }) => to === `etcd/${voter}`)
       .flatMap(({ notes }) => notes)
@@ -267,7 +267,7 @@ describe('a search', () => {
     const alone = resolveSearch({ goal: 'stale-read' }).settings;
     expect(resolveSearch({ goal: 'two-leaders and stale-read' }).settings).toEqual(alone);
     const { document, kinds, goal } = resolveSearch({ goal: 'no-write and stuck-rollout' });
-    expect(goal.lasts).toBe(parseGoal('stuck-rollout').lasts);
+    expect(goal.holdMicros).toBe(parseGoal('stuck-rollout').holdMicros);
     expect([document.timeline, kinds]).toMatchObject([
       [{ do: 'setImage' }],
       ['kubectl', 'control-plane'],
@@ -400,7 +400,7 @@ describe.each([
     for (const fault of getAvailableFaults(scenario.cluster, FAULT_KINDS)) {
       const entry = createFaultEntry(fault, { actor: '', further: 0 }, world, history.runContext);
       expect(v.safeParse(actionSchema, entry).issues, fault.name).toBeUndefined();
-      expect(FAULTS.map(({ name }) => name)).toContain(fault.undone ?? fault.name);
+      expect(FAULTS.map(({ name }) => name)).toContain(fault.undoneBy ?? fault.name);
     }
   });
 });

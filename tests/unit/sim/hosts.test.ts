@@ -78,7 +78,7 @@ function runWith(...done: readonly Action[]): History {
 
 /** Maps each kubelet that still receives pings after the actions to the ping's latency. */
 function getPingLatencies(run: History): Readonly<Record<string, number>> {
-  const pings = [...run.all()].filter(
+  const pings = [...run.iterateEvents()].filter(
     ({ kind, body, sentAt }) =>
       kind === 'message' && body.type === 'Ping' && sentAt > ACTION_TIME + PING_INTERVAL,
   );
@@ -109,7 +109,7 @@ describe('a component that declares its hosts', () => {
 
   it('belongs to a side of a partition, but has no vote', () => {
     const run = runWith(partition);
-    expect(getVisibleHosts(run.last, run.runContext)).toEqual({
+    expect(getVisibleHosts(run.lastWorld, run.runContext)).toEqual({
       names: ['e1', 'e2', 'e3', 'api'],
       voters: ['e1', 'e2', 'e3'],
     });
@@ -122,7 +122,7 @@ describe('a component that declares its hosts', () => {
   it('is offered the isolate action while it runs', () => {
     const run = runWith();
     const look = {
-      world: run.last,
+      world: run.lastWorld,
       at: run.endAt,
       getEvent: () => undefined,
       runContext: run.runContext,

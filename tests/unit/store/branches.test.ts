@@ -35,7 +35,7 @@ describe('branches', () => {
     expect(names(after)).toBe('AB');
     expect(after.current).toBe('B');
     expect(after.list[0]?.actions).toEqual([]);
-    expect(getCurrentBranch(after)).toMatchObject({ parent: 'A', from: 2 * second });
+    expect(getCurrentBranch(after)).toMatchObject({ parent: 'A', forkedAt: 2 * second });
   });
 
   it('continue when nothing later has been viewed, and fork otherwise', () => {
@@ -70,7 +70,7 @@ describe('branches', () => {
     const without = dropBranch(c, 'B', { at: 3 * second });
     expect(names(without)).toBe('AC');
     expect(without.current).toBe('C');
-    expect(getCurrentBranch(without)).toMatchObject({ parent: 'A', from: 2 * second });
+    expect(getCurrentBranch(without)).toMatchObject({ parent: 'A', forkedAt: 2 * second });
     expect(getCurrentBranch(without).actions).toHaveLength(2);
   });
 

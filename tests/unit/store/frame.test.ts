@@ -26,7 +26,7 @@ describe('applying a frame', () => {
     const [e1, e2] = [createMemberView('e1'), createMemberView('e2')];
     const first = applyFrame(EMPTY_INSTANT, {
       ...frame,
-      complete: true,
+      isFullState: true,
       changed: [
         { key: 'etcd/e1', value: e1 },
         { key: 'etcd/e2', value: e2 },
@@ -35,7 +35,7 @@ describe('applying a frame', () => {
     const newer = createMemberView('e2', { term: 5 });
     const second = applyFrame(first, {
       ...frame,
-      complete: false,
+      isFullState: false,
       changed: [{ key: 'etcd/e2', value: newer }],
     });
     expect(second.objects.get('etcd/e1')).toBe(e1);
@@ -43,7 +43,7 @@ describe('applying a frame', () => {
     expect(first.objects.get('etcd/e2')).toBe(e2);
     const third = applyFrame(second, {
       ...frame,
-      complete: false,
+      isFullState: false,
       changed: [{ key: 'etcd/e1', value: null }],
     });
     expect(getMembers(third.objects)).toEqual([newer]);
@@ -52,15 +52,15 @@ describe('applying a frame', () => {
   it('starts over with a complete frame', () => {
     const old = applyFrame(EMPTY_INSTANT, {
       ...frame,
-      complete: true,
+      isFullState: true,
       changed: [{ key: 'etcd/e1', value: createMemberView('e1') }],
     });
-    expect(applyFrame(old, { ...frame, complete: true, changed: [] }).objects.size).toBe(0);
+    expect(applyFrame(old, { ...frame, isFullState: true, changed: [] }).objects.size).toBe(0);
   });
 
   it('numbers played frames, but not frames from a seek', () => {
     const next = (instant: typeof EMPTY_INSTANT, isPlayed: boolean) =>
-      applyFrame(instant, { ...frame, complete: false, changed: [] }, isPlayed);
+      applyFrame(instant, { ...frame, isFullState: false, changed: [] }, isPlayed);
     const sought = next(EMPTY_INSTANT, false);
     const second = next(next(sought, true), true);
     expect([sought.played, second.played, next(second, false).played]).toEqual([null, 2, null]);

@@ -23,27 +23,28 @@ describe('lesson progress', () => {
     markLessonFinished(store, 'first-election');
     markLessonStep(store, 'quorum-loss', 1);
     markLessonStep(store, 'first-election', 0);
-    const { done } = store.getState();
-    expect(done).toEqual([
+    const { lessonProgress } = store.getState();
+    expect(lessonProgress).toEqual([
       { lesson: 'quorum-loss', step: 1, isFinished: false },
       { lesson: 'first-election', step: 0, isFinished: true },
     ]);
-    expect(isLessonFinished(done, 'first-election')).toBe(true);
-    expect(isLessonFinished(done, 'split-vote')).toBe(false);
+    expect(isLessonFinished(lessonProgress, 'first-election')).toBe(true);
+    expect(isLessonFinished(lessonProgress, 'split-vote')).toBe(false);
   });
 
   it('round-trips through storage', () => {
     const store = createOrreryStore();
     markLessonStep(store, 'first-election', 2);
     const storage = createStorage(null);
-    writeProgress(() => storage, store.getState().done);
-    expect(readProgress(() => storage)).toEqual(store.getState().done);
+    writeProgress(() => storage, store.getState().lessonProgress);
+    expect(readProgress(() => storage)).toEqual(store.getState().lessonProgress);
   });
 
   it('of two tabs is merged, and a lesson finished in one stays finished', () => {
     const storage = createStorage(null);
     const [one, other] = [createOrreryStore(), createOrreryStore()];
-    for (const tab of [one, other]) tab.subscribe(({ done }) => writeProgress(() => storage, done));
+    for (const tab of [one, other])
+      tab.subscribe(({ lessonProgress }) => writeProgress(() => storage, lessonProgress));
     markLessonStep(other, 'quorum-loss', 1);
     markLessonStep(one, 'quorum-loss', 4);
     markLessonFinished(one, 'first-election');

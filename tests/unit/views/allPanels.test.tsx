@@ -83,7 +83,7 @@ test.each(PANELS.map((panel) => [panel.name, panel as Panel] as const))(
       size,
       side: 'own',
       isHalf: false,
-      differing: new Set<string>(),
+      differingIds: new Set<string>(),
     } as const;
     await draw(app, size, <Drawn {...props} variant="study" />);
     expect(container.textContent).not.toBe('');
@@ -116,7 +116,7 @@ test.each(FIGURES.map((figure) => [figure.name, figure as Figure] as const))(
     const scene = await app.session.query('scene', { step: 0 });
     if (scene === null) expect.fail('its lesson has no scenes');
     const film = new ScenePlayback(scene, LEAD_IN_MS.sentence);
-    const shot = film.getFrame(film.timing.total);
+    const shot = film.getFrame(film.timing.totalMillis);
     const show = new Set(lesson.lesson[0]?.scene?.show);
     const size = { width: 390, height: 556 };
     const { default: Drawn } = await FIGURE_LOADERS[name]();

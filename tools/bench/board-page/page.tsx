@@ -87,7 +87,7 @@ function BenchBoard() {
       variant="study"
       side="own"
       isHalf={false}
-      differing={new Set()}
+      differingIds={new Set()}
     />
   );
 }

@@ -114,14 +114,15 @@ function runPlugins(
   objects: AdmissionObjects,
 ): AdmissionSuccess | StageResult {
   const { paused } = incoming;
-  let inFlight = paused === null ? incoming : { ...incoming, paused: null, heard: undefined };
+  let inFlight =
+    paused === null ? incoming : { ...incoming, paused: null, lastResponse: undefined };
   let { at, object, memos, round } = paused ?? { ...INITIAL_PROGRESS, object: objects.object };
   let attributes = buildAdmissionAttributes(ctx, inFlight, { object, before: objects.before });
   const { operation, kind, subresource } = attributes;
   const write =
     `${operation} ${formatGroupResource(kind)}${subresource && `/${subresource}`}` as const;
   const plugins = getEnabledPlugins(ctx.state, phase, write);
-  let response = paused === null ? undefined : incoming.heard;
+  let response = paused === null ? undefined : incoming.lastResponse;
   for (; ; at += 1) {
     if (at === plugins.length && round === 'repeated') [at, round] = [0, 'second'];
     const plugin = plugins[at];
@@ -149,7 +150,8 @@ function runPlugins(
     if (decision.reinvokes && round === 'only') round = 'repeated';
     if (waits === undefined) continue;
     inFlight = { ...inFlight, paused: { plugin: name, at, object, memos, round } };
-    if ('behind' in waits) return { event: 'WAITS', flight: { ...inFlight, awaits: waits.behind } };
+    if ('behind' in waits)
+      return { event: 'WAITS', flight: { ...inFlight, pendingWaitId: waits.behind } };
     return 'after' in waits
       ? awaitDelay(ctx, inFlight, waits.after)
       : awaitLoopback(ctx, inFlight, waits);

@@ -23,12 +23,16 @@ import {
 
 interface ChargeProgress {
   /** Quotas that have already been charged. */
-  readonly done: readonly string[];
+  readonly alreadyChargedQuotas: readonly string[];
   /** The quota being written; '' = waiting for another request's write. */
-  readonly writing: string;
+  readonly quotaBeingWritten: string;
   readonly conflicts: number;
 }
-const INITIAL_PROGRESS: ChargeProgress = { done: [], writing: '', conflicts: 0 };
+const INITIAL_PROGRESS: ChargeProgress = {
+  alreadyChargedQuotas: [],
+  quotaBeingWritten: '',
+  conflicts: 0,
+};
 
 /**
  * After this many retries the client gets the conflict (resourcequota/controller.go,
@@ -46,15 +50,18 @@ export const resourceQuota: AdmissionPlugin<KubeObject | null, ChargeProgress> =
   validate: (attributes) => {
     const { ctx, namespace, response, isDryRun, memo = INITIAL_PROGRESS } = attributes;
     if (!mayIncreaseUsage(attributes)) return ALLOWED;
-    let { done, conflicts } = memo;
-    if (memo.writing !== '' && response !== undefined) {
-      if (response.code < 400) done = [...done, memo.writing];
+    let { alreadyChargedQuotas, conflicts } = memo;
+    if (memo.quotaBeingWritten !== '' && response !== undefined) {
+      if (response.code < 400)
+        alreadyChargedQuotas = [...alreadyChargedQuotas, memo.quotaBeingWritten];
       else if (conflicts === MAX_CONFLICT_RETRIES) return { refused: response.body as Status };
       else conflicts += 1;
     }
     const chargedQuotas = chargeQuotas(
       attributes,
-      listQuotas(attributes).filter(({ metadata }) => !done.includes(metadata.name)),
+      listQuotas(attributes).filter(
+        ({ metadata }) => !alreadyChargedQuotas.includes(metadata.name),
+      ),
     );
     if (typeof chargedQuotas === 'string') return forbid(attributes, chargedQuotas);
     const [next] = chargedQuotas;
@@ -71,11 +78,14 @@ export const resourceQuota: AdmissionPlugin<KubeObject | null, ChargeProgress> =
     if (pendingUpdate !== undefined)
       return {
         waits: { behind: pendingUpdate.request.id },
-        memo: { done, conflicts, writing: '' },
+        memo: { alreadyChargedQuotas, conflicts, quotaBeingWritten: '' },
       };
     const { name } = next.metadata;
     const path = buildApiPath(resourceQuotaKind, { namespace, name, sub: 'status' });
-    return { waits: { method: 'PUT', path, body: next }, memo: { done, conflicts, writing: name } };
+    return {
+      waits: { method: 'PUT', path, body: next },
+      memo: { alreadyChargedQuotas, conflicts, quotaBeingWritten: name },
+    };
   },
 };
 

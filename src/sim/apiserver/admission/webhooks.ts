@@ -60,7 +60,7 @@ function shouldCall(hook: ConfiguredWebhook, attributes: AdmissionAttributes): b
 /** A call in progress, with the pods' scripted behavior at the time it was sent. */
 interface PendingCall {
   readonly hook: ConfiguredWebhook;
-  readonly conduct: ReturnType<typeof getScriptedBehavior>;
+  readonly scriptedBehavior: ReturnType<typeof getScriptedBehavior>;
 }
 
 /** The ID is unique per attempt, so a late response to an earlier attempt is ignored. */
@@ -92,7 +92,7 @@ function callWebhook(
       distrust: conduct.distrust,
     });
   }
-  return { hook, conduct };
+  return { hook, scriptedBehavior: conduct };
 }
 
 const INVALID_CA_BUNDLE_ERROR =
@@ -127,13 +127,13 @@ function resolveAddresses(
  * the audit log.
  */
 function toAdmissionDecision(
-  { hook, conduct }: PendingCall,
+  { hook, scriptedBehavior }: PendingCall,
   error: string,
   annotationKey: string,
 ): AdmissionDecision<never> {
   const { name, clientConfig, timeoutSeconds } = hook;
   if (error === '') {
-    const { deny, warn } = conduct;
+    const { deny, warn } = scriptedBehavior;
     const denialMessage = `admission webhook "${name}" denied the request: ${deny || 'Forbidden'}`;
     return {
       ...(warn && { warnings: [warn] }),
@@ -161,13 +161,13 @@ function toAdmissionDecision(
 interface MutatingProgress {
   /** The webhooks as they were when the request arrived. */
   readonly hooks: readonly ConfiguredWebhook[];
-  readonly called?: PendingCall;
+  readonly pendingWebhookCall?: PendingCall;
   /**
    * `ran` holds the `IfNeeded` webhooks that have run, and `outdated` those after which the object
    * changed.
    */
-  readonly ran: readonly ConfiguredWebhook[];
-  readonly outdated: readonly ConfiguredWebhook[];
+  readonly invokedWebhooks: readonly ConfiguredWebhook[];
+  readonly webhooksToReinvoke: readonly ConfiguredWebhook[];
   /** The object as the last webhook left it. */
   readonly object: KubeObject | null;
 }
@@ -181,19 +181,24 @@ export const mutatingAdmissionWebhook: AdmissionPlugin<KubeObject | null, Mutati
       const hooks = listWebhooks(attributes, mutatingWebhookKind);
       return hooks.length === 0
         ? ALLOWED
-        : callNext(attributes, { hooks, ran: [], outdated: [], object }, 0);
+        : callNext(attributes, { hooks, invokedWebhooks: [], webhooksToReinvoke: [], object }, 0);
     }
     // The second pass starts. Built-in plugins may have changed the object too.
-    if (response === undefined || memo.called === undefined)
+    if (response === undefined || memo.pendingWebhookCall === undefined)
       return callNext(attributes, withCurrentObject(memo, object), 0);
     const { index, error } = response.body as CallEnded;
-    const { hook, conduct } = memo.called;
+    const { hook, scriptedBehavior } = memo.pendingWebhookCall;
     const annotationKey = `mutation.webhook.admission.k8s.io/round_${Number(isReinvoked)}_index_${index}`;
-    const outcome = toAdmissionDecision(memo.called, error, annotationKey);
+    const outcome = toAdmissionDecision(memo.pendingWebhookCall, error, annotationKey);
     const patched =
-      error === '' && !outcome.refused ? applyLabelPatch(attributes, conduct.labels) : null;
+      error === '' && !outcome.refused
+        ? applyLabelPatch(attributes, scriptedBehavior.labels)
+        : null;
     const progress = withCurrentObject(memo, patched ?? object);
-    const ran = hook.reinvocationPolicy === 'IfNeeded' ? [...progress.ran, hook] : progress.ran;
+    const ran =
+      hook.reinvocationPolicy === 'IfNeeded'
+        ? [...progress.invokedWebhooks, hook]
+        : progress.invokedWebhooks;
     const auditRecord = {
       configuration: hook.configuration,
       webhook: hook.name,
@@ -203,7 +208,8 @@ export const mutatingAdmissionWebhook: AdmissionPlugin<KubeObject | null, Mutati
       ...outcome,
       annotations: { ...outcome.annotations, [annotationKey]: JSON.stringify(auditRecord) },
       ...(patched && { mutations: [{ by: hook.name, object: patched }], reinvokes: true }),
-      ...(!outcome.refused && callNext(attributes, { ...progress, ran }, index + 1)),
+      ...(!outcome.refused &&
+        callNext(attributes, { ...progress, invokedWebhooks: ran }, index + 1)),
     };
   },
 };
@@ -215,7 +221,9 @@ function withCurrentObject(
   return {
     ...progress,
     object,
-    outdated: isSameJson(progress.object, object) ? progress.outdated : progress.ran,
+    webhooksToReinvoke: isSameJson(progress.object, object)
+      ? progress.webhooksToReinvoke
+      : progress.invokedWebhooks,
   };
 }
 
@@ -225,12 +233,12 @@ function callNext(
   from: number,
 ): AdmissionDecision<MutatingProgress> {
   for (const [index, hook] of [...progress.hooks.entries()].slice(from)) {
-    if (attributes.isReinvoked && !progress.outdated.includes(hook)) continue;
+    if (attributes.isReinvoked && !progress.webhooksToReinvoke.includes(hook)) continue;
     const decision = shouldCall(hook, { ...attributes, object: progress.object });
     if (decision === false) continue;
     if (decision !== true) return { refused: decision };
     return {
-      memo: { ...progress, called: callWebhook(attributes, hook, index) },
+      memo: { ...progress, pendingWebhookCall: callWebhook(attributes, hook, index) },
       waits: { behind: getWaiterId(attributes) },
     };
   }
@@ -240,7 +248,7 @@ function callNext(
 /** Returns null if nothing changes. */
 function applyLabelPatch(
   { object, kind, subresource }: AdmissionAttributes,
-  addedLabels: PendingCall['conduct']['labels'],
+  addedLabels: PendingCall['scriptedBehavior']['labels'],
 ) {
   if (
     object === null ||

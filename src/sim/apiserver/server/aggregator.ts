@@ -3,7 +3,7 @@ import type { Micros } from '../../kernel/types';
 import { type ApiRequest, buildApiPath } from '../../kube/api';
 import { METRICS_API_VERSION } from '../../kube/autoscalers';
 import { SERVICE_NAME_LABEL } from '../../kube/endpoints';
-import { setPodTimer } from '../../kube/processLifecycle';
+import { setProcessTimer } from '../../kube/processLifecycle';
 import { formatTimestamp } from '../../kube/time';
 import type { Condition, KubeObject } from '../../kube/types';
 import { KIND_VERSIONS } from '../kinds';
@@ -190,7 +190,7 @@ const [RESYNC_MICROS, PROBE_TIMEOUT_MICROS, BASE_BACKOFF_MICROS] = [30_000_000, 
 
 function scheduleCheck(ctx: ApiServerContext, waiter: string, after = 0, index = 0): void {
   const check: AvailabilityCheck = { type: 'CHECK_API', waiter, index, error: '' };
-  setPodTimer(ctx, `available/${waiter}`, after, check);
+  setProcessTimer(ctx, `available/${waiter}`, after, check);
 }
 
 /** Returns the APIService names of a CRD's served versions. */

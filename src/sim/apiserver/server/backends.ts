@@ -1,6 +1,6 @@
 import type { Micros } from '../../kernel/types';
 import { type EndpointSlice, type PodCall, SERVICE_NAME_LABEL } from '../../kube/endpoints';
-import { setPodTimer } from '../../kube/processLifecycle';
+import { setProcessTimer } from '../../kube/processLifecycle';
 import type { Service } from '../../kube/types';
 import { parseGoDuration } from '../flags';
 import type { ServiceReference } from '../kinds/matchRules';
@@ -130,5 +130,5 @@ export function onPodReply(ctx: ApiServerContext): void {
 export function scheduleCallEnd(ctx: ApiServerContext, after: Micros, callEnded: CallEnded): void {
   // A new probe of an APIService replaces the previous one.
   const keySuffix = callEnded.type === 'PROBE_OVER' ? '' : callEnded.index;
-  setPodTimer(ctx, `call/${callEnded.waiter}/${keySuffix}`, after, callEnded);
+  setProcessTimer(ctx, `call/${callEnded.waiter}/${keySuffix}`, after, callEnded);
 }

@@ -1,6 +1,6 @@
 import { isSameJson } from '../../kernel/json';
 import { type ApiRequest, buildApiPath } from '../../kube/api';
-import { setPodTimer } from '../../kube/processLifecycle';
+import { setProcessTimer } from '../../kube/processLifecycle';
 import { formatTimestamp, toRunMicros } from '../../kube/time';
 import type { Condition } from '../../kube/types';
 import { findKindByEtcdKey } from '../kinds';
@@ -246,7 +246,9 @@ function syncEstablished(
         setCondition(ctx, definition, createCondition('InitialNamesAccepted')),
       ),
     ];
-  setPodTimer(ctx, `establish/${definition.metadata.name}`, remainingMicros, { type: 'ESTABLISH' });
+  setProcessTimer(ctx, `establish/${definition.metadata.name}`, remainingMicros, {
+    type: 'ESTABLISH',
+  });
   return [];
 }
 

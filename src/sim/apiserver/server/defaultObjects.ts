@@ -1,5 +1,5 @@
 import type { TxnResponse } from '../../etcd/mvcc/types';
-import { setPodTimer } from '../../kube/processLifecycle';
+import { setProcessTimer } from '../../kube/processLifecycle';
 import { isAtLeastRelease } from '../../kube/release';
 import { formatTimestamp } from '../../kube/time';
 import type { KubeObject } from '../../kube/types';
@@ -36,7 +36,7 @@ interface DesiredObject {
 
 /** Called at each start, and every minute while the server is serving. */
 function listDefaultObjectSets({
-  state: { options, isServing, epoch, release, addOns = {} },
+  state: { options, isServing, epoch, release, addonAccountRules = {} },
   now,
 }: ApiServerContext): readonly DefaultObjectSet[] {
   // Roles are reconciled only at startup, so a deleted binding stays deleted until the next start.
@@ -44,7 +44,7 @@ function listDefaultObjectSets({
   return [
     { objects: hasRoles ? BOOTSTRAP_POLICY : [], reconcile: reconcileRbacObject },
     {
-      objects: hasRoles ? Object.entries(addOns).flatMap(createAddOnPolicy) : [],
+      objects: hasRoles ? Object.entries(addonAccountRules).flatMap(createAddOnPolicy) : [],
       usesOwnRandomStream: true,
     },
     { objects: FLOW_OBJECTS, reconcile: reconcileFlowObject },
@@ -75,11 +75,16 @@ const MAX_TXN_OPS = 128;
 
 /** Writes the missing objects, until the server's own cache shows that none is missing. */
 export function ensureDefaultObjects(ctx: ApiServerContext): void {
-  const { stocking, cache, etcd } = ctx.state;
-  if (typeof stocking !== 'number' || !cache.isReady || cache.revision < stocking) return;
+  const { defaultObjectsSync, cache, etcd } = ctx.state;
+  if (
+    typeof defaultObjectsSync !== 'number' ||
+    !cache.isReady ||
+    cache.revision < defaultObjectsSync
+  )
+    return;
   if (etcd.calls.some(({ what }) => what === 'stock')) return;
   const writes = listDefaultObjectSets(ctx).flatMap((objectSet) => buildWrites(ctx, objectSet));
-  if (writes.length === 0) ctx.state = { ...ctx.state, stocking: 'done' };
+  if (writes.length === 0) ctx.state = { ...ctx.state, defaultObjectsSync: 'done' };
   while (writes.length > 0) {
     const batch = writes.splice(0, MAX_TXN_OPS);
     const compare = batch.flatMap((write) => write.compare);
@@ -123,7 +128,7 @@ export function onDefaultObjectsWritten(
   response: TxnResponse | undefined,
 ): void {
   const stocking = response?.succeeded === true ? response.rev : 'paused';
-  ctx.state = { ...ctx.state, stocking };
+  ctx.state = { ...ctx.state, defaultObjectsSync: stocking };
   if (stocking === 'paused')
-    setPodTimer(ctx, 'stock', response === undefined ? 1_000_000 : 10_000, { type: 'STOCK' });
+    setProcessTimer(ctx, 'stock', response === undefined ? 1_000_000 : 10_000, { type: 'STOCK' });
 }

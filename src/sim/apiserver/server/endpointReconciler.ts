@@ -1,7 +1,7 @@
 import type { ResponseBody } from '../../etcd/types';
 import { isSameJson } from '../../kernel/json';
 import { type ApiRequest, buildApiPath } from '../../kube/api';
-import { setPodTimer } from '../../kube/processLifecycle';
+import { setProcessTimer } from '../../kube/processLifecycle';
 import type { KubeObject } from '../../kube/types';
 import { endpointSliceKind, endpointsKind } from '../kinds/endpointKinds';
 import { getField, type Kind } from '../kinds/kind';
@@ -37,10 +37,10 @@ export function reconcileEndpoints(ctx: ApiServerContext): ApiRequest[] {
   const { options, etcd, cache, masterLease } = ctx.state;
   const { 'endpoint-reconciler-type': type, 'advertise-address': ownAddress } = options;
   if (type === 'none') return [];
-  setPodTimer(ctx, 'advertise', RECONCILE_INTERVAL_MICROS, { type: 'ADVERTISE' });
+  setProcessTimer(ctx, 'advertise', RECONCILE_INTERVAL_MICROS, { type: 'ADVERTISE' });
   // The same reconcile ensures the Service (CreateOrUpdateMasterServiceIfNeeded).
   if (isBootstrapped(ctx) && getKubernetesObject(ctx, serviceKind) === undefined)
-    ctx.state = { ...ctx.state, founded: 0 };
+    ctx.state = { ...ctx.state, bootstrapObjectsEnsured: 0 };
   if (type === 'master-count') {
     const publishedAddresses = getAddresses(getKubernetesObject(ctx, endpointsKind));
     return publishEndpoints(

@@ -5,7 +5,7 @@ import { DEADLINE_EXCEEDED, LEADER_CHANGED, NO_LEADER, TIMEOUT } from '../../etc
 import { isReadOperation } from '../../etcd/server/pendingRequests';
 import type { RequestBody, ResponseBody } from '../../etcd/types';
 import type { StepContext } from '../../kube/processLifecycle';
-import { setPodTimer } from '../../kube/processLifecycle';
+import { setProcessTimer } from '../../kube/processLifecycle';
 import type { KubeObject } from '../../kube/types';
 import { packEntry, unpackEntry } from '../managed-fields/fieldSets';
 import type { ApiServerState, EtcdCall, EtcdConnection, EtcdPurpose } from '../types';
@@ -36,7 +36,10 @@ export function callEtcd(
   const to = etcd.isOpen ? getCurrentEndpoint(etcd) : '';
   if (to !== '') sendToMember(ctx, id, to, kv);
   setEtcd(ctx, {
-    calls: [...etcd.calls, { id, to, kv, for: requestId, what: purpose, since: ctx.now }],
+    calls: [
+      ...etcd.calls,
+      { id, to, kv, waitingRequestId: requestId, what: purpose, since: ctx.now },
+    ],
   });
 }
 
@@ -51,7 +54,7 @@ export function openStream(ctx: ApiServerContext, kv: LocalRequest): string {
   sendToMember(ctx, id, unreachable.peer, kv);
   // If the connection is already broken, only this timer would report the request as lost.
   if (!etcd.isOpen && kv.op === 'watch')
-    setPodTimer(ctx, 'dial', CONNECT_TIMEOUT_MICROS, unreachable);
+    setProcessTimer(ctx, 'dial', CONNECT_TIMEOUT_MICROS, unreachable);
   return id;
 }
 
@@ -136,7 +139,7 @@ function failOver(ctx: ApiServerContext, after: number): void {
   const { endpoints, at } = ctx.state.etcd;
   ctx.state = { ...ctx.state, cache: { ...ctx.state.cache, stream: '' } };
   setEtcd(ctx, { at: (at + 1) % endpoints.length, isOpen: false });
-  setPodTimer(ctx, 'connect', after, { type: 'CONNECT' });
+  setProcessTimer(ctx, 'connect', after, { type: 'CONNECT' });
 }
 
 /** gRPC waits one second before it retries the same addresses (backoff, BaseDelay). */
@@ -175,7 +178,7 @@ export function completeEtcdCall(ctx: ApiServerContext, response: ResponseBody):
     failOver(ctx, 0);
   }
   if (isUnavailable && !isRetryable(pendingCall)) return pendingCall;
-  callEtcd(ctx, pendingCall.kv, pendingCall.what, pendingCall.for);
+  callEtcd(ctx, pendingCall.kv, pendingCall.what, pendingCall.waitingRequestId);
   return null;
 }
 
@@ -196,7 +199,7 @@ export function findUnresponsiveMember({ state, now }: ApiServerContext): string
 /** Drops the calls of a request that has ended. */
 export function cancelEtcdCalls(ctx: ApiServerContext, requestId: string): void {
   const { calls } = ctx.state.etcd;
-  const remaining = calls.filter((call) => call.for !== requestId);
+  const remaining = calls.filter((call) => call.waitingRequestId !== requestId);
   if (remaining.length < calls.length) setEtcd(ctx, { calls: remaining });
 }
 

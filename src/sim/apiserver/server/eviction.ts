@@ -35,7 +35,7 @@ function checkAndDecrementBudget({
   isDryRun,
 }: AdmissionAttributes): AdmissionDecision {
   // An earlier attempt that reached etcd has already decremented the budget.
-  if (inFlight.tries > 0) return ALLOWED;
+  if (inFlight.writeConflictCount > 0) return ALLOWED;
   const pod = inFlight.existing as Pod; // the mutation stage has loaded it
   const { namespace, name, labels, deletionTimestamp } = pod.metadata;
   const { phase = '' } = pod.status;

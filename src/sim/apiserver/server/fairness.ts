@@ -1,6 +1,6 @@
 import { sha256Hex } from '../../kernel/sha256';
 import { type ApiRequest, buildApiPath } from '../../kube/api';
-import { addNote, setPodTimer } from '../../kube/processLifecycle';
+import { addNote, setProcessTimer } from '../../kube/processLifecycle';
 import { formatTimestamp } from '../../kube/time';
 import { flowSchemaKind, priorityLevelKind } from '../kinds/flowKinds';
 import {
@@ -106,7 +106,13 @@ export function syncFlowControl(ctx: ApiServerContext): ApiRequest[] {
   );
 }
 
-const INITIAL_LEVEL_STATS = { served: -1, rejected: 0, retryAfter: 1, raisedAt: -1, drops: [] };
+const INITIAL_LEVEL_STATS = {
+  lastServedQueue: -1,
+  rejected: 0,
+  retryAfter: 1,
+  raisedAt: -1,
+  recentRejections: [],
+};
 
 /** `exempt` and `catch-all` apply even while they are not stored. */
 function withMandatory<O>(ctx: ApiServerContext, { kind, prefix }: typeof flowSchemaKind): O[] {
@@ -155,7 +161,7 @@ export function runFairnessStage(ctx: ApiServerContext, incoming: InFlightReques
       flight: inFlight,
       reply: rejectTooManyRequests(ctx, flow, 'concurrency-limit'),
     };
-  const { queues } = getOccupancy(ctx.state.seating, level.name);
+  const { queues } = getOccupancy(ctx.state.occupancyByLevel, level.name);
   const hand = dealHand(flow, level.queuing);
   const lengths = hand.map((queue) => queues[queue]?.length ?? 0);
   const shortest = Math.min(...lengths);
@@ -173,7 +179,7 @@ export function runFairnessStage(ctx: ApiServerContext, incoming: InFlightReques
     Math.floor(getRequestTimeout(ctx.state.options, inFlight.info) / 4),
     60_000_000,
   );
-  setPodTimer(ctx, `queue/${timeoutTimer.id}`, after, timeoutTimer);
+  setProcessTimer(ctx, `queue/${timeoutTimer.id}`, after, timeoutTimer);
   addNote(ctx, 'enqueued', { request: timeoutTimer.id, ...queuedFlow });
   setFairness(ctx, { isQueuing: true });
   return { event: 'WAITS', flight: { ...inFlight, flow: queuedFlow } };
@@ -261,7 +267,7 @@ function matchesRule(rule: FlowRule, info: RequestInfo, { method }: ApiRequest) 
 function hasFreeSeat({ state }: ApiServerContext, { name, seats }: PriorityLevelState): boolean {
   // The current request is counted as in flight too.
   if (seats === null || state.inFlight.length <= seats) return true;
-  return getOccupancy(state.seating, name).taken < seats;
+  return getOccupancy(state.occupancyByLevel, name).taken < seats;
 }
 
 const EMPTY_OCCUPANCY: LevelOccupancy = { taken: 0, queues: {} };
@@ -280,7 +286,7 @@ export function setInFlight(
   request: ApiRequest,
   next: InFlightRequest | null,
 ): void {
-  const { inFlight, seating } = ctx.state;
+  const { inFlight, occupancyByLevel } = ctx.state;
   // The request is usually the newest or one of the oldest.
   const at =
     inFlight.at(-1)?.request === request
@@ -291,7 +297,7 @@ export function setInFlight(
   ctx.state = {
     ...ctx.state,
     inFlight: next === null ? inFlight.toSpliced(at, 1) : inFlight.with(at, next),
-    seating: updateOccupancy(updateOccupancy(seating, before, -1), next, 1),
+    occupancyByLevel: updateOccupancy(updateOccupancy(occupancyByLevel, before, -1), next, 1),
   };
 }
 
@@ -336,9 +342,9 @@ export function dealHand(
 
 /** Picks the request that gets a free seat, serving a level's queues round-robin; null = none. */
 export function dequeueNextRequest(ctx: ApiServerContext): InFlightRequest | null {
-  const { fairness, inFlight, seating } = ctx.state;
+  const { fairness, inFlight, occupancyByLevel } = ctx.state;
   if (!fairness.isQueuing) return null;
-  const levelsWithQueues = Object.entries(seating).filter(
+  const levelsWithQueues = Object.entries(occupancyByLevel).filter(
     ([, { queues }]) => Object.values(queues).length > 0,
   );
   if (levelsWithQueues.length === 0) setFairness(ctx, { isQueuing: false });
@@ -358,12 +364,12 @@ export function dequeueNextRequest(ctx: ApiServerContext): InFlightRequest | nul
         )?.flow?.level
       : dispatchable[0];
   if (name === undefined) return null;
-  const { queues } = getOccupancy(seating, name);
+  const { queues } = getOccupancy(occupancyByLevel, name);
   const queueIndexes = Object.keys(queues).map(Number);
-  const lastServed = findLevel(name)?.served ?? -1;
+  const lastServed = findLevel(name)?.lastServedQueue ?? -1;
   const served = queueIndexes.find((item) => item > lastServed) ?? queueIndexes[0] ?? 0;
   const next = queues[served]?.[0] as InFlightRequest; // empty queues are omitted
-  setLevel(ctx, name, (item) => ({ ...item, served }));
+  setLevel(ctx, name, (item) => ({ ...item, lastServedQueue: served }));
   ctx.effects.push({ kind: 'cancel', key: `queue/${next.request.id}` });
   return next;
 }
@@ -393,17 +399,20 @@ const MAX_RETRY_AFTER_SECONDS = 32;
  * one (dropped_requests_tracker.go).
  */
 function recordDrop(level: PriorityLevelState, second: number): PriorityLevelState {
-  const { drops, retryAfter, raisedAt } = level;
-  const last = drops.at(-1);
+  const { recentRejections, retryAfter, raisedAt } = level;
+  const last = recentRejections.at(-1);
   if (last?.second === second)
-    return { ...level, drops: drops.with(-1, { second, count: last.count + 1 }) };
-  const recentDrops = drops.reduce(
+    return {
+      ...level,
+      recentRejections: recentRejections.with(-1, { second, count: last.count + 1 }),
+    };
+  const recentDrops = recentRejections.reduce(
     (sum, drop) => sum + (second - drop.second <= retryAfter ? drop.count : 0),
     0,
   );
   const next = {
     ...level,
-    drops: [...drops.slice(-MAX_RETRY_AFTER_SECONDS), { second, count: 1 }],
+    recentRejections: [...recentRejections.slice(-MAX_RETRY_AFTER_SECONDS), { second, count: 1 }],
   };
   if (recentDrops >= 3 * retryAfter && second - raisedAt >= retryAfter)
     return {

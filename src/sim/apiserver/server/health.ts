@@ -50,7 +50,7 @@ export function serveHealth(ctx: ApiServerContext, inFlight: InFlightRequest): S
   const activeChecks = checks.filter(
     ({ name }) => singleCheck !== undefined || !excluded.includes(name),
   );
-  if (inFlight.waits === 0 && activeChecks.some(({ getError }) => getError === checkEtcd)) {
+  if (inFlight.waitCounter === 0 && activeChecks.some(({ getError }) => getError === checkEtcd)) {
     callEtcd(
       ctx,
       createRangeRequest({ key: `${REGISTRY_PREFIX}health`, end: '' }),

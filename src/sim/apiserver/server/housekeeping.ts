@@ -2,7 +2,7 @@ import type { KvResponse } from '../../etcd/kv/types';
 import { createRangeRequest } from '../../etcd/mvcc/keys';
 import type { ApiRequest } from '../../kube/api';
 import { buildApiPath } from '../../kube/api';
-import { setPodTimer } from '../../kube/processLifecycle';
+import { setProcessTimer } from '../../kube/processLifecycle';
 import { findKindByResource } from '../kinds';
 import { SYSTEM_PRIORITY_CLASSES } from '../kinds/priorityClassKind';
 import { getAddressAtOffset } from '../kinds/serviceKind';
@@ -53,7 +53,7 @@ const COMPACTION_INTERVAL_MICROS = 300_000_000;
 const COMPACT_REV_KEY = 'compact_rev_key';
 
 export function scheduleCompaction(ctx: ApiServerContext): void {
-  setPodTimer(ctx, 'compact', COMPACTION_INTERVAL_MICROS, { type: 'COMPACT' });
+  setProcessTimer(ctx, 'compact', COMPACTION_INTERVAL_MICROS, { type: 'COMPACT' });
 }
 
 /**
@@ -146,8 +146,12 @@ function countBootstrapObjects({ addons }: ApiServerContext['state']): number {
 
 /** True once every bootstrap object exists or its creation has been attempted. */
 export function isBootstrapped({ state, self }: ApiServerContext): boolean {
-  const { cache, founded, inFlight } = state;
-  if (!cache.isReady || founded < countBootstrapObjects(state) || state.stocking !== 'done')
+  const { cache, bootstrapObjectsEnsured, inFlight } = state;
+  if (
+    !cache.isReady ||
+    bootstrapObjectsEnsured < countBootstrapObjects(state) ||
+    state.defaultObjectsSync !== 'done'
+  )
     return false;
   return !inFlight.some(({ request }) => request.client === self);
 }
@@ -159,9 +163,9 @@ export function isBootstrapped({ state, self }: ApiServerContext): boolean {
 export function nextBootstrapRequest(ctx: ApiServerContext): ApiRequest | null {
   const { state, self } = ctx;
   const { cache, inFlight } = state;
-  if (!cache.isReady || state.founded >= countBootstrapObjects(state)) return null;
+  if (!cache.isReady || state.bootstrapObjectsEnsured >= countBootstrapObjects(state)) return null;
   if (inFlight.some(({ request }) => request.client === self)) return null;
-  for (let next = state.founded; next < countBootstrapObjects(state); next += 1) {
+  for (let next = state.bootstrapObjectsEnsured; next < countBootstrapObjects(state); next += 1) {
     const { resource, object } = [...BOOTSTRAP_OBJECTS, ...(state.addons ?? [])][
       next
     ] as (typeof BOOTSTRAP_OBJECTS)[number]; // the index is in range
@@ -169,7 +173,7 @@ export function nextBootstrapRequest(ctx: ApiServerContext): ApiRequest | null {
       readonly metadata: { readonly name: string; readonly namespace?: string };
     };
     const kind = findKindByResource(object.apiVersion, resource);
-    ctx.state = { ...ctx.state, founded: next + 1 };
+    ctx.state = { ...ctx.state, bootstrapObjectsEnsured: next + 1 };
     if (
       kind === null ||
       cache.objects.has(getRegistryKey(kind, metadata.namespace ?? '', metadata.name))

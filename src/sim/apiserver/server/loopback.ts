@@ -5,7 +5,7 @@
 
 import type { Micros } from '../../kernel/types';
 import type { ApiRequest } from '../../kube/api';
-import { setPodTimer } from '../../kube/processLifecycle';
+import { setProcessTimer } from '../../kube/processLifecycle';
 import type { InFlightRequest, StageResult } from '../types';
 import type { ApiServerContext } from './etcdClient';
 
@@ -35,7 +35,7 @@ export function awaitLoopback(
   return {
     event: 'WAITS',
     flight: waiting,
-    requests: [createLoopbackRequest(ctx, waiting.awaits, request)],
+    requests: [createLoopbackRequest(ctx, waiting.pendingWaitId, request)],
   };
 }
 
@@ -50,12 +50,12 @@ export function awaitDelay(
   after: Micros,
 ): StageResult {
   const waiting = beginWait(inFlight);
-  const timer: WaitElapsed = { type: 'WAIT_OVER', id: waiting.awaits };
-  setPodTimer(ctx, `wait/${timer.id}`, after, timer);
+  const timer: WaitElapsed = { type: 'WAIT_OVER', id: waiting.pendingWaitId };
+  setProcessTimer(ctx, `wait/${timer.id}`, after, timer);
   return { event: 'WAITS', flight: waiting };
 }
 
 function beginWait(inFlight: InFlightRequest): InFlightRequest {
-  const waits = inFlight.waits + 1;
-  return { ...inFlight, waits, awaits: `${inFlight.request.id}+${waits}` };
+  const waits = inFlight.waitCounter + 1;
+  return { ...inFlight, waitCounter: waits, pendingWaitId: `${inFlight.request.id}+${waits}` };
 }

@@ -5,7 +5,7 @@ import {
   type ScrapeResponse,
 } from '../../kube/autoscalers';
 import { matchesRequirements, parseSelectorOrError } from '../../kube/labelSelectors';
-import { setPodTimer } from '../../kube/processLifecycle';
+import { setProcessTimer } from '../../kube/processLifecycle';
 import { toRunMicros } from '../../kube/time';
 import type { Reply, RequestInfo } from '../types';
 import { type ApiServerContext, REGISTRY_PREFIX } from './etcdClient';
@@ -25,7 +25,7 @@ export function scrapeKubelets(ctx: ApiServerContext): void {
   if (metrics === undefined) return;
   for (const node of nodes)
     ctx.effects.push({ kind: 'send', to: `kubelet/${node}`, body: { type: 'Scrape' } });
-  setPodTimer(ctx, 'scrape', SCRAPE_INTERVAL_MICROS, { type: 'SCRAPE' });
+  setProcessTimer(ctx, 'scrape', SCRAPE_INTERVAL_MICROS, { type: 'SCRAPE' });
 }
 
 export function onScrapeResponse(ctx: ApiServerContext): void {

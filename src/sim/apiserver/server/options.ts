@@ -39,7 +39,11 @@ export function parseServerOptions(host: ApiServerHost): ServerOptions | string 
     tokens,
     services,
     audit: values['audit-policy-file'] && values['audit-log-path'] ? host.audit : null,
-    barred: isLoopback(values['bind-address']) ? 'loopback' : isSigned ? null : 'self-signed',
+    unreachableReason: isLoopback(values['bind-address'])
+      ? 'loopback'
+      : isSigned
+        ? null
+        : 'self-signed',
   };
 }
 

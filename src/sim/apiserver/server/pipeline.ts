@@ -8,7 +8,7 @@ import type { RangeResponse, TxnResponse } from '../../etcd/mvcc/types';
 import type { ResponseBody } from '../../etcd/types';
 import { assert } from '../../kernel/assert';
 import type { ApiRequest, ApiResponse } from '../../kube/api';
-import { addNote, setPodTimer } from '../../kube/processLifecycle';
+import { addNote, setProcessTimer } from '../../kube/processLifecycle';
 import type { KubeList, KubeObject, Status } from '../../kube/types';
 import { runValidatingAdmission } from '../admission/chain';
 import { authenticate } from '../auth/authentication';
@@ -118,7 +118,7 @@ function scheduleDeadlineCheck(
     MAX_WRITE_TIMEOUT_MICROS,
     ...remainingTimes,
   );
-  setPodTimer(ctx, 'deadline', Math.max(0, after), { type: 'DEADLINE' });
+  setProcessTimer(ctx, 'deadline', Math.max(0, after), { type: 'DEADLINE' });
 }
 
 function rejectInvalidTimeout({ info: { query, verb } }: InFlightRequest): StageResult | null {
@@ -146,18 +146,18 @@ export function receiveRequest(ctx: ApiServerContext, request: ApiRequest): void
     refusedBy: '',
     annotations: {},
     paused: null,
-    awaits: '',
-    waits: 0,
-    heard: undefined,
-    unconfirmed: null,
+    pendingWaitId: '',
+    waitCounter: 0,
+    lastResponse: undefined,
+    unconfirmedReply: null,
     revision: null,
-    tries: 0,
+    writeConflictCount: 0,
     warnings: [],
   };
   const { inFlight } = ctx.state;
   if (inFlight.length === 0) scheduleDeadlineCheck(ctx);
   if (incoming.info.query.timeout)
-    setPodTimer(ctx, `deadline/${request.id}`, getEffectiveTimeout(ctx, incoming), {
+    setProcessTimer(ctx, `deadline/${request.id}`, getEffectiveTimeout(ctx, incoming), {
       type: 'DEADLINE',
     });
   ctx.state = { ...ctx.state, inFlight: [...inFlight, incoming] };
@@ -194,7 +194,7 @@ export function advanceRequest(ctx: ApiServerContext, start: InFlightRequest): v
       inFlight.existing !== null &&
       !inFlight.isCurrent
     ) {
-      saveInFlight(ctx, { ...inFlight, unconfirmed: result.reply });
+      saveInFlight(ctx, { ...inFlight, unconfirmedReply: result.reply });
       fetchStoredObject(ctx, inFlight);
       return;
     } else {
@@ -278,8 +278,9 @@ export function sendReply(ctx: ApiServerContext, inFlight: InFlightRequest, outc
  * Resumes the requests that wait for a loopback response or timer. Returns whether there were any.
  */
 export function resumeWaiting(ctx: ApiServerContext, id: string, response?: Reply): boolean {
-  const waiting = ctx.state.inFlight.filter(({ awaits }) => awaits === id);
-  for (const inFlight of waiting) advanceRequest(ctx, { ...inFlight, awaits: '', heard: response });
+  const waiting = ctx.state.inFlight.filter(({ pendingWaitId }) => pendingWaitId === id);
+  for (const inFlight of waiting)
+    advanceRequest(ctx, { ...inFlight, pendingWaitId: '', lastResponse: response });
   return waiting.length > 0;
 }
 
@@ -310,7 +311,7 @@ export function onEtcdResponse(
   call: EtcdCall,
   etcdResponse: ResponseBody,
 ): void {
-  const inFlight = ctx.state.inFlight.find(({ request }) => request.id === call.for);
+  const inFlight = ctx.state.inFlight.find(({ request }) => request.id === call.waitingRequestId);
   if (inFlight === undefined) return;
   const { response, error } = etcdResponse;
   if (call.what === 'page') {
@@ -344,11 +345,11 @@ function onObjectConfirmed(
   inFlight: InFlightRequest,
   stored: KubeObject | null,
 ): void {
-  const { unconfirmed, existing, stage } = inFlight;
-  const current = { ...inFlight, existing: stored, isCurrent: true, unconfirmed: null };
-  if (unconfirmed === null) advanceRequest(ctx, current);
+  const { unconfirmedReply, existing, stage } = inFlight;
+  const current = { ...inFlight, existing: stored, isCurrent: true, unconfirmedReply: null };
+  if (unconfirmedReply === null) advanceRequest(ctx, current);
   else if (stored?.metadata.resourceVersion === existing?.metadata.resourceVersion)
-    sendReply(ctx, current, unconfirmed);
+    sendReply(ctx, current, unconfirmedReply);
   else advanceRequest(ctx, { ...current, refusedBy: '', stage: getNextStage(stage, 'CONFLICTED') });
 }
 
@@ -361,7 +362,7 @@ function onWriteResponse(
     if (inFlight.kind?.allocated && inFlight.object !== null)
       ctx.state = {
         ...ctx.state,
-        unseen: [...getUncachedWrites(ctx), withResourceVersion(inFlight.object, rev)],
+        uncachedAllocations: [...getUncachedWrites(ctx), withResourceVersion(inFlight.object, rev)],
       };
     const outcome = completeWrite(ctx, inFlight, rev);
     if ('code' in outcome) sendReply(ctx, inFlight, outcome);
@@ -371,7 +372,12 @@ function onWriteResponse(
   const [first] = responses;
   const stored = first?.op === 'range' ? first.kvs[0] : undefined;
   const existing = stored === undefined ? null : decodeStoredObject(stored);
-  const retry = { ...inFlight, existing, isCurrent: true, tries: inFlight.tries + 1 };
+  const retry = {
+    ...inFlight,
+    existing,
+    isCurrent: true,
+    writeConflictCount: inFlight.writeConflictCount + 1,
+  };
   advanceRequest(ctx, moveToNextStage(retry, 'CONFLICTED'));
 }
 
@@ -380,7 +386,7 @@ export function resumeReaders(ctx: ApiServerContext): void {
   const { inFlight, etcd } = ctx.state;
   const readers = inFlight.filter(({ stage }) => stage === 'reading');
   if (readers.length === 0) return;
-  const waitingForEtcd = new Set(etcd.calls.map((call) => call.for));
+  const waitingForEtcd = new Set(etcd.calls.map((call) => call.waitingRequestId));
   for (const reader of readers)
     if (!waitingForEtcd.has(reader.request.id)) advanceRequest(ctx, reader);
 }

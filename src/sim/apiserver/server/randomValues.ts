@@ -18,9 +18,9 @@ export function generateRandomName(ctx: ApiServerContext, base: string): string 
 
 /** Returns an integer from 0 to `bound - 1`. */
 export function nextRandomInt(ctx: ApiServerContext, bound: number): number {
-  const { seed, draws } = ctx.state;
-  ctx.state = { ...ctx.state, draws: draws + 1 };
-  return randomInteger(seed, ctx.self, draws, { min: 0, max: bound - 1 });
+  const { seed, randomCounter } = ctx.state;
+  ctx.state = { ...ctx.state, randomCounter: randomCounter + 1 };
+  return randomInteger(seed, ctx.self, randomCounter, { min: 0, max: bound - 1 });
 }
 
 export function generateUid(ctx: ApiServerContext): string {

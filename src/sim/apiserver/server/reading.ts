@@ -4,7 +4,7 @@ import { COMPACTED } from '../../etcd/server/errors';
 import { randomInteger } from '../../kernel/random';
 import type { ApiResponse } from '../../kube/api';
 import { parseSelectorOrError } from '../../kube/labelSelectors';
-import { setPodTimer } from '../../kube/processLifecycle';
+import { setProcessTimer } from '../../kube/processLifecycle';
 import type { KubeList, KubeObject, Status } from '../../kube/types';
 import type { Kind } from '../kinds/kind';
 import type { InFlightRequest, Reply, RequestInfo, StageResult, Watcher } from '../types';
@@ -152,12 +152,12 @@ function waitForCache(
   const { id } = inFlight.request;
   const timeoutTimer: CacheWaitTimeout = { type: 'TOO_LATE', id };
   // A read that is already waiting is checked again on every change.
-  if (inFlight.revision !== revision || inFlight.tries === 0) {
-    setPodTimer(ctx, `late/${id}`, CACHE_WAIT_TIMEOUT_MICROS, timeoutTimer);
-    setPodTimer(ctx, 'progress', PROGRESS_INTERVAL_MICROS, { type: 'PROGRESS' });
+  if (inFlight.revision !== revision || inFlight.writeConflictCount === 0) {
+    setProcessTimer(ctx, `late/${id}`, CACHE_WAIT_TIMEOUT_MICROS, timeoutTimer);
+    setProcessTimer(ctx, 'progress', PROGRESS_INTERVAL_MICROS, { type: 'PROGRESS' });
     requestWatchProgress(ctx);
   }
-  return { event: 'WAITS', flight: { ...inFlight, revision, tries: 1 } };
+  return { event: 'WAITS', flight: { ...inFlight, revision, writeConflictCount: 1 } };
 }
 
 /** The timer that ends a read's wait for the cache. */
@@ -171,11 +171,11 @@ export interface CacheWaitTimeout {
 export function checkProgress(ctx: ApiServerContext): void {
   if (!ctx.state.inFlight.some(isWaitingForCache)) return;
   requestWatchProgress(ctx);
-  setPodTimer(ctx, 'progress', PROGRESS_INTERVAL_MICROS, { type: 'PROGRESS' });
+  setProcessTimer(ctx, 'progress', PROGRESS_INTERVAL_MICROS, { type: 'PROGRESS' });
 }
 
-function isWaitingForCache({ stage, revision, tries }: InFlightRequest): boolean {
-  return stage === 'reading' && revision !== null && tries > 0;
+function isWaitingForCache({ stage, revision, writeConflictCount }: InFlightRequest): boolean {
+  return stage === 'reading' && revision !== null && writeConflictCount > 0;
 }
 
 /**
@@ -333,10 +333,10 @@ function serveWatch(ctx: ApiServerContext, inFlight: InFlightRequest, kind: Kind
     kind,
     info,
     from: sendsInitialEvents ? 0 : requested,
-    ...(ctx.state.options.audit !== null && { audited: inFlight }),
+    ...(ctx.state.options.audit !== null && { auditedRequest: inFlight }),
     ...(request.standsIn && { standsIn: request.standsIn }),
     wantsBookmarks: allowWatchBookmarks === 'true',
-    form: parseResponseFormat(request.headers?.accept),
+    responseFormat: parseResponseFormat(request.headers?.accept),
   };
   const head: ApiResponse = {
     type: 'ApiResponse',
@@ -363,9 +363,9 @@ function serveWatch(ctx: ApiServerContext, inFlight: InFlightRequest, kind: Kind
 const MIN_WATCH_TIMEOUT_MICROS = 1_800_000_000;
 
 function randomWatchTimeout(ctx: ApiServerContext): number {
-  const { seed, draws } = ctx.state;
-  ctx.state = { ...ctx.state, draws: draws + 1 };
-  return randomInteger(seed, ctx.self, draws, {
+  const { seed, randomCounter } = ctx.state;
+  ctx.state = { ...ctx.state, randomCounter: randomCounter + 1 };
+  return randomInteger(seed, ctx.self, randomCounter, {
     min: MIN_WATCH_TIMEOUT_MICROS,
     max: 2 * MIN_WATCH_TIMEOUT_MICROS,
   });

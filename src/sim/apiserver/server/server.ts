@@ -6,7 +6,7 @@ import type { ResponseBody } from '../../etcd/types';
 import { SortedMap } from '../../kernel/sortedMap';
 import type { Component } from '../../kernel/types';
 import type { ApiHangUp, ApiRefused, ApiRequest } from '../../kube/api';
-import { createProcess, failToStart, setPodTimer } from '../../kube/processLifecycle';
+import { createProcess, failToStart, setProcessTimer } from '../../kube/processLifecycle';
 import type { UnreachableBody } from '../../network/types';
 import {
   type AuditPolicy,
@@ -112,14 +112,14 @@ const apiServerProcess = createProcess<ApiServerState>({
     etcd: { ...state.etcd, isOpen: false, failures: 0, calls: [] },
     cache: EMPTY_WATCH_CACHE,
     inFlight: [],
-    seating: {},
+    occupancyByLevel: {},
     watchers: SortedMap.of(),
     eventLease: null,
     compactor: { time: 0, revision: 0 },
-    founded: 0,
-    stocking: 0,
+    bootstrapObjectsEnsured: 0,
+    defaultObjectsSync: 0,
     masterLease: 0,
-    unseen: [],
+    uncachedAllocations: [],
     fairness: EMPTY_FAIRNESS_STATE,
     isServing: false,
   }),
@@ -133,7 +133,7 @@ const apiServerProcess = createProcess<ApiServerState>({
     }
     ctx.state = { ...ctx.state, options, failure: null };
     watchEtcd(ctx);
-    setPodTimer(ctx, 'tend', MAINTENANCE_INTERVAL_MICROS, { type: 'TEND' });
+    setProcessTimer(ctx, 'tend', MAINTENANCE_INTERVAL_MICROS, { type: 'TEND' });
     scheduleCompaction(ctx);
     scrapeKubelets(ctx);
   },
@@ -179,13 +179,14 @@ const UNTRUSTED_CERT_ERROR =
  * Returns whether it did.
  */
 function refuseIfUnreachable({ state, event, effects }: ApiServerContext): boolean {
-  const { barred } = state.options;
-  if (barred === null || !['ApiRequest', 'ApiDial'].includes(event.body.type)) return false;
+  const { unreachableReason } = state.options;
+  if (unreachableReason === null || !['ApiRequest', 'ApiDial'].includes(event.body.type))
+    return false;
   const { id = '' } = event.body as Partial<ApiRequest>;
   const body: ApiRefused = {
     type: 'ApiRefused',
     id,
-    ...(barred === 'self-signed' && { why: UNTRUSTED_CERT_ERROR }),
+    ...(unreachableReason === 'self-signed' && { why: UNTRUSTED_CERT_ERROR }),
   };
   effects.push({ kind: 'send', to: event.from, body });
   return true;
@@ -228,8 +229,8 @@ function handleEvent(ctx: ApiServerContext): void {
     case 'TEND':
       runCrdControllers(ctx);
       sendBookmarks(ctx);
-      ctx.state = { ...ctx.state, founded: 0, stocking: 0 };
-      setPodTimer(ctx, 'tend', MAINTENANCE_INTERVAL_MICROS, { type: 'TEND' });
+      ctx.state = { ...ctx.state, bootstrapObjectsEnsured: 0, defaultObjectsSync: 0 };
+      setProcessTimer(ctx, 'tend', MAINTENANCE_INTERVAL_MICROS, { type: 'TEND' });
       return;
     case 'ADVERTISE':
       sendLoopbackRequests(ctx, reconcileEndpoints(ctx));
@@ -243,7 +244,7 @@ function handleEvent(ctx: ApiServerContext): void {
       return;
     }
     case 'STOCK':
-      ctx.state = { ...ctx.state, stocking: 0 };
+      ctx.state = { ...ctx.state, defaultObjectsSync: 0 };
       return;
     case 'COMPACT':
       claimCompaction(ctx);
@@ -287,7 +288,7 @@ function handleEvent(ctx: ApiServerContext): void {
 function handleEtcdResponse(ctx: ApiServerContext, etcdResponse: ResponseBody): void {
   const call = completeEtcdCall(ctx, etcdResponse);
   if (call === null) return;
-  if (call.for !== '') {
+  if (call.waitingRequestId !== '') {
     onEtcdResponse(ctx, call, etcdResponse);
     return;
   }
@@ -316,7 +317,7 @@ function handleEtcdResponse(ctx: ApiServerContext, etcdResponse: ResponseBody): 
 
 /** Returns the Event writes that are waiting for an etcd lease. */
 function getWritesAwaitingLease({ state }: ApiServerContext) {
-  const waitingForEtcd = new Set(state.etcd.calls.map((call) => call.for));
+  const waitingForEtcd = new Set(state.etcd.calls.map((call) => call.waitingRequestId));
   return state.inFlight.filter(
     ({ stage, request }) => stage === 'storage' && !waitingForEtcd.has(request.id),
   );
@@ -367,7 +368,11 @@ function onPeerLost(ctx: ApiServerContext, peer: string): void {
   for (const { call, error } of onEtcdMemberLost(ctx, peer)) failRequest(ctx, call, error);
 }
 
-function failRequest(ctx: ApiServerContext, { for: id }: EtcdCall, error: string): void {
+function failRequest(
+  ctx: ApiServerContext,
+  { waitingRequestId: id }: EtcdCall,
+  error: string,
+): void {
   const inFlight = ctx.state.inFlight.find(({ request }) => request.id === id);
   if (inFlight !== undefined) sendReply(ctx, inFlight, toErrorReply(internalErrorStatus(error)));
 }

@@ -101,11 +101,11 @@ function getRowObject(object: KubeObject, includeObject = 'Metadata') {
 /** Converts a watch event to the watcher's format. As a table, each event has one row. */
 export function convertWatchEvent(
   ctx: Pick<ApiServerContext, 'now' | 'state'>,
-  { form, kind, info }: Watcher,
+  { responseFormat, kind, info }: Watcher,
   change: WatchedChange,
 ): WatchedChange {
   if (change.type === 'ERROR') return change;
-  if (form !== 'Table') return { ...change, object: toPartialMetadata(change.object) };
+  if (responseFormat !== 'Table') return { ...change, object: toPartialMetadata(change.object) };
   if (change.type === 'BOOKMARK') return change;
   // A client that asked for tables expects one here.
   const object = toTable(ctx, kind, info, change.object) as unknown as KubeObject;

@@ -25,7 +25,7 @@ export const EMPTY_WATCH_CACHE: WatchCache = {
   objects: SortedMap.of(),
   relations: SortedMap.of(),
   window: AppendList.of(),
-  oldest: 0,
+  oldestWatchableRevision: 0,
   stream: '',
 };
 
@@ -73,7 +73,7 @@ export function onCacheFilled(ctx: ApiServerContext, { kvs, rev }: RangeResponse
       kvs.flatMap((kv) => getRelationEntries(kv.key, decodeStoredObject(kv))),
     ),
     window: AppendList.of(),
-    oldest: rev,
+    oldestWatchableRevision: rev,
   });
 }
 
@@ -104,7 +104,9 @@ export function applyWatchResponse(
     relations,
     revision: Math.max(cache.revision, revision),
     window: isFull ? grown.drop(excess) : grown,
-    oldest: isFull ? (grown.at(excess - 1)?.revision ?? cache.oldest) : cache.oldest,
+    oldestWatchableRevision: isFull
+      ? (grown.at(excess - 1)?.revision ?? cache.oldestWatchableRevision)
+      : cache.oldestWatchableRevision,
   });
   return changes;
 }
@@ -122,7 +124,7 @@ export function listCachedByPrefix({ state }: ApiServerContext, prefix: string):
 }
 
 export function getUncachedWrites({ state }: ApiServerContext): KubeObject[] {
-  return state.unseen.filter(
+  return state.uncachedAllocations.filter(
     ({ metadata }) => Number(metadata.resourceVersion) > state.cache.revision,
   );
 }

@@ -1,7 +1,7 @@
 import type { SortedMap } from '../../kernel/sortedMap';
 import type { ApiWatch, Resource, WatchedChange } from '../../kube/api';
 import { isRequirementMet, tryParseSelector } from '../../kube/labelSelectors';
-import { setPodTimer } from '../../kube/processLifecycle';
+import { setProcessTimer } from '../../kube/processLifecycle';
 import type { KubeObject, Requirement } from '../../kube/types';
 import type { Kind } from '../kinds/kind';
 import type { ApiServerState, CacheChange, RequestInfo, Watcher } from '../types';
@@ -105,8 +105,10 @@ function getChangeTopics(kind: Kind, { object, before }: CacheChange): readonly 
 export function openWatcher(ctx: ApiServerContext, watcher: Watcher, timeout: number): void {
   const { cache, watchers } = ctx.state;
   const { from, kind, info, id } = watcher;
-  if (from > 0 && from < cache.oldest) {
-    const expired = expiredStatus(`too old resource version: ${from} (${cache.oldest})`);
+  if (from > 0 && from < cache.oldestWatchableRevision) {
+    const expired = expiredStatus(
+      `too old resource version: ${from} (${cache.oldestWatchableRevision})`,
+    );
     sendWatchEvents(
       ctx,
       watcher,
@@ -123,7 +125,7 @@ export function openWatcher(ctx: ApiServerContext, watcher: Watcher, timeout: nu
   const registered = { ...watcher, from: Math.max(from, cache.revision) };
   setWatchers(ctx, watchers.with(topicKey, [...(watchers.get(topicKey) ?? []), registered]));
   const timeoutTimer: WatchTimeout = { type: 'WATCH_OVER', id };
-  setPodTimer(ctx, `watch/${id}`, timeout, timeoutTimer);
+  setProcessTimer(ctx, `watch/${id}`, timeout, timeoutTimer);
 }
 
 /** The timer for a watch's timeout. */
@@ -267,9 +269,9 @@ function sendWatchEvents(
   changes: readonly WatchedChange[],
   ends = false,
 ): void {
-  const { id, client, form, kind } = watcher;
+  const { id, client, responseFormat, kind } = watcher;
   const events =
-    form === ''
+    responseFormat === ''
       ? convertEvents(kind, changes)
       : changes.map((change) => convertWatchEvent(ctx, watcher, change));
   const body: ApiWatch = { type: 'ApiWatch', id, events, ...(ends && { ends }) };
@@ -331,8 +333,8 @@ export function closeWatchers(
     for (const watcher of topicWatchers) {
       if (remaining.includes(watcher)) continue;
       ctx.effects.push({ kind: 'cancel', key: `watch/${watcher.id}` });
-      if (watcher.audited)
-        recordAuditEvent(ctx, watcher.audited, 'ResponseComplete', { code: 200, body: '' });
+      if (watcher.auditedRequest)
+        recordAuditEvent(ctx, watcher.auditedRequest, 'ResponseComplete', { code: 200, body: '' });
       const finalEvents = watcher.wantsBookmarks
         ? [createBookmark(watcher.kind, ctx.state.cache.revision)]
         : [];

@@ -130,11 +130,14 @@ function prepareCreate(
   kind: Kind,
   owners?: ManagedFields,
 ): StageResult {
-  const { info, existing, tries } = inFlight;
+  const { info, existing, writeConflictCount } = inFlight;
   const sentMetadata = inFlight.sent?.metadata;
   const [generateName, name] = [sentMetadata?.generateName ?? '', sentMetadata?.name ?? info.name];
   const isGeneratedName = name === '' && generateName !== '';
-  if (existing !== null && (!isGeneratedName || tries >= MAX_NAME_GENERATION_ATTEMPTS)) {
+  if (
+    existing !== null &&
+    (!isGeneratedName || writeConflictCount >= MAX_NAME_GENERATION_ATTEMPTS)
+  ) {
     const existsError = alreadyExistsStatus(kind, existing.metadata.name);
     const isTerminating = existing.metadata.deletionTimestamp !== undefined;
     const prefix = isTerminating ? 'object is being deleted: ' : '';

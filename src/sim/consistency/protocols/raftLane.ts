@@ -37,9 +37,9 @@ interface RaftNode {
   readonly first: boolean;
   readonly member: MemberState;
   /** Session reads that wait until this node has applied what their client has already seen. */
-  readonly held: readonly LabRequest[];
+  readonly blockedSessionReads: readonly LabRequest[];
   /** Responses whose commit wait has not passed yet. */
-  readonly delayed: readonly { readonly to: string; readonly answer: LabResponse }[];
+  readonly commitWaitResponses: readonly { readonly to: string; readonly answer: LabResponse }[];
 }
 
 type RaftNodeBody = { readonly type: 'COMMIT_WAITED'; readonly id: string };
@@ -79,7 +79,11 @@ export const raftProtocol: Protocol<'raft', RaftNode> = {
 /**
  * Returns the member's role statechart. Requests have no chart, because etcd keeps them in a list.
  */
-function getRaftActors({ member, held, delayed }: RaftNode): readonly EntityStatechart[] {
+function getRaftActors({
+  member,
+  blockedSessionReads,
+  commitWaitResponses,
+}: RaftNode): readonly EntityStatechart[] {
   const { raft, status, store } = member;
   const state = { value: raft.role, context: raft };
   return [
@@ -97,8 +101,8 @@ function getRaftActors({ member, held, delayed }: RaftNode): readonly EntityStat
         { name: 'commit', value: raft.commit },
         { name: 'applied', value: raft.applied },
         { name: 'revision', value: store.revision },
-        { name: 'held', value: held.length },
-        { name: 'delayed', value: delayed.length },
+        { name: 'held', value: blockedSessionReads.length },
+        { name: 'delayed', value: commitWaitResponses.length },
       ],
       triggers: Object.fromEntries(FIREABLE_EVENTS.map((event) => [event, 'fire'] as const)),
     },
@@ -117,8 +121,8 @@ function createRaftNode(setup: NodeSetup<'raft'>): RaftNode {
     lane,
     first: name === nodes[0],
     member: createLabMember(toEtcdSpec(setup), name, seed, `lab/${lane}/`),
-    held: [],
-    delayed: [],
+    blockedSessionReads: [],
+    commitWaitResponses: [],
   };
 }
 
@@ -212,7 +216,7 @@ function resume(node: RaftNode, event: CurrentEvent): Reaction<RaftNode> {
 /** Lets the member handle an event, and converts its responses to lab responses. */
 function delegateToMember(node: RaftNode, event: CurrentEvent): Reaction<RaftNode> {
   const [next, memberEffects] = memberComponent.react(node.member, event);
-  let delayed = node.delayed;
+  let delayed = node.commitWaitResponses;
   const effects = memberEffects.map((effect): Effect => {
     if (effect.kind !== 'send' || effect.body.type !== 'Response') return effect;
     // Only the member's own responses have this type.
@@ -223,7 +227,7 @@ function delegateToMember(node: RaftNode, event: CurrentEvent): Reaction<RaftNod
     const body: RaftNodeBody = { type: 'COMMIT_WAITED', id: answer.id };
     return { kind: 'timer', key: `wait/${answer.id}`, after: node.spec.commitWait, body };
   });
-  const isUnchanged = next === node.member && delayed === node.delayed;
+  const isUnchanged = next === node.member && delayed === node.commitWaitResponses;
   return releaseHeldReads(isUnchanged ? node : withMember(node, next, delayed), effects);
 }
 
@@ -231,11 +235,11 @@ function delegateToMember(node: RaftNode, event: CurrentEvent): Reaction<RaftNod
  * Copies field by field, because a spread costs several times as much and every event needs a copy.
  */
 function withMember(
-  { spec, lane, first, held }: RaftNode,
+  { spec, lane, first, blockedSessionReads }: RaftNode,
   next: RaftNode['member'],
-  delayed: RaftNode['delayed'],
+  delayed: RaftNode['commitWaitResponses'],
 ): RaftNode {
-  return { spec, lane, first, member: next, held, delayed };
+  return { spec, lane, first, member: next, blockedSessionReads, commitWaitResponses: delayed };
 }
 
 /**
@@ -260,7 +264,7 @@ function handleRequest(node: RaftNode, event: CurrentEvent, body: LabRequest): R
     // The leader responds to the client directly.
     return [node, [{ kind: 'send', to: toLaneEntityId(node.lane, lead), body }]];
   if (sessionReads && node.member.store.revision < body.seen)
-    return [{ ...node, held: [...node.held, body] }, []];
+    return [{ ...node, blockedSessionReads: [...node.blockedSessionReads, body] }, []];
   const consistency = reads === 'lease' ? 'linearizable' : reads;
   return sendToMember(node, event, body, { op: 'get', key: operation.key, consistency });
 }
@@ -282,11 +286,11 @@ function sendToMember(
 
 /** Answers the session reads that this node has caught up with. */
 function releaseHeldReads(node: RaftNode, effects: readonly Effect[]): Reaction<RaftNode> {
-  const { held, member: state } = node;
-  if (held.length === 0) return [node, effects];
-  if (state.status !== 'running') return [{ ...node, held: [] }, effects];
+  const { blockedSessionReads, member: state } = node;
+  if (blockedSessionReads.length === 0) return [node, effects];
+  if (state.status !== 'running') return [{ ...node, blockedSessionReads: [] }, effects];
   const { revision } = state.store;
-  const ready = held.filter(({ seen }) => seen <= revision);
+  const ready = blockedSessionReads.filter(({ seen }) => seen <= revision);
   if (ready.length === 0) return [node, effects];
   const answers = ready.map((heldRequest) =>
     respondToRequest(heldRequest, {
@@ -295,14 +299,20 @@ function releaseHeldReads(node: RaftNode, effects: readonly Effect[]): Reaction<
       version: revision,
     }),
   );
-  return [{ ...node, held: held.filter(({ seen }) => seen > revision) }, [...effects, ...answers]];
+  return [
+    { ...node, blockedSessionReads: blockedSessionReads.filter(({ seen }) => seen > revision) },
+    [...effects, ...answers],
+  ];
 }
 
 function finishCommitWait(node: RaftNode, id: string): Reaction<RaftNode> {
-  const waited = node.delayed.find(({ answer }) => answer.id === id);
+  const waited = node.commitWaitResponses.find(({ answer }) => answer.id === id);
   if (waited === undefined || node.member.status !== 'running') return [node, []];
   return [
-    { ...node, delayed: node.delayed.filter((pending) => pending !== waited) },
+    {
+      ...node,
+      commitWaitResponses: node.commitWaitResponses.filter((pending) => pending !== waited),
+    },
     [{ kind: 'send', to: waited.to, body: waited.answer }],
   ];
 }

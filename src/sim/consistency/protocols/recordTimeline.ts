@@ -52,18 +52,18 @@ export interface TimelineNode {
   readonly log: AppendList<RecordUpdate>;
   /** The state after applying the log. */
   readonly records: Records;
-  readonly heard: AcceptedRequests;
+  readonly acceptedRequestNumbers: AcceptedRequests;
   /** Forwarded requests that await a response. Volatile. */
   readonly relay: RelayTable;
   /** At the master: the log length that each node has confirmed. Volatile. */
-  readonly confirmed: Readonly<Record<string, number>>;
+  readonly confirmedLogLengths: Readonly<Record<string, number>>;
   /**
    * At a replica: its log length when it last requested missing updates; -1 if no request is
    * outstanding. Volatile.
    */
   readonly asked: number;
   /** Time of the last message from the master. */
-  readonly masterHeard: Micros;
+  readonly lastMasterMessageAt: Micros;
 }
 
 /** A period in which one node is the master. */
@@ -122,10 +122,13 @@ const timelineNode: NodeProcess<TimelineNode> = {
   start(node, event) {
     const appointed = getCurrentEpoch(node).master === node.name;
     const role = appointed ? getNextRole('replica', 'APPOINTED') : 'replica';
-    return [{ ...node, role, masterHeard: event.at }, [createCheckTimer(getFirstCheckDelay(node))]];
+    return [
+      { ...node, role, lastMasterMessageAt: event.at },
+      [createCheckTimer(getFirstCheckDelay(node))],
+    ];
   },
   react,
-  crash: (node) => ({ ...node, role: 'replica', relay: {}, confirmed: {}, asked: -1 }),
+  crash: (node) => ({ ...node, role: 'replica', relay: {}, confirmedLogLengths: {}, asked: -1 }),
 };
 
 /** Every record has a master that numbers its versions; all replicas apply them in that order. */
@@ -144,11 +147,11 @@ export const timelineProtocol: Protocol<'timeline', ProcessState<TimelineNode>> 
       reigns: [{ epoch: 1, master, start: 0 }],
       log: AppendList.of(),
       records: EMPTY_RECORDS,
-      heard: {},
+      acceptedRequestNumbers: {},
       relay: {},
-      confirmed: {},
+      confirmedLogLengths: {},
       asked: -1,
-      masterHeard: 0,
+      lastMasterMessageAt: 0,
     });
   },
   component: withLifecycle(timelineNode),
@@ -181,7 +184,7 @@ function getTimelineActors({
   status,
   inner,
 }: ProcessState<TimelineNode>): readonly EntityStatechart[] {
-  const { role, log, masterHeard, relay } = inner;
+  const { role, log, lastMasterMessageAt, relay } = inner;
   const { epoch, master, start } = getCurrentEpoch(inner);
   return [
     createLabActor({
@@ -194,7 +197,7 @@ function getTimelineActors({
         { name: 'epoch', value: epoch },
         { name: 'start', value: start },
         { name: 'log', value: log.length },
-        { name: 'masterHeard', value: masterHeard, unit: 'time' },
+        { name: 'masterHeard', value: lastMasterMessageAt, unit: 'time' },
         { name: 'relay', value: Object.keys(relay).length },
       ],
       triggers: { APPOINTED: 'start', TAKEN_OVER: 'clock' },
@@ -264,7 +267,8 @@ function runPeriodicCheck(node: TimelineNode, now: Micros): Reaction<TimelineNod
   }
   if (node.role !== 'master') return [node, [createCheckTimer(CHECK_INTERVAL_MICROS)]];
   const peersToProbe = getPeers(node).filter(
-    (name) => node.spec.mastership === 'forced' || (node.confirmed[name] ?? 0) < node.log.length,
+    (name) =>
+      node.spec.mastership === 'forced' || (node.confirmedLogLengths[name] ?? 0) < node.log.length,
   );
   return [
     node,
@@ -283,7 +287,7 @@ function takeOver(node: TimelineNode): Reaction<TimelineNode> {
     ...node,
     role: getNextRole(node.role, 'TAKEN_OVER'),
     reigns: [...node.reigns, newEpoch],
-    confirmed: {},
+    confirmedLogLengths: {},
   };
   const data = { from: oldEpoch.master, epoch: newEpoch.epoch, start: newEpoch.start };
   return [
@@ -304,8 +308,8 @@ function handleConfirm(
   // The confirmation may be late, from an epoch that has ended.
   if (node.role !== 'master' || body.epoch !== getCurrentEpoch(node).epoch) return [node, []];
   const name = getShortName(event.from);
-  const length = Math.max(body.length, node.confirmed[name] ?? 0);
-  const next = { ...node, confirmed: { ...node.confirmed, [name]: length } };
+  const length = Math.max(body.length, node.confirmedLogLengths[name] ?? 0);
+  const next = { ...node, confirmedLogLengths: { ...node.confirmedLogLengths, [name]: length } };
   return [next, length < node.log.length ? [publish(node, name, length)] : []];
 }
 
@@ -326,7 +330,7 @@ function handlePublish(
   const [follower, notes] = supersedes(senderEpoch, ownEpoch, node.nodes)
     ? followMaster(node, body)
     : ([node, []] as const);
-  const refreshed = { ...follower, masterHeard: event.at };
+  const refreshed = { ...follower, lastMasterMessageAt: event.at };
   const { length } = refreshed.log;
   const missing = body.start > length;
   if (body.updates.length > 0 && !missing) return [appendUpdates(refreshed, body), notes];
@@ -439,7 +443,7 @@ function shouldTakeOver(node: TimelineNode, now: Micros): boolean {
   const successors = node.nodes.filter((name) => name !== master);
   const timeout =
     TAKEOVER_TIMEOUT_MICROS + successors.indexOf(node.name) * 2 * CHECK_INTERVAL_MICROS;
-  return now - node.masterHeard >= timeout;
+  return now - node.lastMasterMessageAt >= timeout;
 }
 
 /**
@@ -527,9 +531,9 @@ function handleAtMaster(
   from: EntityId | null,
 ): Reaction<TimelineNode> {
   if (body.operation.op === 'get') return serveRead(node, body, from);
-  const seenRequests = acceptOnce(node.heard, body);
+  const seenRequests = acceptOnce(node.acceptedRequestNumbers, body);
   if (seenRequests === null) return [node, []];
-  const next = { ...node, heard: seenRequests };
+  const next = { ...node, acceptedRequestNumbers: seenRequests };
   if (node.fsync === 0) return commitWrite(next, body, from);
   const written: TimelineBody = { type: 'WRITTEN', request: body, from };
   return [next, [createTimer(`disk/${body.id}`, node.fsync, written)]];

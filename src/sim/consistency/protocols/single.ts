@@ -41,11 +41,11 @@ interface SingleNode {
   readonly owner: string;
   readonly fsync: Micros;
   /** State of the node's statechart. */
-  readonly duty: SingleRole;
+  readonly nodeRole: SingleRole;
   readonly data: SingleData;
   /** Forwarded requests that await a response. Volatile. */
   readonly relay: RelayTable;
-  readonly heard: AcceptedRequests;
+  readonly acceptedRequestNumbers: AcceptedRequests;
 }
 
 interface SingleData {
@@ -69,7 +69,7 @@ type SingleBody =
 const singleNode: NodeProcess<SingleNode> = {
   start(node) {
     const event = node.name === node.owner ? 'HOLDS_DATA' : 'HOLDS_NOTHING';
-    return [{ ...node, duty: getNextRole('idle', event) }, []];
+    return [{ ...node, nodeRole: getNextRole('idle', event) }, []];
   },
   react,
   crash: (node) => ({ ...node, relay: {} }),
@@ -86,10 +86,10 @@ export const singleProtocol: Protocol<'single', ProcessState<SingleNode>> = {
       name,
       owner,
       fsync,
-      duty: 'idle',
+      nodeRole: 'idle',
       data: EMPTY_DATA,
       relay: {},
-      heard: {},
+      acceptedRequestNumbers: {},
     });
   },
   component: withLifecycle(singleNode),
@@ -97,8 +97,8 @@ export const singleProtocol: Protocol<'single', ProcessState<SingleNode>> = {
   replica({ inner, status }, key) {
     const cell = inner.data.registers[key];
     return {
-      role: inner.duty,
-      leads: status === 'running' && inner.duty === 'owner',
+      role: inner.nodeRole,
+      leads: status === 'running' && inner.nodeRole === 'owner',
       term: null,
       values: cell === undefined ? [] : [cell.value],
     };
@@ -108,14 +108,14 @@ export const singleProtocol: Protocol<'single', ProcessState<SingleNode>> = {
 };
 
 function getSingleActors({ status, inner }: ProcessState<SingleNode>): readonly EntityStatechart[] {
-  const { duty, owner, data, relay } = inner;
+  const { nodeRole, owner, data, relay } = inner;
   return [
     createLabActor({
       machine: singleChart.machine,
-      value: status === 'running' ? duty : null,
+      value: status === 'running' ? nodeRole : null,
       context: inner,
       fields: [
-        { name: 'duty', value: duty },
+        { name: 'duty', value: nodeRole },
         { name: 'owner', value: owner },
         { name: 'version', value: data.version },
         { name: 'relay', value: Object.keys(relay).length },
@@ -148,7 +148,9 @@ function react(node: SingleNode, event: CurrentEvent, rawBody: Body): Reaction<S
   const body = rawBody as SingleBody;
   switch (body.type) {
     case 'Request':
-      return node.duty === 'owner' ? handleAtOwner(node, body, null) : forwardToOwner(node, body);
+      return node.nodeRole === 'owner'
+        ? handleAtOwner(node, body, null)
+        : forwardToOwner(node, body);
     case 'Forward':
       return handleAtOwner(node, body.request, event.from);
     case 'Answer': {
@@ -176,9 +178,9 @@ function handleAtOwner(
   from: EntityId | null,
 ): Reaction<SingleNode> {
   if (request.operation.op === 'get') return executeAndRespond(node, request, from);
-  const seenRequests = acceptOnce(node.heard, request);
+  const seenRequests = acceptOnce(node.acceptedRequestNumbers, request);
   if (seenRequests === null) return [node, []];
-  const next = { ...node, heard: seenRequests };
+  const next = { ...node, acceptedRequestNumbers: seenRequests };
   if (node.fsync === 0) return executeAndRespond(next, request, from);
   const body: SingleBody = { type: 'WRITTEN', request, from };
   return [next, [createTimer(`disk/${request.id}`, node.fsync, body)]];

@@ -36,7 +36,12 @@ export const garbageCollector = defineController<OwnerGraph>({
   // The rate limit is doubled because each deletion takes two requests
   // (startGarbageCollectorController).
   rateLimitMultiplier: { qps: 2, burst: 1 },
-  memory: { dependents: SortedMap.of(), absent: [], waiting: SortedMap.of(), mapped: {} },
+  memory: {
+    dependents: SortedMap.of(),
+    absentOwners: [],
+    waiting: SortedMap.of(),
+    restMappings: {},
+  },
   eventHandlers: Object.fromEntries(
     Object.keys(RESOURCES).map((cache) => [cache, onObjectChange] as const),
   ) as Record<CacheName, typeof onObjectChange>,
@@ -46,8 +51,8 @@ export const garbageCollector = defineController<OwnerGraph>({
   // With an incomplete graph the collector could delete an owner before orphaning its dependents.
   isWaitingForPrivateInformers: ({ caches, now }) =>
     Object.entries(caches.informers).some(
-      ([name, { hasSynced, heardAt }]) =>
-        !hasSynced && isMonitor(name) && now < heardAt + CACHE_SYNC_TIMEOUT_MICROS,
+      ([name, { hasSynced, lastReceivedAt }]) =>
+        !hasSynced && isMonitor(name) && now < lastReceivedAt + CACHE_SYNC_TIMEOUT_MICROS,
     ),
   sync: syncObject,
 });
@@ -61,11 +66,11 @@ interface OwnerGraph {
   /**
    * Owners known not to exist (see `getOwnerIdentity`), newest last. This saves repeated lookups.
    */
-  readonly absent: readonly string[];
+  readonly absentOwners: readonly string[];
   /** Queue keys of the owners that wait for their dependents, by UID. */
   readonly waiting: SortedMap<string>;
   /** REST mappings from discovery, keyed like `batch/v1/Job`. */
-  readonly mapped: Readonly<Record<string, RestMapping>>;
+  readonly restMappings: Readonly<Record<string, RestMapping>>;
 }
 interface RestMapping extends Resource {
   readonly isNamespaced: boolean;
@@ -82,7 +87,7 @@ const ORPHAN_FINALIZER = 'orphan';
 /**
  * Owner kinds that built-in components reference. All other kinds are resolved through discovery.
  */
-const BUILT_IN_MAPPINGS: OwnerGraph['mapped'] = {
+const BUILT_IN_MAPPINGS: OwnerGraph['restMappings'] = {
   'batch/v1/Job': { ...RESOURCES.jobs, isNamespaced: true },
   'v1/Node': { ...RESOURCES.nodes, isNamespaced: false },
   'v1/Pod': { ...RESOURCES.pods, isNamespaced: true },
@@ -95,11 +100,11 @@ const BUILT_IN_MAPPINGS: OwnerGraph['mapped'] = {
 };
 
 function findRestMapping(
-  { mapped }: OwnerGraph,
+  { restMappings }: OwnerGraph,
   { apiVersion, kind }: OwnerReference,
 ): RestMapping | undefined {
   const name = `${apiVersion}/${kind}`;
-  return BUILT_IN_MAPPINGS[name] ?? mapped[name];
+  return BUILT_IN_MAPPINGS[name] ?? restMappings[name];
 }
 
 /**
@@ -216,7 +221,10 @@ function getOwnerIdentity({ kind, name, uid }: Omit<OwnerReference, 'apiVersion'
 }
 
 function withAbsentOwner(graph: OwnerGraph, identity: string): OwnerGraph {
-  return { ...graph, absent: [...graph.absent, identity].slice(-ABSENT_OWNER_CACHE_SIZE) };
+  return {
+    ...graph,
+    absentOwners: [...graph.absentOwners, identity].slice(-ABSENT_OWNER_CACHE_SIZE),
+  };
 }
 
 /** Returns the queue keys of an object's dependents. */
@@ -413,7 +421,9 @@ function* classifyOwner(
 ): SyncTask<'solid' | 'waiting' | 'absent'> {
   const namespaces = ['', object.metadata.namespace];
   if (
-    namespaces.some((candidate) => ctx.memory.absent.includes(getOwnerIdentity(owner, candidate)))
+    namespaces.some((candidate) =>
+      ctx.memory.absentOwners.includes(getOwnerIdentity(owner, candidate)),
+    )
   )
     return 'absent';
   if (isOwnerInCache(ctx, object, owner)) return 'solid';
@@ -477,6 +487,9 @@ function* discoverRestMapping(
   const mapping =
     (yield* discoverOwnerResource(owner)) ??
     (yield* failSync(`unable to get REST mapping for ${name}.`));
-  ctx.updateMemory((graph) => ({ ...graph, mapped: { ...graph.mapped, [name]: mapping } }));
+  ctx.updateMemory((graph) => ({
+    ...graph,
+    restMappings: { ...graph.restMappings, [name]: mapping },
+  }));
   return mapping;
 }

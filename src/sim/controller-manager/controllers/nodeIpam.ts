@@ -14,7 +14,7 @@ import { recordNodeEvent } from './nodeLifecycle';
 
 interface CidrAllocations {
   /** Allocated ranges by node name, including those written but not yet in the cache. */
-  readonly held: SortedMap<Ipv4Range>;
+  readonly rangesByNode: SortedMap<Ipv4Range>;
   /**
    * Offset where the next search starts, so that a released range is reused as late as possible
    * (cidr_set.go).
@@ -33,21 +33,24 @@ export const nodeIpamController = defineController<CidrAllocations>({
   requiredFlag: 'allocate-node-cidrs',
   workers: 1,
   retries: Number.POSITIVE_INFINITY,
-  memory: { held: SortedMap.of(), next: 0 },
+  memory: { rangesByNode: SortedMap.of(), next: 0 },
   eventHandlers: {
     nodes: ({ type, object, before }: InformerChange<Node>, ctx) => {
       const [name, range] = [getObjectKey(object), object.spec?.podCIDR];
       if (type !== 'deleted' && range === undefined) ctx.enqueue(name);
       else if (type === 'deleted' || range !== before?.spec?.podCIDR) {
         const span = type === 'deleted' ? null : parseIpv4Cidr(range ?? '');
-        ctx.updateMemory(({ held, next }) => ({ held: held.withAll([[name, span]]), next }));
+        ctx.updateMemory(({ rangesByNode, next }) => ({
+          rangesByNode: rangesByNode.withAll([[name, span]]),
+          next,
+        }));
       }
     },
   },
   *sync(ctx) {
     const node = getCached(ctx.caches, 'nodes', ctx.key);
     if (node === null || node.spec?.podCIDR || node.metadata.deletionTimestamp) return;
-    const span = ctx.memory.held.get(ctx.key) ?? allocateCidr(ctx);
+    const span = ctx.memory.rangesByNode.get(ctx.key) ?? allocateCidr(ctx);
     if (span === null) {
       recordNodeEvent(ctx, node.metadata, 'CIDRNotAvailable');
       return yield* failSync(
@@ -70,7 +73,7 @@ function allocateCidr(ctx: SyncContext<CidrAllocations>): Ipv4Range | null {
   const { flags, memory, key } = ctx;
   const clusterRange = parseIpv4Cidr(flags['cluster-cidr']) as Ipv4Range; // validated when the manager started
   const size = 2 ** (32 - flags['node-cidr-mask-size']);
-  const allocatedRanges = [...memory.held.values()];
+  const allocatedRanges = [...memory.rangesByNode.values()];
   for (let offset = 0; offset < clusterRange.size; ) {
     const first = clusterRange.first + ((memory.next + offset) % clusterRange.size);
     const overlap = allocatedRanges.find(
@@ -78,7 +81,10 @@ function allocateCidr(ctx: SyncContext<CidrAllocations>): Ipv4Range | null {
     );
     if (overlap === undefined) {
       const next = first + size - clusterRange.first;
-      ctx.updateMemory(({ held }) => ({ held: held.with(key, { first, size }), next }));
+      ctx.updateMemory(({ rangesByNode }) => ({
+        rangesByNode: rangesByNode.with(key, { first, size }),
+        next,
+      }));
       return { first, size };
     }
     offset += Math.max(size, overlap.first + overlap.size - first);

@@ -35,7 +35,7 @@ export const nodeLifecycleController = defineController<NodeLifecycleMemory>({
   period: 'node-monitor-period',
   workers: 8,
   retries: Number.POSITIVE_INFINITY,
-  memory: { beats: SortedMap.of(), health: SortedMap.of(), zones: SortedMap.of() },
+  memory: { heartbeatEvents: SortedMap.of(), health: SortedMap.of(), zones: SortedMap.of() },
   eventHandlers: { nodes: onNodeChange, leases: onLeaseChange, pods: onPodChange },
   sync: (ctx) => {
     if (ctx.key === PERIODIC_KEY) return monitorNodeHealth(ctx);
@@ -46,14 +46,14 @@ export const nodeLifecycleController = defineController<NodeLifecycleMemory>({
 
 export interface NodeLifecycleMemory {
   /** The event that delivered each node's last heartbeat. */
-  readonly beats: SortedMap<EventId>;
+  readonly heartbeatEvents: SortedMap<EventId>;
   /** Nodes and zones as observed by the last monitor pass. */
   readonly health: SortedMap<NodeHealth>;
   readonly zones: SortedMap<ZoneStatus>;
 }
 interface NodeHealth {
   readonly uid: string;
-  readonly beat: EventId | undefined;
+  readonly lastHeartbeatEvent: EventId | undefined;
   /** Time when a monitor pass first saw that heartbeat. The node's own clock is not trusted. */
   readonly at: Micros;
 }
@@ -63,7 +63,7 @@ interface ZoneStatus {
   /** Number of nodes per second that may get a NoExecute taint. */
   readonly rate: number;
   /** Earliest time at which the next node may be tainted. */
-  readonly next: Micros;
+  readonly nextTaintAllowedAt: Micros;
 }
 
 function getEvictionLimits({ flags }: SyncContext<NodeLifecycleMemory>) {
@@ -105,7 +105,10 @@ export function getReadyCondition(object: Node | Pod | null): NodeCondition | un
 }
 
 function recordHeartbeat(name: string, ctx: ControllerContext<NodeLifecycleMemory>): void {
-  ctx.updateMemory((memory) => ({ ...memory, beats: memory.beats.with(name, ctx.event) }));
+  ctx.updateMemory((memory) => ({
+    ...memory,
+    heartbeatEvents: memory.heartbeatEvents.with(name, ctx.event),
+  }));
 }
 
 function onLeaseChange(
@@ -122,7 +125,10 @@ function onNodeChange(
 ): void {
   const { name } = object.metadata;
   if (type === 'deleted') {
-    ctx.updateMemory((memory) => ({ ...memory, beats: memory.beats.without(name) }));
+    ctx.updateMemory((memory) => ({
+      ...memory,
+      heartbeatEvents: memory.heartbeatEvents.without(name),
+    }));
     return;
   }
   if (getReadyCondition(object)?.lastHeartbeatTime !== getReadyCondition(before)?.lastHeartbeatTime)
@@ -258,7 +264,11 @@ function* reconcileTaints(
     .join(' ');
   const noteData = { node: name, taints: taints.map(({ key }) => key), change };
   if (tries === 1)
-    ctx.note('taints', noteData, ctx.key === PERIODIC_KEY ? ctx.memory.beats.get(name) : undefined);
+    ctx.note(
+      'taints',
+      noteData,
+      ctx.key === PERIODIC_KEY ? ctx.memory.heartbeatEvents.get(name) : undefined,
+    );
   const spec = { taints: taints.length > 0 ? taints : null };
   const response = yield* callApi(
     buildPatchRequest('nodes', node, { metadata: { resourceVersion }, spec }),
@@ -301,7 +311,7 @@ function* monitorNodeHealth(ctx: SyncContext<NodeLifecycleMemory>): SyncTask {
       hasRecovered ? { ...nodeHealth, at: ctx.now } : nodeHealth,
     ]),
   );
-  ctx.updateMemory(({ beats }) => ({ beats, health, zones }));
+  ctx.updateMemory(({ heartbeatEvents }) => ({ heartbeatEvents, health, zones }));
 }
 
 export function recordNodeEvent(
@@ -323,10 +333,14 @@ function observeNodeHealth(
   node: Node,
 ): NodeHealth {
   const { name, uid, creationTimestamp } = node.metadata;
-  const [before, beat] = [memory.health.get(name), memory.beats.get(name)];
-  if (before !== undefined && before.beat === beat) return before;
+  const [before, beat] = [memory.health.get(name), memory.heartbeatEvents.get(name)];
+  if (before !== undefined && before.lastHeartbeatEvent === beat) return before;
   const hasNeverReported = beat === undefined && getReadyCondition(node) === undefined;
-  return { uid, beat, at: hasNeverReported ? toRunMicros(epoch, creationTimestamp) : now };
+  return {
+    uid,
+    lastHeartbeatEvent: beat,
+    at: hasNeverReported ? toRunMicros(epoch, creationTimestamp) : now,
+  };
 }
 
 /**
@@ -336,7 +350,7 @@ function observeNodeHealth(
 function* checkNode(
   ctx: SyncContext<NodeLifecycleMemory>,
   cachedNode: Node,
-  { beat, at }: NodeHealth,
+  { lastHeartbeatEvent, at }: NodeHealth,
 ): SyncTask<Node | null> {
   const { name } = cachedNode.metadata;
   let node = cachedNode;
@@ -353,7 +367,7 @@ function* checkNode(
   const ready = getReadyCondition(node)?.status;
   const grace = ctx.flags[`node-${ready === undefined ? 'startup' : 'monitor'}-grace-period`];
   if (ready !== 'Unknown' && ctx.now > at + grace) {
-    ctx.note('nodeSilent', { node: name, seconds: grace / SECOND, since: at }, beat);
+    ctx.note('nodeSilent', { node: name, seconds: grace / SECOND, since: at }, lastHeartbeatEvent);
     const { error, body } = yield* callApi(
       buildUpdateRequest('nodes', withUnknownConditions(ctx, node), 'status'),
     );
@@ -468,10 +482,13 @@ function* handleDisruption(
     let zone = updateZoneStatus(ctx, name, members.filter(countsForDisruption), isAllDown);
     const waiting = members.filter((node) => needsNoExecuteTaint(ctx, node));
     for (const node of zone.rate > 0 ? waiting : []) {
-      const [wait, interval] = [Math.max(0, zone.next - now), rateToInterval(zone.rate)];
+      const [wait, interval] = [
+        Math.max(0, zone.nextTaintAllowedAt - now),
+        rateToInterval(zone.rate),
+      ];
       // At a slow rate the periodic passes are frequent enough, so no delayed key is needed.
       if (wait > 0 && (wait >= period || interval >= 2 * period)) break;
-      zone = { ...zone, next: now + wait + interval };
+      zone = { ...zone, nextTaintAllowedAt: now + wait + interval };
       if (wait > 0) ctx.enqueue(NO_EXECUTE_KEY_PREFIX + getObjectKey(node), wait);
       else yield* reconcileTaints(ctx, node, 'NoExecute', getDesiredNoExecuteTaints);
     }
@@ -513,13 +530,18 @@ function updateZoneStatus(
   const before = ctx.memory.zones.get(zone) ?? {
     state: 'Normal',
     rate: limits.nodeEvictionRate,
-    next: 0,
+    nextTaintAllowedAt: 0,
   };
   const ready = nodes.filter(isReady).length;
   const state = computeZoneState(ready, nodes.length - ready, limits);
   const rate = getEvictionRate(state, nodes.length, isAllDown, limits);
   if (state !== before.state || rate !== before.rate) ctx.note('zoneState', { zone, state, rate });
   // A node that had to wait at the old rate waits a full interval at the new one (SwapLimiter).
-  const mustWait = rate > 0 && rate !== before.rate && (before.rate === 0 || before.next > ctx.now);
-  return { state, rate, next: mustWait ? ctx.now + rateToInterval(rate) : before.next };
+  const mustWait =
+    rate > 0 && rate !== before.rate && (before.rate === 0 || before.nextTaintAllowedAt > ctx.now);
+  return {
+    state,
+    rate,
+    nextTaintAllowedAt: mustWait ? ctx.now + rateToInterval(rate) : before.nextTaintAllowedAt,
+  };
 }

@@ -30,11 +30,11 @@ import {
   createProcess,
   failToStart,
   type StepContext,
-  setPodTimer,
+  setProcessTimer,
 } from '../../kube/processLifecycle';
 import type { Release } from '../../kube/release';
 import { getApiServerIds, getNearestApiServerIndex, type KubeSpec } from '../../spec';
-import type { CommandLine } from '../flagNames';
+import type { RawManagerFlags } from '../flagNames';
 import { getLeaseTimes, type ManagerFlags, parseManagerFlags } from '../managerFlags';
 import type { ControllersState, ControllersView } from '../types';
 import { type CacheName, RESOURCES, updateOwnerIndex } from './caches';
@@ -65,7 +65,7 @@ import {
 export interface ManagerDefinition {
   readonly controllers: readonly Controller[];
   /** Returns the parsed flags, or the fatal error message. */
-  parseFlags(line: CommandLine, release: Release): ManagerFlags | string;
+  parseFlags(line: RawManagerFlags, release: Release): ManagerFlags | string;
   isEnabled(name: string, flags: ManagerFlags, release: Release): boolean;
   /**
    * The garbage collector manages its own watches. `handleEvent` returns whether it consumed the
@@ -187,7 +187,7 @@ function scheduleResync(ctx: ManagerContext): void {
   const period =
     flags['min-resync-period'] * (1 + randomFraction(seed, `${ctx.self}/resync`, starts));
   if (period > 0)
-    setPodTimer(ctx, 'resync', Math.max(Math.round(period), 1_000_000), { type: 'RESYNC' });
+    setProcessTimer(ctx, 'resync', Math.max(Math.round(period), 1_000_000), { type: 'RESYNC' });
 }
 
 /** Replays the cache contents as no-op updates. The server is not contacted. */
@@ -236,7 +236,7 @@ function startControllers(manager: WiredManager, ctx: ManagerContext): void {
     const because = SortedMap.of<readonly EventId[]>();
     return [
       name,
-      { queue, because, alarm: 0, workers: idle, memory, throttle: 0, syncs: 0 },
+      { queue, because, delayedKeysCheckAt: 0, workers: idle, memory, throttle: 0, syncs: 0 },
     ] as const;
   });
   ctx.state = {
@@ -349,12 +349,12 @@ function runWorkers(ctx: ManagerContext, controller: Controller): void {
     !controller.isWaitingForPrivateInformers?.(new EventHandlerContext(ctx, name))
   )
     assignIdleWorkers(ctx, controller);
-  const { queue, alarm } = getControllerState(ctx, name);
+  const { queue, delayedKeysCheckAt } = getControllerState(ctx, name);
   const next = queue.delayed[0]?.at ?? 0;
-  if (next === 0 || next === alarm) return;
+  if (next === 0 || next === delayedKeysCheckAt) return;
   const body: ControllerBody = { type: 'QUEUE', controller: name };
-  setControllerState(ctx, name, { alarm: next });
-  setPodTimer(ctx, `queue/${name}`, Math.max(0, next - ctx.now), body);
+  setControllerState(ctx, name, { delayedKeysCheckAt: next });
+  setProcessTimer(ctx, `queue/${name}`, Math.max(0, next - ctx.now), body);
 }
 
 interface ManagerReplica extends Pick<ControllersState, 'name' | 'line'> {
@@ -382,7 +382,7 @@ export function createManagerState(
     flags: parseManagerFlags({}, kube.release) as ManagerFlags, // the defaults are valid
     failure: null,
     node: '',
-    formerStarts: 0,
+    startsOfEarlierPods: 0,
     connection: createConnection(
       credentials,
       getApiServerIds(kube),
@@ -415,12 +415,14 @@ export function buildControllersView(id: string, state: ControllersState): Contr
       delayed: queue.delayed,
       workers: workers.map(({ stage, syncing }) => ({ stage, key: syncing?.key ?? '' })),
     })),
-    caches: Object.entries(connection.informers).map(([name, { objects, version, heardAt }]) => ({
-      name,
-      objects: objects.size,
-      version,
-      heardAt,
-    })),
+    caches: Object.entries(connection.informers).map(
+      ([name, { objects, version, lastReceivedAt }]) => ({
+        name,
+        objects: objects.size,
+        version,
+        heardAt: lastReceivedAt,
+      }),
+    ),
   };
   viewCache.set(state, view);
   return view;

@@ -198,7 +198,7 @@ export interface Expectation {
    * Keys of the pods expected to be deleted. Each counts once, when it gets a deletion timestamp or
    * disappears.
    */
-  readonly going: readonly string[];
+  readonly expectedDeletionKeys: readonly string[];
   readonly at: Micros;
 }
 export type Expectations = SortedMap<Expectation>;
@@ -226,7 +226,7 @@ export function expectCreations(
   add: number,
   at: Micros,
 ): Expectations {
-  return expectations.with(key, { add, del: 0, going: [], at });
+  return expectations.with(key, { add, del: 0, expectedDeletionKeys: [], at });
 }
 
 export function expectDeletions(
@@ -235,7 +235,12 @@ export function expectDeletions(
   pods: readonly Pod[],
   at: Micros,
 ): Expectations {
-  return expectations.with(key, { add: 0, del: pods.length, going: pods.map(getObjectKey), at });
+  return expectations.with(key, {
+    add: 0,
+    del: pods.length,
+    expectedDeletionKeys: pods.map(getObjectKey),
+    at,
+  });
 }
 
 /** Lowers the counts for changes that were observed or will never happen. */
@@ -259,9 +264,13 @@ export function observeDeletion(
   pod: string,
 ): Expectations {
   const expected = expectations.get(key);
-  if (expected === undefined || !expected.going.includes(pod)) return expectations;
-  const going = expected.going.filter((podKey) => podKey !== pod);
-  return lowerExpectations(expectations.with(key, { ...expected, going }), key, { del: 1 });
+  if (expected === undefined || !expected.expectedDeletionKeys.includes(pod)) return expectations;
+  const going = expected.expectedDeletionKeys.filter((podKey) => podKey !== pod);
+  return lowerExpectations(
+    expectations.with(key, { ...expected, expectedDeletionKeys: going }),
+    key,
+    { del: 1 },
+  );
 }
 
 type ContainerStatuses = Pod['status']['containerStatuses'];

@@ -40,7 +40,7 @@ function restartWithFlags(state: ControllersState, { body }: CurrentEvent): Cont
     line: applyFlagChanges(state.line, set),
     failure: null,
     status: 'running',
-    formerStarts: state.starts,
+    startsOfEarlierPods: state.starts,
   };
 }
 
@@ -91,7 +91,7 @@ function buildStaticPod(state: ControllersState, event: CurrentEvent): StaticPod
       imageID: '',
       ready,
       started: ready,
-      restartCount: Math.max(0, state.starts - state.formerStarts - 1),
+      restartCount: Math.max(0, state.starts - state.startsOfEarlierPods - 1),
       state: getContainerState(state, event),
       lastState: {},
     },

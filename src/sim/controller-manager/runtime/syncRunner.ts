@@ -25,7 +25,7 @@ import {
   reserveToken,
   takeKey,
 } from '../../kube/client/workqueue';
-import { addNote, setPodTimer } from '../../kube/processLifecycle';
+import { addNote, setProcessTimer } from '../../kube/processLifecycle';
 import type { ClusterEnvironment } from '../../kube/release';
 import type { KubeObject, ObjectReference } from '../../kube/types';
 import type { ManagerFlags } from '../managerFlags';
@@ -113,11 +113,11 @@ export function assignIdleWorkers(ctx: ManagerContext, { name }: Controller): vo
     // A slowed worker reads its caches immediately and acts late, so changes in between need
     // another sync.
     const known = name in ctx.state.syncTime ? captureSyncInputs(ctx, name) : null;
-    const syncing = { key, number, since: ctx.now, known, heard: [] };
+    const syncing = { key, number, since: ctx.now, capturedInputs: known, recordedResponses: [] };
     setControllerState(ctx, name, { queue: rest, syncs: number, because: because.without(key) });
     setWorker(ctx, name, worker, 'TAKEN', syncing);
     const body: SyncBody = { type: 'SYNC', controller: name, worker, number };
-    setPodTimer(
+    setProcessTimer(
       ctx,
       `sync/${name}/${worker}`,
       ctx.state.syncTime[name] ?? DEFAULT_SYNC_MICROS,
@@ -127,7 +127,10 @@ export function assignIdleWorkers(ctx: ManagerContext, { name }: Controller): vo
   }
 }
 
-function captureSyncInputs(ctx: ManagerContext, name: string): NonNullable<ActiveSync['known']> {
+function captureSyncInputs(
+  ctx: ManagerContext,
+  name: string,
+): NonNullable<ActiveSync['capturedInputs']> {
   return { at: ctx.now, caches: getCaches(ctx), memory: getControllerState(ctx, name).memory };
 }
 
@@ -155,8 +158,12 @@ export function beginSync(ctx: ManagerContext, controller: Controller): void {
   const { name } = controller;
   const { syncing } = getWorker(ctx, name, worker);
   assert(syncing !== null, 'a worker begins with a key');
-  const known = { ...(syncing.known ?? captureSyncInputs(ctx, name)), at: ctx.now };
-  const run = new SyncRun(ctx, controller, worker, { ...syncing, known, heard: [] });
+  const known = { ...(syncing.capturedInputs ?? captureSyncInputs(ctx, name)), at: ctx.now };
+  const run = new SyncRun(ctx, controller, worker, {
+    ...syncing,
+    capturedInputs: known,
+    recordedResponses: [],
+  });
   run.begin(true);
   updateWorkerAfterStep(ctx, run);
 }
@@ -183,7 +190,7 @@ export function handleExternalReply(
   if (ticket.starts !== ctx.state.starts) return;
   ctx.effects.push({ kind: 'cancel', key: getTimeoutTimerKey(ticket) });
   const { syncing } = getWorker(ctx, controller.name, ticket.worker);
-  if (!syncing?.heard.some(({ asked }) => asked === ticket.asked))
+  if (!syncing?.recordedResponses.some(({ asked }) => asked === ticket.asked))
     resumeSync(ctx, controller, ticket, reply);
 }
 
@@ -280,22 +287,22 @@ class SyncRun implements SyncContext {
     worker: number,
     syncing: ActiveSync,
   ): SyncRun {
-    const { heard } = syncing;
-    const suspendedRun = suspendedRuns.get(heard);
+    const { recordedResponses } = syncing;
+    const suspendedRun = suspendedRuns.get(recordedResponses);
     if (suspendedRun !== undefined) {
-      suspendedRuns.delete(heard);
+      suspendedRuns.delete(recordedResponses);
       suspendedRun.ctx = ctx;
       return suspendedRun;
     }
-    const run = new SyncRun(ctx, controller, worker, { ...syncing, heard: [] });
+    const run = new SyncRun(ctx, controller, worker, { ...syncing, recordedResponses: [] });
     run.now = run.inputs.at;
     run.begin(false);
-    for (const recorded of heard) run.handleResponse(recorded, false);
+    for (const recorded of recordedResponses) run.handleResponse(recorded, false);
     return run;
   }
 
   suspend(): void {
-    suspendedRuns.set(this.syncing.heard, this);
+    suspendedRuns.set(this.syncing.recordedResponses, this);
   }
 
   begin(isLive: boolean): void {
@@ -306,7 +313,10 @@ class SyncRun implements SyncContext {
   handleResponse(response: RecordedResponse, isLive: boolean): void {
     this.isLive = isLive;
     this.now = response.at;
-    this.syncing = { ...this.syncing, heard: [...this.syncing.heard, response] };
+    this.syncing = {
+      ...this.syncing,
+      recordedResponses: [...this.syncing.recordedResponses, response],
+    };
     const branch = this.waiting.get(response.asked);
     assert(branch !== undefined, 'an answer belongs to a request');
     this.waiting.delete(response.asked);
@@ -363,7 +373,7 @@ class SyncRun implements SyncContext {
     ctx.effects.push({ kind: 'send', to, body });
     const error = 'context deadline exceeded';
     const timeoutReply: ExternalReply = { type: 'NO_REPLY', ticket, code: 0, body: null, error };
-    setPodTimer(ctx, getTimeoutTimerKey(ticket), timeout, timeoutReply);
+    setProcessTimer(ctx, getTimeoutTimerKey(ticket), timeout, timeoutReply);
   }
 
   private send(original: RequestOptions): void {
@@ -399,14 +409,14 @@ class SyncRun implements SyncContext {
     return this.inputs.caches;
   }
   get latestCaches(): Caches {
-    return (this.syncing.heard.at(-1) ?? this.inputs).caches;
+    return (this.syncing.recordedResponses.at(-1) ?? this.inputs).caches;
   }
   get memory(): unknown {
     return this.inputs.memory;
   }
-  private get inputs(): NonNullable<ActiveSync['known']> {
-    assert(this.syncing.known !== null, 'a sync has begun');
-    return this.syncing.known;
+  private get inputs(): NonNullable<ActiveSync['capturedInputs']> {
+    assert(this.syncing.capturedInputs !== null, 'a sync has begun');
+    return this.syncing.capturedInputs;
   }
 
   updateMemory(change: (memory: unknown) => unknown): void {

@@ -186,9 +186,9 @@ function summarizeNode(ctx: ViewContext, record: NodeRecord) {
   if (last === undefined || (last.isGone && last.at < now - HISTORY_SECONDS)) return null;
   const { object: node, isGone } = last;
   const { name } = node.metadata;
-  const beat = record.beats.findLast(({ id }) => id < step)?.at ?? versions[0]?.at ?? 0;
+  const beat = record.heartbeats.findLast(({ id }) => id < step)?.at ?? versions[0]?.at ?? 0;
   const silentSince = now > beat + HEARTBEAT_OVERDUE_SECONDS ? beat : null;
-  const graces = filterBeforeStep(step, record.graces).map(({ grace }) => grace);
+  const graces = filterBeforeStep(step, record.gracePeriods).map(({ grace }) => grace);
   const [health, ready] = [
     getLifecycleMemory(ctx)?.health.get(name),
     getReadyCondition(node)?.status,
@@ -233,7 +233,7 @@ function buildNodeStrip(
   const { name, silentSince, firstProblemAt } = summary;
   const isInView = ({ to }: StateInterval) => (to ?? now) >= since;
   const from = isSelected ? since : Math.max(since, firstProblemAt);
-  const pods = [...(log.onNode.get(name) ?? [])]
+  const pods = [...(log.podsByNode.get(name) ?? [])]
     .flatMap((record) => {
       const pod = buildPodStrip(step, record, summary);
       if (pod?.node !== name || !pod.intervals.some(({ to }) => (to ?? now) >= from)) return [];
@@ -248,7 +248,9 @@ function buildNodeStrip(
   return {
     name,
     silentSince,
-    beats: filterBeforeStep(step, summary.record.beats).flatMap(({ at }) => (at < since ? [] : at)),
+    beats: filterBeforeStep(step, summary.record.heartbeats).flatMap(({ at }) =>
+      at < since ? [] : at,
+    ),
     intervals: summary.intervals.filter(isInView),
     taints: summary.taints.filter(isInView),
     pods: pods.slice(0, maxPods),
@@ -274,10 +276,10 @@ function buildPodStrip(
   const last = versions.at(-1);
   if (last === undefined) return null;
   const pod = last.object;
-  const intervals = toIntervals<Pod, PodState>(versions, ({ object, isGone, allowed }) => {
+  const intervals = toIntervals<Pod, PodState>(versions, ({ object, isGone, allowedSeconds }) => {
     if (isGone || isPodTerminal(object)) return '';
     if (object.metadata.deletionTimestamp !== undefined) return 'ghost';
-    return allowed !== undefined ? 'toleration' : isReady(object) ? 'ready' : 'unready';
+    return allowedSeconds !== undefined ? 'toleration' : isReady(object) ? 'ready' : 'unready';
   });
   const [lastInterval, taint] = [intervals.at(-1), nodeSummary?.taints.at(-1)];
   if (
@@ -311,14 +313,15 @@ function toIntervals<O, State extends string>(
   const transitions = versions
     .map((version) => ({ ...version, state: getState(version) }))
     .filter(({ state }, i, all) => state !== all[i - 1]?.state);
-  return transitions.flatMap(({ state, at, allowed }, i) =>
+  return transitions.flatMap(({ state, at, allowedSeconds }, i) =>
     state === ''
       ? []
       : {
           state,
           from: at,
           to: transitions[i + 1]?.at ?? null,
-          ...(state === 'toleration' && allowed !== undefined && { allowed }),
+          ...(state === 'toleration' &&
+            allowedSeconds !== undefined && { allowed: allowedSeconds }),
         },
   );
 }
@@ -336,12 +339,12 @@ interface Version<O> extends EventTime {
   readonly object: O;
   readonly isGone: boolean;
   /** Toleration seconds of the pod's scheduled eviction. */
-  readonly allowed?: number | undefined;
+  readonly allowedSeconds?: number | undefined;
 }
 interface NodeRecord {
   readonly versions: Version<Node>[];
-  readonly beats: EventTime[];
-  readonly graces: (EventTime & { readonly grace: StateInterval<'grace'> })[];
+  readonly heartbeats: EventTime[];
+  readonly gracePeriods: (EventTime & { readonly grace: StateInterval<'grace'> })[];
 }
 interface PodRecord {
   readonly versions: Version<Pod>[];
@@ -351,11 +354,11 @@ interface PodRecord {
 /** Controllers keep no history, so this rebuilds it from the events delivered to them. */
 class ManagerEventLog {
   readonly nodes = new Map<string, NodeRecord>();
-  readonly onNode = new Map<string, Set<PodRecord>>();
+  readonly podsByNode = new Map<string, Set<PodRecord>>();
   /** The newest pod for each key. */
   private readonly pods = new Map<string, PodRecord>();
   /** Pods that have no replacement yet, keyed by the owner that would create one. */
-  private readonly vacancies = new Map<string, PodRecord[]>();
+  private readonly unreplacedPods = new Map<string, PodRecord[]>();
   /** IDs of pending requests that list all pods or all nodes. */
   private readonly listRequests = new Set<string>();
   private readonly inactiveManagers = new Set<string>();
@@ -384,13 +387,13 @@ class ManagerEventLog {
   private recordWatchEvents(when: EventTime, { events }: ApiWatch, isListening: boolean): void {
     for (const { type, object } of events) {
       if (type === 'BOOKMARK' || type === 'ERROR') continue;
-      if (isListening && type !== 'DELETED' && this.isBeat(object))
-        this.getNodeRecord(object.metadata.name).beats.push(when);
+      if (isListening && type !== 'DELETED' && this.isHeartbeat(object))
+        this.getNodeRecord(object.metadata.name).heartbeats.push(when);
       this.recordObject(when, object.kind, object, type === 'DELETED');
     }
   }
 
-  private isBeat(object: KubeObject): boolean {
+  private isHeartbeat(object: KubeObject): boolean {
     const { name, namespace } = object.metadata;
     if (object.kind !== 'Node') return object.kind === 'Lease' && namespace === 'kube-node-lease';
     const old = this.getNodeRecord(name).versions.at(-1)?.object ?? null;
@@ -434,7 +437,7 @@ class ManagerEventLog {
     if (record === undefined || record.versions[0]?.object.metadata.uid !== pod.metadata.uid) {
       record = { versions: [] };
       this.pods.set(getObjectKey(pod), record);
-      const predecessor = this.vacancies.get(slotKey)?.pop();
+      const predecessor = this.unreplacedPods.get(slotKey)?.pop();
       if (predecessor) predecessor.replacement = record;
     }
     const last = record.versions.at(-1);
@@ -443,18 +446,21 @@ class ManagerEventLog {
       !!podVersion.object.metadata.deletionTimestamp ||
       podVersion.object.status?.phase === 'Failed';
     if (owner && owner.kind !== 'DaemonSet' && isLeaving(version) && !(last && isLeaving(last)))
-      getOrInsert(this.vacancies, slotKey, []).push(record);
-    record.versions.push({ ...version, allowed: last?.allowed });
-    if (pod.spec.nodeName) getOrInsert(this.onNode, pod.spec.nodeName, new Set()).add(record);
+      getOrInsert(this.unreplacedPods, slotKey, []).push(record);
+    record.versions.push({ ...version, allowedSeconds: last?.allowedSeconds });
+    if (pod.spec.nodeName) getOrInsert(this.podsByNode, pod.spec.nodeName, new Set()).add(record);
   }
 
   private recordNote(when: EventTime, manager: string, { reason, data }: Note): void {
     const allowed = Number(data.seconds);
     if (reason === 'nodeSilent') {
       const from = Number(data.since) / SECOND;
-      const { graces } = this.getNodeRecord(String(data.node));
-      if (graces.at(-1)?.grace.from !== from)
-        graces.push({ ...when, grace: { state: 'grace', from, to: from + allowed, allowed } });
+      const { gracePeriods } = this.getNodeRecord(String(data.node));
+      if (gracePeriods.at(-1)?.grace.from !== from)
+        gracePeriods.push({
+          ...when,
+          grace: { state: 'grace', from, to: from + allowed, allowed },
+        });
     }
     if (reason === 'evictionCancelled' || reason === 'evictionPlanned')
       this.setScheduledEviction(when, String(data.pod));
@@ -471,11 +477,12 @@ class ManagerEventLog {
   private setScheduledEviction(when: EventTime, key: string, allowed?: number): void {
     const versions = this.pods.get(key)?.versions ?? [];
     const last = versions.at(-1);
-    if (last && last.allowed !== allowed) versions.push({ ...last, ...when, allowed });
+    if (last && last.allowedSeconds !== allowed)
+      versions.push({ ...last, ...when, allowedSeconds: allowed });
   }
 
   private getNodeRecord(name: string): NodeRecord {
-    return getOrInsert(this.nodes, name, { versions: [], beats: [], graces: [] });
+    return getOrInsert(this.nodes, name, { versions: [], heartbeats: [], gracePeriods: [] });
   }
 }
 

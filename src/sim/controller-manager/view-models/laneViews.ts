@@ -127,7 +127,7 @@ export function buildLanesView(moment: QueryContext): LanesView {
         (item) => isCut(net, id, item) || isCut(net, item, id),
       ),
       role: status !== 'running' ? status : isLeading(state) ? 'leads' : 'standsBy',
-      seenAt: election.seen === null ? null : election.seenAt,
+      seenAt: election.seen === null ? null : election.leaseObservedAt,
       givesUpAt: election.since + election.times.renewDeadline,
       lanes: definitions
         .filter((item) => item.name in controllers)
@@ -318,7 +318,7 @@ export function buildQueueView(moment: QueryContext): QueueView | null {
       item === reports.find(({ name, isDeleted }) => isDeleted && name === item.name),
   );
   const syncing = state.workers.find((item) => item.syncing !== null)?.syncing;
-  const caches = syncing?.known?.caches;
+  const caches = syncing?.capturedInputs?.caches;
   const replicaSet = caches && getCached(caches, 'replicasets', syncing.key);
   return {
     kind: 'queue',

@@ -36,7 +36,7 @@ export interface ObjectHistory {
 function getChildHistories(run: RunSnapshot, owner: KubeObject): ObjectHistory[] {
   const { uid } = owner.metadata;
   const ids = new Set([
-    ...(getObjectHistory(run.moment.history).children.get(uid) ?? []),
+    ...(getObjectHistory(run.queryContext.history).children.get(uid) ?? []),
     ...run.getChildren(owner).map(getObjectId),
   ]);
   return [...ids].flatMap((id) => {

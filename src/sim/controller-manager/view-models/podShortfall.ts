@@ -49,7 +49,7 @@ export function diagnosePods(
     cause,
     values,
   }));
-  return { ...prependEvidence([createEvidence(owner)], byCause[0].diagnosis), troubles };
+  return { ...prependEvidence([createEvidence(owner)], byCause[0].diagnosis), podCauses: troubles };
 }
 
 export function diagnosePod(scope: DiagnosisScope, pod: Pod): Shortfall {

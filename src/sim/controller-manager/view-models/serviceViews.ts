@@ -267,7 +267,9 @@ function diagnoseService(
   if (!hasPodSelector(service)) return ['manual'];
   // The EndpointSlice controller's queue uses the Service's key.
   if (rows.some(({ isStale }) => isStale))
-    return [run.getControllerStatus({ ...service, kind: 'EndpointSlice' }).absence ?? 'lags'];
+    return [
+      run.getControllerStatus({ ...service, kind: 'EndpointSlice' }).inactiveReason ?? 'lags',
+    ];
   if (selectedPods.length === 0) {
     const podElsewhere = listObjectsOfKind<Pod>(run, 'Pod').find((pod) =>
       serviceSelectsPod(service, pod),
@@ -304,7 +306,9 @@ export function buildLoadBalancerView(
   const result = events.findLast(({ reason = '' }) => !reason.endsWith('ingLoadBalancer'));
   const warning =
     result?.type === 'Warning' ? `${result.reason}: ${getPlainEventMessage(result)}` : '';
-  const provider = run.moment.world.entities.get(PROVIDER_ID)?.state as ProviderState | undefined;
+  const provider = run.queryContext.world.entities.get(PROVIDER_ID)?.state as
+    | ProviderState
+    | undefined;
   const loadBalancer = provider?.loadBalancers.findLast(
     (candidate) => candidate.service === getObjectKey(service),
   );
@@ -407,7 +411,7 @@ export function buildNamespaceView(
     if (!object || !deletedAt) return [object ? 'active' : 'gone'];
     const finalizers = [...(object.spec?.finalizers ?? []), ...(object.metadata.finalizers ?? [])];
     if (!finalizers.includes('kubernetes')) return ['finalizer', finalizers];
-    if (controllerStatus?.absence) return [controllerStatus.absence];
+    if (controllerStatus?.inactiveReason) return [controllerStatus.inactiveReason];
     if (unavailableApis.length > 0) return ['silent', unavailableApis.map(({ group }) => group)];
     const blockingFinalizers = withFinalizers.flatMap(
       ({ metadata }) => (metadata.deletionTimestamp && metadata.finalizers) || [],

@@ -276,8 +276,8 @@ function createSuspendedShortfall(owner: WorkloadObject): Shortfall {
  * Returns what prevents an owner from creating its missing objects, or null if nothing is known to.
  */
 function diagnoseCreationFailure(scope: DiagnosisScope, owner: WorkloadObject): Shortfall | null {
-  const { absence, error, retryAt } = scope.getControllerStatus(owner);
-  if (absence !== null) return diagnoseController(scope, owner);
+  const { inactiveReason, error, retryAt } = scope.getControllerStatus(owner);
+  if (inactiveReason !== null) return diagnoseController(scope, owner);
   // An Event stays for an hour after its cause, so it counts only while the controller still fails.
   const rejection = error || (findCondition(owner, 'ReplicaFailure')?.message ?? '');
   const event = scope.getEvents(owner).findLast(({ reason }) => reason === 'FailedCreate');
@@ -315,8 +315,8 @@ function formatQuotaUsage({ spec, status }: WorkloadObject): string {
 
 /** Diagnoses a workload that is waiting for its controller. */
 function diagnoseController(scope: DiagnosisScope, owner: WorkloadObject): Shortfall {
-  const { absence, controller, error, retryAt } = scope.getControllerStatus(owner);
-  if (absence === null && error !== '')
+  const { inactiveReason, controller, error, retryAt } = scope.getControllerStatus(owner);
+  if (inactiveReason === null && error !== '')
     return {
       ...createShortfall(
         'syncFails',
@@ -325,7 +325,7 @@ function diagnoseController(scope: DiagnosisScope, owner: WorkloadObject): Short
       ),
       retryAt,
     };
-  return createShortfall(absence ?? 'behind', createEvidence(owner), { controller });
+  return createShortfall(inactiveReason ?? 'behind', createEvidence(owner), { controller });
 }
 
 /** Returns the first status column that `kubectl get` would show. */

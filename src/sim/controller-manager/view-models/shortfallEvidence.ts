@@ -13,7 +13,7 @@ export interface Shortfall {
   readonly values: ExplanationValues;
   readonly evidence: readonly Evidence[];
   /** Every cause among the pods, each with one example pod. The diagnosis follows the first. */
-  readonly troubles?: readonly (Pick<Shortfall, 'cause' | 'values'> & {
+  readonly podCauses?: readonly (Pick<Shortfall, 'cause' | 'values'> & {
     readonly id: string;
     readonly count: number;
   })[];
@@ -92,7 +92,7 @@ export interface DiagnosisScope extends ObjectIndex {
   getJobBackoffEnd(job: KubeObject): Micros;
   getControllerStatus(object: KubeObject): {
     readonly controller: string;
-    readonly absence: 'noLeader' | 'switchedOff' | null;
+    readonly inactiveReason: 'noLeader' | 'switchedOff' | null;
     /** Error of the last sync, or ''. */
     readonly error: string;
     readonly retryAt: Micros | null;

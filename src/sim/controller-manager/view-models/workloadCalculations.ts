@@ -15,6 +15,11 @@ import { getReplicaCounts, getStatefulPodNames, type WorkloadObject } from './ow
 import { getPartition } from './shortfall';
 import type { RunSnapshot } from './workloads';
 
+/**
+ * Limits on a workload's pod count. `wanted` is the desired count, `most` adds maxSurge (for a Job
+ * it is the parallelism), and `least` subtracts maxUnavailable. The layout looks these fields up by
+ * name.
+ */
 export interface ReplicaBounds {
   readonly wanted?: number;
   readonly most?: number;

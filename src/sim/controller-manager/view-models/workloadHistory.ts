@@ -51,9 +51,9 @@ import {
 export interface WorkloadHistory {
   readonly shortfall: ShortfallView;
   /** IDs of the workloads that can be selected instead. */
-  readonly choices: readonly string[];
+  readonly selectableWorkloads: readonly string[];
   /** Pod counts over time. Each sample holds until the next. */
-  readonly levels: readonly PodCountSample[];
+  readonly podCounts: readonly PodCountSample[];
   readonly groups: readonly PodGroup[];
   readonly calculations: readonly Calculation[];
   /** The schedule if the workload is a CronJob. */
@@ -65,14 +65,14 @@ export interface ScalingView extends Omit<ScaleCalculation, 'averages'> {
   readonly id: string;
   /** Sorted by proposed replicas, highest first. `pods` includes only pods that have a row. */
   readonly averages: readonly (MetricCalculation & {
-    readonly tally: readonly (readonly [PodMetricSample['standing'], number])[];
+    readonly tally: readonly (readonly [PodMetricSample['sampleCategory'], number])[];
   })[];
 }
 export interface PodCountSample extends ReplicaBounds {
   readonly at: Micros;
   readonly ready: number;
   /** Number of ready pods that have the new revision. */
-  readonly renewed: number;
+  readonly updatedReady: number;
   readonly unready: number;
 }
 
@@ -147,8 +147,8 @@ export function buildWorkloadHistory(
   );
   return {
     shortfall,
-    choices: roots.map(getObjectId),
-    levels: buildPodCountSamples(
+    selectableWorkloads: roots.map(getObjectId),
+    podCounts: buildPodCountSamples(
       run,
       // Show only the pair of bounds that currently applies.
       getBoundsHistory(run, root, isRolling ? undefined : hpa),
@@ -175,7 +175,7 @@ function buildScalingView(
   const averages = last.averages.map((calculation) => ({
     ...calculation,
     pods: calculation.pods.filter(({ name }) => shownPods.has(name)),
-    tally: countOccurrences(calculation.pods.map(({ standing }) => standing)),
+    tally: countOccurrences(calculation.pods.map(({ sampleCategory }) => sampleCategory)),
   }));
   return {
     ...last,
@@ -234,10 +234,10 @@ function buildPodCountSamples(
       spans.map((to, i): HistoryChange => ({ at: to.at, from: spans[i - 1], to })),
     ),
   ].sort((a, b) => a.at - b.at);
-  const counts = { ready: 0, renewed: 0, unready: 0 };
+  const counts = { ready: 0, updatedReady: 0, unready: 0 };
   const addToCounts = (span: PodStateSpan | undefined, delta: number) => {
     if (span?.state === 'ready' || span?.state === 'unready') counts[span.state] += delta;
-    if (span?.state === 'ready' && span.isNew) counts.renewed += delta;
+    if (span?.state === 'ready' && span.isNew) counts.updatedReady += delta;
   };
   const start = changes[0]?.at ?? 0;
   const slices = new Map<number, PodCountSample>();

@@ -157,7 +157,7 @@ function getCountedState(object: KubeObject): string {
 }
 
 export interface RunSnapshot extends DiagnosisScope {
-  readonly moment: QueryContext;
+  readonly queryContext: QueryContext;
   readonly managers: readonly ControllersState[];
   readonly leader: ControllersState | undefined;
   getVersions(id: string): ObjectVersion[];
@@ -178,7 +178,7 @@ export function getRunSnapshot(moment: QueryContext): RunSnapshot {
   }
   return {
     ...index,
-    moment,
+    queryContext: moment,
     managers,
     leader,
     now: at,
@@ -199,7 +199,7 @@ export function getRunSnapshot(moment: QueryContext): RunSnapshot {
       );
       return {
         controller,
-        absence:
+        inactiveReason:
           leader === undefined ? 'noLeader' : controllerState === undefined ? 'switchedOff' : null,
         error: String(synced?.data.error ?? ''),
         retryAt: controllerState?.queue.delayed.find((item) => item.key === key)?.at ?? null,
@@ -253,11 +253,14 @@ export function buildShortfallView(run: RunSnapshot, owner: KubeObject): Shortfa
 }
 
 /** Whether the leader has this controller but does not run it. */
-export function isControllerDisabled({ leader, moment }: RunSnapshot, controller: string): boolean {
+export function isControllerDisabled(
+  { leader, queryContext }: RunSnapshot,
+  controller: string,
+): boolean {
   return (
     leader !== undefined &&
     !(controller in leader.controllers) &&
-    getClusterControllers(moment.history.runContext).some(({ name }) => name === controller)
+    getClusterControllers(queryContext.history.runContext).some(({ name }) => name === controller)
   );
 }
 
@@ -375,7 +378,7 @@ function buildLink(
   run: RunSnapshot,
   { object, getMessage, event: kubeEvent }: Evidence,
 ): ShortfallLink {
-  const { history, step } = run.moment;
+  const { history, step } = run.queryContext;
   const readMessage = (item: KubeObject) => getMessage(item as never); // a version of the same object
   const versions = run.getVersions(getObjectId(object));
   const getFingerprint = (item: KubeObject | null) =>
@@ -385,7 +388,7 @@ function buildLink(
       versions.findLastIndex((item) => getFingerprint(item.object) !== getFingerprint(object)) + 1
     ]?.event ?? step - 1;
   const event =
-    (kubeEvent && locateKubeEvent(run.moment, kubeEvent, run.epoch).event) ??
+    (kubeEvent && locateKubeEvent(run.queryContext, kubeEvent, run.epoch).event) ??
     getObjectChanges(history, step, getObjectId(object)).findLast(
       ({ requestEvent }) => requestEvent < firstSeenEvent,
     )?.handledEvent ??
@@ -403,7 +406,7 @@ function buildLink(
 }
 
 function buildManagerLink(
-  { moment: { history, step } }: RunSnapshot,
+  { queryContext: { history, step } }: RunSnapshot,
   { name, status, failure }: ControllersState,
   lines: readonly string[],
 ): ShortfallLink {

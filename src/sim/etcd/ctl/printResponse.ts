@@ -313,7 +313,7 @@ export function printHealth(results: readonly EndpointHealth[], { format }: Prin
   const records = results.map(({ endpoint, took, error }) => ({
     endpoint,
     health: error === '',
-    took: formatGoDuration(took),
+    took: formatElapsedTime(took),
     error,
   }));
   if (format === 'json')
@@ -392,7 +392,7 @@ function formatBytes(bytes: number): string {
 }
 
 /** Formats microseconds like Go's time.Duration. */
-function formatGoDuration(micros: number): string {
+function formatElapsedTime(micros: number): string {
   if (micros < 1_000) return `${micros}µs`;
   return micros < 1_000_000 ? `${micros / 1_000}ms` : `${micros / 1_000_000}s`;
 }

@@ -171,6 +171,11 @@ export function beginDefrag(
     Math.round((used / (1024 * 1024)) * DEFRAG_MICROS_PER_MIB),
   );
   emitServerNote(ctx, 'defrag', { used, micros: after });
-  ctx.member.defrag = { id: request.id, client: request.client, until: ctx.now + after, held: [] };
+  ctx.member.defrag = {
+    id: request.id,
+    client: request.client,
+    until: ctx.now + after,
+    heldRequests: [],
+  };
   ctx.effects.push({ kind: 'timer', key: 'defrag', after, body: { type: 'DEFRAGMENTED' } });
 }

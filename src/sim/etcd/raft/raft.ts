@@ -47,7 +47,7 @@ interface DurableState {
   readonly config: Configuration;
   readonly applied: Index;
   /** Random number counter to continue from, so that a restart gets new timeouts. */
-  readonly draws?: number;
+  readonly randomCounter?: number;
 }
 
 /** Creates a starting or restarting node: a follower with no known leader. */
@@ -73,7 +73,7 @@ export function createRaft(durable: DurableState): RaftState {
     electionElapsed: 0,
     heartbeatElapsed: 0,
     randomizedTimeout: 0,
-    draws: durable.draws ?? 0,
+    draws: durable.randomCounter ?? 0,
     pendingConfIndex: 0,
     reads: [],
     waitingReads: [],

@@ -30,7 +30,7 @@ export function advanceJoin(ctx: MemberContext): void {
     emitServerNote(ctx, 'joined', { applied: raft.applied });
   }
   // A client that has given up was never admitted, so its request is dropped.
-  for (const request of joining.held)
+  for (const request of joining.heldRequests)
     if ((request.deadline ?? ctx.now) >= ctx.now) handleRequest(ctx, request);
   processReady(ctx);
 }

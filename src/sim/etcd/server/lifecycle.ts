@@ -70,11 +70,12 @@ export function startProcess(
   member.roleSince = ctx.now;
   startTicker(ctx);
   if (member.disk.identity === null) {
-    member.joining = { stage: 'discovering', held: [] };
+    member.joining = { stage: 'discovering', heldRequests: [] };
     discoverCluster(ctx, DISCOVERY_ATTEMPTS);
     return;
   }
-  if (config.joins) member.joining = { stage: isBootstrap ? 'founding' : 'blocked', held: [] };
+  if (config.joins)
+    member.joining = { stage: isBootstrap ? 'founding' : 'blocked', heldRequests: [] };
   // The initial members are already connected when the run begins, just as their logs already
   // contain the first entries.
   if (isBootstrap)
@@ -112,12 +113,14 @@ export function stopProcess(ctx: MemberContext): void {
       { kind: 'cancel', key: `retry/${id}` },
     );
   // The host closes the process's open connections.
-  for (const { id, client } of [...waiting, ...(defrag?.held ?? [])].filter(isEtcdctlRequest))
+  for (const { id, client } of [...waiting, ...(defrag?.heldRequests ?? [])].filter(
+    isEtcdctlRequest,
+  ))
     sendMessage(ctx, client, {
       ...createBareResponse(id, CONNECTION_LOST),
       grpc: 'Unavailable',
     } as ResponseBody);
-  for (const { id, client } of joining?.held.filter(isEtcdctlRequest) ?? [])
+  for (const { id, client } of joining?.heldRequests.filter(isEtcdctlRequest) ?? [])
     emitCall(ctx, client, { type: 'REFUSED', id });
   for (const name of config.peers)
     if (name !== config.name)
@@ -360,7 +363,9 @@ function adoptIdentity(ctx: MemberContext, identity: MemberIdentity): void {
   const { joins, peers, name } = member.config;
   member.disk = { ...member.disk, identity };
   if (member.clusterState === 'added') member.clusterState = 'existing';
-  member.joining = joins ? { stage: 'blocked', held: member.joining?.held ?? [] } : null;
+  member.joining = joins
+    ? { stage: 'blocked', heldRequests: member.joining?.heldRequests ?? [] }
+    : null;
   ctx.effects.push({ kind: 'cancel', key: 'join' });
   startTicker(ctx);
   dialPeers(

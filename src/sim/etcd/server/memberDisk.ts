@@ -27,7 +27,7 @@ export function createMemberFromDisk(
     log: getLogAfterSnapshot(disk.log, snapshot),
     config: backend.config,
     applied: backend.index,
-    draws: starts * 1_000_000,
+    randomCounter: starts * 1_000_000,
   });
   return {
     config,

@@ -95,7 +95,7 @@ function beginSync(ctx: MemberContext, ready: Ready): void {
   member.sync = {
     doneAt,
     isStalling,
-    known: { lead, term, commit },
+    raftStatusAtStart: { lead, term, commit },
     disk: getDiskAfterSync(ctx, ready),
     messages: held,
   };

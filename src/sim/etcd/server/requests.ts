@@ -72,11 +72,11 @@ export function handleRequest(ctx: MemberContext, request: RequestBody): void {
   if (joining !== null) {
     // A watching client moves on to another member, except during bootstrap, when none is ready.
     if (joining.stage === 'founding' || !refuseWatchConnection(ctx, request))
-      ctx.member.joining = { ...joining, held: [...joining.held, request] };
+      ctx.member.joining = { ...joining, heldRequests: [...joining.heldRequests, request] };
     return;
   }
   if (defrag !== null) {
-    ctx.member.defrag = { ...defrag, held: [...defrag.held, request] };
+    ctx.member.defrag = { ...defrag, heldRequests: [...defrag.heldRequests, request] };
     return;
   }
   const { raft, config } = ctx.member;
@@ -346,7 +346,7 @@ function serveLocally(
 /** After etcdserver v3rpc/maintenance.go, Status. */
 function getMemberStatus({ member }: MemberContext): LocalResponse {
   const { store, raft, config, sync } = member;
-  const { lead, term, commit } = sync?.known ?? raft;
+  const { lead, term, commit } = sync?.raftStatusAtStart ?? raft;
   return {
     op: 'status',
     rev: store.revision,
@@ -481,5 +481,5 @@ export function finishDefrag(ctx: MemberContext): void {
   member.store = { ...member.store, bytes: defragmentSize(member.store.bytes) };
   const response = { op: 'defrag', rev: member.store.revision } as const;
   sendResponse(ctx, defrag, { ok: true, value: null, error: '', response });
-  for (const request of defrag.held) handleRequest(ctx, request);
+  for (const request of defrag.heldRequests) handleRequest(ctx, request);
 }

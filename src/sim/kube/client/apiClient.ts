@@ -13,7 +13,7 @@ import type {
   Resource,
 } from '../api';
 import type { ProcessState, StepContext } from '../processLifecycle';
-import { setPodTimer } from '../processLifecycle';
+import { setProcessTimer } from '../processLifecycle';
 import type { KubeObject, Status } from '../types';
 
 /** A process's connection to the API server (client-go rest), with its pending requests. */
@@ -25,7 +25,7 @@ export interface ApiConnection {
   /** Index of the server in use. */
   readonly at: number;
   /** Servers that have accepted the connection. */
-  readonly open: readonly EntityId[];
+  readonly connectedServers: readonly EntityId[];
   /** Number of requests sent so far, including those before a restart. */
   readonly sent: number;
   readonly calls: readonly PendingRequest[];
@@ -87,7 +87,7 @@ export interface Informer extends InformerOptions {
   /** The newest resourceVersion seen; '' = none. */
   readonly version: string;
   /** When the informer last received data. */
-  readonly heardAt: Micros;
+  readonly lastReceivedAt: Micros;
   /** True after the first list. Consumers wait for this before acting. */
   readonly hasSynced: boolean;
   /** Number of consecutive failures. */
@@ -111,7 +111,7 @@ export function createConnection(
   servers: readonly EntityId[],
   at = 0,
 ): ApiConnection {
-  const initial = { sent: 0, open: [], calls: [], informers: {} };
+  const initial = { sent: 0, connectedServers: [], calls: [], informers: {} };
   return { credentials, servers, at: at % servers.length, ...initial };
 }
 
@@ -120,7 +120,7 @@ export function createConnection(
  * stay unique.
  */
 export function resetConnection({ credentials, servers, at, sent }: ApiConnection): ApiConnection {
-  return { credentials, servers, at, sent, open: [], calls: [], informers: {} };
+  return { credentials, servers, at, sent, connectedServers: [], calls: [], informers: {} };
 }
 
 const USER_AGENTS: Readonly<Record<string, string>> = {
@@ -145,7 +145,7 @@ export function sendRequest<S extends ConnectedState>(
   purpose: RequestPurpose,
 ): string {
   const { connection } = ctx.state;
-  const { credentials, servers, at, sent, open, calls } = connection;
+  const { credentials, servers, at, sent, connectedServers, calls } = connection;
   const to = servers[at] as EntityId; // `createConnection` keeps the index in range
   const id = `${ctx.self}#${sent + 1}`;
   const { timeout, retries = 10, ...requestFields } = options;
@@ -157,7 +157,7 @@ export function sendRequest<S extends ConnectedState>(
     credentials,
     ...requestFields,
   };
-  const isWaiting = !open.includes(to);
+  const isWaiting = !connectedServers.includes(to);
   const pending = { request, to, what: purpose, isWaiting, retries, because: ctx.event.id };
   setConnection(ctx, { ...connection, sent: sent + 1, calls: [...calls, pending] });
   if (!isWaiting) ctx.effects.push({ kind: 'send', to, body: request });
@@ -165,7 +165,7 @@ export function sendRequest<S extends ConnectedState>(
     dial(ctx, to, DIAL_BACKOFF_MICROS.initial);
   if (timeout !== undefined) {
     const timeoutBody: TimeoutBody = { type: 'API_TIMEOUT', id };
-    setPodTimer(ctx, `timeout/${id}`, timeout, timeoutBody);
+    setProcessTimer(ctx, `timeout/${id}`, timeout, timeoutBody);
   }
   return id;
 }
@@ -185,7 +185,7 @@ interface DialBody extends Body {
 function dial<S extends ConnectedState>(ctx: StepContext<S>, to: EntityId, wait: Micros): void {
   ctx.effects.push({ kind: 'send', to, body: { type: 'ApiDial' } });
   const body: DialBody = { type: 'API_DIAL', to, wait };
-  setPodTimer(ctx, `dial/${to}`, wait, body);
+  setProcessTimer(ctx, `dial/${to}`, wait, body);
 }
 
 /** Marks the connection as open and sends the requests that were waiting for it. */
@@ -197,14 +197,18 @@ function onConnectionAccepted<S extends ConnectedState>(ctx: StepContext<S>, fro
     ctx.effects.push({ kind: 'send', to: from, body: call.request, causes: [call.because] });
     return { ...call, isWaiting: false };
   });
-  setConnection(ctx, { ...connection, open: [...connection.open, from], calls });
+  setConnection(ctx, {
+    ...connection,
+    connectedServers: [...connection.connectedServers, from],
+    calls,
+  });
 }
 
 /** Marks the connection as closed and stops dialing. */
 function markDisconnected<S extends ConnectedState>(ctx: StepContext<S>, server: EntityId): void {
   const { connection } = ctx.state;
-  const open = connection.open.filter((call) => call !== server);
-  setConnection(ctx, { ...connection, open });
+  const open = connection.connectedServers.filter((call) => call !== server);
+  setConnection(ctx, { ...connection, connectedServers: open });
   ctx.effects.push({ kind: 'cancel', key: `dial/${server}` });
 }
 
@@ -227,7 +231,7 @@ export function sendRequestAfter<S extends ConnectedState>(
   const sent = connection.sent + 1;
   const body: DelayedRequestBody = { type: 'API_CALL', ask: options, what: purpose };
   setConnection(ctx, { ...connection, sent });
-  setPodTimer(ctx, `call/${sent}`, after, body);
+  setProcessTimer(ctx, `call/${sent}`, after, body);
 }
 
 /** Cancels a request that is not needed any more, such as a watch. */
@@ -322,7 +326,7 @@ function scheduleRetry<S extends ConnectedState>(
   );
   setConnection(ctx, { ...connection, calls });
   const retryBody: TimeoutBody = { type: 'API_RETRY', id };
-  setPodTimer(ctx, `again/${id}`, Number(seconds) * 1_000_000, retryBody);
+  setProcessTimer(ctx, `again/${id}`, Number(seconds) * 1_000_000, retryBody);
   return true;
 }
 

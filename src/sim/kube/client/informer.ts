@@ -6,7 +6,7 @@ import { SortedMap } from '../../kernel/sortedMap';
 import type { Body } from '../../kernel/types';
 import { type ApiWatch, buildApiPath, getObjectKey, type WatchedChange } from '../api';
 import type { StepContext } from '../processLifecycle';
-import { addNote, setPodTimer } from '../processLifecycle';
+import { addNote, setProcessTimer } from '../processLifecycle';
 import type { KubeList, KubeObject, Status } from '../types';
 import {
   type ApiResult,
@@ -80,7 +80,7 @@ export function startInformer<S extends ConnectedState>(
     chart: initialChart,
     objects: SortedMap.of(),
     version: '',
-    heardAt: ctx.now,
+    lastReceivedAt: ctx.now,
     hasSynced: false,
     failures: 0,
     stream: '',
@@ -255,7 +255,7 @@ function onListOrWatchResult<S extends ConnectedState>(
     ...informer,
     objects,
     version: objectList.metadata.resourceVersion,
-    heardAt: ctx.now,
+    lastReceivedAt: ctx.now,
     hasSynced: true,
     failures: 0,
   });
@@ -316,7 +316,7 @@ function onWatchEvents<S extends ConnectedState>(
     objects = next;
     if (change !== null) changes.push(change);
   }
-  setInformer(ctx, name, { ...informer, objects, version, heardAt: ctx.now, failures: 0 });
+  setInformer(ctx, name, { ...informer, objects, version, lastReceivedAt: ctx.now, failures: 0 });
   if (ends === true) {
     removeWatchRequest(ctx, id);
     transitionReflector(ctx, name, 'ENDED');
@@ -372,7 +372,7 @@ function backOff<S extends ConnectedState>(
   const wait = Math.min(BACKOFF_MICROS.initial * 2 ** informer.failures, BACKOFF_MICROS.max);
   const after = Math.round(wait * (1 + randomJitter(ctx, name)));
   const body: RelistBody = { type: 'RELIST', informer: name };
-  setPodTimer(ctx, `relist/${name}`, after, body);
+  setProcessTimer(ctx, `relist/${name}`, after, body);
   return after;
 }
 

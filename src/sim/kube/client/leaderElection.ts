@@ -3,7 +3,7 @@ import { randomFraction, randomUint32 } from '../../kernel/random';
 import type { Body, Micros } from '../../kernel/types';
 import { buildApiPath } from '../api';
 import type { StepContext } from '../processLifecycle';
-import { addNote, exitProcess, setPodTimer } from '../processLifecycle';
+import { addNote, exitProcess, setProcessTimer } from '../processLifecycle';
 import { formatMicroTime } from '../time';
 import type { Lease } from '../types';
 import { type ApiResult, sendRequest } from './apiClient';
@@ -28,7 +28,7 @@ export interface Election {
   readonly chart: ChartState<unknown>;
   /** The last observed record. */
   readonly seen: Lease | null;
-  readonly seenAt: Micros;
+  readonly leaseObservedAt: Micros;
   /** When the leader began its current renewal. It retries until the renew deadline. */
   readonly since: Micros;
   readonly tries: number;
@@ -74,7 +74,7 @@ export function createElection(
   times = DEFAULT_LEASE_TIMES,
 ): Election {
   const [start] = electionChart.start({});
-  const initial = { seen: null, seenAt: 0, since: 0, tries: 0 };
+  const initial = { seen: null, leaseObservedAt: 0, since: 0, tries: 0 };
   return { identity, holder: '', name, times, chart: start, ...initial };
 }
 
@@ -196,10 +196,10 @@ export function handleReleaseResult<S extends CandidateState>(
 
 /** The current holder updates the record directly. Every other candidate reads it first. */
 function tryAcquireOrRenew<S extends CandidateState>(ctx: StepContext<S>): void {
-  const { seen, seenAt, holder, tries } = ctx.state.election;
+  const { seen, leaseObservedAt, holder, tries } = ctx.state.election;
   updateElection(ctx, { tries: tries + 1 });
   const isHolder = seen !== null && seen.spec.holderIdentity === holder;
-  if (isHolder && isLeaseValid(seen, seenAt, ctx.now)) writeLease(ctx, seen, true);
+  if (isHolder && isLeaseValid(seen, leaseObservedAt, ctx.now)) writeLease(ctx, seen, true);
   else getLease(ctx);
 }
 
@@ -222,8 +222,14 @@ function writeLease<S extends CandidateState>(
   isBlind = false,
 ): void {
   const { election, epoch } = ctx.state;
-  const { holder, times, seenAt, name } = election;
-  const spec = buildLeaseRecord(current, { holder, times, epoch, now: ctx.now, seenAt });
+  const { holder, times, leaseObservedAt, name } = election;
+  const spec = buildLeaseRecord(current, {
+    holder,
+    times,
+    epoch,
+    now: ctx.now,
+    seenAt: leaseObservedAt,
+  });
   if (spec === null) {
     scheduleRetry(ctx);
     return;
@@ -258,7 +264,7 @@ function scheduleRetry<S extends CandidateState>(ctx: StepContext<S>): void {
 }
 
 function scheduleAttempt<S extends CandidateState>(ctx: StepContext<S>, after: Micros): void {
-  setPodTimer(ctx, 'election', after, { type: 'ELECTION' });
+  setProcessTimer(ctx, 'election', after, { type: 'ELECTION' });
 }
 
 /**
@@ -311,7 +317,7 @@ export function handleElectionResult<S extends CandidateState>(
   const { retryPeriod, renewDeadline } = ctx.state.election.times;
   updateElection(ctx, { since: ctx.now + retryPeriod, tries: 0 });
   scheduleAttempt(ctx, retryPeriod);
-  setPodTimer(ctx, 'renewDeadline', retryPeriod + renewDeadline, { type: 'RENEW_DEADLINE' });
+  setProcessTimer(ctx, 'renewDeadline', retryPeriod + renewDeadline, { type: 'RENEW_DEADLINE' });
   return wasLeading ? 'heard' : 'elected';
 }
 
@@ -325,7 +331,7 @@ function becomeLeader<S extends CandidateState>(ctx: StepContext<S>): void {
 function setObservedRecord<S extends CandidateState>(ctx: StepContext<S>, lease: Lease): void {
   const { seen } = ctx.state.election;
   const isNew = seen?.metadata.resourceVersion !== lease.metadata.resourceVersion;
-  if (isNew) updateElection(ctx, { seen: lease, seenAt: ctx.now });
+  if (isNew) updateElection(ctx, { seen: lease, leaseObservedAt: ctx.now });
 }
 
 function transitionElection<S extends CandidateState>(

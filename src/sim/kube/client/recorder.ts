@@ -20,9 +20,9 @@ export interface EventRecorder {
   /** Events recorded before, by key. A repeat only increments the count. */
   readonly said: SortedMap<EventLogEntry>;
   /** Messages of similar Events, by aggregation key. */
-  readonly similar: SortedMap<AggregateRecord>;
+  readonly aggregateRecords: SortedMap<AggregateRecord>;
   /** The spam filter's token bucket for each object. */
-  readonly budgets: SortedMap<TokenBucket>;
+  readonly spamFilterBuckets: SortedMap<TokenBucket>;
   /**
    * Pending writes. Each component writes its Events one at a time, and its first entry is in
    * flight.
@@ -74,7 +74,7 @@ const EVENT_RESOURCE = { apiVersion: 'v1', resource: 'events' };
 
 export function createRecorder(source: EventSourceInfo): EventRecorder {
   const empty = SortedMap.of<never>();
-  return { source, said: empty, similar: empty, budgets: empty, queue: [] };
+  return { source, said: empty, aggregateRecords: empty, spamFilterBuckets: empty, queue: [] };
 }
 
 /**
@@ -94,7 +94,7 @@ export function recordEvent<S extends RecordingState>(
   const { kind, namespace = 'default', name = '', uid, fieldPath = '' } = involvedObject;
   const spamKey = `${component}/${kind}/${namespace}/${name}/${uid}`;
   const aggregateKey = `${spamKey}/${type}/${reason}`;
-  const aggregate = addToAggregate(recorder.similar.get(aggregateKey), message, ctx.now);
+  const aggregate = addToAggregate(recorder.aggregateRecords.get(aggregateKey), message, ctx.now);
   const isCombined = aggregate.messages.length >= AGGREGATE_MAX_EVENTS;
   const key = isCombined ? aggregateKey : `${aggregateKey}/${fieldPath}/${message}`;
   const before = recorder.said.get(key);
@@ -104,16 +104,16 @@ export function recordEvent<S extends RecordingState>(
       ? { name: generateEventName(ctx, name), count: 1, first: now }
       : { ...before, count: before.count + 1 };
   // An Event over the rate limit is counted but not written.
-  const budget = recorder.budgets.get(spamKey) ?? 0;
+  const budget = recorder.spamFilterBuckets.get(spamKey) ?? 0;
   const [wait, nextBudget] = reserveToken(budget, SPAM_FILTER_RATE, ctx.now);
   updateRecorder(ctx, {
     said: recorder.said.with(key, logEntry),
     // Drop the oldest message, so that the next new one is the tenth again.
-    similar: recorder.similar.with(
+    aggregateRecords: recorder.aggregateRecords.with(
       aggregateKey,
       isCombined ? { ...aggregate, messages: aggregate.messages.slice(1) } : aggregate,
     ),
-    budgets: recorder.budgets.with(spamKey, wait > 0 ? budget : nextBudget),
+    spamFilterBuckets: recorder.spamFilterBuckets.with(spamKey, wait > 0 ? budget : nextBudget),
   });
   if (wait > 0) return;
   const { host = '' } = recorder.source;

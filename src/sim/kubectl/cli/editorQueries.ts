@@ -93,7 +93,7 @@ const KUBECTL_ID = 'kubectl/kubectl';
  * timeout.
  */
 const EVENTS_PER_QUERY = 1_000;
-const OBJECT_TIMEOUT_US = 65_000_000;
+const OBJECT_TIMEOUT_MICROS = 65_000_000;
 
 function* simulateAction(
   { history, world: start, at }: QueryContext,
@@ -111,7 +111,7 @@ function* simulateAction(
   const printed: string[][] = [];
   let [world, deadline, pauseAtStep] = [
     start,
-    at + OBJECT_TIMEOUT_US,
+    at + OBJECT_TIMEOUT_MICROS,
     start.step + EVENTS_PER_QUERY,
   ];
   let command: RunningCommand | undefined;
@@ -126,7 +126,7 @@ function* simulateAction(
     world = next;
     command = getCommands(world).findLast(isDryRunCommand);
     printed[task] = [...(printed[task] ?? []), ...(command?.output.slice(output.length) ?? [])];
-    if ((command?.task ?? 0) > task) deadline = world.at + OBJECT_TIMEOUT_US;
+    if ((command?.task ?? 0) > task) deadline = world.at + OBJECT_TIMEOUT_MICROS;
     const connectionError = command?.errors.find(
       ({ status, text }) => status === null && isConnectionError(text),
     );

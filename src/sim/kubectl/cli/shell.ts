@@ -26,7 +26,7 @@ interface Pipeline {
  * Delay before each further kubectl on a line starts. Without it, the command would outrun the API
  * server's caches.
  */
-const KUBECTL_STARTUP_US = 50_000;
+const KUBECTL_STARTUP_MICROS = 50_000;
 /**
  * Marks `$?` and stderr redirections during parsing. `parsePipelines` rejects lines that contain
  * it.
@@ -48,7 +48,7 @@ export function* runLine(line: string, io: ConsoleIo): Program<number> {
       words: stage.words.map((word) => word.replaceAll(`${SENTINEL}?`, `${code}`)),
     }));
     if (i > 0 && isKubectl(expanded[0]?.words[0]))
-      yield { kind: 'pause', after: KUBECTL_STARTUP_US };
+      yield { kind: 'pause', after: KUBECTL_STARTUP_MICROS };
     code = yield* runPipeline(expanded, io);
   }
   return code;

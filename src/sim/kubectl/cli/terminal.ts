@@ -7,7 +7,7 @@ import {
   removePendingRequests,
   sendRequest,
 } from '../../kube/client/apiClient';
-import { addNote, type StepContext, setPodTimer } from '../../kube/processLifecycle';
+import { addNote, type StepContext, setProcessTimer } from '../../kube/processLifecycle';
 import type { Status } from '../../kube/types';
 import type { KubeSpec } from '../../spec';
 import type {
@@ -43,15 +43,22 @@ export function startLine(
 ): void {
   const texts = Object.entries(files).reduce(
     (merged, [name, text]) => merged.with(name, text),
-    ctx.state.texts,
+    ctx.state.consoleFiles,
   );
   const number = ctx.state.commands.length + 1;
-  const job: ShellJob = { texts, stdin, responses: [], stream: '', unread: [], isListening: false };
+  const job: ShellJob = {
+    consoleFiles: texts,
+    stdin,
+    responses: [],
+    stream: '',
+    unreadWatchEvents: [],
+    isListening: false,
+  };
   const command: ConsoleCommand = {
     ...{ number, line, since: ctx.now, endedAt: null, output: [], failed: false, said: [], job },
     ...{ order: { verb: 'shell' }, task: 0, responses: [], printed: [], errors: [] },
   };
-  ctx.state = { ...ctx.state, texts, commands: [...ctx.state.commands, command] };
+  ctx.state = { ...ctx.state, consoleFiles: texts, commands: [...ctx.state.commands, command] };
   addNote(ctx, 'typed', { number, command: line });
   resumeLine(ctx, command, null);
 }
@@ -121,11 +128,15 @@ export function onLineWatchEvents(
 function deliverWatchEvents(
   ctx: KubectlContext,
   command: ConsoleCommand,
-  batch: ShellJob['unread'][number],
+  batch: ShellJob['unreadWatchEvents'][number],
 ): void {
   const { job } = command;
   if (job.isListening) resumeLine(ctx, command, toOkResult(batch));
-  else saveCommand(ctx, { ...command, job: { ...job, unread: [...job.unread, batch] } });
+  else
+    saveCommand(ctx, {
+      ...command,
+      job: { ...job, unreadWatchEvents: [...job.unreadWatchEvents, batch] },
+    });
 }
 
 /** Ctrl+C. Requests already sent are not canceled. */
@@ -152,7 +163,7 @@ const executionCache = new WeakMap<ShellJob['responses'], LineExecution>();
 
 function startExecution({ line, since, job }: ConsoleCommand, epoch: number): LineExecution {
   const progress: LineExecution['progress'] = { at: since, said: [], written: [] };
-  let { texts } = job;
+  let { consoleFiles } = job;
   const createWriter = (isError: boolean) => (text: string) => {
     if (text !== '') progress.said.push({ text, isError });
   };
@@ -160,12 +171,12 @@ function startExecution({ line, since, job }: ConsoleCommand, epoch: number): Li
     now: () => (epoch + progress.at) / 1_000,
     out: createWriter(false),
     err: createWriter(true),
-    read: (file) => (file === '-' ? job.stdin : texts.get(file.replace(/^\.\//, ''))),
+    read: (file) => (file === '-' ? job.stdin : consoleFiles.get(file.replace(/^\.\//, ''))),
     write(file, text) {
-      texts = texts.with(file, text);
+      consoleFiles = consoleFiles.with(file, text);
       progress.written.push([file, text]);
     },
-    files: () => [...texts.keys()],
+    files: () => [...consoleFiles.keys()],
   };
   const program = withDeletionWatches(runLine(line, io));
   return { program, step: program.next(), progress };
@@ -217,7 +228,7 @@ function resumeLine(
     execution.progress.said,
   );
   for (const [name, text] of execution.progress.written)
-    ctx.state = { ...ctx.state, texts: ctx.state.texts.with(name, text) };
+    ctx.state = { ...ctx.state, consoleFiles: ctx.state.consoleFiles.with(name, text) };
   if (execution.step.done) {
     finishLine(ctx, command, execution.step.value);
     return;
@@ -229,23 +240,28 @@ function resumeLine(
     { type: 'FOR_LINE', number } as LineCallback,
     `command/${number}`,
   ];
-  const [next, ...unread] = job.unread;
+  const [next, ...unread] = job.unreadWatchEvents;
   if (before.job.isListening) ctx.effects.push({ kind: 'cancel', key });
   saveCommand(ctx, command);
-  if (effect.kind === 'pause') setPodTimer(ctx, key, effect.after, callback);
+  if (effect.kind === 'pause') setProcessTimer(ctx, key, effect.after, callback);
   else if (effect.kind === 'answer') sendRequest(ctx, effect.ask, callback);
   else if (effect.kind !== 'changes') {
     closeStream(ctx, job);
     saveCommand(ctx, {
       ...command,
-      job: { ...job, stream: sendRequest(ctx, effect.ask, callback), isOpen: false, unread: [] },
+      job: {
+        ...job,
+        stream: sendRequest(ctx, effect.ask, callback),
+        isOpen: false,
+        unreadWatchEvents: [],
+      },
     });
   } else if (next !== undefined)
-    resumeLine(ctx, { ...command, job: { ...job, unread } }, toOkResult(next));
+    resumeLine(ctx, { ...command, job: { ...job, unreadWatchEvents: unread } }, toOkResult(next));
   else {
     saveCommand(ctx, { ...command, job: { ...job, isListening: true } });
     if (effect.within !== null)
-      setPodTimer(ctx, key, Math.max(0, Math.round(effect.within)), callback);
+      setProcessTimer(ctx, key, Math.max(0, Math.round(effect.within)), callback);
   }
 }
 

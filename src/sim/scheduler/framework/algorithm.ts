@@ -95,7 +95,7 @@ export function findFeasibleNodes(profile: Profile, pod: Pod, snapshot: Snapshot
   }
   const feasible = indexes.map((index) => order[index] as string); // the index is in range
   const next = order.length === 0 ? 0 : (start + feasible.length + refusals.length) % order.length;
-  return { refused: null, refusals, feasible, places: indexes, narrowedBy, next };
+  return { refused: null, refusals, feasible, feasibleIndexes: indexes, narrowedBy, next };
 }
 
 /**
@@ -241,11 +241,11 @@ const MAX_RECORDED_SCORES = 25;
 export function scoreNodes(
   profile: Profile,
   pod: Pod,
-  filtered: Pick<FilterResult, 'feasible' | 'places'>,
+  filtered: Pick<FilterResult, 'feasible' | 'feasibleIndexes'>,
   { snapshot, isDetailed = false }: { readonly snapshot: Snapshot; readonly isDetailed?: boolean },
 ): ScoringResult {
   const { getNodeAt, getIndex } = getOrderedNodes(snapshot);
-  const { feasible, places: indexes = feasible.map(getIndex) } = filtered;
+  const { feasible, feasibleIndexes: indexes = feasible.map(getIndex) } = filtered;
   const nodes = indexes.map(getNodeAt);
   const columns = runScorePlugins(profile, pod, { nodes, places: indexes }, snapshot);
   if (typeof columns === 'string') return { scores: [], tied: [], error: columns };

@@ -3,7 +3,7 @@ import type { Body } from '../../kernel/types';
 import { buildApiPath, getObjectKey } from '../../kube/api';
 import { type ApiResult, sendRequest } from '../../kube/client/apiClient';
 import { getCached } from '../../kube/client/informer';
-import { addNote, setPodTimer } from '../../kube/processLifecycle';
+import { addNote, setProcessTimer } from '../../kube/processLifecycle';
 import type { KubeObject, Node, Pod } from '../../kube/types';
 import type { Binding, QueuedPod, ReservedObject, SchedulerState, Snapshot } from '../types';
 import { recordPodEvent, SCHEDULED_EVENT } from './eventSeries';
@@ -124,7 +124,7 @@ function continuePreBind(ctx: SchedulerContext, binding: Binding): void {
   storeBinding(ctx, binding);
   const body = binding.reserved[binding.written]?.object;
   if (body === undefined) {
-    setPodTimer(
+    setProcessTimer(
       ctx,
       `preBind/${getObjectKey(binding.queued.pod)}`,
       PRE_BIND_POLL_MICROS,

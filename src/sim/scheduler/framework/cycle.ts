@@ -9,7 +9,7 @@ import {
 } from '../../kernel/machine';
 import { randomFraction, randomInteger } from '../../kernel/random';
 import { getObjectKey } from '../../kube/api';
-import { addNote, setPodTimer } from '../../kube/processLifecycle';
+import { addNote, setProcessTimer } from '../../kube/processLifecycle';
 import type { FilterResult, QueuedPod, SchedulingAttempt, SchedulingCycle } from '../types';
 import { findFeasibleNodes, runPostFilter, scoreNodes } from './algorithm';
 import { beginBinding } from './binding';
@@ -64,7 +64,7 @@ export function beginCycle(ctx: SchedulerContext, queued: QueuedPod): void {
   const { cache, nextStart, queue, connection, seed } = ctx.state;
   const snapshot = {
     ...createSnapshot(cache, nextStart, queue.nominated, connection.informers),
-    chance: randomFraction(seed, `${ctx.self}/preemption`, queued.entry),
+    preemptionOffsetFraction: randomFraction(seed, `${ctx.self}/preemption`, queued.entry),
   };
   const filterResult = findFeasibleNodes(
     getProfileForPod(ctx.state, queued.pod),
@@ -151,10 +151,10 @@ function createAttempt(
 
 /** Breaks a tie with one random number. */
 function selectHost(ctx: SchedulerContext, tied: readonly string[]): string {
-  const { seed, draws } = ctx.state;
-  if (tied.length > 1) updateSchedulerState(ctx, { draws: draws + 1 });
+  const { seed, randomCounter } = ctx.state;
+  if (tied.length > 1) updateSchedulerState(ctx, { randomCounter: randomCounter + 1 });
   const max = tied.length - 1;
-  return tied[max === 0 ? 0 : randomInteger(seed, ctx.self, draws, { min: 0, max })] ?? '';
+  return tied[max === 0 ? 0 : randomInteger(seed, ctx.self, randomCounter, { min: 0, max })] ?? '';
 }
 
 function handleScheduled(
@@ -221,5 +221,5 @@ function transitionCycle(
   });
   if (duration === undefined) return;
   const causes = steps[0] === 'POPPED' ? [cycle.queued.because] : [];
-  setPodTimer(ctx, 'scheduling', duration, { type: 'SCHEDULING' }, causes);
+  setProcessTimer(ctx, 'scheduling', duration, { type: 'SCHEDULING' }, causes);
 }

@@ -7,7 +7,7 @@ import {
   sendRequestAfter,
 } from '../../kube/client/apiClient';
 import { toObjectReference } from '../../kube/client/recorder';
-import { setPodTimer } from '../../kube/processLifecycle';
+import { setProcessTimer } from '../../kube/processLifecycle';
 import { formatMicroTime } from '../../kube/time';
 import type { KubeEvent, Pod } from '../../kube/types';
 import { getSchedulerName } from '../schedulerConfig';
@@ -52,13 +52,13 @@ export function recordPodEvent(
   schedulerName = getSchedulerName(pod.spec),
 ): void {
   const { now, state } = ctx;
-  const { told: seriesByKey, epoch, name: host } = state;
+  const { recentEventSeries: seriesByKey, epoch, name: host } = state;
   const { name, namespace = 'default', uid, resourceVersion } = pod.metadata;
   const key = [type, action, reason, namespace, name, uid, resourceVersion].join('/');
   const before = seriesByKey.get(key);
   if (before !== undefined) {
     const repeated = { ...before, count: before.count + 1, at: now };
-    updateSchedulerState(ctx, { told: seriesByKey.with(key, repeated) });
+    updateSchedulerState(ctx, { recentEventSeries: seriesByKey.with(key, repeated) });
     if (repeated.count === 2) writeSeries(ctx, repeated);
     return;
   }
@@ -83,22 +83,24 @@ export function recordPodEvent(
     reportingComponent: schedulerName,
     reportingInstance: `${schedulerName}-${host}`,
   };
-  if (seriesByKey.size === 0) setPodTimer(ctx, 'series', SERIES_FINISH_MICROS, { type: 'SERIES' });
+  if (seriesByKey.size === 0)
+    setProcessTimer(ctx, 'series', SERIES_FINISH_MICROS, { type: 'SERIES' });
   const first: RecordedEventSeries = { name: event.metadata.name, namespace, count: 1, at: now };
-  updateSchedulerState(ctx, { told: seriesByKey.with(key, first) });
+  updateSchedulerState(ctx, { recentEventSeries: seriesByKey.with(key, first) });
   sendEventRequest(ctx, { method: 'POST', path: buildApiPath(EVENTS, { namespace }), body: event });
 }
 
 /** Runs every six minutes while any Event is remembered (finishSeries). */
 export function finishSeries(ctx: SchedulerContext): void {
-  let { told: seriesByKey } = ctx.state;
+  let { recentEventSeries: seriesByKey } = ctx.state;
   for (const [key, event] of seriesByKey) {
     if (event.at > ctx.now - SERIES_FINISH_MICROS) continue;
     if (event.count > 2) writeSeries(ctx, event);
     seriesByKey = seriesByKey.without(key);
   }
-  updateSchedulerState(ctx, { told: seriesByKey });
-  if (seriesByKey.size > 0) setPodTimer(ctx, 'series', SERIES_FINISH_MICROS, { type: 'SERIES' });
+  updateSchedulerState(ctx, { recentEventSeries: seriesByKey });
+  if (seriesByKey.size > 0)
+    setProcessTimer(ctx, 'series', SERIES_FINISH_MICROS, { type: 'SERIES' });
 }
 
 function writeSeries(

@@ -19,7 +19,7 @@ import {
   startLeaseRelease,
 } from '../../kube/client/leaderElection';
 import { createRecorder, handleRecorderResult } from '../../kube/client/recorder';
-import { createProcess, setPodTimer } from '../../kube/processLifecycle';
+import { createProcess, setProcessTimer } from '../../kube/processLifecycle';
 import type { Node, Pod } from '../../kube/types';
 import { applyProfileChanges } from '../profileConfig';
 import { getSchedulerName, type ProfileChanges } from '../schedulerConfig';
@@ -96,13 +96,13 @@ const baseProcess = createProcess<SchedulerState>({
     connection: resetConnection(state.connection),
     election: createElection(state.election.identity, state.election.name),
     recorder: createRecorder(state.recorder.source),
-    told: SortedMap.of(),
+    recentEventSeries: SortedMap.of(),
     cache: EMPTY_NODE_CACHE,
     queue: EMPTY_QUEUE,
     cycle: null,
     bindings: SortedMap.of(),
     nextStart: 0,
-    worksSince: null,
+    schedulingSince: null,
     flushAt: null,
   }),
   start: (ctx) => {
@@ -145,7 +145,7 @@ function shutDown(ctx: SchedulerContext): void {
   const isDone = isFirstSignal
     ? !startLeaseRelease(ctx)
     : handleClientEvent(ctx)?.results.some((response) => handleReleaseResult(ctx, response));
-  if (isDone) setPodTimer(ctx, 'exit', 0, { type: ctx.state.ending ?? 'STOP' });
+  if (isDone) setProcessTimer(ctx, 'exit', 0, { type: ctx.state.ending ?? 'STOP' });
 }
 
 function handleApiMessage(ctx: SchedulerContext): void {
@@ -180,8 +180,8 @@ function onStorageChange(ctx: SchedulerContext, { type, object, before }: Inform
 /** Flushes the queue and starts the next pod's cycle if none is in progress. */
 function scheduleNext(ctx: SchedulerContext): void {
   if (!isLeading(ctx.state) || !hasSynced(ctx.state)) return;
-  const since = ctx.state.worksSince ?? ctx.now;
-  if (ctx.state.worksSince === null) updateSchedulerState(ctx, { worksSince: since });
+  const since = ctx.state.schedulingSince ?? ctx.now;
+  if (ctx.state.schedulingSince === null) updateSchedulerState(ctx, { schedulingSince: since });
   const clock = getQueueClock(ctx);
   const due = getNextFlushTime(ctx.state.queue, since, clock);
   if (due !== null && due <= ctx.now)
@@ -197,7 +197,7 @@ function scheduleNext(ctx: SchedulerContext): void {
   if (next === ctx.state.flushAt) return;
   updateSchedulerState(ctx, { flushAt: next });
   if (next === null) ctx.effects.push({ kind: 'cancel', key: 'flush' });
-  else setPodTimer(ctx, 'flush', next - ctx.now, { type: 'FLUSH' });
+  else setProcessTimer(ctx, 'flush', next - ctx.now, { type: 'FLUSH' });
 }
 
 function shouldSchedulePod(ctx: SchedulerContext, { pod }: QueuedPod): boolean {

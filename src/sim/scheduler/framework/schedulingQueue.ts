@@ -54,12 +54,12 @@ export const EMPTY_QUEUE: SchedulingQueue = {
 export function addPod(queue: SchedulingQueue, pod: Pod, clock: QueueClock): SchedulingQueue {
   const queued: QueuedPod = {
     pod,
-    part: 'activeQ',
-    rank: '',
+    subQueue: 'activeQ',
+    queueSortKey: '',
     since: clock.now,
     entry: queue.entries,
     attempts: 0,
-    refusals: 0,
+    unschedulableCount: 0,
     errors: 0,
     refusedBy: [],
     gate: null,
@@ -96,7 +96,7 @@ export function updatePod(
     { ...existing, pod },
     clock,
   );
-  if (existing.part !== 'unschedulablePods') return changed;
+  if (existing.subQueue !== 'unschedulablePods') return changed;
   return events.reduce(
     (next, event) => requeueIfHelped(next, getObjectKey(pod), event, clock),
     changed,
@@ -156,7 +156,7 @@ export function requeuePod(
   const isError = refusedBy.length === 0;
   const withCounts = {
     ...before,
-    refusals: before.refusals + (isError ? 0 : 1),
+    unschedulableCount: before.unschedulableCount + (isError ? 0 : 1),
     errors: isError ? before.errors + 1 : 0,
   };
   const queued: QueuedPod = {
@@ -172,7 +172,7 @@ export function requeuePod(
     isError || events.some((event) => isPodWorthRequeuing(profile, queued, event));
   return shouldRetry
     ? moveToActiveOrBackoff(queue, queued, clock)
-    : insertPod(queue, { ...queued, part: 'unschedulablePods' }, clock);
+    : insertPod(queue, { ...queued, subQueue: 'unschedulablePods' }, clock);
 }
 
 /** Requeues the unschedulable pods that an event may help. */
@@ -248,7 +248,7 @@ function requeueIfHelped(
   clock: QueueClock,
 ): SchedulingQueue {
   const queued = queue.pods.get(key);
-  if (queued?.part !== 'unschedulablePods') return queue;
+  if (queued?.subQueue !== 'unschedulablePods') return queue;
   if (!isPodWorthRequeuing(getProfileForPod(clock, queued.pod), queued, event)) return queue;
   return moveToActiveOrBackoff(withoutQueuedPod(queue, queued), queued, clock);
 }
@@ -279,7 +279,7 @@ function moveToActiveOrBackoff(
 ): SchedulingQueue {
   if (queued.backoffEnd <= clock.now) return moveToActive(queue, queued, clock);
   const part = queued.refusedBy.length === 0 ? 'errorBackoffQ' : 'backoffQ';
-  return insertPod(queue, { ...queued, part, because: clock.event }, clock);
+  return insertPod(queue, { ...queued, subQueue: part, because: clock.event }, clock);
 }
 
 function moveToActive(
@@ -289,15 +289,19 @@ function moveToActive(
 ): SchedulingQueue {
   const gate = runPreEnqueuePlugins(getProfileForPod(clock, queued.pod), queued.pod);
   const part = gate === null ? 'activeQ' : 'unschedulablePods';
-  return insertPod(queue, { ...queued, gate, part, because: clock.event }, clock);
+  return insertPod(queue, { ...queued, gate, subQueue: part, because: clock.event }, clock);
 }
 
 /** By default 1 s, 2 s, 4 s, 8 s, then 10 s. */
 function getBackoffDuration(
-  { attempts, refusals, errors }: QueuedPod,
+  { attempts, unschedulableCount, errors }: QueuedPod,
   { release, configuration }: ConfiguredScheduler,
 ): Micros {
-  const count = !isAtLeastRelease(release, 34) ? attempts : errors > 0 ? errors : refusals;
+  const count = !isAtLeastRelease(release, 34)
+    ? attempts
+    : errors > 0
+      ? errors
+      : unschedulableCount;
   return (
     SECOND *
     Math.min(
@@ -319,34 +323,37 @@ function getBackoffEnd(queued: QueuedPod, clock: QueueClock): Micros {
 
 function insertPod(queue: SchedulingQueue, queued: QueuedPod, clock: QueueClock): SchedulingQueue {
   const key = getObjectKey(queued.pod);
-  const { part } = queued;
+  const { subQueue } = queued;
   const rank = getSortKey(queued, getProfileForPod(clock, queued.pod));
   return {
     ...queue,
-    pods: queue.pods.with(key, { ...queued, rank }),
-    order: { ...queue.order, [part]: queue.order[part].with(rank, key) },
+    pods: queue.pods.with(key, { ...queued, queueSortKey: rank }),
+    order: { ...queue.order, [subQueue]: queue.order[subQueue].with(rank, key) },
     entries: Math.max(queue.entries, queued.entry + 1),
   };
 }
 
-function withoutQueuedPod(queue: SchedulingQueue, { pod, part, rank }: QueuedPod): SchedulingQueue {
+function withoutQueuedPod(
+  queue: SchedulingQueue,
+  { pod, subQueue, queueSortKey }: QueuedPod,
+): SchedulingQueue {
   return {
     ...queue,
     pods: queue.pods.without(getObjectKey(pod)),
-    order: { ...queue.order, [part]: queue.order[part].without(rank) },
+    order: { ...queue.order, [subQueue]: queue.order[subQueue].without(queueSortKey) },
   };
 }
 
 /** Returns a string that sorts in the pod's queue order. */
 function getSortKey(
-  { part, pod, since, entry, gate, backoffEnd }: QueuedPod,
+  { subQueue, pod, since, entry, gate, backoffEnd }: QueuedPod,
   profile: readonly EnabledPlugin[],
 ): string {
   const arrivalKey = `${padNumber(since)} ${padNumber(entry)}`;
   const sortValues =
     profile.find(({ plugin }) => plugin.queueSort)?.plugin.queueSort?.({ pod, since }) ?? [];
   const order = [...sortValues, entry].map(padNumber).join(' ');
-  switch (part) {
+  switch (subQueue) {
     case 'activeQ':
       return order;
     case 'backoffQ':

@@ -52,7 +52,7 @@ export function findCandidates(
   const resolvable = refusals.filter(({ code }) => code === 'Unschedulable');
   const share = Math.trunc((resolvable.length * minCandidateNodesPercentage) / 100);
   const candidatesToFind = Math.max(1, minCandidateNodesAbsolute, share);
-  const offset = Math.trunc((snapshot.chance ?? 0) * resolvable.length);
+  const offset = Math.trunc((snapshot.preemptionOffsetFraction ?? 0) * resolvable.length);
   // This cache holds only budgets.
   const budgets = [...snapshot.objects.poddisruptionbudgets.values()] as PodDisruptionBudget[];
   const [nonViolating, violating]: [PreemptionCandidate[], PreemptionCandidate[]] = [[], []];

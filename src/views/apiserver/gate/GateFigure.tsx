@@ -58,7 +58,7 @@ export function GatePanel({ size, side, variant }: PanelProps) {
     if (run === null) return undefined;
     const { lesson } = run.input.scenario;
     // The summary task uses the last step's figure, whenever its actions take place.
-    const isTask = place.page === 'stage' && place.cameFrom === lesson.length;
+    const isTask = place.page === 'stage' && place.fromLessonStep === lesson.length;
     return lesson.at(isTask ? -1 : findLessonStepAt(run.lesson.steps, instant.at))?.scene?.show;
   });
   const { store } = useOrrery();

@@ -143,7 +143,7 @@ const Pipeline = memo(function Pipeline({ side, isWide }: { side: BranchSide; is
                 aria-pressed={among === choice.among}
                 onClick={() => choose({ ...choice, among, request: '' })}
               >
-                {texts.among[among]}
+                {texts.requestFilters[among]}
               </button>
             ))}
             <input

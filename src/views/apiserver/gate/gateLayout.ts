@@ -102,7 +102,7 @@ function layoutStage(
   const [defaultTitle = '', term = ''] = texts.figureStages[figureStage];
   const title =
     figureStage === 'storage' && (trace?.verb ?? 'create') !== 'create'
-      ? texts.isThere
+      ? texts.existsQuestion
       : defaultTitle;
   const notes = getStageNotes(input, figureStage);
   const middle = { x, anchor: 'middle' } as const;
@@ -176,7 +176,7 @@ function getStageNotes(
   if (figureStage === 'admission' && show.has('quota') && quota !== null)
     return [texts.quota(pods.length, quota)];
   if (figureStage === 'storage' && show.has('names') && pods.length > 0)
-    return [texts.taken(truncate(pods.join(', '), 12))];
+    return [texts.storedNames(truncate(pods.join(', '), 12))];
   return [];
 }
 
@@ -296,7 +296,7 @@ function describeMutation({ gate, texts }: GateLayoutInput, trace: RequestTrace)
     return field !== undefined && /^[A-Z]/.test(by) ? { by, field } : [];
   });
   const mutation = mutations.find(({ by }) => enabled.includes(by)) ?? mutations[0];
-  return mutation === undefined ? '' : texts.filled(mutation.by, mutation.field);
+  return mutation === undefined ? '' : texts.fieldSetByPlugin(mutation.by, mutation.field);
 }
 
 /** Lays out a title with monospace lines under it. */
@@ -360,7 +360,7 @@ function layoutSender(
       origin === '' || geometry.isNarrow
         ? getStripePath(geometry.sender)
         : `${dots}M${x} ${y + 15}h${width}v1H${x}Z`,
-    label: texts.sends(who, `${method} ${path}`),
+    label: texts.requestSummary(who, `${method} ${path}`),
     textLabels: layoutCardLabels(
       geometry,
       geometry.sender,

@@ -29,7 +29,7 @@ export function describeAuthorizerDecisions(trace: RequestTrace, texts: GateText
     if (reason !== '') return reason.startsWith(mode) ? reason : `${mode}: ${reason}`;
     if (isAllowed) return `${mode}: Allow`;
     if (mode === 'RBAC') return `RBAC: ${texts.noBinding(trace)}`;
-    return `${mode}: ${texts.nodesOnly}`;
+    return `${mode}: ${texts.nodeAuthorizerNoOpinion}`;
   });
 }
 
@@ -114,14 +114,14 @@ const en = {
   caption: 'A request on its way through the API server',
   server: 'API server',
   pattern: 'a regular expression',
-  filled: (plugin: string, field: string) => `${plugin} has set ${field}`,
+  fieldSetByPlugin: (plugin: string, field: string) => `${plugin} has set ${field}`,
   starting: 'starts anew',
   down: 'does not run',
   failed: 'It does not start',
   you: 'You',
   unknownSender: 'Someone',
   page: 'Web page',
-  sends: (who: string, line: string) => `${who}: ${line}.`,
+  requestSummary: (who: string, line: string) => `${who}: ${line}.`,
   corsBlocked: 'The browser hides this answer from the page.',
   corsAllowed: 'The browser hands this answer to the page.',
   file: 'Token file',
@@ -129,8 +129,8 @@ const en = {
     'Each line gives a token to a user. The API server reads the file when it starts.',
   unset: 'not set',
   quota: (used: number, hard: string) => `quota: ${used} of ${hard} pods`,
-  taken: (names: string) => `stored: ${names}`,
-  isThere: 'Is it there?',
+  storedNames: (names: string) => `stored: ${names}`,
+  existsQuestion: 'Is it there?',
   figureStages: {
     authentication: ['Who?', 'authentication'],
     authorization: ['May you?', 'authorization'],
@@ -207,7 +207,7 @@ const en = {
   title: 'Request pipeline',
   none: 'No such request so far.',
   requests: 'Requests',
-  among: { all: 'all', refused: 'refused', changes: 'changes', mine: 'kubectl' },
+  requestFilters: { all: 'all', refused: 'refused', changes: 'changes', mine: 'kubectl' },
   search: 'Find',
   variant: 'The same request with',
   noVariant: 'one option changed…',
@@ -215,7 +215,7 @@ const en = {
   verbatim: 'The answer, verbatim',
   inTransit: 'sent, and not in a server',
   unknown: 'not recognised',
-  nodesOnly: 'no opinion; it allows only what a kubelet needs.',
+  nodeAuthorizerNoOpinion: 'no opinion; it allows only what a kubelet needs.',
   noBinding: ({ user, verb, resource, namespace }: RequestTrace) =>
     `no binding gives ${user} ${verb} on ${resource}${namespace && ` in ${namespace}`}.`,
   whatIf: 'What if',
@@ -240,14 +240,14 @@ const ko: typeof en = {
   caption: 'API 서버를 지나는 요청',
   server: 'API 서버',
   pattern: '정규 표현식',
-  filled: (plugin, field) => `${plugin} → ${field}`,
+  fieldSetByPlugin: (plugin, field) => `${plugin} → ${field}`,
   starting: '다시 시작하는 중',
   down: '멈춰 있음',
   failed: '시작하지 못해요',
   you: '나',
   unknownSender: '누군가',
   page: '웹 페이지',
-  sends: (who, line) => `${who}의 요청: ${line}.`,
+  requestSummary: (who, line) => `${who}의 요청: ${line}.`,
   corsBlocked: '브라우저가 이 답을 페이지에 보여 주지 않아요.',
   corsAllowed: '브라우저가 이 답을 페이지에 건네줘요.',
   file: '토큰 파일',
@@ -255,8 +255,8 @@ const ko: typeof en = {
     '한 줄에 토큰 하나와 그 사용자가 적혀 있어요. API 서버는 시작할 때 이 파일을 읽어요.',
   unset: '설정 안 함',
   quota: (used, hard) => `쿼터: ${hard}개 중 ${used}개`,
-  taken: (names) => `저장됨: ${names}`,
-  isThere: '있나요?',
+  storedNames: (names) => `저장됨: ${names}`,
+  existsQuestion: '있나요?',
   figureStages: {
     authentication: ['누구?', '인증'],
     authorization: ['권한은?', '인가'],
@@ -325,7 +325,7 @@ const ko: typeof en = {
   title: '요청 파이프라인',
   none: '아직 그런 요청이 없어요.',
   requests: '요청',
-  among: { all: '전체', refused: '거절', changes: '변경', mine: 'kubectl' },
+  requestFilters: { all: '전체', refused: '거절', changes: '변경', mine: 'kubectl' },
   search: '찾기',
   variant: '같은 요청, 다른 옵션',
   noVariant: '옵션 하나 바꾸기…',
@@ -341,7 +341,7 @@ const ko: typeof en = {
   senders: { admin: '나(관리자)', nobody: '토큰 없이', wrong: '틀린 토큰' },
   inTransit: '보냈지만 서버에는 없어요',
   unknown: '알 수 없음',
-  nodesOnly: '의견 없음. kubelet에 필요한 것만 허용해요.',
+  nodeAuthorizerNoOpinion: '의견 없음. kubelet에 필요한 것만 허용해요.',
   noBinding: ({ user, verb, resource, namespace }) =>
     `${user}에게 ${namespace && `${namespace}의 `}${resource} ${verb} 권한을 주는 바인딩이 없어요.`,
   objectChoices: {

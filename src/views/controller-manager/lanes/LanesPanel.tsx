@@ -207,7 +207,7 @@ function renderLane(
             'cache',
             'quiet',
             labels.fresh,
-            labels.current(caches.map((item) => item.name).join(', ')),
+            labels.cacheUpToDate(caches.map((item) => item.name).join(', ')),
           ),
     queue: [
       ...waiting.map((item) =>
@@ -215,7 +215,7 @@ function renderLane(
           `waits ${item.key}`,
           item.isHeld ? 'chip held' : 'chip',
           renderChip(item.key, item.adds > 1 && <em>{item.adds}→1</em>),
-          labels.waits(item),
+          labels.keyQueued(item),
         ),
       ),
       hidden.waiting > 0 &&
@@ -233,7 +233,7 @@ function renderLane(
           `works ${key}`,
           'chip taken',
           renderChip(key),
-          labels.works(key, pendingRequest),
+          labels.workerProcessing(key, pendingRequest),
         ),
       ),
     ],
@@ -241,7 +241,7 @@ function renderLane(
       ...delayed.flatMap((item) => {
         const body = renderChip(item.key, formatFactDuration(Math.max(0, item.at - now)));
         if (item.failures === 0)
-          return [renderMark(`later ${item.key}`, 'chip held', body, labels.planned(item.key))];
+          return [renderMark(`later ${item.key}`, 'chip held', body, labels.plannedSync(item.key))];
         const waits = item.ladder.map(({ wait }) => formatFactDuration(wait)).join(' → ');
         return [
           renderMark(`later ${item.key}`, 'chip failed', body, labels.failed(item)),
@@ -259,7 +259,7 @@ function renderLane(
           'awaited',
           'quiet',
           labels.plannedSyncReasons[name] ?? labels.nextSync,
-          labels.planned(delayed.map(({ key }) => key).join(', ')),
+          labels.plannedSync(delayed.map(({ key }) => key).join(', ')),
         ),
       hidden.delayed > 0 &&
         renderMark('later', 'quiet', labels.others(hidden.delayed), labels.later[1]),
@@ -270,7 +270,7 @@ function renderLane(
         'last',
         last.error ? 'failed' : 'quiet',
         renderChip(last.key, last.error ? '✕' : '✓'),
-        labels.finished(last.key, last.error),
+        labels.syncFinished(last.key, last.error),
       ),
   };
   return (

@@ -306,7 +306,7 @@ function layoutLeaderTerms({
       key: `gap ${to}`,
       className: 'vacant',
       layer: 'turns',
-      target: { entity: `gap-${to}`, label: labels.gap },
+      target: { entity: `gap-${to}`, label: labels.leaderlessGap },
       texts: fitMarkText([labels.noLeader(length), length], [fontSize, fontSize - 2], width, {
         x: width / 2,
         y: row,
@@ -347,7 +347,7 @@ function layoutPods({
       ...slot,
       key: pod.id,
       className: pod.isReady ? 'working' : 'card',
-      target: { entity: pod.id, label: labels.runs(pod.name) },
+      target: { entity: pod.id, label: labels.podRunByKubelet(pod.name) },
       texts: [
         ...fitLine([pod.name, pod.name.slice(-5)], 0.3, 'mono'),
         ...fitLine([pod.printedStatus], 0.7, ''),

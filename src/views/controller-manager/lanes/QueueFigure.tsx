@@ -271,7 +271,10 @@ function layoutBackoffLadder(ctx: LayoutContext): Mark[] {
     key: `rung ${failures}`,
     className: 'vacant',
     layer: 'ladder',
-    target: { entity: `rung-${failures}`, label: labels.rung(failures, formatFactDuration(wait)) },
+    target: {
+      entity: `rung-${failures}`,
+      label: labels.backoffStep(failures, formatFactDuration(wait)),
+    },
     texts: [
       markText(
         formatFactDuration(wait),
@@ -309,7 +312,9 @@ function layoutKeys(ctx: LayoutContext): Mark[] {
   function layoutAddCount(key: string, position: number) {
     const count = view.changes.filter((change) => change.key === key).length;
     if (count < 2 || (isNarrow && position > 0)) return [];
-    return (isNarrow ? [labels.added(count).join(' ')] : labels.added(count)).map((text, i) =>
+    return (
+      isNarrow ? [labels.deduplicatedChanges(count).join(' ')] : labels.deduplicatedChanges(count)
+    ).map((text, i) =>
       markText(
         text,
         chip.width / 2,
@@ -327,7 +332,7 @@ function layoutKeys(ctx: LayoutContext): Mark[] {
       key: `${queuedKey.key} ${syncs + 1 + i}`,
       className: 'edited accent',
       layer: 'keys',
-      target: { entity: `waiting-${i}`, label: labels.waits(queuedKey) },
+      target: { entity: `waiting-${i}`, label: labels.keyQueued(queuedKey) },
       texts: [...fitKey(queuedKey.key), ...layoutAddCount(queuedKey.key, i)],
     })),
     ...working.slice(0, 1).map(({ key, pendingRequest }) => ({
@@ -337,7 +342,7 @@ function layoutKeys(ctx: LayoutContext): Mark[] {
       key: `${key} ${syncs}`,
       className: 'working',
       layer: 'worker',
-      target: { entity: 'taken', label: labels.works(key, pendingRequest) },
+      target: { entity: 'taken', label: labels.workerProcessing(key, pendingRequest) },
       texts: fitKey(key),
     })),
     ...delayed.slice(0, 1).flatMap((queuedKey) => {

@@ -77,10 +77,10 @@ const en = {
     'cut off',
     'It reaches no API server, so it can neither renew the lease nor take it.',
   ] as ExplainedLabel,
-  givesUp: (seconds: number) => `gives up in ${seconds} s`,
-  unrenewed: (seconds: number) => `no renewal for ${seconds} s`,
+  renewDeadline: (seconds: number) => `gives up in ${seconds} s`,
+  notRenewedFor: (seconds: number) => `no renewal for ${seconds} s`,
   lease: 'Lease',
-  left: (seconds: number): string => (seconds > 0 ? `${seconds} s left` : 'run out'),
+  leaseRemaining: (seconds: number): string => (seconds > 0 ? `${seconds} s left` : 'run out'),
   leaseHint: (holder: string, duration: string) =>
     `An object in the API server, signed by ${holder || 'nobody'}. Each renewal holds for ${duration}. The others count from when they saw it.`,
   replica: (number: number) => `Copy ${number}`,
@@ -96,12 +96,12 @@ const en = {
     hasSynced
       ? `${name}: ${behind} changed in etcd, and it has not heard yet.`
       : `${name}: not listed yet, so the workers wait.`,
-  current: (names: string) => `etcd has nothing newer than its copies of: ${names}.`,
+  cacheUpToDate: (names: string) => `etcd has nothing newer than its copies of: ${names}.`,
   allKeys: 'everything',
-  waits: ({ key, adds, isHeld }: QueuedKey) =>
+  keyQueued: ({ key, adds, isHeld }: QueuedKey) =>
     `${key} waits ${isHeld ? 'until the worker that has it is done' : 'for a free worker'}.${adds > 1 ? ` It was added ${adds} times, and stands here once.` : ''}`,
-  added: (changes: number) => [`${changes} changes,`, '1 entry'],
-  works: (key: string, requests: string) =>
+  deduplicatedChanges: (changes: number) => [`${changes} changes,`, '1 entry'],
+  workerProcessing: (key: string, requests: string) =>
     `A worker has ${key}, and no other gets it meanwhile.${requests && ` It awaits the answer to ${requests}`}`,
   failed: ({ key, failures, error }: QueuedKey) =>
     `${key} comes back later. Failures in a row: ${failures}. ${error}`,
@@ -111,11 +111,11 @@ const en = {
     'cronjob-controller': 'until the next run',
   } as Record<string, string>,
   nextSync: 'until the next look',
-  planned: (key: string) =>
+  plannedSync: (key: string) =>
     `Nothing has failed: the controller has planned another look at ${key}.`,
-  rung: (failures: number, wait: string) =>
+  backoffStep: (failures: number, wait: string) =>
     `After failure ${failures} in a row, a key waits ${wait}.`,
-  finished: (key: string, error: string): string =>
+  syncFinished: (key: string, error: string): string =>
     error ? `The look at ${key} failed: ${error}` : `The look at ${key} ended without an error.`,
   empty: 'empty',
   free: 'free',
@@ -132,10 +132,11 @@ const en = {
     `${pods > 0 ? '+' : '−'}${Math.abs(pods)} ${Math.abs(pods) === 1 ? 'pod' : 'pods'}`,
   inOneSync: (name: string) => `${name}, in one look`,
   down: 'down',
-  runs: (pod: string) => `${pod} is run by the kubelet of its node, with or without controllers.`,
+  podRunByKubelet: (pod: string) =>
+    `${pod} is run by the kubelet of its node, with or without controllers.`,
   ledFor: (copy: string, length: string) => `${copy} has run the controllers for ${length}.`,
   noLeader: (length: string) => `nobody: ${length}`,
-  gap: 'No copy ran the controllers. Nothing was repaired meanwhile.',
+  leaderlessGap: 'No copy ran the controllers. Nothing was repaired meanwhile.',
   command:
     'The command line in the pod, as kubectl has read it. An option that is not there has its default.',
   switchOff: 'Restart without it',
@@ -165,10 +166,10 @@ const ko: typeof en = {
     paused: ['얼어 있음', '아무 일도 하지 않고 시간이 가는 것도 몰라요.'],
   },
   partitioned: ['연결 끊김', 'API 서버에 닿지 못해서 리스를 갱신할 수도, 가져올 수도 없어요.'],
-  givesUp: (seconds) => `${seconds} s 뒤 포기`,
-  unrenewed: (seconds) => `${seconds} s 동안 갱신 없음`,
+  renewDeadline: (seconds) => `${seconds} s 뒤 포기`,
+  notRenewedFor: (seconds) => `${seconds} s 동안 갱신 없음`,
   lease: '리스',
-  left: (seconds) => (seconds > 0 ? `${seconds} s 남음` : '끝남'),
+  leaseRemaining: (seconds) => (seconds > 0 ? `${seconds} s 남음` : '끝남'),
   leaseHint: (holder, duration) =>
     `API 서버에 있는 오브젝트예요. 보유자: ${holder || '없음'}. 갱신하면 ${duration} 동안 유효해요. 다른 쪽은 갱신을 본 때부터 세요.`,
   replica: (number) => `사본 ${number}`,
@@ -183,12 +184,12 @@ const ko: typeof en = {
     hasSynced
       ? `${name}: etcd에서 ${behind}개가 바뀌었는데 아직 못 들었어요.`
       : `${name}: 아직 목록을 못 받아서 워커가 기다려요.`,
-  current: (names) => `etcd에 이 사본보다 새로운 것은 없어요: ${names}.`,
+  cacheUpToDate: (names) => `etcd에 이 사본보다 새로운 것은 없어요: ${names}.`,
   allKeys: '전체',
-  waits: ({ key, adds, isHeld }) =>
+  keyQueued: ({ key, adds, isHeld }) =>
     `${key} 키는 ${isHeld ? '같은 키를 쥔 워커가 끝나기를' : '빈 워커를'} 기다려요.${adds > 1 ? ` ${adds}번 넣었지만 한 번만 있어요.` : ''}`,
-  added: (changes) => [`변화 ${changes}번,`, '항목 1개'],
-  works: (key, requests) =>
+  deduplicatedChanges: (changes) => [`변화 ${changes}번,`, '항목 1개'],
+  workerProcessing: (key, requests) =>
     `워커가 ${key} 키를 쥐고 있어요. 그동안 다른 워커는 못 받아요.${requests && ` 응답을 기다리는 요청: ${requests}`}`,
   failed: ({ key, failures, error }) =>
     `${key} 키는 연달아 ${failures}번 실패해서 나중에 다시 와요. ${error}`,
@@ -197,9 +198,9 @@ const ko: typeof en = {
     'cronjob-controller': '뒤 다음 실행',
   },
   nextSync: '뒤 다시 확인',
-  planned: (key) => `실패가 아니에요. 컨트롤러가 ${key} 키를 다시 보기로 예약했어요.`,
-  rung: (failures, wait) => `연달아 ${failures}번 실패한 키는 ${wait} 동안 기다려요.`,
-  finished: (key, error) =>
+  plannedSync: (key) => `실패가 아니에요. 컨트롤러가 ${key} 키를 다시 보기로 예약했어요.`,
+  backoffStep: (failures, wait) => `연달아 ${failures}번 실패한 키는 ${wait} 동안 기다려요.`,
+  syncFinished: (key, error) =>
     error ? `${key} 처리에 실패했어요: ${error}` : `${key} 처리가 오류 없이 끝났어요.`,
   empty: '비어 있음',
   free: '쉬는 중',
@@ -214,10 +215,10 @@ const ko: typeof en = {
   podDelta: (pods) => `파드 ${pods > 0 ? '+' : '−'}${Math.abs(pods)}`,
   inOneSync: (name) => `${name}, 한 번에`,
   down: '꺼짐',
-  runs: (pod) => `${pod} 파드는 노드의 kubelet이 돌려요. 컨트롤러가 없어도 돌아요.`,
+  podRunByKubelet: (pod) => `${pod} 파드는 노드의 kubelet이 돌려요. 컨트롤러가 없어도 돌아요.`,
   ledFor: (copy, length) => `${copy}에서 컨트롤러가 ${length} 동안 돌았어요.`,
   noLeader: (length) => `공백 ${length}`,
-  gap: '어느 쪽도 컨트롤러를 돌리지 않았어요. 그동안 복구도 없었어요.',
+  leaderlessGap: '어느 쪽도 컨트롤러를 돌리지 않았어요. 그동안 복구도 없었어요.',
   command: 'kubectl이 읽어 온 파드의 명령줄이에요. 적히지 않은 옵션은 기본값이에요.',
   switchOff: '끄고 다시 시작',
   switchOn: '켜고 다시 시작',
@@ -248,8 +249,8 @@ export function formatManagerStatus(
   if (silence < RENEWAL_OVERDUE_MICROS || role === 'stopped' || role === 'paused')
     return labels.roles[role][0];
   return role === 'leads'
-    ? labels.givesUp(Math.max(0, Math.ceil((givesUpAt - now) / 1e6)))
-    : labels.unrenewed(Math.floor(silence / 1e6));
+    ? labels.renewDeadline(Math.max(0, Math.ceil((givesUpAt - now) / 1e6)))
+    : labels.notRenewedFor(Math.floor(silence / 1e6));
 }
 
 export function getLeaseCountdown(
@@ -261,7 +262,7 @@ export function getLeaseCountdown(
   const remaining = Math.min(duration, Math.max(0, renewedAt + duration - now));
   return {
     share: remaining / (duration || 1),
-    text: labels.left(Math.ceil(remaining / 1e6)),
+    text: labels.leaseRemaining(Math.ceil(remaining / 1e6)),
     explanation: labels.leaseHint(holder, formatFactDuration(duration)),
   };
 }

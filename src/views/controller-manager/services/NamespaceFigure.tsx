@@ -71,7 +71,7 @@ function layoutNamespace({ instant, show, lang, isNarrow }: SheetInput): Mark[] 
   const top = isNarrow && view.cause !== 'gone' ? 0 : 20;
   const [width, height] = [canvas.width, canvas.height - top];
   const [type, small] = isNarrow ? [14, 12] : [22, 18];
-  const ctx = { view, show, labels: texts[lang], type, small, isNarrow };
+  const ctx = { view, show, labels: texts[lang], fontSize: type, smallFontSize: small, isNarrow };
   const service = show.has('service') ? view.service : null;
   const showsApiQueries = show.has('apis') && view.cause !== 'active' && service === null;
   const frame = !showsApiQueries
@@ -99,7 +99,7 @@ function formatTimeSinceDeletion({ view: { now, deletedAt }, labels }: LayoutCon
 }
 
 function layoutNamespaceFrame(
-  { view, labels, type }: LayoutContext,
+  { view, labels, fontSize }: LayoutContext,
   frame: Area,
   inside: Area,
   showsApiQueries: boolean,
@@ -116,14 +116,14 @@ function layoutNamespaceFrame(
           `${labels.namespace} ${view.name}`,
           inside.x,
           inside.y / 2,
-          type,
+          fontSize,
           isGone ? 'quiet' : 'strong',
         ),
         markText(
           isGone ? '' : isTerminating ? 'Terminating' : 'Active',
           inside.x + inside.width,
           inside.y / 2,
-          type,
+          fontSize,
           `right mono ${isTerminating ? 'strong no' : 'quiet'}`,
         ),
       ],
@@ -137,7 +137,7 @@ function layoutNamespaceFrame(
  * alone.
  */
 function layoutContents(
-  { view, labels, type, small, isNarrow }: LayoutContext,
+  { view, labels, fontSize, smallFontSize, isNarrow }: LayoutContext,
   inside: Area,
   isAlone: boolean,
 ): Mark[] {
@@ -156,16 +156,16 @@ function layoutContents(
         ),
         labels.accountHint,
         [
-          [labels.account, type, 'middle'],
-          ['default', 2 * small, 'middle mono strong own'],
-          [labels.accountPurpose, type, 'middle'],
-          ['', small, ''],
-          [labels.accountCreator, small, 'middle quiet'],
+          [labels.account, fontSize, 'middle'],
+          ['default', 2 * smallFontSize, 'middle mono strong own'],
+          [labels.accountPurpose, fontSize, 'middle'],
+          ['', smallFontSize, ''],
+          [labels.accountCreator, smallFontSize, 'middle quiet'],
         ],
       )
     : {
         ...createTextBox('account', 'card', corner, labels.accountHint, [
-          [labels.account, small, 'quiet', 'default', 'mono'],
+          [labels.account, smallFontSize, 'quiet', 'default', 'mono'],
         ]),
         key: 'small account',
       };
@@ -180,7 +180,7 @@ function layoutContents(
               'card accent',
               { ...corner, x: inside.x + inside.width - corner.width },
               labels.finalizerHint,
-              [[held.type, small, 'quiet', held.name.slice(0, 10), 'mono']],
+              [[held.type, smallFontSize, 'quiet', held.name.slice(0, 10), 'mono']],
             ),
           ]
         : [],
@@ -197,7 +197,7 @@ function layoutRemainingContents(
   inside: Area,
   showsApiQueries: boolean,
 ): Mark[] {
-  const { view, show, labels, type, small, isNarrow } = ctx;
+  const { view, show, labels, fontSize, smallFontSize, isNarrow } = ctx;
   const largeFontSize = isNarrow ? 32 : 64;
   if (view.cause === 'gone')
     return [
@@ -218,12 +218,12 @@ function layoutRemainingContents(
   const [held] = show.has('held') ? view.held : [];
   if (held?.finalizers.length)
     addBox(held.id, 'card accent', labels.finalizerHint, [
-      [`${held.type} ${held.name}`, type, 'strong'],
-      [`${labels.finalizer} ${held.finalizers.join(', ')}`, small, 'own'],
+      [`${held.type} ${held.name}`, fontSize, 'strong'],
+      [`${labels.finalizer} ${held.finalizers.join(', ')}`, smallFontSize, 'own'],
     ]);
   for (const { reason, message } of show.has('conditions') ? view.conditions : [])
     addBox(reason, 'plain', labels.conditionHint(view.name), [
-      [`${labels.condition}: ${reason}`, small, 'strong no'],
+      [`${labels.condition}: ${reason}`, smallFontSize, 'strong no'],
       ...wrapMarkText(message, size, inside.width, 'mono').map(
         (text): TextBoxLine => [text, size, 'mono'],
       ),
@@ -231,7 +231,7 @@ function layoutRemainingContents(
   const rest = { ...inside, y, height: inside.y + inside.height - y };
   const clock: TextBoxLine[] = [
     [formatTimeSinceDeletion(ctx), largeFontSize, 'middle strong'],
-    [labels.since, type, 'middle quiet'],
+    [labels.sinceDeletion, fontSize, 'middle quiet'],
   ];
   if (rest.height >= measureLinesHeight(clock))
     marks.push(
@@ -255,7 +255,7 @@ function layoutRemainingContents(
  * Lays out three well-known APIs, one row for all others, and the first API that does not respond.
  */
 function layoutApiQueries(
-  { view, show, labels, type, small, isNarrow }: LayoutContext,
+  { view, show, labels, fontSize, smallFontSize, isNarrow }: LayoutContext,
   frame: Area,
 ): Mark[] {
   const wellKnownApis = Object.entries(labels.apiContents);
@@ -299,18 +299,21 @@ function layoutApiQueries(
       controllerArea,
       labels.controllerHint,
       isNarrow
-        ? [[labels.controller, small, 'strong', wait || labels.apiQuery]]
+        ? [[labels.controller, smallFontSize, 'strong', wait || labels.apiQuery]]
         : [
             ...labels.controller
               .split(' ')
-              .map((text): TextBoxLine => [text, type, 'middle strong']),
+              .map((text): TextBoxLine => [text, fontSize, 'middle strong']),
             ['', 6, ''],
-            [wait || labels.apiQuery, small, 'middle'],
+            [wait || labels.apiQuery, smallFontSize, 'middle'],
           ],
     ),
     ...responses.flatMap(({ title, apis }, i) => {
       const remaining = apis.reduce((sum, api) => sum + api.left, 0);
-      const explanation = labels.answered(apis.map(({ group }) => group).join(', '), remaining);
+      const explanation = labels.remainingObjects(
+        apis.map(({ group }) => group).join(', '),
+        remaining,
+      );
       return layoutQuery(
         i,
         createTextBox(
@@ -318,7 +321,15 @@ function layoutApiQueries(
           remaining > 0 ? 'card denied' : 'card',
           getRowArea(i),
           explanation,
-          [[title, small + 1, '', labels.answer(remaining), remaining > 0 ? 'strong no' : 'own']],
+          [
+            [
+              title,
+              smallFontSize + 1,
+              '',
+              labels.remainingCount(remaining),
+              remaining > 0 ? 'strong no' : 'own',
+            ],
+          ],
         ),
       );
     }),
@@ -333,7 +344,7 @@ function layoutApiQueries(
         'vacant denied',
         at,
         `APIService ${unresponsiveApi.name}, ${unresponsiveApi.message}`,
-        [[unresponsiveApi.group, small + 1, 'mono strong', labels.noResponse, 'strong no']],
+        [[unresponsiveApi.group, smallFontSize + 1, 'mono strong', labels.noResponse, 'strong no']],
       ),
       'waiting',
     ),
@@ -352,10 +363,10 @@ function layoutApiQueries(
         { ...at, y: stem.y + stem.height, height: isNarrow ? 26 : 78 },
         labels.verdict(service),
         isNarrow
-          ? [[title, small + 1, '', state, 'no']]
+          ? [[title, smallFontSize + 1, '', state, 'no']]
           : [
-              [title, type, 'strong'],
-              [service.total === 0 ? labels.noPod : '', small, 'quiet', state, 'no'],
+              [title, fontSize, 'strong'],
+              [service.total === 0 ? labels.noPod : '', smallFontSize, 'quiet', state, 'no'],
             ],
       ),
     ]),

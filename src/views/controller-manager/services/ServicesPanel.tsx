@@ -43,7 +43,7 @@ export default function ServicesPanel({ instant, size, side, variant }: PanelPro
     width - 4,
     isNarrow ? 440 : Math.max(200, size.height - HEADER_AND_FOOTER_HEIGHT),
   );
-  const style = { labels, type, small, isNarrow };
+  const style = { labels, fontSize: type, smallFontSize: small, isNarrow };
   const marks = highlightMarks(
     service ? layoutService(service, bounds, style) : layoutServicePlaceholders(bounds, style),
     clickedId,

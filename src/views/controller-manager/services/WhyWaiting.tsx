@@ -43,7 +43,7 @@ function ServiceExplanation({ id, labels }: Props) {
           {(rows.length > 0 ? [] : misses).map(({ id: to, name, wanted, has }) => (
             <li key={to}>
               <EntityLink id={to}>{name}</EntityLink>
-              <code>{has ? `${has} ≠ ${wanted}` : labels.lacks(wanted)}</code>
+              <code>{has ? `${has} ≠ ${wanted}` : labels.missingLabel(wanted)}</code>
             </li>
           ))}
         </ol>

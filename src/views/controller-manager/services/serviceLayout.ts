@@ -27,8 +27,8 @@ import type { ServiceTexts } from './serviceTexts';
 export interface ServiceLayoutStyle {
   readonly labels: ServiceTexts;
   /** Font sizes of names and of their details. */
-  readonly type: number;
-  readonly small: number;
+  readonly fontSize: number;
+  readonly smallFontSize: number;
   readonly isNarrow: boolean;
 }
 
@@ -39,7 +39,7 @@ export function connectAreas(key: string, from: Area, to: Area, className = ''):
 }
 
 export function layoutService(view: ServiceView, bounds: Area, style: ServiceLayoutStyle): Mark[] {
-  const { labels, type, small, isNarrow } = style;
+  const { labels, fontSize, smallFontSize, isNarrow } = style;
   const { balancer, selector, total } = view;
   const columns = isNarrow ? 2 : balancer ? 4 : 3;
   const gap = isNarrow ? 14 : bounds.width * (balancer ? 0.03 : 0.07);
@@ -52,14 +52,14 @@ export function layoutService(view: ServiceView, bounds: Area, style: ServiceLay
     buildBalancerLines(view, isNarrow ? bounds.width : width, style),
   ];
   const getBoxHeight = (lines: readonly TextBoxLine[]) =>
-    measureLinesHeight(lines) + (isNarrow ? 10 : 1.6 * type);
-  const top = bounds.y + (isNarrow ? getBoxHeight(serviceText) + 4 : 0) + 1.7 * type;
-  const pitch = (isNarrow ? 3.4 : 3.7) * type;
+    measureLinesHeight(lines) + (isNarrow ? 10 : 1.6 * fontSize);
+  const top = bounds.y + (isNarrow ? getBoxHeight(serviceText) + 4 : 0) + 1.7 * fontSize;
+  const pitch = (isNarrow ? 3.4 : 3.7) * fontSize;
   const freeHeight =
     bounds.y +
     bounds.height -
     top -
-    1.4 * small -
+    1.4 * smallFontSize -
     (isNarrow && balancer ? getBoxHeight(balancerText) + 12 : 0);
   const maxRows = Math.max(2, Math.floor(freeHeight / pitch));
   const misses = view.misses.slice(0, Math.max(1, maxRows - Math.max(1, total)));
@@ -68,13 +68,13 @@ export function layoutService(view: ServiceView, bounds: Area, style: ServiceLay
   const mismatchClass = total === 0 ? 'mono no' : 'mono strong';
   const usedRows = Math.max(1, rows.length);
   const getCellArea = (column: number, row: number) =>
-    area(getColumnX(column), top + row * pitch, width, pitch - type / 2);
-  const listEnd = top + usedRows * pitch - type / 2;
+    area(getColumnX(column), top + row * pitch, width, pitch - fontSize / 2);
+  const listEnd = top + usedRows * pitch - fontSize / 2;
   const bottom = top + (usedRows + misses.length) * pitch;
   const getSideArea = (column: number, lines: readonly TextBoxLine[]) =>
     area(
       getColumnX(column),
-      top + Math.max(0, (usedRows * pitch - type / 2 - getBoxHeight(lines)) / 2),
+      top + Math.max(0, (usedRows * pitch - fontSize / 2 - getBoxHeight(lines)) / 2),
       width,
       getBoxHeight(lines),
     );
@@ -82,15 +82,15 @@ export function layoutService(view: ServiceView, bounds: Area, style: ServiceLay
     ? { ...bounds, height: getBoxHeight(serviceText) }
     : getSideArea(0, serviceText);
   const balancerArea = isNarrow
-    ? { ...bounds, y: bottom + 1.4 * small + 10, height: getBoxHeight(balancerText) }
+    ? { ...bounds, y: bottom + 1.4 * smallFontSize + 10, height: getBoxHeight(balancerText) }
     : getSideArea(3, balancerText);
   const layoutHeading = (column: number, text: string, explanation: string) =>
     createTextBox(
       `heading ${column}`,
       'plain',
-      area(getColumnX(column), top - 1.7 * type, width, 1.5 * type),
+      area(getColumnX(column), top - 1.7 * fontSize, width, 1.5 * fontSize),
       explanation,
-      [[text, small, 'quiet']],
+      [[text, smallFontSize, 'quiet']],
     );
   const layoutEmptyCell = (column: number, text: string) =>
     rows.length > 0
@@ -101,7 +101,7 @@ export function layoutService(view: ServiceView, bounds: Area, style: ServiceLay
             'vacant',
             getCellArea(column, 0),
             labels.verdict(view),
-            [[text, small, 'middle quiet']],
+            [[text, smallFontSize, 'middle quiet']],
           ),
         ];
   function layoutSelectorLink(id: string, to: Area): Mark[] {
@@ -112,12 +112,12 @@ export function layoutService(view: ServiceView, bounds: Area, style: ServiceLay
       connectAreas(`picks ${id}`, { ...to, x, width: 0 }, to),
     ];
   }
-  const controllerNote = wrapMarkText(labels.managedBy, small, width).map(
-    (text): TextBoxLine => [text, small, 'quiet'],
+  const controllerNote = wrapMarkText(labels.managedBy, smallFontSize, width).map(
+    (text): TextBoxLine => [text, smallFontSize, 'quiet'],
   );
   const footer: TextBoxLine[] =
     total > rows.length
-      ? [[labels.readyCount(view.ready, total), small, 'strong']]
+      ? [[labels.readyCount(view.ready, total), smallFontSize, 'strong']]
       : selector.length > 0 && !(isNarrow && balancer)
         ? controllerNote
         : [];
@@ -150,16 +150,16 @@ export function layoutService(view: ServiceView, bounds: Area, style: ServiceLay
             id,
             'vacant',
             getCellArea(1, usedRows + i),
-            labels.miss(name, wanted, has),
+            labels.labelMismatch(name, wanted, has),
             [
-              [name, type, 'mono quiet'],
+              [name, fontSize, 'mono quiet'],
               fitLabelWithState(
-                has || labels.lacks(wanted),
+                has || labels.missingLabel(wanted),
                 mismatchClass,
-                labels.notChosen,
+                labels.notSelected,
                 width,
-                small,
-              ) ?? [has || labels.lacks(wanted), small, mismatchClass],
+                smallFontSize,
+              ) ?? [has || labels.missingLabel(wanted), smallFontSize, mismatchClass],
             ],
           ),
           key: `miss ${id}`,
@@ -167,7 +167,7 @@ export function layoutService(view: ServiceView, bounds: Area, style: ServiceLay
       ),
     ]),
     ...assignLayer('endpoints', [
-      layoutHeading(2, labels.endpoints, labels.list),
+      layoutHeading(2, labels.endpoints, labels.endpointsHint),
       ...layoutEmptyCell(2, labels.none),
       ...rows.flatMap((row, i) => [
         ...(row.pod && row.endpoint
@@ -200,7 +200,7 @@ export function layoutService(view: ServiceView, bounds: Area, style: ServiceLay
               'shaded',
               'plain',
               { ...getCellArea(2, usedRows), height: measureLinesHeight(footer) },
-              labels.list,
+              labels.endpointsHint,
               footer,
             ),
           ]
@@ -223,19 +223,19 @@ export function layoutService(view: ServiceView, bounds: Area, style: ServiceLay
 /** Lays out placeholders for the diagram's parts while there is no Service. */
 export function layoutServicePlaceholders(
   bounds: Area,
-  { labels, small }: ServiceLayoutStyle,
+  { labels, smallFontSize }: ServiceLayoutStyle,
 ): Mark[] {
   const getStepArea = (i: number) =>
-    area(bounds.x + i * bounds.width * 0.36, bounds.y, bounds.width * 0.28, 4 * small);
+    area(bounds.x + i * bounds.width * 0.36, bounds.y, bounds.width * 0.28, 4 * smallFontSize);
   const steps = [
     [labels.service, labels.empty],
     [labels.pods, labels.selectorHint],
-    [labels.endpoints, labels.list],
+    [labels.endpoints, labels.endpointsHint],
   ] as const;
   return steps.flatMap(([name, explanation], i) => [
     ...(i > 0 ? [connectAreas(`to ${i}`, getStepArea(i - 1), getStepArea(i), 'waiting')] : []),
     createTextBox(`place ${i}`, 'vacant', getStepArea(i), explanation, [
-      [name, small, 'middle quiet'],
+      [name, smallFontSize, 'middle quiet'],
     ]),
   ]);
 }
@@ -258,7 +258,7 @@ function fitLabelWithState(
 
 function buildServiceLines(
   { name, address, selector }: ServiceView,
-  { labels, type, small, isNarrow }: ServiceLayoutStyle,
+  { labels, fontSize, smallFontSize, isNarrow }: ServiceLayoutStyle,
 ): TextBoxLine[] {
   const title = `${labels.service} ${name}`;
   const selectorTerms =
@@ -269,22 +269,22 @@ function buildServiceLines(
         : selector;
   return isNarrow
     ? [
-        [title, type, 'strong'],
+        [title, fontSize, 'strong'],
         [
           labels.selector,
-          small,
+          smallFontSize,
           'quiet',
-          truncateMarkText(selectorTerms.join(), small, 240, 'mono'),
+          truncateMarkText(selectorTerms.join(), smallFontSize, 240, 'mono'),
           'mono own',
         ],
       ]
     : [
-        [title, type, 'strong'],
-        [address, small, 'mono quiet'],
-        ['', small / 2, ''],
-        [labels.selector, small, 'quiet'],
+        [title, fontSize, 'strong'],
+        [address, smallFontSize, 'mono quiet'],
+        ['', smallFontSize / 2, ''],
+        [labels.selector, smallFontSize, 'quiet'],
         ...selectorTerms.map(
-          (term): TextBoxLine => [term, term.length > 14 ? small : type, 'mono own'],
+          (term): TextBoxLine => [term, term.length > 14 ? smallFontSize : fontSize, 'mono own'],
         ),
       ];
 }
@@ -292,7 +292,7 @@ function buildServiceLines(
 function buildBalancerLines(
   { balancer }: ServiceView,
   width: number,
-  { labels, type, small, isNarrow }: ServiceLayoutStyle,
+  { labels, fontSize, smallFontSize, isNarrow }: ServiceLayoutStyle,
 ): TextBoxLine[] {
   if (balancer === null) return [];
   const { address, hosts, state, warning } = balancer;
@@ -302,13 +302,13 @@ function buildBalancerLines(
     (state === 'there' || state === 'local'
       ? [labels.hosts(hosts.length), shownHosts.join(', ')].filter(Boolean).join(': ')
       : labels.balancerStates[state]);
-  const lines = wrapMarkText(text, small, width - 2 * type);
+  const lines = wrapMarkText(text, smallFontSize, width - 2 * fontSize);
   const maxLines = isNarrow ? 3 : 7;
   return [
-    [labels.balancer, type, 'strong'],
-    [address || '<pending>', type, address ? 'mono own' : 'mono'],
+    [labels.balancer, fontSize, 'strong'],
+    [address || '<pending>', fontSize, address ? 'mono own' : 'mono'],
     ...(lines.length > maxLines ? [...lines.slice(0, maxLines - 1), '…'] : lines).map(
-      (textLine): TextBoxLine => [textLine, small, warning ? 'no' : 'quiet'],
+      (textLine): TextBoxLine => [textLine, smallFontSize, warning ? 'no' : 'quiet'],
     ),
   ];
 }
@@ -317,20 +317,20 @@ function layoutPod(
   { id, name, pod }: ServiceBackend,
   { selector }: ServiceView,
   at: Area,
-  { labels, type, small }: ServiceLayoutStyle,
+  { labels, fontSize, smallFontSize }: ServiceLayoutStyle,
 ): Mark {
   if (pod === null)
-    return createTextBox(id, 'vacant', at, labels.left(name), [
-      [name, type, 'mono quiet'],
-      [labels.notChosen, small, 'quiet'],
+    return createTextBox(id, 'vacant', at, labels.podNoLongerSelected(name), [
+      [name, fontSize, 'mono quiet'],
+      [labels.notSelected, smallFontSize, 'quiet'],
     ]);
   const state =
     pod.status !== 'Running' ? pod.status : pod.isReady ? labels.ready : labels.notReady;
-  return createTextBox(id, 'card', at, labels.chosen(name), [
-    [name, type, 'mono strong'],
-    fitLabelWithState(selector.join(), 'mono own', state, at.width, small) ?? [
+  return createTextBox(id, 'card', at, labels.podSelected(name), [
+    [name, fontSize, 'mono strong'],
+    fitLabelWithState(selector.join(), 'mono own', state, at.width, smallFontSize) ?? [
       state,
-      small,
+      smallFontSize,
       'quiet',
     ],
   ]);
@@ -340,7 +340,7 @@ function layoutEndpoint(
   { id, endpoint, isStale }: ServiceBackend,
   view: ServiceView,
   at: Area,
-  { labels, type, small }: ServiceLayoutStyle,
+  { labels, fontSize, smallFontSize }: ServiceLayoutStyle,
 ): Mark {
   const key = `endpoint ${id}`;
   if (endpoint === null)
@@ -349,7 +349,7 @@ function layoutEndpoint(
       isStale ? 'vacant denied' : 'vacant',
       at,
       isStale ? labels.verdict(view) : labels.entry.absent,
-      [[labels.unlisted, small, isStale ? 'middle no' : 'middle quiet']],
+      [[labels.unlisted, smallFontSize, isStale ? 'middle no' : 'middle quiet']],
     );
   const { address, ready, serving, terminating } = endpoint;
   const state = terminating
@@ -368,8 +368,14 @@ function layoutEndpoint(
     at,
     `${explanation} (ready: ${ready}, serving: ${serving}, terminating: ${terminating})`,
     [
-      [address, type, 'mono strong'],
-      [state, small, '', isStale ? labels.stale : isPortless ? labels.portless : '', 'no'],
+      [address, fontSize, 'mono strong'],
+      [
+        state,
+        smallFontSize,
+        '',
+        isStale ? labels.stale : isPortless ? labels.portMissing : '',
+        'no',
+      ],
     ],
   );
 }

@@ -62,7 +62,7 @@ export default function BoardPanel({ instant, size, variant, side, isHalf }: Pan
       {board?.pod === null && (
         <div className="board-main">
           <div className="board-head">
-            <Tabs tab={tab} isHalf={isHalf} lang={lang} />
+            <Tabs tab={tab} isSideBySide={isHalf} lang={lang} />
           </div>
           {tab === 'scoring' ? (
             <ScoringTab pod="" name={getSchedulerName({})} side={side} lang={lang} />
@@ -76,7 +76,7 @@ export default function BoardPanel({ instant, size, variant, side, isHalf }: Pan
           board={board}
           pod={board.pod}
           tab={tab}
-          isHalf={isHalf}
+          isSideBySide={isHalf}
           side={side}
           lang={lang}
           onChoose={choose}
@@ -117,7 +117,7 @@ interface PodBoardProps {
   readonly pod: Pod;
   readonly tab: Tab;
   /** Whether the board is shown beside another branch. */
-  readonly isHalf: boolean;
+  readonly isSideBySide: boolean;
   readonly side: BranchSide;
   readonly lang: Lang;
   readonly onChoose: (key: string) => void;
@@ -125,7 +125,7 @@ interface PodBoardProps {
 }
 
 const PodBoard = memo(function PodBoard(props: PodBoardProps) {
-  const { board, pod, tab, isHalf, side, lang, onChoose } = props;
+  const { board, pod, tab, isSideBySide, side, lang, onChoose } = props;
   const { session } = useOrrery();
   const otherBranch = useOtherBranch(side);
   const labels = boardTexts[lang];
@@ -161,8 +161,9 @@ const PodBoard = memo(function PodBoard(props: PodBoardProps) {
       <div className="board-head">
         <PodChooser {...props} />
         {attempt === undefined
-          ? !isHalf && tab !== 'queue' && <span className="hint-text">{labels.currentState}</span>
-          : (!isHalf || attempts.length > 1) && (
+          ? !isSideBySide &&
+            tab !== 'queue' && <span className="hint-text">{labels.currentState}</span>
+          : (!isSideBySide || attempts.length > 1) && (
               <span className="board-attempts">
                 {attempts.length > 1 && renderStepButton(index - 1, labels.earlier, '‹')}
                 {labels.attempt(index + 1, attempts.length)}
@@ -172,17 +173,17 @@ const PodBoard = memo(function PodBoard(props: PodBoardProps) {
                 </button>
               </span>
             )}
-        <Tabs tab={tab} isHalf={isHalf} lang={lang} />
+        <Tabs tab={tab} isSideBySide={isSideBySide} lang={lang} />
       </div>
       {!board.hasScheduler && !pod.spec.nodeName && (
         <p className="board-note">{labels.noScheduler(pod.spec.schedulerName ?? '')}</p>
       )}
       {attempts.length === 0 && pod.spec.nodeName && (
-        <p className="board-note">{labels.cameBound(pod.spec.nodeName)}</p>
+        <p className="board-note">{labels.alreadyBound(pod.spec.nodeName)}</p>
       )}
       {pod.status.phase === 'Failed' && pod.status.reason && (
         <p className="board-note">
-          {labels.failedThere} <b className="mono">{pod.status.reason}</b>
+          {labels.failedOnNode} <b className="mono">{pod.status.reason}</b>
           {' · '}
           <span className="mono">{pod.status.message}</span>
         </p>
@@ -190,9 +191,9 @@ const PodBoard = memo(function PodBoard(props: PodBoardProps) {
       {tab === 'matrix' && (
         <MatrixTab
           {...tabProps}
-          isBrief={isHalf}
+          isBrief={isSideBySide}
           event={attempt?.event}
-          before={attempts[index - 1]?.event}
+          previousEvent={attempts[index - 1]?.event}
         />
       )}
       {tab === 'scoring' && (
@@ -207,13 +208,13 @@ const PodBoard = memo(function PodBoard(props: PodBoardProps) {
 
 const Tabs = memo(function Tabs({
   tab,
-  isHalf,
+  isSideBySide,
   lang,
-}: Pick<PodBoardProps, 'tab' | 'isHalf' | 'lang'>) {
+}: Pick<PodBoardProps, 'tab' | 'isSideBySide' | 'lang'>) {
   const { store } = useOrrery();
   const labels = boardTexts[lang];
   const selectTab = (name: string) => changeView(store, { tab: name === TABS[0] ? '' : name });
-  return isHalf ? (
+  return isSideBySide ? (
     <select aria-label={labels.view} value={tab} onChange={({ target }) => selectTab(target.value)}>
       {TABS.map((name) => (
         <option key={name} value={name}>
@@ -287,7 +288,7 @@ interface TabProps {
   readonly lang: Lang;
   /** The events of the shown attempt and of the one before it. */
   readonly event?: number | undefined;
-  readonly before?: number | undefined;
+  readonly previousEvent?: number | undefined;
 }
 
 /** Placeholder for a result that is loading (undefined) or has no nodes. */
@@ -312,7 +313,7 @@ function useRowsHeight(reservedHeight: number): number {
 const MatrixTab = memo(function MatrixTab({
   pod,
   event,
-  before,
+  previousEvent,
   side,
   lang,
   isBrief,
@@ -321,7 +322,7 @@ const MatrixTab = memo(function MatrixTab({
   const height = useRowsHeight(290);
   const matrix = usePanelQuery(
     'schedulingMatrix',
-    { pod, event, before },
+    { pod, event, before: previousEvent },
     side,
     event !== undefined,
   );
@@ -354,12 +355,14 @@ const MatrixTab = memo(function MatrixTab({
       )}
       <p className="board-outcome">
         {messageParts.length === 0 && (
-          <b>{labels.found(matrix.feasible, matrix.asked, isAttempt ? matrix.node : '')}</b>
+          <b>
+            {labels.feasibleSummary(matrix.feasible, matrix.asked, isAttempt ? matrix.node : '')}
+          </b>
         )}
         {messageParts.length > 0 && isAttempt && <b className="board-failed">FailedScheduling</b>}{' '}
         {messageParts.length === 0 &&
           matrix.asked < order.length &&
-          labels.unasked(order.length - matrix.asked)}{' '}
+          labels.notEvaluated(order.length - matrix.asked)}{' '}
         {matrix.tied.length > 1 && labels.tiedNodes(matrix.tied.length)}{' '}
         {changes !== null && labels.changesSince(changes)}
       </p>
@@ -455,7 +458,7 @@ function TrialPreview({
   return (
     <div className="board-trial">
       <p className="board-outcome" role="status">
-        <b>{labels.trial(labels.choice(matrix.tied))}</b>
+        <b>{labels.previewResult(labels.choice(matrix.tied))}</b>
       </p>
       <ScoringError error={matrix.error} />
       <Matrix review={matrix} highlight={highlight} lang={lang} isBrief />
@@ -509,5 +512,5 @@ const ProfilesTab = memo(function ProfilesTab({ pod, event, side, lang }: TabPro
     event !== undefined,
   );
   if (!comparison?.rows.ends.length) return <EmptyResult result={comparison} lang={lang} />;
-  return <Profiles profiles={comparison} lang={lang} height={height} onSides={setSides} />;
+  return <Profiles profiles={comparison} lang={lang} height={height} onProfilesChange={setSides} />;
 });

@@ -131,9 +131,9 @@ export const Matrix = memo(function Matrix({
           <ScoreBar
             score={row.score}
             uniformPlugins={uniformPlugins}
-            best={span}
+            fullWidthPoints={span}
             outlined={outlined}
-            tie={isTied(matrix, row) ? labels.tie : ''}
+            tieLabel={isTied(matrix, row) ? labels.tie : ''}
           />
           {uniformNote && !isBrief && (
             <small className="ng-whole">{`+${row.score.total - getDecidingPoints(row.score, uniformPlugins)} = ${row.score.total}`}</small>
@@ -213,7 +213,7 @@ export const Matrix = memo(function Matrix({
         }}
         onPress={(at) => at.column === 0 && onNode?.(getNameAt(at.row))}
         onHover={(row) => highlight.hoverNode(getNameAt(row))}
-        reveal={
+        scrollToRow={
           highlight.highlighted === null
             ? -1
             : rowIndexes.findIndex((i) =>
@@ -369,7 +369,7 @@ export function describeCell({ matrix, row, lang }: RowProps, filterIndex: numbe
   );
   const rejectionText = refusal ? `${describeRefusal(refusal, lang)}.` : '';
   const notRunReason = row.wasAsked
-    ? labels.stopped(row.refusals[0]?.plugin ?? '')
+    ? labels.earlierFilterRejected(row.refusals[0]?.plugin ?? '')
     : describeWhyNotEvaluated(matrix, lang);
   const resourceSentences = Object.entries(matrix.requests).map(([resource, request]) => {
     const free = Math.max(0, (row.allocatable[resource] ?? 0) - (row.requested[resource] ?? 0));
@@ -380,7 +380,7 @@ export function describeCell({ matrix, row, lang }: RowProps, filterIndex: numbe
     return `${refusalTexts[lang].insufficient({ resource, ...amounts })}.`;
   });
   const passes = [
-    PLUGIN_TEXTS[plugin]?.passes?.[lang] ?? labels.noObjection,
+    PLUGIN_TEXTS[plugin]?.passes?.[lang] ?? labels.filterPassed,
     ...(plugin === 'NodeResourcesFit' ? resourceSentences : []),
   ];
   const sentences: Readonly<Record<FilterVerdict, readonly string[]>> = {
@@ -408,5 +408,7 @@ function describeWhyNotEvaluated(
   if (refused !== null) return labels.podRefused(refused.plugin);
   if (asked === 1 && node !== '' && node === pod.status?.nominatedNodeName)
     return labels.wentToNominated;
-  return narrowedBy.length > 0 ? labels.narrowed(narrowedBy.join(', ')) : labels.enough(feasible);
+  return narrowedBy.length > 0
+    ? labels.excludedByPreFilter(narrowedBy.join(', '))
+    : labels.enoughFeasibleNodes(feasible);
 }

@@ -51,7 +51,7 @@ interface GridProps {
   readonly cursor: GridCursor | null;
   readonly onCursor: (cursor: GridCursor | null) => void;
   /** A row to scroll into view, or -1. */
-  readonly reveal?: number;
+  readonly scrollToRow?: number;
   readonly onHover?: (row: number | null) => void;
   /** Called on click, Enter or Space. */
   readonly onPress?: (cursor: GridCursor) => void;
@@ -64,7 +64,7 @@ export const MAX_UNVIRTUALIZED_ROWS = 100;
 export const MAX_UNSCROLLED_NODES = 10;
 
 export function NodeGrid(props: GridProps) {
-  const { head, count, rowHeight, cursor, onCursor, onHover, onPress, reveal = -1 } = props;
+  const { head, count, rowHeight, cursor, onCursor, onHover, onPress, scrollToRow = -1 } = props;
   const id = useId();
   const body = useRef<HTMLDivElement>(null);
   const isLong = count > MAX_UNVIRTUALIZED_ROWS;
@@ -87,8 +87,8 @@ export function NodeGrid(props: GridProps) {
     [activeRow, rowHeight, page],
   );
   useEffect(
-    () => scrollRowIntoView(body.current, reveal, rowHeight, page),
-    [reveal, rowHeight, page],
+    () => scrollRowIntoView(body.current, scrollToRow, rowHeight, page),
+    [scrollToRow, rowHeight, page],
   );
   const inView = isLong
     ? virtualizer.getVirtualItems().map(({ index }) => index)

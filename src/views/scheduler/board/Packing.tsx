@@ -227,7 +227,7 @@ function NodeAnswer({
       : labels.wouldFitOn;
   return (
     <>
-      <b>{head(box.name)}</b> {isCurrentNode && reasons.length > 0 && labels.notAgain}{' '}
+      <b>{head(box.name)}</b> {isCurrentNode && reasons.length > 0 && labels.noLongerFits}{' '}
       {reasons.join(' ')}{' '}
       {labels.freeResources(box.tiles.length, formatCpuAndMemory(getFreeResources(box)))}
     </>

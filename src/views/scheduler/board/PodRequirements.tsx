@@ -57,7 +57,7 @@ export function listPodRequirements(pod: Pod, lang: Lang): ReadonlyMap<string, s
   const { nodeAffinity, podAffinity, podAntiAffinity } = spec.affinity ?? {};
   const formatNodeTerm = ({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm) =>
     formatRequirements([...matchExpressions, ...matchFields]);
-  const formatPodRules = (rules: PodAffinity | undefined, format: typeof labels.near) => {
+  const formatPodRules = (rules: PodAffinity | undefined, format: typeof labels.podAffinity) => {
     const formatTerm = ({ labelSelector = {}, topologyKey }: PodAffinityTerm) =>
       format(
         formatRequirements(toRequirements(labelSelector)) || '*',
@@ -103,8 +103,8 @@ export function listPodRequirements(pod: Pod, lang: Lang): ReadonlyMap<string, s
       return constraint.whenUnsatisfiable === 'DoNotSchedule' ? text : labels.prefers(text);
     }),
     InterPodAffinity: [
-      ...formatPodRules(podAffinity, labels.near),
-      ...formatPodRules(podAntiAffinity, labels.apart),
+      ...formatPodRules(podAffinity, labels.podAffinity),
+      ...formatPodRules(podAntiAffinity, labels.podAntiAffinity),
     ],
     DefaultPreemption: [spec.priority ? labels.priority(spec.priority) : ''],
   };

@@ -28,11 +28,16 @@ interface ProfilesProps {
   readonly profiles: ProfilesView;
   readonly lang: Lang;
   readonly height: number;
-  readonly onSides: (names: readonly string[]) => void;
+  readonly onProfilesChange: (names: readonly string[]) => void;
 }
 
 /** Compares the same pod and nodes under two profiles. */
-export const Profiles = memo(function Profiles({ profiles, lang, height, onSides }: ProfilesProps) {
+export const Profiles = memo(function Profiles({
+  profiles,
+  lang,
+  height,
+  onProfilesChange,
+}: ProfilesProps) {
   const { choices, sides, rows, maxNameLength } = profiles;
   const labels = { ...matrixTexts[lang], ...boardTexts[lang] };
   const { ruler, pitch, isNarrow } = useGridMetrics();
@@ -64,8 +69,8 @@ export const Profiles = memo(function Profiles({ profiles, lang, height, onSides
             <ScoreBar
               score={result.score}
               uniformPlugins={sides[i]?.uniformPlugins ?? []}
-              best={best}
-              tie={isBest && tied.length > 1 ? labels.tie : ''}
+              fullWidthPoints={best}
+              tieLabel={isBest && tied.length > 1 ? labels.tie : ''}
             />
           ),
       };
@@ -86,9 +91,11 @@ export const Profiles = memo(function Profiles({ profiles, lang, height, onSides
         {[...sides.entries()].map(([i, { name }]) => (
           <select
             key={i}
-            aria-label={labels.side(i + 1)}
+            aria-label={labels.profileLabel(i + 1)}
             value={name}
-            onChange={({ target }) => onSides(sides.map((item) => item.name).with(i, target.value))}
+            onChange={({ target }) =>
+              onProfilesChange(sides.map((item) => item.name).with(i, target.value))
+            }
           >
             {choices.map((item) => (
               <option key={item}>{item}</option>

@@ -32,20 +32,26 @@ export function formatUniformPoints(
   lang: Lang,
 ): string {
   const points = (score?.total ?? 0) - getDecidingPoints(score, uniformPlugins);
-  return points > 0 ? matrixTexts[lang].forAll(points) : '';
+  return points > 0 ? matrixTexts[lang].uniformPoints(points) : '';
 }
 
 const getPluginInitial = (plugin: string) => PLUGIN_TEXTS[plugin]?.initial ?? plugin;
 
 interface ScoreBarProps extends ScoreProps {
   /** The number of deciding points that fills the full width. */
-  readonly best: number;
+  readonly fullWidthPoints: number;
   readonly outlined?: string;
   /** The label for a tie, or '' if there is none. */
-  readonly tie: string;
+  readonly tieLabel: string;
 }
 
-export function ScoreBar({ score: nodeScore, uniformPlugins, best, outlined, tie }: ScoreBarProps) {
+export function ScoreBar({
+  score: nodeScore,
+  uniformPlugins,
+  fullWidthPoints,
+  outlined,
+  tieLabel,
+}: ScoreBarProps) {
   return (
     <>
       <span className="ng-bar" aria-hidden="true">
@@ -55,7 +61,7 @@ export function ScoreBar({ score: nodeScore, uniformPlugins, best, outlined, tie
             <span
               key={plugin}
               data-outlined={plugin === outlined || undefined}
-              style={{ width: `${(100 * score * weight) / best}%` }}
+              style={{ width: `${(100 * score * weight) / fullWidthPoints}%` }}
               title={`${plugin}: ${raw} → ${score} × ${weight} = ${score * weight}`}
             >
               {`${getPluginInitial(plugin)} ${score * weight}`}
@@ -63,7 +69,7 @@ export function ScoreBar({ score: nodeScore, uniformPlugins, best, outlined, tie
           ))}
       </span>
       <span className="ng-total">
-        <small>{tie}</small> {getDecidingPoints(nodeScore, uniformPlugins)}
+        <small>{tieLabel}</small> {getDecidingPoints(nodeScore, uniformPlugins)}
       </span>
     </>
   );

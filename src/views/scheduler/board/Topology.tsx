@@ -123,8 +123,8 @@ export const Topology = memo(function Topology({
         ) : (
           <>
             <b>{labels.skewNow(topology.skew)}</b>{' '}
-            {constraint.isHard ? labels.hard(maxCountPerDomain) : labels.soft}{' '}
-            {constraint.isDefault && labels.byDefault}
+            {constraint.isHard ? labels.hardConstraint(maxCountPerDomain) : labels.softConstraint}{' '}
+            {constraint.isDefault && labels.defaultConstraint}
           </>
         )}
       </p>

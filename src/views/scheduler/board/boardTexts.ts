@@ -29,7 +29,7 @@ export const boardTexts = {
       queue: 'Queue',
     },
     view: 'View',
-    trial: (choice: string) => `With these settings it ${choice}.`,
+    previewResult: (choice: string) => `With these settings it ${choice}.`,
     tiedNodes: (count: number) => `${count} tie, so chance decides.`,
     pod: 'Pod',
     search: 'Narrow the list',
@@ -44,12 +44,12 @@ export const boardTexts = {
     goTo: (time: string) => `go to ${time}`,
     noScheduler: (name: string) =>
       `No scheduler is called ${name}: the pod stays Pending, without any event. Here the default profile judges it.`,
-    failedThere: 'It got its node, and failed there:',
-    cameBound: (node: string) => `No scheduler of this run chose ${node} for it.`,
+    failedOnNode: 'It got its node, and failed there:',
+    alreadyBound: (node: string) => `No scheduler of this run chose ${node} for it.`,
     untried: 'It has not been tried. This is what a search would find now.',
-    found: (feasible: number, asked: number, node: string) =>
+    feasibleSummary: (feasible: number, asked: number, node: string) =>
       `${feasible} of ${formatNodeCount(asked)} feasible${node && `: it goes to ${node}`}.`,
-    unasked: (count: number) => `${count} more not asked.`,
+    notEvaluated: (count: number) => `${count} more not asked.`,
     changesSince: ({ came, went, turned }: Changes) =>
       `Since the attempt before: ${joinNonEmpty(came && `${formatNodeCount(came)} came`, went && `${formatNodeCount(went)} went`, turned && `verdicts changed on ${formatNodeCount(turned)}`) || 'no verdict has changed'}.`,
     preempts: (node: string, priority: number) =>
@@ -59,8 +59,8 @@ export const boardTexts = {
     priority: (value: number) => `priority ${value}`,
     prefers: (what: string) => `prefers ${what}`,
     tolerates: (what: string) => `tolerates ${what}`,
-    near: (pods: string, key: string) => `same ${key} as ${pods}`,
-    apart: (pods: string, key: string) => `other ${key} than ${pods}`,
+    podAffinity: (pods: string, key: string) => `same ${key} as ${pods}`,
+    podAntiAffinity: (pods: string, key: string) => `other ${key} than ${pods}`,
     spread: (key: string, skew: number) => `spread by ${key}, maxSkew ${skew}`,
     queueTitle: (name: string) => `Queue of ${name}`,
     idle: 'It does not run, or does not hold its lease: nobody is tried.',
@@ -104,7 +104,7 @@ export const boardTexts = {
     whyNot: (node: string) => `Why not ${node}?`,
     wouldFitOn: (node: string) => `It would fit on ${node}.`,
     runsOn: (node: string) => `It is on ${node}.`,
-    notAgain: 'It would not be placed there now:',
+    noLongerFits: 'It would not be placed there now:',
     freeResources: (pods: number, free: string) =>
       `Free beside ${pods === 1 ? '1 other pod' : `${pods} other pods`}: ${free}.`,
     axis: 'Width is cpu; this pod requests no memory.',
@@ -118,12 +118,12 @@ export const boardTexts = {
     allFilters: 'all filters',
     noSpread: 'No constraint spreads this pod, so there is no skew to keep.',
     skewNow: (skew: number) => `The skew is ${skew}.`,
-    hard: (max: number) => `With this pod a domain may have ${max}, up to the line.`,
-    soft: 'Fuller domains only score less; none is refused.',
-    byDefault: 'The pod does not ask for this: it is the scheduler’s default.',
+    hardConstraint: (max: number) => `With this pod a domain may have ${max}, up to the line.`,
+    softConstraint: 'Fuller domains only score less; none is refused.',
+    defaultConstraint: 'The pod does not ask for this: it is the scheduler’s default.',
     skewSum: (here: number, min: number, skew: number) =>
       `${here} with the pod here − ${min} as the global minimum = skew ${skew}.`,
-    side: (index: number) => `Profile ${index}`,
+    profileLabel: (index: number) => `Profile ${index}`,
     choice: (tied: readonly string[]) =>
       tied.length > 1 ? `draws one of ${tied.length}` : `takes ${tied[0] ?? 'none'}`,
   },
@@ -138,7 +138,7 @@ export const boardTexts = {
       queue: '큐',
     },
     view: '보기',
-    trial: (choice: string) => `이 설정이라면 ${choice}.`,
+    previewResult: (choice: string) => `이 설정이라면 ${choice}.`,
     tiedNodes: (count: number) => `${count}개가 동점이라 무작위로 골라요.`,
     pod: '파드',
     search: '목록 좁히기',
@@ -152,12 +152,12 @@ export const boardTexts = {
     goTo: (time: string) => `${time} 시점으로`,
     noScheduler: (name: string) =>
       `이름이 ${name}인 스케줄러가 없어서 이벤트도 없이 Pending으로 남아요. 여기서는 기본 프로파일로 판정해요.`,
-    failedThere: '노드는 받았지만 거기서 실패했어요:',
-    cameBound: (node: string) => `노드(${node})를 고른 것은 이 실행의 스케줄러가 아니에요.`,
+    failedOnNode: '노드는 받았지만 거기서 실패했어요:',
+    alreadyBound: (node: string) => `노드(${node})를 고른 것은 이 실행의 스케줄러가 아니에요.`,
     untried: '시도한 적이 없어요. 지금 찾는다면 나올 결과예요.',
-    found: (feasible: number, asked: number, node: string) =>
+    feasibleSummary: (feasible: number, asked: number, node: string) =>
       `노드 ${asked}개 중 ${feasible}개가 가능해요.${node && ` ${node}에 배치해요.`}`,
-    unasked: (count: number) => `나머지 ${count}개에는 묻지 않았어요.`,
+    notEvaluated: (count: number) => `나머지 ${count}개에는 묻지 않았어요.`,
     changesSince: ({ came, went, turned }: Changes) =>
       `이전 시도 이후: ${joinNonEmpty(came && `노드 ${came}개 추가`, went && `노드 ${went}개 삭제`, turned && `노드 ${turned}개의 판정이 바뀜`) || '바뀐 판정 없음'}.`,
     preempts: (node: string, priority: number) =>
@@ -167,8 +167,8 @@ export const boardTexts = {
     priority: (value: number) => `우선순위 ${value}`,
     prefers: (what: string) => `${what} 선호`,
     tolerates: (what: string) => `${what} 톨러레이션`,
-    near: (pods: string, key: string) => `${pods} 파드와 같은 ${key}`,
-    apart: (pods: string, key: string) => `${pods} 파드와 다른 ${key}`,
+    podAffinity: (pods: string, key: string) => `${pods} 파드와 같은 ${key}`,
+    podAntiAffinity: (pods: string, key: string) => `${pods} 파드와 다른 ${key}`,
     spread: (key: string, skew: number) => `${key}별 분산, maxSkew ${skew}`,
     queueTitle: (name: string) => `${name}의 큐`,
     idle: '멈췄거나 리스가 없어서 아무 파드도 시도하지 않아요.',
@@ -211,7 +211,7 @@ export const boardTexts = {
     whyNot: (node: string) => `왜 ${node}에는 안 될까요?`,
     wouldFitOn: (node: string) => `${node}에 들어갈 수 있어요.`,
     runsOn: (node: string) => `지금 ${node}에 있어요.`,
-    notAgain: '지금이라면 거기에 배치되지 않아요:',
+    noLongerFits: '지금이라면 거기에 배치되지 않아요:',
     freeResources: (pods: number, free: string) => `다른 파드 ${pods}개를 빼고 남은 자리: ${free}.`,
     axis: '너비는 cpu예요. 이 파드는 memory를 요청하지 않아요.',
     axes: '너비는 cpu, 높이는 memory, 점선 모서리는 빈자리예요.',
@@ -224,12 +224,13 @@ export const boardTexts = {
     allFilters: '모든 필터',
     noSpread: '이 파드를 분산하는 제약이 없어서 지킬 skew도 없어요.',
     skewNow: (skew: number) => `지금 skew: ${skew}.`,
-    hard: (max: number) => `한 도메인에 이 파드를 포함해 ${max}개, 선까지만 둘 수 있어요.`,
-    soft: '파드가 많은 도메인은 점수만 낮아지고 거절되지는 않아요.',
-    byDefault: '파드의 요구가 아니라 스케줄러의 기본값이에요.',
+    hardConstraint: (max: number) =>
+      `한 도메인에 이 파드를 포함해 ${max}개, 선까지만 둘 수 있어요.`,
+    softConstraint: '파드가 많은 도메인은 점수만 낮아지고 거절되지는 않아요.',
+    defaultConstraint: '파드의 요구가 아니라 스케줄러의 기본값이에요.',
     skewSum: (here: number, min: number, skew: number) =>
       `여기에 두면 ${here}개 − 전체 최솟값 ${min}개 = skew ${skew}.`,
-    side: (index: number) => `프로파일 ${index}`,
+    profileLabel: (index: number) => `프로파일 ${index}`,
     choice: (tied: readonly string[]) =>
       tied.length > 1 ? `${tied.length}개 중 추첨` : `선택: ${tied[0] ?? '없음'}`,
   },

@@ -7,7 +7,7 @@ export const matrixTexts = {
     zone: 'zone',
     reason: 'why',
     scores: 'points',
-    forAll: (points: number) => `+${points} for all`,
+    uniformPoints: (points: number) => `+${points} for all`,
     unscored: 'feasible; scoring failed',
     formula: {
       mean: 'mean',
@@ -42,17 +42,18 @@ export const matrixTexts = {
     feasible: 'No filter refuses it.',
     resolvable: 'Fewer pods there might help.',
     unresolvable: 'Evicting pods would not help.',
-    stopped: (plugin: string) => `Not run: ${plugin} had refused already.`,
+    earlierFilterRejected: (plugin: string) => `Not run: ${plugin} had refused already.`,
     podRefused: (plugin: string) => `Not asked: ${plugin} refused the pod before any node.`,
     wentToNominated: 'Not asked: the pod fits on the node that was cleared for it.',
-    narrowed: (plugins: string) => `Not asked: ${plugins} named the only nodes worth asking.`,
-    enough: (count: number) =>
+    excludedByPreFilter: (plugins: string) =>
+      `Not asked: ${plugins} named the only nodes worth asking.`,
+    enoughFeasibleNodes: (count: number) =>
       `Not asked: ${count} feasible nodes were enough (percentageOfNodesToScore).`,
     wouldRefuse: 'It would refuse:',
     wouldPass: 'It would pass.',
     refusedBefore: 'In the attempt before, it was against this node.',
     passedBefore: 'In the attempt before, it had nothing against this node.',
-    noObjection: 'It has nothing against this node.',
+    filterPassed: 'It has nothing against this node.',
     skipped: 'Skipped.',
     nothingToCheck: 'The pod has nothing for it to check.',
   },
@@ -62,7 +63,7 @@ export const matrixTexts = {
     zone: '존',
     reason: '이유',
     scores: '점수',
-    forAll: (points: number) => `+${points} 모두 같음`,
+    uniformPoints: (points: number) => `+${points} 모두 같음`,
     unscored: '배치 가능, 채점 실패',
     formula: {
       mean: '평균',
@@ -97,17 +98,18 @@ export const matrixTexts = {
     feasible: '거절하는 필터가 없어요.',
     resolvable: '그곳의 파드가 줄면 풀릴 수 있어요.',
     unresolvable: '파드를 내보내도 소용없어요.',
-    stopped: (plugin: string) => `${plugin}에서 이미 거절해서 실행하지 않았어요.`,
+    earlierFilterRejected: (plugin: string) => `${plugin}에서 이미 거절해서 실행하지 않았어요.`,
     podRefused: (plugin: string) => `노드를 보기도 전에 ${plugin}에서 파드를 거절했어요.`,
     wentToNominated: '파드를 위해 비운 노드에 자리가 있어서 묻지 않았어요.',
-    narrowed: (plugins: string) => `${plugins}에서 물어볼 노드를 미리 좁혀서 묻지 않았어요.`,
-    enough: (count: number) =>
+    excludedByPreFilter: (plugins: string) =>
+      `${plugins}에서 물어볼 노드를 미리 좁혀서 묻지 않았어요.`,
+    enoughFeasibleNodes: (count: number) =>
       `배치 가능한 노드 ${count}개로 충분해서 묻지 않았어요(percentageOfNodesToScore).`,
     wouldRefuse: '실행했다면 거절했을 거예요:',
     wouldPass: '실행했다면 통과했을 거예요.',
     refusedBefore: '이전 시도에서는 이 필터에 걸렸어요.',
     passedBefore: '이전 시도에서는 이 필터에 걸리지 않았어요.',
-    noObjection: '이 노드를 거절할 이유가 없어요.',
+    filterPassed: '이 노드를 거절할 이유가 없어요.',
     skipped: '건너뛰었어요.',
     nothingToCheck: '이 파드에는 검사할 것이 없어요.',
   },

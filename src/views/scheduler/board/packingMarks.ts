@@ -20,8 +20,8 @@ export interface PackingLayout {
   /** Size of a node's cell, and the margins above and below its drawing, in pixels. */
   readonly width: number;
   readonly height: number;
-  readonly above: number;
-  readonly below: number;
+  readonly marginTop: number;
+  readonly marginBottom: number;
 }
 
 export function computePackingLayout(
@@ -41,8 +41,8 @@ export function computePackingLayout(
     rows: Math.ceil(ends.length / columns),
     width: Math.floor(availableWidth / columns),
     height: Math.round(em * (isDense ? 4 : isFew ? 19 : 13.5)),
-    above: 2,
-    below: isDense ? 5 : Math.round(em * 4.7),
+    marginTop: 2,
+    marginBottom: isDense ? 5 : Math.round(em * 4.7),
   };
 }
 
@@ -98,7 +98,7 @@ export function buildNodeMarks(
   const { left, top } = getNodeCell(layout, index);
   const [innerWidth, innerHeight] = [
     layout.width - 2 * INSET,
-    layout.height - layout.above - layout.below,
+    layout.height - layout.marginTop - layout.marginBottom,
   ];
   const cpuToPixels = (cpu: number) =>
     Math.round(
@@ -126,7 +126,7 @@ export function buildNodeMarks(
       width,
       height,
       x: left + INSET + cpuToPixels(used[0]),
-      y: top + layout.above + innerHeight - memoryToPixels(used[1]) - height,
+      y: top + layout.marginTop + innerHeight - memoryToPixels(used[1]) - height,
     };
   };
   const buildLimitMarks = (requests: CpuAndMemory, [cpu, memory]: CpuAndMemory) =>

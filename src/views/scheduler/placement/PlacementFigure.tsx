@@ -18,7 +18,7 @@ export default function PlacementFigure(props: FigureProps) {
     instant,
     bounds,
     show,
-    ever: allLayers,
+    allLayers,
     lang,
     selection: hoveredFragment ?? props.selection,
   };
@@ -26,7 +26,7 @@ export default function PlacementFigure(props: FigureProps) {
     props.variant === 'projector'
       ? enlargeSmallText(layoutPlacement(layoutInput), bounds)
       : layoutPlacement(layoutInput);
-  const from = layout({ ...input, show: transition?.shown ?? show });
+  const from = layout({ ...input, show: transition?.fromLayers ?? show });
   const to =
     transition && layout({ ...input, instant: { ...instant, objects: transition.objects } });
   const marks = interpolateMarks(from, to ?? from, transition?.share ?? 0);

@@ -41,7 +41,7 @@ export default function PlacementPanel({ instant: frame, size, side, variant }: 
     variant === 'article' ? { ...size, height: MIN_SIZE.height + CAPTION_HEIGHT } : size,
   );
   // The panel has no details button in the corner, so that space is reclaimed.
-  const y = canvas.width < NARROW_WIDTH || layers.ever.has('use') ? 0 : -48;
+  const y = canvas.width < NARROW_WIDTH || layers.allLayers.has('use') ? 0 : -48;
   const bounds = { x: 2, y, width: canvas.width - 4, height: canvas.height - y };
   // Marks that exist only for animation would overlap their pod.
   const marks = layoutPlacement({ ...layers, instant, bounds, lang, selection }).filter(
@@ -94,7 +94,7 @@ export function getLiveLayers(
         ? [...lastLayers, ...explanationLayers]
         : lastLayers,
     ),
-    ever: new Set([...steps.flat(), ...explanationLayers]),
+    allLayers: new Set([...steps.flat(), ...explanationLayers]),
   };
 }
 

@@ -21,11 +21,12 @@ import { describePlacementNode, formatCpu, getPodNameVariants, texts } from './p
 import { zoneTexts } from './placementZoneTexts';
 
 /**
- * A layout with its own positions for nodes and pods. `under` is the y where the footer may start.
+ * A layout with its own positions for nodes and pods. `footerY` is the y where the footer may
+ * start.
  */
 export interface Arrangement {
   readonly marks: readonly Mark[];
-  readonly under: number;
+  readonly footerY: number;
 }
 
 export function getPlacementView({ instant }: PlacementContext): PlacementView | undefined {
@@ -68,7 +69,7 @@ export function layoutPodAt(ctx: PlacementContext, placementPod: PlacementPod, a
     target: isPoweredOff
       ? {
           entity: `dark-${metadata.name}`,
-          label: `${description} ${zoneTexts[ctx.lang].unnoticed}`,
+          label: `${description} ${zoneTexts[ctx.lang].outageUndetected}`,
         }
       : { entity: placementPod.id, label: description },
     texts: centerText(ctx, getPodNameVariants(placementPod).slice(-1), area),
@@ -160,7 +161,7 @@ export function layoutZone(ctx: PlacementContext, { name, nodes }: Domain, area:
     layer: 'zones',
     target: {
       entity: `zone/${name}`,
-      label: isPoweredOff ? `${label} ${labels.unnoticed}` : label,
+      label: isPoweredOff ? `${label} ${labels.outageUndetected}` : label,
     },
     texts: [
       { ...line, text: labels.zone(name), className: 'strong' },

@@ -10,7 +10,7 @@ interface Footer {
   readonly marks: readonly Mark[];
   readonly height: number;
   /** IDs of the nodes that the selected message fragment counts. */
-  readonly counted: readonly string[];
+  readonly countedNodeIds: readonly string[];
 }
 
 interface FooterBlock {
@@ -29,7 +29,7 @@ interface TextSegment extends Required<Pick<Mark, 'target'>> {
 const RESERVED_HEIGHT = 62;
 
 export function layoutFooter(ctx: PlacementContext): Footer {
-  const { bounds, show, ever, isNarrow, largeFontSize, smallFontSize, selection } = ctx;
+  const { bounds, show, allLayers, isNarrow, largeFontSize, smallFontSize, selection } = ctx;
   const blocks = [
     ...buildKubectlBlock(ctx),
     ...buildMessageBlock(ctx),
@@ -74,14 +74,15 @@ export function layoutFooter(ctx: PlacementContext): Footer {
       });
     y += ((runs.at(-1)?.row ?? 0) + 1) * height;
   }
-  const isReserved = !isNarrow && ctx.form === 'rows' && (ever.has('message') || ever.has('field'));
+  const isReserved =
+    !isNarrow && ctx.form === 'rows' && (allLayers.has('message') || allLayers.has('field'));
   const selectedSegment = blocks
     .flatMap(({ segments }) => segments)
     .find(({ target }) => target.entity === selection);
   return {
     marks,
     height: Math.max(y, isReserved ? RESERVED_HEIGHT : 0),
-    counted: (selectedSegment?.nodes ?? []).map((name) => `node/${name}`),
+    countedNodeIds: (selectedSegment?.nodes ?? []).map((name) => `node/${name}`),
   };
 }
 

@@ -15,7 +15,7 @@ import type { Area } from '../../../viz/marks';
 export interface PlacementInput
   extends Pick<FigureProps, 'instant' | 'bounds' | 'show' | 'selection' | 'lang'> {
   /** The layers of all steps. Their space is reserved from the start. */
-  readonly ever: ReadonlySet<string>;
+  readonly allLayers: ReadonlySet<string>;
 }
 
 export interface PlacementSubjects extends Pick<PlacementView, 'nodes' | 'pods'> {
@@ -53,7 +53,7 @@ export interface PlacementFrame extends PlacementContext {
 }
 export interface NodeBox extends Area, PlacementNode {
   /** Position of the next pod. */
-  readonly free: Pick<Area, 'x' | 'y'>;
+  readonly nextPodPosition: Pick<Area, 'x' | 'y'>;
 }
 
 export const isUnscheduled = ({ pod }: PlacementPod): boolean => !pod.spec.nodeName;
@@ -100,14 +100,14 @@ export function getPlacementZoom({ width, height }: Area): number {
 }
 
 export function createPlacementContext(input: PlacementInput): PlacementContext {
-  const { ever, bounds } = input;
+  const { allLayers, bounds } = input;
   const subjects = getPlacementSubjects(input.instant);
   const isNarrow = bounds.width < NARROW_WIDTH;
-  const hasRope = ever.has('rope') && subjects.nodes.length === 2;
+  const hasRope = allLayers.has('rope') && subjects.nodes.length === 2;
   return {
     ...input,
     ...subjects,
-    form: hasRope ? 'rope' : ever.has('pods') ? 'rows' : 'cards',
+    form: hasRope ? 'rope' : allLayers.has('pods') ? 'rows' : 'cards',
     isNarrow,
     largeFontSize: isNarrow ? 14 : 20,
     smallFontSize: isNarrow ? 12 : 14,
@@ -157,7 +157,7 @@ export function buildPlacementFrame(ctx: PlacementContext, footerHeight: number)
       podAreas.set(item.id, { ...free, ...getPodSize(item) });
       free.x += (form === 'cards' ? -1 : 1) * (getPodSize(item).width + POD_GAP);
     }
-    return { ...node, ...area, free };
+    return { ...node, ...area, nextPodPosition: free };
   });
   const y = areas[0]?.y ?? top;
   const nodesArea = {

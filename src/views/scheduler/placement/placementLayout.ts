@@ -43,9 +43,9 @@ import { arrangeByZones } from './placementZones';
 export function layoutPlacement(input: PlacementInput): readonly Mark[] {
   const ctx = createPlacementContext(input);
   const footer = layoutFooter(ctx);
-  const { marks: mainMarks, under } = chooseArrangement(ctx, footer.height);
-  const marks = [...mainMarks, ...footer.marks.map((mark) => ({ ...mark, y: mark.y + under }))];
-  const highlighted = new Set([input.selection, ...footer.counted]);
+  const { marks: mainMarks, footerY } = chooseArrangement(ctx, footer.height);
+  const marks = [...mainMarks, ...footer.marks.map((mark) => ({ ...mark, y: mark.y + footerY }))];
+  const highlighted = new Set([input.selection, ...footer.countedNodeIds]);
   return marks
     .filter(({ layer }) => input.show.has(layer))
     .map((mark) =>
@@ -57,11 +57,11 @@ export function layoutPlacement(input: PlacementInput): readonly Mark[] {
 
 /** Some layers need a different arrangement of nodes and pods throughout their lesson. */
 function chooseArrangement(ctx: PlacementContext, footerHeight: number): Arrangement {
-  const { ever } = ctx;
-  if (ever.has('spread')) return arrangeBySpread(ctx);
-  if (ever.has('zones')) return arrangeByZones(ctx);
-  if (ever.has('use')) return arrangeByUsage(ctx);
-  return ever.has('schedulers')
+  const { allLayers } = ctx;
+  if (allLayers.has('spread')) return arrangeBySpread(ctx);
+  if (allLayers.has('zones')) return arrangeByZones(ctx);
+  if (allLayers.has('use')) return arrangeByUsage(ctx);
+  return allLayers.has('schedulers')
     ? arrangeBySchedulers(ctx)
     : layoutInFrame(buildPlacementFrame(ctx, footerHeight));
 }
@@ -88,7 +88,7 @@ function layoutInFrame(frame: PlacementFrame): Arrangement {
     ...layoutTrialAnimation(frame, podAreas),
     ...layoutElapsedTime(frame),
   ];
-  return { marks, under };
+  return { marks, footerY: under };
 }
 
 function getNodeReview({ review, show }: PlacementFrame, { name }: NodeBox) {
@@ -294,11 +294,15 @@ function layoutFilterResult(frame: PlacementFrame, box: NodeBox): Mark[] {
 /** Returns the area that a pod would occupy on a node. */
 function getTrialArea(
   { getPodSize, bounds }: PlacementFrame,
-  { free }: NodeBox,
+  { nextPodPosition }: NodeBox,
   pod: PlacementPod,
 ): Area {
   const { width, height } = getPodSize(pod);
-  return { ...free, width: Math.min(width, bounds.x + bounds.width - free.x), height };
+  return {
+    ...nextPodPosition,
+    width: Math.min(width, bounds.x + bounds.width - nextPodPosition.x),
+    height,
+  };
 }
 
 /** Animates the pod's outline across the nodes, once per scheduling attempt. */

@@ -37,8 +37,8 @@ interface DomainStack extends Domain {
  * Stacks a Deployment's pods in each domain of its spread constraint, so that skew shows as height.
  */
 export function arrangeBySpread(ctx: PlacementContext): Arrangement {
-  const { ever, isNarrow, lang } = ctx;
-  const hasFooter = ever.has('message') || ever.has('reasons');
+  const { allLayers, isNarrow, lang } = ctx;
+  const hasFooter = allLayers.has('message') || allLayers.has('reasons');
   const { lobby, field } = splitPendingAndNodeAreas(ctx, hasFooter ? 80 : 0);
   const { replicas = 0, template } = getPlacementView(ctx)?.deployments[0]?.spec ?? {};
   const rule = template?.spec.topologySpreadConstraints?.[0];
@@ -66,7 +66,7 @@ export function arrangeBySpread(ctx: PlacementContext): Arrangement {
     };
     const key = `copy ${i} ${JSON.stringify(rule)}`;
     if (placementPod !== undefined) return { ...layoutPodAt(ctx, placementPod, area), key };
-    const clickTarget = { entity: `wanted-${i}`, label: zoneTexts[lang].wanted };
+    const clickTarget = { entity: `wanted-${i}`, label: zoneTexts[lang].desiredPod };
     const markTexts = centerText(
       ctx,
       labels.map(([, value]) => value),
@@ -92,7 +92,7 @@ export function arrangeBySpread(ctx: PlacementContext): Arrangement {
     ...podMarks,
     ...layoutFirstRejection(ctx, stacks),
   ];
-  return { marks, under: field.y + field.height };
+  return { marks, footerY: field.y + field.height };
 }
 
 function buildStacks(
@@ -100,10 +100,10 @@ function buildStacks(
   nodesArea: Area,
   pods: readonly PlacementPod[],
 ): DomainStack[] {
-  const { ever, isNarrow, nodes } = ctx;
+  const { allLayers, isNarrow, nodes } = ctx;
   const domains = groupNodesByDomain(
     ctx,
-    ever.has('zones') ? ZONE_LABEL : 'kubernetes.io/hostname',
+    allLayers.has('zones') ? ZONE_LABEL : 'kubernetes.io/hostname',
   ).map((domain) => ({
     ...domain,
     pods: pods.filter(({ pod }) => domain.nodes.some(({ name }) => name === pod.spec.nodeName)),
@@ -126,8 +126,8 @@ function buildStacks(
 }
 
 function layoutStack(ctx: PlacementContext, stack: DomainStack): Mark[] {
-  const { ever, lang, smallFontSize, isNarrow } = ctx;
-  if (ever.has('zones')) return [layoutZone(ctx, stack, stack.area)];
+  const { allLayers, lang, smallFontSize, isNarrow } = ctx;
+  if (allLayers.has('zones')) return [layoutZone(ctx, stack, stack.area)];
   return stack.nodes.flatMap((node) => [
     layoutNodeAt(ctx, node, stack.area),
     ...(node.node.spec.taints ?? []).map(({ key, value, effect }, i): Mark => {
@@ -168,7 +168,7 @@ function layoutConstraint(
     { key: `rule ${maxSkew} ${policy}`, layer: 'spread', x, y, target: clickTarget },
     [
       ...(isNarrow ? [] : [[labels.rule, smallFontSize, 'quiet'] as const]),
-      [labels.ahead(maxSkew), largeFontSize],
+      [labels.maxSkew(maxSkew), largeFontSize],
       [`maxSkew: ${maxSkew}`, smallFontSize, 'mono'],
       ...(policy
         ? [[`nodeTaintsPolicy: ${policy}`, smallFontSize, 'mono strong own'] as const]
@@ -201,7 +201,7 @@ function layoutDomainCount(
   return [
     layoutTextLines({ ...position, key: `count ${name}`, layer: 'counts', target: clickTarget }, [
       isExcluded
-        ? [labels.leftOut, largeFontSize, 'strong own']
+        ? [labels.notCounted, largeFontSize, 'strong own']
         : [labels.pods(count), largeFontSize],
     ]),
   ];
@@ -230,7 +230,7 @@ function layoutDomainResult(
   if (!isSkewed && !(subject !== null && isUnscheduled(subject))) return [];
   const position = getSlot(isSkewed ? count - 1 : pods.length);
   const labelVariants = isSkewed
-    ? labels.against(count, Number(least))
+    ? labels.countVersusMin(count, Number(least))
     : [refusal ? labels.closed : texts[lang].fits];
   const [sign, tone] = refusal === undefined ? ['✓', 'yes'] : ['✗', 'no'];
   const middle = { x: position.width / 2, y: position.height / 2, className: `middle ${tone}` };

@@ -28,7 +28,7 @@ function getActivePodsOnNode({ pods }: PlacementContext, { name }: PlacementNode
 export function arrangeByUsage(ctx: PlacementContext): Arrangement {
   const { bounds, isNarrow, lang, largeFontSize, smallFontSize, show } = ctx;
   const [node] = ctx.nodes;
-  if (node === undefined) return { marks: [], under: bounds.y };
+  if (node === undefined) return { marks: [], footerY: bounds.y };
   const labels = usageTexts[lang];
   const [pad, line, podHeight, pendingHeight, height] = isNarrow
     ? [6, 22, 64, 112, 204]
@@ -138,7 +138,7 @@ export function arrangeByUsage(ctx: PlacementContext): Arrangement {
     }),
     ...spreadNameLabels(podMarks, row.x),
   ];
-  return { marks, under: box.y + box.height };
+  return { marks, footerY: box.y + box.height };
 }
 
 /** Spaces out the names below adjacent narrow pods, keeping their order. */
@@ -385,7 +385,7 @@ export function arrangeBySchedulers(ctx: PlacementContext): Arrangement {
       ),
     );
   }
-  return { marks: [...marks, ...podMarks], under: top + height };
+  return { marks: [...marks, ...podMarks], footerY: top + height };
 }
 
 /** Lists below a node the pods that were bound to it but rejected by its kubelet. */

@@ -23,7 +23,7 @@ import { zoneTexts } from './placementZoneTexts';
 /** Draws zones around their nodes, and the routes of pod requests below the nodes. */
 export function arrangeByZones(ctx: PlacementContext): Arrangement {
   const { isNarrow, nodes, pods, lang, largeFontSize, smallFontSize } = ctx;
-  const { lobby, field } = splitPendingAndNodeAreas(ctx, ctx.ever.has('message') ? 80 : 0);
+  const { lobby, field } = splitPendingAndNodeAreas(ctx, ctx.allLayers.has('message') ? 80 : 0);
   const zones = groupNodesByDomain(ctx, ZONE_LABEL);
   const [pad, head, podHeight] = isNarrow ? [6, 26, 34] : [12, 44, 56];
   const zoneGap = field.width * (isNarrow ? 0.05 : 0.09);
@@ -75,7 +75,7 @@ export function arrangeByZones(ctx: PlacementContext): Arrangement {
       return podArea === undefined ? [] : layoutPodAt(ctx, placementPod, podArea);
     }),
   );
-  return { marks, under: field.y + field.height };
+  return { marks, footerY: field.y + field.height };
 }
 
 function layoutRequirement(ctx: PlacementContext, { x, y }: Area): Mark[] {
@@ -147,7 +147,7 @@ function layoutPodTraffic(
       const took = formatFactDuration(roundTrip.took);
       const clickTarget = {
         entity: `way-${name}`,
-        label: isLost ? labels.lost(peerName) : labels.took(name, peerName, took),
+        label: isLost ? labels.peerDown(peerName) : labels.roundTrip(name, peerName, took),
       };
       const line: TextLine = isLost
         ? [labels.noResponse, largeFontSize, 'strong no']

@@ -91,7 +91,7 @@ export const JOB_FUNCTIONS = {
     return job.formatIndexes(
       summarizeJobPods(owner, buildIndexedPods(input.pods), {
         streak: job.EMPTY_STREAK,
-        released: [],
+        finalizerRemovedUids: [],
       }).succeededIndexes,
     );
   },

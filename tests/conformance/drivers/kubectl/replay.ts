@@ -236,9 +236,9 @@ export async function replayWithClients(
     document: buildScenarioDocument(recording),
     seed: 1,
     actions: [],
-    site: null,
+    siteDir: null,
     port: 0,
-    isStrict: false,
+    isPortStrict: false,
     isVerbatim: true,
     createPacer: (live) => {
       paced = new OnDemandPace(live).start();

@@ -35,10 +35,10 @@ const listActions = (
     leader: currentLeader,
     network: createNetwork(target.name, reach),
     invariantStatus: null,
-    key: null,
-    nextName: 'e9',
+    lastWrittenKey: null,
+    nextMemberName: 'e9',
   })
-    .flatMap(({ tool }) => tool ?? [])
+    .flatMap(({ toolbarButton }) => toolbarButton ?? [])
     .map(({ name, disabledReason }) =>
       disabledReason === null ? name : `${name}: ${disabledReason.code}`,
     )

@@ -91,7 +91,7 @@ describe('the description of a branch', () => {
     label: '',
     actions: [{ at: 5, action: stop }],
     parent: 'A',
-    from: 5,
+    forkedAt: 5,
   };
   const c = { ...b, name: 'C', actions: [...b.actions, { at: 9, action: put }], parent: 'B' };
   const list = [ORIGINAL_BRANCH, b, c];

@@ -21,9 +21,9 @@ async function openConsole(lag: number) {
   const { store, session } = await openApp('#/s/first-election?free');
   await session.open({
     input: { scenario: { ...read.scenario, until: 12_000_000 }, seed: 1, actions: [] },
-    forest: createBranches([ORIGINAL_BRANCH], ORIGINAL_BRANCH.name),
+    branchSet: createBranches([ORIGINAL_BRANCH], ORIGINAL_BRANCH.name),
     moment: { at: 3_000_000 },
-    ...{ bookmarks: [], beside: null, proof: null, selection: null },
+    ...{ bookmarks: [], comparedBranchName: null, expectedFingerprint: null, selection: null },
   });
   await session.waitUntilSettled();
   const query: typeof session.query = async (name, ask) => {
@@ -48,7 +48,7 @@ test.each([
   await type(lines[0] ?? '');
   expect(isPlaying(store.getState().playback)).toBe(true);
   await type(lines[1] ?? '');
-  expect(consoleStore.getState()).toMatchObject({ isBusy: false, refused: null });
+  expect(consoleStore.getState()).toMatchObject({ isBusy: false, rejectedLine: null });
   const transcript = await session.query('transcript', { tool: 'kubectl' });
   expect(transcript).toMatchObject(lines.map((line) => ({ line, isRunning: false })));
   expect(store.getState().branches.list.map(({ name }) => name)).toEqual(['A', 'B']);
@@ -59,6 +59,6 @@ test('a line typed after a command that never ends is refused, and that command 
   const { store, type } = await openConsole(1_000);
   await type('kubectl wait --for=delete ns/default --timeout=1h');
   await type('kubectl get ns');
-  expect(consoleStore.getState().refused?.message).toContain('has not ended');
+  expect(consoleStore.getState().rejectedLine?.message).toContain('has not ended');
   expect(isPlaying(store.getState().playback)).toBe(true);
 });

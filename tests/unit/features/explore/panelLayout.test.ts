@@ -17,7 +17,7 @@ const items: fc.Arbitrary<LayoutItem[]> = fc.uniqueArray(
     area: fc.constantFrom('main' as const, 'side' as const, 'below' as const),
     minSize: size,
     minSharedSize: size,
-    isLong: fc.boolean(),
+    isScrollable: fc.boolean(),
   }),
   { selector: ({ id }) => id, maxLength: 8 },
 );
@@ -69,7 +69,7 @@ describe('any set of panels in any available space', () => {
         const placed = layoutPanels(all, space).flatMap(({ panels }) => panels);
         for (const area of ['main', 'side', 'below'])
           for (const isLong of [true, false]) {
-            const alike = all.filter((item) => item.area === area && item.isLong === isLong);
+            const alike = all.filter((item) => item.area === area && item.isScrollable === isLong);
             const names = alike.map(({ id }) => id);
             expect(placed.filter((id) => names.includes(id))).toEqual(names);
           }
@@ -81,7 +81,7 @@ describe('any set of panels in any available space', () => {
     fc.assert(
       fc.property(items, bounds, (all, space) => {
         const slots = layoutPanels(all, space);
-        for (const open of slots.filter(({ isOpen }) => isOpen))
+        for (const open of slots.filter(({ canGrow }) => canGrow))
           for (const { y, height } of slots)
             if (y !== open.y) expect(y + height).toBeLessThanOrEqual(open.y);
       }),
@@ -93,7 +93,7 @@ describe('the panels of the cluster', () => {
   const ring = item('raft', 'main', 336, 324);
   const logs = item('logs', 'below', 300, 278);
   const network = item('network', 'side', 280, 368);
-  const store = { ...item('etcd', 'main', 504, 240), isLong: true };
+  const store = { ...item('etcd', 'main', 504, 240), isScrollable: true };
   const desktop = { variant: 'study', isHalf: false } as const;
 
   test('put ring and network above the logs on a desktop', () => {
@@ -120,6 +120,6 @@ function item(id: string, area: LayoutItem['area'], width: number, height: numbe
     area,
     minSize: { width, height },
     minSharedSize: { width: 300, height },
-    isLong: false,
+    isScrollable: false,
   };
 }

@@ -44,11 +44,13 @@ describe('the inspector', () => {
   it('shows the old value of changed fields only', () => {
     const before = createMemberView('e4', { term: 4, commit: 104, vote: null });
     const fields = getMemberFields({ ...before, commit: 106, vote: 'e3' }, before, 'none');
-    expect(fields.filter(({ old }) => old !== null)).toEqual([
-      { label: 'inspector.vote', value: 'e3', old: 'none' },
-      { label: 'inspector.commit', value: '106', old: '104' },
+    expect(fields.filter(({ previousValue }) => previousValue !== null)).toEqual([
+      { label: 'inspector.vote', value: 'e3', previousValue: 'none' },
+      { label: 'inspector.commit', value: '106', previousValue: '104' },
     ]);
-    expect(getMemberFields(before, null, 'none').every(({ old }) => old === null)).toBe(true);
+    expect(
+      getMemberFields(before, null, 'none').every(({ previousValue }) => previousValue === null),
+    ).toBe(true);
   });
 
   it('explains the response a client got, or the entry it waits for', () => {
@@ -85,8 +87,8 @@ describe('the inspector', () => {
   it('counts the members that hold an entry', () => {
     const entry = findLogCell(getMember('e1'), 105);
     if (entry === null) throw new Error('e1 holds 105');
-    const { holders, count, total, needed } = getEntryHolders(entry, members);
-    expect({ count, total, needed }).toEqual({ count: 2, total: 5, needed: 3 });
+    const { holders, count, total, quorumSize } = getEntryHolders(entry, members);
+    expect({ count, total, needed: quorumSize }).toEqual({ count: 2, total: 5, needed: 3 });
     expect(holders.map(({ presence }) => presence.kind)).toEqual([
       'same',
       'same',

@@ -41,7 +41,7 @@ function openLesson(
   let now = 0;
   const playback = createLessonPlayback({
     store,
-    scene: async (step) => scenes[step] ?? null,
+    fetchScene: async (step) => scenes[step] ?? null,
     clock: {
       request(callback) {
         due = callback;
@@ -64,7 +64,7 @@ function openLesson(
   async function arrive() {
     const { place } = store.getState();
     if (place.page !== 'lesson') throw new Error('the lesson was left');
-    moves.arrive(place.step);
+    moves.onStepEntered(place.step);
     playback.showStep(place.step, place.isReturn ? 'ended' : 'playing');
     await settle();
   }
@@ -108,10 +108,14 @@ describe('a lesson', () => {
     await page.arrive();
     expect(page.shown()).toMatchObject({ step: 1, state: 'playing' });
     page.run(10_000);
-    expect(page.shown()).toMatchObject({ state: 'over', shot: { shownClauses: 2 } });
+    expect(page.shown()).toMatchObject({ state: 'over', sceneFrame: { shownClauses: 2 } });
     expect(page.isTicking()).toBe(false);
     page.screening.replay();
-    expect(page.shown()).toMatchObject({ state: 'playing', millis: 0, shot: { shownClauses: 0 } });
+    expect(page.shown()).toMatchObject({
+      state: 'playing',
+      millis: 0,
+      sceneFrame: { shownClauses: 0 },
+    });
   });
 
   test('cannot be left before its summary has appeared', async () => {
@@ -241,7 +245,7 @@ describe('a lesson', () => {
     await page.arrive();
     page.moves.next();
     await page.arrive();
-    expect(page.shown()).toMatchObject({ step: 4, state: 'over', shot: { isOver: true } });
+    expect(page.shown()).toMatchObject({ step: 4, state: 'over', sceneFrame: { isOver: true } });
     page.moves.next();
     expect(page.hasEnded()).toBe(1);
   });
@@ -251,20 +255,20 @@ describe('a lesson', () => {
     changeView(page.store, { reducedMotion: true });
     page.moves.goTo(3);
     await page.arrive();
-    expect(page.shown()).toMatchObject({ state: 'over', shot: { shownClauses: 2 } });
+    expect(page.shown()).toMatchObject({ state: 'over', sceneFrame: { shownClauses: 2 } });
     page.screening.replay();
     // The question waits for the last still.
-    expect(page.shown()).toMatchObject({ state: 'paused', shot: { shownClauses: 1 } });
+    expect(page.shown()).toMatchObject({ state: 'paused', sceneFrame: { shownClauses: 1 } });
     page.screening.toggle();
     expect(page.isTicking()).toBe(false);
-    expect(page.shown()).toMatchObject({ state: 'over', shot: { shownClauses: 2 } });
+    expect(page.shown()).toMatchObject({ state: 'over', sceneFrame: { shownClauses: 2 } });
   });
 
   test('shows its narration even when the run has no such scene', async () => {
     const page = openLesson([still, null, moving, moving]);
     page.moves.goTo(1);
     await page.arrive();
-    expect(page.shown()).toMatchObject({ step: 1, film: null, state: 'over' });
+    expect(page.shown()).toMatchObject({ step: 1, scenePlayback: null, state: 'over' });
   });
 });
 

@@ -8,7 +8,7 @@ const { aside } = layoutLessonAreas(desktop, 'beside');
 const around = {
   stage: desktop,
   aside,
-  others: [],
+  obstacles: [],
   entityRects: [],
   heights: [64, 64, 64],
   gap: 16,
@@ -18,10 +18,14 @@ const writer = { x: 712, y: 116, width: 112, height: 56 };
 
 test('answer options are placed at the specified positions', () => {
   expect(layoutLessonAreas(desktop, 'beside').bounds).toMatchObject({ x: 120, width: 704 });
-  const { left, top, lines } = layoutOptions({ ...around, target: writer, isEntity: true });
+  const { left, top, connectorPaths } = layoutOptions({
+    ...around,
+    target: writer,
+    isEntity: true,
+  });
   expect({ left, top }).toEqual({ left: 936, top: 112 });
-  expect(lines).toHaveLength(3);
-  expect(lines[0]).toBe('M824 144C880 144 880 144 936 144');
+  expect(connectorPaths).toHaveLength(3);
+  expect(connectorPaths[0]).toBe('M824 144C880 144 880 144 936 144');
   const projector = layoutLessonAreas({ width: 1_024, height: 520 }, 'beside');
   expect(projector.aside).toMatchObject({ x: 544, width: 456 });
   expect(layoutLessonAreas({ width: 390, height: 556 }, 'beside').aside).toMatchObject({
@@ -33,8 +37,8 @@ test('answer options are placed at the specified positions', () => {
 test('answer options do not cover other content', () => {
   const votes = { x: 812, y: 200, width: 264, height: 116 };
   const under = layoutOptions({ ...around, target: votes, isEntity: false });
-  expect(under).toMatchObject({ left: 812, top: 340, lines: [] });
-  const { top } = layoutOptions({ ...around, target: writer, isEntity: true, others: [votes] });
+  expect(under).toMatchObject({ left: 812, top: 340, connectorPaths: [] });
+  const { top } = layoutOptions({ ...around, target: writer, isEntity: true, obstacles: [votes] });
   const isClear = top >= votes.y + votes.height || top + 3 * 64 + 2 * 16 <= votes.y;
   expect(isClear).toBe(true);
 });
@@ -42,7 +46,11 @@ test('answer options do not cover other content', () => {
 test('on a phone the marker is placed next to its target, where it covers nothing', () => {
   const room = { width: 390, height: 344 };
   const thing = { x: 278, y: 36, width: 96, height: 40 };
-  expect(placeMarker(thing, room, [])).toMatchObject({ x: 302, y: 90, line: 'M326 76L326 90' });
+  expect(placeMarker(thing, room, [])).toMatchObject({
+    x: 302,
+    y: 90,
+    connectorPath: 'M326 76L326 90',
+  });
   const words = { x: 300, y: 85, width: 60, height: 16 };
   // There is no space above the target, and the figure ends to its right.
   expect(placeMarker(thing, room, [words])).toMatchObject({ x: 216, y: 40 });

@@ -36,7 +36,7 @@ describe("a lesson's what-if", () => {
     ['never comes to it', 'e4'],
   ])('ends before the next question where the branch %s', async (_, member) => {
     const { futures, steps } = await runWhatIf(5, member, 6);
-    expect(futures.isHeld).toBe(true);
+    expect(futures.isCutShort).toBe(true);
     for (const { scene, actions } of [futures.stopped, futures.lesson]) {
       expect(actions.map((action) => action.do)).toEqual(['put']);
       expect(scene.points.at(-1)?.at).toBe(steps[6]?.at);

@@ -41,7 +41,7 @@ function createPaletteContext(
     address,
     library,
     runCommand: unreachable('a command'),
-    pick: (selection) => select(store, selection),
+    select: (selection) => select(store, selection),
     navigate: unreachable('a link'),
     ...more,
   };
@@ -267,8 +267,10 @@ describe('the keys', () => {
   });
 
   it('have labels that match their bindings in every row', () => {
-    for (const { caps, presses } of KEY_ROWS)
-      expect(Object.keys(presses).map(formatKeyCap)).toEqual(expect.arrayContaining([...caps]));
+    for (const { shortcutKeys, bindings } of KEY_ROWS)
+      expect(Object.keys(bindings).map(formatKeyCap)).toEqual(
+        expect.arrayContaining([...shortcutKeys]),
+      );
   });
 
   it('each belong to one group', () => {

@@ -64,10 +64,10 @@ async function openRun(at: number, document: unknown = minority) {
   });
   await session.open({
     input: { scenario, seed: scenario.seed, actions: [] },
-    forest: getInitialBranchSet(scenario, 'en', [], undefined),
+    branchSet: getInitialBranchSet(scenario, 'en', [], undefined),
     bookmarks: [],
-    beside: null,
-    proof: null,
+    comparedBranchName: null,
+    expectedFingerprint: null,
     moment: { at },
     selection: null,
   });
@@ -95,8 +95,8 @@ describe('acting on a run', () => {
     await session.act([crash('e4')]);
     expect(status('etcd/e4')).toBe('stopped');
     expect(names()).toEqual(['A', 'B']);
-    expect(Object.keys(store.getState().ghosts)).toEqual(['A']);
-    expect(store.getState().ghosts.A).toEqual(before);
+    expect(Object.keys(store.getState().branchTimelines)).toEqual(['A']);
+    expect(store.getState().branchTimelines.A).toEqual(before);
   });
 
   it('can be undone and redone to the exact event, even in the middle of an instant', async () => {
@@ -186,31 +186,31 @@ describe('two branches side by side', () => {
     const { session, store, go } = await openRun(3 * second);
     await session.act([crash('e4')]);
     await session.compareWith('A');
-    const { beside, instant } = store.getState();
-    expect(beside?.at).toBe(instant.at);
-    expect(beside?.divergence?.here?.at).toBeGreaterThanOrEqual(3 * second);
-    expect(beside?.divergence?.here?.visible).toBe(true);
-    expect([...findDifferingIds(instant.objects, beside?.objects ?? instant.objects)]).toContain(
-      'etcd/e4',
-    );
+    const { comparedBranch, instant } = store.getState();
+    expect(comparedBranch?.at).toBe(instant.at);
+    expect(comparedBranch?.divergence?.here?.at).toBeGreaterThanOrEqual(3 * second);
+    expect(comparedBranch?.divergence?.here?.visible).toBe(true);
+    expect([
+      ...findDifferingIds(instant.objects, comparedBranch?.objects ?? instant.objects),
+    ]).toContain('etcd/e4');
     await go({ at: 5 * second });
     await session.syncComparedBranch();
-    expect(store.getState().beside?.at).toBe(5 * second);
+    expect(store.getState().comparedBranch?.at).toBe(5 * second);
   });
 
   it('stay side by side through actions and undo, and swap sides on a switch', async () => {
     const { session, store } = await openRun(3 * second);
-    const pair = () => [store.getState().branches.current, store.getState().beside?.name];
+    const pair = () => [store.getState().branches.current, store.getState().comparedBranch?.name];
     await session.act([crash('e4')]);
     await session.compareWith('A');
-    const divergenceBefore = store.getState().beside?.divergence;
+    const divergenceBefore = store.getState().comparedBranch?.divergence;
     await session.act([crash('e5')]);
     expect(pair()).toEqual(['B', 'A']);
-    expect(store.getState().beside?.divergence).not.toEqual(divergenceBefore);
+    expect(store.getState().comparedBranch?.divergence).not.toEqual(divergenceBefore);
     await session.switchBranch('A');
     expect(pair()).toEqual(['A', 'B']);
     await session.undo();
-    expect(store.getState().beside?.divergence).not.toBeNull();
+    expect(store.getState().comparedBranch?.divergence).not.toBeNull();
     await session.undo();
     // Undo removed the compared branch.
     expect(pair()).toEqual(['A', undefined]);
@@ -222,9 +222,9 @@ describe('two branches side by side', () => {
     await session.compareWith('A');
     await go({ at: 4 * second });
     const following = session.syncComparedBranch();
-    store.setState({ beside: null });
+    store.setState({ comparedBranch: null });
     await following;
-    expect(store.getState().beside).toBeNull();
+    expect(store.getState().comparedBranch).toBeNull();
   });
 });
 

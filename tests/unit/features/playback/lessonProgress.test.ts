@@ -11,12 +11,12 @@ it('in Explore each step is recorded, and the last one finishes the lesson', asy
   expect(last).toBeGreaterThan(1);
   session.goToLessonStep(1);
   await recordLessonStop(store, session);
-  expect(store.getState().done).toEqual([
+  expect(store.getState().lessonProgress).toEqual([
     { lesson: 'minority-leader', step: 1, isFinished: false },
   ]);
   session.goToLessonStep(last);
   await recordLessonStop(store, session);
-  expect(store.getState().done).toEqual([
+  expect(store.getState().lessonProgress).toEqual([
     { lesson: 'minority-leader', step: last, isFinished: true },
   ]);
 });
@@ -29,11 +29,13 @@ it('in the lesson view the summary finishes the lesson, and going back leaves it
   const { lesson = [], summary } = store.getState().run?.input.scenario ?? {};
   expect(summary).not.toBeNull();
   goTo(lesson.length - 1);
-  expect(store.getState().done).toEqual([
+  expect(store.getState().lessonProgress).toEqual([
     { lesson: 'first-election', step: lesson.length - 1, isFinished: false },
   ]);
   goTo(lesson.length);
   goTo(2);
-  expect(store.getState().done).toEqual([{ lesson: 'first-election', step: 2, isFinished: true }]);
+  expect(store.getState().lessonProgress).toEqual([
+    { lesson: 'first-election', step: 2, isFinished: true },
+  ]);
   stop();
 });

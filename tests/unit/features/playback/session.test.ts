@@ -50,10 +50,10 @@ async function openSession(moment: 'poster' | { at: number } = 'poster') {
   const input = { scenario, seed: 1, actions: [] } as unknown as RunInput;
   await session.open({
     input,
-    forest: { list: [ORIGINAL_BRANCH], current: 'A' },
+    branchSet: { list: [ORIGINAL_BRANCH], current: 'A' },
     bookmarks: [],
-    beside: null,
-    proof: null,
+    comparedBranchName: null,
+    expectedFingerprint: null,
     moment,
     selection: null,
   });
@@ -104,7 +104,7 @@ describe('a session', () => {
     await play(3);
     session.pause();
     await session.waitUntilSettled();
-    const move = { watch: 50, until: 10 * second };
+    const move = { screenMillis: 50, until: 10 * second };
     expect(player.requestedMoves).toEqual([move, move, 'here']);
     expect(at()).toBe(0.1 * second);
   });

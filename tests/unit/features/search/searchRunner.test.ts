@@ -84,8 +84,8 @@ test.each([
     'reallyRunning.labels.app=web > 3 and moment cut',
   ],
 ])('the parts of "%s" format back to the same goal', (text, written) => {
-  const { pieces, lasts } = parseSentence(text);
-  expect(buildSentence(pieces, lasts).text).toBe(written);
+  const { clauses, duration } = parseSentence(text);
+  expect(buildSentence(clauses, duration).text).toBe(written);
 });
 
 test("a lesson summary's search request reaches the search unchanged", () => {

@@ -13,7 +13,10 @@ import { openApp } from '../../../support/testApp';
  */
 class SlowPlayer extends InProcessPlayer {
   override async open(...[input, opening, listener]: Parameters<Player['open']>) {
-    return { ...(await super.open(input, { ...opening, at: 'start' }, listener)), isEarly: true };
+    return {
+      ...(await super.open(input, { ...opening, at: 'start' }, listener)),
+      isTargetPending: true,
+    };
   }
 
   override async seek(...args: Parameters<Player['seek']>) {
@@ -45,7 +48,7 @@ test.each([
       addEventListener: noop,
       removeEventListener: noop,
     };
-    await createAddressBar({ bar, store, session, library }).retryOpen();
+    await createAddressBar({ browserWindow: bar, store, session, library }).retryOpen();
     expect(store.getState().place).toMatchObject({ page: 'stage', notice });
   },
 );
@@ -66,7 +69,7 @@ test.each([
     Object.assign(location, { hash: to });
   const noop = () => undefined;
   const address = createAddressBar({
-    bar: {
+    browserWindow: {
       location,
       history: { pushState: go, replaceState: go },
       addEventListener: noop,

@@ -26,19 +26,22 @@ async function open(hash: string) {
 
 describe('a link', () => {
   it('opens a scenario at the beginning of its lesson, with its own seed and focus', async () => {
-    const { place, opening, view } = await open('#/s/minority-leader');
+    const { place, openOptions, view } = await open('#/s/minority-leader');
     expect(place).toMatchObject({ page: 'lesson', notice: null });
-    expect(opening).toMatchObject({ moment: { lessonStep: 0 }, input: { seed: 42, actions: [] } });
-    expect(opening?.selection).toBeNull();
+    expect(openOptions).toMatchObject({
+      moment: { lessonStep: 0 },
+      input: { seed: 42, actions: [] },
+    });
+    expect(openOptions?.selection).toBeNull();
     expect(view).toEqual({ rate: 0.5, free: false, tab: '', request: '', option: '', setting: '' });
   });
 
   it('sets seed, moment, focus, language and theme', async () => {
-    const { opening, view } = await open(
+    const { openOptions, view } = await open(
       '#/s/minority-leader?t=4.106s&seed=7&f=etcd/e3/106&lang=ko&theme=dark&rate=2',
     );
-    expect(opening).toMatchObject({ moment: { at: 4_106_000 }, input: { seed: 7 } });
-    expect(opening?.selection).toEqual({ kind: 'entry', entity: 'etcd/e3', index: 106 });
+    expect(openOptions).toMatchObject({ moment: { at: 4_106_000 }, input: { seed: 7 } });
+    expect(openOptions?.selection).toEqual({ kind: 'entry', entity: 'etcd/e3', index: 106 });
     expect(view).toEqual({
       lang: 'ko',
       theme: 'dark',
@@ -57,18 +60,18 @@ describe('a link', () => {
       [{ part: 'step', requested: '99' }],
       { place: { step: shipped[0]?.lesson.length } },
     ],
-    ['t=99999s', [{ part: 't' }], { opening: { moment: { at: 12_000_000 } } }],
-    ['f=etcd/e99', [{ part: 'f', requested: 'e99' }], { opening: { selection: null } }],
+    ['t=99999s', [{ part: 't' }], { openOptions: { moment: { at: 12_000_000 } } }],
+    ['f=etcd/e99', [{ part: 'f', requested: 'e99' }], { openOptions: { selection: null } }],
     [
       'b=D&d=C',
       [{ part: 'b', used: 'A' }, { part: 'd' }],
-      { opening: { forest: { current: 'A' }, beside: null } },
+      { openOptions: { branchSet: { current: 'A' }, comparedBranchName: null } },
     ],
   ])(
     'with an outdated %s opens the nearest match and shows a notice',
     async (query, clamps, shown) => {
       const opened = await open(`#/s/minority-leader?${query}`);
-      expect(opened.place).toMatchObject({ notice: { kind: 'adjusted', clamps } });
+      expect(opened.place).toMatchObject({ notice: { kind: 'adjusted', adjustments: clamps } });
       expect(opened).toMatchObject(shown);
     },
   );
@@ -81,17 +84,17 @@ describe('a link', () => {
   });
 
   it('to an unknown scenario opens the home page and suggests similar names', async () => {
-    const { place, opening } = await open('#/s/minority-leadr');
-    expect(opening).toBeNull();
+    const { place, openOptions } = await open('#/s/minority-leadr');
+    expect(openOptions).toBeNull();
     expect(place).toMatchObject({
       page: 'gallery',
-      notice: { kind: 'missing', id: 'minority-leadr', near: ['minority-leader'] },
+      notice: { kind: 'missing', id: 'minority-leadr', similarIds: ['minority-leader'] },
     });
   });
 
   it('keeps the parts that parse and reports the others', async () => {
-    const { place, opening } = await open('#/s/minority-leader?t=soon&seed=7&a=1.AAAA');
-    expect(opening).toMatchObject({ moment: { lessonStep: 0 }, input: { seed: 7 } });
+    const { place, openOptions } = await open('#/s/minority-leader?t=soon&seed=7&a=1.AAAA');
+    expect(openOptions).toMatchObject({ moment: { lessonStep: 0 }, input: { seed: 7 } });
     expect(place).toMatchObject({ page: 'lesson', notice: { kind: 'broken' } });
   });
 
@@ -116,13 +119,13 @@ describe('a link', () => {
 
 describe('the link of a moment', () => {
   async function createPausedStore(hash: string) {
-    const { place, opening, view } = await open(hash);
+    const { place, openOptions, view } = await open(hash);
     const store = createOrreryStore(view);
-    if (opening === null) throw new Error('nothing opened');
+    if (openOptions === null) throw new Error('nothing opened');
     store.setState((state) => ({
       place,
       run: {
-        input: opening.input,
+        input: openOptions.input,
         timeline: tenEvents,
         lesson: lessonAnswer,
         computedUntil: tenEvents.end,
@@ -130,7 +133,7 @@ describe('the link of a moment', () => {
       },
       playback: { state: 'paused' },
       instant: { ...state.instant, at: 4_106_000, step: 412 },
-      selection: opening.selection,
+      selection: openOptions.selection,
     }));
     return store;
   }

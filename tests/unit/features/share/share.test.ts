@@ -35,7 +35,7 @@ const link: Link = {
     checksums: `bg~${'A'.repeat(48)}`,
   },
 };
-const shareOptions = { what: 'moment', changes: true, lang: null, theme: null } as const;
+const shareOptions = { scope: 'moment', includesChanges: true, lang: null, theme: null } as const;
 
 describe('a shared link', () => {
   it('holds the moment and its fingerprint, and no language unless one is chosen', () => {
@@ -49,7 +49,7 @@ describe('a shared link', () => {
   });
 
   it('holds only the run when the whole run is shared', () => {
-    expect(buildSharedLink(link, { ...shareOptions, what: 'run' }).view).toEqual({
+    expect(buildSharedLink(link, { ...shareOptions, scope: 'run' }).view).toEqual({
       seed: 7,
       panels: ['raft'],
       actions: link.view.actions,
@@ -59,7 +59,7 @@ describe('a shared link', () => {
   });
 
   it("without the user's changes has no fingerprint, because it is a different run", () => {
-    expect(buildSharedLink(link, { ...shareOptions, changes: false }).view).toEqual({
+    expect(buildSharedLink(link, { ...shareOptions, includesChanges: false }).view).toEqual({
       t: 4_106_000,
       seed: 7,
       focus: 'etcd/e1',
@@ -109,7 +109,7 @@ describe('the link of the moment', () => {
     expect(branches.list.map(({ name }) => name)).toEqual(['A', 'B']);
     expect(place).toMatchObject({ panels: ['raft', 'network'], notice: null });
     expect(view.lang).toBe('ko');
-    expect(there.store.getState().ghosts.A?.events.length).toBeGreaterThan(100);
+    expect(there.store.getState().branchTimelines.A?.events.length).toBeGreaterThan(100);
   });
 
   it('reports panels that this version does not have', async () => {

@@ -93,7 +93,7 @@ describe('a causal chain', () => {
 
   it('runs to the edge when it leaves the view', () => {
     const fit = layoutFixture();
-    const view = { base: fit.base, width: fit.plotWidth };
+    const view = { fullAxis: fit.fullAxis, width: fit.plotWidth };
     const zoom = zoomAround(view, { scale: 1, left: Number.NEGATIVE_INFINITY }, 4, 400);
     const { links, eventsByMark } = computeEmphasis(
       layoutFixture({ zoom }),

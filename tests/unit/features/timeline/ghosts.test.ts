@@ -7,7 +7,7 @@ import {
 import { createMinorityTimeline } from './fixtures';
 
 const ghost = (name: string, from: number, label = 'cut e1 | e2'): GhostLane => {
-  return { name, label, from, timeline: createMinorityTimeline() };
+  return { name, label, divergesAt: from, timeline: createMinorityTimeline() };
 };
 const layoutWithGhosts = (ghosts: readonly GhostLane[], more: Partial<TimelineLayoutInput> = {}) =>
   layoutTimeline({
@@ -18,49 +18,49 @@ const layoutWithGhosts = (ghosts: readonly GhostLane[], more: Partial<TimelineLa
     variant: 'study',
     hiddenFrom: null,
     lang: 'en',
-    ghosts,
+    otherBranches: ghosts,
     ...more,
   });
 
 describe('other branches', () => {
   it('each get a thin lane below the leader bands, without moving anything above', () => {
-    const { frame, ghosts } = layoutWithGhosts([ghost('B', 3e6), ghost('C', 4e6)]);
+    const { frame, branchRows } = layoutWithGhosts([ghost('B', 3e6), ghost('C', 4e6)]);
     expect(frame.height).toBe(144);
     expect(frame.lanes).toEqual(layoutWithGhosts([]).frame.lanes);
-    expect(ghosts.map(({ y }) => y)).toEqual([113, 125]);
+    expect(branchRows.map(({ y }) => y)).toEqual([113, 125]);
     expect(frame.axisY).toBe(130);
   });
 
   it('start where they diverge from the current run', () => {
-    const [row] = layoutWithGhosts([ghost('B', 3e6)]).ghosts;
+    const [row] = layoutWithGhosts([ghost('B', 3e6)]).branchRows;
     expect(row?.divergenceX).toBe(row?.left);
     expect(row?.marks.every(({ x }) => x >= (row?.left ?? 0))).toBe(true);
     expect(row?.bands.every(({ x }) => x >= (row?.left ?? 0))).toBe(true);
   });
 
   it('have their label truncated to the space before them', () => {
-    expect(layoutWithGhosts([ghost('B', 8e6)]).ghosts[0]?.text).toBe('cut e1 | e2');
+    expect(layoutWithGhosts([ghost('B', 8e6)]).branchRows[0]?.text).toBe('cut e1 | e2');
     const long = ghost(
       'B',
       2.2e6,
       'a very long name of a branch, longer than the room before it is',
     );
-    expect(layoutWithGhosts([long]).ghosts[0]?.text).toMatch(/^a very.*…$/);
-    expect(layoutWithGhosts([ghost('B', 0)]).ghosts[0]?.text).toBe('');
+    expect(layoutWithGhosts([long]).branchRows[0]?.text).toMatch(/^a very.*…$/);
+    expect(layoutWithGhosts([ghost('B', 0)]).branchRows[0]?.text).toBe('');
   });
 
   it('reveal nothing of a hidden future', () => {
     const hidden = layoutWithGhosts([ghost('B', 3e6), ghost('C', 6e6)], { hiddenFrom: 4_106_000 });
-    expect(hidden.ghosts.map(({ name }) => name)).toEqual(['B']);
-    const [row] = hidden.ghosts;
+    expect(hidden.branchRows.map(({ name }) => name)).toEqual(['B']);
+    const [row] = hidden.branchRows;
     expect(row?.right).toBeLessThanOrEqual(hidden.plotWidth);
     expect(row?.marks.every(({ x }) => x <= hidden.plotWidth)).toBe(true);
   });
 
   it('are limited to three, and hidden on a projector', () => {
     const four = ['B', 'C', 'D', 'E'].map((name) => ghost(name, 3e6));
-    expect(layoutWithGhosts(four).ghosts).toHaveLength(3);
-    expect(layoutWithGhosts(four, { variant: 'projector' }).ghosts).toEqual([]);
+    expect(layoutWithGhosts(four).branchRows).toHaveLength(3);
+    expect(layoutWithGhosts(four, { variant: 'projector' }).branchRows).toEqual([]);
   });
 
   it('keep folds from hiding their events', () => {

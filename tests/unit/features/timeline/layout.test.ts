@@ -53,7 +53,7 @@ describe('rows', () => {
     const result = layoutAt1440({ variant: 'projector', width: 984 });
     expect(result.frame.rows).toHaveLength(1);
     expect(result.frame.height).toBe(72);
-    expect(result.frame.font).toBeGreaterThanOrEqual(18);
+    expect(result.frame.fontSize).toBeGreaterThanOrEqual(18);
     const shapes = new Set(result.marks.map(({ shape }) => shape));
     expect([...shapes].sort()).toEqual(['decision', 'request', 'role', 'user']);
   });
@@ -183,16 +183,16 @@ describe('an open question', () => {
 
 describe('axis', () => {
   it('has ticks in round seconds that do not touch folds', () => {
-    const { ticks, folds } = layoutAt1440();
+    const { ticks, idleGaps } = layoutAt1440();
     expect(ticks[0]?.text).toBe('0\u00a0s');
-    expect(folds.length).toBeGreaterThan(0);
+    expect(idleGaps.length).toBeGreaterThan(0);
     for (const { x } of ticks) {
-      expect(folds.some((fold) => x > fold.x && x < fold.x + fold.width)).toBe(false);
+      expect(idleGaps.some((fold) => x > fold.x && x < fold.x + fold.width)).toBe(false);
     }
   });
 
   it('has no folds when idle time is shown in full', () => {
-    expect(layoutAt1440({ compress: false }).folds).toEqual([]);
+    expect(layoutAt1440({ compress: false }).idleGaps).toEqual([]);
     expect(layoutAt1440({ compress: false }).ticks.map(({ text }) => text)).toEqual([
       '0\u00a0s',
       ...Array.from({ length: 12 }, (_, index) => String(index + 1)),
@@ -254,9 +254,9 @@ describe('a run that is still being computed', () => {
     });
 
   it('is drawn as far as it is computed, and the rest is a separate region', () => {
-    const { computing, marks, labels, bands, axis } = growing();
+    const { computingRange, marks, labels, bands, axis } = growing();
     const frontier = axis.toX(computedUntil, 1010);
-    expect(computing).toEqual({ x: frontier, width: 1010 - frontier });
+    expect(computingRange).toEqual({ x: frontier, width: 1010 - frontier });
     expect(marks.every(({ x }) => x <= frontier)).toBe(true);
     // The label of the last action is left of it or omitted, never on the hatched region.
     const ends = labels.map(({ x, text, anchor }) =>
@@ -276,14 +276,14 @@ describe('a run that is still being computed', () => {
   });
 
   it('has no such region once it is complete, or after an open question', () => {
-    expect(layoutAt1440().computing).toBeNull();
-    expect(layoutAt1440({ computedUntil: 12_000_000 }).computing).toBeNull();
-    expect(growing({ hiddenFrom: 2_900_000 }).computing).toBeNull();
+    expect(layoutAt1440().computingRange).toBeNull();
+    expect(layoutAt1440({ computedUntil: 12_000_000 }).computingRange).toBeNull();
+    expect(growing({ hiddenFrom: 2_900_000 }).computingRange).toBeNull();
   });
 
   it('moves that region with the zoom', () => {
-    expect(growing({ zoom: { scale: 8, left: 0 } }).computing).toBeNull();
-    const late = growing({ zoom: { scale: 8, left: 9e6 } }).computing;
+    expect(growing({ zoom: { scale: 8, left: 0 } }).computingRange).toBeNull();
+    const late = growing({ zoom: { scale: 8, left: 9e6 } }).computingRange;
     expect(late).toEqual({ x: 0, width: 1010 });
   });
 });

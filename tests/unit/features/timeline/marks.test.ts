@@ -31,7 +31,7 @@ const event = (id: number, label: string, more: Partial<EventView> = {}): EventV
 });
 const heal = (at: number): UserAction => ({ at, action: { do: 'heal' } as UserAction['action'] });
 const branch = (name: string, actions: readonly UserAction[], label = ''): Branch => {
-  return { name, label, actions, parent: 'A', from: actions[0]?.at ?? 0 };
+  return { name, label, actions, parent: 'A', forkedAt: actions[0]?.at ?? 0 };
 };
 
 describe('a search over events', () => {
@@ -84,7 +84,7 @@ describe('other branches', () => {
       { A: timeline, B: timeline },
       'original',
     );
-    expect(lanes.map(({ name, label, from }) => [name, label, from])).toEqual([
+    expect(lanes.map(({ name, label, divergesAt }) => [name, label, divergesAt])).toEqual([
       ['A', 'original', 3e6],
       ['B', 'heal', 2e6],
     ]);
@@ -117,9 +117,11 @@ describe('bookmarks', () => {
 
 describe('a condition', () => {
   it('is met when the cursor is at one of its events', () => {
-    const hits = [{ spec: 0, event: 3, at: 3000, label: 'e3 leader, term 4' }];
-    expect(findBreakHitAt({ ...NO_MARKS, hits }, 3000)?.label).toBe('e3 leader, term 4');
-    expect(findBreakHitAt({ ...NO_MARKS, hits }, 3001)).toBeNull();
+    const hits = [{ specIndex: 0, event: 3, at: 3000, label: 'e3 leader, term 4' }];
+    expect(findBreakHitAt({ ...NO_MARKS, breakpointHits: hits }, 3000)?.label).toBe(
+      'e3 leader, term 4',
+    );
+    expect(findBreakHitAt({ ...NO_MARKS, breakpointHits: hits }, 3001)).toBeNull();
   });
 });
 
@@ -128,7 +130,7 @@ describe('the message of an event', () => {
     const body = { type: 'AppResp', from: 'e5', to: 'e1', term: 4, index: 104 };
     const notes = [{ reason: 'commit', about: 'e1', data: { from: 103, to: 104 } }];
     expect(formatEventMessage({ event: event(150, 'e1 commit 104'), body, notes })).toEqual({
-      head: 'AppResp · e5 → e1 · term 4 · index 104',
+      headline: 'AppResp · e5 → e1 · term 4 · index 104',
       body: '{"type":"AppResp","from":"e5","to":"e1","term":4,"index":104}',
       reasons: ['commit e1 {"from":103,"to":104}'],
     });
@@ -137,14 +139,14 @@ describe('the message of an event', () => {
   it('shows the inner message of a dropped message', () => {
     const message = { type: 'Heartbeat', from: 'e1', to: 'e4', term: 4, commit: 104 };
     const body = { type: 'dropped', reason: 'cut', message };
-    const { head } = formatEventMessage({ event: event(260, 'MsgHeartbeat'), body, notes: [] });
-    expect(head).toBe('dropped Heartbeat · e1 → e4 · term 4 · commit 104 · reason cut');
+    const { headline } = formatEventMessage({ event: event(260, 'MsgHeartbeat'), body, notes: [] });
+    expect(headline).toBe('dropped Heartbeat · e1 → e4 · term 4 · commit 104 · reason cut');
   });
 
   it('takes the endpoints from the event when the body has none', () => {
     const request = event(1, 'put', { entities: ['etcd/e1', 'client/c1'] });
-    expect(formatEventMessage({ event: request, body: { type: 'Request' }, notes: [] }).head).toBe(
-      'Request · client/c1 → etcd/e1',
-    );
+    expect(
+      formatEventMessage({ event: request, body: { type: 'Request' }, notes: [] }).headline,
+    ).toBe('Request · client/c1 → etcd/e1');
   });
 });

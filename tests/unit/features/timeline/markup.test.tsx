@@ -15,7 +15,7 @@ const props: TimelineProps = {
   lanes: ['you', 'client', 'raft', 'log', 'net'],
   playing: false,
   rate: 0.1,
-  realRate: null,
+  actualRate: null,
   compress: true,
   lang: 'en',
   variant: 'study',
@@ -87,8 +87,8 @@ describe('the timeline on the page', () => {
   });
 
   it('shows the achieved rate when it is below the requested one', () => {
-    expect(render({ rate: 100, realRate: 38.2 })).toContain('reaches 38×');
-    expect(render({ rate: 100, realRate: 99 })).not.toContain('reaches');
+    expect(render({ rate: 100, actualRate: 38.2 })).toContain('reaches 38×');
+    expect(render({ rate: 100, actualRate: 99 })).not.toContain('reaches');
   });
 });
 

@@ -76,14 +76,14 @@ describe('breakpoint octagons', () => {
 });
 
 describe('hit testing and keyboard navigation', () => {
-  const ghosts = [{ name: 'B', label: 'cut', from: 3e6, timeline: createMinorityTimeline() }];
-  const page = layoutFixture({ ghosts });
+  const ghosts = [{ name: 'B', label: 'cut', divergesAt: 3e6, timeline: createMinorityTimeline() }];
+  const page = layoutFixture({ otherBranches: ghosts });
   const signs = placeSigns([bookmark(2e6), bookmark(5e6)], [], page);
 
   it('finds signs before marks, and the lanes of other branches', () => {
     const [flag] = signs;
     expect(findTargetAt(page, signs, (flag?.x ?? 0) + 4, 9)).toBe('sign/bookmark/2000000');
-    expect(findTargetAt(page, signs, 400, page.ghosts[0]?.y ?? 0)).toBe('branch/B');
+    expect(findTargetAt(page, signs, 400, page.branchRows[0]?.y ?? 0)).toBe('branch/B');
     expect(findTargetAt(page, signs, 400, 95)).toBeNull();
   });
 

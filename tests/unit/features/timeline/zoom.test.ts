@@ -12,9 +12,9 @@ import {
 } from '../../../../src/features/timeline/zoom';
 import { createCompressedAxis, createLinearAxis } from '../../../../src/player/playbackRate';
 
-const plain: ZoomView = { base: createLinearAxis(0, 10e6), width: 1000 };
+const plain: ZoomView = { fullAxis: createLinearAxis(0, 10e6), width: 1000 };
 const folded: ZoomView = {
-  base: createCompressedAxis([1e6, 1.2e6, 9e6, 9.2e6], 0, 10e6),
+  fullAxis: createCompressedAxis([1e6, 1.2e6, 9e6, 9.2e6], 0, 10e6),
   width: 1000,
 };
 const getX = (view: ZoomView, zoom: Zoom, at: number) =>
@@ -22,7 +22,7 @@ const getX = (view: ZoomView, zoom: Zoom, at: number) =>
 
 describe('zooming', () => {
   it('shows the whole run at first', () => {
-    expect(getZoomedAxis(plain, ZOOM_TO_FIT)).toBe(plain.base);
+    expect(getZoomedAxis(plain, ZOOM_TO_FIT)).toBe(plain.fullAxis);
     expect(getVisibleRange(plain, ZOOM_TO_FIT)).toEqual({ from: 0, to: 1 });
   });
 
@@ -50,7 +50,7 @@ describe('zooming', () => {
 
   it('keeps the width of folds', () => {
     const closer = zoomAround(folded, ZOOM_TO_FIT, 3, 500);
-    const [fold] = folded.base.breaks;
+    const [fold] = folded.fullAxis.breaks;
     if (fold === undefined) throw new Error('nothing is folded');
     const width = (zoom: Zoom) => getX(folded, zoom, fold.to) - getX(folded, zoom, fold.from);
     expect(width(closer)).toBeCloseTo(width(ZOOM_TO_FIT), 0);

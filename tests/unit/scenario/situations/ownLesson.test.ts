@@ -34,7 +34,7 @@ function runLesson(text: string) {
     ...findLessonGaps(scenario, steps),
     ...findLessonWarnings(history, branchOf),
   ];
-  const sceneSource = { history, branchOf } as Parameters<typeof buildScene>[0];
+  const sceneSource = { history, getPresetBranch: branchOf } as Parameters<typeof buildScene>[0];
   return {
     warnings: locateFindings(text, found).map(
       (item) => `${item.line} ${item.message}; ${item.remedy}`,

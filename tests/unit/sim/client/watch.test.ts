@@ -20,7 +20,7 @@ function createWatchingClient(startRev = 2): ClientState {
     spec: { name: 'c1' },
     members: ['e1', 'e2', 'e3'],
     sent: 0,
-    looped: 0,
+    loopRequestCount: 0,
     waiting: [],
     done: [],
     watches: [],

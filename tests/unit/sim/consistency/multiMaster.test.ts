@@ -122,7 +122,7 @@ describe('multi-master replication in the consistency lab', () => {
       until: 10,
       workload: { every: 20 * MS },
     });
-    const sent = [...world.network.uses]
+    const sent = [...world.network.linkUsages]
       .filter(({ from, to }) => [from, to].every((id) => id.startsWith('lab/crdt/n')))
       .reduce((sum, use) => sum + use.sent, 0);
     // Each of five nodes starts two exchanges a second, of at most three messages each.
@@ -134,7 +134,7 @@ describe('multi-master replication in the consistency lab', () => {
     const actions = [[3, alone]] as const;
     const world = runLab({ protocols: { crdt: createSpec('orSet') }, until: 8, actions });
     const inner = getInnerState<MultiMasterNode>(world, 'lab/crdt/n1');
-    expect([...inner.silent].sort()).toEqual(['n2', 'n3', 'n4', 'n5']);
+    expect([...inner.unresponsivePartners].sort()).toEqual(['n2', 'n3', 'n4', 'n5']);
     const body: Digest = { type: 'Digest', known: {} };
     const [from, to] = ['lab/crdt/n3', 'lab/crdt/n1'];
     const event = { id: 0, kind: 'message', at: 0, sentAt: 0, from, to, body, causes: [] } as const;

@@ -117,8 +117,8 @@ test.each([354, 700])(
     const many = { ...few, total: 300, ready: 299, rows: Array(8).fill(few.rows).flat() };
     const marks = layoutService(many, area(0, 0, width, 440), {
       labels: texts.en,
-      type: 14,
-      small: 12,
+      fontSize: 14,
+      smallFontSize: 12,
       isNarrow: width < 600,
     });
     expect(

@@ -241,7 +241,7 @@ describe('an autoscaler', () => {
       averages: [{ first: { used: 300, value: 150 } }],
     });
     expect(
-      lastAt(50)?.averages[0]?.pods.filter(({ standing }) => standing === 'counted'),
+      lastAt(50)?.averages[0]?.pods.filter(({ sampleCategory }) => sampleCategory === 'counted'),
     ).toHaveLength(1);
     expect(lastAt(65)?.averages).toMatchObject([
       { first: { pods: 3, value: 50 }, verdict: 'tolerated' },

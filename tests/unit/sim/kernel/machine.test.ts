@@ -29,7 +29,7 @@ describe('the XState adapter', () => {
     for (const seed of [1, 2, 3]) {
       const history = createHistory({ scenario: randomScenario(seed, 'none'), seed, actions: [] });
       history.complete();
-      for (const event of history.all()) {
+      for (const event of history.iterateEvents()) {
         if (!event.notes.some(({ reason }) => reason === 'role') || compared > 600) continue;
         const { raft } = getMemberState(history.worldAt(event.id), event.to);
         for (const fact of events) {
@@ -48,7 +48,7 @@ describe('the XState adapter', () => {
   test('never mutates its input state', () => {
     const history = createHistory({ scenario: randomScenario(4, 'none'), seed: 4, actions: [] });
     history.complete();
-    const { raft } = getMemberState(history.last, 'etcd/e1');
+    const { raft } = getMemberState(history.lastWorld, 'etcd/e1');
     const before = JSON.stringify(raft);
     applyRoleEvent(Object.freeze(raft), { type: 'HIGHER_TERM', term: 10_000, lead: null });
     expect(JSON.stringify(raft)).toBe(before);

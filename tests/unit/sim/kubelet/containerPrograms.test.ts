@@ -37,12 +37,12 @@ describe("a container's behavior is derived from its command or image", () => {
   });
 
   test('only a program that handles SIGTERM exits on it', () => {
-    expect(program({ image: 'nginx' }).stops).toBe(1e6);
-    expect(program({ command: ['sleep', '60'] }).stops).toBeNull();
-    expect(sh('./prepare; ./server').stops).toBeNull();
-    expect(sh('./prepare; exec ./server').stops).toBeNull();
-    expect(sh('echo ready; exec ./server').stops).toBe(1e6);
-    expect(sh('trap "exit 0" TERM; sleep infinity').stops).toBe(1e6);
+    expect(program({ image: 'nginx' }).sigtermExitDelay).toBe(1e6);
+    expect(program({ command: ['sleep', '60'] }).sigtermExitDelay).toBeNull();
+    expect(sh('./prepare; ./server').sigtermExitDelay).toBeNull();
+    expect(sh('./prepare; exec ./server').sigtermExitDelay).toBeNull();
+    expect(sh('echo ready; exec ./server').sigtermExitDelay).toBe(1e6);
+    expect(sh('trap "exit 0" TERM; sleep infinity').sigtermExitDelay).toBe(1e6);
   });
 });
 

@@ -473,7 +473,7 @@ test('an image can fail on its first starts or before a given time, without trig
     return cluster.container(`p${i}`)?.state.terminated?.exitCode;
   });
   expect(codes).toEqual([3, 3, 3, 0, 0]);
-  expect(cluster.kubelet.pressure.lookedAt).toBeNull();
+  expect(cluster.kubelet.pressure.lastObservedAt).toBeNull();
 });
 
 test('memory pressure evicts by request, priority and excess until enough is free, and the condition outlasts its cause', () => {

@@ -88,7 +88,7 @@ test.each(Array.from({ length: SEEDS }, (_, i) => i + 1))(
     cluster.runFor(130);
     // Some of these containers keep exiting, so wait for a moment with no unsent status.
     cluster.runUntilTrue(
-      () => KUBELETS.every((id) => getKubeletState(cluster, id).unsent.length === 0),
+      () => KUBELETS.every((id) => getKubeletState(cluster, id).unsentStatusPods.length === 0),
       5,
     );
     const pods = cluster.listStored<Pod>('/registry/pods/');

@@ -67,7 +67,9 @@ describe('connections', () => {
       scenario.seed,
       getComponentModules(scenario.cluster),
     ).getComplete([]);
-    const own = [...history.all()].filter(({ to, kind }) => to === 'network' && kind === 'timer');
+    const own = [...history.iterateEvents()].filter(
+      ({ to, kind }) => to === 'network' && kind === 'timer',
+    );
     const views = own.map(toEventView);
     expect(views.map(({ label }) => label)).toContain('e2–e3 connection broken');
     expect(views.filter(({ visible }) => visible)).toEqual([]);

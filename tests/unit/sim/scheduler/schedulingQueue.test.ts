@@ -57,7 +57,7 @@ function createQueueAfterFailure(
   return requeuePod(popped[0], popped[1], fullEnding, clock);
 }
 
-const getSubqueue = (queue: SchedulingQueue) => queue.pods.get('default/web')?.part;
+const getSubqueue = (queue: SchedulingQueue) => queue.pods.get('default/web')?.subQueue;
 
 it('pops the highest-priority pod first, then the oldest', () => {
   let queue = EMPTY_QUEUE;

@@ -76,12 +76,12 @@ it('reports the path of an invalid expression in a scenario', async () => {
     ...item,
     action: { ...action, expression: '1 +' },
   }));
-  const { refused } = await createHistory({
+  const { refusedInputs } = await createHistory({
     scenario: { ...scenario, timeline },
     seed: 1,
     actions: [],
   });
-  expect(refused.map(({ path }) => formatPath(path))).toEqual(['timeline[0].expression']);
+  expect(refusedInputs.map(({ path }) => formatPath(path))).toEqual(['timeline[0].expression']);
 });
 
 it.each([
@@ -181,8 +181,10 @@ it('preemption tries as many nodes as its args specify, from a random offset', (
   const pluginConfig = [{ name: 'DefaultPreemption', args: { minCandidateNodesAbsolute: 2 } }];
   const profile = buildProfile(RELEASE, { pluginConfig });
   expect(
-    reviewScheduling(profile, createPod('web', { priority: 1 }), { ...full, chance: 0.8 })
-      .preemption,
+    reviewScheduling(profile, createPod('web', { priority: 1 }), {
+      ...full,
+      preemptionOffsetFraction: 0.8,
+    }).preemption,
   ).toMatchObject({
     decidedBy: 'first',
     candidates: [

@@ -15,7 +15,7 @@ async function runSim(text: string) {
     output += chunk;
   };
   return [
-    await runSimCommand(['-'], { out: append, err: append, input: () => text }),
+    await runSimCommand(['-'], { out: append, err: append, readStdin: () => text }),
     output,
   ] as const;
 }

@@ -90,9 +90,9 @@ function only<T>(found: readonly T[]): T {
 
 describe('requests over time', () => {
   test('nothing is shown before it has happened', () => {
-    const { requests, now } = marksAt(4_500);
+    const { requests, cursorX } = marksAt(4_500);
     expect(requests.map(({ id }) => id)).toEqual(['event/10', 'event/11', 'event/12', 'event/13']);
-    expect(requests.every(({ x }) => x <= now)).toBe(true);
+    expect(requests.every(({ x }) => x <= cursorX)).toBe(true);
   });
 
   test('a pending request grows until its response replaces it', () => {
@@ -101,11 +101,11 @@ describe('requests over time', () => {
     );
     const [early, late] = waits;
     expect(early?.id).toBe('client/c1');
-    expect(late?.tail).toBeGreaterThan(early?.tail ?? 0);
+    expect(late?.tailLength).toBeGreaterThan(early?.tailLength ?? 0);
     expect(late?.y).toBeLessThan(early?.y ?? 0);
     const ended = only(marksAt(14_500).requests.filter(({ outcome }) => outcome === 'unknown'));
     expect(ended.id).toBe('event/50');
-    expect(ended.tail).toBeGreaterThan(late?.tail ?? 0);
+    expect(ended.tailLength).toBeGreaterThan(late?.tailLength ?? 0);
   });
 
   test('a request that is never answered is pending until the end of the run', () => {
@@ -114,17 +114,17 @@ describe('requests over time', () => {
   });
 
   test('the duration axis is logarithmic, and the cursor is at its time', () => {
-    const { durations, now, left, right } = marksAt(10_000);
-    const steps = durations.slice(1).map(({ y }, i) => (durations[i]?.y ?? 0) - y);
+    const { durationTicks, cursorX, left, right } = marksAt(10_000);
+    const steps = durationTicks.slice(1).map(({ y }, i) => (durationTicks[i]?.y ?? 0) - y);
     for (const step of steps) expect(step).toBeCloseTo(steps[0] ?? 0);
-    expect(durations.map(({ text }) => text.replace('\u00a0', ' '))).toEqual([
+    expect(durationTicks.map(({ text }) => text.replace('\u00a0', ' '))).toEqual([
       '1 ms',
       '10 ms',
       '100 ms',
       '1 s',
       '10 s',
     ]);
-    expect(now).toBeCloseTo((left + right) / 2);
+    expect(cursorX).toBeCloseTo((left + right) / 2);
   });
 
   test('the median appears once there are enough requests', () => {

@@ -41,8 +41,11 @@ function createBorderView(count: number, until: string, timeline: readonly objec
     const at = seconds * 1e6;
     const step = history.stepAt(at);
     const view = buildCloudView({ history, at, step, world: history.worldAt(step) });
-    const bounds = { width, height: 420, type: 14, scrolls: true, isCompact: isBare };
-    const { marks } = layoutCloud({ view, at, flights: [], show, labels: cloudTexts.en }, bounds);
+    const bounds = { width, height: 420, type: 14, canScroll: true, isCompact: isBare };
+    const { marks } = layoutCloud(
+      { view, at, inFlightMessages: [], show, labels: cloudTexts.en },
+      bounds,
+    );
     expect(new Set(marks.map(({ key }) => key)).size).toBe(marks.length);
     expect(marks.filter((mark) => mark.x + mark.width > width)).toEqual([]);
     const words = marks.flatMap((mark) => mark.texts ?? []).map(({ text }) => text);

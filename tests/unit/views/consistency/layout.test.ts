@@ -53,16 +53,16 @@ describe('the node strip', () => {
     });
 
   test('separates the sides by a gap, with a cross for dropped messages at both edges', () => {
-    const { grounds, cuts, crosses } = strip();
-    const [a, b] = grounds;
-    expect(grounds.map(({ letter }) => letter)).toEqual(['A', 'B']);
+    const { backgrounds, partitionGaps, dropMarkers } = strip();
+    const [a, b] = backgrounds;
+    expect(backgrounds.map(({ letter }) => letter)).toEqual(['A', 'B']);
     expect(b?.x).toBeCloseTo((a?.width ?? 0) + 10);
-    expect(cuts).toHaveLength(1);
-    expect(crosses.map(({ x }) => x < (cuts[0]?.x ?? 0))).toEqual([true, false]);
+    expect(partitionGaps).toHaveLength(1);
+    expect(dropMarkers.map(({ x }) => x < (partitionGaps[0]?.x ?? 0))).toEqual([true, false]);
   });
 
   const getSideLabels = (lane: LaneView) =>
-    strip(lane).grounds.map(({ labels }) => labels.join(' ').replaceAll('\u00a0', ' '));
+    strip(lane).backgrounds.map(({ labels }) => labels.join(' ').replaceAll('\u00a0', ' '));
 
   test('labels a side only with what its nodes show', () => {
     expect(getSideLabels(ETCD_LANE)).toEqual(['leader, majority', 'no leader']);
@@ -91,13 +91,13 @@ describe('the node strip', () => {
 
   test('keeps nodes, crosses and edges apart at every width', () => {
     for (const width of [300, 341, 392, 560]) {
-      const { nodes, crosses } = strip(ETCD_LANE, width);
+      const { nodes, dropMarkers } = strip(ETCD_LANE, width);
       nodes.forEach((node, i) => {
         expect(node.x - node.r).toBeGreaterThanOrEqual(0);
         expect(node.x + node.r).toBeLessThanOrEqual(width);
         const next = nodes[i + 1];
         if (next !== undefined) expect(next.x - node.x).toBeGreaterThan(node.r + next.r);
-        for (const { x } of crosses) expect(Math.abs(x - node.x)).toBeGreaterThan(node.r);
+        for (const { x } of dropMarkers) expect(Math.abs(x - node.x)).toBeGreaterThan(node.r);
       });
     }
   });
@@ -125,9 +125,9 @@ describe('the clients', () => {
   });
 
   test('are in rows by side, with a line between the sides', () => {
-    const { rows, edges, height } = clients(ETCD_LANE);
+    const { rows, separators, height } = clients(ETCD_LANE);
     expect(rows.map(({ y }) => y)).toEqual([22, 55, 88, 150, 183]);
-    expect(edges).toHaveLength(1);
+    expect(separators).toHaveLength(1);
     expect(height).toBe(218);
   });
 
@@ -151,18 +151,18 @@ describe('the clients', () => {
       recent: { ...ETCD_LANE.recent, clients: [{ ...first, operations }, ...others] },
     };
     const [bar, next] = clients(lane).bars;
-    expect(bar?.tail?.faint).toBeGreaterThan(0);
+    expect(bar?.tail?.faintWidth).toBeGreaterThan(0);
     expect((bar?.tail?.x ?? 0) + (bar?.tail?.width ?? 0)).toBeLessThan(next?.x ?? 0);
     expect(bar?.label).toContain('timed out, effect unknown');
   });
 
   test('box the pair of operations that proves a violation, and show the time between them', () => {
-    const { proof, bars } = clients(AVAILABLE_LANE);
+    const { violation, bars } = clients(AVAILABLE_LANE);
     const read = bars.find(({ operation }) => operation === 'c4#1');
-    expect(proof?.boxes).toHaveLength(2);
-    expect(proof?.gap).toBe('19\u00a0ms');
-    expect(proof?.to).toBe(read?.x);
-    expect(clients(ETCD_LANE).proof).toBeNull();
+    expect(violation?.boxes).toHaveLength(2);
+    expect(violation?.gapLabel).toBe('19\u00a0ms');
+    expect(violation?.to).toBe(read?.x);
+    expect(clients(ETCD_LANE).violation).toBeNull();
   });
 
   test('omit labels that would cover the next bar, but never the sign of a stale read', () => {
@@ -284,12 +284,12 @@ describe('the PACELC plane', () => {
 
 test('every circle of the CAP index is inside the drawing and clear of the others', () => {
   for (const isNarrow of [true, false]) {
-    const { places, width, height } = layoutCapIndex(isNarrow, capIndexTexts.en);
-    places.forEach((a, i) => {
+    const { nodes, width, height } = layoutCapIndex(isNarrow, capIndexTexts.en);
+    nodes.forEach((a, i) => {
       expect(a.x - a.r).toBeGreaterThanOrEqual(0);
       expect(a.x + a.r).toBeLessThanOrEqual(width);
       expect(a.y + a.r).toBeLessThanOrEqual(height);
-      for (const b of places.slice(i + 1))
+      for (const b of nodes.slice(i + 1))
         expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(a.r + b.r);
     });
   }

@@ -17,7 +17,14 @@ function layoutStepEnd(id: string, number: number, name: string) {
   const scenario = SHIPPED.find((item) => item.id === id) ?? expect.fail(`there is no ${id}`);
   const { history, branchOf } = getCachedRun(scenario, scenario.seed);
   const world = history.worldAt(0);
-  const place = { history, branchOf, world, at: 0, step: 0, branch: () => history };
+  const place = {
+    history,
+    getPresetBranch: branchOf,
+    world,
+    at: 0,
+    step: 0,
+    branch: () => history,
+  };
   const scene = buildScene(place, number - 1, components) ?? expect.fail('there is no scene');
   const { objects, at, arrivedMessages } = new ScenePlayback(scene, 0).getFrame(
     Number.POSITIVE_INFINITY,
@@ -35,7 +42,7 @@ function layoutStepEnd(id: string, number: number, name: string) {
       position: 0,
       count: 1,
       selection: null,
-      flights: [],
+      inFlightMessages: [],
     },
     bounds: { x: 0, y: 0, ...size },
     readers: [...objects.values()]
@@ -54,9 +61,9 @@ function layoutStepEnd(id: string, number: number, name: string) {
     median: latency?.kind === 'latency' ? latency.median : null,
     values: marks.nodes.map(({ value }) => value),
     dashed: marks.nodes.filter(({ variant }) => variant === 'campaigning').map((node) => node.name),
-    pile: marks.pile.map(({ text }) => text).join(''),
-    heads: marks.readers.map(({ fact }) => fact?.head),
-    lines: marks.readers.map(({ fact }) => fact?.lines.join(' ').replaceAll('\u00a0', ' ')),
+    pile: marks.unreplicatedWrites.map(({ text }) => text).join(''),
+    heads: marks.readers.map(({ caption }) => caption?.heading),
+    lines: marks.readers.map(({ caption }) => caption?.lines.join(' ').replaceAll('\u00a0', ' ')),
   };
 }
 

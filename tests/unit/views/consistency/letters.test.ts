@@ -98,8 +98,8 @@ describe('a letter chip never contradicts its numbers:', () => {
   test('every chip has evidence and shows its letter', () => {
     fc.assert(
       fc.property(anyLetters, fc.constantFrom('en' as const, 'ko' as const), (letters, lang) => {
-        for (const { chips, missing } of getLetterRows(letters, labTexts[lang].letters)) {
-          expect(chips.length === 0).toBe(missing !== null);
+        for (const { chips, placeholder } of getLetterRows(letters, labTexts[lang].letters)) {
+          expect(chips.length === 0).toBe(placeholder !== null);
           for (const { letter, label, evidence, state } of chips) {
             expect(label).toContain(letter);
             expect(label === letter).toBe(state === 'yes');

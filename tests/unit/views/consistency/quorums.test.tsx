@@ -108,6 +108,6 @@ describe('the explorer', () => {
 });
 
 test('every latency preset has axis ranges', () => {
-  for (const { reach, latency } of Object.values(LEG_PRESETS))
-    expect(reach * latency).toBeGreaterThan(0);
+  for (const { maxWaitMs, maxLatencyMs } of Object.values(LEG_PRESETS))
+    expect(maxWaitMs * maxLatencyMs).toBeGreaterThan(0);
 });

@@ -66,9 +66,9 @@ test("the checker's verdict comes with its proof, and an undecided history has n
   expect(summarizeCheck(ETCD_LANE, en)).toMatchObject({
     sign: '✓',
     verdict: 'linearizable',
-    because: 'one valid order found, 2 calls still open',
+    reason: 'one valid order found, 2 calls still open',
   });
-  expect(summarizeCheck(AVAILABLE_LANE, en).because).toBe(
+  expect(summarizeCheck(AVAILABLE_LANE, en).reason).toBe(
     'r 434 began 19\u00a0ms after w 435 had returned',
   );
   expect(summarizeCheck(HEALTHY_LANE, en)).toMatchObject({ sign: '?', verdict: 'not decided' });

@@ -36,7 +36,7 @@ async function renderAt(seconds: number): Promise<void> {
           variant="study"
           side="own"
           isHalf={false}
-          differing={new Set()}
+          differingIds={new Set()}
         />
       </OrreryContext>,
     ),

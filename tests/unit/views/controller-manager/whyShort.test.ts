@@ -114,8 +114,14 @@ describe('the shipped example', () => {
       there: 5,
       mayCome: 0,
     });
-    expect(web.levels.at(-1)).toMatchObject({ ready: 3, unready: 2, least: 3, wanted: 4, most: 5 });
-    expect(Math.max(...web.levels.map(({ ready, unready }) => ready + unready))).toBe(5);
+    expect(web.podCounts.at(-1)).toMatchObject({
+      ready: 3,
+      unready: 2,
+      least: 3,
+      wanted: 4,
+      most: 5,
+    });
+    expect(Math.max(...web.podCounts.map(({ ready, unready }) => ready + unready))).toBe(5);
     expect(web.groups.map(({ count }) => count)).toEqual([4, 2]);
     expect(course(`pod/${web.groups[1]?.rows[0]?.name}`, 69).shortfall.id).toBe(web.shortfall.id);
     expect(course('deployment/web', 19).groups).toHaveLength(1);
@@ -149,12 +155,12 @@ describe('the shipped example', () => {
 
   test('its autoscaler settles, and follows the load up and down', () => {
     const [load] = EXAMPLE.timeline;
-    const { levels } = createRun({
+    const { podCounts } = createRun({
       ...alone,
       until: EXAMPLE.until,
       timeline: [load, { ...load, at: '70s', cpu: '1450m' }, { ...load, at: '115s' }],
     }).course('deployment/api', 179);
-    const readyAt = (seconds: number) => levels.findLast(({ at }) => at < seconds * 1e6)?.ready;
+    const readyAt = (seconds: number) => podCounts.findLast(({ at }) => at < seconds * 1e6)?.ready;
     expect([15, 45, 70, 115, 179].map(readyAt)).toEqual([2, 4, 4, 6, 4]);
   });
 
@@ -198,7 +204,7 @@ describe('the shipped example', () => {
     expect(formatWorkloadHeadline(api, texts.en)).toBe(
       'The autoscaler wants 8, capped at 6 by maxReplicas.',
     );
-    expect(api.levels.find(({ maxReplicas }) => maxReplicas)?.at).toBeLessThan(5e6);
+    expect(api.podCounts.find(({ maxReplicas }) => maxReplicas)?.at).toBeLessThan(5e6);
     expect(capped.drawn('deployment/api', 69).slice(0, 4)).toEqual([
       'maxReplicas 6',
       'wanted 6',
@@ -231,7 +237,15 @@ describe('the shipped example', () => {
   test.each([358, 780])('thousands of pods stay apart and within %d pixels', (width) => {
     const web = course('deployment/web', 69);
     const levels = [
-      { at: 0, ready: 1_999, renewed: 900, unready: 2, least: 1_999, wanted: 2_000, most: 2_001 },
+      {
+        at: 0,
+        ready: 1_999,
+        updatedReady: 900,
+        unready: 2,
+        least: 1_999,
+        wanted: 2_000,
+        most: 2_001,
+      },
     ];
     const groups = web.groups.map((group) => ({
       ...group,
@@ -239,7 +253,7 @@ describe('the shipped example', () => {
       rows: Array(4).fill(group.rows).flat(),
     }));
     const { marks } = layoutWorkloadHistory(
-      { ...web, levels, groups },
+      { ...web, podCounts: levels, groups },
       69e6,
       { width, height: 300 },
       texts.ko,

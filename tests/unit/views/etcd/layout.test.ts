@@ -121,7 +121,7 @@ describe('the axis of revisions', () => {
     expect(lane?.reportedBar?.x2).toBe(getRevisionX(12, 12, 700));
     expect(lane?.progress).toBe('last delivered 10');
     expect(lane?.isOpen).toBe(true);
-    expect(canceled?.cross).toBe(getRevisionX(4, 12, 700));
+    expect(canceled?.cancelX).toBe(getRevisionX(4, 12, 700));
     expect(canceled?.error).toEqual(['etcdserver: mvcc: required revision has been compacted']);
     expect(canceled?.bar).toBeNull();
   });

@@ -70,16 +70,18 @@ function createCenteredArea(
 /** Lists the areas of all text and of the marks that hold text. */
 function listAreas({ axis, ring }: RevisionMarks): readonly Area[] {
   return [
-    ...axis.writes.flatMap(({ id, x, y, plate }) =>
-      plate === undefined ? [] : [createCenteredArea(id, x, y, plate.width, plate.height)],
+    ...axis.writes.flatMap(({ id, x, y, valueLabel }) =>
+      valueLabel === undefined
+        ? []
+        : [createCenteredArea(id, x, y, valueLabel.width, valueLabel.height)],
     ),
-    ...axis.lanes.flatMap(({ id, y, plates = [] }) =>
-      plates.map((plate) =>
+    ...axis.lanes.flatMap(({ id, y, valueLabels = [] }) =>
+      valueLabels.map((plate) =>
         createCenteredArea(`${id} ${plate.text}`, plate.x, y, plate.width, plate.height),
       ),
     ),
     ...ring.members.map(({ id, x, y, r }) => createCenteredArea(id, x, y, 2 * r, 2 * r)),
-    ...ring.stage.boxes.map(({ id, x, y, width, height }) =>
+    ...ring.lessonMarks.clientBoxes.map(({ id, x, y, width, height }) =>
       createCenteredArea(id, x, y, width, height),
     ),
     ...axis.lanes.flatMap(({ error, errorX, errorY, lineHeight }) =>
@@ -119,26 +121,26 @@ describe.each(SIZES)('at $width x $height', (size) => {
 
 const [DESKTOP] = SIZES as [(typeof SIZES)[number]];
 const getReceivedValues = ({ axis }: RevisionMarks, row = 0) =>
-  axis.lanes[row]?.plates?.map(({ text }) => text) ?? [];
+  axis.lanes[row]?.valueLabels?.map(({ text }) => text) ?? [];
 
 test('each value that a client received is below its revision', async () => {
   const marks = await layoutStepEnd(3, DESKTOP);
   expect(getReceivedValues(marks)).toEqual(['blue', 'green', 'white']);
-  const places = marks.axis.writes.map(({ x, plate }) => [plate?.text, x]);
-  for (const { text, x } of marks.axis.lanes[0]?.plates ?? [])
+  const places = marks.axis.writes.map(({ x, valueLabel }) => [valueLabel?.text, x]);
+  for (const { text, x } of marks.axis.lanes[0]?.valueLabels ?? [])
     expect(places).toContainEqual([text, x]);
 });
 
 test('the question is about a visible gap', async () => {
   const marks = await layoutStepEnd(2, DESKTOP);
-  expect(marks.axis.writes.at(-1)?.plate?.text).toBe('white');
+  expect(marks.axis.writes.at(-1)?.valueLabel?.text).toBe('white');
   expect(getReceivedValues(marks)).toEqual(['blue', 'green']);
   expect(marks.ring.links).toEqual([]);
 });
 
 test('compaction removes values and keeps revision numbers, and a late watcher gets the error', async () => {
   const marks = await layoutStepEnd(5, DESKTOP);
-  expect(marks.axis.writes.map(({ plate }) => plate?.text)).toEqual(['black']);
+  expect(marks.axis.writes.map(({ valueLabel }) => valueLabel?.text)).toEqual(['black']);
   expect(marks.axis.numbers).toHaveLength(6);
   expect(marks.axis.lanes[1]?.error.join(' ')).toBe(
     'etcdserver: mvcc: required revision has been compacted',

@@ -14,7 +14,7 @@ import { webDeployment } from '../../../support/kubeCluster';
  */
 
 const FLAGS = { 'node-monitor-grace-period': '20s', 'leader-elect': 'false' };
-const BOUNDS = { width: 1_400, height: 400, type: 14, scrolls: true };
+const BOUNDS = { width: 1_400, height: 400, type: 14, canScroll: true };
 
 function createStripView(
   count: number,

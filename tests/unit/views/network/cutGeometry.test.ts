@@ -121,7 +121,7 @@ describe('the preview', () => {
       'e4B',
       'e5B',
     ]);
-    expect(marks.hatches).toHaveLength(1);
+    expect(marks.hatchedAreas).toHaveLength(1);
     expect(marks.gap).not.toBe('');
   });
 
@@ -133,11 +133,11 @@ describe('the preview', () => {
     const apart = { tool: 'tap', group: ['e1', 'e3'] } as const;
     const scattered = layoutDraft({ ...base, cutting: apart, stroke: null });
     expect(scattered.gap).toBe('');
-    expect(scattered.hatches).toHaveLength(2);
+    expect(scattered.hatchedAreas).toHaveLength(2);
   });
 
   test('is empty while the cut tool is closed', () => {
     const marks = layoutDraft({ ...base, cutting: null, stroke: null });
-    expect([marks.hatches, marks.letters, marks.gap, marks.trail]).toEqual([[], [], '', '']);
+    expect([marks.hatchedAreas, marks.letters, marks.gap, marks.trail]).toEqual([[], [], '', '']);
   });
 });

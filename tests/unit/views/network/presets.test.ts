@@ -8,7 +8,7 @@ import type { NetworkView } from '../../../../src/sim/network/types';
 import { buildSummaryRows } from '../../../../src/views/network/linkFormat';
 import { canHeal, formatNetworkStatus } from '../../../../src/views/network/NetworkPanel';
 import {
-  FLAP_PERIOD_US,
+  FLAP_PERIOD_MICROS,
   getPresetActions,
   LOCAL_LATENCY,
   PRESETS,
@@ -124,7 +124,7 @@ test('in an asymmetric network one member receives from all but reaches none', a
 });
 
 test('a flapping member disconnects and reconnects until the network is healed', async () => {
-  const half = FLAP_PERIOD_US / 2;
+  const half = FLAP_PERIOD_MICROS / 2;
   const times = [AT + 1, AT + half - 1, AT + half + 1];
   const [out, still, back] = await getNetworkViews(preset('flapping'), times);
   expect(out?.sides.map(({ members }) => members)).toEqual([['e1', 'e3', 'e4', 'e5'], [TARGET]]);
@@ -137,7 +137,7 @@ test('a flapping member disconnects and reconnects until the network is healed',
   const heal: UserAction = { at: AT + 100_000, action: { do: 'heal' } };
   const healed = await getNetworkViews(
     preset('flapping'),
-    [AT + 200_000, AT + FLAP_PERIOD_US - 1],
+    [AT + 200_000, AT + FLAP_PERIOD_MICROS - 1],
     [heal],
   );
   for (const network of healed) {

@@ -24,7 +24,14 @@ const tokens = readFileSync('src/styles/tokens.css', 'utf8');
 
 function layoutPicture(name: string) {
   const { world, selection, cutting } = PICTURES[name] ?? PICTURES.whole ?? missing();
-  return layoutNetwork({ ...SIZE, world, selection, cutting, texts: texts.en, lang: 'en' });
+  return layoutNetwork({
+    ...SIZE,
+    world,
+    selection,
+    cutDraft: cutting,
+    texts: texts.en,
+    lang: 'en',
+  });
 }
 
 function missing(): never {
@@ -100,7 +107,7 @@ test('a link is open, cut one way, or cut, and unusual links are marked', () => 
   const of = (id: string) => links.find((link) => link.id === `link/${id}`);
   expect(of('e1-e2')).toMatchObject({ state: 'oneWay' });
   expect(of('e1-e2')?.bar).not.toBeNull();
-  expect(of('e3-e4')).toMatchObject({ state: 'open', unusual: true });
+  expect(of('e3-e4')).toMatchObject({ state: 'open', isDegraded: true });
   expect(of('e3-e4')?.caption?.text).toBe('30–36\u00a0ms');
-  expect(of('e2-e3')).toMatchObject({ selected: true, unusual: false });
+  expect(of('e2-e3')).toMatchObject({ selected: true, isDegraded: false });
 });

@@ -46,7 +46,7 @@ const LESSONS = IDS.map((id) => {
   const history = runs.getComplete([]);
   const place = {
     history,
-    branchOf: () => null,
+    getPresetBranch: () => null,
     world: history.worldAt(0),
     at: 0,
     step: 0,
@@ -62,7 +62,7 @@ const LESSONS = IDS.map((id) => {
       instant: film.getFrame(Number.POSITIVE_INFINITY),
       bounds: layoutLessonAreas(DESKTOP, 'below').bounds,
       show: new Set(scene?.show),
-      ever,
+      allLayers: ever,
       selection: null,
       lang: 'en',
     };

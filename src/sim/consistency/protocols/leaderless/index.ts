@@ -29,15 +29,15 @@ export const leaderlessProtocol: Protocol<'leaderless', ProcessState<LeaderlessN
       setup,
       copies: {},
       hints: {},
-      replays: [],
+      scheduledHintReplays: [],
       context: {},
       stamp: 0,
       count: 0,
       operations: [],
-      syncing: LinkedMap.empty(),
-      heard: {},
-      overdue: null,
-      lives: 0,
+      pendingDiskWrites: LinkedMap.empty(),
+      lastMessageAt: {},
+      nextTimeoutAt: null,
+      incarnationNumber: 0,
       value: 'replica',
     }),
   component: leaderlessNode,
@@ -60,7 +60,7 @@ function getLeaderlessActors(
   { status, inner }: ProcessState<LeaderlessNode>,
   now: Micros,
 ): readonly EntityStatechart[] {
-  const { value, setup, hints, replays, operations, syncing } = inner;
+  const { value, setup, hints, scheduledHintReplays, operations, pendingDiskWrites } = inner;
   const alive = setup.nodes.filter((name) => name !== setup.name && isAlive(inner, name, now));
   const isRunning = status === 'running';
   return [
@@ -72,8 +72,8 @@ function getLeaderlessActors(
         { name: 'value', value },
         { name: 'operations', value: operations.length },
         { name: 'hints', value: Object.keys(hints).join(', ') || null },
-        { name: 'replays', value: replays.join(', ') || null },
-        { name: 'syncing', value: Object.keys(syncing).length },
+        { name: 'replays', value: scheduledHintReplays.join(', ') || null },
+        { name: 'syncing', value: Object.keys(pendingDiskWrites).length },
         { name: 'alive', value: alive.join(', ') || null },
         { name: 'clockOffset', value: setup.clockOffset, unit: 'duration' },
       ],
@@ -84,7 +84,8 @@ function getLeaderlessActors(
 }
 
 function getOperationActor(operation: CoordinatedOperation, isRunning: boolean): EntityStatechart {
-  const { request, value, kind, key, need, asked, heard, repairs, due } = operation;
+  const { request, value, kind, key, requiredResponses, asked, replicaResponses, repairs, due } =
+    operation;
   return createLabActor({
     machine: operationChart.machine,
     request: request.id,
@@ -93,9 +94,9 @@ function getOperationActor(operation: CoordinatedOperation, isRunning: boolean):
     fields: [
       { name: 'kind', value: kind },
       { name: 'key', value: key },
-      { name: 'need', value: need },
+      { name: 'need', value: requiredResponses },
       { name: 'asked', value: asked.map(({ at }) => at).join(', ') },
-      { name: 'heard', value: heard.map(({ from }) => from).join(', ') || null },
+      { name: 'heard', value: replicaResponses.map(({ from }) => from).join(', ') || null },
       { name: 'repairs', value: repairs.join(', ') || null },
       { name: 'due', value: due, unit: 'time' },
     ],

@@ -53,10 +53,10 @@ export const leaderlessNode = withLifecycle(nodeProcess);
 function start(node: LeaderlessNode, { at }: CurrentEvent): LeaderlessStep {
   const { name, nodes, spec } = node.setup;
   const heard = Object.fromEntries(nodes.map((other) => [other, at]));
-  const lives = node.lives + 1;
+  const lives = node.incarnationNumber + 1;
   // Staggers the pings, so that the nodes do not all send them at the same instant.
   const firstPingDelay = Math.floor((getPingInterval(spec) * nodes.indexOf(name)) / nodes.length);
-  const started: LeaderlessNode = { ...node, heard, lives };
+  const started: LeaderlessNode = { ...node, lastMessageAt: heard, incarnationNumber: lives };
   return Object.keys(node.hints).reduce(
     (step: LeaderlessStep, owner) => andThen(step, (next) => handleOwnerReachable(next, owner)),
     [
@@ -72,10 +72,10 @@ function crash(node: LeaderlessNode): LeaderlessNode {
   return {
     ...node,
     operations: [],
-    syncing: LinkedMap.empty(),
+    pendingDiskWrites: LinkedMap.empty(),
     context: {},
-    replays: [],
-    overdue: null,
+    scheduledHintReplays: [],
+    nextTimeoutAt: null,
     value,
   };
 }
@@ -169,14 +169,16 @@ function handleAck(
 }
 
 function handleSynced(node: LeaderlessNode, event: CurrentEvent, number: number): LeaderlessStep {
-  const done = node.syncing.get(String(number));
+  const done = node.pendingDiskWrites.get(String(number));
   if (done === undefined) return [node, []];
   const { reply } = done;
-  const syncing = node.syncing.without(String(number));
-  return andThen(finishPersist(updateNode(node, { syncing }), done, event.at), (next) =>
-    reply !== null && reply.to === node.setup.name && reply.body.type === 'ACK'
-      ? handleAck(next, event, reply.to, reply.body.number)
-      : [next, []],
+  const syncing = node.pendingDiskWrites.without(String(number));
+  return andThen(
+    finishPersist(updateNode(node, { pendingDiskWrites: syncing }), done, event.at),
+    (next) =>
+      reply !== null && reply.to === node.setup.name && reply.body.type === 'ACK'
+        ? handleAck(next, event, reply.to, reply.body.number)
+        : [next, []],
   );
 }
 
@@ -192,7 +194,7 @@ function pingPeers({ setup }: LeaderlessNode): Effect[] {
 }
 
 function handlePing(node: LeaderlessNode, { at }: CurrentEvent, from: string): LeaderlessStep {
-  const next = updateNode(node, { heard: { ...node.heard, [from]: at } });
+  const next = updateNode(node, { lastMessageAt: { ...node.lastMessageAt, [from]: at } });
   return isAlive(node, from, at) ? [next, []] : handleOwnerReachable(next, from);
 }
 
@@ -209,8 +211,8 @@ function handleTimeouts(node: LeaderlessNode, { at }: CurrentEvent): LeaderlessS
   return andThen(ended, (next) => {
     const nextDue = next.operations.reduce((due, pending) => Math.min(due, pending.due), Infinity);
     return nextDue === Infinity
-      ? [updateNode(next, { overdue: null }), []]
-      : [updateNode(next, { overdue: nextDue }), [createTimeoutTimer(nextDue, at)]];
+      ? [updateNode(next, { nextTimeoutAt: null }), []]
+      : [updateNode(next, { nextTimeoutAt: nextDue }), [createTimeoutTimer(nextDue, at)]];
   });
 }
 

@@ -53,15 +53,16 @@ function createOperation(
     kind: isRead ? 'read' : 'write',
     request: { id, client },
     key: operation.key,
-    need: isRead ? r : w,
+    requiredResponses: isRead ? r : w,
     asked: targets,
-    heard: [],
+    replicaResponses: [],
     versions: NO_VERSIONS,
     repairs: [],
     due: at + (isRead ? READ_TIMEOUT_MICROS : WRITE_TIMEOUT_MICROS),
     value: 'fanout',
   };
-  if (targets.length < started.need) return transitionOperation(started, 'TOO_FEW_ALIVE');
+  if (targets.length < started.requiredResponses)
+    return transitionOperation(started, 'TOO_FEW_ALIVE');
   return transitionOperation(started, isRead ? 'READ_SENT' : 'WRITE_SENT');
 }
 
@@ -99,9 +100,9 @@ function saveOperation(
   const operations =
     position < 0 ? [...node.operations, operation] : node.operations.with(position, operation);
   const next = updateNode(node, { operations, count: Math.max(node.count, number) });
-  return position >= 0 || (node.overdue !== null && node.overdue <= due)
+  return position >= 0 || (node.nextTimeoutAt !== null && node.nextTimeoutAt <= due)
     ? [next, []]
-    : [updateNode(next, { overdue: due }), [createTimeoutTimer(due, now)]];
+    : [updateNode(next, { nextTimeoutAt: due }), [createTimeoutTimer(due, now)]];
 }
 
 export function createTimeoutTimer(due: Micros, now: Micros): Effect {
@@ -117,11 +118,22 @@ function removeOperation(node: LeaderlessNode, { number }: CoordinatedOperation)
 /** Creates the client's response for a finished operation. `versions` is what was read. */
 function respondToClient(
   { setup }: LeaderlessNode,
-  { kind, request, value, need, asked, heard, repairs }: CoordinatedOperation,
+  {
+    kind,
+    request,
+    value,
+    requiredResponses,
+    asked,
+    replicaResponses,
+    repairs,
+  }: CoordinatedOperation,
   versions: readonly Version[] = NO_VERSIONS,
 ): Effect {
-  const requirement = { level: getConsistencyLevelName(need, setup.spec.n), required: need };
-  const causes = heard.map(({ event }) => event);
+  const requirement = {
+    level: getConsistencyLevelName(requiredResponses, setup.spec.n),
+    required: requiredResponses,
+  };
+  const causes = replicaResponses.map(({ event }) => event);
   if (value === 'ok') {
     const values = kind === 'read' ? getVersionValues(versions) : [];
     const readValue = values.length === 0 ? null : values.join('|');
@@ -131,7 +143,7 @@ function respondToClient(
   const certain = value === 'unavailable';
   const error = certain
     ? formatUnavailableError(requirement, asked.length)
-    : formatTimeoutError(kind, requirement, heard.length - repairs.length);
+    : formatTimeoutError(kind, requirement, replicaResponses.length - repairs.length);
   return withCauses(respondToRequest(request, { ok: false, error, certain }), causes);
 }
 
@@ -217,11 +229,12 @@ export function handleReadResponse(
   versions: readonly Version[],
 ): LeaderlessStep {
   const isLate = operation.value === 'repairing';
-  if (isLate || operation.heard.some((response) => response.from === from)) return [node, []];
-  const heard = [...operation.heard, { from, versions, event: event.id }];
-  const after = { ...operation, heard };
+  if (isLate || operation.replicaResponses.some((response) => response.from === from))
+    return [node, []];
+  const heard = [...operation.replicaResponses, { from, versions, event: event.id }];
+  const after = { ...operation, replicaResponses: heard };
   if (operation.value === 'ok') return awaitLateResponses(node, after, event.at);
-  return heard.length < operation.need
+  return heard.length < operation.requiredResponses
     ? saveOperation(node, after, event.at)
     : resolveRead(node, event, after);
 }
@@ -236,7 +249,7 @@ function resolveRead(
   operation: CoordinatedOperation,
 ): LeaderlessStep {
   const { spec } = node.setup;
-  const { newest, stale } = findStaleReplicas(spec, operation.heard);
+  const { newest, stale } = findStaleReplicas(spec, operation.replicaResponses);
   const resolved = { ...operation, versions: newest };
   if (spec.readRepair === 'blocking' && stale.length > 0) {
     const repairing = { ...transitionOperation(resolved, 'REPAIR_FIRST'), repairs: stale };
@@ -272,7 +285,8 @@ function awaitLateResponses(
   now: Micros,
 ): LeaderlessStep {
   if (node.setup.spec.readRepair !== 'async') return [removeOperation(node, operation), []];
-  if (operation.heard.length < operation.asked.length) return saveOperation(node, operation, now);
+  if (operation.replicaResponses.length < operation.asked.length)
+    return saveOperation(node, operation, now);
   return repairInBackground(node, operation, now);
 }
 
@@ -285,7 +299,7 @@ function repairInBackground(
   operation: CoordinatedOperation,
   now: Micros,
 ): LeaderlessStep {
-  const { newest, stale } = findStaleReplicas(node.setup.spec, operation.heard);
+  const { newest, stale } = findStaleReplicas(node.setup.spec, operation.replicaResponses);
   return sendRepairs(
     removeOperation(node, operation),
     { ...operation, versions: newest, number: 0 },
@@ -342,10 +356,10 @@ export function handleRepairAck(
   if (!operation.repairs.includes(from)) return [node, []];
   const repairs = operation.repairs.filter((name) => name !== from);
   const repairedResponse = { from, versions: operation.versions, event: event.id };
-  const heard = operation.heard.map((response) =>
+  const heard = operation.replicaResponses.map((response) =>
     response.from === from ? repairedResponse : response,
   );
-  const after = { ...operation, repairs, heard };
+  const after = { ...operation, repairs, replicaResponses: heard };
   return repairs.length > 0
     ? saveOperation(node, after, event.at)
     : finishRead(node, event, transitionOperation(after, 'REPAIRED'));
@@ -429,13 +443,13 @@ function createVersion(
   operation: WriteOperation,
   readContext: VersionVector,
 ): Version {
-  const { setup, lives } = node;
+  const { setup, incarnationNumber } = node;
   const isVector = setup.spec.resolve === 'versionVector';
   const isAddition = operation.op === 'add';
   const past = isVector || isAddition ? getKnownVersions(node, operation.key) : NO_VERSIONS;
   // A restarted node has not seen the writes that the crash lost, so each incarnation needs its own
   // name.
-  const by = lives > 1 ? `${setup.name}.${lives}` : setup.name;
+  const by = incarnationNumber > 1 ? `${setup.name}.${incarnationNumber}` : setup.name;
   const stamp = isVector ? node.stamp + 1 : Math.max(now + setup.clockOffset, node.stamp + 1);
   // An addition contains only what this node knows, so it must not supersede what only its client
   // has seen.
@@ -451,10 +465,10 @@ export function handleWriteAck(
   operation: CoordinatedOperation,
   from: string,
 ): LeaderlessStep {
-  if (operation.heard.some((response) => response.from === from)) return [node, []];
-  const heard = [...operation.heard, { from, versions: NO_VERSIONS, event: event.id }];
-  const after = { ...operation, heard };
-  const isEnough = operation.value === 'waitW' && heard.length >= operation.need;
+  if (operation.replicaResponses.some((response) => response.from === from)) return [node, []];
+  const heard = [...operation.replicaResponses, { from, versions: NO_VERSIONS, event: event.id }];
+  const after = { ...operation, replicaResponses: heard };
+  const isEnough = operation.value === 'waitW' && heard.length >= operation.requiredResponses;
   const updated = isEnough ? transitionOperation(after, 'ENOUGH_ACKS') : after;
   const responses = isEnough ? [respondToClient(node, updated)] : [];
   // Replicas that have not acknowledged get a hint when the operation times out.
@@ -478,7 +492,7 @@ export function handleWriteTimeout(
     ({ at, owner }) =>
       owner !== node.setup.name &&
       canHint(node, owner, now) &&
-      !ended.heard.some(({ from }) => from === at),
+      !ended.replicaResponses.some(({ from }) => from === at),
   );
   return unacknowledged.reduce(
     (step: LeaderlessStep, { owner }) =>

@@ -25,7 +25,10 @@ export function persistVersions(
   const number = node.count + 1;
   const body: LeaderlessBody = { type: 'SYNCED', number };
   return [
-    updateNode(node, { count: number, syncing: node.syncing.with(String(number), write) }),
+    updateNode(node, {
+      count: number,
+      pendingDiskWrites: node.pendingDiskWrites.with(String(number), write),
+    }),
     [createTimer(`sync/${number}`, fsync, body)],
   ];
 }
@@ -60,7 +63,7 @@ export function getReadableVersions(node: LeaderlessNode, key: string): readonly
 export function getKnownVersions(node: LeaderlessNode, key: string): readonly Version[] {
   const { resolve } = node.setup.spec;
   const stored = withHints(node, key, node.copies[key] ?? NO_VERSIONS);
-  return [...node.syncing].reduceRight(
+  return [...node.pendingDiskWrites].reduceRight(
     (merged, [, { copies }]) => mergeVersions(resolve, merged, copies[key] ?? NO_VERSIONS),
     stored,
   );
@@ -97,7 +100,7 @@ export function storeHints(
     hints: { ...node.hints, [owner]: mergedHints },
     value: getNextNodeState(node.value, 'HINT_KEPT'),
   };
-  if (node.replays.includes(owner) || !isAlive(node, owner, now)) return [next, []];
+  if (node.scheduledHintReplays.includes(owner) || !isAlive(node, owner, now)) return [next, []];
   return scheduleReplay(next, owner);
 }
 
@@ -108,16 +111,24 @@ export function handleOwnerReachable(node: LeaderlessNode, owner: string): Leade
 
 function scheduleReplay(node: LeaderlessNode, owner: string): LeaderlessStep {
   const body: LeaderlessBody = { type: 'REPLAY_DUE', owner };
-  const replays = node.replays.includes(owner) ? node.replays : [...node.replays, owner];
-  return [{ ...node, replays }, [createTimer(`replay/${owner}`, node.setup.spec.hintReplay, body)]];
+  const replays = node.scheduledHintReplays.includes(owner)
+    ? node.scheduledHintReplays
+    : [...node.scheduledHintReplays, owner];
+  return [
+    { ...node, scheduledHintReplays: replays },
+    [createTimer(`replay/${owner}`, node.setup.spec.hintReplay, body)],
+  ];
 }
 
 /** Sends an owner its hints, and repeats until it confirms. */
 export function replayHints(node: LeaderlessNode, owner: string, now: Micros): LeaderlessStep {
   const copies = node.hints[owner];
   if (copies === undefined || !isAlive(node, owner, now)) {
-    const replays = node.replays.filter((name) => name !== owner);
-    return [{ ...node, replays, value: getNextNodeState(node.value, 'HINTS_LEFT') }, []];
+    const replays = node.scheduledHintReplays.filter((name) => name !== owner);
+    return [
+      { ...node, scheduledHintReplays: replays, value: getNextNodeState(node.value, 'HINTS_LEFT') },
+      [],
+    ];
   }
   const body: LeaderlessBody = { type: 'HINT', copies };
   const send: Effect = { kind: 'send', to: toLaneEntityId(node.setup.lane, owner), body };
@@ -149,6 +160,6 @@ export function handleHintsDelivered(
   const event = Object.keys(hints).length === 0 ? 'HINTS_GONE' : 'HINTS_LEFT';
   const next = { ...node, hints, value: getNextNodeState(node.value, event) };
   if (!isDone) return [next, []];
-  const replays = node.replays.filter((name) => name !== owner);
-  return [{ ...next, replays }, [{ kind: 'cancel', key: `replay/${owner}` }]];
+  const replays = node.scheduledHintReplays.filter((name) => name !== owner);
+  return [{ ...next, scheduledHintReplays: replays }, [{ kind: 'cancel', key: `replay/${owner}` }]];
 }

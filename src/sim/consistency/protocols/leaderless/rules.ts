@@ -47,14 +47,22 @@ export function getKeyOwners({ setup }: LeaderlessNode, key: string): readonly s
 /**
  * Whether the node believes that another is alive, because it pinged within the detector's timeout.
  */
-export function isAlive({ setup, heard }: LeaderlessNode, name: string, now: Micros): boolean {
-  return name === setup.name || now - (heard[name] ?? 0) <= setup.spec.detector;
+export function isAlive(
+  { setup, lastMessageAt }: LeaderlessNode,
+  name: string,
+  now: Micros,
+): boolean {
+  return name === setup.name || now - (lastMessageAt[name] ?? 0) <= setup.spec.detector;
 }
 
 /** Hints are kept only for a node that has not been unreachable for too long. */
-export function canHint({ setup, heard }: LeaderlessNode, owner: string, now: Micros): boolean {
+export function canHint(
+  { setup, lastMessageAt }: LeaderlessNode,
+  owner: string,
+  now: Micros,
+): boolean {
   const { hintWindow } = setup.spec;
-  return hintWindow > 0 && now - (heard[owner] ?? 0) <= hintWindow;
+  return hintWindow > 0 && now - (lastMessageAt[owner] ?? 0) <= hintWindow;
 }
 
 /**
@@ -227,15 +235,15 @@ export function updateNode(
   {
     copies = node.copies,
     hints = node.hints,
-    replays = node.replays,
+    scheduledHintReplays = node.scheduledHintReplays,
     context = node.context,
     stamp = node.stamp,
     count = node.count,
     operations = node.operations,
-    syncing = node.syncing,
-    heard = node.heard,
-    overdue = node.overdue,
-    lives = node.lives,
+    pendingDiskWrites = node.pendingDiskWrites,
+    lastMessageAt = node.lastMessageAt,
+    nextTimeoutAt = node.nextTimeoutAt,
+    incarnationNumber = node.incarnationNumber,
     value = node.value,
   }: Partial<Omit<LeaderlessNode, 'setup'>>,
 ): LeaderlessNode {
@@ -243,15 +251,15 @@ export function updateNode(
     setup: node.setup,
     copies,
     hints,
-    replays,
+    scheduledHintReplays,
     context,
     stamp,
     count,
     operations,
-    syncing,
-    heard,
-    overdue,
-    lives,
+    pendingDiskWrites,
+    lastMessageAt,
+    nextTimeoutAt,
+    incarnationNumber,
     value,
   };
 }

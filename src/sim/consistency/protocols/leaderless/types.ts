@@ -59,9 +59,9 @@ export interface CoordinatedOperation {
   readonly kind: 'read' | 'write';
   readonly request: Pick<LabRequest, 'id' | 'client'>;
   readonly key: string;
-  readonly need: number;
+  readonly requiredResponses: number;
   readonly asked: readonly ReplicaTarget[];
-  readonly heard: readonly ReplicaResponse[];
+  readonly replicaResponses: readonly ReplicaResponse[];
   /** The versions being written, or the target of a read repair. */
   readonly versions: readonly Version[];
   /** Replicas whose repair is in progress. */
@@ -85,7 +85,7 @@ export interface LeaderlessNode {
   /** Versions kept for other nodes, by owner. */
   readonly hints: Readonly<Record<string, VersionsByKey>>;
   /** Owners for which a hint replay is scheduled. */
-  readonly replays: readonly string[];
+  readonly scheduledHintReplays: readonly string[];
   /**
    * The version vector that reads through this node last returned, so that the next write
    * supersedes it.
@@ -97,13 +97,13 @@ export interface LeaderlessNode {
   readonly count: number;
   readonly operations: readonly CoordinatedOperation[];
   /** Disk writes in progress, by number. */
-  readonly syncing: LinkedMap<DiskWrite>;
+  readonly pendingDiskWrites: LinkedMap<DiskWrite>;
   /** Time of the last ping from each other node. */
-  readonly heard: Readonly<Record<string, Micros>>;
+  readonly lastMessageAt: Readonly<Record<string, Micros>>;
   /** Time at which the next operation times out; null if no timer is set. */
-  readonly overdue: Micros | null;
+  readonly nextTimeoutAt: Micros | null;
   /** Number of times that the process has started. */
-  readonly lives: number;
+  readonly incarnationNumber: number;
   readonly value: NodeState;
 }
 

@@ -24,9 +24,9 @@ export const multiMasterProtocol: Protocol<'multiMaster', ProcessState<MultiMast
       data: { register: {}, set: {} },
       updates: {},
       taken: 0,
-      round: 0,
+      exchangeCount: 0,
       partner: null,
-      silent: [],
+      unresponsivePartners: [],
     }),
   component: withLifecycle(multiMasterNode),
   status: ({ status }) => status,
@@ -51,7 +51,16 @@ function getMultiMasterActors({
   status,
   inner,
 }: ProcessState<MultiMasterNode>): readonly EntityStatechart[] {
-  const { phase, nodes, taken, round, partner, silent, updates, clockOffset } = inner;
+  const {
+    phase,
+    nodes,
+    taken,
+    exchangeCount,
+    partner,
+    unresponsivePartners,
+    updates,
+    clockOffset,
+  } = inner;
   const updateCount = Object.values(updates).reduce((sum, list) => sum + list.length, 0);
   return [
     createLabActor({
@@ -62,9 +71,9 @@ function getMultiMasterActors({
         { name: 'phase', value: phase },
         { name: 'taken', value: taken },
         { name: 'updates', value: updateCount },
-        { name: 'round', value: round },
+        { name: 'round', value: exchangeCount },
         { name: 'partner', value: partner },
-        { name: 'silent', value: silent.join(', ') || null },
+        { name: 'silent', value: unresponsivePartners.join(', ') || null },
         { name: 'clockOffset', value: clockOffset, unit: 'duration' },
       ],
       triggers: nodes.length > 1 ? { DIGEST_SENT: 'fire' } : {},

@@ -39,7 +39,7 @@ export const multiMasterNode: NodeProcess<MultiMasterNode> = {
     phase: 'serving',
     taken: node.updates[node.name]?.length ?? 0,
     partner: null,
-    silent: [],
+    unresponsivePartners: [],
   }),
   // Starts the next exchange early. The one after it follows a full period later.
   fire: (node, _event, { event }) => (event === 'DIGEST_SENT' ? beginSync(node) : [node, []]),
@@ -129,15 +129,15 @@ function beginSync(node: MultiMasterNode): Reaction<MultiMasterNode> {
   const partner = getSyncPartner(node);
   if (partner === null) return [node, [nextSync]];
   const silent =
-    node.partner === null || node.silent.includes(node.partner)
-      ? node.silent
-      : [...node.silent, node.partner];
+    node.partner === null || node.unresponsivePartners.includes(node.partner)
+      ? node.unresponsivePartners
+      : [...node.unresponsivePartners, node.partner];
   const next: MultiMasterNode = {
     ...node,
     phase: getNextPhase(node.phase, 'DIGEST_SENT'),
-    round: node.round + 1,
+    exchangeCount: node.exchangeCount + 1,
     partner,
-    silent,
+    unresponsivePartners: silent,
   };
   return [next, [sendDigest(next, partner), nextSync]];
 }
@@ -183,11 +183,11 @@ function recordContact(
   const updated: MultiMasterNode = answered
     ? { ...node, phase: getNextPhase(node.phase, 'DIFFERENCE_HEARD'), partner: null }
     : node;
-  if (!node.silent.includes(name)) return [updated, []];
-  const silent = updated.silent.filter((other) => other !== name);
+  if (!node.unresponsivePartners.includes(name)) return [updated, []];
+  const silent = updated.unresponsivePartners.filter((other) => other !== name);
   const data = { partner: name, others: silent.length };
   return [
-    { ...updated, silent },
+    { ...updated, unresponsivePartners: silent },
     [
       { kind: 'note', reason: 'reconnected', about: node.name, data },
       ...silent.map((other) => sendDigest(updated, other)),
@@ -254,10 +254,10 @@ export function getKeyData(node: MultiMasterNode, kind: DataKind, key: string): 
 }
 
 /** Picks partners in round robin, starting with the next node in the lane's order. */
-function getSyncPartner({ nodes, name, round }: MultiMasterNode): string | null {
+function getSyncPartner({ nodes, name, exchangeCount }: MultiMasterNode): string | null {
   const others = nodes.length - 1;
   if (others === 0) return null;
-  return nodes[(nodes.indexOf(name) + 1 + (round % others)) % nodes.length] ?? null;
+  return nodes[(nodes.indexOf(name) + 1 + (exchangeCount % others)) % nodes.length] ?? null;
 }
 
 /**

@@ -25,11 +25,11 @@ export interface MultiMasterNode {
   /** Number of writes accepted so far, including those being written to disk. */
   readonly taken: number;
   /** Number of exchanges started, which determines the partner. */
-  readonly round: number;
+  readonly exchangeCount: number;
   /** The node whose response is awaited. Volatile. */
   readonly partner: string | null;
   /** Partners that did not respond to their exchange. Volatile. */
-  readonly silent: readonly string[];
+  readonly unresponsivePartners: readonly string[];
 }
 
 /** The delta that one write adds to a key's data. */

@@ -38,7 +38,7 @@ export function becomePrimary(
     {
       ...node,
       primary: node.name,
-      following: '',
+      followedTenure: '',
       progress: createProgress(node, at),
       sessions: createSessions(node, at),
     },
@@ -54,7 +54,13 @@ export function createProgress(
   { nodes, name, log }: PrimaryNode,
   at: Micros,
 ): Readonly<Record<string, ReplicaProgress>> {
-  const initial = { next: getLogLength(log) + 1, match: 0, heardAt: at, shipment: 0, rewound: 0 };
+  const initial = {
+    next: getLogLength(log) + 1,
+    match: 0,
+    lastContactAt: at,
+    shipment: 0,
+    firstSeqSinceRewind: 0,
+  };
   return Object.fromEntries(
     nodes.filter((peerName) => peerName !== name).map((peerName) => [peerName, initial]),
   );
@@ -103,7 +109,7 @@ export function stepDown(
       : [];
   const [waiting, timerEffects] =
     before.role === 'primary' ? resetElectionTimer(interruptedNode, at) : [interruptedNode, []];
-  const next = { ...waiting, primary, progress: {}, sessions: {}, votes: [], following: '' };
+  const next = { ...waiting, primary, progress: {}, sessions: {}, votes: [], followedTenure: '' };
   return [next, [...effects, ...answers, ...stops, ...timerEffects]];
 }
 
@@ -113,7 +119,7 @@ export function resetElectionTimer(node: PrimaryNode, at: Micros): Reaction<Prim
   const electionTimeout = getElectionTimeout(node);
   const body: NodeTimer = { type: 'ELECTION' };
   return [
-    { ...node, heardAt: at, draws: node.draws + 1, electionTimeout },
+    { ...node, lastContactAt: at, randomCounter: node.randomCounter + 1, electionTimeout },
     [createTimer('election', electionTimeout, body)],
   ];
 }
@@ -126,7 +132,7 @@ type Vote = Extract<NodeMessage, { type: 'Vote' }>;
  * If the primary was heard since the timer was set, the timer restarts from then.
  */
 export function handleElectionTimeout(node: PrimaryNode, at: Micros): Reaction<PrimaryNode> {
-  const remaining = node.heardAt + node.electionTimeout - at;
+  const remaining = node.lastContactAt + node.electionTimeout - at;
   const body: NodeTimer = { type: 'ELECTION' };
   if (remaining > 0) return [node, [createTimer('election', remaining, body)]];
   const [candidate, effects] = transitionRole(node, 'ELECTION_DUE');
@@ -174,7 +180,7 @@ export function handleVoteRequest(
     granted,
     term: node.term,
   };
-  const voted = granted && !body.dry ? { ...node, votedFor: body.from, heardAt: at } : node;
+  const voted = granted && !body.dry ? { ...node, votedFor: body.from, lastContactAt: at } : node;
   return [
     voted,
     [...effects, { kind: 'send', to: toLaneEntityId(node.lane, body.from), body: vote }],
@@ -223,15 +229,18 @@ export function getDownDeadline({ spec, seen, primary, configuredAt }: Sentinel)
   const timeout = Math.max(spec.downAfter, spec.session ?? 0);
   const report = seen[primary];
   if (report === undefined) return configuredAt + timeout;
-  const lastSignOfLife = report.role === 'primary' ? report.heardAt : report.since;
+  const lastSignOfLife = report.role === 'primary' ? report.lastContactAt : report.since;
   return Math.max(lastSignOfLife, configuredAt) + timeout;
 }
 
 /**
  * A sentinel that suspects an owner, or has just voted to replace it, does not extend its session.
  */
-export function mayExtendSession({ mood, mayTryAt }: Sentinel, at: Micros): boolean {
-  return mood === 'watching' && at >= mayTryAt;
+export function mayExtendSession(
+  { sentinelPhase, failoverAllowedAt }: Sentinel,
+  at: Micros,
+): boolean {
+  return sentinelPhase === 'watching' && at >= failoverAllowedAt;
 }
 
 /**
@@ -243,7 +252,7 @@ export function pickPromotionCandidate(sentinel: Sentinel, at: Micros): string |
   let best: string | null = null;
   for (const name of nodes) {
     const report = seen[name];
-    if (report?.role !== 'secondary' || at - report.heardAt > 2 * spec.heartbeat) continue;
+    if (report?.role !== 'secondary' || at - report.lastContactAt > 2 * spec.heartbeat) continue;
     if (report.epoch !== since || !(report.linked || name === primary)) continue;
     if (best === null || report.length > (seen[best]?.length ?? 0)) best = name;
   }

@@ -23,7 +23,7 @@ const nodeProcess: NodeProcess<PrimaryState> = {
   // Expires a secondary's election timeout now.
   fire: (state, { at }, { event }) =>
     state.what === 'node' && event === 'ELECTION_DUE' && canStartElection(state)
-      ? handleElectionTimeout({ ...state, heardAt: at - state.electionTimeout }, at)
+      ? handleElectionTimeout({ ...state, lastContactAt: at - state.electionTimeout }, at)
       : [state, []],
 };
 
@@ -40,7 +40,7 @@ export const primaryProtocol: Protocol<'primary', ProcessState<PrimaryState>> = 
   status: ({ status }) => status,
   replica({ status, inner }, key) {
     if (inner.what === 'watcher')
-      return { role: inner.mood, leads: false, term: inner.epoch, values: [] };
+      return { role: inner.sentinelPhase, leads: false, term: inner.epoch, values: [] };
     const { role, term, log } = inner;
     const value = readRegister(log, key, getLogLength(log));
     return {
@@ -87,7 +87,8 @@ function canStartElection({ spec, role }: PrimaryNode): boolean {
 }
 
 function getNodeActor(node: PrimaryNode, isRunning: boolean): EntityStatechart {
-  const { role, term, votedFor, primary, log, durable, commit, heardAt, electionTimeout } = node;
+  const { role, term, votedFor, primary, log, durable, commit, lastContactAt, electionTimeout } =
+    node;
   return createLabActor({
     machine: replicaChart.machine,
     value: isRunning ? role : null,
@@ -102,7 +103,7 @@ function getNodeActor(node: PrimaryNode, isRunning: boolean): EntityStatechart {
       { name: 'commit', value: commit },
       { name: 'votes', value: node.votes.join(', ') || null },
       { name: 'waiting', value: node.waiting.length },
-      { name: 'heardAt', value: heardAt, unit: 'time' },
+      { name: 'heardAt', value: lastContactAt, unit: 'time' },
       { name: 'patience', value: electionTimeout, unit: 'duration' },
     ],
     triggers: canStartElection(node) ? { ELECTION_DUE: 'fire' } : {},
@@ -110,20 +111,29 @@ function getNodeActor(node: PrimaryNode, isRunning: boolean): EntityStatechart {
 }
 
 function getSentinelActor(sentinel: Sentinel, isRunning: boolean): EntityStatechart {
-  const { mood, epoch, votedFor, primary, since, agree, votes, mayTryAt } = sentinel;
+  const {
+    sentinelPhase,
+    epoch,
+    votedFor,
+    primary,
+    since,
+    agreeingSentinels,
+    votes,
+    failoverAllowedAt,
+  } = sentinel;
   return createLabActor({
     machine: sentinelChart.machine,
-    value: isRunning ? mood : null,
+    value: isRunning ? sentinelPhase : null,
     context: sentinel,
     fields: [
-      { name: 'mood', value: mood },
+      { name: 'mood', value: sentinelPhase },
       { name: 'epoch', value: epoch },
       { name: 'votedFor', value: votedFor },
       { name: 'primary', value: primary },
       { name: 'since', value: since },
-      { name: 'agree', value: agree.join(', ') || null },
+      { name: 'agree', value: agreeingSentinels.join(', ') || null },
       { name: 'votes', value: votes.join(', ') || null },
-      { name: 'mayTryAt', value: mayTryAt, unit: 'time' },
+      { name: 'mayTryAt', value: failoverAllowedAt, unit: 'time' },
     ],
     triggers: { DOWN: 'clock', GAVE_UP: 'clock' },
   });
@@ -152,10 +162,10 @@ function createPrimaryNode(setup: PrimarySetup): ProcessState<PrimaryState> {
     durable: 0,
     flushing: false,
     commit: 0,
-    following: '',
-    verified: 0,
-    heardAt: 0,
-    draws: 0,
+    followedTenure: '',
+    verifiedLogIndex: 0,
+    lastContactAt: 0,
+    randomCounter: 0,
     electionTimeout: 0,
     dry: false,
     votes: [],
@@ -179,20 +189,20 @@ function createSentinels(
         spec,
         lane,
         name: getSentinelName(name),
-        watchers: nodes.map(getSentinelName),
+        sentinelNames: nodes.map(getSentinelName),
         nodes,
         seed,
-        draws: 0,
-        mood: 'watching',
+        randomCounter: 0,
+        sentinelPhase: 'watching',
         epoch: 1,
         votedFor: null,
         primary: nodes[0] ?? name,
         since: 1,
         configuredAt: 0,
         seen: {},
-        agree: [],
+        agreeingSentinels: [],
         votes: [],
-        mayTryAt: 0,
+        failoverAllowedAt: 0,
       };
       return { name: sentinel.name, state: createStoppedProcess<PrimaryState>(sentinel) };
     });

@@ -68,8 +68,8 @@ export function crashNode(node: PrimaryNode): PrimaryNode {
     log: truncateLog(node.log, node.durable),
     flushing: false,
     commit: 0,
-    verified: 0,
-    following: '',
+    verifiedLogIndex: 0,
+    followedTenure: '',
     votes: [],
     progress: {},
     waiting: [],
@@ -174,7 +174,7 @@ function handleFlushed(before: PrimaryNode, flushedTo: number): Reaction<Primary
     const [next, effects] = advanceCommit(node);
     return [next, [...effects, ...more]];
   }
-  return [node, node.following === '' ? more : [sendAppended(node), ...more]];
+  return [node, node.followedTenure === '' ? more : [sendAppended(node), ...more]];
 }
 
 /**
@@ -192,7 +192,7 @@ function handlePing(
     role: node.role,
     epoch: node.term,
     primary: node.primary,
-    linked: node.following !== '',
+    linked: node.followedTenure !== '',
     length: getLogLength(node.log),
     stamp: at,
   };
@@ -213,20 +213,20 @@ function handleFollow(
   if (epoch <= node.term || primary === node.name) return [node, []];
   const newer = { ...node, term: epoch };
   if (node.role === 'primary') return stepDown(newer, primary, at);
-  return [{ ...newer, primary, following: '' }, []];
+  return [{ ...newer, primary, followedTenure: '' }, []];
 }
 
 type Append = Extract<NodeMessage, { type: 'Append' }>;
 
 /** Handles entries or a heartbeat from the primary that this node follows. */
 function handleAppend(before: PrimaryNode, body: Append, at: Micros): Reaction<PrimaryNode> {
-  const isSameTenure = before.following === body.turn;
+  const isSameTenure = before.followedTenure === body.turn;
   const [asSecondary, effects] = transitionRole(before, 'PRIMARY_FOUND');
   const node = updateNode(asSecondary, {
-    heardAt: at,
+    lastContactAt: at,
     primary: body.from,
-    following: body.turn,
-    verified: isSameTenure ? before.verified : 0,
+    followedTenure: body.turn,
+    verifiedLogIndex: isSameTenure ? before.verifiedLogIndex : 0,
   });
   const [next, more] = appendFromPrimary(node, body);
   return [next, [...effects, ...more]];
@@ -244,8 +244,11 @@ function appendFromPrimary(node: PrimaryNode, body: Append): Reaction<PrimaryNod
   );
   const missing = body.entries.slice(Math.max(0, getLogLength(agreed.log) - body.prev));
   const [written, flush] = appendAndFlush(agreed, missing);
-  const verified = Math.max(node.verified, body.prev + body.entries.length);
-  const next = updateNode(written, { verified, commit: Math.min(verified, body.commit) });
+  const verified = Math.max(node.verifiedLogIndex, body.prev + body.entries.length);
+  const next = updateNode(written, {
+    verifiedLogIndex: verified,
+    commit: Math.min(verified, body.commit),
+  });
   // There is nothing new to acknowledge until the flush completes.
   const defersAck = next.flushing && missing.length > 0;
   return [next, [...rollbackEffects, ...flush, ...(defersAck ? [] : [sendAppended(next)])]];
@@ -266,16 +269,22 @@ function rollBack(node: PrimaryNode, from: number | null): Reaction<PrimaryNode>
   const durable = Math.min(node.durable, from - 1);
   const stops: readonly Effect[] = node.flushing ? [{ kind: 'cancel', key: 'flush' }] : [];
   return [
-    { ...recovered, log, durable, flushing: false, verified: Math.min(node.verified, from - 1) },
+    {
+      ...recovered,
+      log,
+      durable,
+      flushing: false,
+      verifiedLogIndex: Math.min(node.verifiedLogIndex, from - 1),
+    },
     [...effects, ...(lostEntries.length === 0 ? [] : [note]), ...stops],
   ];
 }
 
 /** Tells the primary how much of its log this node has on disk. */
 function sendAppended(node: PrimaryNode): Effect {
-  const { name, term, following, durable, verified, lane, primary } = node;
-  const length = Math.min(durable, verified);
-  const body: NodeMessage = { type: 'Appended', from: name, term, turn: following, length };
+  const { name, term, followedTenure, durable, verifiedLogIndex, lane, primary } = node;
+  const length = Math.min(durable, verifiedLogIndex);
+  const body: NodeMessage = { type: 'Appended', from: name, term, turn: followedTenure, length };
   return { kind: 'send', to: toLaneEntityId(lane, primary ?? name), body };
 }
 

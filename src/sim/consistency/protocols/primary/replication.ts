@@ -69,7 +69,7 @@ function handleAtPrimary(node: PrimaryNode, body: LabRequest, at: Micros): React
     const accepted = acceptOnce(node.accepted, body);
     if (accepted === null) return [node, []];
     return writeAndAwaitAcks(updateNode(node, { accepted }), body, {
-      need: getRequiredAcks(spec, nodes.length),
+      requiredResponses: getRequiredAcks(spec, nodes.length),
       value: null,
     });
   }
@@ -78,7 +78,7 @@ function handleAtPrimary(node: PrimaryNode, body: LabRequest, at: Micros): React
   const value = readRegister(log, operation.key, upTo);
   if (spec.reads !== 'linearizable' && !isNewOwner(node)) return [node, [respondOk(body, value)]];
   // A node that can still replicate a write to a majority was the primary when it read.
-  return writeAndAwaitAcks(node, body, { need: getMajoritySize(nodes.length), value });
+  return writeAndAwaitAcks(node, body, { requiredResponses: getMajoritySize(nodes.length), value });
 }
 
 /**
@@ -92,18 +92,18 @@ function isNewOwner(node: PrimaryNode): boolean {
 function writeAndAwaitAcks(
   node: PrimaryNode,
   request: LabRequest,
-  { need, value }: Pick<PendingAck, 'need' | 'value'>,
+  { requiredResponses, value }: Pick<PendingAck, 'requiredResponses' | 'value'>,
 ): Reaction<PrimaryNode> {
   const { operation } = request;
   const entry = operation.op === 'get' ? { op: 'noop' as const, key: '', value: '' } : operation;
   // With w = 1 the primary's own memory suffices.
-  if (need === 1) {
+  if (requiredResponses === 1) {
     const [written, sends] = writeEntry(node, entry);
     return [written, [respondOk(request, value), ...sends]];
   }
   const index = getLogLength(node.log) + 1;
   return writeEntry(
-    updateNode(node, { waiting: [...node.waiting, { request, index, need, value }] }),
+    updateNode(node, { waiting: [...node.waiting, { request, index, requiredResponses, value }] }),
     entry,
   );
 }
@@ -159,8 +159,14 @@ export function shipLog(node: PrimaryNode): Reaction<PrimaryNode> {
     const replica = node.progress[name];
     if (replica === undefined) continue;
     effects.push(sendAppend(node, name, replica));
-    const { match, heardAt, shipment, rewound } = replica;
-    progress[name] = { next: length + 1, match, heardAt, shipment: shipment + 1, rewound };
+    const { match, lastContactAt, shipment, firstSeqSinceRewind } = replica;
+    progress[name] = {
+      next: length + 1,
+      match,
+      lastContactAt,
+      shipment: shipment + 1,
+      firstSeqSinceRewind,
+    };
   }
   return [updateNode(node, { progress }), effects];
 }
@@ -188,8 +194,14 @@ export function handleAppended(
   const replica = node.progress[body.from];
   if (replica === undefined || body.turn !== getTenure(node)) return [node, []];
   const match = Math.max(replica.match, body.length);
-  const { next, shipment, rewound } = replica;
-  const updated: ReplicaProgress = { next, match, heardAt: at, shipment, rewound };
+  const { next, shipment, firstSeqSinceRewind } = replica;
+  const updated: ReplicaProgress = {
+    next,
+    match,
+    lastContactAt: at,
+    shipment,
+    firstSeqSinceRewind,
+  };
   return advanceCommit(updateNode(node, { progress: { ...node.progress, [body.from]: updated } }));
 }
 
@@ -201,15 +213,15 @@ export function handleBehind(
 ): Reaction<PrimaryNode> {
   const replica = node.progress[body.from];
   if (replica === undefined || body.turn !== getTenure(node)) return [node, []];
-  const updated = { ...replica, heardAt: at };
-  const rewind = body.shipment >= replica.rewound;
+  const updated = { ...replica, lastContactAt: at };
+  const rewind = body.shipment >= replica.firstSeqSinceRewind;
   const next = rewind ? findCommonPoint(node.log.turns, body.turns) + 1 : replica.next;
   const sent: ReplicaProgress = rewind
     ? {
         ...updated,
         next: getLogLength(node.log) + 1,
         shipment: replica.shipment + 1,
-        rewound: replica.shipment + 1,
+        firstSeqSinceRewind: replica.shipment + 1,
       }
     : updated;
   return [
@@ -233,7 +245,9 @@ export function advanceCommit(node: PrimaryNode): Reaction<PrimaryNode> {
 /** Answers every request whose entry is now held by enough nodes. */
 function releaseWaiting(node: PrimaryNode): Reaction<PrimaryNode> {
   if (node.waiting.length === 0) return [node, []];
-  const ready = node.waiting.filter(({ index, need }) => index <= getIndexHeldBy(node, need));
+  const ready = node.waiting.filter(
+    ({ index, requiredResponses }) => index <= getIndexHeldBy(node, requiredResponses),
+  );
   if (ready.length === 0) return [node, []];
   return [
     updateNode(node, { waiting: node.waiting.filter((pending) => !ready.includes(pending)) }),

@@ -38,7 +38,7 @@ export function getIndexHeldBy({ durable, progress }: PrimaryNode, k: number): n
 
 /** Returns the last time at which the primary had contact with a majority, itself included. */
 export function getLastMajorityContact({ nodes, progress }: PrimaryNode, now: Micros): Micros {
-  const contactTimes = [now, ...Object.values(progress).map(({ heardAt }) => heardAt)];
+  const contactTimes = [now, ...Object.values(progress).map(({ lastContactAt }) => lastContactAt)];
   contactTimes.sort((a, b) => b - a);
   return contactTimes[getMajoritySize(nodes.length) - 1] ?? now;
 }
@@ -52,7 +52,7 @@ export function isFenced(
   now: Micros,
 ): boolean {
   if (minReplicas === 0) return false;
-  const good = Object.values(progress).filter(({ heardAt }) => now - heardAt <= maxLag);
+  const good = Object.values(progress).filter(({ lastContactAt }) => now - lastContactAt <= maxLag);
   return good.length < minReplicas;
 }
 
@@ -74,9 +74,11 @@ const ELECTION_OFFSET_FRACTION = 0.15;
 /**
  * Returns how long a member waits for its primary. An owner is never replaced within its session.
  */
-export function getElectionTimeout({ spec, seed, name, draws }: PrimaryNode): Micros {
+export function getElectionTimeout({ spec, seed, name, randomCounter }: PrimaryNode): Micros {
   const offset =
-    randomFraction(seed, `primary/${name}`, draws) * ELECTION_OFFSET_FRACTION * spec.election;
+    randomFraction(seed, `primary/${name}`, randomCounter) *
+    ELECTION_OFFSET_FRACTION *
+    spec.election;
   return Math.max(spec.election, spec.session ?? 0) + Math.floor(offset);
 }
 
@@ -240,10 +242,10 @@ export function updateNode(
     durable = node.durable,
     flushing = node.flushing,
     commit = node.commit,
-    following = node.following,
-    verified = node.verified,
-    heardAt = node.heardAt,
-    draws = node.draws,
+    followedTenure = node.followedTenure,
+    verifiedLogIndex = node.verifiedLogIndex,
+    lastContactAt = node.lastContactAt,
+    randomCounter = node.randomCounter,
     electionTimeout = node.electionTimeout,
     dry = node.dry,
     votes = node.votes,
@@ -270,10 +272,10 @@ export function updateNode(
     durable,
     flushing,
     commit,
-    following,
-    verified,
-    heardAt,
-    draws,
+    followedTenure,
+    verifiedLogIndex,
+    lastContactAt,
+    randomCounter,
     electionTimeout,
     dry,
     votes,

@@ -54,10 +54,10 @@ export function reactSentinel(
 }
 
 function handleTick(sentinel: Sentinel, at: Micros): Reaction<Sentinel> {
-  const { nodes, spec, mood } = sentinel;
+  const { nodes, spec, sentinelPhase } = sentinel;
   const body: SentinelTimer = { type: 'TICK' };
   const pings = nodes.map((name) => sendPing(sentinel, name, at));
-  const requests = mood === 'suspecting' ? queryPrimaryDown(sentinel) : [];
+  const requests = sentinelPhase === 'suspecting' ? queryPrimaryDown(sentinel) : [];
   return [sentinel, [...pings, ...requests, createTimer('tick', spec.heartbeat, body)]];
 }
 
@@ -74,12 +74,12 @@ function createDownTimer(sentinel: Sentinel, at: Micros): Effect {
 }
 
 function handleDownTimeout(sentinel: Sentinel, at: Micros): Reaction<Sentinel> {
-  if (sentinel.mood !== 'watching') return [sentinel, []];
+  if (sentinel.sentinelPhase !== 'watching') return [sentinel, []];
   if (at < getDownDeadline(sentinel)) return [sentinel, [createDownTimer(sentinel, at)]];
   const suspecting: Sentinel = {
     ...sentinel,
-    mood: getNextSentinelPhase(sentinel.mood, 'DOWN'),
-    agree: [],
+    sentinelPhase: getNextSentinelPhase(sentinel.sentinelPhase, 'DOWN'),
+    agreeingSentinels: [],
   };
   return [suspecting, [createNote(suspecting, 'sdown'), ...queryPrimaryDown(suspecting)]];
 }
@@ -92,17 +92,21 @@ function handlePong(before: Sentinel, body: Pong, at: Micros): Reaction<Sentinel
   const last = before.seen[body.from];
   const since = last?.role === body.role ? last.since : at;
   const { role, epoch, linked, length, stamp } = body;
-  const report: NodeReport = { heardAt: at, role, since, epoch, linked, length, stamp };
+  const report: NodeReport = { lastContactAt: at, role, since, epoch, linked, length, stamp };
   const seen = { ...before.seen, [body.from]: report };
   const sentinel = { ...before, seen };
   if (body.primary !== null && body.epoch > sentinel.since)
     return adoptConfiguration(sentinel, body.primary, body.epoch, at);
   if (body.epoch < sentinel.since && body.from !== sentinel.primary)
     return [sentinel, [sendFollow(sentinel, body.from)]];
-  const isPrimaryBack = sentinel.mood === 'suspecting' && body.from === sentinel.primary;
+  const isPrimaryBack = sentinel.sentinelPhase === 'suspecting' && body.from === sentinel.primary;
   if (!isPrimaryBack || at >= getDownDeadline(sentinel)) return [sentinel, []];
   return [
-    { ...sentinel, mood: getNextSentinelPhase(sentinel.mood, 'BACK'), agree: [] },
+    {
+      ...sentinel,
+      sentinelPhase: getNextSentinelPhase(sentinel.sentinelPhase, 'BACK'),
+      agreeingSentinels: [],
+    },
     [{ kind: 'cancel', key: 'attempt' }, createDownTimer(sentinel, at)],
   ];
 }
@@ -119,17 +123,17 @@ function adoptConfiguration(
 ): Reaction<Sentinel> {
   const next: Sentinel = {
     ...sentinel,
-    mood: getNextSentinelPhase(sentinel.mood, 'CONFIGURED'),
+    sentinelPhase: getNextSentinelPhase(sentinel.sentinelPhase, 'CONFIGURED'),
     primary,
     since: epoch,
     epoch: Math.max(sentinel.epoch, epoch),
     configuredAt: at,
-    agree: [],
+    agreeingSentinels: [],
     votes: [],
-    mayTryAt: at,
+    failoverAllowedAt: at,
   };
   const announcements =
-    sentinel.mood === 'promoting'
+    sentinel.sentinelPhase === 'promoting'
       ? next.nodes.filter((name) => name !== primary).map((name) => sendFollow(next, name))
       : [];
   return [
@@ -155,10 +159,10 @@ const MAX_DESYNC_MICROS = 1_000_000;
 type MessageOfType<T extends SentinelMessage['type']> = Extract<SentinelMessage, { type: T }>;
 
 function broadcastToSentinels(
-  { name, lane, watchers }: Sentinel,
+  { name, lane, sentinelNames }: Sentinel,
   body: SentinelMessage,
 ): readonly Effect[] {
-  return watchers
+  return sentinelNames
     .filter((other) => other !== name)
     .map((other) => ({ kind: 'send', to: toLaneEntityId(lane, other), body }));
 }
@@ -188,25 +192,28 @@ function handleSayDown(
   body: MessageOfType<'SayDown'>,
   at: Micros,
 ): Reaction<Sentinel> {
-  if (sentinel.mood !== 'suspecting' || body.primary !== sentinel.primary) return [sentinel, []];
-  const others = sentinel.agree.filter((other) => other !== body.from);
-  const next = { ...sentinel, agree: body.down ? [...others, body.from] : others };
+  if (sentinel.sentinelPhase !== 'suspecting' || body.primary !== sentinel.primary)
+    return [sentinel, []];
+  const others = sentinel.agreeingSentinels.filter((other) => other !== body.from);
+  const next = { ...sentinel, agreeingSentinels: body.down ? [...others, body.from] : others };
   if (hasDownQuorum(sentinel) || !hasDownQuorum(next)) return [next, []];
   return scheduleFailover(next, at);
 }
 
 /** The quorum is also a majority of the sentinels. */
-function hasDownQuorum({ agree, watchers }: Sentinel): boolean {
-  return agree.length + 1 >= getMajoritySize(watchers.length);
+function hasDownQuorum({ agreeingSentinels, sentinelNames }: Sentinel): boolean {
+  return agreeingSentinels.length + 1 >= getMajoritySize(sentinelNames.length);
 }
 
 function scheduleFailover(sentinel: Sentinel, at: Micros): Reaction<Sentinel> {
-  const { seed, name, draws, mayTryAt } = sentinel;
-  const desync = Math.floor(randomFraction(seed, `watcher/${name}`, draws) * MAX_DESYNC_MICROS);
+  const { seed, name, randomCounter, failoverAllowedAt } = sentinel;
+  const desync = Math.floor(
+    randomFraction(seed, `watcher/${name}`, randomCounter) * MAX_DESYNC_MICROS,
+  );
   const body: SentinelTimer = { type: 'ATTEMPT' };
   return [
-    { ...sentinel, draws: draws + 1 },
-    [createTimer('attempt', Math.max(0, mayTryAt - at) + desync + 1, body)],
+    { ...sentinel, randomCounter: randomCounter + 1 },
+    [createTimer('attempt', Math.max(0, failoverAllowedAt - at) + desync + 1, body)],
   ];
 }
 
@@ -215,17 +222,17 @@ function scheduleFailover(sentinel: Sentinel, at: Micros): Reaction<Sentinel> {
  * a new epoch.
  */
 function startFailover(before: Sentinel, at: Micros): Reaction<Sentinel> {
-  if (before.mood !== 'suspecting' || !hasDownQuorum(before)) return [before, []];
+  if (before.sentinelPhase !== 'suspecting' || !hasDownQuorum(before)) return [before, []];
   // This sentinel has voted for another one in the meantime.
-  if (at < before.mayTryAt) return scheduleFailover(before, at);
+  if (at < before.failoverAllowedAt) return scheduleFailover(before, at);
   const { name, spec } = before;
   const sentinel: Sentinel = {
     ...before,
-    mood: getNextSentinelPhase(before.mood, 'AGREED'),
+    sentinelPhase: getNextSentinelPhase(before.sentinelPhase, 'AGREED'),
     epoch: before.epoch + 1,
     votedFor: name,
     votes: [name],
-    mayTryAt: at + spec.election,
+    failoverAllowedAt: at + spec.election,
   };
   const timeoutBody: SentinelTimer = { type: 'ATTEMPT_OVER' };
   const requests = broadcastToSentinels(sentinel, {
@@ -247,7 +254,12 @@ function startFailover(before: Sentinel, at: Micros): Reaction<Sentinel> {
 /** No majority, or no response from the promoted replica, arrived in time. */
 function abortFailover(sentinel: Sentinel): Reaction<Sentinel> {
   return [
-    { ...sentinel, mood: getNextSentinelPhase(sentinel.mood, 'GAVE_UP'), agree: [], votes: [] },
+    {
+      ...sentinel,
+      sentinelPhase: getNextSentinelPhase(sentinel.sentinelPhase, 'GAVE_UP'),
+      agreeingSentinels: [],
+      votes: [],
+    },
     [{ kind: 'cancel', key: 'over' }],
   ];
 }
@@ -266,13 +278,13 @@ function handleAskVote(
   const granted = newer && willing;
   // A newer epoch ends this sentinel's own attempt.
   const [current, effects] =
-    newer && before.mood === 'electing' ? abortFailover(before) : [before, []];
+    newer && before.sentinelPhase === 'electing' ? abortFailover(before) : [before, []];
   const sentinel: Sentinel = newer
     ? {
         ...current,
         epoch: body.epoch,
         votedFor: granted ? body.from : null,
-        mayTryAt: granted ? at + current.spec.election : current.mayTryAt,
+        failoverAllowedAt: granted ? at + current.spec.election : current.failoverAllowedAt,
       }
     : current;
   const reply: SentinelMessage = {
@@ -292,13 +304,13 @@ function handleSayVote(
   body: MessageOfType<'SayVote'>,
   at: Micros,
 ): Reaction<Sentinel> {
-  if (sentinel.mood !== 'electing' || body.epoch !== sentinel.epoch || !body.granted)
+  if (sentinel.sentinelPhase !== 'electing' || body.epoch !== sentinel.epoch || !body.granted)
     return [sentinel, []];
   const votes = sentinel.votes.includes(body.from)
     ? sentinel.votes
     : [...sentinel.votes, body.from];
   const next = { ...sentinel, votes };
-  return votes.length < getMajoritySize(sentinel.watchers.length)
+  return votes.length < getMajoritySize(sentinel.sentinelNames.length)
     ? [next, []]
     : promoteReplica(next, at);
 }
@@ -311,7 +323,7 @@ function promoteReplica(sentinel: Sentinel, at: Micros): Reaction<Sentinel> {
   const promoteMessage: SentinelMessage = { type: 'Promote', epoch };
   const pingMessage: SentinelMessage = { type: 'Ping', from: name, echo: null };
   return [
-    { ...sentinel, mood: getNextSentinelPhase(sentinel.mood, 'AUTHORISED') },
+    { ...sentinel, sentinelPhase: getNextSentinelPhase(sentinel.sentinelPhase, 'AUTHORISED') },
     [
       { kind: 'note', reason: 'promote', about: name, data: { node: chosen, epoch } },
       { kind: 'send', to, body: promoteMessage },

@@ -44,10 +44,10 @@ export interface ReplicaProgress {
   readonly next: number;
   /** Highest index that the replica is known to hold. */
   readonly match: number;
-  readonly heardAt: Micros;
+  readonly lastContactAt: Micros;
   /** Sequence number of the last append, and of the first one since the last rewind. */
   readonly shipment: number;
-  readonly rewound: number;
+  readonly firstSeqSinceRewind: number;
 }
 
 /** A client request that waits until enough nodes hold an entry. */
@@ -55,7 +55,7 @@ export interface PendingAck {
   readonly request: LabRequest;
   readonly index: number;
   /** Number of nodes that must hold the entry, including the primary. */
-  readonly need: number;
+  readonly requiredResponses: number;
   /** The value that a linearizable read will return. */
   readonly value: string | null;
 }
@@ -86,11 +86,11 @@ export interface PrimaryNode {
    * Tenure of the primary that the node follows, and the index up to which their logs are known to
    * agree.
    */
-  readonly following: Tenure;
-  readonly verified: number;
-  readonly heardAt: Micros;
+  readonly followedTenure: Tenure;
+  readonly verifiedLogIndex: number;
+  readonly lastContactAt: Micros;
   /** Number of random election timeouts drawn so far. `electionTimeout` is the current one. */
-  readonly draws: number;
+  readonly randomCounter: number;
   readonly electionTimeout: Micros;
   /** As a candidate: whether this is a dry-run election, and the nodes that granted their vote. */
   readonly dry: boolean;
@@ -111,7 +111,7 @@ export type SentinelPhase = 'watching' | 'suspecting' | 'electing' | 'promoting'
 
 /** A sentinel's latest information about a node. */
 export interface NodeReport {
-  readonly heardAt: Micros;
+  readonly lastContactAt: Micros;
   readonly role: ReplicaRole;
   /** Time since which the node has reported this role. */
   readonly since: Micros;
@@ -130,11 +130,11 @@ export interface Sentinel {
   readonly spec: PrimarySpec;
   readonly lane: string;
   readonly name: string;
-  readonly watchers: readonly string[];
+  readonly sentinelNames: readonly string[];
   readonly nodes: readonly string[];
   readonly seed: number;
-  readonly draws: number;
-  readonly mood: SentinelPhase;
+  readonly randomCounter: number;
+  readonly sentinelPhase: SentinelPhase;
   /** The highest epoch seen, and the sentinel that got this one's vote in it. */
   readonly epoch: number;
   readonly votedFor: string | null;
@@ -147,10 +147,10 @@ export interface Sentinel {
    * The sentinels that also consider the primary down, and those that authorized this one's
    * failover.
    */
-  readonly agree: readonly string[];
+  readonly agreeingSentinels: readonly string[];
   readonly votes: readonly string[];
   /** Earliest time at which this sentinel may attempt a failover. */
-  readonly mayTryAt: Micros;
+  readonly failoverAllowedAt: Micros;
 }
 
 export type PrimaryState = PrimaryNode | Sentinel;

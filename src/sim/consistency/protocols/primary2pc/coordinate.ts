@@ -316,9 +316,9 @@ export function handleDecision(
     const [next, reads] = applyDecision(node, row, commit, at);
     return [next, [...reads, ...ack]];
   }
-  const forced = node.forced.filter((aborted) => aborted.tx !== tx);
-  if (forced.length === node.forced.length) return [node, ack];
-  const updated = { ...node, forced };
+  const forced = node.heuristicAborts.filter((aborted) => aborted.tx !== tx);
+  if (forced.length === node.heuristicAborts.length) return [node, ack];
+  const updated = { ...node, heuristicAborts: forced };
   return [updated, commit ? [createHeuristicMixedNote(node, tx), ...ack] : []];
 }
 
@@ -331,9 +331,12 @@ function createHeuristicMixedNote({ name }: TwoPhaseNode, tx: string): Effect {
 
 /** One timer covers all in-doubt transactions. */
 export function scheduleInDoubtCheck(node: TwoPhaseNode): Reaction<TwoPhaseNode> {
-  if (node.doubting) return [node, []];
+  if (node.isInDoubtTimerSet) return [node, []];
   const body: TwoPhaseTimer = { type: 'DOUBT' };
-  return [{ ...node, doubting: true }, [createTimer('doubt', node.spec.prepareTimeout, body)]];
+  return [
+    { ...node, isInDoubtTimerSet: true },
+    [createTimer('doubt', node.spec.prepareTimeout, body)],
+  ];
 }
 
 /**
@@ -342,8 +345,10 @@ export function scheduleInDoubtCheck(node: TwoPhaseNode): Reaction<TwoPhaseNode>
  */
 export function resolveInDoubt(before: TwoPhaseNode, at: Micros): Reaction<TwoPhaseNode> {
   const { spec, name } = before;
-  let node: TwoPhaseNode = { ...before, doubting: false };
-  const effects: Effect[] = before.forced.map((aborted) => sendInquiry(node, aborted.row, aborted));
+  let node: TwoPhaseNode = { ...before, isInDoubtTimerSet: false };
+  const effects: Effect[] = before.heuristicAborts.map((aborted) =>
+    sendInquiry(node, aborted.row, aborted),
+  );
   for (const [row, prepared] of Object.entries(before.locks)) {
     const { tx, coordinator, logged } = prepared;
     if (coordinator === name || !logged || at - prepared.at < spec.prepareTimeout) continue;
@@ -352,11 +357,11 @@ export function resolveInDoubt(before: TwoPhaseNode, at: Micros): Reaction<TwoPh
       continue;
     }
     const [next, reads] = applyDecision(node, row, false, at);
-    node = { ...next, forced: [...next.forced, { tx, row, coordinator }] };
+    node = { ...next, heuristicAborts: [...next.heuristicAborts, { tx, row, coordinator }] };
     const data = { tx, row };
     effects.push({ kind: 'note', reason: 'heuristicRollback', about: name, data }, ...reads);
   }
-  if (Object.keys(node.locks).length + node.forced.length === 0) return [node, effects];
+  if (Object.keys(node.locks).length + node.heuristicAborts.length === 0) return [node, effects];
   const [watching, timerEffects] = scheduleInDoubtCheck(node);
   return [watching, [...effects, ...timerEffects]];
 }

@@ -17,7 +17,7 @@ const nodeProcess: NodeProcess<TwoPhaseNode> = {
   crash: crashNode,
   // Expires the coordinator's vote timeout now.
   fire: (node, { at }, { event, request }) =>
-    event === 'TIMED_OUT' && request !== null && node.fate === 'serving'
+    event === 'TIMED_OUT' && request !== null && node.servingStatus === 'serving'
       ? abortTransaction(node, request, 'TIMED_OUT', at)
       : [node, []],
 };
@@ -34,7 +34,7 @@ function createTwoPhaseNode({
     lane,
     name,
     fsync,
-    fate: 'serving',
+    servingStatus: 'serving',
     registers: {},
     added: AppendList.of(),
     committed: AppendList.of(),
@@ -43,12 +43,12 @@ function createTwoPhaseNode({
     queue: [],
     accepted: {},
     reads: [],
-    forced: [],
-    doubting: false,
+    heuristicAborts: [],
+    isInDoubtTimerSet: false,
     view: { number: 1, members: nodes },
-    promised: 1,
+    promisedViewNumber: 1,
     proposal: null,
-    heard: {},
+    lastMessageAt: {},
   });
 }
 
@@ -59,13 +59,13 @@ export const twoPhaseProtocol: Protocol<'primary2pc', ProcessState<TwoPhaseNode>
   component: withLifecycle(nodeProcess),
   status: ({ status }) => status,
   replica({ status, inner }, key) {
-    const { fate, name, view, locks, registers, spec } = inner;
+    const { servingStatus, name, view, locks, registers, spec } = inner;
     const isCoordinator = getCoordinator(view) === name;
     const value = registers[key];
     const participantState = locks[key]?.state ?? 'idle';
     return {
-      role: fate === 'halted' ? 'halted' : isCoordinator ? 'primary' : participantState,
-      leads: status === 'running' && fate === 'serving' && isCoordinator,
+      role: servingStatus === 'halted' ? 'halted' : isCoordinator ? 'primary' : participantState,
+      leads: status === 'running' && servingStatus === 'serving' && isCoordinator,
       term: spec.fencing ? view.number : null,
       values: value === undefined ? [] : [value],
     };
@@ -84,15 +84,15 @@ function getTwoPhaseActors({
   status,
   inner,
 }: ProcessState<TwoPhaseNode>): readonly EntityStatechart[] {
-  const { fate, view, locks, open, queue, reads, forced, committed } = inner;
-  const isRunning = status === 'running' && fate === 'serving';
+  const { servingStatus, view, locks, open, queue, reads, heuristicAborts, committed } = inner;
+  const isRunning = status === 'running' && servingStatus === 'serving';
   return [
     createLabActor({
       machine: participantChart.machine,
       value: isRunning ? 'idle' : null,
       context: inner,
       fields: [
-        { name: 'fate', value: fate },
+        { name: 'fate', value: servingStatus },
         { name: 'coordinator', value: getCoordinator(view) },
         { name: 'view', value: view.number },
         { name: 'members', value: view.members.join(', ') },
@@ -100,7 +100,7 @@ function getTwoPhaseActors({
         { name: 'open', value: Object.keys(open).length },
         { name: 'queue', value: queue.length },
         { name: 'reads', value: reads.length },
-        { name: 'forced', value: forced.length },
+        { name: 'forced', value: heuristicAborts.length },
         { name: 'committed', value: committed.length },
       ],
     }),

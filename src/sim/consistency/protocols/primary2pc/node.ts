@@ -61,11 +61,14 @@ import type {
 export function startNode(node: TwoPhaseNode, { at }: CurrentEvent): Reaction<TwoPhaseNode> {
   const { spec, view } = node;
   const heard = Object.fromEntries(view.members.map((name) => [name, at]));
-  const inDoubtCount = Object.keys(node.locks).length + node.forced.length;
+  const inDoubtCount = Object.keys(node.locks).length + node.heuristicAborts.length;
   const [next, effects] = inDoubtCount === 0 ? [node, []] : scheduleInDoubtCheck(node);
-  if (!spec.fencing || node.fate === 'halted') return [next, effects];
+  if (!spec.fencing || node.servingStatus === 'halted') return [next, effects];
   const body: TwoPhaseTimer = { type: 'ALIVE_DUE' };
-  return [{ ...next, heard }, [...effects, createTimer('alive', getHeartbeatInterval(spec), body)]];
+  return [
+    { ...next, lastMessageAt: heard },
+    [...effects, createTimer('alive', getHeartbeatInterval(spec), body)],
+  ];
 }
 
 /**
@@ -80,14 +83,14 @@ export function crashNode(node: TwoPhaseNode): TwoPhaseNode {
     ...node,
     // With fencing, the others have continued without this node by the time it is back, and it
     // would have to be readmitted.
-    fate: spec.fencing ? 'halted' : node.fate,
+    servingStatus: spec.fencing ? 'halted' : node.servingStatus,
     locks: Object.fromEntries(
       Object.entries(locks).filter(([, prepared]) => survivesCrash(prepared)),
     ),
     open: Object.fromEntries(Object.entries(open).filter(([, { logged }]) => logged)),
     queue: [],
     reads: [],
-    doubting: false,
+    isInDoubtTimerSet: false,
     proposal: null,
   };
 }
@@ -97,7 +100,7 @@ export function reactNode(
   event: CurrentEvent,
   body: TwoPhaseBody,
 ): Reaction<TwoPhaseNode> {
-  if (before.fate === 'halted') return [before, refuseWhileHalted(body)];
+  if (before.servingStatus === 'halted') return [before, refuseWhileHalted(body)];
   const node = recordContact(before, event);
   const { at } = event;
   switch (body.type) {
@@ -148,9 +151,9 @@ function refuseWhileHalted(body: TwoPhaseBody) {
 function recordContact(node: TwoPhaseNode, { from, at, kind }: CurrentEvent): TwoPhaseNode {
   if (!node.spec.fencing || kind !== 'message') return node;
   const name = getShortName(from);
-  const last = node.heard[name];
+  const last = node.lastMessageAt[name];
   if (last === undefined || last === at || name === node.name) return node;
-  return { ...node, heard: { ...node.heard, [name]: at } };
+  return { ...node, lastMessageAt: { ...node.lastMessageAt, [name]: at } };
 }
 
 function handleRequest(
@@ -202,7 +205,7 @@ function handleHeartbeatTimer(node: TwoPhaseNode, at: Micros): Reaction<TwoPhase
   const [next, effects] =
     lostMembers.length === 0 ? resumeWaiting(node, at) : handlePartition(node, at);
   const heartbeatEffects =
-    next.fate === 'halted' ? [] : [...alive, createTimer('alive', interval, body)];
+    next.servingStatus === 'halted' ? [] : [...alive, createTimer('alive', interval, body)];
   return [next, [...effects, ...heartbeatEffects]];
 }
 
@@ -220,10 +223,10 @@ function handlePartition(node: TwoPhaseNode, at: Micros): Reaction<TwoPhaseNode>
   const survivors = view.members.filter((member) => !missing.includes(member));
   if (!survivesPartition(spec, view, survivors)) return halt(node);
   if (survivors[0] !== name) return [node, []];
-  const number = Math.max(view.number, node.promised) + 1;
+  const number = Math.max(view.number, node.promisedViewNumber) + 1;
   const reports = { [name]: createTxnReport(node) };
   const proposal: ViewProposal = { number, members: survivors, reports };
-  const proposing = { ...node, promised: number, proposal };
+  const proposing = { ...node, promisedViewNumber: number, proposal };
   const body: TwoPhaseMessage = { type: 'Propose', from: name, number, members: survivors };
   const proposeMessages = survivors
     .filter((member) => member !== name)
@@ -252,7 +255,7 @@ function halt(node: TwoPhaseNode): Reaction<TwoPhaseNode> {
     ...node.reads,
   ];
   return [
-    { ...node, fate: 'halted', open: {}, queue: [], reads: [], proposal: null },
+    { ...node, servingStatus: 'halted', open: {}, queue: [], reads: [], proposal: null },
     [
       { kind: 'cancelAll' },
       { kind: 'note', reason: 'halted', about: node.name, data: { view: node.view.number } },
@@ -272,7 +275,7 @@ function handleAlive(node: TwoPhaseNode, body: MessageOfType<'Alive'>): Reaction
 
 function handlePropose(node: TwoPhaseNode, body: MessageOfType<'Propose'>): Reaction<TwoPhaseNode> {
   const { number, members, from } = body;
-  if (number <= node.promised || number <= node.view.number) return [node, []];
+  if (number <= node.promisedViewNumber || number <= node.view.number) return [node, []];
   if (!members.includes(node.name)) return [node, []];
   const agree: TwoPhaseMessage = {
     type: 'Agree',
@@ -280,7 +283,7 @@ function handlePropose(node: TwoPhaseNode, body: MessageOfType<'Propose'>): Reac
     number,
     ...createTxnReport(node),
   };
-  return [{ ...node, promised: number, proposal: null }, [sendToNode(node, from, agree)]];
+  return [{ ...node, promisedViewNumber: number, proposal: null }, [sendToNode(node, from, agree)]];
 }
 
 function handleAgree(
@@ -314,11 +317,17 @@ function installView(
   commit: readonly string[],
   at: Micros,
 ): Reaction<TwoPhaseNode> {
-  if (view.number <= before.view.number || view.number < before.promised) return [before, []];
+  if (view.number <= before.view.number || view.number < before.promisedViewNumber)
+    return [before, []];
   const data = { number: view.number, members: view.members };
   const effects: Effect[] = [{ kind: 'note', reason: 'view', about: before.name, data }];
   const heard = Object.fromEntries(view.members.map((member) => [member, at]));
-  let node: TwoPhaseNode = { ...before, view, promised: view.number, heard };
+  let node: TwoPhaseNode = {
+    ...before,
+    view,
+    promisedViewNumber: view.number,
+    lastMessageAt: heard,
+  };
   for (const [row, { tx, coordinator }] of Object.entries(before.locks)) {
     if (view.members.includes(coordinator)) continue;
     const [next, more] = applyDecision(node, row, commit.includes(tx), at);

@@ -45,11 +45,13 @@ export function getHeartbeatInterval({ prepareTimeout }: Primary2pcSpec): Micros
 
 /** Returns the members that have been silent for longer than `timeout`. */
 export function findSilentMembers(
-  { view, heard, name }: TwoPhaseNode,
+  { view, lastMessageAt, name }: TwoPhaseNode,
   at: Micros,
   timeout: Micros,
 ): readonly string[] {
-  return view.members.filter((member) => member !== name && at - (heard[member] ?? 0) > timeout);
+  return view.members.filter(
+    (member) => member !== name && at - (lastMessageAt[member] ?? 0) > timeout,
+  );
 }
 
 /**
@@ -59,7 +61,7 @@ export function findSilentMembers(
 export function isSuspended(node: TwoPhaseNode, at: Micros): boolean {
   if (!node.spec.fencing) return false;
   return (
-    node.promised > node.view.number ||
+    node.promisedViewNumber > node.view.number ||
     findSilentMembers(node, at, node.spec.prepareTimeout).length > 0
   );
 }

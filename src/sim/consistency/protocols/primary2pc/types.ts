@@ -76,7 +76,7 @@ export interface TwoPhaseNode {
   readonly name: string;
   readonly fsync: Micros;
   /** `halted` means that the node was on the losing side of a partition and has stopped itself. */
-  readonly fate: 'serving' | 'halted';
+  readonly servingStatus: 'serving' | 'halted';
   readonly registers: Readonly<Record<string, string>>;
   readonly added: AppendList<Extract<TwoPhaseWrite, { op: 'add' }>>;
   /** IDs of the transactions that this node has applied, oldest first. */
@@ -91,14 +91,14 @@ export interface TwoPhaseNode {
   /**
    * Transactions that this node aborted heuristically and whose real decision it has not learned.
    */
-  readonly forced: readonly HeuristicAbort[];
+  readonly heuristicAborts: readonly HeuristicAbort[];
   /** True if the timer for in-doubt transactions is set. */
-  readonly doubting: boolean;
+  readonly isInDoubtTimerSet: boolean;
   readonly view: MembershipView;
   /** The highest view number that this node has proposed or agreed to. */
-  readonly promised: number;
+  readonly promisedViewNumber: number;
   readonly proposal: ViewProposal | null;
-  readonly heard: Readonly<Record<string, Micros>>;
+  readonly lastMessageAt: Readonly<Record<string, Micros>>;
 }
 
 /** Messages between nodes; `from` is the sender's short name. */

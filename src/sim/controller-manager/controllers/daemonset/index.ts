@@ -69,7 +69,7 @@ export const daemonSetController = defineController<DaemonSetMemory>({
   account: 'daemon-set-controller',
   workers: 'concurrent-daemonset-syncs',
   retries: Number.POSITIVE_INFINITY,
-  memory: { expected: SortedMap.of(), failures: SortedMap.of() },
+  memory: { podExpectations: SortedMap.of(), failures: SortedMap.of() },
   eventHandlers: {
     daemonsets: onDaemonSetChange,
     controllerrevisions: onOwnedObjectChange,
@@ -80,7 +80,7 @@ export const daemonSetController = defineController<DaemonSetMemory>({
 });
 
 interface DaemonSetMemory {
-  readonly expected: Expectations;
+  readonly podExpectations: Expectations;
   /**
    * Time of the last replacement of a failed pod and the backoff before the next, by
    * `UID/GENERATION/NODE`.
@@ -101,7 +101,7 @@ function updateExpectations(
   ctx: ControllerContext<DaemonSetMemory>,
   update: (expectations: Expectations) => Expectations,
 ): void {
-  ctx.updateMemory((memory) => ({ ...memory, expected: update(memory.expected) }));
+  ctx.updateMemory((memory) => ({ ...memory, podExpectations: update(memory.podExpectations) }));
 }
 
 function onDaemonSetChange(
@@ -111,8 +111,8 @@ function onDaemonSetChange(
   const key = getObjectKey(object);
   const { uid } = (before ?? object).metadata;
   if (type === 'deleted' || uid !== object.metadata.uid)
-    ctx.updateMemory(({ expected, failures }) => ({
-      expected: expected.without(key),
+    ctx.updateMemory(({ podExpectations, failures }) => ({
+      podExpectations: podExpectations.without(key),
       failures: failures.withAll(
         failures.range(`${uid}/`, `${uid}0`).map(([failureKey]) => [failureKey, null] as const),
       ),
@@ -192,7 +192,7 @@ function* syncDaemonSet(ctx: SyncContext<DaemonSetMemory>): SyncTask {
   const { hash, old } = yield* constructHistory(ctx, daemonSet, pods);
   const nodeEntries = groupDaemonPodsByNode(daemonSet, listCached(caches, 'nodes'), pods);
   const snapshot = { daemonSet, hash, nodeEntries, now: ctx.now, epoch: ctx.epoch };
-  const needsSync = areExpectationsSatisfied(ctx.memory.expected, key, ctx.now);
+  const needsSync = areExpectationsSatisfied(ctx.memory.podExpectations, key, ctx.now);
   const error = needsSync ? yield* syncNodes(ctx, snapshot, planPodChanges(ctx, snapshot)) : '';
   // Read the cache again, because it may already have some of the new pods (updateDaemonSetStatus).
   const latestPods = listControlledBy(ctx.latestCaches, 'pods', uid).filter(({ metadata }) =>
@@ -345,7 +345,7 @@ function* syncNodes(
   ];
   const [add, del] = [nodes.length, pods.length];
   updateExpectations(ctx, (expectations) =>
-    expectations.with(key, { add, del, going: [], at: now }),
+    expectations.with(key, { add, del, expectedDeletionKeys: [], at: now }),
   );
   if (add > 0) ctx.note('daemonsMissing', { daemonSet: key, nodes });
   if (del > 0)

@@ -73,7 +73,7 @@ import {
 } from './rules';
 
 interface JobControllerMemory {
-  readonly expected: Expectations;
+  readonly podExpectations: Expectations;
   readonly notes: SortedMap<JobMemory>;
 }
 type JobSyncContext = SyncContext<JobControllerMemory>;
@@ -88,7 +88,7 @@ export const jobController = defineController<JobControllerMemory>({
   retries: Number.POSITIVE_INFINITY,
   // DefaultJobApiBackOff, MaxJobApiBackOff.
   limiter: { type: 'itemExponential', base: SECOND, max: 60 * SECOND },
-  memory: { expected: SortedMap.of(), notes: SortedMap.of() },
+  memory: { podExpectations: SortedMap.of(), notes: SortedMap.of() },
   eventHandlers: { jobs: onJobChange, pods: onPodChange },
   sync: (ctx) => (ctx.key.startsWith(ORPHAN_KEY_PREFIX) ? syncOrphanPod(ctx) : syncJob(ctx)),
 });
@@ -102,13 +102,13 @@ const getBatchPeriod = ({ release }: ControllerContext<JobControllerMemory>) =>
 const MAX_PODS_PER_SYNC = 500;
 /** Prefix of the queue key of a pod that has the tracking finalizer but no Job to remove it. */
 const ORPHAN_KEY_PREFIX = 'orphan:';
-const EMPTY_JOB_MEMORY: JobMemory = { streak: EMPTY_STREAK, released: [] };
+const EMPTY_JOB_MEMORY: JobMemory = { streak: EMPTY_STREAK, finalizerRemovedUids: [] };
 
 function updateExpectations(
   ctx: ControllerContext<JobControllerMemory>,
   update: (expectations: Expectations) => Expectations,
 ): void {
-  ctx.updateMemory((memory) => ({ ...memory, expected: update(memory.expected) }));
+  ctx.updateMemory((memory) => ({ ...memory, podExpectations: update(memory.podExpectations) }));
 }
 
 function updateJobMemory(
@@ -116,9 +116,9 @@ function updateJobMemory(
   key: string,
   update: (notes: JobMemory) => Partial<JobMemory>,
 ): void {
-  ctx.updateMemory(({ expected, notes }) => {
+  ctx.updateMemory(({ podExpectations, notes }) => {
     const before = notes.get(key) ?? EMPTY_JOB_MEMORY;
-    return { expected, notes: notes.with(key, { ...before, ...update(before) }) };
+    return { podExpectations, notes: notes.with(key, { ...before, ...update(before) }) };
   });
 }
 
@@ -127,14 +127,14 @@ function clearFinalizerExpectation(
   key: string,
   { metadata }: Pod,
 ): void {
-  updateJobMemory(ctx, key, ({ released }) => ({
-    released: released.filter((uid) => uid !== metadata.uid),
+  updateJobMemory(ctx, key, ({ finalizerRemovedUids }) => ({
+    finalizerRemovedUids: finalizerRemovedUids.filter((uid) => uid !== metadata.uid),
   }));
 }
 
 function forgetJob(ctx: ControllerContext<JobControllerMemory>, key: string): void {
-  ctx.updateMemory(({ expected, notes }) => ({
-    expected: expected.without(key),
+  ctx.updateMemory(({ podExpectations, notes }) => ({
+    podExpectations: podExpectations.without(key),
     notes: notes.without(key),
   }));
 }
@@ -234,7 +234,7 @@ function* syncJob(ctx: JobSyncContext): SyncTask {
   const job = getCached(caches, 'jobs', key);
   if (job === null || isManagedExternally(job) || getJobFinishedCondition(job) !== null)
     return forgetJob(ctx, key);
-  const expectationsMet = areExpectationsSatisfied(memory.expected, key, ctx.now);
+  const expectationsMet = areExpectationsSatisfied(memory.podExpectations, key, ctx.now);
   const summary = summarizeJobPods(
     job,
     yield* claimJobPods(ctx, job),
@@ -503,8 +503,11 @@ function* trackJobStatusAndRemoveFinalizers(
   );
   if (written !== job) updateJobMemory(ctx, key, () => ({ streak }));
 
-  updateJobMemory(ctx, key, ({ released }) => ({
-    released: [...released, ...finishedPods.map(({ metadata }) => metadata.uid)],
+  updateJobMemory(ctx, key, ({ finalizerRemovedUids }) => ({
+    finalizerRemovedUids: [
+      ...finalizerRemovedUids,
+      ...finishedPods.map(({ metadata }) => metadata.uid),
+    ],
   }));
   const errors = yield* runConcurrently(finishedPods.map(removeTrackingFinalizer));
   for (const pod of finishedPods.filter((_, i) => errors[i] !== ''))

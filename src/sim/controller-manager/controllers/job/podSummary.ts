@@ -53,7 +53,7 @@ export interface JobMemory {
    * UIDs of pods whose finalizer was removed although the cache still shows it. Without this they
    * would be counted twice.
    */
-  readonly released: readonly string[];
+  readonly finalizerRemovedUids: readonly string[];
 }
 
 export function summarizeJobPods(
@@ -64,7 +64,7 @@ export function summarizeJobPods(
   const { spec, status } = job;
   const { succeeded = [], failed = [] } = status.uncountedTerminatedPods ?? {};
   const tracked = pods.filter(
-    (pod) => hasTrackingFinalizer(pod) && !memory.released.includes(pod.metadata.uid),
+    (pod) => hasTrackingFinalizer(pod) && !memory.finalizerRemovedUids.includes(pod.metadata.uid),
   );
   const inRangePods = tracked.filter((pod) => isInRange(spec, pod));
   const failedPods = inRangePods.filter((pod) => hasFailed(spec, pod));

@@ -64,7 +64,7 @@ export function calculateResourceReplicas(
   const { isPercent, target } = base;
   if (pods.length === 0)
     return { ...base, error: 'no pods returned by selector while calculating replica count' };
-  if (!samples.some(({ standing }) => standing === 'counted'))
+  if (!samples.some(({ sampleCategory }) => sampleCategory === 'counted'))
     return { ...base, error: 'did not receive metrics for targeted pods (pods might be unready)' };
   const missingRequestError = pods
     .map((pod) => getPodRequest(source, pod))
@@ -77,10 +77,10 @@ export function calculateResourceReplicas(
 
   // Pods without usable metrics are assumed to count against the change.
   const direction = Math.sign(first.ratio - 1);
-  const getAssumedUsage = ({ standing, requested }: PodMetricSample) => {
+  const getAssumedUsage = ({ sampleCategory, requested }: PodMetricSample) => {
     if (direction > 0)
-      return ['missing', 'pending', 'unready', 'warming'].includes(standing) ? 0 : null;
-    if (direction === 0 || standing !== 'missing') return null;
+      return ['missing', 'pending', 'unready', 'warming'].includes(sampleCategory) ? 0 : null;
+    if (direction === 0 || sampleCategory !== 'missing') return null;
     return isPercent ? Math.floor((requested * Math.max(100, target)) / 100) : target;
   };
   const samplesWithAssumptions = samples.map((item) => ({
@@ -105,7 +105,7 @@ function computeMean(
   samples: readonly PodMetricSample[],
 ): MetricMean {
   const included = samples.filter(
-    ({ standing, assumed }) => standing === 'counted' || assumed !== null,
+    ({ sampleCategory, assumed }) => sampleCategory === 'counted' || assumed !== null,
   );
   const used = sum(included.map((sample) => sample.assumed ?? sample.used ?? 0));
   const requested = sum(included.map((sample) => sample.requested));
@@ -126,7 +126,7 @@ function samplePod(
   const isComplete = amounts.length > 0 && !amounts.includes(undefined);
   return {
     name: pod.metadata.name,
-    standing: classifyPod(name, pod, isComplete ? metrics : undefined, settings),
+    sampleCategory: classifyPod(name, pod, isComplete ? metrics : undefined, settings),
     used: isComplete ? sum(amounts.map((item) => toMilliValue(item))) : null,
     requested: Number(getPodRequest(source, pod)) || 0,
     assumed: null,
@@ -139,7 +139,7 @@ function classifyPod(
   { metadata, status }: Pod,
   metrics: PodMetrics | undefined,
   settings: AutoscalerSettings,
-): PodMetricSample['standing'] {
+): PodMetricSample['sampleCategory'] {
   if (metadata.deletionTimestamp !== undefined) return 'terminating';
   if (status.phase === 'Failed') return 'failed';
   if (status.phase === 'Pending') return 'pending';

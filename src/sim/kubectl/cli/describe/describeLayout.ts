@@ -114,7 +114,7 @@ export function formatBool(value: boolean | undefined): string {
   return value ? 'True' : 'False';
 }
 
-export function formatSeconds(seconds: number | undefined): string | undefined {
+export function formatOptionalSeconds(seconds: number | undefined): string | undefined {
   return seconds === undefined ? undefined : `${seconds}s`;
 }
 

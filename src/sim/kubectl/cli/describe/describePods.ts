@@ -33,8 +33,8 @@ import {
   field,
   formatBool,
   formatGoList,
+  formatOptionalSeconds,
   formatPairs,
-  formatSeconds,
   formatTimeSince,
   formatTimestamp,
   getListItems,
@@ -318,7 +318,7 @@ function describePod(pod: FullPod, shell: Shell): Lines[] {
           describePhase(shell, metadata, status.phase),
           optionalField(
             'Termination Grace Period',
-            formatSeconds(metadata.deletionGracePeriodSeconds),
+            formatOptionalSeconds(metadata.deletionGracePeriodSeconds),
           ),
         ],
     optionalField('Reason', status.reason),

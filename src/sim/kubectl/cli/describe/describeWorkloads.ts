@@ -34,8 +34,8 @@ import {
   field,
   formatBool,
   formatGoList,
+  formatOptionalSeconds,
   formatPairs,
-  formatSeconds,
   formatTimestamp,
   getControllerRef,
   getListItems,
@@ -229,7 +229,7 @@ function describeJob({ metadata, spec, status }: BatchJob): Lines[] {
         completionTime &&
         formatHumanDuration(parseTime(completionTime) - parseTime(startTime)),
     ),
-    optionalField('Active Deadline Seconds', formatSeconds(spec.activeDeadlineSeconds)),
+    optionalField('Active Deadline Seconds', formatOptionalSeconds(spec.activeDeadlineSeconds)),
     field('Pods Statuses', `${running} / ${succeeded} Succeeded / ${failed} Failed`),
     spec.completionMode === 'Indexed' &&
       // A long list is cut at the first comma after 50 characters.
@@ -251,11 +251,14 @@ function describeCronJob({ metadata, spec, status }: CronJob): Lines[] {
     field('Suspend', formatBool(spec.suspend)),
     field('Successful Job History Limit', spec.successfulJobsHistoryLimit ?? UNSET),
     field('Failed Job History Limit', spec.failedJobsHistoryLimit ?? UNSET),
-    field('Starting Deadline Seconds', formatSeconds(spec.startingDeadlineSeconds) ?? UNSET),
+    field(
+      'Starting Deadline Seconds',
+      formatOptionalSeconds(spec.startingDeadlineSeconds) ?? UNSET,
+    ),
     field('Selector', job.selector ? formatLabelSelector(job.selector) : UNSET),
     field('Parallelism', job.parallelism ?? UNSET),
     field('Completions', job.completions ?? UNSET),
-    optionalField('Active Deadline Seconds', formatSeconds(job.activeDeadlineSeconds)),
+    optionalField('Active Deadline Seconds', formatOptionalSeconds(job.activeDeadlineSeconds)),
     describePodTemplate(job.template),
     field(
       'Last Schedule Time',

@@ -50,7 +50,7 @@ function layoutStepEnd(id: string, step: number, where = DESKTOP, lang: 'en' | '
   ].find((item) => item.id === id);
   if (scenario === undefined) throw new Error(`${id} is not shipped`);
   const { history, branchOf } = getCachedRun(scenario, scenario.seed);
-  const place = { history, branchOf, world: history.worldAt(0), at: 0, step: 0 };
+  const place = { history, getPresetBranch: branchOf, world: history.worldAt(0), at: 0, step: 0 };
   const scene = buildScene({ ...place, branch: () => history }, step - 1, components);
   if (scene === null) throw new Error(`step ${step} has no scene`);
   const shot = new ScenePlayback(scene, LEAD_IN_MS.sentence).getFrame(Number.POSITIVE_INFINITY);
@@ -69,7 +69,7 @@ function layoutStepEnd(id: string, step: number, where = DESKTOP, lang: 'en' | '
 }
 
 describe('the row of votes', () => {
-  const votesAt = (step: number) => layoutStepEnd('first-election', step).stage.votes[0];
+  const votesAt = (step: number) => layoutStepEnd('first-election', step).lessonMarks.votes[0];
   const taken = (step: number) =>
     votesAt(step)?.slots.filter(({ state }) => state === 'taken').length;
 
@@ -78,13 +78,13 @@ describe('the row of votes', () => {
   });
 
   test('marks the quorum only once it is reached', () => {
-    expect(votesAt(3)?.enough).toBeNull();
-    expect(votesAt(4)?.enough?.text).toBe('enough');
+    expect(votesAt(3)?.quorumMarker).toBeNull();
+    expect(votesAt(4)?.quorumMarker?.text).toBe('enough');
   });
 });
 
 test('rival candidates have a row each, and neither reaches the quorum', () => {
-  const rows = layoutStepEnd('split-vote', 4).stage.votes;
+  const rows = layoutStepEnd('split-vote', 4).lessonMarks.votes;
   expect(
     rows.map(({ slots }) =>
       slots
@@ -93,8 +93,8 @@ test('rival candidates have a row each, and neither reaches the quorum', () => {
         .trim(),
     ),
   ).toEqual(['e1 e4', 'e2 e3']);
-  for (const { slots, enough } of rows)
-    expect(enough?.x).toBeGreaterThan(slots[2]?.x ?? Number.NaN);
+  for (const { slots, quorumMarker } of rows)
+    expect(quorumMarker?.x).toBeGreaterThan(slots[2]?.x ?? Number.NaN);
 });
 
 describe("a member's entry", () => {
@@ -110,7 +110,7 @@ describe("a member's entry", () => {
 
   test('from an older term is committed by three copies only without the rule', () => {
     const seen = (id: string, step: number) => [
-      layoutStepEnd(id, step).stage.counts[0]?.text,
+      layoutStepEnd(id, step).lessonMarks.counts[0]?.text,
       getMemberValues(id, step)[2],
     ];
     expect(seen('figure-8', 5)).toEqual(['without the rule', 'x=1 term 2']);
@@ -132,11 +132,9 @@ describe("a member's entry", () => {
       layoutStepEnd('figure-8', 8),
       layoutStepEnd('own-term', 8),
     ];
-    expect(stills.map(({ stage }) => stage.boxes[0]?.textLines[0]?.text)).toEqual([
-      'ok',
-      'ok, but lost',
-      'ok',
-    ]);
+    expect(stills.map(({ lessonMarks }) => lessonMarks.clientBoxes[0]?.textLines[0]?.text)).toEqual(
+      ['ok', 'ok, but lost', 'ok'],
+    );
     expect(stills.map(({ members }) => members[0]?.values[0]?.isLost)).toEqual([
       false,
       true,
@@ -147,18 +145,20 @@ describe("a member's entry", () => {
 
 test("clients have the lesson's names for them, in the language of the page", () => {
   const boxes = (lang: 'en' | 'ko') =>
-    layoutStepEnd('minority-leader', 7, DESKTOP, lang).stage.boxes.map(({ name }) => name);
+    layoutStepEnd('minority-leader', 7, DESKTOP, lang).lessonMarks.clientBoxes.map(
+      ({ name }) => name,
+    );
   expect(boxes('en')).toEqual(['writer', 'writer 2']);
   expect(boxes('ko')).toEqual(['쓰는 쪽', '쓰는 쪽 2']);
 });
 
 describe('a partition', () => {
   test('ends messages at its line', () => {
-    const { flights, background } = layoutStepEnd('minority-leader', 4);
-    const ended = flights.filter(({ ended }) => ended);
+    const { inFlightMessages, background } = layoutStepEnd('minority-leader', 4);
+    const ended = inFlightMessages.filter(({ isDropped }) => isDropped);
     expect(ended).toHaveLength(3);
     for (const { x, y } of ended) {
-      const { point, normal } = background.line ?? {
+      const { point, normal } = background.partitionLine ?? {
         point: { x: 0, y: 0 },
         normal: { x: 0, y: 0 },
       };
@@ -180,19 +180,19 @@ describe('a partition', () => {
   ])('keeps members and clients on their own side in a figure of %i×%i', (width, height) => {
     for (const lang of ['en', 'ko'] as const)
       for (const step of [4, 5, 6, 7]) {
-        const { background, members, stage } = layoutStepEnd(
+        const { background, members, lessonMarks } = layoutStepEnd(
           'minority-leader',
           step,
           createFigureSize(width, height),
           lang,
         );
-        const line = background.line ?? expect.fail('there is no cut');
+        const line = background.partitionLine ?? expect.fail('there is no cut');
         for (const member of members) {
           const away = (x: number, y: number) =>
             getSignedDistance(line, { x, y }) * Math.sign(getSignedDistance(line, member));
           expect(away(member.x, member.y)).toBeGreaterThan(member.r + 9);
           for (const { x, y } of member.values) expect(away(x, y)).toBeGreaterThan(27);
-          for (const box of stage.boxes.filter((item) => item.member === member.id))
+          for (const box of lessonMarks.clientBoxes.filter((item) => item.member === member.id))
             for (const h of [-0.5, 0.5])
               for (const v of [-0.5, 0.5])
                 expect(
@@ -201,7 +201,9 @@ describe('a partition', () => {
                 ).toBeGreaterThan(12);
         }
         if (step === 4 || step === 7)
-          expect(stage.boxes[0]?.textLines.map(({ tone }) => tone)).toContain('meaning');
+          expect(lessonMarks.clientBoxes[0]?.textLines.map(({ tone }) => tone)).toContain(
+            'meaning',
+          );
       }
   });
 
@@ -211,7 +213,11 @@ describe('a partition', () => {
     ['a low stage', createFigureSize(1_120, 392)],
   ])('that heals moves no client on %s', (_name, where) => {
     const places = (step: number) =>
-      layoutStepEnd('minority-leader', step, where).stage.boxes.map(({ id, x, y }) => [id, x, y]);
+      layoutStepEnd('minority-leader', step, where).lessonMarks.clientBoxes.map(({ id, x, y }) => [
+        id,
+        x,
+        y,
+      ]);
     expect(places(7)).toHaveLength(2);
     expect(places(8)).toEqual(places(7));
   });
@@ -228,15 +234,15 @@ test('members hold what clients have written, and uncommitted values are marked'
 
 test('on a projector values have space for large text, and an error wraps clear of the members', () => {
   const projector = { ...DESKTOP, isLarge: true };
-  const { members, stage } = layoutStepEnd('minority-leader', 4, projector);
+  const { members, lessonMarks } = layoutStepEnd('minority-leader', 4, projector);
   expect(members[0]?.values[0]?.width).toBeGreaterThan('x=1'.length * 12 + 12);
-  const responses = stage.boxes[0]?.textLines.filter(({ tone }) => tone === 'received');
+  const responses = lessonMarks.clientBoxes[0]?.textLines.filter(({ tone }) => tone === 'received');
   expect(responses?.map(({ text }) => text)).toEqual(['context deadline', 'exceeded']);
 });
 
 test("a client's text is shortened rather than drawn over a member", () => {
-  const { members, stage } = layoutStepEnd('split', 1, createFigureSize(1_024, 520));
-  const words = stage.boxes[0]?.textLines ?? [];
+  const { members, lessonMarks } = layoutStepEnd('split', 1, createFigureSize(1_024, 520));
+  const words = lessonMarks.clientBoxes[0]?.textLines ?? [];
   expect(words.map(({ text }) => text)).toEqual([
     'context deadline',
     'exceeded',
@@ -247,7 +253,7 @@ test("a client's text is shortened rather than drawn over a member", () => {
 });
 
 test('stacked clients show their responses inside their boxes, a value with its key', () => {
-  const within = layoutStepEnd('quorum-loss', 6, PHONE).stage.boxes.map(
+  const within = layoutStepEnd('quorum-loss', 6, PHONE).lessonMarks.clientBoxes.map(
     ({ name, y, height, textLines }) =>
       `${name}: ${textLines.find((word) => Math.abs(word.y - y) < height / 2)?.text}`,
   );

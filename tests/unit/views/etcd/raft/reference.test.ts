@@ -32,7 +32,7 @@ function renderWorld(name: string, theme: 'light' | 'dark'): string {
     width: WIDTH,
     height: null,
     selection: 'etcd/e1',
-    differing: new Set(),
+    changedEntityIds: new Set(),
     texts: raftTexts.en,
     reducedMotion: false,
   });
@@ -42,7 +42,7 @@ function renderWorld(name: string, theme: 'light' | 'dark'): string {
     world,
     width: WIDTH,
     selection: 'etcd/e1/104',
-    differing: new Set(),
+    changedEntityIds: new Set(),
     texts: raftTexts.en,
     form: 'full',
   });
@@ -80,7 +80,7 @@ describe.each(Object.keys(WORLDS))('the world %s', (name) => {
         width,
         height: null,
         selection: null,
-        differing: new Set(),
+        changedEntityIds: new Set(),
         texts: raftTexts.ko,
         reducedMotion: true,
       });
@@ -102,7 +102,7 @@ test('the commit line passes through every row', () => {
     world,
     width: WIDTH,
     selection: null,
-    differing: new Set(),
+    changedEntityIds: new Set(),
     texts: raftTexts.en,
     form: 'full',
   });
@@ -113,7 +113,7 @@ test('the commit line passes through every row', () => {
 
 test('after a far jump the same elements are reused for other cells, at the right positions', () => {
   const world = readRaftWorld({ values: () => WORLDS['two-leaders'] ?? [] });
-  const given = { world, width: WIDTH, selection: null, differing: new Set<string>() };
+  const given = { world, width: WIDTH, selection: null, changedEntityIds: new Set<string>() };
   const marks = layoutLog({ ...given, texts: raftTexts.en, form: 'full' });
   const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
   const drawShifted = (further: number) => {

@@ -1,5 +1,5 @@
 /**
- * `OpenRun`: computes the viewed run and its branches in slices, and resolves seek targets and
+ * `ActiveRun`: computes the viewed run and its branches in slices, and resolves seek targets and
  * breakpoints.
  */
 
@@ -12,13 +12,17 @@ import type { History } from './history';
 import {
   isFullyResolved,
   LessonResolver,
-  MAX_FLIGHT_US,
+  MAX_FLIGHT_MICROS,
   resolveFacts,
   resolveMoment,
 } from './lessonResolver';
 import type { BreakHit, BreakSpec, OpenOptions, RunFailure, RunView, SeekTarget } from './types';
 
-export interface Cursor {
+/**
+ * A resolved position in a run: the virtual time in microseconds and the number of events delivered
+ * so far.
+ */
+export interface RunPosition {
   readonly at: number;
   readonly step: number;
 }
@@ -30,7 +34,7 @@ const SLICE_MS = 8;
  * The viewed run and its other branches while they are computed. The viewed run comes first, so
  * that the others can inherit its prefix.
  */
-export class OpenRun {
+export class ActiveRun {
   readonly history: History;
   breakpoints: BreakpointScanner;
   /** The branches whose computation has started, by name. */
@@ -40,7 +44,7 @@ export class OpenRun {
     readonly actions: readonly UserAction[];
   }[];
   /** The history being computed; null when all are complete. */
-  private computing: History | null;
+  private computingHistory: History | null;
   private readonly lesson: LessonResolver;
   /** Events per slice. The wall clock only sets the slice size and never affects the events. */
   private sliceSize = 200;
@@ -51,15 +55,15 @@ export class OpenRun {
   });
 
   constructor(
-    private readonly runs: BranchCache,
+    private readonly branchCache: BranchCache,
     private readonly input: RunInput,
     { branch, otherBranches, breaks }: OpenOptions,
   ) {
-    this.history = runs.getOrCreate(input.actions);
+    this.history = branchCache.getOrCreate(input.actions);
     this.breakpoints = new BreakpointScanner(breaks);
     this.startedBranches = new Map([[branch, this.history]]);
     for (const [name, actions] of Object.entries(otherBranches)) {
-      const cached = runs.findCached(actions);
+      const cached = branchCache.findCached(actions);
       if (cached !== null) this.startedBranches.set(name, cached);
     }
     this.pendingBranches = [
@@ -69,21 +73,21 @@ export class OpenRun {
         actions: getPresetBranchActions(input, letter),
       })),
     ];
-    this.lesson = new LessonResolver(this.history, this.branchOf);
-    this.computing = this.history;
+    this.lesson = new LessonResolver(this.history, this.getPresetBranch);
+    this.computingHistory = this.history;
     this.advanceToNextBranch();
   }
 
   get isComplete(): boolean {
-    return this.computing === null;
+    return this.computingHistory === null;
   }
 
   computeSlice(): void {
-    if (this.computing === null) return;
+    if (this.computingHistory === null) return;
     // Scan for breakpoints first, before any events are discarded.
-    if (this.breakpoints.scan(this.history) && !this.computing.isComplete) {
+    if (this.breakpoints.scan(this.history) && !this.computingHistory.isComplete) {
       const from = performance.now();
-      this.computing.extend(this.sliceSize);
+      this.computingHistory.extend(this.sliceSize);
       const speedFactor = SLICE_MS / Math.max(0.1, performance.now() - from);
       this.sliceSize = Math.ceil(this.sliceSize * Math.min(2, Math.max(0.1, speedFactor)));
     }
@@ -92,7 +96,7 @@ export class OpenRun {
 
   /** Resumes computing after a live run was extended. */
   resume(history: History): void {
-    if (!history.isComplete) this.computing ??= history;
+    if (!history.isComplete) this.computingHistory ??= history;
   }
 
   /**
@@ -103,7 +107,9 @@ export class OpenRun {
     if (this.history.isComplete) return true;
     const stop = this.lesson.resolveSteps(false)[step]?.at ?? null;
     const hasFlights = this.input.scenario.lesson[step]?.scene?.fly.length !== 0;
-    return stop !== null && this.history.computedUntil >= stop + (hasFlights ? MAX_FLIGHT_US : 0);
+    return (
+      stop !== null && this.history.computedUntil >= stop + (hasFlights ? MAX_FLIGHT_MICROS : 0)
+    );
   }
 
   /** Whether the step's scene, facts and reveal time are all known. */
@@ -118,25 +124,28 @@ export class OpenRun {
 
   /** Moves on to the next branch when the current one is complete. */
   private advanceToNextBranch(): void {
-    while (this.computing?.isComplete === true && this.breakpoints.scan(this.history)) {
+    while (this.computingHistory?.isComplete === true && this.breakpoints.scan(this.history)) {
       const next = this.pendingBranches.shift();
-      this.computing = next === undefined ? null : this.runs.getOrCreate(next.actions);
-      if (next !== undefined && next.name !== '' && this.computing !== null)
-        this.startedBranches.set(next.name, this.computing);
+      this.computingHistory =
+        next === undefined ? null : this.branchCache.getOrCreate(next.actions);
+      if (next !== undefined && next.name !== '' && this.computingHistory !== null)
+        this.startedBranches.set(next.name, this.computingHistory);
     }
-    if (this.computing === null) this.resolveCompleted();
+    if (this.computingHistory === null) this.resolveCompleted();
   }
 
   /** Returns the complete run for some actions, or the viewed run if `actions` is undefined. */
   branch(actions: readonly UserAction[] | undefined): History {
-    return actions === undefined ? this.history : this.runs.getComplete(actions);
+    return actions === undefined ? this.history : this.branchCache.getComplete(actions);
   }
 
   /**
    * Returns one of the scenario's preset branches by letter. A is the run without any user actions.
    */
-  readonly branchOf = (letter: string | undefined): History | null =>
-    letter === undefined ? null : this.runs.getComplete(getPresetBranchActions(this.input, letter));
+  readonly getPresetBranch = (letter: string | undefined): History | null =>
+    letter === undefined
+      ? null
+      : this.branchCache.getComplete(getPresetBranchActions(this.input, letter));
 
   /** Called when another run is opened, so that callers stop waiting for this one. */
   abandon(): void {
@@ -148,7 +157,7 @@ export class OpenRun {
   }
 
   /** The furthest position that has been computed. */
-  get frontier(): Cursor {
+  get furthestPosition(): RunPosition {
     const at = Math.max(0, this.history.computedUntil);
     return { at, step: this.history.stepAt(at) };
   }
@@ -168,19 +177,21 @@ export class OpenRun {
       timelines: Object.fromEntries(timelines),
       lesson: {
         steps: this.lesson.resolveSteps(isComplete),
-        poster: this.resolveTarget('poster', { at: 0, step: 0 }),
+        openingCursor: this.resolveTarget('poster', { at: 0, step: 0 }),
         ...(isComplete &&
-          summary !== null && { summary: resolveFacts(history, this.branchOf, summary.facts) }),
+          summary !== null && {
+            summary: resolveFacts(history, this.getPresetBranch, summary.facts),
+          }),
       },
       breakpoints: [...this.breakpoints.hits],
-      ...(history.refused.length > 0 && { refused: history.refused }),
+      ...(history.refusedInputs.length > 0 && { refusedInputs: history.refusedInputs }),
     };
   }
 
   /**
    * Resolves a seek target relative to a cursor; null if the run has not been computed that far.
    */
-  resolveTarget(to: SeekTarget, cursor: Cursor): Cursor | null {
+  resolveTarget(to: SeekTarget, cursor: RunPosition): RunPosition | null {
     const { history } = this;
     const { step } = cursor;
     const { isComplete, length } = history;
@@ -210,7 +221,7 @@ export class OpenRun {
     }
   }
 
-  private cursorAtTime(time: number, maxStep = Number.POSITIVE_INFINITY): Cursor | null {
+  private cursorAtTime(time: number, maxStep = Number.POSITIVE_INFINITY): RunPosition | null {
     const { history } = this;
     const last = history.isComplete ? history.computedUntil : history.endAt;
     const at = Math.min(Math.max(0, Math.round(time)), last);
@@ -219,7 +230,7 @@ export class OpenRun {
   }
 
   /** A moment that never occurs resolves to the scenario's poster frame. */
-  private cursorAtMoment(ref: MomentRef | undefined): Cursor | null {
+  private cursorAtMoment(ref: MomentRef | undefined): RunPosition | null {
     const { history } = this;
     const position = ref === undefined ? null : resolveMoment(history, ref);
     if (position !== null) return this.cursorAtTime(position.at);
@@ -227,13 +238,13 @@ export class OpenRun {
     return this.cursorAtTime(resolveMoment(history, this.input.scenario.poster)?.at ?? 0);
   }
 
-  private cursorAtStep(step: number): Cursor {
+  private cursorAtStep(step: number): RunPosition {
     const clampedStep = Math.min(Math.max(0, step), this.history.length);
     return { at: this.history.getTimeAtStep(clampedStep), step: clampedStep };
   }
 
   /** Returns the cursor after the nearest visible event, searching from `id` in a direction. */
-  private findVisibleEvent(id: number, direction: 1 | -1): Cursor | null {
+  private findVisibleEvent(id: number, direction: 1 | -1): RunPosition | null {
     const { history } = this;
     const { events, detailed } = history.isLong
       ? history.timeline
@@ -280,7 +291,7 @@ function getRunFailure({ failure, limitReport }: History): RunFailure | null {
 export class BreakpointScanner {
   readonly hits: BreakHit[] = [];
   private scannedEvents = 0;
-  private committed = 0;
+  private maxCommitIndex = 0;
 
   constructor(private readonly specs: readonly BreakSpec[]) {}
 
@@ -289,14 +300,14 @@ export class BreakpointScanner {
    */
   scan(history: History): boolean {
     if (this.specs.length === 0) return true;
-    const { violations } = history.last.witness as {
+    const { violations } = history.lastWorld.witness as {
       readonly violations: readonly { readonly events: readonly number[] }[];
     };
     const violatingEvents = new Set(violations.map(({ events }) => events.at(-1)));
-    for (const event of history.all(this.scannedEvents)) {
+    for (const event of history.iterateEvents(this.scannedEvents)) {
       const commitIndex = getCommitIndex(event);
-      const advances = commitIndex > this.committed;
-      this.committed = Math.max(this.committed, commitIndex);
+      const advances = commitIndex > this.maxCommitIndex;
+      this.maxCommitIndex = Math.max(this.maxCommitIndex, commitIndex);
       this.specs.forEach((spec, i) => {
         const isHit =
           spec.kind === 'commit'
@@ -306,7 +317,7 @@ export class BreakpointScanner {
               : matchesBreakpoint(event, spec);
         if (isHit)
           this.hits.push({
-            spec: i,
+            specIndex: i,
             event: event.id,
             at: event.at,
             label: toEventView(event).label,
