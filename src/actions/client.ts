@@ -1,3 +1,5 @@
+/** Client actions: send one request, run an etcdctl command, or end all running processes. */
+
 import * as v from 'valibot';
 import { withParticle } from '../i18n/korean';
 import { type ClientBody, type ClientView, VIEWER_CLIENT } from '../sim/client/types';
@@ -15,8 +17,6 @@ import {
   keySchema,
   targetSchema,
 } from './definition';
-
-/** Client actions: send one request, run an etcdctl command, or end all running processes. */
 
 const put = defineAction('put', {
   requires: 'client',

@@ -1,11 +1,11 @@
+/** Actions that change machines and settings at the provider, without the cluster's knowledge. */
+
 import type { LocalizedText } from '../i18n/text';
 import { choiceSchema, providerSettingFields } from '../sim/cloud-controller-manager/schema';
 import { PROVIDER_ID, type ProviderView } from '../sim/cloud-controller-manager/types';
 import type { AnyAction } from '../sim/dispatch';
 import { name, serializeDuration } from '../sim/valueSchemas';
 import { type ActionScene, type AvailableAction, defineAction } from './definition';
-
-/** Actions that change machines and settings at the provider, without the cluster's knowledge. */
 
 const getProviders = ({ entities }: ActionScene) =>
   entities.filter((entity): entity is ProviderView => entity.id === PROVIDER_ID);

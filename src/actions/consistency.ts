@@ -1,11 +1,11 @@
+/** Actions that apply only to the consistency lab's clients. */
+
 import * as v from 'valibot';
 import { getReadModes, READ_MODES } from '../sim/consistency/types';
 import { formatSuggestion } from '../sim/suggest';
 import { name, positiveDuration } from '../sim/valueSchemas';
 import type { ActionPhrase } from './definition';
 import { defineAction } from './definition';
-
-/** Actions that apply only to the consistency lab's clients. */
 
 const clients = defineAction('clients', {
   requires: 'lab',

@@ -1,3 +1,5 @@
+/** Actions that apply only to members of an etcd cluster. */
+
 import * as v from 'valibot';
 import { withParticle } from '../i18n/korean';
 import type { ActionContext } from '../sim/dispatch';
@@ -16,8 +18,6 @@ import {
   targetSchema,
 } from './definition';
 import { getNonVoterReason } from './processActions';
-
-/** Actions that apply only to members of an etcd cluster. */
 
 const transfer = defineAction('transfer', {
   requires: 'member',

@@ -1,3 +1,5 @@
+/** Actions on a Kubernetes cluster that go through its API server, like any client's. */
+
 import * as v from 'valibot';
 import type { ListedObjectView, ObjectView, WorkloadView } from '../sim/apiserver/objectViews';
 import type { AddressedMessage } from '../sim/dispatch';
@@ -23,8 +25,6 @@ import {
   type ToolbarButton,
   targetSchema,
 } from './definition';
-
-/** Actions on a Kubernetes cluster that go through its API server, like any client's. */
 
 const METHODS = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'] as const;
 

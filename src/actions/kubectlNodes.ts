@@ -1,3 +1,5 @@
+/** kubectl actions on nodes: cordon, uncordon, drain, label and taint. */
+
 import * as v from 'valibot';
 import type { NodeView } from '../sim/apiserver/objectViews';
 import { formatCommandLine } from '../sim/kubectl/formatCommand';
@@ -5,8 +7,6 @@ import { identitySchema } from '../sim/kubectl/schema';
 import { integer } from '../sim/valueSchemas';
 import { type ActionScene, defineAction } from './definition';
 import { createObjectAction, runOperation, toObjectTarget } from './kubectl';
-
-/** kubectl actions on nodes: cordon, uncordon, drain, label and taint. */
 
 const nodeNameSchema = v.pipe(
   v.string('write the name of a node'),

@@ -1,3 +1,5 @@
+/** Actions that start a rollout, undo it, and expose its pods with a Service. */
+
 import * as v from 'valibot';
 import type { ListedObjectView, WorkloadView } from '../sim/apiserver/objectViews';
 import { formatCommandLine } from '../sim/kubectl/formatCommand';
@@ -6,8 +8,6 @@ import type { ObjectSelector } from '../sim/kubectl/types';
 import { integer } from '../sim/valueSchemas';
 import { type ActionScene, defineAction } from './definition';
 import { createObjectAction, objectSelectorFields, runOperation, toObjectTarget } from './kubectl';
-
-/** Actions that start a rollout, undo it, and expose its pods with a Service. */
 
 const workloadFields = {
   object: v.pipe(

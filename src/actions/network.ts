@@ -1,3 +1,5 @@
+/** Actions on the links between hosts. */
+
 import * as v from 'valibot';
 import { withParticle } from '../i18n/korean';
 import type { ActionContext } from '../sim/dispatch';
@@ -15,8 +17,6 @@ import {
   targetSchema,
   validateLinkEnds,
 } from './definition';
-
-/** Actions on the links between hosts. */
 
 const partition = defineAction('partition', {
   requires: 'network',

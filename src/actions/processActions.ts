@@ -1,3 +1,5 @@
+/** Actions on any simulated process: restart, resume, crash, pause and fire. */
+
 import * as v from 'valibot';
 import { withParticle } from '../i18n/korean';
 import { parseActorAddress } from '../sim/consistency/runtime/actor';
@@ -16,8 +18,6 @@ import {
   type ProcessView,
   targetSchema,
 } from './definition';
-
-/** Actions on any simulated process: restart, resume, crash, pause and fire. */
 
 const isRunning = ({ status }: ProcessView) => status === 'running';
 const isLeader = ({ role }: MemberView) => role === 'leader';

@@ -1,3 +1,5 @@
+/** Creates the store, session and router, wires them together, and renders the app. */
+
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { readWindowRole } from '../features/classroom/windowRole';
@@ -24,8 +26,6 @@ import type { View } from '../store/view';
 import { prefetchPanels } from '../views/panelCache';
 import { App } from './App';
 import { createTestHooks } from './shell/testHooks';
-
-/** Creates the store, session and router, wires them together, and renders the app. */
 
 /** Delay before background work starts, so that the user's first actions are not slowed. */
 const STARTUP_GRACE_MS = 1_500;

@@ -1,3 +1,7 @@
+/**
+ * The only module that imports CodeMirror. It is large, so import it only from lazily loaded code.
+ */
+
 import './yamlEditor.css';
 import { acceptCompletion, autocompletion } from '@codemirror/autocomplete';
 import {
@@ -23,10 +27,6 @@ import {
 } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import { type Ref, useEffect, useImperativeHandle, useLayoutEffect, useRef } from 'react';
-
-/**
- * The only module that imports CodeMirror. It is large, so import it only from lazily loaded code.
- */
 
 export interface CodeProblem {
   /** Both are 1-based. Without a column the whole line is marked. */

@@ -1,11 +1,11 @@
+/**
+ * Stores short user-typed texts by key. Texts that the browser refuses to store are kept in memory.
+ */
+
 import { useSyncExternalStore } from 'react';
 import { create } from 'zustand';
 import { useOrreryState } from '../hooks/useOrrery';
 import { saveFile } from './saveFile';
-
-/**
- * Stores short user-typed texts by key. Texts that the browser refuses to store are kept in memory.
- */
 
 const useMemoryFallback = create<{
   readonly texts: ReadonlyMap<string, string>;

@@ -1,8 +1,8 @@
+/** Translations of the warnings about fields that the simulation does not model. */
+
 import type { Lang } from '../i18n/text';
 import type { InertKind } from '../sim/apiserver/objectViews';
 import { CRD_KIND, type GapText, type GapTranslations } from '../sim/unmodeled';
-
-/** Translations of the warnings about fields that the simulation does not model. */
 
 const INERT_KIND_REMEDIES_KO: Readonly<Record<InertKind, string>> = {
   Ingress: '실제로는 인그레스 컨트롤러가 이것을 보고 요청을 보내요',

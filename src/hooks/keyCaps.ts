@@ -1,9 +1,9 @@
-import { type Command, KEY_ROWS, type KeyRow } from './keymap';
-
 /**
  * Formats shortcuts for the `?` dialog and the palette. Kept separate, because a first visit does
  * not need it.
  */
+
+import { type Command, KEY_ROWS, type KeyRow } from './keymap';
 
 /** Key names as printed on the keys: `shift+arrowleft` becomes Shift ←. */
 const KEY_LABELS: Readonly<Record<string, string>> = {

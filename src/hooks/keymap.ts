@@ -1,9 +1,9 @@
-import { useContext, useEffect } from 'react';
-import { OrreryContext } from './useOrrery';
-
 /**
  * Keyboard shortcuts. The `?` dialog is generated from these tables, so the two cannot disagree.
  */
+
+import { useContext, useEffect } from 'react';
+import { OrreryContext } from './useOrrery';
 
 export type Command =
   | 'playPause'

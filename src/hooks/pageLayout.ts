@@ -1,9 +1,9 @@
+/** Chooses one of five page layouts, and a zoom factor, from the window size and the theme. */
+
 import { useSyncExternalStore } from 'react';
 import type { Theme } from '../protocols/theme';
 import type { LayoutVariant } from '../scenario/panel';
 import { getVisiblePanels, type PanelState } from '../store/panelSelectors';
-
-/** Chooses one of five page layouts, and a zoom factor, from the window size and the theme. */
 
 /**
  * wide: three columns. medium: two columns, with the inspector as a sheet. narrow: one column and a

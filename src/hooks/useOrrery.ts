@@ -9,7 +9,6 @@ import type { Session } from '../store/services/session';
 import type { State, Store } from '../store/store';
 
 /** The services available to every component: the store, the session and the bundled scenarios. */
-
 export interface Orrery {
   readonly store: Store;
   readonly session: Session;

@@ -1,12 +1,12 @@
-import { en, type TextKey } from '../i18n/en';
-import { ko } from '../i18n/ko';
-import type { Lang } from '../i18n/text';
-import { useOrreryState } from './useOrrery';
-
 /**
  * Looks up texts by key. Both languages are bundled because they can be shown side by side, so all
  * that is needed from an i18n library is interpolation.
  */
+
+import { en, type TextKey } from '../i18n/en';
+import { ko } from '../i18n/ko';
+import type { Lang } from '../i18n/text';
+import { useOrreryState } from './useOrrery';
 
 export type Translate<Key extends string = TextKey> = (
   key: Key,

@@ -1,9 +1,9 @@
-import { josa } from 'es-hangul';
-
 /**
  * Picks Korean particles after names and numbers in Latin script, based on how they are pronounced.
  * e1 is read 이일, so it takes 이, 을, 은, 으로 → 로.
  */
+
+import { josa } from 'es-hangul';
 
 const DIGIT_READINGS = ['영', '일', '이', '삼', '사', '오', '육', '칠', '팔', '구'];
 

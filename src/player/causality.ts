@@ -1,9 +1,9 @@
+/** Builds causal chains by walking the direct causes that every event records. */
+
 import type { CausalChainView, EventView } from '../sim/contract';
 import type { SimEvent } from '../sim/kernel/types';
 import { toEventView } from './eventView';
 import type { History } from './history';
-
-/** Builds causal chains by walking the direct causes that every event records. */
 
 /**
  * Returns null if the run has no such event. In a long run the chain stops at discarded events;

@@ -1,3 +1,8 @@
+/**
+ * Tab completion for the console. It reads the newest store directly and sends no requests, so it
+ * does not affect the run.
+ */
+
 import { KINDS } from '../sim/apiserver/kinds';
 import { listStoredObjects } from '../sim/apiserver/objectViews';
 import type { ClusterWorld } from '../sim/contract';
@@ -10,11 +15,6 @@ import { findCommand, GLOBAL_FLAGS } from '../sim/kubectl/cli/runKubectl';
 import { matchKindName } from '../sim/kubectl/resourceLookup';
 import type { KubectlState } from '../sim/kubectl/types';
 import type { Queries } from './types';
-
-/**
- * Tab completion for the console. It reads the newest store directly and sends no requests, so it
- * does not affect the run.
- */
 
 /** Returns sorted completions for the last word of `before`. */
 export function getCompletions(

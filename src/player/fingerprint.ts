@@ -1,3 +1,5 @@
+/** Computes the fingerprint that a link carries as `h=`, and checks a link against a replay. */
+
 import { formatFingerprint } from '../sim/kernel/traceDigest';
 import type { History } from './history';
 import {
@@ -8,8 +10,6 @@ import {
 import { nextTask } from './nextTask';
 import { encodeTraceChecksums } from './traceChecksums';
 import type { ProofClaim, ProofResult } from './types';
-
-/** Computes the fingerprint that a link carries as `h=`, and checks a link against a replay. */
 
 /** The worker yields after hashing this many events, which takes some tens of milliseconds. */
 const EVENTS_PER_TASK = 10_000;

@@ -1,3 +1,8 @@
+/**
+ * Queries that are needed only on closer inspection: causes, explanations, statecharts, answers and
+ * hashes. Loaded with the first such query, so that a first visit does not wait for them.
+ */
+
 import type {
   ChartTransitionView,
   ChartView,
@@ -28,11 +33,6 @@ import { nextTask } from './nextTask';
 import { buildScene, createFigureViewBuilder } from './scene';
 import { encodeTraceChecksums, findChecksumMismatch } from './traceChecksums';
 import type { ComparisonTarget, DeliveryExplanation, Queries } from './types';
-
-/**
- * Queries that are needed only on closer inspection: causes, explanations, statecharts, answers and
- * hashes. Loaded with the first such query, so that a first visit does not wait for them.
- */
 
 type PlayerQueryName =
   | 'answer'

@@ -1,11 +1,11 @@
+/** Verifies links whose `h=` is eight bare hex digits: a hash of the world's state, field names included. */
+
 import { OLD_STATE_FIELD_NAMES, RENAMED_STATE_FIELDS } from '../protocols/aliases';
 import { restoreFieldNames } from '../protocols/restoreFieldNames';
 import type { ClusterWorld } from '../sim/contract';
 import { canonicalJson } from '../sim/kernel/json';
 import { createLineHasher } from '../sim/kernel/sha256';
 import { nextTask } from './nextTask';
-
-/** Verifies links whose `h=` is eight bare hex digits: a hash of the world's state, field names included. */
 
 /**
  * Whether the state can still be written as those links hashed it. A renamed field needs only an entry in

@@ -10,7 +10,6 @@ import type { FactValue } from './types';
  * `{winner:을/를}` is a fact followed by the matching Korean particle, and text in backticks is
  * verbatim code. Rendering is pure: the component only displays segments.
  */
-
 export type Facts = Readonly<Record<string, FactValue>>;
 
 export type Segment =

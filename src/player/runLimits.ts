@@ -1,14 +1,14 @@
+/**
+ * Limits on the size of a run, and a report of what exceeded them. A scenario of a few lines can
+ * ask for billions of events, and its author needs to know which line is responsible.
+ */
+
 import type { Scenario } from '../scenario/types';
 import { parseRequestInfo } from '../sim/apiserver/server/requestInfo';
 import type { ClusterWorld } from '../sim/contract';
 import type { RequestBody } from '../sim/etcd/types';
 import type { SimEvent } from '../sim/kernel/types';
 import type { ApiRequest } from '../sim/kube/api';
-
-/**
- * Limits on the size of a run, and a report of what exceeded them. A scenario of a few lines can
- * ask for billions of events, and its author needs to know which line is responsible.
- */
 
 export interface RunLimits {
   readonly eventsPerInstant: number;

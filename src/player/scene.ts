@@ -16,7 +16,6 @@ import type { SceneOutline } from './sceneTiming';
 import type { LessonScene, SceneFlight, ScenePoint } from './types';
 
 /** A position in a run. */
-
 export interface Instant {
   readonly at: number;
   /** Number of events delivered so far. */

@@ -1,3 +1,5 @@
+/** The search functions of a worker. Loaded on the first search call. */
+
 import { compileRun } from '../scenario/compile';
 import { getOutcome } from '../scenario/outcome';
 import { type BatchReport, runBatch } from '../search/batch';
@@ -5,8 +7,6 @@ import { type SearchProblem, SearchRequestError } from '../search/grammar';
 import { resolveSearch, type SearchRequest } from '../search/request';
 import { runUntil } from '../sim/kernel/run';
 import { loadComponents } from '../sim/registry';
-
-/** The search functions of a worker. Loaded on the first search call. */
 
 /** Progress of a batch: the runs used from its budget, and whether it is shrinking a match. */
 export interface SearchProgress {

@@ -1,11 +1,11 @@
-import type { History } from './history';
-
 /**
  * A link's trace checksums (`w=`) let a replay find where it first differs from the linked run.
  * After each 24th of the events, they hold twelve bits of a rolling hash over the events' times,
  * kinds, senders, receivers and types. A wrong replay is caught at the right 24th with a
  * probability of 4095 in 4096.
  */
+
+import type { History } from './history';
 
 const CHECKSUM_SAMPLES = 24;
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';

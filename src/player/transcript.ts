@@ -1,3 +1,7 @@
+/**
+ * Builds the console's transcript from the trace. The world stores nothing just for the console.
+ */
+
 import { type ClientBody, type ClientState, VIEWER_CLIENT } from '../sim/client/types';
 import { parseCtl } from '../sim/etcd/ctl/parseCtl';
 import { formatCtlCall } from '../sim/etcd/ctl/programs';
@@ -10,10 +14,6 @@ import type { PlayerQueryContext } from './branchCache';
 import type { History } from './history';
 import { nextTask } from './nextTask';
 import type { ConsoleTool, Queries, TranscriptEntry } from './types';
-
-/**
- * Builds the console's transcript from the trace. The world stores nothing just for the console.
- */
 
 /** Number of commands in the scrollback. */
 const MAX_ENTRIES = 200;

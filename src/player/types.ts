@@ -1,3 +1,5 @@
+/** The `Player` interface and its data types, shared by the in-process and worker players. */
+
 import type { Finding } from '../scenario/findings';
 import type { RunInput, UserAction } from '../scenario/types';
 import type {
@@ -14,8 +16,6 @@ import type { AnyExplanation, QueryMap } from '../sim/registry';
 import type { ViewObject } from '../sim/viewObject';
 import type { Change } from './patch';
 import type { LimitReport, PeriodicSetting } from './runLimits';
-
-/** The `Player` interface and its data types, shared by the in-process and worker players. */
 
 export type { Change, LimitReport, PeriodicSetting };
 

@@ -1,3 +1,8 @@
+/**
+ * A lesson's "What if it stops now?": two continuations from one instant, each with a scene and an
+ * outcome.
+ */
+
 import type { FlightPattern, UserAction } from '../scenario/types';
 import type { QueryHandlers } from '../sim/contract';
 import type { ScriptBody } from '../sim/kernel/script';
@@ -9,11 +14,6 @@ import type { History } from './history';
 import { resolveMoment } from './lessonResolver';
 import { buildScenePoints, findFlights, type Instant, indexByPoints, placeFlight } from './scene';
 import type { Queries, WhatIfOutcome } from './types';
-
-/**
- * A lesson's "What if it stops now?": two continuations from one instant, each with a scene and an
- * outcome.
- */
 
 /** How long a continuation is followed: several elections, and longer than a client's timeout. */
 const WHAT_IF_DURATION_MICROS = 10_000_000;

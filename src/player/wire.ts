@@ -3,13 +3,12 @@
  * sends sixty frames a second and a branch shares its prefix with its parent.
  */
 
-/** A call from the page to the worker. */
-
 import type { RunInput, UserAction } from '../scenario/types';
 import type { SearchRequest } from '../search/request';
 import { applyPatch, createPatch, type Patch } from './patch';
 import type { CursorMove, Frame, OpenOptions, OpenResult, QueryName, RunView } from './types';
 
+/** A call from the page to the worker. */
 export type WorkerCall =
   | { readonly call: 'open'; readonly input: RunInput; readonly opening: OpenOptions }
   | { readonly call: 'seek'; readonly to: CursorMove; readonly within?: number }

@@ -1,11 +1,11 @@
+/** Checks of a scenario's Kubernetes settings that the schema cannot express. */
+
 import { listEntityIds, listHostNames } from '../sim/entityNames';
 import { validateSchedulers } from '../sim/scheduler/schema';
 import { kubernetesFields, kubeSettingsFields, toClusterSpec } from '../sim/schema';
 import type { ClusterSpec } from '../sim/spec';
 import { createFinding, type DocumentPath, type Finding } from './findings';
 import type { RawDocument } from './schema';
-
-/** Checks of a scenario's Kubernetes settings that the schema cannot express. */
 
 /** Maps common component names to their scenario field; '' means the component is not modeled. */
 const COMPONENT_ALIASES: Readonly<Record<string, string>> = {

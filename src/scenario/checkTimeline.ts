@@ -1,3 +1,5 @@
+/** Checks that timeline entries are within the run and name only members and clients that exist. */
+
 import type { ActionRequirement } from '../actions/definition';
 import type { Action } from '../actions/registry';
 import { getActionDefinition } from '../actions/registry';
@@ -11,8 +13,6 @@ import { formatSuggestion } from '../sim/suggest';
 import { explainMissingProcess } from './checkKube';
 import { createFinding, type DocumentPath, type Finding } from './findings';
 import type { Scenario, TimelineEntry } from './types';
-
-/** Checks that timeline entries are within the run and name only members and clients that exist. */
 
 export function checkTimeline(scenario: Scenario): Finding[] {
   const { timeline, until, cluster } = scenario;

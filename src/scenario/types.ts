@@ -1,3 +1,5 @@
+/** Types of the `orrery/v1` scenario document after parsing, with all defaults applied. */
+
 import type { Action } from '../actions/registry';
 import type { LocalizedText } from '../i18n/text';
 import type { Topic } from '../i18n/topic';
@@ -8,8 +10,6 @@ import type { ClusterSpec } from '../sim/spec';
 import type { FigureName } from './figures';
 import type { PanelName } from './panels';
 import type { FAULT_KINDS, OPTIONAL_RAFT_RULES } from './schema';
-
-/** Types of the `orrery/v1` scenario document after parsing, with all defaults applied. */
 
 export interface Scenario {
   /** The file's name in public/scenarios, or metadata.name of a custom one. */

@@ -1,3 +1,9 @@
+/**
+ * Parses a scenario file from YAML into a complete scenario, or into all its problems with their
+ * positions. Manifests may follow the scenario as separate documents; they are appended to its
+ * objects.
+ */
+
 import {
   Document,
   isMap,
@@ -15,12 +21,6 @@ import { formatPath, readDocument } from './read';
 import type { Problem, Scenario } from './types';
 import type { SyntaxDiagnosis } from './yamlErrors';
 import { diagnoseCurlyQuotes, diagnoseYamlError } from './yamlErrors';
-
-/**
- * Parses a scenario file from YAML into a complete scenario, or into all its problems with their
- * positions. Manifests may follow the scenario as separate documents; they are appended to its
- * objects.
- */
 
 /** Larger files are rejected before parsing. The largest realistic lesson is 100 KB. */
 const MAX_FILE_BYTES = 2 * 1024 * 1024;

@@ -39,7 +39,6 @@ import { type PlannedFault, runTrial, type SearchPlan, type Trial } from './tria
  * search and its own index. Batches can therefore run on any number of independent workers or
  * machines with the same results. `batch` is the batch's index.
  */
-
 export interface BatchReport extends SearchWarnings {
   readonly batch: number;
   /** Runs used from the budget. A batch stops at the first run that meets the goal. */

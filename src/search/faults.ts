@@ -1,3 +1,8 @@
+/**
+ * The faults that a search may inject, and the trigger events after which they are most likely to
+ * matter.
+ */
+
 import { getOutcome } from '../scenario/outcome';
 import type { ObjectOutcome } from '../sim/apiserver/objectOutcome';
 import type { ClusterWorld, RunContext } from '../sim/contract';
@@ -6,11 +11,6 @@ import { getVisibleHosts } from '../sim/hosts';
 import type { SimEvent } from '../sim/kernel/types';
 import type { Deployment, KubeObject, Pod } from '../sim/kube/types';
 import type { FaultKind, PlainDocument } from './goals';
-
-/**
- * The faults that a search may inject, and the trigger events after which they are most likely to
- * matter.
- */
 
 /** The possible targets of a fault. */
 interface FaultTargets {

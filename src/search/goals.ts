@@ -1,8 +1,8 @@
+/** The preset search goals, and the default clusters in which they are searched. */
+
 import type { LocalizedText } from '../i18n/text';
 import type { SearchSpec } from '../scenario/types';
 import type { ClusterSpec } from '../sim/spec';
-
-/** The preset search goals, and the default clusters in which they are searched. */
 
 /** A scenario document, or a part of one, before parsing. */
 export type PlainDocument = Readonly<Record<string, unknown>>;

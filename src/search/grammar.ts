@@ -1,3 +1,7 @@
+/**
+ * Parses goal sentences made of preset goals, paths, events and moments, and reports invalid ones.
+ */
+
 import type { LocalizedText } from '../i18n/text';
 import { needsKubernetes } from '../sim/entityNames';
 import type { Micros } from '../sim/kernel/types';
@@ -10,10 +14,6 @@ import {
   type PresetGoal,
   type SearchDomain,
 } from './goals';
-
-/**
- * Parses goal sentences made of preset goals, paths, events and moments, and reports invalid ones.
- */
 
 /** A parsed goal sentence. */
 export interface Goal {

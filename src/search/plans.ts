@@ -1,10 +1,10 @@
+/** Identifies, modifies and simplifies search plans. */
+
 import { getByPath } from '../scenario/outcome';
 import { canonicalJson } from '../sim/kernel/json';
 import { getAvailableFaults } from './faults';
 import type { ResolvedSearch } from './request';
 import type { PlannedFault, SearchPlan, Trial } from './trials';
-
-/** Identifies, modifies and simplifies search plans. */
 
 export const getSetupKey = ({ seed, settings }: SearchPlan) => canonicalJson([seed, settings]);
 

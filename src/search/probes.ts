@@ -25,7 +25,6 @@ import { getNodeAllocatable, getPodRequests } from '../sim/scheduler/framework/p
 import { STEADY_CLIENTS } from './goals';
 
 /** A probe's result after one event. */
-
 export interface ProbeReading<M = unknown> {
   /**
    * The score: 1 if the goal holds, and lower the further the run is from it. Only the order of

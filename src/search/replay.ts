@@ -1,3 +1,5 @@
+/** Turns a trial into the document, link position and lesson that show it. */
+
 import type { Lang, LocalizedText } from '../i18n/text';
 import { compileRun } from '../scenario/compile';
 import { getByPath } from '../scenario/outcome';
@@ -17,8 +19,6 @@ import {
   texts,
 } from './results';
 import type { Trial } from './trials';
-
-/** Turns a trial into the document, link position and lesson that show it. */
 
 /** Writes a trial as a document, and replays it from that document to verify that it reproduces. */
 export function buildSearchResult(

@@ -22,7 +22,6 @@ import { createSearchError, type Goal, parseGoal, suggestName } from './grammar'
 import type { SearchPlan } from './trials';
 
 /** A search request, optionally with its own scenario. */
-
 export interface SearchRequest extends SearchSpec {
   /** The scenario document to search in. Its timeline is kept and its lesson dropped. */
   readonly document?: PlainDocument;

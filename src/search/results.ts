@@ -1,3 +1,8 @@
+/**
+ * Search results: a run as a self-narrating scenario document, and the texts that the page and the
+ * CLI share.
+ */
+
 import { describeAction } from '../actions/registry';
 import { RULE_TEXTS } from '../i18n/ruleTexts';
 import type { Lang, LocalizedText } from '../i18n/text';
@@ -8,11 +13,6 @@ import type { Micros } from '../sim/kernel/types';
 import { serializeDuration } from '../sim/valueSchemas';
 import { NOT_IN_ETCD, type PlainDocument } from './goals';
 import type { ResolvedSearch } from './request';
-
-/**
- * Search results: a run as a self-narrating scenario document, and the texts that the page and the
- * CLI share.
- */
 
 /** A run returned by a search. */
 export interface SearchResult {

@@ -1,3 +1,8 @@
+/**
+ * Timeline labels for messages between API servers and their clients, shared so that both ends
+ * describe them the same way.
+ */
+
 import type { EventDescription, MessageDescription } from './contract';
 import { getShortName } from './explanation';
 import type { DroppedBody } from './kernel/effects';
@@ -5,11 +10,6 @@ import type { Body, SimEvent } from './kernel/types';
 import type { ApiRefused, ApiRequest, ApiResponse, ApiWatch } from './kube/api';
 import type { PodCall } from './kube/endpoints';
 import type { Pod } from './kube/types';
-
-/**
- * Timeline labels for messages between API servers and their clients, shared so that both ends
- * describe them the same way.
- */
 
 /**
  * Describes an event at a process that talks to the API server. `lane` is the lane for the

@@ -1,9 +1,9 @@
-import type { Body, EntityId } from './kernel/types';
-
 /**
  * The types through which the simulation carries out actions. The actions are defined in
  * `src/actions`.
  */
+
+import type { Body, EntityId } from './kernel/types';
 
 /** Turns an action into messages to entities. The caller of `createClusterSystem` supplies it. */
 export type Dispatch = (action: AnyAction, context: ActionContext) => readonly AddressedMessage[];

@@ -1,7 +1,7 @@
+/** Schemas for small values in scenarios: durations, latencies, names and bilingual texts. */
+
 import * as v from 'valibot';
 import type { LatencyModel } from './network/types';
-
-/** Schemas for small values in scenarios: durations, latencies, names and bilingual texts. */
 
 const MICROS_PER_UNIT: Readonly<Record<string, number>> = {
   us: 1,

@@ -1,11 +1,11 @@
-import type { Queries } from '../player/types';
-import type { ViewObject } from '../sim/viewObject';
-import { ViewObjects } from './viewObjects';
-
 /**
  * The branch shown next to the current one: its objects at the same time, and where the two
  * diverge.
  */
+
+import type { Queries } from '../player/types';
+import type { ViewObject } from '../sim/viewObject';
+import { ViewObjects } from './viewObjects';
 
 export interface ComparedBranch {
   readonly name: string;

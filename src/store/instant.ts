@@ -1,10 +1,10 @@
+/** The current instant: the cursor and all objects, as of the latest frame. */
+
 import { applyPatch, type Change } from '../player/patch';
 import type { Frame, RunFailure, RunView } from '../player/types';
 import type { EventView } from '../sim/contract';
 import type { ViewObject } from '../sim/viewObject';
 import { ViewObjects } from './viewObjects';
-
-/** The current instant: the cursor and all objects, as of the latest frame. */
 
 export interface Instant {
   /** The number of frames since playback started; null after a seek. */

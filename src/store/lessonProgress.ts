@@ -1,9 +1,9 @@
-import type { KeyValueStorage } from './preferences';
-
 /**
  * Which lessons the user has finished, and where the others were left. Saved in localStorage if
  * available.
  */
+
+import type { KeyValueStorage } from './preferences';
 
 export interface LessonVisit {
   readonly lesson: string;

@@ -1,7 +1,7 @@
+/** Selectors for the cursor's position in a lesson, which is derived rather than stored. */
+
 import type { ResolvedStep } from '../player/types';
 import type { Scenario } from '../scenario/types';
-
-/** Selectors for the cursor's position in a lesson, which is derived rather than stored. */
 
 /** Whether a lesson can use the lesson page. Without scenes it is narrated in Explore. */
 export function hasScenes({ figure, lesson }: Pick<Scenario, 'figure' | 'lesson'>): boolean {

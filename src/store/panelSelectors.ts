@@ -1,10 +1,10 @@
-import type { Panel } from '../scenario/panel';
-import { findPanel, PANELS, type PanelName } from '../scenario/panels';
-import type { State } from './store';
-
 /**
  * Selectors for which panels are shown: the user's choice, else the link's, else the scenario's.
  */
+
+import type { Panel } from '../scenario/panel';
+import { findPanel, PANELS, type PanelName } from '../scenario/panels';
+import type { State } from './store';
 
 const NO_PANELS: readonly PanelName[] = [];
 

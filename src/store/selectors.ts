@@ -1,3 +1,5 @@
+/** Small selectors that read objects and events from an instant. */
+
 import type { ActionScene, EntityView } from '../actions/definition';
 import type { ClientView } from '../sim/client/types';
 import type { EventView, TimelineView } from '../sim/contract';
@@ -5,8 +7,6 @@ import type { MemberView } from '../sim/etcd/viewTypes';
 import type { NetworkView } from '../sim/network/types';
 import type { ViewObject } from '../sim/viewObject';
 import type { Instant } from './instant';
-
-/** Small selectors that read objects and events from an instant. */
 
 type ObjectLookup = { get(key: string): ViewObject | undefined; values(): Iterable<ViewObject> };
 

@@ -1,3 +1,5 @@
+/** The page's single store. It holds only what cannot be derived. */
+
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Frame } from '../player/types';
 import type { UserAction } from '../scenario/types';
@@ -13,8 +15,6 @@ import { LOADING_PLAYBACK, type Playback, type PlaybackEvent, reducePlayback } f
 import type { Selection } from './selection';
 import { NO_MARKS, type TimelineMarks } from './timelineMarks';
 import { DEFAULT_VIEW, type View } from './view';
-
-/** The page's single store. It holds only what cannot be derived. */
 
 export interface State {
   readonly place: AppLocation;

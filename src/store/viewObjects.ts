@@ -1,9 +1,9 @@
-import type { ViewObject } from '../sim/viewObject';
-
 /**
  * An immutable map of the visible objects, sorted by key. It is copied for each frame: there are
  * tens of objects, rarely hundreds, so the page needs no persistent tree.
  */
+
+import type { ViewObject } from '../sim/viewObject';
 
 export class ViewObjects implements Iterable<readonly [string, ViewObject]> {
   private constructor(private readonly map: ReadonlyMap<string, ViewObject>) {}

@@ -1,9 +1,9 @@
-import { range, tickStep, ticks } from 'd3-array';
-
 /**
  * Axis ticks at round values, with their labels. It uses d3-array directly: d3-scale is eight times
  * as large, and the timeline's axis is part of the first paint.
  */
+
+import { range, tickStep, ticks } from 'd3-array';
 
 export interface Tick {
   /** Microseconds on a time axis, or a fraction of 1 on a percent axis. */

@@ -1,12 +1,12 @@
-import { pathRound } from 'd3-path';
-import type { BaseType, Selection } from 'd3-selection';
-
 /**
  * D3 helpers that write only what has changed: `selection.call(setAttrs, { x: … }).call(setTexts,
  * …)`. D3's `attr` and `text` always write, and a browser restyles an element even if the value is
  * unchanged; with a thousand marks at 60 fps that takes most of a frame. For newly created elements
  * D3's own methods are just as good.
  */
+
+import { pathRound } from 'd3-path';
+import type { BaseType, Selection } from 'd3-selection';
 
 type AttrValue = string | number | boolean | null | undefined;
 type AttrAccessor<D> = (datum: D, index: number, nodes: ArrayLike<unknown>) => AttrValue;

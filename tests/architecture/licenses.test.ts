@@ -1,10 +1,10 @@
+/** The build passes every bundled module to `listBundledWorks`, so an error here fails the build. */
+
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { listBundledWorks } from '../../tools/build/viteLicenses';
-
-/** The build passes every bundled module to `listBundledWorks`, so an error here fails the build. */
 
 const root = mkdtempSync(join(tmpdir(), 'orrery-'));
 afterAll(() => rmSync(root, { recursive: true }));

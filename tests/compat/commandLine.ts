@@ -1,3 +1,5 @@
+/** Runs the commands behind `npm run` in this process, because a process or a worker would load the simulation again. */
+
 import { runFindCommand } from '../../src/cli/find';
 import type { CliCommand } from '../../src/cli/io';
 import { runServeCommand } from '../../src/cli/serve';
@@ -5,8 +7,6 @@ import { runSimCommand } from '../../src/cli/sim';
 import { runStartCommand } from '../../src/cli/start';
 import { runBatch } from '../../src/search/batch';
 import { resolveSearch } from '../../src/search/request';
-
-/** Runs the commands behind `npm run` in this process, because a process or a worker would load the simulation again. */
 
 const findInProcess: CliCommand = (args, io) =>
   runFindCommand(args, io, (request) => {

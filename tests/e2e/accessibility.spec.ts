@@ -1,3 +1,5 @@
+/** Checks the documented accessibility guarantees and presentation mode. */
+
 import type { Page } from '@playwright/test';
 import { encode } from 'uqr';
 import {
@@ -9,8 +11,6 @@ import {
   test,
   waitUntilReady,
 } from './support/test';
-
-/** Checks the documented accessibility guarantees and presentation mode. */
 
 const isFull = process.env.ORRERY_FULL === '1';
 const LESSON = '#/s/minority-leader?step=3';

@@ -1,3 +1,5 @@
+/** Browser faults (storage, hidden tabs, Back) and what the user sees after them. */
+
 import { readFileSync } from 'node:fs';
 import { chromium, type Page } from '@playwright/test';
 import {
@@ -10,8 +12,6 @@ import {
   waitForHooks,
   waitUntilReady,
 } from './support/test';
-
-/** Browser faults (storage, hidden tabs, Back) and what the user sees after them. */
 
 const RUN = '#/s/minority-leader?t=1s&free=1&lang=en&rate=0.1';
 

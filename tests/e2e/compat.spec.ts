@@ -1,10 +1,10 @@
+/** The recordings of tests/compat that need a browser; see its README. */
+
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { type Page, test as plainTest } from '@playwright/test';
 import { listKeyPaths, readRecorded } from '../compat/recorded';
 import { expect, getFingerprint, getTraceFingerprint, open, SMOKE, test } from './support/test';
-
-/** The recordings of tests/compat that need a browser; see its README. */
 
 type Fields = Record<string, unknown>;
 

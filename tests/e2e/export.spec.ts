@@ -1,3 +1,5 @@
+/** Handouts, pictures, tables and videos. The full run covers every figure and every panel. */
+
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { ALL_FORMATS, BufferSource, EncodedPacketSink, Input } from 'mediabunny';
@@ -12,8 +14,6 @@ import {
   test,
   waitUntilReady,
 } from './support/test';
-
-/** Handouts, pictures, tables and videos. The full run covers every figure and every panel. */
 
 const isFull = process.env.ORRERY_FULL === '1';
 

@@ -1,9 +1,9 @@
-import { FLASH_LIMIT, FRAMES, measureFlashingArea } from './support/flashes';
-import { expect, open, pickLessonPerFigure, snapshot, test } from './support/test';
-
 /**
  * Measures WCAG 2.3.1. Thirty screenshots take seconds, so these tests are only in the full run.
  */
+
+import { FLASH_LIMIT, FRAMES, measureFlashingArea } from './support/flashes';
+import { expect, open, pickLessonPerFigure, snapshot, test } from './support/test';
 
 const isFull = process.env.ORRERY_FULL === '1';
 const HIGHEST_RATE = 100;

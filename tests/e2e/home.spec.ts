@@ -1,7 +1,7 @@
+/** The home page: one start button, the lesson path, and resuming a lesson. */
+
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, open, SMOKE, test } from './support/test';
-
-/** The home page: one start button, the lesson path, and resuming a lesson. */
 
 const beginButton = (page: Page) => page.locator('.home-start');
 const chapter = (page: Page, name: string) => page.getByRole('button', { name });

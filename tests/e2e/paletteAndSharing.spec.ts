@@ -1,3 +1,8 @@
+/**
+ * Tests the palette, keyboard shortcuts, the share dialog, and the notice for a fingerprint
+ * mismatch.
+ */
+
 import { readFileSync } from 'node:fs';
 import type { Browser, Page } from '@playwright/test';
 import { ENGINE } from '../../src/protocols/link/link';
@@ -14,11 +19,6 @@ import {
   test,
   waitUntilReady,
 } from './support/test';
-
-/**
- * Tests the palette, keyboard shortcuts, the share dialog, and the notice for a fingerprint
- * mismatch.
- */
 
 const palette = (page: Page) => page.getByRole('dialog', { name: /^Find an action|찾기$/ });
 const field = (page: Page) => page.getByRole('dialog').getByRole('combobox');

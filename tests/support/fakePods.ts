@@ -1,12 +1,12 @@
-import { KINDS } from '../../src/sim/apiserver/kinds';
-import type { TxnRequest } from '../../src/sim/etcd/mvcc/types';
-import type { KubeObject, Pod } from '../../src/sim/kube/types';
-import type { KubeCluster } from './kubeCluster';
-
 /**
  * A stand-in for the scheduler and kubelets, for tests without nodes. The cluster needs an etcd
  * client `c1`.
  */
+
+import { KINDS } from '../../src/sim/apiserver/kinds';
+import type { TxnRequest } from '../../src/sim/etcd/mvcc/types';
+import type { KubeObject, Pod } from '../../src/sim/kube/types';
+import type { KubeCluster } from './kubeCluster';
 
 /**
  * Puts or deletes objects directly in etcd, unless they have been modified since they were read.

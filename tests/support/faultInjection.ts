@@ -1,7 +1,7 @@
+/** Injects random faults into a whole cluster. */
+
 import type { AnyAction } from '../../src/sim/dispatch';
 import type { KubeCluster } from './kubeCluster';
-
-/** Injects random faults into a whole cluster. */
 
 /** Has two API servers, so that one can lag behind the other. */
 export const FAULT_TEST_CLUSTER = {

@@ -1,3 +1,5 @@
+/** A fake player over one fixed instant, for tests of the code around the player. */
+
 import type {
   CursorMove,
   Frame,
@@ -12,8 +14,6 @@ import type { RunInput } from '../../src/scenario/types';
 import type { EventView, TimelineView } from '../../src/sim/contract';
 import type { ViewObject } from '../../src/sim/viewObject';
 import { createMemberView } from './memberView';
-
-/** A fake player over one fixed instant, for tests of the code around the player. */
 
 export const second = 1_000_000;
 

@@ -1,9 +1,9 @@
-import fc from 'fast-check';
-
 /**
  * Generators that damage real input in a few places. Purely random input would never get past the
  * first check.
  */
+
+import fc from 'fast-check';
 
 const ODD_VALUES: readonly unknown[] = [
   ...[null, true, false, 0, -1, 0.5, 7, 1e9, 1e308, -1e308, 2 ** 53],

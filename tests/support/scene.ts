@@ -1,10 +1,10 @@
-import type { LessonScene, SceneFlight } from '../../src/player/types';
-import type { FlightView } from '../../src/sim/network/types';
-
 /**
  * An in-flight message of a test scene. It travels between two of the scene's points, which are
  * times in milliseconds.
  */
+
+import type { LessonScene, SceneFlight } from '../../src/player/types';
+import type { FlightView } from '../../src/sim/network/types';
 
 export interface TestMessage {
   readonly start: number;

@@ -1,9 +1,9 @@
-import { quantile as d3Quantile } from 'd3-array';
-
 /**
  * Helpers for benchmarks. They measure process CPU time rather than wall time, so other load on the
  * machine matters less.
  */
+
+import { quantile as d3Quantile } from 'd3-array';
 
 export function measureCpuSeconds(work: () => void): number {
   const before = process.cpuUsage();

@@ -1,3 +1,9 @@
+/**
+ * Renders a lesson's first picture with the same code that draws it during playback. The DOM
+ * globals exist only while rendering, because other build code would otherwise assume that it runs
+ * in a browser.
+ */
+
 import { setTimeout } from 'node:timers/promises';
 import { Window } from 'happy-dom';
 import { type ComponentType, createElement } from 'react';
@@ -33,12 +39,6 @@ import { collectClusterViews } from '../../src/views/apiserver/clusterMarks';
 import { drawCluster } from '../../src/views/apiserver/drawCluster';
 import { layoutOverview } from '../../src/views/apiserver/overviewLayout';
 import { FIGURE_LOADERS } from '../../src/views/figureLoaders';
-
-/**
- * Renders a lesson's first picture with the same code that draws it during playback. The DOM
- * globals exist only while rendering, because other build code would otherwise assume that it runs
- * in a browser.
- */
 
 type FigureMarkup = Extract<PreviewPicture, { kind: 'figure' }>['drawn'];
 

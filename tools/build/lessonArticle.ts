@@ -1,3 +1,8 @@
+/**
+ * Renders the static page `s/ID/` of a bundled scenario, which serves link previews and readers
+ * without JavaScript.
+ */
+
 import { createHash } from 'node:crypto';
 import { lessonTexts } from '../../src/features/lesson/lessonTexts';
 import type { Lang } from '../../src/i18n/text';
@@ -6,11 +11,6 @@ import type { QuestionAnswer } from '../../src/player/types';
 import type { LessonQuestion, Scenario } from '../../src/scenario/types';
 import { escapeHtml } from '../../src/viz/escapeHtml';
 import type { LessonFacts } from './lessonFacts';
-
-/**
- * Renders the static page `s/ID/` of a bundled scenario, which serves link previews and readers
- * without JavaScript.
- */
 
 export const CARD = { file: 'card.png', width: 1200, height: 630 } as const;
 

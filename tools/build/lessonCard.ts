@@ -1,14 +1,14 @@
+/**
+ * Renders a lesson's link preview PNG without a browser. resvg supports neither custom properties
+ * nor modern selectors, so the page's styles are first inlined into each element.
+ */
+
 import { createRequire } from 'node:module';
 import { Resvg, renderAsync } from '@resvg/resvg-js';
 import { type Element, Window } from 'happy-dom';
 import postcss from 'postcss';
 import { escapeHtml } from '../../src/viz/escapeHtml';
 import { CARD } from './lessonArticle';
-
-/**
- * Renders a lesson's link preview PNG without a browser. resvg supports neither custom properties
- * nor modern selectors, so the page's styles are first inlined into each element.
- */
 
 const PAINT_PROPERTY =
   /^(?:fill|stroke|color$|font-(?:size|weight)|text-(?:anchor|decoration$)|opacity|paint-order|stop-color|display|visibility|r[xy]$)/;

@@ -1,12 +1,12 @@
-import { readFileSync, writeFileSync } from 'node:fs';
-import type { PolicyRule, Role, RoleBinding } from '../../src/sim/kube/rbac';
-
 /**
  * Records the roles and bindings that a real API server bootstraps, without the fields they all
  * share. Use a server with no controllers, because they would fill in the aggregated roles:
  * `kubectl get clusterroles,clusterrolebindings,roles,rolebindings -A -o json | npx tsx
  * tools/codegen/bootstrapPolicy.ts`
  */
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import type { PolicyRule, Role, RoleBinding } from '../../src/sim/kube/rbac';
 
 const BOOTSTRAP_LABEL = 'kubernetes.io/bootstrapping';
 const { items } = JSON.parse(readFileSync(0, 'utf8')) as { items: (Role & RoleBinding)[] };

@@ -1,3 +1,5 @@
+/** `window.orrery`: a stable API for tests and curious users; see README.md. */
+
 import { nextTask } from '../../player/nextTask';
 import type { Queries, SeekTarget } from '../../player/types';
 import { RENAMED_MACHINE_FIELDS } from '../../protocols/aliases';
@@ -7,8 +9,6 @@ import { formatSelection } from '../../store/selection';
 import type { AddressBar } from '../../store/services/addressBar';
 import type { Session } from '../../store/services/session';
 import type { Store } from '../../store/store';
-
-/** `window.orrery`: a stable API for tests and curious users; see README.md. */
 
 interface TestHooks {
   /** Resolves when the first page has loaded. */

@@ -1,3 +1,5 @@
+/** The options of `npm run find`. */
+
 import { accessSync, constants, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -9,8 +11,6 @@ import { COMPARISONS } from '../../search/grammar';
 import type { SearchRequest } from '../../search/request';
 import { formatSuggestion } from '../../sim/suggest';
 import { parseDuration, serializeDuration } from '../../sim/valueSchemas';
-
-/** The options of `npm run find`. */
 
 /** A range expands to at most this many values. */
 const MAX_RANGE_VALUES = 9;

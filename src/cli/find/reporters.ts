@@ -1,3 +1,8 @@
+/**
+ * Formats the output of `npm run find`. It contains no timings or worker ids, so the same call
+ * always prints the same text.
+ */
+
 import { getActionDefinition } from '../../actions/registry';
 import { addOldFields, OLD_FIND_FIELDS } from '../../protocols/aliases';
 import { ENGINE, formatLink } from '../../protocols/link/link';
@@ -13,11 +18,6 @@ import {
   type SearchWarnings,
 } from '../../search/results';
 import type { FindOptions } from './options';
-
-/**
- * Formats the output of `npm run find`. It contains no timings or worker ids, so the same call
- * always prints the same text.
- */
 
 /**
  * The sum of a shard's reports. The field names appear in `--json` output: `finds` counts matches.

@@ -1,3 +1,5 @@
+/** The CLI's pool of search workers, and the distribution of batches among them. */
+
 import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
@@ -5,8 +7,6 @@ import type { BatchReport, OnRun } from '../../search/batch';
 import { SearchRequestError } from '../../search/grammar';
 import type { SearchRequest } from '../../search/request';
 import type { SearchWorkerMessage } from './searchWorker';
-
-/** The CLI's pool of search workers, and the distribution of batches among them. */
 
 /** Runs one batch at a time. */
 export interface SearchWorker {

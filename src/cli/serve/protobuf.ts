@@ -1,11 +1,11 @@
-import { BinaryReader, WireType } from '@bufbuild/protobuf/wire';
-import table from './protobuf.json' with { type: 'json' };
-
 /**
  * Decodes protobuf request bodies. Clients that use client-go's typed interface (most of `kubectl
  * create …`, `kubectl auth`, Helm's releases) send protobuf with no fallback, but accept JSON
  * responses.
  */
+
+import { BinaryReader, WireType } from '@bufbuild/protobuf/wire';
+import table from './protobuf.json' with { type: 'json' };
 
 export class UnreadableBodyError extends Error {}
 

@@ -1,3 +1,8 @@
+/**
+ * Bridges real HTTP to the simulated API server. Each request becomes an action in the run, and the
+ * response is whatever the simulated client receives.
+ */
+
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { Http2ServerResponse } from 'node:http2';
 import { loadYamlParser, parseBody } from '../../sim/apiserver/server/bodyText';
@@ -8,11 +13,6 @@ import type { Exchange, LiveRun, Responder } from './liveRun';
 import { withDescriptions } from './openApiDescriptions';
 import { decodeProtobuf, isProtobuf, UnreadableBodyError } from './protobuf';
 import { type ClientIdentity, sealResponseToken, unsealRequestToken } from './tokens';
-
-/**
- * Bridges real HTTP to the simulated API server. Each request becomes an action in the run, and the
- * response is whatever the simulated client receives.
- */
 
 /** --max-request-body-bytes of the real server (apiserver pkg/server/config.go, MaxRequestBodyBytes). */
 const MAX_BODY_BYTES = 3 * 1024 * 1024;

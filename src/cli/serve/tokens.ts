@@ -1,10 +1,10 @@
-import { createHmac, timingSafeEqual } from 'node:crypto';
-
 /**
  * Authenticates requests to `npm run serve`. A run's tokens follow from its document and seed, so
  * they are not secret. A token is therefore accepted only with proof that it comes from this
  * session. The proof stays outside the run, so the run can be saved and replayed.
  */
+
+import { createHmac, timingSafeEqual } from 'node:crypto';
 
 /** An authenticated client. */
 export interface ClientIdentity {

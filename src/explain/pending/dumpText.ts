@@ -1,10 +1,10 @@
-import * as yaml from 'js-yaml';
-
 /**
  * Splits terminal output into documents and list items before parsing. A dump is one document of
  * many megabytes: parsed whole, a single broken line would lose all of it, and progress could not
  * be reported.
  */
+
+import * as yaml from 'js-yaml';
 
 /** `at` is the offset where the chunk starts, or where it fails to parse. */
 export type DumpChunk =

@@ -35,7 +35,6 @@ import { FIX_SUGGESTERS } from './fixSuggesters';
 import type { SuggestedFix } from './suggestedFix';
 
 /** The inputs of one scheduling search. */
-
 export interface SchedulingSearch {
   readonly profile: Profile;
   readonly release: Release;

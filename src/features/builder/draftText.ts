@@ -1,3 +1,5 @@
+/** Reads and edits single values in a draft's YAML text, leaving the rest of the text unchanged. */
+
 import {
   type Document,
   isCollection,
@@ -9,8 +11,6 @@ import {
   visit,
 } from 'yaml';
 import { OLD_SUMMARY_KEY } from '../../protocols/aliases';
-
-/** Reads and edits single values in a draft's YAML text, leaving the rest of the text unchanged. */
 
 export type KeyPath = readonly (string | number)[];
 /** A value of undefined removes the field, so that its default applies. */

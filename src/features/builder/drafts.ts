@@ -1,14 +1,14 @@
-import { create } from 'zustand';
-import type { RunInput } from '../../scenario/types';
-import type { Store } from '../../store/store';
-import { isManifestText, readManifestFiles } from '../manifests/documents';
-import { getValueAtPath, parseDraft } from './draftText';
-
 /**
  * The user's drafts. Each has its own localStorage key, so tabs never overwrite each other's
  * drafts, and is saved on every change. A draft that cannot be stored stays in memory, and the page
  * warns about it.
  */
+
+import { create } from 'zustand';
+import type { RunInput } from '../../scenario/types';
+import type { Store } from '../../store/store';
+import { isManifestText, readManifestFiles } from '../manifests/documents';
+import { getValueAtPath, parseDraft } from './draftText';
 
 export interface Draft {
   readonly name: string;

@@ -1,3 +1,8 @@
+/**
+ * Previews a draft's lesson in its own store and session, so that the builder page keeps its URL
+ * and keyboard shortcuts.
+ */
+
 import { createRef, useEffect, useMemo, useRef, useState } from 'react';
 import { type Orrery, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Lang, LocalizedText } from '../../i18n/text';
@@ -13,11 +18,6 @@ import { browserClock } from '../playback/drawingLoop';
 import { createSession } from '../playback/session';
 import { buildLink } from '../share/addressBar';
 import { resolveLink } from '../share/resolveLink';
-
-/**
- * Previews a draft's lesson in its own store and session, so that the builder page keeps its URL
- * and keyboard shortcuts.
- */
 
 interface ParsedDraft {
   readonly scenario: Scenario;

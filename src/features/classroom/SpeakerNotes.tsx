@@ -1,3 +1,5 @@
+/** The speaker view's notes for a step, and its answer options with their vote counts. */
+
 import { type RefObject, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { getTermsBeforeStep } from '../../components/glossaryMatching';
@@ -17,8 +19,6 @@ import type { Room } from './room';
 import { getPollId } from './stateSync';
 import { accessTabStorage } from './tabStorage';
 import { handsSchema, readTabJson } from './windowMessages';
-
-/** The speaker view's notes for a step, and its answer options with their vote counts. */
 
 /** Returns the wall-clock time, updated twice a second. */
 export function useNow(): number {

@@ -1,3 +1,8 @@
+/**
+ * The only code that connects to a broker. It runs in a worker because the page's CSP forbids other
+ * origins, and because a worker's timers keep running while the window is hidden.
+ */
+
 import {
   type FollowerSession,
   type FollowState,
@@ -9,11 +14,6 @@ import {
   startPresenting,
   type Tally,
 } from '../../protocols/classroom/classProtocol';
-
-/**
- * The only code that connects to a broker. It runs in a worker because the page's CSP forbids other
- * origins, and because a worker's timers keep running while the window is hidden.
- */
 
 export type BrokerCommand =
   | { readonly type: 'lead'; readonly broker: string; readonly secret: string | null }

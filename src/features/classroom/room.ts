@@ -1,3 +1,5 @@
+/** Synchronizes this window with the presenter's other windows and with the phones of a class. */
+
 import { createStore } from 'zustand/vanilla';
 import { lazyImport } from '../../hooks/lazyModule';
 import type { Orrery } from '../../hooks/useOrrery';
@@ -15,8 +17,6 @@ import {
 } from './stateSync';
 import { accessTabStorage } from './tabStorage';
 import { type ProjectorState, parseWindowMessage, type WindowMessage } from './windowMessages';
-
-/** Synchronizes this window with the presenter's other windows and with the phones of a class. */
 
 export interface RoomState {
   /** The projector window's last reported state, or null if there is none. */

@@ -1,3 +1,8 @@
+/**
+ * Describes what a window shows, as a link plus playback state, and applies such a description in
+ * another window.
+ */
+
 import type { Orrery } from '../../hooks/useOrrery';
 import type { PresenterState } from '../../protocols/classroom/classProtocol';
 import { formatLink, type LinkViewState, parseLink } from '../../protocols/link/link';
@@ -9,11 +14,6 @@ import { getLessonContextStore } from '../lesson/lessonContext';
 import { getFigureQuestion } from '../lesson/trackSegments';
 import { buildLink, getMomentKey } from '../share/addressBar';
 import { getInitialSeekTarget } from '../share/resolveLink';
-
-/**
- * Describes what a window shows, as a link plus playback state, and applies such a description in
- * another window.
- */
 
 /** The presenter's windows share more state with each other than with a class. */
 export interface SharedWindowState extends PresenterState {

@@ -1,3 +1,8 @@
+/**
+ * Schemas for messages from the presenter's other windows and for values in session storage. Either
+ * may come from another version of the app.
+ */
+
 import * as v from 'valibot';
 import type { Lang } from '../../i18n/text';
 import type { FollowState, Tally } from '../../protocols/classroom/classProtocol';
@@ -6,11 +11,6 @@ import type { Theme } from '../../protocols/theme';
 import { parseGuesses } from '../../store/guesses';
 import { type SharedWindowState, SYNCED_VIEW_KEYS } from './stateSync';
 import { accessTabStorage } from './tabStorage';
-
-/**
- * Schemas for messages from the presenter's other windows and for values in session storage. Either
- * may come from another version of the app.
- */
 
 export interface ProjectorState {
   readonly width: number;

@@ -1,6 +1,6 @@
-import type { ConsoleTool } from '../../player/types';
-
 /** Splits the console's input into commands. The simulated shell parses each command's words. */
+
+import type { ConsoleTool } from '../../player/types';
 
 export interface ConsoleLine {
   readonly tool: ConsoleTool;

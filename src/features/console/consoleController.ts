@@ -1,3 +1,5 @@
+/** Turns console lines into actions, one at a time, and advances the clock for them. */
+
 import { createStore } from 'zustand/vanilla';
 import { CLIENT_TIMEOUT_MICROS } from '../../actions/definition';
 import type { Action } from '../../actions/registry';
@@ -9,8 +11,6 @@ import { tryOpenKubectlEdit } from '../../store/kubectlEdit';
 import { isPlaying } from '../../store/playback';
 import type { ConsoleLine } from './commandLines';
 import { consoleTexts } from './consoleTexts';
-
-/** Turns console lines into actions, one at a time, and advances the clock for them. */
 
 /**
  * A line that was rejected and never became an action. It stays in the transcript until the next

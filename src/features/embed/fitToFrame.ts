@@ -1,9 +1,9 @@
-import type { ReactNode } from 'react';
-import type { Size } from '../../scenario/panel';
-
 /**
  * Fits a picture into a frame of any size by laying it out at its minimum size and scaling it down.
  */
+
+import type { ReactNode } from 'react';
+import type { Size } from '../../scenario/panel';
 
 /** Minimum figure sizes for the phone and desktop layouts, in CSS pixels. */
 const MIN_PHONE_SIZE = { width: 390, height: 324 };

@@ -1,3 +1,5 @@
+/** The connection to the host page: executes its commands in order and notifies it of changes. */
+
 import type { Orrery } from '../../hooks/useOrrery';
 import {
   type FrameMessage,
@@ -16,8 +18,6 @@ import { getLessonContextStore } from '../lesson/lessonContext';
 import { switchToLesson } from '../playback/switchMode';
 import { buildLink } from '../share/addressBar';
 import { getPreferredHeight } from './fitToFrame';
-
-/** The connection to the host page: executes its commands in order and notifies it of changes. */
 
 const SECOND_MICROS = 1_000_000;
 

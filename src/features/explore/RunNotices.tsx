@@ -1,13 +1,13 @@
+/**
+ * Notices about the run itself: it grew too large, the player was restarted, or it is still being
+ * computed.
+ */
+
 import './runNotices.css';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatRunTime } from '../../player/narration';
 import type { RunFailure } from '../../player/types';
 import { runNoticeTexts } from './runNoticeTexts';
-
-/**
- * Notices about the run itself: it grew too large, the player was restarted, or it is still being
- * computed.
- */
 
 /** A limit ended the run. The part that was computed can still be explored. */
 function TooLargeNotice({ failure }: { failure: RunFailure }) {

@@ -1,10 +1,10 @@
+/** Small header buttons for the language, theme, palette and keyboard help. */
+
 import type { ReactNode } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useTranslate } from '../../hooks/useTexts';
 import { changeView } from '../../store/store';
 import { getNextTheme, getOtherLang } from '../../store/view';
-
-/** Small header buttons for the language, theme, palette and keyboard help. */
 
 export function LangButton() {
   const translate = useTranslate();

@@ -1,6 +1,6 @@
-import { escapeHtml } from '../../viz/escapeHtml';
-
 /** Renders the backgrounds and borders of HTML boxes as SVG. */
+
+import { escapeHtml } from '../../viz/escapeHtml';
 
 export type Box = Readonly<Record<'x' | 'y' | 'width' | 'height', number>>;
 

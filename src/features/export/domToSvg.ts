@@ -1,11 +1,11 @@
-import { lazyImport } from '../../hooks/lazyModule';
-import { escapeHtml } from '../../viz/escapeHtml';
-import { type Box, renderBox, renderTag, toRgbColor } from './boxToSvg';
-
 /**
  * Converts part of the page into a self-contained SVG. Styles are inlined, HTML text and boxes
  * become SVG elements, and the font slices in use are embedded.
  */
+
+import { lazyImport } from '../../hooks/lazyModule';
+import { escapeHtml } from '../../viz/escapeHtml';
+import { type Box, renderBox, renderTag, toRgbColor } from './boxToSvg';
 
 export interface SvgImage {
   readonly svg: string;

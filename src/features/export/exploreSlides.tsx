@@ -18,7 +18,6 @@ import { createOffscreenRenderer, type ExportJob, SLIDE_SIZE, type VideoSource }
 import { type Rows, readTableRows, waitForFrames } from './tableRows';
 
 /** A second copy of Explore's panels, backed by a separate store. */
-
 function ExploreSlide() {
   const title = useOrreryState(({ run, view }) => run?.input.scenario.title[view.lang]);
   const at = useOrreryState(({ instant }) => instant.at);

@@ -26,7 +26,6 @@ import { createOffscreenRenderer, SLIDE_SIZE, type VideoSource } from './offscre
 /**
  * A lesson's resolved narration, questions and animations, for rendering outside the lesson page.
  */
-
 export interface LessonScript {
   readonly scenario: Scenario;
   readonly lang: Lang;

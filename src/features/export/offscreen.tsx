@@ -1,10 +1,10 @@
+/** Renders content off screen for export, without affecting the visible page. */
+
 import type { ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import type { Lang } from '../../i18n/text';
 import type { SvgImage } from './domToSvg';
-
-/** Renders content off screen for export, without affecting the visible page. */
 
 /** A running export. */
 export interface ExportJob {

@@ -1,3 +1,5 @@
+/** Encodes videos frame by frame, so a slow computer takes longer but produces the same file. */
+
 import { applyPalette, GIFEncoder, quantize } from 'gifenc';
 import {
   BufferTarget,
@@ -9,8 +11,6 @@ import {
 import { nextTask } from '../../player/nextTask';
 import { decodeImage, waitForImageFonts } from './domToSvg';
 import { type ExportJob, GIF, SLIDE_SIZE, type VideoSource, WEBM } from './offscreen';
-
-/** Encodes videos frame by frame, so a slow computer takes longer but produces the same file. */
 
 /** Paints each frame of the first `seconds` on the canvas and yields its number. */
 async function* paintFrames(

@@ -1,13 +1,13 @@
+/**
+ * The files in public/scenarios and public/examples, compiled at build time and fetched when
+ * opened.
+ */
+
 import { lazyImport } from '../../hooks/lazyModule';
 import type { HeadStart } from '../../player/headStart';
 import type { Scenario } from '../../scenario/types';
 import type { CompiledScenarioModule } from './catalog';
 import type { ScenarioSource } from './library';
-
-/**
- * The files in public/scenarios and public/examples, compiled at build time and fetched when
- * opened.
- */
 
 const scenarioLoaders = toLazyLoaders(
   import.meta.glob<CompiledScenarioModule>('../../../public/scenarios/*.yaml'),

@@ -1,10 +1,10 @@
-import type { Scenario } from '../../scenario/types';
-import type { CatalogEntry, PreviewPicture } from '../../store/services/library';
-
 /**
  * One catalog entry per file in public/scenarios and public/examples, generated at build time.
  * Loaded by any page that lists scenarios.
  */
+
+import type { Scenario } from '../../scenario/types';
+import type { CatalogEntry, PreviewPicture } from '../../store/services/library';
 
 const entries = import.meta.glob<CatalogEntry>('../../../public/scenarios/*.yaml', {
   query: '?entry',

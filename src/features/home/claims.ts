@@ -1,9 +1,9 @@
-import type { LocalizedText } from '../../i18n/text';
-
 /**
  * The study note's claims, restated in the note's order, each with a remark if practice differs. A
  * lesson step demonstrates each of them.
  */
+
+import type { LocalizedText } from '../../i18n/text';
 
 interface Claim {
   readonly code: string;

@@ -1,3 +1,8 @@
+/**
+ * The order of all lessons, from the visible to the abstract. Titles, durations and questions come
+ * from the scenario files, so a new lesson needs only its id here.
+ */
+
 import type { LocalizedText } from '../../i18n/text';
 import {
   findVisit,
@@ -5,11 +10,6 @@ import {
   type LessonProgress,
   type LessonVisit,
 } from '../../store/lessonProgress';
-
-/**
- * The order of all lessons, from the visible to the abstract. Titles, durations and questions come
- * from the scenario files, so a new lesson needs only its id here.
- */
 
 export interface Chapter {
   readonly name: LocalizedText;

@@ -1,3 +1,5 @@
+/** The state of lesson questions in Explore: open, answered but not yet revealed, or revealed. */
+
 import { useMemo } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { Lang } from '../../i18n/text';
@@ -7,8 +9,6 @@ import { findOpenQuestion, type Guesses, getRevealTime } from '../../store/guess
 import { findLessonStepAt, getNextStop } from '../../store/lessonSteps';
 import type { Session } from '../../store/services/session';
 import { isGuided, type Store } from '../../store/store';
-
-/** The state of lesson questions in Explore: open, answered but not yet revealed, or revealed. */
 
 export interface ExploreQuestion {
   readonly index: number;

@@ -1,9 +1,9 @@
+/** Texts for a lesson's what-if, and the sentences that compare its two runs. */
+
 import { withParticle } from '../../i18n/korean';
 import type { Lang } from '../../i18n/text';
 import { formatFactDuration } from '../../player/narration';
 import type { WhatIfOutcome } from '../../player/types';
-
-/** Texts for a lesson's what-if, and the sentences that compare its two runs. */
 
 type RequestOutcome = WhatIfOutcome['requests'][number]['outcome'];
 

@@ -1,3 +1,8 @@
+/**
+ * The manifest editor, with the cluster's dry-run response below it. Used for applying files and
+ * for `kubectl edit`.
+ */
+
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import YamlEditor, { type YamlEditorHandle } from '../../components/YamlEditor';
 import { useMomentKey, usePlayerQuery } from '../../hooks/queryHooks';
@@ -15,11 +20,6 @@ import {
 import { type DryRunProgress, type DryRunVerdict, runDryRun, useDryRun } from './dryRun';
 import { getCompletions, getHoverInfo } from './fieldHelp';
 import { manifestTexts } from './manifestTexts';
-
-/**
- * The manifest editor, with the cluster's dry-run response below it. Used for applying files and
- * for `kubectl edit`.
- */
 
 interface ManifestDraft extends ManifestFile {
   /** The draft has edits that exist nowhere else. */

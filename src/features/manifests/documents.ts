@@ -1,11 +1,11 @@
-import { Composer, isMap, isNode, isScalar, isSeq, LineCounter, Parser, stringify } from 'yaml';
-import type { DryRunOutcome } from '../../sim/kubectl/cli/editorQueries';
-import type { Manifest } from '../../sim/kubectl/types';
-
 /**
  * Parses manifest files into objects with the line of every field, and maps API server messages
  * back to lines.
  */
+
+import { Composer, isMap, isNode, isScalar, isSeq, LineCounter, Parser, stringify } from 'yaml';
+import type { DryRunOutcome } from '../../sim/kubectl/cli/editorQueries';
+import type { Manifest } from '../../sim/kubectl/types';
 
 export interface ManifestFile {
   readonly name: string;

@@ -1,3 +1,8 @@
+/**
+ * Validates manifests against the current cluster: they are parsed in a worker and dry-run by the
+ * player.
+ */
+
 import { useEffect, useState } from 'react';
 import { useMomentKey } from '../../hooks/queryHooks';
 import { useOrrery } from '../../hooks/useOrrery';
@@ -15,11 +20,6 @@ import {
   type ManifestFinding,
 } from './documents';
 import type { ParserMessage } from './manifestWorker';
-
-/**
- * Validates manifests against the current cluster: they are parsed in a worker and dry-run by the
- * player.
- */
 
 const parserWorkers = createSpareWorker(
   () =>

@@ -1,10 +1,10 @@
-import type { Completions, HoverInfo } from '../../components/YamlEditor';
-import type { FieldTable } from '../../sim/kubectl/cli/editorQueries';
-
 /**
  * Completion and hover help from the field table. Both rely on indentation, because half-typed text
  * is not valid YAML.
  */
+
+import type { Completions, HoverInfo } from '../../components/YamlEditor';
+import type { FieldTable } from '../../sim/kubectl/cli/editorQueries';
 
 /** Matches the indentation, including list dashes, and a key. */
 const LINE_PATTERN = /^((?: *- )* *)(?:([\w./-]+):(?: +|$))?/;

@@ -1,3 +1,5 @@
+/** Explains what was wrong with the opened link, without blocking the page. */
+
 import './notices.css';
 import { useState } from 'react';
 import { isServerReachable } from '../../hooks/lazyModule';
@@ -7,8 +9,6 @@ import { useTranslate } from '../../hooks/useTexts';
 import type { Lang } from '../../i18n/text';
 import { formatRunTime } from '../../player/narration';
 import type { FingerprintMismatch, LinkAdjustment, LinkNoticeData } from '../../store/appLocation';
-
-/** Explains what was wrong with the opened link, without blocking the page. */
 
 export default function LinkNotice({ notice }: { notice: LinkNoticeData }) {
   switch (notice.kind) {

@@ -1,3 +1,5 @@
+/** Warns the author of a custom scenario about things that it specifies but its run does not do. */
+
 import './notices.css';
 import { useEffect, useState } from 'react';
 import { lazyImport } from '../../hooks/lazyModule';
@@ -5,8 +7,6 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Finding } from '../../scenario/findings';
 import { formatPath } from '../../scenario/read';
 import { collectRunWarnings } from './collectWarnings';
-
-/** Warns the author of a custom scenario about things that it specifies but its run does not do. */
 
 export const warningTexts = {
   en: {

@@ -1,3 +1,8 @@
+/**
+ * Packs the built files into one HTML document that needs no server. The file loader script unpacks
+ * it.
+ */
+
 import { escapeHtml } from '../../viz/escapeHtml';
 import {
   type BuildContents,
@@ -7,11 +12,6 @@ import {
 } from './buildContents';
 import { fetchContents } from './offlineCache';
 import { offlineTexts } from './offlineTexts';
-
-/**
- * Packs the built files into one HTML document that needs no server. The file loader script unpacks
- * it.
- */
 
 interface ClassroomFileOptions {
   /** The URL hash at which the file opens; '' for the home page. */

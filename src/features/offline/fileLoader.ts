@@ -1,16 +1,16 @@
-import {
-  type ClassroomFileManifest,
-  DEPENDENCY_PATTERN,
-  type SourceFiles,
-  STATIC_IMPORT_PATTERN,
-} from './buildContents';
-
 /**
  * The classroom file's only script, built separately. It creates `blob:` URLs for the packed files
  * and starts the page. Under `file:` Chromium cannot start module workers, and workers cannot
  * import the page's blobs. So each worker runs this same script as a classic script, with the
  * sources it needs, and creates its own blobs.
  */
+
+import {
+  type ClassroomFileManifest,
+  DEPENDENCY_PATTERN,
+  type SourceFiles,
+  STATIC_IMPORT_PATTERN,
+} from './buildContents';
 
 interface WorkerBundle {
   readonly entry: string;

@@ -1,9 +1,9 @@
+/** The page's side of the service worker: starts caching and detects new versions. */
+
 import { createStore } from 'zustand/vanilla';
 import { changeView, type Store } from '../../store/store';
 import type { BuildContents } from './buildContents';
 import type { ServiceWorkerRequest } from './serviceWorker';
-
-/** The page's side of the service worker: starts caching and detects new versions. */
 
 /** `unable` means no HTTPS, no storage in this browser or window, or a development build. */
 export type OfflineStatusName = 'unable' | 'notYet' | 'fetching' | 'ready' | 'failed';

@@ -1,11 +1,11 @@
-import { PrecacheController } from 'workbox-precaching';
-
 /**
  * The service worker, built separately as `sw.js`. Workbox precaches the build's files atomically,
  * fetching only changed files for a new version. They are stored compressed, because scripts would
  * otherwise take three times the space. Other requests (`class.json`, a broker, the API of `npm run
  * serve`) are left to the browser.
  */
+
+import { PrecacheController } from 'workbox-precaching';
 
 declare const self: ServiceWorkerGlobalScope;
 /** Written by the build. A file whose name has a hash needs no revision. */

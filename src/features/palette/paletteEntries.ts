@@ -39,7 +39,6 @@ import { type ExampleQuery, paletteTexts } from './paletteTexts';
 import { getTypedEntries } from './typedCommands';
 
 /** Returns all current entries, in the order shown for an empty query. */
-
 export function buildPaletteEntries(
   state: State,
   catalog: readonly CatalogEntry[],

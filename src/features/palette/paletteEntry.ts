@@ -10,7 +10,6 @@ import type { Session } from '../../store/services/session';
 import type { Store } from '../../store/store';
 
 /** One row of the palette. */
-
 export interface PaletteEntry {
   /** Unique, and stable while the entry means the same thing. */
   readonly id: string;

@@ -1,3 +1,8 @@
+/**
+ * Palette commands that are typed out rather than searched for: `seed 7`, `t 4.1s`, `event 118`,
+ * `step 3`, `put x=5`, `get x`.
+ */
+
 import { createReadActions, createWriteAction } from '../../actions/client';
 import { formatRunTime } from '../../player/narration';
 import { hasConsole } from '../../store/actionSelectors';
@@ -6,11 +11,6 @@ import { changeView, getQuestionHorizon } from '../../store/store';
 import { buildTrack } from '../lesson/trackSegments';
 import { toActionEntry } from './actionEntries';
 import { inBothLanguages, type PaletteEntry } from './paletteEntry';
-
-/**
- * Palette commands that are typed out rather than searched for: `seed 7`, `t 4.1s`, `event 118`,
- * `step 3`, `put x=5`, `get x`.
- */
 
 type TypedCommandParser = (match: RegExpExecArray, state: State) => readonly PaletteEntry[];
 

@@ -1,3 +1,5 @@
+/** The worker that holds a cluster dump. It sends the page only what the page displays. */
+
 import {
   buildSearch,
   type Diagnosis,
@@ -21,8 +23,6 @@ import { decodeDumpBytes, normalizePastedText } from '../../explain/pending/dump
 import { type ParsedFailedMessage, parseFailedMessage } from '../../explain/pending/failedMessage';
 import { computeReplicaFit, type ReplicaFit } from '../../explain/pending/remedies';
 import { formatReleaseVersion } from '../../sim/kube/release';
-
-/** The worker that holds a cluster dump. It sends the page only what the page displays. */
 
 export type DumpRequest =
   | { readonly type: 'read'; readonly files: readonly File[] }

@@ -1,9 +1,9 @@
+/** Components and hooks shared by the Pending tool's views. */
+
 import { type ReactNode, useState } from 'react';
 import type { DumpProblem } from '../../explain/pending/dump';
 import { useCopy } from '../../hooks/useCopy';
 import { usePendingTexts } from './texts';
-
-/** Components and hooks shared by the Pending tool's views. */
 
 /** The maximum number of node names or boxes next to one fragment. */
 export const MAX_NODE_MARKS = 24;

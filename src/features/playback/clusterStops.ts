@@ -1,8 +1,8 @@
+/** Finds where Next and Back stop in a Kubernetes run without narration. Loaded on first use. */
+
 import type { Player } from '../../player/types';
 import { getVisiblePanels } from '../../store/panelSelectors';
 import { getUserActions, type State, type Store } from '../../store/store';
-
-/** Finds where Next and Back stop in a Kubernetes run without narration. Loaded on first use. */
 
 /** Builds the query that returns both the stops in a user's branch and their narration. */
 export function getConsequencesQuery(state: State): { after: number; workload: string } | null {

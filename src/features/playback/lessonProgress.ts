@@ -1,8 +1,8 @@
+/** Records progress in bundled lessons, so that the home page can resume them. */
+
 import { findVisit, markLessonFinished, markLessonStep } from '../../store/lessonProgress';
 import { findLessonStepAt, getNextStop } from '../../store/lessonSteps';
 import type { State, Store } from '../../store/store';
-
-/** Records progress in bundled lessons, so that the home page can resume them. */
 
 /** Tracks the lesson page, whose route names the step. One past the last step is the summary. */
 export function trackLessonProgress(store: Store): () => void {

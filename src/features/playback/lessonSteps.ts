@@ -1,3 +1,5 @@
+/** Steps through a lesson in Explore: forward by playing to the next stop, otherwise by jumping. */
+
 import type { Player, SeekTarget } from '../../player/types';
 import {
   findLessonStepAt,
@@ -16,8 +18,6 @@ import {
   select,
 } from '../../store/store';
 import { skipQuestion } from './branching';
-
-/** Steps through a lesson in Explore: forward by playing to the next stop, otherwise by jumping. */
 
 interface LessonStepsDeps {
   readonly store: Store;

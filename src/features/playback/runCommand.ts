@@ -1,3 +1,5 @@
+/** The handlers of keyboard commands. Buttons call the same underlying functions. */
+
 import type { Command } from '../../hooks/keymap';
 import { getNextRate } from '../../player/playbackRate';
 import { getBranchToCompare } from '../../store/branches';
@@ -8,8 +10,6 @@ import { togglePresenting, type View } from '../../store/view';
 import { walkToCause, walkToEffect } from '../inspector/chainNavigation';
 import { goToPreviousPage, isSearchResult } from './lessonSteps';
 import { switchToLesson } from './switchMode';
-
-/** The handlers of keyboard commands. Buttons call the same underlying functions. */
 
 interface CommandContext {
   readonly store: Store;

@@ -1,9 +1,9 @@
+/** Switches between the lesson page and Explore, which show the same run at the same instant. */
+
 import { PANELS } from '../../scenario/panels';
 import { findLessonStepAt, hasScenes } from '../../store/lessonSteps';
 import type { Session } from '../../store/services/session';
 import type { Store } from '../../store/store';
-
-/** Switches between the lesson page and Explore, which show the same run at the same instant. */
 
 interface LessonPosition {
   readonly step: number;

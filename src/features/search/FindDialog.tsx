@@ -1,3 +1,5 @@
+/** The "Find me a run where …" dialog: the goal form, the search, and its results. */
+
 import './search.css';
 import { type FormEvent, type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { createStore, type StoreApi, useStore } from 'zustand';
@@ -25,8 +27,6 @@ import {
   searchesCurrentScenario,
 } from './searchForm';
 import { SearchRunner, type SearchStatus } from './searchRunner';
-
-/** The "Find me a run where …" dialog: the goal form, the search, and its results. */
 
 interface FindState {
   readonly values: SearchFormValues;

@@ -1,3 +1,5 @@
+/** Edits the search goal as a sentence with blanks, and as the equivalent text. */
+
 import { Fragment, type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { WorkerReply, WorkerRequest } from '../../player/wire';
@@ -14,8 +16,6 @@ import type { ResolvedSearch } from '../../search/request';
 import { listEventTypes } from '../../sim/entityNames';
 import { findTexts } from './findTexts';
 import { buildSentence, type GoalSentenceValues, parseSentence, TRIVIAL_GOAL } from './searchForm';
-
-/** Edits the search goal as a sentence with blanks, and as the equivalent text. */
 
 interface Props {
   readonly sentence: GoalSentenceValues;

@@ -1,3 +1,7 @@
+/**
+ * The Find dialog's form values, which may be invalid, and their conversion to a `SearchRequest`.
+ */
+
 import { parse, stringify } from 'yaml';
 import type { LessonSummary } from '../../scenario/types';
 import {
@@ -16,10 +20,6 @@ import {
   splitGoalSentence,
 } from '../../search/grammar';
 import { type ResolvedSearch, resolveSearch, type SearchRequest } from '../../search/request';
-
-/**
- * The Find dialog's form values, which may be invalid, and their conversion to a `SearchRequest`.
- */
 
 export interface GoalSentenceValues {
   readonly clauses: readonly GoalClause[];

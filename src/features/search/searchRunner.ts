@@ -1,3 +1,8 @@
+/**
+ * Distributes a search's batches to workers, and reports the same results as running the batches in
+ * order would.
+ */
+
 import type { SearchProgress } from '../../player/searchWorker';
 import type { WorkerReply, WorkerRequest } from '../../player/wire';
 import type { BatchReport } from '../../search/batch';
@@ -9,11 +14,6 @@ import {
   mergeWarnings,
   type SearchWarnings,
 } from '../../search/results';
-
-/**
- * Distributes a search's batches to workers, and reports the same results as running the batches in
- * order would.
- */
 
 export type SearchStatus =
   | { readonly kind: 'searching'; readonly runs: number; readonly isShrinking: boolean }

@@ -1,3 +1,8 @@
+/**
+ * Keeps the URL and the page in sync. Every hash change is opened. The URL is written shortly after
+ * the run is paused, and never during playback.
+ */
+
 import { lazyImport } from '../../hooks/lazyModule';
 import type { SeekTarget } from '../../player/types';
 import { ENGINE, formatLink, type Link, parseLink } from '../../protocols/link/link';
@@ -16,11 +21,6 @@ import { DIALOGS_CLOSED } from '../../store/view';
 import { getStepLabels } from '../lesson/trackSegments';
 import type { LiveRun } from './liveRun';
 import { formatPanelNames, type LinkResolution, resolveLink } from './resolveLink';
-
-/**
- * Keeps the URL and the page in sync. Every hash change is opened. The URL is written shortly after
- * the run is paused, and never during playback.
- */
 
 /** The subset of `window` that is used. */
 interface BrowserWindow {

@@ -1,3 +1,7 @@
+/**
+ * Adjusts link parameters that do not fit the run, because a link may be older than its scenario.
+ */
+
 import { formatRunTime } from '../../player/narration';
 import type { LinkViewState } from '../../protocols/link/link';
 import { getRunEnd } from '../../scenario/runEnd';
@@ -5,10 +9,6 @@ import type { Scenario } from '../../scenario/types';
 import type { LinkAdjustment } from '../../store/appLocation';
 import { type BranchSet, getCurrentBranch } from '../../store/branches';
 import { getStepLabels } from '../lesson/trackSegments';
-
-/**
- * Adjusts link parameters that do not fit the run, because a link may be older than its scenario.
- */
 
 interface ClampedLink {
   readonly view: LinkViewState;

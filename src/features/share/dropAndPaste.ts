@@ -1,6 +1,6 @@
-import type { IncomingInput } from '../../store/view';
-
 /** Handles files, text and links dropped or pasted anywhere on the page. */
+
+import type { IncomingInput } from '../../store/view';
 
 /**
  * Listens until the returned function is called. Drops and pastes that another element handles are

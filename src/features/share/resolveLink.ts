@@ -1,3 +1,8 @@
+/**
+ * Resolves a parsed link to the page and run to show. An invalid link still resolves to a page,
+ * with a notice.
+ */
+
 import { lazyImport } from '../../hooks/lazyModule';
 import type { LinkProblem, LinkViewState, ParsedLink } from '../../protocols/link/link';
 import { findPanel, PANELS, type PanelName } from '../../scenario/panels';
@@ -19,11 +24,6 @@ import type { OpenRunOptions } from '../../store/services/session';
 import type { View } from '../../store/view';
 import { clampLinkView } from './clampLink';
 import type { LiveRun } from './liveRun';
-
-/**
- * Resolves a parsed link to the page and run to show. An invalid link still resolves to a page,
- * with a notice.
- */
 
 const loadScenarioReader = lazyImport(() => import('../../scenario/read'));
 const loadBranchReader = lazyImport(() => import('../../scenario/unpackBranches'));

@@ -1,10 +1,10 @@
+/** Restores the instant, branches and answers after the page is reloaded. */
+
 import { formatLink } from '../../protocols/link/link';
 import { type Guesses, parseGuesses } from '../../store/guesses';
 import type { AddressBar } from '../../store/services/addressBar';
 import { changeView, type Store } from '../../store/store';
 import { buildLink } from './addressBar';
-
-/** Restores the instant, branches and answers after the page is reloaded. */
 
 const RELOAD_STATE_KEY = 'orrery.answers';
 const DIALOGS = ['keysOpen', 'paletteOpen', 'shareOpen'] as const;

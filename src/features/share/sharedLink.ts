@@ -1,13 +1,13 @@
+/**
+ * Builds links for sharing, to a moment or to the whole run, with the parts that the user chose to
+ * include.
+ */
+
 import { useEffect, useState } from 'react';
 import { useOrrery } from '../../hooks/useOrrery';
 import type { Lang } from '../../i18n/text';
 import type { Link } from '../../protocols/link/link';
 import type { Theme } from '../../protocols/theme';
-
-/**
- * Builds links for sharing, to a moment or to the whole run, with the parts that the user chose to
- * include.
- */
 
 interface ShareOptions {
   readonly scope: 'moment' | 'run';

@@ -1,3 +1,7 @@
+/**
+ * The React-owned parts of the timeline's drawing. The marks inside its layers are drawn with d3.
+ */
+
 import { memo, type ReactNode, type RefObject, useId, useLayoutEffect, useState } from 'react';
 import { getLayoutRect } from '../../hooks/useSize';
 import type { Lang } from '../../i18n/text';
@@ -7,10 +11,6 @@ import { LANE_LABELS } from './laneLabels';
 import { getTargetEventId, type TimelineTarget } from './targets';
 import { estimateLabelWidth, formatCurrentEvent, timelineTexts } from './texts';
 import type { TimelineLayout } from './timelineLayout';
-
-/**
- * The React-owned parts of the timeline's drawing. The marks inside its layers are drawn with d3.
- */
 
 interface CanvasProps {
   readonly canvas: RefObject<HTMLDivElement | null>;

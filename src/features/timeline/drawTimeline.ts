@@ -1,3 +1,5 @@
+/** Renders a timeline layout with keyed d3 joins. All positions come from the layout. */
+
 import { type Selection, select } from 'd3-selection';
 import type { Lang } from '../../i18n/text';
 import type { EventShape } from '../../sim/contract';
@@ -6,8 +8,6 @@ import { setAttrs, setTexts } from '../../viz/svg';
 import { timelineTexts } from './texts';
 import type { TimelineMark } from './thinMarks';
 import type { TimelineLayout } from './timelineLayout';
-
-/** Renders a timeline layout with keyed d3 joins. All positions come from the layout. */
 
 /** Layers whose shapes act as buttons. */
 const INTERACTIVE_LAYERS: ReadonlySet<string> = new Set(['marks', 'ghosts', 'signs']);

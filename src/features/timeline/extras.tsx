@@ -1,3 +1,5 @@
+/** The parts of the timeline that load right after the first picture. */
+
 import { type PointerEvent, useRef } from 'react';
 import { getPointerPosition } from '../../hooks/useSize';
 import type { Lang } from '../../i18n/text';
@@ -9,8 +11,6 @@ import { HoverCard } from './HoverCard';
 import { drawSigns, placeOctagons, placeSigns } from './signs';
 import { timelineTexts } from './texts';
 import type { TimelineLayout } from './timelineLayout';
-
-/** The parts of the timeline that load right after the first picture. */
 
 export const timelineExtras = {
   HoverCard,

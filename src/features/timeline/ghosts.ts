@@ -1,13 +1,13 @@
+/**
+ * Lays out "ghosts": the run's other branches, drawn as one thin lane each on the current branch's
+ * axis.
+ */
+
 import { group, least } from 'd3-array';
 import type { TimeAxis } from '../../player/playbackRate';
 import type { EventShape, EventView, TimelineView } from '../../sim/contract';
 import { estimateLabelWidth } from './texts';
 import { SHAPE_PRIORITY } from './thinMarks';
-
-/**
- * Lays out "ghosts": the run's other branches, drawn as one thin lane each on the current branch's
- * axis.
- */
 
 export interface GhostLane {
   readonly name: string;

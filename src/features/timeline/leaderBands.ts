@@ -1,12 +1,12 @@
-import type { Lang } from '../../i18n/text';
-import type { TimeAxis } from '../../player/playbackRate';
-import type { LeaderBandView, TimelineView } from '../../sim/contract';
-import { estimateLabelWidth, formatDuration, timelineTexts } from './texts';
-
 /**
  * Lays out the timeline's leader bands: one row for a connected cluster, and one per side during a
  * partition.
  */
+
+import type { Lang } from '../../i18n/text';
+import type { TimeAxis } from '../../player/playbackRate';
+import type { LeaderBandView, TimelineView } from '../../sim/contract';
+import { estimateLabelWidth, formatDuration, timelineTexts } from './texts';
 
 export interface BandMark {
   readonly key: string;

@@ -1,3 +1,5 @@
+/** Places and draws the timeline's annotations ("signs"): bookmarks, questions and breakpoints. */
+
 import type { Lang } from '../../i18n/text';
 import type { TimeAxis } from '../../player/playbackRate';
 import { formatTime } from '../../viz/axis';
@@ -5,8 +7,6 @@ import { setAttrs } from '../../viz/svg';
 import { roundPixel, selectLayer } from './drawTimeline';
 import { type QuestionState, timelineTexts } from './texts';
 import type { TimelineFrame, TimelineLayout } from './timelineLayout';
-
-/** Places and draws the timeline's annotations ("signs"): bookmarks, questions and breakpoints. */
 
 export interface TimelineBookmark {
   readonly at: number;

@@ -1,3 +1,8 @@
+/**
+ * Computes the timeline's geometry as plain data, so that it can be tested without a browser and
+ * redrawn only on change.
+ */
+
 import { max, range, rollup } from 'd3-array';
 import type { Lang } from '../../i18n/text';
 import {
@@ -24,11 +29,6 @@ import {
 import { estimateLabelWidth, formatSkipped } from './texts';
 import { type PlacedEvent, SHAPE_RADII, type TimelineMark, thinMarks } from './thinMarks';
 import { getZoomedAxis, ZOOM_TO_FIT, type Zoom } from './zoom';
-
-/**
- * Computes the timeline's geometry as plain data, so that it can be tested without a browser and
- * redrawn only on change.
- */
 
 export interface TimelineLayoutInput {
   readonly timeline: TimelineView;

@@ -1,3 +1,8 @@
+/**
+ * The data that the timeline shows on top of the run: other branches, bookmarks, questions,
+ * breakpoints and search matches.
+ */
+
 import { useMemo } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getBranchPointTime } from '../../player/branchPoint';
@@ -14,11 +19,6 @@ import type { EventDetails } from './HoverCard';
 import type { TimelineQuestion } from './signs';
 import type { TimelineProps } from './Timeline';
 import { timelineTexts } from './texts';
-
-/**
- * The data that the timeline shows on top of the run: other branches, bookmarks, questions,
- * breakpoints and search matches.
- */
 
 type TimelineOverlays = Pick<
   TimelineProps,

@@ -1,3 +1,10 @@
+/**
+ * The classroom follow-along protocol, over MQTT 3.1.1 on WebSocket with any broker;
+ * docs/following.md is its reference. Only links are sent, and each phone computes the run itself.
+ * A room is named after the key that signs its state, so anyone with the address can listen and
+ * vote but cannot present.
+ */
+
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, hexToBytes, randomBytes, utf8ToBytes } from '@noble/hashes/utils.js';
@@ -10,13 +17,6 @@ import {
   presenterStateSchema,
   shortString,
 } from './presenterState';
-
-/**
- * The classroom follow-along protocol, over MQTT 3.1.1 on WebSocket with any broker;
- * docs/following.md is its reference. Only links are sent, and each phone computes the run itself.
- * A room is named after the key that signs its state, so anyone with the address can listen and
- * vote but cannot present.
- */
 
 export type { PresenterState };
 

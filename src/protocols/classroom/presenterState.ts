@@ -1,6 +1,6 @@
-import * as v from 'valibot';
-
 /** Schema of what a presenter shows, as sent to phones and to the presenter's other windows. */
+
+import * as v from 'valibot';
 
 export const nonNegativeNumber = v.pipe(v.number(), v.finite(), v.minValue(0));
 export const shortString = v.pipe(v.string(), v.maxLength(200));

@@ -1,12 +1,12 @@
-import * as v from 'valibot';
-import type { Lang } from '../../i18n/text';
-import type { Guess } from '../guess';
-import type { Theme } from '../theme';
-
 /**
  * The messages between a host page and the embedded Orrery (docs/embedding.md). This module does
  * not touch the DOM.
  */
+
+import * as v from 'valibot';
+import type { Lang } from '../../i18n/text';
+import type { Guess } from '../guess';
+import type { Theme } from '../theme';
 
 const positiveInteger = (max: number) =>
   v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(max));

@@ -1,12 +1,12 @@
-import * as v from 'valibot';
-import { isAtLeastRelease, type Release } from '../kube/release';
-import { findClosestMatch, formatSuggestion } from '../suggest';
-import { FLAG_NAMES } from './flagNames';
-
 /**
  * Schemas for the command-line flags (of the controller manager too) and API server files that
  * scenarios and actions specify.
  */
+
+import * as v from 'valibot';
+import { isAtLeastRelease, type Release } from '../kube/release';
+import { findClosestMatch, formatSuggestion } from '../suggest';
+import { FLAG_NAMES } from './flagNames';
 
 export { FLAG_NAMES };
 export type FlagName = (typeof FLAG_NAMES)[number];

@@ -1,9 +1,9 @@
-import { parseDuration } from '../valueSchemas';
-import type { FlagName, Flags } from './commandLine';
-
 /**
  * Definitions of the kube-apiserver 1.34 flags. Defaults and error messages match the real program.
  */
+
+import { parseDuration } from '../valueSchemas';
+import type { FlagName, Flags } from './commandLine';
 
 interface FlagDefinition<T> {
   /** The value used when the flag is not on the command line. */

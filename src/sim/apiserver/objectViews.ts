@@ -1,3 +1,8 @@
+/**
+ * View models of Kubernetes objects, read from the etcd member that has applied the most entries.
+ * No component in the cluster has this complete a view.
+ */
+
 import type { ClusterWorld } from '../contract';
 import { getNewestStore, listMembers } from '../etcd/members';
 import { getKeysAt, type Mvcc, toPrefixInterval } from '../etcd/mvcc/keys';
@@ -30,11 +35,6 @@ import { getPodRequests } from '../scheduler/framework/podRequests';
 import { findKindByEtcdKey } from './kinds';
 import { formatPodStatus } from './kinds/podColumns';
 import { decodeStoredObject, MASTER_LEASES_PREFIX, REGISTRY_PREFIX } from './server/etcdClient';
-
-/**
- * View models of Kubernetes objects, read from the etcd member that has applied the most entries.
- * No component in the cluster has this complete a view.
- */
 
 export interface PodView {
   readonly kind: 'pod';

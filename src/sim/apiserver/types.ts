@@ -20,7 +20,6 @@ import type { AddressRange, Kind } from './kinds/kind';
  * Configuration of the API servers. They are etcd's only clients, and all other components talk to
  * them.
  */
-
 export interface ApiServerSpec {
   /** Short names of the servers, which all serve at the same time. */
   readonly names: readonly string[];

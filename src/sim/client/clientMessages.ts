@@ -1,3 +1,5 @@
+/** Timeline descriptions of the messages between clients and members, shared by both ends. */
+
 import type { EventDescription, MessageDescription } from '../contract';
 import { formatKvRequest } from '../etcd/kv/formatRequest';
 import type { WatchResponseBody } from '../etcd/kv/types';
@@ -6,8 +8,6 @@ import type { Operation, RequestBody, ResponseBody } from '../etcd/types';
 import { getShortName } from '../explanation';
 import type { DroppedBody } from '../kernel/effects';
 import type { Body, SimEvent } from '../kernel/types';
-
-/** Timeline descriptions of the messages between clients and members, shared by both ends. */
 
 /** Formats an operation: `put x=1`, `get x`. */
 export function formatOperation(operation: Operation): string {

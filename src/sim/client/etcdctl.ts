@@ -1,3 +1,8 @@
+/**
+ * Runs etcdctl processes: connections, retries and timeouts (clientv3). `getNextStep` decides which
+ * requests each command sends.
+ */
+
 import { parseCtl } from '../etcd/ctl/parseCtl';
 import {
   type CtlExit,
@@ -33,11 +38,6 @@ import type {
   EtcdctlCommand,
   SettledOutcome,
 } from './types';
-
-/**
- * Runs etcdctl processes: connections, retries and timeouts (clientv3). `getNextStep` decides which
- * requests each command sends.
- */
 
 /** gRPC waits one second before it redials an address (backoff, BaseDelay). */
 const REDIAL_DELAY_MICROS = 1_000_000;

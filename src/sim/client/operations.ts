@@ -1,14 +1,14 @@
+/**
+ * Operation lifecycle shared by single requests and etcdctl commands: sending, retrying and
+ * finishing.
+ */
+
 import type { LocalRequest } from '../etcd/kv/types';
 import { CONNECTION_LOST, DEADLINE_EXCEEDED, TIMEOUT } from '../etcd/server/errors';
 import { isReadOperation } from '../etcd/server/pendingRequests';
 import type { Operation, RequestBody, ResponseBody } from '../etcd/types';
 import type { Body, Effect } from '../kernel/types';
 import type { ClientBody, ClientContext, ClientOperation, SettledOutcome } from './types';
-
-/**
- * Operation lifecycle shared by single requests and etcdctl commands: sending, retrying and
- * finishing.
- */
 
 /** Number of finished operations kept for display. */
 const MAX_DONE_OPERATIONS = 16;

@@ -1,3 +1,5 @@
+/** A client's long-lived streams: watches and lease keep-alives. */
+
 import { toLeaseHex } from '../etcd/kv/formatRequest';
 import type { WatchResponseBody } from '../etcd/kv/types';
 import { parseMemberName, toMemberId } from '../etcd/members';
@@ -12,8 +14,6 @@ import {
   setClientTimer,
 } from './operations';
 import type { ClientContext, ClientWatch, KeepAlive } from './types';
-
-/** A client's long-lived streams: watches and lease keep-alives. */
 
 /** Number of recent events that a watch keeps for display. */
 const MAX_WATCH_EVENTS = 64;

@@ -1,3 +1,8 @@
+/**
+ * Parses the command line of a starting cloud-controller-manager (k8s.io/cloud-provider, options
+ * and names).
+ */
+
 import { type ParsedFlags, parseBool, parseFlags, parseList } from '../apiserver/flags';
 import { cidrToPrefix } from '../apiserver/kinds/addressRules';
 import {
@@ -10,11 +15,6 @@ import { aggregateErrors } from '../controller-manager/runtime/controllerRef';
 import type { Release } from '../kube/release';
 import { CLOUD_FLAGS, type CLOUD_ONLY_FLAGS } from './schema';
 import type { CloudSpec } from './types';
-
-/**
- * Parses the command line of a starting cloud-controller-manager (k8s.io/cloud-provider, options
- * and names).
- */
 
 export const CLOUD_FLAG_PARSERS = {
   'configure-cloud-routes': { parse: parseBool, defaultValue: 'true' },

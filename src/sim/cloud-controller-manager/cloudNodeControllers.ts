@@ -1,3 +1,8 @@
+/**
+ * The cloud node and cloud node lifecycle controllers, which keep Nodes in sync with their machines
+ * (k8s.io/cloud-provider, controllers/node and nodelifecycle).
+ */
+
 import { isConditionTrue } from '../apiserver/objectViews';
 import { getCached, listCached } from '../controller-manager/runtime/caches';
 import {
@@ -19,11 +24,6 @@ import type { Labels, Node } from '../kube/types';
 import { createCloudFlagGetter } from './cloudFlags';
 import { callCloud } from './provider';
 import { type CloudMachine, PROVIDER_NODE_LABELS, UNINITIALIZED_TAINT } from './types';
-
-/**
- * The cloud node and cloud node lifecycle controllers, which keep Nodes in sync with their machines
- * (k8s.io/cloud-provider, controllers/node and nodelifecycle).
- */
 
 const SHUTDOWN_TAINT = { key: 'node.cloudprovider.kubernetes.io/shutdown', effect: 'NoSchedule' };
 

@@ -1,3 +1,8 @@
+/**
+ * A generic cloud provider. It models no real one, so its timings and error messages are Orrery's
+ * own.
+ */
+
 import { callExternalService, type SyncTask } from '../controller-manager/runtime/controller';
 import type { ExternalResponse } from '../controller-manager/types';
 import { failInvariant } from '../kernel/assert';
@@ -16,11 +21,6 @@ import {
   type ProviderSettings,
   type ProviderState,
 } from './types';
-
-/**
- * A generic cloud provider. It models no real one, so its timings and error messages are Orrery's
- * own.
- */
 
 const CALL_TIMEOUT_MICROS = 30_000_000;
 const MAX_LOGGED_CALLS = 24;

@@ -1,7 +1,7 @@
+/** Types of the simulated cloud provider and of the cloud-controller-manager that calls it. */
+
 import type { ControllersView, ExternalResponse } from '../controller-manager/types';
 import type { Body, EntityId, EventId, Micros } from '../kernel/types';
-
-/** Types of the simulated cloud provider and of the cloud-controller-manager that calls it. */
 
 /** The provider's host is named `cloud`, so `isolate cloud` partitions it. */
 export const PROVIDER_ID = 'provider/cloud';

@@ -1,10 +1,10 @@
-import type { LabRecord, OpenOperation } from './runtime/workloadTypes';
-import type { LaneSpec } from './types';
-
 /**
  * View models of the consistency lab: one object per lane in a frame, under the key `lab/<lane>`.
  * Everything is measured from the clients' requests and responses. Times are virtual microseconds.
  */
+
+import type { LabRecord, OpenOperation } from './runtime/workloadTypes';
+import type { LaneSpec } from './types';
 
 export interface LaneView extends LaneSpec {
   readonly kind: 'lane';

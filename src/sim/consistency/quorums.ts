@@ -1,10 +1,10 @@
-import { assert, unreachable } from '../kernel/assert';
-import { randomFraction, randomInteger } from '../kernel/random';
-
 /**
  * Analysis of partial quorums without a simulated network: two closed formulas and a Monte Carlo
  * model.
  */
+
+import { assert, unreachable } from '../kernel/assert';
+import { randomFraction, randomInteger } from '../kernel/random';
 
 /** Number of replicas of a key, and the number of responses that a read and a write need. */
 interface QuorumSize {

@@ -1,3 +1,5 @@
+/** Scenario schema of `cluster.lab`: several protocols on the same hosts. */
+
 import type { InferOutput } from 'valibot';
 import * as v from 'valibot';
 import {
@@ -14,8 +16,6 @@ import {
 } from '../valueSchemas';
 import { STORE_PRESETS } from './presets';
 import type { LabSpec, LaneSpec, ProtocolSpec } from './types';
-
-/** Scenario schema of `cluster.lab`: several protocols on the same hosts. */
 
 const lane = v.strictObject({
   name,

@@ -1,9 +1,9 @@
-import type { Micros } from '../kernel/types';
-
 /**
  * Configuration of the consistency lab: several protocols that share the same hosts, links,
  * partitions, clients and random numbers. Times are in microseconds.
  */
+
+import type { Micros } from '../kernel/types';
 
 export interface LabSpec {
   /** Short names of the hosts, starting with `n1`. Every lane has a node on each. */

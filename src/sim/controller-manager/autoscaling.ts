@@ -1,10 +1,10 @@
-import type { SortedMap } from '../kernel/sortedMap';
-import type { EventId, Micros } from '../kernel/types';
-
 /**
  * Types that record each step of the HorizontalPodAutoscaler's calculation, so that it can be
  * displayed. Amounts are in milli-units.
  */
+
+import type { SortedMap } from '../kernel/sortedMap';
+import type { EventId, Micros } from '../kernel/types';
 
 /** Name of the HPA controller. Its `memory` holds `AutoscalerStates`. */
 export const HPA_CONTROLLER_NAME = 'horizontal-pod-autoscaler-controller';

@@ -1,3 +1,8 @@
+/**
+ * Parses and validates the command line of kube-controller-manager. Defaults and error messages are
+ * recorded from 1.34.3.
+ */
+
 import { getUnknownFlagError } from '../apiserver/commandLine';
 import {
   type ParsedFlags,
@@ -11,11 +16,6 @@ import { parseIpv4Cidr } from '../kube/addresses';
 import type { LeaseTimes } from '../kube/client/leaderElection';
 import { isAtLeastRelease, type Release } from '../kube/release';
 import { MANAGER_FLAGS, type ManagerFlag, type RawManagerFlags } from './flagNames';
-
-/**
- * Parses and validates the command line of kube-controller-manager. Defaults and error messages are
- * recorded from 1.34.3.
- */
 
 export function parseInt32(text: string): number | Error {
   const value = parseInteger(text);

@@ -13,7 +13,6 @@ import type { RawManagerFlags } from './flagNames';
 import type { ManagerFlags } from './managerFlags';
 
 /** Configuration of kube-controller-manager, one process that runs many controllers. */
-
 export interface ControllersSpec {
   /** Short names of the replicas. One leads and the others are on standby. */
   readonly names: readonly string[];

@@ -1,8 +1,8 @@
+/** Finds etcd members among a world's entities. The entity `etcd/e1` is the member `e1`. */
+
 import type { ClusterWorld } from '../contract';
 import type { EntityId } from '../kernel/types';
 import type { EtcdSpec, MemberState, Release } from './types';
-
-/** Finds etcd members among a world's entities. The entity `etcd/e1` is the member `e1`. */
 
 const MEMBER_ID_PREFIX = 'etcd/';
 

@@ -1,3 +1,8 @@
+/**
+ * View models of the etcd browser. Unlike frame views they are computed on request, because a store
+ * may hold thousands of keys. Times are virtual microseconds, and strings represent bytes.
+ */
+
 import type { ClientState, ClientWatch } from '../client/types';
 import type { ClusterWorld } from '../contract';
 import { formatKvRequest, toLeaseHex } from './kv/formatRequest';
@@ -13,11 +18,6 @@ import {
 import { comparisonHolds } from './mvcc/txn';
 import type { Compare, KeyChange, KeyValue, TxnRequest } from './mvcc/types';
 import type { MemberState } from './types';
-
-/**
- * View models of the etcd browser. Unlike frame views they are computed on request, because a store
- * may hold thousands of keys. Times are virtual microseconds, and strings represent bytes.
- */
 
 /** One member's store at an instant. */
 export interface StoreView {

@@ -1,10 +1,10 @@
-import type { SimEvent } from './types';
-
 /**
  * A 32-bit rolling hash over the events of a trace. Links carry it as their fingerprint, so every detail of this file is
  * a public format. It covers exactly what `canonicalJson` writes of an event, without building that text. It detects
  * accidents and is no defense against forgery.
  */
+
+import type { SimEvent } from './types';
 
 /** The digest of a trace without events. */
 export const EMPTY_DIGEST = 0x811c9dc5;

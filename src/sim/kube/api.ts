@@ -1,7 +1,7 @@
+/** Messages between an API server and its clients: the parts of HTTP that the simulation needs. */
+
 import type { EntityId } from '../kernel/types';
 import type { KubeObject } from './types';
-
-/** Messages between an API server and its clients: the parts of HTTP that the simulation needs. */
 
 export type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE' | 'OPTIONS';
 

@@ -1,6 +1,6 @@
-import type { Condition, KubeObject, ResourceList } from './types';
-
 /** Types of `autoscaling/v2` and of the metrics that it uses. */
+
+import type { Condition, KubeObject, ResourceList } from './types';
 
 export interface Autoscaler extends KubeObject {
   readonly kind: 'HorizontalPodAutoscaler';

@@ -6,7 +6,6 @@
 import type { KubeObject, ObjectReference } from './types';
 
 /** The label that links an EndpointSlice to its Service. */
-
 export const SERVICE_NAME_LABEL = 'kubernetes.io/service-name';
 
 export interface EndpointPort {

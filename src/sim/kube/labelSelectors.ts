@@ -1,9 +1,9 @@
-import type { LabelSelector, Labels, PodAffinityTerm, Requirement } from './types';
-
 /**
  * Label and field selectors: matching and parsing (apimachinery pkg/labels/selector.go,
  * pkg/fields).
  */
+
+import type { LabelSelector, Labels, PodAffinityTerm, Requirement } from './types';
 
 /** True if the labels meet every requirement. An empty list matches everything. */
 export function matchesRequirements(

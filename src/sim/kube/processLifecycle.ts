@@ -7,7 +7,6 @@ import type { Component, CurrentEvent, Effect, EntityId, EventId, Micros } from 
 import type { ApiRefused, ApiRequest } from './api';
 
 /** State common to all control plane and node processes. */
-
 export interface ProcessState {
   readonly status: 'running' | 'stopped' | 'paused';
   /** The calendar time at which the run began, in microseconds since 1970 UTC. */

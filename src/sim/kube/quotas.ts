@@ -1,3 +1,8 @@
+/**
+ * The quota usage of objects, which admission charges and the controller counts
+ * (pkg/quota/v1/evaluator/core).
+ */
+
 import { isRequirementMet } from './labelSelectors';
 import { addQuantities, compareQuantities } from './quantity';
 import { getStorageClassName, type PersistentVolumeClaim } from './storage';
@@ -11,11 +16,6 @@ import type {
   Resources,
   Service,
 } from './types';
-
-/**
- * The quota usage of objects, which admission charges and the controller counts
- * (pkg/quota/v1/evaluator/core).
- */
 
 export interface ResourceQuota extends KubeObject {
   readonly spec: {

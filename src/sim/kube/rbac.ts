@@ -1,6 +1,6 @@
-import type { KubeObject, LabelSelector } from './types';
-
 /** RBAC types (k8s.io/api/rbac/v1). */
+
+import type { KubeObject, LabelSelector } from './types';
 
 export const RBAC_GROUP = 'rbac.authorization.k8s.io';
 

@@ -1,3 +1,5 @@
+/** Volume and claim types, and the rules that the API server, scheduler and controllers share. */
+
 import { getObjectKey } from './api';
 import { matchesRequirements, selectorMatches } from './labelSelectors';
 import { toWholeUnits } from './quantity';
@@ -12,8 +14,6 @@ import type {
   ResourceList,
   Resources,
 } from './types';
-
-/** Volume and claim types, and the rules that the API server, scheduler and controllers share. */
 
 interface CommonVolumeSpec {
   readonly accessModes?: readonly string[];

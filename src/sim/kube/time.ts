@@ -1,11 +1,11 @@
-import { assert } from '../kernel/assert';
-import type { Micros } from '../kernel/types';
-
 /**
  * Timestamps of Kubernetes objects. A run starts at a calendar time (`epoch`, in microseconds since
  * 1970 UTC), and simulation time counts from there. The conversions are written out because the
  * simulation must not use `Date`.
  */
+
+import { assert } from '../kernel/assert';
+import type { Micros } from '../kernel/types';
 
 const MICROS_PER_SECOND = 1_000_000;
 const SECONDS_PER_DAY = 86_400;

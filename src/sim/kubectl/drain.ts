@@ -1,3 +1,8 @@
+/**
+ * Cordons and drains nodes. The API has no drain operation: kubectl does all of it (kubectl
+ * pkg/drain, pkg/cmd/drain).
+ */
+
 import { aggregateErrors } from '../apiserver/admission/plugin';
 import { buildApiPath, getObjectKey } from '../kube/api';
 import type { KubeList, Node, Pod, Status } from '../kube/types';
@@ -11,11 +16,6 @@ import {
   type TaskTerminal,
 } from './taskSteps';
 import type { DrainProgress, EvictingPod, KubectlOperation, RequestResult } from './types';
-
-/**
- * Cordons and drains nodes. The API has no drain operation: kubectl does all of it (kubectl
- * pkg/drain, pkg/cmd/drain).
- */
 
 type DrainOperation = Extract<KubectlOperation, { verb: 'drain' }>;
 type DrainTask<T> = Generator<TaskEffect, T, RequestResult>;

@@ -1,10 +1,10 @@
-import type { Status } from '../kube/types';
-import type { CommandError, RequestResult } from './types';
-
 /**
  * Formats errors as kubectl does (kubectl pkg/cmd/util/helpers.go, checkErr and
  * StandardErrorMessage).
  */
+
+import type { Status } from '../kube/types';
+import type { CommandError, RequestResult } from './types';
 
 export type KubectlError = Omit<CommandError, 'task'>;
 

@@ -1,6 +1,6 @@
-import type { Node } from '../kube/types';
-
 /** Builds the node patches for `label` and `taint`. */
+
+import type { Node } from '../kube/types';
 
 /** The patch and the word printed on success, or kubectl's error message. */
 type NodePatchResult = { readonly body: object; readonly done: string } | string;

@@ -1,3 +1,9 @@
+/**
+ * Tasks for `set image`, `rollout undo` and `expose`. Starting and undoing a rollout both just
+ * write a template; the API has no undo (kubectl pkg/cmd/set/set_image.go,
+ * pkg/polymorphichelpers/rollback.go). `expose` reads the same template to create a Service.
+ */
+
 import { formatLabelSelector } from '../apiserver/kinds/columns';
 import { LAST_APPLIED_ANNOTATION } from '../apiserver/managed-fields/fieldManager';
 import { applyMergePatch } from '../apiserver/server/patching';
@@ -23,12 +29,6 @@ import {
   type TaskTerminal,
 } from './taskSteps';
 import type { KubectlOperation } from './types';
-
-/**
- * Tasks for `set image`, `rollout undo` and `expose`. Starting and undoing a rollout both just
- * write a template; the API has no undo (kubectl pkg/cmd/set/set_image.go,
- * pkg/polymorphichelpers/rollback.go). `expose` reads the same template to create a Service.
- */
 
 type SetImageOperation = Extract<KubectlOperation, { verb: 'setImage' }>;
 type ExposeOperation = Extract<KubectlOperation, { verb: 'expose' }>;

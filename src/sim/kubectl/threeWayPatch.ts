@@ -1,11 +1,11 @@
-import { getItemType, getMergeKey, isJsonObject } from '../apiserver/server/patching';
-import { isSameJson } from '../kernel/json';
-
 /**
  * The strategic merge patch of `kubectl apply` (apimachinery pkg/util/strategicpatch,
  * CreateThreeWayMergePatch): changes from the live object to the file, plus deletions of fields
  * that were in the last-applied file.
  */
+
+import { getItemType, getMergeKey, isJsonObject } from '../apiserver/server/patching';
+import { isSameJson } from '../kernel/json';
 
 export type Fields = Readonly<Record<string, unknown>>;
 type Elements = readonly Fields[];

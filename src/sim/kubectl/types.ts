@@ -13,7 +13,6 @@ import type { identitySchema } from './schema';
  * The state of the cluster administrator's kubectl. Each command is a separate process that makes a
  * few requests.
  */
-
 export interface KubectlState extends ProcessState {
   readonly connection: ApiConnection;
   /**

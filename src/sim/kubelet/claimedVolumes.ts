@@ -1,3 +1,9 @@
+/**
+ * Resolves a pod's claims to volumes (pkg/kubelet/volumemanager/populator). Nodes may not watch
+ * either kind. Upstream polls both ten times a second until they are bound; here they are fetched
+ * once per mount attempt.
+ */
+
 import type { Micros } from '../kernel/types';
 import { buildApiPath } from '../kube/api';
 import { type ApiResult, sendRequest, sendRequestAfter } from '../kube/client/apiClient';
@@ -18,12 +24,6 @@ import { PROVISIONERS } from '../storage/types';
 import { type KubeletContext, recordKubeletEvent } from './kubeletContext';
 import { scheduleNodeStatusUpdate } from './nodeStatus';
 import { type Fetched, ZONE_LABEL } from './types';
-
-/**
- * Resolves a pod's claims to volumes (pkg/kubelet/volumemanager/populator). Nodes may not watch
- * either kind. Upstream polls both ten times a second until they are bound; here they are fetched
- * once per mount attempt.
- */
 
 const STORAGE_API_VERSION = 'storage.k8s.io/v1';
 /** Assumed delay between attempts to create the CSINode. */

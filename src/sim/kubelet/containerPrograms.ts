@@ -1,12 +1,12 @@
-import type { Micros } from '../kernel/types';
-import type { Container, Probe } from '../kube/types';
-import { getImageBaseName, normalizeImageReference } from './imageRegistry';
-import type { ContainerProgram, ImageSpec, PodFault } from './types';
-
 /**
  * Infers what a container's software does without running it: from its command, then a scenario's
  * `images` table, then the image name. The component's README lists the rules.
  */
+
+import type { Micros } from '../kernel/types';
+import type { Container, Probe } from '../kube/types';
+import { getImageBaseName, normalizeImageReference } from './imageRegistry';
+import type { ContainerProgram, ImageSpec, PodFault } from './types';
 
 const SECOND = 1_000_000;
 

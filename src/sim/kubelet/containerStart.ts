@@ -1,3 +1,7 @@
+/**
+ * Starts a container: waits out any backoff, pulls the image if needed, then creates and starts it.
+ */
+
 import type { Micros } from '../kernel/types';
 import { isAtLeastRelease, isFeatureEnabled } from '../kube/release';
 import type { Container, Pod } from '../kube/types';
@@ -25,10 +29,6 @@ import { startPeerRequests } from './podTraffic';
 import { checkEnvironment } from './podVolumes';
 import type { Backoff, ImageSpec, PodSyncProgress, ReasonAndMessage } from './types';
 import { buildCgroup } from './usage';
-
-/**
- * Starts a container: waits out any backoff, pulls the image if needed, then creates and starts it.
- */
 
 const SECOND = 1_000_000;
 /** A backoff resets after this long without a failure (kubelet.go, backOffStableDuration). */

@@ -1,3 +1,8 @@
+/**
+ * Models containerd and the pod network of one host. Each container stores when it will exit, so
+ * whether it is running depends only on the time, even while the kubelet is down.
+ */
+
 import { randomUint32 } from '../kernel/random';
 import { SortedMap } from '../kernel/sortedMap';
 import type { Micros } from '../kernel/types';
@@ -15,11 +20,6 @@ import type {
   RuntimeContainer,
   RuntimePod,
 } from './types';
-
-/**
- * Models containerd and the pod network of one host. Each container stores when it will exit, so
- * whether it is running depends only on the time, even while the kubelet is down.
- */
 
 export function createHostState({ images, pulled, joinsLater }: KubeletSpec): HostState {
   const references = [...new Set(pulled.map(normalizeImageReference))];

@@ -1,3 +1,9 @@
+/**
+ * Handles a host that runs low on memory or disk: the eviction manager (pkg/kubelet/eviction,
+ * eviction_manager.go and helpers.go), and the kernel's OOM killer when eviction comes too late.
+ * This module decides; pod workers terminate the pods.
+ */
+
 import type { Micros } from '../kernel/types';
 import { setProcessTimer } from '../kube/processLifecycle';
 import { addQuantities, canonicalizeQuantity, toWholeUnits } from '../kube/quantity';
@@ -22,12 +28,6 @@ import type {
   RuntimeContainer,
 } from './types';
 import { getContainerBytes, sumBy } from './usage';
-
-/**
- * Handles a host that runs low on memory or disk: the eviction manager (pkg/kubelet/eviction,
- * eviction_manager.go and helpers.go), and the kernel's OOM killer when eviction comes too late.
- * This module decides; pod workers terminate the pods.
- */
 
 const SECOND = 1_000_000;
 /** evictionMonitoringPeriod. */

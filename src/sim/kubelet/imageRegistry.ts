@@ -7,7 +7,6 @@ import type { Micros } from '../kernel/types';
 import type { ImageSpec } from './types';
 
 /** A parsed image reference. */
-
 interface ImageReference {
   readonly host: string;
   /** `library/nginx`. */

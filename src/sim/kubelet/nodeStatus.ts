@@ -1,3 +1,9 @@
+/**
+ * Maintains the Node object: the kubelet registers it, reports status changes, and renews a Lease
+ * as its heartbeat (pkg/kubelet/kubelet_node_status.go; component-helpers
+ * apimachinery/lease/controller.go).
+ */
+
 import { isConditionTrue } from '../apiserver/objectViews';
 import { PROVIDER_NODE_LABELS, UNINITIALIZED_TAINT } from '../cloud-controller-manager/types';
 import { randomFraction, randomUint32 } from '../kernel/random';
@@ -14,12 +20,6 @@ import type { Lease, Node, NodeCondition } from '../kube/types';
 import { getImageDigest } from './imageRegistry';
 import { type KubeletContext, recordKubeletEvent } from './kubeletContext';
 import type { KubeletState, NodeStatusState } from './types';
-
-/**
- * Maintains the Node object: the kubelet registers it, reports status changes, and renews a Lease
- * as its heartbeat (pkg/kubelet/kubelet_node_status.go; component-helpers
- * apimachinery/lease/controller.go).
- */
 
 const SECOND = 1_000_000;
 const NODES = { apiVersion: 'v1', resource: 'nodes' };

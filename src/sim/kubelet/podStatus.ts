@@ -1,3 +1,5 @@
+/** Generates a pod's status (pkg/kubelet/kubelet_pods.go, pkg/kubelet/status/generate.go). */
+
 import type { Micros } from '../kernel/types';
 import { isAtLeastRelease, type Release } from '../kube/release';
 import { formatTimestamp } from '../kube/time';
@@ -12,8 +14,6 @@ import type {
 import { findLatestContainer, isRunning } from './containerd';
 import { getImageDigest } from './imageRegistry';
 import type { PodFailureReason, ReasonAndMessage, RuntimeContainer, RuntimePod } from './types';
-
-/** Generates a pod's status (pkg/kubelet/kubelet_pods.go, pkg/kubelet/status/generate.go). */
 
 export interface PodStatusInput {
   readonly pod: Pod;

@@ -16,7 +16,6 @@ import { getRuntimePod, type KubeletContext, setRuntimePod } from './kubeletCont
 import type { KubeletState, PeerRequestSpec, PodMessage, RuntimePod } from './types';
 
 /** Timer for a pod's next request. */
-
 interface PeerRequestTimer {
   readonly type: 'ASK_POD';
   readonly uid: string;

@@ -1,3 +1,8 @@
+/**
+ * Mounts a pod's volumes and resolves the ConfigMaps and Secrets that it needs. The kubelet watches
+ * exactly those that its own pods reference (pkg/kubelet/util/manager/watch_based_manager.go).
+ */
+
 import { randomFraction } from '../kernel/random';
 import type { Micros } from '../kernel/types';
 import { startInformer, stopInformer } from '../kube/client/informer';
@@ -10,11 +15,6 @@ import {
   waitForAttachedDisks,
 } from './claimedVolumes';
 import { type KubeletContext, recordKubeletEvent } from './kubeletContext';
-
-/**
- * Mounts a pod's volumes and resolves the ConfigMaps and Secrets that it needs. The kubelet watches
- * exactly those that its own pods reference (pkg/kubelet/util/manager/watch_based_manager.go).
- */
 
 /**
  * Every pod mounts this ConfigMap and a controller publishes it in each namespace, so it is assumed

@@ -1,3 +1,5 @@
+/** Container probes, each on its own timer (pkg/kubelet/prober/worker.go). */
+
 import type { Micros } from '../kernel/types';
 import { setProcessTimer } from '../kube/processLifecycle';
 import type { Container, Pod, Probe } from '../kube/types';
@@ -7,8 +9,6 @@ import type { KubeletContext } from './kubeletContext';
 import { getPodWorker, getRuntimePod, recordKubeletEvent, updatePodWorker } from './kubeletContext';
 import { isSidecar } from './podStatus';
 import type { PodWorker, ProbeType, ProbeWorker, RuntimeContainer } from './types';
-
-/** Container probes, each on its own timer (pkg/kubelet/prober/worker.go). */
 
 const SECOND = 1_000_000;
 const PROBE_FIELDS = {

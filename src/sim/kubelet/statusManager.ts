@@ -1,3 +1,9 @@
+/**
+ * Sends pod statuses to the API server one at a time: reads the pod, patches the difference, and
+ * finally deletes a terminated pod that has a deletion timestamp
+ * (pkg/kubelet/status/status_manager.go).
+ */
+
 import { buildApiPath } from '../kube/api';
 import { type ApiResult, type RequestPurpose, sendRequest } from '../kube/client/apiClient';
 import { setProcessTimer } from '../kube/processLifecycle';
@@ -12,12 +18,6 @@ import {
 } from './podStatus';
 import { isContainerReady, isContainerStarted } from './prober';
 import type { PodWorker } from './types';
-
-/**
- * Sends pod statuses to the API server one at a time: reads the pod, patches the difference, and
- * finally deletes a terminated pod that has a deletion timestamp
- * (pkg/kubelet/status/status_manager.go).
- */
 
 const PODS = { apiVersion: 'v1', resource: 'pods' };
 /** Failed updates are retried after this delay (syncPeriod). */

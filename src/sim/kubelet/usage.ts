@@ -1,3 +1,8 @@
+/**
+ * Computes the real resource usage of programs from the time and the load. The scheduler never sees
+ * it.
+ */
+
 import type { Micros } from '../kernel/types';
 import { METRIC_RESOLUTION_SECONDS, type ScrapeResponse } from '../kube/autoscalers';
 import { toMilliValue, toWholeUnits } from '../kube/quantity';
@@ -15,11 +20,6 @@ import type {
   RuntimeContainer,
   RuntimePod,
 } from './types';
-
-/**
- * Computes the real resource usage of programs from the time and the load. The scheduler never sees
- * it.
- */
 
 /** pkg/kubelet/cm/helpers_linux.go, MilliCPUToShares. */
 const CPU_SHARES = { perCpu: 1_024, min: 2 };

@@ -7,7 +7,6 @@ import type { LatencyStreams, Link } from './links';
 import { getLinkRule, type LinkRule, type LinkUsage, type NetworkState } from './state';
 
 /** The outcome of sending one packet on one link. */
-
 export interface Segment {
   /** Time until the packet arrives, or would have arrived. */
   readonly latency: Micros;

@@ -1,3 +1,9 @@
+/**
+ * Models TCP's guarantees: messages arrive in order, lost ones are retransmitted, and after seconds
+ * of silence the connection breaks and both ends are told. A connection is stored only while it has
+ * unacknowledged data or is broken.
+ */
+
 import { isMemberId } from '../etcd/members';
 import { mergeCauses } from '../kernel/effects';
 import { LinkedMap } from '../kernel/linkedMap';
@@ -24,12 +30,6 @@ import { getTypicalLatency } from './latency';
 import { duplicatePacket, isAcknowledged, transmit } from './segment';
 import { getLinkRule, isCut, type NetworkState } from './state';
 import type { ReachableBody, UnreachableBody } from './types';
-
-/**
- * Models TCP's guarantees: messages arrive in order, lost ones are retransmitted, and after seconds
- * of silence the connection breaks and both ends are told. A connection is stored only while it has
- * unacknowledged data or is broken.
- */
 
 /**
  * Linux waits at least this long beyond the round trip before it retransmits (TCP_RTO_MIN), then

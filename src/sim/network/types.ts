@@ -1,6 +1,6 @@
-import type { EntityId, Micros } from '../kernel/types';
-
 /** Types of the simulated network. Times are in microseconds. */
+
+import type { EntityId, Micros } from '../kernel/types';
 
 /** How long a message takes on a directed link, in microseconds. */
 export type LatencyModel =

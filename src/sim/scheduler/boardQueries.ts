@@ -33,7 +33,6 @@ import { getSchedulerName, getScoreExpression, type ProfileConfig } from './sche
 import type { PluginRefusal, QueuedPod, ResourceAmounts, SchedulerState } from './types';
 
 /** The board's overview of a run. Pods are identified by key, such as `default/web`. */
-
 export interface SchedulingBoard {
   /** The requested pod if it exists, else a rejected pod, else the last one placed, or null. */
   readonly pod: Pod | null;

@@ -26,7 +26,6 @@ import { getSchedulerName, getScoringStrategy, type ProfileConfig } from './sche
 import type { NodeInfo, NodeReview, PluginRefusal, Snapshot } from './types';
 
 /** A pod and the scheduler and snapshot to evaluate it with. */
-
 export interface SchedulingInput {
   readonly scheduler: ConfiguredScheduler;
   readonly pod: Pod;

@@ -1,3 +1,5 @@
+/** Resolves a profile against the plugin registry: which plugins run at each extension point, and why kube-scheduler would reject it. */
+
 import { formatSuggestion } from '../suggest';
 import { FILTER_POINTS, SCORE_POINTS } from './framework/pluginDefinition';
 import { PLUGINS } from './plugins';
@@ -15,8 +17,6 @@ import {
   type ProfileConfig,
   prefixErrorPaths,
 } from './schedulerConfig';
-
-/** Resolves a profile against the plugin registry: which plugins run at each extension point, and why kube-scheduler would reject it. */
 
 export function getPluginNamesForPoint(point: ExtensionPoint | 'multiPoint'): string[] {
   return PLUGINS.filter(({ points }) => point === 'multiPoint' || points.includes(point)).map(

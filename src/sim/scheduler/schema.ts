@@ -1,3 +1,8 @@
+/**
+ * Scenario schema of the scheduler: the fields of KubeSchedulerConfiguration v1, with the bounds of
+ * apis/config/validation.
+ */
+
 import * as v from 'valibot';
 import { getReplicaNames } from '../spec';
 import { integer, name } from '../valueSchemas';
@@ -16,11 +21,6 @@ import {
 } from './schedulerConfig';
 import { MAX_PLUGIN_WEIGHT } from './scoringLimits';
 import type { SchedulerSpec } from './types';
-
-/**
- * Scenario schema of the scheduler: the fields of KubeSchedulerConfiguration v1, with the bounds of
- * apis/config/validation.
- */
 
 /** Keeps the order of the published JSON Schema and of error messages stable. Plugins that are not listed follow in registry order. */
 const PUBLISHED_ARGS_ORDER: readonly PluginName[] = [

@@ -13,7 +13,6 @@ import type { KubeObject, Node, Pod } from '../kube/types';
 import type { getScoringStrategy, SchedulerConfiguration } from './schedulerConfig';
 
 /** Configuration of kube-scheduler, which assigns a node to each unscheduled pod. */
-
 export interface SchedulerSpec {
   /**
    * Short names of all scheduler processes. Among those that share a lease, one leads and the

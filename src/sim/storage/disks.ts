@@ -1,3 +1,8 @@
+/**
+ * Helpers shared by the CSI sidecars and the in-tree plugin: choosing a volume's topology,
+ * recording it, and calling the cloud.
+ */
+
 import { callCloud } from '../cloud-controller-manager/provider';
 import { getCached, listCached, RESOURCES } from '../controller-manager/runtime/caches';
 import { callApi, type SyncTask, unwrapResponse } from '../controller-manager/runtime/controller';
@@ -19,11 +24,6 @@ import {
   type VolumeAttachment,
 } from '../kube/storage';
 import type { KubeObject } from '../kube/types';
-
-/**
- * Helpers shared by the CSI sidecars and the in-tree plugin: choosing a volume's topology,
- * recording it, and calling the cloud.
- */
 
 export const ATTACHMENTS_INFORMER = 'storage/volumeattachments';
 export const CSI_DRIVERS_INFORMER = 'storage/csidrivers';

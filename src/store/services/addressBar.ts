@@ -1,10 +1,9 @@
 /** The interface through which the UI reads and changes the page's URL. */
 
-/** The interface of the service that keeps the URL and the open run in sync. */
-
 import type { Link } from '../../protocols/link/link';
 import type { View } from '../view';
 
+/** The interface of the service that keeps the URL and the open run in sync. */
 export interface AddressBar {
   /** Opens the current URL and follows later changes. Returns a function that stops following. */
   start(): () => void;

@@ -1,8 +1,8 @@
+/** Access to the bundled scenarios: a sorted list, and each scenario by id. */
+
 import type { Lang, LocalizedText } from '../../i18n/text';
 import type { Scenario } from '../../scenario/types';
 import type { MemberAppearance } from '../../sim/etcd/viewTypes';
-
-/** Access to the bundled scenarios: a sorted list, and each scenario by id. */
 
 export interface Library {
   /** One entry per scenario; loaded once. */

@@ -2,8 +2,6 @@
  * The interface through which the UI controls the open run: playback, lesson steps and branches.
  */
 
-/** The interface of the service that opens, plays and branches a run. */
-
 import type { Action } from '../../actions/registry';
 import type { BreakSpec, Player, ProofClaim, SeekTarget } from '../../player/types';
 import type { RunInput, UserAction } from '../../scenario/types';
@@ -12,6 +10,7 @@ import type { BranchSet } from '../branches';
 import type { Selection } from '../selection';
 import type { Bookmark } from '../timelineMarks';
 
+/** The interface of the service that opens, plays and branches a run. */
 export interface Session extends LessonSteps, Branching {
   open(options: OpenRunOptions): Promise<void>;
   /** Reopens a crashed run at the moment last shown. */

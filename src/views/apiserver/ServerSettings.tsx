@@ -1,3 +1,8 @@
+/**
+ * The settings on an API server's card. Each section is collapsed and renders nothing until it is
+ * opened.
+ */
+
 import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import type { Action } from '../../actions/registry';
 import { TableHead } from '../../components/TableHead';
@@ -17,11 +22,6 @@ import type { ApiServerView } from '../../sim/apiserver/types';
 import { getActionObstacle } from '../../store/actionSelectors';
 import { type FlagDescription, getFlagDescription } from './flagTexts';
 import './serverSettings.css';
-
-/**
- * The settings on an API server's card. Each section is collapsed and renders nothing until it is
- * opened.
- */
 
 interface Props {
   readonly server: ApiServerView;

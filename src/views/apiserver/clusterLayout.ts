@@ -1,3 +1,8 @@
+/**
+ * Layout of the control plane map on the Explore page. Each component shows its status. A node's
+ * width is proportional to its CPU, and a pod's to its request.
+ */
+
 import type { Size } from '../../scenario/panel';
 import type { PodView } from '../../sim/apiserver/objectViews';
 import { toMilliValue } from '../../sim/kube/quantity';
@@ -36,11 +41,6 @@ import {
   layoutWire,
 } from './clusterMessages';
 import type { ClusterPanelTexts } from './objectTexts';
-
-/**
- * Layout of the control plane map on the Explore page. Each component shows its status. A node's
- * width is proportional to its CPU, and a pod's to its request.
- */
 
 interface ExploreLayoutInput extends ClusterLayoutInput {
   readonly panelTexts: ClusterPanelTexts;

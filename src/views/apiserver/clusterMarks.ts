@@ -1,12 +1,12 @@
-import type { ObjectSource, Size } from '../../scenario/panel';
-import type { PodView, WorkloadView } from '../../sim/apiserver/objectViews';
-import type { ViewObject } from '../../sim/viewObject';
-
 /**
  * The marks of the control plane map, in CSS pixels: kubectl on the left, other components on the
  * right, the API server between them and etcd below it. Lessons, Explore and the home page each
  * arrange them differently.
  */
+
+import type { ObjectSource, Size } from '../../scenario/panel';
+import type { PodView, WorkloadView } from '../../sim/apiserver/objectViews';
+import type { ViewObject } from '../../sim/viewObject';
 
 export interface ClusterMarks extends Size {
   readonly wires: readonly Wire[];

@@ -1,3 +1,8 @@
+/**
+ * Lays out the messages on the control plane map: those traveling to or from the API server, and
+ * the requests that it holds.
+ */
+
 import type { FigureProps } from '../../hooks/viewProps';
 import type { FlightView } from '../../sim/network/types';
 import {
@@ -14,11 +19,6 @@ import {
   type Wire,
 } from './clusterMarks';
 import type { ClusterTexts } from './clusterTexts';
-
-/**
- * Lays out the messages on the control plane map: those traveling to or from the API server, and
- * the requests that it holds.
- */
 
 export interface ClusterLayoutInput
   extends Pick<FigureProps, 'size' | 'selection' | 'arrivedMessages' | 'reducedMotion'> {

@@ -1,3 +1,8 @@
+/**
+ * Layout of the home page's cluster map, for newcomers: each component is labeled with its purpose.
+ * It is drawn at build time.
+ */
+
 import type { Size } from '../../scenario/panel';
 import {
   type Area,
@@ -15,11 +20,6 @@ import {
   toPolylinePath,
 } from './clusterMarks';
 import { clusterTexts } from './clusterTexts';
-
-/**
- * Layout of the home page's cluster map, for newcomers: each component is labeled with its purpose.
- * It is drawn at build time.
- */
 
 export const overviewTexts = {
   en: {

@@ -1,3 +1,8 @@
+/**
+ * Layout of the lesson map that follows one pod. The pod is a record in etcd, next to the objects
+ * that led to it, and its container runs on a node. Each layer has a fixed position.
+ */
+
 import type { FigureProps } from '../../hooks/viewProps';
 import {
   type Area,
@@ -27,11 +32,6 @@ import {
   layoutMessages,
   layoutWire,
 } from './clusterMessages';
-
-/**
- * Layout of the lesson map that follows one pod. The pod is a record in etcd, next to the objects
- * that led to it, and its container runs on a node. Each layer has a fixed position.
- */
 
 type JourneyInput = ClusterLayoutInput & Pick<FigureProps, 'bounds' | 'show'>;
 type JourneyGeometry = ReturnType<typeof computeGeometry>;

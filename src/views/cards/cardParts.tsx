@@ -1,3 +1,5 @@
+/** Building blocks of the inspector's cards. */
+
 import { type ReactNode, useCallback, useState } from 'react';
 import type { ProcessView } from '../../actions/definition';
 import { lazyComponent } from '../../hooks/lazyModule';
@@ -12,8 +14,6 @@ import { getRecentEvents } from '../../store/selectors';
 import { select } from '../../store/store';
 import { useCardTranslate } from './cardLabels';
 import { cardTexts } from './cardTexts';
-
-/** Building blocks of the inspector's cards. */
 
 type ProcessObject = Extract<ViewObject, ProcessView>;
 

@@ -1,3 +1,8 @@
+/**
+ * Layout of the latency chart: requests that finished before the cursor, and those still waiting at
+ * it.
+ */
+
 import { bisectRight, median } from 'd3-array';
 import type {
   ClientView,
@@ -8,11 +13,6 @@ import type {
 import { getTimeTicks, type Tick } from '../../viz/axis';
 import type { LatencyTexts } from './latencyTexts';
 
-/**
- * Layout of the latency chart: requests that finished before the cursor, and those still waiting at
- * it.
- */
-
 /** The requests that have been sent up to an instant. */
 export interface RequestsAtCursor {
   /** Completed requests in ascending time order. */
@@ -21,7 +21,7 @@ export interface RequestsAtCursor {
 }
 
 /**
- * Splits requests into completed and waiting. `answers` covers the whole run; requests that are
+ * Splits requests into completed and waiting. `completed` covers the whole run; requests that are
  * never answered come from the client views, which hold the latest operations.
  */
 export function getRequestsAt(

@@ -1,11 +1,11 @@
-import type { LaneView, ReaderView } from '../../sim/consistency/laneView';
-import type { StoreFigureTexts } from './figureTexts';
-import { formatCount, formatSpan } from './laneSummary';
-
 /**
  * Captions for readers and stores in lesson figures: one large fact each, always taken from the
  * run.
  */
+
+import type { LaneView, ReaderView } from '../../sim/consistency/laneView';
+import type { StoreFigureTexts } from './figureTexts';
+import { formatCount, formatSpan } from './laneSummary';
 
 export type CaptionTone = 'plain' | 'bad' | 'old';
 

@@ -6,7 +6,6 @@ import type { Area, PodBlock, ReplicasMarks } from './replicasLayout';
 import type { RolloutMarks } from './rolloutLayout';
 
 /** Accessibility and data attributes of a clickable mark. */
-
 const BUTTON_ATTRS = {
   role: 'button',
   'data-entity': ({ id }: { readonly id: string }) => id,

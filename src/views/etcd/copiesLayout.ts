@@ -1,3 +1,9 @@
+/**
+ * The ring for lessons about replicated copies: all members look alike, and a config file is drawn
+ * next to them. The file shows life before etcd; its line is the value that the client actually
+ * writes.
+ */
+
 import type { ClientView } from '../../sim/client/types';
 import { type Layer, setAttrs, setTexts } from '../../viz/svg';
 import type { ClientBoxMark } from './figureClients';
@@ -6,12 +12,6 @@ import type { RingFigureMarks } from './figureLayout';
 import type { RaftWorld } from './raftWorld';
 import type { Point } from './ringGeometry';
 import type { MemberMark } from './ringMembers';
-
-/**
- * The ring for lessons about replicated copies: all members look alike, and a config file is drawn
- * next to them. The file shows life before etcd; its line is the value that the client actually
- * writes.
- */
 
 export interface CopiesMarks extends RingFigureMarks {
   readonly files: readonly FileMark[];

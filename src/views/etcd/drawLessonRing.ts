@@ -1,3 +1,8 @@
+/**
+ * Draws what lessons add around the ring: clients with their responses, the row of votes, and
+ * majority counts.
+ */
+
 import { type BaseType, type Selection, select } from 'd3-selection';
 import { type Layer, setAttrs, setTexts } from '../../viz/svg';
 import type { ClientBoxMark } from './figureClients';
@@ -5,11 +10,6 @@ import type { VotesMark } from './figureCounts';
 import { getDiamondPath } from './figureFlights';
 import type { LessonMarks } from './figureLayout';
 import type { MemberMark, ValueMark } from './ringMembers';
-
-/**
- * Draws what lessons add around the ring: clients with their responses, the row of votes, and
- * majority counts.
- */
 
 export function drawClientBoxes(root: Layer, boxes: readonly ClientBoxMark[]): void {
   const groups = root

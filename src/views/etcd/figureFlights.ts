@@ -1,3 +1,9 @@
+/**
+ * Lays out messages in lesson figures. A message has the shape of the slot that it fills: a vote
+ * request goes out hollow and returns filled, and a value is written on the message that carries
+ * it.
+ */
+
 import type { FlightView } from '../../sim/network/types';
 import { type ClientBoxMark, estimateMonoWidth } from './figureClients';
 import { type FlightMark, findCutCrossing, getFlightShape } from './flightLayout';
@@ -8,12 +14,6 @@ import {
   type Route,
   roundToTenth,
 } from './ringGeometry';
-
-/**
- * Lays out messages in lesson figures. A message has the shape of the slot that it fills: a vote
- * request goes out hollow and returns filled, and a value is written on the message that carries
- * it.
- */
 
 /** The member or client at one end of a route. */
 export type RouteEnd = (Point & { readonly r: number }) | ClientBoxMark;

@@ -1,3 +1,8 @@
+/**
+ * The ring for lessons about leases: a dial in the center counts down, and each member's copy of
+ * the leased key is linked to it.
+ */
+
 import type { LeasesView } from '../../sim/etcd/storeViews';
 import { buildArcPath, type Layer, setAttrs, setTexts } from '../../viz/svg';
 import type { CopiesMarks } from './copiesLayout';
@@ -6,11 +11,6 @@ import { PHONE_MAX_WIDTH } from './figureGeometry';
 import { getValueWidth } from './figureValues';
 import type { RaftTexts } from './raftTexts';
 import type { Point } from './ringGeometry';
-
-/**
- * The ring for lessons about leases: a dial in the center counts down, and each member's copy of
- * the leased key is linked to it.
- */
 
 export interface LeaseMarks extends CopiesMarks {
   readonly lease?: LeaseMark;

@@ -1,13 +1,13 @@
+/**
+ * Layout of the ring for membership lessons. Positions are fixed: two members stacked, a third to
+ * their left and a fourth to their right. An outline surrounds the voters and their disks.
+ */
+
 import type { FigureProps } from '../../hooks/viewProps';
 import type { MemberView } from '../../sim/etcd/viewTypes';
 import { type Layer, setAttrs, setTexts } from '../../viz/svg';
 import type { RaftTexts } from './raftTexts';
 import { type Point, roundToTenth } from './ringGeometry';
-
-/**
- * Layout of the ring for membership lessons. Positions are fixed: two members stacked, a third to
- * their left and a fourth to their right. An outline surrounds the voters and their disks.
- */
 
 export const SEAT_COUNT = 4;
 

@@ -1,8 +1,8 @@
+/** Describes a member's current state, as a shape and as text. */
+
 import type { LocalizedText } from '../../i18n/text';
 import type { MemberAppearance, MemberView } from '../../sim/etcd/viewTypes';
 import type { NetworkView } from '../../sim/network/types';
-
-/** Describes a member's current state, as a shape and as text. */
 
 export function getMemberAppearance({ status, membership, role }: MemberView): MemberAppearance {
   if (status !== 'running') return status;

@@ -1,3 +1,9 @@
+/**
+ * Layout of the revision axis as a lesson figure. Values sit at their revision numbers, members are
+ * attached to the store, and each client's received values are aligned below the written ones, so
+ * that a gap is visible.
+ */
+
 import type { FigureProps } from '../../hooks/viewProps';
 import type { RevisionsView, WatchView } from '../../sim/etcd/storeViews';
 import type { FlightView } from '../../sim/network/types';
@@ -18,12 +24,6 @@ import type { Point } from './ringGeometry';
 import type { RingMarks } from './ringLayout';
 import { layoutMemberBody, type MemberMark } from './ringMembers';
 import type { StoreTexts } from './storeTexts';
-
-/**
- * Layout of the revision axis as a lesson figure. Values sit at their revision numbers, members are
- * attached to the store, and each client's received values are aligned below the written ones, so
- * that a gap is visible.
- */
 
 export interface RevisionMarks {
   readonly width: number;

@@ -24,7 +24,6 @@ import {
 import type { HeartbeatsTexts } from './heartbeatsTexts';
 
 /** Size and font size of the drawing. */
-
 interface StripCanvas {
   readonly width: number;
   readonly height: number;

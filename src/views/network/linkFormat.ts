@@ -1,10 +1,10 @@
-import type { LatencyModel, LinkView, NetworkView } from '../../sim/network/types';
-import type { NetworkTexts } from './texts';
-
 /**
  * Formats link values with their units and builds the panel's summary rows. Units are the same in
  * both languages.
  */
+
+import type { LatencyModel, LinkView, NetworkView } from '../../sim/network/types';
+import type { NetworkTexts } from './texts';
 
 /** A non-breaking space keeps a number with its unit. */
 const NBSP = '\u00a0';

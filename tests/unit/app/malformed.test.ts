@@ -1,3 +1,8 @@
+/**
+ * Damaged links, files and messages: 10,000 in the full run, otherwise 300. Each must be accepted
+ * or rejected with a message.
+ */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -41,11 +46,6 @@ import { createOrreryStore } from '../../../src/store/store';
 import { damagedJson, damagedText, damagedValue } from '../../support/mutate';
 import { createTestLibrary, openApp, readScenarioFile } from '../../support/testApp';
 import { node, parseDumpText, pod } from '../explain/dumps';
-
-/**
- * Damaged links, files and messages: 10,000 in the full run, otherwise 300. Each must be accepted
- * or rejected with a message.
- */
 
 const TOTAL_INPUTS = process.env.ORRERY_FULL === '1' ? 10_000 : 300;
 

@@ -23,7 +23,6 @@ import { overlapsLabels } from '../../../src/views/etcd/ringMembers';
 import { openApp } from '../../support/testApp';
 
 /** Opens the lesson at a step and crashes the leader, as a presenter would. */
-
 async function withLeaderStopped(step = 6) {
   const app = await openApp(`#/s/minority-leader?step=${step}&p=raft`);
   const branchedAt = app.store.getState().instant.at;

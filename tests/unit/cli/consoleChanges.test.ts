@@ -1,12 +1,12 @@
-import { expect, test } from 'vitest';
-import type { Deployment, Pod } from '../../../src/sim/kube/types';
-import { runConsoleCommand } from '../../support/console';
-import { KubeCluster, webDeployment } from '../../support/kubeCluster';
-
 /**
  * Covers behavior of mutating commands that the recordings do not show. The expected output is that
  * of a real kubectl 1.34 against the model.
  */
+
+import { expect, test } from 'vitest';
+import type { Deployment, Pod } from '../../../src/sim/kube/types';
+import { runConsoleCommand } from '../../support/console';
+import { KubeCluster, webDeployment } from '../../support/kubeCluster';
 
 function startCluster() {
   const cluster = new KubeCluster({

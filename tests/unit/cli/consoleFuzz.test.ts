@@ -1,11 +1,11 @@
+/** The console answers any input with output or an exit code, never with an exception. */
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { KUBECTL_COMMANDS } from '../../../src/sim/kubectl/cli/kubectlCommands';
 import type { KubectlCommand } from '../../../src/sim/kubectl/cli/program';
 import { GLOBAL_FLAGS } from '../../../src/sim/kubectl/cli/runKubectl';
 import { batchJob, KubeCluster, webAutoscaler, webDeployment } from '../../support/kubeCluster';
-
-/** The console answers any input with output or an exit code, never with an exception. */
 
 const RUNS = process.env.ORRERY_FULL === '1' ? 5_000 : 150;
 

@@ -1,3 +1,5 @@
+/** Tests live runs, which a page follows as `npm run serve` reports them. */
+
 import { expect, test } from 'vitest';
 import { InProcessPlayer } from '../../../src/player/inProcessPlayer';
 import { computeStateFingerprint } from '../../../src/player/legacyFingerprint';
@@ -10,8 +12,6 @@ import { findLastNotedEvent } from '../../../src/sim/eventIndex';
 import { canonicalJson } from '../../../src/sim/kernel/json';
 import { sha256Hex } from '../../../src/sim/kernel/sha256';
 import { createHistory } from '../../support/components';
-
-/** Tests live runs, which a page follows as `npm run serve` reports them. */
 
 const SECOND = 1_000_000;
 const read = readDocument({

@@ -1,3 +1,8 @@
+/**
+ * Tests the lessons that break something: the buttons of their summaries fix it by the time that
+ * they say so.
+ */
+
 import { expect, test } from 'vitest';
 import { resolveMoment } from '../../../src/player/lessonResolver';
 import { getByPath, getOutcome } from '../../../src/scenario/outcome';
@@ -6,11 +11,6 @@ import { readWorkloadViews } from '../../../src/views/controller-manager/replica
 import { layoutRollout } from '../../../src/views/controller-manager/rolloutLayout';
 import { texts } from '../../../src/views/controller-manager/workloadTexts';
 import { getCachedRun, SEEDS, SHIPPED } from './shipped';
-
-/**
- * Tests the lessons that break something: the buttons of their summaries fix it by the time that
- * they say so.
- */
 
 const getLesson = (id: string) =>
   SHIPPED.find((item) => item.id === id) ?? expect.fail(`there is no ${id}`);

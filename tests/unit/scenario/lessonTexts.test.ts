@@ -1,3 +1,8 @@
+/**
+ * Checks the text of every shipped lesson: short enough, complete in both languages, and in the
+ * project's tone.
+ */
+
 import { describe, expect, test } from 'vitest';
 import { GLOSSARY } from '../../../src/i18n/glossary';
 import { isParticle } from '../../../src/i18n/korean';
@@ -5,11 +10,6 @@ import type { LocalizedText } from '../../../src/i18n/text';
 import { getPlaceholders } from '../../../src/scenario/checkLesson';
 import type { LessonStep, RunTest } from '../../../src/scenario/types';
 import { SHIPPED } from './shipped';
-
-/**
- * Checks the text of every shipped lesson: short enough, complete in both languages, and in the
- * project's tone.
- */
 
 /** Collects every text that a step can show, including variants. */
 function collectTexts({ say, ask }: LessonStep): LocalizedText[] {

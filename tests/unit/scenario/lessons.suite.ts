@@ -1,3 +1,7 @@
+/**
+ * Checks for every shipped lesson and seed that it can be narrated and that what it says is true.
+ */
+
 import { describe, expect, test } from 'vitest';
 import { noteChapters } from '../../../src/features/home/claims';
 import type { LocalizedText } from '../../../src/i18n/text';
@@ -20,10 +24,6 @@ import {
   SEEDS,
   SHIPPED,
 } from './shipped';
-
-/**
- * Checks for every shipped lesson and seed that it can be narrated and that what it says is true.
- */
 
 type Facts = Readonly<Record<string, FactValue>>;
 

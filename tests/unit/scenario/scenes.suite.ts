@@ -1,3 +1,8 @@
+/**
+ * Checks for every lesson with scenes, step and seed that the narration is true at the time it is
+ * shown.
+ */
+
 import { describe, expect, test } from 'vitest';
 import { getTermsBeforeStep } from '../../../src/components/glossaryMatching';
 import type { LocalizedText } from '../../../src/i18n/text';
@@ -14,11 +19,6 @@ import {
 } from '../../../src/views/controller-manager/replicasLayout';
 import { texts } from '../../../src/views/controller-manager/workloadTexts';
 import { getCachedRun, getTestSeeds, SHIPPED } from './shipped';
-
-/**
- * Checks for every lesson with scenes, step and seed that the narration is true at the time it is
- * shown.
- */
 
 const components = await loadQueryHandlersForCluster();
 

@@ -1,3 +1,8 @@
+/**
+ * Tests the lessons with sheet figures: each figure shows what the narration says, also after the
+ * challenge.
+ */
+
 import { expect, test } from 'vitest';
 import { getChallengeExplanation } from '../../../src/features/actions/branchTexts';
 import { computeLeaderStretches } from '../../../src/features/timeline/leaderBands';
@@ -18,11 +23,6 @@ import * as zones from '../../../src/views/network/ZonesFigure';
 import * as disks from '../../../src/views/storage/DisksFigure';
 import { getVisibleMarks, NARROW_PAPER, WIDE_PAPER } from '../../../src/viz/SheetFigure';
 import { getCachedRun, KUBE_SEEDS, SHIPPED } from './shipped';
-
-/**
- * Tests the lessons with sheet figures: each figure shows what the narration says, also after the
- * challenge.
- */
 
 const components = await loadQueryHandlersForCluster();
 const getLesson = (id: string) =>

@@ -1,3 +1,8 @@
+/**
+ * Tests the lessons about resource usage, zones and schedulers: their claims are true, and their
+ * figures match the narration.
+ */
+
 import { expect, test } from 'vitest';
 import { layoutLessonAreas } from '../../../src/features/lesson/lessonLayout';
 import { BranchCache } from '../../../src/player/branchCache';
@@ -11,11 +16,6 @@ import { layoutPlacement } from '../../../src/views/scheduler/placement/placemen
 import { getComponentModules } from '../../support/components';
 import { getPlacementText } from '../../support/placementText';
 import { getCachedRun, SHIPPED } from './shipped';
-
-/**
- * Tests the lessons about resource usage, zones and schedulers: their claims are true, and their
- * figures match the narration.
- */
 
 const components = await loadQueryHandlersForCluster();
 

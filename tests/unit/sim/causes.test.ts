@@ -1,11 +1,11 @@
+/** Follows one Deployment through the whole control plane, with and without etcd failures. */
+
 import { describe, expect, it } from 'vitest';
 import { listMembers } from '../../../src/sim/etcd/members';
 import type { SimEvent } from '../../../src/sim/kernel/types';
 import type { ApiRequest, ApiResponse, ApiWatch } from '../../../src/sim/kube/api';
 import type { Deployment, Pod } from '../../../src/sim/kube/types';
 import { getCausalAncestors, KubeCluster, webDeployment } from '../../support/kubeCluster';
-
-/** Follows one Deployment through the whole control plane, with and without etcd failures. */
 
 const pods = (cluster: KubeCluster) => cluster.listStored<Pod>('/registry/pods/');
 const isBound = ({ spec }: Pod) => spec.nodeName !== undefined;

@@ -1,9 +1,9 @@
+/** Tests zones that contain control plane components as well as nodes. */
+
 import { expect, test } from 'vitest';
 import { readDocument } from '../../../src/scenario/read';
 import { getRuleBetweenHosts, isCutBetween } from '../../../src/sim/network/state';
 import { KubeCluster } from '../../support/kubeCluster';
-
-/** Tests zones that contain control plane components as well as nodes. */
 
 const nodes = [
   { name: 'node-b', zone: 'b' },

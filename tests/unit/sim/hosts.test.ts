@@ -1,3 +1,8 @@
+/**
+ * The network learns hosts from what components declare, and has no special case for any kind of
+ * component.
+ */
+
 import { describe, expect, it } from 'vitest';
 import type { ProcessView } from '../../../src/actions/definition';
 import { type Action, getAvailableActions } from '../../../src/actions/registry';
@@ -9,11 +14,6 @@ import { getVisibleHosts } from '../../../src/sim/hosts';
 import type { Component } from '../../../src/sim/kernel/types';
 import { buildActionScene } from '../../../src/store/selectors';
 import { getComponentModules } from '../../support/components';
-
-/**
- * The network learns hosts from what components declare, and has no special case for any kind of
- * component.
- */
 
 const PING_INTERVAL = 10_000;
 const KUBELETS = ['kubelet/k1', 'kubelet/k2'];

@@ -1,8 +1,8 @@
+/** The accessibility checks that need no browser: color contrast and text zoom. */
+
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { computePageZoom } from '../../../src/hooks/pageLayout';
-
-/** The accessibility checks that need no browser: color contrast and text zoom. */
 
 const SHEET = readFileSync('src/styles/tokens.css', 'utf8');
 

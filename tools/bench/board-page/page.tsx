@@ -1,3 +1,8 @@
+/**
+ * The page of `npm run bench -- board`: the production panel, backed by a worker with more nodes
+ * than a run allows.
+ */
+
 import '../../../src/styles/tokens.css';
 import '../../../src/styles/base.css';
 import '../../../src/styles/controls.css';
@@ -6,11 +11,6 @@ import { createRoot } from 'react-dom/client';
 import { type Orrery, OrreryContext, useOrreryState } from '../../../src/hooks/useOrrery';
 import { createOrreryStore } from '../../../src/store/store';
 import BoardPanel from '../../../src/views/scheduler/board/BoardPanel';
-
-/**
- * The page of `npm run bench -- board`: the production panel, backed by a worker with more nodes
- * than a run allows.
- */
 
 const worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
 /** Allows time for a response to be laid out and painted. */

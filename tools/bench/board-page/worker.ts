@@ -1,3 +1,8 @@
+/**
+ * Benchmark worker with 5,000 nodes and 30,000 pods. It answers the board's queries with the same
+ * functions as a real run.
+ */
+
 import { getTransferables } from '../../../src/player/wire';
 import { readDocument } from '../../../src/scenario/read';
 import { randomInteger } from '../../../src/sim/kernel/random';
@@ -20,11 +25,6 @@ import {
 } from '../../../src/sim/scheduler/nodeViews';
 import { reviewScheduling } from '../../../src/sim/scheduler/review';
 import type { NodeCache, SchedulerState } from '../../../src/sim/scheduler/types';
-
-/**
- * Benchmark worker with 5,000 nodes and 30,000 pods. It answers the board's queries with the same
- * functions as a real run.
- */
 
 const NODE_COUNT = 5_000;
 const POD_COUNT = 30_000;

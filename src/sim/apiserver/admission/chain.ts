@@ -1,3 +1,8 @@
+/**
+ * Runs the admission plugins in order, and resumes at a plugin that had to wait (apiserver
+ * pkg/admission/chain.go).
+ */
+
 import type { KubeObject } from '../../kube/types';
 import type { Kind } from '../kinds/kind';
 import { isDryRun } from '../server/deletion';
@@ -16,11 +21,6 @@ import { getUncachedWrites, listCachedByPrefix } from '../server/watchCache';
 import type { InFlightRequest, StageResult, UserInfo } from '../types';
 import { type AdmissionAttributes, type AdmissionDecision, ALLOWED } from './plugin';
 import { type AdmissionPhase, getEnabledPlugins } from './plugins';
-
-/**
- * Runs the admission plugins in order, and resumes at a plugin that had to wait (apiserver
- * pkg/admission/chain.go).
- */
 
 type AdmissionObjects = Pick<AdmissionAttributes, 'object' | 'before'>;
 

@@ -1,3 +1,8 @@
+/**
+ * Decides which requests a webhook or policy applies to (apiserver
+ * pkg/admission/plugin/webhook/predicates, matchconditions).
+ */
+
 import { selectorMatches } from '../../kube/labelSelectors';
 import type { KubeObject } from '../../kube/types';
 import { createServiceAccountUser } from '../auth/authentication';
@@ -10,11 +15,6 @@ import type { MatchResources, MatchRule, NamedExpression } from '../kinds/matchR
 import { listServedCustomKinds } from '../server/crdControllers';
 import { getApiGroup } from '../server/status';
 import { type AdmissionAttributes, getRequestNamespace } from './plugin';
-
-/**
- * Decides which requests a webhook or policy applies to (apiserver
- * pkg/admission/plugin/webhook/predicates, matchconditions).
- */
 
 function splitApiVersion(apiVersion: string) {
   return { group: getApiGroup(apiVersion), version: apiVersion.slice(apiVersion.indexOf('/') + 1) };

@@ -1,3 +1,7 @@
+/**
+ * The admission plugin interface and helpers for plugins (apiserver pkg/admission/interfaces.go).
+ */
+
 import type { Micros } from '../../kernel/types';
 import type { Container, KubeObject, Pod, PodSpec, Status } from '../../kube/types';
 import type { Kind } from '../kinds/kind';
@@ -6,10 +10,6 @@ import { type ApiServerContext, REGISTRY_PREFIX } from '../server/etcdClient';
 import type { LoopbackRequest } from '../server/loopback';
 import { forbiddenStatus } from '../server/status';
 import type { InFlightRequest, Mutation, Reply, UserInfo } from '../types';
-
-/**
- * The admission plugin interface and helpers for plugins (apiserver pkg/admission/interfaces.go).
- */
 
 type Operation = 'CREATE' | 'UPDATE' | 'DELETE';
 

@@ -1,7 +1,7 @@
+/** The Pod Security Standards as of each release (k8s.io/pod-security-admission/policy). */
+
 import type { Container, Labels, PodSpec, PodTemplate } from '../../kube/types';
 import { getAllContainers } from './plugin';
-
-/** The Pod Security Standards as of each release (k8s.io/pod-security-admission/policy). */
 
 export const POD_SECURITY_LEVELS = ['privileged', 'baseline', 'restricted'] as const;
 

@@ -1,3 +1,7 @@
+/**
+ * The mutating and validating admission webhook plugins (apiserver pkg/admission/plugin/webhook).
+ */
+
 import { isSameJson } from '../../kernel/json';
 import type { KubeObject, Status } from '../../kube/types';
 import type { Kind } from '../kinds/kind';
@@ -22,10 +26,6 @@ import {
   type AdmissionPlugin,
   ALLOWED,
 } from './plugin';
-
-/**
- * The mutating and validating admission webhook plugins (apiserver pkg/admission/plugin/webhook).
- */
 
 interface ConfiguredWebhook extends Webhook {
   readonly configuration: string;

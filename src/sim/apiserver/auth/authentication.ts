@@ -1,3 +1,8 @@
+/**
+ * Authenticates a request by certificate or token, or as anonymous
+ * (pkg/kubeapiserver/authenticator/config.go).
+ */
+
 import { canonicalJson } from '../../kernel/json';
 import { sha256Hex } from '../../kernel/sha256';
 import type { ApiRequest } from '../../kube/api';
@@ -5,11 +10,6 @@ import { parseTime } from '../../kube/time';
 import type { ApiServerContext } from '../server/etcdClient';
 import { createFailureStatus, toErrorReply } from '../server/status';
 import type { AuthenticationResult, InFlightRequest, StageResult, UserInfo } from '../types';
-
-/**
- * Authenticates a request by certificate or token, or as anonymous
- * (pkg/kubeapiserver/authenticator/config.go).
- */
 
 export const AUTHENTICATED_GROUP = 'system:authenticated';
 export const UNAUTHENTICATED_GROUP = 'system:unauthenticated';

@@ -1,3 +1,8 @@
+/**
+ * Authorization and impersonation. The modes of --authorization-mode are consulted in order until
+ * one allows the request.
+ */
+
 import { isSameJson } from '../../kernel/json';
 import { RBAC_GROUP, type Role, type RoleBinding } from '../../kube/rbac';
 import type { KubeObject, Status } from '../../kube/types';
@@ -25,11 +30,6 @@ import {
 } from './authentication';
 import { authorizeNode, getRequiredFieldValues } from './nodeAuthorizer';
 import { authorizeRbac, checkEscalation, EMPTY_ATTRIBUTES, getBoundRole } from './rbacAuthorizer';
-
-/**
- * Authorization and impersonation. The modes of --authorization-mode are consulted in order until
- * one allows the request.
- */
 
 const MASTERS_GROUP = 'system:masters';
 /**

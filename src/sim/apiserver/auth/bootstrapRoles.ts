@@ -1,10 +1,10 @@
+/** The default roles and bindings of every cluster, as recorded by `tools/codegen/bootstrapPolicy.ts`. */
+
 import { isSameJson } from '../../kernel/json';
 import { type PolicyRule, RBAC_GROUP, type Role, type RoleBinding } from '../../kube/rbac';
 import type { KubeObject, Labels, ObjectMeta } from '../../kube/types';
 import policy from '../bootstrapPolicy.json' with { type: 'json' };
 import { findUncoveredRules } from './rbacAuthorizer';
-
-/** The default roles and bindings of every cluster, as recorded by `tools/codegen/bootstrapPolicy.ts`. */
 
 const AUTOUPDATE_ANNOTATION = 'rbac.authorization.kubernetes.io/autoupdate';
 

@@ -1,15 +1,15 @@
+/**
+ * The Node authorizer lets a kubelet read only what its node's pods need
+ * (plugin/pkg/auth/authorizer/node). Its writes are restricted later, by the NodeRestriction
+ * admission plugin.
+ */
+
 import { getPodClaims, type PersistentVolume } from '../../kube/storage';
 import type { Pod } from '../../kube/types';
 import type { AuthorizerAttributes, AuthorizerDecision, UserInfo, WatchCache } from '../types';
 import { NODE_RULES } from './bootstrapRoles';
 import { ruleAllows } from './rbacAuthorizer';
 import { getClaimIndexKey, getNodeIndexKey, listRelatedObjects } from './relations';
-
-/**
- * The Node authorizer lets a kubelet read only what its node's pods need
- * (plugin/pkg/auth/authorizer/node). Its writes are restricted later, by the NodeRestriction
- * admission plugin.
- */
 
 const NODE_USER_PREFIX = 'system:node:';
 

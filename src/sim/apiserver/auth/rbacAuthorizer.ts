@@ -15,7 +15,6 @@ import { getSubjectIndexKey, listRelatedObjects } from './relations';
  * RBAC is additive: one rule of one bound role is enough (plugin/pkg/auth/authorizer/rbac;
  * pkg/registry/rbac/validation).
  */
-
 export function authorizeRbac(
   cache: WatchCache,
   user: UserInfo,

@@ -1,12 +1,12 @@
-import type { RoleBinding, Subject } from '../../kube/rbac';
-import type { PersistentVolume } from '../../kube/storage';
-import type { KubeObject, Pod } from '../../kube/types';
-import type { WatchCache } from '../types';
-
 /**
  * Secondary indexes of the watch cache: bindings by subject, pods by node and volumes by claim.
  * They are updated with each change, so that the cost of a request does not grow with the cluster.
  */
+
+import type { RoleBinding, Subject } from '../../kube/rbac';
+import type { PersistentVolume } from '../../kube/storage';
+import type { KubeObject, Pod } from '../../kube/types';
+import type { WatchCache } from '../types';
 
 type Relations = WatchCache['relations'];
 const NO_KEYS: readonly string[] = [];

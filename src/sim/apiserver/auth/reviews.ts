@@ -1,3 +1,8 @@
+/**
+ * Review kinds and token requests, which are returned with a status and never stored
+ * (pkg/registry/auth*).
+ */
+
 import { formatTimestamp } from '../../kube/time';
 import type { KubeObject, Pod, Requirement } from '../../kube/types';
 import { runValidatingAdmission } from '../admission/chain';
@@ -35,11 +40,6 @@ import {
 import { getDecisionReason, isGranted, runAuthorizers } from './authorization';
 import { getNodeNameFromUser } from './nodeAuthorizer';
 import { EMPTY_ATTRIBUTES, getUserRules, joinErrors } from './rbacAuthorizer';
-
-/**
- * Review kinds and token requests, which are returned with a status and never stored
- * (pkg/registry/auth*).
- */
 
 type StageHandler = (ctx: ApiServerContext, inFlight: InFlightRequest) => StageResult;
 

@@ -1,3 +1,8 @@
+/**
+ * The libraries that Kubernetes adds to CEL (apiserver pkg/cel/library, and the cel-go extensions
+ * in pkg/cel/environment/base.go).
+ */
+
 import { getQuantityError, parseQuantityNanos } from '../../kube/quantity';
 import { chargeCost, createMeteredEnvironment, Optional } from '../../meteredCel';
 import { splitUrl } from '../kinds/matchRules';
@@ -10,11 +15,6 @@ import {
   type NameRule,
 } from '../kinds/metadataRules';
 import { CelError, findAll } from './re2';
-
-/**
- * The libraries that Kubernetes adds to CEL (apiserver pkg/cel/library, and the cel-go extensions
- * in pkg/cel/environment/base.go).
- */
 
 type FunctionTable = Readonly<Record<string, (...operands: never[]) => unknown>>;
 type List = readonly unknown[];

@@ -1,11 +1,11 @@
-import { assert } from '../../kernel/assert';
-import type { AdmissionPolicy, NamedExpression } from '../kinds/matchRules';
-import type { CelDeclarations, Program } from './programs';
-
 /**
  * Entry point to CEL, which is loaded lazily because most runs do not need it. Each expression of
  * an object is compiled once.
  */
+
+import { assert } from '../../kernel/assert';
+import type { AdmissionPolicy, NamedExpression } from '../kinds/matchRules';
+import type { CelDeclarations, Program } from './programs';
 
 let library: typeof import('./programs') | undefined;
 

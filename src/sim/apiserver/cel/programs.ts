@@ -1,3 +1,8 @@
+/**
+ * Compiles and evaluates the CEL expressions of policies and webhooks, with cel-go's error messages
+ * (apiserver admission/plugin/cel).
+ */
+
 import {
   type ASTNode,
   type CelType,
@@ -19,11 +24,6 @@ import {
 } from './celLibraries';
 import { getSemanticsOverride } from './dialect';
 import { CelError, compileRegexp } from './re2';
-
-/**
- * Compiles and evaluates the CEL expressions of policies and webhooks, with cel-go's error messages
- * (apiserver admission/plugin/cel).
- */
 
 /** A compiled expression, or its compile error as a string. */
 export type Program = { readonly run: ParseResult; readonly type: string } | string;

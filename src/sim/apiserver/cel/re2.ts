@@ -1,10 +1,10 @@
-import { chargeCost } from '../../meteredCel';
-
 /**
  * Regular expressions with Go's syntax and running time. JavaScript's cannot be interrupted, and
  * `(a+)+$` can run for years. Here no instruction is tried twice at the same text position, and
  * each one is charged to the cost budget.
  */
+
+import { chargeCost } from '../../meteredCel';
 
 /**
  * Either a single character or anchor, tested with a native RegExp, or a list of relative jumps in

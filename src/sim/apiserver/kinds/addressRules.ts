@@ -1,6 +1,6 @@
-import type { NameRule } from './metadataRules';
-
 /** Validation of IP addresses, CIDRs and port names (apimachinery util/validation, ip.go). */
+
+import type { NameRule } from './metadataRules';
 
 /**
  * Returns an address as 32 or 128 binary digits, so that a network is a string prefix; '' =

@@ -1,3 +1,5 @@
+/** The HorizontalPodAutoscaler kind (pkg/apis/autoscaling, v2/defaults.go and validation). */
+
 import {
   type Autoscaler,
   getMetricSourceName,
@@ -23,8 +25,6 @@ import {
 import { defineTypedKind, type Kind, withField } from './kind';
 import { checkDnsLabel, checkPathSegment, validateRequired } from './metadataRules';
 import { applyDeepDefaults, fillMissing } from './podDefaults';
-
-/** The HorizontalPodAutoscaler kind (pkg/apis/autoscaling, v2/defaults.go and validation). */
 
 /** In percent (DefaultCPUUtilization). */
 const DEFAULT_CPU_UTILIZATION = 80;

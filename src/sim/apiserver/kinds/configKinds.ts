@@ -1,3 +1,8 @@
+/**
+ * The ConfigMap, Secret and ServiceAccount kinds (pkg/apis/core/validation, ValidateConfigMap,
+ * ValidateSecret).
+ */
+
 import { isSameJson } from '../../kernel/json';
 import type { ConfigMap, KubeObject, Labels } from '../../kube/types';
 import { AGE_COLUMN, column, NAME_COLUMN } from './columns';
@@ -13,11 +18,6 @@ import {
 } from './fieldErrors';
 import { defineTypedKind, getField } from './kind';
 import { checkConfigKey, validateWith } from './metadataRules';
-
-/**
- * The ConfigMap, Secret and ServiceAccount kinds (pkg/apis/core/validation, ValidateConfigMap,
- * ValidateSecret).
- */
 
 /** MaxSecretSize, which applies to ConfigMaps too. */
 const MAX_DATA_BYTES = 1024 * 1024;

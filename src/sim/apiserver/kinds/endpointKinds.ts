@@ -1,3 +1,5 @@
+/** The Endpoints and EndpointSlice kinds (pkg/apis/core and discovery, validation). */
+
 import { isSameJson } from '../../kernel/json';
 import type { KubeObject } from '../../kube/types';
 import { checkEndpointIp, checkIpAddress, ipToBits } from './addressRules';
@@ -24,8 +26,6 @@ import {
 } from './metadataRules';
 import { applyDeepDefaults, fillMissing } from './podDefaults';
 import { validatePortNumOrName } from './podRules';
-
-/** The Endpoints and EndpointSlice kinds (pkg/apis/core and discovery, validation). */
 
 interface Port {
   readonly name?: string;

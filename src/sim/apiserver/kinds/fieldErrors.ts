@@ -1,10 +1,10 @@
-import { isSameJson } from '../../kernel/json';
-import type { StatusCause } from '../../kube/types';
-
 /**
  * Field validation errors in the API server's wording (apimachinery
  * util/validation/field/errors.go).
  */
+
+import { isSameJson } from '../../kernel/json';
+import type { StatusCause } from '../../kube/types';
 
 export type FieldErrors = readonly StatusCause[];
 export const NO_ERRORS: FieldErrors = [];

@@ -1,3 +1,8 @@
+/**
+ * The FlowSchema and PriorityLevelConfiguration kinds, with the defaults and errors observed on
+ * 1.34.3 (pkg/apis/flowcontrol).
+ */
+
 import { isSameJson } from '../../kernel/json';
 import type { KubeObject, StatusCause } from '../../kube/types';
 import { AGE_COLUMN, column, NAME_COLUMN, NONE_CELL } from './columns';
@@ -17,11 +22,6 @@ import {
   type Queuing,
 } from './flowObjects';
 import { defineKind, getField, hasSpecChanged, withEmptyStatus, withField } from './kind';
-
-/**
- * The FlowSchema and PriorityLevelConfiguration kinds, with the defaults and errors observed on
- * 1.34.3 (pkg/apis/flowcontrol).
- */
 
 const COMMON_KIND_FIELDS = {
   apiVersion: 'flowcontrol.apiserver.k8s.io/v1',

@@ -1,10 +1,10 @@
-import { isSameJson } from '../../kernel/json';
-import type { Condition, KubeObject } from '../../kube/types';
-
 /**
  * Types of the API Priority and Fairness objects, and the bootstrap objects that every server
  * creates (read from 1.34.3).
  */
+
+import { isSameJson } from '../../kernel/json';
+import type { Condition, KubeObject } from '../../kube/types';
 
 type Names = readonly string[];
 

@@ -1,3 +1,8 @@
+/**
+ * Types and validation shared by webhooks, admission policies and APIServices: match rules and
+ * client configuration.
+ */
+
 import type { Condition, KubeObject, LabelSelector } from '../../kube/types';
 import {
   duplicate,
@@ -10,11 +15,6 @@ import {
 } from './fieldErrors';
 import { checkDnsSubdomain, checkPathSegment, validateWith } from './metadataRules';
 import { validateLabelSelector } from './placementRules';
-
-/**
- * Types and validation shared by webhooks, admission policies and APIServices: match rules and
- * client configuration.
- */
 
 export interface MatchRule {
   readonly operations?: readonly string[];

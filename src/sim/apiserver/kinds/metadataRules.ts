@@ -1,3 +1,8 @@
+/**
+ * Validation of names, labels and other object metadata (apimachinery util/validation and
+ * api/validation).
+ */
+
 import type { KubeObject, Labels, ObjectMeta, OwnerReference } from '../../kube/types';
 import {
   type FieldErrors,
@@ -7,11 +12,6 @@ import {
   required,
   tooLongError,
 } from './fieldErrors';
-
-/**
- * Validation of names, labels and other object metadata (apimachinery util/validation and
- * api/validation).
- */
 
 /** Returns the problems with a name; an empty list means that it is valid. */
 export type NameRule = (name: string) => readonly string[];

@@ -1,3 +1,8 @@
+/**
+ * Ingress, IngressClass and NetworkPolicy are validated and stored, but no built-in controller acts
+ * on them (pkg/apis/networking).
+ */
+
 import type { KubeObject, LabelSelector, Service } from '../../kube/types';
 import { checkCidr, checkPortName, cidrToPrefix, ipToBits } from './addressRules';
 import {
@@ -35,11 +40,6 @@ import {
 import { validateLabelSelector } from './placementRules';
 import { applyDeepDefaults, fillMissing } from './podDefaults';
 import { validatePortNumOrName } from './podRules';
-
-/**
- * Ingress, IngressClass and NetworkPolicy are validated and stored, but no built-in controller acts
- * on them (pkg/apis/networking).
- */
 
 const COMMON_KIND_FIELDS = { apiVersion: 'networking.k8s.io/v1', renewed: hasSpecChanged };
 

@@ -1,3 +1,8 @@
+/**
+ * Validation of selectors, affinity and topology spread constraints
+ * (pkg/apis/core/validation/validation.go).
+ */
+
 import type {
   Affinity,
   LabelSelector,
@@ -23,11 +28,6 @@ import {
   validateLabels,
   validateWith,
 } from './metadataRules';
-
-/**
- * Validation of selectors, affinity and topology spread constraints
- * (pkg/apis/core/validation/validation.go).
- */
 
 export function validateAffinity(
   { nodeAffinity, podAffinity, podAntiAffinity }: Affinity = {},

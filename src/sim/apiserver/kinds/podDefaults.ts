@@ -1,9 +1,9 @@
-import type { Container, PodSpec, PodStatus, PodTemplate, Probe } from '../../kube/types';
-
 /**
  * Defaults for pod specs (pkg/apis/core/v1/defaults.go). An object that needs no defaults is
  * returned as is, so that later stages can detect "no change" by identity.
  */
+
+import type { Container, PodSpec, PodStatus, PodTemplate, Probe } from '../../kube/types';
 
 type Fields = Readonly<Record<string, unknown>>;
 

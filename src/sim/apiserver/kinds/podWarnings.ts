@@ -1,3 +1,8 @@
+/**
+ * Warnings about pod specs that are valid but probably unintended, in the order of
+ * pkg/api/pod/warnings.go.
+ */
+
 import { parseQuantityNanos } from '../../kube/quantity';
 import type {
   Container,
@@ -7,11 +12,6 @@ import type {
   PodTemplate,
 } from '../../kube/types';
 import { checkDnsLabel } from './metadataRules';
-
-/**
- * Warnings about pod specs that are valid but probably unintended, in the order of
- * pkg/api/pod/warnings.go.
- */
 
 type WarnIf = (condition: unknown, field: string, message: string) => void;
 type Annotations = Readonly<Record<string, string>>;

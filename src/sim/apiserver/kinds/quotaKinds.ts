@@ -1,3 +1,8 @@
+/**
+ * The LimitRange and ResourceQuota kinds, which limit a namespace's objects individually and in
+ * total (pkg/apis/core/validation).
+ */
+
 import { compareQuantities, toMilliValue } from '../../kube/quantity';
 import { isExtendedResource, type ResourceQuota } from '../../kube/quotas';
 import type { KubeObject, ResourceList } from '../../kube/types';
@@ -13,11 +18,6 @@ import {
 import { defineKind, withEmptyStatus, withField } from './kind';
 import { checkQualifiedName, validateWith } from './metadataRules';
 import { fillMissing, mapIfChanged } from './podDefaults';
-
-/**
- * The LimitRange and ResourceQuota kinds, which limit a namespace's objects individually and in
- * total (pkg/apis/core/validation).
- */
 
 export interface LimitRange extends KubeObject {
   readonly spec: { readonly limits?: readonly LimitRangeItem[] };

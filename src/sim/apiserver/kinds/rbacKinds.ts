@@ -1,3 +1,8 @@
+/**
+ * The RBAC role and binding kinds (pkg/apis/rbac), and the review kinds. The authorizers decide
+ * what the roles allow.
+ */
+
 import { isSameJson } from '../../kernel/json';
 import {
   type PolicyRule,
@@ -12,11 +17,6 @@ import { type FieldErrors, invalidValue, NO_ERRORS, required, validateEnum } fro
 import { defineKind, type Kind, withField } from './kind';
 import { checkDnsSubdomain, checkPathSegment, validateWith } from './metadataRules';
 import { validateLabelSelector } from './placementRules';
-
-/**
- * The RBAC role and binding kinds (pkg/apis/rbac), and the review kinds. The authorizers decide
- * what the roles allow.
- */
 
 const ROLE_STRATEGY: Partial<Kind> = {
   // Go writes `rules: null` when there are none.

@@ -1,3 +1,8 @@
+/**
+ * Validation of security contexts (pkg/apis/core/validation, validatePodSpecSecurityContext and
+ * ValidateSecurityContext).
+ */
+
 import {
   duplicate,
   errorsIf,
@@ -10,11 +15,6 @@ import {
 } from './fieldErrors';
 import { validateWith } from './metadataRules';
 import { checkRelativePath } from './sourceRules';
-
-/**
- * Validation of security contexts (pkg/apis/core/validation, validatePodSpecSecurityContext and
- * ValidateSecurityContext).
- */
 
 interface Profile {
   readonly type: string;

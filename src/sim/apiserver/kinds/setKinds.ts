@@ -1,3 +1,8 @@
+/**
+ * The StatefulSet, DaemonSet, ControllerRevision and ReplicationController kinds (pkg/apis/apps,
+ * v1/defaults.go and validation).
+ */
+
 import { isSameJson } from '../../kernel/json';
 import { isFeatureEnabled } from '../../kube/release';
 import type { PersistentVolumeClaim } from '../../kube/storage';
@@ -40,11 +45,6 @@ import {
   validateWorkloadSelector,
   withTemplateLabels,
 } from './workloadRules';
-
-/**
- * The StatefulSet, DaemonSet, ControllerRevision and ReplicationController kinds (pkg/apis/apps,
- * v1/defaults.go and validation).
- */
 
 interface PodSet<Spec> extends KubeObject {
   readonly spec: Spec & {

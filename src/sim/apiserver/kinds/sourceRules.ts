@@ -1,3 +1,8 @@
+/**
+ * Validation of volume sources and environment variable sources (pkg/apis/core/validation,
+ * validateVolumeSource, ValidateEnv).
+ */
+
 import type { ConfigMapReference, Container } from '../../kube/types';
 import {
   errorsIf,
@@ -15,11 +20,6 @@ import {
   validateRequired,
   validateWith,
 } from './metadataRules';
-
-/**
- * Validation of volume sources and environment variable sources (pkg/apis/core/validation,
- * validateVolumeSource, ValidateEnv).
- */
 
 interface FileSource {
   readonly name?: string;

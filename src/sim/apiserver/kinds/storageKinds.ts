@@ -1,3 +1,8 @@
+/**
+ * The PersistentVolume, PersistentVolumeClaim, StorageClass and CSI kinds
+ * (pkg/apis/core/validation, pkg/apis/storage/validation).
+ */
+
 import { isSameJson } from '../../kernel/json';
 import { parseQuantityNanos, toWholeUnits } from '../../kube/quantity';
 import {
@@ -30,11 +35,6 @@ import { checkDnsSubdomain, checkQualifiedName, validateWith } from './metadataR
 import { validateLabelSelector, validateNodeSelector } from './placementRules';
 import { applySourceDefaults, fillMissing } from './podDefaults';
 import { getStorageClassWarnings, getVolumeSourceWarnings } from './podWarnings';
-
-/**
- * The PersistentVolume, PersistentVolumeClaim, StorageClass and CSI kinds
- * (pkg/apis/core/validation, pkg/apis/storage/validation).
- */
 
 const ACCESS_MODE_ABBREVIATIONS = {
   ReadWriteOnce: 'RWO',

@@ -1,3 +1,8 @@
+/**
+ * The webhook configuration, admission policy and APIService kinds (pkg/apis/admissionregistration;
+ * kube-aggregator pkg/apis/apiregistration).
+ */
+
 import { isSameJson } from '../../kernel/json';
 import type { Condition, KubeObject } from '../../kube/types';
 import { compileMatchCondition, getPolicyPrograms } from '../cel';
@@ -47,11 +52,6 @@ import {
 } from './metadataRules';
 import { validateLabelSelector } from './placementRules';
 import { fillMissing } from './podDefaults';
-
-/**
- * The webhook configuration, admission policy and APIService kinds (pkg/apis/admissionregistration;
- * kube-aggregator pkg/apis/apiregistration).
- */
 
 const COMMON_KIND_FIELDS = {
   apiVersion: 'admissionregistration.k8s.io/v1',

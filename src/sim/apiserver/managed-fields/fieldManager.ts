@@ -1,3 +1,9 @@
+/**
+ * Field ownership (apimachinery pkg/util/managedfields). An update takes over the fields that it
+ * changes. An apply owns the fields that it specifies, gives up those that it omits, and conflicts
+ * if it would change another manager's.
+ */
+
 import { canonicalJson, isSameJson } from '../../kernel/json';
 import { formatTimestamp } from '../../kube/time';
 import type { KubeObject, ManagedFieldsEntry, Status } from '../../kube/types';
@@ -37,12 +43,6 @@ import {
   toFieldSet,
   validateShape,
 } from './structuredMerge';
-
-/**
- * Field ownership (apimachinery pkg/util/managedfields). An update takes over the fields that it
- * changes. An apply owns the fields that it specifies, gives up those that it omits, and conflicts
- * if it would change another manager's.
- */
 
 export type ManagedFields = readonly ManagedFieldsEntry[];
 const NO_ENTRIES: ManagedFields = [];

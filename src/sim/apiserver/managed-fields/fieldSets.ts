@@ -1,11 +1,11 @@
-import { canonicalJson } from '../../kernel/json';
-import type { FieldSet, ManagedFieldsEntry } from '../../kube/types';
-
 /**
  * Sets of field paths, stored in the format of `managedFields` (structured-merge-diff, fieldpath).
  * A step is `f:NAME`, `k:{KEYS}` or `v:VALUE`. A path is in the set if it has no children, or has
  * the child `.`. An operation that changes nothing returns the same object.
  */
+
+import { canonicalJson } from '../../kernel/json';
+import type { FieldSet, ManagedFieldsEntry } from '../../kube/types';
 
 /** undefined = the empty set. */
 export type FieldPaths = FieldSet | undefined;

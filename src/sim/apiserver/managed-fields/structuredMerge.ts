@@ -1,3 +1,8 @@
+/**
+ * Compares, merges and prunes values according to their shapes (structured-merge-diff, typed).
+ * undefined means absent, while null is a value.
+ */
+
 import { isSameJson } from '../../kernel/json';
 import type { FieldSet } from '../../kube/types';
 import { isJsonObject } from '../server/patching';
@@ -24,11 +29,6 @@ import {
   normalizeAsGo,
   type Shape,
 } from './shapes';
-
-/**
- * Compares, merges and prunes values according to their shapes (structured-merge-diff, typed).
- * undefined means absent, while null is a value.
- */
 
 type Children = Record<string, FieldSet> | undefined;
 

@@ -1,3 +1,8 @@
+/**
+ * kube-aggregator. An APIService declares whether a group version is served by the server itself or
+ * by pods behind a Service.
+ */
+
 import { isSameJson } from '../../kernel/json';
 import type { Micros } from '../../kernel/types';
 import { type ApiRequest, buildApiPath } from '../../kube/api';
@@ -28,11 +33,6 @@ import type { ApiServerContext } from './etcdClient';
 import { createLoopbackRequest, type LoopbackRequest } from './loopback';
 import { serveMetrics } from './metrics';
 import { listCachedByPrefix } from './watchCache';
-
-/**
- * kube-aggregator. An APIService declares whether a group version is served by the server itself or
- * by pods behind a Service.
- */
 
 const { prefix: API_SERVICE_PREFIX } = apiServiceKind;
 const AUTOMANAGED_LABEL = 'kube-aggregator.kubernetes.io/automanaged';

@@ -1,3 +1,8 @@
+/**
+ * The audit log (apiserver pkg/endpoints/filters/audit.go, pkg/audit/policy). Its entries are notes
+ * of the run, so they outlive the process like a file.
+ */
+
 import { sha256Hex } from '../../kernel/sha256';
 import { addNote } from '../../kube/processLifecycle';
 import { formatMicroTime } from '../../kube/time';
@@ -5,11 +10,6 @@ import type { Status } from '../../kube/types';
 import type { AuditRule } from '../commandLine';
 import type { AuditEvent, InFlightRequest, Reply, RequestInfo, StageResult } from '../types';
 import type { ApiServerContext } from './etcdClient';
-
-/**
- * The audit log (apiserver pkg/endpoints/filters/audit.go, pkg/audit/policy). Its entries are notes
- * of the run, so they outlive the process like a file.
- */
 
 /** This stage never rejects a request. */
 export function runAuditStage(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {

@@ -1,3 +1,9 @@
+/**
+ * Calls from the API server to pods behind a Service. The server resolves the addresses itself, as
+ * with --enable-aggregator-routing (apiserver pkg/util/proxy). Calls cross the network, so a pod
+ * that still counts as ready on a dead node makes the server wait.
+ */
+
 import type { Micros } from '../../kernel/types';
 import { type EndpointSlice, type PodCall, SERVICE_NAME_LABEL } from '../../kube/endpoints';
 import { setProcessTimer } from '../../kube/processLifecycle';
@@ -6,12 +12,6 @@ import { parseGoDuration } from '../flags';
 import type { ServiceReference } from '../kinds/matchRules';
 import { type ApiServerContext, REGISTRY_PREFIX } from './etcdClient';
 import { listCachedByPrefix } from './watchCache';
-
-/**
- * Calls from the API server to pods behind a Service. The server resolves the addresses itself, as
- * with --enable-aggregator-routing (apiserver pkg/util/proxy). Calls cross the network, so a pod
- * that still counts as ready on a dead node makes the server wait.
- */
 
 export const SERVICES_PREFIX = `${REGISTRY_PREFIX}services/specs/`;
 export const ENDPOINT_SLICES_PREFIX = `${REGISTRY_PREFIX}endpointslices/`;

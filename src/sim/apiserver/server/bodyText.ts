@@ -1,10 +1,10 @@
-import type * as Yaml from 'js-yaml';
-import type { ParsedBody } from '../types';
-
 /**
  * Parses request bodies that arrive as text. Only these can be malformed or repeat a field, in
  * which case the last value wins.
  */
+
+import type * as Yaml from 'js-yaml';
+import type { ParsedBody } from '../types';
 
 let yaml: typeof Yaml | null = null;
 

@@ -1,3 +1,9 @@
+/**
+ * The CustomResourceDefinition controllers, which run inside every API server
+ * (apiextensions-apiserver pkg/controller: status, establish, finalizer). Each server serves the
+ * definitions that its own cache shows as established.
+ */
+
 import { isSameJson } from '../../kernel/json';
 import { type ApiRequest, buildApiPath } from '../../kube/api';
 import { setProcessTimer } from '../../kube/processLifecycle';
@@ -18,12 +24,6 @@ import type { ApiServerContext } from './etcdClient';
 import { createLoopbackRequest } from './loopback';
 import { listCachedByPrefix } from './watchCache';
 import { closeWatchers } from './watchers';
-
-/**
- * The CustomResourceDefinition controllers, which run inside every API server
- * (apiextensions-apiserver pkg/controller: status, establish, finalizer). Each server serves the
- * definitions that its own cache shows as established.
- */
 
 function listCrds(ctx: ApiServerContext): CustomResourceDefinition[] {
   return listCachedByPrefix(ctx, crdKind.prefix) as CustomResourceDefinition[]; // the prefix holds only CRDs

@@ -1,3 +1,9 @@
+/**
+ * The many default objects that every cluster starts with. The real server creates each with a
+ * loopback request. Here they are written to etcd in batches, bypassing the pipeline, which keeps
+ * startup cheap and the timeline clear.
+ */
+
 import type { TxnResponse } from '../../etcd/mvcc/types';
 import { setProcessTimer } from '../../kube/processLifecycle';
 import { isAtLeastRelease } from '../../kube/release';
@@ -11,12 +17,6 @@ import { createBuiltInApiServices } from './aggregator';
 import { type ApiServerContext, buildOptimisticTxn, callEtcd } from './etcdClient';
 import { generateUid } from './randomValues';
 import { getRegistryKey } from './reading';
-
-/**
- * The many default objects that every cluster starts with. The real server creates each with a
- * loopback request. Here they are written to etcd in batches, bypassing the pipeline, which keeps
- * startup cheap and the timeline clear.
- */
 
 interface DefaultObjectSet {
   /** Complete except for the UID, creation time and generation. */

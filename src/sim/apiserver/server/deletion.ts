@@ -1,3 +1,8 @@
+/**
+ * Object deletion: immediately, after a grace period, or once the last finalizer is removed
+ * (registry/rest/delete.go, store.go).
+ */
+
 import type { ApiRequest } from '../../kube/api';
 import { buildApiPath } from '../../kube/api';
 import { formatTimestamp, toRunMicros } from '../../kube/time';
@@ -19,11 +24,6 @@ import { markCrdTerminating } from './crdControllers';
 import { decodeAs } from './decoding';
 import type { ApiServerContext } from './etcdClient';
 import { conflictStatus, forbiddenStatus } from './status';
-
-/**
- * Object deletion: immediately, after a grace period, or once the last finalizer is removed
- * (registry/rest/delete.go, store.go).
- */
 
 interface DeleteOptions {
   readonly dryRun?: readonly string[];

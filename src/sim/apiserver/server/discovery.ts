@@ -1,14 +1,14 @@
+/**
+ * Discovery: the server's version, groups and resources (apiserver pkg/endpoints/discovery). It is
+ * derived from the list of kinds, so every client finds a new kind.
+ */
+
 import type { Release } from '../../kube/release';
 import { formatReleaseVersion } from '../../kube/release';
 import type { Kind } from '../kinds/kind';
 import { TOKEN_REQUEST } from '../kinds/rbacKinds';
 import type { Reply } from '../types';
 import { getApiGroup } from './status';
-
-/**
- * Discovery: the server's version, groups and resources (apiserver pkg/endpoints/discovery). It is
- * derived from the list of kinds, so every client finds a new kind.
- */
 
 /** Responds to a non-resource path; null = nothing is served there. */
 export function serveDiscovery(

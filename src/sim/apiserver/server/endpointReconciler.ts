@@ -1,3 +1,8 @@
+/**
+ * Each API server maintains the `kubernetes` Endpoints, through which pods find the servers
+ * (pkg/controlplane/reconcilers).
+ */
+
 import type { ResponseBody } from '../../etcd/types';
 import { isSameJson } from '../../kernel/json';
 import { type ApiRequest, buildApiPath } from '../../kube/api';
@@ -15,11 +20,6 @@ import {
 import { isBootstrapped } from './housekeeping';
 import { createLoopbackRequest } from './loopback';
 import { listCachedByPrefix } from './watchCache';
-
-/**
- * Each API server maintains the `kubernetes` Endpoints, through which pods find the servers
- * (pkg/controlplane/reconcilers).
- */
 
 /**
  * DefaultEndpointReconcilerInterval and DefaultEndpointReconcilerTTL

@@ -1,3 +1,8 @@
+/**
+ * The API server's etcd client (etcd client/v3): the connection, calls over it, and the encoding of
+ * objects as values.
+ */
+
 import type { KvRequest, LocalRequest } from '../../etcd/kv/types';
 import { createRangeRequest } from '../../etcd/mvcc/keys';
 import type { KeyValue, TxnRequest } from '../../etcd/mvcc/types';
@@ -9,11 +14,6 @@ import { setProcessTimer } from '../../kube/processLifecycle';
 import type { KubeObject } from '../../kube/types';
 import { packEntry, unpackEntry } from '../managed-fields/fieldSets';
 import type { ApiServerState, EtcdCall, EtcdConnection, EtcdPurpose } from '../types';
-
-/**
- * The API server's etcd client (etcd client/v3): the connection, calls over it, and the encoding of
- * objects as values.
- */
 
 export type ApiServerContext = StepContext<ApiServerState>;
 

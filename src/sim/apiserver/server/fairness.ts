@@ -1,3 +1,9 @@
+/**
+ * API Priority and Fairness (apiserver pkg/util/flowcontrol). A FlowSchema assigns a request to a
+ * priority level, which has seats and queues. Occupancy is derived from the in-flight requests, so
+ * no way of ending a request can leak a seat.
+ */
+
 import { sha256Hex } from '../../kernel/sha256';
 import { type ApiRequest, buildApiPath } from '../../kube/api';
 import { addNote, setProcessTimer } from '../../kube/processLifecycle';
@@ -28,12 +34,6 @@ import type { ApiServerContext } from './etcdClient';
 import { createLoopbackRequest } from './loopback';
 import { getRequestTimeout } from './options';
 import { listCachedByPrefix } from './watchCache';
-
-/**
- * API Priority and Fairness (apiserver pkg/util/flowcontrol). A FlowSchema assigns a request to a
- * priority level, which has seats and queues. Occupancy is derived from the in-flight requests, so
- * no way of ending a request can leak a seat.
- */
 
 export const EMPTY_FAIRNESS_STATE: FairnessState = { schemas: [], levels: [], isQueuing: false };
 

@@ -1,12 +1,12 @@
-import { createRangeRequest } from '../../etcd/mvcc/keys';
-import type { ApiServerState, InFlightRequest, Reply, StageResult } from '../types';
-import { type ApiServerContext, callEtcd, cancelEtcdCalls, REGISTRY_PREFIX } from './etcdClient';
-import { awaitDelay } from './loopback';
-
 /**
  * Serves /livez, /readyz and /healthz, with the checks that can fail in the simulation (apiserver
  * pkg/server/healthz).
  */
+
+import { createRangeRequest } from '../../etcd/mvcc/keys';
+import type { ApiServerState, InFlightRequest, Reply, StageResult } from '../types';
+import { type ApiServerContext, callEtcd, cancelEtcdCalls, REGISTRY_PREFIX } from './etcdClient';
+import { awaitDelay } from './loopback';
 
 export const HEALTH_PATH_PATTERN = /^\/(healthz|livez|readyz)(?:\/(.+))?$/;
 

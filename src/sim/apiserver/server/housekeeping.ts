@@ -1,3 +1,5 @@
+/** The API server's background work: Event leases, etcd compaction and bootstrap objects. */
+
 import type { KvResponse } from '../../etcd/kv/types';
 import { createRangeRequest } from '../../etcd/mvcc/keys';
 import type { ApiRequest } from '../../kube/api';
@@ -9,8 +11,6 @@ import { getAddressAtOffset } from '../kinds/serviceKind';
 import type { CompactorState } from '../types';
 import { type ApiServerContext, callEtcd } from './etcdClient';
 import { getRegistryKey } from './reading';
-
-/** The API server's background work: Event leases, etcd compaction and bootstrap objects. */
 
 /** The default of --event-ttl. */
 const EVENT_TTL_SECONDS = 3600;

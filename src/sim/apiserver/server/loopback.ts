@@ -10,7 +10,6 @@ import type { InFlightRequest, StageResult } from '../types';
 import type { ApiServerContext } from './etcdClient';
 
 /** The parts of a loopback request that its caller specifies. */
-
 export type LoopbackRequest = Pick<ApiRequest, 'method' | 'path' | 'body' | 'headers'>;
 
 /**

@@ -1,3 +1,9 @@
+/**
+ * Models metrics-server for scenarios with `metrics`: it scrapes all kubelets and serves their
+ * latest samples. The real one is a pod behind an APIService; here each API server does the work
+ * itself.
+ */
+
 import {
   METRIC_RESOLUTION_SECONDS,
   METRICS_API_VERSION,
@@ -11,12 +17,6 @@ import type { Reply, RequestInfo } from '../types';
 import { type ApiServerContext, REGISTRY_PREFIX } from './etcdClient';
 import { badRequestStatus } from './status';
 import { listCachedByPrefix } from './watchCache';
-
-/**
- * Models metrics-server for scenarios with `metrics`: it scrapes all kubelets and serves their
- * latest samples. The real one is a pod behind an APIService; here each API server does the work
- * itself.
- */
 
 const SCRAPE_INTERVAL_MICROS = METRIC_RESOLUTION_SECONDS * 1_000_000;
 

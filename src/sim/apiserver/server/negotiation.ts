@@ -1,3 +1,5 @@
+/** Content negotiation and validation of request options (endpoints/handlers/negotiation). */
+
 import type { Status, StatusCause } from '../../kube/types';
 import { forbiddenField, invalidValue, required, unsupported } from '../kinds/fieldErrors';
 import type { InFlightRequest } from '../types';
@@ -9,8 +11,6 @@ import {
   internalErrorStatus,
   invalidStatus,
 } from './status';
-
-/** Content negotiation and validation of request options (endpoints/handlers/negotiation). */
 
 const PATCH_TYPES = [
   'application/json-patch+json',

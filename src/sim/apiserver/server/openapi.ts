@@ -1,14 +1,14 @@
-import { sha256Hex } from '../../kernel/sha256';
-import fields from '../fields.json' with { type: 'json' };
-import type { Kind } from '../kinds/kind';
-import type { Reply } from '../types';
-import { getApiGroup } from './status';
-
 /**
  * Serves OpenAPI v3: an index and one document per group version (kube-openapi pkg/handler3).
  * kubectl fetches it before applying and uses it to explain fields. It is built from the field
  * table that decodes requests, and has no descriptions.
  */
+
+import { sha256Hex } from '../../kernel/sha256';
+import fields from '../fields.json' with { type: 'json' };
+import type { Kind } from '../kinds/kind';
+import type { Reply } from '../types';
+import { getApiGroup } from './status';
 
 interface OpenApiDocument {
   readonly openapi: '3.0.0';

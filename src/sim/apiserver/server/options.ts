@@ -1,3 +1,8 @@
+/**
+ * Parses and validates a starting server's command line and files. The messages were recorded from
+ * 1.34.3.
+ */
+
 import { ADMISSION_PLUGINS } from '../admission/plugins';
 import {
   FLAGS,
@@ -11,11 +16,6 @@ import {
 import { ipv4ToNumber } from '../kinds/serviceKind';
 import type { ApiServerHost, RequestInfo, ServerOptions, TokenUser } from '../types';
 import { validateCorsOrigins } from './cors';
-
-/**
- * Parses and validates a starting server's command line and files. The messages were recorded from
- * 1.34.3.
- */
 
 /** A string result is the error with which the server exits. */
 export function parseServerOptions(host: ApiServerHost): ServerOptions | string {

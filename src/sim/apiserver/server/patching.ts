@@ -1,12 +1,12 @@
-import { applyPatch, type Operation } from 'rfc6902';
-import { isSameJson } from '../../kernel/json';
-import marks from '../merging.json' with { type: 'json' };
-import { API_TYPES } from './decoding';
-
 /**
  * JSON patch, merge patch and strategic merge patch (apimachinery util/strategicpatch/patch.go,
  * util/jsonmergepatch).
  */
+
+import { applyPatch, type Operation } from 'rfc6902';
+import { isSameJson } from '../../kernel/json';
+import marks from '../merging.json' with { type: 'json' };
+import { API_TYPES } from './decoding';
 
 type Fields = Readonly<Record<string, unknown>>;
 

@@ -1,3 +1,8 @@
+/**
+ * Serves get, list and watch: from etcd when the newest state is required, otherwise from the watch
+ * cache.
+ */
+
 import { createRangeRequest, toPrefixInterval } from '../../etcd/mvcc/keys';
 import type { RangeResponse } from '../../etcd/mvcc/types';
 import { COMPACTED } from '../../etcd/server/errors';
@@ -32,11 +37,6 @@ import {
   notifyUnwatchedResources,
   openWatcher,
 } from './watchers';
-
-/**
- * Serves get, list and watch: from etcd when the newest state is required, otherwise from the watch
- * cache.
- */
 
 export function runReadStage(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
   const { info } = inFlight;

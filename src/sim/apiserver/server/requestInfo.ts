@@ -1,10 +1,10 @@
-import type { ApiRequest } from '../../kube/api';
-import type { RequestInfo } from '../types';
-
 /**
  * Parses a request's method and path into a RequestInfo (apiserver
  * pkg/endpoints/request/requestinfo.go).
  */
+
+import type { ApiRequest } from '../../kube/api';
+import type { RequestInfo } from '../types';
 
 const VERBS_BY_METHOD = {
   GET: 'get',

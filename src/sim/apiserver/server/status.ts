@@ -1,11 +1,11 @@
-import type { Status, StatusCause } from '../../kube/types';
-import type { Kind } from '../kinds/kind';
-import type { Reply, StageResult } from '../types';
-
 /**
  * Constructors for Status responses in the API server's wording (apimachinery
  * pkg/api/errors/errors.go).
  */
+
+import type { Status, StatusCause } from '../../kube/types';
+import type { Kind } from '../kinds/kind';
+import type { Reply, StageResult } from '../types';
 
 type Details = NonNullable<Status['details']>;
 

@@ -1,3 +1,5 @@
+/** Subresources, each of which writes only its own part of an object. */
+
 import type { PersistentVolume } from '../../kube/storage';
 import { formatTimestamp } from '../../kube/time';
 import type { Condition, KubeObject, LabelSelector, Labels, Pod, Status } from '../../kube/types';
@@ -17,8 +19,6 @@ import {
   invalidStatus,
   rejectWith,
 } from './status';
-
-/** Subresources, each of which writes only its own part of an object. */
 
 /** An `autoscaling/v1` Scale: a workload's desired and current replicas. */
 interface Scale extends KubeObject {

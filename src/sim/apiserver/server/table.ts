@@ -1,3 +1,9 @@
+/**
+ * Converts objects to Table and PartialObjectMetadata responses (apiserver
+ * endpoints/handlers/response.go, asTable). Clients such as kubectl know no columns and only align
+ * the server's cells.
+ */
+
 import type { Micros } from '../../kernel/types';
 import type { WatchedChange } from '../../kube/api';
 import { formatHumanDuration, toRunMicros } from '../../kube/time';
@@ -7,12 +13,6 @@ import type { Kind } from '../kinds/kind';
 import type { Reply, RequestInfo, ResponseFormat, Watcher } from '../types';
 import type { ApiServerContext } from './etcdClient';
 import { createFailureStatus, getApiGroup, toErrorReply } from './status';
-
-/**
- * Converts objects to Table and PartialObjectMetadata responses (apiserver
- * endpoints/handlers/response.go, asTable). Clients such as kubectl know no columns and only align
- * the server's cells.
- */
 
 /**
  * Parses a header such as `Accept: application/json;as=Table;v=v1;g=meta.k8s.io,application/json`.

@@ -1,3 +1,8 @@
+/**
+ * The watch cache: one initial list, then one etcd watch, from which all client watches are served
+ * (apiserver storage/cacher). The real server has a cache and a watch per resource.
+ */
+
 import type { WatchResponseBody } from '../../etcd/kv/types';
 import { createRangeRequest, toPrefixInterval } from '../../etcd/mvcc/keys';
 import type { RangeResponse } from '../../etcd/mvcc/types';
@@ -13,11 +18,6 @@ import {
   openStream,
   REGISTRY_PREFIX,
 } from './etcdClient';
-
-/**
- * The watch cache: one initial list, then one etcd watch, from which all client watches are served
- * (apiserver storage/cacher). The real server has a cache and a watch per resource.
- */
 
 export const EMPTY_WATCH_CACHE: WatchCache = {
   isReady: false,

@@ -1,3 +1,8 @@
+/**
+ * Client watches: registration, filtering and the delivery of changes (apiserver
+ * storage/cacher/cache_watcher.go).
+ */
+
 import type { SortedMap } from '../../kernel/sortedMap';
 import type { ApiWatch, Resource, WatchedChange } from '../../kube/api';
 import { isRequirementMet, tryParseSelector } from '../../kube/labelSelectors';
@@ -10,11 +15,6 @@ import { type ApiServerContext, REGISTRY_PREFIX, withResourceVersion } from './e
 import { expiredStatus } from './status';
 import { convertWatchEvent } from './table';
 import { listCachedByPrefix } from './watchCache';
-
-/**
- * Client watches: registration, filtering and the delivery of changes (apiserver
- * storage/cacher/cache_watcher.go).
- */
 
 /** Tests an object against the namespace, name and selectors of a list or watch. */
 export type ObjectFilter = (object: KubeObject) => boolean;

@@ -1,14 +1,14 @@
-import type { EntityStatechart } from '../../contract';
-import { type Chart, createChart, setup } from '../../kernel/machine';
-import type { Body, Component, CurrentEvent, Effect, EntityId, Micros } from '../../kernel/types';
-import type { ProtocolSpec, ReadMode } from '../types';
-import { createLabActor } from './actor';
-
 /**
  * The interface between the lab and its replication protocols. A protocol is one file or one
  * folder. In a folder, the index implements this interface, and other modules hold the state and
  * messages, the pure rules and statecharts, and the node's event handling.
  */
+
+import type { EntityStatechart } from '../../contract';
+import { type Chart, createChart, setup } from '../../kernel/machine';
+import type { Body, Component, CurrentEvent, Effect, EntityId, Micros } from '../../kernel/types';
+import type { ProtocolSpec, ReadMode } from '../types';
+import { createLabActor } from './actor';
 
 /** A node's configuration at the start of the run. */
 export interface NodeSetup<K extends ProtocolSpec['kind'] = ProtocolSpec['kind']> {

@@ -1,9 +1,9 @@
+/** Types of a lab client: its workload and its history. Times are in microseconds. */
+
 import type { AppendList } from '../../kernel/appendList';
 import type { EntityId, Micros } from '../../kernel/types';
 import type { UnreachableBody } from '../../network/types';
 import type { FireBody, LabOperation, LabResponse } from './protocol';
-
-/** Types of a lab client: its workload and its history. Times are in microseconds. */
 
 export interface LabClientSpec {
   /**

@@ -1,3 +1,5 @@
+/** The ServiceAccount, root CA publisher and ClusterRole aggregation controllers. */
+
 import { isSameJson } from '../../kernel/json';
 import { buildApiPath } from '../../kube/api';
 import type { InformerChange } from '../../kube/client/informer';
@@ -13,8 +15,6 @@ import {
   unwrapResponse,
 } from '../runtime/controller';
 import { buildUpdateRequest } from '../runtime/controllerRef';
-
-/** The ServiceAccount, root CA publisher and ClusterRole aggregation controllers. */
 
 /**
  * Creates the default ServiceAccount. No pod can be created in a new namespace until it exists

@@ -11,7 +11,6 @@ import { buildPatchRequest } from '../runtime/controllerRef';
 import { recordNodeEvent } from './nodeLifecycle';
 
 /** Pod CIDRs allocated to registered nodes. */
-
 interface CidrAllocations {
   /** Allocated ranges by node name, including those written but not yet in the cache. */
   readonly rangesByNode: SortedMap<Ipv4Range>;

@@ -1,3 +1,5 @@
+/** Reads the controllers' informer caches and maintains their owner index. */
+
 import { SortedMap } from '../../kernel/sortedMap';
 import { getObjectKey } from '../../kube/api';
 import type { Autoscaler } from '../../kube/autoscalers';
@@ -25,8 +27,6 @@ import type {
   StatefulSet,
 } from '../../kube/types';
 import type { Caches, OwnerIndex } from '../types';
-
-/** Reads the controllers' informer caches and maintains their owner index. */
 
 /** Object types by cache name, for every kind that a controller watches. */
 export interface CachedTypes {

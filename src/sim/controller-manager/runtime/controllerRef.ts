@@ -1,11 +1,11 @@
+/** Request builders, and adoption and release of controlled objects (controller_ref_manager.go). */
+
 import { buildApiPath, getObjectKey } from '../../kube/api';
 import type { ApiResult, RequestOptions } from '../../kube/client/apiClient';
 import { selectorMatches } from '../../kube/labelSelectors';
 import type { KubeObject, LabelSelector, OwnerReference } from '../../kube/types';
 import { type CacheName, getControllerRef, RESOURCES } from './caches';
 import { callApi, failSync, type SyncContext, type SyncTask } from './controller';
-
-/** Request builders, and adoption and release of controlled objects (controller_ref_manager.go). */
 
 export function newControllerRef({ apiVersion, kind, metadata }: KubeObject): OwnerReference {
   const { name, uid } = metadata;

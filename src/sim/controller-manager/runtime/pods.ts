@@ -1,3 +1,5 @@
+/** Helpers shared by all controllers that manage pods (pkg/controller/controller_utils.go). */
+
 import type { SortedMap } from '../../kernel/sortedMap';
 import type { Micros } from '../../kernel/types';
 import { buildApiPath, getObjectKey } from '../../kube/api';
@@ -14,8 +16,6 @@ import {
   type SyncTask,
 } from './controller';
 import { newControllerRef, STRATEGIC_PATCH_HEADERS } from './controllerRef';
-
-/** Helpers shared by all controllers that manage pods (pkg/controller/controller_utils.go). */
 
 export function isPodTerminal({ status }: Pod): boolean {
   return status.phase === 'Succeeded' || status.phase === 'Failed';

@@ -9,7 +9,6 @@ import { isPodTerminal, isReady } from '../runtime/pods';
 import { getDescendantIds, getObjectHistory, SETTLE_MICROS } from './workloads';
 
 /** One step of a run, for a viewer who advances through it one click at a time. */
-
 export interface Consequence {
   /** Time when the step has settled and is visible in the figure. */
   readonly at: Micros;

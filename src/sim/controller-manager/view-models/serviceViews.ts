@@ -32,7 +32,6 @@ import { getObjectId, getPlainEventMessage } from './ownerChain';
 import { getRunSnapshot, type RunSnapshot } from './workloads';
 
 /** View model of a Service and its endpoints. */
-
 export interface ServiceView {
   readonly id: string;
   readonly name: string;

@@ -38,7 +38,6 @@ import { diagnoseWorkload, getStatusSummary } from './shortfall';
 import type { DiagnosisScope, Evidence, Shortfall } from './shortfallEvidence';
 
 /** A workload's diagnosis, with the time since which each object has reported its message. */
-
 export interface ShortfallView extends Omit<Shortfall, 'evidence'> {
   readonly id: string;
   /** Short status such as `0/3`, or '' if the object has no counts. */

@@ -1,11 +1,11 @@
-import type { KvRequest, LocalRequest, MemberRecord } from '../kv/types';
-import type { KeyValue, TxnOpResponse } from '../mvcc/types';
-import type { Release, ResponseBody } from '../types';
-
 /**
  * Machine-readable etcdctl output: `-w json` and `-w fields` (etcdctl printer_json.go,
  * printer_fields.go).
  */
+
+import type { KvRequest, LocalRequest, MemberRecord } from '../kv/types';
+import type { KeyValue, TxnOpResponse } from '../mvcc/types';
+import type { Release, ResponseBody } from '../types';
 
 export type EtcdRequest = KvRequest | LocalRequest;
 export type EtcdResponse = NonNullable<ResponseBody['response']>;

@@ -1,3 +1,5 @@
+/** Formats responses as etcdctl does (its printer_*.go). Compared with 3.4.23 and 3.5.16. */
+
 import { sha256Hex } from '../../kernel/sha256';
 import { formatAlarm } from '../kv/formatRequest';
 import type { AuthInfo, KvStore, Permission } from '../kv/types';
@@ -20,8 +22,6 @@ import {
   toMemberList,
 } from './printData';
 import type { OutputFormat } from './types';
-
-/** Formats responses as etcdctl does (its printer_*.go). Compared with 3.4.23 and 3.5.16. */
 
 /** The exact versions whose output is reproduced. */
 const RELEASE_VERSIONS: Readonly<Record<Release, string>> = { '3.4': '3.4.23', '3.5': '3.5.16' };

@@ -1,3 +1,9 @@
+/**
+ * Each etcdctl command as a generator (ctlv3/command, clientv3/concurrency). A program yields its
+ * next step and receives the result. The client stores only the results and replays the program
+ * from the start, so its state stays plain data.
+ */
+
 import { createPutRequest } from '../kv/apply';
 import { formatKvRequest, toLeaseHex } from '../kv/formatRequest';
 import type { KvRequest, KvStore, LocalRequest } from '../kv/types';
@@ -15,12 +21,6 @@ import {
   printStatus,
 } from './printResponse';
 import { type CtlCall, parseEndpointHost } from './types';
-
-/**
- * Each etcdctl command as a generator (ctlv3/command, clientv3/concurrency). A program yields its
- * next step and receives the result. The client stores only the results and replays the program
- * from the start, so its state stays plain data.
- */
 
 export interface CtlRequest {
   readonly kv: KvRequest | LocalRequest;

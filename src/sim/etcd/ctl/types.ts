@@ -1,8 +1,8 @@
+/** Types and argument parsers of etcdctl command lines. */
+
 import type { KvRequest, LocalRequest } from '../kv/types';
 import { toPrefixInterval } from '../mvcc/keys';
 import type { KeyInterval } from '../mvcc/types';
-
-/** Types and argument parsers of etcdctl command lines. */
 
 /** The user who runs a command (`--user`). Only the password's digest is kept. */
 export interface CtlUser {

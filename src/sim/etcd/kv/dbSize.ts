@@ -1,7 +1,7 @@
+/** Models the size of the database file and its quota. */
+
 import type { KeyValue, TxnOp } from '../mvcc/types';
 import type { DbSize, KvRequest, KvStore } from './types';
-
-/** Models the size of the database file and its quota. */
 
 /**
  * Fixed cost in bytes of a key-value record and of a lease (quota.go, kvOverhead and

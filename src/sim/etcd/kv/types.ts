@@ -1,3 +1,5 @@
+/** Types of a member's applied state besides keys, and of all requests to it. */
+
 import type { SortedMap } from '../../kernel/sortedMap';
 import type { EntityId, Micros } from '../../kernel/types';
 import type { WatchEvent, WatchFilter } from '../mvcc/compact';
@@ -11,8 +13,6 @@ import type {
   TxnResponse,
 } from '../mvcc/types';
 import type { RpcError } from '../server/errors';
-
-/** Types of a member's applied state besides keys, and of all requests to it. */
 
 /**
  * The applied state. Except for `bytes`, it is identical on all members with the same applied

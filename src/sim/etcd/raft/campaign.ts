@@ -1,3 +1,5 @@
+/** Elections and ticks, after etcd-io/raft raft.go (hup, campaign, poll). */
+
 import { getVoterIds, tallyVotes } from './commit';
 import { appendLeaderEntries, lastIndex, lastTerm } from './log';
 import { addNote, editProgress, type RaftContext, send } from './raftContext';
@@ -11,8 +13,6 @@ import {
   type RoleEvent,
 } from './roles';
 import type { EventRef, Message, RaftDraft, RaftInput, RaftState, Role } from './types';
-
-/** Elections and ticks, after etcd-io/raft raft.go (hup, campaign, poll). */
 
 /**
  * Sends an event to the role statechart and notes what changed. Returns whether the state changed.

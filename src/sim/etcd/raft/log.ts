@@ -1,8 +1,8 @@
+/** The log as pure functions; rules after etcd-io/raft log.go and log_unstable.go. */
+
 import { assert } from '../../kernel/assert';
 import { addNote, type RaftContext, send } from './raftContext';
 import type { ConfChange, Entry, Index, RaftLog, Snapshot, Term } from './types';
-
-/** The log as pure functions; rules after etcd-io/raft log.go and log_unstable.go. */
 
 export function firstIndex(log: RaftLog): Index {
   return log.snapshot.index + 1;

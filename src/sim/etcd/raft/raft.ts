@@ -1,3 +1,8 @@
+/**
+ * etcd's Raft node as a pure library. The host calls `step` with an input, takes the resulting work
+ * with `takeReady`, applies it and repeats. The rules follow etcd-io/raft. See README.md.
+ */
+
 import { unreachable } from '../../kernel/assert';
 import { changeRole, fireRoleEvent, hup, noteLeaderChange, tick } from './campaign';
 import { applyMembershipChange, createProgressMap } from './configuration';
@@ -31,11 +36,6 @@ import type {
   RaftState,
   Ready,
 } from './types';
-
-/**
- * etcd's Raft node as a pure library. The host calls `step` with an input, takes the resulting work
- * with `takeReady`, applies it and repeats. The rules follow etcd-io/raft. See README.md.
- */
 
 /** The state that a node starts from: exactly what was durable. */
 interface DurableState {

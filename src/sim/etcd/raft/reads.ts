@@ -1,9 +1,9 @@
+/** Linearizable reads, after etcd-io/raft raft.go (MsgReadIndex) and read_only.go. */
+
 import { getVoteResult, hasCommittedOwnTerm } from './commit';
 import { addNote, type RaftContext, send } from './raftContext';
 import { broadcastHeartbeat } from './replicate';
 import type { EventRef, MemberId, Message, PendingRead } from './types';
-
-/** Linearizable reads, after etcd-io/raft raft.go (MsgReadIndex) and read_only.go. */
 
 /** Handles a read request at the leader, from a local client or a follower. */
 export function handleReadIndex(ctx: RaftContext, context: string, from: MemberId): void {

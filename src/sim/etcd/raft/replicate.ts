@@ -1,11 +1,11 @@
-import { getTermAt, lastIndex, sliceEntries } from './log';
-import { addNote, editProgress, type MutableProgress, type RaftContext, send } from './raftContext';
-import type { EventRef, Index, MemberId, Progress, RaftState, Snapshot } from './types';
-
 /**
  * Log replication by the leader, after etcd-io/raft raft.go (maybeSendAppend, bcastAppend,
  * sendHeartbeat).
  */
+
+import { getTermAt, lastIndex, sliceEntries } from './log';
+import { addNote, editProgress, type MutableProgress, type RaftContext, send } from './raftContext';
+import type { EventRef, Index, MemberId, Progress, RaftState, Snapshot } from './types';
 
 const NO_ENTRIES: readonly [] = [];
 

@@ -1,14 +1,14 @@
+/**
+ * The role statechart with its guards and actions, after etcd-io/raft raft.go (become…, reset,
+ * promotable).
+ */
+
 import { assign, createChart, setup } from '../../kernel/machine';
 import { randomInteger } from '../../kernel/random';
 import { getVoteResult, tallyVotes } from './commit';
 import { lastIndex, sliceEntries } from './log';
 import { newProgress } from './replicate';
 import type { MemberId, Progress, RaftState, Role, Term } from './types';
-
-/**
- * The role statechart with its guards and actions, after etcd-io/raft raft.go (become…, reset,
- * promotable).
- */
 
 const NO_VOTES = {};
 

@@ -1,9 +1,9 @@
-import type { AppendList } from '../../kernel/appendList';
-
 /**
  * Types of the Raft node: its state, its inputs and its outputs. The names follow etcd's Raft
  * library (etcd-io/raft).
  */
+
+import type { AppendList } from '../../kernel/appendList';
 
 export type MemberId = string;
 export type Term = number;

@@ -1,3 +1,9 @@
+/**
+ * Cluster membership and its changes. A change is checked twice: the receiving member checks that
+ * the cluster can tolerate it (etcdserver server.go, mayAddMember and similar), and every member
+ * that applies it checks that it is valid (membership/cluster.go, ValidateConfigurationChange).
+ */
+
 import { sha256Hex } from '../../kernel/sha256';
 import type { KvStore, LocalRequest, MemberRecord, MemberRequest, Membership } from '../kv/types';
 import { getQuorumSize } from '../raft/commit';
@@ -36,12 +42,6 @@ import {
   toRequestResult,
   updatePendingRequest,
 } from './pendingRequests';
-
-/**
- * Cluster membership and its changes. A change is checked twice: the receiving member checks that
- * the cluster can tolerate it (etcdserver server.go, mayAddMember and similar), and every member
- * that applies it checks that it is valid (membership/cluster.go, ValidateConfigurationChange).
- */
 
 type ClientRequest = Omit<RequestBody, 'type'>;
 

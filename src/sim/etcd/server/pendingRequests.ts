@@ -1,3 +1,5 @@
+/** Requests that are pending at a member, and their responses. */
+
 import type { TxnOp, TxnRequest } from '../mvcc/types';
 import type { MemberContext, Operation, PendingRequest, RequestBody, ResponseBody } from '../types';
 import {
@@ -11,8 +13,6 @@ import {
   TIMEOUT_LEADER_FAILURE,
 } from './errors';
 import { emitServerNote, sendMessage, stepRaft } from './memberContext';
-
-/** Requests that are pending at a member, and their responses. */
 
 /** The outcome of a request, without the response header. */
 export interface RequestResult {

@@ -1,3 +1,5 @@
+/** How a member's server handles requests, from arrival to response. */
+
 import { addCause } from '../../kernel/effects';
 import { randomInteger } from '../../kernel/random';
 import { beginDefrag } from '../kv/apply';
@@ -60,8 +62,6 @@ import {
   toRequestResult,
   updatePendingRequest,
 } from './pendingRequests';
-
-/** How a member's server handles requests, from arrival to response. */
 
 type KvOperation = Extract<Operation, { op: 'kv' }>;
 type Requester = Omit<RequestBody, 'type' | 'operation'>;

@@ -17,7 +17,6 @@ import { setProcessTimer } from '../processLifecycle';
 import type { KubeObject, Status } from '../types';
 
 /** A process's connection to the API server (client-go rest), with its pending requests. */
-
 export interface ApiConnection {
   readonly credentials: Credentials;
   /** The API servers that the process may use; behind a load balancer, all of them. */

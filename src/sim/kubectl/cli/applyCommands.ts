@@ -1,3 +1,5 @@
+/** Commands that read whole objects from files (kubectl pkg/cmd/apply, create, replace, diff). */
+
 import { LAST_APPLIED_ANNOTATION } from '../../apiserver/managed-fields/fieldManager';
 import { isJsonObject } from '../../apiserver/server/patching';
 import { isSameJson } from '../../kernel/json';
@@ -45,8 +47,6 @@ import {
   type ValidatedCommandSpec,
   withFlagValidation,
 } from './writeHelpers';
-
-/** Commands that read whole objects from files (kubectl pkg/cmd/apply, create, replace, diff). */
 
 /**
  * Reads the objects from the `-f` files. Unreadable documents are reported and the rest continue.

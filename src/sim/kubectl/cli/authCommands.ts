@@ -1,3 +1,5 @@
+/** `kubectl auth can-i` and `whoami` (kubectl pkg/cmd/auth). */
+
 import { getApiGroup } from '../../apiserver/server/status';
 import { discoverKind, matchKindName } from '../resourceLookup';
 import { URL_VERBS } from './createAccess';
@@ -12,8 +14,6 @@ import {
   sendRequestOrFail,
 } from './program';
 import { checkCredentials, formatTable } from './resources';
-
-/** `kubectl auth can-i` and `whoami` (kubectl pkg/cmd/auth). */
 
 function* postReview<Status>(shell: Shell, group: string, kind: string, spec?: object) {
   const apiVersion = `${group}.k8s.io/v1`;

@@ -1,3 +1,8 @@
+/**
+ * Commands about the cluster as a whole: `events`, `explain`, `api-resources`, `api-versions`,
+ * `version`, `cluster-info` and `config`.
+ */
+
 import { getApiGroup } from '../../apiserver/server/status';
 import { parseTime } from '../../kube/time';
 import type { KubeEvent, KubeList, Status } from '../../kube/types';
@@ -16,11 +21,6 @@ import {
   sendRequestOrFail,
 } from './program';
 import { buildTargetPath, formatTable, OUTPUT_FLAGS, resolveKind } from './resources';
-
-/**
- * Commands about the cluster as a whole: `events`, `explain`, `api-resources`, `api-versions`,
- * `version`, `cluster-info` and `config`.
- */
 
 const getPath = <T>(shell: Shell, path: string) =>
   sendRequestOrFail<T>(shell, { method: 'GET', path });

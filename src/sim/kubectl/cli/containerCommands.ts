@@ -1,3 +1,9 @@
+/**
+ * Commands that inspect containers (kubectl pkg/cmd/top, logs, exec, attach, portforward). Usage is
+ * measured if the cluster has a metrics server. Simulated containers print and run nothing, so only
+ * errors raised before a kubelet is reached match a real cluster.
+ */
+
 import { formatLabelSelector } from '../../apiserver/kinds/columns';
 import { buildApiPath, getObjectKey } from '../../kube/api';
 import { METRICS_API_VERSION, type PodMetrics } from '../../kube/autoscalers';
@@ -18,12 +24,6 @@ import {
 } from './program';
 import { fetchObjects, formatTable, resolveTargets } from './resources';
 import { failUsage } from './writeHelpers';
-
-/**
- * Commands that inspect containers (kubectl pkg/cmd/top, logs, exec, attach, portforward). Usage is
- * measured if the cluster has a metrics server. Simulated containers print and run nothing, so only
- * errors raised before a kubelet is reached match a real cluster.
- */
 
 const PODS = { apiVersion: 'v1', resource: 'pods' };
 

@@ -1,3 +1,5 @@
+/** `kubectl create` for access control: service accounts, tokens, roles and bindings. */
+
 import { getApiGroup } from '../../apiserver/server/status';
 import { buildApiPath } from '../../kube/api';
 import { RBAC_GROUP } from '../../kube/rbac';
@@ -20,8 +22,6 @@ import {
   splitOnce,
   withFlagValidation,
 } from './writeHelpers';
-
-/** `kubectl create` for access control: service accounts, tokens, roles and bindings. */
 
 const RESOURCE_VERBS =
   '* get delete list create update patch watch proxy deletecollection use bind escalate impersonate'.split(

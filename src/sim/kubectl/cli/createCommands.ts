@@ -25,7 +25,6 @@ import {
 } from './writeHelpers';
 
 /** Describes one `kubectl create` subcommand. */
-
 export interface CreateGenerator extends Omit<ValidatedCommandSpec, 'run'> {
   readonly kind: string;
   /** The noun in `failed to create …`. If absent, the server's error is printed unchanged. */

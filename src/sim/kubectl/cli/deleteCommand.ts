@@ -1,3 +1,7 @@
+/**
+ * `kubectl delete` (kubectl pkg/cmd/delete). It deletes all objects first and then waits for each.
+ */
+
 import type { KubeObject } from '../../kube/types';
 import { createRequestError } from '../errors';
 import { formatObjectName, formatQualifiedKind } from '../taskSteps';
@@ -26,10 +30,6 @@ import {
   trackFailures,
   withFlagValidation,
 } from './writeHelpers';
-
-/**
- * `kubectl delete` (kubectl pkg/cmd/delete). It deletes all objects first and then waits for each.
- */
 
 export const DELETING_FLAGS: FlagSpecs = {
   force: 'switch',

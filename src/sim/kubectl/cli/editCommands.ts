@@ -1,3 +1,5 @@
+/** `kubectl patch` and `kubectl edit`. */
+
 import { parseDocument } from 'yaml';
 import { isJsonObject } from '../../apiserver/server/patching';
 import { isSameJson } from '../../kernel/json';
@@ -28,8 +30,6 @@ import {
   type ValidatedCommandSpec,
   withFlagValidation,
 } from './writeHelpers';
-
-/** `kubectl patch` and `kubectl edit`. */
 
 function parsePatchArg(shell: Shell): unknown {
   if (shell.hasFlag('patch') && shell.hasFlag('patch-file'))

@@ -1,3 +1,8 @@
+/**
+ * Queries for the page's editor: a dry run of an action, the fields of all kinds, and objects as
+ * YAML.
+ */
+
 import { formatObjectId } from '../../apiserver/apiChanges';
 import { findKindByEtcdKey, KIND_VERSIONS, KINDS } from '../../apiserver/kinds';
 import {
@@ -19,11 +24,6 @@ import { isConnectionError, type KubectlError } from '../errors';
 import type { KubectlState, Manifest, RunningCommand } from '../types';
 import { toYaml } from './resources';
 import { formatDiffHunks } from './unifiedDiff';
-
-/**
- * Queries for the page's editor: a dry run of an action, the fields of all kinds, and objects as
- * YAML.
- */
 
 /**
  * The first request carries the action; later requests with only the same ticket continue it. To

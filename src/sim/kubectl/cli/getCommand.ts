@@ -1,3 +1,8 @@
+/**
+ * `kubectl get` (kubectl pkg/cmd/get). It has no column definitions of its own: it formats the
+ * Tables that the server sends.
+ */
+
 import { formatLabels } from '../../apiserver/kinds/columns';
 import type { Kind } from '../../apiserver/kinds/kind';
 import type { Table } from '../../apiserver/server/table';
@@ -33,11 +38,6 @@ import {
   type ResourceTarget,
   resolveTargets,
 } from './resources';
-
-/**
- * `kubectl get` (kubectl pkg/cmd/get). It has no column definitions of its own: it formats the
- * Tables that the server sends.
- */
 
 export const GET_COMMAND: KubectlCommand = {
   name: 'get',

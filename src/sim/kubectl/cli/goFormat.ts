@@ -1,6 +1,6 @@
-import { isJsonObject } from '../../apiserver/server/patching';
-
 /** Formats JSON values as Go's libraries do: `fmt`, `encoding/json`, and sigs.k8s.io/yaml. */
+
+import { isJsonObject } from '../../apiserver/server/patching';
 
 export const compareStrings = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 

@@ -1,3 +1,8 @@
+/**
+ * The subset of Go's text/template that people use with `-o go-template`: fields, pipes, variables,
+ * `if`, `with` and `range`.
+ */
+
 import { isJsonObject } from '../../apiserver/server/patching';
 import { formatGoValue, getGoTypeName, getSortedEntries, unquoteGoString } from './goFormat';
 import {
@@ -7,11 +12,6 @@ import {
   type TemplateError,
   throwTemplateError,
 } from './jsonPath';
-
-/**
- * The subset of Go's text/template that people use with `-o go-template`: fields, pipes, variables,
- * `if`, `with` and `range`.
- */
 
 interface TemplateScope {
   readonly dot: unknown;

@@ -1,3 +1,9 @@
+/**
+ * kubectl's JSONPath (client-go util/jsonpath). It predates RFC 9535 and differs from it: templates
+ * with `range`, `\.` in names, and an error for an out-of-bounds index. Errors are returned as a
+ * `TemplateError` with kubectl's message.
+ */
+
 import { isJsonObject } from '../../apiserver/server/patching';
 import {
   formatGoJson,
@@ -6,12 +12,6 @@ import {
   getSortedEntries,
   unquoteGoString,
 } from './goFormat';
-
-/**
- * kubectl's JSONPath (client-go util/jsonpath). It predates RFC 9535 and differs from it: templates
- * with `range`, `\.` in names, and an error for an out-of-bounds index. Errors are returned as a
- * `TemplateError` with kubectl's message.
- */
 
 /** An error in parsing or executing a template. */
 export class TemplateError {

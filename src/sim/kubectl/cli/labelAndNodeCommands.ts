@@ -1,3 +1,8 @@
+/**
+ * `label`, `annotate`, `taint`, `cordon`, `uncordon` and `drain` (kubectl pkg/cmd/label, annotate,
+ * taint, drain).
+ */
+
 import { aggregateErrors } from '../../apiserver/admission/plugin';
 import { checkLabelValue, checkQualifiedName } from '../../apiserver/kinds/metadataRules';
 import { applyMergePatch } from '../../apiserver/server/patching';
@@ -44,11 +49,6 @@ import {
   type ValidatedCommandSpec,
   withFlagValidation,
 } from './writeHelpers';
-
-/**
- * `label`, `annotate`, `taint`, `cordon`, `uncordon` and `drain` (kubectl pkg/cmd/label, annotate,
- * taint, drain).
- */
 
 /** Returns the changes by key; a null value removes the key. */
 function parseChanges(pairs: readonly string[], metadataKind: 'label' | 'annotation') {

@@ -1,3 +1,7 @@
+/**
+ * The `-o` output formats that every command supports (cli-runtime, genericclioptions.PrintFlags).
+ */
+
 import { getApiGroup } from '../../apiserver/server/status';
 import { formatHumanDuration, parseTime } from '../../kube/time';
 import type { KubeObject, Pod } from '../../kube/types';
@@ -5,10 +9,6 @@ import { formatGoJson, formatGoSyntax, formatGoYaml } from './goFormat';
 import { parseGoTemplate } from './goTemplate';
 import { evaluateJsonPath, formatJsonPathResults, parseJsonPath, TemplateError } from './jsonPath';
 import { fatal, type Shell } from './program';
-
-/**
- * The `-o` output formats that every command supports (cli-runtime, genericclioptions.PrintFlags).
- */
 
 /** Formats an object or a `List`. */
 export type Printer = (value: object) => string;

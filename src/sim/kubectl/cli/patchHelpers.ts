@@ -1,3 +1,5 @@
+/** Helpers for commands that patch existing objects. */
+
 import type { RequestOptions } from '../../kube/client/apiClient';
 import type { KubeObject } from '../../kube/types';
 import { createRequestError } from '../errors';
@@ -15,8 +17,6 @@ import {
   type ResourceTarget,
   resolveTargets,
 } from './resources';
-
-/** Helpers for commands that patch existing objects. */
 
 export const MERGE_PATCH_HEADERS = { 'content-type': 'application/merge-patch+json' };
 

@@ -12,7 +12,6 @@ import type { RequestResult } from '../types';
  * replayed from the start with the same results, so it keeps no state outside itself and its
  * `Shell`.
  */
-
 export type Program<T = void> = Generator<TaskEffect | StreamEffect, T, RequestResult>;
 
 /** A command has one watch at a time: opening another closes it. */

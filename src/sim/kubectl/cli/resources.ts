@@ -1,3 +1,8 @@
+/**
+ * Resolves the objects that a command targets (cli-runtime resource.Builder) and prints them
+ * (PrintFlags).
+ */
+
 import { parseAllDocuments, type YAMLError } from 'yaml';
 import { KINDS } from '../../apiserver/kinds';
 import type { Kind } from '../../apiserver/kinds/kind';
@@ -22,11 +27,6 @@ import {
   sendRequest,
   toWellFormed,
 } from './program';
-
-/**
- * Resolves the objects that a command targets (cli-runtime resource.Builder) and prints them
- * (PrintFlags).
- */
 
 /** Resolves a kind by any of its names. Kinds that are not built in are looked up on the server. */
 export function* resolveKind(shell: Shell, typeArg: string): Program<Kind> {

@@ -1,3 +1,5 @@
+/** `kubectl rollout` (kubectl pkg/cmd/rollout, pkg/polymorphichelpers). */
+
 import { formatLabelSelector } from '../../apiserver/kinds/columns';
 import { applyMergePatch } from '../../apiserver/server/patching';
 import { formatGroupResource, getApiGroup } from '../../apiserver/server/status';
@@ -45,8 +47,6 @@ import {
   type ValidatedCommandSpec,
   withFlagValidation,
 } from './writeHelpers';
-
-/** `kubectl rollout` (kubectl pkg/cmd/rollout, pkg/polymorphichelpers). */
 
 const REVISION_ANNOTATION = 'deployment.kubernetes.io/revision';
 const CHANGE_CAUSE_ANNOTATION = 'kubernetes.io/change-cause';

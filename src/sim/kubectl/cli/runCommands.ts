@@ -1,3 +1,8 @@
+/**
+ * `run`, `expose` and `autoscale`, which each create an object from flags and, for the last two,
+ * from an existing object.
+ */
+
 import type { Kind } from '../../apiserver/kinds/kind';
 import { getApiGroup } from '../../apiserver/server/status';
 import { getQuantityError } from '../../kube/quantity';
@@ -30,11 +35,6 @@ import {
   type ValidatedCommandSpec,
   withFlagValidation,
 } from './writeHelpers';
-
-/**
- * `run`, `expose` and `autoscale`, which each create an object from flags and, for the last two,
- * from an existing object.
- */
 
 const COMMON_FLAGS: FlagSpecs = { ...WRITE_FLAGS, 'save-config': 'switch' };
 const OVERRIDE_FLAGS: FlagSpecs = { overrides: 'text', 'override-type': 'text' };

@@ -1,3 +1,8 @@
+/**
+ * Runs a kubectl command line: finds the command, parses its flags as pflag does, and determines
+ * the exit code.
+ */
+
 import type { RequestOptions } from '../../kube/client/apiClient';
 import { findClosestMatch } from '../../suggest';
 import { createClientError, formatErrors, type KubectlError } from '../errors';
@@ -13,11 +18,6 @@ import {
   type Program,
   type Shell,
 } from './program';
-
-/**
- * Runs a kubectl command line: finds the command, parses its flags as pflag does, and determines
- * the exit code.
- */
 
 /** The clock, output streams and files that a console program can use. */
 export type ConsoleIo = Pick<Shell, 'now' | 'out' | 'err' | 'read' | 'write' | 'files'>;

@@ -1,3 +1,5 @@
+/** `kubectl scale` and `kubectl set` (kubectl pkg/cmd/scale, pkg/cmd/set). */
+
 import { applyMergePatch, isJsonObject } from '../../apiserver/server/patching';
 import { canonicalizeQuantity, getQuantityError } from '../../kube/quantity';
 import type { KubeObject } from '../../kube/types';
@@ -30,8 +32,6 @@ import {
   WRITE_FLAGS,
 } from './resources';
 import { getNumberFlag, type ValidatedCommandSpec, withFlagValidation } from './writeHelpers';
-
-/** `kubectl scale` and `kubectl set` (kubectl pkg/cmd/scale, pkg/cmd/set). */
 
 function* runScale(shell: Shell): Program {
   const replicas = getNumberFlag(shell, 'replicas', -1);

@@ -1,12 +1,12 @@
-import { parse } from 'shell-quote';
-import { toBase64 } from '../../etcd/ctl/printData';
-import { type Program, toWellFormed } from './program';
-import { type ConsoleIo, runKubectl } from './runKubectl';
-
 /**
  * A minimal shell around kubectl: pipes into a few filters, `>`, `2>`, `<`, `$?`, `&&`, `||` and
  * `;`.
  */
+
+import { parse } from 'shell-quote';
+import { toBase64 } from '../../etcd/ctl/printData';
+import { type Program, toWellFormed } from './program';
+import { type ConsoleIo, runKubectl } from './runKubectl';
 
 interface PipelineStage {
   readonly words: string[];

@@ -1,3 +1,8 @@
+/**
+ * Runs console lines as simulated processes. Each resumes when a result arrives and prints as it
+ * goes.
+ */
+
 import type { Body } from '../../kernel/types';
 import type { ApiWatch } from '../../kube/api';
 import {
@@ -22,11 +27,6 @@ import { addModelWarnings } from './modelWarnings';
 import { nextWatchEvents, type Program } from './program';
 import type { ConsoleIo } from './runKubectl';
 import { runLine } from './shell';
-
-/**
- * Runs console lines as simulated processes. Each resumes when a result arrives and prints as it
- * goes.
- */
 
 type KubectlContext = StepContext<KubectlState>;
 type ConsoleCommand = RunningCommand & { readonly job: ShellJob };

@@ -1,3 +1,5 @@
+/** `kubectl wait` (kubectl pkg/cmd/wait). */
+
 import { isJsonObject } from '../../apiserver/server/patching';
 import type { KubeObject } from '../../kube/types';
 import { createRequestError } from '../errors';
@@ -18,8 +20,6 @@ import {
 } from './resources';
 import { watchUntil } from './watchUntil';
 import { getDurationFlag, withFlagValidation } from './writeHelpers';
-
-/** `kubectl wait` (kubectl pkg/cmd/wait). */
 
 const TIMED_OUT = 'timed out waiting for the condition';
 const [SECOND_US, WEEK_US] = [1_000_000, 604_800_000_000];

@@ -32,7 +32,6 @@ import {
 } from './resources';
 
 /** A command with flags to validate before it runs. */
-
 export interface ValidatedCommandSpec extends KubectlCommand {
   /** Flags that must be integers. */
   readonly numericFlags?: readonly string[];

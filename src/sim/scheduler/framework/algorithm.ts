@@ -1,3 +1,8 @@
+/**
+ * The scheduling algorithm as pure functions that also report everything they evaluated (scheduler
+ * schedule_one.go).
+ */
+
 import { getObjectKey } from '../../kube/api';
 import type { Pod } from '../../kube/types';
 import type {
@@ -21,11 +26,6 @@ import {
 } from './framework';
 import { getOrderedNodes, getPodPriority, withPod } from './nodeCache';
 import type { Profile } from './profile';
-
-/**
- * The scheduling algorithm as pure functions that also report everything they evaluated (scheduler
- * schedule_one.go).
- */
 
 export type { Profile };
 

@@ -1,3 +1,8 @@
+/**
+ * The binding cycle. The pod and the plugins' reservations are assumed immediately, and the next
+ * pod is scheduled while the API server writes the reservations (PreBind) and then the node (Bind).
+ */
+
 import { type Chart, createChart, memoizeTransitions, setup } from '../../kernel/machine';
 import type { Body } from '../../kernel/types';
 import { buildApiPath, getObjectKey } from '../../kube/api';
@@ -23,11 +28,6 @@ import {
 } from './schedulerContext';
 import { handleSchedulingFailure } from './schedulingFailure';
 import { setNominatedNode } from './schedulingQueue';
-
-/**
- * The binding cycle. The pod and the plugins' reservations are assumed immediately, and the next
- * pod is scheduled while the API server writes the reservations (PreBind) and then the node (Bind).
- */
 
 /** Identifies the binding that a request or timer belongs to. */
 interface BindingRequestTag extends Body {

@@ -1,3 +1,5 @@
+/** The variables and functions available to a CEL scoring expression. */
+
 import type { Pod } from '../../kube/types';
 import {
   type ASTNode,
@@ -13,8 +15,6 @@ import {
 } from '../../meteredCel';
 import type { NodeInfo, ResourceAmounts, Snapshot } from '../types';
 import { getPodRequests } from './podRequests';
-
-/** The variables and functions available to a CEL scoring expression. */
 
 /** For one search, returns a function that gives a node's score or an error message. */
 export type ScoreProgram = (pod: Pod, snapshot: Snapshot) => (node: NodeInfo) => number | string;

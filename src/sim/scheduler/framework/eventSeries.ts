@@ -1,3 +1,9 @@
+/**
+ * Records the scheduler's Events about pods with client-go's newer recorder (tools/events). A
+ * repeated Event about an unchanged pod becomes a series, whatever its text. The count is written
+ * when the series starts and when it ends.
+ */
+
 import type { Body } from '../../kernel/types';
 import { buildApiPath } from '../../kube/api';
 import {
@@ -13,12 +19,6 @@ import type { KubeEvent, Pod } from '../../kube/types';
 import { getSchedulerName } from '../schedulerConfig';
 import type { RecordedEventSeries } from '../types';
 import { type SchedulerContext, updateSchedulerState } from './schedulerContext';
-
-/**
- * Records the scheduler's Events about pods with client-go's newer recorder (tools/events). A
- * repeated Event about an unchanged pod becomes a series, whatever its text. The count is written
- * when the series starts and when it ends.
- */
 
 /** A series ends after this long without a repeat (finishTime). */
 const SERIES_FINISH_MICROS = 360_000_000;

@@ -1,6 +1,6 @@
-import type { MessageFragment, MessageParts, NodeRefusal } from '../types';
-
 /** Builds the `FailedScheduling` message (scheduler framework/types.go, FitError). */
+
+import type { MessageFragment, MessageParts, NodeRefusal } from '../types';
 
 export type NodeReasons = Pick<NodeRefusal, 'node' | 'reasons'>;
 

@@ -1,13 +1,13 @@
+/**
+ * The scheduler's cache of nodes and their pods (scheduler backend/cache/cache.go, node_tree.go).
+ */
+
 import { SortedMap } from '../../kernel/sortedMap';
 import { getObjectKey } from '../../kube/api';
 import type { Informer } from '../../kube/client/apiClient';
 import type { KubeObject, Node, Pod } from '../../kube/types';
 import type { NodeCache, NodeInfo, NominatedPod, Snapshot, Zone } from '../types';
 import { addAmounts, getNodeAllocatable, getPodRequests } from './podRequests';
-
-/**
- * The scheduler's cache of nodes and their pods (scheduler backend/cache/cache.go, node_tree.go).
- */
 
 export const EMPTY_NODE_CACHE: NodeCache = {
   nodes: SortedMap.of(),

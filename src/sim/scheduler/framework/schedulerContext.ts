@@ -1,9 +1,9 @@
+/** The scheduler's context for handling one event, and helpers that all of its modules share. */
+
 import type { StepContext } from '../../kube/processLifecycle';
 import type { Pod } from '../../kube/types';
 import type { ClusterEvent, SchedulerState } from '../types';
 import { type QueueClock, requeueOnEvent } from './schedulingQueue';
-
-/** The scheduler's context for handling one event, and helpers that all of its modules share. */
 
 export type SchedulerContext = StepContext<SchedulerState>;
 

@@ -1,3 +1,8 @@
+/**
+ * The scheduling queue: active pods, pods in backoff, and unschedulable pods that wait for an event
+ * (scheduler backend/queue). These are functions on plain data; the caller sets the timers.
+ */
+
 import { SortedMap } from '../../kernel/sortedMap';
 import type { EventId, Micros } from '../../kernel/types';
 import { getObjectKey } from '../../kube/api';
@@ -13,11 +18,6 @@ import type {
 import { runPreEnqueuePlugins } from './algorithm';
 import { ALL_EVENTS } from './framework';
 import { type ConfiguredScheduler, type EnabledPlugin, getProfileForPod } from './profile';
-
-/**
- * The scheduling queue: active pods, pods in backoff, and unschedulable pods that wait for an event
- * (scheduler backend/queue). These are functions on plain data; the caller sets the timers.
- */
 
 /**
  * Context for every queue operation. `epoch` is the run's start, used to align whole seconds with

@@ -1,9 +1,9 @@
-import type { Pod, Taint, Toleration } from '../../kube/types';
-
 /**
  * Matches tolerations against taints (component-helpers scheduling/corev1/helpers.go, api
  * core/v1/toleration.go).
  */
+
+import type { Pod, Taint, Toleration } from '../../kube/types';
 
 export function podToleratesTaint(
   { spec: { tolerations = [] } }: Pick<Pod, 'spec'>,

@@ -1,3 +1,7 @@
+/**
+ * Lookups shared by the four volume plugins. The casts are safe because each cache holds one kind.
+ */
+
 import { getObjectKey } from '../../kube/api';
 import {
   getPodClaims,
@@ -9,10 +13,6 @@ import {
 import type { Pod } from '../../kube/types';
 import type { ClusterEvent, Refusal, Snapshot } from '../types';
 import { unresolvable } from './framework';
-
-/**
- * Lookups shared by the four volume plugins. The casts are safe because each cache holds one kind.
- */
 
 export function findClaim({ objects }: Snapshot, key: string) {
   return objects.persistentvolumeclaims.get(key) as PersistentVolumeClaim | undefined;

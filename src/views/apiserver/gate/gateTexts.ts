@@ -1,8 +1,8 @@
+/** Texts of the request pipeline. Server output is never translated. */
+
 import { FLAG_NAMES, type FlagName } from '../../../sim/apiserver/commandLine';
 import type { RequestTrace, StageOutcome, TraceStage } from '../../../sim/apiserver/traceBuilder';
 import { getFlagDescription } from '../flagTexts';
-
-/** Texts of the request pipeline. Server output is never translated. */
 
 /** The flags that the lesson features. The one that names a file is placed next to that file. */
 export const FEATURED_FLAGS = [

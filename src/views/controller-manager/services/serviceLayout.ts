@@ -23,7 +23,6 @@ import {
 import type { ServiceTexts } from './serviceTexts';
 
 /** Texts and font sizes of the Service diagram. */
-
 export interface ServiceLayoutStyle {
   readonly labels: ServiceTexts;
   /** Font sizes of names and of their details. */

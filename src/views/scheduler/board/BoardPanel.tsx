@@ -1,3 +1,8 @@
+/**
+ * The scheduler board: one pod, each node's result for it, and the queue. This is the only file of
+ * the board that accesses the run.
+ */
+
 import './board.css';
 import { memo, useCallback, useMemo, useState, useSyncExternalStore } from 'react';
 import { describeRefusal } from '../../../explain/refusalTexts';
@@ -24,11 +29,6 @@ import { PodRequirements } from './PodRequirements';
 import { Profiles } from './Profiles';
 import { QueueStrip } from './QueueStrip';
 import { Topology } from './Topology';
-
-/**
- * The scheduler board: one pod, each node's result for it, and the queue. This is the only file of
- * the board that accesses the run.
- */
 
 const TABS = ['matrix', 'scoring', 'queue', 'packing', 'topology', 'profiles'] as const;
 type Tab = (typeof TABS)[number];

@@ -1,11 +1,11 @@
-import { select } from 'd3-selection';
-import type { CpuAndMemory, NodeBox, PackingView } from '../../../sim/scheduler/nodeViews';
-
 /**
  * Draws nodes as boxes on one scale: width is CPU and height is memory. Pods are placed corner to
  * corner, so the top right remainder is exactly the free CPU and memory. The same marks render to
  * SVG or canvas.
  */
+
+import { select } from 'd3-selection';
+import type { CpuAndMemory, NodeBox, PackingView } from '../../../sim/scheduler/nodeViews';
 
 /** Beyond this many marks, SVG elements take longer than a frame. */
 const MAX_SVG_MARKS = 1_500;

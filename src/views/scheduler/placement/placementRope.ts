@@ -1,13 +1,13 @@
+/**
+ * Lays out a tug of war: two nodes pull on one pod with their points, which are added up below the
+ * rope.
+ */
+
 import type { PlacementPod } from '../../../sim/scheduler/placementView';
 import type { PluginScore } from '../../../sim/scheduler/types';
 import type { Area, Mark } from '../../../viz/marks';
 import { isUnscheduled, type NodeBox, type PlacementFrame } from './placementFrame';
 import { texts } from './placementTexts';
-
-/**
- * Lays out a tug of war: two nodes pull on one pod with their points, which are added up below the
- * rope.
- */
 
 /** Layers, and the plugins whose points they show. */
 const SCORE_LAYERS = [

@@ -1,3 +1,8 @@
+/**
+ * Adapts the controllers' functions to the names, inputs and outputs that the vectors' README
+ * defines.
+ */
+
 import {
   checkNodeFit,
   countUnavailableNodes,
@@ -95,11 +100,6 @@ import type {
   ReplicaSet,
 } from '../../../../src/sim/kube/types';
 import { type AutoscalerInput, desiredReplicas } from './autoscaler';
-
-/**
- * Adapts the controllers' functions to the names, inputs and outputs that the vectors' README
- * defines.
- */
 
 /** Each function takes some of these fields, with the types that the README lists. */
 type Field =

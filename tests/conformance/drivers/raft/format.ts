@@ -1,3 +1,8 @@
+/**
+ * Converts entries, configuration changes and messages to and from the vectors' format. IDs are
+ * numbers in the vectors and strings in the simulation.
+ */
+
 import type {
   ConfChange,
   Configuration,
@@ -7,11 +12,6 @@ import type {
   SingleChange,
 } from '../../../../src/sim/etcd/raft/types';
 import { omitZeroValues } from '../compare';
-
-/**
- * Converts entries, configuration changes and messages to and from the vectors' format. IDs are
- * numbers in the vectors and strings in the simulation.
- */
 
 export type JsonObject = Record<string, unknown>;
 

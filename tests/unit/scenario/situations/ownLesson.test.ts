@@ -1,3 +1,8 @@
+/**
+ * Tests lesson authoring: the guide, the template, and the warnings for a lesson that does not
+ * match its run.
+ */
+
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { findStepAtOffset } from '../../../../src/features/builder/draftText';
@@ -11,11 +16,6 @@ import { findScenarioWarnings } from '../../../../src/scenario/warnings';
 import { locateFindings, parseScenario } from '../../../../src/scenario/yaml';
 import { hasScenes } from '../../../../src/store/lessonSteps';
 import { getCachedRun } from '../shipped';
-
-/**
- * Tests lesson authoring: the guide, the template, and the warnings for a lesson that does not
- * match its run.
- */
 
 let runs = 0;
 

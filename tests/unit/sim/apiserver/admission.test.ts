@@ -1,14 +1,14 @@
+/**
+ * Tests optional admission plugins. The default plugins are covered by the conformance vectors
+ * (`apiserver/admission-plugins.json`).
+ */
+
 import { describe, expect, test } from 'vitest';
 import { ADMISSION_PLUGINS } from '../../../../src/sim/apiserver/admission/plugins';
 import { KINDS } from '../../../../src/sim/apiserver/kinds';
 import { formatGroupResource } from '../../../../src/sim/apiserver/server/status';
 import type { Node, Pod, Status } from '../../../../src/sim/kube/types';
 import { KubeCluster } from '../../../support/kubeCluster';
-
-/**
- * Tests optional admission plugins. The default plugins are covered by the conformance vectors
- * (`apiserver/admission-plugins.json`).
- */
 
 const NAMESPACES = '/api/v1/namespaces';
 const ROLE = { 'node-role.kubernetes.io/worker': '' };

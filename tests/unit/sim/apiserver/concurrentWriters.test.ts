@@ -1,3 +1,8 @@
+/**
+ * Many clients write the same objects through three API servers, while etcd members die and a
+ * watcher moves between servers.
+ */
+
 import { expect, test } from 'vitest';
 import { getNewestStore, listMembers } from '../../../../src/sim/etcd/members';
 import { getChangesSince } from '../../../../src/sim/etcd/mvcc/compact';
@@ -7,11 +12,6 @@ import type { ApiRequest, ApiResponse, ApiWatch } from '../../../../src/sim/kube
 import type { ConfigMap } from '../../../../src/sim/kube/types';
 import { createClientCertificate } from '../../../../src/sim/spec';
 import { KubeCluster } from '../../../support/kubeCluster';
-
-/**
- * Many clients write the same objects through three API servers, while etcd members die and a
- * watcher moves between servers.
- */
 
 const MAPS = '/api/v1/namespaces/default/configmaps';
 const NAMES = ['a', 'b'];

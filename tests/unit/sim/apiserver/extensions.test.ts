@@ -1,3 +1,8 @@
+/**
+ * Tests webhooks, admission policies and APIServices, and the endpoints through which the API
+ * server reaches their pods.
+ */
+
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
@@ -7,11 +12,6 @@ import type { EndpointSlice, Endpoints, PodCall } from '../../../../src/sim/kube
 import type { KubeEvent, KubeObject, Namespace, Pod, Status } from '../../../../src/sim/kube/types';
 import { KubeCluster, webDeployment } from '../../../support/kubeCluster';
 import recorded from './recorded/extensionAnswers.json';
-
-/**
- * Tests webhooks, admission policies and APIServices, and the endpoints through which the API
- * server reaches their pods.
- */
 
 const GROUP = '/apis/admissionregistration.k8s.io/v1';
 const API_SERVICES = '/apis/apiregistration.k8s.io/v1/apiservices';

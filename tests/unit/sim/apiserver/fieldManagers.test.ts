@@ -1,3 +1,5 @@
+/** The recorded responses come from a real kube-apiserver 1.34.3. */
+
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeProtobuf } from '../../../../src/cli/serve/protobuf';
@@ -17,8 +19,6 @@ import type { KubeObject, Status } from '../../../../src/sim/kube/types';
 import { KubeCluster, webDeployment } from '../../../support/kubeCluster';
 import applies from './recorded/applies.json' with { type: 'json' };
 import bodies from './recorded/protobuf.json' with { type: 'json' };
-
-/** The recorded responses come from a real kube-apiserver 1.34.3. */
 
 const fullCluster = new KubeCluster();
 const idleCluster = fullCluster.fork();

@@ -1,3 +1,8 @@
+/**
+ * Fuzzes the API server: every request must get an object or a Status, and no component may throw
+ * on the stored object.
+ */
+
 import { expect, test } from 'vitest';
 import { KINDS } from '../../../../src/sim/apiserver/kinds';
 import type { Kind } from '../../../../src/sim/apiserver/kinds/kind';
@@ -9,11 +14,6 @@ import { observeWorld } from '../../../../src/sim/observer';
 import { getComponentModules } from '../../../support/components';
 import { KubeCluster } from '../../../support/kubeCluster';
 import { getRichManifest } from '../../../support/manifests';
-
-/**
- * Fuzzes the API server: every request must get an object or a Status, and no component may throw
- * on the stored object.
- */
 
 const REQUESTS = process.env.ORRERY_FULL === '1' ? 10_000 : 500;
 const SEED = Number(process.env.ORRERY_SEED ?? 20_260_101);

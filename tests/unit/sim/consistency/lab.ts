@@ -1,3 +1,5 @@
+/** Builds and runs small consistency labs for tests. */
+
 import type { Action } from '../../../../src/actions/registry';
 import { dispatchAction } from '../../../../src/actions/registry';
 import { createClusterSystem, createInitialWorld } from '../../../../src/sim/cluster';
@@ -12,8 +14,6 @@ import { runUntil } from '../../../../src/sim/kernel/run';
 import type { SimEvent } from '../../../../src/sim/kernel/types';
 import type { NetworkSpec } from '../../../../src/sim/network/types';
 import { EMPTY_CLUSTER_SPEC, getComponentModules } from '../../../support/components';
-
-/** Builds and runs small consistency labs for tests. */
 
 export const MS = 1_000;
 export const S = 1_000_000;

@@ -1,3 +1,5 @@
+/** Helpers that inspect a lab run: its clients' results and its nodes' data. */
+
 import {
   checkHistory,
   type HistoryVerdict,
@@ -10,8 +12,6 @@ import type { LabClientState } from '../../../../src/sim/consistency/runtime/wor
 import type { ProtocolSpec } from '../../../../src/sim/consistency/types';
 import type { ClusterWorld } from '../../../../src/sim/contract';
 import { getClientRecords, MS, S } from './lab';
-
-/** Helpers that inspect a lab run: its clients' results and its nodes' data. */
 
 type ClientRecord = ReturnType<typeof getClientRecords>[number];
 

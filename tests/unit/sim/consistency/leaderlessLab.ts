@@ -1,3 +1,5 @@
+/** Shared spec and helpers for the leaderless store's tests. */
+
 import {
   checkHistory,
   type HistoryVerdict,
@@ -6,8 +8,6 @@ import { leaderlessProtocol } from '../../../../src/sim/consistency/protocols/le
 import type { LeaderlessSpec } from '../../../../src/sim/consistency/types';
 import type { ClusterWorld } from '../../../../src/sim/contract';
 import { getClientRecords, S } from './lab';
-
-/** Shared spec and helpers for the leaderless store's tests. */
 
 export const R3W3: LeaderlessSpec = {
   kind: 'leaderless',

@@ -1,8 +1,8 @@
+/** Finds the writes that a primary failover lost. */
+
 import type { primaryProtocol } from '../../../../src/sim/consistency/protocols/primary';
 import type { ClusterWorld } from '../../../../src/sim/contract';
 import { getClientRecords } from './lab';
-
-/** Finds the writes that a primary failover lost. */
 
 /** Returns the values in the log of the primary with the highest term. */
 function getPrimaryLogValues(world: ClusterWorld, lane: string): Set<string> {

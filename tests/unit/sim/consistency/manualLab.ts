@@ -1,3 +1,8 @@
+/**
+ * Sends single requests at chosen times to chosen nodes, to build histories that the random
+ * workload would not produce.
+ */
+
 import type { LifecycleBody } from '../../../../src/sim/consistency/runtime/lifecycle';
 import type {
   LabOperation,
@@ -8,11 +13,6 @@ import type { ClusterSystem, ClusterWorld } from '../../../../src/sim/contract';
 import { step } from '../../../../src/sim/kernel/step';
 import type { Body, Micros } from '../../../../src/sim/kernel/types';
 import { type LabOptions, S, startLab } from './lab';
-
-/**
- * Sends single requests at chosen times to chosen nodes, to build histories that the random
- * workload would not produce.
- */
 
 /** A workload that starts so late that its clients never send anything. */
 const IDLE_WORKLOAD = { start: 1_000_000 * S };

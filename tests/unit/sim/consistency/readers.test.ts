@@ -1,9 +1,9 @@
+/** Checks the reader results that a lesson's figure shows against the checker. */
+
 import { expect, test } from 'vitest';
 import { viewLanes } from '../../../../src/sim/consistency/measure/lane';
 import { getReaderViews } from '../../../../src/sim/consistency/measure/readers';
 import { getCachedRun, SHIPPED } from '../../scenario/shipped';
-
-/** Checks the reader results that a lesson's figure shows against the checker. */
 
 test.each(['cap-side-by-side', 'pacelc-else'])(
   '%s: the figure marks a read as stale exactly when the checker does',

@@ -1,7 +1,7 @@
+/** Protocol specs shared by the consistency lab's tests. */
+
 import type { Primary2pcSpec, PrimarySpec, RaftSpec } from '../../../../src/sim/consistency/types';
 import { MS, S } from './lab';
-
-/** Protocol specs shared by the consistency lab's tests. */
 
 export const etcd: RaftSpec = {
   kind: 'raft',

@@ -1,3 +1,8 @@
+/**
+ * Checks the guarantees of finalizers, the volume binder, endpoints and the garbage collector while
+ * objects are created and deleted under random faults.
+ */
+
 import { expect, test } from 'vitest';
 import { decodeStoredObject } from '../../../../src/sim/apiserver/server/etcdClient';
 import {
@@ -28,11 +33,6 @@ import {
   type FaultKind,
 } from '../../../support/faultInjection';
 import { KubeCluster, webDeployment } from '../../../support/kubeCluster';
-
-/**
- * Checks the guarantees of finalizers, the volume binder, endpoints and the garbage collector while
- * objects are created and deleted under random faults.
- */
 
 const WORLDS = process.env.ORRERY_FULL === '1' ? 60 : 1;
 const HOLD = 'example.org/hold';

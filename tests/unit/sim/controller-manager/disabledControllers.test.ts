@@ -1,3 +1,8 @@
+/**
+ * Checks that each controller reconciles something no other one does, and that the explanations
+ * name a disabled controller.
+ */
+
 import { describe, expect, test } from 'vitest';
 import { getByPath } from '../../../../src/scenario/outcome';
 import { readDocument } from '../../../../src/scenario/read';
@@ -11,11 +16,6 @@ import { explainShortfall } from '../../../../src/sim/controller-manager/view-mo
 import { buildDisksView } from '../../../../src/sim/storage/disksView';
 import { batchJob, KubeCluster, webAutoscaler, webDeployment } from '../../../support/kubeCluster';
 import { getCachedRun } from '../../scenario/shipped';
-
-/**
- * Checks that each controller reconciles something no other one does, and that the explanations
- * name a disabled controller.
- */
 
 const etcd = { members: 1, heartbeat: '500ms', election: '2500ms' };
 const object = (apiVersion: string, kind: string, metadata: object, rest: object = {}) => ({

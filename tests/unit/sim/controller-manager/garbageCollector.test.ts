@@ -1,3 +1,5 @@
+/** Tests the garbage collector with kinds that no other controller watches. */
+
 import { describe, expect, it } from 'vitest';
 import { RESOURCES } from '../../../../src/sim/controller-manager/runtime/caches';
 import {
@@ -7,8 +9,6 @@ import {
 import type { ControllersState } from '../../../../src/sim/controller-manager/types';
 import type { KubeEvent, KubeObject } from '../../../../src/sim/kube/types';
 import { KubeCluster } from '../../../support/kubeCluster';
-
-/** Tests the garbage collector with kinds that no other controller watches. */
 
 const booted = new KubeCluster({ cluster: { nodes: 1, etcd: { members: 1 } } });
 const [MANAGER = ''] = booted.findEntityIds(/^controllers\//);

@@ -1,3 +1,8 @@
+/**
+ * Tests how controllers handle unreachable nodes and deleted namespaces, with simulated kubelets
+ * running.
+ */
+
 import { describe, expect, it } from 'vitest';
 import { controllersObserver } from '../../../../src/sim/controller-manager/observer';
 import { STRATEGIC_PATCH_HEADERS } from '../../../../src/sim/controller-manager/runtime/controllerRef';
@@ -5,11 +10,6 @@ import { isPodActive, isReady } from '../../../../src/sim/controller-manager/run
 import type { SimEvent } from '../../../../src/sim/kernel/types';
 import type { Node, Pod } from '../../../../src/sim/kube/types';
 import { getCausalAncestors, KubeCluster, webDeployment } from '../../../support/kubeCluster';
-
-/**
- * Tests how controllers handle unreachable nodes and deleted namespaces, with simulated kubelets
- * running.
- */
 
 /**
  * Creates a cluster with one pod on each node. The tests run for minutes, so etcd has one member

@@ -1,3 +1,5 @@
+/** Tests the controller-manager's flags and the machinery that all controllers share. */
+
 import { describe, expect, it } from 'vitest';
 import { getRemainingBackoffForRelease } from '../../../../src/sim/controller-manager/controllers/job/rules';
 import { compareForDeletion } from '../../../../src/sim/controller-manager/controllers/replicaSet';
@@ -15,8 +17,6 @@ import type { ApiRequest } from '../../../../src/sim/kube/api';
 import { isLeading } from '../../../../src/sim/kube/client/leaderElection';
 import type { KubeEvent, Pod } from '../../../../src/sim/kube/types';
 import { KubeCluster, webDeployment } from '../../../support/kubeCluster';
-
-/** Tests the controller-manager's flags and the machinery that all controllers share. */
 
 const MANAGER = 'controllers/controller-manager';
 const RELEASE = { minor: 34, patch: 3, featureGates: {} };

@@ -1,10 +1,10 @@
+/** Tests pod CIDR allocation, which no conformance vector covers. */
+
 import { expect, test } from 'vitest';
 import { isReady } from '../../../../src/sim/controller-manager/runtime/pods';
 import type { ControllersState } from '../../../../src/sim/controller-manager/types';
 import type { KubeObject, Node, Pod } from '../../../../src/sim/kube/types';
 import { KubeCluster, webDeployment } from '../../../support/kubeCluster';
-
-/** Tests pod CIDR allocation, which no conformance vector covers. */
 
 const MANAGER = 'controllers/controller-manager';
 const MERGE = { 'content-type': 'application/merge-patch+json' };

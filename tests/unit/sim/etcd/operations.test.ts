@@ -1,12 +1,12 @@
-import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
-import { validateCtlCommand } from '../../../../src/sim/etcd/ctl/parseCtl';
-import { runEtcdScenario } from '../../../support/etcdScenario';
-
 /**
  * Tests of operator tasks on etcd. The expected output and timing were observed on 3.4.23 and
  * 3.5.16.
  */
+
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { validateCtlCommand } from '../../../../src/sim/etcd/ctl/parseCtl';
+import { runEtcdScenario } from '../../../support/etcdScenario';
 
 const at = (seconds: number, action: object) => ({
   at: `${Math.round(seconds * 1000)}ms`,

@@ -1,3 +1,8 @@
+/**
+ * Tests console read commands that the recordings do not cover. The expected YAML comes from a real
+ * kubectl 1.34.
+ */
+
 import { beforeAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { formatGoJson, formatGoYaml } from '../../../../src/sim/kubectl/cli/goFormat';
@@ -11,11 +16,6 @@ import {
 import { loadConsole } from '../../../../src/sim/kubectl/kubectl';
 import { runConsoleCommand } from '../../../support/console';
 import { KubeCluster, webDeployment } from '../../../support/kubeCluster';
-
-/**
- * Tests console read commands that the recordings do not cover. The expected YAML comes from a real
- * kubectl 1.34.
- */
 
 const repeatWord = (count: number) => Array(count).fill('word').join(' ');
 const SAMPLE_OBJECT = {

@@ -1,9 +1,9 @@
+/** Tests console write commands that the recordings do not cover. */
+
 import { describe, expect, it } from 'vitest';
 import discovery from '../../../conformance/vectors/kubectl/discovery.json';
 import { runConsoleCommand } from '../../../support/console';
 import { KubeCluster } from '../../../support/kubeCluster';
-
-/** Tests console write commands that the recordings do not cover. */
 
 const map = (name: string, a: string, more = '') =>
   `{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}${more}}, data: {a: "${a}"}}\n`;

@@ -1,13 +1,13 @@
+/**
+ * Tests topology spread, pod affinity and preemption in whole clusters. Numbers in test titles are
+ * kubernetes/kubernetes issues.
+ */
+
 import { expect, it } from 'vitest';
 import { describeRefusal } from '../../../../src/explain/refusalTexts';
 import type { Pod } from '../../../../src/sim/kube/types';
 import type { SchedulerState } from '../../../../src/sim/scheduler/types';
 import { KubeCluster, webDeployment } from '../../../support/kubeCluster';
-
-/**
- * Tests topology spread, pod affinity and preemption in whole clusters. Numbers in test titles are
- * kubernetes/kubernetes issues.
- */
 
 const SIBLINGS = {
   topologyKey: 'kubernetes.io/hostname',

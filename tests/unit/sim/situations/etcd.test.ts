@@ -1,11 +1,11 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
-import { runSimCommand } from '../../../../src/cli/sim';
-
 /**
  * Situations that etcd operators have run into. Each scenario describes the real behavior at its
  * top and expects it.
  */
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { runSimCommand } from '../../../../src/cli/sim';
 
 const FOLDER = 'tests/unit/sim/situations/etcd';
 

@@ -1,13 +1,13 @@
-import { expect, test } from 'vitest';
-import { runEtcdScenario } from '../../../support/etcdScenario';
-import recorded from './etcdctl.json';
-
 /**
  * Replays one etcdctl session recorded against three members of etcd 3.4.23 and 3.5.16 (Debian's
  * builds). In the recording, addresses and the IDs in commands are replaced by names, and the
  * client's log lines are omitted. For 3.4 it also omits the commands that only print help, panic,
  * or lose the header (`auth status`, `alarm list` as data).
  */
+
+import { expect, test } from 'vitest';
+import { runEtcdScenario } from '../../../support/etcdScenario';
+import recorded from './etcdctl.json';
 
 /**
  * Masks output that depends on the host, on randomness, or on the initial entries of a real log.

@@ -1,3 +1,5 @@
+/** Reported situations around deleting objects, draining nodes and powering them off. */
+
 import { describe, expect, test } from 'vitest';
 import { STRATEGIC_PATCH_HEADERS } from '../../../../src/sim/controller-manager/runtime/controllerRef';
 import { isReady } from '../../../../src/sim/controller-manager/runtime/pods';
@@ -7,8 +9,6 @@ import type { EndpointSlice } from '../../../../src/sim/kube/endpoints';
 import type { KubeEvent, Namespace, Node, Pod, ReplicaSet } from '../../../../src/sim/kube/types';
 import recorded from '../../../conformance/vectors/kubectl/policy-drain-daemonset.json';
 import { getCausalAncestors, KubeCluster, webDeployment } from '../../../support/kubeCluster';
-
-/** Reported situations around deleting objects, draining nodes and powering them off. */
 
 /**
  * These tests run for minutes of simulated time, so etcd has slow timers and leader election is

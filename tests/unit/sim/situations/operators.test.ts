@@ -1,3 +1,5 @@
+/** Less common controller behavior that operators run into. */
+
 import { describe, expect, test } from 'vitest';
 import { isReady } from '../../../../src/sim/controller-manager/runtime/pods';
 import type { EndpointSlice } from '../../../../src/sim/kube/endpoints';
@@ -8,8 +10,6 @@ import type {
   PodDisruptionBudget,
 } from '../../../../src/sim/kube/types';
 import { batchJob, KubeCluster, webDeployment } from '../../../support/kubeCluster';
-
-/** Less common controller behavior that operators run into. */
 
 const createSmallCluster = () =>
   new KubeCluster({ cluster: { nodes: 1, etcd: { members: 1 } }, ready: 6 });

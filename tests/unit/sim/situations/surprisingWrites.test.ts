@@ -1,8 +1,8 @@
+/** Reported situations in which a write did not do what its author expected. */
+
 import { expect, test } from 'vitest';
 import type { Deployment, KubeEvent, Service } from '../../../../src/sim/kube/types';
 import { KubeCluster, webAutoscaler, webDeployment } from '../../../support/kubeCluster';
-
-/** Reported situations in which a write did not do what its author expected. */
 
 const base = new KubeCluster({ cluster: { nodes: 0, etcd: { members: 1 } } });
 

@@ -1,3 +1,8 @@
+/**
+ * Tests the cloud border figure for arbitrary clusters. The lesson's own figure is tested in the
+ * sheet lessons suite.
+ */
+
 import { expect, test } from 'vitest';
 import { BranchCache } from '../../../../src/player/branchCache';
 import { readDocument } from '../../../../src/scenario/read';
@@ -6,11 +11,6 @@ import { getCloudTable, sheets } from '../../../../src/views/cloud-controller-ma
 import { layoutCloud } from '../../../../src/views/cloud-controller-manager/cloudLayout';
 import { cloudTexts } from '../../../../src/views/cloud-controller-manager/cloudTexts';
 import { getComponentModules } from '../../../support/components';
-
-/**
- * Tests the cloud border figure for arbitrary clusters. The lesson's own figure is tested in the
- * sheet lessons suite.
- */
 
 const show = new Set(sheets.panelLayers);
 const SHOP = {

@@ -1,3 +1,5 @@
+/** The figure at the end of a step shows what the step's sentence says. */
+
 import { expect, test } from 'vitest';
 import { buildScene } from '../../../../src/player/scene';
 import { ScenePlayback } from '../../../../src/player/sceneTiming';
@@ -7,8 +9,6 @@ import { labTexts } from '../../../../src/views/consistency/labTexts';
 import { readLabObjects } from '../../../../src/views/consistency/laneSummary';
 import { layoutStoreRow } from '../../../../src/views/consistency/storeRowLayout';
 import { getCachedRun, SHIPPED } from '../../scenario/shipped';
-
-/** The figure at the end of a step shows what the step's sentence says. */
 
 const components = await loadQueryHandlersForCluster();
 

@@ -1,3 +1,7 @@
+/**
+ * Fixtures for the CAP panel: etcd and an always-available store, twelve seconds into a partition.
+ */
+
 import type {
   LabClientView,
   LabNodeView,
@@ -6,10 +10,6 @@ import type {
   LaneView,
 } from '../../../../src/sim/consistency/laneView';
 import type { NetworkView } from '../../../../src/sim/network/types';
-
-/**
- * Fixtures for the CAP panel: etcd and an always-available store, twelve seconds into a partition.
- */
 
 const SECOND = 1_000_000;
 const MILLI = 1_000;

@@ -1,3 +1,5 @@
+/** Tests what object cards say in incidents where "wait" would be the wrong advice. */
+
 import { expect, test } from 'vitest';
 import { readDocument } from '../../../../src/scenario/read';
 import { queryHandlers } from '../../../../src/sim/apiserver/queries';
@@ -8,8 +10,6 @@ import { summarizeHealth } from '../../../../src/views/apiserver/ObjectCard';
 import { objectCardTexts } from '../../../../src/views/apiserver/objectTexts';
 import { webDeployment } from '../../../support/kubeCluster';
 import { getCachedRun } from '../../scenario/shipped';
-
-/** Tests what object cards say in incidents where "wait" would be the wrong advice. */
 
 const createWorkload = (kind: string, name: string, pod: object = {}) => {
   const { selector, template } = webDeployment(1, 'nginx:1', pod).spec;

@@ -1,3 +1,5 @@
+/** Tests the figure of the lesson about copies, on the lesson's own run. */
+
 import { expect, test } from 'vitest';
 import { InProcessPlayer } from '../../../../src/player/inProcessPlayer';
 import { ScenePlayback } from '../../../../src/player/sceneTiming';
@@ -6,8 +8,6 @@ import { layoutRingFigure } from '../../../../src/views/etcd/figureLayout';
 import { raftTexts } from '../../../../src/views/etcd/raftTexts';
 import { readRaftWorld } from '../../../../src/views/etcd/raftWorld';
 import { SHIPPED } from '../../scenario/shipped';
-
-/** Tests the figure of the lesson about copies, on the lesson's own run. */
 
 const SCENARIO = SHIPPED.find(({ id }) => id === 'etc-to-etcd');
 if (SCENARIO === undefined) throw new Error('etc-to-etcd is not shipped');

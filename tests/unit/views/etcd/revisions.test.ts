@@ -1,3 +1,5 @@
+/** Tests the figure of the lesson about revisions, on the lesson's own run. */
+
 import { describe, expect, test } from 'vitest';
 import { InProcessPlayer } from '../../../../src/player/inProcessPlayer';
 import { ScenePlayback } from '../../../../src/player/sceneTiming';
@@ -5,8 +7,6 @@ import { readRaftWorld } from '../../../../src/views/etcd/raftWorld';
 import { layoutRevisions, type RevisionMarks } from '../../../../src/views/etcd/revisionLayout';
 import { storeTexts } from '../../../../src/views/etcd/storeTexts';
 import { SHIPPED } from '../../scenario/shipped';
-
-/** Tests the figure of the lesson about revisions, on the lesson's own run. */
 
 const SCENARIO = SHIPPED.find(({ id }) => id === 'revisions-watch');
 if (SCENARIO === undefined) throw new Error('revisions-watch is not shipped');

@@ -1,3 +1,8 @@
+/**
+ * Tests the heartbeat strip for arbitrary clusters. The lesson's own strip is tested in the sheet
+ * lessons suite.
+ */
+
 import { expect, test } from 'vitest';
 import { BranchCache } from '../../../../src/player/branchCache';
 import { findFigure } from '../../../../src/scenario/figures';
@@ -7,11 +12,6 @@ import { layoutHeartbeats } from '../../../../src/views/kubelet/heartbeatsLayout
 import { texts } from '../../../../src/views/kubelet/heartbeatsTexts';
 import { getComponentModules } from '../../../support/components';
 import { webDeployment } from '../../../support/kubeCluster';
-
-/**
- * Tests the heartbeat strip for arbitrary clusters. The lesson's own strip is tested in the sheet
- * lessons suite.
- */
 
 const FLAGS = { 'node-monitor-grace-period': '20s', 'leader-elect': 'false' };
 const BOUNDS = { width: 1_400, height: 400, type: 14, canScroll: true };

@@ -1,9 +1,9 @@
+/** Types of a leaderless node: its replicas, its hints, and the operations that it coordinates. */
+
 import type { LinkedMap } from '../../../kernel/linkedMap';
 import type { EventId, Micros } from '../../../kernel/types';
 import type { LabRequest, NodeSetup } from '../../runtime/protocol';
 import type { Elements } from './elements';
-
-/** Types of a leaderless node: its replicas, its hints, and the operations that it coordinates. */
 
 /**
  * For each coordinator, the number of its writes in a version's causal past, including the version

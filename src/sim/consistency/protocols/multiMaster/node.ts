@@ -1,3 +1,8 @@
+/**
+ * A multi-master node. Anti-entropy takes three messages: a digest, the updates that its sender
+ * lacks, and those that the partner lacks.
+ */
+
 import { AppendList } from '../../../kernel/appendList';
 import { createChart, setup } from '../../../kernel/machine';
 import type { Body, CurrentEvent, Effect, Micros } from '../../../kernel/types';
@@ -23,11 +28,6 @@ import type {
   UpdateBatch,
   VersionVector,
 } from './types';
-
-/**
- * A multi-master node. Anti-entropy takes three messages: a digest, the updates that its sender
- * lacks, and those that the partner lacks.
- */
 
 /** Every node accepts every write, regardless of what it knows about the others. */
 export const multiMasterNode: NodeProcess<MultiMasterNode> = {

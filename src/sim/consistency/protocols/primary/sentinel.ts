@@ -1,3 +1,8 @@
+/**
+ * A sentinel next to each node, after Redis Sentinel. It pings every node and considers a silent
+ * primary down.
+ */
+
 import { unreachable } from '../../../kernel/assert';
 import { randomFraction } from '../../../kernel/random';
 import type { CurrentEvent, Effect, Micros } from '../../../kernel/types';
@@ -6,11 +11,6 @@ import { type Reaction, toLaneEntityId } from '../../runtime/protocol';
 import { getDownDeadline, mayExtendSession, pickPromotionCandidate } from './elect';
 import { getMajoritySize, getNextSentinelPhase } from './rules';
 import type { NodeReport, Sentinel, SentinelMessage, SentinelTimer } from './types';
-
-/**
- * A sentinel next to each node, after Redis Sentinel. It pings every node and considers a silent
- * primary down.
- */
 
 /** All messages that a sentinel receives. */
 export type SentinelBody =

@@ -1,12 +1,12 @@
-import type { AppendList } from '../../../kernel/appendList';
-import type { Micros } from '../../../kernel/types';
-import type { AcceptedRequests, LabRequest } from '../../runtime/protocol';
-import type { PrimarySpec } from '../../types';
-
 /**
  * State and messages of a primary with asynchronous replicas. Times are in microseconds, and nodes
  * are identified by short name.
  */
+
+import type { AppendList } from '../../../kernel/appendList';
+import type { Micros } from '../../../kernel/types';
+import type { AcceptedRequests, LabRequest } from '../../runtime/protocol';
+import type { PrimarySpec } from '../../types';
 
 export type ReplicaRole = 'primary' | 'secondary' | 'candidate' | 'rollback';
 

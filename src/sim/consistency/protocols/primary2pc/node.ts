@@ -57,7 +57,6 @@ import type {
  * A node coordinates writes if it is first in its view. Every node is a participant and reads from
  * its own copy.
  */
-
 export function startNode(node: TwoPhaseNode, { at }: CurrentEvent): Reaction<TwoPhaseNode> {
   const { spec, view } = node;
   const heard = Object.fromEntries(view.members.map((name) => [name, at]));

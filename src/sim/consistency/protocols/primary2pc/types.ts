@@ -1,12 +1,12 @@
-import type { AppendList } from '../../../kernel/appendList';
-import type { Micros } from '../../../kernel/types';
-import type { AcceptedRequests, LabOperation, LabRequest } from '../../runtime/protocol';
-import type { Primary2pcSpec } from '../../types';
-
 /**
  * State and messages of two-phase commit over all replicas. Times are in microseconds, and nodes
  * are identified by short name.
  */
+
+import type { AppendList } from '../../../kernel/appendList';
+import type { Micros } from '../../../kernel/types';
+import type { AcceptedRequests, LabOperation, LabRequest } from '../../runtime/protocol';
+import type { Primary2pcSpec } from '../../types';
 
 export type ParticipantState = 'idle' | 'prepared' | 'committed' | 'aborted';
 export type CoordinatorState = 'init' | 'waiting' | 'committing' | 'aborting' | 'done';

@@ -1,8 +1,8 @@
+/** Computes when a CronJob is due (pkg/controller/cronjob/utils.go). All times are Unix seconds. */
+
 import { type CronSchedule, getTimeZoneRule, parseCronSchedule } from '../../../kube/cron';
 import type { CronJob } from '../../../kube/jobs';
 import { daysFromCivil, formatCivilDate, formatTimestamp, parseTime } from '../../../kube/time';
-
-/** Computes when a CronJob is due (pkg/controller/cronjob/utils.go). All times are Unix seconds. */
 
 /**
  * Returns the first scheduled time after the given one, or Infinity if there is none within five

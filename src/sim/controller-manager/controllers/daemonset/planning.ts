@@ -13,7 +13,6 @@ import { getRevisionHash, REVISION_HASH_LABEL } from '../controllerRevisions';
 import { resolveIntOrPercent } from '../deployment/rollout';
 
 /** Whether a daemon pod should start on a node, and whether an existing one may stay. */
-
 interface NodeFit {
   readonly shouldRun: boolean;
   /** A NoSchedule taint blocks new pods but lets an existing one stay. */

@@ -1,3 +1,8 @@
+/**
+ * Computes a Deployment's status: replica counts, conditions and progress (progress.go,
+ * deployment_util.go).
+ */
+
 import type { Micros } from '../../../kernel/types';
 import { formatTimestamp, toRunMicros } from '../../../kube/time';
 import type { Deployment, ReplicaSet } from '../../../kube/types';
@@ -8,11 +13,6 @@ import {
   getMaxUnavailable,
   sumReplicas,
 } from './rollout';
-
-/**
- * Computes a Deployment's status: replica counts, conditions and progress (progress.go,
- * deployment_util.go).
- */
 
 export type DeploymentStatus = Deployment['status'];
 export type DeploymentCondition = NonNullable<DeploymentStatus['conditions']>[number];

@@ -1,3 +1,8 @@
+/**
+ * Revisions of a Deployment: each version of its template has its own ReplicaSet
+ * (deployment/util/deployment_util.go).
+ */
+
 import { canonicalJson } from '../../../kernel/json';
 import type { Deployment, Labels, PodTemplate, ReplicaSet } from '../../../kube/types';
 import { newControllerRef } from '../../runtime/controllerRef';
@@ -7,11 +12,6 @@ import {
   getMaxSurge,
   MAX_REPLICAS_ANNOTATION,
 } from './rollout';
-
-/**
- * Revisions of a Deployment: each version of its template has its own ReplicaSet
- * (deployment/util/deployment_util.go).
- */
 
 export const POD_TEMPLATE_HASH_LABEL = 'pod-template-hash';
 export const REVISION_ANNOTATION = 'deployment.kubernetes.io/revision';

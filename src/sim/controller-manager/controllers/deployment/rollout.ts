@@ -1,11 +1,11 @@
-import { resolveFenceposts, resolveIntOrPercent } from '../../../kube/fenceposts';
-import { parseTime } from '../../../kube/time';
-import type { Deployment, Pod, ReplicaSet } from '../../../kube/types';
-
 /**
  * Pure rules for the next size of each of a Deployment's ReplicaSets (rolling.go, recreate.go,
  * sync.go).
  */
+
+import { resolveFenceposts, resolveIntOrPercent } from '../../../kube/fenceposts';
+import { parseTime } from '../../../kube/time';
+import type { Deployment, Pod, ReplicaSet } from '../../../kube/types';
 
 export { resolveFenceposts, resolveIntOrPercent };
 

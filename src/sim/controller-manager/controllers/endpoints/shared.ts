@@ -1,3 +1,8 @@
+/**
+ * Logic shared by the Endpoints and EndpointSlice controllers for finding the pods behind a Service
+ * (k8s.io/endpointslice/util).
+ */
+
 import { isSameJson } from '../../../kernel/json';
 import { SortedMap } from '../../../kernel/sortedMap';
 import { buildApiPath, getObjectKey } from '../../../kube/api';
@@ -15,11 +20,6 @@ import {
   type SyncTask,
 } from '../../runtime/controller';
 import { isPodTerminal, isReady } from '../../runtime/pods';
-
-/**
- * Logic shared by the Endpoints and EndpointSlice controllers for finding the pods behind a Service
- * (k8s.io/endpointslice/util).
- */
 
 /** Controller memory. Both maps are keyed by Service. */
 export interface EndpointsMemory<W> {

@@ -1,3 +1,8 @@
+/**
+ * Rules for how a Job interprets its pods. Times are Unix microseconds, taken from object
+ * timestamps.
+ */
+
 import type { Micros } from '../../../kernel/types';
 import { getObjectKey } from '../../../kube/api';
 import type { BatchJob, FailureRule, JobSpec } from '../../../kube/jobs';
@@ -5,11 +10,6 @@ import { isAtLeastRelease, type Release } from '../../../kube/release';
 import { parseTime } from '../../../kube/time';
 import type { Container, Pod, PodTemplate } from '../../../kube/types';
 import { getMaxRestartCount, getReadyTime, getSidecarStatuses, isReady } from '../../runtime/pods';
-
-/**
- * Rules for how a Job interprets its pods. Times are Unix microseconds, taken from object
- * timestamps.
- */
 
 export const SECOND = 1_000_000;
 /** Finalizer that keeps a pod until its Job has recorded its termination. */

@@ -1,3 +1,8 @@
+/**
+ * Computes a replica count from metric samples (pkg/controller/podautoscaler, replica_calculator.go
+ * and horizontal.go).
+ */
+
 import type { Micros } from '../../../kernel/types';
 import type { Autoscaler, MetricSource, PodMetrics, ScalingRules } from '../../../kube/autoscalers';
 import { toMilliValue } from '../../../kube/quantity';
@@ -9,11 +14,6 @@ import type {
   MetricMean,
   PodMetricSample,
 } from '../../autoscaling';
-
-/**
- * Computes a replica count from metric samples (pkg/controller/podautoscaler, replica_calculator.go
- * and horizontal.go).
- */
 
 /** The current time and the `--horizontal-pod-autoscaler-…` flags. */
 export interface AutoscalerSettings {

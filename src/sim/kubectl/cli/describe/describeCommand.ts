@@ -1,3 +1,8 @@
+/**
+ * `kubectl describe` (kubectl pkg/cmd/describe, pkg/describe): object selection, events, and the
+ * generic describer.
+ */
+
 import { findKindByResource } from '../../../apiserver/kinds';
 import { NONE_CELL } from '../../../apiserver/kinds/columns';
 import { isJsonObject } from '../../../apiserver/server/patching';
@@ -33,11 +38,6 @@ import { POD_DESCRIBERS } from './describePods';
 import { SETTING_DESCRIBERS } from './describeSettings';
 import { STORAGE_DESCRIBERS } from './describeStorage';
 import { WORKLOAD_DESCRIBERS } from './describeWorkloads';
-
-/**
- * `kubectl describe` (kubectl pkg/cmd/describe, pkg/describe): object selection, events, and the
- * generic describer.
- */
 
 const DESCRIBERS: Readonly<Record<string, Describer>> = {
   ...POD_DESCRIBERS,

@@ -1,3 +1,8 @@
+/**
+ * Building blocks for `describe` output: tab-separated lines, and the sections that most kinds
+ * share.
+ */
+
 import { NONE_CELL } from '../../../apiserver/kinds/columns';
 import { buildApiPath, type Resource } from '../../../kube/api';
 import { formatCivilDate, formatHumanDuration, parseTime } from '../../../kube/time';
@@ -5,11 +10,6 @@ import type { Condition, KubeList, KubeObject, Labels, ObjectMeta } from '../../
 import { createRequestError } from '../../errors';
 import type { RequestResult } from '../../types';
 import { fatal, type Program, type Shell } from '../program';
-
-/**
- * Building blocks for `describe` output: tab-separated lines, and the sections that most kinds
- * share.
- */
 
 /** Arbitrarily nested lines; `false` and `undefined` are skipped. */
 export type Lines = string | false | undefined | readonly Lines[];

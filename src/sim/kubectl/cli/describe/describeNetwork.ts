@@ -1,3 +1,5 @@
+/** Describers for Services, their endpoints, Ingresses and NetworkPolicies. */
+
 import {
   formatLabelSelector,
   formatLabels,
@@ -37,8 +39,6 @@ import {
   UNSET,
 } from './describeLayout';
 import { describeReference } from './describeStorage';
-
-/** Describers for Services, their endpoints, Ingresses and NetworkPolicies. */
 
 type FullService = Service & {
   readonly spec: {

@@ -1,3 +1,5 @@
+/** Describers for pods, pod templates and nodes. */
+
 import { formatLabelSelector, NONE_CELL } from '../../../apiserver/kinds/columns';
 import { getNodeRoles } from '../../../apiserver/kinds/nodeKind';
 import { getPodQos } from '../../../apiserver/kinds/podKind';
@@ -51,8 +53,6 @@ import {
   UNSET,
 } from './describeLayout';
 import { describeVolumeSource } from './describeStorage';
-
-/** Describers for pods, pod templates and nodes. */
 
 /** Fields that nothing else in the model reads. */
 interface WithSecurityContext {

@@ -1,3 +1,8 @@
+/**
+ * Describers for ConfigMaps, Secrets, service accounts, RBAC, namespaces, quotas, limit ranges and
+ * priority classes.
+ */
+
 import { formatLabels } from '../../../apiserver/kinds/columns';
 import type { LimitRange } from '../../../apiserver/kinds/quotaKinds';
 import { addQuantities, toWholeUnits } from '../../../kube/quantity';
@@ -25,11 +30,6 @@ import {
   sortByKey,
   table,
 } from './describeLayout';
-
-/**
- * Describers for ConfigMaps, Secrets, service accounts, RBAC, namespaces, quotas, limit ranges and
- * priority classes.
- */
 
 type Secret = Pick<ConfigMap, 'apiVersion' | 'metadata' | 'data'> & {
   readonly kind: 'Secret';

@@ -1,3 +1,5 @@
+/** Describers for pod volumes, PersistentVolumes, claims and storage classes. */
+
 import { formatLabels, NONE_CELL } from '../../../apiserver/kinds/columns';
 import { formatAccessModes } from '../../../apiserver/kinds/storageKinds';
 import {
@@ -35,8 +37,6 @@ import {
   truncate,
   UNSET,
 } from './describeLayout';
-
-/** Describers for pod volumes, PersistentVolumes, claims and storage classes. */
 
 export interface TypedReference {
   readonly apiGroup?: string;

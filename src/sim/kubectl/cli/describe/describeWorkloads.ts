@@ -1,3 +1,5 @@
+/** Describers for workloads, autoscalers and disruption budgets. */
+
 import { formatLabelSelector, formatLabels, NONE_CELL } from '../../../apiserver/kinds/columns';
 import { isSameJson } from '../../../kernel/json';
 import {
@@ -52,8 +54,6 @@ import {
   UNSET,
 } from './describeLayout';
 import { describePodTemplate } from './describePods';
-
-/** Describers for workloads, autoscalers and disruption budgets. */
 
 function getOwnedItems<O extends KubeObject>(response: RequestResult, { uid }: ObjectMeta): O[] {
   return getListItems<O>(response).filter(

@@ -1,3 +1,5 @@
+/** Checks that the time of a heal does not affect any earlier event. */
+
 import { describe, expect, it } from 'vitest';
 import type { ProtocolSpec } from '../../../../../src/sim/consistency/types';
 import type { SimEvent } from '../../../../../src/sim/kernel/types';
@@ -5,8 +7,6 @@ import { healAction, MS, partitionAction, runLab, S } from '../lab';
 import { R3W3 } from '../leaderlessLab';
 import { etcd } from '../specs';
 import { SEEDS } from './seeds';
-
-/** Checks that the time of a heal does not affect any earlier event. */
 
 /** One lane of each kind. */
 const protocols: Readonly<Record<ProtocolSpec['kind'], ProtocolSpec>> = {

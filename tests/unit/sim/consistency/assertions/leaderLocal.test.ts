@@ -1,3 +1,5 @@
+/** Tests a Raft leader that serves reads without confirming that it is still the leader. */
+
 import { describe, expect, it } from 'vitest';
 import type { RaftSpec } from '../../../../../src/sim/consistency/types';
 import type { ClusterWorld } from '../../../../../src/sim/contract';
@@ -6,8 +8,6 @@ import { checkLaneHistory } from '../labResults';
 import { etcd } from '../specs';
 import { runWithRoleChanges } from './raftRuns';
 import { MANY_SEEDS, SEEDS } from './seeds';
-
-/** Tests a Raft leader that serves reads without confirming that it is still the leader. */
 
 describe('a Raft leader that serves reads locally', () => {
   const local: RaftSpec = { ...etcd, reads: 'leader-local' };

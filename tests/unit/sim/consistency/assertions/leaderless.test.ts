@@ -1,3 +1,5 @@
+/** Properties of leaderless stores: overlapping quorums, clock skew and sloppy quorums. */
+
 import { describe, expect, it } from 'vitest';
 import { checkHistory } from '../../../../../src/sim/consistency/checker/checkHistory';
 import type { HistoryOperation } from '../../../../../src/sim/consistency/checker/types';
@@ -17,8 +19,6 @@ import {
 import { ManualLab } from '../manualLab';
 import { END_SECOND, FAULT_SECOND, HEAL_SECOND, MINORITY_PARTITION } from './scenarios';
 import { SEEDS } from './seeds';
-
-/** Properties of leaderless stores: overlapping quorums, clock skew and sloppy quorums. */
 
 const blocking: LeaderlessSpec = { ...R3W3, readRepair: 'blocking' };
 

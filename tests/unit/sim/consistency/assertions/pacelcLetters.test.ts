@@ -1,3 +1,5 @@
+/** Checks that a lane's PACELC letters never claim more than its measurements show. */
+
 import { describe, expect, it } from 'vitest';
 import type { LabLetters, LaneView } from '../../../../../src/sim/consistency/laneView';
 import { viewLanes } from '../../../../../src/sim/consistency/measure/lane';
@@ -10,8 +12,6 @@ import { getLetterRows } from '../../../../../src/views/consistency/laneSummary'
 import type { LabOptions } from '../lab';
 import { createLabSpec, MS, partitionAction, S, startLab } from '../lab';
 import { SEEDS } from './seeds';
-
-/** Checks that a lane's PACELC letters never claim more than its measurements show. */
 
 const FAULT = 3;
 /** Sample times: just before the partition, during the election, and long after. */

@@ -1,3 +1,5 @@
+/** Properties of primary failover, by election and by sentinels. */
+
 import { describe, expect, it } from 'vitest';
 import type { PrimarySpec } from '../../../../../src/sim/consistency/types';
 import type { ClusterWorld } from '../../../../../src/sim/contract';
@@ -7,8 +9,6 @@ import { findLostWrites } from '../lostWrites';
 import { mongo } from '../specs';
 import { FAULT_SECOND, LEADER_ISOLATED } from './scenarios';
 import { cacheBySeed, MANY_SEEDS, SEEDS } from './seeds';
-
-/** Properties of primary failover, by election and by sentinels. */
 
 const majority: PrimarySpec = { ...mongo, w: 'majority' };
 const strongest: PrimarySpec = { ...majority, reads: 'linearizable' };

@@ -1,3 +1,8 @@
+/**
+ * Checks that two-phase commit over all replicas is atomic under faults and blocks without its
+ * coordinator.
+ */
+
 import { describe, expect, it } from 'vitest';
 import type { TwoPhaseNode } from '../../../../../src/sim/consistency/protocols/primary2pc/types';
 import type { ClusterWorld } from '../../../../../src/sim/contract';
@@ -16,11 +21,6 @@ import { checkLaneHistory, getInnerState } from '../labResults';
 import { fenced, sync } from '../specs';
 import { OTHER_CLIENTS } from './scenarios';
 import { SEEDS } from './seeds';
-
-/**
- * Checks that two-phase commit over all replicas is atomic under faults and blocks without its
- * coordinator.
- */
 
 /** Transactions that a node has committed, as `c1#4`. */
 function getCommittedTransactions(world: ClusterWorld, lane: string, name: string): string[] {

@@ -1,3 +1,5 @@
+/** Safety and availability properties of Raft under partitions and other faults. */
+
 import { describe, expect, it } from 'vitest';
 import { checkSequential } from '../../../../../src/sim/consistency/checker/sequential';
 import type { RaftSpec } from '../../../../../src/sim/consistency/types';
@@ -30,8 +32,6 @@ import {
   OTHER_CLIENTS,
 } from './scenarios';
 import { cacheBySeed, MANY_SEEDS, SEEDS } from './seeds';
-
-/** Safety and availability properties of Raft under partitions and other faults. */
 
 const serializable: RaftSpec = { ...etcd, reads: 'serializable' };
 

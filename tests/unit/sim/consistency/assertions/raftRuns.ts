@@ -1,8 +1,8 @@
+/** A lab run together with its Raft role changes. */
+
 import type { ClusterWorld } from '../../../../../src/sim/contract';
 import type { Micros } from '../../../../../src/sim/kernel/types';
 import { type LabOptions, runLab } from '../lab';
-
-/** A lab run together with its Raft role changes. */
 
 interface RaftRun {
   readonly world: ClusterWorld;

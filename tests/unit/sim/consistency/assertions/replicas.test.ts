@@ -1,3 +1,5 @@
+/** Properties of timeline consistency, and convergence of multi-master replicas. */
+
 import { describe, expect, it } from 'vitest';
 import type { Action } from '../../../../../src/actions/registry';
 import type { TimelineNode } from '../../../../../src/sim/consistency/protocols/recordTimeline';
@@ -12,8 +14,6 @@ import {
 } from '../labResults';
 import { OTHER_CLIENTS } from './scenarios';
 import { cacheBySeed, SEEDS } from './seeds';
-
-/** Properties of timeline consistency, and convergence of multi-master replicas. */
 
 const any: TimelineSpec = { kind: 'timeline', reads: 'any', mastership: 'fixed' };
 const latest: TimelineSpec = { ...any, reads: 'latest' };

@@ -1,10 +1,10 @@
-import type { Action } from '../../../../../src/actions/registry';
-import { createFlappingActions, healAction, type LabOptions, partitionAction } from '../lab';
-
 /**
  * The standard fault scenarios of these tests: healthy until 3 s, a fault until 9 s, healed until
  * 12 s.
  */
+
+import type { Action } from '../../../../../src/actions/registry';
+import { createFlappingActions, healAction, type LabOptions, partitionAction } from '../lab';
 
 export const FAULT_SECOND = 3;
 export const HEAL_SECOND = 9;

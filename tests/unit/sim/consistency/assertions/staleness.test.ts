@@ -1,3 +1,5 @@
+/** Checks how often partial quorums return stale reads. */
+
 import { describe, expect, it } from 'vitest';
 import { getPreferenceList } from '../../../../../src/sim/consistency/protocols/leaderless/rules';
 import { getMissProbability } from '../../../../../src/sim/consistency/quorums';
@@ -9,8 +11,6 @@ import { MS, S } from '../lab';
 import { R3W3 } from '../leaderlessLab';
 import { ManualLab } from '../manualLab';
 import { SEEDS } from './seeds';
-
-/** Checks how often partial quorums return stale reads. */
 
 type Links = NetworkSpec['links'];
 

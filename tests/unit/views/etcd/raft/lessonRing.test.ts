@@ -1,3 +1,5 @@
+/** Tests the ring as lessons draw it, on their own runs. */
+
 import { describe, expect, test } from 'vitest';
 import { layoutLessonAreas } from '../../../../../src/features/lesson/lessonLayout';
 import { buildScene } from '../../../../../src/player/scene';
@@ -9,8 +11,6 @@ import { raftTexts } from '../../../../../src/views/etcd/raftTexts';
 import { readRaftWorld } from '../../../../../src/views/etcd/raftWorld';
 import { getSignedDistance } from '../../../../../src/views/etcd/ringGeometry';
 import { getCachedRun, SHIPPED } from '../../../scenario/shipped';
-
-/** Tests the ring as lessons draw it, on their own runs. */
 
 const components = await loadQueryHandlersForCluster();
 const DESKTOP = {
