@@ -130,7 +130,8 @@ export function createInitialWorld(
 }
 
 /**
- * Returns a key that lists the entities that only actions bring in. Runs with different keys have
+ * Returns a key that lists the late joiners: entities that start only when an action adds them,
+ * such as a new etcd member. They exist idle from time 0, so runs with different keys have
  * different initial worlds.
  */
 export function getLateJoinersKey(

@@ -291,8 +291,8 @@ export interface ComponentModule {
   /** RBAC rules of its kube-system service accounts that the bootstrap policy lacks, by account name. */
   readonly accountRules?: Readonly<Record<string, readonly string[]>>;
   /**
-   * Short names of entities that only actions bring in. They exist from the start and stay idle
-   * until then.
+   * Short names of entities that start only when an action adds them. They exist from time 0 and
+   * stay idle until then.
    */
   getLateJoiners?(cluster: ClusterSpec, actions: readonly AnyAction[]): readonly string[];
   /** The component's view objects, by frame key. */

@@ -41,6 +41,24 @@ import type { SchedulingSearch } from './remedies';
  * giving up the volume, zone or neighbor that the pod was meant to have.
  */
 export interface CommonCause {
+  /**
+   * - `noClaim`: the pod's claim does not exist.
+   * - `noClass`: the claim's StorageClass does not exist.
+   * - `classless`: the claim names no class, and there is no default class.
+   * - `unbound`: the claim is not bound for another reason.
+   * - `noVolume`: no PersistentVolume has the claim's class.
+   * - `unfit`: volumes of that class exist, but none is free and suitable.
+   * - `excluded`: the scheduler profile's `addedAffinity` excludes every node.
+   * - `unoffered`: no node has any of a requested resource.
+   * - `tooLarge`: a request exceeds the allocatable amount of every node.
+   * - `unit`: a CPU request probably lacks the suffix `m`.
+   * - `nobody`: no pod matches a required pod affinity term.
+   * - `closed`: every node that the pod could use is cordoned or tainted as unhealthy.
+   * - `noLabel`: no node has a required label.
+   * - `platform`: no node has the required operating system or architecture.
+   * - `podLimit`: the node of a DaemonSet's pod is at its pod limit.
+   * - `nodeGone`: the node of a DaemonSet's pod is not in the dump.
+   */
   // biome-ignore format: a row
   readonly type: 'noClaim' | 'noClass' | 'unbound' | 'noVolume' | 'unfit' | 'excluded' | 'unoffered' | 'tooLarge' | 'unit' | 'nobody' | 'closed' | 'classless' | 'noLabel' | 'platform' | 'podLimit' | 'nodeGone';
   /** Values for the cause's sentences. */
@@ -328,6 +346,7 @@ function findUnavailableNodesCause(
   const descriptions: string[] = [];
   for (const node of accepted) {
     const taint = findBlockingTaint(search, node);
+    // `unwell` is a taint that Kubernetes sets for a node's state, such as `not-ready`.
     if (taint?.reason.id === 'unwell')
       descriptions.push(`${node.name} (${shortenLabelKey(taint.key)})`);
     else if (hasReason(node, 'cordoned')) descriptions.push(`${node.name} (cordoned)`);
@@ -388,6 +407,7 @@ function findNearestNodeReason(
   // Among equally close nodes, prefer the most frequent reason from nodes of the right kind, or
   // else the reason from the latest filter.
   const getWeight = (text: string) => {
+    // `hurdle` is the filter stage that reports the reason.
     const { hurdle, isFixedByEviction } = KNOWN_REASONS[recognizeReason(text).id];
     return isFixedByEviction
       ? FILTER_STAGES.length + reasonTexts.filter((reasonText) => reasonText === text).length

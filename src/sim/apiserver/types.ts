@@ -162,7 +162,10 @@ export interface EventLease {
 
 /** State of the etcd compactor (storage/etcd3/compact.go). */
 export interface CompactorState {
-  /** Version of the key that API servers use to agree on which one compacts. */
+  /**
+   * A version, not a time: that of the etcd key through which API servers agree on which one
+   * compacts (`compactTime` upstream).
+   */
   readonly time: number;
   /** The etcd revision of 5 minutes ago. The next compaction drops the history before it. */
   readonly revision: number;
@@ -174,11 +177,13 @@ export interface CompactorState {
  */
 export interface EtcdConnection {
   readonly endpoints: readonly EntityId[];
+  /** Index in `endpoints` of the member in use. */
   readonly at: number;
   /** True once the current member has responded, so that requests can be sent. */
   readonly isOpen: boolean;
   /** Number of consecutive members that were unreachable. */
   readonly failures: number;
+  /** Number of call IDs assigned so far. */
   readonly sent: number;
   readonly calls: readonly EtcdCall[];
 }
@@ -189,6 +194,7 @@ export interface EtcdCall {
   readonly kv: KvRequest | LocalRequest;
   /** ID of the in-flight request that needs the result; '' = the server's own call. */
   readonly waitingRequestId: string;
+  /** Why the call was made, which selects the handler of its response. */
   readonly what: EtcdPurpose;
   /** When the call was last sent. */
   readonly since: Micros;
@@ -205,11 +211,17 @@ export type EtcdPurpose =
   | 'page'
   /** Write the object. */
   | 'write'
+  /** Grant the lease that Events are attached to. */
   | 'lease'
+  /** List everything under `/registry/` to initialize the watch cache. */
   | 'fill'
+  /** Write the default objects (see `defaultObjects.ts`). */
   | 'stock'
+  /** Grant or renew the lease for this server's advertised address, or write that address. */
   | 'masterLease'
+  /** Update the key that decides which API server compacts. */
   | 'compactor'
+  /** Compact etcd's history. */
   | 'compaction';
 
 /** Watch cache of everything under `/registry/`, by etcd key (apiserver storage/cacher). */
@@ -348,7 +360,7 @@ export interface InFlightRequest {
   readonly namespace: { readonly found: KubeObject | null } | null;
   /** Parse result of a body that was sent as text. */
   readonly parsed?: ParsedBody;
-  /** The body as first decoded. Each retry starts from it. */
+  /** The object that the client sent, as first decoded. Each retry starts from it. */
   readonly sent: KubeObject | null;
   /** The object after each mutation of the current attempt. */
   readonly mutations: readonly Mutation[];
@@ -357,12 +369,11 @@ export interface InFlightRequest {
   /** Audit annotations added by stages and plugins. */
   readonly annotations: Readonly<Record<string, string>>;
   readonly paused: PausedAdmission | null;
-  /**
-   * `awaits` is the ID of the pending loopback request or timer ('' = none), `waits` counts them,
-   * and `heard` is the last response.
-   */
+  /** ID of the pending loopback request or timer; '' = none. */
   readonly pendingWaitId: string;
+  /** Number of loopback requests and timers that the request has waited for. */
   readonly waitCounter: number;
+  /** The response to the last loopback request. */
   readonly lastResponse: Reply | undefined;
   /** A response that is valid if etcd confirms the cached object. */
   readonly unconfirmedReply: Reply | null;
@@ -408,7 +419,7 @@ export interface Reply {
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-/** The result of running one pipeline stage on a request. */
+/** The result of running one pipeline stage on a request. `flight` is the updated request. */
 export type StageResult =
   | { readonly event: 'PASSED' | 'READS'; readonly flight?: InFlightRequest }
   /** The request waits for etcd, or for the cache to catch up. */
@@ -423,6 +434,10 @@ export type StageResult =
 /** The representation that the client asks for; '' = plain objects. */
 export type ResponseFormat = '' | 'Table' | 'PartialObjectMetadata' | 'PartialObjectMetadataList';
 
+/**
+ * An open watch. `standsIn` marks a watch that replaces the garbage collector's idle watches (see
+ * `ApiRequest`).
+ */
 export interface Watcher extends Pick<ApiRequest, 'standsIn'> {
   /** ID of the watch request. */
   readonly id: string;
@@ -450,6 +465,7 @@ export interface ApiServerView {
   readonly machine: ApiServerHost;
   /** The startup error; '' = none. */
   readonly failure: string;
+  /** Why clients cannot connect; null = they can. */
   readonly barred: ServerOptions['unreachableReason'];
   /** Users in the token file as read at startup. */
   readonly tokenUsers: readonly string[];
@@ -473,6 +489,7 @@ export interface ApiServerView {
 }
 
 export interface LevelOccupancy {
+  /** Number of occupied seats. */
   readonly taken: number;
   /** Waiting requests by queue index, oldest first. Empty queues are omitted. */
   readonly queues: Readonly<Record<number, readonly InFlightRequest[]>>;

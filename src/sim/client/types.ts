@@ -59,10 +59,7 @@ export interface EtcdctlCommand {
    */
   readonly timeout: Micros | null;
   readonly deadline: Micros | null;
-  /**
-   * The member that accepted the connection; '' if none has yet. `told` holds the results of the
-   * steps so far.
-   */
+  /** The member that accepted the connection; '' if none has yet. */
   readonly to: EntityId;
   readonly completedStepResults: readonly CtlStepResult[];
   /** The step that the command is blocked on. `asked` holds the requests of that step. */
@@ -74,10 +71,7 @@ export interface EtcdctlCommand {
   readonly isExpired: boolean;
 }
 
-/**
- * One request of a command, kept until all requests of its step are answered. `heard` is its
- * response.
- */
+/** One request of a command, kept until all requests of its step are answered. */
 export interface CommandRequest extends CtlRequest {
   readonly id: string;
   readonly since: Micros;
@@ -168,13 +162,16 @@ export type ClientBody =
       readonly timeout: Micros | null;
     }
   | { readonly type: 'START' }
+  /** Timer for the next request of the load loop. */
   | { readonly type: 'LOOP' }
+  /** Timer: the operation `number` has reached its deadline. */
   | { readonly type: 'GIVE_UP'; readonly number: number }
   /** Retries a request. */
   | { readonly type: 'AGAIN'; readonly id: string }
   /** The member that a request was sent to refused the connection. */
   | { readonly type: 'REFUSED'; readonly id: string }
   | { readonly type: 'QUIT'; readonly signal: 'KILL' | 'INT' }
+  /** Keepalive timer of the watch `number`. `sent` is true if a ping is still unanswered. */
   | { readonly type: 'PING'; readonly number: number; readonly sent: boolean }
   | { readonly type: 'KEEP_ALIVE'; readonly lease: number }
   | WatchResponseBody

@@ -62,9 +62,11 @@ export interface ProviderSettings {
 
 export interface CloudSpec {
   readonly region: string;
+  /** The provider's initial settings. */
   readonly terms: ProviderSettings;
   /** Short names of the manager's replicas. */
   readonly names: readonly string[];
+  /** The manager's command line flags, unparsed. */
   readonly line: Readonly<Record<string, string | undefined>>;
 }
 
@@ -155,6 +157,7 @@ interface CallSubject {
 
 export interface CloudCall extends Body, CallSubject {
   readonly type: 'CloudCall';
+  /** The call's argument. */
   readonly given: CloudCalls[CloudCallName][0];
   /** Opaque caller data that the reply echoes. */
   readonly ticket?: unknown;
@@ -179,6 +182,7 @@ export interface PowerChanged extends Body {
 }
 
 export interface LoggedCall extends CallSubject {
+  /** The resource type that the call is about. */
   readonly ware: CloudResourceType;
   readonly from: EntityId;
   /** The event in which the call arrived. */

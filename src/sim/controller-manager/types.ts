@@ -16,6 +16,7 @@ import type { ManagerFlags } from './managerFlags';
 export interface ControllersSpec {
   /** Short names of the replicas. One leads and the others are on standby. */
   readonly names: readonly string[];
+  /** The command line flags, unparsed. */
   readonly line: RawManagerFlags;
   /** For each replica, the node whose kubelet reports it as a mirror pod. */
   readonly mirrorOn: readonly string[];
@@ -125,6 +126,7 @@ export interface ControllersView {
     readonly name: string;
     readonly objects: number;
     readonly version: string;
+    /** When the informer last received data. */
     readonly heardAt: Micros;
   }[];
 }

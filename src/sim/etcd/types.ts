@@ -335,19 +335,28 @@ export type MemberBody =
   | ReachableBody
   | UnreachableBody
   | { readonly type: 'TICK' }
+  /** Timer: the disk write in progress has completed. */
   | { readonly type: 'DISK' }
+  /** Timer for --initial-election-tick-advance. */
   | { readonly type: 'ADVANCE' }
   | { readonly type: 'REQUEST_TIMEOUT'; readonly id: string }
   | { readonly type: 'READ_RETRY'; readonly id: string }
   | KvInternalBody
   | { readonly type: 'SNAPSHOT_TIMEOUT'; readonly peer: string }
+  /** Timer: the member exits after its removal from the cluster. */
   | { readonly type: 'REMOVED' }
   | { readonly type: 'LEAVE_TIMEOUT' }
+  /** The peer's process has stopped, which closed its connections. */
   | { readonly type: 'CLOSED'; readonly peer: string }
+  /** Timer to ask the peers for the membership again; `left` attempts remain. */
   | { readonly type: 'DISCOVER'; readonly left: number }
+  /** Timer to propose the member's publish entry again. */
   | { readonly type: 'PUBLISH' }
+  /** Timer that cancels the watches that require a leader. */
   | { readonly type: 'LEADERLESS' }
+  /** Timer of the auto-compaction. */
   | { readonly type: 'COMPACTOR' }
+  /** Empties the data directory. */
   | { readonly type: 'WIPE' }
   | {
       readonly type: 'START';
@@ -361,8 +370,11 @@ export type MemberBody =
   | { readonly type: 'MOVE_LEADER'; readonly to: string }
   | { readonly type: 'RECONFIGURE'; readonly request: MemberRequest }
   | { readonly type: 'COMPACT'; readonly index: number | null }
+  /** Switches a Raft rule on or off. */
   | { readonly type: 'SET'; readonly rule: RuleName; readonly to: boolean }
+  /** Sets `slowDisk`. */
   | { readonly type: 'SLOW'; readonly disk: Micros | null }
+  /** Sends an event directly to the role statechart. */
   | { readonly type: 'FIRE'; readonly event: FireableEvent };
 
 /** A client's request to a member. */

@@ -1,14 +1,15 @@
 import { assert } from './assert';
 
-/**
- * A persistent priority queue, implemented as a leftist heap (Crane, 1972). Push and pop cost O(log
- * n) and leave older versions unchanged, so a checkpoint of the queue is just a reference.
- */
+/** The sort key of a heap item: by time `at`, then by sequence number `seq`. */
 export interface Ordered {
   readonly at: number;
   readonly seq: number;
 }
 
+/**
+ * A persistent priority queue, implemented as a leftist heap (Crane, 1972). Push and pop cost O(log
+ * n) and leave older versions unchanged, so a checkpoint of the queue is just a reference.
+ */
 export class Heap<T extends Ordered> {
   private constructor(
     private readonly root: Tree<T> | null,

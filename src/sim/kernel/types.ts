@@ -198,21 +198,23 @@ export interface ScriptState {
   readonly fired: Readonly<Record<string, ScriptFiring>>;
 }
 
-/**
- * An immutable value that holds everything that determines what happens next. Its `witness` field
- * is the invariant checker's state.
- */
+/** An immutable value that holds everything that determines what happens next. */
 export interface World<N = unknown> {
   readonly at: Micros;
   /** Number of events delivered so far, which is also the ID of the next one. */
   readonly step: EventId;
   readonly entities: FixedKeyMap<EntitySlot>;
   readonly queue: Heap<PendingEvent>;
+  /** Number of events enqueued so far, which is also the `seq` of the next one. */
   readonly posted: number;
   readonly network: N;
   readonly script: ScriptState;
+  /** The invariant checker's state (see `System.checkInvariants`). */
   readonly witness: unknown;
-  /** Number of events delivered at the current instant, checked against `eventsPerInstant`. */
+  /**
+   * Number of consecutive events that did not advance the clock, limited by `eventsPerInstant` to
+   * catch endless loops.
+   */
   readonly crowd: number;
 }
 

@@ -43,6 +43,7 @@ export type Manifest = Readonly<Record<string, unknown>>;
 
 /** The messages that kubectl handles. */
 export type KubectlBody =
+  /** Sends one raw API request. */
   | { readonly type: 'ASK'; readonly ask: RequestOptions }
   /** `callers` concurrent callers each send the request `rounds` times in a row. */
   | {
@@ -61,6 +62,7 @@ export type KubectlBody =
       readonly stdin?: string | undefined;
     }
   | { readonly type: 'INTERRUPT' }
+  /** Runs the parsed command `order`. */
   | { readonly type: 'RUN'; readonly order: KubectlOperation };
 
 /** The identity that a command uses instead of the cluster administrator's. */
@@ -199,6 +201,7 @@ export interface ShellJob {
 
 /** A command with the state that it needs to continue. */
 export interface RunningCommand extends KubectlCommand {
+  /** The parsed command. */
   readonly order: KubectlOperation;
   readonly job?: ShellJob;
   /** The saved file that the command names, as it was when the command was typed. */

@@ -79,18 +79,21 @@ export interface PodFailureReason extends ReasonAndMessage {
 export const POD_FAULTS = ['startSlowly', 'crash', 'hang', 'leak', 'fillDisk', 'recover'] as const;
 export type PodFault = (typeof POD_FAULTS)[number];
 
+/** The `AFFLICT` message injects a fault into the programs of the matching pods. */
 export interface AfflictBody {
   readonly type: 'AFFLICT';
   /** A pod name, or a label such as `app=web`. */
   readonly pod: string;
   readonly namespace: string;
+  /** The fault to inject; `recover` removes it. */
   readonly to: PodFault;
 }
 
+/** The `FILL` message uses up a host's disk or memory from outside all pods. */
 export interface FillBody {
   readonly type: 'FILL';
   readonly what: 'disk' | 'memory';
-  /** The quantity to leave free, or `all`. */
+  /** How much of the resource stays free: a quantity, or `all` to undo the fill. */
   readonly leaves: string;
 }
 
@@ -101,27 +104,27 @@ export interface ImageSpec {
   readonly missing: boolean;
   /** Time from start until it responds to probes, or null for never. */
   readonly ready: Micros | null;
-  /** Exit code with which it exits on its own, or null if it runs until stopped. */
+  /** Exit code with which the program exits on its own, or null if it runs until stopped. */
   readonly exits: number | null;
-  /** Time from start until it exits. */
+  /** Time from the program's start until it exits with the code `exits`. */
   readonly after: Micros;
-  /**
-   * `exits` applies only to the `first` starts on a host and to starts `before` an instant. Other
-   * starts exit with 0.
-   */
+  /** If set, `exits` applies only to this many starts on a host. Later starts exit with 0. */
   readonly first?: number;
+  /** If set, `exits` applies only to starts before this instant. Later starts exit with 0. */
   readonly before?: Micros;
-  /** Time from start until it stops responding. */
+  /** Time from the program's start until it stops responding; absent if it never hangs. */
   readonly hangs?: Micros;
   readonly uses: ResourceDemand;
+  /** The requests that the program sends to other pods, or null if it sends none. */
   readonly asks: PeerRequestSpec | null;
 }
 
 /** The resources that a program uses when nothing limits it. */
 export interface ResourceDemand {
   readonly milliCpu: number;
-  /** Memory at start; `grows` is added every second. */
+  /** Memory in use at start. */
   readonly bytes: number;
+  /** Bytes of memory added every second. */
   readonly grows: number;
   /** The same for disk. Absent if the program writes nothing. */
   readonly disk?: { readonly bytes: number; readonly grows: number };
@@ -133,6 +136,7 @@ export interface ResourceDemand {
  */
 export interface PeerRequestSpec {
   readonly label: string;
+  /** Interval between requests. */
   readonly every: Micros;
 }
 
@@ -154,6 +158,7 @@ export interface PodMessage {
   readonly uid: string;
   readonly peer: string;
   readonly peerUid: string;
+  /** When the request was sent. */
   readonly askedAt: Micros;
 }
 
@@ -162,6 +167,7 @@ export interface RoundTrip {
   /** Key of the responding pod, such as `default/cache`. */
   readonly peer: string;
   readonly node: string;
+  /** Round-trip time. */
   readonly took: Micros;
 }
 
@@ -267,7 +273,7 @@ export interface HostState {
   readonly lastAddress: number;
   /** Number of containers created so far. */
   readonly createdContainerCount: number;
-  /** Bytes used by something outside all pods. */
+  /** Bytes of memory and disk used outside all pods, as set by `FillBody`. */
   readonly taken?: Readonly<Partial<Record<EvictionResource, number>>>;
   /** Start counts by full image reference, for images whose first starts behave differently. */
   readonly starts?: Readonly<Record<string, number>>;
@@ -284,6 +290,7 @@ export interface RuntimePod {
   readonly sandbox: Sandbox | null;
   /** In start order. The last two of each name are kept. */
   readonly containers: readonly RuntimeContainer[];
+  /** The latest response from another pod. */
   readonly answer?: RoundTrip;
   /** Fault applied at every further container start. */
   readonly fault?: PodFault;
@@ -325,6 +332,7 @@ export interface ContainerEnd {
 
 /** The externally visible behavior of a container's program. Times count from its start. */
 export interface ContainerProgram {
+  /** When and how the program exits on its own, or null if it runs until stopped. */
   readonly ends: { readonly after: Micros; readonly exitCode: number } | null;
   /** Time from which it responds to probes, or null for never. */
   readonly respondsAfter: Micros | null;
@@ -337,6 +345,7 @@ export interface ContainerProgram {
   /** It serves static files and has no path other than `/`. */
   readonly isWebServer: boolean;
   readonly uses: ResourceDemand;
+  /** The requests that the program sends to other pods, or null if it sends none. */
   readonly asks: PeerRequestSpec | null;
   /** Files that it creates and removes. */
   readonly files: readonly { readonly path: string; readonly from: Micros; readonly to: Micros }[];
@@ -438,6 +447,7 @@ export interface KubeletView {
   /** Full references of the images on disk. */
   readonly images: readonly string[];
   readonly loads?: readonly Load[];
+  /** The resources that a `FillBody` has used up. */
   readonly filled?: readonly FillBody['what'][];
 }
 export interface NodePodView {
@@ -449,6 +459,7 @@ export interface NodePodView {
   readonly address: string;
   readonly cpu: CpuUsage;
   readonly answer: RoundTrip | null;
+  /** The pod has an injected fault. */
   readonly isAfflicted?: true;
   readonly containers: readonly {
     readonly name: string;

@@ -42,7 +42,7 @@ export interface NetworkState {
   readonly spec: NetworkSpec;
   /** Per-link overrides, keyed `from>to`. Other links follow `spec`. */
   readonly rules: Readonly<Record<string, LinkRule>>;
-  /** The index in `uses` of each link that has been used. */
+  /** The index in `linkUsages` of each link that has been used. */
   readonly index: Readonly<Record<string, number>>;
   readonly linkUsages: Vector<LinkUsage>;
   /**

@@ -7,6 +7,7 @@ import type { MessageFragment, MessageParts, NodeReview, SchedulingReview } from
  * transfer.
  */
 export interface MatrixView extends Omit<SchedulingReview, 'nodes' | 'wording'> {
+  /** Parts of the `FailedScheduling` message, with each fragment's node names packed. */
   readonly wording: readonly (string | (Omit<MessageFragment, 'nodes'> & PackedNames))[];
   /**
    * Node names: the winner, then other feasible nodes by total, then rejected nodes by how many
@@ -17,6 +18,7 @@ export interface MatrixView extends Omit<SchedulingReview, 'nodes' | 'wording'> 
   readonly rows: PackedList<MatrixRow>;
   /** Indexes into `names`, in the scheduler's node order. */
   readonly order: Uint32Array;
+  /** Number of nodes that the scheduler evaluated. */
   readonly asked: number;
   /** Number of evaluated nodes that are feasible. */
   readonly feasible: number;
@@ -25,15 +27,18 @@ export interface MatrixView extends Omit<SchedulingReview, 'nodes' | 'wording'> 
   readonly hasZones: boolean;
   readonly maxNameLength: number;
   /**
-   * Numbers of nodes that were added, removed or changed since the previous attempt, or null if
-   * there was none.
+   * Numbers of nodes that were added (`came`), were removed (`went`) or got a different filter
+   * result (`turned`) since the previous attempt, or null if there was none.
    */
   readonly changes: Readonly<Record<'came' | 'went' | 'turned', number>> | null;
 }
 
 export interface MatrixRow extends Omit<NodeReview, 'labels'> {
   readonly zone: string;
-  /** Indexes of the fragments in the message's filter half that count this node. */
+  /**
+   * Indexes of the `FailedScheduling` fragments that count this node, among those that give filter
+   * reasons. The fragments about preemption are not included.
+   */
   readonly countedBy: readonly number[];
   /** Filters whose result differs from the previous attempt. */
   readonly changed: readonly string[];

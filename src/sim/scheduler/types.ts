@@ -139,6 +139,7 @@ export interface QueuedPod {
   readonly queueSortKey: string;
   /** When the pod entered or re-entered the queue. */
   readonly since: Micros;
+  /** The value of the queue's `entries` counter when the pod entered. */
   readonly entry: number;
   readonly attempts: number;
   /** Number of attempts that found no node. */
@@ -355,7 +356,9 @@ export interface PreemptionCandidate {
 /** A message split at the parts that count nodes. Joining the parts gives its text. */
 export type MessageParts = readonly (string | MessageFragment)[];
 export interface MessageFragment {
-  /** Which half of the message the fragment is in. */
+  /**
+   * Whether the fragment gives a filter reason or belongs to the `preemption:` text after those.
+   */
   readonly of: 'filter' | 'preemption';
   /**
    * For example `2 Insufficient cpu`. It has no number if the pod was rejected before any node was

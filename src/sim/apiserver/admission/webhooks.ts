@@ -162,11 +162,9 @@ interface MutatingProgress {
   /** The webhooks as they were when the request arrived. */
   readonly hooks: readonly ConfiguredWebhook[];
   readonly pendingWebhookCall?: PendingCall;
-  /**
-   * `ran` holds the `IfNeeded` webhooks that have run, and `outdated` those after which the object
-   * changed.
-   */
+  /** The `IfNeeded` webhooks that have run. */
   readonly invokedWebhooks: readonly ConfiguredWebhook[];
+  /** The `IfNeeded` webhooks after which the object changed. */
   readonly webhooksToReinvoke: readonly ConfiguredWebhook[];
   /** The object as the last webhook left it. */
   readonly object: KubeObject | null;

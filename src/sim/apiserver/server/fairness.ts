@@ -152,8 +152,8 @@ export function runFairnessStage(ctx: ApiServerContext, incoming: InFlightReques
   const level = ctx.state.fairness.levels.find(({ name }) => name === flow?.level);
   if (flow === undefined || level === undefined || hasFreeSeat(ctx, level))
     return { event: 'PASSED', flight: inFlight };
-  // The plain limit exempts administrators, so that they can fix an overload
-  // (server/filters/maxinflight.go).
+  // With priority and fairness off, the max-in-flight limit exempts administrators, so that they
+  // can fix an overload (server/filters/maxinflight.go).
   if (!isFairnessEnabled && user.groups.includes('system:masters')) return { event: 'PASSED' };
   if (level.queuing === null)
     return {
@@ -185,6 +185,7 @@ export function runFairnessStage(ctx: ApiServerContext, incoming: InFlightReques
   return { event: 'WAITS', flight: { ...inFlight, flow: queuedFlow } };
 }
 
+/** The timer that fires when the request `id` has waited too long in its queue. */
 export interface QueueTimeout {
   readonly type: 'QUEUE_OVER';
   readonly id: string;
@@ -387,6 +388,7 @@ export function rejectTooManyRequests(
   }));
   const retryAfter =
     ctx.state.fairness.levels.find(({ name }) => name === flow.level)?.retryAfter ?? 1;
+  // A `turnedAway` note records a request that was rejected with 429.
   addNote(ctx, 'turnedAway', { ...flow, why, retryAfter });
   const headers = { 'retry-after': String(retryAfter) };
   return { code: 429, body: 'Too many requests, please try again later.\n', headers };

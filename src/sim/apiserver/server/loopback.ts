@@ -1,6 +1,6 @@
 /**
  * Lets a pipeline stage wait for a loopback request or a timer. The stage then runs again, with the
- * response in the request's `heard` field.
+ * response in the request's `lastResponse` field.
  */
 
 import type { Micros } from '../../kernel/types';

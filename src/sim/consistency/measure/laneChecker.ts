@@ -1,6 +1,6 @@
 /**
  * Runs the incremental linearizability checker over a lane at fixed intervals, with cached
- * checkpoints.
+ * checkpoints. A lane is one protocol with its own nodes and clients (see `LaneSpec`).
  */
 
 import type { Micros } from '../../kernel/types';
@@ -30,7 +30,10 @@ export interface LaneCheck {
   readonly open: number;
   /** Number of answered reads. */
   readonly reads: number;
-  /** Null if values do not identify their writes. */
+  /**
+   * Counts of anomalous reads by label, such as stale or phantom. Null if the values read do not
+   * identify their writes.
+   */
   readonly labels: LabelCounts | null;
 }
 
@@ -147,6 +150,7 @@ function isSuccessfulRead({ f, outcome }: HistoryOperation): boolean {
 function findLatestRecord(clients: readonly LabClientState[], until: Micros): LabRecord | null {
   let newest: LabRecord | null = null;
   for (const { done } of clients) {
+    // `rets` holds the time at which each record returned.
     const last = done.at(countBelow(getRecordColumns(done).rets, done.length, until + 1) - 1);
     if (last !== undefined && (newest === null || last.ended > newest.ended)) newest = last;
   }
@@ -166,7 +170,9 @@ function getLatestCallsKey(clients: readonly LabClientState[], until: Micros): s
 
 /** The checker's state for one key at a checkpoint. */
 interface KeyState {
+  /** State of the incremental linearizability check. */
   readonly live: IncrementalState;
+  /** State for labeling the key's reads with their anomalies. */
   readonly labels: IncrementalLabels;
 }
 

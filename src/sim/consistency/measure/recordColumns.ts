@@ -23,7 +23,9 @@ const RESULT_REFUSED = 2;
  */
 export interface RecordColumns {
   readonly numbers: number[];
+  /** Time at which each request was sent. */
   readonly calls: number[];
+  /** Time at which each request returned: the client received the response or gave up. */
   readonly rets: number[];
   /** Result code of each record. */
   readonly ends: number[];

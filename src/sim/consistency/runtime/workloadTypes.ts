@@ -49,6 +49,7 @@ export interface LabRecord {
   readonly number: number;
   /** Unique among the lane's clients of its kind. */
   readonly id: number;
+  /** The kind of operation, named as in Jepsen histories. */
   readonly f: 'read' | 'write';
   readonly operation: LabOperation;
   readonly call: Micros;

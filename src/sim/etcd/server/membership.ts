@@ -79,7 +79,10 @@ export function createMembership(
   return { id, members: Object.fromEntries(members), removed: [], isAsFounded: true };
 }
 
-/** Returns null if the name is not a member. */
+/**
+ * Returns null if the name is not a member. `lineage` identifies the log's history, which a restore
+ * or a forced new cluster replaces at the time `since`; '' is the original history.
+ */
 export function getMemberIdentity(
   cluster: Membership,
   name: string,
@@ -107,6 +110,7 @@ function resolveMemberName({ members }: Membership, member: string): string {
 export function stampMessage(member: MemberState, message: Message): StampedMessage {
   const { cluster } = member.store;
   const { identity } = member.disk;
+  // The IDs are omitted while the cluster still has its initial membership (`isAsFounded`).
   if (identity === null || (cluster.isAsFounded && isInAppliedMembership(member))) return message;
   const to = findMemberRecord(cluster, message.to)?.id ?? '';
   return { ...message, ids: { cluster: identity.cluster, from: identity.member, to } };
@@ -136,7 +140,9 @@ export function handleMembershipRequest(
 const HEALTH_INTERVAL_MICROS = 5_000_000;
 
 /**
- * --strict-reconfig-check: a quorum must have started after the change, and be connected before it.
+ * --strict-reconfig-check: rejects a change if the voters that have ever started would be fewer
+ * than a quorum of the new membership. An addition also needs every voter to be healthy, and the
+ * removal of a connected voter needs a healthy quorum among the rest.
  */
 function checkStrictReconfig(ctx: MemberContext, request: MemberRequest): RpcError | null {
   const { store, config } = ctx.member;

@@ -13,7 +13,7 @@ export type VersionVector = Readonly<Record<string, number>>;
 
 /** One written value, identified by `by` and `stamp`. */
 export interface Version {
-  /** The coordinator, with its incarnation number after a crash: `n1`, `n1.2`. */
+  /** The node that coordinated the write, with its incarnation after a crash: `n1`, `n1.2`. */
   readonly by: string;
   /**
    * With last write wins, the coordinator's wall clock in microseconds. With version vectors, its
@@ -48,7 +48,7 @@ export interface ReplicaResponse {
 
 /**
  * An operation that a node coordinates. It outlives the client's response while late replicas still
- * matter. `asked` lists the replicas contacted, and `heard` their responses.
+ * matter.
  */
 export interface CoordinatedOperation {
   /**
@@ -60,13 +60,16 @@ export interface CoordinatedOperation {
   readonly request: Pick<LabRequest, 'id' | 'client'>;
   readonly key: string;
   readonly requiredResponses: number;
+  /** The replicas that were contacted. */
   readonly asked: readonly ReplicaTarget[];
   readonly replicaResponses: readonly ReplicaResponse[];
   /** The versions being written, or the target of a read repair. */
   readonly versions: readonly Version[];
   /** Replicas whose repair is in progress. */
   readonly repairs: readonly string[];
+  /** Time at which the operation times out. */
   readonly due: Micros;
+  /** State of the operation's statechart. */
   readonly value: OperationState;
 }
 
@@ -93,7 +96,7 @@ export interface LeaderlessNode {
   readonly context: Readonly<Record<string, VersionVector>>;
   /** The last stamp assigned. */
   readonly stamp: number;
-  /** The last number assigned to an operation or a disk write. */
+  /** Counter that numbers operations and disk writes; it holds the last number assigned. */
   readonly count: number;
   readonly operations: readonly CoordinatedOperation[];
   /** Disk writes in progress, by number. */
@@ -104,6 +107,7 @@ export interface LeaderlessNode {
   readonly nextTimeoutAt: Micros | null;
   /** Number of times that the process has started. */
   readonly incarnationNumber: number;
+  /** State of the node's statechart. */
   readonly value: NodeState;
 }
 
@@ -116,17 +120,30 @@ export type LeaderlessBody =
    */
   | (TypedBody<'FORWARD'> & { readonly request: LabRequest; readonly context: VersionVector })
   | (TypedBody<'PUT' | 'REPAIR'> & ReplicaWrite)
+  /**
+   * Acknowledges a write. In `ACK`, `GET` and `VAL`, `number` is that of the coordinator's
+   * operation.
+   */
   | (TypedBody<'ACK'> & { readonly number: number })
   | (TypedBody<'GET'> & { readonly number: number; readonly key: string })
+  /** The response to `GET`. */
   | (TypedBody<'VAL'> & { readonly number: number; readonly versions: readonly Version[] })
+  /** Hands hinted versions to their owner. */
   | (TypedBody<'HINT'> & { readonly copies: VersionsByKey })
+  /** Acknowledges a `HINT` once its versions are on disk. */
   | (TypedBody<'HINTED'> & { readonly copies: VersionsByKey })
-  /** Digests of the keys that both nodes replicate. */
+  /** Starts anti-entropy. `prints` holds a digest for each key that both nodes replicate. */
   | (TypedBody<'TREE'> & { readonly prints: Readonly<Record<string, string>> })
-  /** Versions that differ. `back` requests those that the sender still lacks. */
+  /**
+   * The versions that differ. If `back` is true, the receiver replies with those that the sender
+   * lacks.
+   */
   | (TypedBody<'TREE_SYNC'> & { readonly copies: VersionsByKey; readonly back: boolean })
+  /** Timers for the next ping, an operation timeout and the next anti-entropy round. */
   | TypedBody<'PING_DUE' | 'OVERDUE' | 'ENTROPY_DUE'>
+  /** Timer to deliver the hints kept for `owner`. */
   | (TypedBody<'REPLAY_DUE'> & { readonly owner: string })
+  /** Timer: the disk write `number` has completed. */
   | (TypedBody<'SYNCED'> & { readonly number: number });
 
 interface TypedBody<T extends string> {

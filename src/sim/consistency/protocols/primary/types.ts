@@ -126,6 +126,7 @@ export interface NodeReport {
 }
 
 export interface Sentinel {
+  /** Distinguishes a sentinel from a data node. */
   readonly what: 'watcher';
   readonly spec: PrimarySpec;
   readonly lane: string;
@@ -142,6 +143,7 @@ export interface Sentinel {
   readonly primary: string;
   readonly since: number;
   readonly configuredAt: Micros;
+  /** The latest report from each node. */
   readonly seen: Readonly<Record<string, NodeReport>>;
   /**
    * The sentinels that also consider the primary down, and those that authorized this one's
@@ -224,6 +226,7 @@ export type SentinelMessage =
     }
   | { readonly type: 'Promote'; readonly epoch: number }
   | { readonly type: 'Follow'; readonly epoch: number; readonly primary: string }
+  /** Asks whether another sentinel considers the primary down; `SayDown` is the response. */
   | { readonly type: 'AskDown'; readonly from: string; readonly primary: string }
   | {
       readonly type: 'SayDown';
@@ -231,6 +234,7 @@ export type SentinelMessage =
       readonly primary: string;
       readonly down: boolean;
     }
+  /** Asks another sentinel to authorize a failover; `SayVote` is the response. */
   | { readonly type: 'AskVote'; readonly from: string; readonly epoch: number }
   | {
       readonly type: 'SayVote';
@@ -240,13 +244,19 @@ export type SentinelMessage =
     };
 
 export type NodeTimer =
+  /** The primary's heartbeat is due. */
   | { readonly type: 'BEAT' }
   | { readonly type: 'ELECTION' }
+  /** The primary checks its contact with a majority, and steps down without it. */
   | { readonly type: 'LIVENESS' }
+  /** The first `length` log entries have reached the disk. */
   | { readonly type: 'FLUSHED'; readonly length: number };
 
 export type SentinelTimer =
   | { readonly type: 'TICK' }
+  /** The primary may have been silent for `downAfter`. */
   | { readonly type: 'DOWN_DUE' }
+  /** Starts a failover after a random delay. */
   | { readonly type: 'ATTEMPT' }
+  /** The failover has timed out. */
   | { readonly type: 'ATTEMPT_OVER' };

@@ -38,6 +38,7 @@ export interface Transaction {
   readonly write: TwoPhaseWrite;
   readonly row: RowId;
   readonly state: CoordinatorState;
+  /** The nodes that have voted to commit. */
   readonly yes: readonly string[];
   /** True once the commit decision is on disk. */
   readonly logged: boolean;
@@ -119,6 +120,7 @@ export type TwoPhaseMessage =
       readonly commit: boolean;
     }
   | { readonly type: 'Ack'; readonly tx: string; readonly from: string }
+  /** An in-doubt participant asks the coordinator for its decision. */
   | { readonly type: 'Inquire'; readonly tx: string; readonly from: string; readonly row: RowId }
   | ({ readonly type: 'Alive'; readonly from: string } & MembershipView)
   | ({ readonly type: 'Propose'; readonly from: string } & MembershipView)
@@ -137,6 +139,7 @@ export type TwoPhaseTimer =
   | { readonly type: 'TIMED_OUT'; readonly tx: string }
   | { readonly type: 'PREPARE_LOGGED'; readonly tx: string; readonly row: RowId }
   | { readonly type: 'DECISION_LOGGED'; readonly tx: string }
+  /** Checks the in-doubt transactions: those that are prepared but have no decision. */
   | { readonly type: 'DOUBT' }
   | { readonly type: 'ALIVE_DUE' };
 
