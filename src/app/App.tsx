@@ -3,7 +3,7 @@
 import '../components/dialog.css';
 import { type MouseEvent, type ReactNode, useCallback } from 'react';
 import { Modal } from '../components/Modal';
-import { runCommand } from '../features/playback/runCommand';
+import { runCommand } from '../features/playback/keyboardCommands';
 import { reloadAtCurrentMoment } from '../features/share/restoreAfterReload';
 import {
   type Command,

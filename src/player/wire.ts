@@ -10,19 +10,19 @@ import type { CursorMove, Frame, OpenOptions, OpenResult, QueryName, RunView } f
 
 /** A call from the page to the worker. */
 export type WorkerCall =
-  | { readonly call: 'open'; readonly input: RunInput; readonly opening: OpenOptions }
+  | { readonly call: 'open'; readonly input: RunInput; readonly options: OpenOptions }
   | { readonly call: 'seek'; readonly to: CursorMove; readonly within?: number }
   | { readonly call: 'query'; readonly name: QueryName; readonly request: unknown }
-  | { readonly call: 'follow'; readonly done: readonly UserAction[]; readonly now: number }
+  | { readonly call: 'follow'; readonly newActions: readonly UserAction[]; readonly now: number }
   /** Checks that the worker is alive. */
   | { readonly call: 'ping' }
   /** Precomputes the run that will probably be opened next. */
-  | { readonly call: 'foresee'; readonly input: RunInput }
+  | { readonly call: 'precompute'; readonly input: RunInput }
   /**
    * For a search worker, which plays nothing: run one batch, or list the paths that a goal can
    * name.
    */
-  | { readonly call: 'explore'; readonly request: SearchRequest; readonly batch: number }
+  | { readonly call: 'searchBatch'; readonly request: SearchRequest; readonly batch: number }
   | { readonly call: 'paths'; readonly request: SearchRequest };
 
 export type WorkerRequest = WorkerCall & { readonly id: number };
@@ -31,7 +31,7 @@ export type WorkerReply =
   | { readonly id: number; readonly answer: unknown }
   | { readonly id: number; readonly error: string }
   /** More of the run opened by this call has been computed. */
-  | { readonly id: number; readonly grown: WireRun };
+  | { readonly id: number; readonly progress: WireRun };
 
 export type WireOpenResult = Omit<OpenResult, 'run'> & { readonly run: WireRun };
 

@@ -34,9 +34,9 @@ addEventListener('message', (event: MessageEvent<WorkerRequest>) => {
 async function handleRequest(request: WorkerRequest): Promise<unknown> {
   switch (request.call) {
     case 'open': {
-      const { id, input, opening } = request;
-      const opened = await player.open(input, opening, {
-        onProgress: (run) => reply({ id, grown: encoder.pack(run) }),
+      const { id, input, options } = request;
+      const opened = await player.open(input, options, {
+        onProgress: (run) => reply({ id, progress: encoder.pack(run) }),
         onRestarted: () => {},
       });
       const { frame, run, isTargetPending } = opened;
@@ -52,13 +52,13 @@ async function handleRequest(request: WorkerRequest): Promise<unknown> {
       // The page has already checked that the request matches the query name.
       return player.query(request.name, request.request as Queries[QueryName]['request']);
     case 'follow':
-      return player.follow(request.done, request.now);
-    case 'foresee':
+      return player.follow(request.newActions, request.now);
+    case 'precompute':
       // A lesson's first scene needs the lazily loaded queries.
       if (request.input.scenario.figure !== null)
         void prefetchQueries(request.input.scenario.cluster);
       return player.precompute(request.input);
-    case 'explore':
+    case 'searchBatch':
       // A search worker never opens another scenario.
       clearTimeout(prefetchTimer);
       return (await import('./searchWorker')).runSearchBatch(

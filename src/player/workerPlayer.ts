@@ -88,7 +88,7 @@ class WorkerPlayer implements Player {
   follow(newActions: readonly UserAction[], now: number): Promise<void> {
     // A replacement worker needs these updates too.
     if (this.session !== null) this.session = withLiveUpdate(this.session, newActions, now);
-    return this.sendCall({ call: 'follow', done: newActions, now });
+    return this.sendCall({ call: 'follow', newActions, now });
   }
 
   close(): void {
@@ -126,7 +126,7 @@ class WorkerPlayer implements Player {
     const { frame, run, isTargetPending } = await this.sendCall<WireOpenResult>({
       call: 'open',
       input,
-      opening: options,
+      options,
     });
     const opened = { frame, run: this.decoder.unpack(run), isTargetPending };
     if (listener === this.session?.listener) {
@@ -189,8 +189,8 @@ class WorkerPlayer implements Player {
   private onReply(reply: WorkerReply): void {
     if (!(reply.id >= -1 && reply.id < this.nextCallId)) throw new RangeError();
     this.silentChecks = 0;
-    if ('grown' in reply) {
-      const run = this.decoder.unpack(reply.grown);
+    if ('progress' in reply) {
+      const run = this.decoder.unpack(reply.progress);
       if (reply.id !== this.session?.id) return;
       this.isComputing = !run.isComplete;
       this.session?.listener.onProgress(run);
@@ -245,9 +245,8 @@ function withLiveUpdate(
 
 /**
  * Creates a worker player. The in-process player is not exported here, because it would pull the
- * whole simulation into the page's bundle.
+ * whole simulation into the page's bundle. `create` starts a worker; the default is the page's own.
  */
-/** `create` starts a worker; the default is the page's own. */
 export function createPlayer(create: () => Worker = takeWorker): Player {
   return new WorkerPlayer(create);
 }
@@ -267,7 +266,7 @@ export function prestartWorker(): (input: RunInput) => void {
   spareWorker = worker;
   return (input) => {
     if (spareWorker === worker)
-      worker.postMessage({ call: 'foresee', input, id: -1 } satisfies WorkerRequest);
+      worker.postMessage({ call: 'precompute', input, id: -1 } satisfies WorkerRequest);
   };
 }
 

@@ -90,7 +90,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
   }
 
   /** Opens a branch in the player and updates the store in a single change. */
-  async function openBranch(
+  async function loadBranch(
     input: RunInput,
     forest: BranchSet,
     moment: SeekTarget,
@@ -156,7 +156,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
     syncLoop();
     const { branchSet, bookmarks, selection } = options;
     const branches = createBranches(branchSet.list, branchSet.current);
-    await openBranch(options.input, branches, options.moment, {
+    await loadBranch(options.input, branches, options.moment, {
       selection,
       workload: options.workload ?? '',
       branches,
@@ -200,7 +200,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
       const { actions, name } = getCurrentBranch(branches);
       // A branch cannot be compared with itself.
       const comparedBranch = beside?.name === name ? null : beside;
-      await openBranch({ ...run.input, actions }, branches, cursor, {
+      await loadBranch({ ...run.input, actions }, branches, cursor, {
         branches,
         comparedBranch,
         chain: null,

@@ -102,7 +102,7 @@ export class SearchRunner {
     worker.onmessage = ({ data }: MessageEvent<WorkerReply>) => this.onReply(worker, batch, data);
     worker.postMessage({
       id: 0,
-      call: 'explore',
+      call: 'searchBatch',
       request: this.request,
       batch,
     } satisfies WorkerRequest);

@@ -136,7 +136,7 @@ export function toPendingEvent(
   delivery: Delivery,
   seq: number,
 ): PendingEvent {
-  switch (delivery.fate) {
+  switch (delivery.outcome) {
     case 'arrives': {
       const at = now + delivery.after;
       return { at, seq, kind: 'message', sentAt: now, from, to, body, causes, key: '' };
@@ -157,7 +157,7 @@ export function toPendingEvent(
         key: '',
       };
     }
-    case 'told':
+    case 'immediate':
       return { at: now, seq, kind: 'timer', sentAt: now, from, to, body, causes, key: '' };
     case 'wakes': {
       const { after, key } = delivery;

@@ -93,16 +93,16 @@ export interface Component<S = unknown> {
 export type CurrentEvent = Omit<SimEvent, 'notes'>;
 
 /**
- * The outcome of routing a message, in the `fate` field. `after` is the delay from now, in
+ * The outcome of routing a message, in the `outcome` field. `after` is the delay from now, in
  * microseconds.
  */
 export type Delivery =
-  | { readonly fate: 'arrives'; readonly after: Micros }
-  | { readonly fate: 'dropped'; readonly after: Micros; readonly reason: string }
+  | { readonly outcome: 'arrives'; readonly after: Micros }
+  | { readonly outcome: 'dropped'; readonly after: Micros; readonly reason: string }
   /** The network sets a timer of its own, identified by `key`. */
-  | { readonly fate: 'wakes'; readonly after: Micros; readonly key: string }
+  | { readonly outcome: 'wakes'; readonly after: Micros; readonly key: string }
   /** The receiver learns of it immediately from its own host. */
-  | { readonly fate: 'told' };
+  | { readonly outcome: 'immediate' };
 
 export interface Network<N = unknown> {
   /**

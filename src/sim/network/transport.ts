@@ -101,7 +101,7 @@ function commitContext(ctx: ConnectionContext, causes: readonly EventId[]): Netw
     return before === undefined ? net : { ...net, connections: net.connections.without(key) };
   const due = isBroken(ctx) ? ctx.nextDialAt : getEarliestDue(directionStates);
   if (due !== null && due !== before?.due) {
-    const delivery: Delivery = { fate: 'wakes', after: due - now, key };
+    const delivery: Delivery = { outcome: 'wakes', after: due - now, key };
     deliveries.push({ now, from: ends[0], to: ends[1], body: { type: 'WAKE' }, causes, delivery });
   }
   const connection: Connection = { ends, chart, directionStates: [...directionStates], since, due };
@@ -146,21 +146,21 @@ export function routeMessage(
 ): readonly [NetworkState, readonly Delivery[]] {
   const { from, to } = message;
   // The viewer's own actions bypass the network.
-  if (from.startsWith('you/')) return [net, [{ fate: 'arrives', after: 0 }]];
+  if (from.startsWith('you/')) return [net, [{ outcome: 'arrives', after: 0 }]];
   const link = net.linkBetween(from, to);
-  if (link.isLocal) return [net, [{ fate: 'arrives', after: 0 }]];
+  if (link.isLocal) return [net, [{ outcome: 'arrives', after: 0 }]];
   const { raw } = net.spec;
   // Fast path: on a clean network, connections have no visible effect.
   if (!raw && !(net.isClean && net.connections === LinkedMap.empty()))
     return sendOverConnection(net, message);
   const [next, { latency, lost }] = transmit(net, link, message);
   if (lost !== null)
-    return [next, [{ fate: 'dropped', after: Math.ceil(latency / 2), reason: lost }]];
-  const first: Delivery = { fate: 'arrives', after: latency };
+    return [next, [{ outcome: 'dropped', after: Math.ceil(latency / 2), reason: lost }]];
+  const first: Delivery = { outcome: 'arrives', after: latency };
   const copy = raw ? duplicatePacket(next, link, message) : null;
   return copy === null
     ? [next, [first]]
-    : [copy[0], [first, { fate: 'arrives', after: copy[1].latency }]];
+    : [copy[0], [first, { outcome: 'arrives', after: copy[1].latency }]];
 }
 
 /** Sends a message on a network that has loss, partitions or unacknowledged data. */
@@ -251,8 +251,8 @@ function transmitMessage(ctx: ConnectionContext, message: OutgoingMessage): bool
   ctx.net = net;
   const delivery: Delivery =
     lost === null
-      ? { fate: 'arrives', after: latency }
-      : { fate: 'dropped', after: Math.ceil(latency / 2), reason: lost };
+      ? { outcome: 'arrives', after: latency }
+      : { outcome: 'dropped', after: Math.ceil(latency / 2), reason: lost };
   const causes = mergeCauses(message.causes, extraCauses);
   ctx.postings.push({ ...message, now, causes, delivery });
   return lost !== null;
@@ -356,7 +356,7 @@ function notifyEnds(ctx: ConnectionContext, type: (ReachableBody | UnreachableBo
   const { ends, now, extraCauses: causes } = ctx;
   for (const [to, peer] of [ends, [ends[1], ends[0]] as const]) {
     const body = { type, peer };
-    ctx.postings.push({ now, from: peer, to, body, causes, delivery: { fate: 'told' } });
+    ctx.postings.push({ now, from: peer, to, body, causes, delivery: { outcome: 'immediate' } });
   }
 }
 

@@ -319,7 +319,7 @@ describe('messages', () => {
       until: 2_000_000,
     };
     const input = { scenario, seed: 1, actions: [] };
-    const opening = { at: 'start', branch: 'A', otherBranches: {}, breaks: [] } as const;
+    const options = { at: 'start', branch: 'A', otherBranches: {}, breaks: [] } as const;
 
     test('the worker answers each damaged call, and a valid call after it', async () => {
       let onMessage = (_event: { data: unknown }) => {};
@@ -328,7 +328,7 @@ describe('messages', () => {
         'addEventListener',
         (_type: string, listener: typeof onMessage) => (onMessage = listener),
       );
-      vi.stubGlobal('postMessage', (reply: WorkerReply) => 'grown' in reply || onReply(reply));
+      vi.stubGlobal('postMessage', (reply: WorkerReply) => 'progress' in reply || onReply(reply));
       // With real timers the worker would prefetch all components.
       vi.useFakeTimers({ toFake: ['setTimeout'] });
       await import('../../../src/player/worker');
@@ -344,13 +344,13 @@ describe('messages', () => {
         { id: 1, call: 'query', name: 'event', ask: { id: 3 } },
         { id: 1, call: 'query', name: 'chain', ask: { selection: 'event/30' } },
         { id: 1, call: 'query', name: 'view', ask: { actions: [], at: 500_000 } },
-        { id: 1, call: 'open', opening },
+        { id: 1, call: 'open', options },
       ];
-      await ask({ id: 0, call: 'open', input, opening });
+      await ask({ id: 0, call: 'open', input, options });
       await feedInputs(5, damagedValue(calls), async (call) => {
         const reply = await ask(typeof call === 'object' && call ? { input, ...call } : call);
         if ('error' in reply) expect(reply.error).toMatch(/./);
-        expect(await ask({ id: 2, call: 'open', input, opening })).toMatchObject({
+        expect(await ask({ id: 2, call: 'open', input, options })).toMatchObject({
           answer: { frame: { at: 0 } },
         });
         return !('error' in reply);
@@ -358,11 +358,11 @@ describe('messages', () => {
     });
 
     test('the page replaces a worker whose reply is invalid, and settles the pending call', async () => {
-      const grown = { names: ['A'], patch: { f: { timelines: { v: {} } } } };
+      const progress = { names: ['A'], patch: { f: { timelines: { v: {} } } } };
       const real = [
-        { id: 0, answer: { run: grown } },
+        { id: 0, answer: { run: progress } },
         { id: 0, error: 'no' },
-        { id: 0, grown },
+        { id: 0, progress },
       ];
       vi.useFakeTimers();
       await feedInputs(3, damagedValue(real), async (data) => {
@@ -372,7 +372,7 @@ describe('messages', () => {
           return workers.at(-1) as Worker;
         });
         const listener = { onProgress() {}, onRestarted() {} };
-        const outcome = player.open(input, opening, listener).catch((error: Error) => error);
+        const outcome = player.open(input, options, listener).catch((error: Error) => error);
         workers[0]?.onmessage?.({ data } as MessageEvent);
         const isUnderstood = workers.length === 1;
         await vi.advanceTimersByTimeAsync(60_000);

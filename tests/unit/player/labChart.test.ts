@@ -25,9 +25,9 @@ const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 /** The field of the run's own state that holds each machine's current state. */
 const STATE_FIELD: Readonly<Record<string, string>> = {
   raft: 'role',
-  single: 'duty',
+  single: 'nodeRole',
   replica: 'role',
-  watcher: 'mood',
+  watcher: 'sentinelPhase',
   timeline: 'role',
   node: 'value',
   multiMaster: 'phase',

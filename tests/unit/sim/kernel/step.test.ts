@@ -22,7 +22,7 @@ function createSystem(
   return {
     components: () => component,
     network: {
-      route: (net) => [net, [{ fate: 'arrives', after: 10 }]],
+      route: (net) => [net, [{ outcome: 'arrives', after: 10 }]],
       act: (_net, event) => [{ cut: event.body.type === 'cut' }, [], []],
       isUndeliverable: (net) => net.cut,
       onMessagesDropped: (net) => [net, []],

@@ -95,7 +95,7 @@ describe('a link', () => {
         causes: [],
       });
       net = next;
-      if (delivery?.fate === 'dropped') lost += 1;
+      if (delivery?.outcome === 'dropped') lost += 1;
     }
     expect(lost / sends.length).toBeCloseTo(0.1, 1);
     expect(getArrivalTimes({ ...SPEC, duplicate: 1 }, [0]).flat()).toHaveLength(2);
@@ -180,6 +180,6 @@ describe('a network partition', () => {
       body: { type: 'App' },
       causes: [],
     });
-    expect(deliveries).toEqual([{ fate: 'dropped', after: 5_000, reason: 'cut' }]);
+    expect(deliveries).toEqual([{ outcome: 'dropped', after: 5_000, reason: 'cut' }]);
   });
 });

@@ -44,7 +44,7 @@ it.each(FACTORIES)('%s implements the extension points that the registry lists',
   expect([...hooks, ...(UNUSED_EXTENSION_POINTS[name] ?? [])].sort()).toEqual(registered.sort());
   expect(
     hooks.has('filter') && hooks.has('postFilter'),
-    'a profile is one list for the orders of Filter and PostFilter: see pluginsOf',
+    'a profile is one list for the orders of Filter and PostFilter: see createPlugins',
   ).toBe(false);
 });
 
