@@ -93,7 +93,7 @@ export interface Component<S = unknown> {
 export type CurrentEvent = Omit<SimEvent, 'notes'>;
 
 /**
- * The outcome of routing a message, in the `outcome` field. `after` is the delay from now, in
+ * The outcome of routing a message. `after` is the delay from now, in
  * microseconds.
  */
 export type Delivery =
