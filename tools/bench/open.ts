@@ -21,20 +21,20 @@ const TARGET = { millis: 2_000, ratio: 2 };
  * tsx would inject helpers that the page does not have.
  */
 const FIRST_PICTURE_SCRIPT = `
-const stands = () => {
+const isPictureShown = () => {
   const at = (selector) => document.querySelector(selector);
-  const isThere = (selector) =>
-    [...document.querySelectorAll(selector)].some((one) => one.getBoundingClientRect().width > 0);
+  const isVisible = (selector) =>
+    [...document.querySelectorAll(selector)].some((element) => element.getBoundingClientRect().width > 0);
   return location.hash === ''
-    ? isThere('[data-picture] svg text') && isThere('.home-start')
+    ? isVisible('[data-picture] svg text') && isVisible('.home-start')
     : (at('[data-step]')?.textContent ?? '') !== ''
-      // Nothing has been written yet in a store that is empty: its own words are the picture.
-      && isThere('#stage [data-entity], #stage [data-layer] text')
+      // An empty store has no entities yet, so its labels count as the picture.
+      && isVisible('#stage [data-entity], #stage [data-layer] text')
       && at('.step-buttons .primary, .steps .next') !== null;
 };
-const look = () => {
-  if (!stands()) requestAnimationFrame(look);
-  // Painted by the time that another task has its turn.
+const poll = () => {
+  if (!isPictureShown()) requestAnimationFrame(poll);
+  // The frame has been painted when the next task runs.
   else setTimeout(() => { window.firstPicture = performance.now(); });
 };
 requestAnimationFrame(look);`;
