@@ -85,7 +85,7 @@ export const RENAMED_STATE_FIELDS: readonly RenamedFields[] = [
       'workers',
       '*',
       'syncing',
-      'known',
+      'capturedInputs',
       ...FAILED_DISK_OPERATIONS,
     ],
     names: { operation: 'deed' },
