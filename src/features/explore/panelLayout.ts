@@ -129,23 +129,32 @@ function layoutDesktop(
   });
   const height = Math.max(bounds.height, ...firstColumn.map((slot) => slot.y + slot.height));
   const slotHeight = Math.max(height, getMaxHeight(columns));
+  const slots = [...firstColumn];
   let x = width;
-  return [
-    ...firstColumn,
-    ...columns.slice(1).map((item, i): PanelSlot => {
-      const left = x + PANEL_COLUMN_GAP;
-      const columnWidth = widths[i + 1] ?? 0;
-      x = left + columnWidth;
-      return {
-        panels: [item.id],
-        x: left,
-        y: 0,
-        width: columnWidth,
-        height: slotHeight,
-        canGrow: false,
-      };
-    }),
-  ];
+  for (const [i, item] of columns.slice(1).entries()) {
+    const left = x + PANEL_COLUMN_GAP;
+    const columnWidth = widths[i + 1] ?? 0;
+    x = left + columnWidth;
+    // Slot order is focus order, so a column precedes later panels that went below the first.
+    const laterIds = getIds(listPeers(others.slice(others.indexOf(item) + 1), item));
+    const index = slots.findIndex(({ panels }) => panels.some((id) => laterIds.includes(id)));
+    slots.splice(index < 0 ? slots.length : index, 0, {
+      panels: [item.id],
+      x: left,
+      y: 0,
+      width: columnWidth,
+      height: slotHeight,
+      canGrow: false,
+    });
+  }
+  return slots;
+}
+
+/** Returns the items that keep their order relative to `item`. */
+function listPeers(items: readonly LayoutItem[], item: LayoutItem): LayoutItem[] {
+  return items.filter(
+    ({ area, isScrollable }) => area === item.area && isScrollable === item.isScrollable,
+  );
 }
 
 /** Uses as many columns as fit while the first is wide enough for everything in it. */
@@ -155,11 +164,29 @@ function chooseColumns(first: LayoutItem, others: readonly LayoutItem[], width: 
     const columns = candidates.slice(0, count);
     const widths = distributeWidth(columns, width);
     const firstWidth = widths[0] ?? width;
-    const sides = pickFittingBeside(first, others, 'side', firstWidth);
+    const sides = pickSidePanels(first, others, firstWidth);
     const under = others.filter((item) => !columns.includes(item) && !sides.includes(item));
-    if (count === 1 || getMaxWidth([first, ...under]) <= firstWidth)
+    // Panels below may share one tab bar, which no column can come between.
+    const splitsPanelsBelow = columns.slice(1).some((item) => {
+      const isLater = (peer: LayoutItem) => others.indexOf(peer) > others.indexOf(item);
+      const peers = listPeers(under, item);
+      return peers.some(isLater) && !peers.every(isLater);
+    });
+    if (count === 1 || (getMaxWidth([first, ...under]) <= firstWidth && !splitsPanelsBelow))
       return { columns, widths, sides, under };
   }
+}
+
+/** Returns the side panels that go beside the first panel without overtaking each other. */
+function pickSidePanels(
+  first: LayoutItem,
+  others: readonly LayoutItem[],
+  width: number,
+): LayoutItem[] {
+  const all = others.filter(({ area }) => area === 'side');
+  const fitting = pickFittingBeside(first, all, 'side', width).filter((item, i) => item === all[i]);
+  // A scrollable first panel moves to the bottom, so its side panels would follow the rest.
+  return first.isScrollable && fitting.length < all.length ? [] : fitting;
 }
 
 /** Returns the items of an area, in order, that fit beside the first. */

@@ -77,6 +77,25 @@ describe('any set of panels in any available space', () => {
     );
   });
 
+  test('puts a second column before a third main panel that goes below the first', () => {
+    const panels = [100, 100, 578].map((width, i) => ({
+      id: 'abc'.charAt(i),
+      area: 'main' as const,
+      minSize: { width, height: 60 },
+      minSharedSize: { width, height: 60 },
+      isScrollable: false,
+    }));
+    const below = { width: 145, height: 60 };
+    const slots = layoutPanels(
+      [
+        ...panels,
+        { id: 'd', area: 'below', minSize: below, minSharedSize: below, isScrollable: false },
+      ],
+      { width: 1184, height: 100, variant: 'study', isHalf: false },
+    );
+    expect(slots.map(({ panels }) => panels)).toEqual([['a'], ['b'], ['c', 'd']]);
+  });
+
   test('lets only the last slot of a column grow without limit', () => {
     fc.assert(
       fc.property(items, bounds, (all, space) => {
