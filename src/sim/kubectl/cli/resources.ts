@@ -171,9 +171,12 @@ export function* fetchObjects(
 ): Program<ResourceInfo[]> {
   const infos: ResourceInfo[] = [];
   for (const target of targets) {
+    // The server takes a CRD list without parameters for the lookup of an unknown kind, and warns.
+    // A limit of 0 means no limit.
+    const isCrdList = target.name === '' && target.kind.kind === 'CustomResourceDefinition';
     const response = yield* sendRequest(shell, {
       method: 'GET',
-      path: buildTargetPath(shell, target),
+      path: buildTargetPath(shell, target, ...(isCrdList ? ['limit=0'] : [])),
     });
     if (response.error !== '') {
       shell.fail(createRequestError(yield* checkMissingNamespace(shell, target, response)));

@@ -80,6 +80,11 @@ describe('kubectl describe', () => {
     );
   });
 
+  it('describes all CRDs without a warning about unknown kinds', () => {
+    expect(getDescribedNames('crd')).toContain('pods.example.com');
+    expect(runDescribe('crd').stderr).toBe('');
+  });
+
   it('does not confuse a custom kind with the built-in kind of the same name', () => {
     expect(runDescribe('pods.example.com custom').stdout).toMatch(/^Spec:\n {2}Base URL: +x$/m);
   });
