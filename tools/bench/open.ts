@@ -37,7 +37,7 @@ const poll = () => {
   // The frame has been painted when the next task runs.
   else setTimeout(() => { window.firstPicture = performance.now(); });
 };
-requestAnimationFrame(look);`;
+requestAnimationFrame(poll);`;
 
 declare global {
   interface Window {
