@@ -46,6 +46,16 @@ export const findHelm = createFinder({
   versionPattern: /^v4\.1\./,
 });
 
+/** Any 3.x that kube-apiserver can store its objects in. */
+export const findEtcd = createFinder({
+  name: 'etcd',
+  package: 'etcd',
+  version: '3',
+  versionArgs: ['--version'],
+  versionPattern: /^etcd Version: 3\.[4-9]\./,
+});
+
+export const findApiServer = createServerFinder('kube-apiserver');
 export const findScheduler = createServerFinder('kube-scheduler');
 export const findControllerManager = createServerFinder('kube-controller-manager');
 
