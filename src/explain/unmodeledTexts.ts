@@ -2,6 +2,7 @@
 
 import type { Lang } from '../i18n/text';
 import type { InertKind } from '../sim/apiserver/objectViews';
+import { formatReleaseVersion, NEWEST_VERSION } from '../sim/kube/release';
 import { CRD_KIND, type GapTranslations } from '../sim/unmodeled';
 
 const INERT_KIND_REMEDIES_KO: Readonly<Record<InertKind, string>> = {
@@ -20,6 +21,14 @@ const INERT_KIND_REMEDIES_KO: Readonly<Record<InertKind, string>> = {
 };
 
 const ko: GapTranslations = {
+  newerRelease: (version) => [
+    `쿠버네티스 ${version} 버전은 Orrery가 아는 버전보다 새로워서 ${formatReleaseVersion(NEWEST_VERSION)} 버전으로 실행해요`,
+    '그 뒤의 변경은 시뮬레이션하지 않아요',
+  ],
+  idleGate: (gate) => [
+    `${gate} 기능 게이트는 시뮬레이션하지 않아서 설정해도 효과가 없어요`,
+    '실제 클러스터는 이 설정에 따라 다르게 동작해요',
+  ],
   idleKind: (kind) => [
     kind === CRD_KIND
       ? '새 종류는 제공되고 스키마로 검증돼요'

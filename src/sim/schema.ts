@@ -9,7 +9,17 @@ import { createLabNetwork } from './consistency/runtime/network';
 import { lab, type RawLab, toLabSpec } from './consistency/schema';
 import { compileControllersSpec, controllers } from './controller-manager/schema';
 import { etcd, toEtcdSpec } from './etcd/schema';
-import { FEATURE_GATES } from './kube/release';
+import {
+  DEFAULT_VERSION,
+  formatReleaseVersion,
+  isNewerThanKnown,
+  NEWEST_VERSION,
+  OLDEST_MINOR,
+  parseVersion,
+  toKnownVersion,
+  type Version,
+} from './kube/release';
+import { FEATURE_GATES } from './kube/releaseChanges';
 import { parseTime } from './kube/time';
 import { manifests } from './kubectl/schema';
 import {
@@ -25,28 +35,21 @@ import { compileSchedulerSpec, scheduler } from './scheduler/schema';
 import type { ClusterSpec } from './spec';
 import { storageSchema } from './storage/schema';
 
-/** The Kubernetes minor releases whose behavior and messages the components distinguish. */
-const SUPPORTED_MINOR_VERSIONS = { from: 18, to: 35 };
+const NEWEST_RELEASE = formatReleaseVersion(NEWEST_VERSION).slice(1);
+const RELEASE_HELP = `write a release such as ${NEWEST_RELEASE}`;
+
+/** YAML reads an unquoted `1.30` as the number 1.3. */
+function readVersion(input: string | number): Version | null {
+  if (typeof input === 'string') return parseVersion(input);
+  return Number(input.toFixed(2)) === input ? parseVersion(input.toFixed(2)) : null;
+}
 
 const releaseSchema = v.pipe(
-  v.string(({ input }) => `write a release in quotation marks: ${JSON.stringify(`${input}.9`)}`),
-  v.regex(/^v?1\.\d{2}\.\d{1,2}$/, ({ input }) =>
-    /^v?1\.\d\d$/.test(input)
-      ? `add the patch version: ${input}.9`
-      : 'write a release such as 1.34.9',
-  ),
-  v.check(
-    (text) =>
-      parseMinorVersion(text) >= SUPPORTED_MINOR_VERSIONS.from &&
-      parseMinorVersion(text) <= SUPPORTED_MINOR_VERSIONS.to,
-    `write a release from 1.${SUPPORTED_MINOR_VERSIONS.from} to 1.${SUPPORTED_MINOR_VERSIONS.to}`,
-  ),
-  v.transform((text) => ({ minor: parseMinorVersion(text), patch: Number(text.split('.')[2]) })),
+  v.union([v.string(), v.number()], RELEASE_HELP),
+  v.check((input) => readVersion(input) !== null, RELEASE_HELP),
+  v.transform((input) => readVersion(input) ?? DEFAULT_VERSION),
+  v.check(({ minor }) => minor >= OLDEST_MINOR, `write 1.${OLDEST_MINOR} or a later release`),
 );
-
-function parseMinorVersion(text: string): number {
-  return Number(text.split('.')[1]);
-}
 
 const INSTANT_HELP = 'write a date and time such as 2026-01-05T09:00:00Z';
 const timestampSchema = v.pipe(
@@ -93,7 +96,7 @@ type RawCluster = InferOutput<typeof clusterSchema>;
 export const kubernetesFields = {
   /** Manifests in `kubectl apply` format, applied as soon as the API server is serving. */
   objects: v.optional(manifests, []),
-  kubeVersion: v.optional(releaseSchema, '1.34.9'),
+  kubeVersion: v.optional(releaseSchema, formatReleaseVersion(DEFAULT_VERSION).slice(1)),
   featureGates: v.optional(featureGatesSchema, {}),
   /** The date and time of t = 0. */
   start: v.optional(timestampSchema, '2026-01-05T09:00:00Z'),
@@ -121,7 +124,13 @@ export function toClusterSpec(raw: RawCluster, kubeFields: RawKubernetes): Clust
       raw.nodes === null
         ? null
         : {
-            release: { ...kubeFields.kubeVersion, featureGates: kubeFields.featureGates },
+            release: {
+              ...toKnownVersion(kubeFields.kubeVersion),
+              featureGates: kubeFields.featureGates,
+            },
+            ...(isNewerThanKnown(kubeFields.kubeVersion) && {
+              unknownVersion: kubeFields.kubeVersion,
+            }),
             epoch: kubeFields.start,
             objects: kubeFields.objects,
             apiserver: compileApiServerSpec(raw.apiserver),

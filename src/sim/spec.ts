@@ -6,7 +6,7 @@ import type { ControllersSpec } from './controller-manager/types';
 import type { EtcdSpec } from './etcd/types';
 import type { EntityId } from './kernel/types';
 import type { Credentials } from './kube/api';
-import type { ClusterEnvironment } from './kube/release';
+import type { ClusterEnvironment, Version } from './kube/release';
 import type { Manifest } from './kubectl/types';
 import type { KubeletSpec } from './kubelet/types';
 import type { NetworkSpec, Zones } from './network/types';
@@ -29,6 +29,8 @@ export interface ClusterSpec {
 
 /** The Kubernetes components that run on top of the cluster's etcd. */
 export interface KubeSpec extends ClusterEnvironment {
+  /** The release that the document names, if it is newer than all known ones. */
+  readonly unknownVersion?: Version;
   readonly apiserver: ApiServerSpec;
   readonly scheduler: SchedulerSpec;
   readonly controllers: ControllersSpec;

@@ -5,7 +5,7 @@ import type { RefusedInput } from './contract';
 import { MANAGER_FLAGS, targetsManager } from './controller-manager/flagNames';
 import type { AnyAction } from './dispatch';
 import { parseQuantityNanos } from './kube/quantity';
-import { FEATURE_GATES } from './kube/release';
+import { FEATURE_GATES } from './kube/releaseChanges';
 import type { KubeObject } from './kube/types';
 import { checkHostPath, type HostPathSource } from './kubelet/hostFiles';
 import { getImageBaseName, getImageNameError } from './kubelet/imageRegistry';
@@ -16,6 +16,7 @@ import {
 } from './kubelet/images/containerAssumptions';
 import type { KubeSpec } from './spec';
 import { PROVISIONERS } from './storage/types';
+import { findReleaseGaps, type ReleaseGapTexts } from './unmodeledRelease';
 
 /**
  * Rules for object fields that a real cluster acts on but the simulation does not. One table serves
@@ -69,7 +70,7 @@ type GapCode =
 export type GapText = (subject: string) => readonly [message: string, remedy: string];
 
 /** Replacements for the English messages, which are the ones that kubectl prints. */
-export type GapTranslations = Readonly<Record<GapCode, GapText>>;
+export type GapTranslations = Readonly<Record<GapCode, GapText>> & ReleaseGapTexts;
 
 const IMAGE_FIELD = /^Pod\.spec\.(initC|c)ontainers\.\d+\.image$/;
 /** Matches up to about 16Mi, including `128m` and `128`, where the unit is a mistake. */
@@ -499,6 +500,7 @@ export function findUnmodeledSettings(
       })),
     );
   return dedupeByMessage([
+    ...findReleaseGaps(kube, translations),
     ...(kube?.apiserver.machines ?? []).flatMap(({ flags }) =>
       findUnmodeledFlags(kube, 'apiserver', flags, 'cluster', 'apiserver'),
     ),

@@ -6,7 +6,7 @@
 import { isSameJson } from '../../sim/kernel/json';
 import { getObjectKey } from '../../sim/kube/api';
 import { selectorMatches } from '../../sim/kube/labelSelectors';
-import { isAtLeastRelease } from '../../sim/kube/release';
+import { hasChange } from '../../sim/kube/release';
 import type { Pod, PodAffinityTerm } from '../../sim/kube/types';
 import type { ByPlugin } from '../../sim/scheduler/plugins';
 import { shortenLabelKey } from '../refusalTexts';
@@ -96,7 +96,9 @@ function suggestLooserSpread({
   }
   // These fixes keep the spread as even as intended. The policies are enabled by default since
   // 1.26.
-  const policies = isAtLeastRelease(release, 26) ? ['nodeTaintsPolicy', 'nodeAffinityPolicy'] : [];
+  const policies = hasChange(release, 'spreadInclusionPolicies')
+    ? ['nodeTaintsPolicy', 'nodeAffinityPolicy']
+    : [];
   const gentleFixes = [
     ...policies.map((policy) =>
       createFix('honor', { policy }, setField(policy, 'Honor'), { amount: 0 }),

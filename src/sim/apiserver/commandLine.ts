@@ -4,7 +4,7 @@
  */
 
 import * as v from 'valibot';
-import { isAtLeastRelease, type Release } from '../kube/release';
+import type { Release } from '../kube/release';
 import { findClosestMatch, formatSuggestion } from '../suggest';
 import { FLAG_NAMES } from './flagNames';
 
@@ -59,7 +59,7 @@ export function isFlagRemoved(
   program: keyof typeof REMOVED_FLAGS,
   name: string,
 ): boolean {
-  return isAtLeastRelease(release, REMOVED_FLAGS[program][name] ?? Number.POSITIVE_INFINITY);
+  return release.minor >= (REMOVED_FLAGS[program][name] ?? Number.POSITIVE_INFINITY);
 }
 
 /** Returns pflag's error for the first removed flag, or null if there is none. */

@@ -11,7 +11,7 @@ import {
 } from '../controller-manager/runtime/controller';
 import { buildPatchRequest } from '../controller-manager/runtime/controllerRef';
 import { setupReconcile } from '../controller-manager/runtime/reconcileMachine';
-import { isAtLeastRelease } from '../kube/release';
+import { hasChange } from '../kube/release';
 import { formatTimestamp } from '../kube/time';
 import type { Node } from '../kube/types';
 import { createCloudFlagGetter } from './cloudFlags';
@@ -192,7 +192,7 @@ function* createRoute(
   const message = `Could not create route ${uid} ${route.destinationCIDR} for node ${name} after ${elapsedText}: ${error}`;
   // In cloud-provider v0.34, route_controller.go puts the node's name in place of its UID.
   ctx.recordEvent(
-    isAtLeastRelease(ctx.release, 36)
+    hasChange(ctx.release, 'routeEventNodeUid')
       ? { apiVersion: 'v1', kind: 'Node', name, uid }
       : { kind: 'Node', name, uid: name },
     'Warning',

@@ -14,7 +14,7 @@ import {
 } from '../apiserver/flags';
 import { parseIpv4Cidr } from '../kube/addresses';
 import type { LeaseTimes } from '../kube/client/leaderElection';
-import { isAtLeastRelease, type Release } from '../kube/release';
+import { hasChange, type Release } from '../kube/release';
 import { MANAGER_FLAGS, type ManagerFlag, type RawManagerFlags } from './flagNames';
 
 export function parseInt32(text: string): number | Error {
@@ -98,7 +98,7 @@ export type NumberFlag = {
 
 /** Returns the value of a flag that is not on the command line. */
 export function getManagerFlagDefault(name: ManagerFlag, release: Release): string {
-  return name === 'node-monitor-grace-period' && !isAtLeastRelease(release, 32)
+  return name === 'node-monitor-grace-period' && !hasChange(release, 'longerNodeGracePeriod')
     ? '40s'
     : FLAGS[name].defaultValue;
 }
@@ -280,7 +280,8 @@ export function isControllerEnabled(
   { controllers }: ManagerFlags,
   release: Release,
 ): boolean {
-  const isInNodeLifecycle = name === 'taint-eviction-controller' && !isAtLeastRelease(release, 29);
+  const isInNodeLifecycle =
+    name === 'taint-eviction-controller' && !hasChange(release, 'taintEvictionController');
   const canonicalName = isInNodeLifecycle ? 'node-lifecycle-controller' : name;
   const match = controllers.find(
     (entry) =>

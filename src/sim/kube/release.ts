@@ -1,10 +1,14 @@
 import type { Micros } from '../kernel/types';
+import { CHANGE_NAMES, type ChangeName, type FeatureGate, RELEASE_CHANGES } from './releaseChanges';
 
-/** The Kubernetes release that a cluster runs, with its feature gates. */
-export interface Release {
-  /** `1.34.9` is `{minor: 34, patch: 9}`. */
+/** A release of Kubernetes or etcd. `1.34.9` is `{minor: 34, patch: 9}`. */
+export interface Version {
   readonly minor: number;
   readonly patch: number;
+}
+
+/** The Kubernetes release that a cluster runs, with its feature gates. */
+export interface Release extends Version {
   /** The gates that are set explicitly. */
   readonly featureGates: Readonly<Record<string, boolean>>;
 }
@@ -16,34 +20,65 @@ export interface ClusterEnvironment {
   readonly epoch: Micros;
 }
 
-/**
- * The gates that the simulation reads, with the first minor release in which each is on by default;
- * Infinity = none yet.
- */
-const GATE_DEFAULT_SINCE = {
-  /** Its plugin adds a clause to every FailedScheduling message. */
-  DynamicResourceAllocation: 34,
-  /** A StatefulSet may replace several pods at a time. */
-  MaxUnavailableStatefulSet: Number.POSITIVE_INFINITY,
-  /** Crashing containers restart after 1 to 60 s instead of 10 to 300 s. */
-  ReduceDefaultCrashLoopBackOffDecay: Number.POSITIVE_INFINITY,
-  /** An idle scheduler retries pods before their backoff ends. */
-  SchedulerPopFromBackoffQ: 33,
-} as const;
-export type FeatureGate = keyof typeof GATE_DEFAULT_SINCE;
-export const FEATURE_GATES = Object.keys(GATE_DEFAULT_SINCE) as readonly FeatureGate[];
+/** The release of a document that names none. */
+export const DEFAULT_VERSION: Version = { minor: 34, patch: 9 };
+export const NEWEST_VERSION: Version = { minor: 37, patch: 0 };
+export const OLDEST_MINOR = 18;
+/** The patch releases whose source was read, oldest first. */
+export const CURRENT_VERSIONS: readonly Version[] = [
+  DEFAULT_VERSION,
+  { minor: 35, patch: 6 },
+  { minor: 36, patch: 3 },
+  NEWEST_VERSION,
+];
 
-export function isFeatureEnabled({ featureGates, minor }: Release, gate: FeatureGate): boolean {
-  return featureGates[gate] ?? minor >= GATE_DEFAULT_SINCE[gate];
+const FIRST_VERSIONS = Object.fromEntries(
+  CHANGE_NAMES.map((name) => {
+    const [, minor = Number.POSITIVE_INFINITY, patch = 0] =
+      RELEASE_CHANGES[name].since?.split('.').map(Number) ?? [];
+    return [name, { minor, patch }];
+  }),
+) as Readonly<Record<ChangeName, Version>>;
+
+/**
+ * Whether a release has a row of releaseChanges.ts; for a gate, whether it is on by default. An etcd
+ * row takes etcd's version.
+ */
+export function hasChange({ minor, patch }: Version, name: ChangeName): boolean {
+  const first = FIRST_VERSIONS[name];
+  return minor > first.minor || (minor === first.minor && patch >= first.patch);
 }
 
-/** True for the given release or a later one, as in `isAtLeastRelease(release, 34, 2)`. */
-export function isAtLeastRelease(release: Release, minor: number, patch = 0): boolean {
-  return release.minor > minor || (release.minor === minor && release.patch >= patch);
+export function isFeatureEnabled(release: Release, gate: FeatureGate): boolean {
+  return release.featureGates[gate] ?? hasChange(release, gate);
+}
+
+/**
+ * Parses a Kubernetes version such as `1.37`, `v1.38.0-alpha.1` or `v1.29.3-eks-ae9a62a`. A missing
+ * patch number defaults to a late one.
+ */
+export function parseVersion(text: string): Version | null {
+  const match = /^v?1\.(\d{2,3})(?:\.(\d{1,2}))?(?:[-+][\w.+-]*)?$/.exec(text);
+  if (match === null) return null;
+  const minor = Number(match[1]);
+  const latePatch =
+    minor > NEWEST_VERSION.minor
+      ? 0
+      : (CURRENT_VERSIONS.find((version) => version.minor === minor)?.patch ?? 9);
+  return { minor, patch: Number(match[2] ?? latePatch) };
+}
+
+export function isNewerThanKnown({ minor }: Version): boolean {
+  return minor > NEWEST_VERSION.minor;
+}
+
+/** A release that is newer than all known ones runs as the newest. */
+export function toKnownVersion(version: Version): Version {
+  return isNewerThanKnown(version) ? NEWEST_VERSION : version;
 }
 
 /** For example `v1.34.9`. */
-export function formatReleaseVersion({ minor, patch }: Release): string {
+export function formatReleaseVersion({ minor, patch }: Version): string {
   return `v1.${minor}.${patch}`;
 }
 

@@ -8,7 +8,7 @@ import type { Micros } from '../kernel/types';
 import { buildApiPath } from '../kube/api';
 import { type ApiResult, sendRequest, sendRequestAfter } from '../kube/client/apiClient';
 import { getCached, type InformerChange, startInformer } from '../kube/client/informer';
-import { isAtLeastRelease } from '../kube/release';
+import { hasChange } from '../kube/release';
 import {
   type CSIDriver,
   canNodeAccessVolume,
@@ -191,7 +191,7 @@ export function waitForAttachedDisks(
   const before = state.disks?.[uid];
   const deadline = before?.awaitedUntil ?? now + ATTACH_TIMEOUT_MICROS;
   // Later releases only log this.
-  if (missing !== '' && now >= deadline && !isAtLeastRelease(state.release, 28))
+  if (missing !== '' && now >= deadline && !hasChange(state.release, 'noMountTimeoutEvent'))
     recordKubeletEvent(
       ctx,
       pod,

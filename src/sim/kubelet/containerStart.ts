@@ -3,7 +3,7 @@
  */
 
 import type { Micros } from '../kernel/types';
-import { isAtLeastRelease, isFeatureEnabled } from '../kube/release';
+import { hasChange, isFeatureEnabled } from '../kube/release';
 import type { Container, Pod } from '../kube/types';
 import { findLatestContainer, withContainer, withContainerFault } from './containerd';
 import { createProgram } from './containerPrograms';
@@ -135,7 +135,9 @@ function ensureImage(ctx: KubeletContext, pod: Pod, container: Container): Worke
   const policy =
     container.imagePullPolicy ?? (fullReference.endsWith(':latest') ? 'Always' : 'IfNotPresent');
   if (isPresent && policy !== 'Always') {
-    const suffix = isAtLeastRelease(state.release, 35) ? ' and can be accessed by the pod' : '';
+    const suffix = hasChange(state.release, 'accessibleImageEvent')
+      ? ' and can be accessed by the pod'
+      : '';
     const message = `Container image "${image}" already present on machine${suffix}`;
     recordKubeletEvent(ctx, pod, 'Normal', 'Pulled', message, name);
     return createStartStep(ctx, name);
@@ -282,7 +284,7 @@ export function finishContainerStart(ctx: KubeletContext, uid: string): boolean 
   schedulePressureChecks(ctx);
   startPeerRequests(ctx, uid);
   setWaitingReason(ctx, uid, name, null);
-  const [created, started] = isAtLeastRelease(ctx.state.release, 35)
+  const [created, started] = hasChange(ctx.state.release, 'shortContainerEvents')
     ? ['Container created', 'Container started']
     : [`Created container: ${name}`, `Started container ${name}`];
   recordKubeletEvent(ctx, pod, 'Normal', 'Created', created, name);

@@ -7,7 +7,7 @@
 import type { Micros } from '../kernel/types';
 import { setProcessTimer } from '../kube/processLifecycle';
 import { addQuantities, canonicalizeQuantity, toWholeUnits } from '../kube/quantity';
-import { isAtLeastRelease } from '../kube/release';
+import { hasChange } from '../kube/release';
 import type { Container, Pod } from '../kube/types';
 import { getPodRequests } from '../scheduler/framework/podRequests';
 import { podToleratesTaint } from '../scheduler/framework/taints';
@@ -191,7 +191,7 @@ function checkStorageLimits(ctx: KubeletContext, pod: Pod): Eviction[] {
     .reduce((a, b) => addQuantities(a, b));
   // A sidecar's limit counts toward the total. It is enforced on its own only since 1.37
   // (containerEphemeralStorageLimitEviction, kubernetes/kubernetes#138462).
-  const checksSidecars = isAtLeastRelease(ctx.state.release, 37);
+  const checksSidecars = hasChange(ctx.state.release, 'sidecarStorageLimit');
   const offender = limited.find(
     (container) =>
       (checksSidecars || pod.spec.containers.includes(container)) &&

@@ -1,7 +1,7 @@
 /** Generates a pod's status (pkg/kubelet/kubelet_pods.go, pkg/kubelet/status/generate.go). */
 
 import type { Micros } from '../kernel/types';
-import { isAtLeastRelease, type Release } from '../kube/release';
+import { hasChange, type Release } from '../kube/release';
 import { formatTimestamp } from '../kube/time';
 import type {
   Condition,
@@ -128,7 +128,7 @@ function getObservedGeneration(
   release: Release,
 ): { observedGeneration?: number } {
   const { generation } = metadata;
-  return isAtLeastRelease(release, 34) && generation !== undefined
+  return hasChange(release, 'podObservedGeneration') && generation !== undefined
     ? { observedGeneration: generation }
     : {};
 }

@@ -16,7 +16,7 @@ import { sha256Hex } from '../kernel/sha256';
 import { SortedMap } from '../kernel/sortedMap';
 import type { Micros } from '../kernel/types';
 import { buildApiPath, getObjectKey } from '../kube/api';
-import { isAtLeastRelease } from '../kube/release';
+import { hasChange } from '../kube/release';
 import {
   type CSIDriver,
   getPodClaims,
@@ -310,9 +310,12 @@ export function checkForcedDetach(diskSync: DiskSync) {
   const { detachRequestedAt } = getAttachmentState(diskSync, node);
   const cachedNode = getCached(ctx.caches, 'nodes', node);
   const remaining = (detachRequestedAt ?? ctx.now) + MAX_UNMOUNT_WAIT_MICROS - ctx.now;
-  const isHealthy = cachedNode !== null && isReady(cachedNode) && isAtLeastRelease(ctx.release, 25);
+  const isHealthy =
+    cachedNode !== null &&
+    isReady(cachedNode) &&
+    hasChange(ctx.release, 'noForcedDetachFromHealthyNode');
   const isOutOfService =
-    isAtLeastRelease(ctx.release, 26) &&
+    hasChange(ctx.release, 'outOfServiceTaint') &&
     cachedNode?.spec.taints?.some(({ key }) => key === 'node.kubernetes.io/out-of-service');
   const isForced =
     isOutOfService ||

@@ -94,8 +94,8 @@ data: { port: 0o17, mode: 0755, "on": yes, at: 12:30:45 }
   });
 
   it.each([
-    ['kubeVersion: 1.34', 'write a release in quotation marks: "1.34.9"'],
-    ['kubeVersion: "1.99.0"', 'write a release from 1.18 to 1.35'],
+    ['kubeVersion: latest', 'write a release such as 1.37.0'],
+    ['kubeVersion: "1.17.0"', 'write 1.18 or a later release'],
     [
       'featureGates: { DynamicResourceAlocation: true }',
       'did you mean "DynamicResourceAllocation"?',

@@ -6,7 +6,7 @@
 
 import type { TxnResponse } from '../../etcd/mvcc/types';
 import { setProcessTimer } from '../../kube/processLifecycle';
-import { isAtLeastRelease } from '../../kube/release';
+import { hasChange } from '../../kube/release';
 import { formatTimestamp } from '../../kube/time';
 import type { KubeObject } from '../../kube/types';
 import { BOOTSTRAP_POLICY, createAddOnPolicy, reconcileRbacObject } from '../auth/bootstrapRoles';
@@ -50,7 +50,7 @@ function listDefaultObjectSets({
     { objects: FLOW_OBJECTS, reconcile: reconcileFlowObject },
     { objects: isServing ? [] : createBuiltInApiServices(epoch) },
     {
-      objects: isAtLeastRelease(release, 27)
+      objects: hasChange(release, 'legacyTokenTracking')
         ? [createTokenTrackingConfigMap(formatTimestamp(epoch, now))]
         : [],
       usesOwnRandomStream: true,

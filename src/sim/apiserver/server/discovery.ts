@@ -5,7 +5,7 @@
 
 import type { ApiRequest } from '../../kube/api';
 import type { Release } from '../../kube/release';
-import { formatReleaseVersion } from '../../kube/release';
+import { formatReleaseVersion, hasChange } from '../../kube/release';
 import { KIND_VERSIONS, KINDS, ON_DEMAND_KINDS } from '../kinds';
 import type { Kind } from '../kinds/kind';
 import { TOKEN_REQUEST } from '../kinds/rbacKinds';
@@ -73,9 +73,8 @@ function buildVersionInfo(release: Release) {
 /**
  * Aggregated discovery returns everything in two responses to clients that accept it (KEP 3352).
  */
-function getAggregatedVersions({ minor }: Release): readonly string[] {
-  // The feature gate AggregatedDiscoveryRemoveBetaType is on since 1.33.
-  return minor < 33 ? ['v2', 'v2beta1'] : ['v2'];
+function getAggregatedVersions(release: Release): readonly string[] {
+  return hasChange(release, 'noBetaAggregatedDiscovery') ? ['v2'] : ['v2', 'v2beta1'];
 }
 
 function serveCoreVersions(kinds: Kinds, version: string | undefined): Reply {

@@ -1,7 +1,7 @@
 import { isSameJson } from '../../kernel/json';
 import { type ApiRequest, buildApiPath, getObjectKey, type Resource } from '../../kube/api';
 import type { InformerChange } from '../../kube/client/informer';
-import { isAtLeastRelease } from '../../kube/release';
+import { hasChange } from '../../kube/release';
 import { formatTimestamp, toRunMicros } from '../../kube/time';
 import type { Condition, KubeList, Namespace, Pod } from '../../kube/types';
 import { getCached } from '../runtime/caches';
@@ -175,7 +175,7 @@ export const namespaceMachine = setupReconcile<NamespaceSync>().createMachine({
     }),
     // Other resources wait until all pods are gone, so no pod outlives its dependencies or policies.
     mustWaitForPods: ({ ctx, remaining: { resources } }) => ({
-      answer: resources.length > 0 && isAtLeastRelease(ctx.release, 33),
+      answer: resources.length > 0 && hasChange(ctx.release, 'orderedNamespaceDeletion'),
       pods: resources.length,
     }),
     isContentLeft: ({ remaining: { seconds, finalizers } }) => ({
@@ -283,7 +283,7 @@ function* discoverResources(sync: NamespaceSync): SyncTask {
   ];
   // Before aggregated discovery, each group was queried separately and responded with 503.
   sync.remaining.stale = stale.map((item) =>
-    isAtLeastRelease(ctx.release, 27)
+    hasChange(ctx.release, 'staleDiscoveryMessage')
       ? `${item}: stale GroupVersion discovery: ${item}`
       : `${item}: the server is currently unable to handle the request`,
   );

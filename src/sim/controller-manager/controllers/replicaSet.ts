@@ -4,7 +4,7 @@ import type { Micros } from '../../kernel/types';
 import { buildApiPath, getObjectKey } from '../../kube/api';
 import type { InformerChange } from '../../kube/client/informer';
 import { matchesRequirements, selectorMatches, toRequirements } from '../../kube/labelSelectors';
-import { isAtLeastRelease, type Release } from '../../kube/release';
+import { hasChange, type Release } from '../../kube/release';
 import { formatTimestamp, toRunMicros } from '../../kube/time';
 import type {
   Condition,
@@ -382,7 +382,9 @@ const DELETION_RULES: readonly (readonly [name: string, rule: DeletionRule])[] =
   [
     'deletion cost',
     preferLowest(({ pod }, clock) =>
-      isBefore122(clock) ? 0 : Number(pod.metadata.annotations?.[DELETION_COST_ANNOTATION] ?? 0),
+      usesLegacyRanking(clock)
+        ? 0
+        : Number(pod.metadata.annotations?.[DELETION_COST_ANNOTATION] ?? 0),
     ),
   ],
   ['crowded node', preferLowest(({ rank }) => -rank)],
@@ -393,8 +395,8 @@ const DELETION_RULES: readonly (readonly [name: string, rule: DeletionRule])[] =
 ];
 
 /** PodDeletionCost and LogarithmicScaleDown are enabled from 1.22. */
-function isBefore122({ release }: Clock): boolean {
-  return release !== undefined && !isAtLeastRelease(release, 22);
+function usesLegacyRanking({ release }: Clock): boolean {
+  return release !== undefined && !hasChange(release, 'podDeletionCost');
 }
 
 function preferLowest(getValue: (ranked: RankedPod, clock: Clock) => number): DeletionRule {
@@ -407,7 +409,7 @@ function preferYoungest(getTime: (ranked: RankedPod, clock: Clock) => Micros | n
     const [first, second] = [getTime(a, clock), getTime(b, clock)];
     if (first === second) return null;
     if (first === null || second === null) return first === null ? -1 : 1;
-    if (isBefore122(clock)) return Math.sign(second - first);
+    if (usesLegacyRanking(clock)) return Math.sign(second - first);
     return Math.sign(getLogAge(clock.now - first) - getLogAge(clock.now - second));
   };
 }

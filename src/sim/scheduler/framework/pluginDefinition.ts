@@ -1,5 +1,5 @@
 import type { GenericSchema } from 'valibot';
-import type { isFeatureEnabled } from '../../kube/release';
+import type { FeatureGate } from '../../kube/releaseChanges';
 import type { ConfigError, ExtensionPoint, PluginRef, ProfileConfig } from '../schedulerConfig';
 import type { PluginFactory } from './framework';
 
@@ -28,7 +28,7 @@ interface RegisteredPlugin extends PluginRef {
   /** PreFilter or PreScore, if the plugin's Filter or Score works without it. Otherwise a profile must enable both halves. */
   readonly optionalPoints?: readonly ExtensionPoint[];
   /** The plugin is left out of every profile while this feature gate is off. */
-  readonly featureGate?: Parameters<typeof isFeatureEnabled>[1];
+  readonly featureGate?: FeatureGate;
   /** Checks what the args schema cannot see. Called for every profile; paths are relative to the profile. */
   readonly validate?: (
     profile: ProfileConfig,

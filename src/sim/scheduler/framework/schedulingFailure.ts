@@ -5,7 +5,7 @@ import { buildApiPath, getObjectKey } from '../../kube/api';
 import type { ApiResult } from '../../kube/client/apiClient';
 import { getCached } from '../../kube/client/informer';
 import { addNote } from '../../kube/processLifecycle';
-import { isAtLeastRelease } from '../../kube/release';
+import { hasChange } from '../../kube/release';
 import { formatTimestamp } from '../../kube/time';
 import type { Condition, Pod } from '../../kube/types';
 import { getSchedulerName } from '../schedulerConfig';
@@ -79,7 +79,7 @@ function updatePodStatus(
     status: 'False',
     reason,
     message,
-    ...(isAtLeastRelease(release, 34) &&
+    ...(hasChange(release, 'podObservedGeneration') &&
       generation !== undefined && { observedGeneration: generation }),
   };
   const isSameCondition =

@@ -6,7 +6,7 @@
 import { SortedMap } from '../../kernel/sortedMap';
 import type { EventId, Micros } from '../../kernel/types';
 import { getObjectKey } from '../../kube/api';
-import { isAtLeastRelease } from '../../kube/release';
+import { hasChange } from '../../kube/release';
 import type { Pod } from '../../kube/types';
 import type {
   ClusterEvent,
@@ -288,7 +288,7 @@ function getBackoffDuration(
   { attempts, unschedulableCount, errors }: QueuedPod,
   { release, configuration }: ConfiguredScheduler,
 ): Micros {
-  const count = !isAtLeastRelease(release, 34)
+  const count = !hasChange(release, 'separateErrorBackoff')
     ? attempts
     : errors > 0
       ? errors

@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import type { ExplanationValues } from '../../explanation';
-import { isAtLeastRelease } from '../../kube/release';
+import { hasChange } from '../../kube/release';
 import type { Node, Pod } from '../../kube/types';
 import { integer } from '../../valueSchemas';
 import { MAX_NODE_SCORE, type PluginFactory } from '../framework/framework';
@@ -68,7 +68,8 @@ export const nodeResourcesFit: PluginFactory<FitArgs> = (
     );
     if (insufficient.length === 0) return null;
     // Up to 1.33, preemption was attempted even if the pod was larger than the node.
-    const isUnresolvable = isAtLeastRelease(release, 34) && insufficient.some(exceedsAllocatable);
+    const isUnresolvable =
+      hasChange(release, 'noPreemptionOnSmallNodes') && insufficient.some(exceedsAllocatable);
     return {
       code: isUnresolvable ? 'UnschedulableAndUnresolvable' : 'Unschedulable',
       reasons: insufficient.map(({ resource }) =>

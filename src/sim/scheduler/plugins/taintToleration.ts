@@ -1,4 +1,4 @@
-import { isAtLeastRelease } from '../../kube/release';
+import { hasChange } from '../../kube/release';
 import type { Node, Pod, Taint } from '../../kube/types';
 import { normalizeScoresReversed, type PluginFactory, unresolvable } from '../framework/framework';
 import { getOrderedNodes } from '../framework/nodeCache';
@@ -23,9 +23,9 @@ export const taintToleration: PluginFactory = (release) => ({
     const taint = node === null ? undefined : findUntoleratedTaint(pod, node);
     if (taint === undefined) return null;
     const { key, value = '' } = taint;
-    const reason = isAtLeastRelease(release, 34, 2)
+    const reason = hasChange(release, 'unnamedTaintMessage')
       ? 'node(s) had untolerated taint(s)'
-      : isAtLeastRelease(release, 24)
+      : hasChange(release, 'untoleratedTaintMessage')
         ? `node(s) had untolerated taint {${key}: ${value}}`
         : `node(s) had taint {${key}: ${value}}, that the pod didn't tolerate`;
     // The message names only the first taint. The operands list all, because tolerating one would

@@ -5,7 +5,7 @@ import type { ExplanationValues } from '../../explanation';
 import { isSameJson } from '../../kernel/json';
 import { getObjectKey } from '../../kube/api';
 import { matchesRequirements } from '../../kube/labelSelectors';
-import { isAtLeastRelease } from '../../kube/release';
+import { hasChange } from '../../kube/release';
 import {
   BIND_COMPLETED_ANNOTATION,
   bindVolumeToClaim,
@@ -98,7 +98,7 @@ export const volumeBinding: PluginFactory<VolumeBindingArgs> = (
         refusal: unresolvable('pod has unbound immediate PersistentVolumeClaims', ...unbound),
       };
     const [bound, delayedClaims] = [claims.filter(isBound), getDelayedClaims(claims, snapshot)];
-    const conflict = isAtLeastRelease(release, 33)
+    const conflict = hasChange(release, 'volumeAffinityMessage')
       ? "node(s) didn't match PersistentVolume's node affinity"
       : 'node(s) had volume node affinity conflict';
     return {

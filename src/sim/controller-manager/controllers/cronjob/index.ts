@@ -2,7 +2,7 @@ import type { Micros } from '../../../kernel/types';
 import { buildApiPath, getObjectKey } from '../../../kube/api';
 import type { InformerChange } from '../../../kube/client/informer';
 import { type BatchJob, type CronJob, getJobFinishedCondition } from '../../../kube/jobs';
-import { isAtLeastRelease } from '../../../kube/release';
+import { hasChange } from '../../../kube/release';
 import type { ObjectReference } from '../../../kube/types';
 import {
   getCached,
@@ -193,7 +193,7 @@ function enqueueCronJob(ctx: ControllerContext<null>, key: string, delay: Micros
   const { release, now } = ctx;
   ctx.enqueue(
     key,
-    isAtLeastRelease(release, 21)
+    hasChange(release, 'cronJobControllerV2')
       ? delay
       : Math.ceil((now + delay) / LEGACY_POLL_MICROS) * LEGACY_POLL_MICROS - now,
   );
@@ -294,7 +294,7 @@ function* reconcileActiveList(state: CronJobSync, children: readonly BatchJob[])
       );
     } else if (finishedType !== '' && isInActiveList(state, child)) {
       deleteFromActiveList(state, child.metadata);
-      const fieldName = isAtLeastRelease(ctx.release, 31) ? 'condition' : 'status';
+      const fieldName = hasChange(ctx.release, 'cronJobConditionEvent') ? 'condition' : 'status';
       ctx.recordEvent(
         cronJob,
         'Normal',
@@ -355,7 +355,7 @@ function findDueTime(state: CronJobSync): CronJobSync['problem'] {
   state.missed = missed;
   if (latest === null || missed <= MAX_MISSED_SCHEDULES) return null;
   const advice = 'Set or decrease .spec.startingDeadlineSeconds or check clock skew';
-  if (!isAtLeastRelease(ctx.release, 21))
+  if (!hasChange(ctx.release, 'cronJobControllerV2'))
     return {
       reason: 'FailedNeedsStart',
       message: `Cannot determine if job needs to be started: too many missed start time (> 100). ${advice}`,
@@ -392,7 +392,7 @@ function getJobName({ ctx, cronJob }: CronJobSync, due: number): string {
   return getScheduledJobName(
     cronJob.metadata.name,
     due,
-    isAtLeastRelease(ctx.release, 21) ? 60 : 1,
+    hasChange(ctx.release, 'cronJobControllerV2') ? 60 : 1,
   );
 }
 
@@ -448,7 +448,7 @@ function* createJob(state: CronJobSync, due: number): SyncTask<string> {
 function buildJobFromTemplate({ ctx, cronJob }: CronJobSync, name: string, due: number): object {
   const { jobTemplate, timeZone } = cronJob.spec;
   const { labels = {}, annotations } = jobTemplate.metadata ?? {};
-  const scheduledAnnotation = isAtLeastRelease(ctx.release, 28) && {
+  const scheduledAnnotation = hasChange(ctx.release, 'cronJobScheduledAnnotation') && {
     'batch.kubernetes.io/cronjob-scheduled-timestamp': formatZonedTime(due, timeZone),
   };
   const metadata = {

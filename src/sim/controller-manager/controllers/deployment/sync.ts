@@ -3,7 +3,7 @@
 import { canonicalJson } from '../../../kernel/json';
 import { buildApiPath } from '../../../kube/api';
 import type { ApiResult } from '../../../kube/client/apiClient';
-import { isAtLeastRelease } from '../../../kube/release';
+import { hasChange } from '../../../kube/release';
 import type { Deployment, Pod, ReplicaSet } from '../../../kube/types';
 import {
   getCached,
@@ -308,8 +308,8 @@ export class DeploymentSync {
   ): void {
     const { release } = this.ctx;
     const legacySizes =
-      isAtLeastRelease(release, 25) && !isNew ? `to ${to} from ${from}` : `to ${to}`;
-    const sizes = isAtLeastRelease(release, 31) ? `from ${from} to ${to}` : legacySizes;
+      hasChange(release, 'scalingEventOldSize') && !isNew ? `to ${to} from ${from}` : `to ${to}`;
+    const sizes = hasChange(release, 'scalingEventFromTo') ? `from ${from} to ${to}` : legacySizes;
     const { name } = replicaSet.metadata;
     const message = `Scaled ${from < to ? 'up' : 'down'} replica set ${name} ${sizes}`;
     this.ctx.recordEvent(this.deployment, 'Normal', 'ScalingReplicaSet', message);

@@ -5,7 +5,7 @@ import { getObjectKey } from '../../../kube/api';
 import type { RequestOptions } from '../../../kube/client/apiClient';
 import type { InformerChange } from '../../../kube/client/informer';
 import type { EndpointPort, Endpoints } from '../../../kube/endpoints';
-import { isAtLeastRelease } from '../../../kube/release';
+import { hasChange } from '../../../kube/release';
 import type { Pod, Service } from '../../../kube/types';
 import { getCached } from '../../runtime/caches';
 import {
@@ -187,7 +187,9 @@ function buildEndpoints(
       namespace,
       labels: {
         ...getEndpointsLabels(service),
-        ...(isAtLeastRelease(ctx.release, 33) && { [MANAGED_BY_LABEL]: CONTROLLER_NAME }),
+        ...(hasChange(ctx.release, 'endpointsManagedByLabel') && {
+          [MANAGED_BY_LABEL]: CONTROLLER_NAME,
+        }),
       },
       annotations: {
         ...otherAnnotations,

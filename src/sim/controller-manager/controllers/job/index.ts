@@ -6,7 +6,7 @@ import { getObjectKey } from '../../../kube/api';
 import type { InformerChange } from '../../../kube/client/informer';
 import { type BatchJob, getJobFinishedCondition } from '../../../kube/jobs';
 import { selectorMatches } from '../../../kube/labelSelectors';
-import { isAtLeastRelease } from '../../../kube/release';
+import { hasChange } from '../../../kube/release';
 import type { Pod } from '../../../kube/types';
 import {
   getCached,
@@ -58,7 +58,7 @@ export const jobController = defineController<JobControllerMemory>({
 
 /** Batching was introduced with JobReadyPods. */
 const getBatchPeriod = ({ release }: ControllerContext<JobControllerMemory>) =>
-  isAtLeastRelease(release, 24) ? SYNC_BATCH_PERIOD_MICROS : 0;
+  hasChange(release, 'jobSyncBatching') ? SYNC_BATCH_PERIOD_MICROS : 0;
 /** Prefix of the queue key of a pod that has the tracking finalizer but no Job to remove it. */
 const ORPHAN_KEY_PREFIX = 'orphan:';
 

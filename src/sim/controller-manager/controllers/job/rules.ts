@@ -6,7 +6,7 @@
 import type { Micros } from '../../../kernel/types';
 import { getObjectKey } from '../../../kube/api';
 import type { BatchJob, FailureRule, JobSpec } from '../../../kube/jobs';
-import { isAtLeastRelease, type Release } from '../../../kube/release';
+import { hasChange, type Release } from '../../../kube/release';
 import { parseTime } from '../../../kube/time';
 import type { Container, Pod, PodTemplate } from '../../../kube/types';
 import { getMaxRestartCount, getReadyTime, getSidecarStatuses, isReady } from '../../runtime/pods';
@@ -128,8 +128,8 @@ export function getRemainingBackoffForRelease(
   streak: FailureStreak,
   now: Micros,
 ): Micros {
-  if (isAtLeastRelease(release, 27)) return getRemainingBackoff(streak, now);
-  const failures = isAtLeastRelease(release, 26)
+  if (hasChange(release, 'jobBackoffRecords')) return getRemainingBackoff(streak, now);
+  const failures = hasChange(release, 'jobBackoffFromFirstFailure')
     ? streak.failures
     : Math.max(0, streak.failures - 1);
   return getRemainingBackoff({ ...streak, failures }, now, 10 * SECOND, 360 * SECOND);

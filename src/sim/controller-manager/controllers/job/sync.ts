@@ -9,7 +9,7 @@ import {
   getJobFinishedCondition,
   type JobStatus,
 } from '../../../kube/jobs';
-import { isAtLeastRelease } from '../../../kube/release';
+import { hasChange } from '../../../kube/release';
 import { formatTimestamp } from '../../../kube/time';
 import type { Condition, Pod } from '../../../kube/types';
 import { getCached, getControllerRef, listControlledBy, listOrphans } from '../../runtime/caches';
@@ -148,7 +148,7 @@ function getLegacyFailureDelay(
   { streak }: JobPodSummary,
 ): number {
   const { failures } = (memory.notes.get(key) ?? EMPTY_JOB_MEMORY).streak;
-  if (isAtLeastRelease(release, 26) || streak.failures <= failures) return 0;
+  if (hasChange(release, 'jobBackoffFromFirstFailure') || streak.failures <= failures) return 0;
   return getRemainingBackoffForRelease(release, { ...streak, failures: failures + 1 }, epoch + now);
 }
 
@@ -193,7 +193,7 @@ function* deletePods(
 }
 
 export function* completeJob({ ctx, summary, status, result }: JobSync): SyncTask {
-  const endCondition: Condition = isAtLeastRelease(ctx.release, 31)
+  const endCondition: Condition = hasChange(ctx.release, 'jobWaitsForPods')
     ? newEndCondition(
         'CompletionsReached',
         'Reached expected number of succeeded pods',
@@ -368,7 +368,7 @@ function* trackJobStatusAndRemoveFinalizers(
 ): SyncTask {
   const [{ key }, { owner: job, tracked, streak }] = [ctx, summary];
   const finishedPods = getPodsToUntrack(summary, endCondition).slice(0, MAX_PODS_PER_SYNC);
-  const waitsForPods = isAtLeastRelease(ctx.release, 31);
+  const waitsForPods = hasChange(ctx.release, 'jobWaitsForPods');
   // A policy's reason may disappear with the pod that triggered it, so in every release that
   // condition is written first.
   const addsCondition =

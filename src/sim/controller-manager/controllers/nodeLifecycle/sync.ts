@@ -3,7 +3,7 @@
 import { SortedMap } from '../../../kernel/sortedMap';
 import type { EventId, Micros } from '../../../kernel/types';
 import { getObjectKey } from '../../../kube/api';
-import { isAtLeastRelease } from '../../../kube/release';
+import { hasChange } from '../../../kube/release';
 import { formatTimestamp, toRunMicros } from '../../../kube/time';
 import type { Node, NodeCondition, Pod, Taint } from '../../../kube/types';
 import { getCached, listCached } from '../../runtime/caches';
@@ -514,7 +514,7 @@ function needsNoExecuteTaint(
   { release, caches }: SyncContext<NodeLifecycleMemory>,
   node: Node,
 ): boolean {
-  const cachedNode = isAtLeastRelease(release, 31)
+  const cachedNode = hasChange(release, 'taintsByCurrentNodeStatus')
     ? node
     : (getCached(caches, 'nodes', getObjectKey(node)) ?? node);
   return (

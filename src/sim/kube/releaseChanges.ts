@@ -1,0 +1,72 @@
+/**
+ * The differences between releases of Kubernetes (1.x) and of etcd (3.x). Code asks for a row by its
+ * name, with `hasChange` or `isFeatureEnabled`. Each row has a text in src/explain/releaseTexts.ts,
+ * and `npm run regenerate` writes both to docs/releases.md.
+ */
+
+export interface ReleaseChange {
+  /** The first release with the change; null for a gate that is off in every known release. */
+  readonly since: string | null;
+  /** A path in kubernetes/kubernetes or etcd-io/etcd. */
+  readonly source: string;
+  /**
+   * `binary`: the behavior was compared with a real program, for a later gate by turning it on in
+   * 1.34.3. `source`: it was only read.
+   */
+  readonly evidence: 'binary' | 'source';
+  /** The name is that of a feature gate, which a document may set. */
+  readonly isGate?: true;
+  /** Orrery runs the same with and without the change. */
+  readonly isNotSimulated?: true;
+}
+
+// biome-ignore format: a table
+const CHANGE_TABLE = {
+  cronJobControllerV2: { since: '1.21', evidence: 'source', source: 'pkg/controller/cronjob/cronjob_controllerv2.go' },
+  podDeletionCost: { since: '1.22', evidence: 'source', source: 'pkg/controller/controller_utils.go' },
+  jobSyncBatching: { since: '1.24', evidence: 'source', source: 'pkg/controller/job/job_controller.go' },
+  untoleratedTaintMessage: { since: '1.24', evidence: 'source', source: 'pkg/scheduler/framework/plugins/tainttoleration' },
+  scalingEventOldSize: { since: '1.25', evidence: 'source', source: 'pkg/controller/deployment/sync.go' },
+  noForcedDetachFromHealthyNode: { since: '1.25', evidence: 'source', source: 'pkg/controller/volume/attachdetach/reconciler' },
+  outOfServiceTaint: { since: '1.26', evidence: 'source', source: 'pkg/controller/volume/attachdetach/reconciler' },
+  spreadInclusionPolicies: { since: '1.26', evidence: 'source', source: 'pkg/scheduler/framework/plugins/podtopologyspread' },
+  jobBackoffFromFirstFailure: { since: '1.26', evidence: 'source', source: 'pkg/controller/job/job_controller.go' },
+  jobBackoffRecords: { since: '1.27', evidence: 'source', source: 'pkg/controller/job/backoff_utils.go' },
+  staleDiscoveryMessage: { since: '1.27', evidence: 'source', source: 'staging/src/k8s.io/client-go/discovery' },
+  legacyTokenTracking: { since: '1.27', evidence: 'source', source: 'pkg/controlplane/controller/legacytokentracking' },
+  cronJobScheduledAnnotation: { since: '1.28', evidence: 'source', source: 'pkg/controller/cronjob/utils.go' },
+  noMountTimeoutEvent: { since: '1.28', evidence: 'source', source: 'pkg/kubelet/kubelet.go' },
+  taintEvictionController: { since: '1.29', evidence: 'source', source: 'pkg/controller/tainteviction' },
+  jobWaitsForPods: { since: '1.31', evidence: 'source', source: 'pkg/controller/job/job_controller.go' },
+  cronJobConditionEvent: { since: '1.31', evidence: 'source', source: 'pkg/controller/cronjob/cronjob_controllerv2.go' },
+  scalingEventFromTo: { since: '1.31', evidence: 'source', source: 'pkg/controller/deployment/sync.go' },
+  taintsByCurrentNodeStatus: { since: '1.31', evidence: 'source', source: 'pkg/controller/nodelifecycle' },
+  longerNodeGracePeriod: { since: '1.32', evidence: 'source', source: 'pkg/controller/nodelifecycle/config/v1alpha1/defaults.go' },
+  orderedNamespaceDeletion: { since: '1.33', evidence: 'source', source: 'pkg/controller/namespace/deletion' },
+  endpointsManagedByLabel: { since: '1.33', evidence: 'source', source: 'pkg/controller/endpoint/endpoints_controller.go' },
+  volumeAffinityMessage: { since: '1.33', evidence: 'source', source: 'pkg/scheduler/framework/plugins/volumebinding/binder.go' },
+  noBetaAggregatedDiscovery: { since: '1.33', evidence: 'source', source: 'staging/src/k8s.io/apiserver/pkg/endpoints/discovery/aggregated' },
+  SchedulerPopFromBackoffQ: { since: '1.33', isGate: true, evidence: 'source', source: 'pkg/scheduler/backend/queue' },
+  DynamicResourceAllocation: { since: '1.34', isGate: true, evidence: 'binary', source: 'pkg/scheduler/framework/plugins/dynamicresources' },
+  podObservedGeneration: { since: '1.34', evidence: 'source', source: 'pkg/api/v1/pod/util.go' },
+  separateErrorBackoff: { since: '1.34', evidence: 'source', source: 'pkg/scheduler/backend/queue/backoff_queue.go' },
+  noPreemptionOnSmallNodes: { since: '1.34', evidence: 'binary', source: 'pkg/scheduler/framework/plugins/noderesources/fit.go' },
+  unnamedTaintMessage: { since: '1.34.2', evidence: 'binary', source: 'pkg/scheduler/framework/plugins/tainttoleration' },
+  shortContainerEvents: { since: '1.35', evidence: 'source', source: 'pkg/kubelet/kuberuntime/kuberuntime_container.go' },
+  accessibleImageEvent: { since: '1.35', evidence: 'source', source: 'pkg/kubelet/images/image_manager.go' },
+  routeEventNodeUid: { since: '1.36', evidence: 'source', source: 'staging/src/k8s.io/cloud-provider/controllers/route' },
+  sidecarStorageLimit: { since: '1.37', evidence: 'source', source: 'pkg/kubelet/eviction/eviction_manager.go' },
+  MaxUnavailableStatefulSet: { since: '1.37', isGate: true, evidence: 'source', source: 'pkg/controller/statefulset/stateful_set_control.go' },
+  ReduceDefaultCrashLoopBackOffDecay: { since: null, isGate: true, evidence: 'source', source: 'pkg/kubelet/kubelet.go' },
+} as const satisfies Record<string, ReleaseChange>;
+
+export type ChangeName = keyof typeof CHANGE_TABLE;
+export type FeatureGate = {
+  [Name in ChangeName]: (typeof CHANGE_TABLE)[Name] extends { isGate: true } ? Name : never;
+}[ChangeName];
+
+export const RELEASE_CHANGES: Readonly<Record<ChangeName, ReleaseChange>> = CHANGE_TABLE;
+export const CHANGE_NAMES = Object.keys(CHANGE_TABLE) as readonly ChangeName[];
+export const FEATURE_GATES = CHANGE_NAMES.filter(
+  (name): name is FeatureGate => RELEASE_CHANGES[name].isGate === true,
+);
