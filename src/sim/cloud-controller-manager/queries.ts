@@ -114,7 +114,8 @@ export function buildCloudView(moment: QueryContext): CloudView {
   const leader = replicas.find((item) => item.status === 'running' && isLeading(item));
   const driver = storage?.driver === 'csi' || storage?.driver === 'in-tree' ? storage.driver : null;
   const isRunning = (id: string) => (getEntityState(id) as ControllersState).status === 'running';
-  const runsController = (...names: string[]) => names.some((name) => leader?.controllers[name]);
+  const runsController = (...names: string[]) =>
+    names.some((name) => leader?.controllers.get(name));
   const hasControllerFor = {
     machines: runsController('cloud-node-controller', 'cloud-node-lifecycle-controller'),
     routes: runsController('node-route-controller'),

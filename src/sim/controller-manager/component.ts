@@ -37,9 +37,7 @@ export const controllers: ComponentModule = {
   outcome: ({ world }) => ({
     get queues() {
       const running = [...world.entities].flatMap(([id, { state }]) =>
-        id.startsWith('controllers/')
-          ? Object.entries((state as ControllersState).controllers)
-          : [],
+        id.startsWith('controllers/') ? [...(state as ControllersState).controllers] : [],
       );
       return Object.fromEntries(
         running.map(([name, { queue }]) => [

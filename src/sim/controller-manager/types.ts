@@ -1,5 +1,6 @@
 /** Spec, state and view types of the simulated kube-controller-manager. */
 
+import type { OrderedMap } from '../kernel/orderedMap';
 import type { SortedMap } from '../kernel/sortedMap';
 import type { EventId, Micros } from '../kernel/types';
 import type { ApiConnection, ApiResult, Informer } from '../kube/client/apiClient';
@@ -45,18 +46,18 @@ export interface ControllersState
   readonly recorder: EventRecorder;
   readonly controlled: OwnerIndex;
   /** Controller states by name. Empty until this replica becomes the leader. */
-  readonly controllers: Readonly<Record<string, ControllerState>>;
+  readonly controllers: OrderedMap<ControllerState>;
 }
 
 /**
  * Objects of each cache, indexed by controller: the key is `UID|NAMESPACE/NAME`, or
  * `|NAMESPACE/NAME` for orphans (controller_utils.go, AddPodControllerIndexer).
  */
-export type OwnerIndex = Readonly<Record<string, SortedMap<KubeObject>>>;
+export type OwnerIndex = OrderedMap<SortedMap<KubeObject>>;
 
 /** The controllers' informer caches, which may be stale. */
 export interface Caches {
-  readonly informers: Readonly<Record<string, Informer>>;
+  readonly informers: OrderedMap<Informer>;
   readonly controlled: OwnerIndex;
 }
 

@@ -85,8 +85,10 @@ function handleEvent(ctx: ProxyContext): void {
 function start(ctx: ProxyContext): void {
   const { machine, connection, status } = ctx.host;
   const hasRules =
-    machine.boots === 1 || status !== 'running' || connection.informers.nodes?.hasSynced === true;
-  for (const name of Object.keys(ctx.state.connection.informers))
+    machine.boots === 1 ||
+    status !== 'running' ||
+    connection.informers.get('nodes')?.hasSynced === true;
+  for (const name of ctx.state.connection.informers.keys())
     ctx.effects.push({ kind: 'cancel', key: `relist/${name}` });
   ctx.state = {
     ...ctx.state,

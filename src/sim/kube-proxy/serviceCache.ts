@@ -33,8 +33,10 @@ export function getNodeCache(state: ProxyState): ServiceCache {
   const { informers } = state.connection;
   const { services, slices } = state.initialCache;
   return {
-    services: informers.services?.hasSynced ? listCached(state, 'services') : services,
-    slices: informers.endpointslices?.hasSynced ? listCached(state, 'endpointslices') : slices,
+    services: informers.get('services')?.hasSynced ? listCached(state, 'services') : services,
+    slices: informers.get('endpointslices')?.hasSynced
+      ? listCached(state, 'endpointslices')
+      : slices,
   };
 }
 

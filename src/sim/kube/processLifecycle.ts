@@ -4,6 +4,7 @@
 
 import { addCause } from '../kernel/effects';
 import type { Component, CurrentEvent, Effect, EntityId, EventId, Micros } from '../kernel/types';
+import type { Update } from '../kernel/update';
 import type { ApiRefused, ApiRequest } from './api';
 
 /** State common to all control plane and node processes. */
@@ -27,6 +28,13 @@ export interface StepContext<S> {
   readonly self: EntityId;
   state: S;
   readonly effects: Effect[];
+  /** See `ProcessHandlers.update`. */
+  update?(state: S, change: Partial<S>): S;
+}
+
+/** Replaces some fields of the process's state. */
+export function updateState<S>(ctx: StepContext<S>, change: Partial<S>): void {
+  ctx.state = ctx.update?.(ctx.state, change) ?? { ...ctx.state, ...change };
 }
 
 interface ProcessHandlers<S extends ProcessState> {
@@ -35,6 +43,8 @@ interface ProcessHandlers<S extends ProcessState> {
    * disk contents remain.
    */
   resetState(state: S): S;
+  /** A faster `{ ...state, ...change }`, for a process that handles many events. */
+  readonly update?: Update<S>;
   start(ctx: StepContext<S>): void;
   /** Handles a message, timer or action while the process is running. */
   handleEvent(ctx: StepContext<S>): void;
@@ -46,6 +56,7 @@ interface ProcessHandlers<S extends ProcessState> {
 const RESTART_DELAY_MICROS = 1_000_000;
 
 export function createProcess<S extends ProcessState>(handlers: ProcessHandlers<S>): Component<S> {
+  const { update = (state, change) => ({ ...state, ...change }) } = handlers;
   const terminate = (ctx: StepContext<S>) => {
     handlers.close?.(ctx);
     ctx.effects.push({ kind: 'cancelAll' });
@@ -77,7 +88,14 @@ export function createProcess<S extends ProcessState>(handlers: ProcessHandlers<
   };
   return {
     react(state, event) {
-      const ctx: StepContext<S> = { now: event.at, event, self: event.to, state, effects: [] };
+      const ctx: StepContext<S> = {
+        now: event.at,
+        event,
+        self: event.to,
+        state,
+        effects: [],
+        update,
+      };
       if (event.body.type !== 'RESUME') {
         dispatch(ctx);
         return [ctx.state, ctx.effects];
@@ -138,8 +156,12 @@ export function addNote<S>(
   data: Readonly<Record<string, unknown>>,
   cause?: EventId,
 ): void {
-  const effect = { kind: 'note', reason, about: self.slice(self.indexOf('/') + 1), data } as const;
-  effects.push(cause === undefined ? effect : { ...effect, causes: [cause] });
+  const about = self.slice(self.indexOf('/') + 1);
+  effects.push(
+    cause === undefined
+      ? { kind: 'note', reason, about, data }
+      : { kind: 'note', reason, about, data, causes: [cause] },
+  );
 }
 
 /**

@@ -144,7 +144,7 @@ export function registerCsiDriver(
 ): void {
   const { storage, connection } = ctx.state;
   if (informer !== 'nodes' || type !== 'added') return;
-  if (!('csidrivers' in connection.informers))
+  if (!connection.informers.has('csidrivers'))
     startInformer(ctx, 'csidrivers', {
       apiVersion: STORAGE_API_VERSION,
       resource: 'csidrivers',

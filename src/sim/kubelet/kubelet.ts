@@ -266,7 +266,7 @@ function handleApiMessage(ctx: KubeletContext): void {
     schedulePressureChecks(ctx);
   }
   // A kubelet accepts no pods until it has fetched its Node.
-  if (hasSynced(ctx, 'nodes') && ctx.state.connection.informers.pods === undefined) {
+  if (hasSynced(ctx, 'nodes') && ctx.state.connection.informers.get('pods') === undefined) {
     const query = `fieldSelector=spec.nodeName%3D${ctx.state.spec.name}`;
     startInformer(ctx, 'pods', { apiVersion: 'v1', resource: 'pods', query });
   }
@@ -282,7 +282,7 @@ function reconcileDisks(ctx: KubeletContext, changes: readonly InformerChange[])
 }
 
 function hasSynced({ state }: KubeletContext, informer: string): boolean {
-  return state.connection.informers[informer]?.hasSynced === true;
+  return state.connection.informers.get(informer)?.hasSynced === true;
 }
 
 /** After a restart, older pods are admitted first. */

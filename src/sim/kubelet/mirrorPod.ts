@@ -24,7 +24,7 @@ export function isMirrorPod({ metadata }: Pod): boolean {
 /** Sends one request toward a correct mirror pod. The resulting cache update triggers the next. */
 export function syncMirrorPod(ctx: KubeletContext): void {
   const { staticPod, spec, connection } = ctx.state;
-  if (staticPod === undefined || connection.informers.pods?.hasSynced !== true) return;
+  if (staticPod === undefined || connection.informers.get('pods')?.hasSynced !== true) return;
   const node = getCached<Node>(ctx.state, 'nodes', spec.name);
   const request = node && getNextMirrorRequest(ctx, staticPod, node);
   if (request !== null) sendRequest(ctx, request, { type: 'MIRROR' });

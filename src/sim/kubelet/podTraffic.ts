@@ -41,7 +41,7 @@ export function watchPeers(ctx: KubeletContext, namespace: string, label: string
   // A node may not see other nodes' pods, so this watch uses the credentials of the EndpointSlice
   // controller that it replaces.
   const credentials = { account: 'endpointslice-controller' };
-  if (ctx.state.connection.informers[name] === undefined)
+  if (ctx.state.connection.informers.get(name) === undefined)
     startInformer(ctx, name, { apiVersion: 'v1', resource: 'pods', namespace, query, credentials });
 }
 

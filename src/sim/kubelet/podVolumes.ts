@@ -108,7 +108,7 @@ function getInformerName({ metadata }: Pod, { kind, name }: ConfigReference): st
 }
 
 function getInformer({ state }: KubeletContext, pod: Pod, reference: ConfigReference) {
-  return state.connection.informers[getInformerName(pod, reference)];
+  return state.connection.informers.get(getInformerName(pod, reference));
 }
 
 export function watchConfigMaps(ctx: KubeletContext, pod: Pod): void {
@@ -132,7 +132,7 @@ export function releaseConfigMaps(ctx: KubeletContext): void {
     [...workers.values()].some(({ pod }) =>
       getPodReferences(pod).some((reference) => getInformerName(pod, reference) === name),
     );
-  for (const name in connection.informers)
+  for (const name of connection.informers.keys())
     if (/^(configmap|secret)\//.test(name) && !isNeeded(name)) stopInformer(ctx, name);
 }
 

@@ -43,7 +43,7 @@ export function scheduleResizes(ctx: KubeletContext): void {
 export function resizeMountedClaims(ctx: KubeletContext): void {
   for (const key of ctx.state.resizingClaims ?? []) {
     if (findPod(ctx, key) !== undefined) readClaim(ctx, key);
-    else if (ctx.state.connection.informers.pods?.hasSynced) forgetClaim(ctx, key);
+    else if (ctx.state.connection.informers.get('pods')?.hasSynced) forgetClaim(ctx, key);
   }
   scheduleResizes(ctx);
 }

@@ -54,7 +54,7 @@ export function buildPodPath(moment: QueryContext, request: ChartPathRequest): C
     shape,
     isRunning: leader !== undefined,
     caches: ['pods', 'nodes'].flatMap((name) => {
-      const informer = leader?.connection.informers[name];
+      const informer = leader?.connection.informers.get(name);
       if (informer === undefined) return [];
       const { behind } = measureCacheLag(store, name, informer);
       return { name, size: informer.objects.size, behind };

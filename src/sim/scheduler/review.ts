@@ -1,4 +1,5 @@
 import type { ClusterWorld, RunHistory } from '../contract';
+import { OrderedMap } from '../kernel/orderedMap';
 import { SortedMap } from '../kernel/sortedMap';
 import { getObjectKey } from '../kube/api';
 import type { KubeObject, Node, Pod } from '../kube/types';
@@ -90,12 +91,15 @@ export function buildSnapshotFromObjects(objects: readonly KubeObject[]): Snapsh
     if (pod.spec.nodeName) placed.push(pod);
     else if (nominatedNodeName) nominated.push({ pod, node: nominatedNodeName });
   }
-  const informers = Object.entries(LISTER_RESOURCES).map(([resource, { kind }]) => [
-    resource,
-    { objects: SortedMap.of(listKind(kind).map((object) => [getObjectKey(object), object])) },
-  ]);
+  const informers = Object.entries(LISTER_RESOURCES).map(
+    ([resource, { kind }]) =>
+      [
+        resource,
+        { objects: SortedMap.of(listKind(kind).map((object) => [getObjectKey(object), object])) },
+      ] as const,
+  );
   const cache = buildNodeCache(listKind<Node>('Node'), placed);
-  return createSnapshot(cache, 0, nominated, Object.fromEntries(informers));
+  return createSnapshot(cache, 0, nominated, OrderedMap.of(informers));
 }
 
 export function getSchedulerStates({ entities }: ClusterWorld): SchedulerState[] {

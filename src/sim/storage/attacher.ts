@@ -152,7 +152,7 @@ function requireAttachment(ctx: AttacherContext): VolumeAttachment {
  */
 function* reconcileAttachments(ctx: AttacherContext): SyncTask {
   const attachments = [
-    ...(ctx.caches.informers[ATTACHMENTS_INFORMER]?.objects.values() ?? []),
+    ...(ctx.caches.informers.get(ATTACHMENTS_INFORMER)?.objects.values() ?? []),
   ] as VolumeAttachment[];
   const markedAttached = attachments.filter(
     ({ metadata, spec, status }) =>

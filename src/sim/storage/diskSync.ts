@@ -139,7 +139,7 @@ function getPodsUsingVolume(
 ): Pod[] {
   const { namespace, name, uid } = spec.claimRef ?? {};
   const claim = getCached(caches, 'persistentvolumeclaims', `${namespace}/${name}`);
-  const driver = caches.informers[CSI_DRIVERS_INFORMER]?.objects.get(spec.csi?.driver ?? '') as
+  const driver = caches.informers.get(CSI_DRIVERS_INFORMER)?.objects.get(spec.csi?.driver ?? '') as
     | CSIDriver
     | undefined;
   if (claim?.status?.phase !== 'Bound' || driver?.spec.attachRequired === false) return [];

@@ -47,7 +47,7 @@ export const SIDECAR_RETRY_OPTIONS = {
 } as const;
 
 export function getAttachment({ informers }: Caches, name: string) {
-  return informers[ATTACHMENTS_INFORMER]?.objects.get(name) as VolumeAttachment | undefined;
+  return informers.get(ATTACHMENTS_INFORMER)?.objects.get(name) as VolumeAttachment | undefined;
 }
 
 export function listVolumeAttachments(
@@ -55,7 +55,7 @@ export function listVolumeAttachments(
   { metadata }: Volume,
 ): VolumeAttachment[] {
   const attachments = [
-    ...(informers[ATTACHMENTS_INFORMER]?.objects.values() ?? []),
+    ...(informers.get(ATTACHMENTS_INFORMER)?.objects.values() ?? []),
   ] as VolumeAttachment[];
   return attachments.filter(({ spec }) => spec.source.persistentVolumeName === metadata.name);
 }

@@ -571,7 +571,7 @@ function getNodesListingDisk({ nodes, volume }: RowContext): Node[] {
 }
 
 function getStoppedControllerName({ leader }: RunSnapshot, controller: string): string {
-  return leader?.controllers[controller] === undefined ? controller : '';
+  return leader?.controllers.get(controller) === undefined ? controller : '';
 }
 
 function getStoppedSidecarName({ queryContext: { world } }: RunSnapshot, sidecar: string): string {

@@ -1,5 +1,6 @@
 /** Conformance driver for the scheduler's plugins, preemption and scheduling cycle. */
 
+import { OrderedMap } from '../../../src/sim/kernel/orderedMap';
 import { SortedMap } from '../../../src/sim/kernel/sortedMap';
 import { getObjectKey } from '../../../src/sim/kube/api';
 import type { Release } from '../../../src/sim/kube/release';
@@ -164,7 +165,7 @@ function buildSnapshot({
   );
   // Keep the vector's node order, regardless of zones.
   return {
-    ...createSnapshot(cache, 0, [], informers),
+    ...createSnapshot(cache, 0, [], OrderedMap.of(Object.entries(informers))),
     order: nodes.map(({ metadata }) => metadata.name),
   };
 }

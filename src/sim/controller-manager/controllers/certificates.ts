@@ -52,7 +52,7 @@ const enqueueRequest: NonNullable<Controller<null>['onPrivateChange']> = (
 };
 
 function getCachedRequest({ caches, key }: SyncContext<null>): Csr | undefined {
-  return caches.informers[INFORMER]?.objects.get(key) as Csr | undefined;
+  return caches.informers.get(INFORMER)?.objects.get(key) as Csr | undefined;
 }
 
 function* readRequest({ metadata, spec }: Csr): SyncTask<X509Request> {
@@ -206,7 +206,7 @@ export const csrCleanerController = defineController<null>({
     if (ctx.key !== PERIODIC_KEY) return;
     const isOlderThan = (time: string | null | undefined, age: number) =>
       Boolean(time) && String(time) < formatTimestamp(ctx.epoch, ctx.now - age);
-    const requests = [...(ctx.caches.informers[INFORMER]?.objects.values() ?? [])] as Csr[];
+    const requests = [...(ctx.caches.informers.get(INFORMER)?.objects.values() ?? [])] as Csr[];
     for (const { metadata, status: { conditions = [], certificate } = {} } of requests) {
       const finalTypes = ['Denied', 'Failed', ...(certificate ? ['Approved'] : [])];
       const isExpired =

@@ -51,7 +51,7 @@ export const garbageCollector = defineController<OwnerGraph>({
   },
   // With an incomplete graph the collector could delete an owner before orphaning its dependents.
   isWaitingForPrivateInformers: ({ caches, now }) =>
-    Object.entries(caches.informers).some(
+    [...caches.informers].some(
       ([name, { hasSynced, lastReceivedAt }]) =>
         !hasSynced && isMonitor(name) && now < lastReceivedAt + CACHE_SYNC_TIMEOUT_MICROS,
     ),
@@ -144,7 +144,7 @@ export function syncMonitors(ctx: StepContext<ControllersState>): boolean {
   const call = calls.find(({ request }) => request.id === message.id);
   if (call?.request.standsIn !== undefined)
     for (const kind of needed ?? [])
-      if (!(getCacheName(kind) in informers))
+      if (!informers.has(getCacheName(kind)))
         startInformer(ctx, getCacheName(kind), { ...kind, query: '' });
   const { informer = '' } = (call?.what ?? {}) as { readonly informer?: string };
   if (!isGone || !isMonitor(informer)) return false;
@@ -396,7 +396,7 @@ function getObjectPath(
   key: string,
   { metadata }: KubeObject,
 ): string {
-  const cache = caches.informers[key.slice(0, key.indexOf('/'))] as Resource; // the object came from this informer
+  const cache = caches.informers.get(key.slice(0, key.indexOf('/'))) as Resource; // the object came from this informer
   return buildApiPath(cache, metadata);
 }
 
@@ -518,7 +518,7 @@ function* classifyOwner(
     reportInvalidNamespaceOwnerRef(ctx, object, owner, mapping);
     return 'absent';
   }
-  if (!ctx.caches.informers[getCacheName(mapping)]?.hasSynced) {
+  if (!ctx.caches.informers.get(getCacheName(mapping))?.hasSynced) {
     ctx.startInformer(getCacheName(mapping), { apiVersion, resource, query: '' });
     // No event would report an owner that is deleted before the first list.
     ctx.enqueue(ctx.key, SECOND);

@@ -128,7 +128,7 @@ function* listObjects(
   const cache = Object.hasOwn(resourceQuotaController.eventHandlers, resource)
     ? resource
     : MONITOR_PREFIX + resource;
-  if (ctx.caches.informers[cache]?.hasSynced)
+  if (ctx.caches.informers.get(cache)?.hasSynced)
     return listCachedInNamespace(ctx.caches, cache as CacheName, namespace);
   const isOnDemand = [...ON_DEMAND_KINDS].some((kind) => formatGroupResource(kind) === resource);
   const served = yield* discoverNamespacedResources(

@@ -93,7 +93,7 @@ export const RESOURCES: Readonly<Record<CacheName, Omit<InformerOptions, 'query'
 
 /** Returns the object with this key (see `getObjectKey`), or null if the cache does not have it. */
 export function getCached<C extends CacheName>({ informers }: Caches, cache: C, key: string) {
-  return (informers[cache]?.objects.get(key) ?? null) as CachedTypes[C] | null;
+  return (informers.get(cache)?.objects.get(key) ?? null) as CachedTypes[C] | null;
 }
 
 /** Returns the namespace's objects, sorted by name. */
@@ -102,13 +102,13 @@ export function listCachedInNamespace<C extends CacheName>(
   cache: C,
   namespace = '',
 ) {
-  const entries = informers[cache]?.objects.range(`${namespace}/`, `${namespace}0`) ?? [];
+  const entries = informers.get(cache)?.objects.range(`${namespace}/`, `${namespace}0`) ?? [];
   return entries.map(([, object]) => object as CachedTypes[C]);
 }
 
 /** Returns all objects, sorted by key. */
 export function listCached<C extends CacheName>({ informers }: Caches, cache: C) {
-  return [...(informers[cache]?.objects.values() ?? [])] as CachedTypes[C][];
+  return [...(informers.get(cache)?.objects.values() ?? [])] as CachedTypes[C][];
 }
 
 /** Returns the objects whose controller has this UID. */
@@ -127,15 +127,18 @@ function listIndexRange<C extends CacheName>(
   from: string,
   to: string,
 ) {
-  return (controlled[cache]?.range(from, to) ?? []).map(([, object]) => object as CachedTypes[C]);
+  return (controlled.get(cache)?.range(from, to) ?? []).map(
+    ([, object]) => object as CachedTypes[C],
+  );
 }
 
 export function updateOwnerIndex(controlled: OwnerIndex, change: InformerChange): OwnerIndex {
   const { informer, type, object, before } = change;
-  let objects = controlled[informer] ?? SortedMap.of<KubeObject>();
-  if (before !== null) objects = objects.without(getOwnerIndexKey(before));
-  if (type !== 'deleted') objects = objects.with(getOwnerIndexKey(object), object);
-  return { ...controlled, [informer]: objects };
+  let objects = controlled.get(informer) ?? SortedMap.of<KubeObject>();
+  const key = type === 'deleted' ? null : getOwnerIndexKey(object);
+  const keyBefore = before === null ? null : getOwnerIndexKey(before);
+  if (keyBefore !== null && keyBefore !== key) objects = objects.without(keyBefore);
+  return controlled.with(informer, key === null ? objects : objects.with(key, object));
 }
 
 function getOwnerIndexKey(object: KubeObject): string {

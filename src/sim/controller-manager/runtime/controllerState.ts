@@ -1,16 +1,49 @@
 /** Reads and updates one controller's queue, caches and memory in the manager's state. */
 
-import { assert } from '../../kernel/assert';
+import { failInvariant } from '../../kernel/assert';
 import type { Micros } from '../../kernel/types';
+import { defineUpdate } from '../../kernel/update';
 import { addKey, addKeyAt, type WorkQueue } from '../../kube/client/workqueue';
 import type { StepContext } from '../../kube/processLifecycle';
 import type { Caches, ControllerState, ControllersState } from '../types';
 
 export type ManagerContext = StepContext<ControllersState>;
 
+export const updateManagerState = defineUpdate<ControllersState>((state) => ({
+  status: state.status,
+  epoch: state.epoch,
+  seed: state.seed,
+  starts: state.starts,
+  inbox: state.inbox,
+  failure: state.failure,
+  line: state.line,
+  syncTime: state.syncTime,
+  wakeUps: state.wakeUps,
+  flags: state.flags,
+  node: state.node,
+  startsOfEarlierPods: state.startsOfEarlierPods,
+  name: state.name,
+  release: state.release,
+  connection: state.connection,
+  election: state.election,
+  recorder: state.recorder,
+  controlled: state.controlled,
+  controllers: state.controllers,
+}));
+
+const updateControllerState = defineUpdate<ControllerState>((state) => ({
+  queue: state.queue,
+  delayedKeysCheckAt: state.delayedKeysCheckAt,
+  because: state.because,
+  workers: state.workers,
+  memory: state.memory,
+  throttle: state.throttle,
+  syncs: state.syncs,
+}));
+
 export function getControllerState(ctx: ManagerContext, name: string): ControllerState {
-  const found = ctx.state.controllers[name];
-  assert(found !== undefined, `${name} runs`);
+  const found = ctx.state.controllers.get(name);
+  if (found === undefined) failInvariant(`${name} runs`);
   return found;
 }
 
@@ -24,8 +57,8 @@ export function setControllerState(
   change: Partial<ControllerState>,
 ): void {
   const { controllers } = ctx.state;
-  const next = { ...getControllerState(ctx, name), ...change };
-  ctx.state = { ...ctx.state, controllers: { ...controllers, [name]: next } };
+  const next = updateControllerState(getControllerState(ctx, name), change);
+  ctx.state = updateManagerState(ctx.state, { controllers: controllers.with(name, next) });
 }
 
 /** Adds a key to a controller's queue, now or after a delay. */

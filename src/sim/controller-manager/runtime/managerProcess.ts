@@ -3,7 +3,8 @@
  * to controllers.
  */
 
-import { assert } from '../../kernel/assert';
+import { failInvariant } from '../../kernel/assert';
+import { OrderedMap } from '../../kernel/orderedMap';
 import { randomFraction } from '../../kernel/random';
 import { SortedMap } from '../../kernel/sortedMap';
 import type { Body, Component, EventId } from '../../kernel/types';
@@ -37,7 +38,7 @@ import type { WakeUp } from '../../kube/wakeUp';
 import { getApiServerIds, getNearestApiServerIndex, type KubeSpec } from '../../spec';
 import type { RawManagerFlags } from '../flagNames';
 import { getLeaseTimes, type ManagerFlags, parseManagerFlags } from '../managerFlags';
-import type { ControllersState, ControllersView } from '../types';
+import type { ControllersState, ControllersView, OwnerIndex } from '../types';
 import { type CacheName, RESOURCES, updateOwnerIndex } from './caches';
 import {
   type Controller,
@@ -52,6 +53,7 @@ import {
   getControllerState,
   setControllerState,
   updateControllerMemory,
+  updateManagerState,
 } from './controllerState';
 import {
   assignIdleWorkers,
@@ -82,6 +84,7 @@ interface WiredManager extends ManagerDefinition {
   /** The controllers that handle each shared cache's changes, by cache name. */
   readonly subscribers: ReadonlyMap<string, readonly Controller[]>;
   readonly privateSubscribers: readonly Controller[];
+  readonly controllersByName: ReadonlyMap<string, Controller>;
 }
 
 /** Workers are capped because each one takes space in every state snapshot of a run. */
@@ -100,6 +103,7 @@ export function createManagerProcess(definition: ManagerDefinition): Component<C
       ]),
     ),
     privateSubscribers: controllers.filter(({ onPrivateChange }) => onPrivateChange),
+    controllersByName: new Map(controllers.map((controller) => [controller.name, controller])),
   };
   const process = createProcess<ControllersState>({
     resetState: (state) => ({
@@ -107,9 +111,10 @@ export function createManagerProcess(definition: ManagerDefinition): Component<C
       connection: resetConnection(state.connection),
       election: createElection(state.election.identity, state.election.name),
       recorder: createRecorder(state.recorder.source),
-      controlled: {},
-      controllers: {},
+      controlled: OrderedMap.of(),
+      controllers: OrderedMap.of(),
     }),
+    update: updateManagerState,
     start: (ctx) => startManager(manager, ctx),
     handleEvent: (ctx) => handleEvent(manager, ctx),
     close: closeConnection,
@@ -202,7 +207,7 @@ function scheduleResync(ctx: ManagerContext): void {
 /** Replays the cache contents as no-op updates. The server is not contacted. */
 function resync(manager: WiredManager, ctx: ManagerContext): Iterable<Controller> {
   addNote(ctx, 'resync', {});
-  for (const [informer, { objects }] of Object.entries(ctx.state.connection.informers))
+  for (const [informer, { objects }] of ctx.state.connection.informers)
     for (const controller of manager.subscribers.get(informer) ?? []) {
       // The garbage collector opts out of resyncs (garbagecollector.go, ResourceResyncTime).
       if (controller === manager.collector?.controller) continue;
@@ -214,10 +219,10 @@ function resync(manager: WiredManager, ctx: ManagerContext): Iterable<Controller
 }
 
 /** Returns the controller named in a timer or request body. */
-function findController(manager: ManagerDefinition, body: Body): Controller {
+function findController(manager: WiredManager, body: Body): Controller {
   const { controller } = body as ControllerBody;
-  const match = manager.controllers.find(({ name }) => name === controller);
-  assert(match !== undefined, `${controller} is a controller`);
+  const match = manager.controllersByName.get(controller);
+  if (match === undefined) failInvariant(`${controller} is a controller`);
   return match;
 }
 
@@ -250,27 +255,28 @@ function createControllerState(
   return { queue, because, delayedKeysCheckAt: 0, workers: idle, memory, throttle: 0, syncs: 0 };
 }
 
+function createOwnerIndex(caches: readonly CacheName[]): OwnerIndex {
+  return OrderedMap.of(caches.map((name) => [name, SortedMap.of()]));
+}
+
 /** A controller that starts late sees the objects that are already cached as added. */
 function startWokenControllers(manager: WiredManager, ctx: ManagerContext): void {
   if (!isLeading(ctx.state)) return;
   for (const controller of listEnabledControllers(manager, ctx)) {
     const { controllers, connection } = ctx.state;
-    if (controller.name in controllers) continue;
+    if (controllers.has(controller.name)) continue;
     const caches = getRequiredCaches(controller);
     ctx.state = {
       ...ctx.state,
-      controllers: { ...controllers, [controller.name]: createControllerState(ctx, controller) },
-      controlled: {
-        ...Object.fromEntries(caches.map((name) => [name, SortedMap.of<never>()])),
-        ...ctx.state.controlled,
-      },
+      controllers: controllers.with(controller.name, createControllerState(ctx, controller)),
+      controlled: OrderedMap.of([...createOwnerIndex(caches), ...ctx.state.controlled]),
     };
     const shared = caches.map((name) => [name, { ...RESOURCES[name], query: '' }] as const);
     for (const [informer, options] of [
       ...shared,
       ...Object.entries(controller.privateInformers ?? {}),
     ]) {
-      const cached = connection.informers[informer]?.objects;
+      const cached = connection.informers.get(informer)?.objects;
       if (cached === undefined) startInformer(ctx, informer, options);
       for (const object of cached?.values() ?? [])
         notifyController(ctx, controller, { informer, type: 'added', object, before: null });
@@ -288,8 +294,8 @@ function startControllers(manager: WiredManager, ctx: ManagerContext): void {
   );
   ctx.state = {
     ...ctx.state,
-    controllers: Object.fromEntries(controllers),
-    controlled: Object.fromEntries([...watchedCaches].map((name) => [name, SortedMap.of<never>()])),
+    controllers: OrderedMap.of(controllers),
+    controlled: createOwnerIndex([...watchedCaches]),
   };
   const hasCollector = running.some((candidate) => candidate === manager.collector?.controller);
   const standsIn = Object.values(RESOURCES);
@@ -301,7 +307,7 @@ function startControllers(manager: WiredManager, ctx: ManagerContext): void {
     });
   for (const { privateInformers = {} } of running)
     for (const [name, watchSpec] of Object.entries(privateInformers))
-      if (!(name in ctx.state.connection.informers)) startInformer(ctx, name, watchSpec);
+      if (!ctx.state.connection.informers.has(name)) startInformer(ctx, name, watchSpec);
   scheduleResync(ctx);
 }
 
@@ -314,7 +320,9 @@ function dispatchChange(
 ): void {
   const subscribers = manager.subscribers.get(change.informer);
   if (subscribers !== undefined)
-    ctx.state = { ...ctx.state, controlled: updateOwnerIndex(ctx.state.controlled, change) };
+    ctx.state = updateManagerState(ctx.state, {
+      controlled: updateOwnerIndex(ctx.state.controlled, change),
+    });
   for (const controller of subscribers ?? manager.privateSubscribers) {
     const before = ctx.state;
     notifyController(ctx, controller, change);
@@ -327,7 +335,7 @@ function notifyController(
   { name, eventHandlers, onPrivateChange }: Controller,
   change: InformerChange,
 ): void {
-  if (name in ctx.state.controllers)
+  if (ctx.state.controllers.has(name))
     (eventHandlers[change.informer as CacheName] ?? onPrivateChange)?.(
       change as InformerChange<never>,
       new EventHandlerContext(ctx, name),
@@ -385,14 +393,14 @@ function promoteDelayedKeys(ctx: ManagerContext, { name }: Controller): void {
  */
 function runWorkers(ctx: ManagerContext, controller: Controller): void {
   const { name } = controller;
-  if (ctx.state.controllers[name] === undefined) return;
+  if (ctx.state.controllers.get(name) === undefined) return;
   const { informers } = ctx.state.connection;
   const hasWork = getControllerState(ctx, name).queue.waiting.length > 0;
   if (
     hasWork &&
-    getRequiredCaches(controller).every((cache) => informers[cache]?.hasSynced === true) &&
+    getRequiredCaches(controller).every((cache) => informers.get(cache)?.hasSynced === true) &&
     (!controller.privateInformers ||
-      Object.keys(controller.privateInformers).every((cache) => informers[cache]?.hasSynced)) &&
+      Object.keys(controller.privateInformers).every((cache) => informers.get(cache)?.hasSynced)) &&
     !controller.isWaitingForPrivateInformers?.(new EventHandlerContext(ctx, name))
   )
     assignIdleWorkers(ctx, controller);
@@ -437,8 +445,8 @@ export function createManagerState(
     ),
     election: createElection(name, lease),
     recorder: createRecorder({ component: lease }),
-    controlled: {},
-    controllers: {},
+    controlled: OrderedMap.of(),
+    controllers: OrderedMap.of(),
   };
 }
 
@@ -460,21 +468,19 @@ export function buildControllersView(
     name,
     status,
     isLeading: isLeading(state),
-    controllers: Object.entries(controllers).map(([name, { queue, workers }]) => ({
+    controllers: [...controllers].map(([name, { queue, workers }]) => ({
       name,
       ...(custom.some((rule) => rule.name === name) && { isCustom: true as const }),
       waiting: queue.waiting,
       delayed: queue.delayed,
       workers: workers.map(({ stage, syncing }) => ({ stage, key: syncing?.key ?? '' })),
     })),
-    caches: Object.entries(connection.informers).map(
-      ([name, { objects, version, lastReceivedAt }]) => ({
-        name,
-        objects: objects.size,
-        version,
-        heardAt: lastReceivedAt,
-      }),
-    ),
+    caches: [...connection.informers].map(([name, { objects, version, lastReceivedAt }]) => ({
+      name,
+      objects: objects.size,
+      version,
+      heardAt: lastReceivedAt,
+    })),
   };
   viewCache.set(state, view);
   return view;

@@ -7,6 +7,7 @@
 import { assert } from '../../kernel/assert';
 import { createChart, memoizeTransitions, setup } from '../../kernel/machine';
 import type { EventId, Micros } from '../../kernel/types';
+import { defineUpdate } from '../../kernel/update';
 import {
   type ApiResult,
   type InformerOptions,
@@ -72,6 +73,14 @@ export const workerChart = createChart<unknown, WorkerEvent>(
 const getNextWorkerStage = memoizeTransitions<WorkerStage, WorkerEvent['type']>(workerChart);
 
 export const IDLE_WORKER: Worker = { stage: 'idle', syncing: null };
+
+const updateSync = defineUpdate<ActiveSync>((sync) => ({
+  key: sync.key,
+  number: sync.number,
+  since: sync.since,
+  capturedInputs: sync.capturedInputs,
+  recordedResponses: sync.recordedResponses,
+}));
 
 /** Assumed time between taking a key and the first request, long enough to be visible. */
 const DEFAULT_SYNC_MICROS = 200;
@@ -159,12 +168,14 @@ export function beginSync(ctx: ManagerContext, controller: Controller): void {
   const { name } = controller;
   const { syncing } = getWorker(ctx, name, worker);
   assert(syncing !== null, 'a worker begins with a key');
-  const known = { ...(syncing.capturedInputs ?? captureSyncInputs(ctx, name)), at: ctx.now };
-  const run = new SyncRun(ctx, controller, worker, {
-    ...syncing,
-    capturedInputs: known,
-    recordedResponses: [],
-  });
+  const { caches, memory } = syncing.capturedInputs ?? captureSyncInputs(ctx, name);
+  const capturedInputs = { at: ctx.now, caches, memory };
+  const run = new SyncRun(
+    ctx,
+    controller,
+    worker,
+    updateSync(syncing, { capturedInputs, recordedResponses: [] }),
+  );
   run.begin(true);
   updateWorkerAfterStep(ctx, run);
 }
@@ -272,12 +283,8 @@ function updateWorkerAfterStep(ctx: ManagerContext, run: SyncRun): void {
   if (key === PERIODIC_KEY && period !== undefined)
     enqueueKey(ctx, name, key, resolveNumberSetting(ctx, period));
   setWorker(ctx, name, worker, 'DONE', null);
-  addNote(ctx, 'synced', {
-    controller: name,
-    key,
-    took: ctx.now - since,
-    ...(error !== '' && { error, again: willRetry }),
-  });
+  const data = { controller: name, key, took: ctx.now - since };
+  addNote(ctx, 'synced', error === '' ? data : { ...data, error, again: willRetry });
 }
 
 /** A running task and the fork that waits for it. */
@@ -369,10 +376,9 @@ class SyncRun implements SyncContext {
   handleResponse(response: RecordedResponse, isLive: boolean): void {
     this.isLive = isLive;
     this.now = response.at;
-    this.syncing = {
-      ...this.syncing,
+    this.syncing = updateSync(this.syncing, {
       recordedResponses: [...this.syncing.recordedResponses, response],
-    };
+    });
     const branch = this.waiting.get(response.asked);
     assert(branch !== undefined, 'an answer belongs to a request');
     this.waiting.delete(response.asked);
@@ -487,7 +493,7 @@ class SyncRun implements SyncContext {
   }
 
   startInformer(name: string, watchSpec: InformerOptions): void {
-    if (this.isLive && !(name in this.ctx.state.connection.informers))
+    if (this.isLive && !this.ctx.state.connection.informers.has(name))
       startInformer(this.ctx, name, watchSpec);
   }
 

@@ -116,7 +116,7 @@ export function buildHeartbeatsView(moment: QueryContext, selectedNode = ''): He
     since,
     manager: leader?.name ?? '',
     disabled: [NODE_LIFECYCLE_CONTROLLER, 'taint-eviction-controller'].filter(
-      (item) => !leader?.controllers[item],
+      (item) => !leader?.controllers.get(item),
     ),
     period: (leader?.flags['node-monitor-period'] ?? 0) / SECOND,
     zones: [...new Set([...shown.map(({ node }) => node), ...existingNodes].map(getZoneKey))]
@@ -141,7 +141,9 @@ interface ViewContext {
 }
 
 function getLifecycleMemory({ leader }: ViewContext) {
-  return leader?.controllers[NODE_LIFECYCLE_CONTROLLER]?.memory as NodeLifecycleMemory | undefined;
+  return leader?.controllers.get(NODE_LIFECYCLE_CONTROLLER)?.memory as
+    | NodeLifecycleMemory
+    | undefined;
 }
 
 function compareByName({ name: a }: { name: string }, { name: b }: { name: string }): number {

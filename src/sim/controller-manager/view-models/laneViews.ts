@@ -118,9 +118,7 @@ export function buildLanesView(moment: QueryContext): LanesView {
     const synced = collectNoteData(getRecentEvents(moment, name), 'synced').filter(
       ({ key }) => key !== PERIODIC_KEY,
     );
-    const lags = Object.entries(connection.informers).map((item) =>
-      measureCacheLag(store, ...item),
-    );
+    const lags = [...connection.informers].map((item) => measureCacheLag(store, ...item));
     const [net, id] = [moment.world.network, `controllers/${name}`] as const;
     const isAsleep = (controller: string) =>
       definitions.some((item) => item.name === controller && item.wakesOn) &&
@@ -134,12 +132,12 @@ export function buildLanesView(moment: QueryContext): LanesView {
       seenAt: election.seen === null ? null : election.leaseObservedAt,
       givesUpAt: election.since + election.times.renewDeadline,
       lanes: definitions
-        .filter((item) => item.name in controllers)
+        .filter((item) => controllers.has(item.name))
         .map((item) => buildLane(moment, state, item, lags, synced)),
       controllersFlag: state.flags.controllers,
       failure: state.failure?.why ?? '',
       disabled: isLeading(state)
-        ? names.filter((item) => !(item in controllers) && !isAsleep(item))
+        ? names.filter((item) => !controllers.has(item) && !isAsleep(item))
         : [],
     };
   });
@@ -218,7 +216,7 @@ function buildLane(
   lags: readonly CacheLag[],
   synced: readonly NoteData[],
 ): ControllerLane {
-  const state = controllers[name] as ControllerState; // the controller is running
+  const state = controllers.get(name) as ControllerState; // the controller is running
   const { queue, workers, syncs } = state;
   const describeKey = (key: string): QueuedKey => {
     const causes = getEnqueueCauses(moment, state, key);
@@ -307,7 +305,7 @@ export interface QueueView {
 export function buildQueueView(moment: QueryContext): QueueView | null {
   const name = 'replicaset-controller';
   const manager = getEntityStates<ControllersState>(moment, 'controllers').find(isLeading);
-  const state = manager?.controllers[name];
+  const state = manager?.controllers.get(name);
   const controller = CONTROLLERS.find((item) => item.name === name);
   if (!manager || !state || !controller) return null;
   const lane = buildLane(moment, manager, controller, [], []);

@@ -51,10 +51,10 @@ export function buildReconcilePath(
   const leader = findLeader(moment, manager);
   const listSeenKeys = (name: string) => [
     ...[...(index.get(name) ?? [])].flatMap(([key, [first = step]]) => (first < step ? key : [])),
-    ...(leader?.controllers[name]?.queue.processing ?? []),
+    ...(leader?.controllers.get(name)?.queue.processing ?? []),
   ];
   const charts = sortByMachine(manager.controllers.map(({ name }) => name)).filter(
-    (name) => leader === undefined || name in leader.controllers || listSeenKeys(name).length > 0,
+    (name) => leader === undefined || leader.controllers.has(name) || listSeenKeys(name).length > 0,
   );
   const chart = charts.includes(request.chart)
     ? request.chart
@@ -127,13 +127,13 @@ function describeInputs(
   leader: ControllersState | undefined,
   controller: Controller | undefined,
 ): Pick<ChartPathView, 'isRunning' | 'caches' | 'queues'> {
-  const queue = controller && leader?.controllers[controller.name]?.queue;
+  const queue = controller && leader?.controllers.get(controller.name)?.queue;
   if (!leader || !controller || !queue) return { isRunning: false, caches: [], queues: [] };
   const store = getNewestStore(listMembers(world));
   const { eventHandlers, readOnlyCaches = [], privateInformers = {} } = controller;
   const names = [...Object.keys({ ...eventHandlers, ...privateInformers }), ...readOnlyCaches];
   const caches = names.flatMap((name) => {
-    const informer = leader.connection.informers[name];
+    const informer = leader.connection.informers.get(name);
     if (informer === undefined) return [];
     const { behind } = measureCacheLag(store, name, informer);
     return { name: informer.resource, size: informer.objects.size, behind };
@@ -161,7 +161,7 @@ function findCurrentRecord(
   controller: string,
   key: string,
 ): ReconcileRecord | undefined {
-  const worker = controllers[controller]?.workers.find(({ syncing }) => syncing?.key === key);
+  const worker = controllers.get(controller)?.workers.find(({ syncing }) => syncing?.key === key);
   if (worker?.stage !== 'waiting' || worker.syncing === null) return undefined;
   const { recordedResponses, capturedInputs } = worker.syncing;
   const at = (recordedResponses.at(-1) ?? capturedInputs)?.at ?? 0;

@@ -113,7 +113,7 @@ function listKubeletBackoffs({ workers, backoffs, machine }: KubeletState): Wait
 
 /** A silent node is marked Unknown by the first monitor pass after its grace period. */
 function listGracePeriods(world: ClusterWorld, leader: ControllersState, now: Micros): Wait[] {
-  const controller = leader.controllers['node-lifecycle-controller'];
+  const controller = leader.controllers.get('node-lifecycle-controller');
   if (controller === undefined) return [];
   const { health, heartbeatEvents } = controller.memory as NodeLifecycleMemory;
   const period = leader.flags['node-monitor-period'];
@@ -142,7 +142,9 @@ function listGracePeriods(world: ClusterWorld, leader: ControllersState, now: Mi
 }
 
 function listEvictions({ controllers }: ControllersState): Wait[] {
-  const memory = controllers['taint-eviction-controller']?.memory as ScheduledEvictions | undefined;
+  const memory = controllers.get('taint-eviction-controller')?.memory as
+    | ScheduledEvictions
+    | undefined;
   return [...(memory ?? [])].map(([key, { at }]) => ({
     kind: 'eviction',
     subject: getName(key),
@@ -151,7 +153,7 @@ function listEvictions({ controllers }: ControllersState): Wait[] {
 }
 
 function listProgressDeadlines(leader: ControllersState, now: Micros): Wait[] {
-  if (leader.controllers['deployment-controller'] === undefined) return [];
+  if (leader.controllers.get('deployment-controller') === undefined) return [];
   return listCached(getCaches(leader), 'deployments').flatMap((deployment): Wait[] => {
     const { spec, status = {} } = deployment;
     const { reason } = status.conditions?.find(({ type }) => type === 'Progressing') ?? {};
@@ -167,7 +169,7 @@ function listProgressDeadlines(leader: ControllersState, now: Micros): Wait[] {
 }
 
 function listCronJobRuns(leader: ControllersState): Wait[] {
-  return (leader.controllers['cronjob-controller']?.queue.delayed ?? [])
+  return (leader.controllers.get('cronjob-controller')?.queue.delayed ?? [])
     .filter(({ key }) => getCached(getCaches(leader), 'cronjobs', key)?.spec.suspend === false)
     .map(({ key, at }) => ({ kind: 'cronJob', subject: getName(key), until: at }));
 }

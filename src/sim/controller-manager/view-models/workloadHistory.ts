@@ -168,7 +168,9 @@ function buildScalingView(
   hpa: KubeObject,
   groups: readonly PodGroup[],
 ): ScalingView | null {
-  const memory = leader?.controllers[HPA_CONTROLLER_NAME]?.memory as AutoscalerStates | undefined;
+  const memory = leader?.controllers.get(HPA_CONTROLLER_NAME)?.memory as
+    | AutoscalerStates
+    | undefined;
   const last = memory?.get(getObjectKey(hpa))?.last;
   if (last === undefined) return null;
   const shownPods = new Set(groups.flatMap(({ rows }) => rows.map(({ name }) => name)));

@@ -191,7 +191,7 @@ export function getRunSnapshot(moment: QueryContext): RunSnapshot {
     },
     getControllerStatus(object) {
       const [controller, key] = [`${object.kind.toLowerCase()}-controller`, getObjectKey(object)];
-      const controllerState = leader?.controllers[controller];
+      const controllerState = leader?.controllers.get(controller);
       const synced = findLastNote(
         'synced',
         (data) => data.controller === controller && data.key === key,
@@ -258,7 +258,7 @@ export function isControllerDisabled(
 ): boolean {
   return (
     leader !== undefined &&
-    !(controller in leader.controllers) &&
+    !leader.controllers.has(controller) &&
     getClusterControllers(queryContext.history.runContext).some(({ name }) => name === controller)
   );
 }

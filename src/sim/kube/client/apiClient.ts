@@ -1,8 +1,10 @@
 /** The API client of a simulated process: connections, requests, timeouts and retries. */
 
 import type { ChartState } from '../../kernel/machine';
+import { OrderedMap } from '../../kernel/orderedMap';
 import type { SortedMap } from '../../kernel/sortedMap';
 import type { Body, EntityId, EventId, Micros } from '../../kernel/types';
+import { defineUpdate } from '../../kernel/update';
 import type {
   ApiClientMessage,
   ApiHangUp,
@@ -14,7 +16,7 @@ import type {
 } from '../api';
 import { type ApiStreamInput, isStreamStart, type StreamInput } from '../podStreams';
 import type { ProcessState, StepContext } from '../processLifecycle';
-import { setProcessTimer } from '../processLifecycle';
+import { setProcessTimer, updateState } from '../processLifecycle';
 import type { KubeObject, Status } from '../types';
 
 /** A process's connection to the API server (client-go rest), with its pending requests. */
@@ -29,8 +31,18 @@ export interface ApiConnection {
   /** Number of requests sent so far, including those before a restart. */
   readonly sent: number;
   readonly calls: readonly PendingRequest[];
-  readonly informers: Readonly<Record<string, Informer>>;
+  readonly informers: OrderedMap<Informer>;
 }
+
+const updateConnection = defineUpdate<ApiConnection>((connection) => ({
+  credentials: connection.credentials,
+  servers: connection.servers,
+  at: connection.at,
+  connectedServers: connection.connectedServers,
+  sent: connection.sent,
+  calls: connection.calls,
+  informers: connection.informers,
+}));
 
 /** The caller's tag for a request, returned with the result. */
 export type RequestPurpose = Body;
@@ -124,7 +136,12 @@ export function createConnection(
   servers: readonly EntityId[],
   at = 0,
 ): ApiConnection {
-  const initial = { sent: 0, connectedServers: [], calls: [], informers: {} };
+  const initial = {
+    sent: 0,
+    connectedServers: [],
+    calls: [],
+    informers: OrderedMap.of<Informer>(),
+  };
   return { credentials, servers, at: at % servers.length, ...initial };
 }
 
@@ -133,19 +150,27 @@ export function createConnection(
  * stay unique.
  */
 export function resetConnection({ credentials, servers, at, sent }: ApiConnection): ApiConnection {
-  return { credentials, servers, at, sent, connectedServers: [], calls: [], informers: {} };
+  return {
+    credentials,
+    servers,
+    at,
+    sent,
+    connectedServers: [],
+    calls: [],
+    informers: OrderedMap.of<Informer>(),
+  };
 }
 
-const USER_AGENTS: Readonly<Record<string, string>> = {
-  controllers: 'kube-controller-manager',
-  cloud: 'cloud-controller-manager',
-  scheduler: 'kube-scheduler',
-};
+const USER_AGENTS: ReadonlyMap<string, string> = new Map([
+  ['controllers', 'kube-controller-manager'],
+  ['cloud', 'cloud-controller-manager'],
+  ['scheduler', 'kube-scheduler'],
+]);
 
 /** client-go names itself after the executable (rest.DefaultKubernetesUserAgent). */
 function getUserAgent(entity: EntityId): string {
   const kind = entity.slice(0, entity.indexOf('/'));
-  return USER_AGENTS[kind] ?? kind;
+  return USER_AGENTS.get(kind) ?? kind;
 }
 
 /**
@@ -161,18 +186,23 @@ export function sendRequest<S extends ConnectedState>(
   const { credentials, servers, at, sent, connectedServers, calls } = connection;
   const to = servers[at] as EntityId; // `createConnection` keeps the index in range
   const id = `${ctx.self}#${sent + 1}`;
-  const { timeout, retries = 10, ...requestFields } = options;
-  const request: ApiRequest = {
+  const { timeout, retries = 10, headers, body, standsIn, listsAllKinds } = options;
+  const request: { -readonly [K in keyof ApiRequest]: ApiRequest[K] } = {
     type: 'ApiRequest',
     id,
     client: ctx.self,
     agent: getUserAgent(ctx.self),
-    credentials,
-    ...requestFields,
+    credentials: options.credentials ?? credentials,
+    method: options.method,
+    path: options.path,
   };
+  if (headers !== undefined) request.headers = headers;
+  if (body !== undefined) request.body = body;
+  if (standsIn !== undefined) request.standsIn = standsIn;
+  if (listsAllKinds !== undefined) request.listsAllKinds = listsAllKinds;
   const isWaiting = !connectedServers.includes(to);
   const pending = { request, to, what: purpose, isWaiting, retries, because: ctx.event.id };
-  setConnection(ctx, { ...connection, sent: sent + 1, calls: [...calls, pending] });
+  setConnection(ctx, { sent: sent + 1, calls: [...calls, pending] });
   if (!isWaiting) ctx.effects.push({ kind: 'send', to, body: request });
   else if (!calls.some((call) => call.isWaiting && call.to === to))
     dial(ctx, to, DIAL_BACKOFF_MICROS.initial);
@@ -211,7 +241,6 @@ function onConnectionAccepted<S extends ConnectedState>(ctx: StepContext<S>, fro
     return { ...call, isWaiting: false };
   });
   setConnection(ctx, {
-    ...connection,
     connectedServers: [...connection.connectedServers, from],
     calls,
   });
@@ -221,7 +250,7 @@ function onConnectionAccepted<S extends ConnectedState>(ctx: StepContext<S>, fro
 function markDisconnected<S extends ConnectedState>(ctx: StepContext<S>, server: EntityId): void {
   const { connection } = ctx.state;
   const open = connection.connectedServers.filter((call) => call !== server);
-  setConnection(ctx, { ...connection, connectedServers: open });
+  setConnection(ctx, { connectedServers: open });
   ctx.effects.push({ kind: 'cancel', key: `dial/${server}` });
 }
 
@@ -243,7 +272,7 @@ export function sendRequestAfter<S extends ConnectedState>(
   const { connection } = ctx.state;
   const sent = connection.sent + 1;
   const body: DelayedRequestBody = { type: 'API_CALL', ask: options, what: purpose };
-  setConnection(ctx, { ...connection, sent });
+  setConnection(ctx, { sent });
   setProcessTimer(ctx, `call/${sent}`, after, body);
 }
 
@@ -272,11 +301,12 @@ export function closeConnection<S extends ConnectedState>(ctx: StepContext<S>): 
   for (const { request } of ctx.state.connection.calls) cancelRequest(ctx, request.id);
 }
 
+/** Replaces some fields of the process's connection. */
 export function setConnection<S extends ConnectedState>(
   ctx: StepContext<S>,
-  connection: ApiConnection,
+  change: Partial<ApiConnection>,
 ): void {
-  ctx.state = { ...ctx.state, connection };
+  updateState<ConnectedState>(ctx, { connection: updateConnection(ctx.state.connection, change) });
 }
 
 export function removePendingRequests<S extends ConnectedState>(
@@ -285,7 +315,7 @@ export function removePendingRequests<S extends ConnectedState>(
 ): void {
   const { connection } = ctx.state;
   const calls = connection.calls.filter((call) => !finishedRequests.includes(call));
-  setConnection(ctx, { ...connection, calls });
+  setConnection(ctx, { calls });
   for (const { request } of finishedRequests)
     ctx.effects.push({ kind: 'cancel', key: `timeout/${request.id}` });
 }
@@ -348,7 +378,7 @@ function scheduleRetry<S extends ConnectedState>(
   const calls = connection.calls.map((call) =>
     call === pending ? { ...call, retries: call.retries - 1 } : call,
   );
-  setConnection(ctx, { ...connection, calls });
+  setConnection(ctx, { calls });
   const retryBody: TimeoutBody = { type: 'API_RETRY', id };
   setProcessTimer(ctx, `again/${id}`, Number(seconds) * 1_000_000, retryBody);
   return true;
@@ -409,7 +439,7 @@ function formatGoMethod(method: Method): string {
 
 function switchToNextServer<S extends ConnectedState>(ctx: StepContext<S>): void {
   const { connection } = ctx.state;
-  setConnection(ctx, { ...connection, at: (connection.at + 1) % connection.servers.length });
+  setConnection(ctx, { at: (connection.at + 1) % connection.servers.length });
 }
 
 /**

@@ -4,6 +4,7 @@ import { createChart, setup } from '../../kernel/machine';
 import { randomFraction } from '../../kernel/random';
 import { SortedMap } from '../../kernel/sortedMap';
 import type { Body } from '../../kernel/types';
+import { defineUpdate } from '../../kernel/update';
 import { type ApiWatch, buildApiPath, getObjectKey, type WatchedChange } from '../api';
 import type { StepContext } from '../processLifecycle';
 import { addNote, setProcessTimer } from '../processLifecycle';
@@ -68,6 +69,22 @@ export interface ClientUpdates {
 }
 const NO_UPDATES: ClientUpdates = { results: [], changes: [] };
 
+const updateInformer = defineUpdate<Informer>((informer) => ({
+  apiVersion: informer.apiVersion,
+  resource: informer.resource,
+  namespace: informer.namespace,
+  query: informer.query,
+  credentials: informer.credentials,
+  standsIn: informer.standsIn,
+  chart: informer.chart,
+  objects: informer.objects,
+  version: informer.version,
+  lastReceivedAt: informer.lastReceivedAt,
+  hasSynced: informer.hasSynced,
+  failures: informer.failures,
+  stream: informer.stream,
+}));
+
 /** Starts an informer, which lists immediately. */
 export function startInformer<S extends ConnectedState>(
   ctx: StepContext<S>,
@@ -75,7 +92,7 @@ export function startInformer<S extends ConnectedState>(
   options: InformerOptions,
 ): void {
   const [initialChart] = reflectorChart.start({});
-  setInformer(ctx, name, {
+  const informer: Informer = {
     ...options,
     chart: initialChart,
     objects: SortedMap.of(),
@@ -84,7 +101,8 @@ export function startInformer<S extends ConnectedState>(
     hasSynced: false,
     failures: 0,
     stream: '',
-  });
+  };
+  setConnection(ctx, { informers: ctx.state.connection.informers.with(name, informer) });
   startList(ctx, name, ANY_VERSION_QUERY);
 }
 
@@ -93,19 +111,18 @@ export function stopInformer<S extends ConnectedState>(ctx: StepContext<S>, name
   for (const { request, what } of ctx.state.connection.calls)
     if ((what as ListingPurpose).informer === name) cancelRequest(ctx, request.id);
   ctx.effects.push({ kind: 'cancel', key: `relist/${name}` });
-  const { [name]: _ended, ...informers } = ctx.state.connection.informers;
-  setConnection(ctx, { ...ctx.state.connection, informers });
+  setConnection(ctx, { informers: ctx.state.connection.informers.without(name) });
 }
 
 /** True once all of the process's informers have listed. */
 export function hasSynced({ connection }: ConnectedState): boolean {
-  return Object.values(connection.informers).every((informer) => informer.hasSynced);
+  return connection.informers.values().every((informer) => informer.hasSynced);
 }
 
 /** Returns an informer's objects in key order. */
 export function listCached<O extends KubeObject>(state: ConnectedState, name: string): O[] {
   // The caller names an informer of this kind.
-  return [...(state.connection.informers[name]?.objects.values() ?? [])] as O[];
+  return [...(state.connection.informers.get(name)?.objects.values() ?? [])] as O[];
 }
 
 export function getCached<O extends KubeObject>(
@@ -113,7 +130,7 @@ export function getCached<O extends KubeObject>(
   name: string,
   key: string,
 ): O | null {
-  return (state.connection.informers[name]?.objects.get(key) as O | undefined) ?? null;
+  return (state.connection.informers.get(name)?.objects.get(key) as O | undefined) ?? null;
 }
 
 /** Handles an event for the API client. Returns null if the event is not for the client. */
@@ -202,7 +219,7 @@ function startWatch<S extends ConnectedState>(ctx: StepContext<S>, name: string)
   const jitter = Math.floor(MIN_WATCH_TIMEOUT_SECONDS * randomJitter(ctx, name));
   const query = `allowWatchBookmarks=true&resourceVersion=${informer.version}&timeoutSeconds=${MIN_WATCH_TIMEOUT_SECONDS + jitter}&watch=true`;
   const stream = sendRequest(ctx, buildReadRequest(ctx, name, query), createListingPurpose(name));
-  setInformer(ctx, name, { ...getInformer(ctx, name), stream });
+  setInformer(ctx, name, { stream });
 }
 
 function buildInformerPath<S extends ConnectedState>(
@@ -252,7 +269,6 @@ function onListOrWatchResult<S extends ConnectedState>(
   );
   const changes = diffCaches(name, informer.objects, objects);
   setInformer(ctx, name, {
-    ...informer,
     objects,
     version: objectList.metadata.resourceVersion,
     lastReceivedAt: ctx.now,
@@ -286,21 +302,19 @@ function onWatchEvents<S extends ConnectedState>(
   ctx: StepContext<S>,
   { id, events, ends }: ApiWatch,
 ): readonly InformerChange[] {
-  const entry = Object.entries(ctx.state.connection.informers).find(
-    ([, { stream }]) => stream === id,
-  );
-  if (entry === undefined) {
+  const name = ctx.state.connection.informers.findKey(({ stream }) => stream === id);
+  if (name === undefined) {
     // The stream is not an informer's, but it has ended all the same.
     if (ends === true) removeWatchRequest(ctx, id);
     return [];
   }
-  const [name, informer] = entry;
+  const informer = getInformer(ctx, name);
   const changes: InformerChange[] = [];
   let { objects, version } = informer;
   for (const event of events) {
     if (event.type === 'ERROR') {
       cancelRequest(ctx, id);
-      setInformer(ctx, name, { ...informer, objects, version });
+      setInformer(ctx, name, { objects, version });
       // For an ERROR, `object` is a Status. Every client must expect 410.
       const status = event.object as unknown as Status;
       if (status.code === 410) onWatchExpired(ctx, name);
@@ -316,7 +330,7 @@ function onWatchEvents<S extends ConnectedState>(
     objects = next;
     if (change !== null) changes.push(change);
   }
-  setInformer(ctx, name, { ...informer, objects, version, lastReceivedAt: ctx.now, failures: 0 });
+  setInformer(ctx, name, { objects, version, lastReceivedAt: ctx.now, failures: 0 });
   if (ends === true) {
     removeWatchRequest(ctx, id);
     transitionReflector(ctx, name, 'ENDED');
@@ -367,7 +381,7 @@ function backOff<S extends ConnectedState>(
   reason: 'EXPIRED' | 'FAILED',
 ): number {
   const informer = getInformer(ctx, name);
-  setInformer(ctx, name, { ...informer, failures: informer.failures + 1, stream: '' });
+  setInformer(ctx, name, { failures: informer.failures + 1, stream: '' });
   transitionReflector(ctx, name, reason);
   const wait = Math.min(BACKOFF_MICROS.initial * 2 ** informer.failures, BACKOFF_MICROS.max);
   const after = Math.round(wait * (1 + randomJitter(ctx, name)));
@@ -390,11 +404,11 @@ function transitionReflector<S extends ConnectedState>(
 ): void {
   const informer = getInformer(ctx, name);
   const [next] = reflectorChart.transition(informer.chart, { type });
-  setInformer(ctx, name, { ...informer, chart: next });
+  setInformer(ctx, name, { chart: next });
 }
 
 function getInformer<S extends ConnectedState>({ state }: StepContext<S>, name: string): Informer {
-  const informer = state.connection.informers[name];
+  const informer = state.connection.informers.get(name);
   if (informer === undefined) throw new Error(`${name} is followed`);
   return informer;
 }
@@ -402,8 +416,8 @@ function getInformer<S extends ConnectedState>({ state }: StepContext<S>, name: 
 function setInformer<S extends ConnectedState>(
   ctx: StepContext<S>,
   name: string,
-  informer: Informer,
+  change: Partial<Informer>,
 ): void {
-  const { connection } = ctx.state;
-  setConnection(ctx, { ...connection, informers: { ...connection.informers, [name]: informer } });
+  const informer = updateInformer(getInformer(ctx, name), change);
+  setConnection(ctx, { informers: ctx.state.connection.informers.with(name, informer) });
 }

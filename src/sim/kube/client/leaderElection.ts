@@ -1,9 +1,10 @@
 import { type ChartState, createChart, setup } from '../../kernel/machine';
 import { randomFraction, randomUint32 } from '../../kernel/random';
 import type { Body, Micros } from '../../kernel/types';
+import { defineUpdate } from '../../kernel/update';
 import { buildApiPath } from '../api';
 import type { StepContext } from '../processLifecycle';
-import { addNote, exitProcess, setProcessTimer } from '../processLifecycle';
+import { addNote, exitProcess, setProcessTimer, updateState } from '../processLifecycle';
 import { formatMicroTime } from '../time';
 import type { Lease } from '../types';
 import { type ApiResult, sendRequest } from './apiClient';
@@ -106,19 +107,18 @@ export function buildLeaseRecord(
 ): LeaseRecord | null {
   const renewTime = formatMicroTime(epoch, now);
   const leaseDurationSeconds = Math.floor(times.duration / 1_000_000);
-  const holderFields = { holderIdentity: holder, leaseDurationSeconds };
-  if (lease === null)
-    return { ...holderFields, acquireTime: renewTime, renewTime, leaseTransitions: 0 };
-  const { holderIdentity = '', acquireTime = renewTime, leaseTransitions = 0 } = lease.spec;
-  if (holderIdentity === holder)
-    return { ...holderFields, acquireTime, renewTime, leaseTransitions };
-  if (holderIdentity !== '' && isLeaseValid(lease, seenAt, now)) return null;
-  return {
-    ...holderFields,
-    acquireTime: renewTime,
+  const createRecord = (acquireTime: string, leaseTransitions: number) => ({
+    holderIdentity: holder,
+    leaseDurationSeconds,
+    acquireTime,
     renewTime,
-    leaseTransitions: leaseTransitions + 1,
-  };
+    leaseTransitions,
+  });
+  if (lease === null) return createRecord(renewTime, 0);
+  const { holderIdentity = '', acquireTime = renewTime, leaseTransitions = 0 } = lease.spec;
+  if (holderIdentity === holder) return createRecord(acquireTime, leaseTransitions);
+  if (holderIdentity !== '' && isLeaseValid(lease, seenAt, now)) return null;
+  return createRecord(renewTime, leaseTransitions + 1);
 }
 
 /** The duration comes from the record itself. */
@@ -347,9 +347,21 @@ function transitionElection<S extends CandidateState>(
   });
 }
 
+const updateElectionFields = defineUpdate<Election>((election) => ({
+  identity: election.identity,
+  holder: election.holder,
+  name: election.name,
+  times: election.times,
+  chart: election.chart,
+  seen: election.seen,
+  leaseObservedAt: election.leaseObservedAt,
+  since: election.since,
+  tries: election.tries,
+}));
+
 function updateElection<S extends CandidateState>(
   ctx: StepContext<S>,
   change: Partial<Election>,
 ): void {
-  ctx.state = { ...ctx.state, election: { ...ctx.state.election, ...change } };
+  updateState<CandidateState>(ctx, { election: updateElectionFields(ctx.state.election, change) });
 }

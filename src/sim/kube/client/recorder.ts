@@ -1,8 +1,9 @@
 import { randomFraction } from '../../kernel/random';
 import { SortedMap } from '../../kernel/sortedMap';
 import type { Body, Micros } from '../../kernel/types';
+import { defineUpdate } from '../../kernel/update';
 import { buildApiPath } from '../api';
-import type { StepContext } from '../processLifecycle';
+import { type StepContext, updateState } from '../processLifecycle';
 import { formatTimestamp } from '../time';
 import type { KubeEvent, KubeObject, ObjectReference } from '../types';
 import {
@@ -124,7 +125,7 @@ export function recordEvent<S extends RecordingState>(
     involvedObject,
     reason,
     message: isCombined ? COMBINED_PREFIX + message : message,
-    source: { component, ...(host !== '' && { host }) },
+    source: host === '' ? { component } : { component, host },
     firstTimestamp: logEntry.first,
     lastTimestamp: now,
     count: logEntry.count,
@@ -240,19 +241,22 @@ export function toObjectReference(subject: KubeObject | ObjectReference): Object
   if (!('metadata' in subject)) return subject;
   const { apiVersion, kind, metadata } = subject;
   const { namespace, name, uid, resourceVersion } = metadata;
-  return {
-    kind,
-    ...(namespace !== undefined && { namespace }),
-    name,
-    uid,
-    apiVersion,
-    resourceVersion,
-  };
+  return namespace === undefined
+    ? { kind, name, uid, apiVersion, resourceVersion }
+    : { kind, namespace, name, uid, apiVersion, resourceVersion };
 }
+
+const updateEventRecorder = defineUpdate<EventRecorder>((recorder) => ({
+  source: recorder.source,
+  said: recorder.said,
+  aggregateRecords: recorder.aggregateRecords,
+  spamFilterBuckets: recorder.spamFilterBuckets,
+  queue: recorder.queue,
+}));
 
 function updateRecorder<S extends RecordingState>(
   ctx: StepContext<S>,
   change: Partial<EventRecorder>,
 ): void {
-  ctx.state = { ...ctx.state, recorder: { ...ctx.state.recorder, ...change } };
+  updateState<RecordingState>(ctx, { recorder: updateEventRecorder(ctx.state.recorder, change) });
 }

@@ -1,5 +1,6 @@
 import { SortedMap } from '../../kernel/sortedMap';
 import type { Micros } from '../../kernel/types';
+import { defineUpdate } from '../../kernel/update';
 
 /**
  * A queue of object keys to sync (client-go util/workqueue). A key is queued at most once, however
@@ -73,27 +74,40 @@ export function createWorkQueue(limiter = DEFAULT_CONTROLLER_RATE_LIMITER): Work
   };
 }
 
+const updateQueue = defineUpdate<WorkQueue>((queue) => ({
+  waiting: queue.waiting,
+  processing: queue.processing,
+  again: queue.again,
+  delayed: queue.delayed,
+  failures: queue.failures,
+  limiter: queue.limiter,
+  bucket: queue.bucket,
+}));
+
 export function addKey(queue: WorkQueue, key: string): WorkQueue {
   const { waiting, processing, again } = queue;
   if (!processing.includes(key))
-    return waiting.includes(key) ? queue : { ...queue, waiting: [...waiting, key] };
-  return again.includes(key) ? queue : { ...queue, again: [...again, key] };
+    return waiting.includes(key) ? queue : updateQueue(queue, { waiting: [...waiting, key] });
+  return again.includes(key) ? queue : updateQueue(queue, { again: [...again, key] });
 }
 
 /**
  * Returns the next key, which counts as processing until `markKeyDone`; null = the queue is empty.
  */
 export function takeKey(queue: WorkQueue): readonly [WorkQueue, string] | null {
-  const [key, ...waiting] = queue.waiting;
+  const key = queue.waiting[0];
   if (key === undefined) return null;
-  return [{ ...queue, waiting, processing: [...queue.processing, key] }, key];
+  return [
+    updateQueue(queue, { waiting: queue.waiting.slice(1), processing: [...queue.processing, key] }),
+    key,
+  ];
 }
 
 export function markKeyDone(queue: WorkQueue, key: string): WorkQueue {
   const isOtherKey = (other: string) => other !== key;
-  const rest = { ...queue, processing: queue.processing.filter(isOtherKey) };
+  const rest = updateQueue(queue, { processing: queue.processing.filter(isOtherKey) });
   return queue.again.includes(key)
-    ? addKey({ ...rest, again: queue.again.filter(isOtherKey) }, key)
+    ? addKey(updateQueue(rest, { again: queue.again.filter(isOtherKey) }), key)
     : rest;
 }
 
@@ -104,14 +118,14 @@ export function addKeyAt(queue: WorkQueue, key: string, at: Micros): WorkQueue {
   const others = queue.delayed.filter((entry) => entry !== existing);
   const insertIndex = others.findIndex((entry) => entry.at > at);
   const delayed = others.toSpliced(insertIndex < 0 ? others.length : insertIndex, 0, { key, at });
-  return { ...queue, delayed };
+  return updateQueue(queue, { delayed });
 }
 
 /** Queues the delayed keys that are due. */
 export function promoteDueKeys(queue: WorkQueue, now: Micros): WorkQueue {
   const due = queue.delayed.filter(({ at }) => at <= now);
   if (due.length === 0) return queue;
-  let next: WorkQueue = { ...queue, delayed: queue.delayed.slice(due.length) };
+  let next: WorkQueue = updateQueue(queue, { delayed: queue.delayed.slice(due.length) });
   for (const { key } of due) next = addKey(next, key);
   return next;
 }
@@ -130,7 +144,10 @@ export function recordFailure(
 ): readonly [WorkQueue, Micros] {
   const failureCount = countRequeues(queue, key);
   const [wait, bucket] = computeDelay(queue.limiter, failureCount, queue.bucket, now);
-  return [{ ...queue, bucket, failures: queue.failures.with(key, failureCount + 1) }, wait];
+  return [
+    updateQueue(queue, { bucket, failures: queue.failures.with(key, failureCount + 1) }),
+    wait,
+  ];
 }
 
 export function countRequeues({ failures }: WorkQueue, key: string): number {
@@ -138,7 +155,9 @@ export function countRequeues({ failures }: WorkQueue, key: string): number {
 }
 
 export function forgetFailures(queue: WorkQueue, key: string): WorkQueue {
-  return queue.failures.has(key) ? { ...queue, failures: queue.failures.without(key) } : queue;
+  return queue.failures.has(key)
+    ? updateQueue(queue, { failures: queue.failures.without(key) })
+    : queue;
 }
 
 function computeDelay(

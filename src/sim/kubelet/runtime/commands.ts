@@ -108,7 +108,7 @@ export function syncProcesses(ctx: KubeletContext, uid: string, isSyncing = fals
  */
 function provideServices(run: PodRun): boolean {
   const { state, now } = run;
-  const informer = state.connection.informers[SERVICES_INFORMER];
+  const informer = state.connection.informers.get(SERVICES_INFORMER);
   const waiting = run.contents.processes.filter(({ awaitsServices }) => awaitsServices);
   for (const { id, containerId, wakeAt } of waiting) {
     const container = findContainerById(run, containerId);

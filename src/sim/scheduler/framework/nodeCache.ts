@@ -2,6 +2,7 @@
  * The scheduler's cache of nodes and their pods (scheduler backend/cache/cache.go, node_tree.go).
  */
 
+import { OrderedMap } from '../../kernel/orderedMap';
 import { SortedMap } from '../../kernel/sortedMap';
 import { getObjectKey } from '../../kube/api';
 import type { Informer } from '../../kube/client/apiClient';
@@ -196,14 +197,14 @@ export function createSnapshot(
   { nodes, zones, assumed, withAffinity }: NodeCache,
   from: number,
   nominated: readonly NominatedPod[] = [],
-  informers: Readonly<Record<string, Pick<Informer, 'objects'>>> = {},
+  informers: OrderedMap<Pick<Informer, 'objects'>> = OrderedMap.of(),
 ): Snapshot {
   const order = getNodeOrder(zones);
   const start = order.length === 0 ? 0 : from % order.length;
   const objects = Object.fromEntries(
     Object.keys(LISTER_RESOURCES).map((name) => [
       name,
-      assumed.reduce(withAssumed, informers[name]?.objects ?? SortedMap.of<KubeObject>()),
+      assumed.reduce(withAssumed, informers.get(name)?.objects ?? SortedMap.of<KubeObject>()),
     ]),
   ) as Snapshot['objects']; // it has the keys of LISTER_RESOURCES
   return { nodes, withAffinity, objects, order, start, nominated };

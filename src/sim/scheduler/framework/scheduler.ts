@@ -43,6 +43,7 @@ import {
   getNodeName,
   getQueueClock,
   type SchedulerContext,
+  updateSchedulerFields,
   updateSchedulerState,
 } from './schedulerContext';
 import { handleVictimResponse } from './schedulingFailure';
@@ -100,6 +101,7 @@ const baseProcess = createProcess<SchedulerState>({
     schedulingSince: null,
     flushAt: null,
   }),
+  update: updateSchedulerFields,
   start: (ctx) => {
     // Terminated pods use no resources (scheduler.go, newPodInformer).
     const activePodsQuery = 'fieldSelector=status.phase%21%3DSucceeded%2Cstatus.phase%21%3DFailed';

@@ -4,6 +4,7 @@ import type { AutoscalerStates } from '../../../../src/sim/controller-manager/au
 import { autoscalerController } from '../../../../src/sim/controller-manager/controllers/podautoscaler';
 import { parseManagerFlags } from '../../../../src/sim/controller-manager/managerFlags';
 import type { SyncContext } from '../../../../src/sim/controller-manager/runtime/controller';
+import { OrderedMap } from '../../../../src/sim/kernel/orderedMap';
 import { SortedMap } from '../../../../src/sim/kernel/sortedMap';
 import type { Autoscaler } from '../../../../src/sim/kube/autoscalers';
 import { formatTimestamp } from '../../../../src/sim/kube/time';
@@ -76,7 +77,12 @@ export function desiredReplicas(input: AutoscalerInput) {
     now: NOW,
     epoch: 0,
     flags: parseManagerFlags({}, { minor: 34, patch: 9, featureGates: {} }),
-    caches: { informers: { pods: cache(pods), horizontalpodautoscalers: cache([hpa]) } },
+    caches: {
+      informers: OrderedMap.of([
+        ['pods', cache(pods)],
+        ['horizontalpodautoscalers', cache([hpa])],
+      ]),
+    },
     memory:
       input.stabilizationElapsed === false ? fresh : fresh.with(KEY, { recommended: [] } as never),
     updateMemory: noop,

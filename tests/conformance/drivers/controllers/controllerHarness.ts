@@ -6,9 +6,13 @@ import { PROVIDER_ID } from '../../../../src/sim/cloud-controller-manager/types'
 import { PERIODIC_KEY } from '../../../../src/sim/controller-manager/runtime/controller';
 import { STRATEGIC_PATCH_HEADERS } from '../../../../src/sim/controller-manager/runtime/controllerRef';
 import { IDLE_WORKER } from '../../../../src/sim/controller-manager/runtime/syncRunner';
-import type { ControllersState } from '../../../../src/sim/controller-manager/types';
+import type {
+  ControllerState,
+  ControllersState,
+} from '../../../../src/sim/controller-manager/types';
 import { listMembers } from '../../../../src/sim/etcd/members';
 import type { KeyChange } from '../../../../src/sim/etcd/mvcc/types';
+import { OrderedMap } from '../../../../src/sim/kernel/orderedMap';
 import { getObjectKey } from '../../../../src/sim/kube/api';
 import { formatMicroTime, formatTimestamp, parseTime } from '../../../../src/sim/kube/time';
 import type { KubeObject, Lease, Pod } from '../../../../src/sim/kube/types';
@@ -138,7 +142,7 @@ export class ControllerHarness {
   }
 
   private get controllerUnderTest() {
-    return this.manager.controllers[this.controllers[0] ?? ''];
+    return this.manager.controllers.get(this.controllers[0] ?? '');
   }
 
   get memory(): unknown {
@@ -162,7 +166,7 @@ export class ControllerHarness {
   }
 
   private haveCachesSynced(): boolean {
-    const caches = Object.values(this.manager.connection.informers);
+    const caches = this.manager.connection.informers.values();
     return caches.length > 0 && caches.every(({ hasSynced }) => hasSynced);
   }
 
@@ -175,15 +179,12 @@ export class ControllerHarness {
   }
 
   private updateControllers(
-    change: (
-      name: string,
-      item: ControllersState['controllers'][string],
-    ) => ControllersState['controllers'][string],
+    change: (name: string, item: ControllerState) => ControllerState,
   ): void {
     this.cluster.updateState<ControllersState>(this.id, (state) => ({
       ...state,
-      controllers: Object.fromEntries(
-        Object.entries(state.controllers).map(([name, item]) => [name, change(name, item)]),
+      controllers: OrderedMap.of(
+        [...state.controllers].map(([name, item]) => [name, change(name, item)]),
       ),
     }));
   }
@@ -198,7 +199,7 @@ export class ControllerHarness {
   /** Reconciles a key exactly once. */
   sync(key: string): void {
     const [controller = ''] = this.controllers;
-    const busy = () => this.manager.controllers[controller]?.workers[0]?.syncing != null;
+    const busy = () => this.manager.controllers.get(controller)?.workers[0]?.syncing != null;
     this.setWorkers([controller], 1);
     this.setQueue(controller, [key]);
     // Workers skip keys that are marked as processing, so keys that this sync enqueues are not
@@ -255,14 +256,14 @@ export class ControllerHarness {
   /** Lets the workers finish their current syncs, then removes them. */
   private drainWorkers(): void {
     this.cluster.runUntilTrue(() =>
-      Object.values(this.manager.controllers).every(({ queue }) => queue.processing.length === 0),
+      this.manager.controllers.values().every(({ queue }) => queue.processing.length === 0),
     );
     this.setWorkers([]);
     this.flushEvents();
   }
 
   private listCachedKeys(controller: string): string[] | null {
-    const cache = this.manager.connection.informers[CACHES[controller] ?? ''];
+    const cache = this.manager.connection.informers.get(CACHES[controller] ?? '');
     return cache === undefined ? null : [...cache.objects.keys()];
   }
 

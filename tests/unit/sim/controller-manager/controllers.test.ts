@@ -95,11 +95,12 @@ it('replays identically from any point in the middle of a sync', () => {
   const cluster = createClusterWithoutNodes();
   cluster.create(deployments, web(6));
   const isSyncing = () =>
-    Object.values(
-      cluster.getState<ControllersState>('controllers/controller-manager').controllers,
-    ).some(({ workers }) =>
-      workers.some(({ syncing }) => (syncing?.recordedResponses.length ?? 0) > 1),
-    );
+    cluster
+      .getState<ControllersState>('controllers/controller-manager')
+      .controllers.values()
+      .some(({ workers }) =>
+        workers.some(({ syncing }) => (syncing?.recordedResponses.length ?? 0) > 1),
+      );
   const serialize = (events: readonly SimEvent[]) => JSON.stringify(events);
   for (let i = 0; i < 5; i += 1) {
     cluster.runUntilTrue(isSyncing, 5);

@@ -58,7 +58,7 @@ function createOwnerAndChild(ownerKind: Kind, childKind: Kind, more: object = {}
 
 function getMonitoredKinds({ world }: KubeCluster): string[] {
   const state = world.entities.get(MANAGER)?.state as ControllersState;
-  return Object.keys(state.connection.informers).filter((name) => !(name in RESOURCES));
+  return state.connection.informers.keys().filter((name) => !(name in RESOURCES));
 }
 
 describe.each<[Kind, Kind]>([

@@ -170,7 +170,9 @@ it('applies each --concurrent flag to exactly one controller', () => {
     controllers: '*',
     ...Object.fromEntries(names.map((name, i) => [name, `${21 + i}`])),
   });
-  const counts = Object.values(manager(cluster).controllers).map(({ workers }) => workers.length);
+  const counts = manager(cluster)
+    .controllers.values()
+    .map(({ workers }) => workers.length);
   expect(counts.flatMap((count) => names[count - 21] ?? []).sort()).toEqual(names.toSorted());
 });
 
@@ -203,7 +205,7 @@ it('syncs again on each resync without any API request', () => {
 
 it('relists after a 410 and detects the deletion that it missed', () => {
   const cluster = deployWeb(restartWithFlags(WORKLOADS), 1).fork();
-  const { stream, version } = manager(cluster).connection.informers.pods ?? {};
+  const { stream, version } = manager(cluster).connection.informers.get('pods') ?? {};
   const events = [{ type: 'ERROR', object: { kind: 'Status', code: 410 } }];
   cluster.send(MANAGER, { type: 'ApiWatch', id: stream, events } as never);
   cluster.request('DELETE', `/api/v1/namespaces/default/pods/${pods(cluster)[0]?.metadata.name}`);
@@ -353,7 +355,7 @@ describe('two managers', () => {
   const getActiveManagers = (cluster: KubeCluster) =>
     IDS.map((id) => manager(cluster, id)).filter(
       (item) =>
-        item.status === 'running' && (isLeading(item) || Object.keys(item.controllers).length > 0),
+        item.status === 'running' && (isLeading(item) || item.controllers.keys().length > 0),
     );
 
   it.each(Array.from({ length: process.env.ORRERY_FULL ? 40 : 1 }, (_, i) => i + 1))(

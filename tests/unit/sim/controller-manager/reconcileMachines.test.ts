@@ -59,7 +59,7 @@ function rerun({ record, cluster, start, endSeconds }: Reconcile): string {
   fork.rewindTo(start);
   fork.runUntil(endSeconds + 0.01);
   const { queue, memory } =
-    fork.getState<ControllersState>(record.entity).controllers[record.controller] ?? {};
+    fork.getState<ControllersState>(record.entity).controllers.get(record.controller) ?? {};
   return JSON.stringify([fork.events.slice(start.step), queue, memory]);
 }
 

@@ -229,7 +229,7 @@ describe('an autoscaler', () => {
     const lastAt = (seconds: number) => {
       cluster.runUntil(seconds);
       const { controllers } = cluster.getState<ControllersState>('controllers/controller-manager');
-      return (controllers[HPA_CONTROLLER_NAME]?.memory as AutoscalerStates | undefined)?.get(
+      return (controllers.get(HPA_CONTROLLER_NAME)?.memory as AutoscalerStates | undefined)?.get(
         'default/web',
       )?.last;
     };

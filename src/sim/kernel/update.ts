@@ -1,0 +1,16 @@
+/**
+ * Fast copies of the state objects that change with every event. In Node 20, `{ ...state, field }`
+ * takes about 40 ns per field and makes later reads slow too. A literal that names every field takes
+ * about 2 ns per field, and gives all copies one hidden class.
+ */
+
+/** Every field of `T`, including the optional ones. The compiler reports a field that a copy omits. */
+export type AllFields<T> = { -readonly [K in keyof Required<T>]: T[K] };
+
+/** Returns a copy of `value` with some fields replaced, like `{ ...value, ...change }`. */
+export type Update<T> = (value: T, change: Partial<T>) => T;
+
+/** An absent field is undefined in the copy, which JSON and hashes treat alike. */
+export function defineUpdate<T extends object>(copy: (value: T) => AllFields<T>): Update<T> {
+  return (value, change) => Object.assign(copy(value), change) as T;
+}
