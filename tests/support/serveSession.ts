@@ -6,7 +6,10 @@ import { openSession, type ServeSession } from '../../src/cli/serve/session';
  * Serves a cluster with one node. Time passes only until each request has its response and each
  * watch has ended, so a watch needs a short `timeoutSeconds`.
  */
-export async function openFastSession(fields: object = {}): Promise<ServeSession> {
+export async function openFastSession(
+  fields: object = {},
+  options: { readonly isVerbatim?: boolean } = {},
+): Promise<ServeSession> {
   const session = await openSession({
     document: {
       apiVersion: 'orrery/v1',
@@ -21,6 +24,7 @@ export async function openFastSession(fields: object = {}): Promise<ServeSession
     port: 0,
     isPortStrict: false,
     createPacer,
+    ...options,
   });
   if (!('live' in session)) throw new Error('port 0 is never taken');
   return session;

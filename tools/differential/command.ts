@@ -7,7 +7,9 @@ import { ProgramError } from './programs';
 import type { Target } from './target';
 
 /** A target imports the whole simulation, so it is loaded after the arguments are validated. */
-const TARGETS: Readonly<Record<string, () => Promise<Target<unknown, unknown>>>> = {};
+const TARGETS: Readonly<Record<string, () => Promise<Target<unknown, unknown>>>> = {
+  http: async () => (await import('./http')).httpTarget,
+};
 
 const USAGE = `usage: npm run differential -- [${Object.keys(TARGETS).join('|')}]… [--seed S] [--steps N] [--shrink N] [--out DIR] [--json]
 
@@ -112,6 +114,6 @@ function formatSummary(report: Report, out: string): string {
   return [
     `${target}, seed ${seed}: ${agreed} of ${steps} steps in ${sequences} sequences agree (${percent} %)\n`,
     `the real system rejected ${rejected} steps; Orrery accepted ${wronglyAccepted} of them\n`,
-    agreed < steps ? `replay the differences with: npm run conformance -- ${out} --console\n` : '',
+    agreed < steps ? `replay the differences with: npm run conformance -- ${out}\n` : '',
   ].join('');
 }

@@ -1,6 +1,7 @@
 import { apiserverDriver } from './apiserver';
 import { consistencyDriver } from './consistency';
 import { controllersDriver } from './controllers';
+import { differentialDriver } from './differential';
 import { etcdKvDriver } from './etcdKv';
 import { isRecording, kubectlDriver } from './kubectl';
 import { kubectlApplyDriver } from './kubectlApply';
@@ -18,6 +19,7 @@ const DRIVERS_BY_AREA: Readonly<Record<string, (file: unknown) => Driver | undef
   apiserver: apiserverDriver,
   consistency: consistencyDriver,
   controllers: controllersDriver,
+  differential: differentialDriver,
   'etcd-kv': etcdKvDriver,
   'kubectl-apply': () => kubectlApplyDriver,
   raft: () => raft,
