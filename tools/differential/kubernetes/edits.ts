@@ -21,7 +21,12 @@ interface Field {
   readonly type: string;
 }
 
-const TYPES: Readonly<Record<string, Readonly<Record<string, string>> | undefined>> = FIELDS;
+/** fields.json holds the fields of each struct, and the values of each enum. */
+const TYPES: Readonly<Record<string, Readonly<Record<string, string>> | undefined>> =
+  Object.fromEntries(Object.entries(FIELDS).filter(([, type]) => !Array.isArray(type)) as []);
+const ENUMS = new Map(
+  Object.entries(FIELDS).filter(([, type]) => Array.isArray(type)) as [string, string[]][],
+);
 const STRINGS = ['', 'web', 'other', 'Web_1', 'a b', '-a', 'a.b', 'a/b', '/a', '*', 'x'.repeat(64)];
 const INTEGERS = [0, 1, 2, 3, -1, 101, 70_000];
 const QUANTITIES = ['0', '1', '250m', '0.5', '1Gi', '1500Mi', '-1', '1GB', 'lots', 2];
@@ -158,6 +163,8 @@ function generateValue(random: Random, declared: string, path: Path): unknown {
         )
         .map(([key, inner]) => [key, generateValue(random, inner, [...path, key])]),
     );
+  const values = ENUMS.get(type);
+  if (values !== undefined && random.chance(0.8)) return random.pick(values);
   if (type === 'boolean') return random.chance(0.5);
   if (/^(int\d+|number)$/.test(type)) return random.pick(INTEGERS);
   if (type === 'Quantity') return random.pick(QUANTITIES);
