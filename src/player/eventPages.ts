@@ -9,7 +9,7 @@ export const EVENTS_PER_PAGE = 1_000;
  * Events between two checkpoints. A checkpoint costs only a reference, and a seek replays at most
  * this many events.
  */
-const CHECKPOINT_INTERVAL = 50;
+const CHECKPOINT_INTERVAL = 100;
 /**
  * Number of pages that keep their starting world when evicted. No page is more than a 16th of the
  * run from one.

@@ -11,7 +11,11 @@ import type { AnyAction, Dispatch } from './dispatch';
 import { getProcessKinds } from './entityNames';
 import { isMemberId } from './etcd/members';
 import type { RaftInvariantState } from './etcd/raft/invariants';
-import { checkLineageInvariants, createInvariantState } from './etcd/raft/invariants';
+import {
+  affectsInvariants,
+  checkLineageInvariants,
+  createInvariantState,
+} from './etcd/raft/invariants';
 import type { MemberState } from './etcd/types';
 import { createActionContext, getEntityHost, getEntityKind, resolveAddress } from './hosts';
 import { assert } from './kernel/assert';
@@ -78,9 +82,12 @@ export function createClusterSystem(
       if (before.raft === after.raft) return checkerState;
       const { identity } = after.disk;
       if (identity === null) return checkerState;
+      const isSameNode = before.disk.identity === identity;
+      if (isSameNode && identity.lineage === '' && !affectsInvariants(before.raft, after.raft))
+        return checkerState;
       return checkLineageInvariants(checkerState as RaftInvariantState, identity.lineage, {
         id: after.config.name,
-        before: before.disk.identity === identity ? before.raft : null,
+        before: isSameNode ? before.raft : null,
         after: after.raft,
         restarted: before.status !== 'stopped' && after.status === 'stopped',
         event: change.event.id,

@@ -21,10 +21,12 @@ export function allocateNumber({ client }: ClientContext): number {
 /** Creates a waiting operation that starts at the current time. */
 export function createOperation(
   { event }: ClientContext,
-  fields: Pick<ClientOperation, 'number' | 'label' | 'to'>,
+  { number, label, to }: Pick<ClientOperation, 'number' | 'label' | 'to'>,
 ): ClientOperation {
   return {
-    ...fields,
+    number,
+    label,
+    to,
     operation: null,
     sentAt: event.at,
     deadline: null,
@@ -44,13 +46,11 @@ export function sendRequest(
   operation: Operation,
   deadline: number | null = null,
 ): void {
-  const body: RequestBody = {
-    type: 'Request',
-    id,
-    client: ctx.event.to,
-    operation,
-    ...(deadline !== null && { deadline }),
-  };
+  const client = ctx.event.to;
+  const body: RequestBody =
+    deadline === null
+      ? { type: 'Request', id, client, operation }
+      : { type: 'Request', id, client, operation, deadline };
   ctx.effects.push({ kind: 'send', to, body });
 }
 

@@ -6,8 +6,16 @@ import type { EtcdSpec, MemberState, Release } from './types';
 
 const MEMBER_ID_PREFIX = 'etcd/';
 
+/** Every message needs its peer's ID, and a string that is built again must be hashed again. */
+const idsByName = new Map<string, EntityId>();
+
 export function toMemberId(name: string): EntityId {
-  return `${MEMBER_ID_PREFIX}${name}`;
+  let id = idsByName.get(name);
+  if (id === undefined) {
+    id = `${MEMBER_ID_PREFIX}${name}`;
+    idsByName.set(name, id);
+  }
+  return id;
 }
 
 export function isMemberId(id: EntityId): boolean {

@@ -1,5 +1,6 @@
 /** Types of an etcd member's configuration, state and messages. */
 
+import type { LinkedMap } from '../kernel/linkedMap';
 import type { CurrentEvent, Effect, EntityId, EventId, Micros } from '../kernel/types';
 import type { LatencyModel, ReachableBody, UnreachableBody } from '../network/types';
 import type {
@@ -227,7 +228,7 @@ export interface MemberState {
    */
   readonly leadElectedAt: Micros | null;
   /** Time of the last message from each peer. */
-  readonly heard: Readonly<Record<string, Micros>>;
+  readonly heard: LinkedMap<Micros>;
   readonly waiting: readonly PendingRequest[];
   /** Watch streams that clients have opened on this member. */
   readonly watchers: readonly Watcher[];

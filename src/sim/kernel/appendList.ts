@@ -33,6 +33,10 @@ export class AppendList<T> implements Iterable<T> {
   }
 
   append(...items: readonly T[]): AppendList<T> {
+    return this.appendAll(items);
+  }
+
+  appendAll(items: readonly T[]): AppendList<T> {
     if (items.length === 0) return this;
     const target = this.shared.length === this.length ? this.shared : this.slice();
     for (const item of items) target.push(item);

@@ -2,6 +2,7 @@
 
 import { unreachable } from './assert';
 import { LinkedMap } from './linkedMap';
+import { collect, concatLists, NONE } from './lists';
 import type {
   CallEffect,
   CurrentEvent,
@@ -29,11 +30,8 @@ export interface AppliedEffects {
   /** Causes in addition to the delivered event. */
   readonly causes: readonly EventId[];
   /** Calls that the caller still has to make. */
-  readonly calls: readonly CallEffect[] | null;
+  readonly calls: readonly CallEffect[];
 }
-
-const NO_NOTES: readonly Note[] = [];
-const NO_CAUSES: readonly EventId[] = [];
 
 /** Applies the effects that `entity` returned for `event`. */
 export function applyEffects<N>(
@@ -44,13 +42,11 @@ export function applyEffects<N>(
   effects: readonly Effect[],
   event: CurrentEvent,
 ): AppliedEffects {
-  if (effects.length === 0)
-    return { timers: before, notes: NO_NOTES, causes: NO_CAUSES, calls: null };
   let { queue, posted, network } = draft;
   let timers = before;
-  let notes: Note[] | null = null;
-  let causes: EventId[] | null = null;
-  let calls: CallEffect[] | null = null;
+  let notes: readonly Note[] = NONE;
+  let causes: readonly EventId[] = NONE;
+  let calls: readonly CallEffect[] = NONE;
   const baseCauses: readonly EventId[] = [event.id];
   for (const effect of effects) {
     switch (effect.kind) {
@@ -62,9 +58,9 @@ export function applyEffects<N>(
           body: effect.body,
           causes: effect.causes === undefined ? baseCauses : mergeCauses(baseCauses, effect.causes),
         };
-        const [next, deliveries] = system.network.route(network, message);
-        network = next;
-        for (const delivery of deliveries)
+        const routed = system.network.route(network, message);
+        network = routed[0];
+        for (const delivery of routed[1])
           queue = queue.push(toPendingEvent(message, delivery, posted++));
         break;
       }
@@ -84,8 +80,7 @@ export function applyEffects<N>(
         break;
       }
       case 'call': {
-        calls ??= [];
-        calls.push(effect);
+        calls = collect(calls, effect);
         break;
       }
       case 'cancelAll': {
@@ -97,12 +92,8 @@ export function applyEffects<N>(
         break;
       }
       case 'note': {
-        notes ??= [];
-        notes.push({ reason: effect.reason, about: effect.about, data: effect.data });
-        if (effect.causes !== undefined) {
-          causes ??= [];
-          causes.push(...effect.causes);
-        }
+        notes = collect(notes, { reason: effect.reason, about: effect.about, data: effect.data });
+        if (effect.causes !== undefined) causes = concatLists(causes, effect.causes);
         break;
       }
       default:
@@ -112,12 +103,8 @@ export function applyEffects<N>(
   draft.queue = queue;
   draft.posted = posted;
   draft.network = network;
-  return {
-    timers,
-    notes: notes ?? NO_NOTES,
-    causes: causes ?? NO_CAUSES,
-    calls,
-  };
+  // The history keeps the notes, so their spare capacity is dropped.
+  return { timers, notes: notes.length > 2 ? notes.slice() : notes, causes, calls };
 }
 
 /**
@@ -125,9 +112,16 @@ export function applyEffects<N>(
  * than it arrived.
  */
 export function addCause(effects: Effect[], from: number, cause: EventId): void {
-  for (const [i, effect] of effects.entries())
-    if (i >= from && (effect.kind === 'send' || effect.kind === 'timer'))
-      effects[i] = { ...effect, causes: [...(effect.causes ?? []), cause] };
+  for (let i = from; i < effects.length; i += 1) {
+    const effect = effects[i];
+    if (effect?.kind !== 'send' && effect?.kind !== 'timer') continue;
+    const { body } = effect;
+    const causes = concatLists(effect.causes ?? NONE, [cause]);
+    effects[i] =
+      effect.kind === 'send'
+        ? { kind: 'send', to: effect.to, body, causes }
+        : { kind: 'timer', key: effect.key, after: effect.after, body, causes };
+  }
 }
 
 /** Builds the queue entry for a routed message. */
@@ -196,6 +190,21 @@ export function mergeCauses(
   second: readonly EventId[],
 ): readonly EventId[] {
   if (second.length === 0) return first;
-  const unique = new Set([...first, ...second].filter((id) => id >= 0));
-  return [...unique].sort((a, b) => a - b);
+  if (first.length + second.length > MAX_INSERTED_CAUSES)
+    return [...new Set(first.concat(second))].filter((id) => id >= 0).sort((a, b) => a - b);
+  return second.reduce(insertCause, first.reduce(insertCause, NONE));
+}
+
+/** Up to this many causes, inserting them one by one is faster than a set and a sort. */
+const MAX_INSERTED_CAUSES = 8;
+
+function insertCause(causes: readonly EventId[], id: EventId): readonly EventId[] {
+  if (id < 0) return causes;
+  if (causes.length === 0) return [id];
+  let at = causes.length;
+  while (at > 0 && (causes[at - 1] as EventId) > id) at -= 1;
+  if (at > 0 && causes[at - 1] === id) return causes;
+  if (causes.length > 1) return causes.toSpliced(at, 0, id);
+  const other = causes[0] as EventId;
+  return at === 0 ? [id, other] : [other, id];
 }

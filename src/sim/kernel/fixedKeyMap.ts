@@ -3,7 +3,7 @@ import { Vector } from './vector';
 
 /**
  * A persistent map whose keys are fixed from the start, such as the entities of a run. Versions
- * share the keys, and each version costs two short arrays. Iteration is in byte order of the keys
+ * share the keys, and each version costs a few short arrays. Iteration is in byte order of the keys
  * (names are ASCII).
  */
 export class FixedKeyMap<V> implements Iterable<readonly [string, V]> {
@@ -33,8 +33,14 @@ export class FixedKeyMap<V> implements Iterable<readonly [string, V]> {
     return new FixedKeyMap(positions, Vector.of(single), Vector.of(bulkValues));
   }
 
-  private at(position: number): V | undefined {
-    return position < 0 ? this.fleet.at(~position) : this.items.at(position);
+  /** Returns a key's position, which is the same in all versions and saves repeated lookups. */
+  locate(key: string): number | undefined {
+    return this.positions.get(key);
+  }
+
+  /** Returns the value at a position from `locate`. */
+  at(position: number): V {
+    return (position < 0 ? this.fleet.at(~position) : this.items.at(position)) as V;
   }
 
   get(key: string): V | undefined {
@@ -46,6 +52,11 @@ export class FixedKeyMap<V> implements Iterable<readonly [string, V]> {
   with(key: string, value: V): FixedKeyMap<V> {
     const position = this.positions.get(key);
     if (position === undefined) failInvariant(`${key} was there from the start`);
+    return this.withAt(position, value);
+  }
+
+  /** Replaces the value at a position from `locate`. */
+  withAt(position: number, value: V): FixedKeyMap<V> {
     const { positions, items, fleet, groups } = this;
     return position < 0
       ? new FixedKeyMap(positions, items, fleet.with(~position, value), groups)
@@ -67,7 +78,7 @@ export class FixedKeyMap<V> implements Iterable<readonly [string, V]> {
   }
 
   *[Symbol.iterator](): Iterator<readonly [string, V]> {
-    for (const [key, position] of this.positions) yield [key, this.at(position) as V]; // the position is in range
+    for (const [key, position] of this.positions) yield [key, this.at(position)];
   }
 
   toJSON(): Record<string, V> {

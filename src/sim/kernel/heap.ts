@@ -6,18 +6,27 @@ export interface Ordered {
   readonly seq: number;
 }
 
+/** An item that is due this long after the last popped one is stored in the `later` tree. */
+const SOON_MICROS = 50_000;
+
 /**
  * A persistent priority queue, implemented as a leftist heap (Crane, 1972). Push and pop cost O(log
  * n) and leave older versions unchanged, so a checkpoint of the queue is just a reference.
+ *
+ * Most of a queue is timeouts, while most events are messages that are due within milliseconds. They
+ * are kept in two trees, so that the cost of a message does not depend on the number of timeouts.
  */
 export class Heap<T extends Ordered> {
   private constructor(
-    private readonly root: Tree<T> | null,
+    private readonly soon: Tree<T> | null,
+    private readonly later: Tree<T> | null,
+    /** The time of the last popped item. */
+    private readonly now: number,
     readonly size: number,
   ) {}
 
   static empty<T extends Ordered>(): Heap<T> {
-    return new Heap<T>(null, 0);
+    return new Heap<T>(null, null, 0, 0);
   }
 
   static of<T extends Ordered>(items: Iterable<T>): Heap<T> {
@@ -26,23 +35,35 @@ export class Heap<T extends Ordered> {
     return heap;
   }
 
+  private get firstTree(): Tree<T> | null {
+    const { soon, later } = this;
+    return soon === null || (later !== null && isBefore(later.item, soon.item)) ? later : soon;
+  }
+
   get first(): T | null {
-    return this.root === null ? null : this.root.item;
+    return this.firstTree?.item ?? null;
   }
 
   push(item: T): Heap<T> {
-    return new Heap(merge({ item, rank: 1, left: null, right: null }, this.root), this.size + 1);
+    const { soon, later, now, size } = this;
+    return item.at - now < SOON_MICROS
+      ? new Heap(insert(soon, item), later, now, size + 1)
+      : new Heap(soon, insert(later, item), now, size + 1);
   }
 
   /** Returns the heap without its first item. */
   pop(): Heap<T> {
-    assert(this.root !== null, 'the queue holds an item');
-    return new Heap(merge(this.root.left, this.root.right), this.size - 1);
+    const { soon, later, firstTree, size } = this;
+    assert(firstTree !== null, 'the queue holds an item');
+    const rest = merge(firstTree.left, firstTree.right);
+    return firstTree === soon
+      ? new Heap(rest, later, firstTree.item.at, size - 1)
+      : new Heap(soon, rest, firstTree.item.at, size - 1);
   }
 
   /** All items, in no particular order. */
   *items(): Generator<T> {
-    const stack: Tree<T>[] = this.root === null ? [] : [this.root];
+    const stack = [this.later, this.soon].filter((tree) => tree !== null);
     for (let tree = stack.pop(); tree !== undefined; tree = stack.pop()) {
       yield tree.item;
       if (tree.left !== null) stack.push(tree.left);
@@ -64,11 +85,22 @@ interface Tree<T> {
   readonly right: Tree<T> | null;
 }
 
+function isBefore(a: Ordered, b: Ordered): boolean {
+  return a.at < b.at || (a.at === b.at && a.seq < b.seq);
+}
+
+function insert<T extends Ordered>(tree: Tree<T> | null, item: T): Tree<T> {
+  return tree === null || isBefore(item, tree.item)
+    ? { item, rank: 1, left: tree, right: null }
+    : joinTrees(tree, insert(tree.right, item));
+}
+
 function merge<T extends Ordered>(a: Tree<T> | null, b: Tree<T> | null): Tree<T> | null {
   if (a === null) return b;
   if (b === null) return a;
-  const isAFirst = a.item.at < b.item.at || (a.item.at === b.item.at && a.item.seq < b.item.seq);
-  return isAFirst ? joinTrees(a, merge(a.right, b)) : joinTrees(b, merge(b.right, a));
+  return isBefore(a.item, b.item)
+    ? joinTrees(a, merge(a.right, b))
+    : joinTrees(b, merge(b.right, a));
 }
 
 function joinTrees<T>(top: Tree<T>, right: Tree<T> | null): Tree<T> {

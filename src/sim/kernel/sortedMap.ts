@@ -172,18 +172,20 @@ function splitChunk<V>({ keys, values }: Chunk<V>): Chunk<V>[] {
 
 /** Returns the last chunk that starts at or before the key, or else the first. */
 function findChunkIndex<V>(chunks: readonly Chunk<V>[], key: string): number {
-  let [low, high] = [0, chunks.length];
+  let low = 1;
+  let high = chunks.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if ((chunks[middle]?.keys[0] ?? '') <= key) low = middle + 1;
     else high = middle;
   }
-  return Math.max(0, low - 1);
+  return low - 1;
 }
 
 /** Returns the index at which a key is, or would be inserted. */
 function lowerBound(keys: readonly string[], key: string): number {
-  let [low, high] = [0, keys.length];
+  let low = 0;
+  let high = keys.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if ((keys[middle] ?? '') < key) low = middle + 1;

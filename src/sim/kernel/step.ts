@@ -11,6 +11,7 @@ import {
   type WorldDraft,
 } from './effects';
 import { Heap } from './heap';
+import { keepIf, NONE } from './lists';
 import { findDueEntry, fireConditionalEntries, recordFiring, type ScriptBody } from './script';
 import type {
   Body,
@@ -18,6 +19,7 @@ import type {
   EntityId,
   EventId,
   EventKind,
+  NetworkDelivery,
   Note,
   PendingEvent,
   SimEvent,
@@ -130,27 +132,25 @@ function deliver<N>(
     if (crowd > eventsPerInstant)
       failInvariant(`at most ${eventsPerInstant} events happen at one instant`);
     if (count > eventsPerRun) failInvariant(`a run has at most ${eventsPerRun} events`);
-    const [after, event] = dispatchEvent(system, draft, currentEvent, pending);
-    return [fireConditionalEntries(system, after, event), event];
+    const event = dispatchEvent(system, draft, currentEvent, pending);
+    return [fireConditionalEntries(system, draft, event), event];
   } catch (error) {
     if (error instanceof AssertionError) throw new ModelError(error.message, currentEvent, error);
     throw error;
   }
 }
 
-const NO_NOTES: readonly Note[] = [];
-
 function dispatchEvent<N>(
   system: System<N>,
   draft: WorldDraft<N>,
   event: CurrentEvent,
   pending: PendingEvent,
-): readonly [World<N>, SimEvent] {
-  if (event.kind === 'dropped') return [draft, toSimEvent(event, event.causes, NO_NOTES)];
+): SimEvent {
+  if (event.kind === 'dropped') return toSimEvent(event, event.causes, NONE);
   if (event.kind === 'action' && event.to === '') return dispatchAction(system, draft, event);
   if (event.to === 'network') return actOnNetwork(system, draft, event);
   const { causes, notes } = runEntity(system, draft, event, pending.key);
-  return [draft, toSimEvent(event, collectCauses(event, causes), notes)];
+  return toSimEvent(event, collectCauses(event, causes), notes);
 }
 
 /**
@@ -164,9 +164,12 @@ function runEntity<N>(
   key: string,
   cause?: EventId,
 ): Pick<AppliedEffects, 'causes' | 'notes'> {
-  const slot = draft.entities.get(event.to);
-  if (slot === undefined) failInvariant(`there is an entity ${event.to}`);
-  let [state, effects] = system.components(event.to).react(slot.state, event, draft.entities);
+  const position = draft.entities.locate(event.to);
+  if (position === undefined) failInvariant(`there is an entity ${event.to}`);
+  const slot = draft.entities.at(position);
+  const reaction = system.components(event.to).react(slot.state, event, draft.entities);
+  const state = reaction[0];
+  let effects = reaction[1];
   if (cause !== undefined) {
     const effectsWithCause = [...effects];
     addCause(effectsWithCause, 0, cause);
@@ -176,7 +179,7 @@ function runEntity<N>(
   const applied = applyEffects(system, draft, event.to, timers, effects, event);
   const isChanged = state !== slot.state;
   if (isChanged || applied.timers !== slot.timers)
-    draft.entities = draft.entities.with(event.to, { state, timers: applied.timers });
+    draft.entities = draft.entities.withAt(position, { state, timers: applied.timers });
   if (isChanged)
     draft.witness = system.checkInvariants(draft.witness, {
       id: event.to,
@@ -184,15 +187,17 @@ function runEntity<N>(
       after: state,
       event,
     });
-  if (applied.calls === null) return applied;
-  const callResults = applied.calls.map(({ to, body, cause }) =>
-    runEntity(system, draft, { ...event, from: event.to, to, body }, '', cause),
-  );
-  const results = [applied, ...callResults];
-  return {
-    causes: results.flatMap(({ causes }) => causes),
-    notes: results.flatMap(({ notes }) => notes),
-  };
+  if (applied.calls.length === 0) return applied;
+  const causes = [...applied.causes];
+  const notes = [...applied.notes];
+  const { id, kind, at, sentAt, to: from } = event;
+  for (const { to, body, cause } of applied.calls) {
+    const call: CurrentEvent = { id, kind, at, sentAt, from, to, body, causes: event.causes };
+    const result = runEntity(system, draft, call, '', cause);
+    causes.push(...result.causes);
+    notes.push(...result.notes);
+  }
+  return { causes, notes: notes.length === 0 ? NONE : notes.slice() };
 }
 
 /** An event can complete the majority that its own note names, but it is never its own cause. */
@@ -203,7 +208,7 @@ function collectCauses(
   if (extraCauses.length === 0) return causes;
   return mergeCauses(
     causes,
-    extraCauses.filter((causeId) => causeId !== id),
+    keepIf(extraCauses, (causeId) => causeId !== id),
   );
 }
 
@@ -226,23 +231,14 @@ function toSimEvent(
 }
 
 /** Turns a scripted action into one event for each entity that it targets. */
-function dispatchAction<N>(
-  system: System<N>,
-  world: World<N>,
-  event: CurrentEvent,
-): readonly [World<N>, SimEvent] {
+function dispatchAction<N>(system: System<N>, draft: WorldDraft<N>, event: CurrentEvent): SimEvent {
   // Only the script enqueues actions without a recipient.
   const { name, action } = event.body as ScriptBody;
-  let { queue, posted } = world;
-  for (const { to, body } of system.routeAction(world, action)) {
-    queue = queue.push(createActionEvent('action', event, posted++, to, body));
-  }
-  const fired = recordFiring(world.script, name, { event: event.id, at: event.at });
-  const script = { ...world.script, fired };
-  return [
-    { ...world, queue, posted, script },
-    { ...event, notes: NO_NOTES },
-  ];
+  for (const { to, body } of system.routeAction(draft, action))
+    draft.queue = draft.queue.push(createActionEvent('action', event, draft.posted++, to, body));
+  const fired = recordFiring(draft.script, name, { event: event.id, at: event.at });
+  draft.script = { ...draft.script, fired };
+  return toSimEvent(event, event.causes, NONE);
 }
 
 function createActionEvent(
@@ -269,49 +265,44 @@ function createActionEvent(
  * Lets the network handle an event. Messages that have become undeliverable are dropped now, each
  * as its own event.
  */
-function actOnNetwork<N>(
-  system: System<N>,
-  world: World<N>,
-  event: CurrentEvent,
-): readonly [World<N>, SimEvent] {
-  const [nextNetwork, notes, deliveries] = system.network.act(world.network, event);
-  let { queue, posted } = world;
-  for (const delivery of deliveries)
-    queue = queue.push(toPendingEvent(delivery, delivery.delivery, posted++));
-  const next = { ...world, network: nextNetwork, queue, posted };
+function actOnNetwork<N>(system: System<N>, draft: WorldDraft<N>, event: CurrentEvent): SimEvent {
+  const [network, notes, deliveries] = system.network.act(draft.network, event);
+  draft.network = network;
+  enqueueDeliveries(draft, deliveries);
   // Only actions on the network change reachability. Its own timers do not.
-  return [
-    event.kind === 'timer' ? next : dropUndeliverable(system, next, event),
-    { ...event, notes },
-  ];
+  if (event.kind !== 'timer') dropUndeliverable(system, draft, event);
+  return toSimEvent(event, event.causes, notes);
 }
 
-function dropUndeliverable<N>(system: System<N>, world: World<N>, event: CurrentEvent): World<N> {
-  const { network } = world;
+function enqueueDeliveries<N>(draft: WorldDraft<N>, deliveries: readonly NetworkDelivery[]): void {
+  for (const delivery of deliveries)
+    draft.queue = draft.queue.push(toPendingEvent(delivery, delivery.delivery, draft.posted++));
+}
+
+function dropUndeliverable<N>(system: System<N>, draft: WorldDraft<N>, event: CurrentEvent): void {
+  const { network } = draft;
   const dropped: PendingEvent[] = [];
   const remaining: PendingEvent[] = [];
-  for (const pending of world.queue.items()) {
+  for (const pending of draft.queue.items()) {
     const isDropped =
       pending.kind === 'message' &&
       system.network.isUndeliverable(network, pending.from, pending.to);
     (isDropped ? dropped : remaining).push(pending);
   }
-  if (dropped.length === 0) return world;
+  if (dropped.length === 0) return;
   dropped.sort((a, b) => a.seq - b.seq);
-  let { posted } = world;
-  let queue = Heap.of(remaining);
+  draft.queue = Heap.of(remaining);
   for (const message of dropped) {
-    queue = queue.push({
+    draft.queue = draft.queue.push({
       ...message,
       at: event.at,
-      seq: posted++,
+      seq: draft.posted++,
       kind: 'dropped',
       body: createDroppedBody(message.body, 'cut', message.sentAt, message.at - message.sentAt),
       causes: mergeCauses(message.causes, [event.id]),
     });
   }
   const [next, deliveries] = system.network.onMessagesDropped(network, event, dropped);
-  for (const delivery of deliveries)
-    queue = queue.push(toPendingEvent(delivery, delivery.delivery, posted++));
-  return { ...world, network: next, queue, posted };
+  draft.network = next;
+  enqueueDeliveries(draft, deliveries);
 }

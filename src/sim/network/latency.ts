@@ -1,7 +1,7 @@
 /** Samples and summarizes latency distributions. */
 
 import { unreachable } from '../kernel/assert';
-import { randomFraction } from '../kernel/random';
+import { type RandomStream, randomFraction } from '../kernel/random';
 import type { LatencyModel } from './types';
 
 /**
@@ -11,7 +11,7 @@ import type { LatencyModel } from './types';
 export function sampleLatency(
   model: LatencyModel,
   seed: number,
-  stream: string,
+  stream: RandomStream,
   n: number,
 ): number {
   const u = randomFraction(seed, stream, n);
@@ -25,7 +25,8 @@ export function sampleLatency(
     case 'pareto': {
       // The mixture of Bailis et al., "Probabilistically Bounded Staleness" (2012): a body and a
       // heavy tail.
-      const v = randomFraction(seed, `${stream}/tail`, n);
+      const name = typeof stream === 'string' ? stream : stream.name;
+      const v = randomFraction(seed, `${name}/tail`, n);
       return u < model.weight
         ? Math.round(model.scale / (1 - v) ** (1 / model.shape))
         : Math.round(model.min + v * (model.max - model.min));

@@ -1,10 +1,11 @@
 /** Resolves the link between two entities, with its keys and random streams. */
 
+import { openStream, type RandomStream } from '../kernel/random';
 import type { EntityId } from '../kernel/types';
 
-/** Names of the random streams for one delivery. */
+/** The random streams for one delivery. */
 export interface LatencyStreams {
-  readonly latency: string;
+  readonly latency: RandomStream;
   readonly jitter: string;
 }
 
@@ -13,12 +14,16 @@ export interface LatencyStreams {
  * part of sending.
  */
 export interface Link {
+  readonly from: EntityId;
+  readonly to: EntityId;
   /** The key between entities: `lab/etcd/n1>lab/etcd/n2`. */
   readonly key: string;
   /** The key between their hosts: `etcd/n1>etcd/n2`. */
   readonly hostKey: string;
-  /** Both ends are on the same host. */
+  /** Messages arrive at once: both ends are on the same host, or the sender is the viewer. */
   readonly isLocal: boolean;
+  /** Where this link's usage was last found. Branches may differ, so a reader must check it. */
+  positionHint: number;
   /** One end is not on a host of the cluster. */
   readonly isOutside: boolean;
   readonly streams: {
@@ -66,9 +71,12 @@ function createLink(from: EntityId, to: EntityId, getHost: HostLookup): Link {
   const ends = [getAddress(from, fromHost, toHost), getAddress(to, toHost, fromHost)] as const;
   const hostKey = getLinkKey(...ends);
   return {
+    from,
+    to,
     key: getLinkKey(from, to),
     hostKey,
-    isLocal: ends[0] === ends[1],
+    isLocal: ends[0] === ends[1] || from.startsWith('you/'),
+    positionHint: -1,
     isOutside: fromHost === undefined || toHost === undefined,
     streams: {
       first: createLatencyStreams(hostKey),
@@ -81,7 +89,7 @@ function createLink(from: EntityId, to: EntityId, getHost: HostLookup): Link {
 }
 
 function createLatencyStreams(name: string): LatencyStreams {
-  return { latency: name, jitter: `${name}/jitter` };
+  return { latency: openStream(name), jitter: `${name}/jitter` };
 }
 
 export function getLinkKey(from: string, to: string): string {

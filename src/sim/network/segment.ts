@@ -1,75 +1,67 @@
 /** Transmits single packets over a link: latency, loss and duplication. */
 
 import { randomFraction, randomInteger } from '../kernel/random';
-import type { Micros, OutgoingMessage } from '../kernel/types';
+import type { Micros } from '../kernel/types';
 import { sampleLatency } from './latency';
 import type { LatencyStreams, Link } from './links';
 import { getLinkRule, type LinkRule, type LinkUsage, type NetworkState } from './state';
 
 /** The outcome of sending one packet on one link. */
 export interface Segment {
+  /** The network after the packet was sent. */
+  readonly net: NetworkState;
   /** Time until the packet arrives, or would have arrived. */
   readonly latency: Micros;
   /** Why the packet was dropped; null if it arrives. */
   readonly lost: 'cut' | 'loss' | null;
 }
 
-type SentPacket = Pick<OutgoingMessage, 'from' | 'to' | 'now'>;
-
 /** Sends a packet. Lab lanes that share hosts get the same random numbers, packet by packet. */
-export function transmit(
-  net: NetworkState,
-  link: Link,
-  { from, to, now }: SentPacket,
-): readonly [NetworkState, Segment] {
-  const { key, streams, hostKey } = link;
+export function transmit(net: NetworkState, link: Link, now: Micros): Segment {
+  const { streams, hostKey } = link;
   const rule = getLinkRule(net, link);
-  const position = net.index[key];
-  const usage =
-    (position === undefined ? undefined : net.linkUsages.at(position)) ?? createLinkUsage(from, to);
+  const position = locateUsage(net, link);
+  const usage = net.linkUsages.at(position) ?? createLinkUsage(link);
   const latency = sampleLinkLatency(net, rule, streams.first, usage.sent);
   const isLost = rule.loss > 0 && randomFraction(net.seed, streams.loss, usage.sent) < rule.loss;
-  const lost = isLost ? 'loss' : net.cuts[hostKey] === true ? 'cut' : null;
+  const lost = isLost ? 'loss' : !net.isClean && net.cuts[hostKey] === true ? 'cut' : null;
   const arrival = rule.reorder ? now + latency : Math.max(now + latency, usage.lastArrival);
-  const next = recordLinkUsage(net, position, key, {
+  const next = recordLinkUsage(net, position, link, {
     from: usage.from,
     to: usage.to,
     sent: usage.sent + 1,
     dropped: lost === null ? usage.dropped : usage.dropped + 1,
     lastArrival: lost === null ? Math.max(usage.lastArrival, arrival) : usage.lastArrival,
   });
-  return [next, { latency: lost === null ? arrival - now : latency, lost }];
+  return { net: next, latency: lost === null ? arrival - now : latency, lost };
 }
 
 /** Returns a duplicate of the last packet sent, or null if the link does not duplicate it. */
-export function duplicatePacket(
-  net: NetworkState,
-  link: Link,
-  { now }: SentPacket,
-): readonly [NetworkState, Segment] | null {
-  const { key, streams } = link;
+export function duplicatePacket(net: NetworkState, link: Link, now: Micros): Segment | null {
+  const { streams } = link;
   const rule = getLinkRule(net, link);
-  const position = net.index[key];
-  const usage = position === undefined ? undefined : net.linkUsages.at(position);
+  const position = locateUsage(net, link);
+  const usage = net.linkUsages.at(position);
   if (usage === undefined || rule.duplicate === 0) return null;
   const number = usage.sent - 1;
   if (randomFraction(net.seed, streams.copy, number) >= rule.duplicate) return null;
   const extra = sampleLinkLatency(net, rule, streams.duplicateLatency, number);
   const arrival = rule.reorder ? now + extra : Math.max(now + extra, usage.lastArrival);
   const lastArrival = Math.max(usage.lastArrival, arrival);
-  return [
-    recordLinkUsage(net, position, key, { ...usage, lastArrival }),
-    { latency: arrival - now, lost: null },
-  ];
+  const next = recordLinkUsage(net, position, link, { ...usage, lastArrival });
+  return { net: next, latency: arrival - now, lost: null };
 }
 
 /** Whether the acknowledgment of the last packet sent gets back. */
-export function isAcknowledged(net: NetworkState, { from, to }: Omit<SentPacket, 'now'>): boolean {
+export function isAcknowledged(
+  net: NetworkState,
+  { from, to }: Pick<Link, 'from' | 'to'>,
+): boolean {
   const back = net.linkBetween(to, from);
   if (net.cuts[back.hostKey] === true) return false;
   const { loss } = getLinkRule(net, back);
   if (loss === 0) return true;
-  const sent = net.linkUsages.at(net.index[net.linkBetween(from, to).key] ?? -1)?.sent ?? 0;
+  const sent = net.linkUsages.at(locateUsage(net, net.linkBetween(from, to)))?.sent ?? 0;
   return randomFraction(net.seed, back.streams.acknowledgement, sent) >= loss;
 }
 
@@ -86,30 +78,32 @@ function sampleLinkLatency(
   return Math.max(1, base + jitter);
 }
 
-function createLinkUsage(from: string, to: string): LinkUsage {
+/** Returns a link's position in `linkUsages`; -1 if the link has not been used. */
+function locateUsage(net: NetworkState, link: Link): number {
+  const hinted = net.linkUsages.at(link.positionHint);
+  if (hinted?.from !== link.from || hinted.to !== link.to)
+    link.positionHint = net.index.get(link.key) ?? -1;
+  return link.positionHint;
+}
+
+function createLinkUsage({ from, to }: Link): LinkUsage {
   return { from, to, sent: 0, dropped: 0, lastArrival: 0 };
 }
 
 function recordLinkUsage(
   net: NetworkState,
-  position: number | undefined,
-  key: string,
+  position: number,
+  { key }: Link,
   usage: LinkUsage,
 ): NetworkState {
-  if (position === undefined) {
-    return {
-      ...net,
-      index: { ...net.index, [key]: net.linkUsages.length },
-      linkUsages: net.linkUsages.append(usage),
-    };
-  }
+  const { index, linkUsages } = net;
   // Copied field by field: a spread is several times slower, and this runs for every message.
   return {
     seed: net.seed,
     spec: net.spec,
     rules: net.rules,
-    index: net.index,
-    linkUsages: net.linkUsages.with(position, usage),
+    index: position < 0 ? index.with(key, linkUsages.length) : index,
+    linkUsages: position < 0 ? linkUsages.append(usage) : linkUsages.with(position, usage),
     cuts: net.cuts,
     groups: net.groups,
     cutSince: net.cutSince,

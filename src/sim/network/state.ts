@@ -1,6 +1,7 @@
 /** The network's state, and lookups of link rules and cuts. */
 
 import { LinkedMap } from '../kernel/linkedMap';
+import { SortedMap } from '../kernel/sortedMap';
 import type { EntityId } from '../kernel/types';
 import { Vector } from '../kernel/vector';
 import type { Connection } from './connection';
@@ -43,7 +44,7 @@ export interface NetworkState {
   /** Per-link overrides, keyed `from>to`. Other links follow `spec`. */
   readonly rules: Readonly<Record<string, LinkRule>>;
   /** The index in `linkUsages` of each link that has been used. */
-  readonly index: Readonly<Record<string, number>>;
+  readonly index: SortedMap<number>;
   readonly linkUsages: Vector<LinkUsage>;
   /**
    * The directed links that are cut, keyed `from>to`. `groups` keeps the last partition for
@@ -62,6 +63,9 @@ export interface NetworkState {
   /** Host placement never changes, so this is a function, which the state's JSON omits. */
   readonly linkBetween: LinkLookup;
 }
+
+/** Lets a network without overrides skip the lookup for every message. */
+const NO_RULES: NetworkState['rules'] = {};
 
 /** Creates a network without cuts. */
 export function createNetworkState(
@@ -85,8 +89,8 @@ export function createNetworkState(
   return {
     seed,
     spec,
-    rules,
-    index: {},
+    rules: spec.links.length === 0 ? NO_RULES : rules,
+    index: SortedMap.of(),
     linkUsages: Vector.of(),
     cuts,
     groups: [],
@@ -129,7 +133,7 @@ export function getLinkRule(
   net: NetworkState,
   { hostKey, isOutside }: Pick<Link, 'hostKey' | 'isOutside'>,
 ): LinkRule {
-  const override = net.rules[hostKey];
+  const override = net.rules === NO_RULES ? undefined : net.rules[hostKey];
   if (override !== undefined) return override;
   if (!isOutside) return net.spec;
   return { latency: net.spec.clientLatency, jitter: 0, loss: 0, duplicate: 0, reorder: false };

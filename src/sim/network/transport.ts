@@ -49,6 +49,8 @@ const READ_TIMEOUT_MICROS = 5_000_000;
 /** Interval between connection attempts: Linux retransmits a SYN after one second (RFC 6298). */
 const REDIAL_INTERVAL_MICROS = 1_000_000;
 
+const AT_ONCE: readonly Delivery[] = [{ outcome: 'arrives', after: 0 }];
+
 /** A mutable working copy of a connection while one event is applied to it. */
 interface ConnectionContext {
   net: NetworkState;
@@ -144,23 +146,20 @@ export function routeMessage(
   net: NetworkState,
   message: OutgoingMessage,
 ): readonly [NetworkState, readonly Delivery[]] {
-  const { from, to } = message;
-  // The viewer's own actions bypass the network.
-  if (from.startsWith('you/')) return [net, [{ outcome: 'arrives', after: 0 }]];
-  const link = net.linkBetween(from, to);
-  if (link.isLocal) return [net, [{ outcome: 'arrives', after: 0 }]];
+  const link = net.linkBetween(message.from, message.to);
+  if (link.isLocal) return [net, AT_ONCE];
   const { raw } = net.spec;
   // Fast path: on a clean network, connections have no visible effect.
   if (!raw && !(net.isClean && net.connections === LinkedMap.empty()))
     return sendOverConnection(net, message);
-  const [next, { latency, lost }] = transmit(net, link, message);
+  const { net: next, latency, lost } = transmit(net, link, message.now);
   if (lost !== null)
     return [next, [{ outcome: 'dropped', after: Math.ceil(latency / 2), reason: lost }]];
   const first: Delivery = { outcome: 'arrives', after: latency };
-  const copy = raw ? duplicatePacket(next, link, message) : null;
+  const copy = raw ? duplicatePacket(next, link, message.now) : null;
   return copy === null
     ? [next, [first]]
-    : [copy[0], [first, { outcome: 'arrives', after: copy[1].latency }]];
+    : [copy.net, [first, { outcome: 'arrives', after: copy.latency }]];
 }
 
 /** Sends a message on a network that has loss, partitions or unacknowledged data. */
@@ -243,18 +242,14 @@ function sendUnconnected(ctx: ConnectionContext, side: 0 | 1, message: OutgoingM
 function transmitMessage(ctx: ConnectionContext, message: OutgoingMessage): boolean {
   const { now, extraCauses } = ctx;
   const { from, to } = message;
-  const [net, { latency, lost }] = transmit(ctx.net, ctx.net.linkBetween(from, to), {
-    from,
-    to,
-    now,
-  });
+  const { net, latency, lost } = transmit(ctx.net, ctx.net.linkBetween(from, to), now);
   ctx.net = net;
   const delivery: Delivery =
     lost === null
       ? { outcome: 'arrives', after: latency }
       : { outcome: 'dropped', after: Math.ceil(latency / 2), reason: lost };
   const causes = mergeCauses(message.causes, extraCauses);
-  ctx.postings.push({ ...message, now, causes, delivery });
+  ctx.postings.push({ now, from, to, body: message.body, causes, delivery });
   return lost !== null;
 }
 
@@ -264,11 +259,7 @@ function probeLink(
   direction: Pick<OutgoingMessage, 'from' | 'to'>,
 ): boolean {
   const { from, to } = direction;
-  const [net, { lost }] = transmit(ctx.net, ctx.net.linkBetween(from, to), {
-    from,
-    to,
-    now: ctx.now,
-  });
+  const { net, lost } = transmit(ctx.net, ctx.net.linkBetween(from, to), ctx.now);
   ctx.net = net;
   return lost === null && isAcknowledged(net, direction);
 }

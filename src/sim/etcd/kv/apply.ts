@@ -96,7 +96,8 @@ function toFailure(store: KvStore, error: RpcError): ApplyResult {
 }
 
 function applyWrite(store: KvStore, request: PutRequest | DeleteRequest | TxnRequest): ApplyResult {
-  const [writeTxn, leaseTracker] = [new WriteTxn(store), new LeaseTracker(store)];
+  const writeTxn = new WriteTxn(store);
+  const leaseTracker = new LeaseTracker(store);
   let response: KvResponse | RpcError;
   if (request.op === 'txn') response = applyTxn(writeTxn, request, leaseTracker);
   else if (request.op === 'delete') response = applyDeleteRange(writeTxn, request, leaseTracker);
@@ -104,7 +105,7 @@ function applyWrite(store: KvStore, request: PutRequest | DeleteRequest | TxnReq
   else
     response = checkPut(store, request, leaseTracker) ?? applyPut(writeTxn, request, leaseTracker);
   if ('grpc' in response) return toFailure(store, response);
-  return toSuccess({ ...commitWrites(store, writeTxn), leases: leaseTracker.leases }, response);
+  return toSuccess(commitWrites(store, writeTxn, leaseTracker.leases), response);
 }
 
 export function compactStore(store: KvStore, revision: number, limits: KvLimits): KvStore {

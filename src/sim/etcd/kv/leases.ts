@@ -50,11 +50,17 @@ export class LeaseTracker implements LeaseAttachments {
     this.leases = store.leases;
   }
 
-  exists = (id: number): boolean => this.leases.has(toLeaseKey(id));
+  exists(id: number): boolean {
+    return this.leases.has(toLeaseKey(id));
+  }
 
-  attach = (id: number, key: string): void => this.updateKeys(id, (keys) => keys.with(key, true));
+  attach(id: number, key: string): void {
+    this.updateKeys(id, (keys) => keys.with(key, true));
+  }
 
-  detach = (id: number, key: string): void => this.updateKeys(id, (keys) => keys.without(key));
+  detach(id: number, key: string): void {
+    this.updateKeys(id, (keys) => keys.without(key));
+  }
 
   private updateKeys(id: number, update: (keys: SortedMap<true>) => SortedMap<true>): void {
     const lease = this.leases.get(toLeaseKey(id));

@@ -26,7 +26,7 @@ export interface KvStore extends Mvcc {
   readonly bytes: DbSize;
   readonly cluster: Membership;
   /** True after any compaction, even one at revision 0. */
-  readonly wasCompacted?: true;
+  readonly wasCompacted?: true | undefined;
 }
 
 /** Cluster membership (etcdserver/api/membership). IDs are 16 hexadecimal digits. */

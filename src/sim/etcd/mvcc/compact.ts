@@ -77,13 +77,10 @@ export interface WatchEvent {
 /** Returns all retained changes at or after a revision, in order. */
 export function getChangesSince(store: Mvcc, revision: number): readonly KeyChange[] {
   const { changes } = store;
-  let [low, high] = [0, changes.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((changes.at(middle)?.kv.mod ?? 0) < revision) low = middle + 1;
-    else high = middle;
-  }
-  return changes.slice(low);
+  // Searched from the end, where nearly all readers are. Copying the result takes as many steps.
+  let from = changes.length;
+  while ((changes.at(from - 1)?.kv.mod ?? Number.NEGATIVE_INFINITY) >= revision) from -= 1;
+  return changes.slice(from);
 }
 
 /** Filters changes for a watch and converts them to events (server/mvcc watcher.go, filters). */

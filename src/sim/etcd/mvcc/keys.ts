@@ -52,6 +52,10 @@ export function getKeyHistories(store: Mvcc, { key, end }: KeyInterval): readonl
 
 /** Keys in an interval as they were at a revision, in byte order. */
 export function getKeysAt(store: Mvcc, interval: KeyInterval, revision: number): KeyValue[] {
+  if (interval.end === '') {
+    const kv = store.keys.get(interval.key)?.at(revision) ?? null;
+    return kv === null ? [] : [kv];
+  }
   const kvs: KeyValue[] = [];
   for (const history of getKeyHistories(store, interval)) {
     const kv = history.at(revision);
@@ -84,7 +88,8 @@ export class KeyHistory implements Iterable<KeyValue> {
 
   /** The version that a read at a revision sees; null = the key did not exist then. */
   at(revision: number): KeyValue | null {
-    for (const kv of this) if (kv.mod <= revision) return isTombstone(kv) ? null : kv;
+    for (let node: KeyHistory | null = this; node !== null; node = node.older)
+      if (node.newest.mod <= revision) return isTombstone(node.newest) ? null : node.newest;
     return null;
   }
 
@@ -120,15 +125,21 @@ export function checkReadRevision(store: Mvcc, revision: number): RpcError | nul
 export function rangeKeys(store: Mvcc, request: RangeRequest, rev = store.revision): RangeResponse {
   const at = request.rev > 0 ? request.rev : store.revision;
   const all = getKeysAt(store, request, at);
-  const base = { op: 'range', rev, count: all.length } as const;
-  if (request.countOnly) return { ...base, kvs: [], more: false };
+  const count = all.length;
+  if (request.countOnly) return { op: 'range', rev, count, kvs: [], more: false };
   const matching = sortKeyValues(
     all.filter((kv) => matchesRevisionFilters(kv, request)),
     request,
   );
   const more = request.limit > 0 && matching.length > request.limit;
   const kvs = more ? matching.slice(0, request.limit) : matching;
-  return { ...base, more, kvs: request.keysOnly ? kvs.map((kv) => ({ ...kv, value: '' })) : kvs };
+  return {
+    op: 'range',
+    rev,
+    count,
+    more,
+    kvs: request.keysOnly ? kvs.map((kv) => ({ ...kv, value: '' })) : kvs,
+  };
 }
 
 function matchesRevisionFilters({ mod, create }: KeyValue, request: RangeRequest): boolean {

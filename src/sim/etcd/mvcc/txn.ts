@@ -51,7 +51,7 @@ export function applyTxn(
   leases: LeaseAttachments,
 ): TxnResponse | RpcError {
   const path = compareToPath(writeTxn.store, request);
-  const error = checkRequests(writeTxn.store, request, [...path], leases);
+  const error = checkRequests(writeTxn.store, request, path.slice(), leases);
   if (error !== null) return error;
   return executeTxn(writeTxn, request, path, leases);
 }
@@ -223,7 +223,7 @@ export class WriteTxn {
   /** The store with the changes so far. */
   get store(): Mvcc {
     if (this.changes.length === 0) return this.before;
-    return { ...this.before, revision: this.revision, keys: this.keys };
+    return this.withChanges(this.before.changes);
   }
 
   /** The revision of this transaction's changes. */
@@ -261,6 +261,10 @@ export class WriteTxn {
   /** Returns the store after the transaction. */
   commit(): Mvcc {
     if (this.changes.length === 0) return this.before;
-    return { ...this.store, changes: this.before.changes.append(...this.changes) };
+    return this.withChanges(this.before.changes.appendAll(this.changes));
+  }
+
+  private withChanges(changes: Mvcc['changes']): Mvcc {
+    return { revision: this.revision, compacted: this.before.compacted, keys: this.keys, changes };
   }
 }

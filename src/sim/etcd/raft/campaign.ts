@@ -2,7 +2,7 @@
 
 import { getVoterIds, tallyVotes } from './commit';
 import { appendLeaderEntries, lastIndex, lastTerm } from './log';
-import { addNote, editProgress, type RaftContext, send } from './raftContext';
+import { addNote, createRaftDraft, editProgress, type RaftContext, send } from './raftContext';
 import { broadcastAppend, broadcastHeartbeat } from './replicate';
 import {
   applyRoleEvent,
@@ -26,8 +26,8 @@ export function changeRole(
   const before = ctx.node;
   const after = applyRoleEvent(before, event);
   if (after === before) return false;
-  ctx.node = { ...after };
-  ctx.copiedPeers.length = 0;
+  ctx.node = createRaftDraft(after);
+  ctx.sharedProgress = after.progress;
   addNote(ctx, { kind: 'transition', taken: getTakenTransition(before, event), because });
   if (after.term !== before.term) {
     addNote(ctx, { kind: 'term', from: before.term, to: after.term, because });
@@ -169,11 +169,12 @@ function checkQuorum(ctx: RaftContext): void {
   const active = getVoterIds(node.config).filter((id) => node.progress[id]?.recentActive);
   const passed = !lacksQuorum(node);
   addNote(ctx, { kind: 'quorumCheck', active, passed });
-  changeRole(
-    ctx,
-    { type: 'QUORUM_CHECKED' },
-    `only ${active.length} of ${getVoterIds(node.config).length} answered since the last check`,
-  );
+  if (!passed)
+    changeRole(
+      ctx,
+      { type: 'QUORUM_CHECKED' },
+      `only ${active.length} of ${getVoterIds(node.config).length} answered since the last check`,
+    );
   for (const id of Object.keys(ctx.node.progress)) {
     if (id === ctx.node.id) continue;
     const progress = editProgress(ctx, id);

@@ -1,11 +1,12 @@
 /** Commit rules and quorum arithmetic. */
 
+import { mergeCauses } from '../../kernel/effects';
+import { collect, concatLists, NONE } from '../../kernel/lists';
 import { getTermAt, lastIndex } from './log';
 import { addNote, type RaftContext } from './raftContext';
 import { findAckEvent } from './replicate';
 import {
   type Configuration,
-  compareIds,
   type EventRef,
   type Index,
   type MemberId,
@@ -36,7 +37,7 @@ function isBlockedByOwnTermRule(state: RaftState, index: Index): boolean {
 export function commitTo(ctx: RaftContext, index: Index): void {
   const { node } = ctx;
   if (index <= node.commit) return;
-  addNote(ctx, { kind: 'commit', from: node.commit, to: index, causes: [] });
+  addNote(ctx, { kind: 'commit', from: node.commit, to: index, causes: NONE });
   node.commit = index;
 }
 
@@ -101,8 +102,17 @@ function getMajorityIndex(
   getAcked: (id: MemberId) => Index | undefined,
 ): number {
   if (voters.length === 0) return Number.POSITIVE_INFINITY;
-  const indexes = voters.map((id) => getAcked(id) ?? 0).sort((a, b) => b - a);
-  return indexes[getQuorumSize(voters.length) - 1] ?? 0;
+  // Counting is faster than sorting for the few voters that a cluster has.
+  const indexes = voters.map((id) => getAcked(id) ?? 0);
+  const needed = getQuorumSize(voters.length);
+  let highest = 0;
+  for (const index of indexes) {
+    if (index <= highest) continue;
+    let holders = 0;
+    for (const other of indexes) if (other >= index) holders += 1;
+    if (holders >= needed) highest = index;
+  }
+  return highest;
 }
 
 /** A vote is won when both halves are won, and lost when either is lost. */
@@ -155,13 +165,22 @@ function getCommitCauses(
   progress: Readonly<Record<MemberId, Progress>>,
   index: Index,
 ): readonly EventRef[] {
-  const events = new Set<EventRef>();
-  const getAcked = (id: MemberId) => findAckEvent(progress[id], index);
-  for (const half of [config.voters, config.outgoing]) {
-    const matching = half
-      .filter((id) => (progress[id]?.match ?? 0) >= index)
-      .sort((a, b) => getAcked(a) - getAcked(b) || compareIds(a, b));
-    for (const id of matching.slice(0, getQuorumSize(half.length))) events.add(getAcked(id));
-  }
-  return [...events].filter((event) => event >= 0).sort((a, b) => a - b);
+  const acks = concatLists(
+    getEarliestAcks(config.voters, progress, index),
+    getEarliestAcks(config.outgoing, progress, index),
+  );
+  return mergeCauses(NONE, acks);
+}
+
+function getEarliestAcks(
+  voters: readonly MemberId[],
+  progress: Readonly<Record<MemberId, Progress>>,
+  index: Index,
+): readonly EventRef[] {
+  let events: readonly EventRef[] = NONE;
+  for (const id of voters)
+    if ((progress[id]?.match ?? 0) >= index)
+      events = collect(events, findAckEvent(progress[id], index));
+  const needed = getQuorumSize(voters.length);
+  return events.length <= needed ? events : events.toSorted((a, b) => a - b).slice(0, needed);
 }

@@ -135,7 +135,8 @@ function handleAppend(ctx: RaftContext, message: Message): void {
       node.log = truncateFrom(node.log, conflict);
       node.offered = Math.min(node.offered, conflict - 1);
     }
-    const newEntries = entries.slice(conflict - prevLogIndex - 1);
+    const newEntries =
+      conflict === prevLogIndex + 1 ? entries : entries.slice(conflict - prevLogIndex - 1);
     node.log = appendEntries(node.log, newEntries);
     addNote(ctx, {
       kind: 'append',
@@ -184,8 +185,13 @@ function handleHeartbeat(ctx: RaftContext, message: Message): void {
   commitTo(ctx, message.commit ?? 0);
   const { context } = message;
   const { id, term } = ctx.node;
-  const response = { type: 'HeartbeatResp', from: id, to: message.from, term } as const;
-  send(ctx, context === undefined ? response : { ...response, context });
+  const to = message.from;
+  send(
+    ctx,
+    context === undefined
+      ? { type: 'HeartbeatResp', from: id, to, term }
+      : { type: 'HeartbeatResp', from: id, to, term, context },
+  );
 }
 
 function handleSnapshot(ctx: RaftContext, message: Message): void {

@@ -1,5 +1,6 @@
 import { AppendList } from '../../kernel/appendList';
 import { canonicalJson } from '../../kernel/json';
+import { NONE, withItem } from '../../kernel/lists';
 import { getTermAt, lastIndex } from './log';
 import type { Entry, EventRef, Index, MemberId, RaftState, Term } from './types';
 
@@ -50,6 +51,16 @@ interface NodeChange {
 
 export function createInvariantState(): RaftInvariantState {
   return { leaders: {}, seen: AppendList.of(), committed: AppendList.of(), violations: [] };
+}
+
+/** Whether a change touches anything that the invariants are about. Most heartbeats do not. */
+export function affectsInvariants(before: RaftState, after: RaftState): boolean {
+  return (
+    after.log.entries !== before.log.entries ||
+    after.commit !== before.commit ||
+    after.term !== before.term ||
+    after.role !== before.role
+  );
 }
 
 /** Checks one change of one node. Returns the same reference if there is nothing to record. */
@@ -164,9 +175,9 @@ function checkLogInvariants(
       data: entry.change ?? entry.data,
       event,
     };
-    const known = seen.at(entry.index - 1) ?? [];
+    const known = seen.at(entry.index - 1) ?? NONE;
     const same = known.find(({ term }) => term === entry.term);
-    if (same === undefined) seen = setAtIndex(seen, entry.index, [...known, observed], []);
+    if (same === undefined) seen = setAtIndex(seen, entry.index, withItem(known, observed), NONE);
     else if (!entriesMatch(same, observed)) {
       newViolations.push(
         createViolation(
@@ -177,7 +188,7 @@ function checkLogInvariants(
       );
     }
   }
-  return seen === before.seen ? before : { ...before, seen };
+  return seen === before.seen ? before : withLogs(before, seen, before.committed);
 }
 
 /** Returns the entries that are in the new log but not the old one, searching from the end. */
@@ -190,7 +201,7 @@ function getNewEntries(old: RaftState | null, after: RaftState): readonly Entry[
     if (entry === undefined || hadEntry(old, entry)) break;
     from -= 1;
   }
-  return from === entries.length ? [] : entries.slice(from);
+  return from === entries.length ? NONE : entries.slice(from);
 }
 
 function hadEntry(old: RaftState, entry: Entry): boolean {
@@ -244,7 +255,18 @@ function checkCommitInvariants(
       );
     }
   }
-  return committed === before.committed ? before : { ...before, committed };
+  return committed === before.committed ? before : withLogs(before, before.seen, committed);
+}
+
+/** Copies field by field, because this runs twice for every entry. */
+function withLogs(
+  { leaders, violations, others }: RaftInvariantState,
+  seen: RaftInvariantState['seen'],
+  committed: RaftInvariantState['committed'],
+): RaftInvariantState {
+  return others === undefined
+    ? { leaders, seen, committed, violations }
+    : { leaders, seen, committed, violations, others };
 }
 
 /** Election Safety, and Leader Completeness: a new leader has every committed entry. */

@@ -153,10 +153,15 @@ function handleAppendRejection(
 }
 
 function handleHeartbeatResponse(ctx: RaftContext, message: Message): void {
-  const progress = editProgress(ctx, message.from);
+  const progress = ctx.node.progress[message.from];
   if (progress === undefined) return;
-  progress.recentActive = true;
-  progress.paused = false;
+  // Most responses change nothing, and then the record is not copied.
+  const edited =
+    progress.recentActive && !progress.paused ? undefined : editProgress(ctx, message.from);
+  if (edited !== undefined) {
+    edited.recentActive = true;
+    edited.paused = false;
+  }
   if (progress.match < lastIndex(ctx.node.log) || progress.state === 'probe')
     sendAppend(ctx, message.from);
   acknowledgeRead(ctx, message);

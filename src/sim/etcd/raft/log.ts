@@ -39,6 +39,8 @@ export function sliceEntries(
   const start = from - log.snapshot.index - 1;
   const end = Math.min(to, lastIndex(log)) - log.snapshot.index;
   if (end <= start) return NO_ENTRIES;
+  const only = end === start + 1 ? log.entries.at(start) : undefined;
+  if (only !== undefined) return [only];
   const all = log.entries.slice(start, end);
   if (maxSize === Number.POSITIVE_INFINITY) return all;
   let size = 0;
@@ -63,7 +65,8 @@ export function isUpToDate(log: RaftLog, index: Index, term: Term): boolean {
 }
 
 export function appendEntries(log: RaftLog, entries: readonly Entry[]): RaftLog {
-  return entries.length === 0 ? log : { ...log, entries: log.entries.append(...entries) };
+  if (entries.length === 0) return log;
+  return { snapshot: log.snapshot, entries: log.entries.appendAll(entries), stable: log.stable };
 }
 
 /** Removes the entries from `from` on, because they conflict with the leader's. */
@@ -133,11 +136,13 @@ export interface Proposal {
 export function appendLeaderEntries(ctx: RaftContext, proposals: readonly Proposal[]): void {
   const { node } = ctx;
   const first = lastIndex(node.log) + 1;
-  const entries: Entry[] = proposals.map((proposal, i) => ({
-    ...proposal,
-    term: node.term,
-    index: first + i,
-  }));
+  const { term } = node;
+  const entries = proposals.map(
+    ({ data, size, change }, i): Entry =>
+      change === undefined
+        ? { data, size, term, index: first + i }
+        : { data, size, change, term, index: first + i },
+  );
   node.log = appendEntries(node.log, entries);
   const last = lastIndex(node.log);
   addNote(ctx, { kind: 'append', first, last, term: node.term });

@@ -118,7 +118,9 @@ export function takeReady(
   const { ready, saved, term, vote, commit } = state;
   const last = lastIndex(state.log);
   const entries = sliceEntries(state.log, state.offered + 1, last);
-  const hardState: HardState = { term, vote, commit };
+  const hasNewVote = saved.term !== term || saved.vote !== vote;
+  const hardState: HardState =
+    hasNewVote || saved.commit !== commit ? { term, vote, commit } : saved;
   const draft: RaftDraft = isDraft ? state : createRaftDraft(state);
   draft.offered = last;
   draft.saved = hardState;
@@ -129,8 +131,7 @@ export function takeReady(
       entries,
       hardState,
       snapshot: ready.snapshot,
-      mustSync:
-        entries.length > 0 || ready.snapshot !== null || saved.term !== term || saved.vote !== vote,
+      mustSync: entries.length > 0 || ready.snapshot !== null || hasNewVote,
       messages: ready.messages,
       afterAppend: ready.afterAppend,
       readStates: ready.readStates,
@@ -219,7 +220,11 @@ function proposeLocally(
 ): RaftRefusal | null {
   const { node } = ctx;
   if (node.role === 'leader') return propose(ctx, [proposal]);
-  const entry = { ...proposal, term: 0, index: 0 };
+  const { data, size, change } = proposal;
+  const entry: Entry =
+    change === undefined
+      ? { data, size, term: 0, index: 0 }
+      : { data, size, change, term: 0, index: 0 };
   return stepFollower(ctx, { type: 'Prop', from: node.id, to: node.id, entries: [entry] });
 }
 
@@ -298,7 +303,7 @@ function forgetLeader(ctx: RaftContext): void {
 function markStable(ctx: RaftContext, index: Index, term: number): void {
   const { node } = ctx;
   if (hasEntry(node.log, index, term) && index > node.log.stable)
-    node.log = { ...node.log, stable: index };
+    node.log = { snapshot: node.log.snapshot, entries: node.log.entries, stable: index };
 }
 
 /** Records what the host has applied. Configuration changes in that range take effect now. */

@@ -1,3 +1,4 @@
+import { collect, concatLists, NONE } from '../../kernel/lists';
 import type {
   EventRef,
   MemberId,
@@ -17,11 +18,11 @@ export interface RaftContext {
   node: RaftDraft;
   /** The event being handled. */
   readonly event: EventRef;
-  readonly messages: Message[];
-  readonly afterAppend: Message[];
-  readonly notes: RaftNote[];
-  /** Peers whose progress record this step has already copied. */
-  readonly copiedPeers: MemberId[];
+  messages: readonly Message[];
+  afterAppend: readonly Message[];
+  notes: readonly RaftNote[];
+  /** The progress records that this step did not create, and so must copy before a change. */
+  sharedProgress: RaftState['progress'];
 }
 export type MutableProgress = { -readonly [K in keyof Progress]: Progress[K] };
 
@@ -32,7 +33,14 @@ export function createRaftContext(
   isDraft: boolean,
 ): RaftContext {
   const node = isDraft ? state : createRaftDraft(state);
-  return { node, event, messages: [], afterAppend: [], notes: [], copiedPeers: [] };
+  return {
+    node,
+    event,
+    messages: NONE,
+    afterAppend: NONE,
+    notes: NONE,
+    sharedProgress: node.progress,
+  };
 }
 
 /** Copies field by field, because a spread costs ten times as much and every input needs a copy. */
@@ -69,8 +77,8 @@ export function finishRaftStep(ctx: RaftContext): RaftState {
   if (messages.length > 0 || afterAppend.length > 0) {
     const { ready } = node;
     node.ready = {
-      messages: concatMessages(ready.messages, messages),
-      afterAppend: concatMessages(ready.afterAppend, afterAppend),
+      messages: concatLists(ready.messages, messages),
+      afterAppend: concatLists(ready.afterAppend, afterAppend),
       readStates: ready.readStates,
       snapshot: ready.snapshot,
     };
@@ -78,25 +86,21 @@ export function finishRaftStep(ctx: RaftContext): RaftState {
   return node;
 }
 
-function concatMessages(first: readonly Message[], second: readonly Message[]): readonly Message[] {
-  if (second.length === 0) return first;
-  return first.length === 0 ? second : [...first, ...second];
-}
-
 /** Queues a message. Responses wait for the disk; a leader may send all other messages at once. */
 export function send(ctx: RaftContext, message: Message): void {
-  const waitsForDisk =
-    message.type === 'AppResp' || message.type === 'VoteResp' || message.type === 'PreVoteResp';
-  (waitsForDisk ? ctx.afterAppend : ctx.messages).push(message);
+  const { type } = message;
+  if (type === 'AppResp' || type === 'VoteResp' || type === 'PreVoteResp')
+    ctx.afterAppend = collect(ctx.afterAppend, message);
+  else ctx.messages = collect(ctx.messages, message);
 }
 
 /** Forwards a message to another node, keeping its sender. */
 export function forward(ctx: RaftContext, message: Message, to: MemberId): void {
-  ctx.messages.push({ ...message, to });
+  ctx.messages = collect(ctx.messages, { ...message, to });
 }
 
 export function addNote(ctx: RaftContext, raftNote: RaftNote): void {
-  ctx.notes.push(raftNote);
+  ctx.notes = collect(ctx.notes, raftNote);
 }
 
 /**
@@ -104,8 +108,11 @@ export function addNote(ctx: RaftContext, raftNote: RaftNote): void {
  * unknown peer.
  */
 export function editProgress(ctx: RaftContext, id: MemberId): MutableProgress | undefined {
-  const current = ctx.node.progress[id];
-  if (current === undefined || ctx.copiedPeers.includes(id)) return current;
+  const { node, sharedProgress } = ctx;
+  const current = node.progress[id];
+  if (current === undefined) return undefined;
+  if (node.progress === sharedProgress) node.progress = { ...sharedProgress };
+  else if (current !== sharedProgress[id]) return current;
   const copy: MutableProgress = {
     state: current.state,
     match: current.match,
@@ -118,8 +125,7 @@ export function editProgress(ctx: RaftContext, id: MemberId): MutableProgress | 
     inflight: current.inflight,
     acks: current.acks,
   };
-  ctx.node.progress = { ...ctx.node.progress, [id]: copy };
-  ctx.copiedPeers.push(id);
+  (node.progress as Record<MemberId, Progress>)[id] = copy; // this step has copied the map
   return copy;
 }
 
@@ -129,5 +135,5 @@ export function replaceProgress(
   progress: Readonly<Record<MemberId, Progress>>,
 ): void {
   ctx.node.progress = progress;
-  ctx.copiedPeers.length = 0;
+  ctx.sharedProgress = progress;
 }

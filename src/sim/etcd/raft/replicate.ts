@@ -3,18 +3,13 @@
  * sendHeartbeat).
  */
 
+import { keepIf, NONE, withItem } from '../../kernel/lists';
 import { getTermAt, lastIndex, sliceEntries } from './log';
 import { addNote, editProgress, type MutableProgress, type RaftContext, send } from './raftContext';
 import type { EventRef, Index, MemberId, Progress, RaftState, Snapshot } from './types';
 
-const NO_ENTRIES: readonly [] = [];
-
-function getPeerIds(state: RaftState): MemberId[] {
-  return Object.keys(state.progress).filter((id) => id !== state.id);
-}
-
 export function broadcastAppend(ctx: RaftContext): void {
-  for (const id of getPeerIds(ctx.node)) sendAppend(ctx, id);
+  for (const id in ctx.node.progress) if (id !== ctx.node.id) sendAppend(ctx, id);
 }
 
 /** Sends what the peer lacks, or an empty append that carries the commit index. */
@@ -25,7 +20,7 @@ export function sendAppend(ctx: RaftContext, to: MemberId): void {
 /** Returns whether something was sent. */
 export function maybeSendAppend(ctx: RaftContext, to: MemberId, sendIfEmpty: boolean): boolean {
   const { node } = ctx;
-  const progress = editProgress(ctx, to);
+  const progress = node.progress[to];
   if (progress === undefined || isPaused(progress)) return false;
   const prevLogIndex = progress.next - 1;
   const prevLogTerm = getTermAt(node.log, prevLogIndex);
@@ -34,7 +29,7 @@ export function maybeSendAppend(ctx: RaftContext, to: MemberId, sendIfEmpty: boo
   const isWindowFull =
     progress.state === 'replicate' && progress.inflight.length >= node.options.maxInflight;
   const entries = isWindowFull
-    ? NO_ENTRIES
+    ? NONE
     : sliceEntries(node.log, progress.next, lastIndex(node.log), node.options.maxSizePerMsg);
   if (entries.length === 0 && !sendIfEmpty) return false;
   send(ctx, {
@@ -47,8 +42,9 @@ export function maybeSendAppend(ctx: RaftContext, to: MemberId, sendIfEmpty: boo
     entries,
     commit: node.commit,
   });
-  recordSentEntries(progress, entries.length, node.options.maxInflight);
-  progress.sentCommit = node.commit;
+  const edited = editProgress(ctx, to) as MutableProgress; // the peer is known
+  recordSentEntries(edited, entries.length, node.options.maxInflight);
+  edited.sentCommit = node.commit;
   return true;
 }
 
@@ -87,12 +83,18 @@ function createSnapshot(state: RaftState): Snapshot {
  */
 export function broadcastHeartbeat(ctx: RaftContext, context: string | null): void {
   const { node } = ctx;
-  for (const to of getPeerIds(node)) {
-    const progress = editProgress(ctx, to);
-    const commit = Math.min(progress?.match ?? 0, node.commit);
-    const heartbeat = { type: 'Heartbeat', from: node.id, to, term: node.term, commit } as const;
-    send(ctx, context === null ? heartbeat : { ...heartbeat, context });
-    if (progress !== undefined) progress.sentCommit = commit;
+  const { id: from, term } = node;
+  for (const to in node.progress) {
+    if (to === from) continue;
+    const { match, sentCommit } = node.progress[to] as Progress; // `to` is one of its keys
+    const commit = Math.min(match, node.commit);
+    send(
+      ctx,
+      context === null
+        ? { type: 'Heartbeat', from, to, term, commit }
+        : { type: 'Heartbeat', from, to, term, commit, context },
+    );
+    if (commit !== sentCommit) (editProgress(ctx, to) as MutableProgress).sentCommit = commit;
   }
 }
 
@@ -155,7 +157,7 @@ function recordSentEntries(progress: MutableProgress, count: number, maxInflight
   if (progress.state === 'replicate') {
     if (count > 0) {
       progress.next += count;
-      progress.inflight = [...progress.inflight, progress.next - 1];
+      progress.inflight = withItem(progress.inflight, progress.next - 1);
     }
     progress.paused = progress.inflight.length >= maxInflight;
   } else if (progress.state === 'probe' && count > 0) {
@@ -173,7 +175,10 @@ export function maybeUpdateMatch(
   progress.match = index;
   progress.next = Math.max(progress.next, index + 1);
   progress.paused = false;
-  progress.acks = [...progress.acks.filter((ack) => ack.index > commit), { index, event }];
+  progress.acks = withItem(
+    keepIf(progress.acks, (ack) => ack.index > commit),
+    { index, event },
+  );
   return true;
 }
 
@@ -187,7 +192,7 @@ export function findAckEvent(progress: Progress | undefined, index: Index): Even
 /** Frees the in-flight appends up to `index`. */
 export function freeInflight(progress: MutableProgress, index: Index): void {
   const first = progress.inflight.findIndex((last) => last > index);
-  progress.inflight = first < 0 ? [] : progress.inflight.slice(first);
+  progress.inflight = first < 0 ? NONE : progress.inflight.slice(first);
 }
 
 /**

@@ -26,14 +26,27 @@ export const EMPTY_STORE: KvStore = {
 };
 
 /** Commits a write transaction and adds its size to the database file. */
-export function commitWrites(store: KvStore, writeTxn: WriteTxn): KvStore {
+export function commitWrites(store: KvStore, writeTxn: WriteTxn, leases = store.leases): KvStore {
   const next = writeTxn.commit();
   let bytes = 0;
   for (let i = store.changes.length; i < next.changes.length; i += 1) {
     const change = next.changes.at(i);
     if (change !== undefined) bytes += getRecordSize(change.kv);
   }
-  return bytes === 0 ? store : { ...store, ...next, bytes: allocateBytes(store.bytes, bytes) };
+  if (bytes === 0 && leases === store.leases) return store;
+  // Copied field by field: a spread is several times slower, and this runs for every write.
+  return {
+    revision: next.revision,
+    compacted: next.compacted,
+    keys: next.keys,
+    changes: next.changes,
+    leases,
+    alarms: store.alarms,
+    auth: store.auth,
+    bytes: allocateBytes(store.bytes, bytes),
+    cluster: store.cluster,
+    wasCompacted: store.wasCompacted,
+  };
 }
 
 /** The value under a key, or null. */

@@ -69,10 +69,10 @@ function react(state: MemberState, event: CurrentEvent): readonly [MemberState, 
   const body = event.body as MemberBody;
   const ctx = createMemberContext(state, event);
   if (body.type === 'RESUME') resumeProcess(ctx);
-  else if (HOST_EVENT_TYPES.has(body.type)) processEvent(ctx, event, body);
+  else if (state.status === 'running' || HOST_EVENT_TYPES.has(body.type))
+    processEvent(ctx, event, body);
   else if (state.status === 'stopped') dropEvent(ctx, event);
-  else if (state.status === 'paused') ctx.member.inbox = [...state.inbox, event];
-  else processEvent(ctx, event, body);
+  else ctx.member.inbox = [...state.inbox, event];
   return [ctx.member, ctx.effects];
 }
 
@@ -156,7 +156,7 @@ function dispatchBody(ctx: MemberContext, event: CurrentEvent, body: MemberBody)
 
 function handlePeerMessage(ctx: MemberContext, event: CurrentEvent, message: StampedMessage): void {
   if (!admitMessage(ctx, message)) return;
-  ctx.member.heard = { ...ctx.member.heard, [message.from]: event.at };
+  ctx.member.heard = ctx.member.heard.with(message.from, event.at);
   stepRaft(ctx, { type: 'message', message });
 }
 

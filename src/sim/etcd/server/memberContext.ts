@@ -1,7 +1,9 @@
 /** A member's step context, its bridge to the Raft node, and its ticker. */
 
+import { keepIf, NONE, withItem } from '../../kernel/lists';
 import { randomInteger } from '../../kernel/random';
 import type { Body, CurrentEvent, EventId } from '../../kernel/types';
+import { toMemberId } from '../members';
 import { getTicksToDeadline, skipTicks } from '../raft/campaign';
 import { step } from '../raft/raft';
 import { createRaftDraft } from '../raft/raftContext';
@@ -59,7 +61,8 @@ export function stepRaft(ctx: MemberContext, input: RaftInput): RaftRefusal | nu
   for (const note of outcome.notes) {
     emitRaftNote(ctx, note);
     if (note.kind === 'append') recordAppend(ctx, note);
-    if (note.kind === 'commit') ctx.member.committedBy = [...ctx.member.committedBy, ctx.event];
+    if (note.kind === 'commit')
+      ctx.member.committedBy = withItem(ctx.member.committedBy, ctx.event);
   }
   return outcome.refusal;
 }
@@ -84,18 +87,17 @@ function recordAppend(
   { member, event }: MemberContext,
   { first, last }: Extract<RaftNote, { kind: 'append' }>,
 ): void {
-  const retained = member.appended.filter(
+  const retained = keepIf(
+    member.appended,
     (range) => range.last > member.raft.applied && range.first < first,
   );
-  member.appended = [...retained, { first, last, event }];
+  member.appended = withItem(retained, { first, last, event });
 }
-
-const NO_CAUSES: readonly EventId[] = [];
 
 function emitRaftNote(ctx: MemberContext, note: RaftNote): void {
   if (note.kind === 'role') ctx.member.roleSince = ctx.now;
   const about = ctx.member.config.name;
-  const causes = 'causes' in note ? note.causes : NO_CAUSES;
+  const causes = 'causes' in note ? note.causes : NONE;
   ctx.effects.push({ kind: 'note', reason: note.kind, about, data: note, causes });
 }
 
@@ -105,12 +107,13 @@ export function emitServerNote(
   reason: string,
   data: Readonly<Record<string, unknown>>,
 ): void {
-  ctx.effects.push({ kind: 'note', reason, about: ctx.member.config.name, data });
+  ctx.effects.push({ kind: 'note', reason, about: ctx.member.config.name, data, causes: NONE });
 }
 
 /** Returns the entity ID for a peer's name. */
 export function getPeerId({ member }: MemberContext, name: string): string {
-  return `${member.config.peersUnder ?? 'etcd/'}${name}`;
+  const { peersUnder } = member.config;
+  return peersUnder === undefined ? toMemberId(name) : `${peersUnder}${name}`;
 }
 
 /**
@@ -125,7 +128,7 @@ export function sendMessage(
   ctx: MemberContext,
   to: string,
   body: Body,
-  causes: readonly EventId[] = NO_CAUSES,
+  causes: readonly EventId[] = NONE,
 ): void {
   ctx.effects.push({ kind: 'send', to, body, causes });
 }

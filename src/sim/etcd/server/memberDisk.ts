@@ -1,6 +1,7 @@
 /** Creates a member's disk, and rebuilds the member's state from it. */
 
 import { AppendList } from '../../kernel/appendList';
+import { LinkedMap } from '../../kernel/linkedMap';
 import { INACTIVE_LESSOR } from '../kv/leases';
 import type { KvStore, Membership } from '../kv/types';
 import { EMPTY_CONFIGURATION } from '../raft/configuration';
@@ -54,7 +55,7 @@ export function createMemberFromDisk(
     starts,
     roleSince: 0,
     leadElectedAt: null,
-    heard: {},
+    heard: LinkedMap.empty(),
     waiting: [],
     watchers: [],
     toldRevision: backend.store.revision,

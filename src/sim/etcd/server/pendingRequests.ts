@@ -1,5 +1,6 @@
 /** Requests that are pending at a member, and their responses. */
 
+import { keepIf, withItem } from '../../kernel/lists';
 import type { TxnOp, TxnRequest } from '../mvcc/types';
 import type { MemberContext, Operation, PendingRequest, RequestBody, ResponseBody } from '../types';
 import {
@@ -56,7 +57,7 @@ export function addPendingRequest(
     stage,
     readIndex: 0,
   };
-  ctx.member.waiting = [...ctx.member.waiting, pendingRequest];
+  ctx.member.waiting = withItem(ctx.member.waiting, pendingRequest);
   const body = { type: 'REQUEST_TIMEOUT', id };
   ctx.effects.push({ kind: 'timer', key: `request/${id}`, after: timeout, body });
   return pendingRequest;
@@ -98,7 +99,7 @@ export function resolveRequest(ctx: MemberContext, id: string, result: RequestRe
   const { member } = ctx;
   const pendingRequest = member.waiting.find((candidate) => candidate.id === id);
   if (pendingRequest === undefined) return;
-  member.waiting = member.waiting.filter((candidate) => candidate.id !== id);
+  member.waiting = keepIf(member.waiting, (candidate) => candidate.id !== id);
   ctx.effects.push({ kind: 'cancel', key: `request/${id}` });
   if (isReadOperation(pendingRequest.operation))
     ctx.effects.push({ kind: 'cancel', key: `retry/${id}` });
@@ -127,7 +128,11 @@ export function sendResponse(
     revision: store.revision,
     by: disk.identity,
     term: raft.term,
-    ...result,
+    ok: result.ok,
+    value: result.value,
+    error: result.error,
+    response: result.response,
+    grpc: result.grpc,
   };
   emitServerNote(ctx, 'answered', { request: request.id, ok: result.ok, error: result.error });
   sendMessage(ctx, request.client, body);
@@ -206,7 +211,7 @@ function reachesQuorum(ctx: MemberContext): boolean {
 }
 
 export function isPeerActive(ctx: MemberContext, peer: string): boolean {
-  const at = ctx.member.heard[peer];
+  const at = ctx.member.heard.get(peer);
   return at !== undefined && ctx.now - at <= CONNECTION_TIMEOUT_MICROS;
 }
 
@@ -221,6 +226,9 @@ export function isReadOperation(operation: Operation): boolean {
 }
 
 function isReadOnly({ success, failure }: TxnRequest): boolean {
-  const isReadOp = (op: TxnOp): boolean => op.op === 'range' || (op.op === 'txn' && isReadOnly(op));
-  return [...success, ...failure].every(isReadOp);
+  return success.every(isReadOp) && failure.every(isReadOp);
+}
+
+function isReadOp(op: TxnOp): boolean {
+  return op.op === 'range' || (op.op === 'txn' && isReadOnly(op));
 }

@@ -1,9 +1,10 @@
 import { assert } from '../../kernel/assert';
 import { addCause } from '../../kernel/effects';
+import { collect, concatLists, NONE } from '../../kernel/lists';
 import type { EventId } from '../../kernel/types';
 import { sampleLatency } from '../../network/latency';
-import { applyCommand } from '../kv/apply';
 import { syncLeaseExpiry } from '../kv/leases';
+import { applyOnce } from '../kv/sharedResults';
 import type { KvStore } from '../kv/types';
 import { notifyWatchers } from '../kv/watch';
 import { getEntriesToApply, hasReady, takeReady } from '../raft/raft';
@@ -31,7 +32,7 @@ export function processReady(ctx: MemberContext): void {
     const { ready } = takeReady(ctx.member.raft, true);
     if (ready.snapshot !== null) loadSnapshot(ctx, ready.snapshot);
     if (ready.mustSync) beginSync(ctx, ready);
-    else sendAll(ctx, [...ready.messages, ...ready.afterAppend]);
+    else sendAll(ctx, concatLists(ready.messages, ready.afterAppend));
     takeReadStates(ctx, ready.readStates);
     applyCommitted(ctx);
   }
@@ -51,7 +52,9 @@ export function finishSync(ctx: MemberContext): void {
   member.sync = null;
   // A snapshot taken during this sync is already on disk.
   member.disk = {
-    ...disk,
+    identity: disk.identity,
+    hardState: disk.hardState,
+    log: disk.log,
     snapshot: pickNewer(disk.snapshot, member.disk.snapshot),
     backend: pickNewer(disk.backend, member.disk.backend),
   };
@@ -86,7 +89,7 @@ function beginSync(ctx: MemberContext, ready: Ready): void {
     sendAll(ctx, ready.messages);
     held = ready.afterAppend;
   } else {
-    held = [...ready.messages, ...ready.afterAppend];
+    held = concatLists(ready.messages, ready.afterAppend);
   }
   member.syncs += 1;
   const doneAt = ctx.now + duration;
@@ -138,25 +141,29 @@ function sendAll(ctx: MemberContext, messages: readonly Message[]): void {
         ctx,
         getPeerId(ctx, message.to),
         stampMessage(member, message.type === 'Snap' ? attachStore(ctx, message) : message),
-        [...takeDelayCause(ctx, message), ...getAppendCauses(ctx, message.entries ?? [])],
+        concatLists(takeDelayCause(ctx, message), getAppendCauses(ctx, message.entries ?? NONE)),
       );
   }
 }
 
 /** Removes a delayed message's record and returns the event that caused it. */
 function takeDelayCause({ member }: MemberContext, message: Message): readonly EventId[] {
+  if (member.delayed.length === 0) return NONE;
   const record = member.delayed.find((delayed) => delayed.message === message);
-  if (record === undefined) return [];
+  if (record === undefined) return NONE;
   member.delayed = member.delayed.filter((delayed) => delayed !== record);
   return [record.event];
 }
 
 /** Returns the events that appended these entries. */
 function getAppendCauses({ member }: MemberContext, entries: readonly Entry[]): readonly EventId[] {
-  const [from, to] = [entries[0]?.index ?? 0, entries.at(-1)?.index ?? -1];
-  return member.appended
-    .filter(({ first, last }) => first <= to && last >= from)
-    .map(({ event }) => event);
+  if (entries.length === 0) return NONE;
+  const from = (entries[0] as Entry).index;
+  const to = from + entries.length - 1;
+  let causes: readonly EventId[] = NONE;
+  for (const { first, last, event } of member.appended)
+    if (first <= to && last >= from) causes = collect(causes, event);
+  return causes;
 }
 
 /**
@@ -185,14 +192,14 @@ function applyCommitted(ctx: MemberContext): void {
   const last = entries.at(-1);
   if (last === undefined) return;
   const { length } = ctx.effects;
-  const rejected: number[] = [];
+  let rejected: readonly number[] = NONE;
   for (const entry of entries) {
     if (entry.change !== undefined && !applyConfChange(ctx, entry.change, entry.index))
-      rejected.push(entry.index);
+      rejected = collect(rejected, entry.index);
     const command = toLogCommand(entry.data);
     if (command === null) continue;
     const { store: before } = member;
-    const result = applyCommand(before, command, member.config.kv);
+    const result = applyOnce(member, command);
     member.store = result.store;
     if (before.leases !== result.store.leases) syncLeaseExpiry(ctx, before);
     if (command.op === 'kv') handleApplied(ctx, command, before, result);
@@ -206,7 +213,7 @@ function applyCommitted(ctx: MemberContext): void {
   }
   notifyOfChanges(ctx);
   for (const event of member.committedBy) addCause(ctx.effects, length, event);
-  member.committedBy = [];
+  member.committedBy = NONE;
   stepRaft(ctx, { type: 'applied', to: last.index, rejected });
   resolveAppliedReads(ctx);
   snapshotWhenDue(ctx);

@@ -132,7 +132,7 @@ function serveLocalRead(
 }
 
 /** Handles any request other than a plain put or get. */
-function serveKvRequest(ctx: MemberContext, requester: Requester, operation: KvOperation): void {
+function serveKvRequest(ctx: MemberContext, requester: RequestBody, operation: KvOperation): void {
   const { kv } = operation;
   if (isLocalRequest(kv)) {
     serveLocally(ctx, requester, operation, kv);
@@ -143,7 +143,9 @@ function serveKvRequest(ctx: MemberContext, requester: Requester, operation: KvO
     sendResponse(ctx, requester, toErrorResult(error));
     return;
   }
-  const request = { ...requester, operation: { ...operation, kv: withLeaseId(ctx, kv) } };
+  const completed = withLeaseId(ctx, kv);
+  const request =
+    completed === kv ? requester : { ...requester, operation: { ...operation, kv: completed } };
   if (isReadOperation(operation)) {
     if (isSerializable(kv as RangeRequest | TxnRequest))
       sendResponse(ctx, requester, toRequestResult(executeRead(ctx.member.store, operation)));

@@ -1,0 +1,43 @@
+/**
+ * Lets the members of a cluster share the work of applying the log. Applying is a pure function, and
+ * members that have applied the same entries hold the same store object, so only the first one to reach
+ * an entry computes its result. A member whose store is another object computes its own.
+ */
+
+import type { LogCommand, MemberState } from '../types';
+import { applyCommand } from './apply';
+import type { ApplyResult, KvStore, Membership } from './types';
+
+interface Application {
+  readonly before: KvStore;
+  readonly result: ApplyResult;
+}
+
+/** Each result keeps a version of the store alive, so only two generations of results are kept. */
+interface RecentApplications {
+  newer: Map<LogCommand, Application>;
+  older: Map<LogCommand, Application>;
+}
+const GENERATION_SIZE = 256;
+
+/** Keyed by the initial membership, which is one object for all members that have the same limits. */
+const applicationsByCluster = new WeakMap<Membership, RecentApplications>();
+
+/** Applies a command to a member's store. */
+export function applyOnce({ store, config, raft }: MemberState, command: LogCommand): ApplyResult {
+  if (raft.config.voters.length === 1) return applyCommand(store, command, config.kv);
+  let recent = applicationsByCluster.get(config.founders);
+  if (recent === undefined) {
+    recent = { newer: new Map(), older: new Map() };
+    applicationsByCluster.set(config.founders, recent);
+  }
+  const known = recent.newer.get(command) ?? recent.older.get(command);
+  if (known?.before === store) return known.result;
+  const result = applyCommand(store, command, config.kv);
+  if (recent.newer.size >= GENERATION_SIZE) {
+    recent.older = recent.newer;
+    recent.newer = new Map();
+  }
+  recent.newer.set(command, { before: store, result });
+  return result;
+}
