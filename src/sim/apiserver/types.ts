@@ -65,9 +65,9 @@ export interface ApiServerState extends ProcessState {
   /** Names of the hosts that exist. A Node object can be created for a host that does not. */
   readonly nodes: readonly string[];
   /** Permissions of the add-on accounts installed with the cluster, by account name. */
-  readonly addonAccountRules?: Readonly<Record<string, readonly string[]>>;
+  readonly addonAccountRules?: Readonly<Record<string, readonly string[]>> | undefined;
   /** Latest resource usage reported by each node; absent = the cluster has no metrics. */
-  readonly metrics?: Readonly<Record<string, ScrapeResponse>>;
+  readonly metrics?: Readonly<Record<string, ScrapeResponse>> | undefined;
   readonly cache: WatchCache;
   /** Requests being handled, in order of arrival. */
   readonly inFlight: readonly InFlightRequest[];
@@ -96,15 +96,15 @@ export interface ApiServerState extends ProcessState {
   /** Number of this server's bootstrap objects that it has created or found. */
   readonly bootstrapObjectsEnsured: number;
   /** Extra bootstrap objects contributed by other components. */
-  readonly addons?: readonly Addon[];
+  readonly addons?: readonly Addon[] | undefined;
   /** The server reconciles the default objects as soon as its cache reaches this revision. */
   readonly defaultObjectsSync: number | 'paused' | 'done';
   /** True once all bootstrap objects have been ensured; only then are clients accepted. */
   readonly isServing: boolean;
   /** Requests for logs, exec and attach that went on to a kubelet; absent until the first one. */
-  readonly streams?: readonly ProxiedStream[];
+  readonly streams?: readonly ProxiedStream[] | undefined;
   /** Present only in a run that keeps the logs of the control plane. */
-  readonly controlPlanePods?: readonly ControlPlanePod[];
+  readonly controlPlanePods?: readonly ControlPlanePod[] | undefined;
 }
 
 export interface ProxiedStream {
@@ -358,17 +358,17 @@ export interface InFlightRequest {
   readonly stage: RequestStage;
   readonly info: RequestInfo;
   /** Set from the `fairness` stage on, unless the request is exempt from limits. */
-  readonly flow?: RequestFlow;
+  readonly flow?: RequestFlow | undefined;
   /** Headers to add to the response. */
-  readonly headers?: Readonly<Record<string, string>>;
+  readonly headers?: Readonly<Record<string, string>> | undefined;
   /**
    * The effective user, which differs from `identity` after impersonation; null before
    * authentication.
    */
   readonly user: UserInfo | null;
-  readonly identity?: AuthenticationResult;
+  readonly identity?: AuthenticationResult | undefined;
   /** Decisions for the request, or for a denied impersonation, in the order of the modes. */
-  readonly decisions?: readonly AuthorizerDecision[];
+  readonly decisions?: readonly AuthorizerDecision[] | undefined;
   /** null before routing and for non-resource paths. */
   readonly kind: Kind | null;
   /** The decoded body; from mutation on, the object to store (null = remove it). */
@@ -382,7 +382,7 @@ export interface InFlightRequest {
   /** The namespace as read from etcd after a cache miss; null = not requested. */
   readonly namespace: { readonly found: KubeObject | null } | null;
   /** Parse result of a body that was sent as text. */
-  readonly parsed?: ParsedBody;
+  readonly parsed?: ParsedBody | undefined;
   /** The object that the client sent, as first decoded. Each retry starts from it. */
   readonly sent: KubeObject | null;
   /** The object after each mutation of the current attempt. */

@@ -27,9 +27,9 @@ export function withWakeUps(
       const result = server.react(state, event);
       const [next, effects] = result;
       if (next.cache.objects === state.cache.objects) return result;
-      const calls = listChanges(next.cache, state.cache).flatMap((change) =>
-        getWakeUps(change, next.cache, kube),
-      );
+      const calls: Effect[] = [];
+      for (const change of listChanges(next.cache, state.cache))
+        calls.push(...getWakeUps(change, next.cache, kube));
       return calls.length === 0 ? result : [next, [...effects, ...calls]];
     },
   };

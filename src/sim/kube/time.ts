@@ -56,34 +56,39 @@ function formatTwoUnits(
 const RFC3339 =
   /^(\d{4})-(\d\d)-(\d\d)[Tt](\d\d):(\d\d):(\d\d)(?:\.(\d{1,9}))?(?:[Zz]|([+-])(\d\d):(\d\d))$/;
 
+export function isTime(text: string): boolean {
+  return RFC3339.test(text);
+}
+
 /** Returns microseconds since 1970 UTC, or NaN if the text is not an RFC 3339 time. */
 export function parseTime(text: string): number {
   const match = RFC3339.exec(text);
   if (match === null) return Number.NaN;
-  const [year, month, day, hour, minute, second] = match.slice(1, 7).map(Number) as [
-    number,
-    number,
-    number,
-    number,
-    number,
-    number,
-  ];
+  const days = daysFromCivil(Number(match[1]), Number(match[2]), Number(match[3]));
+  const minutes = Number(match[4]) * 60 + Number(match[5]);
   const offset =
     (Number(match[9] ?? 0) * 60 + Number(match[10] ?? 0)) * (match[8] === '-' ? -1 : 1);
-  const seconds =
-    daysFromCivil(year, month, day) * SECONDS_PER_DAY + (hour * 60 + minute - offset) * 60 + second;
-  return seconds * MICROS_PER_SECOND + Number((match[7] ?? '').slice(0, 6).padEnd(6, '0'));
+  const seconds = days * SECONDS_PER_DAY + (minutes - offset) * 60 + Number(match[6]);
+  const fraction = match[7] === undefined ? 0 : Number(match[7].slice(0, 6).padEnd(6, '0'));
+  return seconds * MICROS_PER_SECOND + fraction;
 }
+
+/** Nearly every call formats the current second. */
+let lastFormatted = { seconds: Number.NaN, text: '' };
 
 function formatDateTime(micros: Micros): string {
   assert(Number.isSafeInteger(micros), 'an instant is a whole number of microseconds');
   const seconds = Math.floor(micros / MICROS_PER_SECOND);
+  if (seconds !== lastFormatted.seconds) lastFormatted = { seconds, text: formatSecond(seconds) };
+  return lastFormatted.text;
+}
+
+function formatSecond(seconds: number): string {
   const days = Math.floor(seconds / SECONDS_PER_DAY);
   const rest = seconds - days * SECONDS_PER_DAY;
-  const clock = [Math.floor(rest / 3600), Math.floor(rest / 60) % 60, rest % 60]
-    .map(padTwoDigits)
-    .join(':');
-  return `${formatCivilDate(days)}T${clock}`;
+  const hour = padTwoDigits(Math.floor(rest / 3600));
+  const minute = padTwoDigits(Math.floor(rest / 60) % 60);
+  return `${formatCivilDate(days)}T${hour}:${minute}:${padTwoDigits(rest % 60)}`;
 }
 
 function padTwoDigits(number: number): string {

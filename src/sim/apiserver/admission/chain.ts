@@ -3,20 +3,16 @@
  * pkg/admission/chain.go).
  */
 
+import type { AllFields } from '../../kernel/update';
 import type { KubeObject } from '../../kube/types';
 import type { Kind } from '../kinds/kind';
 import type { ApiServerContext } from '../server/etcdClient';
 import { awaitDelay, awaitLoopback } from '../server/loopback';
 import { nextRandomInt } from '../server/randomValues';
 import { isDryRun } from '../server/requestOptions';
-import {
-  createFailureStatus,
-  formatGroupResource,
-  invalidStatus,
-  rejectWith,
-  toErrorReply,
-} from '../server/status';
+import { createFailureStatus, invalidStatus, rejectWith, toErrorReply } from '../server/status';
 import { toScale } from '../server/subresources';
+import { updateRequest } from '../server/updates';
 import { getUncachedWrites, listCachedByPrefix } from '../server/watchCache';
 import type { InFlightRequest, StageResult, UserInfo } from '../types';
 import { type AdmissionAttributes, type AdmissionDecision, ALLOWED } from './plugin';
@@ -72,7 +68,7 @@ export function runValidatingAdmission(
       createFailureStatus(500, 'InternalError', `Internal error occurred: ${allocation}`),
     );
   return 'metadata' in allocation
-    ? { event: 'PASSED', flight: { ...inFlight, object: allocation } }
+    ? { event: 'PASSED', flight: updateRequest(inFlight, { object: allocation }) }
     : rejectWith(invalidStatus(kind, object.metadata.name, allocation));
 }
 
@@ -104,7 +100,7 @@ export function recordMutation(
   const { mutations } = inFlight;
   return mutations.at(-1)?.object === object
     ? inFlight
-    : { ...inFlight, mutations: [...mutations, { by, object }] };
+    : updateRequest(inFlight, { mutations: [...mutations, { by, object }] });
 }
 
 function runPlugins(
@@ -115,21 +111,24 @@ function runPlugins(
 ): AdmissionSuccess | StageResult {
   const { paused } = incoming;
   let inFlight =
-    paused === null ? incoming : { ...incoming, paused: null, lastResponse: undefined };
-  let { at, object, memos, round } = paused ?? { ...INITIAL_PROGRESS, object: objects.object };
-  let attributes = buildAdmissionAttributes(ctx, inFlight, { object, before: objects.before });
+    paused === null ? incoming : updateRequest(incoming, { paused: null, lastResponse: undefined });
+  let { at, memos, round } = paused ?? INITIAL_PROGRESS;
+  let { object } = paused ?? objects;
+  // Plugins read the attributes only while they run, so all share one object.
+  const attributes = buildAdmissionAttributes(ctx, inFlight, object, objects.before);
   const { operation, kind, subresource } = attributes;
-  const write =
-    `${operation} ${formatGroupResource(kind)}${subresource && `/${subresource}`}` as const;
-  const plugins = getEnabledPlugins(ctx.state, phase, write);
+  const plugins = getEnabledPlugins(ctx.state, kind, subresource)[operation][phase];
   let response = paused === null ? undefined : incoming.lastResponse;
   for (; ; at += 1) {
     if (at === plugins.length && round === 'repeated') [at, round] = [0, 'second'];
     const plugin = plugins[at];
     if (plugin === undefined) return { flight: inFlight, object };
     const { name } = plugin;
-    const isReinvoked = round === 'second';
-    attributes = { ...attributes, inFlight, object, memo: memos[name], response, isReinvoked };
+    attributes.inFlight = inFlight;
+    attributes.object = object;
+    attributes.memo = memos[name];
+    attributes.response = response;
+    attributes.isReinvoked = round === 'second';
     response = undefined;
     const decision = plugin[phase]?.(attributes) ?? ALLOWED;
     if (decision === ALLOWED) continue;
@@ -144,14 +143,14 @@ function runPlugins(
       return {
         event: 'ANSWERED',
         reply: toErrorReply(refused),
-        flight: { ...inFlight, refusedBy: name },
+        flight: updateRequest(inFlight, { refusedBy: name }),
       };
     if (memo !== undefined) memos = { ...memos, [name]: memo };
     if (decision.reinvokes && round === 'only') round = 'repeated';
     if (waits === undefined) continue;
-    inFlight = { ...inFlight, paused: { plugin: name, at, object, memos, round } };
+    inFlight = updateRequest(inFlight, { paused: { plugin: name, at, object, memos, round } });
     if ('behind' in waits)
-      return { event: 'WAITS', flight: { ...inFlight, pendingWaitId: waits.behind } };
+      return { event: 'WAITS', flight: updateRequest(inFlight, { pendingWaitId: waits.behind }) };
     return 'after' in waits
       ? awaitDelay(ctx, inFlight, waits.after)
       : awaitLoopback(ctx, inFlight, waits);
@@ -167,8 +166,9 @@ const INITIAL_PROGRESS: Pick<NonNullable<InFlightRequest['paused']>, 'at' | 'mem
 function buildAdmissionAttributes(
   ctx: ApiServerContext,
   inFlight: InFlightRequest,
-  { object, before }: AdmissionObjects,
-): AdmissionAttributes {
+  object: KubeObject | null,
+  before: KubeObject | null,
+): AllFields<AdmissionAttributes> {
   const { subresource, namespace, name } = inFlight.info;
   return {
     ctx,
@@ -193,9 +193,8 @@ function addWarningsAndAnnotations(
   { warnings = [], annotations }: AdmissionDecision,
 ): InFlightRequest {
   if (warnings.length === 0 && annotations === undefined) return inFlight;
-  return {
-    ...inFlight,
+  return updateRequest(inFlight, {
     warnings: [...new Set([...inFlight.warnings, ...warnings])],
     annotations: { ...inFlight.annotations, ...annotations },
-  };
+  });
 }

@@ -3,7 +3,7 @@ import { getPodResourceTotal } from '../../kube/quotas';
 import { type PersistentVolumeClaim, withAnnotations } from '../../kube/storage';
 import type { Pod, Resources } from '../../kube/types';
 import { type LimitRange, type LimitRangeItem, limitRangeKind } from '../kinds/quotaKinds';
-import { listCachedByPrefix } from '../server/watchCache';
+import { listConfiguration } from '../server/configuration';
 import {
   type AdmissionAttributes,
   type AdmissionPlugin,
@@ -43,7 +43,10 @@ export const limitRanger: AdmissionPlugin<LimitedObject> = {
 };
 
 function listLimitRanges({ ctx, namespace }: AdmissionAttributes): (readonly LimitRangeItem[])[] {
-  const ranges = listCachedByPrefix(ctx, `${limitRangeKind.prefix}${namespace}/`) as LimitRange[];
+  const ranges = listConfiguration(
+    ctx.state.cache,
+    `${limitRangeKind.prefix}${namespace}/`,
+  ) as readonly LimitRange[];
   return ranges.map(({ spec }) => spec.limits ?? []);
 }
 

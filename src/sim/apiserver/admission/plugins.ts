@@ -1,4 +1,7 @@
+import type { Kind } from '../kinds/kind';
+import { memoizeByIdentity, memoizeByText } from '../memoize';
 import { disruptionBudgetCheck } from '../server/eviction';
+import { formatGroupResource } from '../server/status';
 import type { ApiServerState } from '../types';
 import { alwaysDeny } from './alwaysDeny';
 import { alwaysPullImages } from './alwaysPullImages';
@@ -84,29 +87,36 @@ function createUnmodeledPlugin(name: string): AdmissionPlugin {
 export type AdmissionPhase = 'mutate' | 'validate';
 type WriteDescriptor = NonNullable<AdmissionPlugin['handles']>[number];
 
-const enabledPluginCache = new WeakMap<
-  ApiServerState['options'],
-  Map<string, readonly AdmissionPlugin[]>
->();
+/** Returns the plugins that the flags enable for writes to an endpoint, by operation and phase. */
+export function getEnabledPlugins({ options }: ApiServerState, kind: Kind, subresource: string) {
+  return getEndpointPlugins(options)(kind)(subresource);
+}
 
-/** Returns the plugins that the flags enable and that handle this write in this phase. */
-export function getEnabledPlugins(
-  { options }: ApiServerState,
-  phase: AdmissionPhase,
+const getEndpointPlugins = memoizeByIdentity((options: ApiServerState['options']) => {
+  const isEnabled = ({ name, isOptional }: AdmissionPlugin) =>
+    isOptional
+      ? options['enable-admission-plugins'].includes(name)
+      : !options['disable-admission-plugins'].includes(name);
+  const enabled = [...ADMISSION_PLUGINS.filter(isEnabled), disruptionBudgetCheck];
+  return memoizeByIdentity((kind: Kind) =>
+    memoizeByText((subresource) => {
+      const endpoint = formatGroupResource(kind) + (subresource && `/${subresource}`);
+      return {
+        CREATE: selectPlugins(enabled, `CREATE ${endpoint}`),
+        UPDATE: selectPlugins(enabled, `UPDATE ${endpoint}`),
+        DELETE: selectPlugins(enabled, `DELETE ${endpoint}`),
+      };
+    }),
+  );
+});
+
+function selectPlugins(
+  enabled: readonly AdmissionPlugin[],
   write: WriteDescriptor,
-): readonly AdmissionPlugin[] {
-  const pluginsByWrite =
-    enabledPluginCache.get(options) ?? new Map<string, readonly AdmissionPlugin[]>();
-  let plugins = pluginsByWrite.get(phase + write);
-  if (plugins === undefined) {
-    const isEnabled = ({ name, isOptional }: AdmissionPlugin) =>
-      isOptional
-        ? options['enable-admission-plugins'].includes(name)
-        : !options['disable-admission-plugins'].includes(name);
-    plugins = [...ADMISSION_PLUGINS.filter(isEnabled), disruptionBudgetCheck].filter(
-      (plugin) => phase in plugin && (plugin.handles?.includes(write) ?? true),
-    );
-    enabledPluginCache.set(options, pluginsByWrite.set(phase + write, plugins));
-  }
-  return plugins;
+): Readonly<Record<AdmissionPhase, readonly AdmissionPlugin[]>> {
+  const plugins = enabled.filter(({ handles }) => handles?.includes(write) ?? true);
+  return {
+    mutate: plugins.filter((plugin) => 'mutate' in plugin),
+    validate: plugins.filter((plugin) => 'validate' in plugin),
+  };
 }

@@ -1,6 +1,6 @@
 import type { KubeObject, Pod, PriorityClass } from '../../kube/types';
+import { listConfiguration } from '../server/configuration';
 import { type ApiServerContext, REGISTRY_PREFIX } from '../server/etcdClient';
-import { listCachedByPrefix } from '../server/watchCache';
 import {
   type AdmissionAttributes,
   type AdmissionDecision,
@@ -87,7 +87,10 @@ function preservePriority(
 
 /** A race can leave two defaults, in which case the lower value wins. */
 function findDefaultClass(ctx: ApiServerContext): PriorityClass | undefined {
-  const classes = listCachedByPrefix(ctx, `${REGISTRY_PREFIX}priorityclasses/`) as PriorityClass[];
+  const classes = listConfiguration(
+    ctx.state.cache,
+    `${REGISTRY_PREFIX}priorityclasses/`,
+  ) as readonly PriorityClass[];
   const defaults = classes.filter(({ globalDefault }) => globalDefault);
   return defaults.sort((a, b) => a.value - b.value)[0];
 }

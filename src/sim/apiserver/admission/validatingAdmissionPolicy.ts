@@ -4,6 +4,7 @@ import { getCelLibrary, getPolicyPrograms } from '../cel';
 import type { Kind } from '../kinds/kind';
 import type { AdmissionPolicy, AdmissionPolicyBinding, MatchResources } from '../kinds/matchRules';
 import { policyBindingKind, policyKind } from '../kinds/webhookKinds';
+import { listConfiguration } from '../server/configuration';
 import { getApiGroup } from '../server/status';
 import { listCachedByPrefix } from '../server/watchCache';
 import {
@@ -31,7 +32,10 @@ export const validatingAdmissionPolicy: AdmissionPlugin = {
   name: 'ValidatingAdmissionPolicy',
   validate(attributes) {
     const { ctx, kind } = attributes;
-    const bindings = listCachedByPrefix(ctx, policyBindingKind.prefix) as AdmissionPolicyBinding[];
+    const bindings = listConfiguration(
+      ctx.state.cache,
+      policyBindingKind.prefix,
+    ) as readonly AdmissionPolicyBinding[];
     // Policies never apply to policies, bindings or reviews, so a bad one can always be removed.
     if (
       bindings.length === 0 ||
@@ -41,7 +45,10 @@ export const validatingAdmissionPolicy: AdmissionPlugin = {
     )
       return ALLOWED;
     const findings: Findings = { denials: [], warnings: [], annotations: {} };
-    for (const policy of listCachedByPrefix(ctx, policyKind.prefix) as AdmissionPolicy[]) {
+    for (const policy of listConfiguration(
+      ctx.state.cache,
+      policyKind.prefix,
+    ) as readonly AdmissionPolicy[]) {
       const policyBindings = bindings.filter(
         ({ spec }) => spec.policyName === policy.metadata.name,
       );

@@ -16,9 +16,9 @@ import {
   resolveBackend,
   scheduleCallEnd,
 } from '../server/backends';
+import { listConfiguration } from '../server/configuration';
 import { nextRandomInt } from '../server/randomValues';
 import { createFailureStatus, forbiddenStatus } from '../server/status';
-import { listCachedByPrefix } from '../server/watchCache';
 import { evaluateMatchConditions, matchesRules, matchesSelectors } from './matching';
 import {
   type AdmissionAttributes,
@@ -40,7 +40,7 @@ function listWebhooks(
   { prefix, apiVersion }: Kind,
 ): ConfiguredWebhook[] {
   if (kind.apiVersion === apiVersion) return [];
-  return listCachedByPrefix(ctx, prefix).flatMap(
+  return listConfiguration(ctx.state.cache, prefix).flatMap(
     ({ metadata, webhooks = [] }: WebhookConfiguration) =>
       webhooks.map((hook) => ({ ...hook, configuration: metadata.name })),
   );

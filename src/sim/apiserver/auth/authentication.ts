@@ -7,8 +7,10 @@ import { canonicalJson } from '../../kernel/json';
 import { sha256Hex } from '../../kernel/sha256';
 import type { ApiRequest } from '../../kube/api';
 import { parseTime } from '../../kube/time';
+import { memoizeByText } from '../memoize';
 import type { ApiServerContext } from '../server/etcdClient';
 import { createFailureStatus, toErrorReply } from '../server/status';
+import { updateRequest } from '../server/updates';
 import type { AuthenticationResult, InFlightRequest, StageResult, UserInfo } from '../types';
 
 export const AUTHENTICATED_GROUP = 'system:authenticated';
@@ -23,31 +25,32 @@ const UNAUTHORIZED_REPLY = toErrorReply(createFailureStatus(401, 'Unauthorized',
 
 export function authenticate(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
   const identity = identify(ctx, inFlight.request);
-  const authenticated = { ...inFlight, identity, user: identity.user };
+  const authenticated = updateRequest(inFlight, { identity, user: identity.user });
   return identity.user === null
     ? { event: 'ANSWERED', reply: UNAUTHORIZED_REPLY, flight: authenticated }
     : { event: 'PASSED', flight: authenticated };
 }
 
+// A user keeps its object identity, by which later stages cache its rules.
+const identifyAccount = memoizeByText((account) =>
+  authenticatedAs('service account', createServiceAccountUser('kube-system', account)),
+);
 const certificateCache = new WeakMap<object, AuthenticationResult>();
 
 function identify(
   ctx: ApiServerContext,
   { credentials, headers }: ApiRequest,
 ): AuthenticationResult {
-  if (credentials !== null && 'account' in credentials)
-    return authenticatedAs(
-      'service account',
-      createServiceAccountUser('kube-system', credentials.account),
-    );
+  if (credentials !== null && 'account' in credentials) return identifyAccount(credentials.account);
   if (
     credentials !== null &&
     'certificate' in credentials &&
     credentials.certificate.commonName !== ''
   ) {
     const { commonName: name, organizations: groups } = credentials.certificate;
-    const identity =
-      certificateCache.get(credentials) ?? authenticatedAs('certificate', { name, groups });
+    const cached = certificateCache.get(credentials);
+    if (cached !== undefined) return cached;
+    const identity = authenticatedAs('certificate', { name, groups });
     certificateCache.set(credentials, identity);
     return identity;
   }

@@ -17,6 +17,7 @@ import {
   notFoundStatus,
   toErrorReply,
 } from '../server/status';
+import { updateRequest } from '../server/updates';
 import type {
   AuthorizerAttributes,
   AuthorizerDecision,
@@ -79,7 +80,7 @@ export function authorize(ctx: ApiServerContext, inFlight: InFlightRequest): Sta
   const user = inFlight.user as UserInfo; // authentication has set the user
   const attributes = getAuthorizerAttributes(inFlight);
   const decisions = runAuthorizers(ctx, user, attributes);
-  const decided = { ...inFlight, decisions };
+  const decided = updateRequest(inFlight, { decisions });
   return isGranted(decisions)
     ? { event: 'PASSED', flight: decided }
     : denyRequest(decided, user, attributes);
@@ -94,9 +95,9 @@ function getAuthorizerAttributes({ info, request }: InFlightRequest): Authorizer
   // The path after a subresource is ignored, as in `proxy/healthz`.
   if (info.subresource.includes('/'))
     return { ...info, subresource: info.subresource.split('/')[0] ?? '' };
+  if (info.name !== '' || (verb !== 'list' && verb !== 'watch')) return info;
   const { fieldSelector } = getListOptions(info);
-  if (fieldSelector === '' || info.name !== '' || (verb !== 'list' && verb !== 'watch'))
-    return info;
+  if (fieldSelector === '') return info;
   const [name = ''] = getRequiredFieldValues(fieldSelector, 'metadata.name');
   return { ...info, fieldSelector, name: checkPathSegment(name).length === 0 ? name : '' };
 }
@@ -150,7 +151,8 @@ const AUTHENTICATION_GROUP = 'authentication.k8s.io';
  * (endpoints/filters/impersonation.go).
  */
 export function impersonate(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
-  const { headers = {}, path } = inFlight.request;
+  const { headers, path } = inFlight.request;
+  if (headers === undefined) return { event: 'PASSED' };
   const impersonationHeaders = Object.keys(headers).filter((text) =>
     text.startsWith('impersonate-'),
   );
@@ -207,7 +209,8 @@ export function impersonate(ctx: ApiServerContext, inFlight: InFlightRequest): S
   for (const part of [subjectRef, ...parts]) {
     const attributes = { ...EMPTY_ATTRIBUTES, verb: 'impersonate', ...part };
     const decisions = runAuthorizers(ctx, realUser, attributes);
-    if (!isGranted(decisions)) return denyRequest({ ...inFlight, decisions }, realUser, attributes);
+    if (!isGranted(decisions))
+      return denyRequest(updateRequest(inFlight, { decisions }), realUser, attributes);
   }
   if (isAccount && groups.length === 0)
     groups.push(...createServiceAccountUser(namespace, account).groups);
@@ -219,7 +222,7 @@ export function impersonate(ctx: ApiServerContext, inFlight: InFlightRequest): S
     ...(uid && { uid }),
     ...(extra.length > 0 && { extra: Object.fromEntries(extra) }),
   });
-  return { event: 'PASSED', flight: { ...inFlight, user } };
+  return { event: 'PASSED', flight: updateRequest(inFlight, { user }) };
 }
 
 /**

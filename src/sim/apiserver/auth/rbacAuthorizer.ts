@@ -7,6 +7,8 @@ import {
   type RoleBinding,
   type Subject,
 } from '../../kube/rbac';
+import { memoizeByIdentity, memoizeByText } from '../memoize';
+import { memoizeByConfiguration } from '../server/configuration';
 import type { AuthorizerAttributes, AuthorizerDecision, UserInfo, WatchCache } from '../types';
 import { formatGoStringList } from './authentication';
 import { getSubjectIndexKey, listRelatedObjects } from './relations';
@@ -20,18 +22,40 @@ export function authorizeRbac(
   user: UserInfo,
   attributes: AuthorizerAttributes,
 ): AuthorizerDecision {
-  const missingRoleErrors: string[] = [];
-  for (const [binding, indexKey] of iterateBindings(cache, user, attributes.namespace)) {
+  const { grants, errors } = getGrants(cache)(user)(attributes.namespace);
+  for (const { rules, decision } of grants)
+    for (const rule of rules) if (ruleAllows(rule, attributes)) return decision;
+  const reason = errors.length > 0 ? `RBAC: ${joinErrors(errors)}` : '';
+  return { mode: 'RBAC', isAllowed: false, reason };
+}
+
+/** The rules of one bound role, and the decision if one of them allows a request. */
+interface Grant {
+  readonly rules: readonly PolicyRule[];
+  readonly decision: AuthorizerDecision;
+}
+
+const getGrants = memoizeByConfiguration((cache) =>
+  memoizeByIdentity((user: UserInfo) =>
+    memoizeByText((namespace) => resolveGrants(cache, user, namespace)),
+  ),
+);
+
+/** Also returns an error for each bound role that is missing. */
+function resolveGrants(cache: WatchCache, user: UserInfo, namespace: string) {
+  const grants: Grant[] = [];
+  const errors: string[] = [];
+  for (const [binding, indexKey] of iterateBindings(cache, user, namespace)) {
     const role = getBoundRole(cache, binding);
-    if (role === null) missingRoleErrors.push(formatMissingRole(binding));
-    else if (role.rules?.some((rule) => ruleAllows(rule, attributes)))
-      return { mode: 'RBAC', isAllowed: true, reason: formatAllowReason(binding, indexKey) };
+    const decision = {
+      mode: 'RBAC',
+      isAllowed: true,
+      reason: formatAllowReason(binding, indexKey),
+    };
+    if (role === null) errors.push(formatMissingRole(binding));
+    else grants.push({ rules: role.rules ?? [], decision });
   }
-  return {
-    mode: 'RBAC',
-    isAllowed: false,
-    reason: missingRoleErrors.length > 0 ? `RBAC: ${joinErrors(missingRoleErrors)}` : '',
-  };
+  return { grants, errors };
 }
 
 /**
@@ -83,15 +107,15 @@ export function joinErrors(errors: readonly string[]): string {
 }
 
 function includesOrWildcard(list: readonly string[] | undefined, requested: string): boolean {
-  return list?.some((item) => item === requested || item === '*') === true;
+  return list !== undefined && (list.includes(requested) || list.includes('*'));
 }
 
 export function ruleAllows(rule: PolicyRule, attributes: AuthorizerAttributes): boolean {
-  const { resources, resourceNames = [], nonResourceURLs = [] } = rule;
   const { verb, group, resource, subresource, name, path } = attributes;
   if (!includesOrWildcard(rule.verbs, verb)) return false;
+  const { resources, resourceNames } = rule;
   if (!attributes.isResource)
-    return nonResourceURLs.some(
+    return (rule.nonResourceURLs ?? []).some(
       (pattern) =>
         pattern === path || (pattern.endsWith('*') && path.startsWith(pattern.replace(/\*+$/, ''))),
     );
@@ -101,7 +125,7 @@ export function ruleAllows(rule: PolicyRule, attributes: AuthorizerAttributes): 
       ? includesOrWildcard(resources, resource)
       : includesOrWildcard(resources, `${resource}/${subresource}`) ||
         includesOrWildcard(resources, `*/${subresource}`)) &&
-    (resourceNames.length === 0 || resourceNames.includes(name))
+    (!resourceNames?.length || resourceNames.includes(name))
   );
 }
 
@@ -110,13 +134,8 @@ export function ruleAllows(rule: PolicyRule, attributes: AuthorizerAttributes): 
  * missing.
  */
 export function getUserRules(cache: WatchCache, user: UserInfo, namespace: string) {
-  const bindings = [...iterateBindings(cache, user, namespace)].map(([binding]) => binding);
-  return {
-    rules: bindings.flatMap((binding) => getBoundRole(cache, binding)?.rules ?? []),
-    errors: bindings
-      .filter((binding) => getBoundRole(cache, binding) === null)
-      .map(formatMissingRole),
-  };
+  const { grants, errors } = resolveGrants(cache, user, namespace);
+  return { rules: grants.flatMap(({ rules }) => rules), errors };
 }
 
 export const EMPTY_ATTRIBUTES: AuthorizerAttributes = {

@@ -3,6 +3,7 @@
  * They are updated with each change, so that the cost of a request does not grow with the cluster.
  */
 
+import { isSameJson } from '../../kernel/json';
 import type { RoleBinding, Subject } from '../../kube/rbac';
 import type { PersistentVolume } from '../../kube/storage';
 import type { KubeObject, Pod } from '../../kube/types';
@@ -55,8 +56,7 @@ export function updateRelations(
   object: KubeObject | null,
   before: KubeObject | null,
 ): Relations {
-  if (getIndexKeys(key, object).join('\0') === getIndexKeys(key, before).join('\0'))
-    return relations;
+  if (isSameJson(getIndexKeys(key, object), getIndexKeys(key, before))) return relations;
   return relations
     .withAll(getRelationEntries(key, before).map(([entryKey]) => [entryKey, null]))
     .withAll(getRelationEntries(key, object));

@@ -186,8 +186,8 @@ function recordUpdate(
 ): ManagedFields {
   const { owner, time } = write;
   const { changed, removed } = compareOwnable(write, live ?? {}, desired, true);
-  const rest = entries.flatMap((entry) =>
-    removeFields(entry, isSameManager(entry, owner) ? removed : union(changed, removed)),
+  const rest = removeFromEach(entries, (entry) =>
+    isSameManager(entry, owner) ? removed : union(changed, removed),
   );
   if (changed === undefined) return rest;
   const ownFields = rest.find((entry) => isSameManager(entry, owner))?.fieldsV1;
@@ -230,10 +230,20 @@ function withEntry(
     : [...others, createManagedFieldsEntry(owner, time, set)].sort(compareEntries);
 }
 
-function removeFields(entry: ManagedFieldsEntry, removedFields: FieldPaths): ManagedFields {
-  const set = difference(entry.fieldsV1, removedFields);
-  if (set === undefined) return NO_ENTRIES;
-  return [set === entry.fieldsV1 ? entry : createManagedFieldsEntry(entry, entry.time, set)];
+/** Returns the same list if no entry loses a field. */
+function removeFromEach(
+  entries: ManagedFields,
+  getRemoved: (entry: ManagedFieldsEntry) => FieldPaths,
+): ManagedFields {
+  const rest: ManagedFieldsEntry[] = [];
+  for (const entry of entries) {
+    const set = difference(entry.fieldsV1, getRemoved(entry));
+    if (set === entry.fieldsV1) rest.push(entry);
+    else if (set !== undefined) rest.push(createManagedFieldsEntry(entry, entry.time, set));
+  }
+  return rest.length === entries.length && rest.every((entry, i) => entry === entries[i])
+    ? entries
+    : rest;
 }
 
 const ENTRY_SORT_KEYS = ['operation', 'time', 'manager', 'apiVersion', 'subresource'] as const;
@@ -303,8 +313,8 @@ function toStoredEntries(
   const owners = entries
     .filter(ownsAnyOf(REPLICAS_FIELD))
     .map((entry) => ({ ...entry, apiVersion }));
-  const keptEntries = (metadata.managedFields ?? NO_ENTRIES).flatMap((entry) =>
-    owners.some((other) => isSameManager(entry, other)) ? entry : removeFields(entry, replicas),
+  const keptEntries = removeFromEach(metadata.managedFields ?? NO_ENTRIES, (entry) =>
+    owners.some((other) => isSameManager(entry, other)) ? undefined : replicas,
   );
   return owners
     .filter((entry) => !keptEntries.some((other) => isSameManager(entry, other)))
@@ -396,7 +406,7 @@ export function serverSideApply(
     const conflicts = findConflicts(others, contested);
     if (conflicts !== null) return conflicts;
   }
-  const rest = others.flatMap((entry) => removeFields(entry, union(changed, removed)));
+  const rest = removeFromEach(others, () => union(changed, removed));
   const time = isSameJson(liveValue, next) ? lastEntry?.time : write.time;
   const value = rebaseOnStored(
     shape,

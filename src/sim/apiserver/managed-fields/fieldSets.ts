@@ -6,15 +6,16 @@
 
 import { canonicalJson } from '../../kernel/json';
 import type { FieldSet, ManagedFieldsEntry } from '../../kube/types';
+import { memoizeByIdentity, memoizeByText } from '../memoize';
 
 /** undefined = the empty set. */
 export type FieldPaths = FieldSet | undefined;
-type Children = Record<string, FieldSet>;
 
 /** The set that contains this path and nothing below it. */
 export const LEAF: FieldSet = {};
 
 export function isEmpty(value: object): boolean {
+  if (Array.isArray(value)) return value.length === 0;
   for (const _ in value) return false;
   return true;
 }
@@ -23,23 +24,54 @@ export function isMember(set: FieldPaths): boolean {
   return set !== undefined && (set['.'] !== undefined || isEmpty(set));
 }
 
-/** Takes ownership of `children` and may mutate it. */
-export function createSetNode(includesSelf: boolean, children: Children | undefined): FieldPaths {
-  if (children === undefined) return includesSelf ? LEAF : undefined;
-  if (includesSelf) children['.'] = LEAF;
+/**
+ * The children of a node under construction. Adding the same children in the same order leads to
+ * the same object. Thousands of pods thus share a few sets, and operations can be cached by identity.
+ */
+export interface Children {
+  readonly earlier: Children | undefined;
+  readonly step: string;
+  readonly child: FieldSet;
+  /** The results of adding one more child, by step and child. */
+  extensions: Extensions | undefined;
+  node: FieldSet | undefined;
+}
+type Extensions = Map<string, Map<FieldSet, Children>>;
+
+const firstChildren: Extensions = new Map();
+let childrenCount = 0;
+/** Steps can hold unique values, such as a pod's address, so the sharing starts over at times. */
+const MAX_SHARED_CHILDREN = 8192;
+
+export function addChild(
+  earlier: Children | undefined,
+  step: string,
+  child: FieldPaths,
+): Children | undefined {
+  if (child === undefined) return earlier;
+  if (earlier !== undefined) earlier.extensions ??= new Map();
+  const extensions = earlier?.extensions ?? firstChildren;
+  const byChild = extensions.get(step) ?? new Map<FieldSet, Children>();
+  let children = byChild.get(child);
+  if (children === undefined) {
+    childrenCount += 1;
+    if (childrenCount % MAX_SHARED_CHILDREN === 0) firstChildren.clear();
+    children = { earlier, step, child, extensions: undefined, node: undefined };
+    extensions.set(step, byChild.set(child, children));
+  }
   return children;
 }
 
-/** Adds a child to a node under construction. */
-export function addChild(
-  children: Children | undefined,
-  step: string,
-  set: FieldPaths,
-): Children | undefined {
-  if (set === undefined) return children;
-  const steps = children ?? {};
-  steps[step] = set;
-  return steps;
+export function createSetNode(includesSelf: boolean, children: Children | undefined): FieldPaths {
+  if (children === undefined) return includesSelf ? LEAF : undefined;
+  if (includesSelf) return createSetNode(false, addChild(children, '.', LEAF));
+  if (children.node === undefined) {
+    const entries: [string, FieldSet][] = [];
+    for (let at: Children | undefined = children; at !== undefined; at = at.earlier)
+      entries.push([at.step, at.child]);
+    children.node = Object.fromEntries(entries.reverse());
+  }
+  return children.node;
 }
 
 /** Builds a set from dotted paths such as `spec.replicas`. */
@@ -51,12 +83,12 @@ export function fieldSetFromPaths(...paths: readonly string[]): FieldPaths {
 
 export function union(a: FieldPaths, b: FieldPaths): FieldPaths {
   if (a === undefined || b === undefined || a === b) return a ?? b;
-  return combineSets(a, b, isMember(a) || isMember(b), union);
+  return combineForUnion(a)(b) ?? undefined;
 }
 
 export function difference(a: FieldPaths, b: FieldPaths): FieldPaths {
   if (a === undefined || b === undefined) return a;
-  return a === b ? undefined : combineSets(a, b, isMember(a) && !isMember(b), difference);
+  return a === b ? undefined : (combineForDifference(a)(b) ?? undefined);
 }
 
 export function intersection(a: FieldPaths, b: FieldPaths): FieldPaths {
@@ -66,7 +98,24 @@ export function intersection(a: FieldPaths, b: FieldPaths): FieldPaths {
 /** Removes the paths of `b` and everything below them. */
 export function excludeSubtrees(a: FieldPaths, b: FieldPaths): FieldPaths {
   if (a === undefined || b === undefined) return a;
-  return isMember(b) ? undefined : combineSets(a, b, isMember(a), excludeSubtrees);
+  return combineForExclusion(a)(b) ?? undefined;
+}
+
+const combineForUnion = memoizeOperation((a, b) =>
+  combineSets(a, b, isMember(a) || isMember(b), union),
+);
+const combineForDifference = memoizeOperation((a, b) =>
+  combineSets(a, b, isMember(a) && !isMember(b), difference),
+);
+const combineForExclusion = memoizeOperation((a, b) =>
+  isMember(b) ? undefined : combineSets(a, b, isMember(a), excludeSubtrees),
+);
+
+/** The empty set is cached as null. */
+function memoizeOperation(operation: (a: FieldSet, b: FieldSet) => FieldPaths) {
+  return memoizeByIdentity((a: FieldSet) =>
+    memoizeByIdentity((b: FieldSet) => operation(a, b) ?? null),
+  );
 }
 
 function combineSets(
@@ -133,42 +182,35 @@ export function parseFieldSet(input: unknown): FieldPaths {
   return createSetNode('.' in input || children === undefined, children);
 }
 
-// Thousands of pods share the same few sets, so each is interned together with its packed text for
-// etcd: `spec(containers(k:{'name':'web'}(. image name)))`. Both maps are only caches.
-
-const packedTextCache = new WeakMap<FieldSet, string>();
-const internedSets = new Map<string, FieldSet>();
-const MAX_INTERNED_SETS = 4096;
-
 /** Returns the canonical instance of a set, with sorted steps. */
-export function internFieldSet(set: FieldSet): FieldSet {
-  return unpack(pack(set));
-}
+export const internFieldSet = memoizeByIdentity((set: FieldSet): FieldSet => {
+  let children: Children | undefined;
+  for (const step of Object.keys(set).sort())
+    children = addChild(children, step, internFieldSet(set[step] ?? LEAF));
+  return createSetNode(false, children) ?? LEAF;
+});
 
-function pack(set: FieldSet): string {
-  const cached = packedTextCache.get(set);
-  if (cached !== undefined) return cached;
-  let text = '';
-  for (const step of Object.keys(set).sort()) {
-    const children = set[step] ?? LEAF;
-    text += `${text === '' ? '' : ' '}${packStep(step)}${isEmpty(children) ? '' : `(${pack(children)})`}`;
-  }
-  return text;
-}
+/** Returns a set's text in etcd: `spec(containers(k:{'name':'web'}(. image name)))`. */
+const pack = memoizeByIdentity((set: FieldSet): string =>
+  Object.keys(set)
+    .sort()
+    .map((step) => {
+      const inner = pack(set[step] ?? LEAF);
+      return inner === '' ? packStep(step) : `${packStep(step)}(${inner})`;
+    })
+    .join(' '),
+);
 
-function packStep(step: string): string {
-  if (/^f:\w[\w./-]*$/.test(step)) return step.slice(2);
-  return escapeToken(step).replaceAll('"', "'");
-}
+const packStep = memoizeByText((step) =>
+  /^f:\w[\w./-]*$/.test(step) ? step.slice(2) : escapeToken(step).replaceAll('"', "'"),
+);
 
-function escapeToken(text: string): string {
-  return text.replace(/[ ()%']/g, (char) => `%${char.charCodeAt(0).toString(16)}`);
-}
+const escapeToken = memoizeByText((text) =>
+  text.replace(/[ ()%']/g, (char) => `%${char.charCodeAt(0).toString(16)}`),
+);
 
-function unpack(text: string): FieldSet {
-  const cached = internedSets.get(text);
-  if (cached !== undefined) return cached;
-  const set: Children = {};
+const unpack = memoizeByText((text): FieldSet => {
+  const set: Record<string, FieldSet> = {};
   let [depth, step, start] = [0, '', 0];
   for (const { 0: word, index } of text.matchAll(/[()]|[^ ()]+/g)) {
     if (word === '(') {
@@ -180,11 +222,8 @@ function unpack(text: string): FieldSet {
       set[step] = LEAF;
     }
   }
-  if (internedSets.size >= MAX_INTERNED_SETS) internedSets.clear();
-  internedSets.set(text, set);
-  packedTextCache.set(set, text);
-  return set;
-}
+  return internFieldSet(set);
+});
 
 /** Packs an entry into the single line that is stored in etcd. */
 export function packEntry(entry: ManagedFieldsEntry): string {

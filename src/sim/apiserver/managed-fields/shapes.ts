@@ -1,6 +1,7 @@
 /** The merge schemas ("shapes") that server-side apply uses for built-in and custom types. */
 
 import { canonicalJson } from '../../kernel/json';
+import { memoizeByText } from '../memoize';
 import { API_TYPES } from '../server/decoding';
 import { isJsonObject, TYPE_MARKERS } from '../server/patching';
 import { isEmpty } from './fieldSets';
@@ -78,6 +79,8 @@ const structCache = new Map<string, Shape>();
  * type.
  */
 export function getShape(type: string, isAtomic = false, keys?: Fields): Shape {
+  const cached = structCache.get(type);
+  if (cached !== undefined) return isAtomic ? { ...cached, isAtomic } : cached;
   if (type.startsWith('[]'))
     return createShape('list', {
       item: getShape(type.slice(2), isAtomic),
@@ -89,7 +92,7 @@ export function getShape(type: string, isAtomic = false, keys?: Fields): Shape {
   if (type === 'any') return ANY_SHAPE;
   const [form] = getScalarInfo(type) ?? [];
   if (form !== undefined) return createShape(form, { isAtomic: true });
-  const struct = structCache.get(type) ?? createStructShape(type);
+  const struct = createStructShape(type);
   return isAtomic ? { ...struct, isAtomic } : struct;
 }
 
@@ -172,9 +175,17 @@ export function getFieldShape({ fields, item }: Shape, name: string): Shape {
   return fields.get(name)?.shape ?? item ?? ANY_SHAPE;
 }
 
+/** Most lists have one key, with a few recurring values. */
+const getKeyStep = memoizeByText((name) =>
+  memoizeByText((value) => `k:${JSON.stringify({ [name]: value })}`),
+);
+
 /** Returns the path step that identifies an item of a non-atomic list. */
 export function getItemStep({ keys }: Shape, item: unknown): string {
   if (keys.length === 0) return `v:${canonicalJson(item)}`;
+  const onlyKey = keys.length === 1 ? keys[0]?.[0] : undefined;
+  const onlyValue = onlyKey === undefined ? undefined : asFields(item)[onlyKey];
+  if (onlyKey !== undefined && typeof onlyValue === 'string') return getKeyStep(onlyKey)(onlyValue);
   let text = '';
   for (const [name, defaultValue] of keys) {
     const value = asFields(item)[name] ?? defaultValue;

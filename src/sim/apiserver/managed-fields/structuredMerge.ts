@@ -4,10 +4,11 @@
  */
 
 import { isSameJson } from '../../kernel/json';
-import type { FieldSet } from '../../kube/types';
+
 import { isJsonObject } from '../server/patching';
 import {
   addChild,
+  type Children,
   createSetNode,
   difference,
   type FieldPaths,
@@ -26,11 +27,8 @@ import {
   getItemStep,
   getOwnField,
   mapFields,
-  normalizeAsGo,
   type Shape,
 } from './shapes';
-
-type Children = Record<string, FieldSet> | undefined;
 
 export interface Comparison {
   /** Fields that were added or modified. */
@@ -64,8 +62,24 @@ function groupByPathElement(shape: Shape, list: unknown): Map<string, unknown[]>
   return items;
 }
 
+/** Compares the values that `normalizeAsGo` would return, without building them. */
 function isSameInGo(shape: Shape, a: unknown, b: unknown): boolean {
-  return isSameJson(a, b) || isSameJson(normalizeAsGo(shape, a), normalizeAsGo(shape, b));
+  if (a === b) return true;
+  if (Array.isArray(a) && Array.isArray(b))
+    return (
+      a.length === b.length && a.every((item, i) => isSameInGo(shape.item ?? ANY_SHAPE, item, b[i]))
+    );
+  if (!isJsonObject(a) || !isJsonObject(b)) return false;
+  const isSameField = (name: string) => {
+    const field = shape.fields.get(name);
+    const x = applyGoZeroValue(field, getOwnField(a, name));
+    const y = applyGoZeroValue(field, getOwnField(b, name));
+    return isSameInGo(getFieldShape(shape, name), x, y);
+  };
+  return (
+    Object.keys(a).every(isSameField) &&
+    Object.keys(b).every((name) => Object.hasOwn(a, name) || isSameField(name))
+  );
 }
 
 /**
@@ -79,50 +93,73 @@ export function compareValues(shape: Shape, a: unknown, b: unknown, isTyped: boo
     if (a === undefined || b === undefined) return a === undefined ? CHANGED : REMOVED;
     return (isTyped ? isSameInGo(shape, a, b) : isSameJson(a, b)) ? NO_DIFFERENCE : CHANGED;
   }
-  let changed: Children;
-  let removed: Children;
-  const add = (step: string, comparison: Comparison) => {
-    changed = addChild(changed, step, comparison.changed);
-    removed = addChild(removed, step, comparison.removed);
-  };
-  if (shape.form === 'list') {
-    const [old, current, itemShape] = [
-      groupByPathElement(shape, a),
-      groupByPathElement(shape, b),
-      shape.item ?? ANY_SHAPE,
-    ];
-    for (const [step, items] of current)
-      add(step, compareItems(itemShape, old.get(step) ?? [], items, isTyped));
-    for (const [step, items] of old)
-      if (!current.has(step)) add(step, compareItems(itemShape, items, [], isTyped));
-  } else {
-    const old = asFields(a);
-    const current = asFields(b);
-    const visit = (name: string) => {
-      const field = shape.fields.get(name);
-      const x = applyGoZeroValue(isTyped && old === a ? field : undefined, getOwnField(old, name));
-      const y = applyGoZeroValue(
-        isTyped && current === b ? field : undefined,
-        getOwnField(current, name),
-      );
-      if (x !== y)
-        add(
-          field?.step ?? `f:${name}`,
-          compareValues(field?.shape ?? shape.item ?? ANY_SHAPE, x, y, isTyped),
-        );
-    };
-    for (const name in current) if (current[name] !== old[name] || old !== a) visit(name);
-    for (const name in old) if (!Object.hasOwn(current, name)) visit(name);
-    if (hasZeros)
-      for (const name of shape.written) if (!(name in current || name in old)) visit(name);
-  }
+  const children: ChildChanges = { changed: undefined, removed: undefined };
+  if (shape.form === 'list') compareLists(shape, a, b, isTyped, children);
+  else compareFields(shape, a, b, isTyped, children);
   // In an untyped field, a map can be replaced by another type.
   const isTypeChange =
     shape.form === 'any' && a != null && b != null && isJsonObject(a) !== isJsonObject(b);
   return {
-    changed: createSetNode(a === undefined || isTypeChange, changed),
-    removed: createSetNode(b === undefined, removed),
+    changed: createSetNode(a === undefined || isTypeChange, children.changed),
+    removed: createSetNode(b === undefined, children.removed),
   };
+}
+
+/** Collects the comparisons of a value's fields or items. */
+interface ChildChanges {
+  changed: Children | undefined;
+  removed: Children | undefined;
+}
+
+function addComparison(children: ChildChanges, step: string, { changed, removed }: Comparison) {
+  children.changed = addChild(children.changed, step, changed);
+  children.removed = addChild(children.removed, step, removed);
+}
+
+function compareLists(
+  shape: Shape,
+  a: unknown,
+  b: unknown,
+  isTyped: boolean,
+  children: ChildChanges,
+): void {
+  const old = groupByPathElement(shape, a);
+  const current = groupByPathElement(shape, b);
+  const itemShape = shape.item ?? ANY_SHAPE;
+  current.forEach((items, step) => {
+    addComparison(children, step, compareItems(itemShape, old.get(step) ?? [], items, isTyped));
+  });
+  old.forEach((items, step) => {
+    if (!current.has(step))
+      addComparison(children, step, compareItems(itemShape, items, [], isTyped));
+  });
+}
+
+function compareFields(
+  shape: Shape,
+  a: unknown,
+  b: unknown,
+  isTyped: boolean,
+  children: ChildChanges,
+): void {
+  const old = asFields(a);
+  const current = asFields(b);
+  const visit = (name: string, before: unknown, after: unknown) => {
+    const field = shape.fields.get(name);
+    const x = isTyped && old === a ? applyGoZeroValue(field, before) : before;
+    const y = isTyped && current === b ? applyGoZeroValue(field, after) : after;
+    if (x === y) return;
+    const comparison = compareValues(field?.shape ?? shape.item ?? ANY_SHAPE, x, y, isTyped);
+    addComparison(children, field?.step ?? `f:${name}`, comparison);
+  };
+  for (const name in current) {
+    if (old !== a) visit(name, undefined, current[name]);
+    else if (current[name] !== old[name]) visit(name, getOwnField(old, name), current[name]);
+  }
+  for (const name in old) if (!Object.hasOwn(current, name)) visit(name, old[name], undefined);
+  if (isTyped && !shape.isAtomic)
+    for (const name of shape.written)
+      if (!(name in current || name in old)) visit(name, undefined, undefined);
 }
 
 /** Several items with the same key are owned together, as a whole. */
@@ -142,7 +179,7 @@ export function toFieldSet(shape: Shape, value: unknown, includesSelf = false): 
     return shape.form === 'list' && !shape.isAtomic && value !== null && !includesSelf
       ? undefined
       : LEAF;
-  let children: Children;
+  let children: Children | undefined;
   if (shape.form === 'list')
     for (const [step, items] of groupByPathElement(shape, value)) {
       const claims = items.length > 1 ? LEAF : toFieldSet(shape.item ?? ANY_SHAPE, items[0], true);
@@ -228,7 +265,7 @@ export function pruneFields(
 
 /** Adds every declared field that leads to one of the set's paths. */
 function addParentStructs(shape: Shape, set: FieldPaths, isDeclared = false): FieldPaths {
-  let children: Children;
+  let children: Children | undefined;
   for (const [step, inner] of Object.entries(set ?? LEAF)) {
     const name = step.slice(2);
     if (step !== '.')

@@ -10,13 +10,14 @@ import type { Status } from '../../kube/types';
 import type { AuditRule } from '../commandLine';
 import type { AuditEvent, InFlightRequest, Reply, RequestInfo, StageResult } from '../types';
 import type { ApiServerContext } from './etcdClient';
+import { updateRequest } from './updates';
 
 /** This stage never rejects a request. */
 export function runAuditStage(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
   if (ctx.state.options.audit === null) return { event: 'PASSED' };
   recordAuditEvent(ctx, inFlight, 'RequestReceived');
   const headers = { ...inFlight.headers, 'audit-id': getAuditId(ctx, inFlight) };
-  return { event: 'PASSED', flight: { ...inFlight, headers } };
+  return { event: 'PASSED', flight: updateRequest(inFlight, { headers }) };
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { InFlightRequest, ServerOptions, StageResult } from '../types';
+import { updateRequest } from './updates';
 
 /**
  * The CORS stage only tells browsers which origins may read the response (apiserver
@@ -21,7 +22,7 @@ export function runCorsStage(options: ServerOptions, inFlight: InFlightRequest):
   };
   // A preflight request has no credentials, so it is answered before authentication.
   if (method === 'OPTIONS') return { event: 'ANSWERED', reply: { code: 204, body: '', headers } };
-  return { event: 'PASSED', flight: { ...inFlight, headers } };
+  return { event: 'PASSED', flight: updateRequest(inFlight, { headers }) };
 }
 
 const CORS_HELP = String.raw`help: List of allowed origins for CORS, comma separated. An allowed origin can be a regular expression to support subdomain matching. If this list is empty CORS will not be enabled. Please ensure each expression matches the entire hostname by anchoring to the start with '^' or including the '//' prefix, and by anchoring to the end with '$' or including the ':' port separator suffix. Examples of valid expressions are '//example\.com(:|$)' and '^https://example\.com(:|$)'`;

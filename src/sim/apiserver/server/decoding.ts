@@ -4,7 +4,7 @@
  */
 
 import { canonicalizeQuantity, getQuantityError } from '../../kube/quantity';
-import { parseTime } from '../../kube/time';
+import { isTime } from '../../kube/time';
 import table from '../fields.json' with { type: 'json' };
 import type { Kind } from '../kinds/kind';
 import { pruneUnknownFields } from '../kinds/schemaRules';
@@ -30,10 +30,11 @@ export const API_TYPES = table as unknown as Readonly<
   Record<string, Readonly<Record<string, string>> | readonly string[]>
 >;
 
-export function decodeAs(type: string, value: unknown): DecodeResult {
-  const state: DecodeState = { unknown: [], error: '' };
-  const decoded = getDecoder(type)(value, { struct: type, path: '', indexedPath: '' }, state);
-  return { value: decoded, ...state };
+export function decodeAs(type: string, input: unknown): DecodeResult {
+  const state: DecodeState = { root: type, steps: [], unknown: [], error: '', errorPath: null };
+  const value = getDecoder(type)(input, state);
+  const { unknown, error, errorPath } = state;
+  return errorPath === null ? { value, unknown, error } : { value, unknown, error, errorPath };
 }
 
 /** Decodes an object of any kind. A custom resource is pruned by its schema. */
@@ -50,17 +51,49 @@ export function decodeKind(
 }
 
 interface DecodeState {
+  /** The type of the whole value. */
+  readonly root: string;
+  /** The way to the current value: struct fields, list indexes and map keys. */
+  readonly steps: (StructField | number | string)[];
   readonly unknown: string[];
   error: string;
-  errorPath?: string;
+  errorPath: string | null;
 }
-/** A value's enclosing struct and its path, without and with list indexes. */
-interface FieldLocation {
+type Decoder = (value: unknown, state: DecodeState) => unknown;
+
+interface StructField {
   readonly struct: string;
-  readonly path: string;
-  readonly indexedPath: string;
+  readonly name: string;
+  readonly type: string;
+  /** Resolved on first use, because types can be recursive. */
+  decoder: Decoder | null;
+  /** A missing time is written as null, except in metadata. */
+  readonly keepsNull: boolean;
+  /** True for the decoded values that Go would not write again (omitempty). */
+  readonly isOmitted: (value: unknown) => boolean;
 }
-type Decoder = (value: unknown, location: FieldLocation, state: DecodeState) => unknown;
+
+/** Formats the path of the current value, or of its field `name`, with indexes and keys. */
+function formatPath({ steps }: DecodeState, name?: string): string {
+  let path = '';
+  for (const step of name === undefined ? steps : [...steps, { name }]) {
+    if (typeof step === 'object') path += path === '' ? step.name : `.${step.name}`;
+    else path += typeof step === 'number' ? `[${step}]` : `.${step}`;
+  }
+  return path;
+}
+
+function decodeChild(
+  decoder: Decoder,
+  value: unknown,
+  step: DecodeState['steps'][number],
+  state: DecodeState,
+): unknown {
+  state.steps.push(step);
+  const decoded = decoder(value, state);
+  state.steps.pop();
+  return decoded;
+}
 
 const decoderCache = new Map<string, Decoder>();
 
@@ -112,22 +145,18 @@ function createDecoder(type: string): Decoder {
 }
 
 function createScalarDecoder(goTypeName: string, isValid: (value: unknown) => boolean): Decoder {
-  return (value, location, state) =>
-    isValid(value) ? value : recordMismatch(value, goTypeName, location, state);
+  return (value, state) => (isValid(value) ? value : recordMismatch(value, goTypeName, state));
 }
 
 /** Only the first mismatch is reported. */
-function recordMismatch(
-  value: unknown,
-  goTypeName: string,
-  location: FieldLocation,
-  state: DecodeState,
-): undefined {
+function recordMismatch(value: unknown, goTypeName: string, state: DecodeState): undefined {
   if (state.error !== '') return undefined;
   const isNumber = typeof value === 'number' && goTypeName.startsWith('int');
   const actual = isNumber ? `number ${value}` : getGoJsonTypeName(value);
-  state.errorPath = location.indexedPath;
-  state.error = `json: cannot unmarshal ${actual} into Go struct field ${location.struct}.${location.path} of type ${goTypeName}`;
+  const fields = state.steps.filter((step) => typeof step === 'object');
+  const field = `${fields.at(-1)?.struct ?? state.root}.${fields.map(({ name }) => name).join('.')}`;
+  state.errorPath = formatPath(state);
+  state.error = `json: cannot unmarshal ${actual} into Go struct field ${field} of type ${goTypeName}`;
   return undefined;
 }
 
@@ -144,36 +173,30 @@ function formatGoType(type: string): string {
 }
 
 function createListDecoder(type: string): Decoder {
-  const decodeItem = getDecoder(type.slice(2));
-  return (value, location, state) => {
-    if (!Array.isArray(value)) return recordMismatch(value, formatGoType(type), location, state);
-    let isSame = true;
-    const decoded = value.map((element, i) => {
-      const next = decodeItem(
-        element ?? getZeroValue(type.slice(2)),
-        { ...location, indexedPath: `${location.indexedPath}[${i}]` },
-        state,
-      );
-      if (next !== element) isSame = false;
-      return next;
-    });
-    return isSame ? value : decoded;
+  const itemType = type.slice(2);
+  const decodeItem = getDecoder(itemType);
+  return (value, state) => {
+    if (!Array.isArray(value)) return recordMismatch(value, formatGoType(type), state);
+    let decoded: unknown[] = value;
+    for (let i = 0; i < value.length; i += 1) {
+      const item = decodeChild(decodeItem, value[i] ?? getZeroValue(itemType), i, state);
+      if (item === value[i]) continue;
+      if (decoded === value) decoded = [...value];
+      decoded[i] = item;
+    }
+    return decoded;
   };
 }
 
 function createMapDecoder(type: string): Decoder {
-  const inner = type.slice('map[string]'.length);
-  const decodeItem = getDecoder(inner);
-  return (value, location, state) => {
-    if (!isObject(value)) return recordMismatch(value, formatGoType(type), location, state);
-    return mapValuesIfChanged(value, (element, key) =>
-      decodeItem(
-        element === null ? getZeroValue(inner) : element,
-        { ...location, indexedPath: `${location.indexedPath}.${key}` },
-        state,
-      ),
-    );
-  };
+  const itemType = type.slice('map[string]'.length);
+  const decodeItem = getDecoder(itemType);
+  const decodeEntry: EntryDecoder = (element, key, state) =>
+    decodeChild(decodeItem, element === null ? getZeroValue(itemType) : element, key, state);
+  return (value, state) =>
+    isObject(value)
+      ? decodeEntries(value, decodeEntry, state)
+      : recordMismatch(value, formatGoType(type), state);
 }
 
 /** Returns Go's value for a null or missing field; undefined = nil. */
@@ -191,52 +214,44 @@ function getZeroValue(type: string): unknown {
 const ALWAYS_PRESENT_PATTERN =
   /!$|^(Pod|PodTemplate|Deployment|(Replica|Stateful|Daemon)Set|ReplicationController|(Cron)?Job|HorizontalPodAutoscaler|Ingress(Class)?|NetworkPolicy|LimitRange|ResourceQuota|APIService|ValidatingAdmissionPolicy(Binding)?|FlowSchema|PriorityLevelConfiguration|IPAddress|ServiceCIDR)Spec$/;
 
-/**
- * Objects that have already been decoded, with their type. Writers send back most of what they
- * received.
- */
-const decodedTypeCache = new WeakMap<object, string>();
-
-function createObjectDecoder(type: string, fields: Readonly<Record<string, string>>): Decoder {
-  const fieldDecoders = new Map<string, Decoder>();
-  const zeros: [string, unknown][] = [];
-  const zeroOmitted = getZeroOmittedFields(type, fields);
-  for (const [name, fieldType] of Object.entries(fields)) {
+function createObjectDecoder(type: string, fieldTypes: Readonly<Record<string, string>>): Decoder {
+  const fields = new Map<string, StructField>();
+  const zeros: { readonly name: string; readonly zero: unknown }[] = [];
+  const zeroOmitted = getZeroOmittedFields(type, fieldTypes);
+  for (const [name, fieldType] of Object.entries(fieldTypes)) {
     if (ALWAYS_PRESENT_PATTERN.test(fieldType) || (name === 'state' && type === 'ContainerStatus'))
-      zeros.push([name, getZeroValue(fieldType.replace('!', ''))]);
-    let decoder: Decoder | null = null;
-    // Resolved lazily, because types can be recursive.
-    fieldDecoders.set(name, (...args) => {
-      decoder ??= UNION_DECODERS[`${type}.${name}`] ?? getDecoder(fieldType);
-      return decoder(...args);
+      zeros.push({ name, zero: getZeroValue(fieldType.replace('!', '')) });
+    fields.set(name, {
+      struct: type,
+      name,
+      type: fieldType,
+      decoder: UNION_DECODERS[`${type}.${name}`] ?? null,
+      keepsNull: /^(Micro)?Time/.test(fieldType) && type !== 'ObjectMeta',
+      isOmitted: zeroOmitted.has(name) ? isZero : getOmissionTest(fieldType),
     });
   }
-  return (value, location, state) => {
-    if (!isObject(value)) return recordMismatch(value, formatGoType(type), location, state);
-    if (decodedTypeCache.get(value) === type) return value;
-    const unknownCountBefore = state.unknown.length;
+  const decodeField: EntryDecoder = (element, name, state) => {
+    if (element === undefined) return undefined;
+    const field = fields.get(name);
+    if (field === undefined) {
+      state.unknown.push(formatPath(state, name));
+      return undefined;
+    }
+    if (element === null) return field.keepsNull ? null : undefined;
+    field.decoder ??= getDecoder(field.type);
+    const decoded = decodeChild(field.decoder, element, field, state);
+    return field.isOmitted(decoded) ? undefined : decoded;
+  };
+  // Writers send back most of what they received, so a spec, the largest part, is decoded once.
+  const decodedValues = type.endsWith('Spec') ? new WeakSet<object>() : null;
+  return (value, state) => {
+    if (!isObject(value)) return recordMismatch(value, formatGoType(type), state);
+    if (decodedValues?.has(value)) return value;
     let withZeros = value;
-    for (const [name, zero] of zeros)
+    for (const { name, zero } of zeros)
       if (withZeros[name] == null) withZeros = { ...withZeros, [name]: zero };
-    const decoded = mapValuesIfChanged(withZeros, (element, name) => {
-      const indexedPath = location.indexedPath === '' ? name : `${location.indexedPath}.${name}`;
-      const decoder = fieldDecoders.get(name);
-      if (decoder === undefined) {
-        if (element !== undefined) state.unknown.push(indexedPath);
-        return undefined;
-      }
-      // A missing time is written as null, except in metadata.
-      if (element === null && /^(Micro)?Time/.test(fields[name] ?? '') && type !== 'ObjectMeta')
-        return element;
-      if (element == null) return undefined;
-      const path = location.path === '' ? name : `${location.path}.${name}`;
-      const decoded = decoder(element, { struct: type, path, indexedPath }, state);
-      return (!decoded && zeroOmitted.has(name)) || isOmitted(fields[name] ?? '', decoded)
-        ? undefined
-        : decoded;
-    });
-    if (state.unknown.length === unknownCountBefore && state.error === '')
-      decodedTypeCache.set(decoded, type);
+    const decoded = decodeEntries(withZeros, decodeField, state);
+    if (state.error === '') decodedValues?.add(decoded);
     return decoded;
   };
 }
@@ -259,10 +274,17 @@ function getZeroOmittedFields(type: string, fields: Readonly<Record<string, stri
 }
 
 /** Go omits empty lists, maps and enums unless they are required (omitempty). */
-function isOmitted(type: string, value: unknown): boolean {
-  if (value === '') return Array.isArray(API_TYPES[type]);
-  if (!/^(\[\]|map).*[^!]$/.test(type) || typeof value !== 'object' || value === null) return false;
-  for (const _ in value) return false;
+function getOmissionTest(type: string): StructField['isOmitted'] {
+  if (Array.isArray(API_TYPES[type])) return isZero;
+  return /^(\[\]|map).*[^!]$/.test(type) ? isEmptyCollection : isNeverOmitted;
+}
+
+const isZero = (value: unknown) => !value;
+const isNeverOmitted = () => false;
+
+function isEmptyCollection(value: unknown): boolean {
+  if (Array.isArray(value)) return value.length === 0;
+  for (const _ in value as object | undefined) return false;
   return true;
 }
 
@@ -270,36 +292,40 @@ function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
+type EntryDecoder = (value: unknown, key: string, state: DecodeState) => unknown;
+
 /**
- * Maps an object's values, removing those that become undefined. Returns the original object if
+ * Decodes an object's values, removing those that become undefined. Returns the original object if
  * nothing changed.
  */
-function mapValuesIfChanged(
+function decodeEntries(
   value: Readonly<Record<string, unknown>>,
-  transform: (value: unknown, key: string) => unknown,
+  decodeEntry: EntryDecoder,
+  state: DecodeState,
 ): Readonly<Record<string, unknown>> {
   let next: Record<string, unknown> | null = null;
-  for (const key of Object.keys(value)) {
-    const element = transform(value[key], key);
-    if (element === value[key] && element !== undefined) continue;
+  for (const key in value) {
+    const element = value[key];
+    const decoded = decodeEntry(element, key, state);
+    if (decoded === element && decoded !== undefined) continue;
     next ??= { ...value };
-    if (element === undefined) delete next[key];
-    else next[key] = element;
+    if (decoded === undefined) delete next[key];
+    else next[key] = decoded;
   }
   return next ?? value;
 }
 
-function decodeQuantity(value: unknown, location: FieldLocation, state: DecodeState): unknown {
+function decodeQuantity(value: unknown, state: DecodeState): unknown {
   const text = String(value);
   const error = getQuantityError(text);
   if (error === '') return canonicalizeQuantity(text);
-  if (state.error === '') [state.error, state.errorPath] = [error, location.indexedPath];
+  if (state.error === '') [state.error, state.errorPath] = [error, formatPath(state)];
   return undefined;
 }
 
 /** Requires padded base64. Line breaks are ignored. */
-function decodeBytes(value: unknown, location: FieldLocation, state: DecodeState): unknown {
-  if (typeof value !== 'string') return recordMismatch(value, '[]uint8', location, state);
+function decodeBytes(value: unknown, state: DecodeState): unknown {
+  if (typeof value !== 'string') return recordMismatch(value, '[]uint8', state);
   const text = value.replace(/[\r\n]/g, '');
   const digits = text.search(/[^A-Za-z0-9+/]|$/);
   const remainder = digits % 4;
@@ -311,9 +337,9 @@ function decodeBytes(value: unknown, location: FieldLocation, state: DecodeState
   return undefined;
 }
 
-function decodeTime(value: unknown, location: FieldLocation, state: DecodeState): unknown {
-  if (typeof value !== 'string') return recordMismatch(value, 'string', location, state);
-  if (!Number.isNaN(parseTime(value))) return value;
+function decodeTime(value: unknown, state: DecodeState): unknown {
+  if (typeof value !== 'string') return recordMismatch(value, 'string', state);
+  if (isTime(value)) return value;
   const [layout, yearLayout] = ['2006-01-02T15:04:05Z07:00', '2006'];
   if (state.error === '')
     state.error = `parsing time "${value}" as "${layout}": cannot parse "${value}" as "${yearLayout}"`;

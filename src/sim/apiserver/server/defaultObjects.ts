@@ -5,7 +5,7 @@
  */
 
 import type { TxnResponse } from '../../etcd/mvcc/types';
-import { setProcessTimer } from '../../kube/processLifecycle';
+import { setProcessTimer, updateState } from '../../kube/processLifecycle';
 import { hasChange } from '../../kube/release';
 import { formatTimestamp } from '../../kube/time';
 import type { KubeObject } from '../../kube/types';
@@ -84,7 +84,7 @@ export function ensureDefaultObjects(ctx: ApiServerContext): void {
     return;
   if (etcd.calls.some(({ what }) => what === 'stock')) return;
   const writes = listDefaultObjectSets(ctx).flatMap((objectSet) => buildWrites(ctx, objectSet));
-  if (writes.length === 0) ctx.state = { ...ctx.state, defaultObjectsSync: 'done' };
+  if (writes.length === 0) updateState(ctx, { defaultObjectsSync: 'done' });
   while (writes.length > 0) {
     const batch = writes.splice(0, MAX_TXN_OPS);
     const compare = batch.flatMap((write) => write.compare);
@@ -128,7 +128,7 @@ export function onDefaultObjectsWritten(
   response: TxnResponse | undefined,
 ): void {
   const stocking = response?.succeeded === true ? response.rev : 'paused';
-  ctx.state = { ...ctx.state, defaultObjectsSync: stocking };
+  updateState(ctx, { defaultObjectsSync: stocking });
   if (stocking === 'paused')
     setProcessTimer(ctx, 'stock', response === undefined ? 1_000_000 : 10_000, { type: 'STOCK' });
 }

@@ -6,7 +6,7 @@
 import type { ResponseBody } from '../../etcd/types';
 import { isSameJson } from '../../kernel/json';
 import { type ApiRequest, buildApiPath } from '../../kube/api';
-import { setProcessTimer } from '../../kube/processLifecycle';
+import { setProcessTimer, updateState } from '../../kube/processLifecycle';
 import type { KubeObject } from '../../kube/types';
 import { endpointSliceKind, endpointsKind } from '../kinds/endpointKinds';
 import { getField, type Kind } from '../kinds/kind';
@@ -40,7 +40,7 @@ export function reconcileEndpoints(ctx: ApiServerContext): ApiRequest[] {
   setProcessTimer(ctx, 'advertise', RECONCILE_INTERVAL_MICROS, { type: 'ADVERTISE' });
   // The same reconcile ensures the Service (CreateOrUpdateMasterServiceIfNeeded).
   if (isBootstrapped(ctx) && getKubernetesObject(ctx, serviceKind) === undefined)
-    ctx.state = { ...ctx.state, bootstrapObjectsEnsured: 0 };
+    updateState(ctx, { bootstrapObjectsEnsured: 0 });
   if (type === 'master-count') {
     const publishedAddresses = getAddresses(getKubernetesObject(ctx, endpointsKind));
     return publishEndpoints(
@@ -63,7 +63,7 @@ export function onMasterLeaseResponse(
 ): ApiRequest[] {
   const ip = ctx.state.options['advertise-address'];
   if (response?.op === 'leaseGrant') {
-    ctx.state = { ...ctx.state, masterLease: response.id };
+    updateState(ctx, { masterLease: response.id });
     const value = {
       apiVersion: 'v1',
       kind: 'Endpoints',
@@ -81,7 +81,7 @@ export function onMasterLeaseResponse(
     return [];
   }
   if (response === undefined || (response.op === 'leaseKeepAlive' && response.ttl <= 0)) {
-    ctx.state = { ...ctx.state, masterLease: 0 };
+    updateState(ctx, { masterLease: 0 });
     return [];
   }
   const liveAddresses = listCachedByPrefix(ctx, MASTER_LEASES_PREFIX).flatMap(getAddresses);

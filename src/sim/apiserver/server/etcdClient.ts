@@ -9,10 +9,12 @@ import type { KeyValue, TxnRequest } from '../../etcd/mvcc/types';
 import { DEADLINE_EXCEEDED, LEADER_CHANGED, NO_LEADER, TIMEOUT } from '../../etcd/server/errors';
 import { isReadOperation } from '../../etcd/server/pendingRequests';
 import type { RequestBody, ResponseBody } from '../../etcd/types';
+import type { AllFields } from '../../kernel/update';
 import type { StepContext } from '../../kube/processLifecycle';
-import { setProcessTimer } from '../../kube/processLifecycle';
+import { setProcessTimer, updateState } from '../../kube/processLifecycle';
 import type { KubeObject } from '../../kube/types';
 import { packEntry, unpackEntry } from '../managed-fields/fieldSets';
+import { memoizeByIdentity } from '../memoize';
 import type { ApiServerState, EtcdCall, EtcdConnection, EtcdPurpose } from '../types';
 
 export type ApiServerContext = StepContext<ApiServerState>;
@@ -32,15 +34,12 @@ export function callEtcd(
   requestId = '',
 ): void {
   const { etcd } = ctx.state;
-  const id = nextCallId(ctx);
+  const sent = etcd.sent + 1;
+  const id = formatCallId(ctx, sent);
   const to = etcd.isOpen ? getCurrentEndpoint(etcd) : '';
   if (to !== '') sendToMember(ctx, id, to, kv);
-  setEtcd(ctx, {
-    calls: [
-      ...etcd.calls,
-      { id, to, kv, waitingRequestId: requestId, what: purpose, since: ctx.now },
-    ],
-  });
+  const call = { id, to, kv, waitingRequestId: requestId, what: purpose, since: ctx.now };
+  setEtcd(ctx, { sent, calls: [...etcd.calls, call] });
 }
 
 /**
@@ -66,7 +65,11 @@ export function closeStream(ctx: ApiServerContext, member: string, id: string): 
 function nextCallId(ctx: ApiServerContext): string {
   const sent = ctx.state.etcd.sent + 1;
   setEtcd(ctx, { sent });
-  return `${ctx.self}#etcd${sent}`;
+  return formatCallId(ctx, sent);
+}
+
+function formatCallId({ self }: ApiServerContext, count: number): string {
+  return `${self}#etcd${count}`;
 }
 
 function sendToMember(ctx: ApiServerContext, id: string, to: string, kv: EtcdCall['kv']): void {
@@ -79,7 +82,9 @@ export function getCurrentEndpoint({ endpoints, at }: EtcdConnection): string {
 }
 
 function setEtcd(ctx: ApiServerContext, change: Partial<EtcdConnection>): void {
-  ctx.state = { ...ctx.state, etcd: { ...ctx.state.etcd, ...change } };
+  const { endpoints, at, isOpen, failures, sent, calls } = ctx.state.etcd;
+  const copy: AllFields<EtcdConnection> = { endpoints, at, isOpen, failures, sent, calls };
+  updateState(ctx, { etcd: Object.assign(copy, change) });
 }
 
 /** Marks the connection as open and sends the waiting calls. */
@@ -137,7 +142,7 @@ export function onEtcdMemberLost(ctx: ApiServerContext, member: string): readonl
  */
 function failOver(ctx: ApiServerContext, after: number): void {
   const { endpoints, at } = ctx.state.etcd;
-  ctx.state = { ...ctx.state, cache: { ...ctx.state.cache, stream: '' } };
+  updateState(ctx, { cache: { ...ctx.state.cache, stream: '' } });
   setEtcd(ctx, { at: (at + 1) % endpoints.length, isOpen: false });
   setProcessTimer(ctx, 'connect', after, { type: 'CONNECT' });
 }
@@ -165,9 +170,11 @@ const UNAVAILABLE_ERRORS = [TIMEOUT, LEADER_CHANGED, NO_LEADER];
  */
 export function completeEtcdCall(ctx: ApiServerContext, response: ResponseBody): EtcdCall | null {
   const { etcd, cache } = ctx.state;
-  const pendingCall = etcd.calls.find(({ id }) => id === response.id);
+  const index = etcd.calls.findIndex(({ id }) => id === response.id);
+  const pendingCall = etcd.calls[index];
   if (pendingCall === undefined) return null;
-  setEtcd(ctx, { calls: etcd.calls.filter((call) => call !== pendingCall) });
+  setEtcd(ctx, { calls: etcd.calls.toSpliced(index, 1) });
+  if (response.error === '') return pendingCall;
   const isUnavailable = UNAVAILABLE_ERRORS.some((text) => response.error.startsWith(text));
   const isTimedOut = response.error === DEADLINE_EXCEEDED;
   if (!isUnavailable && !isTimedOut) return pendingCall;
@@ -221,7 +228,7 @@ export function buildOptimisticTxn(
       : ({
           op: 'put',
           key,
-          value: encodeStoredObject(object),
+          value: encodeStoredObject(key, object),
           lease,
           prevKv: false,
           ignoreValue: false,
@@ -235,42 +242,34 @@ export function buildOptimisticTxn(
   };
 }
 
-/**
- * Recently encoded objects by their encoded value, so that values coming back from etcd need no
- * parsing.
- */
-const encodedCache = new Map<string, KubeObject>();
-const MAX_ENCODED_CACHE_SIZE = 256;
+/** The last write of each recent key, so that a value that comes back from etcd needs no parsing. */
+const recentWrites = new Map<string, { readonly value: string; readonly object: KubeObject }>();
+const MAX_RECENT_WRITES = 4096;
 
 /**
  * Encodes an object as JSON (the real server uses protobuf), without its resourceVersion and with
  * packed managedFields.
  */
-function encodeStoredObject(object: KubeObject): string {
-  const { resourceVersion: _, ...metadata } = object.metadata;
-  const stored = { ...object, metadata } as KubeObject;
-  const managedFields = metadata.managedFields?.map(packEntry);
-  const value = JSON.stringify({ ...object, metadata: { ...metadata, managedFields } });
-  encodedCache.set(value, stored);
-  if (encodedCache.size > MAX_ENCODED_CACHE_SIZE) {
-    const [oldest] = encodedCache.keys();
-    if (oldest !== undefined) encodedCache.delete(oldest);
-  }
+function encodeStoredObject(key: string, object: KubeObject): string {
+  const metadata: Record<string, unknown> = { ...object.metadata };
+  metadata.resourceVersion = undefined;
+  metadata.managedFields = object.metadata.managedFields?.map(packEntry);
+  const value = JSON.stringify({ ...object, metadata });
+  if (recentWrites.size >= MAX_RECENT_WRITES) recentWrites.clear();
+  recentWrites.set(key, { value, object });
   return value;
 }
 
 /** Several servers decode the same values, and a replay decodes them again. */
-const decodedCache = new WeakMap<KeyValue, KubeObject>();
-
-export function decodeStoredObject(kv: KeyValue): KubeObject {
-  const cached = decodedCache.get(kv);
-  if (cached !== undefined) return cached;
+export const decodeStoredObject = memoizeByIdentity(({ key, value, mod }: KeyValue): KubeObject => {
+  const written = recentWrites.get(key);
   // Only API servers write under this prefix.
-  const object = encodedCache.get(kv.value) ?? parseStoredValue(kv.value);
-  const versioned = withResourceVersion(object, kv.mod);
-  decodedCache.set(kv, versioned);
-  return versioned;
-}
+  if (written?.value !== value) return withResourceVersion(parseStoredValue(value), mod);
+  // The version comes last, as in a parsed object.
+  const { resourceVersion: _, ...rest } = written.object.metadata;
+  const metadata = Object.assign(rest, { resourceVersion: String(mod) });
+  return { ...written.object, metadata };
+});
 
 function parseStoredValue(value: string): KubeObject {
   const object = JSON.parse(value);

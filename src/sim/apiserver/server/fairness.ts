@@ -6,7 +6,7 @@
 
 import { sha256Hex } from '../../kernel/sha256';
 import { type ApiRequest, buildApiPath, isReadMethod } from '../../kube/api';
-import { addNote, setProcessTimer } from '../../kube/processLifecycle';
+import { addNote, setProcessTimer, updateState } from '../../kube/processLifecycle';
 import { formatTimestamp } from '../../kube/time';
 import { flowSchemaKind, priorityLevelKind } from '../kinds/flowKinds';
 import {
@@ -18,6 +18,7 @@ import {
   type PriorityLevel,
   type Queuing,
 } from '../kinds/flowObjects';
+import { memoizeByIdentity } from '../memoize';
 import type {
   CacheChange,
   FairnessState,
@@ -33,6 +34,7 @@ import type {
 import type { ApiServerContext } from './etcdClient';
 import { createLoopbackRequest } from './loopback';
 import { getRequestTimeout } from './options';
+import { updateRequest } from './updates';
 import { listCachedByPrefix } from './watchCache';
 
 export const EMPTY_FAIRNESS_STATE: FairnessState = { schemas: [], levels: [], isQueuing: false };
@@ -182,7 +184,7 @@ export function runFairnessStage(ctx: ApiServerContext, incoming: InFlightReques
   setProcessTimer(ctx, `queue/${timeoutTimer.id}`, after, timeoutTimer);
   addNote(ctx, 'enqueued', { request: timeoutTimer.id, ...queuedFlow });
   setFairness(ctx, { isQueuing: true });
-  return { event: 'WAITS', flight: { ...inFlight, flow: queuedFlow } };
+  return { event: 'WAITS', flight: updateRequest(inFlight, { flow: queuedFlow }) };
 }
 
 /** The timer that fires when the request `id` has waited too long in its queue. */
@@ -194,7 +196,7 @@ export interface QueueTimeout {
 function classifyByMethod(inFlight: InFlightRequest): InFlightRequest {
   if (inFlight.info.verb === 'watch') return inFlight;
   const level = isReadMethod(inFlight.request.method) ? 'readOnly' : 'mutating';
-  return { ...inFlight, flow: { schema: '', level, distinguisher: '', queue: -1 } };
+  return updateRequest(inFlight, { flow: { schema: '', level, distinguisher: '', queue: -1 } });
 }
 
 function classifyByFlowSchema(
@@ -203,13 +205,8 @@ function classifyByFlowSchema(
   user: UserInfo,
 ): InFlightRequest {
   const { info, request } = inFlight;
-  const schema = state.fairness.schemas.find(({ spec }) =>
-    spec.rules?.some(
-      (rule) =>
-        rule.subjects?.some((subject) => matchesSubject(subject, user)) &&
-        matchesRule(rule, info, request),
-    ),
-  );
+  const userRules = getUserRules(state.fairness.schemas)(user);
+  const schema = userRules.find(({ rule }) => matchesRule(rule, info, request))?.schema;
   if (schema === undefined) return inFlight;
   const { distinguisherMethod, priorityLevelConfiguration } = schema.spec;
   const distinguisher =
@@ -218,12 +215,22 @@ function classifyByFlowSchema(
       : distinguisherMethod.type === 'ByUser'
         ? user.name
         : info.namespace;
-  return {
-    ...inFlight,
+  return updateRequest(inFlight, {
     flow: { schema: schema.name, level: priorityLevelConfiguration.name, distinguisher, queue: -1 },
     headers: inFlight.headers ? { ...inFlight.headers, ...schema.headers } : schema.headers,
-  };
+  });
 }
+
+/** Returns the rules whose subjects include a user, in matching order. */
+const getUserRules = memoizeByIdentity((schemas: FairnessState['schemas']) =>
+  memoizeByIdentity((user: UserInfo) =>
+    schemas.flatMap((schema) =>
+      (schema.spec.rules ?? [])
+        .filter(({ subjects }) => subjects?.some((subject) => matchesSubject(subject, user)))
+        .map((rule) => ({ schema, rule })),
+    ),
+  ),
+);
 
 function matchesSubject(
   { user, group, serviceAccount }: FlowSubject,
@@ -295,11 +302,13 @@ export function setInFlight(
       : inFlight.findIndex((other) => other.request === request);
   const before = inFlight[at];
   if (before === undefined) return;
-  ctx.state = {
-    ...ctx.state,
+  const keepsSeat = next?.flow === before.flow && before.stage !== 'fairness';
+  updateState(ctx, {
     inFlight: next === null ? inFlight.toSpliced(at, 1) : inFlight.with(at, next),
-    occupancyByLevel: updateOccupancy(updateOccupancy(occupancyByLevel, before, -1), next, 1),
-  };
+    occupancyByLevel: keepsSeat
+      ? occupancyByLevel
+      : updateOccupancy(updateOccupancy(occupancyByLevel, before, -1), next, 1),
+  });
 }
 
 function updateOccupancy(
@@ -436,5 +445,5 @@ function setLevel(
 }
 
 function setFairness(ctx: ApiServerContext, change: Partial<FairnessState>): void {
-  ctx.state = { ...ctx.state, fairness: { ...ctx.state.fairness, ...change } };
+  updateState(ctx, { fairness: { ...ctx.state.fairness, ...change } });
 }

@@ -4,7 +4,7 @@ import type { KvResponse } from '../../etcd/kv/types';
 import { createRangeRequest } from '../../etcd/mvcc/keys';
 import type { ApiRequest } from '../../kube/api';
 import { buildApiPath } from '../../kube/api';
-import { setProcessTimer } from '../../kube/processLifecycle';
+import { setProcessTimer, updateState } from '../../kube/processLifecycle';
 import { findKindByResource } from '../kinds';
 import { SYSTEM_PRIORITY_CLASSES } from '../kinds/priorityClassKind';
 import { getAddressAtOffset } from '../kinds/serviceKind';
@@ -28,7 +28,7 @@ export function acquireEventLease(ctx: ApiServerContext): number | null {
   const { eventLease, etcd } = ctx.state;
   const until = ctx.now + EVENT_TTL_SECONDS * 1_000_000;
   if (eventLease !== null && eventLease.until > until && eventLease.used < MAX_OBJECTS_PER_LEASE) {
-    ctx.state = { ...ctx.state, eventLease: { ...eventLease, used: eventLease.used + 1 } };
+    updateState(ctx, { eventLease: { ...eventLease, used: eventLease.used + 1 } });
     return eventLease.id;
   }
   if (!etcd.calls.some(({ what }) => what === 'lease'))
@@ -45,7 +45,7 @@ export function onEventLeaseGranted(
   grant: Extract<KvResponse, { op: 'leaseGrant' }>,
 ): void {
   const until = ctx.now + grant.ttl * 1_000_000;
-  ctx.state = { ...ctx.state, eventLease: { id: grant.id, until, used: 0 } };
+  updateState(ctx, { eventLease: { id: grant.id, until, used: 0 } });
 }
 
 /** The default of --etcd-compaction-interval. */
@@ -95,7 +95,7 @@ export function onCompactionClaimed(
   const [first] = responses;
   const currentVersion = first?.op === 'range' ? (first.kvs[0]?.version ?? 0) : 0;
   const compactor: CompactorState = { time: succeeded ? time + 1 : currentVersion, revision: rev };
-  ctx.state = { ...ctx.state, compactor };
+  updateState(ctx, { compactor });
   if (succeeded && revision > 0) callEtcd(ctx, { op: 'compact', rev: revision }, 'compaction');
 }
 
@@ -173,7 +173,7 @@ export function nextBootstrapRequest(ctx: ApiServerContext): ApiRequest | null {
       readonly metadata: { readonly name: string; readonly namespace?: string };
     };
     const kind = findKindByResource(object.apiVersion, resource);
-    ctx.state = { ...ctx.state, bootstrapObjectsEnsured: next + 1 };
+    updateState(ctx, { bootstrapObjectsEnsured: next + 1 });
     if (
       kind === null ||
       cache.objects.has(getRegistryKey(kind, metadata.namespace ?? '', metadata.name))

@@ -8,6 +8,7 @@ import type { ApiRequest } from '../../kube/api';
 import { setProcessTimer } from '../../kube/processLifecycle';
 import type { InFlightRequest, StageResult } from '../types';
 import type { ApiServerContext } from './etcdClient';
+import { updateRequest } from './updates';
 
 /** The parts of a loopback request that its caller specifies. */
 export type LoopbackRequest = Pick<ApiRequest, 'method' | 'path' | 'body' | 'headers'>;
@@ -56,5 +57,8 @@ export function awaitDelay(
 
 function beginWait(inFlight: InFlightRequest): InFlightRequest {
   const waits = inFlight.waitCounter + 1;
-  return { ...inFlight, waitCounter: waits, pendingWaitId: `${inFlight.request.id}+${waits}` };
+  return updateRequest(inFlight, {
+    waitCounter: waits,
+    pendingWaitId: `${inFlight.request.id}+${waits}`,
+  });
 }

@@ -11,7 +11,7 @@ import {
   type ScrapeResponse,
 } from '../../kube/autoscalers';
 import { matchesRequirements, parseSelectorOrError } from '../../kube/labelSelectors';
-import { setProcessTimer } from '../../kube/processLifecycle';
+import { setProcessTimer, updateState } from '../../kube/processLifecycle';
 import { toRunMicros } from '../../kube/time';
 import type { Reply, RequestInfo } from '../types';
 import { type ApiServerContext, REGISTRY_PREFIX } from './etcdClient';
@@ -32,7 +32,7 @@ export function scrapeKubelets(ctx: ApiServerContext): void {
 export function onScrapeResponse(ctx: ApiServerContext): void {
   const { from, body } = ctx.event;
   const metrics = { ...ctx.state.metrics, [from.slice('kubelet/'.length)]: body as ScrapeResponse };
-  ctx.state = { ...ctx.state, metrics };
+  updateState(ctx, { metrics });
 }
 
 /**

@@ -174,6 +174,7 @@ function validateWrite(inFlight: InFlightRequest): StatusCause[] {
 
 function validateFieldManager(name: string): StatusCause[] {
   const causes: StatusCause[] = [];
+  if (name === '') return causes;
   if (name.length > 128)
     causes.push({
       reason: 'FieldValueTooLong',

@@ -8,7 +8,7 @@ import type { RangeResponse, TxnResponse } from '../../etcd/mvcc/types';
 import type { ResponseBody } from '../../etcd/types';
 import { assert } from '../../kernel/assert';
 import type { ApiRequest, ApiResponse } from '../../kube/api';
-import { addNote, setProcessTimer } from '../../kube/processLifecycle';
+import { addNote, setProcessTimer, updateState } from '../../kube/processLifecycle';
 import type { KubeObject, Status } from '../../kube/types';
 import { runValidatingAdmission } from '../admission/chain';
 import { authenticate } from '../auth/authentication';
@@ -51,6 +51,8 @@ import {
   toErrorReply,
 } from './status';
 import { convertReply } from './table';
+import { copyRequest, updateRequest } from './updates';
+
 import { getUncachedWrites } from './watchCache';
 import { runDecodingStage } from './writeDecoding';
 import { completeWrite, runStorageStage } from './writeStorage';
@@ -76,7 +78,8 @@ const STAGE_HANDLERS: Readonly<Record<Exclude<RequestStage, 'answered'>, StageHa
   negotiation: (_ctx, inFlight) => {
     const rejection = negotiateMediaTypes(inFlight) ?? validateRequestOptions(inFlight);
     if (rejection !== null) return rejectWith(rejection);
-    return ['get', 'list', 'watch'].includes(inFlight.info.verb) ? { event: 'READS' } : PASSED;
+    const { verb } = inFlight.info;
+    return verb === 'get' || verb === 'list' || verb === 'watch' ? { event: 'READS' } : PASSED;
   },
   decoding: runDecodingStage,
   naming: runNamingStage,
@@ -130,7 +133,7 @@ function rejectInvalidTimeout({ info }: InFlightRequest): StageResult | null {
 }
 
 export function receiveRequest(ctx: ApiServerContext, request: ApiRequest): void {
-  const incoming: InFlightRequest = {
+  const incoming = copyRequest({
     request,
     since: ctx.now,
     stage: 'cors',
@@ -153,14 +156,14 @@ export function receiveRequest(ctx: ApiServerContext, request: ApiRequest): void
     revision: null,
     writeConflictCount: 0,
     warnings: [],
-  };
+  });
   const { inFlight } = ctx.state;
   if (inFlight.length === 0) scheduleDeadlineCheck(ctx);
   if (getTimeoutParam(incoming.info) !== null)
     setProcessTimer(ctx, `deadline/${request.id}`, getEffectiveTimeout(ctx, incoming), {
       type: 'DEADLINE',
     });
-  ctx.state = { ...ctx.state, inFlight: [...inFlight, incoming] };
+  updateState(ctx, { inFlight: [...inFlight, incoming] });
   advanceRequest(ctx, incoming);
 }
 
@@ -180,7 +183,7 @@ export function advanceRequest(ctx: ApiServerContext, start: InFlightRequest): v
       ctx,
       inFlight,
     );
-    inFlight = ('flight' in result ? result.flight : undefined) ?? inFlight;
+    inFlight = result.flight ?? inFlight;
     if (result.event === 'WAITS') {
       saveInFlight(ctx, inFlight);
       for (const request of result.requests ?? []) receiveRequest(ctx, request);
@@ -194,7 +197,7 @@ export function advanceRequest(ctx: ApiServerContext, start: InFlightRequest): v
       inFlight.existing !== null &&
       !inFlight.isCurrent
     ) {
-      saveInFlight(ctx, { ...inFlight, unconfirmedReply: result.reply });
+      saveInFlight(ctx, updateRequest(inFlight, { unconfirmedReply: result.reply }));
       fetchStoredObject(ctx, inFlight);
       return;
     } else {
@@ -215,7 +218,9 @@ export function fetchStoredObject(
 }
 
 function moveToNextStage(inFlight: InFlightRequest, event: StageEvent['type']): InFlightRequest {
-  return { ...inFlight, stage: getNextStage(inFlight.stage, event) };
+  const next = copyRequest(inFlight);
+  next.stage = getNextStage(inFlight.stage, event);
+  return next;
 }
 
 function saveInFlight(ctx: ApiServerContext, inFlight: InFlightRequest): void {
@@ -243,20 +248,9 @@ export function sendReply(ctx: ApiServerContext, inFlight: InFlightRequest, outc
   const { code, body, headers } = convertReply(ctx, inFlight, reply);
   setInFlight(ctx, request, null);
   listener?.(inFlight, outcome);
-  const errorDetails =
-    code >= 400
-      ? {
-          stage,
-          message: typeof body === 'string' ? body.trim() : ((body as Status).message ?? ''),
-        }
-      : {};
-  addNote(ctx, 'replied', {
-    request: request.id,
-    method: request.method,
-    path: request.path,
-    code,
-    ...errorDetails,
-  });
+  const { id, method, path } = request;
+  const note = { request: id, method, path, code };
+  addNote(ctx, 'replied', code < 400 ? note : { ...note, stage, message: getErrorMessage(body) });
   auditResponse(ctx, inFlight, outcome);
   // Responses to loopback requests do not cross the network.
   if (request.client === ctx.self) {
@@ -265,15 +259,15 @@ export function sendReply(ctx: ApiServerContext, inFlight: InFlightRequest, outc
     if (collection !== null) sendReply(ctx, collection.inFlight, collection.reply);
     return;
   }
-  const response: ApiResponse = {
-    type: 'ApiResponse',
-    id: request.id,
-    code,
-    body,
-    ...((headers ?? inFlight.headers) && { headers: { ...inFlight.headers, ...headers } }),
-    ...(warnings.length > 0 && { warnings }),
-  };
+  const response: ApiResponse = { type: 'ApiResponse', id, code, body };
+  const allHeaders = headers ? { ...inFlight.headers, ...headers } : inFlight.headers;
+  if (allHeaders) Object.assign(response, { headers: allHeaders });
+  if (warnings.length > 0) Object.assign(response, { warnings });
   ctx.effects.push({ kind: 'send', to: request.client, body: response });
+}
+
+function getErrorMessage(body: Reply['body']): string {
+  return typeof body === 'string' ? body.trim() : ((body as Status).message ?? '');
 }
 
 /**
@@ -282,7 +276,7 @@ export function sendReply(ctx: ApiServerContext, inFlight: InFlightRequest, outc
 export function resumeWaiting(ctx: ApiServerContext, id: string, response?: Reply): boolean {
   const waiting = ctx.state.inFlight.filter(({ pendingWaitId }) => pendingWaitId === id);
   for (const inFlight of waiting)
-    advanceRequest(ctx, { ...inFlight, pendingWaitId: '', lastResponse: response });
+    advanceRequest(ctx, updateRequest(inFlight, { pendingWaitId: '', lastResponse: response }));
   return waiting.length > 0;
 }
 
@@ -299,7 +293,11 @@ export function onEtcdResponse(
     const found = buildPageReply(inFlight, error, response as RangeResponse | undefined);
     if (inFlight.info.verb !== 'deletecollection' || found.code >= 400)
       sendReply(ctx, inFlight, found);
-    else advanceRequest(ctx, { ...inFlight, object: found.body as KubeObject, isCurrent: true });
+    else
+      advanceRequest(
+        ctx,
+        updateRequest(inFlight, { object: found.body as KubeObject, isCurrent: true }),
+      );
     return;
   }
   if (!etcdResponse.ok) {
@@ -312,8 +310,10 @@ export function onEtcdResponse(
   }
   const { kvs, rev } = response as RangeResponse;
   const found = kvs[0] === undefined ? null : decodeStoredObject(kvs[0]);
-  if (call.what === 'namespace') advanceRequest(ctx, { ...inFlight, namespace: { found } });
-  else if (call.what === 'revision') advanceRequest(ctx, { ...inFlight, revision: rev });
+  if (call.what === 'namespace')
+    advanceRequest(ctx, updateRequest(inFlight, { namespace: { found } }));
+  else if (call.what === 'revision')
+    advanceRequest(ctx, updateRequest(inFlight, { revision: rev }));
   else onObjectConfirmed(ctx, inFlight, found);
 }
 
@@ -327,11 +327,19 @@ function onObjectConfirmed(
   stored: KubeObject | null,
 ): void {
   const { unconfirmedReply, existing, stage } = inFlight;
-  const current = { ...inFlight, existing: stored, isCurrent: true, unconfirmedReply: null };
+  const current = updateRequest(inFlight, {
+    existing: stored,
+    isCurrent: true,
+    unconfirmedReply: null,
+  });
   if (unconfirmedReply === null) advanceRequest(ctx, current);
   else if (stored?.metadata.resourceVersion === existing?.metadata.resourceVersion)
     sendReply(ctx, current, unconfirmedReply);
-  else advanceRequest(ctx, { ...current, refusedBy: '', stage: getNextStage(stage, 'CONFLICTED') });
+  else
+    advanceRequest(
+      ctx,
+      updateRequest(current, { refusedBy: '', stage: getNextStage(stage, 'CONFLICTED') }),
+    );
 }
 
 function onWriteResponse(
@@ -341,10 +349,9 @@ function onWriteResponse(
 ) {
   if (succeeded) {
     if (inFlight.kind?.allocated && inFlight.object !== null)
-      ctx.state = {
-        ...ctx.state,
+      updateState(ctx, {
         uncachedAllocations: [...getUncachedWrites(ctx), withResourceVersion(inFlight.object, rev)],
-      };
+      });
     const outcome = completeWrite(ctx, inFlight, rev);
     if ('code' in outcome) sendReply(ctx, inFlight, outcome);
     else advanceRequest(ctx, outcome);
@@ -353,12 +360,11 @@ function onWriteResponse(
   const [first] = responses;
   const stored = first?.op === 'range' ? first.kvs[0] : undefined;
   const existing = stored === undefined ? null : decodeStoredObject(stored);
-  const retry = {
-    ...inFlight,
+  const retry = updateRequest(inFlight, {
     existing,
     isCurrent: true,
     writeConflictCount: inFlight.writeConflictCount + 1,
-  };
+  });
   advanceRequest(ctx, moveToNextStage(retry, 'CONFLICTED'));
 }
 
@@ -437,5 +443,5 @@ function runRoutingStage(ctx: ApiServerContext, inFlight: InFlightRequest): Stag
   if (!isMethodAllowed || !hasRoute) return rejectWith(METHOD_NOT_ALLOWED_STATUS);
   const warning = kind.deprecation || getDeletionWarning(inFlight, kind);
   const warnings = warning ? [...inFlight.warnings, warning] : inFlight.warnings;
-  return { event: 'PASSED', flight: { ...inFlight, kind, warnings } };
+  return { event: 'PASSED', flight: updateRequest(inFlight, { kind, warnings }) };
 }

@@ -10,7 +10,7 @@ import {
   type LogOptions,
   type SessionOptions,
 } from '../../kube/podStreams';
-import { addNote, setProcessTimer } from '../../kube/processLifecycle';
+import { addNote, setProcessTimer, updateState } from '../../kube/processLifecycle';
 import type { Node, Pod, Status } from '../../kube/types';
 import type { Kind } from '../kinds/kind';
 import { nodeKind } from '../kinds/nodeKind';
@@ -148,7 +148,7 @@ function addStream(
     kind: options.kind,
     isConnected: false,
   };
-  ctx.state = { ...ctx.state, streams: [...(ctx.state.streams ?? []), stream] };
+  updateState(ctx, { streams: [...(ctx.state.streams ?? []), stream] });
 }
 
 const LOG_PARAMS: readonly (keyof LogOptions | 'sinceSeconds' | 'sinceTime')[] = [

@@ -8,7 +8,7 @@ import type { RangeResponse } from '../../etcd/mvcc/types';
 import { COMPACTED } from '../../etcd/server/errors';
 import { randomInteger } from '../../kernel/random';
 import type { ApiResponse } from '../../kube/api';
-import { setProcessTimer } from '../../kube/processLifecycle';
+import { setProcessTimer, updateState } from '../../kube/processLifecycle';
 import type { KubeList, KubeObject } from '../../kube/types';
 import type { Kind } from '../kinds/kind';
 import type { InFlightRequest, Reply, RequestInfo, StageResult, Watcher } from '../types';
@@ -30,6 +30,7 @@ import {
   toErrorReply,
 } from './status';
 import { toScale } from './subresources';
+import { updateRequest } from './updates';
 import { listCachedByPrefix, requestWatchProgress } from './watchCache';
 import {
   findUnwatchedResources,
@@ -128,7 +129,7 @@ function waitForCache(
     setProcessTimer(ctx, 'progress', PROGRESS_INTERVAL_MICROS, { type: 'PROGRESS' });
     requestWatchProgress(ctx);
   }
-  return { event: 'WAITS', flight: { ...inFlight, revision, writeConflictCount: 1 } };
+  return { event: 'WAITS', flight: updateRequest(inFlight, { revision, writeConflictCount: 1 }) };
 }
 
 /** The timer that ends a read's wait for the cache. */
@@ -321,7 +322,7 @@ const MIN_WATCH_TIMEOUT_MICROS = 1_800_000_000;
 
 function randomWatchTimeout(ctx: ApiServerContext): number {
   const { seed, randomCounter } = ctx.state;
-  ctx.state = { ...ctx.state, randomCounter: randomCounter + 1 };
+  updateState(ctx, { randomCounter: randomCounter + 1 });
   return randomInteger(seed, ctx.self, randomCounter, {
     min: MIN_WATCH_TIMEOUT_MICROS,
     max: 2 * MIN_WATCH_TIMEOUT_MICROS,

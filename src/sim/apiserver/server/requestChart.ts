@@ -51,16 +51,15 @@ const machine = setup({ types: { context: {}, events: {} as StageEvent } }).crea
 
 export const requestChart: Chart<unknown, StageEvent> = createChart(machine);
 
-const transitionCache = new Map<string, RequestStage>();
+const nextStages: { [Stage in RequestStage]?: { [Type in StageEvent['type']]?: RequestStage } } =
+  {};
 
 /** The chart has no context, so each transition is computed once and cached. */
 export function getNextStage(stage: RequestStage, type: StageEvent['type']): RequestStage {
-  const key = `${stage}/${type}`;
-  let next = transitionCache.get(key);
-  if (next === undefined) {
-    const [state] = requestChart.transition({ value: stage, context: {} }, { type });
-    next = state.value as RequestStage; // the chart's states are the stages
-    transitionCache.set(key, next);
-  }
-  return next;
+  nextStages[stage] ??= {};
+  const transitions = nextStages[stage];
+  // The chart's states are the stages.
+  transitions[type] ??= requestChart.transition({ value: stage, context: {} }, { type })[0]
+    .value as RequestStage;
+  return transitions[type];
 }

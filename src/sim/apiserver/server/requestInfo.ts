@@ -5,6 +5,7 @@
 
 import type { ApiRequest } from '../../kube/api';
 import { isWatchUrl, parseRequestUrl } from '../../kube/requestUrl';
+import { memoizeByText } from '../memoize';
 import type { RequestInfo } from '../types';
 
 const VERBS_BY_METHOD = {
@@ -22,27 +23,24 @@ const COLLECTION_VERBS: Partial<Record<RequestInfo['verb'], RequestInfo['verb']>
   delete: 'deletecollection',
 };
 
+/** Clients request the same paths many times. */
+const parseUrl = memoizeByText(parseRequestUrl);
+
+const NO_TARGET = { resource: '', subresource: '', namespace: '', name: '' };
+
 export function parseRequestInfo(request: Pick<ApiRequest, 'method' | 'path'>): RequestInfo {
-  const url = parseRequestUrl(request.path);
-  const { path, query, group, version, target, isLegacyWatch } = url;
-  const verb = VERBS_BY_METHOD[request.method];
-  const base = {
-    path,
-    query,
-    verb,
-    isResource: false,
-    group,
-    version,
-    resource: '',
-    subresource: '',
-    namespace: '',
-    name: '',
-  } satisfies RequestInfo;
+  const url = parseUrl(request.path);
+  const { path, group, version } = url;
   const isWatch = request.method === 'GET' && isWatchUrl(url);
-  if (target === null || (isLegacyWatch && !isWatch)) return base;
-  const info = { ...base, isResource: true, ...target };
-  if (!isWatch) return { ...info, verb: (target.name === '' && COLLECTION_VERBS[verb]) || verb };
-  const isNameImplied = target.name !== '' && !query.fieldSelector;
-  const selected = isNameImplied && { fieldSelector: `metadata.name=${target.name}` };
-  return { ...info, verb: 'watch', query: { ...query, ...selected } };
+  const target = url.isLegacyWatch && !isWatch ? null : url.target;
+  const isResource = target !== null;
+  const { resource, subresource, namespace, name } = target ?? NO_TARGET;
+  const methodVerb = VERBS_BY_METHOD[request.method];
+  const collectionVerb = isResource && name === '' && COLLECTION_VERBS[methodVerb];
+  const verb = isWatch ? 'watch' : collectionVerb || methodVerb;
+  const isNameImplied = isWatch && name !== '' && !url.query.fieldSelector;
+  const query = isNameImplied
+    ? { ...url.query, fieldSelector: `metadata.name=${name}` }
+    : url.query;
+  return { path, query, verb, isResource, group, version, resource, subresource, namespace, name };
 }

@@ -6,7 +6,12 @@ import type { ResponseBody } from '../../etcd/types';
 import { SortedMap } from '../../kernel/sortedMap';
 import type { Component } from '../../kernel/types';
 import type { ApiHangUp, ApiRefused, ApiRequest } from '../../kube/api';
-import { createProcess, failToStart, setProcessTimer } from '../../kube/processLifecycle';
+import {
+  createProcess,
+  failToStart,
+  setProcessTimer,
+  updateState,
+} from '../../kube/processLifecycle';
 import type { UnreachableBody } from '../../network/types';
 import {
   type AuditPolicy,
@@ -61,6 +66,7 @@ import {
 import { type CacheWaitTimeout, checkProgress, onCacheWaitTimeout } from './reading';
 import { internalErrorStatus, toErrorReply } from './status';
 import { closeStreams, handleProxyEvent, onStreamPeerLost, type ProxyEvent } from './streamProxy';
+import { updateServer } from './updates';
 import {
   applyWatchResponse,
   EMPTY_WATCH_CACHE,
@@ -108,6 +114,7 @@ type ConfigEdit =
   | { readonly type: 'FLAGS'; readonly set: FlagChanges; readonly audit?: AuditPolicy };
 
 const apiServerProcess = createProcess<ApiServerState>({
+  update: updateServer,
   resetState: (state) => ({
     ...state,
     etcd: { ...state.etcd, isOpen: false, failures: 0, calls: [] },
@@ -133,7 +140,7 @@ const apiServerProcess = createProcess<ApiServerState>({
       failToStart(ctx, options);
       return;
     }
-    ctx.state = { ...ctx.state, options, failure: null };
+    updateState(ctx, { options, failure: null });
     watchEtcd(ctx);
     setProcessTimer(ctx, 'tend', MAINTENANCE_INTERVAL_MICROS, { type: 'TEND' });
     scheduleCompaction(ctx);
@@ -164,7 +171,7 @@ const apiServerProcess = createProcess<ApiServerState>({
 
 /** Marks the server as ready (/readyz) and resumes the requests that arrived earlier. */
 function startServing(ctx: ApiServerContext): void {
-  ctx.state = { ...ctx.state, isServing: true };
+  updateState(ctx, { isServing: true });
   runCrdControllers(ctx);
   for (const inFlight of ctx.state.inFlight)
     if (inFlight.stage === 'authentication') advanceRequest(ctx, inFlight);
@@ -233,7 +240,7 @@ function handleEvent(ctx: ApiServerContext): void {
     case 'TEND':
       runCrdControllers(ctx);
       sendBookmarks(ctx);
-      ctx.state = { ...ctx.state, bootstrapObjectsEnsured: 0, defaultObjectsSync: 0 };
+      updateState(ctx, { bootstrapObjectsEnsured: 0, defaultObjectsSync: 0 });
       setProcessTimer(ctx, 'tend', MAINTENANCE_INTERVAL_MICROS, { type: 'TEND' });
       return;
     case 'ADVERTISE':
@@ -248,7 +255,7 @@ function handleEvent(ctx: ApiServerContext): void {
       return;
     }
     case 'STOCK':
-      ctx.state = { ...ctx.state, defaultObjectsSync: 0 };
+      updateState(ctx, { defaultObjectsSync: 0 });
       return;
     case 'COMPACT':
       claimCompaction(ctx);

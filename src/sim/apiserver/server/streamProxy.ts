@@ -2,6 +2,7 @@
 
 import type { Body, EntityId } from '../../kernel/types';
 import type { ApiStream, ApiStreamInput, KubeletResponse } from '../../kube/podStreams';
+import { updateState } from '../../kube/processLifecycle';
 import type { ProxiedStream, Reply } from '../types';
 import { recordAuditEvent } from './audit';
 import type { ApiServerContext } from './etcdClient';
@@ -50,7 +51,7 @@ function onKubeletResponse(
       const streams = (ctx.state.streams ?? []).map((other) =>
         other === stream ? { ...stream, isConnected: true } : other,
       );
-      ctx.state = { ...ctx.state, streams };
+      updateState(ctx, { streams });
       if (stream.kind !== 'log') return;
       if (isAwaitingReply(ctx, stream)) startStreaming(ctx, stream.inFlight, 200);
       else closeStreams(ctx, ({ inFlight }) => inFlight === stream.inFlight);
@@ -101,7 +102,7 @@ function relayOutput(ctx: ApiServerContext, stream: ProxiedStream, body: ApiStre
 
 function removeStream(ctx: ApiServerContext, stream: ProxiedStream): void {
   const { inFlight, kind, isConnected } = stream;
-  ctx.state = { ...ctx.state, streams: (ctx.state.streams ?? []).filter((s) => s !== stream) };
+  updateState(ctx, { streams: (ctx.state.streams ?? []).filter((s) => s !== stream) });
   ctx.effects.push({ kind: 'cancel', key: `dial/${inFlight.request.id}` });
   const code = kind === 'log' ? 200 : 101;
   if (isConnected || kind !== 'log')

@@ -8,9 +8,12 @@ import { createRangeRequest, toPrefixInterval } from '../../etcd/mvcc/keys';
 import type { RangeResponse } from '../../etcd/mvcc/types';
 import { AppendList } from '../../kernel/appendList';
 import { SortedMap } from '../../kernel/sortedMap';
+import type { AllFields } from '../../kernel/update';
+import { updateState } from '../../kube/processLifecycle';
 import type { KubeObject } from '../../kube/types';
 import { getRelationEntries, updateRelations } from '../auth/relations';
 import type { CacheChange, WatchCache } from '../types';
+import { inheritConfiguration } from './configuration';
 import {
   type ApiServerContext,
   callEtcd,
@@ -95,6 +98,7 @@ export function applyWatchResponse(
     relations = updateRelations(relations, kv.key, object, before);
     changes.push({ key: kv.key, revision: kv.mod, object, before });
   }
+  inheritConfiguration(objects, cache.objects, changes);
   const grown = cache.window.append(...changes);
   const excess = grown.length - WINDOW_SIZE;
   // Dropping entries copies the list, so drop a tenth of the window at a time.
@@ -130,5 +134,16 @@ export function getUncachedWrites({ state }: ApiServerContext): KubeObject[] {
 }
 
 function setCache(ctx: ApiServerContext, change: Partial<WatchCache>): void {
-  ctx.state = { ...ctx.state, cache: { ...ctx.state.cache, ...change } };
+  const { isReady, revision, objects, relations, window, oldestWatchableRevision, stream } =
+    ctx.state.cache;
+  const copy: AllFields<WatchCache> = {
+    isReady,
+    revision,
+    objects,
+    relations,
+    window,
+    oldestWatchableRevision,
+    stream,
+  };
+  updateState(ctx, { cache: Object.assign(copy, change) });
 }

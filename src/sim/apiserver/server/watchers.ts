@@ -7,8 +7,8 @@ import type { SortedMap } from '../../kernel/sortedMap';
 import type { ApiWatch, Resource, WatchedChange } from '../../kube/api';
 import { getRequiredFieldValues, parseFieldSelector } from '../../kube/fieldSelectors';
 import { isRequirementMet, tryParseSelector } from '../../kube/labelSelectors';
-import { setProcessTimer } from '../../kube/processLifecycle';
-import type { KubeObject, Requirement } from '../../kube/types';
+import { setProcessTimer, updateState } from '../../kube/processLifecycle';
+import type { KubeObject } from '../../kube/types';
 import type { Kind } from '../kinds/kind';
 import type { ApiServerState, CacheChange, RequestInfo, Watcher } from '../types';
 import { recordAuditEvent } from './audit';
@@ -42,24 +42,19 @@ function createFilter(kind: Kind, info: RequestInfo): ObjectFilter {
     const { metadata } = object;
     if (kind.isNamespaced && namespace !== '' && metadata.namespace !== namespace) return false;
     if (name !== '' && metadata.name !== name) return false;
-    return (
-      labels.every((requirement) =>
-        isRequirementMet(requirement, metadata.labels?.[requirement.key]),
-      ) &&
-      (fields.length === 0 || matchesFields(kind, object, fields))
-    );
+    for (const requirement of labels)
+      if (!isRequirementMet(requirement, metadata.labels?.[requirement.key])) return false;
+    for (const requirement of fields)
+      if (!isRequirementMet(requirement, getSelectableField(kind, object, requirement.key)))
+        return false;
+    return true;
   };
 }
 
-function matchesFields(
-  kind: Kind,
-  object: KubeObject,
-  requirements: readonly Requirement[],
-): boolean {
-  const values = getSelectableFields(kind, object);
-  return requirements.every((requirement) =>
-    isRequirementMet(requirement, values[requirement.key]),
-  );
+function getSelectableField(kind: Kind, object: KubeObject, field: string): string | undefined {
+  if (field === NAME_FIELD) return object.metadata.name;
+  if (field === 'metadata.namespace') return object.metadata.namespace ?? '';
+  return kind.fields(object)[field];
 }
 
 export function getSelectableFields(
@@ -97,11 +92,12 @@ function getChangeTopics(kind: Kind, { object, before }: CacheChange): readonly 
   if (changedObject === null) return [];
   const topics = [kind.prefix, formatTopic(kind, NAME_FIELD, changedObject.metadata.name)];
   if (kind.trigger === '') return topics;
-  const values = [object, before].map((version) =>
-    version === null ? undefined : kind.fields(version)[kind.trigger],
-  );
-  const triggerValues = [...new Set(values)].filter((value) => value !== undefined);
-  return [...topics, ...triggerValues.map((value) => formatTopic(kind, kind.trigger, value))];
+  const value = object === null ? undefined : kind.fields(object)[kind.trigger];
+  const oldValue = before === null ? undefined : kind.fields(before)[kind.trigger];
+  if (value !== undefined) topics.push(formatTopic(kind, kind.trigger, value));
+  if (oldValue !== undefined && oldValue !== value)
+    topics.push(formatTopic(kind, kind.trigger, oldValue));
+  return topics;
 }
 
 /** Opens a watch. It starts with all existing objects, or with the changes since its revision. */
@@ -178,13 +174,10 @@ export function dispatchChanges(
   changes: readonly CacheChange[],
   findKind: KindLookup,
 ): void {
-  const gcCandidates = changes.flatMap(({ key, object, before }) =>
-    object !== null &&
-    concernsGarbageCollector(object) &&
-    !(before && concernsGarbageCollector(before))
-      ? [[key, object] as const]
-      : [],
-  );
+  const gcCandidates: [string, KubeObject][] = [];
+  for (const { key, object, before } of changes)
+    if (object && concernsGarbageCollector(object) && !(before && concernsGarbageCollector(before)))
+      gcCandidates.push([key, object]);
   if (gcCandidates.length > 0)
     for (const watcher of ctx.state.watchers.get(`${REGISTRY_PREFIX}namespaces/`) ?? [])
       notifyUnwatchedResources(ctx, watcher, gcCandidates, findKind);
@@ -202,7 +195,9 @@ export function dispatchChanges(
         else pending.push(watchEvent);
       }
   }
-  for (const [watcher, events] of eventsByWatcher) sendWatchEvents(ctx, watcher, events);
+  eventsByWatcher.forEach((events, watcher) => {
+    sendWatchEvents(ctx, watcher, events);
+  });
 }
 
 /**
@@ -277,8 +272,12 @@ function sendWatchEvents(
     responseFormat === ''
       ? convertEvents(kind, changes)
       : changes.map((change) => convertWatchEvent(ctx, watcher, change));
-  const body: ApiWatch = { type: 'ApiWatch', id, events, ...(ends && { ends }) };
-  ctx.effects.push({ kind: 'send', to: client, body });
+  const body: ApiWatch = { type: 'ApiWatch', id, events };
+  ctx.effects.push({
+    kind: 'send',
+    to: client,
+    body: ends ? ({ ...body, ends } as ApiWatch) : body,
+  });
 }
 
 function convertEvents(
@@ -348,5 +347,5 @@ export function closeWatchers(
 }
 
 function setWatchers(ctx: ApiServerContext, watchers: SortedMap<readonly Watcher[]>): void {
-  ctx.state = { ...ctx.state, watchers };
+  updateState(ctx, { watchers });
 }

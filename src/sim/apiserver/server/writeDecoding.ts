@@ -34,6 +34,7 @@ import {
   rejectWith,
 } from './status';
 import { SCALE_KIND } from './subresources';
+import { updateRequest } from './updates';
 
 export function isStatus(value: KubeObject | Status | null): value is Status {
   return value?.kind === 'Status' && value.apiVersion === 'v1';
@@ -52,7 +53,7 @@ export function runDecodingStage(_ctx: ApiServerContext, incoming: InFlightReque
     const summary = request.body === '' && info.verb !== 'patch' ? ' (<empty>)' : '';
     return rejectWith(badRequestStatus(getParseErrorPrefix(incoming, expected) + parsed + summary));
   }
-  const inFlight = parsed === null ? incoming : { ...incoming, parsed };
+  const inFlight = parsed === null ? incoming : updateRequest(incoming, { parsed });
   if (info.verb === 'patch') return { event: 'PASSED', flight: inFlight };
   const body = getBody(inFlight);
   if (!isJsonObject(body))
@@ -68,13 +69,12 @@ export function runDecodingStage(_ctx: ApiServerContext, incoming: InFlightReque
     info.subresource === 'eviction' ? ({ ...info, verb: 'delete' } as const) : info;
   return {
     event: 'PASSED',
-    flight: {
-      ...inFlight,
-      ...decoded,
+    flight: updateRequest(inFlight, {
+      warnings: decoded.warnings,
       object: decoded.object,
       sent: decoded.object,
       info: effectiveInfo,
-    },
+    }),
   };
 }
 
@@ -169,7 +169,10 @@ function decodeTyped(
   const isNamed = object.apiVersion === apiVersion && object.kind === kind;
   return {
     object: isNamed ? object : { ...object, apiVersion, kind },
-    warnings: fieldValidation === 'Ignore' ? warnings : [...new Set([...warnings, ...fieldErrors])],
+    warnings:
+      fieldValidation === 'Ignore' || fieldErrors.length === 0
+        ? warnings
+        : [...new Set([...warnings, ...fieldErrors])],
   };
 }
 

@@ -21,6 +21,7 @@ import { isDryRun } from './requestOptions';
 import { WAITS } from './stageResults';
 import { deletedStatus, internalErrorStatus, rejectWith, SUCCESS_STATUS } from './status';
 import { toScale } from './subresources';
+import { updateRequest } from './updates';
 
 export function runStorageStage(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
   const { object, existing, request, info } = inFlight;
@@ -64,7 +65,7 @@ export function completeWrite(
   const { object, existing, info } = inFlight;
   const stored = withResourceVersion((object ?? existing) as KubeObject, revision); // one of the two was written
   if (info.verb === 'delete' && object !== null && isReadyForRemoval(object))
-    return { ...inFlight, object: null, existing: stored, isCurrent: true };
+    return updateRequest(inFlight, { object: null, existing: stored, isCurrent: true });
   return buildWriteReply(inFlight, stored);
 }
 

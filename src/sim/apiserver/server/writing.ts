@@ -43,6 +43,7 @@ import {
   stampPhaseTransitionTime,
   toScale,
 } from './subresources';
+import { updateRequest } from './updates';
 import { applyRequestPatch, type DecodedObject, decodeApplyPatch, isStatus } from './writeDecoding';
 
 export function runNamingStage(_ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
@@ -88,7 +89,7 @@ export function runMutationStage(ctx: ApiServerContext, inFlight: InFlightReques
   const cached = info.verb === 'delete' ? null : (ctx.state.cache.objects.get(key) ?? null);
   const before = isCurrent || inFlight.paused !== null ? inFlight.existing : cached;
   if (before !== null) {
-    const withExisting = { ...inFlight, existing: before };
+    const withExisting = updateRequest(inFlight, { existing: before });
     return { flight: withExisting, ...prepareUpdateOrDelete(ctx, withExisting, kind, before) };
   }
   if (!isCurrent) {
@@ -118,7 +119,7 @@ function createByApply(ctx: ApiServerContext, inFlight: InFlightRequest, kind: K
     ? checkNameMatchesPath(inFlight, object)
     : `the name of the object (${name} based on URL) was undeterminable: name must be provided`;
   if (errorMessage !== '') return rejectWith(badRequestStatus(errorMessage));
-  return prepareCreate(ctx, { ...inFlight, sent: object, warnings }, kind, owners);
+  return prepareCreate(ctx, updateRequest(inFlight, { sent: object, warnings }), kind, owners);
 }
 
 /**
@@ -160,7 +161,7 @@ function prepareCreate(
   const metadata = { ...desired, name, ...(kind.isNamespaced && { namespace: info.namespace }) };
   const admission = applyDefaultsAndMutate(
     ctx,
-    { ...inFlight, existing: null },
+    updateRequest(inFlight, { existing: null }),
     { ...body, metadata },
     null,
     owners,
@@ -193,7 +194,9 @@ function applyDefaultsAndMutate(
       : (info.subresource === 'status' && kind?.applyStatusDefaults?.(requested)) || requested;
   const mutations = [{ by: 'request', object: requested }];
   const inFlight =
-    paused === null ? recordMutation({ ...incoming, mutations }, 'defaults', object) : incoming;
+    paused === null
+      ? recordMutation(updateRequest(incoming, { mutations }), 'defaults', object)
+      : incoming;
   const result = runMutatingAdmission(ctx, inFlight, { object, before });
   if ('event' in result) return result;
   // The writer owns the defaults, in its own API version, but nothing that admission adds.
@@ -233,7 +236,7 @@ function prepareUpdateOrDelete(
     const deletion = prepareDeletion(ctx, incoming, kind, before);
     return isStatus(deletion)
       ? rejectWith(deletion)
-      : { event: 'PASSED', flight: { ...requested.flight, object: deletion } };
+      : { event: 'PASSED', flight: updateRequest(requested.flight, { object: deletion }) };
   }
   const resolved = resolveDesiredObject(ctx, incoming, kind, before);
   if ('event' in resolved) return resolved;
@@ -388,7 +391,7 @@ function resolveDesiredObject(
   const fixedOwners = isBinding ? (before.metadata.managedFields ?? []) : owners;
   const admission = applyDefaultsAndMutate(
     ctx,
-    { ...inFlight, warnings },
+    updateRequest(inFlight, { warnings }),
     object,
     isBinding ? null : current,
     fixedOwners,
@@ -432,5 +435,5 @@ export function runValidationStage(ctx: ApiServerContext, inFlight: InFlightRequ
   if (causes.length > 0)
     return rejectWith(invalidStatus(validatedKind, object.metadata.name, causes));
   const warnings = [...new Set([...inFlight.warnings, ...kind.getWarnings(object, existing)])];
-  return { event: 'PASSED', flight: { ...inFlight, warnings } };
+  return { event: 'PASSED', flight: updateRequest(inFlight, { warnings }) };
 }

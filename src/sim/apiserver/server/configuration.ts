@@ -1,0 +1,75 @@
+/**
+ * Objects that configure the server, such as roles and webhooks. Every request reads them and they
+ * rarely change, so what is derived from them is kept until one of them does.
+ */
+
+import { toPrefixInterval } from '../../etcd/mvcc/keys';
+import { assert } from '../../kernel/assert';
+import type { KubeObject } from '../../kube/types';
+import { memoizeByText } from '../memoize';
+import type { CacheChange, WatchCache } from '../types';
+
+/** The first segment of their etcd keys after `/registry/`. */
+const CONFIGURATION_FOLDERS = [
+  'clusterrolebindings',
+  'clusterroles',
+  'limitranges',
+  'mutatingwebhookconfigurations',
+  'priorityclasses',
+  'rolebindings',
+  'roles',
+  'validatingadmissionpolicies',
+  'validatingadmissionpolicybindings',
+  'validatingwebhookconfigurations',
+];
+const CONFIGURATION_KEY_PATTERN = new RegExp(`^/registry/(?:${CONFIGURATION_FOLDERS.join('|')})/`);
+
+type Objects = WatchCache['objects'];
+
+/** Maps each version of the cache's objects to one token per version of the configuration. */
+const versions = new WeakMap<Objects, object>();
+
+/** Lets the objects after some changes keep what was derived before, if it is still valid. */
+export function inheritConfiguration(
+  objects: Objects,
+  before: Objects,
+  changes: readonly CacheChange[],
+): void {
+  if (!changes.some(({ key }) => CONFIGURATION_KEY_PATTERN.test(key)))
+    versions.set(objects, getVersion(before));
+}
+
+function getVersion(objects: Objects): object {
+  let version = versions.get(objects);
+  if (version === undefined) {
+    version = {};
+    versions.set(objects, version);
+  }
+  return version;
+}
+
+/** Calls `create` once for each version of the configuration. */
+export function memoizeByConfiguration<V>(create: (cache: WatchCache) => V) {
+  const results = new WeakMap<object, V>();
+  return (cache: WatchCache): V => {
+    const version = getVersion(cache.objects);
+    let result = results.get(version);
+    if (result === undefined) {
+      result = create(cache);
+      results.set(version, result);
+    }
+    return result;
+  };
+}
+
+const getLister = memoizeByConfiguration(({ objects }) =>
+  memoizeByText((prefix): readonly KubeObject[] => {
+    assert(CONFIGURATION_KEY_PATTERN.test(prefix), 'the prefix holds configuration');
+    return objects.range(prefix, toPrefixInterval(prefix).end).map(([, object]) => object);
+  }),
+);
+
+/** Returns the objects under a key prefix, in key order. */
+export function listConfiguration(cache: WatchCache, prefix: string): readonly KubeObject[] {
+  return getLister(cache)(prefix);
+}
