@@ -4,18 +4,24 @@ import { parseArgs } from 'node:util';
 import type { Io } from '../../src/cli/io';
 import { benchCap } from './cap';
 import { benchChecker } from './checker';
+import { benchCompare } from './compare';
 import { benchEtcd } from './etcd';
 import { benchCluster, benchRollout } from './kubernetes';
 import { benchLink } from './link';
-import type { BenchResults } from './measure';
+import { type BenchResults, BenchUsageError } from './measure';
 import { benchRaft, measureMachineSpeed } from './raft';
 import { benchSeek } from './seek';
+import { benchSim } from './sim';
 
 interface BenchOptions {
   /** Arguments of the benchmark; empty means all defaults. */
   readonly names: readonly string[];
   readonly runs: number;
+  /** A folder with an existing build of the page. */
   readonly dist?: string;
+  /** A checkout whose sources are measured instead of the working tree. */
+  readonly root?: string;
+  readonly io: Io;
 }
 
 /**
@@ -43,6 +49,7 @@ const BENCHMARKS: Readonly<
   grade: async ({ names: [count = '200', ...labs] }) =>
     (await import('./grade')).benchGrade(Number(count), labs),
   checker: benchChecker,
+  sim: ({ names: [file], root }) => benchSim(file, root),
   memory: async (options) => (await import('./memory')).benchMemory(options),
   // Imported lazily, because the other benchmarks need neither Vite nor a browser.
   frames: async ({ dist }) => (await import('./frames')).benchFrames(dist),
@@ -50,6 +57,16 @@ const BENCHMARKS: Readonly<
   dump: async (options) => (await import('./dump')).benchDump(options),
   class: async (options) => (await import('./class')).benchClass(options),
   open: async (options) => (await import('./open')).benchOpen(options),
+  console: async ({ dist }) => (await import('./response')).benchConsole(dist),
+  'far-seek': async ({ dist }) => (await import('./response')).benchFarSeek(dist),
+  compare: ({ names: [commit = '', ...benchmarks], runs, io }) =>
+    benchCompare({
+      commit,
+      benchmarks,
+      knownNames: Object.keys(BENCHMARKS).filter((name) => name !== 'compare'),
+      rounds: runs,
+      onProgress: (message) => io.err(`${message}\n`),
+    }),
 };
 
 export async function runBenchCommand(args: readonly string[], io: Io): Promise<number> {
@@ -58,23 +75,30 @@ export async function runBenchCommand(args: readonly string[], io: Io): Promise<
     allowPositionals: true,
     options: {
       json: { type: 'boolean', default: false },
-      runs: { type: 'string', default: '5' },
+      runs: { type: 'string' },
       dist: { type: 'string' },
+      root: { type: 'string' },
     },
   });
   const [name = '', ...names] = positionals;
-  const runs = Number(values.runs);
+  const runs = Number(values.runs ?? (name === 'compare' ? 2 : 5));
   const measure = Object.hasOwn(BENCHMARKS, name) ? BENCHMARKS[name] : undefined;
   if (measure === undefined || !(runs >= 1)) {
     io.err(`usage: npm run bench -- ${Object.keys(BENCHMARKS).join('|')} [--json]\n`);
     return 2;
   }
-  const results = await measure({
-    names,
-    runs,
-    ...(values.dist !== undefined && { dist: values.dist }),
-  });
-  const lines = Object.entries(results).map(([metric, value]) => `${metric.padEnd(34)} ${value}`);
+  let results: BenchResults;
+  try {
+    results = await measure({ ...values, names, runs, io });
+  } catch (error) {
+    if (!(error instanceof BenchUsageError)) throw error;
+    io.err(`${error.message}\n`);
+    return 2;
+  }
+  const width = Math.max(34, ...Object.keys(results).map((metric) => metric.length));
+  const lines = Object.entries(results).map(
+    ([metric, value]) => `${metric.padEnd(width)} ${value}`,
+  );
   io.out(
     values.json ? `${JSON.stringify({ bench: name, ...results })}\n` : `${lines.join('\n')}\n`,
   );

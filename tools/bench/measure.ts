@@ -23,3 +23,6 @@ export function roundTo(value: number, digits = 2): number {
 
 /** A benchmark's results, by name. */
 export type BenchResults = Readonly<Record<string, number | string>>;
+
+/** An invalid call of a benchmark. The command prints the message and exits with 2. */
+export class BenchUsageError extends Error {}

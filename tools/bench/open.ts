@@ -4,7 +4,7 @@ import { readdirSync } from 'node:fs';
 import { availableParallelism, loadavg } from 'node:os';
 import type { Browser } from '@playwright/test';
 import { withBrowserHarness } from './browser';
-import { type BenchResults, quantile, roundTo } from './measure';
+import { type BenchResults, BenchUsageError, quantile, roundTo } from './measure';
 
 /** 10 Mbit/s with a 40 ms round trip. */
 const NETWORK_PROFILE = { bytesPerSecond: 1_250_000, latency: 40 };
@@ -57,7 +57,8 @@ interface OpenBenchOptions {
 export function benchOpen({ names, runs, dist }: OpenBenchOptions): Promise<BenchResults> {
   const all = [GALLERY, ...listLessonIds()];
   const unknownNames = names.filter((name) => !all.includes(name));
-  if (unknownNames.length > 0) throw new Error(`there is no scenario ${unknownNames.join(', ')}`);
+  if (unknownNames.length > 0)
+    throw new BenchUsageError(`there is no scenario ${unknownNames.join(', ')}`);
   const pages = names.length === 0 ? all : names;
   return withBrowserHarness(
     async ({ address, browser }) => {
