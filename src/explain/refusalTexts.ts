@@ -66,6 +66,7 @@ const OPERAND_DESCRIBERS: ByPlugin<
     describeMissingLabel(v, lang) ?? refusalTexts[lang].exceedsMaxSkew(v),
   InterPodAffinity: (v, lang) => describeMissingLabel(v, lang) ?? describePodAffinity(v, lang),
   DynamicResources: null,
+  NodeDeclaredFeatures: (v, lang) => refusalTexts[lang].noFeature(String(v.feature)),
   DefaultPreemption: null,
 };
 
@@ -128,6 +129,7 @@ export const refusalTexts = {
     gated: (v: ExplanationValues) => `held by gate ${v.gates}`,
     wrongNodeName: (v: ExplanationValues) => `requires node ${v.wanted}`,
     tainted: (taint: string) => `taint ${taint}`,
+    noFeature: (feature: string) => `does not declare ${feature}`,
     noLabel: (key: string) => `no label ${key}`,
     labelMismatch: (actual: string, desired: string) => `${actual}, requires ${desired}`,
     excludedLabel: (actual: string) => `${actual}, which it avoids`,
@@ -169,6 +171,7 @@ export const refusalTexts = {
     gated: (v: ExplanationValues) => `게이트 ${v.gates}에 막힘`,
     wrongNodeName: (v: ExplanationValues) => `노드 ${v.wanted} 필요`,
     tainted: (taint: string) => `테인트 ${taint}`,
+    noFeature: (feature: string) => `${feature} 기능 없음`,
     noLabel: (key: string) => `${key} 레이블 없음`,
     labelMismatch: (actual: string, desired: string) => `${actual}, ${desired} 필요`,
     excludedLabel: (actual: string) => `${actual}, 파드가 피하는 값`,

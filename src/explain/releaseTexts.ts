@@ -79,6 +79,9 @@ export const CHANGE_TEXTS: Readonly<Record<ChangeName, { readonly en: string; re
   SchedulerPopFromBackoffQ: {
     en: 'An idle scheduler retries pods before their backoff ends.',
     ko: '할 일이 없는 스케줄러는 백오프가 끝나기 전에 파드를 다시 시도해요.' },
+  InPlacePodVerticalScaling: {
+    en: "A running pod's CPU and memory can be changed through its `resize` subresource.",
+    ko: '실행 중인 파드의 CPU와 메모리를 `resize` 서브리소스로 바꿀 수 있어요.' },
   DynamicResourceAllocation: {
     en: 'The DynamicResources plugin adds a clause to every FailedScheduling message.',
     ko: 'DynamicResources 플러그인이 모든 FailedScheduling 메시지에 문구를 덧붙여요.' },
@@ -100,16 +103,103 @@ export const CHANGE_TEXTS: Readonly<Record<ChangeName, { readonly en: string; re
   accessibleImageEvent: {
     en: 'The event for a cached image adds `and can be accessed by the pod`.',
     ko: '노드에 이미 있는 이미지의 이벤트에 `and can be accessed by the pod` 문구가 붙어요.' },
+  restartAtBackoffEnd: {
+    en: 'A crashed container is retried when its backoff ends, instead of every 10 to 15 s.',
+    ko: '종료된 컨테이너를 10~15초마다가 아니라 백오프가 끝날 때 다시 시도해요.' },
+  resizeProgressEvents: {
+    en: 'The kubelet reports a resize that starts, waits or fails, not only one that completes.',
+    ko: 'kubelet이 리사이즈의 완료뿐 아니라 시작, 대기, 실패도 이벤트로 알려요.' },
+  gangAndFeatureFields: {
+    en: "The API has fields for a node's declared features and a pod's group.",
+    ko: '노드가 선언한 기능과 파드의 그룹을 적는 필드가 API에 있어요.' },
+  ContainerRestartRules: {
+    en: 'A container may have its own `restartPolicy`, and rules by exit code.',
+    ko: '컨테이너마다 `restartPolicy` 값과 종료 코드별 재시작 규칙을 정할 수 있어요.' },
+  DeploymentReplicaSetTerminatingReplicas: {
+    en: 'Deployments and ReplicaSets report `terminatingReplicas`.',
+    ko: '디플로이먼트와 레플리카셋이 `terminatingReplicas` 값을 보고해요.' },
+  HPAConfigurableTolerance: {
+    en: 'An autoscaler may set its own `tolerance` for each direction.',
+    ko: '오토스케일러마다 방향별 `tolerance` 값을 정할 수 있어요.' },
+  PodTopologyLabelsAdmission: {
+    en: "A bound pod gets its node's zone and region labels.",
+    ko: '노드에 바인딩된 파드에 그 노드의 영역과 리전 레이블이 붙어요.' },
+  EnvFiles: {
+    en: 'Environment variables can be read from a file (`fileKeyRef`).',
+    ko: '환경 변수를 파일에서 읽을 수 있어요(`fileKeyRef`).' },
+  HostnameOverride: {
+    en: 'A pod can set any hostname (`hostnameOverride`).',
+    ko: '파드가 호스트 이름을 임의로 정할 수 있어요(`hostnameOverride`).' },
+  ImageVolume: {
+    en: 'An image can be mounted as a volume.',
+    ko: '이미지를 볼륨으로 마운트할 수 있어요.' },
+  NominatedNodeNameForExpectation: {
+    en: 'The scheduler sets `nominatedNodeName` while a binding waits, as for a volume.',
+    ko: '바인딩이 볼륨 등을 기다리는 동안 스케줄러가 `nominatedNodeName` 필드를 설정해요.' },
   routeEventNodeUid: {
     en: "The FailedToCreateRoute event refers to the node's real UID.",
     ko: 'FailedToCreateRoute 이벤트가 노드의 실제 UID를 가리켜요.' },
+  balanceChangeScore: {
+    en: "BalancedAllocation scores how a pod changes a node's balance, not the resulting balance. Another node may win.",
+    ko: 'BalancedAllocation 플러그인이 배치 후의 균형이 아니라 균형의 변화로 점수를 매겨요. 다른 노드가 선택될 수 있어요.' },
+  resizeAdmission: {
+    en: 'The API server rejects a resize that is larger than the node.',
+    ko: '노드보다 큰 리사이즈를 API 서버가 거부해요.' },
+  NodeDeclaredFeatures: {
+    en: 'Nodes declare their features, and the scheduler filters by them.',
+    ko: '노드가 지원하는 기능을 선언하고, 스케줄러가 이를 보고 노드를 걸러요.' },
+  RelaxedServiceNameValidation: {
+    en: "A Service's name may start with a digit.",
+    ko: '서비스 이름이 숫자로 시작해도 돼요.' },
+  StrictIPCIDRValidation: {
+    en: 'Ambiguous addresses, such as `010.0.0.1` or `10.0.0.1/8`, are rejected.',
+    ko: '`010.0.0.1`, `10.0.0.1/8` 같은 모호한 주소를 거부해요.' },
+  InPlacePodVerticalScalingInitContainers: {
+    en: 'Init containers that are not sidecars can be resized.',
+    ko: '사이드카가 아닌 초기화 컨테이너도 리사이즈할 수 있어요.' },
+  InPlacePodLevelResourcesVerticalScaling: {
+    en: 'Pod-level resources can be resized.',
+    ko: '파드 수준 리소스를 리사이즈할 수 있어요.' },
+  RestartAllContainersOnContainerExits: {
+    en: "A restart rule can restart all of a pod's containers.",
+    ko: '재시작 규칙으로 파드의 모든 컨테이너를 재시작할 수 있어요.' },
+  ExtendWebSocketsToKubelet: {
+    en: '`exec` and `attach` use WebSockets up to the kubelet.',
+    ko: '`exec`, `attach` 요청이 kubelet까지 웹소켓을 써요.' },
+  MutatingAdmissionPolicy: {
+    en: 'CEL policies can change objects during admission.',
+    ko: 'CEL 정책이 어드미션 단계에서 오브젝트를 바꿀 수 있어요.' },
+  DRAExtendedResource: {
+    en: 'Devices from DRA can satisfy requests for extended resources.',
+    ko: 'DRA 장치로 확장 리소스 request를 채울 수 있어요.' },
+  MutablePodResourcesForSuspendedJobs: {
+    en: "A suspended Job's resources can be changed.",
+    ko: '일시 중지된 잡의 리소스를 바꿀 수 있어요.' },
+  StaleControllerConsistencyReplicaSet: {
+    en: 'The ReplicaSet controller waits until its cache has its own writes. Jobs, DaemonSets and StatefulSets have gates like it.',
+    ko: '레플리카셋 컨트롤러가 자신의 쓰기가 캐시에 반영될 때까지 기다려요. 잡, 데몬셋, 스테이트풀셋에도 같은 게이트가 있어요.' },
   sidecarStorageLimit: {
     en: 'A pod is evicted when a sidecar exceeds its own ephemeral storage limit.',
     ko: '사이드카가 자신의 임시 스토리지 limit을 넘으면 파드가 축출돼요.' },
   MaxUnavailableStatefulSet: {
-    en: 'A StatefulSet may replace several pods at a time (`maxUnavailable`).',
-    ko: '스테이트풀셋이 파드를 한 번에 여러 개 교체할 수 있어요(`maxUnavailable`).' },
+    en: 'A StatefulSet may replace several pods at a time (`maxUnavailable`). Also on in 1.35.0 to 1.35.3.',
+    ko: '스테이트풀셋이 파드를 한 번에 여러 개 교체할 수 있어요(`maxUnavailable`). 1.35.0~1.35.3에서도 켜져 있어요.' },
+  HPAScaleToZero: {
+    en: 'An autoscaler with an object or external metric can scale to zero.',
+    ko: '오브젝트나 외부 메트릭을 쓰는 오토스케일러가 0개까지 축소할 수 있어요.' },
+  StorageCapacityScoring: {
+    en: 'The scheduler scores nodes by their free storage.',
+    ko: '스케줄러가 남은 스토리지 용량으로 노드에 점수를 매겨요.' },
+  VolumeLimitScaling: {
+    en: 'A CSI driver can keep pods off nodes on which it is not installed.',
+    ko: 'CSI 드라이버가 설치되지 않은 노드에 파드가 배치되지 않게 할 수 있어요.' },
   ReduceDefaultCrashLoopBackOffDecay: {
     en: 'Crashing containers restart after 1 to 60 s instead of 10 to 300 s.',
     ko: '계속 종료되는 컨테이너가 10~300초가 아니라 1~60초 뒤에 재시작해요.' },
+  TaintTolerationComparisonOperators: {
+    en: 'Tolerations can compare numbers with `Gt` and `Lt` (alpha since 1.35).',
+    ko: '톨러레이션이 `Gt`, `Lt` 연산자로 숫자를 비교할 수 있어요(1.35부터 알파).' },
+  GenericWorkload: {
+    en: 'Gang scheduling places a group of pods together or not at all (alpha since 1.35).',
+    ko: '갱 스케줄링이 파드 그룹을 모두 함께 배치하거나 하나도 배치하지 않아요(1.35부터 알파).' },
 };

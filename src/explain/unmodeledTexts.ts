@@ -26,8 +26,16 @@ const ko: GapTranslations = {
     '그 뒤의 변경은 시뮬레이션하지 않아요',
   ],
   idleGate: (gate) => [
-    `${gate} 기능 게이트는 시뮬레이션하지 않아서 설정해도 효과가 없어요`,
+    `${gate} 기능 게이트는 켜든 끄든 시뮬레이션하지 않아요`,
     '실제 클러스터는 이 설정에 따라 다르게 동작해요',
+  ],
+  idleFeature: (gate) => [
+    `${gate} 기능은 시뮬레이션하지 않아서 이 설정은 효과가 없거나 거부돼요`,
+    '이 기능 게이트가 켜진 실제 클러스터는 다르게 동작해요',
+  ],
+  restartAll: () => [
+    'RestartAllContainers는 시뮬레이션하지 않아서 종료된 컨테이너만 재시작해요',
+    '실제 kubelet은 파드의 모든 컨테이너를 재시작해요',
   ],
   idleKind: (kind) => [
     kind === CRD_KIND

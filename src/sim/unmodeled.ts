@@ -16,7 +16,7 @@ import {
 } from './kubelet/images/containerAssumptions';
 import type { KubeSpec } from './spec';
 import { PROVISIONERS } from './storage/types';
-import { findReleaseGaps, type ReleaseGapTexts } from './unmodeledRelease';
+import { findReleaseGaps, RELEASE_FIELD_RULES, type ReleaseGapTexts } from './unmodeledRelease';
 
 /**
  * Rules for object fields that a real cluster acts on but the simulation does not. One table serves
@@ -44,6 +44,8 @@ interface UnmodeledRule {
 type GapCode =
   | 'idleKind'
   | 'unservedKind'
+  | 'idleFeature'
+  | 'restartAll'
   | ContainerAssumption
   | 'webhookService'
   | 'webhookUrl'
@@ -131,6 +133,7 @@ function createAssumptionRule(code: ContainerAssumption, describe: GapText): Unm
 /** The console prints these texts during a run, so their wording is hashed into links. */
 const UNMODELED_RULES: readonly UnmodeledRule[] = [
   ...createInertKindRules(),
+  ...RELEASE_FIELD_RULES,
   {
     code: 'unservedKind',
     fieldPattern: /^Binding\.kind$/,

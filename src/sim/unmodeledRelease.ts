@@ -1,21 +1,70 @@
 /** Warnings about a document's release and feature gates. */
 
 import type { RefusedInput } from './contract';
-import { formatReleaseVersion, NEWEST_VERSION } from './kube/release';
-import { FEATURE_GATES, RELEASE_CHANGES } from './kube/releaseChanges';
+import { formatReleaseVersion, isFeatureEnabled, NEWEST_VERSION } from './kube/release';
+import { FEATURE_GATES, type FeatureGate, RELEASE_CHANGES } from './kube/releaseChanges';
 import type { KubeSpec } from './spec';
 
-export const RELEASE_GAP_TEXTS = {
+const RELEASE_GAP_TEXTS = {
   newerRelease: (version: string): readonly [message: string, remedy: string] => [
     `Kubernetes ${version} is newer than the releases that Orrery knows, so it runs as ${formatReleaseVersion(NEWEST_VERSION)}`,
     'later changes are not simulated',
   ],
   idleGate: (gate: string): readonly [message: string, remedy: string] => [
-    `The feature gate ${gate} is not simulated, so setting it has no effect`,
+    `The feature gate ${gate} is not simulated, whether it is on or off`,
     'a real cluster behaves differently with it',
+  ],
+  idleFeature: (gate: string): readonly [message: string, remedy: string] => [
+    `The feature ${gate} is not simulated, so this has no effect or is rejected`,
+    'a real cluster with that feature gate behaves differently',
+  ],
+  restartAll: (): readonly [message: string, remedy: string] => [
+    'RestartAllContainers is not simulated, so only the container that exits restarts',
+    "a real kubelet restarts all of the pod's containers",
   ],
 };
 export type ReleaseGapTexts = Readonly<typeof RELEASE_GAP_TEXTS>;
+
+/** Fields that use a gate which is not simulated, matched as in `unmodeled.ts`. */
+const GATED_FIELDS: readonly (readonly [FeatureGate, field: RegExp, value?: RegExp])[] = [
+  ['EnvFiles', /^Pod\..*\.fileKeyRef\.key$/],
+  ['HostnameOverride', /^Pod\.spec\.hostnameOverride$/],
+  ['ImageVolume', /^Pod\.spec\.volumes\.\d+\.image\.reference$/],
+  ['MutatingAdmissionPolicy', /^MutatingAdmissionPolicy(Binding)?\.kind$/],
+  ['DRAExtendedResource', /^DeviceClass\.spec\.extendedResourceName$/],
+  ['HPAScaleToZero', /^HorizontalPodAutoscaler\.spec\.minReplicas$/, /^0$/],
+  ['VolumeLimitScaling', /^CSIDriver\.spec\.preventPodSchedulingIfMissing$/],
+  ['StorageCapacityScoring', /^CSIDriver\.spec\.storageCapacity$/, /^true$/],
+];
+
+const isGateOn = (kube: KubeSpec | null, gate: FeatureGate) =>
+  kube !== null && isFeatureEnabled(kube.release, gate);
+
+/** Rules for `unmodeled.ts`. A real cluster whose gate is off ignores these fields too. */
+export const RELEASE_FIELD_RULES = [
+  ...GATED_FIELDS.map(([gate, fieldPattern, valuePattern]) => ({
+    code: 'idleFeature' as const,
+    fieldPattern,
+    unless: (value: string, kube: KubeSpec | null) =>
+      !isGateOn(kube, gate) || valuePattern?.test(value) === false,
+    getSubject: () => gate,
+    describe: RELEASE_GAP_TEXTS.idleFeature,
+  })),
+  {
+    code: 'idleFeature' as const,
+    fieldPattern:
+      /^Pod\.spec\.(workloadRef|schedulingGroup)\.|^(PodGroup|Workload)\.spec\..*\.gang\.minCount$/,
+    getSubject: () => 'GenericWorkload',
+    describe: RELEASE_GAP_TEXTS.idleFeature,
+  },
+  {
+    code: 'restartAll' as const,
+    fieldPattern: /^Pod\..*\.restartPolicyRules\.\d+\.action$/,
+    unless: (action: string, kube: KubeSpec | null) =>
+      action !== 'RestartAllContainers' || !isGateOn(kube, 'RestartAllContainersOnContainerExits'),
+    describe: RELEASE_GAP_TEXTS.restartAll,
+  },
+];
 
 export function findReleaseGaps(
   kube: KubeSpec | null,

@@ -1,7 +1,7 @@
 /** Diagnoses why a pod in a cluster dump is pending. */
 
 import { getObjectKey } from '../../sim/kube/api';
-import type { Release } from '../../sim/kube/release';
+import { DEFAULT_VERSION, type Release } from '../../sim/kube/release';
 import {
   getPodClaims,
   type PersistentVolumeClaim,
@@ -125,7 +125,7 @@ export type DiagnosedState =
   | 'ended'
   | 'deleted';
 
-const DEFAULT_RELEASE: Release = { minor: 34, patch: 9, featureGates: {} };
+const DEFAULT_RELEASE: Release = { ...DEFAULT_VERSION, featureGates: {} };
 
 export function getDumpRelease(dump: Dump): Release {
   return dump.release ?? DEFAULT_RELEASE;

@@ -5,8 +5,9 @@ import { KINDS } from '../../sim/apiserver/kinds';
 import { podKind } from '../../sim/apiserver/kinds/podKind';
 import { SYSTEM_PRIORITY_CLASSES } from '../../sim/apiserver/kinds/priorityClassKind';
 import { decodeAs } from '../../sim/apiserver/server/decoding';
+import { restoreLaterFields } from '../../sim/apiserver/server/laterFields';
 import { getObjectKey } from '../../sim/kube/api';
-import type { Release } from '../../sim/kube/release';
+import { parseVersion, type Release } from '../../sim/kube/release';
 import {
   findDefaultClassName,
   getExplicitStorageClass,
@@ -182,9 +183,7 @@ export function* readDump(files: readonly DumpFile[]): ProgressTask<Dump> {
     ...template,
     pod: admit(template.pod),
   }));
-  const [release = null] = filterByKind<Node>(objects, 'Node')
-    .flatMap(({ status }) => parseRelease(status.nodeInfo?.kubeletVersion ?? '') ?? [])
-    .sort((a, b) => b.minor - a.minor || b.patch - a.patch);
+  const release = findNewestRelease(objects);
   const namespaced = [...objects, ...templates.map(({ pod }) => pod)];
   const admitted = [...objects.map(admit), ...createMissingNamespaces(namespaced, acc)];
   const { kinds, profiles, configurationProblemCount } = acc;
@@ -223,14 +222,23 @@ export function isKindComplete(dump: Dump, kind: string): boolean {
   return dump.kinds.has(kind) && !hasUnreadableObjects(dump);
 }
 
-/**
- * Parses a version such as `v1.29.3-eks-ae9a62a`. A missing patch number defaults to a late one.
- */
-export function parseRelease(version: string): Release | null {
-  const [, minor, patch = 9] = /^v?1\.(\d\d)(?:\.(\d\d?))?(?:$|[-+])/.exec(version) ?? [];
-  return minor === undefined
-    ? null
-    : { minor: Number(minor), patch: Number(patch), featureGates: {} };
+export function parseRelease(text: string): Release | null {
+  const version = parseVersion(text);
+  return version && { ...version, featureGates: {} };
+}
+
+/** During an upgrade the scheduler is ahead of the kubelets, so the newest version counts. */
+function findNewestRelease(objects: readonly KubeObject[]): Release | null {
+  const versions = [
+    ...filterByKind<Node>(objects, 'Node').map(({ status }) => status.nodeInfo?.kubeletVersion),
+    ...filterByKind<Pod>(objects, 'Pod')
+      .filter(({ metadata }) => metadata.labels?.component === 'kube-scheduler')
+      .map(({ spec }) => /\/kube-scheduler:(v[^@]+)/.exec(spec.containers[0]?.image ?? '')?.[1]),
+  ];
+  const [newest = null] = versions
+    .flatMap((version) => parseRelease(version ?? '') ?? [])
+    .sort((a, b) => b.minor - a.minor || b.patch - a.patch);
+  return newest;
 }
 
 /** Problems nearly always arrive in text order, so lines are counted incrementally. */
@@ -392,7 +400,7 @@ function decodeObject(name: string, fields: Fields): KubeObject | DumpFault {
     status: fields.status ?? {},
   };
   try {
-    const result = decodeAs(name, manifest);
+    const result = restoreLaterFields(manifest, decodeAs(name, manifest), null);
     const { value, error } = result;
     if (error !== '') return describeDecodeError(manifest, result);
     const fault = describeInvalidLabel(value as KubeObject);

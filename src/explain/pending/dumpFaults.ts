@@ -2,6 +2,7 @@
 
 import { checkLabelValue, checkQualifiedName } from '../../sim/apiserver/kinds/metadataRules';
 import { API_TYPES, type DecodeResult, decodeAs } from '../../sim/apiserver/server/decoding';
+import { restoreLaterFields } from '../../sim/apiserver/server/laterFields';
 import { getQuantityError } from '../../sim/kube/quantity';
 import type { KubeObject, Pod } from '../../sim/kube/types';
 import { formatCurlyQuotes } from '../../sim/text/cleanup';
@@ -112,7 +113,7 @@ export function findManifestFaults(kind: string, manifest: object): DumpFault[] 
 
 function findUnknownFields(kind: string, manifest: object): readonly string[] {
   try {
-    return decodeAs(kind, manifest).unknown;
+    return restoreLaterFields(manifest, decodeAs(kind, manifest), null).unknown;
   } catch {
     // The error is reported when the object itself is decoded.
     return [];

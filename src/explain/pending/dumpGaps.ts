@@ -4,6 +4,8 @@
  */
 
 import { getObjectKey } from '../../sim/kube/api';
+import { getRequiredFeatures } from '../../sim/kube/declaredFeatures';
+import { isFeatureEnabled, isNewerThanKnown } from '../../sim/kube/release';
 import {
   getStorageClassName,
   type PersistentVolumeClaim,
@@ -41,12 +43,22 @@ export type DumpGap =
   | 'rules'
   | 'budgets'
   | 'owners'
-  | 'release';
+  | 'release'
+  | 'newerRelease'
+  | 'gang'
+  | 'features'
+  | 'comparisons';
 /**
  * These gaps affect only the chosen node, the victims or the wording. All others may hide a
  * rejection.
  */
-export const HARMLESS_GAPS: readonly DumpGap[] = ['budgets', 'owners', 'release'];
+export const HARMLESS_GAPS: readonly DumpGap[] = [
+  'budgets',
+  'owners',
+  'release',
+  'newerRelease',
+  'comparisons',
+];
 
 export function findProfile({ profiles }: Dump, { spec }: Pod) {
   return profiles.find((profile) => getSchedulerName(profile) === spec.schedulerName);
@@ -122,6 +134,7 @@ export const STAGES_HIDDEN_BY_GAP: Partial<Record<DumpGap, readonly FilterStage[
   volumes: ['pod', 'disks', 'attach', 'volumes', 'zone'],
   namespaces: ['company'],
   devices: ['pod', 'devices'],
+  features: ['features'],
   pods: ['ports', 'room', 'disks', 'attach', 'company'],
   describedPod: ['named', 'labels', 'ports', 'spread', 'company'],
   describedNode: ['ports', 'disks', 'spread', 'company'],
@@ -133,6 +146,8 @@ export function findUncheckedReason(dump: Dump, pod: Pod, gaps: readonly DumpGap
   return getRecordedReasons(pod).find(({ id }) => {
     if (id === 'gated' || id === 'noNodes') return false;
     if (id === 'unknown' || id === 'storage' || KNOWN_REASONS[id].isNotModeled) return true;
+    // The pod may need a feature that is not known here.
+    if (id === 'features' && getRequiredFeatures(pod.spec).length === 0) return true;
     if (id === 'enforced') return findProfile(dump, pod) === undefined;
     if (id === 'attach' && !dump.kinds.has('CSINode')) return true;
     return gaps.some((gap) =>
@@ -157,6 +172,9 @@ export function getRecordedMessage({ status }: Pod): string {
   const condition = status.conditions?.find(({ type }) => type === 'PodScheduled');
   return condition?.status === 'False' ? (condition.message ?? '') : '';
 }
+
+/** The scheduler's rules and messages are complete from this release. */
+const OLDEST_COMPLETE_MINOR = 32;
 
 export function findGaps(
   dump: Dump,
@@ -210,7 +228,14 @@ export function findGaps(
       metadata.ownerReferences !== undefined &&
       spec.topologySpreadConstraints === undefined &&
       !(kinds.has('ReplicaSet') && kinds.has('Service')),
-    release: release.minor < 32 || release.minor > 34,
+    release: release.minor < OLDEST_COMPLETE_MINOR,
+    newerRelease: isNewerThanKnown(release),
+    gang: (spec.schedulingGroup ?? spec.workloadRef) !== undefined,
+    features:
+      getRequiredFeatures(spec).length > 0 && !isFeatureEnabled(release, 'NodeDeclaredFeatures'),
+    comparisons:
+      isHandwritten(pod) &&
+      spec.tolerations?.some(({ operator }) => operator === 'Gt' || operator === 'Lt') === true,
   };
   return (Object.keys(hasGap) as DumpGap[]).filter((gap) => hasGap[gap]);
 }

@@ -7,7 +7,7 @@
 import { SYSTEM_PRIORITY_CLASSES } from '../../sim/apiserver/kinds/priorityClassKind';
 import { getObjectKey } from '../../sim/kube/api';
 import { toWholeUnits } from '../../sim/kube/quantity';
-import { formatReleaseVersion, type Release } from '../../sim/kube/release';
+import { formatReleaseVersion, OLDEST_MINOR, type Release } from '../../sim/kube/release';
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../sim/kube/storage';
 import type {
   Container,
@@ -115,7 +115,10 @@ export function buildScenarioFromDump(
     },
     kubeVersion: formatReleaseVersion({
       ...release,
-      minor: Math.min(35, Math.max(18, release.minor)),
+      minor: Math.max(OLDEST_MINOR, release.minor),
+    }),
+    ...(/"operator":"[GL]t"/.test(JSON.stringify(pod.spec.tolerations ?? [])) && {
+      featureGates: { TaintTolerationComparisonOperators: true },
     }),
     until: `${POD_ARRIVAL_SECONDS + 40}s`,
     poster: `${POD_ARRIVAL_SECONDS + 1}s`,

@@ -61,6 +61,7 @@ export const FIX_SUGGESTERS: ByPlugin<
   // These never reject an unscheduled pod.
   NodeName: null,
   DynamicResources: null,
+  NodeDeclaredFeatures: null,
 };
 
 function suggestLooserSpread({

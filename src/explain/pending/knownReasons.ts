@@ -22,6 +22,7 @@ const STAGE_BY_PLUGIN = {
   PodTopologySpread: 'spread',
   InterPodAffinity: 'company',
   DynamicResources: 'devices',
+  NodeDeclaredFeatures: 'features',
 } as const;
 export type FilterStage =
   | 'pod'
@@ -49,7 +50,7 @@ export const FILTER_STAGES: readonly FilterStage[] = [
  * algorithmprovider/registry.go).
  */
 // biome-ignore format: a row
-export const EARLY_FILTER_STAGES: readonly FilterStage[] = ['pod', 'named', 'open', 'room', 'name', 'ports', 'labels', 'disks', 'taints', 'attach', 'volumes', 'zone', 'spread', 'company', 'devices', 'other'];
+export const EARLY_FILTER_STAGES: readonly FilterStage[] = ['pod', 'named', 'open', 'room', 'name', 'ports', 'labels', 'disks', 'taints', 'attach', 'volumes', 'zone', 'spread', 'company', 'devices', 'features', 'other'];
 
 type ReasonExplanation = readonly [title: string, advice: string];
 interface KnownReason {
@@ -204,7 +205,7 @@ const REASON_TABLE = {
   allocating: { hurdle: 'pod', isNotModeled: true, forms: ['resource claim * is in the process of being allocated'],
     en: ['The ResourceClaim * is being allocated', 'Another pod that shares the claim is being bound. The scheduler retries afterward.'],
     ko: ['* ResourceClaim 할당 중', '클레임을 함께 쓰는 다른 파드를 바인딩하는 중이에요. 끝나면 스케줄러가 다시 시도해요.'] },
-  features: { hurdle: 'other', isNotModeled: true, forms: ["node(s) didn't match Pod's required features"],
+  features: { hurdle: 'features', forms: ["node(s) didn't match Pod's required features"],
     en: ['The kubelet lacks a feature that the pod uses', "See the node's status.declaredFeatures. Upgrade the kubelet or enable the feature gate."],
     ko: ['파드가 쓰는 기능이 kubelet에 없음', '노드의 status.declaredFeatures를 확인하세요. kubelet을 업그레이드하거나 기능 게이트를 켜세요.'] },
   gangIncomplete: { hurdle: 'pod', isNotModeled: true, forms: ['waiting for minCount pods from a gang to appear in scheduling queue', 'pre-filter pod * cannot find enough sibling pods, current pods number: *, minMember of group: *'],

@@ -1,6 +1,7 @@
 /** Sentences that describe a pending pod's diagnosis, shared by the page and the command line. */
 
 import type { ExplanationValues } from '../../sim/explanation';
+import { NEWEST_VERSION } from '../../sim/kube/release';
 import type { CommonCause } from './commonCause';
 import type { Diagnosis } from './diagnosis';
 import type { DumpGap } from './dumpGaps';
@@ -136,7 +137,11 @@ const en = {
     rules: "These are the default scheduler's verdicts. Add a KubeSchedulerConfiguration for others.",
     budgets: 'The dump has no disruption budgets; with them other pods might be evicted.',
     owners: 'Without ReplicaSets and Services the scores lack the spreading of replicas.',
-    release: 'The rules are those of 1.32 to 1.34; of other releases only some differences are known.',
+    release: 'Of releases before 1.32, only some differences are known.',
+    newerRelease: `This release is newer than those that Orrery knows, so the rules of 1.${NEWEST_VERSION.minor} apply.`,
+    gang: 'Not checked: its pod group. With gang scheduling the pod is placed only if minCount pods of the group fit together.',
+    features: 'Not checked: whether the kubelets have a feature that it uses. The scheduler checks that from 1.36.',
+    comparisons: 'Its Gt or Lt toleration is accepted only with the feature gate TaintTolerationComparisonOperators, from 1.35.',
   } satisfies Record<DumpGap, string>,
   fullDumpHint: 'This has everything:',
   noNodeFits: (pod: string, nodes: number | null) => (nodes === 1 ? `${pod || 'The pod'} does not fit on the only node.` : `${pod || 'The pod'} fits on none of the ${nodes === null ? '' : `${nodes} `}nodes.`),
@@ -162,7 +167,7 @@ const en = {
   unsure: 'The filter order of 1.20 and later is assumed. Earlier releases checked resources before labels and taints.',
   earlierMessages: (count: number) => `The text has ${count} messages. This is the last.`,
   nodes: 'nodes',
-  stages: { pod: 'evaluated', named: 'not ruled out by name', open: 'schedulable', name: 'with that name', taints: 'with taints it tolerates', labels: 'with the right labels', ports: 'with its ports free', room: 'with enough resources', disks: 'with its disks free', attach: 'able to attach more', volumes: 'in reach of its volumes', zone: "in its volumes' zone", spread: 'within the topology spread', company: 'that meet pod affinity rules', devices: 'with its devices', other: 'past the other filters' } satisfies Record<FilterStage, string>,
+  stages: { pod: 'evaluated', named: 'not ruled out by name', open: 'schedulable', name: 'with that name', taints: 'with taints it tolerates', labels: 'with the right labels', ports: 'with its ports free', room: 'with enough resources', disks: 'with its disks free', attach: 'able to attach more', volumes: 'in reach of its volumes', zone: "in its volumes' zone", spread: 'within the topology spread', company: 'that meet pod affinity rules', devices: 'with its devices', features: 'with the features it needs', other: 'past the other filters' } satisfies Record<FilterStage, string>,
 };
 
 // biome-ignore format: a table, one line for each sentence
@@ -272,7 +277,11 @@ const ko: typeof en = {
     rules: '기본 스케줄러의 판정이에요. 다른 규칙은 KubeSchedulerConfiguration을 함께 넣으세요.',
     budgets: '덤프에 PodDisruptionBudget이 없어요. 있다면 다른 파드가 축출될 수 있어요.',
     owners: '레플리카셋과 서비스가 없어서 점수에 레플리카 분산이 빠져 있어요.',
-    release: '규칙은 1.32~1.34 기준이에요. 다른 버전은 일부 차이만 반영해요.',
+    release: '1.32 이전 버전은 일부 차이만 반영해요.',
+    newerRelease: `Orrery가 아는 버전보다 새로운 버전이라서 1.${NEWEST_VERSION.minor} 버전의 규칙을 적용했어요.`,
+    gang: '확인하지 못함: 파드 그룹. 갱 스케줄링에서는 그룹의 파드가 minCount만큼 함께 들어가야 배치돼요.',
+    features: '확인하지 못함: 파드가 쓰는 기능을 kubelet이 지원하는지. 스케줄러는 1.36부터 이를 확인해요.',
+    comparisons: 'Gt, Lt 톨러레이션은 1.35 이상에서 TaintTolerationComparisonOperators 기능 게이트를 켜야 쓸 수 있어요.',
   },
   fullDumpHint: '이 명령은 전부 담아요:',
   noNodeFits: (pod, nodes) => `${pod && `${pod} `}파드는 ${nodes === null ? '어느 노드에도' : `노드 ${nodes}개 어디에도`} 맞지 않아요.`,
@@ -298,7 +307,7 @@ const ko: typeof en = {
   unsure: '1.20 이후의 순서예요. 그 전에는 리소스를 먼저, 테인트를 나중에 확인했어요.',
   earlierMessages: (count) => `메시지 ${count}개 중 마지막 것이에요.`,
   nodes: '노드',
-  stages: { pod: '확인함', named: '확인 대상', open: '스케줄링 가능', name: '이름이 맞음', taints: '테인트 통과', labels: '레이블이 맞음', ports: '포트가 비어 있음', room: '리소스 충분', disks: '디스크 사용 가능', attach: '볼륨 연결 가능', volumes: '볼륨 접근 가능', zone: '볼륨과 같은 영역', spread: '토폴로지 분배 충족', company: '파드 어피니티 충족', devices: '장치 있음', other: '그 밖의 필터 통과' },
+  stages: { pod: '확인함', named: '확인 대상', open: '스케줄링 가능', name: '이름이 맞음', taints: '테인트 통과', labels: '레이블이 맞음', ports: '포트가 비어 있음', room: '리소스 충분', disks: '디스크 사용 가능', attach: '볼륨 연결 가능', volumes: '볼륨 접근 가능', zone: '볼륨과 같은 영역', spread: '토폴로지 분배 충족', company: '파드 어피니티 충족', devices: '장치 있음', features: '필요한 기능 있음', other: '그 밖의 필터 통과' },
 };
 
 export const pendingTexts = { en, ko };

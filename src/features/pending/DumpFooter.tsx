@@ -5,6 +5,7 @@ import { Modal } from '../../components/Modal';
 import type { DumpScenarioResult } from '../../explain/pending/dumpScenario';
 import { lazyImport } from '../../hooks/lazyModule';
 import { formatLink } from '../../protocols/link/link';
+import { CURRENT_VERSIONS, formatReleaseVersion } from '../../sim/kube/release';
 import type { DumpSummary } from './dumpWorker';
 import { usePendingStore } from './pendingStore';
 import { FileButton } from './pendingWidgets';
@@ -13,12 +14,11 @@ import { usePendingTexts } from './texts';
 const loadScenarioReader = lazyImport(() => import('../../scenario/read'));
 
 /**
- * One release for each wording of the scheduler's messages. The reason for taints changed within
- * 1.34.
+ * One release for each set of the scheduler's rules and messages. The reason for taints changed
+ * within 1.34.
  */
 const RELEASES = [
-  'v1.35.0',
-  'v1.34.9',
+  ...CURRENT_VERSIONS.map(formatReleaseVersion).reverse(),
   'v1.34.1',
   ...Array.from({ length: 16 }, (_, i) => `v1.${33 - i}.0`),
 ];

@@ -52,6 +52,8 @@ interface MetricTarget {
 export interface ScalingRules {
   readonly stabilizationWindowSeconds?: number;
   readonly selectPolicy: string;
+  /** A quantity, such as `50m` for 5 %. */
+  readonly tolerance?: string;
   readonly policies: readonly {
     readonly type: string;
     readonly value: number;

@@ -46,7 +46,9 @@ const FIRST_VERSIONS = Object.fromEntries(
  */
 export function hasChange({ minor, patch }: Version, name: ChangeName): boolean {
   const first = FIRST_VERSIONS[name];
-  return minor > first.minor || (minor === first.minor && patch >= first.patch);
+  if (minor >= first.minor) return minor > first.minor || patch >= first.patch;
+  const { withdrawn } = RELEASE_CHANGES[name];
+  return minor === withdrawn?.minor && patch < withdrawn.patch;
 }
 
 export function isFeatureEnabled(release: Release, gate: FeatureGate): boolean {

@@ -7,6 +7,8 @@
 export interface ReleaseChange {
   /** The first release with the change; null for a gate that is off in every known release. */
   readonly since: string | null;
+  /** An earlier minor release had the change too, until this patch release took it back. */
+  readonly withdrawn?: { readonly minor: number; readonly patch: number };
   /** A path in kubernetes/kubernetes or etcd-io/etcd. */
   readonly source: string;
   /**
@@ -47,6 +49,7 @@ const CHANGE_TABLE = {
   volumeAffinityMessage: { since: '1.33', evidence: 'source', source: 'pkg/scheduler/framework/plugins/volumebinding/binder.go' },
   noBetaAggregatedDiscovery: { since: '1.33', evidence: 'source', source: 'staging/src/k8s.io/apiserver/pkg/endpoints/discovery/aggregated' },
   SchedulerPopFromBackoffQ: { since: '1.33', isGate: true, evidence: 'source', source: 'pkg/scheduler/backend/queue' },
+  InPlacePodVerticalScaling: { since: '1.33', isGate: true, evidence: 'binary', source: 'pkg/kubelet/allocation' },
   DynamicResourceAllocation: { since: '1.34', isGate: true, evidence: 'binary', source: 'pkg/scheduler/framework/plugins/dynamicresources' },
   podObservedGeneration: { since: '1.34', evidence: 'source', source: 'pkg/api/v1/pod/util.go' },
   separateErrorBackoff: { since: '1.34', evidence: 'source', source: 'pkg/scheduler/backend/queue/backoff_queue.go' },
@@ -54,10 +57,39 @@ const CHANGE_TABLE = {
   unnamedTaintMessage: { since: '1.34.2', evidence: 'binary', source: 'pkg/scheduler/framework/plugins/tainttoleration' },
   shortContainerEvents: { since: '1.35', evidence: 'source', source: 'pkg/kubelet/kuberuntime/kuberuntime_container.go' },
   accessibleImageEvent: { since: '1.35', evidence: 'source', source: 'pkg/kubelet/images/image_manager.go' },
+  restartAtBackoffEnd: { since: '1.35', evidence: 'source', source: 'pkg/kubelet/pod_workers.go' },
+  resizeProgressEvents: { since: '1.35', evidence: 'source', source: 'pkg/kubelet/events/resize.go' },
+  gangAndFeatureFields: { since: '1.35', evidence: 'source', source: 'staging/src/k8s.io/api/core/v1/types.go' },
+  ContainerRestartRules: { since: '1.35', isGate: true, evidence: 'binary', source: 'pkg/api/v1/pod/util.go' },
+  DeploymentReplicaSetTerminatingReplicas: { since: '1.35', isGate: true, evidence: 'source', source: 'pkg/controller/replicaset/replica_set_utils.go' },
+  HPAConfigurableTolerance: { since: '1.35', isGate: true, evidence: 'binary', source: 'pkg/controller/podautoscaler/horizontal.go' },
+  PodTopologyLabelsAdmission: { since: '1.35', isGate: true, evidence: 'binary', source: 'plugin/pkg/admission/podtopologylabels' },
+  EnvFiles: { since: '1.35', isGate: true, isNotSimulated: true, evidence: 'source', source: 'pkg/features/kube_features.go' },
+  HostnameOverride: { since: '1.35', isGate: true, isNotSimulated: true, evidence: 'source', source: 'pkg/features/kube_features.go' },
+  ImageVolume: { since: '1.35', isGate: true, isNotSimulated: true, evidence: 'source', source: 'pkg/features/kube_features.go' },
+  NominatedNodeNameForExpectation: { since: '1.35', isGate: true, isNotSimulated: true, evidence: 'source', source: 'pkg/features/kube_features.go' },
   routeEventNodeUid: { since: '1.36', evidence: 'source', source: 'staging/src/k8s.io/cloud-provider/controllers/route' },
+  balanceChangeScore: { since: '1.36', evidence: 'source', source: 'pkg/scheduler/framework/plugins/noderesources/balanced_allocation.go' },
+  resizeAdmission: { since: '1.36', evidence: 'source', source: 'plugin/pkg/admission/podresize' },
+  NodeDeclaredFeatures: { since: '1.36', isGate: true, evidence: 'source', source: 'pkg/scheduler/framework/plugins/nodedeclaredfeatures' },
+  RelaxedServiceNameValidation: { since: '1.36', isGate: true, evidence: 'binary', source: 'pkg/apis/core/validation/validation.go' },
+  StrictIPCIDRValidation: { since: '1.36', isGate: true, evidence: 'binary', source: 'staging/src/k8s.io/apimachinery/pkg/util/validation/ip.go' },
+  InPlacePodVerticalScalingInitContainers: { since: '1.36', isGate: true, evidence: 'source', source: 'pkg/features/kube_features.go' },
+  InPlacePodLevelResourcesVerticalScaling: { since: '1.36', isGate: true, isNotSimulated: true, evidence: 'source', source: 'pkg/features/kube_features.go' },
+  RestartAllContainersOnContainerExits: { since: '1.36', isGate: true, isNotSimulated: true, evidence: 'source', source: 'pkg/features/kube_features.go' },
+  ExtendWebSocketsToKubelet: { since: '1.36', isGate: true, isNotSimulated: true, evidence: 'source', source: 'pkg/features/kube_features.go' },
+  MutatingAdmissionPolicy: { since: '1.36', isGate: true, isNotSimulated: true, evidence: 'source', source: 'pkg/features/kube_features.go' },
+  DRAExtendedResource: { since: '1.36', isGate: true, isNotSimulated: true, evidence: 'source', source: 'pkg/features/kube_features.go' },
+  MutablePodResourcesForSuspendedJobs: { since: '1.36', isGate: true, isNotSimulated: true, evidence: 'source', source: 'pkg/features/kube_features.go' },
+  StaleControllerConsistencyReplicaSet: { since: '1.36', isGate: true, isNotSimulated: true, evidence: 'source', source: 'pkg/features/kube_features.go' },
   sidecarStorageLimit: { since: '1.37', evidence: 'source', source: 'pkg/kubelet/eviction/eviction_manager.go' },
-  MaxUnavailableStatefulSet: { since: '1.37', isGate: true, evidence: 'source', source: 'pkg/controller/statefulset/stateful_set_control.go' },
+  MaxUnavailableStatefulSet: { since: '1.37', withdrawn: { minor: 35, patch: 4 }, isGate: true, evidence: 'source', source: 'pkg/controller/statefulset/stateful_set_control.go' },
+  HPAScaleToZero: { since: '1.37', isGate: true, isNotSimulated: true, evidence: 'source', source: 'pkg/features/kube_features.go' },
+  StorageCapacityScoring: { since: '1.37', isGate: true, isNotSimulated: true, evidence: 'source', source: 'pkg/features/kube_features.go' },
+  VolumeLimitScaling: { since: '1.37', isGate: true, isNotSimulated: true, evidence: 'source', source: 'pkg/features/kube_features.go' },
   ReduceDefaultCrashLoopBackOffDecay: { since: null, isGate: true, evidence: 'source', source: 'pkg/kubelet/kubelet.go' },
+  TaintTolerationComparisonOperators: { since: null, isGate: true, evidence: 'source', source: 'staging/src/k8s.io/api/core/v1/toleration.go' },
+  GenericWorkload: { since: null, isGate: true, isNotSimulated: true, evidence: 'source', source: 'pkg/scheduler/framework/plugins/gangscheduling' },
 } as const satisfies Record<string, ReleaseChange>;
 
 export type ChangeName = keyof typeof CHANGE_TABLE;

@@ -139,6 +139,7 @@ export interface Node extends KubeObject {
     /** The controller manager writes `volumesAttached`, and the kubelet writes `volumesInUse`. */
     readonly volumesAttached?: readonly { readonly name: string; readonly devicePath: string }[];
     readonly volumesInUse?: readonly string[];
+    readonly declaredFeatures?: readonly string[];
   };
 }
 export interface NodeCondition extends Condition {
@@ -187,6 +188,11 @@ export interface PodSpec {
   readonly schedulingGates?: readonly { readonly name: string }[];
   readonly readinessGates?: readonly { readonly conditionType: string }[];
   readonly hostNetwork?: boolean;
+  readonly hostUsers?: boolean;
+  readonly os?: { readonly name: string };
+  /** The pod's gang: `workloadRef` in 1.35, `schedulingGroup` later. */
+  readonly workloadRef?: Labels;
+  readonly schedulingGroup?: Labels;
   readonly hostname?: string;
   readonly subdomain?: string;
   readonly hostAliases?: readonly { readonly ip: string; readonly hostnames?: readonly string[] }[];
@@ -251,6 +257,14 @@ export interface Container {
   readonly stdinOnce?: boolean;
   readonly tty?: boolean;
   readonly resources?: Resources;
+  readonly resizePolicy?: readonly {
+    readonly resourceName: string;
+    readonly restartPolicy: string;
+  }[];
+  readonly restartPolicyRules?: readonly {
+    readonly action: string;
+    readonly exitCodes?: { readonly operator: string; readonly values?: readonly number[] };
+  }[];
   readonly ports?: readonly {
     readonly name?: string;
     readonly containerPort: number;
@@ -363,6 +377,9 @@ export interface ContainerStatus {
   readonly containerID?: string;
   readonly state: ContainerState;
   readonly lastState: ContainerState;
+  /** What the container runs with, and the requests that the kubelet has reserved for it. */
+  readonly resources?: Resources;
+  readonly allocatedResources?: ResourceList;
 }
 export interface ContainerState {
   readonly waiting?: { readonly reason?: string; readonly message?: string };
@@ -395,6 +412,7 @@ export interface ReplicaSet extends KubeObject {
     readonly fullyLabeledReplicas?: number;
     readonly readyReplicas?: number;
     readonly availableReplicas?: number;
+    readonly terminatingReplicas?: number;
     readonly observedGeneration?: number;
     readonly conditions?: readonly Condition[];
   };
@@ -489,6 +507,7 @@ export interface Deployment extends KubeObject {
     readonly readyReplicas?: number;
     readonly availableReplicas?: number;
     readonly unavailableReplicas?: number;
+    readonly terminatingReplicas?: number;
     readonly collisionCount?: number;
     readonly conditions?: readonly (Condition & { readonly lastUpdateTime?: string })[];
   };

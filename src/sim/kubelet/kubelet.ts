@@ -2,17 +2,12 @@ import { type PowerChanged, PROVIDER_ID } from '../cloud-controller-manager/type
 import { SortedMap } from '../kernel/sortedMap';
 import type { Component } from '../kernel/types';
 import { closeConnection, resetConnection } from '../kube/client/apiClient';
-import {
-  getCached,
-  handleClientEvent,
-  type InformerChange,
-  startInformer,
-} from '../kube/client/informer';
+import { handleClientEvent, type InformerChange, startInformer } from '../kube/client/informer';
 import { createRecorder, handleRecorderResult } from '../kube/client/recorder';
 import { addNote, createProcess } from '../kube/processLifecycle';
 import { toWholeUnits } from '../kube/quantity';
 import { formatTimestamp } from '../kube/time';
-import type { Node, Pod } from '../kube/types';
+import type { Pod } from '../kube/types';
 import type { WakeUp } from '../kube/wakeUp';
 import type { NetworkResult } from '../kube-proxy/types';
 import { handleVolumeResponse, registerCsiDriver, unmountDisks } from './claimedVolumes';
@@ -38,7 +33,7 @@ import { closeAllStreams, handleServerEvent, refuseKubeletRequest } from './kube
 import { type HookCall, handlePreStopResult } from './lifecycleHooks';
 import { handleMirrorResponse, isMirrorPod, syncMirrorPod } from './mirrorPod';
 import { detectNetworkAgent } from './networkAgent';
-import { checkPodAdmission } from './nodeAdmission';
+import { checkPodAdmission, getNodeForAdmission } from './nodeAdmission';
 import {
   handleNodeResponse,
   handleNodeTimer,
@@ -47,6 +42,7 @@ import {
   startNode,
 } from './nodeStatus';
 import { handleApiServerCall, handlePodRequest, sendNetworkRequest } from './podNetwork';
+import { receivePod, recoverAllocation } from './podResize';
 import { evaluateReadinessGates } from './podStatus';
 import { handlePodTraffic, startPeerRequests } from './podTraffic';
 import {
@@ -198,7 +194,8 @@ function handleEvent(ctx: KubeletContext): void {
   else if (body.type === 'Scrape') handleScrape(ctx);
   else if (body.type === 'StaticPod' || body.type === 'MIRROR') syncMirrorPod(ctx);
   else if (body.type === 'KILL_CONTAINER') handleKillContainer(ctx, body as KillContainerBody);
-  else if (body.type === 'POD_DEADLINE') syncPod(ctx, (body as unknown as { uid: string }).uid);
+  else if (body.type === 'POD_DEADLINE' || body.type === 'POD_RESIZE')
+    syncPod(ctx, (body as unknown as { uid: string }).uid);
   else if (body.type === 'AFFLICT') injectPodFault(ctx, body as AfflictBody);
   else if (body.type === 'FILL') fillHostResource(ctx, body as FillBody);
   else if (body.type === 'WAKE_UP') scheduleResizes(ctx);
@@ -309,7 +306,7 @@ function onPodChange(ctx: KubeletContext, { type, object, before }: InformerChan
     admitPod(ctx, object);
     return;
   }
-  updatePodWorker(ctx, uid, { pod: object });
+  updatePodWorker(ctx, uid, receivePod(worker, object));
   refreshVolumesOnUpdate(ctx, worker.pod, object);
   if (needsSync(worker.pod, object)) syncPod(ctx, uid);
   reconcileStatus(ctx, worker.pod, object);
@@ -332,12 +329,14 @@ function markPodRemoved(ctx: KubeletContext, uid: string): void {
   syncPod(ctx, uid);
 }
 
-function admitPod(ctx: KubeletContext, pod: Pod): void {
+function admitPod(ctx: KubeletContext, received: Pod): void {
+  const { pod, resize } = recoverAllocation(received);
   const { metadata, status } = pod;
   const { uid } = metadata;
-  const others = [...ctx.state.workers.values()].filter(isWorkerActive).map((other) => other.pod);
+  const others = [...ctx.state.workers.values()].filter(isWorkerActive).map(getAllocatedPod);
   const worker = createPodWorker(pod, ctx.now);
   ctx.state = { ...ctx.state, workers: ctx.state.workers.with(uid, worker) };
+  if (resize) updatePodWorker(ctx, uid, { resize });
   if (status?.phase === 'Failed' || status?.phase === 'Succeeded') {
     markPodTerminated(ctx, uid);
     return;
@@ -345,7 +344,12 @@ function admitPod(ctx: KubeletContext, pod: Pod): void {
   const rejection =
     metadata.deletionTimestamp === undefined
       ? (checkPressureAdmission(ctx.state.pressure, pod) ??
-        checkPodAdmission(pod, others, getNodeForAdmission(ctx), ctx.state.release))
+        checkPodAdmission(
+          resize ? { ...pod, status: {} } : pod,
+          others,
+          getNodeForAdmission(ctx),
+          ctx.state.release,
+        ))
       : null;
   if (rejection === null) {
     watchConfigMaps(ctx, pod);
@@ -360,15 +364,13 @@ function admitPod(ctx: KubeletContext, pod: Pod): void {
   setPodStatus(ctx, uid, { ...status, phase: 'Failed', ...rejectionStatus });
 }
 
-function isWorkerActive(worker: PodWorker): boolean {
-  return getWorkerState(worker) !== 'terminated';
+/** Without its status, a resized pod counts with what is allocated to it. */
+function getAllocatedPod({ pod, resize }: PodWorker): Pod {
+  return resize ? { ...pod, status: {} } : pod;
 }
 
-/** Returns the cached Node, or else the Node that the kubelet would register. */
-function getNodeForAdmission({ state }: KubeletContext): Node {
-  const { name, labels, capacity } = state.spec;
-  const fallback = { metadata: { name, labels }, spec: {}, status: { allocatable: capacity } };
-  return getCached<Node>(state, 'nodes', name) ?? (fallback as Node); // has all fields that admission reads
+function isWorkerActive(worker: PodWorker): boolean {
+  return getWorkerState(worker) !== 'terminated';
 }
 
 /** Removes the containers of pods that were deleted while the kubelet was down. */

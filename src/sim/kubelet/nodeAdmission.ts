@@ -3,6 +3,7 @@
  * are the scheduler's, but applied to the kubelet's own state rather than to a cache.
  */
 
+import { getCached } from '../kube/client/informer';
 import type { Release } from '../kube/release';
 import type { Node, Pod } from '../kube/types';
 import { withPod } from '../scheduler/framework/nodeCache';
@@ -12,6 +13,7 @@ import { nodeAffinity } from '../scheduler/plugins/nodeAffinity';
 import { nodePorts } from '../scheduler/plugins/nodePorts';
 import { nodeResourcesFit } from '../scheduler/plugins/nodeResourcesFit';
 import type { NodeInfo } from '../scheduler/types';
+import type { KubeletContext } from './kubeletContext';
 
 /** Why the kubelet rejects a pod. */
 export interface AdmissionRejection {
@@ -71,4 +73,11 @@ export function checkPodAdmission(
 
 function createPredicateRejection(predicate: string, detail: string): AdmissionRejection {
   return { reason: predicate, message: `Predicate ${predicate} failed: ${detail}` };
+}
+
+/** Returns the cached Node, or else the Node that the kubelet would register. */
+export function getNodeForAdmission({ state }: KubeletContext): Node {
+  const { name, labels, capacity } = state.spec;
+  const fallback = { metadata: { name, labels }, spec: {}, status: { allocatable: capacity } };
+  return getCached<Node>(state, 'nodes', name) ?? (fallback as Node); // has all fields that admission reads
 }

@@ -12,6 +12,7 @@ import { type Ipv4Range, parseIpv4Cidr } from '../kube/addresses';
 import { buildApiPath } from '../kube/api';
 import { type ApiResult, sendRequest } from '../kube/client/apiClient';
 import { getCached } from '../kube/client/informer';
+import { getDeclaredFeatures } from '../kube/declaredFeatures';
 import { canKubeletSetLabel } from '../kube/labelSelectors';
 import { setProcessTimer } from '../kube/processLifecycle';
 import { formatReleaseVersion, KERNEL_VERSION } from '../kube/release';
@@ -243,6 +244,7 @@ function buildNodeStatus({ state, now }: KubeletContext, before: Node | null): N
     .slice(0, MAX_REPORTED_IMAGES)
     .map(([name, sizeBytes]) => ({ names: [getImageDigest(name), name], sizeBytes }));
   const disks = Object.values(state.disks ?? {}).flatMap(({ names }) => names);
+  const declaredFeatures = getDeclaredFeatures(release);
   return {
     capacity: spec.capacity,
     allocatable: spec.capacity,
@@ -267,6 +269,7 @@ function buildNodeStatus({ state, now }: KubeletContext, before: Node | null): N
       architecture: 'amd64',
     },
     ...(images.length > 0 && { images }),
+    ...(declaredFeatures.length > 0 && { declaredFeatures }),
     ...(disks.length > 0 && { volumesInUse: [...new Set(disks)].sort() }),
   } as Node['status'];
 }

@@ -19,6 +19,8 @@ export interface PodActionInput {
   /** Containers already attempted in this sync. Each is attempted once per sync. */
   readonly attempted: readonly string[];
   readonly now: Micros;
+  /** IDs of the containers that restart to get their new resources. */
+  readonly resizeRestarts?: readonly string[] | undefined;
   readonly isStarted: (container: RuntimeContainer) => boolean;
   /** Returns the failed probe that requires killing a container, or null. */
   readonly getFailedProbe: (container: RuntimeContainer) => 'startup' | 'liveness' | null;
@@ -39,9 +41,11 @@ export function getNextPodAction(input: PodActionInput): PodAction | null {
       if (!isContainerFinished(input, container)) return { do: 'start', container };
       continue;
     }
+    if (input.resizeRestarts?.includes(last.id)) return getResizeStopAction(container);
     const probe = input.getFailedProbe(last);
     if (probe === null) continue;
-    const suffix = pod.spec.restartPolicy === 'Never' ? '' : ', will be restarted';
+    const suffix =
+      (container.restartPolicy ?? pod.spec.restartPolicy) === 'Never' ? '' : ', will be restarted';
     const why = `Container ${container.name} failed ${probe} probe${suffix}`;
     return { do: 'stop', container: container.name, why };
   }
@@ -49,10 +53,17 @@ export function getNextPodAction(input: PodActionInput): PodAction | null {
 }
 
 /** Whether a container has exited and will not be restarted. */
-function isContainerFinished({ pod, runtime, now }: PodActionInput, { name }: Container): boolean {
-  const last = findLatestContainer(runtime, name);
+function isContainerFinished(input: PodActionInput, container: Container): boolean {
+  const { pod, runtime, now, resizeRestarts } = input;
+  const last = findLatestContainer(runtime, container.name);
   if (last === null || last.end === null || isRunning(last, now)) return false;
-  return !shouldRestartContainer(pod, last.end.exitCode);
+  return (
+    !resizeRestarts?.includes(last.id) && !shouldRestartContainer(pod, container, last.end.exitCode)
+  );
+}
+
+function getResizeStopAction({ name }: Container): PodAction {
+  return { do: 'stop', container: name, why: `Container ${name} resize requires restart` };
 }
 
 /** Once all regular containers have finished, sidecars are stopped in reverse order. */
@@ -91,7 +102,7 @@ function getNextInitAction(input: PodActionInput, runtime: RuntimePod): PodActio
       if (isInitialized || (last?.end?.exitCode === 0 && !isRunning(last, now))) continue;
       const isDue =
         last === null ||
-        (!isRunning(last, now) && shouldRestartContainer(pod, last.end?.exitCode ?? 0));
+        (!isRunning(last, now) && shouldRestartContainer(pod, container, last.end?.exitCode ?? 0));
       return isDue && !wasAttempted ? { do: 'start', container } : 'wait';
     }
     if (last === null || !isRunning(last, now)) {
@@ -99,6 +110,7 @@ function getNextInitAction(input: PodActionInput, runtime: RuntimePod): PodActio
       if (!isInitialized) return 'wait';
       continue;
     }
+    if (input.resizeRestarts?.includes(last.id)) return getResizeStopAction(container);
     const probe = input.getFailedProbe(last);
     if (probe !== null)
       return { do: 'stop', container: name, why: `Init container ${name} failed ${probe} probe` };

@@ -13,7 +13,13 @@ import type {
 } from '../kube/types';
 import { findLatestContainer, isRunning } from './containerd';
 import { getImageDigest } from './imageRegistry';
-import type { PodFailureReason, ReasonAndMessage, RuntimeContainer, RuntimePod } from './types';
+import type {
+  PodFailureReason,
+  PodResize,
+  ReasonAndMessage,
+  RuntimeContainer,
+  RuntimePod,
+} from './types';
 
 export interface PodStatusInput {
   readonly pod: Pod;
@@ -29,6 +35,7 @@ export interface PodStatusInput {
   readonly epoch: Micros;
   readonly release: Release;
   readonly hostAddress: string;
+  readonly resize?: PodResize | undefined;
 }
 
 export function isSidecar({ restartPolicy }: Container): boolean {
@@ -36,9 +43,20 @@ export function isSidecar({ restartPolicy }: Container): boolean {
 }
 
 /** Mirrors kubecontainer.ShouldContainerBeRestarted. */
-export function shouldRestartContainer({ metadata, spec }: Pod, exitCode: number): boolean {
-  if (metadata.deletionTimestamp !== undefined || spec.restartPolicy === 'Never') return false;
-  return spec.restartPolicy !== 'OnFailure' || exitCode !== 0;
+export function shouldRestartContainer(pod: Pod, container: Container, exitCode: number): boolean {
+  return pod.metadata.deletionTimestamp === undefined && restartsAfter(pod, container, exitCode);
+}
+
+/** A matching rule comes first, then the container's policy, then the pod's (ContainerShouldRestart). */
+function restartsAfter({ spec }: Pod, container: Container, exitCode: number): boolean {
+  const hasMatchingRule = container.restartPolicyRules?.some(
+    ({ exitCodes }) =>
+      (exitCodes?.values ?? []).includes(exitCode) === (exitCodes?.operator === 'In'),
+  );
+  const policy = container.restartPolicy ?? spec.restartPolicy;
+  return (
+    hasMatchingRule === true || (policy !== 'Never' && (policy !== 'OnFailure' || exitCode !== 0))
+  );
 }
 
 export function generatePodStatus(input: PodStatusInput): PodStatus {
@@ -71,7 +89,7 @@ export function generatePodStatus(input: PodStatusInput): PodStatus {
   return {
     ...getObservedGeneration(pod, release),
     phase,
-    conditions,
+    conditions: input.resize ? [...getResizeConditions(input.resize), ...conditions] : conditions,
     ...(isSamePhase && previousStatus.reason !== undefined && { reason: previousStatus.reason }),
     ...(isSamePhase && previousStatus.message !== undefined && { message: previousStatus.message }),
     hostIP: hostAddress,
@@ -81,6 +99,10 @@ export function generatePodStatus(input: PodStatusInput): PodStatus {
     ...(initContainers.length > 0 && { initContainerStatuses }),
     containerStatuses,
   } as PodStatus;
+}
+
+function getResizeConditions({ pending, inProgress }: PodResize): Condition[] {
+  return [pending ?? [], inProgress?.condition ?? []].flat();
 }
 
 /**
@@ -168,7 +190,9 @@ function generateContainerStatus(
   );
   // A container that could not be restarted is waiting, and its previous exit becomes lastState.
   const isWaiting =
-    !running && waitingReason !== undefined && shouldRestartContainer(pod, last.end?.exitCode ?? 0);
+    !running &&
+    waitingReason !== undefined &&
+    shouldRestartContainer(pod, container, last.end?.exitCode ?? 0);
   const isDone = isInit && !isSidecar(container) && last.end?.exitCode === 0 && !running;
   return {
     name,
@@ -184,7 +208,9 @@ function generateContainerStatus(
     imageID: getImageDigest(last.image),
     containerID: `containerd://${last.id}`,
     started: running && input.isStarted(last),
-    resources,
+    resources: (running && input.resize?.inProgress?.actual[name]) || resources,
+    // A real kubelet reports this for every pod.
+    ...(input.resize && resources.requests && { allocatedResources: resources.requests }),
   } as ContainerStatus;
 }
 
@@ -208,11 +234,11 @@ function toContainerState(container: RuntimeContainer, now: Micros, epoch: Micro
  * Mirrors getPhase in kubelet_pods.go. If `isOver` is set, nothing restarts, whatever the policy.
  */
 export function getPodPhase(
-  { spec }: Pod,
+  pod: Pod,
   statuses: readonly ContainerStatus[],
   isOver: boolean,
 ): PodStatus['phase'] {
-  const { initContainers = [], containers, restartPolicy = 'Always' } = spec;
+  const { initContainers = [], containers } = pod.spec;
   const findStatus = ({ name }: Container) =>
     statuses.find((containerStatus) => containerStatus.name === name);
   const counts = { initializing: 0, failed: 0, waiting: 0, running: 0, stopped: 0, succeeded: 0 };
@@ -238,7 +264,7 @@ export function getPodPhase(
     const exitCode = (containerStatus?.state.terminated ?? containerStatus?.lastState.terminated)
       ?.exitCode;
     if (isUp || exitCode === undefined) counts.initializing += 1;
-    else if (exitCode !== 0) counts.failed += 1;
+    else if (exitCode !== 0 && !restartsAfter(pod, container, exitCode)) counts.failed += 1;
   }
   for (const containerStatus of regularStatuses) {
     if (containerStatus?.state.running !== undefined) counts.running += 1;
@@ -247,14 +273,19 @@ export function getPodPhase(
       if (containerStatus?.state.terminated?.exitCode === 0) counts.succeeded += 1;
     } else counts.waiting += 1;
   }
-  if (counts.failed > 0 && restartPolicy === 'Never') return 'Failed';
+  if (counts.failed > 0) return 'Failed';
   if (counts.initializing > 0 || counts.waiting > 0) return 'Pending';
   if (counts.running > 0) return 'Running';
   const isSuccess = counts.stopped === counts.succeeded;
   if (isOver) return isSuccess ? 'Succeeded' : 'Failed';
-  if (restartPolicy === 'Always') return 'Running';
-  if (isSuccess) return 'Succeeded';
-  return restartPolicy === 'Never' ? 'Failed' : 'Running';
+  const willRestart = containers.some((container, i) => {
+    const { state, lastState } = regularStatuses[i] ?? {};
+    // A container that waits to be restarted has failed, unless its rules restart it for another code.
+    const waitingCode = container.restartPolicyRules ? lastState?.terminated?.exitCode : undefined;
+    return restartsAfter(pod, container, state?.terminated?.exitCode ?? waitingCode ?? 1);
+  });
+  if (willRestart) return 'Running';
+  return isSuccess ? 'Succeeded' : 'Failed';
 }
 
 function hasRun(status: ContainerStatus | undefined): boolean {
@@ -349,6 +380,8 @@ const KUBELET_CONDITIONS = new Set([
   'Ready',
   'ContainersReady',
   'PodScheduled',
+  'PodResizePending',
+  'PodResizeInProgress',
 ]);
 
 /**
@@ -376,6 +409,7 @@ export function buildStatusPatch(
           ? condition
           : { ...nullRemovedFields(before, condition), ...condition };
       }),
+      ...getFinishedResizeConditions(stored, desired),
     ],
     ...(isFinal &&
       couldHaveRunningContainers && {
@@ -389,6 +423,16 @@ export function buildStatusPatch(
       JSON.stringify(value) !== JSON.stringify((stored as Record<string, unknown>)[field]),
   );
   return changed.length === 0 ? null : Object.fromEntries(changed);
+}
+
+/** The only conditions that the kubelet removes. A merge by type needs a directive for that. */
+function getFinishedResizeConditions(stored: PodStatus, desired: PodStatus): object[] {
+  return (stored.conditions ?? [])
+    .filter(
+      ({ type }) =>
+        type.startsWith('PodResize') && !desired.conditions?.some((item) => item.type === type),
+    )
+    .map(({ type }) => ({ type, $patch: 'delete' }));
 }
 
 /** Conditions are merged by type, so a field that is no longer set must be nulled explicitly. */

@@ -8,10 +8,11 @@ import { randomFraction } from '../kernel/random';
 import type { Micros } from '../kernel/types';
 import { formatIpv4 } from '../kube/addresses';
 import { addNote, setProcessTimer } from '../kube/processLifecycle';
+import { hasChange } from '../kube/release';
 import { formatTimestamp, parseTime } from '../kube/time';
 import type { Pod } from '../kube/types';
 import { clearFetchedVolumes, unmountDisks } from './claimedVolumes';
-import { isRunning, withoutSandbox, withSandbox } from './containerd';
+import { findLatestContainer, isRunning, withoutSandbox, withSandbox } from './containerd';
 import {
   beginContainerStart,
   findContainer,
@@ -20,6 +21,7 @@ import {
   setWaitingReason,
   type WorkerStep,
 } from './containerStart';
+import { schedulePressureChecks } from './evictionManager';
 import type { KubeletContext } from './kubeletContext';
 import {
   getNextRelistTime,
@@ -32,6 +34,7 @@ import {
 import { type HookCall, stopContainer } from './lifecycleHooks';
 import { getPodCidr, NETWORK_NOT_READY_MESSAGE } from './nodeStatus';
 import { getNextPodAction, type PodAction } from './podActions';
+import { actuateResize, advanceResize, retryDeferredResizes } from './podResize';
 import { createPodContents, mountVolumes, releaseConfigMaps } from './podVolumes';
 import {
   createProbeWorkers,
@@ -86,6 +89,8 @@ const SECOND = 1_000_000;
 const SANDBOX_CREATION_MICROS: Micros = 300_000;
 /** Delay after a failed sync, plus up to 50% jitter (pod_workers.go). */
 const RETRY_DELAY_MICROS: Micros = 10 * SECOND;
+/** The kubelet's --sync-frequency. */
+const RESYNC_INTERVAL_MICROS: Micros = 60 * SECOND;
 
 /** The end of an operation that waits for a `postStart` hook. */
 const UNTIL_HOOK_ENDS: Micros = Number.MAX_SAFE_INTEGER;
@@ -262,6 +267,11 @@ function beginSync(ctx: KubeletContext, uid: string): void {
   syncProcesses(ctx, uid, true);
   updateProbes(ctx, uid);
   enforceActiveDeadline(ctx, uid);
+  const worker = getPodWorker(ctx, uid);
+  if (worker?.resize && !shouldTerminate(worker)) {
+    advanceResize(ctx, uid);
+    if (actuateResize(ctx, uid)) schedulePressureChecks(ctx);
+  }
   updatePodStatus(ctx, uid);
   const round = { since: now, until: now, container: '', attemptedContainers: [], pull: null };
   updatePodWorker(ctx, uid, { activePodSync: round });
@@ -305,6 +315,7 @@ function runPodActions(ctx: KubeletContext, uid: string): void {
       runtime: getRuntimePod(ctx, uid),
       attempted: worker.activePodSync.attemptedContainers,
       now: ctx.now,
+      resizeRestarts: worker.resize?.inProgress?.restarts,
       isStarted: (container) => isContainerStarted(worker, container),
       getFailedProbe: (container) =>
         (['startup', 'liveness'] as const).find(
@@ -412,13 +423,28 @@ function finishSync(ctx: KubeletContext, uid: string): void {
   if (hasFailed) {
     const jitter = randomFraction(state.seed, `${self}/retry`, state.randomCounter);
     ctx.state = { ...state, randomCounter: state.randomCounter + 1 };
-    due = getNextRelistTime(ctx, now + Math.round(RETRY_DELAY_MICROS * (1 + jitter / 2)));
+    const delay = getRetryDelay(ctx, worker);
+    due = getNextRelistTime(ctx, now + Math.round(delay * (1 + jitter / 2)));
   }
   const change = findNextContainerChange(getRuntimePod(ctx, uid), lastObservedAt);
   if (change !== null) due = Math.min(due, getNextRelistTime(ctx, change));
   updatePodWorker(ctx, uid, { activePodSync: null });
   if (needsAnotherSync || due <= now) beginSync(ctx, uid);
   else if (due < Number.POSITIVE_INFINITY) scheduleWorker(ctx, uid, due);
+}
+
+/** Returns the wait after a failed sync, before jitter (pod_workers.go, completeWork). */
+function getRetryDelay(ctx: KubeletContext, { pod, reasons }: PodWorker): Micros {
+  const { release, backoffs } = ctx.state;
+  if (!hasChange(release, 'restartAtBackoffEnd')) return RETRY_DELAY_MICROS;
+  const { uid } = pod.metadata;
+  const ends = Object.entries(reasons).flatMap(([name, { reason }]) => {
+    const exit = findLatestContainer(getRuntimePod(ctx, uid), name)?.end;
+    const backoff = backoffs.get(`${uid}/${name}`);
+    return reason === 'CrashLoopBackOff' && exit && backoff ? exit.at + backoff.wait : [];
+  });
+  if (ends.length === 0) return RETRY_DELAY_MICROS;
+  return Math.min(Math.max(0, Math.min(...ends) - ctx.now), RESYNC_INTERVAL_MICROS);
 }
 
 /** Returns the first container change after an instant, which may be in the future. */
@@ -514,6 +540,7 @@ function finishTermination(ctx: KubeletContext, uid: string): void {
   updatePodWorker(ctx, uid, { activePodSync: null });
   updatePodStatus(ctx, uid);
   cleanUpTerminatedPod(ctx, uid);
+  retryDeferredResizes(ctx);
 }
 
 /**

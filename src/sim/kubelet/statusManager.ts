@@ -35,6 +35,7 @@ export function updatePodStatus(ctx: KubeletContext, uid: string): void {
   const { epoch, release, address } = ctx.state;
   const input: PodStatusInput = {
     pod: worker.pod,
+    resize: worker.resize,
     runtime: getRuntimePod(ctx, uid),
     previousStatus: worker.status,
     reasons: worker.reasons,

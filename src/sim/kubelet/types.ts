@@ -12,6 +12,8 @@ import type { LogOptions, SessionOptions } from '../kube/podStreams';
 import type { ProcessState } from '../kube/processLifecycle';
 import type { Release } from '../kube/release';
 import type {
+  Condition,
+  Container,
   ContainerStatus,
   KubeObject,
   Labels,
@@ -418,8 +420,10 @@ export type WorkerState =
 
 /** Manages one pod, one operation at a time (pkg/kubelet/pod_workers.go). */
 export interface PodWorker {
-  /** The pod as last received from the API server. */
+  /** The pod as last received from the API server, but with the resources allocated to it. */
   readonly pod: Pod;
+  /** Absent until the pod is first resized. */
+  readonly resize?: PodResize;
   /** The pod was removed from the API server. */
   readonly isGone: boolean;
   readonly chart: ChartState<unknown>;
@@ -446,6 +450,20 @@ export interface PodWorker {
   readonly podFailureReason?: PodFailureReason;
   /** Where its mounted claims keep their files, by volume name. */
   readonly claimLocations?: Readonly<Record<string, VolumeLocation>>;
+}
+/** Requests and limits by container name. */
+export type ContainerResources = Readonly<Record<string, NonNullable<Container['resources']>>>;
+export interface PodResize {
+  readonly desired: ContainerResources;
+  /** Why the desired resources are not allocated. */
+  readonly pending?: Condition;
+  readonly inProgress?: {
+    readonly condition: Condition;
+    /** What the containers ran with before. */
+    readonly actual: ContainerResources;
+    /** IDs of the containers that must restart; absent until the cgroups have been written. */
+    readonly restarts?: readonly string[];
+  };
 }
 export interface ReasonAndMessage {
   /** `CrashLoopBackOff`, `ErrImagePull`. */

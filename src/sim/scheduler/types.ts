@@ -178,6 +178,7 @@ export type ActionType =
   | 'Delete'
   | 'UpdateNodeAllocatable'
   | 'UpdateNodeAnnotation'
+  | 'UpdateNodeDeclaredFeature'
   | 'UpdateNodeCondition'
   | 'UpdateNodeLabel'
   | 'UpdateNodeTaint'

@@ -21,7 +21,12 @@ type LimitedObject = Pod | PersistentVolumeClaim;
  */
 export const limitRanger: AdmissionPlugin<LimitedObject> = {
   name: 'LimitRanger',
-  handles: ['CREATE pods', 'CREATE persistentvolumeclaims', 'UPDATE persistentvolumeclaims'],
+  handles: [
+    'CREATE pods',
+    'UPDATE pods/resize',
+    'CREATE persistentvolumeclaims',
+    'UPDATE persistentvolumeclaims',
+  ],
   mutate: (attributes) => {
     const { object } = attributes;
     return object.kind === 'Pod'

@@ -24,8 +24,10 @@ import { nodeRestriction } from './nodeRestriction';
 import { persistentVolumeClaimResize } from './persistentVolumeClaimResize';
 import type { AdmissionPlugin } from './plugin';
 import { podNodeSelector } from './podNodeSelector';
+import { podResizeValidator } from './podResizeValidator';
 import { podSecurity } from './podSecurity';
 import { podTolerationRestriction } from './podTolerationRestriction';
+import { podTopologyLabels } from './podTopologyLabels';
 import { priorityPlugin } from './priority';
 import { resourceQuota } from './resourceQuota';
 import { runtimeClass } from './runtimeClass';
@@ -69,7 +71,8 @@ export const ADMISSION_PLUGINS: readonly AdmissionPlugin[] = [
   certificateSubjectRestriction,
   defaultIngressClass,
   denyServiceExternalIPs,
-  createUnmodeledPlugin('PodTopologyLabels'),
+  podTopologyLabels,
+  podResizeValidator,
   createUnmodeledPlugin('MutatingAdmissionPolicy'),
   mutatingAdmissionWebhook,
   validatingAdmissionPolicy,

@@ -96,6 +96,7 @@ function mayIncreaseUsage({
   object,
   before,
 }: AdmissionAttributes): boolean {
+  if (subresource === 'resize') return true;
   if (!kind.isNamespaced || subresource !== '') return false;
   if (operation !== 'UPDATE') return operation === 'CREATE';
   if (kind.kind !== 'Pod') return kind.kind === 'Service' || kind.kind === 'PersistentVolumeClaim';

@@ -43,6 +43,7 @@ export interface Kind extends Resource {
     | 'scale'
     | 'binding'
     | 'eviction'
+    | 'resize'
     | 'finalize'
     | 'approval'
     | 'token'

@@ -25,7 +25,7 @@ export const podKind = defineKind({
   isNamespaced: true,
   shortNames: ['po'],
   categories: ['all'],
-  subresources: ['binding', 'eviction', 'status'],
+  subresources: ['binding', 'eviction', 'resize', 'status'],
   returnsDeleted: true,
   applyDefaults: (object) => {
     const spec = applyPodDefaults((object as Pod).spec);

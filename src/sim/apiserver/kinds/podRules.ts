@@ -10,6 +10,7 @@ import type {
   Toleration,
 } from '../../kube/types';
 import { checkIpAddress, checkPortName } from './addressRules';
+import { validateResizePolicy } from './containerPolicyRules';
 import {
   duplicate,
   errorsIf,
@@ -243,6 +244,7 @@ function validateContainers(
   const allContainers = [...(spec.containers ?? []), ...(spec.initContainers ?? [])];
   return validateEach(spec[list], `${field}.${list}`, (container, at, i) => [
     ...validateContainer(container, at, volumes, spec),
+    ...validateResizePolicy(container, at, spec),
     ...validateUniqueKey(
       allContainers,
       isInit ? spec.containers.length + i : i,

@@ -9,6 +9,7 @@ import type { ResponseBody } from '../../etcd/types';
 import { assert } from '../../kernel/assert';
 import type { ApiRequest, ApiResponse } from '../../kube/api';
 import { addNote, setProcessTimer, updateState } from '../../kube/processLifecycle';
+import { isFeatureEnabled } from '../../kube/release';
 import type { KubeObject, Status } from '../../kube/types';
 import { runValidatingAdmission } from '../admission/chain';
 import { authenticate } from '../auth/authentication';
@@ -422,6 +423,8 @@ function runRoutingStage(ctx: ApiServerContext, inFlight: InFlightRequest): Stag
   const isServed =
     kind !== null &&
     (subresource === '' || kind.subresources.some((served) => served === subresource)) &&
+    (subresource !== 'resize' ||
+      isFeatureEnabled(ctx.state.release, 'InPlacePodVerticalScaling')) &&
     // Pods are namespaced, and nodes are not.
     (kind.isNamespaced
       ? namespace !== '' || name === ''

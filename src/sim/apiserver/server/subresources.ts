@@ -149,6 +149,7 @@ export function bindPod(
   ctx: ApiServerContext,
   { request, info, kind }: InFlightRequest,
   pod: Pod,
+  admitted: KubeObject,
 ): KubeObject | Status {
   const { target = {}, metadata = {} } = request.body as Binding;
   const { name: node = '', kind: targetKind = 'Node' } = target;
@@ -173,7 +174,8 @@ export function bindPod(
     lastTransitionTime: formatTimestamp(ctx.state.epoch, ctx.now),
   } as Condition;
   const others = (pod.status.conditions ?? []).filter(({ type }) => type !== scheduled.type);
-  const { annotations = {}, labels = {} } = metadata;
+  const { annotations = {} } = metadata;
+  const { labels = {} } = admitted.metadata;
   return {
     ...pod,
     metadata: {

@@ -17,6 +17,7 @@ import type { InFlightRequest, StageResult } from '../types';
 import { findStrictErrors, formatStrictErrors, parseBody } from './bodyText';
 import { decodeKind, getGoJsonTypeName } from './decoding';
 import type { ApiServerContext } from './etcdClient';
+import { restoreLaterFields } from './laterFields';
 import { getContentType, isApply } from './mediaTypes';
 import {
   applyJsonPatch,
@@ -41,7 +42,7 @@ export function isStatus(value: KubeObject | Status | null): value is Status {
 }
 
 /** Decodes the body as an object of the path's API version. */
-export function runDecodingStage(_ctx: ApiServerContext, incoming: InFlightRequest): StageResult {
+export function runDecodingStage(ctx: ApiServerContext, incoming: InFlightRequest): StageResult {
   const { info, request } = incoming;
   if (!['create', 'update', 'patch'].includes(info.verb)) return PASSED;
   const expected = getExpectedType(incoming);
@@ -62,7 +63,7 @@ export function runDecodingStage(_ctx: ApiServerContext, incoming: InFlightReque
     );
   const errorMessage = checkBodyVersion(body, expected);
   if (errorMessage !== '') return rejectWith(badRequestStatus(errorMessage));
-  const decoded = decodeTyped(inFlight, expected, body);
+  const decoded = decodeTyped(ctx, inFlight, expected, body);
   if (isStatus(decoded.object)) return rejectWith(decoded.object);
   // An eviction is a delete that first checks the pod's disruption budget.
   const effectiveInfo =
@@ -132,6 +133,7 @@ export interface DecodedObject {
  * `fieldValidation`.
  */
 function decodeTyped(
+  ctx: ApiServerContext,
   { info, warnings, parsed, request }: InFlightRequest,
   expected: ExpectedType,
   body: unknown,
@@ -151,7 +153,11 @@ function decodeTyped(
   const normalized = isCleared
     ? applyMergePatch(body, { metadata: { managedFields: [{}] } })
     : body;
-  const { value, unknown, error } = decodeKind(expected, normalized);
+  const { value, unknown, error } = restoreLaterFields(
+    normalized,
+    decodeKind(expected, normalized),
+    ctx.state.release,
+  );
   if (error !== '') return { object: toStatus(error), warnings };
   const canRescanText = info.verb !== 'patch' && strictErrors[0]?.startsWith('duplicate');
   const fieldErrors = canRescanText
@@ -198,7 +204,7 @@ export function decodeApplyPatch(
   const { value, owners } = result;
   const toStatus = (detail: string) => conversionErrorStatus(value, toConverterError(detail));
   const expected = getExpectedType(inFlight);
-  const decoded = decodeTyped(inFlight, expected, value, toStatus);
+  const decoded = decodeTyped(ctx, inFlight, expected, value, toStatus);
   if (expected !== inFlight.kind || !inFlight.kind.custom || isStatus(decoded.object))
     return { ...decoded, owners };
   // Apply does not prune a custom resource, so a null stays and validation rejects it.
@@ -221,6 +227,7 @@ function toConverterError(detail: string): string {
 
 /** endpoints/handlers/patch.go. */
 export function applyRequestPatch(
+  ctx: ApiServerContext,
   inFlight: InFlightRequest,
   expected: ExpectedType,
   before: KubeObject,
@@ -232,6 +239,7 @@ export function applyRequestPatch(
     invalidStatus({ apiVersion: '', kind: '' }, '', [invalidValue('patch', patchText, detail)]);
   const decodePatched = (value: unknown, strictErrors?: readonly string[]) =>
     decodeTyped(
+      ctx,
       inFlight,
       expected,
       value,
@@ -268,7 +276,7 @@ export function applyRequestPatch(
   if (type === 'application/merge-patch+json') return decodePatched(applyMergePatch(before, body));
   const { value, error } = applyStrategicMergePatch(expected.kind, before, body);
   if (error !== '') return fail(internalErrorStatus(error));
-  return decodeTyped(inFlight, expected, value, (detail) =>
+  return decodeTyped(ctx, inFlight, expected, value, (detail) =>
     invalidPatch(formatGoValue(body), toConverterError(detail)),
   );
 }

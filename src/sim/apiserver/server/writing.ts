@@ -10,8 +10,10 @@ import { getRequestNamespace } from '../admission/plugin';
 import { applyCsrStatus, validateCsrStatus } from '../kinds/certificateKind';
 import { eventKind, isEventKind } from '../kinds/eventKind';
 import { type FieldErrors, invalidValue } from '../kinds/fieldErrors';
+import { dropDisabledFields, getNameRule, validateForRelease } from '../kinds/gatedRules';
 import { getField, type Kind, withField } from '../kinds/kind';
 import { validateObjectMeta } from '../kinds/metadataRules';
+import { applyResize, validatePodResize } from '../kinds/podResize';
 import { DISALLOWED_BY_POLICY } from '../kinds/podRules';
 import {
   type ManagedFields,
@@ -172,9 +174,9 @@ function prepareCreate(
     metadata: { ...admission.object.metadata, ...serverFields },
   };
   // Some defaults derive from the name.
-  const prepared = kind.prepareForCreate(
-    isGeneratedName && !kind.isNamespaced ? kind.applyDefaults(namedObject) : namedObject,
-  );
+  const defaulted =
+    isGeneratedName && !kind.isNamespaced ? kind.applyDefaults(namedObject) : namedObject;
+  const prepared = kind.prepareForCreate(dropDisabledFields(kind, defaulted, ctx.state.release));
   const { user } = inFlight;
   return finishMutation(admission, (user && kind.recordCreator?.(prepared, user)) ?? prepared);
 }
@@ -189,7 +191,7 @@ function applyDefaultsAndMutate(
 ) {
   const { kind, info, paused } = incoming;
   const object =
-    info.subresource === ''
+    info.subresource === '' || info.subresource === 'resize'
       ? (kind as Kind).applyDefaults(requested, ctx.state.release)
       : (info.subresource === 'status' && kind?.applyStatusDefaults?.(requested)) || requested;
   const mutations = [{ by: 'request', object: requested }];
@@ -279,10 +281,12 @@ function restrictToEndpoint(
     case 'binding':
     case 'scale':
       return requested;
+    case 'resize':
+      return applyResize(requested as Pod, before as Pod);
     case 'finalize':
       return withField(before, 'spec', getField(requested, 'spec'));
     default:
-      return kind.prepareForUpdate(requested, before);
+      return kind.prepareForUpdate(dropDisabledFields(kind, requested, ctx.state.release), before);
   }
 }
 
@@ -382,7 +386,7 @@ function resolveDesiredObject(
   const { object, warnings, owners }: DecodedObject = isApply(inFlight)
     ? decodeApplyPatch(ctx, inFlight, before, current)
     : info.verb === 'patch'
-      ? applyRequestPatch(inFlight, isScale ? SCALE_KIND : kind, current)
+      ? applyRequestPatch(ctx, inFlight, isScale ? SCALE_KIND : kind, current)
       : { object: sent as KubeObject, warnings: inFlight.warnings }; // set by the decoding stage
   if (isStatus(object)) return rejectWith(object);
   const errorMessage = checkNameMatchesPath(inFlight, object);
@@ -397,7 +401,8 @@ function resolveDesiredObject(
     fixedOwners,
   );
   if ('event' in admission) return admission;
-  if (isBinding) return { ...admission, object: bindPod(ctx, inFlight, before as Pod) };
+  if (isBinding)
+    return { ...admission, object: bindPod(ctx, inFlight, before as Pod, admission.object) };
   return isScale ? { ...admission, object: applyScale(admission.object, before, kind) } : admission;
 }
 
@@ -422,10 +427,14 @@ export function runValidationStage(ctx: ApiServerContext, inFlight: InFlightRequ
     ...validateObjectMeta(
       object,
       existing,
-      kind.name,
+      getNameRule(kind, ctx.state.release),
       kind.custom !== null || kind.type === 'CustomResourceDefinition',
     ),
-    ...(info.subresource === 'binding' ? [] : kind.validate(object, existing)),
+    ...(info.subresource === 'binding'
+      ? []
+      : info.subresource === 'resize'
+        ? validatePodResize(object as Pod, existing as Pod, ctx.state.release)
+        : validateForRelease(kind, object, existing, ctx.state.release)),
   ].filter(
     ({ message }) =>
       !(ctx.state.options['allow-privileged'] && message?.endsWith(DISALLOWED_BY_POLICY)),

@@ -4,7 +4,7 @@ import type { Micros } from '../../kernel/types';
 import { buildApiPath, getObjectKey } from '../../kube/api';
 import type { InformerChange } from '../../kube/client/informer';
 import { matchesRequirements, selectorMatches, toRequirements } from '../../kube/labelSelectors';
-import { hasChange, type Release } from '../../kube/release';
+import { hasChange, isFeatureEnabled, type Release } from '../../kube/release';
 import { formatTimestamp, toRunMicros } from '../../kube/time';
 import type {
   Condition,
@@ -296,10 +296,24 @@ function* updateStatus(sync: ReplicaSetSync): SyncTask {
     pods,
     error,
   } = sync;
-  const next = calculateReplicaSetStatus(replicaSet, pods, error, { now, epoch });
+  const counted = calculateReplicaSetStatus(replicaSet, pods, error, { now, epoch });
+  const next =
+    cache === 'replicasets' &&
+    isFeatureEnabled(sync.ctx.release, 'DeploymentReplicaSetTerminatingReplicas')
+      ? { ...counted, terminatingReplicas: countTerminatingPods(sync) }
+      : counted;
   const { status } = yield* updateReplicaSetStatus(cache, replicaSet, next);
   sync.replicaSet = { ...replicaSet, status } as PodSet;
   if (error !== '') yield* failSync(error);
+}
+
+function countTerminatingPods({ ctx, replicaSet }: ReplicaSetSync): number {
+  return listControlledBy(ctx.caches, 'pods', replicaSet.metadata.uid).filter(
+    ({ metadata, status }) =>
+      metadata.deletionTimestamp !== undefined &&
+      status.phase !== 'Succeeded' &&
+      status.phase !== 'Failed',
+  ).length;
 }
 
 /** No event fires when a ready pod becomes available, so requeue for that time. */

@@ -77,7 +77,11 @@ function mayFreeQuota({ type, object, before }: InformerChange, time: string): b
     return (object as Service).spec.type !== (before as Service).spec.type;
   if (object.kind !== 'Pod') return false;
   const [pod, old] = [object as Pod, before as Pod];
+  const listResources = ({ spec }: Pod) =>
+    [...spec.containers, ...(spec.initContainers ?? [])].map(({ resources }) => resources);
   return (
+    (pod.metadata.generation !== old.metadata.generation &&
+      !isSameJson(listResources(pod), listResources(old))) ||
     !pod.spec.activeDeadlineSeconds !== !old.spec.activeDeadlineSeconds ||
     (isPodChargedToQuota(old, time) && !isPodChargedToQuota(pod, time))
   );

@@ -384,6 +384,10 @@ function* runVersion(shell: Shell): Program {
   if (format !== '')
     shell.out(`${format === 'yaml' ? formatYaml(versions) : formatGoJson(versions, '  ')}\n`);
   else if (server !== undefined) shell.out(`Server Version: ${server.gitVersion}\n`);
+  if (server !== undefined && Math.abs(Number(server.minor) - Number(CLIENT_VERSION.minor)) > 1)
+    shell.err(
+      `Warning: version difference between client (1.${CLIENT_VERSION.minor}) and server (1.${server.minor}) exceeds the supported minor version skew of +/-1\n`,
+    );
 }
 
 const SERVER_URL = 'https://apiserver:6443';

@@ -70,7 +70,6 @@ const UNSERVED_RESOURCES: readonly (readonly [pattern: RegExp, reason: string])[
     "in the page's console, curl works after kubectl port-forward or kubectl proxy",
   ],
   [/^\/v1\/nodes\/proxy$/, 'no program really runs in a container'],
-  [/^\/v1\/pods\/resize$/, 'replace the pod to change its resources'],
   [/^\/v1\/componentstatuses\/$/, 'try kubectl get --raw /readyz'],
   [/^\/v1\/bindings\/$/, 'set spec.nodeName in the pod, or post to its binding subresource'],
   [/^autoscaling\/v1\/horizontalpodautoscalers\/status$/, 'use autoscaling/v2'],

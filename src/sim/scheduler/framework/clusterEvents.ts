@@ -30,6 +30,10 @@ const NODE_CHANGES: ChangeDetectors<Node> = [
     'UpdateNodeAnnotation',
     (before, after) => differs(before.metadata.annotations, after.metadata.annotations),
   ],
+  [
+    'UpdateNodeDeclaredFeature',
+    (before, after) => differs(before.status?.declaredFeatures, after.status?.declaredFeatures),
+  ],
 ];
 
 const POD_LABEL_CHANGES: ChangeDetectors<Pod> = [
@@ -68,9 +72,9 @@ export function getPodClusterEvents(
   before: Pod,
   after: Pod,
 ): readonly ClusterEvent[] {
-  // The spec changes only with a new generation.
-  const isSameSpec = before.metadata.generation === after.metadata.generation;
-  return detectChanges(isSameSpec ? POD_LABEL_CHANGES : POD_CHANGES, resource, before, after);
+  // The spec changes only with a new generation. After that, a status may complete a resize.
+  const isFirstSpec = (after.metadata.generation ?? 1) === 1;
+  return detectChanges(isFirstSpec ? POD_LABEL_CHANGES : POD_CHANGES, resource, before, after);
 }
 
 function detectChanges<O extends KubeObject>(

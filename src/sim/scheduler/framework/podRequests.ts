@@ -3,7 +3,7 @@
  * scheduler framework/types.go).
  */
 
-import { toMilliValue, toWholeUnits } from '../../kube/quantity';
+import { compareQuantities, toMilliValue, toWholeUnits } from '../../kube/quantity';
 import type { Container, Node, Pod, ResourceList } from '../../kube/types';
 import type { ResourceAmounts } from '../types';
 
@@ -26,7 +26,8 @@ const requestsCache = new WeakMap<Pod, PodRequests>();
 export function getPodRequests(pod: Pod): PodRequests {
   let result = requestsCache.get(pod);
   if (result === undefined) {
-    const requests = sumPodRequests(pod, {});
+    const sized = withHeldRequests(pod);
+    const requests = sumPodRequests(sized, {});
     const podLevelRequests = pod.spec.resources?.requests;
     // A pod-level request overrides the containers' requests for that resource.
     const defaults =
@@ -39,10 +40,39 @@ export function getPodRequests(pod: Pod): PodRequests {
     const needs = ['cpu', 'memory', 'ephemeral-storage', ...scalars]
       .map((resource) => ({ resource, request: requests[resource] ?? 0 }))
       .filter(({ request }) => request > 0);
-    result = { requests, nonZero: sumPodRequests(pod, defaults), needs };
+    result = { requests, nonZero: sumPodRequests(sized, defaults), needs };
     requestsCache.set(pod, result);
   }
   return result;
+}
+
+/**
+ * During a resize a container counts with the largest of its desired, allocated and actual requests.
+ * The desired ones do not count if they are infeasible (determineContainerReqs).
+ */
+function withHeldRequests(pod: Pod): Pod {
+  const { spec, status } = pod;
+  if (pod.metadata.generation === 1 || status?.containerStatuses === undefined) return pod;
+  const statuses = [...status.containerStatuses, ...(status.initContainerStatuses ?? [])];
+  const isInfeasible = status.conditions?.some(
+    ({ type, reason }) => type === 'PodResizePending' && reason === 'Infeasible',
+  );
+  const hold = (container: Container): Container => {
+    const { resources, allocatedResources } =
+      statuses.find(({ name }) => name === container.name) ?? {};
+    if (resources === undefined) return container;
+    const desired = isInfeasible ? {} : container.resources?.requests;
+    const requests: Record<string, string> = { ...desired };
+    for (const held of [resources.requests, allocatedResources])
+      for (const [name, amount] of Object.entries(held ?? {}))
+        if (compareQuantities(amount, requests[name] ?? '0') > 0) requests[name] = amount;
+    return { ...container, resources: { ...container.resources, requests } };
+  };
+  const containers = spec.containers.map(hold);
+  const initContainers = spec.initContainers?.map((container) =>
+    container.restartPolicy === 'Always' ? hold(container) : container,
+  );
+  return { ...pod, spec: { ...spec, containers, ...(initContainers && { initContainers }) } };
 }
 
 /**

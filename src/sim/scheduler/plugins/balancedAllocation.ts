@@ -1,6 +1,7 @@
 /** The NodeResourcesBalancedAllocation plugin. */
 
 import * as v from 'valibot';
+import { hasChange } from '../../kube/release';
 import type { Pod } from '../../kube/types';
 import { MAX_NODE_SCORE, type PluginFactory } from '../framework/framework';
 import { getResourceColumns } from '../framework/nodeCache';
@@ -14,14 +15,15 @@ interface BalancedArgs {
 }
 
 /**
- * Prefers nodes whose resources would be used evenly
+ * Prefers nodes whose resources would be used evenly or, in later releases, more evenly than before
  * (plugins/noderesources/balanced_allocation.go).
  */
 export const balancedAllocation: PluginFactory<BalancedArgs> = (
-  _release,
+  release,
   { resources = [] } = {},
 ) => {
   const names = resources.length > 0 ? resources.map(({ name }) => name) : ['cpu', 'memory'];
+  const scoresChange = hasChange(release, 'balanceChangeScore');
   const createScorer = (pod: Pod, snapshot: Snapshot) => {
     const scoredResources = names
       .map((resource) => ({
@@ -31,20 +33,25 @@ export const balancedAllocation: PluginFactory<BalancedArgs> = (
       }))
       .filter(({ resource, request }) => request > 0 || !isScalarResource(resource));
     const fractions = scoredResources.map(() => 0);
+    /** `share` is 1 for the node with the pod, and 0 for the node as it is. */
+    const computeBalance = (index: number, share: 0 | 1) => {
+      let count = 0;
+      for (const { usage, request } of scoredResources) {
+        const allocatable = usage.allocatable[index] ?? 0;
+        if (allocatable === 0) continue;
+        const requested = (usage.requested[index] ?? 0) + share * request;
+        fractions[count] = Math.min(1, requested / allocatable);
+        count += 1;
+      }
+      const used = count === fractions.length ? fractions : fractions.slice(0, count);
+      return Math.trunc((1 - standardDeviation(used)) * MAX_NODE_SCORE);
+    };
     return {
       score: (_pod: Pod, _node: NodeInfo, _snapshot: Snapshot, index: number) => {
-        let count = 0;
-        for (const { usage, request } of scoredResources) {
-          const allocatable = usage.allocatable[index] ?? 0;
-          if (allocatable === 0) continue;
-          fractions[count] = Math.min(1, ((usage.requested[index] ?? 0) + request) / allocatable);
-          count += 1;
-        }
-        return Math.trunc(
-          (1 -
-            standardDeviation(count === fractions.length ? fractions : fractions.slice(0, count))) *
-            MAX_NODE_SCORE,
-        );
+        const balance = computeBalance(index, 1);
+        if (!scoresChange) return balance;
+        const half = MAX_NODE_SCORE / 2;
+        return half + Math.trunc((half + balance - computeBalance(index, 0)) / 2);
       },
       operands: (_pod: Pod, _node: NodeInfo, index: number) =>
         scoredResources
@@ -52,6 +59,10 @@ export const balancedAllocation: PluginFactory<BalancedArgs> = (
             resource,
             requested: (usage.requested[index] ?? 0) + request,
             allocatable: usage.allocatable[index] ?? 0,
+            ...(scoresChange && {
+              balanceAfter: computeBalance(index, 1),
+              balanceBefore: computeBalance(index, 0),
+            }),
           }))
           .filter(({ allocatable }) => allocatable > 0),
     };

@@ -10,6 +10,7 @@ import { expressionDefinition } from './expression';
 import { imageLocalityDefinition } from './imageLocality';
 import { interPodAffinityDefinition } from './interPodAffinity';
 import { nodeAffinityDefinition } from './nodeAffinity';
+import { nodeDeclaredFeaturesDefinition } from './nodeDeclaredFeatures';
 import { nodeNameDefinition } from './nodeName';
 import { nodePortsDefinition } from './nodePorts';
 import { nodeResourcesFitDefinition } from './nodeResourcesFit';
@@ -47,6 +48,7 @@ export const PLUGIN_TABLE = [
   balancedAllocationDefinition,
   imageLocalityDefinition,
   defaultBinderDefinition,
+  nodeDeclaredFeaturesDefinition,
   expressionDefinition,
 ] as const;
 

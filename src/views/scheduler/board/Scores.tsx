@@ -204,8 +204,13 @@ function formatScoreFormula({ plugin, operands = [] }: PluginScore, lang: Lang):
       );
       return `${operands[0]?.strategy}: ${labels.mean}(${terms})`;
     }
-    case 'NodeResourcesBalancedAllocation':
-      return `100 × (1 − ${labels.deviation}(${formatEach((v) => `${v.resource} ${formatRatio(v)}`)}))`;
+    case 'NodeResourcesBalancedAllocation': {
+      const balance = `100 × (1 − ${labels.deviation}(${formatEach((v) => `${v.resource} ${formatRatio(v)}`)}))`;
+      const { balanceAfter, balanceBefore } = operands[0] ?? {};
+      return balanceAfter === undefined
+        ? balance
+        : `50 + (50 + ${balanceAfter} − ${balanceBefore}) / 2; ${labels.balanceChange(`${balanceAfter} = ${balance}`, String(balanceBefore))}`;
+    }
     case 'ImageLocality':
       return labels.images(
         formatEach(

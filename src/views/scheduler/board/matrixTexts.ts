@@ -17,6 +17,8 @@ export const matrixTexts = {
     formula: {
       mean: 'mean',
       deviation: 'std. deviation',
+      balanceChange: (after: string, before: string) =>
+        `balance with the pod ${after}, without it ${before}`,
       taints: (taints: string) => `soft taints not tolerated: ${taints || 'none'}`,
       image: (image: string, nodes: number) => `${image} × ${nodes}/all nodes`,
       images: (sum: string) => `${sum}; 23Mi gives 0, 1000Mi a container 100`,
@@ -79,6 +81,8 @@ export const matrixTexts = {
     formula: {
       mean: '평균',
       deviation: '표준편차',
+      balanceChange: (after: string, before: string) =>
+        `파드 배치 후 균형 ${after}, 배치 전 ${before}`,
       taints: (taints: string) => `톨러레이션이 없는 약한 테인트: ${taints || '없음'}`,
       image: (image: string, nodes: number) => `${image} × ${nodes}/전체 노드 수`,
       images: (sum: string) => `${sum}, 23Mi면 0점, 컨테이너당 1000Mi면 100점`,
@@ -219,6 +223,13 @@ export const PLUGIN_TEXTS: Readonly<Record<string, PluginTexts>> = {
     },
   },
   DynamicResources: { passes: null },
+  NodeDeclaredFeatures: {
+    passes: {
+      en: 'The kubelet has the features that the pod uses.',
+      ko: '파드가 쓰는 기능을 kubelet이 지원해요.',
+    },
+    skips: { en: 'The pod needs no declared feature.', ko: '파드에 필요한 노드 기능이 없어요.' },
+  },
   NodeResourcesBalancedAllocation: {
     initial: 'B',
     scoreName: { en: 'Resource balance', ko: '리소스 균형' },

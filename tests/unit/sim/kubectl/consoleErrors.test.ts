@@ -62,8 +62,11 @@ test('only what a real server has is said to be not modeled', () => {
   const cluster = booted.fork();
   const run = (line: string) => runConsoleCommand(cluster, `kubectl ${line}`).stderr;
   run('run a --image nginx');
-  for (const line of ['get pod a --subresource resize', 'patch pod a --subresource resize -p {}'])
-    expect(run(line)).toContain('Orrery: the resource "pods/resize" is not modelled');
+  for (const line of [
+    'get pod a --subresource ephemeralcontainers',
+    'patch pod a --subresource ephemeralcontainers -p {}',
+  ])
+    expect(run(line)).toContain('Orrery: the resource "pods/ephemeralcontainers" is not modelled');
   expect(applyManifest('v1', 'Binding')).toContain(
     'Orrery: the resource "bindings" is not modelled',
   );

@@ -90,6 +90,10 @@ export function calculateDeploymentStatus(
   const { conditions, collisionCount } = status;
   const next: DeploymentStatus = {
     ...Object.fromEntries(Object.entries(counts).filter(([, number]) => number > 0)),
+    // ReplicaSets report this, even if it is zero, in the releases that have it.
+    ...(all.some((set) => set.status.terminatingReplicas !== undefined) && {
+      terminatingReplicas: sumReplicas(all, (set) => set.status.terminatingReplicas),
+    }),
     ...(conditions !== undefined && { conditions }),
     ...(collisionCount !== undefined && { collisionCount }),
   };

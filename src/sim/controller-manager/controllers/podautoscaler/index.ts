@@ -1,6 +1,7 @@
 import { isSameJson } from '../../../kernel/json';
 import { SortedMap } from '../../../kernel/sortedMap';
 import { buildApiPath, getObjectKey } from '../../../kube/api';
+import type { ScalingRules } from '../../../kube/autoscalers';
 import {
   type Autoscaler,
   getMetricSourceName,
@@ -16,7 +17,7 @@ import {
   parseSelectorOrError,
   tryParseSelector,
 } from '../../../kube/labelSelectors';
-import { canonicalizeQuantity } from '../../../kube/quantity';
+import { canonicalizeQuantity, parseQuantityNanos } from '../../../kube/quantity';
 import { formatTimestamp } from '../../../kube/time';
 import type { Condition, KubeObject, Pod } from '../../../kube/types';
 import {
@@ -78,6 +79,11 @@ function getAutoscalerSettings({
     cpuInitialization: flags['horizontal-pod-autoscaler-cpu-initialization-period'],
     readinessDelay: flags['horizontal-pod-autoscaler-initial-readiness-delay'],
   };
+}
+
+function readTolerance(rules: ScalingRules | undefined): number | undefined {
+  const nanos = rules?.tolerance === undefined ? null : parseQuantityNanos(rules.tolerance);
+  return nanos === null ? undefined : Number(nanos) / 1e9;
 }
 
 interface Scale extends KubeObject {
@@ -498,13 +504,12 @@ function* computeReplicasForMetric(
     response.error === ''
       ? 'no metrics returned from resource metrics API'
       : `unable to fetch metrics from resource metrics API: ${formatServerError(response, 'pods.metrics.k8s.io')}`;
-  const calculation = calculateResourceReplicas(
-    source,
-    last.current,
-    pods,
-    items,
-    getAutoscalerSettings(ctx),
-  );
+  const { scaleUp, scaleDown } = hpa.spec.behavior ?? {};
+  const calculation = calculateResourceReplicas(source, last.current, pods, items, {
+    ...getAutoscalerSettings(ctx),
+    scaleUpTolerance: readTolerance(scaleUp),
+    scaleDownTolerance: readTolerance(scaleDown),
+  });
   const error =
     items.length === 0
       ? `unable to get metrics for resource ${source.name}: ${reason}`

@@ -20,6 +20,9 @@ export interface AutoscalerSettings {
   readonly now: Micros;
   readonly epoch: Micros;
   readonly tolerance: number;
+  /** An autoscaler's own tolerances, which replace the flag. */
+  readonly scaleUpTolerance?: number | undefined;
+  readonly scaleDownTolerance?: number | undefined;
   readonly stabilization: Micros;
   readonly cpuInitialization: Micros;
   readonly readinessDelay: Micros;
@@ -93,7 +96,8 @@ export function calculateResourceReplicas(
   const { ratio, pods: count } = second ?? first;
   const replicas = Math.ceil(ratio * count);
   const calculation = { ...base, pods: samplesWithAssumptions, first, second, replicas: current };
-  if (1 - settings.tolerance <= ratio && ratio <= 1 + settings.tolerance)
+  const { tolerance, scaleUpTolerance = tolerance, scaleDownTolerance = tolerance } = settings;
+  if (1 - scaleDownTolerance <= ratio && ratio <= 1 + scaleUpTolerance)
     return { ...calculation, verdict: 'tolerated' };
   if (second !== null && (direction * (ratio - 1) < 0 || direction * (replicas - current) < 0))
     return { ...calculation, verdict: 'reversed' };
