@@ -9,6 +9,7 @@ import type { Target } from './target';
 /** A target imports the whole simulation, so it is loaded after the arguments are validated. */
 const TARGETS: Readonly<Record<string, () => Promise<Target<unknown, unknown>>>> = {
   http: async () => (await import('./http')).httpTarget,
+  kubectl: async () => (await import('./kubectl')).kubectlTarget,
 };
 
 const USAGE = `usage: npm run differential -- [${Object.keys(TARGETS).join('|')}]… [--seed S] [--steps N] [--shrink N] [--out DIR] [--json]

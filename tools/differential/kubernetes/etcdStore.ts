@@ -20,7 +20,7 @@ export class EtcdStore {
 
   /** Remembers the state that `restore` returns to. */
   async save(): Promise<void> {
-    const { kvs, revision } = await this.listChanges(0);
+    const { kvs, revision } = await this.list(false);
     this.saved = new Map(kvs.map(({ key, value }) => [key, value]));
     this.savedRevision = revision;
   }
@@ -30,7 +30,7 @@ export class EtcdStore {
    * deleting a namespace, this is immediate, ignores finalizers and covers cluster-scoped objects.
    */
   async restore(): Promise<boolean> {
-    const { kvs } = await this.listChanges(0, true);
+    const { kvs } = await this.list(true);
     const revisions = new Map(kvs.map(({ key, mod_revision }) => [key, Number(mod_revision)]));
     const success = [
       ...kvs.flatMap(({ key }) => (this.saved.has(key) ? [] : { request_delete_range: { key } })),
@@ -43,9 +43,12 @@ export class EtcdStore {
     return true;
   }
 
-  /** Lists the objects that were written after a revision. */
-  async listChanges(since: number, isKeysOnly = false) {
-    const range = { ...ALL_OBJECTS, min_mod_revision: since + 1, keys_only: isKeysOnly };
+  async getRevision(): Promise<number> {
+    return Number((await this.call('range', { key: ALL_OBJECTS.key })).header.revision);
+  }
+
+  async list(isKeysOnly: boolean) {
+    const range = { ...ALL_OBJECTS, keys_only: isKeysOnly };
     const { header, kvs = [] } = await this.call('range', range);
     return {
       revision: Number(header.revision),

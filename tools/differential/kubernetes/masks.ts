@@ -3,6 +3,9 @@
  * system, never a difference between it and Orrery.
  */
 
+import { canonicalJson } from '../../../src/sim/kernel/json';
+import type { KubeObject } from '../../../src/sim/kube/types';
+
 interface TextMask {
   readonly reason: string;
   readonly pattern: RegExp;
@@ -89,10 +92,7 @@ const FIELD_MASKS: readonly FieldMask[] = [
 ];
 
 export function maskText(text: string): string {
-  return TEXT_MASKS.reduce(
-    (rest, { pattern, replacement }) => rest.replace(pattern, replacement),
-    text,
-  );
+  return applyMasks(TEXT_MASKS, text);
 }
 
 export function maskValue(value: unknown): unknown {
@@ -111,7 +111,7 @@ export function maskValue(value: unknown): unknown {
 }
 
 function sortByJson<T>(items: readonly T[]): T[] {
-  return items.toSorted((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1));
+  return items.toSorted((a, b) => (canonicalJson(a) < canonicalJson(b) ? -1 : 1));
 }
 
 interface Cause {
@@ -144,4 +144,115 @@ function sortCauses(status: { message?: unknown; details?: { causes?: Cause[] } 
     message: message.replace(join(details.causes), () => join(causes)),
     details: { ...details, causes },
   };
+}
+
+/** Applied to kubectl's output and to settled objects, before `TEXT_MASKS`. */
+const CLUSTER_MASKS: readonly TextMask[] = [
+  {
+    reason:
+      'Names and labels hold a hash of the pod template. Orrery hashes JSON, not a Go struct.',
+    pattern: new RegExp(`(?<=-|hash\\\\?"?[=:] ?\\\\?"?|^)${RANDOM_CHAR}{6,10}\\b`, 'g'),
+    replacement: 'HASH',
+  },
+  {
+    reason: 'Pods get their addresses in the order in which they happen to start.',
+    pattern: /\b10\.244\.(?!9\.0\/)\d+\.\d+/g,
+    replacement: 'POD-IP',
+  },
+  {
+    reason: 'Node ports are allocated at random.',
+    pattern: /(?<=:| {2}|[pP]ort"?: )(?!300[0-7]\d|3008[0-5])3[0-2]\d{3}\b/g,
+    replacement: 'NODE-PORT',
+  },
+  {
+    reason: 'Times come from the clock.',
+    pattern:
+      /\w{3}, \d\d \w{3} (?!2025|0001)\d{4} \d\d:\d\d:\d\d [+-]\d{4}|^[EWI]\d{4} [\d:.]+ +\d+ /gm,
+    replacement: 'TIME',
+  },
+  {
+    reason: 'Each run has a new certificate. Orrery has a sentence in its place.',
+    pattern:
+      /-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----\s*|The authority of a simulated cluster has no certificate to show\.\s*/g,
+    replacement: 'CERTIFICATE',
+  },
+  {
+    reason: '`kubectl diff` names its temporary folders.',
+    pattern: /\S*(LIVE|MERGED)-\d+/g,
+    replacement: '$1',
+  },
+];
+
+const OUTPUT_MASKS: readonly TextMask[] = [
+  {
+    reason: 'Orrery adds warnings about what it does not simulate, under its own name.',
+    pattern: /^Warning: Orrery: .*\n/gm,
+    replacement: '',
+  },
+  {
+    reason: 'Ages and durations come from the clock. How often an event repeats depends on timing.',
+    pattern: /(?<=^| {2})(\d+[smh])+( \(x\d+ over \w+\))?(?= {2}|$)/gm,
+    replacement: 'AGE',
+  },
+];
+
+function applyMasks(masks: readonly TextMask[], text: string): string {
+  return masks.reduce((rest, { pattern, replacement }) => rest.replace(pattern, replacement), text);
+}
+
+/** Masks what kubectl printed. */
+export function maskOutput(output: string, args: readonly string[]): string {
+  let text = maskText(applyMasks([...OUTPUT_MASKS, ...CLUSTER_MASKS], output));
+  // Masked cells vary in width, and so do the columns that hold them.
+  if (/(HASH|RANDOM|-IP|NODE-PORT|AGE)\S* {2,}\S/.test(text.replace(/^NAME.*/gm, '')))
+    text = text.replace(/ {3,}/g, '  ').replace(/-{4,}/g, '---');
+  // Pods are evicted and deleted concurrently, and kubectl keeps its reasons in maps.
+  if (args.includes('drain'))
+    return text
+      .split(/\n|[;,] /)
+      .sort()
+      .join('\n');
+  // Events within one second come in any order.
+  text = text.replace(/(?<=^Events:\n.*\n.*\n)( {2}.*\n)+/gm, (rows) => sortLines(rows));
+  // Objects are listed by name, so random names shuffle them.
+  return /HASH|RANDOM/.test(text) ? sortLines(text) : text;
+}
+
+function sortLines(text: string): string {
+  return text
+    .split(/(?<=\n)/)
+    .sort()
+    .join('');
+}
+
+/**
+ * Events and leases change with time. The allocators' records hold the random addresses and ports
+ * that the Services already show.
+ */
+export const UNCOMPARED_KEYS = /^\/registry\/(events|leases|ranges|ipaddresses)\//;
+
+/** Returns the objects by kind and name. Those that differ only in a random name share a list. */
+export function maskSettledObjects(objects: readonly unknown[]): Record<string, unknown[]> {
+  const byName: Record<string, unknown[]> = {};
+  for (const object of objects) {
+    const masked = maskValue(JSON.parse(JSON.stringify(object), maskSettledField)) as KubeObject;
+    const { namespace = '', name } = masked.metadata;
+    const key = `${masked.kind} ${namespace}/${name}`;
+    byName[key] = sortByJson([...(byName[key] ?? []), masked]);
+  }
+  return byName;
+}
+
+function maskSettledField(key: string, value: unknown): unknown {
+  // Which of a controller's writes set a field depends on how its syncs interleave with others.
+  if (key === 'managedFields') return undefined;
+  // So does the order of conditions. Endpoints follow the random names and addresses of pods.
+  if (/^(conditions|endpoints|addresses)$/.test(key) && Array.isArray(value))
+    return sortByJson(maskValue(value) as unknown[]);
+  // A slice is written once for each batch of pod changes.
+  if ((value as KubeObject | null)?.kind === 'EndpointSlice') {
+    const slice = value as KubeObject;
+    return { ...slice, metadata: { ...slice.metadata, generation: undefined } };
+  }
+  return typeof value === 'string' ? applyMasks(CLUSTER_MASKS, value) : value;
 }
