@@ -99,7 +99,7 @@ export class NodeScript {
       spec.containers.every(({ command }) => command?.join() === 'true');
     const readiness = isOver ? { status: 'False', reason: 'PodCompleted' } : { status: 'True' };
     const terminated = { exitCode: 0, reason: 'Completed', startedAt: time, finishedAt: time };
-    const describe = (hasEnded: boolean) => (container: { name: string; image?: string }) => ({
+    const toStatus = (hasEnded: boolean) => (container: { name: string; image?: string }) => ({
       name: container.name,
       image: container.image,
       imageID: 'x',
@@ -118,9 +118,9 @@ export class NodeScript {
         { type: 'ContainersReady', ...readiness },
       ].map((condition) => ({ ...condition, lastTransitionTime: time })),
       ...(spec.initContainers && {
-        initContainerStatuses: spec.initContainers.map(describe(true)),
+        initContainerStatuses: spec.initContainers.map(toStatus(true)),
       }),
-      containerStatuses: spec.containers.map(describe(isOver)),
+      containerStatuses: spec.containers.map(toStatus(isOver)),
     };
   }
 }

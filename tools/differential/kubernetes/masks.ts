@@ -151,7 +151,10 @@ const CLUSTER_MASKS: readonly TextMask[] = [
   {
     reason:
       'Names and labels hold a hash of the pod template. Orrery hashes JSON, not a Go struct.',
-    pattern: new RegExp(`(?<=-|hash\\\\?"?[=:] ?\\\\?"?|^)${RANDOM_CHAR}{6,10}\\b`, 'g'),
+    pattern: new RegExp(
+      `(?<=-|hash\\\\?"?[=:] ?\\\\?"?|^)${RANDOM_CHAR}{6,10}\\b(?!-[0-9a-f]{4}-)`,
+      'g',
+    ),
     replacement: 'HASH',
   },
   {
