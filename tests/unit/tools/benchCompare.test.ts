@@ -17,8 +17,8 @@ test.each([
   [['compare', 'no-such-commit'], '"no-such-commit" is not a commit'],
   [['compare', 'HEAD', 'rollout', '20'], 'there is no benchmark "20"'],
 ])('refuses %j', async (args, message) => {
-  let printed = '';
-  const io = { out: () => {}, err: (text: string) => void (printed += text) };
+  const printed: string[] = [];
+  const io = { out: () => {}, err: (text: string) => printed.push(text) };
   expect(await runBenchCommand(args, io as never)).toBe(2);
-  expect(printed).toContain(message);
+  expect(printed.join('')).toContain(message);
 });
