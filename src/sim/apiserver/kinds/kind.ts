@@ -43,7 +43,6 @@ export interface Kind extends Resource {
     | 'scale'
     | 'binding'
     | 'eviction'
-    | 'resize'
     | 'finalize'
     | 'approval'
     | 'token'

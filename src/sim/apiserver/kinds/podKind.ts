@@ -25,7 +25,7 @@ export const podKind = defineKind({
   isNamespaced: true,
   shortNames: ['po'],
   categories: ['all'],
-  subresources: ['binding', 'eviction', 'resize', 'status'],
+  subresources: ['binding', 'eviction', 'status'],
   returnsDeleted: true,
   applyDefaults: (object) => {
     const spec = applyPodDefaults((object as Pod).spec);

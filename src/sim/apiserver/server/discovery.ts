@@ -211,7 +211,6 @@ function describeSubresource({ apiVersion, kind }: Kind, name: Kind['subresource
     case 'finalize':
       return { apiVersion, kind, verbs: ['update'] };
     case 'approval':
-    case 'resize':
     case 'status':
       return { apiVersion, kind, verbs };
   }

@@ -422,9 +422,12 @@ function runRoutingStage(ctx: ApiServerContext, inFlight: InFlightRequest): Stag
     return rejectWith(METHOD_NOT_ALLOWED_STATUS);
   const isServed =
     kind !== null &&
-    (subresource === '' || kind.subresources.some((served) => served === subresource)) &&
-    (subresource !== 'resize' ||
-      isFeatureEnabled(ctx.state.release, 'InPlacePodVerticalScaling')) &&
+    (subresource === '' ||
+      kind.subresources.some((served) => served === subresource) ||
+      // Not in `subresources`, which links hash as part of every watch of pods.
+      (subresource === 'resize' &&
+        kind.type === 'Pod' &&
+        isFeatureEnabled(ctx.state.release, 'InPlacePodVerticalScaling'))) &&
     // Pods are namespaced, and nodes are not.
     (kind.isNamespaced
       ? namespace !== '' || name === ''
