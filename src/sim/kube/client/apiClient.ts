@@ -192,7 +192,8 @@ export function sendRequest<S extends ConnectedState>(
     id,
     client: ctx.self,
     agent: getUserAgent(ctx.self),
-    credentials: options.credentials ?? credentials,
+    // Null credentials make the request anonymous.
+    credentials: options.credentials === undefined ? credentials : options.credentials,
     method: options.method,
     path: options.path,
   };
