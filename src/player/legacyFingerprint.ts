@@ -83,7 +83,7 @@ function omitPodContents(value: object): object {
   if (!('cgroup' in rest)) return rest;
   const added = { files: [], isWebServer: /\/(nginx|httpd)[:@]/.test(String(rest.image)) };
   for (const key of ['program', 'programWithoutFault'])
-    if (key in rest) rest[key] = { ...Object(rest[key]), ...added };
+    if (rest[key] !== undefined) rest[key] = { ...Object(rest[key]), ...added };
   return rest;
 }
 

@@ -79,3 +79,26 @@ export function isSameJson(a: unknown, b: unknown): boolean {
   for (const name in y) if (y[name] !== undefined && x[name] === undefined) return false;
   return true;
 }
+
+/** Whether `JSON.stringify` would give two plain values the same text, so field order counts. */
+export function isSameJsonText(a: unknown, b: unknown): boolean {
+  if (a === b) return true;
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
+  if (Array.isArray(a))
+    return (
+      Array.isArray(b) && a.length === b.length && a.every((item, i) => isSameJsonText(item, b[i]))
+    );
+  if (Array.isArray(b)) return false;
+  const x = a as Readonly<Record<string, unknown>>;
+  const y = b as Readonly<Record<string, unknown>>;
+  const names = Object.keys(y);
+  let next = 0;
+  for (const name in x) {
+    const field = x[name];
+    if (field === undefined) continue;
+    while (next < names.length && y[names[next] as string] === undefined) next += 1;
+    if (names[next] !== name || !isSameJsonText(field, y[name])) return false;
+    next += 1;
+  }
+  return next === names.length || names.slice(next).every((name) => y[name] === undefined);
+}

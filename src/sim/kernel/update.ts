@@ -7,6 +7,9 @@
 /** Every field of `T`, including the optional ones. The compiler reports a field that a copy omits. */
 export type AllFields<T> = { -readonly [K in keyof Required<T>]: T[K] };
 
+/** An object that is still being built. */
+export type Draft<T> = { -readonly [K in keyof T]: T[K] };
+
 /** Returns a copy of `value` with some fields replaced, like `{ ...value, ...change }`. */
 export type Update<T> = (value: T, change: Partial<T>) => T;
 

@@ -209,7 +209,9 @@ export function setWaitingReason(
   name: string,
   waitingReason: ReasonAndMessage | null,
 ): void {
-  const { [name]: _before, ...others } = getPodWorker(ctx, uid)?.reasons ?? {};
+  const reasons = getPodWorker(ctx, uid)?.reasons ?? {};
+  if (waitingReason === null && reasons[name] === undefined) return;
+  const { [name]: _before, ...others } = reasons;
   updatePodWorker(ctx, uid, {
     reasons: waitingReason === null ? others : { ...others, [name]: waitingReason },
   });

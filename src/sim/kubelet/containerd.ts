@@ -20,6 +20,7 @@ import type {
   RuntimeContainer,
   RuntimePod,
 } from './types';
+import { copyHost, copyRuntimePod } from './updates';
 
 export function createHostState({
   images,
@@ -64,23 +65,25 @@ export function withSandbox(
   now: Micros,
 ): HostState | null {
   const { uid, name, namespace = '' } = pod.metadata;
-  const withAddress = (address: string): HostState => {
+  const withAddress = (address: string, lastAddress = host.lastAddress): HostState => {
     const sandbox = { address, since: now, isReady: true };
-    const runtimePod = { uid, name, namespace, containers: [], ...host.pods.get(uid), sandbox };
-    return { ...host, pods: host.pods.with(uid, runtimePod) };
+    const before = host.pods.get(uid) ?? { uid, name, namespace, sandbox, containers: [] };
+    return copyHost(host, {
+      pods: host.pods.with(uid, copyRuntimePod(before, { sandbox })),
+      lastAddress,
+    });
   };
   if (typeof rangeOrHostAddress === 'string') return withAddress(rangeOrHostAddress);
   const { first, size } = rangeOrHostAddress;
-  const used = new Set(
-    [...host.pods.values()].map(({ sandbox }) => sandbox?.isReady && sandbox.address),
-  );
+  const pods = [...host.pods.values()];
   let last = host.lastAddress;
   // Search after the last assigned address, as the host-local plugin does. The address .1 belongs
   // to the host.
   for (let tries = 0; tries < size - 3; tries += 1) {
     last = last >= size - 2 ? 2 : last + 1;
     const address = formatIpv4(first + last);
-    if (!used.has(address)) return { ...withAddress(address), lastAddress: last };
+    if (!pods.some(({ sandbox }) => sandbox?.isReady && sandbox.address === address))
+      return withAddress(address, last);
   }
   return null;
 }
@@ -90,7 +93,7 @@ export function withoutSandbox(host: HostState, uid: string): HostState {
   const pod = host.pods.get(uid);
   if (pod === undefined || pod.sandbox === null) return host;
   const sandbox = { ...pod.sandbox, isReady: false };
-  return { ...host, pods: host.pods.with(uid, { ...pod, sandbox }) };
+  return copyHost(host, { pods: host.pods.with(uid, copyRuntimePod(pod, { sandbox })) });
 }
 
 interface ContainerStart {
@@ -125,12 +128,11 @@ export function withContainer(host: HostState, uid: string, start: ContainerStar
   const retained = pod.containers.filter(
     (candidate) => candidate.name !== name || candidate === last,
   );
-  const next = { ...pod, containers: [...retained, container] };
-  return {
-    ...host,
+  const next = copyRuntimePod(pod, { containers: [...retained, container] });
+  return copyHost(host, {
     pods: host.pods.with(uid, next),
     createdContainerCount: host.createdContainerCount + 1,
-  };
+  });
 }
 
 /**

@@ -54,8 +54,11 @@ function getRunningContainers(ctx: KubeletContext, uid: string): RuntimeContaine
   );
 }
 
-function getAllRunningContainers(ctx: KubeletContext): RuntimeContainer[] {
-  return [...ctx.state.machine.pods.keys()].flatMap((uid) => getRunningContainers(ctx, uid));
+function getAllRunningContainers({ state, now }: KubeletContext): RuntimeContainer[] {
+  const running: RuntimeContainer[] = [];
+  for (const { containers } of state.machine.pods.values())
+    for (const container of containers) if (isRunning(container, now)) running.push(container);
+  return running;
 }
 
 function getActivePods({ state }: KubeletContext): Pod[] {
@@ -82,17 +85,23 @@ function getPodUsage(
 }
 
 /** Negative if demand exceeds capacity. */
-export function getAvailableBytes(ctx: KubeletContext, resource: EvictionResource): number {
+export function getAvailableBytes(
+  ctx: KubeletContext,
+  resource: EvictionResource,
+  running = getAllRunningContainers(ctx),
+): number {
   const { spec, machine } = ctx.state;
   const images = resource === DISK ? sumBy([...machine.images.values()], Number) : 0;
-  const used = sumBy(getAllRunningContainers(ctx), (container) =>
-    getContainerBytes(container, resource, ctx.now),
-  );
+  const used = sumBy(running, (container) => getContainerBytes(container, resource, ctx.now));
   return toWholeUnits(spec.capacity[resource]) - (machine.taken?.[resource] ?? 0) - images - used;
 }
 
-function isThresholdMet(ctx: KubeletContext, { resource, bytes }: EvictionThreshold): boolean {
-  return Math.max(0, getAvailableBytes(ctx, resource)) < bytes;
+function isThresholdMet(
+  ctx: KubeletContext,
+  { resource, bytes }: EvictionThreshold,
+  running?: RuntimeContainer[],
+): boolean {
+  return Math.max(0, getAvailableBytes(ctx, resource, running)) < bytes;
 }
 
 /**
@@ -104,7 +113,7 @@ export function schedulePressureChecks(ctx: KubeletContext): void {
   const { lastObservedAt, conditions, evicted } = state.pressure;
   const running = getAllRunningContainers(ctx);
   const growthRate = sumBy(running, ({ program }) => program.uses.grows);
-  const freeMemory = getAvailableBytes(ctx, 'memory');
+  const freeMemory = getAvailableBytes(ctx, 'memory', running);
   if (freeMemory < 0 || growthRate > 0) {
     const after =
       freeMemory < 0 ? 0 : Math.ceil(((freeMemory + running.length) / growthRate) * SECOND);
@@ -115,7 +124,7 @@ export function schedulePressureChecks(ctx: KubeletContext): void {
     evicted !== null ||
     Object.keys(conditions).length > 0 ||
     running.some(({ program }) => program.uses.disk !== undefined) ||
-    state.spec.eviction.thresholds.some((threshold) => isThresholdMet(ctx, threshold));
+    state.spec.eviction.thresholds.some((threshold) => isThresholdMet(ctx, threshold, running));
   if (!needsCheck) return;
   const from = lastObservedAt ?? state.startedAt;
   const period = evicted === null ? MONITORING_PERIOD_MICROS : SECOND;

@@ -88,6 +88,7 @@ import type {
   PodWorker,
   StaticPod,
 } from './types';
+import { copyKubelet } from './updates';
 import { handleScrape, watchAnnotatedLoad, watchLoads, withLoad } from './usage';
 import {
   handleResizeResponse,
@@ -172,6 +173,7 @@ const baseProcess = createProcess<KubeletState>({
     scheduleResizes(ctx);
     for (const uid of machine.pods.keys()) startPeerRequests(ctx, uid);
   },
+  update: copyKubelet,
   handleEvent,
   close: (ctx) => {
     const { signal } = ctx.event.body as { readonly signal?: string };
@@ -247,13 +249,7 @@ function handleApiMessage(ctx: KubeletContext): void {
       !handleMirrorResponse(ctx, response)
     )
       handleRecorderResult(ctx, response);
-  const podChanges = received.changes.filter(
-    ({ informer }) => informer === 'pods',
-  ) as InformerChange<Pod>[];
-  if (received.changes.some(({ informer }) => informer === 'nodes')) scheduleNodeStatusUpdate(ctx);
-  for (const change of podChanges.sort(compareByCreationTime)) onPodChange(ctx, change);
-  if (received.changes.some(({ informer }) => /^(configmap|secret)\//.test(informer)))
-    scheduleVolumeRefreshes(ctx);
+  if (received.changes.length > 0) handleChanges(ctx, received.changes);
   if (!hadServicesSynced && hasSynced(ctx, SERVICES_INFORMER))
     for (const uid of ctx.state.machine.pods.keys()) syncProcesses(ctx, uid);
   if (ctx.state.storage) reconcileDisks(ctx, received.changes);
@@ -267,6 +263,15 @@ function handleApiMessage(ctx: KubeletContext): void {
     const query = `fieldSelector=spec.nodeName%3D${ctx.state.spec.name}`;
     startInformer(ctx, 'pods', { apiVersion: 'v1', resource: 'pods', query });
   }
+}
+
+function handleChanges(ctx: KubeletContext, changes: readonly InformerChange[]): void {
+  const podChanges = changes.filter(({ informer }) => informer === 'pods') as InformerChange<Pod>[];
+  if (changes.some(({ informer }) => informer === 'nodes')) scheduleNodeStatusUpdate(ctx);
+  if (podChanges.length > 1) podChanges.sort(compareByCreationTime);
+  for (const change of podChanges) onPodChange(ctx, change);
+  if (changes.some(({ informer }) => /^(configmap|secret)\//.test(informer)))
+    scheduleVolumeRefreshes(ctx);
 }
 
 function reconcileDisks(ctx: KubeletContext, changes: readonly InformerChange[]): void {
@@ -320,7 +325,8 @@ function needsSync(before: Pod, pod: Pod): boolean {
   return (
     before.metadata.generation !== pod.metadata.generation ||
     before.metadata.deletionTimestamp !== pod.metadata.deletionTimestamp ||
-    evaluateReadinessGates(before).message !== evaluateReadinessGates(pod).message
+    (pod.spec.readinessGates !== undefined &&
+      evaluateReadinessGates(before).message !== evaluateReadinessGates(pod).message)
   );
 }
 
@@ -335,7 +341,7 @@ function admitPod(ctx: KubeletContext, received: Pod): void {
   const { uid } = metadata;
   const others = [...ctx.state.workers.values()].filter(isWorkerActive).map(getAllocatedPod);
   const worker = createPodWorker(pod, ctx.now);
-  ctx.state = { ...ctx.state, workers: ctx.state.workers.with(uid, worker) };
+  ctx.state = copyKubelet(ctx.state, { workers: ctx.state.workers.with(uid, worker) });
   if (resize) updatePodWorker(ctx, uid, { resize });
   if (status?.phase === 'Failed' || status?.phase === 'Succeeded') {
     markPodTerminated(ctx, uid);

@@ -3,6 +3,7 @@ import { recordEvent, toObjectReference } from '../kube/client/recorder';
 import { addNote, type StepContext } from '../kube/processLifecycle';
 import type { KubeEvent, ObjectReference, Pod } from '../kube/types';
 import type { HostState, KubeletState, PodWorker, RuntimePod } from './types';
+import { copyHost, copyKubelet, copyWorker } from './updates';
 
 /** The kubelet's context for handling one event, and helpers that all of its modules share. */
 export type KubeletContext = StepContext<KubeletState>;
@@ -19,7 +20,7 @@ export function updatePodWorker(
   const { state } = ctx;
   const worker = state.workers.get(uid);
   if (worker === undefined) return;
-  ctx.state = { ...state, workers: state.workers.with(uid, { ...worker, ...change }) };
+  ctx.state = copyKubelet(state, { workers: state.workers.with(uid, copyWorker(worker, change)) });
 }
 
 export function getRuntimePod({ state }: KubeletContext, uid: string): RuntimePod | null {
@@ -28,11 +29,11 @@ export function getRuntimePod({ state }: KubeletContext, uid: string): RuntimePo
 
 export function setRuntimePod(ctx: KubeletContext, pod: RuntimePod): void {
   const { machine } = ctx.state;
-  setHostState(ctx, { ...machine, pods: machine.pods.with(pod.uid, pod) });
+  setHostState(ctx, copyHost(machine, { pods: machine.pods.with(pod.uid, pod) }));
 }
 
 export function setHostState(ctx: KubeletContext, machine: HostState): void {
-  ctx.state = { ...ctx.state, machine };
+  ctx.state = copyKubelet(ctx.state, { machine });
 }
 
 const SECOND = 1_000_000;
@@ -64,7 +65,7 @@ export function recordKubeletEvent(
   const reference = toObjectReference(object);
   recordEvent(
     ctx,
-    container === '' ? reference : { ...reference, fieldPath },
+    container === '' ? reference : Object.assign({}, reference, { fieldPath }),
     type,
     reason,
     message,

@@ -4,15 +4,15 @@
  */
 
 import { getCached } from '../kube/client/informer';
+import { memoizeByIdentity } from '../kernel/memoize';
 import type { Release } from '../kube/release';
 import type { Node, Pod } from '../kube/types';
-import { withPod } from '../scheduler/framework/nodeCache';
-import { getNodeAllocatable, isExtendedResource } from '../scheduler/framework/podRequests';
+import { createNodeInfo } from '../scheduler/framework/nodeCache';
+import { isExtendedResource } from '../scheduler/framework/podRequests';
 import { podToleratesTaint } from '../scheduler/framework/taints';
 import { nodeAffinity } from '../scheduler/plugins/nodeAffinity';
 import { nodePorts } from '../scheduler/plugins/nodePorts';
 import { nodeResourcesFit } from '../scheduler/plugins/nodeResourcesFit';
-import type { NodeInfo } from '../scheduler/types';
 import type { KubeletContext } from './kubeletContext';
 
 /** Why the kubelet rejects a pod. */
@@ -21,6 +21,11 @@ export interface AdmissionRejection {
   readonly reason: string;
   readonly message: string;
 }
+
+const getPlugins = memoizeByIdentity((release: Release) => ({
+  fit: nodeResourcesFit(release),
+  predicates: [nodeAffinity(release), nodePorts(release)],
+}));
 
 /**
  * `others` are the node's admitted pods that have not terminated. Returns null if the pod is
@@ -32,18 +37,9 @@ export function checkPodAdmission(
   node: Node,
   release: Release,
 ): AdmissionRejection | null {
-  const allocatable = getNodeAllocatable(node);
-  const { name } = node.metadata;
-  const empty: NodeInfo = {
-    name,
-    node,
-    pods: [],
-    allocatable,
-    requested: {},
-    nonZeroRequested: {},
-  };
-  const info = others.reduce(withPod, empty);
-  const fit = nodeResourcesFit(release);
+  const info = createNodeInfo(node.metadata.name, node, others);
+  const { allocatable } = info;
+  const { fit, predicates } = getPlugins(release);
   // Extended resources that the node does not advertise are accounted for elsewhere.
   const insufficient = fit
     .filter?.(pod, info)
@@ -55,7 +51,7 @@ export function checkPodAdmission(
     const message = `Node didn't have enough resource: ${resource}, requested: ${request}, used: ${used}, capacity: ${capacity}`;
     return { reason: `OutOf${resource}`, message };
   }
-  for (const plugin of [nodeAffinity(release), nodePorts(release)]) {
+  for (const plugin of predicates) {
     const [reason] = plugin.filter?.(pod, info)?.reasons ?? [];
     if (reason !== undefined) return createPredicateRejection(plugin.name, reason);
   }

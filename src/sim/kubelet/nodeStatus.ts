@@ -6,6 +6,7 @@
 
 import { isConditionTrue } from '../apiserver/objectViews';
 import { PROVIDER_NODE_LABELS, UNINITIALIZED_TAINT } from '../cloud-controller-manager/types';
+import { memoizeByText } from '../kernel/memoize';
 import { randomFraction, randomUint32 } from '../kernel/random';
 import type { Micros } from '../kernel/types';
 import { type Ipv4Range, parseIpv4Cidr } from '../kube/addresses';
@@ -21,6 +22,7 @@ import type { Lease, Node, NodeCondition } from '../kube/types';
 import { getImageDigest } from './imageRegistry';
 import { type KubeletContext, recordKubeletEvent } from './kubeletContext';
 import type { KubeletState, NodeStatusState } from './types';
+import { copyKubelet, copyNodeState } from './updates';
 
 const SECOND = 1_000_000;
 const NODES = { apiVersion: 'v1', resource: 'nodes' };
@@ -118,7 +120,7 @@ export function handleNodeResponse(ctx: KubeletContext, response: ApiResult): bo
 }
 
 function updateNodeState(ctx: KubeletContext, change: Partial<NodeStatusState>): void {
-  ctx.state = { ...ctx.state, node: { ...ctx.state.node, ...change } };
+  ctx.state = copyKubelet(ctx.state, { node: copyNodeState(ctx.state.node, change) });
 }
 
 const ADMIN_CREDENTIALS = {
@@ -197,13 +199,15 @@ const NETWORK_NOT_READY_CONDITION = [
   NETWORK_NOT_READY_MESSAGE,
 ] as const;
 
+const parsePodCidr = memoizeByText(parseIpv4Cidr);
+
 /**
  * Returns null while the node has no pod range. containerd writes its network configuration once it
  * gets the range (conf_template).
  */
 export function getPodCidr(state: KubeletState): Ipv4Range | null {
   if (state.node.isNetworkPluginMissing || state.machine.needsNetworkAgent) return null;
-  return parseIpv4Cidr(state.podRange || (getCachedNode(state)?.spec?.podCIDR ?? ''));
+  return parsePodCidr(state.podRange || (getCachedNode(state)?.spec?.podCIDR ?? ''));
 }
 
 function recordInitialEvents(ctx: KubeletContext): void {

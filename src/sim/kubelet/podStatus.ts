@@ -1,6 +1,8 @@
 /** Generates a pod's status (pkg/kubelet/kubelet_pods.go, pkg/kubelet/status/generate.go). */
 
+import { isSameJsonText } from '../kernel/json';
 import type { Micros } from '../kernel/types';
+import type { Draft } from '../kernel/update';
 import { hasChange, type Release } from '../kube/release';
 import { formatTimestamp } from '../kube/time';
 import type {
@@ -73,32 +75,39 @@ export function generatePodStatus(input: PodStatusInput): PodStatus {
   const isFinal = previousStatus.phase === 'Failed' || previousStatus.phase === 'Succeeded';
   const phase = isFinal ? previousStatus.phase : getPodPhase(pod, allStatuses, input.isTerminated);
   const address = hostNetwork ? hostAddress : (runtime?.sandbox?.address ?? previousStatus.podIP);
+  const { observedGeneration } = getObservedGeneration(pod, release);
   const conditions = generateConditions(input, allStatuses, phase).map((item) => {
-    const old = previousStatus.conditions?.find(({ type }) => type === item.type);
-    const isSame = old?.status === item.status && old.lastTransitionTime !== undefined;
-    return {
-      type: item.type,
-      status: item.status,
-      lastTransitionTime: isSame ? old.lastTransitionTime : formatTimestamp(epoch, now),
-      ...(item.reason !== undefined && { reason: item.reason }),
-      ...(item.message !== undefined && { message: item.message }),
-      ...getObservedGeneration(pod, release),
+    const { type, status, reason, message } = item;
+    const old = previousStatus.conditions?.find((candidate) => candidate.type === type);
+    const since = old?.status === status ? old.lastTransitionTime : undefined;
+    const condition: Draft<Condition> = {
+      type,
+      status,
+      lastTransitionTime: since ?? formatTimestamp(epoch, now),
     };
+    if (reason !== undefined) condition.reason = reason;
+    if (message !== undefined) condition.message = message;
+    if (observedGeneration !== undefined) condition.observedGeneration = observedGeneration;
+    return condition;
   });
+  // The fields are added in the order in which the kubelet sends them.
+  const status: Record<string, unknown> = {};
+  if (observedGeneration !== undefined) status.observedGeneration = observedGeneration;
+  status.phase = phase;
+  status.conditions = input.resize ? [...getResizeConditions(input.resize), ...conditions] : conditions;
   const isSamePhase = phase === previousStatus.phase;
-  return {
-    ...getObservedGeneration(pod, release),
-    phase,
-    conditions: input.resize ? [...getResizeConditions(input.resize), ...conditions] : conditions,
-    ...(isSamePhase && previousStatus.reason !== undefined && { reason: previousStatus.reason }),
-    ...(isSamePhase && previousStatus.message !== undefined && { message: previousStatus.message }),
-    hostIP: hostAddress,
-    hostIPs: [{ ip: hostAddress }],
-    ...(address !== undefined && { podIP: address, podIPs: [{ ip: address }] }),
-    startTime: previousStatus.startTime ?? formatTimestamp(epoch, now),
-    ...(initContainers.length > 0 && { initContainerStatuses }),
-    containerStatuses,
-  } as PodStatus;
+  if (isSamePhase && previousStatus.reason !== undefined) status.reason = previousStatus.reason;
+  if (isSamePhase && previousStatus.message !== undefined) status.message = previousStatus.message;
+  status.hostIP = hostAddress;
+  status.hostIPs = [{ ip: hostAddress }];
+  if (address !== undefined) {
+    status.podIP = address;
+    status.podIPs = [{ ip: address }];
+  }
+  status.startTime = previousStatus.startTime ?? formatTimestamp(epoch, now);
+  if (initContainers.length > 0) status.initContainerStatuses = initContainerStatuses;
+  status.containerStatuses = containerStatuses;
+  return status as PodStatus;
 }
 
 function getResizeConditions({ pending, inProgress }: PodResize): Condition[] {
@@ -292,7 +301,10 @@ function hasRun(status: ContainerStatus | undefined): boolean {
   return status?.lastState.terminated !== undefined;
 }
 
-type ConditionValue = Pick<Condition, 'type' | 'status' | 'reason' | 'message'>;
+interface ConditionValue extends Pick<Condition, 'type' | 'status'> {
+  readonly reason?: string | undefined;
+  readonly message?: string | undefined;
+}
 
 /**
  * Generates the kubelet's own conditions. `buildStatusPatch` keeps those of other writers before
@@ -315,11 +327,18 @@ function generateConditions(
   const hasSandbox = !isTerminated && runtime?.sandbox?.isReady === true;
   return [
     { type: 'PodReadyToStartContainers', status: hasSandbox ? 'True' : 'False' },
-    { type: 'Initialized', ...generateInitialized(pod, statuses, phase) },
-    { type: 'Ready', ...(ready.status === 'True' ? evaluateReadinessGates(pod) : ready) },
-    { type: 'ContainersReady', ...ready },
+    withType('Initialized', generateInitialized(pod, statuses, phase)),
+    withType('Ready', ready.status === 'True' ? evaluateReadinessGates(pod) : ready),
+    withType('ContainersReady', ready),
     { type: 'PodScheduled', status: 'True' },
   ];
+}
+
+function withType(
+  type: string,
+  { status, reason, message }: Omit<ConditionValue, 'type'>,
+): ConditionValue {
+  return { type, status, reason, message };
 }
 
 function generateReadiness(
@@ -399,30 +418,24 @@ export function buildStatusPatch(
       !desired.conditions?.some((condition) => condition.type === type),
   );
   const isFinal = desired.phase === 'Failed' || desired.phase === 'Succeeded';
-  const merged: Record<string, unknown> = {
-    ...desired,
-    conditions: [
-      ...others,
-      ...(desired.conditions ?? []).map((condition) => {
-        const before = stored.conditions?.find(({ type }) => type === condition.type);
-        return before === undefined
-          ? condition
-          : { ...nullRemovedFields(before, condition), ...condition };
-      }),
-      ...getFinishedResizeConditions(stored, desired),
-    ],
-    ...(isFinal &&
-      couldHaveRunningContainers && {
-        phase: stored.phase,
-        reason: stored.reason,
-        message: stored.message,
-      }),
-  };
-  const changed = Object.entries(merged).filter(
-    ([field, value]) =>
-      JSON.stringify(value) !== JSON.stringify((stored as Record<string, unknown>)[field]),
+  const conditions = (desired.conditions ?? []).map((condition) =>
+    nullRemovedFields(
+      stored.conditions?.find(({ type }) => type === condition.type),
+      condition,
+    ),
   );
-  return changed.length === 0 ? null : Object.fromEntries(changed);
+  const merged: Record<string, unknown> = Object.assign({}, desired, {
+    conditions: [...others, ...conditions],
+  });
+  if (isFinal && couldHaveRunningContainers)
+    Object.assign(merged, { phase: stored.phase, reason: stored.reason, message: stored.message });
+  let patch: Record<string, unknown> | null = null;
+  for (const field in merged) {
+    if (isSameJsonText(merged[field], stored[field as keyof PodStatus])) continue;
+    patch ??= {};
+    patch[field] = merged[field];
+  }
+  return patch;
 }
 
 /** The only conditions that the kubelet removes. A merge by type needs a directive for that. */
@@ -436,7 +449,12 @@ function getFinishedResizeConditions(stored: PodStatus, desired: PodStatus): obj
 }
 
 /** Conditions are merged by type, so a field that is no longer set must be nulled explicitly. */
-function nullRemovedFields(before: Condition, current: Condition): Readonly<Record<string, null>> {
-  const removed = Object.keys(before).filter((field) => !(field in current));
-  return Object.fromEntries(removed.map((field) => [field, null]));
+function nullRemovedFields(before: Condition | undefined, current: Condition): Condition {
+  let nulls: Record<string, null> | null = null;
+  for (const field in before) {
+    if (field in current) continue;
+    nulls ??= {};
+    nulls[field] = null;
+  }
+  return nulls === null ? current : Object.assign(nulls, current);
 }

@@ -3,6 +3,7 @@
  * exactly those that its own pods reference (pkg/kubelet/util/manager/watch_based_manager.go).
  */
 
+import { memoizeByIdentity } from '../kernel/memoize';
 import { randomFraction } from '../kernel/random';
 import type { Micros } from '../kernel/types';
 import { startInformer, stopInformer } from '../kube/client/informer';
@@ -31,6 +32,7 @@ import { changePod } from './runtime/commands';
 import { updateContents } from './runtime/podRun';
 import type { PodSnapshot, VolumeLocation } from './runtime/types';
 import { HOST_STORE, ROOT_CA_CONFIG_MAP } from './runtime/volumeMounts';
+import { copyRuntimePod } from './updates';
 
 /** A pod's periodic sync rewrites its ConfigMap and Secret volumes (--sync-frequency). */
 const SYNC_PERIOD_MICROS: Micros = 60_000_000;
@@ -61,11 +63,14 @@ function getAllContainers({ spec }: Pod): Container[] {
 
 /** A volume that no container mounts is not set up. */
 function getMountedVolumes(pod: Pod): Volume[] {
-  const mounts = getAllContainers(pod).flatMap(({ volumeMounts = [], volumeDevices = [] }) => [
-    ...volumeMounts,
-    ...volumeDevices,
-  ]);
-  return (pod.spec.volumes ?? []).filter(({ name }) => mounts.some((mount) => mount.name === name));
+  const containers = getAllContainers(pod);
+  return (pod.spec.volumes ?? []).filter(({ name }) => {
+    const hasName = (mount: { readonly name: string }) => mount.name === name;
+    return containers.some(
+      ({ volumeMounts, volumeDevices }) =>
+        volumeMounts?.some(hasName) || volumeDevices?.some(hasName),
+    );
+  });
 }
 
 interface ConfigReference extends ConfigMapReference {
@@ -96,12 +101,10 @@ function getEnvReferences({ envFrom = [], env = [] }: Container): ConfigReferenc
   ].flatMap(getSourceReferences);
 }
 
-function getPodReferences(pod: Pod): ConfigReference[] {
-  return [
-    ...getMountedVolumes(pod).flatMap(getVolumeReferences),
-    ...getAllContainers(pod).flatMap(getEnvReferences),
-  ];
-}
+const getPodReferences = memoizeByIdentity((pod: Pod): readonly ConfigReference[] => [
+  ...getMountedVolumes(pod).flatMap(getVolumeReferences),
+  ...getAllContainers(pod).flatMap(getEnvReferences),
+]);
 
 function getInformerName({ metadata }: Pod, { kind, name }: ConfigReference): string {
   return `${kind}/${metadata.namespace}/${name}`;
@@ -284,7 +287,7 @@ export function createPodContents(ctx: KubeletContext, pod: Pod): void {
     snapshot: takePodSnapshot(ctx, pod),
     claims: getPodWorker(ctx, runtime.uid)?.claimLocations ?? {},
   };
-  setRuntimePod(ctx, { ...runtime, contents });
+  setRuntimePod(ctx, copyRuntimePod(runtime, { contents }));
 }
 
 export interface RefreshVolumesBody {

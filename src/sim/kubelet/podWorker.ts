@@ -3,7 +3,7 @@
  * meanwhile (pkg/kubelet/pod_workers.go; kubelet.go, SyncPod and SyncTerminatingPod).
  */
 
-import { createChart, setup } from '../kernel/machine';
+import { createChart, memoizeTransitions, setup } from '../kernel/machine';
 import { randomFraction } from '../kernel/random';
 import type { Micros } from '../kernel/types';
 import { formatIpv4 } from '../kube/addresses';
@@ -46,6 +46,7 @@ import {
 import { syncProcesses } from './runtime/commands';
 import { enqueueStatus, updatePodStatus } from './statusManager';
 import type { PodWorker, RuntimePod, WorkerState } from './types';
+import { copyHost, copyKubelet, copyPodSync } from './updates';
 
 type WorkerEvent = {
   readonly type:
@@ -84,6 +85,9 @@ export const podWorkerChart = createChart<unknown, WorkerEvent>(
   }),
 );
 
+const [IDLE_CHART] = podWorkerChart.start({});
+const getNextWorkerState = memoizeTransitions<WorkerState, WorkerEvent['type']>(podWorkerChart);
+
 const SECOND = 1_000_000;
 /** Assumed time that containerd and the network plugin take to create a sandbox. */
 const SANDBOX_CREATION_MICROS: Micros = 300_000;
@@ -96,11 +100,10 @@ const RESYNC_INTERVAL_MICROS: Micros = 60 * SECOND;
 const UNTIL_HOOK_ENDS: Micros = Number.MAX_SAFE_INTEGER;
 
 export function createPodWorker(pod: Pod, now: Micros): PodWorker {
-  const [idle] = podWorkerChart.start({});
   return {
     pod,
     isGone: false,
-    chart: idle,
+    chart: IDLE_CHART,
     activePodSync: null,
     needsAnotherSync: false,
     lastObservedAt: now,
@@ -122,11 +125,10 @@ export function getWorkerState({ chart: { value } }: PodWorker): WorkerState {
 function sendWorkerEvent(ctx: KubeletContext, uid: string, type: WorkerEvent['type']): void {
   const worker = getPodWorker(ctx, uid);
   if (worker === null) return;
-  const [next] = podWorkerChart.transition(worker.chart, { type });
-  if (next.value === worker.chart.value) return;
-  updatePodWorker(ctx, uid, { chart: next });
+  const state = getNextWorkerState(getWorkerState(worker), type);
+  if (state === worker.chart.value) return;
+  updatePodWorker(ctx, uid, { chart: { value: state, context: worker.chart.context } });
   const { namespace, name } = worker.pod.metadata;
-  const state = next.value;
   addNote(ctx, 'podWorker', { pod: `${namespace}/${name}`, state, because: type });
 }
 
@@ -379,7 +381,7 @@ function performPodAction(
       const done = [...(activePodSync?.attemptedContainers ?? []), action.container.name];
       updatePodWorker(ctx, uid, {
         activePodSync:
-          activePodSync === null ? null : { ...activePodSync, attemptedContainers: done },
+          activePodSync === null ? null : copyPodSync(activePodSync, { attemptedContainers: done }),
       });
       const step = beginContainerStart(ctx, uid, action.container);
       if (step === null) {
@@ -399,7 +401,7 @@ function enterStep(
   type: WorkerEvent['type'],
 ): void {
   const round = getPodWorker(ctx, uid)?.activePodSync ?? null;
-  updatePodWorker(ctx, uid, { activePodSync: round === null ? null : { ...round, ...step } });
+  updatePodWorker(ctx, uid, { activePodSync: round === null ? null : copyPodSync(round, step) });
   sendWorkerEvent(ctx, uid, type);
   scheduleWorker(ctx, uid, step.until);
 }
@@ -557,8 +559,8 @@ function cleanUpTerminatedPod(ctx: KubeletContext, uid: string): void {
   const { state } = ctx;
   let { backoffs } = state;
   for (const [key] of backoffs.range(uid, `${uid}~`)) backoffs = backoffs.without(key);
-  const machine = { ...state.machine, pods: state.machine.pods.without(uid) };
-  ctx.state = { ...state, machine, backoffs, workers: state.workers.without(uid) };
+  const machine = copyHost(state.machine, { pods: state.machine.pods.without(uid) });
+  ctx.state = copyKubelet(state, { machine, backoffs, workers: state.workers.without(uid) });
   releaseConfigMaps(ctx);
   clearFetchedVolumes(ctx, uid);
 }

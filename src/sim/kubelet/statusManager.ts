@@ -4,9 +4,10 @@
  * (pkg/kubelet/status/status_manager.go).
  */
 
+import { isSameJsonText } from '../kernel/json';
 import { buildApiPath } from '../kube/api';
 import { type ApiResult, type RequestPurpose, sendRequest } from '../kube/client/apiClient';
-import { setProcessTimer } from '../kube/processLifecycle';
+import { setProcessTimer, updateState } from '../kube/processLifecycle';
 import type { Pod, PodStatus } from '../kube/types';
 import type { KubeletContext } from './kubeletContext';
 import { getPodWorker, getRuntimePod, updatePodWorker } from './kubeletContext';
@@ -61,7 +62,7 @@ function isTerminated({ chart }: PodWorker): boolean {
 
 export function setPodStatus(ctx: KubeletContext, uid: string, status: PodStatus): void {
   const worker = getPodWorker(ctx, uid);
-  if (worker === null || JSON.stringify(status) === JSON.stringify(worker.status)) return;
+  if (worker === null || isSameJsonText(status, worker.status)) return;
   updatePodWorker(ctx, uid, { status, version: worker.version + 1 });
   enqueueStatus(ctx, uid);
 }
@@ -83,7 +84,7 @@ export function reconcileStatus(ctx: KubeletContext, before: Pod, { metadata, st
 export function enqueueStatus(ctx: KubeletContext, uid: string): void {
   const { state } = ctx;
   if (state.unsentStatusPods.includes(uid)) return;
-  ctx.state = { ...state, unsentStatusPods: [...state.unsentStatusPods, uid] };
+  updateState(ctx, { unsentStatusPods: [...state.unsentStatusPods, uid] });
   sendNextStatus(ctx);
 }
 
@@ -93,10 +94,10 @@ function sendNextStatus(ctx: KubeletContext): void {
   if (state.statusInFlightPod !== '') return;
   const uid = state.unsentStatusPods.find((queuedUid) => needsUpdate(getPodWorker(ctx, queuedUid)));
   if (uid === undefined) {
-    if (state.unsentStatusPods.length > 0) ctx.state = { ...state, unsentStatusPods: [] };
+    if (state.unsentStatusPods.length > 0) updateState(ctx, { unsentStatusPods: [] });
     return;
   }
-  ctx.state = { ...state, statusInFlightPod: uid };
+  updateState(ctx, { statusInFlightPod: uid });
   sendPodRequest(ctx, uid, 'STATUS_READ');
 }
 
@@ -146,7 +147,7 @@ export function handleStatusResponse(
     updatePodWorker(ctx, uid, { sentVersion: worker?.version ?? 0, isDeleted: true });
     finishPod(ctx, uid);
   } else if (error !== '') {
-    ctx.state = { ...ctx.state, statusInFlightPod: '' };
+    updateState(ctx, { statusInFlightPod: '' });
     setProcessTimer(ctx, 'statuses', SYNC_PERIOD_MICROS, { type: 'STATUSES' });
   } else if (what.type === 'POD_DELETED') {
     updatePodWorker(ctx, uid, { isDeleted: true });
@@ -184,11 +185,10 @@ function finishPod(ctx: KubeletContext, uid: string): void {
   const { state } = ctx;
   const needsAnotherUpdate = needsUpdate(getPodWorker(ctx, uid));
   const others = state.unsentStatusPods.filter((queuedUid) => queuedUid !== uid);
-  ctx.state = {
-    ...state,
+  updateState(ctx, {
     statusInFlightPod: '',
     unsentStatusPods: needsAnotherUpdate ? [...others, uid] : others,
-  };
+  });
   sendNextStatus(ctx);
 }
 

@@ -4,7 +4,7 @@ import type { ChartState } from '../../kernel/machine';
 import { OrderedMap } from '../../kernel/orderedMap';
 import type { SortedMap } from '../../kernel/sortedMap';
 import type { Body, EntityId, EventId, Micros } from '../../kernel/types';
-import { defineUpdate } from '../../kernel/update';
+import { type Draft, defineUpdate } from '../../kernel/update';
 import type {
   ApiClientMessage,
   ApiHangUp,
@@ -187,7 +187,7 @@ export function sendRequest<S extends ConnectedState>(
   const to = servers[at] as EntityId; // `createConnection` keeps the index in range
   const id = `${ctx.self}#${sent + 1}`;
   const { timeout, retries = 10, headers, body, standsIn, listsAllKinds } = options;
-  const request: { -readonly [K in keyof ApiRequest]: ApiRequest[K] } = {
+  const request: Draft<ApiRequest> = {
     type: 'ApiRequest',
     id,
     client: ctx.self,

@@ -5,6 +5,14 @@ import type { Container } from '../../kube/types';
 import type { OutputLine } from '../../shell/types';
 import { computeNaturalEnd, createContainerEnd, isRunning } from '../containerd';
 import type { HostState, KubeletState, RuntimeContainer, RuntimePod } from '../types';
+import {
+  copyContainer,
+  copyContents,
+  copyHost,
+  copyInstance,
+  copyKubelet,
+  copyRuntimePod,
+} from '../updates';
 import type { LogLine } from './contract';
 import type { ContainerExit, ContainerInstance, PodContents, PodProcess } from './types';
 
@@ -42,8 +50,10 @@ export function closePodRun({ state, pod, contents, volumeData }: PodRun): Kubel
     volumeData === machine.volumeData
   )
     return state;
-  const pods = machine.pods.with(pod.uid, { ...pod, contents });
-  return { ...state, machine: { ...machine, pods, ...(volumeData && { volumeData }) } };
+  const pods = machine.pods.with(pod.uid, copyRuntimePod(pod, { contents }));
+  return copyKubelet(state, {
+    machine: copyHost(machine, volumeData ? { pods, volumeData } : { pods }),
+  });
 }
 
 export function findContainerById({ pod }: PodRun, id: string): RuntimeContainer | undefined {
@@ -62,15 +72,17 @@ export function updateContainer(
   update: (container: RuntimeContainer) => RuntimeContainer,
 ): void {
   const containers = run.pod.containers.map((item) => (item.id === id ? update(item) : item));
-  run.pod = { ...run.pod, containers };
+  run.pod = copyRuntimePod(run.pod, { containers });
 }
 
 export function updateInstance(run: PodRun, id: string, change: Partial<ContainerInstance>): void {
-  updateContainer(run, id, (item) => ({ ...item, instance: { ...item.instance, ...change } }));
+  updateContainer(run, id, (item) =>
+    copyContainer(item, { instance: copyInstance(item.instance, change) }),
+  );
 }
 
 export function updateContents(run: PodRun, change: Partial<PodContents>): void {
-  run.contents = { ...run.contents, ...change };
+  run.contents = copyContents(run.contents, change);
 }
 
 export function findProcess({ contents }: PodRun, id: string): PodProcess | undefined {
@@ -110,7 +122,7 @@ export function withEnd(
     stop && (natural === null || stop.at < natural.at)
       ? createContainerEnd(stop.at, stop.exitCode)
       : natural && { ...natural, ...(exit?.message && { message: exit.message }) };
-  if (stop) return { ...container, end };
+  if (stop) return copyContainer(container, { end });
   return {
     ...container,
     program,
@@ -133,7 +145,10 @@ export function appendLog(
 ): void {
   const log = findContainerById(run, id)?.instance.log;
   if (log === undefined || output.length === 0 || run.isForecast) return;
-  const lines: LogLine[] = [...log.lines, ...output.map((line) => ({ ...line, at }))];
+  const lines: LogLine[] = [
+    ...log.lines,
+    ...output.map((line) => Object.assign({ at }, line)),
+  ];
   let first = lines.length - 1;
   let chars = lines[first]?.text.length ?? 0;
   while (first > 0 && lines.length - first < MAX_LOG_LINES) {

@@ -5,6 +5,7 @@ import { isRunning } from '../containerd';
 import { inferPorts, isHung, SHUTDOWN_MICROS } from '../containerPrograms';
 import type { ProgramFailure, ProgramRecord } from '../images/types';
 import type { ContainerProgram, RuntimeContainer } from '../types';
+import { copyContainer } from '../updates';
 import { findProgramKey, getBaseName, SCENARIO_PROGRAM } from './containerImage';
 import { getEnvironment, getImage } from './environment';
 import { isWithin, readFiles, readTextFile, resolvePath, writeFiles } from './fileSystem';
@@ -110,12 +111,17 @@ function runProgram(
       log: bindFailure.log.map((line) => fillTemplate(line, { port: taken })),
     };
   }
-  const { parent: _parent, ...detached } = server;
-  addServer(run, container.id, isDaemon ? { ...detached, isMain: false } : server);
-  const values = { ...getTemplateValues(run, container, at), port: server.ports[0] ?? 0 };
+  addServer(run, container.id, isDaemon ? detachServer(server) : server);
+  const values = Object.assign(getTemplateValues(run, container, at), {
+    port: server.ports[0] ?? 0,
+  });
   const lines = (program.startLog ?? []).map((line) => fillTemplate(line, values));
   appendLog(run, container.id, at, toOutput('stdout', lines));
   return isDaemon ? { log: [], exitCode: 0 } : 'serving';
+}
+
+function detachServer({ parent: _parent, ...server }: Server): Server {
+  return { ...server, isMain: false };
 }
 
 function prepareNginx(
@@ -268,11 +274,10 @@ export function setServers(run: PodRun, id: string, at: Micros, servers: readonl
         : servers.flatMap(({ ports }) => ports),
     };
     const { program, programWithoutFault } = container;
-    return {
-      ...container,
+    return copyContainer(container, {
       program: { ...program, ...change },
       ...(programWithoutFault && { programWithoutFault: { ...programWithoutFault, ...change } }),
-    };
+    });
   });
 }
 

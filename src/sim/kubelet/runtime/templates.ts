@@ -1,5 +1,6 @@
 /** Fills the placeholders in the catalog's log lines and response bodies. */
 
+import { memoizeByText } from '../../kernel/memoize';
 import type { Micros } from '../../kernel/types';
 import { formatMicroTime } from '../../kube/time';
 import type { RuntimeContainer } from '../types';
@@ -48,9 +49,13 @@ export function getTemplateValues(
   };
 }
 
+/** Returns text and the names of placeholders in turn. */
+const splitTemplate = memoizeByText((template) => template.split(/\{(\w+)\}/));
+
 /** An unknown placeholder stays as it is. */
 export function fillTemplate(template: string, values: TemplateValues): string {
-  return template.replace(/\{(\w+)\}/g, (match, name: string) =>
-    Object.hasOwn(values, name) ? String(values[name]) : match,
-  );
+  return splitTemplate(template).reduce((text, part, i) => {
+    if (i % 2 === 0) return text + part;
+    return text + (Object.hasOwn(values, part) ? values[part] : `{${part}}`);
+  });
 }

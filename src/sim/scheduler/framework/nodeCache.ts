@@ -8,7 +8,7 @@ import { getObjectKey } from '../../kube/api';
 import type { Informer } from '../../kube/client/apiClient';
 import type { KubeObject, Node, Pod } from '../../kube/types';
 import type { NodeCache, NodeInfo, NominatedPod, Snapshot, Zone } from '../types';
-import { addAmounts, getNodeAllocatable, getPodRequests } from './podRequests';
+import { addAmounts, addAmountsInPlace, getNodeAllocatable, getPodRequests } from './podRequests';
 
 export const EMPTY_NODE_CACHE: NodeCache = {
   nodes: SortedMap.of(),
@@ -41,6 +41,18 @@ export function getNodeLabel({ node }: Pick<NodeInfo, 'node'>, key: string): str
 
 export function getPodPriority(pod: Pod | undefined): number {
   return pod?.spec.priority ?? 0;
+}
+
+export function createNodeInfo(name: string, node: Node | null, pods: readonly Pod[]): NodeInfo {
+  const requested = {};
+  const nonZeroRequested = {};
+  for (const pod of pods) {
+    const { requests, nonZero } = getPodRequests(pod);
+    addAmountsInPlace(requested, requests, 1);
+    addAmountsInPlace(nonZeroRequested, nonZero, 1);
+  }
+  const allocatable = node === null ? {} : getNodeAllocatable(node);
+  return { name, node, pods, allocatable, requested, nonZeroRequested };
 }
 
 export function withPod(info: NodeInfo, pod: Pod): NodeInfo {
@@ -370,5 +382,5 @@ function getZoneKey({ metadata: { labels = {} } }: Node): string {
 }
 
 function createEmptyNodeInfo(name: string): NodeInfo {
-  return { name, node: null, pods: [], allocatable: {}, requested: {}, nonZeroRequested: {} };
+  return createNodeInfo(name, null, []);
 }

@@ -113,8 +113,16 @@ export function addAmounts(
 ): ResourceAmounts {
   // Avoids spread syntax, so that all sums share one hidden class.
   const sum: Record<string, number> = Object.assign({}, a);
-  for (const name of Object.keys(b)) sum[name] = (sum[name] ?? 0) + sign * (b[name] ?? 0);
+  addAmountsInPlace(sum, b, sign);
   return sum;
+}
+
+export function addAmountsInPlace(
+  sum: Record<string, number>,
+  amounts: ResourceAmounts,
+  sign: 1 | -1,
+): void {
+  for (const name in amounts) sum[name] = (sum[name] ?? 0) + sign * (amounts[name] ?? 0);
 }
 
 function parseAmounts(list: ResourceList = {}): ResourceAmounts {
