@@ -133,6 +133,20 @@ export class SortedMap<V> implements Iterable<readonly [string, V]> {
     return entries;
   }
 
+  /** Like `range`, but without keys. Chunks inside the range are copied without comparing keys. */
+  valuesInRange(from: string, to: string): V[] {
+    const found: V[] = [];
+    const first = findChunkIndex(this.runs, from);
+    const last = findChunkIndex(this.runs, to);
+    for (let index = first; index <= last && index < this.runs.length; index += 1) {
+      const { keys, values } = this.runs[index] as Chunk<V>; // the index is in range
+      const end = index === last ? lowerBound(keys, to) : keys.length;
+      for (let at = index === first ? lowerBound(keys, from) : 0; at < end; at += 1)
+        found.push(values[at] as V);
+    }
+    return found;
+  }
+
   *[Symbol.iterator](): Iterator<readonly [string, V]> {
     for (const { keys, values } of this.runs)
       for (let at = 0; at < keys.length; at += 1) yield [keys[at] as string, values[at] as V]; // both arrays have the same length

@@ -50,6 +50,18 @@ export function selectorMatches(selector: LabelSelector | undefined, labels: Lab
   return selector !== undefined && matchesRequirements(toRequirements(selector), labels);
 }
 
+/** Like `selectorMatches`, for many objects. The pods of one template share their labels. */
+export function createLabelMatcher(selector: LabelSelector | undefined) {
+  const requirements = selector === undefined ? null : toRequirements(selector);
+  let lastMatch: Labels | null = null;
+  return (labels: Labels = {}): boolean => {
+    if (labels === lastMatch) return true;
+    if (requirements === null || !matchesRequirements(requirements, labels)) return false;
+    lastMatch = labels;
+    return true;
+  };
+}
+
 export function toRequirements({
   matchLabels = {},
   matchExpressions = [],

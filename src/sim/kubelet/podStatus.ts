@@ -94,7 +94,9 @@ export function generatePodStatus(input: PodStatusInput): PodStatus {
   const status: Record<string, unknown> = {};
   if (observedGeneration !== undefined) status.observedGeneration = observedGeneration;
   status.phase = phase;
-  status.conditions = input.resize ? [...getResizeConditions(input.resize), ...conditions] : conditions;
+  status.conditions = input.resize
+    ? [...getResizeConditions(input.resize), ...conditions]
+    : conditions;
   const isSamePhase = phase === previousStatus.phase;
   if (isSamePhase && previousStatus.reason !== undefined) status.reason = previousStatus.reason;
   if (isSamePhase && previousStatus.message !== undefined) status.message = previousStatus.message;
@@ -424,14 +426,14 @@ export function buildStatusPatch(
       condition,
     ),
   );
-  const merged: Record<string, unknown> = Object.assign({}, desired, {
-    conditions: [...others, ...conditions],
+  const merged: PodStatus = Object.assign({}, desired, {
+    conditions: [...others, ...conditions, ...getFinishedResizeConditions(stored, desired)],
   });
   if (isFinal && couldHaveRunningContainers)
     Object.assign(merged, { phase: stored.phase, reason: stored.reason, message: stored.message });
   let patch: Record<string, unknown> | null = null;
-  for (const field in merged) {
-    if (isSameJsonText(merged[field], stored[field as keyof PodStatus])) continue;
+  for (const field of Object.keys(merged) as (keyof PodStatus)[]) {
+    if (isSameJsonText(merged[field], stored[field])) continue;
     patch ??= {};
     patch[field] = merged[field];
   }

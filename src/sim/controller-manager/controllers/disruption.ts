@@ -37,6 +37,7 @@ export const disruptionController = defineController<null>({
   workers: 1,
   retries: Number.POSITIVE_INFINITY,
   memory: null,
+  ignoresPodsWithout: 'poddisruptionbudgets',
   eventHandlers: {
     poddisruptionbudgets: ({ object }: InformerChange, ctx) => ctx.enqueue(getObjectKey(object)),
     pods: onPodChange,

@@ -1,3 +1,4 @@
+import { isSameJson } from '../../kernel/json';
 import { SortedMap } from '../../kernel/sortedMap';
 import {
   type ApiClientMessage,
@@ -165,6 +166,7 @@ function onObjectChange(
   { informer, type, object, before }: InformerChange,
   ctx: ControllerContext<OwnerGraph>,
 ): void {
+  if (type === 'updated' && before !== null && isRoutineUpdate(before, object, ctx)) return;
   const key = `${informer}/${getObjectKey(object)}`;
   const [oldOwnerUids, newOwnerUids] = [before, type === 'deleted' ? null : object].map(
     (version) => (version === null ? [] : getOwnerReferences(version).map(({ uid }) => uid)),
@@ -210,6 +212,23 @@ function onObjectChange(
     ctx.enqueue(key);
   else if (getOwnerReferences(object).some((owner) => !isOwnerInCache(ctx, object, owner)))
     ctx.enqueue(key);
+}
+
+/** Most updates leave the graph as it is, and give the collector nothing to check. */
+function isRoutineUpdate(
+  before: KubeObject,
+  object: KubeObject,
+  ctx: ControllerContext<OwnerGraph>,
+): boolean {
+  const { uid, finalizers } = object.metadata;
+  const owners = getOwnerReferences(object);
+  return (
+    finalizers === undefined &&
+    ctx.memory.waiting.size === 0 &&
+    uid === before.metadata.uid &&
+    isSameJson(owners, getOwnerReferences(before)) &&
+    owners.every((owner) => isOwnerInCache(ctx, object, owner))
+  );
 }
 
 /** Only references with `blockOwnerDeletion` delay the owner's deletion. */

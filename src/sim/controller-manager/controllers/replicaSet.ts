@@ -1,9 +1,9 @@
-import { canonicalJson } from '../../kernel/json';
+import { isSameJson } from '../../kernel/json';
 import { SortedMap } from '../../kernel/sortedMap';
 import type { Micros } from '../../kernel/types';
 import { buildApiPath, getObjectKey } from '../../kube/api';
 import type { InformerChange } from '../../kube/client/informer';
-import { matchesRequirements, selectorMatches, toRequirements } from '../../kube/labelSelectors';
+import { createLabelMatcher, selectorMatches } from '../../kube/labelSelectors';
 import { hasChange, isFeatureEnabled, type Release } from '../../kube/release';
 import { formatTimestamp, toRunMicros } from '../../kube/time';
 import type {
@@ -78,6 +78,7 @@ function createReplicaControllerBase(
   return {
     retries: Number.POSITIVE_INFINITY,
     memory: SortedMap.of(),
+    ignoresPodsWithout: cache,
     eventHandlers: {
       [cache]: onReplicaSetChange,
       pods: (change: InformerChange<Pod>, ctx) => onPodChange(cache, change, ctx),
@@ -140,8 +141,7 @@ function onPodChange(
     return;
   }
   // The pod is an orphan, so a matching ReplicaSet may adopt it.
-  const labelsChanged =
-    canonicalJson(before?.metadata.labels) !== canonicalJson(pod.metadata.labels);
+  const labelsChanged = !isSameJson(before?.metadata.labels, pod.metadata.labels);
   if (before !== null && !labelsChanged && !controllerChanged) return;
   for (const candidate of listCachedInNamespace(ctx.caches, cache, pod.metadata.namespace))
     if (selectorMatches(getSetSelector(candidate), pod.metadata.labels))
@@ -246,10 +246,9 @@ function countReplicas({ replicaSet, pods }: ReplicaSetSync) {
 function* claimPods(sync: ReplicaSetSync): SyncTask {
   const { ctx, cache, replicaSet } = sync;
   const { caches } = ctx;
-  const candidates = [
-    ...listControlledBy(caches, 'pods', replicaSet.metadata.uid),
-    ...listOrphans(caches, 'pods', replicaSet.metadata.namespace),
-  ].filter(isPodActive);
+  const candidates = listControlledBy(caches, 'pods', replicaSet.metadata.uid)
+    .concat(listOrphans(caches, 'pods', replicaSet.metadata.namespace))
+    .filter(isPodActive);
   sync.pods = yield* claimObjects(
     ctx,
     'pods',
@@ -369,43 +368,42 @@ interface Clock {
 
 /** Returns the pods whose deletion is least disruptive. */
 export function getPodsToDelete(pods: readonly RankedPod[], count: number, clock: Clock): Pod[] {
-  const sorted =
-    count < pods.length
-      ? [...pods].sort((a, b) => compareForDeletion(a, b, clock).order || compareByUid(a, b))
-      : pods;
-  return sorted.slice(0, count).map(({ pod }) => pod);
-}
-
-function compareByUid({ pod: a }: RankedPod, { pod: b }: RankedPod): number {
-  return a.metadata.uid < b.metadata.uid ? -1 : 1;
+  if (count >= pods.length) return pods.map(({ pod }) => pod);
+  return pods
+    .map((ranked) => ({
+      pod: ranked.pod,
+      uid: ranked.pod.metadata.uid,
+      keys: getDeletionKeys(ranked, clock),
+    }))
+    .sort((a, b) => compareKeys(a.keys, b.keys, clock) || (a.uid < b.uid ? -1 : 1))
+    .slice(0, count)
+    .map(({ pod }) => pod);
 }
 
 const DELETION_COST_ANNOTATION = 'controller.kubernetes.io/pod-deletion-cost';
 const PHASE_DELETION_ORDER = ['Pending', 'Unknown', 'Running'];
 
-/**
- * Returns a negative number if `a` is deleted first, 0 for a final tie, or null to defer to the
- * next rule.
- */
-type DeletionRule = (a: RankedPod, b: RankedPod, clock: Clock) => number | null;
+/** The pod with the lower key is deleted first. For a time, it is the younger pod. */
+interface DeletionRule {
+  readonly name: string;
+  readonly isTime: boolean;
+  getKey(ranked: RankedPod, clock: Clock): number;
+}
 
-const DELETION_RULES: readonly (readonly [name: string, rule: DeletionRule])[] = [
-  ['unassigned', preferLowest(({ pod }) => ((pod.spec.nodeName ?? '') === '' ? 0 : 1))],
-  ['phase', preferLowest(({ pod }) => PHASE_DELETION_ORDER.indexOf(pod.status.phase ?? 'Pending'))],
-  ['not ready', preferLowest(({ pod }) => (isReady(pod) ? 1 : 0))],
-  [
-    'deletion cost',
-    preferLowest(({ pod }, clock) =>
-      usesLegacyRanking(clock)
-        ? 0
-        : Number(pod.metadata.annotations?.[DELETION_COST_ANNOTATION] ?? 0),
-    ),
-  ],
-  ['crowded node', preferLowest(({ rank }) => -rank)],
-  ['ready for a shorter time', preferYoungest(({ pod }, { epoch }) => getReadyTime(pod, epoch))],
-  ['more restarts', preferLowest(({ pod }) => -getMaxRestartCount(pod.status.containerStatuses))],
-  ['more restarts', preferLowest(({ pod }) => -getMaxRestartCount(getSidecarStatuses(pod)))],
-  ['younger', preferYoungest(getCreationTime)],
+const DELETION_RULES: readonly DeletionRule[] = [
+  preferLowest('unassigned', ({ pod }) => ((pod.spec.nodeName ?? '') === '' ? 0 : 1)),
+  preferLowest('phase', ({ pod }) => PHASE_DELETION_ORDER.indexOf(pod.status.phase ?? 'Pending')),
+  preferLowest('not ready', ({ pod }) => (isReady(pod) ? 1 : 0)),
+  preferLowest('deletion cost', ({ pod }, clock) =>
+    usesLegacyRanking(clock)
+      ? 0
+      : Number(pod.metadata.annotations?.[DELETION_COST_ANNOTATION] ?? 0),
+  ),
+  preferLowest('crowded node', ({ rank }) => -rank),
+  preferYoungest('ready for a shorter time', ({ pod }, { epoch }) => getReadyTime(pod, epoch)),
+  preferLowest('more restarts', ({ pod }) => -getMaxRestartCount(pod.status.containerStatuses)),
+  preferLowest('more restarts', ({ pod }) => -getMaxRestartCount(getSidecarStatuses(pod))),
+  preferYoungest('younger', getCreationTime),
 ];
 
 /** PodDeletionCost and LogarithmicScaleDown are enabled from 1.22. */
@@ -413,19 +411,40 @@ function usesLegacyRanking({ release }: Clock): boolean {
   return release !== undefined && !hasChange(release, 'podDeletionCost');
 }
 
-function preferLowest(getValue: (ranked: RankedPod, clock: Clock) => number): DeletionRule {
-  return (a, b, clock) => Math.sign(getValue(a, clock) - getValue(b, clock)) || null;
+function preferLowest(name: string, getKey: DeletionRule['getKey']): DeletionRule {
+  return { name, isTime: false, getKey };
+}
+
+/** The key is the age. A pod without the time is the youngest. */
+function preferYoungest(
+  name: string,
+  getTime: (ranked: RankedPod, clock: Clock) => Micros | null,
+): DeletionRule {
+  const getKey: DeletionRule['getKey'] = (ranked, clock) =>
+    clock.now - (getTime(ranked, clock) ?? Number.POSITIVE_INFINITY);
+  return { name, isTime: true, getKey };
+}
+
+function getDeletionKeys(ranked: RankedPod, clock: Clock): readonly number[] {
+  return DELETION_RULES.map((rule) => rule.getKey(ranked, clock));
+}
+
+/** Returns the index of the first rule whose keys differ, or -1. */
+function findDecidingRule(a: readonly number[], b: readonly number[]): number {
+  return a.findIndex((key, i) => key < (b[i] ?? 0) || key > (b[i] ?? 0));
 }
 
 /** Compares ages on a log2 scale, so that pods of similar age tie and no pod is spared forever. */
-function preferYoungest(getTime: (ranked: RankedPod, clock: Clock) => Micros | null): DeletionRule {
-  return (a, b, clock) => {
-    const [first, second] = [getTime(a, clock), getTime(b, clock)];
-    if (first === second) return null;
-    if (first === null || second === null) return first === null ? -1 : 1;
-    if (usesLegacyRanking(clock)) return Math.sign(second - first);
-    return Math.sign(getLogAge(clock.now - first) - getLogAge(clock.now - second));
-  };
+function compareKeys(a: readonly number[], b: readonly number[], clock: Clock): number {
+  const rule = findDecidingRule(a, b);
+  if (rule < 0) return 0;
+  const first = a[rule] ?? 0;
+  const second = b[rule] ?? 0;
+  return DELETION_RULES[rule]?.isTime &&
+    Number.isFinite(first - second) &&
+    !usesLegacyRanking(clock)
+    ? Math.sign(getLogAge(first) - getLogAge(second))
+    : Math.sign(first - second);
 }
 
 function getLogAge(age: Micros): number {
@@ -441,11 +460,9 @@ export function compareForDeletion(
   b: RankedPod,
   clock: Clock,
 ): { readonly order: number; readonly rule: string } {
-  for (const [name, rule] of DELETION_RULES) {
-    const order = rule(a, b, clock);
-    if (order !== null) return { order, rule: name };
-  }
-  return { order: 0, rule: '' };
+  const [first, second] = [getDeletionKeys(a, clock), getDeletionKeys(b, clock)];
+  const rule = DELETION_RULES[findDecidingRule(first, second)]?.name ?? '';
+  return { order: compareKeys(first, second, clock), rule };
 }
 
 function getCreationTime({ pod }: RankedPod, { epoch }: Clock): Micros | null {
@@ -466,14 +483,17 @@ export function calculateReplicaSetStatus(
   clock: Clock,
 ): SetStatus {
   const { minReadySeconds = 0 } = spec;
-  const template = toRequirements({ matchLabels: spec.template.metadata?.labels ?? {} });
-  const fullyLabeled = pods.filter((pod) =>
-    matchesRequirements(template, pod.metadata.labels),
-  ).length;
-  const ready = pods.filter(isReady).length;
-  const available = pods.filter(
-    (pod) => getTimeUntilAvailable(pod, minReadySeconds, clock) === 0,
-  ).length;
+  const hasTemplateLabels = createLabelMatcher({
+    matchLabels: spec.template.metadata?.labels ?? {},
+  });
+  let [fullyLabeled, ready, available] = [0, 0, 0];
+  for (const pod of pods) {
+    if (hasTemplateLabels(pod.metadata.labels)) fullyLabeled += 1;
+    if (!isReady(pod)) continue;
+    ready += 1;
+    if (minReadySeconds === 0 || getTimeUntilAvailable(pod, minReadySeconds, clock) === 0)
+      available += 1;
+  }
   const conditions = updateFailureCondition(
     status?.conditions ?? [],
     spec.replicas - pods.length,
@@ -517,7 +537,7 @@ function* updateReplicaSetStatus(
   replicaSet: PodSet,
   status: SetStatus,
 ): SyncTask<PodSet> {
-  if (canonicalJson(replicaSet.status) === canonicalJson(status)) return replicaSet;
+  if (isSameJson(replicaSet.status, status)) return replicaSet;
   const first = yield* callApi(
     buildUpdateRequest(cache, { ...replicaSet, status } as PodSet, 'status'),
   );

@@ -36,6 +36,7 @@ export const resourceQuotaController = defineController<null>({
   workers: 'concurrent-resource-quota-syncs',
   retries: Number.POSITIVE_INFINITY,
   memory: null,
+  ignoresPodsWithout: 'resourcequotas',
   eventHandlers: {
     resourcequotas: (change: InformerChange<ResourceQuota>, ctx) => {
       const { type, object, before } = change;

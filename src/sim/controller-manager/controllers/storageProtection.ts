@@ -33,6 +33,7 @@ export const claimProtectionController = defineController<null>({
   workers: 1,
   retries: Number.POSITIVE_INFINITY,
   memory: null,
+  ignoresPodsWithout: 'persistentvolumeclaims',
   eventHandlers: { persistentvolumeclaims: onObjectChange, pods: onPodChange },
   sync: (ctx) => runProtection(ctx, 'persistentvolumeclaims'),
 });

@@ -102,8 +102,8 @@ export function listCachedInNamespace<C extends CacheName>(
   cache: C,
   namespace = '',
 ) {
-  const entries = informers.get(cache)?.objects.range(`${namespace}/`, `${namespace}0`) ?? [];
-  return entries.map(([, object]) => object as CachedTypes[C]);
+  const objects = informers.get(cache)?.objects.valuesInRange(`${namespace}/`, `${namespace}0`);
+  return (objects ?? []) as CachedTypes[C][];
 }
 
 /** Returns all objects, sorted by key. */
@@ -127,9 +127,7 @@ function listIndexRange<C extends CacheName>(
   from: string,
   to: string,
 ) {
-  return (controlled.get(cache)?.range(from, to) ?? []).map(
-    ([, object]) => object as CachedTypes[C],
-  );
+  return (controlled.get(cache)?.valuesInRange(from, to) ?? []) as CachedTypes[C][];
 }
 
 export function updateOwnerIndex(controlled: OwnerIndex, change: InformerChange): OwnerIndex {

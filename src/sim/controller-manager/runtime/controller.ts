@@ -50,6 +50,8 @@ export interface Controller<M = unknown> {
       ctx: ControllerContext<M>,
     ) => void;
   };
+  /** While this cache is empty, no change of a pod concerns the controller, so it is not notified. */
+  readonly ignoresPodsWithout?: CacheName;
   /** Informers that start with this controller and are not shared, by name. */
   readonly privateInformers?: Readonly<Record<string, InformerOptions>>;
   /** Handles changes from private informers and from informers that a sync has started. */

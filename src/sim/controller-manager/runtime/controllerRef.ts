@@ -2,7 +2,7 @@
 
 import { buildApiPath, getObjectKey } from '../../kube/api';
 import type { ApiResult, RequestOptions } from '../../kube/client/apiClient';
-import { selectorMatches } from '../../kube/labelSelectors';
+import { createLabelMatcher } from '../../kube/labelSelectors';
 import type { KubeObject, LabelSelector, OwnerReference } from '../../kube/types';
 import { type CacheName, getControllerRef, RESOURCES } from './caches';
 import { callApi, failSync, type SyncContext, type SyncTask } from './controller';
@@ -89,10 +89,10 @@ export function* claimObjects<O extends KubeObject>(
   const errors: string[] = [];
   const isOwnerDeleting = owner.metadata.deletionTimestamp !== undefined;
   let adoptionError: string | null = null;
+  const isMatch = createLabelMatcher(owner.spec.selector);
   for (const object of candidates) {
     const controller = getControllerRef(object);
-    const isSelected =
-      selectorMatches(owner.spec.selector, object.metadata.labels) && isMember(object);
+    const isSelected = isMatch(object.metadata.labels) && isMember(object);
     if (controller !== null && controller.uid !== owner.metadata.uid) continue;
     if (controller !== null && isSelected) {
       claimed.push(object);

@@ -4,6 +4,7 @@
  */
 
 import { failInvariant } from '../../kernel/assert';
+import { memoizeByIdentity } from '../../kernel/memoize';
 import { OrderedMap } from '../../kernel/orderedMap';
 import { randomFraction } from '../../kernel/random';
 import { SortedMap } from '../../kernel/sortedMap';
@@ -82,9 +83,25 @@ export interface ManagerDefinition {
 
 interface WiredManager extends ManagerDefinition {
   /** The controllers that handle each shared cache's changes, by cache name. */
-  readonly subscribers: ReadonlyMap<string, readonly Controller[]>;
-  readonly privateSubscribers: readonly Controller[];
+  readonly subscribers: ReadonlyMap<string, readonly Subscriber[]>;
+  readonly privateSubscribers: readonly Subscriber[];
   readonly controllersByName: ReadonlyMap<string, Controller>;
+}
+
+/** A controller's handler for one cache. Unlike controllers, all subscribers have one shape. */
+interface Subscriber {
+  readonly controller: Controller;
+  readonly name: string;
+  readonly handle: Controller['onPrivateChange'];
+  /** The handler does nothing while this cache is empty. */
+  readonly needs: CacheName | undefined;
+}
+
+function createSubscriber(controller: Controller, cache: string): Subscriber {
+  const { name, eventHandlers, onPrivateChange, ignoresPodsWithout } = controller;
+  // A cache delivers the kind of object that its handler takes.
+  const handle = (eventHandlers[cache as CacheName] as Subscriber['handle']) ?? onPrivateChange;
+  return { controller, name, handle, needs: cache === 'pods' ? ignoresPodsWithout : undefined };
 }
 
 /** Workers are capped because each one takes space in every state snapshot of a run. */
@@ -99,10 +116,14 @@ export function createManagerProcess(definition: ManagerDefinition): Component<C
     subscribers: new Map(
       Object.keys(RESOURCES).map((cache) => [
         cache,
-        controllers.filter(({ eventHandlers }) => cache in eventHandlers),
+        controllers
+          .filter(({ eventHandlers }) => cache in eventHandlers)
+          .map((controller) => createSubscriber(controller, cache)),
       ]),
     ),
-    privateSubscribers: controllers.filter(({ onPrivateChange }) => onPrivateChange),
+    privateSubscribers: controllers
+      .filter(({ onPrivateChange }) => onPrivateChange)
+      .map((controller) => createSubscriber(controller, '')),
     controllersByName: new Map(controllers.map((controller) => [controller.name, controller])),
   };
   const process = createProcess<ControllersState>({
@@ -208,11 +229,11 @@ function scheduleResync(ctx: ManagerContext): void {
 function resync(manager: WiredManager, ctx: ManagerContext): Iterable<Controller> {
   addNote(ctx, 'resync', {});
   for (const [informer, { objects }] of ctx.state.connection.informers)
-    for (const controller of manager.subscribers.get(informer) ?? []) {
+    for (const subscriber of manager.subscribers.get(informer) ?? []) {
       // The garbage collector opts out of resyncs (garbagecollector.go, ResourceResyncTime).
-      if (controller === manager.collector?.controller) continue;
+      if (subscriber.controller === manager.collector?.controller) continue;
       for (const object of objects.values())
-        notifyController(ctx, controller, { informer, type: 'updated', object, before: object });
+        notify(ctx, subscriber, { informer, type: 'updated', object, before: object });
     }
   scheduleResync(ctx);
   return manager.controllers;
@@ -226,9 +247,10 @@ function findController(manager: WiredManager, body: Body): Controller {
   return match;
 }
 
-function getRequiredCaches({ eventHandlers, readOnlyCaches = [] }: Controller): CacheName[] {
-  return [...Object.keys(eventHandlers), ...readOnlyCaches] as CacheName[];
-}
+const getRequiredCaches = memoizeByIdentity(
+  ({ eventHandlers, readOnlyCaches = [] }: Controller) =>
+    [...Object.keys(eventHandlers), ...readOnlyCaches] as readonly CacheName[],
+);
 
 function listEnabledControllers(manager: WiredManager, { state }: ManagerContext): Controller[] {
   return manager.controllers.filter(
@@ -279,7 +301,12 @@ function startWokenControllers(manager: WiredManager, ctx: ManagerContext): void
       const cached = connection.informers.get(informer)?.objects;
       if (cached === undefined) startInformer(ctx, informer, options);
       for (const object of cached?.values() ?? [])
-        notifyController(ctx, controller, { informer, type: 'added', object, before: null });
+        notify(ctx, createSubscriber(controller, informer), {
+          informer,
+          type: 'added',
+          object,
+          before: null,
+        });
     }
     runWorkers(ctx, controller);
   }
@@ -323,23 +350,21 @@ function dispatchChange(
     ctx.state = updateManagerState(ctx.state, {
       controlled: updateOwnerIndex(ctx.state.controlled, change),
     });
-  for (const controller of subscribers ?? manager.privateSubscribers) {
+  for (const subscriber of subscribers ?? manager.privateSubscribers) {
     const before = ctx.state;
-    notifyController(ctx, controller, change);
-    if (ctx.state !== before) affected.add(controller);
+    notify(ctx, subscriber, change);
+    if (ctx.state !== before) affected.add(subscriber.controller);
   }
 }
 
-function notifyController(
+function notify(
   ctx: ManagerContext,
-  { name, eventHandlers, onPrivateChange }: Controller,
+  { name, handle, needs }: Subscriber,
   change: InformerChange,
 ): void {
-  if (ctx.state.controllers.has(name))
-    (eventHandlers[change.informer as CacheName] ?? onPrivateChange)?.(
-      change as InformerChange<never>,
-      new EventHandlerContext(ctx, name),
-    );
+  const { connection, controllers } = ctx.state;
+  if (needs !== undefined && connection.informers.get(needs)?.objects.size === 0) return;
+  if (controllers.has(name)) handle?.(change, new EventHandlerContext(ctx, name));
 }
 
 /**

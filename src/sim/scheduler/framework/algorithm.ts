@@ -13,17 +13,12 @@ import type {
   NodeScore,
   PluginRefusal,
   PluginScore,
+  Refusal,
   SchedulingAttempt,
   Snapshot,
 } from '../types';
 import { buildFitError, formatNoNodesPrefix } from './fitError';
-import {
-  MAX_NODE_SCORE,
-  type Plugin,
-  type PostFilterInput,
-  type Scorer,
-  unresolvable,
-} from './framework';
+import { MAX_NODE_SCORE, type PostFilterInput, type Scorer, unresolvable } from './framework';
 import { getOrderedNodes, getPodPriority, withPod } from './nodeCache';
 import type { Profile } from './profile';
 
@@ -79,17 +74,14 @@ export function findFeasibleNodes(profile: Profile, pod: Pod, snapshot: Snapshot
   const refusals: NodeRefusal[] = [];
   const indexes: number[] = [];
   for (let i = 0; i < candidates.length && indexes.length < nodesToFind; i += 1) {
-    const name = candidates[(start + i) % candidates.length] as string; // the index is in range
-    const index = candidates === order ? (start + i) % order.length : getIndex(name);
+    const position = (start + i) % candidates.length;
+    const name = candidates[position] as string; // the index is in range
+    const index = candidates === order ? position : getIndex(name);
+    const node = getNodeAt(index);
     const refusal =
       nominatedNodes.size > 0 && nominatedNodes.has(name)
-        ? runFiltersWithNominatedPods(filters, pod, getNodeAt(index), snapshot)
-        : runFilterPlugins(
-            isOpen(index) ? filtersForOpenNodes : filters,
-            pod,
-            getNodeAt(index),
-            index,
-          );
+        ? runFiltersWithNominatedPods(filters, pod, node, snapshot)
+        : runFilterPlugins(isOpen(index) ? filtersForOpenNodes : filters, node, index);
     if (refusal === null) indexes.push(index);
     else refusals.push(refusal);
   }
@@ -111,9 +103,11 @@ export function createNodeFilter(
   return (node) => runFiltersWithNominatedPods(filters, pod, node, snapshot);
 }
 
-type ActiveFilter = Required<Pick<Plugin, 'name' | 'filter'>> & {
+interface ActiveFilter {
+  readonly name: string;
+  readonly filter: (node: NodeInfo, index?: number) => Refusal | null;
   readonly passesOpenNodes: boolean;
-};
+}
 
 interface PreFilterResult {
   readonly refused: PluginRefusal | null;
@@ -142,15 +136,16 @@ export function runPreFilterPlugins(
     if (result !== 'pass' && 'filter' in result) {
       filters.push({
         name: plugin.name,
-        filter: (_, node, index) => result.filter(node, index),
+        filter: result.filter,
         passesOpenNodes: false,
       });
       continue;
     }
-    if (plugin.filter !== undefined)
+    const { filter } = plugin;
+    if (filter !== undefined)
       filters.push({
         name: plugin.name,
-        filter: plugin.filter,
+        filter: (node, index) => filter(pod, node, index),
         passesOpenNodes: plugin.passesOpenNodes === true,
       });
     if (result === 'pass') continue;
@@ -186,7 +181,7 @@ function runFiltersWithNominatedPods(
   node: NodeInfo,
   { nominated }: Snapshot,
 ): NodeRefusal | null {
-  if (nominated.length === 0) return runFilterPlugins(filters, pod, node);
+  if (nominated.length === 0) return runFilterPlugins(filters, node);
   const others = nominated.filter(
     (nomination) =>
       nomination.node === node.name &&
@@ -195,21 +190,20 @@ function runFiltersWithNominatedPods(
   );
   if (others.length > 0) {
     const withNominated = others.reduce((info, nomination) => withPod(info, nomination.pod), node);
-    const refusal = runFilterPlugins(filters, pod, withNominated);
+    const refusal = runFilterPlugins(filters, withNominated);
     if (refusal !== null) return refusal;
   }
-  return runFilterPlugins(filters, pod, node);
+  return runFilterPlugins(filters, node);
 }
 
 /** Stops at the first plugin that rejects the node. */
 function runFilterPlugins(
   filters: readonly ActiveFilter[],
-  pod: Pod,
   node: NodeInfo,
   index?: number,
 ): NodeRefusal | null {
   for (const plugin of filters) {
-    const refusal = plugin.filter(pod, node, index);
+    const refusal = plugin.filter(node, index);
     if (refusal === null) continue;
     const { code, reasons, operands } = refusal;
     return { code, reasons, operands, node: node.name, plugin: plugin.name };
@@ -280,7 +274,7 @@ function runScorePlugins(
 ): readonly PluginScoreColumn[] | string {
   const columns: PluginScoreColumn[] = [];
   for (const { plugin, weight } of profile) {
-    const scorer = plugin.preScore?.(pod, nodes, snapshot) ?? plugin;
+    const scorer = plugin.preScore?.(pod, nodes, snapshot, indexes) ?? plugin;
     if (scorer === 'skip' || scorer.score === undefined) continue;
     const { score } = scorer;
     const raw = new Array<number>(nodes.length);

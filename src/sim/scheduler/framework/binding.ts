@@ -29,6 +29,7 @@ import {
 } from './schedulerContext';
 import { handleSchedulingFailure } from './schedulingFailure';
 import { setNominatedNode } from './schedulingQueue';
+import { copyBinding } from './updates';
 
 /** Identifies the binding that a request or timer belongs to. */
 interface BindingRequestTag extends Body {
@@ -174,7 +175,7 @@ export function pollBinding(ctx: SchedulerContext): void {
 }
 
 function sendBinding(ctx: SchedulerContext, binding: Binding): void {
-  storeBinding(ctx, { ...binding, phase: 'Bind' });
+  storeBinding(ctx, copyBinding(binding, { phase: 'Bind' }));
   const { name, namespace, uid } = binding.queued.pod.metadata;
   const body = {
     apiVersion: 'v1',
@@ -208,7 +209,7 @@ export function handleBindingResponse(ctx: SchedulerContext, response: ApiResult
       SCHEDULED_EVENT,
       `Successfully assigned ${getObjectKey(pod)} to ${node}`,
     );
-    storeBinding(ctx, { ...binding, phase: 'PostBind' });
+    storeBinding(ctx, copyBinding(binding, { phase: 'PostBind' }));
     if (!isAssumed(ctx.state, pod)) confirmBinding(ctx, pod);
   }
   return true;

@@ -83,9 +83,9 @@ function detectChanges<O extends KubeObject>(
   before: O,
   after: O,
 ): readonly ClusterEvent[] {
-  return detectors.flatMap(([action, hasChanged]) =>
-    hasChanged(before, after) ? [{ resource, action, before, after }] : [],
-  );
+  return detectors
+    .filter(([, hasChanged]) => hasChanged(before, after))
+    .map(([action]) => ({ resource, action, before, after }));
 }
 
 /** Ignores heartbeat times. */

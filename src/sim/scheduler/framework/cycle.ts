@@ -15,6 +15,7 @@ import { createSnapshot } from './nodeCache';
 import { getProfileForPod } from './profile';
 import { type SchedulerContext, updateSchedulerState } from './schedulerContext';
 import { handleSchedulingFailure, preemptVictims } from './schedulingFailure';
+import { copyCycle, copyQueuedPod } from './updates';
 
 /**
  * Assumed durations of three extension points, independent of the node count, so that a search is
@@ -52,10 +53,12 @@ export function beginCycle(ctx: SchedulerContext, queued: QueuedPod): void {
     return;
   }
   const { cache, nextStart, queue, connection, seed } = ctx.state;
-  const snapshot = {
-    ...createSnapshot(cache, nextStart, queue.nominated, connection.informers),
-    preemptionOffsetFraction: randomFraction(seed, `${ctx.self}/preemption`, queued.entry),
-  };
+  const snapshot = Object.assign(
+    createSnapshot(cache, nextStart, queue.nominated, connection.informers),
+    {
+      preemptionOffsetFraction: randomFraction(seed, `${ctx.self}/preemption`, queued.entry),
+    },
+  );
   const filterResult = findFeasibleNodes(
     getProfileForPod(ctx.state, queued.pod),
     queued.pod,
@@ -105,7 +108,7 @@ export function advanceCycle(ctx: SchedulerContext): void {
   const node = selectHost(ctx, tied);
   const because = message || `${node} has the highest total`;
   if (transitionCycle(ctx, cycle, { error: message, node }, because) === 'PreBind') {
-    handleScheduled(ctx, cycle, { ...attempt, scores, tied, node });
+    handleScheduled(ctx, cycle, Object.assign(attempt, { scores, tied, node }));
     return;
   }
   addNote(ctx, 'unschedulable', { pod: getObjectKey(pod), message });
@@ -155,7 +158,7 @@ function handleScheduled(
     feasible: feasible.length,
     nodes,
   });
-  beginBinding(ctx, { ...queued, last: attempt }, node, snapshot);
+  beginBinding(ctx, copyQueuedPod(queued, { last: attempt }), node, snapshot);
 }
 
 function handleUnschedulable(
@@ -190,7 +193,7 @@ function transitionCycle(
   because: string,
 ): string {
   const { queued } = cycle;
-  const facts = { queued, filtered: cycle.found, ...results };
+  const facts = Object.assign({ queued, filtered: cycle.found }, results);
   let value = String(cycle.chart.value);
   const isFirst = value === 'PreFilter';
   const through = isFirst ? [value] : [];
@@ -205,7 +208,7 @@ function transitionCycle(
   addNote(ctx, 'transition', { taken, through, because, pod: getObjectKey(queued.pod) });
   const duration = PHASE_DURATIONS_MICROS[value];
   updateSchedulerState(ctx, {
-    cycle: duration === undefined ? null : { ...cycle, chart: { value, context: {} } },
+    cycle: duration === undefined ? null : copyCycle(cycle, { chart: { value, context: {} } }),
   });
   const causes = isFirst ? [queued.because] : [];
   if (duration !== undefined)

@@ -6,7 +6,8 @@ export type NodeReasons = Pick<NodeRefusal, 'node' | 'reasons'>;
 
 /**
  * Builds a message such as `0/3 nodes are available: 1 Too many pods, 2 Insufficient cpu.` A node
- * counts once per reason. `defaultReason` applies to nodes that are not in `rejections`.
+ * counts once per reason. `rejections` has at most one entry per node, and `defaultReason` applies to
+ * the nodes without one.
  */
 export function buildFitError(
   half: MessageFragment['of'],
@@ -14,14 +15,13 @@ export function buildFitError(
   rejections: readonly NodeReasons[],
   defaultReason: string,
 ): MessageParts {
-  const rejectedNodes = new Set(rejections.map(({ node }) => node));
-  const rest = allNodes.filter((node) => !rejectedNodes.has(node));
+  const rest = rejections.length === allNodes.length ? [] : listOtherNodes(allNodes, rejections);
   const byReason = new Map<string, string[]>(rest.length === 0 ? [] : [[defaultReason, rest]]);
   for (const { node, reasons } of rejections)
     for (const reason of reasons) {
-      const nodes = byReason.get(reason) ?? [];
-      nodes.push(node);
-      byReason.set(reason, nodes);
+      const nodes = byReason.get(reason);
+      if (nodes === undefined) byReason.set(reason, [node]);
+      else nodes.push(node);
     }
   const fragments = [...byReason]
     .map(
@@ -39,6 +39,11 @@ export function buildFitError(
     ...fragments.flatMap((fragment, i) => (i === 0 ? [fragment] : [', ', fragment])),
     '.',
   ];
+}
+
+function listOtherNodes(allNodes: readonly string[], rejections: readonly NodeReasons[]): string[] {
+  const rejectedNodes = new Set(rejections.map(({ node }) => node));
+  return allNodes.filter((node) => !rejectedNodes.has(node));
 }
 
 export function formatNoNodesPrefix(allNodes: readonly string[]): string {

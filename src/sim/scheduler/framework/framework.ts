@@ -48,9 +48,14 @@ export interface Plugin {
   postFilter?(failure: PostFilterInput): PostFilterResult;
   /**
    * Returns `skip` if the plugin does not score this pod. A plugin that precomputes counts returns
-   * a scorer that uses them.
+   * a scorer that uses them. `indexes` has the feasible nodes' positions in the snapshot's order.
    */
-  preScore?(pod: Pod, feasible: readonly NodeInfo[], snapshot: Snapshot): 'skip' | Scorer | null;
+  preScore?(
+    pod: Pod,
+    feasible: readonly NodeInfo[],
+    snapshot: Snapshot,
+    indexes: readonly number[],
+  ): 'skip' | Scorer | null;
   /** Returns a score, or an error message that fails the attempt. */
   score?(pod: Pod, node: NodeInfo, snapshot: Snapshot, index: number): number | string;
   /** Returns the inputs of the score. Called only for display. */
@@ -155,7 +160,7 @@ export interface PostFilterInput {
   readonly refusals: readonly NodeRefusal[];
   /** The pod was rejected before any node was filtered. */
   readonly isBeforeFilter: boolean;
-  /** Runs all filters on a hypothetical node. */
+  /** Runs all filters on a node with hypothetical pods. No filter keeps a reference to it. */
   filter(node: NodeInfo): NodeRefusal | null;
 }
 /**

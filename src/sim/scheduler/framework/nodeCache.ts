@@ -2,6 +2,7 @@
  * The scheduler's cache of nodes and their pods (scheduler backend/cache/cache.go, node_tree.go).
  */
 
+import { isSameJson } from '../../kernel/json';
 import { OrderedMap } from '../../kernel/orderedMap';
 import { SortedMap } from '../../kernel/sortedMap';
 import { getObjectKey } from '../../kube/api';
@@ -9,6 +10,7 @@ import type { Informer } from '../../kube/client/apiClient';
 import type { KubeObject, Node, Pod } from '../../kube/types';
 import type { NodeCache, NodeInfo, NominatedPod, Snapshot, Zone } from '../types';
 import { addAmounts, addAmountsInPlace, getNodeAllocatable, getPodRequests } from './podRequests';
+import { copyCache } from './updates';
 
 export const EMPTY_NODE_CACHE: NodeCache = {
   nodes: SortedMap.of(),
@@ -33,6 +35,9 @@ export const LISTER_RESOURCES: Readonly<
   statefulsets: { apiVersion: 'apps/v1', kind: 'StatefulSet' },
   replicationcontrollers: { apiVersion: 'v1', kind: 'ReplicationController' },
 };
+
+const LISTER_NAMES = Object.keys(LISTER_RESOURCES) as (keyof Snapshot['objects'])[];
+const NO_OBJECTS = SortedMap.of<KubeObject>();
 
 /** Returns undefined if the node has no such label. */
 export function getNodeLabel({ node }: Pick<NodeInfo, 'node'>, key: string): string | undefined {
@@ -150,17 +155,33 @@ export function dropNode(cache: NodeCache, name: string): NodeCache {
 /** Counts a pod on its node, replacing any earlier entry for it. */
 export function placePod(cache: NodeCache, pod: Pod, node: string, isAssumed = false): NodeCache {
   const key = getObjectKey(pod);
-  const withoutOld = dropPod(cache, key);
-  const info = withoutOld.nodes.get(node) ?? createEmptyNodeInfo(node);
+  const old = cache.placed.get(key);
+  const rest = old === undefined || old.node === node ? cache : dropPod(cache, key);
+  const info = rest.nodes.get(node) ?? createEmptyNodeInfo(node);
   const placed = { pod, node, isAssumed };
-  return {
-    ...withoutOld,
-    nodes: withoutOld.nodes.with(node, withPod(info, pod)),
-    placed: withoutOld.placed.with(key, placed),
-    withAffinity: !hasPodAffinity(pod)
-      ? withoutOld.withAffinity
-      : withoutOld.withAffinity.with(key, placed),
-  };
+  return copyCache(rest, {
+    nodes: rest.nodes.with(
+      node,
+      old?.node === node ? withNewVersion(info, old.pod, pod) : withPod(info, pod),
+    ),
+    placed: rest.placed.with(key, placed),
+    withAffinity: hasPodAffinity(pod)
+      ? rest.withAffinity.with(key, placed)
+      : rest.withAffinity.without(key),
+  });
+}
+
+/** Most updates change only a pod's status, which leaves the node's sums as they are. */
+function withNewVersion(info: NodeInfo, before: Pod, pod: Pod): NodeInfo {
+  if (!hasSameRequests(before, pod)) return withPod(withoutPod(info, before), pod);
+  const { name, node, allocatable, requested, nonZeroRequested } = info;
+  const pods = info.pods.filter((other) => other !== before);
+  pods.push(pod);
+  return { name, node, pods, allocatable, requested, nonZeroRequested };
+}
+
+function hasSameRequests(a: Pod, b: Pod): boolean {
+  return isSameJson(getPodRequests(a), getPodRequests(b));
 }
 
 export function dropPod(cache: NodeCache, key: string): NodeCache {
@@ -169,12 +190,11 @@ export function dropPod(cache: NodeCache, key: string): NodeCache {
   if (placed === undefined || info === undefined) return cache;
   const rest = withoutPod(info, placed.pod);
   const isGone = rest.node === null && rest.pods.length === 0;
-  return {
-    ...cache,
+  return copyCache(cache, {
     nodes: isGone ? cache.nodes.without(info.name) : cache.nodes.with(info.name, rest),
     placed: cache.placed.without(key),
     withAffinity: cache.withAffinity.without(key),
-  };
+  });
 }
 
 /** The object's kind must be in `LISTER_RESOURCES`. */
@@ -213,12 +233,9 @@ export function createSnapshot(
 ): Snapshot {
   const order = getNodeOrder(zones);
   const start = order.length === 0 ? 0 : from % order.length;
-  const objects = Object.fromEntries(
-    Object.keys(LISTER_RESOURCES).map((name) => [
-      name,
-      assumed.reduce(withAssumed, informers.get(name)?.objects ?? SortedMap.of<KubeObject>()),
-    ]),
-  ) as Snapshot['objects']; // it has the keys of LISTER_RESOURCES
+  const objects = {} as Record<keyof Snapshot['objects'], SortedMap<KubeObject>>; // filled below
+  for (const name of LISTER_NAMES)
+    objects[name] = assumed.reduce(withAssumed, informers.get(name)?.objects ?? NO_OBJECTS);
   return { nodes, withAffinity, objects, order, start, nominated };
 }
 

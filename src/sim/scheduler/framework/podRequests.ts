@@ -3,6 +3,7 @@
  * scheduler framework/types.go).
  */
 
+import { memoizeByIdentity } from '../../kernel/memoize';
 import { compareQuantities, toMilliValue, toWholeUnits } from '../../kube/quantity';
 import type { Container, Node, Pod, ResourceList } from '../../kube/types';
 import type { ResourceAmounts } from '../types';
@@ -21,30 +22,26 @@ export interface PodRequests {
 /** Scoring defaults for a container without requests (scheduler util/pod_resources.go). */
 const NON_ZERO_DEFAULTS: ResourceAmounts = { cpu: 100, memory: 200 * 1024 * 1024 };
 
-const requestsCache = new WeakMap<Pod, PodRequests>();
+export const getPodRequests = memoizeByIdentity((pod: Pod) =>
+  getSpecRequests(withHeldRequests(pod).spec),
+);
 
-export function getPodRequests(pod: Pod): PodRequests {
-  let result = requestsCache.get(pod);
-  if (result === undefined) {
-    const sized = withHeldRequests(pod);
-    const requests = sumPodRequests(sized, {});
-    const podLevelRequests = pod.spec.resources?.requests;
-    // A pod-level request overrides the containers' requests for that resource.
-    const defaults =
-      podLevelRequests === undefined
-        ? NON_ZERO_DEFAULTS
-        : Object.fromEntries(
-            Object.entries(NON_ZERO_DEFAULTS).filter(([name]) => !(name in requests)),
-          );
-    const scalars = Object.keys(requests).filter(isScalarResource).sort();
-    const needs = ['cpu', 'memory', 'ephemeral-storage', ...scalars]
-      .map((resource) => ({ resource, request: requests[resource] ?? 0 }))
-      .filter(({ request }) => request > 0);
-    result = { requests, nonZero: sumPodRequests(sized, defaults), needs };
-    requestsCache.set(pod, result);
-  }
-  return result;
-}
+/** The versions of a pod usually share their spec. */
+const getSpecRequests = memoizeByIdentity((spec: Pod['spec']): PodRequests => {
+  const requests = sumPodRequests({ spec }, {});
+  // A pod-level request overrides the containers' requests for that resource.
+  const defaults =
+    spec.resources?.requests === undefined
+      ? NON_ZERO_DEFAULTS
+      : Object.fromEntries(
+          Object.entries(NON_ZERO_DEFAULTS).filter(([name]) => !(name in requests)),
+        );
+  const scalars = Object.keys(requests).filter(isScalarResource).sort();
+  const needs = ['cpu', 'memory', 'ephemeral-storage', ...scalars]
+    .map((resource) => ({ resource, request: requests[resource] ?? 0 }))
+    .filter(({ request }) => request > 0);
+  return { requests, nonZero: sumPodRequests({ spec }, defaults), needs };
+});
 
 /**
  * During a resize a container counts with the largest of its desired, allocated and actual requests.
@@ -136,7 +133,7 @@ function parseAmounts(list: ResourceList = {}): ResourceAmounts {
  * Returns the pod's peak demand. Regular containers run together; init containers run one at a time
  * before them, each alongside the sidecars started so far.
  */
-function sumPodRequests({ spec }: Pod, defaults: ResourceAmounts): ResourceAmounts {
+function sumPodRequests({ spec }: Pick<Pod, 'spec'>, defaults: ResourceAmounts): ResourceAmounts {
   let sidecars: ResourceAmounts = {};
   let initPeak: ResourceAmounts = {};
   for (const container of spec.initContainers ?? []) {

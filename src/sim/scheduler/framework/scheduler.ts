@@ -43,7 +43,6 @@ import {
   getNodeName,
   getQueueClock,
   type SchedulerContext,
-  updateSchedulerFields,
   updateSchedulerState,
 } from './schedulerContext';
 import { handleVictimResponse } from './schedulingFailure';
@@ -56,6 +55,7 @@ import {
   removePod,
   updatePod,
 } from './schedulingQueue';
+import { copyScheduler } from './updates';
 
 /** kube-scheduler: watches for unscheduled pods and binds each to a node. */
 export const schedulerProcess: Component<SchedulerState> = {
@@ -101,7 +101,7 @@ const baseProcess = createProcess<SchedulerState>({
     schedulingSince: null,
     flushAt: null,
   }),
-  update: updateSchedulerFields,
+  update: copyScheduler,
   start: (ctx) => {
     // Terminated pods use no resources (scheduler.go, newPodInformer).
     const activePodsQuery = 'fieldSelector=status.phase%21%3DSucceeded%2Cstatus.phase%21%3DFailed';
@@ -176,6 +176,8 @@ function onStorageChange(ctx: SchedulerContext, { type, object, before }: Inform
 
 /** Flushes the queue and starts the next pod's cycle if none is in progress. */
 function scheduleNext(ctx: SchedulerContext): void {
+  const { queue: waiting, flushAt, schedulingSince } = ctx.state;
+  if (schedulingSince !== null && waiting.pods.size === 0 && flushAt === null) return;
   if (!isLeading(ctx.state) || !hasSynced(ctx.state)) return;
   const since = ctx.state.schedulingSince ?? ctx.now;
   if (ctx.state.schedulingSince === null) updateSchedulerState(ctx, { schedulingSince: since });

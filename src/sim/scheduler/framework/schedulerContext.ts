@@ -1,40 +1,15 @@
 /** The scheduler's context for handling one event, and helpers that all of its modules share. */
 
-import { defineUpdate } from '../../kernel/update';
 import type { StepContext } from '../../kube/processLifecycle';
 import type { Pod } from '../../kube/types';
 import type { ClusterEvent, SchedulerState } from '../types';
 import { type QueueClock, requeueOnEvent } from './schedulingQueue';
+import { copyCycle, copyScheduler } from './updates';
 
 export type SchedulerContext = StepContext<SchedulerState>;
 
-export const updateSchedulerFields = defineUpdate<SchedulerState>((state) => ({
-  status: state.status,
-  epoch: state.epoch,
-  seed: state.seed,
-  starts: state.starts,
-  inbox: state.inbox,
-  name: state.name,
-  release: state.release,
-  configuration: state.configuration,
-  file: state.file,
-  ending: state.ending,
-  connection: state.connection,
-  election: state.election,
-  recorder: state.recorder,
-  recentEventSeries: state.recentEventSeries,
-  cache: state.cache,
-  queue: state.queue,
-  cycle: state.cycle,
-  bindings: state.bindings,
-  nextStart: state.nextStart,
-  randomCounter: state.randomCounter,
-  schedulingSince: state.schedulingSince,
-  flushAt: state.flushAt,
-}));
-
 export function updateSchedulerState(ctx: SchedulerContext, change: Partial<SchedulerState>): void {
-  ctx.state = updateSchedulerFields(ctx.state, change);
+  ctx.state = copyScheduler(ctx.state, change);
 }
 
 export function getQueueClock({
@@ -60,7 +35,10 @@ export function dispatchClusterEvents(
   if (events.length === 0) return;
   const { cycle } = ctx.state;
   if (cycle !== null)
-    updateSchedulerState(ctx, { cycle: { ...cycle, events: [...cycle.events, ...events] } });
+    updateSchedulerState(ctx, {
+      cycle: copyCycle(cycle, { events: [...cycle.events, ...events] }),
+    });
+  if (ctx.state.queue.order.unschedulablePods.size === 0) return;
   for (const event of events)
     updateSchedulerState(ctx, {
       queue: requeueOnEvent(ctx.state.queue, event, getQueueClock(ctx)),

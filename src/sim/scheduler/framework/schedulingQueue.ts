@@ -18,6 +18,7 @@ import type {
 import { runPreEnqueuePlugins } from './algorithm';
 import { type ConfiguredScheduler, type EnabledPlugin, getProfileForPod } from './profile';
 import { type QueueEvent, type QueueFacts, queueChart } from './queueChart';
+import { copyQueue, copyQueuedPod } from './updates';
 
 /**
  * Context for every queue operation. `epoch` is the run's start, used to align whole seconds with
@@ -90,7 +91,7 @@ export function updatePod(
     reportedNode === (existing.pod.status?.nominatedNodeName ?? '') ? remembered : reportedNode;
   const changed = insertPod(
     withoutQueuedPod(setNominatedNode(queue, pod, node), existing),
-    { ...existing, pod },
+    copyQueuedPod(existing, { pod }),
     clock,
   );
   if (existing.subQueue !== 'unschedulablePods') return changed;
@@ -124,7 +125,10 @@ export function popPod(
     for (const key of queue.order[part].values()) {
       const queued = queue.pods.get(key) as QueuedPod; // the order contains only queued pods
       if (queueChart.select(part, 'POP', { queued, clock }) === null) break;
-      return [withoutQueuedPod(queue, queued), { ...queued, attempts: queued.attempts + 1 }];
+      return [
+        withoutQueuedPod(queue, queued),
+        copyQueuedPod(queued, { attempts: queued.attempts + 1 }),
+      ];
     }
   return null;
 }
@@ -214,6 +218,7 @@ export function getNextFlushTime(
   since: Micros,
   clock: QueueClock,
 ): Micros | null {
+  if (pods.size === order.activeQ.size) return null;
   const due: Micros[] = [];
   for (const part of ['backoffQ', 'errorBackoffQ', 'unschedulablePods'] as const)
     for (const key of order[part].values()) {
@@ -274,12 +279,12 @@ function enterState(
   clock: QueueClock,
 ): SchedulingQueue {
   if (state !== 'PreEnqueue' && state !== 'checkBackoff')
-    return insertPod(queue, { ...before, subQueue: state as QueuePart }, clock); // the others are sub-queues
+    return insertPod(queue, copyQueuedPod(before, { subQueue: state as QueuePart }), clock); // the others are sub-queues
   const gate =
     state === 'PreEnqueue'
       ? runPreEnqueuePlugins(getProfileForPod(clock, before.pod), before.pod)
       : before.gate;
-  const queued = { ...before, gate, because: clock.event };
+  const queued = copyQueuedPod(before, { gate, because: clock.event });
   return enterState(queue, getNextState(state, 'DONE', { queued, clock }), queued, clock);
 }
 
@@ -316,23 +321,21 @@ function insertPod(queue: SchedulingQueue, queued: QueuedPod, clock: QueueClock)
   const key = getObjectKey(queued.pod);
   const { subQueue } = queued;
   const rank = getSortKey(queued, getProfileForPod(clock, queued.pod));
-  return {
-    ...queue,
-    pods: queue.pods.with(key, { ...queued, queueSortKey: rank }),
+  return copyQueue(queue, {
+    pods: queue.pods.with(key, copyQueuedPod(queued, { queueSortKey: rank })),
     order: { ...queue.order, [subQueue]: queue.order[subQueue].with(rank, key) },
     entries: Math.max(queue.entries, queued.entry + 1),
-  };
+  });
 }
 
 function withoutQueuedPod(
   queue: SchedulingQueue,
   { pod, subQueue, queueSortKey }: QueuedPod,
 ): SchedulingQueue {
-  return {
-    ...queue,
+  return copyQueue(queue, {
     pods: queue.pods.without(getObjectKey(pod)),
     order: { ...queue.order, [subQueue]: queue.order[subQueue].without(queueSortKey) },
-  };
+  });
 }
 
 /** Returns a string that sorts in the pod's queue order. */

@@ -1,14 +1,16 @@
 /** The DefaultPreemption plugin. */
 
 import * as v from 'valibot';
+import { memoizeByIdentity } from '../../kernel/memoize';
 import { matchesRequirements, toRequirements } from '../../kube/labelSelectors';
 import type { Pod, PodDisruptionBudget } from '../../kube/types';
 import { integer } from '../../valueSchemas';
 import { buildFitError, type NodeReasons } from '../framework/fitError';
 import type { PluginFactory, PostFilterInput } from '../framework/framework';
-import { getPodPriority, withoutPod, withPod } from '../framework/nodeCache';
+import { getOrderedNodes, getPodPriority } from '../framework/nodeCache';
 import { createArgsSchema, percentage } from '../framework/pluginArgs';
 import type { PluginDefinition } from '../framework/pluginDefinition';
+import { addAmountsInPlace, getPodRequests } from '../framework/podRequests';
 import type { NodeInfo, Preemption, PreemptionCandidate, PreemptionTieBreaker } from '../types';
 
 interface PreemptionArgs {
@@ -57,9 +59,10 @@ export function findCandidates(
   const budgets = [...snapshot.objects.poddisruptionbudgets.values()] as PodDisruptionBudget[];
   const [nonViolating, violating]: [PreemptionCandidate[], PreemptionCandidate[]] = [[], []];
   const reasons: NodeReasons[] = [];
-  for (const { node } of [...resolvable.slice(offset), ...resolvable.slice(0, offset)]) {
-    // The node was evaluated, so it exists.
-    const result = selectVictimsOnNode(snapshot.nodes.get(node) as NodeInfo, failure, budgets);
+  const { getNodeAt, getIndex } = getOrderedNodes(snapshot);
+  for (let i = 0; i < resolvable.length; i += 1) {
+    const { node } = resolvable[(offset + i) % resolvable.length] as NodeReasons; // the index is in range
+    const result = selectVictimsOnNode(getNodeAt(getIndex(node)), failure, budgets);
     if ('reasons' in result) reasons.push(result);
     else if (result.violations === 0) nonViolating.push(result);
     else if (violating.length < candidatesToFind) violating.push(result);
@@ -78,6 +81,7 @@ export function getIneligibilityReason({
 }: PostFilterInput): string | null {
   if (pod.spec.preemptionPolicy === 'Never') return 'not eligible due to preemptionPolicy=Never.';
   const nominated = pod.status?.nominatedNodeName ?? '';
+  if (nominated === '') return null;
   const refusal = refusals.find(({ node }) => node === nominated);
   // The nominated node is no longer usable, so the pod may preempt again.
   if (isBeforeFilter || refusal?.code === 'UnschedulableAndUnresolvable') return null;
@@ -98,6 +102,15 @@ function isTerminatingByPreemption({ metadata, status }: Pod): boolean {
   );
 }
 
+/** Returns a node's pods, most important first: by priority, then oldest first. */
+const rankPods = memoizeByIdentity((pods: readonly Pod[]) =>
+  pods
+    .map((pod) => ({ pod, priority: getPodPriority(pod), requests: getPodRequests(pod).requests }))
+    .sort(
+      (a, b) => b.priority - a.priority || compareStrings(getStartTime(a.pod), getStartTime(b.pod)),
+    ),
+);
+
 /**
  * Removes all lower-priority pods, then reprieves as many as possible: those protected by a budget
  * first, then by priority.
@@ -108,28 +121,43 @@ function selectVictimsOnNode(
   budgets: readonly PodDisruptionBudget[],
 ): PreemptionCandidate | NodeReasons {
   const node = info.name;
-  const lowerPriority = info.pods
-    .filter((other) => getPodPriority(other) < getPodPriority(pod))
-    .sort(
-      (a, b) =>
-        getPodPriority(b) - getPodPriority(a) || compareStrings(getStartTime(a), getStartTime(b)),
-    );
+  const priority = getPodPriority(pod);
+  const lowerPriority = rankPods(info.pods).filter((other) => other.priority < priority);
   if (lowerPriority.length === 0)
     return { node, reasons: ['No preemption victims found for incoming pod'] };
-  let remaining = lowerPriority.reduce(withoutPod, info);
-  const refusal = filter(remaining);
+  // One working copy serves all trials. Only scores read `nonZeroRequested`, so it stays as it is.
+  const pods =
+    lowerPriority.length === info.pods.length
+      ? []
+      : info.pods.filter((other) => getPodPriority(other) >= priority);
+  const requested = Object.assign({}, info.requested);
+  const { allocatable, nonZeroRequested } = info;
+  const trial: NodeInfo = {
+    name: node,
+    node: info.node,
+    pods,
+    allocatable,
+    requested,
+    nonZeroRequested,
+  };
+  for (const { requests } of lowerPriority) addAmountsInPlace(requested, requests, -1);
+  const refusal = filter(trial);
   if (refusal !== null) return { node, reasons: refusal.reasons };
-  const protectedPods = new Set(
-    budgets.flatMap((budget) => findBudgetViolations(budget, lowerPriority)),
-  );
-  for (const other of lowerPriority.toSorted(
-    (a, b) => Number(protectedPods.has(b)) - Number(protectedPods.has(a)),
-  )) {
-    const withReprieved = withPod(remaining, other);
-    if (filter(withReprieved) === null) remaining = withReprieved;
+  const removed = lowerPriority.map((other) => other.pod);
+  const protectedPods =
+    budgets.length === 0 ? [] : budgets.flatMap((budget) => findBudgetViolations(budget, removed));
+  const isProtected = (other: Pod) => protectedPods.includes(other);
+  if (protectedPods.length > 0)
+    lowerPriority.sort((a, b) => Number(isProtected(b.pod)) - Number(isProtected(a.pod)));
+  for (const { pod: other, requests } of lowerPriority) {
+    pods.push(other);
+    addAmountsInPlace(requested, requests, 1);
+    if (filter(trial) === null) continue;
+    pods.pop();
+    addAmountsInPlace(requested, requests, -1);
   }
-  const victims = lowerPriority.filter((other) => !remaining.pods.includes(other));
-  return { node, victims, violations: victims.filter((other) => protectedPods.has(other)).length };
+  const victims = removed.filter((other) => !pods.includes(other));
+  return { node, victims, violations: victims.filter(isProtected).length };
 }
 
 /**
@@ -181,20 +209,31 @@ const TIE_BREAKERS: readonly (readonly [
   ['startTime', (a, b) => compareStrings(getStartTime(b.victims[0]), getStartTime(a.victims[0]))],
 ];
 
+function findDecidingRule(a: PreemptionCandidate, b: PreemptionCandidate) {
+  return TIE_BREAKERS.find((rule) => rule[1](a, b) !== 0);
+}
+
+function doesLessHarm(a: PreemptionCandidate, b: PreemptionCandidate): boolean {
+  return (findDecidingRule(a, b)?.[1](a, b) ?? 0) < 0;
+}
+
 /** Returns null if there is no candidate. */
 export function pickOneNodeForPreemption(
   allCandidates: readonly PreemptionCandidate[],
 ): Preemption | null {
-  const findDecidingRule = (a: PreemptionCandidate, b: PreemptionCandidate) =>
-    TIE_BREAKERS.find(([, compare]) => compare(a, b) !== 0);
-  const [best, second] = allCandidates.toSorted((a, b) => findDecidingRule(a, b)?.[1](a, b) ?? 0);
-  if (best === undefined) return null;
+  const [first] = allCandidates;
+  if (first === undefined) return null;
+  let best = first;
+  let second: PreemptionCandidate | undefined;
+  for (const candidate of allCandidates.slice(1))
+    if (doesLessHarm(candidate, best)) [best, second] = [candidate, best];
+    else if (second === undefined || doesLessHarm(candidate, second)) second = candidate;
   const getLosingRule = (candidate = best) =>
     candidate === best ? null : (findDecidingRule(best, candidate)?.[0] ?? 'first');
-  const candidates = allCandidates.map((candidate) => ({
-    ...candidate,
-    lostBy: getLosingRule(candidate),
-  }));
+  const candidates = allCandidates.map((candidate) => {
+    const { node, victims, violations } = candidate;
+    return { node, victims, violations, lostBy: getLosingRule(candidate) };
+  });
   return { ...best, candidates, decidedBy: getLosingRule(second) };
 }
 

@@ -2,6 +2,8 @@
 
 import * as v from 'valibot';
 import type { ExplanationValues } from '../../explanation';
+import { collect, NONE } from '../../kernel/lists';
+import { memoizeByText } from '../../kernel/memoize';
 import { hasChange } from '../../kube/release';
 import type { Node, Pod } from '../../kube/types';
 import { integer } from '../../valueSchemas';
@@ -21,6 +23,7 @@ import {
   getScoringRequests,
   isExtendedResource,
   isScalarResource,
+  type PodRequests,
 } from '../framework/podRequests';
 import { getScoringStrategy, SCORING_STRATEGIES } from '../schedulerConfig';
 import type { NodeInfo, Refusal, ResourceAmounts, Snapshot } from '../types';
@@ -62,19 +65,15 @@ export const nodeResourcesFit: PluginFactory<FitArgs> = (
     isExtendedResource(resource) &&
     (ignoredResources.includes(resource) ||
       ignoredResourceGroups.includes(resource.slice(0, resource.indexOf('/'))));
-  const filter = (pod: Pod, node: NodeInfo): Refusal | null => {
-    const insufficient = findInsufficientResources(pod, node).filter(
-      ({ resource }) => !isIgnored(resource),
-    );
+  // Up to 1.33, preemption was attempted even if the pod was larger than the node.
+  const detectsOversize = hasChange(release, 'noPreemptionOnSmallNodes');
+  const getNeeds = (pod: Pod) => listNeeds(pod).filter(({ resource }) => !isIgnored(resource));
+  const refuse = (insufficient: readonly Shortage[]): Refusal | null => {
     if (insufficient.length === 0) return null;
-    // Up to 1.33, preemption was attempted even if the pod was larger than the node.
-    const isUnresolvable =
-      hasChange(release, 'noPreemptionOnSmallNodes') && insufficient.some(exceedsAllocatable);
+    const isUnresolvable = detectsOversize && insufficient.some(exceedsAllocatable);
     return {
       code: isUnresolvable ? 'UnschedulableAndUnresolvable' : 'Unschedulable',
-      reasons: insufficient.map(({ resource }) =>
-        resource === 'pods' ? 'Too many pods' : `Insufficient ${resource}`,
-      ),
+      reasons: insufficient.map(formatShortage),
       operands: insufficient,
     };
   };
@@ -94,7 +93,7 @@ export const nodeResourcesFit: PluginFactory<FitArgs> = (
         hint: (pod, { before, after }) => {
           const allocatableAfter = getNodeAllocatable(after as Node);
           return (
-            findInsufficientResources(pod, {
+            findInsufficientResources(listNeeds(pod), {
               pods: [],
               allocatable: allocatableAfter,
               requested: {},
@@ -106,13 +105,17 @@ export const nodeResourcesFit: PluginFactory<FitArgs> = (
       },
     ],
     preFilter: (pod, snapshot) => {
-      const fitsAt = createFastFitCheck(pod, snapshot);
+      const needs = getNeeds(pod);
+      const findShortagesAt = createColumnCheck(needs, snapshot);
       return {
-        filter: (node, index) => (index !== undefined && fitsAt(index) ? null : filter(pod, node)),
+        filter: (node, index) =>
+          refuse(
+            index === undefined ? findInsufficientResources(needs, node) : findShortagesAt(index),
+          ),
       };
     },
     // The kubelet's admission also calls this filter.
-    filter,
+    filter: (pod, node) => refuse(findInsufficientResources(getNeeds(pod), node)),
     preScore: (pod, _feasible, snapshot) => createScorer(pod, snapshot, scoringStrategy),
     // Used by a profile that disables this plugin's PreScore.
     score: (pod, node, snapshot, index) =>
@@ -120,16 +123,11 @@ export const nodeResourcesFit: PluginFactory<FitArgs> = (
   };
 };
 
-/** Fast path: most nodes fit, which the resource columns show without reading the nodes. */
-function createFastFitCheck(pod: Pod, snapshot: Snapshot): (index: number) => boolean {
-  const needs = [{ resource: 'pods', request: 1 }, ...getPodRequests(pod).needs].map(
-    ({ resource, request }) => ({ request, usage: getResourceColumns(snapshot, resource) }),
-  );
-  return (index) =>
-    needs.every(
-      ({ request, usage }) =>
-        request <= (usage.allocatable[index] ?? 0) - (usage.requested[index] ?? 0),
-    );
+type Needs = PodRequests['needs'];
+
+/** Returns what a pod takes: a pod slot, CPU, memory, ephemeral storage, then the others by name. */
+function listNeeds(pod: Pod): Needs {
+  return [{ resource: 'pods', request: 1 }, ...getPodRequests(pod).needs];
 }
 
 type Shortage = ExplanationValues & {
@@ -139,32 +137,44 @@ type Shortage = ExplanationValues & {
   readonly allocatable: number;
 };
 
-/**
- * Returns all insufficient resources: pods, CPU, memory, ephemeral storage, then the others by
- * name.
- */
 function findInsufficientResources(
-  pod: Pod,
-  { pods, allocatable, requested }: Pick<NodeInfo, 'pods' | 'allocatable' | 'requested'>,
+  needs: Needs,
+  node: Pick<NodeInfo, 'pods' | 'allocatable' | 'requested'>,
 ): readonly Shortage[] {
-  const insufficient: Shortage[] = [];
-  if (pods.length >= (allocatable.pods ?? 0))
-    insufficient.push(createShortage('pods', 1, pods.length, allocatable));
-  for (const { resource, request } of getPodRequests(pod).needs) {
-    const used = requested[resource] ?? 0;
-    if (request > (allocatable[resource] ?? 0) - used)
-      insufficient.push(createShortage(resource, request, used, allocatable));
+  let insufficient: readonly Shortage[] = NONE;
+  for (const { resource, request } of needs) {
+    const allocatable = node.allocatable[resource] ?? 0;
+    const used = resource === 'pods' ? node.pods.length : (node.requested[resource] ?? 0);
+    if (request > allocatable - used)
+      insufficient = collect(insufficient, { resource, request, used, allocatable });
   }
   return insufficient;
 }
 
-function createShortage(
-  resource: string,
-  request: number,
-  used: number,
-  allocatable: ResourceAmounts,
-): Shortage {
-  return { resource, request, used, allocatable: allocatable[resource] ?? 0 };
+/** Like `findInsufficientResources`, but reads the snapshot's resource columns, which is faster. */
+function createColumnCheck(needs: Needs, snapshot: Snapshot) {
+  const columns = needs.map(({ resource, request }) => ({
+    resource,
+    request,
+    usage: getResourceColumns(snapshot, resource),
+  }));
+  return (index: number): readonly Shortage[] => {
+    let insufficient: readonly Shortage[] = NONE;
+    for (const { resource, request, usage } of columns) {
+      const allocatable = usage.allocatable[index] ?? 0;
+      const used = usage.requested[index] ?? 0;
+      if (request > allocatable - used)
+        insufficient = collect(insufficient, { resource, request, used, allocatable });
+    }
+    return insufficient;
+  };
+}
+
+/** Thousands of nodes share one string, which makes counting the reasons faster. */
+const formatInsufficient = memoizeByText((resource) => `Insufficient ${resource}`);
+
+function formatShortage({ resource }: Shortage): string {
+  return resource === 'pods' ? 'Too many pods' : formatInsufficient(resource);
 }
 
 /** The request exceeds the whole node, so preemption cannot help. */

@@ -29,6 +29,7 @@ import {
   getLabelColumn,
   getNodeAggregate,
   getNodeLabel,
+  getOrderedNodes,
   type Tally,
 } from '../framework/nodeCache';
 import { createArgsSchema, isDistinct, nonEmptyName } from '../framework/pluginArgs';
@@ -48,6 +49,7 @@ const SYSTEM_DEFAULTS: readonly TopologySpreadConstraint[] = [
   { topologyKey: HOSTNAME_LABEL, whenUnsatisfiable: 'ScheduleAnyway', maxSkew: 3 },
   { topologyKey: 'topology.kubernetes.io/zone', whenUnsatisfiable: 'ScheduleAnyway', maxSkew: 5 },
 ];
+const UNCOUNTED = -1;
 const CONSTRAINTS_NOT_MATCHED = "node(s) didn't match pod topology spread constraints";
 
 /**
@@ -71,7 +73,7 @@ export const podTopologySpread: PluginFactory<PodTopologySpreadArgs> = (
     const selector = defaults.some(hasAction) ? getDefaultSelector(pod, snapshot) : [];
     return selector.length === 0
       ? []
-      : defaults.filter(hasAction).map((constraint) => ({ ...constraint, selector }));
+      : defaults.filter(hasAction).map((constraint) => withSelector(constraint, selector));
   };
   return {
     name: 'PodTopologySpread',
@@ -110,12 +112,12 @@ export const podTopologySpread: PluginFactory<PodTopologySpreadArgs> = (
         ? 'skip'
         : { filter: createFilter(pod, constraints, snapshot) };
     },
-    preScore: (pod, feasible, snapshot) => {
+    preScore: (pod, _feasible, snapshot, indexes) => {
       const constraints = getConstraints(pod, snapshot, 'ScheduleAnyway');
       if (constraints.length === 0) return 'skip';
       // The system defaults also apply in clusters without zone labels.
       const isLenient = defaultingType === 'System' && getPodConstraints(pod).length === 0;
-      return createScorer(pod, constraints, feasible, {
+      return createScorer(pod, constraints, indexes, {
         snapshot,
         requiredConstraints: isLenient ? [] : constraints,
       });
@@ -128,13 +130,21 @@ interface Constraint extends TopologySpreadConstraint {
   readonly selector: readonly Requirement[] | null;
 }
 
+/** In Node 20, spreading the constraint would give each result a hidden class of its own. */
+function withSelector(
+  constraint: TopologySpreadConstraint,
+  selector: Constraint['selector'],
+): Constraint {
+  return Object.assign({ selector }, constraint);
+}
+
 function getPodConstraints({ metadata, spec }: Pod): readonly Constraint[] {
   return (spec.topologySpreadConstraints ?? []).map((constraint) => {
     const { labelSelector } = resolveMatchLabelKeys(constraint, metadata.labels);
-    return {
-      ...constraint,
-      selector: labelSelector === undefined ? null : toRequirements(labelSelector),
-    };
+    return withSelector(
+      constraint,
+      labelSelector === undefined ? null : toRequirements(labelSelector),
+    );
   });
 }
 
@@ -243,6 +253,24 @@ function getCountsByDomain(
   });
 }
 
+/** Returns a function that counts a node's matching pods, and remembers it until the node changes. */
+function createNodeCounter(pod: Pod, constraint: Constraint, snapshot: Snapshot) {
+  const { getNodeAt, getIndex } = getOrderedNodes(snapshot);
+  const counts = getNodeAggregate(snapshot, {
+    key: JSON.stringify(['spread by node', constraint.selector, pod.metadata.namespace]),
+    empty: () => new Int32Array(snapshot.order.length),
+    count: (known, { name }) => {
+      const index = getIndex(name);
+      if (index >= 0) known[index] = UNCOUNTED;
+    },
+  })();
+  return (index: number): number => {
+    if (counts[index] === UNCOUNTED)
+      counts[index] = countMatchingPods(getNodeAt(index), pod, constraint);
+    return counts[index] ?? 0;
+  };
+}
+
 /**
  * Only the node being filtered can differ from the snapshot, so tracking the two emptiest domains
  * is enough.
@@ -257,39 +285,60 @@ function findEmptiestDomain(counts: Tally) {
 }
 
 function createFilter(pod: Pod, constraints: readonly Constraint[], snapshot: Snapshot) {
-  const isEligible = (node: NodeInfo) => hasTopologyKeys(node, constraints);
-  const states = constraints.map((constraint) => {
-    const counts = getCountsByDomain(pod, constraint, {
-      snapshot,
-      requiredConstraints: constraints,
-    });
-    const selfMatch = Number(constraintMatchesPod(constraint, pod, pod));
-    const domains = getLabelColumn(snapshot, constraint.topologyKey);
-    return { constraint, counts, domains, emptiest: findEmptiestDomain(counts()), self: selfMatch };
-  });
+  const checks = constraints.map((constraint) =>
+    createSkewCheck(pod, constraint, { snapshot, requiredConstraints: constraints }),
+  );
   return (node: NodeInfo, index?: number): Refusal | null => {
-    const snapshotNode = index === undefined ? (snapshot.nodes.get(node.name) ?? node) : node;
-    for (const { constraint, counts, domains, emptiest, self: selfMatch } of states) {
-      const { topologyKey, maxSkew, minDomains = 1 } = constraint;
-      const domain = index === undefined ? getNodeLabel(node, topologyKey) : domains[index];
-      if (domain === undefined)
-        return unresolvable(`${CONSTRAINTS_NOT_MATCHED} (missing required label)`, {
-          missing: topologyKey,
-        });
-      const differs =
-        snapshotNode !== node && isEligible(node) && isIncluded(pod, node, constraint);
-      const delta = differs
-        ? countMatchingPods(node, pod, constraint) -
-          countMatchingPods(snapshotNode, pod, constraint)
-        : 0;
-      const domainCount = (counts().get(domain)?.sum ?? 0) + delta;
-      const minElsewhere = emptiest.domain === domain ? emptiest.next : emptiest.count;
-      const minCount = counts().size < minDomains ? 0 : Math.min(domainCount, minElsewhere);
-      const count = domainCount + selfMatch;
-      if (count - minCount > maxSkew)
-        return unschedulable(CONSTRAINTS_NOT_MATCHED, { domain, count, least: minCount, maxSkew });
+    for (const check of checks) {
+      const refusal = check(node, index);
+      if (refusal !== null) return refusal;
     }
     return null;
+  };
+}
+
+function createSkewCheck(pod: Pod, constraint: Constraint, scope: CountScope) {
+  const { snapshot, requiredConstraints } = scope;
+  const { topologyKey, maxSkew, minDomains = 1 } = constraint;
+  const counts = getCountsByDomain(pod, constraint, scope);
+  const selfMatch = Number(constraintMatchesPod(constraint, pod, pod));
+  const domains = getLabelColumn(snapshot, topologyKey);
+  const emptiest = findEmptiestDomain(counts());
+  /** `delta` is the number of matching pods that the node has beyond those in the snapshot. */
+  const checkDomain = (domain: string | undefined, delta: number): Refusal | null => {
+    if (domain === undefined)
+      return unresolvable(`${CONSTRAINTS_NOT_MATCHED} (missing required label)`, {
+        missing: topologyKey,
+      });
+    const domainCount = (counts().get(domain)?.sum ?? 0) + delta;
+    const minElsewhere = emptiest.domain === domain ? emptiest.next : emptiest.count;
+    const minCount = counts().size < minDomains ? 0 : Math.min(domainCount, minElsewhere);
+    const count = domainCount + selfMatch;
+    return count - minCount > maxSkew
+      ? unschedulable(CONSTRAINTS_NOT_MATCHED, { domain, count, least: minCount, maxSkew })
+      : null;
+  };
+  // In the real search, all nodes of a domain get the same answer.
+  const answers = new Map<string | undefined, Refusal | null>();
+  return (node: NodeInfo, index?: number): Refusal | null => {
+    if (index !== undefined) {
+      const domain = domains[index];
+      let answer = answers.get(domain);
+      if (answer === undefined) {
+        answer = checkDomain(domain, 0);
+        answers.set(domain, answer);
+      }
+      return answer;
+    }
+    const before = snapshot.nodes.get(node.name) ?? node;
+    const differs =
+      before !== node &&
+      hasTopologyKeys(node, requiredConstraints) &&
+      isIncluded(pod, node, constraint);
+    const delta = differs
+      ? countMatchingPods(node, pod, constraint) - countMatchingPods(before, pod, constraint)
+      : 0;
+    return checkDomain(getNodeLabel(node, topologyKey), delta);
   };
 }
 
@@ -300,42 +349,43 @@ function createFilter(pod: Pod, constraints: readonly Constraint[], snapshot: Sn
 function createScorer(
   pod: Pod,
   constraints: readonly Constraint[],
-  feasible: readonly NodeInfo[],
+  feasible: readonly number[],
   scope: CountScope,
 ): Scorer {
-  const isEligible = (node: NodeInfo) => hasTopologyKeys(node, scope.requiredConstraints);
+  const { snapshot, requiredConstraints } = scope;
+  const required = requiredConstraints.map((item) => getLabelColumn(snapshot, item.topologyKey));
+  const isEligible = (index: number) => required.every((labels) => labels[index] !== undefined);
   const scored = feasible.filter(isEligible);
   const parts = constraints.map((constraint) => {
     const { topologyKey, maxSkew } = constraint;
-    const counts =
-      topologyKey === HOSTNAME_LABEL ? null : getCountsByDomain(pod, constraint, scope);
-    const domains =
+    const labels = getLabelColumn(snapshot, topologyKey);
+    const isPerNode = topologyKey === HOSTNAME_LABEL;
+    const counts = isPerNode ? null : getCountsByDomain(pod, constraint, scope);
+    const countInDomain =
       counts === null
-        ? scored.length
-        : new Set(scored.map((node) => getNodeLabel(node, topologyKey) ?? '')).size;
+        ? createNodeCounter(pod, constraint, snapshot)
+        : (index: number) => counts().get(labels[index] ?? '')?.sum ?? 0;
+    const domains = isPerNode ? scored.length : new Set(scored.map((i) => labels[i] ?? '')).size;
     // JavaScript engines may differ in a logarithm's last bit, which the rounding below removes.
     const weight = Math.log(domains + 2);
-    const getDomainCount = (node: NodeInfo, domain: string) =>
-      counts === null ? countMatchingPods(node, pod, constraint) : (counts().get(domain)?.sum ?? 0);
-    return {
-      score: (node: NodeInfo) => {
-        const domain = getNodeLabel(node, topologyKey);
-        return domain === undefined ? 0 : getDomainCount(node, domain) * weight + (maxSkew - 1);
-      },
-      operands: (node: NodeInfo) => {
-        const domain = getNodeLabel(node, topologyKey);
-        return domain === undefined
-          ? []
-          : [{ topologyKey, domain, count: getDomainCount(node, domain), domains, maxSkew }];
-      },
-    };
+    return { topologyKey, maxSkew, labels, countInDomain, domains, weight };
   });
   const isScored = feasible.map(isEligible);
   return {
-    score: (_pod, node) =>
-      isEligible(node) ? Math.round(parts.reduce((sum, part) => sum + part.score(node), 0)) : 0,
-    operands: (_pod, node) =>
-      isEligible(node) ? parts.flatMap((part) => part.operands(node)) : [],
+    score: (_pod, _node, _snapshot, index) => {
+      if (!isEligible(index)) return 0;
+      let sum = 0;
+      for (const { labels, countInDomain, weight, maxSkew } of parts)
+        if (labels[index] !== undefined) sum += countInDomain(index) * weight + (maxSkew - 1);
+      return Math.round(sum);
+    },
+    operands: (_pod, _node, index) =>
+      parts.flatMap(({ topologyKey, maxSkew, labels, countInDomain, domains }) => {
+        const domain = labels[index];
+        return domain === undefined || !isEligible(index)
+          ? []
+          : [{ topologyKey, domain, count: countInDomain(index), domains, maxSkew }];
+      }),
     normalize: (scores) => {
       const valid = scores.filter((_, i) => isScored[i]);
       const { min, max } = getScoreExtent(valid);

@@ -71,6 +71,7 @@ export const daemonSetController = defineController<DaemonSetMemory>({
   workers: 'concurrent-daemonset-syncs',
   retries: Number.POSITIVE_INFINITY,
   memory: { podExpectations: SortedMap.of(), failures: SortedMap.of() },
+  ignoresPodsWithout: 'daemonsets',
   eventHandlers: {
     daemonsets: onDaemonSetChange,
     controllerrevisions: onOwnedObjectChange,

@@ -23,6 +23,7 @@ export const statefulSetController = defineController<null>({
   workers: 'concurrent-statefulset-syncs',
   retries: Number.POSITIVE_INFINITY,
   memory: null,
+  ignoresPodsWithout: CACHE,
   eventHandlers: {
     [CACHE]: ({ object }: InformerChange, ctx) => ctx.enqueue(getObjectKey(object)),
     pods: onPodChange,
