@@ -202,4 +202,67 @@ export const CHANGE_TEXTS: Readonly<Record<ChangeName, { readonly en: string; re
   GenericWorkload: {
     en: 'Gang scheduling places a group of pods together or not at all (alpha since 1.35).',
     ko: '갱 스케줄링이 파드 그룹을 모두 함께 배치하거나 하나도 배치하지 않아요(1.35부터 알파).' },
+  etcdPreVote: {
+    en: 'Pre-vote is on by default.',
+    ko: '사전 투표(pre-vote)가 기본으로 켜져요.' },
+  etcdReadIndexRetry: {
+    en: 'An unanswered ReadIndex is sent again every 500 ms.',
+    ko: '응답이 없는 ReadIndex를 500ms마다 다시 보내요.' },
+  etcdDeadlineCode: {
+    en: 'A write that finds no leader for 7 s fails with DeadlineExceeded instead of Unknown.',
+    ko: '7초 동안 리더를 찾지 못한 쓰기가 Unknown이 아니라 DeadlineExceeded로 실패해요.' },
+  etcdLinearizableMemberList: {
+    en: '`member list` needs a quorum.',
+    ko: '`member list` 명령에 쿼럼이 필요해요.' },
+  etcdLearnerSnapshot: {
+    en: '`snapshot save` works at a learner.',
+    ko: '러너에서도 `snapshot save` 명령이 동작해요.' },
+  etcdHealthChecksAlarms: {
+    en: '`endpoint health` reports an active alarm as unhealthy.',
+    ko: '알람이 켜져 있으면 `endpoint health` 명령이 비정상이라고 보고해요.' },
+  etcdCtlAdditions: {
+    en: 'etcdctl gains `auth status`, `--count-only` and `--bump-revision`, and some of its output changes.',
+    ko: 'etcdctl에 `auth status`, `--count-only`, `--bump-revision`이 생기고 일부 출력이 바뀌어요.' },
+  etcdKeepsCompactedDeletion: {
+    en: 'A watch from the compaction revision receives a deletion made at that revision.',
+    ko: '컴팩션 리비전부터 시작한 워치가 그 리비전의 삭제도 받아요.' },
+  etcdCtlOnlySaves: {
+    en: '`snapshot restore` and `snapshot status` exist only in etcdutl.',
+    ko: '`snapshot restore`와 `snapshot status` 명령은 etcdutl에만 있어요.' },
+  etcdLowerSnapshotCount: {
+    en: '`--snapshot-count` defaults to 10,000 instead of 100,000.',
+    ko: '`--snapshot-count` 기본값이 100,000에서 10,000으로 줄어요.' },
+  etcdStorageVersion: {
+    en: '`endpoint status` has 16 columns instead of 10, and snapshots show their storage version.',
+    ko: '`endpoint status` 출력의 열이 10개에서 16개로 늘고, 스냅샷에 스토리지 버전이 표시돼요.' },
+  etcdSnapshotCountsLiveKeys: {
+    en: '`snapshot status` counts the keys that exist instead of their revisions.',
+    ko: '`snapshot status` 명령이 리비전 수가 아니라 현재 있는 키의 수를 표시해요.' },
+  etcdRangeDeleteDelay: {
+    en: '`del` with a range end warns and waits 2 s unless it has `--range`.',
+    ko: '범위의 끝을 지정한 `del` 명령은 `--range` 플래그가 없으면 경고하고 2초 기다려요.' },
+  etcdSerializableMemberList: {
+    en: '`member list --consistency=s` works without a quorum.',
+    ko: '`member list --consistency=s` 명령은 쿼럼이 없어도 동작해요.' },
+  etcdCtlOutputDetails: {
+    en: '`defrag` prints its duration, and `-w fields` omits a revision of 0.',
+    ko: '`defrag` 명령이 걸린 시간을 출력하고, `-w fields` 출력에서 값이 0인 리비전이 빠져요.' },
+  etcdStatusNeedsRoot: {
+    en: 'With authentication on, `endpoint status` needs the root role.',
+    ko: '인증이 켜져 있으면 `endpoint status` 명령에 root 역할이 필요해요.' },
+  etcdStatusDefaultQuota: {
+    en: '`endpoint status` shows the default quota instead of `0 B`.',
+    ko: '`endpoint status` 명령이 `0 B` 대신 기본 쿼터를 표시해요.' },
+  etcdMoreAuthChecks: {
+    en: 'With authentication on, calls that were open to anyone need a login.',
+    ko: '인증이 켜져 있으면 누구나 쓸 수 있던 호출에도 로그인이 필요해요.' },
+  etcdMemberAddNeedsQuorum: {
+    en: '`member add` needs a quorum of the enlarged cluster instead of every voter. Also in 3.5.30.',
+    ko: '`member add` 명령에 모든 투표 멤버가 아니라 늘어난 클러스터의 쿼럼만 필요해요. 3.5.30에도 적용돼요.' },
+  etcdStatusWithoutRoot: {
+    en: '`endpoint status` works without the root role again.',
+    ko: '`endpoint status` 명령이 다시 root 역할 없이 동작해요.' },
+  etcdLeaseCompare: {
+    en: '`etcdctl txn` can compare a lease instead of crashing.',
+    ko: '`etcdctl txn` 명령이 비정상 종료하지 않고 리스를 비교해요.' },
 };

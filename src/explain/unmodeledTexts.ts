@@ -25,6 +25,10 @@ const ko: GapTranslations = {
     `쿠버네티스 ${version} 버전은 Orrery가 아는 버전보다 새로워서 ${formatReleaseVersion(NEWEST_VERSION)} 버전으로 실행해요`,
     '그 뒤의 변경은 시뮬레이션하지 않아요',
   ],
+  newerEtcd: (version, known) => [
+    `etcd ${version} 버전은 Orrery가 아는 버전보다 새로워서 ${known} 버전으로 실행해요`,
+    '그 뒤의 변경은 시뮬레이션하지 않아요',
+  ],
   idleGate: (gate) => [
     `${gate} 기능 게이트는 켜든 끄든 시뮬레이션하지 않아요`,
     '실제 클러스터는 이 설정에 따라 다르게 동작해요',

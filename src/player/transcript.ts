@@ -6,6 +6,8 @@ import { type ClientBody, type ClientState, VIEWER_CLIENT } from '../sim/client/
 import { ETCDUTL_ADVICE } from '../sim/etcd/ctl/commands';
 import { withProgramName } from '../sim/etcd/ctl/commandText';
 import { parseCtl } from '../sim/etcd/ctl/parseCtl';
+import type { PrintOptions } from '../sim/etcd/ctl/printResponse';
+import { printWatchResponse } from '../sim/etcd/ctl/printWatch';
 import {
   formatCtlCall,
   OLD_DIRECTORY_REMARK,
@@ -80,7 +82,7 @@ interface ConsoleEventIndex {
   readonly processStarts: Map<number, ProcessStart>;
 }
 
-type ProcessStart = Pick<ClientState, 'sent' | 'exportedVariables'>;
+type ProcessStart = Pick<ClientState, 'sent' | 'exportedVariables' | 'release'>;
 
 const getConsoleEventIndex = createRunIndex(
   (): ConsoleEventIndex => ({ events: { kubectl: [], etcdctl: [] }, processStarts: new Map() }),
@@ -174,6 +176,7 @@ interface EtcdctlProcess {
   /** The client's number for the process. `label` identifies its responses. */
   readonly number: number;
   readonly label: string;
+  readonly printOptions: PrintOptions;
   readonly entry: { -readonly [K in keyof TranscriptEntry]: TranscriptEntry[K] } & {
     chunks: OutputChunk[];
   };
@@ -188,10 +191,13 @@ export function getEtcdctlEntries(history: History, step: number): TranscriptEnt
     if (event.id >= step) break;
     const [client, body] = [event.to, event.body as ClientBody];
     if (body.type === 'ETCDCTL') {
-      const { sent, exportedVariables = {} } =
-        processStarts.get(event.id) ?? getClientState(client, event.id);
-      processStarts.set(event.id, { sent, exportedVariables });
-      processes.push(createProcess(event, body, { sent, exportedVariables }));
+      const {
+        sent,
+        release,
+        exportedVariables = {},
+      } = processStarts.get(event.id) ?? getClientState(client, event.id);
+      processStarts.set(event.id, { sent, release, exportedVariables });
+      processes.push(createProcess(event, body, { sent, release, exportedVariables }));
     }
     if (body.type === 'QUIT' && body.signal === 'INT') {
       const before = getClientState(client, event.id);
@@ -205,9 +211,18 @@ export function getEtcdctlEntries(history: History, step: number): TranscriptEnt
           (etcdctlProcess) => etcdctlProcess.client === client && matches(etcdctlProcess),
         );
       if (reason === 'watched') {
-        const text = data.error ? `${data.error}\n` : formatWatchEvents(body as WatchResponseBody);
         const watch = findLastProcess(({ number }) => number === data.watch);
-        watch?.entry.chunks.push({ text, isError: data.error !== '' });
+        const getMember = () =>
+          history.worldAt(event.id).entities.get(event.from)?.state as MemberState;
+        watch?.entry.chunks.push({
+          text: printWatchResponse(
+            body as WatchResponseBody,
+            String(data.error),
+            watch.printOptions,
+            getMember,
+          ),
+          isError: data.error !== '',
+        });
       }
       if (reason !== 'answer') continue;
       const isNamed = ({ label, entry }: EtcdctlProcess) =>
@@ -234,9 +249,9 @@ export function getEtcdctlEntries(history: History, step: number): TranscriptEnt
 function createProcess(
   { id, at, to }: SimEvent,
   { command, member }: Extract<ClientBody, { type: 'ETCDCTL' }>,
-  { sent, exportedVariables }: ProcessStart,
+  { sent, release, exportedVariables }: ProcessStart,
 ): EtcdctlProcess {
-  const call = parseCtl(command, exportedVariables);
+  const call = parseCtl(command, exportedVariables, release);
   const needsEtcdutl =
     !isCtlProblem(call) &&
     (call.does === 'restore' || call.does === 'inspect') &&
@@ -246,6 +261,9 @@ function createProcess(
     client: to,
     number: sent + 1,
     label: isCtlProblem(call) ? '' : formatCtlCall(call),
+    printOptions: isCtlProblem(call)
+      ? { release, format: 'simple' }
+      : { release, format: call.format, isHex: call.isHex },
     entry: {
       event: id,
       since: at,
@@ -277,17 +295,4 @@ function isRunning(
     commands.some((item) => item.number === number) ||
     watches.some((item) => item.number === number && item.state !== 'canceled')
   );
-}
-
-/** Formats events as etcdctl prints a watch (printer_simple.go, Watch). */
-function formatWatchEvents({ events }: WatchResponseBody): string {
-  return events
-    .flatMap(({ type, kv, prevKv }) => [
-      type,
-      ...(prevKv ? [prevKv.key, prevKv.value] : []),
-      kv.key,
-      kv.value,
-    ])
-    .map((line) => `${line}\n`)
-    .join('');
 }

@@ -7,7 +7,9 @@ import { VIEWER_CLIENT } from '../sim/client/types';
 import type { LabSpec } from '../sim/consistency/types';
 import { listHostNames, listProcessNames } from '../sim/entityNames';
 import { validateCtlCommand } from '../sim/etcd/ctl/parseCtl';
+import { getEtcdRelease } from '../sim/etcd/members';
 import { getAddedMembers } from '../sim/etcd/metadata';
+import type { EtcdRelease } from '../sim/etcd/release';
 import type { ClusterSpec } from '../sim/spec';
 import { formatSuggestion } from '../sim/suggest';
 import { explainMissingProcess } from './checkKube';
@@ -133,6 +135,7 @@ interface KnownNames {
   readonly clients: readonly string[];
   readonly lab: LabSpec | null;
   readonly kube: Scenario['cluster']['kube'];
+  readonly etcdRelease?: EtcdRelease;
 }
 
 /** Returns the names that exist after some actions, which may add members. */
@@ -145,6 +148,7 @@ export function getKnownNames(cluster: ClusterSpec, actions: readonly Action[]):
     clients: [...clients.map(({ name }) => name), VIEWER_CLIENT],
     lab,
     kube: cluster.kube,
+    etcdRelease: getEtcdRelease(etcd),
   };
 }
 
@@ -159,7 +163,7 @@ export function checkAction(action: Action, known: KnownNames, path: DocumentPat
   const refusal =
     action.do === 'etcdctl'
       ? // Checked here instead of in the action definition, or every run would load all of etcdctl.
-        validateCtlCommand(action.command, known.members)
+        validateCtlCommand(action.command, known.members, known.etcdRelease)
       : definition.validate(action, known.lab, known.kube);
   return [
     ...(refusal === null

@@ -4,6 +4,7 @@ import * as v from 'valibot';
 import { ACTIONS } from '../actions/registry';
 import { getWrittenActionName } from '../protocols/aliases';
 import { getLaneIds, getStaticEntityKinds } from '../sim/entityNames';
+import { etcdVersionSchema } from '../sim/etcd/schema';
 import { clusterSchema, kubernetesFields } from '../sim/schema';
 import {
   bilingual,
@@ -516,6 +517,7 @@ export const documentSchema = v.strictObject({
   rate: v.optional(v.pipe(v.number(), v.minValue(0.1), v.maxValue(100)), 1),
   cluster: v.optional(clusterSchema, {}),
   ...kubernetesFields,
+  etcdVersion: v.optional(etcdVersionSchema),
   timeline: v.optional(
     v.pipe(
       v.array(timelineEntry),

@@ -105,7 +105,10 @@ type RawKubernetes = {
   [F in keyof typeof kubernetesFields]: InferOutput<(typeof kubernetesFields)[F]>;
 };
 
-export function toClusterSpec(raw: RawCluster, kubeFields: RawKubernetes): ClusterSpec {
+export function toClusterSpec(
+  raw: RawCluster,
+  kubeFields: RawKubernetes & { readonly etcdVersion?: Version | undefined },
+): ClusterSpec {
   if (raw.lab !== null) return toLabClusterSpec(raw, raw.lab);
   const kubelets = compileKubeletSpecs(
     raw.nodes ?? [],
@@ -116,7 +119,7 @@ export function toClusterSpec(raw: RawCluster, kubeFields: RawKubernetes): Clust
   // Explicit link settings come last so that they override the zone defaults.
   const links = [...buildZoneLinks(zoneHosts, raw.zones), ...raw.network.links];
   return {
-    etcd: toEtcdSpec(raw.etcd),
+    etcd: toEtcdSpec(raw.etcd, kubeFields),
     network: { ...raw.network, links: links as ClusterSpec['network']['links'] },
     clients: raw.clients.map(({ title: _, ...client }) => client),
     lab: null,

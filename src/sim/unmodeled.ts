@@ -442,7 +442,7 @@ export function findUnmodeledFields(
 }
 
 interface ScenarioInput {
-  readonly cluster: { readonly kube: KubeSpec | null };
+  readonly cluster: Parameters<typeof findReleaseGaps>[0];
   readonly timeline: readonly { readonly action: AnyAction }[];
 }
 
@@ -492,9 +492,10 @@ function findUnmodeledFlags(
  * occurrence.
  */
 export function findUnmodeledSettings(
-  { cluster: { kube }, timeline }: ScenarioInput,
+  { cluster, timeline }: ScenarioInput,
   translations?: GapTranslations,
 ): RefusedInput[] {
+  const { kube } = cluster;
   const checkObjects = (objects: KubeSpec['objects'], ...basePath: RefusedInput['path']) =>
     objects.flatMap((object, i) =>
       findUnmodeledFields(object, kube, translations).map((warning) => ({
@@ -503,7 +504,7 @@ export function findUnmodeledSettings(
       })),
     );
   return dedupeByMessage([
-    ...findReleaseGaps(kube, translations),
+    ...findReleaseGaps(cluster, translations),
     ...(kube?.apiserver.machines ?? []).flatMap(({ flags }) =>
       findUnmodeledFlags(kube, 'apiserver', flags, 'cluster', 'apiserver'),
     ),

@@ -1,6 +1,7 @@
 /** Warnings about a document's release and feature gates. */
 
 import type { RefusedInput } from './contract';
+import type { EtcdSpec } from './etcd/types';
 import { formatReleaseVersion, isFeatureEnabled, NEWEST_VERSION } from './kube/release';
 import { FEATURE_GATES, type FeatureGate, RELEASE_CHANGES } from './kube/releaseChanges';
 import type { KubeSpec } from './spec';
@@ -8,6 +9,10 @@ import type { KubeSpec } from './spec';
 const RELEASE_GAP_TEXTS = {
   newerRelease: (version: string): readonly [message: string, remedy: string] => [
     `Kubernetes ${version} is newer than the releases that Orrery knows, so it runs as ${formatReleaseVersion(NEWEST_VERSION)}`,
+    'later changes are not simulated',
+  ],
+  newerEtcd: (version: string, known: string): readonly [message: string, remedy: string] => [
+    `etcd ${version} is newer than the releases that Orrery knows, so it runs as ${known}`,
     'later changes are not simulated',
   ],
   idleGate: (gate: string): readonly [message: string, remedy: string] => [
@@ -67,17 +72,21 @@ export const RELEASE_FIELD_RULES = [
 ];
 
 export function findReleaseGaps(
-  kube: KubeSpec | null,
+  { kube, etcd }: { readonly kube: KubeSpec | null; readonly etcd?: EtcdSpec },
   texts: ReleaseGapTexts = RELEASE_GAP_TEXTS,
 ): RefusedInput[] {
-  if (kube === null) return [];
   const toWarning = ([message, remedy]: readonly [string, string], ...path: string[]) => ({
     path,
     message,
     remedy,
   });
+  const etcdGaps = etcd?.unknownRelease
+    ? [toWarning(texts.newerEtcd(etcd.unknownRelease, etcd.release ?? ''), 'etcdVersion')]
+    : [];
+  if (kube === null) return etcdGaps;
   const { unknownVersion, release } = kube;
   return [
+    ...etcdGaps,
     ...(unknownVersion
       ? [toWarning(texts.newerRelease(formatReleaseVersion(unknownVersion)), 'kubeVersion')]
       : []),

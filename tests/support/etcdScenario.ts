@@ -9,6 +9,7 @@ interface EtcdScenarioOptions {
   readonly until: string;
   readonly timeline: readonly object[];
   readonly etcd?: object;
+  readonly etcdVersion?: string | undefined;
   /** The other fields of the `cluster` section. */
   readonly cluster?: object;
   readonly seed?: number;
@@ -19,6 +20,7 @@ export function runEtcdScenario({
   until,
   timeline,
   etcd = {},
+  etcdVersion,
   cluster = {},
   seed = 3,
 }: EtcdScenarioOptions) {
@@ -27,6 +29,7 @@ export function runEtcdScenario({
     kind: 'Scenario',
     metadata: { name: 'case', title: 'case' },
     until,
+    etcdVersion,
     cluster: { etcd, clients: [{ name: 'c1' }, { name: 'c2' }], ...cluster },
     timeline,
   });

@@ -67,8 +67,14 @@ export function ClusterForm({ isLocked, ...form }: FormState & { readonly isLock
 function EtcdFields() {
   const labels = useBuilderTexts();
   const { draftDocument, onChange } = useContext(FormContext);
-  const presets = { 'etcd-3.5': '3.5', 'etcd-3.4': '3.4', paper: labels.raftPaperPreset };
-  const preset = String(getValueAtPath(draftDocument, PRESET_PATH) ?? 'etcd-3.5');
+  const presets = {
+    '': labels.defaultPreset,
+    'etcd-3.6': '3.6',
+    'etcd-3.5': '3.5',
+    'etcd-3.4': '3.4',
+    paper: labels.raftPaperPreset,
+  };
+  const preset = String(getValueAtPath(draftDocument, PRESET_PATH) ?? '');
   return (
     <div className="bd-fields">
       <Field
@@ -79,7 +85,10 @@ function EtcdFields() {
       />
       <label className="bd-field">
         <span>{labels.preset}</span>
-        <select value={preset} onChange={({ target }) => onChange([PRESET_PATH, target.value])}>
+        <select
+          value={preset}
+          onChange={({ target }) => onChange([PRESET_PATH, target.value || undefined])}
+        >
           {Object.entries({ [preset]: preset, ...presets })
             .sort()
             .map(([value, text]) => (

@@ -11,6 +11,7 @@ import {
   type CtlStepResult,
   formatCtlCall,
   getNextStep,
+  hasDeadline,
   isLongRunning,
   REJECTED_COMMAND_LABEL,
   resolveEndpoint,
@@ -44,6 +45,7 @@ import type {
   ClientBody,
   ClientContext,
   ClientState,
+  ClientWatch,
   CommandRequest,
   EtcdctlCommand,
   SettledOutcome,
@@ -84,15 +86,8 @@ export function runCommand(
     sendKeepAlive(ctx, { lease: call.id, to: first, endpoints: hosts });
     return;
   }
-  if (call.does === 'request' && call.kv.op === 'watch') {
-    const isRoaming = call.endpoints.length === 0;
-    const request = { ...call.kv, needsLeader: true };
-    openWatch(ctx, {
-      request,
-      to: first,
-      members: isRoaming ? client.members : hosts,
-      usesDefaultEndpoints: isRoaming,
-    });
+  if (call.does === 'request' && call.kv.op === 'watch' && call.user === null) {
+    openCommandWatch(ctx, call, hosts, { request: call.kv });
     return;
   }
   const [number, label] = [allocateNumber(ctx), formatCtlCall(call)];
@@ -104,7 +99,7 @@ export function runCommand(
     call,
     shell,
     timeout,
-    deadline: timeout === null ? null : event.at + timeout,
+    deadline: timeout === null || !hasDeadline(call, client.release) ? null : event.at + timeout,
     to: hosts.length > 1 ? '' : first,
     completedStepResults: [],
     step: 'ask',
@@ -114,18 +109,40 @@ export function runCommand(
   });
 }
 
+/** Opens the watch of `etcdctl watch`. Without endpoints, it may resume on any initial member. */
+function openCommandWatch(
+  ctx: ClientContext,
+  { endpoints }: CtlCall,
+  hosts: readonly string[],
+  { request, ...options }: Pick<ClientWatch, 'request' | 'token'>,
+  number?: number,
+): void {
+  const isRoaming = endpoints.length === 0;
+  openWatch(
+    ctx,
+    {
+      request: { ...request, needsLeader: true },
+      to: toMemberId(hosts[0] ?? ''),
+      members: isRoaming ? ctx.client.members : hosts,
+      usesDefaultEndpoints: isRoaming,
+      ...options,
+    },
+    number,
+  );
+}
+
 /**
  * A command is validated when its scenario or link is read, but without the variables that earlier
- * commands export. The errors that those cause are found here.
+ * commands export. The errors that those or a named release cause are found here.
  */
 function parseWithVariables(
   client: ClientState,
   command: string,
   member: string,
 ): CtlCall | CtlProblem {
-  const call = parseCtl(command, client.exportedVariables);
+  const call = parseCtl(command, client.exportedVariables, client.release);
   if (isCtlProblem(call) || !command.includes('$')) return call;
-  const written = parseCtl(command);
+  const written = parseCtl(command, {}, client.release);
   const known = [
     member,
     ...client.members,
@@ -192,6 +209,21 @@ function performStep(ctx: ClientContext, command: EtcdctlCommand, step: CtlStep)
       openWatch(ctx, { request, to, members: endpoints, command: number });
       return;
     }
+    case 'stream': {
+      const { step: _, ...options } = step;
+      client.commands = client.commands.filter((other) => other.number !== number);
+      client.waiting = client.waiting.filter((other) => other.number !== number);
+      ctx.effects.push(cancelTimer(`giveup/${number}`));
+      openCommandWatch(ctx, command.call, endpoints, options, number);
+      return;
+    }
+    case 'sleep': {
+      // The timeout starts after the delay.
+      const deadline = command.deadline && command.deadline + step.micros;
+      saveCommand(ctx, { ...command, step: 'sleep', deadline });
+      setClientTimer(ctx, `giveup/${number}`, step.micros, { type: 'GIVE_UP', number });
+      return;
+    }
     case 'hold':
       if (command.isExpired) resumeCommand(ctx, command, 'expired');
       else saveCommand(ctx, { ...command, step: 'hold' });
@@ -235,7 +267,8 @@ function endCommand(ctx: ClientContext, command: EtcdctlCommand, exit: CtlExit):
   endCommandStreams(ctx, command.number);
   if (exit === null && client.waiting.every(({ number }) => number !== command.number)) return;
   const { text = '', isError, answer, kv } = exit ?? {};
-  const failure = kv === undefined ? 'failed' : getErrorOutcome({ op: 'kv', kv }, text);
+  const failure =
+    kv === undefined ? 'failed' : getErrorOutcome({ op: 'kv', kv }, answer?.error ?? text);
   reportOutput(
     ctx,
     command,

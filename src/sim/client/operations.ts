@@ -54,8 +54,14 @@ export function sendRequest(
   ctx.effects.push({ kind: 'send', to, body });
 }
 
-export function sendLocal(ctx: ClientContext, to: string, id: string, kv: LocalRequest): void {
-  sendRequest(ctx, to, id, { op: 'kv', kv });
+export function sendLocal(
+  ctx: ClientContext,
+  to: string,
+  id: string,
+  kv: LocalRequest,
+  token?: string,
+): void {
+  sendRequest(ctx, to, id, { op: 'kv', kv, ...(token !== undefined && { token }) });
 }
 
 export function setClientTimer(

@@ -28,9 +28,12 @@ const REOPEN_BACKOFF_MICROS = 100_000;
 
 export function openWatch(
   ctx: ClientContext,
-  options: Pick<ClientWatch, 'request' | 'to' | 'members' | 'command' | 'usesDefaultEndpoints'>,
+  options: Pick<
+    ClientWatch,
+    'request' | 'to' | 'members' | 'command' | 'usesDefaultEndpoints' | 'token'
+  >,
+  number = allocateNumber(ctx),
 ): void {
-  const number = allocateNumber(ctx);
   const watch: ClientWatch = {
     ...options,
     number,
@@ -45,7 +48,7 @@ export function openWatch(
     error: '',
   };
   ctx.client.watches = [...ctx.client.watches, watch];
-  sendLocal(ctx, watch.to, watch.stream, watch.request);
+  sendLocal(ctx, watch.to, watch.stream, watch.request, watch.token);
   schedulePing(ctx, watch, PING_INTERVAL_MICROS);
 }
 
@@ -61,7 +64,7 @@ export function handleWatchResponse(
   // A stream is ordered, so a repeated sequence number is a network duplicate.
   if (watch === undefined || watch.state === 'canceled' || body.seq <= watch.streamMessageCount)
     return;
-  const isLeaderless = body.canceled?.compactRevision === 0;
+  const isLeaderless = body.canceled?.compactRevision === 0 && body.canceled.reason === undefined;
   // A member that the user did not name is only a fallback until the named one is back, so its lack
   // of a leader is not fatal.
   const isFallbackMember =
@@ -78,7 +81,7 @@ export function handleWatchResponse(
     return watch.command;
   } else if (body.canceled !== undefined) {
     ctx.effects.push(cancelTimer(`ping/${watch.number}`));
-    const error = isLeaderless ? NO_LEADER : COMPACTED.message;
+    const error = body.canceled.reason ?? (isLeaderless ? NO_LEADER : COMPACTED.message);
     emitWatchNote(ctx, updateWatch(ctx, { ...watch, state: 'canceled', error }), body);
   } else handleWatchEvents(ctx, watch, body);
   return;
@@ -125,7 +128,7 @@ function reopenWatch(ctx: ClientContext, watch: ClientWatch): void {
   const member = getNextMember(watch.members, watch.to);
   const [to, stream] = [toMemberId(member), `${ctx.event.to}#${allocateNumber(ctx)}`];
   updateWatch(ctx, { ...watch, to, stream, state: 'opening', streamMessageCount: 0 });
-  sendLocal(ctx, to, stream, { ...watch.request, startRev: watch.next });
+  sendLocal(ctx, to, stream, { ...watch.request, startRev: watch.next }, watch.token);
   schedulePing(ctx, watch, PING_INTERVAL_MICROS);
   const { name } = ctx.client.spec;
   const data = { client: name, watch: watch.number, member, from: watch.next };

@@ -8,7 +8,8 @@ import type { CtlEnvironment, CtlRequest, CtlStepResult } from '../etcd/ctl/prog
 import type { CtlCall, CtlVariables } from '../etcd/ctl/types';
 import type { KvStore, LocalRequest, WatchResponseBody } from '../etcd/kv/types';
 import type { WatchEvent } from '../etcd/mvcc/compact';
-import type { Consistency, Operation, Release, ResponseBody } from '../etcd/types';
+import type { EtcdRelease } from '../etcd/release';
+import type { Consistency, Operation, ResponseBody } from '../etcd/types';
 import type { CurrentEvent, Effect, EntityId, Micros } from '../kernel/types';
 
 /** Name of the client that performs the viewer's actions. Scenarios need not declare it. */
@@ -63,7 +64,7 @@ export interface EtcdctlCommand {
   readonly to: EntityId;
   readonly completedStepResults: readonly CtlStepResult[];
   /** The step that the command is blocked on. `asked` holds the requests of that step. */
-  readonly step: 'ask' | 'restore' | 'watch' | 'hold';
+  readonly step: 'ask' | 'restore' | 'watch' | 'hold' | 'sleep';
   readonly asked: readonly CommandRequest[];
   /** Number of requests sent so far. */
   readonly sent: number;
@@ -97,7 +98,7 @@ export interface KeepAlive {
 }
 
 export interface ClientState {
-  readonly release: Release;
+  readonly release: EtcdRelease;
   readonly commands: readonly EtcdctlCommand[];
   /** Saved database snapshots, by file name. */
   readonly files: readonly { readonly name: string; readonly store: KvStore }[];
@@ -123,6 +124,8 @@ export interface ClientWatch {
   readonly number: number;
   readonly request: Extract<LocalRequest, { op: 'watch' }>;
   readonly to: EntityId;
+  /** The token of the user who watches. */
+  readonly token?: string;
   /** Members on which the watch may resume. */
   readonly members: readonly string[];
   /** True if the user named no endpoints, so `members` lists all initial members. */

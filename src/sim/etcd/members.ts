@@ -2,7 +2,8 @@
 
 import type { ClusterWorld } from '../contract';
 import type { EntityId } from '../kernel/types';
-import type { EtcdSpec, MemberState, Release } from './types';
+import type { EtcdRelease } from './release';
+import type { EtcdSpec, MemberState } from './types';
 
 const MEMBER_ID_PREFIX = 'etcd/';
 
@@ -58,6 +59,6 @@ export function getNewestStore(members: readonly MemberState[]): MemberState['st
 }
 
 /** Returns the etcd release whose responses a cluster gives. The `paper` preset uses 3.5. */
-export function getEtcdRelease({ preset }: EtcdSpec): Release {
-  return preset === 'etcd-3.4' ? '3.4' : '3.5';
+export function getEtcdRelease({ preset, release }: EtcdSpec): EtcdRelease {
+  return release ?? (preset === 'etcd-3.4' ? '3.4' : '3.5');
 }

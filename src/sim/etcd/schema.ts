@@ -1,7 +1,15 @@
 import type { InferOutput } from 'valibot';
 import * as v from 'valibot';
+import type { Version } from '../kube/release';
 import { integer, latency, name, positiveDuration } from '../valueSchemas';
 import { DEFAULT_QUOTA_BYTES } from './kv/dbSize';
+import {
+  getKubeadmEtcdVersion,
+  hasEtcdChange,
+  NEWEST_ETCD_MINOR,
+  parseEtcdVersion,
+  toEtcdRelease,
+} from './release';
 import type { EtcdSpec } from './types';
 
 /**
@@ -22,10 +30,21 @@ const members = v.pipe(
   v.description('The voting members: their number (they are named e1, e2, …), or a list of names.'),
 );
 
+const VERSION_HELP = 'write etcd 3.4 or a later release, such as 3.6.8';
+
+/** A document's `etcdVersion`. YAML reads an unquoted `3.6` as a number. */
+export const etcdVersionSchema = v.pipe(
+  v.union([v.string(), v.number()], VERSION_HELP),
+  v.check((input) => parseEtcdVersion(String(input)) !== null, VERSION_HELP),
+  v.transform((input) => parseEtcdVersion(String(input)) ?? undefined),
+);
+
 export const etcd = v.strictObject({
   preset: v.optional(
-    v.picklist(['etcd-3.5', 'etcd-3.4', 'paper'], 'write etcd-3.5, etcd-3.4 or paper'),
-    'etcd-3.5',
+    v.picklist(
+      ['etcd-3.6', 'etcd-3.5', 'etcd-3.4', 'paper'],
+      'write etcd-3.6, etcd-3.5, etcd-3.4 or paper',
+    ),
   ),
   members: v.optional(members, 3),
   learners: v.optional(v.pipe(v.array(name), v.maxLength(4)), []),
@@ -87,24 +106,18 @@ export const etcd = v.strictObject({
  * --election-timeout 1000 ms (server/embed/config.go). The `paper` preset uses the values of the
  * reference workload W.
  */
+const ETCD_DEFAULTS = {
+  tick: 100_000,
+  heartbeatTicks: 1,
+  electionTicks: 10,
+  preVote: true,
+  checkQuorum: true,
+  initialElectionTickAdvance: true,
+} as const;
 const ETCD_PRESETS = {
-  'etcd-3.5': {
-    tick: 100_000,
-    heartbeatTicks: 1,
-    electionTicks: 10,
-    preVote: true,
-    checkQuorum: true,
-    initialElectionTickAdvance: true,
-  },
-  // Pre-vote became the default in 3.5.
-  'etcd-3.4': {
-    tick: 100_000,
-    heartbeatTicks: 1,
-    electionTicks: 10,
-    preVote: false,
-    checkQuorum: true,
-    initialElectionTickAdvance: true,
-  },
+  'etcd-3.6': ETCD_DEFAULTS,
+  'etcd-3.5': ETCD_DEFAULTS,
+  'etcd-3.4': { ...ETCD_DEFAULTS, preVote: false },
   paper: {
     tick: 10_000,
     heartbeatTicks: 5,
@@ -116,23 +129,48 @@ const ETCD_PRESETS = {
 } as const;
 
 /** etcd: --snapshot-count and the entries kept behind a snapshot (server/etcdserver/server.go). */
-const SNAPSHOT_COUNT = 100_000;
+const SNAPSHOT_COUNT = 10_000;
+const SNAPSHOT_COUNT_BEFORE_3_6 = 100_000;
 const SNAPSHOT_CATCH_UP = 5_000;
 
 /** etcd: maxSizePerMsg, 1 MiB (server/etcdserver/raft.go). */
 const MAX_SIZE_PER_MESSAGE = 1024 * 1024;
 
-export function toEtcdSpec(raw: InferOutput<typeof etcd>): EtcdSpec {
-  const preset = ETCD_PRESETS[raw.preset];
+type RawEtcd = InferOutput<typeof etcd>;
+
+/** The releases that a document names. */
+interface DocumentVersions {
+  readonly etcdVersion?: Version | undefined;
+  readonly kubeVersion?: Version;
+}
+
+/** `etcdVersion` comes first, then the preset, then the etcd that kubeadm installs. */
+function selectVersion({ preset }: RawEtcd, { etcdVersion, kubeVersion }: DocumentVersions) {
+  if (etcdVersion !== undefined) return etcdVersion;
+  if (preset !== undefined) return preset === 'etcd-3.6' ? parseEtcdVersion('3.6') : null;
+  return (kubeVersion && getKubeadmEtcdVersion(kubeVersion)) ?? null;
+}
+
+export function toEtcdSpec(raw: RawEtcd, versions: DocumentVersions = {}): EtcdSpec {
+  const version = selectVersion(raw, versions);
+  const release = version === null ? '3.5' : toEtcdRelease(version);
+  const presetName =
+    raw.preset ?? (hasEtcdChange(release, 'etcdPreVote') ? 'etcd-3.5' : 'etcd-3.4');
+  const isUnknown = (versions.etcdVersion?.minor ?? 0) > NEWEST_ETCD_MINOR;
+  const preset = ETCD_PRESETS[presetName];
   const heartbeat = raw.heartbeat ?? preset.tick * preset.heartbeatTicks;
   // etcd ticks once per heartbeat interval; the `paper` preset ticks more often.
   const tick =
     raw.tick ?? (raw.heartbeat === undefined ? preset.tick : heartbeat / preset.heartbeatTicks);
   const electionTicks =
     raw.election === undefined ? preset.electionTicks : Math.round(raw.election / tick);
-  const snapshotCount = raw.snapshotCount ?? SNAPSHOT_COUNT;
+  const snapshotCount =
+    raw.snapshotCount ??
+    (hasEtcdChange(release, 'etcdLowerSnapshotCount') ? SNAPSHOT_COUNT : SNAPSHOT_COUNT_BEFORE_3_6);
   return {
-    preset: raw.preset,
+    preset: presetName,
+    ...(version !== null && { release }),
+    ...(isUnknown && { unknownRelease: `3.${version?.minor}.${version?.patch}` as const }),
     members: raw.members,
     learners: raw.learners,
     tick,

@@ -25,6 +25,7 @@ import type {
   RaftOptions,
   RaftState,
 } from './raft/types';
+import type { EtcdRelease } from './release';
 import type { GrpcCode } from './server/errors';
 
 export interface MemberConfig {
@@ -37,7 +38,7 @@ export interface MemberConfig {
   readonly snapshotCatchUp: number;
   readonly initialElectionTickAdvance: boolean;
   readonly kv: KvLimits;
-  readonly release: Release;
+  readonly release: EtcdRelease;
   /**
    * True for a full etcd server, which joins before it serves and tracks connected peers. False for
    * bare Raft with a store.
@@ -58,8 +59,6 @@ export interface MemberConfig {
    */
   readonly peersUnder?: string;
 }
-
-export type Release = '3.4' | '3.5';
 
 /** --auto-compaction-mode and its retention: microseconds for `periodic`, otherwise revisions. */
 export interface AutoCompaction {
@@ -446,7 +445,11 @@ export type MutableMember = {
 };
 
 export interface EtcdSpec {
-  readonly preset: 'etcd-3.5' | 'etcd-3.4' | 'paper';
+  readonly preset: 'etcd-3.6' | 'etcd-3.5' | 'etcd-3.4' | 'paper';
+  /** The release that the document selects; absent if it selects none. */
+  readonly release?: EtcdRelease;
+  /** The document's `etcdVersion`, if it is newer than all known ones. */
+  readonly unknownRelease?: EtcdRelease;
   /** Voting members e1 … en, in ring order. */
   readonly members: readonly string[];
   /** Members that start as learners. They follow the voters in the ring. */

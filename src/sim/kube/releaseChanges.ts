@@ -9,6 +9,8 @@ export interface ReleaseChange {
   readonly since: string | null;
   /** An earlier minor release had the change too, until this patch release took it back. */
   readonly withdrawn?: { readonly minor: number; readonly patch: number };
+  /** A patch of an earlier etcd release that also has the change. */
+  readonly backport?: string;
   /** A path in kubernetes/kubernetes or etcd-io/etcd. */
   readonly source: string;
   /**
@@ -90,6 +92,27 @@ const CHANGE_TABLE = {
   ReduceDefaultCrashLoopBackOffDecay: { since: null, isGate: true, evidence: 'source', source: 'pkg/kubelet/kubelet.go' },
   TaintTolerationComparisonOperators: { since: null, isGate: true, evidence: 'source', source: 'staging/src/k8s.io/api/core/v1/toleration.go' },
   GenericWorkload: { since: null, isGate: true, isNotSimulated: true, evidence: 'source', source: 'pkg/scheduler/framework/plugins/gangscheduling' },
+  etcdPreVote: { since: '3.5', evidence: 'binary', source: 'server/embed/config.go' },
+  etcdReadIndexRetry: { since: '3.5', evidence: 'binary', source: 'server/etcdserver/v3_server.go' },
+  etcdDeadlineCode: { since: '3.5', evidence: 'binary', source: 'server/etcdserver/api/v3rpc/util.go' },
+  etcdLinearizableMemberList: { since: '3.5', evidence: 'binary', source: 'client/v3/cluster.go' },
+  etcdLearnerSnapshot: { since: '3.5', evidence: 'binary', source: 'server/etcdserver/api/v3rpc/interceptor.go' },
+  etcdHealthChecksAlarms: { since: '3.5', evidence: 'binary', source: 'etcdctl/ctlv3/command/ep_command.go' },
+  etcdCtlAdditions: { since: '3.5', evidence: 'binary', source: 'etcdctl/ctlv3/command' },
+  etcdKeepsCompactedDeletion: { since: '3.5.16', evidence: 'binary', source: 'server/storage/mvcc/key_index.go' },
+  etcdCtlOnlySaves: { since: '3.6', evidence: 'source', source: 'etcdctl/ctlv3/command/snapshot_command.go' },
+  etcdLowerSnapshotCount: { since: '3.6', evidence: 'source', source: 'server/etcdserver/server.go' },
+  etcdStorageVersion: { since: '3.6', evidence: 'source', source: 'etcdctl/ctlv3/command/printer.go' },
+  etcdSnapshotCountsLiveKeys: { since: '3.6', evidence: 'source', source: 'etcdutl/snapshot/v3_snapshot.go' },
+  etcdRangeDeleteDelay: { since: '3.6', evidence: 'source', source: 'etcdctl/ctlv3/command/del_command.go' },
+  etcdSerializableMemberList: { since: '3.6', evidence: 'source', source: 'etcdctl/ctlv3/command/member_command.go' },
+  etcdCtlOutputDetails: { since: '3.6', evidence: 'source', source: 'etcdctl/ctlv3/command/printer_fields.go' },
+  etcdStatusNeedsRoot: { since: '3.6', evidence: 'source', source: 'server/etcdserver/api/v3rpc/maintenance.go' },
+  etcdStatusDefaultQuota: { since: '3.6.6', evidence: 'source', source: 'server/etcdserver/api/v3rpc/maintenance.go' },
+  etcdMoreAuthChecks: { since: '3.6.9', evidence: 'source', isNotSimulated: true, source: 'CHANGELOG/CHANGELOG-3.6.md' },
+  etcdMemberAddNeedsQuorum: { since: '3.6.11', backport: '3.5.30', evidence: 'source', source: 'server/etcdserver/util.go' },
+  etcdStatusWithoutRoot: { since: '3.6.12', evidence: 'source', source: 'CHANGELOG/CHANGELOG-3.6.md' },
+  etcdLeaseCompare: { since: '3.6.16', evidence: 'source', source: 'etcdctl/ctlv3/command/txn_command.go' },
 } as const satisfies Record<string, ReleaseChange>;
 
 export type ChangeName = keyof typeof CHANGE_TABLE;

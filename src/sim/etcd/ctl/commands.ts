@@ -1,20 +1,19 @@
 /** Definitions of the supported etcdctl commands. */
 
-import { hashPassword } from '../kv/passwordDigest';
-import type { KvRequest, LocalRequest, Permission } from '../kv/types';
 import { createRangeRequest } from '../mvcc/keys';
-import type { Compare, RangeRequest, TxnOp } from '../mvcc/types';
+import type { RangeRequest } from '../mvcc/types';
+import { AUTH_COMMANDS } from './authCommands';
+import { parseInt64 } from './parseArgs';
 import {
   type CtlAction,
-  type CtlCall,
+  type CtlArgs,
   type CtlCommand,
   type CtlProblem,
+  defineSimpleCommand,
   isCtlProblem,
   isLoopback,
   parseEndpointHost,
-  parseInteger,
   parseKeyRange,
-  parseLeaseId,
   problem,
 } from './types';
 
@@ -42,25 +41,23 @@ const get: CtlCommand = {
     'order=',
     'sort-by=',
   ],
-  arity: [1, 2],
+  flagSince: { 'count-only': 'etcdCtlAdditions' },
+  arity: [1, 2, 'get command needs one argument as key and an optional argument as range_end'],
+  ignoresExtraArgs: true,
   parse(input) {
     const { flags } = input;
     const keys = parseKeyRange(input);
     if (isCtlProblem(keys)) return keys;
-    const [limit, rev] = [parseInteger(flags.limit, 'limit'), parseInteger(flags.rev, 'revision')];
-    if (isCtlProblem(limit)) return limit;
-    if (isCtlProblem(rev)) return rev;
-    const consistency = flags.consistency ?? 'l';
-    if (consistency !== 'l' && consistency !== 's')
-      return problem(`unknown consistency flag "${String(consistency)}"`, 'write l or s');
+    const serializable = parseSerializable(input);
+    if (isCtlProblem(serializable)) return serializable;
     const order = String(flags.order ?? '').toUpperCase();
     if (!['', 'ASCEND', 'DESCEND'].includes(order))
-      return problem(`bad sort order ${order}`, 'write ASCEND or DESCEND');
-    const sortBy = String(flags['sort-by'] ?? 'KEY').toUpperCase();
+      return problem(`bad sort order ${flags.order}`, 'write ASCEND or DESCEND');
+    const sortBy = String(flags['sort-by'] || 'KEY').toUpperCase();
     const sortTarget = SORT_TARGETS[sortBy];
     if (sortTarget === undefined)
       return problem(
-        `bad sort target ${sortBy}`,
+        `bad sort target ${flags['sort-by']}`,
         `write one of ${Object.keys(SORT_TARGETS).join(', ')}`,
       );
     return {
@@ -68,9 +65,9 @@ const get: CtlCommand = {
       ...(flags['print-value-only'] === true && { valueOnly: true }),
       kv: {
         ...createRangeRequest(keys),
-        limit,
-        rev,
-        serializable: consistency === 's',
+        limit: Number(flags.limit ?? 0),
+        rev: Number(flags.rev ?? 0),
+        serializable,
         keysOnly: flags['keys-only'] === true,
         countOnly: flags['count-only'] === true,
         sortTarget,
@@ -80,14 +77,43 @@ const get: CtlCommand = {
   },
 };
 
+function parseSerializable({ flags: { consistency = 'l' } }: CtlArgs): boolean | CtlProblem {
+  return consistency === 'l' || consistency === 's'
+    ? consistency === 's'
+    : problem(`unknown consistency flag "${consistency}"`, 'write l or s');
+}
+
+/** Lease IDs are written in hexadecimal. `subject` starts the error. */
+function parseLeaseId(
+  text: string | true = '0',
+  subject = 'bad lease ID arg',
+): bigint | CtlProblem {
+  const id = parseInt64(String(text), 16);
+  return isCtlProblem(id)
+    ? problem(
+        `${subject} (${id.problem}), expecting ID in Hex`,
+        'write it as `lease grant` printed it',
+      )
+    : id;
+}
+
+export const PUT_ARGUMENTS_ERROR =
+  'put command needs 1 argument and input from stdin or 2 arguments';
+
 const put: CtlCommand = {
   name: 'put',
   usage: 'put <key> <value> [--lease=ID] [--prev-kv] [--ignore-value] [--ignore-lease]',
   flags: ['lease=', 'prev-kv', 'ignore-value', 'ignore-lease'],
-  arity: [1, 2],
-  parse({ args, flags }) {
+  arity: [1, 2, PUT_ARGUMENTS_ERROR],
+  ignoresExtraArgs: true,
+  parse({ args, flags, isExact }) {
     const [key = '', value = ''] = args;
-    const lease = parseLeaseId(flags.lease);
+    if (isExact && args.length > 1 && flags['ignore-value'] === true)
+      return problem(
+        "put command needs only 1 argument when 'ignore-value' is set",
+        'leave the value out',
+      );
+    const lease = parseLeaseId(flags.lease, 'bad lease ID');
     if (isCtlProblem(lease)) return lease;
     return {
       does: 'request',
@@ -96,7 +122,7 @@ const put: CtlCommand = {
         op: 'put',
         key,
         value,
-        lease,
+        lease: Number(lease),
         prevKv: flags['prev-kv'] === true,
         ignoreValue: flags['ignore-value'] === true,
         ignoreLease: flags['ignore-lease'] === true,
@@ -108,125 +134,51 @@ const put: CtlCommand = {
 const del: CtlCommand = {
   name: 'del',
   usage: 'del <key> [range_end] [--prefix] [--from-key] [--prev-kv]',
-  flags: ['prefix', 'from-key', 'prev-kv'],
-  arity: [1, 2],
+  flags: ['prefix', 'from-key', 'prev-kv', 'range'],
+  flagSince: { range: 'etcdRangeDeleteDelay' },
+  arity: [1, 2, 'del command needs one argument as key and an optional argument as range_end'],
   parse(input) {
     const keys = parseKeyRange(input);
     if (isCtlProblem(keys)) return keys;
     return {
       does: 'request',
+      ...(input.args.length === 2 &&
+        input.isExact &&
+        input.flags.range !== true && { isImplicitRange: true }),
       kv: { op: 'delete', ...keys, prevKv: input.flags['prev-kv'] === true },
     };
   },
 };
 
-const COMPARE_TARGETS: Readonly<Record<string, Compare['target']>> = {
-  ver: 'VERSION',
-  version: 'VERSION',
-  c: 'CREATE',
-  create: 'CREATE',
-  m: 'MOD',
-  mod: 'MOD',
-  val: 'VALUE',
-  value: 'VALUE',
-  lease: 'LEASE',
-};
-const COMPARE_RESULTS: Readonly<Record<string, Compare['result']>> = {
-  '=': 'EQUAL',
-  '!=': 'NOT_EQUAL',
-  '>': 'GREATER',
-  '<': 'LESS',
-};
-
-/**
- * Parses a transaction as etcdctl does: comparisons, an empty line, success operations, an empty
- * line, failure operations (etcdctl txn_command.go).
- */
-export function parseTxn(
-  lines: readonly string[],
-  parseLine: (line: string) => CtlCall | CtlProblem,
-): CtlAction | CtlProblem {
-  const parts: string[][] = [[], [], []];
-  let part = 0;
-  for (const line of lines) {
-    if (line.trim() !== '') parts[part]?.push(line.trim());
-    else if (part < 2) part += 1;
-  }
-  const compare: Compare[] = [];
-  for (const line of parts[0] ?? []) {
-    const comparison = parseCompare(line);
-    if (isCtlProblem(comparison)) return comparison;
-    compare.push(comparison);
-  }
-  const success = parseTxnOps(parts[1] ?? [], parseLine);
-  if (isCtlProblem(success)) return success;
-  const failure = parseTxnOps(parts[2] ?? [], parseLine);
-  if (isCtlProblem(failure)) return failure;
-  return { does: 'request', kv: { op: 'txn', compare, success, failure } };
-}
-
-function parseTxnOps(
-  lines: readonly string[],
-  parseLine: (line: string) => CtlCall | CtlProblem,
-): readonly TxnOp[] | CtlProblem {
-  const ops: TxnOp[] = [];
-  for (const line of lines) {
-    const call = parseLine(line);
-    if (isCtlProblem(call)) return call;
-    const op = call.does === 'request' && call.user === null ? call.kv : null;
-    if (op?.op !== 'put' && op?.op !== 'range' && op?.op !== 'delete')
-      return problem(`invalid txn operation: ${line}`, 'a transaction gets, puts and deletes');
-    ops.push(op);
-  }
-  return ops;
-}
-
-function parseCompare(line: string): Compare | CtlProblem {
-  const match = /^(\w+)\(\s*"((?:[^"\\]|\\.)*)"\s*\)\s*(=|!=|>|<)\s*"((?:[^"\\]|\\.)*)"$/.exec(
-    line,
-  );
-  const remedy = 'write for instance mod("key") > "0" or value("key") = "text"';
-  if (match === null) return problem(`malformed comparison: ${line}`, remedy);
-  const [, name = '', key = '', operator = '', text = ''] = match;
-  const targetName = name.toLowerCase();
-  const target = Object.hasOwn(COMPARE_TARGETS, targetName)
-    ? COMPARE_TARGETS[targetName]
-    : undefined;
-  const result = COMPARE_RESULTS[operator];
-  if (target === undefined || result === undefined)
-    return problem(`malformed comparison: ${line} (unknown ${name})`, remedy);
-  if (target === 'VALUE')
-    return { key: unescapeText(key), end: '', target, result, value: unescapeText(text) };
-  const base = target === 'LEASE' ? 16 : 10;
-  const value = Number.parseInt(text, base);
-  if (!Number.isSafeInteger(value))
-    return problem(`malformed comparison: ${line} (${text} is no number)`, remedy);
-  return { key: unescapeText(key), end: '', target, result, value };
-}
-
-function unescapeText(text: string): string {
-  return text.replace(/\\(.)/g, '$1');
-}
-
-/** `parseCtl` handles the lines that follow `txn`, so this definition only reports misuse. */
+/** `parseCtl` fills the transaction from the lines that follow. */
 const txn: CtlCommand = {
   name: 'txn',
   usage: 'txn, then lines: comparisons, an empty line, then, an empty line, else',
-  flags: ['i', 'interactive'],
-  arity: [0, 0],
-  parse: () => problem('a transaction has more lines than one', txn.usage),
+  flags: ['interactive'],
+  arity: [0, 0, 'txn command does not accept argument'],
+  parse: ({ flags, isExact }) => ({
+    does: 'request',
+    ...(isExact && flags.interactive === true && { isInteractive: true }),
+    kv: { op: 'txn', compare: [], success: [], failure: [] },
+  }),
 };
 
 const watch: CtlCommand = {
   name: 'watch',
   usage: 'watch <key> [range_end] [--prefix] [--rev=N] [--prev-kv]',
   flags: ['prefix', 'from-key', 'rev=', 'prev-kv'],
-  arity: [1, 2],
+  flagSince: { 'from-key': 'never' },
+  arity: [1, 2, 'bad number of arguments'],
+  ignoresExtraArgs: true,
   parse(input) {
-    const keys = parseKeyRange(input);
+    // Words after the range end are ignored, and so is the range end if there are any.
+    const args = input.args.length > 2 ? input.args.slice(0, 1) : input.args;
+    const keys = parseKeyRange(
+      { args, flags: input.flags },
+      { formatEndWithFlag: (flag) => `\`range_end\` and \`--${flag}\` are mutually exclusive` },
+    );
     if (isCtlProblem(keys)) return keys;
-    const startRev = parseInteger(input.flags.rev, 'revision');
-    if (isCtlProblem(startRev)) return startRev;
+    const startRev = Number(input.flags.rev ?? 0);
     const prevKv = input.flags['prev-kv'] === true;
     return { does: 'request', kv: { op: 'watch', ...keys, startRev, prevKv, filters: [] } };
   },
@@ -236,83 +188,126 @@ const leaseGrant: CtlCommand = {
   name: 'lease grant',
   usage: 'lease grant <ttl>',
   flags: ['id='],
-  arity: [1, 1],
-  parse({ args, flags }) {
-    const ttl = parseInteger(args[0], 'TTL');
-    if (isCtlProblem(ttl)) return ttl;
+  arity: [1, 1, 'lease grant command needs TTL argument'],
+  parse({ args: [text = ''], flags }) {
+    const ttl = parseInt64(text, 10);
+    if (isCtlProblem(ttl)) return problem(`bad TTL (${ttl.problem})`, 'write a number of seconds');
     // Real etcdctl lets the server choose the ID. `--id` keeps a scenario's later lines readable.
     const id = parseLeaseId(flags.id);
     if (isCtlProblem(id)) return id;
-    return { does: 'request', kv: { op: 'leaseGrant', id, ttl } };
+    if (!Number.isSafeInteger(Number(id))) return LONG_LEASE_ID;
+    return { does: 'request', kv: { op: 'leaseGrant', id: Number(id), ttl: Number(ttl) } };
   },
 };
 
-const leaseRevoke: CtlCommand = {
-  name: 'lease revoke',
-  usage: 'lease revoke <leaseID>',
-  flags: [],
-  arity: [1, 1],
-  parse({ args }) {
-    const id = parseLeaseId(args[0]);
-    return isCtlProblem(id) ? id : { does: 'request', kv: { op: 'leaseRevoke', id } };
-  },
-};
+const LONG_LEASE_ID = problem(
+  'a simulated lease ID has at most 53 bits',
+  'write one that `lease grant` printed',
+);
 
-const leaseTimeToLive: CtlCommand = {
-  name: 'lease timetolive',
-  usage: 'lease timetolive <leaseID> [--keys]',
-  flags: ['keys'],
-  arity: [1, 1],
-  parse({ args, flags }) {
-    const id = parseLeaseId(args[0]);
-    if (isCtlProblem(id)) return id;
-    return { does: 'request', kv: { op: 'leaseTTL', id, keys: flags.keys === true } };
-  },
-};
-
-const leaseKeepAlive: CtlCommand = {
-  name: 'lease keep-alive',
-  usage: 'lease keep-alive [--once] <leaseID>',
-  flags: ['once'],
-  arity: [1, 1],
-  parse({ args, flags }) {
-    const id = parseLeaseId(args[0]);
-    if (isCtlProblem(id)) return id;
-    if (flags.once === true) return { does: 'request', kv: { op: 'leaseKeepAlive', id } };
-    return { does: 'keepAlive', id };
-  },
-};
-
-/** Defines a command that has no flags and maps its arguments to one request. */
-function defineSimpleCommand(
+function defineLeaseCommand(
   usage: string,
-  request: (...args: string[]) => KvRequest | LocalRequest,
+  flags: readonly string[],
+  arityError: string,
+  toAction: (id: number, input: CtlArgs) => CtlAction,
 ): CtlCommand {
-  const [name = '', ...args] = usage.split(' <');
   return {
-    name,
+    name: usage.split(' ', 2).join(' '),
     usage,
-    flags: [],
-    arity: [args.length, args.length],
-    parse: (input) => ({ does: 'request', kv: request(...input.args) }),
+    flags,
+    arity: [1, 1, arityError],
+    parse(input) {
+      const id = parseLeaseId(input.args[0]);
+      if (isCtlProblem(id)) return id;
+      const action = toAction(Number(id), input);
+      if (Number.isSafeInteger(Number(id))) return action;
+      return action.does === 'request' ? { ...action, longLeaseId: String(id) } : LONG_LEASE_ID;
+    },
   };
 }
+
+const leaseRevoke = defineLeaseCommand(
+  'lease revoke <leaseID>',
+  [],
+  'lease revoke command needs 1 argument',
+  (id) => ({ does: 'request', kv: { op: 'leaseRevoke', id } }),
+);
+
+const leaseTimeToLive = defineLeaseCommand(
+  'lease timetolive <leaseID> [--keys]',
+  ['keys'],
+  'lease timetolive command needs lease ID as argument',
+  (id, { flags }) => ({ does: 'request', kv: { op: 'leaseTTL', id, keys: flags.keys === true } }),
+);
+
+const leaseKeepAlive = defineLeaseCommand(
+  'lease keep-alive [--once] <leaseID>',
+  ['once'],
+  'lease keep-alive command needs lease ID as argument',
+  (id, { flags }) =>
+    flags.once === true
+      ? { does: 'request', kv: { op: 'leaseKeepAlive', id } }
+      : { does: 'keepAlive', id },
+);
+
+const memberList: CtlCommand = {
+  name: 'member list',
+  usage: 'member list',
+  flags: ['consistency='],
+  flagSince: { 'consistency=': 'etcdSerializableMemberList' },
+  arity: [0, 0, ''],
+  ignoresExtraArgs: true,
+  parse(input) {
+    const isSerializable = parseSerializable(input);
+    if (isCtlProblem(isSerializable)) return isSerializable;
+    return { does: 'request', kv: { op: 'members', isLinearizable: !isSerializable } };
+  },
+};
 
 /** In the simulation a member's host name is its member name. */
 const memberAdd: CtlCommand = {
   name: 'member add',
-  usage: 'member add <name> [--learner] [--peer-urls=http://<name>:2380]',
+  usage: 'member add <name> --peer-urls=http://<name>:2380 [--learner]',
   flags: ['learner', 'peer-urls='],
-  arity: [1, 1],
-  parse({ args: [member = ''], flags }) {
-    if (parseEndpointHost(String(flags['peer-urls'] ?? member)) !== member)
-      return problem(
-        `the machine of ${member} is called ${member} here`,
-        `write --peer-urls=http://${member}:2380`,
-      );
+  arity: [1, Number.POSITIVE_INFINITY, 'member name not provided'],
+  parse({ args: [member = '', ...others], flags, isExact }) {
+    const remedy = `write member add ${member} --peer-urls=http://${member}:2380`;
+    const url = String(flags['peer-urls'] ?? (isExact ? '' : member));
+    if (others.length > 0) return problem('too many arguments', remedy);
+    if (url === '') return problem('member peer urls not provided', remedy);
+    if (isExact && !/^https?:\/\//.test(url))
+      return problem(`URL scheme must be http, https, unix, or unixs: ${url}`, remedy);
+    if (isExact && !/:\d+\/?$/.test(url))
+      return problem(`URL address does not have the form "host:port": ${url}`, remedy);
+    if (parseEndpointHost(url) !== member)
+      return problem(`the machine of ${member} is called ${member} here`, remedy);
     return { does: 'request', kv: { op: 'memberAdd', member, isLearner: flags.learner === true } };
   },
 };
+
+/** Without a named release, a member's name is accepted in place of its ID. */
+function defineMemberCommand(
+  name: string,
+  op: 'memberRemove' | 'memberPromote' | 'moveLeader',
+): CtlCommand {
+  const isMove = op === 'moveLeader';
+  return {
+    name,
+    usage: `${name} <memberID>`,
+    flags: [],
+    arity: [1, 1, isMove ? 'move-leader command needs 1 argument' : 'member ID is not provided'],
+    parse({ args: [id = ''], isExact }) {
+      const cause = `strconv.ParseUint: parsing "${id}": ${/^[\da-f]+$/i.test(id) ? 'value out of range' : 'invalid syntax'}`;
+      if (isExact && !/^0*[\da-f]{1,16}$/i.test(id))
+        return problem(
+          isMove ? cause : `bad member ID arg (${cause}), expecting ID in Hex`,
+          'write the ID that `member list` prints',
+        );
+      const member = isExact ? id.toLowerCase().padStart(16, '0').slice(-16) : id;
+      return { does: 'request', kv: { op, member } };
+    },
+  };
+}
 
 function defineEndpointCommand(
   name: string,
@@ -322,7 +317,8 @@ function defineEndpointCommand(
     name,
     usage: `${name} [--cluster]`,
     flags: ['cluster'],
-    arity: [0, 0],
+    arity: [0, 0, ''],
+    ignoresExtraArgs: true,
     parse: ({ flags }) => ({ does: operation, isCluster: flags.cluster === true }),
   };
 }
@@ -330,13 +326,15 @@ function defineEndpointCommand(
 /** Holds the lock until interrupted, because there is no shell to run a command under it. */
 const lock: CtlCommand = {
   name: 'lock',
-  usage: 'lock <name> [--ttl=10]',
+  usage: 'lock <name> [--ttl=10], without a command, which is not simulated',
   flags: ['ttl='],
-  arity: [1, 1],
-  parse({ args: [name = ''], flags }) {
-    const ttl = parseInteger(flags.ttl, 'TTL', 10);
-    return isCtlProblem(ttl) ? ttl : { does: 'lock', name, value: '', ttl };
-  },
+  arity: [1, 1, 'lock takes a lock name argument and an optional command to execute'],
+  parse: ({ args: [name = ''], flags }) => ({
+    does: 'lock',
+    name,
+    value: '',
+    ttl: Number(flags.ttl ?? 10),
+  }),
 };
 
 /** concurrency/session.go, defaultSessionTTL. */
@@ -346,7 +344,7 @@ const elect: CtlCommand = {
   name: 'elect',
   usage: 'elect <name> <proposal>, or elect --listen <name>',
   flags: ['listen'],
-  arity: [1, 2],
+  arity: [1, 2, 'elect takes one election name argument and an optional proposal argument'],
   parse({ args: [name = '', value], flags }) {
     const remedy = `write ${elect.usage}`;
     if (value === undefined)
@@ -368,7 +366,7 @@ function defineFileCommand(name: string, operation: 'save' | 'inspect'): CtlComm
     name,
     usage: `${operation === 'inspect' ? 'etcdutl ' : ''}${name} <file>`,
     flags: [],
-    arity: [1, 1],
+    arity: [1, 1, `${name} ${operation === 'save' ? 'expects' : 'requires exactly'} one argument`],
     parse: ({ args: [file = ''] }) => ({ does: operation, file }),
   };
 }
@@ -392,11 +390,15 @@ const snapshotRestore: CtlCommand = {
     // A saved snapshot is never damaged, so its hash always matches.
     'skip-hash-check',
   ],
-  arity: [1, 1],
+  arity: [1, 1, 'snapshot restore requires exactly one argument'],
   parse({ args: [file = ''], flags }) {
     const getFlag = (flag: string, fallback = '') => String(flags[flag] ?? fallback);
-    const bump = parseInteger(flags['bump-revision'], 'number of revisions');
-    if (isCtlProblem(bump)) return bump;
+    const bump = Number(flags['bump-revision'] ?? 0);
+    if (bump < 0 || !Number.isSafeInteger(bump * 2))
+      return problem(
+        `bad number of revisions: ${flags['bump-revision']}`,
+        'write 0 to 1000000000000000',
+      );
     if (bump > 0 !== (flags['mark-compacted'] === true))
       return problem('--mark-compacted required if --revision-bump > 0', 'write both, or neither');
     const pairs = getFlag('initial-cluster')
@@ -441,61 +443,20 @@ const compact: CtlCommand = {
   name: 'compact',
   usage: 'compact <revision>',
   flags: ['physical'],
-  arity: [1, 1],
-  parse({ args }) {
-    const rev = parseInteger(args[0], 'revision');
-    return isCtlProblem(rev) ? rev : { does: 'request', kv: { op: 'compact', rev } };
+  arity: [1, 1, 'compaction command needs 1 argument'],
+  parse({ args: [text = ''] }) {
+    const rev = parseInt64(text, 10);
+    return isCtlProblem(rev) ? rev : { does: 'request', kv: { op: 'compact', rev: Number(rev) } };
   },
 };
 
-const userAdd: CtlCommand = {
-  name: 'user add',
-  usage: 'user add <name>:<password>',
+const version: CtlCommand = {
+  name: 'version',
+  usage: 'version',
   flags: [],
-  arity: [1, 1],
-  parse({ args }) {
-    const [credentials = ''] = args;
-    const colon = credentials.indexOf(':');
-    if (colon < 0)
-      return problem('there is nobody to type a password', 'write it behind the name: ann:secret');
-    // Splits at the first colon only, since a password may contain more (etcdctl user_command.go).
-    const [name, password] = [credentials.slice(0, colon), credentials.slice(colon + 1)];
-    return { does: 'request', kv: { op: 'authUserAdd', name, digest: hashPassword(password) } };
-  },
-};
-
-const roleGrantPermission: CtlCommand = {
-  name: 'role grant-permission',
-  usage: 'role grant-permission <role> <read|write|readwrite> <key> [end] [--prefix]',
-  flags: ['prefix', 'from-key'],
-  arity: [3, 4],
-  parse({ args: [role = '', perm = '', ...keys], flags }) {
-    const interval = parseKeyRange({ args: keys, flags });
-    if (isCtlProblem(interval)) return interval;
-    const upper = perm.toUpperCase();
-    if (!['READ', 'WRITE', 'READWRITE'].includes(upper))
-      return problem(`invalid permission type: ${perm}`, 'write read, write or readwrite');
-    const kv = {
-      op: 'authGrantPerm',
-      role,
-      perm: upper as Permission['perm'],
-      ...interval,
-    } as const;
-    return { does: 'request', kv };
-  },
-};
-
-const roleRevokePermission: CtlCommand = {
-  name: 'role revoke-permission',
-  usage: 'role revoke-permission <role> <key> [end] [--prefix]',
-  flags: ['prefix', 'from-key'],
-  arity: [2, 3],
-  parse({ args: [role = '', ...keys], flags }) {
-    const interval = parseKeyRange({ args: keys, flags });
-    return isCtlProblem(interval)
-      ? interval
-      : { does: 'request', kv: { op: 'authRevokePerm', role, ...interval } };
-  },
+  arity: [0, 0, ''],
+  ignoresExtraArgs: true,
+  parse: () => ({ does: 'version', program: 'etcdctl' }),
 };
 
 /**
@@ -512,46 +473,34 @@ export const CTL_COMMANDS: readonly CtlCommand[] = [
   leaseRevoke,
   leaseTimeToLive,
   leaseKeepAlive,
-  defineSimpleCommand('lease list', () => ({ op: 'leases' })),
+  {
+    ...defineSimpleCommand('lease list', '', () => ({ op: 'leases' })),
+    arity: [0, 0, ''],
+    ignoresExtraArgs: true,
+  },
   lock,
   elect,
-  defineSimpleCommand('member list', () => ({ op: 'members', isLinearizable: true })),
+  memberList,
   memberAdd,
-  // A member is given by the ID that `member list` prints or, unlike in real etcdctl, by its name.
-  defineSimpleCommand('member remove <member>', (member) => ({ op: 'memberRemove', member })),
-  defineSimpleCommand('member promote <member>', (member) => ({ op: 'memberPromote', member })),
-  defineSimpleCommand('move-leader <member>', (member) => ({ op: 'moveLeader', member })),
+  defineMemberCommand('member remove', 'memberRemove'),
+  defineMemberCommand('member promote', 'memberPromote'),
+  defineMemberCommand('move-leader', 'moveLeader'),
   defineEndpointCommand('endpoint status', 'status'),
   defineEndpointCommand('endpoint health', 'health'),
   defineEndpointCommand('defrag', 'defrag'),
   compact,
   { ...compact, name: 'compaction' },
-  defineSimpleCommand('alarm list', () => ({ op: 'alarms' })),
-  defineSimpleCommand('alarm disarm', () => ({ op: 'alarm', action: 'DEACTIVATE', member: '' })),
+  defineSimpleCommand('alarm list', 'alarm list command accepts no arguments', () => ({
+    op: 'alarms',
+  })),
+  defineSimpleCommand('alarm disarm', 'alarm disarm command accepts no arguments', () => ({
+    op: 'alarm',
+    action: 'DEACTIVATE',
+    member: '',
+  })),
   defineFileCommand('snapshot save', 'save'),
   defineFileCommand('snapshot status', 'inspect'),
   snapshotRestore,
-  defineSimpleCommand('auth enable', () => ({ op: 'authEnable' })),
-  defineSimpleCommand('auth disable', () => ({ op: 'authDisable' })),
-  defineSimpleCommand('auth status', () => ({ op: 'authStatus' })),
-  userAdd,
-  defineSimpleCommand('user list', () => ({ op: 'authUsers' })),
-  defineSimpleCommand('user get <user>', (name) => ({ op: 'authUserGet', name })),
-  defineSimpleCommand('user delete <user>', (name) => ({ op: 'authUserDelete', name })),
-  defineSimpleCommand('user grant-role <user> <role>', (user, role) => ({
-    op: 'authGrantRole',
-    user,
-    role,
-  })),
-  defineSimpleCommand('user revoke-role <user> <role>', (user, role) => ({
-    op: 'authRevokeRole',
-    user,
-    role,
-  })),
-  defineSimpleCommand('role add <role>', (name) => ({ op: 'authRoleAdd', name })),
-  defineSimpleCommand('role list', () => ({ op: 'authRoles' })),
-  defineSimpleCommand('role get <role>', (name) => ({ op: 'authRoleGet', name })),
-  defineSimpleCommand('role delete <role>', (name) => ({ op: 'authRoleDelete', name })),
-  roleGrantPermission,
-  roleRevokePermission,
+  ...AUTH_COMMANDS,
+  version,
 ];

@@ -23,8 +23,13 @@ const GLOBAL_FLAGS = [
   '--write-out',
   '--command-timeout',
   '--dial-timeout',
+  '--hex',
   ...TLS_FLAGS,
 ];
+const UNSUPPORTED_FORMAT = problem(
+  'unsupported output format',
+  `write one of ${OUTPUT_FORMATS.join(', ')}`,
+);
 const DIAL_TIMEOUT_MICROS = 2_000_000;
 
 /** `--write-out` is ETCDCTL_WRITE_OUT (pkg/flags, FlagToEnv). */
@@ -35,11 +40,15 @@ const toVariableName = (flag: string) =>
 export function extractGlobalFlags(
   line: readonly string[],
   variables: CtlVariables,
-): (CtlGlobals & { readonly words: readonly string[] }) | CtlProblem {
+): { readonly words: readonly string[]; readonly globals: CtlGlobals | CtlProblem } | CtlProblem {
   const words: string[] = [];
   const values = new Map<string, string>();
   for (let i = 0; i < line.length; i += 1) {
     const word = line[i] ?? '';
+    if (word === '--') {
+      words.push(...line.slice(i));
+      break;
+    }
     const long = word
       .replace(/^-w(?=$|=)/, '--write-out')
       .replace(/^-w(?=(simple|json|fields|table)$)/, '--write-out=');
@@ -49,13 +58,20 @@ export function extractGlobalFlags(
       continue;
     }
     const value =
-      long !== flag || TLS_SWITCHES.includes(flag) ? long.slice(flag.length + 1) : line[++i];
-    if (value === undefined) return problem(`flag needs an argument: ${word}`, `write ${word}=…`);
+      long !== flag || flag === '--hex' || TLS_SWITCHES.includes(flag)
+        ? long.slice(flag.length + 1)
+        : line[++i];
+    if (value === undefined)
+      return problem(
+        `flag needs an argument: ${word === '-w' ? "'w' in -w" : word}`,
+        `write ${word}=…`,
+      );
     const earlier = flag === '--endpoints' ? values.get(flag) : undefined;
     values.set(flag, earlier === undefined ? value : `${earlier},${value}`);
   }
   const globals = addVariables(values, variables) ?? parseValues(values);
-  return isCtlProblem(globals) ? globals : { words, ...globals };
+  // A command checks its arguments before its output format.
+  return isCtlProblem(globals) && globals !== UNSUPPORTED_FORMAT ? globals : { words, globals };
 }
 
 /** Adds the flags that the environment sets to `values`. */
@@ -94,8 +110,7 @@ function parseValues(values: ReadonlyMap<string, string>): CtlGlobals | CtlProbl
   const user = parseUser(values.get('--user') ?? '', values.get('--password') ?? '');
   if (isCtlProblem(user)) return user;
   const format = OUTPUT_FORMATS.find((name) => name === (values.get('--write-out') ?? 'simple'));
-  if (format === undefined)
-    return problem('unsupported output format', `write one of ${OUTPUT_FORMATS.join(', ')}`);
+  if (format === undefined) return UNSUPPORTED_FORMAT;
   const timeout = parseTimeout(values, '--command-timeout');
   if (isCtlProblem(timeout)) return timeout;
   const dialTimeout = parseTimeout(values, '--dial-timeout') ?? DIAL_TIMEOUT_MICROS;
@@ -103,7 +118,16 @@ function parseValues(values: ReadonlyMap<string, string>): CtlGlobals | CtlProbl
   const usesTls =
     TLS_FLAGS.some((flag) => values.has(flag)) ||
     endpoints.some((endpoint) => endpoint.startsWith('https:'));
-  return { user, endpoints, format, timeout, dialTimeout, ...(usesTls && { usesTls }) };
+  const isHex = /^(|true|1)$/.test(values.get('--hex') ?? 'false');
+  return {
+    user,
+    endpoints,
+    format,
+    timeout,
+    dialTimeout,
+    ...(usesTls && { usesTls }),
+    ...(isHex && { isHex }),
+  };
 }
 
 function parseTimeout(
@@ -112,14 +136,33 @@ function parseTimeout(
 ): number | null | CtlProblem {
   const text = values.get(flag);
   if (text === undefined) return null;
-  const [, count, unit] = /^([1-9]\d{0,5})(ms|s|m)$/.exec(text) ?? [];
-  if (count === undefined)
-    return problem(
-      `invalid argument "${text}" for "${flag}" flag`,
-      'write for instance 500ms, 30s or 2m',
-    );
-  return Number(count) * (unit === 'ms' ? 1_000 : unit === 's' ? 1_000_000 : 60_000_000);
+  const parts = [...text.matchAll(/(\d+(?:\.\d*)?|\.\d+)(ns|us|µs|ms|s|m|h)/gy)];
+  const micros = parts.reduce(
+    (sum, [, count, unit = '']) => sum + Number(count) * (MICROS_BY_UNIT[unit] ?? 0),
+    0,
+  );
+  const isDuration = text !== '' && parts.map(([part]) => part).join('') === text;
+  if (isDuration && micros >= 1 && micros <= MAX_TIMEOUT_MICROS) return Math.round(micros);
+  const reason =
+    isDuration || text === '0'
+      ? 'this timeout is not simulated'
+      : `time: ${/^[\d.]+$/.test(text) ? 'missing unit in' : 'invalid'} duration "${text}"`;
+  return problem(
+    `invalid argument "${text}" for "${flag}" flag: ${reason}`,
+    'write for instance 500ms, 30s or 2m',
+  );
 }
+
+const MICROS_BY_UNIT: Readonly<Record<string, number>> = {
+  ns: 1e-3,
+  us: 1,
+  µs: 1,
+  ms: 1e3,
+  s: 1e6,
+  m: 6e7,
+  h: 3.6e9,
+};
+const MAX_TIMEOUT_MICROS = 6e13;
 
 function parseUser(user: string, password: string): CtlUser | null | CtlProblem {
   if (user === '') return null;

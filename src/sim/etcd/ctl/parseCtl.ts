@@ -3,12 +3,15 @@ import { isSameJson } from '../../kernel/json';
 import { formatSuggestion } from '../../suggest';
 import { findTypographyProblem } from '../../text/commandLine';
 import { getAddedMembers } from '../metadata';
-import { CTL_COMMANDS, ETCDUTL_ADVICE, parseTxn } from './commands';
+import type { TxnOp } from '../mvcc/types';
+import { type EtcdRelease, formatEtcdVersion, hasEtcdChange, isNamedRelease } from '../release';
+import { CTL_COMMANDS, ETCDUTL_ADVICE, PUT_ARGUMENTS_ERROR } from './commands';
 import { extractGlobalFlags } from './globalFlags';
+import { parseArgs } from './parseArgs';
+import { parseTxn, splitTxnLine } from './parseTxn';
 import { parseShellLine } from './shellLine';
 import {
   type CtlAction,
-  type CtlArgs,
   type CtlCall,
   type CtlCommand,
   type CtlProblem,
@@ -23,12 +26,20 @@ import {
  * Parses an etcdctl command line, with or without the leading `etcdctl` or `etcdutl`. `variables`
  * are those that earlier lines exported. Returns the call, or an error with its remedy.
  */
-export function parseCtl(command: string, variables: CtlVariables = {}): CtlCall | CtlProblem {
-  const call = parseCall(command, variables);
+export function parseCtl(
+  command: string,
+  variables: CtlVariables = {},
+  release: EtcdRelease = '3.5',
+): CtlCall | CtlProblem {
+  const call = parseCall(command, variables, release);
   return isCtlProblem(call) ? (findTypographyProblem(command) ?? call) : call;
 }
 
-function parseCall(command: string, variables: CtlVariables): CtlCall | CtlProblem {
+function parseCall(
+  command: string,
+  variables: CtlVariables,
+  release: EtcdRelease,
+): CtlCall | CtlProblem {
   const line = parseShellLine(command, variables);
   if (isCtlProblem(line)) return line;
   const { exported, assigned, inputLines: lines } = line;
@@ -36,33 +47,106 @@ function parseCall(command: string, variables: CtlVariables): CtlCall | CtlProbl
   const environment = line.isEtcdutl ? {} : { ...(line.words && exported), ...assigned };
   const parsed = extractGlobalFlags(line.words ?? [], environment);
   if (isCtlProblem(parsed)) return parsed;
-  const { words, ...flags } = parsed;
-  const globals = { ...flags, ...(!isSameJson(exported, variables) && { exported }) };
-  if (line.words === null) return { does: 'export', ...globals };
-  const action = /^txn( (-i|--interactive))?$/.test(words.join(' '))
-    ? parseTxn(lines, (text) => parseCtl(text))
-    : lines.some((text) => text.trim() !== '')
-      ? problem('only txn can span several lines', 'run each command separately')
-      : parseWords(moveCommandFirst(words));
+  const { words, globals: flags } = parsed;
+  const ordered = moveCommandFirst(words);
+  const action: CtlAction | CtlProblem =
+    line.words === null
+      ? { does: 'export' }
+      : (checkProgram(ordered, line.isEtcdutl, release) ?? parseAction(ordered, lines, release));
   if (isCtlProblem(action)) return action;
-  const isStreaming =
-    action.does === 'keepAlive' || (action.does === 'request' && action.kv.op === 'watch');
-  // Authorization of watches and keep-alives is not modeled, and their responses are displayed
-  // instead of printed.
-  if (isStreaming && globals.user !== null)
+  if (isCtlProblem(flags)) return flags;
+  const globals = { ...flags, ...(!isSameJson(exported, variables) && { exported }) };
+  if (action.does === 'version' && line.isEtcdutl)
+    return { ...action, program: 'etcdutl', ...globals };
+  // The renewals of a keep-alive are displayed instead of printed, and their authorization is not
+  // modeled.
+  if (action.does === 'keepAlive' && globals.user !== null)
     return problem('there is no --user for this command here', 'leave --user out');
-  if (isStreaming && globals.format !== 'simple')
+  if (action.does === 'keepAlive' && globals.format !== 'simple')
     return problem('there is no --write-out for this command here', 'leave -w out');
   return { ...action, ...globals };
 }
 
-/** Checks a command line against a run's members. Returns null if it is valid. */
+const FILE_COMMAND_PATTERN = /^snapshot (restore|status)\b/;
+
+/** Under a named release, a command needs the program that has it. */
+function checkProgram(
+  words: readonly string[],
+  isEtcdutl: boolean,
+  release: EtcdRelease,
+): CtlProblem | null {
+  if (!isNamedRelease(release)) return null;
+  const [fileCommand] = FILE_COMMAND_PATTERN.exec(words.join(' ')) ?? [];
+  if (isEtcdutl)
+    return fileCommand !== undefined || words[0] === 'version'
+      ? null
+      : problem(`etcdutl does not run ${findCommand(words)?.name} here`, 'run it with etcdctl');
+  if (fileCommand === undefined || !hasEtcdChange(release, 'etcdCtlOnlySaves')) return null;
+  // Without a flag to reject, the real command prints the help of `snapshot`, which lists `save`.
+  const flag = words.find((word) => word.startsWith('--'))?.split('=')[0];
+  return problem(
+    flag === undefined
+      ? `etcdctl ${formatEtcdVersion(release)} has no ${fileCommand}`
+      : `unknown flag: ${flag}`,
+    ETCDUTL_ADVICE,
+  );
+}
+
+function parseAction(
+  words: readonly string[],
+  lines: readonly string[],
+  release: EtcdRelease,
+): CtlAction | CtlProblem {
+  const action = parseWords(words, release);
+  if (isCtlProblem(action)) return action;
+  if (action.does !== 'request' || action.kv.op !== 'txn')
+    return lines.some((text) => text.trim() !== '')
+      ? problem('only txn can span several lines', 'run each command separately')
+      : action;
+  const txn = parseTxn(lines, (text) => parseTxnOp(text, release), release);
+  if (!isCtlProblem(txn)) return { ...action, ...txn };
+  // The real command reads its input after it has logged in.
+  return isNamedRelease(release) ? { ...action, inputProblem: txn } : txn;
+}
+
+function parseTxnOp(line: string, release: EtcdRelease): TxnOp | CtlProblem {
+  const isExact = isNamedRelease(release);
+  const remedy = 'write get, put or del with a key';
+  const words = splitTxnLine(line);
+  if (words.length < 2) return problem(`invalid txn compare request: ${line}`, remedy);
+  const invalid = problem(`invalid txn request: ${line}`, remedy);
+  // Without a named release, the line is read as a shell would read it.
+  const call = isExact ? parseWords(words, release) : parseCtl(line);
+  if (isCtlProblem(call))
+    return isExact && FLAG_ERROR_PATTERN.test(call.problem)
+      ? { ...invalid, remedy: `${call.problem}: ${call.remedy}` }
+      : call;
+  if (call.does !== 'request' || ('user' in call && call.user !== null)) return invalid;
+  if (isExact && call.lacksValue)
+    return problem(PUT_ARGUMENTS_ERROR, 'write a value after the key');
+  const { kv } = call;
+  return kv.op === 'put' || kv.op === 'range' || kv.op === 'delete' ? kv : invalid;
+}
+
+/** The errors that the flag parser reports before a command runs. */
+const FLAG_ERROR_PATTERN = /^(unknown (flag|shorthand|command)|flag needs|invalid argument)/;
+
+/**
+ * Checks a command line against a run's members. Returns null if it is valid. What only a named
+ * release rejects is valid and fails when it runs, so that a run can be switched to that release.
+ */
 export function validateCtlCommand(
   command: string,
   members: readonly string[],
+  release: EtcdRelease = '3.5',
 ): ActionValidationError | null {
-  const call = parseCtl(command);
-  if (isCtlProblem(call)) return { message: call.problem, remedy: call.remedy };
+  const exact = parseCtl(command, {}, release);
+  const exactProblem = 'inputProblem' in exact ? exact.inputProblem : exact;
+  const call = isCtlProblem(exactProblem) ? parseCtl(command) : exact;
+  if (isCtlProblem(call)) {
+    const { problem: message, remedy } = isCtlProblem(exactProblem) ? exactProblem : call;
+    return { message, remedy };
+  }
   if (call.does === 'request' && call.kv.op === 'memberAdd') {
     const { member } = call.kv;
     const [addedMember] = getAddedMembers([{ do: 'etcdctl', command }]);
@@ -112,16 +196,18 @@ function moveCommandFirst(words: readonly string[]): readonly string[] {
   return [...name, ...flags, ...words.slice(i)];
 }
 
-function parseWords(words: readonly string[]): CtlAction | CtlProblem {
+function parseWords(words: readonly string[], release: EtcdRelease): CtlAction | CtlProblem {
   if (words.length === 0) return problem('nothing to do', 'write a command such as get foo');
   if (words[0] === 'etcd')
     return problem(
       'this console cannot start etcd',
       'press Esc, then /, and type "start": each stopped member is offered with its flags',
     );
-  const [unsupported] = [words.join(' '), ...words.filter((word) => word.startsWith('--'))].flatMap(
-    (text) => UNSUPPORTED_PATTERN.exec(text)?.[0] ?? [],
-  );
+  const flagWords = words.includes('--') ? words.slice(0, words.indexOf('--')) : words;
+  const [unsupported] = [
+    words.join(' '),
+    ...flagWords.filter((word) => word.startsWith('--')),
+  ].flatMap((text) => UNSUPPORTED_PATTERN.exec(text)?.[0] ?? []);
   if (unsupported !== undefined)
     return problem(
       `etcdctl has ${unsupported}, but Orrery does not model it`,
@@ -131,42 +217,20 @@ function parseWords(words: readonly string[]): CtlAction | CtlProblem {
     );
   const definition = findCommand(words);
   if (definition === undefined) return reportUnknownCommand(words);
-  const input = parseArgs(definition, words.slice(definition.name.split(' ').length));
+  const input = parseArgs(definition, words.slice(definition.name.split(' ').length), release);
   if (isCtlProblem(input)) return input;
-  const [minArgs, maxArgs] = definition.arity;
-  const { length } = input.args;
-  if (length < minArgs || length > maxArgs)
-    return problem(
-      `${definition.name} command needs ${minArgs === maxArgs ? minArgs : `${minArgs} to ${maxArgs}`} argument${maxArgs === 1 ? '' : 's'}, not ${length}`,
-      `write ${definition.usage}`,
-    );
+  const [minArgs, maxArgs, arityError] = definition.arity;
+  const { name, usage, ignoresExtraArgs } = definition;
+  const extra = input.args[maxArgs];
+  if (input.args.length < minArgs || (extra !== undefined && !ignoresExtraArgs))
+    return problem(arityError, `write ${usage}`);
+  if (extra !== undefined && !input.isExact)
+    return problem(`${name} would ignore the argument ${extra}`, `write ${usage}`);
   return definition.parse(input);
 }
 
 function findCommand(words: readonly string[]): CtlCommand | undefined {
   return CTL_COMMANDS.find(({ name }) => name.split(' ').every((word, i) => words[i] === word));
-}
-
-function parseArgs(definition: CtlCommand, words: readonly string[]): CtlArgs | CtlProblem {
-  const args: string[] = [];
-  const flags: Record<string, string | true> = {};
-  for (let i = 0; i < words.length; i += 1) {
-    const word = words[i] === '-l' && definition.name === 'elect' ? '--listen' : (words[i] ?? '');
-    if (!word.startsWith('--')) {
-      args.push(word);
-      continue;
-    }
-    const [name = '', ...rest] = word.slice(2).split('=');
-    if (definition.flags.includes(name)) {
-      if (rest.join('=') !== 'false') flags[name] = true;
-    } else if (definition.flags.includes(`${name}=`)) {
-      const value = rest.length > 0 ? rest.join('=') : words[++i];
-      if (value === undefined)
-        return problem(`flag needs an argument: --${name}`, definition.usage);
-      flags[name] = value;
-    } else return problem(`unknown flag: --${name}`, `write ${definition.usage}`);
-  }
-  return { args, flags };
 }
 
 /** Reports an unknown command and suggests similar ones. */
@@ -182,11 +246,11 @@ function reportUnknownCommand(words: readonly string[]): CtlProblem {
     family.length > 0 ? family : CTL_COMMANDS.filter(({ name }) => name[0] === first[0]);
   const names = (similar.length > 0 ? similar : CTL_COMMANDS).map(({ name }) => name).join(', ');
   return problem(
-    `unknown command "${words.slice(0, 2).join(' ')}" for "etcdctl"`,
+    `unknown command "${family.length > 0 ? words.slice(0, 2).join(' ') : first}" for "etcdctl"`,
     `the commands are ${names}${first === 'snapshot' ? `; ${ETCDUTL_ADVICE}` : ''}`,
   );
 }
 
 /** Commands and flags that real etcdctl has but the simulation does not model. */
 const UNSUPPORTED_PATTERN =
-  /^(version|check|make-mirror|migrate|endpoint hashkv|member update|user passwd|--(insecure-discovery|hex|debug|keepalive-[a-z]+|discovery-srv|no-password|new-user-password|detail|progress-notify|m(?:in|ax)-(?:mod|create)-rev|wal-dir))(?![\w-])/;
+  /^(check|make-mirror|migrate|endpoint hashkv|member update|user passwd|--(insecure-discovery|debug|keepalive-[a-z]+|discovery-srv|no-password|detail|progress-notify|m(?:in|ax)-(?:mod|create)-rev|wal-dir))(?![\w-])/;

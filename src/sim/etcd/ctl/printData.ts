@@ -5,7 +5,8 @@
 
 import type { KvRequest, LocalRequest, MemberRecord } from '../kv/types';
 import type { KeyValue, TxnOpResponse } from '../mvcc/types';
-import type { Release, ResponseBody } from '../types';
+import { type EtcdRelease, hasEtcdChange, isNamedRelease } from '../release';
+import type { ResponseBody } from '../types';
 
 export type EtcdRequest = KvRequest | LocalRequest;
 export type EtcdResponse = NonNullable<ResponseBody['response']>;
@@ -48,15 +49,16 @@ export function headerToJson({
   });
 }
 
-export function formatHeaderFields({
-  by,
-  revision,
-  term = 0,
-}: Pick<ResponseBody, 'by' | 'revision' | 'term'>): string[] {
+export function formatHeaderFields(
+  { by, revision, term = 0 }: Pick<ResponseBody, 'by' | 'revision' | 'term'>,
+  release: EtcdRelease,
+): string[] {
   return formatFields({
     ClusterID: parseHexId(by?.cluster),
     MemberID: parseHexId(by?.member),
-    Revision: revision,
+    ...((revision > 0 || !hasEtcdChange(release, 'etcdCtlOutputDetails')) && {
+      Revision: revision,
+    }),
     RaftTerm: term,
   });
 }
@@ -67,42 +69,51 @@ export function formatFields(
 ): string[] {
   return Object.entries(values).map(
     ([name, value]) =>
-      `"${prefix}${name}" : ${typeof value === 'string' ? JSON.stringify(value) : value}`,
+      `"${prefix}${name}" : ${typeof value === 'string' ? quoteText(value) : value}`,
   );
 }
 
-export function formatResponseFields(response: EtcdResponse): string[] {
-  const keyFormatter = (prefix: string) => (kv: KeyValue) =>
-    formatFields(
-      {
-        Key: kv.key,
-        CreateRevision: kv.create,
-        ModRevision: kv.mod,
-        Version: kv.version,
-        Value: kv.value,
-        Lease: kv.lease,
-      },
-      prefix,
-    );
+/** Go's %q. */
+export function quoteText(text: string): string {
+  return JSON.stringify(text).replace(/\\(?:u00(..)|.)/g, (sequence, hex) =>
+    hex ? `\\x${hex}` : sequence,
+  );
+}
+
+export function formatKeyFields(kv: KeyValue, prefix = ''): string[] {
+  return formatFields(
+    {
+      Key: kv.key,
+      CreateRevision: kv.create,
+      ModRevision: kv.mod,
+      Version: kv.version,
+      Value: kv.value,
+      Lease: kv.lease,
+    },
+    prefix,
+  );
+}
+
+export function formatResponseFields(response: EtcdResponse, release: EtcdRelease): string[] {
   switch (response.op) {
     case 'range':
       return [
-        ...response.kvs.flatMap(keyFormatter('')),
+        ...response.kvs.flatMap((kv) => formatKeyFields(kv)),
         ...formatFields({ More: response.more, Count: response.count }),
       ];
     case 'put':
-      return response.prevKv === null ? [] : keyFormatter('Prev')(response.prevKv);
+      return response.prevKv === null ? [] : formatKeyFields(response.prevKv, 'Prev');
     case 'delete':
       return [
         ...formatFields({ Deleted: response.deleted }),
-        ...response.prevKvs.flatMap(keyFormatter('Prev')),
+        ...response.prevKvs.flatMap((kv) => formatKeyFields(kv, 'Prev')),
       ];
     case 'txn':
       return [
         ...formatFields({ Succeeded: response.succeeded }),
         ...response.responses.flatMap((item) => [
-          ...formatHeaderFields({ revision: item.rev }),
-          ...formatResponseFields(item),
+          ...formatHeaderFields({ revision: item.rev }, release),
+          ...formatResponseFields(item, release),
         ]),
       ];
     case 'leaseGrant':
@@ -172,7 +183,7 @@ export function toBase64(text: string): string {
   );
 }
 
-function keyValueToJson({ key, create, mod, version, value, lease }: KeyValue) {
+export function keyValueToJson({ key, create, mod, version, value, lease }: KeyValue) {
   return omitEmpty({
     key: toBase64(key),
     create_revision: create,
@@ -183,13 +194,20 @@ function keyValueToJson({ key, create, mod, version, value, lease }: KeyValue) {
   });
 }
 
+/** In 3.4 an alarm response has no header, and the fields format crashes on that. */
+export function lacksAlarmHeader({ op }: EtcdRequest, release: EtcdRelease): boolean {
+  return (
+    op.startsWith('alarm') && isNamedRelease(release) && !hasEtcdChange(release, 'etcdCtlAdditions')
+  );
+}
+
 const PERMISSION_TYPES = ['READ', 'WRITE', 'READWRITE'];
 
 export function responseToJson(
   answer: ResponseBody,
   response: EtcdResponse,
   request: EtcdRequest,
-  release: Release,
+  release: EtcdRelease,
 ): object {
   const head = headerToJson(answer);
   switch (response.op) {
@@ -217,7 +235,7 @@ export function responseToJson(
       return { ...head, leases: response.ids.map((id) => ({ id })) };
     case 'alarms':
       return omitEmpty({
-        header: head,
+        header: lacksAlarmHeader(request, release) ? undefined : head,
         alarms: response.alarms.map(({ id }) => ({ memberID: parseHexId(id), alarm: 1 })),
       });
     case 'members': {
@@ -250,15 +268,15 @@ export function responseToJson(
   }
 }
 
-/** JSON field names of the responses inside a transaction, by release. */
+/** JSON field names of the responses inside a transaction, in 3.4 and later. */
 const TXN_RESPONSE_FIELDS = {
-  range: { '3.4': 'ResponseRange', '3.5': 'response_range' },
-  put: { '3.4': 'ResponsePut', '3.5': 'response_put' },
-  delete: { '3.4': 'ResponseDeleteRange', '3.5': 'response_delete_range' },
-  txn: { '3.4': 'ResponseTxn', '3.5': 'response_txn' },
+  range: ['ResponseRange', 'response_range'],
+  put: ['ResponsePut', 'response_put'],
+  delete: ['ResponseDeleteRange', 'response_delete_range'],
+  txn: ['ResponseTxn', 'response_txn'],
 } as const;
 
-function txnOpToJson(response: TxnOpResponse, release: Release): object {
+function txnOpToJson(response: TxnOpResponse, release: EtcdRelease): object {
   switch (response.op) {
     case 'range':
       return omitEmpty({
@@ -276,7 +294,7 @@ function txnOpToJson(response: TxnOpResponse, release: Release): object {
     case 'txn': {
       const responses = response.responses.map((nested) => ({
         Response: {
-          [TXN_RESPONSE_FIELDS[nested.op][release]]: {
+          [TXN_RESPONSE_FIELDS[nested.op][hasEtcdChange(release, 'etcdCtlAdditions') ? 1 : 0]]: {
             header: { revision: nested.rev },
             ...txnOpToJson(nested, release),
           },

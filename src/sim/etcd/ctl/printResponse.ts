@@ -3,9 +3,16 @@
 import { sha256Hex } from '../../kernel/sha256';
 import { formatAlarm } from '../kv/formatRequest';
 import type { AuthInfo, KvStore, Permission } from '../kv/types';
-import { toPrefixInterval } from '../mvcc/keys';
+import { getKeysAt, toPrefixInterval } from '../mvcc/keys';
 import type { KeyInterval, KeyValue, TxnOpResponse } from '../mvcc/types';
-import type { Release, ResponseBody } from '../types';
+import {
+  type EtcdRelease,
+  formatEtcdVersion,
+  formatStorageVersion,
+  hasEtcdChange,
+  isNamedRelease,
+} from '../release';
+import type { ResponseBody } from '../types';
 import {
   type EtcdRequest,
   type EtcdResponse,
@@ -23,13 +30,11 @@ import {
 } from './printData';
 import type { OutputFormat } from './types';
 
-/** The exact versions whose output is reproduced. */
-const RELEASE_VERSIONS: Readonly<Record<Release, string>> = { '3.4': '3.4.23', '3.5': '3.5.16' };
-
 export interface PrintOptions {
   readonly format: OutputFormat;
-  readonly release: Release;
+  readonly release: EtcdRelease;
   readonly valueOnly?: boolean | undefined;
+  readonly isHex?: boolean | undefined;
 }
 
 /** Formats one response. Returns null if it does not support the format. */
@@ -42,38 +47,47 @@ export function printResponse(
   if (response === undefined) return 'OK';
   // These commands print their own output regardless of the format.
   if (options.format === 'simple' || ['compact', 'authEnable', 'authDisable'].includes(request.op))
-    return printSimple(answer, response, request, options.valueOnly === true);
+    return printSimple(answer, response, request, options);
   if (options.format === 'table')
     return response.op === 'members' && request.op === 'members'
       ? printTable(MEMBER_COLUMNS, toMemberRows(response.members))
       : null;
+  if (
+    options.format === 'fields' &&
+    (request.op === 'authUserGet' || request.op === 'authUsers') &&
+    isNamedRelease(options.release)
+  )
+    return null;
   if (request.op === 'moveLeader')
-    return options.format === 'json' ? '{}' : formatHeaderFields(answer).join('\n');
+    return options.format === 'json'
+      ? '{}'
+      : formatHeaderFields(answer, options.release).join('\n');
   // Responses of the Cluster service have no revision.
   const headerSource = response.op === 'members' ? { ...answer, revision: 0 } : answer;
   return options.format === 'json'
     ? stringifyJson(responseToJson(headerSource, response, request, options.release))
-    : [...formatHeaderFields(headerSource), ...formatResponseFields(response)].join('\n');
+    : [
+        ...formatHeaderFields(headerSource, options.release),
+        ...formatResponseFields(response, options.release),
+      ].join('\n');
 }
 
 function printSimple(
   answer: ResponseBody,
   response: EtcdResponse,
   request: EtcdRequest,
-  valueOnly: boolean,
+  options: PrintOptions,
 ): string {
   switch (response.op) {
     case 'range':
     case 'put':
     case 'delete':
     case 'txn':
-      return printOp(response, valueOnly);
+      return printOp(response, options);
     case 'leaseGrant':
       return `lease ${formatLeaseId(response.id)} granted with TTL(${response.ttl}s)`;
     case 'leaseKeepAlive':
-      return response.ttl > 0
-        ? `lease ${formatLeaseId(response.id)} keepalived with TTL(${response.ttl})`
-        : `lease ${formatLeaseId(response.id)} expired or revoked.`;
+      return `lease ${formatLeaseId(response.id)} keepalived with TTL(${response.ttl})`;
     case 'leaseTTL': {
       const { id, ttl, grantedTTL, keys } = response;
       if (ttl === -1) return `lease ${formatLeaseId(id)} already expired`;
@@ -161,9 +175,21 @@ function printAuthInfo(
   ].join('\n');
 }
 
-function printOp(response: TxnOpResponse, valueOnly = false): string {
-  const toLines = (kvs: readonly KeyValue[]) =>
-    kvs.flatMap(({ key, value }) => (valueOnly ? [value] : [key, value]));
+/** Returns the lines of a key and its value in the simple format. */
+export function printKeyValue(
+  { key, value }: KeyValue,
+  { valueOnly, isHex }: PrintOptions,
+): string[] {
+  const toHex = (text: string) =>
+    Array.from(
+      new TextEncoder().encode(text),
+      (byte) => `\\x${byte.toString(16).padStart(2, '0')}`,
+    ).join('');
+  return (valueOnly ? [value] : [key, value]).map((text) => (isHex ? toHex(text) : text));
+}
+
+function printOp(response: TxnOpResponse, options: PrintOptions): string {
+  const toLines = (kvs: readonly KeyValue[]) => kvs.flatMap((kv) => printKeyValue(kv, options));
   switch (response.op) {
     case 'put':
       return ['OK', ...toLines(response.prevKv === null ? [] : [response.prevKv])].join('\n');
@@ -171,11 +197,17 @@ function printOp(response: TxnOpResponse, valueOnly = false): string {
       return [String(response.deleted), ...toLines(response.prevKvs)].join('\n');
     case 'range':
       return toLines(response.kvs).join('\n');
-    case 'txn':
+    case 'txn': {
+      // A range without keys prints no line. Without a named release, it prints an empty one.
+      const isBlank = (nested: TxnOpResponse) =>
+        nested.op === 'range' && nested.kvs.length === 0 && isNamedRelease(options.release);
       return [
         response.succeeded ? 'SUCCESS' : 'FAILURE',
-        ...response.responses.map((nested) => printOp(nested)),
-      ].join('\n\n');
+        ...response.responses.flatMap((nested) =>
+          isBlank(nested) ? [''] : ['', printOp(nested, options)],
+        ),
+      ].join('\n');
+    }
   }
 }
 
@@ -226,24 +258,40 @@ export interface EndpointResponse {
   readonly took: number;
 }
 
+/** The columns of a status that exist only since 3.6. */
+const STORAGE_COLUMNS = [
+  'STORAGE VERSION',
+  'IN USE',
+  'PERCENTAGE NOT IN USE',
+  'QUOTA',
+  'DOWNGRADE TARGET VERSION',
+  'DOWNGRADE ENABLED',
+];
 const STATUS_COLUMNS = [
   'ENDPOINT',
   'ID',
   'VERSION',
+  'STORAGE VERSION',
   'DB SIZE',
+  'IN USE',
+  'PERCENTAGE NOT IN USE',
+  'QUOTA',
   'IS LEADER',
   'IS LEARNER',
   'RAFT TERM',
   'RAFT INDEX',
   'RAFT APPLIED INDEX',
   'ERRORS',
+  'DOWNGRADE TARGET VERSION',
+  'DOWNGRADE ENABLED',
 ];
 
 export function printStatus(
   responses: readonly EndpointResponse[],
   { format, release }: PrintOptions,
 ): string {
-  const version = RELEASE_VERSIONS[release];
+  const [version, storageVersion] = [formatEtcdVersion(release), formatStorageVersion(release)];
+  const hasStorage = hasEtcdChange(release, 'etcdStorageVersion');
   const statuses = responses.flatMap(({ endpoint, answer }) =>
     answer.response?.op === 'status'
       ? [{ ...answer.response, endpoint, answer, id: answer.by?.member }]
@@ -264,16 +312,22 @@ export function printStatus(
           errors: status.errors,
           dbSizeInUse: status.dbSizeInUse,
           isLearner: status.isLearner,
+          ...(hasStorage && { storageVersion, dbSizeQuota: status.dbSizeQuota, downgradeInfo: {} }),
         }),
       })),
     );
   if (format === 'fields')
     return statuses
       .flatMap((status) => [
-        ...formatHeaderFields(status.answer),
+        ...formatHeaderFields(status.answer, release),
         ...formatFields({
           Version: version,
+          ...(hasStorage && { StorageVersion: storageVersion }),
           DBSize: status.dbSize,
+          ...(hasStorage && {
+            DBSizeInUse: status.dbSizeInUse,
+            DBSizeQuota: status.dbSizeQuota ?? 0,
+          }),
           Leader: parseHexId(status.leader),
           IsLearner: status.isLearner,
           RaftIndex: status.raftIndex,
@@ -281,7 +335,10 @@ export function printStatus(
           RaftAppliedIndex: status.raftAppliedIndex,
         }),
         `"Errors" : [${status.errors.join(' ')}]`,
-        ...formatFields({ Endpoint: status.endpoint }),
+        ...formatFields({
+          Endpoint: status.endpoint,
+          ...(hasStorage && { DowngradeTargetVersion: '', DowngradeEnabled: false }),
+        }),
         '',
       ])
       .join('\n');
@@ -290,16 +347,25 @@ export function printStatus(
       status.endpoint,
       status.id ?? '',
       version,
+      storageVersion,
       formatBytes(status.dbSize),
+      formatBytes(status.dbSizeInUse),
+      `${100 - Math.floor((status.dbSizeInUse * 100) / status.dbSize)}%`,
+      formatBytes(status.dbSizeQuota ?? 0),
       status.leader === status.id,
       status.isLearner,
       status.raftTerm,
       status.raftIndex,
       status.raftAppliedIndex,
       status.errors.join(', '),
+      '',
+      false,
     ],
   );
-  return format === 'table' ? printTable(STATUS_COLUMNS, rows) : printRows(rows);
+  const isShown = (_: unknown, i: number) =>
+    hasStorage || !STORAGE_COLUMNS.includes(STATUS_COLUMNS[i] ?? '');
+  const shown = rows.map((row) => row.filter(isShown));
+  return format === 'table' ? printTable(STATUS_COLUMNS.filter(isShown), shown) : printRows(shown);
 }
 
 export interface EndpointHealth {
@@ -333,28 +399,33 @@ export function printHealth(results: readonly EndpointHealth[], { format }: Prin
     .join('\n');
 }
 
-/** Formats `snapshot status`. Real etcd also counts its bookkeeping keys, and its hash is a CRC. */
-export function printSnapshotStatus(
-  { changes, revision, bytes }: KvStore,
-  { format }: PrintOptions,
-): string {
+/**
+ * Formats `snapshot status`. The real hash is a CRC, and before 3.6 the real count includes etcd's
+ * bookkeeping keys.
+ */
+export function printSnapshotStatus(store: KvStore, { format, release }: PrintOptions): string {
+  const { changes, revision } = store;
   const hash = sha256Hex(JSON.stringify([...changes])).slice(0, 8);
-  const [hashNumber, totalKey, totalSize] = [
-    Number.parseInt(hash, 16),
-    changes.length,
-    bytes.allocated,
-  ];
-  if (format === 'json') return stringifyJson({ hash: hashNumber, revision, totalKey, totalSize });
+  const totalKey = hasEtcdChange(release, 'etcdSnapshotCountsLiveKeys')
+    ? getKeysAt(store, toPrefixInterval(''), revision).length
+    : changes.length;
+  const [hashNumber, totalSize] = [Number.parseInt(hash, 16), store.bytes.allocated];
+  const versions = hasEtcdChange(release, 'etcdStorageVersion')
+    ? [formatStorageVersion(release)]
+    : [];
+  if (format === 'json')
+    return stringifyJson({ hash: hashNumber, revision, totalKey, totalSize, version: versions[0] });
   if (format === 'fields')
-    return formatFields({
-      Hash: hashNumber,
-      Revision: revision,
-      Keys: totalKey,
-      Size: totalSize,
-    }).join('\n');
-  const rows = [[hash, revision, totalKey, formatBytes(totalSize)]];
+    return [
+      ...formatFields({ Hash: hashNumber, Revision: revision, Keys: totalKey, Size: totalSize }),
+      ...versions.map((version) => `"Version" : ${version}`),
+    ].join('\n');
+  const rows = [[hash, revision, totalKey, formatBytes(totalSize), ...versions]];
   return format === 'table'
-    ? printTable(['HASH', 'REVISION', 'TOTAL KEYS', 'TOTAL SIZE'], rows)
+    ? printTable(
+        ['HASH', 'REVISION', 'TOTAL KEYS', 'TOTAL SIZE', ...versions.map(() => 'VERSION')],
+        rows,
+      )
     : printRows(rows);
 }
 
@@ -386,13 +457,14 @@ function printTable(headers: readonly string[], rows: readonly Row[]): string {
 
 /** Formats bytes like Go's humanize: powers of 1000, with one decimal below 10. */
 function formatBytes(bytes: number): string {
+  if (bytes === 0) return '0 B';
   const power = bytes < 1e6 ? 1 : bytes < 1e9 ? 2 : 3;
   const size = bytes / 1000 ** power;
   return `${size.toFixed(size < 10 ? 1 : 0)} ${' kMG'[power]}B`;
 }
 
 /** Formats microseconds like Go's time.Duration. */
-function formatElapsedTime(micros: number): string {
+export function formatElapsedTime(micros: number): string {
   if (micros < 1_000) return `${micros}µs`;
   return micros < 1_000_000 ? `${micros / 1_000}ms` : `${micros / 1_000_000}s`;
 }

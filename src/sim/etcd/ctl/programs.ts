@@ -10,11 +10,28 @@ import type { KvRequest, KvStore, LocalRequest } from '../kv/types';
 import { createRangeRequest, toPrefixInterval } from '../mvcc/keys';
 import type { KeyInterval, KeyValue, RangeRequest } from '../mvcc/types';
 import { isDefaultDataDir } from '../paths';
-import { AUTH_NOT_ENABLED, PERMISSION_DENIED, ROOT_ROLE_MISSING } from '../server/errors';
-import type { Release, ResponseBody, RestoreBody } from '../types';
-import { getClientUrl } from './printData';
+import {
+  type EtcdRelease,
+  formatEtcdVersion,
+  formatStorageVersion,
+  hasEtcdChange,
+  isNamedRelease,
+} from '../release';
+import {
+  AUTH_NOT_ENABLED,
+  BAD_TRANSFEREE,
+  formatRpcError,
+  LEASE_NOT_FOUND,
+  MEMBER_NOT_FOUND,
+  PERMISSION_DENIED,
+  ROOT_ROLE_MISSING,
+} from '../server/errors';
+import type { ResponseBody, RestoreBody } from '../types';
+import { PUT_ARGUMENTS_ERROR } from './commands';
+import { getClientUrl, lacksAlarmHeader, quoteText } from './printData';
 import {
   type EndpointResponse,
+  formatElapsedTime,
   type PrintOptions,
   printHealth,
   printResponse,
@@ -43,6 +60,13 @@ export type CtlStep =
     }
   /** Waits for a change to these keys at or after a revision. */
   | { readonly step: 'watch'; readonly keys: KeyInterval; readonly from: number }
+  /** Ends the command and leaves a watch open in its place. */
+  | {
+      readonly step: 'stream';
+      readonly request: Extract<LocalRequest, { op: 'watch' }>;
+      readonly token?: string;
+    }
+  | { readonly step: 'sleep'; readonly micros: number }
   /** Waits until the command's session ends. */
   | { readonly step: 'hold' }
   | { readonly step: 'keepAlive'; readonly lease: number; readonly ttl: number }
@@ -76,7 +100,7 @@ export interface CtlEnvironment {
   readonly endpoints: readonly string[];
   /** The member whose host the command runs on, if an endpoint is a loopback address. */
   readonly localMember?: string;
-  readonly release: Release;
+  readonly release: EtcdRelease;
   /** The snapshot file that the command names, as it was when the command started. */
   readonly file: KvStore | null;
 }
@@ -125,6 +149,17 @@ export function isLongRunning({ does }: CtlCall): boolean {
   return does === 'lock' || does === 'elect' || does === 'observe';
 }
 
+/**
+ * Whether --command-timeout limits the command. The one-shot lease commands and, under a named
+ * release, the others that have no deadline in etcdctl wait for the server.
+ */
+export function hasDeadline(call: CtlCall, release: EtcdRelease): boolean {
+  if (call.does !== 'request') return true;
+  const { op } = call.kv;
+  if (op === 'leaseKeepAlive' || op === 'leaseTTL' || op === 'leases') return false;
+  return !isNamedRelease(release) || !/^(txn|auth(User|Role|Grant|Revoke))/.test(op);
+}
+
 /** The label of a command that its environment variables make invalid. */
 export const REJECTED_COMMAND_LABEL = 'etcdctl';
 
@@ -140,6 +175,7 @@ export function formatCtlCall(call: CtlCall): string {
       return `endpoint ${call.does}`;
     case 'defrag':
     case 'export':
+    case 'version':
       return call.does;
     case 'lock':
     case 'elect':
@@ -153,7 +189,14 @@ export function formatCtlCall(call: CtlCall): string {
 
 function* runProgram(call: CtlCall, environment: CtlEnvironment): Program {
   if (call.does === 'export') return { text: '' };
-  const anonymous = { ...environment, format: call.format };
+  const anonymous = { ...environment, format: call.format, isHex: call.isHex };
+  if (call.does === 'version') {
+    const version = formatEtcdVersion(environment.release);
+    return {
+      text: `${call.program} version: ${version}\nAPI version: ${version.split('.', 2).join('.')}`,
+    };
+  }
+  if (call.does === 'request') checkRequestCall(call, anonymous);
   if (call.does === 'inspect')
     return {
       text: printSnapshotStatus(
@@ -165,8 +208,7 @@ function* runProgram(call: CtlCall, environment: CtlEnvironment): Program {
   const context = { ...anonymous, ...(yield* logIn(call, anonymous)) };
   switch (call.does) {
     case 'request':
-      if (call.lacksValue) fail('put command needs 1 argument and input from stdin or 2 arguments');
-      return yield* runRequest(call.kv, { ...context, valueOnly: call.valueOnly });
+      return yield* runRequestCall(call, { ...context, valueOnly: call.valueOnly });
     case 'status':
     case 'health':
     case 'defrag':
@@ -213,7 +255,30 @@ function* requestOrFail(
   options: Pick<CtlRequest, 'at'> = {},
 ): Program<ResponseBody> {
   const answer = yield* tryRequest(kv, context, options);
-  return answer.ok ? answer : fail(answer.error, { answer, kv });
+  return answer.ok ? answer : fail(formatError(answer, kv, context), { answer, kv });
+}
+
+/**
+ * Under a named release, returns an error with the text that etcdctl puts around it. The client
+ * strips gRPC's prefix only from the errors that it knows (rpctypes/error.go).
+ */
+function formatError(
+  { error, grpc }: ResponseBody,
+  kv: CtlRequest['kv'],
+  { release }: ProgramContext,
+): string {
+  if (!isNamedRelease(release)) return error;
+  const isKnown =
+    grpc === undefined || error.startsWith('etcdserver: ') || error.startsWith('rpc error');
+  const text = isKnown ? error : formatRpcError({ grpc, message: error });
+  if (kv.op === 'leaseGrant') return `failed to grant lease (${text})`;
+  if (kv.op === 'leaseRevoke') return `failed to revoke lease (${text})`;
+  // A name such as e2 is also a hexadecimal number.
+  const isName =
+    'member' in kv &&
+    kv.member.startsWith('00000000') &&
+    [MEMBER_NOT_FOUND, BAD_TRANSFEREE].some(({ message }) => message === error);
+  return isName ? `${text}\nOrrery: write the ID that member list prints, not a name` : text;
 }
 
 /**
@@ -227,23 +292,74 @@ function* logIn({ user }: CtlCall, context: ProgramContext): Program<{ token?: s
   return response?.op === 'authLogin' ? { token: response.token } : {};
 }
 
+const VALUE_ONLY_ERROR = 'print-value-only is only for `--write-out=simple`';
+
 function printOrFail(answer: ResponseBody, kv: CtlRequest['kv'], context: ProgramContext): string {
   // An unsupported format fails only now, after the request has been executed.
+  if (context.valueOnly && context.format !== 'simple') fail(VALUE_ONLY_ERROR);
+  if (context.format === 'fields' && lacksAlarmHeader(kv, context.release))
+    fail('panic: runtime error: invalid memory address or nil pointer dereference');
   return (
     printResponse(answer, kv, context) ?? fail(`${context.format} not supported as output format`)
   );
 }
 
-function* runRequest(original: CtlRequest['kv'], context: ProgramContext): Program {
-  const isV34 = context.release === '3.4';
-  const kv = original.op === 'members' ? { ...original, isLinearizable: !isV34 } : original;
-  if (kv.op === 'authStatus' && isV34) fail('etcdctl 3.4 has no auth status');
+type RequestCall = Extract<CtlCall, { does: 'request' }>;
+
+/** Rejects what the command's release or output format does not allow. */
+function checkRequestCall(
+  { kv, lacksValue, valueOnly }: RequestCall,
+  { release, format }: ProgramContext,
+): void {
+  const hasAdditions = hasEtcdChange(release, 'etcdCtlAdditions');
+  if (lacksValue) fail(PUT_ARGUMENTS_ERROR);
+  if (kv.op === 'authStatus' && !hasAdditions) fail('etcdctl 3.4 has no auth status');
   if (kv.op === 'range' && kv.countOnly) {
-    if (isV34) fail('unknown flag: --count-only');
-    if (context.format !== 'fields') fail('--count-only is only for `--write-out=fields`');
+    if (!hasAdditions) fail('unknown flag: --count-only');
+    if (format !== 'fields') fail('--count-only is only for `--write-out=fields`');
   }
-  if (context.valueOnly && context.format !== 'simple')
-    fail('print-value-only is only for `--write-out=simple`');
+  if (valueOnly && format !== 'simple' && !isNamedRelease(release)) fail(VALUE_ONLY_ERROR);
+}
+
+const TXN_PROMPTS =
+  'compares:\nsuccess requests (get, put, del):\nfailure requests (get, put, del):\n';
+const RANGE_DELETE_DELAY_MICROS = 2_000_000;
+
+function* runRequestCall(call: RequestCall, context: ProgramContext): Program {
+  const { kv, longLeaseId, inputProblem } = call;
+  if (inputProblem !== undefined) fail(`${inputProblem.problem}\nOrrery: ${inputProblem.remedy}`);
+  if (kv.op === 'watch') {
+    yield {
+      step: 'stream',
+      request: kv,
+      ...(context.token !== undefined && { token: context.token }),
+    };
+    return null;
+  }
+  let preface = call.isInteractive ? TXN_PROMPTS : '';
+  if (
+    call.isImplicitRange &&
+    kv.op === 'delete' &&
+    hasEtcdChange(context.release, 'etcdRangeDeleteDelay')
+  ) {
+    preface = `Warning: Keys between ${quoteText(kv.key)} and ${quoteText(kv.end)} will be deleted. Please interrupt the command within next 2 seconds to cancel. You can provide \`--range\` flag to avoid the delay.\n`;
+    yield { step: 'sleep', micros: RANGE_DELETE_DELAY_MICROS };
+  }
+  const { text } = yield* runRequest(kv, context);
+  if (longLeaseId === undefined) return { text: `${preface}${text}` };
+  // The response has the ID rounded to a number.
+  const [exact, rounded] = [BigInt(longLeaseId), Number(longLeaseId)];
+  const toHex = (id: bigint | number) => id.toString(16).padStart(16, '0');
+  return { text: text.replace(toHex(rounded), toHex(exact)).replace(String(rounded), longLeaseId) };
+}
+
+function* runRequest(
+  original: CtlRequest['kv'],
+  context: ProgramContext,
+): Program<{ text: string }> {
+  const isLocalList =
+    original.op === 'members' && !hasEtcdChange(context.release, 'etcdLinearizableMemberList');
+  const kv = isLocalList ? { ...original, isLinearizable: false } : original;
   if (kv.op === 'authEnable') return { text: printOrFail(yield* enableAuth(context), kv, context) };
   // `alarm disarm` prints the alarms that were active.
   const alarms = kv.op === 'alarm' ? yield* requestOrFail({ op: 'alarms' }, context) : null;
@@ -252,6 +368,9 @@ function* runRequest(original: CtlRequest['kv'], context: ProgramContext): Progr
     context,
     kv.op === 'moveLeader' ? { at: yield* findLeaderEndpoint(context) } : {},
   );
+  // The server answers an unknown lease with a TTL of 0 (clientv3 lease.go, KeepAliveOnce).
+  if (answer.response?.op === 'leaseKeepAlive' && answer.response.ttl <= 0)
+    fail(LEASE_NOT_FOUND.message, { answer: { ...answer, grpc: LEASE_NOT_FOUND.grpc } });
   return { text: printOrFail(alarms ?? answer, kv, context) };
 }
 
@@ -277,7 +396,7 @@ function* findLeaderEndpoint(context: ProgramContext): Program<string> {
 /** For --cluster: returns the client URLs of all members that have published one. */
 function* listMemberEndpoints(context: ProgramContext): Program<string[]> {
   const { response, ok, error } = yield* tryRequest(
-    { op: 'members', isLinearizable: context.release !== '3.4' },
+    { op: 'members', isLinearizable: hasEtcdChange(context.release, 'etcdLinearizableMemberList') },
     context,
   );
   if (!ok) fail(`failed to fetch endpoints from etcd cluster member list: ${error}`);
@@ -305,9 +424,8 @@ function* runOnEndpoints(
       took,
       error: answer.error === PERMISSION_DENIED.message ? '' : answer.error,
     }));
-    for (const status of context.release === '3.4'
-      ? []
-      : statuses.filter(({ error }) => error === '')) {
+    const checksAlarms = hasEtcdChange(context.release, 'etcdHealthChecksAlarms');
+    for (const status of statuses.filter(({ error }) => checksAlarms && error === '')) {
       const [responses] = yield* sendAll(toRequests({ op: 'alarms' }, [status.endpoint]), true);
       const response = responses?.answer.response;
       if (response?.op !== 'alarms') status.error = 'Unable to fetch the alarm list';
@@ -323,9 +441,10 @@ function* runOnEndpoints(
   for (const at of endpoints)
     responses.push(...(yield* sendAll(toRequests({ op: command }, [at]), true)));
   const failed = responses.filter(({ answer }) => !answer.ok);
-  const [first, second] = responses;
-  // With a single endpoint, only the error is reported, as for every other command.
-  if (first !== undefined && second === undefined && !first.answer.ok) fail(first.answer.error);
+  // Without a named release, a single endpoint reports only its error, as every other command does.
+  if (responses.length === 1 && failed[0] !== undefined && !isNamedRelease(context.release))
+    fail(failed[0].answer.error);
+  const showsTime = hasEtcdChange(context.release, 'etcdCtlOutputDetails');
   const lines =
     command === 'status'
       ? [
@@ -335,13 +454,15 @@ function* runOnEndpoints(
           ),
           printStatus(responses, context),
         ]
-      : responses.map(({ endpoint, answer }) =>
-          answer.ok
-            ? `Finished defragmenting etcd member[${endpoint}]`
-            : `Failed to defragment etcd member[${endpoint}] (${answer.error})`,
-        );
-  const text = lines.join('\n').trimEnd();
-  return failed.length === 0 ? { text: lines.join('\n') } : fail(text);
+      : responses.map(({ endpoint, answer, took }) => {
+          const member = `etcd member[${endpoint}]${showsTime ? `. took ${formatElapsedTime(took)}` : ''}`;
+          return answer.ok
+            ? `Finished defragmenting ${member}`
+            : `Failed to defragment ${member}${showsTime ? '.' : ''} (${answer.error})`;
+        });
+  const text = lines.join('\n');
+  if (failed.length === 0) return { text };
+  return fail(isNamedRelease(context.release) ? text.replace(/\n+$/, '') : text.trimEnd());
 }
 
 function* saveSnapshot(file: string, context: ProgramContext): Program {
@@ -350,7 +471,10 @@ function* saveSnapshot(file: string, context: ProgramContext): Program {
     fail(`snapshot must be requested to one selected node, not multiple [${endpoints.join(' ')}]`);
   const { response } = yield* requestOrFail({ op: 'snapshot' }, context);
   if (response?.op === 'snapshot') yield { step: 'save', file, store: response.store };
-  return { text: `Snapshot saved at ${file}` };
+  const version = hasEtcdChange(context.release, 'etcdStorageVersion')
+    ? `\nServer version ${formatStorageVersion(context.release)}`
+    : '';
+  return { text: `Snapshot saved at ${file}${version}` };
 }
 
 /** Matches the remark of `restoreSnapshot`, and captures its member and directory. */
@@ -362,7 +486,8 @@ function* restoreSnapshot(
   environment: CtlEnvironment,
 ): Program {
   const { token, bump, directory } = call;
-  if (bump > 0 && environment.release === '3.4') fail('unknown flag: --bump-revision');
+  if (bump > 0 && !hasEtcdChange(environment.release, 'etcdCtlAdditions'))
+    fail('unknown flag: --bump-revision');
   const at = call.name || resolveEndpoint(environment, environment.endpoints[0] ?? '');
   const members = call.members.length > 0 || call.name !== '' ? call.members : [at];
   if (!members.includes(at))

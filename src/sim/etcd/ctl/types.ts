@@ -3,6 +3,7 @@
 import type { KvRequest, LocalRequest } from '../kv/types';
 import { toPrefixInterval } from '../mvcc/keys';
 import type { KeyInterval } from '../mvcc/types';
+import type { EtcdChange } from '../release';
 
 /** The user who runs a command (`--user`). Only the password's digest is kept. */
 export interface CtlUser {
@@ -15,8 +16,17 @@ export type CtlAction =
   | {
       readonly does: 'request';
       readonly kv: KvRequest | LocalRequest;
-      readonly valueOnly?: true /** True for a put whose value would come from standard input. */;
+      readonly valueOnly?: true;
+      /** True for a put whose value would come from standard input. */
       readonly lacksValue?: true;
+      /** A `del` with a range end and without `--range`. */
+      readonly isImplicitRange?: true;
+      /** The error in the lines of a `txn`. */
+      readonly inputProblem?: CtlProblem;
+      /** `txn --interactive`. */
+      readonly isInteractive?: true;
+      /** A lease ID in decimal that a number cannot hold. No simulated lease has it. */
+      readonly longLeaseId?: string;
     }
   /** Renews a lease every third of its TTL (clientv3 lease.go). */
   | { readonly does: 'keepAlive'; readonly id: number }
@@ -32,6 +42,7 @@ export type CtlAction =
   | { readonly does: 'observe'; readonly name: string }
   /** A line that only sets or unsets variables. */
   | { readonly does: 'export' }
+  | { readonly does: 'version'; readonly program: string }
   | { readonly does: 'save' | 'inspect'; readonly file: string }
   | {
       readonly does: 'restore';
@@ -72,6 +83,8 @@ export interface CtlGlobals {
   readonly dialTimeout: number;
   /** The command has an https endpoint or a certificate flag. */
   readonly usesTls?: true;
+  /** --hex. */
+  readonly isHex?: true;
 }
 
 /** Returns the member name in an address: `e1`, `e1:2379`, `https://e1:2379`. */
@@ -94,6 +107,8 @@ export interface CtlArgs {
   readonly args: readonly string[];
   /** `--name` without a value is `true`. */
   readonly flags: Readonly<Record<string, string | true>>;
+  /** True under a named release, which rejects the shortcuts that the real etcdctl lacks. */
+  readonly isExact: boolean;
 }
 
 /** Definition of one etcdctl command: its name, usage, flags and parser. */
@@ -103,51 +118,58 @@ export interface CtlCommand {
   readonly usage: string;
   /** Flags with a value end in `=`. */
   readonly flags: readonly string[];
-  /** Minimum and maximum number of arguments. */
-  readonly arity: readonly [number, number];
+  /** The flags that a named release has only since a change, or `never`. */
+  readonly flagSince?: Readonly<Record<string, EtcdChange | 'never'>>;
+  /** Minimum and maximum number of arguments, and the real command's error for another number. */
+  readonly arity: readonly [min: number, max: number, error: string];
+  /** The real command ignores further arguments. Without a named release they are an error. */
+  readonly ignoresExtraArgs?: true;
   readonly parse: (input: CtlArgs) => CtlAction | CtlProblem;
+}
+
+/** Defines a command that has no flags and maps its arguments to one request. */
+export function defineSimpleCommand(
+  usage: string,
+  arityError: string,
+  request: (...args: string[]) => KvRequest | LocalRequest,
+): CtlCommand {
+  const [name = '', ...args] = usage.split(' <');
+  return {
+    name,
+    usage,
+    flags: [],
+    arity: [args.length, args.length, arityError],
+    parse: (input) => ({ does: 'request', kv: request(...input.args) }),
+  };
 }
 
 export function problem(problem: string, remedy: string): CtlProblem {
   return { problem, remedy };
 }
 
-/** Parses `key`, `key end`, `--prefix` or `--from-key`, as etcdctl's get, del and watch do. */
-export function parseKeyRange({ args, flags }: CtlArgs): KeyInterval | CtlProblem {
-  const [key = '', end] = args;
-  if (flags.prefix === true && flags['from-key'] === true)
-    return problem('`--prefix` and `--from-key` cannot be set at the same time', 'leave one out');
-  if (end !== undefined && (flags.prefix === true || flags['from-key'] === true))
-    return problem(
-      'too many arguments, only accept one argument when `--prefix` or `--from-key` is set',
-      'leave the range end out',
-    );
-  if (flags.prefix === true) return toPrefixInterval(key);
-  if (flags['from-key'] === true) return { key: key === '' ? '\0' : key, end: '\0' };
-  return { key, end: end ?? '' };
+/** The errors of a command for `--prefix` with `--from-key`, and for either with a range end. */
+interface KeyRangeErrors {
+  readonly bothFlags: string;
+  readonly formatEndWithFlag: (flag: string) => string;
 }
 
-export function parseInteger(
-  text: string | true | undefined,
-  description: string,
-  fallback = 0,
-): number | CtlProblem {
-  if (text === undefined) return fallback;
-  if (typeof text === 'string' && /^\d{1,15}$/.test(text)) return Number(text);
-  return problem(`bad ${description}: ${String(text)}`, 'write a whole number');
-}
+const KEY_RANGE_ERRORS: KeyRangeErrors = {
+  bothFlags: '`--prefix` and `--from-key` cannot be set at the same time, choose one',
+  formatEndWithFlag: () =>
+    'too many arguments, only accept one argument when `--prefix` or `--from-key` is set',
+};
 
-/** Lease IDs are written in hexadecimal. */
-export function parseLeaseId(text: string | true | undefined): number | CtlProblem {
-  if (text === undefined) return 0;
-  const id =
-    typeof text === 'string' && /^[0-9a-fA-F]{1,16}$/.test(text) ? Number.parseInt(text, 16) : null;
-  // Simulated lease IDs have 53 bits.
-  if (id !== null && Number.isSafeInteger(id)) return id;
-  return problem(
-    `bad lease ID (strconv.ParseInt: parsing "${String(text)}": invalid syntax)`,
-    'write it in hexadecimal, as `lease grant` printed it',
-  );
+/** Parses `key`, `key end`, `--prefix` or `--from-key`. */
+export function parseKeyRange(
+  { args: [key = '', end], flags }: Pick<CtlArgs, 'args' | 'flags'>,
+  errors: Partial<KeyRangeErrors> = {},
+): KeyInterval | CtlProblem {
+  const { bothFlags, formatEndWithFlag } = { ...KEY_RANGE_ERRORS, ...errors };
+  const [flag, otherFlag] = ['prefix', 'from-key'].filter((name) => flags[name] === true);
+  if (otherFlag !== undefined) return problem(bothFlags, 'leave one out');
+  if (flag === undefined) return { key, end: end ?? '' };
+  if (end !== undefined) return problem(formatEndWithFlag(flag), 'leave the range end out');
+  return flag === 'prefix' ? toPrefixInterval(key) : { key: key === '' ? '\0' : key, end: '\0' };
 }
 
 export function isCtlProblem(value: unknown): value is CtlProblem {

@@ -237,7 +237,9 @@ function coversInterval(
   interval: KeyInterval,
 ): boolean {
   const applicable = permissions.filter(({ perm }) => perm === 'READWRITE' || perm === needed);
-  const target = toBounds(interval);
+  // An empty range needs a permission for its start.
+  const bounds = toBounds(interval);
+  const target = bounds.to > bounds.from ? bounds : toBounds({ key: interval.key, end: '' });
   let reached = target.from;
   for (;;) {
     const next = applicable

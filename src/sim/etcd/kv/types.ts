@@ -186,6 +186,8 @@ export type LocalResponse =
       /** Size of the database file in bytes. */
       readonly dbSize: number;
       readonly dbSizeInUse: number;
+      /** Since etcd 3.6. */
+      readonly dbSizeQuota?: number;
       /** The leader's member ID. */
       readonly leader: string | null;
       readonly isLearner: boolean;
@@ -274,8 +276,8 @@ export interface WatchResponseBody {
   /** Revision of the member's store when the message was sent. */
   readonly revision: number;
   readonly created?: true;
-  /** Set if the server canceled the watch: the compaction revision, or 0 if there is no leader. */
-  readonly canceled?: { readonly compactRevision: number };
+  /** Set if the server canceled the watch: the compaction revision, or else 0. Without either a revision or a reason, there is no leader. */
+  readonly canceled?: { readonly compactRevision: number; readonly reason?: string };
   /** True if the member's process has exited. The client must open a new watch. */
   readonly closed?: true;
   readonly events: readonly WatchEvent[];

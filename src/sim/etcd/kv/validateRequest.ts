@@ -1,6 +1,5 @@
 /** Validates a request before it is proposed. */
 
-import { intervalContains } from '../mvcc/keys';
 import type { DeleteRequest, PutRequest, TxnOp, TxnRequest } from '../mvcc/types';
 import {
   DUPLICATE_KEY,
@@ -53,11 +52,16 @@ function checkPutRequest({
   return ignoreLease && lease !== 0 ? LEASE_PROVIDED : null;
 }
 
-function checkTxnRequest({ compare, success, failure }: TxnRequest): RpcError | null {
-  if (Math.max(compare.length, success.length, failure.length) > MAX_TXN_OPS) return TOO_MANY_OPS;
+/** A nested transaction may have only the operations that its parent leaves of the limit. */
+function checkTxnRequest(
+  { compare, success, failure }: TxnRequest,
+  maxOps = MAX_TXN_OPS,
+): RpcError | null {
+  const count = Math.max(compare.length, success.length, failure.length);
+  if (count > maxOps) return TOO_MANY_OPS;
   if (compare.some(({ key }) => key === '')) return EMPTY_KEY;
   for (const op of [...success, ...failure]) {
-    const error = op.op === 'txn' ? checkTxnRequest(op) : checkRequestFields(op);
+    const error = op.op === 'txn' ? checkTxnRequest(op, maxOps - count) : checkRequestFields(op);
     if (error !== null) return error;
   }
   return null;
@@ -69,50 +73,35 @@ interface BranchWrites {
   readonly deletes: readonly DeleteRequest[];
 }
 
-/**
- * No key may be put twice, or both put and deleted, on any path through a transaction (key.go,
- * checkIntervals).
- */
-function checkIntervals(request: TxnRequest): RpcError | null {
-  const successWrites = collectWrites(request.success);
-  const failureWrites = successWrites === null ? null : collectWrites(request.failure);
-  return successWrites === null || failureWrites === null ? DUPLICATE_KEY : null;
+/** A branch may not put a key twice, or both put and delete it (key.go, checkIntervals). */
+function checkIntervals({ success, failure }: TxnRequest): RpcError | null {
+  return collectWrites(success) === null || collectWrites(failure) === null ? DUPLICATE_KEY : null;
 }
 
-/** Returns null if a key is written twice. */
+/**
+ * Returns null if a key is written twice. As in etcd, the puts of a nested transaction are not
+ * checked against the deletes of a later one.
+ */
 function collectWrites(ops: readonly TxnOp[]): BranchWrites | null {
   const puts = new Set<string>();
   const deletes = ops.filter((op) => op.op === 'delete');
-  const nested: BranchWrites[] = [];
+  const addPut = (key: string) => {
+    const isFree = !puts.has(key) && !deletes.some((request) => overlapsDelete(request, key));
+    puts.add(key);
+    return isFree;
+  };
   for (const op of ops) {
     if (op.op !== 'txn') continue;
-    const branches = [collectWrites(op.success), collectWrites(op.failure)];
-    const branchWrites: BranchWrites[] = [];
-    for (const branch of branches) {
-      // The two branches of a transaction are mutually exclusive, but both can conflict with
-      // sibling operations.
-      if (branch === null || nested.some((writes) => writesOverlap(writes, branch))) return null;
-      branchWrites.push(branch);
-    }
-    nested.push(...branchWrites);
+    const [success, failure] = [collectWrites(op.success), collectWrites(op.failure)];
+    if (success === null || failure === null) return null;
+    // Only one of the two branches runs, so both may put the same key.
+    if (![...new Set([...success.puts, ...failure.puts])].every(addPut)) return null;
+    deletes.push(...success.deletes, ...failure.deletes);
   }
-  for (const op of ops) {
-    if (op.op !== 'put') continue;
-    if (puts.has(op.key)) return null;
-    puts.add(op.key);
-  }
-  const ownWrites = { puts, deletes };
-  if (writesOverlap(ownWrites, { puts, deletes: [] }, true)) return null;
-  if (nested.some((writes) => writesOverlap(ownWrites, writes))) return null;
-  return {
-    puts: new Set([...puts, ...nested.flatMap((writes) => [...writes.puts])]),
-    deletes: [...deletes, ...nested.flatMap((writes) => writes.deletes)],
-  };
+  return ops.every((op) => op.op !== 'put' || addPut(op.key)) ? { puts, deletes } : null;
 }
 
-function writesOverlap(a: BranchWrites, b: BranchWrites, isSelf = false): boolean {
-  const putsHitDeletes = (puts: ReadonlySet<string>, deletes: readonly DeleteRequest[]) =>
-    [...puts].some((key) => deletes.some((interval) => intervalContains(interval, key)));
-  if (putsHitDeletes(b.puts, a.deletes) || putsHitDeletes(a.puts, b.deletes)) return true;
-  return !isSelf && [...b.puts].some((key) => a.puts.has(key));
+/** etcd takes the end of an open range, NUL, literally here, so such a range overlaps no put. */
+function overlapsDelete({ key, end }: DeleteRequest, putKey: string): boolean {
+  return end === '' ? putKey === key : key <= putKey && putKey < end;
 }

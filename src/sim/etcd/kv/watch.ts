@@ -1,17 +1,20 @@
 /** Server side of watches: opens streams and sends them the store's changes. */
 
 import { getChangesSince, toWatchEvents } from '../mvcc/compact';
-import { intervalContains } from '../mvcc/keys';
-import type { KeyChange } from '../mvcc/types';
+import { createRangeRequest, intervalContains } from '../mvcc/keys';
+import type { KeyChange, KeyInterval } from '../mvcc/types';
+import { formatRpcError, PERMISSION_DENIED } from '../server/errors';
 import { sendMessage } from '../server/memberContext';
 import type { MemberBody, MemberContext } from '../types';
-import type { LocalRequest, Watcher, WatchResponseBody } from './types';
+import { checkPermission } from './auth';
+import type { KvStore, LocalRequest, Watcher, WatchResponseBody } from './types';
 
 /** Opens a watch: confirms its creation, then sends all changes since its start revision. */
 export function openWatcher(
   ctx: MemberContext,
   { id, client }: { readonly id: string; readonly client: string },
   request: Extract<LocalRequest, { op: 'watch' }>,
+  token: string | null,
 ): void {
   const { store } = ctx.member;
   const { key, end, filters, prevKv, startRev, needsLeader } = request;
@@ -19,6 +22,12 @@ export function openWatcher(
   const newWatcher: Watcher = { id, client, key, end, filters, prevKv, from, sent: 0, needsLeader };
   if (needsLeader && ctx.member.raft.lead === null) {
     sendWatchResponse(ctx, newWatcher, NO_LEADER_RESPONSE);
+    return;
+  }
+  const reason = findWatchRejection(store, request, token);
+  if (reason !== null) {
+    const canceled = { compactRevision: 0, reason };
+    sendWatchResponse(ctx, newWatcher, { created: true, canceled, events: [] });
     return;
   }
   const created = sendWatchResponse(ctx, newWatcher, { created: true, events: [] });
@@ -33,6 +42,18 @@ export function openWatcher(
   const caughtUp =
     pastEvents.length > 0 ? sendWatchResponse(ctx, created, { events: pastEvents }) : created;
   ctx.member.watchers = [...ctx.member.watchers, caughtUp];
+}
+
+/** v3rpc/watch.go, isWatchPermitted, and mvcc/watcher.go, Watch. */
+function findWatchRejection(
+  store: KvStore,
+  { key, end }: KeyInterval,
+  token: string | null,
+): string | null {
+  const interval = { key: key || '\0', end };
+  if (store.auth.enabled && checkPermission(store, createRangeRequest(interval), token) !== null)
+    return formatRpcError(PERMISSION_DENIED);
+  return end !== '' && end !== '\0' && interval.key >= end ? 'mvcc: watcher range is empty' : null;
 }
 
 const NO_LEADER_RESPONSE = { canceled: { compactRevision: 0 }, events: [] };

@@ -127,8 +127,13 @@ export function rangeKeys(store: Mvcc, request: RangeRequest, rev = store.revisi
   const all = getKeysAt(store, request, at);
   const count = all.length;
   if (request.countOnly) return { op: 'range', rev, count, kvs: [], more: false };
+  // Without a sort order or a filter, etcd reads one key more than the limit and sorts only those.
+  const { limit, sortOrder, minMod, maxMod, minCreate, maxCreate } = request;
+  const isLimited =
+    limit > 0 && sortOrder === 'NONE' && !(minMod || maxMod || minCreate || maxCreate);
+  const fetched = isLimited ? all.slice(0, limit + 1) : all;
   const matching = sortKeyValues(
-    all.filter((kv) => matchesRevisionFilters(kv, request)),
+    fetched.filter((kv) => matchesRevisionFilters(kv, request)),
     request,
   );
   const more = request.limit > 0 && matching.length > request.limit;

@@ -52,7 +52,9 @@ export function applyTxn(
 ): TxnResponse | RpcError {
   const path = compareToPath(writeTxn.store, request);
   const error = checkRequests(writeTxn.store, request, path.slice(), leases);
-  if (error !== null) return error;
+  // etcd checks all puts before any range.
+  if (error !== null)
+    return checkRequests(writeTxn.store, request, [...path], leases, false) ?? error;
   return executeTxn(writeTxn, request, path, leases);
 }
 
@@ -111,15 +113,16 @@ function checkRequests(
   request: TxnRequest,
   path: TxnPath,
   leases: LeaseAttachments,
+  checksRanges = true,
 ): RpcError | null {
   for (const op of getBranch(request, path.shift() === true)) {
     const error =
-      op.op === 'range'
+      op.op === 'range' && checksRanges
         ? checkReadRevision(store, op.rev)
         : op.op === 'put'
           ? checkPut(store, op, leases)
           : op.op === 'txn'
-            ? checkRequests(store, op, path, leases)
+            ? checkRequests(store, op, path, leases, checksRanges)
             : null;
     if (error !== null) return error;
   }

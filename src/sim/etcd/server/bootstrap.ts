@@ -7,6 +7,7 @@ import { applyCommand } from '../kv/apply';
 import type { KvLimits, Membership } from '../kv/types';
 import { getEtcdRelease, toMemberId } from '../members';
 import type { Entry, RaftOptions } from '../raft/types';
+import { hasEtcdChange } from '../release';
 import type { Disk, EtcdSpec, LogCommand, MemberConfig } from '../types';
 import { createEmptyDisk, createMemberFromDisk } from './memberDisk';
 import { createMembership, getMemberIdentity } from './membership';
@@ -81,11 +82,14 @@ function createMemberConfig(
   };
 }
 
-function getKvLimits({ quota, tick, electionTicks, preset }: EtcdSpec): KvLimits {
+function getKvLimits(spec: EtcdSpec): KvLimits {
+  const { quota, tick, electionTicks } = spec;
   return {
     quota,
     minLeaseTtl: getMinLeaseTtl(tick * electionTicks),
-    ...(preset === 'etcd-3.4' && { losesDeletion: true }),
+    ...(!hasEtcdChange(getEtcdRelease(spec), 'etcdKeepsCompactedDeletion') && {
+      losesDeletion: true,
+    }),
   };
 }
 

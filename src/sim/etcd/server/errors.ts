@@ -52,6 +52,11 @@ export const NO_SPACE: RpcError = {
 
 export const createRpcError = (grpc: GrpcCode, message: string): RpcError => ({ grpc, message });
 
+/** An error as gRPC prints it. */
+export function formatRpcError({ grpc, message }: RpcError): string {
+  return `rpc error: code = ${grpc} desc = ${message}`;
+}
+
 export const DROPPED = createRpcError('Unknown', PROPOSAL_DROPPED);
 export const NOT_FOR_LEARNER = createRpcError(
   'Unavailable',

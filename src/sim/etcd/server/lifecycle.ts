@@ -9,6 +9,7 @@ import { closeAllWatchers } from '../kv/watch';
 import { isDefaultDataDir, isSamePath } from '../paths';
 import { getTermAt, lastIndex } from '../raft/log';
 import type { Entry } from '../raft/types';
+import { hasEtcdChange } from '../release';
 import type {
   DialAnswerBody,
   DialBody,
@@ -442,7 +443,9 @@ export function restoreFromSnapshot(
   const { config, disk, status, restored } = ctx.member;
   const isInUse = disk.identity !== null || status !== 'stopped';
   if (beside === '' ? isInUse : restored && isSamePath(restored.directory, beside)) {
-    const problem = config.release === '3.4' ? 'exists' : 'not empty or could not be read';
+    const problem = hasEtcdChange(config.release, 'etcdCtlAdditions')
+      ? 'not empty or could not be read'
+      : 'exists';
     emitCall(
       ctx,
       client,

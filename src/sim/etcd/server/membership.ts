@@ -8,6 +8,7 @@ import { sha256Hex } from '../../kernel/sha256';
 import type { KvStore, LocalRequest, MemberRecord, MemberRequest, Membership } from '../kv/types';
 import { getQuorumSize } from '../raft/commit';
 import type { ConfChange, Message } from '../raft/types';
+import { hasEtcdChange } from '../release';
 import type {
   DialAnswerBody,
   MemberContext,
@@ -141,8 +142,9 @@ const HEALTH_INTERVAL_MICROS = 5_000_000;
 
 /**
  * --strict-reconfig-check: rejects a change if the voters that have ever started would be fewer
- * than a quorum of the new membership. An addition also needs every voter to be healthy, and the
- * removal of a connected voter needs a healthy quorum among the rest.
+ * than a quorum of the new membership. An addition also needs every voter to be healthy, or in later
+ * releases a quorum of the enlarged cluster. The removal of
+ * a connected voter needs a healthy quorum among the rest.
  */
 function checkStrictReconfig(ctx: MemberContext, request: MemberRequest): RpcError | null {
   const { store, config } = ctx.member;
@@ -156,7 +158,10 @@ function checkStrictReconfig(ctx: MemberContext, request: MemberRequest): RpcErr
     // Without this exception a single-member cluster could never grow.
     const isTooFew = voters.length > 1 && started.length < getQuorumSize(voters.length + 1);
     if (isTooFew && !request.isLearner) return NOT_ENOUGH_STARTED;
-    return healthy < voters.length ? UNHEALTHY : null;
+    const needed = hasEtcdChange(config.release, 'etcdMemberAddNeedsQuorum')
+      ? Math.min(voters.length, getQuorumSize(voters.length + 1))
+      : voters.length;
+    return healthy < needed ? UNHEALTHY : null;
   }
   // The leader checks promotions.
   if (request.op === 'memberPromote' || findMemberRecord(store.cluster, name)?.isLearner)

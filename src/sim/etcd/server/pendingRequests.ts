@@ -2,6 +2,8 @@
 
 import { keepIf, withItem } from '../../kernel/lists';
 import type { TxnOp, TxnRequest } from '../mvcc/types';
+import { getTermAt } from '../raft/log';
+import { hasEtcdChange } from '../release';
 import type { MemberContext, Operation, PendingRequest, RequestBody, ResponseBody } from '../types';
 import {
   createRpcError,
@@ -90,8 +92,8 @@ function getTimeoutError(ctx: MemberContext, pendingRequest: PendingRequest): Rp
     return createRpcError('Unavailable', NO_LEADER);
   // The server returns Go's context error unchanged. Only the gRPC version in 3.5 maps it to a
   // code.
-  const isV34 = ctx.member.config.release === '3.4';
-  return createRpcError(isV34 ? 'Unknown' : 'DeadlineExceeded', DEADLINE_EXCEEDED);
+  const hasCode = hasEtcdChange(ctx.member.config.release, 'etcdDeadlineCode');
+  return createRpcError(hasCode ? 'DeadlineExceeded' : 'Unknown', DEADLINE_EXCEEDED);
 }
 
 /** Answers a request if it is still pending. */
@@ -114,7 +116,7 @@ export const NO_CLIENT = '';
 
 export function sendResponse(
   ctx: MemberContext,
-  request: { readonly id: string; readonly client: string },
+  request: { readonly id: string; readonly client: string; readonly operation?: Operation },
   result: RequestResult,
 ): void {
   const { store, disk, raft } = ctx.member;
@@ -122,12 +124,14 @@ export function sendResponse(
     if (!result.ok) emitServerNote(ctx, 'refused', { request: 'member', error: result.error });
     return;
   }
+  // Only etcdctl shows the header's term.
+  const isPrinted = request.operation?.op === 'kv' && request.client.startsWith('client/');
   const body: ResponseBody = {
     type: 'Response',
     id: request.id,
     revision: store.revision,
     by: disk.identity,
-    term: raft.term,
+    term: isPrinted ? getAppliedTerm(raft) : raft.term,
     ok: result.ok,
     value: result.value,
     error: result.error,
@@ -136,6 +140,14 @@ export function sendResponse(
   };
   emitServerNote(ctx, 'answered', { request: request.id, ok: result.ok, error: result.error });
   sendMessage(ctx, request.client, body);
+}
+
+/**
+ * The term that a member reports is that of its last applied entry (etcdserver server.go, apply), so
+ * it stays the same while an isolated member campaigns.
+ */
+export function getAppliedTerm({ log, applied }: MemberContext['member']['raft']): number {
+  return getTermAt(log, applied) ?? 0;
 }
 
 export function updatePendingRequest(ctx: MemberContext, next: PendingRequest): void {
@@ -153,7 +165,7 @@ const READ_RETRY_MICROS = 500_000;
 /** Asks Raft for the index that a linearizable read must have seen. */
 export function beginRead(ctx: MemberContext, pendingRequest: PendingRequest): void {
   stepRaft(ctx, { type: 'readIndex', context: pendingRequest.id });
-  if (ctx.member.config.release === '3.4') return;
+  if (!hasEtcdChange(ctx.member.config.release, 'etcdReadIndexRetry')) return;
   const body = { type: 'READ_RETRY', id: pendingRequest.id };
   ctx.effects.push({
     kind: 'timer',

@@ -4,7 +4,7 @@ import { addCause } from '../../kernel/effects';
 import { randomInteger } from '../../kernel/random';
 import { beginDefrag } from '../kv/apply';
 import { checkPermission } from '../kv/auth';
-import { defragmentSize, fitsQuota } from '../kv/dbSize';
+import { DEFAULT_QUOTA_BYTES, defragmentSize, fitsQuota } from '../kv/dbSize';
 import { formatAlarm, toLeaseHex } from '../kv/formatRequest';
 import { findLease, forwardLeaseRequest, LeaseTracker } from '../kv/leases';
 import type {
@@ -24,13 +24,13 @@ import { checkReadRevision, rangeKeys } from '../mvcc/keys';
 import { applyTxn, WriteTxn } from '../mvcc/txn';
 import type { RangeRequest, RangeResponse, TxnRequest, TxnResponse } from '../mvcc/types';
 import type { PendingReady } from '../raft/types';
+import { type EtcdRelease, hasEtcdChange } from '../release';
 import type {
   LogCommand,
   MemberContext,
   MemberState,
   Operation,
   PendingRequest,
-  Release,
   RequestBody,
 } from '../types';
 import { readValue } from './database';
@@ -55,6 +55,7 @@ import type { RequestResult } from './pendingRequests';
 import {
   addPendingRequest,
   beginRead,
+  getAppliedTerm,
   isReadOperation,
   resolveRequest,
   sendResponse,
@@ -104,11 +105,11 @@ export function handleRequest(ctx: MemberContext, request: RequestBody): void {
  * v3rpc/util.go, isRPCSupportedForLearner. Since 3.5, interceptor.go also allows the snapshot
  * stream.
  */
-function isSupportedForLearner(operation: Operation, release: Release): boolean {
+function isSupportedForLearner(operation: Operation, release: EtcdRelease): boolean {
   if (operation.op !== 'kv')
     return operation.op === 'get' && operation.consistency !== 'linearizable';
   const { kv } = operation;
-  if (kv.op === 'snapshot') return release !== '3.4';
+  if (kv.op === 'snapshot') return hasEtcdChange(release, 'etcdLearnerSnapshot');
   return kv.op === 'status' || kv.op === 'connect' || (kv.op === 'range' && kv.serializable);
 }
 
@@ -279,6 +280,13 @@ const ROOT_ONLY_OPS: readonly LocalRequest['op'][] = [
   'memberPromote',
 ];
 
+function isRootOnly({ op }: LocalRequest, release: EtcdRelease): boolean {
+  return op === 'status'
+    ? hasEtcdChange(release, 'etcdStatusNeedsRoot') &&
+        !hasEtcdChange(release, 'etcdStatusWithoutRoot')
+    : ROOT_ONLY_OPS.includes(op);
+}
+
 function serveLocally(
   ctx: MemberContext,
   requester: Requester,
@@ -289,7 +297,7 @@ function serveLocally(
   const reply = (response: LocalResponse | KvResponse | RpcError) =>
     sendResponse(ctx, requester, toRequestResult(response));
   // A request forwarded by another member was already authorized there.
-  const needsRoot = ROOT_ONLY_OPS.includes(request.op) && !isMemberId(requester.client);
+  const needsRoot = isRootOnly(request, ctx.member.config.release) && !isMemberId(requester.client);
   const error = needsRoot ? checkPermission(store, request, operation.token ?? null) : null;
   if (error !== null) {
     reply(error);
@@ -331,7 +339,7 @@ function serveLocally(
       beginDefrag(ctx, requester);
       return;
     case 'watch':
-      openWatcher(ctx, requester, request);
+      openWatcher(ctx, requester, request, operation.token ?? null);
       return;
     case 'watchCancel':
       closeWatcher(ctx, request.id);
@@ -348,15 +356,21 @@ function serveLocally(
 /** After etcdserver v3rpc/maintenance.go, Status. */
 function getMemberStatus({ member }: MemberContext): LocalResponse {
   const { store, raft, config, sync } = member;
-  const { lead, term, commit } = sync?.raftStatusAtStart ?? raft;
+  const { lead, commit } = sync?.raftStatusAtStart ?? raft;
+  const { quota } = config.kv;
+  const hidesQuota =
+    quota === DEFAULT_QUOTA_BYTES && !hasEtcdChange(config.release, 'etcdStatusDefaultQuota');
   return {
     op: 'status',
     rev: store.revision,
     dbSize: store.bytes.allocated,
     dbSizeInUse: store.bytes.used,
+    ...(hasEtcdChange(config.release, 'etcdStorageVersion') && {
+      dbSizeQuota: hidesQuota ? 0 : quota,
+    }),
     leader: store.cluster.members[lead ?? '']?.id ?? null,
     isLearner: raft.config.learners.includes(config.name),
-    raftTerm: term,
+    raftTerm: getAppliedTerm(raft),
     raftIndex: commit,
     raftAppliedIndex: raft.applied,
     errors: [...(lead === null ? [NO_LEADER] : []), ...store.alarms.map(formatAlarm)],

@@ -69,9 +69,9 @@ describe('--user', () => {
   test.each([
     ['get x --user', 'flag needs an argument: --user'],
     ['get x --user ann', 'there is nobody to type a password'],
-    ['watch x --user ann:pw', 'there is no --user for this command here'],
+    ['lease keep-alive 7b --user ann:pw', 'there is no --user for this command here'],
     ['member list --usr ann:pw', 'unknown flag: --usr'],
-    ['txn\n\nput x 1 --user ann:pw', 'invalid txn operation: put x 1 --user ann:pw'],
+    ['txn\n\nput x 1 --user ann:pw', 'invalid txn request: put x 1 --user ann:pw'],
   ])('refuses %j', (line, message) => {
     expect(parseCtl(line)).toMatchObject({ problem: message });
   });
