@@ -55,6 +55,14 @@ export const findEtcd = createFinder({
   versionPattern: /^etcd Version: 3\.[4-9]\./,
 });
 
+export const findEtcdctl = createFinder({
+  name: 'etcdctl',
+  package: 'etcd',
+  version: '3',
+  versionArgs: ['version'],
+  versionPattern: /^etcdctl version: 3\.[4-9]\./,
+});
+
 export const findApiServer = createServerFinder('kube-apiserver');
 export const findScheduler = createServerFinder('kube-scheduler');
 export const findControllerManager = createServerFinder('kube-controller-manager');

@@ -8,6 +8,8 @@ import type { Target } from './target';
 
 /** A target imports the whole simulation, so it is loaded after the arguments are validated. */
 const TARGETS: Readonly<Record<string, () => Promise<Target<unknown, unknown>>>> = {
+  etcdctl: async () => (await import('./etcd/etcdctl')).etcdctlTarget,
+  'etcd-kv': async () => (await import('./etcd/gateway')).etcdKvTarget,
   http: async () => (await import('./http')).httpTarget,
   kubectl: async () => (await import('./kubectl')).kubectlTarget,
 };

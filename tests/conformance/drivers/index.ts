@@ -2,6 +2,7 @@ import { apiserverDriver } from './apiserver';
 import { consistencyDriver } from './consistency';
 import { controllersDriver } from './controllers';
 import { differentialDriver } from './differential';
+import { etcdctlDriver } from './etcdctl';
 import { etcdKvDriver } from './etcdKv';
 import { isRecording, kubectlDriver } from './kubectl';
 import { kubectlApplyDriver } from './kubectlApply';
@@ -21,6 +22,7 @@ const DRIVERS_BY_AREA: Readonly<Record<string, (file: unknown) => Driver | undef
   controllers: controllersDriver,
   differential: differentialDriver,
   'etcd-kv': etcdKvDriver,
+  etcdctl: () => etcdctlDriver,
   'kubectl-apply': () => kubectlApplyDriver,
   raft: () => raft,
   scheduler: () => schedulerDriver,

@@ -22,7 +22,7 @@ export const formulaDrivers = {
 
 function checkPbsRow(row: JsonObject, file: JsonObject): CaseFailure | null {
   const sample = samplePbs(parsePbsSetting(row), SEED, TRIALS);
-  const tolerance = requireNumber(file.tolerance);
+  const tolerance = requireNumber(row.tolerance ?? file.tolerance);
   // The row is JSON of the form that the README describes.
   const points = row.points as { tMs: number; pConsistent: number }[];
   const measured = points.map(({ tMs }) => ({
@@ -43,14 +43,15 @@ function parsePbsSetting(row: JsonObject): PbsSetting {
     read: requireNumber(row.R),
     write: requireNumber(row.W),
     legs: { W: parseLeg(W as JsonObject), A: others, R: others, S: others },
-    wanOneWay: row.wan === undefined ? null : parseWanDelay(row.wan as JsonObject),
+    wanOneWay: row.wan ? parseWanDelay(row.wan as JsonObject) : null,
   };
 }
 
+/** The defaults are the README's. */
 function parseWanDelay({
-  localReplicas,
-  remoteOneWayMs,
-  writerAndReaderRegion,
+  localReplicas = 1,
+  remoteOneWayMs = 75,
+  writerAndReaderRegion = 'independent, uniform',
 }: JsonObject): number {
   if (localReplicas !== 1 || writerAndReaderRegion !== 'independent, uniform')
     throw new Error('a layout of regions that the README does not know');
@@ -73,11 +74,12 @@ function parseLeg(raw: JsonObject): LegDistribution {
 
 function checkFormulaRow(row: JsonObject): CaseFailure | null {
   if ('pMiss' in row) {
-    const { N, R, W, k, pMiss } = row;
+    const { N, R, W, k = 1, pMiss } = row;
     const size = { replicas: requireNumber(N), read: requireNumber(R), write: requireNumber(W) };
-    // The vectors are written with six decimals.
-    const actual = Number(getMissProbability(size, requireNumber(k)).toFixed(6));
-    return actual === pMiss ? null : createFailure(pMiss, actual, 'another chance to miss');
+    const actual = getMissProbability(size, requireNumber(k));
+    // The vectors are rounded to six decimals.
+    const isSame = Math.abs(actual - requireNumber(pMiss)) <= 5.0001e-7;
+    return isSame ? null : createFailure(pMiss, actual, 'another chance to miss');
   }
   const roundTrips = row.rttsMsToOtherMembers as number[];
   const actual = getAckLatency(roundTrips, requireNumber(row.acksNeededIncludingSelf));

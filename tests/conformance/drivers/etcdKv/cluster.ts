@@ -1,9 +1,11 @@
 import { dispatchAction } from '../../../../src/actions/registry';
 import { readDocument } from '../../../../src/scenario/read';
+import type { ClientState } from '../../../../src/sim/client/types';
 import { createClusterSystem, createInitialWorld } from '../../../../src/sim/cluster';
 import type { ClusterWorld } from '../../../../src/sim/contract';
 import type { WatchResponseBody } from '../../../../src/sim/etcd/kv/types';
-import type { Operation, ResponseBody } from '../../../../src/sim/etcd/types';
+import { findMember } from '../../../../src/sim/etcd/members';
+import type { MemberState, Operation, ResponseBody } from '../../../../src/sim/etcd/types';
 import { step } from '../../../../src/sim/kernel/step';
 import type { Body, SimEvent } from '../../../../src/sim/kernel/types';
 import { getComponentModules } from '../../../support/components';
@@ -13,22 +15,36 @@ const CLIENT = 'client/probe';
 /** Longer than any response takes. */
 const RESPONSE_TIMEOUT = 30 * SECOND;
 
-/** An etcd 3.4 cluster with one client, which records the responses it receives. */
+/** A run must know the hosts of the members that its commands may add. */
+const ADDED_MEMBERS = ['e4', 'e5'].map((member) => ({ do: 'addMember', member }));
+
+export interface ClusterOptions {
+  readonly etcdVersion: string;
+  readonly members: number;
+  readonly quota?: number | undefined;
+  /** The index of the member that leads at the start. */
+  readonly leader?: number;
+}
+
+/** An etcd cluster with one client, which records the responses it receives. */
 export class EtcdVectorCluster {
   private readonly system;
   private world: ClusterWorld;
   private readonly responses = new Map<string, ResponseBody>();
   private readonly watchMessages = new Map<string, WatchResponseBody[]>();
   private sent = 0;
+  /** Receives each event of the client. */
+  onClientEvent: (event: SimEvent) => void = () => {};
 
-  constructor(members: number, quota: number | null) {
+  constructor({ etcdVersion, members, quota, leader = 0 }: ClusterOptions) {
     const read = readDocument({
       apiVersion: 'orrery/v1',
       kind: 'Scenario',
       metadata: { name: 'vectors', title: 'Vectors' },
       until: '3600s',
+      etcdVersion,
       cluster: {
-        etcd: { preset: 'etcd-3.4', members, ...(quota !== null && { quota }) },
+        etcd: { members, ...(quota !== undefined && { quota }) },
         clients: [{ name: 'probe', loop: 'none' }],
       },
     });
@@ -40,8 +56,47 @@ export class EtcdVectorCluster {
       getComponentModules(cluster),
       dispatchAction,
     );
-    this.world = createInitialWorld(this.system, cluster, getComponentModules(cluster), 42, []);
-    this.run(this.world.at + 5 * SECOND);
+    this.world = createInitialWorld(
+      this.system,
+      cluster,
+      getComponentModules(cluster),
+      42,
+      ADDED_MEMBERS,
+    );
+    this.wait(5);
+    const current = Number(this.getMember(0).raft.lead?.slice(1)) - 1;
+    if (current !== leader)
+      this.request({ op: 'kv', kv: { op: 'moveLeader', member: `e${leader + 1}` } }, current);
+    this.wait(1);
+  }
+
+  /** The current time in seconds. */
+  get seconds(): number {
+    return this.world.at / SECOND;
+  }
+
+  get client(): ClientState {
+    return this.world.entities.get(CLIENT)?.state as ClientState;
+  }
+
+  getMember(index: number): MemberState {
+    return findMember(this.world, `e${index + 1}`) as MemberState;
+  }
+
+  /** Runs an etcdctl command on e1. Returns whether it ended in time; otherwise it is killed. */
+  runCommand(command: string, limitSeconds: number): boolean {
+    this.post(CLIENT, { type: 'ETCDCTL', command, member: 'e1', timeout: 5 * SECOND } as Body);
+    const isRunning = () =>
+      this.client.commands.length + this.client.keepAlives.length > 0 ||
+      this.client.watches.some(({ state }) => state !== 'canceled');
+    const limit = this.seconds + limitSeconds;
+    do this.wait(0.05);
+    while (isRunning() && this.seconds < limit);
+    if (!isRunning()) return true;
+    this.onClientEvent = () => {};
+    this.post(CLIENT, { type: 'QUIT', signal: 'KILL' } as Body);
+    this.wait(0.05);
+    return false;
   }
 
   /** Sends a request to a member and returns its response. */
@@ -64,21 +119,25 @@ export class EtcdVectorCluster {
   /** Returns the messages that a watch has received since the last read. */
   read(id: string): WatchResponseBody[] {
     this.wait(1);
-    const heard = this.watchMessages.get(id) ?? [];
+    const messages = this.watchMessages.get(id) ?? [];
     this.watchMessages.set(id, []);
-    return heard;
+    return messages;
   }
 
   wait(seconds: number): void {
-    this.run(this.world.at + seconds * SECOND);
+    this.run(this.world.at + Math.round(seconds * SECOND));
   }
 
   stop(member: number): void {
     this.post(`etcd/e${member + 1}`, { type: 'STOP', signal: 'KILL' } as Body);
   }
 
+  /** Starts a member and waits until it serves clients, if it can. */
   start(member: number): void {
     this.post(`etcd/e${member + 1}`, { type: 'START' });
+    this.until(
+      () => this.getMember(member).status === 'running' && this.getMember(member).joining === null,
+    );
   }
 
   private send(operation: Operation, member: number): string {
@@ -116,9 +175,11 @@ export class EtcdVectorCluster {
     }
   }
 
-  private applyStep([world, { to, body }]: readonly [ClusterWorld, SimEvent]): void {
+  private applyStep([world, event]: readonly [ClusterWorld, SimEvent]): void {
+    const { to, body } = event;
     this.world = world;
     if (to !== CLIENT) return;
+    this.onClientEvent(event);
     // Members send a client only these two message types.
     if (body.type === 'Response') {
       const answer = body as ResponseBody;

@@ -55,7 +55,7 @@ export function toKvRequest(op: VectorOp): KvRequest | LocalRequest {
       return {
         op: op.op,
         role: asString(op.role),
-        perm: op.perm as Permission['perm'],
+        perm: (op.perm ?? 'READ') as Permission['perm'],
         ...toInterval(op),
       };
     default:
@@ -96,21 +96,23 @@ function toTxnOp(op: VectorOp): TxnOp {
     case 'txn':
       return {
         op: 'txn',
-        compare: (op.compare as VectorOp[]).map(toCompare),
-        success: (op.success as VectorOp[]).map(toTxnOp),
-        failure: (op.failure as VectorOp[]).map(toTxnOp),
+        compare: ((op.compare ?? []) as VectorOp[]).map(toCompare),
+        success: ((op.success ?? []) as VectorOp[]).map(toTxnOp),
+        failure: ((op.failure ?? []) as VectorOp[]).map(toTxnOp),
       };
     default:
       throw new Error(`no operation of a transaction: ${op.op}`);
   }
 }
 
+/** An omitted field has protobuf's default. */
 function toCompare(compare: VectorOp): Compare {
+  const target = (compare.target ?? 'VERSION') as Compare['target'];
   return {
     ...toInterval(compare),
-    target: compare.target as Compare['target'],
-    result: compare.result as Compare['result'],
-    value: compare.value as string | number,
+    target,
+    result: (compare.result ?? 'EQUAL') as Compare['result'],
+    value: target === 'VALUE' ? asString(compare.value) : asNumber(compare.value),
   };
 }
 
@@ -125,6 +127,7 @@ function asString(value: unknown): string {
   return typeof value === 'string' ? value : '';
 }
 
+/** The JSON gateway writes 64-bit numbers as strings. */
 function asNumber(value: unknown): number {
-  return typeof value === 'number' ? value : 0;
+  return Number(value ?? 0);
 }

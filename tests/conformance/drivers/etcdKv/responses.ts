@@ -2,7 +2,7 @@
 
 import type { WatchResponseBody } from '../../../../src/sim/etcd/kv/types';
 import type { KeyValue, TxnOpResponse } from '../../../../src/sim/etcd/mvcc/types';
-import { DEADLINE_EXCEEDED, type GrpcCode, TIMEOUT } from '../../../../src/sim/etcd/server/errors';
+import type { GrpcCode } from '../../../../src/sim/etcd/server/errors';
 import type { ResponseBody } from '../../../../src/sim/etcd/types';
 
 type VectorResponse = Record<string, unknown>;
@@ -57,8 +57,7 @@ export function toVectorResponse(body: ResponseBody): VectorResponse {
 }
 
 export function toVectorError({ error, grpc = 'Unknown' }: ResponseBody): VectorResponse {
-  const gaveUp = error === DEADLINE_EXCEEDED || error === TIMEOUT;
-  return { grpc, message: error, http: HTTP_STATUS[grpc], ...(gaveUp && { gaveUp: 'no quorum' }) };
+  return { grpc, message: error, http: HTTP_STATUS[grpc] };
 }
 
 function toVectorOpResponse(response: TxnOpResponse): VectorResponse {

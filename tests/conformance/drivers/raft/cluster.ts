@@ -52,7 +52,8 @@ export function createCluster(config: JsonObject): VectorCluster {
     downLinks: new Set(),
     invariants: createInvariantState(),
   };
-  const nodes = (config.nodes ?? []) as JsonObject[];
+  const nodes = (config.nodes ??
+    [config.voters ?? [], config.learners ?? []].flat().map((id) => ({ id }))) as JsonObject[];
   for (const raw of [...nodes].sort((a, b) => compareIds(String(a.id), String(b.id)))) {
     const merged = { ...config, ...raw };
     for (const key of Object.keys(merged)) {
@@ -128,9 +129,14 @@ export function applyInput(
   return refusal;
 }
 
-export function getRunningNode(cluster: VectorCluster, id: string): VectorNode {
+export function getNode(cluster: VectorCluster, id: string): VectorNode {
   const node = cluster.nodes.get(id);
   if (node === undefined) throw new Error(`there is no node ${id}`);
+  return node;
+}
+
+export function getRunningNode(cluster: VectorCluster, id: string): VectorNode {
+  const node = getNode(cluster, id);
   if (!node.running) throw new Error(`node ${id} is down`);
   return node;
 }
@@ -179,8 +185,7 @@ function settle(cluster: VectorCluster, id: string): void {
 }
 
 export function restartNode(cluster: VectorCluster, id: string): void {
-  const node = cluster.nodes.get(id);
-  if (node === undefined || node.running) throw new Error(`node ${id} is not down`);
+  const node = getNode(cluster, id);
   const { options, term, vote, commit, log, config, applied } = node.state;
   const before = node.state;
   node.state = createRaft({ id, options, hardState: { term, vote, commit }, log, config, applied });

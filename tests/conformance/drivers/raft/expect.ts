@@ -4,7 +4,7 @@ import type { MemberId, RaftState } from '../../../../src/sim/etcd/raft/types';
 import { canonicalJson } from '../../../../src/sim/kernel/json';
 import { compareLoosely, omitZeroValues } from '../compare';
 import type { CaseFailure } from '../types';
-import { getRunningNode, type VectorCluster } from './cluster';
+import { getNode, type VectorCluster } from './cluster';
 import { formatEntry, formatMessage, type JsonObject } from './format';
 
 /** Checks a Raft vector step's expectations. Only the fields that it names are compared. */
@@ -22,7 +22,7 @@ export function checkExpectations(
 function checkPart(cluster: VectorCluster, key: string, value: unknown): CaseFailure | null {
   if (key === 'nodes') {
     for (const [id, fields] of Object.entries(value as Record<string, JsonObject>)) {
-      const { state } = cluster.nodes.get(id) ?? getRunningNode(cluster, id);
+      const { state } = getNode(cluster, id);
       const failure = checkNode(id, state, fields);
       if (failure !== null) return failure;
     }
@@ -39,7 +39,7 @@ function checkPart(cluster: VectorCluster, key: string, value: unknown): CaseFai
   }
   if (key === 'reads') {
     for (const [id, reads] of Object.entries(value as JsonObject)) {
-      const failure = compareLoosely(`reads of ${id}`, reads, getRunningNode(cluster, id).reads);
+      const failure = compareLoosely(`reads of ${id}`, reads, getNode(cluster, id).reads);
       if (failure !== null) return failure;
     }
     return null;

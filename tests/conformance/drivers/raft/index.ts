@@ -35,21 +35,13 @@ function runQuorumCase(testCase: JsonObject): CaseFailure | null {
     outgoing: ((testCase.outgoing ?? []) as number[]).map(String),
   };
   const expected = testCase.expect as JsonObject;
-  if ('committed' in expected) {
-    const acked = (testCase.acked ?? {}) as Record<string, number>;
-    const index = getCommittedIndex(halves, (id) => acked[id]);
-    return compareLoosely(
-      'committed',
-      expected.committed,
-      Number.isFinite(index) ? index : 'infinity',
-    );
-  }
+  const acked = (testCase.acked ?? {}) as Record<string, number>;
   const votes = (testCase.votes ?? {}) as Record<string, boolean>;
-  return compareLoosely(
-    'result',
-    expected.result,
-    getVoteResult(halves, (id) => votes[id]),
-  );
+  const index = getCommittedIndex(halves, (id) => acked[id]);
+  return compareLoosely('quorum', expected, {
+    ...('committed' in expected && { committed: Number.isFinite(index) ? index : 'infinity' }),
+    ...('result' in expected && { result: getVoteResult(halves, (id) => votes[id]) }),
+  });
 }
 
 function runConfChangeCase(testCase: JsonObject): CaseFailure | null {
@@ -91,10 +83,17 @@ function runClusterCase(testCase: JsonObject, pick?: MessagePicker): CaseFailure
     if (step.do !== undefined) {
       const handler = handlers[String(step.do)];
       if (handler === undefined) throw new Error(`unknown step: ${String(step.do)}`);
+      const error = handler(cluster, step);
+      // Only `dropped` names an error. Any other value asks for a failure of any kind.
+      const expected = step.error
+        ? step.error === 'dropped'
+          ? 'dropped'
+          : (error ?? step.error)
+        : null;
       const failure = compareLoosely(
         `step ${position + 1}, ${String(step.do)}: error`,
-        step.error ?? null,
-        handler(cluster, step),
+        expected,
+        error,
       );
       if (failure !== null) return failure;
     }

@@ -2,6 +2,7 @@ import type { ConfChange, Message, RaftInput } from '../../../../src/sim/etcd/ra
 import {
   applyInput,
   deliverMessage,
+  getNode,
   getRunningNode,
   restartNode,
   type VectorCluster,
@@ -32,8 +33,8 @@ export function createStepHandlers(
     propose: (cluster, step) =>
       callNode(cluster, step, {
         type: 'propose',
-        data: step.data === '' ? null : step.data,
-        size: String(step.data).length,
+        data: step.data || null,
+        size: String(step.data ?? '').length,
       }),
     confChange: (cluster, step) =>
       callNode(cluster, step, { type: 'proposeConfChange', change: parseConfChange(step) }),
@@ -45,7 +46,7 @@ export function createStepHandlers(
     transferLeader: (cluster, step) =>
       callNode(cluster, step, { type: 'transferLeader', to: String(step.to) }),
     readIndex: (cluster, step) =>
-      callNode(cluster, step, { type: 'readIndex', context: String(step.ctx) }),
+      callNode(cluster, step, { type: 'readIndex', context: String(step.ctx ?? '') }),
     forgetLeader: createInputHandler({ type: 'forgetLeader' }),
     reportUnreachable: (cluster, step) =>
       callNode(cluster, step, { type: 'reportUnreachable', peer: String(step.peer) }),
@@ -66,8 +67,9 @@ export function createStepHandlers(
     stabilize: (cluster, step) => stabilize(cluster, step, pick),
     inject: (cluster, step) => {
       const message = parseMessage(step.msg as JsonObject);
-      applyInput(cluster, message.to, { type: 'message', message });
-      return null;
+      if (!getNode(cluster, message.to).running) return null;
+      const refusal = applyInput(cluster, message.to, { type: 'message', message });
+      return refusal?.error ?? null;
     },
     isolate: (cluster, step) => {
       for (const other of cluster.nodes.keys()) {
@@ -87,7 +89,7 @@ export function createStepHandlers(
       return null;
     },
     crash: (cluster, step) => {
-      getRunningNode(cluster, String(step.node)).running = false;
+      getNode(cluster, String(step.node)).running = false;
       return null;
     },
     restart: (cluster, step) => {
