@@ -17,3 +17,22 @@ export type Update<T> = (value: T, change: Partial<T>) => T;
 export function defineUpdate<T extends object>(copy: (value: T) => AllFields<T>): Update<T> {
   return (value, change) => Object.assign(copy(value), change) as T;
 }
+
+/**
+ * Returns `{ ...base, ...fields }`. Use it in hot code that adds fields: in Node 20, a literal that
+ * starts with a spread and then adds a field gets a new hidden class every time, so that no read of
+ * the result is ever cached. `node --log-maps` shows such lines. Input that is not decoded yet
+ * needs the spread, because it may have the key `__proto__`.
+ */
+export function extend<B extends object, F extends object>(
+  base: B,
+  fields: F,
+): Omit<B, keyof F> & F {
+  return Object.assign({}, base, fields);
+}
+
+/** Returns a copy without a key. `delete` would turn the copy into a slow hash table. */
+export function omitKey<T extends object, K extends keyof T>(value: T, key: K): Omit<T, K> {
+  const { [key]: _, ...rest } = value;
+  return rest;
+}

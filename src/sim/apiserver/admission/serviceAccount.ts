@@ -1,6 +1,7 @@
 /** The ServiceAccount admission plugin. */
 
 import { randomInteger } from '../../kernel/random';
+import { extend } from '../../kernel/update';
 import { buildApiPath } from '../../kube/api';
 import type { KubeObject, Pod, PodSpec, Status } from '../../kube/types';
 import { serviceAccountKind } from '../kinds/configKinds';
@@ -168,7 +169,7 @@ function mountToken(ctx: ApiServerContext, pod: Pod): Pod {
     const { volumeMounts = [] } = container;
     return volumeMounts.some(({ mountPath }) => mountPath === TOKEN_MOUNT_PATH)
       ? container
-      : { ...container, volumeMounts: [...volumeMounts, mount] };
+      : extend(container, { volumeMounts: [...volumeMounts, mount] });
   });
   return mounted === pod || existingName !== undefined
     ? mounted

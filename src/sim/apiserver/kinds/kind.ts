@@ -4,6 +4,7 @@
  */
 
 import { isSameJson } from '../../kernel/json';
+import { omitKey } from '../../kernel/update';
 import type { Resource } from '../../kube/api';
 import type { Release } from '../../kube/release';
 import type { KubeObject } from '../../kube/types';
@@ -197,10 +198,7 @@ export function withField(object: KubeObject, name: string, value: unknown): Kub
 }
 
 function omitField(object: KubeObject, field: string): KubeObject {
-  if (!(field in object)) return object;
-  const rest: Record<string, unknown> = { ...object };
-  delete rest[field];
-  return rest as unknown as KubeObject; // only that field is missing
+  return field in object ? (omitKey(object, field as never) as KubeObject) : object;
 }
 
 /** Keeps the old status, which is written through its own subresource. */

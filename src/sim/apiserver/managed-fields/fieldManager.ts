@@ -5,6 +5,7 @@
  */
 
 import { canonicalJson, isSameJson } from '../../kernel/json';
+import { extend } from '../../kernel/update';
 import { formatTimestamp } from '../../kube/time';
 import type { KubeObject, ManagedFieldsEntry, Status } from '../../kube/types';
 import type { Kind } from '../kinds/kind';
@@ -350,7 +351,7 @@ export function withManagedFields(
 function setManagedFields(object: KubeObject, entries: ManagedFields): KubeObject {
   if ((object.metadata.managedFields ?? NO_ENTRIES) === entries) return object;
   if (entries.length > 0)
-    return { ...object, metadata: { ...object.metadata, managedFields: entries } };
+    return { ...object, metadata: extend(object.metadata, { managedFields: entries }) };
   const { managedFields: _, ...metadata } = object.metadata;
   return { ...object, metadata };
 }

@@ -304,15 +304,18 @@ function decodeEntries(
   state: DecodeState,
 ): Readonly<Record<string, unknown>> {
   let next: Record<string, unknown> | null = null;
+  let hasRemoved = false;
   for (const key in value) {
     const element = value[key];
     const decoded = decodeEntry(element, key, state);
     if (decoded === element && decoded !== undefined) continue;
     next ??= { ...value };
-    if (decoded === undefined) delete next[key];
-    else next[key] = decoded;
+    next[key] = decoded;
+    hasRemoved ||= decoded === undefined;
   }
-  return next ?? value;
+  if (next === null || !hasRemoved) return next ?? value;
+  // `delete` would turn the object into a slow hash table.
+  return Object.fromEntries(Object.entries(next).filter(([, element]) => element !== undefined));
 }
 
 function decodeQuantity(value: unknown, state: DecodeState): unknown {

@@ -5,6 +5,7 @@
  */
 
 import type { TxnResponse } from '../../etcd/mvcc/types';
+import { extend } from '../../kernel/update';
 import { setProcessTimer, updateState } from '../../kube/processLifecycle';
 import { hasChange } from '../../kube/release';
 import { formatTimestamp } from '../../kube/time';
@@ -108,13 +109,12 @@ function buildWrites(
         ? []
         : buildOptimisticTxn(key, object, Number(existing.metadata.resourceVersion));
     }
-    const metadata = {
-      ...desired.metadata,
+    const metadata = extend(desired.metadata, {
       uid: generateUid(usesOwnRandomStream ? { ...ctx, self: key } : ctx),
       creationTimestamp,
       resourceVersion: '',
       ...(kind.renewed !== null && { generation: 1 }),
-    };
+    });
     return buildOptimisticTxn(key, { apiVersion: kind.apiVersion, ...desired, metadata }, 0);
   });
 }

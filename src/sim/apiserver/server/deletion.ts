@@ -3,6 +3,7 @@
  * (registry/rest/delete.go, store.go).
  */
 
+import { extend } from '../../kernel/update';
 import type { ApiRequest } from '../../kube/api';
 import { buildApiPath } from '../../kube/api';
 import { formatTimestamp, toRunMicros } from '../../kube/time';
@@ -201,12 +202,11 @@ function markDeleted(
 ): KubeObject {
   const { generation, deletionTimestamp } = before.metadata;
   const isNew = generation !== undefined && deletionTimestamp === undefined;
-  const metadata: ObjectMeta = {
-    ...before.metadata,
-    ...(isNew && { generation: generation + 1 }),
+  const metadata: ObjectMeta = extend(before.metadata, {
     deletionTimestamp: formatTimestamp(epoch, getDeletionTime(seconds)),
     deletionGracePeriodSeconds: seconds,
-  };
+    ...(isNew && { generation: generation + 1 }),
+  });
   return { ...before, metadata };
 }
 

@@ -9,7 +9,7 @@ import type { KeyValue, TxnRequest } from '../../etcd/mvcc/types';
 import { DEADLINE_EXCEEDED, LEADER_CHANGED, NO_LEADER, TIMEOUT } from '../../etcd/server/errors';
 import { isReadOperation } from '../../etcd/server/pendingRequests';
 import type { RequestBody, ResponseBody } from '../../etcd/types';
-import type { AllFields } from '../../kernel/update';
+import { type AllFields, extend } from '../../kernel/update';
 import type { StepContext } from '../../kube/processLifecycle';
 import { setProcessTimer, updateState } from '../../kube/processLifecycle';
 import type { KubeObject } from '../../kube/types';
@@ -251,9 +251,8 @@ const MAX_RECENT_WRITES = 4096;
  * packed managedFields.
  */
 function encodeStoredObject(key: string, object: KubeObject): string {
-  const metadata: Record<string, unknown> = { ...object.metadata };
-  metadata.resourceVersion = undefined;
-  metadata.managedFields = object.metadata.managedFields?.map(packEntry);
+  const managedFields = object.metadata.managedFields?.map(packEntry);
+  const metadata = extend(object.metadata, { resourceVersion: undefined, managedFields });
   const value = JSON.stringify({ ...object, metadata });
   if (recentWrites.size >= MAX_RECENT_WRITES) recentWrites.clear();
   recentWrites.set(key, { value, object });
@@ -281,5 +280,5 @@ function parseStoredValue(value: string): KubeObject {
 }
 
 export function withResourceVersion(object: KubeObject, revision: number): KubeObject {
-  return { ...object, metadata: { ...object.metadata, resourceVersion: String(revision) } };
+  return { ...object, metadata: extend(object.metadata, { resourceVersion: String(revision) }) };
 }

@@ -5,6 +5,7 @@
 
 import { applyPatch, type Operation } from 'rfc6902';
 import { isSameJson } from '../../kernel/json';
+import { omitKey } from '../../kernel/update';
 import marks from '../merging.json' with { type: 'json' };
 import { API_TYPES } from './decoding';
 
@@ -84,36 +85,48 @@ interface MergeState {
   error: string;
 }
 
+/** Returns `before` itself if nothing changes, so that later stages can skip it. */
 function mergeMap(type: string, before: Fields, patch: Fields, state: MergeState): Fields {
-  const { [PATCH_DIRECTIVE]: directive, [RETAIN_KEYS_DIRECTIVE]: retained, ...rest } = patch;
+  const { [PATCH_DIRECTIVE]: directive, [RETAIN_KEYS_DIRECTIVE]: retained } = patch;
   if (directive === 'delete') return {};
-  if (directive === 'replace') return withoutNulls(rest);
+  if (directive === 'replace')
+    return withoutNulls(omitKey(omitKey(patch, PATCH_DIRECTIVE), RETAIN_KEYS_DIRECTIVE));
   if (directive !== undefined && directive !== 'merge')
     state.error = `unknown patch type: ${directive} in map`;
-  const next: Record<string, unknown> = Array.isArray(retained)
+  let next: Record<string, unknown> = Array.isArray(retained)
     ? Object.fromEntries(Object.entries(before).filter(([key]) => retained.includes(key)))
-    : { ...before };
-  for (const [key, value] of Object.entries(rest)) {
-    if (key.startsWith(SET_ORDER_PREFIX)) {
+    : before;
+  const setField = (name: string, value: unknown) => {
+    if (value === next[name]) return;
+    if (value === undefined) next = omitKey(next, name);
+    else {
+      if (next === before) next = { ...before };
+      next[name] = value;
+    }
+  };
+  for (const key in patch) {
+    const value = patch[key];
+    if (key === PATCH_DIRECTIVE || key === RETAIN_KEYS_DIRECTIVE) continue;
+    const isDirective = key[0] === '$';
+    if (isDirective && key.startsWith(SET_ORDER_PREFIX)) {
       const name = key.slice(SET_ORDER_PREFIX.length);
       // Together with changes to the list, the directive positions them. Alone, it only reorders.
-      if (!(name in rest) && Array.isArray(next[name]))
-        next[name] = mergeList(type, name, next[name], [], value, state);
-    } else if (key.startsWith(DELETE_PRIMITIVE_PREFIX)) {
+      if (!(name in patch) && Array.isArray(next[name]))
+        setField(name, mergeList(type, name, next[name], [], value, state));
+    } else if (isDirective && key.startsWith(DELETE_PRIMITIVE_PREFIX)) {
       const name = key.slice(DELETE_PRIMITIVE_PREFIX.length);
       if (Array.isArray(next[name]))
-        next[name] = next[name].filter(
-          (element) => !(value as readonly unknown[]).includes(element),
+        setField(
+          name,
+          next[name].filter((element) => !(value as readonly unknown[]).includes(element)),
         );
-    } else if (value === null) delete next[key];
-    else if (Array.isArray(value)) {
-      const list = mergeList(type, key, next[key], value, rest[SET_ORDER_PREFIX + key], state);
-      next[key] = list;
+    } else if (Array.isArray(value)) {
+      const list = mergeList(type, key, next[key], value, patch[SET_ORDER_PREFIX + key], state);
       // Go omits a list that has become empty.
-      if (list.length === 0) delete next[key];
+      setField(key, list.length === 0 ? undefined : list);
     } else if (isJsonObject(value))
-      next[key] = mergeMap(getItemType(type, key), asObject(next[key]), value, state);
-    else next[key] = value;
+      setField(key, mergeMap(getItemType(type, key), asObject(next[key]), value, state));
+    else setField(key, value ?? undefined);
   }
   return next;
 }
@@ -139,10 +152,8 @@ export function getItemType(type: string, field: string): string {
     ? ''
     : (fields as Readonly<Record<string, string>> | undefined);
   // Ephemeral containers merge like containers.
-  const typeName = (structFields === '' ? '' : (structFields?.[field] ?? '')).replace(
-    /^\[\]|!$/g,
-    '',
-  );
+  const text = structFields === '' ? '' : (structFields?.[field] ?? '');
+  const typeName = text.slice(text.startsWith('[]') ? 2 : 0, text.endsWith('!') ? -1 : undefined);
   return typeName === 'EphemeralContainer' ? 'Container' : typeName;
 }
 
@@ -157,6 +168,7 @@ function mergeList(
   const live: readonly unknown[] = Array.isArray(before) ? before : [];
   const key = getMergeKey(type, field);
   if (key === null) return patch;
+  const itemType = getItemType(type, field);
   const isSame = (a: unknown, b: unknown) =>
     key === '' ? a === b : isSameJson(asObject(a)[key], asObject(b)[key]);
   const isReplace = patch.some(
@@ -170,9 +182,7 @@ function mergeList(
   if (before === undefined && order === undefined)
     return patch
       .filter((element) => asObject(element)[PATCH_DIRECTIVE] === undefined)
-      .map((element) =>
-        isJsonObject(element) ? mergeMap(getItemType(type, field), {}, element, state) : element,
-      );
+      .map((element) => (isJsonObject(element) ? mergeMap(itemType, {}, element, state) : element));
   let items = [...live];
   for (const element of patch) {
     const at = items.findIndex((item) => isSame(item, element));
@@ -187,12 +197,15 @@ function mergeList(
     if (element[PATCH_DIRECTIVE] === 'delete')
       items = items.filter((item) => !isSame(item, element));
     else {
-      const merged = mergeMap(getItemType(type, field), asObject(items[at]), element, state);
+      const merged = mergeMap(itemType, asObject(items[at]), element, state);
       if (at < 0) items.push(merged);
       else items[at] = merged;
     }
   }
-  return orderMergedItems(items, Array.isArray(order) ? order : patch, live, isSame);
+  const ordered = orderMergedItems(items, Array.isArray(order) ? order : patch, live, isSame);
+  return ordered.length === live.length && ordered.every((item, i) => item === live[i])
+    ? live
+    : ordered;
 }
 
 /**
@@ -205,18 +218,20 @@ function orderMergedItems(
   live: readonly unknown[],
   isSame: (a: unknown, b: unknown) => boolean,
 ): readonly unknown[] {
-  const findPosition = (list: readonly unknown[], item: unknown) =>
-    list.findIndex((element) => isSame(element, item));
-  const named = items.filter((item) => findPosition(order, item) >= 0);
-  named.sort((a, b) => findPosition(order, a) - findPosition(order, b));
-  const others = items.filter((item) => findPosition(order, item) < 0);
-  others.sort((a, b) => findPosition(live, a) - findPosition(live, b));
+  const positions = items.map((item) => ({
+    item,
+    inOrder: order.findIndex((element) => isSame(element, item)),
+    inLive: live.findIndex((element) => isSame(element, item)),
+  }));
+  const named = positions
+    .filter(({ inOrder }) => inOrder >= 0)
+    .sort((a, b) => a.inOrder - b.inOrder);
+  const others = positions.filter(({ inOrder }) => inOrder < 0).sort((a, b) => a.inLive - b.inLive);
   const result: unknown[] = [];
   while (named.length > 0 || others.length > 0) {
-    const [left, right] = [others[0], named[0]];
-    const [a, b] = [findPosition(live, left), findPosition(live, right)];
-    const takeOther = named.length === 0 || (others.length > 0 && a >= 0 && b >= 0 && a < b);
-    result.push(takeOther ? others.shift() : named.shift());
+    const a = others[0]?.inLive ?? -1;
+    const takeOther = named[0] === undefined || (a >= 0 && a < named[0].inLive);
+    result.push((takeOther ? others : named).shift()?.item);
   }
   return result;
 }

@@ -7,6 +7,7 @@ import { createRangeRequest } from '../../etcd/mvcc/keys';
 import type { RangeResponse, TxnResponse } from '../../etcd/mvcc/types';
 import type { ResponseBody } from '../../etcd/types';
 import { assert } from '../../kernel/assert';
+import { extend } from '../../kernel/update';
 import type { ApiRequest, ApiResponse } from '../../kube/api';
 import { addNote, setProcessTimer, updateState } from '../../kube/processLifecycle';
 import { isFeatureEnabled } from '../../kube/release';
@@ -251,7 +252,11 @@ export function sendReply(ctx: ApiServerContext, inFlight: InFlightRequest, outc
   listener?.(inFlight, outcome);
   const { id, method, path } = request;
   const note = { request: id, method, path, code };
-  addNote(ctx, 'replied', code < 400 ? note : { ...note, stage, message: getErrorMessage(body) });
+  addNote(
+    ctx,
+    'replied',
+    code < 400 ? note : extend(note, { stage, message: getErrorMessage(body) }),
+  );
   auditResponse(ctx, inFlight, outcome);
   // Responses to loopback requests do not cross the network.
   if (request.client === ctx.self) {

@@ -1,5 +1,6 @@
 /** Subresources, each of which writes only its own part of an object. */
 
+import { extend, omitKey } from '../../kernel/update';
 import type { PersistentVolume } from '../../kube/storage';
 import { formatTimestamp } from '../../kube/time';
 import type { Condition, KubeObject, LabelSelector, Labels, Pod, Status } from '../../kube/types';
@@ -97,13 +98,16 @@ export function applyStatusUpdate(
   // Old kubelets corrupt owner references, and a controller never intends to change labels
   // (pod/strategy.go, deployment/strategy.go).
   const protectedField = kind.type === 'Pod' ? 'ownerReferences' : 'labels';
-  const { [protectedField]: requestedValue, ...metadata } = requested.metadata;
+  const requestedValue = requested.metadata[protectedField];
   const old = before.metadata[protectedField];
   const nextMetadata = ignoresMetadataOnStatus(kind)
     ? before.metadata
     : requestedValue === old || !['Pod', 'Deployment'].includes(kind.type)
       ? requested.metadata
-      : { ...metadata, ...(old !== undefined && { [protectedField]: old }) };
+      : {
+          ...omitKey(requested.metadata, protectedField),
+          ...(old !== undefined && { [protectedField]: old }),
+        };
   const status = getField(requested, 'status') ?? {};
   const { qosClass } = (getField(before, 'status') ?? {}) as Pod['status'];
   return {
@@ -183,8 +187,8 @@ export function bindPod(
       ...mergeMetadataField('annotations', pod, annotations),
       ...mergeMetadataField('labels', pod, labels),
     },
-    spec: { ...pod.spec, nodeName: node },
-    status: { ...pod.status, conditions: [...others, scheduled] },
+    spec: extend(pod.spec, { nodeName: node }),
+    status: extend(pod.status, { conditions: [...others, scheduled] }),
   } as Pod;
 }
 

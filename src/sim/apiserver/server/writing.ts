@@ -2,6 +2,7 @@
 
 import { createRangeRequest } from '../../etcd/mvcc/keys';
 import { isSameJson } from '../../kernel/json';
+import { type Draft, extend } from '../../kernel/update';
 import type { CertificateSigningRequest as Csr } from '../../kube/certificates';
 import { formatTimestamp } from '../../kube/time';
 import type { KubeObject, ObjectMeta, Pod, Status } from '../../kube/types';
@@ -20,6 +21,7 @@ import {
   updateManagedFields,
   withManagedFields,
 } from '../managed-fields/fieldManager';
+import { isEmpty } from '../managed-fields/fieldSets';
 import type { InFlightRequest, StageResult } from '../types';
 import { deleteCollection, prepareDeletion } from './deletion';
 import { type ApiServerContext, callEtcd, REGISTRY_PREFIX } from './etcdClient';
@@ -92,7 +94,8 @@ export function runMutationStage(ctx: ApiServerContext, inFlight: InFlightReques
   const before = isCurrent || inFlight.paused !== null ? inFlight.existing : cached;
   if (before !== null) {
     const withExisting = updateRequest(inFlight, { existing: before });
-    return { flight: withExisting, ...prepareUpdateOrDelete(ctx, withExisting, kind, before) };
+    const result = prepareUpdateOrDelete(ctx, withExisting, kind, before);
+    return result.flight ? result : { flight: withExisting, ...result };
   }
   if (!isCurrent) {
     callEtcd(ctx, createRangeRequest({ key, end: '' }), 'object', request.id);
@@ -160,7 +163,10 @@ function prepareCreate(
     ...(kind.renewed !== null && { generation: 1 }),
   };
   const { deletionTimestamp, deletionGracePeriodSeconds, namespace: _, ...desired } = body.metadata;
-  const metadata = { ...desired, name, ...(kind.isNamespaced && { namespace: info.namespace }) };
+  const metadata = Object.assign(
+    desired,
+    kind.isNamespaced ? { name, namespace: info.namespace } : { name },
+  );
   const admission = applyDefaultsAndMutate(
     ctx,
     updateRequest(inFlight, { existing: null }),
@@ -171,7 +177,7 @@ function prepareCreate(
   if ('event' in admission) return admission;
   const namedObject = {
     ...admission.object,
-    metadata: { ...admission.object.metadata, ...serverFields },
+    metadata: extend(admission.object.metadata, serverFields),
   };
   // Some defaults derive from the name.
   const defaulted =
@@ -243,9 +249,9 @@ function prepareUpdateOrDelete(
   const resolved = resolveDesiredObject(ctx, incoming, kind, before);
   if ('event' in resolved) return resolved;
   const { object: desired, flight: inFlight } = resolved;
-  if (isStatus(desired)) return { ...rejectWith(desired), flight: inFlight };
+  if (isStatus(desired)) return { flight: inFlight, ...rejectWith(desired) };
   const conflictError = checkUidAndVersion(kind, inFlight, desired, before);
-  if (conflictError !== null) return { ...rejectWith(conflictError), flight: inFlight };
+  if (conflictError !== null) return { flight: inFlight, ...rejectWith(conflictError) };
   const requested = {
     ...desired,
     metadata: preserveServerMetadata(desired.metadata, before.metadata),
@@ -296,6 +302,7 @@ function isCsrStatusWrite({ type }: Kind, subresource: string): boolean {
 
 /** Keeps the server-managed fields. Returns the previous object if the metadata is equal. */
 function preserveServerMetadata(desired: ObjectMeta, before: ObjectMeta): ObjectMeta {
+  if (isSameJson(desired, before) && omitEmptyFields(before) === before) return before;
   const {
     generation,
     deletionTimestamp,
@@ -304,19 +311,17 @@ function preserveServerMetadata(desired: ObjectMeta, before: ObjectMeta): Object
     ...rest
   } = desired;
   const { name, namespace, uid, creationTimestamp, resourceVersion } = before;
-  const metadata: ObjectMeta = {
-    ...omitEmptyFields(rest),
+  const metadata: Draft<ObjectMeta> = Object.assign(omitEmptyFields(rest), {
     name,
     ...(namespace !== undefined && { namespace }),
     uid,
     creationTimestamp,
     resourceVersion,
-    ...(before.generation !== undefined && { generation: before.generation }),
-    ...(before.deletionTimestamp !== undefined && { deletionTimestamp: before.deletionTimestamp }),
-    ...(before.deletionGracePeriodSeconds !== undefined && {
-      deletionGracePeriodSeconds: before.deletionGracePeriodSeconds,
-    }),
-  };
+  });
+  if (before.generation !== undefined) metadata.generation = before.generation;
+  if (before.deletionTimestamp !== undefined) metadata.deletionTimestamp = before.deletionTimestamp;
+  if (before.deletionGracePeriodSeconds !== undefined)
+    metadata.deletionGracePeriodSeconds = before.deletionGracePeriodSeconds;
   return isSameJson(metadata, before) ? before : metadata;
 }
 
@@ -327,7 +332,7 @@ function omitEmptyFields<M extends Pick<ObjectMeta, (typeof OMIT_EMPTY_FIELDS)[n
   metadata: M,
 ): M {
   const emptyFields = OMIT_EMPTY_FIELDS.filter(
-    (name) => Object.keys(metadata[name] ?? { some: '' }).length === 0,
+    (name) => metadata[name] != null && isEmpty(metadata[name]),
   );
   if (emptyFields.length === 0) return metadata;
   const rest = { ...metadata };
@@ -443,6 +448,8 @@ export function runValidationStage(ctx: ApiServerContext, inFlight: InFlightRequ
   const validatedKind = isEventKind(kind) ? eventKind : kind;
   if (causes.length > 0)
     return rejectWith(invalidStatus(validatedKind, object.metadata.name, causes));
-  const warnings = [...new Set([...inFlight.warnings, ...kind.getWarnings(object, existing)])];
+  const added = kind.getWarnings(object, existing);
+  if (added.length === 0 && inFlight.warnings.length < 2) return PASSED;
+  const warnings = [...new Set([...inFlight.warnings, ...added])];
   return { event: 'PASSED', flight: updateRequest(inFlight, { warnings }) };
 }
