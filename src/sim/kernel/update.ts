@@ -31,6 +31,12 @@ export function extend<B extends object, F extends object>(
   return Object.assign({}, base, fields);
 }
 
+/** Returns a shallow copy to which fields can be added without the cost that `extend` describes. */
+export function copyFields<T extends object>(value: T): Draft<T> {
+  const { ...copy } = value;
+  return copy;
+}
+
 /** Returns a copy without a key. `delete` would turn the copy into a slow hash table. */
 export function omitKey<T extends object, K extends keyof T>(value: T, key: K): Omit<T, K> {
   const { [key]: _, ...rest } = value;

@@ -11,8 +11,8 @@ import {
 import { formatTimestamp } from '../../kube/time';
 import type { KubeObject, Pod, ResourceList, Status } from '../../kube/types';
 import { resourceQuotaKind } from '../kinds/quotaKinds';
+import { listConfiguration } from '../server/configuration';
 import { formatGroupResource } from '../server/status';
-import { listCachedByPrefix } from '../server/watchCache';
 import {
   type AdmissionAttributes,
   type AdmissionPlugin,
@@ -57,11 +57,11 @@ export const resourceQuota: AdmissionPlugin<KubeObject | null, ChargeProgress> =
       else if (conflicts === MAX_CONFLICT_RETRIES) return { refused: response.body as Status };
       else conflicts += 1;
     }
+    const quotas = listQuotas(attributes);
+    if (quotas.length === 0) return ALLOWED;
     const chargedQuotas = chargeQuotas(
       attributes,
-      listQuotas(attributes).filter(
-        ({ metadata }) => !alreadyChargedQuotas.includes(metadata.name),
-      ),
+      quotas.filter(({ metadata }) => !alreadyChargedQuotas.includes(metadata.name)),
     );
     if (typeof chargedQuotas === 'string') return forbid(attributes, chargedQuotas);
     const [next] = chargedQuotas;
@@ -107,11 +107,11 @@ function mayIncreaseUsage({
 }
 
 /** Prefers the quota that the server has just written, which its cache may not have yet. */
-function listQuotas({ ctx, namespace, response }: AdmissionAttributes): ResourceQuota[] {
-  const cachedQuotas = listCachedByPrefix(
-    ctx,
+function listQuotas({ ctx, namespace, response }: AdmissionAttributes): readonly ResourceQuota[] {
+  const cachedQuotas = listConfiguration(
+    ctx.state.cache,
     `${resourceQuotaKind.prefix}${namespace}/`,
-  ) as ResourceQuota[];
+  ) as readonly ResourceQuota[];
   if (response?.code !== 200) return cachedQuotas;
   const written = response.body as ResourceQuota;
   const { uid, resourceVersion } = written.metadata;

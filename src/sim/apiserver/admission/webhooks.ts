@@ -39,10 +39,10 @@ function listWebhooks(
   { ctx, kind }: AdmissionAttributes,
   { prefix, apiVersion }: Kind,
 ): ConfiguredWebhook[] {
-  if (kind.apiVersion === apiVersion) return [];
-  return listConfiguration(ctx.state.cache, prefix).flatMap(
-    ({ metadata, webhooks = [] }: WebhookConfiguration) =>
-      webhooks.map((hook) => ({ ...hook, configuration: metadata.name })),
+  const configurations = listConfiguration(ctx.state.cache, prefix);
+  if (configurations.length === 0 || kind.apiVersion === apiVersion) return [];
+  return configurations.flatMap(({ metadata, webhooks = [] }: WebhookConfiguration) =>
+    webhooks.map((hook) => ({ ...hook, configuration: metadata.name })),
   );
 }
 

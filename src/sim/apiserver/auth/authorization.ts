@@ -4,6 +4,7 @@
  */
 
 import { isSameJson } from '../../kernel/json';
+import { extend } from '../../kernel/update';
 import { getRequiredFieldValues } from '../../kube/fieldSelectors';
 import { RBAC_GROUP, type Role, type RoleBinding } from '../../kube/rbac';
 import type { KubeObject, Status } from '../../kube/types';
@@ -99,7 +100,7 @@ function getAuthorizerAttributes({ info, request }: InFlightRequest): Authorizer
   const { fieldSelector } = getListOptions(info);
   if (fieldSelector === '') return info;
   const [name = ''] = getRequiredFieldValues(fieldSelector, 'metadata.name');
-  return { ...info, fieldSelector, name: checkPathSegment(name).length === 0 ? name : '' };
+  return extend(info, { fieldSelector, name: checkPathSegment(name).length === 0 ? name : '' });
 }
 
 function denyRequest(

@@ -9,7 +9,7 @@ import { getPodClaims, type PersistentVolume } from '../../kube/storage';
 import type { Pod } from '../../kube/types';
 import type { AuthorizerAttributes, AuthorizerDecision, UserInfo, WatchCache } from '../types';
 import { NODE_RULES } from './bootstrapRoles';
-import { ruleAllows } from './rbacAuthorizer';
+import { anyRuleAllows } from './rbacAuthorizer';
 import { getClaimIndexKey, getNodeIndexKey, listRelatedObjects } from './relations';
 
 const NODE_USER_PREFIX = 'system:node:';
@@ -34,7 +34,7 @@ export function authorizeNode(
   const reason =
     node === '' ? `unknown node for user "${user.name}"` : checkNodeScope(cache, node, attributes);
   if (reason !== '') return { ...NO_OPINION, reason };
-  return NODE_RULES.some((rule) => ruleAllows(rule, attributes)) ? ALLOWED : NO_OPINION;
+  return anyRuleAllows(NODE_RULES, attributes) ? ALLOWED : NO_OPINION;
 }
 
 const READ_VERBS = ['get', 'list', 'watch'];

@@ -23,8 +23,7 @@ export function authorizeRbac(
   attributes: AuthorizerAttributes,
 ): AuthorizerDecision {
   const { grants, errors } = getGrants(cache)(user)(attributes.namespace);
-  for (const { rules, decision } of grants)
-    for (const rule of rules) if (ruleAllows(rule, attributes)) return decision;
+  for (const { rules, decision } of grants) if (anyRuleAllows(rules, attributes)) return decision;
   const reason = errors.length > 0 ? `RBAC: ${joinErrors(errors)}` : '';
   return { mode: 'RBAC', isAllowed: false, reason };
 }
@@ -109,6 +108,23 @@ export function joinErrors(errors: readonly string[]): string {
 function includesOrWildcard(list: readonly string[] | undefined, requested: string): boolean {
   return list !== undefined && (list.includes(requested) || list.includes('*'));
 }
+
+export function anyRuleAllows(
+  rules: readonly PolicyRule[],
+  attributes: AuthorizerAttributes,
+): boolean {
+  const candidates = attributes.isResource ? getResourceRules(rules)(attributes.resource) : rules;
+  return candidates.some((rule) => ruleAllows(rule, attributes));
+}
+
+/** Returns the rules that may apply to a resource or its subresources. */
+const getResourceRules = memoizeByIdentity((rules: readonly PolicyRule[]) =>
+  memoizeByText((resource) =>
+    rules.filter(({ resources }) =>
+      resources?.some((name) => name.startsWith(resource) || name.startsWith('*')),
+    ),
+  ),
+);
 
 export function ruleAllows(rule: PolicyRule, attributes: AuthorizerAttributes): boolean {
   const { verb, group, resource, subresource, name, path } = attributes;

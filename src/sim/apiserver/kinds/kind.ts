@@ -4,7 +4,7 @@
  */
 
 import { isSameJson } from '../../kernel/json';
-import { omitKey } from '../../kernel/update';
+import { copyFields, omitKey } from '../../kernel/update';
 import type { Resource } from '../../kube/api';
 import type { Release } from '../../kube/release';
 import type { KubeObject } from '../../kube/types';
@@ -194,7 +194,9 @@ export function getField(object: KubeObject, name: string): unknown {
 /** Returns the object with a field set, or removed if the value is undefined. */
 export function withField(object: KubeObject, name: string, value: unknown): KubeObject {
   if (value === undefined) return omitField(object, name);
-  return getField(object, name) === value ? object : ({ ...object, [name]: value } as KubeObject);
+  return getField(object, name) === value
+    ? object
+    : Object.assign(copyFields(object), { [name]: value });
 }
 
 function omitField(object: KubeObject, field: string): KubeObject {

@@ -16,6 +16,7 @@ const CONFIGURATION_FOLDERS = [
   'limitranges',
   'mutatingwebhookconfigurations',
   'priorityclasses',
+  'resourcequotas',
   'rolebindings',
   'roles',
   'validatingadmissionpolicies',

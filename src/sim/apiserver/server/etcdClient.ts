@@ -39,7 +39,7 @@ export function callEtcd(
   const to = etcd.isOpen ? getCurrentEndpoint(etcd) : '';
   if (to !== '') sendToMember(ctx, id, to, kv);
   const call = { id, to, kv, waitingRequestId: requestId, what: purpose, since: ctx.now };
-  setEtcd(ctx, { sent, calls: [...etcd.calls, call] });
+  setEtcd(ctx, { sent, calls: etcd.calls.concat(call) });
 }
 
 /**

@@ -258,14 +258,12 @@ function matchesRule(rule: FlowRule, info: RequestInfo, { method }: ApiRequest) 
         (includesOrWildcard(urls, path) ||
           urls?.some((url) => path.startsWith(url.replace(/\/?\*?$/, '/')))),
     );
+  const fullResource = subresource === '' ? resource : `${resource}/${subresource}`;
   return rule.resourceRules?.some(
     (resourceRule) =>
       includesOrWildcard(resourceRule.verbs, verb) &&
       includesOrWildcard(resourceRule.apiGroups, group) &&
-      includesOrWildcard(
-        resourceRule.resources,
-        subresource === '' ? resource : `${resource}/${subresource}`,
-      ) &&
+      includesOrWildcard(resourceRule.resources, fullResource) &&
       (namespace === ''
         ? resourceRule.clusterScope
         : includesOrWildcard(resourceRule.namespaces, namespace)),
@@ -319,8 +317,11 @@ function updateOccupancy(
   if (inFlight?.flow === undefined) return byLevel;
   const { level, queue } = inFlight.flow;
   const { taken, queues } = getOccupancy(byLevel, level);
-  if (inFlight.stage !== 'fairness')
-    return { ...byLevel, [level]: { taken: taken + delta, queues } };
+  if (inFlight.stage !== 'fairness') {
+    const next = { ...byLevel };
+    next[level] = { taken: taken + delta, queues };
+    return next;
+  }
   const before = queues[queue] ?? [];
   const after = delta > 0 ? [...before, inFlight] : before.filter((other) => other !== inFlight);
   const next = { ...queues, [queue]: after };

@@ -5,7 +5,7 @@
 
 import { applyPatch, type Operation } from 'rfc6902';
 import { isSameJson } from '../../kernel/json';
-import { omitKey } from '../../kernel/update';
+import { copyFields, omitKey } from '../../kernel/update';
 import marks from '../merging.json' with { type: 'json' };
 import { API_TYPES } from './decoding';
 
@@ -100,7 +100,7 @@ function mergeMap(type: string, before: Fields, patch: Fields, state: MergeState
     if (value === next[name]) return;
     if (value === undefined) next = omitKey(next, name);
     else {
-      if (next === before) next = { ...before };
+      if (next === before) next = copyFields(before);
       next[name] = value;
     }
   };

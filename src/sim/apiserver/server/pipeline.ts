@@ -7,7 +7,7 @@ import { createRangeRequest } from '../../etcd/mvcc/keys';
 import type { RangeResponse, TxnResponse } from '../../etcd/mvcc/types';
 import type { ResponseBody } from '../../etcd/types';
 import { assert } from '../../kernel/assert';
-import { extend } from '../../kernel/update';
+import { type Draft, extend } from '../../kernel/update';
 import type { ApiRequest, ApiResponse } from '../../kube/api';
 import { addNote, setProcessTimer, updateState } from '../../kube/processLifecycle';
 import { isFeatureEnabled } from '../../kube/release';
@@ -39,7 +39,7 @@ import { getRequestTimeout } from './options';
 import { validateRequestOptions } from './optionValidation';
 import { servePodSubresource } from './podSubresources';
 import { buildPageReply, getRegistryKey, runReadStage } from './reading';
-import { getNextStage, type StageEvent } from './requestChart';
+import { getNextStage } from './requestChart';
 import { parseRequestInfo } from './requestInfo';
 import { getTimeoutParam } from './requestOptions';
 import { PASSED } from './stageResults';
@@ -165,7 +165,7 @@ export function receiveRequest(ctx: ApiServerContext, request: ApiRequest): void
     setProcessTimer(ctx, `deadline/${request.id}`, getEffectiveTimeout(ctx, incoming), {
       type: 'DEADLINE',
     });
-  updateState(ctx, { inFlight: [...inFlight, incoming] });
+  updateState(ctx, { inFlight: inFlight.concat(incoming) });
   advanceRequest(ctx, incoming);
 }
 
@@ -179,7 +179,8 @@ const STATE_DEPENDENT_STAGES = new Set<RequestStage>([
 
 /** Runs a request's stages until it has a response or must wait. */
 export function advanceRequest(ctx: ApiServerContext, start: InFlightRequest): void {
-  let inFlight = start;
+  // A stage that lets the request pass keeps no reference to it, so the copy can advance in place.
+  let inFlight: Draft<InFlightRequest> = copyRequest(start);
   while (inFlight.stage !== 'answered') {
     const result = (getReviewStageHandler(inFlight) ?? STAGE_HANDLERS[inFlight.stage])(
       ctx,
@@ -191,7 +192,7 @@ export function advanceRequest(ctx: ApiServerContext, start: InFlightRequest): v
       for (const request of result.requests ?? []) receiveRequest(ctx, request);
       return;
     }
-    if (result.event !== 'ANSWERED') inFlight = moveToNextStage(inFlight, result.event);
+    if (result.event !== 'ANSWERED') inFlight.stage = getNextStage(inFlight.stage, result.event);
     // A response based on the cache counts only after etcd has confirmed the object
     // (storage/etcd3/store.go, GuaranteedUpdate).
     else if (
@@ -217,12 +218,6 @@ export function fetchStoredObject(
   assert(kind !== null, 'a request for an object has a kind');
   const key = getRegistryKey(kind, info.namespace, info.name);
   callEtcd(ctx, createRangeRequest({ key, end: '' }), 'object', request.id);
-}
-
-function moveToNextStage(inFlight: InFlightRequest, event: StageEvent['type']): InFlightRequest {
-  const next = copyRequest(inFlight);
-  next.stage = getNextStage(inFlight.stage, event);
-  return next;
 }
 
 function saveInFlight(ctx: ApiServerContext, inFlight: InFlightRequest): void {
@@ -370,8 +365,9 @@ function onWriteResponse(
     existing,
     isCurrent: true,
     writeConflictCount: inFlight.writeConflictCount + 1,
+    stage: getNextStage(inFlight.stage, 'CONFLICTED'),
   });
-  advanceRequest(ctx, moveToNextStage(retry, 'CONFLICTED'));
+  advanceRequest(ctx, retry);
 }
 
 /** Resumes the reads that were waiting for the cache to advance. */
@@ -402,6 +398,8 @@ export function expireRequests(ctx: ApiServerContext): void {
   );
   if (remainingTimes.length > 0) scheduleDeadlineCheck(ctx, remainingTimes);
 }
+
+const CREATE_ONLY_SUBRESOURCES = new Set(['binding', 'eviction', 'token']);
 
 function runRoutingStage(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
   const { info } = inFlight;
@@ -441,9 +439,10 @@ function runRoutingStage(ctx: ApiServerContext, inFlight: InFlightRequest): Stag
   const isCollection = name === '';
   if (kind.isQuestion && (!isCollection || verb !== 'create'))
     return rejectWith(isCollection ? METHOD_NOT_ALLOWED_STATUS : NOT_SERVED_STATUS);
-  const isCreateOnly = ['binding', 'eviction', 'token'].includes(subresource);
+  const isCreateOnly = CREATE_ONLY_SUBRESOURCES.has(subresource);
   const isMethodAllowed = isCollection
-    ? !['update', 'patch'].includes(verb) &&
+    ? verb !== 'update' &&
+      verb !== 'patch' &&
       (verb !== 'create' || !kind.isNamespaced || namespace !== '')
     : subresource === ''
       ? verb !== 'create'

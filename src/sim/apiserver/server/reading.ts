@@ -31,10 +31,11 @@ import {
 } from './status';
 import { toScale } from './subresources';
 import { updateRequest } from './updates';
-import { listCachedByPrefix, requestWatchProgress } from './watchCache';
+import { requestWatchProgress } from './watchCache';
 import {
   findUnwatchedResources,
   getObjectFilter,
+  listSelectedObjects,
   notifyUnwatchedResources,
   openWatcher,
 } from './watchers';
@@ -92,7 +93,7 @@ function serveList(ctx: ApiServerContext, inFlight: InFlightRequest, kind: Kind)
   }
   const minRevision = resourceVersion === '' ? (inFlight.revision ?? 0) : requested;
   if (cache.revision < minRevision) return waitForCache(ctx, inFlight, minRevision);
-  const items = listCachedByPrefix(ctx, kind.prefix).filter(getObjectFilter(kind, info));
+  const items = listSelectedObjects(ctx, kind, info);
   // The cache ignores the limit if any revision will do (cacher.go, computeListLimit).
   const page = {
     revision: cache.revision,

@@ -90,7 +90,11 @@ export function hasBody({ request }: Pick<Request, 'request'>): boolean {
  * `dryRun` (endpoints/handlers/delete.go).
  */
 export function decodeDeleteOptions(inFlight: Request): DeleteOptions | string {
-  if (hasBody(inFlight)) return decodeDeleteBody(inFlight);
+  if (hasBody(inFlight)) {
+    const options = deleteBodyCache.get(inFlight.request) ?? decodeDeleteBody(inFlight);
+    deleteBodyCache.set(inFlight.request, options);
+    return options;
+  }
   const { gracePeriodSeconds, propagationPolicy, orphanDependents, uid, resourceVersion } =
     inFlight.info.query;
   return (
@@ -103,6 +107,9 @@ export function decodeDeleteOptions(inFlight: Request): DeleteOptions | string {
     }
   );
 }
+
+/** Most stages of a delete read its options. */
+const deleteBodyCache = new WeakMap<Request['request'], DeleteOptions | string>();
 
 function decodeDeleteBody(inFlight: Request): DeleteOptions | string {
   const { body } = inFlight.request;

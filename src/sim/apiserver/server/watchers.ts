@@ -9,7 +9,9 @@ import { getRequiredFieldValues, parseFieldSelector } from '../../kube/fieldSele
 import { isRequirementMet, tryParseSelector } from '../../kube/labelSelectors';
 import { setProcessTimer, updateState } from '../../kube/processLifecycle';
 import type { KubeObject } from '../../kube/types';
+import { getNodeIndexKey, listRelatedObjects } from '../auth/relations';
 import type { Kind } from '../kinds/kind';
+import { podKind } from '../kinds/podKind';
 import type { ApiServerState, CacheChange, RequestInfo, Watcher } from '../types';
 import { recordAuditEvent } from './audit';
 import { type ApiServerContext, REGISTRY_PREFIX, withResourceVersion } from './etcdClient';
@@ -67,6 +69,28 @@ export function getSelectableFields(
 
 const NAME_FIELD = 'metadata.name';
 
+/** Returns the cached objects that a list or watch selects, in key order. */
+export function listSelectedObjects(
+  ctx: ApiServerContext,
+  kind: Kind,
+  info: RequestInfo,
+): KubeObject[] {
+  return listCandidates(ctx, kind, info).filter(getObjectFilter(kind, info));
+}
+
+/** Each kubelet lists its own node and pods, which must not cost a scan of all of them. */
+function listCandidates(ctx: ApiServerContext, kind: Kind, info: RequestInfo): KubeObject[] {
+  const { cache } = ctx.state;
+  const node = kind.prefix === podKind.prefix && getExactFieldMatch(info, kind.trigger);
+  if (node) return listRelatedObjects(cache, getNodeIndexKey(node));
+  if (kind.isNamespaced && info.namespace === '') return listCachedByPrefix(ctx, kind.prefix);
+  const prefix = kind.isNamespaced ? `${kind.prefix}${info.namespace}/` : kind.prefix;
+  const name = info.name || getExactFieldMatch(info, NAME_FIELD);
+  if (!name) return listCachedByPrefix(ctx, prefix);
+  const object = cache.objects.get(prefix + name);
+  return object === undefined ? [] : [object];
+}
+
 /**
  * Returns the key that a watcher is indexed under: its kind, plus the single name or node that it
  * selects, if any (cacher.go, triggers).
@@ -103,7 +127,7 @@ function getChangeTopics(kind: Kind, { object, before }: CacheChange): readonly 
 /** Opens a watch. It starts with all existing objects, or with the changes since its revision. */
 export function openWatcher(ctx: ApiServerContext, watcher: Watcher, timeout: number): void {
   const { cache, watchers } = ctx.state;
-  const { from, kind, info, id } = watcher;
+  const { from, id } = watcher;
   if (from > 0 && from < cache.oldestWatchableRevision) {
     const expired = expiredStatus(
       `too old resource version: ${from} (${cache.oldestWatchableRevision})`,
@@ -116,9 +140,8 @@ export function openWatcher(ctx: ApiServerContext, watcher: Watcher, timeout: nu
     );
     return;
   }
-  const filter = getObjectFilter(kind, info);
   const initialEvents =
-    from > 0 ? getEventsSinceRevision(ctx, watcher) : getInitialEvents(ctx, watcher, filter);
+    from > 0 ? getEventsSinceRevision(ctx, watcher) : getInitialEvents(ctx, watcher);
   if (initialEvents.length > 0) sendWatchEvents(ctx, watcher, initialEvents);
   const topicKey = getWatcherTopic(watcher);
   const registered = { ...watcher, from: Math.max(from, cache.revision) };
@@ -155,13 +178,11 @@ function getEventsSinceRevision(
  */
 function getInitialEvents(
   ctx: ApiServerContext,
-  watcher: Watcher,
-  filter: ObjectFilter,
+  { kind, info, wantsBookmarks }: Watcher,
 ): readonly WatchedChange[] {
-  const { kind, wantsBookmarks } = watcher;
-  const added = listCachedByPrefix(ctx, kind.prefix)
-    .filter(filter)
-    .map((object): WatchedChange => ({ type: 'ADDED', object }));
+  const added = listSelectedObjects(ctx, kind, info).map(
+    (object): WatchedChange => ({ type: 'ADDED', object }),
+  );
   const end = createBookmark(kind, ctx.state.cache.revision, {
     'k8s.io/initial-events-end': 'true',
   });
@@ -188,7 +209,7 @@ export function dispatchChanges(
     for (const topicKey of getChangeTopics(kind, change))
       for (const watcher of ctx.state.watchers.get(topicKey) ?? []) {
         if (change.revision <= watcher.from) continue;
-        const watchEvent = toWatchEvent(getObjectFilter(kind, watcher.info), change);
+        const watchEvent = toWatchEvent(getObjectFilter(watcher.kind, watcher.info), change);
         if (watchEvent === null) continue;
         const pending = eventsByWatcher.get(watcher);
         if (pending === undefined) eventsByWatcher.set(watcher, [watchEvent]);
@@ -328,12 +349,12 @@ export function closeWatchers(
 ): void {
   let { watchers } = ctx.state;
   for (const [topicKey, topicWatchers] of watchers) {
+    if (!topicWatchers.some(shouldClose)) continue;
     const remaining = topicWatchers.filter((other) => !shouldClose(other));
-    if (remaining.length === topicWatchers.length) continue;
     watchers =
       remaining.length === 0 ? watchers.without(topicKey) : watchers.with(topicKey, remaining);
     for (const watcher of topicWatchers) {
-      if (remaining.includes(watcher)) continue;
+      if (!shouldClose(watcher)) continue;
       ctx.effects.push({ kind: 'cancel', key: `watch/${watcher.id}` });
       if (watcher.auditedRequest)
         recordAuditEvent(ctx, watcher.auditedRequest, 'ResponseComplete', { code: 200, body: '' });

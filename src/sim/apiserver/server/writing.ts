@@ -177,7 +177,7 @@ function prepareCreate(
   if ('event' in admission) return admission;
   const namedObject = {
     ...admission.object,
-    metadata: extend(admission.object.metadata, serverFields),
+    metadata: extend(admission.object.metadata, serverFields) as ObjectMeta,
   };
   // Some defaults derive from the name.
   const defaulted =
