@@ -19,14 +19,11 @@ export const nodeKind = defineKind({
     const { spec, status } = object as Partial<Node>;
     const syncedSpec = syncPodCidrs(spec ?? {});
     const node = syncedSpec === spec ? object : ({ ...object, spec: syncedSpec } as Node);
-    // SetDefaults_NodeStatus
-    return status?.capacity !== undefined && status.allocatable === undefined
-      ? ({ ...node, status: { ...status, allocatable: status.capacity } } as Node)
-      : node;
+    const defaulted = withStatusDefaults(status);
+    return defaulted === status ? node : ({ ...node, status: defaulted } as Node);
   },
   // A kubelet registers its node with a status, so the status is kept on create.
-  prepareForCreate: (object) =>
-    (object as Partial<Node>).status === undefined ? ({ ...object, status: {} } as Node) : object,
+  prepareForCreate: (object) => object,
   validate: (object, before) => {
     const [{ spec }, old] = [object as Node, (before as Node | null)?.spec];
     if (spec === old) return NO_ERRORS;
@@ -57,6 +54,37 @@ export const nodeKind = defineKind({
     ),
   ],
 });
+
+/** Fields of the status that Go writes even if they are empty. */
+const ZERO_STATUS = {
+  daemonEndpoints: { kubeletEndpoint: { Port: 0 } },
+  nodeInfo: {
+    machineID: '',
+    systemUUID: '',
+    bootID: '',
+    kernelVersion: '',
+    osImage: '',
+    containerRuntimeVersion: '',
+    kubeletVersion: '',
+    kubeProxyVersion: '',
+    operatingSystem: '',
+    architecture: '',
+  },
+};
+
+/** Adds the empty fields, and makes the whole capacity allocatable (SetDefaults_NodeStatus). */
+function withStatusDefaults(status: Partial<Node['status']> = {}): Partial<Node['status']> {
+  const { capacity, allocatable = capacity, nodeInfo } = status;
+  const isComplete =
+    'daemonEndpoints' in status && nodeInfo !== undefined && 'kubeProxyVersion' in nodeInfo;
+  if (isComplete && allocatable === status.allocatable) return status;
+  return {
+    ...ZERO_STATUS,
+    ...status,
+    ...(allocatable !== undefined && { allocatable }),
+    nodeInfo: { ...ZERO_STATUS.nodeInfo, ...nodeInfo },
+  };
+}
 
 function validateNodeTaints(taints: Node['spec']['taints'] = []): FieldErrors {
   return taints.flatMap((taint, i) => {
