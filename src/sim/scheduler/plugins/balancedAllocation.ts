@@ -67,16 +67,15 @@ export const balancedAllocation: PluginFactory<BalancedArgs> = (
           .filter(({ allocatable }) => allocatable > 0),
     };
   };
+  const hasRequests = (pod: Pod) => names.some((name) => getPodRequests(pod).requests[name]);
   return {
     name: 'NodeResourcesBalancedAllocation',
     // A pod without requests would only score the nodes' existing balance.
     preScore: (pod, _feasible, snapshot) =>
-      names.some((name) => getPodRequests(pod).requests[name])
-        ? createScorer(pod, snapshot)
-        : 'skip',
+      hasRequests(pod) ? createScorer(pod, snapshot) : 'skip',
     // Used by a profile that disables this plugin's PreScore.
     score: (pod, node, snapshot, index) =>
-      createScorer(pod, snapshot).score(pod, node, snapshot, index),
+      hasRequests(pod) ? createScorer(pod, snapshot).score(pod, node, snapshot, index) : 0,
   };
 };
 

@@ -1,7 +1,13 @@
 import { expect, it } from 'vitest';
 import { FILTER_STAGES, KNOWN_REASONS } from '../../../../src/explain/pending/knownReasons';
 import type { Node, Pod } from '../../../../src/sim/kube/types';
+import { scoreNodes } from '../../../../src/sim/scheduler/framework/algorithm';
 import { getNodeClusterEvents } from '../../../../src/sim/scheduler/framework/clusterEvents';
+import {
+  createSnapshot,
+  EMPTY_NODE_CACHE,
+  putNode,
+} from '../../../../src/sim/scheduler/framework/nodeCache';
 import { buildProfile } from '../../../../src/sim/scheduler/framework/profile';
 import { PLUGINS } from '../../../../src/sim/scheduler/plugins';
 import { nodeName } from '../../../../src/sim/scheduler/plugins/nodeName';
@@ -13,6 +19,7 @@ import { buildSnapshotFromObjects, reviewScheduling } from '../../../../src/sim/
 import {
   EXTENSION_POINTS,
   type ExtensionPoint,
+  type ProfileConfig,
 } from '../../../../src/sim/scheduler/schedulerConfig';
 
 const RELEASE = { minor: 34, patch: 9, featureGates: {} };
@@ -97,4 +104,24 @@ it('a NaN score is reported as an error of its plugin', () => {
     buildSnapshotFromObjects([node('a'), node('b')]),
   );
   expect(error).toContain('plugin "NodeName" returns an invalid score NaN');
+});
+
+it('BalancedAllocation gives 0 to a pod without requests if its PreScore is disabled', () => {
+  const node = {
+    metadata: { name: 'n1' },
+    spec: {},
+    status: { allocatable: { cpu: '4' } },
+  } as unknown as Node;
+  const pod = { metadata: { name: 'web' }, spec: { containers: [] } } as unknown as Pod;
+  const snapshot = createSnapshot(putNode(EMPTY_NODE_CACHE, node), 0);
+  const name = 'NodeResourcesBalancedAllocation';
+  const getScore = (config?: ProfileConfig) =>
+    scoreNodes(
+      buildProfile(RELEASE, config),
+      pod,
+      { feasible: ['n1'] },
+      { snapshot },
+    ).scores[0]?.plugins.find(({ plugin }) => plugin === name)?.score;
+  expect(getScore()).toBeUndefined();
+  expect(getScore({ plugins: { preScore: { disabled: [{ name }] } } })).toBe(0);
 });
