@@ -23,6 +23,9 @@ const DAILY = [
 test('output comparison ignores nondeterministic order and padding, and nothing else', () => {
   expect(isSameOutput('Warning: a: x; b: y\n', 'Warning: b: y; a: x\n', 'unordered')).toBe(true);
   expect(isSameOutput('Warning: a: x; b: y\n', 'Warning: b: x; a: y\n', 'unordered')).toBe(false);
+  expect(isSameOutput('1 of 2\ndone\n', '0 of 2\n1 of 2\n1 of 2\ndone\n', 'rollout')).toBe(true);
+  expect(isSameOutput('1 of 2\ndone\n', '1 of 3\ndone\n', 'rollout')).toBe(false);
+  expect(isSameOutput('1 of 2\ndone\n', '1 of 2\n', 'rollout')).toBe(false);
   const head = 'NAME\tNAMESPACE\tREVISION\tUPDATED  \tSTATUS  \tCHART\n';
   expect(isSameOutput(head, head.replace('UPDATED ', 'UPDATED'), 'exact')).toBe(true);
   expect(isSameOutput(head, head.replace('STATUS ', 'STATUS'), 'exact')).toBe(false);

@@ -1,5 +1,8 @@
 /** Compares kubectl's output in the simulation with its recorded output against a real cluster. */
 
+import type { CaseFailure } from '../types';
+import type { CommandOutput, RecordedStep, StepOutput } from './recording';
+
 /** The alphabet of generated name suffixes. */
 const RANDOM_CHAR = '[bcdfghjklmnpqrstvwxz2456789]';
 const randomNamePattern = (pattern: string) =>
@@ -36,12 +39,9 @@ const VOLATILE_PATTERNS: readonly (readonly [RegExp, string | ((match: string) =
   ],
 ];
 
-/**
- * Differences between the script that stood in for kubelets in the recordings and the simulated
- * kubelets. In the recordings, images were already present, nodes reported no events, and hosts had
- * other names.
- */
-const SCRIPTED_NODE_PATTERNS: readonly (readonly [RegExp, string])[] = [
+/** Differences between the recorded hosts and the simulated ones. */
+const HOST_PATTERNS: readonly (readonly [RegExp, string])[] = [
+  // Simulated kubelets, which play a recording with unusual pods, pull images and report on nodes.
   [/^.*\bPulling image "[^"]*".*\n/gm, ''],
   [
     /Successfully pulled image ("[^"]*")[^\n]*?bytes\./g,
@@ -53,11 +53,13 @@ const SCRIPTED_NODE_PATTERNS: readonly (readonly [RegExp, string])[] = [
   ],
   // Node ports are allocated at random.
   [/:3[0-2]\d{3}\/(?=TCP|UDP)/g, ':PORT/'],
+  [/(?<=^NodePort: +\S+ +)3[0-2]\d{3}/gm, 'PORT'],
   [/ \d+m$/gm, ' AGE'],
   [/default-scheduler-\w+/g, 'default-scheduler-HOST'],
   [/(Machine ID: +)\w+/g, '$1ID'],
   // There is no ttl-controller here, so a node's annotations are not compared.
   [/^Annotations: +<none>\n(?=CreationTimestamp: .*\nTaints:)/gm, ''],
+  [/^ +annotations:\n +node\.alpha\.kubernetes\.io\/ttl: .*\n(?= +creationTimestamp)/gm, ''],
   [
     /^ *(?:Annotations: +)?(?:node\.alpha\.kubernetes\.io\/ttl|volumes\.kubernetes\.io\/controller-managed-attach-detach): .*\n/gm,
     '',
@@ -68,10 +70,9 @@ const SCRIPTED_NODE_PATTERNS: readonly (readonly [RegExp, string])[] = [
  * Replaces everything that may differ between runs. Column widths are compared, except in tables
  * with variable-length names.
  */
-export function normalizeOutput(text: string): string {
+function normalizeOutput(text: string): string {
   let normalized = text;
-  for (const [pattern, name] of SCRIPTED_NODE_PATTERNS)
-    normalized = normalized.replace(pattern, name);
+  for (const [pattern, name] of HOST_PATTERNS) normalized = normalized.replace(pattern, name);
   for (const [pattern, name] of VOLATILE_PATTERNS)
     normalized =
       typeof name === 'string'
@@ -81,28 +82,66 @@ export function normalizeOutput(text: string): string {
 }
 
 /** How a command's lines are compared. */
-export type CompareMode = 'exact' | 'watch' | 'events' | 'rollout' | 'unordered' | 'release';
+type CompareMode = 'exact' | 'watch' | 'events' | 'rollout' | 'unordered' | 'release';
 
-export function getCompareMode(run: string, isWatch: boolean): CompareMode {
-  if (isWatch) return 'watch';
+function getCompareMode({ run, exit }: RecordedStep): CompareMode {
   if (run.includes('rollout status')) return 'rollout';
+  if (exit === null || / (-w|--watch(-only)?)\b/.test(run)) return 'watch';
   if (run.startsWith('helm status')) return 'release';
-  if (/ drain | describe limitrange/.test(run)) return 'unordered';
-  return /\b(events|describe)\b/.test(run) ? 'events' : 'exact';
+  if (/ drain | describe limit/.test(run)) return 'unordered';
+  return /\b(events?|ev|describe)\b/.test(run) ? 'events' : 'exact';
+}
+
+/** Returns the first difference in a step's output, or in that of its `meanwhile` commands. */
+export function compareStepOutput(step: RecordedStep, output: StepOutput): CaseFailure | null {
+  return (step.meanwhile ?? []).reduce(
+    (failure, other, i) => failure ?? compareOutput(other, output.meanwhile[i]),
+    compareOutput(step, output),
+  );
+}
+
+function compareOutput(step: RecordedStep, output: CommandOutput | undefined): CaseFailure | null {
+  for (const name of ['stdout', 'stderr'] as const) {
+    const [expected, actual] = [step[name] ?? '', output?.[name] ?? ''];
+    if (!isSameOutput(expected, actual, getCompareMode(step)))
+      return {
+        message: `${name} of ${step.run}`,
+        expected: normalizeOutput(expected),
+        actual: normalizeOutput(actual),
+      };
+  }
+  return step.exit === output?.exit
+    ? null
+    : { message: `exit code of ${step.run}`, expected: step.exit, actual: output?.exit };
 }
 
 /** Whether two outputs are equal, apart from what varies between runs. */
 export function isSameOutput(expected: string, actual: string, mode: CompareMode): boolean {
-  return toComparable(expected, mode) === toComparable(actual, mode);
+  const [first, second] = [toComparable(expected, mode), toComparable(actual, mode)];
+  return mode === 'rollout' ? isSameProgress(first, second) : first === second;
+}
+
+/**
+ * `rollout status` prints the states that it happens to see, so the number of its lines varies. Two
+ * runs agree if they end alike and one has only lines of the other, in the same order.
+ */
+function isSameProgress(first: string, second: string): boolean {
+  const [shorter = [], longer = []] = [first, second]
+    .map((text) => text.trimEnd().split('\n'))
+    .sort((a, b) => a.length - b.length);
+  const found = longer.reduce((count, line) => count + Number(line === shorter[count]), 0);
+  return found === shorter.length && shorter.at(-1) === longer.at(-1);
 }
 
 function toComparable(text: string, mode: CompareMode): string {
   switch (mode) {
     case 'watch':
       return groupWatchLines(text);
-    // How often each line repeats depends on timing.
     case 'rollout':
-      return [...new Set(normalizeOutput(text).split('\n'))].join('\n');
+      return normalizeOutput(text)
+        .split('\n')
+        .filter((line, i, lines) => line !== lines[i - 1])
+        .join('\n');
     // Pods are evicted concurrently, and ties between nodes are broken at random. Limits are
     // printed in Go map order.
     case 'unordered':
@@ -126,7 +165,7 @@ function toComparable(text: string, mode: CompareMode): string {
         .sort()
         .join('');
     case 'events':
-      return sortEvents(normalizeOutput(text));
+      return sortEvents(sortGeneratedNames(normalizeOutput(text)));
     case 'exact':
       return sortGeneratedNames(normalizeOutput(text));
   }
@@ -139,7 +178,7 @@ function sortGeneratedNames(text: string): string {
   const groups: string[][] = [];
   let isOpen = false;
   for (const line of text.split('\n')) {
-    const isGenerated = /-HASH/.test(line);
+    const isGenerated = /-HASH|-RANDOM/.test(line);
     if (isGenerated && isOpen) groups.at(-1)?.push(line);
     else groups.push([line]);
     isOpen = isGenerated;
@@ -153,8 +192,11 @@ function sortGeneratedNames(text: string): string {
  */
 function groupWatchLines(text: string): string {
   const objects = new Map<string, string[]>();
-  for (const line of text.split('\n')) {
-    const name = line.trimStart().split(/\s+/)[0] ?? '';
+  const lines = text.split('\n');
+  // The columns EVENT and NAMESPACE come before the name.
+  const nameColumn = Math.max(0, lines[0]?.split(/\s+/).indexOf('NAME') ?? 0);
+  for (const line of lines) {
+    const name = line.trimStart().split(/\s+/)[nameColumn] ?? '';
     const own = objects.get(name) ?? [];
     // Columns keep the widths of the first table.
     const cells = normalizeOutput(line).replace(/ {2,}/g, '  ').trimEnd();
@@ -162,7 +204,7 @@ function groupWatchLines(text: string): string {
     objects.set(name, own);
   }
   return [...objects.values()]
-    .map((lines) => lines.join('\n'))
+    .map((own) => own.join('\n'))
     .sort()
     .join('\n');
 }
@@ -179,11 +221,14 @@ function sortEvents(text: string): string {
   const rest = lines
     .slice(start)
     .map((line) => line.replace(/ {2,}/g, '  ').replace(/-{2,}/g, '--'));
-  // Deduplicate early FailedCreate events: until they are combined, their number depends on when
-  // the command runs.
-  const isEarly = !text.includes('(combined from similar events)');
-  const events = rest.filter(
-    (line, i) => !(isEarly && line.includes(' FailedCreate ') && rest.indexOf(line) < i),
-  );
+  // A controller retries a failed creation many times in its first seconds, and then combines the
+  // events. How far it has come depends on when the command runs.
+  const events = rest
+    .map((line) =>
+      line.includes(' FailedCreate ')
+        ? line.replace(/\(combined from similar events\): | \(xN\)/g, '')
+        : line,
+    )
+    .filter((line, i, all) => !line.includes(' FailedCreate ') || all.indexOf(line) === i);
   return [...lines.slice(0, start), ...events.sort()].join('\n');
 }
