@@ -36,33 +36,3 @@ test('an invariant of the recorded runs fails when another order is expected', (
   const sequence = [...rollout.sequence].reverse();
   expect(controllersDriver(document)?.({ ...rollout, sequence }, document)).not.toBeNull();
 });
-
-const pod = (name: string, restartCount: number) => ({
-  metadata: { name },
-  spec: { initContainers: [{ name: 'side', restartPolicy: 'Always' }] },
-  status: { phase: 'Running', initContainerStatuses: [{ name: 'side', restartCount }] },
-});
-const pods = [pod('a', 0), pod('b', 1), pod('c', 2)];
-const names = (...all: string[]) => ({ names: all, ordered: false });
-const hot = {
-  ...readVectorFile('hpa').cases[0].in,
-  inCpuInitializationPeriod: [true, false, false],
-};
-
-test.each([
-  ['sortActivePods', { pods }, ['c', 'b', 'a'], ['a', 'b', 'c']],
-  ['podsToDelete', { pods, count: 2 }, names('b', 'c'), names('a', 'c')],
-  [
-    'tokenBucketDelays',
-    { qps: 10, burst: 100, count: 110 },
-    { 100: '0s', 101: '100ms', 110: '1s' },
-    { 101: '0s' },
-  ],
-  ['claimName', { template: 'data', set: 'db', ordinal: 2 }, 'data-db-2', 'db-data-2'],
-  ['desiredReplicas', hot, { desired: 4 }, { desired: 5 }],
-])("%s follows the vectors' README where no vector covers it", (fn, input, right, wrong) => {
-  const play = (out: unknown) =>
-    controllersDriver({})?.({ kind: 'function', fn, in: input, out }, {});
-  expect(play(right)).toBeNull();
-  expect(play(wrong)).not.toBeNull();
-});

@@ -66,6 +66,11 @@ export function advancePods(
   const { creationTimestamp } = next.metadata;
   const ready = { type: 'Ready', status: 'True', lastTransitionTime: since ?? creationTimestamp };
   const status = { ...next.status, phase: 'Running', podIP: '10.0.0.1', conditions: [ready] };
-  const spec = { ...next.spec, nodeName: 'node-1' };
+  // A daemon pod names its node in its affinity.
+  const [term] =
+    next.spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution
+      ?.nodeSelectorTerms ?? [];
+  const nodeName = next.spec.nodeName ?? term?.matchFields?.[0]?.values?.[0] ?? 'node-1';
+  const spec = { ...next.spec, nodeName };
   writeStored(cluster, [{ ...next, spec, status } as Pod]);
 }

@@ -37,3 +37,12 @@ function omitFields(value: unknown, isAbsent: (field: unknown) => boolean): unkn
   const fields = Object.entries(value).filter(([, field]) => !isAbsent(field));
   return Object.fromEntries(fields.map(([name, field]) => [name, omitFields(field, isAbsent)]));
 }
+
+/** Follows a dotted path. A key may itself contain dots, as an annotation's does. */
+export function getPath(value: unknown, path: string): unknown {
+  if (typeof value !== 'object' || value === null) return undefined;
+  const fields = value as Readonly<Record<string, unknown>>;
+  if (path in fields) return fields[path];
+  const key = Object.keys(value).find((name) => path.startsWith(`${name}.`));
+  return key === undefined ? undefined : getPath(fields[key], path.slice(key.length + 1));
+}

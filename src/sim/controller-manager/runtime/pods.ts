@@ -76,7 +76,7 @@ export function* createPod(
   extraMetadata: Partial<Pod['metadata']> = {},
 ): SyncTask<string> {
   const { namespace, name } = owner.metadata;
-  const { labels, annotations } = metadata;
+  const { labels, annotations, finalizers } = metadata;
   const pod = {
     apiVersion: 'v1',
     kind: 'Pod',
@@ -84,6 +84,7 @@ export function* createPod(
       generateName: `${name}-`,
       ...(labels !== undefined && { labels }),
       ...(annotations !== undefined && { annotations }),
+      ...(finalizers !== undefined && { finalizers }),
       ownerReferences: [newControllerRef(owner)],
       ...extraMetadata,
     },
@@ -175,9 +176,14 @@ export interface BatchResult {
 export function* slowStartBatch(
   count: number,
   attempt: () => SyncTask<string>,
+  initialSize = 1,
 ): SyncTask<BatchResult> {
   let successes = 0;
-  for (let size = Math.min(count, 1); size > 0; size = Math.min(2 * size, count - successes)) {
+  for (
+    let size = Math.min(count, initialSize);
+    size > 0;
+    size = Math.min(2 * size, count - successes)
+  ) {
     const errors = yield* runConcurrently(Array.from({ length: size }, attempt));
     const failed = errors.filter((error) => error !== '');
     successes += size - failed.length;

@@ -1,8 +1,7 @@
 /** A test cluster that runs selected controllers step by step, for the controller vectors. */
 
-import { KINDS } from '../../../../src/sim/apiserver/kinds';
-import type { Kind } from '../../../../src/sim/apiserver/kinds/kind';
 import { PROVIDER_ID } from '../../../../src/sim/cloud-controller-manager/types';
+import { getReadyCondition } from '../../../../src/sim/controller-manager/controllers/nodeLifecycle/sync';
 import { PERIODIC_KEY } from '../../../../src/sim/controller-manager/runtime/controller';
 import { STRATEGIC_PATCH_HEADERS } from '../../../../src/sim/controller-manager/runtime/controllerRef';
 import { IDLE_WORKER } from '../../../../src/sim/controller-manager/runtime/syncRunner';
@@ -11,28 +10,23 @@ import type {
   ControllersState,
 } from '../../../../src/sim/controller-manager/types';
 import { listMembers } from '../../../../src/sim/etcd/members';
-import type { KeyChange } from '../../../../src/sim/etcd/mvcc/types';
 import { OrderedMap } from '../../../../src/sim/kernel/orderedMap';
 import { getObjectKey } from '../../../../src/sim/kube/api';
+import { addKey } from '../../../../src/sim/kube/client/workqueue';
 import { formatMicroTime, formatTimestamp, parseTime } from '../../../../src/sim/kube/time';
-import type { KubeObject, Lease, Pod } from '../../../../src/sim/kube/types';
+import type { KubeObject, Lease, Node, Pod, Status } from '../../../../src/sim/kube/types';
 import { advancePods, writeStored } from '../../../support/fakePods';
 import { KubeCluster } from '../../../support/kubeCluster';
 import type { FakeCloud } from './fakeCloud';
+import { storeGivenObjects, toStoredObject } from './givenObjects';
+import { findKind, getObjectPath, getObjectRef, parseRef } from './refs';
+import { listStoreChanges, type StoreChange } from './storeChanges';
 
 /**
  * The state that new pods reach while the controllers settle. The harness stands in for the
  * scheduler and kubelet.
  */
 export type PodsBecome = 'Pending' | 'Ready' | 'Available';
-
-/** One change in the store, in the vectors' terms. */
-export interface StoreChange {
-  readonly what: 'create' | 'update' | 'delete' | 'remove';
-  /** For example `Pod default/web-0`. */
-  readonly ref: string;
-  readonly object: KubeObject;
-}
 
 const MANAGER = 'controllers/controller-manager';
 /**
@@ -51,7 +45,22 @@ const CACHES: Readonly<Record<string, string>> = {
   'replicaset-controller': 'replicasets',
   'statefulset-controller': 'statefulsets',
 };
-const IGNORED_KINDS = new Set(['Event', 'Lease', 'ControllerRevision']);
+/** Controllers that have no keys but one periodic pass. */
+const PERIODIC_CONTROLLERS = [
+  'pod-garbage-collector-controller',
+  'node-route-controller',
+  'cloud-node-lifecycle-controller',
+];
+
+interface HarnessOptions {
+  /** A minor release, such as `1.34`. */
+  readonly release?: string | undefined;
+  readonly cloud?: FakeCloud | undefined;
+  /** Flags of kube-controller-manager, by their real names. */
+  readonly flags?: Readonly<Record<string, string>>;
+  /** Whether `default` and the namespaces of the given objects exist without being given. */
+  readonly impliesNamespaces?: boolean;
+}
 
 /** A cluster in which only the case's controllers run, and only when a step tells them to. */
 export class ControllerHarness {
@@ -61,19 +70,20 @@ export class ControllerHarness {
   /** Entity ID of the process that runs the case's controllers. */
   private readonly id: string;
   private readonly startRevision: number;
-  /** Refs of the objects that the test client deleted. */
-  private readonly deleted = new Set<string>();
+  /** Revisions of etcd that the case's steps wrote. */
+  private readonly clientRevisions = new Set<number>();
   /** Nodes whose leases are not renewed. */
   private readonly silent = new Set<string>();
   private readonly hasPeriodicSync: boolean;
+  readonly cloud: FakeCloud | undefined;
 
   constructor(
     private readonly controllers: readonly string[],
     now: string,
     objects: readonly KubeObject[],
-    release = '1.34',
-    readonly cloud?: FakeCloud,
+    { release = '1.34', cloud, flags = {}, impliesNamespaces = true }: HarnessOptions = {},
   ) {
+    this.cloud = cloud;
     this.id = cloud ? 'cloud/cloud-controller-manager' : MANAGER;
     this.cluster = new KubeCluster({
       cluster: {
@@ -82,6 +92,7 @@ export class ControllerHarness {
         ...(cloud && {
           cloud: { flags: { 'cluster-cidr': cloud.given.clusterCIDRs ?? '10.244.0.0/16' } },
         }),
+        controllers: { flags },
         clients: [{ name: 'c1' }],
         // The vectors' README says "no admission (… no token volume)". No other controller runs, so
         // there is no `default` service account.
@@ -96,29 +107,7 @@ export class ControllerHarness {
       this.cluster.send(id, { type: 'STOP' });
     this.cluster.runUntil(3);
     const storedObjects = objects.map((object, i) => toStoredObject(object, now, i));
-    // A case may supply its own `default` namespace, which replaces the server's.
-    const taken = this.cluster
-      .listStored('/registry/namespaces/')
-      .filter((item) => storedObjects.map(getObjectRef).includes(getObjectRef(item)));
-    if (taken.length > 0) {
-      writeStored(this.cluster, taken, 'end');
-      this.cluster.runFor(0.1);
-    }
-    // A case assumes that the namespaces of its objects exist.
-    const existingRefs = [
-      ...this.cluster.listStored('/registry/namespaces/'),
-      ...storedObjects,
-    ].map(getObjectRef);
-    const implied = [...new Set(storedObjects.flatMap(({ metadata }) => metadata.namespace ?? []))]
-      .filter((name) => !existingRefs.includes(`Namespace ${name}`))
-      .map((name, i) =>
-        toStoredObject(
-          { apiVersion: 'v1', kind: 'Namespace', metadata: { name } } as KubeObject,
-          now,
-          storedObjects.length + i,
-        ),
-      );
-    writeStored(this.cluster, [...implied, ...storedObjects]);
+    storeGivenObjects(this.cluster, storedObjects, now, impliesNamespaces);
     this.initialObjects = new Map(storedObjects.map((object) => [getObjectRef(object), object]));
     this.cluster.runFor(0.5);
     this.startRevision = this.revision;
@@ -196,9 +185,17 @@ export class ControllerHarness {
     );
   }
 
-  /** Reconciles a key exactly once. */
-  sync(key: string): void {
+  private getQueueKey(ref: string): string {
     const [controller = ''] = this.controllers;
+    if (PERIODIC_CONTROLLERS.includes(controller)) return PERIODIC_KEY;
+    const { kind, key } = parseRef(ref);
+    return controller === 'garbage-collector-controller' ? `${kind.resource}/${key}` : key;
+  }
+
+  /** Reconciles an object exactly once. */
+  sync(ref: string): void {
+    const [controller = ''] = this.controllers;
+    const key = this.getQueueKey(ref);
     const busy = () => this.manager.controllers.get(controller)?.workers[0]?.syncing != null;
     this.setWorkers([controller], 1);
     this.setQueue(controller, [key]);
@@ -232,25 +229,34 @@ export class ControllerHarness {
 
   /** Runs the controllers until nothing changes. Delayed keys are not brought forward. */
   settle(become: PodsBecome): void {
+    const givenUids = new Set(
+      [...this.initialObjects.values()].map(({ metadata }) => metadata.uid),
+    );
+    const shouldStart = ({ metadata }: Pod) => become !== 'Pending' && !givenUids.has(metadata.uid);
+    const readySince = become === 'Available' ? '2000-01-01T00:00:00Z' : undefined;
     this.setWorkers(this.controllers);
-    for (const controller of this.controllers) {
-      const keys = this.listCachedKeys(controller);
-      if (keys !== null) this.setQueue(controller, keys);
-      this.wake(controller);
-    }
-    const since = become === 'Available' ? '2000-01-01T00:00:00Z' : undefined;
-    for (let quiet = 0, before = 0; quiet < 4; ) {
-      advancePods(
-        this.cluster,
-        (pod) => become !== 'Pending' && !this.initialObjects.has(getObjectRef(pod)),
-        since,
-      );
+    for (const controller of this.controllers) this.wake(controller);
+    // Queue every key whenever the changes pause, because a controller may delay its reaction.
+    for (let quiet = 0, before = -1; quiet < 4; ) {
+      if (before < 0 || quiet === 1) this.queueAllKeys();
+      advancePods(this.cluster, shouldStart, readySince);
       this.cluster.runFor(0.1);
-      const newest = this.getChanges().length;
-      quiet = newest === before ? quiet + 1 : 0;
-      before = newest;
+      const { length } = this.getChanges();
+      quiet = length === Math.max(0, before) ? quiet + 1 : 0;
+      before = length;
     }
     this.drainWorkers();
+  }
+
+  private queueAllKeys(): void {
+    for (const controller of this.controllers) {
+      const cache = this.manager.connection.informers.get(CACHES[controller] ?? '');
+      const keys = [...(cache?.objects.keys() ?? [])];
+      this.updateControllers((name, item) =>
+        name === controller ? { ...item, queue: keys.reduce(addKey, item.queue) } : item,
+      );
+      this.wake(controller);
+    }
   }
 
   /** Lets the workers finish their current syncs, then removes them. */
@@ -260,11 +266,6 @@ export class ControllerHarness {
     );
     this.setWorkers([]);
     this.flushEvents();
-  }
-
-  private listCachedKeys(controller: string): string[] | null {
-    const cache = this.manager.connection.informers.get(CACHES[controller] ?? '');
-    return cache === undefined ? null : [...cache.objects.keys()];
   }
 
   /** Advances the clock, firing timers on the way. */
@@ -302,16 +303,24 @@ export class ControllerHarness {
   }
 
   setReady(nodes: Readonly<Record<string, string>>): void {
-    const lastHeartbeatTime = formatTimestamp(this.manager.epoch, this.cluster.world.at);
+    const time = formatTimestamp(this.manager.epoch, this.cluster.world.at);
     for (const [name, status] of Object.entries(nodes)) {
-      const conditions = [{ type: 'Ready', status, lastHeartbeatTime }];
-      this.cluster.request(
-        'PATCH',
-        `${getObjectPath(`Node ${name}`)}/status`,
-        { status: { conditions } },
-        STRATEGIC_PATCH_HEADERS,
-      );
+      const before = getReadyCondition(this.object<Node>(`Node ${name}`));
+      const transition = before?.status !== status && { lastTransitionTime: time };
+      const conditions = [{ type: 'Ready', status, lastHeartbeatTime: time, ...transition }];
+      const path = `${getObjectPath(`Node ${name}`)}/status`;
+      this.request('PATCH', path, { status: { conditions } }, STRATEGIC_PATCH_HEADERS);
     }
+  }
+
+  /** Sends a request of the case's client, and lets the caches see its effect. */
+  private request(...args: Parameters<KubeCluster['request']>): void {
+    const before = this.revision;
+    const { code, body } = this.cluster.request(...args);
+    if (code >= 300) throw new Error(`${args[0]} ${args[1]}: ${(body as Status).message}`);
+    for (let revision = this.revision; revision > before; revision -= 1)
+      this.clientRevisions.add(revision);
+    this.cluster.runFor(0.01);
   }
 
   finishTerminating(): void {
@@ -325,14 +334,11 @@ export class ControllerHarness {
   patch(ref: string, merge: object): void {
     const sub = 'status' in merge ? '/status' : '';
     const headers = { 'content-type': 'application/merge-patch+json' };
-    this.cluster.request('PATCH', `${getObjectPath(ref)}${sub}`, merge, headers);
+    this.request('PATCH', `${getObjectPath(ref)}${sub}`, merge, headers);
   }
 
   delete(ref: string, propagationPolicy = 'Background'): void {
-    this.deleted.add(ref);
-    this.cluster.request('DELETE', getObjectPath(ref), { propagationPolicy });
-    // The vectors assume that the caches see the deletion immediately.
-    this.cluster.runFor(0.01);
+    this.request('DELETE', getObjectPath(ref), { propagationPolicy });
   }
 
   private get revision(): number {
@@ -340,97 +346,17 @@ export class ControllerHarness {
   }
 
   object<O extends KubeObject>(ref: string): O | null {
-    const [kind = ''] = ref.split(' ');
-    return this.objects<O>(kind).find((object) => getObjectRef(object) === ref) ?? null;
+    const { kind, key } = parseRef(ref);
+    return this.objects<O>(kind.kind).find((object) => getObjectKey(object) === key) ?? null;
   }
 
   objects<O extends KubeObject>(kind: string): O[] {
     return this.cluster.listStored<O>(findKind(kind).prefix);
   }
 
-  /** Returns the changes that the controllers have made since the case started. */
+  /** Returns the changes since the case started. */
   getChanges(): StoreChange[] {
     const [member] = listMembers(this.cluster.world);
-    const changes = [...(member?.store.changes ?? [])];
-    const known = new Map<string, KubeObject>();
-    const found: StoreChange[] = [];
-    for (const change of changes) {
-      const storeChange = toStoreChange(change, known.get(change.kv.key));
-      if (storeChange === null) continue;
-      known.set(change.kv.key, storeChange.object);
-      const isOwn = storeChange.what === 'delete' && this.deleted.has(storeChange.ref);
-      if (change.kv.mod > this.startRevision && !isOwn) found.push(storeChange);
-    }
-    return found;
+    return listStoreChanges(member?.store.changes ?? [], this.startRevision, this.clientRevisions);
   }
-}
-
-function toStoreChange(
-  { type, kv }: KeyChange,
-  before: KubeObject | undefined,
-): StoreChange | null {
-  const kind = KINDS.find(({ prefix }) => kv.key.startsWith(prefix));
-  if (kind === undefined || IGNORED_KINDS.has(kind.kind)) return null;
-  if (type === 'DELETE')
-    return before === undefined
-      ? null
-      : { what: 'remove', ref: getObjectRef(before), object: before };
-  const object = parseStoredObject(kv);
-  const isMarked =
-    object.metadata.deletionTimestamp !== undefined &&
-    before?.metadata.deletionTimestamp === undefined;
-  const what = kv.version === 1 ? 'create' : isMarked ? 'delete' : 'update';
-  return { what, ref: getObjectRef(object), object };
-}
-
-/** `settle` lists all changes again after each round, so each version is parsed only once. */
-const parsedObjects = new WeakMap<KeyChange['kv'], KubeObject>();
-
-function parseStoredObject(kv: KeyChange['kv']): KubeObject {
-  const object = parsedObjects.get(kv) ?? (JSON.parse(kv.value) as KubeObject);
-  parsedObjects.set(kv, object);
-  return object;
-}
-
-export function getObjectRef({ kind, metadata }: KubeObject): string {
-  const { namespace, name } = metadata;
-  return `${kind} ${namespace === undefined ? name : `${namespace}/${name}`}`;
-}
-
-function findKind(name: string): Kind {
-  const found = KINDS.find(({ kind }) => kind === name);
-  if (found === undefined) throw new Error(`the API server serves no ${name}`);
-  return found;
-}
-
-function getObjectPath(ref: string): string {
-  const [kind = '', key = ''] = ref.split(' ');
-  const { apiVersion, resource } = findKind(kind);
-  const root = apiVersion.includes('/') ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
-  const [namespace, name] = key.split('/');
-  return name === undefined
-    ? `${root}/${resource}/${key}`
-    : `${root}/namespaces/${namespace}/${resource}/${name}`;
-}
-
-/** Returns the object as the store would hold it: defaulted, and created an hour ago. */
-function toStoredObject(object: KubeObject, now: string, position: number): KubeObject {
-  const kind = findKind(object.kind);
-  const created = formatTimestamp(0, parseTime(now) - 3_600_000_000);
-  const given: Partial<KubeObject['metadata']> = object.metadata;
-  const metadata = {
-    uid: `given-${position}`,
-    creationTimestamp: created,
-    generation: 1,
-    ...(kind.isNamespaced && { namespace: 'default' }),
-    ...given,
-  };
-  const { status = {} } = object as { readonly status?: Pod['status'] };
-  const conditions = status.conditions?.map((item) => ({ lastTransitionTime: created, ...item }));
-  const observed = object.kind === 'ReplicaSet' ? { replicas: 0, observedGeneration: 1 } : {};
-  return kind.applyDefaults({
-    ...object,
-    metadata,
-    status: { ...observed, ...status, ...(conditions !== undefined && { conditions }) },
-  } as KubeObject);
 }

@@ -1,7 +1,3 @@
-import {
-  needsCleanup,
-  needsUpdate,
-} from '../../../../src/sim/cloud-controller-manager/serviceController';
 import type {
   CloudCall,
   CloudMachine,
@@ -9,7 +5,6 @@ import type {
 } from '../../../../src/sim/cloud-controller-manager/types';
 import { canonicalJson, isSameJson } from '../../../../src/sim/kernel/json';
 import type { Component } from '../../../../src/sim/kernel/types';
-import type { Service } from '../../../../src/sim/kube/types';
 import { compareLoosely } from '../compare';
 import type { CaseFailure } from '../types';
 
@@ -36,7 +31,11 @@ type RecordedResources = Record<'routes' | 'ensured' | 'deleted', unknown[]>;
 export class FakeCloud implements Component {
   private readonly recorded: RecordedResources;
 
-  constructor(readonly given: CloudFixture) {
+  /** `balancers` names the Services that have a load balancer at the start. */
+  constructor(
+    readonly given: CloudFixture,
+    private readonly balancers: readonly string[],
+  ) {
     this.recorded = { routes: [...(given.routes ?? [])], ensured: [], deleted: [] };
   }
 
@@ -50,13 +49,17 @@ export class FakeCloud implements Component {
     const { recorded } = this;
     const { instances = {}, loadBalancerIP: ip = '' } = this.given;
     const found = instances[(given as CloudMachine).providerID] ?? instances[about];
-    const service = about.split('/').at(-1);
+    const service = about.split('/').at(-1) ?? '';
     if (call === 'InstanceExists') return [found?.exists === true, found?.existsError];
     if (call === 'InstanceShutdown') return [found?.shutdown === true, found?.shutdownError];
     if (call === 'InstanceMetadata')
       return [{ addresses: [], ...found }, found ? found.metadataError : 'instance not found'];
     if (call === 'ListRoutes') return [[...recorded.routes]];
-    if (call === 'GetLoadBalancer') return [!recorded.deleted.includes(service)];
+    if (call === 'GetLoadBalancer')
+      return [
+        [...this.balancers, ...recorded.ensured].includes(service) &&
+          !recorded.deleted.includes(service),
+      ];
     if (call === 'CreateRoute') recorded.routes.push(given);
     if (call === 'DeleteRoute')
       recorded.routes = recorded.routes.filter((item) => !isSameJson(item, given));
@@ -68,7 +71,9 @@ export class FakeCloud implements Component {
   compareWith(expected: Partial<RecordedResources>): CaseFailure | null {
     const toSortedLists = (all: Partial<RecordedResources>) =>
       Object.keys(expected).map((name) =>
-        all[name as keyof RecordedResources]?.map((item) => canonicalJson(item)).sort(),
+        [
+          ...new Set(all[name as keyof RecordedResources]?.map((item) => canonicalJson(item))),
+        ].sort(),
       );
     return compareLoosely(
       'what the provider has',
@@ -77,26 +82,3 @@ export class FakeCloud implements Component {
     );
   }
 }
-
-/** Builds a Service from a case, which lists metadata and spec fields in one flat object. */
-function buildService({
-  finalizers,
-  deletionTimestamp,
-  annotations,
-  uid,
-  ...spec
-}: Record<string, unknown>) {
-  const metadata = {
-    finalizers,
-    deletionTimestamp: deletionTimestamp || undefined,
-    annotations,
-    uid,
-  };
-  return { metadata, spec } as unknown as Service;
-}
-
-export const CLOUD_FUNCTIONS = {
-  needsUpdate: (given: Record<'old' | 'new', Record<string, unknown>>) =>
-    needsUpdate(buildService(given.old), buildService(given.new)),
-  needsCleanup: (given: Record<string, unknown>) => needsCleanup(buildService(given)),
-};

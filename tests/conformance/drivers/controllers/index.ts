@@ -1,24 +1,13 @@
-import { compareLoosely } from '../compare';
+/** Conformance driver for the controllers. */
+
 import type { CaseFailure, Driver } from '../types';
-import { CLOUD_FUNCTIONS } from './fakeCloud';
-import { CONTROLLER_FUNCTIONS } from './functions';
-import { JOB_FUNCTIONS } from './jobs';
+import { FUNCTIONS, type FunctionCase, runFunctionCase } from './functions';
 import { CONTROLLERS_BY_VECTOR_NAME, type ReconcileCase, runReconcileCase } from './reconcile';
 import { recordedDriver, recordedDriver120 } from './recorded';
 
-const ALL_FUNCTIONS: Readonly<Record<string, (input: never) => unknown>> = {
-  ...CONTROLLER_FUNCTIONS,
-  ...JOB_FUNCTIONS,
-  ...CLOUD_FUNCTIONS,
-};
-
-interface ControllerCase {
-  readonly kind: 'function' | 'reconcile';
-  readonly controller: string;
-  readonly fn?: string;
-  readonly in?: unknown;
-  readonly out?: unknown;
-}
+type ControllerCase =
+  | (FunctionCase & { readonly kind: 'function' })
+  | (ReconcileCase & { readonly kind: 'reconcile' });
 
 /**
  * Picks the driver for a controllers file, which holds either cases or recorded runs of the real
@@ -35,35 +24,17 @@ export function controllersDriver(file: unknown): Driver | undefined {
 }
 
 const casesDriver: Driver = Object.assign(
-  (testCase: Record<string, unknown>, file: unknown): CaseFailure | null => {
-    const { kind, fn = '', in: input, out } = testCase as unknown as ControllerCase;
-    const { baseline } = file as { readonly baseline: string };
-    if (kind === 'reconcile')
-      return runReconcileCase(testCase as unknown as ReconcileCase, baseline);
-    const answer = ALL_FUNCTIONS[fn]?.(input as never);
-    if (isRecord(out) && out.ordered === false)
-      return compareLoosely(fn, getSortedNames(out), getSortedNames(answer));
-    return compareLoosely(fn, out, pickExpectedFields(out, answer));
+  (testCase: Record<string, unknown>, file: Record<string, unknown>): CaseFailure | null => {
+    const vector = testCase as unknown as ControllerCase;
+    return vector.kind === 'reconcile'
+      ? runReconcileCase(vector, String(file.baseline ?? '1.32'))
+      : runFunctionCase(vector);
   },
   {
     lacks: (testCase: Record<string, unknown>) => {
-      const { kind, controller, fn = '' } = testCase as unknown as ControllerCase;
-      if (kind === 'function') return fn in ALL_FUNCTIONS ? '' : fn;
-      return controller in CONTROLLERS_BY_VECTOR_NAME ? '' : controller;
+      const vector = testCase as unknown as ControllerCase;
+      if (vector.kind === 'function') return vector.fn in FUNCTIONS ? '' : vector.fn;
+      return vector.controller in CONTROLLERS_BY_VECTOR_NAME ? '' : vector.controller;
     },
   },
 );
-
-function getSortedNames(answer: unknown): string[] {
-  return (answer as { readonly names: readonly string[] }).names.toSorted();
-}
-
-/** Keeps only the fields of `actual` that `expected` has. */
-function pickExpectedFields(expected: unknown, actual: unknown): unknown {
-  if (!isRecord(expected) || !isRecord(actual)) return actual;
-  return Object.fromEntries(Object.keys(expected).map((name) => [name, actual[name]]));
-}
-
-function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}

@@ -15,8 +15,8 @@ import type {
 import { compareLoosely } from '../compare';
 import type { CaseFailure, Driver } from '../types';
 import { ControllerHarness } from './controllerHarness';
-import { JOB_INVARIANTS, JOB_INVARIANTS_1_20 } from './jobs';
 import { CONTROLLERS_BY_VECTOR_NAME } from './reconcile';
+import { JOB_INVARIANTS, JOB_INVARIANTS_1_20 } from './recordedJobs';
 
 /**
  * A property that held in every recorded run of the real controllers and must hold in the
@@ -37,34 +37,34 @@ const template = (image: string) => ({
  * Runs the recorded Deployment: 4 pods, a second version, then a third that never becomes ready.
  */
 function runRollout(release?: string): {
-  readonly room: ControllerHarness;
+  readonly harness: ControllerHarness;
   readonly afterSecond: readonly string[];
 } {
   const spec = { replicas: 4, selector: { matchLabels: { app: 'web' } }, template: template('v1') };
   const web = { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'web' }, spec };
   const controllers = ['deployment-controller', 'replicaset-controller'];
-  const room = new ControllerHarness(
+  const harness = new ControllerHarness(
     controllers,
     '2026-01-01T00:00:00Z',
     [web as unknown as Deployment],
-    release,
+    { release },
   );
-  room.settle('Ready');
-  const first = getScalingMessages(room).length;
-  room.patch(WEB, { spec: { template: template('v2') } });
-  room.settle('Ready');
-  const afterSecond = getScalingMessages(room).slice(first);
-  room.patch(WEB, { spec: { template: template('stuck'), progressDeadlineSeconds: 20 } });
-  room.settle('Pending');
-  room.advance(22);
-  return { room, afterSecond };
+  harness.settle('Ready');
+  const first = getScalingMessages(harness).length;
+  harness.patch(WEB, { spec: { template: template('v2') } });
+  harness.settle('Ready');
+  const afterSecond = getScalingMessages(harness).slice(first);
+  harness.patch(WEB, { spec: { template: template('stuck'), progressDeadlineSeconds: 20 } });
+  harness.settle('Pending');
+  harness.advance(22);
+  return { harness, afterSecond };
 }
 
 let cachedRollout: ReturnType<typeof runRollout> | null = null;
 
 /** Returns the ScalingReplicaSet event messages in the order they were written. */
-function getScalingMessages(room: ControllerHarness): string[] {
-  return room
+function getScalingMessages(harness: ControllerHarness): string[] {
+  return harness
     .objects<KubeEvent>('Event')
     .filter(({ reason }) => reason === 'ScalingReplicaSet')
     .sort((a, b) => Number(a.metadata.resourceVersion) - Number(b.metadata.resourceVersion))
@@ -83,13 +83,13 @@ function createHarness(
     CONTROLLERS_BY_VECTOR_NAME[controller] ?? [],
     '2026-01-01T00:00:00Z',
     fullObjects,
-    release,
+    { release },
   );
 }
 
-function checkStalledRollout(room: ControllerHarness): CaseFailure | null {
-  const sizes = room.objects<ReplicaSet>('ReplicaSet').map(({ spec }) => spec.replicas);
-  const { conditions = [] } = room.object<Deployment>(WEB)?.status ?? {};
+function checkStalledRollout(harness: ControllerHarness): CaseFailure | null {
+  const sizes = harness.objects<ReplicaSet>('ReplicaSet').map(({ spec }) => spec.replicas);
+  const { conditions = [] } = harness.object<Deployment>(WEB)?.status ?? {};
   const actualConditions = conditions
     .map(({ type, status, reason }) => [type, status, reason])
     .sort();
@@ -110,7 +110,7 @@ function checkStalledRollout(room: ControllerHarness): CaseFailure | null {
 function sampleSilentNode(pauses: readonly number[], release?: string): string[] {
   const status = { conditions: [{ type: 'Ready', status: 'True' }] };
   const tolerations = [{ operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 10 }];
-  const room = createHarness(
+  const harness = createHarness(
     'node-lifecycle',
     [
       ...['n1', 'n2'].map((name) => ({ kind: 'Node', metadata: { name }, spec: {}, status })),
@@ -118,12 +118,12 @@ function sampleSilentNode(pauses: readonly number[], release?: string): string[]
     ],
     release,
   );
-  room.stopHeartbeats(['n1']);
+  harness.stopHeartbeats(['n1']);
   return pauses.map((seconds) => {
-    room.advance(seconds);
-    const node = room.object<Node>('Node n1');
+    harness.advance(seconds);
+    const node = harness.object<Node>('Node n1');
     const isTerminating =
-      room.object('Pod default/victim')?.metadata.deletionTimestamp !== undefined;
+      harness.object('Pod default/victim')?.metadata.deletionTimestamp !== undefined;
     return `${node?.status.conditions?.[0]?.status} ${node?.spec.taints?.length ?? 0} ${isTerminating}`;
   });
 }
@@ -132,7 +132,7 @@ const INVARIANTS: Readonly<Record<string, (invariant: Invariant) => CaseFailure 
   ...JOB_INVARIANTS,
   'rollout-4-25-25': ({ sequence }) => {
     cachedRollout ??= runRollout();
-    const { room, afterSecond } = cachedRollout;
+    const { harness, afterSecond } = cachedRollout;
     const actual = afterSecond.map((message) => {
       const [, way, size] =
         /^Scaled (up|down) replica set .* from \d+ to (\d+), 1$/.exec(message) ?? [];
@@ -141,25 +141,26 @@ const INVARIANTS: Readonly<Record<string, (invariant: Invariant) => CaseFailure 
     const failure = compareLoosely('sizes, one after the other', sequence, actual);
     return (
       failure ??
-      compareLoosely('pods at most and ready ones at least', [5, 3], measureRolloutBounds(room))
+      compareLoosely('pods at most and ready ones at least', [5, 3], measureRolloutBounds(harness))
     );
   },
   'stalled-rollout': () => {
     cachedRollout ??= runRollout();
-    return checkStalledRollout(cachedRollout.room);
+    return checkStalledRollout(cachedRollout.harness);
   },
   namespace: () => {
     const namespace = 'shop';
-    const room = createHarness('namespace', [
+    const harness = createHarness('namespace', [
       { kind: 'Namespace', metadata: { name: namespace }, spec: { finalizers: ['kubernetes'] } },
       { kind: 'ConfigMap', metadata: { name: 'c', namespace } },
       { kind: 'Pod', metadata: { name: 'p', namespace }, spec: ON_N1 },
     ]);
-    room.delete('Namespace shop');
+    harness.delete('Namespace shop');
     const left = [4.5, 1, 4, 1].map((seconds) => {
-      room.advance(seconds);
-      room.finishTerminating();
-      return [...room.initialObjects.keys()].filter((ref) => room.object(ref) !== null).length;
+      harness.advance(seconds);
+      harness.finishTerminating();
+      return [...harness.initialObjects.keys()].filter((ref) => harness.object(ref) !== null)
+        .length;
     });
     return compareLoosely('objects before and after 5 s and 10 s', [3, 2, 2, 0], left);
   },
@@ -180,7 +181,7 @@ const INVARIANTS: Readonly<Record<string, (invariant: Invariant) => CaseFailure 
   },
   'event-aggregation': () => {
     cachedRollout ??= runRollout();
-    const last = getScalingMessages(cachedRollout.room)
+    const last = getScalingMessages(cachedRollout.harness)
       .at(-1)
       ?.replace(/web-\w+/, 'X');
     // As in the recording, the last event is the third combined one.
@@ -193,11 +194,11 @@ const INVARIANTS: Readonly<Record<string, (invariant: Invariant) => CaseFailure 
  * Returns the maximum desired pod count and the minimum ready pod count, from the second version
  * on.
  */
-function measureRolloutBounds(room: ControllerHarness): readonly [number, number] {
+function measureRolloutBounds(harness: ControllerHarness): readonly [number, number] {
   const sizes = new Map<string, number>();
   const ready = new Map<string, boolean>();
   let [maxDesired, minReady] = [0, Number.POSITIVE_INFINITY];
-  for (const { what, object } of room.getChanges()) {
+  for (const { what, object } of harness.getChanges()) {
     const { name } = object.metadata;
     if (object.kind === 'ReplicaSet') sizes.set(name, (object as ReplicaSet).spec.replicas);
     if (object.kind === 'Pod') {
@@ -232,17 +233,17 @@ function runStatefulSet(): ControllerHarness {
     template: template('v1'),
     volumeClaimTemplates: [claim],
   };
-  const room = createHarness(
+  const harness = createHarness(
     'statefulset',
     [{ apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'db' }, spec }],
     '1.20',
   );
-  room.settle('Ready');
-  room.patch('StatefulSet default/db', { spec: { replicas: 1 } });
-  room.settle('Ready');
-  room.finishTerminating();
-  room.settle('Ready');
-  return room;
+  harness.settle('Ready');
+  harness.patch('StatefulSet default/db', { spec: { replicas: 1 } });
+  harness.settle('Ready');
+  harness.finishTerminating();
+  harness.settle('Ready');
+  return harness;
 }
 
 /** The invariants of the same runs recorded on 1.20. */
@@ -259,16 +260,16 @@ const INVARIANTS_1_20: typeof INVARIANTS = {
     return compareLoosely(
       'sizes, and bounds',
       [sequence, [5, 3]],
-      [actual, measureRolloutBounds(cachedRollout120.room)],
+      [actual, measureRolloutBounds(cachedRollout120.harness)],
     );
   },
   'stalled-rollout': () => {
     cachedRollout120 ??= runRollout('1.20');
-    return checkStalledRollout(cachedRollout120.room);
+    return checkStalledRollout(cachedRollout120.harness);
   },
   'event-aggregation': () => {
     cachedRollout120 ??= runRollout('1.20');
-    const last = getScalingMessages(cachedRollout120.room)
+    const last = getScalingMessages(cachedRollout120.harness)
       .at(-1)
       ?.replace(/web-\w+/, 'X');
     return compareLoosely(
@@ -293,7 +294,7 @@ const INVARIANTS_1_20: typeof INVARIANTS = {
   },
   'pv-smallest-fit': () => {
     const accessModes = ['ReadWriteOnce'];
-    const room = createHarness(
+    const harness = createHarness(
       'persistentvolume',
       [
         ...[0, 1, 2].map((n) => ({
@@ -312,11 +313,11 @@ const INVARIANTS_1_20: typeof INVARIANTS = {
       '1.20',
     );
     const [first = 0, later = 0] = [5, 30].map((seconds) => {
-      room.advance(seconds);
-      return room.objects<KubeEvent>('Event').find(({ reason }) => reason === 'FailedBinding')
+      harness.advance(seconds);
+      return harness.objects<KubeEvent>('Event').find(({ reason }) => reason === 'FailedBinding')
         ?.count;
     });
-    const bound = room
+    const bound = harness
       .objects<PersistentVolumeClaim>('PersistentVolumeClaim')
       .map(({ spec }) => spec.volumeName ?? '');
     return compareLoosely(

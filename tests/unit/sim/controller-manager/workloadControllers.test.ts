@@ -21,7 +21,7 @@ import { buildKubeletView } from '../../../../src/sim/kubelet/component';
 import type { KubeletState } from '../../../../src/sim/kubelet/types';
 import type { ViewObject } from '../../../../src/sim/viewObject';
 import { buildActionScene, findRootWorkload } from '../../../../src/store/selectors';
-import { desiredReplicas } from '../../../conformance/drivers/controllers/autoscaler';
+import { desiredReplicas } from '../../../conformance/drivers/controllers/functions/autoscaler';
 import { KubeCluster, webAutoscaler, webDeployment } from '../../../support/kubeCluster';
 
 const SMALL = { nodes: 2, etcd: { members: 1 } };

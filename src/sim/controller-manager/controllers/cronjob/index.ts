@@ -182,7 +182,7 @@ function checkConcurrency({ cronJob, status }: CronJobSync, wanted: 'Forbid' | '
 
 /** Padding against small clock skew (nextScheduleDelta). */
 const NEXT_SCHEDULE_DELTA_MICROS = 100_000;
-const MAX_MISSED_SCHEDULES = 100;
+export const MAX_MISSED_SCHEDULES = 100;
 const LEGACY_POLL_MICROS = 10_000_000;
 
 /**

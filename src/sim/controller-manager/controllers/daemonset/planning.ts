@@ -187,11 +187,20 @@ function splitPodsByRevision(snapshot: DaemonSetSnapshot, pods: readonly Pod[]) 
 /**
  * Resolves maxSurge and maxUnavailable. Percentages refer to the desired node count and round up.
  */
-export function getDaemonUpdateLimits({ spec: { updateStrategy } }: DaemonSet, desired: number) {
+export function resolveDaemonUpdateLimits(
+  { spec: { updateStrategy } }: DaemonSet,
+  desired: number,
+) {
   const { type, rollingUpdate = {} } = updateStrategy;
   const { maxSurge = 0, maxUnavailable = 0 } = type === 'RollingUpdate' ? rollingUpdate : {};
   const surge = resolveIntOrPercent(maxSurge, desired, Math.ceil) ?? 0;
   const unavailable = resolveIntOrPercent(maxUnavailable, desired, Math.ceil) ?? 0;
+  return { surge, unavailable };
+}
+
+/** If both limits are 0, one node at a time is updated (updatedDesiredNodeCounts). */
+export function getDaemonUpdateLimits(daemonSet: DaemonSet, desired: number) {
+  const { surge, unavailable } = resolveDaemonUpdateLimits(daemonSet, desired);
   return { surge, unavailable: desired > 0 && surge + unavailable === 0 ? 1 : unavailable };
 }
 

@@ -28,6 +28,11 @@ export function getMaxUnavailable(deployment: Deployment): number {
   return Math.min(resolveUpdateLimits(deployment).unavailable, deployment.spec.replicas);
 }
 
+/** The number of pods that must stay available during a rollout. */
+export function getMinAvailable(deployment: Deployment): number {
+  return deployment.spec.replicas - getMaxUnavailable(deployment);
+}
+
 export function sumReplicas(
   sets: readonly ReplicaSet[],
   getCount: (set: ReplicaSet) => number | undefined,
@@ -114,7 +119,7 @@ export function planOldReplicaSetsScaleDown(
   newest: ReplicaSet,
 ): ScaleStep[] {
   if (sumReplicas(old, getDesiredReplicas) === 0) return [];
-  const minAvailable = deployment.spec.replicas - getMaxUnavailable(deployment);
+  const minAvailable = getMinAvailable(deployment);
   const missing = newest.spec.replicas - (newest.status.availableReplicas ?? 0);
   const maxScaleDown = sumReplicas([...old, newest], getDesiredReplicas) - minAvailable - missing;
   if (maxScaleDown <= 0) return [];

@@ -163,6 +163,7 @@ export function compareActivePods(a: Pod, b: Pod): number {
 
 function getProgressSortKey(pod: Pod): number[] {
   const { phase = 'Pending', containerStatuses = [] } = pod.status;
+  const { creationTimestamp = '' } = pod.metadata;
   return [
     pod.spec.nodeName ? 1 : 0,
     ['Pending', 'Unknown', 'Running'].indexOf(phase),
@@ -170,7 +171,8 @@ function getProgressSortKey(pod: Pod): number[] {
     -(getReadyTime(pod, 0) ?? Number.MAX_SAFE_INTEGER),
     -getMaxRestartCount(containerStatuses),
     -getMaxRestartCount(getSidecarStatuses(pod)),
-    -parseTime(pod.metadata.creationTimestamp),
+    // A missing time counts as the latest (afterOrZero).
+    -(creationTimestamp === '' ? Number.MAX_SAFE_INTEGER : parseTime(creationTimestamp)),
   ];
 }
 

@@ -48,7 +48,7 @@ interface ZoneStatus {
   readonly nextTaintAllowedAt: Micros;
 }
 
-function getEvictionLimits({ flags }: SyncContext<NodeLifecycleMemory>) {
+export function getEvictionLimits({ flags }: Pick<SyncContext, 'flags'>) {
   return {
     unhealthyZoneThreshold: flags['unhealthy-zone-threshold'],
     largeClusterSizeThreshold: flags['large-cluster-size-threshold'],

@@ -30,6 +30,7 @@ import { getCached, listCached, listCachedInNamespace, RESOURCES } from '../../r
 import {
   type ControllerContext,
   callApi,
+  failSync,
   type SyncContext,
   type SyncTask,
   unwrapResponse,
@@ -165,9 +166,15 @@ export function getClassToAssign({ ctx, claim }: ClaimSync): string {
   return findDefaultClassName(listCached(ctx.caches, 'storageclasses')) ?? '';
 }
 
+/** Clears what the status says about the volume, and keeps the rest (updateClaimStatus). */
+function withUnboundPhase(claim: Claim, phase: 'Pending' | 'Lost'): Claim {
+  const { conditions } = claim.status ?? {};
+  return { ...claim, status: { phase, ...(conditions !== undefined && { conditions }) } };
+}
+
 export function* stayPending(ctx: BinderContext, claim: Claim): SyncTask {
   enqueueAtResync(ctx, ctx.key);
-  yield* updateIfChanged<Claim>(ctx, claim, { ...claim, status: { phase: 'Pending' } }, 'status');
+  yield* updateIfChanged<Claim>(ctx, claim, withUnboundPhase(claim, 'Pending'), 'status');
 }
 
 export function reportWaiting(ctx: BinderContext, claim: Claim): void {
@@ -242,7 +249,7 @@ export function findNamedVolumeProblem({
 }
 
 export function* reportNamedVolume(sync: ClaimSync): SyncTask {
-  const { ctx, claim } = sync;
+  const { ctx, claim, volume } = sync;
   const { volumeName: name } = claim.spec;
   const mismatch = findNamedVolumeProblem(sync);
   if (mismatch === null || mismatch === 'missing') return yield* stayPending(ctx, claim);
@@ -265,19 +272,19 @@ export function* reportNamedVolume(sync: ClaimSync): SyncTask {
       `volume "${name}" already bound to a different claim.`,
     );
     // The controller cannot have produced this state, so it leaves the claim unchanged.
-    if (hasAnnotation(claim, BOUND_BY_CONTROLLER_ANNOTATION)) return enqueueAtResync(ctx, ctx.key);
+    if (volume !== null && hasAnnotation(claim, BOUND_BY_CONTROLLER_ANNOTATION)) {
+      enqueueAtResync(ctx, ctx.key);
+      yield* failSync(
+        `invalid binding of claim "${ctx.key}" to volume "${name}": volume already claimed by "${getClaimRefKey(volume)}"`,
+      );
+    }
   }
   yield* stayPending(ctx, claim);
 }
 
 export function* markClaimLost({ ctx, claim, volume }: ClaimSync): SyncTask {
   if (claim.status?.phase === 'Lost') return;
-  const lost = yield* updateIfChanged<Claim>(
-    ctx,
-    claim,
-    { ...claim, status: { phase: 'Lost' } },
-    'status',
-  );
+  const lost = yield* updateIfChanged<Claim>(ctx, claim, withUnboundPhase(claim, 'Lost'), 'status');
   const detail = claim.spec.volumeName ? 'its' : 'reference to';
   const [reason, message] =
     volume === null

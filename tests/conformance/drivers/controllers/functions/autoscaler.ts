@@ -1,22 +1,22 @@
 /** Runs the HorizontalPodAutoscaler vectors through the controller's sync function. */
 
-import type { AutoscalerStates } from '../../../../src/sim/controller-manager/autoscaling';
-import { autoscalerController } from '../../../../src/sim/controller-manager/controllers/podautoscaler';
-import { parseManagerFlags } from '../../../../src/sim/controller-manager/managerFlags';
-import type { SyncContext } from '../../../../src/sim/controller-manager/runtime/controller';
-import { OrderedMap } from '../../../../src/sim/kernel/orderedMap';
-import { SortedMap } from '../../../../src/sim/kernel/sortedMap';
-import type { Autoscaler } from '../../../../src/sim/kube/autoscalers';
-import { formatTimestamp } from '../../../../src/sim/kube/time';
+import type { AutoscalerStates } from '../../../../../src/sim/controller-manager/autoscaling';
+import { autoscalerController } from '../../../../../src/sim/controller-manager/controllers/podautoscaler';
+import type { SyncContext } from '../../../../../src/sim/controller-manager/runtime/controller';
+import { OrderedMap } from '../../../../../src/sim/kernel/orderedMap';
+import { SortedMap } from '../../../../../src/sim/kernel/sortedMap';
+import type { Autoscaler } from '../../../../../src/sim/kube/autoscalers';
+import { formatTimestamp } from '../../../../../src/sim/kube/time';
+import { DEFAULT_FLAGS } from './inputs';
 
-export interface AutoscalerInput {
-  readonly minReplicas: number;
+interface AutoscalerInput {
+  readonly minReplicas?: number;
   readonly maxReplicas: number;
   readonly currentReplicas: number;
   readonly cpuTargetUtilization: number;
   /** CPU usage by pod. A pod with null, or past the end of the array, has no sample. */
-  readonly usageMilli: readonly (number | null)[];
-  readonly requestMilli: readonly number[];
+  readonly usageMilli?: readonly (number | null)[];
+  readonly requestMilli?: readonly (number | null)[];
   readonly ready?: readonly boolean[];
   readonly inCpuInitializationPeriod?: readonly boolean[];
   readonly failedPods?: number;
@@ -27,12 +27,22 @@ const [KEY, NOW] = ['default/web', 3_600_000_000];
 
 /** Runs one full sync of the controller, answering its requests from the case's input. */
 export function desiredReplicas(input: AutoscalerInput) {
-  const { minReplicas, maxReplicas, requestMilli, failedPods = 0 } = input;
+  const {
+    minReplicas = 1,
+    maxReplicas,
+    usageMilli = [],
+    requestMilli = [],
+    failedPods = 0,
+  } = input;
   const pods = [...requestMilli, ...Array(failedPods).fill(1_000)].map((milli, i) => {
     const time = formatTimestamp(0, input.inCpuInitializationPeriod?.[i] ? NOW : 0);
     return {
       metadata: { name: `web-${i}`, labels: { app: 'web' } },
-      spec: { containers: [{ name: 'app', resources: { requests: { cpu: `${milli}m` } } }] },
+      spec: {
+        containers: [
+          { name: 'app', resources: { requests: milli === null ? {} : { cpu: `${milli}m` } } },
+        ],
+      },
       status: {
         phase: i < requestMilli.length ? 'Running' : 'Failed',
         startTime: time,
@@ -46,7 +56,7 @@ export function desiredReplicas(input: AutoscalerInput) {
       },
     };
   });
-  const items = input.usageMilli.flatMap((milli, i) =>
+  const items = usageMilli.flatMap((milli, i) =>
     milli === null
       ? []
       : {
@@ -76,7 +86,7 @@ export function desiredReplicas(input: AutoscalerInput) {
     key: KEY,
     now: NOW,
     epoch: 0,
-    flags: parseManagerFlags({}, { minor: 34, patch: 9, featureGates: {} }),
+    flags: DEFAULT_FLAGS,
     caches: {
       informers: OrderedMap.of([
         ['pods', cache(pods)],
@@ -99,6 +109,7 @@ export function desiredReplicas(input: AutoscalerInput) {
     hpa.status.conditions?.find((item) => item.type === type)?.reason;
   return {
     desired: scale.spec.replicas,
+    ableToScale: getConditionReason('AbleToScale'),
     scalingLimited: getConditionReason('ScalingLimited'),
     scalingActive: getConditionReason('ScalingActive'),
   };
