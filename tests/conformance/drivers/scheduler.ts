@@ -76,7 +76,7 @@ export const schedulerDriver: Driver = Object.assign(
       case 'filter':
         return compareLoosely('filter', vector.expect.filter, runFilterCase(vector));
       case 'score':
-        return compareLoosely('scores', vector.expect, runScoreCase(vector));
+        return compareLoosely('scores', { skip: false, ...vector.expect }, runScoreCase(vector));
       case 'preEnqueue': {
         const gate = runPreEnqueuePlugins(buildProfile(RELEASE), vector.pod);
         return compareLoosely('preEnqueue', vector.expect.preEnqueue, toStatus(gate));
@@ -156,6 +156,7 @@ function buildSnapshot({
     replicasets: createCache([owner]),
     poddisruptionbudgets: createCache(pdbs),
   };
+  // The scheduler's informer does not list pods that have ended.
   const running = pods.filter(
     ({ status }) => status?.phase !== 'Succeeded' && status?.phase !== 'Failed',
   );
@@ -211,14 +212,18 @@ function findRefusal(
 function runScoreCase(vector: SchedulerCase): object {
   const snapshot = buildSnapshot(vector);
   const feasible = snapshot.order.filter((node) => !vector.infeasibleNodes?.includes(node));
-  const { scores } = scoreNodes(
+  const { scores, error } = scoreNodes(
     createSinglePluginProfile(vector),
     vector.pod,
     { feasible },
     { snapshot, isDetailed: true },
   );
+  if (error !== undefined) return { error };
   if (scores.every(({ plugins }) => plugins.length === 0)) return { skip: true };
-  return { scores: Object.fromEntries(scores.map(({ node, total }) => [node, total])) };
+  return {
+    skip: false,
+    scores: Object.fromEntries(scores.map(({ node, total }) => [node, total])),
+  };
 }
 
 function buildPostFilterInput(vector: SchedulerCase) {
@@ -263,10 +268,9 @@ function checkPreemptionCase(vector: SchedulerCase): CaseFailure | null {
     const failed = compareCandidates(expect.candidates, candidates);
     if (failed !== null) return failed;
   }
-  if (
-    expect.bestNodeAnyOf !== undefined &&
-    !(expect.bestNodeAnyOf as string[]).includes(best?.node ?? '')
-  )
+  const bestNodes = expect.bestNodeAnyOf as string[] | undefined;
+  // An empty list means that no node is chosen.
+  if (bestNodes && !(best ? bestNodes.includes(best.node) : bestNodes.length === 0))
     return { message: 'best node', expected: expect.bestNodeAnyOf, actual: best?.node };
   if (expect.message !== undefined) {
     const result = defaultPreemption(RELEASE, vector.args as never).postFilter?.(failure);
@@ -278,7 +282,7 @@ function checkPreemptionCase(vector: SchedulerCase): CaseFailure | null {
     if (failed !== null) return failed;
   }
   if (expect.nominatedNode !== undefined)
-    return compareLoosely('nominated node', expect.nominatedNode, best?.node ?? null);
+    return compareLoosely('nominated node', expect.nominatedNode || null, best?.node ?? null);
   return null;
 }
 
@@ -315,7 +319,7 @@ function checkCycleCase(vector: SchedulerCase): CaseFailure | null {
   const { wording, preemption } = isFound
     ? { wording: undefined, preemption: null }
     : runPostFilter(profile, pod, snapshot, found);
-  const perPlugin: Record<string, Record<string, number>> = {};
+  const perPlugin: PluginScores = {};
   for (const { node, plugins } of scores)
     for (const { plugin, score } of plugins)
       perPlugin[plugin] = { ...perPlugin[plugin], [node]: score };
@@ -328,23 +332,24 @@ function checkCycleCase(vector: SchedulerCase): CaseFailure | null {
     ),
     feasible: snapshot.order.filter((node) => found.feasible.includes(node)),
     message: wording && joinMessageParts(wording),
-    pluginScores: perPlugin,
+    pluginScores: omitIdleAffinity(perPlugin),
     totals: Object.fromEntries(scores.map(({ node, total }) => [node, total])),
     selectedAnyOf: scores.length > 0 ? inOrder(tied) : found.feasible,
   };
   function inOrder(names: readonly string[]): readonly string[] {
     return snapshot.order.filter((node) => names.includes(node));
   }
-  const isOlder = recorded?.by.includes('1.20') ?? false;
+  const isOlder = recorded !== undefined && !recorded.by.includes(`1.${RELEASE.minor}`);
   for (const [field, expected] of Object.entries(expect)) {
     if (field === 'preemption') {
       const { nominatedAnyOf, candidates } = expected as {
-        nominatedAnyOf: string[];
-        candidates: unknown;
+        nominatedAnyOf?: string[];
+        candidates?: unknown;
       };
-      const failed = compareCandidates(candidates, preemption?.candidates);
+      const failed =
+        candidates === undefined ? null : compareCandidates(candidates, preemption?.candidates);
       if (failed !== null) return failed;
-      if (!nominatedAnyOf.includes(preemption?.node ?? ''))
+      if (nominatedAnyOf?.includes(preemption?.node ?? '') === false)
         return { message: field, expected: nominatedAnyOf, actual: preemption?.node };
       continue;
     }
@@ -352,12 +357,20 @@ function checkCycleCase(vector: SchedulerCase): CaseFailure | null {
     const isPartial = isOlder && (field === 'filter' || field === 'pluginScores');
     const failed = compareLoosely(
       field,
-      expected,
+      field === 'pluginScores' ? omitIdleAffinity(expected as PluginScores) : expected,
       isPartial ? pickExpectedKeys(expected as object, own as object) : own,
     );
     if (failed !== null) return failed;
   }
   return null;
+}
+
+type PluginScores = Record<string, Record<string, number>>;
+
+/** The vectors leave InterPodAffinity out where it gives every node 0, as if it had skipped. */
+function omitIdleAffinity(scores: PluginScores): PluginScores {
+  const { InterPodAffinity: affinity = {}, ...others } = scores;
+  return Object.values(affinity).every((score) => score === 0) ? others : scores;
 }
 
 function pickExpectedKeys(expected: object, own: object): object {

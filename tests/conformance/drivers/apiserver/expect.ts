@@ -1,7 +1,9 @@
 /** Compares an API server response with the `expect` block of a vector. */
 
 import type { ApiResponse, WatchedChange } from '../../../../src/sim/kube/api';
+import { DEFAULT_VERSION } from '../../../../src/sim/kube/release';
 import type { KubeList, KubeObject, Status } from '../../../../src/sim/kube/types';
+import { getPath } from '../compare';
 import type { CaseFailure } from '../types';
 
 /** The `expect` block as the vectors' README defines it. Every field that is present must match. */
@@ -37,22 +39,30 @@ export interface ObservedResponse extends ApiResponse {
 
 type Fields = Readonly<Record<string, unknown>>;
 
+/** What a newer release responds. */
+export interface LaterExpectation {
+  readonly since: string;
+  readonly expect: ExpectedResponse;
+}
+
 /**
- * Returns the expectation for the newest release: `later` replaces `expect`, except that its object
- * is merged over the older one.
+ * Returns the expectation for the default release: `later` replaces `expect`, except that its
+ * object is merged over the older one.
  */
 export function applyLaterExpectation(
   expect: ExpectedResponse,
-  later: ExpectedResponse | undefined,
+  later: LaterExpectation | undefined,
 ): ExpectedResponse {
-  if (later === undefined) return expect;
-  return expect.object === undefined || later.object === undefined
-    ? later
-    : { ...later, object: mergeDeep(expect.object, later.object) as object };
+  if (later === undefined || Number(later.since.split('.')[1]) > DEFAULT_VERSION.minor)
+    return expect;
+  const { object } = later.expect;
+  return expect.object === undefined || object === undefined
+    ? later.expect
+    : { ...later.expect, object: mergeDeep(expect.object, object) as object };
 }
 
 function mergeDeep(a: unknown, b: unknown): unknown {
-  if (!isFields(a) || !isFields(b)) return b;
+  if (!isFields(a) || !isFields(b) || isMatcher(a) || isMatcher(b)) return b;
   const both = Object.entries(b).map(([key, value]) => [key, mergeDeep(a[key], value)]);
   return { ...a, ...Object.fromEntries(both) };
 }
@@ -68,7 +78,9 @@ export function findUnmetExpectation(
     readonly columnDefinitions?: readonly Fields[];
     readonly rows?: readonly Fields[];
   };
-  const header = (name: string) => response.headers?.[name.toLowerCase()];
+  const header = (name: string) =>
+    (name.toLowerCase() === 'warning' ? getWarningHeaders(response)[0] : undefined) ??
+    response.headers?.[name.toLowerCase()];
   const checks: readonly (readonly [keyof ExpectedResponse, unknown, (boolean | undefined)?])[] = [
     ['code', response.code],
     ['reason', status?.reason ?? ''],
@@ -94,9 +106,13 @@ export function findUnmetExpectation(
     [
       'absent',
       response.body,
-      expect.absent?.every((path) => !hasPath(response.body, path.split('.'))),
+      expect.absent?.every((path) => getPath(response.body, path) === undefined),
     ],
-    ['warning', response.warnings, response.warnings?.includes(expect.warning ?? '')],
+    [
+      'warning',
+      response.warnings,
+      getWarningHeaders(response).some((text) => text.includes(expect.warning ?? '')),
+    ],
     ['warnings', response.warnings ?? []],
     ['itemNames', list?.items?.map(({ metadata }) => metadata.name)],
     ['remainingItemCount', list?.metadata?.remainingItemCount],
@@ -108,7 +124,7 @@ export function findUnmetExpectation(
         ({ manager, operation, fieldsV1 }) => [
           manager,
           operation,
-          Object.keys(fieldsV1['f:data'] ?? fieldsV1['f:spec'] ?? {}),
+          Object.keys(fieldsV1?.['f:data'] ?? fieldsV1?.['f:spec'] ?? {}),
         ],
       ),
     ],
@@ -127,7 +143,8 @@ export function findUnmetExpectation(
   for (const [name, actual, holds] of checks) {
     const expected = expect[name];
     if (expected === undefined) continue;
-    if (!(holds ?? matchesSubset(expected, actual))) return { message: name, expected, actual };
+    if (!(holds ?? matchesSubset(expected, actual, name === 'table')))
+      return { message: name, expected, actual };
   }
   return null;
 }
@@ -136,27 +153,33 @@ function isFields(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
+/** Returns each warning as its header has it, and as its client prints it. */
+function getWarningHeaders({ warnings = [] }: ObservedResponse): string[] {
+  return [...warnings.map((text) => `299 - ${JSON.stringify(text)}`), ...warnings];
+}
+
+function isMatcher(value: Fields): boolean {
+  return '$matches' in value || '$present' in value;
+}
+
 /**
- * Expected keys must match and extra keys are ignored; arrays must have equal length. Null matches
- * anything (used for time-dependent cells).
+ * Expected keys must match and extra keys are ignored; arrays must have equal length. In a table,
+ * null stands for a cell that depends on the time.
  */
-function matchesSubset(expected: unknown, actual: unknown): boolean {
+function matchesSubset(expected: unknown, actual: unknown, isTable: boolean): boolean {
   if (Array.isArray(expected))
     return (
       Array.isArray(actual) &&
       expected.length === actual.length &&
-      expected.every((item, i) => matchesSubset(item, actual[i]))
+      expected.every((item, i) => matchesSubset(item, actual[i], isTable))
     );
-  if (!isFields(expected)) return expected === null || expected === actual;
-  if ('$matches' in expected) return new RegExp(String(expected.$matches)).test(String(actual));
-  if ('$present' in expected) return actual !== undefined && actual !== null;
+  if (expected === null) return isTable || actual == null;
+  if (!isFields(expected)) return expected === actual;
+  if ('$matches' in expected)
+    return actual != null && new RegExp(String(expected.$matches)).test(String(actual));
+  if ('$present' in expected) return (actual != null) === expected.$present;
   return (
     isFields(actual) &&
-    Object.entries(expected).every(([key, value]) => matchesSubset(value, actual[key]))
+    Object.entries(expected).every(([key, value]) => matchesSubset(value, actual[key], isTable))
   );
-}
-
-function hasPath(value: unknown, [first = '', ...rest]: readonly string[]): boolean {
-  if (!isFields(value) || !(first in value)) return false;
-  return rest.length === 0 || hasPath(value[first], rest);
 }

@@ -1,23 +1,23 @@
 /** Conformance driver for the API server. */
 
 import { KINDS } from '../../../../src/sim/apiserver/kinds';
-import { formatGroupResource } from '../../../../src/sim/apiserver/server/status';
 import type { ApiWatch, Method } from '../../../../src/sim/kube/api';
 import { buildApiPath } from '../../../../src/sim/kube/api';
-import type { KubeList, KubeObject, Status } from '../../../../src/sim/kube/types';
+import type { KubeList, KubeObject } from '../../../../src/sim/kube/types';
 import { KubeCluster } from '../../../support/kubeCluster';
 import type { CaseFailure, Driver } from '../types';
 import {
   applyLaterExpectation,
   type ExpectedResponse,
   findUnmetExpectation,
+  type LaterExpectation,
   type ObservedResponse,
 } from './expect';
 
 interface VectorRequest {
-  readonly verb: Method;
-  readonly path: string;
-  readonly body?: Readonly<Record<string, unknown>>;
+  readonly verb: Method | 'COMPACT-ETCD';
+  readonly path?: string;
+  readonly body?: unknown;
   readonly raw?: string;
   readonly contentType?: string;
   readonly headers?: Readonly<Record<string, string>>;
@@ -27,35 +27,19 @@ interface VectorRequest {
 }
 interface Step {
   readonly request: VectorRequest;
-  readonly expect: ExpectedResponse;
-  readonly later?: { readonly expect: ExpectedResponse };
+  readonly expect?: ExpectedResponse;
+  readonly later?: LaterExpectation;
 }
 interface ApiCase extends Step {
-  readonly server?: { readonly flags?: Readonly<Record<string, string>> };
-  readonly user?: { readonly name: string; readonly groups: string[] };
+  readonly server?: { readonly flags?: Readonly<Record<string, string | readonly string[]>> };
+  readonly user?: { readonly name: string; readonly groups?: string[] };
   readonly objects?: readonly KubeObject[];
   readonly steps?: readonly Step[];
 }
 
-/** The topics whose rules are modeled. */
-const TOPICS = new Set([
-  'admission',
-  'apply',
-  'authn',
-  'authz',
-  'cors',
-  'crud',
-  'defaulting',
-  'eviction',
-  'list',
-  'pod-security',
-  'validation',
-]);
-
 /** Sends the simulated API server the requests that were recorded against a real one. */
-export function apiserverDriver(file: unknown): Driver | undefined {
-  const { topic } = file as { readonly topic: string };
-  return TOPICS.has(topic) ? Object.assign(runCase, { lacks }) : undefined;
+export function apiserverDriver(): Driver {
+  return Object.assign(runCase, { lacks });
 }
 
 function runCase(testCase: Record<string, unknown>): CaseFailure | null {
@@ -63,43 +47,67 @@ function runCase(testCase: Record<string, unknown>): CaseFailure | null {
   const { objects = [], steps, server, ...only } = testCase as unknown as ApiCase;
   const cluster = createBareCluster(server?.flags ?? {});
   for (const object of objects) createObject(cluster, object);
-  let token = '';
-  for (const { request, expect, later } of steps ?? [only]) {
+  let latestList: Partial<KubeList['metadata']> = {};
+  for (const { request, expect = {}, later } of steps ?? [only]) {
     // Authorization reads from the cache, which sees a write shortly after the writer gets its
     // response.
     cluster.runFor(0.02);
-    const path = request.path.replace('$continue', encodeURIComponent(token));
-    const answer = sendStatusRequest(cluster, { ...request, path }, only.user);
-    const failure = findUnmetExpectation(applyLaterExpectation(expect, later?.expect), answer);
-    if (failure !== null)
-      return { ...failure, message: `${request.verb} ${path}: ${failure.message}` };
-    token = (answer.body as Partial<KubeList>)?.metadata?.continue ?? '';
+    const { verb, path: template = '' } = request;
+    if (verb === 'COMPACT-ETCD') {
+      compactEtcd(cluster, Number(latestList.resourceVersion) + 1);
+      continue;
+    }
+    const path = template.replaceAll('$continue', encodeURIComponent(latestList.continue ?? ''));
+    const answer = sendRequest(cluster, { ...request, verb, path }, only.user);
+    const failure = findUnmetExpectation(applyLaterExpectation(expect, later), answer);
+    if (failure !== null) return { ...failure, message: `${verb} ${path}: ${failure.message}` };
+    // The response to an expired token has a new one.
+    const { items, rows, metadata } = (answer.body ?? {}) as Partial<KubeList> & { rows?: unknown };
+    if (items ?? rows ?? metadata?.continue)
+      latestList = { ...latestList, continue: '', ...metadata };
   }
   return null;
 }
 
-function sendStatusRequest(
+/** Makes three unrelated writes, and then compacts etcd's history up to a revision. */
+function compactEtcd(cluster: KubeCluster, rev: number): void {
+  const plain = { lease: 0, prevKv: false, ignoreValue: false, ignoreLease: false };
+  const writes = ['1', '2', '3'].map((value) => ({
+    op: 'put',
+    key: '/unrelated',
+    value,
+    ...plain,
+  }));
+  for (const kv of [...writes, { op: 'compact', rev }]) {
+    const send = { type: 'SEND', operation: { op: 'kv', kv }, to: 'etcd/leader', timeout: null };
+    cluster.send('client/c1', send);
+    cluster.runFor(0.1);
+  }
+}
+
+function sendRequest(
   cluster: KubeCluster,
-  { verb, path, body, raw, auth, ...request }: VectorRequest,
+  { verb, path, body, raw, auth, ...request }: VectorRequest & { verb: Method; path: string },
   user: ApiCase['user'],
 ): ObservedResponse {
   const headers = Object.entries(request.headers ?? {}).map(([name, value]) => [
     name.toLowerCase(),
     value,
   ]);
-  const type = request.contentType ?? 'application/json';
   const answer = cluster.request(
     verb,
     path,
     raw ?? body,
     {
+      'content-type': request.contentType ?? 'application/json',
       ...Object.fromEntries(headers),
       ...(auth && { authorization: auth }),
-      'content-type': type,
     },
-    auth === undefined ? user && { user: user.name, groups: user.groups } : { anonymous: true },
+    auth === undefined
+      ? user && { user: user.name, groups: user.groups ?? [] }
+      : { anonymous: true },
   );
-  if (request.watch !== true) return { ...answer, events: [] };
+  if (request.watch !== true || answer.code !== 200) return { ...answer, events: [] };
   const getWatchMessages = () =>
     cluster.events
       .map((event) => event.body as ApiWatch)
@@ -108,19 +116,29 @@ function sendStatusRequest(
   return { ...answer, events: getWatchMessages().flatMap(({ events }) => events) };
 }
 
+/** Returns the resource of a built-in kind, or of a custom one that the cluster defines. */
+function findResource(cluster: KubeCluster, { apiVersion, kind }: KubeObject) {
+  const root = apiVersion === 'v1' ? '/api' : '/apis';
+  const { resources = [] } = cluster.request('GET', `${root}/${apiVersion}`).body as {
+    readonly resources?: readonly { name: string; kind: string; namespaced: boolean }[];
+  };
+  const found = resources.find((item) => item.kind === kind && !item.name.includes('/'));
+  if (found === undefined) throw new Error(`${kind} is not served`);
+  return { apiVersion, resource: found.name, isNamespaced: found.namespaced };
+}
+
 /** Creates an object that the case assumes, writing its status through the status subresource. */
 function createObject(cluster: KubeCluster, object: KubeObject): void {
-  const kind = KINDS.find(
-    (item) => item.apiVersion === object.apiVersion && item.kind === object.kind,
-  );
-  if (kind === undefined) throw new Error(`${object.kind} is not served`);
-  const { namespace, name } = object.metadata;
-  const path = buildApiPath(kind, { namespace });
-  const { code, body } = cluster.request('POST', path, object);
-  if (code !== 201)
-    throw new Error(`${formatGroupResource(kind)} ${name}: ${(body as Status).message}`);
-  if ('status' in object)
-    cluster.request('PUT', buildApiPath(kind, { namespace, name, sub: 'status' }), object);
+  const kind =
+    KINDS.find(
+      ({ apiVersion, kind }) => apiVersion === object.apiVersion && kind === object.kind,
+    ) ?? findResource(cluster, object);
+  const namespace = kind.isNamespaced ? (object.metadata.namespace ?? 'default') : undefined;
+  const created = cluster.create(buildApiPath(kind, { namespace }), object);
+  const { status } = object as { readonly status?: unknown };
+  const path = buildApiPath(kind, { namespace, name: created.metadata.name, sub: 'status' });
+  if (status !== undefined) cluster.request('PUT', path, { ...created, status });
+  if (object.kind === 'CustomResourceDefinition') cluster.runFor(0.1);
 }
 
 /** The vectors' `$tokens`. */
@@ -148,7 +166,10 @@ function createBareCluster(flags: object): KubeCluster {
   let booted = clustersByFlags.get(JSON.stringify(flags));
   if (booted === undefined) {
     const apiserver = { flags: { ...UNSET_FLAGS, ...flags }, tokens: TOKENS };
-    booted = new KubeCluster({ ready: 0, cluster: { nodes: 1, apiserver } });
+    booted = new KubeCluster({
+      ready: 0,
+      cluster: { nodes: 1, apiserver, clients: [{ name: 'c1' }] },
+    });
     clustersByFlags.set(JSON.stringify(flags), booted);
     for (const id of booted.findEntityIds(/^(scheduler|controllers|kubelet)\//))
       booted.send(id, { type: 'STOP' });
@@ -161,32 +182,9 @@ function createBareCluster(flags: object): KubeCluster {
   return booted.fork();
 }
 
-/** Names the unmodeled feature that the case needs, or returns ''. */
+/** Names a kind that the case's objects need and that is not served, or returns ''. */
 function lacks(testCase: Record<string, unknown>): string {
-  const { objects = [], request, steps } = testCase as unknown as ApiCase;
-  for (const { kind } of objects) if (!KINDS.some((item) => item.kind === kind)) return kind;
-  for (const item of steps?.map((step) => step.request) ?? [request]) {
-    const missing = findUnservedKind(item);
-    if (missing !== '') return missing;
-  }
-  // Table responses need column definitions on the kinds.
-  return 'table' in ((testCase.expect as object) ?? {}) && !('columns' in (KINDS[0] ?? {}))
-    ? 'Table'
-    : '';
+  const { objects = [] } = testCase as unknown as ApiCase;
+  if (objects.some(({ kind }) => kind === 'CustomResourceDefinition')) return '';
+  return objects.find(({ kind }) => !KINDS.some((item) => item.kind === kind))?.kind ?? '';
 }
-
-function findUnservedKind({ body }: VectorRequest): string {
-  const { kind } = (body ?? {}) as { readonly kind?: string };
-  const isOther =
-    kind === undefined || NON_STORED_KINDS.has(kind) || KINDS.some((item) => item.kind === kind);
-  return isOther ? '' : kind;
-}
-/** Kinds of request bodies that are not stored objects. */
-const NON_STORED_KINDS = new Set([
-  'Binding',
-  'ComponentStatus',
-  'DeleteOptions',
-  'Eviction',
-  'Scale',
-  'TokenRequest',
-]);
