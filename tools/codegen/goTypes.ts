@@ -1,7 +1,8 @@
 /**
  * Generates the type information that only the real API server has, beyond fields.json:
  * - protobuf.json: the number of every field;
- * - merging.json: how lists merge, which fields are atomic, and which zero values Go writes.
+ * - merging.json: how lists merge, which fields are atomic, and which zero values Go writes;
+ * - fieldOrder.json: the order in which Go writes each struct's fields.
  *
  * npx tsx tools/codegen/goTypes.ts $(which kube-apiserver)
  *
@@ -190,6 +191,7 @@ for (const version of new Set(KIND_VERSIONS.map(({ apiVersion }) => apiVersion))
 }
 
 const merging: Record<string, object> = {};
+const fieldOrder: Record<string, string> = {};
 
 function readJsonFields(struct: number): ReturnType<typeof readFields> {
   return readFields(struct).flatMap((field) =>
@@ -213,6 +215,9 @@ function addMergeRules(typeName: string, struct: number): void {
   if (typeName in merging || knownFields === undefined || schema?.properties === undefined) return;
   const marks: Record<string, unknown> = {};
   merging[typeName] = marks;
+  fieldOrder[typeName] = readJsonFields(struct)
+    .map(({ name }) => name)
+    .join(' ');
   const appendMark = (mark: string, name: string) => {
     marks[mark] = [...((marks[mark] as string[] | undefined) ?? []), name];
   };
@@ -258,9 +263,10 @@ writeTypes(
   'src/sim/apiserver/merging.json',
   Object.entries(merging).filter(([, marks]) => Object.keys(marks).length > 0),
 );
+writeTypes('src/sim/kubectl/cli/fieldOrder.json', Object.entries(fieldOrder));
 
 /** One type per line keeps the diff between releases readable. */
-function writeTypes(target: string, types: readonly [string, object][]): void {
+function writeTypes(target: string, types: readonly [string, unknown][]): void {
   const lines = types.map(([name, type]) => `  "${name}": ${JSON.stringify(type)}`).sort();
   writeFileSync(target, `{\n${lines.join(',\n')}\n}\n`);
   console.log(`${lines.length} types in ${target}`);

@@ -9,7 +9,8 @@ import {
 } from '../../sim/apiserver/server/mediaTypes';
 import { OPENAPI_V2_PROTOBUF_TYPE } from '../../sim/apiserver/server/openapiV2';
 import type { ApiResponse } from '../../sim/kube/api';
-import type { KubeList, Pod } from '../../sim/kube/types';
+import type { KubeList } from '../../sim/kube/types';
+import { withWireDefaults } from '../../sim/kube/wireDefaults';
 import { withDescriptions } from '../../sim/kubectl/cli/descriptions';
 import { formatYaml } from '../../sim/text/yamlWriter';
 import { encodeOpenApiV2 } from './openApiProtobuf';
@@ -59,20 +60,11 @@ function toWireBody(url: string, body: object): object {
 /** List items omit `apiVersion` and `kind`, which the list carries. */
 export function toWireObject(body: object): object {
   const { kind = '', items } = body as Partial<KubeList>;
-  if (items === undefined) return kind === 'Pod' ? withNullProbeTimes(body as Pod) : body;
+  if (items === undefined) return withWireDefaults(kind, body);
   const wireItems = items.map((item) => {
     if (`${item.kind}List` !== kind || kind === 'PartialObjectMetadataList') return item;
     const { apiVersion: _version, kind: _kind, ...rest } = item;
-    return item.kind === 'Pod' ? withNullProbeTimes(rest as Pod) : rest;
+    return withWireDefaults(item.kind, rest);
   });
   return { ...body, items: wireItems };
-}
-
-/** Conditions are never probed, and Go writes a zero time as null. */
-function withNullProbeTimes(pod: Partial<Pod>): object {
-  // A watch bookmark is a Pod with only a resourceVersion.
-  const conditions = pod.status?.conditions;
-  if (conditions === undefined) return pod;
-  const wireConditions = conditions.map((condition) => ({ lastProbeTime: null, ...condition }));
-  return { ...pod, status: { ...pod.status, conditions: wireConditions } };
 }

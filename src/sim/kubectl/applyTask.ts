@@ -63,8 +63,7 @@ export function* applyManifest(
   if (kind === null) return;
   const object = withNamespace(manifest, kind);
   const { name = '', namespace, generateName = '' } = object.metadata;
-  const groupVersion = `${kind.apiVersion.includes('/') ? '' : '/'}${kind.apiVersion}`;
-  const info = `Resource: "${groupVersion}, Resource=${kind.resource}", GroupVersionKind: "${groupVersion}, Kind=${kind.kind}"\nName: ${JSON.stringify(name)}, Namespace: ${JSON.stringify(namespace ?? '')}`;
+  const info = formatInfo(kind, name, namespace);
   const readErrorPrefix = `error when retrieving current configuration of:\n${info}\nfrom server for: ${JSON.stringify(file)}`;
   if (name === '') {
     terminal.fail(
@@ -123,7 +122,7 @@ export function* applyManifest(
       body: patch,
     });
     if (response.code !== 409 || tries >= MAX_CONFLICT_RETRIES) {
-      const context = `error when applying patch:\n${canonicalJson(patch)}\nto:\n${info}\nfor: ${JSON.stringify(file)}`;
+      const context = `error when applying patch:\n${canonicalJson(patch)}\nto:\n${info}\nfor: ${JSON.stringify(file)}: error when patching ${JSON.stringify(file)}`;
       if (checkResponse(terminal, response, context))
         terminal.print(`${formatObjectName(kind, name)} configured`);
       return;
@@ -135,6 +134,12 @@ export function* applyManifest(
       return;
     }
   }
+}
+
+/** Names an object in an error (cli-runtime, Info.String). */
+export function formatInfo(kind: Kind, name: string, namespace = ''): string {
+  const groupVersion = `${kind.apiVersion.includes('/') ? '' : '/'}${kind.apiVersion}`;
+  return `Resource: "${groupVersion}, Resource=${kind.resource}", GroupVersionKind: "${groupVersion}, Kind=${kind.kind}"\nName: ${JSON.stringify(name)}, Namespace: ${JSON.stringify(namespace)}`;
 }
 
 const CONFLICT_ADVICE = `Please review the fields above--they currently have other managers. Here

@@ -48,7 +48,8 @@ export function formatErrors(errors: readonly KubectlError[]): readonly string[]
 function formatSingleError(error: KubectlError): string {
   const { status, text } = error;
   if (status?.reason === 'Invalid') return formatInvalidError(status);
-  return status === null && !isConnectionError(text) ? `error: ${text}` : formatErrorLine(error);
+  const needsPrefix = status === null && !isConnectionError(text) && !text.startsWith('error: ');
+  return needsPrefix ? `error: ${text}` : formatErrorLine(error);
 }
 
 function formatErrorLine({ status, text, context }: KubectlError): string {

@@ -5,8 +5,11 @@ import type { RawRequest, RawResponse } from '../kubernetes/apiClient';
 
 export type Send = (request: RawRequest) => Promise<Pick<RawResponse, 'code' | 'body'>>;
 
-/** The nodes send no heartbeats, so both controller managers wait this long for one. */
-export const MANAGER_FLAGS = { 'node-monitor-grace-period': '24h' };
+/** The nodes send no heartbeats and no metrics, so neither controller manager waits for them. */
+export const MANAGER_FLAGS = {
+  'node-monitor-grace-period': '24h',
+  'horizontal-pod-autoscaler-sync-period': '24h',
+};
 
 /** The scheduler breaks ties at random. With this taint, n2 gets a pod only if n1 cannot take it. */
 const NODES = [

@@ -188,6 +188,17 @@ const CLUSTER_MASKS: readonly TextMask[] = [
 
 const OUTPUT_MASKS: readonly TextMask[] = [
   {
+    reason: 'The real server listens on any free port, which the Service `kubernetes` shows.',
+    pattern: /(?<=targetPort"?: ?|TargetPort: +)(6443|[3-6]\d{4})\b/g,
+    replacement: 'SERVER-PORT',
+  },
+  {
+    reason: 'A second sync without a new trigger removes the trigger time of endpoints again.',
+    pattern:
+      /^ *"?annotations"?:( \{)?\n.*last-change-trigger-time.*\n( *\},\n)?|endpoints.kubernetes.io\/last-change-trigger-time: .*|(?<=^Annotations: +)<none>/gm,
+    replacement: '',
+  },
+  {
     reason: 'Orrery adds warnings about what it does not simulate, under its own name.',
     pattern: /^Warning: Orrery: .*\n/gm,
     replacement: '',
@@ -248,7 +259,9 @@ export function maskSettledObjects(objects: readonly unknown[]): Record<string, 
 
 function maskSettledField(key: string, value: unknown): unknown {
   // Which of a controller's writes set a field depends on how its syncs interleave with others.
-  if (key === 'managedFields') return undefined;
+  // A second sync without a new trigger removes the trigger time again.
+  if (key === 'managedFields' || key.endsWith('/last-change-trigger-time')) return undefined;
+  if (key === 'annotations' && Object.keys(Object(value)).length === 0) return undefined;
   // So does the order of conditions. Endpoints follow the random names and addresses of pods.
   if (/^(conditions|endpoints|addresses)$/.test(key) && Array.isArray(value))
     return sortByJson(maskValue(value) as unknown[]);

@@ -1,16 +1,20 @@
 /** Commands that read whole objects from files (kubectl pkg/cmd/apply, create, replace, diff). */
 
-import { LAST_APPLIED_ANNOTATION } from '../../apiserver/managed-fields/fieldManager';
+import {
+  LAST_APPLIED_ANNOTATION,
+  toLastAppliedJson,
+} from '../../apiserver/managed-fields/fieldManager';
 import { isJsonObject } from '../../apiserver/server/patching';
 import { isSameJson } from '../../kernel/json';
 import type { RequestOptions } from '../../kube/client/apiClient';
 import { formatTimestamp } from '../../kube/time';
 import type { KubeObject } from '../../kube/types';
 import { formatYaml } from '../../text/yamlWriter';
-import { applyManifest, withLastApplied } from '../applyTask';
+import { applyManifest, formatInfo, withLastApplied } from '../applyTask';
 import { createRequestError } from '../errors';
 import { createThreeWayMergePatch, type Fields } from '../threeWayPatch';
 import type { RequestResult } from '../types';
+import { deleteAndCreate, findOverwrite } from './applyOptions';
 import { DELETING_FLAGS, deleteObjects } from './deleteCommand';
 import {
   createTaskTerminal,
@@ -81,6 +85,12 @@ function* applyFiles(shell: Shell): Program {
     fatal(
       "--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)",
     );
+  if (shell.getBool('force') && shell.getBool('server-side'))
+    fatal('--force cannot be used with --server-side');
+  if (shell.getBool('force') && getDryRunMode(shell) === 'server')
+    fatal('--dry-run=server cannot be used with --force');
+  if (shell.getBool('all') && shell.getString('selector') !== '')
+    fatal('cannot set --all and --selector at the same time');
   const print = createResultPrinter(shell);
   const printsList = !['', 'name'].includes(shell.getString('output'));
   const appliedObjects: FileObject[] = [];
@@ -107,13 +117,20 @@ function stripManagedFields(shell: Shell, object: KubeObject): KubeObject {
  */
 function* applyObject(
   shell: Shell,
-  { object, file }: FileObject,
+  info: FileObject,
 ): Program<{ object: KubeObject; done: string }> {
+  const { object, file } = info;
+  const failPatch = (patch: string, reason: string) => {
+    const target = formatInfo(info.kind, info.name, info.namespace);
+    shell.fail(`error when applying patch:\n${patch}\nto:\n${target}\nfor: "${file}": ${reason}`);
+    return { object, done: '' };
+  };
   const result = { object, done: '' };
   const terminal = createTaskTerminal(shell, {
     print(line) {
-      if (line.startsWith('Warning: ')) shell.err(`${line}\n`);
-      else result.done = line.slice(line.lastIndexOf(' ') + 1);
+      if (!line.startsWith('Warning: ')) result.done = line.slice(line.lastIndexOf(' ') + 1);
+      // A client dry run patches nothing, so it does not warn of a missing annotation.
+      else if (getDryRunMode(shell) !== 'client') shell.err(`${line}\n`);
     },
   });
   const task = applyManifest(
@@ -140,7 +157,19 @@ function* applyObject(
     } else {
       const query = `${dryRun === 'server' ? 'dryRun=All&' : ''}fieldValidation=${getFieldValidation(shell)}`;
       const path = effect.ask.path.replace('fieldValidation=Strict', query);
+      const isPatch = effect.ask.method === 'PATCH' && !shell.getBool('server-side');
+      const overwrite =
+        isPatch && !shell.getBool('overwrite', true)
+          ? findOverwrite(shell, info, result.object, effect.ask.body)
+          : '';
+      if (overwrite !== '') return failPatch('', `error when patching "${file}": ${overwrite}`);
       response = yield { ...effect, ask: { ...effect.ask, path } };
+      if (isPatch && response.code === 422 && shell.getBool('force')) {
+        const created = yield* deleteAndCreate(shell, info);
+        const modified = toLastAppliedJson(withLastApplied(object));
+        if (created === null) return failPatch(modified, 'context deadline exceeded');
+        response = created;
+      }
       hasWritten = response.error === '';
     }
     if (
@@ -355,15 +384,21 @@ const COMMAND_SPECS: readonly ValidatedCommandSpec[] = [
     name: 'apply',
     description: 'Make objects as a file says, whether they exist or not',
     usage: '-f FILE',
-    flags: { ...APPLY_FLAGS, ...WRITE_FLAGS, validate: 'optional' },
+    flags: {
+      ...APPLY_FLAGS,
+      ...WRITE_FLAGS,
+      ...{
+        validate: 'optional',
+        all: 'switch',
+        force: 'switch',
+        overwrite: 'switch',
+        timeout: 'text',
+      },
+    },
     unmodeledFlags: [
       'prune',
       'prune-allowlist',
-      'all',
-      'force',
-      'overwrite',
       'wait',
-      'timeout',
       'cascade',
       'grace-period',
       'openapi-patch',

@@ -1,13 +1,11 @@
 /**
- * Commands about the cluster as a whole: `events`, `explain`, `api-resources`, `api-versions`,
+ * Commands about the cluster as a whole: `events`, `api-resources`, `api-versions`,
  * `version`, `cluster-info` and `config`.
  */
 
-import { getApiGroup } from '../../apiserver/server/status';
 import { parseTime } from '../../kube/time';
 import type { KubeEvent, KubeList, Status } from '../../kube/types';
 import { formatYaml } from '../../text/yamlWriter';
-import { withDescriptions } from './descriptions';
 import { compareStrings, formatGoJson } from './goFormat';
 import { createPrinter, createTableWriter, formatAgeSince } from './objectPrinters';
 import {
@@ -136,7 +134,7 @@ interface DiscoveryList {
 }
 
 /** Lists every version of every group, each group's preferred version first. */
-function* fetchServedVersions(shell: Shell) {
+export function* fetchServedVersions(shell: Shell) {
   const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
   const groups: DiscoveryList['items'][number][] = [];
   for (const path of ['/api', '/apis'])
@@ -221,144 +219,6 @@ function* runApiResources(shell: Shell): Program {
     .map(({ apiVersion }) => `${apiVersion}: stale GroupVersion discovery: ${apiVersion}`);
   if (stale.length > 0)
     fatal(`unable to retrieve the complete list of server APIs: ${stale.join(', ')}`);
-}
-
-interface OpenApiSchema {
-  readonly type?: string;
-  readonly description?: string;
-  readonly $ref?: string;
-  readonly allOf?: readonly OpenApiSchema[];
-  readonly items?: OpenApiSchema;
-  readonly additionalProperties?: OpenApiSchema | boolean;
-  readonly properties?: Readonly<Record<string, OpenApiSchema>>;
-  readonly required?: readonly string[];
-  readonly enum?: readonly unknown[];
-  readonly 'x-kubernetes-group-version-kind'?: readonly { readonly kind: string }[];
-}
-type OpenApiSchemas = Readonly<Record<string, OpenApiSchema>>;
-
-/** Explains a kind from the server's OpenAPI document (kubectl pkg/explain/v2). */
-function* runExplain(shell: Shell): Program {
-  const [resourceArg, extraArg] = shell.args;
-  if (resourceArg === undefined)
-    return fatal(
-      'You must specify the type of resource to explain. Use "kubectl api-resources" for a complete list of supported resources.',
-    );
-  if (extraArg !== undefined) fatal('We accept only this format: explain RESOURCE');
-  const [type = '', ...segments] = resourceArg.replace(/\.$/, '').split('.');
-  const matches = (yield* fetchServedVersions(shell)).flatMap(
-    ({ resources = [], apiVersion, group }) =>
-      resources
-        .filter(({ resource, singularResource, shortNames = [] }) =>
-          [resource, singularResource, ...shortNames].includes(type.toLowerCase()),
-        )
-        .map((item) => ({ ...item, apiVersion, group })),
-  );
-  // A group may come between the kind and its fields: `deployments.apps.spec`.
-  const inGroup = matches.filter(
-    ({ group }) => `${segments.join('.')}.`.startsWith(`${group}.`) && group !== '',
-  );
-  const served = inGroup.length > 0 ? inGroup : matches;
-  const path = segments.slice(inGroup[0]?.group.split('.').length ?? 0);
-  if (served[0] === undefined) {
-    shell.err(`the server doesn't have a resource type "${type}"\n`);
-    return shell.exit(1);
-  }
-  const apiVersion = shell.getString('api-version', served[0].apiVersion);
-  const group = getApiGroup(apiVersion);
-  const { kind } =
-    served.find((item) => item.apiVersion === apiVersion)?.responseKind ??
-    fatal(
-      `couldn't find resource for "${group === '' ? '/' : ''}${apiVersion}, Resource=${served[0].resource}"`,
-    );
-  const { schemas } = withDescriptions(
-    yield* getPath<{ components: { schemas: OpenApiSchemas } }>(
-      shell,
-      `/openapi/v3/${group === '' ? 'api' : 'apis'}/${apiVersion}`,
-    ),
-  ).components;
-  let schema =
-    Object.values(schemas).find(
-      (item) => item['x-kubernetes-group-version-kind']?.[0]?.kind === kind,
-    ) ?? fatal(`GVK ${apiVersion}, Kind=${kind} not found in OpenAPI schema`);
-  shell.out(
-    `${group && `GROUP:      ${group}\n`}KIND:       ${kind}\nVERSION:    ${apiVersion.replace(/.*\//, '')}\n\n`,
-  );
-  for (const name of path)
-    schema =
-      new Map(Object.entries(resolveSchema(schemas, schema).properties ?? {})).get(name) ??
-      fatal(`field "${name}" does not exist`);
-  const values = schema.enum?.map((item) => `\n    ${item === '' ? '""' : item}`).join('');
-  if (path.length > 0)
-    shell.out(
-      `FIELD: ${path.at(-1)} <${formatTypeName(schema)}>\n${values ? `ENUM:${values}` : ''}\n\n`,
-    );
-  const text = [...new Set([schema, resolveSchema(schemas, schema)])]
-    .flatMap(({ description }) => description || [])
-    .join('\n');
-  const fields = formatFields(schemas, schema, shell.getBool('recursive') ? [] : null);
-  shell.out(
-    `DESCRIPTION:\n${wrapText(text || '<empty>')}\n    \n${fields && `FIELDS:\n${fields}`}\n`,
-  );
-}
-
-/** Follows references, lists and maps to the schema that has properties. */
-function resolveSchema(schemas: OpenApiSchemas, schema: OpenApiSchema): OpenApiSchema {
-  const { $ref, allOf, items, additionalProperties: values, properties } = schema;
-  const inner =
-    schemas[$ref?.replace(/.*\//, '') ?? ''] ??
-    allOf?.[0] ??
-    items ??
-    (typeof values === 'object' ? values : undefined);
-  return properties !== undefined || inner === undefined ? schema : resolveSchema(schemas, inner);
-}
-
-function formatTypeName({
-  $ref,
-  allOf,
-  items,
-  additionalProperties: values,
-  type,
-}: OpenApiSchema): string {
-  if (items !== undefined) return `[]${formatTypeName(items)}`;
-  if (typeof values === 'object') return `map[string]${formatTypeName(values)}`;
-  if (allOf?.[0] !== undefined) return formatTypeName(allOf[0]);
-  // Time types print as `string`. Only types without a primitive form print by name.
-  if ($ref !== undefined) return $ref.replace(/.*\./, '').replace(/^(Micro)?Time$/, 'string');
-  return type === undefined || type === 'object' ? 'Object' : type;
-}
-
-/**
- * If `ancestors` is null, prints one level with descriptions. Otherwise prints all levels, stopping
- * at recursive types.
- */
-function formatFields(
-  schemas: OpenApiSchemas,
-  schema: OpenApiSchema,
-  ancestors: readonly OpenApiSchema[] | null,
-): string {
-  const resolved = resolveSchema(schemas, schema);
-  if (ancestors?.includes(resolved)) return '';
-  const indent = '  '.repeat(1 + (ancestors?.length ?? 0));
-  return Object.entries(resolved.properties ?? {})
-    .sort(([a], [b]) => compareStrings(a, b))
-    .map(([name, field]) => {
-      const values = field.enum?.map((value) => (value === '' ? '""' : value)) ?? [];
-      const enumPreview = `${values.slice(0, 4).join(', ')}${values.length > 4 ? ', ....' : ''}`;
-      return [
-        `${indent}${name}\t<${formatTypeName(field)}>${resolved.required?.includes(name) ? ' -required-' : ''}\n`,
-        enumPreview && `${indent}enum: ${enumPreview}\n`,
-        ancestors === null
-          ? `${wrapText(field.description || '<no description>')}\n\n`
-          : formatFields(schemas, field, [...ancestors, resolved]),
-      ].join('');
-    })
-    .join('');
-}
-
-function wrapText(text: string): string {
-  const lines = text.split('\n').flatMap((line) => line.match(/\S.{0,75}(?= |$)|\S+/g) ?? ['']);
-  return lines.map((line) => `    ${line}`).join('\n');
 }
 
 /** The kubectl version of the recordings that this console is tested against. */
@@ -489,14 +349,6 @@ export const CLUSTER_COMMANDS: readonly KubectlCommand[] = [
     },
     unmodeledFlags: ['chunk-size'],
     run: runEvents,
-  },
-  {
-    name: 'explain',
-    description: 'List the fields of a kind, and their types',
-    usage: 'TYPE[.FIELD…] [--recursive]',
-    flags: { recursive: 'switch', 'api-version': 'text' },
-    unmodeledFlags: ['output', 'o'],
-    run: runExplain,
   },
   {
     name: 'api-resources',

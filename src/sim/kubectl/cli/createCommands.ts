@@ -11,6 +11,7 @@ import { canonicalizeQuantity, getQuantityError } from '../../kube/quantity';
 import type { KubeObject } from '../../kube/types';
 import { createRequestError } from '../errors';
 import type { Fields } from '../threeWayPatch';
+import { hashContent } from './kustomize';
 import { fatal, type KubectlCommand, type Program, type Shell } from './program';
 import { fetchObjects, printResult, resolveTargets } from './resources';
 import {
@@ -73,9 +74,15 @@ export function toCreateCommand({
       const fields = Symbol.iterator in result ? yield* result as Program<Fields | null> : result;
       if (fields === null) return shell.exit(1);
       const response = yield* createObject(
-        shell,
+        // `create service` has --save-config but ignores it.
+        kindName === 'Service' ? { ...shell, getBool: () => false } : shell,
         kind,
-        buildObject(shell, kind, name, fields),
+        buildObject(
+          shell,
+          kind,
+          shell.getBool('append-hash') ? `${name}-${hashData(kindName, name, fields)}` : name,
+          fields,
+        ),
         'kubectl-create',
       );
       if (response.error !== '')
@@ -87,6 +94,11 @@ export function toCreateCommand({
       printResult(shell, kind, response.body as KubeObject, 'created');
     },
   });
+}
+
+/** kubectl pkg/util/hash. */
+function hashData(kind: string, name: string, { data = {}, type = '' }: Fields): string {
+  return hashContent({ kind, name, data, ...(kind === 'Secret' && { type }) });
 }
 
 /** Returns undefined for an empty list or map, like Go's `omitempty`. */
@@ -281,6 +293,7 @@ const DATA_SOURCE_FLAGS = {
   'from-literal': 'list',
   'from-file': 'list',
   'from-env-file': 'list',
+  'append-hash': 'switch',
 } as const;
 
 function readFileOrFail(shell: Shell, path: string): string {
@@ -458,7 +471,6 @@ const GENERATORS: readonly CreateGenerator[] = [
     description: 'Make a ConfigMap of values or files',
     usage: 'NAME [--from-literal=KEY=VALUE] [--from-file=[KEY=]FILE]',
     flags: DATA_SOURCE_FLAGS,
-    unmodeledFlags: ['append-hash'],
     kind: 'ConfigMap',
     errorLabel: 'configmap',
     generate: (shell, name) => ({
@@ -470,7 +482,6 @@ const GENERATORS: readonly CreateGenerator[] = [
     description: 'Make a Secret of values or files',
     usage: 'NAME [--from-literal=KEY=VALUE] [--from-file=[KEY=]FILE]',
     flags: { ...DATA_SOURCE_FLAGS, type: 'text' },
-    unmodeledFlags: ['append-hash'],
     kind: 'Secret',
     errorLabel: 'secret',
     generate: (shell, name) =>
@@ -485,8 +496,9 @@ const GENERATORS: readonly CreateGenerator[] = [
       'docker-username': 'text',
       'docker-password': 'text',
       'docker-email': 'text',
+      'append-hash': 'switch',
     },
-    unmodeledFlags: ['append-hash', 'from-file'],
+    unmodeledFlags: ['from-file'],
     kind: 'Secret',
     errorLabel: 'secret',
     generate: buildRegistrySecret,

@@ -1,7 +1,16 @@
 /**
- * Adds descriptions to OpenAPI documents, for `kubectl explain` in the console and against `serve`.
+ * Adds descriptions and the values of enumerated fields to OpenAPI documents, for `kubectl explain` in the console and against `serve`.
  * They are large, so they load on demand and never travel in the simulation's messages.
  */
+
+import facts from './explainFacts.json' with { type: 'json' };
+
+const ENUMS: Readonly<Record<string, readonly string[] | undefined>> = facts.enums;
+const LINE_BREAKS: Readonly<Record<string, readonly number[] | undefined>> = facts.lineBreaks;
+const GO_NAMES = new Map(Object.entries(facts.goNames));
+
+/** The model prefixes the names that several API groups use. */
+export const getGoName = (type: string) => GO_NAMES.get(type) ?? type;
 
 /** By type and then by field. The type's own description is under ''. */
 export type ApiDescriptions = Readonly<Record<string, Readonly<Record<string, string>>>>;
@@ -27,13 +36,20 @@ export function withDescriptions<Document extends object>(document: Document): D
     const type = /^io\.k8s\.api(?:machinery)?\..*\.(\w+)$/.exec(name)?.[1] ?? '';
     const texts = descriptions?.[type];
     if (texts === undefined) return [name, schema];
-    const properties = Object.entries(schema.properties ?? {}).map(([field, property]) => [
-      field,
-      { description: texts[field.replace('$', '')] ?? '', ...property },
-    ]);
+    const getText = (field: string) =>
+      (texts[field.replace('$', '')] ?? '').replace(/ /g, (space, offset) =>
+        LINE_BREAKS[`${type}.${field}`]?.includes(offset) ? '\n' : space,
+      );
+    const properties = Object.entries(schema.properties ?? {}).map(([field, property]) => {
+      const key = `${type}.${field}`;
+      return [
+        field,
+        { description: getText(field), enum: ENUMS[key], title: GO_NAMES.get(key), ...property },
+      ];
+    });
     return [
       name,
-      { description: texts[''], ...schema, properties: Object.fromEntries(properties) },
+      { description: getText(''), ...schema, properties: Object.fromEntries(properties) },
     ];
   });
   return { ...document, components: { schemas: Object.fromEntries(described) } };

@@ -32,6 +32,15 @@ import {
   withFlagValidation,
 } from './writeHelpers';
 
+function isJsonText(text: string): boolean {
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
 function parsePatchArg(shell: Shell): unknown {
   if (shell.hasFlag('patch') && shell.hasFlag('patch-file'))
     fatal('cannot specify --patch and --patch-file together');
@@ -44,6 +53,8 @@ function parsePatchArg(shell: Shell): unknown {
   if (text === '')
     fatal('must specify --patch or --patch-file containing the contents of the patch');
   const cleaned = cleanDocument(text);
+  // kubectl takes a text that starts with a brace for JSON, and sends it unread.
+  if (/^\s*\{/.test(cleaned) && !isJsonText(cleaned)) return cleaned;
   const result = readYaml(cleaned);
   return 'value' in result
     ? result.value

@@ -89,11 +89,11 @@ function* runGet(shell: Shell): Program {
   if (hasFlag('raw')) return yield* getRaw(shell);
   const [format] = parseOutputFlag(shell);
   const isTable = format === '' || getString('output') === 'wide';
-  const print =
-    isTable || /^custom-columns(-file)?$/.test(format)
-      ? null
-      : createPrinter(shell, ['custom-columns', 'custom-columns-file', 'wide']);
-  const printRows = print === null ? createTablePrinter(shell, isTable) : null;
+  const isDocument = !isTable && !/^custom-columns(-file)?$/.test(format);
+  // A mistake in the format is reported only after the objects have been read.
+  const createGetPrinter = () =>
+    createPrinter(shell, ['custom-columns', 'custom-columns-file', 'wide']);
+  const printRows = isDocument ? null : createTablePrinter(shell, isTable);
   const isWatching = getBool('watch') || getBool('watch-only');
   if (args.length === 0 && !hasManifests(shell)) {
     shell.err(
@@ -134,7 +134,7 @@ function* runGet(shell: Shell): Program {
       shell,
       target,
       isTable,
-      printRows ?? createDocumentPrinter(shell, print ?? String),
+      printRows ?? createDocumentPrinter(shell, createGetPrinter()),
     );
   }
 
@@ -157,10 +157,12 @@ function* runGet(shell: Shell): Program {
   }
   const nonEmptyTables = tables.filter(({ rows }) => rows.length > 0);
   if (nonEmptyTables.length === 0 && getBool('ignore-not-found')) return;
-  if (print !== null) {
+  if (isDocument) {
     const rows = nonEmptyTables.flatMap((resultTable) => resultTable.rows);
     const objects = sortRows(shell, rows).map(({ object }) => object);
     const isSingleObject = targets.length === 1 && targets[0]?.name !== '';
+    if (isSingleObject && hasFailed) return;
+    const print = createGetPrinter();
     for (const value of isSingleObject ? objects : [toList(objects)]) shell.out(print(value));
     return;
   }

@@ -40,7 +40,7 @@ export function getGoTypeName(value: unknown): string {
 const toHex = (char: string, digits: number) =>
   (char.codePointAt(0) ?? 0).toString(16).padStart(digits, '0');
 
-/** `JSON.stringify` alone would put numeric keys first. An empty `indentUnit` prints one line. */
+/** `JSON.stringify` alone would put numeric keys first. A `Map` keeps its order. An empty `indentUnit` prints one line. */
 export function formatGoJson(value: unknown, indentUnit = '', indent = ''): string {
   if (typeof value !== 'object' || value === null)
     return JSON.stringify(value ?? null).replace(/[<>&\u2028\u2029]/g, (c) => `\\u${toHex(c, 4)}`);
@@ -48,7 +48,7 @@ export function formatGoJson(value: unknown, indentUnit = '', indent = ''): stri
   const [open, close] = Array.isArray(value) ? '[]' : '{}';
   const parts = Array.isArray(value)
     ? value.map((item) => formatGoJson(item, indentUnit, inner))
-    : getSortedEntries(value).map(
+    : (value instanceof Map ? [...value] : getSortedEntries(value)).map(
         ([key, item]) =>
           `${formatGoJson(key)}:${indentUnit && ' '}${formatGoJson(item, indentUnit, inner)}`,
       );

@@ -8,6 +8,7 @@ import { CREATE_COMMANDS } from './createCommands';
 import { DELETE_COMMAND } from './deleteCommand';
 import { DESCRIBE_COMMANDS } from './describe/describeCommand';
 import { EDIT_COMMANDS } from './editCommands';
+import { EXPLAIN_COMMAND } from './explainCommand';
 import { GET_COMMAND } from './getCommand';
 import { KUSTOMIZE_COMMAND } from './kustomize';
 import { LABEL_AND_NODE_COMMANDS } from './labelAndNodeCommands';
@@ -15,6 +16,7 @@ import type { KubectlCommand } from './program';
 import { ROLLOUT_COMMANDS } from './rolloutCommands';
 import { RUN_COMMANDS } from './runCommands';
 import { SET_COMMANDS } from './setCommands';
+import { SET_SUBJECT_COMMANDS } from './setSubjectCommands';
 import { WAIT_COMMAND } from './waitCommand';
 
 /**
@@ -32,12 +34,14 @@ export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [
   ...CREATE_COMMANDS,
   ...CREATE_ACCESS_COMMANDS,
   ...SET_COMMANDS,
+  ...SET_SUBJECT_COMMANDS,
   ...ROLLOUT_COMMANDS,
   ...LABEL_AND_NODE_COMMANDS,
   WAIT_COMMAND,
   ...AUTH_COMMANDS,
   ...CERTIFICATE_COMMANDS,
   ...CONTAINER_COMMANDS,
+  EXPLAIN_COMMAND,
   ...CLUSTER_COMMANDS,
 ];
 
@@ -51,6 +55,4 @@ export const UNMODELED_COMMANDS: Readonly<Record<string, string>> = {
   'config set-credentials': 'try --as or --token',
   'create secret tls': 'try kubectl create secret generic --type=kubernetes.io/tls',
   'auth reconcile': 'try kubectl apply',
-  'set selector': 'try kubectl patch',
-  'set subject': 'try kubectl patch',
 };

@@ -184,12 +184,15 @@ function generate(
     ...(isSet('immutable') && { immutable: true }),
   };
   if (isSet('disableNameSuffixHash')) return { manifest };
-  // kustomize api/hasher/hasher.go. The name is always hashed as empty, and the letters replace
-  // characters that could spell words.
-  const hash = sha256Hex(formatGoJson({ data: '', ...content, name: '' }))
+  // kustomize api/hasher/hasher.go. The name is always hashed as empty.
+  return { manifest, hashedName: `${name}-${hashContent({ data: '', ...content, name: '' })}` };
+}
+
+/** The suffix of a generated name. The letters replace characters that could spell words. */
+export function hashContent(content: object): string {
+  return sha256Hex(formatGoJson(content))
     .slice(0, 10)
     .replace(/[013ae]/g, (char) => 'ghkmt'.charAt('013ae'.indexOf(char)));
-  return { manifest, hashedName: `${name}-${hash}` };
 }
 
 const REFERRING_KINDS =

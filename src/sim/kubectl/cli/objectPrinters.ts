@@ -4,13 +4,15 @@
 
 import { getApiGroup } from '../../apiserver/server/status';
 import { formatHumanDuration, parseTime } from '../../kube/time';
-import type { KubeObject, Pod } from '../../kube/types';
+import type { KubeObject } from '../../kube/types';
+import { withWireDefaults } from '../../kube/wireDefaults';
 import { formatYaml } from '../../text/yamlWriter';
 import { formatGoJson, formatGoSyntax } from './goFormat';
 import { parseGoTemplate } from './goTemplate';
 import { evaluateJsonPath, formatJsonPathResults, parseJsonPath } from './jsonPath';
 import { fatal, type Shell } from './program';
 import { TemplateError } from './templateRun';
+import { orderLikeGo } from './typedObjects';
 
 /** Formats an object or a `List`. */
 export type Printer = (value: object) => string;
@@ -42,17 +44,10 @@ export function createPrinter(shell: Shell, extraFormats: readonly string[] = []
   return (value) => print(addWireDefaults(value));
 }
 
-/**
- * Adds `lastProbeTime: null` to pod conditions: Go serializes the unset time as null, and the model
- * does not store it.
- */
 function addWireDefaults(value: PrintableObject): object {
-  if (value.kind === 'List' && value.items)
-    return { ...value, items: value.items.map(addWireDefaults) };
-  const { status } = value as Partial<Pod>;
-  if (value.kind !== 'Pod' || !Array.isArray(status?.conditions)) return value;
-  const conditions = status.conditions.map((condition) => ({ lastProbeTime: null, ...condition }));
-  return { ...value, status: { ...status, conditions } };
+  return value.kind === 'List' && value.items
+    ? { ...value, items: value.items.map(addWireDefaults) }
+    : withWireDefaults(value.kind, value);
 }
 
 function createFormatPrinter(shell: Shell, extraFormats: readonly string[]): Printer {
@@ -60,7 +55,10 @@ function createFormatPrinter(shell: Shell, extraFormats: readonly string[]): Pri
   const filterManagedFields = (value: object) =>
     shell.getBool('show-managed-fields') ? value : omitManagedFields(value);
   if (format.toLowerCase() === 'json')
-    return (value) => `${formatGoJson(filterManagedFields(value), '    ')}\n`;
+    return (value: PrintableObject) => {
+      const type = shell.hasTypedObjects ? (value.kind ?? '') : '';
+      return `${formatGoJson(orderLikeGo(type, filterManagedFields(value)), '    ')}\n`;
+    };
   if (format.toLowerCase() === 'yaml') return (value) => formatYaml(filterManagedFields(value));
   if (format === 'name') return formatNames;
   const formats = FORMATS.split(',');

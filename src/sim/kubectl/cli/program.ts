@@ -75,6 +75,8 @@ export interface Shell {
   getStrings(flag: string): readonly string[];
   /** The value of `-n`, or else the context's namespace. */
   readonly namespace: string;
+  /** Whether the command holds objects as Go structs; see `orderLikeGo`. */
+  readonly hasTypedObjects: boolean;
   /** The time of the last received result, in milliseconds since 1970 on the run's calendar. */
   now(): number;
   /** Writes text unchanged; the caller adds newlines. */

@@ -84,7 +84,9 @@ export function* resolveTargets(shell: Shell, args = shell.args): Program<Resour
     return { kind, name, namespace: hasNoNamespace ? undefined : shell.namespace };
   };
   for (const source of readManifests(shell)) {
-    const error = validateMetadataTypes(source.file, source.manifest.metadata);
+    const error =
+      validateKindIsSet(shell, source) ||
+      validateMetadataTypes(source.file, source.manifest.metadata);
     if (error !== '') {
       shell.fail(error);
       continue;
@@ -109,6 +111,8 @@ export function* resolveTargets(shell: Shell, args = shell.args): Program<Resour
       fatal(
         "there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'",
       );
+    if (shell.getString('selector') !== '')
+      fatal('selectors and the all flag cannot be used when passing resource/name arguments');
     for (const arg of args) {
       const [type, name, extra] = arg.split('/');
       if (extra !== undefined)
@@ -136,11 +140,26 @@ function* warnOfRemovedApi(shell: Shell, { apiVersion, kind }: Manifest): Progra
   shell.err(`Warning: Orrery: ${describeRemovedApi(removed, Number(Object(body).minor))}\n`);
 }
 
+/** Without validation, which reports this in other words, decoding fails. */
+function validateKindIsSet(
+  shell: Shell,
+  { file, manifest }: NonNullable<ResourceTarget['source']>,
+) {
+  const isValidated = !['false', 'ignore'].includes(shell.getString('validate'));
+  return isValidated || manifest.kind
+    ? ''
+    : `unable to decode "${file}": Object 'Kind' is missing in '${formatGoJson(manifest)}'`;
+}
+
 /** kubectl decodes these fields itself, so their type errors never reach the server. */
 function validateMetadataTypes(file: string, metadata: unknown): string {
+  const getJsonType = (value: unknown) =>
+    Array.isArray(value) ? 'array' : (typeof value).replace('boolean', 'bool');
+  if (metadata != null && !isJsonObject(metadata))
+    return `unable to decode "${file}": json: cannot unmarshal ${getJsonType(metadata)} into Go struct field metadataOnlyObject.metadata of type v1.ObjectMeta`;
   for (const field of ['name', 'namespace', 'generateName', 'annotations']) {
     const value = isJsonObject(metadata) ? (metadata[field] ?? null) : null;
-    const actualType = Array.isArray(value) ? 'array' : (typeof value).replace('boolean', 'bool');
+    const actualType = getJsonType(value);
     const [expectedType, type] =
       field === 'annotations' ? ['object', 'map[string]string'] : ['string', 'string'];
     if (value !== null && actualType !== expectedType)

@@ -63,6 +63,17 @@ function formatGroupKind({ kind: { kind, apiVersion } }: ResourceInfo): string {
   return [kind, getApiGroup(apiVersion)].filter(Boolean).join('.');
 }
 
+/** kubectl's kind visitor (pkg/apps) knows the workloads, even those without revisions. */
+function failUnsupportedKind(info: ResourceInfo, helper: 'rollbacker' | 'history'): never {
+  const { kind, apiVersion } = info.kind;
+  const name = `"${formatGroupKind(info)}"`;
+  return fatal(
+    /^(Pod|ReplicaSet|ReplicationController|(Cron)?Job)$/.test(kind)
+      ? `no ${helper === 'history' ? 'history viewer' : helper} has been implemented for ${name}`
+      : `error retrieving ${helper} for ${name}, no visitor method exists for {${getApiGroup(apiVersion)} ${kind}}`,
+  );
+}
+
 /**
  * Returns the rollout's status line. The rollout is in progress while the line starts with
  * "Waiting" or "waiting".
@@ -193,8 +204,7 @@ function* runHistory(shell: Shell): Program {
   const revision = getNumberFlag(shell, 'revision');
   if (revision < 0) fatal(`revision must be a positive integer: ${revision}`);
   for (const info of yield* loadWorkloads(shell)) {
-    if (!ROLLOUT_KINDS.includes(info.kind.kind))
-      fatal(`no history viewer has been implemented for "${formatGroupKind(info)}"`);
+    if (!ROLLOUT_KINDS.includes(info.kind.kind)) failUnsupportedKind(info, 'history');
     const revisions = yield* listRevisions(shell, info);
     const selected = revisions.filter(({ number }) => revision === 0 || number === revision);
     const [title, first] = [formatObjectName(info.kind, info.name), selected[0]];
@@ -229,8 +239,7 @@ function* runUndo(shell: Shell): Program {
   if (toRevision < 0) fatal(`unable to find specified revision ${toRevision} in history`);
   for (const info of yield* loadWorkloads(shell)) {
     const { kind, name } = info;
-    if (!ROLLOUT_KINDS.includes(kind.kind))
-      fatal(`no rollbacker has been implemented for "${formatGroupKind(info)}"`);
+    if (!ROLLOUT_KINDS.includes(kind.kind)) failUnsupportedKind(info, 'rollbacker');
     if (dryRun === 'client') {
       const revisions = yield* listRevisions(shell, info);
       const targetRevision =
@@ -286,7 +295,7 @@ function* runPauseResumeOrRestart(shell: Shell, verb: 'pause' | 'resume' | 'rest
   for (const info of yield* loadWorkloadsOrWarn(shell)) {
     const { kind, name, object } = info;
     const reportError = (reason: string) =>
-      shell.fail(`${formatGroupResource(kind)} "${name}" ${reason}`);
+      shell.fail(`error: ${formatGroupResource(kind)} "${name}" ${reason}`);
     const isPaused = (object as Partial<Deployment>).spec?.paused === true;
     const desired = applyMergePatch(object, { spec }) as KubeObject;
     if (!(verb === 'restart' ? ROLLOUT_KINDS : ['Deployment']).includes(kind.kind))

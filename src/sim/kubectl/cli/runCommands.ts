@@ -31,6 +31,7 @@ import {
   createObject,
   createResultPrinter,
   failUsage,
+  getListFlag,
   getNumberFlag,
   parseLabels,
   splitOnce,
@@ -81,7 +82,7 @@ function* runPod(shell: Shell): Program {
   if (![undefined, 'Always', 'IfNotPresent', 'Never'].includes(imagePullPolicy))
     failUsage('run', `invalid image pull policy: ${imagePullPolicy}`);
   if (shell.getBool('expose') && !shell.hasFlag('port'))
-    fatal('--port must be set when exposing a service');
+    failUsage('run', '--port must be set when exposing a service');
   const parsePairs = (flag: string, errorPrefix: string) =>
     shell.getStrings(flag).map((arg) => {
       const [key, value] = splitOnce(arg);
@@ -195,6 +196,9 @@ function getServiceSelector({ kind, object }: ResourceInfo, { selector }: Exposa
   return selector?.matchLabels ?? {};
 }
 
+const parsePort = (text: string) =>
+  /^[+-]?\d+$/.test(text) ? Number(text) : fatal(`strconv.Atoi: parsing "${text}": invalid syntax`);
+
 /** Returns one port per number and protocol. Ports get names only if there are several. */
 function getServicePorts(shell: Shell, spec: ExposableSpec): Fields[] {
   const declaredPorts =
@@ -203,7 +207,7 @@ function getServicePorts(shell: Shell, spec: ExposableSpec): Fields[] {
       ports.map(({ containerPort: port, protocol }) => ({ port, protocol })),
     );
   const numbers = shell.hasFlag('port')
-    ? [getNumberFlag(shell, 'port')]
+    ? getListFlag(shell, 'port').map(parsePort)
     : [...new Set(declaredPorts.map(({ port }) => port))];
   return numbers.flatMap((port, i) => {
     const declaredProtocols = declaredPorts
@@ -229,7 +233,10 @@ function getServicePorts(shell: Shell, spec: ExposableSpec): Fields[] {
 const EXPOSABLE_KINDS = ['Pod', 'Service', 'ReplicationController', 'Deployment', 'ReplicaSet'];
 
 function* runExpose(shell: Shell): Program {
-  const [serviceKind, print] = [getBuiltInKind('Service'), createResultPrinter(shell)];
+  const serviceKind = getBuiltInKind('Service');
+  // The Service is built as a struct, and the server's answer is read as a map.
+  const typedShell = { ...shell, hasTypedObjects: true };
+  const print = createResultPrinter(getDryRunMode(shell) === 'client' ? typedShell : shell);
   const getOptionalFlag = (flag: string) => shell.getString(flag) || undefined;
   // For `expose`, --selector is the Service's selector and does not filter objects.
   const getStringWithoutSelector: Shell['getString'] = (flag, fallback) =>
@@ -276,7 +283,7 @@ function* runExpose(shell: Shell): Program {
     print(
       serviceKind,
       yield* createOrFail(
-        shell,
+        typedShell,
         serviceKind,
         applyOverrides(shell, serviceKind, service),
         'kubectl-expose',
@@ -387,7 +394,6 @@ const COMMAND_SPECS: readonly ValidatedCommandSpec[] = [
         'port target-port protocol name type selector labels,l cluster-ip external-ip load-balancer-ip session-affinity',
       ),
     },
-    numericFlags: ['port'],
     run: runExpose,
   },
   {

@@ -45,6 +45,8 @@ const UPSTREAM_COMMAND_NAMES =
   'create expose run set explain get edit delete rollout scale autoscale certificate cluster-info top cordon uncordon drain taint describe logs attach exec port-forward proxy cp auth debug events diff apply patch replace wait kustomize label annotate completion config plugin version api-versions api-resources';
 const SUGGEST_FOR: Readonly<Record<string, string>> = { list: 'get', ps: 'get', rm: 'delete' };
 
+const TYPED_COMMANDS = /^(create |set |rollout |run$|autoscale$|taint$)/;
+
 /** Runs one command; returns its exit code. */
 export function* runKubectl(words: readonly string[], io: ConsoleIo): Program<number> {
   const errors: KubectlError[] = [];
@@ -65,6 +67,7 @@ export function* runKubectl(words: readonly string[], io: ConsoleIo): Program<nu
       getStrings: (flag) => parsedFlags.values.get(flag) ?? [],
       namespace:
         getString('namespace') || (io.read(CONTEXT_NAMESPACE_FILE) ?? '').trim() || 'default',
+      hasTypedObjects: TYPED_COMMANDS.test(command.name),
       fail: (failure) =>
         errors.push(typeof failure === 'string' ? createClientError(failure) : failure),
       exit(exitCode) {
@@ -72,7 +75,7 @@ export function* runKubectl(words: readonly string[], io: ConsoleIo): Program<nu
       },
     };
     if (shell.getBool('help')) io.out(formatHelp(command));
-    else yield* withIdentityFlags(command.run(shell), shell);
+    else yield* runWithClient(command.run(shell), shell);
   } catch (error) {
     if (!(error instanceof FatalError)) throw error;
     errors.push(error.error);
@@ -81,8 +84,12 @@ export function* runKubectl(words: readonly string[], io: ConsoleIo): Program<nu
   return code || Math.min(1, errors.length);
 }
 
-/** Adds the identity from `--token`, `--as` and `--as-group` to every request. */
-function* withIdentityFlags(program: Program, { hasFlag, getString, getStrings }: Shell): Program {
+/**
+ * Adds the identity from `--token`, `--as` and `--as-group` to every request, and prints each
+ * warning of the server once.
+ */
+function* runWithClient(program: Program, { hasFlag, getString, getStrings, err }: Shell): Program {
+  const printed = new Set<string>();
   const identity = {
     ...(hasFlag('token') && { token: getString('token') }),
     ...(hasFlag('as') && { as: getString('as') }),
@@ -91,25 +98,44 @@ function* withIdentityFlags(program: Program, { hasFlag, getString, getStrings }
   const addIdentity = (request: RequestOptions) => withIdentity(request, identity);
   for (let step = program.next(); !step.done; ) {
     const effect = step.value;
-    step = program.next(
-      yield 'ask' in effect ? { ...effect, ask: addIdentity(effect.ask) } : effect,
-    );
+    const result = yield 'ask' in effect ? { ...effect, ask: addIdentity(effect.ask) } : effect;
+    if (effect.kind !== 'answer') {
+      step = program.next(result);
+      continue;
+    }
+    for (const warning of result.warnings) {
+      if (!printed.has(warning)) err(`Warning: ${warning}\n`);
+      printed.add(warning);
+    }
+    step = program.next({ ...result, warnings: [] });
   }
 }
 
-/** Global flags may appear before the command name and between its words. */
+/**
+ * Flags may appear before the command name and between its words. After the first word, cobra takes
+ * the word after a flag as its value, unless the command so far has that flag as a switch.
+ */
 function findPositionalIndexes(words: readonly string[]): number[] {
   const positions: number[] = [];
+  const takesValue = (word: string) => {
+    const [first] = positions;
+    if (first === undefined) return LEADING_VALUE_FLAG.test(word);
+    const { flags } = KUBECTL_COMMANDS.find(({ name }) => name === words[first]) ?? {};
+    const [, name] = /^--?((?<=--)[^=]+|[^-])$/.exec(word) ?? [];
+    const isBare = ([names, kind]: [string, string]) =>
+      (kind === 'switch' || kind === 'optional') && names.split(',').includes(name ?? '');
+    return name !== undefined && !Object.entries({ ...GLOBAL_FLAGS, ...flags }).some(isBare);
+  };
   for (let i = 0; i < words.length && words[i] !== '--'; i += 1) {
     const word = words[i] ?? '';
     if (!word.startsWith('-')) positions.push(i);
-    else if (
-      /^(-n|--namespace|--as|--as-group|--token|--context|-f|--filename|-k|--kustomize)$/.test(word)
-    )
-      i += 1;
+    else if (takesValue(word)) i += 1;
   }
   return positions;
 }
+
+const LEADING_VALUE_FLAG =
+  /^(-n|--namespace|--as|--as-group|--token|--context|-f|--filename|-k|--kustomize)$/;
 
 /** Returns the command with the longest matching name, and the remaining words. */
 export function findCommand(
@@ -137,7 +163,8 @@ function listSubcommands(group: string): readonly KubectlCommand[] {
 
 /** Handles `help`, a command group without a subcommand, an unmodeled command, or a typo. */
 function handleUnknownCommand(words: readonly string[], { out, err }: ConsoleIo): number {
-  const [first = 'help', second, third] = findPositionalIndexes(words).map((i) => words[i]);
+  const positionals = findPositionalIndexes(words).map((i) => words[i]);
+  const [first = 'help', second, third] = positionals;
   const isNested = listSubcommands(`${first} ${second}`).length > 0;
   const [typedGroup, subcommand] = isNested ? [`${first} ${second}`, third] : [first, second];
   const subcommands = first === 'help' ? KUBECTL_COMMANDS : listSubcommands(typedGroup);
@@ -160,7 +187,9 @@ function handleUnknownCommand(words: readonly string[], { out, err }: ConsoleIo)
     return 0;
   }
   if (subcommands.length > 0)
-    fatal(`unknown command "${subcommand}"\nSee 'kubectl ${group} -h' for help and examples`);
+    fatal(
+      `unknown command "${positionals.slice(isNested ? 2 : 1).join(' ')}"\nSee 'kubectl ${group} -h' for help and examples`,
+    );
   const suggestions = UPSTREAM_COMMAND_NAMES.split(' ').filter(
     (name) =>
       name.startsWith(first) ||

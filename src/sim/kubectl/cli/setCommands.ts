@@ -21,6 +21,8 @@ import {
   type Program,
   type Shell,
   sendRequest,
+  sendRequestOrFail,
+  sleep,
 } from './program';
 import {
   buildTargetPath,
@@ -32,7 +34,12 @@ import {
   SELECTION_FLAGS,
   WRITE_FLAGS,
 } from './resources';
-import { getNumberFlag, type ValidatedCommandSpec, withFlagValidation } from './writeHelpers';
+import {
+  getDurationFlag,
+  getNumberFlag,
+  type ValidatedCommandSpec,
+  withFlagValidation,
+} from './writeHelpers';
 
 function* runScale(shell: Shell): Program {
   const replicas = getNumberFlag(shell, 'replicas', -1);
@@ -85,10 +92,26 @@ function* runScale(shell: Shell): Program {
         });
       }
       if (response.error !== '') fatal(createRequestError(response));
+      if (dryRun === 'none') yield* waitForScale(shell, path, replicas);
     }
     printResult(shell, info.kind, info.object, 'scaled');
   }
   for (const error of errors) shell.fail(error);
+}
+
+/** With `--timeout`, polls every second until the workload has that many pods. */
+function* waitForScale(shell: Shell, path: string, replicas: number): Program {
+  const timeout = getDurationFlag(shell, 'timeout');
+  const deadline = shell.now() + timeout / 1_000;
+  while (timeout > 0) {
+    const scale = yield* sendRequestOrFail<{ status: { replicas: number } }>(shell, {
+      method: 'GET',
+      path,
+    });
+    if (scale.status.replicas === replicas) return;
+    if (shell.now() >= deadline) fatal('context deadline exceeded');
+    yield* sleep(1_000_000);
+  }
 }
 
 /** A container in a copied object, mutated in place. One read from a file may hold anything. */
@@ -130,7 +153,7 @@ function* updatePodSpecs(
     );
     if (!isJsonObject(spec)) {
       shell.fail(
-        `${info.kind.resource}/${info.name} the object is not a pod or does not have a pod template: *${apiVersion.split('/').at(-1)}.${kind}`,
+        `error: ${info.kind.resource}/${info.name} the object is not a pod or does not have a pod template: *${apiVersion.split('/').at(-1)}.${kind}`,
       );
       continue;
     }
@@ -145,7 +168,7 @@ function* setImage(shell: Shell): Program {
   const [args, pairs] = getResourcesAndPairs(shell, 'image');
   const invalidPairs = pairs.filter((pair) => !pair.includes('='));
   if (invalidPairs.length > 0) fatal(`invalid image format: ${invalidPairs.join(', ')}`);
-  const objects = yield* loadTargetObjects(shell, args);
+  const objects = yield* loadTargetObjects({ ...shell, fail: fatal }, args);
   if (pairs.length === 0) fatal('at least one image update is required');
   if (pairs.length > 1 && pairs.some((pair) => pair.startsWith('*=')))
     fatal(
@@ -162,7 +185,7 @@ function* setImage(shell: Shell): Program {
         ...toObjectList(spec.initContainers),
         ...toObjectList(spec.containers),
       ].filter((candidate) => name === '*' || candidate.name === name);
-      if (matching.length === 0) shell.fail(`unable to find container named "${name}"`);
+      if (matching.length === 0) shell.fail(`error: unable to find container named "${name}"`);
       for (const container of matching) container.image = image.join('=');
     }
   });
@@ -213,7 +236,7 @@ function* setResources(shell: Shell): Program {
   yield* updatePodSpecs(shell, objects, messages, (spec) => {
     const containers = selectContainers(shell, spec);
     if (containers.length === 0)
-      shell.fail(`unable to find container named ${shell.getString('containers')}`);
+      shell.fail(`error: unable to find container named ${shell.getString('containers')}`);
     for (const container of containers)
       container.resources = applyMergePatch(container.resources, patch);
   });
@@ -230,7 +253,7 @@ function* loadEnvFromSource(shell: Shell): Program<Container[]> {
     ...shell,
     getBool: () => false,
     getStrings: () => [],
-    getString: (_, fallback = '') => fallback,
+    getString: (flag, fallback = '') => (flag === 'selector' ? shell.getString(flag) : fallback),
     fail: fatal,
   };
   return (yield* loadTargetObjects(flaglessShell, [shell.getString('from')])).flatMap(
@@ -353,8 +376,9 @@ const COMMAND_SPECS: readonly ValidatedCommandSpec[] = [
       replicas: 'text',
       'current-replicas': 'text',
       'resource-version': 'text',
+      timeout: 'text',
     },
-    unmodeledFlags: [...UNMODELED_FLAGS, 'timeout'],
+    unmodeledFlags: UNMODELED_FLAGS,
     numericFlags: ['replicas', 'current-replicas'],
     requiredFlags: ['replicas'],
     run: runScale,

@@ -2,6 +2,7 @@
 
 import { parseGoDuration, parseInteger } from '../../apiserver/flags';
 import type { Kind } from '../../apiserver/kinds/kind';
+import { LAST_APPLIED_ANNOTATION } from '../../apiserver/managed-fields/fieldManager';
 import {
   applyJsonPatch,
   applyMergePatch,
@@ -14,6 +15,7 @@ import { matchesRequirements, parseSelectorOrError } from '../../kube/labelSelec
 import type { KubeObject } from '../../kube/types';
 import { withLastApplied } from '../applyTask';
 import type { RequestResult } from '../types';
+import { formatGoJson } from './goFormat';
 import {
   type FlagSpecs,
   fatal,
@@ -30,6 +32,7 @@ import {
   resolveTargets,
   WRITE_FLAGS,
 } from './resources';
+import { orderLikeGo } from './typedObjects';
 
 /** A command with flags to validate before it runs. */
 export interface ValidatedCommandSpec extends KubectlCommand {
@@ -207,6 +210,13 @@ export function trackFailures(shell: Shell): Shell & { hasFailed(): boolean } {
   };
 }
 
+function withSavedConfig(shell: Shell, object: KubeObject): KubeObject {
+  if (!shell.hasTypedObjects) return withLastApplied(object);
+  const text = `${formatGoJson(orderLikeGo(object.kind, object))}\n`;
+  const annotations = { ...object.metadata.annotations, [LAST_APPLIED_ANNOTATION]: text };
+  return { ...object, metadata: { ...object.metadata, annotations } };
+}
+
 /** Creates an object or, with `--dry-run=client`, returns it as the response. */
 export function* createObject(
   shell: Shell,
@@ -214,7 +224,7 @@ export function* createObject(
   object: KubeObject,
   manager: string,
 ): Program<RequestResult> {
-  const body = shell.getBool('save-config') ? withLastApplied(object) : object;
+  const body = shell.getBool('save-config') ? withSavedConfig(shell, object) : object;
   if (getDryRunMode(shell) === 'client') return { code: 201, body, error: '', warnings: [] };
   const namespace = kind.isNamespaced ? (object.metadata.namespace ?? shell.namespace) : undefined;
   const path = `${buildApiPath(kind, { namespace })}?${buildValidatedWriteQuery(shell, manager)}`;
