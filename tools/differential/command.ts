@@ -111,12 +111,13 @@ function excerpt(text: string, start: number): string {
 }
 
 function formatSummary(report: Report, out: string): string {
-  const { target, seed, sequences, steps, agreed, rejected, wronglyAccepted } = report;
+  const { target, seed, sequences, steps, agreed, rejected, wronglyAccepted, raced } = report;
   // Rounded down, so that a run with a difference never shows 100 %.
   const percent = (Math.floor((agreed / steps) * 10_000) / 100).toFixed(2);
   return [
     `${target}, seed ${seed}: ${agreed} of ${steps} steps in ${sequences} sequences agree (${percent} %)\n`,
     `the real system rejected ${rejected} steps; Orrery accepted ${wronglyAccepted} of them\n`,
+    raced > 0 ? `${raced} of the steps that agree differed in a first play\n` : '',
     agreed < steps ? `replay the differences with: npm run conformance -- ${out}\n` : '',
   ].join('');
 }

@@ -34,6 +34,8 @@ export interface Report {
   /** The number of steps that the real system rejected. */
   readonly rejected: number;
   readonly wronglyAccepted: number;
+  /** The number of differences that a second play did not show. They count as agreement. */
+  readonly raced: number;
   readonly differences: readonly Difference[];
 }
 
@@ -65,11 +67,15 @@ async function compareSequences<Step, Outcome>(
 ): Promise<Report> {
   const { target } = comparer;
   const differences: Difference[] = [];
-  let [sequences, steps, rejected] = [0, 0, 0];
+  let [sequences, steps, rejected, raced] = [0, 0, 0, 0];
   while (steps < maxSteps) {
     sequences += 1;
     const generated = target.generate(new Random(seed, `sequence ${sequences}`));
-    const compared = await compareSequence(comparer, generated.slice(0, maxSteps - steps));
+    const play = () => compareSequence(comparer, generated.slice(0, maxSteps - steps));
+    const first = await play();
+    const second = target.hasRaces && countMismatches(first) > 0 ? await play() : first;
+    const compared = countMismatches(second) < countMismatches(first) ? second : first;
+    raced += countMismatches(first) - countMismatches(compared);
     steps += compared.length;
     for (const [index, { mismatch, real, orrery }] of compared.entries()) {
       if (target.isRejected(real)) rejected += 1;
@@ -93,5 +99,19 @@ async function compareSequences<Step, Outcome>(
   }
   const wronglyAccepted = differences.filter(({ isWronglyAccepted }) => isWronglyAccepted).length;
   const agreed = steps - differences.length;
-  return { target: name, seed, sequences, steps, agreed, rejected, wronglyAccepted, differences };
+  return {
+    target: name,
+    seed,
+    sequences,
+    steps,
+    agreed,
+    rejected,
+    wronglyAccepted,
+    raced,
+    differences,
+  };
+}
+
+function countMismatches(steps: readonly { readonly mismatch: Mismatch | null }[]): number {
+  return steps.filter(({ mismatch }) => mismatch !== null).length;
 }

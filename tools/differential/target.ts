@@ -33,6 +33,11 @@ export interface Target<Step, Outcome> {
    * sequence then ends, so that one fault counts once.
    */
   hasDiverged(played: PlayedStep<Step, Outcome>): boolean;
+  /**
+   * Set if concurrent components let the real system answer in more than one way. A sequence with
+   * a difference is then played again, and the play with fewer differences counts.
+   */
+  readonly hasRaces?: boolean;
   formatStep(step: Step): string;
   /** Returns smaller variants of a step, for shrinking. */
   simplify?(step: Step): Iterable<Step>;

@@ -32,6 +32,7 @@ export const kubectlTarget: Target<KubectlStep, KubectlOutcome> = {
   mask: maskOutcome,
   isRejected: ({ exit }) => exit !== 0,
   hasDiverged: ({ real, orrery }) => !isSameState(real.objects, orrery.objects),
+  hasRaces: true,
   formatStep: formatCommand,
   *simplify(step) {
     for (const [index, word] of step.args.entries())

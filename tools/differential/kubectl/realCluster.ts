@@ -10,6 +10,8 @@ import { type Programs, requireProgram } from '../programs';
 import { MANAGER_FLAGS, NodeScript, type Send } from './nodeScript';
 import { type CommandOutput, type KubectlStep, ObjectReader, type Revisions } from './step';
 
+/** The console's user, as in a line of a token file. */
+const CONSOLE_USER = 'kubernetes-admin,,system:masters';
 const MILLIS = {
   poll: 25,
   /** The silence that suffices if the cluster is in the expected state. */
@@ -33,7 +35,7 @@ export async function startRealCluster(programs: Programs): Promise<RealCluster>
   const [kubectl, manager, scheduler] = [findKubectl, findControllerManager, findScheduler].map(
     (find) => requireProgram(find()),
   ) as [string, string, string];
-  const controlPlane = await startControlPlane(programs);
+  const controlPlane = await startControlPlane(programs, CONSOLE_USER);
   const kubeconfig = join(programs.folder, 'kubeconfig');
   writeFileSync(kubeconfig, buildKubeconfig(controlPlane));
   const managerFlags = {

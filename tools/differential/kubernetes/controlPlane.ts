@@ -33,7 +33,7 @@ export function formatFlags(flags: Readonly<Record<string, string | number>>): s
   return Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
 }
 
-export async function startControlPlane(programs: Programs): Promise<ControlPlane> {
+export async function startControlPlane(programs: Programs, admin = ADMIN): Promise<ControlPlane> {
   const [etcd, apiServer] = [requireProgram(findEtcd()), requireProgram(findApiServer())];
   const [etcdPort = 0, peerPort = 0, port = 0] = await findFreePorts(3);
   const [clientUrl, peerUrl] = [`http://127.0.0.1:${etcdPort}`, `http://127.0.0.1:${peerPort}`];
@@ -66,7 +66,7 @@ export async function startControlPlane(programs: Programs): Promise<ControlPlan
     'secure-port': port,
     'tls-cert-file': write('server.crt', certificate),
     'tls-private-key-file': write('server.key', key),
-    'token-auth-file': write('tokens.csv', `${token},${ADMIN}\n`),
+    'token-auth-file': write('tokens.csv', `${token},${admin}\n`),
     'service-account-key-file': signingKey,
     'service-account-signing-key-file': signingKey,
     'egress-selector-config-file': write('egress.json', buildClosedEgress(programs.folder)),
