@@ -166,6 +166,8 @@ function generateValue(random: Random, declared: string, path: Path): unknown {
   const values = ENUMS.get(type);
   if (values !== undefined && random.chance(0.8)) return random.pick(values);
   if (type === 'boolean') return random.chance(0.5);
+  // Real controllers would create that many pods.
+  if (/^(replicas|parallelism|completions)$/.test(name)) return random.pick([0, 1, 2, 3, -1]);
   if (/^(int\d+|number)$/.test(type)) return random.pick(INTEGERS);
   if (type === 'Quantity') return random.pick(QUANTITIES);
   if (type === 'IntOrString') return random.pick([0, 1, 80, -1, '50%', '150%', 'http', '80']);
