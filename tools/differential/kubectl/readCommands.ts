@@ -1,6 +1,6 @@
 /** Generators of the commands that only read. */
 
-import FIELDS from '../../../src/sim/apiserver/fields.json';
+import FIELDS from '../../../src/sim/apiserver/fields.json' with { type: 'json' };
 import { pickSample } from '../kubernetes/manifests';
 import { type Session, type WeightedCommands, WORKLOADS } from './session';
 

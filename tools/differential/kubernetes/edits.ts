@@ -1,6 +1,6 @@
 /** Random edits of a manifest: valid changes, and the mistakes that people make. */
 
-import FIELDS from '../../../src/sim/apiserver/fields.json';
+import FIELDS from '../../../src/sim/apiserver/fields.json' with { type: 'json' };
 import type { Random } from '../random';
 import type { Manifest } from './manifests';
 
