@@ -1,6 +1,6 @@
 /** Generators of the commands that only read. */
 
-import FIELDS from '../../../src/sim/apiserver/fields.json' with { type: 'json' };
+import { API_TYPES } from '../../../src/sim/apiserver/server/decoding';
 import { pickSample } from '../kubernetes/manifests';
 import { type Session, type WeightedCommands, WORKLOADS } from './session';
 
@@ -19,7 +19,7 @@ function pickFieldPath(s: Session): string {
   const words = [s.type(sample)];
   let type = sample.manifest.kind;
   for (let depth = s.random.integer(0, 4); depth > 0; depth -= 1) {
-    const struct = (FIELDS as Record<string, object>)[type];
+    const struct = API_TYPES[type];
     const fields = Object.entries(struct ?? {});
     if (fields.length === 0 || Array.isArray(struct)) break;
     const spec = fields.find(([name]) => name === 'spec');

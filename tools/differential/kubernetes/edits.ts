@@ -1,6 +1,6 @@
 /** Random edits of a manifest: valid changes, and the mistakes that people make. */
 
-import FIELDS from '../../../src/sim/apiserver/fields.json' with { type: 'json' };
+import { API_TYPES } from '../../../src/sim/apiserver/server/decoding';
 import type { Random } from '../random';
 import type { Manifest } from './manifests';
 
@@ -23,9 +23,9 @@ interface Field {
 
 /** fields.json holds the fields of each struct, and the values of each enum. */
 const TYPES: Readonly<Record<string, Readonly<Record<string, string>> | undefined>> =
-  Object.fromEntries(Object.entries(FIELDS).filter(([, type]) => !Array.isArray(type)) as []);
+  Object.fromEntries(Object.entries(API_TYPES).filter(([, type]) => !Array.isArray(type)) as []);
 const ENUMS = new Map(
-  Object.entries(FIELDS).filter(([, type]) => Array.isArray(type)) as [string, string[]][],
+  Object.entries(API_TYPES).filter(([, type]) => Array.isArray(type)) as [string, string[]][],
 );
 const STRINGS = ['', 'web', 'other', 'Web_1', 'a b', '-a', 'a.b', 'a/b', '/a', '*', 'x'.repeat(64)];
 const INTEGERS = [0, 1, 2, 3, -1, 101, 70_000];
