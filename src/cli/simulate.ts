@@ -1,6 +1,7 @@
 /** Runs a scenario to its end and prints the report for `orrery sim`. */
 
-import { closeSync, openSync, writeSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { closeSync, openSync, writeFileSync } from 'node:fs';
 import type { Lang } from '../i18n/text';
 import { BranchCache } from '../player/branchCache';
 import type { History } from '../player/history';
@@ -19,8 +20,7 @@ import { listStoredObjects } from '../sim/apiserver/objectViews';
 import type { ApiServerState } from '../sim/apiserver/types';
 import type { ClientState } from '../sim/client/types';
 import { getNewestStore, listMembers, parseMemberName } from '../sim/etcd/members';
-import { canonicalJson } from '../sim/kernel/json';
-import { createLineHasher } from '../sim/kernel/sha256';
+import { createTraceSerializer } from '../sim/kernel/json';
 import type { SimEvent } from '../sim/kernel/types';
 import type { Pod } from '../sim/kube/types';
 import { loadComponents } from '../sim/registry';
@@ -148,19 +148,29 @@ function formatAnswer(
   }
 }
 
+/** Lines are hashed and written in batches of about this size, because each call has a fixed cost. */
+const TRACE_BATCH_CHARS = 60_000;
+
 /** Hashes events, and also writes them to `file` if one is given. `close` returns the hash. */
 function createTraceWriter(file: string | null) {
-  const hasher = createLineHasher();
+  const hash = createHash('sha256');
+  const serialize = createTraceSerializer();
   const fileDescriptor = file === null ? null : openSync(file, 'w');
+  let lines = '';
+  const flush = () => {
+    hash.update(lines);
+    if (fileDescriptor !== null) writeFileSync(fileDescriptor, lines);
+    lines = '';
+  };
   return {
     add(event: SimEvent): void {
-      const line = canonicalJson(event);
-      hasher.add(line);
-      if (fileDescriptor !== null) writeSync(fileDescriptor, `${line}\n`);
+      lines += `${serialize(event)}\n`;
+      if (lines.length >= TRACE_BATCH_CHARS) flush();
     },
     close(): string {
+      flush();
       if (fileDescriptor !== null) closeSync(fileDescriptor);
-      return hasher.digest();
+      return hash.digest('hex');
     },
   };
 }

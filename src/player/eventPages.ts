@@ -2,7 +2,7 @@
 
 import type { ClusterWorld } from '../sim/contract';
 import type { Micros, SimEvent } from '../sim/kernel/types';
-import { estimateEventBytes } from './runLimits';
+import { estimateEventBytes, type Retention } from './runLimits';
 
 export const EVENTS_PER_PAGE = 1_000;
 /**
@@ -10,13 +10,6 @@ export const EVENTS_PER_PAGE = 1_000;
  * this many events.
  */
 const CHECKPOINT_INTERVAL = 100;
-/**
- * Number of pages that keep their starting world when evicted. No page is more than a 16th of the
- * run from one.
- */
-const MAX_ANCHORS = 32;
-/** Pages on each side of the cursor that are never evicted. */
-const PINNED_PAGES = 10;
 /**
  * Single events from evicted pages are cached, because views request the same few old events for
  * every frame.
@@ -60,7 +53,8 @@ export class EventPages {
   bytes = 0;
   /** The step being viewed. */
   cursor = 0;
-  maxBytes = Number.POSITIVE_INFINITY;
+  /** Null while the run is kept whole. */
+  retention: Retention | null = null;
   private pages: Page[] = [];
   private accessCount = 0;
   private readonly eventCache = new Map<number, SimEvent>();
@@ -90,7 +84,7 @@ export class EventPages {
     this.length = end.step;
     this.bytes = this.pages.reduce((sum, { bytes }) => sum + bytes, 0);
     this.accessCount = other.accessCount;
-    this.maxBytes = other.maxBytes;
+    this.retention = other.retention;
     this.cursor = end.step;
   }
 
@@ -131,9 +125,22 @@ export class EventPages {
     return event;
   }
 
+  /** Returns the time of the first event on the page with this event, even if it was evicted. */
+  getPageStartTime(id: number): Micros {
+    return this.pages[Math.floor(id / EVENTS_PER_PAGE)]?.from ?? 0;
+  }
+
   /** Ensures that the page with this event is loaded. */
   loadPageWith(id: number): void {
     this.loadPage(Math.floor(id / EVENTS_PER_PAGE));
+  }
+
+  /** Recomputes a single page: the one with this event, or the first missing one that leads to it. */
+  loadTowards(id: number): void {
+    let pageIndex = Math.floor(id / EVENTS_PER_PAGE);
+    while (this.getPage(pageIndex).anchor === null && this.getPage(pageIndex - 1).contents === null)
+      pageIndex -= 1;
+    this.loadPage(pageIndex);
   }
 
   /** Returns the latest checkpoint at or before `step`. */
@@ -158,20 +165,31 @@ export class EventPages {
    * kept.
    */
   evict(): void {
-    if (this.bytes <= this.maxBytes) return;
-    const { pages } = this;
-    const stride = 2 ** Math.ceil(Math.log2(Math.max(1, pages.length / MAX_ANCHORS)));
+    const { pages, retention } = this;
+    if (retention === null || this.bytes <= retention.bytes) return;
+    this.thinAnchors(retention.anchors);
     const evictable = pages.filter((page, pageIndex) => {
-      if (pageIndex % stride !== 0) page.anchor = null;
       const isNear =
-        Math.abs(pageIndex - this.cursor / EVENTS_PER_PAGE) <= PINNED_PAGES ||
-        pageIndex >= pages.length - PINNED_PAGES;
+        Math.abs(pageIndex - this.cursor / EVENTS_PER_PAGE) <= retention.pinnedPages ||
+        pageIndex >= pages.length - retention.pinnedPages;
       return page.contents !== null && !isNear;
     });
     let bytes = 0;
     for (const page of evictable.sort((a, b) => b.lastAccess - a.lastAccess)) {
       bytes += page.bytes;
-      if (bytes > this.maxBytes) page.contents = null;
+      if (bytes > retention.bytes) page.contents = null;
+    }
+  }
+
+  /** Drops the anchors that leave the smallest gaps, so that the rest stay evenly spread. */
+  private thinAnchors(maxCount: number): void {
+    const anchored: number[] = [];
+    for (let i = 0; i < this.pages.length; i += 1) if (this.pages[i]?.anchor) anchored.push(i);
+    while (anchored.length > Math.max(2, maxCount)) {
+      let best = 1;
+      for (let i = 2; i < anchored.length - 1; i += 1)
+        if (getGapAround(anchored, i) < getGapAround(anchored, best)) best = i;
+      this.getPage(anchored.splice(best, 1)[0] ?? 0).anchor = null;
     }
   }
 
@@ -206,7 +224,8 @@ export class EventPages {
     const since = after.step - (checkpoints.at(-1)?.step ?? 0);
     const { sampleInterval } = this;
     if (sampleInterval === null) {
-      if (since >= CHECKPOINT_INTERVAL) checkpoints.push(after);
+      if (since >= CHECKPOINT_INTERVAL && this.retention?.hasCheckpoints !== false)
+        checkpoints.push(after);
     } else if (
       since > 1 &&
       Math.ceil(before.at / sampleInterval) < Math.ceil(after.at / sampleInterval)
@@ -217,6 +236,10 @@ export class EventPages {
     contents.events.push(event);
     contents.end = after;
   }
+}
+
+function getGapAround(positions: readonly number[], i: number): number {
+  return (positions[i + 1] ?? 0) - (positions[i - 1] ?? 0);
 }
 
 function createEmptyPage(start: ClusterWorld): PageContents {

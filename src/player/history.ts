@@ -30,6 +30,7 @@ import {
   DEFAULT_RUN_LIMITS,
   findExceededLimit,
   formatLimitReport,
+  getRetention,
   isLongRun,
 } from './runLimits';
 import { TimelineBuilder, truncateIntervals } from './timelineBuilder';
@@ -198,7 +199,7 @@ export class History {
   }
 
   get isLong(): boolean {
-    return this.pages.maxBytes < Number.POSITIVE_INFINITY;
+    return this.pages.retention !== null;
   }
 
   /** Whether an event is available without recomputing it. */
@@ -217,6 +218,16 @@ export class History {
   setCursor(step: number): boolean {
     this.pages.cursor = step;
     return this.timelineBuilder.setCursor(step);
+  }
+
+  /**
+   * Recomputes one of the discarded pages that the timeline lists around the cursor. Returns false if
+   * none is missing.
+   */
+  loadTimelineDetail(): boolean {
+    const id = this.timelineBuilder.findMissingDetail(this);
+    if (id !== null) this.pages.loadTowards(id);
+    return id !== null;
   }
 
   /** Describes an event for the timeline. */
@@ -271,7 +282,7 @@ export class History {
       this.activity.scan(this);
       this.digests.extendTo(this.length);
     }
-    this.pages.maxBytes = this.bounds.retainedBytes;
+    this.pages.retention = getRetention(this.latestWorld, this.input.scenario, this.bounds);
     this.pages.evict();
   }
 

@@ -78,6 +78,8 @@ export class InProcessPlayer implements Player {
   private pacer: EventPacer | null = null;
   /** Counts opened runs, so that work for a run stops when the next one opens. */
   private openCount = 0;
+  /** Counts the cursor's moves to another page, so that work for the previous one stops. */
+  private detailCount = 0;
 
   constructor(private readonly bounds?: RunLimits) {}
 
@@ -305,6 +307,22 @@ export class InProcessPlayer implements Player {
     }
   }
 
+  /**
+   * After a far seek, recomputes the events that the timeline lists around the cursor. It starts after
+   * the frame is sent and takes one page at a time, so that neither this seek nor the next waits for it.
+   */
+  private async loadTimelineDetail(run: ActiveRun): Promise<void> {
+    this.detailCount += 1;
+    const ticket = this.detailCount;
+    for (let pages = 0; ; pages += 1) {
+      await nextTask();
+      if (run !== this.run || ticket !== this.detailCount) return;
+      if (run.history.loadTimelineDetail()) continue;
+      if (pages > 0) this.listener?.onProgress(run.view);
+      return;
+    }
+  }
+
   private requireRun(): ActiveRun {
     if (this.run === null) throw new Error('open a run first');
     return this.run;
@@ -323,9 +341,11 @@ export class InProcessPlayer implements Player {
     const { history, failure } = run;
     this.cursor = cursor ?? this.cursor;
     const { at, step } = this.cursor;
-    // When a run is opened, the caller gets this view in the result instead.
-    if (history.setCursor(step) && !isComplete) this.listener?.onProgress(run.view);
+    const hasOtherDetail = history.setCursor(step);
     this.world = history.worldAt(step);
+    // When a run is opened, the caller gets this view in the result instead.
+    if (hasOtherDetail && !isComplete) this.listener?.onProgress(run.view);
+    if (hasOtherDetail) void this.loadTimelineDetail(run);
     const before = isComplete ? new Map<string, ViewObject>() : this.visibleObjects;
     const objects = observeWorld(this.world, at, (id) => history.event(id), history.runContext);
     move(objects);

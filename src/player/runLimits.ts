@@ -123,7 +123,7 @@ interface RunSize {
   readonly length: number;
   readonly bytes: number;
   event(id: number): SimEvent | undefined;
-  isInMemory(id: number): boolean;
+  getPageStartTime(id: number): number;
 }
 
 const HOUR_MICROS = 3_600_000_000;
@@ -142,6 +142,38 @@ export function isLongRun(
 ) {
   if (limits.isHeadless && bytes >= limits.retainedBytes) return true;
   return at >= HOUR_MICROS && bytes * Math.max(1, until / at) >= limits.longRunBytes;
+}
+
+/** What a run keeps once it discards events. */
+export interface Retention {
+  /** Memory for the most recently used pages. */
+  readonly bytes: number;
+  /** Pages that are never evicted: this many on each side of the cursor, and at the end. */
+  readonly pinnedPages: number;
+  /** Number of pages that keep their starting world when evicted. */
+  readonly anchors: number;
+  /** Whether new pages get checkpoints besides their starting world. */
+  readonly hasCheckpoints: boolean;
+}
+
+/**
+ * A far seek replays from the nearest anchor, so more anchors make it faster. An anchor's memory grows
+ * with the number of entities, so a large cluster gets fewer.
+ */
+const ANCHORS = { min: 32, max: 192, entities: 6_400 };
+
+/** A headless run without a lesson reads back only a few moments, and its last events. */
+export function getRetention(
+  { entities }: ClusterWorld,
+  { lesson }: Scenario,
+  limits: RunLimits,
+): Retention {
+  const { retainedBytes, isHeadless } = limits;
+  if (isHeadless && lesson.length === 0)
+    return { bytes: retainedBytes / 5, pinnedPages: 2, anchors: 16, hasCheckpoints: false };
+  const affordable = Math.floor(ANCHORS.entities / entities.size);
+  const anchors = Math.min(ANCHORS.max, Math.max(ANCHORS.min, affordable));
+  return { bytes: retainedBytes, pinnedPages: 10, anchors, hasCheckpoints: true };
 }
 
 /**
@@ -164,9 +196,7 @@ export function findExceededLimit(
   if (countTimers(world, size.event(step - 1)?.to ?? '') > limits.timersPerEntity)
     return { name: 'timersPerEntity', value: limits.timersPerEntity };
   if (step % 10_000 !== 0 || step < limits.denseRunEvents) return null;
-  // If that event was discarded, it is too long ago for the run to be dense.
-  if (!size.isInMemory(step - DENSE_RUN.events)) return null;
-  const elapsed = at - (size.event(step - DENSE_RUN.events)?.at ?? 0);
+  const elapsed = at - size.getPageStartTime(step - DENSE_RUN.events);
   const expected = step + ((until - at) / Math.max(1, elapsed)) * DENSE_RUN.events;
   return elapsed < DENSE_RUN.within && expected > limits.eventsPerRun
     ? { name: 'denseRun', value: limits.eventsPerRun }

@@ -25,6 +25,7 @@ interface TimelineSource {
   readonly sampleInterval: number | null;
   readonly cuts: TimelineView['cuts'];
   event(id: number): SimEvent | undefined;
+  isInMemory(id: number): boolean;
   iterateEvents(from: number): Iterable<SimEvent>;
   getTimeAtStep(step: number): Micros;
 }
@@ -95,6 +96,29 @@ export class TimelineBuilder {
     return this.isLandmarksOnly && this.page !== before;
   }
 
+  /** Returns an event of the nearest discarded page that should be listed in full, or null. */
+  findMissingDetail(history: TimelineSource): number | null {
+    if (!this.isLandmarksOnly) return null;
+    const [first, end] = this.getDetailedPages(history);
+    if (end <= this.page + DETAILED_PAGES.after && end * EVENTS_PER_PAGE < history.length)
+      return end * EVENTS_PER_PAGE;
+    return first > Math.max(0, this.page - DETAILED_PAGES.before)
+      ? (first - 1) * EVENTS_PER_PAGE
+      : null;
+  }
+
+  /** Returns the range of pages around the cursor's that can be listed without recomputing any. */
+  private getDetailedPages(history: TimelineSource): readonly [first: number, end: number] {
+    const { page } = this;
+    const minPage = Math.max(0, page - DETAILED_PAGES.before);
+    let first = page;
+    while (first > minPage && history.isInMemory((first - 1) * EVENTS_PER_PAGE)) first -= 1;
+    let end = page + 1;
+    while (end <= page + DETAILED_PAGES.after && history.isInMemory(end * EVENTS_PER_PAGE))
+      end += 1;
+    return [first, end];
+  }
+
   /**
    * For a long run: reads new events and drops detail, so that the timeline stops growing with the
    * run.
@@ -133,8 +157,9 @@ export class TimelineBuilder {
   private addDetailAroundCursor(
     history: TimelineSource,
   ): Pick<TimelineView, 'events' | 'detailed'> {
-    const from = Math.max(0, this.page - DETAILED_PAGES.before) * EVENTS_PER_PAGE;
-    const to = Math.min((this.page + 1 + DETAILED_PAGES.after) * EVENTS_PER_PAGE, history.length);
+    const [firstPage, endPage] = this.getDetailedPages(history);
+    const from = firstPage * EVENTS_PER_PAGE;
+    const to = Math.min(endPage * EVENTS_PER_PAGE, history.length);
     // During playback the window slides, so only newly included events are read.
     const [keptFrom, keptTo] = this.nearbyRange;
     const isKept = keptFrom <= from && from <= keptTo;
@@ -153,7 +178,7 @@ export class TimelineBuilder {
         ...events.filter(({ id }) => id >= to),
       ],
       detailed: {
-        from: from === 0 ? 0 : history.getTimeAtStep(from),
+        from: from === 0 ? 0 : history.getTimeAtStep(from + 1),
         to: to === history.length ? history.endAt : history.getTimeAtStep(to),
       },
     };

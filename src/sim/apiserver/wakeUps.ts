@@ -42,17 +42,22 @@ function listUnder(
   return objects.range(prefix, `${prefix.slice(0, -1)}0`);
 }
 
+const WAKING_KINDS = [certificateRequestKind, claimKind];
+
 /** In a cache that has just been filled, every object counts as new. */
 function listChanges(cache: WatchCache, before: WatchCache): Change[] {
   if (!before.isReady)
-    return [certificateRequestKind, claimKind]
-      .flatMap(({ prefix }) => listUnder(cache, prefix))
-      .map(([key, object]) => ({ key, object, before: null }));
+    return WAKING_KINDS.flatMap(({ prefix }) => listUnder(cache, prefix)).map(([key, object]) => ({
+      key,
+      object,
+      before: null,
+    }));
   const changes: Change[] = [];
   for (let i = cache.window.length - 1; i >= 0; i -= 1) {
     const change = cache.window.at(i);
     if (change === undefined || change.revision <= before.revision) break;
-    changes.push(change);
+    // Reading the objects of a change decodes them, so other kinds are skipped by their key.
+    if (WAKING_KINDS.some(({ prefix }) => change.key.startsWith(prefix))) changes.push(change);
   }
   return changes;
 }

@@ -38,7 +38,9 @@ export class AppendList<T> implements Iterable<T> {
 
   appendAll(items: readonly T[]): AppendList<T> {
     if (items.length === 0) return this;
-    const target = this.shared.length === this.length ? this.shared : this.slice();
+    // An empty list may be a constant, which must not keep the items of a run alive.
+    const isNewest = this.length > 0 && this.shared.length === this.length;
+    const target = isNewest ? this.shared : this.slice();
     for (const item of items) target.push(item);
     return new AppendList(target, target.length);
   }

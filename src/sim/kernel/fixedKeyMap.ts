@@ -33,6 +33,10 @@ export class FixedKeyMap<V> implements Iterable<readonly [string, V]> {
     return new FixedKeyMap(positions, Vector.of(single), Vector.of(bulkValues));
   }
 
+  get size(): number {
+    return this.positions.size;
+  }
+
   /** Returns a key's position, which is the same in all versions and saves repeated lookups. */
   locate(key: string): number | undefined {
     return this.positions.get(key);

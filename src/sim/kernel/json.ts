@@ -1,25 +1,52 @@
 /** Canonical JSON serialization and structural equality. */
 
+import { RecentMap } from './recentMap';
+
 /**
  * Serializes with sorted keys, omitting undefined fields and functions, so that equal values give
  * equal text everywhere.
  */
 export function canonicalJson(value: unknown): string {
+  return write(value, null);
+}
+
+/** Returns a `canonicalJson` for the events of a trace. It writes each large, repeated value only once. */
+export function createTraceSerializer(): (event: object) => string {
+  const recent = new RecentMap<unknown, string>(500);
+  return (event) => write(event, recent);
+}
+
+/**
+ * Whether a value is large and likely to be in the next events too: a stored value on its way to each
+ * etcd member, or an API object on its way to each watcher.
+ */
+export function isRepeatedInTraces(value: unknown): boolean {
+  if (typeof value === 'string') return value.length > 200;
+  return (
+    typeof value === 'object' && (value as { metadata?: unknown } | null)?.metadata !== undefined
+  );
+}
+
+type RecentTexts = RecentMap<unknown, string> | null;
+
+function write(value: unknown, recent: RecentTexts): string {
+  if (recent !== null && isRepeatedInTraces(value))
+    return recent.get(value) ?? recent.set(value, write(value, null));
   if (value === null || typeof value !== 'object') return stringifyScalar(value);
   // Whole worlds and traces pass through here, so intermediate arrays would dominate the cost.
   if (Array.isArray(value)) {
     let items = '[';
     for (let i = 0; i < value.length; i += 1)
-      items += i === 0 ? canonicalJson(value[i]) : `,${canonicalJson(value[i])}`;
+      items += i === 0 ? write(value[i], recent) : `,${write(value[i], recent)}`;
     return `${items}]`;
   }
-  if ('toJSON' in value && typeof value.toJSON === 'function') return canonicalJson(value.toJSON());
+  if ('toJSON' in value && typeof value.toJSON === 'function') return write(value.toJSON(), recent);
   let fields = '';
   const values = Object.values(value);
   for (const { index, firstPrefix, laterPrefix } of getSortedFields(Object.keys(value))) {
     const field = values[index];
     if (field === undefined || typeof field === 'function') continue;
-    fields += (fields === '' ? firstPrefix : laterPrefix) + canonicalJson(field);
+    fields += (fields === '' ? firstPrefix : laterPrefix) + write(field, recent);
   }
   return fields === '' ? '{}' : `${fields}}`;
 }
@@ -40,9 +67,7 @@ const CACHE_LIMITS = { firstKeys: 1_000, ordersPerKey: 32, keys: 64 };
 
 function getSortedFields(keys: string[]): readonly FieldOrder[] {
   const cached = keyOrderCache.get(keys[0]) ?? [];
-  for (const entry of cached)
-    if (entry.keys.length === keys.length && entry.keys.every((key, i) => key === keys[i]))
-      return entry.fields;
+  for (const entry of cached) if (areSameKeys(entry.keys, keys)) return entry.fields;
   const fields = keys
     .map((key, at) => ({ key, at, name: `${JSON.stringify(key)}:` }))
     .sort((a, b) => (a.key < b.key ? -1 : 1))
@@ -51,6 +76,12 @@ function getSortedFields(keys: string[]): readonly FieldOrder[] {
   if (keys.length <= CACHE_LIMITS.keys)
     keyOrderCache.set(keys[0], [...cached.slice(1 - CACHE_LIMITS.ordersPerKey), { keys, fields }]);
   return fields;
+}
+
+function areSameKeys(a: readonly string[], b: readonly string[]): boolean {
+  if (a.length !== b.length) return false;
+  for (let i = a.length - 1; i > 0; i -= 1) if (a[i] !== b[i]) return false;
+  return a[0] === b[0];
 }
 
 /** Characters that JSON escapes or might escape, including surrogate halves. */

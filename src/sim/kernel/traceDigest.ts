@@ -4,6 +4,8 @@
  * accidents and is no defense against forgery.
  */
 
+import { isRepeatedInTraces } from './json';
+import { RecentMap } from './recentMap';
 import type { SimEvent } from './types';
 
 /** The digest of a trace without events. */
@@ -22,7 +24,14 @@ export function formatFingerprint(digest: number): string {
 /** Start values that keep equal-looking values of different types apart. */
 const SEEDS = { null: 1, false: 2, true: 3, integer: 4, fraction: 5, text: 6, list: 7, map: 8 };
 
+const recentHashes = new RecentMap<unknown, number>(500);
+
 function hashValue(value: unknown): number {
+  if (!isRepeatedInTraces(value)) return computeHash(value);
+  return recentHashes.get(value) ?? recentHashes.set(value, computeHash(value));
+}
+
+function computeHash(value: unknown): number {
   if (typeof value === 'string') return hashText(SEEDS.text, value);
   if (typeof value === 'number')
     return Number.isSafeInteger(value)

@@ -130,6 +130,23 @@ describe('a run that is too long to keep in memory', () => {
     expect(updates.at(-1)?.timelines.A?.detailed?.to).toBeGreaterThan(50 * MINUTE);
   });
 
+  it('answers a far seek after replaying one page, and lists the events around it later', async () => {
+    const updates: RunView[] = [];
+    const listener = { onProgress: (run: RunView) => updates.push(run), onRestarted: () => {} };
+    const { long: player } = createPlayerPair();
+    await player.load(input);
+    await player.open(input, { at: 'start', branch: 'A', otherBranches: {}, breaks: [] }, listener);
+    const before = replayed;
+    const { at } = await player.seek({ step: 14_500 });
+    expect(replayed - before).toBe(1);
+    const getDetailed = () => updates.at(-1)?.timelines.A?.detailed ?? expect.fail('no detail');
+    const first = getDetailed();
+    expect([first.from < at, at < first.to]).toEqual([true, true]);
+    await expect.poll(() => getDetailed().to).toBeGreaterThan(first.to);
+    expect(getDetailed().from).toBeLessThan(first.from);
+    player.close();
+  });
+
   it.runIf(IS_FULL)('has the same branches', async () => {
     const action = input.scenario.timeline[0]?.action;
     if (action === undefined) throw new Error('it has a cut');
@@ -172,7 +189,7 @@ describe.runIf(IS_FULL)('runs of several hours', { timeout: 900_000 }, () => {
     expect(weights?.failure).toBeNull();
     expect(weights?.played).toHaveLength(9);
     const own = getGrowthPerHour(weights?.bare ?? []);
-    expect(getGrowthPerHour(weights?.computed ?? [])).toBeLessThan(2 * own);
+    expect(getGrowthPerHour(weights?.computed ?? [])).toBeLessThan(1.3 * own);
     expect(getGrowthPerHour(weights?.played ?? [])).toBeLessThan(own);
   });
 });

@@ -9,12 +9,12 @@ import type { KeyValue, TxnRequest } from '../../etcd/mvcc/types';
 import { DEADLINE_EXCEEDED, LEADER_CHANGED, NO_LEADER, TIMEOUT } from '../../etcd/server/errors';
 import { isReadOperation } from '../../etcd/server/pendingRequests';
 import type { RequestBody, ResponseBody } from '../../etcd/types';
+import { RecentMap } from '../../kernel/recentMap';
 import { type AllFields, extend } from '../../kernel/update';
 import type { StepContext } from '../../kube/processLifecycle';
 import { setProcessTimer, updateState } from '../../kube/processLifecycle';
 import type { KubeObject } from '../../kube/types';
 import { packEntry, unpackEntry } from '../managed-fields/fieldSets';
-import { memoizeByIdentity } from '../memoize';
 import type { ApiServerState, EtcdCall, EtcdConnection, EtcdPurpose } from '../types';
 
 export type ApiServerContext = StepContext<ApiServerState>;
@@ -259,8 +259,43 @@ function encodeStoredObject(key: string, object: KubeObject): string {
   return value;
 }
 
-/** Several servers decode the same values, and a replay decodes them again. */
-export const decodeStoredObject = memoizeByIdentity(({ key, value, mod }: KeyValue): KubeObject => {
+/** Views decode the same versions for every frame. */
+const decodedVersions = new WeakMap<KeyValue, KubeObject>();
+/** The last version of each key that a watch delivered. Several servers receive the same one. */
+const watchedVersions = new RecentMap<
+  string,
+  { readonly kv: KeyValue; readonly object: KubeObject }
+>(8192);
+
+export function decodeStoredObject(kv: KeyValue): KubeObject {
+  const watched = watchedVersions.get(kv.key);
+  if (watched?.kv === kv) return watched.object;
+  let object = decodedVersions.get(kv);
+  if (object === undefined) {
+    object = decodeVersion(kv);
+    decodedVersions.set(kv, object);
+  }
+  return object;
+}
+
+/**
+ * Decodes a version without keeping the result for as long as the version. A watch sees every version,
+ * and a long run keeps them all.
+ */
+export function decodeWatchedObject(kv: KeyValue): KubeObject {
+  const watched = watchedVersions.get(kv.key);
+  if (watched?.kv === kv) return watched.object;
+  const object = decodedVersions.get(kv) ?? decodeVersion(kv);
+  return watchedVersions.set(kv.key, { kv, object }).object;
+}
+
+/** Returns the version from which `decodeWatchedObject` made an object, if that is still known. */
+export function findWatchedVersion(key: string, object: KubeObject | null): KeyValue | null {
+  const watched = watchedVersions.get(key);
+  return watched?.object === object ? watched.kv : null;
+}
+
+function decodeVersion({ key, value, mod }: KeyValue): KubeObject {
   const written = recentWrites.get(key);
   // Only API servers write under this prefix.
   if (written?.value !== value) return withResourceVersion(parseStoredValue(value), mod);
@@ -268,7 +303,7 @@ export const decodeStoredObject = memoizeByIdentity(({ key, value, mod }: KeyVal
   const { resourceVersion: _, ...rest } = written.object.metadata;
   const metadata = Object.assign(rest, { resourceVersion: String(mod) });
   return { ...written.object, metadata };
-});
+}
 
 function parseStoredValue(value: string): KubeObject {
   const object = JSON.parse(value);

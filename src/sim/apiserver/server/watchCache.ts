@@ -18,9 +18,12 @@ import {
   type ApiServerContext,
   callEtcd,
   decodeStoredObject,
+  decodeWatchedObject,
+  findWatchedVersion,
   openStream,
   REGISTRY_PREFIX,
 } from './etcdClient';
+import { StoredChange } from './storedChange';
 
 export const EMPTY_WATCH_CACHE: WatchCache = {
   isReady: false,
@@ -88,18 +91,23 @@ export function applyWatchResponse(
   const { cache } = ctx.state;
   if (!cache.isReady) return [];
   const changes: CacheChange[] = [];
+  const stored: StoredChange[] = [];
   let { relations, objects } = cache;
   for (const { type, kv } of events) {
     // Already included in the initial list.
     if (kv.mod <= cache.revision) continue;
     const before = objects.get(kv.key) ?? null;
-    const object = type === 'PUT' ? decodeStoredObject(kv) : null;
+    const version = type === 'PUT' ? kv : null;
+    stored.push(
+      new StoredChange(kv.key, kv.mod, version, findWatchedVersion(kv.key, before) ?? before),
+    );
+    const object = version && decodeWatchedObject(version);
     objects = object === null ? objects.without(kv.key) : objects.with(kv.key, object);
     relations = updateRelations(relations, kv.key, object, before);
     changes.push({ key: kv.key, revision: kv.mod, object, before });
   }
   inheritConfiguration(objects, cache.objects, changes);
-  const grown = cache.window.append(...changes);
+  const grown = cache.window.appendAll(stored);
   const excess = grown.length - WINDOW_SIZE;
   // Dropping entries copies the list, so drop a tenth of the window at a time.
   const isFull = excess > WINDOW_SIZE / 10;

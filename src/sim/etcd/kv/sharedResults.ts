@@ -4,6 +4,7 @@
  * an entry computes its result. A member whose store is another object computes its own.
  */
 
+import { RecentMap } from '../../kernel/recentMap';
 import type { LogCommand, MemberState } from '../types';
 import { applyCommand } from './apply';
 import type { ApplyResult, KvStore, Membership } from './types';
@@ -13,31 +14,23 @@ interface Application {
   readonly result: ApplyResult;
 }
 
-/** Each result keeps a version of the store alive, so only two generations of results are kept. */
-interface RecentApplications {
-  newer: Map<LogCommand, Application>;
-  older: Map<LogCommand, Application>;
-}
-const GENERATION_SIZE = 256;
+/** Each result keeps a version of the store alive. A member that is further behind computes its own. */
+const MAX_LAG_ENTRIES = 256;
 
 /** Keyed by the initial membership, which is one object for all members that have the same limits. */
-const applicationsByCluster = new WeakMap<Membership, RecentApplications>();
+const applicationsByCluster = new WeakMap<Membership, RecentMap<LogCommand, Application>>();
 
 /** Applies a command to a member's store. */
 export function applyOnce({ store, config, raft }: MemberState, command: LogCommand): ApplyResult {
   if (raft.config.voters.length === 1) return applyCommand(store, command, config.kv);
   let recent = applicationsByCluster.get(config.founders);
   if (recent === undefined) {
-    recent = { newer: new Map(), older: new Map() };
+    recent = new RecentMap(MAX_LAG_ENTRIES);
     applicationsByCluster.set(config.founders, recent);
   }
-  const known = recent.newer.get(command) ?? recent.older.get(command);
+  const known = recent.get(command);
   if (known?.before === store) return known.result;
   const result = applyCommand(store, command, config.kv);
-  if (recent.newer.size >= GENERATION_SIZE) {
-    recent.older = recent.newer;
-    recent.newer = new Map();
-  }
-  recent.newer.set(command, { before: store, result });
+  recent.set(command, { before: store, result });
   return result;
 }
