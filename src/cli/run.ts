@@ -7,6 +7,6 @@ import { enterCallerFolder } from './paths';
 
 const args = process.argv.slice(2);
 // A large run discards its events as it goes. By default V8 lets them pile up to four times the live heap.
-if (args[0] === 'sim') setFlagsFromString('--heap-growing-percent=50');
+if (args[0] === 'sim') setFlagsFromString('--heap-growing-percent=20');
 enterCallerFolder(args[0] ?? '');
 await runAsProcess(runOrrery, args);

@@ -2,22 +2,11 @@
 
 import type { ClusterWorld } from '../contract';
 import type { EntityId } from '../kernel/types';
+import { MEMBER_ID_PREFIX, toMemberId } from './memberId';
 import type { EtcdRelease } from './release';
 import type { EtcdSpec, MemberState } from './types';
 
-const MEMBER_ID_PREFIX = 'etcd/';
-
-/** Every message needs its peer's ID, and a string that is built again must be hashed again. */
-const idsByName = new Map<string, EntityId>();
-
-export function toMemberId(name: string): EntityId {
-  let id = idsByName.get(name);
-  if (id === undefined) {
-    id = `${MEMBER_ID_PREFIX}${name}`;
-    idsByName.set(name, id);
-  }
-  return id;
-}
+export { toMemberId };
 
 export function isMemberId(id: EntityId): boolean {
   return id.startsWith(MEMBER_ID_PREFIX);

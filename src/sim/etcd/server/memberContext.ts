@@ -3,7 +3,7 @@
 import { keepIf, NONE, withItem } from '../../kernel/lists';
 import { randomInteger } from '../../kernel/random';
 import type { Body, CurrentEvent, EventId } from '../../kernel/types';
-import { toMemberId } from '../members';
+import { toMemberId } from '../memberId';
 import { getTicksToDeadline, skipTicks } from '../raft/campaign';
 import { step } from '../raft/raft';
 import { createRaftDraft } from '../raft/raftContext';
