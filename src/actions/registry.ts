@@ -20,6 +20,7 @@ import { rolloutActions } from './kubectlRollout';
 import { kubeletActions } from './kubelet';
 import { networkActions } from './network';
 import { defineFireAction, processActions } from './processActions';
+import { releaseActions } from './release';
 import { schedulerActions } from './scheduler';
 import { trafficAction } from './traffic';
 
@@ -39,6 +40,7 @@ export const ACTIONS = [
   ...schedulerActions,
   ...apiserverActions,
   ...cloudActions,
+  ...releaseActions,
 ] as const;
 
 /** An action with its arguments, e.g. { do: 'partition', groups: [['e1','e2'],['e3']] }. */

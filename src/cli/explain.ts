@@ -79,7 +79,7 @@ For a message or events: 0 all is explained, 2 there is nothing to explain,
       'nodes and pods as YAML, JSON or kubectl describe output, or manifests; - is standard input; repeatable',
       collect,
     )
-    .option('--release <VERSION>', "the Kubernetes release (default: the newest kubelet's)")
+    .option('--release <VERSION>', 'the Kubernetes release (default: the newest in the dump)')
     .option('--json', 'print one JSON object');
 }
 

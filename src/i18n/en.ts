@@ -12,6 +12,7 @@ export const en = {
   'bar.free': 'Free',
   'narration.free':
     'You are on your own: play it, act on the cluster, cut the network. The lesson waits for you.',
+  'bar.releases': 'Compare or switch releases',
   'bar.seed': 'seed',
   'bar.seedHint': 'Seed of the run. Another number is another run of the same scenario.',
   'bar.console': 'Console',

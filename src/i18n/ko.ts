@@ -11,6 +11,7 @@ export const ko: AppTexts = {
   'bar.free': '자유',
   'narration.free':
     '자유롭게 둘러보세요. 재생하고, 클러스터에 손대고, 네트워크를 끊어 보세요. 레슨은 그대로 기다려요.',
+  'bar.releases': '버전 비교와 전환',
   'bar.seed': '시드',
   'bar.seedHint': '실행의 시드예요. 숫자를 바꾸면 같은 시나리오가 다르게 흘러가요.',
   'bar.console': '콘솔',

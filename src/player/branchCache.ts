@@ -1,5 +1,6 @@
 /** Caches the histories of a scenario's branches. */
 
+import { isReleaseAction } from '../scenario/runCluster';
 import { getRunEnd } from '../scenario/runEnd';
 import type { RunInput, Scenario, UserAction } from '../scenario/types';
 import { getLateJoinersKey } from '../sim/cluster';
@@ -113,11 +114,12 @@ export class BranchCache {
       : best.history.fork(input, best.at);
   }
 
-  /** Branches can share a prefix only if they start with the same entities. */
+  /** Branches can share a prefix only if they start with the same entities and releases. */
   private getInitialWorldKey(actions: readonly UserAction[]): string {
     const { timeline, cluster } = this.scenario;
     const allActions = [...timeline, ...actions].map(({ action }) => action);
-    return getLateJoinersKey(cluster, this.modules, allActions);
+    const releases = JSON.stringify(allActions.filter(isReleaseAction));
+    return getLateJoinersKey(cluster, this.modules, allActions) + releases;
   }
 }
 

@@ -2,6 +2,7 @@
 
 import { compileRun, withExtraAction } from '../scenario/compile';
 import { mayChangePartition, updatePartitions } from '../scenario/partitions';
+import { getRunCluster } from '../scenario/runCluster';
 import { getRunEnd } from '../scenario/runEnd';
 import type { RunInput, UserAction } from '../scenario/types';
 import type {
@@ -20,6 +21,7 @@ import { runUntil, type StopCondition } from '../sim/kernel/run';
 import { getNextEventTime, ModelError } from '../sim/kernel/step';
 import type { CurrentEvent, Micros, SimEvent } from '../sim/kernel/types';
 import { loadComponents } from '../sim/registry';
+import type { ClusterSpec } from '../sim/spec';
 import { ActivityLog } from './activityLog';
 import { DigestCache } from './digestCache';
 import { EVENTS_PER_PAGE, EventPages } from './eventPages';
@@ -100,6 +102,8 @@ export class History {
   /** How far a live run had been computed before it was last extended. */
   private previousLiveTime: Micros = -1;
   private readonly until: Micros;
+  /** The scenario's cluster, with this branch's releases. */
+  private readonly cluster: ClusterSpec;
 
   constructor(
     public input: RunInput,
@@ -110,6 +114,7 @@ export class History {
     private readonly bounds: RunLimits = DEFAULT_RUN_LIMITS,
   ) {
     const { system, world } = compileRun(input, modules);
+    this.cluster = getRunCluster(input.scenario, input.actions);
     this.system = { ...system, bounds };
     this.until = getRunEnd(input.scenario, input.actions, input.until);
     this.timelineBuilder = inherited?.timeline ?? new TimelineBuilder();
@@ -352,7 +357,7 @@ export class History {
 
   /** The run's cluster spec, component modules and partitions so far. */
   get runContext(): RunContext {
-    return { cluster: this.input.scenario.cluster, modules: this.modules, cuts: this.cuts };
+    return { cluster: this.cluster, modules: this.modules, cuts: this.cuts };
   }
 
   /** Network partitions in ascending order. Healed ones have an end time. */

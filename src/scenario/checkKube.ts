@@ -4,6 +4,7 @@ import { listEntityIds, listHostNames } from '../sim/entityNames';
 import { validateSchedulers } from '../sim/scheduler/schema';
 import { kubernetesFields, kubeSettingsFields, toClusterSpec } from '../sim/schema';
 import type { ClusterSpec } from '../sim/spec';
+import { LAST_IN_TREE_MINOR } from '../sim/storage/types';
 import { createFinding, type DocumentPath, type Finding } from './findings';
 import type { RawDocument } from './schema';
 
@@ -140,7 +141,7 @@ function checkStorage({ cluster: { storage, cloud }, kubeVersion }: RawDocument)
       'this storage driver needs a cloud',
       'add cloud: {}, or write storage: local',
     );
-  return storage.driver === 'in-tree' && kubeVersion.minor > 22
+  return storage.driver === 'in-tree' && kubeVersion.minor > LAST_IN_TREE_MINOR
     ? createFindings(
         'Kubernetes 1.23 and later migrate this in-tree plugin to CSI',
         'write kubeVersion: 1.22.17, or storage: csi',

@@ -5,6 +5,7 @@ import { dispatchAction } from '../actions/registry';
 import { createClusterSystem, createInitialWorld } from '../sim/cluster';
 import type { ClusterRun, ClusterScript, ClusterSystem, ComponentModules } from '../sim/contract';
 import { compileCondition } from './conditions';
+import { getRunCluster } from './runCluster';
 import type { RunInput, UserAction } from './types';
 
 /**
@@ -13,13 +14,14 @@ import type { RunInput, UserAction } from './types';
  */
 export function compileRun(input: RunInput, modules: ComponentModules): ClusterRun {
   const { scenario, seed, actions } = input;
+  const cluster = getRunCluster(scenario, actions);
   const script = buildScript(input, modules);
-  const system = createClusterSystem(script, scenario.cluster, modules, dispatchAction);
+  const system = createClusterSystem(script, cluster, modules, dispatchAction);
   const allActions = [...scenario.timeline, ...actions].map(({ action }) => action);
-  const world = createInitialWorld(system, scenario.cluster, modules, seed, allActions);
+  const world = createInitialWorld(system, cluster, modules, seed, allActions);
   const knownActions = input.now === undefined ? allActions : null;
   return [...new Set(Object.values(modules))].reduce<ClusterRun>(
-    (run, module) => module.extendRun?.(run, scenario.cluster, knownActions) ?? run,
+    (run, module) => module.extendRun?.(run, cluster, knownActions) ?? run,
     { system, world },
   );
 }

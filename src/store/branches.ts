@@ -4,6 +4,7 @@
  */
 
 import type { Lang } from '../i18n/text';
+import { isReleaseAction } from '../scenario/runCluster';
 import type { BranchSpec, Scenario, UserAction } from '../scenario/types';
 
 export interface Branch {
@@ -149,7 +150,8 @@ export function addActions(
 
 /**
  * Adds actions at time zero, replacing any there of the same kind and keeping all later ones. It
- * changes a user's branch in place, and forks the original run.
+ * changes a user's branch in place, and forks the original run. Another release always forks, so that
+ * the two can be compared.
  */
 export function addActionsAtStart(
   branches: Branches,
@@ -163,7 +165,7 @@ export function addActionsAtStart(
     ({ at, action }) => at > 0 || !kinds.has(getActionKind(action)),
   );
   const mergedActions = [...newActions, ...keptActions];
-  if (current.parent !== null) {
+  if (current.parent !== null && !actions.some(isReleaseAction)) {
     const list = branches.list.map((item) =>
       item === current ? { ...item, actions: mergedActions, forkedAt: 0 } : item,
     );

@@ -4,6 +4,7 @@ import { createContext, useContext, useId, useRef, useState } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { formatPath } from '../../scenario/read';
 import type { Problem } from '../../scenario/types';
+import { formatReleaseVersion, NEWEST_VERSION } from '../../sim/kube/release';
 import { getDefaultNodeName } from '../../sim/kubelet/schema';
 import { useBuilderTexts } from './builderTexts';
 import {
@@ -129,7 +130,10 @@ function KubernetesFields() {
             onChange={({ target }) =>
               toggle(
                 target.checked,
-                [NODES_PATH, 3],
+                [
+                  [NODES_PATH, 3],
+                  [['kubeVersion'], formatReleaseVersion(NEWEST_VERSION).slice(1)],
+                ],
                 [API_SERVERS_PATH, CLOUD_PATH, ['kubeVersion']],
               )
             }
@@ -154,7 +158,7 @@ function KubernetesFields() {
               <input
                 type="checkbox"
                 checked={getValueAtPath(draftDocument, CLOUD_PATH) != null}
-                onChange={({ target }) => toggle(target.checked, [CLOUD_PATH, {}], [])}
+                onChange={({ target }) => toggle(target.checked, [[CLOUD_PATH, {}]], [])}
               />
               {labels.cloud}
             </label>
@@ -173,9 +177,13 @@ function KubernetesFields() {
 function useSectionToggle() {
   const { draftDocument, onChange } = useContext(FormContext);
   const removedValues = useRef(new Map<KeyPath, DraftChange[]>());
-  return (isOn: boolean, initialChange: DraftChange, dependentPaths: readonly KeyPath[]) => {
-    const [sectionPath] = initialChange;
-    if (isOn) return onChange(...(removedValues.current.get(sectionPath) ?? [initialChange]));
+  return (
+    isOn: boolean,
+    initialChanges: readonly [DraftChange, ...DraftChange[]],
+    dependentPaths: readonly KeyPath[],
+  ) => {
+    const [[sectionPath]] = initialChanges;
+    if (isOn) return onChange(...(removedValues.current.get(sectionPath) ?? initialChanges));
     const paths = [sectionPath, ...dependentPaths];
     removedValues.current.set(
       sectionPath,

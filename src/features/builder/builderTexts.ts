@@ -1,6 +1,7 @@
 /** English and Korean texts for the scenario builder. */
 
 import { useOrreryState } from '../../hooks/useOrrery';
+import { formatReleaseVersion, NEWEST_VERSION } from '../../sim/kube/release';
 import { LESSON_TEMPLATE } from './lessonTemplate';
 
 const createBlankScenario = (title: string, comment: string) => `apiVersion: orrery/v1
@@ -10,6 +11,7 @@ metadata:
   title: ${title}
 seed: 1
 until: 120s
+kubeVersion: ${formatReleaseVersion(NEWEST_VERSION).slice(1)}
 cluster:
   etcd: { members: 3 }
   nodes:

@@ -4,6 +4,7 @@ import { changeView } from '../../store/store';
 import { Hint } from '../lesson/Hint';
 import { MatchDescription } from '../lesson/Narration';
 import { useLesson } from '../lesson/useLesson';
+import { ReleaseButton } from '../releases/ReleaseButton';
 import { ConsoleButton, ModeSwitch, SearchButton, SeedField, ShareButton } from './TopBar';
 import { LangButton, PaletteButton, ThemeButton } from './ViewButtons';
 
@@ -46,6 +47,7 @@ function ArticleSettings() {
   return (
     <footer className="article-settings">
       <ModeSwitch />
+      <ReleaseButton />
       <SeedField />
       <LangButton />
       <ThemeButton />

@@ -12,6 +12,7 @@ import { getSecondLang } from '../../store/view';
 import { useLesson } from '../lesson/useLesson';
 import { goToPreviousPage, isSearchResult } from '../playback/lessonSteps';
 import { switchToLesson } from '../playback/switchMode';
+import { ReleaseButton } from '../releases/ReleaseButton';
 import { EditButton } from '../share/EditButton';
 import { KeysButton, LangButton, PaletteButton, ThemeButton } from './ViewButtons';
 
@@ -38,6 +39,7 @@ export function TopBar() {
       </a>
       <Title />
       <ModeSwitch />
+      <ReleaseButton />
       <SeedField />
       <LangButton />
       <ThemeButton />

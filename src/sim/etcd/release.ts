@@ -71,3 +71,15 @@ export function formatEtcdVersion(release: EtcdRelease): string {
 export function formatStorageVersion(release: EtcdRelease): string {
   return `3.${getVersion(release).minor}.0`;
 }
+
+/** The default of --snapshot-count (server/etcdserver/server.go). */
+export function getDefaultSnapshotCount(release: EtcdRelease): number {
+  return hasEtcdChange(release, 'etcdLowerSnapshotCount') ? 10_000 : 100_000;
+}
+
+export function getEtcdRelease(spec: {
+  readonly release?: EtcdRelease;
+  readonly preset: string;
+}): EtcdRelease {
+  return spec.release ?? (spec.preset === 'etcd-3.4' ? '3.4' : '3.5');
+}

@@ -4,6 +4,7 @@ import type { Version } from '../kube/release';
 import { integer, latency, name, positiveDuration } from '../valueSchemas';
 import { DEFAULT_QUOTA_BYTES } from './kv/dbSize';
 import {
+  getDefaultSnapshotCount,
   getKubeadmEtcdVersion,
   hasEtcdChange,
   NEWEST_ETCD_MINOR,
@@ -128,9 +129,7 @@ const ETCD_PRESETS = {
   },
 } as const;
 
-/** etcd: --snapshot-count and the entries kept behind a snapshot (server/etcdserver/server.go). */
-const SNAPSHOT_COUNT = 10_000;
-const SNAPSHOT_COUNT_BEFORE_3_6 = 100_000;
+/** etcd: the entries kept behind a snapshot (server/etcdserver/server.go). */
 const SNAPSHOT_CATCH_UP = 5_000;
 
 /** etcd: maxSizePerMsg, 1 MiB (server/etcdserver/raft.go). */
@@ -164,9 +163,7 @@ export function toEtcdSpec(raw: RawEtcd, versions: DocumentVersions = {}): EtcdS
     raw.tick ?? (raw.heartbeat === undefined ? preset.tick : heartbeat / preset.heartbeatTicks);
   const electionTicks =
     raw.election === undefined ? preset.electionTicks : Math.round(raw.election / tick);
-  const snapshotCount =
-    raw.snapshotCount ??
-    (hasEtcdChange(release, 'etcdLowerSnapshotCount') ? SNAPSHOT_COUNT : SNAPSHOT_COUNT_BEFORE_3_6);
+  const snapshotCount = raw.snapshotCount ?? getDefaultSnapshotCount(release);
   return {
     preset: presetName,
     ...(version !== null && { release }),

@@ -1,6 +1,7 @@
 /**
  * Kubernetes objects as JSON. Only the fields that the simulation reads are typed; a manifest's
  * other fields are kept as they are. Names and meanings follow the API reference of release 1.34.
+ * The file is long because the kinds share their parts.
  */
 
 export interface ObjectMeta {

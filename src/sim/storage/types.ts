@@ -56,3 +56,6 @@ export interface AttachmentState {
   readonly isMounted: boolean;
   readonly isMultiAttachReported: boolean;
 }
+
+/** The last Kubernetes minor release whose in-tree cloud disks are simulated. */
+export const LAST_IN_TREE_MINOR = 22;

@@ -1,11 +1,13 @@
 /** Editor for a controller manager's command-line flags. */
 
 import { useOrreryState } from '../../hooks/useOrrery';
+import { getRunCluster } from '../../scenario/runCluster';
 import type { Flags } from '../../sim/apiserver/commandLine';
 import { parseBool } from '../../sim/apiserver/flags';
 import { MANAGER_FLAGS, type ManagerFlag } from '../../sim/controller-manager/flagNames';
 import { getManagerFlagDefault } from '../../sim/controller-manager/managerFlags';
 import type { ControllersView } from '../../sim/controller-manager/types';
+import { getCurrentBranch } from '../../store/branches';
 import type { FlagDescription } from '../apiserver/flagTexts';
 import { FlagSettings, StartupFailure } from '../apiserver/ServerSettings';
 
@@ -25,7 +27,9 @@ export function ManagerOptions({
   failure,
   flags,
 }: Pick<ControllersView, 'name' | 'line' | 'failure'> & { flags: CustomManagerFlags | undefined }) {
-  const release = useOrreryState(({ run }) => run?.input.scenario.cluster.kube?.release);
+  const scenario = useOrreryState(({ run }) => run?.input.scenario);
+  const actions = useOrreryState(({ branches }) => getCurrentBranch(branches).actions);
+  const release = scenario && getRunCluster(scenario, actions).kube?.release;
   if (release === undefined) return null;
   const describeFlag = (flag: ManagerFlag): FlagDescription => ({
     defaultValue: getManagerFlagDefault(flag, release),

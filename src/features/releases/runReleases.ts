@@ -1,0 +1,17 @@
+import { formatEtcdVersion, getEtcdRelease } from '../../sim/etcd/release';
+import { formatReleaseVersion } from '../../sim/kube/release';
+import type { ClusterSpec } from '../../sim/spec';
+
+export interface RunRelease {
+  readonly program: 'kubernetes' | 'etcd';
+  /** For example `1.34.9`. */
+  readonly version: string;
+}
+
+/** The stores of a consistency lab have no releases. */
+export function listRunReleases({ kube, etcd, lab }: ClusterSpec): RunRelease[] {
+  if (lab !== null) return [];
+  const store: RunRelease = { program: 'etcd', version: formatEtcdVersion(getEtcdRelease(etcd)) };
+  if (kube === null) return [store];
+  return [{ program: 'kubernetes', version: formatReleaseVersion(kube.release).slice(1) }, store];
+}

@@ -1,0 +1,42 @@
+/** English and Korean texts of the release dialog. */
+
+const en = {
+  title: 'Releases',
+  programs: { kubernetes: 'Kubernetes', etcd: 'etcd' },
+  evidenceOf: {
+    kubernetes:
+      'Orrery was compared with real binaries of 1.34. Other releases were read from source.',
+    etcd: 'Orrery was compared with real binaries of 3.4 and recordings of 3.5. Release 3.6 was read from source.',
+  },
+  current: 'this run',
+  onlyIn: (version: string, other: string) => `In ${version}, but not in ${other}`,
+  noDifference: 'Orrery knows no difference between these two releases.',
+  pickAnother: 'Pick another release to see what differs.',
+  evidence: { binary: 'compared with a binary', source: 'read from source' },
+  comparedByGate: 'compared with 1.34 with its gate on',
+  notSimulated: (count: number) => `Not simulated (${count})`,
+  isLive: 'A live cluster keeps its release. Set it in the scenario.',
+  run: (version: string) => `Run ${version} as a branch`,
+  close: 'Close',
+};
+
+const ko: typeof en = {
+  title: '버전',
+  programs: { kubernetes: '쿠버네티스', etcd: 'etcd' },
+  evidenceOf: {
+    kubernetes: '1.34 버전은 실제 바이너리와 비교했어요. 다른 버전은 소스 코드를 읽고 반영했어요.',
+    etcd: '3.4 버전은 실제 바이너리와, 3.5 버전은 실제 기록과 비교했어요. 3.6 버전은 소스 코드를 읽고 반영했어요.',
+  },
+  current: '현재 실행',
+  onlyIn: (version, other) => `${other}에는 없고 ${version}에 있는 동작`,
+  noDifference: 'Orrery가 아는 한 두 버전은 차이가 없어요.',
+  pickAnother: '다른 버전을 고르면 차이를 볼 수 있어요.',
+  evidence: { binary: '바이너리와 비교함', source: '소스에서 확인함' },
+  comparedByGate: '게이트를 켠 1.34와 비교함',
+  notSimulated: (count) => `시뮬레이션하지 않는 차이 (${count})`,
+  isLive: '실행 중인 클러스터의 버전은 바꿀 수 없어요. 시나리오에서 지정해 주세요.',
+  run: (version) => `${version} 분기 실행`,
+  close: '닫기',
+};
+
+export const releaseTexts = { en, ko };

@@ -1,0 +1,49 @@
+/** Applies a branch's choice of releases to a scenario's cluster. */
+
+import type { Action } from '../actions/registry';
+import {
+  getDefaultSnapshotCount,
+  getEtcdRelease,
+  hasEtcdChange,
+  parseEtcdVersion,
+  toEtcdRelease,
+} from '../sim/etcd/release';
+import { parseVersion } from '../sim/kube/release';
+import type { ClusterSpec } from '../sim/spec';
+import type { Scenario, UserAction } from './types';
+
+export function isReleaseAction(action: Action) {
+  return action.do === 'useKubernetes' || action.do === 'useEtcd';
+}
+
+/** The cluster that a run starts with. Of several choices for one program, the last counts. */
+export function getRunCluster(scenario: Scenario, actions: readonly UserAction[]): ClusterSpec {
+  return [...scenario.timeline, ...actions].reduce((cluster, { action }) => {
+    if (action.do === 'useKubernetes') return withKubernetes(cluster, action.version);
+    return action.do === 'useEtcd' ? withEtcd(cluster, action.version) : cluster;
+  }, scenario.cluster);
+}
+
+function withKubernetes(cluster: ClusterSpec, text: string): ClusterSpec {
+  const version = parseVersion(text);
+  if (cluster.kube === null || version === null) return cluster;
+  const { unknownVersion: _, ...kube } = cluster.kube;
+  return { ...cluster, kube: { ...kube, release: { ...kube.release, ...version } } };
+}
+
+/** A setting that has the old release's default gets the new one's. */
+function withEtcd(cluster: ClusterSpec, text: string): ClusterSpec {
+  const version = parseEtcdVersion(text);
+  if (version === null) return cluster;
+  const { unknownRelease: _, ...etcd } = cluster.etcd;
+  const [old, release] = [getEtcdRelease(etcd), toEtcdRelease(version)];
+  const defaults = {
+    ...(etcd.snapshotCount === getDefaultSnapshotCount(old) && {
+      snapshotCount: getDefaultSnapshotCount(release),
+    }),
+    ...(etcd.preVote === hasEtcdChange(old, 'etcdPreVote') && {
+      preVote: hasEtcdChange(release, 'etcdPreVote'),
+    }),
+  };
+  return { ...cluster, etcd: { ...etcd, ...defaults, release } };
+}
