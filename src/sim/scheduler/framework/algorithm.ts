@@ -18,8 +18,15 @@ import type {
   Snapshot,
 } from '../types';
 import { buildFitError, formatNoNodesPrefix } from './fitError';
-import { MAX_NODE_SCORE, type PostFilterInput, type Scorer, unresolvable } from './framework';
+import {
+  MAX_NODE_SCORE,
+  type Plugin,
+  type PostFilterInput,
+  type Scorer,
+  unresolvable,
+} from './framework';
 import { getOrderedNodes, getPodPriority, withPod } from './nodeCache';
+import { getInstanceId, memoizeByNode } from './nodeMemo';
 import type { Profile } from './profile';
 
 export type { Profile };
@@ -68,8 +75,8 @@ export function findFeasibleNodes(profile: Profile, pod: Pod, snapshot: Snapshot
   const nodesToFind = profile.some(({ weight }) => weight > 0)
     ? numFeasibleNodesToFind(candidates.length, profile.percentageOfNodesToScore)
     : 1;
-  const { getNodeAt, getIndex, isOpen } = getOrderedNodes(snapshot);
-  const filtersForOpenNodes = filters.filter(({ passesOpenNodes }) => !passesOpenNodes);
+  const { getNodeAt, getIndex } = getOrderedNodes(snapshot);
+  const filterAt = createSearchFilter(filters, pod, snapshot);
   const nominatedNodes = new Set(snapshot.nominated.map(({ node }) => node));
   const refusals: NodeRefusal[] = [];
   const indexes: number[] = [];
@@ -77,17 +84,38 @@ export function findFeasibleNodes(profile: Profile, pod: Pod, snapshot: Snapshot
     const position = (start + i) % candidates.length;
     const name = candidates[position] as string; // the index is in range
     const index = candidates === order ? position : getIndex(name);
-    const node = getNodeAt(index);
     const refusal =
       nominatedNodes.size > 0 && nominatedNodes.has(name)
-        ? runFiltersWithNominatedPods(filters, pod, node, snapshot)
-        : runFilterPlugins(isOpen(index) ? filtersForOpenNodes : filters, node, index);
+        ? runFiltersWithNominatedPods(filters, pod, getNodeAt(index), snapshot)
+        : filterAt(index);
     if (refusal === null) indexes.push(index);
     else refusals.push(refusal);
   }
   const feasible = indexes.map((index) => order[index] as string); // the index is in range
   const next = order.length === 0 ? 0 : (start + feasible.length + refusals.length) % order.length;
   return { refused: null, refusals, feasible, feasibleIndexes: indexes, narrowedBy, next };
+}
+
+/** Returns all filters for the node at an index. The answers of the leading signed ones are reused. */
+function createSearchFilter(filters: readonly ActiveFilter[], pod: Pod, snapshot: Snapshot) {
+  const { order } = snapshot;
+  const { getNodeAt, isOpen } = getOrderedNodes(snapshot);
+  const firstUnsigned = filters.findIndex(({ plugin }) => plugin.signFilter === undefined);
+  const signed = firstUnsigned < 0 ? filters : filters.slice(0, firstUnsigned);
+  const others = filters.slice(signed.length);
+  const forOpenNodes = signed.filter(({ plugin }) => !plugin.passesOpenNodes);
+  const runSigned = memoizeByNode(snapshot, signFilters(signed, pod), (node, index) =>
+    runFilterPlugins(isOpen(index) ? forOpenNodes : signed, node, index),
+  );
+  // The name comes from the order, because reading thousands of nodes is slow.
+  return (index: number) =>
+    runSigned(index) ?? runFilterPlugins(others, getNodeAt(index), index, order[index]);
+}
+
+function signFilters(filters: readonly ActiveFilter[], pod: Pod): string {
+  return JSON.stringify(
+    filters.map(({ plugin }) => [getInstanceId(plugin), plugin.signFilter?.(pod)]),
+  );
 }
 
 /**
@@ -106,7 +134,7 @@ export function createNodeFilter(
 interface ActiveFilter {
   readonly name: string;
   readonly filter: (node: NodeInfo, index?: number) => Refusal | null;
-  readonly passesOpenNodes: boolean;
+  readonly plugin: Plugin;
 }
 
 interface PreFilterResult {
@@ -137,7 +165,7 @@ export function runPreFilterPlugins(
       filters.push({
         name: plugin.name,
         filter: result.filter,
-        passesOpenNodes: false,
+        plugin,
       });
       continue;
     }
@@ -146,7 +174,7 @@ export function runPreFilterPlugins(
       filters.push({
         name: plugin.name,
         filter: (node, index) => filter(pod, node, index),
-        passesOpenNodes: plugin.passesOpenNodes === true,
+        plugin,
       });
     if (result === 'pass') continue;
     if ('refusal' in result)
@@ -201,12 +229,13 @@ function runFilterPlugins(
   filters: readonly ActiveFilter[],
   node: NodeInfo,
   index?: number,
+  name = node.name,
 ): NodeRefusal | null {
   for (const plugin of filters) {
     const refusal = plugin.filter(node, index);
     if (refusal === null) continue;
     const { code, reasons, operands } = refusal;
-    return { code, reasons, operands, node: node.name, plugin: plugin.name };
+    return { code, reasons, operands, node: name, plugin: plugin.name };
   }
   return null;
 }
@@ -243,7 +272,7 @@ export function scoreNodes(
   const nodes = indexes.map(getNodeAt);
   const columns = runScorePlugins(profile, pod, { nodes, places: indexes }, snapshot);
   if (typeof columns === 'string') return { scores: [], tied: [], error: columns };
-  const totals = new Array<number>(nodes.length).fill(0);
+  const totals = new Float64Array(nodes.length);
   for (const { scores, weight } of columns)
     for (let i = 0; i < totals.length; i += 1)
       totals[i] = (totals[i] ?? 0) + (scores[i] ?? 0) * weight;
@@ -256,7 +285,7 @@ export function scoreNodes(
           ? { ...pluginScore, operands: scorer.operands?.(pod, node, indexes[i] ?? 0) ?? [] }
           : pluginScore;
       });
-      return { node: node.name, plugins, total: totals[i] ?? 0 };
+      return { node: feasible[i] ?? '', plugins, total: totals[i] ?? 0 };
     },
   );
   const best = scores[0]?.total;
@@ -274,12 +303,22 @@ function runScorePlugins(
 ): readonly PluginScoreColumn[] | string {
   const columns: PluginScoreColumn[] = [];
   for (const { plugin, weight } of profile) {
-    const scorer = plugin.preScore?.(pod, nodes, snapshot, indexes) ?? plugin;
+    const scorer: Scorer | 'skip' = plugin.preScore?.(pod, nodes, snapshot, indexes) ?? plugin;
     if (scorer === 'skip' || scorer.score === undefined) continue;
-    const { score } = scorer;
+    const { score, signature } = scorer;
+    const scoreNode = (node: NodeInfo, index: number) => score(pod, node, snapshot, index);
+    const scoreAt =
+      signature === undefined
+        ? null
+        : memoizeByNode(
+            snapshot,
+            `score ${getInstanceId(plugin)} ${JSON.stringify(signature)}`,
+            scoreNode,
+          );
     const raw = new Array<number>(nodes.length);
     for (let i = 0; i < nodes.length; i += 1) {
-      const result = score(pod, nodes[i] as NodeInfo, snapshot, indexes[i] ?? 0); // the index is in range
+      const index = indexes[i] ?? 0;
+      const result = scoreAt === null ? scoreNode(nodes[i] as NodeInfo, index) : scoreAt(index); // the index is in range
       if (typeof result === 'string')
         return `running Score plugins: plugin "${plugin.name}" failed with: ${result}`;
       raw[i] = result;
@@ -294,7 +333,7 @@ function runScorePlugins(
 }
 
 /** Returns the indexes of the highest totals, highest first. */
-function findTopIndexes(totals: readonly number[], count: number): readonly number[] {
+function findTopIndexes(totals: Float64Array, count: number): readonly number[] {
   const getTotal = (i = 0) => totals[i] ?? 0;
   if (count >= totals.length) return [...totals.keys()].sort((a, b) => getTotal(b) - getTotal(a));
   const best: number[] = [];
@@ -326,12 +365,16 @@ export function runPostFilter(
     reason === undefined
       ? buildFitError('filter', order, refusals, formatUnsatisfiedReason(narrowedBy))
       : [formatNoNodesPrefix(order), { of: 'filter', text: reason, reason, nodes: order }, '.'];
+  const { filters } = runPreFilterPlugins(profile, pod, snapshot);
   const failure: PostFilterInput = {
     pod,
     snapshot,
     refusals,
     isBeforeFilter: refused !== null,
-    filter: createNodeFilter(profile, pod, snapshot),
+    filter: (node) => runFiltersWithNominatedPods(filters, pod, node, snapshot),
+    signature: filters.every(({ plugin }) => plugin.signFilter)
+      ? signFilters(filters, pod)
+      : undefined,
   };
   let tail: MessageParts = [];
   let nominated = '';

@@ -44,6 +44,11 @@ export interface Plugin {
    * nodes.
    */
   readonly passesOpenNodes?: true;
+  /**
+   * For a filter that reads only the node and the pod: returns, as JSON, the parts of the pod that it
+   * reads. Its answer for a node is then reused for other pods (see `memoizeByNode`).
+   */
+  signFilter?(pod: Pod): unknown;
   /** Runs when no node is feasible. */
   postFilter?(failure: PostFilterInput): PostFilterResult;
   /**
@@ -98,7 +103,10 @@ export interface PreBindInput {
 }
 export type PreBindResult = 'done' | 'waits' | { readonly error: string };
 
-export type Scorer = Pick<Plugin, 'score' | 'operands' | 'normalize'>;
+export interface Scorer extends Pick<Plugin, 'score' | 'operands' | 'normalize'> {
+  /** Everything that `score` reads besides the node, as JSON. If set, raw scores are reused. */
+  readonly signature?: unknown;
+}
 
 /** Creates a plugin for a release, with the `args` from its configuration. */
 export type PluginFactory<A = unknown> = (release: Release, args?: A) => Plugin;
@@ -162,6 +170,8 @@ export interface PostFilterInput {
   readonly isBeforeFilter: boolean;
   /** Runs all filters on a node with hypothetical pods. No filter keeps a reference to it. */
   filter(node: NodeInfo): NodeRefusal | null;
+  /** Set if all filters are signed: what they read besides the node and its nominated pods. */
+  readonly signature?: string | undefined;
 }
 /**
  * `isFinal`: no further plugin runs. `keepsNomination`: the pod is waiting for victims that are

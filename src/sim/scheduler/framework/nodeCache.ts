@@ -318,11 +318,13 @@ function getNodeTable(snapshot: Snapshot) {
       usages: new Map<string, ResourceColumns>(),
       labels: new Map<string, (string | undefined)[]>(),
       open: order.map(() => false),
+      versions: new Int32Array(order.length).fill(1),
     }),
-    count: ({ indexes, list, usages, labels, open }, node, sign) => {
+    count: ({ indexes, list, usages, labels, open, versions }, node, sign) => {
       const index = indexes.get(node.name);
       if (index === undefined || sign === -1) return;
       list[index] = node;
+      versions[index] = (versions[index] ?? 0) + 1;
       open[index] = !node.node?.spec?.unschedulable && !node.node?.spec?.taints?.length;
       for (const [key, values] of labels) values[index] = getNodeLabel(node, key);
       for (const [resource, usage] of usages) writeUsage(usage, resource, node, index);
@@ -359,11 +361,13 @@ export function getLabelColumn(snapshot: Snapshot, key: string): readonly (strin
 
 /** Returns indexed access to the nodes, valid until another snapshot is queried. */
 export function getOrderedNodes(snapshot: Snapshot) {
-  const { indexes, list, open } = getNodeTable(snapshot)();
+  const { indexes, list, open, versions } = getNodeTable(snapshot)();
   return {
     getNodeAt: (index: number) => list[index] as NodeInfo, // the index is in range
     /** Whether the node is known to have neither a cordon nor taints, as most nodes do not. */
     isOpen: (index: number | undefined) => index !== undefined && open[index] === true,
+    /** A node's number rises whenever its NodeInfo is replaced. */
+    versions,
     getIndex: (name: string) => indexes.get(name) ?? -1,
   };
 }

@@ -47,6 +47,7 @@ export const balancedAllocation: PluginFactory<BalancedArgs> = (
       return Math.trunc((1 - standardDeviation(used)) * MAX_NODE_SCORE);
     };
     return {
+      signature: scoredResources.map(({ resource, request }) => [resource, request]),
       score: (_pod: Pod, _node: NodeInfo, _snapshot: Snapshot, index: number) => {
         const balance = computeBalance(index, 1);
         if (!scoresChange) return balance;

@@ -8,6 +8,7 @@ import { integer } from '../../valueSchemas';
 import { buildFitError, type NodeReasons } from '../framework/fitError';
 import type { PluginFactory, PostFilterInput } from '../framework/framework';
 import { getOrderedNodes, getPodPriority } from '../framework/nodeCache';
+import { memoizeByNode } from '../framework/nodeMemo';
 import { createArgsSchema, percentage } from '../framework/pluginArgs';
 import type { PluginDefinition } from '../framework/pluginDefinition';
 import { addAmountsInPlace, getPodRequests } from '../framework/podRequests';
@@ -59,10 +60,10 @@ export function findCandidates(
   const budgets = [...snapshot.objects.poddisruptionbudgets.values()] as PodDisruptionBudget[];
   const [nonViolating, violating]: [PreemptionCandidate[], PreemptionCandidate[]] = [[], []];
   const reasons: NodeReasons[] = [];
-  const { getNodeAt, getIndex } = getOrderedNodes(snapshot);
+  const selectVictims = createVictimSelector(failure, budgets);
   for (let i = 0; i < resolvable.length; i += 1) {
     const { node } = resolvable[(offset + i) % resolvable.length] as NodeReasons; // the index is in range
-    const result = selectVictimsOnNode(getNodeAt(getIndex(node)), failure, budgets);
+    const result = selectVictims(node);
     if ('reasons' in result) reasons.push(result);
     else if (result.violations === 0) nonViolating.push(result);
     else if (violating.length < candidatesToFind) violating.push(result);
@@ -70,6 +71,19 @@ export function findCandidates(
       break;
   }
   return { candidates: [...nonViolating, ...violating], reasons };
+}
+
+/** A node's victims are reused for similar pods, unless more than the node decides who they are. */
+function createVictimSelector(failure: PostFilterInput, budgets: readonly PodDisruptionBudget[]) {
+  const { pod, snapshot, signature } = failure;
+  const { getNodeAt, getIndex } = getOrderedNodes(snapshot);
+  const select = (info: NodeInfo) => selectVictimsOnNode(info, failure, budgets);
+  if (signature === undefined || budgets.length > 0)
+    return (name: string) => select(getNodeAt(getIndex(name)));
+  const selectAt = memoizeByNode(snapshot, `victims ${getPodPriority(pod)} ${signature}`, select);
+  const nominatedNodes = new Set(snapshot.nominated.map(({ node }) => node));
+  return (name: string) =>
+    nominatedNodes.has(name) ? select(getNodeAt(getIndex(name))) : selectAt(getIndex(name));
 }
 
 /** Returns why a pod may not preempt others, or null if it may. */
@@ -190,9 +204,9 @@ function compareStrings(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-function sumPriorities({ victims }: PreemptionCandidate): number {
-  return victims.reduce((sum, victim) => sum + getPodPriority(victim) + 2 ** 31, 0);
-}
+const sumPriorities = memoizeByIdentity(({ victims }: PreemptionCandidate) =>
+  victims.reduce((sum, victim) => sum + getPodPriority(victim) + 2 ** 31, 0),
+);
 
 /**
  * A negative result means that the first candidate does less harm. The first victim is the oldest
@@ -225,9 +239,11 @@ export function pickOneNodeForPreemption(
   if (first === undefined) return null;
   let best = first;
   let second: PreemptionCandidate | undefined;
-  for (const candidate of allCandidates.slice(1))
+  for (const candidate of allCandidates.slice(1)) {
+    if (second !== undefined && !doesLessHarm(candidate, second)) continue;
     if (doesLessHarm(candidate, best)) [best, second] = [candidate, best];
-    else if (second === undefined || doesLessHarm(candidate, second)) second = candidate;
+    else second = candidate;
+  }
   const getLosingRule = (candidate = best) =>
     candidate === best ? null : (findDecidingRule(best, candidate)?.[0] ?? 'first');
   const candidates = allCandidates.map((candidate) => {

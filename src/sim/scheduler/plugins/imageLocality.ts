@@ -32,6 +32,7 @@ export const imageLocality: PluginFactory = () => ({
       (node && getImageSizes(node).get(image)) ?? 0;
     const maxThreshold = MAX_CONTAINER_THRESHOLD_BYTES * podImages.length;
     return {
+      signature: [presentImages, maxThreshold],
       score: (_pod, node) => {
         let sum = 0;
         for (const { image, nodes } of presentImages)

@@ -46,6 +46,7 @@ export const nodeAffinity: PluginFactory<NodeAffinityArgs> = (_release, { addedA
           : 'pass';
       return restrictToNamedNodes(required);
     },
+    signFilter: ({ spec }) => [spec.nodeSelector, spec.affinity?.nodeAffinity],
     filter: (pod, { node }) => {
       if (node === null) return null;
       if (!meetsRequired(addedAffinity, node))

@@ -8,6 +8,7 @@ import type { PluginDefinition } from '../framework/pluginDefinition';
 export const nodeName: PluginFactory = () => ({
   name: 'NodeName',
   eventsToRegister: [{ resource: 'Node', actions: ['Add'] }],
+  signFilter: ({ spec }) => spec.nodeName,
   filter: ({ spec: { nodeName = '' } }, node) =>
     nodeName === '' || nodeName === node.name
       ? null

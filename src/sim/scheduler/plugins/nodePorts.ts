@@ -14,6 +14,7 @@ export const nodePorts: PluginFactory = () => ({
     { resource: 'Node', actions: ['Add'] },
   ],
   preFilter: (pod) => (getHostPorts(pod).length === 0 ? 'skip' : 'pass'),
+  signFilter: getHostPorts,
   filter: (pod, { pods }) => {
     for (const other of pods) {
       const port = findPortConflict(pod, other);

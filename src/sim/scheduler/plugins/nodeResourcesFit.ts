@@ -114,6 +114,7 @@ export const nodeResourcesFit: PluginFactory<FitArgs> = (
           ),
       };
     },
+    signFilter: (pod) => getPodRequests(pod).needs,
     // The kubelet's admission also calls this filter.
     filter: (pod, node) => refuse(findInsufficientResources(getNeeds(pod), node)),
     preScore: (pod, _feasible, snapshot) => createScorer(pod, snapshot, scoringStrategy),
@@ -243,6 +244,7 @@ function createScorer(
     return isShaped ? Math.round(sum / weights) : Math.trunc(sum / weights);
   };
   return {
+    signature: scoredResources.map(({ resource, podRequest }) => [resource, podRequest]),
     score: (_pod: Pod, _node: NodeInfo, _snapshot: Snapshot, index: number) => computeScore(index),
     operands: (_pod: Pod, _node: NodeInfo, index: number) => {
       const operands: ExplanationValues[] = [];

@@ -28,6 +28,7 @@ export const nodeUnschedulable: PluginFactory = () => ({
     },
   ],
   passesOpenNodes: true,
+  signFilter: (pod) => podToleratesTaint(pod, UNSCHEDULABLE_TAINT),
   filter: (pod, { node }) =>
     node === null || !isCordoned(node) || podToleratesTaint(pod, UNSCHEDULABLE_TAINT)
       ? null

@@ -29,9 +29,9 @@ import {
   getLabelColumn,
   getNodeAggregate,
   getNodeLabel,
-  getOrderedNodes,
   type Tally,
 } from '../framework/nodeCache';
+import { memoizeByNode } from '../framework/nodeMemo';
 import { createArgsSchema, isDistinct, nonEmptyName } from '../framework/pluginArgs';
 import { FILTER_POINTS, type PluginDefinition, SCORE_POINTS } from '../framework/pluginDefinition';
 import type { ClusterEvent, NodeInfo, Refusal, Snapshot } from '../types';
@@ -49,7 +49,6 @@ const SYSTEM_DEFAULTS: readonly TopologySpreadConstraint[] = [
   { topologyKey: HOSTNAME_LABEL, whenUnsatisfiable: 'ScheduleAnyway', maxSkew: 3 },
   { topologyKey: 'topology.kubernetes.io/zone', whenUnsatisfiable: 'ScheduleAnyway', maxSkew: 5 },
 ];
-const UNCOUNTED = -1;
 const CONSTRAINTS_NOT_MATCHED = "node(s) didn't match pod topology spread constraints";
 
 /**
@@ -253,22 +252,9 @@ function getCountsByDomain(
   });
 }
 
-/** Returns a function that counts a node's matching pods, and remembers it until the node changes. */
 function createNodeCounter(pod: Pod, constraint: Constraint, snapshot: Snapshot) {
-  const { getNodeAt, getIndex } = getOrderedNodes(snapshot);
-  const counts = getNodeAggregate(snapshot, {
-    key: JSON.stringify(['spread by node', constraint.selector, pod.metadata.namespace]),
-    empty: () => new Int32Array(snapshot.order.length),
-    count: (known, { name }) => {
-      const index = getIndex(name);
-      if (index >= 0) known[index] = UNCOUNTED;
-    },
-  })();
-  return (index: number): number => {
-    if (counts[index] === UNCOUNTED)
-      counts[index] = countMatchingPods(getNodeAt(index), pod, constraint);
-    return counts[index] ?? 0;
-  };
+  const signature = JSON.stringify(['spread', constraint.selector, pod.metadata.namespace]);
+  return memoizeByNode(snapshot, signature, (node) => countMatchingPods(node, pod, constraint));
 }
 
 /**

@@ -19,6 +19,7 @@ export const taintToleration: PluginFactory = (release) => ({
     { resource: 'TargetPod', actions: ['UpdatePodToleration'] },
   ],
   passesOpenNodes: true,
+  signFilter: ({ spec }) => spec.tolerations,
   filter: (pod, { node }) => {
     const taint = node === null ? undefined : findUntoleratedTaint(pod, node);
     if (taint === undefined) return null;
