@@ -126,7 +126,7 @@ function runPlugins(
     const { name } = plugin;
     attributes.inFlight = inFlight;
     attributes.object = object;
-    attributes.memo = memos[name];
+    attributes.memo = memos === INITIAL_PROGRESS.memos ? undefined : memos[name];
     attributes.response = response;
     attributes.isReinvoked = round === 'second';
     response = undefined;

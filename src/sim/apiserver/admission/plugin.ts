@@ -5,7 +5,9 @@
 import type { Micros } from '../../kernel/types';
 import type { Container, KubeObject, Pod, PodSpec, Status } from '../../kube/types';
 import type { Kind } from '../kinds/kind';
+import { namespaceKind } from '../kinds/namespaceKind';
 import { mapIfChanged, replaceIfChanged } from '../kinds/podDefaults';
+import { findConfiguration } from '../server/configuration';
 import { type ApiServerContext, REGISTRY_PREFIX } from '../server/etcdClient';
 import type { LoopbackRequest } from '../server/loopback';
 import { forbiddenStatus } from '../server/status';
@@ -105,8 +107,9 @@ export function getRequestNamespace(
   { state }: ApiServerContext,
   { namespace, info }: InFlightRequest,
 ) {
-  const key = `${REGISTRY_PREFIX}namespaces/${info.namespace}`;
-  return state.cache.objects.get(key) ?? namespace?.found ?? null;
+  return (
+    findConfiguration(state.cache, namespaceKind.prefix, info.namespace) ?? namespace?.found ?? null
+  );
 }
 
 export function withSpec<O extends KubeObject & { readonly spec?: object }>(

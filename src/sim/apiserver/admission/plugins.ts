@@ -1,5 +1,5 @@
+import { memoizeByIdentity, memoizeByText } from '../../kernel/memoize';
 import type { Kind } from '../kinds/kind';
-import { memoizeByIdentity, memoizeByText } from '../memoize';
 import { disruptionBudgetCheck } from '../server/eviction';
 import { formatGroupResource } from '../server/status';
 import type { ApiServerState } from '../types';

@@ -4,10 +4,10 @@
  */
 
 import { canonicalJson } from '../../kernel/json';
+import { memoizeByText } from '../../kernel/memoize';
 import { sha256Hex } from '../../kernel/sha256';
 import type { ApiRequest } from '../../kube/api';
 import { parseTime } from '../../kube/time';
-import { memoizeByText } from '../memoize';
 import type { ApiServerContext } from '../server/etcdClient';
 import { createFailureStatus, toErrorReply } from '../server/status';
 import { updateRequest } from '../server/updates';

@@ -1,5 +1,6 @@
 /** The RBAC authorizer and its privilege escalation check. */
 
+import { memoizeByIdentity, memoizeByText } from '../../kernel/memoize';
 import {
   type PolicyRule,
   RBAC_GROUP,
@@ -7,7 +8,6 @@ import {
   type RoleBinding,
   type Subject,
 } from '../../kube/rbac';
-import { memoizeByIdentity, memoizeByText } from '../memoize';
 import { memoizeByConfiguration } from '../server/configuration';
 import type { AuthorizerAttributes, AuthorizerDecision, UserInfo, WatchCache } from '../types';
 import { formatGoStringList } from './authentication';

@@ -5,8 +5,8 @@
  */
 
 import { canonicalJson } from '../../kernel/json';
+import { memoizeByIdentity, memoizeByText } from '../../kernel/memoize';
 import type { FieldSet, ManagedFieldsEntry } from '../../kube/types';
-import { memoizeByIdentity, memoizeByText } from '../memoize';
 
 /** undefined = the empty set. */
 export type FieldPaths = FieldSet | undefined;
@@ -66,10 +66,12 @@ export function createSetNode(includesSelf: boolean, children: Children | undefi
   if (children === undefined) return includesSelf ? LEAF : undefined;
   if (includesSelf) return createSetNode(false, addChild(children, '.', LEAF));
   if (children.node === undefined) {
-    const entries: [string, FieldSet][] = [];
+    const inOrder: Children[] = [];
     for (let at: Children | undefined = children; at !== undefined; at = at.earlier)
-      entries.push([at.step, at.child]);
-    children.node = Object.fromEntries(entries.reverse());
+      inOrder.push(at);
+    const node: Record<string, FieldSet> = {};
+    for (const { step, child } of inOrder.reverse()) node[step] = child;
+    children.node = node;
   }
   return children.node;
 }

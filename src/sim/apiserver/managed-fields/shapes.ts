@@ -1,7 +1,7 @@
 /** The merge schemas ("shapes") that server-side apply uses for built-in and custom types. */
 
 import { canonicalJson } from '../../kernel/json';
-import { memoizeByText } from '../memoize';
+import { memoizeByText } from '../../kernel/memoize';
 import { API_TYPES } from '../server/decoding';
 import { isJsonObject, TYPE_MARKERS } from '../server/patching';
 import { isEmpty } from './fieldSets';

@@ -29,6 +29,7 @@ import {
   resolveBackend,
   SERVICES_PREFIX,
 } from './backends';
+import { findConfiguration, listConfiguration } from './configuration';
 import type { ApiServerContext } from './etcdClient';
 import { createLoopbackRequest, type LoopbackRequest } from './loopback';
 import { serveMetrics } from './metrics';
@@ -86,13 +87,15 @@ export function createBuiltInApiServices(epoch: Micros) {
 }
 
 function listRemoteApiServices(ctx: ApiServerContext): ApiService[] {
-  return (listCachedByPrefix(ctx, API_SERVICE_PREFIX) as ApiService[]).filter(
+  return (listConfiguration(ctx.state.cache, API_SERVICE_PREFIX) as readonly ApiService[]).filter(
     ({ spec }) => spec.service,
   );
 }
 
 function getApiService({ state }: ApiServerContext, name: string) {
-  return state.cache.objects.get(API_SERVICE_PREFIX + name) as ApiService | undefined;
+  return (findConfiguration(state.cache, API_SERVICE_PREFIX, name) ?? undefined) as
+    | ApiService
+    | undefined;
 }
 
 function isAvailable(apiService: ApiService): boolean {

@@ -5,16 +5,18 @@
 
 import { toPrefixInterval } from '../../etcd/mvcc/keys';
 import { assert } from '../../kernel/assert';
+import { memoizeByText } from '../../kernel/memoize';
 import type { KubeObject } from '../../kube/types';
-import { memoizeByText } from '../memoize';
 import type { CacheChange, WatchCache } from '../types';
 
 /** The first segment of their etcd keys after `/registry/`. */
 const CONFIGURATION_FOLDERS = [
+  'apiregistration.k8s.io',
   'clusterrolebindings',
   'clusterroles',
   'limitranges',
   'mutatingwebhookconfigurations',
+  'namespaces',
   'priorityclasses',
   'resourcequotas',
   'rolebindings',
@@ -66,11 +68,26 @@ export function memoizeByConfiguration<V>(create: (cache: WatchCache) => V) {
 const getLister = memoizeByConfiguration(({ objects }) =>
   memoizeByText((prefix): readonly KubeObject[] => {
     assert(CONFIGURATION_KEY_PATTERN.test(prefix), 'the prefix holds configuration');
-    return objects.range(prefix, toPrefixInterval(prefix).end).map(([, object]) => object);
+    return objects.valuesInRange(prefix, toPrefixInterval(prefix).end);
   }),
 );
 
 /** Returns the objects under a key prefix, in key order. */
 export function listConfiguration(cache: WatchCache, prefix: string): readonly KubeObject[] {
   return getLister(cache)(prefix);
+}
+
+const getFinder = memoizeByConfiguration(({ objects }) =>
+  memoizeByText((prefix) => {
+    assert(CONFIGURATION_KEY_PATTERN.test(prefix), 'the prefix holds configuration');
+    return memoizeByText((name) => objects.get(prefix + name) ?? null);
+  }),
+);
+
+export function findConfiguration(
+  cache: WatchCache,
+  prefix: string,
+  name: string,
+): KubeObject | null {
+  return getFinder(cache)(prefix)(name);
 }

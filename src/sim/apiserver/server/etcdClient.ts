@@ -9,6 +9,7 @@ import type { KeyValue, TxnRequest } from '../../etcd/mvcc/types';
 import { DEADLINE_EXCEEDED, LEADER_CHANGED, NO_LEADER, TIMEOUT } from '../../etcd/server/errors';
 import { isReadOperation } from '../../etcd/server/pendingRequests';
 import type { RequestBody, ResponseBody } from '../../etcd/types';
+import { memoizeByIdentity } from '../../kernel/memoize';
 import { RecentMap } from '../../kernel/recentMap';
 import { type AllFields, extend } from '../../kernel/update';
 import type { StepContext } from '../../kube/processLifecycle';
@@ -39,7 +40,7 @@ export function callEtcd(
   const to = etcd.isOpen ? getCurrentEndpoint(etcd) : '';
   if (to !== '') sendToMember(ctx, id, to, kv);
   const call = { id, to, kv, waitingRequestId: requestId, what: purpose, since: ctx.now };
-  setEtcd(ctx, { sent, calls: etcd.calls.concat(call) });
+  setEtcd(ctx, { sent, calls: etcd.calls.toSpliced(etcd.calls.length, 0, call) });
 }
 
 /**

@@ -4,6 +4,7 @@
  * no way of ending a request can leak a seat.
  */
 
+import { memoizeByIdentity } from '../../kernel/memoize';
 import { sha256Hex } from '../../kernel/sha256';
 import { type ApiRequest, buildApiPath, isReadMethod } from '../../kube/api';
 import { addNote, setProcessTimer, updateState } from '../../kube/processLifecycle';
@@ -18,7 +19,6 @@ import {
   type PriorityLevel,
   type Queuing,
 } from '../kinds/flowObjects';
-import { memoizeByIdentity } from '../memoize';
 import type {
   CacheChange,
   FairnessState,

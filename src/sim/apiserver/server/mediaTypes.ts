@@ -23,7 +23,8 @@ export function getContentType({ request, info }: Request): string {
   const header = request.headers?.['content-type'];
   if (info.verb !== 'patch') return parseContentType(header);
   // The patch handler compares the text before the parameters as it is.
-  return header?.split(';')[0] ?? 'application/merge-patch+json';
+  if (header === undefined) return 'application/merge-patch+json';
+  return header.includes(';') ? header.slice(0, header.indexOf(';')) : header;
 }
 
 const TOKEN = "[\\w!#$%&'*+.^`|~-]+";

@@ -165,7 +165,7 @@ export function receiveRequest(ctx: ApiServerContext, request: ApiRequest): void
     setProcessTimer(ctx, `deadline/${request.id}`, getEffectiveTimeout(ctx, incoming), {
       type: 'DEADLINE',
     });
-  updateState(ctx, { inFlight: inFlight.concat(incoming) });
+  updateState(ctx, { inFlight: inFlight.toSpliced(inFlight.length, 0, incoming) });
   advanceRequest(ctx, incoming);
 }
 

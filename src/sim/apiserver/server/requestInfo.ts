@@ -3,9 +3,9 @@
  * pkg/endpoints/request/requestinfo.go).
  */
 
+import { memoizeByText } from '../../kernel/memoize';
 import type { ApiRequest } from '../../kube/api';
 import { isWatchUrl, parseRequestUrl } from '../../kube/requestUrl';
-import { memoizeByText } from '../memoize';
 import type { RequestInfo } from '../types';
 
 const VERBS_BY_METHOD = {

@@ -130,9 +130,7 @@ export function requestWatchProgress(ctx: ApiServerContext): void {
 }
 
 export function listCachedByPrefix({ state }: ApiServerContext, prefix: string): KubeObject[] {
-  return state.cache.objects
-    .range(prefix, toPrefixInterval(prefix).end)
-    .map(([, object]) => object);
+  return state.cache.objects.valuesInRange(prefix, toPrefixInterval(prefix).end);
 }
 
 export function getUncachedWrites({ state }: ApiServerContext): KubeObject[] {
