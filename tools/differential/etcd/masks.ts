@@ -31,6 +31,7 @@ const MASKS: readonly Mask[] = [
   { reason: 'The ID of a cluster is a digest of its addresses.', pattern: /(cluster_id":|ClusterID" : |(?:to|from|in) cluster) *[\da-f]+/g, replace: keepPrefix },
   { reason: 'The real first term is 2, and elections are random.', pattern: /(raft_term":|[rR]aftTerm" ?: ?)[1-9]\d*/g, replace: keepPrefix },
   { reason: "The real log starts with the members' own entries, and Orrery estimates the size of the file.", commands: /endpoint status/, pattern: /([iI]ndex" ?: ?|[sS]ize(?:InUse)?" ?: ?)\d+|[\d.]+ kB|(?<=[,|]) +\d+(?=,| \|)/g, replace: keepPrefix },
+  { reason: 'Go quotes an invalid duration since 1.15, and some builds of etcd are older.', pattern: /(?<=time: [a-z ]+.*)"/g, replace: remove },
   { reason: 'Latency varies.', commands: /endpoint health/, pattern: /[\d.]+[mµ]?s\b/g, replace: () => 'TIME' },
   { reason: 'The remaining time of a lease follows the wall clock.', commands: /timetolive/, pattern: /(remaining\(|"ttl":|"TTL" : )\d+/g, replace: keepPrefix },
   { reason: "A lease's keys are in the order of a hash map.", commands: /timetolive/, pattern: /(?<=keys\(\[).*(?=\]\))/g, replace: sortBy(' ') },

@@ -9,7 +9,6 @@ import type { KeyValue, TxnRequest } from '../../etcd/mvcc/types';
 import { DEADLINE_EXCEEDED, LEADER_CHANGED, NO_LEADER, TIMEOUT } from '../../etcd/server/errors';
 import { isReadOperation } from '../../etcd/server/pendingRequests';
 import type { RequestBody, ResponseBody } from '../../etcd/types';
-import { memoizeByIdentity } from '../../kernel/memoize';
 import { RecentMap } from '../../kernel/recentMap';
 import { type AllFields, extend } from '../../kernel/update';
 import type { StepContext } from '../../kube/processLifecycle';
