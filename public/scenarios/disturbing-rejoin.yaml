@@ -173,13 +173,15 @@ lesson:
         when: { moment: deposed }
     real:
       - command: etcdctl endpoint status --endpoints=e1:2379,e3:2379 -w table
-        title: { en: Before e3 rejoins, ko: e3이 돌아오기 전 }
+        title:
+          en: "Before: RAFT TERM is the last applied entry's"
+          ko: "돌아오기 전: RAFT TERM은 마지막에 적용한 엔트리의 임기"
         at: { moment: heal, plus: -50ms }
         columns: [ENDPOINT, IS LEADER, RAFT TERM]
       - command: etcdctl endpoint status --endpoints=e1:2379,e3:2379 -w table
         title:
-          en: "Afterward: a higher term and no leader"
-          ko: "돌아온 뒤: 임기는 오르고 리더는 없음"
+          en: "Afterward: no leader"
+          ko: "돌아온 뒤: 리더 없음"
         columns: [ENDPOINT, IS LEADER, RAFT TERM]
   - id: write-delayed
     stop: { moment: told-2 }

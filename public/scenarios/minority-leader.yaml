@@ -189,6 +189,7 @@ lesson:
     real:
       - command: etcdctl endpoint status --endpoints=e1:2379,{id}:2379 -w table
         title: { en: Compare the two sides, ko: 양쪽의 상태 비교 }
+        at: { moment: new-leader, plus: 100ms }
         columns: [ENDPOINT, IS LEADER, RAFT TERM]
   - id: majority-write
     stop: { moment: told-2 }
