@@ -38,10 +38,15 @@ function runQuorumCase(testCase: JsonObject): CaseFailure | null {
   const acked = (testCase.acked ?? {}) as Record<string, number>;
   const votes = (testCase.votes ?? {}) as Record<string, boolean>;
   const index = getCommittedIndex(halves, (id) => acked[id]);
-  return compareLoosely('quorum', expected, {
-    ...('committed' in expected && { committed: Number.isFinite(index) ? index : 'infinity' }),
-    ...('result' in expected && { result: getVoteResult(halves, (id) => votes[id]) }),
-  });
+  const committed = Number.isFinite(index) ? index : 'infinity';
+  const failure =
+    'committed' in expected ? compareLoosely('committed', expected.committed, committed) : null;
+  if (failure !== null || ('committed' in expected && !('result' in expected))) return failure;
+  return compareLoosely(
+    'result',
+    expected.result,
+    getVoteResult(halves, (id) => votes[id]),
+  );
 }
 
 function runConfChangeCase(testCase: JsonObject): CaseFailure | null {
