@@ -2,7 +2,9 @@
  * Generates the type information that only the real API server has, beyond fields.json:
  * - protobuf.json: the number of every field;
  * - merging.json: how lists merge, which fields are atomic, and which zero values Go writes;
- * - fieldOrder.json: the order in which Go writes each struct's fields.
+ * - fieldOrder.json: the order in which Go writes each struct's fields;
+ * - goStructs.json: the Go names of types and the order of fields, which decoding errors show;
+ * - internalTypes.json: the server's internal structs, which validation errors print.
  *
  * npx tsx tools/codegen/goTypes.ts $(which kube-apiserver)
  *
@@ -93,6 +95,8 @@ function readFields(struct: number) {
     return {
       /** Empty for an embedded struct, whose fields are inlined. */
       name: readTag('json')[0] ?? '',
+      goName: readString(readPointer(at) + 1)[0],
+      isEmbedded: (programFile.readUInt8(readPointer(at)) & 8) !== 0,
       type: readPointer(at + 8),
       number: readTag('protobuf')[1],
       omitsEmpty: readTag('json').includes('omitempty'),
@@ -192,6 +196,23 @@ for (const version of new Set(KIND_VERSIONS.map(({ apiVersion }) => apiVersion))
 
 const merging: Record<string, object> = {};
 const fieldOrder: Record<string, string> = {};
+const goStructs: Record<string, string> = {};
+
+/** Returns a type as Go prints it, such as `v1.Protocol`. */
+function readTypeName(type: number): string {
+  return readString(base.at + programFile.readInt32LE(type + 40) + 1)[0].replace(/^\*/, '');
+}
+
+/** Lists the struct's name and its fields. A field of a named string type is followed by `=type`. */
+function formatGoStruct(struct: number): string {
+  const fields = readJsonFields(struct).map(({ name, type }) => {
+    const item = unwrapType(type);
+    const isNamedString = readKind(item) === GO_KIND.string && readTypeName(item) !== 'string';
+    const isNamedMap = readKind(type) === GO_KIND.map && isNamed(type);
+    return isNamedMap || isNamedString ? `${name}=${readTypeName(isNamedMap ? type : item)}` : name;
+  });
+  return [readTypeName(struct), ...fields].join(' ');
+}
 
 function readJsonFields(struct: number): ReturnType<typeof readFields> {
   return readFields(struct).flatMap((field) =>
@@ -218,6 +239,7 @@ function addMergeRules(typeName: string, struct: number): void {
   fieldOrder[typeName] = readJsonFields(struct)
     .map(({ name }) => name)
     .join(' ');
+  goStructs[typeName] = formatGoStruct(struct);
   const appendMark = (mark: string, name: string) => {
     marks[mark] = [...((marks[mark] as string[] | undefined) ?? []), name];
   };
@@ -249,6 +271,45 @@ function addMergeRules(typeName: string, struct: number): void {
   }
 }
 
+// ---- Internal types ----
+
+/** The structs that errors print, besides those that they contain. */
+const INTERNAL_ROOTS = {
+  core: 'PodTemplateSpec PersistentVolumeSource PersistentVolumeSpec NodeConfigSource',
+  batch: 'PodFailurePolicy SuccessPolicy UncountedTerminatedPods',
+  storage: 'VolumeAttachmentSpec CSINodeDriver',
+  resource: 'ResourceClaimTemplateSpec AllocationResult',
+};
+const internalTypes: Record<string, string> = {};
+
+/** Returns the name of the struct in internalTypes.json, whose notation goValues.ts explains. */
+function addInternalType(struct: number): string {
+  const name = readStructName(struct).replace(/^(apis\.core|meta\.v1|apis)\./, '');
+  if (!(name in internalTypes)) {
+    internalTypes[name] = '';
+    internalTypes[name] = formatInternalFields(struct).join(' ');
+  }
+  return name;
+}
+
+function formatInternalFields(struct: number): string[] {
+  return readFields(struct).flatMap(({ name, goName, isEmbedded, type, omitsEmpty }) => {
+    if (isEmbedded && name === '') return formatInternalFields(type);
+    const [kind, item] = [readKind(type), unwrapType(type)];
+    const scalar = readKind(item) === GO_KIND.struct && SCALAR_STRUCT.exec(readStructName(item));
+    const label = `${name || goName}${omitsEmpty ? '?' : ''}`;
+    if (readKind(item) === GO_KIND.struct && !scalar)
+      return `${label}${item === type ? ':' : '*'}${addInternalType(item)}`;
+    if (item !== type || (scalar && !/Quantity|IntOrString/.test(scalar[0]))) return label;
+    if (scalar && scalar[1] === 'Quantity') return `${label}=q`;
+    return `${label}=${kind === GO_KIND.string ? 's' : kind === GO_KIND.bool ? 'b' : 'i'}`;
+  });
+}
+
+for (const [group, names] of Object.entries(INTERNAL_ROOTS))
+  for (const name of names.split(' ')) addInternalType(findStruct(`apis/${group}/${name}`));
+writeTypes('src/sim/apiserver/internalTypes.json', Object.entries(internalTypes));
+
 const roots = [
   ...KIND_VERSIONS.map(({ apiVersion, kind, type }) => ({ path: `${apiVersion}/${kind}`, type })),
   ...EXTRA_TYPES.map((path) => ({ path, type: path.replace(/^.*\//, '') })),
@@ -258,6 +319,7 @@ for (const { path, type } of roots) {
   if (!path.startsWith('apiextensions')) addMessage(findStruct(path));
   addMergeRules(type, findStruct(path));
 }
+writeTypes('src/sim/apiserver/goStructs.json', Object.entries(goStructs));
 writeTypes('src/cli/serve/protobuf.json', Object.entries(messages));
 writeTypes(
   'src/sim/apiserver/merging.json',

@@ -47,7 +47,8 @@ export const apiserver: ComponentModule = {
   prepare: async (scenario) => {
     const text = JSON.stringify(scenario);
     // The API group appears in a request's path or in a manifest's apiVersion.
-    if (/admissionregistration|x-kubernetes-validations/.test(text)) await loadAdmissionCel();
+    if (/admissionregistration|resource\.k8s\.io|x-kubernetes-validations/.test(text))
+      await loadAdmissionCel();
   },
   getHost: (id) => id.slice(id.indexOf('/') + 1),
   *view({ world }) {

@@ -47,28 +47,40 @@ export function runValidatingAdmission(
   const kind = inFlight.kind as Kind; // routing has set the kind
   if (kind.allocated === null || object === null || info.verb === 'delete')
     return { event: 'PASSED', flight: inFlight };
+  const allocation = allocate(ctx, inFlight, (bound) => nextRandomInt(ctx, bound));
+  return !('metadata' in allocation)
+    ? allocation
+    : { event: 'PASSED', flight: updateRequest(inFlight, { object: allocation }) };
+}
+
+/** Returns the request's object with its unique values, or the rejection. */
+export function allocate(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  randomBelow: (bound: number) => number,
+): KubeObject | StageResult {
+  const [kind, object] = [inFlight.kind as Kind, inFlight.object as KubeObject]; // set by earlier stages
+  if (kind.allocated === null || inFlight.info.subresource !== '') return object;
   const beingStored = ctx.state.inFlight.flatMap((other) =>
     other.kind === kind && other.stage === 'storage' && other.request !== inFlight.request
       ? (other.object ?? [])
       : [],
   );
-  const others = [
-    ...listCachedByPrefix(ctx, kind.prefix),
-    ...getUncachedWrites(ctx),
-    ...beingStored,
-  ];
-  const allocation = kind.allocated(
-    object,
-    others,
-    (bound) => nextRandomInt(ctx, bound),
-    ctx.state.options.services,
-  );
+  const allocation = kind.allocated(object, {
+    before: inFlight.existing,
+    others: [...listCachedByPrefix(ctx, kind.prefix), ...getUncachedWrites(ctx), ...beingStored],
+    randomBelow,
+    range: ctx.state.options.services,
+    isDryRun: isDryRun(inFlight),
+  });
   if (typeof allocation === 'string')
     return rejectWith(
-      createFailureStatus(500, 'InternalError', `Internal error occurred: ${allocation}`),
+      createFailureStatus(500, 'InternalError', `Internal error occurred: ${allocation}`, {
+        causes: [{ message: allocation }],
+      }),
     );
   return 'metadata' in allocation
-    ? { event: 'PASSED', flight: updateRequest(inFlight, { object: allocation }) }
+    ? allocation
     : rejectWith(invalidStatus(kind, object.metadata.name, allocation));
 }
 

@@ -84,6 +84,19 @@ export function compile(source: string, declarations: CelDeclarations): Program 
   return `must evaluate to ${expected} but got ${toGoTypeName(program.type)}`;
 }
 
+const deviceEnvironment = createKubernetesEnvironment().registerVariable('device', 'dyn');
+
+/** Returns the compile error of a device selector, or ''. The fields of `device` are not typed. */
+export function checkDeviceSelector(source: string): string {
+  const program = compileIn(deviceEnvironment, source, (nodes) => nodes.forEach(adaptSyntax));
+  // Selectors have macros and functions that the library lacks, so only other errors count.
+  if (typeof program === 'string')
+    return /\w\(/.test(source) && !program.includes('Syntax error') ? '' : program;
+  return /^(bool|dyn)$/.test(program.type)
+    ? ''
+    : `must evaluate to bool or the unknown type, not ${toGoTypeName(program.type)}`;
+}
+
 /** `adapt` gets the nodes in preorder before they are type-checked, and may throw a compile error. */
 export function compileIn(
   target: typeof environment,

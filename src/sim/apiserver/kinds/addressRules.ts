@@ -1,6 +1,7 @@
 /** Validation of IP addresses, CIDRs and port names (apimachinery util/validation, ip.go). */
 
-import type { NameRule } from './metadataRules';
+import { type FieldErrors, validateRange } from './fieldErrors';
+import { type NameRule, validateWith } from './metadataRules';
 
 /**
  * Returns an address as 32 or 128 binary digits, so that a network is a string prefix; '' =
@@ -71,3 +72,29 @@ const PORT_NAME_VIOLATIONS = [
 
 export const checkPortName: NameRule = (name) =>
   PORT_NAME_VIOLATIONS.filter(([pattern]) => pattern.test(name)).map(([, message]) => message);
+
+export function validatePortNumOrName(
+  port: number | string | undefined,
+  field: string,
+): FieldErrors {
+  return typeof port === 'string'
+    ? validateWith(field, port, checkPortName)
+    : validateRange(field, port, 1, 65_535);
+}
+
+/** True unless a list of addresses or CIDRs has at most one of each IP family. */
+export function hasRepeatedFamily(addresses: readonly string[]): boolean {
+  return new Set(addresses.map((address) => address.includes(':'))).size < addresses.length;
+}
+
+/** Warns about an IPv4 CIDR with bits set beyond its prefix (GetWarningsForCIDR). */
+export function getCidrWarnings(field: string, cidr: string): string[] {
+  const [address = '', size] = cidr.split('/');
+  const bits = ipToBits(address);
+  if (bits.length !== 32 || !bits.includes('1', Number(size))) return [];
+  const octets = bits.slice(0, Number(size)).padEnd(32, '0').match(/.{8}/g) ?? [];
+  const network = octets.map((octet) => Number.parseInt(octet, 2)).join('.');
+  return [
+    `${field}: CIDR value "${cidr}" is ambiguous in this context (should be "${network}/${size}" or "${address}/32"?)`,
+  ];
+}

@@ -23,8 +23,14 @@ import {
   validateEnum,
 } from './fieldErrors';
 import { defineTypedKind, type Kind, withField } from './kind';
-import { checkDnsLabel, checkPathSegment, validateRequired } from './metadataRules';
+import {
+  checkDnsLabel,
+  checkPathSegment,
+  validateOptional,
+  validateRequired,
+} from './metadataRules';
 import { applyDeepDefaults, fillMissing } from './podDefaults';
+import { checkContainerResourceName } from './resourceRules';
 
 /** In percent (DefaultCPUUtilization). */
 const DEFAULT_CPU_UTILIZATION = 80;
@@ -194,10 +200,21 @@ function getCpuUtilization({ resource }: Metric): number | undefined {
   return resource?.name === 'cpu' ? resource.target.averageUtilization : undefined;
 }
 
-function validateObjectReference({ kind, name }: ScaleTargetReference, field: string): FieldErrors {
+function validateObjectReference(
+  { kind, name, apiVersion = '' }: ScaleTargetReference,
+  field: string,
+): FieldErrors {
   return [
     ...validateRequired(`${field}.kind`, kind, checkPathSegment),
     ...validateRequired(`${field}.name`, name, checkPathSegment),
+    ...errorsIf(
+      apiVersion.split('/').length > 2,
+      invalidValue(
+        `${field}.apiVersion`,
+        apiVersion,
+        `unexpected GroupVersion string: ${apiVersion}`,
+      ),
+    ),
   ];
 }
 
@@ -271,6 +288,11 @@ function validateMetricSource(
         )
       : NO_ERRORS),
     ...errorsIf(name === '', required(`${field}.name`, 'must specify a resource name')),
+    ...validateOptional(
+      `${field}.name`,
+      container === undefined ? '' : name,
+      checkContainerResourceName,
+    ),
     ...(container === undefined
       ? NO_ERRORS
       : validateRequired(

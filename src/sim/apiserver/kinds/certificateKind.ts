@@ -20,7 +20,7 @@ import {
   validateEach,
   validateEnum,
 } from './fieldErrors';
-import { defineTypedKind, withEmptyStatus, withField } from './kind';
+import { defineTypedKind, type Kind, withEmptyStatus, withField } from './kind';
 import { checkDnsLabel, checkDnsSubdomain } from './metadataRules';
 
 const USAGES =
@@ -193,4 +193,8 @@ function validateCertificate(certificate: string): FieldErrors {
     other || blocks.length === 0,
     invalidValue('status.certificate', '<certificate data>', detail),
   );
+}
+
+export function isCsrStatusWrite({ type }: Kind, subresource: string): boolean {
+  return subresource !== '' && type === 'CertificateSigningRequest';
 }

@@ -16,6 +16,7 @@ import {
   tooLongError,
   validateImmutable,
 } from './fieldErrors';
+import { findJsonSyntaxError } from './jsonSyntax';
 import { defineTypedKind, getField } from './kind';
 import { checkConfigKey, validateWith } from './metadataRules';
 
@@ -115,7 +116,7 @@ function validateSecretType({ type, data = {}, metadata }: Secret): FieldErrors 
     case 'kubernetes.io/dockercfg':
     case 'kubernetes.io/dockerconfigjson': {
       const key = type.replace(/^.*\//, '.');
-      const detail = key in data ? getJsonSyntaxError(atob(data[key] ?? '')) : '';
+      const detail = key in data ? checkDockerConfig(atob(data[key] ?? '')) : '';
       return detail === ''
         ? requireKeys(key)
         : [invalidValue(`data[${key}]`, '<secret contents redacted>', detail)];
@@ -133,19 +134,12 @@ function validateSecretType({ type, data = {}, metadata }: Secret): FieldErrors 
   }
 }
 
-/**
- * Uses Go's message for an invalid first character. Any later error is reported as an unexpected
- * end of input.
- */
-function getJsonSyntaxError(text: string): string {
-  const first = /^\s*([^\s{])/.exec(text)?.[1];
-  if (first !== undefined) return `invalid character '${first}' looking for beginning of value`;
-  try {
-    JSON.parse(text);
-    return '';
-  } catch {
-    return 'unexpected end of JSON input';
-  }
+function checkDockerConfig(text: string): string {
+  const error = findJsonSyntaxError(text);
+  if (error !== '' || /^\s*[{n]/.test(text)) return error;
+  const type =
+    { '[': 'array', '"': 'string', t: 'bool', f: 'bool' }[text.trim().charAt(0)] ?? 'number';
+  return `json: cannot unmarshal ${type} into Go value of type map[string]interface {}`;
 }
 
 function validateImmutableData(object: KubeObject, before: KubeObject | null): FieldErrors {

@@ -1,7 +1,14 @@
 import { isSameJson } from '../../kernel/json';
 import type { Condition, KubeObject } from '../../kube/types';
 import { AGE_COLUMN, type Column, CREATED_AT_COLUMN, NAME_COLUMN } from './columns';
-import { createCustomValidator, validateCrdSchema } from './crdRules';
+import {
+  applyConversionDefaults,
+  type Conversion,
+  createCustomValidator,
+  validateConversion,
+  validateCrdSchema,
+  validateSelectableFields,
+} from './crdRules';
 import {
   errorsIf,
   type FieldErrors,
@@ -13,7 +20,8 @@ import {
   validateImmutable,
 } from './fieldErrors';
 import { defineKind, defineTypedKind, hasSpecChanged, type Kind, type ScalePaths } from './kind';
-import { checkDns1035Label, checkDnsSubdomain, getFinalizerWarnings } from './metadataRules';
+import { checkDns1035Label, checkDnsSubdomain } from './metadataRules';
+import { getFinalizerWarnings } from './objectMetaRules';
 import { applyDeepDefaults } from './podDefaults';
 import { applySchemaDefaults, type CrdSchema } from './schemaRules';
 
@@ -28,7 +36,7 @@ export interface CustomResourceDefinition extends KubeObject {
     readonly names: CrdNames;
     readonly versions: readonly CrdVersion[];
     readonly preserveUnknownFields?: boolean;
-    readonly conversion: { readonly strategy: string };
+    readonly conversion: Conversion;
   };
   readonly status: {
     readonly acceptedNames?: CrdNames;
@@ -58,6 +66,7 @@ interface CrdVersion {
 interface PrinterColumn {
   readonly name: string;
   readonly type: NonNullable<Column['type']> | 'string';
+  readonly format?: string;
   readonly jsonPath: string;
   readonly priority?: number;
 }
@@ -75,11 +84,13 @@ export const crdKind = defineTypedKind<CustomResourceDefinition>({
   isUnconditional: false,
   applyDefaults: (definition) => {
     const { kind } = definition.spec.names;
-    const names = { singular: kind.toLowerCase(), listKind: kind && `${kind}List` };
+    const names = kind ? { singular: kind.toLowerCase(), listKind: `${kind}List` } : {};
     return applyDeepDefaults(definition, {
       spec: {
         names,
-        conversion: { strategy: 'None' },
+        conversion: definition.spec.conversion
+          ? { webhook: applyConversionDefaults }
+          : { strategy: 'None' },
         versions: [{ served: false, storage: false }],
       },
     });
@@ -93,7 +104,7 @@ export const crdKind = defineTypedKind<CustomResourceDefinition>({
     const { name } = definition.metadata;
     return [
       ...errorsIf(
-        before === null && name !== `${names.plural}.${group}`,
+        before === null && name && name !== `${names.plural}.${group}`,
         invalidValue('metadata.name', name, 'must be spec.names.plural+"."+spec.group'),
       ),
       ...validateGroup(group),
@@ -103,7 +114,7 @@ export const crdKind = defineTypedKind<CustomResourceDefinition>({
       ...validateVersions(versions),
       ...validateNames(names),
       ...validatePerVersionFields(versions),
-      ...validateEnum('spec.conversion.strategy', conversion.strategy, ['None', 'Webhook']),
+      ...validateConversion(conversion),
       ...(before === null ? NO_ERRORS : validateCrdUpdate(definition, before)),
       ...validateStoredVersions(definition),
       ...validateApiApproval(definition),
@@ -213,7 +224,17 @@ function validateVersions(versions: readonly CrdVersion[]): FieldErrors {
     ...validateEach(versions, field, ({ schema }, at) =>
       errorsIf(!schema?.openAPIV3Schema, required(`${at}.schema.openAPIV3Schema`)),
     ),
-    ...validateEach(versions, field, ({ name }, at) => validateCrdName(`${at}.name`, name)),
+    ...validateEach(versions, field, ({ name, deprecated, deprecationWarning: warning }, at) => [
+      ...validateCrdName(`${at}.name`, name),
+      ...errorsIf(
+        warning !== undefined && !deprecated,
+        invalidValue(
+          `${at}.deprecationWarning`,
+          warning,
+          'can only be set for deprecated versions',
+        ),
+      ),
+    ]),
     ...errorsIf(
       new Set(versions.map(({ name }) => name)).size < versions.length,
       invalidValue(field, goStructs, 'must contain unique version names'),
@@ -244,7 +265,10 @@ function validatePerVersionFields(versions: readonly CrdVersion[]): FieldErrors 
   return [
     ...validateField('schema', (schema, at) =>
       schema?.openAPIV3Schema
-        ? validateCrdSchema(schema.openAPIV3Schema, `${at}.openAPIV3Schema`)
+        ? [
+            ...validateRootType(schema.openAPIV3Schema, `${at}.openAPIV3Schema`, versions),
+            ...validateCrdSchema(schema.openAPIV3Schema, `${at}.openAPIV3Schema`),
+          ]
         : NO_ERRORS,
     ),
     ...validateField<'subresources'>('subresources', ({ scale } = {}, at) =>
@@ -258,10 +282,42 @@ function validatePerVersionFields(versions: readonly CrdVersion[]): FieldErrors 
           : NO_ERRORS,
       ),
     ),
+    ...validateField<'subresources'>('subresources', ({ scale } = {}, at) => {
+      const path = scale?.labelSelectorPath ?? '';
+      const detail = path.startsWith('.')
+        ? 'should be a json path under either .spec or .status'
+        : 'must be a simple json path starting with .';
+      return errorsIf(
+        !/^(\.(spec|status)\.|$)/.test(path),
+        invalidValue(`${at}.scale.labelSelectorPath`, path, detail),
+      );
+    }),
+    ...validateField('selectableFields', (fields, at) =>
+      validateSelectableFields(
+        fields,
+        at,
+        versions.find((version) => version.selectableFields === fields)?.schema?.openAPIV3Schema,
+      ),
+    ),
     ...validateField('additionalPrinterColumns', (columns, field) =>
       validateEach(columns, field, validatePrinterColumn),
     ),
   ];
+}
+
+function validateRootType(
+  { type = 'object' }: CrdSchema,
+  field: string,
+  versions: readonly CrdVersion[],
+): FieldErrors {
+  return errorsIf(
+    type !== 'object' && versions.some(({ subresources }) => subresources?.status),
+    invalidValue(
+      `${field}.type`,
+      type,
+      'only "object" is allowed as the type at the root of the schema if the status subresource is enabled',
+    ),
+  );
 }
 
 function validateJsonPath(field: string, path: string, root = ''): FieldErrors {
@@ -272,10 +328,11 @@ function validateJsonPath(field: string, path: string, root = ''): FieldErrors {
   return errorsIf(!path.startsWith(`${root}.`), invalidValue(field, path, detail));
 }
 
+const COLUMN_FORMATS = 'byte,date,date-time,double,float,int32,int64,password';
 const COLUMN_TYPES = ['boolean', 'date', 'integer', 'number', 'string'];
 
 function validatePrinterColumn(
-  { name, type, jsonPath }: PrinterColumn,
+  { name, type, format, jsonPath }: PrinterColumn,
   field: string,
 ): FieldErrors {
   const detail = `must be one of ${COLUMN_TYPES.join(',')}`;
@@ -284,6 +341,10 @@ function validatePrinterColumn(
     ...errorsIf(
       !COLUMN_TYPES.includes(type),
       type ? invalidValue(`${field}.type`, type, detail) : required(`${field}.type`, detail),
+    ),
+    ...errorsIf(
+      format && !COLUMN_FORMATS.split(',').includes(format),
+      invalidValue(`${field}.format`, format, `must be one of ${COLUMN_FORMATS}`),
     ),
     ...validateJsonPath(`${field}.JSONPath`, jsonPath),
   ];

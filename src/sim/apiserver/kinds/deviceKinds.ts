@@ -1,60 +1,36 @@
 /**
  * The kinds of dynamic resource allocation (pkg/apis/resource). They are stored, and only a real
- * scheduler acts on them. Validation covers the required fields, not selectors or configuration.
+ * scheduler acts on them.
  */
 
 import type { KubeObject } from '../../kube/types';
 import { AGE_COLUMN, column, NAME_COLUMN } from './columns';
 import {
-  errorsIf,
-  type FieldErrors,
-  invalidValue,
-  required,
-  validateEach,
-  validateImmutable,
-} from './fieldErrors';
-import { defineKind, defineTypedKind, hasSpecChanged, withEmptyStatus } from './kind';
-import { checkDnsLabel, checkDnsSubdomain, validateRequired, validateWith } from './metadataRules';
+  type DeviceClaimSpec,
+  type DeviceClassSpec,
+  type DeviceCount,
+  type ResourceClaim,
+  type ResourceSliceSpec,
+  validateDeviceClaim,
+  validateDeviceClass,
+  validateResourceSlice,
+} from './deviceRules';
+import { validateImmutable } from './fieldErrors';
+import { defineTypedKind, hasSpecChanged, withEmptyStatus } from './kind';
+import { validateTemplateMetadata } from './objectMetaRules';
+import { applyDeepDefaults } from './podDefaults';
 
 const API_VERSION = 'resource.k8s.io/v1';
 
-interface DeviceCount {
-  readonly deviceClassName: string;
-  readonly allocationMode?: string;
-  readonly count?: number;
-}
-
-interface DeviceRequest {
-  readonly name: string;
-  readonly exactly?: DeviceCount;
-  readonly firstAvailable?: readonly DeviceCount[];
-}
-
-interface ClaimSpec {
-  readonly devices?: { readonly requests?: readonly DeviceRequest[] | null };
-}
-
-interface ResourceClaim extends KubeObject {
-  readonly spec: ClaimSpec;
-  readonly status?: { readonly allocation?: object; readonly reservedFor?: readonly object[] };
-}
-
 interface ResourceClaimTemplate extends KubeObject {
-  readonly spec: { readonly metadata?: object; readonly spec: ClaimSpec };
+  readonly spec: { readonly metadata?: object; readonly spec: DeviceClaimSpec };
 }
 
 interface ResourceSlice extends KubeObject {
-  readonly spec: {
-    readonly driver: string;
-    readonly pool: { readonly name: string; readonly resourceSliceCount: number };
-    readonly nodeName?: string;
-    readonly nodeSelector?: object;
-    readonly allNodes?: boolean;
-    readonly perDeviceNodeSelection?: boolean;
-  };
+  readonly spec: ResourceSliceSpec;
 }
 
-export const deviceClassKind = defineKind({
+export const deviceClassKind = defineTypedKind<KubeObject & { readonly spec: DeviceClassSpec }>({
   apiVersion: API_VERSION,
   kind: 'DeviceClass',
   resource: 'deviceclasses',
@@ -62,6 +38,7 @@ export const deviceClassKind = defineKind({
   subresources: [],
   returnsDeleted: true,
   renewed: hasSpecChanged,
+  validate: ({ spec }) => validateDeviceClass(spec),
 });
 
 export const resourceClaimKind = defineTypedKind<ResourceClaim>({
@@ -75,8 +52,8 @@ export const resourceClaimKind = defineTypedKind<ResourceClaim>({
   applyDefaults: (claim) => ({ ...claim, spec: applyClaimDefaults(claim.spec) }),
   prepareForCreate: withEmptyStatus,
   validate: ({ spec }, before) => [
-    ...validateImmutable('spec', spec, before?.spec ?? spec),
-    ...validateClaimSpec(spec, 'spec'),
+    ...validateImmutable('spec', spec, before?.spec ?? spec, 'resource.ResourceClaimSpec'),
+    ...validateDeviceClaim(spec, 'spec'),
   ],
   columns: [NAME_COLUMN, column<ResourceClaim>('State', formatClaimState), AGE_COLUMN],
 });
@@ -93,8 +70,9 @@ export const resourceClaimTemplateKind = defineTypedKind<ResourceClaimTemplate>(
     spec: { metadata: {}, ...template.spec, spec: applyClaimDefaults(template.spec.spec) },
   }),
   validate: ({ spec }, before) => [
-    ...validateImmutable('spec', spec, before?.spec ?? spec),
-    ...validateClaimSpec(spec.spec, 'spec.spec'),
+    ...validateImmutable('spec', spec, before?.spec ?? spec, 'resource.ResourceClaimTemplateSpec'),
+    ...validateTemplateMetadata(spec.metadata, 'spec.metadata'),
+    ...validateDeviceClaim(spec.spec, 'spec.spec'),
   ],
 });
 
@@ -106,26 +84,7 @@ export const resourceSliceKind = defineTypedKind<ResourceSlice>({
   subresources: [],
   returnsDeleted: true,
   renewed: hasSpecChanged,
-  validate: ({ spec }) => [
-    ...errorsIf(spec.driver === '', required('spec.driver')),
-    ...validateWith('spec.driver', spec.driver, checkDnsSubdomain),
-    ...errorsIf(spec.pool.name === '', required('spec.pool.name')),
-    ...errorsIf(
-      spec.pool.resourceSliceCount <= 0,
-      invalidValue(
-        'spec.pool.resourceSliceCount',
-        spec.pool.resourceSliceCount,
-        'must be greater than zero',
-      ),
-    ),
-    ...errorsIf(
-      !(spec.nodeName || spec.nodeSelector || spec.allNodes || spec.perDeviceNodeSelection),
-      required(
-        'spec',
-        'exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required',
-      ),
-    ),
-  ],
+  validate: ({ spec }, before) => validateResourceSlice(spec, before?.spec),
   fields: ({ spec }) => ({ 'spec.nodeName': spec.nodeName ?? '', 'spec.driver': spec.driver }),
   columns: [
     NAME_COLUMN,
@@ -136,7 +95,7 @@ export const resourceSliceKind = defineTypedKind<ResourceSlice>({
   ],
 });
 
-function applyClaimDefaults({ devices = {} }: ClaimSpec): ClaimSpec {
+function applyClaimDefaults({ devices = {} }: DeviceClaimSpec): DeviceClaimSpec {
   const requests = devices.requests?.map(({ exactly, firstAvailable, ...request }) => ({
     ...request,
     ...(exactly && { exactly: applyCountDefaults(exactly) }),
@@ -145,28 +104,10 @@ function applyClaimDefaults({ devices = {} }: ClaimSpec): ClaimSpec {
   return { devices: { ...devices, requests: requests ?? null } };
 }
 
-function applyCountDefaults(request: DeviceCount): DeviceCount {
+function applyCountDefaults<R extends DeviceCount>(input: R): R {
+  const request = applyDeepDefaults(input, { tolerations: [{ operator: 'Equal' }] });
   const { allocationMode = 'ExactCount' } = request;
   return { ...(allocationMode === 'ExactCount' && { count: 1 }), ...request, allocationMode };
-}
-
-function validateClaimSpec({ devices }: ClaimSpec, path: string): FieldErrors {
-  return validateEach(devices?.requests ?? [], `${path}.devices.requests`, (request, field) => {
-    const { name, exactly, firstAvailable } = request;
-    return [
-      ...validateWith(`${field}.name`, name, checkDnsLabel),
-      ...errorsIf(
-        !exactly && !firstAvailable,
-        required(field, 'exactly one of `exactly` or `firstAvailable` is required'),
-      ),
-      ...(exactly ? validateClassName(exactly, `${field}.exactly`) : []),
-      ...validateEach(firstAvailable, `${field}.firstAvailable`, validateClassName),
-    ];
-  });
-}
-
-function validateClassName({ deviceClassName }: DeviceCount, field: string): FieldErrors {
-  return validateRequired(`${field}.deviceClassName`, deviceClassName, checkDnsSubdomain);
 }
 
 /** pkg/printers/internalversion/printers.go, resourceClaimState. */

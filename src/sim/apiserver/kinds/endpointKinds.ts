@@ -2,7 +2,7 @@
 
 import { isSameJson } from '../../kernel/json';
 import type { KubeObject } from '../../kube/types';
-import { checkEndpointIp, checkIpAddress, ipToBits } from './addressRules';
+import { checkEndpointIp, checkIpAddress, ipToBits, validatePortNumOrName } from './addressRules';
 import { AGE_COLUMN, column, joinTruncated, NAME_COLUMN, NONE_CELL } from './columns';
 import {
   duplicate,
@@ -19,13 +19,14 @@ import { defineTypedKind } from './kind';
 import {
   checkDnsLabel,
   checkDnsSubdomain,
+  checkLabelValue,
   checkQualifiedName,
   type NameRule,
+  validateIfSet,
   validateOptional,
   validateWith,
 } from './metadataRules';
 import { applyDeepDefaults, fillMissing } from './podDefaults';
-import { validatePortNumOrName } from './podRules';
 
 interface Port {
   readonly name?: string;
@@ -92,7 +93,7 @@ function validateAddress({ ip, hostname, nodeName }: Address, field: string): Fi
   return [
     ...validateWith(`${field}.ip`, ip, checkIpAddress),
     ...validateOptional(`${field}.hostname`, hostname, checkDnsLabel),
-    ...validateOptional(`${field}.nodeName`, nodeName, checkDnsSubdomain),
+    ...validateIfSet(`${field}.nodeName`, nodeName, checkDnsSubdomain),
     ...validateWith(`${field}.ip`, ip, checkEndpointIp),
   ];
 }
@@ -100,13 +101,18 @@ function validateAddress({ ip, hostname, nodeName }: Address, field: string): Fi
 function validateProtocol({ protocol, appProtocol }: Port, field: string): FieldErrors {
   return [
     ...validateEnum(`${field}.protocol`, protocol, ['SCTP', 'TCP', 'UDP']),
-    ...validateOptional(`${field}.appProtocol`, appProtocol, checkQualifiedName),
+    ...validateIfSet(`${field}.appProtocol`, appProtocol, checkQualifiedName),
   ];
 }
 
+type Hints = readonly { readonly name: string }[];
+
 interface EndpointSlice extends KubeObject {
   readonly addressType: string;
-  readonly endpoints: readonly (Host & { readonly addresses: readonly string[] })[];
+  readonly endpoints: readonly (Host & {
+    readonly addresses: readonly string[];
+    readonly hints?: Partial<Record<'forZones' | 'forNodes', Hints>>;
+  })[];
   readonly ports?: readonly Port[] | null;
 }
 
@@ -119,7 +125,7 @@ export const endpointSliceKind = defineTypedKind<EndpointSlice>({
   applyDefaults: (slice) =>
     fillMissing(
       applyDeepDefaults(slice, {
-        endpoints: [{ conditions: {} }],
+        endpoints: [{ conditions: {}, deprecatedTopology: () => undefined }],
         ports: [{ name: '', protocol: 'TCP' }],
       }),
       { ports: null },
@@ -135,7 +141,7 @@ export const endpointSliceKind = defineTypedKind<EndpointSlice>({
       ? [required('addressType')]
       : validateEnum('addressType', addressType, ['FQDN', 'IPv4', 'IPv6'])),
     ...validateMaxItems('endpoints', endpoints, 1000),
-    ...validateEach(endpoints, 'endpoints', ({ addresses, nodeName, hostname }, field) => [
+    ...validateEach(endpoints, 'endpoints', ({ addresses, nodeName, hostname, hints }, field) => [
       ...errorsIf(
         addresses.length === 0,
         required(`${field}.addresses`, 'must contain at least 1 address'),
@@ -145,8 +151,10 @@ export const endpointSliceKind = defineTypedKind<EndpointSlice>({
         ...validateWith(`${field}.addresses`, address, createFamilyRule(addressType)),
         ...validateWith(at, address, createAddressTypeRule(addressType)),
       ]),
-      ...validateOptional(`${field}.nodeName`, nodeName, checkDnsSubdomain),
-      ...validateOptional(`${field}.hostname`, hostname, checkDnsLabel),
+      ...validateIfSet(`${field}.nodeName`, nodeName, checkDnsSubdomain),
+      ...validateIfSet(`${field}.hostname`, hostname, checkDnsLabel),
+      ...validateHints(hints?.forZones, `${field}.hints.forZones`, checkLabelValue),
+      ...validateHints(hints?.forNodes, `${field}.hints.forNodes`, checkDnsSubdomain),
     ]),
     ...validateEach(ports ?? [], 'ports', (port, at, i) => [
       ...validateOptional(`${at}.name`, port.name, checkDnsLabel),
@@ -196,4 +204,15 @@ function createAddressTypeRule(type: string): NameRule {
     if (type !== 'IPv4' && type !== 'IPv6') return [];
     return (ipToBits(address) === '' ? checkIpAddress : checkEndpointIp)(address);
   };
+}
+
+function validateHints(hints: Hints | undefined, field: string, rule: NameRule): FieldErrors {
+  if (hints && hints.length > 8) return validateMaxItems(field, hints, 8);
+  return validateEach(hints, field, ({ name }, at, i) => [
+    ...errorsIf(
+      hints?.findIndex((other) => other.name === name) !== i,
+      duplicate(`${at}.name`, name),
+    ),
+    ...validateWith(`${at}.name`, name, rule),
+  ]);
 }

@@ -4,6 +4,7 @@ import type { KubeEvent, KubeObject } from '../../kube/types';
 import { type AgeFormatter, column, NAME_COLUMN, wideColumn } from './columns';
 import { validateEvent, validateEventsApiWrite } from './eventRules';
 import { defineKind, type Kind } from './kind';
+import { checkDnsSubdomain, checkPathSegment } from './metadataRules';
 
 export const eventKind = defineKind({
   apiVersion: 'v1',
@@ -12,6 +13,7 @@ export const eventKind = defineKind({
   isNamespaced: true,
   shortNames: ['ev'],
   subresources: [],
+  name: checkPathSegment,
   isCreatedByUpdate: true,
   prepareForCreate: (object) => object,
   prepareForUpdate: (object) => object,
@@ -74,6 +76,7 @@ export const eventsApiKind: Kind = {
   ...eventKind,
   apiVersion: EVENTS_API_VERSION,
   type: 'EventsEvent',
+  name: checkDnsSubdomain,
   applyDefaults: (object) =>
     ({
       ...ZERO_FIELDS,

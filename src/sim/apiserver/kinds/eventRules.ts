@@ -6,6 +6,7 @@
 import { isSameJson } from '../../kernel/json';
 import type { KubeEvent } from '../../kube/types';
 import { errorsIf, type FieldErrors, invalidValue, required } from './fieldErrors';
+import { toInternal } from './goValues';
 import { getField } from './kind';
 import { checkQualifiedName, validateWith } from './metadataRules';
 
@@ -103,7 +104,11 @@ function validateUnchanged(event: KubeEvent, before: KubeEvent): FieldErrors {
     const value = getField(event, field) ?? zero;
     return errorsIf(
       !isSameJson(value, getField(before, field) ?? zero),
-      invalidValue(field.replace('Component', 'Controller'), value, 'field is immutable'),
+      invalidValue(
+        field.replace('Component', 'Controller'),
+        /^(involvedObject|related)$/.test(field) ? toInternal('ObjectReference', value) : value,
+        'field is immutable',
+      ),
     );
   });
 }

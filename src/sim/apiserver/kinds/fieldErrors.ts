@@ -5,6 +5,7 @@
 
 import { isSameJson } from '../../kernel/json';
 import type { StatusCause } from '../../kube/types';
+import { formatGoJson, toInternal } from './goValues';
 
 export type FieldErrors = readonly StatusCause[];
 export const NO_ERRORS: FieldErrors = [];
@@ -21,6 +22,50 @@ export function validateEach<T>(
   rule: (item: T, field: string, position: number) => FieldErrors,
 ): FieldErrors {
   return list?.flatMap((item, i) => rule(item, `${field}[${i}]`, i)) ?? NO_ERRORS;
+}
+
+/** Validates each entry of a map, with paths such as `field[key]`. */
+export function validateEntries<T>(
+  map: Readonly<Record<string, T>> | undefined,
+  field: string,
+  rule: (key: string, value: T, field: string) => FieldErrors,
+): FieldErrors {
+  if (map === undefined) return NO_ERRORS;
+  return Object.entries(map).flatMap(([key, value]) => rule(key, value, `${field}[${key}]`));
+}
+
+/** Reports those of the space-separated fields that are missing or empty. */
+export function requireFields(owner: object, field: string, names: string): FieldErrors {
+  return names
+    .split(' ')
+    .filter((name) => !Object(owner)[name]?.length)
+    .map((name) => required(`${field}.${name}`));
+}
+
+/** Reports those of the space-separated fields that are set. */
+export function forbidFields(
+  owner: object,
+  field: string,
+  names: string,
+  detail: string,
+): FieldErrors {
+  return names
+    .split(' ')
+    .filter((name) => Object(owner)[name] !== undefined)
+    .map((name) => forbiddenField(`${field}.${name}`, detail));
+}
+
+export function notFound(field: string, value: unknown, detail = ''): StatusCause {
+  return createCause(
+    'FieldValueNotFound',
+    field,
+    appendDetail(`Not found: ${formatValue(value)}`, detail),
+  );
+}
+
+/** An "Invalid value" error that leaves the value out (field.OmitValueType). */
+export function invalidField(field: string, detail: string): StatusCause {
+  return createCause('FieldValueInvalid', field, `Invalid value: ${detail}`);
 }
 
 export function tooLongError(field: string, max: number): StatusCause {
@@ -58,8 +103,12 @@ export function invalidValue(field: string, value: unknown, detail: string): Sta
   );
 }
 
-export function duplicate(field: string, value: unknown): StatusCause {
-  return createCause('FieldValueDuplicate', field, `Duplicate value: ${formatValue(value)}`);
+export function duplicate(field: string, value: unknown, detail = ''): StatusCause {
+  return createCause(
+    'FieldValueDuplicate',
+    field,
+    appendDetail(`Duplicate value: ${formatValue(value)}`, detail),
+  );
 }
 
 export function forbiddenField(field: string, detail: string): StatusCause {
@@ -91,6 +140,27 @@ export function validateEnum(
     : [unsupported(field, value, supported)];
 }
 
+/** Like `validateEnum`, but reports an empty value as missing. */
+export function validateRequiredEnum(
+  field: string,
+  value: string | undefined,
+  supported: readonly string[],
+  detail = '',
+): FieldErrors {
+  return value === '' ? [required(field, detail)] : validateEnum(field, value, supported);
+}
+
+export function validateRange(
+  field: string,
+  value: number | undefined,
+  min: number,
+  max: number,
+): FieldErrors {
+  return value !== undefined && (value < min || value > max)
+    ? [invalidValue(field, value, `must be between ${min} and ${max}, inclusive`)]
+    : NO_ERRORS;
+}
+
 /** Matches ValidateNonnegativeField (apimachinery api/validation). */
 export function validateNonNegative(field: string, value: number | undefined): FieldErrors {
   return value !== undefined && value < 0
@@ -98,9 +168,15 @@ export function validateNonNegative(field: string, value: number | undefined): F
     : NO_ERRORS;
 }
 
-/** Matches ValidateImmutableField. */
-export function validateImmutable(field: string, value: unknown, before: unknown): FieldErrors {
-  return isSameJson(value, before) ? NO_ERRORS : [invalidValue(field, value, 'field is immutable')];
+/** Matches ValidateImmutableField. `type` is the name of a struct in internalTypes.json. */
+export function validateImmutable(
+  field: string,
+  value: unknown,
+  before: unknown,
+  type?: string,
+): FieldErrors {
+  if (isSameJson(value, before)) return NO_ERRORS;
+  return [invalidValue(field, type ? toInternal(type, value) : value, 'field is immutable')];
 }
 
 function createCause(reason: string, field: string, message: string): StatusCause {
@@ -113,5 +189,5 @@ function appendDetail(message: string, detail: string): string {
 
 /** Since 1.34, values other than strings are also printed as JSON. */
 function formatValue(value: unknown): string {
-  return value === undefined ? 'null' : JSON.stringify(value);
+  return typeof value === 'string' ? JSON.stringify(value) : formatGoJson(value ?? null);
 }

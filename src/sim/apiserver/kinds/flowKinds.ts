@@ -12,6 +12,7 @@ import {
   invalidValue,
   required,
   unsupported,
+  validateEach,
 } from './fieldErrors';
 import {
   type FlowRule,
@@ -22,6 +23,7 @@ import {
   type Queuing,
 } from './flowObjects';
 import { defineKind, getField, hasSpecChanged, withEmptyStatus, withField } from './kind';
+import { checkDnsLabel, checkDnsSubdomain, validateOptional, validateWith } from './metadataRules';
 
 const COMMON_KIND_FIELDS = {
   apiVersion: 'flowcontrol.apiserver.k8s.io/v1',
@@ -99,6 +101,11 @@ function validateFlowSchema(schema: FlowSchema): FieldErrors {
       unsupported('spec.distinguisherMethod.type', { Type: distinguisher.type }, methods),
     priorityLevelConfiguration.name === '' &&
       required('spec.priorityLevelConfiguration.name', 'must reference a priority level'),
+    ...validateOptional(
+      'spec.priorityLevelConfiguration.name',
+      priorityLevelConfiguration.name,
+      checkDnsSubdomain,
+    ),
     ...rules.flatMap((rule, i) => validateRule(rule, `spec.rules[${i}]`)),
     checkMandatorySpec(schema),
   );
@@ -134,6 +141,18 @@ function validateRule(
           item.resources,
         ),
         checkList(`${field}.namespaces`, 'namespaces', namespaceMessage, item.namespaces),
+        ...validateEach(
+          item.namespaces?.includes('*') ? [] : item.namespaces,
+          `${field}.namespaces`,
+          (name, at) =>
+            checkDnsLabel(name).map((problem) =>
+              invalidValue(
+                at,
+                name,
+                `each member of this list must be '*' or a DNS-1123 label; ${problem}`,
+              ),
+            ),
+        ),
       ];
     }),
     ...nonResourceRules.flatMap(({ verbs, nonResourceURLs }, i) => {
@@ -142,9 +161,23 @@ function validateRule(
       return [
         checkVerbs(field, verbs),
         checkList(`${field}.nonResourceURLs`, 'non-resource URLs', emptyMessage, nonResourceURLs),
+        ...validateEach(
+          nonResourceURLs?.includes('*') ? [] : nonResourceURLs,
+          `${field}.nonResourceURLs`,
+          (url, at) => validateWith(at, url, checkUrlPath),
+        ),
       ];
     }),
   );
+}
+
+/** Matches ValidateNonResourceURLPath. */
+function checkUrlPath(path: string): string[] {
+  if (path === '') return ['must not be empty'];
+  if (!path.startsWith('/')) return ['must start with slash'];
+  if (path.includes(' ')) return ['must not contain white-space'];
+  if (path.includes('//')) return ['must not contain double slash'];
+  return path.replace(/\/\*$/, '').includes('*') ? ['wildcard can only do suffix matching'] : [];
 }
 
 /** `emptyMessage` is the error for an empty list; '' = an empty list is allowed. */
@@ -182,6 +215,7 @@ function validateSubject(subject: FlowSubject, at: string): FieldErrors {
   if (kindField === undefined)
     return [unsupported(`${at}.kind`, subject.kind ?? '', ['Group', 'ServiceAccount', 'User'])];
   const details = subject[kindField];
+  const account = kindField === 'serviceAccount' ? subject.serviceAccount : undefined;
   return collectErrors(
     !details &&
       required(
@@ -189,6 +223,12 @@ function validateSubject(subject: FlowSubject, at: string): FieldErrors {
         `${kindField} is required when subject kind is '${subject.kind}'`,
       ),
     details && !details.name && required(`${at}.${kindField}.name`),
+    ...validateOptional(
+      `${at}.serviceAccount.name`,
+      account?.name === '*' ? '' : account?.name,
+      checkDnsSubdomain,
+    ),
+    ...validateOptional(`${at}.serviceAccount.namespace`, account?.namespace, checkDnsLabel),
     details &&
       kindField === 'serviceAccount' &&
       !subject[kindField]?.namespace &&

@@ -3,6 +3,7 @@
 import { getTimeZoneRule, parseCronSchedule } from '../../kube/cron';
 import type { CronJob, BatchJob as Job } from '../../kube/jobs';
 import { formatHumanDuration, toRunMicros } from '../../kube/time';
+import type { Labels } from '../../kube/types';
 import {
   AGE_COLUMN,
   column,
@@ -20,6 +21,7 @@ import {
   validateEnum,
   validateNonNegative,
 } from './fieldErrors';
+import { toInternal } from './goValues';
 import {
   generateSelector,
   validateGeneratedSelector,
@@ -29,7 +31,7 @@ import {
 import { defineTypedKind, hasSpecChanged, withEmptyStatus, withField } from './kind';
 import { checkDnsLabel, validateWith } from './metadataRules';
 import { validateLabelSelector } from './placementRules';
-import { applyDeepDefaults, applyTemplateDefaults } from './podDefaults';
+import { applyDeepDefaults, applyTemplateDefaults, replaceIfChanged } from './podDefaults';
 import { getNameWarnings, getPodWarnings } from './podWarnings';
 import {
   getWorkloadWarnings,
@@ -40,7 +42,16 @@ import {
 const JOB_TEMPLATE_DEFAULTS = {
   template: applyTemplateDefaults,
   podFailurePolicy: (policy: object) =>
-    applyDeepDefaults(policy, { rules: [{ onPodConditions: [{ status: 'True' }] }] }),
+    applyDeepDefaults(policy, {
+      rules: [
+        {
+          onPodConditions: [
+            (condition: Labels) =>
+              replaceIfChanged(condition, { status: condition.status || 'True' }),
+          ],
+        },
+      ],
+    }),
 };
 
 export const jobKind = defineTypedKind<Job>({
@@ -75,7 +86,9 @@ export const jobKind = defineTypedKind<Job>({
     const { name } = job.metadata;
     const lastPodName = `${name}-${completions - 1}`;
     return [
-      ...(manualSelector || selector === undefined ? NO_ERRORS : validateGeneratedSelector(job)),
+      ...(manualSelector || selector === undefined || before
+        ? NO_ERRORS
+        : validateGeneratedSelector(job)),
       ...validateJobSpec(job.spec, 'spec'),
       ...errorsIf(selector === undefined, required('spec.selector')),
       ...validateLabelSelector(selector, 'spec.selector'),
@@ -174,7 +187,7 @@ export const cronJobKind = defineTypedKind<CronJob>({
         jobSpec.selector !== undefined,
         invalidValue(
           `${JOB_SPEC_PATH}.selector`,
-          jobSpec.selector,
+          toInternal('LabelSelector', jobSpec.selector),
           '`selector` will be auto-generated',
         ),
       ),

@@ -3,10 +3,10 @@
  * (pkg/apis/batch/validation).
  */
 
-import { canonicalJson, isSameJson } from '../../kernel/json';
+import { isSameJson } from '../../kernel/json';
 import type { FailureRule, BatchJob as Job, JobSpec } from '../../kube/jobs';
 import { selectorMatches } from '../../kube/labelSelectors';
-import type { PodTemplate } from '../../kube/types';
+import type { Labels, PodTemplate } from '../../kube/types';
 import {
   duplicate,
   errorsIf,
@@ -20,10 +20,11 @@ import {
   validateImmutable,
   validateNonNegative,
 } from './fieldErrors';
+import { sortKeys, toInternal } from './goValues';
 import { checkQualifiedName, validateDomainPrefixedPath, validateWith } from './metadataRules';
 import { applyDeepDefaults } from './podDefaults';
 import { validatePodTemplate } from './podRules';
-import { withTemplateLabels } from './workloadRules';
+import { isMalformedSelector, withTemplateLabels } from './workloadRules';
 
 const NON_NEGATIVE_FIELDS = [
   'parallelism',
@@ -71,11 +72,17 @@ export function validateGeneratedSelector(job: Job): FieldErrors {
       .filter(([key, value]) => labels[key] !== value)
       .map(([key, value]) => {
         const [field, detail] = [`spec.template.metadata.labels[${key}]`, `must be '${value}'`];
-        return key in labels ? invalidValue(field, labels, detail) : required(field, detail);
+        return key in labels
+          ? invalidValue(field, sortKeys(labels), detail)
+          : required(field, detail);
       }),
     ...errorsIf(
-      !selectorMatches(selector, getGeneratedLabels(job)),
-      invalidValue('spec.selector', selector, '`selector` not auto-generated'),
+      !selectorMatches(selector, getGeneratedLabels(job)) && !isMalformedSelector(selector),
+      invalidValue(
+        'spec.selector',
+        toInternal('LabelSelector', selector),
+        '`selector` not auto-generated',
+      ),
     ),
   ];
 }
@@ -130,7 +137,11 @@ function validateIndexedFields(spec: JobSpec, field: string): FieldErrors {
     return (['backoffLimitPerIndex', 'maxFailedIndexes', 'successPolicy'] as const)
       .filter((name) => spec[name] !== undefined)
       .map((name) =>
-        invalidValue(`${field}.${name}`, spec[name], 'requires indexed completion mode'),
+        invalidValue(
+          `${field}.${name}`,
+          name === 'successPolicy' ? toInternal('batch.SuccessPolicy', spec[name]) : spec[name],
+          'requires indexed completion mode',
+        ),
       );
   const condition = 'when completion mode is Indexed';
   return [
@@ -151,6 +162,40 @@ function validateIndexedFields(spec: JobSpec, field: string): FieldErrors {
         'must be less than or equal to completions',
       ),
     ),
+    ...errorsIf(
+      Number(maxFailedIndexes) > MAX_INDEXED_PARALLELISM,
+      invalidValue(
+        `${field}.maxFailedIndexes`,
+        maxFailedIndexes,
+        `must be less than or equal to ${MAX_INDEXED_PARALLELISM}`,
+      ),
+    ),
+    ...(Number(completions) > MAX_INDEXED_PARALLELISM && spec.backoffLimitPerIndex !== undefined
+      ? validateLargeIndexedJob(spec, field)
+      : NO_ERRORS),
+  ];
+}
+
+/** The lists of indexes in the status must stay small enough for etcd. */
+function validateLargeIndexedJob(spec: JobSpec, field: string): FieldErrors {
+  const condition = `completions are above ${MAX_INDEXED_PARALLELISM} and used with backoff limit per index`;
+  return [
+    ...errorsIf(
+      spec.maxFailedIndexes === undefined,
+      required(
+        `${field}.maxFailedIndexes`,
+        `must be specified when completions is above ${MAX_INDEXED_PARALLELISM}`,
+      ),
+    ),
+    ...(['parallelism', 'maxFailedIndexes'] as const)
+      .filter((name) => Number(spec[name]) > 10_000)
+      .map((name) =>
+        invalidValue(
+          `${field}.${name}`,
+          spec[name],
+          `must be less than or equal to 10000 when ${condition}`,
+        ),
+      ),
   ];
 }
 
@@ -204,7 +249,7 @@ function validateSuccessPolicy(
 }
 
 /** Returns the number of indexes in a list such as `0,2-5`, or an error message. */
-function countIndexes(text: string, completions: number): number | string {
+export function countIndexes(text: string, completions: number): number | string {
   let [count, last] = [0, -1];
   for (const part of text.split(',')) {
     const ends = part.split('-');
@@ -223,7 +268,7 @@ function countIndexes(text: string, completions: number): number | string {
 }
 
 /** Requires one of the supported values, and lists them for an empty value too. */
-function validateRequiredEnum(
+function validateListedEnum(
   field: string,
   value: string,
   supported: readonly string[],
@@ -242,7 +287,7 @@ function validateFailureRule(
     ? 'specifying both OnExitCodes and OnPodConditions is not supported'
     : 'specifying one of OnExitCodes and OnPodConditions is required';
   return [
-    ...validateRequiredEnum(`${field}.action`, action, ['Count', 'FailIndex', 'FailJob', 'Ignore']),
+    ...validateListedEnum(`${field}.action`, action, ['Count', 'FailIndex', 'FailJob', 'Ignore']),
     ...errorsIf(
       action === 'FailIndex' && spec.backoffLimitPerIndex === undefined,
       invalidValue(`${field}.action`, action, 'requires the backoffLimitPerIndex to be set'),
@@ -252,7 +297,7 @@ function validateFailureRule(
       : NO_ERRORS),
     ...validateEach(onPodConditions, `${field}.onPodConditions`, ({ type, status }, at) => [
       ...validateWith(`${at}.type`, type, checkQualifiedName),
-      ...validateRequiredEnum(`${at}.status`, status, ['False', 'True', 'Unknown']),
+      ...validateListedEnum(`${at}.status`, status, ['False', 'True', 'Unknown']),
     ]),
     ...errorsIf(!onExitCodes === !onPodConditions, {
       reason: 'FieldValueInvalid',
@@ -270,7 +315,7 @@ function validateOnExitCodes(
   const names = [...spec.containers, ...(spec.initContainers ?? [])].map(({ name }) => name);
   const valuesField = `${field}.values`;
   return [
-    ...validateRequiredEnum(`${field}.operator`, operator, ['In', 'NotIn']),
+    ...validateListedEnum(`${field}.operator`, operator, ['In', 'NotIn']),
     ...errorsIf(
       containerName !== undefined && !names.includes(containerName),
       invalidValue(
@@ -281,7 +326,7 @@ function validateOnExitCodes(
     ),
     ...errorsIf(
       values.length === 0,
-      invalidValue(valuesField, values, 'at least one value is required'),
+      invalidValue(valuesField, null, 'at least one value is required'),
     ),
     ...validateEach(values, valuesField, (code, at, i) => [
       ...errorsIf(
@@ -297,6 +342,10 @@ function validateOnExitCodes(
   ];
 }
 
+const POLICY_TYPES: Labels = {
+  podFailurePolicy: 'batch.PodFailurePolicy',
+  successPolicy: 'batch.SuccessPolicy',
+};
 const IMMUTABLE_FIELDS = [
   'completionMode',
   'podFailurePolicy',
@@ -323,11 +372,19 @@ export function validateJobUpdate(spec: JobSpec, { spec: old, status }: Job): Fi
           ),
         )
       : validateImmutable('spec.completions', completions, old.completions)),
-    ...validateImmutable('spec.selector', spec.selector, old.selector),
+    ...validateImmutable('spec.selector', spec.selector, old.selector, 'LabelSelector'),
     ...(isSameJson(getImmutablePart(spec.template), getImmutablePart(old.template))
       ? NO_ERRORS
-      : [invalidValue('spec.template', toGoTemplate(spec.template), 'field is immutable')]),
-    ...IMMUTABLE_FIELDS.flatMap((name) => validateImmutable(`spec.${name}`, spec[name], old[name])),
+      : [
+          invalidValue(
+            'spec.template',
+            toInternal('PodTemplateSpec', spec.template),
+            'field is immutable',
+          ),
+        ]),
+    ...IMMUTABLE_FIELDS.flatMap((name) =>
+      validateImmutable(`spec.${name}`, spec[name], old[name], POLICY_TYPES[name]),
+    ),
   ];
 }
 
@@ -335,58 +392,4 @@ function omitSchedulingFields({ spec }: PodTemplate): PodTemplate {
   const { nodeSelector, tolerations, schedulingGates, ...rest } = spec;
   const { nodeAffinity, ...affinity } = spec.affinity ?? {};
   return { spec: { ...rest, affinity } };
-}
-
-/**
- * The real server prints a template as its internal struct (pkg/apis/core/types.go): fields in
- * order, each with its zero value (null unless given here). Structs are keyed by the field that
- * holds them. For other structs, only the fields that are set are printed.
- */
-const CONTAINER_STRUCT = `Name="" Image="" Command Args WorkingDir="" Ports EnvFrom Env Resources ResizePolicy RestartPolicy
-  RestartPolicyRules VolumeMounts VolumeDevices LivenessProbe ReadinessProbe StartupProbe Lifecycle TerminationMessagePath
-  TerminationMessagePolicy ImagePullPolicy SecurityContext Stdin=false StdinOnce=false TTY=false`;
-const GO_STRUCTS: Readonly<Record<string, string>> = {
-  Spec: `Volumes InitContainers Containers EphemeralContainers RestartPolicy TerminationGracePeriodSeconds
-    ActiveDeadlineSeconds DNSPolicy NodeSelector ServiceAccountName="" AutomountServiceAccountToken NodeName=""
-    SecurityContext ImagePullSecrets Hostname="" Subdomain="" SetHostnameAsFQDN Affinity SchedulerName Tolerations
-    HostAliases PriorityClassName="" Priority PreemptionPolicy DNSConfig ReadinessGates RuntimeClassName Overhead
-    EnableServiceLinks TopologySpreadConstraints OS SchedulingGates ResourceClaims Resources HostnameOverride`,
-  'Spec.SecurityContext': `HostNetwork=false HostPID=false HostIPC=false ShareProcessNamespace HostUsers SELinuxOptions
-    WindowsOptions RunAsUser RunAsGroup RunAsNonRoot SupplementalGroups SupplementalGroupsPolicy FSGroup
-    FSGroupChangePolicy Sysctls SeccompProfile AppArmorProfile SELinuxChangePolicy`,
-  Containers: CONTAINER_STRUCT,
-  InitContainers: CONTAINER_STRUCT,
-  Resources: 'Limits Requests Claims',
-  Env: 'Name Value="" ValueFrom',
-  Ports: 'Name="" HostPort=0 ContainerPort Protocol HostIP=""',
-};
-
-function toGoTemplate({ metadata = {}, spec }: PodTemplate): object {
-  // In the internal type, the host namespace fields belong to the security context.
-  const securityContext = {
-    ...spec,
-    ...(spec as { readonly securityContext?: object }).securityContext,
-  };
-  return {
-    ...JSON.parse(canonicalJson(metadata)),
-    Spec: toGoStruct({ ...spec, securityContext }, 'Spec'),
-  };
-}
-
-function toGoStruct(value: unknown, name: string, parent = ''): unknown {
-  const fields = GO_STRUCTS[`${parent}.${name}`] ?? GO_STRUCTS[name];
-  if (fields === undefined || !value) return value;
-  if (Array.isArray(value)) return value.map((item) => toGoStruct(item, name));
-  const valuesByName = new Map(
-    Object.entries(value).map(([key, item]) => [key.toLowerCase(), item]),
-  );
-  return Object.fromEntries(
-    fields.split(/\s+/).map((text) => {
-      const [field = '', zero = 'null'] = text.split('=');
-      return [
-        field,
-        toGoStruct(valuesByName.get(field.toLowerCase()), field, name) ?? JSON.parse(zero),
-      ];
-    }),
-  );
 }

@@ -85,16 +85,11 @@ export interface Kind extends Resource {
    */
   readonly grace: ((object: KubeObject, requested: number | undefined) => number) | null;
   /**
-   * Allocates unique values such as IP addresses; null = none needed. `randomBelow` returns a
-   * random integer below a bound. A string result means that the range is exhausted.
+   * Allocates unique values such as IP addresses; null = none needed. A string result is an
+   * internal error.
    */
   readonly allocated:
-    | ((
-        object: KubeObject,
-        others: readonly KubeObject[],
-        randomBelow: (bound: number) => number,
-        range: AddressRange,
-      ) => KubeObject | FieldErrors | string)
+    | ((object: KubeObject, allocator: Allocator) => KubeObject | FieldErrors | string)
     | null;
   /** True if PUT creates a missing object. */
   readonly isCreatedByUpdate: boolean;
@@ -125,6 +120,17 @@ export interface ScalePaths {
   readonly specReplicasPath: string;
   readonly statusReplicasPath: string;
   readonly labelSelectorPath?: string;
+}
+
+export interface Allocator {
+  /** Null on create. */
+  readonly before: KubeObject | null;
+  /** All objects of the kind. */
+  readonly others: readonly KubeObject[];
+  /** Returns a random integer below a bound. */
+  readonly randomBelow: (bound: number) => number;
+  readonly range: AddressRange;
+  readonly isDryRun: boolean;
 }
 
 /** The range of --service-cluster-ip-range, as numbers. */

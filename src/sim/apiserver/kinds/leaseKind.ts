@@ -4,6 +4,7 @@ import type { Lease } from '../../kube/types';
 import { AGE_COLUMN, column, NAME_COLUMN } from './columns';
 import { invalidValue, NO_ERRORS } from './fieldErrors';
 import { defineKind } from './kind';
+import { fillMissing } from './podDefaults';
 
 export const leaseKind = defineKind({
   apiVersion: 'coordination.k8s.io/v1',
@@ -14,6 +15,7 @@ export const leaseKind = defineKind({
   isCreatedByUpdate: true,
   // Renewals must carry the latest resourceVersion, which guarantees a single leader.
   isUnconditional: false,
+  applyDefaults: (object) => fillMissing(object, { spec: {} }),
   prepareForCreate: (object) => object,
   prepareForUpdate: (object) => object,
   validate: (object) => {

@@ -1,17 +1,10 @@
 /**
- * Validation of names, labels and other object metadata (apimachinery util/validation and
+ * Validation of names, labels and annotations (apimachinery util/validation and
  * api/validation).
  */
 
-import type { KubeObject, Labels, ObjectMeta, OwnerReference } from '../../kube/types';
-import {
-  type FieldErrors,
-  forbiddenField,
-  invalidValue,
-  NO_ERRORS,
-  required,
-  tooLongError,
-} from './fieldErrors';
+import type { Labels } from '../../kube/types';
+import { type FieldErrors, invalidValue, NO_ERRORS, required, tooLongError } from './fieldErrors';
 
 /** Returns the problems with a name; an empty list means that it is valid. */
 export type NameRule = (name: string) => readonly string[];
@@ -85,6 +78,28 @@ export const checkDnsLabel: NameRule = (name) => [
     ? []
     : [SUBDOMAIN_PATTERN.test(name) ? 'must not contain dots' : DNS_LABEL_ERROR]),
 ];
+const SEARCH_LABEL_FORMAT = `_?[a-z0-9]([-_a-z0-9]*[a-z0-9])?`;
+const SEARCH_DOMAIN_FORMAT = `${SEARCH_LABEL_FORMAT}(\\.${SEARCH_LABEL_FORMAT})*`;
+
+/** A DNS search domain may contain underscores (IsDNS1123SubdomainWithUnderscore). */
+export const checkSearchDomain: NameRule = (name) => [
+  ...checkMaxLength(name, 253),
+  ...(toAnchoredRegExp(SEARCH_DOMAIN_FORMAT).test(name)
+    ? []
+    : [
+        formatRegexError(
+          "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '_', '-' or '.', and must start and end with an alphanumeric character",
+          SUBDOMAIN_FORMAT,
+          'example.com',
+        ),
+      ]),
+];
+
+/** The prefix of a name may end with a dash. */
+export function maskTrailingDash(prefix: string): string {
+  return prefix.replace(/.-$/, 'a');
+}
+
 export const checkDns1035Label: NameRule = (name) => [
   ...checkMaxLength(name, 63),
   ...(DNS_1035_PATTERN.test(name) ? [] : [DNS_1035_ERROR]),
@@ -136,6 +151,15 @@ export function validateOptional(
   rule: NameRule,
 ): FieldErrors {
   return value ? validateWith(field, value, rule) : NO_ERRORS;
+}
+
+/** For a pointer field, whose empty value is validated too. */
+export function validateIfSet(
+  field: string,
+  value: string | undefined,
+  rule: NameRule,
+): FieldErrors {
+  return value === undefined ? NO_ERRORS : validateWith(field, value, rule);
 }
 
 /** Like `validateWith`, but reports a missing value. */
@@ -190,7 +214,8 @@ export function validateDomainPrefixedPath(field: string, text: string): FieldEr
     : validateWith(field, domain, checkDnsSubdomain);
 }
 
-export function validateLabels(field: string, labels: Labels = {}): FieldErrors {
+export function validateLabels(field: string, labels?: Labels): FieldErrors {
+  if (labels === undefined) return NO_ERRORS;
   return Object.entries(labels).flatMap(([key, value]) => [
     ...validateWith(field, key, checkQualifiedName),
     ...validateWith(field, value, checkLabelValue),
@@ -209,108 +234,4 @@ export function validateAnnotations(field: string, annotations: Labels = {}): Fi
   return size <= MAX_ANNOTATION_BYTES
     ? keyErrors
     : [...keyErrors, tooLongError(field, MAX_ANNOTATION_BYTES)];
-}
-
-/**
- * Validates metadata on create, or on update from `before`. Unchanged fields are not validated
- * again.
- */
-export function validateObjectMeta(
-  { metadata }: KubeObject,
-  before: KubeObject | null,
-  rule: NameRule,
-  isCustom = false,
-): FieldErrors {
-  const old = before?.metadata;
-  const causes =
-    old === undefined ? validateName(metadata, rule) : validateNoNewFinalizers(metadata, old);
-  const { labels, annotations, ownerReferences, finalizers } = metadata;
-  return [
-    ...causes,
-    ...(old !== undefined && labels === old.labels
-      ? NO_ERRORS
-      : validateLabels('metadata.labels', labels)),
-    ...(old !== undefined && annotations === old.annotations
-      ? NO_ERRORS
-      : validateAnnotations('metadata.annotations', annotations)),
-    ...validateOwnerReferences(ownerReferences),
-    ...(old !== undefined && finalizers === old.finalizers
-      ? NO_ERRORS
-      : validateFinalizers(isCustom, finalizers)),
-  ];
-}
-
-function validateName({ name, generateName = '' }: ObjectMeta, rule: NameRule): FieldErrors {
-  if (name === '') return [required('metadata.name', 'name or generateName is required')];
-  const prefix = generateName.replace(/-$/, 'a');
-  return [
-    ...(prefix === '' ? NO_ERRORS : validateWith('metadata.generateName', prefix, rule)),
-    ...validateWith('metadata.name', name, rule),
-  ];
-}
-
-function validateNoNewFinalizers({ finalizers = [] }: ObjectMeta, old: ObjectMeta): FieldErrors {
-  if (old.deletionTimestamp === undefined) return NO_ERRORS;
-  const added = finalizers.filter((finalizer) => old.finalizers?.includes(finalizer) !== true);
-  if (added.length === 0) return NO_ERRORS;
-  const finalizerList = added.map((finalizer) => JSON.stringify(finalizer)).join(', ');
-  const detail = `no new finalizers can be added if the object is being deleted, found new finalizers []string{${finalizerList}}`;
-  return [forbiddenField('metadata.finalizers', detail)];
-}
-
-function validateOwnerReferences(owners: readonly OwnerReference[] = []): FieldErrors {
-  const field = 'metadata.ownerReferences';
-  const emptyFieldErrors = owners
-    .flatMap((owner) =>
-      (['apiVersion', 'kind', 'name', 'uid'] as const).filter((name) => owner[name] === ''),
-    )
-    .map((name) =>
-      invalidValue(
-        `${field}.${name}`,
-        '',
-        `${name === 'apiVersion' ? 'version ' : ''}must not be empty`,
-      ),
-    );
-  const [first, second] = owners.filter(({ controller }) => controller === true);
-  if (first === undefined || second === undefined) return emptyFieldErrors;
-  const [a, b] = [first, second].map(({ kind, name }) => `${kind}/${name}`);
-  const detail = `Only one reference can have Controller set to true. Found "true" in references for ${a} and ${b}`;
-  return [...emptyFieldErrors, invalidValue(field, owners, detail)];
-}
-
-/** Finalizers that need no domain prefix (pkg/apis/core/helper, standardFinalizers). */
-const STANDARD_FINALIZERS = new Set(['kubernetes', 'orphan', 'foregroundDeletion']);
-
-/** Unqualified finalizers are errors on built-in kinds, but only warnings on custom resources. */
-export function getFinalizerWarnings(
-  { metadata }: KubeObject,
-  before: KubeObject | null,
-): string[] {
-  return (metadata.finalizers ?? [])
-    .filter(
-      (finalizer) =>
-        !finalizer.includes('/') &&
-        !STANDARD_FINALIZERS.has(finalizer) &&
-        !before?.metadata.finalizers?.includes(finalizer),
-    )
-    .map(
-      (finalizer) =>
-        `metadata.finalizers: "${finalizer}": prefer a domain-qualified finalizer name ${finalizer.includes('.') ? 'including a path (/) ' : ''}to avoid accidental conflicts with other finalizer writers`,
-    );
-}
-
-function validateFinalizers(isCustom: boolean, finalizers: readonly string[] = []): FieldErrors {
-  return finalizers.flatMap((finalizer, i) => {
-    const field = `metadata.finalizers[${i}]`;
-    const nameErrors = validateWith(field, finalizer, checkQualifiedName);
-    if (
-      isCustom ||
-      nameErrors.length > 0 ||
-      finalizer.includes('/') ||
-      STANDARD_FINALIZERS.has(finalizer)
-    )
-      return nameErrors;
-    const detail = 'name is neither a standard finalizer name nor is it fully qualified';
-    return [invalidValue(field, finalizer, detail)];
-  });
 }

@@ -3,7 +3,9 @@
 import type { Namespace } from '../../kube/types';
 import { AGE_COLUMN, column, NAME_COLUMN } from './columns';
 import { defineKind, getField, preserveStatus, withField } from './kind';
-import { checkDnsLabel } from './metadataRules';
+import { checkDnsLabel, checkQualifiedName, validateWith } from './metadataRules';
+import { checkKubeFinalizer } from './objectMetaRules';
+import { fillMissing } from './podDefaults';
 
 /** This label lets selectors match any namespace by name (SetDefaults_Namespace). */
 const NAME_LABEL = 'kubernetes.io/metadata.name';
@@ -38,6 +40,17 @@ export const namespaceKind = defineKind({
   // `spec.finalizers` is written through the `finalize` subresource.
   prepareForUpdate: (object, before) =>
     preserveStatus(withField(object, 'spec', getField(before, 'spec')), before),
+  applyStatusDefaults: (object) =>
+    withField(
+      object,
+      'status',
+      fillMissing((object as Namespace).status ?? {}, { phase: 'Active' }),
+    ),
+  validate: (object) =>
+    ((object as Namespace).spec?.finalizers ?? []).flatMap((name) => [
+      ...validateWith('spec.finalizers', name, checkQualifiedName),
+      ...validateWith('spec.finalizers', name, checkKubeFinalizer),
+    ]),
   fields: (object) => ({ 'status.phase': (object as Namespace).status?.phase ?? '' }),
   columns: [
     NAME_COLUMN,

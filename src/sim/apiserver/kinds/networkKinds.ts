@@ -4,7 +4,13 @@
  */
 
 import type { KubeObject, LabelSelector, Service } from '../../kube/types';
-import { checkCidr, checkPortName, cidrToPrefix, ipToBits } from './addressRules';
+import {
+  checkCidr,
+  checkPortName,
+  cidrToPrefix,
+  ipToBits,
+  validatePortNumOrName,
+} from './addressRules';
 import {
   AGE_COLUMN,
   column,
@@ -33,13 +39,13 @@ import {
   checkPathSegment,
   checkWildcardHost,
   validateDomainPrefixedPath,
+  validateIfSet,
   validateOptional,
   validateRequired,
   validateWith,
 } from './metadataRules';
 import { validateLabelSelector } from './placementRules';
 import { applyDeepDefaults, fillMissing } from './podDefaults';
-import { validatePortNumOrName } from './podRules';
 
 const COMMON_KIND_FIELDS = { apiVersion: 'networking.k8s.io/v1', renewed: hasSpecChanged };
 
@@ -56,7 +62,7 @@ export interface Ingress extends KubeObject, Pick<Service, 'status'> {
 }
 interface IngressPath {
   readonly path?: string;
-  readonly pathType: string;
+  readonly pathType?: string;
   readonly backend: Backend;
 }
 interface Backend {
@@ -156,7 +162,7 @@ function validateIngressPath(
   { path = '', pathType, backend }: IngressPath,
   field: string,
 ): FieldErrors {
-  if (pathType === '') return [required(`${field}.pathType`, 'pathType must be specified')];
+  if (pathType === undefined) return [required(`${field}.pathType`, 'pathType must be specified')];
   const isPlain = pathType === 'Exact' || pathType === 'Prefix';
   const mustBeAbsolute = isPlain || (pathType === 'ImplementationSpecific' && path !== '');
   const problems = [
@@ -247,7 +253,10 @@ function validateClassParameters(parameters: Reference): FieldErrors {
     ...validateTypedReference(parameters, 'spec.parameters'),
     ...validateEnum('spec.parameters.scope', scope, ['Cluster', 'Namespace']),
     ...(scope === 'Namespace'
-      ? validateRequired(field, namespace, checkDnsLabel, detail)
+      ? [
+          ...errorsIf(namespace === undefined, required(field, detail)),
+          ...validateIfSet(field, namespace, checkDnsLabel),
+        ]
       : NO_ERRORS),
     ...errorsIf(scope === 'Cluster' && namespace !== undefined, forbiddenField(field, detail)),
   ];
@@ -318,8 +327,9 @@ function validatePolicyRule({ ports, from, to }: NetworkPolicyRule, field: strin
   return [
     ...validateEach(ports, `${field}.ports`, ({ protocol, port, endPort }, at) => [
       ...validateEnum(`${at}.protocol`, protocol, ['TCP', 'UDP', 'SCTP']),
-      ...validatePortNumOrName(port, `${at}.port`),
+      ...validatePortNumOrName(typeof port === 'number' ? port : undefined, `${at}.port`),
       ...(endPort === undefined ? NO_ERRORS : validateEndPort(port, endPort, `${at}.endPort`)),
+      ...validatePortNumOrName(typeof port === 'string' ? port : undefined, `${at}.port`),
     ]),
     ...validateEach(from, `${field}.from`, validatePeer),
     ...validateEach(to, `${field}.to`, validatePeer),

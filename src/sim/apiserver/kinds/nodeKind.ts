@@ -1,14 +1,11 @@
 /** The Node kind: defaults, validation and table columns. */
 
 import type { Labels, Node } from '../../kube/types';
-import { checkCidr } from './addressRules';
 import { AGE_COLUMN, column, NAME_COLUMN, NONE_CELL, wideColumn } from './columns';
-import { type FieldErrors, forbiddenField, invalidValue, NO_ERRORS, required } from './fieldErrors';
-import { defineKind } from './kind';
-import { validateWith } from './metadataRules';
-import { validateTaint } from './podRules';
+import { defineKind, type Kind } from './kind';
+import { validateNewNode, validateNodeUpdate } from './nodeRules';
 
-export const nodeKind = defineKind({
+export const nodeKind: Kind = defineKind({
   apiVersion: 'v1',
   kind: 'Node',
   resource: 'nodes',
@@ -24,14 +21,13 @@ export const nodeKind = defineKind({
   },
   // A kubelet registers its node with a status, so the status is kept on create.
   prepareForCreate: (object) => object,
-  validate: (object, before) => {
-    const [{ spec }, old] = [object as Node, (before as Node | null)?.spec];
-    if (spec === old) return NO_ERRORS;
-    return [
-      ...(spec.taints === old?.taints ? NO_ERRORS : validateNodeTaints(spec.taints)),
-      ...validateWriteOnceFields(spec, old),
-    ];
-  },
+  applyStatusDefaults: (object) => nodeKind.applyDefaults(object),
+  validate: (object, before) =>
+    before ? validateNodeUpdate(object as Node, before as Node) : validateNewNode(object as Node),
+  getWarnings: (object) =>
+    'externalID' in (object as Node).spec
+      ? ['spec.externalID: this field is deprecated, and is unused by Kubernetes']
+      : [],
   fields: (object) => ({
     'spec.unschedulable': String((object as Node).spec.unschedulable === true),
   }),
@@ -86,14 +82,6 @@ function withStatusDefaults(status: Partial<Node['status']> = {}): Partial<Node[
   };
 }
 
-function validateNodeTaints(taints: Node['spec']['taints'] = []): FieldErrors {
-  return taints.flatMap((taint, i) => {
-    // The real server reports taints under `metadata`, although they are in `spec`.
-    const field = `metadata.taints[${i}]`;
-    return taint.key === '' ? [required(`${field}.key`)] : validateTaint(taint, field);
-  });
-}
-
 const UNKNOWN = '<unknown>';
 
 /** An Unknown Ready condition prints as NotReady, like a False one. */
@@ -126,37 +114,4 @@ function syncPodCidrs(spec: Node['spec']): Node['spec'] {
   const { podCIDR, podCIDRs: [first] = [] } = spec;
   if (podCIDR) return podCIDR === first ? spec : { ...spec, podCIDRs: [podCIDR] };
   return first ? { ...spec, podCIDR: first } : spec;
-}
-
-type NodeSpecWithProvider = Node['spec'] & { readonly providerID?: string };
-
-/** Validates podCIDRs and providerID, which cannot change once set. */
-function validateWriteOnceFields(
-  spec: NodeSpecWithProvider,
-  old: NodeSpecWithProvider = {},
-): FieldErrors {
-  const { podCIDRs = [] } = spec;
-  const causes = podCIDRs.flatMap((cidr, i) =>
-    validateWith(`spec.podCIDRs[${i}]`, cidr, checkCidr),
-  );
-  if (new Set(podCIDRs.map((cidr) => cidr.includes(':'))).size < podCIDRs.length)
-    causes.push(
-      invalidValue(
-        'spec.podCIDRs',
-        podCIDRs,
-        'may specify no more than one CIDR for each IP family',
-      ),
-    );
-  for (const [field, displayName] of [
-    ['podCIDRs', 'podCIDR'],
-    ['providerID', 'providerID'],
-  ] as const)
-    if (old[field]?.length && `${old[field]}` !== `${spec[field]}`)
-      causes.push(
-        forbiddenField(
-          `spec.${field}`,
-          `node updates may not change ${displayName} except from "" to valid`,
-        ),
-      );
-  return causes;
 }

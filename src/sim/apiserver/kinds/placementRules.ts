@@ -14,15 +14,18 @@ import type {
 } from '../../kube/types';
 import {
   duplicate,
+  errorsIf,
   type FieldErrors,
   forbiddenField,
   invalidValue,
   NO_ERRORS,
   required,
+  validateEach,
   validateEnum,
 } from './fieldErrors';
 import {
   checkDnsLabel,
+  checkDnsSubdomain,
   checkLabelValue,
   checkQualifiedName,
   validateLabels,
@@ -54,7 +57,7 @@ export function validateAffinity(
       const at = `${field}.nodeAffinity.${PREFERRED}[${i}]`;
       return [
         ...validateWeight(weight, `${at}.weight`),
-        ...validateNodeSelectorTerm(preference, `${at}.preference`),
+        ...validateNodeSelectorTerm(preference, `${at}.preference`, true),
       ];
     }),
     ...validatePodAffinity(podAffinity, 'podAffinity'),
@@ -90,14 +93,42 @@ function validatePodAffinityTerm(term: PodAffinityTerm, field: string): FieldErr
   ];
 }
 
+/** Matches ValidateMatchLabelKeysAndMismatchLabelKeys. The keys have been merged into the selector. */
 function validateMatchLabelKeys(term: PodAffinityTerm, field: string): FieldErrors {
-  return (['matchLabelKeys', 'mismatchLabelKeys'] as const).flatMap((name) =>
-    term[name] !== undefined && term.labelSelector === undefined
-      ? [forbiddenField(`${field}.${name}`, 'must not be specified when labelSelector is not set')]
-      : (term[name] ?? []).flatMap((key, i) =>
-          validateWith(`${field}.${name}[${i}]`, key, checkQualifiedName),
-        ),
-  );
+  const { labelSelector, matchLabelKeys = [], mismatchLabelKeys = [] } = term;
+  const keys = Object.keys(labelSelector?.matchLabels ?? {});
+  const repeated = (labelSelector?.matchExpressions ?? []).flatMap(({ key }) => {
+    const isRepeated = matchLabelKeys.includes(key) && keys.includes(key);
+    keys.push(key);
+    return isRepeated ? key : [];
+  });
+  return [
+    ...(['matchLabelKeys', 'mismatchLabelKeys'] as const).flatMap((name) =>
+      term[name] !== undefined && labelSelector === undefined
+        ? [
+            forbiddenField(
+              `${field}.${name}`,
+              'must not be specified when labelSelector is not set',
+            ),
+          ]
+        : validateEach(term[name], `${field}.${name}`, (key, at) =>
+            validateWith(at, key, checkQualifiedName),
+          ),
+    ),
+    ...repeated.map((key) =>
+      invalidValue(
+        `${field}[${matchLabelKeys.lastIndexOf(key)}]`,
+        key,
+        'exists in both matchLabelKeys and labelSelector',
+      ),
+    ),
+    ...validateEach(matchLabelKeys, `${field}.matchLabelKeys`, (key, at) =>
+      errorsIf(
+        mismatchLabelKeys.includes(key),
+        invalidValue(at, key, 'exists in both matchLabelKeys and mismatchLabelKeys'),
+      ),
+    ),
+  ];
 }
 
 /** apimachinery apis/meta/v1/validation, ValidateLabelSelector. */
@@ -113,7 +144,10 @@ export function validateLabelSelector(
       return [
         // Only node selectors support numeric operators.
         ...(operator === 'Gt' || operator === 'Lt'
-          ? invalidOperator(operator, at)
+          ? [
+              ...invalidOperator(operator, at),
+              ...validateWith(`${at}.key`, requirement.key, checkQualifiedName),
+            ]
           : validateRequirement(requirement, at)),
         ...values.flatMap((value, j) => validateWith(`${at}.values[${j}]`, value, checkLabelValue)),
       ];
@@ -124,11 +158,15 @@ export function validateLabelSelector(
 function validateNodeSelectorTerm(
   { matchExpressions = [], matchFields = [] }: NodeSelectorTerm,
   field: string,
+  allowsAnyValue = false,
 ): FieldErrors {
   return [
-    ...matchExpressions.flatMap((requirement, i) =>
-      validateRequirement(requirement, `${field}.matchExpressions[${i}]`),
-    ),
+    ...validateEach(matchExpressions, `${field}.matchExpressions`, (requirement, at) => [
+      ...validateRequirement(requirement, at),
+      ...validateEach(allowsAnyValue ? [] : requirement.values, `${at}.values`, (value, at) =>
+        validateWith(at, value, checkLabelValue),
+      ),
+    ]),
     ...matchFields.flatMap((requirement, i) =>
       validateNodeFieldRequirement(requirement, `${field}.matchFields[${i}]`),
     ),
@@ -136,7 +174,7 @@ function validateNodeSelectorTerm(
 }
 
 function validateNodeFieldRequirement(
-  { key, operator, values = [] }: Requirement,
+  { key, operator = '' as Requirement['operator'], values = [] }: Requirement,
   field: string,
 ): FieldErrors {
   const detail =
@@ -145,7 +183,9 @@ function validateNodeFieldRequirement(
   return [
     ...(operator === 'In' || operator === 'NotIn' ? countErrors : invalidOperator(operator, field)),
     ...(key === 'metadata.name'
-      ? NO_ERRORS
+      ? validateEach(values, `${field}.values`, (name, at) =>
+          validateWith(at, name, checkDnsSubdomain),
+        )
       : [invalidValue(`${field}.key`, key, 'not a valid field selector key')]),
   ];
 }
@@ -155,7 +195,7 @@ function invalidOperator(operator: string, field: string): FieldErrors {
 }
 
 function validateRequirement(
-  { key, operator, values = [] }: Requirement,
+  { key, operator = '' as Requirement['operator'], values = [] }: Requirement,
   field: string,
 ): FieldErrors {
   return [

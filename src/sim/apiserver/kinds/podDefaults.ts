@@ -4,6 +4,7 @@
  */
 
 import type { Container, PodSpec, PodStatus, PodTemplate, Probe } from '../../kube/types';
+import { canOvercommit, getContainerTotal, isPodLevelResource } from './resourceRules';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -43,8 +44,8 @@ export function replaceIfChanged<T extends object>(input: T, fields: Partial<T>)
 }
 
 /**
- * Applies nested defaults that are written in the shape of the object. A scalar replaces undefined
- * or '', an object is created if missing, `[x]` applies to each list item, and a function
+ * Applies nested defaults that are written in the shape of the object. A scalar replaces undefined,
+ * an object is created if missing, `[x]` applies to each list item, and a function
  * transforms an existing value.
  */
 export function applyDeepDefaults<T>(input: T, defaults: unknown): T {
@@ -52,8 +53,7 @@ export function applyDeepDefaults<T>(input: T, defaults: unknown): T {
   if (Array.isArray(defaults))
     return (input &&
       mapIfChanged(input as unknown[], (item) => applyDeepDefaults(item, defaults[0]))) as T;
-  if (typeof defaults !== 'object')
-    return input === undefined || input === '' ? (defaults as T) : input;
+  if (typeof defaults !== 'object') return input === undefined ? (defaults as T) : input;
   const object = (input ?? {}) as Fields;
   const fields: Record<string, unknown> = {};
   for (const name in defaults)
@@ -95,10 +95,28 @@ export function applyPodDefaults(spec: PodSpec): PodSpec {
     applyRequestDefaults(
       spec.hostNetwork ? applyDeepDefaults(container, HOST_NETWORK_DEFAULTS) : container,
     );
-  return replaceIfChanged(defaulted, {
-    containers: mapIfChanged(defaulted.containers, applyPodOnlyDefaults),
-    initContainers: mapIfChanged(defaulted.initContainers, applyPodOnlyDefaults),
-  } as Partial<PodSpec>);
+  return applyPodLevelDefaults(
+    replaceIfChanged(defaulted, {
+      containers: mapIfChanged(defaulted.containers, applyPodOnlyDefaults),
+      initContainers: mapIfChanged(defaulted.initContainers, applyPodOnlyDefaults),
+    } as Partial<PodSpec>),
+  );
+}
+
+/** A pod with limits requests what its containers do, or else its limits (defaultPodRequests). */
+function applyPodLevelDefaults(spec: PodSpec): PodSpec {
+  const { resources } = spec;
+  if (resources?.limits === undefined) return spec;
+  const totals = Object.entries(getContainerTotal(spec, 'requests')).filter(([name]) =>
+    canOvercommit(name),
+  );
+  const defaults = [...Object.entries(resources.limits), ...totals].filter(([name]) =>
+    isPodLevelResource(name),
+  );
+  const requests = fillMissing(resources.requests ?? {}, Object.fromEntries(defaults));
+  return defaults.length === 0
+    ? spec
+    : replaceIfChanged(spec, { resources: replaceIfChanged(resources, { requests }) });
 }
 
 /** Fields that Go writes even when they are empty. */
@@ -165,6 +183,9 @@ const FIELD_REF_DEFAULTS = {
 };
 const ENV_DEFAULTS = [{ valueFrom: whenPresent(FIELD_REF_DEFAULTS) }];
 
+/** A registry, a lowercase path and a tag (github.com/distribution/reference). */
+const IMAGE_NAME_PATTERN = /^([\w.[\]:-]+\/)?[a-z\d]+(([._/]|__|-+)[a-z\d]+)*(:\w[\w.-]{0,127})?$/;
+
 /**
  * The `latest` tag, explicit or implied, can change and is always pulled. A digest alone never
  * changes.
@@ -172,7 +193,8 @@ const ENV_DEFAULTS = [{ valueFrom: whenPresent(FIELD_REF_DEFAULTS) }];
 function getDefaultPullPolicy(image: string): string {
   const [name = '', digest] = image.split('@');
   // An unparsable image name has no tag.
-  if (/\s|^[^:.]*[A-Z]/.test(name)) return 'IfNotPresent';
+  if (!IMAGE_NAME_PATTERN.test(name) || name.replace(/:[^/]*$/, '').length > 255)
+    return 'IfNotPresent';
   const last = name.slice(name.lastIndexOf('/') + 1);
   const tag = last.includes(':') ? last.slice(last.indexOf(':') + 1) : (digest ?? 'latest');
   return tag === 'latest' ? 'Always' : 'IfNotPresent';
@@ -231,6 +253,8 @@ const VOLUME_SOURCE_DEFAULTS: Fields = {
     ],
   },
   hostPath: { type: '' },
+  image: (source: Fields) =>
+    fillMissing(source, { pullPolicy: getDefaultPullPolicy(String(source.reference)) }),
   ephemeral: {
     volumeClaimTemplate: whenPresent({ metadata: {}, spec: { volumeMode: 'Filesystem' } }),
   },
@@ -242,8 +266,11 @@ const VOLUME_SOURCE_DEFAULTS: Fields = {
 
 /** Applies to a pod's volume or a PersistentVolume's spec. */
 export function applySourceDefaults<T extends object>(volume: T): T {
-  const source = Object.keys(volume).find((name) => name in VOLUME_SOURCE_DEFAULTS);
-  return source ? applyDeepDefaults(volume, { [source]: VOLUME_SOURCE_DEFAULTS[source] }) : volume;
+  let result = volume;
+  for (const source in volume)
+    if (source in VOLUME_SOURCE_DEFAULTS)
+      result = applyDeepDefaults(result, { [source]: VOLUME_SOURCE_DEFAULTS[source] });
+  return result;
 }
 
 /** A volume without a source is an emptyDir. */

@@ -4,6 +4,7 @@
  */
 
 import { parseQuantityNanos } from '../../kube/quantity';
+import type { PersistentVolumeClaim } from '../../kube/storage';
 import type {
   Container,
   KubeObject,
@@ -11,7 +12,8 @@ import type {
   PodSpec,
   PodTemplate,
 } from '../../kube/types';
-import { checkDnsLabel } from './metadataRules';
+import { checkDnsLabel, checkLabelValue } from './metadataRules';
+import type { FileSource } from './sourceRules';
 
 type WarnIf = (condition: unknown, field: string, message: string) => void;
 type Annotations = Readonly<Record<string, string>>;
@@ -46,7 +48,16 @@ export function getPodWarnings({ metadata, spec }: PodTemplate, prefix: string):
     'priorityClassName',
   );
   spec.volumes?.forEach((item, i) => {
-    warnings.push(...getVolumeSourceWarnings(item, `${prefix}spec.volumes[${i}]`));
+    const field = `${prefix}spec.volumes[${i}]`;
+    const claim: PersistentVolumeClaim['spec'] | undefined = Object(item.ephemeral)
+      .volumeClaimTemplate?.spec;
+    warnings.push(
+      ...getVolumeSourceWarnings(item, field),
+      ...(claim ? getClaimSizeWarnings(claim, `${field}.ephemeral.volumeClaimTemplate.spec`) : []),
+    );
+  });
+  spec.volumes?.forEach((item) => {
+    warnings.push(...getFileWarnings(item));
   });
   for (const [list, key] of [
     ['hostAliases', 'ip'],
@@ -82,6 +93,12 @@ export function getPodWarnings({ metadata, spec }: PodTemplate, prefix: string):
         );
       addContainerWarnings(item, `${list}[${i}]`, warnIf);
     });
+  addPortWarnings(spec, prefix, warnings);
+  warnIf(
+    (spec.terminationGracePeriodSeconds ?? 0) < 0,
+    'terminationGracePeriodSeconds',
+    'must be >= 0; negative values are invalid and will be treated as 1',
+  );
   for (const name of ['podAffinity', 'podAntiAffinity'] as const) {
     const terms = spec.affinity?.[name];
     terms?.[REQUIRED_FIELD]?.forEach((item, i) => {
@@ -148,8 +165,13 @@ function addNodeLabelWarnings(
   const checkLabel = (key: string, field: string, prefix = `${key} is `) =>
     warnIf(DEPRECATED_NODE_LABELS.has(key), field, prefix + DEPRECATED_NODE_LABELS.get(key));
   const checkTerm = ({ matchExpressions }: NodeSelectorTerm, field: string) =>
-    matchExpressions?.forEach(({ key }, i) => {
-      checkLabel(key, `affinity.nodeAffinity.${field}.matchExpressions[${i}].key`);
+    matchExpressions?.forEach(({ key, values }, i) => {
+      const at = `affinity.nodeAffinity.${field}.matchExpressions[${i}]`;
+      checkLabel(key, `${at}.key`);
+      values?.forEach((value, j) => {
+        for (const problem of checkLabelValue(value))
+          warnIf(true, `${at}.values[${j}]`, `${value} is invalid, ${problem}`);
+      });
     });
   for (const key in nodeSelector) checkLabel(key, `nodeSelector[${key}]`, '');
   affinity?.nodeAffinity?.[REQUIRED_FIELD]?.nodeSelectorTerms.forEach((term, i) => {
@@ -206,4 +228,71 @@ export function getNameWarnings(
         `metadata.name: this is used in ${use}, which can result in surprising behavior; a DNS label is recommended: [${problems}]`,
       ]
     : [];
+}
+
+function addPortWarnings(spec: PodSpec, prefix: string, warnings: string[]): void {
+  const seen: { readonly port: NonNullable<Container['ports']>[number]; readonly at: string }[] =
+    [];
+  for (const list of ['initContainers', 'containers'] as const)
+    for (const [i, { ports = [] }] of (spec[list] ?? []).entries())
+      for (const [j, port] of ports.entries()) {
+        const { name = '', hostPort = 0, containerPort, protocol, hostIP = '' } = port;
+        const at = `${prefix}spec.${list}[${i}].ports[${j}]`;
+        if (hostIP && !hostPort)
+          warnings.push(
+            `${at}: hostIP set without hostPort: {Name:${name} HostPort:0 ContainerPort:${containerPort} Protocol:${protocol} HostIP:${hostIP}}`,
+          );
+        for (const { port: other, at: otherAt } of seen) {
+          if (other.containerPort !== containerPort || other.protocol !== protocol) continue;
+          const [otherPort, otherIp] = [other.hostPort ?? 0, other.hostIP ?? ''];
+          if (otherPort === hostPort && otherIp === hostIP)
+            warnings.push(`${at}: duplicate port definition with ${otherAt}`);
+          else if (hostPort === 0 || otherPort === 0)
+            warnings.push(`${at}: overlapping port definition with ${otherAt}`);
+          else if (hostPort === otherPort && !hostIP !== !otherIp)
+            warnings.push(`${at}: dangerously ambiguous port definition with ${otherAt}`);
+        }
+        const namesake = name && seen.find((other) => other.port.name === name);
+        if (namesake)
+          warnings.push(
+            `${at}: duplicate port name "${name}" with ${namesake.at}, services and probes that select ports by name will use ${namesake.at}`,
+          );
+        seen.push({ port, at });
+      }
+}
+
+/** Warns about a file that another one hides, and about empty projections (warningsForOverlappingVirtualPaths). */
+function getFileWarnings(volume: Readonly<Record<string, unknown>>): string[] {
+  const { configMap, secret, downwardAPI, projected }: Partial<Record<string, FileSource>> =
+    Object(volume);
+  const subject = `volume "${volume.name}"`;
+  if (projected)
+    return (projected.sources ?? [])
+      .filter((source) => Object.keys(source).length === 0)
+      .map(() => `${subject} (Projected) has no sources provided`);
+  const label = configMap
+    ? `ConfigMap "${configMap.name}"`
+    : secret
+      ? `Secret "${secret.secretName}"`
+      : 'DownwardAPI';
+  const paths =
+    (configMap ?? secret ?? downwardAPI)?.items?.map(({ path }) => path.replace(/\/+$/, '')) ?? [];
+  return paths.flatMap((path, i) =>
+    paths
+      .slice(0, i)
+      .filter((other) => `${path}/`.startsWith(`${other}/`) || other.startsWith(`${path}/`))
+      .map((other) => `${subject} (${label}): overlapping paths: "${other}" with "${path}"`),
+  );
+}
+
+export function getClaimSizeWarnings(
+  { resources }: PersistentVolumeClaim['spec'],
+  field: string,
+): string[] {
+  return (['requests', 'limits'] as const).flatMap((amountType) => {
+    const size = resources?.[amountType]?.storage ?? '0';
+    return (parseQuantityNanos(size) ?? 0n) % 1_000_000_000n
+      ? `${field}.resources.${amountType}[storage]: fractional byte value "${size}" is invalid, must be an integer`
+      : [];
+  });
 }

@@ -2,15 +2,10 @@
 
 import type { PriorityClass } from '../../kube/types';
 import { AGE_COLUMN, column, NAME_COLUMN } from './columns';
-import {
-  type FieldErrors,
-  forbiddenField,
-  NO_ERRORS,
-  validateEnum,
-  validateImmutable,
-} from './fieldErrors';
+import { type FieldErrors, forbiddenField, NO_ERRORS, validateImmutable } from './fieldErrors';
 import { defineKind } from './kind';
 import { fillMissing } from './podDefaults';
+import { validatePreemptionPolicy } from './podRules';
 
 /** The priority classes that every cluster has (pkg/apis/scheduling/v1/helpers.go). */
 export const SYSTEM_PRIORITY_CLASSES = [
@@ -63,10 +58,7 @@ function validatePriorityClass(priorityClass: PriorityClass): FieldErrors {
     ...(priorityClass.metadata.name.startsWith('system-')
       ? validateSystemClass(priorityClass)
       : valueErrors),
-    ...validateEnum('preemptionPolicy', priorityClass.preemptionPolicy, [
-      'PreemptLowerPriority',
-      'Never',
-    ]),
+    ...validatePreemptionPolicy('preemptionPolicy', priorityClass.preemptionPolicy),
   ];
 }
 

@@ -9,15 +9,23 @@ import type { KubeObject, ResourceList } from '../../kube/types';
 import { AGE_COLUMN, CREATED_AT_COLUMN, column, NAME_COLUMN } from './columns';
 import {
   duplicate,
+  errorsIf,
   type FieldErrors,
   forbiddenField,
   invalidValue,
   NO_ERRORS,
   required,
+  validateEntries,
 } from './fieldErrors';
 import { defineKind, withEmptyStatus, withField } from './kind';
-import { checkQualifiedName, validateWith } from './metadataRules';
+import { checkQualifiedName, type NameRule, validateWith } from './metadataRules';
 import { fillMissing, mapIfChanged } from './podDefaults';
+import {
+  checkContainerResourceName,
+  checkResourceName,
+  QUOTA_RESOURCE_PATTERN,
+  validateQuantity,
+} from './resourceRules';
 
 export interface LimitRange extends KubeObject {
   readonly spec: { readonly limits?: readonly LimitRangeItem[] };
@@ -49,12 +57,7 @@ export const limitRangeKind = defineKind({
       const { type = '' } = limit;
       const field = `spec.limits[${i}]`;
       return [
-        ...validateResourceName(
-          `${field}.type`,
-          type,
-          /^(Pod|Container|PersistentVolumeClaim)$/,
-          'limit',
-        ),
+        ...validateWith(`${field}.type`, type, checkLimitType),
         ...(all.findIndex((other) => other.type === limit.type) < i
           ? [duplicate(`${field}.type`, type)]
           : NO_ERRORS),
@@ -79,37 +82,12 @@ function applyLimitDefaults(limit: LimitRangeItem): LimitRangeItem {
   };
 }
 
-const COUNT_RESOURCE_PATTERN =
-  /^(pods|services(\.nodeports|\.loadbalancers)?|replicationcontrollers|resourcequotas|secrets|configmaps|persistentvolumeclaims)$/;
-const CONTAINER_RESOURCE_PATTERN = /^(cpu|memory|ephemeral-storage)$|^hugepages-/;
-const QUOTA_RESOURCE_PATTERN = new RegExp(
-  `${COUNT_RESOURCE_PATTERN.source}|^(requests\\.|limits\\.)?(cpu|memory|ephemeral-storage)$|^requests\\.storage$|^(requests\\.)?hugepages-`,
-);
-const STANDARD_RESOURCE_PATTERN = new RegExp(`${QUOTA_RESOURCE_PATTERN.source}|^storage$`);
-
-/** Names without a domain must be standard Kubernetes names. */
-function validateResourceName(
-  field: string,
-  name: string,
-  pattern = STANDARD_RESOURCE_PATTERN,
-  expectation = 'resource',
-): FieldErrors {
-  const causes = validateWith(field, name, checkQualifiedName);
-  return causes.length > 0
-    ? causes
-    : validateStandardName(field, name, pattern, `${expectation} type or fully qualified`);
-}
-
-function validateStandardName(
-  field: string,
-  name: string,
-  pattern: RegExp,
-  expectation: string,
-): FieldErrors {
-  return name.includes('/') || pattern.test(name)
-    ? NO_ERRORS
-    : [invalidValue(field, name, `must be a standard ${expectation}`)];
-}
+const checkLimitType: NameRule = (type) => {
+  const problems = checkQualifiedName(type);
+  return problems.length > 0 || /^(Pod|Container|PersistentVolumeClaim)$|\//.test(type)
+    ? problems
+    : ['must be a standard limit type or fully qualified'];
+};
 
 const BOUNDS = ['max', 'min', 'default', 'defaultRequest', 'maxLimitRequestRatio'] as const;
 
@@ -123,12 +101,11 @@ function validateLimitRangeItem(limit: LimitRangeItem, field: string): FieldErro
     return resourceNames.flatMap((name) => {
       const at = `${field}.${bound}[${name}]`;
       names.add(name);
-      return [
-        ...validateResourceName(at, name),
-        ...(type === 'Pod' || type === 'Container'
-          ? validateStandardName(at, name, CONTAINER_RESOURCE_PATTERN, 'resource for containers')
-          : NO_ERRORS),
-      ];
+      return validateWith(
+        at,
+        name,
+        type === 'Pod' || type === 'Container' ? checkContainerResourceName : checkResourceName,
+      );
     });
   });
   if (type === 'PersistentVolumeClaim' && !limit.min?.storage && !limit.max?.storage)
@@ -217,9 +194,7 @@ export const resourceQuotaKind = defineKind({
     const getScopeKey = (quotaObject: KubeObject) =>
       [...new Set((quotaObject as ResourceQuota).spec.scopes)].sort().join();
     return [
-      ...Object.entries(spec.hard ?? {}).flatMap(([name, amount]) =>
-        validateHardLimit(name, amount),
-      ),
+      ...validateEntries(spec.hard, 'spec.hard', validateQuotaAmount),
       ...validateScopes(spec),
       ...(before === null || getScopeKey(before) === getScopeKey(object)
         ? NO_ERRORS
@@ -245,18 +220,14 @@ function formatQuotaUsage(
     .join(', ');
 }
 
-function validateHardLimit(name: string, amount: string): FieldErrors {
-  const field = `spec.hard[${name}]`;
-  const isFractionalCount =
-    (COUNT_RESOURCE_PATTERN.test(name) || isExtendedResource(name)) &&
-    toMilliValue(amount) % 1000 !== 0;
+export function validateQuotaAmount(name: string, amount: string, field: string): FieldErrors {
   return [
-    ...validateResourceName(field, name),
-    ...validateStandardName(field, name, QUOTA_RESOURCE_PATTERN, 'resource for quota'),
-    ...(compareQuantities(amount, '0') < 0
-      ? [invalidValue(field, amount, 'must be greater than or equal to 0')]
-      : NO_ERRORS),
-    ...(isFractionalCount ? [invalidValue(field, amount, 'must be an integer')] : NO_ERRORS),
+    ...validateWith(field, name, checkResourceName),
+    ...errorsIf(
+      !name.includes('/') && !QUOTA_RESOURCE_PATTERN.test(name),
+      invalidValue(field, name, 'must be a standard resource for quota'),
+    ),
+    ...validateQuantity(field, name, amount),
   ];
 }
 

@@ -4,6 +4,7 @@ import { isSameJson } from '../../kernel/json';
 import type { ReplicaSet } from '../../kube/types';
 import { AGE_COLUMN, column, NAME_COLUMN, TEMPLATE_COLUMNS } from './columns';
 import { type FieldErrors, invalidValue, NO_ERRORS } from './fieldErrors';
+import { toInternal } from './goValues';
 import { defineKind, hasSpecChanged } from './kind';
 import { applyTemplateDefaults, fillMissing, replaceIfChanged } from './podDefaults';
 import { getWorkloadWarnings, validateWorkloadSpec } from './workloadRules';
@@ -51,5 +52,5 @@ export function validateSelectorUnchanged(
 ): FieldErrors {
   return before === undefined || isSameJson(selector, before.selector)
     ? NO_ERRORS
-    : [invalidValue('spec.selector', selector, 'field is immutable')];
+    : [invalidValue('spec.selector', toInternal('LabelSelector', selector), 'field is immutable')];
 }

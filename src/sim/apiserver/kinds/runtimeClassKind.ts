@@ -1,9 +1,12 @@
+import { isSameJson } from '../../kernel/json';
 import type { KubeObject, PodSpec, ResourceList } from '../../kube/types';
 import { AGE_COLUMN, column, NAME_COLUMN } from './columns';
-import { validateEach, validateImmutable } from './fieldErrors';
+import { duplicate, errorsIf, validateEach, validateImmutable } from './fieldErrors';
+import { toInternal } from './goValues';
 import { defineTypedKind } from './kind';
 import { checkDnsLabel, validateLabels, validateWith } from './metadataRules';
-import { validateResourceRequirements, validateToleration } from './podRules';
+import { validateToleration } from './podRules';
+import { validateResourceRequirements } from './resourceRules';
 
 export interface RuntimeClass extends KubeObject {
   readonly handler: string;
@@ -28,6 +31,17 @@ export const runtimeClassKind = defineTypedKind<RuntimeClass>({
       scheduling?.tolerations,
       'scheduling.tolerations.tolerations',
       validateToleration,
+    ),
+    ...validateEach(
+      scheduling?.tolerations,
+      'scheduling.tolerations',
+      ({ tolerationSeconds: _, ...toleration }, at, i) =>
+        errorsIf(
+          scheduling?.tolerations
+            ?.slice(0, i)
+            .some((other) => isSameJson({ ...other, tolerationSeconds: undefined }, toleration)),
+          duplicate(at, toInternal('Toleration', scheduling?.tolerations?.[i])),
+        ),
     ),
     ...validateImmutable('handler', handler, before?.handler ?? handler),
   ],

@@ -36,6 +36,7 @@ export interface CrdSchema extends Readonly<Partial<Record<Bound, number>>> {
   readonly 'x-kubernetes-preserve-unknown-fields'?: boolean;
   readonly 'x-kubernetes-embedded-resource'?: boolean;
   readonly 'x-kubernetes-int-or-string'?: boolean;
+  readonly 'x-kubernetes-map-type'?: string;
   readonly 'x-kubernetes-list-type'?: string;
   readonly 'x-kubernetes-list-map-keys'?: readonly string[];
   readonly 'x-kubernetes-validations'?: readonly ValidationRule[];
@@ -304,6 +305,22 @@ export function validateStructuralSchema(root: CrdSchema, field: string): FieldE
         'additionalProperties and properties are mutual exclusive',
       ),
     ),
+    ...Object.keys(subschema)
+      .filter((name) => UNSUPPORTED_KEYWORDS.includes(name))
+      .map((name) => forbiddenField(`${at}.${name}`, `${name} is not supported`)),
+    ...errorsIf(
+      at === field && subschema.nullable,
+      forbiddenField(`${at}.nullable`, 'nullable cannot be true at the root'),
+    ),
+    ...errorsIf(
+      subschema['x-kubernetes-preserve-unknown-fields'] === false,
+      invalidValue(
+        `${at}.x-kubernetes-preserve-unknown-fields`,
+        false,
+        'must be true or undefined',
+      ),
+    ),
+    ...validateTopology(subschema, at),
   ]);
   const structuralErrors = subschemas.flatMap(([subschema, at, location]) => [
     ...errorsIf(
@@ -320,6 +337,21 @@ export function validateStructuralSchema(root: CrdSchema, field: string): FieldE
       at === field && (subschema.type || 'object') !== 'object',
       invalidValue(`${at}.type`, subschema.type, 'must be object at the root'),
     ),
+    ...errorsIf(
+      at === field && subschema.additionalProperties !== undefined,
+      forbiddenField(`${at}.additionalProperties`, 'must not be used at the root'),
+    ),
+    ...errorsIf(
+      subschema['x-kubernetes-embedded-resource'],
+      ...errorsIf(
+        !subschema.properties && !subschema['x-kubernetes-preserve-unknown-fields'],
+        required(
+          `${at}.properties`,
+          'must not be empty if x-kubernetes-embedded-resource is true without x-kubernetes-preserve-unknown-fields',
+        ),
+      ),
+      ...validateTypeFor(subschema, at, 'object', 'x-kubernetes-embedded-resource is true'),
+    ),
   ]);
   const defaultErrors = subschemas.flatMap(([subschema, at]) =>
     validateAgainstSchema(subschema, subschema.default).map((cause) => ({
@@ -328,6 +360,71 @@ export function validateStructuralSchema(root: CrdSchema, field: string): FieldE
     })),
   );
   return [...(structuralErrors.length > 0 ? structuralErrors : defaultErrors), ...forbiddenErrors];
+}
+
+const UNSUPPORTED_KEYWORDS = [
+  'id',
+  'additionalItems',
+  'patternProperties',
+  'definitions',
+  'dependencies',
+  '$schema',
+];
+
+function validateTypeFor(
+  { type }: CrdSchema,
+  field: string,
+  expected: string,
+  condition: string,
+): FieldErrors {
+  const detail = `must be ${expected} if ${condition}`;
+  return errorsIf(
+    type !== expected,
+    type ? invalidValue(`${field}.type`, type, detail) : required(`${field}.type`, detail),
+  );
+}
+
+/** Validates the extensions that say how a map or a list merges. */
+function validateTopology(schema: CrdSchema, field: string): FieldErrors {
+  const {
+    'x-kubernetes-map-type': mapType,
+    'x-kubernetes-list-type': listType,
+    'x-kubernetes-list-map-keys': keys,
+    items,
+  } = schema;
+  const [listField, keysField] = [
+    `${field}.x-kubernetes-list-type`,
+    `${field}.x-kubernetes-list-map-keys`,
+  ];
+  const keysDetail = 'must be map if x-kubernetes-list-map-keys is non-empty';
+  return [
+    ...errorsIf(
+      mapType !== undefined,
+      ...validateTypeFor(schema, field, 'object', 'x-kubernetes-map-type is specified'),
+    ),
+    ...validateEnum(`${field}.x-kubernetes-map-type`, mapType, ['atomic', 'granular']),
+    ...errorsIf(
+      listType !== undefined,
+      ...validateTypeFor(schema, field, 'array', 'x-kubernetes-list-type is specified'),
+    ),
+    ...validateEnum(listField, listType, ['atomic', 'set', 'map']),
+    ...errorsIf(
+      keys && listType !== 'map',
+      listType === undefined
+        ? required(listField, keysDetail)
+        : invalidValue(listField, listType, keysDetail),
+    ),
+    ...errorsIf(
+      listType === 'map' && !keys,
+      required(keysField, 'must not be empty if x-kubernetes-list-type is map'),
+    ),
+    ...errorsIf(
+      listType === 'map' &&
+        items?.type === 'object' &&
+        keys?.some((key) => !items.properties?.[key]),
+      invalidValue(keysField, keys, 'entries must all be names of item properties'),
+    ),
+  ];
 }
 
 function* walkSchema(

@@ -4,9 +4,11 @@
  */
 
 import { isSameJson } from '../../kernel/json';
+import { selectorMatches } from '../../kube/labelSelectors';
 import { isFeatureEnabled } from '../../kube/release';
 import type { PersistentVolumeClaim } from '../../kube/storage';
 import type { KubeObject, LabelSelector, Labels, PodTemplate } from '../../kube/types';
+import { validateClaimSpec } from './claimRules';
 import {
   AGE_COLUMN,
   column,
@@ -31,15 +33,23 @@ import {
   validateImmutable,
   validateNonNegative,
 } from './fieldErrors';
+import { toInternal } from './goValues';
 import { defineTypedKind, hasSpecChanged } from './kind';
 import { checkDnsLabel, validateWith } from './metadataRules';
 import { validateLabelSelector } from './placementRules';
-import { applyDeepDefaults, applyTemplateDefaults } from './podDefaults';
+import {
+  applyDeepDefaults,
+  applyTemplateDefaults,
+  fillMissing,
+  replaceIfChanged,
+} from './podDefaults';
 import { validatePodTemplate } from './podRules';
-import { validateClaim } from './storageKinds';
+import { getClaimSizeWarnings } from './podWarnings';
 import {
   getWorkloadWarnings,
   isEmptySelector,
+  isMalformedSelector,
+  templateMismatchError,
   validateLongRunningTemplate,
   validateSelectorMatchesTemplate,
   validateWorkloadSelector,
@@ -87,8 +97,6 @@ type StatefulSet = PodSet<{
 }>;
 
 const CLAIM_TEMPLATE_DEFAULTS = {
-  apiVersion: 'v1',
-  kind: 'PersistentVolumeClaim',
   metadata: {},
   spec: { volumeMode: 'Filesystem', resources: {} },
   status: { phase: 'Pending' },
@@ -120,11 +128,29 @@ export const statefulSetKind = defineTypedKind<StatefulSet>({
         },
         persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Retain', whenScaled: 'Retain' },
         template: applyTemplateDefaults,
-        volumeClaimTemplates: [CLAIM_TEMPLATE_DEFAULTS],
+        ordinals: (ordinals: object) => fillMissing(ordinals, { start: 0 }),
+        volumeClaimTemplates: [
+          (claim: KubeObject) =>
+            replaceIfChanged(applyDeepDefaults(claim, CLAIM_TEMPLATE_DEFAULTS), {
+              apiVersion: 'v1',
+              kind: 'PersistentVolumeClaim',
+            }),
+        ],
       },
     });
   },
   prepareForCreate: (set) => ({ ...set, status: { replicas: 0, availableReplicas: 0 } }),
+  getWarnings: (set, before) => [
+    ...getWorkloadWarnings(set, before),
+    ...(set.spec.volumeClaimTemplates ?? []).flatMap(({ spec }, i) =>
+      getClaimSizeWarnings(spec, `spec.volumeClaimTemplates[${i}]`),
+    ),
+    ...((set.spec.revisionHistoryLimit ?? 0) < 0
+      ? [
+          'spec.revisionHistoryLimit: a negative value retains all historical revisions; a value >= 0 is recommended',
+        ]
+      : []),
+  ],
   validate: ({ spec }, before) => {
     const { podManagementPolicy: policy, selector, serviceName } = spec;
     return [
@@ -143,8 +169,7 @@ export const statefulSetKind = defineTypedKind<StatefulSet>({
       ...validateEach(
         before === null ? spec.volumeClaimTemplates : [],
         'spec.volumeClaimTemplates',
-        (claim, at) =>
-          validateClaim(claim).map((cause) => ({ ...cause, field: `${at}.${cause.field}` })),
+        (claim, at) => validateClaimSpec(claim.spec, `${at}.spec`),
       ),
       ...validateNonNegative('spec.replicas', spec.replicas),
       ...validateNonNegative('spec.minReadySeconds', spec.minReadySeconds),
@@ -153,8 +178,12 @@ export const statefulSetKind = defineTypedKind<StatefulSet>({
         ? validateWith('spec.serviceName', serviceName, checkDnsLabel)
         : NO_ERRORS),
       ...validateWorkloadSelector(selector, 'statefulset'),
-      ...validateSelectorMatchesTemplate(selector, spec.template),
-      ...validatePodTemplate(addClaimVolumes(spec), 'spec.template'),
+      ...(isMalformedSelector(selector)
+        ? [invalidValue('spec.selector', toInternal('LabelSelector', selector), '')]
+        : [
+            ...validateSelectorMatchesTemplate(selector, spec.template),
+            ...validatePodTemplate(toValidatedTemplate(spec), 'spec.template'),
+          ]),
       ...validateLongRunningTemplate(spec.template, 'StatefulSet'),
       ...errorsIf(
         before !== null &&
@@ -184,8 +213,8 @@ const IMMUTABLE_FIELDS = [
   'volumeClaimTemplates',
 ] as const;
 
-/** Containers may mount claim volumes that the controller adds later. */
-function addClaimVolumes({
+/** The controller adds the claim volumes that containers may mount, and replaces the host name. */
+function toValidatedTemplate({
   template,
   volumeClaimTemplates = [],
 }: StatefulSet['spec']): PodTemplate {
@@ -194,7 +223,7 @@ function addClaimVolumes({
     ...[...names].map((name) => ({ name, persistentVolumeClaim: { claimName: name } })),
     ...(template.spec.volumes ?? []).filter(({ name }) => !names.has(name)),
   ];
-  return { ...template, spec: { ...template.spec, volumes } };
+  return { ...template, spec: { ...template.spec, volumes, hostname: '', subdomain: '' } };
 }
 
 function validateStatefulSetStrategy({ type, rollingUpdate }: UpdateStrategy = {}): FieldErrors {
@@ -272,7 +301,12 @@ export const daemonSetKind = defineTypedKind<DaemonSet>({
     status: before.status,
   }),
   validate: ({ spec }, before) => [
-    ...validateImmutable('spec.selector', spec.selector, (before?.spec ?? spec).selector),
+    ...validateImmutable(
+      'spec.selector',
+      spec.selector,
+      (before?.spec ?? spec).selector,
+      'LabelSelector',
+    ),
     ...validateLabelSelector(spec.selector, 'spec.selector'),
     ...validateSelectorMatchesTemplate(spec.selector, spec.template),
     ...(isEmptySelector(spec.selector)
@@ -341,6 +375,8 @@ function validateDaemonSetStrategy({ type, rollingUpdate }: UpdateStrategy = {})
   ];
 }
 
+const isJsonMap = (value: unknown) => value instanceof Object && !Array.isArray(value);
+
 interface ControllerRevision extends KubeObject {
   readonly data?: unknown;
   readonly revision: number;
@@ -355,7 +391,13 @@ export const controllerRevisionKind = defineTypedKind<ControllerRevision>({
   validate: ({ data, revision }, before) => [
     ...validateNonNegative('revision', revision),
     ...(before === null
-      ? errorsIf(data === undefined, required('data', 'data is mandatory'))
+      ? errorsIf(
+          !isJsonMap(data),
+          required(
+            'data',
+            data === undefined ? 'data is mandatory' : 'data must be a valid JSON object',
+          ),
+        )
       : validateImmutable('data', data, before.data)),
   ],
   columns: [
@@ -385,7 +427,7 @@ export const replicationControllerKind = defineTypedKind<ReplicationController>(
   subresources: ['scale', 'status'],
   prefix: '/registry/controllers/',
   applyDefaults: (controller) => {
-    const { template, selector = template.metadata?.labels } = controller.spec;
+    const { template, selector = template?.metadata?.labels } = controller.spec;
     const spec =
       selector === controller.spec.selector
         ? controller.spec
@@ -399,9 +441,16 @@ export const replicationControllerKind = defineTypedKind<ReplicationController>(
     ...validateNonNegative('spec.minReadySeconds', minReadySeconds),
     ...errorsIf(selector === undefined, required('spec.selector')),
     ...validateNonNegative('spec.replicas', replicas),
-    ...validateSelectorMatchesTemplate({ matchLabels: selector ?? {} }, template),
-    ...validatePodTemplate(template, 'spec.template'),
-    ...validateLongRunningTemplate(template, 'ReplicationController'),
+    ...(template === undefined
+      ? [required('spec.template')]
+      : [
+          ...errorsIf(
+            !selectorMatches({ matchLabels: selector ?? {} }, template.metadata?.labels),
+            templateMismatchError(template),
+          ),
+          ...validatePodTemplate(template, 'spec.template'),
+          ...validateLongRunningTemplate(template, 'ReplicationController'),
+        ]),
   ],
   fields: ({ status }) => ({ 'status.replicas': String(status?.replicas ?? 0) }),
   columns: [

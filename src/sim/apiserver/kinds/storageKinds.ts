@@ -3,8 +3,7 @@
  * (pkg/apis/core/validation, pkg/apis/storage/validation).
  */
 
-import { isSameJson } from '../../kernel/json';
-import { parseQuantityNanos, toWholeUnits } from '../../kube/quantity';
+import { canonicalJson, isSameJson } from '../../kernel/json';
 import {
   type PersistentVolumeClaim as Claim,
   type CSIDriver,
@@ -15,7 +14,8 @@ import {
   type PersistentVolume as Volume,
   type VolumeAttachment,
 } from '../../kube/storage';
-import type { Requirement } from '../../kube/types';
+import type { KubeObject, Labels } from '../../kube/types';
+import { normalizeDataSources, validateClaimSpec, validateClaimUpdate } from './claimRules';
 import { AGE_COLUMN, column, NAME_COLUMN, wideColumn } from './columns';
 import {
   duplicate,
@@ -25,16 +25,28 @@ import {
   invalidValue,
   NO_ERRORS,
   required,
-  unsupported,
+  requireFields,
+  validateEach,
   validateEnum,
   validateImmutable,
   validateNonNegative,
 } from './fieldErrors';
-import { defineKind, defineTypedKind, hasSpecChanged, withField } from './kind';
-import { checkDnsSubdomain, checkQualifiedName, validateWith } from './metadataRules';
-import { validateLabelSelector, validateNodeSelector } from './placementRules';
-import { applySourceDefaults, fillMissing } from './podDefaults';
-import { getStorageClassWarnings, getVolumeSourceWarnings } from './podWarnings';
+import { defineKind, defineTypedKind, hasSpecChanged, preserveStatus, withField } from './kind';
+import {
+  checkDnsSubdomain,
+  checkQualifiedName,
+  validateIfSet,
+  validateWith,
+} from './metadataRules';
+import { validateVolumeSpec, validateVolumeUpdate } from './persistentVolumeRules';
+import { applyDeepDefaults, applySourceDefaults, fillMissing } from './podDefaults';
+import {
+  getClaimSizeWarnings,
+  getStorageClassWarnings,
+  getVolumeSourceWarnings,
+} from './podWarnings';
+import { validateTokenLifetime } from './sourceRules';
+import { validateCsiDriverName } from './volumeRules';
 
 const ACCESS_MODE_ABBREVIATIONS = {
   ReadWriteOnce: 'RWO',
@@ -57,6 +69,14 @@ const VOLUME_MODE_COLUMN = wideColumn<Volume | Claim>(
   ({ spec }) => spec.volumeMode ?? '<unset>',
 );
 
+function applyPhaseDefault(object: KubeObject): KubeObject {
+  return withField(
+    object,
+    'status',
+    fillMissing((object as Claim).status ?? {}, { phase: 'Pending' }),
+  );
+}
+
 export const volumeKind = defineKind({
   apiVersion: 'v1',
   kind: 'PersistentVolume',
@@ -72,13 +92,14 @@ export const volumeKind = defineKind({
     });
     return withField(object, 'spec', applySourceDefaults(defaultedSpec));
   },
+  applyStatusDefaults: applyPhaseDefault,
   prepareForCreate: (object) =>
     withField(object, 'status', {
       phase: 'Pending',
       lastPhaseTransitionTime: object.metadata.creationTimestamp,
     }),
   validate: (object, before) => [
-    ...validatePersistentVolume(object as Volume),
+    ...validateVolumeSpec((object as Volume).spec, 'spec', object.metadata.name),
     ...(before === null ? NO_ERRORS : validateVolumeUpdate(object as Volume, before as Volume)),
   ],
   getWarnings: (object) => [
@@ -88,7 +109,9 @@ export const volumeKind = defineKind({
           'spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated. Instead, the recommended approach is to use dynamic provisioning.',
         ]
       : []),
-    ...getVolumeSourceWarnings((object as Volume).spec, 'spec'),
+    ...getVolumeSourceWarnings((object as Volume).spec, 'spec').filter(
+      (text) => !/^spec\.(flocker|quobyte)/.test(text),
+    ),
   ],
   columns: [
     NAME_COLUMN,
@@ -119,10 +142,17 @@ export const claimKind = defineKind({
       'spec',
       fillMissing((object as Claim).spec ?? {}, { volumeMode: 'Filesystem' }),
     ),
-  prepareForCreate: (object) => withField(object, 'status', { phase: 'Pending' }),
-  getWarnings: getStorageClassWarnings,
+  applyStatusDefaults: applyPhaseDefault,
+  prepareForCreate: (object) =>
+    withField(normalizeDataSources(object as Claim), 'status', { phase: 'Pending' }),
+  prepareForUpdate: (object, before) =>
+    preserveStatus(normalizeDataSources(object as Claim, before as Claim), before),
+  getWarnings: (object) => [
+    ...getStorageClassWarnings(object),
+    ...getClaimSizeWarnings((object as Claim).spec, 'spec'),
+  ],
   validate: (object, before) => [
-    ...validateClaim(object as Claim),
+    ...validateClaimSpec((object as Claim).spec, 'spec'),
     ...(before === null ? NO_ERRORS : validateClaimUpdate(object as Claim, before as Claim)),
   ],
   columns: [
@@ -194,7 +224,7 @@ export const csiNodeKind = defineKind({
     const drivers = (object as CSINode).spec?.drivers?.map((driver) =>
       fillMissing(driver, { topologyKeys: null }),
     );
-    return withField(object, 'spec', { drivers: drivers ?? null });
+    return withField(object, 'spec', { drivers: drivers?.length ? drivers : null });
   },
   validate: (object, before) => validateCsiNodeDrivers(object as CSINode, before as CSINode | null),
   columns: [
@@ -245,17 +275,10 @@ export const csiDriverKind = defineTypedKind<CSIDriver>({
         'None',
         'ReadWriteOnceWithFSType',
       ]),
-      ...tokenRequests.flatMap(({ audience, expirationSeconds: seconds = 600 }, i) =>
+      ...tokenRequests.flatMap(({ audience, expirationSeconds }, i) =>
         tokenRequests.findIndex((other) => other.audience === audience) < i
           ? [duplicate(`spec.tokenRequests[${i}].audience`, audience)]
-          : errorsIf(
-              seconds < 600,
-              invalidValue(
-                `spec.tokenRequests[${i}].expirationSeconds`,
-                seconds,
-                'may not specify a duration less than 10 minutes',
-              ),
-            ),
+          : validateTokenLifetime(`spec.tokenRequests[${i}].expirationSeconds`, expirationSeconds),
       ),
       ...modes.flatMap((mode) =>
         validateEnum('spec.volumeLifecycleModes', mode, ['Persistent', 'Ephemeral']),
@@ -285,24 +308,32 @@ export const attachmentKind = defineTypedKind<VolumeAttachment>({
   kind: 'VolumeAttachment',
   resource: 'volumeattachments',
   prepareForCreate: (object) => withField(object, 'status', { attached: false }),
-  validate: (object, before) => {
-    const goSpec = toGoAttachmentSpec(object);
-    const { PersistentVolumeName: name, InlineVolumeSpec: inline } = goSpec.Source;
+  applyDefaults: (object) =>
+    applyDeepDefaults(object, { spec: { source: { inlineVolumeSpec: applySourceDefaults } } }),
+  validate: ({ spec }, before) => {
+    const { persistentVolumeName: name, inlineVolumeSpec: inline } = spec.source;
     const field = 'spec.source.persistentVolumeName';
     const sourceMessage = 'must specify exactly one of inlineVolumeSpec and persistentVolumeName';
     return [
-      ...errorsIf(goSpec.Attacher === '', required('spec.attacher')),
+      ...requireFields(spec, 'spec', 'attacher'),
       ...errorsIf(
-        (name === null) === (inline === null),
+        (name === undefined) === (inline === undefined),
         (inline ? forbiddenField : required)('spec.source', sourceMessage),
       ),
-      ...errorsIf(name === '', required(field, 'must specify non empty persistentVolumeName')),
-      ...validateWith('spec.nodeName', goSpec.NodeName, checkDnsSubdomain),
-      ...validateWith('spec.attacher', goSpec.Attacher, (text) =>
-        checkDnsSubdomain(text.toLowerCase()),
+      ...errorsIf(
+        name === '' && !inline,
+        required(field, 'must specify non empty persistentVolumeName'),
       ),
-      ...(name === null ? NO_ERRORS : validateWith(field, name, checkDnsSubdomain)),
-      ...validateImmutable('spec', goSpec, toGoAttachmentSpec(before ?? object)),
+      ...(inline && name === undefined
+        ? validateVolumeSpec(inline, 'spec.source.inlineVolumeSpec', null)
+        : NO_ERRORS),
+      ...validateWith('spec.nodeName', spec.nodeName, checkDnsSubdomain),
+      ...(before
+        ? validateImmutable('spec', spec, before.spec, 'storage.VolumeAttachmentSpec')
+        : [
+            ...validateCsiDriverName('spec.attacher', spec.attacher),
+            ...validateIfSet(field, name, checkDnsSubdomain),
+          ]),
     ];
   },
   columns: [
@@ -315,217 +346,10 @@ export const attachmentKind = defineTypedKind<VolumeAttachment>({
   ],
 });
 
-function toGoAttachmentSpec({ spec }: Partial<VolumeAttachment>) {
-  const { persistentVolumeName = null, inlineVolumeSpec = null } = spec?.source ?? {};
-  return {
-    Attacher: spec?.attacher ?? '',
-    Source: { PersistentVolumeName: persistentVolumeName, InlineVolumeSpec: inlineVolumeSpec },
-    NodeName: spec?.nodeName ?? '',
-  };
-}
-
 export function formatAccessModes(modes: readonly string[] = []): string {
   return Object.entries(ACCESS_MODE_ABBREVIATIONS)
     .flatMap(([mode, short]) => (modes.includes(mode) ? [short] : []))
     .join(',');
-}
-
-function validateAccessModes(modes: readonly string[]): FieldErrors {
-  const supported = Object.keys(ACCESS_MODE_ABBREVIATIONS).sort();
-  const others = modes.filter((mode) => mode !== 'ReadWriteOncePod' && supported.includes(mode));
-  return [
-    ...modes.flatMap((mode) => validateEnum('spec.accessModes', mode, supported)),
-    ...errorsIf(
-      modes.includes('ReadWriteOncePod') && others.length > 0,
-      forbiddenField('spec.accessModes', 'may not use ReadWriteOncePod with other access modes'),
-    ),
-  ];
-}
-
-function validatePositiveSize(field: string, size: string): FieldErrors {
-  return errorsIf(
-    (parseQuantityNanos(size) ?? 0n) <= 0n,
-    invalidValue(field, size, 'must be greater than zero'),
-  );
-}
-
-function validateClassAndVolumeMode({
-  storageClassName: name,
-  volumeMode,
-}: (Volume | Claim)['spec']): FieldErrors {
-  return [
-    ...(name ? validateWith('spec.storageClassName', name, checkDnsSubdomain) : NO_ERRORS),
-    ...validateEnum('spec.volumeMode', volumeMode, ['Block', 'Filesystem']),
-  ];
-}
-
-/** Volume sources, in the order in which the server checks them. */
-const VOLUME_SOURCES =
-  'hostPath gcePersistentDisk awsElasticBlockStore glusterfs flocker nfs rbd quobyte cephfs iscsi cinder fc flexVolume azureFile vsphereVolume photonPersistentDisk portworxVolume azureDisk scaleIO local storageos csi'.split(
-    ' ',
-  );
-const REQUIRED_SOURCE_FIELDS: Readonly<Record<string, readonly string[]>> = {
-  hostPath: ['path'],
-  local: ['path'],
-  nfs: ['server', 'path'],
-  csi: ['driver', 'volumeHandle'],
-};
-
-function getVolumeSources({ spec }: Volume) {
-  const fields = spec as Readonly<Record<string, Readonly<Record<string, unknown>> | undefined>>;
-  return VOLUME_SOURCES.flatMap((name) => {
-    const source = fields[name];
-    return source === undefined ? [] : [{ name, source }];
-  });
-}
-
-function validatePersistentVolume(volume: Volume): FieldErrors {
-  const { spec } = volume;
-  const { accessModes = [], capacity = {}, nodeAffinity } = spec;
-  const sizes = Object.entries(capacity);
-  const [first, ...extra] = getVolumeSources(volume);
-  return [
-    ...errorsIf(accessModes.length === 0, required('spec.accessModes')),
-    ...validateAccessModes(accessModes),
-    ...errorsIf(sizes.length === 0, required('spec.capacity')),
-    ...errorsIf(
-      capacity.storage === undefined || sizes.length > 1,
-      unsupported('spec.capacity', spec.capacity, ['storage']),
-    ),
-    ...sizes.flatMap(([name, size]) => [
-      ...errorsIf(
-        size.startsWith('-'),
-        invalidValue(
-          `spec.capacity[${name}]`,
-          toWholeUnits(size),
-          'must be a valid resource quantity',
-        ),
-      ),
-      ...validatePositiveSize(`spec.capacity[${name}]`, size),
-    ]),
-    ...validateEnum('spec.persistentVolumeReclaimPolicy', spec.persistentVolumeReclaimPolicy, [
-      'Delete',
-      'Recycle',
-      'Retain',
-    ]),
-    ...errorsIf(
-      nodeAffinity !== undefined && nodeAffinity.required === undefined,
-      required('spec.nodeAffinity.required', 'must specify required node constraints'),
-    ),
-    ...validateNodeSelector(nodeAffinity?.required, 'spec.nodeAffinity.required'),
-    ...(first === undefined
-      ? [required('spec', 'must specify a volume type')]
-      : (REQUIRED_SOURCE_FIELDS[first.name] ?? []).flatMap((field) =>
-          errorsIf(!first.source[field], required(`spec.${first.name}.${field}`)),
-        )),
-    ...validateSourcePath(first?.name, String(first?.source.path ?? '')),
-    ...errorsIf(
-      first?.name === 'local' && nodeAffinity === undefined,
-      required('spec.nodeAffinity', 'Local volume requires node affinity'),
-    ),
-    ...extra.map(({ name }) =>
-      forbiddenField(`spec.${name}`, 'may not specify more than 1 volume type'),
-    ),
-    ...validateClassAndVolumeMode(spec),
-  ];
-}
-
-function validateSourcePath(source: string | undefined, path: string): FieldErrors {
-  const pathError = (detail: string) => invalidValue(`spec.${source}.path`, path, detail);
-  if (source === 'nfs')
-    return errorsIf(!path.startsWith('/'), pathError('must be an absolute path'));
-  const isOnNode = source === 'hostPath' || source === 'local';
-  return errorsIf(isOnNode && path.split('/').includes('..'), pathError("must not contain '..'"));
-}
-
-/** The real server prints its internal struct, with all fields and capitalized names. */
-function toGoNodeAffinity({ spec }: Volume) {
-  const toGoRequirements = (requirements: readonly Requirement[] | undefined) =>
-    requirements?.map(({ key, operator, values = null }) => ({
-      Key: key,
-      Operator: operator,
-      Values: values,
-    })) ?? null;
-  const terms = spec.nodeAffinity?.required?.nodeSelectorTerms.map((term) => ({
-    MatchExpressions: toGoRequirements(term.matchExpressions),
-    MatchFields: toGoRequirements(term.matchFields),
-  }));
-  return terms === undefined ? null : { Required: { NodeSelectorTerms: terms } };
-}
-
-function normalizeAffinityLabels(volume: Volume): string {
-  return JSON.stringify(toGoNodeAffinity(volume))
-    .replaceAll('failure-domain.beta.', 'topology.')
-    .replaceAll('beta.kubernetes.io/instance-type', 'node.kubernetes.io/instance-type')
-    .replaceAll('beta.kubernetes.io/', 'kubernetes.io/');
-}
-
-function validateVolumeUpdate(volume: Volume, before: Volume): FieldErrors {
-  const sourceField = 'spec.persistentvolumesource';
-  const { volumeMode } = volume.spec;
-  return [
-    ...errorsIf(
-      !isSameJson(getVolumeSources(volume), getVolumeSources(before)),
-      forbiddenField(sourceField, `${sourceField} is immutable after creation`),
-    ),
-    ...validateImmutable('volumeMode', volumeMode, before.spec.volumeMode),
-    ...errorsIf(
-      before.spec.nodeAffinity !== undefined &&
-        normalizeAffinityLabels(volume) !== normalizeAffinityLabels(before),
-      invalidValue(
-        'nodeAffinity',
-        toGoNodeAffinity(volume),
-        'field is immutable, except for updating from beta label to GA',
-      ),
-    ),
-  ];
-}
-
-export function validateClaim({ spec }: Pick<Claim, 'spec'>): FieldErrors {
-  const { accessModes = [] } = spec;
-  const [field, size] = ['spec.resources[storage]', spec.resources?.requests?.storage];
-  return [
-    ...errorsIf(
-      accessModes.length === 0,
-      required('spec.accessModes', 'at least 1 access mode is required'),
-    ),
-    ...validateLabelSelector(spec.selector, 'spec.selector'),
-    ...validateAccessModes(accessModes),
-    ...(size === undefined ? [required(field)] : validatePositiveSize(field, size)),
-    ...validateClassAndVolumeMode(spec),
-  ];
-}
-
-/** A claim's volume and class can be set once. A bound claim can also change its size. */
-function validateClaimUpdate({ spec }: Claim, { spec: old, status }: Claim): FieldErrors {
-  const getImmutablePart = (claimSpec: Claim['spec']) => ({
-    ...claimSpec,
-    ...(!old.volumeName && { volumeName: '' }),
-    ...(old.storageClassName === undefined && { storageClassName: '' }),
-    ...(status?.phase === 'Bound' && {
-      resources: claimSpec.resources?.limits ?? {},
-      volumeAttributesClassName: '',
-    }),
-  });
-  const size = toWholeUnits(spec.resources?.requests?.storage);
-  return [
-    ...errorsIf(
-      !isSameJson(getImmutablePart(spec), getImmutablePart(old)),
-      forbiddenField(
-        'spec',
-        'spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims',
-      ),
-    ),
-    ...errorsIf(
-      size < toWholeUnits(old.resources?.requests?.storage) &&
-        size <= toWholeUnits(status?.capacity?.storage),
-      forbiddenField(
-        'spec.resources.requests.storage',
-        'field can not be less than status.capacity',
-      ),
-    ),
-    ...validateImmutable('volumeMode', spec.volumeMode, old.volumeMode),
-  ];
 }
 
 function validateStorageClass(storageClass: StorageClass): FieldErrors {
@@ -534,21 +358,46 @@ function validateStorageClass(storageClass: StorageClass): FieldErrors {
     ...(provisioner === ''
       ? [required('provisioner')]
       : validateWith('provisioner', provisioner.toLowerCase(), checkQualifiedName)),
-    ...validateEnum('reclaimPolicy', storageClass.reclaimPolicy, ['Delete', 'Retain']),
+    ...validateParameters(storageClass.parameters),
+    ...validateEnum('reclaimPolicy', storageClass.reclaimPolicy || undefined, ['Delete', 'Retain']),
     ...validateEnum('volumeBindingMode', storageClass.volumeBindingMode, [
       'Immediate',
       'WaitForFirstConsumer',
     ]),
-    ...allowedTopologies.flatMap(({ matchLabelExpressions = [] }, i) =>
-      matchLabelExpressions.flatMap(({ key, values }, j) => {
-        const at = `allowedTopologies[${i}].matchLabelExpressions[${j}]`;
-        return [
+    ...validateEach(
+      allowedTopologies,
+      'allowedTopologies',
+      ({ matchLabelExpressions: terms }, termField, i) => [
+        ...validateEach(terms, `${termField}.matchLabelExpressions`, ({ key, values }, at, j) => [
           ...errorsIf(values.length === 0, required(`${at}.values`)),
+          ...validateEach(values, `${at}.values`, (value, at, k) =>
+            errorsIf(values.indexOf(value) < k, duplicate(at, value)),
+          ),
           ...validateWith(`${at}.key`, key, checkQualifiedName),
-        ];
-      }),
+          ...errorsIf(
+            terms?.findIndex((other) => other.key === key) !== j,
+            duplicate(`${at}.key`, key),
+          ),
+        ]),
+        ...allowedTopologies
+          .slice(0, i)
+          .filter((other) => getTopologyKey(other.matchLabelExpressions) === getTopologyKey(terms))
+          .map(() => duplicate(`${termField}.matchLabelExpressions`, '')),
+      ],
     ),
   ];
+}
+
+function getTopologyKey(
+  terms: readonly { readonly key: string; readonly values: readonly string[] }[] = [],
+) {
+  return canonicalJson(
+    Object.fromEntries(terms.map(({ key, values }) => [key, [...new Set(values)].sort()])),
+  );
+}
+
+export function validateParameters(parameters: Labels = {}): FieldErrors {
+  return errorsIf('' in parameters, invalidValue('parameters', '', 'field can not be empty.'));
 }
 
 function validateStorageClassUpdate(storageClass: StorageClass, before: StorageClass): FieldErrors {
@@ -573,22 +422,20 @@ function validateCsiNodeDrivers({ spec }: CSINode, before: CSINode | null): Fiel
     const at = `spec.drivers[${i}]`;
     const old = before?.spec.drivers?.find((other) => other.name === name);
     return [
-      ...errorsIf(name === '', required(`${at}.name`)),
-      ...validateWith(`${at}.name`, name, (text) => checkDnsSubdomain(text.toLowerCase())),
+      ...validateCsiDriverName(`${at}.name`, name),
       ...errorsIf(nodeID === '', required(`${at}.nodeID`)),
+      ...errorsIf(
+        nodeID.length > 256,
+        invalidValue(`${at}.nodeID`, nodeID, 'must be 256 characters or less'),
+      ),
       ...validateNonNegative(`${at}.allocatable.count`, allocatable?.count),
       ...errorsIf(all.findIndex((other) => other.name === name) < i, duplicate(`${at}.name`, name)),
-      ...validateImmutable('spec.drivers', toGoDriver(driver), toGoDriver(old ?? driver)),
+      ...(driver.topologyKeys ?? []).flatMap((key, j, keys) => [
+        ...errorsIf(key === '', required(at)),
+        ...errorsIf(keys.indexOf(key) < j, duplicate(at, key)),
+        ...validateWith(at, key, checkQualifiedName),
+      ]),
+      ...validateImmutable('spec.drivers', driver, old ?? driver, 'storage.CSINodeDriver'),
     ];
   });
-}
-
-function toGoDriver({
-  name,
-  nodeID,
-  topologyKeys = null,
-  allocatable,
-}: NonNullable<CSINode['spec']['drivers']>[number]) {
-  const goAllocatable = allocatable ? { Count: allocatable.count ?? null } : null;
-  return { Name: name, NodeID: nodeID, TopologyKeys: topologyKeys, Allocatable: goAllocatable };
 }

@@ -1,17 +1,35 @@
 /**
- * Small kinds that are stored and printed, and that no simulated component reads. Validation covers
- * their required fields.
+ * Small kinds that are stored and printed, and that no simulated component reads.
  */
 
 import { isSameJson } from '../../kernel/json';
-import type { KubeObject, Labels, PodTemplate } from '../../kube/types';
-import { checkCidr, checkIpAddress } from './addressRules';
+import type { KubeObject, LabelSelector, Labels, PodTemplate } from '../../kube/types';
+import { checkCidr, checkIpAddress, getCidrWarnings, hasRepeatedFamily } from './addressRules';
 import { AGE_COLUMN, CREATED_AT_COLUMN, column, formatLabels, NAME_COLUMN } from './columns';
-import { errorsIf, required, validateEach } from './fieldErrors';
-import { defineTypedKind, withEmptyStatus } from './kind';
-import { checkDnsSubdomain, validateWith } from './metadataRules';
+import {
+  errorsIf,
+  forbiddenField,
+  invalidValue,
+  NO_ERRORS,
+  required,
+  validateEach,
+  validateImmutable,
+} from './fieldErrors';
+import { defineTypedKind, getField, withEmptyStatus } from './kind';
+import {
+  checkDnsSubdomain,
+  checkPathSegment,
+  checkQualifiedName,
+  type NameRule,
+  validateOptional,
+  validateRequired,
+  validateWith,
+} from './metadataRules';
+import { validateLabelSelector } from './placementRules';
 import { applyTemplateDefaults } from './podDefaults';
 import { validatePodTemplate } from './podRules';
+import { validateNonNegativeQuantity } from './resourceRules';
+import { validateParameters } from './storageKinds';
 
 interface PodTemplateObject extends KubeObject {
   readonly template: PodTemplate;
@@ -43,7 +61,7 @@ export const podTemplateKind = defineTypedKind<PodTemplateObject>({
 
 interface IpAddress extends KubeObject {
   readonly spec?: {
-    readonly parentRef: Partial<Record<'group' | 'resource' | 'namespace' | 'name', string>>;
+    readonly parentRef?: Partial<Record<'group' | 'resource' | 'namespace' | 'name', string>>;
   };
 }
 
@@ -55,7 +73,31 @@ export const ipAddressKind = defineTypedKind<IpAddress>({
   shortNames: ['ip'],
   subresources: [],
   name: checkIpAddress,
-  validate: ({ spec }) => errorsIf(!spec?.parentRef.resource, required('spec.parentRef')),
+  validate: ({ spec }, before) => {
+    const { parentRef: reference } = spec ?? {};
+    const field = 'spec.parentRef';
+    const { group = '', resource = '', namespace = '', name = '' } = reference ?? {};
+    const shown = reference && {
+      Group: group,
+      Resource: resource,
+      Namespace: namespace,
+      Name: name,
+    };
+    return [
+      ...errorsIf(!reference, required(field)),
+      ...errorsIf(
+        reference,
+        ...validateOptional(`${field}.group`, group, checkDnsSubdomain),
+        ...validateRequired(`${field}.resource`, resource, checkPathSegment),
+        ...validateRequired(`${field}.name`, name, checkPathSegment),
+        ...validateOptional(`${field}.namespace`, namespace, checkPathSegment),
+      ),
+      ...errorsIf(
+        before && !isSameJson(spec, before.spec),
+        invalidValue(field, shown, 'field is immutable'),
+      ),
+    ];
+  },
   columns: [
     NAME_COLUMN,
     column<IpAddress>('ParentRef', ({ spec }) => {
@@ -64,6 +106,11 @@ export const ipAddressKind = defineTypedKind<IpAddress>({
     }),
   ],
 });
+
+const checkNetwork: NameRule = (cidr) =>
+  checkCidr(cidr).length === 0 && getCidrWarnings('', cidr).length > 0
+    ? ['must not have bits set beyond the prefix length']
+    : checkCidr(cidr);
 
 interface ServiceCidr extends KubeObject {
   readonly spec?: { readonly cidrs?: readonly string[] };
@@ -75,12 +122,30 @@ export const serviceCidrKind = defineTypedKind<ServiceCidr>({
   resource: 'servicecidrs',
   isNamespaced: false,
   prepareForCreate: withEmptyStatus,
-  validate: ({ spec }) => [
-    ...errorsIf(!spec?.cidrs, required('spec.cidrs', 'at least one CIDR required')),
-    ...validateEach(spec?.cidrs, 'spec.cidrs', (cidr, field) =>
-      validateWith(field, cidr, checkCidr),
-    ),
-  ],
+  validate: ({ spec }, before) => {
+    const [cidrs, old] = [spec?.cidrs, before?.spec?.cidrs];
+    // A range of the other IP family may be added.
+    if (old && cidrs?.length === old.length)
+      return validateEach(cidrs, 'spec.cidrs', (cidr, at, i) =>
+        validateImmutable(at, cidr, old[i]),
+      );
+    if (old && cidrs?.length !== 2) return validateImmutable('spec.cidrs', cidrs, old);
+    if (!cidrs) return [required('spec.cidrs', 'at least one CIDR required')];
+    if (cidrs.length > 2)
+      return [invalidValue('spec.cidrs', cidrs, 'may only hold up to 2 values')];
+    if (old && cidrs[0] !== old[0]) return validateImmutable('spec.cidrs[0]', cidrs[0], old[0]);
+    return [
+      ...validateEach(cidrs, 'spec.cidrs', (cidr, at) => validateWith(at, cidr, checkNetwork)),
+      ...errorsIf(
+        hasRepeatedFamily(cidrs),
+        invalidValue(
+          'spec.cidrs',
+          cidrs,
+          'may specify no more than one IP for each IP family, i.e 192.168.0.0/24 and 2001:db8::/64',
+        ),
+      ),
+    ];
+  },
   columns: [
     NAME_COLUMN,
     column<ServiceCidr>('CIDRs', ({ spec }) => spec?.cidrs?.join(',') ?? ''),
@@ -89,7 +154,11 @@ export const serviceCidrKind = defineTypedKind<ServiceCidr>({
 });
 
 export const storageCapacityKind = defineTypedKind<
-  KubeObject & { readonly storageClassName: string }
+  KubeObject & {
+    readonly storageClassName: string;
+    readonly capacity?: string;
+    readonly nodeTopology?: LabelSelector;
+  }
 >({
   apiVersion: 'storage.k8s.io/v1',
   kind: 'CSIStorageCapacity',
@@ -97,8 +166,17 @@ export const storageCapacityKind = defineTypedKind<
   isNamespaced: true,
   subresources: [],
   isUnconditional: false,
-  validate: ({ storageClassName }) =>
-    validateWith('storageClassName', storageClassName, checkDnsSubdomain),
+  validate: ({ storageClassName, nodeTopology, capacity }, before) => [
+    ...validateLabelSelector(nodeTopology, 'nodeTopology'),
+    ...validateWith('storageClassName', storageClassName, checkDnsSubdomain),
+    ...validateNonNegativeQuantity('capacity', capacity),
+    ...(before
+      ? [
+          ...validateImmutable('nodeTopology', nodeTopology, before.nodeTopology, 'LabelSelector'),
+          ...validateImmutable('storageClassName', storageClassName, before.storageClassName),
+        ]
+      : NO_ERRORS),
+  ],
   columns: [NAME_COLUMN, CREATED_AT_COLUMN],
 });
 
@@ -115,9 +193,13 @@ export const volumeAttributesClassKind = defineTypedKind<VolumeAttributesClass>(
   shortNames: ['vac'],
   subresources: [],
   returnsDeleted: true,
-  validate: ({ driverName, parameters }) => [
-    ...errorsIf(driverName === '', required('driverName')),
+  validate: ({ driverName, parameters }, before) => [
+    ...Object.entries({ driverName, parameters })
+      .filter(([name, value]) => before && !isSameJson(value, getField(before, name)))
+      .map(([name]) => forbiddenField(name, `updates to ${name} are forbidden.`)),
+    ...validateRequired('driverName', driverName.toLowerCase(), checkQualifiedName),
     ...errorsIf(!parameters, required('parameters', 'must contain at least one key/value pair')),
+    ...validateParameters(parameters),
   ],
   columns: [
     NAME_COLUMN,

@@ -137,7 +137,7 @@ function validateWebhook(hook: Webhook, at: string, earlier: readonly Webhook[])
     ...validateEachWithEarlier(`${at}.rules`, hook.rules, validateMatchRule),
     ...validateEnum(`${at}.failurePolicy`, hook.failurePolicy, FAILURE_POLICIES),
     ...validateEnum(`${at}.matchPolicy`, hook.matchPolicy, MATCH_POLICIES),
-    ...(sideEffects
+    ...(sideEffects !== undefined
       ? validateEnum(`${at}.sideEffects`, sideEffects, ['None', 'NoneOnDryRun'])
       : [required(`${at}.sideEffects`, 'must specify one of None, NoneOnDryRun')]),
     ...errorsIf(
@@ -313,7 +313,9 @@ function validatePolicy(policy: AdmissionPolicy): FieldErrors {
       'spec.auditAnnotations',
       annotations,
       ({ key = '', valueExpression, program }, at, earlier) => [
-        ...validateWith(`${at}.key`, `${policy.metadata.name}/${key}`, checkQualifiedName),
+        ...(policy.metadata.name
+          ? validateWith(`${at}.key`, `${policy.metadata.name}/${key}`, checkQualifiedName)
+          : [invalidValue(`${at}.key`, key, 'requires metadata.name be non-empty')]),
         ...validateExpression(
           `${at}.valueExpression`,
           valueExpression,
@@ -502,7 +504,7 @@ export const apiServiceKind = defineKind({
   ],
 });
 
-function validateApiService({ metadata: { name }, spec }: ApiService): FieldErrors {
+function validateApiService({ metadata: { name, generateName }, spec }: ApiService): FieldErrors {
   const {
     group = '',
     version = '',
@@ -521,14 +523,18 @@ function validateApiService({ metadata: { name }, spec }: ApiService): FieldErro
     errorsIf(skipsVerify, invalidValue('spec.insecureSkipTLSVerify', true, detail));
   const caBundleSize = `${Math.floor(caBundle.replaceAll('=', '').length * 0.75)} bytes`;
   return [
-    ...errorsIf(
-      name && name !== `${version}.${group}`,
-      invalidValue(
-        'metadata.name',
-        name,
-        `must be \`spec.version+"."+spec.group\`: "${version}.${group}"`,
+    ...Object.entries({ generateName, name })
+      .filter(
+        ([, value]) =>
+          value && value !== `${version}.${group}` && checkPathSegment(value).length === 0,
+      )
+      .map(([field, value]) =>
+        invalidValue(
+          `metadata.${field}`,
+          value,
+          `must be \`spec.version+"."+spec.group\`: "${version}.${group}"`,
+        ),
       ),
-    ),
     ...(group
       ? validateWith('spec.group', group, checkDnsSubdomain)
       : errorsIf(

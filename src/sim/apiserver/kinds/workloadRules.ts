@@ -1,5 +1,11 @@
 import { selectorMatches, toRequirements } from '../../kube/labelSelectors';
-import type { KubeObject, LabelSelector, PodTemplate, ReplicaSet } from '../../kube/types';
+import type {
+  KubeObject,
+  LabelSelector,
+  PodTemplate,
+  ReplicaSet,
+  StatusCause,
+} from '../../kube/types';
 import {
   errorsIf,
   type FieldErrors,
@@ -10,6 +16,7 @@ import {
   validateEnum,
   validateNonNegative,
 } from './fieldErrors';
+import { sortKeys, toInternal } from './goValues';
 import { validateLabelSelector } from './placementRules';
 import { validatePodTemplate } from './podRules';
 import { getNameWarnings, getPodWarnings } from './podWarnings';
@@ -31,9 +38,19 @@ export function validateWorkloadSpec({
   return [
     ...validateNonNegative('spec.replicas', replicas),
     ...validateWorkloadSelector(selector, 'deployment'),
-    ...validateSelectorMatchesTemplate(selector, template),
-    ...validatePodTemplate(template, 'spec.template'),
-    ...validateLongRunningTemplate(template, 'ReplicaSet'),
+    ...(isMalformedSelector(selector)
+      ? [
+          invalidValue(
+            'spec.selector',
+            toInternal('LabelSelector', selector),
+            'invalid label selector',
+          ),
+        ]
+      : [
+          ...validateSelectorMatchesTemplate(selector, template),
+          ...validatePodTemplate(template, 'spec.template'),
+          ...validateLongRunningTemplate(template, 'ReplicaSet'),
+        ]),
     ...validateNonNegative('spec.minReadySeconds', minReadySeconds),
   ];
 }
@@ -53,6 +70,10 @@ export function getWorkloadWarnings(
       ];
 }
 
+export function isMalformedSelector(selector: LabelSelector | undefined): boolean {
+  return validateLabelSelector(selector, '').length > 0;
+}
+
 export function isEmptySelector(selector: LabelSelector | undefined): boolean {
   return selector !== undefined && toRequirements(selector).length === 0;
 }
@@ -70,12 +91,19 @@ export function validateWorkloadSelector(
 
 export function validateSelectorMatchesTemplate(
   selector: LabelSelector | undefined,
-  { metadata }: PodTemplate,
+  template: PodTemplate,
 ): FieldErrors {
-  const detail = '`selector` does not match template `labels`';
-  return selectorMatches(selector, metadata?.labels)
+  return selectorMatches(selector, template.metadata?.labels) || isMalformedSelector(selector)
     ? NO_ERRORS
-    : [invalidValue('spec.template.metadata.labels', metadata?.labels, detail)];
+    : [templateMismatchError(template)];
+}
+
+export function templateMismatchError({ metadata }: PodTemplate): StatusCause {
+  return invalidValue(
+    'spec.template.metadata.labels',
+    sortKeys(metadata?.labels),
+    '`selector` does not match template `labels`',
+  );
 }
 
 /** Pods that a controller keeps running must always restart and have no deadline. */
@@ -98,6 +126,6 @@ export function withTemplateLabels<
   O extends KubeObject & { readonly spec: Pick<WorkloadSpec, 'template'> },
 >(object: O): O {
   const { metadata, spec } = object;
-  const labels = spec.template.metadata?.labels;
+  const labels = spec.template?.metadata?.labels;
   return metadata.labels || !labels ? object : { ...object, metadata: { ...metadata, labels } };
 }

@@ -4,7 +4,7 @@
  */
 
 import { isSameJson } from '../../kernel/json';
-
+import { formatGoValue } from '../kinds/goValues';
 import { isJsonObject } from '../server/patching';
 import {
   addChild,
@@ -387,14 +387,6 @@ function checkListKey(shape: Shape, item: unknown): string {
 function formatGoType(value: unknown): string {
   if (typeof value !== 'object') return typeof value === 'boolean' ? 'bool' : typeof value;
   return `${Array.isArray(value) ? '[]' : 'map[string]'}interface {}`;
-}
-
-/** Matches Go's `%v`. */
-export function formatGoValue(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(formatGoValue).join(' ')}]`;
-  if (!isJsonObject(value)) return String(value ?? '<nil>');
-  const names = Object.keys(value).sort();
-  return `map[${names.map((name) => `${name}:${formatGoValue(value[name])}`).join(' ')}]`;
 }
 
 /** Matches Go's `%#v`. */

@@ -6,6 +6,7 @@
 import { normalizeLineEnds } from '../../text/decode';
 import { findRepeatedKeys } from '../../text/yamlPositions';
 import { createLineIndex, formatYamlError, readYamlDocuments } from '../../text/yamlReader';
+import { findJsonSyntaxError } from '../kinds/jsonSyntax';
 import type { ParsedBody } from '../types';
 
 /** A string result is the parse error. */
@@ -15,14 +16,7 @@ export function parseBody(text: string, isYaml: boolean): ParsedBody | string {
     return { value: JSON.parse(text), doubts: findStrictErrors(text) };
   } catch {
     // JavaScript engines word their errors differently, and a run must be identical in all of them.
-    const withoutStrings = text.replace(JSON_STRING_PATTERN, '');
-    const [unexpected] =
-      /[^\s\d{}[\],:".+-]/.exec(withoutStrings.replace(/true|false|null|\d[eE]/g, '')) ?? [];
-    const isTruncated =
-      text.trim() === '' ||
-      withoutStrings.split(/[{[]/).length > withoutStrings.split(/[}\]]/).length;
-    if (unexpected !== undefined) return `invalid character '${unexpected}'`;
-    return isTruncated ? 'unexpected end of JSON input' : 'invalid character';
+    return findJsonSyntaxError(text);
   }
 }
 

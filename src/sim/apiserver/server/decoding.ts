@@ -3,12 +3,14 @@
  * (apimachinery runtime/serializer/json, sigs.k8s.io/json).
  */
 
-import { canonicalizeQuantity, getQuantityError } from '../../kube/quantity';
+import { canonicalizeQuantity, getQuantityError, toMilliValue } from '../../kube/quantity';
 import { isTime } from '../../kube/time';
 import table from '../fields.json' with { type: 'json' };
+import { isGatedField } from '../kinds/gatedFields';
 import type { Kind } from '../kinds/kind';
 import { pruneUnknownFields } from '../kinds/schemaRules';
 import marks from '../merging.json' with { type: 'json' };
+import { getGoStructName, getNamedFieldType } from './goStructs';
 
 /**
  * A decoded value. Quantities are in canonical form, and fields that Go cannot omit are present
@@ -23,6 +25,10 @@ export interface DecodeResult {
   readonly error: string;
   /** The path of the value with a wrong type or an invalid quantity, if that is the error. */
   readonly errorPath?: string;
+  /** The same error from a value that was merged as maps, and is converted rather than decoded. */
+  readonly converterError?: string;
+  /** The value has a field behind a feature gate, for `dropGatedFields`. */
+  readonly hasGatedFields?: true;
 }
 
 /** API types by Go name: a struct's fields with their types, or an enum's values. */
@@ -31,10 +37,21 @@ export const API_TYPES = table as unknown as Readonly<
 >;
 
 export function decodeAs(type: string, input: unknown): DecodeResult {
-  const state: DecodeState = { root: type, steps: [], unknown: [], error: '', errorPath: null };
+  const state: DecodeState = {
+    root: type,
+    steps: [],
+    unknown: [],
+    error: '',
+    errorPath: null,
+    converterError: '',
+    hasGatedFields: false,
+  };
   const value = getDecoder(type)(input, state);
   const { unknown, error, errorPath } = state;
-  return errorPath === null ? { value, unknown, error } : { value, unknown, error, errorPath };
+  if (state.hasGatedFields && error === '') return { value, unknown, error, hasGatedFields: true };
+  return errorPath === null
+    ? { value, unknown, error }
+    : { value, unknown, error, errorPath, converterError: state.converterError || error };
 }
 
 /** Decodes an object of any kind. A custom resource is pruned by its schema. */
@@ -58,6 +75,8 @@ interface DecodeState {
   readonly unknown: string[];
   error: string;
   errorPath: string | null;
+  converterError: string;
+  hasGatedFields: boolean;
 }
 type Decoder = (value: unknown, state: DecodeState) => unknown;
 
@@ -69,6 +88,7 @@ interface StructField {
   decoder: Decoder | null;
   /** A missing time is written as null, except in metadata. */
   readonly keepsNull: boolean;
+  readonly isGated: boolean;
   /** True for the decoded values that Go would not write again (omitempty). */
   readonly isOmitted: (value: unknown) => boolean;
 }
@@ -112,17 +132,18 @@ const SCALAR_DECODERS: Readonly<Record<string, Decoder>> = {
   any: (value) => value,
   string: createScalarDecoder('string', (value) => typeof value === 'string'),
   boolean: createScalarDecoder('bool', (value) => typeof value === 'boolean'),
-  int32: createScalarDecoder('int32', (value) => Number.isInteger(value)),
+  int32: createScalarDecoder('int32', (value) => (Number(value) | 0) === value),
   int64: createScalarDecoder('int64', (value) => Number.isInteger(value)),
   float64: createScalarDecoder('float64', (value) => typeof value === 'number'),
   IntOrString: createScalarDecoder(
     'int32',
     (value) => typeof value === 'string' || Number.isInteger(value),
+    true,
   ),
   bytes: decodeBytes,
   Quantity: decodeQuantity,
   Time: decodeTime,
-  MicroTime: decodeTime,
+  MicroTime: decodeMicroTime,
 };
 
 /** Union-typed fields, which the generated client does not describe. */
@@ -144,20 +165,48 @@ function createDecoder(type: string): Decoder {
     : createObjectDecoder(type, fields as Readonly<Record<string, string>>);
 }
 
-function createScalarDecoder(goTypeName: string, isValid: (value: unknown) => boolean): Decoder {
-  return (value, state) => (isValid(value) ? value : recordMismatch(value, goTypeName, state));
+function createScalarDecoder(
+  goTypeName: string,
+  isValid: (value: unknown) => boolean,
+  hasCodec = false,
+): Decoder {
+  return (value, state) =>
+    isValid(value) ? value : recordMismatch(value, goTypeName, state, hasCodec);
 }
 
-/** Only the first mismatch is reported. */
-function recordMismatch(value: unknown, goTypeName: string, state: DecodeState): undefined {
+/** Only the first mismatch is reported. `hasCodec` is true for a type that parses its own JSON. */
+function recordMismatch(
+  value: unknown,
+  type: string,
+  state: DecodeState,
+  hasCodec = false,
+): undefined {
   if (state.error !== '') return undefined;
-  const isNumber = typeof value === 'number' && goTypeName.startsWith('int');
+  const isNumber = typeof value === 'number' && type.startsWith('int');
   const actual = isNumber ? `number ${value}` : getGoJsonTypeName(value);
   const fields = state.steps.filter((step) => typeof step === 'object');
-  const field = `${fields.at(-1)?.struct ?? state.root}.${fields.map(({ name }) => name).join('.')}`;
+  const { struct = state.root, name = '' } = fields.at(-1) ?? {};
+  const goType = formatGoType(type, getNamedFieldType(struct, name));
+  const path = `${getGoStructName(struct).replace(/^\w+\./, '')}.${fields.map((field) => field.name).join('.')}`;
   state.errorPath = formatPath(state);
-  state.error = `json: cannot unmarshal ${actual} into Go struct field ${field} of type ${goTypeName}`;
+  state.error = `json: cannot unmarshal ${actual} into Go struct field ${path} of type ${goType}`;
+  state.converterError = hasCodec
+    ? `json: cannot unmarshal ${actual} into Go value of type ${goType}`
+    : formatConverterError(value, type, goType);
   return undefined;
+}
+
+/** apimachinery runtime/converter.go, fromUnstructured. */
+function formatConverterError(value: unknown, type: string, goType: string): string {
+  const number = Number.isInteger(value) ? 'int64' : 'float64';
+  const actual =
+    { array: 'slice', object: 'map', number }[getGoJsonTypeName(value)] ?? getGoJsonTypeName(value);
+  if (type.startsWith('[]')) return `cannot restore slice from ${actual}`;
+  if (type.startsWith('map[')) return `cannot restore map from ${actual}`;
+  if (Object.hasOwn(API_TYPES, type)) return `cannot restore struct from: ${actual}`;
+  const isConvertible =
+    type === 'string' ? actual === 'int64' : type !== 'bool' && typeof value === 'number';
+  return isConvertible ? `cannot convert ${actual} to ${goType}` : `unrecognized type: ${type}`;
 }
 
 /** Returns the name that Go's decoder uses for a JSON value's type. */
@@ -166,17 +215,19 @@ export function getGoJsonTypeName(value: unknown): string {
   return typeof value === 'boolean' ? 'bool' : typeof value;
 }
 
-/** Formats an API type as Go does, such as `[]v1.Container`. */
-function formatGoType(type: string): string {
+/** Formats an API type as Go does, such as `[]v1.Container`. `named` is the field's own type. */
+function formatGoType(type: string, named: string | undefined): string {
   const [, prefix = '', name = ''] = /^((?:\[\]|map\[string\])*)(.*)$/.exec(type) ?? [];
-  return `${prefix}${Object.hasOwn(API_TYPES, name) ? `v1.${name}` : name === 'boolean' ? 'bool' : name}`;
+  if (named && name === 'Quantity') return named;
+  if (isObject(API_TYPES[name])) return prefix + getGoStructName(name);
+  return prefix + (named ?? (name === 'boolean' ? 'bool' : name === 'bytes' ? '[]uint8' : name));
 }
 
 function createListDecoder(type: string): Decoder {
   const itemType = type.slice(2);
   const decodeItem = getDecoder(itemType);
   return (value, state) => {
-    if (!Array.isArray(value)) return recordMismatch(value, formatGoType(type), state);
+    if (!Array.isArray(value)) return recordMismatch(value, type, state);
     let decoded: unknown[] = value;
     for (let i = 0; i < value.length; i += 1) {
       const item = decodeChild(decodeItem, value[i] ?? getZeroValue(itemType), i, state);
@@ -190,13 +241,11 @@ function createListDecoder(type: string): Decoder {
 
 function createMapDecoder(type: string): Decoder {
   const itemType = type.slice('map[string]'.length);
-  const decodeItem = getDecoder(itemType);
+  const decodeItem = itemType === 'Quantity' ? decodeResourceAmount : getDecoder(itemType);
   const decodeEntry: EntryDecoder = (element, key, state) =>
     decodeChild(decodeItem, element === null ? getZeroValue(itemType) : element, key, state);
   return (value, state) =>
-    isObject(value)
-      ? decodeEntries(value, decodeEntry, state)
-      : recordMismatch(value, formatGoType(type), state);
+    isObject(value) ? decodeEntries(value, decodeEntry, state) : recordMismatch(value, type, state);
 }
 
 /** Returns Go's value for a null or missing field; undefined = nil. */
@@ -214,12 +263,20 @@ function getZeroValue(type: string): unknown {
 const ALWAYS_PRESENT_PATTERN =
   /!$|^(Pod|PodTemplate|Deployment|(Replica|Stateful|Daemon)Set|ReplicationController|(Cron)?Job|HorizontalPodAutoscaler|Ingress(Class)?|NetworkPolicy|LimitRange|ResourceQuota|APIService|ValidatingAdmissionPolicy(Binding)?|FlowSchema|PriorityLevelConfiguration|IPAddress|ServiceCIDR)Spec$/;
 
+/** Required fields that are pointers to structs in Go, so that they can be missing. */
+const NIL_FIELD_PATTERN = /^(ReplicationControllerSpec\.template|IPAddressSpec\.parentRef)$/;
+
 function createObjectDecoder(type: string, fieldTypes: Readonly<Record<string, string>>): Decoder {
   const fields = new Map<string, StructField>();
   const zeros: { readonly name: string; readonly zero: unknown }[] = [];
   const zeroOmitted = getZeroOmittedFields(type, fieldTypes);
+  const { pointers = [] }: Record<string, string[]> = Object(marks)[type] ?? {};
   for (const [name, fieldType] of Object.entries(fieldTypes)) {
-    if (ALWAYS_PRESENT_PATTERN.test(fieldType) || (name === 'state' && type === 'ContainerStatus'))
+    const isPointer = pointers.includes(name) || NIL_FIELD_PATTERN.test(`${type}.${name}`);
+    if (
+      (ALWAYS_PRESENT_PATTERN.test(fieldType) && !isPointer) ||
+      (name === 'state' && type === 'ContainerStatus')
+    )
       zeros.push({ name, zero: getZeroValue(fieldType.replace('!', '')) });
     fields.set(name, {
       struct: type,
@@ -227,7 +284,12 @@ function createObjectDecoder(type: string, fieldTypes: Readonly<Record<string, s
       type: fieldType,
       decoder: UNION_DECODERS[`${type}.${name}`] ?? null,
       keepsNull: /^(Micro)?Time/.test(fieldType) && type !== 'ObjectMeta',
-      isOmitted: zeroOmitted.has(name) ? isZero : getOmissionTest(fieldType),
+      isGated: isGatedField(type, name),
+      isOmitted: zeroOmitted.has(name)
+        ? isZero
+        : pointers.includes(name)
+          ? isNeverOmitted
+          : getOmissionTest(fieldType),
     });
   }
   const decodeField: EntryDecoder = (element, name, state) => {
@@ -238,6 +300,7 @@ function createObjectDecoder(type: string, fieldTypes: Readonly<Record<string, s
       return undefined;
     }
     if (element === null) return field.keepsNull ? null : undefined;
+    if (field.isGated) state.hasGatedFields = true;
     field.decoder ??= getDecoder(field.type);
     const decoded = decodeChild(field.decoder, element, field, state);
     return field.isOmitted(decoded) ? undefined : decoded;
@@ -245,13 +308,13 @@ function createObjectDecoder(type: string, fieldTypes: Readonly<Record<string, s
   // Writers send back most of what they received, so a spec, the largest part, is decoded once.
   const decodedValues = type.endsWith('Spec') ? new WeakSet<object>() : null;
   return (value, state) => {
-    if (!isObject(value)) return recordMismatch(value, formatGoType(type), state);
+    if (!isObject(value)) return recordMismatch(value, type, state);
     if (decodedValues?.has(value)) return value;
     let withZeros = value;
     for (const { name, zero } of zeros)
       if (withZeros[name] == null) withZeros = { ...withZeros, [name]: zero };
     const decoded = decodeEntries(withZeros, decodeField, state);
-    if (state.error === '') decodedValues?.add(decoded);
+    if (state.error === '' && !state.hasGatedFields) decodedValues?.add(decoded);
     return decoded;
   };
 }
@@ -319,15 +382,29 @@ function decodeEntries(
 }
 
 function decodeQuantity(value: unknown, state: DecodeState): unknown {
-  const text = String(value);
+  const text = typeof value === 'object' ? JSON.stringify(value) : String(value);
   const error = getQuantityError(text);
   if (error === '') return canonicalizeQuantity(text);
   if (state.error === '') [state.error, state.errorPath] = [error, formatPath(state)];
   return undefined;
 }
 
-/** Requires padded base64. Line breaks are ignored. */
+/** The amounts of a resource list are rounded up to a thousandth (SetDefaults_ResourceList). */
+function decodeResourceAmount(value: unknown, state: DecodeState): unknown {
+  const amount = decodeQuantity(value, state) as string | undefined;
+  return amount?.endsWith('u') || amount?.endsWith('n')
+    ? canonicalizeQuantity(`${toMilliValue(amount)}m`)
+    : amount;
+}
+
+const decodeByte = createScalarDecoder('uint8', (value) => (Number(value) & 255) === value);
+
+/** Takes a list of bytes, or padded base64. Line breaks are ignored. */
 function decodeBytes(value: unknown, state: DecodeState): unknown {
+  if (Array.isArray(value))
+    return btoa(
+      value.map((byte) => String.fromCharCode(Number(decodeByte(byte, state) ?? 0))).join(''),
+    );
   if (typeof value !== 'string') return recordMismatch(value, '[]uint8', state);
   const text = value.replace(/[\r\n]/g, '');
   const digits = text.search(/[^A-Za-z0-9+/]|$/);
@@ -341,10 +418,17 @@ function decodeBytes(value: unknown, state: DecodeState): unknown {
 }
 
 function decodeTime(value: unknown, state: DecodeState): unknown {
-  if (typeof value !== 'string') return recordMismatch(value, 'string', state);
+  if (typeof value !== 'string') return recordMismatch(value, 'string', state, true);
   if (isTime(value)) return value;
   const [layout, yearLayout] = ['2006-01-02T15:04:05Z07:00', '2006'];
   if (state.error === '')
     state.error = `parsing time "${value}" as "${layout}": cannot parse "${value}" as "${yearLayout}"`;
   return undefined;
+}
+
+function decodeMicroTime(value: unknown, state: DecodeState): unknown {
+  const hadError = state.error !== '';
+  const time = decodeTime(value, state);
+  if (!hadError) state.error = state.error.replace('05Z07', '05.000000Z07');
+  return time;
 }

@@ -2,12 +2,11 @@
 
 import type { KvResponse } from '../../etcd/kv/types';
 import { createRangeRequest } from '../../etcd/mvcc/keys';
-import type { ApiRequest } from '../../kube/api';
-import { buildApiPath } from '../../kube/api';
+import { type ApiRequest, buildApiPath } from '../../kube/api';
 import { setProcessTimer, updateState } from '../../kube/processLifecycle';
 import { findKindByResource } from '../kinds';
 import { SYSTEM_PRIORITY_CLASSES } from '../kinds/priorityClassKind';
-import { getAddressAtOffset } from '../kinds/serviceKind';
+import { getAddressAtOffset } from '../kinds/serviceAllocation';
 import type { CompactorState } from '../types';
 import { type ApiServerContext, callEtcd } from './etcdClient';
 import { getRegistryKey } from './reading';

@@ -5,7 +5,7 @@
 
 import { ADMISSION_PLUGINS } from '../admission/plugins';
 import { FLAGS, type FlagValues, hasAlwaysAllow, isIPv4, parseCsvLine, parseFlags } from '../flags';
-import { ipv4ToNumber } from '../kinds/serviceKind';
+import { ipv4ToNumber } from '../kinds/serviceAllocation';
 import type { ApiServerHost, RequestInfo, ServerOptions, TokenUser } from '../types';
 import { validateCorsOrigins } from './cors';
 import { getTimeoutParam } from './requestOptions';

@@ -54,11 +54,11 @@ import {
 } from './status';
 import { convertReply } from './table';
 import { copyRequest, updateRequest } from './updates';
-
 import { getUncachedWrites } from './watchCache';
 import { runDecodingStage } from './writeDecoding';
 import { completeWrite, runStorageStage } from './writeStorage';
-import { runMutationStage, runNamingStage, runValidationStage } from './writing';
+import { runValidationStage } from './writeValidation';
+import { runMutationStage, runNamingStage } from './writing';
 
 type StageHandler = (ctx: ApiServerContext, inFlight: InFlightRequest) => StageResult;
 

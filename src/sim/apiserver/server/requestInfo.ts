@@ -44,3 +44,11 @@ export function parseRequestInfo(request: Pick<ApiRequest, 'method' | 'path'>): 
     : url.query;
   return { path, query, verb, isResource, group, version, resource, subresource, namespace, name };
 }
+
+/**
+ * True for a request from the console, a scenario or a real client. The server checks and completes
+ * what they write as a status; simulated components write valid statuses in their own compact form.
+ */
+export function isUserRequest({ client }: Pick<ApiRequest, 'client'>): boolean {
+  return client.startsWith('kubectl/');
+}

@@ -9,7 +9,7 @@ import { getQueryValues, parseBoolParam } from '../../kube/requestUrl';
 import { parseGoDuration } from '../flags';
 import type { InFlightRequest, RequestInfo } from '../types';
 import { parseBody } from './bodyText';
-import { decodeAs } from './decoding';
+import { decodeAs, getGoJsonTypeName } from './decoding';
 import { getContentType } from './mediaTypes';
 import { isJsonObject } from './patching';
 
@@ -118,16 +118,27 @@ function decodeDeleteBody(inFlight: Request): DeleteOptions | string {
   const prefix = "couldn't get version/kind; json parse error: ";
   if (typeof parsed === 'string') return isYaml ? parsed : prefix + parsed;
   const fields = parsed.value ?? {};
-  if (!isJsonObject(fields)) {
-    const type = Array.isArray(fields) ? 'array' : (typeof fields).replace('boolean', 'bool');
-    return `${prefix}json: cannot unmarshal ${type} into Go value of type ${TYPE_META_STRUCT}`;
-  }
+  const typeError = getTypeMetaError(fields);
+  if (!isJsonObject(fields) || typeError !== '') return typeError;
   if (fields.kind && fields.kind !== 'DeleteOptions')
     return `no kind "${fields.kind}" is registered for version "${fields.apiVersion ?? ''}" in scheme "pkg/apis/meta/internalversion/scheme/register.go:27"`;
   const { value, error } = decodeAs('DeleteOptions', fields);
   // The policy is a pointer in Go, so an empty one counts as set.
   const emptyPolicy = fields.propagationPolicy === '' && { propagationPolicy: '' };
   return error || { ...(value as DeleteOptions), ...emptyPolicy };
+}
+
+/** Returns the error of reading a body's apiVersion and kind, or '' (serializer/json/meta.go). */
+export function getTypeMetaError(body: unknown): string {
+  const prefix = "couldn't get version/kind; json parse error: json: cannot unmarshal";
+  if (!isJsonObject(body))
+    return `${prefix} ${getGoJsonTypeName(body)} into Go value of type ${TYPE_META_STRUCT}`;
+  for (const name of ['apiVersion', 'kind'])
+    if (typeof (body[name] ?? '') !== 'string')
+      return `${prefix} ${getGoJsonTypeName(body[name])} into Go struct field .${name} of type string`;
+  return /\/.*\//.test(`${body.apiVersion}`)
+    ? `unexpected GroupVersion string: ${body.apiVersion}`
+    : '';
 }
 
 const TYPE_META_STRUCT = String.raw`struct { APIVersion string "json:\"apiVersion,omitempty\""; Kind string "json:\"kind,omitempty\"" }`;

@@ -1,10 +1,9 @@
 /** Turns a write request's body, which is an object or a patch, into a typed object. */
 
-import { canonicalJson, isSameJson } from '../../kernel/json';
-import type { KubeObject, ObjectMeta, Status } from '../../kube/types';
+import { isSameJson } from '../../kernel/json';
+import type { KubeObject, Labels, ObjectMeta, Status } from '../../kube/types';
 import { KIND_VERSIONS } from '../kinds';
-import { invalidValue } from '../kinds/fieldErrors';
-import type { Kind } from '../kinds/kind';
+import { getField, type Kind, withField } from '../kinds/kind';
 import { TOKEN_REQUEST } from '../kinds/rbacKinds';
 import {
   conversionErrorStatus,
@@ -12,29 +11,19 @@ import {
   serverSideApply,
 } from '../managed-fields/fieldManager';
 import { asFields } from '../managed-fields/shapes';
-import { formatGoValue } from '../managed-fields/structuredMerge';
-import type { InFlightRequest, StageResult } from '../types';
+import type { InFlightRequest, RequestInfo, StageResult } from '../types';
 import { findStrictErrors, formatStrictErrors, parseBody } from './bodyText';
-import { decodeKind, getGoJsonTypeName } from './decoding';
+import { API_TYPES, decodeKind } from './decoding';
 import type { ApiServerContext } from './etcdClient';
 import { restoreLaterFields } from './laterFields';
 import { getContentType, isApply } from './mediaTypes';
-import {
-  applyJsonPatch,
-  applyMergePatch,
-  applyStrategicMergePatch,
-  isJsonObject,
-} from './patching';
-import { getWriteOptions } from './requestOptions';
+import { applyMergePatch, isJsonObject } from './patching';
+import { isUserRequest } from './requestInfo';
+import { getTypeMetaError, getWriteOptions } from './requestOptions';
 import { PASSED } from './stageResults';
-import {
-  badRequestStatus,
-  internalErrorStatus,
-  invalidStatus,
-  REJECTED_STATUS,
-  rejectWith,
-} from './status';
+import { badRequestStatus, getApiGroup, rejectWith } from './status';
 import { SCALE_KIND } from './subresources';
+import { dropGatedFields, withGoZeroValues } from './typedWalk';
 import { updateRequest } from './updates';
 
 export function isStatus(value: KubeObject | Status | null): value is Status {
@@ -51,15 +40,18 @@ export function runDecodingStage(ctx: ApiServerContext, incoming: InFlightReques
       ? parseBody(request.body, getContentType(incoming).endsWith('yaml'))
       : null;
   if (typeof parsed === 'string') {
-    const summary = request.body === '' && info.verb !== 'patch' ? ' (<empty>)' : '';
+    const summary = info.verb === 'patch' ? '' : summarizeBody(request.body);
     return rejectWith(badRequestStatus(getParseErrorPrefix(incoming, expected) + parsed + summary));
   }
   const inFlight = parsed === null ? incoming : updateRequest(incoming, { parsed });
   if (info.verb === 'patch') return { event: 'PASSED', flight: inFlight };
-  const body = getBody(inFlight);
-  if (!isJsonObject(body))
+  const body = getBody(inFlight) ?? {};
+  const typeError = getTypeMetaError(body);
+  if (!isJsonObject(body) || typeError !== '')
     return rejectWith(
-      badRequestStatus(`the object provided is unrecognized (must be of type ${expected.kind})`),
+      badRequestStatus(
+        `the object provided is unrecognized (must be of type ${expected.kind}): ${typeError}${summarizeBody(request.body)}`,
+      ),
     );
   const errorMessage = checkBodyVersion(body, expected);
   if (errorMessage !== '') return rejectWith(badRequestStatus(errorMessage));
@@ -79,8 +71,19 @@ export function runDecodingStage(ctx: ApiServerContext, incoming: InFlightReques
   };
 }
 
-function getBody({ parsed, request }: InFlightRequest): unknown {
+export function getBody({ parsed, request }: InFlightRequest): unknown {
   return parsed === undefined ? request.body : parsed.value;
+}
+
+/** Errors end with the start of the body (endpoints/handlers/rest.go, summarizeData). */
+function summarizeBody(body: unknown): string {
+  const text = typeof body === 'string' ? body : JSON.stringify(body);
+  if (!text) return ' (<empty>)';
+  const start = text.slice(0, 30);
+  const hex = Array.from(start, (char) => char.charCodeAt(0).toString(16).padStart(2, '0')).join(
+    '',
+  );
+  return ` (${text.startsWith('{') ? start : hex}${text === start ? '' : ' ...'})`;
 }
 
 /** Returns the text that precedes the parser's own message. */
@@ -93,7 +96,7 @@ function getParseErrorPrefix(inFlight: InFlightRequest, { kind }: ExpectedType):
   return `the object provided is unrecognized (must be of type ${kind}): ${parserPrefix}`;
 }
 
-type ExpectedType = Pick<Kind, 'apiVersion' | 'kind'>;
+export type ExpectedType = Pick<Kind, 'apiVersion' | 'kind'>;
 
 /** Some subresources have their own types. */
 function getExpectedType({ info, kind }: InFlightRequest): ExpectedType {
@@ -106,20 +109,51 @@ function getExpectedType({ info, kind }: InFlightRequest): ExpectedType {
 
 /** Returns the error if the body's apiVersion or kind does not match the path, otherwise ''. */
 function checkBodyVersion(body: Readonly<Record<string, unknown>>, expected: ExpectedType): string {
-  const { apiVersion = expected.apiVersion, kind = expected.kind } = body;
-  if (apiVersion === expected.apiVersion && kind === expected.kind) return '';
-  const version = String(apiVersion).replace(/^.*\//, '');
-  const messagePrefix = `${kind} in version "${version}" cannot be handled as a ${expected.kind}`;
-  if (
-    !KIND_VERSIONS.some(
-      (candidate) => candidate.apiVersion === apiVersion && candidate.kind === kind,
-    )
-  )
-    return `${messagePrefix}: no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/api/legacyscheme/scheme.go:30"`;
-  if (apiVersion !== expected.apiVersion)
-    return `the API version in the data (${apiVersion}) does not match the expected API version (${expected.apiVersion})`;
-  return `${messagePrefix}: converting (v1.${kind}) to (core.${expected.kind}): unknown conversion`;
+  const [apiVersion, kind] = [
+    String(body.apiVersion || expected.apiVersion),
+    body.kind || expected.kind,
+  ];
+  const error = getKindError(body, expected);
+  if (error !== '')
+    return `${kind} in version "${apiVersion.replace(/^.*\//, '')}" cannot be handled as a ${expected.kind}: ${error}`;
+  return apiVersion === expected.apiVersion
+    ? ''
+    : `the API version in the data (${apiVersion}) does not match the expected API version (${expected.apiVersion})`;
 }
+
+/** Returns the decoder's error for a body of an unknown or another kind, otherwise ''. */
+export function getKindError(
+  body: Readonly<Record<string, unknown>>,
+  expected: ExpectedType,
+): string {
+  const [apiVersion, kind] = [
+    String(body.apiVersion || expected.apiVersion),
+    body.kind || expected.kind,
+  ];
+  if ((apiVersion === expected.apiVersion && kind === expected.kind) || (expected as Kind).custom)
+    return '';
+  const group = getApiGroup(expected.apiVersion).replace(/\..*/, '') || 'core';
+  const isKnown =
+    KIND_VERSIONS.some((other) => other.apiVersion === apiVersion && other.kind === kind) ||
+    BETA_KIND_PATTERN.test(`${apiVersion}/${kind}`);
+  if (
+    !isKnown ||
+    (group in SCHEME_FILES && getApiGroup(apiVersion) !== getApiGroup(expected.apiVersion))
+  )
+    return `no kind "${kind}" is registered for version "${apiVersion}" in scheme "${SCHEME_FILES[group] ?? 'pkg/api/legacyscheme/scheme.go:30'}"`;
+  return kind === expected.kind && getApiGroup(apiVersion) === getApiGroup(expected.apiVersion)
+    ? ''
+    : `converting (${apiVersion.replace(/^.*\//, '')}.${kind}) to (${group}.${expected.kind}): unknown conversion`;
+}
+
+/** Versions that are no longer served, but that the server can still decode. */
+const BETA_KIND_PATTERN =
+  /^(apps\/v1beta1\/(Deployment|StatefulSet|ControllerRevision)|apps\/v1beta2\/(Deployment|\w+Set|ControllerRevision)|batch\/v1beta1\/CronJob|policy\/v1beta1\/(PodDisruptionBudget|Eviction))$/;
+/** The groups that have a scheme of their own. */
+const SCHEME_FILES: Labels = {
+  apiextensions: 'pkg/apiserver/apiserver.go:52',
+  apiregistration: 'pkg/apiserver/scheme/scheme.go:29',
+};
 
 export interface DecodedObject {
   readonly object: KubeObject | Status;
@@ -132,12 +166,12 @@ export interface DecodedObject {
  * Decodes the known fields. Unknown fields are rejected, warned about or ignored according to
  * `fieldValidation`.
  */
-function decodeTyped(
+export function decodeTyped(
   ctx: ApiServerContext,
   { info, warnings, parsed, request }: InFlightRequest,
   expected: ExpectedType,
   body: unknown,
-  toStatus = (detail: string) => {
+  toStatus = (detail: string, _converterDetail: string) => {
     const { apiVersion, kind } = expected;
     const version = apiVersion.replace(/^.*\//, '');
     return badRequestStatus(
@@ -153,23 +187,28 @@ function decodeTyped(
   const normalized = isCleared
     ? applyMergePatch(body, { metadata: { managedFields: [{}] } })
     : body;
-  const { value, unknown, error } = restoreLaterFields(
-    normalized,
-    decodeKind(expected, normalized),
-    ctx.state.release,
-  );
-  if (error !== '') return { object: toStatus(error), warnings };
+  const {
+    value,
+    unknown,
+    error,
+    converterError = error,
+    hasGatedFields,
+  } = restoreLaterFields(normalized, decodeKind(expected, normalized), ctx.state.release);
+  if (error !== '') return { object: toStatus(error, converterError), warnings };
   const canRescanText = info.verb !== 'patch' && strictErrors[0]?.startsWith('duplicate');
   const fieldErrors = canRescanText
     ? findStrictErrors(String(request.body), unknown)
     : [...strictErrors, ...unknown.map((path) => `unknown field "${path}"`)];
   const { fieldValidation } = getWriteOptions({ request, info });
-  if (fieldErrors.length > 0 && fieldValidation === 'Strict')
-    return {
-      object: toStatus(`strict decoding error: ${formatStrictErrors(fieldErrors)}`),
-      warnings,
-    };
-  const decoded = value as KubeObject; // decoded as the expected type
+  if (fieldErrors.length > 0 && fieldValidation === 'Strict') {
+    const detail = `strict decoding error: ${formatStrictErrors(fieldErrors)}`;
+    return { object: toStatus(detail, detail), warnings };
+  }
+  const { type = kind }: Partial<Kind> = expected;
+  const enabled = (
+    hasGatedFields ? dropGatedFields(type, value, ctx.state.release) : value
+  ) as KubeObject; // decoded as the expected type
+  const decoded = isUserRequest(request) ? completeZeroValues(type, enabled, info) : enabled;
   const object =
     decoded.metadata === undefined ? { ...decoded, metadata: {} as ObjectMeta } : decoded;
   const isNamed = object.apiVersion === apiVersion && object.kind === kind;
@@ -180,6 +219,20 @@ function decodeTyped(
         ? warnings
         : [...new Set([...warnings, ...fieldErrors])],
   };
+}
+
+/** Defaults complete the specs. This completes the parts that simulated components write too. */
+function completeZeroValues(
+  type: string,
+  object: KubeObject,
+  { subresource, verb }: RequestInfo,
+): KubeObject {
+  if (type === 'Event') return withGoZeroValues(type, object) as KubeObject;
+  const statusType = (API_TYPES[type] as Labels).status;
+  const writesStatus = subresource === 'status' || (type === 'Node' && verb === 'create');
+  return writesStatus && statusType
+    ? withField(object, 'status', withGoZeroValues(statusType, getField(object, 'status') ?? {}))
+    : object;
 }
 
 export function decodeApplyPatch(
@@ -202,7 +255,7 @@ export function decodeApplyPatch(
       `error strict decoding YAML: error converting YAML to JSON: ${formatStrictErrors(parsed.doubts)}`,
     );
   const { value, owners } = result;
-  const toStatus = (detail: string) => conversionErrorStatus(value, toConverterError(detail));
+  const toStatus = (_: string, detail: string) => conversionErrorStatus(value, detail);
   const expected = getExpectedType(inFlight);
   const decoded = decodeTyped(ctx, inFlight, expected, value, toStatus);
   if (expected !== inFlight.kind || !inFlight.kind.custom || isStatus(decoded.object))
@@ -213,70 +266,4 @@ export function decodeApplyPatch(
     object: { ...(value as KubeObject), metadata: decoded.object.metadata },
     owners,
   };
-}
-
-/**
- * A value merged as maps is converted rather than decoded, which words number errors differently
- * (runtime/converter.go).
- */
-function toConverterError(detail: string): string {
-  const [, digits, type] =
-    /^json: cannot unmarshal number (\S+ )?into .* of type (string|int\d+)$/.exec(detail) ?? [];
-  return type === undefined ? detail : `cannot convert ${digits ? 'float64' : 'int64'} to ${type}`;
-}
-
-/** endpoints/handlers/patch.go. */
-export function applyRequestPatch(
-  ctx: ApiServerContext,
-  inFlight: InFlightRequest,
-  expected: ExpectedType,
-  before: KubeObject,
-): DecodedObject {
-  const body = getBody(inFlight);
-  const type = getContentType(inFlight);
-  const fail = (object: Status): DecodedObject => ({ object, warnings: inFlight.warnings });
-  const invalidPatch = (patchText: string, detail: string) =>
-    invalidStatus({ apiVersion: '', kind: '' }, '', [invalidValue('patch', patchText, detail)]);
-  const decodePatched = (value: unknown, strictErrors?: readonly string[]) =>
-    decodeTyped(
-      ctx,
-      inFlight,
-      expected,
-      value,
-      (detail) => invalidPatch(canonicalJson(value), detail),
-      strictErrors,
-    );
-  if (type === 'application/json-patch+json') {
-    const unmarshalError = (value: unknown, goType: string) =>
-      fail(
-        badRequestStatus(
-          `error decoding patch: json: cannot unmarshal ${getGoJsonTypeName(value)} into Go value of type ${goType}`,
-        ),
-      );
-    if (!Array.isArray(body)) return unmarshalError(body, '[]handlers.jsonPatchOp');
-    const nonObject = body.find((item) => !isJsonObject(item));
-    if (nonObject !== undefined)
-      return nonObject === null
-        ? fail(REJECTED_STATUS)
-        : unmarshalError(nonObject, 'handlers.jsonPatchOp');
-    const { value, error } = applyJsonPatch(before, body);
-    if (error !== '') return fail(REJECTED_STATUS);
-    const unknownFieldErrors = body.flatMap((item, i) =>
-      Object.keys(asFields(item))
-        .filter((name) => !['op', 'path', 'from', 'value'].includes(name))
-        .map((name) => `unknown field "[${i}].${name}"`),
-    );
-    const strictErrors = [...(inFlight.parsed?.doubts ?? []), ...unknownFieldErrors].map(
-      (item) => `json patch ${item}`,
-    );
-    return decodePatched(value, strictErrors);
-  }
-  if (!isJsonObject(body))
-    return fail(badRequestStatus('error decoding patch: json: cannot unmarshal'));
-  if (type === 'application/merge-patch+json') return decodePatched(applyMergePatch(before, body));
-  const { value, error } = applyStrategicMergePatch(expected.kind, before, body);
-  if (error !== '') return fail(internalErrorStatus(error));
-  return decodeTyped(ctx, inFlight, expected, value, (detail) =>
-    invalidPatch(formatGoValue(body), toConverterError(detail)),
-  );
 }

@@ -28,7 +28,12 @@ export function runStorageStage(ctx: ApiServerContext, inFlight: InFlightRequest
   const kind = inFlight.kind as Kind; // routing has set the kind
   const isNew = existing === null;
   const resourceVersion = inFlight.sent?.metadata.resourceVersion ?? '';
-  if (info.verb === 'create' && isNew && resourceVersion !== '' && resourceVersion !== '0')
+  if (
+    info.verb === 'create' &&
+    isNew &&
+    /^\d*[1-9]\d*$/.test(resourceVersion) &&
+    !isDryRun(inFlight)
+  )
     return rejectWith(
       internalErrorStatus('resourceVersion should not be set on objects to be created'),
     );

@@ -1,4 +1,4 @@
-/** The write stages that name, mutate and validate an object before it is stored. */
+/** The write stages that name and mutate an object before it is stored. */
 
 import { createRangeRequest } from '../../etcd/mvcc/keys';
 import { isSameJson } from '../../kernel/json';
@@ -8,14 +8,11 @@ import { formatTimestamp } from '../../kube/time';
 import type { KubeObject, ObjectMeta, Pod, Status } from '../../kube/types';
 import { getAdmissionObjects, recordMutation, runMutatingAdmission } from '../admission/chain';
 import { getRequestNamespace } from '../admission/plugin';
-import { applyCsrStatus, validateCsrStatus } from '../kinds/certificateKind';
-import { eventKind, isEventKind } from '../kinds/eventKind';
-import { type FieldErrors, invalidValue } from '../kinds/fieldErrors';
-import { dropDisabledFields, getNameRule, validateForRelease } from '../kinds/gatedRules';
+import { applyCsrStatus, isCsrStatusWrite } from '../kinds/certificateKind';
+import { invalidValue } from '../kinds/fieldErrors';
+import { dropDisabledFields } from '../kinds/gatedRules';
 import { getField, type Kind, withField } from '../kinds/kind';
-import { validateObjectMeta } from '../kinds/metadataRules';
-import { applyResize, validatePodResize } from '../kinds/podResize';
-import { DISALLOWED_BY_POLICY } from '../kinds/podRules';
+import { applyResize } from '../kinds/podResize';
 import {
   type ManagedFields,
   updateManagedFields,
@@ -26,14 +23,16 @@ import type { InFlightRequest, StageResult } from '../types';
 import { deleteCollection, prepareDeletion } from './deletion';
 import { type ApiServerContext, callEtcd, REGISTRY_PREFIX } from './etcdClient';
 import { isApply } from './mediaTypes';
+import { applyRequestPatch } from './patchDecoding';
 import { generateRandomName, generateUid } from './randomValues';
 import { fetchPage, getRegistryKey } from './reading';
+import { getResourceVersionError } from './requestOptions';
 import { PASSED, WAITS } from './stageResults';
 import {
   alreadyExistsStatus,
   badRequestStatus,
   conflictStatus,
-  forbiddenStatus,
+  internalErrorStatus,
   invalidStatus,
   notFoundStatus,
   OBJECT_MODIFIED_MESSAGE,
@@ -48,7 +47,7 @@ import {
   toScale,
 } from './subresources';
 import { updateRequest } from './updates';
-import { applyRequestPatch, type DecodedObject, decodeApplyPatch, isStatus } from './writeDecoding';
+import { type DecodedObject, decodeApplyPatch, isStatus } from './writeDecoding';
 
 export function runNamingStage(_ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
   const { object } = inFlight;
@@ -61,6 +60,10 @@ function checkNameMatchesPath({ info, kind }: InFlightRequest, { metadata }: Kub
   const { name = '', namespace = '' } = metadata;
   if (info.subresource === 'eviction' && name !== info.name)
     return 'name in URL does not match name in Eviction object';
+  if (name === '' && (info.verb === 'update' || info.verb === 'patch'))
+    return `the name of the object (${info.name} based on URL) was undeterminable: name must be provided`;
+  if (info.subresource === 'binding' && name !== info.name)
+    return 'name in URL does not match name in Binding object';
   if (info.name !== '' && name !== '' && name !== info.name)
     return `the name of the object (${name}) does not match the name on the URL (${info.name})`;
   return kind?.isNamespaced === true && namespace !== '' && namespace !== info.namespace
@@ -120,9 +123,7 @@ function createByApply(ctx: ApiServerContext, inFlight: InFlightRequest, kind: K
   const { uid } = object.metadata;
   const uidMismatch = `uid mismatch: the provided object specified uid ${uid}, and no existing object was found`;
   if (uid) return rejectWith(conflictStatus(kind, name, uidMismatch));
-  const errorMessage = object.metadata.name
-    ? checkNameMatchesPath(inFlight, object)
-    : `the name of the object (${name} based on URL) was undeterminable: name must be provided`;
+  const errorMessage = checkNameMatchesPath(inFlight, object);
   if (errorMessage !== '') return rejectWith(badRequestStatus(errorMessage));
   return prepareCreate(ctx, updateRequest(inFlight, { sent: object, warnings }), kind, owners);
 }
@@ -151,7 +152,14 @@ function prepareCreate(
     const isTerminating = existing.metadata.deletionTimestamp !== undefined;
     const prefix = isTerminating ? 'object is being deleted: ' : '';
     // A retry would fail in the same way.
-    return rejectWith({ ...existsError, message: `${prefix}${existsError.message}` });
+    const suffix = generateName
+      ? ', the server was not able to generate a unique name for the object'
+      : '';
+    return rejectWith({
+      ...existsError,
+      message: `${prefix}${existsError.message}${suffix}`,
+      ...(suffix && { details: { ...existsError.details, retryAfterSeconds: 1 } }),
+    });
   }
   const body = inFlight.sent as KubeObject; // set by the decoding stage
   // Mutating plugins see neither a generated name nor a UID (endpoints/handlers/create.go).
@@ -296,32 +304,23 @@ function restrictToEndpoint(
   }
 }
 
-function isCsrStatusWrite({ type }: Kind, subresource: string): boolean {
-  return subresource !== '' && type === 'CertificateSigningRequest';
-}
-
-/** Keeps the server-managed fields. Returns the previous object if the metadata is equal. */
+/** Fills in the server-managed fields; validation rejects changes to the others. Returns the previous object if the metadata is equal. */
 function preserveServerMetadata(desired: ObjectMeta, before: ObjectMeta): ObjectMeta {
   if (isSameJson(desired, before) && omitEmptyFields(before) === before) return before;
-  const {
-    generation,
-    deletionTimestamp,
-    deletionGracePeriodSeconds,
-    namespace: _,
-    ...rest
-  } = desired;
+  const { generation, namespace: _, ...rest } = desired;
   const { name, namespace, uid, creationTimestamp, resourceVersion } = before;
   const metadata: Draft<ObjectMeta> = Object.assign(omitEmptyFields(rest), {
     name,
     ...(namespace !== undefined && { namespace }),
-    uid,
+    uid: desired.uid || uid,
     creationTimestamp,
     resourceVersion,
   });
   if (before.generation !== undefined) metadata.generation = before.generation;
   if (before.deletionTimestamp !== undefined) metadata.deletionTimestamp = before.deletionTimestamp;
   if (before.deletionGracePeriodSeconds !== undefined)
-    metadata.deletionGracePeriodSeconds = before.deletionGracePeriodSeconds;
+    metadata.deletionGracePeriodSeconds =
+      desired.deletionGracePeriodSeconds ?? before.deletionGracePeriodSeconds;
   return isSameJson(metadata, before) ? before : metadata;
 }
 
@@ -349,10 +348,8 @@ function checkUidAndVersion(
 ): Status | null {
   const { resourceVersion = '', uid = '' } = desired.metadata;
   const { name } = metadata;
-  if (uid !== '' && uid !== metadata.uid) {
-    // A patch has no preconditions, so it gets an error about changing the UID.
-    if (info.verb === 'patch')
-      return invalidStatus(kind, name, [invalidValue('metadata.uid', uid, 'field is immutable')]);
+  // A patch has no preconditions, so it gets a validation error about changing the UID.
+  if (uid !== '' && uid !== metadata.uid && info.verb !== 'patch') {
     const key = getRegistryKey(kind, info.namespace, info.name);
     const detail = `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${metadata.uid}`;
     return conflictStatus(
@@ -361,6 +358,8 @@ function checkUidAndVersion(
       `StorageError: invalid object, Code: 4, Key: ${key}, ResourceVersion: 0, AdditionalErrorMsg: ${detail}`,
     );
   }
+  const versionError = getResourceVersionError(resourceVersion);
+  if (versionError !== '') return internalErrorStatus(versionError);
   if (resourceVersion !== '' && resourceVersion !== '0')
     return resourceVersion === metadata.resourceVersion
       ? null
@@ -409,47 +408,4 @@ function resolveDesiredObject(
   if (isBinding)
     return { ...admission, object: bindPod(ctx, inFlight, before as Pod, admission.object) };
   return isScale ? { ...admission, object: applyScale(admission.object, before, kind) } : admission;
-}
-
-export function runValidationStage(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
-  const { object, existing, info, kind: routedKind } = inFlight;
-  const kind = routedKind as Kind; // routing has set the kind
-  if (object !== null && isCsrStatusWrite(kind, info.subresource)) {
-    const errors = validateCsrStatus(object as Csr, existing as Csr, info.subresource);
-    return errors.length > 0 ? rejectWith(invalidStatus(kind, info.name, errors)) : PASSED;
-  }
-  if (object === null || info.verb === 'delete' || (info.subresource === 'status' && !kind.custom))
-    return PASSED;
-  if (existing === null && kind.custom?.isEnding)
-    return rejectWith(
-      forbiddenStatus(
-        kind,
-        object.metadata.name,
-        'create not allowed while custom resource definition is terminating',
-      ),
-    );
-  const causes: FieldErrors = [
-    ...validateObjectMeta(
-      object,
-      existing,
-      getNameRule(kind, ctx.state.release),
-      kind.custom !== null || kind.type === 'CustomResourceDefinition',
-    ),
-    ...(info.subresource === 'binding'
-      ? []
-      : info.subresource === 'resize'
-        ? validatePodResize(object as Pod, existing as Pod, ctx.state.release)
-        : validateForRelease(kind, object, existing, ctx.state.release)),
-  ].filter(
-    ({ message }) =>
-      !(ctx.state.options['allow-privileged'] && message?.endsWith(DISALLOWED_BY_POLICY)),
-  );
-  // An Event is validated as a core Event, whichever group it came through.
-  const validatedKind = isEventKind(kind) ? eventKind : kind;
-  if (causes.length > 0)
-    return rejectWith(invalidStatus(validatedKind, object.metadata.name, causes));
-  const added = kind.getWarnings(object, existing);
-  if (added.length === 0 && inFlight.warnings.length < 2) return PASSED;
-  const warnings = [...new Set([...inFlight.warnings, ...added])];
-  return { event: 'PASSED', flight: updateRequest(inFlight, { warnings }) };
 }

@@ -3,8 +3,8 @@
 import { parseGoDuration, parseInteger } from '../../apiserver/flags';
 import type { Kind } from '../../apiserver/kinds/kind';
 import { LAST_APPLIED_ANNOTATION } from '../../apiserver/managed-fields/fieldManager';
+import { applyJsonPatch } from '../../apiserver/server/jsonPatch';
 import {
-  applyJsonPatch,
   applyMergePatch,
   applyStrategicMergePatch,
   isJsonObject,
@@ -264,11 +264,12 @@ export function applyPatchLocally(
   if (type === 'json' ? !Array.isArray(patch) : !isJsonObject(patch))
     fatal(`a ${type} patch must be ${type === 'json' ? 'a list of operations' : 'an object'}`);
   const { value, error } = Array.isArray(patch)
-    ? applyJsonPatch(object, patch)
+    ? { value: applyJsonPatch(object, patch.filter(isJsonObject)), error: '' }
     : type === 'merge'
       ? { value: applyMergePatch(object, patch), error: '' }
       : applyStrategicMergePatch(kind.type, object, patch);
   if (error !== '') fatal(error);
+  if (value === undefined) fatal('an operation of the JSON patch does not apply');
   return isJsonObject(value) && isJsonObject(value.metadata)
     ? (value as unknown as KubeObject)
     : fatal('the patched object has no metadata');

@@ -1,0 +1,72 @@
+/**
+ * Values as validation errors print them: as the JSON of the server's internal structs, which have
+ * Go's field names and omit nothing.
+ */
+
+import table from '../internalTypes.json' with { type: 'json' };
+import { formatUnifiedDiff } from './unifiedDiff';
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/**
+ * A struct is a list of fields. `?` marks one that is omitted when empty, `:T` a struct, `*T` a
+ * pointer to structs or a list of them, and `=x` the zero value of a scalar.
+ */
+const INTERNAL_TYPES: Readonly<Record<string, string>> = table;
+const FIELD_PATTERN = /^(\w+)(\??)([:*=]?)(.*)$/;
+const ZERO_VALUES: Fields = { s: '', i: 0, b: false, q: '0' };
+
+/** Converts a value, or a list of values, to a type of internalTypes.json. */
+export function toInternal(type: string, value: unknown): unknown {
+  if (value == null) return null;
+  if (Array.isArray(value))
+    return value.length === 0 ? null : value.map((item) => toInternal(type, item));
+  const { metadata, securityContext } = value as Fields;
+  const fields = {
+    ...(value as Fields),
+    // Metadata is embedded, and a pod's host namespaces belong to its security context.
+    ...(metadata as Fields),
+    ...(type === 'PodSpec' && { securityContext: { ...value, ...(securityContext as Fields) } }),
+  };
+  const byName = new Map(Object.entries(fields).map(([key, item]) => [key.toLowerCase(), item]));
+  const result: Record<string, unknown> = {};
+  for (const text of INTERNAL_TYPES[type]?.split(' ') ?? []) {
+    const [, name = '', isOptional, mark, inner = ''] = FIELD_PATTERN.exec(text) ?? [];
+    const item = byName.get(name.toLowerCase());
+    if (isOptional && item == null) continue;
+    if (mark === ':' || mark === '*')
+      result[name] = toInternal(inner, mark === ':' ? (item ?? {}) : item);
+    else if (mark === '=') result[name] = item ?? ZERO_VALUES[inner];
+    else result[name] = Array.isArray(item) && item.length === 0 ? null : sortKeys(item ?? null);
+  }
+  return result;
+}
+
+/** Go prints a map in the order of its keys. */
+export function sortKeys<T>(value: T): T {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+  const entries = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
+  return Object.fromEntries(entries) as T;
+}
+
+/** Go's encoder escapes the characters that are special in HTML. */
+export function formatGoJson(value: unknown, indent?: number): string {
+  return JSON.stringify(value, null, indent).replace(
+    /[<>&\u2028\u2029]/g,
+    (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
+}
+
+/** The difference that follows an "immutable" error (apimachinery util/diff). */
+export function formatInternalDiff(type: string, before: object, after: object): string {
+  const toLines = (value: object) => formatGoJson(toInternal(type, value), 1).split('\n');
+  return formatUnifiedDiff(toLines(before), toLines(after));
+}
+
+/** Matches Go's `%v`. */
+export function formatGoValue(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(formatGoValue).join(' ')}]`;
+  if (typeof value !== 'object' || value === null) return String(value ?? '<nil>');
+  const names = Object.keys(value).sort();
+  return `map[${names.map((name) => `${name}:${formatGoValue(Object(value)[name])}`).join(' ')}]`;
+}

@@ -1,0 +1,79 @@
+/** Changes to a decoded value that need the type of each struct in it. */
+
+import { canonicalJson } from '../../kernel/json';
+import type { Release } from '../../kube/release';
+import type { KubeObject, Labels } from '../../kube/types';
+import { isFieldEnabled } from '../kinds/gatedFields';
+import { API_TYPES } from './decoding';
+import { getGoFieldOrder } from './goStructs';
+import { isJsonObject, TYPE_MARKERS } from './patching';
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/** Rewrites every struct in a value, inner ones first. `type` is written as in fields.json. */
+function mapStructs(
+  type: string,
+  value: unknown,
+  change: (type: string, struct: Fields) => Fields,
+): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  const [, container, inner = ''] = /^(\[\]|map\[string\])?([^!]*)/.exec(type) ?? [];
+  if (Array.isArray(value)) return value.map((item) => mapStructs(inner, item, change));
+  const fieldTypes = API_TYPES[inner] as Labels | undefined;
+  if (fieldTypes === undefined) return value;
+  const mapped = Object.fromEntries(
+    Object.entries(value).map(([name, item]) => [
+      name,
+      mapStructs(container ? inner : (fieldTypes[name] ?? ''), item, change),
+    ]),
+  );
+  return container ? mapped : change(inner, mapped);
+}
+
+export function dropGatedFields(type: string, value: unknown, release: Release): unknown {
+  return mapStructs(type, value, (struct, fields) =>
+    Object.fromEntries(
+      Object.entries(fields).filter(([name]) => isFieldEnabled(release, struct, name)),
+    ),
+  );
+}
+
+const ZERO_VALUES: Fields = {
+  string: '',
+  boolean: false,
+  int32: 0,
+  int64: 0,
+  Time: null,
+  MicroTime: null,
+};
+
+/** Writes the zero values that Go writes, and omits the others. */
+export function withGoZeroValues(type: string, value: unknown): unknown {
+  return mapStructs(type, value, (struct, fields) => {
+    const { written = [], pointers = [] } = TYPE_MARKERS[struct] ?? {};
+    const result = Object.fromEntries(
+      Object.entries(fields).filter(
+        ([name, item]) => item || written.includes(name) || pointers.includes(name),
+      ),
+    );
+    for (const name of written) {
+      const fieldType = (API_TYPES[struct] as Labels)[name]?.replace('!', '') ?? '';
+      if (name in result || pointers.includes(name)) continue;
+      if (fieldType in ZERO_VALUES) result[name] = ZERO_VALUES[fieldType];
+      else if (isJsonObject(API_TYPES[fieldType])) result[name] = withGoZeroValues(fieldType, {});
+    }
+    return result;
+  });
+}
+
+/** Returns an object as Go encodes it, with the fields of structs in their order and sorted maps. */
+export function toGoEncoding(type: string, object: KubeObject): unknown {
+  const sorted = JSON.parse(canonicalJson(object));
+  if (type === 'CustomResource') return sorted;
+  return mapStructs(type, withGoZeroValues(type, sorted), (struct, fields) => {
+    const names = new Set([...getGoFieldOrder(struct), ...Object.keys(fields)]);
+    return Object.fromEntries(
+      [...names].flatMap((name) => (name in fields ? [[name, fields[name]]] : [])),
+    );
+  });
+}
