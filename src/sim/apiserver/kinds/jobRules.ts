@@ -308,12 +308,13 @@ function validateFailureRule(
 }
 
 function validateOnExitCodes(
-  { containerName, operator, values }: NonNullable<FailureRule['onExitCodes']>,
+  { containerName, operator, values: sent }: NonNullable<FailureRule['onExitCodes']>,
   field: string,
   { spec }: PodTemplate,
 ): FieldErrors {
   const names = [...spec.containers, ...(spec.initContainers ?? [])].map(({ name }) => name);
-  const valuesField = `${field}.values`;
+  // Decoding leaves a missing list out, because the error shows it as null.
+  const [values, valuesField] = [sent ?? [], `${field}.values`];
   return [
     ...validateListedEnum(`${field}.operator`, operator, ['In', 'NotIn']),
     ...errorsIf(
@@ -326,7 +327,7 @@ function validateOnExitCodes(
     ),
     ...errorsIf(
       values.length === 0,
-      invalidValue(valuesField, null, 'at least one value is required'),
+      invalidValue(valuesField, sent ?? null, 'at least one value is required'),
     ),
     ...validateEach(values, valuesField, (code, at, i) => [
       ...errorsIf(

@@ -41,8 +41,9 @@ export function allocateAddressAndPorts(
   object: KubeObject,
   allocator: Allocator,
 ): KubeObject | FieldErrors | string {
-  const spec = getServiceSpec(object);
-  if (spec.type === 'ExternalName') return object;
+  const sent = getServiceSpec(object);
+  const spec = withClusterIps(sent);
+  if (spec.type === 'ExternalName') return spec === sent ? object : withField(object, 'spec', spec);
   const families = resolveIpFamilies(spec, allocator.before && getServiceSpec(allocator.before));
   if ('length' in families) return families;
   const { others, randomBelow, range, isDryRun } = allocator;
@@ -70,7 +71,12 @@ export function allocateAddressAndPorts(
   if (typeof portFields === 'string' || 'length' in portFields) return portFields;
   const clusterIP = address ?? spec.clusterIP;
   const allocated = { ...spec, clusterIP, clusterIPs: [clusterIP], ...families, ...portFields };
-  return isSameJson(allocated, spec) ? object : withField(object, 'spec', allocated);
+  return isSameJson(allocated, sent) ? object : withField(object, 'spec', allocated);
+}
+
+/** Clients that predate dual-stack set only `clusterIP` (normalizeClusterIPs). */
+function withClusterIps(spec: DefaultedServiceSpec): DefaultedServiceSpec {
+  return spec.clusterIP && !spec.clusterIPs ? { ...spec, clusterIPs: [spec.clusterIP] } : spec;
 }
 
 /** The cluster has only IPv4 addresses (initIPFamilies). */

@@ -64,10 +64,7 @@ export const serviceKind = defineKind({
     );
     return ingress ? withField(object, 'status', { ...status, loadBalancer: { ingress } }) : object;
   },
-  prepareForCreate: (object) =>
-    withField(withField(object, 'spec', withClusterIps(getServiceSpec(object))), 'status', {
-      loadBalancer: {},
-    }),
+  prepareForCreate: (object) => withField(object, 'status', { loadBalancer: {} }),
   // Allocated values are kept even if the new manifest omits them (core/service/storage,
   // patchAllocatedValues).
   prepareForUpdate: (object, before) => {
@@ -80,7 +77,7 @@ export const serviceKind = defineKind({
       spec.type === old.type ? status : { ...status, loadBalancer: {} },
     );
     if (spec.type === 'ExternalName' || old.type === 'ExternalName')
-      return withField(withOldStatus, 'spec', withClusterIps(spec));
+      return withField(withOldStatus, 'spec', spec);
     const clusterIP = spec.clusterIP || old.clusterIP;
     const isIpChanged = clusterIP !== old.clusterIP && isSameJson(spec.clusterIPs, old.clusterIPs);
     const ports = mapIfChanged(spec.ports, (port: ServicePort) => {
@@ -148,11 +145,6 @@ function dropTypeDependentFields(
   if (isInternal && ports?.every(hasOldNodePort))
     rest.ports = ports.map(({ nodePort: _, ...port }) => port);
   return rest;
-}
-
-/** Clients that predate dual-stack set only `clusterIP` (normalizeClusterIPs). */
-function withClusterIps(spec: DefaultedServiceSpec): DefaultedServiceSpec {
-  return spec.clusterIP && !spec.clusterIPs ? { ...spec, clusterIPs: [spec.clusterIP] } : spec;
 }
 
 function formatExternalIps({ spec, status }: Service): string {

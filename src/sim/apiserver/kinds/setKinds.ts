@@ -96,7 +96,9 @@ type StatefulSet = PodSet<{
   readonly persistentVolumeClaimRetentionPolicy: Labels;
 }>;
 
+const CLAIM_TYPE = { apiVersion: 'v1', kind: 'PersistentVolumeClaim' };
 const CLAIM_TEMPLATE_DEFAULTS = {
+  ...CLAIM_TYPE,
   metadata: {},
   spec: { volumeMode: 'Filesystem', resources: {} },
   status: { phase: 'Pending' },
@@ -131,10 +133,7 @@ export const statefulSetKind = defineTypedKind<StatefulSet>({
         ordinals: (ordinals: object) => fillMissing(ordinals, { start: 0 }),
         volumeClaimTemplates: [
           (claim: KubeObject) =>
-            replaceIfChanged(applyDeepDefaults(claim, CLAIM_TEMPLATE_DEFAULTS), {
-              apiVersion: 'v1',
-              kind: 'PersistentVolumeClaim',
-            }),
+            replaceIfChanged(applyDeepDefaults(claim, CLAIM_TEMPLATE_DEFAULTS), CLAIM_TYPE),
         ],
       },
     });

@@ -19,9 +19,9 @@ import {
  */
 const UPDATE_PASSES: Labels = Object.fromEntries(
   Object.entries({
-    ucv: 'Pod ConfigMap Secret ServiceAccount Endpoints Ingress',
+    ucv: 'Pod ConfigMap Secret ServiceAccount Endpoints Ingress IngressClass',
     cuv: 'StorageClass CSIStorageCapacity IPAddress DeviceClass ResourceClaim ResourceClaimTemplate RuntimeClass APIService CertificateSigningRequest',
-    csuv: 'ReplicationController ControllerRevision Job Namespace Node IngressClass NetworkPolicy',
+    csuv: 'ReplicationController ControllerRevision Job Namespace Node NetworkPolicy',
     csucv: 'PersistentVolumeClaim VolumeAttributesClass',
     cscv: 'PersistentVolume CSINode VolumeAttachment',
     cscuv: 'Role ClusterRole RoleBinding ClusterRoleBinding',

@@ -263,8 +263,9 @@ function getZeroValue(type: string): unknown {
 const ALWAYS_PRESENT_PATTERN =
   /!$|^(Pod|PodTemplate|Deployment|(Replica|Stateful|Daemon)Set|ReplicationController|(Cron)?Job|HorizontalPodAutoscaler|Ingress(Class)?|NetworkPolicy|LimitRange|ResourceQuota|APIService|ValidatingAdmissionPolicy(Binding)?|FlowSchema|PriorityLevelConfiguration|IPAddress|ServiceCIDR)Spec$/;
 
-/** Required fields that are pointers to structs in Go, so that they can be missing. */
-const NIL_FIELD_PATTERN = /^(ReplicationControllerSpec\.template|IPAddressSpec\.parentRef)$/;
+/** Required fields that are nil in Go when they are missing. */
+const NIL_FIELD_PATTERN =
+  /^(ReplicationControllerSpec\.template|IPAddressSpec\.parentRef|PodFailurePolicyOnExitCodesRequirement\.values)$/;
 
 function createObjectDecoder(type: string, fieldTypes: Readonly<Record<string, string>>): Decoder {
   const fields = new Map<string, StructField>();

@@ -141,7 +141,9 @@ export function getKindError(
     (group in SCHEME_FILES && getApiGroup(apiVersion) !== getApiGroup(expected.apiVersion))
   )
     return `no kind "${kind}" is registered for version "${apiVersion}" in scheme "${SCHEME_FILES[group] ?? 'pkg/api/legacyscheme/scheme.go:30'}"`;
-  return kind === expected.kind && getApiGroup(apiVersion) === getApiGroup(expected.apiVersion)
+  // The Events of both groups have the same internal type.
+  const isSameGroup = getApiGroup(apiVersion) === getApiGroup(expected.apiVersion);
+  return kind === expected.kind && (isSameGroup || kind === 'Event')
     ? ''
     : `converting (${apiVersion.replace(/^.*\//, '')}.${kind}) to (${group}.${expected.kind}): unknown conversion`;
 }

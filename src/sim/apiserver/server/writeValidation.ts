@@ -70,6 +70,8 @@ export function runValidationStage(ctx: ApiServerContext, inFlight: InFlightRequ
       invalidStatus(isEventKind(kind) ? eventKind : kind, object.metadata.name, causes),
     );
   if (isBuiltInStatus) return PASSED;
-  const warnings = [...new Set([...inFlight.warnings, ...kind.getWarnings(object, existing)])];
+  const added = kind.getWarnings(object, existing);
+  if (added.length === 0 && inFlight.warnings.length < 2) return PASSED;
+  const warnings = [...new Set([...inFlight.warnings, ...added])];
   return { event: 'PASSED', flight: updateRequest(inFlight, { warnings }) };
 }

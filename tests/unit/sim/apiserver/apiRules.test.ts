@@ -278,8 +278,7 @@ describe('the API server', () => {
   });
 });
 
-// Recorded from kube-apiserver 1.34.3: the first line of each cause. Causes that it reports twice
-// are reported once here.
+// Recorded from kube-apiserver 1.34.3: the first line of each cause.
 it.each(podUpdates)(
   'a pod update is accepted or rejected as by the real server: %#',
   ({ spec, patch, causes }) => {
@@ -296,9 +295,9 @@ it.each(podUpdates)(
     const type = { 'content-type': 'application/merge-patch+json' };
     const { code, body } = cluster.request('PATCH', `${pods}/p`, { spec: patch }, type);
     const reported = (body as Status).details?.causes ?? [];
-    expect(reported.map(({ field, message }) => `${field}: ${message?.split('\n')[0]}`)).toEqual([
-      ...new Set(causes),
-    ]);
+    expect(reported.map(({ field, message }) => `${field}: ${message?.split('\n')[0]}`)).toEqual(
+      causes,
+    );
     expect(code).toBe(causes.length === 0 ? 200 : 422);
   },
 );
