@@ -30,7 +30,7 @@ export function serializeResponse(
   { code, body, headers }: ApiResponse,
 ): { readonly type: string; readonly content: string | Uint8Array } {
   if (typeof body === 'string') return { type: 'text/plain; charset=utf-8', content: body };
-  const value = code < 400 ? toWireBody(url, body as object) : body;
+  const value = code < 400 ? toWireBody(url, code, body as object) : body;
   const { mediaType, isPretty } = negotiateOutput(accept) ?? DEFAULT_OUTPUT;
   const isYaml = mediaType === YAML_TYPE && !url.startsWith('/openapi/');
   const type = headers?.['content-type'] ?? (isYaml ? YAML_TYPE : JSON_TYPE);
@@ -52,7 +52,9 @@ const BUILD_INFO = {
   compiler: '',
 };
 
-function toWireBody(url: string, body: object): object {
+function toWireBody(url: string, code: number, body: object): object {
+  // The Status of a binding or an eviction repeats the code (endpoints/handlers/create.go).
+  if (code === 201 && 'status' in body && body.status === 'Success') return { ...body, code };
   if (url.startsWith('/openapi/v3/')) return withDescriptions(body);
   return url.startsWith('/version') ? { ...body, ...BUILD_INFO } : toWireObject(body);
 }

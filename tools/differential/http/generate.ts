@@ -1,6 +1,6 @@
 /** Generates sequences of valid and mistaken API requests about a few sample objects. */
 
-import { stringify } from 'yaml';
+import { parse, stringify } from 'yaml';
 import { buildApiPath } from '../../../src/sim/kube/api';
 import { applyEdits, generateEdits, generateStatusEdit } from '../kubernetes/edits';
 import { findSample, pickSample, type Sample } from '../kubernetes/manifests';
@@ -54,10 +54,25 @@ export function generateRequests(random: Random): HttpStep[] {
     const generate =
       sample.name === '' && random.chance(0.8) ? create : random.weighted(GENERATORS);
     const step = generate(random, locate(sample, namespace, name || 'other'));
+    if (blocksIpAllocator(step)) continue;
     const asUser = random.chance(0.03) && { 'impersonate-user': 'alice' };
     steps.push(asUser ? { ...step, headers: { ...step.headers, ...asUser } } : step);
   }
   return steps;
+}
+
+/**
+ * The real server allocates a cluster IP before it validates a Service. If the name is not valid in
+ * an IPAddress's `parentRef`, it tries every address of the range while it holds the allocator's
+ * lock, and all later Services time out (core/service/ipallocator, allocateFromRange).
+ */
+function blocksIpAllocator({ method, path, body, headers }: HttpStep): boolean {
+  if (method !== 'POST' || !/\/services(\?|$)/.test(path)) return false;
+  const isYaml = headers?.['content-type'] === 'application/yaml';
+  const sent = isYaml ? parse(String(body)) : body;
+  if (typeof sent === 'string') return sent === 'null';
+  const { name, generateName } = sent?.metadata ?? {};
+  return /^\.{0,2}$|[/%]/.test(name || (generateName ? `${generateName}x` : ''));
 }
 
 function locate(sample: Sample, namespace: string, name: string): Subject {

@@ -31,7 +31,7 @@ const TEXT_MASKS: readonly TextMask[] = [
   {
     reason: 'Resource versions count every write to etcd, including those of earlier sequences.',
     pattern:
-      /(resourceVersion\\?"?: ?\\?"?|current: |in record \(|precondition \(|too old resource version: \d+ \()\d+/gi,
+      /(resourceVersion\\?"?: ?\\?"?|current: |ResourceVersion in (?:precondition|object meta): |in record \(|precondition \(|too old resource version: \d+ \()\d+/gi,
     replacement: '$1RV',
   },
   {

@@ -34,7 +34,6 @@ export const replicaSetKind = defineKind({
     if (spec === old) return NO_ERRORS;
     return [...validateWorkloadSpec(spec), ...validateSelectorUnchanged(spec, old)];
   },
-  fields: (object) => ({ 'status.replicas': String((object as ReplicaSet).status?.replicas ?? 0) }),
   columns: [
     NAME_COLUMN,
     { ...column<ReplicaSet>('Desired', ({ spec }) => spec.replicas), type: 'integer' },

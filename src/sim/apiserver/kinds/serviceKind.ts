@@ -24,6 +24,10 @@ export const serviceKind = defineKind({
   isNamespaced: true,
   prefix: '/registry/services/specs/',
   shortNames: ['svc'],
+  fields: (object) => {
+    const { clusterIP = '', type = '' } = (object as Service).spec;
+    return { 'spec.clusterIP': clusterIP, 'spec.type': type };
+  },
   categories: ['all'],
   name: checkDns1035Label,
   returnsDeleted: true,

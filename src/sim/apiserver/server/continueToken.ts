@@ -1,6 +1,7 @@
 /** The token with which a list asks for its next page (apiserver storage/continue.go). */
 
 import { parseBody } from './bodyText';
+import { getGoJsonTypeName } from './decoding';
 
 const TOKEN_VERSION = 'meta.k8s.io/v1';
 
@@ -28,12 +29,34 @@ export function decodeContinueToken(text: string): ContinueToken | string {
     return `illegal base64 data at input byte ${illegalAt >= 0 ? illegalAt : text.length - 1}`;
   const parsed = parseBody(atob(text.replaceAll('-', '+').replaceAll('_', '/')), false);
   if (typeof parsed === 'string') return parsed;
-  const { v = '', rv, start } = (parsed.value ?? {}) as Readonly<Record<string, unknown>>;
-  if (v !== TOKEN_VERSION)
-    return `server does not recognize this encoded version ${typeof v === 'string' ? v : ''}`;
-  if (typeof rv !== 'number' || !Number.isInteger(rv) || rv === 0)
-    return `incorrect encoded start resourceVersion (version ${TOKEN_VERSION})`;
-  if (typeof start !== 'string' || start === '')
-    return `encoded start key empty (version ${TOKEN_VERSION})`;
-  return { rv, start };
+  const typeError = findTypeError(parsed.value ?? {});
+  if (typeError !== '') return `json: cannot unmarshal ${typeError}`;
+  const { v, rv, start } = (parsed.value ?? {}) as Partial<ContinueToken> & { readonly v?: string };
+  if (v !== TOKEN_VERSION) return `server does not recognize this encoded version ${v ?? ''}`;
+  if (!rv) return `incorrect encoded start resourceVersion (version ${TOKEN_VERSION})`;
+  if (!start) return `encoded start key empty (version ${TOKEN_VERSION})`;
+  // A key that path.Clean would change could lead outside the list.
+  return /\/\/|\/\.\.?(\/|$)|.\/$/.test(start.startsWith('/') ? start : `/${start}`)
+    ? start
+    : { rv, start };
+}
+
+const FIELD_TYPES = new Map([
+  ['v', 'string'],
+  ['rv', 'int64'],
+  ['start', 'string'],
+]);
+
+function findTypeError(token: NonNullable<unknown>): string {
+  if (getGoJsonTypeName(token) !== 'object')
+    return `${getGoJsonTypeName(token)} into Go value of type storage.continueToken`;
+  for (const [name, value] of Object.entries(token)) {
+    const type = FIELD_TYPES.get(name);
+    if (type === undefined || value === null) continue;
+    if (type === 'int64' ? Number.isInteger(value) : typeof value === 'string') continue;
+    const shown =
+      type === 'int64' && typeof value === 'number' ? `number ${value}` : getGoJsonTypeName(value);
+    return `${shown} into Go struct field continueToken.${name} of type ${type}`;
+  }
+  return '';
 }

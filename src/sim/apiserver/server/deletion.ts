@@ -24,8 +24,10 @@ import { SYSTEM_PRIORITY_CLASSES } from '../kinds/priorityClassKind';
 import type { InFlightRequest, Reply, StageResult } from '../types';
 import { markCrdTerminating } from './crdControllers';
 import type { ApiServerContext } from './etcdClient';
+import { setInFlight } from './fairness';
 import { type DeleteOptions, formatItemDeleteQuery, getDeleteOptions } from './requestOptions';
 import { conflictStatus, forbiddenStatus } from './status';
+import { updateRequest } from './updates';
 
 /**
  * Returns the object marked for deletion, null to remove it now, or a Status that rejects the
@@ -83,17 +85,27 @@ function checkPreconditions(
   { preconditions = {} }: DeleteOptions,
 ) {
   const { uid, resourceVersion } = preconditions;
+  if (uid === undefined && resourceVersion === undefined) return null;
   const { name } = metadata;
-  // These messages name the kind, not the resource.
-  if (uid !== undefined && uid !== metadata.uid) {
-    const detail = `the UID in the precondition (${uid}) does not match the UID in record (${metadata.uid}). The object might have been deleted and then recreated`;
-    return conflictStatus(kind, name, detail, kind.kind);
-  }
-  if (resourceVersion !== undefined && resourceVersion !== metadata.resourceVersion) {
-    const detail = `the ResourceVersion in the precondition (${resourceVersion}) does not match the ResourceVersion in record (${metadata.resourceVersion}). The object might have been modified`;
-    return conflictStatus(kind, name, detail, kind.kind);
-  }
-  return null;
+  const checks = [
+    ['UID', uid, metadata.uid, 'deleted and then recreated'],
+    ['ResourceVersion', resourceVersion, metadata.resourceVersion, 'modified'],
+  ] as const;
+  const failed = checks.find(
+    ([, expected, actual]) => expected !== undefined && expected !== actual,
+  );
+  if (failed === undefined) return null;
+  const [field, expected, actual, cause] = failed;
+  // The storage of these kinds has its own check.
+  if (kind.type === 'Namespace' || kind === crdKind)
+    return conflictStatus(
+      kind,
+      name,
+      `Precondition failed: ${field} in precondition: ${expected}, ${field} in object meta: ${actual}`,
+    );
+  const detail = `the ${field} in the precondition (${expected}) does not match the ${field} in record (${actual}). The object might have been ${cause}`;
+  // This error names the kind, not the resource.
+  return conflictStatus({ ...kind, resource: kind.kind }, name, detail);
 }
 
 /**
@@ -121,8 +133,8 @@ const ORPHAN_BY_DEFAULT_KINDS = new Set(['Job', 'ReplicationController']);
  * Only Jobs have this warning, and it is issued before the lookup (batch/job/storage,
  * deleteOptionWarnings).
  */
-export function getDeletionWarning(inFlight: InFlightRequest, { type }: Kind): string {
-  if (type !== 'Job' || inFlight.request.method !== 'DELETE') return '';
+export function getDeletionWarning(inFlight: InFlightRequest): string {
+  if (inFlight.kind?.type !== 'Job' || inFlight.request.method !== 'DELETE') return '';
   const { propagationPolicy, orphanDependents } = getDeleteOptions(inFlight);
   return (propagationPolicy ?? orphanDependents) === undefined
     ? 'child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them or set propagationPolicy=Orphan to suppress this warning'
@@ -234,7 +246,10 @@ export function deleteCollection(
   const { items } = list;
   if (items.length === 0) return { event: 'ANSWERED', reply: { code: 200, body: list } };
   const query = formatItemDeleteQuery(info);
-  const requests = items.map(
+  // The real server deletes in order, and stops at the first failure.
+  const options = getDeleteOptions(inFlight);
+  const failsAt = items.findIndex((item) => checkPreconditions(kind, item, options) !== null);
+  const requests = (failsAt < 0 ? items : items.slice(0, failsAt + 1)).map(
     ({ metadata: { name, namespace } }, i): ApiRequest => ({
       ...request,
       id: `${request.id}/${i}`,
@@ -246,15 +261,24 @@ export function deleteCollection(
   return { event: 'WAITS', requests };
 }
 
-/** Returns the collection request and its response if this was its last delete; otherwise null. */
+/**
+ * Returns the collection request and its response if this was its last delete; otherwise null. The
+ * response is the first failure other than NotFound, or else the list.
+ */
 export function finishCollectionItem(
-  { state }: ApiServerContext,
-  { request }: InFlightRequest,
+  ctx: ApiServerContext,
+  { request, info }: InFlightRequest,
+  outcome: Reply,
 ): { readonly inFlight: InFlightRequest; readonly reply: Reply } | null {
+  const { state } = ctx;
   const id = request.id.slice(0, request.id.lastIndexOf('/'));
   const inFlight = state.inFlight.find((other) => other.request.id === id);
   const isLast = !state.inFlight.some((other) => other.request.id.startsWith(`${id}/`));
-  return inFlight === undefined || !isLast
-    ? null
-    : { inFlight, reply: { code: 200, body: inFlight.object ?? {} } };
+  if (inFlight === undefined) return null;
+  const hasFailed = info.verb === 'delete' && outcome.code >= 400 && outcome.code !== 404;
+  const failure = inFlight.lastResponse ?? (hasFailed ? outcome : undefined);
+  if (isLast) return { inFlight, reply: failure ?? { code: 200, body: inFlight.object ?? {} } };
+  if (failure !== inFlight.lastResponse)
+    setInFlight(ctx, inFlight.request, updateRequest(inFlight, { lastResponse: failure }));
+  return null;
 }

@@ -13,6 +13,7 @@ import type { Reply } from '../types';
 import type { ApiServerContext } from './etcdClient';
 import { findAggregatedVersion } from './mediaTypes';
 import { getApiGroup } from './status';
+import { getStorageVersionHash } from './storageVersion';
 import { listCachedByPrefix } from './watchCache';
 
 /** The paths that list all groups or the core group, where the simulated components look. */
@@ -34,11 +35,12 @@ export function listDiscoverableKinds(
 
 /** Responds to a non-resource path; null = nothing is served there. */
 export function serveDiscovery(
+  ctx: ApiServerContext,
   kinds: Kinds,
   path: string,
   accept: string | undefined,
-  release: Release,
 ): Reply | null {
+  const { release } = ctx.state;
   const parts = path.split('/').filter((part) => part !== '');
   const [root, ...rest] = parts;
   if (root === 'version' && rest.length === 0)
@@ -46,9 +48,9 @@ export function serveDiscovery(
   const aggregated = findAggregatedVersion(accept, getAggregatedVersions(release));
   if (root === 'api' && rest.length === 0) return serveCoreVersions(kinds, aggregated);
   if (root === 'apis' && rest.length === 0) return serveGroupList(kinds, aggregated);
-  if (root === 'api' && rest.length === 1) return serveResourceList(kinds, rest[0] ?? '');
+  if (root === 'api' && rest.length === 1) return serveResourceList(ctx, kinds, rest[0] ?? '');
   if (root !== 'apis') return null;
-  if (rest.length === 2) return serveResourceList(kinds, rest.join('/'));
+  if (rest.length === 2) return serveResourceList(ctx, kinds, rest.join('/'));
   const group = listGroups(kinds, true).find(({ name }) => name === rest[0]);
   return group === undefined || rest.length > 1
     ? null
@@ -187,8 +189,21 @@ const STANDARD_VERBS = [
   'watch',
 ];
 
+/** In the order of apiextensions-apiserver's customresource_discovery_controller.go. */
+const CUSTOM_VERBS = [
+  'delete',
+  'deletecollection',
+  'get',
+  'list',
+  'patch',
+  'create',
+  'update',
+  'watch',
+];
+
 /** Namespaces cannot be deleted as a collection (registry/core/namespace/storage). */
-function getSupportedVerbs({ kind, isQuestion, verbs }: Kind): readonly string[] {
+function getSupportedVerbs({ kind, isQuestion, verbs, custom }: Kind): readonly string[] {
+  if (custom !== null) return CUSTOM_VERBS;
   if (verbs !== undefined) return verbs;
   if (isQuestion) return ['create'];
   return kind === 'Namespace'
@@ -219,7 +234,7 @@ function describeSubresource({ apiVersion, kind }: Kind, name: Kind['subresource
 /**
  * Serves one group version in the legacy format, which lists subresources as separate resources.
  */
-function serveResourceList(kinds: Kinds, apiVersion: string): Reply | null {
+function serveResourceList(ctx: ApiServerContext, kinds: Kinds, apiVersion: string): Reply | null {
   if (!listApiVersions(kinds).includes(apiVersion)) return null;
   const own = listKindsInVersion(kinds, apiVersion);
   const entries = own.flatMap((kind) => [
@@ -231,6 +246,9 @@ function serveResourceList(kinds: Kinds, apiVersion: string): Reply | null {
       verbs: getSupportedVerbs(kind),
       ...(kind.shortNames.length > 0 && { shortNames: kind.shortNames }),
       ...(kind.categories.length > 0 && { categories: kind.categories }),
+      ...(getSupportedVerbs(kind).includes('watch') && {
+        storageVersionHash: getStorageVersionHash(ctx, kind),
+      }),
     },
     ...kind.subresources.map((name) => {
       const subresource = describeSubresource(kind, name);

@@ -30,27 +30,32 @@ const PATCH_TYPES = [
 const CUSTOM_PATCH_TYPES = PATCH_TYPES.filter((type) => type !== STRATEGIC_PATCH_TYPE);
 const STREAM_TYPES = [`${JSON_TYPE};stream=watch`, `${PROTOBUF_TYPE};stream=watch`];
 
-/** Returns null if both the body's type and an accepted type are supported. */
-export function negotiateMediaTypes(inFlight: InFlightRequest): Status | null {
+/** The router's check. Like the others, it returns null if the request passes. */
+export function checkRouteTypes(inFlight: InFlightRequest): Status | null {
   const { request, info, kind } = inFlight;
-  const accept = request.headers?.accept;
+  if (kind?.custom) return null;
   const isList = info.verb === 'list' || info.verb === 'watch';
-  const rejection = kind?.custom
-    ? null
-    : (checkPatchRoute(inFlight) ??
-      checkRouteAccept(accept, isList ? [...OBJECT_TYPES, ...STREAM_TYPES] : OBJECT_TYPES));
-  if (rejection !== null) return rejection;
-  const output = negotiateOutput(accept);
+  return (
+    checkPatchRoute(inFlight) ??
+    checkRouteAccept(
+      request.headers?.accept,
+      isList ? [...OBJECT_TYPES, ...STREAM_TYPES] : OBJECT_TYPES,
+    )
+  );
+}
+
+export function checkOutputType({ request, info }: InFlightRequest): Status | null {
+  const output = negotiateOutput(request.headers?.accept);
   if (output === null) return notAcceptableStatus();
-  if (info.verb === 'watch' && output.mediaType === YAML_TYPE)
-    return notAcceptableStatus(STREAM_TYPES);
-  return checkBodyType(inFlight);
+  return info.verb === 'watch' && output.mediaType === YAML_TYPE
+    ? notAcceptableStatus(STREAM_TYPES)
+    : null;
 }
 
 function checkPatchRoute(inFlight: InFlightRequest): Status | null {
   return inFlight.info.verb !== 'patch' || PATCH_TYPES.includes(getContentType(inFlight).trim())
     ? null
-    : unsupportedTypeStatus('415: Unsupported Media Type');
+    : createFailureStatus(415, 'UnsupportedMediaType', '415: Unsupported Media Type', {});
 }
 
 /** The router's check, which knows no wildcard but the one for all types. */
@@ -70,18 +75,16 @@ export function notAcceptableStatus(types = OBJECT_TYPES): Status {
   return createFailureStatus(406, 'NotAcceptable', message);
 }
 
-function checkBodyType(inFlight: InFlightRequest): Status | null {
+export function checkBodyType(inFlight: InFlightRequest): Status | null {
   const { method } = inFlight.request;
   const isBodyRead =
     method === 'DELETE' ? hasBody(inFlight) : ['POST', 'PUT', 'PATCH'].includes(method);
   const patchTypes = inFlight.kind?.custom ? CUSTOM_PATCH_TYPES : PATCH_TYPES;
   const types = method === 'PATCH' ? patchTypes : OBJECT_TYPES;
   if (!isBodyRead || types.includes(getContentType(inFlight))) return null;
-  return unsupportedTypeStatus(
+  return createFailureStatus(
+    415,
+    'UnsupportedMediaType',
     `the body of the request was in an unknown format - accepted media types include: ${types.join(', ')}`,
   );
-}
-
-function unsupportedTypeStatus(message: string): Status {
-  return createFailureStatus(415, 'UnsupportedMediaType', message, {});
 }

@@ -1,7 +1,7 @@
 /** Routes the paths that name no resource: the version, discovery, OpenAPI and metrics. */
 
 import type { Status } from '../../kube/types';
-import { KINDS, ON_DEMAND_KINDS } from '../kinds';
+import { KIND_VERSIONS, KINDS, ON_DEMAND_KINDS } from '../kinds';
 import type { InFlightRequest, Reply, RequestInfo } from '../types';
 import { listServedCustomKinds } from './crdControllers';
 import { listDiscoverableKinds, serveDiscovery } from './discovery';
@@ -27,13 +27,15 @@ export function serveNonResourcePath(ctx: ApiServerContext, inFlight: InFlightRe
   const accept = request.headers?.accept;
   const kinds = [...listDiscoverableKinds(ctx, request, info.path), ...listServedCustomKinds(ctx)];
   if (info.path === '/openapi/v2') return serveOpenApiV2(kinds, accept, ctx.state.release);
-  const reply = serveDiscovery(kinds, info.path, accept, ctx.state.release);
-  if (reply === null)
-    return hasRouter(info)
-      ? toErrorReply(NOT_SERVED_STATUS)
-      : (serveOpenApi(kinds, info.path, accept) ?? PAGE_NOT_FOUND);
+  const reply = serveDiscovery(ctx, kinds, info.path, accept);
+  if (reply === null) return serveOpenApi(kinds, info.path, accept) ?? getNotServedReply(info);
   const rejection = checkDiscoveryRequest(inFlight, reply);
   return rejection === null ? reply : toErrorReply(rejection);
+}
+
+/** Only the paths below a built-in group get a Status. */
+export function getNotServedReply(info: RequestInfo): Reply {
+  return hasRouter(info) ? toErrorReply(NOT_SERVED_STATUS) : PAGE_NOT_FOUND;
 }
 
 /**
@@ -45,7 +47,7 @@ function hasRouter({ path, group, version }: RequestInfo): boolean {
   return (
     path.startsWith('/apis/') &&
     version !== '' &&
-    KINDS.some(({ apiVersion }) => getApiGroup(apiVersion) === group)
+    KIND_VERSIONS.some(({ apiVersion }) => getApiGroup(apiVersion) === group)
   );
 }
 

@@ -3,11 +3,14 @@
 import { getRequiredFieldValues, parseFieldSelector } from '../../kube/fieldSelectors';
 import { parseSelectorOrError } from '../../kube/labelSelectors';
 import type { KubeObject, Status, StatusCause } from '../../kube/types';
+import { isEventKind } from '../kinds/eventKind';
 import { forbiddenField, invalidValue, required, unsupported } from '../kinds/fieldErrors';
 import type { Kind } from '../kinds/kind';
 import { checkPathSegment } from '../kinds/metadataRules';
 import type { InFlightRequest, RequestInfo } from '../types';
+import { decodeContinueToken } from './continueToken';
 import { isApply } from './mediaTypes';
+import { checkBodyType, checkOutputType, checkRouteTypes } from './negotiation';
 import {
   decodeDeleteOptions,
   getGetOptions,
@@ -21,31 +24,57 @@ import {
 import { badRequestStatus, internalErrorStatus, invalidStatus } from './status';
 import { getSelectableFields } from './watchers';
 
-/** Returns null if the options are valid. */
-export function validateRequestOptions(inFlight: InFlightRequest): Status | null {
+/**
+ * Checks the media types and the options, in the order of each verb's handler (endpoints/handlers).
+ * Returns null if they are valid.
+ */
+export function validateRequest(inFlight: InFlightRequest): Status | null {
   const { info } = inFlight;
   const kind = inFlight.kind as Kind; // routing has set the kind
-  const nameErrors = checkPathSegment(info.name);
-  if (nameErrors.length > 0)
-    return badRequestStatus(
-      `Name parameter invalid: ${JSON.stringify(info.name)}: ${nameErrors.join(';')}`,
-    );
+  const rejection = checkRouteTypes(inFlight) ?? validateName(info);
+  if (rejection !== null) return rejection;
   switch (info.verb) {
     case 'get':
-      return validateGet(info);
+      return checkOutputType(inFlight) ?? validateGet(kind, info);
     case 'list':
     case 'watch':
-      return validateList(kind, info);
+      return (
+        validateListOptions(info) ??
+        checkOutputType(inFlight) ??
+        validateFieldLabels(kind, info) ??
+        validateListStart(kind, info)
+      );
+    case 'deletecollection':
+      return (
+        checkOutputType(inFlight) ??
+        validateListOptions(info) ??
+        validateFieldLabels(kind, info) ??
+        checkBodyType(inFlight) ??
+        validateDelete(inFlight) ??
+        validateListStart(kind, info)
+      );
+    default:
+      return checkOutputType(inFlight) ?? checkBodyType(inFlight) ?? validateWriteOptions(inFlight);
+  }
+}
+
+function validateName({ name }: RequestInfo): Status | null {
+  const errors = checkPathSegment(name);
+  return errors.length === 0
+    ? null
+    : badRequestStatus(`Name parameter invalid: ${JSON.stringify(name)}: ${errors.join(';')}`);
+}
+
+function validateWriteOptions(inFlight: InFlightRequest): Status | null {
+  switch (inFlight.info.verb) {
     case 'create':
       return rejectCauses('CreateOptions', validateWrite(inFlight));
     case 'update':
       return rejectCauses('UpdateOptions', validateWrite(inFlight));
     case 'patch':
       return rejectCauses('PatchOptions', [...validatePatch(inFlight), ...validateWrite(inFlight)]);
-    case 'delete':
+    default:
       return validateDelete(inFlight);
-    case 'deletecollection':
-      return validateList(kind, info) ?? validateDelete(inFlight);
   }
 }
 
@@ -55,44 +84,75 @@ function rejectCauses(kind: string, causes: readonly StatusCause[]): Status | nu
     : invalidStatus({ apiVersion: 'meta.k8s.io/v1', kind }, '', causes);
 }
 
-function validateGet(info: RequestInfo): Status | null {
+function validateGet(kind: Kind, info: RequestInfo): Status | null {
   const options = getGetOptions(info);
   return options.export
     ? badRequestStatus('the export parameter, deprecated since v1.14, is no longer supported')
-    : validateResourceVersion(options.resourceVersion, info);
+    : validateResourceVersion(kind, options.resourceVersion, info);
 }
 
-/** Storage finds this error, and only its list function reports it as the client's fault. */
-function validateResourceVersion(version: string, { verb }: RequestInfo): Status | null {
+/**
+ * Storage finds this error. It is reported as the client's fault for a list, and for a get that
+ * reaches etcd: Events have no watch cache.
+ */
+function validateResourceVersion(
+  kind: Kind,
+  version: string,
+  { verb }: RequestInfo,
+): Status | null {
   const error = getResourceVersionError(version);
   if (error === '') return null;
   const { field, message } = invalidValue('resourceVersion', version, error);
-  return verb === 'get' || verb === 'watch'
+  return (verb === 'get' && !isEventKind(kind)) || verb === 'watch'
     ? internalErrorStatus(`${field}: ${message}`)
     : badRequestStatus(`invalid resource version: ${field}: ${message}`);
 }
 
-function validateList(kind: Kind, info: RequestInfo): Status | null {
-  const options = getListOptions(info);
-  const { resourceVersion, continueToken, fieldSelector } = options;
-  const labels = parseSelectorOrError(options.labelSelector);
-  if (typeof labels === 'string') return badRequestStatus(labels);
-  const fields = parseFieldSelector(fieldSelector);
-  if (typeof fields === 'string') return badRequestStatus(fields);
+function validateListOptions(info: RequestInfo): Status | null {
   const decodingError = getListDecodingError(info);
   if (decodingError !== '') return badRequestStatus(decodingError);
+  const options = getListOptions(info);
+  const labels = parseSelectorOrError(options.labelSelector);
+  if (typeof labels === 'string') return badRequestStatus(labels);
+  const fields = parseFieldSelector(options.fieldSelector);
+  if (typeof fields === 'string') return badRequestStatus(fields);
   const causes = info.verb === 'watch' ? validateWatchMatch(options) : validateListMatch(options);
-  if (causes.length > 0) return rejectCauses('ListOptions', causes);
-  const unknownField = fields.find(
-    ({ key }) => !Object.hasOwn(getSelectableFields(kind, EMPTY_OBJECT), key),
-  );
+  return rejectCauses('ListOptions', causes);
+}
+
+function validateFieldLabels(kind: Kind, info: RequestInfo): Status | null {
+  const { fieldSelector } = getListOptions(info);
+  const fields = parseFieldSelector(fieldSelector);
+  if (typeof fields === 'string') return badRequestStatus(fields);
+  const unknownField = fields.find(({ key }) => !isFieldLabel(kind, key));
   if (unknownField !== undefined)
     return badRequestStatus(formatFieldSelectorError(kind, unknownField.key));
-  if (info.name !== '' && getRequiredFieldValues(fieldSelector, 'metadata.name')[0] !== info.name)
-    return badRequestStatus("fieldSelector metadata.name doesn't match requested name");
-  if (info.verb !== 'watch' && continueToken !== '' && !['', '0'].includes(resourceVersion))
-    return badRequestStatus('specifying resource version is not allowed when using continue');
-  return validateResourceVersion(resourceVersion, info);
+  return info.name !== '' && getRequiredFieldValues(fieldSelector, 'metadata.name')[0] !== info.name
+    ? badRequestStatus("fieldSelector metadata.name doesn't match requested name")
+    : null;
+}
+
+/** Validates the continue token and the resource version (storage/interfaces.go, ValidateListOptions). */
+function validateListStart(kind: Kind, info: RequestInfo): Status | null {
+  const { resourceVersion, continueToken } = getListOptions(info);
+  if (info.verb === 'watch' || continueToken === '')
+    return validateResourceVersion(kind, resourceVersion, info);
+  const token = decodeContinueToken(continueToken);
+  if (typeof token === 'string')
+    return badRequestStatus(`invalid continue token: continue key is not valid: ${token}`);
+  return ['', '0'].includes(resourceVersion)
+    ? null
+    : badRequestStatus('specifying resource version is not allowed when using continue');
+}
+
+/** Only the default conversion of field labels takes a namespace for a cluster-scoped kind. */
+function isFieldLabel(kind: Kind, key: string): boolean {
+  if (key === 'metadata.namespace') return kind.isNamespaced || !hasOwnFieldLabels(kind);
+  return Object.hasOwn(getSelectableFields(kind, EMPTY_OBJECT), key);
+}
+
+function hasOwnFieldLabels(kind: Kind): boolean {
+  return kind.custom !== null || Object.keys(kind.fields(EMPTY_OBJECT)).length > 0;
 }
 
 /** Any object yields the names of its kind's selectable fields. */
@@ -105,7 +165,7 @@ function formatFieldSelectorError(kind: Kind, field: string): string {
   if (kind.type === 'Job') return `field label "${field}" not supported for Job`;
   if (kind.type === 'ResourceSlice')
     return `field label not supported for ${kind.apiVersion}, Kind=ResourceSlice: ${field}`;
-  return kind.custom || Object.keys(kind.fields(EMPTY_OBJECT)).length > 0
+  return hasOwnFieldLabels(kind)
     ? `field label not supported: ${field}`
     : `"${field}" is not a known field selector: only "metadata.name", "metadata.namespace"`;
 }

@@ -33,10 +33,9 @@ import {
 } from './etcdClient';
 import { runFairnessStage, setInFlight } from './fairness';
 import { HEALTH_PATH_PATTERN, serveHealth } from './health';
-import { negotiateMediaTypes } from './negotiation';
-import { serveNonResourcePath } from './nonResourcePaths';
+import { getNotServedReply, serveNonResourcePath } from './nonResourcePaths';
 import { getRequestTimeout } from './options';
-import { validateRequestOptions } from './optionValidation';
+import { validateRequest } from './optionValidation';
 import { servePodSubresource } from './podSubresources';
 import { buildPageReply, getRegistryKey, runReadStage } from './reading';
 import { getNextStage } from './requestChart';
@@ -48,6 +47,7 @@ import {
   internalErrorStatus,
   METHOD_NOT_ALLOWED_STATUS,
   NOT_SERVED_STATUS,
+  notFoundStatus,
   rejectWith,
   timeoutStatus,
   toErrorReply,
@@ -78,10 +78,14 @@ const STAGE_HANDLERS: Readonly<Record<Exclude<RequestStage, 'answered'>, StageHa
   authorization: authorize,
   routing: withAggregation(runRoutingStage),
   negotiation: (_ctx, inFlight) => {
-    const rejection = negotiateMediaTypes(inFlight) ?? validateRequestOptions(inFlight);
+    const rejection = validateRequest(inFlight);
     if (rejection !== null) return rejectWith(rejection);
     const { verb } = inFlight.info;
-    return verb === 'get' || verb === 'list' || verb === 'watch' ? { event: 'READS' } : PASSED;
+    if (verb === 'get' || verb === 'list' || verb === 'watch') return { event: 'READS' };
+    const warning = getDeletionWarning(inFlight);
+    if (warning === '') return PASSED;
+    const warnings = [...inFlight.warnings, warning];
+    return { event: 'PASSED', flight: updateRequest(inFlight, { warnings }) };
   },
   decoding: runDecodingStage,
   naming: runNamingStage,
@@ -256,7 +260,7 @@ export function sendReply(ctx: ApiServerContext, inFlight: InFlightRequest, outc
   // Responses to loopback requests do not cross the network.
   if (request.client === ctx.self) {
     if (resumeWaiting(ctx, request.id, outcome)) return;
-    const collection = finishCollectionItem(ctx, inFlight);
+    const collection = finishCollectionItem(ctx, inFlight, outcome);
     if (collection !== null) sendReply(ctx, collection.inFlight, collection.reply);
     return;
   }
@@ -291,7 +295,7 @@ export function onEtcdResponse(
   if (inFlight === undefined) return;
   const { response, error } = etcdResponse;
   if (call.what === 'page') {
-    const found = buildPageReply(inFlight, error, response as RangeResponse | undefined);
+    const found = buildPageReply(ctx, inFlight, error, response as RangeResponse | undefined);
     if (inFlight.info.verb !== 'deletecollection' || found.code >= 400)
       sendReply(ctx, inFlight, found);
     else
@@ -423,19 +427,30 @@ function runRoutingStage(ctx: ApiServerContext, inFlight: InFlightRequest): Stag
     verb !== 'list'
   )
     return rejectWith(METHOD_NOT_ALLOWED_STATUS);
-  const isServed =
+  // Pods are namespaced, and nodes are not.
+  const isInScope =
     kind !== null &&
+    (kind.isNamespaced
+      ? namespace !== '' || name === ''
+      : namespace === '' || info.resource === 'namespaces');
+  const isServed =
+    isInScope &&
     (subresource === '' ||
       kind.subresources.some((served) => served === subresource) ||
       // Not in `subresources`, which links hash as part of every watch of pods.
       (subresource === 'resize' &&
         kind.type === 'Pod' &&
-        isFeatureEnabled(ctx.state.release, 'InPlacePodVerticalScaling'))) &&
-    // Pods are namespaced, and nodes are not.
-    (kind.isNamespaced
-      ? namespace !== '' || name === ''
-      : namespace === '' || info.resource === 'namespaces');
-  if (!isServed) return servePodSubresource(ctx, inFlight, kind) ?? rejectWith(NOT_SERVED_STATUS);
+        isFeatureEnabled(ctx.state.release, 'InPlacePodVerticalScaling')));
+  if (!isServed) {
+    // The handler of custom resources blames the object for a subresource that is not served.
+    if (isInScope && kind.custom) return rejectWith(notFoundStatus(kind, name));
+    return (
+      servePodSubresource(ctx, inFlight, kind) ?? {
+        event: 'ANSWERED',
+        reply: getNotServedReply(info),
+      }
+    );
+  }
   const isCollection = name === '';
   if (kind.isQuestion && (!isCollection || verb !== 'create'))
     return rejectWith(isCollection ? METHOD_NOT_ALLOWED_STATUS : NOT_SERVED_STATUS);
@@ -443,15 +458,18 @@ function runRoutingStage(ctx: ApiServerContext, inFlight: InFlightRequest): Stag
   const isMethodAllowed = isCollection
     ? verb !== 'update' &&
       verb !== 'patch' &&
+      (verb !== 'deletecollection' || kind.type !== 'Namespace') &&
       (verb !== 'create' || !kind.isNamespaced || namespace !== '')
     : subresource === ''
       ? verb !== 'create'
-      : isCreateOnly === (verb === 'create') && verb !== 'delete';
+      : subresource === 'finalize'
+        ? verb === 'update'
+        : isCreateOnly === (verb === 'create') && verb !== 'delete';
   // Built-in resources have no route for HEAD. Custom resources are routed by verb, so it is a get.
   const { method } = inFlight.request;
   const hasRoute = method !== 'OPTIONS' && (method !== 'HEAD' || Boolean(kind.custom));
   if (!isMethodAllowed || !hasRoute) return rejectWith(METHOD_NOT_ALLOWED_STATUS);
-  const warning = kind.deprecation || getDeletionWarning(inFlight, kind);
+  const warning = kind.deprecation;
   const warnings = warning ? [...inFlight.warnings, warning] : inFlight.warnings;
   return { event: 'PASSED', flight: updateRequest(inFlight, { kind, warnings }) };
 }

@@ -5,15 +5,16 @@
 
 import { createRangeRequest, toPrefixInterval } from '../../etcd/mvcc/keys';
 import type { RangeResponse } from '../../etcd/mvcc/types';
-import { COMPACTED } from '../../etcd/server/errors';
+import { COMPACTED, FUTURE_REVISION } from '../../etcd/server/errors';
 import { randomInteger } from '../../kernel/random';
 import type { ApiResponse } from '../../kube/api';
 import { setProcessTimer, updateState } from '../../kube/processLifecycle';
 import type { KubeList, KubeObject } from '../../kube/types';
+import { isEventKind } from '../kinds/eventKind';
 import type { Kind } from '../kinds/kind';
 import type { InFlightRequest, Reply, RequestInfo, StageResult, Watcher } from '../types';
 import { recordAuditEvent } from './audit';
-import { decodeContinueToken, encodeContinueToken } from './continueToken';
+import { type ContinueToken, decodeContinueToken, encodeContinueToken } from './continueToken';
 import { findAnyKindByEtcdKey } from './crdControllers';
 import { type ApiServerContext, callEtcd, decodeStoredObject } from './etcdClient';
 import { setInFlight } from './fairness';
@@ -21,7 +22,6 @@ import { DEFAULT_OUTPUT, negotiateOutput } from './mediaTypes';
 import { getGetOptions, getListOptions } from './requestOptions';
 import { WAITS } from './stageResults';
 import {
-  badRequestStatus,
   expiredStatus,
   internalErrorStatus,
   notFoundStatus,
@@ -163,9 +163,21 @@ export function onCacheWaitTimeout(ctx: ApiServerContext, inFlight: InFlightRequ
     fetchPage(ctx, inFlight, kind, 0);
     return null;
   }
-  const message = `Too large resource version: ${resourceVersion}, current: ${ctx.state.cache.revision}`;
+  // Events have no watch cache on the real server.
+  return buildTooLargeReply(ctx, resourceVersion, !isEventKind(kind));
+}
+
+/** Only the watch cache suggests a retry (storage/errors.go, NewTooLargeResourceVersionError). */
+function buildTooLargeReply(
+  { state }: ApiServerContext,
+  version: string | number,
+  isFromCache: boolean,
+): Reply {
+  const message = `Timeout: Too large resource version: ${version}, current: ${state.cache.revision}`;
   const causes = [{ reason: 'ResourceVersionTooLarge', message: 'Too large resource version' }];
-  return toErrorReply(timeoutStatus(`Timeout: ${message}`, { causes, retryAfterSeconds: 1 }));
+  return toErrorReply(
+    timeoutStatus(message, { causes, ...(isFromCache && { retryAfterSeconds: 1 }) }),
+  );
 }
 
 interface PageInfo {
@@ -222,11 +234,8 @@ export function fetchPage(
 ): StageResult {
   const { info, request } = inFlight;
   const { continueToken } = getListOptions(info);
-  const token = continueToken === '' ? null : decodeContinueToken(continueToken);
-  if (typeof token === 'string')
-    return rejectWith(
-      badRequestStatus(`invalid continue token: continue key is not valid: ${token}`),
-    );
+  // The options have been validated.
+  const token = continueToken === '' ? null : (decodeContinueToken(continueToken) as ContinueToken);
   const { key, end } = toPrefixInterval(
     `${kind.prefix}${info.namespace === '' ? '' : `${info.namespace}/`}`,
   );
@@ -246,6 +255,7 @@ const CONTINUE_TOO_OLD_MESSAGE =
  * compacted.
  */
 export function buildPageReply(
+  ctx: ApiServerContext,
   inFlight: InFlightRequest,
   error: string,
   range: RangeResponse | undefined,
@@ -256,6 +266,8 @@ export function buildPageReply(
   const decoded = decodeContinueToken(continueToken);
   const token = typeof decoded === 'string' ? null : decoded;
   if (range === undefined) {
+    if (error === FUTURE_REVISION.message)
+      return buildTooLargeReply(ctx, token?.rv ?? resourceVersion, false);
     if (error !== COMPACTED.message) return toErrorReply(internalErrorStatus(error));
     if (token === null)
       return toErrorReply(expiredStatus('The resourceVersion for the provided list is too old.'));

@@ -161,7 +161,14 @@ export function isDryRun(inFlight: InFlightRequest): boolean {
 
 /** Returns the query with which a collection delete deletes each object. */
 export function formatItemDeleteQuery({ query }: WithQuery): string {
-  return ['dryRun', 'gracePeriodSeconds', 'propagationPolicy', 'orphanDependents']
+  return [
+    'dryRun',
+    'gracePeriodSeconds',
+    'propagationPolicy',
+    'orphanDependents',
+    'uid',
+    'resourceVersion',
+  ]
     .flatMap((name) =>
       query[name] === undefined ? [] : `${name}=${encodeURIComponent(query[name])}`,
     )

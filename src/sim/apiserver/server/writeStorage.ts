@@ -19,7 +19,13 @@ import { acquireEventLease } from './housekeeping';
 import { getRegistryKey } from './reading';
 import { isDryRun } from './requestOptions';
 import { WAITS } from './stageResults';
-import { deletedStatus, internalErrorStatus, rejectWith, SUCCESS_STATUS } from './status';
+import {
+  alreadyExistsStatus,
+  deletedStatus,
+  internalErrorStatus,
+  rejectWith,
+  SUCCESS_STATUS,
+} from './status';
 import { toScale } from './subresources';
 import { updateRequest } from './updates';
 
@@ -39,9 +45,8 @@ export function runStorageStage(ctx: ApiServerContext, inFlight: InFlightRequest
     );
   // A no-op update writes nothing and uses no revision.
   if (!isNew && object !== null && isSameJson(object, existing) && !isReadyForRemoval(object))
-    return { event: 'ANSWERED', reply: { code: 200, body: toResponseObject(inFlight, existing) } };
-  if (isDryRun(inFlight))
-    return { event: 'ANSWERED', reply: buildWriteReply(inFlight, object ?? existing) };
+    return { event: 'ANSWERED', reply: buildWriteReply(inFlight, existing) };
+  if (isDryRun(inFlight)) return finishDryRun(ctx, inFlight, kind);
   const lease = isEventKind(kind) && object !== null ? acquireEventLease(ctx) : 0;
   if (lease === null) return WAITS;
   const { name, namespace = '' } = (object ?? existing)?.metadata ?? {};
@@ -56,6 +61,25 @@ export function runStorageStage(ctx: ApiServerContext, inFlight: InFlightRequest
     request.id,
   );
   return WAITS;
+}
+
+/** No transaction finds out whether the name is taken, so it is looked up (registry/dryrun.go). */
+function finishDryRun(
+  { state }: ApiServerContext,
+  inFlight: InFlightRequest,
+  kind: Kind,
+): StageResult {
+  const { object, existing, info, isCurrent } = inFlight;
+  const name = object?.metadata.name ?? '';
+  const taken =
+    existing === null && !isCurrent
+      ? state.cache.objects.get(getRegistryKey(kind, info.namespace, name))
+      : undefined;
+  if (taken === undefined)
+    return { event: 'ANSWERED', reply: buildWriteReply(inFlight, object ?? existing) };
+  const error = alreadyExistsStatus(kind, name);
+  const prefix = taken.metadata.deletionTimestamp === undefined ? '' : 'object is being deleted: ';
+  return rejectWith({ ...error, message: `${prefix}${error.message}` });
 }
 
 /**

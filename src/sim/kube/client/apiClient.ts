@@ -452,6 +452,7 @@ const GENERIC_STATUSES: Readonly<Record<number, Pick<Status, 'reason' | 'message
     reason: 'TooManyRequests',
     message: 'the server has received too many requests and has asked us to try again later',
   },
+  404: { reason: 'NotFound', message: 'the server could not find the requested resource' },
   503: {
     reason: 'ServiceUnavailable',
     message: 'the server is currently unable to handle the request',
