@@ -7,9 +7,18 @@ import { formatTimestamp } from '../../kube/time';
 import type { KubeObject, Pod, Requirement } from '../../kube/types';
 import { runValidatingAdmission } from '../admission/chain';
 import { secretKind, serviceAccountKind } from '../kinds/configKinds';
-import { type FieldErrors, invalidValue } from '../kinds/fieldErrors';
+import {
+  errorsIf,
+  type FieldErrors,
+  invalidValue,
+  NO_ERRORS,
+  required,
+  validateEach,
+} from '../kinds/fieldErrors';
 import type { Kind } from '../kinds/kind';
+import { checkLabelValue, checkQualifiedName, validateWith } from '../kinds/metadataRules';
 import { nodeKind } from '../kinds/nodeKind';
+import { validateValueCount } from '../kinds/placementRules';
 import { podKind } from '../kinds/podKind';
 import { TOKEN_REQUEST } from '../kinds/rbacKinds';
 import type { ApiServerContext } from '../server/etcdClient';
@@ -73,15 +82,18 @@ export function getReviewStageHandler({
     : undefined;
 }
 
+interface ReviewSelector {
+  readonly rawSelector?: string;
+  readonly requirements?: readonly Requirement[];
+}
+
 /** The fields of all review types. Decoding has left only those of the request's type. */
 interface ReviewSpec {
   readonly user?: string;
   readonly groups?: readonly string[];
   readonly resourceAttributes?: Partial<Omit<AuthorizerAttributes, 'fieldSelector'>> & {
-    readonly fieldSelector?: {
-      readonly rawSelector?: string;
-      readonly requirements?: readonly Requirement[];
-    };
+    readonly fieldSelector?: ReviewSelector;
+    readonly labelSelector?: ReviewSelector;
   };
   readonly nonResourceAttributes?: { readonly path?: string; readonly verb?: string };
   readonly namespace?: string;
@@ -134,6 +146,8 @@ function validateAccessReview(inFlight: InFlightRequest): FieldErrors {
       !spec.user &&
       !spec.groups?.length &&
       invalidValue('spec.user', '', 'at least one of user or group must be specified'),
+    validateSelector(spec, 'fieldSelector'),
+    validateSelector(spec, 'labelSelector'),
     Object.values(otherMetadata).some(Boolean) &&
       invalidValue('metadata', metadata, `must be empty${isLocal ? ' except for namespace' : ''}`),
     isLocal &&
@@ -148,6 +162,45 @@ function validateAccessReview(inFlight: InFlightRequest): FieldErrors {
       nonResource &&
       invalidValue('spec.nonResourceAttributes', goStruct, 'disallowed on this kind of request'),
   ].flatMap((cause) => cause || []);
+}
+
+/** Unknown operators are allowed, because a newer client may send them. */
+function validateSelector(spec: ReviewSpec, name: 'fieldSelector' | 'labelSelector'): FieldErrors {
+  const selector = spec.resourceAttributes?.[name];
+  if (selector === undefined) return NO_ERRORS;
+  const { rawSelector, requirements = [] } = selector;
+  const field = `spec.resourceAttributes.${name}`;
+  return [
+    ...errorsIf(
+      rawSelector && requirements.length > 0,
+      invalidValue(
+        `${field}.rawSelector`,
+        rawSelector,
+        'may not specified at the same time as requirements',
+      ),
+    ),
+    ...errorsIf(
+      !rawSelector && requirements.length === 0,
+      required(
+        `${field}.requirements`,
+        `when ${field} is specified, requirements or rawSelector is required`,
+      ),
+    ),
+    ...validateEach(requirements, `${field}.requirements`, ({ key, operator, values = [] }, at) => {
+      const countErrors = ['In', 'NotIn', 'Exists', 'DoesNotExist'].includes(operator)
+        ? validateValueCount(operator, values.length, at)
+        : NO_ERRORS;
+      if (name === 'fieldSelector')
+        return [...errorsIf(!key, required(`${at}.key`, 'must be specified')), ...countErrors];
+      return [
+        ...countErrors,
+        ...validateWith(`${at}.key`, key, checkQualifiedName),
+        ...validateEach(values, `${at}.values`, (value, at) =>
+          validateWith(at, value, checkLabelValue),
+        ),
+      ];
+    }),
+  ];
 }
 
 function respondWithReview({ object, info }: InFlightRequest, fields: object): StageResult {

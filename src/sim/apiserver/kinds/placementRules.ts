@@ -204,7 +204,7 @@ function validateRequirement(
   ];
 }
 
-function validateValueCount(operator: string, count: number, field: string): FieldErrors {
+export function validateValueCount(operator: string, count: number, field: string): FieldErrors {
   switch (operator) {
     case 'In':
     case 'NotIn':

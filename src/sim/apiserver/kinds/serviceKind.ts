@@ -31,6 +31,7 @@ export const serviceKind = defineKind({
   categories: ['all'],
   name: checkDns1035Label,
   returnsDeleted: true,
+  isCreatedByUpdate: true,
   applyDefaults: (object) => {
     const input = ((object as Service).spec ?? {}) as DefaultedServiceSpec;
     const defaulted = fillMissing(input, { type: 'ClusterIP', sessionAffinity: 'None' });
@@ -51,13 +52,16 @@ export const serviceKind = defineKind({
         : spec.sessionAffinity === 'None'
           ? undefined
           : spec.sessionAffinityConfig;
+    // An ExternalName Service never shows this policy, but an invalid one is still rejected.
+    const policy = spec.internalTrafficPolicy;
+    const isHidden = type === 'ExternalName' && (policy === 'Cluster' || policy === 'Local');
     return withField(
       object,
       'spec',
       replaceIfChanged(spec, {
         ports,
         sessionAffinityConfig,
-        internalTrafficPolicy: type === 'ExternalName' ? undefined : spec.internalTrafficPolicy,
+        internalTrafficPolicy: isHidden ? undefined : policy,
       } as Partial<DefaultedServiceSpec>),
     );
   },

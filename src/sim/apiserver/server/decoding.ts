@@ -431,5 +431,12 @@ function decodeMicroTime(value: unknown, state: DecodeState): unknown {
   const hadError = state.error !== '';
   const time = decodeTime(value, state);
   if (!hadError) state.error = state.error.replace('05Z07', '05.000000Z07');
-  return time;
+  if (typeof time !== 'string') return time;
+  // Go's layout requires exactly six digits after the seconds.
+  const tail = time.slice('2006-01-02T15:04:05'.length);
+  const digits = tail.search(/[Zz+-]/) - 1;
+  if (digits === 6) return time;
+  const [text, part] = digits < 6 ? [tail, '.000000'] : [tail.slice(7), 'Z07:00'];
+  state.error ||= `parsing time "${time}" as "2006-01-02T15:04:05.000000Z07:00": cannot parse "${text}" as "${part}"`;
+  return undefined;
 }

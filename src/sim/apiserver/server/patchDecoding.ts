@@ -59,6 +59,13 @@ export function applyRequestPatch(
   };
   const typeError = getTypeMetaError(value) || getKindError(asFields(value), expected);
   if (typeError !== '') return fail(toStatus(typeError));
+  // Without a version, Go decodes into the internal type, which finds no metadata.
+  if (!asFields(value).apiVersion && before.apiVersion && type !== 'CustomResource')
+    return fail(
+      badRequestStatus(
+        `the name of the object (${inFlight.info.name} based on URL) was undeterminable: name must be provided`,
+      ),
+    );
   const unknownFieldErrors = operations.flatMap((item, i) =>
     Object.keys(item)
       .filter((name) => !OPERATION_FIELDS.includes(name))

@@ -6,6 +6,7 @@ import { canonicalizeQuantity, getQuantityError } from '../../../../src/sim/kube
 import type { Deployment, KubeList, KubeObject, Status } from '../../../../src/sim/kube/types';
 import { KubeCluster } from '../../../support/kubeCluster';
 import podUpdates from './recorded/podUpdates.json';
+import rareRequests from './recorded/rareRequests.json';
 
 const maps = '/api/v1/namespaces/default/configmaps';
 const deployments = '/apis/apps/v1/namespaces/default/deployments';
@@ -301,3 +302,16 @@ it.each(podUpdates)(
     expect(code).toBe(causes.length === 0 ? 200 : 422);
   },
 );
+
+// Recorded from kube-apiserver 1.34.3, in this order.
+test('times, review selectors, Services and patches without a type get the real responses', () => {
+  const cluster = booted.fork();
+  for (const { method, path, body, type = 'application/json', code, message } of rareRequests) {
+    const response = cluster.request(method as 'POST' | 'PUT' | 'PATCH', path, body, {
+      'content-type': type,
+    });
+    expect
+      .soft([response.code, (response.body as Status).message], `${path} ${JSON.stringify(body)}`)
+      .toEqual([code, message]);
+  }
+});
