@@ -31,7 +31,6 @@ export const serviceKind = defineKind({
   categories: ['all'],
   name: checkDns1035Label,
   returnsDeleted: true,
-  isCreatedByUpdate: true,
   applyDefaults: (object) => {
     const input = ((object as Service).spec ?? {}) as DefaultedServiceSpec;
     const defaulted = fillMissing(input, { type: 'ClusterIP', sessionAffinity: 'None' });

@@ -105,7 +105,9 @@ export function runMutationStage(ctx: ApiServerContext, inFlight: InFlightReques
     return WAITS;
   }
   if (isApply(inFlight) && info.subresource === '') return createByApply(ctx, inFlight, kind);
-  if (info.verb !== 'update' || info.subresource !== '' || !kind.isCreatedByUpdate)
+  // The Service kind cannot carry this flag, because its fields are hashed into older links.
+  const isCreatedByUpdate = kind.isCreatedByUpdate || kind.type === 'Service';
+  if (info.verb !== 'update' || info.subresource !== '' || !isCreatedByUpdate)
     return rejectWith(notFoundStatus(kind, info.name));
   // An update with a UID refers to a deleted object and must not create a new one.
   const desired = inFlight.sent as KubeObject; // set by the decoding stage
