@@ -3,8 +3,8 @@
  * are the scheduler's, but applied to the kubelet's own state rather than to a cache.
  */
 
-import { getCached } from '../kube/client/informer';
 import { memoizeByIdentity } from '../kernel/memoize';
+import { getCached } from '../kube/client/informer';
 import type { Release } from '../kube/release';
 import type { Node, Pod } from '../kube/types';
 import { createNodeInfo } from '../scheduler/framework/nodeCache';

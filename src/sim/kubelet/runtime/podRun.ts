@@ -145,10 +145,7 @@ export function appendLog(
 ): void {
   const log = findContainerById(run, id)?.instance.log;
   if (log === undefined || output.length === 0 || run.isForecast) return;
-  const lines: LogLine[] = [
-    ...log.lines,
-    ...output.map((line) => Object.assign({ at }, line)),
-  ];
+  const lines: LogLine[] = [...log.lines, ...output.map((line) => Object.assign({ at }, line))];
   let first = lines.length - 1;
   let chars = lines[first]?.text.length ?? 0;
   while (first > 0 && lines.length - first < MAX_LOG_LINES) {
