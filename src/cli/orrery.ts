@@ -45,6 +45,10 @@ export const COMMANDS: ReadonlyMap<string, CommandEntry> = new Map(
       summary: 'copy the static site to a folder',
       load: async () => (await import('./export')).runExportCommand,
     },
+    statechart: {
+      summary: 'print a state machine as JSON for XState',
+      load: async () => (await import('./statechart')).runStatechartCommand,
+    },
   }),
 );
 
@@ -63,7 +67,7 @@ export async function runOrrery(args: readonly string[], io: Io): Promise<number
 }
 
 function createProgram() {
-  const commandLines = [...COMMANDS].map(([name, { summary }]) => `  ${name.padEnd(9)}${summary}`);
+  const commandLines = [...COMMANDS].map(([name, { summary }]) => `  ${name.padEnd(12)}${summary}`);
   const program = createCommand('orrery', {
     details: `Commands:\n${commandLines.join('\n')}`,
     examples: [

@@ -58,6 +58,7 @@ type PlayerQueryName =
   | 'scene'
   | 'figureViews'
   | 'snapshot'
+  | 'statechart'
   | 'trace'
   | 'traceHash'
   | 'transcript'
@@ -150,6 +151,11 @@ const playerQueryHandlers: {
   chart(context, { entity }, components) {
     const actor = findFirstResult(components, (handlers) => handlers.actor?.(context, entity));
     return actor === null ? null : toChartView(actor);
+  },
+  async statechart(_context, shape) {
+    const { findStatechartOfShape, formatStatechart } = await import('../sim/statecharts');
+    const chart = findStatechartOfShape(shape);
+    return chart === undefined ? null : { name: chart.id, json: formatStatechart(chart) };
   },
   completions: async ({ world }, request) =>
     (await import('./completion')).getCompletions(world, request),

@@ -14,6 +14,7 @@ import type {
   TimelineView,
 } from '../sim/contract';
 import type { Explanation } from '../sim/explanation';
+import type { ChartShape } from '../sim/kernel/chartShape';
 import type { Note } from '../sim/kernel/types';
 import type { FlightView } from '../sim/network/types';
 import type { AnyExplanation, QueryMap } from '../sim/registry';
@@ -493,6 +494,11 @@ export interface Queries extends ComponentQueries {
   trace: {
     request: { from: number };
     response: { lines: string; next: number; events: number };
+  };
+  /** A machine as JSON for XState, or null if no machine has that shape. */
+  statechart: {
+    request: Pick<ChartShape, 'id' | 'states'>;
+    response: { name: string; json: string } | null;
   };
   traceHash: {
     request: Record<never, never>;

@@ -1,5 +1,6 @@
 /** The statecharts inside the opened components of the map. */
 
+import { readFileSync } from 'node:fs';
 import { createChartsLink } from '../support/chartsLesson';
 import { expect, expectAccessible, open, test } from './support/test';
 
@@ -18,6 +19,11 @@ test('the chart says why a paused Deployment scales and a StatefulSet waits', as
   await expect(panel.locator('[data-entity="call/scale/0"]')).toHaveText('PUT replicasets → 200');
   await panel.getByRole('button', { name: 'Previous reconcile' }).press('Enter');
   await expect(panel.locator('[data-entity="call/scale/0"]')).toHaveCount(0);
+
+  const download = page.waitForEvent('download');
+  await panel.getByRole('button', { name: 'XState JSON' }).click();
+  const machine = JSON.parse(readFileSync(await (await download).path(), 'utf8'));
+  expect(Object.keys(machine.states)).toContain('rolloutRolling');
 
   await panel.getByLabel('Controller', { exact: true }).selectOption('statefulset-controller');
   await expect(state('waitForPod')).toHaveAccessibleName(/On the path\.$/);

@@ -10,6 +10,7 @@ import { formatSelection } from '../../store/selection';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import { highlightMarks } from '../../viz/marks';
+import { ExportButton } from './ExportButton';
 import { describePass, getChartName, layoutPath } from './layoutPath';
 import { getPassKind, pathTexts } from './pathTexts';
 import { useScrollToGuard } from './useScrollToGuard';
@@ -124,6 +125,7 @@ function PathPanel({ part, size, variant, side }: PanelProps & { readonly part: 
             {texts.pathOnly}
           </label>
           <span className="chart-path-legend">{texts.legend.join('\u2003')}</span>
+          {view.shape && <ExportButton shape={view.shape} />}
           <div className="chart-path-steps">
             <output>{describePass(view, lang)}</output>
             {renderStepButton('previous', view.previousStep)}

@@ -100,7 +100,7 @@ function formatSetting(name: string, value: unknown, none: string): string {
 }
 
 // Loaded lazily because it pulls in the layout library.
-const StatechartFigure = lazyComponent(() => import('../../viz/statechart/Statechart'));
+const StatechartFigure = lazyComponent(() => import('../charts/LiveChart'));
 
 /** Shows a lab actor's statechart, its state, its pending timers and its running requests. */
 function ActorCard({ id, lane }: { id: string; lane: LaneView }) {

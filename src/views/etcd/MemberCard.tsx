@@ -23,7 +23,7 @@ import { MemberIcon } from './MemberIcon';
 import { describeMemberRole, getMemberAppearance } from './memberDescription';
 
 // Loaded lazily because it pulls in the layout library.
-const StatechartFigure = lazyComponent(() => import('../../viz/statechart/Statechart'));
+const StatechartFigure = lazyComponent(() => import('../charts/LiveChart'));
 
 /** Shows a member's full state at the cursor. */
 export default function MemberCard({ id }: { id: string }) {

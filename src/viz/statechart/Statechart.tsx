@@ -5,6 +5,7 @@ import ELK from 'elkjs/lib/elk-api';
 import ElkWorker from 'elkjs/lib/elk-worker.min.js?worker';
 import {
   type KeyboardEvent,
+  type ReactNode,
   type RefObject,
   useCallback,
   useEffect,
@@ -32,6 +33,8 @@ interface StatechartProps {
    * their order.
    */
   readonly startsExpanded?: boolean;
+  /** More controls for the row below the chart. */
+  readonly children?: ReactNode;
   /**
    * Sends an event to the machine. Called only for enabled transitions that may be fired manually.
    */
@@ -48,6 +51,7 @@ export default function StatechartFigure({
   isPaused,
   onFire,
   startsExpanded = false,
+  children,
 }: StatechartProps) {
   const labels = chartTexts[lang];
   const figure = useRef<HTMLElement>(null);
@@ -115,7 +119,9 @@ export default function StatechartFigure({
         onFire={fire}
         isExpanded={isExpanded}
         onExpandedChange={setExpanded}
-      />
+      >
+        {children}
+      </TransitionDetails>
     </figure>
   );
 }
@@ -333,6 +339,7 @@ interface TransitionDetailsProps {
   readonly onFire: (id: string) => void;
   readonly isExpanded: boolean;
   readonly onExpandedChange: (isExpanded: boolean) => void;
+  readonly children: ReactNode;
 }
 
 /** Describes the selected transition, or else the last one taken, and offers its controls. */
@@ -366,6 +373,7 @@ function TransitionDetails(props: TransitionDetailsProps) {
         >
           {isExpanded ? labels.showRelevant : labels.showAll}
         </button>
+        {props.children}
       </div>
     </figcaption>
   );
@@ -400,7 +408,7 @@ function TransitionSummary({ chart, transition, isPaused, labels }: TransitionSu
 function FireControl(props: {
   readonly transition: ChartView['transitions'][number];
   readonly labels: ChartTexts;
-  readonly children: React.ReactNode;
+  readonly children: ReactNode;
 }) {
   const { transition, labels, children } = props;
   const { enabled, fireable, needs = 'message' } = transition;

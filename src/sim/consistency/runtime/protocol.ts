@@ -247,7 +247,7 @@ const machine = setup({
   },
 });
 
-const operationChart = createChart<unknown, { readonly type: string }>(machine);
+export const operationChart = createChart<unknown, { readonly type: string }>(machine);
 
 type RelayStage = 'received' | 'forwarded' | 'done';
 const getNextRelayStage = memoizeChart<RelayStage>(operationChart, 'request');

@@ -55,7 +55,7 @@ export type CandidateState = RecordingState & { readonly election: Election };
 
 type ElectionEvent = { readonly type: 'ACQUIRED' | 'LOST' };
 
-const electionChart = createChart<unknown, ElectionEvent>(
+export const electionChart = createChart<unknown, ElectionEvent>(
   setup({ types: { context: {}, events: {} as ElectionEvent } }).createMachine({
     id: 'lease',
     context: {},

@@ -19,9 +19,9 @@ import type {
 } from '../../../../src/sim/controller-manager/runtime/reconcileRecord';
 import { recordReconciles } from '../../../../src/sim/controller-manager/runtime/syncRunner';
 import type { ControllersState } from '../../../../src/sim/controller-manager/types';
-import { createChart } from '../../../../src/sim/kernel/machine';
 import { RECONCILE_MACHINES } from '../../../../src/sim/reconcileMachines';
 import type { KubeCluster } from '../../../support/kubeCluster';
+import { startExportedMachine } from '../../../support/stockXState';
 import { bootCluster, RECONCILE_SCENARIOS } from './reconcileScenarios';
 
 /** A finished reconcile, and what it takes to run it again. */
@@ -134,18 +134,23 @@ describe.each(RECONCILE_MACHINES.map((machine) => [machine.id, machine] as const
       );
     });
 
-    test('takes the transitions that XState takes for the same answers', () => {
-      for (const { state, guards, transition } of new Map(
-        getVisits().map((visit) => [visit.transition, visit]),
-      ).values()) {
-        if (transition === null) continue;
-        const answers = Object.fromEntries(
-          guards.map(({ guard, answer }) => [guard, () => answer]),
+    test('takes the path that its exported JSON takes in XState, for the same answers', () => {
+      const getPath = ({ visits }: ReconcileRecord) => visits.map((visit) => visit.transition);
+      const records = new Map(getOwn().map(({ record }) => [getPath(record).join(), record]));
+      for (const { visits } of records.values()) {
+        let asked: readonly AskedGuard[] = [];
+        const actor = startExportedMachine(
+          id,
+          (name) => asked.find(({ guard }) => guard === name)?.answer ?? expect.fail(name),
         );
-        const chart = createChart(machine.machine.provide({ guards: answers }));
-        expect(chart.getTransitionId({ value: state, context: {} }, { type: 'DONE' })).toBe(
-          transition,
-        );
+        for (const { state, guards, transition } of visits) {
+          expect(actor.getSnapshot().value).toBe(state);
+          if (transition === null) break;
+          asked = guards;
+          actor.send({ type: 'DONE' });
+          const taken = transitions.find((other) => other.id === transition);
+          expect(actor.getSnapshot().value).toBe(taken?.target);
+        }
       }
     });
 

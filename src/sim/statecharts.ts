@@ -1,0 +1,95 @@
+/**
+ * Every machine of the simulation, as JSON that XState's `createMachine` accepts. Importing this
+ * list loads every component's code, so the page asks the worker for it.
+ */
+
+import { requestChart } from './apiserver/server/requestChart';
+import { nodeChart, operationChart as quorumChart } from './consistency/protocols/leaderless/rules';
+import { multiMasterChart } from './consistency/protocols/multiMaster/node';
+import { replicaChart, sentinelChart } from './consistency/protocols/primary/rules';
+import { coordinatorChart, participantChart } from './consistency/protocols/primary2pc/rules';
+import { timelineChart } from './consistency/protocols/recordTimeline';
+import { singleChart } from './consistency/protocols/single';
+import { operationChart } from './consistency/runtime/protocol';
+import { clientChart } from './consistency/runtime/workload';
+import { workerChart } from './controller-manager/runtime/syncRunner';
+import { roleChart } from './etcd/raft/roles';
+import { assert } from './kernel/assert';
+import type { ChartShape } from './kernel/chartShape';
+import type { Chart } from './kernel/machine';
+import { reflectorChart } from './kube/client/informer';
+import { electionChart } from './kube/client/leaderElection';
+import { podWorkerChart } from './kubelet/podWorker';
+import { connectionChart } from './network/connection';
+import { RECONCILE_MACHINES } from './reconcileMachines';
+import { attemptChart } from './scheduler/framework/attemptChart';
+import { queueChart } from './scheduler/framework/queueChart';
+
+type Machine = Chart<unknown, { type: string }>['machine'];
+
+const CHARTS_BY_AREA: Readonly<Record<string, readonly { readonly machine: Machine }[]>> = {
+  etcd: [roleChart],
+  'kube-apiserver': [requestChart],
+  'kube-scheduler': [attemptChart, queueChart],
+  controllers: [...RECONCILE_MACHINES, workerChart],
+  'client-go': [reflectorChart, electionChart],
+  kubelet: [podWorkerChart],
+  network: [connectionChart],
+  'consistency lab': [
+    clientChart,
+    operationChart,
+    singleChart,
+    replicaChart,
+    sentinelChart,
+    participantChart,
+    coordinatorChart,
+    nodeChart,
+    quorumChart,
+    multiMasterChart,
+    timelineChart,
+  ],
+};
+
+export interface Statechart {
+  /** The machine's id, unless another machine has that id too. */
+  readonly id: string;
+  /** The part of the simulation that runs the machine. */
+  readonly area: string;
+  readonly machine: Machine;
+}
+
+export const STATECHARTS: readonly Statechart[] = Object.entries(CHARTS_BY_AREA).flatMap(
+  ([area, charts]) =>
+    charts.map(({ machine }) => ({
+      id: machine === quorumChart.machine ? 'quorumOperation' : machine.id,
+      area,
+      machine,
+    })),
+);
+
+export function findStatechart(id: string): Statechart | undefined {
+  return STATECHARTS.find((chart) => chart.id === id);
+}
+
+/** Finds the machine of a drawn chart. */
+export function findStatechartOfShape({
+  id,
+  states,
+}: Pick<ChartShape, 'id' | 'states'>): Statechart | undefined {
+  return STATECHARTS.find(
+    ({ machine }) => machine.id === id && states.every(({ path }) => path in machine.states),
+  );
+}
+
+/**
+ * Formats a machine's definition. Guards and actions appear by name. The context is left out,
+ * because it is the running simulation's state.
+ */
+export function formatStatechart({ id, machine }: Statechart): string {
+  const { context: _context, ...definition } = machine.config;
+  const rejectFunctions = (key: string, value: unknown): unknown => {
+    assert(typeof value !== 'function', `the machine ${id} names its ${key} in setup`);
+    return value;
+  };
+  return `${JSON.stringify(definition, rejectFunctions, 2)}\n`;
+}
