@@ -1,5 +1,3 @@
-// shell-quote draws a random number when it loads, which is not allowed inside a test.
-import 'shell-quote';
 import { readdirSync, readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { createLabChecker } from '../../src/scenario/labs/checker';

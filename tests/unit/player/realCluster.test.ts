@@ -1,5 +1,3 @@
-// shell-quote draws a random number when it loads, which is not allowed inside a test.
-import 'shell-quote';
 import { describe, expect, test } from 'vitest';
 import { computeFingerprint } from '../../../src/player/fingerprint';
 import { createHistory } from '../../../src/player/history';
