@@ -1,10 +1,8 @@
-// shell-quote uses a random number when it loads, which is not allowed inside a test, so it is
-// loaded first.
-import 'shell-quote';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { EVENTS_PER_PAGE, EventPages } from '../../../src/player/eventPages';
 import { History } from '../../../src/player/history';
 import { InProcessPlayer } from '../../../src/player/inProcessPlayer';
-import { DEFAULT_RUN_LIMITS } from '../../../src/player/runLimits';
+import { DEFAULT_RUN_LIMITS, getRetention } from '../../../src/player/runLimits';
 import type { Queries, QueryName, RunView, SeekTarget } from '../../../src/player/types';
 import { readDocument } from '../../../src/scenario/read';
 import type { RunInput } from '../../../src/scenario/types';
@@ -12,6 +10,8 @@ import { getGrowthPerHour, measureHeap } from '../../../tools/bench/memory';
 
 const IS_FULL = process.env.ORRERY_FULL === '1';
 const MINUTE = 60_000_000;
+/** Growth beyond that of the bare simulation. A run that is kept whole exceeds it by about 80. */
+const MAX_EXCESS_MB_PER_HOUR = 6;
 
 function createInput(cluster: object, timeline: readonly object[]): RunInput {
   const metadata = { name: 'long', title: 'long' };
@@ -157,6 +157,35 @@ describe('a run that is too long to keep in memory', () => {
   });
 });
 
+it('a run of any length stores at most 192 worlds for far seeks', () => {
+  const { scenario } = createInput({ etcd: { members: 1 } }, []);
+  const createWorld = (step: number) =>
+    ({ step, at: step, entities: new Map([['e1', {}]]) }) as never;
+  const event = { kind: 'timer', body: { type: 'TICK' }, causes: [], notes: [] };
+  const createEvent = (id: number) => ({ ...event, id, at: id }) as never;
+  let replays = 0;
+  const pages = new EventPages(createWorld(0), null, (from, step, onEvent) => {
+    replays += 1;
+    for (let id = from.step; id < step; id += 1) onEvent(createEvent(id), createWorld(id + 1));
+  });
+  const { anchors } = getRetention(createWorld(0), scenario, DEFAULT_RUN_LIMITS);
+  pages.retention = { bytes: 0, pinnedPages: 1, anchors, hasCheckpoints: false };
+  const pageCount = 300;
+  for (let id = 0; id < pageCount * EVENTS_PER_PAGE; id += 1) {
+    pages.append(createEvent(id), createWorld(id), createWorld(id + 1));
+    if (pages.length % EVENTS_PER_PAGE === 0) pages.evict();
+  }
+  // A page that one replay restores has a stored world.
+  let stored = 0;
+  for (let page = pageCount - 2; page > 1; page -= 1) {
+    replays = 0;
+    pages.event(page * EVENTS_PER_PAGE);
+    if (replays === 1) stored += 1;
+  }
+  expect(stored).toBeGreaterThan(150);
+  expect(stored).toBeLessThanOrEqual(192);
+});
+
 describe.runIf(IS_FULL)('runs of several hours', { timeout: 900_000 }, () => {
   it('of Kubernetes give the same answers after eviction', async () => {
     const { load, seek, ask } = createPlayerPair();
@@ -182,14 +211,14 @@ describe.runIf(IS_FULL)('runs of several hours', { timeout: 900_000 }, () => {
 
   /**
    * Not flat: etcd keeps 100,000 entries until its first snapshot, which is a day of lease
-   * renewals.
+   * renewals. The excess is mostly the stored worlds for far seeks, whose number is capped.
    */
   it('of Kubernetes take little more memory than the modeled cluster itself', async () => {
     const weights = await measureHeap('kubernetes', 8);
     expect(weights?.failure).toBeNull();
     expect(weights?.played).toHaveLength(9);
     const own = getGrowthPerHour(weights?.bare ?? []);
-    expect(getGrowthPerHour(weights?.computed ?? [])).toBeLessThan(1.3 * own);
-    expect(getGrowthPerHour(weights?.played ?? [])).toBeLessThan(own);
+    expect(getGrowthPerHour(weights?.computed ?? [])).toBeLessThan(own + MAX_EXCESS_MB_PER_HOUR);
+    expect(getGrowthPerHour(weights?.played ?? [])).toBeLessThan(own + MAX_EXCESS_MB_PER_HOUR);
   });
 });
