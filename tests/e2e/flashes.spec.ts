@@ -5,17 +5,15 @@
 import { FLASH_LIMIT, FRAMES, measureFlashingArea } from './support/flashes';
 import { expect, open, pickLessonPerFigure, snapshot, test } from './support/test';
 
-const isFull = process.env.ORRERY_FULL === '1';
 const HIGHEST_RATE = 100;
 
+test.skip(process.env.ORRERY_FULL !== '1', 'only in the full run');
 test.use({ viewport: { width: 1024, height: 768 } });
 
-for (const [side, every, area] of isFull
-  ? ([
-      [150, 4, 150 * 150],
-      [150, 5, 0],
-    ] as const)
-  : [])
+for (const [side, every, area] of [
+  [150, 4, 150 * 150],
+  [150, 5, 0],
+] as const)
   test(`the flash meter finds ${area} px in a square that flips every ${every} frames`, async ({
     page,
   }) => {
@@ -41,7 +39,7 @@ for (const [theme, ids] of [
   ['projector', pickLessonPerFigure()],
   ['light', ['stale-read', 'sloppy-quorum']],
 ] as const)
-  for (const id of isFull ? ids : [])
+  for (const id of ids)
     test(`2.3.1: ${id} (${theme}) flashes in less than WCAG's area at the highest rate`, async ({
       page,
     }) => {

@@ -3,6 +3,8 @@
 export interface TestCounts {
   readonly passed: number;
   readonly failed: number;
+  /** Tests that did not run, such as those of the full run. They never count as passed. */
+  readonly skipped?: number;
   /** The name and the start of the message of each failed test. */
   readonly failures?: readonly string[];
 }
@@ -56,15 +58,18 @@ export class Report {
   printTotals(): TestCounts {
     let passed = 0;
     let failed = 0;
+    let skipped = 0;
     process.stdout.write('\n');
     for (const { title, counts } of this.sections) {
       if (counts === null) throw new Error(`the section "${title}" has not finished`);
       passed += counts.passed;
       failed += counts.failed;
+      skipped += counts.skipped ?? 0;
       if (counts.failed > 0) process.stdout.write(`${title}: ${counts.failed} failed, see above\n`);
       for (const failure of counts.failures?.slice(0, MAX_LISTED_FAILURES) ?? [])
         process.stdout.write(`  ${failure}\n`);
     }
+    if (skipped > 0) process.stdout.write(`${skipped} skipped\n`);
     process.stdout.write(`${passed} passed, ${failed} failed\n`);
     return { passed, failed };
   }

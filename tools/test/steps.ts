@@ -49,6 +49,7 @@ export function runVitest(section: Section, env: Environment, ...filters: string
     (results) => ({
       passed: results.numPassedTests,
       failed: results.numFailedTests,
+      skipped: results.numPendingTests,
       failures: listVitestFailures(results),
     }),
   );
@@ -73,6 +74,7 @@ export async function runPlaywright(section: Section, args: readonly string[]): 
   await runTests<JSONReport>(section, command, resultsFile, ({ stats, suites }) => ({
     passed: stats.expected,
     failed: stats.unexpected + stats.flaky,
+    skipped: stats.skipped,
     failures: suites.flatMap(listPlaywrightFailures),
   }));
 }
