@@ -105,6 +105,7 @@ async function prefetchModules(): Promise<void> {
     import('./settleTime'),
     import('./labChecklist'),
     import('../scenario/grading/gradeLab'),
+    import('../sim/statecharts'),
     import('../sim/kubectl/cli/editorQueries'),
     import('../sim/scheduler/boardQueries'),
     import('../sim/scheduler/framework/cel'),

@@ -14,6 +14,7 @@ const OPTIONS = {
   find: '--scenario --off --actions --kinds --vary --fixed --until --keep-seed --budget --seed --first --shard --workers --json --out --base',
   grade: '--out --json --base --workers --timeout',
   export: '--site',
+  statechart: '',
 };
 
 test('the package has exactly these exports', () => {
@@ -43,6 +44,6 @@ test('orrery has exactly these commands', () => {
 test.each(Object.entries(OPTIONS))('orrery %s keeps its options', async (name, options) => {
   const { exit, stdout } = await runScript(name, ['--help']);
   expect(exit).toBe(0);
-  expect(stdout.match(/(?<=^ {2})--[\w-]+/gm)).toEqual(options.split(' '));
+  expect((stdout.match(/(?<=^ {2})--[\w-]+/gm) ?? []).join(' ')).toBe(options);
   expect(stdout).toMatch(/Examples:\n.*\n.*orrery /);
 });
