@@ -38,6 +38,7 @@ type PlayerQueryName =
   | 'activityCauses'
   | 'objectLife'
   | 'settleTime'
+  | 'steps'
   | 'labChecklist'
   | 'answer'
   | 'chain'
@@ -139,6 +140,7 @@ const playerQueryHandlers: {
     (await import('./objectLife')).buildObjectLife(history, request),
   labChecklist: async (context, { judge }) =>
     (await import('./labChecklist')).getLabChecklist(context, judge),
+  steps: () => null,
   settleTime: async (context) => (await import('./settleTime')).findSettleTime(context),
   answer: ({ history, getPresetBranch }, { step }) =>
     resolveAnswer(history, getPresetBranch, history.input.scenario.lesson, step),

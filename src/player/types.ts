@@ -2,6 +2,7 @@
 
 import type { FeedRow, Milestones } from '../explain/activity/types';
 import type { ObjectLife } from '../explain/follow/types';
+import type { CommandSteps, StepsRequest } from '../explain/steps/types';
 import type { Finding } from '../scenario/findings';
 import type { Checklist } from '../scenario/labs/types';
 import type { ExpectationResult } from '../scenario/outcome';
@@ -351,6 +352,8 @@ export interface Queries extends ComponentQueries {
    * `judge`, the result of handing in now: the cluster settles, and the trials are played.
    */
   labChecklist: { request: { readonly judge: boolean }; response: Checklist | null };
+  /** What a command or action does, including what lies after the cursor; null if there is none. */
+  steps: { request: StepsRequest; response: CommandSteps | null };
   /** When the changes that follow the cursor end; null if none follow. */
   settleTime: { request: Record<string, never>; response: number | null };
   /** Up to `count` milestones of the computed part of the run. Nothing after `until` counts. */

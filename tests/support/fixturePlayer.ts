@@ -148,6 +148,7 @@ export class FixturePlayer implements Player {
         omittedWriteCount: 0,
       },
       settleTime: null,
+      steps: null,
       labChecklist: null,
       milestones: { rows: [], busyTimes: [] },
       missedActions: [],

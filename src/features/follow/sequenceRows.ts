@@ -1,16 +1,16 @@
 /** Puts an object's life into words and arrows. The drawing and the Mermaid text share the result. */
 
-import type { LifeStep, ObjectName, WriteStep } from '../../explain/follow/types';
-import type { Lang } from '../../i18n/text';
-import { getEntityKind } from '../../sim/hosts';
-import { formatPodName, shortenPodNames } from '../../viz/kit/describePods';
-import type { Tone } from '../../viz/marks';
 import {
   describeActivity,
   formatSentence,
   type WordingContext,
-} from '../timeline/describeActivity';
-import { describeActor } from '../timeline/describeActor';
+} from '../../explain/activity/describeActivity';
+import { describeActor } from '../../explain/activity/describeActor';
+import type { LifeStep, ObjectName, WriteStep } from '../../explain/follow/types';
+import { formatPodName, shortenPodNames } from '../../explain/podNames';
+import type { Lang } from '../../i18n/text';
+import { getEntityKind } from '../../sim/hosts';
+import type { Tone } from '../../viz/marks';
 import { followTexts } from './followTexts';
 
 /** The lifelines from left to right. Each stands for all instances of its component. */

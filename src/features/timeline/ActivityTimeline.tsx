@@ -3,11 +3,15 @@
 import '../../viz/kit/kit.css';
 import './activity.css';
 import { useMemo, useRef, useState } from 'react';
+import {
+  describeActivity,
+  formatMilestone,
+  formatSentence,
+} from '../../explain/activity/describeActivity';
 import type { Milestones } from '../../explain/activity/types';
 import { useBranchKey, useLatestQuery } from '../../hooks/queryHooks';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { useElementWidth } from './Canvas';
-import { describeActivity, formatMilestone, formatSentence } from './describeActivity';
 import { Feed } from './Feed';
 import { Scrubber } from './Scrubber';
 import {

@@ -1,12 +1,16 @@
 /** The activity feed: who did what up to the cursor, newest first. */
 
 import { memo, useMemo, useState } from 'react';
+import {
+  describeActivity,
+  formatSentence,
+  type WordingContext,
+} from '../../explain/activity/describeActivity';
 import type { FeedRow } from '../../explain/activity/types';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useBranchKey, useIsPaused, useLatestQuery } from '../../hooks/queryHooks';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { formatTime } from '../../viz/axis';
-import { describeActivity, formatSentence, type WordingContext } from './describeActivity';
 import { SentenceText } from './SentenceText';
 import { timelineTexts } from './texts';
 import { useWordingContext } from './useWordingContext';

@@ -1,4 +1,4 @@
-import type { Sentence } from './describeActivity';
+import type { Sentence } from '../../explain/activity/describeActivity';
 
 /** A sentence of the feed, with its actor in that component's color. */
 export function SentenceText({ sentence: { actor, parts } }: { readonly sentence: Sentence }) {

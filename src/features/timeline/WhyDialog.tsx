@@ -3,10 +3,10 @@
 import './why.css';
 import { useMemo } from 'react';
 import { Modal } from '../../components/Modal';
+import { describeActivity } from '../../explain/activity/describeActivity';
 import type { FeedRow } from '../../explain/activity/types';
 import { usePlayerQuery } from '../../hooks/queryHooks';
 import { formatTime } from '../../viz/axis';
-import { describeActivity } from './describeActivity';
 import { SentenceText } from './SentenceText';
 import { useWordingContext } from './useWordingContext';
 

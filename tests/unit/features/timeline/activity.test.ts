@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { MILESTONE_RANKS } from '../../../../src/explain/activity/milestones';
-import { ACTIVITY_TEXTS } from '../../../../src/explain/activity/texts';
-import type { FeedRow } from '../../../../src/explain/activity/types';
 import {
   collectPodNames,
   describeActivity,
   formatMilestone,
   formatSentence,
   toPastTense,
-} from '../../../../src/features/timeline/describeActivity';
+} from '../../../../src/explain/activity/describeActivity';
+import { MILESTONE_RANKS } from '../../../../src/explain/activity/milestones';
+import { ACTIVITY_TEXTS } from '../../../../src/explain/activity/texts';
+import type { FeedRow } from '../../../../src/explain/activity/types';
 import { createScrubberScale } from '../../../../src/features/timeline/scrubberScale';
 import type { Lang } from '../../../../src/i18n/text';
 import type { History } from '../../../../src/player/history';

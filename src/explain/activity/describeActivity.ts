@@ -1,13 +1,12 @@
 /** Puts a row of the feed into words. */
 
-import { ACTIVITY_TEXTS } from '../../explain/activity/texts';
-import type { FeedRow } from '../../explain/activity/types';
+import { getKoreanReading, isParticle, pickParticle } from '../../i18n/korean';
 import type { Lang } from '../../i18n/text';
-import { renderNarration, toPlainText } from '../../player/narration';
-import type { FactValue } from '../../player/types';
 import type { LaneSpec } from '../../sim/consistency/types';
-import { formatPodName, type PodName, shortenPodNames } from '../../viz/kit/describePods';
-import { type Actor, describeActor } from './describeActor';
+import { formatPodName, type PodName, shortenPodNames } from '../podNames';
+import { type Actor, type ActorTone, describeActor } from './describeActor';
+import { ACTIVITY_TEXTS } from './texts';
+import type { FeedRow } from './types';
 
 export interface WordingContext {
   readonly lang: Lang;
@@ -17,10 +16,17 @@ export interface WordingContext {
   readonly podNames: ReadonlyMap<string, PodName>;
 }
 
+export interface TextPart {
+  readonly text: string;
+  readonly isCode: boolean;
+  /** Set on the name of a component. */
+  readonly tone?: ActorTone;
+}
+
 export interface Sentence {
   readonly actor: Actor;
   /** What follows the actor's name. Commands and system messages are `code`. */
-  readonly parts: readonly { readonly text: string; readonly isCode: boolean }[];
+  readonly parts: readonly TextPart[];
 }
 
 const CODE_VALUES: ReadonlySet<string> = new Set(['command', 'message', 'taint']);
@@ -37,23 +43,23 @@ export function collectPodNames(rows: readonly FeedRow[], currentPods: readonly 
 export function describeActivity(row: FeedRow, context: WordingContext): Sentence {
   const { lang, lanes } = context;
   const actor = describeActor(row, lang, lanes);
-  const segments = fillTemplate(ACTIVITY_TEXTS[row.kind][lang], row, actor, context);
-  const parts = segments.map((segment) => ({
-    text: toPlainText([segment]),
-    isCode: segment.kind === 'fact' && CODE_VALUES.has(segment.name),
-  }));
+  const parts = fillTemplate(ACTIVITY_TEXTS[row.kind][lang], row, actor, context);
   const joiner = { text: lang === 'ko' ? `${actor.particle} ` : ' ', isCode: false };
   return { actor, parts: [joiner, ...parts] };
 }
 
 export function formatSentence({ actor, parts }: Sentence): string {
-  return actor.name + parts.map(({ text }) => text).join('');
+  return actor.name + joinParts(parts);
+}
+
+export function joinParts(parts: readonly TextPart[]): string {
+  return parts.map(({ text }) => text).join('');
 }
 
 export function formatMilestone(row: FeedRow, context: WordingContext): string {
   const { lang, lanes } = context;
   const template = ACTIVITY_TEXTS[row.kind].milestone?.[lang] ?? '';
-  const label = toPlainText(fillTemplate(template, row, describeActor(row, lang, lanes), context));
+  const label = joinParts(fillTemplate(template, row, describeActor(row, lang, lanes), context));
   const isPhrase = row.kind === 'action' && lang === 'en';
   return isPhrase ? label.charAt(0).toUpperCase() + label.slice(1) : label;
 }
@@ -68,7 +74,7 @@ function fillTemplate(template: string, row: FeedRow, actor: Actor, context: Wor
   const formatPodCount = (prefix: string) =>
     isKorean ? `${prefix}파드 ${names.length}개` : `${names.length} ${prefix}pods`;
   const command = String(values.command ?? '');
-  const words = {
+  const words: FeedRow['values'] = {
     ...values,
     count,
     actor: actor.shortName,
@@ -88,14 +94,14 @@ function fillTemplate(template: string, row: FeedRow, actor: Actor, context: Wor
     phrase: values[lang] ?? command.replace(/^(kubectl|k|etcdctl) /, '').replace(/ --.*/, ''),
     did: toPastTense(String(values.en ?? '')),
   };
-  const facts = Object.fromEntries(
-    Object.entries(words).map(([name, value]): [string, FactValue] => [
-      name,
-      { kind: 'text', value: String(value) },
-    ]),
-  );
   const chosen = template.replace(/\[([^|\]]*)\|([^\]]*)\]/g, count === 1 ? '$1' : '$2');
-  return renderNarration(chosen, facts, lang);
+  return chosen.split(/(\{[^}]+\})/).flatMap((piece): TextPart[] => {
+    const [, name, particle = ''] = /^\{(\w+):?(.*)\}$/.exec(piece) ?? [];
+    if (name === undefined) return piece === '' ? [] : [{ text: piece, isCode: false }];
+    const value = { text: String(words[name] ?? '?'), isCode: CODE_VALUES.has(name) };
+    if (!isParticle(particle)) return [value];
+    return [value, { text: pickParticle(getKoreanReading(value.text), particle), isCode: false }];
+  });
 }
 
 function formatList(names: readonly string[], lang: Lang): string {

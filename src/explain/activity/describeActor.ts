@@ -1,23 +1,32 @@
 /** The official name and the color of each actor in the activity feed. */
 
-import type { FeedRow } from '../../explain/activity/types';
 import { withParticle } from '../../i18n/korean';
 import type { Lang } from '../../i18n/text';
 import type { LaneSpec } from '../../sim/consistency/types';
-import type { Tone } from '../../viz/marks';
+import type { FeedRow } from './types';
+
+/** A component's color in the kit. Clients and everything outside Kubernetes are `ink`. */
+export type ActorTone =
+  | 'apiserver'
+  | 'etcd'
+  | 'scheduler'
+  | 'controller-manager'
+  | 'cloud-controller-manager'
+  | 'kubelet'
+  | 'ink';
 
 export interface Actor {
   /** The subject of a sentence. */
   readonly name: string;
   /** For a milestone's label. */
   readonly shortName: string;
-  readonly tone: Tone;
+  readonly tone: ActorTone;
   /** The Korean subject particle. */
   readonly particle: string;
 }
 
 /** Components by entity kind. All of these names take the particle 가. */
-const COMPONENTS: Readonly<Record<string, readonly [name: string, tone: Tone]>> = {
+const COMPONENTS: Readonly<Record<string, readonly [name: string, tone: ActorTone]>> = {
   apiserver: ['kube-apiserver', 'apiserver'],
   scheduler: ['kube-scheduler', 'scheduler'],
   controllers: ['kube-controller-manager', 'controller-manager'],
@@ -71,7 +80,7 @@ export function describeActor(
 ): Actor {
   const [kind = '', instance = '', node = ''] = actor.split('/');
   const pick = (names: readonly [string, string]) => names[lang === 'en' ? 0 : 1];
-  const create = (name: string, tone: Tone, shortName = name, particle?: string): Actor => ({
+  const create = (name: string, tone: ActorTone, shortName = name, particle?: string): Actor => ({
     name,
     shortName,
     tone,
