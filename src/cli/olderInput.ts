@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { needsBarePackets } from '../player/scenarioChecks';
 import {
+  findOlderPlayground,
   isOlderEngine,
-  isOlderPlaygroundLink,
   type Link,
   OLDER_ENGINE,
 } from '../protocols/link/link';
@@ -46,10 +46,11 @@ export async function migrateLink(
   { route, view }: Link,
   current: ReadDocument,
 ): Promise<Migration | null> {
-  if (route.kind === 'scenario' && isOlderPlaygroundLink(route.id, view))
+  const playground = route.kind === 'scenario' && findOlderPlayground(route.id, view);
+  if (playground)
     return toMigration(
-      readArchived(route.id),
-      'this link was made for an earlier playground without a default StorageClass, which runs here',
+      readArchived(playground),
+      'this link was made for an earlier playground, whose cluster runs here',
     );
   if (route.kind === 'scenario')
     return findArchivedLesson(route.id, view, current.scenario, async () => loadArchived(route.id));

@@ -49,8 +49,8 @@ export const MAX_READABLE_ACTIONS = 5;
 /**
  * Creates the link that opens a run at its key instant, with a fingerprint to verify the replay.
  */
-export function createResultLink({ document, step, about, fingerprint }: SearchResult): Link {
-  const view = { k: step, ...(about && { focus: about }), fingerprint, engine: ENGINE };
+export function createResultLink({ document, at, step, about, fingerprint }: SearchResult): Link {
+  const view = { t: at, k: step, ...(about && { focus: about }), fingerprint, engine: ENGINE };
   return { route: { kind: 'custom', document }, view };
 }
 

@@ -4,8 +4,8 @@
  */
 
 import {
+  findOlderPlayground,
   formatLink,
-  isOlderPlaygroundLink,
   type LinkViewState,
   OLDER_ENGINE,
 } from '../../protocols/link/link';
@@ -38,8 +38,9 @@ export async function findLinkTarget(
   library: Library,
   redirects: StepRedirects = STEP_REDIRECTS,
 ): Promise<LinkTarget | null> {
-  if (isOlderPlaygroundLink(id, view)) {
-    const { scenario, document } = await loadArchived(id, library, Object);
+  const playground = findOlderPlayground(id, view);
+  if (playground !== null) {
+    const { scenario, document } = await loadArchived(playground, library, Object);
     return { route: { kind: 'custom', document }, scenario, view, note: null };
   }
   const archived = await findArchivedLesson(id, view, current, () =>

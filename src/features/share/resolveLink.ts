@@ -5,7 +5,7 @@
 
 import { lazyImport } from '../../hooks/lazyModule';
 import type { LinkProblem, LinkViewState, ParsedLink } from '../../protocols/link/link';
-import { isOlderEngine, isOlderPlaygroundLink } from '../../protocols/link/link';
+import { findOlderPlayground, isOlderEngine } from '../../protocols/link/link';
 import { isLabDocument } from '../../scenario/labs/seeds';
 import { findPanel, PANELS, type PanelName } from '../../scenario/panels';
 import type { Scenario } from '../../scenario/types';
@@ -133,7 +133,7 @@ async function resolveBundled(
     hasStepNumber ||
     view.branch !== undefined ||
     isOlderEngine(view.engine) ||
-    isOlderPlaygroundLink(route.id, view);
+    findOlderPlayground(route.id, view) !== null;
   const [scenario] = await Promise.all([library.find(route.id), mayBeOlder && loadOlderLinks()]);
   if (scenario !== null && !mayBeOlder) {
     const resolution = await resolveRun(route, scenario, view, problems, raw);

@@ -129,7 +129,7 @@ export async function formatLink({ route, view, others = {} }: Link): Promise<st
   add('m', view.bookmarks?.map((at) => `${at / 1_000_000}s`).join(','));
   add('mn', view.bookmarkNames?.map(encodeURIComponent).join(','));
   add('h', view.fingerprint);
-  add('e', view.engine ?? (isPlaygroundRun(route, view) ? ENGINE : undefined));
+  add('e', view.engine ?? (holdsRun(view) ? ENGINE : undefined));
   add('w', view.checksums);
   add('a', isEmpty(view.actions) ? undefined : await encodePayload(view.actions));
   for (const [key, value] of Object.entries(others)) add(encodeURIComponent(key), value);
@@ -526,7 +526,7 @@ function fromBase64Url(text: string): Uint8Array<ArrayBuffer> | null {
  * Incremented whenever the same scenario, seed and actions produce a different trace. Links carry
  * it, so that a changed engine can be distinguished from a changed link.
  */
-export const ENGINE = '12';
+export const ENGINE = '13';
 
 /** The released engine whose documents and lessons need a migration; see docs/compatibility.md. */
 export const OLDER_ENGINE = '2';
@@ -536,16 +536,17 @@ export function isOlderEngine(engine: string | undefined): boolean {
   return engine === OLDER_ENGINE;
 }
 
-/** Whether a link holds a run of the playground, and does not only open it. */
-function isPlaygroundRun(route: Route, { actions, k, fingerprint }: LinkViewState): boolean {
-  const hasRun = !isEmpty(actions) || k !== undefined || fingerprint !== undefined;
-  return route.kind === 'scenario' && route.id === 'playground' && hasRun;
+/** Whether a link holds a run, and does not only open a scenario. */
+function holdsRun({ actions, k, fingerprint }: LinkViewState): boolean {
+  return !isEmpty(actions) || k !== undefined || fingerprint !== undefined;
 }
 
 /**
- * The playground has had a default StorageClass since engine 10. `formatLink` gives every link to one
- * of its runs an `e`, so a link without one is older.
+ * Returns the name in public/archive of the playground that a link was made for, or null for the
+ * current one. Links to its runs have had an `e` since engine 10.
  */
-export function isOlderPlaygroundLink(id: string, view: LinkViewState): boolean {
-  return isPlaygroundRun({ kind: 'scenario', id }, view) && Number(view.engine ?? 0) < 10;
+export function findOlderPlayground(id: string, view: LinkViewState): string | null {
+  const engine = Number(view.engine ?? (holdsRun(view) ? 0 : ENGINE));
+  if (id !== 'playground' || !(engine <= 12)) return null;
+  return engine < 10 ? 'playground' : 'playground-12';
 }
