@@ -2,6 +2,7 @@
 
 import type { Lang } from '../i18n/text';
 import type { Theme } from '../protocols/theme';
+import type { Pace } from './steps';
 import type { View } from './view';
 
 export interface Preferences {
@@ -13,6 +14,7 @@ export interface Preferences {
   /** Whether single-key shortcuts are enabled. */
   readonly letterKeys: boolean;
   readonly lanesOpen: boolean;
+  readonly pace: Pace;
 }
 
 /** The subset of `Storage` that is used, so that tests need no browser. */
@@ -30,6 +32,7 @@ const DEFAULT_PREFERENCES: Preferences = {
   hintSeen: false,
   letterKeys: true,
   lanesOpen: false,
+  pace: 'steps',
 };
 
 export function readPreferences(getStorage: () => KeyValueStorage): Preferences {
@@ -65,6 +68,7 @@ export function getPreferenceChanges(before: View, after: View): Partial<Prefere
     ...(before.reducedMotion !== after.reducedMotion && { reducedMotion: after.reducedMotion }),
     ...(before.letterKeys !== after.letterKeys && { letterKeys: after.letterKeys }),
     ...(before.lanesOpen !== after.lanesOpen && { lanesOpen: after.lanesOpen }),
+    ...(before.pace !== after.pace && { pace: after.pace }),
     ...(before.hint && !after.hint && { hintSeen: true }),
   };
   return Object.keys(changes).length === 0 ? null : changes;
@@ -72,7 +76,7 @@ export function getPreferenceChanges(before: View, after: View): Partial<Prefere
 
 function parsePreferences(raw: unknown): Preferences {
   if (typeof raw !== 'object' || raw === null) return DEFAULT_PREFERENCES;
-  const { lang, bothLanguages, theme, reducedMotion, hintSeen, letterKeys, lanesOpen } =
+  const { lang, bothLanguages, theme, reducedMotion, hintSeen, letterKeys, lanesOpen, pace } =
     raw as Record<string, unknown>;
   return {
     lang: lang === 'en' || lang === 'ko' ? lang : null,
@@ -82,5 +86,6 @@ function parsePreferences(raw: unknown): Preferences {
     hintSeen: hintSeen === true,
     letterKeys: letterKeys !== false,
     lanesOpen: lanesOpen === true,
+    pace: pace === 'real' ? pace : 'steps',
   };
 }

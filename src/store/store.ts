@@ -13,6 +13,7 @@ import { type LessonProgress, NO_PROGRESS } from './lessonProgress';
 import type { LoadedRun } from './loadedRun';
 import { LOADING_PLAYBACK, type Playback, type PlaybackEvent, reducePlayback } from './playback';
 import type { Selection } from './selection';
+import { NO_STEPS, type Steps } from './steps';
 import { NO_MARKS, type TimelineMarks } from './timelineMarks';
 import { DEFAULT_VIEW, type View } from './view';
 
@@ -22,6 +23,7 @@ export interface State {
   readonly run: LoadedRun | null;
   readonly instant: Instant;
   readonly playback: Playback;
+  readonly steps: Steps;
   readonly selection: Selection;
   /**
    * The id of the workload that is drawn, on both sides of a comparison. It outlasts the selection
@@ -53,6 +55,7 @@ export const EMPTY_RUN_STATE: Omit<State, 'place' | 'view' | 'lessonProgress'> =
   run: null,
   instant: EMPTY_INSTANT,
   playback: LOADING_PLAYBACK,
+  steps: NO_STEPS,
   selection: null,
   workload: '',
   branches: INITIAL_BRANCHES,

@@ -6,12 +6,14 @@
 import type { Lang } from '../i18n/text';
 import type { PlaybackRate } from '../player/playbackRate';
 import type { Theme } from '../protocols/theme';
+import type { Pace } from './steps';
 
 export interface View {
   readonly lang: Lang;
   /** Also show a scenario's texts in the other language. */
   readonly bothLanguages: boolean;
   readonly theme: Theme;
+  readonly pace: Pace;
   readonly rate: PlaybackRate;
   /** Skip quickly through long periods without events. */
   readonly compress: boolean;
@@ -141,6 +143,7 @@ export const DEFAULT_VIEW: View = {
   lang: 'en',
   bothLanguages: false,
   theme: 'light',
+  pace: 'steps',
   rate: 1,
   compress: true,
   reducedMotion: false,

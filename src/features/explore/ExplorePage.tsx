@@ -13,9 +13,9 @@ import { changeView } from '../../store/store';
 import { Inspector } from '../inspector/Inspector';
 import { ArticleNarration, Narration } from '../lesson/Narration';
 import { Notice } from '../notices/Notice';
+import { TimelinePlaceholder, TimelineStrip } from '../timeline/TimelineStrip';
 import { ExploreToolbar } from './ExploreToolbar';
 import { Panels } from './Panels';
-import { TimelinePlaceholder, TimelineStrip } from './TimelineStrip';
 import { ArticleBar, TopBar } from './TopBar';
 
 // Loaded when the first event is selected.

@@ -11,12 +11,12 @@ import { formatSelection, parseSelection } from '../../store/selection';
 import { changeView, getQuestionHorizon, type State, select } from '../../store/store';
 import { dropBookmark } from '../../store/timelineMarks';
 import { selectVisibleChain } from '../inspector/chainNavigation';
-import { ActivityTimeline, type ActivityVariant } from '../timeline/ActivityTimeline';
-import { Timeline, type TimelineProps } from '../timeline/Timeline';
-import { useEventDetails, useTimelineOverlays } from '../timeline/useTimelineOverlays';
+import { ActivityTimeline, type ActivityVariant } from './ActivityTimeline';
+import { Timeline, type TimelineProps } from './Timeline';
+import { useEventDetails, useTimelineOverlays } from './useTimelineOverlays';
 
 // Loaded on first use.
-const BookmarksPanel = lazyComponent(() => import('../timeline/BookmarksPanel'));
+const BookmarksPanel = lazyComponent(() => import('./BookmarksPanel'));
 
 const NO_LANES: TimelineProps['lanes'] = [];
 

@@ -1,0 +1,5 @@
+import ConsoleDock from './ConsoleDock';
+
+export default function Terminal() {
+  return <ConsoleDock layout="wide" />;
+}

@@ -1,0 +1,40 @@
+/** The command whose steps are shown, and how far they have got. */
+
+import type { CommandSteps, Step } from '../explain/steps/types';
+
+/** How a command's consequences play: slowly enough to read each step, or by the clock. */
+export type Pace = 'steps' | 'real';
+
+export interface Steps {
+  /** The user's latest command or action at the cursor, or null. */
+  readonly command: CommandSteps | null;
+  /** The current step. It equals the number of steps once all are done. */
+  readonly index: number;
+  /** The current piece of a step that has several, such as the second of three bindings. */
+  readonly part: number;
+  /**
+   * The time that the run has reached while the picture is still catching up. Null if the cursor
+   * is the present, as it is after a seek by the user.
+   */
+  readonly present: number | null;
+  /** The step that the user clicked, or null. */
+  readonly opened: Step | null;
+}
+
+export const NO_STEPS: Steps = { command: null, index: 0, part: 0, present: null, opened: null };
+
+export function getCurrentStep({ steps }: { readonly steps: Steps }): Step | null {
+  return steps.command?.steps[steps.index] ?? null;
+}
+
+export function getStepState(index: number, current: number): 'done' | 'current' | 'ahead' {
+  return index < current ? 'done' : index === current ? 'current' : 'ahead';
+}
+
+/** Returns the time from which the next action goes on. It does not depend on the pace. */
+export function getPresentTime(state: {
+  readonly steps: Steps;
+  readonly instant: { readonly at: number };
+}): number {
+  return Math.max(state.steps.present ?? 0, state.instant.at);
+}
