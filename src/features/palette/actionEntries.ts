@@ -1,6 +1,6 @@
 import type { ActionScene, AvailableAction } from '../../actions/definition';
 import { getAvailableActions } from '../../actions/registry';
-import { getPresetActions, PRESETS } from '../../views/network/PresetMenu';
+import { getPresetActions, PRESETS } from '../../views/network/presets';
 import { texts as networkTexts } from '../../views/network/texts';
 import { playUntilSettled } from '../playback/settle';
 import type { PaletteEntry } from './paletteEntry';

@@ -15,7 +15,7 @@ import {
   REMOTE_LATENCY,
   WIFI_QUALITY,
   WIFI_RAW_QUALITY,
-} from '../../../../src/views/network/PresetMenu';
+} from '../../../../src/views/network/presets';
 import { type PresetName, texts } from '../../../../src/views/network/texts';
 
 const parsed = parseScenario(readFileSync('public/scenarios/first-election.yaml', 'utf8'));
