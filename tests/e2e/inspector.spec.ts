@@ -182,7 +182,7 @@ for (const size of SIZES) {
       const outer = figure.closest('[data-panel="inspector"]')?.getBoundingClientRect();
       const boxes = [
         ...figure.querySelectorAll(
-          '.state:not(.frame) .body, .transition .event, .transition .guard',
+          '.state:not(.frame) .body, .transition .is-event, .transition .is-guard',
         ),
       ]
         .map((mark) => ({

@@ -1,19 +1,20 @@
 /** The panels that show a controller's reconciles, or a pod's way through the scheduler. */
 
 import './path.css';
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import { usePanelQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useSize } from '../../hooks/useSize';
 import type { PanelProps } from '../../hooks/viewProps';
 import type { ChartPathRequest } from '../../sim/chartPathView';
 import { formatSelection } from '../../store/selection';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import { highlightMarks } from '../../viz/marks';
+import type { ChartDetail } from './buildPathChart';
 import { ExportButton } from './ExportButton';
 import { describePass, getChartName, layoutPath } from './layoutPath';
 import { getPassKind, pathTexts } from './pathTexts';
-import { useScrollToGuard } from './useScrollToGuard';
 
 const QUERIES = {
   'controller-manager': 'reconcilePath',
@@ -23,9 +24,11 @@ const QUERIES = {
 type Part = keyof typeof QUERIES;
 
 const LAYERS = new Set(['cache', 'queue', 'chart', 'path', 'values', 'notes', 'calls']);
-/** The shape of the open card on the map. A higher drawing scrolls. */
-const HEIGHT_PER_WIDTH = 0.35;
-const WIDTH_PER_FONT_SIZE = 84;
+const FONT_SIZES = {
+  study: { min: 12, max: 16 },
+  article: { min: 12, max: 14 },
+  projector: { min: 14, max: 20 },
+};
 
 export const ReconcilePanel = (props: PanelProps) => (
   <PathPanel {...props} part="controller-manager" />
@@ -42,25 +45,21 @@ function PathPanel({ part, size, variant, side }: PanelProps & { readonly part: 
   const [request, choose] = useRequest(part);
   const view = usePanelQuery(QUERIES[part], request, side);
   const [selection, setSelection] = useState<string | null>(null);
-  // The whole chart needs much scrolling on a phone or in the type of a projector.
-  const [isPathOnly, setPathOnly] = useState(variant !== 'study');
-  const minFontSize = variant === 'projector' ? 18 : variant === 'article' ? 13 : 12;
-  // The size depends on the width alone, so that stepping does not change it.
-  const fontSize = Math.max(minFontSize, Math.floor(size.width / WIDTH_PER_FONT_SIZE));
-  const drawing =
-    view &&
-    layoutPath(view, {
+  // Until the user chooses, the chart has as much detail as fits.
+  const [isPathOnly, setPathOnly] = useState<boolean | null>(null);
+  const [space, box] = useSize<HTMLDivElement>();
+  const drawing = useMemo(() => {
+    if (view === undefined) return undefined;
+    const details: ChartDetail[] = isPathOnly === false ? [] : ['path', 'brief'];
+    return layoutPath(view, {
+      ...(box ?? size),
       lang,
       tone: part,
       show: LAYERS,
-      details: isPathOnly ? ['path', 'brief'] : ['whole'],
-      width: size.width,
-      height: variant === 'article' ? Number.POSITIVE_INFINITY : size.width * HEIGHT_PER_WIDTH,
-      fontSizes: { min: fontSize, max: fontSize },
+      details: isPathOnly ? details : ['whole', ...details],
+      fontSizes: FONT_SIZES[variant],
     });
-  // In an article the chart is as high as it needs to be, and the whole column scrolls.
-  const isScrolled = variant !== 'article';
-  const panel = useScrollToGuard(view, isScrolled ? drawing?.marks : []);
+  }, [view, box, size, lang, part, isPathOnly, variant]);
   const kind = getPassKind(view?.chart ?? '');
   const selected = drawing?.marks.find(({ target }) => target?.entity === selection);
 
@@ -83,9 +82,8 @@ function PathPanel({ part, size, variant, side }: PanelProps & { readonly part: 
   );
   return (
     <div
-      ref={panel}
       className="chart-path"
-      data-scrolled={isScrolled || undefined}
+      style={{ height: size.height }}
       data-busy={view === undefined || undefined}
     >
       {view && (
@@ -119,7 +117,7 @@ function PathPanel({ part, size, variant, side }: PanelProps & { readonly part: 
           <label>
             <input
               type="checkbox"
-              checked={isPathOnly}
+              checked={drawing?.detail !== 'whole'}
               onChange={({ target }) => setPathOnly(target.checked)}
             />
             {texts.pathOnly}
@@ -133,16 +131,18 @@ function PathPanel({ part, size, variant, side }: PanelProps & { readonly part: 
           </div>
         </header>
       )}
-      {view && drawing && (
-        <Drawing
-          className="chart-path-drawing"
-          caption={texts.caption(getChartName(view.chart, lang))}
-          marks={{ ...drawing, marks: highlightMarks(drawing.marks, selection) }}
-          draw={drawMarks}
-          scale={1}
-          onSelect={(id) => setSelection(id === selection ? null : id)}
-        />
-      )}
+      <div ref={space} className="chart-path-space">
+        {view && drawing && (
+          <Drawing
+            className="chart-path-drawing"
+            caption={texts.caption(getChartName(view.chart, lang))}
+            marks={{ ...drawing, marks: highlightMarks(drawing.marks, selection) }}
+            draw={drawMarks}
+            scale={1}
+            onSelect={(id) => setSelection(id === selection ? null : id)}
+          />
+        )}
+      </div>
       <p aria-live="polite">{selected?.target?.label}</p>
     </div>
   );

@@ -48,10 +48,13 @@ export function layoutPath(view: ChartPathView, options: PathOptions) {
   };
   let marks: Mark[] = [];
   const isDone = () => marks.length > 0 && getBottom(marks) + 2 * MARGIN <= height;
-  for (const detail of details)
+  const detail = details.find((candidate) => {
     for (let size = fontSizes.max; size >= fontSizes.min && !isDone(); size -= 1)
-      marks = layoutAt(size, detail);
+      marks = layoutAt(size, candidate);
+    return isDone();
+  });
   return {
+    detail: detail ?? details.at(-1),
     width: options.width,
     height: getBottom(marks) + 2 * MARGIN,
     marks: marks.map((mark) => ({ ...mark, x: mark.x + MARGIN, y: mark.y + MARGIN })),

@@ -1,26 +1,29 @@
-/** The interactive statechart figure, with its layout cache and keyboard handling. */
+/** The interactive statechart figure, with its layout cache. */
 
 import './chart.css';
 import ELK from 'elkjs/lib/elk-api';
 import ElkWorker from 'elkjs/lib/elk-worker.min.js?worker';
 import {
+  type CSSProperties,
   type KeyboardEvent,
   type ReactNode,
   type RefObject,
-  useCallback,
+  type SyntheticEvent,
   useEffect,
   useLayoutEffect,
   useMemo,
   useRef,
   useState,
 } from 'react';
-import { findNearestMark, getArrowDirection, makeTabStop } from '../../hooks/arrowNavigation';
 import { lazyImport } from '../../hooks/lazyModule';
 import type { ChartView } from '../../sim/contract';
 import { formatTime } from '../axis';
+import { Drawing } from '../Drawing';
+import { drawMarks } from '../drawMarks';
+import { setAttr } from '../svg';
 import { type ChartMarks, getLayoutKey, type LayoutEngine, layoutChart } from './chartLayout';
 import { getChartStatus, guardHolds } from './chartStatus';
-import { drawChart, findEdgeTransition } from './drawChart';
+import { createChartMarks } from './createChartMarks';
 import { type ChartTexts, chartTexts } from './texts';
 
 interface StatechartProps {
@@ -55,7 +58,6 @@ export default function StatechartFigure({
 }: StatechartProps) {
   const labels = chartTexts[lang];
   const figure = useRef<HTMLElement>(null);
-  const svg = useRef<SVGSVGElement>(null);
   const width = useAvailableWidth(figure);
   const [isExpanded, setExpanded] = useState(startsExpanded);
   const [selected, setSelected] = useState<string | null>(null);
@@ -64,30 +66,31 @@ export default function StatechartFigure({
     () => getChartStatus(chart, selected, isPaused, labels),
     [chart, selected, isPaused, labels],
   );
-  useLayoutEffect(() => {
-    if (svg.current !== null && marks !== null)
-      drawChart(svg.current, marks, status, labels.anyState);
-  }, [marks, status, labels]);
-  const fire = useCallback(
-    (id: string) => {
-      const transition = status.transitions.get(id);
-      if (transition?.isFireable) onFire(transition.event);
-    },
-    [status, onFire],
-  );
-  const getEdgeTransition = useCallback(
-    (edge: string) => (marks === null ? null : findEdgeTransition(marks, status, edge)),
-    [marks, status],
-  );
-  const handlers = useChartInteraction(svg, {
-    onSelect: setSelected,
-    onFire: fire,
-    getEdgeTransition,
-  });
+  const drawing = useMemo(() => {
+    const options = { isPaused, anyState: labels.anyState };
+    return marks && { ...marks, marks: createChartMarks(marks, status, options) };
+  }, [marks, status, isPaused, labels]);
+  function fire(id: string): void {
+    const transition = status.transitions.get(id);
+    if (transition?.isFireable) onFire(transition.event);
+  }
+  function fireTarget({ target }: SyntheticEvent): void {
+    if (target instanceof SVGElement) fire(target.closest('g')?.dataset.entity ?? '');
+  }
+  function onKeyDown(event: KeyboardEvent): void {
+    if (event.key === 'Enter' && event.shiftKey) fireTarget(event);
+    if (event.key !== 'Escape' || !(event.target instanceof SVGElement)) return;
+    setSelected(null);
+    event.target.blur();
+    event.stopPropagation();
+  }
   return (
     <figure
       ref={figure}
-      className={isPaused ? 'chart' : 'chart moving'}
+      className="chart"
+      style={{ '--chart-width': marks?.width } as CSSProperties}
+      onDoubleClick={fireTarget}
+      onKeyDownCapture={onKeyDown}
       data-figure="statechart"
       data-machine={chart.id}
     >
@@ -100,15 +103,14 @@ export default function StatechartFigure({
         </p>
       )}
       {marks === null && !isFailed && <div className="chart-placeholder" />}
-      {marks !== null && (
-        // biome-ignore lint/a11y/useSemanticElements: an SVG cannot be a fieldset; the marks inside are the buttons
-        <svg
-          ref={svg}
-          role="group"
-          aria-label={labels.chart(chart.id)}
-          viewBox={`0 0 ${marks.width} ${marks.height}`}
-          style={{ width: `calc(${marks.width} * var(--t-label) / 12)` }}
-          {...handlers}
+      {drawing !== null && (
+        <Drawing
+          className="chart-drawing"
+          caption={labels.chart(chart.id)}
+          marks={drawing}
+          draw={drawChart}
+          scale={1}
+          onSelect={setSelected}
         />
       )}
       <TransitionDetails
@@ -233,102 +235,10 @@ function useAvailableWidth(element: RefObject<HTMLElement | null>): number | nul
   return width;
 }
 
-interface ChartCallbacks {
-  /** `id` is a transition ID. */
-  readonly onSelect: (id: string | null) => void;
-  readonly onFire: (id: string) => void;
-  /** Returns the transition that an edge represents. */
-  readonly getEdgeTransition: (edge: string) => string | null;
-}
-
-/**
- * The chart is one Tab stop. Arrows move to the nearest state or transition in that direction,
- * Enter or Space selects, Shift+Enter fires, and Escape clears the selection. A click selects and a
- * double click fires.
- */
-function useChartInteraction(svg: RefObject<SVGSVGElement | null>, callbacks: ChartCallbacks) {
-  const { onSelect, onFire, getEdgeTransition } = callbacks;
-  const focusedMarkId = useRef<string | null>(null);
-
-  // After every render, exactly one mark is reachable with Tab.
-  useEffect(() => {
-    const marks = queryFocusableMarks(svg.current);
-    const tabStop =
-      marks.find((mark) => getMarkId(mark) === focusedMarkId.current) ??
-      marks.find((mark) => mark.dataset.active === 'true') ??
-      marks[0];
-    makeTabStop(marks, tabStop);
-  });
-
-  const onKeyDown = useCallback(
-    (event: KeyboardEvent<SVGSVGElement>) => {
-      const mark = findClosest(event.target, MARK_SELECTOR);
-      if (mark === null || event.altKey || event.ctrlKey || event.metaKey) return;
-      const step = getArrowDirection(event.key);
-      const id = mark.dataset.transition;
-      if (step !== undefined && !event.shiftKey) {
-        const next = findNearestMark(
-          queryFocusableMarks(svg.current),
-          mark,
-          step,
-          NAVIGATION_METRIC,
-        );
-        if (next !== null) {
-          focusedMarkId.current = getMarkId(next);
-          mark.setAttribute('tabindex', '-1');
-          next.setAttribute('tabindex', '0');
-          next.focus();
-        }
-      } else if (event.key === 'Enter' || event.key === ' ') {
-        if (id !== undefined) (event.shiftKey ? onFire : onSelect)(id);
-      } else if (event.key === 'Escape') {
-        onSelect(null);
-        mark.blur();
-      } else return;
-      event.preventDefault();
-      event.stopPropagation();
-    },
-    [svg, onSelect, onFire],
-  );
-
-  const resolveTransitionId = useCallback(
-    (target: EventTarget): string | null => {
-      const line = findClosest(target, '[data-transition]');
-      if (line !== null) focusedMarkId.current = getMarkId(line);
-      const edge = findClosest(target, '[data-edge]')?.dataset.edge;
-      return line?.dataset.transition ?? (edge === undefined ? null : getEdgeTransition(edge));
-    },
-    [getEdgeTransition],
-  );
-  const onClick = useCallback(
-    ({ target }: { target: EventTarget }) => onSelect(resolveTransitionId(target)),
-    [resolveTransitionId, onSelect],
-  );
-  const onDoubleClick = useCallback(
-    ({ target }: { target: EventTarget }) => {
-      const id = resolveTransitionId(target);
-      if (id !== null) onFire(id);
-    },
-    [resolveTransitionId, onFire],
-  );
-  return { onKeyDown, onClick, onDoubleClick };
-}
-
-const MARK_SELECTOR = '[data-state-path], [data-transition]';
-
-/** Off-axis distance counts half, because a transition is rarely aligned with its state. */
-const NAVIGATION_METRIC = { bodySelector: '.body', offAxisWeight: 0.5 };
-
-function queryFocusableMarks(svg: SVGSVGElement | null): SVGGElement[] {
-  return svg === null ? [] : [...svg.querySelectorAll<SVGGElement>(MARK_SELECTOR)];
-}
-
-function getMarkId({ dataset }: SVGGElement): string {
-  return dataset.transition ?? `state ${dataset.statePath ?? ''}`;
-}
-
-function findClosest(target: EventTarget, selector: string): SVGGElement | null {
-  return target instanceof Element ? target.closest<SVGGElement>(selector) : null;
+function drawChart(svg: SVGSVGElement, drawing: Parameters<typeof drawMarks>[1]): void {
+  drawMarks(svg, drawing);
+  for (const mark of svg.querySelectorAll('.transition'))
+    setAttr(mark, 'aria-pressed', String(mark.matches('.selected')));
 }
 
 interface TransitionDetailsProps {
