@@ -146,6 +146,7 @@ export const FIGURES = [
     layers: ['pods', 'most', 'least', 'sets', 'spare', 'deadline', 'nodes'],
     defaultLayers: ['pods', 'most', 'least', 'sets', 'spare', 'deadline'],
     choicesPlacement: 'beside',
+    fillsStage: true,
   }),
   /**
    * Figure of one controller's work queue. Its contents are hidden unless the `keys` layer is on.

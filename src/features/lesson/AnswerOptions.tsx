@@ -226,7 +226,7 @@ function AnchoredOptions({
 function getRowPosition({ y, height }: LessonAreas['aside'], stage: Size) {
   return getFigureVariant(stage.width, false) === 'article'
     ? { top: y }
-    : { bottom: stage.height - y - height };
+    : { bottom: `calc(100% - ${y + height}px)` };
 }
 
 /**

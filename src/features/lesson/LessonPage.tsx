@@ -34,6 +34,7 @@ import {
 import {
   extendToStage,
   getFigureVariant,
+  getStageAboveFold,
   layoutBesidePanel,
   layoutLessonAreas,
   layoutSummaryAreas,
@@ -196,20 +197,24 @@ function LessonStep({ next, test }: FrameProps) {
   const isPresenting = useOrreryState(({ view }) => view.presenting !== null) || isProjector;
   const isPhone = size !== null && getFigureVariant(size.width, false) === 'article';
   const hasReal = test === undefined && (lesson[step]?.real?.length ?? 0) > 0;
-  const isRealBeside = hasReal && !isPresenting && (size?.width ?? 0) >= MIN_SIDE_PANEL_STAGE_WIDTH;
+  const hasSideRoom = !isPresenting && (size?.width ?? 0) >= MIN_SIDE_PANEL_STAGE_WIDTH;
+  const isRealBeside = hasReal && hasSideRoom;
+  // Every step leaves the row free, so that the figure keeps its size.
+  const hasFolds = !hasSideRoom && test === undefined && lesson.some(({ real }) => real?.length);
   const hasOptionsRow = figurePlacement === 'below' || lesson[step - 1]?.ask != null;
   const choicesPlacement = isRealBeside ? 'below' : figurePlacement;
   const areas = useMemo(() => {
     if (size === null) return null;
     if (isEnd) return layoutSummaryAreas(size, choicesPlacement, isProjector);
     if (isRealBeside) return layoutBesidePanel(size, hasOptionsRow, figure === 'ring');
-    return { ...layoutLessonAreas(size, choicesPlacement, isProjector), size };
-  }, [size, choicesPlacement, isEnd, isProjector, isRealBeside, hasOptionsRow, figure]);
+    const free = hasFolds ? getStageAboveFold(size) : size;
+    return { ...layoutLessonAreas(free, choicesPlacement, isProjector), size: free };
+  }, [size, choicesPlacement, isEnd, isProjector, isRealBeside, hasOptionsRow, figure, hasFolds]);
   const hasOptions = lesson[step]?.ask != null || lesson[step - 1]?.ask != null;
   const isExtended = fillsStage && !hasOptions && !isEnd;
   const bounds = useMemo(
-    () => areas && size && (isExtended ? extendToStage(areas.bounds, size) : areas.bounds),
-    [areas, size, isExtended],
+    () => areas && (isExtended ? extendToStage(areas.bounds, areas.size) : areas.bounds),
+    [areas, isExtended],
   );
   const labels = lessonTexts[lang];
 

@@ -103,7 +103,16 @@ export function layoutSummaryAreas(
 /** Extends a figure over the space of the options. On a phone, a folded panel's title stays free. */
 export function extendToStage(bounds: LessonAreas['bounds'], stage: Size): LessonAreas['bounds'] {
   const edge = stage.width < PHONE.maxWidth ? PHONE.edge : 0;
-  return { ...bounds, height: stage.height - bounds.y - edge };
+  return { ...bounds, width: stage.width - 2 * bounds.x, height: stage.height - bounds.y - edge };
+}
+
+/** The height of the folded title of "In a real cluster", less the margin that figures keep. */
+const FOLDED_TITLE_HEIGHT = 24;
+
+/** Returns the stage above a folded panel's title. A phone's layout always leaves that row free. */
+export function getStageAboveFold(stage: Size): Size {
+  if (stage.width < PHONE.maxWidth) return stage;
+  return { ...stage, height: stage.height - FOLDED_TITLE_HEIGHT };
 }
 
 /** An attempt has no options, so a figure that leaves room for them at its side is centered. */
@@ -114,8 +123,9 @@ export function layoutAttemptBounds(
 ): LessonAreas['bounds'] {
   const { choicesPlacement = 'beside', fillsStage } = findFigure(figure) ?? {};
   const { bounds } = layoutLessonAreas(stage, choicesPlacement, isProjector);
-  const centered = { ...bounds, x: (stage.width - bounds.width) / 2 };
-  return fillsStage ? extendToStage(centered, stage) : centered;
+  return fillsStage
+    ? extendToStage(bounds, stage)
+    : { ...bounds, x: (stage.width - bounds.width) / 2 };
 }
 
 export function getFigureVariant(width: number, isProjector: boolean): LayoutVariant {

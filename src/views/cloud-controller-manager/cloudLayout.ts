@@ -85,6 +85,10 @@ export function layoutCloud(input: CloudLayoutInput): Size & { readonly marks: M
     [8, 6, 4, 3].find((count) => getPitch(count) >= MIN_ROW_PITCH) ?? (canGrow ? 4 : 2);
   const pitch = Math.max(canGrow ? MIN_ROW_PITCH + 1 : 0, Math.min(44, getPitch(maxRows)));
   const columns = getColumns(input);
+  // In a wide layout, the controllers share the height that the rows do not need.
+  const rowsHeight = bands.reduce((sum, band) => sum + countRows(band, maxRows) * pitch, 0);
+  const spare = isNarrow ? 0 : Math.max(0, input.height - fixed - rowsHeight);
+  const padding = spare / (bands.length + hidden.length);
 
   let y = TITLE_HEIGHT;
   let managerBottom = y;
@@ -93,7 +97,7 @@ export function layoutCloud(input: CloudLayoutInput): Size & { readonly marks: M
     const isShown = bands.includes(band);
     if (!isShown && !hidden.includes(band)) return [];
     const height = countRows(band, maxRows) * pitch;
-    y += isShown ? head + height + getFoot(band) : 28;
+    y += padding + (isShown ? head + height + getFoot(band) : 28);
     if (band.resourceType !== 'volumes') managerBottom = y + 2;
     const inset = isNarrow ? 1 : band.resourceType === 'volumes' ? 9 : 4;
     const stage = {
@@ -101,14 +105,20 @@ export function layoutCloud(input: CloudLayoutInput): Size & { readonly marks: M
       y: top + inset,
       height: isNarrow ? 19 : y - top - 4 - inset,
     };
-    if (!isShown) return createController(input, band, stage, 'ahead');
+    const wireY = isNarrow ? y - (callLines * CALL_HEIGHT) / 2 - 3 : (top + y) / 2;
+    const route = [stage.x + stage.width, columns.provider.x - 6].map((x) => ({ x, y: wireY }));
+    const state = isShown && band.hasController ? 'healthy' : 'unused';
+    const wire = isNarrow
+      ? []
+      : [createLinkMark({ id: `wire ${band.resourceType}`, route, state, portTone: tone })];
+    if (!isShown) return [...wire, createController(input, band, stage, 'ahead')];
     const sides: Sides = [
-      { ...columns.cluster, y: top + head, height },
-      { ...columns.provider, y: top + head, height },
+      { ...columns.cluster, y: top + padding / 2 + head, height },
+      { ...columns.provider, y: top + padding / 2 + head, height },
     ];
     const call = showsCall(band) ? getCallState(input, band) : null;
-    const wireY = isNarrow ? y - (callLines * CALL_HEIGHT) / 2 - 3 : (top + y) / 2;
     return assignLayer(band.resourceType, [
+      ...wire,
       ...layoutHeadings(view, band, sides, labels).slice(isNarrow ? 1 : 0),
       ...layoutItems(band, sides, band.pairs.length > maxRows, labels),
       createController(input, band, stage, call && !call.isPast ? 'active' : 'done'),
@@ -318,11 +328,7 @@ function layoutCall(
     ? [said, said.replace(/[:(].*/, '')]
     : [...(gloss ? [`${said}: ${gloss}`] : []), said];
   const silence = isLost ? labels.lost[0] : show.has('calls') ? labels.waiting(seconds)[0] : '';
-  const route = [wire.x, wire.x + wire.width].map((x) => ({ x, y }));
-  const marks = [
-    ...(isNarrow ? [] : [createLinkMark({ id: `wire ${resourceType}`, route })]),
-    createMessage(isPast ? 'response' : 'request', [subject, call], there, out),
-  ];
+  const marks = [createMessage(isPast ? 'response' : 'request', [subject, call], there, out)];
   if (back > 0)
     marks.push(createMessage(isRefusal ? 'rejected' : 'response', answers, home, 1 - back));
   else if (silence !== '') {
