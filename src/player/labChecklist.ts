@@ -8,9 +8,11 @@ import { nextTask } from './nextTask';
 /** One checker serves all branches of a scenario and seed, which share their component modules. */
 const checkers = new WeakMap<object, LabChecker>();
 
+/** `at` is ahead of the cursor while the picture is still showing a command's steps. */
 export async function getLabChecklist(
-  { history, world, at }: PlayerQueryContext,
+  { history, world, at: cursor }: PlayerQueryContext,
   judge: boolean,
+  at = cursor,
 ): Promise<Checklist | null> {
   const { input, modules } = history;
   if (input.scenario.lab === undefined) return null;
@@ -18,5 +20,5 @@ export async function getLabChecklist(
   checkers.set(modules, checker);
   return judge
     ? checker.judge({ actions: input.actions.filter((action) => action.at <= at), at })
-    : checker.preview(input.actions, at, { world, cuts: history.cuts });
+    : checker.preview(input.actions, at, at === cursor ? { world, cuts: history.cuts } : undefined);
 }

@@ -138,8 +138,8 @@ const playerQueryHandlers: {
     (await import('./activityCauses')).explainActivity(history, row),
   objectLife: async ({ history }, request) =>
     (await import('./objectLife')).buildObjectLife(history, request),
-  labChecklist: async (context, { judge }) =>
-    (await import('./labChecklist')).getLabChecklist(context, judge),
+  labChecklist: async (context, { judge, at }) =>
+    (await import('./labChecklist')).getLabChecklist(context, judge, at),
   steps: () => null,
   settleTime: async (context) => (await import('./settleTime')).findSettleTime(context),
   answer: ({ history, getPresetBranch }, { step }) =>

@@ -351,7 +351,10 @@ export interface Queries extends ComponentQueries {
    * A lab's checklist for the actions up to the cursor; null if the scenario is not a lab. With
    * `judge`, the result of handing in now: the cluster settles, and the trials are played.
    */
-  labChecklist: { request: { readonly judge: boolean }; response: Checklist | null };
+  labChecklist: {
+    request: { readonly judge: boolean; readonly at?: number };
+    response: Checklist | null;
+  };
   /** What a command or action does, including what lies after the cursor; null if there is none. */
   steps: { request: StepsRequest; response: CommandSteps | null };
   /** When the changes that follow the cursor end; null if none follow. */

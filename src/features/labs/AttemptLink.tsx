@@ -5,15 +5,16 @@ import { useCopy } from '../../hooks/useCopy';
 import { useOrrery } from '../../hooks/useOrrery';
 import { formatLink, type Link } from '../../protocols/link/link';
 import type { LabWork } from '../../scenario/labs/types';
+import { getPresentTime } from '../../store/steps';
 import type { State } from '../../store/store';
 import { getLinkReach } from '../share/sharedLink';
 import { useLabTexts } from './labTexts';
 import { buildLabLink, type OpenedLab } from './openLab';
 
 /** Returns the actions of a lab's own store, and its time unless the student has rewound. */
-export function getWork({ run, instant }: State): LabWork {
-  const actions = run?.input.actions ?? [];
-  return { actions, at: Math.max(instant.at, actions.at(-1)?.at ?? 0) };
+export function getWork(state: State): LabWork {
+  const actions = state.run?.input.actions ?? [];
+  return { actions, at: Math.max(getPresentTime(state), actions.at(-1)?.at ?? 0) };
 }
 
 export function CopyAttemptLink({ opened }: { readonly opened: OpenedLab }) {

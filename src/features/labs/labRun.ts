@@ -18,6 +18,7 @@ import {
   ORIGINAL_BRANCH,
   type UndoEntry,
 } from '../../store/branches';
+import { getPresentTime } from '../../store/steps';
 import { changeView, createOrreryStore, type State } from '../../store/store';
 import { DEFAULT_VIEW } from '../../store/view';
 import { consoleStore, resetConsoleForRun } from '../console/consoleController';
@@ -86,12 +87,16 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
     return true;
   }
 
-  function save({ run, instant, playback }: State, before: State): void {
+  function save(state: State, before: State): void {
+    const { run, playback, steps } = state;
     if (syncedActions === null || run === null) return;
     const hasActed = run.input.actions !== before.run?.input.actions;
     const hasStopped = playback.state === 'paused' && before.playback.state !== 'paused';
-    if (hasActed) write(run.input.actions, instant.at);
-    else if (hasStopped && run.input.actions.length > 0) updateWork(key, seed, { at: instant.at });
+    const hasSettled = steps.present !== null && steps.present !== before.steps.present;
+    const at = getPresentTime(state);
+    if (hasActed) write(run.input.actions, at);
+    else if ((hasStopped || hasSettled) && run.input.actions.length > 0)
+      updateWork(key, seed, { at });
   }
 
   function write(actions: readonly UserAction[], at: number): void {

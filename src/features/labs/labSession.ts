@@ -7,6 +7,7 @@ import { isActionAllowed } from '../../scenario/labs/allowedActions';
 import type { Lab } from '../../scenario/labs/types';
 import type { UserAction } from '../../scenario/types';
 import type { Session } from '../../store/services/session';
+import { getPresentTime } from '../../store/steps';
 import type { Store } from '../../store/store';
 
 export function restrictSession(
@@ -21,11 +22,12 @@ export function restrictSession(
       : target;
   const act: Session['act'] = async (actions, continuesBranch) => {
     await session.waitUntilSettled();
-    const { run, instant } = store.getState();
+    const { run } = store.getState();
+    const now = getPresentTime(store.getState());
     // Controls create valid actions.
     const typed = actions as readonly Action[];
-    if (instant.at < lab.start || !typed.every((action) => isActionAllowed(lab, action))) return;
-    const earlier = run?.input.actions.filter(({ at }) => at <= instant.at) ?? [];
+    if (now < lab.start || !typed.every((action) => isActionAllowed(lab, action))) return;
+    const earlier = run?.input.actions.filter(({ at }) => at <= now) ?? [];
     const withFiles = typed.map((action) => attachFiles(action, drafts.get(''), earlier));
     await session.act(withFiles, continuesBranch);
   };

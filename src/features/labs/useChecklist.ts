@@ -5,16 +5,17 @@ import { useIsPaused, useLatestQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Checklist, Lab } from '../../scenario/labs/types';
 import type { UserAction } from '../../scenario/types';
+import { getPresentTime } from '../../store/steps';
 
 /** Time between queries during playback. */
 const POLL_MS = 400;
 
 export interface ChecklistState {
-  /** The judgment if there is one, else the goals at the cursor. Null until the first answer. */
+  /** The judgment if there is one, else the goals at the present. Null until the first answer. */
   readonly checklist: Checklist | null;
-  /** The result of handing in the actions up to the cursor; null if they have not been judged. */
+  /** The result of handing in the actions up to the present; null if they have not been judged. */
   readonly judgment: Checklist | null;
-  /** The actions up to the cursor. */
+  /** The actions up to the present. */
   readonly actions: readonly UserAction[];
   readonly isJudging: boolean;
   judge(): void;
@@ -26,18 +27,21 @@ interface Judgment {
 }
 
 export function useChecklist(lab: Lab): ChecklistState {
-  const { session } = useOrrery();
-  const actions = useActionsToCursor();
-  const isPaused = useIsPaused();
+  const { store, session } = useOrrery();
+  const actions = useActionsToPresent();
+  // While a command's steps are shown, the goals are those of the cluster once it has settled.
+  const settledAt = useOrreryState(({ steps }) => steps.present);
+  const isPaused = useIsPaused() || settledAt !== null;
   const isReady = useOrreryState(
     ({ run, playback, instant }) =>
       run !== null && playback.state !== 'loading' && instant.at >= lab.start,
   );
-  const step = useOrreryState(({ instant }) => instant.step);
+  const step = useOrreryState(({ instant }) => settledAt ?? instant.step);
   // A query is lost if the worker is replaced.
   const restartedAt = useOrreryState((state) => state.restartedAt);
   const key = `${isReady} ${restartedAt} ${step} ${actions.length} ${actions.at(-1)?.at}`;
-  const answer = useLatestQuery('labChecklist', { judge: false }, key, isPaused ? 0 : POLL_MS);
+  const request = { judge: false, ...(settledAt !== null && { at: settledAt }) };
+  const answer = useLatestQuery('labChecklist', request, key, isPaused ? 0 : POLL_MS);
   const preview = answer != null && answer.at >= lab.start ? answer : null;
 
   const [last, setLast] = useState<Judgment | null>(null);
@@ -46,16 +50,17 @@ export function useChecklist(lab: Lab): ChecklistState {
   const judge = useCallback(async () => {
     const requestId = ++latestRequestId.current;
     setJudgedActions(actions);
+    const at = getPresentTime(store.getState());
     // The query fails if the run is closed or crashes; a crashed run shows its own error.
-    const checklist = await session.query('labChecklist', { judge: true }).catch(() => null);
+    const checklist = await session.query('labChecklist', { judge: true, at }).catch(() => null);
     if (requestId !== latestRequestId.current) return;
     setLast({ actions, checklist });
     setJudgedActions(null);
-  }, [session, actions]);
+  }, [store, session, actions]);
 
   // Waiting longer can change a failed result, as when a backoff ends.
   const isOutdated = useOrreryState(
-    ({ instant }) => last?.checklist?.passed === false && instant.at > last.checklist.at,
+    (state) => last?.checklist?.passed === false && getPresentTime(state) > last.checklist.at,
   );
   const isJudged = last?.actions === actions && !isOutdated;
   const isJudging = judgedActions === actions;
@@ -75,10 +80,10 @@ export function useChecklist(lab: Lab): ChecklistState {
   );
 }
 
-function useActionsToCursor(): readonly UserAction[] {
+function useActionsToPresent(): readonly UserAction[] {
   const all = useOrreryState(({ run }) => run?.input.actions);
   const count = useOrreryState(
-    ({ run, instant }) => run?.input.actions.filter(({ at }) => at <= instant.at).length ?? 0,
+    (state) => state.run?.input.actions.filter(({ at }) => at <= getPresentTime(state)).length ?? 0,
   );
   return useMemo(() => all?.slice(0, count) ?? [], [all, count]);
 }
