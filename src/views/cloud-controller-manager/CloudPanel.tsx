@@ -6,10 +6,8 @@ import { usePanelQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { PanelProps } from '../../hooks/viewProps';
 import { select } from '../../store/store';
-import { Drawing } from '../../viz/Drawing';
-import { drawMarks } from '../../viz/drawMarks';
+import { ExplainedDrawing } from '../../viz/ExplainedDrawing';
 import { FLUID_SIZES } from '../../viz/fluidCanvas';
-import { highlightMarks } from '../../viz/marks';
 import { getLessonLayers } from '../../viz/SheetFigure';
 import { sheets } from './CloudFigure';
 import { layoutCloud } from './cloudLayout';
@@ -41,13 +39,12 @@ export default function CloudPanel({ instant, side, size, variant, isHalf }: Pan
     sheets.name,
   );
   if (view?.kind !== 'border') return <div data-busy />;
-  const isPage = variant === 'article';
   const width = Math.min(1_300, size.width - RESERVED_SPACE.width);
   const row = variant === 'projector' ? RESERVED_SPACE.projectorRow : RESERVED_SPACE.row;
   const footerHeight = isHalf
     ? 0
     : RESERVED_SPACE.explanation + Math.ceil(BUTTON_ROW_WIDTH[variant] / size.width) * row;
-  const height = isPage ? 460 : size.height - footerHeight;
+  const height = size.height - footerHeight;
   // An Event on only one side would misalign the rows of two branches.
   if (isHalf) show.delete('event');
   const isNarrow = width < MIN_WIDE_WIDTH[variant];
@@ -70,12 +67,7 @@ export default function CloudPanel({ instant, side, size, variant, isHalf }: Pan
     Math.max(MIN_SCALE[variant], height / (layoutAt(widest, 0).height + 2)),
   );
   const layout = layoutAt(scale, height);
-  const selectedMark = layout.marks.find(({ target }) => target?.entity === selectedId);
-  const marks = highlightMarks(layout.marks, selectedId).map((mark) => ({
-    ...mark,
-    x: mark.x + 1,
-    y: mark.y + 1,
-  }));
+  const marks = layout.marks.map((mark) => ({ ...mark, x: mark.x + 1, y: mark.y + 1 }));
   function onSelect(id: string | null): void {
     setSelectedId(id === selectedId ? null : id);
     if (id !== null && instant.objects.get(id)) select(store, { kind: 'entity', id });
@@ -85,21 +77,15 @@ export default function CloudPanel({ instant, side, size, variant, isHalf }: Pan
     ?.pairs.flat()
     .find(({ id }) => id === selectedId)?.name;
   return (
-    <div className="sheets live provider" style={isPage ? undefined : { height: size.height }}>
-      <div>
-        <Drawing
-          className="sheets-drawing"
-          caption={labels.caption}
-          marks={{ width: layout.width + 2, height: layout.height + 2, marks }}
-          scale={scale}
-          draw={drawMarks}
-          onSelect={onSelect}
-        />
-      </div>
-      <footer>
-        <p aria-live="polite">{selectedMark?.target?.label ?? (isHalf ? '' : labels.hint)}</p>
-        {!isHalf && <CloudActionButtons machine={machine} />}
-      </footer>
-    </div>
+    <ExplainedDrawing
+      className="sheets-drawing"
+      caption={labels.caption}
+      marks={{ width: layout.width + 2, height: layout.height + 2, marks }}
+      height={size.height}
+      hint={isHalf ? '' : labels.hint}
+      {...{ scale, selectedId, onSelect }}
+    >
+      {!isHalf && <CloudActionButtons machine={machine} />}
+    </ExplainedDrawing>
   );
 }

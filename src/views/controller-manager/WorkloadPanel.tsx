@@ -116,7 +116,7 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
             ? 'workload-history wide'
             : 'workload-history'
       }
-      style={variant === 'article' ? undefined : { height: size.height }}
+      style={{ height: size.height }}
     >
       <header>
         {chooser}

@@ -9,9 +9,7 @@ import type { BranchSide, PanelProps } from '../../hooks/viewProps';
 import type { DiskItem, DiskRow, DisksView } from '../../sim/storage/disksView';
 import { getActionObstacle } from '../../store/actionSelectors';
 import { select } from '../../store/store';
-import { Drawing } from '../../viz/Drawing';
-import { drawMarks } from '../../viz/drawMarks';
-import { highlightMarks } from '../../viz/marks';
+import { ExplainedDrawing } from '../../viz/ExplainedDrawing';
 import { getLessonLayers } from '../../viz/SheetFigure';
 import { Fields } from '../cards/cardParts';
 import { sheets } from './DisksFigure';
@@ -42,13 +40,13 @@ export default function DisksPanel({ instant, size, side, variant }: PanelProps)
   if (view === undefined) return <div data-busy />;
   if (view === null)
     return (
-      <p className="disks" data-key="empty">
+      <p className="hint-text" data-key="empty">
         {sheets.empty[lang].join(' ')}
       </p>
     );
   const rows = filterRows(view.rows, search);
   const width = size.width - (variant === 'article' ? 0 : 12);
-  const height = variant === 'article' ? 336 : size.height - FOOTER_HEIGHT;
+  const height = size.height - FOOTER_HEIGHT;
   const layoutAtScale = (factor: number) =>
     layoutDisks(
       { ...view, rows },
@@ -58,8 +56,6 @@ export default function DisksPanel({ instant, size, side, variant }: PanelProps)
     [1.5, 1.3, 1.15].find(
       (factor) => width >= 600 * factor && layoutAtScale(factor).height * factor <= height,
     ) ?? 1;
-  const layout = layoutAtScale(scale);
-  const marks = highlightMarks(layout.marks, clickedId);
   const findRow = (entity: string) =>
     rows.find((candidate) => rowHasItem(candidate, getObjectId(entity)));
   // Do not fall back to another row if the pinned one is gone: a second Delete would hit the wrong
@@ -76,31 +72,35 @@ export default function DisksPanel({ instant, size, side, variant }: PanelProps)
     if (entity && instant.objects.get(entity)) select(store, { kind: 'entity', id: entity });
   }
   return (
-    <div className="disks" style={variant === 'article' ? undefined : { height: size.height }}>
-      {view.rows.length > MAX_ROWS && (
-        <header>
-          <input
-            type="search"
-            aria-label={labels.find}
-            placeholder={labels.find}
-            value={search}
-            onChange={({ target }) => setSearch(target.value)}
-          />
-          {labels.shown(rows.length, view.rows.length)}
-        </header>
-      )}
-      <div className="sheets live">
-        <Drawing
-          className="sheets-drawing"
-          caption={sheets.caption[lang]}
-          marks={{ width: width / scale, height: layout.height, marks }}
-          draw={drawMarks}
-          scale={scale}
-          onSelect={handleSelect}
-        />
-      </div>
+    <ExplainedDrawing
+      className="sheets-drawing"
+      caption={sheets.caption[lang]}
+      marks={{ ...layoutAtScale(scale), width: width / scale }}
+      scale={scale}
+      height={size.height}
+      hint={show.has('guards') ? labels.hint : ''}
+      selectedId={clickedId}
+      onSelect={handleSelect}
+      header={
+        view.rows.length > MAX_ROWS && (
+          <>
+            <input
+              type="search"
+              aria-label={labels.find}
+              placeholder={labels.find}
+              value={search}
+              onChange={({ target }) => setSearch(target.value)}
+            />
+            {labels.shown(rows.length, view.rows.length)}
+          </>
+        )
+      }
+    >
       {side === 'own' && (
-        <footer onClickCapture={() => setPinnedRowKey(row?.key ?? pinnedRowKey)}>
+        <div
+          className="disk-actions"
+          onClickCapture={() => setPinnedRowKey(row?.key ?? pinnedRowKey)}
+        >
           <code>{row?.key.replace(/^default\//, '')}</code>
           {(['pods', 'claims', 'volumes'] as const).map((column) => {
             const items = row?.[column] ?? [];
@@ -117,13 +117,9 @@ export default function DisksPanel({ instant, size, side, variant }: PanelProps)
           {rowNeedingVolume && (
             <AddVolumeButton row={rowNeedingVolume} isNamed={rowNeedingVolume !== row} />
           )}
-        </footer>
+        </div>
       )}
-      <p aria-live="polite">
-        {marks.find(({ target }) => target?.entity === clickedId)?.target?.label ??
-          (show.has('guards') && labels.hint)}
-      </p>
-    </div>
+    </ExplainedDrawing>
   );
 }
 
@@ -229,7 +225,6 @@ function AddVolumeButton({
   );
 }
 
-/** Resumes playback after the action, because controllers produce its effects. */
 function ActionButton({
   label,
   title,
@@ -249,7 +244,7 @@ function ActionButton({
       className="btn"
       title={title}
       disabled={!canAct || action === null}
-      onClick={() => action && void session.act([action]).then(() => session.play())}
+      onClick={() => action && void session.act([action])}
     >
       {label}
     </button>

@@ -1,17 +1,13 @@
 /** Panel that traces a Service from its selector to its endpoints. */
 
-import '../../../viz/sheetFigure.css';
-import '../workloadHistory.css';
 import { useEffect, useState } from 'react';
 import { usePanelQuery } from '../../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import type { PanelProps } from '../../../hooks/viewProps';
 import { select } from '../../../store/store';
-import { Drawing } from '../../../viz/Drawing';
-import { drawMarks } from '../../../viz/drawMarks';
+import { ExplainedDrawing } from '../../../viz/ExplainedDrawing';
 import { fitFluidCanvas } from '../../../viz/fluidCanvas';
 import { area } from '../../../viz/geometry';
-import { highlightMarks } from '../../../viz/marks';
 import { layoutService, layoutServicePlaceholders } from './serviceLayout';
 import { texts } from './serviceTexts';
 import { DeleteButton } from './WhyWaiting';
@@ -42,12 +38,9 @@ export default function ServicesPanel({ instant, size, side, variant }: PanelPro
   };
   const { paper, scale, isNarrow } = fitFluidCanvas(available);
   const bounds = area(2, 2, paper.width - 2, paper.height);
-  const marks = highlightMarks(
-    service
-      ? layoutService(service, bounds, { labels, isNarrow })
-      : layoutServicePlaceholders(bounds, labels),
-    clickedId,
-  );
+  const marks = service
+    ? layoutService(service, bounds, { labels, isNarrow })
+    : layoutServicePlaceholders(bounds, labels);
   const height = Math.max(0, ...marks.map((mark) => mark.y + mark.height)) + 4;
   function handleSelect(entity: string | null): void {
     setClickedId(entity);
@@ -72,31 +65,30 @@ export default function ServicesPanel({ instant, size, side, variant }: PanelPro
     ]);
   }
   return (
-    <div
-      className="workload-history services"
-      style={variant === 'article' ? undefined : { height: size.height }}
+    <ExplainedDrawing
+      className="services-drawing"
+      caption={labels.caption}
+      marks={{ width: paper.width + 2, height, marks }}
+      scale={scale}
+      height={size.height}
+      selectedId={clickedId}
+      onSelect={handleSelect}
+      header={
+        <>
+          {service && (
+            <ObjectSelect
+              label={labels.service}
+              value={service.id}
+              ids={choices}
+              onChange={setId}
+            />
+          )}
+          <b>{service ? labels.verdict(service) : labels.empty}</b>
+        </>
+      }
     >
-      <header>
-        {service && (
-          <ObjectSelect label={labels.service} value={service.id} ids={choices} onChange={setId} />
-        )}
-        <p>{service ? labels.verdict(service) : labels.empty}</p>
-      </header>
-      <div className="sheets live">
-        <Drawing
-          className="services-drawing"
-          caption={labels.caption}
-          marks={{ width: paper.width + 2, height, marks }}
-          draw={drawMarks}
-          scale={scale}
-          onSelect={handleSelect}
-        />
-        <p aria-live="polite">
-          {marks.find(({ target }) => target?.entity === clickedId)?.target?.label}
-        </p>
-      </div>
       {side === 'own' && (
-        <footer>
+        <>
           {target ? (
             <>
               <ObjectSelect
@@ -126,9 +118,9 @@ export default function ServicesPanel({ instant, size, side, variant }: PanelPro
               label={labels.remove(service.name)}
             />
           )}
-        </footer>
+        </>
       )}
-    </div>
+    </ExplainedDrawing>
   );
 }
 

@@ -48,23 +48,24 @@ async function renderAt(seconds: number): Promise<void> {
 /** Clicks a mark and returns its label and the explanation that it shows. */
 function click(key: string): string {
   const mark =
-    container.querySelector<HTMLElement>(`[data-key$="${key}"]`) ??
+    container.querySelector<HTMLElement>(`[data-entity$="${key}"]`) ??
     expect.fail(`no ${key} at ${app.store.getState().instant.at} in ${container.textContent}`);
-  act(() => mark.click());
-  return `${mark.textContent} | ${container.querySelector('p')?.textContent}`;
+  const text = mark.textContent;
+  act(() => void mark.dispatchEvent(new MouseEvent('click', { bubbles: true })));
+  return `${text} | ${container.querySelector('p')?.textContent}`;
 }
 
 test('five changes are one chip, held back while a worker has the same key', async () => {
   await renderAt(17.9);
-  expect(click('waits default/web')).toMatch(/^web5→1 \| .* until the worker .* added 5 times/);
+  expect(click('waits default/web')).toMatch(/^web 5→1 \| .* until the worker .* added 5 times/);
   expect(click('replicaset-controller workers')).toMatch(/^1\/1/);
   expect(click('replicaset-controller cache')).toMatch(/^current/);
-  expect(click('lease')).toMatch(/^Lease1[45] s left/);
+  expect(click('lease')).toMatch(/^Lease: 1[45] s left/);
 });
 
 test('an idle lane is collapsed until it is selected', async () => {
   await renderAt(17.9);
-  expect(container.querySelector('[data-key$="namespace-controller workers"]')).toBeNull();
+  expect(container.querySelector('[data-entity$="namespace-controller workers"]')).toBeNull();
   click('namespace-controller name');
   expect(click('namespace-controller workers')).toMatch(/^0\/10/);
 });
@@ -80,12 +81,12 @@ test('a controller can be disabled, and its pods are then not created', async ()
   await renderAt(15);
   click('replicaset-controller name');
   await act(async () => {
-    container.querySelector<HTMLElement>('p button')?.click();
+    container.querySelector<HTMLElement>('footer button')?.click();
     await app.session.waitUntilSettled();
   });
   await renderAt(42);
-  expect(container.querySelector('s')?.textContent).toBe('replicaset');
-  expect(click('replicaset-controller name')).toContain('Restart with it');
+  expect(click('replicaset-controller name')).toMatch(/^replicaset \| .*Left out by --controllers/);
+  expect(container.querySelector('footer button')?.textContent).toContain('Restart with it');
   expect(
     [...app.store.getState().instant.objects.values()].filter(({ kind }) => kind === 'pod'),
   ).toHaveLength(3);
@@ -96,7 +97,7 @@ test('caches fall behind when nothing reaches them, and the leader counts down',
   await renderAt(39);
   await act(() => app.session.act([{ do: 'isolate', target: 'controller-manager' }]));
   await renderAt(45);
-  expect(click('replicaset-controller name')).toMatch(/^replicaset1 behind/);
+  expect(click('replicaset-controller name')).toMatch(/^replicaset · 1 behind/);
   expect(click('replicaset-controller cache')).toContain('replicasets: 1 changed in etcd');
   expect(click('controller-manager')).toMatch(/gives up in [4-6] s/);
 });
