@@ -14,7 +14,6 @@ import {
   useKeyboard,
 } from '../hooks/keymap';
 import { lazyComponent, ReloadContext } from '../hooks/lazyModule';
-import { hasInspectorColumn, useLayout } from '../hooks/pageLayout';
 import { type Orrery, OrreryContext, useOrrery, useOrreryState } from '../hooks/useOrrery';
 import { useTranslate } from '../hooks/useTexts';
 import { changeView } from '../store/store';
@@ -28,12 +27,7 @@ const Home = lazyComponent(
     isPage: true,
   },
 );
-const ExplorePage = lazyComponent(
-  async () => ({ default: (await import('../features/explore/ExplorePage')).ExplorePage }),
-  {
-    isPage: true,
-  },
-);
+const RunPage = lazyComponent(() => import('../features/workspace/RunPage'), { isPage: true });
 
 const LessonPage = lazyComponent(
   async () => ({ default: (await import('../features/lesson/LessonPage')).LessonPage }),
@@ -103,20 +97,12 @@ export function App({ orrery }: { orrery: Orrery }) {
 function Page() {
   const { store, session } = useOrrery();
   const page = useOrreryState(({ place }) => place.page);
-  const theme = useOrreryState(({ view }) => view.theme);
-  const layout = useLayout(theme);
   const isExplore = page === 'stage';
   const isInClassroom = useOrreryState(({ view }) => view.classroom !== null);
   const isSpeaker = useOrreryState(({ view }) => view.role === 'speaker');
   const handleCommand = useCallback(
-    (command: Command) =>
-      runCommand(command, {
-        store,
-        session,
-        focusPanel,
-        hasInspectorColumn: () => hasInspectorColumn(layout, store.getState()),
-      }),
-    [store, session, layout],
+    (command: Command) => runCommand(command, { store, session }),
+    [store, session],
   );
   useKeyboard(
     isExplore ? findCommand : findGlobalCommand,
@@ -140,21 +126,13 @@ function Page() {
       {page === 'review' && <ReviewPage />}
       {page === 'self-test' && <SelfTestPage />}
       {['labs', 'lab', 'exam', 'assignment'].includes(page) && <LabPages />}
-      {isExplore && <ExplorePage layout={layout} />}
+      {isExplore && <RunPage />}
       {isInClassroom && <Classroom />}
       <Dialogs onCommand={handleCommand} />
       {/* A lesson announces its own narration. */}
       {!['lesson', 'review', 'self-test'].includes(page) && <Announcer />}
     </>
   );
-}
-
-/** Focuses the panel's Tab stop if it has one, otherwise the surrounding region. */
-function focusPanel(panelNumber: number): void {
-  const stage = document.getElementById('stage');
-  const panel = stage?.querySelectorAll('[data-panel]')[panelNumber - 1];
-  const tabStop = panel?.querySelector<HTMLElement | SVGElement>('[tabindex="0"]');
-  (tabStop ?? stage)?.focus();
 }
 
 /**

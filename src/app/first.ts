@@ -49,7 +49,7 @@ async function prefetchScenario(id: string): Promise<void> {
     prefetch(FIGURE_LOADERS[figure.name]());
     return;
   }
-  prefetch(import('../features/explore/ExplorePage'));
+  prefetch(import('../features/workspace/RunPage'));
   prefetchPanels(scenario.panels);
 }
 

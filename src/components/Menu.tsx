@@ -2,9 +2,12 @@
 
 import { type FocusEvent, type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react';
 
+const CONTROLS = '.menu-sheet :is(input, select, textarea, button):enabled';
+
 interface MenuProps {
   readonly label: ReactNode;
   readonly title: string;
+  readonly className?: string;
   readonly isOpen: boolean;
   readonly onOpen: (isOpen: boolean) => void;
   readonly children: ReactNode;
@@ -14,14 +17,13 @@ interface MenuProps {
  * Built on <details>. It closes on Escape or when the focus leaves it. Opening focuses its first
  * control; Escape returns the focus to its button.
  */
-export function Menu({ label, title, isOpen, onOpen, children }: MenuProps) {
+export function Menu({ label, title, className = '', isOpen, onOpen, children }: MenuProps) {
   const ref = useRef<HTMLDetailsElement>(null);
 
   useEffect(() => {
-    if (isOpen)
-      ref.current
-        ?.querySelector<HTMLElement>('.menu-sheet :is(input, select, textarea, button)')
-        ?.focus();
+    // The content may have focused one of its fields already.
+    if (isOpen && !ref.current?.querySelector('.menu-sheet :focus'))
+      listControls(ref.current, CONTROLS)[0]?.focus();
   }, [isOpen]);
 
   function onKeyDown(event: KeyboardEvent<HTMLDetailsElement>): void {
@@ -52,7 +54,7 @@ export function Menu({ label, title, isOpen, onOpen, children }: MenuProps) {
   return (
     <details
       ref={ref}
-      className="menu"
+      className={`menu ${className}`}
       open={isOpen}
       onToggle={(event) => {
         if (event.currentTarget.open !== isOpen) onOpen(event.currentTarget.open);
@@ -80,10 +82,12 @@ function findAdjacentControl(
 ): HTMLElement | null {
   if (menu === null || !(from instanceof HTMLElement)) return null;
   if (from.matches('select, textarea, input:not([type="checkbox"])')) return null;
-  const controls = [
-    ...menu.querySelectorAll<HTMLElement>(
-      'summary, .menu-sheet :is(input, select, textarea, button)',
-    ),
-  ];
+  const controls = listControls(menu, `summary, ${CONTROLS}`);
   return controls[controls.indexOf(from) + step] ?? null;
+}
+
+function listControls(menu: HTMLElement | null, selector: string): HTMLElement[] {
+  return [...(menu?.querySelectorAll<HTMLElement>(selector) ?? [])].filter(
+    ({ offsetWidth }) => offsetWidth > 0,
+  );
 }

@@ -72,7 +72,6 @@ const COMMAND_GROUPS: Readonly<Record<Command, KeyGroup>> = {
   redo: 'acting',
   split: 'acting',
   panel1: 'view',
-  panel2: 'view',
   maximize: 'view',
   table: 'view',
   motion: 'view',

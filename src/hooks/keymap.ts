@@ -22,7 +22,6 @@ export type Command =
   | 'motion'
   | 'compress'
   | 'panel1'
-  | 'panel2'
   | 'maximize'
   | 'cause'
   | 'effect'
@@ -170,8 +169,8 @@ export const KEY_ROWS: readonly KeyRow[] = [
   { descriptionId: 'console', shortcutKeys: ['`'], bindings: { '`': 'console' } },
   {
     descriptionId: 'panel',
-    shortcutKeys: ['1', '2'],
-    bindings: { '1': 'panel1', '2': 'panel2' },
+    shortcutKeys: ['1'],
+    bindings: { '1': 'panel1' },
   },
   { descriptionId: 'maximize', shortcutKeys: ['Z'], bindings: { z: 'maximize' } },
   { descriptionId: 'inspector', shortcutKeys: ['I'], bindings: { i: 'inspector' } },
@@ -275,17 +274,21 @@ function lookUpCommand<C>(
   const { altKey, shiftKey, ctrlKey, metaKey } = keystroke;
   const press = { key: toLatinKey(keystroke), altKey, shiftKey, ctrlKey, metaKey };
   const isCharacter = press.key.length === 1 && press.key !== ' ';
-  if (isCharacter && !allowsCharacters && !press.ctrlKey && !press.metaKey) return null;
-  const name = formatKeyPress(press);
+  if (isCharacter && !allowsCharacters && !ctrlKey && !metaKey && !altKey) return null;
+  // Beside a terminal, which takes plain letters, a letter's shortcut is typed with Alt.
+  const name = formatKeyPress(press).replace(/^alt\+(?=(shift\+)?[a-z]$)/, '');
   // A capital letter acts as the lowercase one, unless Shift has its own binding.
   const command = bindings.get(name) ?? bindings.get(name.replace(/^shift\+(?=.$)/, ''));
   return command ?? null;
 }
 
 /** With Korean input on, the K key produces ㅏ but still counts as K. */
-function toLatinKey({ key, code = '' }: KeyPress): string {
+export function toLatinKey({ key, code = '', altKey }: KeyPress): string {
   const isHangul = /^[ㄱ-ㅣ]$/.test(key) || key === 'Process';
-  return isHangul && code.startsWith('Key') ? code.slice(3).toLowerCase() : key;
+  // On a Mac, Option with a letter produces a symbol.
+  return (isHangul || (altKey && !/^[ -~]$/.test(key))) && code.startsWith('Key')
+    ? code.slice(3).toLowerCase()
+    : key;
 }
 
 /** Cmd counts as Ctrl. Shift is omitted for symbols such as `?`, which already include it. */
@@ -312,6 +315,12 @@ export function isHandledByElement(target: FocusedElement | null, press: KeyPres
     // `:open`.
     if (target.closest('select') !== null && target.closest(':is(select:open)') === null)
       return !SELECT_PASSTHROUGH_KEYS.includes(toLatinKey(press).toLowerCase());
+    // The prompt has the focus most of the time, so it passes on a clicker's keys and Alt+letter.
+    if (
+      target.closest('[data-console]') !== null &&
+      (press.altKey ? /^[a-z]$/i : /^Page/).test(toLatinKey(press))
+    )
+      return false;
     return press.key !== 'Escape';
   }
   const pressesButton = press.key === ' ' || press.key === 'Enter';
@@ -345,8 +354,7 @@ export function useKeyboard<C>(
       if (event.defaultPrevented || event.isComposing) return;
       const target = event.target instanceof Element ? event.target : null;
       if (isHandledByElement(target, event) || (box && !box.current?.contains(target))) return;
-      // While the console is loading, typed letters are meant for it and are not shortcuts.
-      const command = find(event, allowsCharacters && !document.getElementById('console-comes'));
+      const command = find(event, allowsCharacters);
       if (command === null) return;
       event.preventDefault();
       run(command);

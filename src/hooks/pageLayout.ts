@@ -1,31 +1,11 @@
-/** Chooses one of five page layouts, and a scale, from the window size and the theme. */
+/** Chooses a layout, and a scale, from the window size and the theme. */
 
-import { useSyncExternalStore } from 'react';
 import type { Theme } from '../protocols/theme';
 import type { LayoutVariant } from '../scenario/panel';
-import { getVisiblePanels, hasMap, type PanelState } from '../store/panelSelectors';
 
-/**
- * wide: three columns. medium: two columns, with the inspector as a sheet. narrow: one column and a
- * strip. article: a scrolling page. projector: for classrooms.
- */
-export type PageLayout = 'wide' | 'medium' | 'narrow' | 'article' | 'projector';
-
-/** Below this height the page scrolls vertically, and the stylesheet puts the panels first. */
-export const MIN_COLUMN_LAYOUT_HEIGHT = 520;
-
-export function choosePageLayout(
-  width: number,
-  theme: Theme,
-  height = MIN_COLUMN_LAYOUT_HEIGHT,
-): PageLayout {
+export function chooseVariant(width: number, theme: Theme): LayoutVariant {
   if (width < 640) return 'article';
-  // For example an iframe in a course page, where text and timeline would leave no height for the
-  // panels.
-  if (height < MIN_COLUMN_LAYOUT_HEIGHT && width < 1280 && theme !== 'projector') return 'article';
-  if (theme === 'projector') return 'projector';
-  if (width >= 1280) return 'wide';
-  return width >= 960 ? 'medium' : 'narrow';
+  return theme === 'projector' ? 'projector' : 'study';
 }
 
 /**
@@ -74,40 +54,7 @@ export function computePageScale(
   return Math.max(1, Math.min(userZoom, 2) * Math.min(width / maxWidth, height / maxHeight));
 }
 
-export function getLayoutVariant(layout: PageLayout): LayoutVariant {
-  return layout === 'article' || layout === 'projector' ? layout : 'study';
-}
-
-/**
- * The width left for the panels between narration and inspector in the narrowest three-column
- * window.
- */
-const MIN_CENTER_COLUMN_WIDTH = 1280 - 2 * 320 - 48;
-
-/**
- * The inspector gets its own column if the panels do not need that width. Otherwise, and beside
- * the map, it is a sheet that opens on demand.
- */
-export function hasInspectorColumn(layout: PageLayout, state: PanelState): boolean {
-  if (layout !== 'wide' || hasMap(state)) return false;
-  const columns = getVisiblePanels(state).filter(({ area }) => area === 'main');
-  const requiredWidth = columns.reduce((sum, { minHalfSize, minSize }) => {
-    const { width } = typeof minSize === 'function' ? minHalfSize : minSize;
-    return sum + width + PANEL_COLUMN_GAP;
-  }, -PANEL_COLUMN_GAP);
-  return requiredWidth <= MIN_CENTER_COLUMN_WIDTH;
-}
-
-export function useLayout(theme: Theme): PageLayout {
-  return useSyncExternalStore(subscribeToResize, () => {
-    const { width, height } = getWindowSize();
-    return choosePageLayout(width, theme, height);
-  });
-}
-
 export function subscribeToResize(notify: () => void): () => void {
   window.addEventListener('resize', notify);
   return () => window.removeEventListener('resize', notify);
 }
-
-export const PANEL_COLUMN_GAP = 28;

@@ -3,7 +3,6 @@
 import { useCallback } from 'react';
 import { formatSelection, parseSelection } from '../store/selection';
 import { changeView, select } from '../store/store';
-import { choosePageLayout, getWindowSize, hasInspectorColumn } from './pageLayout';
 import { useOrrery, useOrreryState } from './useOrrery';
 import type { BranchSide } from './viewProps';
 
@@ -14,11 +13,11 @@ interface PanelSelection {
 }
 
 /**
- * Returns the current selection and a handler that selects by name and opens the inspector if it
- * has no column of its own. `showsLinkDetails` means that the panel shows a link's numbers itself.
+ * Returns the current selection and a handler that selects by name and opens Inspect.
+ * `showsLinkDetails` means that the panel shows a link's numbers itself.
  */
 export function usePanelSelection(side: BranchSide, showsLinkDetails = false): PanelSelection {
-  const { store, labRules } = useOrrery();
+  const { store } = useOrrery();
   const selection = useOrreryState((state) => formatSelection(state.selection));
   const onSelect = useCallback(
     (name: string | null) => {
@@ -27,15 +26,10 @@ export function usePanelSelection(side: BranchSide, showsLinkDetails = false): P
       // name in both.
       if (side === 'other' && nextSelection?.kind === 'event') return;
       select(store, nextSelection);
-      const state = store.getState();
-      const layout = choosePageLayout(getWindowSize().width, state.view.theme);
       const isShownInPanel = name === null || (showsLinkDetails && name.startsWith('link/'));
-      // A lab's page has no column for the inspector at any width.
-      const hasColumn = labRules === undefined && hasInspectorColumn(layout, state);
-      const shouldOpenInspector = !isShownInPanel && !hasColumn;
-      changeView(store, { hint: false, ...(shouldOpenInspector && { inspectorOpen: true }) });
+      changeView(store, { hint: false, ...(!isShownInPanel && { dock: 'inspect' }) });
     },
-    [store, labRules, side, showsLinkDetails],
+    [store, side, showsLinkDetails],
   );
   return { selection, onSelect };
 }

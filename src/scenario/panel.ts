@@ -3,35 +3,19 @@ import type { ClusterSpec } from '../sim/spec';
 import type { ViewObject } from '../sim/viewObject';
 
 /**
- * A panel's placement and size requirements. Explore lays out any set of panels, so no panel knows
- * about another. Panels are defined in `panels.ts`, and `src/views/panelLoaders.ts` loads their
- * components.
+ * A picture that the stage can show. Panels are defined in `panels.ts`, and
+ * `src/views/panelLoaders.ts` loads their components.
  */
-export interface Panel<Name extends string = string> extends PanelSection {
+export interface Panel<Name extends string = string> {
   /** The name used in scenarios. */
   readonly name: Name;
   /** A shorter name used in links. */
   readonly linkName?: string;
-  /**
-   * `main` has its own column, `side` goes beside the first main panel, and `below` goes under
-   * them.
-   */
-  readonly area: PanelArea;
-  /**
-   * Minimum size beside another branch, or beside another panel in projector mode. The panel reads
-   * `isHalf` to decide what to omit.
-   */
-  readonly minHalfSize: Size;
+  readonly title: LocalizedText;
+  /** In a lower box the panel scrolls, and in a narrower one it has no second branch beside it. */
+  readonly minSize: Size;
   /** The panel is as tall as its content and scrolls. Other panels fit the space that they get. */
   readonly isScrollable?: boolean;
-  /** The panel narrows beside the inspector sheet instead of being covered by it. */
-  readonly shrinksForInspector?: boolean;
-  /** Maximum useful height on desktop. */
-  readonly maxHeight?: number;
-  /** A section shown at full width under all panels. */
-  readonly footer?: PanelSection;
-  /** The panel whose place this one takes. */
-  readonly alternatesWith?: string;
   /** In a Kubernetes run, the panel is a tab of this part of the map. */
   readonly inside?: MapPart;
   /** The name of that tab, if it is not the title. */
@@ -69,14 +53,6 @@ export const MAP_PART_NAMES = {
 /** Something on the map that opens in place. */
 export type MapPart = keyof typeof MAP_PART_NAMES | 'node';
 
-export type PanelArea = 'main' | 'side' | 'below';
-
-/** A panel or footer with its own frame. */
-export interface PanelSection {
-  readonly title: LocalizedText;
-  /** Minimum readable size in CSS pixels. Sections in the `below` area get exactly this height. */
-  readonly minSize: Size | ((objects: ObjectSource, variant: LayoutVariant) => Size);
-}
 /** `study` is desktop, `article` is phone, and `projector` is a classroom screen. */
 export type LayoutVariant = 'study' | 'article' | 'projector';
 

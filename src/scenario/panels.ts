@@ -3,16 +3,13 @@
  * `src/views`.
  */
 
-import { definePanel, type LayoutVariant, type ObjectSource, type Panel } from './panel';
+import { definePanel, type Panel } from './panel';
 
 /** The control plane map: the components around the API server, and the nodes with their pods. */
 const clusterPanel = definePanel({
   name: 'cluster',
   title: { en: 'Cluster', ko: '클러스터' },
-  area: 'main',
-  minSize: { width: 664, height: 234 },
-  minHalfSize: { width: 440, height: 200 },
-  shrinksForInspector: true,
+  minSize: { width: 440, height: 200 },
   isAvailable: ({ kube }) => kube !== null,
   paletteEntry: {
     open: { en: 'Show the whole cluster', ko: '클러스터 전체 보기' },
@@ -26,12 +23,8 @@ const pipelinePanel = definePanel({
   name: 'pipeline',
   inside: 'apiserver',
   title: { en: 'Requests', ko: '요청' },
-  area: 'main',
-  minSize: { width: 680, height: 420 },
-  minHalfSize: { width: 340, height: 340 },
+  minSize: { width: 340, height: 340 },
   isScrollable: true,
-  shrinksForInspector: true,
-  alternatesWith: 'cluster',
   isAvailable: ({ kube }) => kube !== null,
   paletteEntry: {
     open: { en: 'Show the request pipeline', ko: '요청 파이프라인 보기' },
@@ -45,11 +38,7 @@ const pipelinePanel = definePanel({
 const gatePanel = definePanel({
   name: 'gate',
   title: { en: 'Picture', ko: '그림' },
-  area: 'main',
-  minSize: { width: 680, height: 360 },
-  minHalfSize: { width: 340, height: 260 },
-  alternatesWith: 'cluster',
-  shrinksForInspector: true,
+  minSize: { width: 340, height: 260 },
   figure: 'gate',
   isAvailable: ({ kube }) => kube !== null,
 });
@@ -58,9 +47,7 @@ const gatePanel = definePanel({
 const latencyPanel = definePanel({
   name: 'latency',
   title: { en: 'Latency', ko: '지연 시간' },
-  area: 'side',
   minSize: { width: 300, height: 216 },
-  minHalfSize: { width: 300, height: 216 },
   isAvailable: ({ lab }) => lab === null,
   paletteEntry: {
     open: { en: 'Open latency over time', ko: '시간에 따른 지연 시간 열기' },
@@ -74,11 +61,7 @@ const cloudPanel = definePanel({
   name: 'cloud',
   inside: 'cloud-controller-manager',
   title: { en: 'Cloud', ko: '클라우드' },
-  area: 'main',
-  minSize: { width: 580, height: 320 },
-  minHalfSize: { width: 340, height: 280 },
-  alternatesWith: 'cluster',
-  shrinksForInspector: true,
+  minSize: { width: 340, height: 280 },
   figure: 'cloud',
   isOnlyView: true,
   isAvailable: ({ kube }) => kube?.cloud !== undefined,
@@ -93,11 +76,7 @@ const cloudPanel = definePanel({
 const ownersPanel = definePanel({
   name: 'owners',
   title: { en: 'Picture', ko: '그림' },
-  area: 'main',
-  minSize: { width: 680, height: 360 },
-  minHalfSize: { width: 340, height: 200 },
-  alternatesWith: 'cluster',
-  shrinksForInspector: true,
+  minSize: { width: 340, height: 200 },
   figure: 'owners',
   isAvailable: ({ kube }) => kube !== null,
 });
@@ -110,12 +89,7 @@ const workloadPanel = definePanel({
   name: 'workload',
   inside: 'controller-manager',
   title: { en: 'Workload', ko: '워크로드' },
-  area: 'main',
-  // Narrow enough to leave space for the inspector, which shows the explanation beside it.
-  minSize: { width: 580, height: 360 },
-  minHalfSize: { width: 340, height: 200 },
-  alternatesWith: 'cluster',
-  shrinksForInspector: true,
+  minSize: { width: 340, height: 200 },
   isAvailable: ({ kube }) => kube !== null,
   paletteEntry: {
     open: { en: 'Show a workload over time', ko: '워크로드의 경과 보기' },
@@ -156,12 +130,8 @@ const controllersPanel = definePanel({
   name: 'controllers',
   inside: 'controller-manager',
   title: { en: 'Controllers', ko: '컨트롤러' },
-  area: 'main',
-  minSize: { width: 680, height: 360 },
-  minHalfSize: { width: 340, height: 340 },
+  minSize: { width: 340, height: 340 },
   isScrollable: true,
-  shrinksForInspector: true,
-  alternatesWith: 'cluster',
   isAvailable: ({ kube }) => kube !== null,
   paletteEntry: {
     open: { en: 'Show the controllers and their queues', ko: '컨트롤러와 큐 보기' },
@@ -182,21 +152,16 @@ const managersPanel = definePanel({
   figure: 'managers',
 });
 
-/** The ring of members, with their logs below it. */
+/** The ring of members. */
 const raftPanel = definePanel({
   name: 'raft',
   inside: 'etcd',
   title: { en: 'Raft', ko: 'Raft' },
-  area: 'main',
-  minSize: { width: 336, height: 324 },
-  minHalfSize: { width: 404, height: 324 },
-  maxHeight: 392,
+  minSize: { width: 404, height: 240 },
   isAvailable: ({ lab }) => lab === null,
-  footer: {
-    title: { en: 'Logs', ko: '로그' },
-    minSize: (objects, variant) => ({ width: 300, height: getLogPanelHeight(objects, variant) }),
-  },
 });
+
+const logsPanel = definePanel({ ...raftPanel, name: 'logs', title: { en: 'Logs', ko: '로그' } });
 
 /** Keys, revisions, watches and leases of one member. */
 const storePanel = definePanel({
@@ -204,9 +169,7 @@ const storePanel = definePanel({
   inside: 'etcd',
   tabTitle: { en: 'Keys', ko: '키' },
   title: { en: 'Store', ko: '저장소' },
-  area: 'main',
-  minSize: { width: 504, height: 240 },
-  minHalfSize: { width: 404, height: 240 },
+  minSize: { width: 404, height: 240 },
   isScrollable: true,
   isAvailable: ({ lab }) => lab === null,
   paletteEntry: {
@@ -223,10 +186,7 @@ const storePanel = definePanel({
 const copiesPanel = definePanel({
   name: 'copies',
   title: { en: 'Picture', ko: '그림' },
-  area: 'main',
-  minSize: { width: 680, height: 360 },
-  minHalfSize: { width: 340, height: 200 },
-  alternatesWith: 'cluster',
+  minSize: { width: 340, height: 200 },
   figure: 'copies',
   isAvailable: ({ kube }) => kube !== null,
 });
@@ -235,11 +195,7 @@ const heartbeatsPanel = definePanel({
   name: 'heartbeats',
   inside: 'node',
   title: { en: 'Heartbeats', ko: '하트비트' },
-  area: 'main',
-  minSize: { width: 580, height: 360 },
-  minHalfSize: { width: 340, height: 340 },
-  alternatesWith: 'cluster',
-  shrinksForInspector: true,
+  minSize: { width: 340, height: 340 },
   figure: 'heartbeats',
   isOnlyView: true,
   isAvailable: ({ kube }) => kube !== null,
@@ -254,10 +210,7 @@ const heartbeatsPanel = definePanel({
 const labPanel = definePanel({
   name: 'cap',
   title: { en: 'Consistency lab', ko: '일관성 실험실' },
-  area: 'main',
-  // Wide enough for two stores side by side.
-  minSize: { width: 630, height: 480 },
-  minHalfSize: { width: 404, height: 480 },
+  minSize: { width: 404, height: 480 },
   isScrollable: true,
   isAvailable: ({ lab }) => lab !== null,
 });
@@ -267,9 +220,7 @@ const networkPanel = definePanel({
   name: 'network',
   linkName: 'net',
   title: { en: 'Network', ko: '네트워크' },
-  area: 'side',
   minSize: { width: 280, height: 368 },
-  minHalfSize: { width: 280, height: 368 },
   isAvailable: () => true,
 });
 
@@ -277,11 +228,7 @@ const zonesPanel = definePanel({
   name: 'zones',
   inside: 'node',
   title: { en: 'Zones', ko: '영역' },
-  area: 'main',
-  minSize: { width: 680, height: 360 },
-  minHalfSize: { width: 340, height: 200 },
-  alternatesWith: 'cluster',
-  shrinksForInspector: true,
+  minSize: { width: 340, height: 200 },
   figure: 'zones',
   isOnlyView: true,
   // With more nodes, the pods would be too small to read.
@@ -294,19 +241,15 @@ const zonesPanel = definePanel({
 });
 
 /**
- * Panel with every filter result and score for one pod, and the queue. It takes over the
- * inspector's column.
+ * Panel with every filter result and score for one pod, and the queue.
  */
 const schedulerBoardPanel = definePanel({
   name: 'scheduler',
   inside: 'scheduler',
   tabTitle: { en: 'Board', ko: '보드' },
   title: { en: 'Scheduler', ko: '스케줄러' },
-  area: 'main',
-  minSize: { width: 680, height: 420 },
-  minHalfSize: { width: 340, height: 340 },
+  minSize: { width: 340, height: 340 },
   isScrollable: true,
-  alternatesWith: 'cluster',
   isAvailable: ({ kube }) => kube !== null,
   paletteEntry: {
     open: { en: 'Show the scheduler’s board', ko: '스케줄러 보드 보기' },
@@ -321,10 +264,7 @@ const placementPanel = definePanel({
   inside: 'scheduler',
   tabTitle: { en: 'Placement', ko: '배치' },
   title: { en: 'Picture', ko: '그림' },
-  area: 'main',
-  minSize: { width: 680, height: 360 },
-  minHalfSize: { width: 340, height: 200 },
-  alternatesWith: 'cluster',
+  minSize: { width: 340, height: 200 },
   figure: 'placement',
   isAvailable: ({ kube }) => kube !== null,
 });
@@ -346,11 +286,8 @@ const watchCachePanel = definePanel({
   name: 'cache',
   inside: 'apiserver',
   title: { en: 'Watch cache', ko: '워치 캐시' },
-  area: 'main',
   minSize: { width: 340, height: 200 },
-  minHalfSize: { width: 340, height: 200 },
   isScrollable: true,
-  alternatesWith: 'cluster',
   isAvailable: ({ kube }) => kube !== null,
 });
 
@@ -393,6 +330,7 @@ const attemptsPanel = definePanel({
 export const PANELS = [
   clusterPanel,
   raftPanel,
+  logsPanel,
   networkPanel,
   labPanel,
   storePanel,
@@ -423,16 +361,6 @@ export const PANELS = [
 
 export type PanelName = (typeof PANELS)[number]['name'];
 
-/** Finds a panel by name, by default among the built-in panels. */
-export function findPanel(name: string, panels: readonly Panel[] = PANELS): Panel | null {
-  return panels.find((panel) => panel.name === name) ?? null;
-}
-
-/**
- * Adds up the header, the index line, one row per member and, except on a projector, the legend.
- */
-function getLogPanelHeight(objects: ObjectSource, variant: LayoutVariant): number {
-  const memberCount = [...objects.values()].filter(({ kind }) => kind === 'member').length;
-  const drawingHeight = 52 + 32 * memberCount;
-  return variant === 'projector' ? 32 + 1.5 * drawingHeight : 24 + drawingHeight + 42;
+export function findPanel(name: string): Panel<PanelName> | null {
+  return PANELS.find((panel) => panel.name === name) ?? null;
 }

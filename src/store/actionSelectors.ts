@@ -1,7 +1,8 @@
 /** Selectors for whether the user can act on the run at the current instant. */
-import { isPlayground } from '../scenario/runEnd';
+
 import { canExtendRun } from './runExtension';
 import type { State } from './store';
+import type { DockTab } from './view';
 
 /**
  * Why an action is not possible: at the `end` of a run that cannot be extended it would have no
@@ -15,17 +16,9 @@ export function hasConsole({ run }: State): boolean {
   return run?.input.scenario.cluster.lab === null;
 }
 
-/**
- * By default the console is open if commands were entered, or in a Kubernetes cluster with no
- * objects and no timeline.
- */
-export function isConsoleOpen(state: State): boolean {
-  if (state.run === null || !hasConsole(state)) return false;
-  const { scenario, actions } = state.run.input;
-  return (
-    state.view.consoleOpen ??
-    (isPlayground(scenario) || actions.some(({ action }) => action.do.endsWith('ctl')))
-  );
+/** A consistency lab opens on its measurements, and any other run on the terminal. */
+export function getDockTab({ view, run }: State): DockTab {
+  return view.dock ?? (run?.input.scenario.cluster.lab ? 'inspect' : 'terminal');
 }
 
 export function getActionObstacle(state: State): ActionObstacle {

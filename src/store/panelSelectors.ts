@@ -1,5 +1,5 @@
 /**
- * Selectors for which panels are shown: the user's choice, else the link's, else the scenario's.
+ * Selectors for which panel is shown: the user's choice, else the link's, else the scenario's.
  */
 
 import type { MapPart, Panel } from '../scenario/panel';
@@ -7,7 +7,21 @@ import { findPanel, PANELS, type PanelName } from '../scenario/panels';
 import type { ClusterSpec } from '../sim/spec';
 import type { State, Store } from './store';
 
-const NO_PANELS: readonly PanelName[] = [];
+type PanelState = Pick<State, 'place' | 'run' | 'view'>;
+
+/** The panels on which a partition can be drawn. */
+const CUTTABLE_PANELS: readonly string[] = ['raft', 'cap', 'network'];
+
+function findAvailable(names: readonly PanelName[], cluster: ClusterSpec): Panel<PanelName>[] {
+  return names
+    .flatMap((name) => findPanel(name) ?? [])
+    .filter((panel) => panel.isAvailable(cluster));
+}
+
+/** The run's own picture: the map, the ring of members or the stores. */
+export function getHomePanelName({ kube, lab }: ClusterSpec): PanelName {
+  return kube !== null ? 'cluster' : lab !== null ? 'cap' : 'raft';
+}
 
 /** The panels that the link lists, or else the scenario. */
 export function getListedPanels({
@@ -15,61 +29,36 @@ export function getListedPanels({
   run,
 }: Pick<State, 'place' | 'run'>): readonly PanelName[] {
   const linked = place.page === 'stage' ? place.panels : undefined;
-  return linked ?? run?.input.scenario.panels ?? NO_PANELS;
+  return linked ?? run?.input.scenario.panels ?? [];
 }
-
-/** The listed panels, with the network panel opened or closed as the user chose. */
-export function getOpenPanelNames(
-  state: Pick<State, 'place' | 'run' | 'view'>,
-): readonly PanelName[] {
-  const listed = getListedPanels(state);
-  const { networkOpen } = state.view;
-  if (networkOpen === null || networkOpen === listed.includes('network')) return listed;
-  return networkOpen ? [...listed, 'network'] : listed.filter((name) => name !== 'network');
-}
-
-/** Whether two panels are alternatives for the same slot. */
-export function shareSlot(a: string, b: string): boolean {
-  return (findPanel(a)?.alternatesWith ?? a) === (findPanel(b)?.alternatesWith ?? b);
-}
-
-export type PanelState = Pick<State, 'place' | 'run' | 'view'>;
 
 /**
- * The open panels that this cluster supports, plus the network panel while a partition is being
- * drawn.
+ * The one panel on the stage. Of several listed panels, it is the first that a link adds to the
+ * scenario's, then one inside the map, then the first.
  */
-export function getVisiblePanels(
-  state: PanelState,
-  panels: readonly Panel[] = PANELS,
-): readonly Panel[] {
-  const { run, view } = state;
-  if (run === null) return [];
-  const { cluster } = run.input.scenario;
-  const supported = getOpenPanelNames(state)
-    .flatMap((name) => findPanel(name, panels) ?? [])
-    .filter((panel) => panel.isAvailable(cluster));
-  // A link may list only panels for another kind of cluster.
-  const available =
-    supported.length > 0
-      ? keepOneMainPanel(supported, cluster, panels)
-      : panels.filter((panel) => panel.isAvailable(cluster)).slice(0, 1);
-  const isForced = ({ name }: Panel) => name === 'network' && view.cutting !== null;
-  const visible = view.maximized ? available.slice(0, 1) : available;
-  return [...visible, ...panels.filter((panel) => isForced(panel) && !visible.includes(panel))];
+export function getStagePanel(state: PanelState): Panel<PanelName> | null {
+  if (state.run === null) return null;
+  const { cluster, panels } = state.run.input.scenario;
+  const home = getHomePanelName(cluster);
+  const listed = findAvailable(getListedPanels(state), cluster);
+  const panel =
+    listed.find(({ name }) => name !== home && !panels.includes(name)) ??
+    listed.find(({ inside, figure }) => home === 'cluster' && (inside ?? figure)) ??
+    listed[0];
+  const name = panel?.name ?? home;
+  return findPanel(
+    state.view.cutting === null || CUTTABLE_PANELS.includes(name) ? name : 'network',
+  );
 }
 
-/** A Kubernetes run has one main panel: the map, or else the first that is listed beside it. */
-function keepOneMainPanel(
-  listed: readonly Panel[],
-  cluster: ClusterSpec,
-  panels: readonly Panel[],
-): readonly Panel[] {
-  if (cluster.kube === null) return listed;
-  const main =
-    listed.find(({ area, name }) => area === 'main' && name !== 'cluster') ??
-    findPanel('cluster', panels);
-  return [...(main ? [main] : []), ...listed.filter(({ area }) => area !== 'main')];
+/** The panels of the switch above the picture. The map opens its components itself. */
+export function listSwitchPanels(state: PanelState): readonly Panel<PanelName>[] {
+  const shown = getStagePanel(state);
+  if (state.run === null || shown === null || getOpenMapPanel(state) !== null) return [];
+  const { cluster, panels } = state.run.input.scenario;
+  // The ring and the stores draw their own links.
+  const listed = hasMap(state) ? [] : panels.filter((name) => name !== 'network');
+  return findAvailable([...new Set([getHomePanelName(cluster), ...listed, shown.name])], cluster);
 }
 
 export function hasMap({ run }: Pick<State, 'run'>): boolean {
@@ -80,7 +69,7 @@ export function hasMap({ run }: Pick<State, 'run'>): boolean {
 export function getOpenMapPanel(state: PanelState): Panel | null {
   const { place } = state;
   if (!hasMap(state) || (place.page === 'stage' && place.showsPicture === true)) return null;
-  const [main] = getVisiblePanels(state);
+  const main = getStagePanel(state);
   return main?.inside === undefined ? null : main;
 }
 
@@ -88,14 +77,13 @@ export function listMapTabs(part: MapPart, cluster: ClusterSpec): Panel<PanelNam
   return PANELS.filter(({ inside, isAvailable }) => inside === part && isAvailable(cluster));
 }
 
-/** Replaces the main panel of a Kubernetes run. `cluster` closes the open card. */
+/** Puts a panel on the stage. `cluster` closes the open card. */
 export function showMainPanel(store: Store, name: PanelName, showsPicture = false): void {
   store.setState((state) => {
     const { place } = state;
     if (place.page !== 'stage') return state;
-    const sides = getListedPanels(state).filter((other) => findPanel(other)?.area !== 'main');
     const view = state.view.followed === '' ? state.view : { ...state.view, followed: '' };
-    return { place: { ...place, panels: [name, ...sides], showsPicture }, view };
+    return { place: { ...place, panels: [name], showsPicture }, view };
   });
 }
 

@@ -8,6 +8,9 @@ import type { PlaybackRate } from '../player/playbackRate';
 import type { Theme } from '../protocols/theme';
 import type { Pace } from './steps';
 
+export const DOCK_TABS = ['terminal', 'activity', 'inspect'] as const;
+export type DockTab = (typeof DOCK_TABS)[number];
+
 export interface View {
   readonly lang: Lang;
   /** Also show a scenario's texts in the other language. */
@@ -31,8 +34,10 @@ export interface View {
   readonly followed: string;
   /** The field to reveal on an API server's card: a flag's name or `tokens`; '' for none. */
   readonly setting: string;
-  /** Null means automatic: open as a column if it fits, otherwise closed. */
-  readonly inspectorOpen: boolean | null;
+  /** The dock's tab. Null means automatic; see `getDockTab`. */
+  readonly dock: DockTab | null;
+  /** The open menu of the stage. */
+  readonly actionMenu: 'change' | 'break' | null;
   readonly keysOpen: boolean;
   readonly paletteOpen: boolean;
   /** A file type opens the dialog at the export of that type. */
@@ -66,21 +71,15 @@ export interface View {
   readonly lanesOpen: boolean;
   /** Whether the form for a write to etcd is open. */
   readonly proposing: boolean;
-  /** Null means automatic; see `isConsoleOpen`. */
-  readonly consoleOpen: boolean | null;
   /**
    * A line to put into the console's input, which takes the focus. '' only focuses it; null does
    * nothing.
    */
   readonly consoleLine: string | null;
-  /** Show the branch bar even if there is only one branch. */
-  readonly branchesOpen: boolean;
-  /** Show only the first panel. */
+  /** The dock is hidden. */
   readonly maximized: boolean;
   /** Whether single-key shortcuts are enabled. */
   readonly letterKeys: boolean;
-  /** Whether the network panel is shown; null follows the scenario. */
-  readonly networkOpen: boolean | null;
   /** The partition being drawn in the network editor, or null. */
   readonly cutting: PartitionDraft | null;
   /** Free mode: no narration, questions or hidden future. */
@@ -153,7 +152,8 @@ export const DEFAULT_VIEW: View = {
   option: '',
   followed: '',
   setting: '',
-  inspectorOpen: null,
+  dock: null,
+  actionMenu: null,
   keysOpen: false,
   paletteOpen: false,
   shareOpen: false,
@@ -169,12 +169,9 @@ export const DEFAULT_VIEW: View = {
   marksOpen: false,
   lanesOpen: false,
   proposing: false,
-  consoleOpen: null,
   consoleLine: null,
-  branchesOpen: false,
   maximized: false,
   letterKeys: true,
-  networkOpen: null,
   cutting: null,
   free: false,
   hint: false,
@@ -200,10 +197,7 @@ export interface PartitionDraft {
   readonly oneWay?: boolean;
 }
 
-const THEMES: readonly Theme[] = ['light', 'dark', 'projector'];
-export function getNextTheme(theme: Theme): Theme {
-  return THEMES[(THEMES.indexOf(theme) + 1) % THEMES.length] ?? 'light';
-}
+export const THEMES: readonly Theme[] = ['light', 'dark', 'projector'];
 
 /** Starts presentation mode with the projector theme, or ends it. */
 export function togglePresenting({ presenting, theme }: View): Partial<View> {

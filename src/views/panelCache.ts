@@ -3,6 +3,7 @@
 import { type ComponentType, memo } from 'react';
 import { lazyImport } from '../hooks/lazyModule';
 import type { PanelProps } from '../hooks/viewProps';
+import type { PanelName } from '../scenario/panels';
 import { PANEL_LOADERS, type PanelLoader } from './panelLoaders';
 
 type PanelComponent = ComponentType<PanelProps>;
@@ -22,14 +23,10 @@ export async function loadPanelComponent(load: PanelLoader): Promise<PanelCompon
   return memoized;
 }
 
-/** Starts to fetch the named panels and their footers. A failure is ignored here: the panel reports it when it is shown. */
-export function prefetchPanels(names: readonly string[]): void {
-  for (const id of names.flatMap((name) => [name, `${name}/foot`])) {
-    const load = PANEL_LOADERS[id];
-    if (load !== undefined) loadPanelComponent(load).catch(() => undefined);
-  }
+/** Starts to fetch the named panels. A failure is ignored here: the panel reports it when it is shown. */
+export function prefetchPanels(names: readonly PanelName[]): void {
+  for (const name of names) loadPanelComponent(PANEL_LOADERS[name]).catch(() => undefined);
 }
 
 // Register every panel for prefetching, because the network may be gone when the user opens it.
-for (const load of Object.values(PANEL_LOADERS))
-  if (load !== undefined) lazyImport(() => loadPanelComponent(load));
+for (const load of Object.values(PANEL_LOADERS)) lazyImport(() => loadPanelComponent(load));

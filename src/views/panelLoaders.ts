@@ -6,11 +6,8 @@ import type { PanelName } from '../scenario/panels';
 
 export type PanelLoader = () => Promise<{ readonly default: ComponentType<PanelProps> }>;
 
-/** Loaders by the ID of a panel part: a panel's name, or `NAME/foot` for its footer. */
-export type PanelLoaders = Readonly<Partial<Record<string, PanelLoader>>>;
-
 /** Imports the component of each panel in `PANELS`. The compiler reports a panel that has no line here. */
-export const PANEL_LOADERS: PanelLoaders = {
+export const PANEL_LOADERS: Readonly<Record<PanelName, PanelLoader>> = {
   cluster: () => import('./map/MapPanel'),
   cache: () => import('./map/WatchCachePanel'),
   reconcile: async () => ({ default: (await import('./charts/PathPanel')).ReconcilePanel }),
@@ -20,7 +17,7 @@ export const PANEL_LOADERS: PanelLoaders = {
   attempts: async () => ({ default: (await import('./charts/PathPanel')).AttemptsPanel }),
   kubelet: () => import('./map/KubeletPanel'),
   raft: () => import('./etcd/RaftPanel'),
-  'raft/foot': () => import('./etcd/LogPanel'),
+  logs: () => import('./etcd/LogPanel'),
   network: () => import('./network/NetworkPanel'),
   cap: () => import('./consistency/LabPanel'),
   etcd: () => import('./etcd/StoreBrowser'),
@@ -60,4 +57,4 @@ export const PANEL_LOADERS: PanelLoaders = {
   copies: async () => ({
     default: (await import('./kubectl/CopiesFigure')).CopiesPanel,
   }),
-} satisfies Record<PanelName, PanelLoader> & Partial<Record<`${PanelName}/foot`, PanelLoader>>;
+};

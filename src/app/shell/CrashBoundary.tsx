@@ -67,7 +67,7 @@ function CrashPage(props: {
       reload();
       return;
     }
-    changeView(orrery.store, { ...DIALOGS_CLOSED, inspectorOpen: null, tableView: false });
+    changeView(orrery.store, { ...DIALOGS_CLOSED, dock: null, tableView: false });
     await orrery.session.restore();
     onRestored();
   }

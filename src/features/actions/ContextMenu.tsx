@@ -9,7 +9,6 @@ import { canFollow } from '../follow/followObject';
 import { listEntityChoices, resolveTargetIds } from './choices';
 import { listenForLongPress } from './longPress';
 import { actionBarTexts } from './texts';
-import { usePerformChoice } from './usePerformChoice';
 
 interface MenuAnchor {
   readonly id: string;
@@ -22,8 +21,7 @@ interface MenuAnchor {
  * pointer.
  */
 export function ContextMenu() {
-  const { store } = useOrrery();
-  const perform = usePerformChoice();
+  const { session, store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const objects = useOrreryState(({ instant }) => instant.objects);
   const isDisabled = useOrreryState((state) => getActionObstacle(state) !== 'none');
@@ -95,7 +93,7 @@ export function ContextMenu() {
             disabled={isDisabled}
             onClick={() => {
               menu.current?.hidePopover();
-              perform(choice);
+              void session.act(choice.actions);
             }}
           >
             {choice.label[lang]}

@@ -1,26 +1,34 @@
 import './clusterMenu.css';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getActionObstacle } from '../../store/actionSelectors';
+import { openMapPart } from '../../store/panelSelectors';
 import { FollowButton } from '../follow/FollowButton';
 import { canFollow } from '../follow/followObject';
 import { keepAllowed, listEntityChoices } from './choices';
 import { menuTexts } from './menuItems';
-import { usePerformChoice } from './usePerformChoice';
 
 /** The buttons at the top of an inspector card: what can be done to its entity. */
 export default function EntityActions({ id }: { id: string }) {
   const lang = useOrreryState(({ view }) => view.lang);
   const objects = useOrreryState(({ instant }) => instant.objects);
   const isDisabled = useOrreryState((state) => getActionObstacle(state) !== 'none');
-  const perform = usePerformChoice();
   const choices = keepAllowed(listEntityChoices(objects, id), useAllowsAction());
-  const isFollowable = useOrrery().labRules === undefined && canFollow(id);
+  const { session, store, labRules } = useOrrery();
+  const isFollowable = labRules === undefined && canFollow(id);
   if (choices.length === 0 && !isFollowable) return null;
   return (
     <ul className="entity-actions" aria-label={menuTexts[lang].actions}>
       {isFollowable && (
         <li>
           <FollowButton id={id} className="btn" />
+        </li>
+      )}
+      {/* A small node on the map has no room for this button. */}
+      {labRules === undefined && id.startsWith('kubelet/') && (
+        <li>
+          <button type="button" className="btn" onClick={() => openMapPart(store, 'node')}>
+            {menuTexts[lang].openNode}
+          </button>
         </li>
       )}
       {choices.map((choice) => (
@@ -36,7 +44,7 @@ export default function EntityActions({ id }: { id: string }) {
               // pointer click, Space must pause instead of pressing the button again.
               if (detail === 0) focusList(currentTarget);
               else currentTarget.blur();
-              perform(choice);
+              void session.act(choice.actions);
             }}
           >
             {choice.label[lang]}

@@ -28,7 +28,7 @@ const SKIP_LABELS: Readonly<Record<WaitKind, LocalizedText>> = {
 /** These waits repeat without end, so they must not hide the others. */
 const REPEATING_KINDS: readonly WaitKind[] = ['crashBackoff', 'pullBackoff', 'cronJob'];
 
-export function SkipButtons() {
+export function SkipButtons({ onSkip }: { readonly onSkip?: () => void }) {
   const { session, labRules } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const now = useOrreryState(({ instant }) => instant.at);
@@ -53,12 +53,10 @@ export function SkipButtons() {
           key={kind}
           type="button"
           className="skip-button"
-          data-tool
           data-skip={kind}
           title={subject}
-          onClick={({ detail, currentTarget }) => {
-            // The button is about to disappear, so the keyboard's focus moves to the next menu.
-            if (detail === 0) currentTarget.parentElement?.querySelector('summary')?.focus();
+          onClick={() => {
+            onSkip?.();
             void session.skipTo(until - LEAD_MICROS);
           }}
         >

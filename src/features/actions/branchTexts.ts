@@ -1,4 +1,4 @@
-/** Texts for the branch bar and comparison, and functions that describe branches and edits. */
+/** Texts for the branch chip and comparison, and functions that describe branches and edits. */
 
 import { type Action, describeActions } from '../../actions/registry';
 import { withParticle } from '../../i18n/korean';
@@ -10,13 +10,13 @@ import type { State } from '../../store/store';
 
 interface BranchTexts {
   readonly branches: string;
+  readonly branch: string;
+  readonly undoName: string;
   readonly original: string;
   readonly youChanged: (actions: string) => string;
   readonly skippedActions: (actions: string) => string;
   readonly upcomingActions: (actions: string) => string;
   readonly back: string;
-  readonly rename: string;
-  readonly renameTitle: (name: string) => string;
   readonly nameLabel: (name: string) => string;
   readonly drop: string;
   readonly dropTitle: (name: string) => string;
@@ -28,7 +28,6 @@ interface BranchTexts {
   readonly compareWith: (title: string) => string;
   readonly singleBranch: string;
   readonly evicted: (name: string) => string;
-  readonly nothingToCompare: string;
   readonly sideBySide: string;
   readonly comparedBranch: string;
   readonly pod: string;
@@ -48,13 +47,13 @@ interface BranchTexts {
 
 const en: BranchTexts = {
   branches: 'Branches',
+  branch: 'Branch',
+  undoName: 'Undo',
   original: 'original run',
   youChanged: (actions) => `You changed the run: ${actions}.`,
   skippedActions: (actions) => `No longer scheduled: ${actions}.`,
   upcomingActions: (actions) => `The scenario continues: ${actions}.`,
   back: 'Back to the original',
-  rename: 'Rename',
-  renameTitle: (name) => `Rename branch ${name}`,
   nameLabel: (name) => `Name of branch ${name}`,
   drop: 'Delete branch',
   dropTitle: (name) => `Delete branch ${name}; you can undo this`,
@@ -68,8 +67,6 @@ const en: BranchTexts = {
   singleBranch: 'One branch',
   evicted: (name) =>
     `There can be four branches, so the oldest, ${name}, was deleted. Undo restores it.`,
-  nothingToCompare:
-    'There is nothing to compare yet. Change the cluster to create a second branch.',
   sideBySide: 'Two branches side by side',
   comparedBranch: 'Compare with',
   pod: 'Pod',
@@ -89,13 +86,13 @@ const en: BranchTexts = {
 
 const ko: BranchTexts = {
   branches: '분기',
+  branch: '분기',
+  undoName: '실행 취소',
   original: '원래 실행',
   youChanged: (actions) => `실행을 직접 바꿨어요: ${actions}.`,
   skippedActions: (actions) => `예정됐지만 이제 일어나지 않는 일: ${actions}.`,
   upcomingActions: (actions) => `시나리오가 이어져요: ${actions}.`,
   back: '원래대로 돌아가기',
-  rename: '이름 변경',
-  renameTitle: (name) => `분기 ${name}에 이름 붙이기`,
   nameLabel: (name) => `분기 ${name}의 이름`,
   drop: '분기 삭제',
   dropTitle: (name) => `분기 ${withParticle(name, '을/를')} 삭제해요. 실행 취소로 되살릴 수 있어요`,
@@ -108,7 +105,6 @@ const ko: BranchTexts = {
   singleBranch: '하나만 보기',
   evicted: (name) =>
     `분기는 4개까지라서 가장 오래된 ${name} 분기를 삭제했어요. 실행 취소로 되살릴 수 있어요.`,
-  nothingToCompare: '아직 비교할 분기가 없어요. 클러스터를 바꾸면 새 분기가 생겨요.',
   sideBySide: '나란한 두 분기',
   comparedBranch: '비교할 분기',
   pod: '파드',

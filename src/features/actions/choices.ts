@@ -10,6 +10,7 @@ import type { AnyAction } from '../../sim/dispatch';
 import { getEntityKind } from '../../sim/hosts';
 import { buildActionScene } from '../../store/selectors';
 import type { State } from '../../store/store';
+import { listNetworkChoices } from '../../views/network/networkChoices';
 import type { Choice } from './choice';
 import { MENU_ITEMS, type MenuItemName } from './menuItems';
 import { createLinkChoice, formatProcessName, listWireChoices } from './wires';
@@ -19,7 +20,7 @@ type Objects = State['instant']['objects'];
 /** Returns every choice that is possible now. */
 export function listChoices(objects: Objects): readonly Choice[] {
   const scene = buildActionScene(objects);
-  return [...listActionChoices(scene), ...listWireChoices(scene)];
+  return [...listActionChoices(scene), ...listWireChoices(scene), ...listNetworkChoices(objects)];
 }
 
 export function keepAllowed(
@@ -40,7 +41,7 @@ export function listEntityChoices(objects: Objects, id: string): readonly Choice
     return link === null || isWholeWire ? wires : [...wires, link];
   }
   const ids = resolveTargetIds(objects, id).map(toTargetId);
-  const choices = listActionChoices(scene);
+  const choices = [...listActionChoices(scene), ...listNetworkChoices(objects)];
   return ids.flatMap((target) =>
     choices.filter(({ entities }) => entities.some((entity) => toTargetId(entity) === target)),
   );

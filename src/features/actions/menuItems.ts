@@ -1,4 +1,4 @@
-/** The sections and items of the menus "Change the cluster" and "Break something". */
+/** The sections and items of the Change and Break menus. */
 
 import type { LocalizedText } from '../../i18n/text';
 
@@ -6,6 +6,7 @@ export type ClusterMenuName = 'change' | 'break';
 
 export const MENU_SECTIONS = {
   workloads: { menu: 'change', en: 'Workloads', ko: '워크로드' },
+  etcd: { menu: 'change', en: 'etcd', ko: 'etcd' },
   more: { menu: 'change', en: 'More', ko: '그 밖에' },
   nodes: { menu: 'break', en: 'Nodes', ko: '노드' },
   pods: { menu: 'break', en: 'Pods', ko: '파드' },
@@ -36,7 +37,8 @@ export const MENU_ITEMS = {
   load: { section: 'workloads', en: 'Raise the load', ko: '부하 늘리기' },
   unload: { section: 'workloads', en: 'Lower the load', ko: '부하 줄이기' },
   delete: { section: 'workloads', en: 'Delete an object', ko: '오브젝트 삭제' },
-  etcd: { section: 'more', en: 'Operate etcd', ko: 'etcd 조작', isMixed: true },
+  etcd: { section: 'etcd', en: 'Operate etcd', ko: 'etcd 조작', isMixed: true },
+  distance: { section: 'more', en: 'Set the distances', ko: '거리 설정', isMixed: true },
   other: { section: 'more', en: 'Other actions', ko: '다른 동작', isMixed: true },
 
   killNode: { section: 'nodes', en: 'Kill a node', ko: '노드 강제 종료' },
@@ -54,6 +56,13 @@ export const MENU_ITEMS = {
     section: 'components',
     en: 'Disrupt the cloud',
     ko: '클라우드 장애',
+    isMixed: true,
+  },
+  partition: { section: 'network', en: 'Partition the network', ko: '네트워크 분할' },
+  degrade: {
+    section: 'network',
+    en: 'Degrade the network',
+    ko: '네트워크 품질 낮추기',
     isMixed: true,
   },
   cutWire: { section: 'network', en: 'Cut a link', ko: '링크 끊기' },
@@ -76,10 +85,12 @@ export type MenuItemName = keyof typeof MENU_ITEMS;
 
 export const menuTexts = {
   en: {
-    change: 'Change the cluster',
-    break: 'Break something',
+    change: 'Change',
+    break: 'Break',
     apply: 'Apply a manifest…',
     export: 'Export as YAML…',
+    draw: 'Draw a partition',
+    openNode: 'Look inside',
     back: 'Back',
     filter: 'Filter by name',
     noMatch: 'Nothing matches.',
@@ -87,10 +98,12 @@ export const menuTexts = {
     actions: 'Actions',
   },
   ko: {
-    change: '클러스터 바꾸기',
+    change: '바꾸기',
     break: '고장 내기',
     apply: '매니페스트 적용…',
     export: 'YAML로 내보내기…',
+    draw: '선을 그어 분할',
+    openNode: '내부 보기',
     back: '뒤로',
     filter: '이름으로 찾기',
     noMatch: '맞는 것이 없어요.',

@@ -1,4 +1,4 @@
-/** English and Korean texts for the action bar and its forms. */
+/** English and Korean texts for etcd's forms. */
 
 import { RULE_TEXTS } from '../../i18n/ruleTexts';
 import type { Lang } from '../../i18n/text';
@@ -6,11 +6,8 @@ import type { Consistency, RuleName } from '../../sim/etcd/types';
 import type { ActionObstacle } from '../../store/actionSelectors';
 
 interface ActionBarTexts {
-  readonly toolbarLabel: string;
-  readonly actOnMember: (name: string) => string;
   readonly chooseTarget: string;
   readonly obstacle: Readonly<Record<Exclude<ActionObstacle, 'none'>, string>>;
-  readonly goBack: string;
   readonly write: string;
   readonly read: string;
   readonly members: string;
@@ -37,20 +34,14 @@ interface ActionBarTexts {
   readonly memberAction: (action: string, name: string) => string;
   readonly rulesHint: string;
   readonly rule: Readonly<Record<RuleName, string>>;
-  readonly you: string;
-  readonly waiting: (since: string) => string;
-  readonly keyNotFound: string;
 }
 
 const en: ActionBarTexts = {
-  toolbarLabel: 'Act on the cluster',
-  actOnMember: (name) => `Act on ${name}`,
   chooseTarget: 'Target',
   obstacle: {
     end: 'The run ends here, so an action would have no effect. Go back, then act.',
     broken: 'The run has stopped. Restore it, then act.',
   },
-  goBack: 'Go back 1 s',
   write: 'Write',
   read: 'Read',
   members: 'Members',
@@ -85,20 +76,14 @@ const en: ActionBarTexts = {
   rulesHint:
     'A change applies to all members. Raft needs the first three rules: turn one off and see what breaks.',
   rule: RULE_TEXTS.en,
-  you: 'You',
-  waiting: (since) => `no answer yet, ${since}`,
-  keyNotFound: 'no such key',
 };
 
 const ko: ActionBarTexts = {
-  toolbarLabel: '클러스터에 해 보기',
-  actOnMember: (name) => `${name}에 해 보기`,
   chooseTarget: '대상',
   obstacle: {
     end: '실행이 여기서 끝나서 동작의 결과를 볼 수 없어요. 뒤로 간 다음에 해 보세요.',
     broken: '실행이 멈췄어요. 되살린 다음에 해 보세요.',
   },
-  goBack: '1초 뒤로',
   write: '쓰기',
   read: '읽기',
   members: '멤버',
@@ -132,9 +117,6 @@ const ko: ActionBarTexts = {
   rulesHint:
     '모든 멤버에서 한꺼번에 바뀌어요. 앞의 셋 중 하나라도 끄면 더는 Raft가 아니에요. 무엇이 깨지는지 보세요.',
   rule: RULE_TEXTS.ko,
-  you: '나',
-  waiting: (since) => `아직 응답 없음, ${since}`,
-  keyNotFound: '그런 키 없음',
 };
 
 export const actionBarTexts: Readonly<Record<Lang, ActionBarTexts>> = { en, ko };

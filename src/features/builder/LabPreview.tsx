@@ -4,10 +4,10 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { getWindowSize } from '../../hooks/pageLayout';
 import { OrreryContext, useOrrery } from '../../hooks/useOrrery';
 import { getScaledStyle, useSize } from '../../hooks/useSize';
-import { parseSeed } from '../explore/TopBar';
 import { useLab } from '../labs/LabLoader';
 import { LabWorkspace } from '../labs/LabWorkspace';
 import type { OpenedLab } from '../labs/openLab';
+import { parseSeed } from '../workspace/parseSeed';
 import { useBuilderTexts } from './builderTexts';
 
 /** Time without changes before the lab restarts. */

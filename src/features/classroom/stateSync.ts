@@ -27,9 +27,7 @@ export const SYNCED_VIEW_KEYS = [
   'qrOpen',
   'maximized',
   'tableView',
-  'inspectorOpen',
-  'networkOpen',
-  'consoleOpen',
+  'dock',
   'whyOpen',
   'compress',
 ] as const;

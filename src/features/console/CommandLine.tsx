@@ -70,7 +70,7 @@ export function CommandLine({ tool, isRunning, prompt, isNarrow, onInterrupt }: 
     const { view, run } = store.getState();
     // An iframe would steal keys from its host, and a touch screen would raise its keyboard.
     const isEmbedded = window.top !== window || view.role !== 'own';
-    if (view.consoleOpen !== null || isEmbedded || matchMedia('(pointer: coarse)').matches) return;
+    if (view.dock !== null || isEmbedded || matchMedia('(pointer: coarse)').matches) return;
     // Do not take the focus from a user who is typing elsewhere or whose action opened the console.
     const focusKeepers = run?.input.actions.length ? 'body *' : 'input, textarea, dialog *';
     if (!document.activeElement?.matches(focusKeepers))
@@ -134,7 +134,7 @@ export function CommandLine({ tool, isRunning, prompt, isNarrow, onInterrupt }: 
     else if (key === 'Escape' && completions.length > 0) setCompletions([]);
     else if (key === 'Escape') document.getElementById('stage')?.focus();
     else if (key === '`' && text === '') {
-      changeView(store, { consoleOpen: false });
+      changeView(store, { maximized: true });
       document.getElementById('stage')?.focus();
     } else if (ctrlKey && letter === 'l') void clearTranscript(orrery, tool).catch(() => undefined);
     else if (ctrlKey && letter === 'u') setLine(text.slice(from), 0);

@@ -3,10 +3,10 @@
 import './dock.css';
 import { type MouseEvent, useEffect, useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import type { PageLayout } from '../../hooks/pageLayout';
 import { useBranchKey, useIsPaused, useLatestQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { ConsoleTool, TranscriptEntry } from '../../player/types';
+import type { LayoutVariant } from '../../scenario/panel';
 import { changeView } from '../../store/store';
 import { CommandLine } from './CommandLine';
 import {
@@ -23,7 +23,7 @@ import { TranscriptItem } from './TranscriptItem';
 const TRANSCRIPT_POLL_MS = 200;
 
 /** Shows the run's transcript up to the current instant, and an input line. */
-export default function ConsoleDock({ layout }: { layout: PageLayout }) {
+export default function ConsoleDock({ layout }: { layout: LayoutVariant }) {
   const orrery = useOrrery();
   const labels = consoleTexts[useOrreryState(({ view }) => view.lang)];
   const runKey = useOrreryState(({ run }) => `${run?.input.scenario.id} ${run?.input.seed}`);
@@ -78,7 +78,7 @@ export default function ConsoleDock({ layout }: { layout: PageLayout }) {
           <button
             type="button"
             className="quiet"
-            onClick={() => changeView(orrery.store, { consoleOpen: false })}
+            onClick={() => changeView(orrery.store, { maximized: true })}
           >
             {labels.close}
           </button>

@@ -1,5 +1,5 @@
 import ConsoleDock from './ConsoleDock';
 
 export default function Terminal() {
-  return <ConsoleDock layout="wide" />;
+  return <ConsoleDock layout="study" />;
 }

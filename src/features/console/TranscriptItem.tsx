@@ -22,7 +22,7 @@ export const TranscriptItem = memo(
       member === '' ? getObjectIdsByName(store.getState()) : new Map<string, string[]>();
     const pick = (id: string) => {
       select(store, { kind: 'entity', id });
-      changeView(store, { inspectorOpen: true });
+      changeView(store, { dock: 'inspect' });
     };
     return (
       <div className="dock-entry" data-command={line} data-running={entry.isRunning || undefined}>

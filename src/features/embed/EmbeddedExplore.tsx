@@ -1,4 +1,4 @@
-import { useCallback, useMemo } from 'react';
+import { useCallback } from 'react';
 import { findLessonCommand, type LessonCommand, useKeyboard } from '../../hooks/keymap';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -6,16 +6,16 @@ import { useSize } from '../../hooks/useSize';
 import { formatRunTime } from '../../player/narration';
 import type { Panel, Size } from '../../scenario/panel';
 import { hasScenes } from '../../store/lessonSteps';
-import { getVisiblePanels } from '../../store/panelSelectors';
+import { getStagePanel } from '../../store/panelSelectors';
 import { isPlaying } from '../../store/playback';
-import { PanelGrid } from '../explore/Panels';
 import { lessonTexts } from '../lesson/lessonTexts';
 import { ArticleNarration } from '../lesson/Narration';
 import { switchToLesson } from '../playback/switchMode';
+import { Picture } from '../workspace/Picture';
 import { useEmbedTexts } from './embedTexts';
 import { type EmbedViewProps, fitInto, getFitStyle } from './fitToFrame';
 
-const RunFailure = lazyComponent(() => import('../explore/RunFailure'));
+const RunFailure = lazyComponent(() => import('../workspace/RunFailure'));
 
 /**
  * Explore in an iframe: the run's first panel at any moment. Tools and the inspector need the full
@@ -24,7 +24,7 @@ const RunFailure = lazyComponent(() => import('../explore/RunFailure'));
 export default function EmbeddedExplore({ renderFooter }: EmbedViewProps) {
   const labels = useEmbedTexts();
   const [pictureRef, box] = useSize<HTMLElement>();
-  const firstPanel = useOrreryState((state) => state.run && getVisiblePanels(state)[0]);
+  const firstPanel = useOrreryState((state) => state.run && getStagePanel(state));
   const isBroken = useOrreryState(({ playback }) => playback.state === 'broken');
   const { session } = useOrrery();
   useKeyboard(
@@ -63,16 +63,7 @@ const MIN_DESKTOP_SCALE = 0.7;
 const PHONE_SIZE = { width: 358, height: 360 };
 
 function FittedPanel({ panel, box }: { readonly panel: Panel; readonly box: Size }) {
-  const instant = useOrreryState((state) => state.instant);
-  const panels = useMemo(() => {
-    const { footer: _foot, ...withoutFooter } = panel;
-    return [withoutFooter];
-  }, [panel]);
-  const { minSize } = panel;
-  const desktop = fitInto(
-    box,
-    typeof minSize === 'function' ? minSize(instant.objects, 'study') : minSize,
-  );
+  const desktop = fitInto(box, panel.minSize);
   const phone = fitInto(box, PHONE_SIZE);
   const isPhone = desktop.scale < MIN_DESKTOP_SCALE && phone.scale > 1.2 * desktop.scale;
   return (
@@ -80,7 +71,7 @@ function FittedPanel({ panel, box }: { readonly panel: Panel; readonly box: Size
       className={`panels-column ${isPhone ? 'article' : ''}`}
       style={getFitStyle(isPhone ? phone : desktop)}
     >
-      <PanelGrid layout={isPhone ? 'article' : 'narrow'} instant={instant} panels={panels} />
+      <Picture variant={isPhone ? 'article' : 'study'} isBare />
     </div>
   );
 }

@@ -10,9 +10,9 @@ import { createPlayer } from '../../player/workerPlayer';
 import { getVisibleTimes } from '../../store/loadedRun';
 import type { Session } from '../../store/services/session';
 import { createOrreryStore, type State, type Store, showFrame } from '../../store/store';
-import { Panels } from '../explore/Panels';
 import { browserClock } from '../playback/drawingLoop';
 import { createSession } from '../playback/session';
+import { Picture } from '../workspace/Picture';
 import { captureSvgImage, type SvgImage } from './domToSvg';
 import { createOffscreenRenderer, type ExportJob, SLIDE_SIZE, type VideoSource } from './offscreen';
 import { type Rows, readTableRows, waitForFrames } from './tableRows';
@@ -27,7 +27,7 @@ function ExploreSlide() {
         <span>{title}</span>
         <span>{formatRunTime(at)}</span>
       </p>
-      <Panels layout="wide" hasTools={false} isBare />
+      <Picture variant="study" isBare />
     </div>
   );
 }
@@ -98,7 +98,7 @@ export async function readSchedulerVerdicts(orrery: Orrery, job: ExportJob): Pro
   const store = cloneStore(orrery.store.getState());
   store.setState(({ place, view }) => ({
     place: place.page === 'stage' ? { ...place, panels: ['scheduler'] } : place,
-    view: { ...view, tab: '', networkOpen: false },
+    view: { ...view, tab: '' },
   }));
   const { slide } = await renderOffscreenPanels(orrery, store, orrery.session, job);
   const table = slide.querySelector('.ng-matrix, .ng-brief');

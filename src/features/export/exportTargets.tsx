@@ -142,16 +142,15 @@ export function getPanelTargets(
   heading: string,
 ): ExportTarget[] {
   const labels = exportTexts[lang];
-  const { panel, foot, side } = panelElement.dataset;
-  const definition = foot === undefined ? findPanel(panel ?? '') : findPanel(foot)?.footer;
+  const { panel, side } = panelElement.dataset;
+  const definition = findPanel(panel ?? '');
   const isBeside = side === 'other';
   const title = `${definition?.title[lang] ?? labels.picture}${isBeside ? ` (${labels.comparedBranch})` : ''}`;
-  const name = `${foot ? `${foot}-below` : panel}${isBeside ? '-beside' : ''}`;
+  const name = `${panel}${isBeside ? '-beside' : ''}`;
   const visibleTables = [...panelElement.querySelectorAll(TABLE_SELECTOR)].filter(
     (table) => table.getClientRects().length > 0 && table.closest('details:not([open])') === null,
   );
-  const isSlide =
-    panel !== undefined && findPanel(panel)?.area === 'main' && !findPanel(panel)?.isScrollable;
+  const isSlide = definition !== null && !definition.isScrollable;
   const files = {
     ...createImageExporters(() =>
       withExportLayout(panelElement, isSlide, () => captureSvgImage(panelElement, title, heading)),

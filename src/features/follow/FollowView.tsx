@@ -5,11 +5,11 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { saveFile } from '../../components/saveFile';
 import type { ObjectLife } from '../../explain/follow/types';
 import { lazyImport } from '../../hooks/lazyModule';
-import type { PageLayout } from '../../hooks/pageLayout';
 import { useBranchKey, useLatestQuery } from '../../hooks/queryHooks';
 import { useCopy } from '../../hooks/useCopy';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useSize } from '../../hooks/useSize';
+import type { LayoutVariant } from '../../scenario/panel';
 import { getQuestionHorizon } from '../../store/store';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
@@ -42,7 +42,7 @@ function useObjectLife(id: string, hasStatusWrites: boolean): ObjectLife | undef
   return useLatestQuery('objectLife', { id, until, hasStatusWrites }, key, POLL_MS);
 }
 
-export default function FollowView({ id, layout }: { id: string; layout: PageLayout }) {
+export default function FollowView({ id, layout }: { id: string; layout: LayoutVariant }) {
   const { store, session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const texts = followTexts[lang];

@@ -12,11 +12,11 @@ export function canFollow(id: string): boolean {
 /** The diagram needs the whole width, so the inspector and a comparison close. */
 export function followObject(store: Store, id: string): void {
   store.setState({ comparedBranch: null });
-  changeView(store, { followed: id, inspectorOpen: false });
+  changeView(store, { followed: id });
 }
 
 export function stopFollowing(store: Store): void {
-  changeView(store, { followed: '', inspectorOpen: null });
+  changeView(store, { followed: '' });
   document.getElementById('stage')?.focus();
 }
 

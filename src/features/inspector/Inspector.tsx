@@ -54,7 +54,7 @@ export function Inspector({
             type="button"
             className="quiet"
             aria-label={translate('inspector.close')}
-            onClick={() => changeView(store, { inspectorOpen: null })}
+            onClick={() => changeView(store, { dock: null })}
           >
             ✕
           </button>

@@ -8,8 +8,8 @@ import { useLabTexts } from './labTexts';
 import { type Attempt, buildLabLink, type OpenedLab, readSavedAttempt } from './openLab';
 import { readWork, updateWork } from './savedWork';
 
-const RunFailure = lazyComponent(() => import('../explore/RunFailure'));
-const RunNotices = lazyComponent(() => import('../explore/RunNotices'));
+const RunFailure = lazyComponent(() => import('../workspace/RunFailure'));
+const RunNotices = lazyComponent(() => import('../workspace/RunNotices'));
 
 interface Props {
   readonly opened: OpenedLab;

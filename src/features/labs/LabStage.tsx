@@ -2,14 +2,14 @@
 
 import '../../styles/actions.css';
 import { useEffect } from 'react';
-import type { PageLayout } from '../../hooks/pageLayout';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import type { LayoutVariant } from '../../scenario/panel';
 import { hasMap, showMainPanel } from '../../store/panelSelectors';
 import { changeView, select } from '../../store/store';
 import { SkipButtons } from '../actions/SkipButtons';
-import { MapBreadcrumb, navigationTexts } from '../explore/MapNavigation';
-import { Panels } from '../explore/Panels';
 import { Inspector } from '../inspector/Inspector';
+import { Picture } from '../workspace/Picture';
+import { workspaceTexts } from '../workspace/texts';
 import { AllowedActions } from './AllowedActions';
 import { CopyAttemptLink } from './AttemptLink';
 import { useLabTexts } from './labTexts';
@@ -17,7 +17,7 @@ import type { OpenedLab } from './openLab';
 
 interface Props {
   readonly opened: OpenedLab;
-  readonly layout: PageLayout;
+  readonly layout: LayoutVariant;
   /** An open component explains its decisions, which would solve the lab. */
   readonly canOpenComponents: boolean;
   readonly hasLink: boolean;
@@ -33,7 +33,7 @@ export function LabStage({ opened, layout, canOpenComponents, hasLink, id }: Pro
     ({ run, instant }) => run !== null && instant.at >= opened.lab.start,
   );
   const isCluster = useOrreryState(hasMap);
-  const isInspectorOpen = useOrreryState(({ view }) => view.inspectorOpen === true);
+  const isInspectorOpen = useOrreryState(({ view }) => view.dock === 'inspect');
   const selected = useOrreryState(({ selection }) =>
     selection?.kind === 'entity' ? selection.id : null,
   );
@@ -43,27 +43,25 @@ export function LabStage({ opened, layout, canOpenComponents, hasLink, id }: Pro
   const isListOpen = isInspectorOpen && selected === null;
   function toggleObjects(): void {
     select(store, null);
-    changeView(store, { inspectorOpen: isListOpen ? null : true });
+    changeView(store, { dock: isListOpen ? null : 'inspect' });
   }
   return (
     <section className="labs-stage" id={id} tabIndex={-1} aria-label={texts.cluster}>
       <div className="labs-tools action-bar-tools">
-        {canOpenComponents ? (
-          <MapBreadcrumb />
-        ) : (
-          isCluster && (
-            <p className="map-breadcrumb">
-              <b className="tone-ink">{texts.cluster}</b>
-              <small>{texts.selectHint}</small>
-            </p>
-          )
-        )}
+        {canOpenComponents
+          ? null
+          : isCluster && (
+              <p className="map-breadcrumb">
+                <b className="tone-ink">{texts.cluster}</b>
+                <small>{texts.selectHint}</small>
+              </p>
+            )}
         {isReady && isCluster && <SkipButtons />}
         {isReady && <AllowedActions opened={opened} />}
         {isCluster && (
           <>
             <button type="button" aria-pressed={isListOpen} onClick={toggleObjects}>
-              {navigationTexts[lang].objects}
+              {workspaceTexts[lang].objects}
             </button>
             <button
               type="button"
@@ -79,7 +77,7 @@ export function LabStage({ opened, layout, canOpenComponents, hasLink, id }: Pro
       <div className={isInspectorOpen ? 'labs-picture has-sheet' : 'labs-picture'}>
         <div className={`labs-panels ${layout}`}>
           {isReady ? (
-            <Panels layout={layout} hasTools={false} isBare={!canOpenComponents} />
+            <Picture variant={layout} isBare={!canOpenComponents} />
           ) : (
             <p className="hint-text" role="status" data-busy="true">
               {texts.loading}

@@ -103,8 +103,7 @@ function Workspace({ run, ...props }: LabWorkspaceProps & { readonly run: LabRun
     ({ playback }) => playback.state === 'loading' || playback.state === 'seeking',
   );
   const handleCommand = useCallback(
-    (command: Command) =>
-      runCommand(command, { store, session, focusPanel() {}, hasInspectorColumn: () => false }),
+    (command: Command) => runCommand(command, { store, session }),
     [store, session],
   );
   useKeyboard(
@@ -121,7 +120,7 @@ function Workspace({ run, ...props }: LabWorkspaceProps & { readonly run: LabRun
 
   const { width = MIN_COLUMNS_WIDTH, height = MIN_COLUMNS_HEIGHT } = size ?? {};
   const isStacked = width < MIN_COLUMNS_WIDTH || height < MIN_COLUMNS_HEIGHT;
-  const layout = width < MIN_DESKTOP_WIDTH ? 'article' : 'medium';
+  const layout = width < MIN_DESKTOP_WIDTH ? 'article' : 'study';
   const Main = mode === 'preview' ? 'div' : 'main';
   const dock = isConsoleShown && <ConsoleDock layout={isStacked ? 'article' : layout} />;
   return (

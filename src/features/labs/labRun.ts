@@ -137,7 +137,7 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
       store.setState({
         place: { page: 'stage', route, explicit, ...panels, notice: null },
         // The console takes the focus only if it opens by itself.
-        view: { ...DEFAULT_VIEW, rate: scenario.rate, free: true, consoleOpen: replayed && true },
+        view: { ...DEFAULT_VIEW, rate: scenario.rate, free: true, dock: replayed && 'terminal' },
       });
       resetConsoleForRun('');
       followPage(page.store.getState());

@@ -113,7 +113,7 @@ function Block({ block, title }: { readonly block: RealBlock; readonly title: st
     const { store, session } = orrery;
     const { submitLines } = await import('../console/consoleController');
     lessonNavigation.explore();
-    changeView(store, { consoleOpen: true });
+    changeView(store, { dock: 'terminal' });
     session.step({ at });
     await session.waitUntilSettled();
     const tool = line.startsWith('kubectl') ? 'kubectl' : 'etcdctl';

@@ -10,7 +10,6 @@ import {
 import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { Modal } from '../../components/Modal';
 import type { Command } from '../../hooks/keymap';
-import { choosePageLayout, getWindowSize, hasInspectorColumn } from '../../hooks/pageLayout';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { CatalogEntry } from '../../store/services/library';
 import { changeView, select } from '../../store/store';
@@ -36,13 +35,7 @@ export default function PaletteDialog(props: { readonly onCommand: (command: Com
     runCommand: props.onCommand,
     select(selection) {
       select(store, selection);
-      // If the inspector has no column, open it so that the selection is visible.
-      const layout = choosePageLayout(
-        getWindowSize().width,
-        store.getState().view.theme,
-        getWindowSize().height,
-      );
-      if (!hasInspectorColumn(layout, store.getState())) changeView(store, { inspectorOpen: true });
+      changeView(store, { dock: 'inspect' });
     },
     navigate(fragment) {
       window.location.hash = fragment;

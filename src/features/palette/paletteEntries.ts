@@ -8,7 +8,7 @@ import { PLAYBACK_RATES } from '../../player/playbackRate';
 import type { Theme } from '../../protocols/theme';
 import type { LabEntry } from '../../scenario/labs/types';
 import type { Panel } from '../../scenario/panel';
-import { findPanel, PANELS, type PanelName } from '../../scenario/panels';
+import { PANELS, type PanelName } from '../../scenario/panels';
 import { FLAG_NAMES } from '../../sim/apiserver/commandLine';
 import { WORKLOAD_ID_PATTERN } from '../../sim/apiserver/metadata';
 import { MANAGER_FLAGS } from '../../sim/controller-manager/flagNames';
@@ -18,16 +18,10 @@ import { getActionObstacle, hasConsole } from '../../store/actionSelectors';
 import { PENDING_PAGE } from '../../store/appLocation';
 import { getCurrentBranch } from '../../store/branches';
 import { hasScenes } from '../../store/lessonSteps';
-import { getListedPanels, hasMap, showMainPanel } from '../../store/panelSelectors';
+import { getHomePanelName, getStagePanel, showMainPanel } from '../../store/panelSelectors';
 import { buildActionScene } from '../../store/selectors';
 import type { CatalogEntry, LessonDigest } from '../../store/services/library';
-import {
-  changeView,
-  getQuestionHorizon,
-  getUserActions,
-  type State,
-  type Store,
-} from '../../store/store';
+import { changeView, getQuestionHorizon, getUserActions, type State } from '../../store/store';
 import type { View } from '../../store/view';
 import { canFollow, followObject, formatObjectId } from '../follow/followObject';
 import { selectVisibleChain } from '../inspector/chainNavigation';
@@ -137,7 +131,7 @@ function getBoardEntries({ place, run }: State, catalog: readonly CatalogEntry[]
     keywords,
     run: ({ store, navigate }) => {
       if (!hasScheduler) return navigate(`/s/${lesson}?t=${at}&free=1&tab=${tab}`);
-      showPanel(store, 'scheduler', true);
+      showMainPanel(store, 'scheduler');
       changeView(store, { tab });
     },
   }));
@@ -242,9 +236,8 @@ const COMMAND_TITLES: Readonly<Record<Command, LocalizedText>> = {
   table: { en: 'Panel as a table', ko: '패널을 표로 보기' },
   motion: { en: 'Reduce motion', ko: '움직임 줄이기' },
   compress: { en: 'Pass idle time quickly', ko: '빈 시간 빨리 지나가기' },
-  panel1: { en: 'Go to the first panel', ko: '첫째 패널로' },
-  panel2: { en: 'Go to the second panel', ko: '둘째 패널로' },
-  maximize: { en: 'First panel alone', ko: '첫째 패널만 보기' },
+  panel1: { en: 'Go to the picture', ko: '그림으로' },
+  maximize: { en: 'Picture only', ko: '그림만 보기' },
   cause: { en: 'Go to the cause', ko: '원인으로' },
   effect: { en: 'Go to the effect', ko: '결과로' },
   why: { en: 'Why, in a sentence', ko: '이유 한 문장으로 보기' },
@@ -281,9 +274,6 @@ const COMMAND_CONDITIONS: Readonly<Partial<Record<Command, (state: State) => boo
   end: ({ instant }) => instant.at < instant.end.at,
   lessonBack: hasLesson,
   lessonForward: hasLesson,
-  panel2: ({ run }) => (run?.input.scenario.panels.length ?? 0) > 1,
-  maximize: ({ run }) => (run?.input.scenario.panels.length ?? 0) > 1,
-  cutMode: ({ run }) => run?.input.scenario.panels.includes('network') ?? false,
   cause: (state) => (selectVisibleChain(state)?.path.length ?? 0) > 1,
   effect: (state) => (selectVisibleChain(state)?.downstream.length ?? 0) > 0,
   why: (state) => selectVisibleChain(state) !== null,
@@ -320,10 +310,9 @@ function hasLesson({ run }: State): boolean {
 function getPanelEntries(state: State): PaletteEntry[] {
   const cluster = state.run?.input.scenario.cluster;
   if (cluster === undefined) return [];
-  const listedPanels = getListedPanels(state);
   return PANELS.flatMap(({ name, paletteEntry, isAvailable }: Panel<PanelName>): PaletteEntry[] => {
     if (paletteEntry === undefined || !isAvailable(cluster)) return [];
-    const isShown = listedPanels.includes(name);
+    const isShown = getStagePanel(state)?.name === name;
     if (isShown && name === 'cluster') return [];
     return [
       {
@@ -331,34 +320,9 @@ function getPanelEntries(state: State): PaletteEntry[] {
         group: 'view',
         title: isShown ? paletteEntry.close : paletteEntry.open,
         keywords: paletteEntry.keywords,
-        run: ({ store }) => showPanel(store, name, !isShown),
+        run: ({ store }) => showMainPanel(store, isShown ? getHomePanelName(cluster) : name),
       },
     ];
-  });
-}
-
-/**
- * The panel list is part of the route, so it appears in links. Closing the last panel falls back to
- * the first available one.
- */
-function showPanel(store: Store, name: PanelName, isShown: boolean): void {
-  if (hasMap(store.getState()) && findPanel(name)?.area === 'main') {
-    showMainPanel(store, isShown ? name : 'cluster');
-    return;
-  }
-  store.setState((state) => {
-    const { place, run } = state;
-    if (place.page !== 'stage' || run === null) return state;
-    const others = getListedPanels(state).filter((other) => other !== name);
-    const { cluster } = run.input.scenario;
-    const first = PANELS.filter((panel) => panel.isAvailable(cluster)).slice(0, 1);
-    const rest = others.length > 0 ? others : first.map((panel) => panel.name);
-    return {
-      place: {
-        ...place,
-        panels: isShown ? [...rest.filter((other) => other !== name), name] : rest,
-      },
-    };
   });
 }
 
@@ -438,7 +402,7 @@ function getFlagEntries(
     detail,
     keywords: `${kind} flags options switches 플래그 스위치`,
     run: ({ store, select }) => {
-      changeView(store, { setting, inspectorOpen: true });
+      changeView(store, { setting, dock: 'inspect' });
       select({ kind: 'entity', id });
     },
   }));

@@ -67,10 +67,10 @@ function createConsoleEntry(line: string, state: State): PaletteEntry {
         const unsubscribe = store.subscribe(({ run }) => {
           if (run?.input.scenario.id !== 'playground') return;
           unsubscribe();
-          changeView(store, { consoleOpen: true, consoleLine: line });
+          changeView(store, { dock: 'terminal', consoleLine: line });
         });
         navigate('/s/playground');
-      } else changeView(store, { consoleOpen: true, consoleLine: line });
+      } else changeView(store, { dock: 'terminal', consoleLine: line });
     },
   };
 }

@@ -215,8 +215,6 @@ export function createBranching({
     compareWith: (name) =>
       enqueue(async () => {
         if (name === null) return store.setState({ comparedBranch: null });
-        // Close the inspector sheet, which would cover one side.
-        store.setState(({ view }) => ({ view: { ...view, inspectorOpen: null } }));
         await compare(name, null);
       }),
     async syncComparedBranch() {

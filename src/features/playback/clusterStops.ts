@@ -1,7 +1,7 @@
 /** Finds where Next and Back stop in a Kubernetes run without narration. Loaded on first use. */
 
 import type { Player } from '../../player/types';
-import { getVisiblePanels } from '../../store/panelSelectors';
+import { getStagePanel } from '../../store/panelSelectors';
 import { getUserActions, type State, type Store } from '../../store/store';
 
 /** Builds the query that returns both the stops in a user's branch and their narration. */
@@ -12,7 +12,7 @@ export function getConsequencesQuery(state: State): { after: number; workload: s
 }
 
 function showsWorkloadPanel(state: State): boolean {
-  return getVisiblePanels(state).some(({ name }) => name === 'workload');
+  return getStagePanel(state)?.name === 'workload';
 }
 
 /** `stops` are the generic stops. Resolves to null if the user navigated elsewhere meanwhile. */

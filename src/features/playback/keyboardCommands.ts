@@ -2,8 +2,9 @@
 
 import type { Command } from '../../hooks/keymap';
 import { getNextRate } from '../../player/playbackRate';
+import { getDockTab } from '../../store/actionSelectors';
 import { getBranchToCompare } from '../../store/branches';
-import { getVisiblePanels, hasMap, showMainPanel } from '../../store/panelSelectors';
+import { getStagePanel, hasMap, showMainPanel } from '../../store/panelSelectors';
 import type { Session } from '../../store/services/session';
 import type { State } from '../../store/store';
 import { changeView, type Store, select } from '../../store/store';
@@ -18,10 +19,6 @@ import { switchToLesson } from './switchMode';
 interface CommandContext {
   readonly store: Store;
   readonly session: Session;
-  /** Focuses a panel, counted from 1. */
-  readonly focusPanel: (number: number) => void;
-  /** Whether the inspector has its own column at this width. */
-  readonly hasInspectorColumn: () => boolean;
 }
 
 export function runCommand(command: Command, ctx: CommandContext): void {
@@ -42,22 +39,22 @@ const COMMAND_HANDLERS: Readonly<Record<Command, (ctx: CommandContext) => void>>
   end: ({ session }) => session.step('end'),
   slower: createViewCommand(({ rate }) => ({ rate: getNextRate(rate, -1) })),
   faster: createViewCommand(({ rate }) => ({ rate: getNextRate(rate, 1) })),
-  inspector: createViewCommand(({ inspectorOpen }, { store, hasInspectorColumn }) => ({
-    // A branch comparison takes over the inspector's column.
-    inspectorOpen: !(
-      inspectorOpen ??
-      (hasInspectorColumn() && store.getState().comparedBranch === null)
-    ),
-  })),
+  inspector: ({ store }) =>
+    changeView(store, {
+      dock: getDockTab(store.getState()) === 'inspect' ? 'terminal' : 'inspect',
+      maximized: false,
+    }),
   table: createViewCommand(({ tableView }) => ({ tableView: !tableView })),
   motion: createViewCommand(({ reducedMotion }) => ({ reducedMotion: !reducedMotion })),
   compress: createViewCommand(({ compress }) => ({ compress: !compress })),
-  panel1: ({ focusPanel }) => focusPanel(1),
-  panel2: ({ focusPanel }) => focusPanel(2),
+  panel1() {
+    const stage = document.getElementById('stage');
+    (stage?.querySelector<HTMLElement>('[data-panel] [tabindex="0"]') ?? stage)?.focus();
+  },
   maximize: createViewCommand(({ maximized }) => ({ maximized: !maximized })),
   cause: ({ store, session }) => walkToCause(store, session),
   effect: ({ store, session }) => walkToEffect(store, session),
-  why: createViewCommand(({ whyOpen }) => ({ whyOpen: !whyOpen })),
+  why: createViewCommand(({ whyOpen }) => ({ whyOpen: !whyOpen, dock: 'inspect' })),
   undo: ({ session }) => void session.undo(),
   redo: ({ session }) => void session.redo(),
   bookmark: ({ store }) => {
@@ -69,19 +66,13 @@ const COMMAND_HANDLERS: Readonly<Record<Command, (ctx: CommandContext) => void>>
   split: ({ store, session }) => {
     const { branches, comparedBranch } = store.getState();
     const other = getBranchToCompare(branches);
-    // With only one branch, show the branch bar, which explains how to create another.
-    if (other === undefined)
-      changeView(store, { branchesOpen: !store.getState().view.branchesOpen });
-    else void session.compareWith(comparedBranch === null ? other.name : null);
+    if (other !== undefined) void session.compareWith(comparedBranch === null ? other.name : null);
   },
   cutMode: createViewCommand(({ cutting }) =>
-    // The network panel stays open after the partition is made, so that it can be healed there.
-    cutting === null
-      ? { cutting: { tool: 'line', group: [] }, networkOpen: true }
-      : { cutting: null },
+    cutting === null ? { cutting: { tool: 'line', group: [] } } : { cutting: null },
   ),
   propose: createViewCommand(() => ({ proposing: true })),
-  console: createViewCommand(() => ({ consoleOpen: true, consoleLine: '' })),
+  console: createViewCommand(() => ({ dock: 'terminal', consoleLine: '' })),
   palette: createViewCommand(({ paletteOpen }) => ({ paletteOpen: !paletteOpen })),
   share: createViewCommand(({ shareOpen }) => ({ shareOpen: !shareOpen })),
   depth: ({ store, session }) =>
@@ -111,14 +102,12 @@ function createViewCommand(
 }
 
 /** Escape closes the topmost thing first: a sheet, the selection, an open card, presentation mode. */
-function dismissTopmost({ store, hasInspectorColumn }: CommandContext): void {
+function dismissTopmost({ store }: CommandContext): void {
   const { view, selection } = store.getState();
   if (view.marksOpen) changeView(store, { marksOpen: false });
   else if (view.cutting !== null) changeView(store, { cutting: null });
   else if (view.maximized) changeView(store, { maximized: false });
-  else if (view.inspectorOpen === true && !hasInspectorColumn()) {
-    changeView(store, { inspectorOpen: null });
-  } else if (view.followed !== '') {
+  else if (view.followed !== '') {
     stopFollowing(store);
   } else if (canGoBackToMap(store.getState())) {
     showMainPanel(store, 'cluster');
@@ -126,12 +115,13 @@ function dismissTopmost({ store, hasInspectorColumn }: CommandContext): void {
     changeView(store, togglePresenting(view));
   } else {
     select(store, null);
+    if (view.dock === 'inspect') changeView(store, { dock: null });
   }
 }
 
 /** An open node is also the selection. */
 function canGoBackToMap(state: State): boolean {
-  const [main] = getVisiblePanels(state);
+  const main = getStagePanel(state);
   return (
     hasMap(state) &&
     main?.name !== 'cluster' &&

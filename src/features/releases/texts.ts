@@ -1,6 +1,9 @@
 /** English and Korean texts of the release dialog. */
 
 const en = {
+  cluster: 'Cluster settings',
+  stores: (count: number) => (count === 1 ? '1 store' : `${count} stores`),
+  compare: 'Compare releases…',
   title: 'Releases',
   programs: { kubernetes: 'Kubernetes', etcd: 'etcd' },
   evidenceOf: {
@@ -26,6 +29,9 @@ const en = {
 };
 
 const ko: typeof en = {
+  cluster: '클러스터 설정',
+  stores: (count) => `저장소 ${count}개`,
+  compare: '버전 비교…',
   title: '버전',
   programs: { kubernetes: '쿠버네티스', etcd: 'etcd' },
   evidenceOf: {

@@ -9,7 +9,7 @@ import { getLastLateActionTime } from '../../scenario/runEnd';
 import { listStepIds } from '../../scenario/stepIds';
 import type { BranchSet } from '../../store/branches';
 import { getScenarioBranches } from '../../store/branches';
-import { getOpenPanelNames } from '../../store/panelSelectors';
+import { getListedPanels } from '../../store/panelSelectors';
 import { reducePlayback } from '../../store/playback';
 import { formatSelection } from '../../store/selection';
 import { findRootWorkload } from '../../store/selectors';
@@ -114,8 +114,8 @@ export function createAddressBar({
         ...state.view,
         followed: '',
         ...view,
-        inspectorOpen: null,
-        networkOpen: null,
+        dock: null,
+        actionMenu: null,
         ...DIALOGS_CLOSED,
         ...extraView,
       },
@@ -344,9 +344,7 @@ export async function buildLink(state: State): Promise<Link> {
       ...(isAtEvent && { k: instant.step }),
       ...(until > 0 && { until }),
       ...commonParams,
-      ...(place.panels !== undefined || getOpenPanelNames(state) !== scenario.panels
-        ? { panels: formatPanelNames(getOpenPanelNames(state)) }
-        : {}),
+      ...(place.panels !== undefined ? { panels: formatPanelNames(getListedPanels(state)) } : {}),
       ...(view.tab !== '' && { tab: view.tab }),
       ...(view.request !== '' && { request: view.request }),
       ...(view.option !== '' && { option: view.option }),
@@ -370,7 +368,7 @@ function getPinnedWorkload(state: State): string {
     state.instant.objects,
     formatSelection(state.selection) ?? '',
   );
-  return !impliedWorkload && getOpenPanelNames(state).includes('workload') ? state.workload : '';
+  return !impliedWorkload && getListedPanels(state).includes('workload') ? state.workload : '';
 }
 
 /**
@@ -427,12 +425,6 @@ export function getMomentKey(state: State): string | null {
       view.followed,
       getPinnedWorkload(state),
     ],
-    [
-      branches.current,
-      userBranches,
-      comparedBranch?.name,
-      marks.bookmarks,
-      getOpenPanelNames(state),
-    ],
+    [branches.current, userBranches, comparedBranch?.name, marks.bookmarks, getListedPanels(state)],
   ]);
 }

@@ -2,10 +2,9 @@
 
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
-import { hasInspectorColumn, type PageLayout } from '../../hooks/pageLayout';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { PlaybackRate } from '../../player/playbackRate';
-import { isConsoleOpen } from '../../store/actionSelectors';
+import type { LayoutVariant } from '../../scenario/panel';
 import { isPlaying } from '../../store/playback';
 import { formatSelection, parseSelection } from '../../store/selection';
 import { changeView, getQuestionHorizon, type State, select } from '../../store/store';
@@ -21,7 +20,7 @@ const BookmarksPanel = lazyComponent(() => import('./BookmarksPanel'));
 const NO_LANES: TimelineProps['lanes'] = [];
 
 /** Reserves the timeline's space until it is drawn, so that the layout does not shift. */
-export function TimelinePlaceholder({ layout }: { layout: PageLayout }) {
+export function TimelinePlaceholder({ layout }: { layout: LayoutVariant }) {
   const variant = getTimelineVariant(layout);
   const { hasLanes } = useLanes();
   const isCompact = useOrreryState(isHeightScarce);
@@ -38,10 +37,10 @@ export function TimelinePlaceholder({ layout }: { layout: PageLayout }) {
 
 /** The console and a consistency lab's tables need the height that more rows would take. */
 function isHeightScarce(state: State): boolean {
-  return isConsoleOpen(state) || state.run?.input.scenario.cluster.lab != null;
+  return state.run?.input.scenario.cluster.lab != null;
 }
 
-function getTimelineVariant(layout: PageLayout): ActivityVariant {
+function getTimelineVariant(layout: LayoutVariant): ActivityVariant {
   return layout === 'projector' || layout === 'article' ? layout : 'study';
 }
 
@@ -55,7 +54,6 @@ function useLanes() {
   const isNeeded = useOrreryState(
     ({ view, marks, comparedBranch }) =>
       view.marksOpen ||
-      view.branchesOpen ||
       comparedBranch !== null ||
       marks.bookmarks.length + marks.breakpoints.length > 0,
   );
@@ -85,7 +83,7 @@ function useHeightVariable() {
 }
 
 /** The timeline at the bottom of Explore. */
-export function TimelineStrip({ layout }: { layout: PageLayout }) {
+export function TimelineStrip({ layout }: { layout: LayoutVariant }) {
   const { store, session } = useOrrery();
   const timeline = useOrreryState(({ run }) => run?.timeline ?? null);
   const scenarioLanes = useOrreryState(({ run }) => run?.input.scenario.lanes ?? NO_LANES);
@@ -127,8 +125,7 @@ export function TimelineStrip({ layout }: { layout: PageLayout }) {
   const onSelect = useCallback(
     (name: string | null) => {
       select(store, parseSelection(name));
-      if (name !== null && !hasInspectorColumn(layout, store.getState()))
-        changeView(store, { inspectorOpen: true });
+      if (name !== null) changeView(store, { dock: 'inspect' });
     },
     [store, layout],
   );
@@ -137,7 +134,7 @@ export function TimelineStrip({ layout }: { layout: PageLayout }) {
     (id: number) => {
       select(store, { kind: 'event', id });
       // On a phone the causal chain is below the fold, so the inspector shows the causes.
-      changeView(store, { whyOpen: true, ...(layout === 'article' && { inspectorOpen: true }) });
+      changeView(store, { whyOpen: true, ...(layout === 'article' && { dock: 'inspect' }) });
     },
     [store, layout],
   );

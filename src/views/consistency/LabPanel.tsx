@@ -81,7 +81,7 @@ export default function LabPanel({ instant, size, variant, side, isHalf }: Panel
     (name: string | null) => {
       onSelect(name);
       // A link's actions are in the network panel.
-      if (name?.startsWith('link/') === true) changeView(store, { networkOpen: true });
+      if (name?.startsWith('link/') === true) changeView(store, { dock: 'inspect' });
     },
     [store, onSelect],
   );

@@ -105,7 +105,7 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
   }
   function openExplanation(): void {
     handleSelect(shortfall.id);
-    changeView(store, { inspectorOpen: true });
+    changeView(store, { dock: 'inspect' });
   }
   return (
     <div

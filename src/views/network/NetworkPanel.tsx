@@ -72,7 +72,7 @@ export default function Network({ instant, size, variant, side }: PanelProps) {
       {...usePanelSelection(side, true)}
       {...controls}
       cutDraft={isReadOnly ? null : cutDraft}
-      onClose={() => changeView(store, { networkOpen: false, cutting: null })}
+      onClose={() => changeView(store, { cutting: null })}
       isReadOnly={isReadOnly}
       lang={lang}
       variant={variant}

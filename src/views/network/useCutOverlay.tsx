@@ -53,8 +53,7 @@ export function useCutting() {
   const cutting = useOrreryState(({ view }) => view.cutting);
   const onAct = useCallback((actions: readonly Action[]) => void session.act(actions), [session]);
   const onCutting = useCallback(
-    (next: PartitionDraft | null) =>
-      changeView(store, { cutting: next, ...(next !== null && { networkOpen: true }) }),
+    (next: PartitionDraft | null) => changeView(store, { cutting: next }),
     [store],
   );
   return { cutDraft: cutting, onAct, onCutDraftChange: onCutting };

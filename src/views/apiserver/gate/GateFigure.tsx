@@ -85,7 +85,7 @@ export function GatePanel({ size, side, variant }: PanelProps) {
     const setting = id === 'token-file' ? 'tokens' : (id?.match(/^switch-(.+)/)?.[1] ?? '');
     if (side !== 'own' || (setting === '' && id !== gate.id)) return;
     select(store, { kind: 'entity', id: gate.id });
-    changeView(store, { setting, inspectorOpen: true, hint: false });
+    changeView(store, { setting, dock: 'inspect', hint: false });
   };
   const show = getExploreLayers(layers ?? [], gate);
   const texts = gateTexts[lang];

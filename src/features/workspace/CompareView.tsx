@@ -2,18 +2,17 @@
 
 import './compare.css';
 import { type CSSProperties, useRef, useState } from 'react';
-import type { PageLayout } from '../../hooks/pageLayout';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getScaledStyle, useSize } from '../../hooks/useSize';
 import { useTranslate } from '../../hooks/useTexts';
+import type { LayoutVariant } from '../../scenario/panel';
 import { getCurrentBranch } from '../../store/branches';
 import { type ComparedBranch, findDifferingIds } from '../../store/comparedBranch';
 import type { Instant } from '../../store/instant';
-import { getVisiblePanels } from '../../store/panelSelectors';
+import { getStagePanel } from '../../store/panelSelectors';
 import { branchTexts } from '../actions/branchTexts';
 import { CompareHeader, WhatChanged } from '../actions/CompareHeader';
-import { ExploreToolbar } from './ExploreToolbar';
-import { PanelGrid } from './Panels';
+import { Picture } from './Picture';
 
 /** The gap between the two branches, in pixels. */
 const GAP = 24;
@@ -23,7 +22,7 @@ const PROJECTOR_SCALE = 1.65;
 const MIN_SCALE = 0.76;
 
 /** Shows the current branch and another at the same time, with differences marked in both. */
-export default function CompareView({ layout }: { layout: PageLayout }) {
+export default function CompareView({ variant }: { variant: LayoutVariant }) {
   const translate = useTranslate();
   const { session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
@@ -32,23 +31,22 @@ export default function CompareView({ layout }: { layout: PageLayout }) {
   const instant = useOrreryState((state) => state.instant);
   // With less width than this, the branches are shown one at a time.
   const neededWidth = useOrreryState(
-    (state) =>
-      2 * Math.max(...getVisiblePanels(state).map(({ minHalfSize }) => minHalfSize.width)) + GAP,
+    (state) => 2 * (getStagePanel(state)?.minSize.width ?? 0) + GAP,
   );
-  const isCluster = useOrreryState(({ run }) => run?.input.scenario.cluster.kube != null);
   const [ref, size] = useSize<HTMLElement>();
   const [isOtherShown, setOtherShown] = useState(false);
-  const tab = useState<string | null>(null);
   const differingIds = useDifferingIds(instant, beside);
   const other = branches.list.find(({ name }) => name === beside?.name);
   if (beside === null || other === undefined) return null;
   const widthRatio = (size?.width ?? 0) / neededWidth;
   const hasBoth = widthRatio >= MIN_SCALE;
-  const isSmall = layout === 'projector' && widthRatio < PROJECTOR_SCALE;
-  const sharedProps = { layout, isHalf: hasBoth, usesDesktopScale: isSmall, tab, differingIds };
-  // On a phone the branches are stacked, so that the second is not hidden behind a tab.
-  const isStacked = !hasBoth && isCluster && layout === 'article';
-  const headerProps = { branches: branches.list, isTab: !hasBoth && !isStacked };
+  const isSmall = variant === 'projector' && widthRatio < PROJECTOR_SCALE;
+  const sharedProps = {
+    variant: isSmall ? 'study' : variant,
+    isHalf: hasBoth,
+    differingIds,
+  } as const;
+  const headerProps = { branches: branches.list, isTab: !hasBoth };
   const ownHeader = (
     <CompareHeader
       {...headerProps}
@@ -70,40 +68,28 @@ export default function CompareView({ layout }: { layout: PageLayout }) {
       onChoose={(name) => void session.compareWith(name)}
     />
   );
-  const ownSide = <PanelGrid {...sharedProps} instant={instant} side="own" />;
-  const otherSide = <PanelGrid {...sharedProps} instant={beside} side="other" />;
+  const ownSide = <Picture {...sharedProps} instant={instant} side="own" />;
+  const otherSide = <Picture {...sharedProps} instant={beside} side="other" />;
   return (
     <section
       ref={ref}
       className={hasBoth ? 'compare both' : 'compare'}
       aria-label={branchTexts[lang].sideBySide}
       style={{ '--waiting': JSON.stringify(translate('stage.loading')) } as CSSProperties}
-      data-split={hasBoth ? 'both' : isStacked ? 'stacked' : isOtherShown ? 'other' : 'own'}
+      data-split={hasBoth ? 'both' : isOtherShown ? 'other' : 'own'}
     >
       <WhatChanged beside={beside} differingIds={differingIds} />
-      {layout !== 'projector' && <ExploreToolbar layout={layout} />}
-      {isStacked ? (
-        <div>
-          {ownHeader}
-          {ownSide}
-          {otherHeader}
-          {otherSide}
-        </div>
-      ) : (
-        <>
-          <div className="compare-headers">
-            {ownHeader}
-            {otherHeader}
-          </div>
-          <div
-            className="compare-sides"
-            style={getScaledStyle(hasBoth ? Math.min(1, widthRatio) : 1)}
-          >
-            {(hasBoth || !isOtherShown) && ownSide}
-            {(hasBoth || isOtherShown) && otherSide}
-          </div>
-        </>
-      )}
+      <div className="compare-headers">
+        {ownHeader}
+        {otherHeader}
+      </div>
+      <div
+        className={isSmall ? 'compare-sides small' : 'compare-sides'}
+        style={getScaledStyle(hasBoth ? Math.min(1, widthRatio) : 1)}
+      >
+        {(hasBoth || !isOtherShown) && ownSide}
+        {(hasBoth || isOtherShown) && otherSide}
+      </div>
     </section>
   );
 }

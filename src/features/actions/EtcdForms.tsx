@@ -1,26 +1,19 @@
-import { getActionObstacle } from '../../store/actionSelectors';
-import '../../styles/actions.css';
+/** The forms for etcd in the Change menu. */
+
 import type { FormEvent } from 'react';
-import { useCallback, useId, useRef, useState } from 'react';
+import { useId, useState } from 'react';
 import { CLIENT_TIMEOUT_MICROS } from '../../actions/definition';
 import type { Action } from '../../actions/registry';
-import { Menu } from '../../components/Menu';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { useToolbar } from '../../hooks/useToolbar';
 import { VIEWER_CLIENT } from '../../sim/client/types';
 import { getAddedMembers } from '../../sim/etcd/metadata';
 import type { Consistency, RuleName } from '../../sim/etcd/types';
 import type { InvariantStatusView } from '../../sim/etcd/viewTypes';
-import { getVisiblePanels, shareSlot } from '../../store/panelSelectors';
+import { getActionObstacle } from '../../store/actionSelectors';
 import { getMajority, getMembers, getNextMemberName, getVoters } from '../../store/selectors';
 import type { State } from '../../store/store';
-import { changeView, select } from '../../store/store';
-import { ClusterMenu } from './ClusterMenu';
-import { ContextMenu } from './ContextMenu';
-import { LastActionStatus } from './LastActionStatus';
-import { SkipButtons } from './SkipButtons';
 import { actionBarTexts } from './texts';
-import { useTarget, useTargetMember } from './useTarget';
+import { useTargetMember } from './useTarget';
 import {
   MAX_KEY_CHARS,
   MemberSelect,
@@ -30,172 +23,12 @@ import {
   WriteForm,
 } from './WriteForm';
 
-type MenuName = 'member' | 'read' | 'members' | 'rules' | 'change' | 'break';
-
-/** The toolbar of actions that the user can perform on the cluster. */
-export default function ActionBar({ isPhone = false }: { isPhone?: boolean }) {
-  const { store } = useOrrery();
-  const labels = actionBarTexts[useOrreryState(({ view }) => view.lang)];
-  const proposing = useOrreryState(({ view }) => view.proposing);
-  const hasNodes = useOrreryState(({ run }) => run?.input.scenario.cluster.kube != null);
-  const isMemberSelected = useOrreryState(
-    ({ selection }) => selection?.kind === 'entity' && selection.id.startsWith('etcd/'),
-  );
-  const showsOnlyKubePanels = useOrreryState((state) =>
-    getVisiblePanels(state).every(({ name }) => name === 'network' || shareSlot(name, 'cluster')),
-  );
-  // Hide etcd's "Write" and "Rules" above Kubernetes panels, where they would seem to apply to
-  // those panels.
-  const showsEtcdMenus = !(hasNodes && showsOnlyKubePanels) || isMemberSelected || proposing;
-  const [openMenu, setOpenMenu] = useState<MenuName | null>(null);
-  const { ref, handlers, releaseFocus } = useToolbar();
-  const usedPointer = useRef(false);
-
-  const setProposing = useCallback(
-    (isOpen: boolean) => changeView(store, { proposing: isOpen }),
-    [store],
-  );
-  const getMenuProps = (name: MenuName) => ({
-    isOpen: openMenu === name && !proposing,
-    onOpen: (isOpen: boolean) => {
-      setOpenMenu((current) => (isOpen ? name : current === name ? null : current));
-      if (isOpen) setProposing(false);
-      // On a phone the console would cover the menu.
-      if (isOpen && isPhone) changeView(store, { consoleOpen: false });
-    },
-  });
-  /**
-   * After a menu closes, keyboard users return to its button; pointer users leave the toolbar so
-   * that the page's shortcuts work.
-   */
-  const createDoneHandler = (close: (isOpen: false) => void) => () => {
-    close(false);
-    if (usedPointer.current) releaseFocus();
-    else ref.current?.querySelector<HTMLElement>('details[open] > summary')?.focus();
-  };
-  const [readMenu, membersMenu] = [getMenuProps('read'), getMenuProps('members')];
-  return (
-    <div
-      className={hasNodes ? 'action-bar with-cluster-menus' : 'action-bar'}
-      data-acting
-      onPointerDownCapture={() => {
-        usedPointer.current = true;
-      }}
-      onKeyDownCapture={() => {
-        usedPointer.current = false;
-      }}
-    >
-      <div
-        ref={ref}
-        className="action-bar-tools"
-        role="toolbar"
-        aria-label={labels.toolbarLabel}
-        {...handlers}
-      >
-        {!hasNodes && <EntityTools {...getMenuProps('member')} />}
-        <span className="action-bar-spacer" />
-        {hasNodes && <SkipButtons />}
-        {showsEtcdMenus && (
-          <>
-            <Menu
-              label={labels.write}
-              title={labels.sendWrite}
-              isOpen={proposing}
-              onOpen={setProposing}
-            >
-              <WriteForm onDone={createDoneHandler(setProposing)} />
-            </Menu>
-            <Menu label={labels.read} title={labels.sendRead} {...readMenu}>
-              <ReadForm onDone={createDoneHandler(readMenu.onOpen)} />
-            </Menu>
-            <Menu label={labels.members} title={labels.members} {...membersMenu}>
-              <MembersMenu onDone={createDoneHandler(membersMenu.onOpen)} />
-            </Menu>
-            <Menu label={labels.rules} title={labels.rules} {...getMenuProps('rules')}>
-              <RulesMenu />
-            </Menu>
-          </>
-        )}
-        {hasNodes &&
-          (['change', 'break'] as const).map((menu) => {
-            const props = getMenuProps(menu);
-            return (
-              <ClusterMenu
-                key={menu}
-                menu={menu}
-                {...props}
-                onDone={createDoneHandler(props.onOpen)}
-              />
-            );
-          })}
-      </div>
-      <LastActionStatus />
-      <ContextMenu />
-    </div>
-  );
-}
-
-/** In a run without nodes: the target picker and the actions available for the target. */
-function EntityTools({ isOpen, onOpen }: { isOpen: boolean; onOpen: (isOpen: boolean) => void }) {
-  const { store, session } = useOrrery();
-  const lang = useOrreryState(({ view }) => view.lang);
-  const labels = actionBarTexts[lang];
-  const { target, tools, all } = useTarget();
-  const obstacle = useOrreryState(getActionObstacle);
-  if (target === null) return null;
-  const toolNames = new Set(tools.map(({ toolbarButton }) => toolbarButton.name));
-  return (
-    <>
-      <Menu
-        label={<b>{target.name}</b>}
-        title={labels.chooseTarget}
-        isOpen={isOpen}
-        onOpen={onOpen}
-      >
-        <ul className="menu-list" aria-label={labels.chooseTarget}>
-          {all.map(({ id, name }) => (
-            <li key={id}>
-              <button
-                type="button"
-                aria-pressed={id === target.id}
-                onClick={(event) => {
-                  // For keyboard users, return focus to the button that opened the list.
-                  if (event.detail === 0)
-                    event.currentTarget.closest('details')?.querySelector('summary')?.focus();
-                  select(store, { kind: 'entity', id });
-                  onOpen(false);
-                }}
-              >
-                {name}
-              </button>
-            </li>
-          ))}
-        </ul>
-      </Menu>
-      {tools.map(({ toolbarButton, action }) => {
-        const { name, replaces, disabledReason, tooltip, label } = toolbarButton;
-        const isDisabled = obstacle !== 'none' || disabledReason !== null;
-        const title =
-          obstacle !== 'none' ? labels.obstacle[obstacle] : (disabledReason ?? tooltip)[lang];
-        // A button that replaces another reuses its key, so it keeps the focus.
-        const isReplacement = replaces !== undefined && !toolNames.has(replaces);
-        return (
-          <button
-            key={isReplacement ? replaces : name}
-            type="button"
-            data-tool
-            data-action={name}
-            title={title}
-            aria-disabled={isDisabled}
-            onClick={() => !isDisabled && void session.act([action])}
-          >
-            {label[lang]}
-          </button>
-        );
-      })}
-    </>
-  );
-}
+export const ETCD_FORMS = {
+  write: WriteForm,
+  read: ReadForm,
+  members: MembersMenu,
+  rules: RulesMenu,
+};
 
 /**
  * Lists etcd's members, with buttons to add, promote and remove them one change at a time, as Raft

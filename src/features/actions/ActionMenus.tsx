@@ -1,13 +1,15 @@
-/** The menus "Change the cluster" and "Break something": first what to do, then to what. */
+/** The Change and Break menus: first what to do, then to what. */
 
 import './clusterMenu.css';
-import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
+import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import { Menu } from '../../components/Menu';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getActionObstacle } from '../../store/actionSelectors';
 import { changeView } from '../../store/store';
+import { ContextMenu } from './ContextMenu';
 import type { Choice } from './choice';
 import { listChoices } from './choices';
+import { ETCD_FORMS } from './EtcdForms';
 import {
   type ClusterMenuName,
   MENU_ITEMS,
@@ -16,59 +18,87 @@ import {
   type MenuItemName,
   menuTexts,
 } from './menuItems';
+import { SkipButtons } from './SkipButtons';
 import { actionBarTexts } from './texts';
-import { usePerformChoice } from './usePerformChoice';
 
 /** A longer list of targets has a filter. */
 const MAX_UNFILTERED_TARGETS = 12;
 const MAX_SHOWN_TARGETS = 50;
 
-interface ClusterMenuProps {
-  readonly menu: ClusterMenuName;
-  readonly isOpen: boolean;
-  readonly onOpen: (isOpen: boolean) => void;
-  readonly onDone: () => void;
+type FormName = keyof typeof ETCD_FORMS;
+type PageName = MenuItemName | FormName;
+
+const isForm = (name: string): name is FormName => name in ETCD_FORMS;
+
+export default function ActionMenus() {
+  return (
+    <>
+      <ActionMenu menu="change" />
+      <ActionMenu menu="break" />
+      <ContextMenu />
+    </>
+  );
 }
 
-export function ClusterMenu({ menu, isOpen, onOpen, onDone }: ClusterMenuProps) {
+function ActionMenu({ menu }: { readonly menu: ClusterMenuName }) {
+  const { store } = useOrrery();
   const label = menuTexts[useOrreryState(({ view }) => view.lang)][menu];
+  const isOpen = useOrreryState(
+    ({ view }) => (view.proposing ? 'change' : view.actionMenu) === menu,
+  );
+  function setOpen(opens: boolean): void {
+    if (opens !== isOpen) changeView(store, { actionMenu: opens ? menu : null, proposing: false });
+  }
+  function onDone(): void {
+    // The keyboard returns to the menu's button. After a click, Space must play instead.
+    document.querySelector('.menu:has(:focus-visible)')?.querySelector('summary')?.focus();
+    setOpen(false);
+  }
   return (
-    <Menu label={label} title={label} isOpen={isOpen} onOpen={onOpen}>
+    <Menu label={label} title={label} isOpen={isOpen} onOpen={setOpen}>
       <MenuSheet menu={menu} onDone={onDone} />
     </Menu>
   );
 }
 
-function MenuSheet({ menu, onDone }: Pick<ClusterMenuProps, 'menu' | 'onDone'>) {
+interface SheetProps {
+  readonly menu: ClusterMenuName;
+  readonly onDone: () => void;
+}
+
+function MenuSheet({ menu, onDone }: SheetProps) {
+  const isWriting = useOrreryState(({ view }) => view.proposing);
   const lang = useOrreryState(({ view }) => view.lang);
   const objects = useOrreryState(({ instant }) => instant.objects);
   const obstacle = useOrreryState(getActionObstacle);
-  const perform = usePerformChoice();
-  const [openItem, setOpenItem] = useState<MenuItemName | null>(null);
+  const { session } = useOrrery();
+  const [openItem, setOpenItem] = useState<PageName | null>(isWriting ? 'write' : null);
   const root = useRef<HTMLDivElement>(null);
-  const lastItem = useRef<MenuItemName | null>(null);
+  const lastItem = useRef<PageName | null>(null);
   const choices = obstacle === 'none' ? listChoices(objects) : [];
+  const Form = openItem !== null && isForm(openItem) ? ETCD_FORMS[openItem] : null;
 
   useEffect(() => {
     const selector =
-      openItem === null ? `[data-item="${lastItem.current}"]` : ':is(input, [data-action])';
+      openItem === null ? `[data-item="${lastItem.current}"]` : ':is(input, [data-action], .btn)';
     root.current?.querySelector<HTMLElement>(selector)?.focus();
     lastItem.current = openItem;
   }, [openItem]);
 
-  function showItem(item: MenuItemName | null): void {
+  function showItem(item: PageName | null): void {
     // The focused button is about to be removed, and the menu closes if it loses the focus.
     root.current?.focus();
     setOpenItem(item);
   }
   function choose(choice: Choice): void {
     onDone();
-    perform(choice);
+    void session.act(choice.actions);
   }
   function onKeyDown(event: KeyboardEvent): void {
     const { key, target } = event;
     if (!(target instanceof HTMLElement)) return;
-    const isInField = target.matches('input');
+    const isInField = target.matches('input, select');
+    if (isWriting || (key === 'ArrowDown' && Form !== null)) return;
     if (openItem !== null && (key === 'Escape' || (key === 'ArrowLeft' && !isInField)))
       showItem(null);
     else if (key === 'ArrowDown' && isInField)
@@ -89,7 +119,7 @@ function MenuSheet({ menu, onDone }: Pick<ClusterMenuProps, 'menu' | 'onDone'>) 
       tabIndex={-1}
       onKeyDown={onKeyDown}
     >
-      {obstacle !== 'none' && (
+      {obstacle !== 'none' && Form === null && (
         <p className="hint-text">{actionBarTexts[lang].obstacle[obstacle]}</p>
       )}
       {openItem === null ? (
@@ -101,12 +131,24 @@ function MenuSheet({ menu, onDone }: Pick<ClusterMenuProps, 'menu' | 'onDone'>) 
           onDone={onDone}
         />
       ) : (
-        <TargetList
-          item={MENU_ITEMS[openItem]}
-          choices={choices.filter(({ item }) => item === openItem)}
-          onBack={() => showItem(null)}
-          onChoose={choose}
-        />
+        <>
+          <button
+            type="button"
+            className="cluster-menu-back"
+            title={menuTexts[lang].back}
+            onClick={() => showItem(null)}
+          >
+            {isForm(openItem) ? actionBarTexts[lang][openItem] : MENU_ITEMS[openItem][lang]}
+          </button>
+          {Form && <Form onDone={onDone} />}
+          {!isForm(openItem) && (
+            <TargetList
+              item={MENU_ITEMS[openItem]}
+              choices={choices.filter(({ item }) => item === openItem)}
+              onChoose={choose}
+            />
+          )}
+        </>
       )}
     </div>
   );
@@ -124,10 +166,10 @@ function ItemList({
   onShow,
   onChoose,
   onDone,
-}: ListProps &
-  Pick<ClusterMenuProps, 'menu' | 'onDone'> & { readonly onShow: (item: MenuItemName) => void }) {
+}: ListProps & SheetProps & { readonly onShow: (item: PageName) => void }) {
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
+  const cluster = useOrreryState(({ run }) => run?.input.scenario.cluster);
   const renderItem = (name: MenuItemName) => {
     const item: MenuItem = MENU_ITEMS[name];
     const [first, second] = choices.filter((choice) => choice.item === name);
@@ -147,28 +189,42 @@ function ItemList({
       </li>
     );
   };
-  const renderDialogItem = (kind: 'apply' | 'export') => (
+  const renderViewItem = (kind: 'apply' | 'export' | 'draw') => (
     <li key={kind}>
       <button
         type="button"
         data-item={kind}
-        aria-haspopup="dialog"
         onClick={() => {
           onDone();
-          changeView(store, { manifests: { kind } });
+          changeView(
+            store,
+            kind === 'draw' ? { cutting: { tool: 'line', group: [] } } : { manifests: { kind } },
+          );
         }}
       >
         {menuTexts[lang][kind]}
       </button>
     </li>
   );
+  const renderFormItem = (name: FormName) => (
+    <li key={name}>
+      <button type="button" data-item={name} aria-haspopup onClick={() => onShow(name)}>
+        {actionBarTexts[lang][name]}
+      </button>
+    </li>
+  );
+  const fixedRows: Readonly<Record<string, readonly ReactNode[]>> = {
+    etcd: cluster?.lab ? [] : Object.keys(ETCD_FORMS).filter(isForm).map(renderFormItem),
+    more: cluster?.kube ? [renderViewItem('apply'), renderViewItem('export')] : [],
+    network: [renderViewItem('draw')],
+  };
   const names = Object.keys(MENU_ITEMS) as MenuItemName[];
   return (
     <div className="cluster-menu-sections">
       {Object.entries(MENU_SECTIONS).map(([section, title]) => {
         if (title.menu !== menu) return null;
         const rows = [
-          ...(section === 'more' ? (['apply', 'export'] as const).map(renderDialogItem) : []),
+          ...(fixedRows[section] ?? []),
           ...names.filter((name) => MENU_ITEMS[name].section === section).flatMap(renderItem),
         ];
         return (
@@ -182,16 +238,16 @@ function ItemList({
           )
         );
       })}
+      {menu === 'change' && cluster?.kube && (
+        <div className="menu-list">
+          <SkipButtons onSkip={onDone} />
+        </div>
+      )}
     </div>
   );
 }
 
-function TargetList({
-  item,
-  choices,
-  onBack,
-  onChoose,
-}: ListProps & { readonly item: MenuItem; readonly onBack: () => void }) {
+function TargetList({ item, choices, onChoose }: ListProps & { readonly item: MenuItem }) {
   const lang = useOrreryState(({ view }) => view.lang);
   const labels = menuTexts[lang];
   const [filter, setFilter] = useState('');
@@ -201,9 +257,6 @@ function TargetList({
   );
   return (
     <>
-      <button type="button" className="cluster-menu-back" title={labels.back} onClick={onBack}>
-        {item[lang]}
-      </button>
       {(choices.length > MAX_UNFILTERED_TARGETS || filter !== '') && (
         <input
           type="search"

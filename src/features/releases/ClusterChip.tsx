@@ -1,0 +1,41 @@
+/** The chip beside a run's title, which names the cluster and changes it. */
+
+import { useState } from 'react';
+import { Dropdown, MenuButton } from '../../components/Dropdown';
+import { lazyComponent } from '../../hooks/lazyModule';
+import { useOrreryState } from '../../hooks/useOrrery';
+import { getRunCluster } from '../../scenario/runCluster';
+import { getCurrentBranch } from '../../store/branches';
+import { listRunReleases } from './runReleases';
+import { releaseTexts } from './texts';
+
+const LabSettings = lazyComponent(() => import('../../views/consistency/LabSettings'));
+const ReleaseDialog = lazyComponent(() => import('./ReleaseDialog'));
+
+export function ClusterChip() {
+  const texts = releaseTexts[useOrreryState(({ view }) => view.lang)];
+  const [isComparing, setComparing] = useState(false);
+  const scenario = useOrreryState(({ run }) => run?.input.scenario);
+  const actions = useOrreryState(({ branches }) => getCurrentBranch(branches).actions);
+  if (scenario === undefined) return null;
+  const releases = listRunReleases(getRunCluster(scenario, actions));
+  const [release] = releases;
+  const label = release
+    ? `${release.program === 'etcd' ? 'etcd ' : 'v'}${release.version.split('.', 2).join('.')}`
+    : texts.stores(scenario.cluster.lab?.lanes.length ?? 0);
+  return (
+    <>
+      <Dropdown className="menu-chip" label={label} title={texts.cluster}>
+        {!release && <LabSettings />}
+        {release && (
+          <div className="menu-list">
+            <MenuButton aria-haspopup="dialog" onClick={() => setComparing(true)}>
+              {texts.compare}
+            </MenuButton>
+          </div>
+        )}
+      </Dropdown>
+      {isComparing && <ReleaseDialog releases={releases} onClose={() => setComparing(false)} />}
+    </>
+  );
+}

@@ -1,0 +1,146 @@
+/** The Terminal, Activity and Inspect tabs: beside the stage, or as a sheet below it. */
+
+import './dock.css';
+import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react';
+import { lazyComponent } from '../../hooks/lazyModule';
+import { RenderSlotContext, useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { getDockTab } from '../../store/actionSelectors';
+import { changeView } from '../../store/store';
+import { DOCK_TABS, type DockTab } from '../../store/view';
+import Terminal from '../console/Terminal';
+import { Inspector } from '../inspector/Inspector';
+import { MaximizeButton, WidthHandle } from './DockHandles';
+import { ViewButton } from './Header';
+import { useWorkspaceTexts } from './texts';
+import { useTypeToTerminal } from './useTypeToTerminal';
+
+const Activity = lazyComponent(() => import('../timeline/Activity'));
+const ChainRow = lazyComponent(() => import('../inspector/ChainRow'));
+
+/** In pixels. A lab's terminal has 80 columns, which kubectl's tables need. */
+const WIDTHS = { min: 300, run: 420, lab: 660 };
+/** What each of those leaves to the stage, at least. */
+const STAGE_WIDTHS = { min: 480, run: 720, lab: 640 };
+
+interface DockProps {
+  readonly task: ReactNode;
+  readonly isSheet: boolean;
+  readonly isReady: boolean;
+  readonly frameWidth: number;
+}
+
+export function Dock({ task, isSheet, isReady, frameWidth }: DockProps) {
+  const { store, labRules } = useOrrery();
+  const texts = useWorkspaceTexts();
+  const id = useId();
+  const tab = useOrreryState(getDockTab);
+  const isHidden = useOrreryState(({ view }) => view.maximized);
+  const hasChain = useOrreryState(({ chain }) => chain !== null);
+  const marksOpen = useOrreryState(({ view }) => view.marksOpen);
+  const [draggedWidth, setDraggedWidth] = useState<number | null>(null);
+  const [isFull, setFull] = useState(false);
+  const terminal = useRef<HTMLDivElement>(null);
+  useTypeToTerminal(terminal);
+  useEffect(() => {
+    if (marksOpen) changeView(store, { dock: 'activity', maximized: false });
+  }, [store, marksOpen]);
+  // The prompt must be visible before it takes a line and the focus.
+  useEffect(
+    () =>
+      store.subscribe(({ view }, before) => {
+        if (view.consoleLine !== null && before.view.consoleLine === null)
+          changeView(store, { dock: 'terminal', maximized: false });
+      }),
+    [store],
+  );
+
+  const kind = labRules === undefined ? 'run' : 'lab';
+  const maxWidth = frameWidth - STAGE_WIDTHS.min;
+  const wantedWidth = draggedWidth ?? Math.min(WIDTHS[kind], frameWidth - STAGE_WIDTHS[kind]);
+  const width = Math.max(WIDTHS.min, Math.min(wantedWidth, maxWidth));
+  const getPanelProps = (name: DockTab) => ({
+    id: `${id}-${name}`,
+    role: 'tabpanel',
+    'aria-label': texts.tabs[name],
+    hidden: name !== tab,
+  });
+  return (
+    <>
+      {isHidden && (
+        <ViewButton
+          className="quiet workspace-dock-show"
+          aria-label={texts.showDock}
+          title={texts.showDock}
+          changes={{ maximized: false }}
+        >
+          {isSheet ? '▴' : '‹'}
+        </ViewButton>
+      )}
+      <section
+        className={`workspace-dock ${isFull ? 'full' : ''}`}
+        aria-label={texts.dock}
+        hidden={isHidden}
+        data-tab={tab}
+        data-sheet={isSheet ? (isFull ? 'full' : 'low') : undefined}
+        style={isSheet || isFull ? undefined : { width }}
+      >
+        <div className="workspace-task">{task}</div>
+        <div className="workspace-tabs">
+          <Tabs id={id} current={tab} />
+          <MaximizeButton isFull={isFull} onChange={setFull} />
+        </div>
+        {/* The terminal stays mounted, so that it keeps a half-typed line. */}
+        <div ref={terminal} {...getPanelProps('terminal')}>
+          {isReady && <Terminal />}
+        </div>
+        <div {...getPanelProps('activity')}>{isReady && tab === 'activity' && <Activity />}</div>
+        <div {...getPanelProps('inspect')}>
+          {isReady && tab === 'inspect' && (
+            <RenderSlotContext value="inspector">
+              {hasChain && <ChainRow />}
+              <Inspector form="column" isVisible />
+            </RenderSlotContext>
+          )}
+        </div>
+        {!isSheet && !isFull && (
+          <WidthHandle width={width} min={WIDTHS.min} max={maxWidth} onChange={setDraggedWidth} />
+        )}
+      </section>
+    </>
+  );
+}
+
+function Tabs({ id, current }: { readonly id: string; readonly current: DockTab }) {
+  const { store } = useOrrery();
+  const texts = useWorkspaceTexts();
+  function onKeyDown(event: KeyboardEvent): void {
+    const index = DOCK_TABS.indexOf(current);
+    const next = { ArrowLeft: index - 1, ArrowRight: index + 1, Home: 0, End: -1 }[event.key];
+    if (next === undefined) return;
+    event.preventDefault();
+    const button = [...event.currentTarget.querySelectorAll('button')].at(next % DOCK_TABS.length);
+    button?.focus();
+    button?.click();
+  }
+  return (
+    <div role="tablist" aria-label={texts.dock} onKeyDown={onKeyDown}>
+      {DOCK_TABS.map((dock) => (
+        <button
+          key={dock}
+          type="button"
+          role="tab"
+          aria-selected={dock === current}
+          aria-controls={`${id}-${dock}`}
+          tabIndex={dock === current ? 0 : -1}
+          onClick={({ detail, currentTarget }) => {
+            // After a pointer's click, Space and the arrows still control the run.
+            if (detail > 0) currentTarget.blur();
+            changeView(store, { dock, marksOpen: false });
+          }}
+        >
+          {texts.tabs[dock]}
+        </button>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,156 @@
+/** The header of runs, lessons and labs. */
+
+import './header.css';
+import type { ReactNode } from 'react';
+import { Dropdown, MenuButton, MenuGroup } from '../../components/Dropdown';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useTranslate } from '../../hooks/useTexts';
+import type { Theme } from '../../protocols/theme';
+import { changeView } from '../../store/store';
+import { getOtherLang, THEMES, togglePresenting, type View } from '../../store/view';
+import { openSpeakerWindow } from '../classroom/speakerWindow';
+import { EditButton } from '../share/EditButton';
+import { useWorkspaceTexts } from './texts';
+
+interface HeaderProps {
+  readonly title: ReactNode;
+  /** A page between the home page and this one. */
+  readonly back?: { readonly href: string; readonly text: string } | undefined;
+  /** The page's own entries of the More menu. */
+  readonly more?: ReactNode;
+  /** Replaces the Share button. */
+  readonly share?: ReactNode;
+  /** Follows the title. */
+  readonly children?: ReactNode;
+}
+
+export function Header({ title, back, more, share, children }: HeaderProps) {
+  const texts = useWorkspaceTexts();
+  const translate = useTranslate();
+  const lang = getOtherLang(useOrreryState(({ view }) => view.lang));
+  const hasRun = useOrreryState(({ place }) => 'route' in place);
+  const langButton = (
+    <ViewButton className="quiet" lang={lang} changes={{ lang }}>
+      {texts.otherLang}
+    </ViewButton>
+  );
+  const shareButton =
+    share === undefined && hasRun ? (
+      <ViewButton className="btn" aria-haspopup="dialog" changes={{ shareOpen: true }}>
+        {translate('bar.share')}
+      </ViewButton>
+    ) : (
+      share
+    );
+  return (
+    <header className="header">
+      <a className="header-home" href="#/" aria-label={`Orrery: ${translate('bar.gallery')}`}>
+        <svg viewBox="0 0 24 24" aria-hidden="true">
+          <circle cx="12" cy="12" r="10" />
+          <ellipse cx="12" cy="12" rx="11" ry="4.5" transform="rotate(-30 12 12)" />
+          <circle cx="12" cy="12" r="3" />
+        </svg>
+        <span>Orrery</span>
+      </a>
+      {back && (
+        <a className="quiet header-back" href={back.href}>
+          {back.text}
+        </a>
+      )}
+      {title && <h1>{title}</h1>}
+      {children}
+      <ViewButton
+        className="quiet header-search"
+        aria-haspopup="dialog"
+        aria-label={texts.search}
+        title={translate('bar.find')}
+        changes={{ paletteOpen: true }}
+      >
+        <svg className="line-icon" viewBox="0 0 16 16" aria-hidden="true">
+          <circle cx="7" cy="7" r="5" />
+          <path d="m11 11 4 4" />
+        </svg>
+        <span>{texts.search}</span>
+        <span aria-hidden="true">/</span>
+      </ViewButton>
+      <div className="wide-only">{langButton}</div>
+      <Dropdown className="header-more" label={texts.more} title={texts.more}>
+        {more && <div className="menu-list">{more}</div>}
+        <div>
+          <div className="menu-list phone-only">
+            {shareButton}
+            {langButton}
+          </div>
+          <DisplayGroup />
+          {hasRun && <TeachGroup />}
+        </div>
+      </Dropdown>
+      <div className="wide-only">{shareButton}</div>
+    </header>
+  );
+}
+
+type ViewButtonProps = Parameters<typeof MenuButton>[0] & { readonly changes: Partial<View> };
+
+/** Changes the view, and closes the menu that it is in. */
+export function ViewButton({ changes, ...props }: ViewButtonProps) {
+  const { store } = useOrrery();
+  return <MenuButton {...props} onClick={() => changeView(store, changes)} />;
+}
+
+function DisplayGroup() {
+  const { store } = useOrrery();
+  const texts = useWorkspaceTexts();
+  const translate = useTranslate();
+  const view = useOrreryState((state) => state.view);
+  return (
+    <MenuGroup title={texts.display}>
+      {(['bothLanguages', 'reducedMotion'] as const).map((setting) => (
+        <label key={setting}>
+          {texts[setting]}
+          <input
+            type="checkbox"
+            checked={view[setting]}
+            onChange={({ target }) => changeView(store, { [setting]: target.checked })}
+          />
+        </label>
+      ))}
+      <label>
+        {texts.theme}
+        <select
+          value={view.theme}
+          onChange={({ target }) => changeView(store, { theme: target.value as Theme })}
+        >
+          {THEMES.map((theme) => (
+            <option key={theme} value={theme}>
+              {texts.themes[theme]}
+            </option>
+          ))}
+        </select>
+      </label>
+      <ViewButton changes={{ keysOpen: true }}>{translate('bar.keys')}</ViewButton>
+    </MenuGroup>
+  );
+}
+
+function TeachGroup() {
+  const { store } = useOrrery();
+  const texts = useWorkspaceTexts();
+  const view = useOrreryState((state) => state.view);
+  return (
+    <MenuGroup title={texts.teach}>
+      <ViewButton changes={togglePresenting(view)}>
+        {view.presenting === null ? texts.present : texts.stopPresenting}
+      </ViewButton>
+      {view.role === 'own' && (
+        <>
+          <MenuButton onClick={() => openSpeakerWindow(store)}>{texts.speaker}</MenuButton>
+          <ViewButton changes={{ classroom: 'class' }}>{texts.class}</ViewButton>
+        </>
+      )}
+      <ViewButton changes={{ qrOpen: true }}>{texts.qr}</ViewButton>
+      <ViewButton changes={{ shareOpen: 'print' }}>{texts.handout}</ViewButton>
+      <EditButton className="quiet" />
+    </MenuGroup>
+  );
+}

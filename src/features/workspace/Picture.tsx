@@ -1,0 +1,97 @@
+/** Draws the stage's panel in the whole of its box. */
+
+import './workspace.css';
+import { Component, type ReactNode, useCallback } from 'react';
+import { useLazyLoad } from '../../hooks/lazyModule';
+import { useOrreryState } from '../../hooks/useOrrery';
+import { useSize } from '../../hooks/useSize';
+import { MapInsideContext, type PanelProps } from '../../hooks/viewProps';
+import { findPanel, type PanelName } from '../../scenario/panels';
+import { getOpenMapPanel, getStagePanel } from '../../store/panelSelectors';
+import { getLoadedPanel, loadPanelComponent } from '../../views/panelCache';
+import { PANEL_LOADERS } from '../../views/panelLoaders';
+import { useWorkspaceTexts } from './texts';
+
+const SINGLE_BRANCH = { side: 'own', isHalf: false, differingIds: new Set<string>() } as const;
+
+interface PictureProps extends Partial<Omit<PanelProps, 'size'>> {
+  readonly variant: PanelProps['variant'];
+  /** Shows a component's panel without the map around it. */
+  readonly isBare?: boolean;
+}
+
+export function Picture({ isBare = false, ...rest }: PictureProps) {
+  const instant = useOrreryState((state) => state.instant);
+  const name = useOrreryState((state) => getStagePanel(state)?.name);
+  const isInMap = useOrreryState((state) => !isBare && getOpenMapPanel(state) !== null);
+  if (name === undefined) return null;
+  const props = { ...SINGLE_BRANCH, instant, ...rest };
+  const outerName = isInMap ? 'cluster' : name;
+  const inside = isInMap && <PanelFrame key={name} {...props} name={name} />;
+  return (
+    <MapInsideContext value={isBare ? null : inside}>
+      <PanelFrame key={outerName} {...props} name={outerName} />
+    </MapInsideContext>
+  );
+}
+
+type NamedPanelProps = PanelProps & { readonly name: PanelName };
+
+/** Measures a panel's box. What does not fit scrolls inside it. */
+function PanelFrame(props: Omit<NamedPanelProps, 'size'>) {
+  const { name, side } = props;
+  const [ref, size] = useSize<HTMLDivElement>();
+  const panel = findPanel(name);
+  return (
+    <div
+      ref={panel?.isScrollable ? ref : null}
+      className={`panel-frame ${panel?.isScrollable ? 'long' : ''}`}
+      data-main={name}
+    >
+      <div
+        ref={panel?.isScrollable ? null : ref}
+        className="panel-space"
+        style={panel?.isScrollable ? undefined : { minHeight: panel?.minSize.height }}
+        data-panel={name}
+        data-side={side}
+        data-width={size?.width}
+      >
+        <PanelErrorBoundary>{size && <LazyPanel {...props} size={size} />}</PanelErrorBoundary>
+      </div>
+    </div>
+  );
+}
+
+function LazyPanel({ name, ...props }: NamedPanelProps) {
+  const Panel = getLoadedPanel(PANEL_LOADERS[name]);
+  const load = useCallback(() => loadPanelComponent(PANEL_LOADERS[name]), [name]);
+  const failure = useLazyLoad(Panel !== null, load);
+  if (failure !== null) throw failure;
+  return Panel && <Panel {...props} />;
+}
+
+/** A panel that crashes leaves the rest of the page working. */
+class PanelErrorBoundary extends Component<{ readonly children: ReactNode }> {
+  override state = { hasFailed: false };
+
+  static getDerivedStateFromError(): { hasFailed: boolean } {
+    return { hasFailed: true };
+  }
+
+  override render(): ReactNode {
+    if (!this.state.hasFailed) return this.props.children;
+    return <PanelError onRetry={() => this.setState({ hasFailed: false })} />;
+  }
+}
+
+function PanelError({ onRetry }: { onRetry: () => void }) {
+  const texts = useWorkspaceTexts();
+  return (
+    <div className="panel-failed" role="alert">
+      <p>{texts.panelFailed}</p>
+      <button type="button" className="btn" onClick={onRetry}>
+        {texts.retry}
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,87 @@
+/** The page of a Kubernetes, Raft or CAP run. */
+
+import { lazyComponent } from '../../hooks/lazyModule';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useTranslate } from '../../hooks/useTexts';
+import { BUILDER_PAGE } from '../../store/appLocation';
+import { hasScenes } from '../../store/lessonSteps';
+import { getSecondLang } from '../../store/view';
+import { Narration } from '../lesson/Narration';
+import { Notice } from '../notices/Notice';
+import { goToPreviousPage, isSearchResult } from '../playback/lessonSteps';
+import { switchToLesson } from '../playback/switchMode';
+import { ClusterChip } from '../releases/ClusterChip';
+import { Header } from './Header';
+import { RunMenu } from './RunMenu';
+import { Workspace } from './Workspace';
+
+const ScenarioWarnings = lazyComponent(() => import('../notices/ScenarioWarnings'));
+const Challenge = lazyComponent(() => import('../lesson/Challenge'));
+
+export default function RunPage() {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const title = useOrreryState(({ run }) => run?.input.scenario.title);
+  const otherLang = useOrreryState(({ view }) => getSecondLang(view, title));
+  const isCustom = useOrreryState(({ place }) => 'route' in place && place.route.kind === 'custom');
+  const isDraft = useOrreryState(({ view }) => isCustom && view.built === view.source);
+  const isChallenge = useOrreryState(
+    ({ place, run }) =>
+      place.page === 'stage' && place.fromLessonStep === (run?.input.scenario.lesson.length ?? -1),
+  );
+  return (
+    <div className="run-page">
+      <Header
+        title={
+          title && (
+            <>
+              {title[lang]}{' '}
+              {otherLang !== null && (
+                <span lang={otherLang} className="other">
+                  {title[otherLang]}
+                </span>
+              )}
+            </>
+          )
+        }
+        back={isDraft ? { href: BUILDER_PAGE.link, text: BUILDER_PAGE.title[lang] } : undefined}
+        more={<RunMenu />}
+      >
+        <ClusterChip />
+        <ReturnButton />
+      </Header>
+      <Workspace
+        task={
+          <>
+            {isChallenge && <Challenge />}
+            <Narration />
+          </>
+        }
+        notices={
+          <>
+            <Notice />
+            {isCustom && <ScenarioWarnings />}
+          </>
+        }
+      />
+    </div>
+  );
+}
+
+/** Leads to the run's lesson, or from a search result to where the search started. */
+function ReturnButton() {
+  const translate = useTranslate();
+  const { store, session } = useOrrery();
+  const isFound = useOrreryState(isSearchResult);
+  const hasLesson = useOrreryState(({ run }) => run !== null && hasScenes(run.input.scenario));
+  if (!isFound && !hasLesson) return null;
+  return (
+    <button
+      type="button"
+      className="quiet"
+      onClick={() => (isFound ? goToPreviousPage(store) : void switchToLesson(store, session))}
+    >
+      <span aria-hidden="true">‹&nbsp;</span>
+      {translate(isFound ? 'bar.back' : 'bar.lesson')}
+    </button>
+  );
+}

@@ -1,0 +1,166 @@
+/** The frame of every run and lab: a stage, a transport bar and a dock. */
+
+import '../../styles/actions.css';
+import '../notices/notices.css';
+import './workspace.css';
+import type { ReactNode } from 'react';
+import { lazyComponent } from '../../hooks/lazyModule';
+import { chooseVariant } from '../../hooks/pageLayout';
+import { RenderSlotContext, useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useSize } from '../../hooks/useSize';
+import { useTranslate } from '../../hooks/useTexts';
+import type { LayoutVariant } from '../../scenario/panel';
+import { getStagePanel, listSwitchPanels, showMainPanel } from '../../store/panelSelectors';
+import StepSentence from '../steps/StepSentence';
+import Transport from '../timeline/Transport';
+import { Dock } from './Dock';
+import { Picture } from './Picture';
+import { useWorkspaceTexts } from './texts';
+
+// Viewing comes before acting, so the action definitions load after the first picture.
+const ActionMenus = lazyComponent(() => import('../actions/ActionMenus'));
+const BranchChip = lazyComponent(() => import('../actions/BranchChip'));
+const UndoButton = lazyComponent(async () => ({
+  default: (await import('../actions/BranchChip')).UndoButton,
+}));
+const FollowView = lazyComponent(() => import('../follow/FollowView'));
+const CompareView = lazyComponent(() => import('./CompareView'));
+const RunFailure = lazyComponent(() => import('./RunFailure'));
+const RunNotices = lazyComponent(() => import('./RunNotices'));
+
+/** In a narrower box, the dock is a sheet below the stage. */
+const MIN_SIDE_DOCK_WIDTH = 900;
+/** In a lower box, the stage takes all of the height and the sheet is scrolled to. */
+const MIN_SHEET_HEIGHT = 520;
+
+interface WorkspaceProps {
+  /** Stays above the dock's tabs. */
+  readonly task?: ReactNode;
+  /** Replaces the Change and Break menus. */
+  readonly menus?: ReactNode;
+  /** Lies over the picture. */
+  readonly notices?: ReactNode;
+  /** The map's components do not open. */
+  readonly isBare?: boolean;
+  /** The page around the workspace has the main landmark and the targets of the skip links. */
+  readonly isNested?: boolean;
+  /** Leaves out the dock and the menus; `min` also the sentence, and `none` the transport too. */
+  readonly compact?: 'full' | 'min' | 'none';
+  readonly transportEnd?: ReactNode;
+}
+
+/** Fills a flex container, and is laid out by its own size. */
+export function Workspace(props: WorkspaceProps) {
+  const { task, menus = <ActionMenus />, notices, isBare = false, isNested, compact } = props;
+  const translate = useTranslate();
+  const { labRules } = useOrrery();
+  const [ref, size] = useSize<HTMLDivElement>();
+  const { width, height } = size ?? { width: window.innerWidth, height: window.innerHeight };
+  const variant = useOrreryState(({ view }) => chooseVariant(width, view.theme));
+  const isMaximized = useOrreryState(({ view }) => view.maximized);
+  const isReady = useOrreryState(
+    ({ run, instant }) => run !== null && instant.at >= (labRules?.start ?? 0),
+  );
+  const isSheet = width < MIN_SIDE_DOCK_WIDTH;
+  const Main = isNested ? 'div' : 'main';
+  return (
+    <RenderSlotContext value="page">
+      <Main
+        ref={ref}
+        className={`page workspace ${variant} ${isMaximized ? 'maximized' : ''}`}
+        data-dock={!isSheet ? 'side' : height < MIN_SHEET_HEIGHT ? 'below' : 'sheet'}
+      >
+        <div className="stage-column">
+          {(compact ?? 'full') === 'full' && (
+            <div className="stage-band">
+              <div className="stage-sentence">{isReady && <StepSentence />}</div>
+              {isReady && !compact && menus}
+              {isReady && !compact && !isBare && <PanelSwitch />}
+            </div>
+          )}
+          <section
+            className="stage-picture"
+            aria-label={translate('stage.label')}
+            {...(!isNested && { id: 'stage', tabIndex: -1 })}
+          >
+            <StageNotices>{notices}</StageNotices>
+            {isReady ? (
+              // The picture redraws every frame, while the rest of the page may take turns.
+              <RenderSlotContext value={null}>
+                <StageContent variant={variant} isBare={isBare} />
+              </RenderSlotContext>
+            ) : (
+              <p className="stage-loading" role="status">
+                {translate('stage.loading')}
+              </p>
+            )}
+          </section>
+          {compact !== 'none' && (
+            <div className="stage-transport">
+              {isReady && (
+                <Transport
+                  branch={!compact && !labRules && <BranchChip />}
+                  undo={!compact && <UndoButton fallback={<i className="quiet" />} />}
+                />
+              )}
+              {props.transportEnd}
+            </div>
+          )}
+        </div>
+        {!compact && <Dock task={task} isSheet={isSheet} isReady={isReady} frameWidth={width} />}
+      </Main>
+    </RenderSlotContext>
+  );
+}
+
+function StageContent({ variant, isBare }: { variant: LayoutVariant; isBare: boolean }) {
+  const isSplit = useOrreryState(({ comparedBranch }) => comparedBranch !== null);
+  const followed = useOrreryState(({ view }) => view.followed);
+  const picture = <Picture variant={variant} isBare={isBare} />;
+  if (isSplit) return <CompareView variant={variant} fallback={picture} />;
+  return followed === '' ? picture : <FollowView key={followed} id={followed} layout={variant} />;
+}
+
+function StageNotices({ children }: { readonly children: ReactNode }) {
+  const hasFailed = useOrreryState(
+    ({ playback, instant }) => playback.state === 'broken' || instant.failure?.excess === null,
+  );
+  const hasRunNotice = useOrreryState(
+    ({ playback, instant, restartedAt }) =>
+      instant.failure?.excess != null ||
+      restartedAt !== null ||
+      (playback.state === 'seeking' && playback.ahead !== undefined),
+  );
+  return (
+    <div className="notices">
+      {children}
+      {hasFailed && <RunFailure />}
+      {hasRunNotice && <RunNotices />}
+    </div>
+  );
+}
+
+function PanelSwitch() {
+  const { store } = useOrrery();
+  const texts = useWorkspaceTexts();
+  const view = useOrreryState((state) => state.view);
+  const place = useOrreryState((state) => state.place);
+  const run = useOrreryState((state) => state.run);
+  const panels = listSwitchPanels({ place, run, view });
+  const shown = getStagePanel({ place, run, view });
+  if (panels.length < 2) return null;
+  return (
+    <fieldset className="stage-switch" aria-label={texts.views}>
+      {panels.map((panel) => (
+        <button
+          key={panel.name}
+          type="button"
+          aria-pressed={panel === shown}
+          onClick={() => panel === shown || showMainPanel(store, panel.name)}
+        >
+          {panel.title[view.lang]}
+        </button>
+      ))}
+    </fieldset>
+  );
+}

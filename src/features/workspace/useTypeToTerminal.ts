@@ -1,0 +1,33 @@
+import { type RefObject, useEffect } from 'react';
+import { flushSync } from 'react-dom';
+import { isHandledByElement, toLatinKey } from '../../hooks/keymap';
+import { useOrrery } from '../../hooks/useOrrery';
+import { changeView } from '../../store/store';
+
+/** A presenter's keys: black screen, lesson, present, QR code and speaker view. */
+const PRESENTER_LETTERS = /[bepqs]/i;
+
+/** Sends a letter that no field takes to the terminal's prompt, so that it fires no shortcut. */
+export function useTypeToTerminal(terminal: RefObject<HTMLElement | null>): void {
+  const { store, containerRef } = useOrrery();
+  useEffect(() => {
+    function onKeyDown(event: KeyboardEvent): void {
+      if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
+      const target = event.target instanceof Element ? event.target : null;
+      if (containerRef && !containerRef.current?.contains(target)) return;
+      const { view } = store.getState();
+      const letter = toLatinKey(event);
+      if (!view.letterKeys || !/^[a-z]$/i.test(letter) || isHandledByElement(target, event)) return;
+      if (view.presenting !== null && PRESENTER_LETTERS.test(letter)) return;
+      // The shortcuts listen on the window, which comes next.
+      event.stopPropagation();
+      const prompt = terminal.current?.querySelector('textarea');
+      if (prompt == null) return;
+      flushSync(() => changeView(store, { dock: 'terminal', maximized: false }));
+      // The browser types the letter into whatever has the focus after this event.
+      prompt.focus();
+    }
+    document.addEventListener('keydown', onKeyDown);
+    return () => document.removeEventListener('keydown', onKeyDown);
+  }, [store, containerRef, terminal]);
+}

@@ -1,0 +1,26 @@
+/** Operates the workspace's header, menus and dock. */
+
+import type { Page } from '@playwright/test';
+
+export function openTab(page: Page, name: 'Terminal' | 'Activity' | 'Inspect'): Promise<void> {
+  return page.getByRole('tab', { name }).click();
+}
+
+/** Opens a menu, then presses the entries whose names start with the given texts, in order. */
+export async function chooseFromMenu(
+  page: Page,
+  menu: 'More' | 'Change' | 'Break' | 'Branches' | 'Cluster settings',
+  ...entries: readonly (string | RegExp)[]
+): Promise<void> {
+  const details = page.locator(`.menu:has(> summary[title="${menu}"])`);
+  const button = details.locator('> summary');
+  if ((await details.getAttribute('open')) === null) {
+    // On a phone, Change and Break are in More.
+    if (menu === 'More' || (await button.isVisible())) await button.click();
+    else await chooseFromMenu(page, 'More', menu);
+  }
+  for (const entry of entries) {
+    const name = typeof entry === 'string' ? new RegExp(`^${entry.replace(/\W/g, '\\$&')}`) : entry;
+    await details.getByRole('button', { name }).first().click();
+  }
+}
