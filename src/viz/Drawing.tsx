@@ -51,6 +51,28 @@ export function Drawing<M extends { readonly width: number; readonly height: num
   );
 }
 
+/** A second drawing for what moves over the first. Its marks answer only to the pointer. */
+export function Overlay<M extends { readonly width: number; readonly height: number }>(
+  props: Omit<DrawingProps<M>, 'caption' | 'children'>,
+) {
+  const { className, marks, draw, scale, onSelect } = props;
+  const svg = useRef<SVGSVGElement>(null);
+  useLayoutEffect(() => {
+    if (svg.current !== null) draw(svg.current, marks);
+  }, [draw, marks]);
+  return (
+    <svg
+      ref={svg}
+      className={className}
+      aria-hidden="true"
+      width={marks.width * scale}
+      height={marks.height * scale}
+      viewBox={`0 0 ${marks.width} ${marks.height}`}
+      onClick={({ target }) => onSelect(findMark(target)?.dataset.entity ?? null)}
+    />
+  );
+}
+
 /** Defines a hatch pattern for use as `url(#id)`. Must be inside an SVG. */
 export function HatchPattern({ id }: { readonly id: string }) {
   return (

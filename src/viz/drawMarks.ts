@@ -93,7 +93,7 @@ function paint(element: Element | undefined, className: string, style: PaintStyl
 }
 
 /** Compares plain data by value. It runs for every mark in every frame, so it allocates nothing. */
-function isEqual(a: unknown, b: unknown): boolean {
+export function isEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
   if (Array.isArray(a) && Array.isArray(b)) {

@@ -19,8 +19,8 @@ const SIZES = [
   { width: 1392, height: 500 },
   { width: 1318, height: 456 },
   { width: 976, height: 450 },
-  { width: 650, height: 760 },
-  { width: 358, height: null },
+  { width: 650, height: 620 },
+  { width: 358, height: 560 },
 ] as const;
 
 const NOTES = {
@@ -76,13 +76,9 @@ function renderDrawing(model: MapModel, size: (typeof SIZES)[number]): RenderedD
   const layOut = (lang: Lang) =>
     layoutMap(model, size, {
       lang,
-      reducedMotion: true,
       notes: NOTES[lang],
       // The page writes the number of lessons there.
-      createHeaderMarks: () => [],
-      footers: Object.fromEntries(
-        MAP_COMPONENTS.map((component) => [component, hasFooter(component) ? '' : null]),
-      ),
+      freeFooterBelow: MIN_WIDE_CARD_WIDTH,
     });
   const draw = (lang: Lang) => {
     const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');

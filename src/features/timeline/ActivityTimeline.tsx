@@ -11,6 +11,7 @@ import {
 import type { Milestones } from '../../explain/activity/types';
 import { useBranchKey, useLatestQuery } from '../../hooks/queryHooks';
 import { useOrreryState } from '../../hooks/useOrrery';
+import { useWordingContext } from '../../hooks/useWordingContext';
 import { useElementWidth } from './Canvas';
 import { Feed } from './Feed';
 import { Scrubber } from './Scrubber';
@@ -23,7 +24,6 @@ import {
   Transport,
 } from './Timeline';
 import { timelineTexts } from './texts';
-import { useWordingContext } from './useWordingContext';
 
 export type ActivityVariant = 'study' | 'projector' | 'article';
 

@@ -10,10 +10,10 @@ import type { FeedRow } from '../../explain/activity/types';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useBranchKey, useIsPaused, useLatestQuery } from '../../hooks/queryHooks';
 import { useOrreryState } from '../../hooks/useOrrery';
+import { useWordingContext } from '../../hooks/useWordingContext';
 import { formatTime } from '../../viz/axis';
 import { SentenceText } from './SentenceText';
 import { timelineTexts } from './texts';
-import { useWordingContext } from './useWordingContext';
 
 const WhyDialog = lazyComponent(() => import('./WhyDialog'));
 

@@ -6,9 +6,9 @@ import { Modal } from '../../components/Modal';
 import { describeActivity } from '../../explain/activity/describeActivity';
 import type { FeedRow } from '../../explain/activity/types';
 import { usePlayerQuery } from '../../hooks/queryHooks';
+import { useWordingContext } from '../../hooks/useWordingContext';
 import { formatTime } from '../../viz/axis';
 import { SentenceText } from './SentenceText';
-import { useWordingContext } from './useWordingContext';
 
 /** A longer chain shows its nearest causes and its origin. */
 const MAX_ROWS = 8;

@@ -67,7 +67,7 @@ export default function KubeletPanel({ instant, side, size, variant }: PanelProp
   const width = size.width / scale;
   const rows = Math.min(6, Math.ceil((node.pods.length * 96) / (width - 16)) || 1);
   const bounds = area(1, 1, width - 2, 66 + 28 * rows);
-  const marks = layoutNode({ lang, model, texts: mapTexts[lang] }, node, bounds, new Set());
+  const marks = layoutNode({ lang, model, texts: mapTexts[lang] }, node, bounds);
   return (
     <div className="map-facts">
       <Drawing

@@ -8,6 +8,8 @@ import { drawMarks } from '../../viz/drawMarks';
 import { highlightMarks } from '../../viz/marks';
 import { buildMapModel } from './buildMapModel';
 import { layoutMap } from './layoutMap';
+import { layoutMotion } from './layoutMotion';
+import { getMaxMapScale } from './mapGeometry';
 import { mapTexts } from './mapTexts';
 
 /** The smallest canvas on which every card has its miniature, and the largest font size over 12. */
@@ -35,22 +37,11 @@ export default function MapFigure(props: FigureProps) {
     props.variant === 'projector' ? 1.5 : 1,
     Math.min(CANVAS.maxScale, fit),
   );
-  // A phone has room for two nodes. Of more, it shows one that has a pod.
-  const busy = model.nodes.find(({ pods }) => pods.length > 0);
-  const nodes =
-    props.variant === 'article' && model.nodes.length > 2 && busy ? [busy] : model.nodes;
-  const hiddenCount = model.nodes.length - nodes.length;
-  const notes = hiddenCount > 0 ? { nodes: mapTexts[lang].more(hiddenCount) } : {};
-  const layOut = (scale: number) =>
-    layoutMap(
-      { ...model, nodes },
-      { width: bounds.width / scale, height: bounds.height / scale },
-      { lang, now: instant.at, reducedMotion, layers: show, notes },
-    );
-  const first = layOut(preferred);
-  // A lesson does not scroll, so a map that needs more height is scaled down.
-  const scale = Math.min(preferred, bounds.height / first.height);
-  const { marks } = scale < preferred - 0.01 ? layOut(scale) : first;
+  const scale = Math.min(preferred, getMaxMapScale(bounds));
+  const canvas = { width: bounds.width / scale, height: bounds.height / scale };
+  const layout = layoutMap(model, canvas, { lang, layers: show });
+  const clock = { now: instant.at, travelMicros: 1, reducedMotion };
+  const marks = [...layout.marks, ...layoutMotion(layout, model, clock)];
   const [left, top] = [bounds.x / scale, bounds.y / scale];
   return (
     <div className="map">

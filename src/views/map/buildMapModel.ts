@@ -218,7 +218,7 @@ function buildScheduler(
 }
 
 /** The map shows six of the pipeline's stages. Each of the others counts as the nearest one. */
-const SHOWN_STAGES: Readonly<Record<RequestStage, ApiStage>> = {
+export const SHOWN_STAGES: Readonly<Record<RequestStage, ApiStage>> = {
   cors: 'authentication',
   authentication: 'authentication',
   audit: 'authentication',

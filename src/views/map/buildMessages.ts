@@ -111,7 +111,7 @@ function buildMessage(flight: FlightView, names: NameLookup): MapMessage | null 
     id,
     entity: `event/${dropped === null ? cause : id.slice('flight/d'.length)}`,
     label: `${type} ${label}`.trim(),
-    wire: wire === 'etcd' && isWatch ? 'watch' : wire,
+    wire,
     isInbound,
     kind: reject || dropped ? 'rejected' : isWatch ? 'watch' : isResponse ? 'response' : 'request',
     content: describeContent(flight, names),

@@ -1,7 +1,7 @@
 /** The five components: each a card with its instances, its miniature and one sentence. */
 
 import { MAP_PART_NAMES } from '../../scenario/panel';
-import { type Area, area, getCenter } from '../../viz/geometry';
+import { type Area, area } from '../../viz/geometry';
 import { createComponentMark } from '../../viz/kit/component';
 import { createLabelMark } from '../../viz/kit/label';
 import { createNoteMark } from '../../viz/kit/note';
@@ -13,6 +13,7 @@ import { controllerManagerMiniature } from './cards/controllerManager';
 import { etcdMiniature } from './cards/etcd';
 import { schedulerMiniature } from './cards/scheduler';
 import { layoutInstances } from './layoutInstances';
+import { emphasize, findReachedStep, listSteps } from './layoutSteps';
 import type { CardStatus, MapContext, Miniature } from './mapContext';
 import type { MapComponent } from './mapModel';
 
@@ -24,17 +25,20 @@ const MINIATURES: Readonly<Record<MapComponent, Miniature>> = {
   etcd: etcdMiniature,
 };
 
-const PADDING = 14;
 const ICON_WIDTH = 22;
-const MIN_SUBTITLED_WIDTH = 226;
-/** Lower than this, the kit draws a bar. */
-const MIN_CARD_HEIGHT = 64;
+const FOOTER_HEIGHT = 20;
+/** The least height of a card that has its job under its name. */
+const MIN_SUBTITLED_HEIGHT = { apiserver: 90, other: 126 };
 
 /** What keeps a component from working, or else what it is doing. */
 function describeComponent(context: MapContext, component: MapComponent): CardStatus {
   const { model, texts } = context;
   const { active, link } = model[component];
-  const fail = (...candidates: string[]) => ({ candidates, isFailure: true });
+  const fail = (...candidates: string[]) => ({
+    candidates,
+    isFailure: true,
+    ...(active && { entity: active.id }),
+  });
   if (active === null)
     return {
       candidates: component === 'cloud-controller-manager' ? texts.absent : [texts.notInRun],
@@ -45,56 +49,44 @@ function describeComponent(context: MapContext, component: MapComponent): CardSt
   if (component === 'apiserver' && active.isCutOff) return fail(texts.cutFromEtcd, texts.cutOff);
   if (component !== 'apiserver' && component !== 'etcd') {
     if (link.isCut) return fail(texts.cutFromApiServer, texts.cutOff);
-    if (!active.isLeading) return { candidates: texts.waitsForLease };
+    if (!active.isLeading) return { candidates: texts.waitsForLease, isWaiting: true };
   }
   return MINIATURES[component].describe(context);
 }
 
-export function layoutCard(context: MapContext, component: MapComponent, bounds: Area): Mark[] {
-  const { model, texts, open, footers, createHeaderMarks } = context;
-  if (open?.part === component) return [];
+function measureCard({ width, height }: Area) {
+  const isCompact = width < 212 || height < 76;
+  return { isCompact, padding: isCompact ? 8 : 14 };
+}
+
+export function layoutCard(
+  context: MapContext,
+  component: MapComponent,
+  bounds: Area,
+): readonly Mark[] {
+  const { model, texts, layers, freeFooterBelow = 0 } = context;
   const { active } = model[component];
   if (active !== null && context.concealed?.includes(component))
     return layoutCardOutline(context, component, bounds, active.id);
   const name = MAP_PART_NAMES[component];
-  const footer = footers?.[component];
-  const status: CardStatus =
-    footer === undefined
-      ? describeComponent(context, component)
-      : { candidates: footer === null ? [] : [footer] };
-  const isBar = bounds.height < MIN_CARD_HEIGHT;
-  const contentWidth = bounds.width - 2 * PADDING;
-  const nameWidth = measureText(name, 13, 'strong');
-  const nameWraps = !isBar && nameWidth > contentWidth;
-  const footerHeight = status.candidates.length === 0 ? 8 : bounds.height >= 110 ? 28 : 22;
-  const job =
-    [texts.jobs[component], texts.shortJobs[component]].find(
-      (text) => measureText(text, 12) <= contentWidth - ICON_WIDTH,
-    ) ?? '';
-  const hasSubtitle =
-    bounds.width >= MIN_SUBTITLED_WIDTH &&
-    bounds.height - footerHeight >= (component === 'apiserver' ? 80 : 112);
-  const headerHeight = isBar ? bounds.height : hasSubtitle || nameWraps ? 44 : 30;
+  const place = component === 'apiserver' ? 'kubectl' : component;
+  const status = describeComponent(context, component);
+  const { isCompact, padding } = measureCard(bounds);
+  const [left, width] = [bounds.x + padding, bounds.width - 2 * padding];
+  const height = bounds.height - (bounds.width < freeFooterBelow ? FOOTER_HEIGHT : 0);
+  const minHeight = MIN_SUBTITLED_HEIGHT[component === 'apiserver' ? component : 'other'];
+  const job = [texts.jobs[component], texts.shortJobs[component]].find(
+    (text) =>
+      height >= minHeight + (layers ? 14 : 0) && measureText(text, 12) <= width + padding / 2,
+  );
+  const headerHeight = job ? 44 : 30;
   const canOpen = context.canOpen === true && active !== null;
   const isDown = active?.status === 'stopped' && !model.isBeforeStart;
-  const hasIcon =
-    canOpen && !createHeaderMarks && (nameWraps || nameWidth + ICON_WIDTH <= contentWidth);
-  const [left, right] = [bounds.x + PADDING, bounds.x + bounds.width - PADDING];
-  const headerLeft = left + measureText(name, isBar ? 13 : 15, 'strong') + 14;
-  const headerRight = right - (hasIcon || isDown ? ICON_WIDTH : 0);
-  const header = area(headerLeft, bounds.y, headerRight - headerLeft, headerHeight);
-  const headerMarks = isBar
-    ? []
-    : (createHeaderMarks?.(component, header) ??
-      layoutInstances(
-        context,
-        component,
-        header,
-        hasSubtitle ? left : null,
-        left + measureText(job, 12),
-      ));
-  const isJobCovered =
-    !createHeaderMarks && headerMarks.some(({ x, y }) => y > bounds.y + 16 && x < headerLeft);
+  const hasIcon = canOpen && bounds.width >= 190;
+  const nameWidth = measureText(name, isCompact ? 13 : 15, 'strong') + 14;
+  const headerWidth = width - nameWidth - (hasIcon || isDown ? ICON_WIDTH : 0);
+  const header = area(left + nameWidth, bounds.y, headerWidth, 30);
+  const instances = layoutInstances(context, component, header, job ? left : null);
   const card = createComponentMark(
     {
       id: `card ${component}`,
@@ -102,38 +94,50 @@ export function layoutCard(context: MapContext, component: MapComponent, bounds:
       tone: component,
       state: active === null ? 'absent' : isDown ? 'down' : 'running',
       canOpen: hasIcon,
-      ...((hasSubtitle || nameWraps) && { subtitle: isJobCovered ? '' : job }),
+      isCompact,
+      isActive: findReachedStep(context, place)?.state === 'current',
+      ...(job && { subtitle: instances[0]?.x === left ? '' : job }),
       ...(active !== null && {
         entity: canOpen ? `open/${component}` : active.id,
-        label:
-          `${canOpen ? texts.open(name) : name}. ${texts.jobs[component]} ${status.candidates[0] ?? ''}`.trim(),
+        label: `${canOpen ? texts.open(name) : name}. ${texts.jobs[component]} ${status.candidates[0]}`,
       }),
     },
     bounds,
   );
-  if (isBar) return layoutBar(context, component, card, header, status);
-  const marks = [nameWraps ? wrapName(card, name) : card, ...headerMarks];
-  const addStatus = (x: number, y: number, maxX: number) =>
-    marks.push(...layoutStatus(status, `status ${component}`, { x, y }, maxX - x));
-  const miniature = MINIATURES[component];
-  const contentHeight = bounds.height - headerHeight - footerHeight - 5;
-  const content = area(left, bounds.y + headerHeight + 5, contentWidth, contentHeight);
-  if (active === null) addStatus(left, bounds.y + (bounds.height + headerHeight) / 2 - 6, right);
-  else if (contentHeight >= 18) {
-    marks.push(...miniature.layout(context, content));
-    addStatus(left, bounds.y + bounds.height - footerHeight / 2 - 2, right);
-  } else {
-    // A low card has its sentence beside its name, or in place of its miniature.
-    const fitsInHeader =
-      measureText(status.candidates.at(-1) ?? '', 12) <= header.width && marks.length === 1;
-    if (fitsInHeader) {
-      marks.push(
-        ...miniature.layout(context, { ...content, height: contentHeight + footerHeight - 5 }),
-      );
-      addStatus(header.x, bounds.y + 15, headerRight);
-    } else addStatus(left, bounds.y + (bounds.height + headerHeight) / 2, right);
-  }
-  return marks;
+  const content = area(left, bounds.y + headerHeight + 4, width, height - headerHeight - 8);
+  const spare = instances.length > 0 ? null : header;
+  const marks = [card, ...instances, ...layoutInside(context, component, status, content, spare)];
+  // Every step passes through the API server, and a failure must stay in view.
+  if (component === 'apiserver' || status.isFailure) return marks;
+  return emphasize(context, (step) => step.place === place, marks);
+}
+
+/** The miniature, and the sentence below it, beside the card's name or in the miniature's place. */
+function layoutInside(
+  context: MapContext,
+  component: MapComponent,
+  status: CardStatus,
+  content: Area,
+  header: Area | null,
+): Mark[] {
+  const { model, layers, freeFooterBelow } = context;
+  const draw = (height: number) => MINIATURES[component].layout(context, { ...content, height });
+  const say = (row: Area) => layoutStatus(status, `status ${component}`, row);
+  if (model[component].active === null) return say(content);
+  const isUrgent = status.isFailure || status.isWaiting;
+  const isUpper = component === 'scheduler' || component === 'controller-manager';
+  const isIdle = isUpper && !freeFooterBelow && listSteps(context, component).length === 0;
+  if (!isUrgent && !isIdle && !layers) return draw(content.height);
+  const rest = content.height - FOOTER_HEIGHT;
+  if (rest >= (component === 'etcd' && layers ? 42 : 32))
+    return [...draw(rest), ...say({ ...content, y: content.y + rest, height: FOOTER_HEIGHT })];
+  if (
+    header &&
+    measureText(status.candidates.at(-1) ?? '', 12) <= header.width &&
+    !context.steps?.length
+  )
+    return [...draw(content.height), ...say(header)];
+  return isUrgent ? say(content) : draw(content.height);
 }
 
 /** A component's name and job, without its state. With an `entity`, it can be selected. */
@@ -145,78 +149,21 @@ export function layoutCardOutline(
 ): Mark[] {
   const name = MAP_PART_NAMES[component];
   const target = entity && { entity, label: `${name}. ${texts.jobs[component]}` };
-  const card = createComponentMark(
-    { id: `card ${component}`, name, tone: component, ...target },
-    bounds,
-  );
-  const nameWraps =
-    bounds.height >= MIN_CARD_HEIGHT &&
-    measureText(name, 13, 'strong') > bounds.width - 2 * PADDING;
-  if (bounds.height < MIN_CARD_HEIGHT) return [card];
-  const top = nameWraps ? 48 : 38;
-  const job = createNoteMark(
-    { id: `job ${component}`, paragraphs: [[texts.shortJobs[component], 'quiet']] },
-    area(bounds.x + PADDING, bounds.y + top, bounds.width - 2 * PADDING, bounds.height - top),
-  );
-  return [nameWraps ? wrapName(card, name) : card, job];
-}
-
-/** A bar has a tiny miniature and its sentence in `space`, or its sentence under its name. */
-function layoutBar(
-  context: MapContext,
-  component: MapComponent,
-  bar: Mark,
-  space: Area,
-  status: CardStatus,
-): Mark[] {
-  const miniature = MINIATURES[component];
-  const id = `status ${component}`;
-  const { y } = getCenter(bar);
-  if (component === 'etcd' && context.layers && bar.height >= 48 && space.width >= 100)
-    return [bar, ...miniature.layout(context, { ...space, width: space.width + 8 })];
-  const { active, instances } = context.model[component];
-  const tagsWidth = Math.min(26 * instances.length, space.width - 160);
-  const tagArea = area(space.x + space.width - tagsWidth, y - 15, tagsWidth, 30);
-  const tags =
-    context.createHeaderMarks || context.open || tagsWidth < 26
-      ? []
-      : layoutInstances(context, component, tagArea, null, 0);
-  const free = space.width - (tags.length > 0 ? tagsWidth + 6 : 0);
-  const { width = 0, height = 0 } = (active && miniature.measureOnBar?.(context.model, free)) ?? {};
-  const fits = width > 0 && width <= free;
-  if (!fits && bar.height >= 42 && measureText(status.candidates[0] ?? '', 12) > space.width) {
-    const texts = (bar.texts ?? []).map((text) => ({ ...text, y: text.y - 8 }));
-    const x = bar.x + PADDING;
-    return [
-      { ...bar, texts },
-      ...layoutStatus(status, id, { x, y: y + 8 }, space.x + space.width - x),
-    ];
-  }
-
-  const offset = fits ? width + 12 : 0;
+  const { isCompact, padding } = measureCard(bounds);
   return [
-    bar,
-    ...(fits ? miniature.layout(context, area(space.x, y - height / 2, width, height)) : []),
-    ...layoutStatus(status, id, { x: space.x + offset, y }, free - offset),
-    ...tags,
+    createComponentMark(
+      { id: `card ${component}`, name, tone: component, isCompact, ...target },
+      bounds,
+    ),
+    createNoteMark(
+      { id: `job ${component}`, paragraphs: [[texts.shortJobs[component], 'quiet']] },
+      area(bounds.x + padding, bounds.y + 35, bounds.width - 2 * padding, bounds.height - 35),
+    ),
   ];
 }
 
-/** Breaks a name such as `kube-controller-manager` at its last hyphen. */
-function wrapName(card: Mark, name: string): Mark {
-  const [first] = card.texts ?? [];
-  if (first === undefined) return card;
-  const end = name.lastIndexOf('-') + 1;
-  const lines = [name.slice(0, end), name.slice(end)];
-  return { ...card, texts: lines.map((text, i) => ({ ...first, text, y: 14 + 16 * i })) };
-}
-
-function layoutStatus(
-  status: CardStatus,
-  id: string,
-  at: { x: number; y: number },
-  width: number,
-): Mark[] {
+function layoutStatus(status: CardStatus, id: string, { x, y, width, height }: Area): Mark[] {
+  const at = { x, y: y + height / 2 };
   const { candidates, isFailure, entity } = status;
   const text =
     candidates.find((candidate) => measureText(candidate, 12) <= width) ?? candidates.at(-1);

@@ -18,12 +18,10 @@ export function layoutInstances(
   component: MapComponent,
   header: Area,
   secondLineX: number | null,
-  subtitleEnd: number,
 ): Mark[] {
-  const { model, texts, canOpen } = context;
+  const { model, texts } = context;
   const { instances } = model[component];
-  const isAlone = instances.length === 1;
-  if (component === 'etcd' || model.isBeforeStart || (isAlone && !canOpen)) return [];
+  if (component === 'etcd' || model.isBeforeStart || instances.length < 2) return [];
   const named = instances.map((instance) => describeInstance(context, component, instance));
   const numbered = named.map((tag, i) => ({
     ...tag,
@@ -36,15 +34,13 @@ export function layoutInstances(
     const start = right + GAP - widths.reduce((sum, width) => sum + width + GAP, 0);
     if (start < (lineX ?? header.x - 8)) return null;
     let x = lineX ?? start;
-    const y =
-      header.y + (lineX !== undefined ? 23 : start > subtitleEnd ? header.height / 2 - 10 : 5);
+    const y = header.y + (lineX !== undefined ? 23 : 5);
     return tags.map((tag, i) => {
       const mark = createTagMark(tag, { x, y }, 12, widths[i]);
       x += mark.width + GAP;
       return mark;
     });
   };
-  if (isAlone) return place(named) ?? place(icons) ?? [];
   return (
     place(named) ??
     place(numbered) ??

@@ -2,7 +2,7 @@
 
 import { type Area, area } from '../../viz/geometry';
 import { createIcon } from '../../viz/kit/icons';
-import { createKitMark } from '../../viz/kit/kitMark';
+import { createHalo, createKitMark } from '../../viz/kit/kitMark';
 import { createLabelMark } from '../../viz/kit/label';
 import { createNodeMark, getNodeContentArea, type NodeItem } from '../../viz/kit/node';
 import { buildRect } from '../../viz/kit/paths';
@@ -14,7 +14,7 @@ import type { MapContext } from './mapContext';
 import type { MapNode } from './mapModel';
 import type { MapTexts } from './mapTexts';
 
-const POD_GAP = 5;
+const POD_GAP = 4;
 /** A lower node has its pods beside its name. */
 const MIN_TWO_ROW_HEIGHT = 38;
 const MIN_ONE_ROW_KUBELET_WIDTH = 260;
@@ -23,20 +23,17 @@ const MIN_CAPSULE_ROW_WIDTH = 96;
 const CELL_SIZES = [14, 11, 8, 6];
 const markCache = new WeakMap<MapNode, { key: string; marks: readonly Mark[] }>();
 
-export function layoutNode(
-  context: MapContext,
-  node: MapNode,
-  bounds: Area,
-  withheld: ReadonlySet<string>,
-): readonly Mark[] {
-  const { lang, canOpen, open } = context;
-  const pods = node.pods.filter(({ id }) => !withheld.has(id));
+export function layoutNode(context: MapContext, node: MapNode, bounds: Area): readonly Mark[] {
+  const { lang, canOpen, steps } = context;
+  const isActive = steps?.some(
+    ({ state, nodes }) => state === 'current' && nodes.includes(node.name),
+  );
   const { x, y, width, height } = bounds;
-  const key = `${x} ${y} ${width} ${height} ${lang} ${canOpen} ${open?.part} ${open?.node === node.name} ${pods.length} ${context.model.isBeforeStart}`;
+  const key = `${x} ${y} ${width} ${height} ${lang} ${canOpen} ${isActive} ${context.model.isBeforeStart}`;
   const cached = markCache.get(node);
   if (cached?.key === key) return cached.marks;
   const kubelet = context.model.isBeforeStart ? 'running' : node.kubelet;
-  const marks = assignLayer('nodes', computeMarks(context, { ...node, pods, kubelet }, bounds));
+  const marks = assignLayer('nodes', computeMarks(context, { ...node, kubelet }, bounds, isActive));
   markCache.set(node, { key, marks });
   return marks;
 }
@@ -55,8 +52,8 @@ function listTags(node: MapNode, texts: MapTexts): TagItem[] {
   return facts.flatMap((fact) => (fact ? { id: `${node.id} tag`, isSolid: true, ...fact } : []));
 }
 
-function computeMarks(context: MapContext, node: MapNode, bounds: Area): Mark[] {
-  const { texts, canOpen, open } = context;
+function computeMarks(context: MapContext, node: MapNode, bounds: Area, isActive = false): Mark[] {
+  const { texts, canOpen } = context;
   const { id, name, pods, milliCpu } = node;
   const tags = listTags(node, texts);
   const requested = pods.reduce((sum, pod) => sum + pod.milliCpu, 0);
@@ -72,18 +69,20 @@ function computeMarks(context: MapContext, node: MapNode, bounds: Area): Mark[] 
     ...((bounds.height >= MIN_TWO_ROW_HEIGHT || bounds.width >= MIN_ONE_ROW_KUBELET_WIDTH) && {
       kubelet: node.kubelet === 'running' ? 'running' : 'down',
     }),
-    // While one node is open, a click on another opens that one.
-    ...(open?.part === 'node' && open.node !== name && { entity: `open/node/${name}` }),
   };
   const segments = pods.map((pod) => ({ fraction: pod.milliCpu / milliCpu, tone: pod.tone }));
+  const isBelowName = bounds.height >= 104 && bounds.width >= 140 && bounds.width < 290;
   // The lesson is about the kubelet, whose label needs the room of the bar.
   const withBar =
     milliCpu > 0 && context.layers === undefined
-      ? { ...plain, requests: { segments, text: cpuText } }
+      ? { ...plain, requests: { segments, text: cpuText, isBelowName } }
       : plain;
-  const item = getNodeContentArea(withBar, bounds).height >= 4 ? withBar : plain;
+  const item =
+    getNodeContentArea(withBar, bounds).height >= (bounds.width < 124 ? 50 : 4) ? withBar : plain;
   const created = createNodeMark(item, bounds);
-  const box = open?.node === name ? { ...created, className: `${created.className} lit` } : created;
+  const box = isActive
+    ? { ...created, parts: [...createHalo(bounds, 2), ...(created.parts ?? [])] }
+    : created;
   const hasTrouble = tags[0]?.tone === 'fail';
   if (box.texts?.length === 0)
     return [fillTile(box, node, requested, hasTrouble && !plain.isNotReady)];
@@ -97,19 +96,13 @@ function computeMarks(context: MapContext, node: MapNode, bounds: Area): Mark[] 
     content = { ...content, y: content.y - 6, height: content.height + 11 };
   const bottom = content.y + content.height;
   let right = content.x + content.width;
-  if (
-    canOpen &&
-    !open &&
-    content.height >= 20 &&
-    content.width >= 110 &&
-    id.startsWith('kubelet/')
-  ) {
+  if (canOpen && content.height >= 20 && content.width >= 96 && id.startsWith('kubelet/')) {
     const target = { id: `open/node/${name}`, label: texts.open(name) };
     const parts = createIcon('expand', { x: 12, y: 12 }, 5.5);
-    marks.push(
-      createKitMark('label', target, 'muted', area(right - 19, bottom - 22, 24, 24), { parts }),
-    );
-    right -= 20;
+    const isInHeader = item === plain || isBelowName;
+    const y = isInHeader ? bounds.y + 3 : bottom - 22;
+    marks.push(createKitMark('label', target, 'muted', area(right - 19, y, 24, 24), { parts }));
+    if (!isInHeader) right -= 20;
   }
   const [tag] = tags;
   const hasTagRow = content.height >= 48;
@@ -169,7 +162,7 @@ export function layoutPods(pods: readonly PodItem[], bounds: Area): Mark[] {
     const { width: natural, height } = measurePod(pod);
     const width = Math.min(natural, Math.max(bounds.width, 80));
     if (x + width > right && x > bounds.x) [x, y] = [bounds.x, y + height + POD_GAP - 1];
-    if (x + width > right || y + height > bottom + 2) break;
+    if (x + width > right || y + height > bottom + 5) break;
     capsules.push(createPodMark(pod, { x, y }, { width }));
     x += width + POD_GAP;
   }

@@ -1,39 +1,31 @@
 /** The worker nodes by zone. As their number grows, pods become cells and then nodes become tiles. */
 
-import { type Area, area, type Point } from '../../viz/geometry';
+import { area, type Point } from '../../viz/geometry';
 import { createFrameMark } from '../../viz/kit/component';
 import { createLinkMark } from '../../viz/kit/link';
 import type { Mark } from '../../viz/marks';
 import { layoutNode } from './layoutNode';
+import { emphasize, findReachedStep } from './layoutSteps';
 import type { MapContext } from './mapContext';
-import { FRAME_TITLE_HEIGHT, TRUNK_INSET } from './mapGeometry';
+import { FRAME_TITLE_HEIGHT, type MapGeometry, TRUNK_INSET } from './mapGeometry';
 import type { MapNode } from './mapModel';
 
 export interface NodesLayout {
   readonly marks: readonly Mark[];
   /** The route from each node to the API server, by the node's ID. */
-  readonly getRoute: (id: string) => readonly Point[] | undefined;
+  readonly getNodeRoute: (id: string) => readonly Point[];
 }
 
-const ZONE = { title: 26, padding: 8, gap: 8 };
+const ZONE = { title: 25, padding: 5, gap: 5 };
 const MAX_NODE_HEIGHT = 190;
 const MAX_TILE_HEIGHT = 23;
 /** The least size of a node with capsules, with a row of cells (roomy or tight), and with one row. */
 const NODE_SIZES = [
-  { width: 190, height: 62, gap: 10 },
+  { width: 110, height: 60, gap: 8 },
   { width: 104, height: 46, gap: 6 },
   { width: 72, height: 38, gap: 4 },
   { width: 100, height: 26, gap: 4 },
 ];
-
-/** The height that nodes need to show their pods, in a frame of this width. */
-export function measureNodesHeight(nodes: readonly MapNode[], width: number): number {
-  const zones = groupByZone(nodes);
-  const columns = Math.max(1, Math.floor(width / 240));
-  const rows = zones.reduce((sum, zone) => sum + Math.ceil(zone.length / columns), 0);
-  const frames = nodes.some(({ zone }) => zone !== '') ? zones.length : 0;
-  return FRAME_TITLE_HEIGHT + rows * 82 + frames * (ZONE.title + ZONE.padding);
-}
 
 const nameOrder = new Intl.Collator('en', { numeric: true });
 const compareByName = (a: MapNode, b: MapNode) => nameOrder.compare(a.name, b.name);
@@ -47,20 +39,20 @@ function groupByZone(nodes: readonly MapNode[]): MapNode[][] {
 }
 
 /** The fewest columns that give the largest kind of node. */
-function chooseGrid(counts: readonly number[], width: number, height: number) {
+function chooseGrid(counts: readonly number[], width: number, height: number, minColumns = 1) {
   const measure = (columns: number, gap: number) => {
     const rows = counts.reduce((sum, count) => sum + Math.ceil(count / columns), 0);
     const cellHeight = (height - (rows - counts.length) * gap) / Math.max(1, rows);
     return {
       columns,
       gap,
-      width: (width + gap) / columns - gap,
-      height: Math.min(MAX_NODE_HEIGHT, cellHeight),
+      width: Math.floor((8 * (width + gap)) / columns) / 8 - gap,
+      height: Math.min(MAX_NODE_HEIGHT, Math.floor(8 * cellHeight) / 8),
     };
   };
   for (const size of NODE_SIZES)
     for (
-      let columns = 1;
+      let columns = minColumns;
       columns === 1 || measure(columns, size.gap).width >= size.width;
       columns += 1
     ) {
@@ -76,54 +68,33 @@ function chooseGrid(counts: readonly number[], width: number, height: number) {
 
 const layoutCache = new WeakMap<readonly MapNode[], { key: string; layout: NodesLayout }>();
 
-/** `route` leads from the nodes' frame to the API server. `withheld` pods are drawn elsewhere. */
-export function layoutNodes(
-  context: MapContext,
-  frame: Area,
-  route: readonly Point[],
-  withheld: readonly string[],
-): NodesLayout {
-  const { model, lang, canOpen, open, notes } = context;
-  const key = JSON.stringify([
-    frame,
-    route,
-    withheld,
-    lang,
-    canOpen,
-    open?.node,
-    notes?.nodes,
-    context.layers === undefined,
-    model.isBeforeStart,
-  ]);
+export function layoutNodes(context: MapContext, geometry: MapGeometry): NodesLayout {
+  const { model, lang, canOpen, notes, layers, steps } = context;
+  const key = JSON.stringify([geometry, lang, canOpen, notes, !layers, model.isBeforeStart, steps]);
   const cached = layoutCache.get(model.nodes);
   if (cached?.key === key) return cached.layout;
-  const layout = computeLayout(context, frame, route, new Set(withheld));
+  const layout = computeLayout(context, geometry);
   layoutCache.set(model.nodes, { key, layout });
   return layout;
 }
 
-function computeLayout(
-  context: MapContext,
-  frame: Area,
-  route: readonly Point[],
-  withheld: ReadonlySet<string>,
-): NodesLayout {
+function computeLayout(context: MapContext, geometry: MapGeometry): NodesLayout {
+  const { nodes: frame, isTall, routes } = geometry;
   const { model, texts, notes } = context;
   const { nodes } = model;
   const readyCount = nodes.filter(({ condition }) => condition === 'ready').length;
   const note = notes?.nodes ?? texts.readyNodes(readyCount, nodes.length);
-  const marks = [
-    createFrameMark({ id: 'nodes', kind: 'group', title: texts.workerNodes, note }, frame),
-  ];
-  // Beside the control plane, the nodes' wires join in a line that runs down the frame.
-  const [start = frame] = route;
-  const hasTrunk = start.x === frame.x + TRUNK_INSET;
-  const left = frame.x + (hasTrunk ? TRUNK_INSET + 10 : 10);
+  const heading = { id: 'nodes', kind: 'group', title: texts.workerNodes, note } as const;
+  const marks = geometry.frame ? [createFrameMark(heading, frame)] : [];
+  // The nodes' wires join in a line that runs beside them, or above them in a tall map.
+  const [start = frame] = routes.nodes;
+  const [above, padding] = geometry.frame ? [FRAME_TITLE_HEIGHT, 7] : [isTall ? 18 : 0, 0];
+  const left = isTall ? 0 : TRUNK_INSET + 8;
   const inner = area(
-    left,
-    frame.y + FRAME_TITLE_HEIGHT,
-    frame.x + frame.width - 10 - left,
-    frame.height - FRAME_TITLE_HEIGHT - 10,
+    frame.x + left,
+    frame.y + above,
+    frame.width - left - padding,
+    frame.height - above - padding,
   );
   const zones = groupByZone(nodes);
   const zonesHeight = zones.length * (ZONE.title + ZONE.padding + ZONE.gap) - ZONE.gap;
@@ -132,22 +103,27 @@ function computeLayout(
     inner.width - 2 * ZONE.padding,
     Math.max(1, inner.height - zonesHeight),
   );
-  const plainGrid = chooseGrid([nodes.length], inner.width, inner.height);
+  const inOneRow = isTall ? Math.min(nodes.length, Math.floor(inner.width / 116)) : 1;
+  const plainGrid = chooseGrid([nodes.length], inner.width, inner.height, inOneRow || 1);
   // The zones' frames give way if they would cost the nodes their names.
   const hasZones =
     // In a lesson, a single zone's frame would only take the room of the kubelet's label.
     (context.layers === undefined ? nodes.some(({ zone }) => zone !== '') : zones.length > 1) &&
-    zonesHeight <= 0.5 * inner.height &&
+    geometry.frame !== null &&
+    zonesHeight <= 0.3 * inner.height &&
     (zonedGrid.height > MAX_TILE_HEIGHT || plainGrid.height <= MAX_TILE_HEIGHT);
   const [groups, grid, inset] = hasZones
     ? [zones, zonedGrid, ZONE.padding]
-    : [[nodes.toSorted(compareByName)], plainGrid, 0];
-  const hasOwnWires = hasTrunk && grid.columns === 1 && grid.height >= 24;
+    : [[zones.length > 1 ? nodes.toSorted(compareByName) : nodes], plainGrid, 0];
+  const hasOwnWires =
+    (isTall ? grid.columns >= nodes.length : grid.columns === 1) && grid.height >= 24;
+  const step = findReachedStep(context, 'nodes');
   const stubs = new Map<string, readonly Point[]>();
   const wires: Mark[] = [];
-  const junctions = [start.y];
+  const junctions: Point[] = [start];
   const addWire = (members: readonly MapNode[], end: Point, name: string) => {
-    const stub = [end, { x: start.x, y: end.y }];
+    const junction = isTall ? { x: end.x, y: start.y } : { x: start.x, y: end.y };
+    const stub = [end, junction];
     for (const { id } of members) stubs.set(id, stub);
     const isCut = members.every(({ link }) => link.isCut);
     const id = members[0]?.link.id ?? name;
@@ -160,7 +136,7 @@ function computeLayout(
     wires.push(
       createLinkMark({ id, route: stub, state, ...((members.length === 1 || isCut) && { label }) }),
     );
-    junctions.push(end.y);
+    junctions.push(junction);
   };
   let y = inner.y;
   for (const group of groups) {
@@ -178,35 +154,29 @@ function computeLayout(
         grid.width,
         grid.height,
       );
-      marks.push(...layoutNode(context, node, box, withheld));
-      if (hasOwnWires) addWire([node], { x, y: box.y + Math.min(16, box.height / 2) }, node.name);
+      const own = layoutNode(context, node, box);
+      marks.push(...emphasize(context, ({ nodes: names }) => names.includes(node.name), own));
+      const port = isTall ? { x: x + box.width / 2, y: box.y } : { x, y: box.y + 14 };
+      if (hasOwnWires) addWire([node], port, node.name);
     }
-    if (hasTrunk && !hasOwnWires && group.length > 0)
+    const nearestY = Math.max(bounds.y + 8, Math.min(start.y, bounds.y + bounds.height - 8));
+    if (!hasOwnWires && group.length > 0)
       addWire(
         group,
-        { x: inner.x, y: Math.max(bounds.y + 8, Math.min(start.y, bounds.y + bounds.height - 8)) },
+        isTall ? { x: start.x, y } : { x: inner.x, y: nearestY },
         hasZones ? title : texts.workerNodes,
       );
     y += bounds.height + ZONE.gap;
   }
-  const trunk = [Math.min(...junctions), Math.max(...junctions)].map((end) => ({
-    x: start.x,
-    y: end,
-  }));
-  const isAllCut = !hasTrunk && nodes.length > 0 && nodes.every(({ link }) => link.isCut);
+  const tone = step?.isWork ? step.tone : undefined;
   wires.push(
-    createLinkMark({
-      id: 'nodes wire',
-      route,
-      portTone: 'apiserver',
-      state: isAllCut ? 'cut' : 'healthy',
-    }),
+    createLinkMark({ id: 'nodes trunk', route: junctions.sort((a, b) => a.x - b.x || a.y - b.y) }),
+    createLinkMark({ id: 'nodes wire', route: routes.nodes, portTone: 'apiserver', tone }),
   );
-  if (hasTrunk) wires.push(createLinkMark({ id: 'nodes trunk', route: trunk }));
   return {
     marks: [...marks, ...wires].map((mark) =>
       mark.layer === 'nodes' ? mark : { ...mark, layer: 'nodes' },
     ),
-    getRoute: (id) => [...(stubs.get(id) ?? []), ...route],
+    getNodeRoute: (id) => [...(stubs.get(id) ?? []), ...routes.nodes],
   };
 }

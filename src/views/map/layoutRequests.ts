@@ -7,7 +7,7 @@ import { createArrowMark } from '../../viz/kit/link';
 import { createMessageMark, measureMessage } from '../../viz/kit/message';
 import { assignLayer, type Mark } from '../../viz/marks';
 import { measureText } from '../../viz/text';
-import type { MapContext } from './mapContext';
+import type { MapClock, MapContext } from './mapContext';
 import type { MapRequest, MapService } from './mapModel';
 
 const CELL = { width: 12, height: 16, gap: 2 };
@@ -77,9 +77,10 @@ function getTone({ endpoints }: MapService, { pod }: MapRequest) {
 export function layoutRequestPaths(
   context: MapContext,
   marks: readonly Mark[],
-  { frame, travelMicros }: { readonly frame: Area; readonly travelMicros: number },
+  frame: Area,
+  { now, travelMicros, reducedMotion }: MapClock,
 ): Mark[] {
-  const { model, texts, reducedMotion, now = 0 } = context;
+  const { model, texts } = context;
   const requests = (model.latestRequests ?? [])
     .filter(({ endedAt }) => endedAt === null || now - endedAt < LINGER_MICROS)
     .slice(0, MAX_PATHS);

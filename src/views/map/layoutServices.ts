@@ -9,57 +9,59 @@ import type { Mark } from '../../viz/marks';
 import { layoutPods } from './layoutNode';
 import { layoutResults } from './layoutRequests';
 import type { MapContext } from './mapContext';
-import { FRAME_TITLE_HEIGHT } from './mapGeometry';
-import type { MapService } from './mapModel';
+import { FRAME_TITLE_HEIGHT, type MapGeometry } from './mapGeometry';
 
-const ROW_HEIGHT = 28;
-const MAX_ROWS = 4;
+const ROW_HEIGHT = 26;
+/** From this height on, the map keeps room for Services, so that the first one moves no node. */
+const MIN_RESERVING_HEIGHT = 540;
 
-/** The height of the frame with as many rows as fit, or 0 if none does. */
 export function measureServicesHeight(
-  services: readonly MapService[],
-  maxHeight = Number.POSITIVE_INFINITY,
+  { model }: MapContext,
+  { frame, nodes }: MapGeometry,
 ): number {
-  const rows = Math.min(
-    services.length + services.filter(({ traffic }) => traffic !== undefined).length,
-    MAX_ROWS,
-    Math.floor((maxHeight - FRAME_TITLE_HEIGHT - 4) / ROW_HEIGHT),
-  );
-  return rows <= 0 ? 0 : FRAME_TITLE_HEIGHT + rows * ROW_HEIGHT + 4;
+  const { services } = model;
+  if (frame === null) return services.length > 0 ? ROW_HEIGHT : 0;
+  if (services.length === 0 && nodes.height < MIN_RESERVING_HEIGHT) return 0;
+  return FRAME_TITLE_HEIGHT + Math.floor(nodes.height / 220) * ROW_HEIGHT + 2;
 }
 
-/** A Service that has had requests has a second row for their results. */
+/** A Service that has had requests has a second slot for their results. One row gets no frame. */
 export function layoutServices(context: MapContext, frame: Area): Mark[] {
   const { model, texts } = context;
+  const [top, inset] = frame.height > ROW_HEIGHT ? [FRAME_TITLE_HEIGHT, 14] : [0, 0];
+  const columns = top > 0 ? 1 : Math.max(1, Math.floor(frame.width / 175));
+  const width = (frame.width - inset) / columns - 8;
   const rows = model.services
     .flatMap((service) => [
       { service, showsResults: false },
       ...(service.traffic ? [{ service, showsResults: true }] : []),
     ])
-    .slice(0, Math.floor((frame.height - FRAME_TITLE_HEIGHT) / ROW_HEIGHT));
+    .slice(0, columns * Math.floor((frame.height - top) / ROW_HEIGHT));
   const hiddenCount = model.services.length - rows.filter((row) => !row.showsResults).length;
   const note = hiddenCount > 0 ? texts.more(hiddenCount) : texts.endpointsNote;
-  const marks = [
-    createFrameMark({ id: 'services', kind: 'group', title: texts.services, note }, frame),
-  ];
+  const title = { id: 'services', kind: 'group', title: texts.services, note } as const;
+  const marks = top > 0 ? [createFrameMark(title, frame)] : [];
+  if (rows.length === 0) {
+    const at = { x: frame.x + 16, y: frame.y + top + 12 };
+    marks.push(createLabelMark({ id: 'no services', text: texts.noServices, style: 'quiet' }, at));
+  }
   for (const [i, { service, showsResults }] of rows.entries()) {
     const { id, name, endpoints, endpointCount } = service;
-    const y = frame.y + FRAME_TITLE_HEIGHT + i * ROW_HEIGHT + 12;
+    const left = frame.x + inset + (i % columns) * (width + 8);
+    const y = frame.y + top + Math.floor(i / columns) * ROW_HEIGHT + 12;
     if (showsResults) {
-      marks.push(
-        ...layoutResults(context, service, area(frame.x + 14, y - 12, frame.width - 24, 24)),
-      );
+      marks.push(...layoutResults(context, service, area(left, y - 12, width, 24)));
       continue;
     }
     const summary = texts.endpoints(endpointCount);
     const tag = createTagMark(
       { id, text: name, isCode: true, label: `Service ${name}: ${summary}` },
-      { x: frame.x + 14, y: y - 10 },
+      { x: left, y: y - 10 },
       12,
-      frame.width * 0.4,
+      width * 0.45,
     );
     const x = tag.x + tag.width + 22;
-    const row = area(x, y - 12, frame.x + frame.width - 8 - x, 24);
+    const row = area(x, y - 12, left + width - x, 24);
     const pods = endpoints.map((pod) => ({ ...pod, id: `${id} ${pod.id}`, entity: pod.id }));
     const style = endpointCount === 0 ? 'no' : 'quiet';
     marks.push(

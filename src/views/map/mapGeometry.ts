@@ -1,307 +1,172 @@
 /**
- * Where the map's frames, cards and wires go. All lengths are for a font size of 12; the caller
- * scales the drawing.
+ * Where the map's frames, cards and wires go. It depends on the size and not on the instant, so
+ * nothing moves while a run plays. All lengths are for a font size of 12.
  */
 
-import type { MapPart } from '../../scenario/panel';
+import { scaleLinear } from 'd3-scale';
+import type { Size } from '../../scenario/panel';
 import { type Area, area, getCenter, type Point } from '../../viz/geometry';
-import { MAP_COMPONENTS, type MapComponent } from './mapModel';
+import type { MapComponent, MapPlace } from './mapModel';
 
-type Cards = Readonly<Record<MapComponent, Area>>;
-
-export interface GeometryInput {
-  readonly width: number;
-  /** Null on a page that scrolls: the cards stack and take the height that they need. */
-  readonly height: number | null;
-  readonly open: MapPart | null;
-  /** The open card is at least this tall, even if the map then exceeds `height`. */
-  readonly minOpenHeight: number;
+interface GeometryInput extends Size {
   readonly hasCloud: boolean;
-  /** Gives etcd the whole bottom row. */
-  readonly hidesCloudManager: boolean;
-  /** The height that the nodes and Services would like when they are below the control plane. */
-  readonly nodesHeight: number;
+  readonly isLesson: boolean;
 }
 
-interface ControlPlane {
-  readonly cards: Cards;
-  /** Each route ends at the API server. */
-  readonly routes: Readonly<Record<Exclude<MapComponent, 'apiserver'>, readonly Point[]>>;
-}
-
-export interface MapGeometry extends ControlPlane {
-  readonly height: number;
-  readonly frame: Area;
+export interface MapGeometry {
+  readonly cards: Readonly<Record<MapComponent, Area>>;
+  /** Each route ends at the API server, except the provider's. */
+  readonly routes: Readonly<Record<MapPlace | 'provider', readonly Point[]>>;
+  /** Around the control plane. A tall or low map has no frames. */
+  readonly frame: Area | null;
   readonly kubectl: Area;
-  readonly kubectlRoute: readonly Point[];
-  readonly provider: Area;
-  /** From the provider to cloud-controller-manager. */
-  readonly providerRoute: readonly Point[];
+  readonly provider: Area | null;
   readonly nodes: Area;
-  /** From the line that all nodes share to the API server. */
-  readonly nodesRoute: readonly Point[];
-  readonly openNode: Area | null;
+  /** The nodes are below the control plane, and not beside it. */
+  readonly isTall: boolean;
 }
 
-const BAR_HEIGHT = 34;
-export const FRAME_TITLE_HEIGHT = 34;
-/** Distance of the nodes' shared line from the left edge of their frame. */
-export const TRUNK_INSET = 12;
-const MIN_WIDE_WIDTH = { closed: 660, open: 900 };
-const MIN_GRID_WIDTH_WHEN_OPEN = 640;
-const MIN_HEIGHT = { wide: 232, narrow: 300 };
-const SHRUNK_CARD = { width: 150, height: 170 };
+export const FRAME_TITLE_HEIGHT = 32;
+/** Distance of the nodes' shared line from the edge of their area. */
+export const TRUNK_INSET = 8;
+const MIN_FRAMED_HEIGHT = 380;
+const KUBECTL = { width: 82, height: 34 };
+
+/** The heights of the upper cards, a gap, the API server, a gap and the lower cards. */
+const ROW_HEIGHTS = [
+  [64, 24, 54, 24, 66],
+  [98, 32, 54, 28, 76],
+  [108, 46, 54, 36, 74],
+  [116, 36, 78, 30, 102],
+  [132, 42, 92, 32, 114],
+  [200, 58, 104, 46, 148],
+  [260, 84, 124, 70, 182],
+];
+const getRowHeights = scaleLinear(
+  ROW_HEIGHTS.map((rows) => rows.reduce((sum, height) => sum + height)),
+  ROW_HEIGHTS,
+);
 
 const getRight = ({ x, width }: Area) => x + width;
 const getBottom = ({ y, height }: Area) => y + height;
 const clamp = (value: number, min: number, max: number) =>
   Math.round(Math.max(min, Math.min(max, value)));
+const across = (y: number, ...xs: number[]) => xs.map((x) => ({ x, y }));
+const down = (x: number, ...ys: number[]) => ys.map((y) => ({ x, y }));
 
-export function computeMapGeometry(input: GeometryInput): MapGeometry {
-  const { width, height, open } = input;
-  if (height === null) return arrangeStacked(input);
-  const isWide = width >= MIN_WIDE_WIDTH[open === null ? 'closed' : 'open'];
-  if (open === 'node') return isWide ? arrangeOpenNode(input, height) : arrangeStacked(input);
-  if (isWide) return arrangeWide(input, height);
-  return open !== null && width < MIN_GRID_WIDTH_WHEN_OPEN
-    ? arrangeStacked(input)
-    : arrangeNarrow(input, height);
+export function isTallMap({ width, height }: Size): boolean {
+  return width < (width < 640 ? 1.7 : 1.3) * height;
 }
 
-/** The height of a grid's frame that is not its open card. */
-const OPEN_GRID_OVERHEAD = FRAME_TITLE_HEIGHT + 2 * BAR_HEIGHT + 32 + 16 + 12;
+/** The largest scale at which the map still fits. */
+export function getMaxMapScale(size: Size): number {
+  const [width, height] = isTallMap(size) ? [350, 320] : [640, 240];
+  return Math.min(size.width / width, size.height / height);
+}
 
-/** Two cards above the API server and two below it. */
-function layoutGrid(frame: Area, { open, hidesCloudManager }: GeometryInput): ControlPlane {
-  const padding = frame.width < 560 ? 8 : open === null ? 16 : 12;
-  const [x, width] = [frame.x + padding, frame.width - 2 * padding];
-  const top = frame.y + FRAME_TITLE_HEIGHT;
-  const total = frame.height - FRAME_TITLE_HEIGHT - Math.min(padding, frame.height < 400 ? 8 : 14);
-  const openRow = open === null ? -1 : open === 'apiserver' ? 1 : isAbove(open) ? 0 : 2;
-  const gaps =
-    open === null
-      ? [total < 300 ? 16 : clamp(total * 0.1 - 10, 28, 48), clamp(total * 0.06, 14, 34)]
-      : [
-          [32, 16],
-          [24, 24],
-          [16, 32],
-        ][openRow];
-  const [upperGap = 0, lowerGap = 0] = gaps ?? [];
-  const free = total - upperGap - lowerGap;
-  const middle = free < 236 ? BAR_HEIGHT : clamp(free * 0.27, 76, 150);
-  // In a lesson, even a low etcd must hold the stored objects.
-  const half = (free - middle) / 2;
-  const extra = hidesCloudManager && half < 96 ? Math.max(0, (half < 64 ? 52 : 96) - half) : 0;
-  const [upper = 0, center = 0, lower = 0] =
-    open === null
-      ? [half - extra, middle, half + extra]
-      : [0, 1, 2].map((row) => (row === openRow ? free - 2 * BAR_HEIGHT : BAR_HEIGHT));
-  const apiserver = area(x, top + upper + upperGap, width, center);
-  const columnGap = open === null && width >= 480 ? 20 : 14;
-  // The two left cards have the long names.
-  const leftWidth = Math.max((width - columnGap) / 2, Math.min(196, width * 0.6));
-  const splitRow = (y: number, height: number, left: MapComponent, right: MapComponent) => {
-    const shrunk = SHRUNK_CARD.width;
-    const first = open === left ? width - columnGap - shrunk : open === right ? shrunk : leftWidth;
-    const place = (card: MapComponent, cardX: number, cardWidth: number) => {
-      const cardHeight =
-        open === null || open === card ? height : Math.min(height, SHRUNK_CARD.height);
-      return area(cardX, isAbove(card) ? y : y + height - cardHeight, cardWidth, cardHeight);
-    };
-    return [
-      place(left, x, first),
-      place(right, x + first + columnGap, width - first - columnGap),
+export function computeMapGeometry(input: GeometryInput): MapGeometry {
+  return isTallMap(input) ? arrangeTall(input) : arrangeWide(input);
+}
+
+/** Two cards above the API server and two below it. The API server starts `indent` further right. */
+function layoutGrid(bounds: Area, { isLesson, hasCloud }: GeometryInput, indent: number) {
+  const { x, y, width } = bounds;
+  const [upper = 0, upperGap = 0, middle = 0, lowerGap = 0] = getRowHeights(bounds.height).map(
+    Math.round,
+  );
+  const apiserver = area(x + indent, y + upper + upperGap, width - indent, middle);
+  const gap = 14;
+  // The left cards have the long names, and the right ones the wide contents.
+  const half = (width - gap) / 2;
+  const leftWidth = clamp(width * 0.43, Math.min(half + 4, 216), half + 4);
+  const splitRow = (top: number, height: number) =>
+    [
+      area(x, top, leftWidth, height),
+      area(x + leftWidth + gap, top, width - leftWidth - gap, height),
     ] as const;
-  };
   const lowerY = getBottom(apiserver) + lowerGap;
-  const [manager, scheduler] = splitRow(top, upper, 'controller-manager', 'scheduler');
-  const [cloud, etcd] = splitRow(lowerY, lower, 'cloud-controller-manager', 'etcd');
-  const connect = (card: Area): Point[] => {
-    const { x: wireX } = getCenter(card);
-    const ys =
-      card.y < apiserver.y ? [getBottom(card), apiserver.y] : [card.y, getBottom(apiserver)];
-    return ys.map((y) => ({ x: wireX, y }));
-  };
+  const [manager, scheduler] = splitRow(y, upper);
+  const [cloud, etcd] = splitRow(lowerY, getBottom(bounds) - lowerY);
+  const leftX = Math.max(getCenter(manager).x, apiserver.x + 20);
+  const rightX = Math.round(etcd.x + 0.6 * etcd.width);
+  // A lesson without a cloud gives etcd the whole row, except for a way down to the nodes.
+  const isEtcdAlone = isLesson && !hasCloud;
   return {
     cards: {
       'controller-manager': manager,
       scheduler,
       apiserver,
       'cloud-controller-manager': cloud,
-      etcd: hidesCloudManager ? { ...etcd, x, width } : etcd,
+      etcd: isEtcdAlone ? { ...etcd, x, width: width - (indent && 18) } : etcd,
     },
     routes: {
-      'controller-manager': connect(manager),
-      scheduler: connect(scheduler),
-      'cloud-controller-manager': connect(cloud),
-      etcd: connect(etcd),
+      'controller-manager': down(leftX, getBottom(manager), apiserver.y),
+      scheduler: down(rightX, getBottom(scheduler), apiserver.y),
+      'cloud-controller-manager': down(leftX, lowerY, getBottom(apiserver)),
+      etcd: down(rightX, lowerY, getBottom(apiserver)),
     },
+    passageX: isEtcdAlone ? x + width - 10 : etcd.x - gap / 2,
   };
-}
-
-function isAbove(part: MapPart): boolean {
-  return part === 'controller-manager' || part === 'scheduler';
 }
 
 /** kubectl and the cloud on the left, the nodes on the right. */
-function arrangeWide(input: GeometryInput, available: number): MapGeometry {
-  const { width, open } = input;
-  const height = Math.max(
-    available,
-    open === null ? MIN_HEIGHT.wide : input.minOpenHeight + OPEN_GRID_OVERHEAD,
-  );
-  // The provider's resources need the wide side column sooner than kubectl's command does.
-  const isRoomy = open === null && width >= (input.hasCloud ? 780 : 900);
-  const [sideWidth, gap] = isRoomy ? [120, width >= 1100 ? 24 : width >= 900 ? 16 : 10] : [86, 12];
-  const nodesWidth =
-    open === null ? clamp(width * (isRoomy && width < 900 ? 0.22 : 0.245), 164, 460) : 140;
-  const frame = area(sideWidth + gap, 0, width - sideWidth - nodesWidth - 2 * gap, height);
-  const plane = layoutGrid(frame, input);
-  const { apiserver, 'cloud-controller-manager': cloud } = plane.cards;
-  const { y } = getCenter(apiserver);
-  const kubectlHeight = isRoomy ? Math.min(86, apiserver.height) : 32;
-  const provider = isRoomy
-    ? { ...cloud, x: 0, width: sideWidth }
-    : area(0, getCenter(cloud).y - 16, sideWidth, 32);
+function arrangeWide(input: GeometryInput): MapGeometry {
+  const { width, height, isLesson } = input;
+  // A roomy side column shows kubectl's command and the provider's resources.
+  const isRoomy = width >= (isLesson ? 780 : 960);
+  const sideWidth = isRoomy ? 120 : KUBECTL.width;
+  const [top, padding] = height >= MIN_FRAMED_HEIGHT ? [FRAME_TITLE_HEIGHT, 12] : [0, 0];
+  // The wires need room for a step's disc.
+  const gap = (isLesson ? 22 : 34) - padding;
+  const nodesWidth = clamp(width * 0.226, 150, 420);
   const nodes = area(width - nodesWidth, 0, nodesWidth, height);
-  const connect = (from: number, to: number, wireY: number) =>
-    [from, to].map((x) => ({ x, y: wireY }));
-  return {
-    ...plane,
-    height,
-    frame,
-    kubectl: area(0, y - kubectlHeight / 2, sideWidth, kubectlHeight),
-    kubectlRoute: connect(sideWidth, apiserver.x, y),
-    provider,
-    providerRoute: connect(sideWidth, cloud.x, getCenter(provider).y),
-    nodes,
-    nodesRoute: connect(nodes.x + TRUNK_INSET, getRight(apiserver), y),
-    openNode: null,
-  };
-}
-
-const CLIENT_ROW = { height: 28, gap: 10, width: 96 };
-
-/** kubectl above and the nodes below. Their wires pass between the cards. */
-function arrangeNarrow(input: GeometryInput, available: number): MapGeometry {
-  const { width, open, hasCloud } = input;
-  const top = CLIENT_ROW.height + CLIENT_ROW.gap;
-  const nodesHeight = Math.min(input.nodesHeight, clamp(available * 0.24, 78, open ? 96 : 260));
-  const frameHeight = Math.max(
-    Math.max(available, MIN_HEIGHT.narrow) - top - nodesHeight - 12,
-    open === null ? 0 : input.minOpenHeight + OPEN_GRID_OVERHEAD,
+  const frame = area(sideWidth + gap, 0, nodes.x - sideWidth - 2 * gap + 4, height);
+  const { cards, routes } = layoutGrid(
+    area(frame.x + padding, top, frame.width - 2 * padding, height - top - padding),
+    input,
+    0,
   );
-  const frame = area(0, top, width, frameHeight);
-  const plane = layoutGrid(frame, input);
-  const { apiserver, scheduler, etcd, 'cloud-controller-manager': cloud } = plane.cards;
-  const upperX = (getRight(plane.cards['controller-manager']) + scheduler.x) / 2;
-  const lowerX = input.hidesCloudManager ? width - 4 : (getRight(cloud) + etcd.x) / 2;
-  const nodesX = hasCloud ? 94 : 0;
-  const nodes = area(nodesX, getBottom(frame) + 12, width - nodesX, nodesHeight);
-  const kubectlWidth = Math.min(2 * (width - upperX), 2 * upperX, 300);
-  const middleY = getCenter(apiserver).y;
-  return {
-    ...plane,
-    height: getBottom(nodes),
-    frame,
-    kubectl: area(upperX - kubectlWidth / 2, 0, kubectlWidth, CLIENT_ROW.height),
-    kubectlRoute: [CLIENT_ROW.height, apiserver.y].map((y) => ({ x: upperX, y })),
-    provider: area(0, nodes.y, 82, 32),
-    providerRoute: [nodes.y, getBottom(cloud)].map((y) => ({ x: 41, y })),
-    nodes,
-    nodesRoute: input.hidesCloudManager
-      ? [
-          { x: lowerX, y: nodes.y },
-          { x: lowerX, y: middleY },
-          { x: getRight(apiserver), y: middleY },
-        ]
-      : [nodes.y, getBottom(apiserver)].map((y) => ({ x: lowerX, y })),
-    openNode: null,
-  };
-}
-
-const STACK_ORDER = [...MAP_COMPONENTS.slice(0, 3), 'etcd', 'cloud-controller-manager'] as const;
-const STACK_GAP = 16;
-const STACK_OVERHEAD = FRAME_TITLE_HEIGHT + 4 * STACK_GAP + 12;
-
-/** One card under the other. Wires that must pass a card run beside it. */
-function layoutStack(
-  input: GeometryInput,
-  width: number,
-  getHeight: (card: MapComponent) => number,
-) {
-  const top = CLIENT_ROW.height + CLIENT_ROW.gap;
-  let y = top + FRAME_TITLE_HEIGHT;
-  const entries = STACK_ORDER.map((name) => {
-    const card = area(16, y, width - 32, getHeight(name));
-    // On a phone, the gap above the API server has room for a message's tag.
-    y += card.height + (name === 'scheduler' && input.open === null ? 2 : 1) * STACK_GAP;
-    return [name, card];
-  });
-  // The cast is safe: the order lists every component.
-  const cards = Object.fromEntries(entries) as Cards;
-  const { apiserver, scheduler, etcd, 'cloud-controller-manager': cloud } = cards;
-  const frame = area(0, top, width, y - 4 - top);
-  const [upperY, lowerY] = [apiserver.y + 11, getBottom(apiserver) - 11];
-  const passLeft = (card: Area, endY: number): Point[] => [
-    { x: card.x, y: card.y + 16 },
-    { x: 7, y: card.y + 16 },
-    { x: 7, y: endY },
-    { x: apiserver.x, y: endY },
-  ];
-  const passRight = (startY: number, endY: number): Point[] => [
-    { x: width - 7, y: startY },
-    { x: width - 7, y: endY },
-    { x: getRight(apiserver), y: endY },
-  ];
-  const x = width / 2;
-  const provider = area(16, getBottom(frame) + 10, 120, CLIENT_ROW.height);
-  const kubectlWidth = Math.min(width, 320);
+  const { apiserver, 'cloud-controller-manager': cloud } = cards;
+  const [{ y }, { y: cloudY }] = [getCenter(apiserver), getCenter(cloud)];
+  const kubectlHeight = isRoomy ? Math.min(92, apiserver.height) : KUBECTL.height;
+  const providerHeight = isRoomy ? cloud.height : 56;
   return {
     cards,
     routes: {
-      'controller-manager': passLeft(cards['controller-manager'], upperY),
-      scheduler: [getBottom(scheduler), apiserver.y].map((end) => ({ x, y: end })),
-      etcd: [etcd.y, getBottom(apiserver)].map((end) => ({ x, y: end })),
-      'cloud-controller-manager': passLeft(cloud, lowerY),
+      ...routes,
+      kubectl: across(y, sideWidth, apiserver.x),
+      provider: across(cloudY, sideWidth, cloud.x),
+      nodes: across(y, nodes.x + TRUNK_INSET, getRight(apiserver)),
     },
-    frame,
-    kubectl: area(width - kubectlWidth, 0, kubectlWidth, CLIENT_ROW.height),
-    kubectlRoute: passRight(CLIENT_ROW.height, upperY),
-    provider,
-    providerRoute: [provider.y, getBottom(cloud)].map((end) => ({ x: 76, y: end })),
-    bottom: input.hasCloud ? getBottom(provider) : getBottom(frame),
-    routeFromBelow: (startY: number) => passRight(startY, lowerY),
+    frame: top > 0 ? frame : null,
+    kubectl: area(0, y - kubectlHeight / 2, sideWidth, kubectlHeight),
+    provider: area(0, cloudY - providerHeight / 2, sideWidth, providerHeight),
+    nodes,
+    isTall: false,
   };
 }
 
-function arrangeStacked(input: GeometryInput): MapGeometry {
-  const { width, open, minOpenHeight, hasCloud } = input;
-  const { bottom, routeFromBelow, ...stack } = layoutStack(input, width, (card) => {
-    if (open !== null) return open === card ? minOpenHeight : BAR_HEIGHT;
-    if (card === 'cloud-controller-manager' && !hasCloud) return BAR_HEIGHT;
-    return card === 'apiserver' ? 148 : 164;
-  });
-  const nodes = area(0, bottom + 14, width, Math.min(input.nodesHeight, open ? 150 : 720));
-  const openNode = open === 'node' ? area(0, getBottom(nodes) + 12, width, minOpenHeight) : null;
-  const height = getBottom(openNode ?? nodes);
-  return { ...stack, height, nodes, nodesRoute: routeFromBelow(nodes.y), openNode };
-}
-
-/** The control plane shrinks to a column, and the open node is beside the other nodes. */
-function arrangeOpenNode(input: GeometryInput, available: number): MapGeometry {
-  const rows = (input.hasCloud ? 2 : 1) * (CLIENT_ROW.height + CLIENT_ROW.gap);
-  const height = Math.max(available, input.minOpenHeight, rows + STACK_OVERHEAD + 5 * BAR_HEIGHT);
-  const cardHeight = (height - rows - STACK_OVERHEAD) / 5;
-  const stack = layoutStack(input, 240, () => cardHeight);
-  const nodes = area(256, 0, 140, height);
-  const { apiserver } = stack.cards;
-  const y = getBottom(apiserver) - 11;
+/** The cards keep their places, and the nodes move below them. */
+function arrangeTall(input: GeometryInput): MapGeometry {
+  const { width, height } = input;
+  const plane = area(0, 0, width, height - clamp(height * 0.27, 84, 280));
+  const { cards, routes, passageX } = layoutGrid(plane, input, KUBECTL.width + 34);
+  const { apiserver } = cards;
+  const { y } = getCenter(apiserver);
+  const left = input.isLesson && input.hasCloud ? 76 : 0;
+  const nodes = area(left, plane.height + 2, width - left, height - plane.height - 2);
   return {
-    ...stack,
-    height,
+    cards,
+    routes: {
+      ...routes,
+      kubectl: across(y, KUBECTL.width, apiserver.x),
+      provider: down(34, nodes.y + 18, plane.height),
+      nodes: down(passageX, nodes.y + TRUNK_INSET, getBottom(apiserver)),
+    },
+    frame: null,
+    kubectl: { ...KUBECTL, x: 0, y: y - KUBECTL.height / 2 },
+    provider: left > 0 ? area(0, nodes.y + 18, 68, 56) : null,
     nodes,
-    nodesRoute: [nodes.x + TRUNK_INSET, getRight(apiserver)].map((x) => ({ x, y })),
-    openNode: area(getRight(nodes) + 12, 0, input.width - getRight(nodes) - 12, height),
+    isTall: true,
   };
 }

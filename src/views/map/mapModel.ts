@@ -2,6 +2,7 @@
 
 import type { MemberRole } from '../../viz/kit/member';
 import type { PodItem } from '../../viz/kit/pod';
+import type { StepItem } from '../../viz/kit/step';
 
 /** The five components, in reading order. Each name is also the component's tone. */
 export const MAP_COMPONENTS = [
@@ -221,10 +222,9 @@ export interface MapRequest {
   readonly endedAt: number | null;
 }
 
-/** A wire is named after its end that is not the API server. `watch` is etcd's second wire. */
+/** A wire is named after its end that is not the API server. */
 export type MapWire =
   | Exclude<MapComponent, 'apiserver'>
-  | 'watch'
   | 'kubectl'
   | 'provider'
   | `kubelet/${string}`;
@@ -245,4 +245,36 @@ export interface MapMessage {
   readonly dueAt: number;
   /** How far it gets, from 0 to 1. */
   readonly reach: number;
+}
+
+/** The wire on which a step is shown. A request's step is on kubectl's. */
+export type MapPlace = Exclude<MapComponent, 'apiserver'> | 'kubectl' | 'nodes';
+
+/** A step of the current command, in the user's language. */
+export interface MapStep extends StepItem {
+  readonly place: MapPlace;
+  /** It is neither a wait nor a refusal. */
+  readonly isWork: boolean;
+  /** Who acts, and what it does. */
+  readonly actor: string;
+  readonly predicate: string;
+  /** A few words for its wire. */
+  readonly caption: string;
+  readonly nodes: readonly string[];
+  /** The stages that a request went through. A refused one ended at the last. */
+  readonly request?: { readonly stages: readonly ApiStage[]; readonly isRefused: boolean };
+  readonly placement?: MapPlacement;
+}
+
+/** The scheduler's decision about one pod. */
+export interface MapPlacement {
+  readonly pod: string;
+  /** The chosen node, or ''. */
+  readonly node: string;
+  /** Best first. A node that a filter rejected has that plugin's name. */
+  readonly nodes: readonly {
+    readonly node: string;
+    readonly score?: number;
+    readonly plugin?: string;
+  }[];
 }

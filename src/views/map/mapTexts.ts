@@ -13,7 +13,7 @@ const en = {
   zone: (name: string) => (/^zone\b/i.test(name) ? name : `Zone ${name}`),
   noZone: 'No zone',
   jobs: {
-    'controller-manager': 'Reconciles toward the desired state.',
+    'controller-manager': 'Makes what exists match your spec.',
     scheduler: 'Chooses a node for each new pod.',
     apiserver: 'Checks every request. Only it talks to etcd.',
     'cloud-controller-manager': 'Keeps the cloud in step with the cluster.',
@@ -49,8 +49,6 @@ const en = {
   waitsForLease: ['Waiting to acquire the leader Lease.', 'Waiting for the Lease'],
   link: (from: string, to: string, isCut: boolean) =>
     `Network link between ${from} and ${to}${isCut ? ': cut' : ''}`,
-  readsWrites: 'reads, writes',
-  watch: 'watch',
   write: ({ verb, subject, node }: MapWrite): string =>
     ({
       create: `Create ${subject}`,
@@ -64,10 +62,11 @@ const en = {
   workQueues: 'Each controller has a work queue.',
   replicas: (name: string, wanted: number, ready: number) =>
     `${name}: ${count(wanted, 'pod')} desired, ${ready} ready.`,
+  otherControllers: 'The others keep watching.',
   noWorkloads: 'No workloads yet.',
 
   queue: 'Queue',
-  empty: 'empty',
+  waiting: (n: number) => (n === 0 ? 'empty' : `${n} waiting`),
   filtering: (pod: string) => `Checking which nodes fit ${pod}.`,
   scoring: (pod: string, fit: number, total: number) =>
     `${fit} of ${count(total, 'node')} fit ${pod}. Scoring them now.`,
@@ -80,15 +79,7 @@ const en = {
       : `${count(n, 'pod is', 'pods are')} waiting for a node.`,
   pending: (n: number) => `${n} Pending`,
 
-  stages: {
-    authentication: ['Authentication', 'AuthN'],
-    authorization: ['Authorization', 'AuthZ'],
-    mutation: ['Mutating admission', 'Mutate'],
-    validation: ['Validation', 'Validate'],
-    admission: ['Validating admission', 'Admit'],
-    storage: ['Storage', 'Store'],
-  },
-  watchCache: ['Watch cache', 'Cache'],
+  checksPassed: 'every check passed',
   starting: ['Starting. It is filling its watch cache.', 'Starting'],
   notStarted: 'Not started yet.',
   waitsForEtcd: (write: string) => `“${write}” passed every check and waits for etcd to commit it.`,
@@ -99,7 +90,6 @@ const en = {
   watches: (n: number) => count(n, 'open watch', 'open watches'),
 
   provider: 'Cloud provider',
-  providerShort: 'Cloud',
   outside: 'outside the cluster',
   resources: ['Machines', 'Routes', 'Load balancers'],
   cloudControllers: ['Node controller', 'Route controller', 'Service controller'],
@@ -115,6 +105,8 @@ const en = {
     `Load balancer ready at ${ips.join(', ')}.`,
     'Load balancer ready',
   ],
+  idle: 'idle',
+  busy: 'busy',
   cloudIdle: ['Nothing to do: its work queues are empty.', 'Nothing to do'],
 
   roles: {
@@ -147,6 +139,7 @@ const en = {
   unregistered: 'Not registered',
   kubeletIs: { stopped: 'kubelet stopped', paused: 'kubelet paused', off: 'Powered off' },
   services: 'Services',
+  noServices: 'none yet',
   served: (n: number) => `${n} served`,
   failed: (n: number) => `${n} failed`,
   request: (target: string, result: string) => `Request to ${target}: ${result}`,
@@ -207,8 +200,6 @@ const ko: MapTexts = {
   cutFromEtcd: 'etcd와 연결이 끊겨 쓰기를 저장할 수 없어요.',
   waitsForLease: ['리더 리스를 얻으려고 기다려요.', '리스 대기 중'],
   link: (from, to, isCut) => `${from}, ${to} 사이의 네트워크 링크${isCut ? ': 끊김' : ''}`,
-  readsWrites: '읽기, 쓰기',
-  watch: '워치',
   write: ({ verb, subject, node }) =>
     ({
       create: `${subject} 생성`,
@@ -221,10 +212,11 @@ const ko: MapTexts = {
 
   workQueues: '컨트롤러마다 작업 큐가 있어요.',
   replicas: (name, wanted, ready) => `${name}: 파드 ${wanted}개 중 ${ready}개 준비됨.`,
+  otherControllers: '다른 컨트롤러는 지켜보고 있어요.',
   noWorkloads: '아직 워크로드가 없어요.',
 
   queue: '큐',
-  empty: '비어 있음',
+  waiting: (n) => (n === 0 ? '비어 있음' : `${n}개 대기`),
   filtering: (pod) => `${pod}에 맞는 노드를 찾고 있어요.`,
   scoring: (pod, fit, total) => `노드 ${total}개 중 ${fit}개가 ${pod}에 맞아요. 점수를 매겨요.`,
   preempting: (pod) => `${pod}에 맞는 노드가 없어 선점을 시도해요.`,
@@ -234,15 +226,7 @@ const ko: MapTexts = {
     n === 0 ? '노드를 기다리는 파드가 없어요.' : `파드 ${n}개가 노드를 기다려요.`,
   pending: (n) => `Pending ${n}개`,
 
-  stages: {
-    authentication: ['인증', '인증'],
-    authorization: ['인가', '인가'],
-    mutation: ['변형 어드미션', '변형'],
-    validation: ['요청 검증', '검사'],
-    admission: ['검증 어드미션', '검증'],
-    storage: ['저장', '저장'],
-  },
-  watchCache: ['워치 캐시', '캐시'],
+  checksPassed: '모든 검사 통과',
   starting: ['시작 중이에요. 워치 캐시를 채우고 있어요.', '시작 중'],
   notStarted: '아직 시작 전이에요.',
   waitsForEtcd: (write) => `“${write}” 요청이 모든 검사를 통과하고 etcd의 커밋을 기다려요.`,
@@ -252,7 +236,6 @@ const ko: MapTexts = {
   watches: (n) => `열린 워치 ${n}개`,
 
   provider: '클라우드 공급자',
-  providerShort: '클라우드',
   outside: '클러스터 바깥',
   resources: ['머신', '라우트', '로드밸런서'],
   cloudControllers: ['노드 컨트롤러', '라우트 컨트롤러', '서비스 컨트롤러'],
@@ -265,6 +248,8 @@ const ko: MapTexts = {
   cutFromCloud: '클라우드 공급자와 연결이 끊겼어요.',
   syncing: (n) => `오브젝트 ${n}개를 클라우드와 맞추고 있어요.`,
   balancersReady: (ips) => [`로드밸런서 준비됨: ${ips.join(', ')}`, '로드밸런서 준비됨'],
+  idle: '대기',
+  busy: '작업 중',
   cloudIdle: ['작업 큐가 비어서 할 일이 없어요.', '할 일 없음'],
 
   roles: { leader: '리더', follower: '팔로워', candidate: '후보', learner: '러너', down: '중지됨' },
@@ -288,6 +273,7 @@ const ko: MapTexts = {
   unregistered: '등록 안 됨',
   kubeletIs: { stopped: 'kubelet 중지됨', paused: 'kubelet 일시 정지', off: '전원 꺼짐' },
   services: '서비스',
+  noServices: '아직 없음',
   served: (n) => `성공 ${n}`,
   failed: (n) => `실패 ${n}`,
   request: (target, result) => `${target} 요청: ${result}`,

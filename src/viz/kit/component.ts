@@ -4,7 +4,7 @@ import type { Area } from '../geometry';
 import { type Mark, type MarkPart, type MarkText, markText, type Tone } from '../marks';
 import { measureText, truncateEnd, wrapText } from '../text';
 import { createIcon } from './icons';
-import { BASE_FONT_SIZE, createKitMark, type KitItem } from './kitMark';
+import { BASE_FONT_SIZE, createHalo, createKitMark, type KitItem } from './kitMark';
 import { buildHatch, pathData } from './paths';
 
 export interface ComponentItem extends KitItem {
@@ -19,6 +19,10 @@ export interface ComponentItem extends KitItem {
   readonly state?: 'running' | 'down' | 'absent' | 'open';
   /** Shows the icon that says that a click opens the component. */
   readonly canOpen?: boolean;
+  /** It does the current step: its header is solid, and it has a halo. */
+  readonly isActive?: boolean;
+  /** It is a card with narrow margins, however low it is. */
+  readonly isCompact?: boolean;
 }
 
 const RADIUS = 8;
@@ -35,31 +39,33 @@ export function createComponentMark(
   const { name, subtitle = '', status = '', state = 'running', canOpen = false } = component;
   const { width, height } = bounds;
   const unit = fontSize / BASE_FONT_SIZE;
-  const isBar = height < MIN_CARD_HEIGHT * unit;
-  const isOpen = state === 'open';
-  const [radius, left] = [RADIUS * unit, PADDING * unit];
+  const isBar = !component.isCompact && height < MIN_CARD_HEIGHT * unit;
+  const isOpen = state === 'open' || (state === 'running' && component.isActive);
+  const [radius, left] = [RADIUS * unit, (component.isCompact ? 8 : PADDING) * unit];
   const headerHeight = isBar ? height : getHeaderHeight(component) * unit;
   const headerWidth = width - 2 * left - (canOpen || state === 'down' ? 20 * unit : 0);
+  const nameSizes = isBar ? [13] : component.isCompact ? [13, 12] : [NAME_SIZE, 14, 13];
   const nameSize =
-    isBar || measureText(name, NAME_SIZE * unit, 'strong') > headerWidth
-      ? 13 * unit
-      : NAME_SIZE * unit;
+    unit *
+    (nameSizes.find((size) => measureText(name, size * unit, 'strong') <= headerWidth) ??
+      Math.min(...nameSizes));
   const nameY = isBar ? height / 2 : 15 * unit;
 
-  const parts: MarkPart[] = [];
+  const parts: MarkPart[] = component.isActive ? createHalo(bounds, radius) : [];
   if (!isBar && state !== 'absent')
     parts.push({
       path: buildHeader(width, headerHeight, radius, 0.65 * unit),
       fill: isOpen ? 'tone' : 'wash',
     });
-  const iconCenter = { x: width - 19 * unit, y: headerHeight / 2 };
+  const iconCenter = { x: width - 19 * unit, y: nameY };
   if (state === 'down')
     parts.push(
       { path: buildHatch(width, height, radius, 8), stroke: 'rule', strokeWidth: 1 },
       ...createIcon('dot', iconCenter, 8 * unit, 'fail'),
       ...createIcon('cross', iconCenter, 5 * unit, 'on-solid'),
     );
-  else if (canOpen) parts.push(...createIcon('expand', iconCenter, 6 * unit));
+  else if (canOpen)
+    parts.push(...createIcon('expand', iconCenter, 6 * unit, isOpen ? 'on-solid' : 'tone'));
 
   const createLine = (text: string, x: number, y: number, maxWidth: number, style: string) =>
     markText(truncateEnd(text, fontSize, maxWidth), x, y, fontSize, style);
@@ -76,7 +82,7 @@ export function createComponentMark(
     ...(isBar
       ? [createLine(status, left + statusOffset, nameY, headerWidth - statusOffset, statusStyle)]
       : [
-          createLine(subtitle, left, 32 * unit, headerWidth, isOpen ? 'inverse' : 'quiet'),
+          createLine(subtitle, left, 32 * unit, width - 1.5 * left, isOpen ? 'inverse' : 'quiet'),
           createLine(status, left, height - 17 * unit, width - 2 * left, statusStyle),
         ]),
   ];
@@ -119,13 +125,14 @@ export interface StageItem extends KitItem {
 export function createStageMark(stage: StageItem, bounds: Area, fontSize = BASE_FONT_SIZE): Mark {
   const { state } = stage;
   const unit = fontSize / BASE_FONT_SIZE;
-  const iconSpace = state === 'failed' ? 14 * unit : 0;
-  const textWidth = bounds.width - iconSpace - 6 * unit;
+  const textWidth = bounds.width - 6 * unit;
   const style = { ahead: 'quiet', active: 'inverse strong', done: 'tone', failed: 'no strong' }[
     state
   ];
   const lines = wrapText(stage.name, fontSize, textWidth, style);
-  const center = { x: (bounds.width + iconSpace) / 2, y: bounds.height / 2 };
+  const center = { x: bounds.width / 2, y: bounds.height / 2 };
+  // The cross is on the corner, so that it takes no room from the name.
+  const badge = stage.name === '' ? center : { x: bounds.width - 3 * unit, y: unit };
   return createKitMark('stage', stage, stage.tone, bounds, {
     body: {
       radius: 5 * unit,
@@ -134,7 +141,12 @@ export function createStageMark(stage: StageItem, bounds: Area, fontSize = BASE_
       strokeWidth: (state === 'failed' ? 2 : 1) * unit,
     },
     parts:
-      iconSpace === 0 ? [] : createIcon('cross', { x: 10 * unit, y: center.y }, 5 * unit, 'fail'),
+      state === 'failed'
+        ? [
+            ...createIcon('dot', badge, 7 * unit, 'fail'),
+            ...createIcon('cross', badge, 4.5 * unit, 'on-solid'),
+          ]
+        : [],
     texts: lines.map((line, i) =>
       markText(
         truncateEnd(line, fontSize, textWidth, style),

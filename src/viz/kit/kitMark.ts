@@ -1,7 +1,8 @@
 /** What all marks of the kit have in common. */
 
 import type { Area } from '../geometry';
-import type { Mark, Tone } from '../marks';
+import type { Mark, MarkPart, Tone } from '../marks';
+import { buildOutline } from './paths';
 
 /** The map's font size. Every length in the kit is given for it and scales with `fontSize`. */
 export const BASE_FONT_SIZE = 12;
@@ -26,4 +27,12 @@ export function createKitMark(
   const className = `kit kit-${kind} tone-${tone}`;
   const mark = { key: id, className, layer, x, y, width, height, ...content };
   return label === undefined ? mark : { ...mark, target: { entity, label } };
+}
+
+/** Surrounds the mark at which the current step takes place. */
+export function createHalo({ width, height }: Area, radius: number): MarkPart[] {
+  return [
+    { path: buildOutline(width, height, radius, 2.5), stroke: 'tint', strokeWidth: 3 },
+    { path: buildOutline(width, height, radius, 0), stroke: 'tone', strokeWidth: 2.2 },
+  ];
 }

@@ -10,6 +10,8 @@ export interface LinkItem extends KitItem {
   readonly route: readonly Point[];
   /** `cut`: a gap between two slashes. `unused`: one end is absent or down. */
   readonly state?: 'healthy' | 'cut' | 'unused';
+  /** A link that the current command has used is stronger, and has this color. */
+  readonly tone?: Tone | undefined;
   /** Draws a port in this color at the end of the route. */
   readonly portTone?: Tone;
   /** Where the gap of a cut is, as a fraction of the route. Defaults to the middle. */
@@ -17,10 +19,14 @@ export interface LinkItem extends KitItem {
 }
 
 export function createLinkMark(link: LinkItem, fontSize = BASE_FONT_SIZE): Mark {
-  const { state = 'healthy', portTone } = link;
+  const { state = 'healthy', portTone, tone } = link;
   const unit = fontSize / BASE_FONT_SIZE;
   const { bounds, route } = toLocalRoute(link.route);
-  const line = { path: buildPolyline(route), stroke: 'edge', strokeWidth: 1.5 * unit } as const;
+  const line = {
+    path: buildPolyline(route),
+    stroke: tone ? 'tone' : 'edge',
+    strokeWidth: (tone ? 2.2 : 1.5) * unit,
+  } as const;
   const parts: MarkPart[] =
     state === 'cut'
       ? createCutParts(line, route, link.cutAt ?? 0.5, unit)
@@ -30,7 +36,7 @@ export function createLinkMark(link: LinkItem, fontSize = BASE_FONT_SIZE): Mark 
     parts.push({ path: buildCircle(end, 3.2 * unit), fill: 'tone', tone: portTone });
   // A wide invisible stroke takes the clicks, because the bounds of a bent line cover other marks.
   if (link.label !== undefined) parts.push({ path: line.path, strokeWidth: 14 });
-  return createKitMark('link', link, 'muted', bounds, { parts });
+  return createKitMark('link', link, tone ?? 'muted', bounds, { parts });
 }
 
 function createCutParts(

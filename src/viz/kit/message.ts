@@ -13,6 +13,8 @@ export interface MessageItem extends KitItem {
   /** A request is solid and a response outlined. A watch event has an eye, a rejection a cross. */
   readonly kind: 'request' | 'response' | 'watch' | 'rejected';
   readonly tone: Tone;
+  /** Moves an upward or downward point away from the middle. */
+  readonly tipOffset?: number;
 }
 
 /** The size without the point. */
@@ -40,14 +42,15 @@ export function createMessageMark(
   const { width, height } = measureMessage(message, fontSize);
   const tip = 0.4 * height;
   const base = Math.min(tip, width / 2);
+  const tipX = width / 2 + (message.tipOffset ?? 0);
   const path =
     Math.abs(direction.x) >= Math.abs(direction.y)
       ? direction.x > 0
         ? pathData`M0 0H${width}l${tip} ${height / 2}L${width} ${height}H0z`
         : pathData`M0 0H${width}V${height}H0l${-tip} ${-height / 2}z`
       : direction.y > 0
-        ? pathData`M0 0H${width}V${height}H${width / 2 + base}l${-base} ${tip}l${-base} ${-tip}H0z`
-        : pathData`M0 0H${width / 2 - base}l${base} ${-tip}l${base} ${tip}H${width}V${height}H0z`;
+        ? pathData`M0 0H${width}V${height}H${tipX + base}l${-base} ${tip}l${-base} ${-tip}H0z`
+        : pathData`M0 0H${tipX - base}l${base} ${-tip}l${base} ${tip}H${width}V${height}H0z`;
   const icon =
     text === ''
       ? undefined

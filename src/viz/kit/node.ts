@@ -20,6 +20,8 @@ export interface NodeItem extends KitItem {
     readonly segments: readonly { readonly fraction: number; readonly tone: Tone }[];
     /** For example `3.5/4 CPU`. */
     readonly text: string;
+    /** The bar and its text get a line of their own. */
+    readonly isBelowName?: boolean;
   };
 }
 
@@ -84,6 +86,7 @@ function getSpaceBesideName({ name }: NodeItem, width: number, unit: number): nu
 }
 
 function isBarBelowName(node: NodeItem, width: number, unit: number): boolean {
+  if (node.requests?.isBelowName) return true;
   return node.requests !== undefined && getSpaceBesideName(node, width, unit) < BAR.minWidth * unit;
 }
 
@@ -97,15 +100,17 @@ function layoutHeader(node: NodeItem, width: number, unit: number) {
   const name = truncateText(node.name, nameSize, right - left, 'strong');
   const parts: MarkPart[] = [];
   const texts: MarkText[] = [markText(name, left, y, nameSize, 'strong')];
-  let space = getSpaceBesideName(node, width, unit) - (requests ? BAR.minWidth * unit : 0);
+  const isBelow = requests?.isBelowName === true;
+  let space =
+    getSpaceBesideName(node, width, unit) - (requests && !isBelow ? BAR.minWidth * unit : 0);
 
   const textWidth = requests
     ? Math.max(measureText(requests.text, fontSize), 58 * unit) + 8 * unit
     : 0;
-  if (requests && space >= textWidth) {
-    texts.push(markText(requests.text, right, y, fontSize, 'right quiet'));
+  if (requests && (isBelow || space >= textWidth)) {
+    texts.push(markText(requests.text, right, isBelow ? 34 * unit : y, fontSize, 'right quiet'));
     right -= textWidth;
-    space -= textWidth;
+    if (!isBelow) space -= textWidth;
   }
   const chipWidth = 52 * unit;
   if (kubelet !== undefined && space >= chipWidth + 8 * unit) {
@@ -124,7 +129,7 @@ function layoutHeader(node: NodeItem, width: number, unit: number) {
   if (requests) {
     const barWidth = Math.min(BAR.maxWidth * unit, BAR.minWidth * unit + space);
     const bar = isBarBelowName(node, width, unit)
-      ? area(left, 28 * unit, right - left, BAR.height * unit)
+      ? area(left, 30 * unit, right - left, BAR.height * unit)
       : area(right - barWidth, y - (BAR.height / 2) * unit, barWidth, BAR.height * unit);
     parts.push(...createBarParts(requests.segments, bar));
   }

@@ -4,7 +4,10 @@ import type { Area, Point } from '../geometry';
 
 /** A template tag that rounds the numbers in path data to two decimals. */
 export function pathData(strings: TemplateStringsArray, ...values: readonly number[]): string {
-  return String.raw(strings, ...values.map((value) => Math.round(value * 100) / 100));
+  let path = strings[0] ?? '';
+  for (const [i, value] of values.entries())
+    path += `${Math.round(value * 100) / 100}${strings[i + 1]}`;
+  return path;
 }
 
 export function buildCircle({ x, y }: Point, radius: number): string {
@@ -73,4 +76,21 @@ export function buildArrowHead(tip: Point, direction: Point, length: number): st
     y: tip.y - length * (direction.y - 0.8 * side * direction.x),
   });
   return buildPolyline([getBarb(1), tip, getBarb(-1)]);
+}
+
+/** A line around a rounded rectangle at the origin, `offset` outside it. */
+export function buildOutline(
+  width: number,
+  height: number,
+  radius: number,
+  offset: number,
+): string {
+  const r = radius + offset;
+  const turn = (x: number, y: number) => pathData`a${r} ${r} 0 0 1 ${x * r} ${y * r}`;
+  return [
+    pathData`M${radius} ${-offset}H${width - radius}` + turn(1, 1),
+    pathData`V${height - radius}` + turn(-1, 1),
+    pathData`H${radius}` + turn(-1, -1),
+    pathData`V${radius}` + turn(1, -1),
+  ].join('');
 }

@@ -7,8 +7,13 @@ import { useAllowsAction, useOrrery, useOrreryState } from '../../../hooks/useOr
 import type { BranchSide, PanelProps } from '../../../hooks/viewProps';
 import { formatRunTime } from '../../../player/narration';
 import type { RequestFilter } from '../../../sim/apiserver/requestTraces';
-import type { RequestTrace, TraceStage } from '../../../sim/apiserver/traceBuilder';
+import type { RequestTrace, StageOutcome, TraceStage } from '../../../sim/apiserver/traceBuilder';
 import { changeView } from '../../../store/store';
+import { area } from '../../../viz/geometry';
+import { InlineMark } from '../../../viz/InlineMark';
+import { createStageMark } from '../../../viz/kit/component';
+import { measureText } from '../../../viz/text';
+import { STAGE_STATES } from './gateLayout';
 import {
   describeAuthorizerDecisions,
   describeMissingResponse,
@@ -19,7 +24,7 @@ import {
 } from './gateTexts';
 import { createRequestDraft, WhatIfForm } from './WhatIfForm';
 
-/** From this width on, all stages fit in one row. */
+/** From this width on, the explanation is beside the list of requests. */
 const WIDE_MIN_WIDTH = { desktop: 640, projector: 960 };
 const REQUEST_FILTERS: readonly RequestFilter[] = ['all', 'refused', 'changes', 'mine'];
 
@@ -196,6 +201,7 @@ function StageTrack(props: {
 }) {
   const { trace, isVariant, chosen, texts, onChoose } = props;
   const { steps, response, origin, loss } = trace;
+  const fontSize = useOrreryState(({ view }) => (view.theme === 'projector' ? 15 : 12));
   return (
     <>
       <ol className={isVariant ? 'pipeline-track second' : 'pipeline-track'}>
@@ -204,14 +210,11 @@ function StageTrack(props: {
             <button
               type="button"
               data-stage={stage}
-              data-fate={outcome}
-              data-last={stage === trace.stage}
-              aria-label={`${texts.stages[stage][0]}: ${texts.outcomes[outcome]}`}
+              aria-label={`${texts.stageNames[stage]}: ${texts.outcomes[outcome]}`}
               aria-pressed={stage === chosen}
               onClick={() => onChoose(stage)}
             >
-              <span>{texts.stages[stage][0]}</span>
-              <i />
+              <InlineMark mark={createTrackStage(texts.stageNames[stage], outcome, fontSize)} />
             </button>
           </li>
         ))}
@@ -232,6 +235,12 @@ function StageTrack(props: {
   );
 }
 
+function createTrackStage(name: string, outcome: StageOutcome, fontSize: number) {
+  const bounds = area(2, 3, measureText(name, fontSize, 'strong') + 1.4 * fontSize, 2 * fontSize);
+  const state = STAGE_STATES[outcome];
+  return createStageMark({ id: name, name, tone: 'apiserver', state }, bounds, fontSize);
+}
+
 function StageDetails(props: {
   trace: RequestTrace;
   stage: TraceStage | null;
@@ -249,7 +258,7 @@ function StageDetails(props: {
       {option !== '' && <code>{option}</code>}
       {cause !== '' && <b>{cause}</b>}
       <p>
-        {texts.stages[step.stage][1]} <b>{texts.outcomes[step.outcome]}</b>
+        {texts.stages[step.stage]} <b>{texts.outcomes[step.outcome]}</b>
       </p>
       {facts.length > 0 && (
         <pre lang={facts === step.facts ? 'en' : undefined}>{facts.join('\n')}</pre>

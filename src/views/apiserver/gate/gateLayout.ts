@@ -6,7 +6,7 @@
 import type { Size } from '../../../scenario/panel';
 import type { GateView } from '../../../sim/apiserver/gateView';
 import type { RequestTrace, StageOutcome } from '../../../sim/apiserver/traceBuilder';
-import { addTexts, getColumn, getRow, routeBetween } from '../../../viz/arrange';
+import { addTexts, getRow, routeBetween } from '../../../viz/arrange';
 import { type Area, area, getCenter, getRoutePosition, type Point } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
 import { createComponentMark, createStageMark, type StageItem } from '../../../viz/kit/component';
@@ -43,7 +43,7 @@ export interface GateLayoutInput extends Size {
   readonly texts: GateTexts;
 }
 
-const STAGE_STATES: Readonly<Record<StageOutcome, StageItem['state']>> = {
+export const STAGE_STATES: Readonly<Record<StageOutcome, StageItem['state']>> = {
   ahead: 'ahead',
   idle: 'ahead',
   waiting: 'active',
@@ -127,7 +127,7 @@ export function layoutGate(input: GateLayoutInput): {
     id: 'the-store',
     name: 'etcd',
     tone: 'etcd',
-    label: texts.stages.storage[1],
+    label: texts.stages.storage,
   } as const;
   marks.push(...assignLayer('stations', [createComponentMark(store, areas.store), ...stages]));
   if (current !== null && !isSuccessful(current) && progress < FIGURE_STAGES.length)
@@ -141,7 +141,7 @@ function lineUpAreas({ width, height: available, show, gate }: GateLayoutInput) 
   const flagsHeight = measureBindingsHeight(show) || Math.ceil(count / flagColumns) * FLAG_PITCH;
   const hasStages = show.has('stations');
   const footer = hasStages || count < 2 ? 96 : 0;
-  const needed = 34 + flagsHeight + (hasStages ? (flagsHeight > 0 ? 82 : 112) : 4) + footer;
+  const needed = 34 + flagsHeight + (hasStages ? (flagsHeight > 0 ? 62 : 102) : 4) + footer;
   const height = Math.max(available, needed);
   const spare = height - needed;
   const server = area(
@@ -150,9 +150,15 @@ function lineUpAreas({ width, height: available, show, gate }: GateLayoutInput) 
     hasStages || show.has('file') ? width - 134 : width,
     height - footer - spare / 5,
   );
-  const row = area(26, 40 + flagsHeight + spare / 4, server.width - 36, 36 + spare / 6);
+  const row = area(26, 40 + flagsHeight + spare / 4, server.width - 36, 48 + spare / 6);
   const store = area(width - 120, row.y - 38, 120, server.height - row.y + 38);
-  const stages = [0, 1, 2, 3, 4].map((i) => getColumn(row, i, 5, 15));
+  // The first two names are the longest.
+  const unit = (row.width - 4 * 13) / 5;
+  const stages = [0, 1.2, 2.35, 3.23, 4.11].map((start, i, starts) => ({
+    ...row,
+    x: row.x + start * unit + 13 * i,
+    width: ((starts[i + 1] ?? 5) - start) * unit,
+  }));
   const top = server.height + 10 + spare / 10;
   const { y } = getCenter(row);
   return {
@@ -183,7 +189,7 @@ function stackAreas({ width, height: available, show, gate }: GateLayoutInput) {
   const column = area(
     18,
     top + 36 + flagsHeight,
-    112,
+    148,
     hasStages ? 122 + (height - needed) * 0.6 : 0,
   );
   const server = area(0, top, width, column.y + column.height + 4 - top);
@@ -218,16 +224,13 @@ function layoutStage(
   const { texts, show, isNarrow, width } = input;
   const outcome = getStageOutcome(trace, stage);
   const step = findTraceStep(trace, stage);
-  const [question = '', term = ''] = texts.figureStages[stage];
-  const isStorage = stage === 'storage';
-  const name =
-    isStorage && (trace?.verb ?? 'create') !== 'create' ? texts.existsQuestion : question;
+  const name = texts.stageNames[step?.stage ?? stage];
   const decision =
     stage === 'authorization' && trace && describeAuthorizerDecisions(trace, texts).at(-1);
   const reasons =
     outcome === 'ahead' ? [] : decision ? [decision] : (step?.facts.slice(0, 1) ?? []);
   const label = [
-    texts.stages[step?.stage ?? stage][1],
+    texts.stages[step?.stage ?? stage],
     ...(trace === null ? [] : [texts.outcomes[outcome]]),
     ...reasons,
   ].join(' ');
@@ -237,29 +240,23 @@ function layoutStage(
       : STAGE_STATES[outcome];
   const id = `station-${stage}`;
   const notes = getStageNotes(input, stage);
-  // In the column, one line has room for the term or the notes.
-  const paragraphs: Paragraph[] = isNarrow
-    ? [notes.length > 0 || isStorage ? [notes.join(', '), 'quiet'] : [term, 'strong']]
-    : [
-        ...(isStorage ? [] : term.split(/ (?=[a-z])/)).map(
-          (word): Paragraph => [word, 'middle strong'],
-        ),
-        ...notes.map((note): Paragraph => [note, 'middle quiet']),
-      ];
+  const paragraphs = isNarrow
+    ? [[notes.join(', '), 'quiet'] as const]
+    : notes.map((note): Paragraph => [note, 'middle quiet']);
   const right = bounds.x + bounds.width + 8;
   return [
     createStageMark(
       {
         id,
-        name: outcome === 'idle' ? `(${name})` : name,
+        name,
         label,
         state,
-        tone: isStorage ? 'etcd' : 'apiserver',
+        tone: stage === 'storage' ? 'etcd' : 'apiserver',
       },
       bounds,
     ),
     createNoteMark(
-      { id: `${id} notes`, entity: id, label, paragraphs },
+      { id: `${id} notes`, paragraphs, ...(notes.length > 0 && { entity: id, label }) },
       isNarrow
         ? area(right, getCenter(bounds).y - 8, width - right - 4, 16)
         : area(bounds.x - 7, bounds.y + bounds.height + 4, bounds.width + 14, 64),
@@ -378,12 +375,12 @@ function describeResponse(input: GateLayoutInput, trace: RequestTrace | null) {
   const { message, reason, isCorsAllowed } = trace.response;
   const title = formatStatusCode(trace.response);
   if (!isSuccessful(trace)) {
-    const hint = texts.stages[trace.stage ?? 'cors'][1];
+    const hint = texts.stages[trace.stage ?? 'cors'];
     return { title, text: message === reason ? '' : message, hint, isError: true };
   }
   if (trace.origin !== '') {
     const text = isCorsAllowed ? texts.corsAllowed : texts.corsBlocked;
-    return { title, text, hint: texts.stages.cors[1], isError: !isCorsAllowed };
+    return { title, text, hint: texts.stages.cors, isError: !isCorsAllowed };
   }
   const text = show.has('filled') ? describeMutation(input, trace) : '';
   return { title, text, hint: texts.outcomes.passed, isError: false };

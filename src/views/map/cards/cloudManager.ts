@@ -3,6 +3,7 @@
 import { type Area, area } from '../../../viz/geometry';
 import { createFrameMark, createStageMark } from '../../../viz/kit/component';
 import { createLabelMark } from '../../../viz/kit/label';
+import { createNoteMark } from '../../../viz/kit/note';
 import type { Mark } from '../../../viz/marks';
 import { measureText } from '../../../viz/text';
 import type { MapContext, Miniature } from '../mapContext';
@@ -40,31 +41,30 @@ export const cloudManagerMiniature: Miniature = {
     const rows = Math.max(1, Math.min(3, Math.floor(bounds.height / ROW_HEIGHT.min)));
     const pitch = Math.min(ROW_HEIGHT.max, bounds.height / rows);
     const top = bounds.y + (bounds.height - rows * pitch) / 2;
-    const factX = Math.max(128, bounds.width * 0.42);
-    const hasFacts = facts.every((fact) => measureText(fact, 12) <= bounds.width - factX);
+    const hasFacts = facts.every((fact) => measureText(fact, 12) <= bounds.width - 128);
     // A low card keeps the service controller's row while there is a load balancer.
     const first = provider.loadBalancerIps.length > 0 ? CONTROLLER_PREFIXES.length - rows : 0;
     return CONTROLLER_PREFIXES.slice(first, first + rows).flatMap((prefix, row) => {
       const [i, y] = [first + row, top + (row + 0.5) * pitch];
       const own = controllers.filter(({ name }) => name.startsWith(prefix));
+      const isBusy = own.some(({ keyCount }) => keyCount > 0);
       const title = createLabelMark(
         {
           id: `${prefix} controller`,
           text: texts.cloudControllers[i] ?? '',
           icon: 'loop',
           tone: own.length > 0 ? 'cloud-controller-manager' : 'muted',
-          style: own.some(({ keyCount }) => keyCount > 0)
-            ? 'strong'
-            : own.length > 0
-              ? ''
-              : 'quiet',
+          style: isBusy ? 'strong' : own.length > 0 ? '' : 'quiet',
         },
         { x: bounds.x, y },
         12,
         bounds.width,
       );
-      const fact = { id: `${prefix} fact`, text: facts[i] ?? '', style: 'quiet' };
-      return hasFacts ? [title, createLabelMark(fact, { x: bounds.x + factX, y })] : [title];
+      const text = hasFacts ? (facts[i] ?? '') : isBusy ? texts.busy : texts.idle;
+      const fact = { id: `${prefix} fact`, text, style: 'quiet right' };
+      return own.length > 0
+        ? [title, createLabelMark(fact, { x: bounds.x + bounds.width, y })]
+        : [title];
     });
   },
 };
@@ -72,9 +72,18 @@ export const cloudManagerMiniature: Miniature = {
 export function layoutProvider({ model, texts }: MapContext, bounds: Area): Mark[] {
   const { provider } = model['cloud-controller-manager'];
   if (provider === null) return [];
-  const title = bounds.width >= 110 ? texts.provider : texts.providerShort;
+  const title = bounds.width >= 110 ? texts.provider : '';
   const label = `${texts.provider}, ${texts.outside}`;
   const marks = [createFrameMark({ id: provider.id, title, label, kind: 'outside' }, bounds)];
+  if (title === '') {
+    const paragraphs = texts.provider
+      .split(' ')
+      .map((word) => [word, 'middle strong quiet'] as const);
+    return [
+      ...marks,
+      createNoteMark({ id: 'provider', paragraphs }, { ...bounds, y: bounds.y + 12 }),
+    ];
+  }
   const x = bounds.x + 10;
   if (bounds.height >= 48)
     marks.push(

@@ -1,10 +1,16 @@
-/** kube-controller-manager: its best-known controllers and any busy one, each with its queue. */
+/** kube-controller-manager: the controllers of the current command, or else some work queues. */
 
-import { area } from '../../../viz/geometry';
+import { type Area, area } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
+import { createArrowMark, createLinkMark } from '../../../viz/kit/link';
+import { createNoteMark } from '../../../viz/kit/note';
 import { createQueueMark } from '../../../viz/kit/queue';
-import type { Miniature } from '../mapContext';
-import type { MapController } from '../mapModel';
+import { createStepMark } from '../../../viz/kit/step';
+import type { Mark } from '../../../viz/marks';
+import { truncateEnd } from '../../../viz/text';
+import { listSteps, pickSteps } from '../layoutSteps';
+import type { MapContext, Miniature } from '../mapContext';
+import type { MapController, MapStep } from '../mapModel';
 
 const FEATURED_TITLES: ReadonlyMap<string, string> = new Map([
   ['deployment-controller', 'Deployment'],
@@ -16,7 +22,8 @@ const FEATURED_TITLES: ReadonlyMap<string, string> = new Map([
 ]);
 const MIN_COLUMN_WIDTH = 140;
 const COLUMN_GAP = 22;
-const ROW_HEIGHT = { min: 20, max: 34 };
+const ROW_HEIGHT = { min: 23, max: 34 };
+const STEP_HEIGHT = { min: 30, max: 48 };
 
 /**
  * The scenario's own controllers come first. A busy controller that has no row takes that of the
@@ -58,9 +65,13 @@ export const controllerManagerMiniature: Miniature = {
     };
   },
 
-  layout({ model }, bounds) {
+  layout(context, bounds) {
+    const { model } = context;
+    const steps = listSteps(context, 'controller-manager');
+    if (steps.length > 0 && bounds.height >= STEP_HEIGHT.min)
+      return layoutStepRows(context, steps, bounds);
     const columns = bounds.width >= 2 * MIN_COLUMN_WIDTH + COLUMN_GAP ? 2 : 1;
-    const rows = Math.max(1, Math.min(3, Math.floor(bounds.height / ROW_HEIGHT.min)));
+    const rows = Math.max(1, Math.min(6 / columns, Math.floor(bounds.height / ROW_HEIGHT.min)));
     const pitch = Math.min(ROW_HEIGHT.max, bounds.height / rows);
     const width = (bounds.width - (columns - 1) * COLUMN_GAP) / columns;
     const top = bounds.y + (bounds.height - rows * pitch) / 2;
@@ -105,3 +116,40 @@ export const controllerManagerMiniature: Miniature = {
     );
   },
 };
+
+function layoutStepRows({ texts }: MapContext, all: readonly MapStep[], bounds: Area): Mark[] {
+  const { x, width, height } = bounds;
+  const steps = pickSteps(all, Math.floor(height / STEP_HEIGHT.min));
+  const pitch = Math.min(STEP_HEIGHT.max, height / steps.length);
+  const marks = steps.flatMap((step, i) => {
+    const y = bounds.y + (i + 0.5) * pitch;
+    const actor = truncateEnd(step.actor, 12, width - 24, 'strong');
+    const note = createNoteMark(
+      {
+        id: `${step.id} text`,
+        paragraphs: [
+          [actor, step.state === 'ahead' ? 'strong quiet' : 'strong'],
+          [step.predicate, 'quiet'],
+        ],
+      },
+      area(x + 29, y - 15.5, width - 24, 32),
+    );
+    const route = [y - pitch + 16, y - 16].map((end) => ({ x: x + 11, y: end }));
+    const arrow = createArrowMark({ id: `to ${step.id}`, route, tone: 'controller-manager' });
+    return [...(i > 0 && pitch >= 42 ? [arrow] : []), createStepMark(step, { x: x + 11, y }), note];
+  });
+  if (height - steps.length * pitch < 40) return marks;
+  const y = bounds.y + height - 38;
+  const others = { id: 'other controllers', text: texts.otherControllers, style: 'quiet' };
+  return [
+    ...marks,
+    {
+      ...createLinkMark({
+        id: 'controllers rule',
+        route: [x, x + width].map((end) => ({ x: end, y })),
+      }),
+      opacity: 0.3,
+    },
+    createLabelMark({ ...others, icon: 'loop' }, { x: x + 5, y: y + 20 }, 12, width),
+  ];
+}

@@ -11,7 +11,7 @@ import type { MapMember } from '../mapModel';
 
 const MAX_LOG_ENTRIES = 4;
 const LOG_ROW_HEIGHT = 28;
-const ROLE_WIDTH = 66;
+const ROLE_WIDTH = 60;
 
 export const etcdMiniature: Miniature = {
   describe({ model, texts }) {
@@ -40,8 +40,6 @@ export const etcdMiniature: Miniature = {
     };
   },
 
-  measureOnBar: ({ etcd }) => ({ width: 26 * etcd.instances.length, height: 20 }),
-
   layout(context, bounds) {
     if (context.layers === undefined || bounds.height < 36) return layoutMembers(context, bounds);
     const isCompact = hasOneObject(context);
@@ -67,7 +65,7 @@ function layoutMembers(context: MapContext, bounds: Area): Mark[] {
   const pitch = Math.min(150, (bounds.width + 4) / instances.length);
   const hasLog = layers === undefined && bounds.height >= 58 && pitch >= 36;
   const logHeight = hasLog ? LOG_ROW_HEIGHT : 0;
-  const height = Math.min(40, bounds.height - logHeight, pitch - 4);
+  const height = Math.min(40, bounds.height - logHeight - 2, pitch - 4);
   const natural = Math.min(pitch - 5, Math.max(height * 0.95, height >= 24 ? 28 : 0));
   // A slightly thinner cylinder makes room for the role.
   const width = pitch - ROLE_WIDTH >= 28 ? Math.min(natural, pitch - ROLE_WIDTH) : natural;
@@ -85,7 +83,7 @@ function layoutMembers(context: MapContext, bounds: Area): Mark[] {
       marks.push(
         createLabelMark(
           { id: `${id} ${key}`, text, style, tone: 'etcd' },
-          { x: x + width + 7, y: y + height / 2 + offset },
+          { x: x + width + 5, y: y + height / 2 + offset },
         ),
       );
     if (pitch - width >= ROLE_WIDTH && !model.isBeforeStart) {

@@ -1,22 +1,23 @@
-/** kube-scheduler: its queue, and the pods that are being filtered, scored and bound. */
+/** kube-scheduler: its queue, its phases, and how each node did for the current command's pod. */
 
+import { getColumn } from '../../../viz/arrange';
 import { type Area, area, getCenter } from '../../../viz/geometry';
-import { createStageMark } from '../../../viz/kit/component';
+import { createStageMark, type StageItem } from '../../../viz/kit/component';
+import { createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createArrowMark } from '../../../viz/kit/link';
 import { createPodMark, measurePod, type PodItem } from '../../../viz/kit/pod';
 import { createQueueMark } from '../../../viz/kit/queue';
 import type { Mark } from '../../../viz/marks';
+import { measureText } from '../../../viz/text';
 import { formatPodName } from '../buildMessages';
+import { findReachedStep } from '../layoutSteps';
 import type { MapContext, Miniature } from '../mapContext';
-import type { MapScheduler } from '../mapModel';
+import type { MapPlacement } from '../mapModel';
 
 const PHASES = ['Filter', 'Score', 'Bind'] as const;
-/** Narrower than this, the miniature is only the queue. */
-const MIN_PIPELINE_WIDTH = 228;
-const ROW_HEIGHT = 30;
-const POD_ROW_HEIGHT = 30;
-const TITLE_HEIGHT = 18;
+const ROW_HEIGHT = 34;
+const NODE_ROW_HEIGHT = { min: 20, max: 28 };
 
 export const schedulerMiniature: Miniature = {
   describe({ model, texts }) {
@@ -57,121 +58,160 @@ export const schedulerMiniature: Miniature = {
   },
 
   layout(context, bounds) {
-    const { scheduler } = context.model;
-    const hasPipeline = bounds.width >= MIN_PIPELINE_WIDTH;
-    const hasPodRow = hasPipeline && bounds.height >= ROW_HEIGHT + POD_ROW_HEIGHT - 4;
-    const rowHeight = Math.min(ROW_HEIGHT, bounds.height - (hasPodRow ? POD_ROW_HEIGHT - 2 : 0));
-    const body = rowHeight + (hasPodRow ? POD_ROW_HEIGHT - 2 : 0);
-    const titleHeight = bounds.height >= body + TITLE_HEIGHT ? TITLE_HEIGHT : 0;
-    const y = bounds.y + (bounds.height - body + titleHeight) / 2;
-    const gap = bounds.width >= 340 ? 16 : 10;
-    const trayWidth = hasPipeline
-      ? Math.min(Math.max(88, bounds.width * 0.25), bounds.width - 3 * (gap + 39))
-      : bounds.width;
-    const tray = area(bounds.x, y, trayWidth, rowHeight);
-    const marks = layoutQueue(context, tray, titleHeight > 0, hasPodRow);
-    if (!hasPipeline) return marks;
-    const pitch = (bounds.width - trayWidth) / PHASES.length;
-    for (const [i, phase] of PHASES.entries()) {
-      const stage = area(bounds.x + trayWidth + i * pitch + gap, y, pitch - gap, rowHeight);
-      const route = [2 - gap, -2].map((offset) => ({ x: stage.x + offset, y: getCenter(stage).y }));
-      const pod = findPodAt(scheduler, phase);
-      const isDone = phase === 'Filter' && scheduler.cycle !== null;
-      const state = pod ? 'active' : isDone ? 'done' : 'ahead';
-      const below = area(stage.x - gap / 2 + 1, y + rowHeight + 4, pitch - 2, 24);
-      marks.push(
-        createArrowMark({ id: `to ${phase}`, route }),
-        createStageMark({ id: phase, name: phase, tone: 'scheduler', state }, stage),
-      );
-      if (!hasPodRow) continue;
-      // A pod that is alone may be wider than its stage.
-      const isAlone = scheduler.cycle === null || scheduler.bindings.length === 0;
-      const width = isAlone ? Math.max(below.width, 110) : below.width;
-      if (pod)
-        marks.push(
-          layoutPod(
-            pod,
-            { ...below, x: getCenter(below).x - width / 2, width },
-            bounds.x + bounds.width + 8,
-          ),
-        );
-      else if (isDone) marks.push(...layoutVerdicts(scheduler, below));
-    }
-    return marks;
+    const { placement } = findReachedStep(context, 'scheduler') ?? {};
+    // A low card gives up the queue and then the phases for the nodes' results.
+    const free = bounds.height - (placement ? 3 * NODE_ROW_HEIGHT.min : 0);
+    const count = Math.max(placement ? 0 : 1, Math.min(2, Math.floor(free / 26)));
+    const pitch = Math.min(ROW_HEIGHT, free / (count || 1));
+    const getRow = (i: number) => ({ ...bounds, y: bounds.y + i * pitch + 2, height: pitch - 4 });
+    const rest = { ...bounds, y: bounds.y + count * pitch, height: bounds.height - count * pitch };
+    return [
+      ...(count === 2 || !placement ? layoutQueue(context, getRow(0), placement?.pod) : []),
+      ...(count >= (placement ? 1 : 2) ? layoutPhases(context, getRow(count - 1)) : []),
+      ...(placement ? layoutPlacement(context, placement, rest) : []),
+    ];
   },
 };
 
-function findPodAt({ cycle, bindings }: MapScheduler, phase: string): PodItem | undefined {
-  if (phase === 'Bind') return bindings[0]?.pod;
-  return cycle?.phase.endsWith(phase) ? cycle.pod : undefined;
+function listPhaseStates(context: MapContext): StageItem['state'][] {
+  const { placement, state } = findReachedStep(context, 'scheduler') ?? {};
+  if (placement?.node === '') return ['failed', 'ahead', 'ahead'];
+  if (placement) {
+    // With one feasible node, the scheduler skips scoring.
+    const isScored = placement.nodes.some(({ score }) => score !== undefined);
+    return ['done', isScored ? 'done' : 'ahead', state === 'current' ? 'active' : 'done'];
+  }
+  const { cycle, bindings } = context.model.scheduler;
+  const bind = bindings.length > 0 ? 'active' : 'ahead';
+  return cycle?.phase === 'Score'
+    ? ['done', 'active', bind]
+    : [cycle ? 'active' : 'ahead', 'ahead', bind];
 }
 
-function layoutPod(pod: PodItem, slot: Area, maxX: number): Mark {
-  const width = Math.min(slot.width, measurePod(pod).width);
-  const { x, y } = getCenter(slot);
-  return width < Math.min(76, measurePod(pod).width)
-    ? createPodMark(pod, { x: x - 7, y: y - 7 }, { size: 'cell', width: 14 })
-    : createPodMark(pod, { x: Math.min(x - width / 2, maxX - width), y: y - 12 }, { width });
-}
-
-/** A check or a cross for each node, or their counts if there are many. */
-function layoutVerdicts({ cycle }: MapScheduler, slot: Area): Mark[] {
-  const { feasibleCount = 0, rejectedCount = 0 } = cycle ?? {};
-  const total = feasibleCount + rejectedCount;
-  const { x, y } = getCenter(slot);
-  if (total * 13 > slot.width) {
-    const text = `${feasibleCount}/${total}`;
+function layoutPhases(context: MapContext, row: Area): Mark[] {
+  const states = listPhaseStates(context);
+  const [{ y }, height] = [getCenter(row), Math.min(25, row.height)];
+  return PHASES.flatMap((name, i) => {
+    const box = getColumn({ ...row, y: y - height / 2, height }, i, PHASES.length, 15);
+    const route = [box.x - 13, box.x - 2].map((x) => ({ x, y }));
     return [
+      ...(i > 0 ? [createArrowMark({ id: `to ${name}`, route })] : []),
+      createStageMark({ id: name, name, tone: 'scheduler', state: states[i] ?? 'ahead' }, box),
+    ];
+  });
+}
+
+/** The pod may be on a node at the same time, so its mark here has a key of its own. */
+function hold(pod: PodItem): PodItem {
+  return { ...pod, id: `held ${pod.id}`, entity: pod.id };
+}
+
+/** One row for each of the best nodes, with its score or the filter that rejected it. */
+function layoutPlacement({ model }: MapContext, placement: MapPlacement, bounds: Area): Mark[] {
+  const { x, width } = bounds;
+  const rows = placement.nodes
+    .toSorted((a, b) => Number(b.node === placement.node) - Number(a.node === placement.node))
+    .slice(0, Math.floor(bounds.height / NODE_ROW_HEIGHT.min))
+    .sort((a, b) => a.node.localeCompare(b.node, 'en', { numeric: true }));
+  const pitch = Math.min(NODE_ROW_HEIGHT.max, bounds.height / rows.length);
+  const bound = model.nodes.find(({ name }) => name === placement.node)?.pods ?? [];
+  const pod = [...model.scheduler.bindings.map((binding) => binding.pod), ...bound].find(
+    ({ id }) => id === placement.pod,
+  );
+  const podWidth = pod && width >= 250 && pitch >= 24 ? Math.min(104, measurePod(pod).width) : 0;
+  const nameWidth = Math.min(
+    width / 2,
+    26 + Math.max(...rows.map(({ node }) => measureText(node, 12, 'strong'))),
+  );
+  const scoreEnd = x + width - (podWidth && podWidth + 12);
+  const barScale =
+    (scoreEnd - 30 - x - nameWidth) / Math.max(1, ...rows.map(({ score = 0 }) => score));
+  return rows.flatMap(({ node, score, plugin }, i) => {
+    const y = bounds.y + (i + 0.5) * pitch;
+    const isChosen = node === placement.node;
+    const [id, tone] = [`result ${node}`, plugin ? 'fail' : 'scheduler'] as const;
+    const fillBox = (key: string, box: Area, fill: 'wash' | 'tint' | 'tone', radius: number) =>
+      createKitMark('box', { id: `${id} ${key}` }, tone, box, { body: { fill, radius } });
+    const marks = [
+      ...(isChosen
+        ? [fillBox('row', area(x - 5, y - pitch / 2, width + 10, pitch), 'wash', 5)]
+        : []),
       createLabelMark(
-        { id: 'verdicts', text, icon: 'check', tone: 'scheduler', style: 'middle quiet' },
+        {
+          id,
+          tone,
+          text: node,
+          icon: plugin ? 'cross' : 'check',
+          style: isChosen ? 'strong' : 'quiet',
+        },
         { x, y },
+        12,
+        nameWidth - 4,
       ),
     ];
-  }
-  return Array.from({ length: total }, (_, i) =>
-    createLabelMark(
-      {
-        id: `verdict ${i}`,
-        text: '',
-        icon: i < feasibleCount ? 'check' : 'cross',
-        tone: i < feasibleCount ? 'scheduler' : feasibleCount === 0 ? 'fail' : 'muted',
-      },
-      { x: x + (i - total / 2) * 13, y },
-    ),
-  );
+    if (plugin)
+      marks.push(
+        createLabelMark(
+          { id: `${id} filter`, text: plugin, style: 'quiet' },
+          { x: x + nameWidth, y },
+          12,
+          width - nameWidth,
+        ),
+      );
+    if (score !== undefined) {
+      const style = isChosen ? 'right strong tone' : 'right quiet';
+      marks.push(
+        fillBox(
+          'bar',
+          area(x + nameWidth, y - 5, score * barScale, 10),
+          isChosen ? 'tone' : 'tint',
+          1,
+        ),
+        createLabelMark(
+          { id: `${id} score`, text: String(score), tone, style },
+          { x: scoreEnd, y },
+        ),
+      );
+    }
+    if (isChosen && pod && podWidth > 0)
+      marks.push(createPodMark(hold(pod), { x: scoreEnd + 12, y: y - 12 }, { width: podWidth }));
+    return marks;
+  });
 }
 
-/** One pod is a capsule, and several are cells. The next to leave is on the right. */
-function layoutQueue(
-  context: MapContext,
-  tray: Area,
-  hasTitle: boolean,
-  hasPodRow: boolean,
-): Mark[] {
-  const { texts, model } = context;
+/** The pods that wait for a node, as capsules or cells. The next to leave is on the right. */
+function layoutQueue({ texts, model }: MapContext, row: Area, placed?: string): Mark[] {
   const { queue, queueLength, cycle, bindings } = model.scheduler;
-  const pods = hasPodRow
-    ? queue
-    : [...new Set([...bindings.map(({ pod }) => pod), ...(cycle ? [cycle.pod] : []), ...queue])];
-  const title = queueLength > 1 ? `${texts.queue} · ${queueLength}` : texts.queue;
-  const name = pods.length > 0 ? {} : { name: hasTitle ? texts.empty : texts.queue };
-  const marks = [createQueueMark({ id: 'scheduling queue', tone: 'scheduler', ...name }, tray)];
-  if (hasTitle)
+  const started = [...bindings.map(({ pod }) => pod), ...(cycle ? [cycle.pod] : [])];
+  const pods = [...new Set([...started.filter(({ id }) => id !== placed), ...queue])];
+  const count = queueLength + pods.length - queue.length;
+  const { y } = getCenter(row);
+  const title = createLabelMark(
+    { id: 'queue title', text: texts.queue, style: 'quiet' },
+    { x: row.x, y },
+  );
+  const countWidth = row.width >= 220 ? 66 : 0;
+  const tray = {
+    ...row,
+    x: row.x + title.width + 8,
+    width: row.width - title.width - 8 - countWidth,
+  };
+  const marks = [title, createQueueMark({ id: 'scheduling queue', tone: 'scheduler' }, tray)];
+  let right = tray.x + tray.width - 3;
+  if (countWidth > 0)
     marks.push(
       createLabelMark(
-        { id: 'queue title', text: title, style: 'quiet' },
-        { x: tray.x, y: tray.y - 10 },
+        { id: 'queue count', text: texts.waiting(count), style: 'quiet' },
+        { x: right + 11, y },
       ),
     );
-  const { y } = getCenter(tray);
-  let right = tray.x + tray.width - 3;
   const fitsAll = pods.reduce((sum, pod) => sum + measurePod(pod).width + 3, 0) <= tray.width;
-  const isCapsule = tray.height >= 24 && (fitsAll || pods.length === 1);
+  const isCapsule = tray.height >= 22 && (fitsAll || pods.length === 1);
   for (const pod of pods) {
     const width = isCapsule ? Math.min(tray.width - 4, measurePod(pod).width) : 14;
     if (right - width < tray.x) break;
     const at = { x: right - width, y: y - (isCapsule ? 12 : 7) };
-    marks.push(createPodMark(pod, at, { size: isCapsule ? 'medium' : 'cell', width }));
+    marks.push(createPodMark(hold(pod), at, { size: isCapsule ? 'medium' : 'cell', width }));
     right -= width + (isCapsule ? 3 : 1);
   }
   return marks;

@@ -18,16 +18,18 @@ import { getPointerPosition, getScale } from '../../../hooks/useSize';
 import type { Lang } from '../../../i18n/text';
 import { getPackedItem, unpackNames } from '../../../sim/scheduler/matrixView';
 import type { CpuAndMemory, NodeBox, PackingView } from '../../../sim/scheduler/nodeViews';
+import { drawMarks } from '../../../viz/drawMarks';
+import type { Point } from '../../../viz/geometry';
 import { boardTexts, formatPodName } from './boardTexts';
 import { MAX_UNSCROLLED_NODES, moveCursor, scrollRowIntoView, useGridMetrics } from './NodeGrid';
 import {
   buildNodeMarks,
   computePackingLayout,
-  drawPackingSvg,
   getFreeResources,
   getNodeCell,
   type PackingMark,
   paintPackingCanvas,
+  toKitMark,
 } from './packingMarks';
 
 interface PackingProps {
@@ -242,11 +244,6 @@ function range(from: number, to: number): number[] {
   return Array.from({ length: to - from }, (_, i) => from + i);
 }
 
-interface Point {
-  readonly x: number;
-  readonly y: number;
-}
-
 function findTileAt(marks: readonly PackingMark[], at: Point): string | undefined {
   const findWithin = (tolerance: number) =>
     marks.findLast(
@@ -313,7 +310,7 @@ interface MarksProps {
 function SvgMarks({ marks, width, height }: MarksProps) {
   const svg = useRef<SVGSVGElement>(null);
   useLayoutEffect(() => {
-    if (svg.current !== null) drawPackingSvg(svg.current, marks);
+    if (svg.current !== null) drawMarks(svg.current, { marks: marks.map(toKitMark) });
   }, [marks]);
   return <svg ref={svg} width={width} height={height} />;
 }

@@ -4,8 +4,9 @@
  * SVG or canvas.
  */
 
-import { select } from 'd3-selection';
 import type { CpuAndMemory, NodeBox, PackingView } from '../../../sim/scheduler/nodeViews';
+import { createKitMark } from '../../../viz/kit/kitMark';
+import type { Mark, PaintStyle, Tone } from '../../../viz/marks';
 import { getPodTone } from './boardPods';
 
 /** Beyond this many marks, SVG elements take longer than a frame. */
@@ -56,24 +57,18 @@ export function getNodeCell({ columns, width, height }: PackingLayout, index: nu
   };
 }
 
-interface MarkStyle {
-  readonly fill?: string;
-  readonly stroke?: string;
-  readonly dash?: readonly number[];
-}
-
-/** Styles as CSS custom property names, in painting order. */
+/** In painting order. A canvas has no classes, so it paints with the theme's `token`. */
 const MARK_STYLES = {
-  closed: { fill: '--panel', stroke: '--rule-strong' },
-  open: { stroke: '--ink' },
-  free: { stroke: '--rule-strong', dash: [2, 3] },
-  limit: { stroke: '--ink3', dash: [5, 2] },
-  pod: { fill: '--rule-strong' },
-  home: { fill: '--c-sched' },
-  fits: { stroke: '--c-sched', dash: [3, 2] },
-  refused: { stroke: '--ink2' },
-  unschedulable: { stroke: '--fail' },
-} satisfies Record<string, MarkStyle>;
+  closed: { tone: 'muted', fill: 'panel', token: '--rule-strong' },
+  open: { tone: 'kubelet', token: '--c-node' },
+  free: { tone: 'muted', dash: '2 3', token: '--rule-strong' },
+  limit: { tone: 'muted', dash: '5 2', token: '--ink3' },
+  pod: { tone: 'muted', fill: 'tint', token: '--rule-strong' },
+  home: { tone: 'scheduler', fill: 'tone', token: '--c-sched' },
+  fits: { tone: 'scheduler', dash: '3 2', token: '--c-sched' },
+  refused: { tone: 'muted', token: '--ink2' },
+  unschedulable: { tone: 'fail', token: '--fail' },
+} satisfies Record<string, PaintStyle & { tone: Tone; token: string }>;
 
 export interface PackingMark {
   readonly kind: keyof typeof MARK_STYLES;
@@ -166,27 +161,13 @@ export function getFreeResources({ allocatable, tiles }: NodeBox): CpuAndMemory 
   return [getFree(0), getFree(1)];
 }
 
-export function drawPackingSvg(svg: SVGSVGElement, marks: readonly PackingMark[]): void {
-  const getStyle = ({ kind }: PackingMark): MarkStyle =>
-    kind === 'pod' ? { fill: '--tint', stroke: '--tone' } : MARK_STYLES[kind];
-  const toColor = (token?: string) => (token === undefined ? 'none' : `var(${token})`);
-  select(svg)
-    .selectAll('rect')
-    .data(marks)
-    .join((enter) => enter.append('rect').call((rect) => rect.append('title')))
-    .attr('class', ({ kind, pod }) => (kind === 'pod' ? `tone-${getPodTone(pod)}` : null))
-    .attr('data-mark', ({ kind }) => kind)
-    .attr('data-pod', ({ pod }) => pod || null)
-    .attr('x', ({ x }) => x + 0.5)
-    .attr('y', ({ y }) => y + 0.5)
-    // A 1 px gap separates neighbors of the same color.
-    .attr('width', ({ kind, width }) => (kind === 'pod' ? width - 1 : width))
-    .attr('height', ({ height }) => height)
-    .attr('stroke-dasharray', (mark) => getStyle(mark).dash?.join(' ') ?? null)
-    .style('fill', (mark) => toColor(getStyle(mark).fill))
-    .style('stroke', (mark) => toColor(getStyle(mark).stroke))
-    .select('title')
-    .text(({ pod }) => pod);
+export function toKitMark({ kind, pod, ...bounds }: PackingMark, index: number): Mark {
+  const { tone, token, ...style } = MARK_STYLES[kind];
+  const item = { id: `${index} ${pod}` };
+  const mark = createKitMark('box', item, kind === 'pod' ? getPodTone(pod) : tone, bounds, {
+    body: { ...style, stroke: 'tone', radius: 1 },
+  });
+  return pod === '' ? mark : { ...mark, data: { pod } };
 }
 
 /** `top` is the canvas's y offset within the whole scrollable list. */
@@ -202,13 +183,13 @@ export function paintPackingCanvas(
   context.resetTransform();
   context.clearRect(0, 0, canvas.width, canvas.height);
   context.setTransform(ratio, 0, 0, ratio, 0, -top * ratio);
-  for (const [name, { fill, stroke }] of Object.entries<MarkStyle>(MARK_STYLES)) {
-    if (fill) context.fillStyle = tokens.getPropertyValue(fill);
-    if (stroke) context.strokeStyle = tokens.getPropertyValue(stroke);
+  for (const [name, { token }] of Object.entries(MARK_STYLES)) {
+    context.fillStyle = tokens.getPropertyValue(name === 'closed' ? '--panel' : token);
+    context.strokeStyle = tokens.getPropertyValue(token);
     for (const { kind, x, y, width, height } of marks) {
       if (kind !== name) continue;
-      if (fill) context.fillRect(x, y, width, height);
-      if (stroke) context.strokeRect(x + 0.5, y + 0.5, width, height);
+      if ('fill' in MARK_STYLES[kind]) context.fillRect(x, y, width, height);
+      context.strokeRect(x + 0.5, y + 0.5, width, height);
     }
   }
 }

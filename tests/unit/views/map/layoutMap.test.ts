@@ -2,15 +2,17 @@ import { describe, expect, test } from 'vitest';
 import { observeWorld } from '../../../../src/sim/observer';
 import { buildMapModel } from '../../../../src/views/map/buildMapModel';
 import { parseWrite } from '../../../../src/views/map/buildMessages';
+import { concealCauses } from '../../../../src/views/map/concealCauses';
 import { layoutMap } from '../../../../src/views/map/layoutMap';
+import { layoutMotion, listTravelingPods } from '../../../../src/views/map/layoutMotion';
 import type { MapOptions } from '../../../../src/views/map/mapContext';
-import { MAP_COMPONENTS, type MapModel } from '../../../../src/views/map/mapModel';
+import type { MapModel } from '../../../../src/views/map/mapModel';
 import { containsArea } from '../../../../src/viz/geometry';
 import { getComponentModules } from '../../../support/components';
 import { KubeCluster, webDeployment } from '../../../support/kubeCluster';
 import { findClashes, LANGS, readTexts } from './mapChecks';
 
-const DESKTOP = { width: 1392, height: 620 };
+const DESKTOP = { width: 1500, height: 620 };
 const containers = [{ name: 'web', image: 'nginx:1', resources: { requests: { cpu: '1500m' } } }];
 const service = {
   apiVersion: 'v1',
@@ -39,6 +41,12 @@ const draw = (
   options: Partial<MapOptions> = {},
   size: Parameters<typeof layoutMap>[1] = DESKTOP,
 ) => layoutMap(model, size, { lang: 'en', canOpen: true, ...options });
+/** The still marks and the overlay together. */
+function play(model: MapModel, now: number, reducedMotion = false) {
+  const clock = { now, travelMicros: 100, reducedMotion };
+  const map = draw(model, { traveling: listTravelingPods(model, clock) });
+  return { ...map, marks: [...map.marks, ...layoutMotion(map, model, clock)] };
+}
 function drawAfter(action: object, seconds: number) {
   const cluster = full.fork();
   cluster.runAction(action as never);
@@ -57,11 +65,12 @@ test('requests to a Service are counted and drawn, and each leads to its event',
   const loaded = buildModel(cluster);
   const { served = 0, failed = 0 } = loaded.services[0]?.traffic ?? {};
   expect(Math.min(served, failed)).toBeGreaterThan(0);
-  const layout = draw(loaded, { now: cluster.world.at });
+  const layout = draw(loaded);
+  const motion = layoutMotion(layout, loaded, { now: cluster.world.at, travelMicros: 1 });
   expect(listLabels(layout)).toEqual(
     expect.arrayContaining([`${served} served`, `${failed} failed`]),
   );
-  expect(layout.marks.some(({ key }) => / leg 0$/.test(key))).toBe(true);
+  expect(motion.some(({ key }) => / leg 0$/.test(key))).toBe(true);
   const timedOut = layout.marks.find(({ target }) => target?.label.endsWith(': timed out'));
   const event = cluster.events.find(({ id }) => `event/${id}` === timedOut?.target?.entity);
   expect(event?.notes[0]?.data.result).toMatchObject({ reason: 'hostOff' });
@@ -77,11 +86,12 @@ describe('what the map says', () => {
       'cloud-controller-manager',
       'etcd',
     ]);
-    expect(readTexts(map, 'status ')).toEqual([
+    const layers = new Set(['apiserver', 'etcd']);
+    expect([map, draw(model, { layers })].flatMap((item) => readTexts(item, 'status '))).toEqual([
       'Each controller has a work queue. web: 7 pods desired, 6 ready.',
       expect.stringMatching(/^web \w+ waits: 0\/3 nodes are available: 3 Insufficient cpu\.$/),
-      expect.stringMatching(/^Serving \d+ watches/),
       'Not in this cluster, which has no cloud provider.',
+      expect.stringMatching(/^Serving \d+ watches/),
       expect.stringMatching(/^e\d leads|^Log entry/),
     ]);
     expect(readTexts(map, 'kit-node')[0]).toBe('node-a | 3/4 CPU | kubelet');
@@ -112,7 +122,7 @@ describe('what the map says', () => {
       'controller-manager',
       [
         /Cut off from kube-apiserver/,
-        /^controller-manager: Cut off/,
+        /^Cut off from kube-apiserver/,
         /manager and kube-apiserver: cut$/,
       ],
     ],
@@ -137,7 +147,7 @@ describe('what the map says', () => {
     cluster.runAction({ do: 'apply', objects: [webDeployment(1)] } as never);
     cluster.runFor(2);
     const map = draw(buildModel(cluster));
-    const pods = map.marks.filter(({ key }) => key.startsWith('pod/'));
+    const pods = map.marks.filter(({ target }) => target?.entity.startsWith('pod/'));
     expect(pods.map((pod) => containsArea(map.cards.scheduler, pod))).toEqual([true]);
     expect(readTexts(map, 'status scheduler')).toEqual(['Stopped. New pods stay Pending.']);
   });
@@ -169,8 +179,8 @@ test('a pod keeps its key and travels from the scheduler to its node', () => {
   const tags = new Set<string>();
   cluster.runUntilTrue(() => {
     const current = buildModel(cluster);
-    const map = draw(current, { now: cluster.world.at });
-    if (current.scheduler.bindings.length > 0) expect(findClashes(map)).toEqual([]);
+    const map = play(current, cluster.world.at);
+    if (current.scheduler.bindings.length > 0) expect(findClashes(draw(current))).toEqual([]);
     for (const text of readTexts(map, 'kit-message')) tags.add(text.replace(/web \w+/, 'web'));
     return Object.keys(current.scheduler.boundAt).length > 0;
   }, 2);
@@ -179,7 +189,7 @@ test('a pod keeps its key and travels from the scheduler to its node', () => {
   );
   const bound = buildModel(cluster);
   const locatePod = (elapsed: number, reducedMotion = false) => {
-    const map = draw(bound, { now: cluster.world.at + elapsed, travelMicros: 100, reducedMotion });
+    const map = play(bound, cluster.world.at + elapsed, reducedMotion);
     const pod = map.marks.find(({ key }) => key.startsWith('pod/')) ?? expect.fail('no pod');
     return containsArea(map.cards.scheduler, pod)
       ? 'scheduler'
@@ -208,32 +218,21 @@ describe('sizes', () => {
     [712, 260],
     [552, 460],
     [440, 330],
-    [350, null],
-  ])('nothing overlaps in %i×%s, closed or open', (width, height) => {
+    [914, 598],
+    [680, 296],
+    [370, 430],
+    [350, 320],
+  ])('nothing overlaps in %i×%i', (width, height) => {
     for (const lang of LANGS)
-      for (const part of [null, ...MAP_COMPONENTS, 'node'] as const)
-        for (const item of [model, cloudModel]) {
-          const map = draw(
-            item,
-            { lang, open: part && { part, minHeight: 260 } },
-            { width, height },
-          );
-          expect(findClashes(map), `${lang} ${part}`).toEqual([]);
-          if (part === null && height !== null) expect(map.height).toBeCloseTo(height);
-        }
+      for (const item of [model, cloudModel])
+        expect(findClashes(draw(item, { lang }, { width, height })), lang).toEqual([]);
   });
 
-  test.each(MAP_COMPONENTS)(
-    '%s opens to about two thirds of the width, and no card changes sides',
-    (part) => {
-      const { openCard, cards } = draw(model, { open: { part, minHeight: 260 } });
-      expect((openCard?.width ?? 0) / DESKTOP.width).toBeGreaterThan(0.64);
-      expect(cards['controller-manager'].x).toBeLessThan(cards.scheduler.x);
-      expect(cards['cloud-controller-manager'].x).toBeLessThan(cards.etcd.x);
-      expect(cards.scheduler.y).toBeLessThan(cards.apiserver.y);
-      expect(cards.apiserver.y).toBeLessThan(cards.etcd.y);
-    },
-  );
+  test('the first Service moves no node', () => {
+    const listNodes = (item: MapModel) =>
+      draw(item).marks.filter(({ key }) => key.startsWith('kubelet/'));
+    expect(listNodes({ ...model, services: [] })).toEqual(listNodes(model));
+  });
 
   test.each([10, 30, 100, 1000])('all of %i nodes are drawn inside their frame', (count) => {
     const [first = expect.fail('no node')] = model.nodes;
@@ -245,7 +244,7 @@ describe('sizes', () => {
       link: { id: `link/n${i}`, isCut: false },
       pods: first.pods.map((pod) => ({ ...pod, id: `${pod.id}${i}` })),
     }));
-    for (const size of [DESKTOP, { width: 712, height: 260 }, { width: 350, height: null }]) {
+    for (const size of [DESKTOP, { width: 712, height: 260 }, { width: 350, height: 430 }]) {
       const map = draw({ ...model, nodes }, {}, size);
       const drawn = map.marks.filter(
         (mark) => mark.className.includes('kit-node') && containsArea(map.nodes, mark),
@@ -277,4 +276,15 @@ test('a concealed component and its wire look the same whether or not it runs', 
   const concealed = ['scheduler'] as const;
   expect(drawScheduler(cluster, {})).not.toEqual(drawScheduler(empty, {}));
   expect(drawScheduler(cluster, { concealed })).toEqual(drawScheduler(empty, { concealed }));
+});
+
+test('in a lab, a cause appears only after a command has printed it', () => {
+  const nodes = model.nodes.map((node) => ({ ...node, taint: 'team:NoSchedule' }));
+  const read = (transcript: string) =>
+    JSON.stringify(draw(concealCauses({ ...model, nodes }, transcript)).marks);
+  expect(read('kubectl get pods')).not.toMatch(/Insufficient|team/);
+  expect(read('Taints: team=a:NoSchedule')).toContain('team:NoSchedule');
+  expect(read(`FailedScheduling ${model.scheduler.unschedulable?.message}`)).toContain(
+    'Insufficient',
+  );
 });

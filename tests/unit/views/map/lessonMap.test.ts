@@ -23,10 +23,10 @@ function prepareLesson(id: string): Layout {
       );
   }, 60_000);
   return (step, size = { width: 900, height: 410 }, lang = 'en') => {
-    const { objects, at } =
+    const { objects } =
       scenes[step - 1]?.getFrame(Number.POSITIVE_INFINITY) ?? expect.fail('no step');
     const layers = new Set(scenario.lesson[step - 1]?.scene?.show);
-    return layoutMap(buildMapModel(objects), size, { lang, now: at, layers });
+    return layoutMap(buildMapModel(objects), size, { lang, layers });
   };
 }
 

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
-import { collectPodNames, type WordingContext } from '../../explain/activity/describeActivity';
-import type { FeedRow } from '../../explain/activity/types';
-import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { collectPodNames, type WordingContext } from '../explain/activity/describeActivity';
+import type { FeedRow } from '../explain/activity/types';
+import { useOrrery, useOrreryState } from './useOrrery';
 
 /** Returns what is needed to put `rows` into words. Pods have the short names of the picture. */
 export function useWordingContext(rows: readonly FeedRow[]): WordingContext {

@@ -1,0 +1,115 @@
+/** The map of a run that plays: a drawing of what stands still, and an overlay of what moves. */
+
+import { useMemo, useRef } from 'react';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import type { PanelProps } from '../../hooks/viewProps';
+import type { Size } from '../../scenario/panel';
+import { Drawing, Overlay } from '../../viz/Drawing';
+import { drawMarks, isEqual } from '../../viz/drawMarks';
+import { highlightMarks, type Mark } from '../../viz/marks';
+import { layoutMap } from './layoutMap';
+import { layoutMotion, listTravelingPods } from './layoutMotion';
+import { getMaxMapScale, isTallMap } from './mapGeometry';
+import type { MapModel } from './mapModel';
+import { mapTexts } from './mapTexts';
+import { useMapSteps } from './useMapSteps';
+
+interface LiveMapProps extends PanelProps {
+  readonly model: MapModel;
+  readonly canOpen: boolean;
+  readonly selection: string | null;
+  readonly onSelect: (id: string | null) => void;
+}
+
+/** A larger box enlarges the map instead of spreading it out. A projector trades detail for size. */
+const CANVASES = {
+  wide: { normal: [914, 560], projector: [720, 420] },
+  tall: { normal: [590, 520], projector: [440, 440] },
+} as const;
+/** During playback, a pod takes this long to reach its node, in real microseconds. */
+const TRAVEL_MICROS = 400_000;
+const API_CLIENTS = ['controller-manager', 'scheduler', 'cloud-controller-manager'] as const;
+
+export function LiveMap(props: LiveMapProps) {
+  const { instant, model, canOpen, selection, differingIds, onSelect } = props;
+  const { labRules } = useOrrery();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const reducedMotion = useOrreryState(({ view }) => view.reducedMotion);
+  const rate = useOrreryState(({ view, playback }) =>
+    playback.state === 'playing' && typeof view.rate === 'number' ? Math.min(1, view.rate) : 0,
+  );
+  const steps = useMapSteps(props.side);
+  const clock = { now: instant.at, travelMicros: TRAVEL_MICROS * (rate || 0.1), reducedMotion };
+  const { scale, canvas } = fitMap(props.size, props.variant === 'projector');
+  // If restarting one of these could solve a lab, the student has to find out which has stopped.
+  const concealed = API_CLIENTS.filter((target) => {
+    const restart = { do: 'restart', target };
+    return (
+      labRules?.allowsAction(restart) &&
+      !steps.some(({ place, isWork }) => isWork && place === target)
+    );
+  });
+  const traveling = rate > 0 ? listTravelingPods(model, clock) : [];
+  const input = useEqualValue<Parameters<typeof layoutMap>>([
+    { ...model, messages: [], latestRequests: [] },
+    canvas,
+    { lang, canOpen, steps, concealed, traveling },
+  ]);
+  const layout = useMemo(() => layoutMap(...input), [input]);
+  const still = useMemo(
+    () => ({
+      ...layout,
+      marks: markDifferences(highlightMarks(layout.marks, selection), differingIds),
+    }),
+    [layout, selection, differingIds],
+  );
+  return (
+    <div className="map-layers">
+      <Drawing
+        className="map-drawing"
+        caption={mapTexts[lang].caption(model.podCount, model.nodes.length)}
+        marks={still}
+        draw={drawMarks}
+        scale={scale}
+        onSelect={onSelect}
+      />
+      <Overlay
+        className="map-overlay"
+        marks={{ ...canvas, marks: layoutMotion(layout, model, clock) }}
+        draw={drawMarks}
+        scale={scale}
+        onSelect={onSelect}
+      />
+    </div>
+  );
+}
+
+function fitMap(size: Size, isProjector: boolean) {
+  const box = {
+    width: Math.max(1, size.width - (size.width < 760 ? 20 : 32)),
+    height: Math.max(1, size.height - 14),
+  };
+  const [width, height] =
+    CANVASES[isTallMap(box) ? 'tall' : 'wide'][isProjector ? 'projector' : 'normal'];
+  const preferred = Math.max(1, Math.min(box.width / width, box.height / height));
+  const scale = Math.min(preferred, getMaxMapScale(box));
+  return { scale, canvas: { width: box.width / scale, height: box.height / scale } };
+}
+
+/** Keeps the identity of a value for as long as its content stays the same. */
+function useEqualValue<T>(value: T): T {
+  const last = useRef(value);
+  if (!isEqual(last.current, value)) last.current = value;
+  return last.current;
+}
+
+/** Puts ≠ at the corner of each pod and node that differs in the other branch. */
+function markDifferences(marks: readonly Mark[], ids: ReadonlySet<string>): readonly Mark[] {
+  if (ids.size === 0) return marks;
+  return marks.map((mark) => {
+    const id = mark.key.replace(/^kubelet\//, 'node/');
+    if (mark.width < 24 || !/^(pod|node)\//.test(id) || !ids.has(id)) return mark;
+    const sign = { text: '≠', x: mark.width + 3, y: -1, size: 13, className: 'strong middle' };
+    return { ...mark, texts: [...(mark.texts ?? []), sign] };
+  });
+}

@@ -1,0 +1,139 @@
+/** What moves over the map: messages, requests to Services, and pods on their way to a node. */
+
+import {
+  type Area,
+  area,
+  areasOverlap,
+  getCenter,
+  getRoutePosition,
+  type Point,
+  type RoutePosition,
+} from '../../viz/geometry';
+import { interpolateMarks } from '../../viz/interpolateMarks';
+import { createMessageMark, type MessageItem, measureMessage } from '../../viz/kit/message';
+import type { Mark, Tone } from '../../viz/marks';
+import type { MapLayout } from './layoutMap';
+import { layoutRequestPaths } from './layoutRequests';
+import { getLayer, type MapClock, type MapContext } from './mapContext';
+import type { MapMessage, MapModel } from './mapModel';
+
+/** `model` may be newer than the one that `layout` shows. */
+export function layoutMotion(layout: MapLayout, model: MapModel, clock: MapClock): Mark[] {
+  const context = { ...layout.context, model };
+  const { scheduler } = layout.cards;
+  const pods = layout.arrivals.flatMap((pod) => {
+    const x = scheduler.x + scheduler.width - 14 - pod.width;
+    const start = { ...pod, x, y: getCenter(scheduler).y };
+    return interpolateMarks([start], [pod], getTravelProgress(model, pod.key, clock));
+  });
+  return [
+    ...pods,
+    ...layoutRequestPaths(context, layout.marks, layout.nodes, clock),
+    ...layoutMessages(context, layout, clock),
+  ];
+}
+
+/** etcd has a pod's node a moment before the scheduler learns that the binding succeeded. */
+export function listTravelingPods(model: MapModel, clock: MapClock): string[] {
+  const { bindings, boundAt } = model.scheduler;
+  const pods = [...bindings.map(({ pod }) => pod.id), ...Object.keys(boundAt)];
+  return clock.reducedMotion ? [] : pods.filter((id) => getTravelProgress(model, id, clock) < 1);
+}
+
+function getTravelProgress({ scheduler }: MapModel, id: string, clock: MapClock): number {
+  const boundAt = scheduler.boundAt[id];
+  if (boundAt === undefined) return scheduler.bindings.some(({ pod }) => pod.id === id) ? 0 : 1;
+  return Math.min(1, (clock.now - boundAt) / clock.travelMicros);
+}
+
+function getSenderTone({ wire, isInbound }: MapMessage): Tone {
+  if (wire === 'provider') return isInbound ? 'muted' : 'cloud-controller-manager';
+  if (!isInbound) return 'apiserver';
+  if (wire === 'kubectl') return 'ink';
+  // The cast is safe: the remaining wires are named after components.
+  return wire.startsWith('kubelet/') ? 'kubelet' : (wire as Tone);
+}
+
+/**
+ * Each message is a pointer on its wire. One that is not routine has a tag, which stays in the gap
+ * beside the API server so that it covers no card.
+ */
+function layoutMessages(context: MapContext, layout: MapLayout, clock: MapClock): Mark[] {
+  const { model, texts, layers, steps } = context;
+  const { now, reducedMotion } = clock;
+  // The current step has the only tag.
+  const hasTags = !steps?.some(({ state }) => state === 'current');
+  const pointers: Mark[] = [];
+  const tags: Mark[] = [];
+  const isFree = (place: Area) =>
+    ![...layout.stepMarks, ...tags].some((other) => areasOverlap(pad(other), place));
+  for (const message of model.messages) {
+    const { id, entity, label, wire, kind, content, sentAt, dueAt, isInbound } = message;
+    const layer = getLayer(wire);
+    const inbound = wire.startsWith('kubelet/')
+      ? layout.getNodeRoute(wire)
+      : layout.routes[wire as 'etcd'];
+    if ((wire === 'provider' && !layout.provider) || layers?.has(layer) === false) continue;
+    const elapsed = Math.max(0, (now - sentAt) / Math.max(1, dueAt - sentAt));
+    const progress = reducedMotion ? 0.5 : Math.min(elapsed, message.reach);
+    const route = isInbound ? inbound : inbound.toReversed();
+    const position = getRoutePosition(route, 0.1 + 0.8 * progress);
+    const text = typeof content === 'string' ? content : texts.write(content);
+    const item: MessageItem = {
+      id,
+      entity,
+      label,
+      layer,
+      kind,
+      text,
+      tone: getSenderTone(message),
+    };
+    const dock = hasTags && text !== '' && findDock(layout, inbound, item, progress, isInbound);
+    const tag = dock && createMessageMark(item, dock);
+    if (tag && isFree(tag)) tags.push(tag);
+    if (isFree(area(position.x, position.y, 0, 0)))
+      pointers.push(
+        createMessageMark(
+          { id: `${id} pointer`, layer, kind, text: '', tone: item.tone },
+          position,
+        ),
+      );
+  }
+  return [...pointers, ...tags];
+}
+
+function pad({ x, y, width, height }: Area): Area {
+  return area(x - 10, y - 10, width + 20, height + 20);
+}
+
+/** Where a message's tag is, or null if the gap is too low. `route` ends at the API server. */
+function findDock(
+  { cards, routes, nodes, width: mapWidth }: MapLayout,
+  route: readonly Point[],
+  message: MessageItem,
+  progress: number,
+  isInbound: boolean,
+): RoutePosition | null {
+  const { apiserver } = cards;
+  const { width, height } = measureMessage(message);
+  const end = getRoutePosition(route, 1);
+  const sign = isInbound ? 1 : -1;
+  const isBelow = (route[0]?.y ?? 0) > end.y && (end.direction.y < 0 || nodes.y > apiserver.y);
+  const gapEnds = isBelow ? routes.etcd : routes.scheduler;
+  const gap = Math.min(48, Math.abs((gapEnds[0]?.y ?? 0) - (gapEnds.at(-1)?.y ?? 0)));
+  if (gap < height + 2) return null;
+  const y = isBelow ? apiserver.y + apiserver.height + gap / 2 : apiserver.y - gap / 2;
+  const keepInside = (x: number) =>
+    Math.max(width / 2 + 10, Math.min(mapWidth - width / 2 - 10, x));
+  const direction = { x: sign * end.direction.x, y: sign * end.direction.y };
+  if (direction.x === 0) {
+    const slack = Math.max(0, gap - 1.4 * height);
+    return {
+      x: keepInside(end.x),
+      y: y + direction.y * (slack * (progress - 0.5) - 0.2 * height),
+      direction,
+    };
+  }
+  const x = end.direction.x > 0 ? end.x - 12 : end.x - width / 2 + 8;
+  return { x: keepInside(x + direction.x * 20 * (progress - 0.5)), y, direction };
+}

@@ -1,0 +1,128 @@
+/** The current command's steps on the map: their discs, and the words beside the wires. */
+
+import { area, areasOverlap, getRoutePosition, type Point } from '../../viz/geometry';
+import { createLabelMark } from '../../viz/kit/label';
+import { createMessageMark, measureMessage } from '../../viz/kit/message';
+import { createStepMark } from '../../viz/kit/step';
+import type { Mark } from '../../viz/marks';
+import { measureText, truncateEnd } from '../../viz/text';
+import type { MapContext } from './mapContext';
+import type { MapGeometry } from './mapGeometry';
+import type { MapPlace, MapStep } from './mapModel';
+
+const DISC_PITCH = 28;
+const MAX_DISCS = 3;
+
+export function listSteps({ steps = [] }: MapContext, place: MapPlace): MapStep[] {
+  return steps.filter((step) => step.place === place);
+}
+
+/** The last step at a place that is done or current. */
+export function findReachedStep(context: MapContext, place: MapPlace): MapStep | undefined {
+  return listSteps(context, place).findLast(({ state }) => state !== 'ahead');
+}
+
+/** At most `count` steps in a row, which include the last one that was reached. */
+export function pickSteps(steps: readonly MapStep[], count: number): MapStep[] {
+  const start = Math.max(0, steps.findLastIndex(({ state }) => state !== 'ahead') + 1 - count);
+  return steps.slice(start, start + count);
+}
+
+/** While a step is current, its part stands out, and the parts without any step recede. */
+export function emphasize(
+  { steps = [] }: MapContext,
+  isInvolved: (step: MapStep) => boolean,
+  marks: readonly Mark[],
+): readonly Mark[] {
+  if (!steps.some(({ state }) => state === 'current') || steps.some(isInvolved)) return marks;
+  return marks.map((mark) => ({ ...mark, className: `${mark.className} receded` }));
+}
+
+/** `drawn` are the marks of the cards and nodes. A step that a card lists gets no second disc. */
+export function layoutSteps(
+  context: MapContext,
+  geometry: MapGeometry,
+  drawn: readonly Mark[],
+): Mark[] {
+  const places = new Set(context.steps?.map(({ place }) => place));
+  return [...places].flatMap((place) => {
+    const steps = listSteps(context, place);
+    if (place === 'nodes') return layoutNodeSteps(steps, geometry, drawn);
+    if (place === 'kubectl')
+      return stackDiscs(steps, getRoutePosition(geometry.routes.kubectl, 0.47));
+    const isListed = drawn.some(({ key }) => steps.some(({ id }) => id === key));
+    return layoutCardWire(context, geometry, place, isListed ? [] : steps);
+  });
+}
+
+function stackDiscs(steps: readonly MapStep[], { x, y }: Point): Mark[] {
+  return pickSteps(steps, MAX_DISCS).map((step, i, { length }) =>
+    createStepMark(step, { x, y: y + (i - (length - 1) / 2) * DISC_PITCH }),
+  );
+}
+
+/** The current step is a tag on its wire. A step that is done leaves its words beside the wire. */
+function layoutCardWire(
+  context: MapContext,
+  { routes, cards, isTall }: MapGeometry,
+  place: Exclude<MapPlace, 'nodes' | 'kubectl'>,
+  steps: readonly MapStep[],
+): Mark[] {
+  const { x, y, direction } = getRoutePosition(routes[place], 0.5);
+  const card = cards[place];
+  // In a tall map, the disc of the nodes' wire is between the lower cards.
+  const inset = isTall && direction.y < 0 ? 10 : 0;
+  const [left, right] = [card.x + inset, card.x + card.width - inset];
+  const reached = findReachedStep(context, place);
+  const isCurrent = reached?.state === 'current';
+  const discs = pickSteps(steps, isCurrent ? 1 : MAX_DISCS);
+  const lineUp = (lastX: number) =>
+    discs.map((step, i) =>
+      createStepMark(step, { x: lastX - (discs.length - 1 - i) * DISC_PITCH, y }),
+    );
+  // The gap of a cut stays in view.
+  if (context.model[place].link.isCut) return lineUp(x - DISC_PITCH);
+  if (!reached?.caption) return lineUp(x);
+  const { caption, tone } = reached;
+  const id = `caption ${place}`;
+  if (isCurrent && reached.isWork) {
+    const start = left + discs.length * 36;
+    const text = truncateEnd(caption, 12, right - start - 20, 'strong');
+    const tag = { id, text, tone, kind: 'request' } as const;
+    const half = measureMessage(tag).width / 2;
+    const center = Math.max(start + half, Math.min(right - half, x));
+    return [
+      ...lineUp(center - half - 21),
+      createMessageMark({ ...tag, tipOffset: x - center }, { x: center, y, direction }),
+    ];
+  }
+  const before = x - Math.max(8, discs.length * DISC_PITCH - 9);
+  const after = x + (discs.length > 0 ? 19 : 8);
+  const width = measureText(caption, 12, 'strong');
+  const start = after + width <= right + 10 ? after : before - width;
+  const label = createLabelMark({ id, text: caption, tone, style: 'strong tone' }, { x: start, y });
+  return [...lineUp(x), ...(start >= left - 4 ? [label] : [])];
+}
+
+/** The first step is on the nodes' wire. A later one is in a corner of its node, if that is free. */
+function layoutNodeSteps(
+  steps: readonly MapStep[],
+  { routes, isTall }: MapGeometry,
+  drawn: readonly Mark[],
+): Mark[] {
+  const inNodes: Mark[] = [];
+  const onWire = steps.filter((step, i) => {
+    const node = drawn.find(({ key }) => key === `kubelet/${step.nodes[0]}`);
+    if (i === 0 || node === undefined || node.height < 60) return true;
+    const corner = { x: node.x + node.width - 17, y: node.y + node.height - 17 };
+    const space = area(corner.x - 13, corner.y - 11, 26, 22);
+    const isTaken = [...drawn, ...inNodes].some(
+      (mark) => /kit-(pod|tag|step)/.test(mark.className) && areasOverlap(mark, space),
+    );
+    if (!isTaken) inNodes.push(createStepMark(step, corner));
+    return isTaken;
+  });
+  const middle = getRoutePosition(routes.nodes, 0.5);
+  const { y } = isTall ? getRoutePosition(routes.etcd, 0.5) : middle;
+  return [...inNodes, ...stackDiscs(isTall ? pickSteps(onWire, 1) : onWire, { x: middle.x, y })];
+}
