@@ -3,7 +3,7 @@
 import '../lesson/lessonPage.css';
 import '../lesson/lessonPageBreakpoints.css';
 import './embed.css';
-import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { OrreryContext, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useSize } from '../../hooks/useSize';
@@ -23,11 +23,11 @@ import { useLessonKeys } from '../lesson/useLessonKeys';
 import { Notice } from '../notices/Notice';
 import { buildLink, getMomentKey } from '../share/addressBar';
 import { useEmbedTexts } from './embedTexts';
-import { type EmbedViewProps, fitFigure, getFitStyle, isShortFrame } from './fitToFrame';
+import { fitFigure, getFitStyle, isShortFrame } from './fitToFrame';
 import { connectHost } from './hostConnection';
 
 const LessonCard = lazyComponent(() => import('../lesson/LessonCard'));
-const EmbeddedExplore = lazyComponent(() => import('./EmbeddedExplore'));
+const EmbeddedWorkspace = lazyComponent(() => import('./EmbeddedWorkspace'));
 const EmbeddedLab = lazyComponent(() => import('./EmbeddedLab'));
 
 /** See docs/embedding.md. */
@@ -53,14 +53,7 @@ function EmbeddedRun() {
     () => (origin === null || parent === window ? undefined : connectHost(orrery, origin)),
     [orrery, origin],
   );
-  const renderFooter = (controls: ReactNode) =>
-    ui !== 'none' && (
-      <div className="embed-foot">
-        {controls}
-        <FullWindowLink />
-      </div>
-    );
-  const shape = size !== null && isShortFrame(size) ? 'low' : 'upright';
+  const shape = currentPage === 'lesson' && size !== null && isShortFrame(size) ? 'low' : 'upright';
   return (
     <OrreryContext value={orrery}>
       <div ref={frame} className={`lesson-page embed ${shape}`} data-ui={ui} tabIndex={-1}>
@@ -73,9 +66,9 @@ function EmbeddedRun() {
           {(currentPage === 'lesson' || currentPage === 'stage') && <Notice />}
         </div>
         {currentPage === 'lesson' ? (
-          <EmbeddedLesson renderFooter={renderFooter} />
+          <EmbeddedLesson hasControls={ui !== 'none'} />
         ) : currentPage === 'stage' ? (
-          <EmbeddedExplore renderFooter={renderFooter} />
+          <EmbeddedWorkspace ui={ui} link={<FullWindowLink />} />
         ) : (
           currentPage !== 'opening' && (
             <p className="embed-empty" role="alert">
@@ -96,7 +89,7 @@ function EmbeddedRun() {
   );
 }
 
-function EmbeddedLesson({ renderFooter }: EmbedViewProps) {
+function EmbeddedLesson({ hasControls }: { readonly hasControls: boolean }) {
   const { store } = useOrrery();
   // An embed does not autoplay: it shows the end of the step.
   useLayoutEffect(() => {
@@ -106,7 +99,12 @@ function EmbeddedLesson({ renderFooter }: EmbedViewProps) {
   return (
     <LessonContext value={useLessonPlayback(null)}>
       <LessonScene />
-      {renderFooter(<Controls />)}
+      {hasControls && (
+        <div className="embed-foot">
+          <Controls />
+          <FullWindowLink />
+        </div>
+      )}
     </LessonContext>
   );
 }

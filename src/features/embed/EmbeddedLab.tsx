@@ -86,7 +86,7 @@ function FullWindowLink({ opened }: { readonly opened: OpenedLab }) {
   const actions = useOrreryState(({ run }) => run?.input.actions) ?? [];
   const at = (actions.at(-1)?.at ?? 0) + opened.lab.settle;
   return (
-    <LabAnchor className="link embed-lab-link" link={buildLabLink(opened, { actions, at })}>
+    <LabAnchor className="link" link={buildLabLink(opened, { actions, at })}>
       {texts.openWindow} ↗
     </LabAnchor>
   );

@@ -6,8 +6,6 @@ export const embedTexts = {
   en: {
     open: 'Open in a full window',
     picture: 'Picture',
-    play: 'Play',
-    time: 'Time of the run',
     lesson: 'Lesson',
     nothingToShow:
       'The address of this frame names no lesson and no run. Copy it again from Share.',
@@ -20,8 +18,6 @@ export const embedTexts = {
   ko: {
     open: '전체 창에서 열기',
     picture: '그림',
-    play: '재생',
-    time: '실행 시각',
     lesson: '레슨',
     nothingToShow: '이 프레임의 주소에는 레슨도 실행도 없어요. 공유에서 다시 복사해 주세요.',
     invalidParam: {

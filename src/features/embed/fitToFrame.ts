@@ -2,7 +2,7 @@
  * Fits a picture into a frame of any size by laying it out at its minimum size and scaling it down.
  */
 
-import type { CSSProperties, ReactNode } from 'react';
+import type { CSSProperties } from 'react';
 import type { Size } from '../../scenario/panel';
 
 /** Minimum figure sizes for the phone and desktop layouts, in CSS pixels. */
@@ -10,11 +10,6 @@ const MIN_PHONE_SIZE = { width: 390, height: 324 };
 const MIN_DESKTOP_SIZE = { width: 800, height: 360 };
 /** Figures use their desktop layout from this width on. */
 const DESKTOP_MIN_WIDTH = 640;
-
-export interface EmbedViewProps {
-  /** Wraps the controls in the footer row. */
-  readonly renderFooter: (controls: ReactNode) => ReactNode;
-}
 
 export interface Fit {
   /** The size at which the picture is laid out. */

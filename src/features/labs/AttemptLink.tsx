@@ -8,6 +8,7 @@ import type { LabWork } from '../../scenario/labs/types';
 import { getPresentTime } from '../../store/steps';
 import type { State } from '../../store/store';
 import { getLinkReach } from '../share/sharedLink';
+import { getLabServices } from './labRun';
 import { useLabTexts } from './labTexts';
 import { buildLabLink, type OpenedLab } from './openLab';
 
@@ -18,7 +19,7 @@ export function getWork(state: State): LabWork {
 }
 
 export function CopyAttemptLink({ opened }: { readonly opened: OpenedLab }) {
-  const { store, address } = useOrrery();
+  const page = useOrrery();
   const texts = useLabTexts();
   const [copyState, copy] = useCopy();
   const [url, setUrl] = useState('');
@@ -27,7 +28,8 @@ export function CopyAttemptLink({ opened }: { readonly opened: OpenedLab }) {
     if (copyState !== 'idle') setFailed(copyState === 'failed');
   }, [copyState]);
   async function createUrl(): Promise<string> {
-    const created = await address.toUrl(buildLabLink(opened, getWork(store.getState())));
+    const { store } = getLabServices(page);
+    const created = await page.address.toUrl(buildLabLink(opened, getWork(store.getState())));
     setUrl(created);
     return created;
   }
@@ -35,15 +37,20 @@ export function CopyAttemptLink({ opened }: { readonly opened: OpenedLab }) {
     <>
       <button
         type="button"
+        className="btn"
         title={texts.copyLink}
         aria-live="polite"
         onClick={() => copy(createUrl())}
       >
         {copyState === 'copied' ? texts.copied : texts.copyShort}
       </button>
-      {getLinkReach(url.length) !== 'everywhere' && <p role="status">{texts.longLink}</p>}
+      {copyState === 'copied' && getLinkReach(url.length) !== 'everywhere' && (
+        <p className="labs-link-note" role="status">
+          {texts.longLink}
+        </p>
+      )}
       {hasFailed && url !== '' && (
-        <p role="alert">
+        <p className="labs-link-note" role="alert">
           {texts.copyFailed}{' '}
           <input
             readOnly

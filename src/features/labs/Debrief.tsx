@@ -26,10 +26,9 @@ export function Debrief({ opened, actions, takesFocus, hasLinks, onHide }: Props
   const [otherSeed] = useState(() => findUnusedSeed(opened));
   useEffect(() => {
     if (takesFocus) root.current?.focus({ preventScroll: true });
-    const pane = root.current?.parentElement;
-    const anchor = takesFocus ? root.current : pane?.querySelector<HTMLElement>('.labs-goals');
-    // In a stacked layout the pane does not scroll, so the console stays in view.
-    pane?.scrollTo({ top: anchor?.offsetTop ?? 0 });
+    const verdict = root.current?.parentElement?.querySelector<HTMLElement>('.labs-goals');
+    const top = (takesFocus ? root.current : verdict)?.offsetTop ?? 0;
+    root.current?.closest('.workspace-task')?.scrollTo({ top: top - 8 });
   }, [takesFocus]);
   const next = source.kind === 'lab' ? findNextLab(source.id) : undefined;
   const solutionEnd = (lab.solution.at(-1)?.at ?? lab.start) + lab.settle;

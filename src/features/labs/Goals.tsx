@@ -1,39 +1,30 @@
 /** A lab's live checklist. */
 
+import { useEffect, useRef } from 'react';
 import { formatRunTime } from '../../player/narration';
 import type { CheckResult, Goal, GoalResult, Lab } from '../../scenario/labs/types';
 import { LabText } from './LabText';
 import { useLabTexts } from './labTexts';
 import { type MarkKind, StatusMark } from './StatusMark';
-import { type ChecklistState, countMetGoals } from './useChecklist';
+import type { ChecklistState } from './useChecklist';
 
 const MAX_VALUE_CHARS = 80;
 
 export function Goals({ lab, state }: { readonly lab: Lab; readonly state: ChecklistState }) {
   const texts = useLabTexts();
-  const { checklist, judgment, isJudging, judge } = state;
+  const { checklist, judgment, isJudging, actions } = state;
+  const root = useRef<HTMLElement>(null);
+  // In a small dock, the goals take the place of the task's text once the work has begun.
+  useEffect(() => {
+    if (actions.length > 0 || judgment !== null) scrollIntoTask(root.current);
+  }, [actions, judgment]);
   return (
-    <section className="labs-goals" aria-label={texts.goals}>
-      <header>
-        <h2>{texts.goals}</h2>
-        <span role="status">
-          {checklist !== null && texts.goalCount(countMetGoals(checklist), lab.goals.length)}
-        </span>
-      </header>
+    <section ref={root} className="labs-goals" aria-label={texts.goals}>
       <ul>
         {lab.goals.map((goal, i) => (
           <GoalRow key={goal.id} goal={goal} result={checklist?.goals[i]} />
         ))}
       </ul>
-      <button
-        type="button"
-        className="btn primary"
-        hidden={judgment?.passed === true}
-        aria-disabled={isJudging}
-        onClick={isJudging ? undefined : judge}
-      >
-        {isJudging ? texts.checking : texts.check}
-      </button>
       <p role="status" className="labs-verdict" data-verdict={judgment?.passed}>
         {checklist?.failure != null ? (
           <>
@@ -50,6 +41,14 @@ export function Goals({ lab, state }: { readonly lab: Lab; readonly state: Check
       </p>
     </section>
   );
+}
+
+/** Scrolls only the task's pane, because `scrollIntoView` would also move the page around an embed. */
+export function scrollIntoTask(element: HTMLElement | null): void {
+  const pane = element?.closest('.workspace-task');
+  if (!element || !pane) return;
+  const [top, bottom] = [element.offsetTop - 8, element.offsetTop + element.offsetHeight + 8];
+  pane.scrollTop = Math.min(top, Math.max(pane.scrollTop, bottom - pane.clientHeight));
 }
 
 function GoalRow({

@@ -27,7 +27,7 @@ export function LabList() {
   const next = started ?? COURSE_LABS.find((lab) => getStatus(lab) === 'new');
   return (
     <div className="page home labs-page">
-      <LabsBar back={{ link: '#/', text: texts.home }} title={texts.labs}>
+      <LabsBar title={texts.labs}>
         <b>{texts.labs}</b>
         <span>{texts.solvedCount(countSolved(COURSE_LABS), COURSE_LABS.length)}</span>
       </LabsBar>

@@ -1,15 +1,15 @@
 import { useState } from 'react';
-import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { packActions } from '../../scenario/packBranches';
+import { getPresentTime } from '../../store/steps';
 import { getWork, LabAnchor } from './AttemptLink';
 import { hasUnstoredValues, useStorageVersion } from './labStorage';
 import { useLabTexts } from './labTexts';
 import { type Attempt, buildLabLink, type OpenedLab, readSavedAttempt } from './openLab';
 import { readWork, updateWork } from './savedWork';
 
-const RunFailure = lazyComponent(() => import('../workspace/RunFailure'));
-const RunNotices = lazyComponent(() => import('../workspace/RunNotices'));
+/** A seek to a command lands this long after it, when its output has usually arrived. */
+const RESPONSE_MICROS = 500_000;
 
 interface Props {
   readonly opened: OpenedLab;
@@ -17,31 +17,47 @@ interface Props {
   readonly isPreview: boolean;
 }
 
-/** Says that an attempt is being replayed, that work is not stored, or that the run has failed. */
+/** Says that work is incomplete or not stored, or that the student has rewound. */
 export function LabNotices({ opened, replayed, isPreview }: Props) {
   const texts = useLabTexts();
   useStorageVersion();
   const [{ droppedCount }] = useState(() => replayed ?? readSavedAttempt(opened));
-  const hasFailed = useOrreryState(
-    ({ playback, instant }) => playback.state === 'broken' || instant.failure?.excess === null,
-  );
-  const hasRunNotice = useOrreryState(
-    ({ instant, restartedAt }) => instant.failure?.excess != null || restartedAt !== null,
-  );
   return (
-    <div className="labs-notices">
-      {replayed !== null && !isPreview && <ReplayNotice opened={opened} />}
+    <>
       {droppedCount > 0 && <p role="status">{texts.dropped(droppedCount)}</p>}
       {replayed === null && !isPreview && hasUnstoredValues() && (
         <p role="alert">{texts.notStored}</p>
       )}
-      {hasFailed && <RunFailure />}
-      {hasRunNotice && <RunNotices />}
-    </div>
+      <RewoundNotice start={opened.lab.start} />
+    </>
   );
 }
 
-function ReplayNotice({ opened }: Pick<Props, 'opened'>) {
+function RewoundNotice({ start }: { readonly start: number }) {
+  const { session } = useOrrery();
+  const texts = useLabTexts();
+  const lastAt = useOrreryState(({ run }) => run?.input.actions.at(-1)?.at ?? start);
+  const count = useOrreryState((state) =>
+    state.playback.state === 'paused' && state.instant.at >= start
+      ? state.run?.input.actions.filter(({ at }) => at > getPresentTime(state)).length
+      : 0,
+  );
+  if (!count) return null;
+  return (
+    <p>
+      {texts.rewound(count)}
+      <button
+        type="button"
+        className="link"
+        onClick={() => session.step({ at: lastAt + RESPONSE_MICROS })}
+      >
+        {texts.toLatest}
+      </button>
+    </p>
+  );
+}
+
+export function ReplayNotice({ opened }: Pick<Props, 'opened'>) {
   const { store, session } = useOrrery();
   const texts = useLabTexts();
   const { key, seed } = opened;

@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { type AppLocation, LABS_PAGE } from '../../store/appLocation';
+import { CopyAttemptLink } from './AttemptLink';
 import { LabLoader, useLab } from './LabLoader';
 import { LabsBar } from './LabsBar';
 import { LabWorkspace } from './LabWorkspace';
@@ -33,16 +34,21 @@ export function LabPage({ place }: { readonly place: LabPlace }) {
   const title = load.status === 'opened' ? load.opened.scenario.title[lang] : texts.labs;
   return (
     <div className="page home labs-page is-working">
-      <LabsBar back={{ link: LABS_PAGE.link, text: texts.labs }} title={title}>
+      <LabsBar
+        back={{ link: LABS_PAGE.link, text: texts.labs }}
+        title={title}
+        heading={load.status === 'opened' ? title : undefined}
+        share={load.status === 'opened' && <CopyAttemptLink opened={load.opened} />}
+      >
         {own !== undefined && (
-          <>
-            <b className="labs-optional">{own.chapter.name[lang]}</b>
-            <span>{texts.position(own.labs.findIndex(isShown) + 1, own.labs.length)}</span>
-          </>
+          <span className="wide-only">
+            {own.chapter.name[lang]} ·{' '}
+            {texts.position(own.labs.findIndex(isShown) + 1, own.labs.length)}
+          </span>
         )}
       </LabsBar>
       <LabLoader source={source} load={load}>
-        {(opened) => <LabWorkspace opened={opened} replayed={replayed} />}
+        {(opened) => <LabWorkspace opened={opened} replayed={replayed} hasTitle={false} />}
       </LabLoader>
     </div>
   );

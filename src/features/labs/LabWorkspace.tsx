@@ -1,9 +1,8 @@
 /** Everything that a student works with in one lab. */
 
 import '../../viz/kit/kit.css';
-import '../notices/notices.css';
 import './labs.css';
-import './workspace.css';
+import './task.css';
 import {
   type KeyboardEvent,
   type ReactNode,
@@ -15,17 +14,15 @@ import {
 import { type Command, type CommandFinder, findCommand, useKeyboard } from '../../hooks/keymap';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { OrreryContext, useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { useSize } from '../../hooks/useSize';
-import { hasConsole } from '../../store/actionSelectors';
-import ConsoleDock from '../console/ConsoleDock';
+import { hasMap, showMainPanel } from '../../store/panelSelectors';
 import { runCommand } from '../playback/keyboardCommands';
-import { LabNotices } from './LabNotices';
-import { LabStage } from './LabStage';
+import { Workspace } from '../workspace/Workspace';
+import { LabMenus } from './LabMenus';
+import { LabNotices, ReplayNotice } from './LabNotices';
 import { createLabRun, type LabRun } from './labRun';
 import type { Attempt, OpenedLab } from './openLab';
 import { type LabMode, TaskPane } from './TaskPane';
 import { type ChecklistState, useChecklist } from './useChecklist';
-import { WorkTimeline } from './WorkTimeline';
 
 const ManifestsDialog = lazyComponent(() => import('../manifests/ManifestsDialog'));
 
@@ -39,15 +36,12 @@ export interface LabWorkspaceProps {
    * `preview` has everything, and saves nothing.
    */
   readonly mode?: LabMode;
+  /** False if the page's header names the lab. */
+  readonly hasTitle?: boolean;
   /** Rendered below the goals, where `useOrrery` gives the lab's own store and session. */
   readonly renderExtra?: (state: ChecklistState) => ReactNode;
 }
 
-/** Below this width in pixels, the task is above the cluster instead of beside it. */
-const MIN_COLUMNS_WIDTH = 900;
-const MIN_COLUMNS_HEIGHT = 480;
-/** Below this width, the map's cards stack. */
-const MIN_DESKTOP_WIDTH = 640;
 const NO_WORK = { actions: [] };
 
 export function LabWorkspace(props: LabWorkspaceProps) {
@@ -65,13 +59,13 @@ export function LabWorkspace(props: LabWorkspaceProps) {
   return (
     started === run && (
       <OrreryContext value={run.orrery}>
-        <Workspace {...props} run={run} />
+        <RunningLab {...props} run={run} />
       </OrreryContext>
     )
   );
 }
 
-/** Explore's other shortcuts would lead into the setup or to actions that a lab forbids. */
+/** The other shortcuts would lead into the setup or to actions that a lab forbids. */
 const LAB_COMMANDS: readonly Command[] = [
   'playPause',
   'stepBack',
@@ -91,14 +85,18 @@ const findLabCommand: CommandFinder<Command> = (keystroke, allowsCharacters) => 
   return command !== null && LAB_COMMANDS.includes(command) ? command : null;
 };
 
-function Workspace({ run, ...props }: LabWorkspaceProps & { readonly run: LabRun }) {
-  const { opened, replayed = null, mode = 'practice', renderExtra } = props;
+function RunningLab({ run, ...props }: LabWorkspaceProps & { readonly run: LabRun }) {
+  const { opened, replayed = null, mode = 'practice', hasTitle = true, renderExtra } = props;
   const { store, session } = useOrrery();
-  const [root, size] = useSize<HTMLDivElement>();
   const checklistState = useChecklist(opened.lab);
   const [isRevealed, setRevealed] = useState(false);
   const manifests = useOrreryState(({ view }) => view.manifests);
-  const isConsoleShown = useOrreryState(hasConsole);
+  // An open component explains its decisions, which would solve the lab.
+  const isBare = !isRevealed && replayed === null;
+  const isCluster = useOrreryState(hasMap);
+  useEffect(() => {
+    if (isCluster && isBare) showMainPanel(store, 'cluster');
+  }, [store, isCluster, isBare]);
   const isBusy = useOrreryState(
     ({ playback }) => playback.state === 'loading' || playback.state === 'seeking',
   );
@@ -118,44 +116,33 @@ function Workspace({ run, ...props }: LabWorkspaceProps & { readonly run: LabRun
     if (key === 'Escape' && !defaultPrevented && !isInDialog) handleCommand('escape');
   }
 
-  const { width = MIN_COLUMNS_WIDTH, height = MIN_COLUMNS_HEIGHT } = size ?? {};
-  const isStacked = width < MIN_COLUMNS_WIDTH || height < MIN_COLUMNS_HEIGHT;
-  const layout = width < MIN_DESKTOP_WIDTH ? 'article' : 'study';
-  const Main = mode === 'preview' ? 'div' : 'main';
-  const dock = isConsoleShown && <ConsoleDock layout={isStacked ? 'article' : layout} />;
   return (
-    <Main
-      ref={root}
-      className={`labs-workspace ${isStacked ? 'stacked' : 'side-by-side'}`}
+    // biome-ignore lint/a11y/noStaticElementInteractions: it only handles keys that bubble from its controls
+    <div
+      className="labs-workspace"
       data-lab={opened.scenario.id}
       data-seed={opened.seed}
       data-busy={isBusy}
       onKeyDown={onKeyDown}
     >
-      <TaskPane
-        opened={opened}
-        mode={mode}
-        isSaved={replayed === null && mode !== 'preview'}
-        state={checklistState}
-        onReveal={setRevealed}
-      >
-        {renderExtra?.(checklistState)}
-      </TaskPane>
-      <div className="labs-bench">
-        <LabNotices opened={opened} replayed={replayed} isPreview={mode === 'preview'} />
-        {isStacked && dock}
-        {isStacked && <WorkTimeline start={opened.lab.start} onStartOver={run.startOver} />}
-        <LabStage
-          opened={opened}
-          layout={layout}
-          canOpenComponents={isRevealed || replayed !== null}
-          hasLink={mode === 'practice'}
-          id={mode === 'preview' ? undefined : 'stage'}
-        />
-        {!isStacked && <WorkTimeline start={opened.lab.start} onStartOver={run.startOver} />}
-        {!isStacked && dock}
-      </div>
+      {replayed !== null && mode !== 'preview' && <ReplayNotice opened={opened} />}
+      <Workspace
+        task={
+          <TaskPane
+            {...{ opened, mode, hasTitle }}
+            isSaved={replayed === null && mode !== 'preview'}
+            state={checklistState}
+            onReveal={setRevealed}
+          >
+            {renderExtra?.(checklistState)}
+          </TaskPane>
+        }
+        menus={<LabMenus opened={opened} onStartOver={run.startOver} />}
+        notices={<LabNotices opened={opened} replayed={replayed} isPreview={mode === 'preview'} />}
+        isBare={isBare}
+        isNested={mode === 'preview'}
+      />
       {manifests !== null && <ManifestsDialog request={manifests} />}
-    </Main>
+    </div>
   );
 }

@@ -4,18 +4,21 @@ import '../../viz/kit/kit.css';
 import './labs.css';
 import { type ReactNode, useEffect } from 'react';
 import { useOrrery } from '../../hooks/useOrrery';
-import { HeaderActions } from '../home/HomeBar';
 import { Notice } from '../notices/Notice';
+import { Header } from '../workspace/Header';
 
 interface Props {
-  readonly back: { readonly link: string; readonly text: string };
+  readonly back?: { readonly link: string; readonly text: string };
   /** The window's title. */
   readonly title: string;
+  /** For a page that has no heading below the header. */
+  readonly heading?: string | undefined;
+  readonly share?: ReactNode;
   readonly children?: ReactNode;
 }
 
 /** The header of every lab page, and the notices below it. */
-export function LabsBar({ back, title, children }: Props) {
+export function LabsBar({ back, title, heading, share, children }: Props) {
   const { store } = useOrrery();
   useEffect(() => {
     // The app resets the title whenever its store changes.
@@ -28,14 +31,9 @@ export function LabsBar({ back, title, children }: Props) {
   }, [store, title]);
   return (
     <>
-      <header className="home-bar labs-bar">
-        <a className="quiet" href={back.link}>
-          <span aria-hidden="true">◂&nbsp;</span>
-          {back.text}
-        </a>
+      <Header title={heading} back={back && { href: back.link, text: back.text }} share={share}>
         <div className="labs-bar-middle">{children}</div>
-        <HeaderActions />
-      </header>
+      </Header>
       <Notice />
     </>
   );

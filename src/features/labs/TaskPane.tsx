@@ -1,4 +1,4 @@
-/** The column beside the cluster: the task, the goals, the hints and, at the end, the solution. */
+/** Above the dock's tabs: the task, the goals, the hints and, at the end, the solution. */
 
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -7,19 +7,20 @@ import type { CatalogEntry } from '../../store/services/library';
 import { changeView } from '../../store/store';
 import { Words } from './CommandList';
 import { Debrief } from './Debrief';
-import { Goals } from './Goals';
+import { Goals, scrollIntoTask } from './Goals';
 import { LabText } from './LabText';
 import { useLabTexts } from './labTexts';
 import { createWork, type SavedWork } from './labWork';
 import type { OpenedLab } from './openLab';
 import { readWork, updateWork } from './savedWork';
-import type { ChecklistState } from './useChecklist';
+import { type ChecklistState, countMetGoals } from './useChecklist';
 
 export type LabMode = 'practice' | 'exam' | 'assignment' | 'preview';
 
 interface Props {
   readonly opened: OpenedLab;
   readonly mode: LabMode;
+  readonly hasTitle: boolean;
   /** Whether hints and the result count toward the student's progress. */
   readonly isSaved: boolean;
   readonly state: ChecklistState;
@@ -28,7 +29,7 @@ interface Props {
   readonly children: ReactNode;
 }
 
-export function TaskPane({ opened, mode, isSaved, state, onReveal, children }: Props) {
+export function TaskPane({ opened, mode, hasTitle, isSaved, state, onReveal, children }: Props) {
   const { key, seed, scenario, lab } = opened;
   const texts = useLabTexts();
   const lang = useOrreryState(({ view }) => view.lang);
@@ -51,16 +52,54 @@ export function TaskPane({ opened, mode, isSaved, state, onReveal, children }: P
   if (debrief === 'solved' && isUnsolved) setDebrief(null);
   const isRevealed = hasSolution && debrief !== null;
   useEffect(() => onReveal(isRevealed), [onReveal, isRevealed]);
-  const Heading = mode === 'preview' ? 'h2' : 'h1';
+  const Heading = hasTitle && mode !== 'preview' ? 'h1' : 'h2';
+  const { checklist, judgment, isJudging, judge } = state;
+  const hasHelp = !isRevealed && mode !== 'exam';
   return (
     <section className="labs-task" tabIndex={-1} aria-label={texts.task}>
-      <Heading className="labs-title">{scenario.title[lang]}</Heading>
+      <header>
+        <Heading>{hasTitle ? scenario.title[lang] : texts.task}</Heading>
+        <span role="status">
+          {checklist !== null && texts.goalCount(countMetGoals(checklist), lab.goals.length)}
+        </span>
+      </header>
       <div className="labs-prose">
         <LabText text={lab.task} />
       </div>
       <Goals lab={lab} state={state} />
-      {children}
-      {isRevealed ? (
+      {hasHelp && <Hints hints={lab.hints} count={work.hints} />}
+      <div className="labs-buttons">
+        <button
+          type="button"
+          className="btn primary"
+          hidden={judgment?.passed}
+          aria-disabled={isJudging}
+          onClick={isJudging ? undefined : judge}
+        >
+          {isJudging ? texts.checking : texts.check}
+        </button>
+        {hasHelp && work.hints < lab.hints.length && (
+          <button
+            type="button"
+            className="quiet labs-show-hint"
+            onClick={() => record({ hints: work.hints + 1 })}
+          >
+            {texts.showHint(work.hints + 1, lab.hints.length)}
+          </button>
+        )}
+        {hasHelp && mode === 'practice' && <LessonLinks ids={lab.lessons} />}
+        {children}
+        {hasHelp && hasSolution && (
+          <GiveUp
+            needsConfirmation={isSaved && !work.isSolved && !work.hasGivenUp}
+            onConfirm={() => {
+              if (!work.isSolved) record({ hasGivenUp: true });
+              setDebrief('requested');
+            }}
+          />
+        )}
+      </div>
+      {isRevealed && (
         <Debrief
           opened={opened}
           actions={state.actions}
@@ -68,22 +107,6 @@ export function TaskPane({ opened, mode, isSaved, state, onReveal, children }: P
           hasLinks={mode === 'practice'}
           onHide={() => setDebrief(null)}
         />
-      ) : (
-        mode !== 'exam' && (
-          <section className="labs-help" aria-label={texts.hints}>
-            <Hints hints={lab.hints} count={work.hints} onShow={(hints) => record({ hints })} />
-            {hasSolution && (
-              <GiveUp
-                needsConfirmation={isSaved && !work.isSolved && !work.hasGivenUp}
-                onConfirm={() => {
-                  if (!work.isSolved) record({ hasGivenUp: true });
-                  setDebrief('requested');
-                }}
-              />
-            )}
-            {mode === 'practice' && <LessonLinks ids={lab.lessons} />}
-          </section>
-        )
       )}
     </section>
   );
@@ -92,10 +115,9 @@ export function TaskPane({ opened, mode, isSaved, state, onReveal, children }: P
 interface HintsProps {
   readonly hints: readonly Hint[];
   readonly count: number;
-  readonly onShow: (count: number) => void;
 }
 
-function Hints({ hints, count, onShow }: HintsProps) {
+function Hints({ hints, count }: HintsProps) {
   const { store } = useOrrery();
   const texts = useLabTexts();
   const list = useRef<HTMLOListElement>(null);
@@ -106,32 +128,24 @@ function Hints({ hints, count, onShow }: HintsProps) {
       list.current?.querySelector<HTMLElement>('li:last-child')?.focus();
   }, [count]);
   return (
-    <>
-      {count > 0 && <h2>{texts.hints}</h2>}
-      <ol ref={list} className="labs-hints">
-        {hints.slice(0, count).map(({ text, command }) => (
-          <li key={text.en} tabIndex={-1}>
-            <LabText text={text} />
-            {command !== null && (
-              <button
-                type="button"
-                className="mono"
-                lang="en"
-                title={texts.fillIn}
-                onClick={() => changeView(store, { consoleLine: command })}
-              >
-                <Words line={command} />
-              </button>
-            )}
-          </li>
-        ))}
-      </ol>
-      {count < hints.length && (
-        <button type="button" className="btn" onClick={() => onShow(count + 1)}>
-          {texts.showHint(count + 1, hints.length)}
-        </button>
-      )}
-    </>
+    <ol ref={list} className="labs-hints" aria-label={texts.hints}>
+      {hints.slice(0, count).map(({ text, command }) => (
+        <li key={text.en} tabIndex={-1}>
+          <LabText text={text} />
+          {command !== null && (
+            <button
+              type="button"
+              className="mono"
+              lang="en"
+              title={texts.fillIn}
+              onClick={() => changeView(store, { dock: 'terminal', consoleLine: command })}
+            >
+              <Words line={command} />
+            </button>
+          )}
+        </li>
+      ))}
+    </ol>
   );
 }
 
@@ -156,7 +170,7 @@ function GiveUp({ needsConfirmation, onConfirm }: GiveUpProps) {
       {isAsking && (
         <div className="labs-confirm">
           <p>{texts.giveUpQuestion}</p>
-          <button type="button" className="btn" onClick={onConfirm}>
+          <button ref={scrollIntoTask} type="button" className="btn" onClick={onConfirm}>
             {texts.showSolution}
           </button>
         </div>

@@ -40,7 +40,7 @@ export interface LabRun {
 /** One store and session per page, so that every lab uses the same worker. */
 const services = new WeakMap<Orrery['store'], Pick<Orrery, 'store' | 'session'>>();
 
-function getServices(page: Orrery): Pick<Orrery, 'store' | 'session'> {
+export function getLabServices(page: Orrery): Pick<Orrery, 'store' | 'session'> {
   const known = services.get(page.store);
   if (known !== undefined) return known;
   const store = createOrreryStore();
@@ -51,7 +51,7 @@ function getServices(page: Orrery): Pick<Orrery, 'store' | 'session'> {
 
 /** With `replayed`, nothing is saved. Without it, the run continues the student's saved work. */
 export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork | null): LabRun {
-  const { store, session: unrestricted } = getServices(page);
+  const { store, session: unrestricted } = getLabServices(page);
   const { key, seed, scenario, lab } = opened;
   const drafts = createDrafts(lab, replayed === null ? `drafts ${key} ${seed}` : null);
   const session = restrictSession(unrestricted, store, lab, drafts);

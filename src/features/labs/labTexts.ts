@@ -5,11 +5,10 @@ import { useOrreryState } from '../../hooks/useOrrery';
 const plural = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 const en = {
-  home: 'Home',
   labs: 'Labs',
   listTitle: 'Fix a broken cluster',
   listAbout:
-    'Each lab gives you a cluster, a console and goals that are checked as you work. Any correct fix passes, and every mistake can be undone.',
+    'Each lab gives you a cluster, a terminal and goals that are checked as you work. Any correct fix passes, and every mistake can be undone.',
   solvedCount: (solved: number, total: number) => `${solved} of ${total} solved`,
   startLab: 'Start',
   continueLab: 'Continue',
@@ -28,16 +27,15 @@ const en = {
   progressIs: 'Continue on another device.',
   position: (index: number, total: number) => `Lab ${index} of ${total}`,
 
-  loading: 'Preparing the cluster',
   missing: (id: string) => `There is no lab named “${id}”.`,
   allLabs: 'See all labs',
   unfetched: 'The lab could not be loaded. Check your connection.',
   retry: 'Try again',
   invalid: 'This lab cannot be opened, because its file has errors.',
 
-  task: 'Task',
+  task: 'Your task',
   goals: 'Goals',
-  goalCount: (met: number, total: number) => `${met} of ${total} met`,
+  goalCount: (met: number, total: number) => `${met} of ${total} goals met`,
   goalStatus: { met: 'Met', unmet: 'Not met', unchecked: 'Not tested yet' },
   holds: 'Must stay true the whole time.',
   brokenAt: (time: string) => `Broken at ${time}. Undo the command that caused it.`,
@@ -53,7 +51,7 @@ const en = {
 
   hints: 'Hints',
   showHint: (index: number, total: number) => `Show hint ${index} of ${total}`,
-  fillIn: 'Put this command in the console',
+  fillIn: 'Put this command in the terminal',
   giveUp: 'Give up',
   giveUpQuestion: 'Show the cause and the solution? You can keep working afterward.',
   showSolution: 'Show the solution',
@@ -73,21 +71,15 @@ const en = {
   nextLab: 'Next lab',
   otherVariant: 'Try another variant',
 
-  cluster: 'Cluster',
-  selectHint: 'Click anything to see its status.',
   editor: 'YAML editor',
-  actions: 'Other actions',
-  actionsAre: 'What this lab allows outside the console',
   fieldNames: { target: 'Target', r: 'R', w: 'W', mode: 'Read mode' } as Record<string, string>,
   onCard: 'To change a component’s settings, select it on the map.',
-  undo: 'Undo',
   redo: 'Redo',
   startOver: 'Start over',
   startOverIs: 'Removes all your commands. Undo brings them back.',
   rewound: (count: number) =>
     `You have rewound. A new command replaces the ${plural(count, 'later command')}.`,
   toLatest: 'Go to the latest',
-  undone: (command: string) => `Undone: ${command}`,
 
   copyLink: 'Copy link to this attempt',
   copyShort: 'Copy link',
@@ -106,11 +98,10 @@ const en = {
 };
 
 const ko: typeof en = {
-  home: '홈',
   labs: '실습',
   listTitle: '고장 난 클러스터 고치기',
   listAbout:
-    '실습마다 클러스터와 콘솔, 작업하는 동안 확인되는 목표가 있어요. 올바르게 고치면 어떤 방법이든 통과하고, 실수는 언제든 취소할 수 있어요.',
+    '실습마다 클러스터와 터미널, 작업하는 동안 확인되는 목표가 있어요. 올바르게 고치면 어떤 방법이든 통과하고, 실수는 언제든 취소할 수 있어요.',
   solvedCount: (solved, total) => `${total}개 중 ${solved}개 해결`,
   startLab: '시작하기',
   continueLab: '이어 하기',
@@ -129,7 +120,6 @@ const ko: typeof en = {
   progressIs: '다른 기기에서 이어서 해요.',
   position: (index, total) => `실습 ${index}/${total}`,
 
-  loading: '클러스터를 준비하고 있어요',
   missing: (id) => `‘${id}’ 실습은 없어요.`,
   allLabs: '모든 실습 보기',
   unfetched: '실습을 불러오지 못했어요. 네트워크 연결을 확인해 주세요.',
@@ -138,7 +128,7 @@ const ko: typeof en = {
 
   task: '과제',
   goals: '목표',
-  goalCount: (met, total) => `${total}개 중 ${met}개 달성`,
+  goalCount: (met, total) => `목표 ${total}개 중 ${met}개 달성`,
   goalStatus: { met: '달성', unmet: '미달성', unchecked: '테스트 전' },
   holds: '작업하는 내내 지켜야 해요.',
   brokenAt: (time) => `${time} 시점에 어겼어요. 원인이 된 명령을 실행 취소해 주세요.`,
@@ -153,7 +143,7 @@ const ko: typeof en = {
 
   hints: '힌트',
   showHint: (index, total) => `힌트 보기 (${index}/${total})`,
-  fillIn: '이 명령을 콘솔에 입력',
+  fillIn: '이 명령을 터미널에 입력',
   giveUp: '포기하기',
   giveUpQuestion: '원인과 풀이를 볼까요? 본 뒤에도 계속 작업할 수 있어요.',
   showSolution: '풀이 보기',
@@ -173,20 +163,14 @@ const ko: typeof en = {
   nextLab: '다음 실습',
   otherVariant: '다른 변형으로 풀기',
 
-  cluster: '클러스터',
-  selectHint: '무엇이든 누르면 상태를 볼 수 있어요.',
   editor: 'YAML 편집기',
-  actions: '다른 동작',
-  actionsAre: '이 실습에서 콘솔 밖에서 할 수 있는 일',
   fieldNames: { target: '대상', r: 'R', w: 'W', mode: '읽기 모드' },
   onCard: '컴포넌트의 설정을 바꾸려면 지도에서 컴포넌트를 선택해 주세요.',
-  undo: '실행 취소',
   redo: '다시 실행',
   startOver: '처음부터',
   startOverIs: '실행한 명령을 모두 지워요. 실행 취소로 되살릴 수 있어요.',
   rewound: (count) => `되감은 상태예요. 새 명령을 실행하면 이후의 명령 ${count}개를 대체해요.`,
   toLatest: '마지막 명령으로 이동',
-  undone: (command) => `실행 취소: ${command}`,
 
   copyLink: '이 풀이의 링크 복사',
   copyShort: '링크 복사',

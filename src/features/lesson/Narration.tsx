@@ -2,6 +2,7 @@ import './narration.css';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useTranslate } from '../../hooks/useTexts';
+import type { LocalizedText } from '../../i18n/text';
 import { getUserActions } from '../../store/store';
 import { getSecondLang } from '../../store/view';
 import { switchToLesson } from '../playback/switchMode';
@@ -10,10 +11,24 @@ import { Sentences } from './Sentence';
 import { buildTrack } from './trackSegments';
 import { type CurrentLessonStep, useLesson } from './useLesson';
 
-/** The narration of the current lesson step in Explore. */
+const Questions = lazyComponent(() => import('./Questions'));
+const CustomRunNarration = lazyComponent(() => import('../actions/CustomRunNarration'));
+
+/** What a run's author has to say at the cursor: the lesson's step, or else the description. */
 export function Narration() {
   const translate = useTranslate();
   const lesson = useLesson();
+  const scenario = useOrreryState(({ run }) => run?.input.scenario);
+  const hasActed = useOrreryState((state) => getUserActions(state).length > 0);
+  if (scenario === undefined) return null;
+  const hasLesson = scenario.lesson.length > 0;
+  const isChanged = hasLesson && lesson === null && hasActed;
+  // A search result opens at its last step, so the events that led there are listed too.
+  const isDescribed =
+    !hasActed &&
+    scenario.description.en !== '' &&
+    (hasLesson ? scenario.id === 'found' : scenario.id !== 'playground');
+  if (lesson === null && !isChanged && !isDescribed) return null;
   return (
     <section
       className="narration"
@@ -21,65 +36,36 @@ export function Narration() {
       tabIndex={-1}
       aria-label={translate('narration.label')}
     >
-      {lesson === null ? (
-        <NoLesson />
-      ) : (
+      {lesson !== null && (
         <>
-          <StepDots index={lesson.number - 1} total={lesson.total} />
-          <StepText lesson={lesson} />
-          <LazyQuestions />
-          <StepButtons lesson={lesson} />
-          <MatchDescription />
+          <div className="sentences" data-step={lesson.index + 1}>
+            <Sentences text={lesson.text} rendered={lesson.sentences} />
+          </div>
+          {scenario.lesson.some(({ ask }) => ask !== null) && <Questions />}
+          <footer>
+            <StepDots index={lesson.number - 1} total={lesson.total} />
+            <StepButtons lesson={lesson} />
+          </footer>
         </>
       )}
-      <Hint />
+      {isChanged && (
+        <div className="sentences">
+          <CustomRunNarration />
+        </div>
+      )}
+      {isDescribed && <Description text={scenario.description} />}
+      {lesson !== null && <Hint />}
     </section>
   );
 }
 
-/** A search result opens at its last step, so the events that led there are listed below. */
-export function MatchDescription() {
+function Description({ text }: { readonly text: LocalizedText }) {
   const lang = useOrreryState(({ view }) => view.lang);
-  const scenario = useOrreryState(({ run }) => run?.input.scenario);
-  if (scenario?.id !== 'found') return null;
+  const otherLang = useOrreryState(({ view }) => getSecondLang(view, text));
   return (
     <div className="sentences all-steps">
-      <MultilineText lang={lang} text={scenario.description[lang]} />
-    </div>
-  );
-}
-
-/** In the phone layout only the sentence is above the picture; the rest follows it. */
-export function ArticleNarration() {
-  const translate = useTranslate();
-  const lesson = useLesson();
-  return (
-    <section
-      className="narration"
-      id="narration"
-      tabIndex={-1}
-      aria-label={translate('narration.label')}
-    >
-      {lesson === null ? <NoLesson /> : <StepText lesson={lesson} />}
-      <LazyQuestions />
-    </section>
-  );
-}
-
-// Loaded with the first lesson that has a question.
-const Questions = lazyComponent(() => import('./Questions'));
-
-export function LazyQuestions() {
-  const hasQuestions = useOrreryState(
-    ({ run }) => run?.input.scenario.lesson.some(({ ask }) => ask !== null) ?? false,
-  );
-  return hasQuestions ? <Questions /> : null;
-}
-
-function StepText({ lesson }: { lesson: CurrentLessonStep }) {
-  return (
-    <div className="sentences" data-step={lesson.index + 1}>
-      <Sentences text={lesson.text} rendered={lesson.sentences} />
+      <p lang={lang}>{text[lang]}</p>
+      {otherLang !== null && <p lang={otherLang}>{text[otherLang]}</p>}
     </div>
   );
 }
@@ -105,37 +91,6 @@ function StepButtons({ lesson }: { lesson: CurrentLessonStep }) {
       >
         {translate('narration.next')}
       </button>
-    </div>
-  );
-}
-
-export const CustomRunNarration = lazyComponent(() => import('../actions/CustomRunNarration'));
-
-export function useHasUserActions(): boolean {
-  return useOrreryState((state) => getUserActions(state).length > 0);
-}
-
-function NoLesson() {
-  const translate = useTranslate();
-  const lang = useOrreryState(({ view }) => view.lang);
-  const description = useOrreryState(({ run }) => run?.input.scenario.description ?? null);
-  const free = useOrreryState(
-    ({ view, run }) => view.free && run?.input.scenario.lesson.length !== 0,
-  );
-  const otherLang = useOrreryState(({ view }) => getSecondLang(view, description));
-  if (useHasUserActions())
-    return (
-      <div className="sentences">
-        <CustomRunNarration />
-      </div>
-    );
-  return (
-    <div className="sentences">
-      {description !== null && <MultilineText lang={lang} text={description[lang]} />}
-      {description !== null && otherLang !== null && (
-        <MultilineText lang={otherLang} text={description[otherLang]} />
-      )}
-      <p className="hint-text">{translate(free ? 'narration.free' : 'narration.none')}</p>
     </div>
   );
 }
@@ -172,17 +127,5 @@ function StepDots({ index, total }: { index: number; total: number }) {
       </ol>
       <span>{translate('narration.step', { number: index + 1, total })}</span>
     </div>
-  );
-}
-
-/** A search result's description has one line per action. */
-function MultilineText({ lang, text }: { readonly lang: string; readonly text: string }) {
-  return (
-    <p lang={lang} className={text.includes('\n') ? 'lines' : undefined}>
-      {text.split('\n').map((line, i) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: lines can be equal and are never reordered
-        <span key={i}>{line}</span>
-      ))}
-    </p>
   );
 }

@@ -1,72 +1,13 @@
 import type { Lang } from '../../i18n/text';
-import type { Theme } from '../../protocols/theme';
 
 /** English and Korean texts for the lesson page. */
-interface LessonTexts {
-  readonly lessons: string;
-  readonly more: string;
-  readonly explore: string;
-  readonly otherLang: string;
-  readonly bothLanguages: string;
-  readonly reduceMotion: string;
-  readonly theme: string;
-  readonly themes: Readonly<Record<Theme, string>>;
-  readonly keys: string;
-  readonly find: string;
-  readonly position: (number: number, total: number) => string;
-  readonly track: string;
-  readonly goTo: (number: number, hasQuestion: boolean) => string;
-  readonly back: string;
-  readonly replay: string;
-  readonly replayShort: string;
-  readonly pause: string;
-  readonly paused: string;
-  readonly play: string;
-  readonly next: string;
-  readonly showMe: string;
-  readonly computing: string;
-  readonly nextLesson: string;
-  readonly done: string;
-  readonly picture: string;
-  readonly options: string;
-  readonly pickHint: string;
-  readonly zone: string;
-  readonly yourGuess: string;
-  readonly correctAnswer: string;
-  readonly inspect: (name: string) => string;
-  readonly whatIf: string;
-  readonly closeCard: string;
-  /** Precedes the locator's component, for screen readers. */
-  readonly youAreIn: string;
-  readonly places: Readonly<Record<'node' | 'cluster', string>>;
-  readonly tryIt: string;
-  readonly exploreHere: string;
-  readonly share: string;
-  readonly handout: string;
-  readonly speaker: string;
-  readonly class: string;
-  readonly qr: string;
-  readonly present: string;
-  readonly stopPresenting: string;
-  readonly numbers: string;
-  readonly source: string;
-  readonly copy: string;
-}
-
-const en: LessonTexts = {
+const en = {
   lessons: 'Lessons',
-  more: 'More',
   explore: 'Explore',
   otherLang: '한국어',
-  bothLanguages: 'Both languages',
-  reduceMotion: 'Reduce motion',
-  theme: 'Colors',
-  themes: { light: 'Light', dark: 'Dark', projector: 'Projector' },
-  keys: 'Keyboard',
-  find: 'Find',
-  position: (number, total) => `${number} of ${total}`,
+  position: (number: number, total: number) => `${number} of ${total}`,
   track: 'Steps',
-  goTo: (number, hasQuestion) =>
+  goTo: (number: number, hasQuestion: boolean): string =>
     hasQuestion ? `Step ${number}, with a question` : `Step ${number}`,
   back: 'Back',
   replay: 'Play again',
@@ -85,36 +26,22 @@ const en: LessonTexts = {
   pickHint: 'Choose it in the picture.',
   yourGuess: 'your guess',
   correctAnswer: 'correct',
-  inspect: (name) => `Look inside ${name}`,
+  inspect: (name: string) => `Look inside ${name}`,
   whatIf: 'What if it stops now?',
   closeCard: 'Close',
   youAreIn: 'This step is about:',
   places: { node: 'Worker nodes', cluster: 'The whole cluster' },
   tryIt: 'Try it yourself',
   exploreHere: 'Explore from here',
-  share: 'Share',
-  handout: 'Handout, video',
-  speaker: 'Speaker view',
-  class: 'Class on phones',
-  qr: 'QR code',
-  present: 'Present',
-  stopPresenting: 'Stop presenting',
   numbers: 'Numbers',
   source: 'Source',
   copy: 'Copy',
 };
 
-const ko: LessonTexts = {
+const ko: typeof en = {
   lessons: '레슨',
-  more: '더 보기',
   explore: '탐색',
   otherLang: 'English',
-  bothLanguages: '두 언어 함께',
-  reduceMotion: '움직임 줄이기',
-  theme: '색',
-  themes: { light: '밝게', dark: '어둡게', projector: '프로젝터' },
-  keys: '단축키',
-  find: '찾기',
   position: (number, total) => `${number} / ${total}`,
   track: '단계',
   goTo: (number, hasQuestion) => (hasQuestion ? `${number}단계, 질문 있음` : `${number}단계`),
@@ -142,16 +69,9 @@ const ko: LessonTexts = {
   places: { node: '워커 노드', cluster: '클러스터 전체' },
   tryIt: '직접 해 보기',
   exploreHere: '여기서 탐색하기',
-  share: '공유',
-  handout: '유인물·영상',
-  speaker: '발표자 화면',
-  class: '휴대폰으로 함께 보기',
-  qr: 'QR 코드',
-  present: '발표',
-  stopPresenting: '발표 끝내기',
   numbers: '숫자',
   source: '원본 문서',
   copy: '복사',
 };
 
-export const lessonTexts: Readonly<Record<Lang, LessonTexts>> = { en, ko };
+export const lessonTexts: Readonly<Record<Lang, typeof en>> = { en, ko };

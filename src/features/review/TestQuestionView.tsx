@@ -3,13 +3,12 @@
 import { useEffect, useMemo, useRef } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { LocalizedText } from '../../i18n/text';
-import { changeView } from '../../store/store';
-import { getOtherLang } from '../../store/view';
 import { DigestsFailure } from '../home/DigestsFailure';
 import type { Chapter } from '../home/lessonPath';
 import { LessonFrame } from '../lesson/LessonPage';
 import { LessonContext, useLessonContext, useLessonPlaybackState } from '../lesson/lessonContext';
 import { lessonTexts } from '../lesson/lessonTexts';
+import { Header } from '../workspace/Header';
 import { reviewTexts } from './reviewTexts';
 import { getSeed, type SelfTest, type TestQuestion, type Verdict } from './selfTest';
 import { createTestNavigation } from './testNavigation';
@@ -75,26 +74,19 @@ export function TestQuestionView(props: Props) {
 }
 
 function TestBar({ chapter, title, question }: Props) {
-  const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const labels = reviewTexts[lang];
   return (
-    <header className="lesson-bar test-bar">
-      <a href={`#/review/${chapter.slug}`} aria-label={labels.summary}>
-        <span aria-hidden="true">◂</span> <span className="long">{labels.summary}</span>
-      </a>
-      <h1>
-        {question.misses > 0 ? labels.askedAgain : labels.selfTest} <span>{title[lang]}</span>
-      </h1>
-      <button
-        type="button"
-        className="quiet"
-        lang={getOtherLang(lang)}
-        onClick={() => changeView(store, { lang: getOtherLang(lang) })}
-      >
-        {lessonTexts[lang].otherLang}
-      </button>
-    </header>
+    <Header
+      back={{ href: `#/review/${chapter.slug}`, text: labels.summary }}
+      share={null}
+      title={
+        <>
+          {question.misses > 0 ? labels.askedAgain : labels.selfTest}{' '}
+          <span className="other">{title[lang]}</span>
+        </>
+      }
+    />
   );
 }
 

@@ -1,4 +1,4 @@
-/** Controls for the actions that a lab allows besides kubectl and etcdctl. */
+/** A lab's Change and Break menus: what it allows besides kubectl and etcdctl. */
 
 import { useState } from 'react';
 import { type Action, describeAction } from '../../actions/registry';
@@ -6,8 +6,10 @@ import { Menu } from '../../components/Menu';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { checkAction, getKnownNames } from '../../scenario/checkTimeline';
 import type { AllowedAction, Lab } from '../../scenario/labs/types';
+import { changeView } from '../../store/store';
 import { keepAllowed, listChoices } from '../actions/choices';
-import { playUntilSettled } from '../playback/settle';
+import { type ClusterMenuName, menuTexts } from '../actions/menuItems';
+import { SkipButtons } from '../actions/SkipButtons';
 import {
   buildAction,
   type FormValues,
@@ -21,31 +23,94 @@ import type { OpenedLab } from './openLab';
 /** Actions whose form is on a component's card in the inspector. */
 const CARD_ACTIONS: readonly string[] = ['flags', 'tokens', 'reconfigure'];
 
-/** Without a console these are the only way to act, so they are not put in a menu. */
-export function AllowedActions({ opened: { lab, scenario } }: { readonly opened: OpenedLab }) {
+/** The allowed actions that are listed under Break. */
+const FAULTS: readonly string[] = [
+  'crash',
+  'pause',
+  'wipe',
+  'isolate',
+  'partition',
+  'cutZones',
+  'kill',
+  'afflict',
+  'slow',
+];
+
+interface LabMenusProps {
+  readonly opened: OpenedLab;
+  readonly onStartOver: () => Promise<void>;
+}
+
+export function LabMenus({ opened: { lab, scenario }, onStartOver }: LabMenusProps) {
+  const { store, session } = useOrrery();
   const texts = useLabTexts();
-  const [isOpen, setOpen] = useState(false);
-  if (lab.allow.every(isConsoleAction)) return null;
-  const list = <ActionList lab={lab} onDone={() => setOpen(false)} />;
-  return scenario.cluster.lab !== null ? (
-    list
-  ) : (
-    <Menu label={texts.actions} title={texts.actionsAre} isOpen={isOpen} onOpen={setOpen}>
-      {list}
-    </Menu>
+  const lang = useOrreryState(({ view }) => view.lang);
+  const hasActions = useOrreryState(({ run }) => (run?.input.actions.length ?? 0) > 0);
+  const canRedo = useOrreryState(({ branches }) => branches.future.length > 0);
+  const [openMenu, setOpenMenu] = useState<ClusterMenuName | null>(null);
+  const allowed = lab.allow.filter((entry) => entry.do !== 'kubectl' && entry.do !== 'etcdctl');
+  const faults = allowed.filter((entry) => FAULTS.includes(entry.do));
+  const changes = allowed.filter((entry) => !faults.includes(entry));
+  function close(): void {
+    document.activeElement?.closest('details')?.querySelector('summary')?.focus();
+    setOpenMenu(null);
+  }
+  const getMenuProps = (name: ClusterMenuName) => ({
+    label: menuTexts[lang][name],
+    title: menuTexts[lang][name],
+    isOpen: openMenu === name,
+    onOpen: (isOpen: boolean) =>
+      setOpenMenu((open) => (isOpen ? name : open === name ? null : open)),
+  });
+  const renderItem = (label: string, onChoose: () => unknown, isEnabled = true, title?: string) => (
+    <button
+      type="button"
+      title={title}
+      disabled={!isEnabled}
+      onClick={() => {
+        close();
+        onChoose();
+      }}
+    >
+      {label}
+    </button>
+  );
+  return (
+    <>
+      <Menu {...getMenuProps('change')}>
+        {changes.length > 0 && <ActionList lab={lab} allowed={changes} onDone={close} />}
+        <div className="menu-list">
+          {scenario.cluster.kube !== null && (
+            <>
+              {renderItem(texts.editor, () => changeView(store, { manifests: { kind: 'apply' } }))}
+              <SkipButtons onSkip={close} />
+            </>
+          )}
+          {renderItem(texts.redo, session.redo, canRedo)}
+          {renderItem(texts.startOver, onStartOver, hasActions, texts.startOverIs)}
+        </div>
+      </Menu>
+      {faults.length > 0 && (
+        <Menu {...getMenuProps('break')}>
+          <ActionList lab={lab} allowed={faults} onDone={close} />
+        </Menu>
+      )}
+    </>
   );
 }
 
-function isConsoleAction(allowed: AllowedAction): boolean {
-  return allowed.do === 'kubectl' || allowed.do === 'etcdctl';
+interface ActionListProps {
+  readonly lab: Lab;
+  readonly allowed: readonly AllowedAction[];
+  readonly onDone: () => void;
 }
 
 /**
  * An action with listed values is a form that offers all of them, because offering only what is
  * possible now would point at the cause. The action definitions supply buttons for the others.
  */
-function ActionList({ lab, onDone }: { readonly lab: Lab; readonly onDone: () => void }) {
-  const { store, session } = useOrrery();
+function ActionList({ lab, allowed, onDone }: ActionListProps) {
+  const { session } = useOrrery();
   const texts = useLabTexts();
   const lang = useOrreryState(({ view }) => view.lang);
   const objects = useOrreryState(({ instant }) => instant.objects);
@@ -54,8 +119,8 @@ function ActionList({ lab, onDone }: { readonly lab: Lab; readonly onDone: () =>
   if (input === undefined) return null;
   const earlier = [...input.scenario.timeline, ...input.actions].map(({ action }) => action);
   const names = getKnownNames(input.scenario.cluster, earlier);
-  const entries = lab.allow
-    .filter((entry) => !isConsoleAction(entry) && !CARD_ACTIONS.includes(entry.do))
+  const entries = allowed
+    .filter((entry) => !CARD_ACTIONS.includes(entry.do))
     .map((entry) => withAllTargets(entry, names.processes));
   const forms = entries.filter(
     (entry) =>
@@ -65,17 +130,9 @@ function ActionList({ lab, onDone }: { readonly lab: Lab; readonly onDone: () =>
   const buttons = available.filter(({ actions }) =>
     entries.some((entry) => entry.do === actions[0]?.do && !forms.includes(entry)),
   );
-  async function perform(
-    actions: Parameters<typeof session.act>[0],
-    button: Element,
-  ): Promise<void> {
-    // The menu is about to close, so the focus returns to its button.
-    button.closest('details')?.querySelector('summary')?.focus();
+  function perform(actions: Parameters<typeof session.act>[0]): void {
     onDone();
-    await session.act(actions);
-    const { run, instant } = store.getState();
-    if (run?.input.scenario.cluster.kube === null) session.playTo(instant.at + lab.settle);
-    else await playUntilSettled({ store, session });
+    void session.act(actions);
   }
   return (
     <div className="labs-actions">
@@ -85,7 +142,7 @@ function ActionList({ lab, onDone }: { readonly lab: Lab; readonly onDone: () =>
           lab={lab}
           entry={entry}
           names={names}
-          onSubmit={(action, form) => void perform([action], form)}
+          onSubmit={(action) => perform([action])}
         />
       ))}
       {buttons.map(({ id, name, fullLabel, actions }) => (
@@ -94,12 +151,12 @@ function ActionList({ lab, onDone }: { readonly lab: Lab; readonly onDone: () =>
           type="button"
           className="btn"
           data-action={name}
-          onClick={({ currentTarget }) => void perform(actions, currentTarget)}
+          onClick={() => perform(actions)}
         >
           {fullLabel[lang]}
         </button>
       ))}
-      {lab.allow.some((entry) => CARD_ACTIONS.includes(entry.do)) && <p>{texts.onCard}</p>}
+      {allowed.some((entry) => CARD_ACTIONS.includes(entry.do)) && <p>{texts.onCard}</p>}
     </div>
   );
 }
@@ -108,7 +165,7 @@ interface ActionFormProps {
   readonly lab: Lab;
   readonly entry: AllowedAction;
   readonly names: ReturnType<typeof getKnownNames>;
-  readonly onSubmit: (action: Action, form: Element) => void;
+  readonly onSubmit: (action: Action) => void;
 }
 
 function ActionForm({ lab, entry, names, onSubmit }: ActionFormProps) {
@@ -133,7 +190,7 @@ function ActionForm({ lab, entry, names, onSubmit }: ActionFormProps) {
     <form
       onSubmit={(event) => {
         event.preventDefault();
-        if (action !== null && problem === undefined) onSubmit(action, event.currentTarget);
+        if (action !== null && problem === undefined) onSubmit(action);
       }}
     >
       {fields.map(
