@@ -63,18 +63,17 @@ function createMapDocument(nodes: number, replicas: number) {
 interface Setup {
   readonly document: object;
   readonly view: { readonly t: number; readonly focus?: string };
-  /** The shortcuts to press before playing. */
-  readonly keys: readonly string[];
+  /** The dock's tab. */
+  readonly tab: string;
   readonly repeats: number;
 }
 
 const RAFT = { document: DOCUMENT, view: { t: START_MICROS, focus: 'etcd/e2' }, repeats: REPEATS };
-const MAP = { view: { t: 12_000_000 }, keys: [], repeats: 1 };
+const MAP = { view: { t: 12_000_000 }, tab: 'Terminal', repeats: 1 };
 
-/** Beside the Raft ring, the inspector starts open and shows the link's selection. */
 const SETUPS: Readonly<Record<string, Setup>> = {
-  stage: { ...RAFT, keys: ['i', 'g'] },
-  'stage+inspector': { ...RAFT, keys: ['g'] },
+  stage: { ...RAFT, tab: 'Terminal' },
+  'stage+inspector': { ...RAFT, tab: 'Inspect' },
   'map, 10 nodes': { ...MAP, document: createMapDocument(10, 50) },
   'map, 1000 nodes': { ...MAP, document: createMapDocument(1_000, 50) },
 };
@@ -112,15 +111,15 @@ interface Measurement {
 
 async function runOnce(
   harness: BrowserHarness,
-  { document, view, keys }: Setup,
+  { document, view, tab }: Setup,
 ): Promise<Measurement> {
   const hash = await formatLink({
     route: { kind: 'custom', document },
     view: { ...view, seed: 42, rate: 1, lang: 'en', theme: 'light' },
   });
   const page = await openAndSettle(harness, hash);
-  for (const key of keys) await page.keyboard.press(key);
-  await page.keyboard.press('k');
+  await page.getByRole('tab', { name: tab }).click();
+  await page.keyboard.press('Alt+k');
   await page.waitForTimeout(WARM_UP_MILLIS);
   const { at: from } = await readSnapshot(page);
   const startedAt = performance.now();
@@ -128,7 +127,7 @@ async function runOnce(
   const { at: to } = await readSnapshot(page);
   if (to === from) throw new Error('the run did not play');
   const elapsed = performance.now() - startedAt;
-  await page.keyboard.press('k');
+  await page.keyboard.press('Alt+k');
   const flights = await countMeanInFlight(page, from, to);
   await page.close();
   return { frames, inFlightMessages: flights, pace: (to - from) / 1_000 / elapsed };

@@ -39,7 +39,13 @@ export default function MapFigure(props: FigureProps) {
   );
   const scale = Math.min(preferred, getMaxMapScale(bounds));
   const canvas = { width: bounds.width / scale, height: bounds.height / scale };
-  const layout = layoutMap(model, canvas, { lang, layers: show });
+  // A phone has room for two nodes with their kubelets. Those with pods come first.
+  const nodes =
+    props.variant === 'article'
+      ? model.nodes.toSorted((a, b) => b.pods.length - a.pods.length).slice(0, 2)
+      : model.nodes;
+  const shown = model.nodes.filter((node) => nodes.includes(node));
+  const layout = layoutMap({ ...model, nodes: shown }, canvas, { lang, layers: show });
   const clock = { now: instant.at, travelMicros: 1, reducedMotion };
   const marks = [...layout.marks, ...layoutMotion(layout, model, clock)];
   const [left, top] = [bounds.x / scale, bounds.y / scale];

@@ -118,7 +118,7 @@ function arrangeWide(input: GeometryInput): MapGeometry {
   const [top, padding] = height >= MIN_FRAMED_HEIGHT ? [FRAME_TITLE_HEIGHT, 12] : [0, 0];
   // The wires need room for a step's disc.
   const gap = (isLesson ? 22 : 34) - padding;
-  const nodesWidth = clamp(width * 0.226, 150, 420);
+  const nodesWidth = clamp(width * (isLesson ? 0.2 : 0.226), 160, 420);
   const nodes = area(width - nodesWidth, 0, nodesWidth, height);
   const frame = area(sideWidth + gap, 0, nodes.x - sideWidth - 2 * gap + 4, height);
   const { cards, routes } = layoutGrid(

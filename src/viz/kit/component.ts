@@ -135,7 +135,7 @@ export function createStageMark(stage: StageItem, bounds: Area, fontSize = BASE_
   const badge = stage.name === '' ? center : { x: bounds.width - 3 * unit, y: unit };
   return createKitMark('stage', stage, stage.tone, bounds, {
     body: {
-      radius: 5 * unit,
+      radius: Math.min(5 * unit, bounds.height / 4),
       fill: state === 'active' ? 'tone' : state === 'done' ? 'wash' : 'card',
       stroke: state === 'failed' ? 'fail' : state === 'ahead' ? 'edge' : 'tone',
       strokeWidth: (state === 'failed' ? 2 : 1) * unit,

@@ -1,7 +1,8 @@
 /** kube-apiserver: the stages of the current command's request, or else of its oldest write. */
 
 import { API_STAGE_NAMES } from '../../../i18n/apiStages';
-import { area } from '../../../viz/geometry';
+import { getColumn, getRow } from '../../../viz/arrange';
+import { type Area, area, getCenter } from '../../../viz/geometry';
 import { createStageMark, type StageItem } from '../../../viz/kit/component';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createArrowMark, createLinkMark } from '../../../viz/kit/link';
@@ -37,41 +38,62 @@ export const apiServerMiniature: Miniature = {
   layout(context, bounds) {
     const states = listStageStates(context);
     const names = API_STAGES.map((stage) => API_STAGE_NAMES[context.lang][stage]);
-    const needed = names.map(
-      (name) => 7 + Math.max(...name.split(' ').map((word) => measureText(word, 12, 'strong'))),
-    );
-    const spare = bounds.width - needed.reduce((sum, width) => sum + width);
+    const named = fitRow(names, bounds) ?? fitTwoRows(names, bounds);
     // Names are never abbreviated. Without room for all, only the stage that matters is named.
-    const hasNames = spare >= 10 && bounds.height >= 30;
-    const gap = hasNames ? Math.min(15, spare / 6) : 4;
-    const height = hasNames ? Math.min(38, bounds.height) : 13;
-    const y = bounds.y + bounds.height / 2;
-    let x = bounds.x;
-    const marks = states.flatMap((state, i) => {
-      const width = hasNames
-        ? (needed[i] ?? 0) + (spare - 5 * gap) / 6
-        : Math.min(40, (bounds.width - 142) / 6);
-      const name = hasNames ? (names[i] ?? '') : '';
-      const stage = createStageMark(
-        { id: `api stage ${i}`, name, tone: 'apiserver', state },
-        area(x, y - height / 2, width, height),
-      );
-      const inset = gap > 10 ? 2 : 0;
-      const connector = {
-        id: `to api stage ${i}`,
-        route: [x - gap + inset, x - inset].map((end) => ({ x: end, y })),
-      };
-      x += width + gap;
-      return i === 0 ? [stage] : [(inset ? createArrowMark : createLinkMark)(connector), stage];
+    const strip = area(bounds.x, getCenter(bounds).y - 6, Math.min(260, bounds.width - 124), 12);
+    const boxes = named ?? names.map((_, i) => getColumn(strip, i, names.length, 4));
+    const marks = boxes.flatMap((box, i) => {
+      const item = {
+        id: `api stage ${i}`,
+        name: (named && names[i]) ?? '',
+        tone: 'apiserver',
+      } as const;
+      const stage = createStageMark({ ...item, state: states[i] ?? 'ahead' }, box);
+      const previous = boxes[i - 1];
+      if (previous?.y !== box.y) return [stage];
+      const start = previous.x + previous.width;
+      const inset = box.x - start > 10 ? 2 : 0;
+      const route = [start + inset, box.x - inset].map((x) => ({ x, y: getCenter(box).y }));
+      return [(inset ? createArrowMark : createLinkMark)({ id: `to ${item.id}`, route }), stage];
     });
-    if (hasNames) return marks;
+    if (named) return marks;
     const text =
       names[states.findIndex((state) => state === 'active' || state === 'failed')] ??
-      (states.includes('done') ? context.texts.checksPassed : '');
-    const style = states.includes('failed') ? 'no' : 'quiet';
-    return [...marks, createLabelMark({ id: 'api stage', text, style }, { x: x + 4, y })];
+      context.texts[states.includes('done') ? 'checksPassed' : 'idle'];
+    const label = { id: 'api stage', text, style: states.includes('failed') ? 'no' : 'quiet' };
+    return [...marks, createLabelMark(label, { x: strip.x + strip.width + 8, y: strip.y + 6 })];
   },
 };
+
+/** A box for each name, which wraps in a tall row. Null if they do not fit. */
+function fitRow(names: readonly string[], row: Area): Area[] | null {
+  const needed = names.map((name) => {
+    const lines = row.height >= 30 ? name.split(' ') : [name];
+    return 7 + Math.max(...lines.map((line) => measureText(line, 12, 'strong')));
+  });
+  const spare = row.width - needed.reduce((sum, width) => sum + width);
+  if (spare < 10 || row.height < 18) return null;
+  const gap = Math.min(15, spare / names.length);
+  const height = Math.min(38, row.height);
+  let x = row.x;
+  return needed.map((least) => {
+    const box = area(
+      x,
+      getCenter(row).y - height / 2,
+      least + (spare + gap) / names.length - gap,
+      height,
+    );
+    x += box.width + gap;
+    return box;
+  });
+}
+
+function fitTwoRows(names: readonly string[], bounds: Area): Area[] | null {
+  const [first, second] = [0, 1].map((i) =>
+    fitRow(names.slice(3 * i, 3 * i + 3), getRow(bounds, i, 2, 3)),
+  );
+  return first && second ? [...first, ...second] : null;
+}
 
 function listStageStates(context: MapContext): StageItem['state'][] {
   const { request } = findReachedStep(context, 'kubectl') ?? {};
