@@ -150,8 +150,7 @@ const isolate = defineAction('isolate', {
     }),
 });
 
-/** Authors write `reconnect`; see `getWrittenActionName`. */
-const reconnect = defineAction('mend', {
+const reconnect = defineAction('reconnect', {
   requires: 'network',
   description: 'Reconnects one link, or all links of one machine.',
   example: { from: 'e1', to: 'e3' },
@@ -182,7 +181,7 @@ const reconnect = defineAction('mend', {
       replaces: 'isolate',
       getAvailability: (view) =>
         hasLinks(view, scene) && getConnectivity(view.name, scene) !== 'whole',
-      action: (name) => ({ do: 'mend', from: name, to: null, oneWay: false }),
+      action: (name) => ({ do: 'reconnect', from: name, to: null, oneWay: false }),
     }),
 });
 

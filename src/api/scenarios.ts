@@ -1,4 +1,5 @@
 import { needsBarePackets } from '../player/scenarioChecks';
+import { needsMigration } from '../scenario/migration/drawnValues';
 import { mayNeedBarePackets, withBarePackets } from '../scenario/olderDocuments';
 import { findScenarioWarnings } from '../scenario/warnings';
 import { locateFindings, parseScenario as parseYaml } from '../scenario/yaml';
@@ -35,6 +36,11 @@ async function createScenario(text: string, isBundled: boolean): Promise<Scenari
   // A document for an earlier version runs as it does in the page; see docs/compatibility.md.
   if (!isBundled && mayNeedBarePackets(document) && (await needsBarePackets(parsed)))
     return createScenario(JSON.stringify(withBarePackets(document)), false);
+  const saved = { source: Object(document), scenario: parsed, view: {} };
+  const run =
+    !isBundled && needsMigration(saved)
+      ? await (await import('../scenario/migration/migrateRun')).migrateRun(saved)
+      : saved;
   const findings = [
     ...findScenarioWarnings(parsed),
     ...findUnmodeledSettings(parsed).map((gap) => ({ ...gap, atKey: false })),
@@ -46,6 +52,6 @@ async function createScenario(text: string, isBundled: boolean): Promise<Scenari
     until: parsed.until / 1e6,
     warnings: findings.length === 0 ? [] : locateFindings(text, findings).map(toProblem),
   });
-  scenarioSources.set(scenario, { parsed, document, isBundled });
+  scenarioSources.set(scenario, { parsed: run.scenario, document: run.source, isBundled });
   return scenario;
 }

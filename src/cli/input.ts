@@ -6,16 +6,18 @@ import { parseLink } from '../protocols/link/link';
 import { containsLink } from '../protocols/link/repair';
 import type { Finding } from '../scenario/findings';
 import { withSeed } from '../scenario/labs/seeds';
+import { packActions } from '../scenario/packBranches';
 import { formatPath, readDocument } from '../scenario/read';
 import type { Problem, RunInput, Scenario, UserAction } from '../scenario/types';
-import { type UnpackedBranch, unpackBranches } from '../scenario/unpackBranches';
+import { getBranchActions, unpackBranches } from '../scenario/unpackBranches';
 import { locateFindings, parseScenario } from '../scenario/yaml';
+import { isSameJson } from '../sim/kernel/json';
 import { formatSuggestion } from '../sim/suggest';
 import type { Io } from './io';
 import { processIo, readTextInput } from './io';
 import { getScenarioLimit } from './limits';
 import type { LinkFingerprint } from './linkProof';
-import { migrateDocument, migrateLink } from './olderInput';
+import { migrateDocument, migrateLink, migrateNames, NAMES_NOTE } from './olderInput';
 import { EXAMPLES_DIR, LABS_DIR, listBundledIds, SCENARIOS_DIR } from './packageFiles';
 
 type LoadedInput =
@@ -83,7 +85,10 @@ async function loadFromFile(source: string, overrides: Overrides, io: Io): Promi
   const name = source === '-' ? 'standard input' : source;
   const loaded = loadFromText(text, name, { seed: null, until: null });
   if ('errors' in loaded) return loaded;
-  const migration = await migrateDocument({ ...loaded, scenario: loaded.input.scenario });
+  const migration = await migrateDocument(
+    { ...loaded, scenario: loaded.input.scenario },
+    overrides.seed,
+  );
   const input = createRunInput((migration ?? loaded.input).scenario, overrides, []);
   if (migration === null) return { ...loaded, input };
   const { document, note } = migration;
@@ -127,59 +132,56 @@ async function loadFromLink(source: string, overrides: Overrides): Promise<Loade
   const current = loadRouteScenario(link.route);
   if ('errors' in current) return current;
   const migration = await migrateLink(link, current);
-  const scenario = migration === null ? current : { ...migration, text: null };
+  const { document, scenario } = migration ?? current;
+  const seed = link.view.seed ?? scenario.seed;
+  const seeded = scenario.lab && readDocument(withSeed(document, seed));
+  const saved = {
+    source: migration === null && 'id' in link.route ? link.route.id : document,
+    scenario: seeded && 'scenario' in seeded ? seeded.scenario : scenario,
+    view: link.view,
+  };
+  const run = await migrateNames(saved);
+  const isRenamed = run.source !== saved.source || !isSameJson(run.view.actions, link.view.actions);
   // In a link to an attempt at a lab, `t` is the time at which it was handed in.
-  const handedInAt = scenario.scenario.lab === undefined ? undefined : link.view.t;
+  const handedInAt = scenario.lab === undefined ? undefined : link.view.t;
   const { branches, findings } = unpackBranches(
-    link.view.actions,
-    scenario.scenario,
+    run.view.actions,
+    run.scenario,
     link.view.until ?? handedInAt,
   );
   const linkUntil =
-    link.view.until === undefined ? null : Math.max(link.view.until, scenario.scenario.until);
+    link.view.until === undefined ? null : Math.max(link.view.until, scenario.until);
   if (findings.length > 0) return { errors: findings.map(formatLinkFinding) };
   const { k: step, t: at, fingerprint, engine = null, checksums = '' } = link.view;
+  const oldBranches = unpackBranches(link.view.actions, saved.scenario, Number.MAX_SAFE_INTEGER);
+  const actions = packActions(getBranchActions(scenario, oldBranches.branches, link.view.branch));
+  const original = { source: saved.source, seed, actions, until: linkUntil ?? 0 };
   const hasMoment = step !== undefined || at !== undefined;
   const hasFingerprint = hasMoment && fingerprint !== undefined;
   const isSameRun = overrides.seed === null && overrides.until === null;
   return {
     ...(handedInAt !== undefined && { handedInAt }),
-    ...(hasFingerprint && isSameRun && { proof: { step, at, fingerprint, engine, checksums } }),
+    ...(hasFingerprint &&
+      isSameRun && { proof: { step, at, fingerprint, engine, checksums, original } }),
     input: createRunInput(
-      scenario.scenario,
+      run.scenario,
       { seed: overrides.seed ?? link.view.seed ?? null, until: overrides.until ?? linkUntil },
-      getBranchActions(scenario.scenario, branches, link.view.branch),
+      getBranchActions(run.scenario, branches, link.view.branch),
     ),
-    route: migration === null ? link.route : { kind: 'custom', document: migration.document },
+    route: typeof run.source === 'string' ? link.route : { kind: 'custom', document: run.source },
     notes: [
       ...(migration === null ? [] : [migration.note]),
+      ...(isRenamed ? [NAMES_NOTE] : []),
       ...(fingerprint === undefined || (hasMoment && isSameRun)
         ? []
         : [
             `the link's fingerprint is not compared, because ${hasMoment ? '--seed or --until changes the run' : 'the link has neither t nor k'}`,
           ]),
     ],
-    document: scenario.document,
-    text: scenario.text,
+    document: typeof run.source === 'string' ? document : run.source,
+    text: migration === null ? current.text : null,
     formatFinding: formatLinkFinding,
   };
-}
-
-/**
- * Returns the actions of the branch that the page would open: the named one, else the newest, else
- * the original run.
- */
-function getBranchActions(
-  { branches: scenarioBranches }: Scenario,
-  linkBranches: readonly UnpackedBranch[],
-  requestedName: string | undefined,
-): readonly UserAction[] {
-  const name =
-    requestedName ?? (scenarioBranches.length === 0 ? linkBranches.at(-1)?.name : undefined) ?? 'A';
-  const linkBranch = linkBranches.find((branch) => branch.name === name);
-  return (
-    linkBranch?.actions ?? scenarioBranches[name.charCodeAt(0) - 'B'.charCodeAt(0)]?.actions ?? []
-  );
 }
 
 function loadRouteScenario(

@@ -1,17 +1,20 @@
 /** Compares a link's fingerprint with the replay, for `orrery sim`. */
 
-import { checkProof } from '../player/fingerprint';
+import type { ArchivedInput } from '#engine-12';
+import { checkProof, isStateFingerprint } from '../player/fingerprint';
 import type { History } from '../player/history';
 import type { ProofClaim } from '../player/types';
-import { ENGINE } from '../protocols/link/link';
+import { ENGINE, isArchivedEngine } from '../protocols/link/link';
 
 /** The fingerprint that a link expects at its `k` or `t`, and the engine that computed it. */
 export interface LinkFingerprint extends ProofClaim {
   readonly engine: string | null;
+  /** The run as the link has it, before any name is translated. */
+  readonly original: ArchivedInput;
 }
 
 /** The `proof` of `sim --json`. */
-interface ProofReport {
+export interface ProofReport {
   /** The number of events after which the fingerprints were compared, and the time there. */
   readonly step: number;
   readonly at: number;
@@ -24,13 +27,27 @@ interface ProofReport {
   /** The local fingerprint, or null if the run ends earlier. */
   readonly found: string | null;
   readonly ok: boolean;
+  /** Set if this describes a replay on the archived engine, and not the reported run. */
+  readonly checkedByEngine?: '12';
 }
 
-/** Like the page, goes by `k` unless that fails and is at another time than `t`. */
+/** A fingerprint that the current engine cannot reproduce is checked by the one that made it. */
 export async function verifyFingerprint(
   claim: LinkFingerprint,
   history: History,
 ): Promise<ProofReport> {
+  const report = await compareWithRun(claim, history);
+  if (report.found === claim.fingerprint || !isArchivedEngine(claim.engine ?? undefined))
+    return report;
+  const oldRun = await (await import('#engine-12')).openRun(claim.original);
+  const archived = await oldRun?.verifyFingerprint(claim);
+  return archived && (archived.ok || isStateFingerprint(claim.fingerprint))
+    ? { ...archived, checkedByEngine: '12' }
+    : report;
+}
+
+/** Like the page, goes by `k` unless that fails and is at another time than `t`. */
+async function compareWithRun(claim: LinkFingerprint, history: History): Promise<ProofReport> {
   const { step, at, fingerprint, engine } = claim;
   if (step !== undefined) {
     const isInRun = step <= history.length;
@@ -60,7 +77,11 @@ export function formatFingerprintResult(report: ProofReport): string {
     staleStep === undefined ? '' : `; its k=${staleStep} is not at its time, so its t is used`;
   if (ok && found !== fingerprint)
     return `✓ the run has the link's ${step} events; its older kind of fingerprint is not compared${staleNote}`;
-  if (ok) return `✓ fingerprint ${found} after ${step} events, as the link says${staleNote}`;
+  const archiveNote = report.checkedByEngine
+    ? `, on the archive of engine 12; the run above is of engine ${ENGINE}, and may differ`
+    : '';
+  if (ok)
+    return `✓ fingerprint ${found} after ${step} events, as the link says${archiveNote}${staleNote}`;
   const localResult = found === null ? 'the run ends earlier' : `here it is ${found}`;
   const place = report.isByTime ? `at ${time} (${step} events here)` : `after ${step} events`;
   const engineNote =

@@ -9,6 +9,7 @@ import {
   OLDER_ENGINE,
 } from '../protocols/link/link';
 import { findArchivedLesson } from '../scenario/archive';
+import { needsMigration, type SavedRun } from '../scenario/migration/drawnValues';
 import {
   mayNeedBarePackets,
   migrateOlderDocument,
@@ -29,11 +30,30 @@ interface Migration extends ReadDocument {
   readonly note: string;
 }
 
+export const NAMES_NOTE =
+  'generated names and addresses of an earlier version were replaced with the current ones';
+
+export async function migrateNames(run: SavedRun): Promise<SavedRun> {
+  return needsMigration(run)
+    ? (await import('../scenario/migration/migrateRun')).migrateRun(run)
+    : run;
+}
+
 /** Returns null if the document runs as it is. */
-export async function migrateDocument({
-  scenario,
-  document,
-}: ReadDocument): Promise<Migration | null> {
+export async function migrateDocument(
+  read: ReadDocument,
+  seed: number | null,
+): Promise<Migration | null> {
+  const { scenario, document } = read;
+  const { source } = await migrateNames({
+    source: document,
+    scenario,
+    view: { seed: seed ?? scenario.seed },
+  });
+  return source === document ? migrateNetwork(read) : toMigration(Object(source), NAMES_NOTE);
+}
+
+async function migrateNetwork({ scenario, document }: ReadDocument): Promise<Migration | null> {
   if (!mayNeedBarePackets(document) || !(await needsBarePackets(scenario))) return null;
   return toMigration(
     withBarePackets(document),
@@ -55,7 +75,7 @@ export async function migrateLink(
   if (route.kind === 'scenario')
     return findArchivedLesson(route.id, view, current.scenario, async () => loadArchived(route.id));
   if (!isOlderEngine(view.engine))
-    return view.engine === undefined ? migrateDocument(current) : null;
+    return view.engine === undefined ? migrateNetwork(current) : null;
   return toMigration(
     migrateOlderDocument(current.document),
     `this link was made with an earlier version (engine ${view.engine}); the simulation has changed since, so details may differ`,

@@ -1,12 +1,10 @@
 /** Computes the fingerprint that a link carries as `h=`, and checks a link against a replay. */
 
+import type { ClusterWorld } from '../sim/contract';
+import { canonicalJson } from '../sim/kernel/json';
+import { createLineHasher } from '../sim/kernel/sha256';
 import { formatFingerprint } from '../sim/kernel/traceDigest';
 import type { History } from './history';
-import {
-  CAN_REPRODUCE_STATE_HASH,
-  computeStateFingerprint,
-  isStateFingerprint,
-} from './legacyFingerprint';
 import { nextTask } from './nextTask';
 import { encodeTraceChecksums } from './traceChecksums';
 import type { ProofClaim, ProofResult } from './types';
@@ -28,20 +26,34 @@ export async function checkProof(
   history: History,
   step: number,
   claim: ProofClaim,
-  canReproduceStateHash: boolean = CAN_REPRODUCE_STATE_HASH,
 ): Promise<ProofResult> {
-  if (!isStateFingerprint(claim.fingerprint)) {
-    const found = await computeFingerprint(history, step);
-    return { found, ok: found === claim.fingerprint };
-  }
-  if (canReproduceStateHash) {
-    const found = await computeStateFingerprint(history.worldAt(step));
-    return { found, ok: found === claim.fingerprint };
-  }
+  const found = await computeFingerprint(history, step);
+  const { fingerprint } = claim;
   return {
-    found: await computeFingerprint(history, step),
-    ok: matchesReplay(history, step, claim),
+    found,
+    ok: isStateFingerprint(fingerprint)
+      ? matchesReplay(history, step, claim)
+      : found === fingerprint,
   };
+}
+
+/** Links up to engine 8 hash the state, as only the archive of engine 12 still can. */
+export function isStateFingerprint(fingerprint: string): boolean {
+  return /^[0-9a-f]{8}$/.test(fingerprint);
+}
+
+/** Returns eight hex digits that hash the world. They are stable only within one version. */
+export async function computeStateFingerprint({
+  entities,
+  ...rest
+}: ClusterWorld): Promise<string> {
+  const hasher = createLineHasher();
+  for (const part of [rest, ...entities]) {
+    hasher.add(canonicalJson(part));
+    // A large cluster takes seconds, and the page treats a worker that is silent for so long as dead.
+    await nextTask();
+  }
+  return hasher.digest().slice(0, 8);
 }
 
 /** Checks a link by everything but its fingerprint. A link that holds nothing else passes. */

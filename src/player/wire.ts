@@ -4,6 +4,7 @@
  */
 
 import type { LabJob } from '../scenario/grading/gradeLab';
+import type { SavedRun } from '../scenario/migration/drawnValues';
 import type { RunInput, UserAction } from '../scenario/types';
 import type { SearchRequest } from '../search/request';
 import { applyPatch, createPatch, type Patch } from './patch';
@@ -26,7 +27,8 @@ export type WorkerCall =
   | { readonly call: 'searchBatch'; readonly request: SearchRequest; readonly batch: number }
   | { readonly call: 'paths'; readonly request: SearchRequest }
   /** For a grading worker, which plays nothing either. */
-  | { readonly call: 'gradeLab'; readonly job: LabJob };
+  | { readonly call: 'gradeLab'; readonly job: LabJob }
+  | { readonly call: 'migrateRun'; readonly run: SavedRun };
 
 export type WorkerRequest = WorkerCall & { readonly id: number };
 

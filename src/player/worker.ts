@@ -72,6 +72,9 @@ async function handleRequest(request: WorkerRequest): Promise<unknown> {
     case 'gradeLab':
       clearTimeout(prefetchTimer);
       return (await import('../scenario/grading/gradeLab')).gradeLab(request.job);
+    case 'migrateRun':
+      clearTimeout(prefetchTimer);
+      return (await import('../scenario/migration/migrateRun')).migrateRun(request.run);
     case 'ping':
       return null;
     default:

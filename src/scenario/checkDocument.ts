@@ -1,4 +1,3 @@
-import { getWrittenActionName } from '../protocols/aliases';
 import type { Condition } from '../sim/contract';
 import {
   getClusterLanes,
@@ -272,10 +271,7 @@ function listAttemptMoments({ summary }: Scenario, [key, , index]: Reference['pa
 
 /** Suggests naming an unnamed timeline entry whose action has this name. */
 function suggestNamingEntry({ timeline }: Scenario, name: string): string | null {
-  const i = timeline.findIndex(
-    (entry) =>
-      [entry.action.do, getWrittenActionName(entry.action.do)].includes(name) && entry.name === '',
-  );
+  const i = timeline.findIndex((entry) => entry.action.do === name && entry.name === '');
   return i < 0 ? null : `add "name: ${name}" to timeline[${i}]`;
 }
 

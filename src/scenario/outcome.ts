@@ -128,7 +128,7 @@ export function checkExpectation(check: PathCheck, outcome: object | null): Expe
 }
 
 /** Follows a path in which `*` stands for every element of a list or every value of a map. */
-function getAllByPath(value: unknown, path: string): unknown[] {
+export function getAllByPath(value: unknown, path: string): unknown[] {
   const [, head, tail] = /^(?:(.*?)\.)??\*(?:\.(.*))?$/.exec(path) ?? [path, null];
   if (head === null) return [getByPath(value, path)];
   const parent = head === undefined ? value : getByPath(value, head);

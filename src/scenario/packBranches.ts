@@ -1,5 +1,6 @@
 import { serializeActionFields } from '../actions/definition';
 import { getActionDefinition } from '../actions/registry';
+import { getOldActionName } from '../protocols/aliases';
 import type { UserAction } from './types';
 
 /**
@@ -12,7 +13,7 @@ export function packActions(actions: readonly UserAction[]): unknown[] {
   return actions.map(({ at, action }) => {
     const packed = [
       at - previousAt,
-      action.do,
+      getOldActionName(action.do),
       serializeActionFields(getActionDefinition(action), action),
     ];
     previousAt = at;

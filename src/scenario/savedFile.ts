@@ -3,10 +3,11 @@
 import { Document, isMap, isSeq } from 'yaml';
 import { serializeActionFields } from '../actions/definition';
 import { getActionDefinition } from '../actions/registry';
-import { getWrittenActionName } from '../protocols/aliases';
+import { ENGINE } from '../protocols/link/link';
 import type { YamlDocument } from '../sim/text/yamlReader';
 import { formatYaml } from '../sim/text/yamlWriter';
 import { serializeDuration } from '../sim/valueSchemas';
+import { mayNameDrawnValue } from './migration/drawnValues';
 import { renameOldKeys } from './oldKeys';
 import type { UserAction } from './types';
 import { parseScenarioFile } from './yaml';
@@ -38,6 +39,7 @@ export function serializeWithActions(
     : { scenario: new Document(sortKeys(renameOldKeys(source))), manifests: [], text: '' };
   if (document.get('seed') !== seed) document.set('seed', seed);
   for (const [name, value] of Object.entries(fields)) document.set(name, value);
+  if (mayNameDrawnValue(actions)) document.set('engine', Number(ENGINE));
   if (actions.length > 0) {
     // Expectations for the unmodified run may not hold for this one.
     document.delete('expect');
@@ -84,7 +86,7 @@ function sortKeys(source: object): Record<string, unknown> {
 function createTimelineNode(document: Document, { at, action }: UserAction) {
   const entry = {
     at: serializeDuration(at),
-    do: getWrittenActionName(action.do),
+    do: action.do,
     ...serializeActionFields(getActionDefinition(action), action),
   };
   const node = document.createNode(entry, { keepUndefined: false, aliasDuplicateObjects: false });

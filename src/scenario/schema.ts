@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import { ACTIONS } from '../actions/registry';
-import { getWrittenActionName } from '../protocols/aliases';
+import { getCurrentActionName, getOldActionName } from '../protocols/aliases';
 import { getLaneIds, getStaticEntityKinds } from '../sim/entityNames';
 import { etcdVersionSchema } from '../sim/etcd/schema';
 import { clusterSchema, kubernetesFields } from '../sim/schema';
@@ -65,7 +65,11 @@ const participantName = v.union(
 );
 
 const event = v.strictObject({
-  type: v.pipe(v.string('write a message type or a note type'), v.minLength(1)),
+  type: v.pipe(
+    v.string('write a message type or a note type'),
+    v.minLength(1),
+    v.transform(getCurrentActionName),
+  ),
   member: v.optional(v.nullable(name), null),
   from: v.optional(v.nullable(participantName), null),
   to: v.optional(v.nullable(participantName), null),
@@ -340,16 +344,16 @@ const lessonStep = v.pipe(
 /** The `do` and the fields of each action. A renamed action appears under both of its names. */
 const ACTION_ENTRIES = ACTIONS.flatMap(({ name, fields }) => {
   const entries = { do: v.literal(name), ...fields };
-  const writtenName = getWrittenActionName(name);
-  if (writtenName === name) return [entries];
+  const oldName = getOldActionName(name);
+  if (oldName === name) return [entries];
   const renamed = v.pipe(
-    v.literal(writtenName),
+    v.literal(oldName),
     v.transform(() => name),
   );
-  return [{ ...entries, do: renamed }, entries];
+  return [entries, { ...entries, do: renamed }];
 });
 
-const UNKNOWN_ACTION_REMEDY = `write one of ${ACTIONS.map(({ name }) => getWrittenActionName(name)).join(', ')}`;
+const UNKNOWN_ACTION_REMEDY = `write one of ${ACTIONS.map(({ name }) => name).join(', ')}`;
 
 /** An action without timing, as stored in links. */
 export const actionSchema = v.variant(
@@ -509,6 +513,8 @@ export const documentSchema = v.strictObject({
     level: v.optional(v.picklist([1, 2, 3], 'write 1, 2 or 3'), 1),
     minutes: v.optional(integer(1, 60), 5),
   }),
+  /** The engine whose generated names the document uses. Saved files have it. */
+  engine: v.optional(integer(13, 9_999)),
   seed: v.optional(integer(0, 4_294_967_295), 1),
   until: v.optional(
     v.pipe(positiveDuration, v.maxValue(MAX_RUN_MICROS, 'write at most 8784h (one year)')),

@@ -19,7 +19,7 @@ export interface UnpackedBranch {
   readonly forkedAt: number;
 }
 
-const BRANCH_NAMES = ['B', 'C', 'D'];
+export const BRANCH_NAMES = ['B', 'C', 'D'];
 
 /**
  * Reads a link's `a` parameter: a list of actions for one branch, or `{b: [[name, parent, from,
@@ -151,4 +151,21 @@ function readAction(
   const priorActions = [...scenario.timeline, ...earlier].map((entry) => entry.action);
   const findings = checkAction(action, getKnownNames(scenario.cluster, priorActions), ['a', i]);
   return findings.length > 0 ? { findings } : { at, action };
+}
+
+/**
+ * Returns the actions of the branch that the page would open: the named one, else the newest, else
+ * the original run.
+ */
+export function getBranchActions(
+  { branches: scenarioBranches }: Scenario,
+  linkBranches: readonly UnpackedBranch[],
+  requestedName: string | undefined,
+): readonly UserAction[] {
+  const name =
+    requestedName ?? (scenarioBranches.length === 0 ? linkBranches.at(-1)?.name : undefined) ?? 'A';
+  const linkBranch = linkBranches.find((branch) => branch.name === name);
+  return (
+    linkBranch?.actions ?? scenarioBranches[name.charCodeAt(0) - 'B'.charCodeAt(0)]?.actions ?? []
+  );
 }

@@ -14,6 +14,7 @@ import {
   RENAMED_DOCUMENT_KEYS,
 } from '../../src/protocols/aliases';
 import { createFinding } from '../../src/scenario/findings';
+import { packActions } from '../../src/scenario/packBranches';
 import { serializeWithActions } from '../../src/scenario/savedFile';
 import type { Problem, UserAction } from '../../src/scenario/types';
 import { locateFindings, parseScenario } from '../../src/scenario/yaml';
@@ -35,10 +36,11 @@ summary: { takeaway: Done., actions: [{ label: Try, at: 1s, actions: [{ do: ${na
     return 'scenario' in parsed ? parsed.scenario : expect.fail(JSON.stringify(parsed.problems));
   }
 
-  test('gives the same scenario as its old name, which links and traces keep', () => {
+  test('gives the same scenario as its old name, which links keep', () => {
     const scenario = readScenario(write('reconnect'));
     expect(scenario).toEqual(readScenario(write('mend')));
-    expect(scenario.timeline[0]?.action.do).toBe('mend');
+    expect(scenario.timeline[0]?.action.do).toBe('reconnect');
+    expect(packActions(scenario.branches[0]?.actions ?? [])).toMatchObject([[2e6, 'mend', {}]]);
   });
 
   test.each([

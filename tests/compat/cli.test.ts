@@ -2,7 +2,6 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { CAN_REPRODUCE_STATE_HASH } from '../../src/player/legacyFingerprint';
 import { runScript } from './commandLine';
 import { listKeyPaths, RECORDED_DIR, readRecorded } from './recorded';
 
@@ -17,7 +16,6 @@ interface RecordedCall {
   readonly keys?: readonly string[];
   /** The key paths of each file that the call writes. */
   readonly files?: Readonly<Record<string, readonly string[]>>;
-  readonly needsStateHash?: true;
 }
 
 const { scripts, calls } = readRecorded<{ scripts: string[]; calls: RecordedCall[] }>('cli.json');
@@ -35,11 +33,9 @@ test('the npm scripts keep their names', () => {
 });
 
 test.each(
-  calls
-    .filter((call) => CAN_REPRODUCE_STATE_HASH || !call.needsStateHash)
-    .map(
-      (call) => [call.script, call.args.map((arg) => arg.slice(0, 40)).join(' '), call] as const,
-    ),
+  calls.map(
+    (call) => [call.script, call.args.map((arg) => arg.slice(0, 40)).join(' '), call] as const,
+  ),
 )('npm run %s -- %s', async (_script, _args, call) => {
   const { exit, stdout, stderr } = await runScript(
     call.script,

@@ -1,13 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { loadInput } from '../../src/cli/input';
-import { checkProof, computeFingerprint } from '../../src/player/fingerprint';
+import { verifyFingerprint } from '../../src/cli/linkProof';
+import { checkProof } from '../../src/player/fingerprint';
 import { createHistory } from '../../src/player/history';
-import {
-  CAN_REPRODUCE_STATE_HASH,
-  computeStateFingerprint,
-} from '../../src/player/legacyFingerprint';
 import type { ProofClaim } from '../../src/player/types';
-import { OLD_STATE_FIELD_NAMES } from '../../src/protocols/aliases';
 import { parseLink } from '../../src/protocols/link/link';
 import { readRecorded } from './recorded';
 
@@ -41,18 +37,19 @@ async function replay(
   return { history, claim };
 }
 
-test.each(moments)('a recorded link verifies: $name', async (moment) => {
-  const { history, claim } = await replay(moment);
-  const { events, stateFingerprint, traceFingerprint } = moment;
-  if (claim.at !== undefined && claim.step === undefined)
-    expect(history.stepAt(claim.at)).toBe(events);
-  expect(await computeFingerprint(history, events), 'the events').toBe(traceFingerprint);
-  expect(await checkProof(history, events, claim), 'the state; see docs/links.md').toEqual({
-    found: CAN_REPRODUCE_STATE_HASH ? stateFingerprint : traceFingerprint,
-    ok: true,
-  });
-  expect(await checkProof(history, events, claim, false)).toMatchObject({ ok: true });
-});
+// The archive never changes, so the quick run tries only some links.
+test.each(moments.filter((_, i) => process.env.ORRERY_FULL === '1' || i % 10 === 0))(
+  'the archive verifies a link of engine 8: $name',
+  async ({ link, events, stateFingerprint }) => {
+    const loaded = await loadInput(
+      `${link}${link.includes('?') ? '&' : '?'}k=${events}&h=${stateFingerprint}`,
+      { seed: null, until: null },
+    );
+    if ('errors' in loaded || !loaded.proof) throw new Error('the link has no fingerprint');
+    const report = await verifyFingerprint(loaded.proof, await createHistory(loaded.input));
+    expect(report).toMatchObject({ ok: true, found: stateFingerprint, checkedByEngine: '12' });
+  },
+);
 
 describe('a link that does not fit its replay', () => {
   const moment = moments.find(({ name }) => name === 'first-election');
@@ -68,27 +65,16 @@ describe('a link that does not fit its replay', () => {
   test('fails by its trace checksums, time or event count when the state hash cannot be reproduced', async () => {
     const [same, other] = [await replay(moment), await replay(moment, 8)];
     const withoutChecksums = { ...same.claim, checksums: '' };
-    expect((await checkProof(other.history, events, same.claim, false)).ok).toBe(false);
-    expect((await checkProof(other.history, events, withoutChecksums, false)).ok).toBe(false);
-    expect((await checkProof(same.history, events - 1, withoutChecksums, false)).ok).toBe(false);
-    expect((await checkProof(same.history, events, withoutChecksums, false)).ok).toBe(true);
+    expect((await checkProof(other.history, events, same.claim)).ok).toBe(false);
+    expect((await checkProof(other.history, events, withoutChecksums)).ok).toBe(false);
+    expect((await checkProof(same.history, events - 1, withoutChecksums)).ok).toBe(false);
+    expect((await checkProof(same.history, events, withoutChecksums)).ok).toBe(true);
   });
 
   test('passes if only a state fingerprint differs that cannot be reproduced', async () => {
     const { history, claim } = await replay(moment);
-    const check = (fingerprint: string) =>
-      checkProof(history, events, { ...claim, fingerprint }, false);
+    const check = (fingerprint: string) => checkProof(history, events, { ...claim, fingerprint });
     expect((await check('00000000')).ok).toBe(true);
     expect((await check('t00000000')).ok).toBe(false);
   });
-});
-
-test("a key of a user's object is hashed as it is, even if a state field has that new name", async () => {
-  const hash = (state: object) => computeStateFingerprint(state as never);
-  for (const [name, oldName] of OLD_STATE_FIELD_NAMES) {
-    expect(await hash({ [name]: 1 })).toBe(await hash({ [oldName]: 1 }));
-    expect(await hash({ metadata: {}, spec: { [name]: 1 } })).not.toBe(
-      await hash({ metadata: {}, spec: { [oldName]: 1 } }),
-    );
-  }
 });

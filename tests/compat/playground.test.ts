@@ -20,3 +20,15 @@ test.each(['k=9', 'k=9&e=8'])(
     expect(await getStorageDriver(`#/s/playground?${query}`)).toBeUndefined();
   },
 );
+
+test.each([
+  ['', 3, 37],
+  ['?k=9&e=13', 3, 37],
+  ['?t=9s&e=12', 1, 34],
+  ['?k=9', 1, 34],
+])('the playground%s has %i etcd members and release 1.%i', async (query, members, minor) => {
+  const loaded = await loadInput(`#/s/playground${query}`, { seed: null, until: null });
+  if ('errors' in loaded) throw new Error(loaded.errors.join('\n'));
+  expect(loaded.document).toMatchObject({ cluster: { etcd: { members } } });
+  expect(loaded.input.scenario.cluster.kube?.release.minor).toBe(minor);
+});

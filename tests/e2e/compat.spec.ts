@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { type Page, test as plainTest } from '@playwright/test';
 import { listKeyPaths, readRecorded } from '../compat/recorded';
-import { expect, getFingerprint, getTraceFingerprint, open, SMOKE, test } from './support/test';
+import { expect, open, SMOKE, test } from './support/test';
 
 type Fields = Record<string, unknown>;
 
@@ -76,17 +76,34 @@ test('window.orrery keeps its keys', async ({ page }) => {
   expect(snapshotKeys).toEqual(expect.arrayContaining([...pages.snapshotKeys]));
 });
 
-test('window.orrery.fingerprint() returns the recorded state hash', async ({ page }) => {
-  const moments =
-    readRecorded<Record<'name' | 'link' | 'stateFingerprint' | 'traceFingerprint', string>[]>(
-      'moments.json',
-    );
-  const moment = moments.find(({ name }) => name === 'first-election');
-  if (moment === undefined) throw new Error('the recording has no such link');
-  await open(page, moment.link);
-  expect(await getFingerprint(page)).toBe(moment.stateFingerprint);
-  expect(await getTraceFingerprint(page)).toBe(moment.traceFingerprint);
-  await expect(page.locator('[data-notice]')).toHaveCount(0);
+const links12 =
+  readRecorded<{ name: string; link: string; shows: Fields }[]>('engine-12/links.json');
+
+for (const { name, link, shows } of links12.filter(({ shows }) => shows.page === 'stage'))
+  test(`a link of engine 12 opens at its time: ${name}`, async ({ page }) => {
+    await open(page, link);
+    const { scenario, micros, branch, branches } = shows;
+    await expect
+      .poll(() => readSnapshot(page))
+      .toMatchObject({ scenario, at: micros, branch, branches });
+    await expect(page.locator('body')).not.toContainText(/pods "\w+-[\w-]+" not found/);
+  });
+
+const DELETED_POD = /pod "web-\w+-\w{5}" deleted/;
+
+test('an attempt of engine 12 deletes its generated pod', async ({ page }) => {
+  await open(page, links12.find(({ shows }) => shows.page === 'lab')?.link ?? '');
+  await expect(page.locator('body')).toContainText(DELETED_POD);
+});
+
+test('lab work that engine 12 stored deletes its generated pod', async ({ cold: page }) => {
+  await page.addInitScript((stored) => {
+    if (localStorage.length === 0) Object.assign(localStorage, stored);
+  }, readRecorded<{ localStorage: Fields }>('engine-12/storage.json').localStorage);
+  await open(page, '#/lab/dedicated-node');
+  await expect(page.locator('body')).toContainText(DELETED_POD);
+  await page.reload();
+  await expect(page.locator('body')).toContainText(DELETED_POD);
 });
 
 const hookFields = readRecorded<{ link: string; machine?: string; keys: string[] }[]>('hooks.json');

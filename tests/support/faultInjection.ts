@@ -47,7 +47,12 @@ export const FAULTS: Readonly<
   slow: (target: string) => [latencyAction(target, 2_500_000), latencyAction(target, 1_000)],
 };
 
-export const reconnectAction = (from: string) => ({ do: 'mend', from, to: null, oneWay: false });
+export const reconnectAction = (from: string) => ({
+  do: 'reconnect',
+  from,
+  to: null,
+  oneWay: false,
+});
 const getOtherApiServer = (target: string) => SERVERS.find((server) => server !== target) as string;
 const latencyAction = (target: string, value: number) => ({
   do: 'link',

@@ -11,14 +11,14 @@ import { listBundledWorks } from './viteLicenses';
 
 const API_ENTRY = 'src/index.ts';
 
-/** The modules behind `imports` in package.json read files, so they are replaced by their values. */
+/** The source files behind `imports` in package.json read files, so they are replaced by their values. */
 const inlineData: Plugin = {
   name: 'inline-data',
   load: {
     filter: {
-      id: Object.values<string>(JSON.parse(readFileSync('package.json', 'utf8')).imports).map(
-        (path) => `**/${path.replace('./', '')}`,
-      ),
+      id: Object.values<string>(JSON.parse(readFileSync('package.json', 'utf8')).imports)
+        .filter((path) => path.endsWith('.ts'))
+        .map((path) => `**/${path.replace('./', '')}`),
     },
     handler: async (id) =>
       Object.entries(await import(pathToFileURL(id).href))

@@ -2,8 +2,7 @@
 
 import { nextTask } from '../../player/nextTask';
 import type { Queries, SeekTarget } from '../../player/types';
-import { RENAMED_MACHINE_FIELDS } from '../../protocols/aliases';
-import { restoreDistinctiveNames, restoreFieldNames } from '../../protocols/restoreFieldNames';
+import { addOldFields, OLD_MACHINE_FIELDS } from '../../protocols/aliases';
 import type { CausalChainView } from '../../sim/contract';
 import { type Preferences, writePreferences } from '../../store/preferences';
 import { formatSelection } from '../../store/selection';
@@ -20,7 +19,7 @@ interface TestHooks {
    */
   reset(preferences?: Partial<Preferences>): Promise<void>;
   snapshot(): unknown;
-  /** Eight hex digits that hash the state at the cursor. Scripts store them, so the hash is fixed. */
+  /** Eight hex digits that hash the state at the cursor. */
   fingerprint(): Promise<string>;
   /** The fingerprint of the events up to the cursor, as a link carries it in `h=`. */
   traceFingerprint(): Promise<string>;
@@ -138,10 +137,9 @@ export function createTestHooks({ store, session, address, startOver }: TestHook
     },
     async machine(entity) {
       const machine = await session.query('snapshot', { entity });
-      return restoreFieldNames(
-        { [entity]: restoreDistinctiveNames(machine) },
-        RENAMED_MACHINE_FIELDS,
-      )[entity] as typeof machine;
+      return JSON.parse(JSON.stringify(machine), (_key, value) =>
+        value?.constructor === Object ? addOldFields(value, OLD_MACHINE_FIELDS) : value,
+      );
     },
     chain() {
       const { chain } = store.getState();

@@ -4,7 +4,12 @@
  */
 
 import { getActionDefinition } from '../../actions/registry';
-import { addOldFields, OLD_FIND_FIELDS } from '../../protocols/aliases';
+import {
+  addOldFields,
+  getOldActionName,
+  OLD_FIND_FIELDS,
+  renameActions,
+} from '../../protocols/aliases';
 import { ENGINE, formatLink } from '../../protocols/link/link';
 import type { BatchReport } from '../../search/batch';
 import type { ResolvedSearch } from '../../search/request';
@@ -54,7 +59,7 @@ export function createJsonReporter(
   { base, shard, shards }: FindOptions,
 ): Reporter {
   const toJsonLine = (fields: object) =>
-    `${JSON.stringify(addOldFields(fields, OLD_FIND_FIELDS))}\n`;
+    `${JSON.stringify(addOldFields(fields, OLD_FIND_FIELDS), renameActions(getOldActionName))}\n`;
   async function getMatchFields({ batch, best }: BatchReport) {
     const { fingerprint, near, at, step, settings, document } = best;
     const [actions, link] = [listActions(best), await buildMatchUrl(best, base)];

@@ -1,5 +1,11 @@
 import type { ServerResponse } from 'node:http';
-import { addOldFields, LIVE_ACTION_TYPE, OLD_LIVE_FIELDS } from '../../protocols/aliases';
+import {
+  addOldFields,
+  getOldActionName,
+  LIVE_ACTION_TYPE,
+  OLD_LIVE_FIELDS,
+  renameActions,
+} from '../../protocols/aliases';
 import type { LiveUpdate } from '../../scenario/types';
 import type { LiveRun } from './liveRun';
 
@@ -18,7 +24,7 @@ const PROGRESS_INTERVAL_MS = 500;
 export function createRunBroadcaster(live: LiveRun, document: object): RunBroadcaster {
   const listeners = new Set<ServerResponse>();
   const send = (message: LiveUpdate, to: Iterable<ServerResponse> = listeners) => {
-    const text = `data: ${JSON.stringify(addOldFields(message, OLD_LIVE_FIELDS))}\n\n`;
+    const text = `data: ${JSON.stringify(addOldFields(message, OLD_LIVE_FIELDS), renameActions(getOldActionName))}\n\n`;
     for (const listener of to) listener.write(text);
   };
   live.onAction = (action) => send({ type: LIVE_ACTION_TYPE, action, now: live.now });

@@ -70,6 +70,11 @@ function createChoice({ cuts }: NetworkView, pairs: readonly HostPair[], target:
       : { en: 'Cut the link', ko: '링크 끊기' },
     fullLabel,
     tooltip: fullLabel,
-    actions: pairs.map(([from, to]) => ({ do: isCut ? 'mend' : 'cut', from, to, oneWay: false })),
+    actions: pairs.map(([from, to]) => ({
+      do: isCut ? 'reconnect' : 'cut',
+      from,
+      to,
+      oneWay: false,
+    })),
   };
 }

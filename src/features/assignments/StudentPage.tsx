@@ -259,8 +259,8 @@ function HandInSheet({ opened, student, onOpen }: HandInProps) {
   const handIn = useMemo(() => {
     const seed = getStudentSeed(opened.assignment, student);
     const labs = opened.labs.map((lab) => {
-      const { actions, at } = readWork(getWorkKey(toSource(lab)), seed);
-      return { lab: lab.id, copy: hashLab(lab.document), at, actions: [...actions] };
+      const { actions, at, engine = 12 } = readWork(getWorkKey(toSource(lab)), seed);
+      return { lab: lab.id, copy: hashLab(lab.document), engine, at, actions: [...actions] };
     });
     return createHandIn(opened.assignment, student, labs);
   }, [opened, student]);

@@ -6,14 +6,13 @@ import {
   type GradingWorker,
   gradeSubmissions,
 } from '../../player/gradingPool';
-import type { WorkerReply, WorkerRequest } from '../../player/wire';
+import { callWorker } from '../../player/workerJobs';
 import { createWorker } from '../../player/workerPlayer';
 import type { LabJob } from '../../scenario/grading/gradeLab';
 import type { GradeRow, LabGrade } from '../../scenario/grading/grades';
 import type { Submission } from '../../scenario/grading/submissions';
 import type { OpenedAssignment } from './openAssignment';
 
-const JOB_ID = 1;
 /** Each worker holds its own copy of the simulation. */
 const MAX_WORKERS = 16;
 
@@ -70,20 +69,7 @@ function withKnownGrades(worker: GradingWorker, known: KnownGrades): GradingWork
 function createGradingWorker(): GradingWorker {
   const worker = createWorker();
   return {
-    grade: (job) =>
-      new Promise((resolve, reject) => {
-        worker.onerror = (event) => {
-          event.preventDefault();
-          reject(new Error(event.message ?? 'the worker could not be loaded'));
-        };
-        worker.onmessage = ({ data }: MessageEvent<WorkerReply>) => {
-          if (data.id !== JOB_ID) return;
-          if ('error' in data) reject(new Error(data.error));
-          // The answer of a `gradeLab` call is a `LabGrade`.
-          else if ('answer' in data) resolve(data.answer as LabGrade);
-        };
-        worker.postMessage({ call: 'gradeLab', job, id: JOB_ID } satisfies WorkerRequest);
-      }),
+    grade: (job) => callWorker<LabGrade>(worker, { call: 'gradeLab', job }),
     close: () => worker.terminate(),
   };
 }

@@ -6,6 +6,8 @@ export interface SavedWork {
   readonly seed: number;
   /** In the form of a link's `a` parameter. They are validated when the lab is opened. */
   readonly actions: readonly unknown[];
+  /** The engine whose generated names the actions use. Absent means 12. */
+  readonly engine?: number;
   /** The simulated time on screen, in microseconds. */
   readonly at: number;
   /** The number of hints that are shown. */
@@ -68,8 +70,10 @@ export function findInvalidWorkField(value: unknown): (typeof WORK_FIELDS)[numbe
 export function toSavedWork(value: unknown): SavedWork | null {
   if (findInvalidWorkField(value) !== undefined) return null;
   // Every field was validated above.
-  const { lab, seed, actions, at, hints, isSolved, hasGivenUp, savedAt } = value as SavedWork;
-  return { lab, seed, actions, at, hints, isSolved, hasGivenUp, savedAt };
+  const { lab, seed, actions, at, hints, isSolved, hasGivenUp, savedAt, engine } =
+    value as SavedWork;
+  const work = { lab, seed, actions, at, hints, isSolved, hasGivenUp, savedAt };
+  return COUNT.isValid(engine) ? { ...work, engine: Number(engine) } : work;
 }
 
 /** Adds what `added` has achieved. Its actions are used only if `current` has none to lose. */

@@ -1,5 +1,6 @@
 /** Opens a lab with a seed, and reads the student's actions on it from storage or a link. */
 
+import { migrateInWorker } from '../../player/workerJobs';
 import type { Link } from '../../protocols/link/link';
 import type { Finding } from '../../scenario/findings';
 import { splitActions } from '../../scenario/labs/allowedActions';
@@ -13,7 +14,7 @@ import { randomUint32 } from '../../sim/kernel/random';
 import type { LabSource } from '../../store/appLocation';
 import { MAX_EXTENDED_MICROS } from '../../store/runExtension';
 import { findLatestWork } from './labWork';
-import { readAllWork, readWork } from './savedWork';
+import { readAllWork, readWork, updateWork } from './savedWork';
 import { loadLabDocument } from './shippedLabs';
 
 export interface OpenedLab {
@@ -32,7 +33,7 @@ export type OpenLabResult =
 
 /**
  * Without a seed, uses that of the student's newest work on the lab, or else the document's. Rejects
- * if a shipped lab cannot be fetched.
+ * if a shipped lab, or the archive that older work needs, cannot be fetched.
  */
 export async function openLab(source: LabSource, seed?: number): Promise<OpenLabResult> {
   const document: unknown =
@@ -44,10 +45,25 @@ export async function openLab(source: LabSource, seed?: number): Promise<OpenLab
   if ('findings' in read) return { status: 'invalid', findings: read.findings };
   const { scenario } = read;
   if (scenario.lab === undefined) return { status: 'missing' };
-  return {
-    status: 'opened',
-    opened: { source, key, seed: scenario.seed, scenario, lab: scenario.lab },
+  const opened = { source, key, seed: scenario.seed, scenario, lab: scenario.lab };
+  const { actions, engine = 12 } = readWork(key, opened.seed);
+  const migrated = await migrateAttempt(opened, { actions, engine: String(engine) });
+  if (migrated !== actions && Array.isArray(migrated))
+    updateWork(key, opened.seed, { actions: migrated });
+  return { status: 'opened', opened };
+}
+
+/** Returns the packed actions with the current engine's generated names. */
+export async function migrateAttempt(
+  { source, scenario }: OpenedLab,
+  view: Link['view'],
+): Promise<unknown> {
+  const saved = {
+    source: source.kind === 'lab' ? source.id : Object(source.document),
+    scenario,
+    view,
   };
+  return (await migrateInWorker(saved)).view.actions;
 }
 
 /** Identifies a lab in saved work. */

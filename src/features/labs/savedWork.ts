@@ -1,6 +1,7 @@
 /** The student's saved work, by lab and seed. */
 
 import { useMemo } from 'react';
+import { ENGINE } from '../../protocols/link/link';
 import { listKeys, readValue, useStorageVersion, writeValue } from './labStorage';
 import { createWork, mergeWork, type SavedWork, toSavedWork } from './labWork';
 
@@ -17,7 +18,13 @@ export function readWork(lab: string, seed: number): SavedWork {
 
 /** Fields that are not in `changes` keep their stored values, which another tab may have set. */
 export function updateWork(lab: string, seed: number, changes: Partial<SavedWork>): void {
-  writeValue(getKey(lab, seed), { ...readWork(lab, seed), ...changes, savedAt: Date.now() });
+  const mark = changes.actions && { engine: Number(ENGINE) };
+  writeValue(getKey(lab, seed), {
+    ...readWork(lab, seed),
+    ...changes,
+    ...mark,
+    savedAt: Date.now(),
+  });
 }
 
 export function readAllWork(): SavedWork[] {

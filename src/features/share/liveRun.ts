@@ -1,3 +1,4 @@
+import { getCurrentActionName, renameActions } from '../../protocols/aliases';
 import type { LiveUpdate } from '../../scenario/types';
 
 /** A run in progress on the page's own server (`orrery serve`), received as server-sent events. */
@@ -54,6 +55,10 @@ async function* readServerSentEvents(
     const events = (buffered + chunk.value).split('\n\n');
     buffered = events.pop() ?? '';
     // The server is the same version as this page, so no validation is needed.
-    for (const event of events) yield JSON.parse(event.replace(/^data: /, '')) as LiveUpdate;
+    for (const event of events)
+      yield JSON.parse(
+        event.replace(/^data: /, ''),
+        renameActions(getCurrentActionName),
+      ) as LiveUpdate;
   }
 }

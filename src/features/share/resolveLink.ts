@@ -5,7 +5,7 @@
 
 import { lazyImport } from '../../hooks/lazyModule';
 import type { LinkProblem, LinkViewState, ParsedLink } from '../../protocols/link/link';
-import { findOlderPlayground, isOlderEngine } from '../../protocols/link/link';
+import { findOlderPlayground, isArchivedEngine, isOlderEngine } from '../../protocols/link/link';
 import { isLabDocument } from '../../scenario/labs/seeds';
 import { findPanel, PANELS, type PanelName } from '../../scenario/panels';
 import type { Scenario } from '../../scenario/types';
@@ -35,6 +35,8 @@ const loadScenarioReader = lazyImport(() => import('../../scenario/read'));
 const loadMigrations = lazyImport(() => import('../../scenario/olderDocuments'));
 const loadBranchReader = lazyImport(() => import('../../scenario/unpackBranches'));
 const loadOlderLinks = lazyImport(() => import('./olderLinks'));
+const loadLabOpener = lazyImport(() => import('../labs/openLab'));
+const loadWorkerJobs = lazyImport(() => import('../../player/workerJobs'));
 const loadLiveRun = lazyImport(() => import('./liveRun'));
 
 export interface LinkResolution {
@@ -109,13 +111,19 @@ export async function resolveLink(
   }
 }
 
-function resolveLab(
+async function resolveLab(
   source: LabSource,
   view: LinkViewState,
   notice: LinkNoticeData | null,
-): LinkResolution {
+): Promise<LinkResolution> {
+  let attempt = view.actions;
+  if (attempt !== undefined && isArchivedEngine(view.engine)) {
+    const { openLab, migrateAttempt } = await loadLabOpener();
+    const load = await openLab(source, view.seed);
+    if (load.status === 'opened') attempt = await migrateAttempt(load.opened, view);
+  }
   return {
-    place: { page: 'lab', source, seed: view.seed, attempt: view.actions, at: view.t, notice },
+    place: { page: 'lab', source, seed: view.seed, attempt, at: view.t, notice },
     view: getRequestedView(view),
     openOptions: null,
   };
@@ -138,7 +146,8 @@ async function resolveBundled(
   if (scenario !== null && !mayBeOlder) {
     const resolution = await resolveRun(route, scenario, view, problems, raw);
     // A link that fits the current lesson needs none of the tables.
-    if (resolution.place.notice === null) return resolution;
+    const { notice } = resolution.place;
+    if ((notice?.kind === 'version' ? notice.also : notice) === null) return resolution;
   }
   const target = await (await loadOlderLinks()).findLinkTarget(route.id, view, scenario, library);
   if (target === null)
@@ -202,7 +211,7 @@ async function resolveLive(
   const parsedDocument = readDocument(document);
   if (!('scenario' in parsedDocument)) throw new Error('a server plays scenarios that can be read');
   const route = { kind: 'live', token, document } as const;
-  const { place, ...resolved } = await resolveRun(
+  const { place, ...resolved } = await resolveCurrentRun(
     route,
     parsedDocument.scenario,
     { ...view, free: true },
@@ -224,7 +233,29 @@ async function resolveLive(
   };
 }
 
+/** Translates the generated names in a link or document of an earlier engine first. */
 async function resolveRun(
+  route: RunRoute,
+  scenario: Scenario,
+  view: LinkViewState,
+  problems: readonly LinkNoticeProblem[],
+  raw: string,
+): Promise<LinkResolution> {
+  const saved = { source: 'id' in route ? route.id : Object(route.document), scenario, view };
+  const mayBeOlder =
+    isArchivedEngine(view.engine) && (route.kind === 'custom' || needsExplore(view) || view.focus);
+  const run = mayBeOlder ? await (await loadWorkerJobs()).migrateInWorker(saved) : saved;
+  const target = route.kind === 'custom' ? { ...route, document: run.source } : route;
+  const resolution = await resolveCurrentRun(target, run.scenario, run.view, problems, raw);
+  // A fingerprint leads to a notice of its own.
+  const isUnannounced =
+    run !== saved &&
+    view.fingerprint === undefined &&
+    JSON.stringify([run.source, run.view]) !== JSON.stringify([saved.source, view]);
+  return withVersionNote(resolution, isUnannounced ? { reason: 'olderLink' } : null);
+}
+
+async function resolveCurrentRun(
   route: RunRoute,
   scenario: Scenario,
   requestedView: LinkViewState,

@@ -49,6 +49,8 @@ const handInSchema = v.object({
         lab: idSchema,
         /** `hashLab` of the student's copy. It only leads to a warning. */
         copy: nameSchema,
+        /** The engine on which the work was done. Absent means 12. */
+        engine: v.optional(v.pipe(v.number(), v.safeInteger())),
         /** The model time at the hand-in, in microseconds. */
         at: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
         /** In the form of a link's `a` parameter. */
@@ -87,7 +89,8 @@ export function createHandIn(
   labs: HandIn['labs'],
 ): HandIn {
   const head = { orrery: 'hand-in', version: VERSION } as const;
-  const content = { ...head, student, assignment: id, title, labs };
+  const marked = labs.map((work) => ({ engine: Number(ENGINE), ...work }));
+  const content = { ...head, student, assignment: id, title, labs: marked };
   return { ...content, checksum: computeChecksum(content) };
 }
 

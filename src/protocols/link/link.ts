@@ -528,6 +528,11 @@ function fromBase64Url(text: string): Uint8Array<ArrayBuffer> | null {
  */
 export const ENGINE = '13';
 
+/** Whether the archive of engine 12 reproduces this engine's runs. Later ones name themselves. */
+export function isArchivedEngine(engine: string | number = 12): boolean {
+  return Number(engine) <= 12;
+}
+
 /** The released engine whose documents and lessons need a migration; see docs/compatibility.md. */
 export const OLDER_ENGINE = '2';
 
@@ -547,6 +552,6 @@ function holdsRun({ actions, k, fingerprint }: LinkViewState): boolean {
  */
 export function findOlderPlayground(id: string, view: LinkViewState): string | null {
   const engine = Number(view.engine ?? (holdsRun(view) ? 0 : ENGINE));
-  if (id !== 'playground' || !(engine <= 12)) return null;
+  if (id !== 'playground' || !isArchivedEngine(engine)) return null;
   return engine < 10 ? 'playground' : 'playground-12';
 }

@@ -2,7 +2,7 @@
 
 import type { LocalizedText } from '../../i18n/text';
 import { type HandIn, hashLab } from '../../protocols/assignment/formats';
-import { formatLink } from '../../protocols/link/link';
+import { formatLink, isArchivedEngine } from '../../protocols/link/link';
 import { splitActions } from '../labs/allowedActions';
 import { createLabChecker } from '../labs/checker';
 import { formatCommand } from '../labs/formatCommand';
@@ -24,7 +24,16 @@ export interface LabJob {
   readonly work: HandIn['labs'][number];
 }
 
-export async function gradeLab({ lab: assigned, seed, work }: LabJob): Promise<LabGrade> {
+/** Work that was done on engine 12 is graded by its archive, so it keeps its grade. */
+export async function gradeLab(job: LabJob): Promise<LabGrade> {
+  if (!isArchivedEngine(job.work.engine)) return replayWork(job);
+  const archive = await import('#engine-12').catch(() => null);
+  if (archive === null) return createUngraded(job.lab, 'error', [REASONS.noArchive]);
+  const isCurrentCopy = job.work.copy === hashLab(job.lab.document);
+  return (await archive.gradeLab(job, isCurrentCopy)) ?? replayWork(job);
+}
+
+async function replayWork({ lab: assigned, seed, work }: LabJob): Promise<LabGrade> {
   const fail = (reason: LocalizedText) => createUngraded(assigned, 'error', [reason]);
   if (work.actions.length > MAX_ACTIONS) return fail(REASONS.manyActions(MAX_ACTIONS));
   const { document } = assigned;

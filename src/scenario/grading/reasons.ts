@@ -52,6 +52,10 @@ export const REASONS = {
     en: `this student has ${count} different hand-ins; choose which one counts`,
     ko: `이 학생의 서로 다른 제출물이 ${count}개예요. 어느 것을 인정할지 정하세요`,
   }),
+  noArchive: {
+    en: 'this work needs an earlier version of the simulation, which could not be loaded; go online and reload the page',
+    ko: '채점에 필요한 이전 버전의 시뮬레이션을 불러오지 못했어요. 인터넷에 연결한 뒤 새로고침하세요',
+  },
   otherCopy: {
     en: 'the student had another version of this lab or of Orrery',
     ko: '학생이 쓴 실습이나 Orrery의 버전이 달라요',

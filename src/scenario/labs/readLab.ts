@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 import type { AnyActionDefinition } from '../../actions/definition';
 import { ACTIONS, type Action } from '../../actions/registry';
-import { getWrittenActionName } from '../../protocols/aliases';
+import { getCurrentActionName } from '../../protocols/aliases';
 import { formatSuggestion } from '../../sim/suggest';
 import { serializeDuration } from '../../sim/valueSchemas';
 import { checkAction, getKnownNames } from '../checkTimeline';
@@ -138,7 +138,7 @@ function readSteps(
           createFinding(
             path,
             'a student may not use this action',
-            `allow it under lab.allow, as in {do: ${getWrittenActionName(action.do)}}`,
+            `allow it under lab.allow, as in {do: ${action.do}}`,
           ),
         );
       [at, gap] = [at + gap, STEP_MICROS];
@@ -154,8 +154,8 @@ function readAllowed(
   { findings }: Context,
 ): AllowedAction[] {
   const definitions = ACTIONS as readonly AnyActionDefinition[];
-  const names = definitions.map(({ name }) => getWrittenActionName(name));
-  const definition = definitions.find(({ name }, i) => name === written || names[i] === written);
+  const names = definitions.map(({ name }) => name);
+  const definition = definitions.find(({ name }) => name === getCurrentActionName(String(written)));
   if (definition === undefined) {
     findings.push(
       written === undefined

@@ -100,7 +100,7 @@ export function runCommand(
     call,
     shell,
     timeout,
-    deadline: timeout === null || !hasDeadline(call, client.release) ? null : event.at + timeout,
+    deadline: timeout === null || !hasDeadline(call) ? null : event.at + timeout,
     to: hosts.length > 1 ? '' : first,
     completedStepResults: [],
     step: 'ask',

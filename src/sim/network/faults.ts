@@ -50,7 +50,7 @@ function applyNetworkAction(net: NetworkState, action: NetworkAction): NetworkSt
       const isolatingCuts = others.map((other) => getLinkCuts(action.target, other, false));
       return { ...net, cuts: Object.assign({ ...net.cuts }, ...isolatingCuts) };
     }
-    case 'mend': {
+    case 'reconnect': {
       const others = action.to === null ? action.members : [action.to];
       const restored = Object.assign(
         {},
@@ -158,7 +158,7 @@ function applyFlapPhase(
   const { every, isOut, members } = flap;
   const action: NetworkAction = isOut
     ? { type: 'network', do: 'isolate', target, members }
-    : { type: 'network', do: 'mend', from: target, to: null, oneWay: false, members };
+    : { type: 'network', do: 'reconnect', from: target, to: null, oneWay: false, members };
   const next: FlapperBody = { type: 'TURN', target };
   return [
     { flaps: { ...state.flaps, [target]: flap } },

@@ -13,7 +13,7 @@ const NOTE_KINDS: Readonly<Record<NetworkAction['do'] | 'connection', true>> = {
   cut: true,
   isolate: true,
   link: true,
-  mend: true,
+  reconnect: true,
   network: true,
   connection: true,
 };

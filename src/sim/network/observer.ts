@@ -132,7 +132,7 @@ function describeEvent({ body, kind, notes, to }: SimEvent): EventDescription {
   const label =
     action.do === 'isolate'
       ? `${action.target} cut off`
-      : action.do === 'mend'
+      : action.do === 'reconnect'
         ? `${action.from} back`
         : action.do;
   return { lane: 'you', shape: 'user', label, visible: true };

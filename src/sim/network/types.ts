@@ -156,7 +156,7 @@ export type NetworkAction = { readonly type: 'network'; readonly members: readon
   | ({ readonly do: 'link' } & LinkSpec)
   /** Restores a cut link, or all links of `from` if `to` is null. */
   | {
-      readonly do: 'mend';
+      readonly do: 'reconnect';
       readonly from: string;
       readonly to: string | null;
       readonly oneWay: boolean;

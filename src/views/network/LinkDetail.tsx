@@ -45,7 +45,7 @@ export function LinkDetail({
   const { detail } = texts;
   const isOpen = directions.every(({ link: { cut } }) => !cut);
   const toggle = ({ from, to, cut }: LinkView) =>
-    onAct([{ do: cut ? 'mend' : 'cut', from, to, oneWay: true }]);
+    onAct([{ do: cut ? 'reconnect' : 'cut', from, to, oneWay: true }]);
   return (
     <section className="net-detail" aria-label={detail.title(a, b)}>
       <SummaryTable
@@ -78,7 +78,9 @@ export function LinkDetail({
         <button
           type="button"
           className="btn primary"
-          onClick={() => onAct([{ do: isOpen ? 'cut' : 'mend', from: a, to: b, oneWay: false }])}
+          onClick={() =>
+            onAct([{ do: isOpen ? 'cut' : 'reconnect', from: a, to: b, oneWay: false }])
+          }
         >
           {isOpen ? detail.cutBoth : detail.reconnectBoth}
         </button>

@@ -106,10 +106,10 @@ function toLinkAction({ from, to }: LinkView, rule: LinkQuality | null): Directe
 }
 
 function toCutAction({ from, to, cut }: LinkView, shouldCut: boolean): DirectedAction | null {
-  return cut === shouldCut ? null : { do: shouldCut ? 'cut' : 'mend', from, to, oneWay: true };
+  return cut === shouldCut ? null : { do: shouldCut ? 'cut' : 'reconnect', from, to, oneWay: true };
 }
 
-type DirectedAction = Extract<Action, { do: 'link' | 'cut' | 'mend' }>;
+type DirectedAction = Extract<Action, { do: 'link' | 'cut' | 'reconnect' }>;
 
 /** Merges identical actions on opposite directions into one two-way action. */
 function mergeDirections(candidates: readonly (DirectedAction | null)[]): Action[] {

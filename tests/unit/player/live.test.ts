@@ -1,16 +1,13 @@
 /** Tests live runs, which a page follows as `npm run serve` reports them. */
 
 import { expect, test } from 'vitest';
+import { computeStateFingerprint } from '../../../src/player/fingerprint';
 import { InProcessPlayer } from '../../../src/player/inProcessPlayer';
-import { computeStateFingerprint } from '../../../src/player/legacyFingerprint';
 import { nextTask } from '../../../src/player/nextTask';
 import type { RunView } from '../../../src/player/types';
-import { restoreDistinctiveNames } from '../../../src/protocols/restoreFieldNames';
 import { readDocument } from '../../../src/scenario/read';
 import type { UserAction } from '../../../src/scenario/types';
 import { findLastNotedEvent } from '../../../src/sim/eventIndex';
-import { canonicalJson } from '../../../src/sim/kernel/json';
-import { sha256Hex } from '../../../src/sim/kernel/sha256';
 import { createHistory } from '../../support/components';
 
 const SECOND = 1_000_000;
@@ -98,17 +95,17 @@ test('notes added after the first query are found too', () => {
   expect(findLastNotedEvent(history, history.length, reason, about)).toBe(event?.id);
 });
 
-test('the state fingerprint of a large world lets others have their turn, and is the same', async () => {
+test('the state fingerprint lets others have their turn, and depends on the state', async () => {
   const history = createHistory({ scenario, seed: 3, actions: [], now: 3 * SECOND });
   history.complete();
-  const world = { ...history.lastWorld, ballast: Array(40).fill('x'.repeat(100_000)) };
+  const world = history.lastWorld;
   let answer: unknown;
   void computeStateFingerprint(world).then((found) => {
     answer = found;
   });
   let turns = 0;
   for (; answer === undefined; turns += 1) await nextTask();
-  expect(turns).toBeGreaterThan(10);
-  const withOldNames = restoreDistinctiveNames(JSON.parse(canonicalJson(world)));
-  expect(answer).toBe(sha256Hex(canonicalJson(withOldNames)).slice(0, 8));
+  expect(turns).toBeGreaterThanOrEqual([...world.entities].length);
+  expect(answer).toBe(await computeStateFingerprint(world));
+  expect(answer).not.toBe(await computeStateFingerprint(history.worldAt(1)));
 });

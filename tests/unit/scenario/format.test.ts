@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import type { AnyActionDefinition } from '../../../src/actions/definition';
 import { ACTIONS } from '../../../src/actions/registry';
-import { getWrittenActionName, RENAMED_DOCUMENT_KEYS } from '../../../src/protocols/aliases';
+import { RENAMED_DOCUMENT_KEYS } from '../../../src/protocols/aliases';
 import { FIGURES } from '../../../src/scenario/figures';
 import { readDocument } from '../../../src/scenario/read';
 import { documentSchema } from '../../../src/scenario/schema';
@@ -77,9 +77,9 @@ function formatActionTable(): string {
   return formatTable(
     ['Action', 'Description', 'Example'],
     (ACTIONS as readonly AnyActionDefinition[]).map(({ name, description, example }) => [
-      formatCode([getWrittenActionName(name)]),
+      formatCode([name]),
       description,
-      formatCode([toFlowYaml({ do: getWrittenActionName(name), ...example })]),
+      formatCode([toFlowYaml({ do: name, ...example })]),
     ]),
   );
 }

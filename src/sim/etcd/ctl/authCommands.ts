@@ -15,7 +15,7 @@ const userAdd: CtlCommand = {
   usage: 'user add <name>:<password>',
   flags: ['new-user-password='],
   arity: [1, 1, 'user add command requires user name as its argument'],
-  parse({ args: [credentials = ''], flags, isExact }) {
+  parse({ args: [credentials = ''], flags }) {
     const toAction = (name: string, password: string) =>
       ({
         does: 'request',
@@ -27,8 +27,7 @@ const userAdd: CtlCommand = {
     const colon = credentials.indexOf(':');
     if (colon < 0)
       return problem('there is nobody to type a password', 'write it after the name: ann:secret');
-    if (colon === 0 && isExact)
-      return problem('empty user name is not allowed', `write ${userAdd.usage}`);
+    if (colon === 0) return problem('empty user name is not allowed', `write ${userAdd.usage}`);
     return toAction(credentials.slice(0, colon), credentials.slice(colon + 1));
   },
 };

@@ -142,9 +142,7 @@ const del: CtlCommand = {
     if (isCtlProblem(keys)) return keys;
     return {
       does: 'request',
-      ...(input.args.length === 2 &&
-        input.isExact &&
-        input.flags.range !== true && { isImplicitRange: true }),
+      ...(input.args.length === 2 && input.flags.range !== true && { isImplicitRange: true }),
       kv: { op: 'delete', ...keys, prevKv: input.flags['prev-kv'] === true },
     };
   },
@@ -156,9 +154,9 @@ const txn: CtlCommand = {
   usage: 'txn, then lines: comparisons, an empty line, then, an empty line, else',
   flags: ['interactive'],
   arity: [0, 0, 'txn command does not accept argument'],
-  parse: ({ flags, isExact }) => ({
+  parse: ({ flags }) => ({
     does: 'request',
-    ...(isExact && flags.interactive === true && { isInteractive: true }),
+    ...(flags.interactive === true && { isInteractive: true }),
     kv: { op: 'txn', compare: [], success: [], failure: [] },
   }),
 };

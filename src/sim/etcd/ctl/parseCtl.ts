@@ -71,7 +71,7 @@ function parseCall(
 const HELP_WORDS = ['help', '--help', '-h'];
 const FILE_COMMAND_PATTERN = /^snapshot (restore|status)\b/;
 
-/** Under a named release, a command needs the program that has it. */
+/** A command needs the program that has it. */
 function checkProgram(
   words: readonly string[],
   isEtcdutl: boolean,
@@ -82,7 +82,6 @@ function checkProgram(
     return fileCommand !== undefined || words[0] === 'version'
       ? null
       : checkEtcdutlCommand(words, release);
-  if (!isNamedRelease(release)) return null;
   if (fileCommand === undefined || !hasEtcdChange(release, 'etcdCtlOnlySaves')) return null;
   // Without a flag to reject, the real command prints the help of `snapshot`, which lists `save`.
   const flag = words.find((word) => word.startsWith('--'))?.split('=')[0];
@@ -236,12 +235,10 @@ function parseWords(words: readonly string[], release: EtcdRelease): CtlAction |
   const input = parseArgs(definition, words.slice(definition.name.split(' ').length), release);
   if (isCtlProblem(input)) return input;
   const [minArgs, maxArgs, arityError] = definition.arity;
-  const { name, usage, ignoresExtraArgs } = definition;
+  const { usage, ignoresExtraArgs } = definition;
   const extra = input.args[maxArgs];
   if (input.args.length < minArgs || (extra !== undefined && !ignoresExtraArgs))
     return problem(arityError, `write ${usage}`);
-  if (extra !== undefined && !input.isExact)
-    return problem(`${name} would ignore the argument ${extra}`, `write ${usage}`);
   return definition.parse(input);
 }
 

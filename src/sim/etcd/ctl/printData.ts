@@ -5,7 +5,7 @@
 
 import type { KvRequest, LocalRequest, MemberRecord } from '../kv/types';
 import type { KeyValue, TxnOpResponse } from '../mvcc/types';
-import { type EtcdRelease, hasEtcdChange, isNamedRelease } from '../release';
+import { type EtcdRelease, hasEtcdChange } from '../release';
 import type { ResponseBody } from '../types';
 
 export type EtcdRequest = KvRequest | LocalRequest;
@@ -196,9 +196,7 @@ export function keyValueToJson({ key, create, mod, version, value, lease }: KeyV
 
 /** In 3.4 an alarm response has no header, and the fields format crashes on that. */
 export function lacksAlarmHeader({ op }: EtcdRequest, release: EtcdRelease): boolean {
-  return (
-    op.startsWith('alarm') && isNamedRelease(release) && !hasEtcdChange(release, 'etcdCtlAdditions')
-  );
+  return op.startsWith('alarm') && !hasEtcdChange(release, 'etcdCtlAdditions');
 }
 
 const PERMISSION_TYPES = ['READ', 'WRITE', 'READWRITE'];

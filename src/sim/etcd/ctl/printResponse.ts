@@ -10,7 +10,6 @@ import {
   formatEtcdVersion,
   formatStorageVersion,
   hasEtcdChange,
-  isNamedRelease,
 } from '../release';
 import type { ResponseBody } from '../types';
 import {
@@ -55,11 +54,7 @@ export function printResponse(
     return response.op === 'members' && request.op === 'members'
       ? printTable(MEMBER_COLUMNS, toMemberRows(response.members))
       : null;
-  if (
-    options.format === 'fields' &&
-    (request.op === 'authUserGet' || request.op === 'authUsers') &&
-    isNamedRelease(options.release)
-  )
+  if (options.format === 'fields' && (request.op === 'authUserGet' || request.op === 'authUsers'))
     return null;
   if (request.op === 'moveLeader')
     return options.format === 'json'
@@ -201,9 +196,8 @@ function printOp(response: TxnOpResponse, options: PrintOptions): string {
     case 'range':
       return toLines(response.kvs).join('\n');
     case 'txn': {
-      // A range without keys prints no line. Without a named release, it prints an empty one.
-      const isBlank = (nested: TxnOpResponse) =>
-        nested.op === 'range' && nested.kvs.length === 0 && isNamedRelease(options.release);
+      // A range without keys prints no line.
+      const isBlank = (nested: TxnOpResponse) => nested.op === 'range' && nested.kvs.length === 0;
       return [
         response.succeeded ? 'SUCCESS' : 'FAILURE',
         ...response.responses.flatMap((nested) =>

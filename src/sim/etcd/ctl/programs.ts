@@ -15,7 +15,6 @@ import {
   formatEtcdVersion,
   formatStorageVersion,
   hasEtcdChange,
-  isNamedRelease,
 } from '../release';
 import {
   AUTH_NOT_ENABLED,
@@ -150,14 +149,11 @@ export function isLongRunning({ does }: CtlCall): boolean {
 }
 
 /**
- * Whether --command-timeout limits the command. The one-shot lease commands and, under a named
- * release, the others that have no deadline in etcdctl wait for the server.
+ * Whether --command-timeout limits the command. The others wait for the server.
  */
-export function hasDeadline(call: CtlCall, release: EtcdRelease): boolean {
+export function hasDeadline(call: CtlCall): boolean {
   if (call.does !== 'request') return true;
-  const { op } = call.kv;
-  if (op === 'leaseKeepAlive' || op === 'leaseTTL' || op === 'leases') return false;
-  return !isNamedRelease(release) || !/^(txn|auth(User|Role|Grant|Revoke))/.test(op);
+  return !/^(txn|lease(KeepAlive|TTL|s)|auth(User|Role|Grant|Revoke))/.test(call.kv.op);
 }
 
 /** The label of a command that its environment variables make invalid. */
@@ -255,19 +251,14 @@ function* requestOrFail(
   options: Pick<CtlRequest, 'at'> = {},
 ): Program<ResponseBody> {
   const answer = yield* tryRequest(kv, context, options);
-  return answer.ok ? answer : fail(formatError(answer, kv, context), { answer, kv });
+  return answer.ok ? answer : fail(formatError(answer, kv), { answer, kv });
 }
 
 /**
- * Under a named release, returns an error with the text that etcdctl puts around it. The client
+ * Returns an error with the text that etcdctl puts around it. The client
  * strips gRPC's prefix only from the errors that it knows (rpctypes/error.go).
  */
-function formatError(
-  { error, grpc }: ResponseBody,
-  kv: CtlRequest['kv'],
-  { release }: ProgramContext,
-): string {
-  if (!isNamedRelease(release)) return error;
+function formatError({ error, grpc }: ResponseBody, kv: CtlRequest['kv']): string {
   const isKnown =
     grpc === undefined || error.startsWith('etcdserver: ') || error.startsWith('rpc error');
   const text = isKnown ? error : formatRpcError({ grpc, message: error });
@@ -308,7 +299,7 @@ type RequestCall = Extract<CtlCall, { does: 'request' }>;
 
 /** Rejects what the command's release or output format does not allow. */
 function checkRequestCall(
-  { kv, lacksValue, valueOnly }: RequestCall,
+  { kv, lacksValue }: RequestCall,
   { release, format }: ProgramContext,
 ): void {
   const hasAdditions = hasEtcdChange(release, 'etcdCtlAdditions');
@@ -318,7 +309,6 @@ function checkRequestCall(
     if (!hasAdditions) fail('unknown flag: --count-only');
     if (format !== 'fields') fail('--count-only is only for `--write-out=fields`');
   }
-  if (valueOnly && format !== 'simple' && !isNamedRelease(release)) fail(VALUE_ONLY_ERROR);
 }
 
 const TXN_PROMPTS =
@@ -441,9 +431,6 @@ function* runOnEndpoints(
   for (const at of endpoints)
     responses.push(...(yield* sendAll(toRequests({ op: command }, [at]), true)));
   const failed = responses.filter(({ answer }) => !answer.ok);
-  // Without a named release, a single endpoint reports only its error, as every other command does.
-  if (responses.length === 1 && failed[0] !== undefined && !isNamedRelease(context.release))
-    fail(failed[0].answer.error);
   const showsTime = hasEtcdChange(context.release, 'etcdCtlOutputDetails');
   const lines =
     command === 'status'
@@ -462,7 +449,7 @@ function* runOnEndpoints(
         });
   const text = lines.join('\n');
   if (failed.length === 0) return { text };
-  return fail(isNamedRelease(context.release) ? text.replace(/\n+$/, '') : text.trimEnd());
+  return fail(text.replace(/\n+$/, ''));
 }
 
 function* saveSnapshot(file: string, context: ProgramContext): Program {

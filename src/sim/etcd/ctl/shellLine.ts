@@ -3,6 +3,9 @@
  * lines, `NAME=value`, `sudo`, a path to the program, `$NAME` and lines continued with a backslash.
  */
 
+import { LimitError } from '../../shell/limits';
+import { parseScript } from '../../shell/parse';
+import { createText, type Node, type Word } from '../../shell/syntax';
 import { removePrompt } from '../../text/commandLine';
 import { type CtlProblem, type CtlVariables, isCtlProblem, problem } from './types';
 
@@ -36,35 +39,33 @@ export function parseShellLine(text: string, before: CtlVariables): ShellLine | 
   });
   const source = removePrompt(text).trim();
   if (source === '') return toLine([], []);
-  for (let start = 0; start < source.length; ) {
-    const statement = readStatement(source, start, exported);
-    if (isCtlProblem(statement)) return statement;
-    const { words, separator, end } = statement;
-    start = end;
-    const [keyword] = words;
-    const isBuiltin = keyword === 'export' || keyword === 'unset';
-    const commandStart = isBuiltin ? words.length : findCommandStart(words);
-    const setsVariablesOnly = isBuiltin || words.every((word) => ASSIGNMENT_PATTERN.test(word));
-    for (const word of words.slice(0, commandStart)) {
-      if (keyword === 'unset') for (const scope of [exported, assigned]) scope.delete(word);
-      const [, name, value = ''] = ASSIGNMENT_PATTERN.exec(word) ?? [];
-      if (name === undefined) continue;
-      if (value.length > MAX_VARIABLE_CHARS)
-        return problem(
-          `the value of ${name} is too long`,
-          `write at most ${MAX_VARIABLE_CHARS} characters`,
-        );
-      assigned.set(name, value);
-      if (setsVariablesOnly) exported.set(name, value);
+  const lines = source.replace(CONTINUATION_PATTERN, '$1').split('\n');
+  for (const [i, line] of lines.entries()) {
+    const commands = parseCommands(line);
+    if (isCtlProblem(commands)) return commands;
+    for (const command of commands) {
+      const words = command.map((word) => expandWord(word, exported, line));
+      const [keyword] = words;
+      const isBuiltin = keyword === 'export' || keyword === 'unset';
+      const commandStart = isBuiltin ? words.length : findCommandStart(words);
+      const setsVariablesOnly = isBuiltin || words.every((word) => ASSIGNMENT_PATTERN.test(word));
+      for (const word of words.slice(0, commandStart)) {
+        if (keyword === 'unset') for (const scope of [exported, assigned]) scope.delete(word);
+        const [, name, value = ''] = ASSIGNMENT_PATTERN.exec(word) ?? [];
+        if (name === undefined) continue;
+        if (value.length > MAX_VARIABLE_CHARS)
+          return problem(
+            `the value of ${name} is too long`,
+            `write at most ${MAX_VARIABLE_CHARS} characters`,
+          );
+        assigned.set(name, value);
+        if (setsVariablesOnly) exported.set(name, value);
+      }
+      if (setsVariablesOnly) continue;
+      if (command !== commands.at(-1)) return rejectShellSyntax(line);
+      const argumentStart = commandStart + Number(PROGRAM_PATTERN.test(words[commandStart] ?? ''));
+      return toLine(words.slice(argumentStart), lines.slice(i + 1), words[commandStart]);
     }
-    if (setsVariablesOnly) continue;
-    if (separator !== '\n') return rejectShellSyntax(separator.charAt(0));
-    const argumentStart = commandStart + Number(PROGRAM_PATTERN.test(words[commandStart] ?? ''));
-    return toLine(
-      words.slice(argumentStart),
-      end < source.length ? source.slice(end).split('\n') : [],
-      words[commandStart],
-    );
   }
   return toLine(null, []);
 }
@@ -89,65 +90,58 @@ function findCommandStart(words: readonly string[]): number {
  * A backslash at the end of a line. A folded YAML scalar or a web page turns the line break after
  * it into a space, which is recognized by what a continued line usually begins with.
  */
-const CONTINUATION_PATTERN = /\\[ \t]*\r?\n|(?<=\s)\\ +(?=--|\/|snapshot\s|etcd[cu]tl\s)/y;
-const VARIABLE_PATTERN = /\$(?:(\w+)|\{(\w+)\})/y;
+const CONTINUATION_PATTERN =
+  /('[^'\n]*'|"(?:\\.|[^"\\\n])*"|\\\S)|\\[ \t]*\r?\n|(?<=\s)\\ +(?=--|\/|snapshot\s|etcd[cu]tl\s)/g;
+const QUOTED_PATTERN = /\\.|'[^']*'|"(?:\\.|[^"\\])*"/g;
+/** Unlike in a shell, parentheses, a lone `$` and `#fff` as a key or value need no quotes. */
+const LITERAL_PATTERN = new RegExp(
+  String.raw`${QUOTED_PATTERN.source}|\$\(|\s|([()]|\$(?!\w|\{\w+\})|#(?=\S)(?<=\b(?:put(?:\s+\S+)?|get|del|watch)\s+#))`,
+  'g',
+);
 
-function matchAt(pattern: RegExp, text: string, index: number): RegExpExecArray | null {
-  pattern.lastIndex = index;
-  return pattern.exec(text);
+function escapeLiteral(text: string, literal: string | undefined): string {
+  if (literal !== undefined) return `\\${literal}`;
+  if (!text.startsWith('"')) return text.replace(/^\s/, ' ');
+  return text.replace(/(\\.)|`|\$(?!\w|\{\w+\})/g, (char, escaped) => escaped ?? `\\${char}`);
 }
 
-/**
- * Splits the text from `start` up to a line break, `;` or `&&` into words: whitespace separates,
- * quotes group, and a backslash escapes the next character. A variable that is not set stays as it
- * is written, so that a value may contain `$`.
- */
-function readStatement(text: string, start: number, variables: ReadonlyMap<string, string>) {
-  const words: string[] = [];
-  let word: string | null = null;
-  let quote: string | null = null;
-  let i = start;
-  for (; i < text.length && text[i] !== '\n'; i += 1) {
-    const char = text.charAt(i);
-    const continuation = char === '\\' && quote === null && matchAt(CONTINUATION_PATTERN, text, i);
-    const reference = char === '$' && quote !== "'" ? matchAt(VARIABLE_PATTERN, text, i) : null;
-    const value = variables.get(reference?.[1] ?? reference?.[2] ?? '');
-    if (continuation) i += continuation[0].length - 1;
-    else if (reference !== null && value !== undefined) {
-      word = (word ?? '') + value;
-      i += reference[0].length - 1;
-    } else if (char === '\\' && quote !== "'" && i + 1 < text.length) {
-      i += 1;
-      word = (word ?? '') + text.charAt(i);
-    } else if (quote !== null) {
-      if (char === quote) quote = null;
-      else word = (word ?? '') + char;
-    } else if (char === '"' || char === "'") {
-      quote = char;
-      word ??= '';
-    } else if (char === ';' || text.startsWith('&&', i)) break;
-    else if (/[<>|&`]/.test(char) || text.startsWith('$(', i)) return rejectShellSyntax(char);
-    else if (char === '#' && word === null && startsComment(words, text.charAt(i + 1)))
-      while (i + 1 < text.length && text[i + 1] !== '\n') i += 1;
-    else if (/\s/.test(char)) {
-      if (word !== null) words.push(word);
-      word = null;
-    } else word = (word ?? '') + char;
+/** Returns the words of each command on a line, with its assignments first. */
+function parseCommands(line: string): Word[][] | CtlProblem {
+  try {
+    const script = parseScript(line.replace(LITERAL_PATTERN, escapeLiteral), 'bash');
+    const quote = script.problem?.expected ?? '';
+    if (/["']/.test(quote)) return problem('a quote is not closed', `add a closing ${quote}`);
+    const commands = listCommands(script.node);
+    return commands.every((words) => words !== null) ? commands : rejectShellSyntax(line);
+  } catch (error) {
+    if (!(error instanceof LimitError)) throw error;
+    return problem(`Orrery does not allow ${error.message}`, 'write a shorter line');
   }
-  if (quote !== null) return problem('a quote is not closed', `add a closing ${quote}`);
-  if (word !== null) words.push(word);
-  const separator = text[i] === '&' ? '&&' : (text[i] ?? '\n');
-  return { words, separator, end: i + separator.length };
 }
 
-/** Unlike in a shell, `#fff` is a word where a command still needs its key or value. */
-function startsComment(words: readonly string[], next: string): boolean {
-  const needsWord = /^(?:put|get|del|watch)$/.test(words.at(-1) ?? '') || words.at(-2) === 'put';
-  return !needsWord || next.trim() === '';
+/** Null stands for anything but a plain command. */
+function listCommands(node: Node): (Word[] | null)[] {
+  if (node.kind === 'list' || (node.kind === 'andOr' && !node.operators.includes('||')))
+    return node.items.flatMap(listCommands);
+  if (node.kind !== 'simple' || node.redirects.length > 0) return [null];
+  const assignments = node.assignments.map(({ name, value }) => [createText(`${name}=`), ...value]);
+  const words = [...assignments, ...node.words];
+  return [words.flat().every(({ kind }) => kind === 'text' || kind === 'parameter') ? words : null];
+}
+
+/** A variable that is not set stays as `line` has it, so that a value may contain `$`. */
+function expandWord(word: Word, variables: ReadonlyMap<string, string>, line: string): string {
+  const texts = word.map((part) => {
+    if (part.kind !== 'parameter') return 'text' in part ? part.text : '';
+    const braced = `\${${part.name}}`;
+    return variables.get(part.name) ?? (line.includes(braced) ? braced : `$${part.name}`);
+  });
+  return texts.join('');
 }
 
 /** Taken as an argument, `>/dev/null` would be the end of a range to delete. */
-function rejectShellSyntax(char: string): CtlProblem {
+function rejectShellSyntax(line: string): CtlProblem {
+  const [char = line] = /[<>|&;`]|\$(?=\()/.exec(line.replace(QUOTED_PATTERN, '')) ?? [];
   return problem(
     `${char} is shell syntax, and this console has no shell`,
     'write one command, without pipes and redirections; quote a value that contains this character',

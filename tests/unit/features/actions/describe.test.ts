@@ -20,7 +20,7 @@ const ACTIONS: readonly Action[] = [
   { do: 'cut', from: 'e1', to: 'e2', oneWay: true },
   { do: 'isolate', target: 'e2' },
   { do: 'link', from: 'e1', to: 'e2', oneWay: false },
-  { do: 'mend', from: 'e1', to: null, oneWay: false },
+  { do: 'reconnect', from: 'e1', to: null, oneWay: false },
   { do: 'network' },
   { do: 'flap', target: 'e3', every: 1 },
   { do: 'fire', target: 'e2', event: 'TIMER_FIRED' },

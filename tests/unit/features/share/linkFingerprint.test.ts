@@ -27,7 +27,7 @@ class SlowPlayer extends InProcessPlayer {
 
 test.each([
   [{}, null],
-  [{ fingerprint: '00000000' }, { kind: 'mismatch', at: 3_000_000 }],
+  [{ fingerprint: 't00000000' }, { kind: 'mismatch', at: 3_000_000 }],
 ])(
   "a link's fingerprint is checked at its own moment, however late that is computed: %j",
   async (forged, notice) => {

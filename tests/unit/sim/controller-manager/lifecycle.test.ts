@@ -97,7 +97,7 @@ describe('an unreachable node', () => {
     const cluster = createCluster(2);
     isolate(cluster, 'b');
     cluster.runFor(60);
-    cluster.runAction({ do: 'mend', from: 'node-b', to: null, oneWay: false });
+    cluster.runAction({ do: 'reconnect', from: 'node-b', to: null, oneWay: false });
     cluster.runFor(70);
     expect(getTaintEffects(cluster)).toEqual([]);
     expect(findEventsWithNote(cluster, 'evictionCancelled')).toHaveLength(1);
@@ -134,7 +134,7 @@ describe('many unreachable nodes', () => {
     expect(getReadyPodNodes(cluster)).toEqual(['node-d', 'node-e']);
     expect(getTaintEffects(cluster)).toEqual(['NoSchedule', 'NoSchedule', 'NoSchedule']);
     expect(pods(cluster).map(isPodActive)).toEqual(Array(5).fill(true));
-    cluster.runAction({ do: 'mend', from: 'node-c', to: null, oneWay: false });
+    cluster.runAction({ do: 'reconnect', from: 'node-c', to: null, oneWay: false });
     cluster.runFor(100);
     expect(findEventsWithNote(cluster, 'evicted')).toHaveLength(2);
   });

@@ -186,7 +186,7 @@ test('a # in a key or a value starts no comment', () => {
 test.each([
   ['etcdctl –endpoints=e1:2379 snapshot save b', '–endpoints has a typographic dash'],
   ['snapshot restore b —data-dir d', '—data-dir has a typographic dash'],
-  ['put a “b c”', '“ is a curly quotation mark'],
+  ['lease grant “60”', '“ is a curly quotation mark'],
   ['--endpoints=‘e1:2379’ get a', '‘ is a curly quotation mark'],
 ])('the error for %j names the character', (command, cause) => {
   expect(validateCtlCommand(command, ['e1'])?.message).toContain(cause);

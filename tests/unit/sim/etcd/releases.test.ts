@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { readDocument } from '../../../../src/scenario/read';
-import { parseCtl, validateCtlCommand } from '../../../../src/sim/etcd/ctl/parseCtl';
+import { parseCtl } from '../../../../src/sim/etcd/ctl/parseCtl';
 import { getEtcdRelease } from '../../../../src/sim/etcd/members';
 import { findUnmodeledSettings } from '../../../../src/sim/unmodeled';
 import { runEtcdScenario } from '../../../support/etcdScenario';
@@ -134,9 +134,9 @@ test.each([
   ]);
 });
 
-test('an extra argument is an error unless a named release ignores it', () => {
-  expect(validateCtlCommand('put a b c', [])?.message).toBe('put would ignore the argument c');
-  expect(run('3.6', ['put a b c', 'get a']).texts).toEqual(['OK', 'a\nb']);
+test('an extra argument is ignored', () => {
+  for (const version of [undefined, '3.6'])
+    expect(run(version, ['put a b c', 'get a']).texts).toEqual(['OK', 'a\nb']);
 });
 
 describe('without a named release', () => {

@@ -64,7 +64,7 @@ describe('the link table', () => {
     ]);
     const current = createLinks({ 'e2>e1': { cut: true } });
     expect(applyEdits({ 'e2>e1': { cut: false } }, current)).toEqual([
-      { do: 'mend', from: 'e2', to: 'e1', oneWay: true },
+      { do: 'reconnect', from: 'e2', to: 'e1', oneWay: true },
     ]);
   });
 
