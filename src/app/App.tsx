@@ -80,6 +80,10 @@ const FindDialog = lazyComponent(() => import('../features/search/FindDialog'), 
 });
 const PresentationMode = lazyComponent(() => import('./shell/PresentationMode'));
 
+const SKELETON = <div className="skeleton" />;
+/** The entry point shows the skeleton if the link opens a run. */
+const startsWithSkeleton = document.querySelector('.skeleton') !== null;
+
 export function App({ orrery }: { orrery: Orrery }) {
   const { store, address } = orrery;
   const reload = useCallback(() => void reloadAtCurrentMoment(store, address), [store, address]);
@@ -126,7 +130,8 @@ function Page() {
       {page === 'review' && <ReviewPage />}
       {page === 'self-test' && <SelfTestPage />}
       {['labs', 'lab', 'exam', 'assignment'].includes(page) && <LabPages />}
-      {isExplore && <RunPage />}
+      {page === 'opening' && startsWithSkeleton && SKELETON}
+      {isExplore && <RunPage fallback={SKELETON} />}
       {isInClassroom && <Classroom />}
       <Dialogs onCommand={handleCommand} />
       {/* A lesson announces its own narration. */}
@@ -143,9 +148,9 @@ function SkipLinks({ isExplore }: { isExplore: boolean }) {
   const translate = useTranslate();
   return (
     <>
-      {isExplore && <SkipLink to="narration" text={translate('skip.narration')} />}
       <SkipLink to="stage" text={translate('skip.stage')} />
       {isExplore && <SkipLink to="timeline" text={translate('skip.timeline')} />}
+      {isExplore && <SkipLink to="dock" text={translate('skip.dock')} />}
     </>
   );
 }

@@ -1,6 +1,7 @@
 import '../styles/tokens.css';
 import '../styles/base.css';
 import '../styles/controls.css';
+import './shell/skeleton.css';
 import { bundledScenarios, fetchHeadStart } from '../features/home/bundledScenarios';
 import { prestartWorker } from '../player/workerPlayer';
 import { findFigure } from '../scenario/figures';
@@ -49,6 +50,8 @@ async function prefetchScenario(id: string): Promise<void> {
     prefetch(FIGURE_LOADERS[figure.name]());
     return;
   }
+  const skeleton = Object.assign(document.createElement('div'), { className: 'skeleton' });
+  document.getElementById('root')?.append(skeleton);
   prefetch(import('../features/workspace/RunPage'));
   prefetchPanels(scenario.panels);
 }

@@ -26,6 +26,13 @@ export function formatKeyCap(press: string): string {
   return [...modifiers, KEY_LABELS[key] ?? key.toUpperCase()].join(' ');
 }
 
+/** Beside a terminal, which takes plain letters, a letter's shortcut is typed with Alt. */
+export function adaptKeyCap(cap: string, page: string): string {
+  return ['stage', 'lab', 'exam', 'assignment'].includes(page)
+    ? cap.replace(/^(Shift )?[A-Z]$/, 'Alt $&')
+    : cap;
+}
+
 /** Whether the single-key shortcuts switch turns this key off. */
 export function isCharacterKey(cap: string): boolean {
   return /^(Shift )?.$/.test(cap) && !/[←→↑↓]$/.test(cap);

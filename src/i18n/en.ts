@@ -24,7 +24,7 @@ export const en = {
   'theme.light': 'Theme: light. Switch to dark.',
   'theme.dark': 'Theme: dark. Switch to projector.',
   'theme.projector': 'Theme: projector. Switch to light.',
-  'skip.narration': 'Skip to narration',
+  'skip.dock': 'Skip to dock',
   'skip.stage': 'Skip to picture',
   'skip.timeline': 'Skip to timeline',
 

@@ -23,7 +23,7 @@ export const ko: AppTexts = {
   'theme.light': '테마: 밝게. 어둡게 바꾸기',
   'theme.dark': '테마: 어둡게. 프로젝터로 바꾸기',
   'theme.projector': '테마: 프로젝터. 밝게 바꾸기',
-  'skip.narration': '해설로 건너뛰기',
+  'skip.dock': '도구 창으로 건너뛰기',
   'skip.stage': '그림으로 건너뛰기',
   'skip.timeline': '타임라인으로 건너뛰기',
 

@@ -16,9 +16,9 @@ export function hasConsole({ run }: State): boolean {
   return run?.input.scenario.cluster.lab === null;
 }
 
-/** A consistency lab opens on its measurements, and any other run on the terminal. */
-export function getDockTab({ view, run }: State): DockTab {
-  return view.dock ?? (run?.input.scenario.cluster.lab ? 'inspect' : 'terminal');
+/** Until a tab is chosen, Inspect shows the selection or a consistency lab's measurements. */
+export function getDockTab({ view, run, selection }: State): DockTab {
+  return view.dock ?? (selection || run?.input.scenario.cluster.lab ? 'inspect' : 'terminal');
 }
 
 export function getActionObstacle(state: State): ActionObstacle {

@@ -112,7 +112,6 @@ const STYLE_RULES: readonly Rule[] = [
     allowedIn: [
       'src/features/classroom/speaker.css',
       'src/features/console/dock.css',
-      'src/features/explore/topBar.css',
       'src/features/search/search.css',
     ],
   },

@@ -1,7 +1,7 @@
 import './keysDialog.css';
 import { Modal } from '../../components/Modal';
 import { useLicenses } from '../../features/licenses/useLicenses';
-import { groupKeyRows, isCharacterKey, type KeyGroup } from '../../hooks/keyCaps';
+import { adaptKeyCap, groupKeyRows, isCharacterKey, type KeyGroup } from '../../hooks/keyCaps';
 import {
   GLOBAL_KEY_ROWS,
   type KeyDescriptionId,
@@ -67,10 +67,12 @@ export default function KeysDialog() {
 
 function ShortcutRow({ row }: { row: Pick<KeyRow, 'descriptionId' | 'shortcutKeys'> }) {
   const { lang, letterKeys } = useOrreryState(({ view }) => view);
+  const page = useOrreryState(({ place }) => place.page);
+  const caps = row.shortcutKeys.map((cap) => adaptKeyCap(cap, page));
   return (
     <div>
       <dt>
-        {row.shortcutKeys.map((cap) =>
+        {caps.map((cap) =>
           letterKeys || !isCharacterKey(cap) ? (
             <kbd key={cap}>{cap}</kbd>
           ) : (
@@ -125,7 +127,7 @@ const en: KeysTexts = {
   keys: {
     title: 'Keyboard',
     close: 'Close',
-    hint: 'Letter shortcuts are off while you type in a field.',
+    hint: 'In a run, letters go to the terminal. Esc leaves its prompt.',
     playPause: 'Play, pause',
     step: 'Previous, next event',
     raw: 'Previous, next event of any kind',
@@ -136,7 +138,7 @@ const en: KeysTexts = {
     table: 'Picture as a table',
     motion: 'Reduce motion',
     compress: 'Pass idle time quickly',
-    panel: 'Go to the panel; at a question, answer',
+    panel: 'Go to the picture; at a question, answer',
     cause: 'To the cause, to the effect',
     why: 'Explain why',
     undo: 'Undo, redo',
@@ -145,8 +147,8 @@ const en: KeysTexts = {
     marks: 'Bookmarks and breakpoints',
     cut: 'Cut the network',
     propose: 'Write to etcd',
-    console: 'Console: kubectl and etcdctl',
-    maximize: 'First panel alone',
+    console: 'Terminal: kubectl and etcdctl',
+    maximize: 'Picture only',
     palette: 'Search actions, entities and scenarios',
     share: 'Share this moment',
     present: 'Present in full screen, and back',
@@ -183,7 +185,7 @@ const ko: KeysTexts = {
   keys: {
     title: '단축키',
     close: '닫기',
-    hint: '입력란에 쓰는 동안에는 글자 키가 꺼져요.',
+    hint: '실행 화면에서 글자는 터미널에 입력돼요. Esc를 누르면 입력란에서 나와요.',
     playPause: '재생, 일시 정지',
     step: '이전, 다음 이벤트',
     raw: '모든 종류의 이전, 다음 이벤트',
@@ -194,7 +196,7 @@ const ko: KeysTexts = {
     table: '그림을 표로',
     motion: '움직임 줄이기',
     compress: '빈 시간 빠르게 넘기기',
-    panel: '패널로 이동, 질문에서는 답하기',
+    panel: '그림으로 이동, 질문에서는 답하기',
     cause: '원인으로, 결과로',
     why: '이유를 한 문장으로',
     undo: '실행 취소, 다시 실행',
@@ -203,8 +205,8 @@ const ko: KeysTexts = {
     marks: '책갈피와 중단점',
     cut: '네트워크 끊기',
     propose: 'etcd에 쓰기',
-    console: '콘솔: kubectl과 etcdctl',
-    maximize: '첫 패널만 크게',
+    console: '터미널: kubectl과 etcdctl',
+    maximize: '그림만 보기',
     palette: '모든 동작, 개체, 시나리오',
     share: '이 순간 공유',
     present: '전체 화면으로 발표, 끝내기',

@@ -19,7 +19,9 @@ interface KeyboardLock {
 }
 
 const findBlackoutCommand: CommandFinder<'black'> = (keystroke, characters) =>
-  !keystroke.shiftKey && findLessonCommand(keystroke, characters) === 'black' ? 'black' : null;
+  !keystroke.shiftKey && !keystroke.altKey && findLessonCommand(keystroke, characters) === 'black'
+    ? 'black'
+    : null;
 
 /**
  * Keeps the page in full screen while mounted. Buttons are shown only on pointer movement or focus.
@@ -66,7 +68,7 @@ export default function PresentationMode() {
   }, [store]);
   useIdleAttribute();
 
-  // A clicker's blank-screen button sends B, which would otherwise set a bookmark in Explore.
+  // A clicker's blank-screen button sends B, which would otherwise go to the terminal.
   const isExploring = useOrreryState(({ place, view }) => place.page === 'stage' && !view.isBlack);
   const blackOut = useCallback(() => {
     session.pause();

@@ -52,7 +52,8 @@ function ActionMenu({ menu }: { readonly menu: ClusterMenuName }) {
   function onDone(): void {
     // The keyboard returns to the menu's button. After a click, Space must play instead.
     document.querySelector('.menu:has(:focus-visible)')?.querySelector('summary')?.focus();
-    setOpen(false);
+    // The terminal shows the action's result.
+    changeView(store, { actionMenu: null, proposing: false, dock: 'terminal' });
   }
   return (
     <Menu label={label} title={label} isOpen={isOpen} onOpen={setOpen}>

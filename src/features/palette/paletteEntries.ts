@@ -1,6 +1,6 @@
 /** Builds and filters the command palette's entries. */
 
-import { getCommandKeyCaps } from '../../hooks/keyCaps';
+import { adaptKeyCap, getCommandKeyCaps } from '../../hooks/keyCaps';
 import type { Command } from '../../hooks/keymap';
 import type { Lang, LocalizedText } from '../../i18n/text';
 import { chooseVariant, formatRunTime, renderNarration, toPlainText } from '../../player/narration';
@@ -248,7 +248,7 @@ const COMMAND_TITLES: Readonly<Record<Command, LocalizedText>> = {
   split: { en: 'Two branches side by side', ko: '두 분기 나란히 보기' },
   cutMode: { en: 'Cut the network', ko: '네트워크 끊기' },
   propose: { en: 'Write to etcd', ko: 'etcd에 쓰기' },
-  console: { en: 'Console: kubectl and etcdctl', ko: '콘솔: kubectl과 etcdctl' },
+  console: { en: 'Terminal: kubectl and etcdctl', ko: '터미널: kubectl과 etcdctl' },
   palette: { en: 'Find', ko: '찾기' },
   share: { en: 'Share this moment', ko: '이 순간 공유' },
   present: { en: 'Present in full screen, or stop', ko: '전체 화면으로 발표, 끝내기' },
@@ -297,7 +297,7 @@ function getCommandEntries(state: State): PaletteEntry[] {
       id: `command/${command}`,
       group: 'commands',
       title: COMMAND_TITLES[command],
-      shortcutKeys: getCommandKeyCaps(command),
+      shortcutKeys: getCommandKeyCaps(command).map((cap) => adaptKeyCap(cap, state.place.page)),
       run: (ctx) => ctx.runCommand(command),
     }));
 }

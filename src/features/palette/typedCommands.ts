@@ -58,8 +58,8 @@ function createConsoleEntry(line: string, state: State): PaletteEntry {
     id: 'typed/console',
     group: 'typed',
     title: hasUsableConsole
-      ? { en: 'Put into the console', ko: '콘솔에 입력' }
-      : { en: "Put into the playground's console", ko: '플레이그라운드 콘솔에 입력' },
+      ? { en: 'Put into the terminal', ko: '터미널에 입력' }
+      : { en: "Put into the playground's terminal", ko: '플레이그라운드 터미널에 입력' },
     detail: inBothLanguages(line),
     run({ store, navigate }) {
       // Wait for the playground, or the previous run's console would take the line.

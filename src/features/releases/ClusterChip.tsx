@@ -6,10 +6,11 @@ import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { getRunCluster } from '../../scenario/runCluster';
 import { getCurrentBranch } from '../../store/branches';
-import { listRunReleases } from './runReleases';
+import { listRunReleases, readClusterSettings } from './runReleases';
 import { releaseTexts } from './texts';
 
 const LabSettings = lazyComponent(() => import('../../views/consistency/LabSettings'));
+const ClusterSettingsForm = lazyComponent(() => import('./ClusterSettingsForm'));
 const ReleaseDialog = lazyComponent(() => import('./ReleaseDialog'));
 
 export function ClusterChip() {
@@ -17,16 +18,25 @@ export function ClusterChip() {
   const [isComparing, setComparing] = useState(false);
   const scenario = useOrreryState(({ run }) => run?.input.scenario);
   const actions = useOrreryState(({ branches }) => getCurrentBranch(branches).actions);
+  const isLive = useOrreryState(({ run }) => run?.input.now !== undefined);
   if (scenario === undefined) return null;
-  const releases = listRunReleases(getRunCluster(scenario, actions));
+  const cluster = getRunCluster(scenario, actions);
+  const releases = listRunReleases(cluster);
   const [release] = releases;
   const label = release
     ? `${release.program === 'etcd' ? 'etcd ' : 'v'}${release.version.split('.', 2).join('.')}`
     : texts.stores(scenario.cluster.lab?.lanes.length ?? 0);
   return (
     <>
-      <Dropdown className="menu-chip" label={label} title={texts.cluster}>
+      {/* The key closes the menu when the cluster has changed. */}
+      <Dropdown
+        key={JSON.stringify(readClusterSettings(cluster))}
+        className="menu-chip"
+        label={label}
+        title={texts.cluster}
+      >
         {!release && <LabSettings />}
+        {release && !isLive && <ClusterSettingsForm cluster={cluster} />}
         {release && (
           <div className="menu-list">
             <MenuButton aria-haspopup="dialog" onClick={() => setComparing(true)}>

@@ -15,3 +15,20 @@ export function listRunReleases({ kube, etcd, lab }: ClusterSpec): RunRelease[] 
   if (kube === null) return [store];
   return [{ program: 'kubernetes', version: formatReleaseVersion(kube.release).slice(1) }, store];
 }
+
+export interface ClusterSettings {
+  /** The release of Kubernetes, or of etcd in a cluster without nodes. */
+  readonly release: string;
+  readonly nodes: number;
+  readonly members: number;
+  readonly hasCloud: boolean;
+}
+
+export function readClusterSettings(cluster: ClusterSpec): ClusterSettings {
+  return {
+    release: listRunReleases(cluster)[0]?.version ?? '',
+    nodes: cluster.kube?.kubelets.length ?? 0,
+    members: cluster.etcd.members.length,
+    hasCloud: cluster.kube?.cloud !== undefined,
+  };
+}

@@ -1,8 +1,14 @@
-/** English and Korean texts of the release dialog. */
+/** English and Korean texts of the cluster chip and the release dialog. */
 
 const en = {
   cluster: 'Cluster settings',
   stores: (count: number) => (count === 1 ? '1 store' : `${count} stores`),
+  nodes: 'Worker nodes',
+  members: 'etcd members',
+  cloud: 'Cloud provider',
+  apply: 'Apply',
+  startsOver: 'This starts a new run. The browser’s Back button returns to this one.',
+  rejected: 'This scenario cannot run on that cluster:',
   compare: 'Compare releases…',
   title: 'Releases',
   programs: { kubernetes: 'Kubernetes', etcd: 'etcd' },
@@ -31,6 +37,12 @@ const en = {
 const ko: typeof en = {
   cluster: '클러스터 설정',
   stores: (count) => `저장소 ${count}개`,
+  nodes: '워커 노드',
+  members: 'etcd 멤버',
+  cloud: '클라우드 공급자',
+  apply: '적용',
+  startsOver: '새 실행을 시작해요. 브라우저의 뒤로 가기를 누르면 지금 실행으로 돌아와요.',
+  rejected: '이 설정으로는 시나리오를 실행할 수 없어요:',
   compare: '버전 비교…',
   title: '버전',
   programs: { kubernetes: '쿠버네티스', etcd: 'etcd' },

@@ -50,8 +50,6 @@ export function FoundRun({ match, children }: Props) {
     changeView(store, { findOpen: false, ledFrom: { ...view.ledFrom, ...returnLink } });
     // Add a history entry, so that Back returns here.
     if (window.location.hash !== hash) window.history.pushState(null, '', hash);
-    // On a phone, the button that opens this dialog is at the bottom of the page.
-    window.scrollTo(0, 0);
     await address.open(hash, {});
   }
 

@@ -58,6 +58,8 @@ export function Dock({ task, isSheet, isReady, frameWidth }: DockProps) {
   const maxWidth = frameWidth - STAGE_WIDTHS.min;
   const wantedWidth = draggedWidth ?? Math.min(WIDTHS[kind], frameWidth - STAGE_WIDTHS[kind]);
   const width = Math.max(WIDTHS.min, Math.min(wantedWidth, maxWidth));
+  // A step selects its component, which must not take the user from the terminal to Inspect.
+  const keepTerminal = () => store.getState().view.dock ?? changeView(store, { dock: 'terminal' });
   const getPanelProps = (name: DockTab) => ({
     id: `${id}-${name}`,
     role: 'tabpanel',
@@ -80,6 +82,8 @@ export function Dock({ task, isSheet, isReady, frameWidth }: DockProps) {
         className={`workspace-dock ${isFull ? 'full' : ''}`}
         aria-label={texts.dock}
         hidden={isHidden}
+        id="dock"
+        tabIndex={-1}
         data-tab={tab}
         data-sheet={isSheet ? (isFull ? 'full' : 'low') : undefined}
         style={isSheet || isFull ? undefined : { width }}
@@ -90,7 +94,12 @@ export function Dock({ task, isSheet, isReady, frameWidth }: DockProps) {
           <MaximizeButton isFull={isFull} onChange={setFull} />
         </div>
         {/* The terminal stays mounted, so that it keeps a half-typed line. */}
-        <div ref={terminal} {...getPanelProps('terminal')}>
+        <div
+          ref={terminal}
+          onPointerDownCapture={keepTerminal}
+          onKeyDownCapture={keepTerminal}
+          {...getPanelProps('terminal')}
+        >
           {isReady && <Terminal />}
         </div>
         <div {...getPanelProps('activity')}>{isReady && tab === 'activity' && <Activity />}</div>

@@ -3,7 +3,7 @@
  * computed.
  */
 
-import './runNotices.css';
+import { useState } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatRunTime } from '../../player/narration';
 import type { RunFailure } from '../../player/types';
@@ -12,7 +12,8 @@ import { runNoticeTexts } from './runNoticeTexts';
 /** A limit ended the run. The part that was computed can still be explored. */
 function TooLargeNotice({ failure }: { failure: RunFailure }) {
   const labels = runNoticeTexts[useOrreryState(({ view }) => view.lang)];
-  if (failure.excess === null) return null;
+  const [isDismissed, setDismissed] = useState(false);
+  if (failure.excess === null || isDismissed) return null;
   const { setting } = failure.excess;
   return (
     <section className="notice" role="status" data-excess={setting?.path ?? ''}>
@@ -23,7 +24,10 @@ function TooLargeNotice({ failure }: { failure: RunFailure }) {
           <>
             {labels.remedy} <code>{setting.path}</code>
           </>
-        )}
+        )}{' '}
+        <button type="button" className="link" onClick={() => setDismissed(true)}>
+          {labels.dismiss}
+        </button>
       </p>
     </section>
   );
@@ -50,7 +54,7 @@ function ComputingNotice({ until }: { until: number }) {
   const computedUntil = useOrreryState(({ run }) => run?.computedUntil ?? 0);
   const text = labels.computing(formatRunTime(until));
   return (
-    <div className="run-progress" role="status">
+    <div className="notice run-progress" role="status">
       <span>{text}</span>
       <progress value={Math.min(1, computedUntil / until)} aria-label={text} />
       <button type="button" className="link" onClick={() => session.cancelSeek()}>

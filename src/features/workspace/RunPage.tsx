@@ -52,16 +52,12 @@ export default function RunPage() {
       <Workspace
         task={
           <>
+            {isCustom && <ScenarioWarnings />}
             {isChallenge && <Challenge />}
             <Narration />
           </>
         }
-        notices={
-          <>
-            <Notice />
-            {isCustom && <ScenarioWarnings />}
-          </>
-        }
+        notices={<Notice />}
       />
     </div>
   );

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { describeChange } from '../../../../src/app/shell/Announcer';
-import { parseSeed } from '../../../../src/features/explore/TopBar';
-import { choosePageLayout } from '../../../../src/hooks/pageLayout';
+import { parseSeed } from '../../../../src/features/workspace/parseSeed';
+import { chooseVariant } from '../../../../src/hooks/pageLayout';
 import { getTranslator } from '../../../../src/hooks/useTexts';
 import { en as pageEn } from '../../../../src/i18n/en';
 import { ko as pageKo } from '../../../../src/i18n/ko';
@@ -100,14 +100,11 @@ describe('the inspector', () => {
 
 describe('the layout', () => {
   it('depends on the width, and uses the projector layout when it fits', () => {
-    expect(choosePageLayout(1440, 'light')).toBe('wide');
-    expect(choosePageLayout(1024, 'dark')).toBe('medium');
-    expect(choosePageLayout(1024, 'projector')).toBe('projector');
-    expect(choosePageLayout(800, 'light')).toBe('narrow');
-    expect(choosePageLayout(390, 'projector')).toBe('article');
-    // An iframe in a course page.
-    expect(choosePageLayout(700, 'light', 400)).toBe('article');
-    expect(choosePageLayout(1440, 'light', 400)).toBe('wide');
+    expect(chooseVariant(1440, 'light')).toBe('study');
+    expect(chooseVariant(1024, 'dark')).toBe('study');
+    expect(chooseVariant(1024, 'projector')).toBe('projector');
+    expect(chooseVariant(800, 'light')).toBe('study');
+    expect(chooseVariant(390, 'projector')).toBe('article');
   });
 });
 

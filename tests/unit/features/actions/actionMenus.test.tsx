@@ -1,21 +1,30 @@
 import { describe, expect, test } from 'vitest';
-import ActionBar from '../../../../src/features/actions/ActionBar';
-import BranchBar from '../../../../src/features/actions/BranchBar';
+import ActionMenus from '../../../../src/features/actions/ActionMenus';
+import BranchChip from '../../../../src/features/actions/BranchChip';
+import EntityActions from '../../../../src/features/actions/EntityActions';
+import { useOrreryState } from '../../../../src/hooks/useOrrery';
+import { formatSelection } from '../../../../src/store/selection';
 import { findMember } from '../../../../src/store/selectors';
+import { select } from '../../../../src/store/store';
 import { type MountedApp, mountApp, WAIT_OPTIONS } from '../../../support/mountApp';
 
 // @vitest-environment happy-dom
 
-const BARS = (
+function SelectionActions() {
+  return <EntityActions id={useOrreryState(({ selection }) => formatSelection(selection) ?? '')} />;
+}
+
+const CONTROLS = (
   <>
-    <ActionBar />
-    <BranchBar />
+    <ActionMenus />
+    <BranchChip />
+    <SelectionActions />
   </>
 );
 
 /** e2 leads five healthy members from 1.2 s on. */
 async function openHealthyCluster(): Promise<MountedApp> {
-  const app = await mountApp(BARS, '#/s/first-election?lang=en&t=3s&f=etcd/e2');
+  const app = await mountApp(CONTROLS, '#/s/first-election?lang=en&t=3s&f=etcd/e2');
   expect(getMember(app, 'e2').role).toBe('leader');
   return app;
 }
@@ -30,8 +39,7 @@ function advanceBy(app: MountedApp, micros: number): Promise<void> {
 }
 
 async function chooseMember(app: MountedApp, name: string): Promise<void> {
-  (await app.find('[data-acting] summary')).click();
-  (await app.find('.menu-list button', name)).click();
+  select(app.store, { kind: 'entity', id: `etcd/${name}` });
   await app.settle();
 }
 
@@ -100,22 +108,23 @@ describe('acting on a member', () => {
     expect(['e1', 'e3', 'e4', 'e5'].map((name) => getMember(app, name).role)).toContain('leader');
   });
 
-  test('takes a snapshot, and explains why a second one is disabled', async () => {
+  test('takes a snapshot, and offers no second one until it has applied more', async () => {
     const app = await openHealthyCluster();
     await clickAction(app, 'snapshot');
     await advanceBy(app, 100_000);
     const { snapshot, applied } = getMember(app, 'e2');
     expect(snapshot?.index).toBe(applied);
-    const button = await app.find('[data-action="snapshot"]');
-    expect(button.getAttribute('aria-disabled')).toBe('true');
-    expect(button.title).toMatch(/applied nothing since/);
+    expect(app.container.querySelector('[data-action="snapshot"]')).toBeNull();
   });
 });
 
 test('the Members menu adds a learner, promotes it and removes it', async () => {
   // Any earlier, etcd refuses because its members have not been connected for long enough.
-  const app = await mountApp(BARS, '#/s/disaster?lang=en&t=25s&f=etcd/e2', 'disaster');
-  const openMenu = async () => (await app.find('summary', 'Members')).click();
+  const app = await mountApp(CONTROLS, '#/s/disaster?lang=en&t=25s&f=etcd/e2', 'disaster');
+  const openMenu = async () => {
+    (await app.find('summary', 'Change')).click();
+    (await app.find('[data-item="members"]')).click();
+  };
   async function clickMenuButton(name: string): Promise<void> {
     await openMenu();
     await clickAndWait(app, '.menu-sheet button', name);
@@ -140,11 +149,12 @@ test('a branch beyond the fourth replaces the oldest, with a notice', async () =
   for (const name of ['e1', 'e3', 'e4', 'e5']) {
     await chooseMember(app, name);
     await clickAction(app, 'stop');
+    (await app.find('summary[title="Branches"]')).click();
     if (name === 'e5') break;
-    await clickAndWait(app, '.branch-bar [data-branch="A"]');
+    await clickAndWait(app, '[data-branch="A"]');
     expect(app.store.getState().branches.current).toBe('A');
   }
   const letters = app.store.getState().branches.list.map(({ name }) => name);
   expect(letters.sort().join('')).toBe('ABCD');
-  expect((await app.find('.branch-note')).textContent).toContain('B stop e1, was deleted');
+  expect((await app.find('.menu [role="status"]')).textContent).toContain('B stop e1, was deleted');
 });

@@ -1,0 +1,42 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { writeClusterSettings } from '../../../../src/features/releases/clusterSettings';
+import {
+  type ClusterSettings,
+  readClusterSettings,
+} from '../../../../src/features/releases/runReleases';
+import { parseScenario } from '../../../../src/scenario/yaml';
+
+function parse(text: string) {
+  const parsed = parseScenario(text);
+  if ('problems' in parsed) throw new Error(parsed.problems[0]?.message);
+  return parsed;
+}
+
+function change(id: string, changes: Partial<ClusterSettings>) {
+  const { document, scenario } = parse(readFileSync(`public/scenarios/${id}.yaml`, 'utf8'));
+  const old = readClusterSettings(scenario.cluster);
+  return parse(JSON.stringify(writeClusterSettings(document, old, { ...old, ...changes })));
+}
+
+test.each([
+  ['playground', { release: '1.34.9', nodes: 1, members: 5, hasCloud: false }],
+  ['playground', { nodes: 100, members: 1 }],
+  ['replicas-heal', { nodes: 5, hasCloud: true }],
+  ['first-election', { members: 7 }],
+])('%s takes %o, and has no lesson then', (id, changes) => {
+  const { cluster, lesson } = change(id, changes).scenario;
+  expect(readClusterSettings(cluster)).toMatchObject(changes);
+  expect(lesson).toEqual([]);
+});
+
+test('new nodes go round the zones', () => {
+  expect(change('playground', { nodes: 5 }).document).toHaveProperty('cluster.nodes.4', {
+    name: 'node-e',
+    zone: 'zone-b',
+  });
+});
+
+test('a member that the timeline names cannot be removed', () => {
+  expect(() => change('minority-leader', { members: 3 })).toThrow(/e[45]/);
+});
