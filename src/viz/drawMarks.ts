@@ -14,7 +14,17 @@ export function drawMarks(
   svg: SVGSVGElement,
   { marks }: { readonly marks: readonly Mark[] },
 ): void {
-  getOrCreateLayer(select(svg), 'marks')
+  const layer = getOrCreateLayer(select(svg), 'marks');
+  const groups = [...(layer.node()?.children ?? [])] as SVGGElement[];
+  // Most frames have the marks of the last one, and need no join.
+  if (
+    groups.length === marks.length &&
+    groups.every((group, i) => drawnMarks.get(group)?.key === marks[i]?.key)
+  ) {
+    for (const [i, group] of groups.entries()) updateMark(group, marks[i] as Mark);
+    return;
+  }
+  layer
     .selectChildren<SVGGElement, Mark>('g')
     .data(marks, ({ key }) => key)
     .join((enter) =>
@@ -25,10 +35,15 @@ export function drawMarks(
       }),
     )
     .each(function draw(mark) {
-      const previous = drawnMarks.get(this);
-      if (!isEqual(previous, mark)) drawMark(this, mark, previous);
-      drawnMarks.set(this, mark);
+      updateMark(this, mark);
     });
+}
+
+function updateMark(group: SVGGElement, mark: Mark): void {
+  const previous = drawnMarks.get(group);
+  if (previous === mark) return;
+  if (!isEqual(previous, mark)) drawMark(group, mark, previous);
+  drawnMarks.set(group, mark);
 }
 
 function drawMark(group: SVGGElement, mark: Mark, previous: Mark | undefined): void {

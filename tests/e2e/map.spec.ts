@@ -2,20 +2,18 @@ import { expect, expectAccessible, open, test } from './support/test';
 
 const RUN = '#/s/replicas-heal?t=12s&mode=explore';
 
-test('a component opens in place by click, key and link, and Esc goes back', async ({ page }) => {
+test('a component takes the stage by click, key and link, and Esc goes back', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await open(page, RUN);
   const map = page.locator('[data-panel="cluster"]');
-  const breadcrumb = page.getByRole('navigation', { name: 'Place in the cluster' });
   await expect(page.locator('[data-panel="inspector"]')).toHaveCount(0);
   await expectAccessible(page);
 
   const scheduler = map.getByRole('button', { name: /^Open kube-scheduler/ });
   await scheduler.click({ position: { x: 20, y: 15 } });
   await expect(map.locator('.map-card [data-panel="scheduler"] .board')).toBeVisible();
-  await expect(breadcrumb).toContainText('kube-scheduler');
   await expect(page).toHaveURL(/p=scheduler/);
-  await expect(map.getByRole('button', { name: /^Open etcd/ })).toBeVisible();
+  await expect(map.getByRole('button', { name: /^Open etcd/ })).toHaveCount(0);
   await expectAccessible(page);
 
   await page.keyboard.press('Escape');
@@ -23,7 +21,7 @@ test('a component opens in place by click, key and link, and Esc goes back', asy
   await map.getByRole('button', { name: /^Open kube-apiserver/ }).press('Enter');
   await page.getByRole('button', { name: 'Watch cache' }).click();
   await expect(page.getByRole('row', { name: /^pods / })).toContainText('kubelet ×3');
-  await breadcrumb.getByRole('button', { name: 'Cluster' }).click();
+  await page.getByRole('button', { name: 'Close kube-apiserver' }).click();
 
   await map.getByRole('button', { name: 'Open node-b' }).click();
   await expect(page.getByRole('region', { name: 'node-b' })).toContainText('Pod IP');

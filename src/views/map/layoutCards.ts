@@ -2,7 +2,7 @@
 
 import { MAP_PART_NAMES } from '../../scenario/panel';
 import { type Area, area } from '../../viz/geometry';
-import { createComponentMark } from '../../viz/kit/component';
+import { createComponentMark, MIN_COMPACT_HEIGHT } from '../../viz/kit/component';
 import { createLabelMark } from '../../viz/kit/label';
 import { createNoteMark } from '../../viz/kit/note';
 import type { Mark } from '../../viz/marks';
@@ -106,7 +106,11 @@ export function layoutCard(
   );
   const content = area(left, bounds.y + headerHeight + 4, width, height - headerHeight - 8);
   const spare = instances.length > 0 ? null : header;
-  const marks = [card, ...instances, ...layoutInside(context, component, status, content, spare)];
+  const inside =
+    bounds.height >= MIN_COMPACT_HEIGHT
+      ? layoutInside(context, component, status, content, spare)
+      : spare && layoutStatus(status, `status ${component}`, { ...spare, height });
+  const marks = [card, ...instances, ...(inside ?? [])];
   // Every step passes through the API server, and a failure must stay in view.
   if (component === 'apiserver' || status.isFailure) return marks;
   return emphasize(context, (step) => step.place === place, marks);

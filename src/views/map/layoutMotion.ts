@@ -68,7 +68,7 @@ function layoutMessages(context: MapContext, layout: MapLayout, clock: MapClock)
   const isFree = (place: Area) =>
     ![...layout.stepMarks, ...tags].some((other) => areasOverlap(pad(other), place));
   for (const message of model.messages) {
-    const { id, entity, label, wire, kind, content, sentAt, dueAt, isInbound } = message;
+    const { entity, label, wire, kind, content, sentAt, dueAt, isInbound } = message;
     const layer = getLayer(wire);
     const inbound = wire.startsWith('kubelet/')
       ? layout.getNodeRoute(wire)
@@ -80,7 +80,8 @@ function layoutMessages(context: MapContext, layout: MapLayout, clock: MapClock)
     const position = getRoutePosition(route, 0.1 + 0.8 * progress);
     const text = typeof content === 'string' ? content : texts.write(content);
     const item: MessageItem = {
-      id,
+      // Keyed by place, so that a new message reuses the elements of an old one.
+      id: `tag ${tags.length}`,
       entity,
       label,
       layer,
@@ -94,7 +95,7 @@ function layoutMessages(context: MapContext, layout: MapLayout, clock: MapClock)
     if (isFree(area(position.x, position.y, 0, 0)))
       pointers.push(
         createMessageMark(
-          { id: `${id} pointer`, layer, kind, text: '', tone: item.tone },
+          { id: `pointer ${pointers.length}`, layer, kind, text: '', tone: item.tone },
           position,
         ),
       );

@@ -34,6 +34,7 @@ const KUBECTL = { width: 82, height: 34 };
 
 /** The heights of the upper cards, a gap, the API server, a gap and the lower cards. */
 const ROW_HEIGHTS = [
+  [30, 24, 30, 24, 30],
   [64, 24, 54, 24, 66],
   [98, 32, 54, 28, 76],
   [108, 46, 54, 36, 74],
@@ -55,12 +56,12 @@ const across = (y: number, ...xs: number[]) => xs.map((x) => ({ x, y }));
 const down = (x: number, ...ys: number[]) => ys.map((y) => ({ x, y }));
 
 export function isTallMap({ width, height }: Size): boolean {
-  return width < (width < 640 ? 1.7 : 1.3) * height;
+  return width < (width < 640 ? 2.6 : 1.3) * height;
 }
 
 /** The largest scale at which the map still fits. */
 export function getMaxMapScale(size: Size): number {
-  const [width, height] = isTallMap(size) ? [350, 320] : [640, 240];
+  const [width, height] = isTallMap(size) ? [350, 224] : [640, 200];
   return Math.min(size.width / width, size.height / height);
 }
 

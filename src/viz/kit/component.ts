@@ -21,7 +21,7 @@ export interface ComponentItem extends KitItem {
   readonly canOpen?: boolean;
   /** It does the current step: its header is solid, and it has a halo. */
   readonly isActive?: boolean;
-  /** It is a card with narrow margins, however low it is. */
+  /** It has narrow margins and a smaller name. */
   readonly isCompact?: boolean;
 }
 
@@ -30,6 +30,7 @@ const PADDING = 14;
 const NAME_SIZE = 15;
 /** A lower component is a bar, which has its name and status and no inside. */
 const MIN_CARD_HEIGHT = 64;
+export const MIN_COMPACT_HEIGHT = 52;
 
 export function createComponentMark(
   component: ComponentItem,
@@ -39,12 +40,12 @@ export function createComponentMark(
   const { name, subtitle = '', status = '', state = 'running', canOpen = false } = component;
   const { width, height } = bounds;
   const unit = fontSize / BASE_FONT_SIZE;
-  const isBar = !component.isCompact && height < MIN_CARD_HEIGHT * unit;
-  const isOpen = state === 'open' || (state === 'running' && component.isActive);
+  const isBar = height < (component.isCompact ? MIN_COMPACT_HEIGHT : MIN_CARD_HEIGHT) * unit;
+  const isOpen = state === 'open' || (state === 'running' && component.isActive && !isBar);
   const [radius, left] = [RADIUS * unit, (component.isCompact ? 8 : PADDING) * unit];
   const headerHeight = isBar ? height : getHeaderHeight(component) * unit;
   const headerWidth = width - 2 * left - (canOpen || state === 'down' ? 20 * unit : 0);
-  const nameSizes = isBar ? [13] : component.isCompact ? [13, 12] : [NAME_SIZE, 14, 13];
+  const nameSizes = component.isCompact ? [13, 12] : isBar ? [13] : [NAME_SIZE, 14, 13];
   const nameSize =
     unit *
     (nameSizes.find((size) => measureText(name, size * unit, 'strong') <= headerWidth) ??

@@ -222,6 +222,7 @@ describe('sizes', () => {
     [680, 296],
     [370, 430],
     [350, 320],
+    [370, 231],
   ])('nothing overlaps in %i×%i', (width, height) => {
     for (const lang of LANGS)
       for (const item of [model, cloudModel])
