@@ -11,6 +11,7 @@ import {
   test,
   waitUntilReady,
 } from './support/test';
+import { chooseFromMenu } from './support/workspace';
 
 const isFull = process.env.ORRERY_FULL === '1';
 const LESSON = '#/s/minority-leader?step=3&e=8';
@@ -150,7 +151,7 @@ for (const hash of EXPLORED)
       .locator('#stage svg')
       .evaluateAll((all) => all.map((item) => item.querySelectorAll('[tabindex="0"]').length));
     expect(Math.max(...stops)).toBe(1);
-    await press(page, 't');
+    await press(page, 'Alt+t');
     await expect(page.locator('#stage').getByRole('table').first()).toBeVisible();
   });
 
@@ -266,7 +267,7 @@ test('2.1.1, 2.4.1, 2.5.7: skip links work, Escape closes a glossary card, and k
   await page.keyboard.press('Escape');
   await expect(page.locator('.term-card:popover-open')).toHaveCount(0);
   await open(page, `${ETCD}&lang=en`);
-  for (const id of ['narration', 'stage', 'timeline']) {
+  for (const id of ['dock', 'stage', 'timeline']) {
     await page.locator(`.skip[href="#${id}"]`).press('Enter');
     await expect(page.locator(`#${id}`)).toBeFocused();
   }
@@ -320,8 +321,8 @@ for (const [minPixels, options] of [
       expect(await findSmallControls(page, minPixels, '.lesson-page')).toEqual([]);
       for (const hash of EXPLORED) {
         await open(page, `${hash}&lang=en`);
-        await expect(page.locator('.explore-page [data-panel]').first()).toBeVisible();
-        expect(await findSmallControls(page, minPixels, '.explore-page')).toEqual([]);
+        await expect(page.locator('.run-page [data-panel]').first()).toBeVisible();
+        expect(await findSmallControls(page, minPixels, '.run-page')).toEqual([]);
       }
     });
   });
@@ -382,7 +383,7 @@ for (const [width, height] of isFull
     await openWithReducedMotion(page, `${LESSON}&lang=en`);
     await expect(page.locator('[data-option]').first()).toBeVisible();
     const getFontSizes = () =>
-      page.locator('.step-text p, .option, .steps .btn, .lesson-bar h1').evaluateAll((all) =>
+      page.locator('.step-text p, .option, .steps .btn, .header h1').evaluateAll((all) =>
         all.map((item) => {
           const lesson = item.closest<HTMLElement>('.lesson-page') ?? document.body;
           const scale = lesson.getBoundingClientRect().width / lesson.offsetWidth;
@@ -451,7 +452,7 @@ for (const panel of isFull ? ['placement', 'heartbeats'] : [])
     page,
   }) => {
     await open(page, `#/s/apply-journey?t=20s&p=${panel}&free=1&lang=en`);
-    await press(page, 't');
+    await press(page, 'Alt+t');
     const twin = page.locator(`[data-panel="${panel}"] .mark-tables`);
     await expect(twin.getByRole('rowheader').first()).toBeVisible();
     await twin.getByRole('button', { name: 'show the picture' }).click();
@@ -572,7 +573,7 @@ test.describe('in presentation mode', () => {
       await page.setViewportSize({ width: 1366 * zoom, height: 768 * zoom });
       await open(page, `${ETCD}&theme=projector&lang=en`);
       const plot = await page.locator('.tl-scrubber').boundingBox();
-      const words = await page.locator('.caption-text p').first().boundingBox();
+      const words = await page.locator('#narration p').first().boundingBox();
       if (plot === null || words === null) throw new Error('the presentation is not drawn');
       expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(768 * zoom);
       await page.mouse.move(plot.x + 10 * zoom, plot.y + plot.height * 0.8);
@@ -594,7 +595,11 @@ test.describe('in presentation mode', () => {
       await openWithReducedMotion(page, `${hash.replace(/t=\w+/, 't=1s')}&theme=projector&lang=en`);
       const height = () => page.locator('#stage').evaluate((stage) => stage.clientHeight);
       const before = await height();
-      for (let presses = 0; (await page.locator('.caption.asking').count()) === 0; presses += 1) {
+      for (
+        let presses = 0;
+        (await page.locator('.question .choices').count()) === 0;
+        presses += 1
+      ) {
         expect(presses).toBeLessThan(8);
         await press(page, 'PageDown');
       }
@@ -602,16 +607,15 @@ test.describe('in presentation mode', () => {
       await press(page, '1');
       expect(await height()).toBe(before);
       if (hash === LAB) {
-        await page.locator('.action-bar summary').filter({ hasText: 'Cut' }).click();
-        await page.getByRole('button', { name: 'n1 | n2 n3 n4 n5' }).click();
+        await chooseFromMenu(page, 'Break', 'Partition the network', /n1 \| n2 n3 n4 n5/);
       } else {
         await page.keyboard.press('/');
         await page.getByRole('combobox').last().fill('stop e1');
         await press(page, 'Enter');
       }
-      await expect(page.locator('.branch-bar')).toBeVisible();
+      await expect(page.getByTitle('Branches')).toBeVisible();
       expect(await height()).toBe(before);
-      await press(page, 'd');
+      await press(page, 'Alt+d');
       await expect(page.locator('.compare')).toHaveAttribute('data-split', 'both');
       for (const side of ['own', 'other'])
         await expect(page.locator(`[data-panel][data-side="${side}"] svg`).first()).toBeInViewport({

@@ -1,4 +1,5 @@
 import { expect, expectAccessible, open, snapshot, test } from './support/test';
+import { chooseFromMenu } from './support/workspace';
 
 const SLOW = { timeout: 60_000 };
 
@@ -7,13 +8,11 @@ test('in the playground, the pod of a killed node is replaced within a few click
 }) => {
   test.slow();
   await open(page, '#/s/playground?lang=en');
-  await page.getByText('Change the cluster').click();
-  await page.getByRole('button', { name: 'Deploy an app' }).click();
+  await chooseFromMenu(page, 'Change', 'Deploy an app');
   await expect(page.getByText('3 pods desired, 3 ready')).toBeVisible(SLOW);
-  await page.getByText('Break something').click();
-  await page.getByRole('button', { name: 'Kill a node' }).click();
-  await page.locator('.cluster-menu').getByRole('button', { name: 'node-a' }).click();
-  await page.getByRole('button', { name: /^Skip to NotReady \(0:\d\d\)$/ }).click();
+  await chooseFromMenu(page, 'Break', 'Kill a node', 'node-a');
+  await chooseFromMenu(page, 'Change', /^Skip to NotReady \(0:\d\d\)$/);
+  await chooseFromMenu(page, 'Change');
   await page.getByRole('button', { name: /^Skip to the eviction \(\d:\d\d\)$/ }).click(SLOW);
   await expect(page.getByText('3 pods desired, 3 ready')).toBeVisible(SLOW);
 
@@ -28,7 +27,7 @@ test('in the playground, the pod of a killed node is replaced within a few click
 
 test('the menus work with the keyboard alone', async ({ page }) => {
   await open(page, '#/s/playground?lang=en');
-  const menu = page.locator('summary', { hasText: 'Break something' });
+  const menu = page.locator('summary', { hasText: 'Break' });
   await menu.focus();
   await page.keyboard.press('Enter');
   await expect(page.locator('[data-item=killNode]')).toBeFocused();
@@ -41,7 +40,7 @@ test('the menus work with the keyboard alone', async ({ page }) => {
   await page.keyboard.press('Enter');
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
-  await expect(page.locator('.last-action')).toContainText('node/node-b tainted', SLOW);
+  await expect(page.getByRole('log')).toContainText('node/node-b tainted', SLOW);
   await expect(menu).toBeFocused();
 });
 

@@ -11,6 +11,7 @@ import {
   test,
   waitUntilReady,
 } from './support/test';
+import { chooseFromMenu } from './support/workspace';
 
 interface AppSnapshot {
   readonly at: number;
@@ -37,13 +38,11 @@ const advanceBy = async (page: Page, micros: number) =>
 const getBranchLetters = async (page: Page) =>
   (await getSnapshot(page)).branches.map(({ name }) => name).join('');
 
-/** Chooses the member from the action bar's menu. */
 async function chooseMember(page: Page, name: string): Promise<void> {
-  await page.locator('[data-acting] .menu > summary').first().click();
-  await page.locator('.menu-list').getByRole('button', { name, exact: true }).click();
+  await page.locator(`.raft-ring [data-entity="etcd/${name}"]`).first().click();
 }
 
-/** Clicks a button of the action bar and waits until the branch holds the action. */
+/** Clicks one of the selection's buttons and waits until the branch holds the action. */
 async function clickAction(page: Page, name: string): Promise<void> {
   const before = (await getSnapshot(page)).branches;
   await page.locator(`[data-action="${name}"]`).click();
@@ -55,10 +54,6 @@ async function waitForBranchChange(page: Page, before: AppSnapshot['branches']):
     .poll(async () => JSON.stringify((await getSnapshot(page)).branches))
     .not.toBe(JSON.stringify(before));
   await settled(page);
-}
-
-async function openSheet(page: Page, name: string): Promise<void> {
-  await page.locator('[data-acting] summary', { hasText: name }).click();
 }
 
 /** e2 leads five healthy members from 1.2 s on. */
@@ -77,7 +72,7 @@ test.describe('a branch', () => {
     expect(changedFingerprint).not.toBe(originalFingerprint);
     const { at } = await getSnapshot(page);
 
-    await expect(page.locator('[data-undo]')).toHaveText('Undo: stop e1');
+    await expect(page.locator('[data-undo]')).toHaveAccessibleName('Undo: stop e1');
     await page.keyboard.press('Control+z');
     await expect.poll(() => getBranchLetters(page)).toBe('A');
     await settled(page);
@@ -85,6 +80,7 @@ test.describe('a branch', () => {
     expect((await getSnapshot(page)).at).toBe(before.at);
     expect((await getSnapshot(page)).step).toBe(before.step);
 
+    await chooseFromMenu(page, 'Branches');
     await expect(page.locator('[data-redo]')).toHaveText('Redo: stop e1');
     await page.keyboard.press('Control+Shift+z');
     await expect.poll(() => getBranchLetters(page)).toBe('AB');
@@ -98,10 +94,10 @@ test.describe('a branch', () => {
   }) => {
     await open(page, '#/s/minority-leader?t=2.92s&lang=en');
     await clickAction(page, 'stop');
-    await page.getByRole('button', { name: 'Rename' }).click();
+    await chooseFromMenu(page, 'Branches');
     await page.getByRole('textbox', { name: 'Name of branch B' }).fill('without e1');
     await page.keyboard.press('Enter');
-    await expect(page.locator('.branch-bar [data-branch="B"]')).toHaveText('B without e1');
+    await expect(page.locator('.menu [data-branch="B"]')).toHaveText('B without e1');
     await advanceBy(page, 500_000);
     await settled(page);
     const originalFingerprint = await getFingerprint(page);
@@ -113,13 +109,13 @@ test.describe('a branch', () => {
     expect((await getSnapshot(page)).branch).toBe('B');
     expect(await getFingerprint(page)).toBe(originalFingerprint);
 
-    await page.locator('.branch-bar [data-branch="A"]').click();
+    await chooseFromMenu(page, 'Branches', 'A ');
     await expect.poll(async () => (await getSnapshot(page)).branch).toBe('A');
-    await page.locator('.branch-bar [data-branch="B"]').click();
+    await chooseFromMenu(page, 'Branches', 'B ');
     await expect.poll(async () => (await getSnapshot(page)).branch).toBe('B');
-    await page.getByRole('button', { name: 'Delete branch' }).click();
+    await chooseFromMenu(page, 'Branches', 'Delete branch');
     await expect.poll(() => getBranchLetters(page)).toBe('A');
-    await expect(page.locator('[data-undo]')).toHaveText('Undo: delete B without e1');
+    await expect(page.locator('[data-undo]')).toHaveAccessibleName('Undo: delete B without e1');
     await page.locator('[data-undo]').click();
     await expect.poll(() => getBranchLetters(page)).toBe('AB');
   });
@@ -135,8 +131,8 @@ test.describe('acting on a member', () => {
     await chooseMember(page, 'e3');
     await clickAction(page, 'stop');
     expect((await getMember(page, 'e3'))?.status).toBe('stopped');
-    await expect(page.locator('[data-last]')).toContainText('stop e3');
-    await expect(page.locator('[data-acting] [data-action]')).toHaveText(['Restart']);
+    await expect(page.locator('[data-command]').last()).toContainText('stop e3');
+    await expect(page.locator('.entity-actions [data-action]')).toHaveText(['Restart']);
     // A click does not keep the focus: Space plays, it does not press Restart.
     expect(await page.evaluate(() => document.activeElement === document.body)).toBe(true);
     await clickAction(page, 'restart');
@@ -148,22 +144,20 @@ test.describe('acting on the cluster', () => {
   test.beforeEach(({ page }) => open(page, HEALTHY));
 
   test('writes, and shows OK when the write is committed', async ({ page }) => {
-    await page.keyboard.press('c');
+    await page.keyboard.press('Alt+c');
     await page.getByRole('textbox', { name: 'Value' }).fill('7');
     await page.getByRole('combobox', { name: 'At member' }).selectOption('e3');
     const before = (await getSnapshot(page)).branches;
     await page.getByRole('button', { name: 'Write to etcd' }).click();
     await waitForBranchChange(page, before);
-    await expect(page.locator('[data-last="waiting"]')).toContainText('put x=7 → e3');
+    await expect(page.locator('[data-command]').last()).toContainText(/x.7/);
     await advanceBy(page, 200_000);
-    await expect(page.locator('[data-last="answer"]')).toContainText('OK');
+    await expect(page.locator('[data-output]').last()).toContainText('OK');
     expect((await getMember(page, 'e2'))?.commit).toBe((await getMember(page, 'e2'))?.last);
-    await page.locator('[data-last] .link').click();
-    await expect(page.locator('.inspector')).toContainText('put x=7: OK');
   });
 
   test('explains that an empty key is invalid', async ({ page }) => {
-    await page.keyboard.press('c');
+    await page.keyboard.press('Alt+c');
     await page.getByRole('textbox', { name: 'Key' }).fill('');
     await expect(page.getByRole('alert')).toHaveText('Write a key, for instance x.');
     await expect(page.getByRole('button', { name: 'Write to etcd' })).toBeDisabled();
@@ -172,34 +166,34 @@ test.describe('acting on the cluster', () => {
   });
 
   test('reads in three ways, and shows a refusal verbatim', async ({ page }) => {
-    await page.keyboard.press('c');
+    await page.keyboard.press('Alt+c');
     await expect(page.getByRole('textbox', { name: 'Key' })).toBeFocused();
     await page.keyboard.press('Enter');
     await expect.poll(() => getBranchLetters(page)).toBe('AB');
     await advanceBy(page, 200_000);
     const read = async (kind: string, at: string) => {
       const before = (await getSnapshot(page)).branches;
-      await openSheet(page, 'Read');
+      await chooseFromMenu(page, 'Change', 'Read');
       await page.getByRole('combobox', { name: 'Kind' }).selectOption(kind);
       await page.getByRole('combobox', { name: 'At member' }).selectOption(at);
       await page.getByRole('button', { name: 'Read from etcd' }).click();
       await waitForBranchChange(page, before);
       await advanceBy(page, 100_000);
     };
-    const answer = page.locator('[data-last="answer"]');
+    const answer = page.locator('[data-output]').last();
     await read('linearizable', 'e1');
-    await expect(answer.locator('.ok')).toHaveText('1');
+    await expect(answer).toHaveText('1');
     await read('serializable', 'e4');
-    await expect(answer).toContainText('get x → e4');
-    await expect(answer.locator('.ok')).toHaveText('1');
+    await expect(page.locator('[data-command]').last()).toContainText('e4');
+    await expect(answer).toHaveText('1');
     await read('leader-local', 'e2');
-    await expect(answer.locator('.ok')).toHaveText('1');
+    await expect(answer).toHaveText('1');
     await read('leader-local', 'e1');
-    await expect(answer.locator('.fail')).toHaveText('etcdserver: not leader');
+    await expect(answer).toHaveText('etcdserver: not leader');
   });
 
   test('switches a rule off, which shows an indicator, and on again', async ({ page }) => {
-    await openSheet(page, 'Rules');
+    await chooseFromMenu(page, 'Change', 'Rules');
     const rule = page.locator('[data-rule="ownTermCommit"] input');
     await rule.click();
     await expect(page.locator('.quorum-indicator')).toHaveText('switched off: ownTermCommit');
@@ -218,18 +212,18 @@ test.describe('acting on the cluster', () => {
 });
 
 test.describe('two branches side by side', () => {
-  test('need a second branch, and D explains how to create one', async ({ page }) => {
+  test('need a second branch, with which the chip appears', async ({ page }) => {
     await open(page, HEALTHY);
-    await page.keyboard.press('d');
-    await expect(page.locator('.branch-note')).toContainText('nothing to compare yet');
-    await page.keyboard.press('d');
-    await expect(page.locator('.branch-note')).toHaveCount(0);
+    await page.keyboard.press('Alt+d');
+    await expect(page.locator('[data-split], [title="Branches"]')).toHaveCount(0);
+    await clickAction(page, 'stop');
+    await expect(page.getByTitle('Branches')).toHaveText('Branch B');
   });
 
   test('mark what differs and list the first event of each', async ({ page }) => {
     await open(page, '#/s/minority-leader?t=2.92s&lang=en');
     await clickAction(page, 'stop');
-    await page.keyboard.press('d');
+    await page.keyboard.press('Alt+d');
     await expect(page.locator('[data-split="both"]')).toBeVisible();
     const sides = page.locator('[data-split] [data-panel="raft"]');
     await expect(sides).toHaveCount(2);
@@ -257,7 +251,7 @@ test.describe('two branches side by side', () => {
   test('play together, and are at the same time when paused', async ({ page }) => {
     await open(page, HEALTHY);
     await clickAction(page, 'stop');
-    await page.keyboard.press('d');
+    await page.keyboard.press('Alt+d');
     await expect(page.locator('[data-split]')).toBeVisible();
     await page.keyboard.press('Space');
     await expect.poll(async () => (await getSnapshot(page)).at).toBeGreaterThan(3_300_000);
@@ -268,7 +262,7 @@ test.describe('two branches side by side', () => {
         return at - (besideAt ?? 0);
       })
       .toBe(0);
-    await page.keyboard.press('d');
+    await page.keyboard.press('Alt+d');
     await expect(page.locator('[data-split]')).toHaveCount(0);
   });
 
@@ -276,6 +270,7 @@ test.describe('two branches side by side', () => {
     await page.setViewportSize({ width: 390, height: 844 });
     await open(page, `${HEALTHY}&lang=ko`);
     await clickAction(page, 'stop');
+    await page.getByTitle('분기', { exact: true }).click();
     await page.locator('[data-compare]').click();
     await expect(page.locator('[data-split="own"]')).toBeVisible();
     await page.locator('[data-side-head="other"] button').click();
@@ -312,41 +307,28 @@ test.describe('two branches side by side', () => {
   });
 });
 
-test('the action bar and the branch bar work by keyboard', async ({ page }) => {
+test("a member's actions, the rules and the branches work by keyboard", async ({ page }) => {
   await open(page, HEALTHY);
-  const row = page.locator('[data-acting] [role="toolbar"]');
-  await expect(row.locator('[data-tool][tabindex="0"]')).toHaveCount(1);
-  await row.locator('[data-tool][tabindex="0"]').focus();
-  const focused = () => page.evaluate(() => document.activeElement?.textContent ?? '');
-  await page.keyboard.press('Enter');
-  await expect.poll(focused).toBe('e1');
-  await page.keyboard.press('ArrowDown');
-  await page.keyboard.press('ArrowDown');
-  await page.keyboard.press('Enter');
-  await expect(row.locator('summary').first()).toHaveText('e3');
-  await expect(row.locator('summary').first()).toBeFocused();
-  await page.keyboard.press('ArrowRight');
-  expect(await focused()).toBe('Stop');
-  await page.keyboard.press('Enter');
-  await expect.poll(async () => (await getMember(page, 'e3'))?.status).toBe('stopped');
-  // The button that replaced Stop has the focus.
-  await expect.poll(focused).toBe('Restart');
-  await page.keyboard.press('End');
-  await expect.poll(focused).toBe('Rules');
-  await page.keyboard.press('Enter');
+  await page.locator('[data-action="stop"]').press('Enter');
+  await expect.poll(async () => (await getMember(page, 'e2'))?.status).toBe('stopped');
+  await expect(page.locator('.entity-actions')).toBeFocused();
+  await page.getByTitle('Change', { exact: true }).press('Enter');
+  await expect(page.locator('[data-item="write"]')).toBeFocused();
+  for (const key of ['ArrowDown', 'ArrowDown', 'ArrowDown', 'Enter'])
+    await page.keyboard.press(key);
   await expect(page.locator('[data-rule="ownTermCommit"] input')).toBeFocused();
   await page.keyboard.press('Space');
   await expect(page.locator('.quorum-indicator')).toContainText('ownTermCommit');
   await page.keyboard.press('Escape');
-  expect(await focused()).toBe('Rules');
-  await page.locator('.branch-bar [data-tool][tabindex="0"]').focus();
-  await page.keyboard.press('Home');
-  await expect.poll(focused).toContain('original run');
+  await expect(page.locator('[data-item="rules"]')).toBeFocused();
+  const chip = page.getByTitle('Branches');
+  await chip.press('Enter');
+  await expect(page.getByRole('button', { name: 'A original run' })).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect.poll(async () => (await getSnapshot(page)).branch).toBe('A');
-  await page.keyboard.press('End');
-  await expect.poll(focused).toContain('Compare');
+  await expect(chip).toHaveText('Branch A');
+  await expect(chip).toBeFocused();
   await page.keyboard.press('Enter');
+  await page.locator('[data-compare]').press('Enter');
   await expect.poll(async () => (await getSnapshot(page)).beside).toBe('B');
 });
 
@@ -355,16 +337,16 @@ for (const [width, height, theme] of [
   [1024, 768, 'projector'],
   [390, 844, 'light'],
 ] as const) {
-  test(`the action bar and its sheets are accessible at ${width}×${height}, ${theme}`, async ({
-    page,
-  }) => {
+  test(`the forms for etcd are accessible at ${width}×${height}, ${theme}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await open(page, `#/s/minority-leader?t=2.92s&lang=ko&theme=${theme}`);
     await clickAction(page, 'stop');
     // All sheets use the same controls, so each theme checks one sheet, and only one theme checks
     // them all.
     for (const name of theme === 'dark' ? ['쓰기', '읽기', '멤버', '규칙'] : ['쓰기']) {
-      await openSheet(page, name);
+      await page.keyboard.press('Alt+c');
+      await page.getByTitle('뒤로', { exact: true }).click();
+      await page.locator('.cluster-menu').getByRole('button', { name, exact: true }).click();
       await expectAccessible(page);
       await page.keyboard.press('Escape');
     }

@@ -17,7 +17,7 @@ test('the Enter that ends a composition submits nothing, and a long line grows w
 }) => {
   await open(page, CLUSTER);
   await page.keyboard.press('`');
-  const field = page.locator('.dock-prompt textarea');
+  const field = page.locator('[data-console] textarea');
   await field.fill('echo 한글');
   // Safari sends this after `compositionend`.
   await field.dispatchEvent('keydown', { key: 'Enter', keyCode: 229, isComposing: false });
@@ -50,7 +50,7 @@ test('on an enlarged page, a definition opens below its term and dialogs fit the
   expect(cardBox.x).toBeCloseTo(termBox.x, 0);
   expect(cardBox.y).toBeCloseTo(termBox.y + termBox.height + 8, 0);
   // A synthetic event does not trigger the browser's own light dismiss, which iOS 17 lacks.
-  await page.locator('.lesson-bar').dispatchEvent('pointerdown');
+  await page.locator('.header').dispatchEvent('pointerdown');
   await expect(card).toHaveCount(0);
 
   await page.keyboard.press('q');
@@ -112,6 +112,6 @@ test.describe('with touch', () => {
       await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
       await removeListener.evaluate((remove) => remove());
       await menu.getByRole('button', { name: 'Cordon' }).tap();
-      await expect(page.locator('.last-action')).toContainText('kubectl cordon node-a');
+      await expect(page.locator('[data-command]').last()).toContainText('kubectl cordon node-a');
     });
 });

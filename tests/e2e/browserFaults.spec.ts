@@ -166,7 +166,7 @@ function setHidden(page: Page, hidden: boolean): Promise<void> {
 
 async function play(page: Page): Promise<void> {
   const { at, playback } = await snapshot(page);
-  if (playback !== 'playing') await page.keyboard.press('k');
+  if (playback !== 'playing') await page.keyboard.press('Alt+k');
   await expect.poll(async () => (await snapshot(page)).at).toBeGreaterThan(at);
 }
 
@@ -194,8 +194,8 @@ async function leaveAndReturn(page: Page): Promise<number> {
       .some(({ name }) => name.includes('/savePositionOnLeave-')),
   );
   // Turns off idle-time compression, so that a frame covers a known duration.
-  await page.keyboard.press('g');
-  await page.keyboard.press('c');
+  await page.keyboard.press('Alt+g');
+  await page.keyboard.press('Alt+c');
   await page.getByRole('button', { name: 'Write to etcd' }).click();
   await expect.poll(() => snapshot(page)).toMatchObject({ branch: 'B' });
   await waitUntilReady(page);

@@ -9,11 +9,13 @@ import {
   test,
   waitUntilReady,
 } from './support/test';
+import { chooseFromMenu } from './support/workspace';
 
 /** Each search starts workers, which is expensive, so only `npm run test:full` runs the long searches. */
 const FULL = process.env.ORRERY_FULL === '1';
 
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const button = (page: Page, name: string) =>
+  page.locator('main, dialog').getByRole('button', { name, exact: true });
 const searchStatus = (page: Page) => page.locator('.search-summary');
 
 async function openFound(page: Page): Promise<void> {
@@ -39,7 +41,7 @@ test('the page finds the same run as Node, and the link from either opens it', a
 
   await page.evaluate(() => window.orrery?.seek({ at: 100_000 }));
   await expect(page).toHaveURL(/[?&]t=/);
-  await button(page, 'Find a run').click();
+  await chooseFromMenu(page, 'More', 'Find a run');
   await page.getByLabel('As text').fill(goal);
   await page.getByText('What may vary').click();
   await page.getByLabel('a plain cluster').check();
@@ -170,7 +172,7 @@ if (FULL) {
     await openFound(page);
     await expect(page.getByRole('heading', { level: 1 })).toContainText('Not found');
 
-    await button(page, 'Find a run').click();
+    await chooseFromMenu(page, 'More', 'Find a run');
     await expect(searchStatus(page)).toContainText('None in 50 runs');
     await page.getByText('What may vary').click();
     await page.getByLabel('a plain cluster').check();
@@ -191,7 +193,7 @@ if (FULL) {
     page,
   }) => {
     await open(page, '#/s/first-election?t=3s');
-    await button(page, 'Find a run').click();
+    await chooseFromMenu(page, 'More', 'Find a run');
     await page.getByLabel('Condition, part').selectOption('path');
     await page.getByLabel('Path').fill('term');
     await expect(page.locator('datalist option').first()).toHaveAttribute('value', 'etcd.term');

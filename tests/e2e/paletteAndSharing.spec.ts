@@ -19,6 +19,7 @@ import {
   test,
   waitUntilReady,
 } from './support/test';
+import { chooseFromMenu } from './support/workspace';
 
 const palette = (page: Page) => page.getByRole('dialog', { name: /^Find an action|찾기$/ });
 const field = (page: Page) => page.getByRole('dialog').getByRole('combobox');
@@ -39,7 +40,7 @@ async function runPaletteEntry(page: Page, query: string, id: string): Promise<v
 /** Returns the link that the share dialog's main button copies. */
 async function copyLink(page: Page): Promise<string> {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-  await page.keyboard.press('l');
+  await page.keyboard.press('Alt+l');
   const copy = page.getByRole('dialog').locator('.btn.primary');
   await expect(copy).toBeFocused();
   await page.keyboard.press('Enter');
@@ -131,7 +132,7 @@ test('single keys can be switched off, and stay off after a reload', async ({
   await page.keyboard.press('Control+k');
   await expect(palette(page)).toBeVisible();
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Keyboard shortcuts' }).click();
+  await chooseFromMenu(page, 'More', 'Keyboard shortcuts');
   await expect(page.getByRole('switch', { name: /Single-key shortcuts/ })).not.toBeChecked();
 });
 
@@ -159,7 +160,7 @@ test.describe('sharing', () => {
   test("a link without the user's changes opens the unmodified run", async ({ page, browser }) => {
     await open(page, '#/s/minority-leader?t=3.5s');
     await runPaletteEntry(page, 'crash e3', 'action/crash/e3');
-    await page.keyboard.press('l');
+    await page.keyboard.press('Alt+l');
     await page.getByRole('checkbox', { name: 'my changes' }).uncheck();
     const url = await page.getByRole('textbox', { name: 'Link' }).inputValue();
     expect(url).not.toMatch(/[?&](a|h|w)=/);
@@ -170,7 +171,7 @@ test.describe('sharing', () => {
 
   test('a short link has a QR code, and a long one says why it has none', async ({ page }) => {
     await open(page, '#/s/minority-leader?t=2.92s');
-    await page.keyboard.press('l');
+    await page.keyboard.press('Alt+l');
     await page.getByRole('button', { name: 'QR code' }).click();
     await expect(page.getByRole('img', { name: /^QR code of the link/ })).toBeVisible();
     await page.keyboard.press('Escape');
@@ -183,11 +184,11 @@ test.describe('sharing', () => {
       await expect(page.getByRole('dialog')).toHaveCount(0);
       await page.evaluate(() => window.orrery?.settled());
     }
-    await page.keyboard.press('l');
+    await page.keyboard.press('Alt+l');
     await expect(page.getByRole('dialog')).toContainText('No QR code: the link has');
     await expect(page.getByRole('dialog')).toContainText('opens on this computer only');
     await page.keyboard.press('Escape');
-    await page.keyboard.press('q');
+    await page.keyboard.press('Alt+q');
     await page.getByLabel('Address of your page').pressSequentially('https://e.org/q');
     await expect(page.getByRole('img', { name: /link: https:\/\/e\.org\/q$/ })).toBeVisible();
   });
@@ -195,7 +196,7 @@ test.describe('sharing', () => {
   test("the scenario file includes the user's actions", async ({ page }) => {
     await open(page, '#/s/minority-leader?t=3.5s&seed=7');
     await runPaletteEntry(page, 'crash e3', 'action/crash/e3');
-    await page.keyboard.press('l');
+    await page.keyboard.press('Alt+l');
     await page.getByRole('radio', { name: 'Scenario file' }).check();
     const [download] = await Promise.all([
       page.waitForEvent('download'),
@@ -274,11 +275,12 @@ for (const { name, width, height } of SIZES) {
     for (const [key, ready] of [
       ['/', '[cmdk-item]'],
       ['?', '.keys'],
-      ['l', '.share-url'],
+      ['Alt+l', '.share-url'],
     ] as const) {
       await page.keyboard.press(key);
       await expect(page.locator(ready).first()).toBeVisible();
-      if (name === 'study' || (name === 'projector' && key === 'l')) await expectAccessible(page);
+      if (name === 'study' || (name === 'projector' && key === 'Alt+l'))
+        await expectAccessible(page);
       const wide = await page
         .getByRole('dialog')
         .evaluate((dialog) => dialog.scrollWidth > dialog.clientWidth);

@@ -1,7 +1,8 @@
 import { readdirSync } from 'node:fs';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page, type Route, test } from '@playwright/test';
 import { createOlderLessonLink } from './support/links';
 import { open, snapshot, waitUntilReady } from './support/test';
+import { chooseFromMenu } from './support/workspace';
 
 /**
  * No failure takes down the whole page. Requests fail on purpose here and log console errors, so
@@ -29,19 +30,19 @@ test('a lazy chunk that fails to load shows an error in place, and loads on "Try
 });
 
 test('styles that failed to load are fetched when the network returns', async ({ page }) => {
-  await page.route('**/assets/ExplorePage-*.css', (route) => route.abort());
+  await page.route('**/assets/Workspace-*.css', (route) => route.abort());
   await open(page, '#/s/first-election?free=1&t=0s');
   const hasStyles = () =>
     [...document.styleSheets].some((sheet) => {
       try {
-        return /ExplorePage-/.test(sheet.href ?? '') && sheet.cssRules.length > 0;
+        return /Workspace-/.test(sheet.href ?? '') && sheet.cssRules.length > 0;
       } catch {
         // The rules of a sheet that failed to load cannot be read.
         return false;
       }
     });
   expect(await page.evaluate(hasStyles)).toBe(false);
-  await page.unroute('**/assets/ExplorePage-*.css');
+  await page.unroute('**/assets/Workspace-*.css');
   // A retry that was already under way may still fail after the first event.
   await expect(async () => {
     await page.evaluate(() => window.dispatchEvent(new Event('online')));
@@ -80,11 +81,13 @@ test('everything still works when the network drops after prefetching', async ({
   await expect.poll(() => [...missing], { timeout: 45_000 }).toEqual([]);
   await context.setOffline(true);
   await page.keyboard.press('e');
+  await expect(page.locator('.run-page')).toBeVisible();
+  await chooseFromMenu(page, 'More', 'Network');
   await expect(page.locator('[data-panel="network"] svg').first()).toBeVisible();
   await page.keyboard.press('?');
   await expect(page.getByRole('dialog')).toBeVisible();
   await page.keyboard.press('Escape');
-  await page.keyboard.press('l');
+  await page.keyboard.press('Alt+l');
   await expect(page.getByRole('dialog', { name: 'Share' })).toBeVisible();
   await page.keyboard.press('Escape');
   // Another scenario, with a consistency lab that this page has not loaded before.
@@ -113,13 +116,13 @@ test('a scenario that cannot be fetched leaves the current one open', async ({ p
 
 test.describe('an Explore page whose code throws', () => {
   test.beforeEach(async ({ page }) => {
-    await page.route('**/assets/ExplorePage-*.js', async (route) => {
+    await page.route('**/assets/RunPage-*.js', async (route) => {
       const body = await (await route.fetch()).text();
       const names = [...(/export\{([^}]*)\}/.exec(body)?.[1] ?? '').matchAll(/as (\w+)/g)];
       // The chunk has several exports, and any of them may be the page or a namespace that holds
       // it.
       const broken =
-        'const broken=()=>{throw new Error("broken on purpose")};broken.ExplorePage=broken;';
+        'const broken=()=>{throw new Error("broken on purpose")};broken.default=broken;';
       const list = names.map(([, name]) => `broken as ${name}`).join();
       await route.fulfill({ body: `${broken}export{${list}}`, contentType: 'text/javascript' });
     });
@@ -136,7 +139,7 @@ test.describe('an Explore page whose code throws', () => {
     const restore = page.getByRole('button', { name: /^Restore/ });
     await restore.click();
     await expect(restore).toBeEnabled();
-    await page.unroute('**/assets/ExplorePage-*.js');
+    await page.unroute('**/assets/RunPage-*.js');
     await expect(async () => {
       if (await restore.isVisible()) await restore.click();
       await expect(page.locator('[data-panel="raft"]').first()).toBeVisible({ timeout: 5_000 });
@@ -183,7 +186,7 @@ test('a dropped file with an error shows its position, a valid one opens, and Ba
   await dialog.getByRole('button', { name: 'Open', exact: true }).click();
   await expect(page).toHaveTitle(/Raft: the basics/);
   await expect(page.locator('[data-notice="doubts"]')).toContainText('8:13 lesson[1].stop');
-  await page.getByRole('button', { name: 'Edit' }).click();
+  await chooseFromMenu(page, 'More', 'Edit');
   await expect(page.locator('.bd-problems li')).toHaveText([/^Line 8step 2 stops no later/]);
   await page.goBack();
   await expect(page).toHaveTitle(/Raft: the basics/);
@@ -198,4 +201,15 @@ test('in a 700×400 frame a member is visible', async ({ page }) => {
   const box = await member.boundingBox();
   expect(box).not.toBeNull();
   expect((box?.y ?? 0) + (box?.height ?? 0)).toBeLessThan(300);
+});
+
+test("a run's link shows the frame's shape until its page has loaded", async ({ page }) => {
+  const request = new Promise<Route>(
+    (resolve) => void page.route('**/assets/RunPage-*.js', resolve, { times: 1 }),
+  );
+  await page.goto('/#/s/first-election?t=1s', { waitUntil: 'commit' });
+  await expect(page.locator('.skeleton')).toBeVisible();
+  await (await request).continue();
+  await expect(page.locator('.workspace')).toBeVisible();
+  await expect(page.locator('.skeleton')).toHaveCount(0);
 });

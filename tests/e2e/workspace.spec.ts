@@ -10,6 +10,7 @@ import {
   test,
   waitUntilReady,
 } from './support/test';
+import { chooseFromMenu, openTab } from './support/workspace';
 
 /** Each link has a time, because a link without one may open a lesson. */
 const LINKS = ['minority-leader?t=2.92s', 'first-election?t=0.912s'];
@@ -134,8 +135,89 @@ test('the keyboard alone reaches a member and its fields', async ({ page }) => {
 
 test('the table view shows the same as the drawing', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=2.92s');
-  await page.keyboard.press('t');
+  await page.keyboard.press('Alt+t');
   const row = page.locator('.raft-table tr[data-entity="etcd/e1"]');
   await expect(row).toContainText('leader');
   await expect(row).toHaveAttribute('data-state', 'leader');
+});
+
+test.describe('the frame', () => {
+  test.use({ viewport: { width: 1366, height: 768 } });
+
+  test(
+    'gives the picture 560 px beside the terminal, whatever is typed or opened',
+    SMOKE,
+    async ({ page }) => {
+      await open(page, '#/s/playground?lang=en');
+      const picture = page.locator('[data-panel="cluster"]');
+      const box = await picture.boundingBox();
+      expect(box?.height).toBeGreaterThanOrEqual(560);
+      await openTab(page, 'Activity');
+      // Nearly every letter of this line is a shortcut with Alt.
+      await page.keyboard.type('kubectl create deployment web --image=nginx\n');
+      await expect(page.getByRole('log')).toContainText('deployment.apps/web created');
+      await expect(page.getByTitle('Branches')).toBeVisible();
+      await expect(page.getByRole('dialog')).toHaveCount(0);
+      expect(await picture.boundingBox()).toEqual(box);
+      await picture.locator('[data-entity="kubelet/node-a"]').first().dispatchEvent('click');
+      await expect(page.getByRole('tab', { selected: true })).toHaveText('Inspect');
+      expect(await picture.boundingBox()).toEqual(box);
+    },
+  );
+
+  test('has a dock that can be dragged, maximized and hidden', async ({ page }) => {
+    await open(page, '#/s/first-election?t=3s&lang=en');
+    const dock = page.getByRole('region', { name: 'Dock' });
+    const edge = page.getByRole('separator', { name: 'Width of the dock' });
+    await expect(dock).toHaveCSS('width', '420px');
+    await edge.hover();
+    await page.mouse.down();
+    await page.mouse.move(766, 400);
+    await page.mouse.up();
+    await edge.press('ArrowLeft');
+    await expect(dock).toHaveCSS('width', '640px');
+    for (const width of ['1366px', '640px']) {
+      await page.getByRole('button', { name: 'Maximize the dock' }).click();
+      await expect(dock).toHaveCSS('width', width);
+    }
+    await chooseFromMenu(page, 'More', 'Picture only');
+    await expect(dock).toBeHidden();
+    await page.getByRole('button', { name: 'Show the dock' }).click();
+    await page.getByRole('tab', { selected: true }).press('Home');
+    await page.keyboard.press('ArrowRight');
+    await expect(page.getByRole('tabpanel', { name: 'Activity' })).toBeVisible();
+  });
+
+  test("passes a clicker's keys through the prompt", async ({ page }) => {
+    await open(page, '#/s/first-election?t=3s&lang=en');
+    await page.keyboard.type('etcd');
+    await page.keyboard.press('PageUp');
+    await expect.poll(async () => (await snapshot(page)).at).toBeLessThan(3_000_000);
+    await expect(page.locator('[data-console] textarea')).toHaveValue('etcd');
+  });
+
+  test('reaches other panels and the seed through More', async ({ page }) => {
+    await open(page, '#/s/first-election?t=3s&lang=en');
+    await chooseFromMenu(page, 'More', 'Logs');
+    await expect(page).toHaveURL(/p=logs/);
+    await page.getByRole('button', { name: 'Raft', exact: true }).click();
+    await expect(page.locator('[data-panel="raft"]')).toBeVisible();
+    await chooseFromMenu(page, 'More');
+    await expectAccessible(page);
+    await page.getByRole('textbox', { name: 'Seed' }).fill('7');
+    await page.keyboard.press('Enter');
+    await expect(page).toHaveURL(/seed=7/);
+  });
+
+  test('on a phone, has its menus in More and a sheet that is pulled up', async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await open(page, '#/s/first-election?t=3s&lang=en');
+    await chooseFromMenu(page, 'Break', 'Stop a component', 'etcd e1');
+    await expect(page.locator('[data-undo]')).toHaveAccessibleName('Undo: stop e1');
+    await page.getByRole('button', { name: 'Maximize the dock' }).hover();
+    await page.mouse.down();
+    await page.mouse.move(200, 200);
+    await page.mouse.up();
+    await expect(page.locator('#dock')).toHaveCSS('height', '796px');
+  });
 });

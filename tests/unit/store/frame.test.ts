@@ -9,7 +9,7 @@ import {
 import { formatSelection, isSameSelection, parseSelection } from '../../../src/store/selection';
 import { getMembers, getPartitionSide, getRecentEvents } from '../../../src/store/selectors';
 import { createOrreryStore, showFrame } from '../../../src/store/store';
-import { DEFAULT_VIEW, getNextTheme } from '../../../src/store/view';
+import { DEFAULT_VIEW } from '../../../src/store/view';
 import {
   createEvent,
   FixturePlayer,
@@ -153,6 +153,5 @@ describe('preferences', () => {
     expect(getPreferenceChanges(DEFAULT_VIEW, { ...DEFAULT_VIEW, lang: 'ko' })).toEqual({
       lang: 'ko',
     });
-    expect(getNextTheme('projector')).toBe('light');
   });
 });

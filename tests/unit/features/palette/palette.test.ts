@@ -137,16 +137,15 @@ describe('the palette in Explore', () => {
 });
 
 describe('the etcd browser', () => {
-  it('opens beside the ring, becomes part of the link, and closes again', async () => {
+  it('takes the stage, becomes part of the link, and closes again', async () => {
     const { on: app, entries } = await openPalette('#/s/minority-leader?t=2.9s');
     const press = (all: readonly PaletteEntry[]) =>
       all.find(({ id }) => id === 'view/panel/etcd')?.run(createPaletteContext(app));
     const panels = () => getListedPanels(app.store.getState());
-    const before = panels();
     press(entries);
-    expect(panels()).toEqual([...before, 'etcd']);
+    expect(panels()).toEqual(['etcd']);
     press(buildPaletteEntries(app.store.getState(), []));
-    expect(panels()).toEqual(before);
+    expect(panels()).toEqual(['raft']);
   });
 
   it('is not offered in a consistency lab', async () => {

@@ -14,7 +14,9 @@ function parse(text: string) {
 }
 
 function change(id: string, changes: Partial<ClusterSettings>) {
-  const { document, scenario } = parse(readFileSync(`public/scenarios/${id}.yaml`, 'utf8'));
+  const path =
+    id === 'playground' ? 'public/examples/playground.yaml' : `public/scenarios/${id}.yaml`;
+  const { document, scenario } = parse(readFileSync(path, 'utf8'));
   const old = readClusterSettings(scenario.cluster);
   return parse(JSON.stringify(writeClusterSettings(document, old, { ...old, ...changes })));
 }
