@@ -135,10 +135,17 @@ export class ActivityLog {
   }
 
   /** Chooses up to `count` milestones as if the run ended at `until`. */
-  getMilestones(history: ActivitySource, until: Micros, count: number): Milestones {
+  getMilestones(
+    history: ActivitySource,
+    until: Micros,
+    count: number,
+    onlyActor?: string,
+  ): Milestones {
     this.scan(history);
     const candidates = this.list.bursts
-      .filter(([first]) => first.at <= until)
+      .filter(
+        ([{ at, activity }]) => at <= until && activity.actor === (onlyActor ?? activity.actor),
+      )
       .map((whole, index) => {
         const isCut = getLast(whole).at > until;
         const burst = isCut ? (whole.filter(({ at }) => at <= until) as Burst) : whole;

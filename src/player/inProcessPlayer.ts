@@ -388,9 +388,9 @@ export class InProcessPlayer implements Player {
       const { history } = this.requireRun();
       return history.activity.getFeed(history, this.cursor.step, limit, hasRoutine);
     },
-    milestones: ({ until, count }) => {
+    milestones: ({ until, count, actor }) => {
       const { history } = this.requireRun();
-      return history.activity.getMilestones(history, until, count);
+      return history.activity.getMilestones(history, until, count, actor);
     },
     view: ({ actions, at }) => {
       const history = this.requireRun().branch(actions);

@@ -36,7 +36,6 @@ import type { ComparisonTarget, DeliveryExplanation, Queries } from './types';
 type PlayerQueryName =
   | 'activityCauses'
   | 'objectLife'
-  | 'settleTime'
   | 'steps'
   | 'labChecklist'
   | 'answer'
@@ -140,7 +139,6 @@ const playerQueryHandlers: {
   labChecklist: async (context, { judge, at }) =>
     (await import('./labChecklist')).getLabChecklist(context, judge, at),
   steps: () => null,
-  settleTime: async (context) => (await import('./settleTime')).findSettleTime(context),
   answer: ({ history, getPresetBranch }, { step }) =>
     resolveAnswer(history, getPresetBranch, history.input.scenario.lesson, step),
   chain(context, { selection }, components) {
@@ -158,8 +156,11 @@ const playerQueryHandlers: {
     const chart = findStatechartOfShape(shape);
     return chart === undefined ? null : { name: chart.id, json: formatStatechart(chart) };
   },
-  completions: async ({ world }, request) =>
-    (await import('./completion')).getCompletions(world, request),
+  completions: async ({ world, history }, request) =>
+    (await import('./completion')).getCompletions(
+      request.at === undefined ? world : history.worldAt(history.stepAt(request.at)),
+      request,
+    ),
   async lessonWarnings({ history, getPresetBranch }) {
     const [{ findLessonWarnings }, { computeLessonMaterial, findMaterialProblems }] =
       await Promise.all([import('./lessonWarnings'), import('./lessonMaterial')]);

@@ -21,6 +21,7 @@ import { createRunIndex } from '../sim/eventIndex';
 import type { SimEvent } from '../sim/kernel/types';
 import type { KubectlBody, KubectlState, OutputChunk } from '../sim/kubectl/types';
 import { getTypographyRemarks, removePrompt } from '../sim/text/commandLine';
+import { getActionEntries } from './actionEntries';
 import type { PlayerQueryContext } from './branchCache';
 import type { History } from './history';
 import { nextTask } from './nextTask';
@@ -32,10 +33,20 @@ const MAX_ENTRIES = 200;
 type QueryRequest<Q extends 'transcript' | 'commandEnd'> = Queries[Q]['request'];
 
 export function buildTranscript(
-  { history, step }: PlayerQueryContext,
-  { tool }: QueryRequest<'transcript'>,
+  { history, step: cursor }: PlayerQueryContext,
+  { tool, at }: QueryRequest<'transcript'>,
 ): TranscriptEntry[] {
-  return getEntriesUntil(history, step, tool).slice(-MAX_ENTRIES);
+  const step = at === undefined ? cursor : history.stepAt(at);
+  if (tool !== undefined) return getEntriesUntil(history, step, tool).slice(-MAX_ENTRIES);
+  const commands = [...getKubectlEntries(history, step), ...getEtcdctlEntries(history, step)];
+  const commandTimes = new Set(commands.map(({ since }) => since));
+  const ownTimes = new Set(history.input.actions.map((action) => action.at));
+  // An action that kubectl carries out is already listed as its command.
+  const actions = getActionEntries(history, step).filter(({ since }) => !commandTimes.has(since));
+  return [...commands, ...actions]
+    .sort((a, b) => a.event - b.event)
+    .slice(-MAX_ENTRIES)
+    .map((entry) => ({ ...entry, isOwn: ownTimes.has(entry.since) }));
 }
 
 export function getEntriesUntil(

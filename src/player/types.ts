@@ -305,7 +305,7 @@ export interface TranscriptEntry {
   /** The event at which the command started. */
   readonly event: number;
   readonly since: number;
-  /** A client's name, `scenario` for a scenario's kubectl action, or '' for a console line. */
+  /** A client's name, `scenario` for a scenario's kubectl action, `action`, or '' for a console line. */
   readonly source: string;
   /** The member that etcdctl talks to; '' for kubectl. */
   readonly member: string;
@@ -317,13 +317,20 @@ export interface TranscriptEntry {
   readonly isSession?: true;
   /** Set while a process in a container waits for a line. It is not part of `chunks`. */
   readonly prompt?: string;
+  /** What an action that has no command line does, in words. */
+  readonly phrase?: { readonly en: string; readonly ko: string };
+  /** The user did this, not the scenario. */
+  readonly isOwn?: boolean;
   readonly isInterrupted: boolean;
   readonly hasChanged: boolean;
 }
 
 export interface Queries extends ComponentQueries {
-  /** The commands of a tool up to the cursor. */
-  transcript: { request: { readonly tool: ConsoleTool }; response: readonly TranscriptEntry[] };
+  /** The commands of a tool, or all commands and user actions, up to `at` or the cursor. */
+  transcript: {
+    request: { readonly tool?: ConsoleTool; readonly at?: number };
+    response: readonly TranscriptEntry[];
+  };
   /** When the console's latest command ends or prompts; null if it runs longer than `within`. */
   commandEnd: {
     request: { readonly tool: ConsoleTool; readonly within: number };
@@ -331,7 +338,7 @@ export interface Queries extends ComponentQueries {
   };
   /** Completions for the last word of a console line. */
   completions: {
-    request: { readonly tool: ConsoleTool; readonly before: string };
+    request: { readonly tool: ConsoleTool; readonly before: string; readonly at?: number };
     response: readonly string[];
   };
   timeline: { request: BranchSelector; response: TimelineView };
@@ -357,10 +364,11 @@ export interface Queries extends ComponentQueries {
   };
   /** What a command or action does, including what lies after the cursor; null if there is none. */
   steps: { request: StepsRequest; response: CommandSteps | null };
-  /** When the changes that follow the cursor end; null if none follow. */
-  settleTime: { request: Record<string, never>; response: number | null };
   /** Up to `count` milestones of the computed part of the run. Nothing after `until` counts. */
-  milestones: { request: { readonly until: number; readonly count: number }; response: Milestones };
+  milestones: {
+    request: { readonly until: number; readonly count: number; readonly actor?: string };
+    response: Milestones;
+  };
   /** All objects of a branch at a time, for comparing two branches side by side. */
   view: {
     request: BranchSelector & { readonly at: number };

@@ -105,7 +105,6 @@ async function prefetchModules(): Promise<void> {
     import('./realCluster'),
     import('./activityCauses'),
     import('./objectLife'),
-    import('./settleTime'),
     import('./labChecklist'),
     import('../scenario/grading/gradeLab'),
     import('../sim/statecharts'),

@@ -2,9 +2,11 @@
 
 import type { Scenario, UserAction } from './types';
 
-/** A console line, its input, or its Ctrl+C. */
-function isConsoleAction({ action }: UserAction): boolean {
-  return /^(kubectl|input|interrupt|etcdctl|quit)$/.test(action.do);
+/** Returns the tool of a console line, its input or its Ctrl+C; null for any other action. */
+export function getConsoleTool(userAction: UserAction | undefined): 'kubectl' | 'etcdctl' | null {
+  const name = userAction?.action.do ?? '';
+  if (/^(kubectl|input|interrupt)$/.test(name)) return 'kubectl';
+  return /^(etcdctl|quit)$/.test(name) ? 'etcdctl' : null;
 }
 
 /** How much a run grows at a time: the scenario's length, at most two minutes. */
@@ -29,7 +31,7 @@ export function getRunEnd(
   let end = scenario.until;
   for (const userAction of actions) {
     const { at, action } = userAction;
-    if (at < end && !isConsoleAction(userAction)) continue;
+    if (at < end && getConsoleTool(userAction) === null) continue;
     let slept = 0;
     const line = action.do === 'input' ? action.text : 'command' in action ? action.command : '';
     for (const [, seconds] of (line ?? '').matchAll(/sleep +(\d+)/g)) slept += Number(seconds);

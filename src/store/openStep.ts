@@ -22,7 +22,7 @@ export function openStep(
   if (opened === undefined) return;
   const present = getPresentTime(store.getState());
   const { at, step, panel, selection } = opened.opens;
-  session.step({ at, step });
+  session.look({ at, step });
   store.setState({ steps: { command, index, part: 0, present, opened } });
   if (labRules !== undefined) return;
   const name = findPanel(panel ?? '')?.name;

@@ -31,10 +31,21 @@ export function getStepState(index: number, current: number): 'done' | 'current'
   return index < current ? 'done' : index === current ? 'current' : 'ahead';
 }
 
-/** Returns the time from which the next action goes on. It does not depend on the pace. */
-export function getPresentTime(state: {
+export function isStalled(command: CommandSteps | null): boolean {
+  return command?.steps.at(-1)?.kind === 'stall';
+}
+
+interface StepsAtCursor {
   readonly steps: Steps;
   readonly instant: { readonly at: number };
-}): number {
-  return Math.max(state.steps.present ?? 0, state.instant.at);
+}
+
+/** Whether the cursor is on its way to the present, or has just reached it. */
+export function isCatchingUp({ steps, instant }: StepsAtCursor): boolean {
+  return steps.present !== null && instant.at <= steps.present;
+}
+
+/** Returns the time from which the next action goes on. It does not depend on the pace. */
+export function getPresentTime({ steps, instant }: StepsAtCursor): number {
+  return Math.max(steps.present ?? 0, instant.at);
 }

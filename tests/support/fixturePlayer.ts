@@ -147,7 +147,6 @@ export class FixturePlayer implements Player {
         statusWriteCount: 0,
         omittedWriteCount: 0,
       },
-      settleTime: null,
       steps: null,
       labChecklist: null,
       milestones: { rows: [], busyTimes: [] },

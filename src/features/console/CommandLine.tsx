@@ -4,8 +4,11 @@ import { type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from
 import { useStore } from 'zustand';
 import { useFieldHeight } from '../../hooks/useFieldHeight';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import type { ConsoleTool } from '../../player/types';
+import type { ConsoleTool, TranscriptEntry } from '../../player/types';
+import { isPlayground } from '../../scenario/runEnd';
+import { isEtcdCommandLine } from '../../sim/etcd/ctl/commandText';
 import { isPlaying } from '../../store/playback';
+import { getPresentTime } from '../../store/steps';
 import { changeView } from '../../store/store';
 import { applyCompletion, splitCommands } from './commandLines';
 import {
@@ -14,24 +17,21 @@ import {
   consoleStore,
   DEFAULT_WAIT_SECONDS,
   endInput,
+  interruptCommand,
   submitLines,
 } from './consoleController';
 import { consoleTexts } from './consoleTexts';
 
 interface Props {
   readonly tool: ConsoleTool;
-  /** One of the user's commands is still running. */
-  readonly isRunning: boolean;
-  /** Set while a process in a container waits for a line. */
-  readonly prompt: string | undefined;
-  readonly isNarrow: boolean;
-  readonly onInterrupt: () => void;
+  /** The latest of the user's commands that is still running. */
+  readonly running: TranscriptEntry | undefined;
 }
 
 const MAX_LISTED_COMPLETIONS = 60;
 
 /** The input line, with shell-style history, completion and shortcuts. */
-export function CommandLine({ tool, isRunning, prompt, isNarrow, onInterrupt }: Props) {
+export function CommandLine({ tool, running }: Props) {
   const orrery = useOrrery();
   const { store, session } = orrery;
   const labels = consoleTexts[useOrreryState(({ view }) => view.lang)];
@@ -45,6 +45,10 @@ export function CommandLine({ tool, isRunning, prompt, isNarrow, onInterrupt }: 
   const historyPosition = useRef({ back: 0, draft: '' });
   const caret = useRef<number | null>(null);
 
+  const isRunning = running !== undefined;
+  const prompt = running?.prompt;
+  const onInterrupt = () =>
+    running && void interruptCommand(orrery, running).catch(() => undefined);
   const isAtPrompt = prompt !== undefined;
   const endSession = () => void endInput(orrery).catch(() => undefined);
 
@@ -64,18 +68,16 @@ export function CommandLine({ tool, isRunning, prompt, isNarrow, onInterrupt }: 
     field.current?.focus();
     changeView(store, { consoleLine: null });
   }, [prefilledLine]);
-  // Focus a console that opens automatically: it invites typing, and elsewhere each letter is a
-  // shortcut.
+  // An empty cluster and a lab invite typing. Elsewhere the keys first belong to playback.
   useEffect(() => {
     const { view, run } = store.getState();
     // An iframe would steal keys from its host, and a touch screen would raise its keyboard.
     const isEmbedded = window.top !== window || view.role !== 'own';
-    if (view.dock !== null || isEmbedded || matchMedia('(pointer: coarse)').matches) return;
-    // Do not take the focus from a user who is typing elsewhere or whose action opened the console.
-    const focusKeepers = run?.input.actions.length ? 'body *' : 'input, textarea, dialog *';
-    if (!document.activeElement?.matches(focusKeepers))
+    if (run === null || isEmbedded || matchMedia('(pointer: coarse)').matches) return;
+    const invites = orrery.labRules !== undefined || isPlayground(run.input.scenario);
+    if (invites && !document.activeElement?.matches('input, textarea, dialog *'))
       field.current?.focus({ preventScroll: true });
-  }, [store]);
+  }, [store, orrery.labRules]);
 
   /** Replaces the word before the caret. */
   function replaceWord(change: (word: string) => string): void {
@@ -86,7 +88,8 @@ export function CommandLine({ tool, isRunning, prompt, isNarrow, onInterrupt }: 
 
   async function complete({ value, selectionStart }: HTMLTextAreaElement): Promise<void> {
     const before = value.slice(0, selectionStart);
-    const matches = await session.query('completions', { tool, before }).catch(() => []);
+    const at = getPresentTime(store.getState());
+    const matches = await session.query('completions', { tool, before, at }).catch(() => []);
     // Drop the completions if the user has kept typing.
     if (field.current?.value !== value) return;
     replaceWord((word) => applyCompletion(word, matches));
@@ -106,7 +109,7 @@ export function CommandLine({ tool, isRunning, prompt, isNarrow, onInterrupt }: 
     const lines = splitCommands(text, tool);
     if (lines === null) return false;
     if (text !== '') void submitLines(orrery, lines);
-    else if (!isRunPlaying && !isBusy) void advanceTime(orrery, DEFAULT_WAIT_SECONDS);
+    else if (!isBusy) void advanceTime(orrery, DEFAULT_WAIT_SECONDS);
     historyPosition.current.back = 0;
     setLine('');
     return true;
@@ -133,10 +136,7 @@ export function CommandLine({ tool, isRunning, prompt, isNarrow, onInterrupt }: 
     else if (key === 'ArrowDown' && !text.slice(to).includes('\n')) recallHistory(-1);
     else if (key === 'Escape' && completions.length > 0) setCompletions([]);
     else if (key === 'Escape') document.getElementById('stage')?.focus();
-    else if (key === '`' && text === '') {
-      changeView(store, { maximized: true });
-      document.getElementById('stage')?.focus();
-    } else if (ctrlKey && letter === 'l') void clearTranscript(orrery, tool).catch(() => undefined);
+    else if (ctrlKey && letter === 'l') clearTranscript();
     else if (ctrlKey && letter === 'u') setLine(text.slice(from), 0);
     else if (ctrlKey && letter === 'c' && from === to) {
       if (isRunning && !isAtPrompt && text === '') onInterrupt();
@@ -151,11 +151,11 @@ export function CommandLine({ tool, isRunning, prompt, isNarrow, onInterrupt }: 
     : isRunning
       ? labels.runningHint
       : isRunPlaying
-        ? labels.playingHint
+        ? ''
         : labels.pausedHint(DEFAULT_WAIT_SECONDS);
   return (
     <>
-      <div className="dock-line dock-prompt" data-prompt={prompt}>
+      <div className="tty-line tty-prompt" data-prompt={prompt}>
         <textarea
           ref={field}
           className="mono"
@@ -163,7 +163,7 @@ export function CommandLine({ tool, isRunning, prompt, isNarrow, onInterrupt }: 
           value={text}
           aria-label={labels.inputLabel(tool)}
           aria-description={isAtPrompt ? `${prompt} ${labels.sessionHint}` : undefined}
-          placeholder={isBusy ? '' : isNarrow ? labels.shortHint : hint}
+          placeholder={isBusy ? '' : hint}
           spellCheck={false}
           autoCapitalize="off"
           autoComplete="off"
@@ -177,15 +177,18 @@ export function CommandLine({ tool, isRunning, prompt, isNarrow, onInterrupt }: 
             if (handleKey(event)) event.preventDefault();
           }}
         />
+        {(tool === 'etcdctl' || isEtcdCommandLine(text)) && <MemberSelect />}
         {isRunning && !isBusy && (
-          <span className="dock-margin">
-            <button type="button" className="link" onClick={isAtPrompt ? endSession : onInterrupt}>
-              {isAtPrompt ? labels.endSession : labels.stop}
-            </button>
-          </span>
+          <button
+            type="button"
+            className="tty-note link"
+            onClick={isAtPrompt ? endSession : onInterrupt}
+          >
+            {isAtPrompt ? labels.endSession : labels.stop}
+          </button>
         )}
       </div>
-      <div className="dock-offered mono" role="status" lang="en">
+      <div className="tty-offered mono" role="status" lang="en">
         {completions.slice(0, MAX_LISTED_COMPLETIONS).map((completion) => (
           <button
             key={completion}
@@ -204,5 +207,33 @@ export function CommandLine({ tool, isRunning, prompt, isNarrow, onInterrupt }: 
         )}
       </div>
     </>
+  );
+}
+
+function MemberSelect() {
+  const labels = consoleTexts[useOrreryState(({ view }) => view.lang)];
+  const names = useOrreryState(({ instant }) =>
+    [...instant.objects.keys()]
+      .flatMap((id) => /^etcd\/([^/]+)$/.exec(id)?.[1] ?? [])
+      .sort()
+      .join(' '),
+  ).split(' ');
+  const firstMember = useOrreryState(
+    ({ run }) => run?.input.scenario.cluster.etcd.members[0] ?? '',
+  );
+  const member = useStore(consoleStore, (state) => state.member) ?? firstMember;
+  return (
+    <label className="tty-note">
+      {labels.member}
+      <select
+        aria-label={labels.memberLabel}
+        value={member}
+        onChange={({ target }) => consoleStore.setState({ member: target.value })}
+      >
+        {[...new Set([...names, member, 'leader'])].map((name) => (
+          <option key={name}>{name}</option>
+        ))}
+      </select>
+    </label>
   );
 }

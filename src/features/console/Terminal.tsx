@@ -1,5 +1,199 @@
-import ConsoleDock from './ConsoleDock';
+/** The terminal: commands and actions with their output and steps, and a prompt. */
+
+import './terminal.css';
+import { type MouseEvent, useEffect, useLayoutEffect, useRef } from 'react';
+import { useStore } from 'zustand';
+import { useBranchKey, useLatestQuery } from '../../hooks/queryHooks';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import type { ConsoleTool } from '../../player/types';
+import { isCatchingUp } from '../../store/steps';
+import { changeView } from '../../store/store';
+import { CommandLine } from './CommandLine';
+import { splitCommands } from './commandLines';
+import { consoleStore, resetConsoleForRun, submitLines } from './consoleController';
+import { consoleTexts } from './consoleTexts';
+import { CommandText, TranscriptItem } from './TranscriptItem';
+
+/** Time between transcript queries during playback. */
+const TRANSCRIPT_POLL_MS = 200;
 
 export default function Terminal() {
-  return <ConsoleDock layout="study" />;
+  const labels = consoleTexts[useOrreryState(({ view }) => view.lang)];
+  const runKey = useOrreryState(({ run }) => `${run?.input.scenario.id} ${run?.input.seed}`);
+  const cluster = useOrreryState(({ run }) => run?.input.scenario.cluster);
+  useLayoutEffect(() => resetConsoleForRun(runKey), [runKey]);
+  const isBusy = useStore(consoleStore, (state) => state.isBusy);
+  const tool = cluster?.kube ? 'kubectl' : 'etcdctl';
+  return (
+    <section className="tty" aria-label={labels.console} data-console={isBusy ? 'busy' : 'ready'}>
+      {cluster && <Screen key={runKey} tool={cluster.lab === null ? tool : null} />}
+    </section>
+  );
+}
+
+/** Keeps the transcript at the present, which is ahead of the cursor while steps are shown. */
+function TranscriptUpdater({ isBusy }: { isBusy: boolean }) {
+  const at = useOrreryState((state) => (isCatchingUp(state) ? state.steps.present : null));
+  // Undoing a command and entering another leaves the branch's name and length unchanged.
+  const moment = useOrreryState(
+    ({ run, instant, playback }) =>
+      `${at ?? instant.step} ${run?.input.actions.at(-1)?.at} ${playback.state === 'loading'}`,
+  );
+  const isPolled = useOrreryState(({ playback }) => at === null && playback.state === 'playing');
+  const key = useRef('');
+  const branch = useBranchKey();
+  // A line that is being run fetches its own output.
+  if (!isBusy) key.current = `${branch} ${moment}`;
+  const request = at === null ? {} : { at };
+  const transcript = useLatestQuery(
+    'transcript',
+    request,
+    key.current,
+    isPolled ? TRANSCRIPT_POLL_MS : 0,
+  );
+  useLayoutEffect(() => consoleStore.setState({ transcript }), [transcript]);
+  return null;
+}
+
+/** `tool` runs the lines that name no program. The stores of a consistency lab have none. */
+function Screen({ tool }: { tool: ConsoleTool | null }) {
+  const labels = consoleTexts[useOrreryState(({ view }) => view.lang)];
+  const { transcript, clearedEventIds, rejectedLine, queuedLines, history, isBusy } =
+    useStore(consoleStore);
+  const command = useOrreryState(({ steps }) => steps.command);
+  const actionCount = useOrreryState(({ run }) => run?.input.actions.length);
+  const entries = transcript?.filter(({ event }) => !clearedEventIds.includes(event)) ?? [];
+  const shownEntry = transcript?.findLast(({ since }) => since <= (command?.at ?? -1));
+  const hasOwnEntry = transcript?.some(({ isOwn }) => isOwn) ?? true;
+  const screen = useRef<HTMLDivElement>(null);
+  const content = useRef<HTMLDivElement>(null);
+  /** Do not auto-scroll while the user has scrolled up. */
+  const isPinnedToEnd = useRef(true);
+  const lastScrollTop = useRef(0);
+  const scrollToEnd = () => {
+    if (!isPinnedToEnd.current || screen.current === null) return;
+    screen.current.scrollTo(0, screen.current.scrollHeight);
+    lastScrollTop.current = screen.current.scrollTop;
+  };
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the function uses only refs
+  useEffect(() => {
+    const observer = new ResizeObserver(scrollToEnd);
+    for (const item of [screen.current, content.current]) if (item !== null) observer.observe(item);
+    return () => observer.disconnect();
+  }, []);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: entering a line scrolls back to the end
+  useLayoutEffect(() => {
+    isPinnedToEnd.current = true;
+    scrollToEnd();
+  }, [history, actionCount]);
+
+  function onClick({ target }: MouseEvent): void {
+    const isInteractive =
+      (target as Element).closest('button, summary, textarea, select, .steps-card') !== null;
+    // A card that the user opens must not scroll away as it grows.
+    if ((target as Element).closest('.steps-chip, .steps-card li')) isPinnedToEnd.current = false;
+    if (!isInteractive && window.getSelection()?.isCollapsed !== false)
+      screen.current?.querySelector('textarea')?.focus({ preventScroll: true });
+  }
+
+  return (
+    // biome-ignore lint/a11y: a click only focuses the field, which Tab reaches too
+    <div
+      className="tty-screen"
+      ref={screen}
+      onClick={onClick}
+      onScroll={({ currentTarget: { scrollHeight, scrollTop, clientHeight } }) => {
+        // Our own scrolling is reported late, when more output may have been added.
+        const isAtEnd = scrollHeight - scrollTop - clientHeight < 24;
+        isPinnedToEnd.current =
+          isAtEnd || (isPinnedToEnd.current && scrollTop >= lastScrollTop.current);
+        lastScrollTop.current = scrollTop;
+      }}
+    >
+      <TranscriptUpdater isBusy={isBusy} />
+      <div ref={content}>
+        <div role="log" aria-label={tool ?? labels.console}>
+          {entries.map((entry, i) => (
+            <TranscriptItem
+              key={`${entry.event} ${entry.line}`}
+              entry={entry}
+              shown={entry === shownEntry ? command : null}
+              // Actions that were performed together share their steps.
+              hasSteps={entry.isOwn === true && entry.since !== entries[i + 1]?.since}
+            />
+          ))}
+          {rejectedLine !== null && (
+            <div className="tty-entry" data-refused="">
+              <div className="tty-line">
+                <code lang="en">{rejectedLine.line}</code>
+                <span className="tty-note">{labels.notRun}</span>
+              </div>
+              <pre>
+                <span className="tty-error">{`${rejectedLine.message}\n`}</span>
+                {rejectedLine.remedy}
+              </pre>
+            </div>
+          )}
+        </div>
+        {!hasOwnEntry && !isBusy && rejectedLine === null && <Suggestions tool={tool} />}
+        {queuedLines.map(({ command }, i) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: the same line can be queued twice
+          <div key={i} className="tty-line">
+            <code lang="en">{command}</code>
+          </div>
+        ))}
+        {tool !== null && (
+          <CommandLine
+            tool={tool}
+            running={entries.findLast(({ isRunning, source }) => isRunning && source === '')}
+          />
+        )}
+      </div>
+    </div>
+  );
+}
+
+const SUGGESTED_COMMANDS = {
+  kubectl: [
+    'kubectl create deployment web --image=nginx --replicas=3',
+    'kubectl get pods -o wide',
+    'kubectl get nodes',
+    'etcdctl endpoint status --cluster -w table',
+    'kubectl help',
+  ],
+  etcdctl: [
+    'etcdctl put color green',
+    'etcdctl member list -w table',
+    'etcdctl endpoint status --cluster -w table',
+  ],
+};
+
+function Suggestions({ tool }: { tool: ConsoleTool | null }) {
+  const orrery = useOrrery();
+  const labels = consoleTexts[useOrreryState(({ view }) => view.lang)];
+  const hasPods = useOrreryState(({ instant }) =>
+    [...instant.objects.keys()].some((id) => id.startsWith('pod/default/')),
+  );
+  if (tool === null) return <p className="tty-empty">{labels.useMenus}</p>;
+  // Only the first command changes anything, which suits neither a lab nor a busy cluster.
+  const lines = SUGGESTED_COMMANDS[tool]
+    .slice(hasPods || orrery.labRules ? 1 : 0)
+    .filter((line) =>
+      orrery.labRules ? line.startsWith(tool) : hasPods || !line.includes('pods'),
+    );
+  function run(line: string): void {
+    void submitLines(orrery, splitCommands(line, 'kubectl') ?? []);
+    // The button goes away. A touch screen would raise its keyboard over the steps.
+    if (!matchMedia('(pointer: coarse)').matches) changeView(orrery.store, { consoleLine: '' });
+  }
+  return (
+    <div className="tty-empty">
+      <p>{labels.examplesHint}</p>
+      {lines.map((line) => (
+        <button key={line} type="button" onClick={() => run(line)}>
+          <CommandText line={line} />
+        </button>
+      ))}
+    </div>
+  );
 }

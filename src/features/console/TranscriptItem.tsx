@@ -1,20 +1,30 @@
 import { memo, type ReactNode } from 'react';
+import type { CommandSteps } from '../../explain/steps/types';
 import { useCopy } from '../../hooks/useCopy';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatRunTime } from '../../player/narration';
 import type { TranscriptEntry } from '../../player/types';
 import { changeView, type State, select } from '../../store/store';
 import { goToEvent } from '../inspector/chainNavigation';
+import { EntrySteps } from '../steps/EntrySteps';
 import { consoleTexts } from './consoleTexts';
+
+interface Props {
+  readonly entry: TranscriptEntry;
+  /** The command that the picture shows, if it is this one. */
+  readonly shown: CommandSteps | null;
+  readonly hasSteps: boolean;
+}
 
 /**
  * One command in the transcript. Each query returns all commands as new objects, so the memo
  * compares them by value.
  */
 export const TranscriptItem = memo(
-  function TranscriptItem({ entry }: { entry: TranscriptEntry }) {
+  function TranscriptItem({ entry, shown, hasSteps }: Props) {
     const { store, session } = useOrrery();
-    const labels = consoleTexts[useOrreryState(({ view }) => view.lang)];
+    const lang = useOrreryState(({ view }) => view.lang);
+    const labels = consoleTexts[lang];
     const [copyState, copy] = useCopy();
     const { event, since, source, member, line, stdin, chunks, hasChanged } = entry;
     const time = formatRunTime(since);
@@ -25,15 +35,14 @@ export const TranscriptItem = memo(
       changeView(store, { dock: 'inspect' });
     };
     return (
-      <div className="dock-entry" data-command={line} data-running={entry.isRunning || undefined}>
-        <div className="dock-line">
-          <code lang="en">{line}</code>
-          <span className="dock-margin">
-            {entry.isRunning && <b>{labels.isRunning}</b>}
+      <div className="tty-entry" data-command={line} data-running={entry.isRunning || undefined}>
+        <div className="tty-line" data-prompt={source === 'action' ? '› ' : undefined}>
+          {entry.phrase ? <b>{entry.phrase[lang]}</b> : <CommandText line={line} />}
+          {entry.isRunning && <span className="tty-note">{labels.isRunning}</span>}
+          <span className="tty-margin">
             {chunks.length > 0 && (
               <button
                 type="button"
-                className={`dock-copy ${copyState}`}
                 title={labels.copyLabel}
                 onClick={() => copy(chunks.map(({ text }) => text).join(''))}
               >
@@ -49,9 +58,6 @@ export const TranscriptItem = memo(
               data-changed={hasChanged}
               onClick={() => goToEvent(store, session, event)}
             >
-              <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true">
-                <path d="M7 2 12.5 12h-11z" />
-              </svg>
               <time>{time}</time>
             </button>
           </span>
@@ -71,15 +77,31 @@ export const TranscriptItem = memo(
           ))}
           {entry.isInterrupted && '^C'}
         </pre>
+        {hasSteps && <EntrySteps event={event} shown={shown} />}
       </div>
     );
   },
-  (previous, next) => JSON.stringify(previous.entry) === JSON.stringify(next.entry),
+  (previous, next) =>
+    previous.shown === next.shown &&
+    previous.hasSteps === next.hasSteps &&
+    JSON.stringify(previous.entry) === JSON.stringify(next.entry),
 );
+
+/** Wraps between words, and not after the hyphens of a flag. */
+export function CommandText({ line }: { readonly line: string }) {
+  return (
+    <code lang="en">
+      {line.split(/(\s+)/).map((word, i) =>
+        // biome-ignore lint/suspicious/noArrayIndexKey: the words never move
+        word.includes('-') ? <span key={i}>{word}</span> : word,
+      )}
+    </code>
+  );
+}
 
 /** Not everything on stderr is an error. */
 function getStderrClassName(text: string): string {
-  return /^(Warning: |No resources found)/.test(text) ? 'dock-warning' : 'dock-error';
+  return /^(Warning: |No resources found)/.test(text) ? 'tty-warning' : 'tty-error';
 }
 
 const namesCache = new WeakMap<object, Map<string, string[]>>();

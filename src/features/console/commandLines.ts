@@ -11,6 +11,8 @@ export interface ConsoleLine {
   readonly stdin?: string;
   /** The original text, for the history. */
   readonly source: string;
+  /** The line was entered together with the one before it. */
+  readonly followsCommand?: boolean;
 }
 
 /** kubectl itself, a client of the cluster's Services, or a loop or an assignment that runs it. */

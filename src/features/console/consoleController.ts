@@ -1,16 +1,18 @@
-/** Turns console lines into actions, one at a time, and advances the clock for them. */
+/** Turns console lines into actions, one at a time. */
 
 import { createStore } from 'zustand/vanilla';
 import { CLIENT_TIMEOUT_MICROS } from '../../actions/definition';
 import type { Action } from '../../actions/registry';
-import { READ_ONLY_COMMAND } from '../../explain/activity/milestones';
 import type { Orrery } from '../../hooks/useOrrery';
-import type { ConsoleTool, TranscriptEntry } from '../../player/types';
+import type { TranscriptEntry } from '../../player/types';
 import { checkAction, getKnownNames } from '../../scenario/checkTimeline';
+import { getExtensionMicros } from '../../scenario/runEnd';
 import { VIEWER_CLIENT } from '../../sim/client/types';
 import { tryOpenKubectlEdit } from '../../store/kubectlEdit';
 import { isPlaying } from '../../store/playback';
-import { playUntilSettled } from '../playback/settle';
+import { canExtendRun } from '../../store/runExtension';
+import { getPresentTime, isCatchingUp } from '../../store/steps';
+import { getStepPlayer } from '../steps/useStepPlayer';
 import type { ConsoleLine } from './commandLines';
 import { consoleTexts } from './consoleTexts';
 
@@ -24,12 +26,12 @@ interface RejectedLine {
   readonly remedy: string;
 }
 
-/** Console state that is not part of the run. It persists while the console is closed. */
+/** Console state that is not part of the run. */
 interface ConsoleState {
   /** Identifies the run that the next four fields belong to. */
   readonly runKey: string;
-  /** Null selects the run's first tool. */
-  readonly tool: ConsoleTool | null;
+  /** Undefined until the player has answered. */
+  readonly transcript: readonly TranscriptEntry[] | undefined;
   readonly member: string | null;
   /** Event ids of the commands hidden by Ctrl+L. */
   readonly clearedEventIds: readonly number[];
@@ -39,11 +41,10 @@ interface ConsoleState {
   readonly isBusy: boolean;
   /** Oldest first. */
   readonly history: readonly string[];
-  readonly isTall: boolean;
 }
 
 const PER_RUN_DEFAULTS = {
-  tool: null,
+  transcript: undefined,
   member: null,
   clearedEventIds: [],
   rejectedLine: null,
@@ -54,7 +55,6 @@ export const consoleStore = createStore<ConsoleState>()(() => ({
   runKey: '',
   isBusy: false,
   history: [],
-  isTall: false,
 }));
 
 /** Resets the per-run state if the run has changed. */
@@ -63,12 +63,6 @@ export function resetConsoleForRun(runKey: string): void {
     consoleStore.setState({ ...PER_RUN_DEFAULTS, runKey });
 }
 
-const SECOND_MICROS = 1_000_000;
-/** If a command ends within this time, jump to its end instead of playing it. */
-const QUICK_COMMAND_MICROS = 2 * SECOND_MICROS;
-/** Simulated typing time, so that `get pods` after `create` sees what the controllers did. */
-const TYPING_DELAY_MICROS = 2 * SECOND_MICROS;
-const NO_TIME_LIMIT = Number.MAX_SAFE_INTEGER;
 /** How far an empty line advances the clock. */
 export const DEFAULT_WAIT_SECONDS = 10;
 /** The limits of the action schemas, and so of what a link can restore. */
@@ -77,7 +71,7 @@ const MAX_CHARS = { command: 16_384, stdin: 4_000_000 };
 export async function submitLines(orrery: Orrery, lines: readonly ConsoleLine[]): Promise<void> {
   const sourceLines = lines.map((line) => line.source);
   consoleStore.setState(({ queuedLines, history }) => ({
-    queuedLines: [...queuedLines, ...lines],
+    queuedLines: [...queuedLines, ...lines.map((line, i) => ({ ...line, followsCommand: i > 0 }))],
     history: [...history.filter((entry) => !sourceLines.includes(entry)), ...sourceLines].slice(
       -500,
     ),
@@ -86,9 +80,7 @@ export async function submitLines(orrery: Orrery, lines: readonly ConsoleLine[])
   consoleStore.setState({ isBusy: true });
   for (let line = dequeueLine(); line !== undefined; line = dequeueLine())
     // Queries fail if the run is closed or crashes meanwhile; a crashed run shows its own error.
-    await executeLine(orrery, line, line === lines[0]).catch(() =>
-      consoleStore.setState({ queuedLines: [] }),
-    );
+    await executeLine(orrery, line).catch(() => consoleStore.setState({ queuedLines: [] }));
   consoleStore.setState({ isBusy: false });
 }
 
@@ -98,29 +90,28 @@ function dequeueLine(): ConsoleLine | undefined {
   return line;
 }
 
-async function executeLine(orrery: Orrery, line: ConsoleLine, isTyped: boolean): Promise<void> {
+async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
   const { store, session } = orrery;
   const { tool, command, stdin } = line;
+  await session.waitForEdits();
   // A lab that is still replaying saved work has not reached the time of its last command.
   if (orrery.labRules !== undefined && !isPlaying(store.getState().playback))
     await session.waitUntilSettled();
   const { run, view, playback } = store.getState();
   if (run === null) return;
   const labels = consoleTexts[view.lang];
-  // Playback that only follows a running command does not count as the user playing. Read this
-  // first, because waiting ends the following.
-  const wasPlaying = playback.state === 'playing' && playback.until === null && !isFollowing;
   // Lines pasted after a rejected line depend on it, so they are dropped.
   const refuse = (message: string, remedy: string) =>
     consoleStore.setState({
       rejectedLine: { line: command.slice(0, 500), message, remedy },
       queuedLines: [],
     });
-  if (command === 'clear') return clearTranscript(orrery, tool);
+  if (command === 'clear') return clearTranscript();
   const [, sleepSeconds] = /^sleep +(\d{1,4})$/.exec(command) ?? [];
   if (tool === 'etcdctl' && sleepSeconds !== undefined)
     return advanceTime(orrery, Number(sleepSeconds));
   if (playback.state === 'broken') return refuse(labels.runFailed, labels.runFailedRemedy);
+  if (run.input.scenario.cluster.lab !== null) return refuse(labels.noShell, labels.useMenus);
   if (tool === 'etcdctl' && orrery.labRules?.allowsAction(tool) === false)
     return refuse(labels.notInLab, labels.notInLabRemedy);
   if (command.length > MAX_CHARS.command || (stdin?.length ?? 0) > MAX_CHARS.stdin)
@@ -132,10 +123,18 @@ async function executeLine(orrery: Orrery, line: ConsoleLine, isTyped: boolean):
     [...scenario.timeline, ...actions].map(({ action }) => action),
   );
   const member = consoleStore.getState().member ?? knownNames.members[0] ?? 'leader';
-  const blockingCommand = tool === 'kubectl' ? await waitForRunningCommand(orrery) : null;
-  if (blockingCommand !== null)
-    return refuse(labels.commandStillRunning(blockingCommand), labels.stillRunningRemedy);
-  const isInput = tool === 'kubectl' && (await getLastCommand(orrery))?.prompt !== undefined;
+  const transcript = await queryTranscript(orrery);
+  const last = transcript.findLast(
+    (entry) => tool === 'kubectl' && entry.source === '' && entry.member === '',
+  );
+  // Wait as a terminal does, or `rollout status` would report the success of a later command.
+  const blockedUntil =
+    last !== undefined && isBlocking(last)
+      ? await session.query('commandEnd', { tool, within: Number.MAX_SAFE_INTEGER })
+      : undefined;
+  if (blockedUntil === null)
+    return refuse(labels.commandStillRunning(last?.line ?? ''), labels.stillRunningRemedy);
+  const isInput = last?.prompt !== undefined;
   const action: Action = isInput
     ? { do: 'input', text: line.source }
     : tool === 'kubectl'
@@ -151,82 +150,31 @@ async function executeLine(orrery: Orrery, line: ConsoleLine, isTyped: boolean):
   const [finding] = checkAction(action, knownNames, []);
   if (finding !== undefined) return refuse(finding.message, finding.remedy);
   // Future events may reuse the ids of commands that were cleared in another branch.
-  const { step } = store.getState().instant;
   consoleStore.setState(({ clearedEventIds }) => ({
-    tool,
-    clearedEventIds: clearedEventIds.filter((event) => event < step),
+    clearedEventIds: clearedEventIds.filter((id) => transcript.some(({ event }) => event === id)),
   }));
   if (!isInput && stdin === undefined && tryOpenKubectlEdit(store, command))
     return waitForEditor(orrery);
 
-  isFollowing = false;
-  const { at } = store.getState().instant;
-  const isAfterCommand = at >= lastCommandEnd && at <= Math.max(lastCommandEnd, settleEnd);
-  const typedAt = (isAfterCommand ? lastCommandEnd : 0) + TYPING_DELAY_MICROS;
-  if (tool === 'kubectl' && isTyped && (at === 0 || isAfterCommand) && at < typedAt)
-    await seekTo(orrery, typedAt);
-  await performAction(orrery, action);
+  // Lines that were pasted together follow each other at once, as in a script.
+  const player = getStepPlayer(orrery);
+  player.nextTime =
+    line.followsCommand && isCatchingUp(store.getState()) ? await player.outputTime : null;
+  if (blockedUntil !== undefined)
+    player.nextTime = Math.max(blockedUntil, getPresentTime(store.getState()));
   // A lab saves its commands itself.
   if (orrery.labRules === undefined) staleHash = window.location.hash;
-  // A command that only reads lets the consequences of an earlier one play on.
-  isSettlePending ||=
-    tool === 'kubectl' &&
-    ((!isInput && !READ_ONLY_COMMAND.test(command)) || (isAfterCommand && at < settleEnd));
-  const isAwaited = /\bsleep\b/.test(command) || consoleStore.getState().queuedLines.length > 0;
-  const end = await session.query('commandEnd', {
-    tool,
-    within: isAwaited ? NO_TIME_LIMIT : QUICK_COMMAND_MICROS,
-  });
-  if (end === null) return playUntilCommandEnds(orrery, tool);
-  await seekTo(orrery, end);
-  lastCommandEnd = end;
-  if (wasPlaying) {
-    isSettlePending = false;
-    session.play();
-  } else if (isSettlePending && consoleStore.getState().queuedLines.length === 0)
-    await settle(orrery);
+  await performAction(orrery, action);
 }
 
-async function settle(orrery: Pick<Orrery, 'store' | 'session'>): Promise<void> {
-  isSettlePending = false;
-  settleEnd = (await playUntilSettled(orrery)) ?? -1;
+/** A watch or a followed log runs beside later lines, as in a second terminal. */
+function isBlocking({ line, isRunning, prompt }: TranscriptEntry): boolean {
+  const watch = /\s(-[A-Za-z]*w|--watch\S*)(\s|$)|\blogs\s(.*\s)?(-[a-z]*f|--follow)\b/;
+  return isRunning && prompt === undefined && !watch.test(line);
 }
 
-/**
- * Waits for the previous command as a terminal does, unless it is a watch. Otherwise `rollout
- * status` would report the success of a later command. Returns the command if it does not end in
- * this run.
- */
-async function waitForRunningCommand(orrery: Orrery): Promise<string | null> {
-  const { store, session } = orrery;
-  if ((await getRunningCommand(orrery)) === null) return null;
-  const [wasPlaying, wasFollowing] = [isPlaying(store.getState().playback), isFollowing];
-  // Pause before asking for the end. If the command finished meanwhile, the query would return its
-  // start, and the clock would jump back to where it is still running.
-  session.pause();
-  await session.waitUntilSettled();
-  const line = await getRunningCommand(orrery);
-  if (line === null) return null;
-  const end = await session.query('commandEnd', { tool: 'kubectl', within: NO_TIME_LIMIT });
-  if (end !== null) return seekTo(orrery, end).then(() => null);
-  if (wasFollowing) playUntilCommandEnds(orrery, 'kubectl');
-  else if (wasPlaying) session.play();
-  return line;
-}
-
-/** Returns the user's last kubectl command if it is busy and is not a watch or a followed log. */
-async function getRunningCommand(orrery: Orrery): Promise<string | null> {
-  const last = await getLastCommand(orrery);
-  const isWatch = /\s(-[A-Za-z]*w|--watch\S*)(\s|$)|\blogs\s(.*\s)?(-[a-z]*f|--follow)\b/.test(
-    last?.line ?? '',
-  );
-  return last?.isRunning && last.prompt === undefined && !isWatch ? last.line : null;
-}
-
-async function getLastCommand({ session }: Orrery): Promise<TranscriptEntry | undefined> {
-  return (await session.query('transcript', { tool: 'kubectl' })).findLast(
-    ({ source }) => source === '',
-  );
+function queryTranscript({ store, session }: Orrery): Promise<readonly TranscriptEntry[]> {
+  return session.query('transcript', { at: getPresentTime(store.getState()) });
 }
 
 /**
@@ -250,102 +198,45 @@ async function waitForEditor({ store, session }: Orrery): Promise<void> {
   await session.waitUntilSettled();
 }
 
-/** The simulated time at which the last command ended. */
-let lastCommandEnd = -1;
-/** The simulated time up to which the last command's consequences play. */
-let settleEnd = -1;
-/** Whether a command may have changed the cluster, and its consequences have not begun to play. */
-let isSettlePending = false;
-/** Whether the run is playing only because a command has not ended. */
-let isFollowing = false;
-
-/** Starts playback, and stops once the command has ended and its consequences have settled. */
-function playUntilCommandEnds({ store, session }: Orrery, tool: ConsoleTool): void {
-  const { branches } = store.getState();
-  isFollowing = true;
-  let commandEnd: number | null = null;
-  session.query('commandEnd', { tool, within: NO_TIME_LIMIT }).then(
-    (end) => {
-      const current = store.getState();
-      if (end === null || current.branches !== branches || !isPlaying(current.playback)) return;
-      commandEnd = end;
-      if (end > current.instant.at) session.playTo(end);
-      else session.pause();
-    },
-    () => undefined,
-  );
-  session.play();
-  const unsubscribe = store.subscribe(({ playback, instant }) => {
-    if (isPlaying(playback)) return;
-    isFollowing = false;
-    unsubscribe();
-    if (isSettlePending && instant.at === commandEnd && !consoleStore.getState().isBusy)
-      void settle({ store, session });
-  });
-}
-
-async function seekTo({ session }: Orrery, at: number): Promise<void> {
-  session.step({ at });
-  await session.waitUntilSettled();
-}
-
+/** Resolves when the output is there. The steps take longer, and nothing here waits for them. */
 async function performAction(orrery: Orrery, action: Action): Promise<void> {
-  const { store, session } = orrery;
-  session.pause();
-  await session.waitUntilSettled();
-  const { at, end } = store.getState().instant;
-  // No action is possible at the last instant; just before it, a command extends the run.
-  const isAtEnd = at >= end.at;
-  if (isAtEnd) await seekTo(orrery, end.at - 2);
-  await session.act([action], isAtEnd);
-  // A branch that is slow to compute opens at its start and then seeks here.
-  await session.waitUntilSettled();
+  const player = getStepPlayer(orrery);
+  const { at, end } = orrery.store.getState().instant;
+  if (at >= end.at) player.nextTime ??= at;
+  await orrery.session.act([action]);
+  await player.outputTime;
+  consoleStore.setState({ transcript: await queryTranscript(orrery) });
 }
 
 /** Ctrl+C. */
-export async function interruptCommand(orrery: Orrery, tool: ConsoleTool): Promise<void> {
+export function interruptCommand(orrery: Orrery, { member }: TranscriptEntry): Promise<void> {
   consoleStore.setState({ queuedLines: [] });
-  const action: Action =
-    tool === 'kubectl' ? { do: 'interrupt' } : { do: 'quit', client: VIEWER_CLIENT, signal: 'INT' };
-  await performAction(orrery, action);
-  // The command releases any lock before it ends.
-  const end = await orrery.session.query('commandEnd', { tool, within: NO_TIME_LIMIT });
-  if (end !== null && end > orrery.store.getState().instant.at) await seekTo(orrery, end);
+  return performAction(
+    orrery,
+    member === '' ? { do: 'interrupt' } : { do: 'quit', client: VIEWER_CLIENT, signal: 'INT' },
+  );
 }
 
 /** Ctrl+D at the prompt of a container. */
-export async function endInput(orrery: Orrery): Promise<void> {
-  await performAction(orrery, { do: 'input', key: 'Ctrl+D' });
-  const end = await orrery.session.query('commandEnd', {
-    tool: 'kubectl',
-    within: QUICK_COMMAND_MICROS,
-  });
-  if (end === null) playUntilCommandEnds(orrery, 'kubectl');
-  else await seekTo(orrery, end);
+export function endInput(orrery: Orrery): Promise<void> {
+  return performAction(orrery, { do: 'input', key: 'Ctrl+D' });
 }
 
 /** Ctrl+L. Running commands stay visible. */
-export async function clearTranscript({ session }: Orrery, tool: ConsoleTool): Promise<void> {
-  const transcript = await session.query('transcript', { tool });
-  const finishedEvents = transcript.filter(({ isRunning }) => !isRunning).map(({ event }) => event);
-  consoleStore.setState(({ clearedEventIds }) => ({
-    clearedEventIds: [...new Set([...clearedEventIds, ...finishedEvents])],
+export function clearTranscript(): void {
+  consoleStore.setState(({ transcript = [] }) => ({
+    clearedEventIds: transcript.filter(({ isRunning }) => !isRunning).map(({ event }) => event),
     rejectedLine: null,
   }));
 }
 
-/** Records no action, unless the run would end first; then `sleep` extends it. */
-export async function advanceTime(orrery: Orrery, seconds: number): Promise<void> {
-  await orrery.session.waitUntilSettled();
-  const { instant, run } = orrery.store.getState();
-  const at = instant.at + seconds * SECOND_MICROS;
-  if (at >= instant.end.at && run?.input.scenario.cluster.kube != null) {
-    // A new command would take the keyboard from a session at its prompt.
-    const isAtPrompt = (await getLastCommand(orrery))?.prompt !== undefined;
-    await performAction(
-      orrery,
-      isAtPrompt ? { do: 'input', text: '' } : { do: 'kubectl', command: `sleep ${seconds}` },
-    );
-  }
-  await seekTo(orrery, at);
+/** Lets time pass without recording an action. */
+export async function advanceTime({ store, session }: Orrery, seconds: number): Promise<void> {
+  await session.waitUntilSettled();
+  const state = store.getState();
+  const at = getPresentTime(state) + seconds * 1e6;
+  if (state.run !== null && at >= state.instant.end.at && canExtendRun(state))
+    await session.setRunEnd(at + getExtensionMicros(state.run.input.scenario));
+  session.step({ at });
+  await session.waitUntilSettled();
 }

@@ -12,8 +12,6 @@ import { canExtendRun } from '../../store/runExtension';
 import { changeView } from '../../store/store';
 import type { IncomingInput } from '../../store/view';
 import { actionBarTexts } from '../actions/texts';
-import { consoleStore } from '../console/consoleController';
-import { playUntilSettled } from '../playback/settle';
 import {
   createApplyAction,
   MAX_MANIFEST_CHARS,
@@ -282,7 +280,7 @@ function ManifestEditor({
   note,
   children,
 }: ManifestEditorProps) {
-  const { store, session } = useOrrery();
+  const { session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const labels = manifestTexts[lang];
   const obstacle = useOrreryState(getActionObstacle);
@@ -313,12 +311,11 @@ function ManifestEditor({
 
   async function send(): Promise<void> {
     if (!canSend) return;
-    const { docs, accepted, durationMicros } = verdict;
+    const { docs, accepted } = verdict;
     const action =
       line === undefined
         ? createApplyAction(drafts, docs, new Set(accepted.keys()))
         : ({ do: 'kubectl', command: line, stdin: draft.text } as const);
-    const { at } = store.getState().instant;
     // Accepted manifests are now in the run; only rejected ones still count as edits.
     if (verdict.noResponseReason === null)
       savedDrafts.set(
@@ -328,15 +325,9 @@ function ManifestEditor({
           isEdited: fileDraft.isEdited && errors.some(({ file }) => file === fileDraft.name),
         })),
       );
-    // Seek to kubectl's response, which the status line then shows.
-    const applied = session
-      .act([action])
-      .then(() => durationMicros > 0 && session.step({ at: at + durationMicros + 1_000 }));
-    // After `kubectl edit`, the console may have more lines to run.
-    const hasMoreLines = consoleStore.getState().queuedLines.length > 0;
+    const applied = session.act([action]);
     onDone();
     await applied;
-    if (!hasMoreLines) await playUntilSettled({ store, session });
   }
   // The shortcut applies only if nothing is rejected, so nothing is skipped unnoticed.
   useEffect(() => {

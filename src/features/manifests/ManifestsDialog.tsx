@@ -1,11 +1,12 @@
 import './manifests.css';
-import { useEffect, useState } from 'react';
+import { useLayoutEffect, useState } from 'react';
 import { Modal } from '../../components/Modal';
 import { saveFile } from '../../components/saveFile';
 import { useMomentKey, usePlayerQuery } from '../../hooks/queryHooks';
 import { useCopy } from '../../hooks/useCopy';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { isPlaying } from '../../store/playback';
+import { getPresentTime, isCatchingUp } from '../../store/steps';
 import { changeView } from '../../store/store';
 import type { ManifestsRequest } from '../../store/view';
 import { ApplyEditor, KubectlEditEditor } from './ManifestEditor';
@@ -13,13 +14,19 @@ import { manifestTexts } from './manifestTexts';
 
 /**
  * The dialog for applying, editing and exporting manifests. It pauses the run, because it works on
- * the current instant.
+ * the present.
  */
 export default function ManifestsDialog({ request }: { readonly request: ManifestsRequest }) {
   const { store, session } = useOrrery();
   const labels = manifestTexts[useOrreryState(({ view }) => view.lang)];
-  const [wasPlaying] = useState(() => isPlaying(store.getState().playback));
-  useEffect(() => session.pause(), [session]);
+  const [wasPlaying] = useState(
+    () => isPlaying(store.getState().playback) && !isCatchingUp(store.getState()),
+  );
+  // The worker answers in order, so the editor's first query already sees the present.
+  useLayoutEffect(() => {
+    if (isCatchingUp(store.getState())) session.look({ at: getPresentTime(store.getState()) });
+    else session.pause();
+  }, [store, session]);
   function onClose(): void {
     changeView(store, { manifests: null });
     if (wasPlaying) void session.waitForEdits().then(() => session.play());

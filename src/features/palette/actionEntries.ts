@@ -2,7 +2,6 @@ import type { ActionScene, AvailableAction } from '../../actions/definition';
 import { getAvailableActions } from '../../actions/registry';
 import { getPresetActions, PRESETS } from '../../views/network/presets';
 import { texts as networkTexts } from '../../views/network/texts';
-import { playUntilSettled } from '../playback/settle';
 import type { PaletteEntry } from './paletteEntry';
 
 /** Palette entries for the actions that are currently possible. */
@@ -24,7 +23,7 @@ export function toActionEntry({
     group: 'actions',
     title: paletteLabel,
     keywords,
-    run: (ctx) => void ctx.session.act([action]).then(() => playUntilSettled(ctx)),
+    run: (ctx) => void ctx.session.act([action]),
   };
 }
 

@@ -6,6 +6,7 @@
 import type { Action } from '../../actions/registry';
 import type { Player } from '../../player/types';
 import type { UserAction } from '../../scenario/types';
+import type { AnyAction } from '../../sim/dispatch';
 import { getActionObstacle } from '../../store/actionSelectors';
 import {
   addActions,
@@ -23,7 +24,7 @@ import { type ComparedBranch, createComparedBranch } from '../../store/comparedB
 import { findOpenQuestion } from '../../store/guesses';
 import type { Instant } from '../../store/instant';
 import { isPlaying } from '../../store/playback';
-import type { Branching } from '../../store/services/session';
+import type { Branching, StepControls } from '../../store/services/session';
 import { getUserActions, isGuided, type Store } from '../../store/store';
 import { isSameBreak } from '../../store/timelineMarks';
 
@@ -32,12 +33,18 @@ interface BranchingDeps {
   readonly query: Player['query'];
   /** How far the current branch has been viewed, in simulated microseconds. */
   readonly getSeenUntil: () => number;
+  readonly getStepControls: () => StepControls | null;
+  readonly waitForTarget: () => Promise<void>;
   readonly pause: () => void;
   readonly play: () => void;
   /** Resolves when no seek is in progress. */
   readonly waitForSeeks: () => Promise<void>;
   /** Opens the current branch of `branches` at the cursor. */
-  readonly openBranch: (branches: Branches, cursor: Cursor) => Promise<void>;
+  readonly openBranch: (
+    branches: Branches,
+    cursor: Cursor,
+    present?: number | null,
+  ) => Promise<void>;
   /** Opens the current branch with another end, at the same position. */
   readonly reopenWithEnd: (until: number | undefined) => Promise<void>;
 }
@@ -63,6 +70,8 @@ export function createBranching({
   store,
   query,
   getSeenUntil,
+  getStepControls,
+  waitForTarget,
   pause,
   play,
   waitForSeeks,
@@ -71,6 +80,7 @@ export function createBranching({
 }: BranchingDeps): Branching {
   /** Operations run one at a time, because each builds on the previous one. */
   let queue: Promise<void> = Promise.resolve();
+  let unfolding: Promise<void> = Promise.resolve();
   let isSyncing = false;
 
   function enqueue(work: () => Promise<void>): Promise<void> {
@@ -108,8 +118,8 @@ export function createBranching({
    * Opens another branch. The comparison stays open if its branch still exists and is not the
    * current one.
    */
-  async function showBranch(branches: Branches, cursor: Cursor): Promise<void> {
-    await openBranch(branches, cursor);
+  async function showBranch(branches: Branches, cursor: Cursor, present?: number | null) {
+    await openBranch(branches, cursor, present);
     const { comparedBranch } = store.getState();
     if (comparedBranch !== null) await compare(comparedBranch.name, null);
   }
@@ -147,28 +157,44 @@ export function createBranching({
     return { view, divergence };
   }
 
+  async function perform(actions: readonly AnyAction[], continuesBranch: boolean): Promise<void> {
+    const { playback } = store.getState();
+    // Playback that would pause by itself is an animation, not the user's choice.
+    const wasPlaying = playback.state === 'playing' ? playback.until === null : isPlaying(playback);
+    pause();
+    await waitForSeeks();
+    const { branches, instant, run } = store.getState();
+    if (run === null || actions[0] === undefined) return;
+    const controls = getStepControls();
+    const after = controls?.getActionTime(actions[0]) ?? null;
+    const obstacle = getActionObstacle(store.getState());
+    if (obstacle === 'broken' || (obstacle === 'end' && after === null)) return;
+    // At an event's instant, act just after the event.
+    const at = after === null ? instant.at + (isAtEvent(instant) ? 1 : 0) : after + 1;
+    // Available actions are always valid actions.
+    const userActions = actions.map((action): UserAction => ({ at, action: action as Action }));
+    const next = addActions(branches, userActions, {
+      cursor: after === null ? toCursor(instant) : { at: after },
+      seenUntil: continuesBranch || after !== null ? 0 : getSeenUntil(),
+    });
+    skipQuestion(store);
+    await showBranch(next, { at }, controls && at);
+    // After a fork, pause so that the user can get oriented.
+    const playsOn = wasPlaying && next.current === branches.current;
+    if (controls !== null) {
+      // A branch that is slow to compute opens at its start and then seeks here.
+      await waitForTarget();
+      unfolding = controls.unfold(playsOn, reopenWithEnd);
+    } else if (playsOn) play();
+  }
+
   return {
-    act: (actions, continuesBranch) =>
-      enqueue(async () => {
-        const wasPlaying = isPlaying(store.getState().playback);
-        pause();
-        await waitForSeeks();
-        const { branches, instant, run } = store.getState();
-        if (run === null || actions.length === 0) return;
-        if (getActionObstacle(store.getState()) !== 'none') return;
-        // At an event's instant, act just after the event.
-        const at = instant.at + (isAtEvent(instant) ? 1 : 0);
-        // Available actions are always valid actions.
-        const userActions = actions.map((action): UserAction => ({ at, action: action as Action }));
-        const next = addActions(branches, userActions, {
-          cursor: toCursor(instant),
-          seenUntil: continuesBranch ? 0 : getSeenUntil(),
-        });
-        skipQuestion(store);
-        await showBranch(next, { at });
-        // After a fork, stay paused so that the user can get oriented.
-        if (wasPlaying && next.current === branches.current) play();
-      }),
+    act(actions, continuesBranch = false) {
+      const performed = enqueue(() => perform(actions, continuesBranch));
+      // The next operation needs the result, but the caller does not.
+      void enqueue(() => unfolding);
+      return performed;
+    },
     actAtStart: (actions) =>
       enqueue(async () => {
         pause();

@@ -9,6 +9,7 @@ import { getVisibleTimes } from '../../store/loadedRun';
 import { isPlaying } from '../../store/playback';
 import { isCrowded } from '../../store/renderThrottle';
 import { canExtendRun, isOpenEnded } from '../../store/runExtension';
+import type { StepControls } from '../../store/services/session';
 import { dispatchPlayback, getQuestionHorizon, type Store, showFrame } from '../../store/store';
 import { getNextBreakTime } from '../../store/timelineMarks';
 import { createDrawingLoop, type FrameClock } from './drawingLoop';
@@ -33,6 +34,7 @@ interface PlaybackLoopDeps {
   readonly store: Store;
   readonly clock: FrameClock;
   readonly getSeekQueue: () => SeekQueue | null;
+  readonly getStepControls: () => StepControls | null;
   readonly extendRun: (until: number) => Promise<void>;
   /** Called when a lesson step has played to its stop. */
   readonly onLessonStop: () => void;
@@ -49,6 +51,7 @@ export function createPlaybackLoop({
   store,
   clock,
   getSeekQueue,
+  getStepControls,
   extendRun,
   onLessonStop,
 }: PlaybackLoopDeps): PlaybackLoop {
@@ -95,22 +98,24 @@ export function createPlaybackLoop({
     // At the end of the computed part, wait for more.
     const end = Math.min(goal, run.computedUntil, run.timeline.detailed?.to ?? goal);
     if (end <= instant.at) return;
-    if (view.rate === 'events') {
-      seekQueue.send({ screenMillis: playedSeconds * 1_000, until: end });
-      return;
-    }
     const visibleTimes = getVisibleTimes(run.timeline);
     // Idle time after the last event has no end, so compressing it would race through hours.
     const isEndlessGap = goesOn && instant.at >= (visibleTimes.at(-1) ?? 0);
     const at = advanceTime({
       at: instant.at,
       wallSeconds: playedSeconds,
-      rate: view.rate,
+      rate: getRateSpeed(view.rate),
       visibleTimes,
       compress: view.compress && !isEndlessGap,
       end,
     });
-    seekQueue.send({ at: Math.min(Math.max(Math.floor(at), instant.at + 1), end) });
+    const byClock =
+      view.rate === 'events'
+        ? { screenMillis: playedSeconds * 1_000, until: end }
+        : { at: Math.min(Math.max(Math.floor(at), instant.at + 1), end) };
+    const controls = getStepControls();
+    const move = controls === null ? byClock : controls.advance(playedSeconds, byClock, end);
+    if (move !== null) seekQueue.send(move);
   }
 
   function playsPastEnd(): boolean {

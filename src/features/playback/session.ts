@@ -14,7 +14,13 @@ import { applyFrame, applyGrowth, EMPTY_INSTANT } from '../../store/instant';
 import { EMPTY_TIMELINE } from '../../store/loadedRun';
 import { isPlaying, reducePlayback } from '../../store/playback';
 import { canExtendRun, MAX_EXTENDED_MICROS, withRunEnd } from '../../store/runExtension';
-import type { Branching, OpenRunOptions, Session } from '../../store/services/session';
+import type {
+  Branching,
+  OpenRunOptions,
+  Session,
+  StepControls,
+} from '../../store/services/session';
+import { NO_STEPS } from '../../store/steps';
 import {
   changeView,
   dispatchPlayback,
@@ -50,9 +56,12 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
   let lastOptions: OpenRunOptions | null = null;
   /** The initial target, if it had not been computed when the run was opened. */
   let deferredTarget: SeekTarget | null = null;
+  let stepControls: StepControls | null = null;
+  const getStepControls = () => stepControls;
   const playbackLoop = createPlaybackLoop({
     store,
     clock,
+    getStepControls,
     getSeekQueue: () => seekQueue,
     extendRun: (until) => branching.setRunEnd(until),
     onLessonStop,
@@ -64,12 +73,15 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
     syncLoop();
   }
 
-  function seek(target: SeekTarget): void {
+  function seek(target: SeekTarget, keepsPresent = false): void {
     if (seekQueue === null || store.getState().playback.state === 'broken') return;
     dispatchPlayback(store, {
       type: 'SEEK',
       ahead: getTimeToCompute(store.getState(), target, getSeekLimit(target)),
     });
+    store.setState(({ steps }) => ({
+      steps: { ...steps, opened: null, present: keepsPresent ? steps.present : null },
+    }));
     seekQueue.send(target);
   }
 
@@ -92,8 +104,14 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
   }
 
   function step(target: SeekTarget): void {
+    const isRelative = target === 'next' || target === 'previous';
+    if (isRelative && stepControls?.step(target === 'next' ? 1 : -1)) return;
     pause();
     seek(target);
+  }
+
+  function resume(): void {
+    play(stepControls?.getPauseTime() ?? null);
   }
 
   /** Opens a branch in the player and updates the store in a single change. */
@@ -149,7 +167,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
         instant,
         playback: reducePlayback(state.playback, { type: 'LOADED' }),
       }));
-      if (isTargetPending) seek(moment);
+      if (isTargetPending) seek(moment, true);
       return true;
     } catch (error) {
       if (requestId === latestRequestId) onError(error);
@@ -165,6 +183,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
     const branches = createBranches(branchSet.list, branchSet.current);
     await loadBranch(options.input, branches, options.moment, {
       selection,
+      steps: NO_STEPS,
       workload: options.workload ?? '',
       branches,
       comparedBranch: null,
@@ -192,15 +211,17 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
   const branching: Branching = createBranching({
     store,
     query: (name, request) => player.query(name, request),
+    getStepControls,
     getSeenUntil: playbackLoop.getSeenUntil,
     pause,
     play: () => play(null),
+    waitForTarget: async () => seekQueue?.waitUntilSettled(),
     waitForSeeks: async () => {
       // An action cancels a seek that is waiting for computation.
       if (isWaitingForCompute()) seekQueue?.cancel();
       await seekQueue?.waitUntilSettled();
     },
-    async openBranch(branches, cursor) {
+    async openBranch(branches, cursor, present = null) {
       const { run, comparedBranch: beside, guesses, view } = store.getState();
       if (run === null) return;
       dispatchPlayback(store, { type: 'LOAD' });
@@ -211,6 +232,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
       await loadBranch(input, branches, cursor, {
         branches,
         comparedBranch,
+        steps: { ...NO_STEPS, present },
         chain: null,
         guesses: clearAnswers(guesses),
       });
@@ -250,7 +272,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
         selection,
       });
     },
-    play: () => play(null),
+    play: resume,
     playTo(at) {
       if (store.getState().view.reducedMotion) step({ at });
       else play(at);
@@ -268,7 +290,14 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
     pause,
     toggle() {
       if (isPlaying(store.getState().playback)) pause();
-      else play(null);
+      else resume();
+    },
+    look(target) {
+      pause();
+      seek(target, true);
+    },
+    setStepControls(controls) {
+      stepControls = controls;
     },
     seek,
     step,
@@ -294,6 +323,8 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
       player.follow(newActions, now).catch(onError);
     },
     ...lessonSteps,
+    nextLessonStep: () => stepControls?.step(1) || lessonSteps.nextLessonStep(),
+    previousLessonStep: () => stepControls?.step(-1) || lessonSteps.previousLessonStep(),
     ...branching,
     scrubStart() {
       playbackLoop.scrub(true);

@@ -182,11 +182,14 @@ export function createAddressBar({
   async function writeHash(method: 'pushState' | 'replaceState'): Promise<void> {
     clearTimeout(timer);
     const state = store.getState();
+    const result = withStepsSkipped(state);
     const momentKey = getMomentKey(state);
     if (momentKey === null || momentKey === writtenKey) return;
     const [requestId, hashAtStart] = [latestRequestId, browserWindow.location.hash];
     // The fingerprint query fails if the run is closed or crashes meanwhile.
-    const link = await buildFingerprintedLink().catch(() => null);
+    const link = await (result === state ? buildFingerprintedLink() : buildLink(result)).catch(
+      () => null,
+    );
     if (link === null) return;
     const hash = await formatLink(withStepLabel(link, state));
     if (getMomentKey(store.getState()) !== momentKey) return;
@@ -198,9 +201,11 @@ export function createAddressBar({
     browserWindow.history[isEmbed() ? 'replaceState' : method](null, '', hash);
   }
 
-  function onChange(): void {
-    const momentKey = getMomentKey(store.getState());
+  function onChange(state = store.getState(), before?: State): void {
+    const momentKey = getMomentKey(state);
     if (momentKey === null || momentKey === writtenKey) return;
+    // The frames of a command's steps must not put the write off.
+    if (before?.playback.state === 'playing' && momentKey === getMomentKey(before)) return;
     clearTimeout(timer);
     if (shouldPush) {
       shouldPush = false;
@@ -402,9 +407,19 @@ async function getBranchParams({
   };
 }
 
+/** While a command's steps play, the URL already has its result, so a reload loses nothing. */
+function withStepsSkipped(state: State): State {
+  const { playback, steps, instant } = state;
+  if (playback.state !== 'playing' || !steps.present || playback.until !== steps.present)
+    return state;
+  const result = { ...instant, at: steps.present, step: 0, event: null };
+  return { ...state, playback: { state: 'paused' }, instant: result };
+}
+
 /** A key that changes whenever the URL should; null while the run is playing or loading. */
 export function getMomentKey(state: State): string | null {
-  const { place, run, instant, selection, view, playback, branches, comparedBranch, marks } = state;
+  const { place, run, instant, selection, view, playback, branches, comparedBranch, marks } =
+    withStepsSkipped(state);
   if (place.page === 'lesson' && run !== null)
     return JSON.stringify([place.step, run.input.seed, view.lang, view.theme]);
   const isPaused = playback.state === 'paused' || playback.state === 'atEnd';

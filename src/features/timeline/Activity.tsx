@@ -1,8 +1,109 @@
-import { useOrrery } from '../../hooks/useOrrery';
-import { select } from '../../store/store';
-import { Feed } from './Feed';
+/** The Activity tab: who did what up to the cursor, newest first. */
+
+import './activity.css';
+import { memo, useState } from 'react';
+import { describeActivity, formatSentence } from '../../explain/activity/describeActivity';
+import type { FeedRow } from '../../explain/activity/types';
+import { lazyComponent } from '../../hooks/lazyModule';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useWordingContext } from '../../hooks/useWordingContext';
+import { changeView, select } from '../../store/store';
+import { formatTime } from '../../viz/axis';
+import { SentenceText } from './SentenceText';
+import { timelineTexts } from './texts';
+import { useFeed } from './useFeed';
+
+const WhyDialog = lazyComponent(() => import('./WhyDialog'));
+const BookmarksPanel = lazyComponent(() => import('./BookmarksPanel'));
+
+const PAGE_ROWS = 30;
+const NO_ROWS: readonly FeedRow[] = [];
 
 export default function Activity() {
-  const { store } = useOrrery();
-  return <Feed hasRoutine={false} onShowEvents={(id) => select(store, { kind: 'event', id })} />;
+  const { store, labRules } = useOrrery();
+  const { lang, lanesOpen, marksOpen } = useOrreryState(({ view }) => view);
+  const breakpoints = useOrreryState(({ marks }) => marks.breakpoints.length);
+  const texts = timelineTexts[lang];
+  const [hasRoutine, setHasRoutine] = useState(false);
+  const [explained, setExplained] = useState<FeedRow | null>(null);
+  const [limit, setLimit] = useState(PAGE_ROWS);
+  const rows = useFeed(limit, hasRoutine);
+  const renderToggle = (label: string, isOn: boolean, onClick: () => void) => (
+    <button type="button" aria-pressed={isOn} onClick={onClick}>
+      {label}
+    </button>
+  );
+  function showEvents(id: number): void {
+    select(store, { kind: 'event', id });
+    changeView(store, { whyOpen: true, dock: 'inspect' });
+  }
+  return (
+    <div className="activity">
+      {labRules === undefined && (
+        <div className="activity-options">
+          {renderToggle(texts.routine, hasRoutine, () => setHasRoutine(!hasRoutine))}
+          {renderToggle(texts.lanes, lanesOpen, () => changeView(store, { lanesOpen: !lanesOpen }))}
+          {renderToggle(texts.bookmarks(breakpoints), marksOpen, () =>
+            changeView(store, { marksOpen: !marksOpen }),
+          )}
+        </div>
+      )}
+      {marksOpen && <BookmarksPanel />}
+      <Feed rows={rows} limit={limit} onLimit={setLimit} onWhy={setExplained} />
+      {explained !== null && (
+        <WhyDialog row={explained} onClose={() => setExplained(null)} onShowEvents={showEvents} />
+      )}
+    </div>
+  );
 }
+
+interface FeedProps {
+  readonly rows: readonly FeedRow[] | undefined;
+  readonly limit: number;
+  onLimit(limit: number): void;
+  onWhy(row: FeedRow): void;
+}
+
+const Feed = memo(function Feed({ rows, limit, onLimit, onWhy }: FeedProps) {
+  const { labRules } = useOrrery();
+  const context = useWordingContext(rows ?? NO_ROWS);
+  const texts = timelineTexts[context.lang];
+  // A lab hides its setup, and the messages that say why something fails.
+  const shown = rows?.filter(
+    ({ at, actor, values }) =>
+      labRules === undefined || (at > labRules.start && actor !== 'scenario' && !values.message),
+  );
+  return (
+    <ol className="activity-feed" aria-label={texts.activity} aria-busy={rows === undefined}>
+      {shown?.map((row) => {
+        const sentence = describeActivity(row, context);
+        return (
+          <li key={row.key} className={row.isRoutine && 'is-routine'} data-activity={row.kind}>
+            <time>{formatTime(row.at)}</time>
+            <p>
+              <SentenceText sentence={sentence} />
+            </p>
+            {labRules === undefined && (
+              <button
+                type="button"
+                aria-label={`${texts.why} ${formatSentence(sentence)}`}
+                aria-haspopup="dialog"
+                onClick={() => onWhy(row)}
+              >
+                {texts.why}
+              </button>
+            )}
+          </li>
+        );
+      })}
+      {shown?.length === 0 && <li>{texts.noActivity}</li>}
+      {(rows?.[limit - 1]?.at ?? -1) >= (labRules?.start ?? 0) && (
+        <li>
+          <button type="button" onClick={() => onLimit(2 * limit)}>
+            {texts.older}
+          </button>
+        </li>
+      )}
+    </ol>
+  );
+});

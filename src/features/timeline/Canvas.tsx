@@ -2,15 +2,13 @@
  * The React-owned parts of the timeline's drawing. The marks inside its layers are drawn with d3.
  */
 
-import { memo, type ReactNode, type RefObject, useId, useLayoutEffect, useState } from 'react';
-import { getLayoutRect } from '../../hooks/useSize';
+import { memo, type ReactNode, type RefObject, useId } from 'react';
 import type { Lang } from '../../i18n/text';
-import { formatSecondsNumber } from '../../viz/axis';
 import { measureText } from '../../viz/text';
 import { LAYERS_ABOVE, LAYERS_BELOW } from './drawTimeline';
 import { LANE_LABELS } from './laneLabels';
 import { getTargetEventId, type TimelineTarget } from './targets';
-import { formatCurrentEvent, timelineTexts } from './texts';
+import { timelineTexts } from './texts';
 import type { TimelineLayout } from './timelineLayout';
 
 interface CanvasProps {
@@ -19,7 +17,6 @@ interface CanvasProps {
   readonly playheadX: number;
   /** An open question hides the rest of the run. */
   readonly hidesFuture: boolean;
-  readonly isWide: boolean;
   readonly lang: Lang;
   /** The ring around the hovered or focused mark. */
   readonly children: ReactNode;
@@ -38,7 +35,6 @@ export function Canvas({
   plotLayout,
   playheadX,
   hidesFuture,
-  isWide,
   lang,
   children,
 }: CanvasProps) {
@@ -112,13 +108,13 @@ export function Canvas({
           <HatchedRegion
             kind="hidden"
             x={plotWidth}
-            y={isWide ? 20 : 0}
+            y={20}
             width={width - plotWidth}
-            height={isWide ? frame.futureOverlayBottom - 20 : frame.height - 2}
+            height={frame.futureOverlayBottom - 20}
             textY={frame.futureOverlayBottom / 2}
             fill={hatch}
             text={
-              isWide && measureText(timelineTexts[lang].hidden, frame.fontSize) < width - plotWidth
+              measureText(timelineTexts[lang].hidden, frame.fontSize) < width - plotWidth
                 ? timelineTexts[lang].hidden
                 : '?'
             }
@@ -165,8 +161,8 @@ interface LaneProps {
 export const LaneLabels = memo(function LaneLabels({ plotLayout, branch, lang }: LaneProps) {
   const labels = timelineTexts[lang];
   const { frame, branchRows } = plotLayout;
-  const { bands, axisY, futureOverlayBottom } = frame;
-  const hasBands = axisY !== null && bands.top < futureOverlayBottom;
+  const { bands, futureOverlayBottom } = frame;
+  const hasBands = bands.top < futureOverlayBottom;
   return (
     <div className="tl-lane-labels" aria-hidden="true">
       {branch !== undefined && branchRows.length > 0 && (
@@ -193,47 +189,16 @@ export const LaneLabels = memo(function LaneLabels({ plotLayout, branch, lang }:
   );
 });
 
-interface PlayheadProps {
-  readonly at: number;
-  readonly step: number;
-  readonly start: number;
-  readonly stop: number;
-  readonly x: number;
-  /**
-   * The playhead is outside the visible range. It is pinned to the edge so that it stays focusable.
-   */
-  readonly isOutOfView?: boolean;
-  /** The line's height in pixels; defaults to the CSS value. */
-  readonly height?: number;
-  readonly lang: Lang;
-  readonly hasHandle: boolean;
-}
-
-/**
- * A slider without key handlers, because ← and → step through events everywhere. The plot below it
- * handles dragging.
- */
-export function Playhead({ hasHandle, lang, x, ...props }: PlayheadProps) {
-  const labels = timelineTexts[lang];
-  const { at, step, start, stop, isOutOfView = false, height } = props;
+/** The plot below it handles dragging, and the transport bar has the slider for the keyboard. */
+export function Playhead({ x, height }: { readonly x: number; readonly height: number }) {
   return (
     <div
-      className={isOutOfView ? 'tl-playhead is-beyond' : 'tl-playhead'}
-      role="slider"
-      tabIndex={0}
-      aria-label={labels.playhead}
-      aria-orientation="horizontal"
-      aria-valuemin={Math.floor(start)}
-      aria-valuemax={Math.floor(Math.max(start, stop))}
-      aria-valuenow={Math.floor(at)}
-      aria-valuetext={labels.position(formatSecondsNumber(at), formatCurrentEvent(step, lang))}
+      className="tl-playhead"
       style={{ transform: `translateX(${Math.round(x * 2) / 2}px)`, height }}
     >
-      {hasHandle && (
-        <svg viewBox="-6 0 12 14" width="12" height="14" aria-hidden="true">
-          <path d="M-6 0h12v8l-6 6l-6 -6z" />
-        </svg>
-      )}
+      <svg viewBox="-6 0 12 14" width="12" height="14" aria-hidden="true">
+        <path d="M-6 0h12v8l-6 6l-6 -6z" />
+      </svg>
     </div>
   );
 }
@@ -249,26 +214,6 @@ export function PreviewRing({
   const mark =
     plotLayout.marks[plotLayout.markIndexByEvent.get(getTargetEventId(target) ?? -1) ?? -1];
   return mark === undefined ? null : (
-    <circle
-      className="tl-preview"
-      cx={mark.x + mark.width / 2}
-      cy={mark.y + 0.5}
-      r={8.5 * plotLayout.frame.scale}
-    />
+    <circle className="tl-preview" cx={mark.x + mark.width / 2} cy={mark.y + 0.5} r={8.5} />
   );
-}
-
-/** Returns an element's width in whole pixels, or `initial` before it is mounted. */
-export function useElementWidth(element: RefObject<HTMLElement | null>, initial: number): number {
-  const [width, setWidth] = useState(initial);
-  useLayoutEffect(() => {
-    const target = element.current;
-    if (target === null) return;
-    const measure = () => setWidth(Math.max(1, Math.floor(getLayoutRect(target).width)));
-    measure();
-    const observer = new ResizeObserver(measure);
-    observer.observe(target);
-    return () => observer.disconnect();
-  }, [element]);
-  return width;
 }

@@ -3,32 +3,33 @@
 import {
   type KeyboardEvent,
   type PointerEvent,
-  type ReactNode,
   type RefObject,
-  useEffect,
   useLayoutEffect,
   useMemo,
   useRef,
-  useState,
 } from 'react';
-import { lazyImport } from '../../hooks/lazyModule';
-import { getPointerPosition } from '../../hooks/useSize';
+import { getPointerPosition, useSize } from '../../hooks/useSize';
 import type { Lang } from '../../i18n/text';
 import type { SeekTarget } from '../../player/types';
 import type { EventView, TimelineView } from '../../sim/contract';
-import { Canvas, LaneLabels, Playhead, PreviewRing, useElementWidth } from './Canvas';
+import { Canvas, LaneLabels, Playhead, PreviewRing } from './Canvas';
+import { drawGhosts } from './drawGhosts';
 import { drawTimeline } from './drawTimeline';
-import type { TimelineChain } from './emphasis';
-import type { TimelineExtras } from './extras';
+import { computeEmphasis, drawEmphasis, type TimelineChain } from './emphasis';
 import { type ScrubPhase, useHoverTarget, usePinch, useScrub } from './gestures';
 import type { GhostLane } from './ghosts';
-import type { EventDetails } from './HoverCard';
-import type {
-  Octagon,
-  TimelineBookmark,
-  TimelineBreakpoint,
-  TimelineQuestion,
-  TimelineSign,
+import { type EventDetails, HoverCard } from './HoverCard';
+import { IconButton } from './IconButton';
+import { Overview } from './Overview';
+import {
+  drawSigns,
+  type Octagon,
+  placeOctagons,
+  placeSigns,
+  type TimelineBookmark,
+  type TimelineBreakpoint,
+  type TimelineQuestion,
+  type TimelineSign,
 } from './signs';
 import {
   type ArrowKey,
@@ -42,20 +43,19 @@ import {
   setTabStop,
   type TimelineTarget,
 } from './targets';
+import { timelineTexts } from './texts';
 import { layoutTimeline, type TimelineLayout } from './timelineLayout';
 import { getVisibleRange, useZoom } from './zoom';
 
 /** The plot's data and callbacks. */
 export interface PlotProps {
   readonly timeline: TimelineView;
-  /** The cursor: simulated time in microseconds, and the number of events delivered. */
+  /** The cursor, in simulated microseconds. */
   readonly at: number;
-  readonly step: number;
   /** Built-in lane names, or a consistency lab's own. */
   readonly lanes: readonly string[];
   readonly compress: boolean;
   readonly lang: Lang;
-  readonly variant: 'study' | 'projector';
   /** Entity id or `event/118`. */
   readonly selection: string | null;
   /** While a question is open, nothing after this time is shown or reachable. */
@@ -83,70 +83,43 @@ export interface PlotProps {
   onSwitchBranch?(name: string): void;
   /** Called to remove a bookmark. */
   onRemoveBookmark?(at: number): void;
-}
-
-interface Props extends PlotProps {
-  /** The latest time that may be shown. */
-  readonly visibleUntil: number;
-  /** Content beside the plot. */
-  readonly children?: ReactNode;
+  onClose(): void;
 }
 
 /** The zoom factor for one press of `+`. */
 const ZOOM_STEP = 1.6;
 
-export function Plot(props: Props) {
-  const { timeline, lanes, at, step, compress, variant, lang, otherBranches } = props;
+export function Plot(props: PlotProps) {
+  const { timeline, lanes, at, compress, lang, otherBranches = NONE } = props;
+  const texts = timelineTexts[lang];
   const { hiddenFrom = null, computedUntil = timeline.end } = props;
-  const box = useRef<HTMLDivElement>(null);
+  const [box, size] = useSize<HTMLDivElement>();
   const canvas = useRef<HTMLDivElement>(null);
-  const width = useElementWidth(box, 1010);
+  const width = size?.width || 1010;
   const preview = useHoverTarget();
-  const extras = useExtras();
   const zoomControl = useZoom(box, at);
   const { zoom } = zoomControl;
   // The caller may pass a new array every frame, so memoize on its content.
   const laneNames = lanes.join(' ');
-  const plotLayout = useMemo(() => {
-    const visibleRange = {
-      timeline,
-      lanes: laneNames.split(' '),
-      width,
-      compress,
-      variant,
-      hiddenFrom,
-    };
-    return layoutTimeline({
-      ...visibleRange,
-      computedUntil,
-      lang,
-      otherBranches: otherBranches ?? [],
-      zoom,
-    });
-  }, [
-    timeline,
-    laneNames,
-    width,
-    compress,
-    variant,
-    hiddenFrom,
-    computedUntil,
-    lang,
-    otherBranches,
-    zoom,
-  ]);
+  const plotLayout = useMemo(
+    () =>
+      layoutTimeline({
+        ...{ timeline, width, compress, hiddenFrom, computedUntil, lang, otherBranches, zoom },
+        lanes: laneNames.split(' '),
+      }),
+    [timeline, laneNames, width, compress, hiddenFrom, computedUntil, lang, otherBranches, zoom],
+  );
   const view = useMemo(
     () => ({ fullAxis: plotLayout.fullAxis, width: plotLayout.plotWidth }),
     [plotLayout],
   );
   const { setView } = zoomControl;
   useLayoutEffect(() => setView(view), [setView, view]);
-  const { signs, octagons } = useTimelineSigns(extras, plotLayout, timeline.events, props);
+  const { signs, octagons } = useTimelineSigns(plotLayout, timeline.events, props);
   usePainting(canvas, {
     ...props,
     plotLayout,
     events: timeline.events,
-    extras,
     signs,
     breakpointMarks: octagons,
   });
@@ -179,8 +152,8 @@ export function Plot(props: Props) {
       zoomControl.pan(moved);
     },
   });
+  const isPlayheadVisible = playheadX >= 0 && playheadX <= plotLayout.plotWidth;
   const zoomBy = (factor: number) => {
-    const isPlayheadVisible = playheadX >= 0 && playheadX <= plotLayout.plotWidth;
     zoomControl.zoomBy(factor, isPlayheadVisible ? playheadX : undefined);
   };
 
@@ -214,10 +187,8 @@ export function Plot(props: Props) {
   const { plotWidth } = plotLayout;
   const visibleRange = getVisibleRange(view, zoom);
   return (
-    <>
-      {variant === 'study' && (
-        <LaneLabels plotLayout={plotLayout} branch={props.branch} lang={lang} />
-      )}
+    <div className="tl-lanes">
+      <LaneLabels plotLayout={plotLayout} branch={props.branch} lang={lang} />
       {/* biome-ignore lint/a11y/noStaticElementInteractions: the marks and the playhead in it are the controls */}
       <div
         className="tl-plot"
@@ -255,27 +226,16 @@ export function Plot(props: Props) {
           plotLayout={plotLayout}
           playheadX={playheadX}
           hidesFuture={hiddenFrom !== null}
-          isWide={variant === 'study'}
           lang={lang}
         >
           <PreviewRing target={preview.target} plotLayout={plotLayout} />
         </Canvas>
-        <Playhead
-          at={at}
-          step={step}
-          start={timeline.start}
-          stop={props.visibleUntil}
-          x={Math.min(Math.max(playheadX, 0), plotWidth)}
-          isOutOfView={playheadX < 0 || playheadX > plotWidth}
-          height={plotLayout.frame.bottom}
-          lang={lang}
-          hasHandle={variant === 'study'}
-        />
-        {extras !== null && zoom.scale > 1 && (
-          <extras.Overview {...visibleRange} width={plotWidth} onPan={zoomControl.panTo} />
+        {isPlayheadVisible && <Playhead x={playheadX} height={plotLayout.frame.bottom} />}
+        {zoom.scale > 1 && (
+          <Overview {...visibleRange} width={plotWidth} onPan={zoomControl.panTo} />
         )}
-        {extras !== null && preview.target !== null && (
-          <extras.HoverCard
+        {preview.target !== null && (
+          <HoverCard
             target={preview.target}
             plotLayout={plotLayout}
             signs={signs}
@@ -286,20 +246,13 @@ export function Plot(props: Props) {
           />
         )}
       </div>
-      {variant === 'study' && (
-        <div className="tl-side">
-          {props.children}
-          {extras !== null && (
-            <extras.ZoomControls
-              isFit={zoom.scale <= 1}
-              lang={lang}
-              onZoom={zoomBy}
-              onFit={zoomControl.fit}
-            />
-          )}
-        </div>
-      )}
-    </>
+      <div className="tl-zoom">
+        <IconButton name={texts.hideLanes} icon="close" onPress={props.onClose} />
+        <IconButton name={texts.zoomIn} icon="zoomIn" onPress={() => zoomBy(ZOOM_STEP)} />
+        <IconButton name={texts.zoomOut} icon="zoomOut" onPress={() => zoomBy(1 / ZOOM_STEP)} />
+        <IconButton name={texts.fit} icon="fit" onPress={zoomControl.fit} />
+      </div>
+    </div>
   );
 }
 
@@ -307,7 +260,6 @@ const NONE: readonly never[] = [];
 
 /** Positions the bookmarks, questions and breakpoints. */
 function useTimelineSigns(
-  extras: TimelineExtras | null,
   plotLayout: TimelineLayout,
   events: readonly EventView[],
   {
@@ -317,78 +269,49 @@ function useTimelineSigns(
   }: Pick<PlotProps, 'bookmarks' | 'questions' | 'breakpoints'>,
 ): { readonly signs: readonly TimelineSign[]; readonly octagons: readonly Octagon[] } {
   const signs = useMemo(
-    () => extras?.placeSigns(bookmarks, questions, plotLayout) ?? NONE,
-    [extras, bookmarks, questions, plotLayout],
+    () => placeSigns(bookmarks, questions, plotLayout),
+    [bookmarks, questions, plotLayout],
   );
   const octagons = useMemo(() => {
-    if (extras === null || breakpoints.length === 0) return NONE;
+    if (breakpoints.length === 0) return NONE;
     const lanes = new Map(events.map(({ id, lane }) => [id, lane]));
-    return extras.placeOctagons(breakpoints, (id) => lanes.get(id), plotLayout);
-  }, [extras, breakpoints, events, plotLayout]);
+    return placeOctagons(breakpoints, (id) => lanes.get(id), plotLayout);
+  }, [breakpoints, events, plotLayout]);
   return { signs, octagons };
 }
 
 interface PaintInput extends Pick<PlotProps, 'lang' | 'selection' | 'chain' | 'matchedEventIds'> {
   readonly plotLayout: TimelineLayout;
   readonly events: readonly EventView[];
-  readonly extras: TimelineExtras | null;
   readonly signs: readonly TimelineSign[];
   readonly breakpointMarks: readonly Octagon[];
 }
 
 /** Redraws only what changed. A playback frame draws nothing here. */
 function usePainting(canvas: RefObject<HTMLElement | null>, input: PaintInput): void {
-  const { plotLayout, events, extras, signs, breakpointMarks, lang, selection } = input;
+  const { plotLayout, events, signs, breakpointMarks, lang, selection } = input;
   const { chain = null, matchedEventIds = null } = input;
   useLayoutEffect(() => {
-    if (canvas.current !== null) drawTimeline(canvas.current, plotLayout, lang);
+    if (canvas.current === null) return;
+    drawTimeline(canvas.current, plotLayout, lang);
+    drawGhosts(canvas.current, plotLayout, lang);
   }, [canvas, plotLayout, lang]);
 
   useLayoutEffect(() => {
-    if (canvas.current !== null) extras?.drawGhosts(canvas.current, plotLayout, lang);
-  }, [canvas, extras, plotLayout, lang]);
+    if (canvas.current !== null) drawSigns(canvas.current, signs, breakpointMarks, lang);
+  }, [canvas, signs, breakpointMarks, lang]);
 
   useLayoutEffect(() => {
-    if (canvas.current !== null)
-      extras?.drawSigns(canvas.current, plotLayout, signs, breakpointMarks, lang);
-  }, [canvas, extras, plotLayout, signs, breakpointMarks, lang]);
-
-  useLayoutEffect(() => {
-    if (canvas.current === null || extras === null) return;
-    extras.drawEmphasis(
+    if (canvas.current === null) return;
+    drawEmphasis(
       canvas.current,
       plotLayout,
-      extras.computeEmphasis(plotLayout, events, chain, matchedEventIds),
+      computeEmphasis(plotLayout, events, chain, matchedEventIds),
     );
-  }, [canvas, extras, plotLayout, events, chain, matchedEventIds]);
+  }, [canvas, plotLayout, events, chain, matchedEventIds]);
 
   useLayoutEffect(() => {
     if (canvas.current !== null)
       setTabStop(canvas.current, plotLayout, getTargetEventId(selection));
   }, [canvas, plotLayout, selection]);
-}
-
-/** Cached, so that a later timeline has it immediately. */
-let cachedExtras: TimelineExtras | null = null;
-const loadExtras = lazyImport(() => import('./extras'));
-
-/** Lazy-loads the parts that the first picture does not need; null until then. */
-function useExtras(): TimelineExtras | null {
-  const [extras, setExtras] = useState(cachedExtras);
-  useEffect(() => {
-    if (cachedExtras !== null) return;
-    let isMounted = true;
-    loadExtras().then(
-      ({ timelineExtras: loadedExtras }) => {
-        cachedExtras = loadedExtras;
-        if (isMounted) setExtras(loadedExtras);
-      },
-      // Offline, the timeline works without them.
-      () => undefined,
-    );
-    return () => {
-      isMounted = false;
-    };
-  }, []);
-  return extras;
 }

@@ -20,6 +20,8 @@ export interface Milestone {
 export interface ScrubberProps {
   readonly at: number;
   readonly step: number;
+  readonly start: number;
+  readonly bookmarks: readonly { readonly at: number }[];
   /** The end of the run, or the time of the open question. */
   readonly stop: number;
   readonly computedUntil: number;
@@ -38,16 +40,16 @@ export interface ScrubberProps {
 const REACHABLE_SHARE = 0.85;
 /** A click this near a milestone's dot, or on its label above the line, goes to the milestone. */
 const DOT_RADIUS = 8;
-const LABEL_HEIGHT = 20;
+const LABEL_HEIGHT = 26;
 
 export function Scrubber(props: ScrubberProps) {
-  const { at, step, stop, computedUntil, hidesFuture, busyTimes, lang, onSeek } = props;
+  const { at, step, start, stop, computedUntil, hidesFuture, busyTimes, lang, onSeek } = props;
   const texts = timelineTexts[lang];
   const latest = useMemo(() => {
     const milestones = props.milestones.filter((milestone) => milestone.at <= stop);
     const times = milestones.map((milestone) => milestone.at);
-    return { milestones, scale: createScrubberScale(times, busyTimes, stop) };
-  }, [props.milestones, busyTimes, stop]);
+    return { milestones, scale: createScrubberScale(times, busyTimes, stop, start) };
+  }, [props.milestones, busyTimes, stop, start]);
   // A run that grows must not move the line under the pointer.
   const [frozen, setFrozen] = useState<typeof latest | null>(null);
   const { milestones, scale } = frozen ?? latest;
@@ -98,6 +100,15 @@ export function Scrubber(props: ScrubberProps) {
             style={{ left: toX(computedUntil) }}
           />
         )}
+        {props.bookmarks
+          .filter((bookmark) => bookmark.at <= stop)
+          .map((bookmark) => (
+            <span
+              key={bookmark.at}
+              className="tl-track-bookmark"
+              style={{ left: toX(bookmark.at) }}
+            />
+          ))}
         {hidesFuture && (
           <span
             className="tl-track-hidden"
@@ -112,7 +123,7 @@ export function Scrubber(props: ScrubberProps) {
         tabIndex={0}
         aria-label={texts.playhead}
         aria-orientation="horizontal"
-        aria-valuemin={0}
+        aria-valuemin={start}
         aria-valuemax={Math.floor(Math.max(stop, at))}
         aria-valuenow={Math.floor(at)}
         aria-valuetext={[position, ...passed.slice(-1).map(({ label }) => label)].join(', ')}

@@ -1,14 +1,18 @@
-import type { Sentence } from '../../explain/activity/describeActivity';
+import type { Sentence, TextPart } from '../../explain/activity/describeActivity';
 
 /** A sentence of the feed, with its actor in that component's color. */
 export function SentenceText({ sentence: { actor, parts } }: { readonly sentence: Sentence }) {
-  return (
-    <>
-      <b className={`tone-${actor.tone}`}>{actor.name}</b>
-      {parts.map((part, i) =>
-        // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a sentence never move.
-        part.isCode ? <code key={i}>{part.text}</code> : part.text,
-      )}
-    </>
-  );
+  return <TextParts parts={[{ text: actor.name, isCode: false, tone: actor.tone }, ...parts]} />;
+}
+
+export function TextParts({ parts }: { readonly parts: readonly TextPart[] }) {
+  return parts.map(({ text, isCode, tone }, i) => {
+    const Tag = isCode ? 'code' : tone === undefined ? 'span' : 'b';
+    return (
+      // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a sentence never move.
+      <Tag key={i} className={tone && `tone-${tone}`}>
+        {text}
+      </Tag>
+    );
+  });
 }

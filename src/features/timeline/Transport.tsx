@@ -1,12 +1,139 @@
-import type { ReactNode } from 'react';
-import { TimelineStrip } from './TimelineStrip';
+/** The bar under the picture: playback, pace, the scrubber and the page's only clock. */
 
+import './transport.css';
+import type { ReactNode } from 'react';
+import { lazyComponent } from '../../hooks/lazyModule';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { getRateSpeed, PLAYBACK_RATES } from '../../player/playbackRate';
+import { isPlaying } from '../../store/playback';
+import { changeView, getQuestionHorizon } from '../../store/store';
+import { findBreakHitAt } from '../../store/timelineMarks';
+import { formatTime } from '../../viz/axis';
+import { useStepPlayer } from '../steps/useStepPlayer';
+import { IconButton } from './IconButton';
+import { RunScrubber } from './RunScrubber';
+import { formatRate, timelineTexts } from './texts';
+
+const Lanes = lazyComponent(() => import('./Lanes'));
+
+/** `branch` goes before the time, and `undo` after it. */
 export default function Transport({ branch, undo }: { branch?: ReactNode; undo?: ReactNode }) {
+  useStepPlayer();
+  const { labRules } = useOrrery();
+  const texts = timelineTexts[useOrreryState(({ view }) => view.lang)];
+  const hasLanes = useOrreryState(({ view }) => view.lanesOpen || view.marksOpen);
   return (
-    <div className="transport">
-      <TimelineStrip layout="article" />
-      {branch}
-      {undo}
+    <section
+      className="tl"
+      id="timeline"
+      tabIndex={-1}
+      data-panel="timeline"
+      aria-label={texts.timeline}
+    >
+      {hasLanes && labRules === undefined && <Lanes />}
+      <div className="tl-bar">
+        <PlaybackButtons />
+        <PaceControls />
+        <RunScrubber />
+        <div className="tl-chip">{branch}</div>
+        <Clock />
+        <div className="tl-undo">{undo}</div>
+      </div>
+    </section>
+  );
+}
+
+function PlaybackButtons() {
+  const { session, labRules } = useOrrery();
+  const texts = timelineTexts[useOrreryState(({ view }) => view.lang)];
+  const icon = useOrreryState(({ playback }) => (isPlaying(playback) ? 'pause' : 'play'));
+  const isAtStart = useOrreryState(({ instant }) =>
+    labRules === undefined ? instant.at <= 0 && instant.step <= 0 : instant.at <= labRules.start,
+  );
+  const isAtEnd = useOrreryState(
+    ({ instant: { at, step, end } }) => at >= end.at && step >= end.step,
+  );
+  const isAtQuestion = useOrreryState(
+    (state) => state.instant.at >= (getQuestionHorizon(state) ?? Number.POSITIVE_INFINITY),
+  );
+  // Alt steps through every event, as it does with the arrow keys.
+  const renderStep = (target: 'next' | 'previous', isDisabled: boolean) => (
+    <IconButton
+      name={texts[target]}
+      icon={target}
+      isDisabled={isDisabled}
+      onPress={({ altKey }) => session.step(altKey ? `${target}Raw` : target)}
+    />
+  );
+  return (
+    <fieldset className="tl-playback" aria-label={texts.transport}>
+      {renderStep('previous', isAtStart)}
+      <IconButton
+        name={isAtQuestion ? texts.answerFirst : texts[icon]}
+        icon={icon}
+        isDisabled={isAtQuestion}
+        onPress={session.toggle}
+      />
+      {renderStep('next', isAtEnd || isAtQuestion)}
+    </fieldset>
+  );
+}
+
+/** The speed is a native select, which works with any keyboard, touch screen and screen reader. */
+function PaceControls() {
+  const { store } = useOrrery();
+  const { lang, pace, rate, compress } = useOrreryState(({ view }) => view);
+  const texts = timelineTexts[lang];
+  const rates = [...new Set([...PLAYBACK_RATES, rate])].sort(
+    (a, b) => getRateSpeed(a) - getRateSpeed(b),
+  );
+  function choose(value: string): void {
+    if (value === 'compress') changeView(store, { compress: !compress });
+    else changeView(store, { rate: value === 'events' ? value : Number(value) });
+  }
+  return (
+    <fieldset className="tl-pace" aria-label={texts.pace}>
+      {(['steps', 'real'] as const).map((option) => (
+        <button
+          key={option}
+          type="button"
+          aria-pressed={pace === option}
+          onClick={() => changeView(store, { pace: option })}
+        >
+          {texts.paces[option]}
+        </button>
+      ))}
+      <span className="tl-rate">
+        {rate === 'events' ? texts.byEvents : formatRate(rate)}
+        <select
+          aria-label={texts.rate}
+          value={rate}
+          onChange={({ target }) => choose(target.value)}
+        >
+          {rates.map((option) => (
+            <option key={option} value={option}>
+              {option === 'events' ? texts.byEvents : formatRate(option)}
+            </option>
+          ))}
+          <option value="compress">{compress ? texts.keepIdle : texts.compressIdle}</option>
+        </select>
+      </span>
+    </fieldset>
+  );
+}
+
+/** Also says which breakpoint stopped playback, or that playback is slower than requested. */
+function Clock() {
+  const { at, step } = useOrreryState(({ instant }) => instant);
+  const remark = useOrreryState(({ marks, instant, playback, view, steps }) => {
+    if (playback.state !== 'playing') return findBreakHitAt(marks, instant.at)?.label;
+    if (playback.factor === 1 || view.rate === 'events' || at < (steps.present ?? 0)) return '';
+    return timelineTexts[view.lang].actualRate(formatRate(view.rate * playback.factor));
+  });
+  return (
+    <div className="tl-readout" data-time={Math.floor(at)} data-step={step}>
+      <b>{formatTime(at)}</b>
+      {remark && <span className="tl-stopped">{remark}</span>}
     </div>
   );
 }

@@ -43,9 +43,8 @@ function getBarPath({ x, y, width, height }: TimelineLayout['bars'][number]): st
 }
 
 function drawLines(layer: Layer, { frame, plotWidth }: TimelineLayout): void {
-  const lanes = frame.histogram === null ? [] : frame.rows.map((y) => ({ y, kind: 'lane' }));
-  const edges =
-    frame.axisY === null ? [] : [(frame.histogram?.bottom ?? 0) + 0.5, frame.axisY + 0.5];
+  const lanes = frame.rows.map((y) => ({ y, kind: 'lane' }));
+  const edges = [frame.histogram.bottom + 0.5, frame.axisY + 0.5];
   layer
     .selectAll<SVGLineElement, { y: number; kind: string }>('line')
     .data([...lanes, ...edges.map((y) => ({ y, kind: 'edge' }))])
@@ -90,7 +89,7 @@ function drawBands(layer: Layer, textLayer: Layer, { bands, frame }: TimelineLay
     .call(setTexts, ({ text }) => text);
 }
 
-function drawMarks(layer: Layer, { marks, frame }: TimelineLayout, lang: Lang): void {
+function drawMarks(layer: Layer, { marks }: TimelineLayout, lang: Lang): void {
   const more = timelineTexts[lang].more;
   layer
     .selectAll<SVGPathElement, TimelineMark>('path')
@@ -105,8 +104,7 @@ function drawMarks(layer: Layer, { marks, frame }: TimelineLayout, lang: Lang): 
         const rest = count > 1 ? `, ${more(count - 1)}` : '';
         return event.visible ? `${event.label}, ${formatTime(event.at)}${rest}` : null;
       },
-      transform: (mark) => getMarkTransform(mark, frame.scale),
-      d: (mark) => getMarkPath(mark, frame.scale),
+      d: (mark) => getMarkPath(mark),
     });
 }
 
@@ -124,7 +122,7 @@ function drawLabels(layer: Layer, { labels }: TimelineLayout): void {
 }
 
 function drawFolds(layer: Layer, { idleGaps, frame }: TimelineLayout, lang: Lang): void {
-  const top = frame.histogram === null ? 0 : frame.histogram.bottom + 2;
+  const top = frame.histogram.bottom + 2;
   const foldGroups = layer
     .selectAll<SVGGElement, TimelineLayout['idleGaps'][number]>('g')
     .data(idleGaps)
@@ -153,7 +151,7 @@ function drawFolds(layer: Layer, { idleGaps, frame }: TimelineLayout, lang: Lang
   foldGroups
     .select('text')
     .call(setAttrs, { x: ({ width }) => width / 2, y: frame.height - 2 })
-    .call(setTexts, ({ text }) => (frame.axisY === null ? '' : text));
+    .call(setTexts, ({ text }) => text);
 }
 
 function drawTicks(layer: Layer, { ticks, frame }: TimelineLayout): void {
@@ -167,7 +165,7 @@ function drawTicks(layer: Layer, { ticks, frame }: TimelineLayout): void {
       return group;
     })
     .call(setAttrs, {
-      transform: ({ x }) => `translate(${Math.round(x) + 0.5} ${frame.axisY ?? 0})`,
+      transform: ({ x }) => `translate(${Math.round(x) + 0.5} ${frame.axisY})`,
     });
   tickGroups.select('text').call(setTexts, ({ text }) => text);
 }
@@ -214,17 +212,9 @@ const SHAPES: Readonly<Record<EventShape, string>> = {
   role: 'M-4 0a4 4 0 1 0 8 0a4 4 0 1 0 -8 0',
 };
 
-/**
- * Returns null at scale 1, where the path includes the position. A transform makes each mark a
- * separate layer in every frame, so only scaled drawings use one.
- */
-export function getMarkTransform({ x, y }: TimelineMark, scale: number): string | null {
-  return scale === 1 ? null : `translate(${roundPixel(x)} ${y + 0.5}) scale(${scale})`;
-}
-
-export function getMarkPath(mark: TimelineMark, scale: number): string {
+export function getMarkPath(mark: TimelineMark): string {
   const path = mark.shape === 'bar' ? getMarkBarPath(mark) : SHAPES[mark.shape];
-  return scale === 1 ? translatePath(path, roundPixel(mark.x), mark.y + 0.5) : path;
+  return translatePath(path, roundPixel(mark.x), mark.y + 0.5);
 }
 
 function getMarkBarPath(mark: TimelineMark): string {

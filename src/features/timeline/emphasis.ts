@@ -2,7 +2,7 @@
 import { select } from 'd3-selection';
 import type { EventView } from '../../sim/contract';
 import { setAttrs } from '../../viz/svg';
-import { getMarkPath, getMarkTransform, roundPixel, selectLayer } from './drawTimeline';
+import { getMarkPath, roundPixel, selectLayer } from './drawTimeline';
 import type { TimelineMark } from './thinMarks';
 import type { TimelineLayout } from './timelineLayout';
 
@@ -136,7 +136,7 @@ function createAnchorFinder(plotLayout: TimelineLayout): (event: EventView) => A
 
 /**
  * Builds links from cause to effect among the events, which are sorted by id. If an event has no
- * mark (folded away, or omitted on a projector), the link continues to its causes.
+ * mark (folded away), the link continues to its causes.
  */
 function buildChainLinks(
   events: readonly EventView[],
@@ -222,7 +222,6 @@ export function drawEmphasis(
   emphasis: Emphasis,
 ): void {
   const { roles, eventsByMark, links, rings, dimsOthers } = emphasis;
-  const { scale } = plotLayout.frame;
   select(canvas).classed('is-receding', dimsOthers);
   selectLayer(canvas, 'chained')
     .selectAll<SVGPathElement, TimelineMark>('path')
@@ -234,8 +233,7 @@ export function drawEmphasis(
     .call(setAttrs, {
       class: ({ shape, key }) => `tl-mark tl-${shape} is-${roles.get(key)}`,
       'data-events': ({ key }) => eventsByMark.get(key)?.join(' ') ?? null,
-      transform: (mark) => getMarkTransform(mark, scale),
-      d: (mark) => getMarkPath(mark, scale),
+      d: (mark) => getMarkPath(mark),
     });
   selectLayer(canvas, 'labels')
     .selectAll<SVGTextElement, TimelineLayout['labels'][number]>('text')
@@ -260,6 +258,6 @@ export function drawEmphasis(
       class: ({ kind }) => `tl-ring-${kind}`,
       cx: ({ x }) => roundPixel(x),
       cy: ({ y }) => y + 0.5,
-      r: RING_RADIUS * scale,
+      r: RING_RADIUS,
     });
 }

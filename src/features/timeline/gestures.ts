@@ -1,9 +1,16 @@
 /** Pointer gestures on the timeline: scrubbing, clicking, hovering and pinching. */
 import { type PointerEvent, useEffect, useRef, useState } from 'react';
 import { getPointerPosition } from '../../hooks/useSize';
+import type { Session } from '../../store/services/session';
 import type { TimelineTarget } from './targets';
 
 export type ScrubPhase = 'start' | 'move' | 'end';
+
+export function scrubRun(session: Session, phase: ScrubPhase, at: number): void {
+  if (phase === 'start') session.scrubStart();
+  session.seek({ at });
+  if (phase === 'end') session.scrubEnd();
+}
 
 interface ScrubInput {
   /** Converts an offset from the element's left edge to a time. */

@@ -19,11 +19,12 @@ export function createScrubberScale(
   milestoneTimes: readonly number[],
   busyTimes: readonly number[],
   end: number,
+  start = 0,
 ): ScrubberScale {
   const milestones = milestoneTimes.filter((at) => at <= end);
-  const edges = [0, ...milestones, Math.max(end, 1)];
+  const edges = [start, ...milestones, Math.max(end, start + 1)];
   const total = Math.max(milestones.length - 1, 0) + (milestones.length > 0 ? 2 : 1) * END_LENGTH;
-  const [times, positions] = [[0], [0]];
+  const [times, positions] = [[start], [0]];
   let offset = 0;
   for (let i = 1; i < edges.length; i += 1) {
     const [from = 0, to = 0] = [edges[i - 1], edges[i]];

@@ -6,7 +6,7 @@ import { formatTime } from '../../viz/axis';
 import { setAttrs } from '../../viz/svg';
 import { roundPixel, selectLayer } from './drawTimeline';
 import { type QuestionState, timelineTexts } from './texts';
-import type { TimelineFrame, TimelineLayout } from './timelineLayout';
+import type { TimelineFrame } from './timelineLayout';
 
 export interface TimelineBookmark {
   readonly at: number;
@@ -64,15 +64,14 @@ export function placeSigns(
   questions: readonly TimelineQuestion[],
   input: SignLayoutInput,
 ): readonly TimelineSign[] {
-  const { histogram, rows } = input.frame;
-  // Without a histogram, signs go on the only lane.
-  const y = histogram === null ? (rows[0] ?? 0) : (histogram.top + histogram.bottom) / 2;
+  const { histogram } = input.frame;
+  const y = (histogram.top + histogram.bottom) / 2;
   const placed: TimelineSign[] = [];
   for (const { at, label } of [...bookmarks].sort((a, b) => a.at - b.at)) {
     const x = getVisibleX(input, at);
     if (x === null) continue;
     const before = placed.at(-1);
-    if (before !== undefined && x - before.x < MIN_SPACING * input.frame.scale) {
+    if (before !== undefined && x - before.x < MIN_SPACING) {
       placed[placed.length - 1] = { ...before, count: before.count + 1 };
     } else {
       const key = `bookmark/${at}`;
@@ -86,10 +85,7 @@ export function placeSigns(
     const key = `question/${step}`;
     if (questionX === null) continue;
     // A question at the end of the revealed part is shifted right, clear of the playhead.
-    const x =
-      questionX >= input.plotWidth - 1
-        ? questionX + QUESTION_OFFSET * input.frame.scale
-        : questionX;
+    const x = questionX >= input.plotWidth - 1 ? questionX + QUESTION_OFFSET : questionX;
     placed.push({ key, kind: 'question', at, x, y, label, state, count: 1 });
   }
   return placed.sort((a, b) => a.at - b.at);
@@ -108,8 +104,7 @@ export function placeOctagons(
     const lane = getLane(event);
     const y = lane === undefined ? undefined : yByLane.get(lane);
     if (x === null || y === undefined) continue;
-    if (x - (lastXByRow.get(y) ?? Number.NEGATIVE_INFINITY) < MIN_SPACING * input.frame.scale)
-      continue;
+    if (x - (lastXByRow.get(y) ?? Number.NEGATIVE_INFINITY) < MIN_SPACING) continue;
     lastXByRow.set(y, x);
     octagons.push({ key: `${event}`, x, y });
   }
@@ -129,7 +124,6 @@ const OCTAGON = 'M-3 -7.2h6l4.2 4.2v6l-4.2 4.2h-6l-4.2 -4.2v-6z';
 
 export function drawSigns(
   canvas: HTMLElement,
-  { frame }: TimelineLayout,
   signs: readonly TimelineSign[],
   octagons: readonly Octagon[],
   lang: Lang,
@@ -152,7 +146,7 @@ export function drawSigns(
       class: ({ kind, state }) => `tl-${kind}${state === null ? '' : ` is-${state}`}`,
       'data-sign': ({ key }) => key,
       'aria-label': (sign) => describeSign(sign, lang),
-      transform: ({ x, y }) => `translate(${roundPixel(x)} ${y}) scale(${frame.scale})`,
+      transform: ({ x, y }) => `translate(${roundPixel(x)} ${y})`,
     });
   signGroups.order();
   selectLayer(canvas, 'breakpoints')
@@ -162,7 +156,7 @@ export function drawSigns(
     .call(setAttrs, {
       d: OCTAGON,
       'data-break': ({ key }) => key,
-      transform: ({ x, y }) => `translate(${roundPixel(x)} ${y + 0.5}) scale(${frame.scale})`,
+      transform: ({ x, y }) => `translate(${roundPixel(x)} ${y + 0.5})`,
     });
 }
 

@@ -36,7 +36,7 @@ export function findTargetAt(
   y: number,
   radius = 16,
 ): TimelineTarget | null {
-  const { frame, branchRows, plotWidth } = plotLayout;
+  const { branchRows, plotWidth } = plotLayout;
   // A flag extends to the right of its pole.
   const getHorizontalDistance = (sign: TimelineSign) =>
     Math.abs(x - sign.x - (sign.kind === 'bookmark' ? 3 : 0));
@@ -47,7 +47,7 @@ export function findTargetAt(
     const sign = least(near, getHorizontalDistance);
     return sign === undefined ? null : `sign/${sign.key}`;
   };
-  const sign = findSignWithin(SIGN_HIT_RADIUS * frame.scale, 9);
+  const sign = findSignWithin(SIGN_HIT_RADIUS, 9);
   if (sign !== null) return sign;
   const ghost = branchRows.find((row) => Math.abs(y - row.y) <= 6 && x >= 0 && x <= plotWidth);
   if (ghost !== undefined) return `branch/${ghost.name}`;

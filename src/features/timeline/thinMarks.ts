@@ -38,16 +38,12 @@ const HEARTBEAT_MERGE_PIXELS = 6;
 const HEARTBEAT_MERGE_MIN_COUNT = 6;
 
 /** Each lane's events must be sorted by x. */
-export function thinMarks(
-  lanes: readonly (readonly PlacedEvent[])[],
-  width: number,
-  scale = 1,
-): ThinnedMarks {
-  const groupsByLane = lanes.map((lane) => mergeHeartbeats(mergeOverlapping(lane, scale)));
+export function thinMarks(lanes: readonly (readonly PlacedEvent[])[], width: number): ThinnedMarks {
+  const groupsByLane = lanes.map((lane) => mergeHeartbeats(mergeOverlapping(lane, 1)));
   if (countMarks(groupsByLane) <= MAX_MARKS) return indexMarks(groupsByLane);
   // Too dense for shapes, so draw bars. Only actions and errors keep their shapes.
   for (let pixels = 4; ; pixels *= 1.6) {
-    const bars = lanes.map((lane) => toBars(lane, pixels, scale));
+    const bars = lanes.map((lane) => toBars(lane, pixels));
     if (countMarks(bars) <= MAX_MARKS || pixels > width) return indexMarks(bars);
   }
 }
@@ -141,10 +137,10 @@ function mergeHeartbeats(groups: readonly MarkGroup[]): readonly MarkGroup[] {
 const KEEPS_SHAPE: ReadonlySet<EventShape> = new Set(['user', 'error']);
 const MAX_BAR_HEIGHT = 9;
 
-function toBars(lane: readonly PlacedEvent[], pixels: number, scale: number): readonly MarkGroup[] {
+function toBars(lane: readonly PlacedEvent[], pixels: number): readonly MarkGroup[] {
   const shapeGroups = mergeOverlapping(
     lane.filter(({ event }) => KEEPS_SHAPE.has(event.shape)),
-    (scale * pixels) / 4,
+    pixels / 4,
   );
   const bins = groupBy(
     lane.filter(({ event }) => !KEEPS_SHAPE.has(event.shape)),

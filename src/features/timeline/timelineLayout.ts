@@ -11,7 +11,7 @@ import {
   MIN_FOLDED_GAP_MICROS,
   type TimeAxis,
 } from '../../player/playbackRate';
-import type { EventShape, EventView, TimelineView } from '../../sim/contract';
+import type { EventView, TimelineView } from '../../sim/contract';
 import { formatTick, getMultiples, getRoundStep } from '../../viz/axis';
 import { measureText } from '../../viz/text';
 import {
@@ -36,7 +36,6 @@ export interface TimelineLayoutInput {
   readonly lanes: readonly string[];
   readonly width: number;
   readonly compress: boolean;
-  readonly variant: 'study' | 'projector';
   readonly hiddenFrom: number | null;
   /** How far the run has been computed. Later time is unknown rather than idle. */
   readonly computedUntil?: number;
@@ -75,7 +74,7 @@ export interface TimelineLayout {
 const HIDDEN_WIDTH_FRACTION = 0.218;
 
 export function layoutTimeline(input: TimelineLayoutInput): TimelineLayout {
-  const { timeline, width, compress, variant, hiddenFrom, lang } = input;
+  const { timeline, width, compress, hiddenFrom, lang } = input;
   const end = hiddenFrom === null ? timeline.end : Math.min(hiddenFrom, timeline.end);
   const plotWidth = hiddenFrom === null ? width : Math.round(width * (1 - HIDDEN_WIDTH_FRACTION));
   const frontier = Math.min(input.computedUntil ?? end, end);
@@ -83,7 +82,7 @@ export function layoutTimeline(input: TimelineLayoutInput): TimelineLayout {
   const computedEvents = timeline.events.filter(
     (event) => event.at <= frontier && (event.visible || event.lane !== 'you'),
   );
-  const ghosts = variant === 'study' ? getVisibleGhosts(input.otherBranches ?? [], hiddenFrom) : [];
+  const ghosts = getVisibleGhosts(input.otherBranches ?? [], hiddenFrom);
   const { start, detailed } = timeline;
   // Do not compress idle time if events were omitted, because gaps may not be idle.
   const base = createTimelineAxis(
@@ -104,14 +103,14 @@ export function layoutTimeline(input: TimelineLayoutInput): TimelineLayout {
   const usedLanes = input.lanes.filter((lane) =>
     computedEvents.some((event) => event.lane === lane),
   );
-  const maxBandRows = variant === 'study' && usedLanes.length > 4 ? 2 : 3;
+  const maxBandRows = usedLanes.length > 4 ? 2 : 3;
   const leaderStretches = computeLeaderStretches(
     timeline,
     frontier,
-    variant === 'projector' ? 2 : maxBandRows,
+    maxBandRows,
     usedLanes.includes('controllers') || (input.otherBranches ?? []).length > 0,
   );
-  const frame = createFrame(variant, usedLanes, countBandRows(leaderStretches), ghosts.length);
+  const frame = createFrame(usedLanes, countBandRows(leaderStretches), ghosts.length);
   const folds = layoutFolds(axis, plotWidth);
   const computing = frontier < end ? toSpan(toX(frontier), plotWidth) : null;
 
@@ -119,10 +118,10 @@ export function layoutTimeline(input: TimelineLayoutInput): TimelineLayout {
   const placed: PlacedEvent[][] = frame.rows.map(() => []);
   for (const { event, x } of events) {
     const y = yByLane.get(event.lane);
-    if (y === undefined || !frame.showsEvent(event)) continue;
+    if (y === undefined) continue;
     placed[frame.rows.indexOf(y)]?.push({ event, x, y });
   }
-  const { marks, markIndexByEvent } = thinMarks(placed, plotWidth, frame.scale);
+  const { marks, markIndexByEvent } = thinMarks(placed, plotWidth);
   return {
     frame,
     width,
@@ -130,19 +129,15 @@ export function layoutTimeline(input: TimelineLayoutInput): TimelineLayout {
     axis,
     fullAxis: base,
     end,
-    bars:
-      frame.histogram === null
-        ? []
-        : layoutHistogram(
-            events.map(({ x }) => x),
-            frame.histogram,
-          ),
+    bars: layoutHistogram(
+      events.map(({ x }) => x),
+      frame.histogram,
+    ),
     marks,
     markIndexByEvent,
-    labels:
-      variant === 'study' ? layoutMarkLabels(marks, frame, computing?.x ?? plotWidth, folds) : [],
+    labels: layoutMarkLabels(marks, frame, computing?.x ?? plotWidth, folds),
     bands: layoutBandMarks(leaderStretches, frame, { axis, width: plotWidth, lang }),
-    ticks: frame.axisY === null ? [] : layoutTicks(axis, plotWidth, folds),
+    ticks: layoutTicks(axis, plotWidth, folds),
     idleGaps: folds,
     branchRows: layoutGhostRows(ghosts, { axis, width: plotWidth, end, rows: frame.branchLaneYs }),
     computingRange: computing,
@@ -179,38 +174,23 @@ export function createTimelineAxis(
   );
 }
 
-/** The vertical layout for a variant. Unused lanes give their space to the others. */
+/** The vertical layout. Unused lanes give their space to the others. */
 export interface TimelineFrame {
   readonly height: number;
   readonly lanes: readonly { readonly lane: string; readonly y: number }[];
-  /** The distinct y positions of the lanes; only one if lanes are merged. */
+  /** The y positions of the lanes. */
   readonly rows: readonly number[];
   readonly laneSpacing: number;
-  readonly histogram: { readonly top: number; readonly bottom: number } | null;
+  readonly histogram: { readonly top: number; readonly bottom: number };
   readonly bands: { readonly top: number; readonly height: number; readonly gap: number };
-  /** Null where no axis is drawn. */
-  readonly axisY: number | null;
+  readonly axisY: number;
   /** The y positions of other branches' lanes, below the bands. */
   readonly branchLaneYs: readonly number[];
   /** The bottom of the veil over the future, which does not cover other branches. */
   readonly futureOverlayBottom: number;
   /** The bottom of the playhead's line. */
   readonly bottom: number;
-  /** The scale of shapes, and the font size. */
-  readonly scale: number;
   readonly fontSize: number;
-  showsEvent(event: EventView): boolean;
-}
-
-function createFrame(
-  variant: 'study' | 'projector',
-  usedLanes: readonly string[],
-  bandRows: number,
-  ghosts = 0,
-): TimelineFrame {
-  return variant === 'study'
-    ? createDesktopFrame(usedLanes, bandRows, ghosts)
-    : createProjectorFrame(usedLanes, bandRows);
 }
 
 const DESKTOP = { height: 120, histogramTop: 1, histogramBottom: 17, axisY: 106 };
@@ -218,7 +198,7 @@ const MAX_LANE_PITCH = 18;
 /** The timeline grows downward by this much for each other branch. */
 const GHOST_PITCH = 12;
 
-function createDesktopFrame(
+function createFrame(
   usedLanes: readonly string[],
   bandRows: number,
   ghosts: number,
@@ -248,32 +228,7 @@ function createDesktopFrame(
     }),
     futureOverlayBottom: DESKTOP.axisY,
     bottom: DESKTOP.axisY + ghostsHeight,
-    scale: 1,
     fontSize: 12,
-    showsEvent: () => true,
-  };
-}
-
-/** A projector shows only the event shapes that matter from the back row. */
-const PROJECTOR_SHAPES: ReadonlySet<EventShape> = new Set(['user', 'request', 'role', 'decision']);
-
-function createProjectorFrame(usedLanes: readonly string[], bandRows: number): TimelineFrame {
-  const y = [38, 17, 11, 11][bandRows] ?? 11;
-  const top = bandRows === 1 ? 38 : 22;
-  return {
-    height: 72,
-    lanes: usedLanes.map((lane) => ({ lane, y })),
-    rows: [y],
-    laneSpacing: 20,
-    histogram: null,
-    bands: { top, height: bandRows === 1 ? 26 : 22, gap: 3 },
-    axisY: null,
-    branchLaneYs: [],
-    futureOverlayBottom: 72,
-    bottom: 72,
-    scale: 1.65,
-    fontSize: 20,
-    showsEvent: (event) => event.visible && PROJECTOR_SHAPES.has(event.shape),
   };
 }
 

@@ -11,30 +11,16 @@ import type { LessonStep } from '../../scenario/types';
 import type { EventView, TimelineView } from '../../sim/contract';
 import { type Branch, type Branches, getCurrentBranch } from '../../store/branches';
 import type { Guesses } from '../../store/guesses';
-import { isPlaying } from '../../store/playback';
 import { getQuestionHorizon } from '../../store/store';
-import { findBreakHitAt } from '../../store/timelineMarks';
 import type { GhostLane } from './ghosts';
 import type { EventDetails } from './HoverCard';
 import type { TimelineQuestion } from './signs';
-import type { TimelineProps } from './Timeline';
 import { timelineTexts } from './texts';
-
-type TimelineOverlays = Pick<
-  TimelineProps,
-  | 'otherBranches'
-  | 'bookmarks'
-  | 'questions'
-  | 'breakpoints'
-  | 'matchedEventIds'
-  | 'stoppedBy'
-  | 'breakpointCount'
->;
 
 const EMPTY: readonly never[] = [];
 
 /** Every list keeps its identity during playback, so that frames cause no redraw. */
-export function useTimelineOverlays(): TimelineOverlays & { readonly branch: string } {
+export function useTimelineOverlays() {
   const run = useOrreryState((state) => state.run);
   const branches = useOrreryState((state) => state.branches);
   const timelines = useOrreryState((state) => state.branchTimelines);
@@ -42,10 +28,7 @@ export function useTimelineOverlays(): TimelineOverlays & { readonly branch: str
   const { lang, free } = useOrreryState(({ view }) => view);
   const horizon = useOrreryState(getQuestionHorizon);
   const isWaiting = useOrreryState((state) => getQuestionHorizon(state) === state.instant.at);
-  const { bookmarks, breakpointHits, search, breakpoints } = useOrreryState(({ marks }) => marks);
-  const stoppedBy = useOrreryState(({ marks, instant, playback }) =>
-    isPlaying(playback) ? null : (findBreakHitAt(marks, instant.at)?.label ?? null),
-  );
+  const { bookmarks, breakpointHits, search } = useOrreryState(({ marks }) => marks);
 
   const ghosts = useMemo(
     () => getGhostLanes(branches, timelines, timelineTexts[lang].original),
@@ -70,8 +53,6 @@ export function useTimelineOverlays(): TimelineOverlays & { readonly branch: str
     questions,
     breakpoints: breakpointHits,
     matchedEventIds: found,
-    stoppedBy,
-    breakpointCount: breakpoints.length,
   };
 }
 

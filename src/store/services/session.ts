@@ -3,7 +3,7 @@
  */
 
 import type { Action } from '../../actions/registry';
-import type { BreakSpec, Player, ProofClaim, SeekTarget } from '../../player/types';
+import type { BreakSpec, CursorMove, Player, ProofClaim, SeekTarget } from '../../player/types';
 import type { RunInput, UserAction } from '../../scenario/types';
 import type { AnyAction } from '../../sim/dispatch';
 import type { BranchSet } from '../branches';
@@ -25,6 +25,9 @@ export interface Session extends LessonSteps, Branching {
   seek(target: SeekTarget): void;
   /** A manual seek, which also pauses. */
   step(target: SeekTarget): void;
+  /** Pauses at another moment without leaving the present, from which the next action goes on. */
+  look(target: SeekTarget): void;
+  setStepControls(controls: StepControls | null): void;
   /** Cancels a seek that is waiting for the run to be computed. */
   cancelSeek(): void;
   scrubStart(): void;
@@ -37,6 +40,20 @@ export interface Session extends LessonSteps, Branching {
   /** Resolves when the run has been computed to its end. */
   waitUntilComputed(): Promise<void>;
   close(): void;
+}
+
+/** Lets a page that shows the steps of commands take part in acting and playing. */
+export interface StepControls {
+  /** Returns the time after which an action happens, or null for the cursor. */
+  getActionTime(action: AnyAction): number | null;
+  /** Plays the action at the cursor. Resolves when its result is known, before it is shown. */
+  unfold(wasPlaying: boolean, extendRun: (until: number) => Promise<void>): Promise<void>;
+  /** Returns where playback pauses by itself, or null. */
+  getPauseTime(): number | null;
+  /** Returns a frame's move, no further than `end`, in place of the clock's; null to hold still. */
+  advance(seconds: number, byClock: CursorMove, end: number): CursorMove | null;
+  /** Goes to the next or previous step. Returns false if the cursor is in no command. */
+  step(direction: 1 | -1): boolean;
 }
 
 export interface OpenRunOptions {
@@ -65,7 +82,7 @@ export interface LessonSteps {
 
 export interface Branching {
   /**
-   * Performs actions at the current instant, unless `getActionObstacle` reports an obstacle. With
+   * Performs actions at the present, unless `getActionObstacle` reports an obstacle. With
    * `continuesBranch`, no fork is made to preserve what was already viewed after that instant.
    */
   act(actions: readonly (Action | AnyAction)[], continuesBranch?: boolean): Promise<void>;

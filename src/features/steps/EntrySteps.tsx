@@ -1,0 +1,55 @@
+/** The steps under one entry of the terminal: a card, or a chip that opens it. */
+
+import { useEffect, useRef, useState } from 'react';
+import type { CommandSteps } from '../../explain/steps/types';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { isStalled } from '../../store/steps';
+import { StepsCard } from './StepsCard';
+import { stepsTexts } from './stepsTexts';
+
+interface Props {
+  readonly event: number;
+  /** The command that the picture shows, if it belongs to this entry. */
+  readonly shown: CommandSteps | null;
+}
+
+export function EntrySteps({ event, shown }: Props) {
+  const { session } = useOrrery();
+  const texts = stepsTexts[useOrreryState(({ view }) => view.lang)];
+  const box = useRef<HTMLDivElement>(null);
+  const [known, setKnown] = useState(shown);
+  const [isOpen, setOpen] = useState(false);
+  if (shown !== null && shown !== known) setKnown(shown);
+  // A later action can continue a stalled command, and undoing it stalls the command again.
+  const mayChange =
+    known === null || !known.isFinal || known.steps.some(({ kind }) => kind === 'stall');
+  const actions = useOrreryState(({ run }) =>
+    mayChange || isOpen ? run?.input.actions.length : undefined,
+  );
+  useEffect(() => {
+    if (shown !== null || actions === undefined || box.current === null) return;
+    // Only the entries that are scrolled into view are worth a query.
+    const observer = new IntersectionObserver((changes) => {
+      if (!changes.some(({ isIntersecting }) => isIntersecting)) return;
+      observer.disconnect();
+      session.query('steps', { event }).then(setKnown, () => undefined);
+    });
+    observer.observe(box.current);
+    return () => observer.disconnect();
+  }, [session, event, shown, actions]);
+  const count = known?.steps.length ?? 0;
+  const isCard = shown !== null || isOpen;
+  return (
+    <div ref={box}>
+      {known !== null && count > 0 && isCard && (
+        <StepsCard command={known} onFold={shown ? undefined : () => setOpen(false)} />
+      )}
+      {count > 0 && !isCard && (
+        <button type="button" className="steps-chip" onClick={() => setOpen(true)}>
+          {texts.count(count)}
+          {isStalled(known) && ` · ${texts.waiting}`}
+        </button>
+      )}
+    </div>
+  );
+}

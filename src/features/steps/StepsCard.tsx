@@ -1,0 +1,166 @@
+/** The card that lists a command's steps. */
+
+import './steps.css';
+import { useEffect, useMemo, useRef, useState } from 'react';
+import type { WordingContext } from '../../explain/activity/describeActivity';
+import { describeActor } from '../../explain/activity/describeActor';
+import { formatPodName } from '../../explain/podNames';
+import { describeStep } from '../../explain/steps/describeStep';
+import type { CommandSteps, Step } from '../../explain/steps/types';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useWordingContext } from '../../hooks/useWordingContext';
+import { openStep } from '../../store/openStep';
+import { getStepState, isStalled } from '../../store/steps';
+import type { Tone } from '../../viz/marks';
+import { StepDisc } from '../../viz/StepDisc';
+import { canFollow, followObject } from '../follow/followObject';
+import { TextParts } from '../timeline/SentenceText';
+import { formatSkipped } from '../timeline/texts';
+import { stepsTexts } from './stepsTexts';
+import { getStepPlayer } from './useStepPlayer';
+
+export function getStepTone({ rows }: Step): Tone {
+  return describeActor(rows[0], 'en', []).tone;
+}
+
+interface Props {
+  readonly command: CommandSteps;
+  /** Absent for the command that the picture shows, which stays open. */
+  readonly onFold?: (() => void) | undefined;
+}
+
+export function StepsCard({ command, onFold }: Props) {
+  const orrery = useOrrery();
+  const player = getStepPlayer(orrery);
+  const { steps } = command;
+  const context = useWordingContext(useMemo(() => steps.flatMap(({ rows }) => rows), [steps]));
+  const texts = stepsTexts[context.lang];
+  const index = useOrreryState((state) => {
+    if (state.steps.command === command) return state.steps.index;
+    const done = steps.filter(({ step }) => step <= state.instant.step).length;
+    return steps[done - 1]?.kind === 'stall' ? done - 1 : done;
+  });
+  const [showsAll, setShowsAll] = useState(false);
+  const isWaiting = isStalled(command) && index === steps.length - 1;
+  const isUnfolding = index < steps.length && !isWaiting;
+  const followed = steps.flatMap(({ objects }) => objects).find(canFollow);
+  const renderButton = (label: string, onClick: () => void) => (
+    <button type="button" onClick={onClick}>
+      {label}
+    </button>
+  );
+  return (
+    // The sentence above the picture announces each step.
+    <div className={`steps-card ${showsAll ? '' : 'is-brief'}`} aria-live="off">
+      <header>
+        <b aria-hidden="true">{texts.title}</b>
+        {isUnfolding && texts.position(index + 1, steps.length)}
+        {!isUnfolding && (isWaiting ? texts.waiting : texts.count(steps.length))}
+      </header>
+      <ol aria-label={texts.title}>
+        {steps.map((step, i) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: steps are only appended
+          <StepItem key={i} {...{ command, step, context }} index={i} current={index} />
+        ))}
+      </ol>
+      <div className="steps-links">
+        {renderButton(texts.replay, () => player.replay(command))}
+        {followed !== undefined &&
+          orrery.labRules === undefined &&
+          renderButton(texts.diagram, () => followObject(orrery.store, followed))}
+        {onFold !== undefined && renderButton(texts.fold, onFold)}
+        {onFold === undefined && isUnfolding && renderButton(texts.skip, () => player.skip())}
+      </div>
+      <div className="steps-summary">
+        <Progress tones={steps.map(getStepTone)} current={index} />
+        {renderButton(showsAll ? texts.currentOnly : texts.all(steps.length), () =>
+          setShowsAll(!showsAll),
+        )}
+      </div>
+    </div>
+  );
+}
+
+interface ItemProps {
+  readonly command: CommandSteps;
+  readonly step: Step;
+  readonly index: number;
+  readonly current: number;
+  readonly context: WordingContext;
+}
+
+function StepItem({ command, step, index, current, context }: ItemProps) {
+  const orrery = useOrrery();
+  const texts = stepsTexts[context.lang];
+  const state = getStepState(index, current);
+  const part = useOrreryState(({ steps }) =>
+    steps.command === command && state === 'current' ? steps.part : null,
+  );
+  const isOpened = useOrreryState(({ steps }) => steps.opened === step);
+  const item = useRef<HTMLLIElement>(null);
+  const isShown = part !== null;
+  useEffect(() => {
+    if (isShown && index > 0) revealInTerminal(item.current);
+  }, [isShown, index]);
+  const tone = getStepTone(step);
+  const offset = step.at - command.at;
+  const [name] = step.parts[part ?? -1]?.row.names ?? [];
+  return (
+    <li
+      ref={item}
+      className={`tone-${tone} is-${state}`}
+      aria-current={state === 'current' ? 'step' : undefined}
+    >
+      <button type="button" onClick={() => openStep(orrery, index, command)}>
+        <StepDisc number={index + 1} tone={tone} state={state} />
+        <span className="steps-line">
+          <TextParts parts={describeStep(step, context, { isFuture: state === 'ahead' }).line} />
+        </span>{' '}
+        <time>+{offset < 1e6 ? `${Math.round(offset / 1000)} ms` : formatSkipped(offset)}</time>
+      </button>
+      {isShown && !isOpened && step.parts.length > 1 && (
+        <div className="steps-detail">
+          <Progress tones={step.parts.map(() => tone)} current={part} />
+          {texts.part(part + 1, step.rows[0].count)}
+          {name !== undefined && `: ${formatPodName(name, context.podNames)}`}
+        </div>
+      )}
+      {isShown && step.kind === 'wait' && (
+        <div className="steps-detail">
+          <button type="button" onClick={() => getStepPlayer(orrery).skipStep(command)}>
+            {texts.skipWait}
+          </button>
+        </div>
+      )}
+      {isOpened && Boolean(step.opens.diff?.length) && (
+        <pre className="steps-diff" lang="en">
+          {step.opens.diff?.map((line, i) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: the lines never move
+            <span key={i} data-sign={line[0]}>{`${line}\n`}</span>
+          ))}
+        </pre>
+      )}
+    </li>
+  );
+}
+
+/** Unlike `scrollIntoView`, this never scrolls the page, or the host of an embedded one. */
+function revealInTerminal(item: Element | null): void {
+  const screen = item?.closest('.tty-screen');
+  if (!item || !screen) return;
+  const [inner, outer] = [item.getBoundingClientRect(), screen.getBoundingClientRect()];
+  // A user who has scrolled away from the card is reading something else.
+  if (inner.bottom > outer.bottom && inner.top < outer.bottom + inner.height)
+    screen.scrollBy(0, inner.bottom - outer.bottom + inner.height);
+}
+
+function Progress({ tones, current }: { tones: readonly Tone[]; current: number }) {
+  return (
+    <span className="steps-progress">
+      {tones.map((tone, i) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: the bars never move
+        <i key={i} className={i <= current ? `tone-${tone}` : undefined} />
+      ))}
+    </span>
+  );
+}

@@ -1,0 +1,35 @@
+/** English and Korean texts for the steps card and the sentence above the picture. */
+
+const en = {
+  title: 'What this command does',
+  count: (count: number) => (count === 1 ? '1 step' : `${count} steps`),
+  position: (step: number, count: number) => `Step ${step} of ${count}`,
+  part: (part: number, count: number) => `${part} of ${count}`,
+  waiting: 'Waiting',
+  all: (count: number) => `All ${count} steps`,
+  currentOnly: 'Current step',
+  replay: 'Replay',
+  diagram: 'Sequence diagram',
+  skip: 'Skip',
+  skipWait: 'Skip the wait',
+  fold: 'Hide',
+  invitation: 'Type a command, and watch what each component does.',
+};
+
+const ko: typeof en = {
+  title: '이 명령이 하는 일',
+  count: (count) => `${count}단계`,
+  position: (step, count) => `${count}단계 중 ${step}단계`,
+  part: (part, count) => `${count}개 중 ${part}번째`,
+  waiting: '대기 중',
+  all: (count) => `${count}단계 모두 보기`,
+  currentOnly: '현재 단계만 보기',
+  replay: '다시 보기',
+  diagram: '시퀀스 다이어그램',
+  skip: '건너뛰기',
+  skipWait: '대기 건너뛰기',
+  fold: '접기',
+  invitation: '명령을 입력하고 각 컴포넌트가 하는 일을 살펴보세요.',
+};
+
+export const stepsTexts = { en, ko };

@@ -1,0 +1,79 @@
+/** Connects the scrubber to the open run, and chooses its milestones. */
+
+import { useMemo } from 'react';
+import {
+  describeActivity,
+  formatMilestone,
+  formatSentence,
+} from '../../explain/activity/describeActivity';
+import type { Milestones } from '../../explain/activity/types';
+import { useBranchKey, useLatestQuery } from '../../hooks/queryHooks';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useSize } from '../../hooks/useSize';
+import { useWordingContext } from '../../hooks/useWordingContext';
+import { getQuestionHorizon } from '../../store/store';
+import { scrubRun } from './gestures';
+import { Scrubber } from './Scrubber';
+
+const MAX_MILESTONES = 6;
+/** The least room for a milestone's label, in pixels. */
+const LABEL_WIDTHS = { light: 104, dark: 104, projector: 150 };
+/** A line too short for labels has this many dots. */
+const MIN_MILESTONES = 3;
+/** Time between queries while the run grows. */
+const POLL_MS = 500;
+const NO_MILESTONES: Milestones = { rows: [], busyTimes: [] };
+
+export function RunScrubber() {
+  const { session, labRules } = useOrrery();
+  const { at, step, end } = useOrreryState(({ instant }) => instant);
+  const { lang, theme } = useOrreryState(({ view }) => view);
+  const bookmarks = useOrreryState(({ marks }) => marks.bookmarks);
+  const stop = Math.min(end.at, useOrreryState(getQuestionHorizon) ?? end.at);
+  const computedUntil = useOrreryState(({ run }) =>
+    run === null || run.isComplete ? stop : Math.min(stop, run.computedUntil),
+  );
+  const [box, size] = useSize<HTMLDivElement>();
+  const width = size?.width || 500;
+  const count = Math.max(MIN_MILESTONES, Math.floor(width / LABEL_WIDTHS[theme]));
+  return (
+    <div className="tl-line" ref={box}>
+      <Scrubber
+        {...{ at, step, stop, computedUntil, width, lang, bookmarks }}
+        {...useMilestones(computedUntil, Math.min(count, MAX_MILESTONES))}
+        start={labRules?.start ?? 0}
+        hidesFuture={stop < end.at}
+        onSeek={session.step}
+        onScrub={(phase, to) => scrubRun(session, phase, to)}
+      />
+    </div>
+  );
+}
+
+function useMilestones(until: number, count: number) {
+  const { labRules } = useOrrery();
+  const isLoading = useOrreryState(({ playback }) => playback.state === 'loading');
+  const isComplete = useOrreryState(({ run }) => run?.isComplete === true);
+  const key = `${useBranchKey()} ${isLoading} ${until} ${count}`;
+  // In a lab, what the components did could give the cause away.
+  const request = { until, count, ...(labRules && { actor: 'you' }) };
+  const { rows, busyTimes } =
+    useLatestQuery('milestones', request, key, isComplete && !isLoading ? 0 : POLL_MS) ??
+    NO_MILESTONES;
+  const context = useWordingContext(rows);
+  const milestones = useMemo(
+    () =>
+      rows.map((row) => {
+        const sentence = describeActivity(row, context);
+        return {
+          at: row.at,
+          event: row.event,
+          label: formatMilestone(row, context),
+          sentence: formatSentence(sentence),
+          tone: sentence.actor.tone,
+        };
+      }),
+    [rows, context],
+  );
+  return { milestones, busyTimes };
+}

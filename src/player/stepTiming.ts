@@ -1,0 +1,72 @@
+/** The screen time of a command's steps: where the cursor stops, and how it moves in between. */
+
+import type { CommandSteps } from '../explain/steps/types';
+import type { RunPosition } from './activeRun';
+
+/** The cursor at which a step, or one of its parts, is shown. */
+export interface StepStop extends RunPosition {
+  readonly index: number;
+  readonly part: number;
+  /** Screen seconds for moving here and reading the sentence. */
+  readonly seconds: number;
+}
+
+const STEP_SECONDS = 2.4;
+/** Later parts repeat the sentence with another name, which is read faster. */
+const PART_SECONDS = 1.1;
+/** The share of a stop's time in which the cursor moves. The result is shown for the rest. */
+const MOVING_SHARE = 0.5;
+
+export function listStops({ steps, at, event }: CommandSteps): StepStop[] {
+  return steps.flatMap((step, index) => {
+    const previous = steps[index - 1] ?? { at, step: event + 1 };
+    // Parts that were done together, or during another step, have no moment of their own.
+    const parts = step.parts
+      .map((position, part) => ({ ...position, part }))
+      .slice(0, -1)
+      .filter((part) => part.step > previous.step && part.step < step.step);
+    const last = { ...step, part: Math.max(0, step.parts.length - 1) };
+    return [...parts, last].map((stop, i) => ({
+      at: stop.at,
+      step: stop.step,
+      index,
+      part: stop.part,
+      seconds: i === 0 ? STEP_SECONDS : PART_SECONDS,
+    }));
+  });
+}
+
+export function isBefore(a: RunPosition, b: RunPosition): boolean {
+  return a.at < b.at || a.step < b.step;
+}
+
+/**
+ * Returns the stop that the cursor is at or moving to, or undefined after the last one. Stops can
+ * share a cursor, so `current` is kept while it fits.
+ */
+export function findStop(
+  stops: readonly StepStop[],
+  cursor: RunPosition,
+  current: StepStop | undefined,
+): StepStop | undefined {
+  const previous = current === undefined ? stops.at(-1) : stops[stops.indexOf(current) - 1];
+  const fits = !(previous && isBefore(cursor, previous)) && !(current && isBefore(current, cursor));
+  return fits ? current : stops.find((stop) => !isBefore(stop, cursor));
+}
+
+/**
+ * Returns the cursor `seconds` into a stop. Every gap between two visible events takes equally
+ * long, so a message of a millisecond is seen moving beside a wait of minutes.
+ */
+export function getCursorOnWay(
+  from: number,
+  stop: StepStop,
+  seconds: number,
+  visibleTimes: readonly number[],
+): RunPosition {
+  const between = new Set(visibleTimes.filter((at) => at > from && at < stop.at));
+  const times = [from, ...between, stop.at];
+  const position = Math.min(1, seconds / (stop.seconds * MOVING_SHARE)) * (times.length - 1);
+  const [start = stop.at, end = stop.at] = times.slice(Math.floor(position));
+  return { at: Math.round(start + (end - start) * (position % 1)), step: stop.step };
+}
