@@ -6,7 +6,7 @@ import { BranchCache } from '../player/branchCache';
 import { History } from '../player/history';
 import type { RunLimits } from '../player/runLimits';
 import { checkExpectations, createBranchLookup } from '../player/scenarioChecks';
-import { formatLink, type Route } from '../protocols/link/link';
+import { ENGINE, formatLink, type Route } from '../protocols/link/link';
 import { checkAction, getKnownNames } from '../scenario/checkTimeline';
 import { type Finding, toFindings } from '../scenario/findings';
 import { getByPath, getOutcome } from '../scenario/outcome';
@@ -130,7 +130,7 @@ export class PausedRun implements Api.Run {
       ...(branch && { branch }),
       t: this.#toPastTime('at', at),
       ...(seed !== scenario.seed && { seed }),
-      ...(actions.length > 0 && { actions: packActions(actions) }),
+      ...(actions.length > 0 && { actions: packActions(actions), engine: ENGINE }),
     };
     return new URL(await formatLink({ route: this.#route, view }), base).href;
   }

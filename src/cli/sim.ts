@@ -1,6 +1,6 @@
 import { MAX_SEED } from '../api/arguments';
 import { DEFAULT_RUN_LIMITS } from '../player/runLimits';
-import { formatLink, type Route } from '../protocols/link/link';
+import { ENGINE, formatLink, type Route } from '../protocols/link/link';
 import { STEP_MICROS } from '../scenario/labs/readLab';
 import { MAX_VARIANTS } from '../scenario/labs/schema';
 import type { Lab } from '../scenario/labs/types';
@@ -132,7 +132,7 @@ function withLabWork(
 function buildLocalUrl({ scenario, seed, actions }: RunInput, route: Route): Promise<string> {
   const view = {
     ...(seed !== scenario.seed && { seed }),
-    ...(actions.length > 0 && { actions: packActions(actions) }),
+    ...(actions.length > 0 && { actions: packActions(actions), engine: ENGINE }),
   };
   return formatLink({ route, view }).then((fragment) => `http://localhost:4173/${fragment}`);
 }

@@ -114,6 +114,7 @@ export interface VersionNote {
   readonly reason:
     | 'ambiguousStep'
     | 'archivedLesson'
+    | 'noArchive'
     | 'olderLink'
     | 'barePackets'
     | 'replacedStep';

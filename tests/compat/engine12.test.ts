@@ -6,9 +6,10 @@ import { expect, test } from 'vitest';
 import { parseScenario, runScenario } from '../../src';
 import { loadInput } from '../../src/cli/input';
 import { parseProgressFile } from '../../src/features/progress/progressFile';
+import { buildSharedLink } from '../../src/features/share/sharedLink';
 import { createHistory } from '../../src/player/history';
 import { getOldActionName } from '../../src/protocols/aliases';
-import { formatLink, parseLink } from '../../src/protocols/link/link';
+import { parseLink } from '../../src/protocols/link/link';
 import { mayNameDrawnValue, needsMigration } from '../../src/scenario/migration/drawnValues';
 import { migrateRun } from '../../src/scenario/migration/migrateRun';
 import { getOutcome } from '../../src/scenario/outcome';
@@ -145,9 +146,11 @@ test('a link with only an event number gets its time, and its focus is translate
   });
 });
 
-test('a new link with actions names its engine', async () => {
-  const view = { actions: [[1, 'heal', {}]] };
-  expect(await formatLink({ route: { kind: 'lab', id: 'any' }, view })).toMatch(/\?e=\d+&a=/);
+test('a link that is shared without its moment still names its engine', () => {
+  const view = { actions: [[1, 'heal', {}]], engine: '13' };
+  const link = { route: { kind: 'scenario', id: 'any' }, view: { ...view, t: 5 } } as const;
+  const options = { scope: 'run', includesChanges: true, lang: null, theme: null } as const;
+  expect(buildSharedLink(link, options).view).toEqual(view);
 });
 
 test.each([

@@ -106,6 +106,17 @@ test('lab work that engine 12 stored deletes its generated pod', async ({ cold: 
   await expect(page.locator('body')).toContainText(DELETED_POD);
 });
 
+plainTest(
+  'without the archive, a link that needs it says so and stays as it is',
+  async ({ page }) => {
+    await page.context().route('**/engine12-*', (route) => route.abort());
+    const link = links12[0]?.link ?? '';
+    await page.goto(`/${link}`);
+    await expect(page.locator('[data-notice="unfetched"]')).toBeVisible();
+    expect(new URL(page.url()).hash).toBe(link);
+  },
+);
+
 const hookFields = readRecorded<{ link: string; machine?: string; keys: string[] }[]>('hooks.json');
 
 for (const { link, machine, keys } of hookFields)

@@ -8,6 +8,7 @@ import { build, type Plugin, type Rolldown } from 'vite';
 import {
   type BuildContents,
   DEPENDENCY_PATTERN,
+  isEngineArchive,
   isScriptOrStyle,
   relink,
   STATIC_IMPORT_PATTERN,
@@ -68,7 +69,10 @@ export function offlinePlugin(): Plugin {
         };
         write(`offline-${version}.json`, JSON.stringify(contents));
 
-        const hashed = [`offline-${version}.json`, ...assets.map((name) => `assets/${name}`)];
+        const hashed = [
+          `offline-${version}.json`,
+          ...assets.filter((name) => !isEngineArchive(name)).map((name) => `assets/${name}`),
+        ];
         const files = [
           ...['./', ...rootFiles].map((url) => ({ url, revision: version })),
           ...hashed.map((url) => ({ url, revision: null })),

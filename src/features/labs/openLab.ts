@@ -1,7 +1,7 @@
 /** Opens a lab with a seed, and reads the student's actions on it from storage or a link. */
 
 import { migrateInWorker } from '../../player/workerJobs';
-import type { Link } from '../../protocols/link/link';
+import { ENGINE, type Link } from '../../protocols/link/link';
 import type { Finding } from '../../scenario/findings';
 import { splitActions } from '../../scenario/labs/allowedActions';
 import { withSeed } from '../../scenario/labs/seeds';
@@ -105,6 +105,7 @@ export function buildLabLink(
 ): Link {
   const attempt = actions.length > 0 && {
     actions: packActions(actions),
+    engine: ENGINE,
     ...(at !== undefined && { t: at }),
   };
   return { route: source, view: { seed, ...attempt } };

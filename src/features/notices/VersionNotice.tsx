@@ -59,6 +59,9 @@ export const versionTexts: Readonly<
     olderLink: {
       text: 'This link was made with an earlier version of Orrery. The simulation has changed since, so details may differ.',
     },
+    noArchive: {
+      text: 'Generated names from an earlier version of Orrery could not be updated. If a pod is not found, go online and open the original link or file again.',
+    },
     barePackets: {
       text: 'This document was written for an earlier version of Orrery, which did not retransmit lost messages. It runs that way here (cluster.network.raw: true).',
     },
@@ -77,6 +80,9 @@ export const versionTexts: Readonly<
     },
     olderLink: {
       text: 'Orrery의 이전 버전에서 만든 링크예요. 그 뒤로 시뮬레이션이 바뀌어 세부 내용은 다를 수 있어요.',
+    },
+    noArchive: {
+      text: 'Orrery의 이전 버전에서 자동으로 생성한 이름을 바꾸지 못했어요. 파드를 찾지 못하면 인터넷에 연결한 뒤 원래 링크나 파일을 다시 여세요.',
     },
     barePackets: {
       text: '유실된 메시지를 재전송하지 않던 Orrery의 이전 버전에 맞춰 쓴 문서예요. 여기서도 그 방식으로 실행해요(cluster.network.raw: true).',

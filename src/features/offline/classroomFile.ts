@@ -7,6 +7,7 @@ import { escapeHtml } from '../../viz/escapeHtml';
 import {
   type BuildContents,
   type ClassroomFileManifest,
+  isEngineArchive,
   isScriptOrStyle,
   relink,
 } from './buildContents';
@@ -65,7 +66,12 @@ async function fetchAll(
     for (let next = queue.pop(); next !== undefined; next = queue.pop()) {
       const [name, size] = next;
       // File names contain a content hash, so any cached copy is correct.
-      const response = await fetch(`assets/${name}`, { signal, cache: 'force-cache' });
+      const response = await fetch(`assets/${name}`, { signal, cache: 'force-cache' }).catch(
+        (error) => {
+          if (!isEngineArchive(name)) throw error;
+          return new Response('throw new Error("this file was saved offline, without engine 12")');
+        },
+      );
       // Some servers return index.html for missing files.
       if (!response.ok || response.headers.get('Content-Type')?.startsWith('text/html'))
         throw new Error(`${name}: ${response.status}`);

@@ -325,6 +325,8 @@ export async function buildLink(state: State): Promise<Link> {
   if (run === null || !('route' in place)) return { route: { kind: 'gallery' }, view: {} };
   const { scenario, seed } = run.input;
   const commonParams = {
+    // The document's generated names are the current ones by now.
+    ...(place.route.kind === 'custom' && scenario.cluster.kube !== null && { engine: ENGINE }),
     ...(seed !== scenario.seed && { seed }),
     ...(place.explicit.lang && { lang: view.lang }),
     ...(place.explicit.theme && { theme: view.theme }),
@@ -398,7 +400,7 @@ async function getBranchParams({
   const defaultBranch = scenarioBranches.size === 0 ? (userBranches.at(-1)?.name ?? 'A') : 'A';
   const comparedBranch = beside?.name ?? null;
   return {
-    ...(actions !== undefined && { actions }),
+    ...(actions !== undefined && { actions, engine: ENGINE }),
     ...((branches.current !== defaultBranch ||
       (scenarioBranches.size > 0 && comparedBranch === null)) && {
       branch: branches.current,

@@ -242,9 +242,17 @@ async function resolveRun(
   raw: string,
 ): Promise<LinkResolution> {
   const saved = { source: 'id' in route ? route.id : Object(route.document), scenario, view };
-  const mayBeOlder =
-    isArchivedEngine(view.engine) && (route.kind === 'custom' || needsExplore(view) || view.focus);
-  const run = mayBeOlder ? await (await loadWorkerJobs()).migrateInWorker(saved) : saved;
+  const hasReferences = route.kind === 'custom' || (view.actions ?? view.engine) !== undefined;
+  let run = saved;
+  try {
+    if (hasReferences && isArchivedEngine(view.engine))
+      run = await (await loadWorkerJobs()).migrateInWorker(saved);
+  } catch (error) {
+    // The address bar would save untranslated actions as current ones.
+    if (view.actions !== undefined) throw error;
+    const resolution = await resolveCurrentRun(route, scenario, view, problems, raw);
+    return withVersionNote(resolution, { reason: 'noArchive' });
+  }
   const target = route.kind === 'custom' ? { ...route, document: run.source } : route;
   const resolution = await resolveCurrentRun(target, run.scenario, run.view, problems, raw);
   // A fingerprint leads to a notice of its own.

@@ -63,6 +63,7 @@ export function buildSharedLink(
     route,
     view: {
       ...included,
+      ...(includesChanges && actions !== undefined && engine !== undefined && { engine }),
       ...(scope === 'moment' && moment),
       ...(lang !== null && { lang }),
       ...(theme !== null && { theme }),

@@ -129,7 +129,8 @@ export async function formatLink({ route, view, others = {} }: Link): Promise<st
   add('m', view.bookmarks?.map((at) => `${at / 1_000_000}s`).join(','));
   add('mn', view.bookmarkNames?.map(encodeURIComponent).join(','));
   add('h', view.fingerprint);
-  add('e', view.engine ?? (holdsRun(view) ? ENGINE : undefined));
+  const isPlayground = 'id' in route && route.id === 'playground';
+  add('e', view.engine ?? (isPlayground && holdsRun(view) ? ENGINE : undefined));
   add('w', view.checksums);
   add('a', isEmpty(view.actions) ? undefined : await encodePayload(view.actions));
   for (const [key, value] of Object.entries(others)) add(encodeURIComponent(key), value);

@@ -2,7 +2,7 @@
 
 import type { LocalizedText } from '../../i18n/text';
 import { type HandIn, hashLab } from '../../protocols/assignment/formats';
-import { formatLink, isArchivedEngine } from '../../protocols/link/link';
+import { ENGINE, formatLink, isArchivedEngine } from '../../protocols/link/link';
 import { splitActions } from '../labs/allowedActions';
 import { createLabChecker } from '../labs/checker';
 import { formatCommand } from '../labs/formatCommand';
@@ -73,7 +73,7 @@ async function replayWork({ lab: assigned, seed, work }: LabJob): Promise<LabGra
     })),
     fragment: await formatLink({
       route: assigned.isShipped ? { kind: 'lab', id: assigned.id } : { kind: 'custom', document },
-      view: { seed, t: judgedAt, actions: packActions(actions) },
+      view: { seed, t: judgedAt, actions: packActions(actions), engine: ENGINE },
     }),
     notes: failure === null ? notes : [REASONS.failure(failure), ...notes],
   };

@@ -58,7 +58,12 @@ export function lacksTime({ scenario, view: { k, t, engine } }: SavedRun): boole
 export function needsMigration(run: SavedRun): boolean {
   const { engine, actions, focus, followed, workload } = run.view;
   if (!isArchivedEngine(engine)) return false;
-  const references = [actions, focus, followed, workload, getOlderReferences(run.source)];
+  // A new link without actions need not name its engine.
+  const references = [
+    actions,
+    engine && [focus, followed, workload],
+    getOlderReferences(run.source),
+  ];
   if (run.scenario.cluster.kube === null)
     return JSON.stringify(references).search(PRINTED_PATTERN) >= 0;
   return lacksTime(run) || mayNameDrawnValue(references);

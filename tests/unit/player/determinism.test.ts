@@ -125,9 +125,9 @@ describe('seeking', () => {
           expect(await player.query('fingerprint', {})).toEqual(
             await fresh.query('fingerprint', {}),
           );
-          // A claim with a state fingerprint makes both players hash their worlds.
-          const claim = { fingerprint: '00000000', checksums: '' };
-          expect(await player.query('proof', claim)).toEqual(await fresh.query('proof', claim));
+          expect(await player.query('stateFingerprint', {})).toEqual(
+            await fresh.query('stateFingerprint', {}),
+          );
           expect(frame.step).toBe(history.stepAt(times.at(-1) ?? 0));
         },
       ),

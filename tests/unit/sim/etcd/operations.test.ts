@@ -203,7 +203,9 @@ describe('a starting member', () => {
 
   test('serves no client in a new cluster without a quorum', () => {
     const timeline = [...on(0.01, 'crash', 'e2', 'e3'), ctl(2, 'endpoint status')];
-    expect(runEtcdScenario({ until: '8s', timeline }).outputs).toMatchObject([{ text: DEADLINE }]);
+    expect(runEtcdScenario({ until: '8s', timeline }).outputs).toMatchObject([
+      { text: `Failed to get the status of endpoint e1:2379 (${DEADLINE})` },
+    ]);
   });
 
   test('is reached by a command that was already dialing it', () => {
@@ -364,7 +366,10 @@ describe('a client', () => {
   });
 
   test.each([
-    ['etcd-3.4', { text: DEADLINE, code: 'Unknown', outcome: 'unknown' }],
+    [
+      'etcd-3.4',
+      { text: `rpc error: code = Unknown desc = ${DEADLINE}`, code: 'Unknown', outcome: 'unknown' },
+    ],
     ['etcd-3.5', { text: 'OK' }],
   ])('of %s that waits a long time for a leader gets %j', (preset, last) => {
     const timeline = [
