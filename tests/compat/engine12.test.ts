@@ -6,7 +6,6 @@ import { expect, test } from 'vitest';
 import { parseScenario, runScenario } from '../../src';
 import { loadInput } from '../../src/cli/input';
 import { parseProgressFile } from '../../src/features/progress/progressFile';
-import { buildSharedLink } from '../../src/features/share/sharedLink';
 import { createHistory } from '../../src/player/history';
 import { getOldActionName } from '../../src/protocols/aliases';
 import { parseLink } from '../../src/protocols/link/link';
@@ -144,13 +143,6 @@ test('a link with only an event number gets its time, and its focus is translate
   expect(actions[1]?.action).toMatchObject({
     command: `kubectl delete pod ${migrated.view.focus?.split('/')[2]}`,
   });
-});
-
-test('a link that is shared without its moment still names its engine', () => {
-  const view = { actions: [[1, 'heal', {}]], engine: '13' };
-  const link = { route: { kind: 'scenario', id: 'any' }, view: { ...view, t: 5 } } as const;
-  const options = { scope: 'run', includesChanges: true, lang: null, theme: null } as const;
-  expect(buildSharedLink(link, options).view).toEqual(view);
 });
 
 test.each([

@@ -51,6 +51,7 @@ describe('a shared link', () => {
 
   it('holds only the run when the whole run is shared', () => {
     expect(buildSharedLink(link, { ...shareOptions, scope: 'run' }).view).toEqual({
+      engine: '2',
       seed: 7,
       panels: ['raft'],
       actions: link.view.actions,
