@@ -10,8 +10,6 @@ export const en = {
   'bar.lesson': 'Lesson',
   'bar.told': 'Guided',
   'bar.free': 'Free',
-  'narration.free':
-    'You are on your own: play it, act on the cluster, cut the network. The lesson waits for you.',
   'bar.releases': 'Compare or switch releases',
   'bar.seed': 'seed',
   'bar.seedHint': 'Seed of the run. Another number is another run of the same scenario.',
@@ -31,10 +29,6 @@ export const en = {
   'narration.label': 'Narration',
   'narration.step': 'Step {{number}} of {{total}}',
   'narration.goto': 'Go to step {{number}} of {{total}}',
-  'narration.previous': 'Previous step',
-  'narration.next': 'Next step',
-  'narration.none':
-    'This scenario has no lesson. Play it, or do something and follow it with PageDown.',
   'narration.missing': '(no value in this run)',
   'narration.pending': '(being computed)',
   'hint.keys': 'Space plays, → steps, click anything to inspect it.',

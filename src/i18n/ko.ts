@@ -9,8 +9,6 @@ export const ko: AppTexts = {
   'bar.lesson': '레슨',
   'bar.told': '해설',
   'bar.free': '자유',
-  'narration.free':
-    '자유롭게 둘러보세요. 재생하고, 클러스터에 손대고, 네트워크를 끊어 보세요. 레슨은 그대로 기다려요.',
   'bar.releases': '버전 비교와 전환',
   'bar.seed': '시드',
   'bar.seedHint': '실행의 시드예요. 숫자를 바꾸면 같은 시나리오가 다르게 흘러가요.',
@@ -30,10 +28,6 @@ export const ko: AppTexts = {
   'narration.label': '해설',
   'narration.step': '{{number}} / {{total}}단계',
   'narration.goto': '{{total}}단계 중 {{number}}단계로 이동',
-  'narration.previous': '이전 단계',
-  'narration.next': '다음 단계',
-  'narration.none':
-    '이 시나리오에는 해설이 없어요. 재생하거나, 무언가 해 본 뒤 PageDown으로 따라가 보세요.',
   'narration.missing': '(이 실행에는 값이 없음)',
   'narration.pending': '(계산 중)',
   'hint.keys': '스페이스로 재생하고 →로 한 단계씩 가요. 멤버를 누르면 속을 볼 수 있어요.',

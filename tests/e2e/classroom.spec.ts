@@ -11,6 +11,7 @@ import {
   snapshot,
   test,
 } from './support/test';
+import { chooseFromMenu } from './support/workspace';
 
 const stepCounter = (page: Pick<Page, 'locator'>) => page.locator('.control .place');
 const sentence = (page: Pick<Page, 'locator'>) => page.locator('.step-text p');
@@ -120,13 +121,32 @@ test('a speaker view and a phone follow the projector, from either controller an
     await phone.getByRole('button', { name: 'Back to the class' }).click();
     await expect(phone.locator('html')).toHaveAttribute('data-time', '5000000');
     expect(await getFingerprint(phone)).toBe(await getFingerprint(wall));
-    await wall.keyboard.press('d');
+    await wall.keyboard.press('Alt+d');
     await expect.poll(() => snapshot(phone)).toMatchObject({ branch: 'B', beside: 'A' });
-    await wall.keyboard.press('Shift+S');
+    await chooseFromMenu(wall, 'More', 'Class on phones');
     await wall.getByRole('button', { name: 'End the class' }).click();
     await expect(phone.getByText('The class is over.')).toBeVisible();
   });
   await phone.close();
   await endBroker();
   server.close();
+});
+
+test('the speaker view shows the same step of a command as the projector', async ({
+  cold: wall,
+  context,
+}) => {
+  await enableSaveData(context);
+  await open(wall, '#/s/playground?lang=en');
+  const opened = context.waitForEvent('page');
+  await chooseFromMenu(wall, 'More', 'Speaker view');
+  const speaker = await opened;
+  const mirrored = speaker.frameLocator('iframe').locator('.step-sentence');
+  await expect(mirrored).toBeVisible();
+  await wall.locator('[data-console] textarea').fill('kubectl create deployment web --image=nginx');
+  await wall.keyboard.press('Enter');
+  await expect(mirrored).toContainText('etcd');
+  await wall.getByRole('button', { name: 'Pause', exact: true }).click();
+  await expect(mirrored).toHaveText(String(await wall.locator('.step-sentence').textContent()));
+  await speaker.close();
 });

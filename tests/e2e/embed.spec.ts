@@ -189,7 +189,6 @@ plainTest(
 
 test("Share gives the lesson's own page for an unmodified lesson", async ({ page, baseURL }) => {
   await open(page, '#/s/minority-leader?step=2');
-  await page.getByText('More', { exact: true }).click();
   await page.getByRole('button', { name: 'Share' }).click();
   await expect(page.getByRole('textbox', { name: 'Link' })).toHaveValue(
     `${baseURL}/s/minority-leader/?n=2&s=partition`,
@@ -199,7 +198,7 @@ test("Share gives the lesson's own page for an unmodified lesson", async ({ page
 plainTest('an embedded lab reports its goals and its result', async ({ page, baseURL }) => {
   await openHostPage(page, `${baseURL}/?mode=embed&origin=${secondOrigin}#/lab/first-deployment`);
   await expectMessage(page, { type: 'ready', view: 'lab', step: 0, steps: 2 });
-  const prompt = page.frameLocator('iframe').locator('.dock-prompt textarea');
+  const prompt = page.frameLocator('iframe').locator('[data-console] textarea');
   await prompt.fill('kubectl create deployment shop --image=nginx:1.27 --replicas=3');
   await prompt.press('Enter');
   await expectMessage(page, { type: 'step', step: 2, steps: 2 });
@@ -207,4 +206,21 @@ plainTest('an embedded lab reports its goals and its result', async ({ page, bas
   await send(page, { type: 'getState', id: 1 });
   await expectMessage(page, { type: 'state', id: 1, url: expect.stringContaining('&a=') });
   expect(await getReceived(page)).not.toContainEqual(expect.objectContaining({ type: 'error' }));
+});
+
+test('a run in a 700×400 frame shows the five components and the pods', async ({ cold: page }) => {
+  await page.setViewportSize({ width: 700, height: 400 });
+  await page.goto('/?mode=embed#/s/node-dies?t=30s');
+  const stage = page.locator('#stage');
+  for (const name of [
+    'kube-apiserver',
+    'etcd',
+    'kube-scheduler',
+    'kube-controller-manager',
+    'cloud-controller-manager',
+  ])
+    await expect(stage.getByText(name, { exact: true })).toBeInViewport({ ratio: 0.99 });
+  const pods = stage.locator('[data-entity^="pod/"]');
+  await expect(pods).toHaveCount(4);
+  for (const pod of await pods.all()) await expect(pod).toBeInViewport({ ratio: 0.99 });
 });

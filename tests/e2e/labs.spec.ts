@@ -2,18 +2,19 @@
 
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, open, test } from './support/test';
+import { chooseFromMenu, openTab } from './support/workspace';
 
 const CREATE = 'kubectl create deployment shop --image=nginx:1.27';
 const SCALE = 'kubectl scale deployment shop --replicas=3';
 
 async function enter(page: Page, line: string): Promise<void> {
-  await page.locator('.dock-prompt textarea').fill(line);
+  await page.locator('[data-console] textarea').fill(line);
   await page.keyboard.press('Enter');
   await expect(page.locator('[data-command]').last()).toHaveAttribute('data-command', line);
   await expect(page.locator('[data-console]')).toHaveAttribute('data-console', 'ready');
 }
 
-const getCommands = (page: Page) => page.locator('[data-command] .dock-line code');
+const getCommands = (page: Page) => page.locator('[data-command] .tty-line code');
 const getButton = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
 test('a student solves a lab, undoes a step, reloads and shares the attempt', async ({
@@ -37,7 +38,7 @@ test('a student solves a lab, undoes a step, reloads and shares the attempt', as
   await expect(getButton(page, 'Copied')).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
 
-  await getButton(page, 'Undo').click();
+  await page.locator('[data-undo]').click();
   await expect(ready).toHaveAttribute('data-status', 'unmet');
   await expect(page.locator('.labs-debrief')).toHaveCount(0);
   await page.reload();
@@ -49,9 +50,9 @@ test('a student solves a lab, undoes a step, reloads and shares the attempt', as
   await enter(page, 'kubectl get pods');
   await page.getByRole('link', { name: 'Go to my own work' }).click();
   await expect(getCommands(page)).toHaveText([CREATE]);
-  await getButton(page, 'Start over').click();
+  await chooseFromMenu(page, 'Change', 'Start over');
   await expect(getCommands(page)).toHaveCount(0);
-  await getButton(page, 'Undo').click();
+  await page.locator('[data-undo]').click();
   await expect(getCommands(page)).toHaveText([CREATE]);
 
   await page.getByRole('link', { name: 'Labs' }).click();
@@ -95,7 +96,7 @@ test('a lab shows none of its setup commands, and only the actions that it allow
   await open(page, '#/lab/replace-etcd-member?seed=2');
   await expect(page.locator('[data-entity="etcd/e1"]').first()).toBeVisible();
   await expect(page.locator('[data-entity^="client/"], [data-command]')).toHaveCount(0);
-  await page.locator('.labs-tools summary').click();
+  await chooseFromMenu(page, 'Break');
   await expect(page.locator('.labs-actions [data-action="wipe"]')).toBeVisible();
   await expect(page.locator('[data-action="pause"]')).toHaveCount(0);
   await expectAccessible(page);
@@ -104,20 +105,64 @@ test('a lab shows none of its setup commands, and only the actions that it allow
 test("a store's form follows its current settings", async ({ page }) => {
   await open(page, '#/lab/latency-budget');
   const mode = page.getByLabel('Read mode');
+  await chooseFromMenu(page, 'Change');
   await expect(mode).toHaveValue('linearizable');
   await mode.selectOption('primary');
   await page.locator('[data-action="reads"]').click();
   await expect(page.getByText(/nodes, primary reads/)).toBeVisible();
-  await getButton(page, 'Undo').click();
+  await page.locator('[data-undo]').click();
+  await chooseFromMenu(page, 'Change');
   await expect(mode).toHaveValue('linearizable');
 });
 
 test('a member that exits shows its last log message', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await open(page, '#/lab/replace-etcd-member');
-  await page.locator('.labs-tools summary').click();
+  await chooseFromMenu(page, 'Change');
   await page.locator('form:has([data-action="restart"]) select').selectOption('e3');
   await getButton(page, 'Restart e3').click();
   await page.locator('[data-entity="etcd/e3"]').first().click();
   await expect(page.locator('[data-exit]')).toContainText('has already been bootstrapped');
+});
+
+test('goals are met while the steps are paused, in a terminal of 80 columns', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await open(page, '#/lab/first-deployment');
+  await enter(page, `${CREATE} --replicas=3`);
+  await getButton(page, 'Pause').click();
+  await expect(page.locator('[data-verdict="true"]')).toHaveText('Solved');
+  await expect(page.locator('#stage [data-entity^="pod/"][data-state="ready"]')).toHaveCount(0);
+  const columns = await page.locator('[data-command] pre').evaluate((output) => {
+    const probe = output.appendChild(document.createElement('div'));
+    const { width } = probe.getBoundingClientRect();
+    probe.style.width = '1ch';
+    return width / probe.getBoundingClientRect().width;
+  });
+  expect(columns).toBeGreaterThanOrEqual(80);
+});
+
+test('neither the steps nor the activity say why a pod is Pending', async ({ page }) => {
+  await open(page, '#/lab/pending-pods');
+  await enter(page, 'kubectl scale deployment orders --replicas=3');
+  await getButton(page, 'Skip').click();
+  await expect(page.getByRole('list', { name: 'What this command does' })).toContainText(
+    'ReplicaSet',
+  );
+  await openTab(page, 'Activity');
+  await expect(page.locator('.workspace')).not.toContainText(
+    /affinity|selector|nodes are available/,
+  );
+});
+
+test('on a phone, a lab is solved with its goals and the command line in view', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await open(page, '#/lab/first-deployment');
+  for (const line of [CREATE, SCALE]) {
+    await enter(page, line);
+    for (const part of await page.locator('[data-goal], [data-console] textarea').all())
+      await expect(part).toBeInViewport({ ratio: 0.95 });
+  }
+  await expect(page.locator('[data-verdict="true"]')).toBeInViewport();
 });

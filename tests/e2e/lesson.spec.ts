@@ -11,6 +11,7 @@ import {
   test,
   waitUntilReady,
 } from './support/test';
+import { chooseFromMenu } from './support/workspace';
 
 /**
  * Every lesson with scenes. The tests go through each step by step, choosing the options with the
@@ -417,7 +418,7 @@ test('a pod in the figure can be the answer, and a wrong pod gets its own explan
 
 test('a challenge offers Play after an action while paused', async ({ page }) => {
   await openStepEnd(page, 8);
-  await page.locator('.lesson-bar').getByRole('button', { name: 'Explore' }).click();
+  await page.locator('.header').getByRole('button', { name: 'Explore' }).click();
   await page.locator('[data-panel="raft"] [data-entity="etcd/e2"] .body').first().click();
   const play = page.locator('.challenge').getByRole('button', { name: 'Play' });
   await expect(play).toBeHidden();
@@ -431,11 +432,11 @@ test('figure and board show that a kubelet has rejected the pod of a challenge',
   page,
 }) => {
   await open(page, '#/s/custom-scheduler?step=6&lang=en');
-  await page.locator('.lesson-bar').getByRole('button', { name: 'Explore' }).click();
+  await page.locator('.header').getByRole('button', { name: 'Explore' }).click();
   await page.getByRole('button', { name: 'Give each scheduler a pod' }).click();
   await expect(page.locator('.placement')).toContainText('OutOfcpu');
   await expect(page.locator('[data-own-run]')).toContainText('The kubelet rejects the second pod');
-  await page.getByRole('button', { name: 'Cluster', exact: true }).click();
+  await chooseFromMenu(page, 'More', 'Cluster');
   await page.locator('[data-entity="open/scheduler"]').press('Enter');
   await expect(page.locator('.board')).toContainText('OutOfcpu');
   await page.getByRole('button', { name: 'Lesson picture', exact: true }).click();

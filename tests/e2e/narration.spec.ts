@@ -59,7 +59,7 @@ for (const { id, link, steps } of LESSONS) {
 
 async function showBothLanguages(page: Page): Promise<void> {
   await expect(page.locator('.sentences p[lang="en"]')).toBeVisible();
-  await expect(page.locator('[lang="ko"]')).toHaveCount(0);
+  await expect(page.locator('#narration [lang="ko"]')).toHaveCount(0);
   await page.keyboard.press('/');
   await page.locator('[data-entry="view/both"]').click();
 }
@@ -77,7 +77,7 @@ for (const { id, link } of LESSONS.filter((lesson) => READ_TO_END.has(lesson.id)
     await open(page, `${await link()}?step=1&lang=en`);
     await showBothLanguages(page);
     // With reduced motion steps jump to their stops, which is all that this test checks.
-    await page.keyboard.press('m');
+    await page.keyboard.press('Alt+m');
     await expect(page.locator('.dots li').nth(4)).toBeVisible();
     const total = await page.locator('.dots li').count();
     const seen = new Set<number>();
@@ -123,7 +123,7 @@ function openQuestion(page: Page) {
 /** Skips the first question of a scenario, advances, and returns the run's answer. */
 async function getAnswerForSeed(page: Page, seed: number): Promise<string> {
   await open(page, `#/s/first-election?t=0s&lang=en&seed=${seed}`);
-  await page.keyboard.press('m');
+  await page.keyboard.press('Alt+m');
   for (let i = 0; i < 10 && (await openQuestion(page).count()) === 0; i += 1) {
     await page.keyboard.press('Shift+ArrowRight');
     await page.evaluate(() => window.orrery?.settled());
@@ -153,7 +153,7 @@ test('a guess stays pinned until the run has shown the answer, and is then grade
   page,
 }) => {
   await open(page, `${await createOlderLessonLink('log-replication')}?step=2&lang=en`);
-  await page.keyboard.press('m');
+  await page.keyboard.press('Alt+m');
   await page.keyboard.press(
     await page
       .getByRole('button', { name: /^Now, since/ })

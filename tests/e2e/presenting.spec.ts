@@ -6,10 +6,10 @@ test('on a projector two branches fit side by side, and the screen can be blacke
   await page.setViewportSize({ width: 1024, height: 768 });
   await open(page, '#/s/minority-leader?step=6&e=8&p=raft&theme=projector&lang=en');
   await page.locator('[data-panel="raft"] [data-entity="etcd/e4"] .body').click({ force: true });
-  await page.locator('.inspector .explore-toolbar').getByText('Stop', { exact: true }).click();
-  await expect(page.locator('.caption')).toContainText('You changed the run: stop e4.');
+  await page.locator('.inspector').getByRole('button', { name: /^Stop/ }).click();
+  await expect(page.locator('#narration')).toContainText('You changed the run: stop e4.');
   await page.getByRole('button', { name: 'Share' }).click({ trial: true });
-  await page.keyboard.press('d');
+  await page.keyboard.press('Alt+d');
   for (const side of ['own', 'other'])
     await expect(page.locator(`[data-panel="raft"][data-side="${side}"]`)).toBeInViewport({
       ratio: 0.99,
@@ -65,6 +65,15 @@ test('"What if it stops now?" plays in the figure, and leads back to the step or
   await page.keyboard.press('e');
   await expect(page.getByText('You changed the run: stop e4.')).toBeVisible();
   await expect(page.getByText('If e4 stops').first()).toBeVisible();
-  await page.keyboard.press('e');
+  await page.keyboard.press('Alt+e');
   await expect(page.locator('.step-text p')).toHaveAttribute('data-step', '5');
+});
+
+test('the folded commands of a step stay below its options', async ({ page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await open(page, '#/s/cap-databases?step=6&theme=projector&lang=en');
+  const title = await page.locator('.real-cluster summary').boundingBox();
+  const options = await page.locator('.options').boundingBox();
+  expect(title?.y).toBeGreaterThanOrEqual(Number(options?.y) + Number(options?.height));
 });

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { formatLink } from '../../src/protocols/link/link';
 import { expect, expectAccessible, open, test } from './support/test';
+import { chooseFromMenu } from './support/workspace';
 
 test('"why 0/3" in the palette leads to the unbound claim and its instant', async ({ page }) => {
   const document = {
@@ -21,7 +22,7 @@ test('"why 0/3" in the palette leads to the unbound claim and its instant', asyn
   await expect(claim).toContainText('no persistent volumes available');
   await expect(page.getByRole('button', { name: 'Add a volume' })).toBeEnabled();
   await expect(page.locator('.workload-history select')).toHaveValue('statefulset/default/db');
-  await page.getByText('Change the cluster').click();
+  await chooseFromMenu(page, 'Change');
   await expect(page.getByTitle('kubectl scale statefulset/db --replicas=4')).toBeVisible();
   await page.keyboard.press('Escape');
   await expectAccessible(page);
@@ -31,14 +32,14 @@ test('"why 0/3" in the palette leads to the unbound claim and its instant', asyn
   await expect(page.locator('.workload-history select')).toHaveValue('statefulset/default/db');
 
   await test.step('both branches keep the selected workload after one of them deletes it', async () => {
-    await page.getByText('Change the cluster').click();
+    await chooseFromMenu(page, 'Change');
     await page.locator('[data-item=delete]').click();
     await page.locator('.cluster-menu').getByTitle('kubectl delete statefulset/db').click();
-    await expect(page.locator('.last-action')).toContainText('kubectl delete');
+    await expect(page.locator('[data-command]').last()).toContainText('kubectl delete');
     await page.keyboard.press('End');
     await expect(page.locator('.workload-history')).toContainText('does not exist');
     await expect(page.locator('[data-action]')).toHaveCount(0);
-    await page.keyboard.press('d');
+    await page.keyboard.press('Alt+d');
     await expect(page.locator('.workload-history option:checked')).toHaveText([
       'statefulset/db',
       'statefulset/db',
@@ -51,7 +52,7 @@ test("Explore keeps the lesson's CronJob selected", async ({ page }) => {
   await expect(page.locator('[data-entity="cronjob/default/tick"]')).toBeVisible();
   await page.keyboard.press('e');
   await expect(page.locator('[data-panel=jobs]')).toContainText('CronJob');
-  await page.getByText('Change the cluster').click();
+  await chooseFromMenu(page, 'Change');
   await page.locator('[data-item=delete]').click();
   await expect(page.getByTitle('kubectl delete cronjob/tick')).toBeVisible();
 });

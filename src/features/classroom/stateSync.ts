@@ -30,6 +30,7 @@ export const SYNCED_VIEW_KEYS = [
   'dock',
   'whyOpen',
   'compress',
+  'pace',
 ] as const;
 
 function pickSyncedView(view: View): Partial<View> {

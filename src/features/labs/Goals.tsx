@@ -47,7 +47,9 @@ export function Goals({ lab, state }: { readonly lab: Lab; readonly state: Check
 export function scrollIntoTask(element: HTMLElement | null): void {
   const pane = element?.closest('.workspace-task');
   if (!element || !pane) return;
-  const [top, bottom] = [element.offsetTop - 8, element.offsetTop + element.offsetHeight + 8];
+  const buttonsHeight = pane.querySelector('.labs-buttons')?.clientHeight ?? 0;
+  const top = element.offsetTop - 8;
+  const bottom = element.offsetTop + element.offsetHeight + buttonsHeight + 8;
   pane.scrollTop = Math.min(top, Math.max(pane.scrollTop, bottom - pane.clientHeight));
 }
 

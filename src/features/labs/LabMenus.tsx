@@ -110,7 +110,7 @@ interface ActionListProps {
  * possible now would point at the cause. The action definitions supply buttons for the others.
  */
 function ActionList({ lab, allowed, onDone }: ActionListProps) {
-  const { session } = useOrrery();
+  const { store, session } = useOrrery();
   const texts = useLabTexts();
   const lang = useOrreryState(({ view }) => view.lang);
   const objects = useOrreryState(({ instant }) => instant.objects);
@@ -130,9 +130,17 @@ function ActionList({ lab, allowed, onDone }: ActionListProps) {
   const buttons = available.filter(({ actions }) =>
     entries.some((entry) => entry.do === actions[0]?.do && !forms.includes(entry)),
   );
-  function perform(actions: Parameters<typeof session.act>[0]): void {
+  async function perform(actions: Parameters<typeof session.act>[0]): Promise<void> {
     onDone();
-    void session.act(actions);
+    await session.act(actions);
+    await session.waitUntilSettled();
+    const { run, instant, steps } = store.getState();
+    if (run?.input.scenario.cluster.kube !== null) return;
+    // A store's clients never rest, so its goals are read once they have used the new settings.
+    const settledAt = (run.input.actions.at(-1)?.at ?? 0) + lab.settle;
+    const present = Math.max(steps.present ?? 0, Math.min(settledAt, instant.end.at));
+    store.setState({ steps: { ...steps, present } });
+    session.playTo(present);
   }
   return (
     <div className="labs-actions">
@@ -142,7 +150,7 @@ function ActionList({ lab, allowed, onDone }: ActionListProps) {
           lab={lab}
           entry={entry}
           names={names}
-          onSubmit={(action) => perform([action])}
+          onSubmit={(action) => void perform([action])}
         />
       ))}
       {buttons.map(({ id, name, fullLabel, actions }) => (
@@ -151,7 +159,7 @@ function ActionList({ lab, allowed, onDone }: ActionListProps) {
           type="button"
           className="btn"
           data-action={name}
-          onClick={() => perform(actions)}
+          onClick={() => void perform(actions)}
         >
           {fullLabel[lang]}
         </button>

@@ -65,6 +65,7 @@ export function TaskPane({ opened, mode, hasTitle, isSaved, state, onReveal, chi
       </header>
       <div className="labs-prose">
         <LabText text={lab.task} />
+        {scenario.cluster.lab !== null && <p>{texts.inMenu}</p>}
       </div>
       <Goals lab={lab} state={state} />
       {hasHelp && <Hints hints={lab.hints} count={work.hints} />}

@@ -117,10 +117,14 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
       session.step({ at: lab.start });
   }
 
+  function rememberPace({ view: { pace } }: State, before: State): void {
+    if (pace !== before.view.pace) changeView(page.store, { pace });
+  }
+
   function followPage({ view }: State, before?: State): void {
     if (view === before?.view) return;
-    const { lang, theme, reducedMotion, letterKeys, manifests } = view;
-    changeView(store, { lang, theme, reducedMotion, letterKeys });
+    const { lang, theme, reducedMotion, letterKeys, pace, manifests } = view;
+    changeView(store, { lang, theme, reducedMotion, letterKeys, pace });
     // Dropped and pasted manifests arrive at the page.
     if (manifests === null) return;
     changeView(page.store, { manifests: null });
@@ -141,7 +145,11 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
       });
       resetConsoleForRun('');
       followPage(page.store.getState());
-      const cleanups = [page.store.subscribe(followPage), store.subscribe(leaveSetup)];
+      const cleanups = [
+        page.store.subscribe(followPage),
+        store.subscribe(leaveSetup),
+        store.subscribe(rememberPace),
+      ];
       if (replayed === null)
         cleanups.push(store.subscribe(save), subscribeToStorage(followStorage));
       const work = replayed ?? readSavedAttempt(opened);
@@ -161,10 +169,13 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
       consoleStore.setState({ queuedLines: [], rejectedLine: null, clearedEventIds: [] });
       session.pause();
       await session.waitUntilSettled();
-      const { branches, instant } = store.getState();
+      const { branches } = store.getState();
       const edit = { kind: 'drop', branch: getCurrentBranch(branches) } as const;
       const branchSet = { list: branches.list, current: branches.current };
-      const past = [...branches.past, { branchSet, cursor: { at: instant.at }, edit }];
+      const past = [
+        ...branches.past,
+        { branchSet, cursor: { at: getPresentTime(store.getState()) }, edit },
+      ];
       if ((await open({ actions: [] }, past)) && replayed === null) write([], lab.start);
     },
   };

@@ -5,7 +5,7 @@ import { useIsPaused, useLatestQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Checklist, Lab } from '../../scenario/labs/types';
 import type { UserAction } from '../../scenario/types';
-import { getPresentTime } from '../../store/steps';
+import { getPresentTime, isCatchingUp } from '../../store/steps';
 
 /** Time between queries during playback. */
 const POLL_MS = 400;
@@ -30,7 +30,7 @@ export function useChecklist(lab: Lab): ChecklistState {
   const { store, session } = useOrrery();
   const actions = useActionsToPresent();
   // While a command's steps are shown, the goals are those of the cluster once it has settled.
-  const settledAt = useOrreryState(({ steps }) => steps.present);
+  const settledAt = useOrreryState((state) => (isCatchingUp(state) ? state.steps.present : null));
   const isPaused = useIsPaused() || settledAt !== null;
   const isReady = useOrreryState(
     ({ run, playback, instant }) =>
@@ -50,6 +50,7 @@ export function useChecklist(lab: Lab): ChecklistState {
   const judge = useCallback(async () => {
     const requestId = ++latestRequestId.current;
     setJudgedActions(actions);
+    await session.waitUntilSettled();
     const at = getPresentTime(store.getState());
     // The query fails if the run is closed or crashes; a crashed run shows its own error.
     const checklist = await session.query('labChecklist', { judge: true, at }).catch(() => null);

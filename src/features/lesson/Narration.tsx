@@ -7,6 +7,7 @@ import { getUserActions } from '../../store/store';
 import { getSecondLang } from '../../store/view';
 import { switchToLesson } from '../playback/switchMode';
 import { Hint } from './Hint';
+import { lessonTexts } from './lessonTexts';
 import { Sentences } from './Sentence';
 import { buildTrack } from './trackSegments';
 import { type CurrentLessonStep, useLesson } from './useLesson';
@@ -71,7 +72,7 @@ function Description({ text }: { readonly text: LocalizedText }) {
 }
 
 function StepButtons({ lesson }: { lesson: CurrentLessonStep }) {
-  const translate = useTranslate();
+  const labels = lessonTexts[useOrreryState(({ view }) => view.lang)];
   const { session } = useOrrery();
   return (
     <div className="step-buttons">
@@ -81,7 +82,7 @@ function StepButtons({ lesson }: { lesson: CurrentLessonStep }) {
         disabled={!lesson.hasPrevious}
         onClick={() => session.previousLessonStep()}
       >
-        {translate('narration.previous')}
+        {labels.back}
       </button>
       <button
         type="button"
@@ -89,7 +90,7 @@ function StepButtons({ lesson }: { lesson: CurrentLessonStep }) {
         disabled={!lesson.hasNext}
         onClick={() => session.nextLessonStep()}
       >
-        {translate('narration.next')}
+        {labels.next}
       </button>
     </div>
   );
