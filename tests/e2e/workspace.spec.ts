@@ -156,7 +156,7 @@ test.describe('the frame', () => {
       // Nearly every letter of this line is a shortcut with Alt.
       await page.keyboard.type('kubectl create deployment web --image=nginx\n');
       await expect(page.getByRole('log')).toContainText('deployment.apps/web created');
-      await expect(page.getByTitle('Branches')).toBeVisible();
+      await expect(page.locator('[data-undo]')).toBeEnabled();
       await expect(page.getByRole('dialog')).toHaveCount(0);
       expect(await picture.boundingBox()).toEqual(box);
       await picture.locator('[data-entity="kubelet/node-a"]').first().dispatchEvent('click');

@@ -2,6 +2,7 @@
 
 import { Dropdown, MenuButton, MenuGroup } from '../../components/Dropdown';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { isPlayground } from '../../scenario/runEnd';
 import { getBranchToCompare, getCurrentBranch, MAX_BRANCH_LABEL_CHARS } from '../../store/branches';
 import {
   branchTexts,
@@ -19,12 +20,15 @@ export default function BranchChip() {
   const lang = useOrreryState(({ view }) => view.lang);
   const branches = useOrreryState((state) => state.branches);
   const isSplit = useOrreryState(({ comparedBranch }) => comparedBranch !== null);
+  const isEmptyRun = useOrreryState(({ run }) => run !== null && isPlayground(run.input.scenario));
   const labels = branchTexts[lang];
   const { list, past, future } = branches;
   const { name, parent, label } = getCurrentBranch(branches);
   const other = getBranchToCompare(branches);
   const [last, next] = [past.at(-1), future.at(-1)];
-  if (other === undefined && next === undefined) return null;
+  // A playground's original run is empty, so the user's first branch is simply the run.
+  const isOnlyRun = other === undefined || (isEmptyRun && list.length === 2 && parent !== null);
+  if (isOnlyRun && next === undefined && !isSplit) return null;
   return (
     <Dropdown
       className="menu-chip opens-up"

@@ -20,20 +20,29 @@ const ChainRow = lazyComponent(() => import('../inspector/ChainRow'));
 /** In pixels. A lab's terminal has 80 columns, which kubectl's tables need. */
 const WIDTHS = { min: 300, run: 420, lab: 660 };
 /** What each of those leaves to the stage, at least. */
-const STAGE_WIDTHS = { min: 480, run: 720, lab: 640 };
+const STAGE_WIDTHS = { min: 480, run: 684, lab: 640 };
+
+export type DockPlace = 'side' | 'strip' | 'sheet' | 'below';
 
 interface DockProps {
   readonly task: ReactNode;
-  readonly isSheet: boolean;
+  readonly place: DockPlace;
   readonly isReady: boolean;
   readonly frameWidth: number;
 }
 
-export function Dock({ task, isSheet, isReady, frameWidth }: DockProps) {
+export function Dock({ task, place, isReady, frameWidth }: DockProps) {
   const { store, labRules } = useOrrery();
   const texts = useWorkspaceTexts();
   const id = useId();
-  const tab = useOrreryState(getDockTab);
+  const isSide = place === 'side';
+  // A strip's other tabs cover the picture, so they open only on request.
+  const tab = useOrreryState((state) =>
+    place === 'strip' ? (state.view.dock ?? 'terminal') : getDockTab(state),
+  );
+  const hasTask = useOrreryState(
+    ({ run, view }) => !!labRules || (!view.free && !!run?.input.scenario.lesson.length),
+  );
   const isHidden = useOrreryState(({ view }) => view.maximized);
   const hasChain = useOrreryState(({ chain }) => chain !== null);
   const marksOpen = useOrreryState(({ view }) => view.marksOpen);
@@ -75,18 +84,18 @@ export function Dock({ task, isSheet, isReady, frameWidth }: DockProps) {
           title={texts.showDock}
           changes={{ maximized: false }}
         >
-          {isSheet ? '▴' : '‹'}
+          {isSide ? '‹' : '▴'}
         </ViewButton>
       )}
       <section
-        className={`workspace-dock ${isFull ? 'full' : ''}`}
+        className={`workspace-dock ${isFull ? 'full' : ''} ${hasTask ? 'with-task' : ''}`}
         aria-label={texts.dock}
         hidden={isHidden}
         id="dock"
         tabIndex={-1}
         data-tab={tab}
-        data-sheet={isSheet ? (isFull ? 'full' : 'low') : undefined}
-        style={isSheet || isFull ? undefined : { width }}
+        data-sheet={isSide || place === 'strip' ? undefined : isFull ? 'full' : 'low'}
+        style={!isSide || isFull ? undefined : { width }}
       >
         <div className="workspace-task">{task}</div>
         <div className="workspace-tabs">
@@ -111,7 +120,7 @@ export function Dock({ task, isSheet, isReady, frameWidth }: DockProps) {
             </RenderSlotContext>
           )}
         </div>
-        {!isSheet && !isFull && (
+        {isSide && !isFull && (
           <WidthHandle width={width} min={WIDTHS.min} max={maxWidth} onChange={setDraggedWidth} />
         )}
       </section>

@@ -75,12 +75,12 @@ export function Header({ title, back, more, share, children }: HeaderProps) {
       </ViewButton>
       <div className="wide-only">{langButton}</div>
       <Dropdown className="header-more" label={texts.more} title={texts.more}>
+        <div className="menu-list phone-only">
+          {shareButton}
+          {langButton}
+        </div>
         {more && <div className="menu-list">{more}</div>}
         <div>
-          <div className="menu-list phone-only">
-            {shareButton}
-            {langButton}
-          </div>
           <DisplayGroup />
           {hasRun && <TeachGroup />}
         </div>

@@ -10,10 +10,10 @@ import { RenderSlotContext, useOrrery, useOrreryState } from '../../hooks/useOrr
 import { useSize } from '../../hooks/useSize';
 import { useTranslate } from '../../hooks/useTexts';
 import type { LayoutVariant } from '../../scenario/panel';
-import { getStagePanel, listSwitchPanels, showMainPanel } from '../../store/panelSelectors';
+import { getStagePanel, hasMap, listSwitchPanels, showMainPanel } from '../../store/panelSelectors';
 import StepSentence from '../steps/StepSentence';
 import Transport from '../timeline/Transport';
-import { Dock } from './Dock';
+import { Dock, type DockPlace } from './Dock';
 import { Picture } from './Picture';
 import { useWorkspaceTexts } from './texts';
 
@@ -32,6 +32,9 @@ const RunNotices = lazyComponent(() => import('./RunNotices'));
 const MIN_SIDE_DOCK_WIDTH = 900;
 /** In a lower box, the stage takes all of the height and the sheet is scrolled to. */
 const MIN_SHEET_HEIGHT = 520;
+
+/** On a narrower projector, the map needs the whole width for its large text. */
+const MIN_PROJECTOR_SIDE_DOCK_WIDTH = 1200;
 
 interface WorkspaceProps {
   /** Stays above the dock's tabs. */
@@ -61,14 +64,15 @@ export function Workspace(props: WorkspaceProps) {
   const isReady = useOrreryState(
     ({ run, instant }) => run !== null && instant.at >= (labRules?.start ?? 0),
   );
-  const isSheet = width < MIN_SIDE_DOCK_WIDTH;
+  const isProjectedMap = useOrreryState(hasMap) && variant === 'projector' && !labRules;
+  const dockPlace = placeDock(width, height, isProjectedMap);
   const Main = isNested ? 'div' : 'main';
   return (
     <RenderSlotContext value="page">
       <Main
         ref={ref}
         className={`page workspace ${variant} ${isMaximized ? 'maximized' : ''}`}
-        data-dock={!isSheet ? 'side' : height < MIN_SHEET_HEIGHT ? 'below' : 'sheet'}
+        data-dock={dockPlace}
       >
         <div className="stage-column">
           {(compact ?? 'full') === 'full' && (
@@ -107,10 +111,15 @@ export function Workspace(props: WorkspaceProps) {
             </div>
           )}
         </div>
-        {!compact && <Dock task={task} isSheet={isSheet} isReady={isReady} frameWidth={width} />}
+        {!compact && <Dock task={task} place={dockPlace} isReady={isReady} frameWidth={width} />}
       </Main>
     </RenderSlotContext>
   );
+}
+
+function placeDock(width: number, height: number, isProjectedMap: boolean): DockPlace {
+  if (width < MIN_SIDE_DOCK_WIDTH) return height < MIN_SHEET_HEIGHT ? 'below' : 'sheet';
+  return isProjectedMap && width < MIN_PROJECTOR_SIDE_DOCK_WIDTH ? 'strip' : 'side';
 }
 
 function StageContent({ variant, isBare }: { variant: LayoutVariant; isBare: boolean }) {
