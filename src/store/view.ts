@@ -188,7 +188,6 @@ export const DEFAULT_VIEW: View = {
 
 /** A network partition being drawn by line, by lasso, or member by member. */
 export interface PartitionDraft {
-  readonly tool: 'line' | 'lasso' | 'tap';
   /** The short names of the members to separate from the rest. */
   readonly group: readonly string[];
   /** The last stroke separated no members. */

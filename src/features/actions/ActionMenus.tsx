@@ -197,10 +197,7 @@ function ItemList({
         data-item={kind}
         onClick={() => {
           onDone();
-          changeView(
-            store,
-            kind === 'draw' ? { cutting: { tool: 'line', group: [] } } : { manifests: { kind } },
-          );
+          changeView(store, kind === 'draw' ? { cutting: { group: [] } } : { manifests: { kind } });
         }}
       >
         {menuTexts[lang][kind]}

@@ -7,7 +7,7 @@ import { formatRunTime } from '../../player/narration';
 import type { Queries } from '../../player/types';
 import type { EventView } from '../../sim/contract';
 import { useCardTranslate } from '../../views/cards/cardLabels';
-import { CardHead, EntityLinks, EventLinks, LazyWhyCard } from '../../views/cards/cardParts';
+import { CardHead, EntityLinks, EventLinks, Fold, LazyWhyCard } from '../../views/cards/cardParts';
 import { cardTexts } from '../../views/cards/cardTexts';
 import { selectVisibleChain } from './chainNavigation';
 
@@ -46,15 +46,13 @@ function EventBody({ event, causes, body, notes }: NonNullable<Queries['event'][
       <LazyWhyCard selection={`event/${event.id}`} />
       <EventChain event={event} causes={causes} />
       {notes.length > 0 && (
-        <section>
-          <h3>{translate('event.notes')}</h3>
+        <Fold title={translate('event.notes')}>
           <pre>{notes.map(formatValue).join('\n')}</pre>
-        </section>
+        </Fold>
       )}
-      <section>
-        <h3>{translate('event.body')}</h3>
+      <Fold title={translate('event.body')}>
         <pre>{formatValue(body)}</pre>
-      </section>
+      </Fold>
     </article>
   );
 }

@@ -1,14 +1,12 @@
 /** The inspector, which shows the details of the selection. */
 
 import './inspector.css';
-import { type ReactNode, useState } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getEntityKind } from '../../sim/hosts';
 import { findMember } from '../../store/selectors';
-import { changeView } from '../../store/store';
+import { select } from '../../store/store';
 import { INSPECTOR_CARDS } from '../../views/cardLoaders';
-import { CardActionsContext } from '../../views/cards/cardActions';
 import { useCardTranslate } from '../../views/cards/cardLabels';
 
 // Each card is loaded when the first entity of its kind is selected.
@@ -19,64 +17,53 @@ const EntryCard = lazyComponent(() => import('../../views/etcd/EntryCard'));
 const ObjectList = lazyComponent(() => import('../../views/apiserver/ObjectList'));
 const EntityActions = lazyComponent(() => import('../actions/EntityActions'));
 const EventCard = lazyComponent(() => import('./EventCard'));
+const LabOverview = lazyComponent(() => import('../../views/consistency/LabOverview'));
+const MemberList = lazyComponent(() => import('../../views/etcd/MemberList'));
 
-/** Rendered as a column if there is space, otherwise as a sheet over the panels. */
-export function Inspector({
-  form,
-  isVisible,
-  children,
-}: {
-  form: 'column' | 'sheet';
-  isVisible: boolean;
-  children?: ReactNode;
-}) {
+/** The card scrolls, and the selection's actions stay below it. */
+export function Inspector() {
   const translate = useCardTranslate();
   const { store } = useOrrery();
-  const [isTall, setTall] = useState(false);
+  const selection = useOrreryState((state) => state.selection);
   return (
-    <aside
-      className={`inspector ${form} ${isTall ? 'tall' : ''}`}
-      aria-label={translate('inspector.label')}
-      data-panel="inspector"
-    >
-      {form === 'sheet' && (
-        <div className="sheet-buttons">
+    <aside className="inspector" aria-label={translate('inspector.label')} data-panel="inspector">
+      <div className="inspector-card">
+        {selection !== null && (
           <button
             type="button"
-            className="quiet stretch"
-            aria-label={translate(isTall ? 'inspector.shorter' : 'inspector.taller')}
-            aria-pressed={isTall}
-            onClick={() => setTall(!isTall)}
-          >
-            {isTall ? '▾' : '▴'}
-          </button>
-          <button
-            type="button"
-            className="quiet"
+            className="quiet inspector-clear"
             aria-label={translate('inspector.close')}
-            onClick={() => changeView(store, { dock: null })}
+            onClick={() => select(store, null)}
           >
             ✕
           </button>
-        </div>
-      )}
-      {children}
-      {isVisible && <SelectionCard />}
+        )}
+        <SelectionCard />
+      </div>
+      {selection?.kind === 'entity' && <EntityActions id={selection.id} />}
     </aside>
   );
 }
 
-function SelectionCard() {
+/** What can be selected in this kind of run. */
+function Overview() {
   const translate = useCardTranslate();
+  const cluster = useOrreryState(({ run }) => run?.input.scenario.cluster);
+  if (cluster?.lab) return <LabOverview />;
+  return (
+    <>
+      <header className="card-head plain">
+        <h2>{translate('inspector.nothing')}</h2>
+        <p>{translate('inspector.empty')}</p>
+      </header>
+      {cluster?.kube ? <ObjectList /> : <MemberList />}
+    </>
+  );
+}
+
+function SelectionCard() {
   const selection = useOrreryState((state) => state.selection);
-  const hasObjects = useOrreryState(({ run }) => run?.input.scenario.cluster.kube != null);
-  if (selection === null)
-    return (
-      <>
-        {hasObjects && <ObjectList />}
-        <p className="hint">{translate('inspector.empty')}</p>
-      </>
-    );
+  if (selection === null) return <Overview />;
   if (selection.kind === 'event') return <EventCard id={selection.id} />;
   if (selection.kind === 'entry') return <SelectedEntry {...selection} />;
   return <SelectedEntity id={selection.id} />;
@@ -91,14 +78,10 @@ function SelectedEntry({ entity, index }: { entity: string; index: number }) {
 
 function SelectedEntity({ id }: { id: string }) {
   const translate = useCardTranslate();
-  // Without nodes, the toolbar already shows the actions of the selection.
-  const hasNodes = useOrreryState(({ run }) => run?.input.scenario.cluster.kube != null);
   const Card = CARDS_BY_KIND.get(getEntityKind(id));
   return Card === undefined ? (
     <p className="hint">{translate('inspector.gone')}</p>
   ) : (
-    <CardActionsContext value={hasNodes && <EntityActions id={id} />}>
-      <Card id={id} />
-    </CardActionsContext>
+    <Card id={id} />
   );
 }

@@ -69,7 +69,7 @@ const COMMAND_HANDLERS: Readonly<Record<Command, (ctx: CommandContext) => void>>
     if (other !== undefined) void session.compareWith(comparedBranch === null ? other.name : null);
   },
   cutMode: createViewCommand(({ cutting }) =>
-    cutting === null ? { cutting: { tool: 'line', group: [] } } : { cutting: null },
+    cutting === null ? { cutting: { group: [] } } : { cutting: null },
   ),
   propose: createViewCommand(() => ({ proposing: true })),
   console: createViewCommand(() => ({ dock: 'terminal', consoleLine: '' })),

@@ -116,7 +116,7 @@ export function Dock({ task, place, isReady, frameWidth }: DockProps) {
           {isReady && tab === 'inspect' && (
             <RenderSlotContext value="inspector">
               {hasChain && <ChainRow />}
-              <Inspector form="column" isVisible />
+              <Inspector />
             </RenderSlotContext>
           )}
         </div>

@@ -3,6 +3,7 @@ import { assert } from '../kernel/assert';
 import type { LaneView } from './laneView';
 import { viewLanes } from './measure/lane';
 import { getLaneOutcome } from './measure/laneOutcome';
+import { viewWitnesses } from './measure/witnesses';
 import { createLabComponents, createLabEntities, getEntityActors } from './runtime/lanes';
 import { TransitionLog } from './runtime/transitionLog';
 import { CHECK_INTERVAL_MICROS, type LabSpec } from './types';
@@ -45,7 +46,11 @@ function getLaneViews({
   at,
   runContext,
 }: Parameters<ComponentModule['view']>[0]): readonly LaneView[] {
-  return viewLanes(world, getLabSpec(runContext), at, runContext.cuts);
+  const lab = getLabSpec(runContext);
+  return viewLanes(world, lab, at, runContext.cuts).map((lane) => ({
+    ...lane,
+    witnesses: viewWitnesses(world, lab, lane, at, runContext.cuts),
+  }));
 }
 
 function getLabSpec({ cluster }: Pick<RunContext, 'cluster'>): LabSpec {

@@ -38,12 +38,31 @@ export interface LaneView extends LaneSpec {
   readonly divergence: number;
   readonly letters: LabLetters;
   readonly point: LabPoint;
+  /** Only frames have them. */
+  readonly witnesses?: LaneWitnesses | undefined;
   /** Each client's recent and open operations. The drawing covers `recent.from` to `recent.to`. */
   readonly recent: {
     readonly from: number;
     readonly to: number;
     readonly clients: readonly LabClientView[];
   };
+}
+
+/** Two clients on opposite sides of a partition, and the answers that the first one got. */
+export interface LaneWitnesses {
+  readonly readers: readonly ReaderView[];
+  readonly from: number;
+  readonly to: number;
+  /** Equal parts of that time. Null where the client had no finished request. */
+  readonly cells: readonly (AnswerCell | null)[];
+  /** When partitions began and ended. */
+  readonly changes: readonly { readonly at: number; readonly isPartition: boolean }[];
+}
+
+export interface AnswerCell {
+  readonly result: 'answered' | 'rejected' | 'noAnswer' | 'stale';
+  /** The event that ended a request with this result. */
+  readonly event: number;
 }
 
 export interface LabNodeView {

@@ -44,7 +44,7 @@ function CollapsibleSection({
   const cannotAct = useOrreryState(getActionObstacle) !== 'none';
   return (
     <details
-      className="raw"
+      className="card-fold"
       data-fold={name}
       open={isRequested}
       onToggle={({ currentTarget }) => setOpen(currentTarget.open)}

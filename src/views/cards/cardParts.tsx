@@ -1,6 +1,6 @@
 /** Building blocks of the inspector's cards. */
 
-import { type ReactNode, useCallback, useContext, useState } from 'react';
+import { type ReactNode, useCallback, useState } from 'react';
 import type { ProcessView } from '../../actions/definition';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useIsPaused, useMomentKey, usePlayerQuery } from '../../hooks/queryHooks';
@@ -11,7 +11,6 @@ import type { ChartTransitionView, ChartView, EventView } from '../../sim/contra
 import type { ViewObject } from '../../sim/viewObject';
 import { getRecentEvents } from '../../store/selectors';
 import { select } from '../../store/store';
-import { CardActionsContext } from './cardActions';
 import { useCardTranslate } from './cardLabels';
 import { cardTexts } from './cardTexts';
 
@@ -42,16 +41,23 @@ export function ProcessCard<K extends ProcessObject['kind']>(props: {
 }
 
 export function CardHead(props: { glyph: ReactNode; name: string; sentence: string }) {
-  const actions = useContext(CardActionsContext);
   return (
-    <>
-      <header className={props.glyph === null ? 'card-head plain' : 'card-head'}>
-        {props.glyph}
-        <h2 className="mono">{props.name}</h2>
-        <p>{props.sentence}</p>
-      </header>
-      {actions}
-    </>
+    <header className={props.glyph === null ? 'card-head plain' : 'card-head'}>
+      {props.glyph}
+      <h2>{props.name}</h2>
+      <p>{props.sentence}</p>
+    </header>
+  );
+}
+
+/** Folded details. They are rendered, and so loaded and queried, only while they are open. */
+export function Fold({ title, children }: { title: string; children: ReactNode }) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <details className="card-fold" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>{title}</summary>
+      {isOpen && children}
+    </details>
   );
 }
 
@@ -160,10 +166,9 @@ export function RecentEvents({ entity }: { entity: string }) {
   const events = getRecentEvents(timeline, entity, { event }, RECENT_EVENT_COUNT);
   if (events.length === 0) return null;
   return (
-    <section>
-      <h3>{translate('inspector.recent')}</h3>
+    <Fold title={translate('inspector.recent')}>
       <EventLinks events={events} />
-    </section>
+    </Fold>
   );
 }
 
@@ -198,22 +203,19 @@ export function WhatNext({ timers, chart, onFire }: WhatNextProps) {
   const isPaused = useIsPaused();
   const possible = isPaused ? (chart?.transitions.filter(({ enabled }) => enabled) ?? []) : [];
   return (
-    <>
-      <section>
-        <h3>{translate('inspector.next')}</h3>
-        {timers.length === 0 ? (
-          <p>{translate('inspector.nothingDue')}</p>
-        ) : (
-          <ul className="times">
-            {timers.map((timer) => (
-              <li key={timer.key} className={timer.tone}>
-                <time>{formatRunTime(timer.at)}</time>
-                <span>{timer.text}</span>
-              </li>
-            ))}
-          </ul>
-        )}
-      </section>
+    <Fold title={translate('inspector.next')}>
+      {timers.length === 0 ? (
+        <p>{translate('inspector.nothingDue')}</p>
+      ) : (
+        <ul className="times">
+          {timers.map((timer) => (
+            <li key={timer.key} className={timer.tone}>
+              <time>{formatRunTime(timer.at)}</time>
+              <span>{timer.text}</span>
+            </li>
+          ))}
+        </ul>
+      )}
       {possible.length > 0 && (
         <section>
           <h3>{labels.enabledTransitions}</h3>
@@ -225,7 +227,7 @@ export function WhatNext({ timers, chart, onFire }: WhatNextProps) {
           {possible.some(({ fireable }) => fireable) && <p>{labels.firingCreatesBranch}</p>}
         </section>
       )}
-    </>
+    </Fold>
   );
 }
 
@@ -285,7 +287,7 @@ export function RawState({ entity }: { entity: string }) {
   );
   const json = answer == null ? null : JSON.stringify(answer, null, 2);
   return (
-    <details className="raw" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+    <details className="card-fold" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>{labels.raw}</summary>
       {json === null ? (
         <p aria-busy="true">{labels.loading}</p>

@@ -1,10 +1,11 @@
 /** Panel that plots the latency of client requests over the run. */
 
+import '../cards/dataTable.css';
 import './latency.css';
 import { memo, useMemo } from 'react';
 import { TableHead } from '../../components/TableHead';
 import { useBranchKey, useLatestQuery } from '../../hooks/queryHooks';
-import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useOrreryState } from '../../hooks/useOrrery';
 import { usePanelSelection } from '../../hooks/usePanelSelection';
 import type { PanelProps } from '../../hooks/viewProps';
 import type { Queries } from '../../player/types';
@@ -14,7 +15,6 @@ import type {
   SentRequest,
   SettledOutcome,
 } from '../../sim/client/types';
-import { changeView } from '../../store/store';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import { createIcon } from '../../viz/kit/icons';
@@ -29,10 +29,9 @@ import { type LatencyTexts, latencyTexts } from './latencyTexts';
 
 /** Scale on a projector, so that no text is smaller than 18 px. */
 const PROJECTOR_SCALE = 1.5;
-/** Height of the two lines above the chart, in pixels. */
-const HEADER_HEIGHT = 48;
-const MIN_CHART_HEIGHT = 184;
-const MAX_CHART_HEIGHT = 344;
+/** The space around the chart, with the line above it, in pixels. */
+const MARGINS = { x: 34, y: 66 };
+const MIN_CHART_HEIGHT = 140;
 /** Time between queries while the run is still being computed. */
 const POLL_INTERVAL_MS = 500;
 
@@ -45,7 +44,6 @@ export default function LatencyPanel(props: PanelProps) {
 }
 
 function LatencyFigure({ instant, size, variant, side }: PanelProps) {
-  const { store } = useOrrery();
   const { lang, tableView } = useOrreryState(({ view }) => view);
   const end = useOrreryState((state) => state.instant.end.at);
   const { selection, onSelect } = usePanelSelection(side);
@@ -55,38 +53,22 @@ function LatencyFigure({ instant, size, variant, side }: PanelProps) {
     const clients = [...instant.objects.values()].filter((object) => object.kind === 'client');
     return getRequestsAt(instant.at, answers, clients);
   }, [instant, answers]);
-  const scale = variant === 'projector' ? PROJECTOR_SCALE : 1;
-  const width = size.width / scale;
-  // On a phone the page scrolls, so the chart has a fixed height.
-  const availableHeight =
-    variant === 'article' ? MIN_CHART_HEIGHT : (size.height - HEADER_HEIGHT * scale) / scale;
-  const height = Math.floor(
-    Math.min(MAX_CHART_HEIGHT, Math.max(MIN_CHART_HEIGHT, availableHeight)),
-  );
+  const scale = variant === 'projector' ? PROJECTOR_SCALE : size.width > 800 ? 1.2 : 1;
+  const width = (size.width - MARGINS.x) / scale;
+  const height = Math.max(MIN_CHART_HEIGHT, (size.height - MARGINS.y) / scale);
   const marks = useMemo(
     () => layoutLatency({ requests, now: instant.at, end, width, height, selection, texts }),
     [requests, instant.at, end, width, height, selection, texts],
   );
   const isEmpty = requests.completed.length + requests.waiting.length === 0;
   return (
-    <figure className={`latency ${variant}`}>
+    <figure className="latency">
       <figcaption>
-        <span className="label">{texts.title}</span>
-        <button
-          type="button"
-          data-turns-table
-          aria-pressed={tableView}
-          onClick={() => changeView(store, { tableView: !tableView })}
-        >
-          {tableView ? texts.drawing : texts.table}
-        </button>
-        <p className="hint-text">
-          {isEmpty ? texts.none : <OutcomeCounts requests={requests} texts={texts} />}
-        </p>
+        {isEmpty ? texts.none : <OutcomeCounts requests={requests} texts={texts} />}
       </figcaption>
       {tableView ? (
         <div className="latency-table" style={{ height: marks.height * scale }}>
-          <table aria-label={texts.title}>
+          <table className="data-table" aria-label={texts.title}>
             <TableHead columns={texts.columns} />
             <tbody>
               {requests.waiting.toReversed().map((request) => (

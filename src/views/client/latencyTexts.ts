@@ -6,8 +6,6 @@ import type { CompletedRequest, OperationOutcome, SentRequest } from '../../sim/
 
 export interface LatencyTexts {
   readonly title: string;
-  readonly table: string;
-  readonly drawing: string;
   readonly none: string;
   readonly outcomes: Readonly<Record<OperationOutcome, string>>;
   readonly columns: readonly string[];
@@ -30,8 +28,6 @@ function formatLatency(micros: number): string {
 
 const en: LatencyTexts = {
   title: 'Latency over time',
-  table: 'table view',
-  drawing: 'drawing',
   none: 'No client has sent a request yet.',
   outcomes: { ok: 'answered', failed: 'failed', unknown: 'unknown', waiting: 'waiting' },
   columns: ['request', 'client', 'member', 'answered at', 'took', 'outcome'],
@@ -47,8 +43,6 @@ const en: LatencyTexts = {
 
 const ko: LatencyTexts = {
   title: '시간에 따른 지연 시간',
-  table: '표로 보기',
-  drawing: '그림으로 보기',
   none: '아직 요청을 보낸 클라이언트가 없어요.',
   outcomes: { ok: '응답', failed: '실패', unknown: '결과 모름', waiting: '대기 중' },
   columns: ['요청', '클라이언트', '멤버', '응답 시각', '걸린 시간', '결과'],

@@ -18,6 +18,7 @@ import {
   CardHead,
   EventLinks,
   Fields,
+  Fold,
   RawState,
   RecentEvents,
   StateLine,
@@ -147,10 +148,9 @@ function ActorCard({ id, lane }: { id: string; lane: LaneView }) {
         <WhatNext timers={toTimerRows(answer, t)} chart={chart} onFire={fire} />
       )}
       {answer !== undefined && !isRequest && answer.recent.length > 0 && (
-        <section>
-          <h3>{t('inspector.recent')}</h3>
+        <Fold title={t('inspector.recent')}>
           <EventLinks events={answer.recent} />
-        </section>
+        </Fold>
       )}
       <RawState entity={id} />
     </article>

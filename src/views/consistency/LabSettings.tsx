@@ -142,15 +142,15 @@ export const labSettingTexts = {
   en: {
     roundTrip: 'Round trip between nodes',
     interval: 'Time between requests',
-    level: (store: string) => `Consistency level (${store})`,
-    reads: (store: string) => `Read mode (${store})`,
+    level: (store: string) => `${store}: R and W`,
+    reads: (store: string) => `${store}: read mode`,
     wholeRun: 'Applies from the start of the run',
   },
   ko: {
     roundTrip: '노드 사이 왕복 시간',
     interval: '요청 간격',
-    level: (store: string) => `일관성 수준(${store})`,
-    reads: (store: string) => `읽기 방식(${store})`,
+    level: (store: string) => `${store}: R과 W`,
+    reads: (store: string) => `${store}: 읽기 방식`,
     wholeRun: '실행 처음부터 적용돼요',
   },
 };

@@ -9,48 +9,43 @@ export function LettersTable({
   lanes,
   lang,
   texts,
-  tableView,
 }: {
-  readonly tableView: boolean;
   readonly lanes: readonly LaneView[];
   readonly lang: Lang;
   readonly texts: LabPanelTexts;
 }) {
   const letterTexts = texts.letters;
   return (
-    <details className="cap-letters cap-fold" open={tableView}>
-      <summary>{letterTexts.title}</summary>
-      <div className="stores">
-        {lanes.map((lane) => (
-          <div key={lane.id} className="store" data-lane={lane.name}>
-            <h4>{lane.title[lang]}</h4>
-            <dl>
-              {getLetterRows(lane.letters, letterTexts).map(({ letter, chips, placeholder }) => (
-                <div key={letter} className="row">
-                  <dt>
-                    <DefinedTerm name={letter} definition={letterTexts.definitions[letter]}>
-                      {letter}
-                    </DefinedTerm>
-                  </dt>
-                  {placeholder !== null && <dd className="missing">{placeholder}</dd>}
-                  {chips.map((chip) => (
-                    <dd key={chip.letter} data-letter={chip.letter} data-state={chip.state}>
-                      <DefinedTerm
-                        name={letterTexts.name(chip.letter, chip.state)}
-                        definition={letterTexts.definitions[chip.letter]}
-                      >
-                        {chip.label}
-                      </DefinedTerm>{' '}
-                      {chip.evidence}
-                    </dd>
-                  ))}
-                </div>
-              ))}
-            </dl>
-          </div>
-        ))}
-      </div>
-    </details>
+    <div className="cap-letters">
+      {lanes.map((lane) => (
+        <div key={lane.id} className="store" data-lane={lane.name}>
+          <h4>{lane.title[lang]}</h4>
+          <dl>
+            {getLetterRows(lane.letters, letterTexts).map(({ letter, chips, placeholder }) => (
+              <div key={letter} className="row">
+                <dt>
+                  <DefinedTerm name={letter} definition={letterTexts.definitions[letter]}>
+                    {letter}
+                  </DefinedTerm>
+                </dt>
+                {placeholder !== null && <dd className="missing">{placeholder}</dd>}
+                {chips.map((chip) => (
+                  <dd key={chip.letter} data-letter={chip.letter} data-state={chip.state}>
+                    <DefinedTerm
+                      name={letterTexts.name(chip.letter, chip.state)}
+                      definition={letterTexts.definitions[chip.letter]}
+                    >
+                      {chip.label}
+                    </DefinedTerm>{' '}
+                    {chip.evidence}
+                  </dd>
+                ))}
+              </div>
+            ))}
+          </dl>
+        </div>
+      ))}
+    </div>
   );
 }
 

@@ -1,79 +1,41 @@
 /** The PACELC plane of the consistency lab. */
 
-import { useMemo, useState } from 'react';
-import { lazyComponent } from '../../hooks/lazyModule';
+import { TableHead } from '../../components/TableHead';
+import type { LaneView } from '../../sim/consistency/laneView';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import { area } from '../../viz/geometry';
-import { highlightMarks } from '../../viz/marks';
+import type { LabPanelTexts, Lang } from './labTexts';
+import { formatPercent, formatRoundedLatency } from './laneSummary';
 import { getAxisTitles, getMissingPointMessages, layoutPlane, type PlaneView } from './planeLayout';
-import type { PacelcPlaneProps } from './planeProps';
 
-// Loaded when the table view is first opened.
-const PlaneTable = lazyComponent(async () => ({
-  default: (await import('./PlaneTable')).PlaneTable,
-}));
-
-const TABS = ['plane', 'scatter'] as const;
-const PLANE_HEIGHT = 340;
-const SCATTER_HEIGHT = 240;
-
-/** Plots each store at its measured position, not at a claimed classification. */
-export function PacelcPlane(props: PacelcPlaneProps) {
-  const [tab, setTab] = useState<(typeof TABS)[number]>('plane');
-  const { texts, tableView } = props;
-  const { plane } = texts;
-  return (
-    <figure className="cap-plane" data-figure="pacelc">
-      <figcaption>
-        <h3>{plane.title}</h3>
-        <div className="cap-plane-head">
-          <p className="hint-text">{plane.subtitle}</p>
-          {!tableView && (
-            <div className="cap-tabs">
-              {TABS.map((name) => (
-                <button
-                  key={name}
-                  type="button"
-                  aria-pressed={tab === name}
-                  onClick={() => setTab(name)}
-                >
-                  {plane.tabs[name]}
-                </button>
-              ))}
-            </div>
-          )}
-        </div>
-      </figcaption>
-      {tableView ? (
-        <PlaneTable {...props} />
-      ) : tab === 'plane' ? (
-        <Scatter {...props} view="pacelc" height={PLANE_HEIGHT} />
-      ) : (
-        <>
-          <p className="label">{plane.scatterTitle.partition}</p>
-          <Scatter {...props} view="partition" height={SCATTER_HEIGHT} />
-          <p className="label">{plane.scatterTitle.healthy}</p>
-          <Scatter {...props} view="healthy" height={SCATTER_HEIGHT} />
-        </>
-      )}
-    </figure>
-  );
+export interface OverviewProps {
+  readonly lanes: readonly LaneView[];
+  readonly width: number;
+  readonly scale: number;
+  readonly lang: Lang;
+  readonly texts: LabPanelTexts;
+  readonly onSelect: (id: string | null) => void;
 }
 
-function Scatter(
-  props: PacelcPlaneProps & {
-    readonly view: PlaneView;
-    readonly height: number;
-  },
-) {
-  const { lanes, view, height, scale, selection, lang, texts, onSelect } = props;
-  const width = props.width / scale;
-  const marks = useMemo(() => {
-    const bounds = area(0, 0, width, height);
-    const plane = layoutPlane({ lanes, view, bounds, fontSize: 12, lang, texts: texts.plane });
-    return { width, height, marks: highlightMarks(plane, selection) };
-  }, [lanes, view, width, height, selection, lang, texts]);
+/** Plots each store at its measured position, not at a claimed classification. */
+export function PacelcPlane(props: OverviewProps & { readonly view: PlaneView }) {
+  const { view, scale, lang, texts, onSelect } = props;
+  // The lesson shows how a point moves; here its way would only hide the names.
+  const lanes = props.lanes.map((lane) => ({ ...lane, point: { ...lane.point, trail: [] } }));
+  const bounds = area(0, 0, props.width / scale, view === 'pacelc' ? 310 : 240);
+  const marks = {
+    ...bounds,
+    marks: layoutPlane({
+      lanes,
+      view,
+      bounds,
+      fontSize: 12,
+      lang,
+      texts: texts.plane,
+      showsNumbers: view === 'pacelc',
+    }),
+  };
   const titles = getAxisTitles(view, texts.plane);
   return (
     <>
@@ -91,5 +53,30 @@ function Scatter(
         ))}
       </ul>
     </>
+  );
+}
+
+/** Table view of the PACELC plane and both scatter plots. */
+export function PlaneTable({ lanes, lang, texts, onSelect }: OverviewProps) {
+  const formatOptionalShare = (value: number | null) =>
+    value === null ? '–' : formatPercent(value);
+  return (
+    <table className="data-table" aria-label={texts.plane.title}>
+      <TableHead columns={texts.plane.columns} />
+      <tbody>
+        {lanes.map(({ id, title, point }) => (
+          <tr key={id} data-entity={id}>
+            <th scope="row">
+              <button type="button" onClick={() => onSelect(id)}>
+                {title[lang]}
+              </button>
+            </th>
+            <td>{point.latency === null ? '–' : formatRoundedLatency(point.latency)}</td>
+            <td>{formatOptionalShare(point.answered)}</td>
+            <td>{formatOptionalShare(point.stale)}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
   );
 }

@@ -5,7 +5,7 @@ import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import { area } from '../../viz/geometry';
 import { highlightMarks } from '../../viz/marks';
-import { getPacelcLabel } from './figureCaptions';
+import { getCapLabel, getPacelcClass } from './figureCaptions';
 import { STORE_FIGURE_TEXTS } from './figureTexts';
 import { labTexts } from './labTexts';
 import { formatPercent, formatRoundedLatency, getLaneSides, readLabObjects } from './laneSummary';
@@ -43,7 +43,9 @@ function layoutLessonPlane({ instant, bounds, variant, show, lang }: FigureProps
     const median = (latencyView?.kind === 'latency' ? latencyView.median : null) ?? latency;
     const trail = latency === null || answered === null ? [] : [{ latency, answered }];
     const facts = `${formatRoundedLatency(median ?? 0)}, ${formatPercent(answered ?? 0)}`;
-    const letters = show.has('letters') ? getPacelcLabel(lane, figureTexts) : '';
+    const letters = show.has('letters')
+      ? (getPacelcClass(lane) ?? getCapLabel(lane, figureTexts))
+      : '';
     const title = `${lane.title[lang]}: ${letters || `${facts}${stale ? ` ${someStale}` : ''}`}`;
     return {
       ...lane,

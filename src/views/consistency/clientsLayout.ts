@@ -21,7 +21,6 @@ interface ClientsInput {
   readonly lane: LaneView;
   readonly span: TimeSpan;
   readonly width: number;
-  readonly selection: string | null;
   readonly texts: LabPanelTexts;
 }
 
@@ -72,7 +71,7 @@ export function layoutClients(input: ClientsInput) {
 function createOperationMark(
   operation: LabOperationView,
   { x, top, length, room }: Record<'x' | 'top' | 'length' | 'room', number>,
-  { lane, width, selection, texts }: ClientsInput,
+  { lane, width, texts }: ClientsInput,
 ): Mark {
   const { f, outcome, mark, call, ret } = operation;
   const { proof } = lane.verdict;
@@ -116,7 +115,7 @@ function createOperationMark(
   const style = mark === null ? 'quiet' : 'tone strong';
   const labeledWidth = barWidth + 6 + measureText(text, 12, style);
   // Without room beside the bar, only what matters is written above it.
-  const isNamed = selection === item.id || proof?.against.id === operation.id;
+  const isNamed = proof?.against.id === operation.id;
   const above = isNamed ? text : mark === null ? '' : '?';
   const tone = mark !== null ? 'stale' : isRejected ? 'fail' : getStoreTone(lane);
   const bounds = getBounds(Math.max(barWidth, Math.min(room, labeledWidth)));

@@ -104,19 +104,23 @@ export function getStalenessCaption(
   };
 }
 
-/** Returns the CAP label from the latest partition; '' if both apply, or there is no data. */
-export function getCapLabel({ letters }: LaneView, figureTexts: StoreFigureTexts): string {
-  if (letters.partition === null) return '';
+/** The class in the latest partition; null if both letters apply, or there is no data. */
+export function getCapClass({ letters }: LaneView): 'CP' | 'AP' | 'neither' | null {
+  if (letters.partition === null) return null;
   const { consistent, available } = letters.partition;
-  if (consistent === true && !available) return figureTexts.letters.CP;
-  if (consistent === false && !available) return figureTexts.letters.neither;
-  return available && consistent !== true ? figureTexts.letters.AP : '';
+  if (available) return consistent === true ? null : 'AP';
+  return consistent === 'unknown' ? null : consistent ? 'CP' : 'neither';
 }
 
-/** Returns the measured PACELC class, such as PA/EL, or the CAP label if no class fits. */
-export function getPacelcLabel(lane: LaneView, figureTexts: StoreFigureTexts): string {
-  const { partition, healthy } = lane.letters;
-  const inPartition = partition?.consistent ? 'PC' : partition?.available ? 'PA' : null;
-  const otherwise = healthy?.consistent ? 'EC' : healthy?.quick ? 'EL' : null;
-  return inPartition && otherwise ? `${inPartition}/${otherwise}` : getCapLabel(lane, figureTexts);
+export function getCapLabel(lane: LaneView, figureTexts: StoreFigureTexts): string {
+  const capClass = getCapClass(lane);
+  return capClass === null ? '' : figureTexts.letters[capClass];
+}
+
+/** The measured PACELC class, such as PA/EL, or null if no class fits. */
+export function getPacelcClass({ letters: { partition, healthy } }: LaneView) {
+  const inPartition = partition?.consistent === true ? 'PC' : partition?.available ? 'PA' : null;
+  // A store that waits for no majority has chosen latency, even if no read happened to be stale.
+  const otherwise = healthy?.quick ? 'EL' : healthy?.consistent === true ? 'EC' : null;
+  return inPartition && otherwise && (`${inPartition}/${otherwise}` as const);
 }

@@ -3,19 +3,14 @@
  * translated. Numbers are passed with their units.
  */
 export interface LabPanelTexts {
-  readonly empty: string;
-  readonly table: string;
-  readonly drawing: string;
   readonly counts: string;
   readonly lastSpan: (span: string) => string;
   readonly columns: Readonly<
     Record<'offered' | 'sent' | 'ok' | 'refused' | 'timedOut' | 'p50' | 'p99' | 'stale', string>
   >;
   readonly f: Readonly<Record<'write' | 'read' | 'add', string>>;
-  readonly side: (letter: string) => string;
   readonly resultsCaption: (title: string) => string;
   readonly errorAfter: (ms: string, side: string) => string;
-  readonly moreErrors: (kinds: number) => string;
   readonly noError: string;
   readonly noErrorStale: string;
   readonly verdict: {
@@ -49,12 +44,19 @@ export interface LabPanelTexts {
   readonly save: string;
   readonly saveTitle: string;
   /** Titles of the collapsible sections. */
-  readonly sections: Readonly<Record<'note' | 'pbs' | 'check', string>>;
+  readonly sections: Readonly<
+    Record<'note' | 'pbs' | 'check' | 'measured' | 'linearizability', string>
+  >;
+  readonly tradeOff: Readonly<
+    Record<'CP' | 'AP' | 'neither' | `P${'C' | 'A'}/E${'C' | 'L'}`, string>
+  >;
+  readonly answers: Readonly<
+    Record<'answered' | 'rejected' | 'noAnswer' | 'stale' | 'healed', string>
+  > & { readonly title: (node: string) => string };
   readonly replicasAgree: string;
   readonly replicasDiffer: (values: number) => string;
   readonly strip: {
     readonly link: (a: string, b: string, cut: boolean) => string;
-    readonly caption: (title: string) => string;
     readonly leads: Readonly<Record<'raft' | 'primary' | 'timeline', string>>;
     readonly noLeader: Readonly<Record<'raft' | 'primary' | 'timeline', string>>;
     readonly majority: string;
@@ -74,11 +76,9 @@ export interface LabPanelTexts {
       readonly values: string;
     }) => string;
     readonly neverWritten: string;
-    readonly columns: readonly [string, string, string, string, string];
   };
   readonly clients: {
     readonly caption: (title: string) => string;
-    readonly client: (name: string, side: string) => string;
     readonly noAnswer: (label: string, called: string) => string;
     readonly operation: (fields: {
       readonly client: string;
@@ -88,8 +88,6 @@ export interface LabPanelTexts {
       readonly outcome: string;
       readonly mark: string;
     }) => string;
-    readonly roles: Readonly<Record<'reader' | 'writer', string>>;
-    readonly results: Readonly<Record<'waiting' | 'rejected' | 'noAnswer' | 'stale', string>>;
     readonly took: (ms: string) => string;
     readonly outcome: Readonly<Record<'ok' | 'fail' | 'info' | 'open', string>>;
     readonly mark: Readonly<Record<'stale' | 'inversion' | 'phantom', string>>;
@@ -102,12 +100,10 @@ export interface LabPanelTexts {
 export interface PlaneTexts {
   readonly title: string;
   readonly subtitle: string;
-  readonly tabs: Readonly<Record<'plane' | 'scatter', string>>;
   readonly latency: string;
   readonly answered: string;
   readonly fresh: string;
   readonly stale: string;
-  readonly scatterTitle: Readonly<Record<'partition' | 'healthy', string>>;
   readonly point: (title: string, x: string, y: string) => string;
   readonly missing: {
     readonly latency: (title: string) => string;
@@ -118,7 +114,6 @@ export interface PlaneTexts {
 }
 
 export interface LetterTexts {
-  readonly title: string;
   readonly not: (letter: string) => string;
   readonly unknown: (letter: string) => string;
   readonly name: (letter: string, state: 'yes' | 'no' | 'unknown') => string;
@@ -133,9 +128,6 @@ export interface LetterTexts {
 }
 
 const en: LabPanelTexts = {
-  empty: 'This run has no consistency lab.',
-  table: 'table view',
-  drawing: 'drawing',
   counts: 'Counts and errors',
   lastSpan: (span) => `last ${span}`,
   columns: {
@@ -149,11 +141,9 @@ const en: LabPanelTexts = {
     stale: 'stale',
   },
   f: { write: 'write', read: 'read', add: 'add' },
-  side: (letter) => `side ${letter}`,
   resultsCaption: (title) => `What clients got, by side: ${title}`,
   errorAfter: (ms, side) =>
     side === '' ? `after ${ms} (median)` : `on ${side}, after ${ms} (median)`,
-  moreErrors: (kinds) => `${kinds} rarer errors`,
   noError: 'no error',
   noErrorStale: 'no error; a side cannot know that it is behind',
   verdict: {
@@ -187,12 +177,35 @@ const en: LabPanelTexts = {
   durability: (acknowledged, lost) => `${lost} of ${acknowledged} acknowledged writes lost`,
   save: 'Save this history',
   saveTitle: 'What clients sent and received so far, as JSON for a checker',
-  sections: { note: 'CAP and PACELC lessons', pbs: 'Quorums', check: 'Check a history' },
+  sections: {
+    note: 'CAP and PACELC lessons',
+    pbs: 'Quorums',
+    check: 'Check a history',
+    measured: 'How this was measured',
+    linearizability: 'Linearizability check',
+  },
+  tradeOff: {
+    CP: 'No stale answer so far, but requests fail during a partition.',
+    AP: 'Always answers, but a cut-off side falls behind.',
+    neither: 'Some requests fail, and some answers are stale.',
+    'PC/EC': 'consistent so far, with or without a partition',
+    'PC/EL': 'consistent during a partition, and fast otherwise',
+    'PA/EC': 'available during a partition, and consistent otherwise',
+    'PA/EL':
+      'trades consistency for availability during a partition, and for low latency otherwise',
+  },
+  answers: {
+    title: (node) => `Answers at ${node}`,
+    answered: 'answered',
+    rejected: 'rejected',
+    noAnswer: 'no answer',
+    stale: 'stale',
+    healed: 'healed',
+  },
   replicasAgree: 'running replicas agree',
   replicasDiffer: (values) => `running replicas hold ${values} values`,
   strip: {
     link: (a, b, cut) => `link ${a} to ${b}${cut ? ', cut' : ''}`,
-    caption: (title) => `Nodes of ${title}`,
     leads: { raft: 'leader', primary: 'primary', timeline: 'master' },
     noLeader: { raft: 'no leader', primary: 'no primary', timeline: 'no master' },
     majority: 'majority',
@@ -207,16 +220,12 @@ const en: LabPanelTexts = {
     node: ({ name, side, state, term, values }) =>
       `node ${name}${side === '' ? '' : `, side ${side}`}, ${state}${term}, ${values}`,
     neverWritten: 'never written',
-    columns: ['node', 'side', 'state', 'term', 'value'],
   },
   clients: {
     caption: (title) => `What clients did, ${title}`,
-    client: (name, side) => (side === '' ? `client ${name}` : `client ${name}, side ${side}`),
     noAnswer: (label, called) => `${label}, called ${called}, no answer`,
     operation: ({ client, f, value, called, outcome, mark }) =>
       `${client} ${f} ${value}, called ${called}, ${outcome}${mark}`,
-    roles: { reader: 'reader', writer: 'writer' },
-    results: { waiting: 'waiting', rejected: 'rejected', noAnswer: 'no answer', stale: 'stale' },
     took: (ms) => `answered after ${ms}`,
     outcome: {
       ok: 'ok',
@@ -232,14 +241,12 @@ const en: LabPanelTexts = {
     columns: ['client', 'operation', 'value', 'called', 'took', 'outcome'],
   },
   plane: {
-    title: 'PACELC plane',
-    subtitle: 'measured, with trail',
-    tabs: { plane: 'Plane', scatter: 'Consistency' },
+    title: 'The PACELC plane',
+    subtitle: 'Each store, measured in this run',
     latency: 'median latency without a partition',
     answered: 'requests answered during a partition',
     fresh: 'share of reads not stale',
     stale: 'share of reads that are stale',
-    scatterTitle: { partition: 'During a partition', healthy: 'Latency and stale reads' },
     point: (title, x, y) => `${title}: ${x}, ${y}`,
     missing: {
       latency: (title) => `${title}: nothing was answered before a partition`,
@@ -249,7 +256,6 @@ const en: LabPanelTexts = {
     columns: ['store', 'latency', 'answered', 'stale'],
   },
   letters: {
-    title: 'PACELC classification',
     not: (letter) => `not ${letter}`,
     unknown: (letter) => `${letter}?`,
     name: (letter, state) =>
@@ -272,9 +278,6 @@ const en: LabPanelTexts = {
 };
 
 const ko: LabPanelTexts = {
-  empty: '이 실행에는 실험실이 없어요.',
-  table: '표로 보기',
-  drawing: '그림으로 보기',
   counts: '집계와 오류',
   lastSpan: (span) => `최근 ${span}`,
   columns: {
@@ -288,10 +291,8 @@ const ko: LabPanelTexts = {
     stale: '오래된 값',
   },
   f: { write: '쓰기', read: '읽기', add: '추가' },
-  side: (letter) => `${letter}쪽`,
   resultsCaption: (title) => `쪽별로 클라이언트가 받은 것: ${title}`,
   errorAfter: (ms, side) => (side === '' ? `${ms} 뒤(중앙값)` : `${side}쪽, ${ms} 뒤(중앙값)`),
-  moreErrors: (kinds) => `더 드문 오류 ${kinds}가지`,
   noError: '오류 없음',
   noErrorStale: '오류 없음. 뒤처진 쪽은 그 사실을 알 수 없어요',
   verdict: {
@@ -324,12 +325,34 @@ const ko: LabPanelTexts = {
   durability: (acknowledged, lost) => `성공 응답을 받은 쓰기 ${acknowledged}개 중 ${lost}개 사라짐`,
   save: '이 기록 저장',
   saveTitle: '클라이언트가 지금까지 보내고 받은 내용, 검사기가 읽는 JSON',
-  sections: { note: 'CAP와 PACELC 레슨', pbs: '쿼럼', check: '기록 검사' },
+  sections: {
+    note: 'CAP와 PACELC 레슨',
+    pbs: '쿼럼',
+    check: '기록 검사',
+    measured: '측정 방법',
+    linearizability: '선형화 가능성 검사',
+  },
+  tradeOff: {
+    CP: '아직 오래된 값은 없지만 분할 중에 일부 요청이 실패해요.',
+    AP: '항상 응답하지만 끊긴 노드의 값이 뒤처져요.',
+    neither: '일부 요청은 실패하고 일부 응답은 오래된 값이에요.',
+    'PC/EC': '지금까지는 분할이 있든 없든 일관성을 지켰어요',
+    'PC/EL': '분할 중에는 일관성을, 평소에는 짧은 지연 시간을 택해요',
+    'PA/EC': '분할 중에는 가용성을, 평소에는 일관성을 택해요',
+    'PA/EL': '일관성 대신 분할 중에는 가용성을, 평소에는 짧은 지연 시간을 택해요',
+  },
+  answers: {
+    title: (node) => `${node}의 응답`,
+    answered: '응답 받음',
+    rejected: '거부됨',
+    noAnswer: '응답 없음',
+    stale: '오래된 값',
+    healed: '복구',
+  },
   replicasAgree: '실행 중인 복제본이 모두 같아요',
   replicasDiffer: (values) => `실행 중인 복제본의 값 ${values}가지`,
   strip: {
     link: (a, b, cut) => `${a}, ${b} 사이 링크${cut ? ', 끊김' : ''}`,
-    caption: (title) => `${title}의 노드`,
     leads: { raft: '리더', primary: '프라이머리', timeline: '마스터' },
     noLeader: { raft: '리더 없음', primary: '프라이머리 없음', timeline: '마스터 없음' },
     majority: '과반수',
@@ -344,16 +367,12 @@ const ko: LabPanelTexts = {
     node: ({ name, side, state, term, values }) =>
       `노드 ${name}${side === '' ? '' : `, ${side}쪽`}, ${state}${term}, ${values}`,
     neverWritten: '쓰인 적 없음',
-    columns: ['노드', '쪽', '상태', '임기', '값'],
   },
   clients: {
     caption: (title) => `클라이언트가 한 일, ${title}`,
-    client: (name, side) => (side === '' ? `클라이언트 ${name}` : `클라이언트 ${name}, ${side}쪽`),
     noAnswer: (label, called) => `${label}, ${called}에 호출, 응답 없음`,
     operation: ({ client, f, value, called, outcome, mark }) =>
       `${client} ${f} ${value}, ${called}에 호출, ${outcome}${mark}`,
-    roles: { reader: '읽기', writer: '쓰기' },
-    results: { waiting: '대기 중', rejected: '거부됨', noAnswer: '응답 없음', stale: '오래된 값' },
     took: (ms) => `${ms} 뒤 응답`,
     outcome: {
       ok: '성공',
@@ -370,13 +389,11 @@ const ko: LabPanelTexts = {
   },
   plane: {
     title: 'PACELC 평면',
-    subtitle: '측정값과 지나온 길',
-    tabs: { plane: '평면', scatter: '일관성' },
+    subtitle: '이 실행에서 측정한 각 저장소의 위치',
     latency: '분할이 없을 때의 지연 시간 중앙값',
     answered: '네트워크 분할 중 응답한 요청의 비율',
     fresh: '최신 값을 받은 읽기의 비율',
     stale: '오래된 값 읽기의 비율',
-    scatterTitle: { partition: '네트워크 분할 중', healthy: '지연 시간과 오래된 값 읽기' },
     point: (title, x, y) => `${title}: ${x}, ${y}`,
     missing: {
       latency: (title) => `${title}: 분할 전에 응답이 없었어요`,
@@ -386,7 +403,6 @@ const ko: LabPanelTexts = {
     columns: ['저장소', '지연 시간', '응답', '오래된 값'],
   },
   letters: {
-    title: 'PACELC 분류',
     not: (letter) => `${letter} 아님`,
     unknown: (letter) => `${letter}?`,
     name: (letter, state) =>

@@ -8,9 +8,10 @@ import { type Area, area, getCenter, getRoutePosition, type Point } from '../../
 import { createArrowMark, createLinkMark } from '../../viz/kit/link';
 import { createMemberMark } from '../../viz/kit/member';
 import { createPlotMarks } from '../../viz/kit/plot';
-import type { Mark } from '../../viz/marks';
+import { type Mark, markText } from '../../viz/marks';
 import { placeLabel } from '../../viz/placeLabel';
 import { measureText, wrapText } from '../../viz/text';
+import { getPacelcClass } from './figureCaptions';
 import type { PlaneTexts } from './labTexts';
 import { formatCount, formatPercent, formatRoundedLatency } from './laneSummary';
 import { createLineMarks, getProductName, getStoreTone, LINE_HEIGHT } from './storeMarks';
@@ -25,6 +26,8 @@ interface PlaneInput {
   readonly fontSize: number;
   readonly lang: 'en' | 'ko';
   readonly texts: PlaneTexts;
+  /** Writes each store's class and coordinates under its name. */
+  readonly showsNumbers?: boolean;
 }
 
 /** Returns a lane's coordinates, or null if either has not been measured. */
@@ -49,7 +52,15 @@ export function getAxisTitles(view: PlaneView, texts: PlaneTexts): { x: string; 
 const MIN_LATENCY_MICROS = 100;
 const DEFAULT_MAX_LATENCY_MICROS = 250_000;
 
-export function layoutPlane({ lanes, view, bounds, fontSize, lang, texts }: PlaneInput): Mark[] {
+export function layoutPlane({
+  lanes,
+  view,
+  bounds,
+  fontSize,
+  lang,
+  texts,
+  showsNumbers,
+}: PlaneInput): Mark[] {
   const plot = area(
     bounds.x + 4 * fontSize,
     bounds.y + 2.8 * fontSize,
@@ -80,7 +91,7 @@ export function layoutPlane({ lanes, view, bounds, fontSize, lang, texts }: Plan
   const frame = createPlotMarks(
     {
       x: { title: titles.x, scale: toX, ticks: isShare ? getPercentTicks(5) : latencyTicks },
-      y: { title: titles.y, scale: toY, ticks: getPercentTicks(5) },
+      y: { title: titles.y, scale: toY, ticks: getPercentTicks(showsNumbers ? 2 : 5) },
     },
     plot,
     fontSize,
@@ -103,7 +114,20 @@ export function layoutPlane({ lanes, view, bounds, fontSize, lang, texts }: Plan
     const reach = last ? 1 - (0.7 * size) / Math.hypot(last.x - center.x, last.y - center.y) : 0;
     const route = last ? [...earlier, getRoutePosition([last, center], reach)] : [];
     const mark = createMemberMark({ id: lane.id, name: '', role: 'leader', tone, label }, box);
-    return { title, tone, mark, route };
+    const numbers = [getPacelcClass(lane), formatPercent(point.y), formatRoundedLatency(point.x)];
+    const stem = createLinkMark({
+      id: `${lane.id} stem`,
+      route: [center, { ...center, y: toY(0) }],
+      state: 'unused',
+    });
+    return {
+      title,
+      note: showsNumbers ? numbers.filter(Boolean).join(', ') : '',
+      tone,
+      mark,
+      stem,
+      route,
+    };
   });
   const taken: Area[] = stores.flatMap(({ mark, route }) => [
     mark,
@@ -120,10 +144,11 @@ export function layoutPlane({ lanes, view, bounds, fontSize, lang, texts }: Plan
   );
   return [
     ...frame,
+    ...stores.map(({ stem }) => stem),
     ...stores.flatMap(({ mark, route, tone }) =>
       route.length > 0 ? createArrowMark({ id: `${mark.key} trail`, route, tone }, fontSize) : [],
     ),
-    ...stores.flatMap(({ mark, title }) => layoutName(mark, title, taken, labelBounds, fontSize)),
+    ...stores.flatMap((store) => layoutName(store, taken, labelBounds, fontSize)),
     ...stores.map(({ mark }) => mark),
   ];
 }
@@ -132,12 +157,18 @@ export function layoutPlane({ lanes, view, bounds, fontSize, lang, texts }: Plan
 const NAME_OFFSETS = [0, 1.5, -1.5, 3, -3, 5, -5, 8, -8];
 
 /** Names a point at the nearest free place, which it adds to `taken`. */
-function layoutName(point: Mark, name: string, taken: Area[], bounds: Area, size: number): Mark[] {
+function layoutName(
+  { mark: point, title, note }: { mark: Mark; title: string; note: string },
+  taken: Area[],
+  bounds: Area,
+  size: number,
+): Mark[] {
   const id = `${point.key} name`;
   for (const obstacles of [taken, []])
     for (const offset of NAME_OFFSETS)
       for (const maxWidth of [0.6 * bounds.width, 7 * size]) {
-        const lines = wrapText(name, size, maxWidth, 'strong');
+        const names = wrapText(title, size, maxWidth, 'strong');
+        const lines = note === '' ? names : [...names, note];
         const width = Math.max(...lines.map((line) => measureText(line, size, 'strong')));
         const anchor = area(point.x, point.y + offset * size, point.width, point.height);
         const height = lines.length * LINE_HEIGHT * size;
@@ -152,8 +183,11 @@ function layoutName(point: Mark, name: string, taken: Area[], bounds: Area, size
         const at = { x: place.x, y: place.y + (LINE_HEIGHT * size) / 2 };
         return [
           ...(offset === 0 ? [] : [createLinkMark({ id, route: [from, to], state: 'unused' })]),
-          ...createLineMarks({ id, style: 'strong' }, lines, at, size).map((mark) => ({
+          ...createLineMarks({ id, style: 'strong' }, lines, at, size).map((mark, i) => ({
             ...mark,
+            ...(i === names.length && {
+              texts: [markText(note, 0, mark.height / 2, size, 'quiet')],
+            }),
             // Hides the grid line behind the name.
             body: { fill: 'card' } as const,
           })),

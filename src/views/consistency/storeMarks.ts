@@ -139,9 +139,13 @@ export function createClientMarks(
   { x, y }: Point,
   { r, fontSize }: StoreContext,
 ): Mark[] {
+  const isBelow = bounds.x <= x && x <= bounds.x + bounds.width;
+  const [portX, bendY] = [isBelow ? x : bounds.x + bounds.width / 2, (y + r + bounds.y) / 2];
   const route = [
     { x, y: y + r },
-    { x, y: bounds.y },
+    { x, y: bendY },
+    { x: portX, y: bendY },
+    { x: portX, y: bounds.y },
   ];
   return [
     createLinkMark({ id: `${client.id} link`, route }, fontSize),

@@ -43,7 +43,7 @@ type StoresInput = Pick<
   'instant' | 'bounds' | 'variant' | 'show' | 'arrivedMessages' | 'reducedMotion' | 'lang'
 >;
 
-interface Row extends MessagesInput, Pick<StoresInput, 'lang'> {
+export interface Row extends MessagesInput, Pick<StoresInput, 'lang'> {
   /** The store's part of the figure. */
   readonly bounds: Area;
   readonly readers: readonly ReaderView[];
@@ -51,6 +51,8 @@ interface Row extends MessagesInput, Pick<StoresInput, 'lang'> {
   readonly footY: number;
   /** Whether a client's result is below it instead of beside it. */
   readonly isStacked: boolean;
+  /** The first of these that fits follows the title. */
+  readonly notes?: readonly string[];
 }
 
 const ROW_LAYERS = ['first', 'second', 'third', 'fourth'];
@@ -115,39 +117,54 @@ export function layoutStores(input: StoresInput): { marks: Mark[]; scale: number
       geometry: placeNodes(groups, area(left, rowY, width, 5.6 * unit)),
       footY: rowY + (isStacked ? 2.7 : 3.3) * unit,
     };
-    const clients = new Map<string, Point>();
-    const clientMarks = layoutClients(row, clients);
-    const messages = layoutMessages(row, clients);
-    const { localLinks, remoteLinks, nodes } = row.geometry;
-    return [
-      ...assignLayer('names', layoutTitle(row)),
-      ...assignLayer('places', layoutRegions(row)),
-      ...[...localLinks, ...remoteLinks].map(([a, b]) => createReplicaLink(a, b, row)),
-      ...layoutPartitionLabel(row),
-      ...nodes.flatMap((node) => layoutNode(node, row)),
-      ...assignLayer('places', layoutLatencies(row, messages, clientMarks)),
-      ...clientMarks,
-      ...assignLayer('alone', layoutUnreplicatedWrites(row)),
-      ...assignLayer('list', layoutAdditions(row)),
-      ...layoutSummary(row),
-      ...messages,
-    ];
+    return layoutRow(row);
   });
   return { marks, scale };
 }
 
+/** One store. The stage draws it too, with the layer `details`. */
+export function layoutRow(row: Row): Mark[] {
+  const clients = new Map<string, Point>();
+  const clientMarks = layoutClients(row, clients);
+  const messages = layoutMessages(row, clients);
+  const { localLinks, remoteLinks, nodes } = row.geometry;
+  return [
+    ...assignLayer('names', layoutTitle(row)),
+    ...assignLayer('places', layoutRegions(row)),
+    ...[...localLinks, ...remoteLinks].map(([a, b]) => createReplicaLink(a, b, row)),
+    ...layoutPartitionLabel(row),
+    ...nodes.flatMap((node) => layoutNode(node, row)),
+    ...assignLayer('places', layoutLatencies(row, messages, clientMarks)),
+    ...clientMarks,
+    ...assignLayer('alone', layoutUnreplicatedWrites(row)),
+    ...assignLayer('list', layoutAdditions(row)),
+    ...layoutSummary(row),
+    ...messages,
+  ];
+}
+
 /** The title, the real database behind it, and CP or AP. */
-function layoutTitle({ lane, show, lang, bounds, fontSize, figureTexts }: Row): Mark[] {
+function layoutTitle({ lane, show, lang, bounds, fontSize, figureTexts, notes }: Row): Mark[] {
   const marks: Mark[] = [];
   const y = bounds.y + 1.6 * fontSize;
-  const letters = show.has('letters') ? getCapLabel(lane, figureTexts) : '';
+  const letters =
+    show.has('letters') && bounds.width > 20 * fontSize ? getCapLabel(lane, figureTexts) : '';
   const tag = { id: `${lane.id} letters`, text: letters, tone: getStoreTone(lane), isSolid: true };
   const tagSize = measureTag(tag, fontSize);
   const right = bounds.x + bounds.width - (letters === '' ? 0 : tagSize.width + 0.6 * fontSize);
   let { x } = bounds;
   const append = (key: string, text: string, style: string, size: number) => {
     const mark = createLabelMark(
-      { id: `${lane.id} ${key}`, text, style },
+      {
+        id: `${lane.id} ${key}`,
+        text,
+        style,
+        ...(notes &&
+          key === 'title' && {
+            entity: lane.id,
+            label: [text, letters, ...notes].filter(Boolean).join(', '),
+          }),
+      },
       { x, y },
       size,
       right - x,
@@ -165,6 +182,12 @@ function layoutTitle({ lane, show, lang, bounds, fontSize, figureTexts }: Row): 
       append('product', note, 'quiet', fontSize);
   }
   if (letters !== '') marks.push(createTagMark(tag, { x, y: y - tagSize.height / 2 }, fontSize));
+  const text = notes?.find((note) => x + measureText(note, fontSize) <= right);
+  const noteX = x + bounds.x + bounds.width - right;
+  if (text !== undefined)
+    marks.push(
+      createLabelMark({ id: `${lane.id} note`, text, style: 'quiet' }, { x: noteX, y }, fontSize),
+    );
   return marks;
 }
 
@@ -177,6 +200,7 @@ function layoutPartitionLabel({ lane, geometry, show, figureTexts, fontSize, r }
   if (a === undefined || b === undefined || show.has('alone') || show.has('list')) return [];
   const label = { id: `${lane.id} partition`, text: figureTexts.partition, style: 'middle no' };
   const hasRoom = measureText(label.text, fontSize) < b.x - a.x - 2 * r;
+  if (!hasRoom && show.has('details')) return [];
   const y = a.y + (hasRoom ? 1.5 * fontSize : r + 0.5 * fontSize);
   return [createLabelMark(label, { x: (a.x + b.x) / 2, y }, fontSize)];
 }
@@ -203,7 +227,7 @@ function layoutNode(node: PlacedNode, row: Row): Mark[] {
   const role = getMemberRole(node);
   const marks = createReplicaMarks(
     node,
-    isOutsider ? 'learner' : role === 'candidate' ? 'follower' : role,
+    isOutsider ? 'learner' : role === 'candidate' && !show.has('details') ? 'follower' : role,
     row,
   );
   const at = { x, y: y - r - 0.85 * fontSize };
@@ -242,21 +266,27 @@ function layoutNode(node: PlacedNode, row: Row): Mark[] {
 
 const RESULT_ICONS = { fail: 'cross', stale: 'warning' } as const;
 
-/** The clients of the first and last node, each for its side. Adds their ports to `ports`. */
+/** A client at each end of the row, for its side. Adds their ports to `ports`. */
 function layoutClients(row: Row, ports: Map<string, Point>): Mark[] {
   const { geometry, readers, show, figureTexts, bounds, fontSize, r, isStacked } = row;
   const { nodes, regions } = geometry;
-  return [...new Set([nodes[0], nodes.at(-1)])].flatMap((node, end) => {
-    const reader = readers.find((candidate) => candidate.node === node?.name);
+  return [...new Set([nodes[0], nodes.at(-1)])].flatMap((outer, end) => {
+    const reader = show.has('details')
+      ? readers[end]
+      : readers.find((candidate) => candidate.node === outer?.name);
+    const node = nodes.find((candidate) => candidate.name === reader?.node);
     const layer = reader?.writes ? 'writers' : 'readers';
     if (node === undefined || reader === undefined || !show.has(layer)) return [];
     // Lessons about distance follow the reader that is far from the leader.
     const region = regions[1] && regions.find((members) => members.includes(node));
     if (!reader.writes && region?.some(({ leads }) => leads)) return [];
     const { id } = reader;
-    const name = reader.writes ? figureTexts.writer : figureTexts.reader;
+    const role = reader.writes ? figureTexts.writer : figureTexts.reader;
+    const isTight = show.has('details') && bounds.width < 44 * fontSize;
+    const name = isTight ? id.slice(id.lastIndexOf('/') + 1) : role;
     const width = measureText(`$ ${name}`, fontSize, 'mono') + 1.7 * fontSize;
-    const x = Math.max(bounds.x, Math.min(bounds.x + bounds.width - width, node.x - width / 2));
+    const centerX = isTight ? bounds.x + end * bounds.width : (outer ?? node).x;
+    const x = Math.max(bounds.x, Math.min(bounds.x + bounds.width - width, centerX - width / 2));
     // A client that runs on the host itself touches it, with no link in between.
     const isAboard = show.has('aboard');
     const box = area(
@@ -272,7 +302,7 @@ function layoutClients(row: Row, ports: Map<string, Point>): Mark[] {
     const at = row.instant.at;
     const caption = getReaderCaption(reader, { figureTexts, at, hasNewResponse, show });
     const result = caption === null ? '' : [caption.heading, ...caption.lines].join(' ');
-    const label = figureTexts.readerAt(name, node.name, result);
+    const label = figureTexts.readerAt(role, node.name, result);
     const marks = createClientMarks({ id, name, label }, box, node, row);
     if (caption === null) return assignLayer(layer, marks);
     const { tone, heading } = caption;
@@ -287,6 +317,7 @@ function layoutClients(row: Row, ports: Map<string, Point>): Mark[] {
     const top = isStacked ? box.y + box.height + 0.3 * fontSize : box.y - 0.2 * fontSize;
     const maxWidth = Math.abs(bounds.x + bounds.width / 2 - edge) - 0.2 * fontSize;
     const detail = caption.lines.join(' ');
+    const lines = show.has('details') ? [caption.lines[0]?.replace(/,$/, '') ?? ''] : caption.lines;
     const style = isLeft ? '' : 'right';
     return assignLayer(layer, [
       ...marks,
@@ -299,7 +330,7 @@ function layoutClients(row: Row, ports: Map<string, Point>): Mark[] {
         : createTagMark(tag, { x: isLeft ? edge : edge - size.width, y: top }, fontSize),
       ...createLineMarks(
         { id: `${id} detail`, style: `${style} quiet` },
-        measureText(detail, fontSize) <= maxWidth ? [detail] : caption.lines,
+        measureText(detail, fontSize) <= maxWidth ? [detail] : lines,
         { x: edge, y: top + size.height + 0.75 * fontSize },
         fontSize,
       ),

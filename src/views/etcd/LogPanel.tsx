@@ -1,12 +1,11 @@
 /** Panel that compares the Raft logs of all members. */
 
 import './raft.css';
-import { useContext, useMemo } from 'react';
+import { useMemo } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
-import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useOrreryState } from '../../hooks/useOrrery';
 import { usePanelSelection } from '../../hooks/usePanelSelection';
-import { MapInsideContext, type PanelProps } from '../../hooks/viewProps';
-import { changeView } from '../../store/store';
+import type { PanelProps } from '../../hooks/viewProps';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import { highlightMarks } from '../../viz/marks';
@@ -17,55 +16,41 @@ import { type RaftWorld, readRaftWorld } from './raftWorld';
 // Loaded when the table view is first opened.
 const RaftTable = lazyComponent(() => import('./RaftTable'));
 
+const PADDING = 17;
+
 /** The members' logs side by side, aligned by index. */
 export default function LogPanel({ instant, size, variant, side, differingIds }: PanelProps) {
-  const { store } = useOrrery();
   const { lang, tableView } = useOrreryState(({ view }) => view);
   const { selection, onSelect } = usePanelSelection(side);
   const texts = raftTexts[lang];
   const world = useMemo(() => readRaftWorld(instant.objects), [instant.objects]);
   const isProjector = variant === 'projector';
-  // Inside the map's etcd card the logs are beside the ring, and have its whole height.
-  const isTall =
-    Boolean(useContext(MapInsideContext)) && variant === 'study' && world.members.length <= 5;
-  const fontSize = isProjector ? 18 : isTall ? 16 : 12;
+  const width = size.width - 2 * PADDING;
+  const fitting = Math.min(20, width / 46, (size.height - 110) / (2.5 * world.members.length + 5));
+  const fontSize = Math.max(isProjector ? 18 : 12, Math.floor(fitting));
   const log = useMemo(
-    () => layoutLog({ world, width: size.width, differingIds, texts, fontSize }),
-    [world, size.width, differingIds, texts, fontSize],
+    () => layoutLog({ world, width, differingIds, texts, fontSize }),
+    [world, width, differingIds, texts, fontSize],
   );
   if (world.members.length === 0) return null;
   const summary = summarizeLogs(world, texts);
   return (
-    <div className={`raft ${variant}`}>
-      <figure className="raft-figure" data-figure="log">
-        <figcaption className="raft-head">
-          <span className="label">{texts.logs}</span>
-          <span className="hint-text">{summary}</span>
-          <button
-            type="button"
-            className="tool"
-            data-turns-table
-            aria-pressed={tableView}
-            onClick={() => changeView(store, { tableView: !tableView })}
-          >
-            {tableView ? texts.drawing : texts.table}
-          </button>
-        </figcaption>
-        {tableView ? (
-          <RaftTable world={world} now={instant.at} texts={texts} onSelect={onSelect} />
-        ) : (
-          <Drawing
-            className="raft-log"
-            caption={`${texts.logs}: ${summary}`}
-            marks={{ ...log, marks: highlightMarks(log.marks, selection) }}
-            draw={drawMarks}
-            scale={1}
-            onSelect={onSelect}
-          />
-        )}
-        {!isProjector && !tableView && <Legend world={world} texts={texts} />}
-      </figure>
-    </div>
+    <figure className="raft raft-logs" data-figure="log" style={{ height: size.height }}>
+      <figcaption>{summary}</figcaption>
+      {tableView ? (
+        <RaftTable world={world} now={instant.at} texts={texts} onSelect={onSelect} />
+      ) : (
+        <Drawing
+          className="raft-log"
+          caption={`${texts.logs}: ${summary}`}
+          marks={{ ...log, marks: highlightMarks(log.marks, selection) }}
+          draw={drawMarks}
+          scale={1}
+          onSelect={onSelect}
+        />
+      )}
+      {!tableView && <Legend world={world} texts={texts} />}
+    </figure>
   );
 }
 
@@ -87,7 +72,6 @@ function Legend({ world, texts }: { world: RaftWorld; texts: RaftTexts }) {
   const hasUncommitted = world.members.some(({ log, commit }) =>
     log.some(({ index }) => index > commit),
   );
-  const hasTimers = world.members.some(({ timer }) => timer !== null);
   return (
     <p className="raft-legend">
       <span>
@@ -108,12 +92,6 @@ function Legend({ world, texts }: { world: RaftWorld; texts: RaftTexts }) {
         <i className="dot" />
         {legend.applied}
       </span>
-      {hasTimers && (
-        <span>
-          <i className="arc" />
-          {legend.timer}
-        </span>
-      )}
     </p>
   );
 }

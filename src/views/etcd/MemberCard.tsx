@@ -3,6 +3,7 @@
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useChart, useIsPaused, useMomentKey, usePlayerQuery } from '../../hooks/queryHooks';
 import { useOrreryState } from '../../hooks/useOrrery';
+import { usePanelSelection } from '../../hooks/usePanelSelection';
 import type { Translate } from '../../hooks/useTexts';
 import { formatFactDuration, formatRunTime } from '../../player/narration';
 import type { MemberView } from '../../sim/etcd/viewTypes';
@@ -11,6 +12,7 @@ import { type CardLabelKey, useCardTranslate } from '../cards/cardLabels';
 import {
   CardHead,
   Fields,
+  Fold,
   LazyWhyCard,
   RawState,
   RecentEvents,
@@ -21,9 +23,13 @@ import {
 } from '../cards/cardParts';
 import { MemberIcon } from './MemberIcon';
 import { describeMemberRole, getMemberAppearance } from './memberDescription';
+import { RoleDiagram } from './RoleDiagram';
+import { raftTexts } from './raftTexts';
 
 // Loaded lazily because it pulls in the layout library.
 const StatechartFigure = lazyComponent(() => import('../charts/LiveChart'));
+
+const MAIN_FIELD_COUNT = 4;
 
 /** Shows a member's full state at the cursor. */
 export default function MemberCard({ id }: { id: string }) {
@@ -46,12 +52,15 @@ function MemberDetails({ member }: { member: MemberView }) {
   const isPaused = useIsPaused();
   const chart = useChart(member.id, `${member.status} ${member.role}`);
   const fire = useFireEvent(member.name);
+  const { onSelect } = usePanelSelection('own');
+  const status = useOrreryState(({ instant }) => instant.objects.get('lamp'));
+  const fields = useMemberFields(member);
   const stateLine = <StateLine role={member.role} />;
   return (
     <article data-entity={member.id} data-state={getMemberAppearance(member)}>
       <CardHead
-        glyph={<MemberIcon appearance={getMemberAppearance(member)} />}
-        name={member.id}
+        glyph={<MemberIcon name={member.name} appearance={getMemberAppearance(member)} />}
+        name={t('inspector.memberTitle', { name: member.name })}
         sentence={describeMemberRole(member, network)[lang]}
       />
       {member.exit !== '' && (
@@ -62,24 +71,35 @@ function MemberDetails({ member }: { member: MemberView }) {
           </p>
         </section>
       )}
-      {chart === null ? (
-        stateLine
-      ) : (
-        <StatechartFigure
-          key={member.id}
-          chart={chart}
-          lang={lang}
-          isPaused={isPaused}
-          onFire={fire}
-          fallback={stateLine}
-        />
-      )}
-      <MemberFields member={member} />
+      <RoleDiagram
+        chart={chart}
+        hasPreVote={status?.kind === 'lamp' && status.rules.preVote}
+        texts={raftTexts[lang]}
+        onSelect={onSelect}
+      />
+      <Fields rows={fields.slice(0, MAIN_FIELD_COUNT)} />
       <LazyWhyCard
         selection={hasLeader || member.exit !== '' || member.isEmpty ? member.id : 'leader'}
       />
-      <Ballots member={member} />
-      <ProgressTable member={member} />
+      <Fold title={t('inspector.details')}>
+        <Fields rows={fields.slice(MAIN_FIELD_COUNT)} />
+        <Ballots member={member} />
+        <ProgressTable member={member} />
+      </Fold>
+      <Fold title={t('inspector.chart')}>
+        {chart === null ? (
+          stateLine
+        ) : (
+          <StatechartFigure
+            key={member.id}
+            chart={chart}
+            lang={lang}
+            isPaused={isPaused}
+            onFire={fire}
+            fallback={stateLine}
+          />
+        )}
+      </Fold>
       {member.status !== 'stopped' && (
         <WhatNext timers={toTimerRows(member, t)} chart={chart} onFire={fire} />
       )}
@@ -103,7 +123,7 @@ function isRunningLeader({ role, status }: MemberView): boolean {
 }
 
 /** Lists a member's fields. Those that the latest event changed also show their old value. */
-function MemberFields({ member }: { member: MemberView }) {
+function useMemberFields(member: MemberView) {
   const t = useCardTranslate();
   const isPaused = useIsPaused();
   const moment = useMomentKey();
@@ -111,20 +131,10 @@ function MemberFields({ member }: { member: MemberView }) {
   const query = isPaused && hasEvent ? { entity: member.id } : null;
   const answer = usePlayerQuery('before', query, `${moment} ${member.id}`);
   const before = isPaused && answer?.kind === 'member' ? answer : null;
-  return (
-    <section>
-      <h3>{t('inspector.fields')}</h3>
-      <Fields
-        rows={getMemberFields(member, before, t('inspector.none')).map(
-          ({ label, value, previousValue }) => ({
-            name: t(label),
-            value,
-            previousValue,
-          }),
-        )}
-      />
-    </section>
-  );
+  return getMemberFields(member, before, t('inspector.none')).map((field) => ({
+    ...field,
+    name: t(field.label),
+  }));
 }
 
 /** A member field as text, so that two instants can be compared. */

@@ -1,3 +1,4 @@
+import '../cards/dataTable.css';
 import { TableHead } from '../../components/TableHead';
 import { getAppearanceLabel, getMemberAppearance } from './memberDescription';
 import type { RaftTexts } from './raftTexts';
@@ -16,36 +17,33 @@ export default function RaftTable({
   onSelect: (id: string) => void;
 }) {
   return (
-    <div className="raft-table">
-      <table>
-        <caption>{texts.ring}</caption>
-        <TableHead columns={texts.columns} />
-        <tbody>
-          {world.members.map((member) => (
-            <tr key={member.id} data-entity={member.id} data-state={getMemberAppearance(member)}>
-              <th scope="row">
-                <button type="button" onClick={() => onSelect(member.id)}>
-                  {member.name}
-                </button>
-              </th>
-              <td>{getAppearanceLabel(getMemberAppearance(member), texts)}</td>
-              <td>{member.term}</td>
-              <td>{member.vote ?? '–'}</td>
-              <td>{member.lead ?? '–'}</td>
-              <td>{member.commit}</td>
-              <td>{member.applied}</td>
-              <td>{member.last}</td>
-              <td>{member.timer === null ? '–' : formatWholeMillis(member.timer.dueAt - now)}</td>
-              <td>
-                {member.log
-                  .slice(-8)
-                  .map(({ index, term }) => `${index}:${term}`)
-                  .join(' ')}
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </div>
+    <table className="data-table" aria-label={texts.ring}>
+      <TableHead columns={texts.columns} />
+      <tbody>
+        {world.members.map((member) => (
+          <tr key={member.id} data-entity={member.id} data-state={getMemberAppearance(member)}>
+            <th scope="row">
+              <button type="button" onClick={() => onSelect(member.id)}>
+                {member.name}
+              </button>
+            </th>
+            <td>{getAppearanceLabel(getMemberAppearance(member), texts)}</td>
+            <td>{member.term}</td>
+            <td>{member.vote ?? '–'}</td>
+            <td>{member.lead ?? '–'}</td>
+            <td>{member.commit}</td>
+            <td>{member.applied}</td>
+            <td>{member.last}</td>
+            <td>{member.timer === null ? '–' : formatWholeMillis(member.timer.dueAt - now)}</td>
+            <td>
+              {member.log
+                .slice(-8)
+                .map(({ index, term }) => `${index}:${term}`)
+                .join(' ')}
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
   );
 }

@@ -1,9 +1,10 @@
-/** Describes a member's current state, as a shape and as text. */
+/** Describes the state of a member, and of the whole ring. */
 
 import type { LocalizedText } from '../../i18n/text';
 import type { MemberAppearance, MemberView } from '../../sim/etcd/viewTypes';
 import type { NetworkView } from '../../sim/network/types';
 import type { RaftTexts } from './raftTexts';
+import { getLeaders, type RaftWorld } from './raftWorld';
 
 export function getAppearanceLabel(appearance: MemberAppearance, texts: RaftTexts): string {
   if (appearance === 'stopped' || appearance === 'paused') return texts.status[appearance];
@@ -53,4 +54,34 @@ function describeAppearance(member: MemberView): LocalizedText {
     case 'paused':
       return { en: `Paused, term ${term}`, ko: `일시 정지, 임기 ${term}` };
   }
+}
+
+/** Returns the ring's screen reader label: who leads, and where the network is partitioned. */
+export function getRingAriaLabel(world: RaftWorld, texts: RaftTexts): string {
+  const { sides = [], cuts = [] } = world.network ?? {};
+  const partition =
+    sides.length > 1
+      ? sides.map(({ members }) => members.join(' ')).join(' | ')
+      : cuts.map(({ from, to }) => `${from}→${to}`).join(', ');
+  return `${texts.ring}: ${summarizeRing(world, texts)}${partition && `. ${texts.summary.partitioned}: ${partition}`}`;
+}
+
+/** Summarizes the leadership state in one line. */
+export function summarizeRing(world: RaftWorld, texts: RaftTexts): string {
+  const leaders = getLeaders(world);
+  const [leader] = leaders;
+  const [, second] = leaders;
+  if (leader !== undefined && second !== undefined) {
+    return leader.term === second.term
+      ? texts.summary.sameTerm(leader.term)
+      : texts.summary.twoLeaders;
+  }
+  const candidate = world.members.find(
+    ({ role, status }) => status === 'running' && (role === 'candidate' || role === 'precandidate'),
+  );
+  if (candidate !== undefined && leader === undefined)
+    return texts.summary.requestingVotes(candidate.name);
+  return leader === undefined
+    ? texts.summary.noLeader
+    : texts.summary.oneLeader(leader.name, leader.term);
 }

@@ -38,7 +38,7 @@ export function findRingCutLine(
 }
 
 /** The positive side is to the right of the direction from `from` to `to`. */
-export function createLineThrough(from: Point, to: Point): CutLine | null {
+function createLineThrough(from: Point, to: Point): CutLine | null {
   const length = getDistance(from, to);
   if (length < 1) return null;
   return { point: from, normal: { x: -(to.y - from.y) / length, y: (to.x - from.x) / length } };
@@ -61,27 +61,10 @@ function getSignedDistance(line: CutLine, { x, y }: Point): number {
   return (x - line.point.x) * line.normal.x + (y - line.point.y) * line.normal.y;
 }
 
-/** The part of a polygon that lies at least `offset` on the positive side of a line (Sutherland–Hodgman). */
-export function clipPolygon(polygon: readonly Point[], line: CutLine, offset: number): Point[] {
-  const clipped: Point[] = [];
-  polygon.forEach((current, i) => {
-    const previous = polygon[(i + polygon.length - 1) % polygon.length] ?? current;
-    const a = getSignedDistance(line, previous) - offset;
-    const b = getSignedDistance(line, current) - offset;
-    if (a >= 0 !== b >= 0) {
-      const t = a / (a - b);
-      clipped.push({
-        x: previous.x + (current.x - previous.x) * t,
-        y: previous.y + (current.y - previous.y) * t,
-      });
-    }
-    if (b >= 0) clipped.push(current);
-  });
-  return clipped;
-}
-
-export function flipLine(line: CutLine): CutLine {
-  return { point: line.point, normal: { x: -line.normal.x, y: -line.normal.y } };
+/** The fraction of a segment at which it crosses the segment from `a` to `b`, or null. */
+export function findSegmentCrossing(from: Point, to: Point, a: Point, b: Point): number | null {
+  if (findCrossing(a, b, createLineThrough(from, to)) === null) return null;
+  return findCrossing(from, to, createLineThrough(a, b));
 }
 
 export function getPolygonPath(polygon: readonly Point[]): string {

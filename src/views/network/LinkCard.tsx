@@ -1,4 +1,4 @@
-import { useOrreryState } from '../../hooks/useOrrery';
+import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { LinkView } from '../../sim/network/types';
 import { findNetwork } from '../../store/selectors';
 import { useCardTranslate } from '../cards/cardLabels';
@@ -6,12 +6,11 @@ import { CardHead, Fields } from '../cards/cardParts';
 import { formatLatency, formatLinkDelay, formatProbability, getLinkEnds } from './linkFormat';
 import { texts } from './texts';
 
-/**
- * Inspector card for a link between two members, showing both directions. Links are edited in the
- * network panel.
- */
+/** Inspector card for a link. Each direction can be cut by itself. */
 export default function LinkCard({ id }: { id: string }) {
   const t = useCardTranslate();
+  const { session } = useOrrery();
+  const canCut = useAllowsAction()('cut');
   const network = useOrreryState(({ instant }) => findNetwork(instant.objects));
   const lang = useOrreryState(({ view }) => view.lang);
   const [a, b] = getLinkEnds(network, id.slice('link/'.length));
@@ -33,6 +32,8 @@ export default function LinkCard({ id }: { id: string }) {
     { name: columns.sent, value: String(sent) },
     { name: columns.dropped, value: String(dropped) },
   ];
+  const toggle = ({ from, to, cut }: LinkView) =>
+    void session.act([{ do: cut ? 'mend' : 'cut', from, to, oneWay: true }]);
   return (
     <article data-entity={id}>
       <CardHead glyph={null} name={`${a} ↔ ${b}`} sentence={texts[lang].linkSummary(a, b)} />
@@ -42,6 +43,11 @@ export default function LinkCard({ id }: { id: string }) {
             {link.from} → {link.to}
           </h3>
           <Fields rows={buildRows(link)} />
+          {canCut && (
+            <button type="button" className="btn" onClick={() => toggle(link)}>
+              {texts[lang][link.cut ? 'reconnectWay' : 'cutWay'](link.from, link.to)}
+            </button>
+          )}
         </section>
       ))}
     </article>

@@ -154,22 +154,6 @@ export function getLinkEnds(network: NetworkView | null, link: string): [string,
   return [match?.from ?? '', match?.to ?? ''];
 }
 
-/** Both directions of one link. */
-export function getLinkDirections(network: NetworkView, link: string, texts: NetworkTexts) {
-  const [a, b] = getLinkEnds(network, link);
-  return [
-    [a, b],
-    [b, a],
-  ].flatMap(([from = '', to = '']) =>
-    network.links
-      .filter((direction) => direction.from === from && direction.to === to)
-      .map((direction) => ({
-        link: direction,
-        row: createLinkRow(`${from}>${to}`, `${from} → ${to}`, [direction], texts),
-      })),
-  );
-}
-
 function createLinkRow(
   id: string,
   name: string,

@@ -28,10 +28,10 @@ export function listNetworkChoices(objects: ObjectSource) {
     isRaw: network.isRaw,
   };
   const presets = PRESETS.map((preset) => {
-    const describe = (lang: Lang) =>
+    const getLabel = (lang: Lang) =>
       `${texts[lang].preset[preset]}: ${describePreset(preset, context, texts[lang])}`;
     const item = preset === 'clean' || preset === 'twoCentres' ? 'distance' : 'degrade';
-    const label = { en: describe('en'), ko: describe('ko') };
+    const label = { en: getLabel('en'), ko: getLabel('ko') };
     return createChoice(item, preset, label, getPresetActions(preset, context));
   });
   // A partition must place every host.

@@ -10,58 +10,43 @@ import { createStageMark } from '../../viz/kit/component';
 import { createIcon } from '../../viz/kit/icons';
 import { createLabelMark } from '../../viz/kit/label';
 import { createTagMark, measureTag } from '../../viz/kit/tag';
-import { highlightMarks, type Mark } from '../../viz/marks';
+import type { Mark } from '../../viz/marks';
 import { placeLabel } from '../../viz/placeLabel';
 import { measureText } from '../../viz/text';
 import { createCylinder } from '../etcd/cylinder';
-import { type ObjectSource, readRaftWorld } from '../etcd/raftWorld';
-import { layoutLinks, layoutSides } from '../etcd/ring/links';
-import { centerArea, getDistance, getRingPosition } from '../etcd/ringGeometry';
-import { type CutDraft, getSideLetter, splitIntoGroups } from './cutGeometry';
+import { findPartitionSide, type ObjectSource, readRaftWorld } from '../etcd/raftWorld';
+import { layoutLinks } from '../etcd/ring/links';
+import { createPlateMark, findBorders, layoutBorders, placeOnRing } from '../etcd/ring/partition';
+import { centerArea, getDistance } from '../etcd/ringGeometry';
 import { formatLatency, formatProbability, getLatencyBounds } from './linkFormat';
 import type { NetworkTexts } from './texts';
 
-export interface CanvasInput {
+interface NetworkInput {
   readonly world: NetworkWorld;
   readonly width: number;
   readonly height: number;
-  /** Half the width of a cylinder. */
-  readonly r: number;
-  readonly selection: string | null;
-  readonly cutDraft: CutDraft | null;
+  readonly isProjector?: boolean;
   readonly texts: NetworkTexts;
 }
 
-const FONT_SIZE = 12;
-
-export function layoutNetwork(input: CanvasInput) {
-  const { world, width, height, r, selection, cutDraft, texts } = input;
+export function layoutNetwork(input: NetworkInput) {
+  const { world, width, height, texts } = input;
   const { network } = world;
-  const center = { x: width / 2, y: height / 2 };
-  const margin = 1.6 * r + 2;
-  const radius = Math.min(width, height) / 2 - margin;
-  const axes = { x: Math.min(radius * 1.4, width / 2 - 2 * margin), y: radius };
-  const members = world.members.map((member, i) => ({
-    ...member,
-    ...getRingPosition(center, axes, i, world.members.length),
-  }));
-  const groups = splitIntoGroups(
-    members.map(({ name }) => name),
-    cutDraft?.group ?? [],
+  const bounds = area(0, 0, width, height);
+  const r = Math.max(14, Math.min(width, height) / Math.max(19, 2 * world.members.length));
+  const fontSize = input.isProjector ? 18 : r > 24 ? 14 : 12;
+  const nameWidth = Math.max(...world.members.map(({ name }) => measureText(name, fontSize)));
+  const { center, hosts: members } = placeOnRing(
+    world.members,
+    centerArea(getCenter(bounds), width - Math.max(5 * r, nameWidth + 40), height - 5 * r),
   );
-  const hosts = members.map((member) => {
-    const side =
-      cutDraft === null
-        ? (network?.sides.find((item) => item.members.includes(member.name))?.letter ?? '')
-        : getSideLetter(groups, member.name);
-    return layoutHost(input, member, side);
-  });
+  const hosts = members.map((member) => layoutHost(input, member, r, fontSize));
 
   const byPair = new Map(network?.links.map((link) => [`${link.from}>${link.to}`, link]));
   const bestLink = findBestLink([...byPair.values()]);
   const getKind = (link: LinkView | undefined) => (link ? describeLink(link, bestLink, texts) : '');
   const kinds = new Map<string, string>();
-  const links = layoutLinks(members, network, FONT_SIZE, (a, b, state) => {
+  const links = layoutLinks(members, network, fontSize, (a, b, state) => {
     const forward = byPair.get(`${a}>${b}`);
     const kind = getKind(forward === undefined || forward.cut ? byPair.get(`${b}>${a}`) : forward);
     if (state !== 'cut') kinds.set(`link/${a}-${b}`, kind);
@@ -73,55 +58,49 @@ export function layoutNetwork(input: CanvasInput) {
     return line && isDegraded ? { ...link, parts: [{ ...line, dash: '10 3' }, ...rest] } : link;
   });
 
-  // A new partition replaces the old one, whose sides are hidden while it is drawn.
-  const sides = groups === null ? layoutSides(members, network, 1.6 * r) : [];
-  const letters = (groups === null ? (network?.sides ?? []) : []).flatMap(
-    ({ letter, members: names }) => {
-      const anchor = hosts[members.findIndex(({ name }) => names.includes(name))];
-      const place =
-        anchor &&
-        placeLabel({ anchor, width: 14, height: 18, gap: r }, hosts, area(0, 0, width, height));
-      return place
-        ? [
-            createLabelMark(
-              { id: `letter ${letter}`, text: letter, style: 'middle strong' },
-              getCenter(place),
-              16,
-            ),
-          ]
-        : [];
-    },
-  );
-  const marks = [...sides, ...links, ...layoutCaptions(links, kinds, center), ...hosts, ...letters];
-  const highlighted = selection?.startsWith('etcd/')
-    ? selection.split('/', 2).join('/')
-    : selection;
-  return { members, marks: highlightMarks(marks, highlighted) };
+  const letters = (network?.sides ?? []).flatMap(({ letter, members: names }) => {
+    const anchor = hosts[members.findIndex(({ name }) => names.includes(name))];
+    const sides = ['left', 'below', 'above'] as const;
+    const place = anchor && placeLabel({ anchor, width: 16, height: 22, sides }, hosts, bounds);
+    const label = { id: `letter ${letter}`, text: letter, style: 'middle strong' };
+    return place ? createLabelMark(label, getCenter(place), 1.2 * fontSize) : [];
+  });
+  const borders = findBorders(members, network, center, bounds);
+  const marks = [
+    createPlateMark('plate', bounds),
+    ...links,
+    ...layoutBorders(borders, bounds, texts.partition, fontSize).slice(0, r > 20 ? 2 : 1),
+    ...layoutCaptions(links, kinds, center, fontSize),
+    ...hosts,
+    ...letters,
+  ];
+  return { marks, rows: [members], r };
 }
 
 /** A replica of a store is a cylinder, and any other host a box. A flapping host has a loop. */
 function layoutHost(
-  { world, r, cutDraft, texts }: CanvasInput,
+  { world, texts }: NetworkInput,
   host: LinkEndpoint & Point,
-  side: string,
+  r: number,
+  fontSize: number,
 ): Mark {
   const { id, name, status, role } = host;
+  const side = findPartitionSide(world, name)?.letter ?? '';
   const item = { id, name, layer: 'hosts', label: texts.member(name, side) };
   const appearance = status !== 'running' ? status : role === 'leader' ? 'leader' : 'follower';
-  const boxWidth = measureText(name, FONT_SIZE, 'strong') + (status === 'running' ? 10 : 24);
+  const boxWidth = measureText(name, fontSize, 'strong') + (status === 'running' ? 10 : 24);
   const mark =
     host.membership !== 'none' || id.startsWith('etcd/')
-      ? createCylinder(item, appearance, centerArea(host, 2 * r), FONT_SIZE)
+      ? createCylinder(item, appearance, centerArea(host, 2 * r), fontSize)
       : createStageMark(
           { ...item, tone: 'ink', state: status === 'running' ? 'ahead' : 'failed' },
-          centerArea(host, boxWidth, 20),
-          FONT_SIZE,
+          centerArea(host, boxWidth, 1.8 * fontSize),
+          fontSize,
         );
   const loop = world.network?.flapping.includes(name)
     ? createIcon('loop', { x: -7, y: 4 }, 5, 'fail')
     : [];
-  const className = `${mark.className}${cutDraft?.group.includes(name) ? ' lit' : ''}`;
-  return { ...mark, className, parts: [...(mark.parts ?? []), ...loop] };
+  return { ...mark, parts: [...(mark.parts ?? []), ...loop] };
 }
 
 /** Captions each kind of link once, on its outermost link, unless there is only one kind. */
@@ -129,6 +108,7 @@ function layoutCaptions(
   links: readonly Mark[],
   kinds: ReadonlyMap<string, string>,
   center: Point,
+  fontSize: number,
 ): Mark[] {
   const distinct = [...new Set(kinds.values())];
   return (distinct.length > 1 ? distinct : []).map((text) => {
@@ -139,13 +119,13 @@ function layoutCaptions(
         getDistance(point, center) > getDistance(best, center) + 1 ? point : best,
       );
     const tag = { id: `caption ${text}`, text };
-    const { width, height } = measureTag(tag, FONT_SIZE);
+    const { width, height } = measureTag(tag, fontSize);
     const outward = Math.abs(at.x - center.x) < 8 ? 0 : Math.sign(at.x - center.x);
     const x = Math.max(
       width / 2,
       Math.min(2 * center.x - width / 2, at.x + outward * (width / 2 + 2)),
     );
-    return createTagMark(tag, centerArea({ x, y: at.y }, width, height), FONT_SIZE);
+    return createTagMark(tag, centerArea({ x, y: at.y }, width, height), fontSize);
   });
 }
 

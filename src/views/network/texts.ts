@@ -1,28 +1,23 @@
 /** Texts of the network panel. Member lists are joined as `e1, e2`. */
 export interface NetworkTexts {
-  readonly title: string;
   readonly empty: string;
-  readonly close: string;
   readonly connected: string;
   readonly cutAt: (time: string) => string;
   readonly someCut: (cut: number, all: number) => string;
   readonly lossRate: (share: string) => string;
   readonly flapping: (names: readonly string[]) => string;
-  readonly toolHints: Readonly<Record<CutTool, string>>;
+  readonly partition: string;
+  readonly step: (number: number, entity: string) => string;
+  readonly cutWay: (from: string, to: string) => string;
+  readonly reconnectWay: (from: string, to: string) => string;
+  readonly cutHint: string;
   readonly noSplit: string;
   readonly sides: (groups: readonly (readonly string[])[]) => string;
-  readonly tools: string;
-  readonly tool: Readonly<Record<CutTool, string>>;
-  readonly cut: string;
-  readonly cutShortLabel: string;
   readonly cutGroup: (group: readonly string[]) => string;
-  readonly cutEmptyGroup: string;
   readonly oneWay: string;
   readonly oneWayTitle: string;
   readonly oneWayHint: (group: readonly string[]) => string;
   readonly cancelCut: string;
-  readonly heal: string;
-  readonly presets: string;
   readonly preset: Readonly<Record<PresetName, string>>;
   readonly presetDescriptions: {
     readonly clean: (delay: string) => string;
@@ -31,7 +26,6 @@ export interface NetworkTexts {
     readonly asymmetric: (target: string) => string;
     readonly flapping: (target: string, out: string, every: string) => string;
   };
-  readonly editLinks: string;
   readonly columns: readonly [string, string, string, string];
   readonly all: string;
   readonly directionCount: (links: number) => string;
@@ -50,16 +44,6 @@ export interface NetworkTexts {
   readonly canvasKeys: string;
   readonly linkSummary: (a: string, b: string) => string;
   readonly quality: Readonly<Record<'jitter' | 'loss' | 'duplicate', string>>;
-  readonly detail: {
-    readonly title: (a: string, b: string) => string;
-    readonly back: string;
-    readonly cut: string;
-    readonly reconnect: string;
-    readonly cutWay: (from: string, to: string) => string;
-    readonly reconnectWay: (from: string, to: string) => string;
-    readonly cutBoth: string;
-    readonly reconnectBoth: string;
-  };
   readonly editor: {
     readonly title: string;
     readonly hint: string;
@@ -73,8 +57,6 @@ export interface NetworkTexts {
     readonly errors: Readonly<Record<FieldErrorKind, (fieldName: string) => string>>;
   };
 }
-
-export type CutTool = 'line' | 'lasso' | 'tap';
 
 export type PresetName = 'clean' | 'lossy' | 'twoCentres' | 'asymmetric' | 'flapping';
 export type EditorColumn =
@@ -93,35 +75,26 @@ export type FieldErrorKind = 'number' | 'percent' | 'order' | 'pair';
 const joinNames = (names: readonly string[]) => names.join(', ');
 
 const en: NetworkTexts = {
-  title: 'Network',
   empty: 'There is no network in this run.',
-  close: 'Close the network panel',
   connected: 'All members reach each other',
   cutAt: (time) => `Partitioned at ${time}`,
   someCut: (cut, all) => `${cut} of ${all} directions cut`,
   lossRate: (share) => `${share} of messages are lost`,
   flapping: (names) =>
     names.length === 1 ? `${joinNames(names)} is flapping` : `${joinNames(names)} are flapping`,
-  toolHints: {
-    line: 'Draw a line between members',
-    lasso: 'Draw around members',
-    tap: 'Tap members, then cut',
-  },
+  partition: 'partition',
+  step: (number, entity) => `step ${number}, ${entity}`,
+  cutWay: (from, to) => `Cut ${from} to ${to}`,
+  reconnectWay: (from, to) => `Reconnect ${from} to ${to}`,
+  cutHint: 'Draw a line, or select members',
   noSplit: 'That separates no members. Leave some on each side.',
   sides: (groups) => groups.map(joinNames).join(' | '),
-  tools: 'How to cut',
-  tool: { line: 'Line', lasso: 'Lasso', tap: 'Tap' },
-  cut: 'Cut the network',
-  cutShortLabel: 'Cut',
   cutGroup: (group) => `Cut off ${joinNames(group)}`,
-  cutEmptyGroup: 'Cut off',
   oneWay: 'One way',
   oneWayTitle:
     'Drops only what the group sends; it still receives messages. Holding Alt while drawing does the same.',
   oneWayHint: (group) => `messages from ${joinNames(group)} are dropped`,
   cancelCut: 'Cancel',
-  heal: 'Heal the network',
-  presets: 'Presets',
   preset: {
     clean: 'Clean',
     lossy: 'Lossy Wi-Fi',
@@ -137,7 +110,6 @@ const en: NetworkTexts = {
     asymmetric: (target) => `messages from ${target} are dropped, but it still receives`,
     flapping: (target, out, every) => `${target} is out for ${out} of every ${every}`,
   },
-  editLinks: 'Individual links',
   columns: ['links', 'delay', 'sent', 'dropped'],
   all: 'all',
   directionCount: (links) => (links === 1 ? '1 direction' : `${links} directions`),
@@ -153,16 +125,6 @@ const en: NetworkTexts = {
     'Arrows move. In cut mode Space takes a member into the group, Enter cuts, Escape leaves.',
   linkSummary: (a, b) => `Link between ${a} and ${b}`,
   quality: { jitter: 'jitter', loss: 'loss', duplicate: 'duplicates' },
-  detail: {
-    title: (a, b) => `${a} and ${b}`,
-    back: 'All links',
-    cut: 'Cut',
-    reconnect: 'Reconnect',
-    cutWay: (from, to) => `Cut ${from} to ${to}`,
-    reconnectWay: (from, to) => `Reconnect ${from} to ${to}`,
-    cutBoth: 'Cut both ways',
-    reconnectBoth: 'Reconnect both ways',
-  },
   editor: {
     title: 'Individual links',
     hint: 'Each direction is a separate link. A change takes effect at this moment and becomes an action on the timeline.',
@@ -194,34 +156,25 @@ const en: NetworkTexts = {
 };
 
 const ko: NetworkTexts = {
-  title: '네트워크',
   empty: '이 실행에는 네트워크가 없어요.',
-  close: '네트워크 패널 닫기',
   connected: '모든 멤버가 서로 닿아요',
   cutAt: (time) => `${time}에 분할`,
   someCut: (cut, all) => `${all}개 방향 중 ${cut}개 끊김`,
   lossRate: (share) => `메시지의 ${share} 손실`,
   flapping: (names) => `${joinNames(names)} 연결이 끊겼다 이어지기를 반복해요`,
-  toolHints: {
-    line: '멤버 사이로 선을 그으세요',
-    lasso: '멤버를 둘러 그리세요',
-    tap: '멤버를 누르고 끊으세요',
-  },
+  partition: '분할',
+  step: (number, entity) => `${number}단계, ${entity}`,
+  cutWay: (from, to) => `${from} → ${to} 끊기`,
+  reconnectWay: (from, to) => `${from} → ${to} 연결`,
+  cutHint: '선을 긋거나 멤버를 고르세요',
   noSplit: '나뉘는 멤버가 없어요. 양쪽에 멤버를 남기세요.',
   sides: (groups) => groups.map(joinNames).join(' | '),
-  tools: '끊는 방법',
-  tool: { line: '선', lasso: '올가미', tap: '누르기' },
-  cut: '네트워크 끊기',
-  cutShortLabel: '끊기',
   cutGroup: (group) => `${joinNames(group)} 끊기`,
-  cutEmptyGroup: '끊기',
   oneWay: '한 방향',
   oneWayTitle:
     '이 그룹이 보내는 메시지만 끊고, 받는 메시지는 그대로 둬요. Alt를 누르고 그어도 돼요.',
   oneWayHint: (group) => `${joinNames(group)}에서 보내는 메시지는 유실돼요`,
   cancelCut: '취소',
-  heal: '네트워크 복구',
-  presets: '프리셋',
   preset: {
     clean: '정상',
     lossy: '불안한 와이파이',
@@ -237,7 +190,6 @@ const ko: NetworkTexts = {
     asymmetric: (target) => `${target}에서 보내는 메시지만 유실`,
     flapping: (target, out, every) => `${every}마다 ${out} 동안 ${target} 끊김`,
   },
-  editLinks: '개별 링크',
   columns: ['링크', '지연', '보냄', '유실'],
   all: '모두',
   directionCount: (links) => `${links}개 방향`,
@@ -253,16 +205,6 @@ const ko: NetworkTexts = {
     '화살표로 옮겨 다녀요. 끊기 모드에서는 스페이스로 멤버를 고르고, 엔터로 끊고, Esc로 나가요.',
   linkSummary: (a, b) => `${a}–${b} 링크`,
   quality: { jitter: '지터', loss: '손실', duplicate: '중복' },
-  detail: {
-    title: (a, b) => `${a}, ${b} 사이`,
-    back: '모든 링크',
-    cut: '끊기',
-    reconnect: '연결',
-    cutWay: (from, to) => `${from} → ${to} 끊기`,
-    reconnectWay: (from, to) => `${from} → ${to} 연결`,
-    cutBoth: '양방향 끊기',
-    reconnectBoth: '양방향 연결',
-  },
   editor: {
     title: '개별 링크',
     hint: '방향마다 링크가 따로예요. 바꾸면 이 순간부터 적용되고 타임라인에 남아요.',
@@ -293,4 +235,3 @@ const ko: NetworkTexts = {
 };
 
 export const texts = { en, ko } as const satisfies Readonly<Record<string, NetworkTexts>>;
-export type Lang = keyof typeof texts;

@@ -88,7 +88,7 @@ export default function SchedulerCard({ id }: { id: string }) {
 function LazyDetails({ title, children }: { title: string; children: ReactNode }) {
   const [isOpen, setOpen] = useState(false);
   return (
-    <details className="raw" onToggle={(event) => setOpen(event.currentTarget.open)}>
+    <details className="card-fold" onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>{title}</summary>
       {isOpen && children}
     </details>

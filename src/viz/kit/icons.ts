@@ -18,6 +18,7 @@ export type IconName =
   | 'stripes'
   | 'eye'
   | 'loop'
+  | 'scissors'
   | 'expand';
 
 /** `r` is half of the icon's width. */
@@ -78,6 +79,13 @@ export function createIcon(
         ),
         solid(buildCircle(at, 0.38 * r)),
       ];
+    case 'scissors':
+      return [-s, s].map((dy) =>
+        outline(
+          buildCircle({ x: x - r, y: y + dy }, 0.45 * r) +
+            pathData`M${x - 0.6 * r} ${y + 0.7 * dy}L${x + 1.3 * r} ${y - 1.2 * dy}`,
+        ),
+      );
     case 'loop':
       return [
         outline(

@@ -5,6 +5,7 @@ import type { AdditionsView, LabRecord, LatencyView, ReaderView } from '../laneV
 import { getLaneProtocol } from '../runtime/lanes';
 import { getShortName } from '../runtime/protocol';
 import type { LabClientState } from '../runtime/workloadTypes';
+import type { LabSpec, LaneSpec } from '../types';
 import { getRequestRange, getSortedPercentile } from './counts';
 import { getRunningStates } from './lane';
 import { getSortedLatencies } from './pacelc';
@@ -23,21 +24,30 @@ export function getReaderViews({ history, world, at }: RunMoment): readonly Read
     const clients = getLaneClients(world, lab, lane, 'c');
     return clients
       .filter(({ spec }) => spec.reads === 1 || spec.reads === 0)
-      .map((client): ReaderView => {
-        const { spec, open } = client;
-        return {
-          kind: 'reader',
-          id: `lab/${lane.name}/${spec.name}`,
-          lane: lane.name,
-          node: getShortName(spec.node),
-          key: spec.keys[0] ?? 'x',
-          writes: spec.reads === 0,
-          ahead: lab.clocks[getShortName(spec.node)] ?? 0,
-          askedAt: open?.call ?? null,
-          heard: getLatestResult(client, clients, since),
-        };
-      });
+      .map((client) => viewReader(lab, lane, client, clients, since));
   });
+}
+
+/** `since` is the time of the latest change to the network. */
+export function viewReader(
+  lab: LabSpec,
+  lane: LaneSpec,
+  client: LabClientState,
+  clients: readonly LabClientState[],
+  since: number,
+): ReaderView {
+  const { spec, open } = client;
+  return {
+    kind: 'reader',
+    id: `lab/${lane.name}/${spec.name}`,
+    lane: lane.name,
+    node: getShortName(spec.node),
+    key: spec.keys[0] ?? 'x',
+    writes: spec.reads === 0 || client.done.at(client.done.length - 1)?.f === 'write',
+    ahead: lab.clocks[getShortName(spec.node)] ?? 0,
+    askedAt: open?.call ?? null,
+    heard: getLatestResult(client, clients, since),
+  };
 }
 
 /** Returns each store's median latency over the latest period without a partition. */

@@ -44,8 +44,7 @@ export function layoutClients(context: RingContext, obstacles: readonly Area[]) 
     const findTarget = (index: number) =>
       members.find(({ name }) => name === client.operations.at(index)?.member);
     // A client keeps its place when it switches to another member.
-    const anchor =
-      (show.has('details') ? undefined : findTarget(0)) ?? members[0] ?? context.center;
+    const anchor = findTarget(0) ?? members[0] ?? context.center;
     const hasFile = everShows('file') && client.operations[0]?.label.startsWith('put ') === true;
     const slotHeight = getHeight(lineCount) + (hasFile ? FILE_HEIGHT * fontSize : 0);
     const slotWidth = isBrief && !show.has('details') ? Math.min(maxWidth, 9 * fontSize) : maxWidth;
@@ -117,7 +116,10 @@ export function layoutClients(context: RingContext, obstacles: readonly Area[]) 
 /** A lesson's clients appear with their first request, and later ones avoid earlier ones. */
 function listClients({ world, show, titles }: RingContext): readonly ClientView[] {
   if (!show.has('clients')) return [];
-  if (show.has('details')) return world.clients.slice(0, MAX_PANEL_CLIENTS);
+  if (show.has('details'))
+    return world.clients
+      .filter(({ operations }) => operations.length > 0)
+      .slice(0, MAX_PANEL_CLIENTS);
   return world.clients
     .filter(
       ({ id, isAside, operations }) =>
@@ -135,9 +137,10 @@ function findSlot(
   wires: readonly Area[],
 ): Area {
   const top = bounds.y + 0.03 * bounds.height;
-  const [left, right] = [bounds.x, bounds.x + bounds.width - width];
+  const inset = show.has('details') ? 1.2 * fontSize : 0;
+  const [left, right] = [bounds.x + inset, bounds.x + bounds.width - width - inset];
   const candidates = [area(right, top, width, height)];
-  for (let y = top; y + height <= bounds.y + bounds.height; y += fontSize)
+  for (let y = top; y + height <= bounds.y + bounds.height - inset; y += fontSize)
     candidates.push(area(right, y, width, height), area(left, y, width, height));
   for (let x = left; x < right; x += fontSize) candidates.push(area(x, top, width, height));
   const vicinity = centerArea(target, 2 * size);
@@ -145,8 +148,7 @@ function findSlot(
   const getCost = (slot: Area) => {
     const padded = centerArea(getCenter(slot), width + fontSize / 2, height + fontSize / 2);
     const overlap = taken.reduce((sum, other) => sum + measureOverlap(other, padded), 0);
-    // The panel's clients form a column on the left.
-    if (show.has('details')) return 1_000 * overlap + slot.y + 10 * slot.x;
+    if (show.has('details')) return 1_000 * overlap + getDistance(getCenter(slot), target);
     const from = { x: slot.x + width / 2, y: slot.y + 1.5 * fontSize };
     const crossings =
       sampleLine(from, target).filter((step) => others.some((other) => areasOverlap(other, step)))
@@ -164,7 +166,7 @@ function findSlot(
   return candidates[costs.indexOf(Math.min(...costs))] ?? area(right, top, width, height);
 }
 
-function sampleLine(from: Point, to: Point): Area[] {
+export function sampleLine(from: Point, to: Point): Area[] {
   return Array.from({ length: 15 }, (_, i) =>
     centerArea(getPointBetween(from, to, (i + 1) / 16), 8),
   );
@@ -196,9 +198,9 @@ function describeLatest(context: RingContext, client: ClientView, width: number,
       `${label} → ${member}`,
       outcome === 'waiting'
         ? formatWholeMillis(elapsed)
-        : `${outcome === 'ok' ? '✓' : '✕'} ${text}`,
+        : `${outcome === 'ok' ? '✓' : '✕'} ${TIMEOUT_ERRORS.has(text) ? figure.timedOut : text}`,
     ];
-    return { lines, description: lines };
+    return { lines, description: TIMEOUT_ERRORS.has(text) ? [...lines, text] : lines };
   }
   if (show.has('voters')) {
     const lines = [

@@ -36,12 +36,7 @@ export function layoutEntries(context: RingContext, member: PlacedMember): Mark[
     const cells = row.map((entry) => {
       const text = shortenKey(entry.text, fontSize, Math.max(8 * fontSize, maxWidth));
       const { width, height } = measureLogEntry(text, fontSize);
-      return {
-        ...entry,
-        text,
-        height,
-        width: show.has('details') ? width - 0.8 * fontSize * Number(text.length < 3) : width,
-      };
+      return { ...entry, text, height, width };
     });
     let x = getLeft(cells.reduce((sum, { width }) => sum + width + 3, -3));
     return cells.map(({ text, isCommitted, cell, width, height }, i): Mark => {
@@ -52,13 +47,10 @@ export function layoutEntries(context: RingContext, member: PlacedMember): Mark[
         text,
         state: isAway ? 'inactive' : isCommitted ? 'committed' : 'uncommitted',
         tone: isGone ? 'fail' : 'etcd',
-        // The panel's log table has the same entries as buttons.
-        ...(!show.has('details') && {
-          entity: cell ? `${member.id}/${cell.index}` : member.id,
-          label: cell
-            ? `${texts.entry(member.name, cell.index, cell.term, isCommitted)}, ${text}`
-            : `${member.name}, ${text}`,
-        }),
+        entity: cell ? `${member.id}/${cell.index}` : member.id,
+        label: cell
+          ? `${texts.entry(member.name, cell.index, cell.term, isCommitted)}, ${text}`
+          : `${member.name}, ${text}`,
       } as const;
       const mark = createLogEntryMark(
         item,
@@ -92,8 +84,6 @@ function listRows(context: RingContext, member: MemberView): Entry[][] {
     text,
     isCommitted: cell.index <= member.commit,
   });
-  if (show.has('details'))
-    return [member.log.slice(-3).map((cell) => toOwnEntry(cell, String(cell.term)))];
   if (show.has('leases')) {
     const [first] = Object.values(leases?.byMember ?? {}).flat();
     const keys = leases?.byMember[member.name]?.find(({ id }) => id === first?.id)?.keys ?? [];

@@ -7,6 +7,7 @@ import { createKitMark, type KitItem } from '../../../viz/kit/kitMark';
 import { createLinkMark } from '../../../viz/kit/link';
 import { buildArrowHead, buildCircle, buildPolyline } from '../../../viz/kit/paths';
 import type { Mark, MarkPart, Tone } from '../../../viz/marks';
+import { findPartitionSide } from '../raftWorld';
 import { type CutLine, findCrossing, findRingCutLine, getPolygonPath } from '../ringGeometry';
 import type { RingContext } from './ringContext';
 
@@ -22,7 +23,10 @@ export function findPartitionLine(
   return first && second && !third ? findRingCutLine(hosts, first.members) : null;
 }
 
-/** One link for each pair. The gaps of a partition line up. `getLabel` makes a link clickable. */
+/**
+ * One link for each pair. In a lesson the gaps of a partition line up. On the stage, which passes
+ * `getLabel`, links can be clicked, and those that cross a border are dotted.
+ */
 export function layoutLinks(
   hosts: readonly Host[],
   network: NetworkView | null,
@@ -38,13 +42,15 @@ export function layoutLinks(
         cuts.has(`${b.name}>${a.name}`),
       ];
       const state = isOutCut && isInCut ? 'cut' : isOutCut || isInCut ? 'oneWay' : 'open';
-      const isUsed = a.status !== 'stopped' && b.status !== 'stopped';
+      const isUsed = state !== 'cut' && a.status !== 'stopped' && b.status !== 'stopped';
+      const [sideA, sideB] = [a, b].map(({ name }) => findPartitionSide({ network }, name));
+      const hasGap = state === 'cut' && (!getLabel || sideA === sideB);
       const link = createLinkMark(
         {
           id: `link/${a.name}-${b.name}`,
           ...(getLabel && { label: getLabel(a.name, b.name, state) }),
           route: [a, b],
-          state: state === 'cut' ? 'cut' : isUsed ? 'healthy' : 'unused',
+          state: hasGap ? 'cut' : isUsed ? 'healthy' : 'unused',
           cutAt: findCrossing(a, b, line) ?? 0.5,
         },
         Math.min(0.7 * fontSize, 12),
@@ -56,7 +62,7 @@ export function layoutLinks(
       const bar = state === 'oneWay' ? [createOneWayBar(route, fontSize)] : [];
       // A cut link is faint, so that the sides of a partition stand out.
       const parts = (link.parts ?? []).map((part, n) =>
-        n === 0 && state === 'cut' ? { ...part, stroke: 'rule' as const } : part,
+        n === 0 && hasGap ? { ...part, stroke: 'rule' as const } : part,
       );
       return { ...link, parts: [...parts, ...bar], data: { state } };
     }),

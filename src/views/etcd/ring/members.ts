@@ -1,18 +1,13 @@
-/** A member of the ring: its cylinder, its timers and the tags that describe it. */
+/** A member of the ring: its cylinder and its timers. */
 
 import type { MemberAppearance, MemberView } from '../../../sim/etcd/viewTypes';
-import type { Area, Point } from '../../../viz/geometry';
-import { buildPolyline } from '../../../viz/kit/paths';
-import { createTagMark, measureTag, type TagItem } from '../../../viz/kit/tag';
 import { type Mark, type MarkPart, markText } from '../../../viz/marks';
-import { placeLabel, type Side } from '../../../viz/placeLabel';
 import { buildArcPath } from '../../../viz/svg';
 import { measureText } from '../../../viz/text';
 import { createCylinder } from '../cylinder';
 import { getAppearanceLabel, getMemberAppearance } from '../memberDescription';
 import type { RaftTexts } from '../raftTexts';
-import { formatWholeMillis } from '../raftWorld';
-import { centerArea, getRingPosition } from '../ringGeometry';
+import { centerArea } from '../ringGeometry';
 import type { PlacedMember, RingContext } from './ringContext';
 
 export function describeMember(member: MemberView, texts: RaftTexts, differs = false): string {
@@ -30,15 +25,17 @@ export function layoutMember(context: RingContext, member: PlacedMember): Mark {
     note: getNote(context, member),
     label: describeMember(member, texts, differs),
   };
+  const nameSize = show.has('details') ? Math.max(fontSize, 0.31 * size) : fontSize;
   const mark = createCylinder(
     item,
     getShownAppearance(member, show),
     centerArea(member, size),
-    fontSize,
+    nameSize,
   );
   const sign = differs ? [markText('≠', -0.3 * fontSize, 0, 1.2 * fontSize, 'strong middle')] : [];
   return {
     ...mark,
+    ...(show.has('details') && { className: `${mark.className} ringed` }),
     parts: [
       ...(show.has('timers') ? createTimerParts(context, member) : []),
       ...(mark.parts ?? []),
@@ -64,7 +61,6 @@ function getNote({ show, texts, size, fontSize }: RingContext, member: MemberVie
   const isLeader = getMemberAppearance(member) === 'leader';
   const isRunning = member.status === 'running';
   const showsTerm =
-    show.has('details') ||
     (show.has('ownTerms') && isRunning) ||
     (show.has('terms') && isRunning && member.lead !== null) ||
     // Entries are compared with the leader's term.
@@ -78,97 +74,38 @@ function getNote({ show, texts, size, fontSize }: RingContext, member: MemberVie
 }
 
 /**
- * A full circle is the maximum election timeout. The arc is the remaining time, and the tick marks
- * the randomized timeout. In the panel, a red arc counts down to a quorum check that would fail.
+ * The disc behind a cylinder. Its whole rim is the maximum election timeout, and the arc is the
+ * remaining time. On the stage, a red arc counts down to a quorum check that would fail.
  */
-function createTimerParts({ size, now, show }: RingContext, member: MemberView): MarkPart[] {
-  const center = { x: size / 2, y: size / 2 };
-  const [radius, strokeWidth] = [0.73 * size, size / 15];
-  const check = show.has('details') ? findFailingCheck(member, now) : null;
-  if (check !== null) {
-    const degrees = (360 * (check.dueAt - now)) / (check.dueAt - check.startedAt);
-    return [{ path: buildArcPath(center, radius, 0, degrees), stroke: 'fail', strokeWidth }];
-  }
+function createTimerParts(context: RingContext, member: MemberView): MarkPart[] {
+  const { size, reach, now, show, selection } = context;
+  const strokeWidth = reach / 11;
+  const buildArc = (share: number, radius = reach - strokeWidth) =>
+    buildArcPath({ x: size / 2, y: size / 2 }, radius, 0, 360 * Math.min(1, share));
   const { timer } = member;
-  if (timer === null) return [];
-  const toDegrees = (micros: number) =>
-    360 * Math.max(0, Math.min(1, micros / (timer.timeoutMax * 1.05)));
-  const end = toDegrees(timer.timeout);
-  const tick = [radius - strokeWidth, radius + strokeWidth].map((r) =>
-    getRingPosition(center, { x: r, y: r }, end, 360),
-  );
-  return [
-    { path: buildArcPath(center, radius), stroke: 'rule', strokeWidth: 1 },
-    {
-      path: buildArcPath(center, radius, toDegrees(now - timer.startedAt), end),
+  const parts: MarkPart[] = [
+    { path: buildArc(1), fill: 'card', stroke: 'rule', strokeWidth: timer ? strokeWidth : 1 },
+  ];
+  const check = show.has('details') ? findFailingCheck(member, now) : null;
+  if (check !== null)
+    parts.push({
+      path: buildArc((check.dueAt - now) / (check.dueAt - check.startedAt)),
+      stroke: 'fail',
+      strokeWidth,
+    });
+  if (timer !== null)
+    parts.push({
+      path: buildArc((timer.dueAt - now) / timer.timeoutMax),
       stroke: 'tone',
       strokeWidth,
-    },
-    { path: buildPolyline(tick), stroke: 'ink', strokeWidth: 2 },
-  ];
+    });
+  if (show.has('details') && selection === member.id)
+    parts.push({ path: buildArc(1, reach + strokeWidth), stroke: 'ink', strokeWidth: 2 });
+  return parts;
 }
 
 /** Every check starts out failing until the first responses arrive, so its start is ignored. */
-function findFailingCheck({ quorumCheck: check, status }: MemberView, now: number) {
+export function findFailingCheck({ quorumCheck: check, status }: MemberView, now: number) {
   if (check === null || check.passing || status !== 'running') return null;
   return check.dueAt - now < 0.95 * (check.dueAt - check.startedAt) ? check : null;
-}
-
-/** The panel's tags beside each member. A tag for which there is no space is left out. */
-export function layoutStatusTags(
-  context: RingContext,
-  members: readonly PlacedMember[],
-  obstacles: readonly Area[],
-): Mark[] {
-  const { show, fontSize, bounds, center, size } = context;
-  if (!show.has('details')) return [];
-  const tags: Mark[] = [];
-  for (const member of members) {
-    const sides: Side[] = member.x >= center.x - 1 ? ['right', 'left'] : ['left', 'right'];
-    const items = listStatusTags(context, member);
-    for (const [row, item] of items.entries()) {
-      const { width, height } = measureTag(item, fontSize);
-      const at: Point = {
-        x: member.x,
-        y: member.y + (row - (items.length - 1) / 2) * (height + 2),
-      };
-      // A leader's uptime is not worth covering the links inside the ring.
-      const allowed =
-        row === 0 || item.tone === 'fail' || member.role !== 'leader' ? sides : sides.slice(0, 1);
-      const request = {
-        anchor: centerArea(at, 1.55 * size, 0),
-        width,
-        height,
-        sides: allowed,
-        gap: 4,
-      };
-      const place = placeLabel(request, [...obstacles, ...tags], bounds);
-      if (place !== null) tags.push(createTagMark(item, place, fontSize));
-    }
-  }
-  return tags;
-}
-
-function listStatusTags({ texts, now }: RingContext, member: MemberView): TagItem[] {
-  const appearance = getMemberAppearance(member);
-  const tags: Omit<TagItem, 'id'>[] = [];
-  if (appearance === 'stopped' && (member.membership === 'none' || member.exit !== ''))
-    tags.push({ text: texts.status[member.membership === 'none' ? 'outside' : 'exited'] });
-  else if (appearance !== 'follower')
-    tags.push({
-      text: getAppearanceLabel(appearance, texts),
-      tone: member.status === 'running' ? 'etcd' : 'ink',
-    });
-  const check = findFailingCheck(member, now);
-  if (check !== null)
-    tags.push({ text: texts.quorumCheck(formatWholeMillis(check.dueAt - now)), tone: 'fail' });
-  else if (appearance === 'leader' && member.slowDisk === null)
-    tags.push({ text: texts.leadsFor(formatWholeMillis(now - (member.leaderSince ?? now))) });
-  if ((appearance === 'candidate' || appearance === 'precandidate') && member.ballots.length > 0)
-    tags.push({
-      text: member.ballots.map(({ from, granted }) => `${granted ? '✓' : '✕'}${from}`).join(' '),
-    });
-  if (member.slowDisk !== null)
-    tags.push({ text: texts.slowDisk(formatWholeMillis(member.slowDisk)), tone: 'fail' });
-  return tags.map((tag, i) => ({ ...tag, id: `${member.id} tag ${i}` }));
 }

@@ -16,13 +16,8 @@ import { createMessageMark, type MessageItem } from '../../../viz/kit/message';
 import { buildArrowHead } from '../../../viz/kit/paths';
 import { createTagMark } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
-import {
-  type CutLine,
-  centerArea,
-  findCrossing,
-  getDistance,
-  getPointBetween,
-} from '../ringGeometry';
+import { findPartitionSide } from '../raftWorld';
+import { centerArea, getDistance, getPointBetween } from '../ringGeometry';
 import { shortenKey } from './entries';
 import type { RingContext } from './ringContext';
 
@@ -37,16 +32,18 @@ const MAX_PANEL_LABELS = 6;
 export function layoutMessages(
   context: RingContext,
   ends: ReadonlyMap<string, Area>,
-  line: CutLine | null,
-  obstacles: readonly Area[],
+  findCut: (from: Point, to: Point) => number | null,
+  obstacles: readonly Area[] = [],
 ): { trails: Mark[]; tags: Mark[] } {
   const { world, fontSize, show, arrivedMessages = [] } = context;
   const withRoute = (flight: FlightView) => {
     const [from, to] = [ends.get(flight.from), ends.get(flight.to)];
     if (from === undefined || to === undefined || from === to) return [];
-    const route = getRoute(from, to, fontSize);
-    const isBetweenMembers = flight.from.startsWith('etcd/') && flight.to.startsWith('etcd/');
-    return [{ flight, route, cutAt: isBetweenMembers ? findCrossing(...route, line) : null }];
+    const route = getRoute(from, to, show.has('details') ? 0 : fontSize);
+    const [a, b] = [flight.from, flight.to].map((id) =>
+      findPartitionSide(world, id.replace('etcd/', '')),
+    );
+    return [{ flight, route, cutAt: a && b && a !== b ? findCut(...route) : null }];
   };
   const moving = world.inFlightMessages
     .filter(({ type }) => !context.collapsesHeartbeats || !type.startsWith('Heartbeat'))
@@ -65,7 +62,7 @@ export function layoutMessages(
     };
     return createArrowMark({ ...item, route: [start, to] }, fontSize);
   });
-  const labeled = show.has('details') ? [...obstacles] : [];
+  const labeled = [...obstacles];
   const maxLabels = show.has('details')
     ? labeled.length + MAX_PANEL_LABELS
     : Number.POSITIVE_INFINITY;
@@ -73,11 +70,13 @@ export function layoutMessages(
   const inOrder = moving.toSorted((a, b) => a.flight.sentAt - b.flight.sentAt);
   for (const [i, placed] of inOrder.entries()) {
     const label = show.has('details')
-      ? getExactLabel(placed.flight)
+      ? getStageLabel(context, placed.flight)
       : getLessonLabel(context, placed.flight);
     // Without motion, the panel numbers the messages in the order in which they were sent.
     const text = show.has('details') && context.reducedMotion ? `${i + 1} ${label}`.trim() : label;
-    let marks = layoutFlight(context, placed, shortenKey(text, fontSize, 11 * fontSize));
+    const short = show.has('details') ? text : shortenKey(text, fontSize, 11 * fontSize);
+    const hasTrail = context.reducedMotion || (show.has('details') && text !== '');
+    let marks = layoutFlight(context, placed, short, hasTrail);
     const [tag] = marks.slice(-1);
     if (tag && text !== '' && placed.flight.dropped === null) {
       // Between ends that nearly touch, the text would cover a name.
@@ -86,7 +85,7 @@ export function layoutMessages(
         labeled.length < maxLabels &&
         !labeled.some((other) => areasOverlap(other, tag));
       if (isFree) labeled.push(tag);
-      else marks = layoutFlight(context, placed, '');
+      else marks = layoutFlight(context, placed, '', hasTrail);
     }
     trails.push(...marks.slice(0, -1));
     tags.push(...marks.slice(-1));
@@ -143,9 +142,14 @@ function getProgress(
   return cutAt === null ? elapsed : Math.min(1, 2 * elapsed) * cutAt;
 }
 
-/** The message's tag or cross comes last. Without motion, an arrow shows its whole route. */
-export function layoutFlight(context: FlightContext, placed: PlacedFlight, text: string): Mark[] {
-  const { fontSize, reducedMotion } = context;
+/** The message's tag or cross comes last. The trail is an arrow along its whole route. */
+export function layoutFlight(
+  context: FlightContext,
+  placed: PlacedFlight,
+  text: string,
+  hasTrail = context.reducedMotion,
+): Mark[] {
+  const { fontSize } = context;
   const { flight, route, cutAt } = placed;
   const progress = getProgress(context, placed);
   const item = describeFlight(flight, flight.dropped !== null);
@@ -180,7 +184,7 @@ export function layoutFlight(context: FlightContext, placed: PlacedFlight, text:
     text === '' ? 1.2 * fontSize : fontSize,
   );
   return [
-    ...(reducedMotion ? [createTrail(cutAt ?? 1, getTone(flight))] : []),
+    ...(hasTrail ? [createTrail(cutAt ?? 1, getTone(flight))] : []),
     flight.type.startsWith('Heartbeat') ? { ...tag, className: `${tag.className} heartbeat` } : tag,
   ];
 }
@@ -232,9 +236,25 @@ function layoutCrowd(context: RingContext, flights: readonly PlacedFlight[]): Ma
   ];
 }
 
-/** Responses and heartbeats are routine, and a client's terminal already shows its request. */
-function getExactLabel({ type, label }: FlightView): string {
-  return /Resp|Request|Heartbeat/.test(type) ? '' : label;
+/** The Raft paper's names. Heartbeats are routine, and a client's terminal shows its request. */
+function getStageLabel({ texts, fontSize, bounds }: RingContext, flight: FlightView): string {
+  const { type, label, term, reject } = flight;
+  const withDetail = (name: string, detail: string) =>
+    detail === '' || bounds.width < 50 * fontSize
+      ? name
+      : `${name}, ${shortenKey(detail, fontSize, 7 * fontSize)}`;
+  switch (type) {
+    case 'Vote':
+    case 'PreVote':
+      return withDetail(type === 'Vote' ? 'RequestVote' : type, texts.figure.term(term));
+    case 'VoteResp':
+    case 'PreVoteResp':
+      return texts.ballot(type === 'PreVoteResp', !reject);
+    case 'App':
+      return label.startsWith('commit=') ? label : withDetail('AppendEntries', label);
+    default:
+      return /Resp|Request|Heartbeat/.test(type) ? '' : shortenKey(label, fontSize, 11 * fontSize);
+  }
 }
 
 /** What a lesson's layers say about a message; '' for a routine one. */

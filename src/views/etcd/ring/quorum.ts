@@ -25,11 +25,10 @@ export function layoutMajority(
   reserved: readonly Area[],
   terminals: readonly Area[],
 ): Mark[] {
-  const { world, members, center, texts, fontSize, show, bounds } = context;
+  const { world, members, center, texts, fontSize, bounds } = context;
   const total = members.filter(({ membership }) => membership === 'voter').length;
   const sides = world.network?.sides ?? [];
   if (sides.length < 2) {
-    if (show.has('details')) return [];
     return [texts.figure.quorum, texts.countOfTotal(getQuorumSize(total), total)].map((text, i) =>
       createCenteredTag(
         { id: `quorum ${i}`, text, tone: 'etcd' },
@@ -40,17 +39,8 @@ export function layoutMajority(
   }
   return sides.flatMap(({ letter, members: names }) => {
     const count = countActiveVoters(members, names);
-    const hasQuorum = 2 * count > total;
     const text = texts.countOfTotal(count, total);
-    const tag: TagItem = show.has('details')
-      ? {
-          id: `count ${letter}`,
-          text: `${letter}: ${text}`,
-          icon: hasQuorum ? 'check' : 'cross',
-          tone: hasQuorum ? 'etcd' : 'fail',
-          isSolid: true,
-        }
-      : { id: `count ${letter}`, text, tone: 'muted', isSolid: true };
+    const tag: TagItem = { id: `count ${letter}`, text, tone: 'muted', isSolid: true };
     const [first, second] = members.filter(({ name }) => names.includes(name));
     if (first === undefined) return [];
     const tagSize = measureTag(tag, fontSize);

@@ -11,7 +11,7 @@ import { centerArea, getPointBetween, getRingPosition } from '../ringGeometry';
 
 export interface RingInput
   extends Pick<FigureProps, 'bounds' | 'show' | 'allLayers' | 'reducedMotion'>,
-    Partial<Pick<FigureProps, 'arrivedMessages' | 'titles'>> {
+    Partial<Pick<FigureProps, 'arrivedMessages' | 'titles' | 'selection'>> {
   readonly world: RaftWorld;
   readonly now: number;
   readonly texts: RaftTexts;
@@ -52,15 +52,12 @@ export function createRingContext(input: RingInput): RingContext {
   const { world, bounds, show, allLayers } = input;
   const everShows = (layer: string) => show.has(layer) || allLayers?.has(layer) === true;
   const count = Math.max(world.members.length, everShows('voters') ? MEMBERSHIP_SLOTS : 1);
-  const isPanel = show.has('details');
   const shortSide =
-    Math.min(bounds.width, bounds.height) / getFontsPerSide(count, isPanel, everShows('empty'));
-  const fontSize = Math.round(
-    Math.max(input.isProjector ? 18 : 12, Math.min(isPanel ? 16 : 20, shortSide)),
-  );
+    Math.min(bounds.width, bounds.height) / getFontsPerSide(count, everShows('empty'));
+  const fontSize = Math.round(Math.max(input.isProjector ? 18 : 12, Math.min(20, shortSide)));
   const size = Math.min(4.6 * fontSize, Math.max(3.8 * fontSize, 4.2 * shortSide));
   const reach = (everShows('timers') ? 0.8 : 0.56) * size;
-  const hasEntries = ['values', 'logs', 'entries', 'leases', 'details'].some(everShows);
+  const hasEntries = ['values', 'logs', 'entries', 'leases'].some(everShows);
   const extraRows = [
     everShows('copies') && everShows('values'),
     everShows('empty'),
@@ -98,9 +95,9 @@ export function createRingContext(input: RingInput): RingContext {
 }
 
 /** The more a ring holds, the smaller its text is relative to its shorter side. */
-function getFontsPerSide(count: number, isPanel: boolean, hasTwoEntries: boolean): number {
+function getFontsPerSide(count: number, hasTwoEntries: boolean): number {
   if (hasTwoEntries && count > 3) return 30;
-  return isPanel || count > 5 ? 28 : 26;
+  return count > 5 ? 28 : 26;
 }
 
 /** Messages need some distance to travel, however fast the link is. */

@@ -1,9 +1,7 @@
-/** The network panel's link views: the selected link, the summary table and the link editor. */
-
 import './network.css';
 import { type FormEvent, useEffect, useRef, useState } from 'react';
 import type { Action } from '../../actions/registry';
-import type { LinkView, NetworkView } from '../../sim/network/types';
+import type { LinkView } from '../../sim/network/types';
 import {
   ALL_LINKS_ROW,
   type FieldError,
@@ -15,141 +13,8 @@ import {
   parseEdits,
   toLinkFields,
 } from './linkEdits';
-import {
-  formatLatency,
-  formatLinkDelay,
-  formatProbability,
-  getLinkDirections,
-  getLinkEnds,
-  type LinkRow,
-} from './linkFormat';
+import { formatLatency } from './linkFormat';
 import type { EditorColumn, NetworkTexts } from './texts';
-
-/** Shows both directions of the selected link, with buttons to cut and reconnect each. */
-export function LinkDetail({
-  network,
-  link,
-  texts,
-  onAct,
-  onBack,
-}: {
-  network: NetworkView;
-  /** A link id such as `e1-e2`. */
-  link: string;
-  texts: NetworkTexts;
-  onAct: (actions: readonly Action[]) => void;
-  onBack: () => void;
-}) {
-  const directions = getLinkDirections(network, link, texts);
-  const [a, b] = getLinkEnds(network, link);
-  const { detail } = texts;
-  const isOpen = directions.every(({ link: { cut } }) => !cut);
-  const toggle = ({ from, to, cut }: LinkView) =>
-    onAct([{ do: cut ? 'reconnect' : 'cut', from, to, oneWay: true }]);
-  return (
-    <section className="net-detail" aria-label={detail.title(a, b)}>
-      <SummaryTable
-        rows={directions.map(({ row }) => row)}
-        texts={texts}
-        action={({ id }) => {
-          const direction = directions.find(({ row }) => row.id === id)?.link;
-          if (direction === undefined) return null;
-          const { from, to, cut } = direction;
-          return (
-            <button
-              type="button"
-              className="net-link-button"
-              aria-label={cut ? detail.reconnectWay(from, to) : detail.cutWay(from, to)}
-              onClick={() => toggle(direction)}
-            >
-              {cut ? detail.reconnect : detail.cut}
-            </button>
-          );
-        }}
-      />
-      <p className="hint-text">
-        {formatLinkQuality(
-          directions.map(({ link: direction }) => direction),
-          texts,
-          network.isRaw,
-        )}
-      </p>
-      <div className="net-buttons">
-        <button
-          type="button"
-          className="btn primary"
-          onClick={() =>
-            onAct([{ do: isOpen ? 'cut' : 'reconnect', from: a, to: b, oneWay: false }])
-          }
-        >
-          {isOpen ? detail.cutBoth : detail.reconnectBoth}
-        </button>
-        <button type="button" className="btn" onClick={onBack}>
-          {detail.back}
-        </button>
-      </div>
-    </section>
-  );
-}
-
-/**
- * Formats the settings that the table has no column for, with both values if the directions differ.
- */
-function formatLinkQuality(
-  links: readonly LinkView[],
-  texts: NetworkTexts,
-  isRaw: boolean,
-): string {
-  const formatBoth = (format: (link: LinkView) => string) =>
-    [...new Set(links.map(format))].join(' / ');
-  const { jitter, loss, duplicate } = texts.quality;
-  return [
-    `${jitter} ${formatBoth((link) => formatLinkDelay(link.jitter))}`,
-    `${loss} ${formatBoth((link) => formatProbability(link.loss))}`,
-    ...(isRaw ? [`${duplicate} ${formatBoth((link) => formatProbability(link.duplicate))}`] : []),
-  ].join(', ');
-}
-
-/** A summary of the links, with sent and dropped message counts. */
-export function SummaryTable({
-  rows,
-  texts,
-  action,
-}: {
-  rows: readonly LinkRow[];
-  texts: NetworkTexts;
-  /** Renders an extra cell at the end of each row. */
-  action?: (row: LinkRow) => React.ReactNode;
-}) {
-  return (
-    <table className="net-table">
-      <thead>
-        <tr>
-          {texts.columns.map((column) => (
-            <th key={column} scope="col">
-              {column}
-            </th>
-          ))}
-          {action !== undefined && <td />}
-        </tr>
-      </thead>
-      <tbody>
-        {rows.map((row) => (
-          <tr key={row.id} data-links={row.id}>
-            <th scope="row">{row.name}</th>
-            <td>{row.delay}</td>
-            <td>{row.sent}</td>
-            <td className={row.dropped > 0 ? 'dropped' : undefined}>
-              {row.dropped}
-              {row.dropped > 0 && ' ✕'}
-            </td>
-            {action !== undefined && <td className="act">{action(row)}</td>}
-          </tr>
-        ))}
-      </tbody>
-    </table>
-  );
-}
 
 const COLUMNS: readonly EditorColumn[] = [
   'link',

@@ -1,0 +1,159 @@
+/** A picture of hosts that fills the stage: it shows the steps of a command, and can be cut. */
+
+import './hostPicture.css';
+import { type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react';
+import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { usePanelSelection } from '../../hooks/usePanelSelection';
+import type { BranchSide } from '../../hooks/viewProps';
+import type { Size } from '../../scenario/panel';
+import { openStep } from '../../store/openStep';
+import { findNetwork } from '../../store/selectors';
+import { changeView } from '../../store/store';
+import type { PartitionDraft } from '../../store/view';
+import { Drawing } from '../../viz/Drawing';
+import { drawMarks } from '../../viz/drawMarks';
+import { highlightMarks } from '../../viz/marks';
+import {
+  createCutActions,
+  getSeparatedHosts,
+  type HostLayout,
+  layoutDraft,
+  splitIntoGroups,
+} from './cutGeometry';
+import { layoutStepDiscs } from './stepDiscs';
+import { texts as networkTexts } from './texts';
+import { useStroke } from './useStroke';
+
+interface HostPictureProps {
+  readonly className: string;
+  readonly caption: string;
+  readonly layout: HostLayout;
+  readonly size: Size;
+  readonly side: BranchSide;
+  readonly children?: ReactNode;
+}
+
+export function HostPicture({
+  className,
+  caption,
+  layout,
+  size,
+  side,
+  children,
+}: HostPictureProps) {
+  const orrery = useOrrery();
+  const texts = networkTexts[useOrreryState(({ view }) => view.lang)];
+  const steps = useOrreryState((state) => (side === 'own' ? state.steps : null));
+  const canCut = useCanCut(side);
+  const draft = useOrreryState(({ view }) => (canCut ? view.cutting : null));
+  const { selection, onSelect } = usePanelSelection(side);
+  const hosts = layout.rows.flat();
+  const names = [...new Set(hosts.map(({ name }) => name))];
+  const setDraft = (cutting: PartitionDraft | null) => changeView(orrery.store, { cutting });
+
+  function cut(group: readonly string[], isOneWay = false): void {
+    // Hosts that are not drawn stay with the larger side.
+    const links = findNetwork(orrery.store.getState().instant.objects)?.links ?? [];
+    const all = [...new Set([...names, ...links.map(({ from }) => from)])];
+    const hidden = 2 * group.length > names.length ? all.slice(names.length) : [];
+    const actions = createCutActions(
+      all,
+      [...group, ...hidden],
+      isOneWay || draft?.oneWay === true,
+    );
+    setDraft(actions === null && draft ? { ...draft, group: [], missed: true } : null);
+    if (actions !== null) void orrery.session.act(actions);
+  }
+
+  const { stroke, handlers } = useStroke(
+    // A finger scrolls the page, unless the tool is open.
+    ({ pointerType }) => canCut && (draft !== null || pointerType !== 'touch'),
+    (points, { altKey }) => cut(getSeparatedHosts(points, layout.rows), altKey),
+  );
+  const group = stroke.length > 0 ? getSeparatedHosts(stroke, layout.rows) : (draft?.group ?? []);
+  const groups = splitIntoGroups(names, group);
+
+  const root = useRef<HTMLDivElement>(null);
+  const isCutting = draft !== null;
+  useEffect(() => {
+    if (!isCutting) return;
+    const focusHost = () =>
+      root.current?.querySelector<SVGGElement>('g[role="button"]:not(.kit-link)')?.focus();
+    focusHost();
+    return () => {
+      if (document.activeElement === document.body) focusHost();
+    };
+  }, [isCutting]);
+
+  function onPick(id: string | null): void {
+    const picked = hosts.find((host) => host.id === id)?.name;
+    if (draft !== null) {
+      const toggled = names.filter((name) => group.includes(name) !== (name === picked));
+      setDraft({ ...draft, group: toggled, missed: false });
+    } else if (id?.startsWith('step/')) openStep(orrery, Number(id.slice('step/'.length)));
+    else onSelect(id);
+  }
+
+  function cutOnEnter(event: KeyboardEvent): void {
+    if (!isCutting || event.key !== 'Enter') return;
+    event.stopPropagation();
+    cut(group);
+  }
+
+  const marks = isCutting
+    ? layout.marks.map(({ target, ...mark }) =>
+        target && hosts.some(({ id }) => id === mark.key) ? { ...mark, target } : mark,
+      )
+    : [
+        ...highlightMarks(layout.marks, selection),
+        ...(steps ? layoutStepDiscs(layout, size, steps, texts) : []),
+      ];
+  const hint = draft?.missed ? texts.noSplit : texts.cutHint;
+  return (
+    <div ref={root} className="host-picture" data-cutting={isCutting}>
+      <div {...handlers} onKeyDownCapture={cutOnEnter}>
+        <Drawing
+          className={className}
+          caption={caption}
+          marks={{ ...size, marks: [...marks, ...layoutDraft(layout, groups, stroke)] }}
+          draw={drawMarks}
+          scale={1}
+          onSelect={onPick}
+        />
+      </div>
+      {children}
+      {draft !== null && (
+        <div className="net-tools">
+          <p className="net-hint" role="status">
+            {groups === null ? hint : draft.oneWay ? texts.oneWayHint(group) : texts.sides(groups)}
+            <span className="sr-only"> {groups === null && texts.canvasKeys}</span>
+          </p>
+          <button
+            type="button"
+            className="btn"
+            aria-pressed={draft.oneWay === true}
+            title={texts.oneWayTitle}
+            onClick={() => setDraft({ ...draft, oneWay: !draft.oneWay })}
+          >
+            {texts.oneWay}
+          </button>
+          <button
+            type="button"
+            className="btn primary"
+            disabled={groups === null}
+            onClick={() => cut(group)}
+          >
+            {texts.cutGroup(group)}
+          </button>
+          <button type="button" className="btn" onClick={() => setDraft(null)}>
+            {texts.cancelCut}
+          </button>
+        </div>
+      )}
+    </div>
+  );
+}
+
+export function useCanCut(side: BranchSide): boolean {
+  return useAllowsAction()('partition') && side === 'own';
+}

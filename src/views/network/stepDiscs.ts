@@ -1,0 +1,47 @@
+/** The numbered discs of a command's steps, each beside the hosts and clients that did the work. */
+
+import { least, range } from 'd3-array';
+import type { Size } from '../../scenario/panel';
+import { getStepState, type Steps } from '../../store/steps';
+import { areasOverlap, containsArea } from '../../viz/geometry';
+import { createStepMark, STEP_RING_RADIUS } from '../../viz/kit/step';
+import type { Mark } from '../../viz/marks';
+import { centerArea, getRingPosition } from '../etcd/ringGeometry';
+import type { HostLayout } from './cutGeometry';
+import type { NetworkTexts } from './texts';
+
+export function layoutStepDiscs(
+  { marks, rows, r }: HostLayout,
+  size: Size,
+  { command, index }: Pick<Steps, 'command' | 'index'>,
+  texts: NetworkTexts,
+): Mark[] {
+  const discs: Mark[] = [];
+  const captions = marks.filter(({ className }) => /kit-(label|entry|tag) /.test(className));
+  const pitch = 2 * STEP_RING_RADIUS - 3;
+  for (const [i, step] of (command?.steps ?? []).entries())
+    for (const anchor of marks.filter(({ key }) => step.entities.includes(key))) {
+      const host = rows.flat().find(({ id }) => id === anchor.key);
+      // Clockwise around a host from its upper left, or along the top of anything else.
+      const places = host
+        ? range(-3, 21).map((n) => getRingPosition(host, { x: r + 8, y: r + 8 }, n, 24))
+        : range(8).map((n) => ({ x: anchor.x + n * pitch, y: anchor.y - 5 }));
+      const place = least(places, (at) => {
+        const box = centerArea(at, pitch);
+        const covers = (others: readonly Mark[]) =>
+          others.some((other) => areasOverlap(other, box));
+        const isOutside = !containsArea({ ...size, x: 0, y: 0 }, box);
+        return covers(discs) || isOutside ? 2 : Number(covers(captions));
+      });
+      const disc = {
+        id: `step ${i} ${anchor.key}`,
+        entity: `step/${i}`,
+        label: texts.step(i + 1, anchor.key),
+        number: i + 1,
+        tone: step.component === 'client' ? 'ink' : 'etcd',
+        state: getStepState(i, index),
+      } as const;
+      discs.push(createStepMark(disc, place ?? anchor));
+    }
+  return discs;
+}
