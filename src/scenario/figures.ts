@@ -71,6 +71,7 @@ export const FIGURES = [
     ],
     defaultLayers: ['members', 'leader', 'clients', 'values'],
     choicesPlacement: 'beside',
+    fillsStage: true,
   }),
   /** The store's revision axis as a lesson figure, with the members and the watching clients. */
   defineFigure({
@@ -372,6 +373,7 @@ export const FIGURES = [
     ],
     defaultLayers: ['parts', 'pods'],
     choicesPlacement: 'below',
+    fillsStage: true,
     isAnimated: true,
   }),
   /** A controller's statechart with the path of its latest reconcile. */

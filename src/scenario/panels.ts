@@ -157,7 +157,7 @@ const raftPanel = definePanel({
   name: 'raft',
   inside: 'etcd',
   title: { en: 'Raft', ko: 'Raft' },
-  minSize: { width: 404, height: 240 },
+  minSize: { width: 404, height: 150 },
   isAvailable: ({ lab }) => lab === null,
 });
 
@@ -210,7 +210,7 @@ const heartbeatsPanel = definePanel({
 const labPanel = definePanel({
   name: 'cap',
   title: { en: 'Consistency lab', ko: '일관성 실험실' },
-  minSize: { width: 404, height: 480 },
+  minSize: { width: 404, height: 150 },
   isScrollable: true,
   isAvailable: ({ lab }) => lab !== null,
 });
@@ -220,7 +220,7 @@ const networkPanel = definePanel({
   name: 'network',
   linkName: 'net',
   title: { en: 'Network', ko: '네트워크' },
-  minSize: { width: 280, height: 368 },
+  minSize: { width: 280, height: 150 },
   isAvailable: () => true,
 });
 

@@ -18,7 +18,7 @@ export default function AxisTable({ view, onRevision, onSelect, texts }: AxisTab
   return (
     <>
       {watches.length > 0 && (
-        <table className="etcd-table" data-twin="watches">
+        <table className="data-table etcd-table" data-twin="watches">
           <TableHead columns={watchColumns} />
           <tbody>
             {watches.map((watch) => (
@@ -43,7 +43,7 @@ export default function AxisTable({ view, onRevision, onSelect, texts }: AxisTab
         </table>
       )}
       <div className="etcd-scroll">
-        <table className="etcd-table" data-twin="revisions">
+        <table className="data-table etcd-table" data-twin="revisions">
           <TableHead columns={writeColumns} />
           <tbody>
             {writes

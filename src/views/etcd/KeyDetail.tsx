@@ -223,7 +223,7 @@ interface VersionTableProps {
 function VersionTable({ versions, shownRevision, onRevision, texts }: VersionTableProps) {
   return (
     <div className="etcd-scroll">
-      <table className="etcd-table etcd-versions">
+      <table className="data-table etcd-table etcd-versions">
         <caption>{texts.versions}</caption>
         <TableHead columns={texts.columns.version} />
         <tbody>

@@ -52,7 +52,6 @@ function ConnectedStorePanel({ instant, size, variant, side }: PanelProps) {
   useSelectedMember(selection, setPosition);
   const { lang, tableView } = useOrreryState((state) => state.view);
   const onWrite = useCallback(() => changeView(store, { proposing: true }), [store]);
-  const onTableView = useCallback((on: boolean) => changeView(store, { tableView: on }), [store]);
   const besideRef = useRef(beside);
   besideRef.current = beside;
   const queryKey = useCallback(
@@ -94,7 +93,6 @@ function ConnectedStorePanel({ instant, size, variant, side }: PanelProps) {
         lang={lang}
         variant={variant}
         tableView={tableView}
-        onTableView={onTableView}
         width={size.width}
       />
     </div>

@@ -1,5 +1,6 @@
 /** The etcd browser: one member's keys, watches, transactions, leases and quota at a revision. */
 
+import '../cards/dataTable.css';
 import './store.css';
 import { type CSSProperties, memo, useCallback, useRef, useState } from 'react';
 import { TableHead } from '../../components/TableHead';
@@ -54,7 +55,7 @@ function LeaseTable({ leases, now, onKey, onSelect, texts }: LeaseTableProps) {
         <span className="label">{texts.leases}</span>
         <span className="hint-text">{hasExpiry ? texts.leaderTracksTtl : texts.noLeader}</span>
       </h3>
-      <table className="etcd-table">
+      <table className="data-table etcd-table">
         <TableHead columns={texts.columns.lease} />
         <tbody>
           {leases.map(({ id, ttl, keys, expiries }) => (
@@ -230,7 +231,6 @@ export interface StorePanelProps {
   readonly lang: Lang;
   readonly variant: 'study' | 'projector' | 'article';
   readonly tableView: boolean;
-  readonly onTableView: (on: boolean) => void;
   /** Available width in CSS pixels. The panel chooses its own height. */
   readonly width: number;
 }
@@ -247,7 +247,7 @@ const STACKED_LAYOUT_MAX_WIDTH = 520;
 export const StorePanel = memo(function StorePanel(props: StorePanelProps) {
   const { view, lang, variant, width } = props;
   const texts = storeTexts[lang];
-  const scale = variant === 'projector' ? PROJECTOR_SCALE : 1;
+  const scale = variant === 'projector' ? PROJECTOR_SCALE : width > 800 ? 7 / 6 : 1;
   const store = view == null ? null : findShownStore(view);
   return (
     <div
@@ -295,24 +295,12 @@ function StoreContents(props: StoreContentsProps) {
   const axis = { view, store, texts, onRevision };
   return (
     <>
-      <header className="etcd-head">
-        <span className="label">{texts.title}</span>
-        <MemberTabs
-          stores={view.stores}
-          member={member}
-          onMember={(to) => onPositionChange({ ...props.position, member: to })}
-          texts={texts}
-        />
-        <button
-          type="button"
-          className="etcd-tool"
-          data-turns-table
-          aria-pressed={tableView}
-          onClick={() => props.onTableView(!tableView)}
-        >
-          {tableView ? texts.drawing : texts.table}
-        </button>
-      </header>
+      <MemberTabs
+        stores={view.stores}
+        member={member}
+        onMember={(to) => onPositionChange({ ...props.position, member: to })}
+        texts={texts}
+      />
       {isStoreUnused(view) ? (
         <EmptyStore texts={texts} onWrite={props.onWrite} />
       ) : (

@@ -1,6 +1,6 @@
 /**
  * Layout of the revision axis as a lesson figure. Values sit at their revision numbers, members are
- * attached to the store, and each client's received values are aligned below the written ones, so
+ * inside the store, and each client's received values are aligned below the written ones, so
  * that a gap is visible.
  */
 
@@ -36,20 +36,24 @@ const MIN_REVISION_SLOTS = 7;
 /** Adds the positions. Without watches, the store is in the middle. */
 function createContext(input: RevisionInput) {
   const { bounds, view, world, show } = input;
-  const fontSize = Math.round(Math.max(13, Math.min(20, bounds.width / 36, bounds.height / 22)));
+  const fontSize = Math.round(Math.max(13, Math.min(22, bounds.width / 36, bounds.height / 23)));
   // In a narrow figure each client's name is above its row instead of beside it.
   const isNarrow = bounds.width < 640;
   const left = bounds.x + (isNarrow ? 0 : 9.5 * fontSize);
   const slotWidth = (bounds.x + bounds.width - left) / Math.max(MIN_REVISION_SLOTS, view.newest);
   const x = scaleLinear([0.5, 1.5], [left, left + slotWidth]);
-  const height = 8.8 * fontSize;
+  const height = (show.has('members') ? 11 : 7.6) * fontSize;
   const top = show.has('watches') ? 0.04 * bounds.height : (bounds.height - height) / 2;
   const store = area(bounds.x, bounds.y + top, bounds.width, height);
   const bottom = store.y + store.height;
   const getLaneY = (row: number) =>
-    bottom + (bounds.y + bounds.height - bottom) * (0.42 + 0.33 * row);
+    bottom + (bounds.y + bounds.height - bottom) * (0.34 + 0.37 * row);
   // Members sit between two revisions, so that their routes down to a client are clear.
-  const members = world.members.map((member, i) => ({ ...member, x: x(2 * i + 2.5), y: bottom }));
+  const members = world.members.map((member, i) => ({
+    ...member,
+    x: x(2 * i + 2.5),
+    y: bottom - 2.2 * fontSize,
+  }));
   const rows = show.has('watches') ? buildClientRows(view, world.clients) : [];
   const valuesY = store.y + 3.9 * fontSize;
   return { ...input, fontSize, isNarrow, slotWidth, x, store, valuesY, getLaneY, members, rows };

@@ -1,8 +1,6 @@
 /** English texts of the etcd browser. etcd's own output is never translated. */
 const en = {
   title: 'etcd',
-  table: 'table view',
-  drawing: 'drawing',
   loading: 'Reading the store…',
   noEtcd: 'This run has no etcd.',
   position: (member: string, revision: string) => `${member} at revision ${revision}`,
@@ -107,8 +105,6 @@ export type StoreTexts = typeof en;
 /** Korean texts of the etcd browser. */
 const ko: StoreTexts = {
   title: 'etcd',
-  table: '표로 보기',
-  drawing: '그림으로 보기',
   loading: '저장소를 읽고 있어요…',
   noEtcd: '이 실행에는 etcd가 없어요.',
   position: (member, revision) => `${member}, 리비전 ${revision}`,

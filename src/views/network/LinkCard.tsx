@@ -33,7 +33,7 @@ export default function LinkCard({ id }: { id: string }) {
     { name: columns.dropped, value: String(dropped) },
   ];
   const toggle = ({ from, to, cut }: LinkView) =>
-    void session.act([{ do: cut ? 'mend' : 'cut', from, to, oneWay: true }]);
+    void session.act([{ do: cut ? 'reconnect' : 'cut', from, to, oneWay: true }]);
   return (
     <article data-entity={id}>
       <CardHead glyph={null} name={`${a} ↔ ${b}`} sentence={texts[lang].linkSummary(a, b)} />
