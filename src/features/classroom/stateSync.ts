@@ -30,6 +30,7 @@ export const SYNCED_VIEW_KEYS = [
   'dock',
   'whyOpen',
   'compress',
+  'lanesOpen',
   'pace',
 ] as const;
 

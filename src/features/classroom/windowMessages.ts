@@ -9,6 +9,7 @@ import type { FollowState, Tally } from '../../protocols/classroom/classProtocol
 import { nonNegativeNumber, presenterStateSchema } from '../../protocols/classroom/presenterState';
 import type { Theme } from '../../protocols/theme';
 import { parseGuesses } from '../../store/guesses';
+import { DOCK_TABS } from '../../store/view';
 import { type SharedWindowState, SYNCED_VIEW_KEYS } from './stateSync';
 import { accessTabStorage } from './tabStorage';
 
@@ -66,7 +67,11 @@ const messageSchema = v.variant('type', [
     shown: v.object({
       ...presenterStateSchema.entries,
       guesses: v.pipe(v.unknown(), v.transform(parseGuesses)),
-      view: v.record(v.picklist(SYNCED_VIEW_KEYS), v.nullable(v.boolean())),
+      view: v.object({
+        ...v.entriesFromList(SYNCED_VIEW_KEYS, v.exactOptional(v.boolean())),
+        dock: v.exactOptional(v.nullable(v.picklist(DOCK_TABS))),
+        pace: v.exactOptional(v.picklist(['steps', 'real'])),
+      }),
     }),
   }),
 ]);

@@ -92,11 +92,10 @@ function RunningLab({ run, ...props }: LabWorkspaceProps & { readonly run: LabRu
   const [isRevealed, setRevealed] = useState(false);
   const manifests = useOrreryState(({ view }) => view.manifests);
   // An open component explains its decisions, which would solve the lab.
-  const isBare = !isRevealed && replayed === null;
-  const isCluster = useOrreryState(hasMap);
+  const isBare = useOrreryState(hasMap) && !isRevealed && replayed === null;
   useEffect(() => {
-    if (isCluster && isBare) showMainPanel(store, 'cluster');
-  }, [store, isCluster, isBare]);
+    if (isBare) showMainPanel(store, 'cluster');
+  }, [store, isBare]);
   const isBusy = useOrreryState(
     ({ playback }) => playback.state === 'loading' || playback.state === 'seeking',
   );
