@@ -109,7 +109,30 @@ const quorums = defineAction('quorums', {
   },
 });
 
-export const labActions = [clients, reads, quorums] as const;
+const follow = defineAction('follow', {
+  requires: 'lab',
+  description:
+    'Shows the steps of the next `write` or `read` in each store of the consistency lab, at any node or at `node`. It changes nothing.',
+  example: { op: 'write' },
+  fields: { op: v.picklist(['write', 'read'], 'use write or read'), node: v.optional(name) },
+  validate: ({ node }, lab) =>
+    node === undefined || lab === null || lab.nodes.includes(node)
+      ? null
+      : {
+          field: 'node',
+          message: `there is no node ${node}`,
+          remedy: `write one of ${lab.nodes.join(', ')}`,
+        },
+  dispatch: () => [],
+  label: ({ op }) => `follow a ${op}`,
+  phrases: {
+    en: ({ op, node }) => `follow the next ${op}${node ? ` at ${node}` : ''}`,
+    ko: ({ op, node }) =>
+      `${node ? `${node}의 ` : ''}다음 ${op === 'read' ? '읽기' : '쓰기'} 따라가기`,
+  },
+});
+
+export const labActions = [clients, reads, quorums, follow] as const;
 
 /** Statechart events of a lab's processes that `fire` can trigger, with their descriptions. */
 export const LAB_FIRE_EVENTS: Readonly<Record<string, ActionPhrase>> = {

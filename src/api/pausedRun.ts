@@ -22,6 +22,7 @@ import type { KubectlState } from '../sim/kubectl/types';
 import { loadComponents } from '../sim/registry';
 import { serializeDuration } from '../sim/valueSchemas';
 import { checkText, type ScenarioSource, toMicros, toProblem } from './arguments';
+import { describeCommands } from './describeCommands';
 import { OrreryError } from './error';
 import { selectObjects } from './selectObjects';
 import type * as Api from './types';
@@ -101,6 +102,16 @@ export class PausedRun implements Api.Run {
       events.push({ id, at: at / 1e6, kind, type: body.type, from, to, causes: [...causes] });
     }
     return events;
+  }
+
+  getSteps({ from = 0, to, lang = 'en' }: Api.StepsOptions = {}): Api.CommandSteps[] {
+    if (lang !== 'en' && lang !== 'ko') throw new OrreryError(`lang is ${lang}; use en or ko`);
+    return describeCommands(
+      this.#history,
+      lang,
+      this.#toPastTime('from', from),
+      this.#toPastTime('to', to),
+    );
   }
 
   getValue(path: string, options: { readonly at?: Api.Duration } = {}): unknown {

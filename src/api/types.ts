@@ -49,6 +49,8 @@ export interface Run {
   getObjects(filter?: ObjectFilter): KubernetesObject[];
   /** Returns the simulation's events in order. For Kubernetes Events, use `getObjects`. */
   getEvents(range?: TimeRange): SimulationEvent[];
+  /** Returns what each command and action in a range of time has done so far, step by step. */
+  getSteps(options?: StepsOptions): CommandSteps[];
   /** Reads a path of the scenario format, such as `etcd.leader`. Undefined if it does not exist. */
   getValue(path: string, options?: { readonly at?: Duration }): unknown;
   /** Checks the scenario's `expect` list against the run so far. */
@@ -121,6 +123,43 @@ export interface SimulationEvent {
   readonly to: string;
   /** The ids of the events that caused this one. */
   readonly causes: readonly number[];
+}
+
+export interface StepsOptions extends TimeRange {
+  /** The default is `en`. */
+  readonly lang?: 'en' | 'ko';
+}
+
+/** What a command or action did. Times are in seconds. */
+export interface CommandSteps {
+  /** The command line, or a phrase for any other action. */
+  readonly command: string;
+  readonly at: number;
+  /** When its last consequence had reached the watchers. */
+  readonly settledAt: number;
+  /** False if more steps may follow in a longer run. */
+  readonly isFinal: boolean;
+  readonly steps: readonly Step[];
+}
+
+export interface Step {
+  readonly kind: 'work' | 'wait' | 'stall' | 'refusal';
+  /** Such as `apiserver`, `etcd`, `controller-manager`, `scheduler` or `kubelet`. */
+  readonly component: string;
+  /** Such as `replicaset-controller`, or `''`. */
+  readonly controller: string;
+  /** Such as "The ReplicaSet controller created 3 pods". */
+  readonly text: string;
+  /** The same with its reason. */
+  readonly sentence: string;
+  readonly from: number;
+  readonly to: number;
+  /** Such as `kubelet/node-a`. */
+  readonly entities: readonly string[];
+  /** Such as `pod/default/web`. */
+  readonly objects: readonly string[];
+  /** The ids of its events, as in `getEvents`. */
+  readonly events: readonly number[];
 }
 
 export interface Expectation {

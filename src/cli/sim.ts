@@ -19,6 +19,8 @@ import { checkWritable, checkWritableFolder } from './paths';
 import { simulate } from './simulate';
 
 const NAME = 'orrery sim';
+/** Outside a lab, the first line of `--command` is typed at this time. */
+const CLUSTER_READY_MICROS = 10_000_000;
 
 function createSimCommand() {
   return createCommand(NAME, {
@@ -44,8 +46,13 @@ function createSimCommand() {
     .option('--json', 'print one JSON object')
     .option('--trace <FILE>', 'write every event as a line of canonical JSON')
     .option('--lesson <LANG>', 'print the lesson step by step, in en or ko')
+    .option('--steps', 'print what each command and action does, step by step')
+    .option('--lang <LANG>', 'the language of --steps, en or ko (default: en)')
     .option('--solution', "play a lab's reference solution")
-    .option('--command <LINE...>', 'in a lab, type these console lines, five seconds apart')
+    .option(
+      '--command <LINE...>',
+      'in a lab or with --steps, type these console lines, five seconds apart',
+    )
     .option('--prove', "check a lab's solution, wrong fixes and alternatives on seeds 1 to 5")
     .option('--hash', 'print the SHA-256 of the trace')
     .option('--link', 'print a link to the scenario instead of running it')
@@ -56,8 +63,8 @@ function createSimCommand() {
 }
 
 type SimValues = Partial<
-  Record<'seed' | 'until' | 'events' | 'trace' | 'histories' | 'lesson', string> &
-    Record<'json' | 'hash' | 'link' | 'solution' | 'prove', true> &
+  Record<'seed' | 'until' | 'events' | 'trace' | 'histories' | 'lesson' | 'lang', string> &
+    Record<'json' | 'hash' | 'link' | 'solution' | 'prove' | 'steps', true> &
     Record<'command', string[]>
 >;
 
@@ -78,11 +85,11 @@ async function runSim(options: ReturnType<typeof readOptions>, io: Io): Promise<
   const { route, formatFinding, proof = null, notes = [] } = loaded;
   const { lab } = loaded.input.scenario;
   const { solution, commands, prove } = options;
-  if (lab === undefined && (solution || prove || commands.length > 0))
+  if (lab === undefined && (solution || prove || (commands.length > 0 && !options.stepsLang)))
     throw new UsageError(
       `--solution, --command and --prove need a lab, and ${loaded.input.scenario.id} has no "lab" section`,
     );
-  const input = lab === undefined ? loaded.input : withLabWork(loaded.input, lab, options);
+  const input = withCommands(loaded.input, lab, options);
   for (const warning of findScenarioWarnings(input.scenario)) io.err(`${formatFinding(warning)}\n`);
   for (const gap of findUnmodeledSettings(input.scenario))
     io.err(`${formatFinding({ ...gap, atKey: false })}\n`);
@@ -100,7 +107,11 @@ async function runSim(options: ReturnType<typeof readOptions>, io: Io): Promise<
     return reportProofs(inputs, options.json, io);
   }
   // These options are about the run itself, which is an ordinary one.
-  const isAboutRun = options.hash || options.trace !== null || options.historiesDir !== null;
+  const isAboutRun =
+    options.hash ||
+    options.stepsLang !== null ||
+    options.trace !== null ||
+    options.historiesDir !== null;
   if (lab !== undefined && !isAboutRun) {
     const until = options.until ?? loaded.handedInAt ?? null;
     return reportLab(input, lab, { ...options, until }, formatFinding, io);
@@ -109,15 +120,17 @@ async function runSim(options: ReturnType<typeof readOptions>, io: Io): Promise<
 }
 
 /** `--solution` replaces a link's actions, and the lines of `--command` come last. */
-function withLabWork(
+function withCommands(
   input: RunInput,
-  lab: Lab,
+  lab: Lab | undefined,
   { solution, commands }: ReturnType<typeof readOptions>,
 ): RunInput {
   if (commands.length > 0 && input.scenario.cluster.kube === null)
-    throw new UsageError('--command runs kubectl lines, and this lab has no Kubernetes cluster');
-  const earlier = solution ? lab.solution : input.actions;
-  const from = earlier.at(-1)?.at ?? lab.start - STEP_MICROS;
+    throw new UsageError(
+      `--command runs kubectl lines, and this ${lab ? 'lab' : 'scenario'} has no Kubernetes cluster`,
+    );
+  const earlier = solution && lab ? lab.solution : input.actions;
+  const from = earlier.at(-1)?.at ?? (lab?.start ?? CLUSTER_READY_MICROS) - STEP_MICROS;
   const typed = commands.map((command, i) => ({
     at: from + (i + 1) * STEP_MICROS,
     action: { do: 'kubectl', command } as const,
@@ -149,7 +162,13 @@ function readOptions(args: readonly string[], io: Io) {
     throw new UsageError('--lesson prints text, so it cannot be combined with --json');
   if (values.prove && (values.solution || values.command || values.link))
     throw new UsageError('--prove cannot be combined with --solution, --command or --link');
+  const lang = (['en', 'ko'] as const).find((name) => name === (values.lang ?? 'en'));
+  if (lang === undefined) throw new UsageError(`--lang ${values.lang}: write en or ko`);
+  if (values.lang !== undefined && !values.steps) throw new UsageError('--lang needs --steps');
+  if (values.steps && (values.prove || values.link))
+    throw new UsageError('--steps cannot be combined with --prove or --link');
   return {
+    stepsLang: values.steps ? lang : null,
     solution: values.solution === true,
     commands: values.command ?? [],
     prove: values.prove === true,

@@ -2,6 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import { closeSync, openSync, writeFileSync } from 'node:fs';
+import { describeCommands } from '../api/describeCommands';
 import type { Lang } from '../i18n/text';
 import { BranchCache } from '../player/branchCache';
 import type { History } from '../player/history';
@@ -31,11 +32,14 @@ import type { Io } from './io';
 import { formatLessonReport } from './lessonReport';
 import { formatFingerprintResult, type LinkFingerprint, verifyFingerprint } from './linkProof';
 import { reportProtocols } from './protocols';
+import { formatSteps } from './stepsReport';
 
 interface SimulateOptions {
   readonly json: boolean;
   /** Prints the lesson in this language instead of the run's outcome. */
   readonly lessonLang?: Lang | null;
+  /** Adds the steps of each command in this language. */
+  readonly stepsLang?: Lang | null;
   readonly trace: string | null;
   readonly hash: boolean;
   /** The directory for the consistency lab's histories, or null. */
@@ -102,10 +106,11 @@ export async function simulate(
   const failed = history.failure !== null || isUnmet || proof?.ok === false;
   const hasHint = isUnmet && (await needsBarePackets(scenario));
   const notes = [...options.notes, ...(hasHint ? [BARE_PACKETS_HINT] : [])];
+  const commands = options.stepsLang && describeCommands(history, options.stepsLang);
   if (options.json) {
     const limit = history.limitReport?.limit;
     io.out(
-      `${JSON.stringify({ scenario: input.scenario.id, seed: input.seed, end: history.endAt, failure: formatFailure(history), ...(limit && { limit }), down: listDownProcesses(history), outcome, ...(protocols === null ? {} : { protocols }), expectations, questions, gaps, ...(proof && { proof }), ...(notes.length > 0 && { notes }), traceHash })}\n`,
+      `${JSON.stringify({ scenario: input.scenario.id, seed: input.seed, end: history.endAt, failure: formatFailure(history), ...(limit && { limit }), down: listDownProcesses(history), outcome, ...(protocols === null ? {} : { protocols }), expectations, questions, gaps, ...(proof && { proof }), ...(notes.length > 0 && { notes }), ...(commands && { commands }), traceHash })}\n`,
     );
   } else if (lessonLang && material) {
     io.out(formatLessonReport(history, getBranch, material, lessonLang));
@@ -120,6 +125,7 @@ export async function simulate(
     if (proof !== null) io.out(`  ${formatFingerprintResult(proof)}\n`);
     for (const note of notes) io.out(`  note: ${note}\n`);
   }
+  if (commands && !options.json) io.out(formatSteps(commands));
   return failed ? 1 : 0;
 }
 

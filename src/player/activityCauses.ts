@@ -1,13 +1,12 @@
 /** Answers the feed's "Why?" with the earlier activities that led to a row. */
 
 import { CAUSE_RULES, type CauseRule } from '../explain/activity/causeRules';
-import type { Activity, FeedRow } from '../explain/activity/types';
+import type { Activity, ActivityEntry, FeedRow } from '../explain/activity/types';
 import type { ActionBody } from '../sim/contract';
 import { getEntityKind } from '../sim/hosts';
 import type { ScriptBody } from '../sim/kernel/script';
 import type { SimEvent } from '../sim/kernel/types';
 import type { ApiRequest, ApiWatch } from '../sim/kube/api';
-import type { ActivityEntry } from './activityLog';
 import type { History } from './history';
 import { findApiRequest, getWriteIndex, walkCauses } from './writeIndex';
 
@@ -15,8 +14,6 @@ const MAX_CAUSES = 100;
 const MAX_PRE_VOTE_MICROS = 2_000_000;
 const WORKLOAD_CONTROLLER =
   /^(deployment|replicaset|replicationcontroller|statefulset|daemonset|job)-/;
-/** Actions that stop a process or its messages. */
-const FAULT = /^(crash|kill|pause|power|machine|partition|cutZones|cut|isolate|link|network|flap)$/;
 
 /** Returns the causes of a row as rows of the feed, the direct cause first. */
 export function explainActivity(
@@ -69,7 +66,7 @@ export class CauseFinder {
       other !== entry &&
       rule.kinds?.includes(other.activity.kind) === true &&
       isRelated(activity, other.activity, rule);
-    if (rule.faultWithinSeconds !== undefined) {
+    if (rule.trigger !== undefined) {
       // A member's election follows its own pre-vote, or a transfer to it.
       const isOwn = ({ event, at, activity: { actor, values } }: ActivityEntry) =>
         event <= entry.event &&
@@ -78,7 +75,8 @@ export class CauseFinder {
       const own = this.history.activity.entries.findLast(
         (other) => isListed(other) && isOwn(other),
       );
-      return own ?? this.findFault(entry, rule.faultWithinSeconds);
+      const inferred = own ?? findTrigger(this.history, entry);
+      if (inferred !== undefined || rule.kinds === undefined) return inferred;
     }
     const samePod = rule.isAboutPod
       ? this.history.activity.entries.findLast(
@@ -123,32 +121,38 @@ export class CauseFinder {
       ({ object }) => revisions.get(Number(object.metadata?.resourceVersion))?.event ?? -1,
     );
   }
+}
 
-  private findFault({ at, activity }: ActivityEntry, withinSeconds: number) {
-    // A node's silence began a grace period earlier.
-    const since = at - (withinSeconds + Number(activity.values?.seconds ?? 0)) * 1e6;
-    const nodes = new Set(this.history.input.scenario.cluster.kube?.kubelets.map((k) => k.name));
-    const faults = this.history.activity.entries.flatMap((entry) => {
-      if (entry.activity.kind !== 'action' || entry.at > at || entry.at < since) return [];
-      const script = this.history.event(entry.event)?.body as ScriptBody;
-      const { do: name, ...fields } = (script.action as ActionBody).action;
-      const words = JSON.stringify(Object.values(fields)).split(/[^\w.-]+/);
-      return FAULT.test(name) && !words.includes('on') && !words.includes('start')
-        ? [{ entry, words }]
-        : [];
-    });
-    const subject = activity.node ?? activity.actor.split('/')[1] ?? '';
-    // A fault of a pod, a node, a scheduler or a controller manager affects only its own kind.
-    const component = subject.replace(/-\d+$/, '');
-    const affectsOther = (word: string) =>
-      word === 'pod' ||
-      nodes.has(word) ||
-      (/scheduler|controller-manager/.test(word) && !word.startsWith(component));
-    const fault =
-      faults.findLast(({ words }) => words.includes(subject)) ??
-      faults.findLast(({ words }) => !words.some(affectsOther));
-    return fault?.entry;
-  }
+/** Returns the action that an activity without a recorded cause is put down to. */
+export function findTrigger(history: History, { event, at, activity }: ActivityEntry) {
+  const { actions = [], seconds = 0 } = CAUSE_RULES[activity.kind]?.trigger ?? {};
+  // A node's silence began a grace period earlier.
+  const since = at - (seconds + Number(activity.values?.seconds ?? 0)) * 1e6;
+  const nodes = new Set(history.input.scenario.cluster.kube?.kubelets.map((k) => k.name));
+  const candidates = history.activity.actions.flatMap((entry) => {
+    const script = entry.event < event && entry.at >= since && history.event(entry.event);
+    if (!script) return [];
+    const { do: name, ...fields } = getAction(script);
+    const words = JSON.stringify(Object.values(fields)).split(/[^\w.-]+/);
+    const isStart = words.includes('on') || words.includes('start');
+    return actions.includes(isStart ? 'restart' : name) ? [{ entry, words }] : [];
+  });
+  const subject = activity.node ?? activity.actor.split('/')[1] ?? '';
+  // A fault of a pod, a node, a scheduler or a controller manager affects only its own kind.
+  const component = subject.replace(/-\d+$/, '');
+  const affectsOther = (word: string) =>
+    word === 'pod' ||
+    nodes.has(word) ||
+    (/scheduler|controller-manager/.test(word) && !word.startsWith(component));
+  const general = candidates.findLast(({ words }) => !words.some(affectsOther));
+  // The members of a store depend on each other, so any member's fault counts.
+  if (general && /^(etcd|lab)\b/.test(activity.actor)) return general.entry;
+  return (candidates.findLast(({ words }) => words.includes(subject)) ?? general)?.entry;
+}
+
+/** Returns the action of an event that the feed lists as an action or a command. */
+export function getAction({ body }: SimEvent): ActionBody['action'] {
+  return ((body as ScriptBody).action as ActionBody).action;
 }
 
 function getDecision({ event, activity }: ActivityEntry): number {

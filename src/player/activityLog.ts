@@ -3,8 +3,9 @@
 import { chooseMilestones } from '../explain/activity/milestones';
 import { readEvent } from '../explain/activity/readEvent';
 import { readRoutineActivity } from '../explain/activity/readRoutine';
+import { type Burst, getLast, toRow } from '../explain/activity/rows';
 import type {
-  Activity,
+  ActivityEntry,
   FeedRow,
   Milestones,
   ReaderContext,
@@ -29,15 +30,6 @@ interface ActivitySource {
   event(id: number): SimEvent | undefined;
   isInMemory(id: number): boolean;
 }
-
-export interface ActivityEntry {
-  readonly event: number;
-  readonly at: Micros;
-  readonly activity: Activity;
-}
-
-/** Alike activities that follow each other closely, in ascending order. */
-type Burst = [ActivityEntry, ...ActivityEntry[]];
 
 /** Sorts activities into bursts. */
 class BurstList {
@@ -70,6 +62,8 @@ class BurstList {
 export class ActivityLog {
   private scannedEvents = 0;
   readonly entries: ActivityEntry[] = [];
+  /** The entries that are actions or commands. */
+  readonly actions: ActivityEntry[] = [];
   private readonly list = new BurstList(MAX_BURST_MICROS);
   private readonly tracked = new Map<string, TrackedValue>();
   /** Every change of `tracked`, so that a branch can restore it. */
@@ -167,6 +161,7 @@ export class ActivityLog {
 
   private add(entry: ActivityEntry): void {
     this.entries.push(entry);
+    if (/^(action|command)$/.test(entry.activity.kind)) this.actions.push(entry);
     this.list.add(entry);
   }
 
@@ -189,26 +184,4 @@ function readRoutineRows(history: ActivitySource, step: number): FeedRow[] {
     ...toRow(burst, `routine ${burst[0].event}`),
     isRoutine: true,
   }));
-}
-
-function getLast(burst: Burst): ActivityEntry {
-  return burst.at(-1) ?? burst[0];
-}
-
-function toRow(burst: Burst, key: string): FeedRow {
-  const { event, at, activity } = getLast(burst);
-  const { kind, actor, controller = '', values, latest, decision = event } = activity;
-  return {
-    key,
-    kind,
-    actor,
-    controller,
-    at,
-    event,
-    decision,
-    values: { ...values, ...latest },
-    count: burst.length,
-    names: [...new Set(burst.flatMap((entry) => entry.activity.names ?? []))],
-    nodes: [...new Set(burst.flatMap((entry) => entry.activity.node || []))],
-  };
 }

@@ -138,7 +138,8 @@ const playerQueryHandlers: {
     (await import('./objectLife')).buildObjectLife(history, request),
   labChecklist: async (context, { judge, at }) =>
     (await import('./labChecklist')).getLabChecklist(context, judge, at),
-  steps: () => null,
+  steps: async (context, request) =>
+    (await import('./steps/commandSteps')).querySteps(context, request),
   answer: ({ history, getPresetBranch }, { step }) =>
     resolveAnswer(history, getPresetBranch, history.input.scenario.lesson, step),
   chain(context, { selection }, components) {

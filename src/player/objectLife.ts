@@ -1,13 +1,13 @@
 /** Collects the writes to an object and to what it owns, with their recorded causes. */
 
 import type { ActivityKind } from '../explain/activity/texts';
+import type { ActivityEntry } from '../explain/activity/types';
 import { diffObjects } from '../explain/follow/diffObjects';
 import type { NoteStep, ObjectLife, WriteStep } from '../explain/follow/types';
 import { getEntityKind } from '../sim/hosts';
 import type { SimEvent } from '../sim/kernel/types';
 import type { ApiRequest, ApiWatch } from '../sim/kube/api';
 import { CauseFinder } from './activityCauses';
-import type { ActivityEntry } from './activityLog';
 import type { History } from './history';
 import type { Queries } from './types';
 import {

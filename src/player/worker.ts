@@ -105,6 +105,7 @@ async function prefetchModules(): Promise<void> {
     import('./realCluster'),
     import('./activityCauses'),
     import('./objectLife'),
+    import('./steps/commandSteps'),
     import('./labChecklist'),
     import('../scenario/grading/gradeLab'),
     import('../sim/statecharts'),

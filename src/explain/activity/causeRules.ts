@@ -8,11 +8,20 @@ export interface CauseRule {
   /** If the causes lead to none of these, the latest one about the same pod counts. */
   readonly isAboutPod?: true;
   /**
-   * The activity follows from a timeout, and a missing message is no recorded cause. The latest
-   * fault of this time that affects the actor or its node counts instead.
+   * The activity follows from a timeout or a periodic check, which records no cause. The latest of
+   * these actions within this time that affects the actor or its node counts instead.
    */
-  readonly faultWithinSeconds?: number;
+  readonly trigger?: { readonly actions: readonly string[]; readonly seconds: number };
 }
+
+/** Actions that stop a process or its messages. */
+export const FAULTS = [
+  ...['crash', 'kill', 'pause', 'power', 'machine', 'wipe', 'slow'],
+  ...['partition', 'cutZones', 'cut', 'isolate', 'link', 'network', 'flap'],
+];
+/** Powering a zone on or starting a machine counts as `restart`. */
+export const REPAIRS = ['restart', 'resume', 'heal', 'reconnect', 'startMember', 'link', 'network'];
+const after = (seconds: number, ...actions: string[]) => ({ trigger: { actions, seconds } });
 
 const CREATED: readonly ActivityKind[] = [
   'replicasCreated',
@@ -42,7 +51,10 @@ const scheduling: CauseRule = {
 };
 const afterStart: CauseRule = { kinds: ['started', 'bound'], isAboutPod: true };
 const afterAction: CauseRule = {};
-const etcdTimeout: CauseRule = { faultWithinSeconds: 10 };
+const etcdTimeout = after(10, ...FAULTS);
+const election = after(10, ...FAULTS, ...REPAIRS, 'removeMember');
+const storeFailure = after(12, ...FAULTS, 'quorums', 'reads');
+const storeChange = after(30, ...FAULTS, ...REPAIRS, 'quorums', 'reads');
 
 /** A kind without a rule has only its raw events. */
 export const CAUSE_RULES: Readonly<Partial<Record<ActivityKind, CauseRule>>> = {
@@ -65,8 +77,12 @@ export const CAUSE_RULES: Readonly<Partial<Record<ActivityKind, CauseRule>>> = {
   endpoints: { kinds: ['podsReady', 'podWarning', 'nodeSilent', ...DELETED, ...ENDED] },
   warning: { kinds: ['scaled'] },
 
-  nodeSilent: { faultWithinSeconds: 15 },
-  nodesBack: afterAction,
+  nodeSilent: after(15, ...FAULTS),
+  nodesBack: after(60, ...REPAIRS),
+  machineShutDown: after(70, ...FAULTS),
+  machineMissing: after(70, 'machine'),
+  nodeWarning: after(30, 'fill'),
+  autoscaled: after(400, 'load'),
   tainted: { kinds: [...NODE_LOST, 'nodeWarning'] },
   evictionsStopped: { kinds: ['nodeSilent'] },
   evictionPlanned: { kinds: ['tainted'] },
@@ -92,17 +108,17 @@ export const CAUSE_RULES: Readonly<Partial<Record<ActivityKind, CauseRule>>> = {
   detached: { kinds: DELETED },
   balancerCreated: afterAction,
   balancerDeleted: afterAction,
-  leaseAcquired: { faultWithinSeconds: 30 },
-  leaseLost: { faultWithinSeconds: 30 },
+  leaseAcquired: after(30, ...FAULTS, ...REPAIRS, 'flags', 'reconfigure'),
+  leaseLost: after(30, ...FAULTS),
 
   preVote: etcdTimeout,
-  campaign: { kinds: ['preVote', 'transfer'], faultWithinSeconds: 10 },
+  campaign: { kinds: ['preVote', 'transfer'], ...election },
   voted: { kinds: ['campaign'] },
   voteRejected: { kinds: ['campaign'] },
   leaderElected: { kinds: ['campaign'] },
   quorumLost: etcdTimeout,
-  steppedDown: { kinds: ['leaderElected', 'campaign'] },
-  truncated: { kinds: ['leaderElected'] },
+  steppedDown: { kinds: ['leaderElected', 'campaign'], ...after(10, ...REPAIRS) },
+  truncated: { kinds: ['leaderElected'], ...after(10, ...REPAIRS) },
   transfer: afterAction,
   appended: { kinds: ['leaderElected'] },
   entriesCommitted: { kinds: ['appended'] },
@@ -110,4 +126,19 @@ export const CAUSE_RULES: Readonly<Partial<Record<ActivityKind, CauseRule>>> = {
   answered: { kinds: ['committed'] },
   answeredEmpty: { kinds: ['committed'] },
   requestFailed: afterAction,
+  leaseExpired: after(12, 'quit'),
+
+  writesFail: storeFailure,
+  readsFail: storeFailure,
+  writesRecover: storeChange,
+  readsRecover: storeChange,
+  primaryDown: storeChange,
+  promoted: storeChange,
+  primaryElected: storeChange,
+  primaryDemoted: storeChange,
+  rolledBack: storeChange,
+  halted: storeChange,
+  viewChanged: storeChange,
+  heuristicRollback: storeChange,
+  reconnected: storeChange,
 };

@@ -1,10 +1,13 @@
 /** Puts a row of the feed into words. */
 
+import { API_STAGE_NAMES } from '../../i18n/apiStages';
 import { getKoreanReading, isParticle, pickParticle } from '../../i18n/korean';
 import type { Lang } from '../../i18n/text';
+import type { RequestStage } from '../../sim/apiserver/types';
 import type { LaneSpec } from '../../sim/consistency/types';
 import { formatPodName, type PodName, shortenPodNames } from '../podNames';
 import { type Actor, type ActorTone, describeActor } from './describeActor';
+import { toPastTense } from './tenses';
 import { ACTIVITY_TEXTS } from './texts';
 import type { FeedRow } from './types';
 
@@ -29,7 +32,7 @@ export interface Sentence {
   readonly parts: readonly TextPart[];
 }
 
-const CODE_VALUES: ReadonlySet<string> = new Set(['command', 'message', 'taint']);
+const CODE_VALUES: ReadonlySet<string> = new Set(['command', 'message', 'taint', 'finalizer']);
 /** More things than this are counted instead of named. */
 const MAX_NAMED = 2;
 const MAX_LISTED = 5;
@@ -64,7 +67,12 @@ export function formatMilestone(row: FeedRow, context: WordingContext): string {
   return isPhrase ? label.charAt(0).toUpperCase() + label.slice(1) : label;
 }
 
-function fillTemplate(template: string, row: FeedRow, actor: Actor, context: WordingContext) {
+export function fillTemplate(
+  template: string,
+  row: FeedRow,
+  actor: Actor,
+  context: WordingContext,
+) {
   const { lang, podNames } = context;
   const { values, names, nodes, count } = row;
   const isKorean = lang === 'ko';
@@ -73,6 +81,10 @@ function fillTemplate(template: string, row: FeedRow, actor: Actor, context: Wor
   const workload = workloads.size === 1 ? `${[...workloads][0] ?? ''} `.trimStart() : '';
   const formatPodCount = (prefix: string) =>
     isKorean ? `${prefix}파드 ${names.length}개` : `${names.length} ${prefix}pods`;
+  const pods =
+    names.length > MAX_NAMED
+      ? formatPodCount(workload)
+      : formatList(names.map(formatPod), lang) + (isKorean ? ' 파드' : '');
   const command = String(values.command ?? '');
   const words: FeedRow['values'] = {
     ...values,
@@ -81,10 +93,9 @@ function fillTemplate(template: string, row: FeedRow, actor: Actor, context: Wor
     names: formatList(names, lang),
     pod: formatPod(String(values.pod ?? '')),
     podCount: names.length === 1 ? formatPod(names.join()) : formatPodCount(''),
-    pods:
-      names.length > MAX_NAMED
-        ? formatPodCount(workload)
-        : formatList(names.map(formatPod), lang) + (isKorean ? ' 파드' : ''),
+    pods,
+    objects: formatObjects(row, lang, pods),
+    stage: API_STAGE_NAMES[lang][values.stage as RequestStage] ?? '',
     nodes:
       nodes.length <= MAX_NAMED
         ? formatList(nodes, lang)
@@ -114,20 +125,41 @@ function formatList(names: readonly string[], lang: Lang): string {
     : `${sorted.slice(0, -1).join(', ')} and ${sorted.at(-1)}`;
 }
 
-const IRREGULAR_VERBS: ReadonlyMap<string, string> = new Map([
-  ...['cut', 'let', 'read', 'set', 'shut'].map((verb) => [verb, verb] as const),
-  ['apply', 'applied'],
-  ['make', 'made'],
-  ['send', 'sent'],
-  ['stop', 'stopped'],
-  ['write', 'wrote'],
-]);
-
-/** An action's English phrase is an imperative, or the new value of a setting: `preVote off`. */
-export function toPastTense(phrase: string): string {
-  if (/^\w+ (on|off)( at .*)?$/.test(phrase)) return `turned ${phrase}`;
-  return phrase.replace(
-    /^\w+/,
-    (verb) => IRREGULAR_VERBS.get(verb) ?? `${verb}${verb.endsWith('e') ? 'd' : 'ed'}`,
-  );
+/** Names one object with its kind, and counts several. Without a kind, the names are API paths. */
+function formatObjects({ values, names, count }: FeedRow, lang: Lang, pods: string): string {
+  const kind = String(values.objectKind ?? '');
+  if (kind === 'Pod') return lang === 'en' && count === 1 ? `Pod ${pods}` : pods;
+  // Volumes and their attachments are named by hashes.
+  const name = (names[0] ?? '').replace(/(?<=-[\da-f]{4})[\da-f-]{28,}$/, '…');
+  if (kind === '') return formatList(names, lang);
+  if (lang === 'en')
+    return count === 1
+      ? `${kind} ${name}`.trim()
+      : `${count} ${kind
+          .replace(/(?<=[^ae])y$/, 'ie')
+          .replace(/ss$/, 'sse')
+          .replace(/s?$/, 's')}`;
+  const noun = KOREAN_KINDS.get(kind) ?? kind;
+  return count === 1 ? `${name} ${noun}`.trim() : `${noun} ${count}개`;
 }
+
+const KOREAN_KINDS: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    object: '오브젝트',
+    Deployment: '디플로이먼트',
+    ReplicaSet: '레플리카셋',
+    StatefulSet: '스테이트풀셋',
+    DaemonSet: '데몬셋',
+    Job: '잡',
+    CronJob: '크론잡',
+    Service: '서비스',
+    Node: '노드',
+    Namespace: '네임스페이스',
+    ConfigMap: '컨피그맵',
+    Secret: '시크릿',
+    ServiceAccount: '서비스어카운트',
+    EndpointSlice: '엔드포인트슬라이스',
+    PersistentVolume: '퍼시스턴트볼륨',
+    PersistentVolumeClaim: '퍼시스턴트볼륨클레임',
+  }),
+);

@@ -58,6 +58,15 @@ const CONTROLLERS: Readonly<Record<string, readonly [en: string, ko: string]>> =
   service: ['service', '서비스'],
   'certificatesigningrequest-signing': ['certificate signing', '인증서 서명'],
   'certificatesigningrequest-approving': ['certificate approval', '인증서 승인'],
+  'node-route': ['route', '라우트'],
+  'persistentvolume-binder': ['PersistentVolume', '퍼시스턴트볼륨'],
+  'persistentvolume-protection': ['PV protection', 'PV 보호'],
+  'persistentvolumeclaim-protection': ['PVC protection', 'PVC 보호'],
+  serviceaccount: ['ServiceAccount', '서비스어카운트'],
+  resourcequota: ['ResourceQuota', '리소스 쿼터'],
+  disruption: ['disruption', '디스럽션'],
+  endpoints: ['Endpoints', '엔드포인트'],
+  'root-ca-certificate-publisher': ['root CA', '루트 CA'],
   route: ['route', '라우트'],
   'ttl-after-finished': ['TTL-after-finished', 'TTL-after-finished'],
 };
@@ -65,6 +74,7 @@ const CONTROLLERS: Readonly<Record<string, readonly [en: string, ko: string]>> =
 /** Actors with a name of their own. */
 const NAMES: Readonly<Record<string, readonly [en: string, ko: string]>> = {
   you: ['You', '사용자'],
+  network: ['The network', '네트워크'],
   scenario: ['The scenario', '시나리오'],
   'garbage-collector': ['The garbage collector', '가비지 수집기'],
   'pod-garbage-collector': ['The pod garbage collector', '파드 가비지 수집기'],
@@ -101,7 +111,7 @@ export function describeActor(
       ? create(pick(['The client', '클라이언트']), 'ink')
       : create(pick([`Client “${instance}”`, `${instance} 클라이언트`]), 'ink', instance);
   if (kind === 'kubelet') return create('kubelet', 'kubelet', instance || kind, '이');
-  if (kind === 'kubectl') return create('kubectl', 'ink');
+  if (kind === 'kubectl') return create(instance || kind, 'ink');
 
   const [component = actor, tone = 'ink'] = COMPONENTS[kind] ?? [];
   const key = controller.replace(/[-_]controller$/, '');

@@ -8,7 +8,7 @@ type NoteData = Note['data'];
 
 const MAX_VALUE_CHARS = 80;
 
-function shorten(text: unknown): string {
+export function shorten(text: unknown): string {
   const line = String(text).trim().replace(/\s+/g, ' ');
   return line.length > MAX_VALUE_CHARS ? `${line.slice(0, MAX_VALUE_CHARS)}…` : line;
 }

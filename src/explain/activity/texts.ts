@@ -2,22 +2,25 @@
  * The sentence for each kind of activity, without its subject, and the label of its milestone.
  *
  * `{name}` is one of the activity's values, and `{name:을/를}` adds a Korean particle. `{pods}`,
- * `{podCount}`, `{nodes}`, `{names}` and `{count}` describe a whole burst. `[one|many]` depends on
+ * `{podCount}`, `{nodes}`, `{names}`, `{objects}` and `{count}` describe a whole burst. `[one|many]` depends on
  * whether the burst has one activity or several.
  */
 
 import type { LocalizedText } from '../../i18n/text';
+import { STALL_TEXTS, WAIT_TEXTS } from '../steps/stallTexts';
+import { WORK_TEXTS } from '../steps/workTexts';
 import { ETCD_TEXTS } from './etcdTexts';
 import { KUBERNETES_TEXTS } from './kubernetesTexts';
 
-interface ActivityText extends LocalizedText {
+export interface ActivityText extends LocalizedText {
   /** Absent if the activity is never a milestone. */
   readonly milestone?: LocalizedText;
+  /** For a step's wire, if there is no milestone. */
+  readonly label?: LocalizedText;
 }
 
-export type ActivityKind = keyof typeof KUBERNETES_TEXTS | keyof typeof ETCD_TEXTS;
+const TEXTS = { ...KUBERNETES_TEXTS, ...ETCD_TEXTS, ...WORK_TEXTS, ...STALL_TEXTS, ...WAIT_TEXTS };
 
-export const ACTIVITY_TEXTS: Readonly<Record<ActivityKind, ActivityText>> = {
-  ...KUBERNETES_TEXTS,
-  ...ETCD_TEXTS,
-};
+export type ActivityKind = keyof typeof TEXTS;
+
+export const ACTIVITY_TEXTS: Readonly<Record<ActivityKind, ActivityText>> = TEXTS;

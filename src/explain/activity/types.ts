@@ -23,6 +23,12 @@ export interface Activity {
   readonly decision?: number;
 }
 
+export interface ActivityEntry {
+  readonly event: number;
+  readonly at: Micros;
+  readonly activity: Activity;
+}
+
 /** The current value of something that the readers track, such as a pod's readiness. */
 export type TrackedValue = ActivityValues;
 

@@ -1,12 +1,19 @@
 /** Puts a step into words. */
 
+import type { Lang } from '../../i18n/text';
 import {
-  describeActivity,
+  fillTemplate,
   formatMilestone,
   joinParts,
   type TextPart,
   type WordingContext,
 } from '../activity/describeActivity';
+import { type ActorTone, describeActor } from '../activity/describeActor';
+import { toPresentTense } from '../activity/tenses';
+import { ACTIVITY_TEXTS } from '../activity/texts';
+import type { FeedRow } from '../activity/types';
+import { LINE_TEXTS, SENTENCE_TEXTS } from './lineTexts';
+import { STALL_TEXTS, WAIT_TEXTS } from './stallTexts';
 import type { Step } from './types';
 
 export interface StepText {
@@ -27,18 +34,97 @@ interface StepWording {
   readonly isFuture?: boolean;
 }
 
+const COMPONENT_NAME =
+  /(kube-apiserver|kube-scheduler|(?:kube|cloud)-controller-manager|kubelet|etcd)/;
+const MAX_MESSAGE_CHARS = 140;
+const PODS_READY = { en: 'The [pod is|pods are] Ready', ko: '파드가 Ready 상태예요' };
+const WAITING = { en: 'Waiting', ko: '대기' };
+
+const plain = (text: string): TextPart => ({ text, isCode: false });
+const isWholeSentence = ({ kind }: FeedRow) => kind in STALL_TEXTS || kind in WAIT_TEXTS;
+
 export function describeStep(
   step: Step,
-  context: WordingContext,
-  { part = -1 }: StepWording = {},
+  wording: WordingContext,
+  { part = -1, isFuture = false }: StepWording = {},
 ): StepText {
-  const row = step.parts[part]?.row ?? step.rows[0];
-  const { actor, parts } = describeActivity(row, context);
-  const line = [{ text: actor.name, isCode: false, tone: actor.tone }, ...parts];
+  const context = withShortTitles(wording);
+  const { lang, lanes } = context;
+  const [first] = step.rows;
+  // Only the scheduler decides differently for each piece.
+  const row = (first.kind === 'bound' && step.parts[part]?.row) || first;
+  const line = describeRows(step.rows, context, (item) => {
+    const template = getLineTemplate(item, lang);
+    return isFuture && !isWholeSentence(item) ? toPresentTense(template, lang) : template;
+  });
+  const sentence =
+    step.rows.length > 1 && row === first
+      ? [...describeRows(step.rows, context, (item) => getLineTemplate(item, lang)), plain('.')]
+      : describeRows([row], context, () => getSentenceTemplate(row, lang));
+  const predicate = joinParts(isWholeSentence(first) ? line : line.slice(2));
+  const actor = describeActor(row, lang, lanes);
+  const template = (LINE_TEXTS[row.kind]?.label ?? ACTIVITY_TEXTS[row.kind].label)?.[lang];
+  const label = template
+    ? joinParts(fillTemplate(template, row, actor, context))
+    : formatMilestone(row, context);
+  const isResult = first.kind === 'podsReady' && step.rows.length === 1;
   return {
-    line,
-    sentence: line,
-    predicate: joinParts(parts.slice(1)),
-    label: formatMilestone(row, context),
+    line: isResult ? fillTemplate(PODS_READY[lang], first, actor, context) : line,
+    sentence,
+    predicate,
+    label: label || (step.kind === 'work' ? actor.shortName : WAITING[lang]),
   };
+}
+
+/** Calls each store by its product, if that tells them apart. */
+function withShortTitles(context: WordingContext): WordingContext {
+  const lanes = context.lanes.map(({ name, title }) => ({
+    name,
+    title: { en: title.en.replace(/,.*/, ''), ko: title.ko.replace(/,.*/, '') },
+  }));
+  const titles = new Set(lanes.map(({ title }) => title[context.lang]));
+  return titles.size === lanes.length ? { ...context, lanes } : context;
+}
+
+function shortenMessage(part: TextPart): TextPart {
+  if (!part.isCode || part.text.length <= MAX_MESSAGE_CHARS) return part;
+  return { ...part, text: `${part.text.slice(0, MAX_MESSAGE_CHARS).replace(/ \S*$/, '')} …` };
+}
+
+function getSentenceTemplate({ kind, values }: FeedRow, lang: Lang): string {
+  // The scheduler does not score the only node that fits.
+  return ((values.feasible !== 1 && SENTENCE_TEXTS[kind]) || ACTIVITY_TEXTS[kind])[lang];
+}
+
+function getLineTemplate({ kind }: FeedRow, lang: Lang): string {
+  return LINE_TEXTS[kind]?.[lang] ?? ACTIVITY_TEXTS[kind][lang].replace(/\.( .*)?$/, '');
+}
+
+/** Joins the rows as clauses, and names each actor once. */
+function describeRows(
+  rows: readonly FeedRow[],
+  context: WordingContext,
+  getTemplate: (row: FeedRow) => string,
+): TextPart[] {
+  const { lang, lanes } = context;
+  let previous = '';
+  return rows.flatMap((row, i) => {
+    const actor = describeActor(row, lang, lanes);
+    const clause = getTemplate(row)
+      .split(COMPONENT_NAME)
+      .flatMap((text, j) =>
+        j % 2 === 0
+          ? fillTemplate(text, row, actor, context).map(shortenMessage)
+          : { ...plain(text), tone: text.replace('kube-', '') as ActorTone },
+      );
+    const name = isWholeSentence(row) ? '' : actor.name;
+    const isSameActor = name !== '' && name === previous;
+    previous = name;
+    if (isSameActor) return [plain(lang === 'ko' ? '. 이어서 ' : ', then '), ...clause];
+    const subject = [
+      { ...plain(name), tone: actor.tone },
+      plain(lang === 'ko' ? `${actor.particle} ` : ' '),
+    ];
+    return [...(i > 0 ? [plain('. ')] : []), ...(name === '' ? [] : subject), ...clause];
+  });
 }

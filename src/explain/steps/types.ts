@@ -39,8 +39,10 @@ export interface StepTarget {
   readonly step: number;
   /** The name of a panel, or null to keep the current one. */
   readonly panel: string | null;
-  /** As in a link: `pod/default/web`, `etcd/e1/105` or `event/118`. */
+  /** As in a link: `pod/default/web`, `etcd/e1/105` or `event/118`; '' for nothing. */
   readonly selection: string;
+  /** The ID of the request that the API server's panel shows. */
+  readonly request?: string;
   /** The change to the object, as lines of YAML that start with `+`, `-` or a space. */
   readonly diff?: readonly string[];
 }

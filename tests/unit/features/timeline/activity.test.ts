@@ -5,9 +5,9 @@ import {
   describeActivity,
   formatMilestone,
   formatSentence,
-  toPastTense,
 } from '../../../../src/explain/activity/describeActivity';
 import { MILESTONE_RANKS } from '../../../../src/explain/activity/milestones';
+import { toPastTense } from '../../../../src/explain/activity/tenses';
 import { ACTIVITY_TEXTS } from '../../../../src/explain/activity/texts';
 import type { FeedRow } from '../../../../src/explain/activity/types';
 import { createScrubberScale } from '../../../../src/features/timeline/scrubberScale';

@@ -1,0 +1,33 @@
+/** The steps of a run's commands as public data, for the API and `orrery sim --steps`. */
+
+import { collectPodNames, joinParts } from '../explain/activity/describeActivity';
+import { describeStep } from '../explain/steps/describeStep';
+import type { Lang } from '../i18n/text';
+import type { History } from '../player/history';
+import { listCommandSteps } from '../player/steps/commandSteps';
+import type { CommandSteps } from './types';
+
+export function describeCommands(
+  history: History,
+  lang: Lang,
+  from = 0,
+  to = Infinity,
+): CommandSteps[] {
+  const commands = listCommandSteps(history, from, to);
+  const rows = commands.flatMap(({ steps }) => steps.flatMap((step) => step.rows));
+  const lanes = history.input.scenario.cluster.lab?.lanes ?? [];
+  const context = { lang, lanes, podNames: collectPodNames(rows, []) };
+  return commands.map(({ action, at, settledAt, isFinal, steps }) => ({
+    command: String(action.values.command ?? action.values[lang]),
+    at: at / 1e6,
+    settledAt: settledAt / 1e6,
+    isFinal,
+    steps: steps.map((step) => {
+      const { kind, component, controller, entities, objects, events } = step;
+      const { line, sentence } = describeStep(step, context);
+      const words = { text: joinParts(line), sentence: joinParts(sentence) };
+      const times = { from: step.from / 1e6, to: step.to / 1e6 };
+      return { kind, component, controller, ...words, ...times, entities, objects, events };
+    }),
+  }));
+}

@@ -1,0 +1,209 @@
+/** Groups a command's work into a few steps, and puts the waits between them. */
+
+import { toRow } from '../activity/rows';
+import type { ActivityKind } from '../activity/texts';
+import type { Activity, FeedRow } from '../activity/types';
+import { getWorker, hideCause, selectWork } from './selectWork';
+import { getStepTarget } from './stepTarget';
+import type { Step } from './types';
+import { getComponent, getStepKind, type Work } from './work';
+
+const MAX_STEPS = 9;
+const MAX_PARTS = 5;
+/** A shorter pause is not a step, unless a component was down. */
+const MIN_WAIT_MICROS = 4_000_000;
+const MIN_OUTAGE_MICROS = 1_000_000;
+/** A step is shown when its first round of work has paused for this long. */
+const ROUND_GAP_MICROS = 500_000;
+
+/** What a long pause before an activity is spent on. */
+const WAITS: Readonly<Partial<Record<ActivityKind, ActivityKind>>> = {
+  nodeSilent: 'waitForHeartbeat',
+  podsRemoved: 'waitForShutdown',
+  podsSucceeded: 'waitForExit',
+  podsFailed: 'waitForExit',
+  podsReady: 'waitForProbe',
+  started: 'waitForStart',
+  balancerCreated: 'waitForProvider',
+  balancerDeleted: 'waitForProvider',
+  leaseAcquired: 'waitForLease',
+  cronStarted: 'waitForSchedule',
+  requestFailed: 'waitForResponse',
+  commandFailed: 'waitForResponse',
+};
+
+/** The pairs that are joined first. */
+const SEQUELS: typeof WAITS = {
+  started: 'podsReady',
+  stopping: 'podsRemoved',
+  replicaSetCreated: 'scaled',
+  scaled: 'scaled',
+  nodeSilent: 'tainted',
+  operationReceived: 'entryAppended',
+};
+
+interface StepOptions {
+  readonly hidesCauses: boolean;
+  /** Returns the stall if an entity's component was down after an event. */
+  findOutage(event: number, entity: string): Activity | undefined;
+}
+
+/** Like work, in order. */
+type Group = [Work, ...Work[]];
+/** The groups of one step. */
+type Draft = [Group, ...Group[]];
+
+export function buildSteps(all: readonly Work[], options: StepOptions): Step[] {
+  const sorted = selectWork(all).sort((a, b) => a.start.id - b.start.id);
+  const work = addWaits(sorted, options);
+  const drafts = groupWork(options.hidesCauses ? work.map(hideCause) : work).map(
+    (group): Draft => [group],
+  );
+  while (drafts.length > MAX_STEPS) shorten(drafts);
+  const steps: Step[] = [];
+  for (const draft of drafts) steps.push(toStep(draft, steps.at(-1), draft === drafts.at(-1)));
+  return steps;
+}
+
+function getGroupKey(work: Work): string {
+  const { kind, values = {} } = work.activity;
+  const isWait = kind.startsWith('waitFor');
+  return [kind, getWorker(work), values.replicaSet, values.stage, isWait && work.event].join();
+}
+
+function groupWork(all: readonly Work[]): Group[] {
+  const groups = new Map<string, Group>();
+  for (const work of all) {
+    const group = groups.get(getGroupKey(work));
+    if (group === undefined) groups.set(getGroupKey(work), [work]);
+    else group.push(work);
+  }
+  return [...groups.values()];
+}
+
+function addWaits(all: readonly Work[], { findOutage }: StepOptions): Work[] {
+  const seen = new Set<string>();
+  return all.flatMap((work, i) => {
+    const previous = all[i - 1];
+    const isNew = !seen.has(getGroupKey(work));
+    seen.add(getGroupKey(work));
+    const pause = work.start.at - (previous?.at ?? Infinity);
+    const { kind, actor, controller = '' } = work.activity;
+    if (
+      !previous ||
+      !isNew ||
+      pause < MIN_OUTAGE_MICROS ||
+      /^(awaits|waitFor|no[A-Z]|messagesDropped|processStarted)/.test(kind)
+    )
+      return [work];
+    const start = { id: previous.event, at: previous.at };
+    const base = { start, entity: work.entity, objects: work.objects };
+    const outage =
+      findOutage(previous.event, work.entity) ??
+      (work.request && findOutage(previous.event, 'etcd'));
+    if (outage)
+      return [{ ...base, event: previous.event, at: previous.at, activity: outage }, work];
+    const isExplained =
+      getStepKind(previous) !== 'work' && !/^(nodeSilent|leaseAcquired)$/.test(kind);
+    if (pause < MIN_WAIT_MICROS || isExplained || kind === 'evicted') return [work];
+    const values = { seconds: Math.round(pause / 1e6) };
+    const activity = {
+      kind: WAITS[kind] ?? (work.request ? 'waitForResponse' : 'waitForTimer'),
+      actor,
+      controller,
+      values,
+    };
+    return [{ ...base, event: work.start.id, at: work.start.at, activity }, work];
+  });
+}
+
+/** Joins the two steps that belong together most, or drops a wait if that loses less. */
+function shorten(drafts: Draft[]): void {
+  let best = { cost: Infinity, from: 0, into: -1 };
+  drafts.forEach(([[later]], from) => {
+    const consider = (cost: number, into: number) => {
+      if (cost <= best.cost) best = { cost, from, into };
+    };
+    if (later.activity.kind.startsWith('waitFor') && later.at > later.start.at)
+      consider(later.at - later.start.at < 20e6 ? 8 : 60, -1);
+    drafts.slice(0, from).forEach((draft, into) => {
+      const size = draft.length + (drafts[from]?.length ?? 0) - 2;
+      consider(getJoinCost(draft[0][0], later, from - into) + 4 * size, into);
+    });
+  });
+  const [removed = []] = drafts.splice(best.from, 1);
+  drafts[best.into]?.push(...removed);
+}
+
+function getJoinCost(earlier: Work, later: Work, distance: number): number {
+  const getStore = ({ entity }: Work) => /^lab\/[^/]+/.exec(entity)?.[0];
+  if (getComponent(earlier) !== getComponent(later) || getStore(earlier) !== getStore(later))
+    return 1_000 * distance;
+  if (
+    SEQUELS[earlier.activity.kind] === later.activity.kind &&
+    later.start.at - earlier.at < MIN_WAIT_MICROS
+  )
+    return 0;
+  const isAlike = getStepKind(earlier) === getStepKind(later) && getStepKind(later) !== 'wait';
+  const isMuchLater = later.start.at - earlier.start.at > MIN_WAIT_MICROS;
+  const isSame =
+    getWorker(earlier) === getWorker(later) || earlier.activity.kind === later.activity.kind;
+  return (isSame ? 2 + distance : 10 * distance) + (isAlike ? 0 : 40) + (isMuchLater ? 20 : 0);
+}
+
+function toStep(draft: Draft, previous: Step | undefined, isLast: boolean): Step {
+  const [group] = draft;
+  const [first] = group;
+  const all = draft.flat().sort((a, b) => a.event - b.event);
+  const last = all.at(-1) ?? first;
+  const kind =
+    draft.map(([work]) => getStepKind(work)).findLast((other) => other !== 'work') ?? 'work';
+  const roundEnd =
+    all.find(({ at }, i) => (all[i + 1]?.at ?? Infinity) - at > ROUND_GAP_MICROS) ?? last;
+  const toCursor = (event: number, at: number) =>
+    previous && previous.step > event
+      ? { at: previous.at, step: previous.step }
+      : { at, step: event + 1 };
+  const shown = isLast ? last : roundEnd;
+  const isPause = first.activity.kind.startsWith('waitFor');
+  const collect = <T>(get: (work: Work) => T | readonly T[]) => [...new Set(all.flatMap(get))];
+  return {
+    kind,
+    component: getComponent(first),
+    controller: first.activity.controller ?? '',
+    entities: collect(({ entity }) => (entity.includes('/') ? entity : [])),
+    nodes: collect(
+      ({ activity, entity }) => activity.node || (/^kubelet\/(.+)/.exec(entity)?.[1] ?? []),
+    ),
+    objects: collect(({ objects }) => objects),
+    from: first.start.at,
+    to: last.at,
+    ...(isPause ? toCursor(first.start.id, first.start.at) : toCursor(shown.event, shown.at)),
+    events: collect(({ start, event }) => [start.id, event]).sort((a, b) => a - b),
+    rows: [summarize(group), ...draft.slice(1).map(summarize)],
+    parts: group
+      .filter(({ event }) => !isPause && event <= shown.event)
+      .sort((a, b) => a.event - b.event)
+      .slice(0, MAX_PARTS)
+      .map((work) => ({ ...toCursor(work.event, work.at), row: summarize([work]) })),
+    opens: getStepTarget(first),
+  };
+}
+
+function summarize(group: Group): FeedRow {
+  const [{ event, activity }] = group;
+  const row = toRow(group, `${event} ${activity.kind}`);
+  const { from, has, objectKind } = activity.values ?? {};
+  const objects = new Set(
+    group.map(({ activity: { values, names } }) => `${values?.objectKind} ${names}`),
+  );
+  const isMixed = group.some((work) => work.activity.values?.objectKind !== objectKind);
+  // A series of changes starts from the first one's numbers.
+  const values = {
+    ...row.values,
+    ...(from !== undefined && { from }),
+    ...(has !== undefined && { has }),
+    ...(isMixed && { objectKind: 'object' }),
+  };
+  return { ...row, values, count: objectKind === undefined ? row.count : objects.size };
+}

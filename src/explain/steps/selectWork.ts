@@ -1,0 +1,77 @@
+/** Leaves out work that other work already tells, and in a lab what would give the fault away. */
+
+import type { ActivityKind } from '../activity/texts';
+import { getComponent, getStepKind, type Work } from './work';
+
+/** Writes that no reader of the feed describes. */
+const isPlainWrite = ({ activity }: Work) => /^(objects[A-Z]|statusUpdated)/.test(activity.kind);
+
+export function isBookkeeping({ activity: { kind, values } }: Work): boolean {
+  return (
+    /^(status|taints)Updated$/.test(kind) ||
+    (/^objects[A-Z]/.test(kind) &&
+      /^(Endpoints|ControllerRevision|CSINode)$/.test(String(values?.objectKind))) ||
+    (kind === 'objectsUpdated' &&
+      /^(EndpointSlice|PersistentVolume.*|Node)$/.test(String(values?.objectKind))) ||
+    values?.finalizer === 'batch.kubernetes.io/job-tracking'
+  );
+}
+
+/** Identifies a controller, a store's node or a whole component. */
+export function getWorker(work: Work): string {
+  const component = getComponent(work);
+  const { actor, controller = '' } = work.activity;
+  return `${component} ${/^(etcd|store|client)$/.test(component) ? actor : controller}`;
+}
+
+export function selectWork(all: readonly Work[]): Work[] {
+  const collect = (
+    accepts: (work: Work) => boolean,
+    getKeys: (work: Work) => string | readonly string[],
+  ) => new Set(all.filter(accepts).flatMap(getKeys));
+  const collectNames = (kinds: RegExp) =>
+    collect(
+      ({ activity }) => kinds.test(activity.kind),
+      ({ activity }) => activity.names ?? [],
+    );
+  const described = collect(
+    (work) => !isPlainWrite(work) && !isBookkeeping(work) && getStepKind(work) === 'work',
+    getWorker,
+  );
+  const busy = collect((work) => !isBookkeeping(work), getComponent);
+  const lastWorkers = new Map(all.map((work) => [getComponent(work), getWorker(work)]));
+  const explained = collectNames(/^(unschedulable|podWarning)$/);
+  const newReplicaSets = collectNames(/^replicaSetCreated$/);
+  const collected = collectNames(/^podsCollected$/);
+  const ended = collectNames(/^pods(Succeeded|Failed)$/);
+  return all.filter((work) => {
+    const { kind, names = [], values } = work.activity;
+    if (isBookkeeping(work))
+      return (
+        !busy.has(getComponent(work)) && lastWorkers.get(getComponent(work)) === getWorker(work)
+      );
+    if (isPlainWrite(work)) return !described.has(getWorker(work));
+    if (kind === 'scaled') return !newReplicaSets.has(String(values?.replicaSet));
+    if (/^eviction(Planned|Canceled)$/.test(kind)) return !collected.has(names[0] ?? '');
+    if (kind === 'podsReady' || kind === 'podsNotReady') return !ended.has(names[0] ?? '');
+    return !(/^awaits(Scheduler|Start|Readiness)$/.test(kind) && explained.has(names[0] ?? ''));
+  });
+}
+
+/** Work whose sentence names a cause. */
+const REVEALING_KINDS: readonly ActivityKind[] = [
+  'nodeWarning',
+  'exited',
+  'bindingRejected',
+  'memberDown',
+  'alarmRaised',
+];
+
+/** Replaces a diagnosis with its symptom, which names neither a reason nor a component. */
+export function hideCause(work: Work): Work {
+  const { event, at, start, activity } = work;
+  if (activity.kind === 'bound')
+    return { ...work, activity: { ...activity, kind: 'assigned', latest: {} } };
+  if (getStepKind(work) !== 'stall' && !REVEALING_KINDS.includes(activity.kind)) return work;
+  return { event, at, start, entity: '', objects: [], activity: { kind: 'stalled', actor: 'you' } };
+}

@@ -1,0 +1,128 @@
+/** What a command waits for. These are whole sentences, and the first is the card's line. */
+
+export const STALL_TEXTS = {
+  noApiServer: {
+    en: 'No kube-apiserver is running. Nothing can be read or changed, but running pods keep running.',
+    ko: '실행 중인 kube-apiserver가 없어요. 조회도 변경도 할 수 없지만 파드는 계속 실행돼요.',
+  },
+  noScheduler: {
+    en: 'No scheduler is running. New pods stay Pending until kube-scheduler is back.',
+    ko: '실행 중인 스케줄러가 없어요. kube-scheduler가 돌아올 때까지 새 파드는 Pending 상태예요.',
+  },
+  noControllerManager: {
+    en: 'No kube-controller-manager is running. Changes are stored, but no controller acts on them.',
+    ko: '실행 중인 kube-controller-manager가 없어요. 변경은 저장되지만 처리할 컨트롤러가 없어요.',
+  },
+  noCloudManager: {
+    en: 'No cloud-controller-manager is running. Nothing creates load balancers or initializes nodes.',
+    ko: '실행 중인 cloud-controller-manager가 없어요. 로드밸런서 생성과 노드 초기화가 멈춰요.',
+  },
+  noKubelet: {
+    en: 'No kubelet is running on {nodes}. Nothing there starts pods or sends heartbeats.',
+    ko: '{nodes}의 kubelet이 멈춰 있어요. 파드를 시작하지도 하트비트를 보내지도 못해요.',
+  },
+  noQuorum: {
+    en: 'etcd has no quorum, with {running} of {total} members running. It cannot commit until a majority is back.',
+    ko: 'etcd 멤버 {total}개 중 {running}개만 실행 중이라 쿼럼이 없어요. 과반수가 돌아와야 커밋할 수 있어요.',
+  },
+  awaitsQuorum: {
+    en: 'The write waits for a majority to store it. It has reached {acks} of {total} members.',
+    ko: '과반수가 쓰기를 저장하기를 기다려요. 멤버 {total}개 중 {acks}개에 도착했어요.',
+  },
+  awaitsResponse: {
+    en: 'kube-apiserver has not answered yet.',
+    ko: 'kube-apiserver가 아직 응답하지 않았어요.',
+  },
+  awaitsController: {
+    en: 'No controller has acted on the change yet.',
+    ko: '아직 어떤 컨트롤러도 변경을 처리하지 않았어요.',
+  },
+  awaitsScheduler: {
+    en: '{pods} [waits|wait] for the scheduler named {name}.',
+    ko: '{pods:이/가} {name} 스케줄러를 기다려요.',
+  },
+  awaitsGates: {
+    en: '{pods} [waits|wait] for scheduling gates to be removed.',
+    ko: '{pods:이/가} 스케줄링 게이트가 제거되기를 기다려요.',
+  },
+  awaitsStart: {
+    en: '{pods} [waits|wait] for kubelet to start the containers.',
+    ko: '{pods:이/가} kubelet의 컨테이너 시작을 기다려요.',
+  },
+  awaitsReadiness: {
+    en: '{pods} [is|are] not Ready yet. Services send traffic only to Ready pods.',
+    ko: '{pods:이/가} 아직 Ready 상태가 아니에요. 서비스는 Ready 파드에만 트래픽을 보내요.',
+  },
+  awaitsTermination: {
+    en: '{pods} [stays|stay] Terminating until the kubelet on {nodes} confirms the stop.',
+    ko: '{nodes}의 kubelet이 종료를 확인할 때까지 {pods:은/는} Terminating 상태예요.',
+  },
+  awaitsFinalizer: {
+    en: 'The deletion of {objects} waits for the finalizer {finalizer}.',
+    ko: '{finalizer} 파이널라이저가 제거돼야 {objects:이/가} 삭제돼요.',
+  },
+  awaitsEmptying: {
+    en: '{objects} [stays|stay] Terminating until everything inside is gone.',
+    ko: '안의 오브젝트가 모두 사라질 때까지 {objects:은/는} Terminating 상태예요.',
+  },
+  awaitsAddress: {
+    en: '{objects} [waits|wait] for an address from the cloud provider.',
+    ko: '{objects:이/가} 클라우드 공급자의 주소를 기다려요.',
+  },
+  awaitsVolume: {
+    en: '{objects} [waits|wait] for a volume. Some StorageClasses create one only when a pod uses the claim.',
+    ko: '{objects:이/가} 볼륨을 기다려요. 파드가 클레임을 써야 볼륨을 만드는 스토리지클래스도 있어요.',
+  },
+  awaitsResume: {
+    en: '{objects} [is|are] paused. A rollout waits until you resume it.',
+    ko: '{objects:이/가} 일시 중지 상태예요. 재개해야 롤아웃이 진행돼요.',
+  },
+  stalled: {
+    en: 'Something holds up the work here. Look at the cluster to find out what.',
+    ko: '여기서 작업이 막혔어요. 클러스터를 살펴보고 원인을 찾아보세요.',
+  },
+};
+
+export const WAIT_TEXTS = {
+  waitForHeartbeat: {
+    en: 'The control plane waits for the node’s next heartbeat. It cannot tell a dead node from a slow one.',
+    ko: '컨트롤 플레인이 노드의 다음 하트비트를 기다려요. 죽은 노드와 느린 노드를 구별할 수 없어요.',
+  },
+  waitForShutdown: {
+    en: 'kubelet waits for the containers to exit. It kills them when the grace period ends.',
+    ko: 'kubelet이 컨테이너 종료를 기다려요. 유예 기간이 끝나면 강제로 종료해요.',
+  },
+  waitForExit: {
+    en: 'The containers run until their command exits.',
+    ko: '명령이 끝날 때까지 컨테이너가 실행돼요.',
+  },
+  waitForProbe: {
+    en: 'kubelet waits for the containers to become ready.',
+    ko: 'kubelet이 컨테이너가 준비되기를 기다려요.',
+  },
+  waitForStart: {
+    en: 'kubelet waits until the containers can start.',
+    ko: 'kubelet이 컨테이너를 시작할 수 있을 때까지 기다려요.',
+  },
+  waitForProvider: {
+    en: 'cloud-controller-manager waits for the cloud provider.',
+    ko: 'cloud-controller-manager가 클라우드 공급자의 작업을 기다려요.',
+  },
+  waitForLease: {
+    en: 'The previous leader’s Lease has to expire. Only the instance that holds the Lease works.',
+    ko: '이전 리더의 리스가 만료되기를 기다려요. 리스를 가진 인스턴스만 일해요.',
+  },
+  waitForSchedule: {
+    en: 'The CronJob waits for its next scheduled time.',
+    ko: '크론잡이 다음 예정 시각을 기다려요.',
+  },
+  waitForResponse: { en: 'The request waits for a response.', ko: '요청이 응답을 기다려요.' },
+  waitForTimer: {
+    en: '{seconds} s pass before the next step.',
+    ko: '다음 단계까지 {seconds}초가 지나요.',
+  },
+  waitForAvailability: {
+    en: 'The pods have to stay Ready for minReadySeconds.',
+    ko: '파드가 minReadySeconds 동안 Ready 상태를 유지해야 해요.',
+  },
+};

@@ -1,0 +1,83 @@
+/** A piece of work that follows from a command. Steps are groups of such pieces. */
+
+import { getEntityKind } from '../../sim/hosts';
+import type { Micros, SimEvent } from '../../sim/kernel/types';
+import type { KubeObject } from '../../sim/kube/types';
+import type { ActivityKind } from '../activity/texts';
+import type { Activity, ActivityEntry } from '../activity/types';
+import { STALL_TEXTS, WAIT_TEXTS } from './stallTexts';
+import type { StepComponent, StepKind } from './types';
+
+/** One pass of a controller over one key. */
+export interface Reconcile {
+  readonly controller: string;
+  end?: { readonly event: number; readonly at: Micros; readonly key: string };
+}
+
+export interface Work extends ActivityEntry {
+  /** The decision or request with which the work began. */
+  readonly start: Pick<SimEvent, 'id' | 'at'>;
+  /** The entity that did it, or only its kind. */
+  readonly entity: string;
+  readonly objects: readonly string[];
+  readonly selection?: string;
+  /** The ID of the user's API request. */
+  readonly request?: string;
+  readonly reconcile?: Reconcile | undefined;
+  readonly change?: {
+    readonly before: KubeObject | null;
+    readonly object: KubeObject;
+    readonly isRemoval: boolean;
+  };
+}
+
+export function createWork(event: SimEvent, activity: Activity, details: Partial<Work> = {}): Work {
+  return {
+    event: event.id,
+    at: event.at,
+    start: event,
+    entity: event.to,
+    objects: [],
+    activity,
+    ...details,
+  };
+}
+
+const COMPONENTS: Readonly<Record<string, StepComponent>> = {
+  apiserver: 'apiserver',
+  etcd: 'etcd',
+  controllers: 'controller-manager',
+  scheduler: 'scheduler',
+  cloud: 'cloud-controller-manager',
+  kubelet: 'kubelet',
+  'kube-proxy': 'kube-proxy',
+  storage: 'storage',
+  lab: 'store',
+};
+
+export function getComponent({ activity, entity, request }: Work): StepComponent {
+  return COMPONENTS[getEntityKind(request === undefined ? activity.actor : entity)] ?? 'client';
+}
+
+const REFUSALS: readonly ActivityKind[] = [
+  'requestRejected',
+  'notFound',
+  'commandFailed',
+  'requestFailed',
+  'refused',
+  'operationFailed',
+  'bindingRejected',
+  'memberDown',
+];
+const STALLS: readonly ActivityKind[] = [
+  'unschedulable',
+  'warning',
+  'podWarning',
+  'evictionsStopped',
+];
+
+export function getStepKind({ activity: { kind } }: Work): StepKind {
+  if (kind in WAIT_TEXTS || kind === 'evictionPlanned' || kind === 'jobBackoff') return 'wait';
+  if (kind in STALL_TEXTS || STALLS.includes(kind)) return 'stall';
+  return REFUSALS.includes(kind) ? 'refusal' : 'work';
+}

@@ -1,0 +1,272 @@
+/**
+ * The work that steps tell and the feed leaves out, in the notation of `activity/texts.ts`. The
+ * first sentence is the card's line.
+ */
+
+export const WORK_TEXTS = {
+  // The user's requests
+  sentCreate: {
+    en: 'sent {objects}; kube-apiserver checked [it|them]. Every change goes through the API server.',
+    ko: '{objects:을/를} 보냈고 kube-apiserver가 검사했어요. 모든 변경은 API 서버를 거쳐요.',
+    label: { en: 'Create {objects}', ko: '{objects} 생성' },
+  },
+  sentUpdate: {
+    en: 'sent a change to {objects}; kube-apiserver checked it.',
+    ko: '{objects} 변경을 요청했고 kube-apiserver가 검사했어요.',
+    label: { en: 'Change {objects}', ko: '{objects} 변경' },
+  },
+  sentDelete: {
+    en: 'asked kube-apiserver to delete {objects}.',
+    ko: 'kube-apiserver에 {objects} 삭제를 요청했어요.',
+    label: { en: 'Delete {objects}', ko: '{objects} 삭제' },
+  },
+  sentEviction: {
+    en: 'asked kube-apiserver to evict {objects}. An eviction must respect PodDisruptionBudgets.',
+    ko: 'kube-apiserver에 {objects} 축출을 요청했어요. 축출은 PodDisruptionBudget을 지켜야 해요.',
+    label: { en: 'Evict {objects}', ko: '{objects} 축출' },
+  },
+  sentRead: {
+    en: 'asked kube-apiserver for {objects}.',
+    ko: 'kube-apiserver에 {objects} 조회를 요청했어요.',
+    label: { en: 'Read', ko: '조회' },
+  },
+  sentStream: {
+    en: 'asked kube-apiserver for a stream from {objects}.',
+    ko: 'kube-apiserver에 {objects} 스트림을 요청했어요.',
+    label: { en: 'Open a stream', ko: '스트림 열기' },
+  },
+  requestRejected: {
+    en: 'rejected the request at {stage} ({code}): {message}',
+    ko: '{stage} 단계에서 요청을 거부했어요({code}): {message}',
+    label: { en: '{code} at {stage}', ko: '{stage} {code}' },
+  },
+  notFound: {
+    en: 'answered 404 Not Found: {message}',
+    ko: '404 Not Found로 응답했어요: {message}',
+    label: { en: '404 Not Found', ko: '404 Not Found' },
+  },
+  nothingStored: {
+    en: 'answered without writing to etcd. The cluster is unchanged.',
+    ko: 'etcd에 쓰지 않고 응답했어요. 클러스터는 그대로예요.',
+    label: { en: 'Nothing stored', ko: '저장 없음' },
+  },
+  writeCommitted: {
+    en: 'committed [it|{count} writes] on {acks} of {total} members. A write is safe once a majority has it on disk.',
+    ko: '멤버 {total}개 중 {acks}개에 저장해 커밋했어요. 과반수가 디스크에 저장한 쓰기는 안전해요.',
+    label: {
+      en: 'committed on {acks} of {total} members',
+      ko: '멤버 {total}개 중 {acks}개로 커밋',
+    },
+  },
+  writeStored: {
+    en: 'committed [it|{count} writes] on its only member. A write is safe once it is on disk, but there is no second copy.',
+    ko: '하나뿐인 멤버에 저장해 커밋했어요. 디스크에 저장한 쓰기는 안전하지만 복제본은 없어요.',
+    label: { en: 'committed', ko: '커밋' },
+  },
+  revisionRead: {
+    en: 'confirmed its latest revision. That tells kube-apiserver whether its cache is up to date.',
+    ko: '최신 리비전을 확인했어요. kube-apiserver는 이 값으로 캐시가 최신인지 판단해요.',
+    label: { en: 'Latest revision', ko: '최신 리비전' },
+  },
+  objectRead: {
+    en: 'read {objects}. The read is linearizable, so it includes every committed write.',
+    ko: '{objects} 값을 조회했어요. 선형화 가능한 읽기라서 커밋된 쓰기가 모두 반영돼요.',
+    label: { en: 'Linearizable read', ko: '선형화 가능한 읽기' },
+  },
+  servedFromCache: {
+    en: 'answered from its watch cache. It keeps a copy of the objects in memory.',
+    ko: '워치 캐시에서 응답했어요. 오브젝트의 사본을 메모리에 두고 있어요.',
+    label: { en: 'From the watch cache', ko: '워치 캐시에서 응답' },
+  },
+  servedFromEtcd: {
+    en: 'answered with the data from etcd.',
+    ko: 'etcd에서 읽은 데이터로 응답했어요.',
+    label: { en: 'From etcd', ko: 'etcd에서 응답' },
+  },
+  servedDirectly: {
+    en: 'answered without asking etcd.',
+    ko: 'etcd를 거치지 않고 응답했어요.',
+    label: { en: 'Response', ko: '응답' },
+  },
+  watchOpened: {
+    en: 'opened a watch. It sends each change as it happens.',
+    ko: '워치를 시작했어요. 변경이 생길 때마다 보내 줘요.',
+    label: { en: 'Watch', ko: '워치' },
+  },
+  logsServed: {
+    en: 'sent the log through kube-apiserver. Logs are kept on the node, not in etcd.',
+    ko: 'kube-apiserver를 거쳐 로그를 보냈어요. 로그는 etcd가 아니라 노드에 있어요.',
+    label: { en: 'Log', ko: '로그' },
+  },
+  sessionServed: {
+    en: 'connected the stream to the container.',
+    ko: '스트림을 컨테이너에 연결했어요.',
+    label: { en: 'Stream', ko: '스트림' },
+  },
+
+  // The writes of components
+  replicaSetCreated: {
+    en: 'created [a ReplicaSet|{count} ReplicaSets]. Each version of the pod template has its own.',
+    ko: '레플리카셋[을| {count}개를] 만들었어요. 파드 템플릿의 버전마다 하나씩 있어요.',
+    label: { en: 'ReplicaSet created', ko: '레플리카셋 생성' },
+  },
+  assigned: {
+    en: 'chose {nodes} for {pods}.',
+    ko: '{pods:을/를} {nodes}에 배치했어요.',
+    label: { en: 'Bind {podCount}', ko: '{podCount} 바인딩' },
+  },
+  podsRemoved: {
+    en: 'removed {pods}. The containers have stopped, so the Pod [object|objects] can go.',
+    ko: '{pods:을/를} 제거했어요. 컨테이너가 멈춘 뒤에야 파드 오브젝트가 사라져요.',
+    label: { en: '{podCount} removed', ko: '{podCount} 제거' },
+  },
+  podsNotReady: {
+    en: 'reported {pods} as not Ready.',
+    ko: '{pods:이/가} Ready 상태가 아니라고 보고했어요.',
+    label: { en: '{podCount} not Ready', ko: '{podCount} 준비 안 됨' },
+  },
+  requestRouted: {
+    en: 'routed a request for Service {name} to one of its pods.',
+    ko: '{name} 서비스로 온 요청을 파드 하나에 전달했어요.',
+    label: { en: 'Request routed', ko: '요청 전달' },
+  },
+  claimsBound: {
+    en: 'bound {objects} to [a volume|volumes].',
+    ko: '{objects:을/를} 볼륨에 바인딩했어요.',
+    label: { en: 'Claim bound', ko: '클레임 바인딩' },
+  },
+  finalizerRemoved: {
+    en: 'removed its finalizer from {objects}. {finalizer} no longer holds up the deletion.',
+    ko: '{objects}의 파이널라이저를 제거했어요. 이제 {finalizer} 파이널라이저가 삭제를 막지 않아요.',
+    label: { en: 'Finalizer removed', ko: '파이널라이저 제거' },
+  },
+  objectsCreated: {
+    en: 'created {objects}.',
+    ko: '{objects:을/를} 만들었어요.',
+    label: { en: 'Create {objects}', ko: '{objects} 생성' },
+  },
+  objectsUpdated: {
+    en: 'updated {objects}.',
+    ko: '{objects:을/를} 갱신했어요.',
+    label: { en: 'Update {objects}', ko: '{objects} 갱신' },
+  },
+  objectsDeleted: {
+    en: 'deleted {objects}.',
+    ko: '{objects:을/를} 삭제했어요.',
+    label: { en: 'Delete {objects}', ko: '{objects} 삭제' },
+  },
+  taintsUpdated: {
+    en: 'updated the taints of {objects}. Taints keep pods away from a node.',
+    ko: '{objects}의 테인트를 갱신했어요. 테인트는 파드가 노드에 배치되는 것을 막아요.',
+    label: { en: 'Taints', ko: '테인트' },
+  },
+  statusUpdated: {
+    en: 'updated the status of {objects}.',
+    ko: '{objects}의 상태를 갱신했어요.',
+    label: { en: 'Status updated', ko: '상태 갱신' },
+  },
+
+  // Raft and the other stores
+  requestSent: {
+    en: 'sent [the request|{count} requests] to {name}.',
+    ko: '{name}에 요청을 보냈어요.',
+    label: { en: 'Request', ko: '요청' },
+  },
+  memberDown: {
+    en: 'is not running, so the request was lost.',
+    ko: '실행 중이 아니라서 요청을 받지 못했어요.',
+    label: { en: 'Not running', ko: '실행 중 아님' },
+  },
+  proposalForwarded: {
+    en: 'forwarded it to the leader, {name}. Only the leader adds entries to the log.',
+    ko: '리더 {name}에 요청을 전달했어요. 로그에 엔트리를 추가하는 것은 리더뿐이에요.',
+    label: { en: 'To the leader', ko: '리더에 전달' },
+  },
+  entryAppended: {
+    en: 'appended entry {index} to its log. The write is not safe yet.',
+    ko: '로그에 {index}번 엔트리를 추가했어요. 아직은 안전하지 않아요.',
+    label: { en: 'Entry {index}', ko: '엔트리 {index}' },
+  },
+  entryCopied: {
+    en: 'replicated entry {index} to {names}.',
+    ko: '{index}번 엔트리를 {names}에 복제했어요.',
+    label: { en: 'AppendEntries', ko: 'AppendEntries' },
+  },
+  entryCommitted: {
+    en: 'committed it on {acks} of {total} members. A write is safe once a majority has it on disk.',
+    ko: '멤버 {total}개 중 {acks}개의 저장을 확인하고 커밋했어요. 과반수가 디스크에 저장한 쓰기는 안전해요.',
+    label: { en: 'Entry {index} committed', ko: '엔트리 {index} 커밋' },
+  },
+  readForwarded: {
+    en: 'asked the leader, {name}, for its commit index.',
+    ko: '리더 {name}에 커밋 인덱스를 요청했어요.',
+    label: { en: 'ReadIndex', ko: 'ReadIndex' },
+  },
+  readConfirmed: {
+    en: 'learned that entry {index} is the latest commit. A majority confirmed the leader, so the read is not stale.',
+    ko: '{index}번 엔트리가 최신 커밋임을 확인했어요. 과반수가 리더를 확인했으므로 오래된 값이 아니에요.',
+    label: { en: 'Read confirmed', ko: '읽기 확인' },
+  },
+  answeredLocally: {
+    en: 'answered from its own state. It asked no other member, so the answer may be stale.',
+    ko: '자신의 상태만 보고 응답했어요. 다른 멤버에 묻지 않아 오래된 값일 수 있어요.',
+    label: { en: 'Local answer', ko: '로컬 응답' },
+  },
+  operationReceived: {
+    en: 'received {command}.',
+    ko: '{command} 요청을 받았어요.',
+    label: { en: '{command}', ko: '{command}' },
+  },
+  peersContacted: {
+    en: 'passed it on to {names}.',
+    ko: '{names}에 요청을 전달했어요.',
+    label: { en: 'To the replicas', ko: '복제본에 전달' },
+  },
+  operationAnswered: {
+    en: 'answered the client: {command}',
+    ko: '클라이언트에 성공 응답을 보냈어요: {command}',
+    label: { en: 'Answered', ko: '응답' },
+  },
+  operationFailed: {
+    en: 'did not confirm {command}: {message}',
+    ko: '{command} 요청을 완료하지 못했어요: {message}',
+    label: { en: 'Request fails', ko: '요청 실패' },
+  },
+  keptServing: {
+    en: 'answered requests without a failure for {seconds} s.',
+    ko: '{seconds}초 동안 실패 없이 요청에 응답했어요.',
+    label: { en: 'Still answers', ko: '계속 응답' },
+  },
+  staleRead: {
+    en: 'returned a stale value to {names}. It answered {command}, although {name} had been written since.',
+    ko: '{names}에 오래된 값을 반환했어요. {name} 쓰기가 끝난 뒤에도 {command} 응답을 보냈어요.',
+    label: { en: 'Stale read', ko: '오래된 값' },
+  },
+  caughtUp: {
+    en: 'resumed replication to {names}.',
+    ko: '{names}에 복제를 다시 시작했어요.',
+    label: { en: 'Replication', ko: '복제 재개' },
+  },
+
+  // Processes and the network
+  processStarted: {
+    en: 'is running again.',
+    ko: '다시 실행 중이에요.',
+    label: { en: '{actor} runs', ko: '{actor} 실행' },
+  },
+  processStopped: {
+    en: 'is no longer running.',
+    ko: '실행을 멈췄어요.',
+    label: { en: '{actor} stops', ko: '{actor} 정지' },
+  },
+  hasQuorum: {
+    en: 'has {running} of {total} members running. That is enough for a quorum.',
+    ko: '멤버 {total}개 중 {running}개로 실행 중이에요. 쿼럼을 이루기에 충분해요.',
+    label: { en: '{running} of {total} members', ko: '멤버 {total}개 중 {running}개' },
+  },
+  messagesDropped: {
+    en: 'started to drop messages. The first was between {names}.',
+    ko: '메시지를 버리기 시작했어요. {names} 사이의 메시지가 처음으로 사라졌어요.',
+    label: { en: 'Messages lost', ko: '메시지 유실' },
+  },
+};

@@ -1,0 +1,50 @@
+/** Finds the actions that start commands. A real client's command is a series of requests. */
+
+import type { ActivityEntry } from '../../explain/activity/types';
+import type { AnyAction } from '../../sim/dispatch';
+import type { SimEvent } from '../../sim/kernel/types';
+import { getAction } from '../activityCauses';
+import type { History } from '../history';
+
+/** Requests of one program that are no further apart are one command. */
+export const REQUEST_GAP_MICROS = 500_000;
+/** These belong to a command that is already running. */
+const FOLLOW_UP = /^(hangup|input|interrupt)$/;
+
+export function getClientName(action: AnyAction): string {
+  return Object('headers' in action && action.headers)['user-agent']?.split('/')[0] || 'kubectl';
+}
+
+export function continuesCommand(earlier: SimEvent, later: SimEvent): boolean {
+  const [first, second] = [getAction(earlier), getAction(later)];
+  return (
+    first.do === 'request' &&
+    second.do === 'request' &&
+    later.at - earlier.at <= REQUEST_GAP_MICROS &&
+    getClientName(first) === getClientName(second)
+  );
+}
+
+/** Yields the commands among the first `step` events, latest first. */
+export function* iterateCommands(history: History, step: number): Generator<ActivityEntry> {
+  history.activity.scan(history);
+  let request: readonly [ActivityEntry, SimEvent] | undefined;
+  for (const entry of history.activity.actions.toReversed()) {
+    const event = entry.event < step && history.event(entry.event);
+    if (!event || FOLLOW_UP.test(getAction(event).do)) continue;
+    if (request && !continuesCommand(event, request[1])) yield request[0];
+    request = getAction(event).do === 'request' ? [entry, event] : undefined;
+    if (request === undefined) yield entry;
+  }
+  if (request) yield request[0];
+}
+
+/** Returns the command of an event, or else the user's latest one among the first `step` events. */
+export function findCommand(history: History, step: number, id: number | undefined) {
+  const event = history.event(id ?? -1);
+  if (id !== undefined && event?.kind !== 'action') return undefined;
+  const action = event?.to === '' ? event.id : event?.causes[0];
+  for (const entry of iterateCommands(history, action === undefined ? step : action + 1))
+    if (action !== undefined || entry.activity.actor === 'you') return entry;
+  return undefined;
+}
