@@ -4,6 +4,7 @@ import type { LaneView } from '../../src/sim/consistency/laneView';
 import type { SimEvent } from '../../src/sim/kernel/types';
 import { createShortLabLink } from './support/links';
 import { expect, expectAccessible, loadNodeModel, open, SIZES, test } from './support/test';
+import { chooseFromMenu, openFold } from './support/workspace';
 
 const ID = 'cap-side-by-side';
 const PARTITION_SECONDS = 10;
@@ -54,21 +55,12 @@ function countResponse(event: SimEvent, lane: string, counts: Record<string, num
 /** Reads the table of a lane from the page. */
 async function readTable(page: Page, position: number): Promise<Record<string, number>> {
   const counts: Record<string, number> = {};
-  const table = page.locator('table.cap-rows').nth(position);
-  const columns = await table
-    .locator('thead th')
-    .evaluateAll((heads) => heads.map((head) => head.className));
-  for (const [i, side] of ['A', 'B'].entries()) {
-    for (const [j, kind] of ['write', 'read'].entries()) {
-      const row = table.locator('tbody').nth(i).locator('tr').nth(j);
-      const cells = await row.locator('td').allTextContents();
-      // The first header cell spans the side letter and the kind.
-      for (const what of ['ok', 'timedOut']) {
-        const cell = cells[columns.indexOf(what) - columns.length + cells.length];
-        const value = Number((cell ?? '').replace(/\D/g, ''));
-        if (value > 0) counts[`${side} ${kind} ${what}`] = value;
-      }
-    }
+  const table = page.locator('.cap table').nth(position);
+  const [, ...columns] = await table.locator('thead th').allTextContents();
+  for (const what of ['ok', 'timedOut']) {
+    const cells = await table.locator(`[data-count="${what}"] td`).allTextContents();
+    for (const [i, cell] of cells.entries())
+      if (cell !== '0') counts[`${columns[i]} ${what}`] = Number(cell);
   }
   return counts;
 }
@@ -86,7 +78,8 @@ test('the counts in the tables are those of an independent tally of the trace', 
   page,
 }) => {
   await open(page, `#/s/${ID}?t=${CURSOR_SECONDS}s&free=1`);
-  await expect(page.locator('table.cap-rows')).toHaveCount(2);
+  await openFold(page, 'Counts and errors');
+  await expect(page.locator('.cap table')).toHaveCount(2);
   const shown = [await readTable(page, 0), await readTable(page, 1)];
   expect(shown).toEqual(await tallyTrace('etcd', 'always'));
 });
@@ -101,7 +94,7 @@ test('the round-trip slider moves the measured point of etcd, and undo restores 
   await slider.focus();
   // One change: with slow key presses each stop would be an action with its own undo.
   await slider.fill(String(Number(await slider.inputValue()) + 4));
-  await expect(page.locator('[data-knob="distance"] output')).toHaveText('20 ms');
+  await expect(page.locator('[data-knob="distance"] b')).toHaveText('20 ms');
   await expect(page.locator('[data-knob="distance"]')).toHaveAttribute('data-busy', 'false');
   // The new run streams in, so its start is ready before the displayed moment is.
   await page.evaluate(() => window.orrery?.settled());
@@ -109,13 +102,15 @@ test('the round-trip slider moves the measured point of etcd, and undo restores 
   expect(after.point.latency ?? 0).toBeGreaterThan(4 * (before.point.latency ?? Number.NaN));
   await page.keyboard.press('Escape');
   await page.keyboard.press('Control+z');
-  await expect(page.locator('[data-knob="distance"] output')).toHaveText('1 ms');
+  await expect(page.locator('[data-knob="distance"] b')).toHaveText('1 ms');
   await page.evaluate(() => window.orrery?.settled());
   expect((await getLane(page, 'etcd')).point.latency).toBe(before.point.latency);
 });
 
 /** Distant hosts and few requests, so the run is quick to recompute. */
 const SCENARIO_ELSE = 'pacelc-else';
+/** Its stops are lease, leader-local, serializable and linearizable. */
+const READS = '[data-knob="reads majority"] input';
 
 test('the request rate and the read mode can be changed, and the link keeps both', async ({
   reloading: page,
@@ -124,17 +119,18 @@ test('the request rate and the read mode can be changed, and the link keeps both
   const before = await getLane(page, 'majority');
   const offered = ({ rows }: LaneView) => rows.reduce((all, row) => all + row.offered, 0);
   const p50 = ({ rows }: LaneView) => rows.find(({ f }) => f === 'read')?.p50 ?? Number.NaN;
-  await page.getByRole('combobox', { name: 'Reads in majority' }).selectOption('serializable');
+  await chooseFromMenu(page, 'Cluster settings');
+  await page.locator(READS).fill('2');
   await expect(page.locator('[data-knob="reads majority"]')).toHaveAttribute('data-busy', 'false');
-  await expect(page.locator('[data-lane="majority"] h3 button').first()).toHaveText(
+  await expect(page.locator('.cap-stores [data-entity="lab/majority"]')).toHaveText(
     'Linearizable reads → serializable',
   );
   const hashNow = () => new URL(page.url()).hash;
   await expect.poll(hashNow).toMatch(/[?&]a=/);
   const withReads = hashNow();
-  await page.getByRole('slider', { name: 'Clients' }).focus();
+  await page.getByRole('slider', { name: 'Time between requests' }).focus();
   await page.keyboard.press('ArrowLeft');
-  await expect(page.locator('[data-knob="clients"] output')).toHaveText('5, one op per 100 ms');
+  await expect(page.locator('[data-knob="clients"] b')).toHaveText('100 ms');
   await expect(page.locator('[data-knob="clients"]')).toHaveAttribute('data-busy', 'false');
   const after = await getLane(page, 'majority');
   expect(p50(after)).toBeLessThan(p50(before) / 2);
@@ -146,17 +142,17 @@ test('the request rate and the read mode can be changed, and the link keeps both
   await page.goto('about:blank');
   await open(page, hash);
   expect(await getLane(page, 'majority')).toEqual(after);
-  await expect(page.getByRole('combobox', { name: 'Reads in majority' })).toHaveValue(
-    'serializable',
-  );
+  await chooseFromMenu(page, 'Cluster settings');
+  await expect(page.locator(READS)).toHaveAttribute('aria-valuetext', 'serializable');
 });
 
 test('settings that apply from the start of the run are undone one by one', async ({ page }) => {
   await open(page, `#/s/${SCENARIO_ELSE}?t=4s&free=1`);
   const before = await getLane(page, 'majority');
-  const reads = page.getByRole('combobox', { name: 'Reads in majority' });
-  for (const mode of ['serializable', 'lease']) {
-    await reads.selectOption(mode);
+  await chooseFromMenu(page, 'Cluster settings');
+  const getProtocol = async () => (await getLane(page, 'majority')).protocol;
+  for (const stop of ['2', '0']) {
+    await page.locator(READS).fill(stop);
     await expect(page.locator('[data-knob="reads majority"]')).toHaveAttribute(
       'data-busy',
       'false',
@@ -164,22 +160,21 @@ test('settings that apply from the start of the run are undone one by one', asyn
   }
   await page.locator('#stage').focus();
   await page.keyboard.press('Control+z');
-  await expect(reads).toHaveValue('serializable');
+  await expect.poll(getProtocol).toMatchObject({ reads: 'serializable' });
   await page.keyboard.press('Control+z');
-  await expect(reads).toHaveValue('linearizable');
+  await expect.poll(getProtocol).toMatchObject({ reads: 'linearizable' });
   await page.evaluate(() => window.orrery?.settled());
   expect(await getLane(page, 'majority')).toEqual(before);
 });
 
 test('a partition from the menu splits all stores at once, and can be healed', async ({ page }) => {
   await open(page, `${await createShortLabLink()}?t=5s&free=1`);
-  await page.locator('.action-bar summary').filter({ hasText: 'Cut' }).click();
-  await page.getByRole('button', { name: 'n1 | n2 n3 n4 n5' }).click();
+  await chooseFromMenu(page, 'Break', 'Partition the network', /n1 \| n2/);
   await expect
     .poll(async () => (await getLane(page, 'always')).nodes.map(({ side }) => side).join(''))
     .toBe('ABBBB');
   expect((await getLane(page, 'etcd')).nodes.map(({ side }) => side).join('')).toBe('ABBBB');
-  await page.getByRole('button', { name: 'Heal the network' }).click();
+  await chooseFromMenu(page, 'Break', 'Heal the network');
   await expect.poll(async () => (await getLane(page, 'etcd')).nodes[0]?.side).toBe('');
 });
 
@@ -187,9 +182,13 @@ for (const { name, width, height } of SIZES) {
   test(`the consistency lab is accessible and fits at ${name}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await open(page, `#/s/${ID}?t=22s`);
-    await expect(page.locator('.cap-check').first()).toBeVisible();
-    await page.getByText('Counts and errors').first().click();
-    await expect(page.locator('table.cap-rows').last()).toBeVisible();
+    const clients = page.locator('.cap-stores .kit-client');
+    await expect(clients).toHaveCount(4);
+    for (const client of await clients.all()) await expect(client).toBeInViewport({ ratio: 0.99 });
+    await openFold(page, 'How this was measured');
+    await expect(page.locator('.cap-scatter')).toHaveCount(3);
+    await openFold(page, 'Counts and errors');
+    await expect(page.locator('.cap table').last()).toBeVisible();
     if (name === 'study') await expectAccessible(page);
     const wide = await page.evaluate(
       () => document.documentElement.scrollWidth - window.innerWidth,
@@ -198,36 +197,10 @@ for (const { name, width, height } of SIZES) {
   });
 }
 
-test('at desktop size the clients of both stores are visible at once', async ({ page }) => {
-  await page.setViewportSize(SIZES[0]);
-  for (const lang of ['en', 'ko']) {
-    await open(page, `#/s/${ID}?t=22s&lang=${lang}`);
-    await expect(page.locator('.cap-clients')).toHaveCount(2);
-    const bottom = (selector: string) =>
-      page
-        .locator(selector)
-        .evaluateAll((all) =>
-          Math.max(...all.map((element) => element.getBoundingClientRect().bottom)),
-        );
-    const strip = await page.locator('.timeline-strip').boundingBox();
-    expect(await bottom('.cap-clients')).toBeLessThanOrEqual(strip?.y ?? 0);
-  }
-});
-
-test('on a projector the verdicts are visible while a question is open', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.setViewportSize(SIZES[1]);
-  for (const lang of ['en', 'ko']) {
-    await open(page, `#/s/${ID}?step=7&e=8&theme=projector&lang=${lang}`);
-    await expect(page.locator('[data-option]:enabled').first()).toBeVisible();
-    await page.keyboard.press('e');
-    await expect(page.locator('.caption.asking')).toBeVisible();
-    const rows = page.locator('.cap-verdict');
-    await expect(rows).toHaveCount(2);
-    const caption = await page.locator('.caption').boundingBox();
-    for (let i = 0; i < 2; i += 1) {
-      const box = await rows.nth(i).boundingBox();
-      expect((box?.y ?? 0) + (box?.height ?? 0)).toBeLessThanOrEqual((caption?.y ?? 0) + 1);
-    }
-  }
+test('at level QUORUM, Cassandra stops answering behind the partition', async ({ page }) => {
+  await open(page, `#/s/${ID}?t=13s&free=1`);
+  const title = page.locator('.cap-stores [data-entity="lab/always"]');
+  await expect(title).toHaveAccessibleName(/available: AP/);
+  await page.getByRole('slider', { name: 'R and W' }).fill('1');
+  await expect(title).toHaveAccessibleName(/R=3 W=3, consistent: CP/);
 });

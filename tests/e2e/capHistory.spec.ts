@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { runCheckCommand } from '../../src/cli/check';
 import { expect, open, test } from './support/test';
+import { openFold } from './support/workspace';
 
 /** A run that is quick to compute, with a store that serves stale reads. */
 const SCENARIO_ELSE = 'pacelc-else';
@@ -16,8 +17,7 @@ const write = (id: number, client: string, value: number, call: number) => ({
 });
 
 async function uploadHistory(page: Page, text: string, name = 'history.json'): Promise<void> {
-  const section = page.getByRole('button', { name: 'Check a history' });
-  if ((await section.getAttribute('aria-expanded')) === 'false') await section.click();
+  await openFold(page, 'Check a history');
   const buffer = Buffer.from(text);
   await page
     .locator('.check input[type=file]')
@@ -28,6 +28,7 @@ test('a history can be saved as a file, and the page and the CLI give it the sam
   page,
 }) => {
   await open(page, `#/s/${SCENARIO_ELSE}?t=8s&free=1`);
+  await openFold(page, 'Linearizability check');
   const saved = page.waitForEvent('download');
   await page
     .locator('[data-lane="local"]')
@@ -100,7 +101,7 @@ test('a long check is stopped by its budget or by the user, and the page stays r
   ];
   const text = JSON.stringify({ initial: null, ops: [...ops, ...last] });
   const budget = page.getByLabel('Budget for each key');
-  await page.getByRole('button', { name: 'Check a history' }).click();
+  await openFold(page, 'Check a history');
   await budget.selectOption('50000');
   await uploadHistory(page, text);
   await expect(page.locator('.check-history')).toHaveAttribute('data-verdict', 'unknown');

@@ -34,11 +34,11 @@ function getMembers({ objects }: AppSnapshot): MemberView[] {
 
 const seek = (page: Page, at: number) => page.evaluate((to) => window.orrery?.seek({ at: to }), at);
 
-/** Gets the positions of the members in the network panel, in ring order. */
+/** Gets the positions of the members, in ring order. */
 async function getMemberPositions(page: Page): Promise<{ x: number; y: number }[]> {
   return Promise.all(
     NAMES.map(async (name) => {
-      const node = page.locator(`[data-panel="network"] [data-entity="etcd/${name}"]`);
+      const node = page.locator(`.raft-ring [data-entity="etcd/${name}"]`);
       const box = await node.locator('.body').boundingBox();
       if (box === null) throw new Error(`${name} is not drawn`);
       return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
@@ -46,24 +46,8 @@ async function getMemberPositions(page: Page): Promise<{ x: number; y: number }[
   );
 }
 
-/**
- * Waits until the ring stops moving. The tools shrink the canvas, so the ring moves a frame or more
- * after they appear.
- */
-async function waitForStablePositions(page: Page): Promise<{ x: number; y: number }[]> {
-  let before = '';
-  await expect
-    .poll(async () => {
-      const last = before;
-      before = JSON.stringify(await getMemberPositions(page));
-      return before === last;
-    })
-    .toBe(true);
-  return getMemberPositions(page);
-}
-
 async function write(page: Page, value: string, member: string): Promise<void> {
-  await page.keyboard.press('c');
+  await page.keyboard.press('Alt+c');
   const form = page.locator('[data-form="write"]');
   await form.getByLabel('Key').fill('x');
   await form.getByLabel('Value').fill(value);
@@ -82,9 +66,7 @@ test('a line drawn beside the leader leaves it in a minority: its write times ou
   const minority = [at(0), at(1)].sort();
 
   // The line passes between the leader and its previous neighbor, and behind its next neighbor.
-  await page.keyboard.press('x');
-  await expect(page.locator('[data-panel="network"] .net-tools')).toBeVisible();
-  const ring = await waitForStablePositions(page);
+  const ring = await getMemberPositions(page);
   const middle = (a: number, b: number) => {
     const [p, q] = [ring[(a + 5) % 5], ring[(b + 5) % 5]];
     return { x: ((p?.x ?? 0) + (q?.x ?? 0)) / 2, y: ((p?.y ?? 0) + (q?.y ?? 0)) / 2 };

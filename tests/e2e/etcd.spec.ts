@@ -216,7 +216,7 @@ test('the etcd browser shows an object as YAML or bytes, and everything as table
   await expect(value).toHaveText('kind: Pod\nnode: n1');
   await page.locator(`${PANEL} .etcd-forms`).getByRole('button', { name: 'hex' }).click();
   await expect(value).toContainText('7b 22 6b 69 6e 64');
-  await page.keyboard.press('t');
+  await page.keyboard.press('Alt+t');
   const watches = page.locator(`${PANEL} [data-twin="watches"] tbody tr`);
   await expect(watches).toHaveCount(1);
   await expect(watches.first()).toContainText('watch /registry/pods/ --prefix --rev=2');
@@ -234,12 +234,11 @@ test('the etcd browser shows an object as YAML or bytes, and everything as table
 test('an empty store offers a button that opens the write form', async ({ page }) => {
   await open(page, await buildLink('t=500ms&free=1'));
   await page.locator(PANEL).getByRole('button', { name: 'Write a key' }).click();
-  await expect(page.locator('[data-acting] form').first()).toBeVisible();
+  await expect(page.locator('[data-form="write"]').first()).toBeVisible();
 });
 
 test('a link can open the etcd panel for any run', async ({ page }) => {
-  await open(page, '#/s/minority-leader?t=4s&free=1&p=raft,etcd');
-  await expect(page.locator('[data-panel="raft"]')).toBeVisible();
+  await open(page, '#/s/minority-leader?t=4s&free=1&p=etcd');
   await expect(page.locator(`${PANEL} [role="treeitem"]`).first()).toBeVisible();
 });
 
@@ -258,23 +257,15 @@ for (const { name, width, height } of SIZES) {
   });
 }
 
-for (const { name, width, height } of [
+for (const { width, height } of [
   ...SIZES,
-  { name: 'two columns', width: 1100, height: 800 },
-]) {
-  test(`ring and store both start in view and do not overlap: ${name}`, async ({ page }) => {
+  { width: 700, height: 400 },
+  { width: 400, height: 300 },
+])
+  test(`every member of the ring is in view at ${width}×${height}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
-    const theme = name === 'projector' ? '&theme=projector' : '';
-    const both = { ...STORE_SCENARIO, panels: ['raft', 'etcd'] };
-    await open(page, await buildLink(`t=9.5s&free=1${theme}`, both));
-    await expect(page.locator(`${PANEL} .etcd-key dl`)).toBeVisible();
-    const ring = await page.locator('[data-figure="ring"]').boundingBox();
-    const store = await page.locator(`${PANEL} .etcd`).boundingBox();
-    if (ring === null || store === null) throw new Error('the ring or the store is not drawn');
-    const isBeside = store.x >= ring.x + ring.width - 1;
-    const isBelow = store.y >= ring.y + ring.height - 1;
-    expect(isBeside || isBelow).toBe(true);
-    // A phone layout scrolls vertically.
-    if (name !== 'phone') expect(store.y).toBeLessThan(height - 200);
+    await open(page, `${height > 400 ? '' : '?mode=embed'}#/s/minority-leader?t=2.92s&free=1`);
+    const members = page.locator('.raft-ring .kit-member');
+    await expect(members).toHaveCount(5);
+    for (const member of await members.all()) await expect(member).toBeInViewport({ ratio: 0.99 });
   });
-}

@@ -9,6 +9,7 @@ import {
   snapshot,
   test,
 } from './support/test';
+import { openFold } from './support/workspace';
 
 const MEMBERS = ['etcd/e1', 'etcd/e2', 'etcd/e3', 'etcd/e4', 'etcd/e5'];
 const CHART = '[data-figure="statechart"]';
@@ -20,6 +21,13 @@ function createRandom(seed: number): () => number {
     state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
     return state / 2 ** 32;
   };
+}
+
+async function openChart(page: Page, hash: string): Promise<void> {
+  await open(page, hash);
+  await openFold(page, 'Full statechart');
+  await openFold(page, 'What comes next');
+  await page.locator('#stage').focus();
 }
 
 function seek(page: Page, step: number): Promise<void> {
@@ -53,7 +61,7 @@ test(`at ${SAMPLED_EVENTS} events the chart shows the state of the running machi
   page,
 }) => {
   test.slow();
-  await open(page, '#/s/minority-leader?t=2.92s&f=etcd/e1');
+  await openChart(page, '#/s/minority-leader?t=2.92s&f=etcd/e1');
   const { end } = await snapshot(page);
   const next = createRandom(42);
   for (let i = 0; i < SAMPLED_EVENTS; i += 1) {
@@ -71,7 +79,7 @@ test(`at ${SAMPLED_EVENTS} events the chart shows the state of the running machi
 });
 
 test('firing a timer forks and changes the role that the chart shows', SMOKE, async ({ page }) => {
-  await open(page, '#/s/minority-leader?t=0.9s&f=etcd/e2');
+  await openChart(page, '#/s/minority-leader?t=0.9s&f=etcd/e2');
   await expect.poll(() => activeStates(page)).toEqual(['follower']);
   const before = await snapshot(page);
   const next = page.locator('[data-possible="TIMER_FIRED"]');
@@ -88,7 +96,7 @@ test('firing a timer forks and changes the role that the chart shows', SMOKE, as
 });
 
 test('the keyboard alone chooses a transition in the chart and fires it', async ({ page }) => {
-  await open(page, '#/s/minority-leader?t=0.9s&f=etcd/e2');
+  await openChart(page, '#/s/minority-leader?t=0.9s&f=etcd/e2');
   const stops = page.locator(`${CHART} svg [tabindex="0"]`);
   await expect(stops).toHaveCount(1);
   await stops.focus();
@@ -113,7 +121,7 @@ test('the keyboard alone chooses a transition in the chart and fires it', async 
 
 test('a chart that cannot be drawn says so, and is drawn on retry', async ({ cold: page }) => {
   await page.route('**/elk-worker*', (route) => route.abort());
-  await open(page, '#/s/minority-leader?t=0.9s&f=etcd/e2');
+  await openChart(page, '#/s/minority-leader?t=0.9s&f=etcd/e2');
   const chart = page.locator(CHART);
   const again = chart.getByRole('button', { name: 'Try again' });
   await expect(again).toBeVisible();
@@ -127,8 +135,9 @@ test('a chart that cannot be drawn says so, and is drawn on retry', async ({ col
 });
 
 test('an event shows its causes, its effects and its body', async ({ page }) => {
-  await open(page, '#/s/minority-leader?t=2.92s&f=etcd/e1');
+  await openChart(page, '#/s/minority-leader?t=2.92s&f=etcd/e1');
   const inspector = page.locator('[data-panel="inspector"]');
+  await openFold(page, 'Recent events');
   await inspector.locator('button[data-event]').first().click();
   const causes = inspector.locator('[data-causes] button[data-event]');
   await expect(causes.first()).toBeVisible();
@@ -137,6 +146,7 @@ test('an event shows its causes, its effects and its body', async ({ page }) => 
   await causes.first().click();
   await expect(inspector.locator('article')).toHaveAttribute('data-event', cause ?? '');
   await expect(inspector.locator('[data-effects]')).toBeVisible();
+  await openFold(page, 'Raw event');
   await expect(inspector.locator('pre').last()).toContainText('"type"');
 });
 
@@ -152,7 +162,7 @@ test('while the run plays the chart is not queried on every frame', async ({ col
   });
   const countChartQueries = () =>
     page.evaluate(() => Number(document.documentElement.dataset.asked ?? 0));
-  await open(page, '#/s/minority-leader?t=0.9s&rate=0.5&free=1&f=etcd/e2');
+  await openChart(page, '#/s/minority-leader?t=0.9s&rate=0.5&free=1&f=etcd/e2');
   await expect(page.locator(`${CHART} [data-active="true"]`)).toHaveCount(1);
   const queriesWhilePaused = await countChartQueries();
   expect(queriesWhilePaused).toBeGreaterThan(0);
@@ -174,9 +184,7 @@ for (const size of SIZES) {
   }) => {
     await page.setViewportSize({ width: size.width, height: size.height });
     const theme = size.name === 'projector' ? '&theme=projector' : '';
-    await open(page, `#/s/minority-leader?t=2.92s&f=etcd/e3${theme}`);
-    // At the other sizes the inspector is a sheet that must be opened.
-    if (size.name !== 'study') await page.keyboard.press('i');
+    await openChart(page, `#/s/minority-leader?t=2.92s&f=etcd/e3${theme}`);
     await expect(page.locator(`${CHART} svg`)).toBeVisible();
     const found = await page.locator(CHART).evaluate((figure) => {
       const outer = figure.closest('[data-panel="inspector"]')?.getBoundingClientRect();

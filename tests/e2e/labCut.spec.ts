@@ -2,13 +2,14 @@ import type { Page } from '@playwright/test';
 import type { NetworkView } from '../../src/sim/network/types';
 import { createShortLabLink } from './support/links';
 import { expect, expectAccessible, getFingerprint, open, SIZES, test } from './support/test';
+import { chooseFromMenu } from './support/workspace';
 
 /** Before any partition. */
 const UNPARTITIONED = '#/s/cap-side-by-side?t=5s&free=1';
 const SHORT = `${await createShortLabLink()}?t=5s&free=1`;
 const LATER = 7_000_000;
-const STRIP = '.lane-0 svg.cap-strip';
-const OVERLAY = '.lane-0 svg.cut-overlay';
+const STRIP = 'svg.cap-stores';
+const TOOLS = '.net-tools';
 const PANEL = '[data-panel="network"]';
 const THREE_AND_TWO = [
   ['n1', 'n2', 'n3'],
@@ -34,7 +35,7 @@ async function getLinkActions(page: Page): Promise<string> {
 
 /** Gets the center of a node in the first store's row, in page coordinates. */
 async function getNodeCenter(page: Page, name: string): Promise<{ x: number; y: number }> {
-  const box = await page.locator(`${STRIP} [data-entity$="/${name}"] .body`).boundingBox();
+  const box = await page.locator(`${STRIP} [data-entity="lab/etcd/${name}"] .body`).boundingBox();
   if (box === null) throw new Error(`${name} is not drawn`);
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
@@ -49,8 +50,8 @@ async function stroke(page: Page, points: readonly { x: number; y: number }[]): 
 
 async function openCutTool(page: Page): Promise<void> {
   await open(page, SHORT);
-  await page.keyboard.press('x');
-  await expect(page.locator(OVERLAY)).toBeVisible();
+  await page.keyboard.press('Alt+x');
+  await expect(page.locator(TOOLS)).toBeVisible();
 }
 
 async function getCutResult(page: Page): Promise<{ later: string; actions: string }> {
@@ -77,10 +78,9 @@ test('a line, a lasso, taps and keys create the same partition, in every store',
   await openCutTool(page);
   await stroke(page, await getLineBetween(page, 'n3', 'n4'));
   const byLine = await getCutResult(page);
-  await expect(page.locator('.cap-strip [aria-label$=", cut"]')).toHaveCount(2);
+  await expect(page.locator('.cap-stores [aria-label$=", cut"]')).toHaveCount(2);
 
   await openCutTool(page);
-  await page.getByRole('button', { name: 'Lasso' }).click();
   const [four, five] = [await getNodeCenter(page, 'n4'), await getNodeCenter(page, 'n5')];
   await stroke(page, [
     { x: four.x - 26, y: four.y - 40 },
@@ -91,7 +91,6 @@ test('a line, a lasso, taps and keys create the same partition, in every store',
   expect(await getCutResult(page)).toEqual(byLine);
 
   await openCutTool(page);
-  await page.getByRole('button', { name: 'Tap' }).click();
   for (const name of ['n5', 'n4']) {
     const { x, y } = await getNodeCenter(page, name);
     await page.mouse.click(x, y);
@@ -102,17 +101,8 @@ test('a line, a lasso, taps and keys create the same partition, in every store',
   await openCutTool(page);
   const focused = () => page.evaluate(() => document.activeElement?.getAttribute('data-entity'));
   await expect.poll(focused).toBe('lab/etcd/n1');
-  const names = new Set<string>();
-  for (const key of ['ArrowRight', 'ArrowDown', 'ArrowLeft', 'ArrowUp', 'ArrowRight'])
-    for (let i = 0; i < 2; i += 1) {
-      const at = (await focused()) ?? '';
-      if (/n[45]$/.test(at) && !names.has(at)) {
-        names.add(at);
-        await page.keyboard.press('Space');
-      }
-      await page.keyboard.press(key);
-    }
-  expect(names.size).toBe(2);
+  for (const key of ['ArrowRight', 'ArrowRight', 'ArrowRight', 'Space', 'ArrowRight', 'Space'])
+    await page.keyboard.press(key);
   await page.keyboard.press('Enter');
   expect(await getCutResult(page)).toEqual(byLine);
 });
@@ -126,17 +116,17 @@ test('groups follow the line wherever it is drawn, and a second partition replac
   // Drawn upwards: the same groups.
   await stroke(page, [bottom, top] as { x: number; y: number }[]);
   await expect.poll(() => sides(page)).toEqual([['n1'], ['n2', 'n3', 'n4', 'n5']]);
-  await page.keyboard.press('x');
-  await expect(page.locator(OVERLAY)).toBeVisible();
+  await page.keyboard.press('Alt+x');
+  await expect(page.locator(TOOLS)).toBeVisible();
   await stroke(page, await getLineBetween(page, 'n4', 'n5'));
   await expect.poll(() => sides(page)).toEqual([['n1', 'n2', 'n3', 'n4'], ['n5']]);
-  await page.locator(PANEL).getByRole('button', { name: 'Heal the network' }).click();
+  await chooseFromMenu(page, 'Break', 'Heal the network');
   await expect.poll(() => sides(page)).toEqual([]);
   await page.keyboard.press('Control+z');
   await expect.poll(() => sides(page)).toEqual([['n1', 'n2', 'n3', 'n4'], ['n5']]);
 });
 
-test('Alt cuts one direction only, and a link has its own sheet', async ({ page }) => {
+test('Alt cuts one direction only, and a link has its own card', async ({ page }) => {
   test.slow();
   await openCutTool(page);
   await page.keyboard.down('Alt');
@@ -146,8 +136,8 @@ test('Alt cuts one direction only, and a link has its own sheet', async ({ page 
   await expect
     .poll(async () => (await getNetwork(page)).cuts.map(({ from, to }) => `${from}>${to}`).sort())
     .toEqual(['n1>n5', 'n2>n5', 'n3>n5', 'n4>n5']);
-  await page.locator(`${STRIP} [data-entity="link/n1-n2"]`).dispatchEvent('click');
-  const sheet = page.locator(`${PANEL} .net-detail`);
+  await page.locator(`${STRIP} [data-entity="link/n1-n2"]`).first().dispatchEvent('click');
+  const sheet = page.locator('.inspector');
   await expect(sheet).toBeVisible();
   await sheet.getByRole('button', { name: 'Cut n2 to n1' }).click();
   await expect
@@ -157,8 +147,7 @@ test('Alt cuts one direction only, and a link has its own sheet', async ({ page 
 
 test('a network preset is applied like any other action', async ({ page }) => {
   await open(page, SHORT);
-  await page.locator('.action-bar summary').filter({ hasText: 'Cut' }).click();
-  await page.getByRole('button', { name: /^S2/ }).click();
+  await chooseFromMenu(page, 'Change', 'Set the distances', 'Regions');
   await expect
     .poll(async () =>
       (await getNetwork(page)).links.find(({ from, to }) => from === 'n1' && to === 'n5'),
@@ -174,8 +163,8 @@ for (const { name, width, height } of SIZES)
     test.slow();
     await page.setViewportSize({ width, height });
     await open(page, `${UNPARTITIONED}${name === 'projector' ? '&theme=projector' : ''}`);
-    await page.getByRole('button', { name: 'Network', exact: true }).click();
-    await page.locator(PANEL).getByRole('button', { name: 'Cut the network' }).click();
+    await chooseFromMenu(page, 'More', 'Network');
+    await chooseFromMenu(page, 'Break', 'Draw a partition');
     await expect(page.locator(`${PANEL} .net-tools`)).toBeVisible();
     if (name !== 'phone') await expectAccessible(page);
     const wide = await page.evaluate(

@@ -8,6 +8,7 @@ import {
   snapshot,
   test,
 } from './support/test';
+import { openFold } from './support/workspace';
 
 const ID = 'cap-side-by-side';
 const CARD = '[data-panel="inspector"] article';
@@ -29,18 +30,21 @@ test('a node, its client and an operation open with their charts and their state
   await open(page, `#/s/${ID}?t=12s&free=1`);
   const card = page.locator(CARD);
   for (const entity of ['lab/etcd/n1', 'lab/always/n4']) {
-    await page.locator(`.cap-strip [data-entity="${entity}"]`).click();
+    await page.locator(`.cap-stores [data-entity="${entity}"]`).click();
     await expect(card).toHaveAttribute('data-entity', entity);
     const state = await getMachineState(page, entity);
     await expect.poll(() => activeStates(page)).toEqual([state]);
     await expect(card.locator('[data-field]').first()).toBeVisible();
+    await openFold(page, 'Recent events');
     await expect(card.locator('.times time').first()).toBeVisible();
   }
   // The raw state, as the run stores it.
-  await card.locator('.raw summary').click();
+  await openFold(page, 'Raw state');
   await expect(card.locator('[data-raw]')).toContainText('"operations"');
   // From the node to an operation's event, to the client, and to its chart.
-  const bar = page.locator('.lane-0 .cap-clients .kit-operation').first();
+  await page.getByRole('button', { name: 'Clear the selection' }).click();
+  await openFold(page, 'Linearizability check');
+  const bar = page.locator('.cap-clients .kit-operation').first();
   await bar.dispatchEvent('click');
   await expect(card).toHaveAttribute('data-event', /\d+/);
   const part = card.locator('[data-operation]');
@@ -75,9 +79,9 @@ test(`at ${SAMPLED_EVENTS} events of a consistency lab the chart shows the machi
     const lane = entity.split('/').slice(0, 2).join('/');
     // A client is selected through its store's card.
     if (/\/n\d$/.test(entity)) {
-      await page.locator(`.cap-strip [data-entity="${entity}"]`).dispatchEvent('click');
+      await page.locator(`.cap-stores [data-entity="${entity}"]`).dispatchEvent('click');
     } else {
-      await page.locator(`[data-entity="${lane}"] h3 button`).dispatchEvent('click');
+      await page.locator(`.cap-stores [data-entity="${lane}"]`).dispatchEvent('click');
       await page.locator(`${CARD} [data-actor="${entity}"]`).click();
     }
     await expect(page.locator(CARD)).toHaveAttribute('data-entity', entity);
@@ -91,7 +95,8 @@ test('firing a transition creates a branch, and one that cannot be fired says wh
 }) => {
   await open(page, `#/s/${ID}?t=13s&free=1`);
   const card = page.locator(CARD);
-  await page.locator('.cap-strip [data-entity="lab/etcd/n2"]').click();
+  await page.locator('.cap-stores [data-entity="lab/etcd/n2"]').click();
+  await openFold(page, 'What comes next');
   await card.locator('[data-possible="TIMEOUT_NOW"]').getByRole('button').click();
   await expect
     .poll(() =>
@@ -104,7 +109,8 @@ test('firing a transition creates a branch, and one that cannot be fired says wh
   await expect.poll(() => activeStates(page)).toEqual(['candidate']);
   await page.keyboard.press('Control+z');
   await page.evaluate(() => window.orrery?.settled());
-  await page.locator('.cap-strip [data-entity="lab/always/n1"]').click();
+  await page.locator('.cap-stores [data-entity="lab/always/n1"]').click();
+  await openFold(page, 'What comes next');
   await expect(card.locator('[data-possible="HINTS_GONE"]')).toContainText(
     'triggered by a message',
   );
@@ -116,7 +122,7 @@ for (const { name, width, height } of SIZES)
     await page.setViewportSize({ width, height });
     const theme = name === 'projector' ? '&theme=projector' : '';
     await open(page, `#/s/${ID}?t=12s&free=1${theme}`);
-    await page.locator('.cap-strip [data-entity="lab/etcd/n1"]').dispatchEvent('click');
+    await page.locator('.cap-stores [data-entity="lab/etcd/n1"]').dispatchEvent('click');
     await expect(page.locator(CARD)).toHaveAttribute('data-entity', 'lab/etcd/n1');
     if (name === 'study') await expect.poll(() => activeStates(page)).toHaveLength(1);
     if (name !== 'phone') await expectAccessible(page);

@@ -1,4 +1,5 @@
 import { expect, expectAccessible, open, test } from './support/test';
+import { chooseFromMenu } from './support/workspace';
 
 /** At 9 s a write has timed out and a read is still waiting. */
 const AT = '#/s/quorum-loss?t=9s&free=1';
@@ -26,12 +27,12 @@ test('the latency panel opens from the palette, and its marks select the respons
     panel.getByRole('button', { name: /^strict: get x at e1, waiting for 5/ }),
   ).toHaveCount(1);
   await expectAccessible(page);
-  await panel.getByRole('button', { name: 'table view' }).click();
+  await chooseFromMenu(page, 'More', 'Show as table');
   await expect(panel.getByRole('row')).toHaveCount(5);
 });
 
 test('the latency marks have Korean labels', async ({ page }) => {
-  await open(page, `${AT}&lang=ko&p=raft,latency`);
+  await open(page, `${AT}&lang=ko&p=latency`);
   await expect(
     page.locator(PANEL).getByRole('button', { name: /^strict: e1에 get x, 5.*째 대기 중/ }),
   ).toHaveCount(1);

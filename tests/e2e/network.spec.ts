@@ -10,9 +10,10 @@ import {
   test,
   waitUntilReady,
 } from './support/test';
+import { chooseFromMenu } from './support/workspace';
 
 /** A leader is established, and there is no partition yet. */
-const UNPARTITIONED = '#/s/first-election?t=3s';
+const UNPARTITIONED = '#/s/first-election?t=3s&p=net';
 const LATER = 4_800_000;
 const TWO_AND_THREE = [
   ['e1', 'e2'],
@@ -52,7 +53,7 @@ async function getCutResult(page: Page): Promise<{ later: string; actions: strin
 
 async function openCutting(page: Page): Promise<void> {
   await open(page, UNPARTITIONED);
-  await page.keyboard.press('x');
+  await page.keyboard.press('Alt+x');
   await expect(page.locator(`${panel} .net-tools`)).toBeVisible();
 }
 
@@ -69,14 +70,14 @@ async function stroke(page: Page, drawing: string, points: readonly (readonly [n
 }
 
 const LINE = [
-  [0.22, 0.1],
-  [0.92, 0.86],
+  [0.38, 0.1],
+  [0.38, 0.9],
 ] as const;
 
 async function cutByLine(page: Page): Promise<void> {
   await openCutting(page);
   await stroke(page, `${panel} svg.net-canvas`, LINE);
-  const letters = page.locator(`${panel} .draft-letter[data-letter="A"]`);
+  const letters = page.locator(`${panel} [data-letter="A"]`);
   await expect(letters).toHaveCount(2);
   await expect(page.locator(`${panel} .net-hint`)).toHaveText('e1, e2 | e3, e4, e5');
   await page.mouse.up();
@@ -87,7 +88,7 @@ async function cutByKeys(page: Page): Promise<void> {
   const focused = () => page.evaluate(() => document.activeElement?.getAttribute('data-entity'));
   await expect.poll(focused).toBe('etcd/e1');
   await page.keyboard.press('Space');
-  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('ArrowDown');
   expect(await focused()).toBe('etcd/e2');
   await page.keyboard.press('Space');
   await page.keyboard.press('Enter');
@@ -99,25 +100,24 @@ test('a line on the canvas or the ring, a lasso, taps and keys create the same p
   await cutByLine(page);
   const byLine = await getCutResult(page);
 
-  await openCutting(page);
-  await stroke(page, 'svg.cut-overlay', [LINE[1], LINE[0]]);
+  // A mouse needs no tool.
+  await open(page, '#/s/first-election?t=3s');
+  await stroke(page, 'svg.raft-ring', [LINE[1], LINE[0]]);
   await page.mouse.up();
   expect(await getCutResult(page)).toEqual(byLine);
 
   await openCutting(page);
-  await page.getByRole('button', { name: 'Lasso' }).click();
   await stroke(page, `${panel} svg.net-canvas`, [
-    [0.4, 0.02],
-    [0.95, 0.02],
-    [0.95, 0.5],
-    [0.7, 0.6],
-    [0.4, 0.3],
+    [0.02, 0.1],
+    [0.35, 0.1],
+    [0.35, 0.9],
+    [0.02, 0.9],
+    [0.02, 0.2],
   ]);
   await page.mouse.up();
   expect(await getCutResult(page)).toEqual(byLine);
 
   await openCutting(page);
-  await page.getByRole('button', { name: 'Tap' }).click();
   for (const name of ['e5', 'e3', 'e4'])
     await page.locator(`${panel} [data-entity="etcd/${name}"]`).click();
   await page.getByRole('button', { name: 'Cut off e3, e4, e5' }).click();
@@ -168,15 +168,11 @@ test('a stroke that separates no members says so and does nothing; Escape cancel
 test('a preset is one undo step, and a healed network stays healed', async ({ page }) => {
   await openCutting(page);
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Presets' }).click();
-  await expect(page.getByRole('menuitem')).toHaveCount(5);
-  await page.keyboard.press('End');
-  await page.keyboard.press('Enter');
+  await chooseFromMenu(page, 'Break', 'Degrade', 'Flapping');
   await expect.poll(async () => (await getNetwork(page)).flapping).toHaveLength(1);
   await expect(page.locator(`${panel} .net-head`)).toContainText('is flapping');
-  await page.getByRole('button', { name: 'Heal the network', exact: true }).click();
+  await chooseFromMenu(page, 'Break', 'Heal the network');
   await expect.poll(async () => (await getNetwork(page)).flapping).toEqual([]);
-  await expect(page.getByRole('button', { name: 'Heal the network', exact: true })).toHaveCount(0);
   await page.keyboard.press('Control+z');
   await expect.poll(async () => (await getNetwork(page)).flapping).toHaveLength(1);
   await page.keyboard.press('Control+z');
@@ -251,9 +247,9 @@ test('a link can be selected, cut one way, and restored', async ({ page }) => {
   await expect.poll(async () => (await getNetwork(page)).cuts).toEqual([{ from: 'e1', to: 'e3' }]);
   const link = page.locator(`${panel} [data-entity="link/e1-e3"]`);
   await expect(link).toHaveAttribute('data-state', 'oneWay');
-  await page.getByRole('button', { name: 'Reconnect both ways' }).click();
+  await page.getByRole('button', { name: 'Reconnect e1 – e3' }).click();
   await expect.poll(async () => (await getNetwork(page)).cuts).toEqual([]);
-  await page.getByRole('button', { name: 'Cut both ways' }).click();
+  await page.getByRole('button', { name: 'Cut e1 – e3' }).click();
   await expect(link).toHaveAttribute('data-state', 'cut');
 });
 
@@ -265,6 +261,7 @@ test('lost messages leave a cross where they were dropped', async ({ page }) => 
   await page.getByRole('button', { name: 'Apply' }).click();
   await expect.poll(async () => (await getNetwork(page)).links[0]?.loss).toBe(1);
   await page.evaluate(() => window.orrery?.seek({ at: 3_100_000 }));
+  await page.getByRole('button', { name: 'Raft', exact: true }).click();
   await expect(page.locator('svg.raft-ring .dropped')).not.toHaveCount(0);
   expect((await getNetwork(page)).dropped).toBeGreaterThan(0);
 });
@@ -279,11 +276,8 @@ for (const size of SIZES) {
     test('the network can be partitioned, and the cut tool is accessible', async ({ page }) => {
       const theme = size.name === 'projector' ? 'projector' : 'dark';
       await open(page, `${UNPARTITIONED}&theme=${theme}&lang=ko`);
-      if (size.name === 'projector') await page.keyboard.press('x');
-      else {
-        await page.getByRole('button', { name: '네트워크', exact: true }).click();
-        await page.getByRole('button', { name: '네트워크 끊기' }).click();
-      }
+      await page.keyboard.press('Alt+x');
+      await expect(page.locator('.net-tools')).toBeVisible();
       const members = page.locator(`${panel} [data-layer="hosts"]`);
       for (const index of [0, 1]) {
         if (size.name === 'phone') await members.nth(index).tap();
@@ -300,12 +294,13 @@ for (const size of SIZES) {
   });
 }
 
-test('a scenario about a partition shows the network panel from the start', async ({ page }) => {
+test('the network of a partitioned run counts the dropped messages', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=2.92s');
+  await chooseFromMenu(page, 'More', 'Network');
   await expect(page.locator(panel)).toBeVisible();
   await expect(page.locator(`${panel} tr[data-links="AB"] .dropped`)).toContainText('✕');
   const before = await snapshot(page);
-  await page.getByRole('button', { name: 'Close the network panel' }).click();
+  await page.getByRole('button', { name: 'Raft', exact: true }).click();
   await expect(page.locator(panel)).toHaveCount(0);
   expect((await snapshot(page)).step).toBe(before.step);
 });

@@ -18,7 +18,7 @@ type StageInput = Pick<FigureProps, 'instant' | 'size' | 'variant' | 'lang'>;
 
 export const PLATE_GAP = 10;
 /** The heights of a plate's parts, in font sizes. A low plate leaves out the later ones. */
-const HEIGHTS = { title: 2.7, nodes: 3.6, clients: 4.6, values: 1.4, answers: 4.2 };
+const HEIGHTS = { title: 2.7, nodes: 3.8, clients: 4.5, answers: 4.2, values: 1.4 };
 
 export function layoutStage({ instant, size, variant, lang }: StageInput): HostLayout {
   const { lanes, network } = readLabObjects(instant.objects);
@@ -30,7 +30,7 @@ export function layoutStage({ instant, size, variant, lang }: StageInput): HostL
   const fontSize = Math.floor(Math.max(12, projected, Math.min(20, width / 46, height / 18)));
   const { title, nodes, ...optional } = HEIGHTS;
   let used = title + nodes;
-  const [clients = 0, values = 0, answers = 0] = Object.values(optional).map((part) => {
+  const [clients = 0, answers = 0, values = 0] = Object.values(optional).map((part) => {
     if ((used + part) * fontSize > height) return 0;
     used += part;
     return part;

@@ -200,7 +200,7 @@ function layoutPartitionLabel({ lane, geometry, show, figureTexts, fontSize, r }
   if (a === undefined || b === undefined || show.has('alone') || show.has('list')) return [];
   const label = { id: `${lane.id} partition`, text: figureTexts.partition, style: 'middle no' };
   const hasRoom = measureText(label.text, fontSize) < b.x - a.x - 2 * r;
-  if (!hasRoom && show.has('details')) return [];
+  if (show.has('details') && !(hasRoom && show.has('readers'))) return [];
   const y = a.y + (hasRoom ? 1.5 * fontSize : r + 0.5 * fontSize);
   return [createLabelMark(label, { x: (a.x + b.x) / 2, y }, fontSize)];
 }

@@ -24,3 +24,10 @@ export async function chooseFromMenu(
     await details.getByRole('button', { name }).first().click();
   }
 }
+
+/** Unfolds a section of the card in Inspect, unless it is open. */
+export async function openFold(page: Page, title: string): Promise<void> {
+  await openTab(page, 'Inspect');
+  const fold = page.locator(`.card-fold:has(> summary:text-is("${title}"))`);
+  if ((await fold.getAttribute('open')) === null) await fold.locator('> summary').click();
+}

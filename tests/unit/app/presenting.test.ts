@@ -18,7 +18,7 @@ import { changeView, getQuestionHorizon, isGuided, type State } from '../../../s
 import { getSecondLang } from '../../../src/store/view';
 import { raftTexts } from '../../../src/views/etcd/raftTexts';
 import { readRaftWorld } from '../../../src/views/etcd/raftWorld';
-import { layoutRing, PANEL_LAYERS } from '../../../src/views/etcd/ring/layoutRing';
+import { layoutStage } from '../../../src/views/etcd/ring/layoutStage';
 import { openApp } from '../../support/testApp';
 import { findLayoutFaults, getText } from '../views/etcd/marks';
 
@@ -32,16 +32,15 @@ async function withLeaderStopped(step = 6) {
   return { ...app, left: branchedAt };
 }
 
-const RING_BOUNDS = { x: 0, y: 0, width: 420, height: 336 };
+const RING_BOUNDS = { x: 0, y: 0, width: 914, height: 602 };
 
 function layoutPanelRing({ instant: { objects, at } }: State) {
   const input = {
     bounds: RING_BOUNDS,
-    show: PANEL_LAYERS,
     texts: raftTexts.en,
     reducedMotion: true,
   };
-  return layoutRing({ ...input, world: readRaftWorld(objects), now: at }).marks;
+  return layoutStage({ ...input, world: readRaftWorld(objects), now: at }).marks;
 }
 
 describe('a branch created by the presenter', () => {
@@ -56,7 +55,7 @@ describe('a branch created by the presenter', () => {
     const { store } = await withLeaderStopped();
     expect(isGuided(store.getState())).toBe(false);
     const counts = layoutPanelRing(store.getState()).filter(({ layer }) => layer === 'majority');
-    expect(counts.map(getText)).toEqual(['A: 2 of 5', 'B: 2 of 5']);
+    expect(counts.map(getText)).toEqual(['2 of 5: no quorum', '2 of 5: no quorum']);
   });
 
   it('keeps log entries clear of the labels when all members request votes', async () => {

@@ -1,20 +1,12 @@
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { Inspector } from '../../../../src/features/inspector/Inspector';
 import { findMember } from '../../../../src/store/selectors';
 import { type MountedApp, mountApp } from '../../../support/mountApp';
 
 // @vitest-environment happy-dom
 
-/** The statechart's layout worker. It never answers, because these tests ignore the chart. */
-class SilentWorker extends EventTarget {
-  postMessage = (): void => undefined;
-}
-
-beforeEach(() => void vi.stubGlobal('Worker', SilentWorker));
-afterEach(() => void vi.unstubAllGlobals());
-
 function openCard(): Promise<MountedApp> {
-  return mountApp(<Inspector form="column" isVisible />, '#/s/minority-leader?t=2.92s&f=etcd/e1');
+  return mountApp(<Inspector />, '#/s/minority-leader?t=2.92s&f=etcd/e1');
 }
 
 test('fields changed by the newest event show their old and new values', async () => {
@@ -33,7 +25,7 @@ test('fields changed by the newest event show their old and new values', async (
   const oldCommit = getCommit();
   await app.seek({ step: after });
   expect(getCommit()).toBe(commit);
-  await app.find('[data-field="commit"].changed dd', `${oldCommit} → ${commit}`);
+  await app.find('[data-field="commit index"].changed dd', `${oldCommit} → ${commit}`);
   expect((await app.find('[data-field="term"]')).className).not.toContain('changed');
 });
 
@@ -45,4 +37,18 @@ test("the raw state is collapsed, and equals the machine's snapshot when opened"
   toggle.click();
   const rawState: unknown = JSON.parse((await app.find('[data-raw="etcd/e1"]')).textContent);
   expect(rawState).toEqual(await app.session.query('snapshot', { entity: 'etcd/e1' }));
+});
+
+test('the diagram marks the current role, and leads to the event that began it', async () => {
+  const app = await openCard();
+  const role = await app.find('.raft-roles [role="button"]');
+  expect(role.getAttribute('aria-label')).toMatch(/^leader, since \d/);
+  role.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+  expect((await app.find('article[data-event] .why')).textContent).toContain('e1 becomes leader');
+});
+
+test('clearing the selection lists the members', async () => {
+  const app = await openCard();
+  (await app.find('button', 'Clear the selection')).click();
+  expect((await app.find('.member-list')).textContent).toContain('e4, Leader of term 5');
 });

@@ -2,21 +2,19 @@ import { describe, expect, test } from 'vitest';
 import type { LaneView } from '../../../../src/sim/consistency/laneView';
 import { capIndexTexts, layoutCapIndex } from '../../../../src/views/consistency/capIndexLayout';
 import { getSharedSpan, layoutClients } from '../../../../src/views/consistency/clientsLayout';
-import { arrangeLanes, LANE_GAP } from '../../../../src/views/consistency/LabPanel';
 import { labTexts } from '../../../../src/views/consistency/labTexts';
 import {
   getMissingPointMessages,
   layoutPlane,
 } from '../../../../src/views/consistency/planeLayout';
-import { layoutStrip } from '../../../../src/views/consistency/stripLayout';
 import { getTimeTicks } from '../../../../src/viz/axis';
 import { area, areasOverlap, containsArea, getCenter } from '../../../../src/viz/geometry';
 import type { Mark } from '../../../../src/viz/marks';
 import { measureText } from '../../../../src/viz/text';
-import { AVAILABLE_LANE, ETCD_LANE, HEALTHY_LANE, NETWORK } from './worlds';
+import { AVAILABLE_LANE, ETCD_LANE, HEALTHY_LANE } from './worlds';
 
 const clients = (lane: typeof ETCD_LANE, width = 392) =>
-  layoutClients({ lane, span: lane.recent, width, selection: null, texts: labTexts.en });
+  layoutClients({ lane, span: lane.recent, width, texts: labTexts.en });
 
 const ofKind = (marks: readonly Mark[], kind: string) =>
   marks.filter(({ className }) => className.includes(`kit-${kind} `));
@@ -32,96 +30,6 @@ function expectApart(marks: readonly Mark[], width: number, height: number): voi
       expect(areasOverlap(mark, other), `${mark.key} and ${other.key}`).toBe(false);
   }
 }
-
-describe('the panel arrangement', () => {
-  test.each([
-    [1128, 2, 'beside', 2, 392],
-    [712, 2, 'below', 2, 341],
-    [358, 2, 'below', 1, 358],
-    [1128, 3, 'below', 3, 356],
-    [1128, 4, 'beside', 2, 392],
-    [712, 1, 'beside', 1, 398],
-  ] as const)('%i px with %i lanes', (width, lanes, plane, columns, laneWidth) => {
-    const found = arrangeLanes(width, lanes, 1);
-    expect(found).toMatchObject({ plane, columns });
-    expect(found.laneWidth).toBe(laneWidth);
-  });
-
-  test('never exceeds the available width', () => {
-    for (const scale of [1, 1.5])
-      for (const lanes of [1, 2, 3, 4])
-        for (let width = 330; width < 2000; width += 37) {
-          const found = arrangeLanes(width, lanes, scale);
-          const row = found.columns * found.laneWidth + (found.columns - 1) * LANE_GAP * scale;
-          const beside = found.plane === 'beside' ? found.planeWidth + LANE_GAP * scale : 0;
-          expect(row + beside).toBeLessThanOrEqual(width + 0.001);
-        }
-  });
-});
-
-describe('the node strip', () => {
-  const strip = (lane = ETCD_LANE, width = 392) =>
-    layoutStrip({ lane, network: NETWORK, register: 'x', texts: labTexts.en }, width);
-
-  test('frames each side, and cuts the link between them', () => {
-    const { marks } = strip();
-    const [a, b] = ofKind(marks, 'frame');
-    expect(getTexts(marks, /^side . name/)).toEqual(['A', 'B']);
-    expect(b?.x).toBeCloseTo((a?.width ?? 0) + 12);
-    const cut = marks.filter(({ target }) => target?.label.endsWith(', cut'));
-    expect(cut.map(({ target }) => target?.entity)).toEqual(['link/n3-n4']);
-  });
-
-  const getSideLabels = (lane: LaneView) =>
-    [/^side A \d/, /^side B \d/].map((key) => getTexts(strip(lane).marks, key).join(' '));
-
-  test('labels a side only with what its nodes show', () => {
-    expect(getSideLabels(ETCD_LANE)).toEqual(['leader, majority', 'no leader']);
-    expect(getSideLabels(AVAILABLE_LANE)).toEqual(['3 up, 1 needed', '2 up, 1 needed']);
-    const alone = {
-      ...ETCD_LANE,
-      nodes: ETCD_LANE.nodes.map((n, i) => ({ ...n, side: i === 0 ? 'A' : 'B' })),
-    };
-    expect(getSideLabels(alone)).toEqual(['leader, no majority', 'majority, no leader']);
-  });
-
-  test('names each node with its side, state and value', () => {
-    const { marks } = strip();
-    const nodes = ofKind(marks, 'member');
-    expect(nodes[0]?.target?.label).toBe('node n1, side A, leader, term 2, x=549');
-    expect(getTexts(marks, /n4$/)).toEqual(['n4', '?']);
-    expect(marks.find(({ key }) => key.endsWith('n4 value'))?.texts).toMatchObject([
-      { text: 'x=249', className: expect.stringContaining('quiet') },
-    ]);
-    const calm = strip(HEALTHY_LANE).marks;
-    expect(calm.filter(({ key }) => key.endsWith('n4 paused'))).toHaveLength(1);
-    expect(ofKind(calm, 'member')[4]?.target?.label).toBe(
-      'node n5, stopped, term 1, never written',
-    );
-  });
-
-  test("shows each node's client with its latest result", () => {
-    expect(getTexts(strip().marks, /c4 (role|result)/)).toEqual(['writer', 'no answer']);
-    const { recent } = AVAILABLE_LANE;
-    const clients = recent.clients.map((client) => ({
-      ...client,
-      operations: client.operations.filter(({ mark }) => mark === 'stale'),
-    }));
-    const { marks } = strip({ ...AVAILABLE_LANE, recent: { ...recent, clients } });
-    expect(getTexts(marks, /c4 (role|result)/)).toEqual(['reader', 'stale']);
-  });
-
-  test('keeps nodes, clients and labels apart at every width', () => {
-    for (const width of [300, 341, 392, 560]) {
-      const { marks, height } = strip(ETCD_LANE, width);
-      expectApart(
-        ['member', 'client', 'label'].flatMap((kind) => ofKind(marks, kind)),
-        width,
-        height,
-      );
-    }
-  });
-});
 
 describe('the clients', () => {
   const getBars = (lane: LaneView, width?: number) =>

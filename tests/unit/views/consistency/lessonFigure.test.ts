@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { buildScene } from '../../../../src/player/scene';
 import { ScenePlayback } from '../../../../src/player/sceneTiming';
 import { loadQueryHandlersForCluster } from '../../../../src/sim/registry';
-import { getPacelcLabel } from '../../../../src/views/consistency/figureCaptions';
+import { getCapLabel, getPacelcClass } from '../../../../src/views/consistency/figureCaptions';
 import { STORE_FIGURE_TEXTS } from '../../../../src/views/consistency/figureTexts';
 import { readLabObjects } from '../../../../src/views/consistency/laneSummary';
 import { layoutStores } from '../../../../src/views/consistency/storesLayout';
@@ -178,5 +178,5 @@ test.each([
   ['quorum', 'PC/EC'],
 ])('the measured PACELC class of %s is %s', (name, label) => {
   const { lane } = layoutStepEnd('cap-databases', 8, name);
-  expect(getPacelcLabel(lane, STORE_FIGURE_TEXTS.en)).toBe(label);
+  expect(getPacelcClass(lane) ?? getCapLabel(lane, STORE_FIGURE_TEXTS.en)).toBe(label);
 });

@@ -3,28 +3,50 @@ import { createRoot, type Root } from 'react-dom/client';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { LaneView } from '../../../../src/sim/consistency/laneView';
-import { CapPanel, type CapPanelProps } from '../../../../src/views/consistency/LabPanel';
-import { AVAILABLE_LANE, ETCD_LANE, HEALTHY_LANE, NETWORK } from './worlds';
+import CapIndex from '../../../../src/views/consistency/CapIndex';
+import { LaneCheck } from '../../../../src/views/consistency/LaneCheck';
+import { LaneCounts } from '../../../../src/views/consistency/LaneCounts';
+import { LettersTable } from '../../../../src/views/consistency/LettersTable';
+import { type Lang, labTexts } from '../../../../src/views/consistency/labTexts';
+import { PacelcPlane } from '../../../../src/views/consistency/PacelcPlane';
+import { AVAILABLE_LANE, ETCD_LANE, HEALTHY_LANE } from './worlds';
 
 // @vitest-environment happy-dom
 
-const createProps = (
-  overrides: Partial<CapPanelProps> = {},
-  lanes: readonly LaneView[] = [ETCD_LANE, AVAILABLE_LANE],
-) => ({
-  objects: { values: () => [...lanes, NETWORK] },
-  selection: null,
-  onSelect: () => {},
-  register: 'x',
-  lang: 'en' as const,
-  variant: 'study' as const,
-  tableView: false,
-  onTableView: () => {},
-  width: 1128,
-  ...overrides,
-});
-const render = (overrides: Partial<CapPanelProps> = {}, lanes?: readonly LaneView[]) =>
-  renderToStaticMarkup(<CapPanel {...createProps(overrides, lanes)} />);
+interface DetailsProps {
+  readonly lanes?: readonly LaneView[] | undefined;
+  readonly lang?: Lang;
+  readonly tableView?: boolean;
+  readonly onSelect?: (id: string | null) => void;
+}
+
+/** The sections of the overview, unfolded. */
+function Details({ lanes = [ETCD_LANE, AVAILABLE_LANE], lang = 'en', ...rest }: DetailsProps) {
+  const props = {
+    lanes,
+    lang,
+    texts: labTexts[lang],
+    width: 388,
+    scale: 1,
+    tableView: false,
+    onSelect: () => {},
+    ...rest,
+  };
+  return (
+    <>
+      <PacelcPlane {...props} view="pacelc" />
+      <LettersTable {...props} />
+      {lanes.map((lane) => (
+        <div key={lane.id}>
+          <LaneCounts {...props} lane={lane} />
+          <LaneCheck {...props} lane={lane} onSave={() => {}} />
+        </div>
+      ))}
+    </>
+  );
+}
+const render = (overrides: DetailsProps = {}, lanes?: readonly LaneView[]) =>
+  renderToStaticMarkup(<Details {...overrides} lanes={lanes} />);
 /** Strips the tags, leaving the visible text. */
 const toText = (html: string) => html.replaceAll(/<[^>]+>/g, ' ').replaceAll(/\s+/g, ' ');
 
@@ -47,8 +69,8 @@ describe("the panel's text", () => {
     expect(text).not.toMatch(/timed out|rejected|offered/);
   });
 
-  test('has a column for every count, with refused and timed out separate', () => {
-    const heads = [...render().matchAll(/<th scope="col" class="(\w+)"/g)].map(([, name]) => name);
+  test('has a row for every count, with refused and timed out separate', () => {
+    const heads = [...render().matchAll(/<tr data-count="(\w+)"/g)].map(([, name]) => name);
     expect(heads.slice(0, 8)).toEqual([
       'offered',
       'sent',
@@ -72,13 +94,14 @@ describe("the panel's text", () => {
       expect(toText(chip.replace(/<span role="tooltip".*?<\/span>/, ''))).toMatch(/\d/);
   });
 
-  test('says so when the run has no consistency lab', () => {
-    expect(toText(render({}, []))).toContain('This run has no consistency lab.');
-  });
-
-  test('hides a section whose handler is missing', () => {
-    expect(render()).not.toContain('cap-section');
-    expect(render({ onOpen: () => {} }).match(/cap-section/g)).toHaveLength(1);
+  test('labels a side only with what its nodes show', () => {
+    const text = toText(render());
+    expect(text).toContain('A n1 n2 n3: leader, majority B n4 n5: no leader');
+    expect(text).toContain('A n1 n2 n3: 3 up, 1 needed B n4 n5: 2 up, 1 needed');
+    const nodes = ETCD_LANE.nodes.map((node, i) => ({ ...node, side: i === 0 ? 'A' : 'B' }));
+    expect(toText(render({}, [{ ...ETCD_LANE, nodes }]))).toContain(
+      'A n1: leader, no majority B n2 n3 n4 n5: majority, no leader',
+    );
   });
 });
 
@@ -95,8 +118,7 @@ describe('the mounted panel', () => {
     host.remove();
     vi.unstubAllGlobals();
   });
-  const mount = (overrides: Partial<CapPanelProps>) =>
-    act(() => root.render(<CapPanel {...createProps(overrides)} />));
+  const mount = (overrides: DetailsProps) => act(() => root.render(<Details {...overrides} />));
   const find = (selector: string) => {
     const found = host.querySelector<HTMLElement>(selector);
     if (found === null) throw new Error(`nothing matches ${selector}`);
@@ -107,56 +129,26 @@ describe('the mounted panel', () => {
       find(selector).dispatchEvent(new MouseEvent('click', { bubbles: true }));
     });
 
-  test('a bar selects its event, a node and a point select themselves', () => {
+  test('a bar selects its event, and a point its store', () => {
     const onSelect = vi.fn();
     mount({ onSelect });
     click('[data-lane="always"] g[data-entity="event/6031"] .body');
-    click('[data-lane="etcd"] g[data-entity="lab/etcd/n4"] .body');
     click('.cap-scatter g[data-entity="lab/always"] .body');
-    expect(onSelect.mock.calls.map(([id]) => id)).toEqual([
-      'event/6031',
-      'lab/etcd/n4',
-      'lab/always',
-    ]);
+    expect(onSelect.mock.calls.map(([id]) => id)).toEqual(['event/6031', 'lab/always']);
   });
 
-  test('has every node and every operation in the table view', async () => {
+  test('has every operation in the table view', () => {
     mount({ tableView: true });
-    const rows = (selector: string) => host.querySelectorAll(`tr${selector}`);
-    // The tables are loaded lazily on first use.
-    await vi.waitFor(async () => {
-      await act(async () => {});
-      expect(rows('[data-event]')).toHaveLength(14 + 20);
-    });
-    expect(rows('[data-entity^="lab/etcd/n"], tr[data-entity^="lab/always/n"]')).toHaveLength(10);
-    expect(host.querySelector('.cap-strip')).toBeNull();
+    expect(host.querySelectorAll('tr[data-event]')).toHaveLength(14 + 20);
   });
 
   test('each drawing is one Tab stop, and every mark in it has a name', () => {
-    mount({ selection: 'event/6031' });
+    mount({});
     for (const drawing of host.querySelectorAll('svg[role="group"]')) {
       const marks = [...drawing.querySelectorAll('[role="button"]')];
       expect(marks.filter((mark) => mark.getAttribute('tabindex') === '0')).toHaveLength(1);
       for (const mark of marks) expect(mark.getAttribute('aria-label')).toMatch(/\S/);
     }
-    expect(find('g[data-entity="event/6031"]').getAttribute('class')).toContain('lit');
-  });
-
-  test('names the real database, and folds the tables until the table view is on', () => {
-    mount({
-      objects: { values: () => [ETCD_LANE, { ...AVAILABLE_LANE, preset: 'cassandra-one' }] },
-    });
-    expect(find('[data-lane="always"] h3').textContent).toContain('Cassandra');
-    expect(host.querySelectorAll('details:not([open]) .cap-rows')).toHaveLength(2);
-    mount({ tableView: true });
-    expect(host.querySelectorAll('details[open] .cap-rows')).toHaveLength(2);
-  });
-
-  test('the second tab shows both scatters', () => {
-    mount({});
-    expect(host.querySelectorAll('.cap-scatter')).toHaveLength(1);
-    click('.cap-tabs button:last-child');
-    expect(host.querySelectorAll('.cap-scatter')).toHaveLength(2);
   });
 
   test('a focused letter shows its definition, and Escape closes it', () => {
@@ -173,12 +165,9 @@ describe('the mounted panel', () => {
     expect(meaning.hidden).toBe(true);
   });
 
-  test('the circles of the CAP index open their scenarios', async () => {
+  test('the circles of the CAP index open their scenarios', () => {
     const onOpen = vi.fn();
-    mount({ onOpen });
-    click('.cap-section > button');
-    // The index is loaded lazily when it is opened.
-    await act(async () => void (await import('../../../../src/views/consistency/CapIndex')));
+    act(() => root.render(<CapIndex lang="en" width={388} scale={1} onOpen={onOpen} />));
     for (const corner of ['C', 'A', 'CA', 'EL', 'etcd']) click(`g[data-entity="${corner}"] .body`);
     expect(onOpen.mock.calls.map(([id]) => id)).toEqual([
       'cap-side-by-side',

@@ -4,11 +4,11 @@ import { capIndexTexts, layoutCapIndex } from '../../../../src/views/consistency
 import { getSharedSpan, layoutClients } from '../../../../src/views/consistency/clientsLayout';
 import { labTexts } from '../../../../src/views/consistency/labTexts';
 import { layoutPlane } from '../../../../src/views/consistency/planeLayout';
-import { layoutStrip } from '../../../../src/views/consistency/stripLayout';
+import { layoutStage } from '../../../../src/views/consistency/stageLayout';
 import { drawMarks } from '../../../../src/viz/drawMarks';
 import { area } from '../../../../src/viz/geometry';
 import { expectReference } from '../reference';
-import { NETWORK, WORLDS } from './worlds';
+import { WORLDS } from './worlds';
 
 // @vitest-environment happy-dom
 
@@ -46,25 +46,18 @@ function renderWorld(name: string, theme: 'light' | 'dark'): string {
   const span = getSharedSpan(lanes) ?? { from: 0, to: 1 };
   const parts = lanes.flatMap((lane, position) => {
     const x = position * (WIDTH + 30);
-    const strip = layoutStrip(
-      {
-        lane,
-        network: lane.nodes.some(({ side }) => side !== '') ? NETWORK : null,
-        register: 'x',
-        texts: labTexts.en,
-      },
-      WIDTH,
-    );
+    const size = { width: WIDTH, height: 186 };
+    const instant = { at: 0, objects: new Map([[lane.id, lane]]) };
+    const strip = { ...size, ...layoutStage({ instant, size, variant: 'study', lang: 'en' }) };
     const clients = layoutClients({
       lane,
       span,
       width: WIDTH,
-      selection: 'event/5010',
       texts: labTexts.en,
     });
     return [
       `<g class="lane-${position}">`,
-      renderNested({ className: 'cap-strip', x, y: 0 }, strip, drawMarks),
+      renderNested({ className: 'cap-stores', x, y: 0 }, strip, drawMarks),
       renderNested({ className: 'cap-clients', x, y: 200 }, clients, drawMarks),
       '</g>',
     ];
@@ -108,7 +101,7 @@ test('drawing the same instant twice changes nothing', () => {
   const [lane] = WORLDS['cut-in-two'] ?? [];
   if (lane === undefined) throw new Error('the world has a lane');
   const span = getSharedSpan([lane]) ?? { from: 0, to: 1 };
-  const marks = layoutClients({ lane, span, width: WIDTH, selection: null, texts: labTexts.en });
+  const marks = layoutClients({ lane, span, width: WIDTH, texts: labTexts.en });
   const svg = document.createElementNS(
     'http://www.w3.org/2000/svg',
     'svg',

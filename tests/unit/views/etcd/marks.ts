@@ -22,18 +22,14 @@ export function findLayoutFaults(marks: readonly Mark[], bounds: Area): string[]
 }
 
 /** A picture for a reference file, to be viewed through the dev server. It needs a DOM. */
-export function renderMarks(
-  drawing: { width: number; height: number; marks: readonly Mark[] },
-  drawOver?: (svg: SVGSVGElement) => void,
-): string {
+export function renderMarks(drawing: {
+  width: number;
+  height: number;
+  marks: readonly Mark[];
+}): string {
   const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
   drawMarks(svg, drawing);
-  drawOver?.(svg);
-  const css = [
-    'styles/tokens',
-    'viz/kit/kit',
-    ...(drawOver ? ['views/network/partitionDraft'] : []),
-  ].map((name) => `@import url(/src/${name}.css);`);
+  const css = ['styles/tokens', 'viz/kit/kit'].map((name) => `@import url(/src/${name}.css);`);
   const markup = svg.innerHTML
     .replaceAll('&nbsp;', '\u00a0')
     .replaceAll('><g', '>\n<g')

@@ -37,7 +37,6 @@ const createProps = (overrides: Partial<StorePanelProps> = {}): StorePanelProps 
   lang: 'en',
   variant: 'study',
   tableView: false,
-  onTableView: () => {},
   width: 720,
   ...overrides,
 });

@@ -6,7 +6,7 @@ import type { UserAction } from '../../../../src/scenario/types';
 import { parseScenario } from '../../../../src/scenario/yaml';
 import type { NetworkView } from '../../../../src/sim/network/types';
 import { buildSummaryRows } from '../../../../src/views/network/linkFormat';
-import { canHeal, formatNetworkStatus } from '../../../../src/views/network/NetworkPanel';
+import { formatNetworkStatus } from '../../../../src/views/network/NetworkPanel';
 import {
   FLAP_PERIOD_MICROS,
   getPresetActions,
@@ -132,7 +132,7 @@ test('a flapping member disconnects and reconnects until the network is healed',
   expect(still?.sides).toHaveLength(2);
   expect(back?.sides).toEqual([]);
   expect(back?.cuts).toEqual([]);
-  expect(back === undefined ? false : canHeal(back)).toBe(true);
+  expect(back?.flapping).toEqual([TARGET]);
 
   const heal: UserAction = { at: AT + 100_000, action: { do: 'heal' } };
   const healed = await getNetworkViews(
@@ -143,6 +143,5 @@ test('a flapping member disconnects and reconnects until the network is healed',
   for (const network of healed) {
     expect(network.flapping).toEqual([]);
     expect(network.cuts).toEqual([]);
-    expect(canHeal(network)).toBe(false);
   }
 });

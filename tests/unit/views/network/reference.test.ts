@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { layoutDraft } from '../../../../src/views/network/cutGeometry';
-import { drawDraft } from '../../../../src/views/network/drawDraft';
+import { layoutDraft, splitIntoGroups } from '../../../../src/views/network/cutGeometry';
 import { buildSummaryRows } from '../../../../src/views/network/linkFormat';
 import { formatNetworkStatus } from '../../../../src/views/network/NetworkPanel';
 import { layoutNetwork } from '../../../../src/views/network/networkLayout';
 import { texts } from '../../../../src/views/network/texts';
 import { area } from '../../../../src/viz/geometry';
+import { highlightMarks } from '../../../../src/viz/marks';
 import { findLayoutFaults, getText, renderMarks } from '../etcd/marks';
 import { expectReference } from '../reference';
 import { PICTURES } from './worlds';
@@ -17,17 +17,12 @@ import { PICTURES } from './worlds';
  * them before committing.
  */
 const FOLDER = 'tests/unit/views/network/reference';
-const SIZE = { width: 280, height: 182, r: 15 };
+const SIZE = { width: 594, height: 420 };
 
 function layoutPicture(name: string) {
-  const { world, selection, cutting } = PICTURES[name] ?? PICTURES.whole ?? missing();
-  return layoutNetwork({
-    ...SIZE,
-    world,
-    selection,
-    cutDraft: cutting,
-    texts: texts.en,
-  });
+  const { world, selection } = PICTURES[name] ?? PICTURES.whole ?? missing();
+  const layout = layoutNetwork({ ...SIZE, world, texts: texts.en });
+  return { ...layout, marks: highlightMarks(layout.marks, selection) };
 }
 
 function missing(): never {
@@ -35,15 +30,20 @@ function missing(): never {
 }
 
 describe.each(Object.keys(PICTURES))('the network %s', (name) => {
-  const { members, marks } = layoutPicture(name);
+  const { rows, marks, r } = layoutPicture(name);
+  const members = rows.flat();
 
   test('matches its reference', () => {
-    const { cutting, stroke } = PICTURES[name] ?? missing();
-    const draft = layoutDraft({ ...SIZE, members, cutting, stroke });
-    expectReference(
-      `${FOLDER}/${name}.svg`,
-      renderMarks({ ...SIZE, marks }, (svg) => drawDraft(svg, draft)),
+    const { group, stroke } = PICTURES[name] ?? missing();
+    const draft = layoutDraft(
+      { rows, marks, r },
+      splitIntoGroups(
+        members.map((member) => member.name),
+        group,
+      ),
+      stroke,
     );
+    expectReference(`${FOLDER}/${name}.svg`, renderMarks({ ...SIZE, marks: [...marks, ...draft] }));
   });
 
   test('keeps members apart and in bounds, and labels each mark', () => {

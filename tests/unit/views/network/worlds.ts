@@ -1,6 +1,6 @@
 import type { LinkView, NetworkView } from '../../../../src/sim/network/types';
 import { readRaftWorld } from '../../../../src/views/etcd/raftWorld';
-import type { CutDraft, Stroke } from '../../../../src/views/network/cutGeometry';
+import type { Point } from '../../../../src/viz/geometry';
 import { WORLDS as RAFT } from '../etcd/raft/worlds';
 import { createLinkViews } from './links';
 
@@ -8,8 +8,8 @@ import { createLinkViews } from './links';
 interface Picture {
   readonly world: ReturnType<typeof readRaftWorld>;
   readonly selection: string | null;
-  readonly cutting: CutDraft | null;
-  readonly stroke: Stroke | null;
+  readonly group: readonly string[];
+  readonly stroke: readonly Point[];
 }
 const NAMES = ['e1', 'e2', 'e3', 'e4', 'e5'];
 
@@ -35,7 +35,7 @@ function createNetwork(
 function createPicture(view: NetworkView, rest: Partial<Picture> = {}): Picture {
   const members = (RAFT['two-leaders'] ?? []).filter(({ kind }) => kind === 'member');
   const world = readRaftWorld({ values: () => [...members, view] });
-  return { world, selection: null, cutting: null, stroke: null, ...rest };
+  return { world, selection: null, group: [], stroke: [], ...rest };
 }
 
 const SIDES: NetworkView['sides'] = [
@@ -67,14 +67,11 @@ export const PICTURES: Readonly<Record<string, Picture>> = {
     { selection: 'link/e2-e3' },
   ),
   cutting: createPicture(createNetwork({}), {
-    cutting: { tool: 'line', group: ['e3', 'e4', 'e5'] },
-    stroke: {
-      shape: 'line',
-      points: [
-        { x: 60, y: 20 },
-        { x: 250, y: 145 },
-      ],
-    },
+    group: ['e3', 'e4', 'e5'],
+    stroke: [
+      { x: 240, y: 20 },
+      { x: 240, y: 400 },
+    ],
   }),
-  choosing: createPicture(createNetwork({}), { cutting: { tool: 'tap', group: ['e1', 'e3'] } }),
+  choosing: createPicture(createNetwork({}), { group: ['e1', 'e3'] }),
 };

@@ -2,10 +2,11 @@ import { describe, expect, test } from 'vitest';
 import { layoutLog } from '../../../../../src/views/etcd/logLayout';
 import { raftTexts } from '../../../../../src/views/etcd/raftTexts';
 import { readRaftWorld } from '../../../../../src/views/etcd/raftWorld';
-import { layoutRing, PANEL_LAYERS } from '../../../../../src/views/etcd/ring/layoutRing';
+import { layoutStage } from '../../../../../src/views/etcd/ring/layoutStage';
+import { findBorderCrossing, findBorders } from '../../../../../src/views/etcd/ring/partition';
 import { area } from '../../../../../src/viz/geometry';
 import { expectReference } from '../../reference';
-import { findLayoutFaults, renderMarks } from '../marks';
+import { findLayoutFaults, getText, renderMarks } from '../marks';
 import { NOW, WORLDS } from './worlds';
 
 // @vitest-environment happy-dom
@@ -19,7 +20,7 @@ function layoutPanel(name: string, width: number, height: number, texts = raftTe
   return {
     ring: {
       ...bounds,
-      ...layoutRing({ world, bounds, texts, now: NOW, show: PANEL_LAYERS, reducedMotion: false }),
+      ...layoutStage({ world, bounds, texts, now: NOW, reducedMotion: false }),
     },
     log: layoutLog({ world, width, texts, fontSize: 12, differingIds: new Set() }),
   };
@@ -39,16 +40,17 @@ describe.each(Object.keys(WORLDS))('the world %s', (name) => {
   });
 
   test.each([
+    [914, 602],
+    [690, 600],
+    [384, 170],
     [752, 300],
     [434, 368],
     [350, 348],
   ])('fits %i x %i without overlap', (width, height) => {
-    // The panel gives a large cluster more height.
-    const scale = name === 'seven-members' ? 1.3 : 1;
-    const { ring, log } = layoutPanel(name, width, scale * height, raftTexts.ko);
+    const { ring, log } = layoutPanel(name, width, height, raftTexts.ko);
     expect(findLayoutFaults(ring.marks, ring)).toEqual([]);
     expect(findLayoutFaults(log.marks, area(0, 0, width, log.height))).toEqual([]);
-    for (const { id, name: member } of ring.members)
+    for (const { id, name: member } of ring.rows.flat())
       expect(ring.marks.find(({ key }) => key === id)?.target?.label).toContain(member);
   });
 });
@@ -57,5 +59,41 @@ test('the commit line is one line with a segment in every row', () => {
   const { ring, log } = layoutPanel('two-leaders', 752, 400);
   const path = log.marks.find(({ key }) => key === 'commit line')?.parts?.[0]?.path ?? '';
   expect(path.match(/M/g)).toHaveLength(1);
-  expect(path.match(/[ML]/g)).toHaveLength(2 * ring.members.length);
+  expect(path.match(/[ML]/g)).toHaveLength(2 * ring.rows.flat().length);
+});
+
+test('every split of five members has a border between its sides, and a count on each', () => {
+  const whole = readRaftWorld({ values: () => WORLDS['two-leaders'] ?? [] });
+  const names = whole.members.map(({ name }) => name);
+  const bounds = area(0, 0, 914, 602);
+  for (let split = 1; split < 16; split += 1) {
+    const sides = ['A', 'B'].map((letter, bit) => {
+      const members = names.filter((_, i) => ((split >> i) & 1) === bit);
+      return { letter, members, majority: members.length > 2 };
+    });
+    const network = { ...(whole.network ?? expect.fail()), sides };
+    const { marks, rows } = layoutStage({
+      world: { ...whole, network },
+      bounds,
+      texts: raftTexts.en,
+      now: NOW,
+      reducedMotion: false,
+    });
+    expect(findLayoutFaults(marks, bounds)).toEqual([]);
+    expect(
+      marks.filter(({ layer }) => layer === 'majority').map(getText),
+      `split ${split}`,
+    ).toEqual(
+      sides.map(
+        ({ members, majority }) => `${members.length} of 5: ${majority ? '' : 'no '}quorum`,
+      ),
+    );
+    const hosts = rows.flat();
+    const borders = findBorders(hosts, network, { x: 440, y: 301 }, bounds);
+    const [a = [], b = []] = sides.map(({ members }) =>
+      hosts.filter(({ name }) => members.includes(name)),
+    );
+    for (const from of a)
+      for (const to of b) expect(findBorderCrossing(from, to, borders)).not.toBeNull();
+  }
 });

@@ -1,0 +1,72 @@
+import { expect, test } from 'vitest';
+import type { LaneView } from '../../../../src/sim/consistency/laneView';
+import { getPacelcClass } from '../../../../src/views/consistency/figureCaptions';
+import { readLabObjects } from '../../../../src/views/consistency/laneSummary';
+import { layoutStage } from '../../../../src/views/consistency/stageLayout';
+import { area } from '../../../../src/viz/geometry';
+import { openApp } from '../../../support/testApp';
+import { findLayoutFaults, getText } from '../etcd/marks';
+import { ETCD_LANE, HEALTHY_LANE } from './worlds';
+
+const DESKTOP = { size: { width: 914, height: 522 }, variant: 'study', lang: 'en' } as const;
+
+async function getInstant(id: string, seconds: number) {
+  const { store, session } = await openApp(`#/s/${id}?t=${seconds}s`, id);
+  const { instant } = store.getState();
+  session.close();
+  return instant;
+}
+
+test('behind the partition etcd gives no answer, and Cassandra a stale one', async () => {
+  const instant = await getInstant('cap-side-by-side', 14);
+  const { marks } = layoutStage({ ...DESKTOP, instant });
+  const read = (key: RegExp) => marks.filter((mark) => key.test(mark.key)).map(getText);
+  expect(read(/ letters$/)).toEqual(['consistent: CP', 'available: AP']);
+  expect(read(/c1 result$/)).toEqual(['answered', 'answered']);
+  expect(read(/c5 result$/)).toEqual(['no answer', 'stale answer']);
+  const { lanes } = readLabObjects(instant.objects);
+  // Cells last 0.5 s, and the partition begins at 10 s.
+  const getResults = (from: number, to?: number) =>
+    lanes.flatMap(({ witnesses }) => [
+      ...new Set(witnesses?.cells.slice(from, to).map((cell) => cell?.result)),
+    ]);
+  expect(getResults(4, 20)).toEqual(['answered', 'answered']);
+  expect(getResults(20, 26)).toEqual(['noAnswer', 'stale']);
+  expect(getResults(29)).toEqual([undefined, undefined]);
+  expect(lanes.map(getPacelcClass)).toEqual(['PC/EC', 'PA/EL']);
+});
+
+test.each(['cap-databases', 'cap-dynamodb', 'pacelc-point'])(
+  '%s shows every node without overlap at every size',
+  async (id) => {
+    const instant = await getInstant(id, 5);
+    const nodes = readLabObjects(instant.objects).lanes.flatMap((lane) => lane.nodes);
+    for (const [width, height, variant] of [
+      [914, 522, 'study'],
+      [690, 590, 'projector'],
+      [366, 440, 'article'],
+      [680, 270, 'study'],
+      [384, 170, 'article'],
+    ] as const)
+      for (const lang of ['en', 'ko'] as const) {
+        const { marks, rows } = layoutStage({ instant, size: { width, height }, variant, lang });
+        expect
+          .soft(findLayoutFaults(marks, area(0, 0, width, height)), `${width} ${lang}`)
+          .toEqual([]);
+        expect(rows.flat()).toHaveLength(nodes.length);
+      }
+  },
+);
+
+test('names each node with its side, state and value, and cuts the link between the sides', () => {
+  const getLabels = (lane: LaneView) =>
+    layoutStage({
+      ...DESKTOP,
+      instant: { at: 0, objects: new Map([[lane.id, lane]]) },
+    }).marks.flatMap(({ target }) => target?.label ?? []);
+  expect(getLabels(ETCD_LANE)).toContain('node n1, side A, leader, term 2, x=549');
+  expect(getLabels(ETCD_LANE).filter((label) => label.endsWith(', cut'))).toEqual([
+    'link n3 to n4, cut',
+  ]);
+  expect(getLabels(HEALTHY_LANE)).toContain('node n5, stopped, term 1, never written');
+});
