@@ -133,6 +133,7 @@ export function findTrigger(history: History, { event, at, activity }: ActivityE
     const script = entry.event < event && entry.at >= since && history.event(entry.event);
     if (!script) return [];
     const { do: name, ...fields } = getAction(script);
+    if ('lane' in fields && fields.lane !== activity.actor.split('/')[1]) return [];
     const words = JSON.stringify(Object.values(fields)).split(/[^\w.-]+/);
     const isStart = words.includes('on') || words.includes('start');
     return actions.includes(isStart ? 'restart' : name) ? [{ entry, words }] : [];

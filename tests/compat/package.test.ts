@@ -7,7 +7,7 @@ import { runScript } from './commandLine';
 
 const OPTIONS = {
   start: '--class --host --port --strictPort --open',
-  sim: '--seed --until --events --json --trace --lesson --solution --command --prove --hash --link --histories',
+  sim: '--seed --until --events --json --trace --lesson --steps --lang --solution --command --prove --hash --link --histories',
   explain: '--cluster --release --json',
   check: '--json --budget --initial',
   serve: '--port --rate --seed --kubeconfig',
@@ -33,7 +33,7 @@ test('the package has exactly these exports', () => {
 test('a run has exactly these members', async () => {
   const run = await api.runScenario(await api.loadScenario('first-election'), { until: 0 });
   expect(Object.getOwnPropertyNames(Object.getPrototypeOf(run)).sort().join(' ')).toBe(
-    'act advance checkExpectations constructor createLink getEvents getObjects getValue kubectl now',
+    'act advance checkExpectations constructor createLink getEvents getObjects getSteps getValue kubectl now',
   );
 });
 

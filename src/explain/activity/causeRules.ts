@@ -51,8 +51,8 @@ const scheduling: CauseRule = {
 };
 const afterStart: CauseRule = { kinds: ['started', 'bound'], isAboutPod: true };
 const afterAction: CauseRule = {};
-const etcdTimeout = after(10, ...FAULTS);
-const election = after(10, ...FAULTS, ...REPAIRS, 'removeMember');
+const etcdTimeout = after(10, ...FAULTS, 'fire');
+const election = after(10, ...FAULTS, ...REPAIRS, 'removeMember', 'fire', 'transfer');
 const storeFailure = after(12, ...FAULTS, 'quorums', 'reads');
 const storeChange = after(30, ...FAULTS, ...REPAIRS, 'quorums', 'reads');
 
@@ -126,6 +126,7 @@ export const CAUSE_RULES: Readonly<Partial<Record<ActivityKind, CauseRule>>> = {
   answered: { kinds: ['committed'] },
   answeredEmpty: { kinds: ['committed'] },
   requestFailed: afterAction,
+  joined: after(10, ...REPAIRS, 'addMember'),
   leaseExpired: after(12, 'quit'),
 
   writesFail: storeFailure,

@@ -102,7 +102,7 @@ export function fillTemplate(
         : isKorean
           ? `노드 ${nodes.length}개`
           : `${nodes.length} nodes`,
-    phrase: values[lang] ?? command.replace(/^(kubectl|k|etcdctl) /, '').replace(/ --.*/, ''),
+    phrase: values[lang] ?? shortenCommand(command),
     did: toPastTense(String(values.en ?? '')),
   };
   const chosen = template.replace(/\[([^|\]]*)\|([^\]]*)\]/g, count === 1 ? '$1' : '$2');
@@ -113,6 +113,16 @@ export function fillTemplate(
     if (!isParticle(particle)) return [value];
     return [value, { text: pickParticle(getKoreanReading(value.text), particle), isCode: false }];
   });
+}
+
+/** Returns `create web` for `kubectl create deployment web --image=nginx`. */
+function shortenCommand(command: string): string {
+  const words = command.replace(/^(kubectl|k|etcdctl) /, '').replace(/ --.*/, '');
+  if (!/^(kubectl|k) /.test(command)) return words;
+  return words.replace(
+    /^(create|delete|scale|expose|autoscale|label|annotate|patch|edit|describe|taint|set \w+|rollout \w+) (?:secret \S+|service \w+(?= \w)|\w+)[ /](\w\S*).*/,
+    '$1 $2',
+  );
 }
 
 function formatList(names: readonly string[], lang: Lang): string {

@@ -105,7 +105,15 @@ export function describeActor(
   if (kind === 'etcd')
     return instance === ''
       ? create('etcd', 'etcd')
-      : create(pick([`etcd member ${instance}`, `etcd 멤버 ${instance}`]), 'etcd', instance);
+      : create(
+          pick([
+            `etcd member${instance.includes(',') ? 's' : ''} ${instance}`,
+            `etcd 멤버 ${instance}`,
+          ]),
+          'etcd',
+          instance,
+        );
+  if (actor === 'client/you') return create('etcdctl', 'ink');
   if (kind === 'client')
     return instance === 'client'
       ? create(pick(['The client', '클라이언트']), 'ink')

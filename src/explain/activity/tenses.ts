@@ -5,6 +5,7 @@ import type { Lang } from '../../i18n/text';
 const IRREGULAR_VERBS: ReadonlyMap<string, string> = new Map([
   ...['cut', 'let', 'read', 'set', 'shut'].map((verb) => [verb, verb] as const),
   ['apply', 'applied'],
+  ['begin', 'began'],
   ['bind', 'bound'],
   ['choose', 'chose'],
   ['find', 'found'],
@@ -56,7 +57,7 @@ export function toPresentTense(template: string, lang: Lang): string {
     if (irregular === undefined && !verb.endsWith('ed')) return whole;
     const stem =
       irregular ??
-      verb.replace(/(at|let|out|mot|[vzg]|al|im|um|ir|as|gre)ed$/, '$1e').replace(/ed$/, '');
+      verb.replace(/(at|let|out|ot|ais|[vzg]|al|im|um|ir|as|gre)ed$/, '$1e').replace(/ed$/, '');
     return `${before}${stem.replace(/y$/, 'ie').replace(/(ch|sh|ss|o)$/, '$1e')}s`;
   });
 }

@@ -65,8 +65,14 @@ export function buildSteps(all: readonly Work[], options: StepOptions): Step[] {
   return steps;
 }
 
+/** What several etcd members do alike is one step. */
+function isJoint({ activity: { kind, actor } }: Work): boolean {
+  return actor.startsWith('etcd/') && /^(preVote|voted|joined|answeredLocally)$/.test(kind);
+}
+
 function getGroupKey(work: Work): string {
   const { kind, values = {} } = work.activity;
+  if (isJoint(work)) return `${kind} ${values.name} ${values.term}`;
   const isWait = kind.startsWith('waitFor');
   return [kind, getWorker(work), values.replicaSet, values.stage, isWait && work.event].join();
 }
@@ -205,5 +211,9 @@ function summarize(group: Group): FeedRow {
     ...(has !== undefined && { has }),
     ...(isMixed && { objectKind: 'object' }),
   };
-  return { ...row, values, count: objectKind === undefined ? row.count : objects.size };
+  const members = new Set(
+    group.filter(isJoint).map((work) => work.activity.actor.slice('etcd/'.length)),
+  );
+  const actor = members.size > 1 ? `etcd/${[...members].sort().join(', ')}` : row.actor;
+  return { ...row, actor, values, count: objectKind === undefined ? row.count : objects.size };
 }

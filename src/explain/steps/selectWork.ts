@@ -43,6 +43,10 @@ export function selectWork(all: readonly Work[]): Work[] {
   const explained = collectNames(/^(unschedulable|podWarning)$/);
   const newReplicaSets = collectNames(/^replicaSetCreated$/);
   const collected = collectNames(/^podsCollected$/);
+  const preemptors = collect(
+    ({ activity }) => activity.kind === 'preempted',
+    ({ activity }) => String(activity.values?.pod),
+  );
   const ended = collectNames(/^pods(Succeeded|Failed)$/);
   return all.filter((work) => {
     const { kind, names = [], values } = work.activity;
@@ -51,6 +55,7 @@ export function selectWork(all: readonly Work[]): Work[] {
         !busy.has(getComponent(work)) && lastWorkers.get(getComponent(work)) === getWorker(work)
       );
     if (isPlainWrite(work)) return !described.has(getWorker(work));
+    if (kind === 'unschedulable') return !preemptors.has(names[0] ?? '');
     if (kind === 'scaled') return !newReplicaSets.has(String(values?.replicaSet));
     if (/^eviction(Planned|Canceled)$/.test(kind)) return !collected.has(names[0] ?? '');
     if (kind === 'podsReady' || kind === 'podsNotReady') return !ended.has(names[0] ?? '');

@@ -121,6 +121,10 @@ export const WAIT_TEXTS = {
     en: '{seconds} s pass before the next step.',
     ko: '다음 단계까지 {seconds}초가 지나요.',
   },
+  waitForRest: {
+    en: 'The work continues. It is too much to follow further, so the numbers above are incomplete.',
+    ko: '작업이 계속돼요. 양이 많아 더 따라가지 않으므로 위의 숫자는 일부예요.',
+  },
   waitForAvailability: {
     en: 'The pods have to stay Ready for minReadySeconds.',
     ko: '파드가 minReadySeconds 동안 Ready 상태를 유지해야 해요.',

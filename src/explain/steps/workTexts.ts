@@ -45,6 +45,11 @@ export const WORK_TEXTS = {
     ko: '404 Not Found로 응답했어요: {message}',
     label: { en: '404 Not Found', ko: '404 Not Found' },
   },
+  deletionFinished: {
+    en: 'finished deleting {objects}. The last finalizer is gone.',
+    ko: '{objects} 삭제를 완료했어요. 마지막 파이널라이저가 없어졌어요.',
+    label: { en: 'Deleted', ko: '삭제 완료' },
+  },
   nothingStored: {
     en: 'answered without writing to etcd. The cluster is unchanged.',
     ko: 'etcd에 쓰지 않고 응답했어요. 클러스터는 그대로예요.',
@@ -111,7 +116,7 @@ export const WORK_TEXTS = {
     label: { en: 'ReplicaSet created', ko: '레플리카셋 생성' },
   },
   assigned: {
-    en: 'chose {nodes} for {pods}.',
+    en: 'chose [{nodes} for {pods}|a node for each pod].',
     ko: '{pods:을/를} {nodes}에 배치했어요.',
     label: { en: 'Bind {podCount}', ko: '{podCount} 바인딩' },
   },
@@ -168,8 +173,8 @@ export const WORK_TEXTS = {
 
   // Raft and the other stores
   requestSent: {
-    en: 'sent [the request|{count} requests] to {name}.',
-    ko: '{name}에 요청을 보냈어요.',
+    en: 'sent [the request|{count} requests] to {names}.',
+    ko: '{names}에 요청을 보냈어요.',
     label: { en: 'Request', ko: '요청' },
   },
   memberDown: {
@@ -204,11 +209,11 @@ export const WORK_TEXTS = {
   },
   readConfirmed: {
     en: 'learned that entry {index} is the latest commit. A majority confirmed the leader, so the read is not stale.',
-    ko: '{index}번 엔트리가 최신 커밋임을 확인했어요. 과반수가 리더를 확인했으므로 오래된 값이 아니에요.',
+    ko: '최신 커밋이 {index}번 엔트리임을 확인했어요. 과반수가 리더를 확인했으므로 오래된 값이 아니에요.',
     label: { en: 'Read confirmed', ko: '읽기 확인' },
   },
   answeredLocally: {
-    en: 'answered from its own state. It asked no other member, so the answer may be stale.',
+    en: 'answered from local state. No other member was asked, so the answer may be stale.',
     ko: '자신의 상태만 보고 응답했어요. 다른 멤버에 묻지 않아 오래된 값일 수 있어요.',
     label: { en: 'Local answer', ko: '로컬 응답' },
   },

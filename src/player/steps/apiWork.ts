@@ -102,7 +102,7 @@ export class UserRequests {
     const { call, read, reply, response, kubelet, write } = exchange;
     const { info, event } = call;
     const object = write?.object ?? Object((response?.body as ApiResponse | undefined)?.body);
-    const kinds = [object.kind, call.body.kind];
+    const kinds = [info.resource === 'pods' && 'Pod', object.kind, call.body.kind];
     const kind = isRead(exchange)
       ? undefined
       : kinds.find(
@@ -135,6 +135,8 @@ export class UserRequests {
     }
     if (kubelet)
       return [sent, create(kubelet, info.subresource === 'log' ? 'logsServed' : 'sessionServed')];
+    if (write?.isRemoval && /^(patch|update)$/.test(info.verb))
+      return [sent, create(reply.event, 'deletionFinished')];
     if (write) return [sent];
     if (info.verb === 'watch') return [sent, create(event, 'watchOpened')];
     if (!isRead(exchange)) return [sent, create(reply.event, 'nothingStored')];

@@ -27,6 +27,8 @@ export class CommandScope {
   readonly storage: StorageLog;
   /** By manager, the names of the user's objects that it has yet to reconcile. */
   readonly backlogs = new Map<string, { readonly names: Set<string>; until: Micros }>();
+  /** Until when a controller's periodic pass over `RESOURCE/NAME` acts on the command's change. */
+  readonly polled = new Map<string, Micros>();
   private readonly events = new Set<number>();
   private readonly requests = new Set<string>();
   private readonly revisions = new Set<number>();
@@ -156,6 +158,8 @@ export class CommandScope {
       return sender === 'kubectl'
         ? isCaused
         : (this.ownsPod(`${info.namespace}/${name}`) ?? isCaused);
+    if (sender === 'controllers' && event.at <= (this.polled.get(`${info.resource}/${name}`) ?? 0))
+      return true;
     const backlog = this.backlogs.get(sender);
     if (isCaused || backlog === undefined || event.at > backlog.until) return isCaused;
     // A manager that starts later learns of the change from a list, together with all others.

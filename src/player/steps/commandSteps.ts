@@ -18,8 +18,6 @@ const MARGIN_MICROS = 100_000;
 const CUT_OFF_MICROS = 2_000_000;
 const SIMULATED_SLICE_EVENTS = 200;
 const READ_SLICE_EVENTS = 2_000;
-/** A query waits for at most this many new events, and then returns the steps so far. */
-const MAX_AWAITED_EVENTS = 20_000;
 
 /** The latest trace of each run, which continues where it stopped when the run has grown. */
 const latestTraces = new WeakMap<History, readonly [ActivityEntry, CommandTrace]>();
@@ -34,11 +32,10 @@ export async function querySteps(
   const trace =
     latest === entry && cached && !cached.isFinal ? cached : createTrace(history, entry);
   latestTraces.set(history, [entry, trace]);
-  const limit = history.length + MAX_AWAITED_EVENTS;
   for (; ; await nextTask()) {
     if (trace.next === history.length && !trace.isFinal) history.extend(SIMULATED_SLICE_EVENTS);
     trace.advance(READ_SLICE_EVENTS);
-    if (trace.isFinal || trace.next >= (history.isComplete ? history.length : limit))
+    if (trace.isFinal || (history.isComplete && trace.next >= history.length))
       return summarize(history, entry, trace, hidesCauses);
   }
 }

@@ -15,7 +15,7 @@ import { readProcessChanges, readRoutedRequest, TrafficEffects } from './actionW
 import { getPhase, readWrite, UserRequests } from './apiWork';
 import { CommandScope } from './commandScope';
 import { continuesCommand, getClientName, REQUEST_GAP_MICROS } from './findCommand';
-import { countMembers, findUnfinishedWork, listStalls } from './stalls';
+import { countMembers, findPolledObject, findUnfinishedWork, listStalls } from './stalls';
 import { isUserCall, type ObjectWrite } from './storageLog';
 import { getStore, StoreRequests } from './storeWork';
 
@@ -30,6 +30,7 @@ const STALL_MICROS = 35 * SECOND;
 const NODE_LOSS_MICROS = 70 * SECOND;
 /** The longest wait that is followed. A volume is detached by force after six minutes. */
 const WAIT_MICROS = 400 * SECOND;
+const MAX_EVENTS = 100_000;
 
 /** The feed's summaries of replication and of refusals, which steps tell request by request. */
 const REPLACED_KINDS = /^(action|command|appended|entriesCommitted|committed|serving)$/;
@@ -147,6 +148,7 @@ export class CommandTrace {
       const time = event.at - (event.at % REQUEST_GAP_MICROS);
       if (time > history.getTimeAtStep(event.id) && this.isOver(time)) this.isFinal = true;
       else this.read(event);
+      this.isFinal ||= event.id >= this.start.id + MAX_EVENTS;
     }
   }
 
@@ -173,6 +175,18 @@ export class CommandTrace {
           ),
       ),
     ];
+    if (
+      this.next > start.id + MAX_EVENTS &&
+      (now < this.lastWorkAt + TRAILING_MICROS || this.plans.size > 0)
+    )
+      return [
+        ...work,
+        createWork(
+          history.event(this.next - 1) ?? start,
+          { kind: 'waitForRest', actor: 'you' },
+          { entity: '' },
+        ),
+      ];
     const isOver = this.isFinal || now - this.lastWorkAt >= TRAILING_MICROS;
     const {
       unfinished,
@@ -305,6 +319,11 @@ export class CommandTrace {
     }
     [this.lastWorkAt, this.lastWriteAt] = [event.at, event.at];
     if (object.kind === 'Node' && write.isRemoval) this.expect(event.at + NODE_LOSS_MICROS);
+    const polled = findPolledObject(write, this.scope.storage);
+    if (polled !== undefined) {
+      this.scope.polled.set(polled, event.at + STALL_MICROS);
+      this.expect(event.at + STALL_MICROS);
+    }
     if (/^(ConfigMap|Secret)$/.test(object.kind)) this.adoptWaitingPods(event, object.metadata);
   }
 

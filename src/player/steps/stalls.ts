@@ -12,6 +12,7 @@ import type { KubeObject, Pod } from '../../sim/kube/types';
 import type { History } from '../history';
 import { getPhase } from './apiWork';
 import { isReady } from './commandScope';
+import type { ObjectWrite, StorageLog } from './storageLog';
 
 const OUTAGES: Readonly<Record<string, ActivityKind>> = {
   apiserver: 'noApiServer',
@@ -108,6 +109,19 @@ export function findUnfinishedWork(object: KubeObject): Activity | undefined {
   )
     return create('waitForAvailability', 'controllers');
   return undefined;
+}
+
+/** Returns the `RESOURCE/NAME` at which a controller will notice a write only on its next pass. */
+export function findPolledObject(
+  { object, isRemoval }: ObjectWrite,
+  storage: StorageLog,
+): string | undefined {
+  const { name, namespace } = object.metadata;
+  if (object.kind === 'PersistentVolume' && !isRemoval) return `persistentvolumes/${name}`;
+  const key = `namespaces/${namespace}`;
+  return isRemoval && storage.getObject(`/registry/${key}`)?.metadata.deletionTimestamp
+    ? key
+    : undefined;
 }
 
 interface OpenWork {

@@ -67,7 +67,7 @@ export class StoreRequests {
     if (event.notes.some(({ reason }) => reason === 'dropped'))
       report(request, event, 'memberDown');
     else if (isLab) report(request, event, 'operationReceived', { command });
-    else report(request, event, 'requestSent', { name: getName(event.to) }, event.from);
+    else report(request, event, 'requestSent', {}, event.from);
     this.requests.push(request);
     this.open.push(request);
   }
@@ -137,6 +137,10 @@ export class StoreRequests {
       request.holders.add(to).add(isCopy ? from : to);
       if (!request.isCommitted)
         report(request, event, isCopy ? 'entryCopied' : 'entryAppended', {}, isCopy ? from : to);
+    }
+    if (type === 'Watch' && id === request.id && !request.isAnswered) {
+      request.isAnswered = true;
+      report(request, event, 'watchOpened', {}, from);
     }
     if (type === 'Response' && id === request.id) {
       request.isAnswered = true;
