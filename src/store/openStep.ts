@@ -1,9 +1,10 @@
-import { findPanel } from '../scenario/panels';
+import { PANELS } from '../scenario/panels';
+import { getDockTab } from './actionSelectors';
 import { showMainPanel } from './panelSelectors';
 import { parseSelection } from './selection';
 import type { Session } from './services/session';
 import { getPresentTime } from './steps';
-import { type Store, select } from './store';
+import { changeView, type State, type Store, select } from './store';
 
 interface StepContext {
   readonly store: Store;
@@ -11,6 +12,9 @@ interface StepContext {
   /** In a lab, the inside of a component would give the cause away. */
   readonly labRules?: unknown;
 }
+
+/** What the stage showed before a step was clicked, and what the click put there. */
+const openings = new WeakMap<Store, Record<'before' | 'after', State['place']>>();
 
 /** Opens a step's component at the step's moment. This only looks back: it starts no branch. */
 export function openStep(
@@ -25,7 +29,20 @@ export function openStep(
   session.look({ at, step });
   store.setState({ steps: { command, index, part: 0, present, opened } });
   if (labRules !== undefined) return;
-  const name = findPanel(panel ?? '')?.name;
-  if (name !== undefined) showMainPanel(store, name as Parameters<typeof showMainPanel>[1]);
+  closeStep(store);
+  const before = store.getState().place;
+  const name = PANELS.find((other) => other.name === panel)?.name;
+  if (name !== undefined) showMainPanel(store, name);
+  openings.set(store, { before, after: store.getState().place });
+  // A selection would otherwise replace the terminal with the inspector.
+  changeView(store, { dock: getDockTab(store.getState()) });
   select(store, parseSelection(selection));
+}
+
+/** Returns from a step's component to the whole picture, unless the user has gone elsewhere. */
+export function closeStep(store: Store): void {
+  const { before, after } = openings.get(store) ?? {};
+  const { place } = store.getState();
+  openings.delete(store);
+  if (before !== undefined && place === after) store.setState({ place: before, selection: null });
 }

@@ -1,19 +1,21 @@
 import type { Page } from '@playwright/test';
 import { createQuestionLink } from './support/links';
 import { expect, expectAccessible, open, snapshot, test, waitUntilReady } from './support/test';
+import { openTab } from './support/workspace';
 
 const feed = (page: Page) => page.getByRole('list', { name: 'Activity' });
 const milestones = (page: Page) => page.getByRole('list', { name: 'Milestones' });
 
 test('milestones lead through a run, and the feed says who did what and why', async ({ page }) => {
   await open(page, '#/s/node-dies?free=1&t=30s');
+  await openTab(page, 'Activity');
   await milestones(page).getByRole('button', { name: 'node-2 NotReady' }).click();
   const newest = feed(page).getByRole('listitem').first();
   await expect(newest).toContainText('The node lifecycle controller received no heartbeat');
   await page.getByRole('slider', { name: 'Playhead' }).press('ArrowUp');
   await expect(newest).toContainText('The taint eviction controller evicted');
   await expectAccessible(page);
-  expect((await page.locator('.timeline-strip').boundingBox())?.height).toBe(150);
+  expect((await page.locator('.stage-transport').boundingBox())?.height).toBe(56);
 
   const { step } = await snapshot(page);
   await newest.getByRole('button', { name: /^Why\?/ }).click();
@@ -29,8 +31,9 @@ test('milestones lead through a run, and the feed says who did what and why', as
   await expect(page.locator('[data-chain] .chosen')).toContainText('is evicted from node-2');
   expect((await snapshot(page)).step).toBe(step);
 
+  await openTab(page, 'Activity');
   await expect(feed(page)).not.toContainText('renewed a lease');
-  await page.getByRole('button', { name: 'Show heartbeats and leases' }).click();
+  await page.getByRole('button', { name: 'Heartbeats and leases' }).click();
   await expect(feed(page)).toContainText('renewed a lease');
 });
 
@@ -50,17 +53,15 @@ test('the scrubber and the feed end at an open question', async ({ page }) => {
   await expect(milestones(page).locator('li:not(.is-past)')).toHaveCount(0);
 });
 
-test('the lanes are one click away, and the choice is remembered', async ({ reloading: page }) => {
+test('the lanes are two clicks away, and the choice is remembered', async ({ reloading: page }) => {
   await open(page, '#/s/minority-leader?t=2s&free=1');
-  await page.getByRole('button', { name: 'Show lanes' }).click();
-  await expect(page.getByRole('button', { name: 'Hide lanes' })).toBeFocused();
+  await openTab(page, 'Activity');
+  await page.getByRole('button', { name: 'Lanes' }).click();
+  await expect(page.locator('.tl-plot')).toBeVisible();
   await page.reload();
   await waitUntilReady(page);
   await page.getByRole('button', { name: 'Hide lanes' }).click();
-  await expect(feed(page)).toBeVisible();
-  // Only the lanes draw bookmarks.
-  await page.keyboard.press('b');
-  await expect(page.locator('[data-sign^="bookmark/"]')).toBeVisible();
-  await page.getByRole('button', { name: 'Hide lanes' }).click();
-  await expect(feed(page)).toBeVisible();
+  await expect(page.locator('.tl-plot')).toBeHidden();
+  await page.keyboard.press('Alt+b');
+  await expect(page.locator('.tl-track-bookmark')).toBeVisible();
 });

@@ -12,13 +12,19 @@ import {
   waitUntilReady,
 } from './support/test';
 
-const field = (page: Page) => page.locator('.dock textarea');
+const field = (page: Page) => page.locator('[data-console] textarea');
 const outputs = (page: Page) => page.locator('[data-output]');
 
 async function type(page: Page, text: string): Promise<void> {
   await field(page).fill(text);
   await field(page).press('Enter');
   await expect(page.locator('[data-console]')).toHaveAttribute('data-console', 'ready');
+}
+
+async function showResult(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Real time' }).click();
+  await waitUntilReady(page);
+  await expect.poll(async () => (await snapshot(page)).playback).toBe('paused');
 }
 
 /** Gets the API server's response to a plain request, bypassing the console. */
@@ -41,7 +47,7 @@ test('commands stay on one branch, extend the run, and replay from the link', as
   reloading: page,
 }) => {
   await open(page, '#/s/playground?lang=en&t=55s');
-  await expect(page.locator('.dock-empty')).toContainText('No pods yet');
+  await expect(page.locator('.tty-empty')).toContainText('kubectl create deployment');
   await type(page, 'kubectl create deployment web --image=nginx\nsleep 8\nkubectl get pod nope');
   await field(page).fill('kubectl get po w');
   await field(page).press('Tab');
@@ -54,6 +60,7 @@ test('commands stay on one branch, extend the run, and replay from the link', as
   const { reason, message } = await requestStatus('/api/v1/namespaces/default/pods/nope');
   await expect(outputs(page).nth(2)).toHaveText(`Error from server (${reason}): ${message}`);
 
+  await showResult(page);
   await expect(page).toHaveURL(/t=65\.\d+s/);
   const before = [await getFingerprint(page), await outputs(page).allTextContents()] as const;
   await expect(page).toHaveURL(new RegExp(`h=${await getTraceFingerprint(page)}`));
@@ -110,12 +117,13 @@ test('a shell in a container takes lines at its own prompt, and replays from the
   reloading: page,
 }) => {
   await open(page, '#/s/playground?lang=en');
-  const prompt = page.locator('.dock-prompt');
+  const prompt = page.locator('.tty-prompt');
   await type(page, 'kubectl run box -it --rm --image=busybox:1.36 -- sh\ncd /tmp\necho hi > a');
   await expect(prompt).toHaveAttribute('data-prompt', '/tmp # ');
   await type(page, 'cat a');
   await expect(outputs(page).last()).toContainText('/tmp # cat a\nhi\n');
 
+  await showResult(page);
   await expect(page).toHaveURL(new RegExp(`h=${await getTraceFingerprint(page)}`));
   await page.reload();
   await waitUntilReady(page);

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, open, snapshot, test } from './support/test';
+import { openTab } from './support/workspace';
 
 const diagram = (page: Page) =>
   page.getByRole('group', { name: /^Sequence diagram|시퀀스 다이어그램/ });
@@ -14,11 +15,12 @@ async function download(page: Page, button: string): Promise<string> {
 test('a typed Deployment gets its pods, which can be followed and exported', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await open(page, '#/s/playground?lang=en');
-  await page.locator('.dock textarea').fill('kubectl create deployment web --image=nginx');
-  await page.locator('.dock textarea').press('Enter');
+  await page.locator('[data-console] textarea').fill('kubectl create deployment web --image=nginx');
+  await page.locator('[data-console] textarea').press('Enter');
+  await page.getByRole('button', { name: 'Skip', exact: true }).click();
+  await openTab(page, 'Activity');
   const feed = page.getByRole('list', { name: 'Activity' });
   await expect(feed).toContainText('as Ready', { timeout: 20_000 });
-  expect((await feed.boundingBox())?.height).toBe(96);
 
   await page.locator('.map [data-entity^="pod/default/web"]').first().click({ button: 'right' });
   await page.locator('.pointer-menu').getByRole('button', { name: 'Follow' }).click();
@@ -28,6 +30,7 @@ test('a typed Deployment gets its pods, which can be followed and exported', asy
   await expect(rows.nth(1)).toHaveAccessibleName(/kube-scheduler bound .* \+ nodeName: node-/);
   await expectAccessible(page);
 
+  await openTab(page, 'Activity');
   await rows.first().click();
   await expect(feed.getByRole('listitem').first()).toContainText('so it created web');
   const { step } = await snapshot(page);

@@ -51,9 +51,9 @@ test('with many messages in flight both drawings are up to date as soon as the r
   await open(page, link);
   for (let pauses = 0; pauses < 4; pauses += 1) {
     const { at: before } = await snapshot(page);
-    await page.keyboard.press('k');
+    await page.keyboard.press('Alt+k');
     await expect.poll(async () => (await snapshot(page)).at).toBeGreaterThan(before + 300_000);
-    await page.keyboard.press('k');
+    await page.keyboard.press('Alt+k');
     await page.evaluate(() => window.orrery?.settled());
     const { at } = await snapshot(page);
     expect(await countMessagesInFlight(page)).toBeGreaterThan(120);

@@ -1,17 +1,13 @@
 import { formatLink } from '../../src/protocols/link/link';
-import { expect, open, test, waitUntilReady } from './support/test';
+import { expect, open, test } from './support/test';
 
 test('scaling from the palette runs kubectl scale and shows its output', async ({ page }) => {
   await open(page, '#/s/replicas-heal?t=12s&mode=explore');
   await page.keyboard.press('/');
   await page.locator('[cmdk-input]').fill('scale replicaset');
   await page.keyboard.press('Enter');
-  const last = page.locator('.last-action');
+  const last = page.locator('[data-command]').last();
   await expect(last).toContainText('kubectl scale replicaset web --replicas=4');
-  await waitUntilReady(page);
-  // At the very end the status line only says that no action is possible, so step back.
-  await page.keyboard.press('End');
-  await page.keyboard.press('ArrowLeft');
   await expect(last).toContainText('replicaset.apps/web scaled');
 });
 

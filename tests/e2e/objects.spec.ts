@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, expectAccessible, open, test, waitUntilReady } from './support/test';
+import { chooseFromMenu } from './support/workspace';
 
 const inspector = '[data-panel="inspector"]';
 
@@ -53,11 +54,11 @@ test('a right click on a node lists its actions and runs the chosen one', async 
   ]);
   await menu.getByRole('button', { name: 'Cordon' }).click();
   await expect(menu).toBeHidden();
-  await expect(page.locator('.last-action')).toContainText('kubectl cordon node-a');
+  await expect(page.locator('[data-command]').last()).toContainText('kubectl cordon node-a');
   await waitUntilReady(page);
   await page.keyboard.press('End');
   await page.keyboard.press('ArrowLeft');
-  await expect(page.locator('.last-action')).toContainText('node/node-a cordoned');
+  await expect(page.locator('[data-command]').last()).toContainText('node/node-a cordoned');
   await expect(node).toHaveAttribute('aria-label', /Cordoned/);
 });
 
@@ -78,8 +79,7 @@ test('a manifest gets completion and errors by line, is kept when closed, and ca
 }) => {
   await open(page, '#/s/replicas-heal?t=12s&mode=explore');
   async function openEditor(): Promise<void> {
-    await page.getByRole('toolbar').getByText('Change the cluster').click();
-    await page.getByRole('button', { name: 'Apply a manifest…' }).click();
+    await chooseFromMenu(page, 'Change', 'Apply a manifest');
   }
   await openEditor();
   const dialog = page.locator('dialog.manifests');
@@ -110,7 +110,7 @@ test('a manifest gets completion and errors by line, is kept when closed, and ca
     for (const key of [{ key: 'Backspace' }, { key: 'Enter', ctrlKey: true }])
       field.dispatchEvent(new KeyboardEvent('keydown', { ...key, bubbles: true }));
   });
-  await expect(page.locator('.last-action')).toContainText('deployment.apps/shop created');
+  await expect(page.locator('[data-command]').last()).toContainText('deployment.apps/shop created');
 });
 
 test('the valid objects of dropped files are applied; one is edited from its card and exported', async ({
@@ -129,7 +129,7 @@ test('the valid objects of dropped files are applied; one is edited from its car
   const dialog = page.locator('dialog.manifests');
   await expect(dialog.locator('[data-finding="error"]')).toContainText('Bad.yaml:4');
   await dialog.getByRole('button', { name: 'Apply the good one' }).click();
-  await expect(page.locator('.last-action')).toContainText('configmap/good created');
+  await expect(page.locator('[data-command]').last()).toContainText('configmap/good created');
 
   await page.getByRole('button', { name: 'Objects', exact: true }).click();
   await page.locator('.object-list .row').first().click();
@@ -143,7 +143,7 @@ test('the valid objects of dropped files are applied; one is edited from its car
   await page.keyboard.type('5');
   await expect(dialog.locator('.cm-deletedChunk')).toHaveText('replicas: 3');
   await page.keyboard.press('Control+Enter');
-  await expect(page.locator('.last-action')).toContainText('replicaset.apps/web edited');
+  await expect(page.locator('[data-command]').last()).toContainText('replicaset.apps/web edited');
   await page.locator(inspector).getByRole('button', { name: 'YAML' }).click();
   await expect(dialog.getByRole('textbox')).toHaveValue(/^ {2}replicas: 5$/m);
 });

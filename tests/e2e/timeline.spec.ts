@@ -9,6 +9,7 @@ import {
   test,
   waitUntilReady,
 } from './support/test';
+import { openTab } from './support/workspace';
 
 test.use({ lanesOpen: true });
 
@@ -56,12 +57,13 @@ test(
 
 test('playing stops exactly where a condition is met, and says why', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=1s&rate=10&free=1');
-  await page.getByRole('button', { name: 'Pause when…' }).click();
+  await openTab(page, 'Activity');
+  await page.getByRole('button', { name: 'Bookmarks and pauses' }).click();
   const list = page.getByRole('dialog', { name: 'Bookmarks, conditions and search' });
   await expect(list).toBeVisible();
   await list.getByRole('checkbox', { name: 'the leader changes' }).check();
   await expect(list.getByText('3×')).toBeVisible();
-  await expect(page.getByRole('button', { name: /Pause when….*1 condition set/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Bookmarks and pauses (1)' })).toBeVisible();
   await expect(page.locator('[data-break]').first()).toBeAttached();
   const target = await page
     .locator('[data-break]')
@@ -69,7 +71,7 @@ test('playing stops exactly where a condition is met, and says why', async ({ pa
     .evaluate((octagon) => Number(octagon.getAttribute('data-break')));
   await page.keyboard.press('Escape');
   await expect(list).toBeHidden();
-  await page.keyboard.press('k');
+  await page.keyboard.press('Alt+k');
   await expect
     .poll(async () => (await snapshot(page)).playback, { timeout: 20_000 })
     .toBe('paused');
@@ -81,7 +83,7 @@ test('playing stops exactly where a condition is met, and says why', async ({ pa
 
 test('a member and a state make a custom condition', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=2.7s&free=1');
-  await page.keyboard.press('Shift+B');
+  await page.keyboard.press('Alt+Shift+B');
   const list = page.getByRole('dialog');
   await list.getByRole('combobox', { name: 'becomes' }).selectOption('follower');
   await list.getByRole('button', { name: 'Add' }).click();
@@ -95,10 +97,10 @@ test('a bookmark survives a reload, can be named, followed and removed', async (
   reloading: page,
 }) => {
   await open(page, '#/s/minority-leader?t=2s&free=1');
-  await page.keyboard.press('b');
+  await page.keyboard.press('Alt+b');
   await expect(flags(page)).toHaveCount(1);
   await expect.poll(() => page.url()).toContain('m=2s');
-  await page.keyboard.press('Shift+B');
+  await page.keyboard.press('Alt+Shift+B');
   const list = page.getByRole('dialog');
   await list.getByRole('textbox', { name: /Name of the bookmark/ }).fill('before, or at the vote');
   await page.keyboard.press('Escape');
@@ -116,14 +118,14 @@ test('a bookmark survives a reload, can be named, followed and removed', async (
     'aria-label',
     'Bookmark at 2.000\u00a0s: before, or at the vote',
   );
-  await page.keyboard.press('Shift+B');
+  await page.keyboard.press('Alt+Shift+B');
   await list.getByRole('button', { name: /Remove the bookmark/ }).click();
   await expect(flags(page)).toHaveCount(0);
 });
 
 test('a search circles its matches, counts them and jumps to them', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=0s');
-  await page.keyboard.press('Shift+B');
+  await page.keyboard.press('Alt+Shift+B');
   const field = page.getByRole('textbox', { name: 'Search events' });
   await field.fill('commit e4');
   await expect(page.getByRole('status').filter({ hasText: 'events' })).toBeVisible();
@@ -164,7 +166,7 @@ test('the wheel zooms around the pointer, and keys and a double click fit the ru
   await expect(page.locator('.tl-playhead')).toBeVisible();
   await page.mouse.dblclick(box.x + box.width * 0.5, box.y + 98);
   await expect(page.locator('.tl-overview')).toBeHidden();
-  await page.getByRole('slider', { name: 'Playhead' }).focus();
+  await page.locator('[data-layer="marks"] [tabindex="0"]').focus();
   await page.keyboard.press('+');
   await expect(page.locator('.tl-overview')).toBeVisible();
   await page.keyboard.press('0');
@@ -203,7 +205,7 @@ test('the hover card shows the message verbatim, on hover and on focus', async (
 test('nothing after an open question is on the timeline or in its list', async ({ page }) => {
   const link = await createQuestionLink();
   await open(page, `${link}?t=1.5s&m=1s,3s,9s&a=${await encodeSampleActions(3_000_000)}&b=A`);
-  await page.keyboard.press('Shift+B');
+  await page.keyboard.press('Alt+Shift+B');
   const list = page.getByRole('dialog');
   await expect(list.getByText('2 more come after the unanswered question.')).toBeVisible();
   await expect(list.getByText('2× so far').first()).toBeVisible();
@@ -260,7 +262,7 @@ test('playback frames do not redraw any mark', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=1s&rate=0.5&free=1');
   await page.locator('[data-foot="raft"] [data-cell="e1/104"]').first().click();
   await expect.poll(() => getHighlightedEvents(page)).not.toEqual([]);
-  await page.keyboard.press('k');
+  await page.keyboard.press('Alt+k');
   const mutations = await page.evaluate(async () => {
     let count = 0;
     const watcher = new MutationObserver((changes) => {
@@ -297,10 +299,12 @@ for (const [name, size, theme] of [
         page,
         `#/s/minority-leader?t=2.5s&m=1s,2s${theme}&a=${await encodeSampleActions()}`,
       );
-      if (name === 'phone') await page.getByRole('button', { name: '책갈피와 중단점' }).click();
-      else await page.keyboard.press('Shift+B');
+      if (name === 'phone') {
+        await page.getByRole('tab', { name: '활동' }).click();
+        await page.getByRole('button', { name: '책갈피와 멈출 조건' }).click();
+      } else await page.keyboard.press('Alt+Shift+B');
       await expect(page.getByRole('dialog')).toBeVisible();
-      await expect(flags(page)).toHaveCount(name === 'phone' ? 0 : 2);
+      await expect(flags(page).filter({ visible: true })).toHaveCount(name === 'phone' ? 0 : 2);
       await expectAccessible(page);
       const wide = await page.evaluate(
         () => document.documentElement.scrollWidth > window.innerWidth,

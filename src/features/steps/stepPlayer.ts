@@ -15,6 +15,7 @@ import {
 import type { CursorMove } from '../../player/types';
 import type { AnyAction } from '../../sim/dispatch';
 import { getVisibleTimes } from '../../store/loadedRun';
+import { closeStep } from '../../store/openStep';
 import { isPlaying } from '../../store/playback';
 import type { Session, StepControls } from '../../store/services/session';
 import { getPresentTime, isCatchingUp, isStalled, type Steps } from '../../store/steps';
@@ -88,6 +89,7 @@ export class StepPlayer implements StepControls {
     const reach = (time: number) => isCurrent() && this.setPresent(time);
     this.playsOn = wasPlaying && this.playsOn !== 'command' ? 'user' : null;
     this.isAsking = true;
+    closeStep(store);
     this.outputTime = findOutputTime(store, session, reach);
     const findResult = async () => {
       const quickEnd = await this.outputTime;
@@ -118,6 +120,7 @@ export class StepPlayer implements StepControls {
   }
 
   replay(command: CommandSteps): void {
+    closeStep(this.store);
     const state = this.store.getState();
     this.playsOn = state.run?.input.now === undefined ? null : 'user';
     this.setPresent(Math.max(getPresentTime(state), getEndTime(command)));

@@ -193,7 +193,8 @@ export interface TimelineFrame {
   readonly fontSize: number;
 }
 
-const DESKTOP = { height: 120, histogramTop: 1, histogramBottom: 17, axisY: 106 };
+const DESKTOP = { axisHeight: 14, histogramTop: 1, histogramBottom: 17, axisY: 106 };
+const MIN_LANE_PITCH = 12;
 const MAX_LANE_PITCH = 18;
 /** The timeline grows downward by this much for each other branch. */
 const GHOST_PITCH = 12;
@@ -204,7 +205,9 @@ function createFrame(
   ghosts: number,
 ): TimelineFrame {
   const ghostsHeight = ghosts * GHOST_PITCH;
-  const bands = { height: 12, gap: 2, top: DESKTOP.axisY + 1 - bandRows * 14 };
+  const neededY = DESKTOP.histogramBottom + usedLanes.length * MIN_LANE_PITCH + bandRows * 14;
+  const axisY = Math.max(DESKTOP.axisY, neededY);
+  const bands = { height: 12, gap: 2, top: axisY + 1 - bandRows * 14 };
   const availableHeight = bands.top - 1 - DESKTOP.histogramBottom;
   const pitch = Math.min(
     MAX_LANE_PITCH,
@@ -216,18 +219,18 @@ function createFrame(
     Math.floor((availableHeight - pitch * (usedLanes.length - 1)) / 2);
   const lanes = usedLanes.map((lane, index) => ({ lane, y: first + index * pitch }));
   return {
-    height: DESKTOP.height + ghostsHeight,
+    height: axisY + ghostsHeight + DESKTOP.axisHeight,
     lanes,
     rows: lanes.map(({ y }) => y),
     laneSpacing: pitch,
     histogram: { top: DESKTOP.histogramTop, bottom: DESKTOP.histogramBottom },
     bands,
-    axisY: DESKTOP.axisY + ghostsHeight,
+    axisY: axisY + ghostsHeight,
     branchLaneYs: Array.from({ length: ghosts }, (_, index) => {
-      return DESKTOP.axisY + GHOST_PITCH * index + GHOST_PITCH / 2 + 1;
+      return axisY + GHOST_PITCH * index + GHOST_PITCH / 2 + 1;
     }),
-    futureOverlayBottom: DESKTOP.axisY,
-    bottom: DESKTOP.axisY + ghostsHeight,
+    futureOverlayBottom: axisY,
+    bottom: axisY + ghostsHeight,
     fontSize: 12,
   };
 }

@@ -1,6 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { splitCommands } from '../../../../src/features/console/commandLines';
 import { consoleStore, submitLines } from '../../../../src/features/console/consoleController';
+import { getStepPlayer } from '../../../../src/features/steps/useStepPlayer';
 import type { Orrery } from '../../../../src/hooks/useOrrery';
 import { openApp } from '../../../support/testApp';
 
@@ -18,12 +19,13 @@ const PASTE = [
   'etcdctl --endpoints $OTHER member list',
 ].join('\n');
 
-test('a backup pasted from a guide runs in the console, also on the kubectl tab', async () => {
+test('a backup pasted from a guide runs in the console, also where kubectl is the default', async () => {
   const orrery = await openApp('#/s/first-election?free=1&t=4s');
   vi.stubGlobal('window', { location: { hash: '' } });
+  getStepPlayer(orrery).start();
   await submitLines(orrery as Orrery, splitCommands(PASTE, 'kubectl') ?? []);
   expect(consoleStore.getState().rejectedLine).toBeNull();
-  const transcript = await orrery.session.query('transcript', { tool: 'etcdctl' });
+  const transcript = consoleStore.getState().transcript ?? [];
   expect(transcript.map(({ chunks }) => chunks.map(({ text }) => text).join(''))).toEqual([
     '',
     '',

@@ -40,7 +40,6 @@ const layoutFixture = (more: Partial<TimelineLayoutInput> = {}) =>
     lanes: ['you', 'client', 'raft', 'log', 'net'],
     width: 1000,
     compress: true,
-    variant: 'study',
     hiddenFrom: null,
     lang: 'en',
     ...more,

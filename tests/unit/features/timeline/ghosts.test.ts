@@ -15,7 +15,6 @@ const layoutWithGhosts = (ghosts: readonly GhostLane[], more: Partial<TimelineLa
     lanes: ['you', 'client', 'raft', 'log', 'net'],
     width: 1010,
     compress: true,
-    variant: 'study',
     hiddenFrom: null,
     lang: 'en',
     otherBranches: ghosts,
@@ -57,10 +56,9 @@ describe('other branches', () => {
     expect(row?.marks.every(({ x }) => x <= hidden.plotWidth)).toBe(true);
   });
 
-  it('are limited to three, and hidden on a projector', () => {
+  it('are limited to three', () => {
     const four = ['B', 'C', 'D', 'E'].map((name) => ghost(name, 3e6));
     expect(layoutWithGhosts(four).branchRows).toHaveLength(3);
-    expect(layoutWithGhosts(four, { variant: 'projector' }).branchRows).toEqual([]);
   });
 
   it('keep folds from hiding their events', () => {

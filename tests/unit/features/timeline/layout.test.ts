@@ -20,7 +20,6 @@ const layoutAt1440 = (more: Partial<TimelineLayoutInput> = {}) =>
     lanes: LANES,
     width: 1010,
     compress: true,
-    variant: 'study',
     hiddenFrom: null,
     lang: 'en',
     ...more,
@@ -48,15 +47,6 @@ describe('rows', () => {
     };
     const lanes = layoutAt1440({ timeline }).frame.lanes.map(({ lane }) => lane);
     expect(lanes).toEqual(['you', 'client', 'raft', 'net']);
-  });
-
-  it('merge into one on the projector, which shows only actions and decisions', () => {
-    const result = layoutAt1440({ variant: 'projector', width: 984 });
-    expect(result.frame.rows).toHaveLength(1);
-    expect(result.frame.height).toBe(72);
-    expect(result.frame.fontSize).toBeGreaterThanOrEqual(18);
-    const shapes = new Set(result.marks.map(({ shape }) => shape));
-    expect([...shapes].sort()).toEqual(['decision', 'request', 'role', 'user']);
   });
 });
 

@@ -1,44 +1,54 @@
-import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
+import { createStore } from 'zustand/vanilla';
+import { Plot, type PlotProps } from '../../../../src/features/timeline/Plot';
 import { Scrubber, type ScrubberProps } from '../../../../src/features/timeline/Scrubber';
-import { Timeline, type TimelineProps } from '../../../../src/features/timeline/Timeline';
+import Transport from '../../../../src/features/timeline/Transport';
 import { formatDuration, timelineTexts } from '../../../../src/features/timeline/texts';
+import { type Orrery, OrreryContext } from '../../../../src/hooks/useOrrery';
+import { createOrreryStore, type State } from '../../../../src/store/store';
+import type { View } from '../../../../src/store/view';
 import { formatTime } from '../../../../src/viz/axis';
 import { createMinorityTimeline } from './fixtures';
 
 const noop = () => undefined;
-const props: TimelineProps = {
-  timeline: createMinorityTimeline(),
-  at: 4_106_900,
-  step: 413,
-  end: { at: 12_000_000, step: 900 },
-  lanes: ['you', 'client', 'raft', 'log', 'net'],
-  playing: false,
-  rate: 0.1,
-  actualRate: null,
-  compress: true,
-  lang: 'en',
-  variant: 'study',
-  reducedMotion: false,
-  selection: null,
-  onSeek: noop,
-  onScrub: noop,
-  onPlay: noop,
-  onPause: noop,
-  onRate: noop,
-  onCompress: noop,
-  onSelect: noop,
-  onToggleLanes: noop,
-};
-const render = (more: Partial<TimelineProps> = {}) =>
-  renderToStaticMarkup(createElement(Timeline, { ...props, ...more }));
+const renderLanes = (more: Partial<PlotProps> = {}) =>
+  renderToStaticMarkup(
+    <Plot
+      {...{ at: 0, lanes: ['you', 'client', 'raft'], compress: true, selection: null }}
+      {...{ onSeek: noop, onScrub: noop, onSelect: noop, onClose: noop }}
+      timeline={createMinorityTimeline()}
+      lang="en"
+      {...more}
+    />,
+  );
+
+interface BarState extends Partial<View> {
+  readonly step?: number;
+  /** The share of the requested speed at which the run is playing. */
+  readonly factor?: number;
+}
+
+function render({ step = 413, factor, ...view }: BarState = {}): string {
+  const state = createOrreryStore(view).getState();
+  const store = createStore<State>()(() => ({
+    ...state,
+    instant: { ...state.instant, at: 4_106_900, step, end: { at: 12e6, step: 900 } },
+    playback:
+      factor === undefined ? { state: 'paused' } : { state: 'playing', until: null, factor },
+  }));
+  return renderToStaticMarkup(
+    <OrreryContext value={{ store, session: {} } as Orrery}>
+      <Transport />
+    </OrreryContext>,
+  );
+}
 
 const renderScrubber = (more: Partial<ScrubberProps> = {}) =>
   renderToStaticMarkup(
     <Scrubber
       {...{ at: 0, step: 0, stop: 12e6, computedUntil: 12e6, hidesFuture: false, width: 800 }}
-      {...{ milestones: [], busyTimes: [], onScrub: noop, onSeek: noop }}
+      {...{ start: 0, bookmarks: [], milestones: [], busyTimes: [], onScrub: noop, onSeek: noop }}
       lang="en"
       {...more}
     />,
@@ -75,43 +85,40 @@ describe('the timeline on the page', () => {
 
   it('names every button in both languages', () => {
     for (const lang of ['en', 'ko'] as const) {
-      const { toStart, previous, play, next, toEnd } = timelineTexts[lang];
+      const { previous, play, next } = timelineTexts[lang];
       const html = render({ lang });
-      for (const name of [toStart, previous, play, next, toEnd]) {
+      for (const name of [previous, play, next]) {
         expect(html).toContain(`aria-label="${name}"`);
       }
     }
-    expect(render({ playing: true })).toContain('aria-label="Pause"');
+    expect(render({ factor: 1 })).toContain('aria-label="Pause"');
   });
 
-  it('waits for the answer while a question is open', () => {
-    const html = render({ at: 4_106_000, hiddenFrom: 4_106_000 });
-    expect(html).toContain('The run waits for your answer');
+  it('hides what follows an open question', () => {
+    expect(renderLanes({ hiddenFrom: 4_106_000 })).toContain('Not shown until you answer');
+    const html = renderScrubber({ stop: 4_106_000, hidesFuture: true });
     expect(html).toContain('Not shown until you answer');
     expect(html).toContain('aria-valuemax="4106000"');
   });
 
-  it('says which part of the run is still being computed, in every variant', () => {
-    const renderComputing = (more: Partial<TimelineProps>) =>
-      render({ at: 0, computedUntil: 4e6, ...more });
+  it('says which part of the run is still being computed', () => {
+    const renderComputing = (more: Partial<PlotProps>) =>
+      renderLanes({ computedUntil: 4e6, ...more });
     expect(renderComputing({})).toContain('Still being computed');
     expect(renderComputing({ lang: 'ko' })).toContain('계산하는 중');
-    expect(renderComputing({ variant: 'projector' })).toContain('Still being computed');
     expect(renderScrubber({ computedUntil: 4e6 })).toContain('Still being computed');
-    expect(render()).not.toContain('computed');
+    expect(renderLanes()).not.toContain('computed');
     expect(renderScrubber()).not.toContain('computing');
   });
 
-  it('renders before a run is loaded, in every variant', () => {
-    for (const variant of ['study', 'projector'] as const) {
-      expect(render({ timeline: null, at: 0, step: 0, variant })).toContain('role="slider"');
-    }
+  it('renders before a run is loaded', () => {
+    expect(render()).toContain('role="slider"');
     expect(renderScrubber({ stop: 0, computedUntil: 0 })).not.toContain('NaN');
   });
 
   it('shows the achieved rate when it is below the requested one', () => {
-    expect(render({ rate: 100, actualRate: 38.2 })).toContain('reaches 38×');
-    expect(render({ rate: 100, actualRate: 99 })).not.toContain('reaches');
+    expect(render({ rate: 100, factor: 0.382 })).toContain('reaches 38×');
+    expect(render({ rate: 100, factor: 1 })).not.toContain('reaches');
   });
 });
 

@@ -14,7 +14,6 @@ const layoutFixture = (more: Partial<TimelineLayoutInput> = {}) =>
     lanes: ['you', 'client', 'raft', 'log', 'net'],
     width: 1010,
     compress: true,
-    variant: 'study',
     hiddenFrom: null,
     lang: 'en',
     ...more,
@@ -24,12 +23,9 @@ const question = { at: 4_106_000, step: 4, state: 'open' } as const;
 const getLane = (id: number) => events.find((event) => event.id === id)?.lane;
 
 describe('signs', () => {
-  it('are placed at their time in the histogram, and in the single lane on a projector', () => {
+  it('are placed at their time in the histogram', () => {
     const [flag] = placeSigns([bookmark(2e6)], [], layoutFixture());
     expect(flag).toMatchObject({ y: 9, x: layoutFixture().axis.toX(2e6, 1010) });
-    const projector = layoutFixture({ variant: 'projector' });
-    const [onProjector, asked] = placeSigns([bookmark(2e6)], [question], projector);
-    expect([onProjector?.y, asked?.y]).toEqual([projector.frame.rows[0], projector.frame.rows[0]]);
   });
 
   it('merge where they would touch, except for questions', () => {

@@ -1,0 +1,76 @@
+import type { Page } from '@playwright/test';
+import {
+  expect,
+  expectAccessible,
+  open,
+  SMOKE,
+  snapshot,
+  test,
+  waitUntilReady,
+} from './support/test';
+
+const card = (page: Page) => page.getByRole('list', { name: 'What this command does' });
+const currentStep = (page: Page) => card(page).locator('[aria-current=step]');
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+
+async function createDeployment(page: Page): Promise<void> {
+  await open(page, '#/s/playground?lang=en');
+  await page.getByRole('button', { name: /^kubectl create deployment/ }).click();
+  await expect(page.locator('[data-output]')).toHaveText('deployment.apps/web created');
+}
+
+test('a step opens its component, and the next command skips the rest', SMOKE, async ({ page }) => {
+  await createDeployment(page);
+  await expect(card(page).getByRole('listitem')).toContainText([
+    'kube-apiserver',
+    'etcd',
+    'Deployment controller',
+    'ReplicaSet controller',
+    'kube-scheduler',
+    'kubelet',
+  ]);
+  await card(page)
+    .getByRole('button', { name: /kube-scheduler/ })
+    .click();
+  await expect(page.locator('.step-sentence [role=status]')).toContainText('kube-scheduler');
+  await expect(page.locator('.map-card')).toBeVisible();
+  await expect(page.locator('.steps-diff')).toContainText('nodeName');
+  await expectAccessible(page);
+
+  await page.locator('[data-console] textarea').fill('kubectl get deployment web');
+  await page.keyboard.press('Enter');
+  await expect(page.locator('[data-output]').last()).toContainText('3/3');
+  await expect(page.locator('.map-card')).toBeHidden();
+  expect(await snapshot(page)).toMatchObject({ branch: 'B' });
+  await page.getByRole('button', { name: /^\d steps$/ }).click();
+  await expect(card(page)).toHaveCount(2);
+  await button(page, 'Sequence diagram').first().click();
+  await expect(page.getByRole('heading', { name: 'The life of deployment/web' })).toBeVisible();
+});
+
+test('a link opens in the middle of a command, and the pace is remembered', async ({
+  reloading: page,
+}) => {
+  await createDeployment(page);
+  await card(page)
+    .getByRole('button', { name: /kube-scheduler/ })
+    .click();
+  await button(page, 'Step back').click();
+  await expect(currentStep(page)).toContainText('ReplicaSet controller');
+  await button(page, 'Real time').click();
+  await waitUntilReady(page);
+  await expect(page).toHaveURL(new RegExp(`k=${(await snapshot(page)).step}\\b`));
+  await page.reload();
+  await waitUntilReady(page);
+  await page.getByRole('tab', { name: 'Terminal' }).click();
+  await expect(currentStep(page)).toContainText('ReplicaSet controller');
+  await expect(button(page, 'Real time')).toHaveAttribute('aria-pressed', 'true');
+});
+
+test('a phone shows one step, and all of them on request', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await createDeployment(page);
+  await expect(card(page).getByRole('listitem')).toHaveCount(1);
+  await page.getByRole('button', { name: /^All \d steps$/ }).click();
+  await expect(card(page).getByRole('listitem').nth(5)).toBeVisible();
+});

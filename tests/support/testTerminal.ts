@@ -1,0 +1,67 @@
+import { vi } from 'vitest';
+import { splitCommands } from '../../src/features/console/commandLines';
+import { resetConsoleForRun, submitLines } from '../../src/features/console/consoleController';
+import { createSession } from '../../src/features/playback/session';
+import { resolveLink } from '../../src/features/share/resolveLink';
+import { getStepPlayer } from '../../src/features/steps/useStepPlayer';
+import type { Orrery } from '../../src/hooks/useOrrery';
+import { InProcessPlayer } from '../../src/player/inProcessPlayer';
+import { nextTask } from '../../src/player/nextTask';
+import { parseLink } from '../../src/protocols/link/link';
+import { isPlaying } from '../../src/store/playback';
+import { createOrreryStore } from '../../src/store/store';
+import type { View } from '../../src/store/view';
+import { createTestLibrary } from './testApp';
+
+const FRAME_MS = 100;
+let openCount = 0;
+
+/** Opens the playground's terminal without a browser, on a clock that the test advances. */
+export async function openTerminal(view: Partial<View> = {}) {
+  const hash = '#/s/playground?t=5s';
+  const library = createTestLibrary('playground');
+  const { place, openOptions } = await resolveLink(await parseLink(hash), hash, library);
+  if (openOptions === null) throw new Error('the playground does not open');
+  vi.stubGlobal('window', { location: { hash } });
+  const store = createOrreryStore(view);
+  let onFrame = (_millis: number) => {};
+  let now = 0;
+  const session = createSession({
+    store,
+    createPlayer: () => new InProcessPlayer(),
+    clock: {
+      request(callback) {
+        onFrame = callback;
+        return 1;
+      },
+      cancel() {},
+    },
+    onLessonStop() {},
+  });
+  store.setState({ place });
+  await session.open(openOptions);
+  await session.waitUntilSettled();
+  // The terminal uses nothing else of the page.
+  const orrery = { store, session } as Orrery;
+  const player = getStepPlayer(orrery);
+  player.start();
+  openCount += 1;
+  resetConsoleForRun(String(openCount));
+  return {
+    store,
+    session,
+    player,
+    type: (text: string) => submitLines(orrery, splitCommands(text, 'kubectl') ?? []),
+    /** Lets screen time pass, until playback pauses at the latest. */
+    async watch(seconds: number) {
+      await session.waitUntilSettled();
+      await session.waitUntilComputed();
+      const end = now + seconds * 1000;
+      for (; now < end && isPlaying(store.getState().playback); now += FRAME_MS) {
+        onFrame(now);
+        await session.waitUntilSettled();
+        await nextTask();
+      }
+    },
+  };
+}

@@ -1,0 +1,106 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { consoleStore } from '../../../../src/features/console/consoleController';
+import { openStep } from '../../../../src/store/openStep';
+import { getCurrentStep, getPresentTime } from '../../../../src/store/steps';
+import type { View } from '../../../../src/store/view';
+import { openTerminal } from '../../../support/testTerminal';
+
+afterEach(() => vi.unstubAllGlobals());
+
+const CREATE = 'kubectl create deployment web --image=nginx --replicas=3';
+type Terminal = Awaited<ReturnType<typeof openTerminal>>;
+
+const getLastOutput = () =>
+  consoleStore
+    .getState()
+    .transcript?.at(-1)
+    ?.chunks.map(({ text }) => text)
+    .join('');
+
+test('neither the pace nor the progress of the animation changes the run', async () => {
+  async function run(view: Partial<View>, between: (terminal: Terminal) => unknown) {
+    const terminal = await openTerminal(view);
+    const { store, session, type } = terminal;
+    await type(CREATE);
+    await between(terminal);
+    await type('kubectl scale deployment web --replicas=4\nkubectl get pods');
+    await between(terminal);
+    await session.act([{ do: 'crash', target: 'etcd/e3', signal: 'KILL' }]);
+    await session.waitUntilSettled();
+    return [store.getState().branches.list, (await session.query('traceHash', {})).hash];
+  }
+  const typedAtOnce = await run({}, () => {});
+  expect(await run({}, ({ watch }) => watch(90))).toEqual(typedAtOnce);
+  expect(await run({ pace: 'real' }, ({ watch }) => watch(0.5))).toEqual(typedAtOnce);
+  expect(await run({ pace: 'real', reducedMotion: true }, ({ watch }) => watch(1))).toEqual(
+    typedAtOnce,
+  );
+  const lookBack = (terminal: Terminal) => terminal.watch(4).then(() => openStep(terminal, 0));
+  expect(await run({}, lookBack)).toEqual(typedAtOnce);
+}, 120_000);
+
+test.each([false, true])(
+  'the output comes first, and then every step in turn (reduced motion: %s)',
+  async (reducedMotion) => {
+    const { store, type, watch } = await openTerminal({ reducedMotion });
+    await type(CREATE);
+    expect(getLastOutput()).toBe('deployment.apps/web created\n');
+    await watch(0);
+    const steps = store.getState().steps.command?.steps ?? [];
+    const [indexes, times] = [new Set<number>(), new Set<number>()];
+    store.subscribe((state) => {
+      indexes.add(state.steps.index);
+      if (state.steps.index === 1) times.add(state.instant.at);
+    });
+    await watch(2);
+    expect(store.getState().steps.index).toBe(0);
+    await watch(90);
+    expect([...indexes]).toEqual([...steps.keys(), steps.length]);
+    // Without motion, the cursor is only ever at the previous step or at this one.
+    expect(times.size <= 2).toBe(reducedMotion);
+    expect(store.getState().playback.state).toBe('paused');
+    expect(store.getState().instant.at).toBe(store.getState().steps.present);
+  },
+);
+
+test('an action after a rewind starts a branch there', async () => {
+  const { store, session, type, watch } = await openTerminal();
+  await type(CREATE);
+  await watch(6);
+  session.step('previous');
+  await session.waitUntilSettled();
+  const { at } = store.getState().instant;
+  expect(at).toBe(store.getState().steps.command?.steps[1]?.at);
+  await type('kubectl get pods');
+  expect(store.getState().branches.list.at(-1)).toMatchObject({ name: 'C', forkedAt: at + 1 });
+  expect(getLastOutput()).toContain('No resources found');
+});
+
+test('a stalled command goes on when its cause is removed', async () => {
+  const { store, session, type, watch } = await openTerminal();
+  const target =
+    [...store.getState().instant.objects.keys()].find((id) => /^scheduler\//.test(id)) ?? '';
+  await session.act([{ do: 'crash', target, signal: 'KILL' }]);
+  await type(CREATE);
+  await watch(90);
+  expect(getCurrentStep(store.getState())?.kind).toBe('stall');
+  expect(store.getState().playback.state).toBe('paused');
+  const components = new Set<string | undefined>();
+  await session.act([{ do: 'restart', target }]);
+  store.subscribe((state) => components.add(getCurrentStep(state)?.component));
+  await watch(90);
+  expect([...components]).toContain('kubelet');
+  await type('kubectl get deployment web');
+  expect(getLastOutput()).toContain('3/3');
+});
+
+test('a wait that outlasts the run extends it, and takes no longer than another step', async () => {
+  const { store, session, type, watch } = await openTerminal();
+  await type(CREATE);
+  await session.act([{ do: 'crash', target: 'kubelet/node-a', signal: 'KILL' }]);
+  await watch(60);
+  const state = store.getState();
+  expect(state.steps.command?.steps.map(({ kind }) => kind)).toContain('wait');
+  expect(state.instant.at).toBe(getPresentTime(state));
+  expect(state.instant.at).toBeGreaterThan(300e6);
+}, 120_000);
