@@ -1,6 +1,6 @@
 /** The terminal's entries for actions that are not command lines, such as those of the menus. */
 
-import { describeAction } from '../actions/registry';
+import { type Action, describeAction } from '../actions/registry';
 import { getConsoleTool } from '../scenario/runEnd';
 import { VIEWER_CLIENT } from '../sim/client/types';
 import type { ActionBody } from '../sim/contract';
@@ -9,10 +9,23 @@ import type { ScriptBody } from '../sim/kernel/script';
 import type { SimEvent } from '../sim/kernel/types';
 import { toEventView } from './eventView';
 import type { History } from './history';
+import { continuesCommand, getClientName } from './steps/findCommand';
 import type { TranscriptEntry } from './types';
 
 /** What a real client sends on its own account before it runs a command. */
 const DISCOVERY_PATH = /^\/(version|api(\/v1)?|apis(\/[^/?]+){0,2}|openapi\/.*)\/?(\?|$)/;
+
+const MAX_REQUESTS = 30;
+const EMPTY_ENTRY = {
+  source: 'action',
+  member: '',
+  line: '',
+  stdin: '',
+  chunks: [],
+  isRunning: false,
+  isInterrupted: false,
+  hasChanged: false,
+};
 
 /** Actions, what they caused at the same instant, and the responses to the user's client. */
 const getIndex = createRunIndex(
@@ -32,33 +45,46 @@ export function getActionEntries(history: History, step: number): TranscriptEntr
   );
   if (own.size === 0) return [];
   const { actions, results } = getIndex(history);
-  return actions.flatMap((event): TranscriptEntry[] => {
-    const { action } = (event.body as ScriptBody).action as Partial<ActionBody>;
-    if (action === undefined || event.id >= step || !own.has(`${event.at} ${action.do}`)) return [];
-    const typed = action as Parameters<typeof describeAction>[0];
-    const request = typed.do === 'request' ? typed : null;
-    const isLive = history.input.now !== undefined;
-    if (typed.do === 'hangup' || (isLive && DISCOVERY_PATH.test(request?.path ?? ''))) return [];
-    const phrase = { en: describeAction(typed, 'en'), ko: describeAction(typed, 'ko') };
-    return [
-      {
-        ...(request === null
-          ? { line: phrase.en, phrase }
-          : { line: `${request.method} ${request.path}` }),
-        event: event.id,
-        since: event.at,
-        source: 'action',
-        member: '',
-        stdin: '',
-        chunks: request
-          ? []
-          : results.flatMap((result) => (result.id < step ? readOutput(event, result) : [])),
-        isRunning: false,
-        isInterrupted: false,
-        hasChanged: request?.method !== 'GET' && typed.do !== 'get',
-      },
-    ];
-  });
+  const entries: TranscriptEntry[] = [];
+  let previous: SimEvent | undefined;
+  for (const event of actions) {
+    // The user's actions have been validated.
+    const action = ((event.body as ScriptBody).action as Partial<ActionBody>).action as
+      | Action
+      | undefined;
+    if (event.id >= step) break;
+    if (action === undefined || action.do === 'hangup' || !own.has(`${event.at} ${action.do}`))
+      continue;
+    const continued = previous && continuesCommand(previous, event) ? entries.pop() : undefined;
+    const entry = continued ?? { ...EMPTY_ENTRY, event: event.id, since: event.at };
+    previous = event;
+    if (action.do === 'request') entries.push(addRequest(entry, action));
+    else {
+      const phrase = { en: describeAction(action, 'en'), ko: describeAction(action, 'ko') };
+      const chunks = results
+        .filter(({ id }) => id > event.id && id < step)
+        .flatMap((result) => readOutput(event, result));
+      entries.push({ ...entry, line: phrase.en, phrase, chunks, hasChanged: action.do !== 'get' });
+    }
+  }
+  return entries;
+}
+
+/** The server never sees a client's command line or output, so the entry lists its requests. */
+function addRequest(
+  entry: TranscriptEntry,
+  request: Extract<Action, { do: 'request' }>,
+): TranscriptEntry {
+  const { method, path, headers } = request;
+  const chunk = { text: `${method} ${path.replace(/\?.*/, '')}\n`, isError: false };
+  return {
+    ...entry,
+    line: headers['kubectl-command'] ?? (entry.line || getClientName(request)),
+    chunks: DISCOVERY_PATH.test(path)
+      ? entry.chunks
+      : [...entry.chunks, chunk].slice(-MAX_REQUESTS),
+    hasChanged: entry.hasChanged || method !== 'GET',
+  };
 }
 
 /** Returns the response to an action's request, or the reason why the action was rejected. */

@@ -1,10 +1,15 @@
 /** The screen time of a command's steps: where the cursor stops, and how it moves in between. */
 
 import type { CommandSteps } from '../explain/steps/types';
-import type { RunPosition } from './activeRun';
+
+/** A time, and the number of events delivered if that matters. */
+interface Position {
+  readonly at: number;
+  readonly step?: number;
+}
 
 /** The cursor at which a step, or one of its parts, is shown. */
-export interface StepStop extends RunPosition {
+export interface StepStop extends Position {
   readonly index: number;
   readonly part: number;
   /** Screen seconds for moving here and reading the sentence. */
@@ -12,32 +17,35 @@ export interface StepStop extends RunPosition {
 }
 
 const STEP_SECONDS = 2.4;
+const WAIT_SECONDS = 4;
 /** Later parts repeat the sentence with another name, which is read faster. */
 const PART_SECONDS = 1.1;
 /** The share of a stop's time in which the cursor moves. The result is shown for the rest. */
 const MOVING_SHARE = 0.5;
 
 export function listStops({ steps, at, event }: CommandSteps): StepStop[] {
+  let previous: Position = { at, step: event + 1 };
   return steps.flatMap((step, index) => {
-    const previous = steps[index - 1] ?? { at, step: event + 1 };
+    // A wait is shown while its time passes, up to just before what ends it.
+    const waitEnd = Math.min(step.to, steps[index + 1]?.at ?? step.to) - 1;
+    const isWait = step.kind === 'wait' && waitEnd > step.at;
+    const end = isWait ? { at: waitEnd } : { at: step.at, step: step.step };
     // Parts that were done together, or during another step, have no moment of their own.
     const parts = step.parts
-      .map((position, part) => ({ ...position, part }))
+      .map((piece, part) => ({ at: piece.at, step: piece.step, part }))
       .slice(0, -1)
-      .filter((part) => part.step > previous.step && part.step < step.step);
-    const last = { ...step, part: Math.max(0, step.parts.length - 1) };
-    return [...parts, last].map((stop, i) => ({
-      at: stop.at,
-      step: stop.step,
+      .filter((piece) => isBefore(previous, piece) && isBefore(piece, step));
+    previous = end;
+    return [...parts, { ...end, part: Math.max(0, step.parts.length - 1) }].map((stop, i) => ({
+      ...stop,
       index,
-      part: stop.part,
-      seconds: i === 0 ? STEP_SECONDS : PART_SECONDS,
+      seconds: isWait ? WAIT_SECONDS : i === 0 ? STEP_SECONDS : PART_SECONDS,
     }));
   });
 }
 
-export function isBefore(a: RunPosition, b: RunPosition): boolean {
-  return a.at < b.at || a.step < b.step;
+export function isBefore(a: Position, b: Position): boolean {
+  return a.at === b.at ? a.step !== undefined && a.step < (b.step ?? 0) : a.at < b.at;
 }
 
 /**
@@ -46,7 +54,7 @@ export function isBefore(a: RunPosition, b: RunPosition): boolean {
  */
 export function findStop(
   stops: readonly StepStop[],
-  cursor: RunPosition,
+  cursor: Position,
   current: StepStop | undefined,
 ): StepStop | undefined {
   const previous = current === undefined ? stops.at(-1) : stops[stops.indexOf(current) - 1];
@@ -63,10 +71,10 @@ export function getCursorOnWay(
   stop: StepStop,
   seconds: number,
   visibleTimes: readonly number[],
-): RunPosition {
+): Position {
   const between = new Set(visibleTimes.filter((at) => at > from && at < stop.at));
   const times = [from, ...between, stop.at];
   const position = Math.min(1, seconds / (stop.seconds * MOVING_SHARE)) * (times.length - 1);
   const [start = stop.at, end = stop.at] = times.slice(Math.floor(position));
-  return { at: Math.round(start + (end - start) * (position % 1)), step: stop.step };
+  return { ...stop, at: Math.round(start + (end - start) * (position % 1)) };
 }

@@ -1,4 +1,4 @@
-import { PANELS } from '../scenario/panels';
+import { findPanel } from '../scenario/panels';
 import { getDockTab } from './actionSelectors';
 import { showMainPanel } from './panelSelectors';
 import { parseSelection } from './selection';
@@ -25,17 +25,17 @@ export function openStep(
   const opened = command?.steps[index];
   if (opened === undefined) return;
   const present = getPresentTime(store.getState());
-  const { at, step, panel, selection } = opened.opens;
+  const { at, step, panel, selection, request = '' } = opened.opens;
   session.look({ at, step });
   store.setState({ steps: { command, index, part: 0, present, opened } });
   if (labRules !== undefined) return;
   closeStep(store);
   const before = store.getState().place;
-  const name = PANELS.find((other) => other.name === panel)?.name;
+  const name = findPanel(panel ?? '')?.name;
   if (name !== undefined) showMainPanel(store, name);
   openings.set(store, { before, after: store.getState().place });
   // A selection would otherwise replace the terminal with the inspector.
-  changeView(store, { dock: getDockTab(store.getState()) });
+  changeView(store, { request, dock: getDockTab(store.getState()) });
   select(store, parseSelection(selection));
 }
 

@@ -19,10 +19,10 @@ const HEAVY = {
 };
 const START = 22_000_000;
 
-/** Serializes the two drawings, ignoring which mark has the keyboard focus. */
+/** Serializes the drawing, ignoring which mark has the keyboard focus. */
 function readDrawings(page: Page): Promise<string[]> {
   return page.evaluate(() =>
-    ['svg.raft-ring', 'svg.raft-log'].map((drawing) =>
+    ['svg.raft-ring'].map((drawing) =>
       [...document.querySelectorAll(`${drawing} :is(path, text, rect, g)`)]
         .map((mark) =>
           ['d', 'x', 'class', 'transform', 'aria-label']
@@ -43,7 +43,7 @@ function countMessagesInFlight(page: Page): Promise<number> {
   });
 }
 
-test('with many messages in flight both drawings are up to date as soon as the run pauses', async ({
+test('with many messages in flight the drawing is up to date as soon as the run pauses', async ({
   page,
 }) => {
   const route = { kind: 'custom', document: HEAVY } as const;
@@ -62,7 +62,7 @@ test('with many messages in flight both drawings are up to date as soon as the r
     await page.evaluate((to) => window.orrery?.seek({ at: to }), START - 5_000_000);
     await page.evaluate(() => window.orrery?.settled());
     const elsewhere = await readDrawings(page);
-    expect([elsewhere[0] === shown[0], elsewhere[1] === shown[1]]).toEqual([false, false]);
+    expect(elsewhere).not.toEqual(shown);
     await page.evaluate((to) => window.orrery?.seek({ at: to }), at);
     await page.evaluate(() => window.orrery?.settled());
     expect(await readDrawings(page)).toEqual(shown);

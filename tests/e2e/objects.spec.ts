@@ -25,8 +25,7 @@ test('a clicked pod explains why it is on its node, and links to that moment', a
 
 test('the objects are listed on demand, and lead to their cards', async ({ page }) => {
   await open(page, '#/s/replicas-heal?t=12s&mode=explore');
-  const objects = page.getByRole('button', { name: 'Objects', exact: true });
-  await objects.click();
+  await chooseFromMenu(page, 'More', 'Objects');
   const row = page.locator(inspector).getByRole('button', { name: /^web \d of 3 ready$/ });
   await row.click();
   await expect(page.locator(`${inspector} article`)).toHaveAttribute(
@@ -34,7 +33,7 @@ test('the objects are listed on demand, and lead to their cards', async ({ page 
     'replicaset/default/web',
   );
   await expect(page.locator('.map-drawing .lit')).toContainText('web');
-  await objects.click();
+  await chooseFromMenu(page, 'More', 'Objects');
   await expect(row).toBeVisible();
 });
 
@@ -131,7 +130,7 @@ test('the valid objects of dropped files are applied; one is edited from its car
   await dialog.getByRole('button', { name: 'Apply the good one' }).click();
   await expect(page.locator('[data-command]').last()).toContainText('configmap/good created');
 
-  await page.getByRole('button', { name: 'Objects', exact: true }).click();
+  await chooseFromMenu(page, 'More', 'Objects');
   await page.locator('.object-list .row').first().click();
   await page.locator(inspector).getByRole('button', { name: 'Edit' }).click();
   await dialog
@@ -168,8 +167,7 @@ test('a manifest pasted with a fence and no-break spaces is applied', async ({ p
 test('an API server is restarted from its card with a bad flag, and says why it stays down', async ({
   page,
 }) => {
-  await open(page, '#/s/replicas-heal?t=12s&mode=explore');
-  await page.locator('.map-drawing [data-entity="apiserver/apiserver"]').first().click();
+  await open(page, '#/s/replicas-heal?t=12s&mode=explore&focus=apiserver/apiserver');
   await page.locator('[data-fold=options] > summary').click();
   await page.getByLabel('--authorization-mode').fill('Foo');
   await expectAccessible(page);

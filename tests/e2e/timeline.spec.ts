@@ -38,7 +38,7 @@ test(
   SMOKE,
   async ({ page }) => {
     await open(page, '#/s/minority-leader?t=4.5s&free=1');
-    await page.locator('[data-foot="raft"] [data-cell="e4/106"]').first().click();
+    await page.locator('#stage [data-entity="etcd/e4/106"]').first().click();
     await expect.poll(() => getHighlightedEvents(page)).not.toEqual([]);
     const chain = await page.evaluate(() => window.orrery?.chain() ?? null);
     if (chain === null) throw new Error('the entry has no chain');
@@ -260,7 +260,7 @@ test('other branches have their own lanes, and a click switches to one', async (
 
 test('playback frames do not redraw any mark', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=1s&rate=0.5&free=1');
-  await page.locator('[data-foot="raft"] [data-cell="e1/104"]').first().click();
+  await page.locator('#stage [data-entity="etcd/e1/104"]').first().click();
   await expect.poll(() => getHighlightedEvents(page)).not.toEqual([]);
   await page.keyboard.press('Alt+k');
   const mutations = await page.evaluate(async () => {

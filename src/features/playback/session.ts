@@ -79,6 +79,10 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
       type: 'SEEK',
       ahead: getTimeToCompute(store.getState(), target, getSeekLimit(target)),
     });
+    // The terminal has shown the present, so an action before it must start a branch.
+    playbackLoop.startAt(
+      Math.max(playbackLoop.getSeenUntil(), store.getState().steps.present ?? 0),
+    );
     store.setState(({ steps }) => ({
       steps: { ...steps, opened: null, present: keepsPresent ? steps.present : null },
     }));

@@ -8,31 +8,21 @@ import type { State, Store } from '../../store/store';
 import type { StepPlayer } from './stepPlayer';
 
 /** One command sends several requests. It counts as over after a pause of this length. */
-const PAUSE_MICROS = 400_000;
-const MAX_COMPARED_REQUESTS = 20;
+const PAUSE_MICROS = 250_000;
 
-/** Plays the request that does the most of each command. Returns a function that stops this. */
+/** Plays each command unless the user has paused. Returns a function that stops this. */
 export function followLiveRequests(store: Store, session: Session, player: StepPlayer): () => void {
   let handledUntil: number | undefined;
   let isAsking = false;
 
-  async function ask({ steps: { command }, playback }: State, now: number): Promise<void> {
-    const from = handledUntil ?? now;
+  async function ask({ steps: { command }, playback, run }: State, now: number): Promise<void> {
     handledUntil ??= now;
-    const entries = await session.query('transcript', { at: now });
-    const requests = entries.filter(({ since, isOwn }) => isOwn && since > from);
-    if (now - (requests.at(-1)?.since ?? now) >= PAUSE_MICROS) {
+    const latest = run?.input.actions.findLast(({ action }) => action.do === 'request')?.at ?? 0;
+    if (latest > handledUntil && now - latest >= PAUSE_MICROS) {
       handledUntil = now;
-      const writes = requests.filter(({ hasChanged }) => hasChanged);
-      const commands = await Promise.all(
-        (writes.length > 0 ? writes : requests)
-          .slice(-MAX_COMPARED_REQUESTS)
-          .map(({ event }) => session.query('steps', { event })),
-      );
-      const longest = commands
-        .sort((a, b) => (a?.steps.length ?? 0) - (b?.steps.length ?? 0))
-        .pop();
-      if (longest && isPlaying(playback)) player.replay(longest);
+      const entry = (await session.query('transcript', { at: now })).at(-1);
+      const next = entry && (await session.query('steps', { event: entry.event }));
+      if (next && next.event !== command?.event && isPlaying(playback)) player.replay(next);
     } else if (command !== null && (!command.isFinal || isStalled(command))) {
       const grown = await session.query('steps', { event: command.event });
       if (grown !== null && store.getState().steps.command === command) player.grow(grown);

@@ -192,10 +192,10 @@ export class StepPlayer implements StepControls {
     this.way ??= { from: instant.at, seconds: 0 };
     this.way.seconds += seconds;
     if (isBefore(instant, stop)) {
-      const { at, step } = view.reducedMotion
+      const cursor = view.reducedMotion
         ? stop
         : getCursorOnWay(this.way.from, stop, this.way.seconds, getVisibleTimes(run.timeline));
-      return { at: Math.min(at, end), step };
+      return { ...cursor, at: Math.min(cursor.at, end) };
     }
     if (this.way.seconds < stop.seconds) return null;
     const next = this.stops[this.stops.indexOf(stop) + 1];

@@ -25,7 +25,7 @@ test('neither the pace nor the progress of the animation changes the run', async
     await between(terminal);
     await type('kubectl scale deployment web --replicas=4\nkubectl get pods');
     await between(terminal);
-    await session.act([{ do: 'crash', target: 'etcd/e3', signal: 'KILL' }]);
+    await session.act([{ do: 'crash', target: 'e3', signal: 'KILL' }]);
     await session.waitUntilSettled();
     return [store.getState().branches.list, (await session.query('traceHash', {})).hash];
   }
@@ -78,8 +78,7 @@ test('an action after a rewind starts a branch there', async () => {
 
 test('a stalled command goes on when its cause is removed', async () => {
   const { store, session, type, watch } = await openTerminal();
-  const target =
-    [...store.getState().instant.objects.keys()].find((id) => /^scheduler\//.test(id)) ?? '';
+  const target = 'scheduler';
   await session.act([{ do: 'crash', target, signal: 'KILL' }]);
   await type(CREATE);
   await watch(90);
@@ -94,10 +93,10 @@ test('a stalled command goes on when its cause is removed', async () => {
   expect(getLastOutput()).toContain('3/3');
 });
 
-test('a wait that outlasts the run extends it, and takes no longer than another step', async () => {
+test('a wait that outlasts the run extends it, and passes in seconds', async () => {
   const { store, session, type, watch } = await openTerminal();
   await type(CREATE);
-  await session.act([{ do: 'crash', target: 'kubelet/node-a', signal: 'KILL' }]);
+  await session.act([{ do: 'crash', target: 'node-a', signal: 'KILL' }]);
   await watch(60);
   const state = store.getState();
   expect(state.steps.command?.steps.map(({ kind }) => kind)).toContain('wait');
