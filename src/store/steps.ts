@@ -1,5 +1,6 @@
 /** The command whose steps are shown, and how far they have got. */
 
+import type { ActorTone } from '../explain/activity/describeActor';
 import type { CommandSteps, Step } from '../explain/steps/types';
 
 /** How a command's consequences play: slowly enough to read each step, or by the clock. */
@@ -29,6 +30,12 @@ export function getCurrentStep({ steps }: { readonly steps: Steps }): Step | nul
 
 export function getStepState(index: number, current: number): 'done' | 'current' | 'ahead' {
   return index < current ? 'done' : index === current ? 'current' : 'ahead';
+}
+
+/** A step's disc has its component's color everywhere. */
+export function getStepTone({ component }: Step): ActorTone {
+  if (component === 'client' || component === 'storage') return 'ink';
+  return component === 'store' ? 'etcd' : component === 'kube-proxy' ? 'kubelet' : component;
 }
 
 export function isStalled(command: CommandSteps | null): boolean {

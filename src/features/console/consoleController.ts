@@ -203,7 +203,7 @@ async function performAction(orrery: Orrery, action: Action): Promise<void> {
   const player = getStepPlayer(orrery);
   const { at, end } = orrery.store.getState().instant;
   if (at >= end.at) player.nextTime ??= at;
-  await orrery.session.act([action]);
+  await orrery.session.act([action], at >= end.at);
   await player.outputTime;
   consoleStore.setState({ transcript: await queryTranscript(orrery) });
 }

@@ -25,6 +25,7 @@ import { findOpenQuestion } from '../../store/guesses';
 import type { Instant } from '../../store/instant';
 import { isPlaying } from '../../store/playback';
 import type { Branching, StepControls } from '../../store/services/session';
+import { isCatchingUp } from '../../store/steps';
 import { getUserActions, isGuided, type Store } from '../../store/store';
 import { isSameBreak } from '../../store/timelineMarks';
 
@@ -175,7 +176,7 @@ export function createBranching({
     const userActions = actions.map((action): UserAction => ({ at, action: action as Action }));
     const next = addActions(branches, userActions, {
       cursor: after === null ? toCursor(instant) : { at: after },
-      seenUntil: continuesBranch || after !== null ? 0 : getSeenUntil(),
+      seenUntil: continuesBranch || isCatchingUp(store.getState()) ? 0 : getSeenUntil(),
     });
     skipQuestion(store);
     await showBranch(next, { at }, controls && at);

@@ -8,12 +8,11 @@ import type { Step } from '../../explain/steps/types';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useWordingContext } from '../../hooks/useWordingContext';
 import { isPlayground } from '../../scenario/runEnd';
-import { isCatchingUp } from '../../store/steps';
+import { getStepTone, isCatchingUp } from '../../store/steps';
 import type { State } from '../../store/store';
 import { StepDisc } from '../../viz/StepDisc';
 import { SentenceText, TextParts } from '../timeline/SentenceText';
 import { useFeed } from '../timeline/useFeed';
-import { getStepTone } from './StepsCard';
 import { stepsTexts } from './stepsTexts';
 
 export default function StepSentence() {

@@ -3,14 +3,13 @@
 import './steps.css';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { WordingContext } from '../../explain/activity/describeActivity';
-import { describeActor } from '../../explain/activity/describeActor';
 import { formatPodName } from '../../explain/podNames';
 import { describeStep } from '../../explain/steps/describeStep';
 import type { CommandSteps, Step } from '../../explain/steps/types';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useWordingContext } from '../../hooks/useWordingContext';
 import { openStep } from '../../store/openStep';
-import { getStepState, isStalled } from '../../store/steps';
+import { getStepState, getStepTone, isStalled } from '../../store/steps';
 import type { Tone } from '../../viz/marks';
 import { StepDisc } from '../../viz/StepDisc';
 import { canFollow, followObject } from '../follow/followObject';
@@ -18,10 +17,6 @@ import { TextParts } from '../timeline/SentenceText';
 import { formatSkipped } from '../timeline/texts';
 import { stepsTexts } from './stepsTexts';
 import { getStepPlayer } from './useStepPlayer';
-
-export function getStepTone({ rows }: Step): Tone {
-  return describeActor(rows[0], 'en', []).tone;
-}
 
 interface Props {
   readonly command: CommandSteps;

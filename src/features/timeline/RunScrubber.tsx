@@ -17,7 +17,7 @@ import { Scrubber } from './Scrubber';
 
 const MAX_MILESTONES = 6;
 /** The least room for a milestone's label, in pixels. */
-const LABEL_WIDTHS = { light: 104, dark: 104, projector: 150 };
+const LABEL_WIDTHS = { light: 112, dark: 112, projector: 150 };
 /** A line too short for labels has this many dots. */
 const MIN_MILESTONES = 3;
 /** Time between queries while the run grows. */

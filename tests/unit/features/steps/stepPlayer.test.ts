@@ -66,11 +66,11 @@ test.each([false, true])(
 test('an action after a rewind starts a branch there', async () => {
   const { store, session, type, watch } = await openTerminal();
   await type(CREATE);
-  await watch(6);
+  await watch(8.5);
   session.step('previous');
   await session.waitUntilSettled();
   const { at } = store.getState().instant;
-  expect(at).toBe(store.getState().steps.command?.steps[1]?.at);
+  expect(at).toBe(store.getState().steps.command?.steps[2]?.at);
   await type('kubectl get pods');
   expect(store.getState().branches.list.at(-1)).toMatchObject({ name: 'C', forkedAt: at + 1 });
   expect(getLastOutput()).toContain('No resources found');
