@@ -11,6 +11,14 @@ import {
   useRef,
 } from 'react';
 import { findNearestMark, getArrowDirection, makeTabStop } from '../hooks/arrowNavigation';
+import { drawMarks } from './drawMarks';
+import type { Mark } from './marks';
+
+interface Canvas {
+  readonly width: number;
+  readonly height: number;
+  readonly marks: readonly Mark[];
+}
 
 interface DrawingProps<M> {
   readonly className: string;
@@ -51,15 +59,31 @@ export function Drawing<M extends { readonly width: number; readonly height: num
   );
 }
 
+/** A drawing with a line under it that explains the selected mark. */
+export function ExplainedDrawing({
+  selection,
+  ...props
+}: Omit<DrawingProps<Canvas>, 'draw' | 'className'> & { readonly selection: string | null }) {
+  const selected = props.marks.marks.find(({ target }) => target?.entity === selection);
+  return (
+    <div className="sheets live">
+      <Drawing className="sheets-drawing" {...props} draw={drawMarks} />
+      <p aria-live="polite">{selected?.target?.label}</p>
+    </div>
+  );
+}
+
 /** A second drawing for what moves over the first. Its marks answer only to the pointer. */
-export function Overlay<M extends { readonly width: number; readonly height: number }>(
-  props: Omit<DrawingProps<M>, 'caption' | 'children'>,
-) {
-  const { className, marks, draw, scale, onSelect } = props;
+export function Overlay({
+  className,
+  marks,
+  scale,
+  onSelect,
+}: Omit<DrawingProps<Canvas>, 'caption' | 'draw'>) {
   const svg = useRef<SVGSVGElement>(null);
   useLayoutEffect(() => {
-    if (svg.current !== null) draw(svg.current, marks);
-  }, [draw, marks]);
+    if (svg.current !== null) drawMarks(svg.current, marks);
+  }, [marks]);
   return (
     <svg
       ref={svg}

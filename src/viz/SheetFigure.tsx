@@ -7,12 +7,13 @@ import type { Size } from '../scenario/panel';
 import { findLessonStepAt } from '../store/lessonSteps';
 import { findRootWorkload } from '../store/selectors';
 import { type State, select } from '../store/store';
-import { Drawing } from './Drawing';
+import { placeOnStage } from './arrange';
+import { Drawing, ExplainedDrawing } from './Drawing';
 import { drawMarks } from './drawMarks';
 import { fitFluidCanvas } from './fluidCanvas';
 import { interpolateMarks } from './interpolateMarks';
 import { createLabelMark } from './kit/label';
-import { highlightMarks, type Mark } from './marks';
+import type { Mark } from './marks';
 
 /**
  * A figure that draws a few objects as labeled sheets. It has a wide and a narrow layout, scaled to
@@ -94,16 +95,8 @@ function layoutSheets(
         canvas: paper,
       })
     : from;
-  const left = (bounds.x + bounds.width / 2) / scale - paper.width / 2;
-  const top = (bounds.y + bounds.height / 2) / scale - paper.height / 2;
-  const marks = highlightMarks(interpolateMarks(from, to, transition?.share ?? 0), selection).map(
-    (mark) => ({
-      ...mark,
-      x: mark.x + left,
-      y: mark.y + top,
-    }),
-  );
-  return { scale, marks: { width: size.width / scale, height: size.height / scale, marks } };
+  const marks = interpolateMarks(from, to, transition?.share ?? 0);
+  return placeOnStage({ ...paper, marks }, scale, { size, bounds, selection });
 }
 
 export function SheetFigure({
@@ -170,18 +163,12 @@ export function SheetPanel(props: PanelProps & { readonly sheets: SheetSpec }) {
     if (id !== null && frame.objects.get(id) !== undefined) select(store, { kind: 'entity', id });
   }
   return (
-    <div className="sheets live">
-      <Drawing
-        className="sheets-drawing"
-        caption={sheets.caption[lang]}
-        {...drawing}
-        draw={drawMarks}
-        onSelect={onSelect}
-      />
-      <p aria-live="polite">
-        {drawing.marks.marks.find(({ target }) => target?.entity === selection)?.target?.label}
-      </p>
-    </div>
+    <ExplainedDrawing
+      caption={sheets.caption[lang]}
+      {...drawing}
+      selection={selection}
+      onSelect={onSelect}
+    />
   );
 }
 

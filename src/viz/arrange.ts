@@ -1,10 +1,11 @@
 /** Small steps that many layouts share: dividing an area, joining two areas, packing pods. */
 
+import type { Size } from '../scenario/panel';
 import { type Area, area, getCenter, type Point } from './geometry';
 import { BASE_FONT_SIZE, type KitItem } from './kit/kitMark';
 import { type ArrowItem, createArrowMark } from './kit/link';
 import { createPodMark, measurePod, type PodItem } from './kit/pod';
-import type { Mark } from './marks';
+import { highlightMarks, type Mark } from './marks';
 
 /** The `index`th of `count` equal columns. */
 export function getColumn(bounds: Area, index: number, count: number, gap: number): Area {
@@ -98,4 +99,20 @@ export function centerVertically(marks: readonly Mark[], height: number): Mark[]
   const bottom = Math.max(...marks.map((mark) => mark.y + mark.height));
   const offset = Math.max(0, (height - top - bottom) / 2);
   return marks.map((mark) => ({ ...mark, y: mark.y + offset }));
+}
+
+/** Centers a layout's marks in `bounds`, on a drawing of `size` pixels, and highlights the selection. */
+export function placeOnStage(
+  layout: Size & { readonly marks: readonly Mark[] },
+  scale: number,
+  { size, bounds, selection }: { size: Size; bounds: Area; selection: string | null },
+) {
+  const left = (bounds.x + bounds.width / 2) / scale - layout.width / 2;
+  const top = (bounds.y + bounds.height / 2) / scale - layout.height / 2;
+  const marks = highlightMarks(layout.marks, selection).map((mark) => ({
+    ...mark,
+    x: mark.x + left,
+    y: mark.y + top,
+  }));
+  return { scale, marks: { width: size.width / scale, height: size.height / scale, marks } };
 }

@@ -6,10 +6,9 @@ import { useState } from 'react';
 import { Menu } from '../../components/Menu';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import type { Theme } from '../../protocols/theme';
 import { FIND_DIALOG } from '../../store/appLocation';
 import { changeView } from '../../store/store';
-import { getOtherLang } from '../../store/view';
+import { getOtherLang, THEMES } from '../../store/view';
 import { useHomeTranslate } from './texts';
 
 /**
@@ -68,8 +67,6 @@ export function HeaderActions() {
   );
 }
 
-const THEMES: readonly Theme[] = ['light', 'dark', 'projector'];
-
 /** Rarely needed commands. */
 function MoreMenu() {
   const translate = useHomeTranslate();
@@ -80,10 +77,14 @@ function MoreMenu() {
   const label = translate('more.label');
   const licenses = useLicenses();
   const [isProgressOpen, setProgressOpen] = useState(false);
-  const closeAndOpen = (changes: Parameters<typeof changeView>[1]) => {
-    setOpen(false);
-    changeView(store, changes);
-  };
+  const dialogs: readonly (readonly [title: string, open: () => void])[] = [
+    [translate('more.keys'), () => changeView(store, { keysOpen: true })],
+    [translate('more.open'), () => changeView(store, { incoming: { name: '', text: '' } })],
+    [translate('more.progress'), () => setProgressOpen(true)],
+    [`${FIND_DIALOG.title[lang]}…`, () => changeView(store, { findOpen: true })],
+    [translate('more.classroom'), () => changeView(store, { offlineOpen: true })],
+    [licenses.title, licenses.open],
+  ];
   return (
     <>
       <Menu label={label} title={label} isOpen={isOpen} onOpen={setOpen}>
@@ -101,54 +102,19 @@ function MoreMenu() {
           ))}
         </fieldset>
         <div className="menu-list">
-          <button
-            type="button"
-            aria-haspopup="dialog"
-            onClick={() => closeAndOpen({ keysOpen: true })}
-          >
-            {translate('more.keys')}
-          </button>
-          <button
-            type="button"
-            aria-haspopup="dialog"
-            onClick={() => closeAndOpen({ incoming: { name: '', text: '' } })}
-          >
-            {translate('more.open')}
-          </button>
-          <button
-            type="button"
-            aria-haspopup="dialog"
-            onClick={() => {
-              setOpen(false);
-              setProgressOpen(true);
-            }}
-          >
-            {translate('more.progress')}
-          </button>
-          <button
-            type="button"
-            aria-haspopup="dialog"
-            onClick={() => closeAndOpen({ findOpen: true })}
-          >
-            {FIND_DIALOG.title[lang]}…
-          </button>
-          <button
-            type="button"
-            aria-haspopup="dialog"
-            onClick={() => closeAndOpen({ offlineOpen: true })}
-          >
-            {translate('more.classroom')}
-          </button>
-          <button
-            type="button"
-            aria-haspopup="dialog"
-            onClick={() => {
-              setOpen(false);
-              licenses.open();
-            }}
-          >
-            {licenses.title}
-          </button>
+          {dialogs.map(([title, open]) => (
+            <button
+              key={title}
+              type="button"
+              aria-haspopup="dialog"
+              onClick={() => {
+                setOpen(false);
+                open();
+              }}
+            >
+              {title}
+            </button>
+          ))}
         </div>
       </Menu>
       {licenses.dialog}

@@ -1,16 +1,15 @@
-# The run behind the home page's map. The build draws its busiest instant after the command.
+# The run behind the home page's map. The build draws the command at the scheduler's step.
 apiVersion: orrery/v1
 kind: Scenario
 metadata:
   name: home
   title: Home
-until: 41s
+until: 50s
 cluster:
   nodes:
-    - { name: node-1, zone: a }
-    - { name: node-2, zone: a }
-    - { name: node-3, zone: b }
-    - { name: node-4, zone: b }
+    - { name: node-a, zone: a }
+    - { name: node-b, zone: b }
+    - { name: node-c, zone: c }
   cloud: {}
 objects:
   - apiVersion: apps/v1
@@ -41,7 +40,7 @@ objects:
     kind: Deployment
     metadata: { name: web }
     spec:
-      replicas: 3
+      replicas: 1
       selector: { matchLabels: { app: web } }
       template:
         metadata: { labels: { app: web } }
@@ -52,4 +51,4 @@ objects:
     metadata: { name: web }
     spec: { type: LoadBalancer, selector: { app: web }, ports: [{ port: 80 }] }
 timeline:
-  - { at: 40s, do: kubectl, command: kubectl scale deploy/web --replicas=5 }
+  - { at: 40s, do: kubectl, command: kubectl scale deploy/web --replicas=4 }

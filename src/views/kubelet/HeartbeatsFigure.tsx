@@ -79,7 +79,7 @@ export function HeartbeatsPanel({ instant, side, size, variant }: PanelProps) {
   const scale = variant === 'projector' ? 1.5 : isPage ? 1 : size.width < 900 ? 1.15 : 1.3;
   const strip = layoutHeartbeats(view, instant.at, show, labels, {
     width: (size.width - (isPage ? 0 : RESERVED_SPACE.width)) / scale,
-    height: isPage ? 0 : (size.height - RESERVED_SPACE.height) / scale,
+    height: (size.height - RESERVED_SPACE.height) / scale,
     canScroll: true,
   });
   const selectedMark = strip.marks.find(({ target }) => target?.entity === selectedId);
@@ -89,7 +89,7 @@ export function HeartbeatsPanel({ instant, side, size, variant }: PanelProps) {
     if (id !== null && instant.objects.get(id)) select(store, { kind: 'entity', id });
   }
   return (
-    <div className="sheets live heartbeats" style={isPage ? undefined : { height: size.height }}>
+    <div className="sheets live heartbeats" style={{ height: size.height }}>
       <div>
         <Drawing
           className="sheets-drawing"

@@ -76,7 +76,6 @@ export function LiveMap(props: LiveMapProps) {
       <Overlay
         className="map-overlay"
         marks={{ ...canvas, marks: layoutMotion(layout, model, clock) }}
-        draw={drawMarks}
         scale={scale}
         onSelect={onSelect}
       />

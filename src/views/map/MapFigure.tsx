@@ -3,9 +3,9 @@
 import './map.css';
 import { useMemo } from 'react';
 import type { FigureProps } from '../../hooks/viewProps';
+import { placeOnStage } from '../../viz/arrange';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
-import { highlightMarks } from '../../viz/marks';
 import { buildMapModel } from './buildMapModel';
 import { layoutMap } from './layoutMap';
 import { layoutMotion } from './layoutMotion';
@@ -48,23 +48,13 @@ export default function MapFigure(props: FigureProps) {
   const layout = layoutMap({ ...model, nodes: shown }, canvas, { lang, layers: show });
   const clock = { now: instant.at, travelMicros: 1, reducedMotion };
   const marks = [...layout.marks, ...layoutMotion(layout, model, clock)];
-  const [left, top] = [bounds.x / scale, bounds.y / scale];
   return (
     <div className="map">
       <Drawing
         className="map-drawing"
         caption={mapTexts[lang].caption(model.podCount, model.nodes.length)}
-        marks={{
-          width: size.width / scale,
-          height: size.height / scale,
-          marks: highlightMarks(marks, selection).map((mark) => ({
-            ...mark,
-            x: mark.x + left,
-            y: mark.y + top,
-          })),
-        }}
+        {...placeOnStage({ ...canvas, marks }, scale, { size, bounds, selection })}
         draw={drawMarks}
-        scale={scale}
         onSelect={props.onSelect}
       />
     </div>

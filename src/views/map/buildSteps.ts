@@ -8,7 +8,13 @@ import type { RequestStage } from '../../sim/apiserver/types';
 import { getPackedItem, type MatrixView } from '../../sim/scheduler/matrixView';
 import { getStepState, type Steps } from '../../store/steps';
 import { SHOWN_STAGES } from './buildMapModel';
-import { API_STAGES, type MapPlace, type MapPlacement, type MapStep } from './mapModel';
+import {
+  API_STAGES,
+  type ApiStage,
+  type MapPlace,
+  type MapPlacement,
+  type MapStep,
+} from './mapModel';
 
 type Progress = Pick<Steps, 'command' | 'index' | 'part'>;
 
@@ -23,6 +29,11 @@ const PLACES: Readonly<Record<StepComponent, MapPlace>> = {
   kubelet: 'nodes',
   'kube-proxy': 'nodes',
   storage: 'nodes',
+};
+const SKIPPED_STAGES: Readonly<Record<string, readonly ApiStage[]>> = {
+  sentRead: ['mutation', 'validation', 'admission'],
+  sentStream: ['mutation', 'validation', 'admission', 'storage'],
+  sentDelete: ['validation'],
 };
 const MAX_RANKED_NODES = 6;
 
@@ -54,16 +65,29 @@ export function buildSteps(
       predicate: text.predicate,
       caption: text.label,
       nodes: piece?.row.nodes ?? step.nodes,
-      ...(step.component === 'apiserver' && describeRequest(step)),
+      ...(step.component === 'apiserver' && describeRequest(steps.slice(0, i + 1), steps[i + 1])),
       ...(step.component === 'scheduler' && attempt && { placement: buildPlacement(attempt) }),
     };
   });
 }
 
-function describeRequest({ kind, rows }: Step): Pick<MapStep, 'request'> {
-  const { stage } = rows[0].values;
-  const last = API_STAGES.indexOf(SHOWN_STAGES[stage as RequestStage] ?? 'storage');
-  return { request: { stages: API_STAGES.slice(0, last + 1), isRefused: kind === 'refusal' } };
+/** A request whose refusal is the next step has got only as far as that stage. */
+function describeRequest(steps: readonly Step[], next?: Step): Pick<MapStep, 'request'> {
+  const sent = steps.flatMap(({ rows }) => rows).findLast(({ kind }) => kind.startsWith('sent'));
+  const refusal = [steps.at(-1), next].find((step) => step?.rows[0].values.stage !== undefined);
+  if (sent === undefined) return {};
+  const isRefused = refusal === steps.at(-1);
+  const stage = SHOWN_STAGES[refusal?.rows[0].values.stage as RequestStage];
+  const reached = refusal
+    ? API_STAGES.slice(0, API_STAGES.indexOf(stage) + Number(isRefused))
+    : API_STAGES;
+  const skipped = SKIPPED_STAGES[sent.kind] ?? [];
+  return {
+    request: {
+      stages: reached.filter((item) => item === stage || !skipped.includes(item)),
+      isRefused,
+    },
+  };
 }
 
 /** The event of the scheduler's latest decision among the steps that have been reached. */

@@ -70,6 +70,7 @@ export function layoutCard(
     return layoutCardOutline(context, component, bounds, active.id);
   const name = MAP_PART_NAMES[component];
   const place = component === 'apiserver' ? 'kubectl' : component;
+  const step = findReachedStep(context, place);
   const status = describeComponent(context, component);
   const { isCompact, padding } = measureCard(bounds);
   const [left, width] = [bounds.x + padding, bounds.width - 2 * padding];
@@ -95,7 +96,8 @@ export function layoutCard(
       state: active === null ? 'absent' : isDown ? 'down' : 'running',
       canOpen: hasIcon,
       isCompact,
-      isActive: findReachedStep(context, place)?.state === 'current',
+      // A fault that the user causes is also on kubectl's wire, but it is no request.
+      isActive: step?.state === 'current' && (place !== 'kubectl' || step.request !== undefined),
       ...(job && { subtitle: instances[0]?.x === left ? '' : job }),
       ...(active !== null && {
         entity: canOpen ? `open/${component}` : active.id,
@@ -113,7 +115,7 @@ export function layoutCard(
   const marks = [card, ...instances, ...(inside ?? [])];
   // Every step passes through the API server, and a failure must stay in view.
   if (component === 'apiserver' || status.isFailure) return marks;
-  return emphasize(context, (step) => step.place === place, marks);
+  return emphasize(context, (other) => other.place === place, marks);
 }
 
 /** The miniature, and the sentence below it, beside the card's name or in the miniature's place. */

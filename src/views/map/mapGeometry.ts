@@ -79,7 +79,7 @@ function layoutGrid(bounds: Area, { isLesson, hasCloud }: GeometryInput, indent:
   const gap = 14;
   // The left cards have the long names, and the right ones the wide contents.
   const half = (width - gap) / 2;
-  const leftWidth = clamp(width * 0.43, Math.min(half + 4, 216), half + 4);
+  const leftWidth = clamp(width - gap - 310, Math.min(half + 4, 224), half);
   const splitRow = (top: number, height: number) =>
     [
       area(x, top, leftWidth, height),

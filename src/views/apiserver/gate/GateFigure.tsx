@@ -7,11 +7,10 @@ import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import type { FigureProps, PanelProps } from '../../../hooks/viewProps';
 import { findLessonStepAt } from '../../../store/lessonSteps';
 import { changeView, select } from '../../../store/store';
-import { centerVertically } from '../../../viz/arrange';
-import { Drawing } from '../../../viz/Drawing';
+import { centerVertically, placeOnStage } from '../../../viz/arrange';
+import { Drawing, ExplainedDrawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';
 import { fitFluidCanvas } from '../../../viz/fluidCanvas';
-import { highlightMarks } from '../../../viz/marks';
 import { getExploreLayers } from './gateFlags';
 import { type GateLayoutInput, layoutGate } from './gateLayout';
 import { gateTexts } from './gateTexts';
@@ -39,24 +38,14 @@ export default function GateFigure(props: FigureProps) {
 /** Centers the figure in `bounds`, scaled down if it needs more height than the canvas has. */
 export function fitGate(
   input: Pick<GateLayoutInput, 'gate' | 'show' | 'next' | 'texts'>,
-  { size, bounds, selection }: Pick<FigureProps, 'size' | 'bounds' | 'selection'>,
+  stage: Pick<FigureProps, 'size' | 'bounds' | 'selection'>,
 ) {
-  const canvas = fitFluidCanvas(bounds);
+  const canvas = fitFluidCanvas(stage.bounds);
   const { height, marks } = layoutGate({ ...input, ...canvas.paper, isNarrow: canvas.isNarrow });
-  const scale = Math.min(canvas.scale, Math.max(0.25, (bounds.height - 4) / height));
-  const left = (bounds.x + bounds.width / 2) / scale - canvas.paper.width / 2;
-  const top = (bounds.y + bounds.height / 2) / scale - height / 2;
+  const scale = Math.min(canvas.scale, Math.max(0.25, (stage.bounds.height - 4) / height));
   // Without a request, the space for the sender and the response stays empty.
   const centered = input.show.has('request') ? marks : centerVertically(marks, height);
-  const placed = highlightMarks(centered, selection).map((mark) => ({
-    ...mark,
-    x: mark.x + left,
-    y: mark.y + top,
-  }));
-  return {
-    scale,
-    marks: { width: size.width / scale, height: size.height / scale, marks: placed },
-  };
+  return placeOnStage({ ...canvas.paper, height, marks: centered }, scale, stage);
 }
 
 /** Space for the description of a clicked mark. */
@@ -93,17 +82,11 @@ export function GatePanel({ size, side, variant }: PanelProps) {
   const bounds = { ...canvas, x: 2, y: 0, width: size.width - 4 };
   const drawing = fitGate({ gate, show, next: null, texts }, { size: canvas, bounds, selection });
   return (
-    <div className="sheets live">
-      <Drawing
-        className="sheets-drawing"
-        caption={texts.caption}
-        {...drawing}
-        draw={drawMarks}
-        onSelect={onSelect}
-      />
-      <p aria-live="polite">
-        {drawing.marks.marks.find(({ target }) => target?.entity === selection)?.target?.label}
-      </p>
-    </div>
+    <ExplainedDrawing
+      caption={texts.caption}
+      {...drawing}
+      selection={selection}
+      onSelect={onSelect}
+    />
   );
 }

@@ -16,11 +16,10 @@ import { createNoteMark, type Paragraph } from '../../../viz/kit/note';
 import { createStoredObjectMark } from '../../../viz/kit/storedObject';
 import { assignLayer, type Mark } from '../../../viz/marks';
 import { truncateEnd } from '../../../viz/text';
+import { API_STAGES, type ApiStage } from '../../map/mapModel';
 import { layoutBindings, measureBindingsHeight } from './gateBindings';
 import { getVisibleFlags, layoutFlags } from './gateFlags';
 import {
-  FIGURE_STAGES,
-  type FigureStage,
   findTraceStep,
   getProgress,
   getStageOutcome,
@@ -113,7 +112,7 @@ export function layoutGate(input: GateLayoutInput): {
       ? areas.entrance
       : routeBetween((i === 5 ? areas.stages : ports)[i - 1] ?? stage, stage),
   );
-  const stages = FIGURE_STAGES.flatMap((stage, i) => {
+  const stages = API_STAGES.flatMap((stage, i) => {
     const [bounds, route] = [areas.stages[i], routes[i]];
     if (bounds === undefined || route === undefined) return [];
     const tone = progress >= i + 1 - STOP_OFFSET ? 'ink' : 'muted';
@@ -130,7 +129,7 @@ export function layoutGate(input: GateLayoutInput): {
     label: texts.stages.storage,
   } as const;
   marks.push(...assignLayer('stations', [createComponentMark(store, areas.store), ...stages]));
-  if (current !== null && !isSuccessful(current) && progress < FIGURE_STAGES.length)
+  if (current !== null && !isSuccessful(current) && progress < API_STAGES.length)
     marks.push(createRequestPointer(routes, progress));
   return { height: areas.height, marks };
 }
@@ -217,7 +216,7 @@ function stackAreas({ width, height: available, show, gate }: GateLayoutInput) {
 
 function layoutStage(
   input: GateLayoutInput,
-  stage: FigureStage,
+  stage: ApiStage,
   trace: RequestTrace | null,
   bounds: Area,
 ): Mark[] {
@@ -267,7 +266,7 @@ function layoutStage(
 /** Returns the data that a stage decides by. */
 function getStageNotes(
   { gate, show, texts }: GateLayoutInput,
-  figureStage: FigureStage,
+  figureStage: ApiStage,
 ): readonly string[] {
   const { permissions, quota, pods } = gate;
   if (figureStage === 'authorization' && show.has('rights')) return permissions.slice(0, 2);

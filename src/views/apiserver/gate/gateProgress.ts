@@ -4,22 +4,13 @@
  */
 
 import type { RequestTrace, StageOutcome } from '../../../sim/apiserver/traceBuilder';
-
-export const FIGURE_STAGES = [
-  'authentication',
-  'authorization',
-  'mutation',
-  'validation',
-  'admission',
-  'storage',
-] as const;
-export type FigureStage = (typeof FIGURE_STAGES)[number];
+import { API_STAGES, type ApiStage } from '../../map/mapModel';
 
 /**
  * Maps the pipeline stage at which a request is waiting or was answered to one of the figure's
  * stages.
  */
-function getFigureStage({ stage, rejectedBy }: RequestTrace): FigureStage {
+function getFigureStage({ stage, rejectedBy }: RequestTrace): ApiStage {
   switch (stage) {
     case null:
     case 'cors':
@@ -54,25 +45,22 @@ export function getProgress(trace: RequestTrace | null): number {
   // A request that the server answers itself, such as /version, never reaches etcd.
   if (isSuccessful(trace))
     return (
-      FIGURE_STAGES.length +
+      API_STAGES.length +
       (findTraceStep(trace, 'storage')?.outcome === 'passed' ? STOP_OFFSET : -0.7)
     );
-  return FIGURE_STAGES.indexOf(getFigureStage(trace)) + 1 - STOP_OFFSET;
+  return API_STAGES.indexOf(getFigureStage(trace)) + 1 - STOP_OFFSET;
 }
 
-export function getStageOutcome(
-  trace: RequestTrace | null,
-  figureStage: FigureStage,
-): StageOutcome {
+export function getStageOutcome(trace: RequestTrace | null, figureStage: ApiStage): StageOutcome {
   if (trace === null || trace.stage === null) return 'ahead';
   if (!isSuccessful(trace) && getFigureStage(trace) === figureStage)
     return trace.response === null ? 'waiting' : 'stopped';
-  if (!isSuccessful(trace) && getProgress(trace) < FIGURE_STAGES.indexOf(figureStage) + 1)
+  if (!isSuccessful(trace) && getProgress(trace) < API_STAGES.indexOf(figureStage) + 1)
     return 'ahead';
   return findTraceStep(trace, figureStage)?.outcome === 'passed' ? 'passed' : 'idle';
 }
 
-export function findTraceStep(trace: RequestTrace | null, figureStage: FigureStage) {
+export function findTraceStep(trace: RequestTrace | null, figureStage: ApiStage) {
   return trace?.steps.find(
     ({ stage }) => stage === figureStage || (stage === 'reading' && figureStage === 'storage'),
   );

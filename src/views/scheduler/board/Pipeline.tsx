@@ -5,8 +5,7 @@ import { useSize } from '../../../hooks/useSize';
 import type { Lang } from '../../../i18n/text';
 import { getObjectKey } from '../../../sim/kube/api';
 import type { SchedulingBoard } from '../../../sim/scheduler/boardQueries';
-import { Drawing } from '../../../viz/Drawing';
-import { drawMarks } from '../../../viz/drawMarks';
+import { ExplainedDrawing } from '../../../viz/Drawing';
 import { highlightMarks } from '../../../viz/marks';
 import { createPodDescriber } from './boardPods';
 import { layoutPipeline } from './pipelineLayout';
@@ -41,17 +40,13 @@ export const Pipeline = memo(function Pipeline({ board, scale, lang, onChoose }:
   }
   return (
     <div ref={ref} className="board-pipeline">
-      <Drawing
-        className="board-pipeline-drawing"
+      <ExplainedDrawing
         caption={labels.caption}
         marks={{ ...layout, marks: highlightMarks(layout.marks, selection) }}
-        draw={drawMarks}
+        selection={selection}
         scale={scale}
         onSelect={onSelect}
       />
-      <p aria-live="polite">
-        {layout.marks.find(({ target }) => target?.entity === selection)?.target?.label}
-      </p>
     </div>
   );
 });

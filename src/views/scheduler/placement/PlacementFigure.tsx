@@ -35,12 +35,12 @@ export default function PlacementFigure(props: FigureProps) {
   }
   return (
     <div
-      className="sheets placement"
+      className="sheets"
       onPointerOver={onPointerOver}
       onPointerLeave={() => setHoveredFragment(null)}
     >
       <Drawing
-        className="placement-drawing"
+        className="sheets-drawing"
         caption={texts[lang].caption}
         marks={{ width: size.width / scale, height: size.height / scale, marks }}
         draw={drawMarks}

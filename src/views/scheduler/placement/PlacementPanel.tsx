@@ -4,8 +4,7 @@ import { usePanelQuery } from '../../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import type { PanelProps } from '../../../hooks/viewProps';
 import { select } from '../../../store/store';
-import { Drawing } from '../../../viz/Drawing';
-import { drawMarks } from '../../../viz/drawMarks';
+import { ExplainedDrawing } from '../../../viz/Drawing';
 import {
   getPlacementScale,
   getPlacementSubjects,
@@ -46,25 +45,12 @@ export default function PlacementPanel({ instant: frame, size, side, variant }: 
   const scale = getPlacementScale(space, variant === 'projector');
   const bounds = scaleBounds(space, scale);
   const marks = layoutPlacement({ ...layers, instant, bounds, lang, selection });
+  const drawing = { caption: texts[lang].caption, marks: { ...bounds, marks }, scale };
   function onSelect(id: string | null): void {
     setSelection(id);
     if (id !== null && /^(pod|node)\//.test(id)) select(store, { kind: 'entity', id });
   }
-  return (
-    <div className="sheets placement live">
-      <Drawing
-        className="placement-drawing"
-        caption={texts[lang].caption}
-        marks={{ ...bounds, marks }}
-        draw={drawMarks}
-        scale={scale}
-        onSelect={onSelect}
-      />
-      <p aria-live="polite">
-        {marks.find(({ target }) => target?.entity === selection)?.target?.label}
-      </p>
-    </div>
-  );
+  return <ExplainedDrawing {...drawing} selection={selection} onSelect={onSelect} />;
 }
 
 /** Layers used when no lesson has chosen any. */
