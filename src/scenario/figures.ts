@@ -187,6 +187,7 @@ export const FIGURES = [
       'zones',
     ],
     choicesPlacement: 'below',
+    fillsStage: true,
     isAnimated: true,
   }),
   /**

@@ -33,3 +33,16 @@ test('a component takes the stage by click, key and link, and Esc goes back', as
     page.getByRole('region', { name: 'etcd' }).locator('[data-foot="raft"]'),
   ).toBeVisible();
 });
+
+test("a command's steps stay on the map, and a disc opens its component", async ({ page }) => {
+  await open(page, '#/s/playground');
+  const prompt = page.locator('[data-console] textarea');
+  await prompt.fill('kubectl run web --image=nginx');
+  await prompt.press('Enter');
+  await page.getByRole('button', { name: 'Skip', exact: true }).click();
+  const map = page.locator('.map-drawing');
+  await expect(map.locator('.kit-label', { hasText: /^node-/ })).toHaveCount(3);
+  await expectAccessible(page);
+  await map.getByRole('button', { name: /^\d\. kube-scheduler/ }).click();
+  await expect(page.locator('.map-card .board')).toBeVisible();
+});

@@ -15,32 +15,29 @@ const browser = await browsers.launch({
   args: ['--font-render-hinting=none', ...(process.getuid?.() === 0 ? ['--no-sandbox'] : [])],
 });
 
-/** Opens a link as a first-time visitor and waits for its animation to end. */
-async function openScenario(link, width, height) {
-  const page = await browser.newPage({ viewport: { width, height }, locale: 'en-US' });
-  await page.goto(`${server.resolvedUrls.local[0]}#/s/${link}`);
-  await page.waitForFunction(() => window.orrery && document.querySelector('#stage svg'));
-  await page.evaluate(() => window.orrery.settled());
-  await page
-    .getByRole('button', { name: 'Pause', exact: true })
-    .and(page.locator('.lesson-page *'))
-    .waitFor({ state: 'hidden' });
-  return page;
-}
-
-async function saveScreenshot(page, name) {
-  await page.waitForFunction(
-    () =>
-      document.fonts.status === 'loaded' &&
-      [...document.fonts].some(({ status }) => status === 'loaded'),
-  );
-  await page.evaluate(() => window.orrery.settled());
-  await page.screenshot({ path: `${FOLDER}/${name}` });
-  await page.close();
-}
+const COMMANDS = [
+  'kubectl create deployment cache --image=redis --replicas=2',
+  'kubectl create deployment web --image=nginx --replicas=3',
+];
 
 try {
-  await saveScreenshot(await openScenario('provider?t=30s&p=cluster', 1440, 900), 'map.png');
+  const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, locale: 'en-US' });
+  await page.goto(`${server.resolvedUrls.local[0]}#/s/playground`);
+  const prompt = page.locator('[data-console] textarea');
+  for (const command of COMMANDS) {
+    await prompt.fill(command);
+    await page.evaluate(() => window.orrery.settled());
+    await prompt.press('Enter');
+  }
+  // The picture is taken when the scheduler has chosen a node for the first web pod.
+  await page.locator('.map-drawing .kit-message', { hasText: 'Bind web' }).waitFor();
+  await page
+    .locator('.map-drawing [data-layer="nodes"][data-entity^="pod/default/web"]')
+    .first()
+    .waitFor();
+  await page.keyboard.press('Alt+k');
+  await page.evaluate(() => window.orrery.settled());
+  await page.screenshot({ path: `${FOLDER}/map.png` });
 } finally {
   await browser.close();
   await server.close();

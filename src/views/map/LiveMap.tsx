@@ -9,6 +9,7 @@ import { drawMarks, isEqual } from '../../viz/drawMarks';
 import { highlightMarks, type Mark } from '../../viz/marks';
 import { layoutMap } from './layoutMap';
 import { layoutMotion, listTravelingPods } from './layoutMotion';
+import { isUnfolding } from './layoutSteps';
 import { getMaxMapScale, isTallMap } from './mapGeometry';
 import type { MapModel } from './mapModel';
 import { mapTexts } from './mapTexts';
@@ -23,7 +24,7 @@ interface LiveMapProps extends PanelProps {
 
 /** A larger box enlarges the map instead of spreading it out. A projector trades detail for size. */
 const CANVASES = {
-  wide: { normal: [914, 560], projector: [720, 420] },
+  wide: { normal: [914, 560], projector: [700, 310] },
   tall: { normal: [590, 520], projector: [440, 440] },
 } as const;
 /** During playback, a pod takes this long to reach its node, in real microseconds. */
@@ -49,7 +50,7 @@ export function LiveMap(props: LiveMapProps) {
       !steps.some(({ place, isWork }) => isWork && place === target)
     );
   });
-  const traveling = rate > 0 ? listTravelingPods(model, clock) : [];
+  const traveling = rate > 0 && !isUnfolding({ steps }) ? listTravelingPods(model, clock) : [];
   const input = useEqualValue<Parameters<typeof layoutMap>>([
     { ...model, messages: [], latestRequests: [] },
     canvas,
@@ -88,9 +89,14 @@ function fitMap(size: Size, isProjector: boolean) {
     width: Math.max(1, size.width - (size.width < 760 ? 20 : 32)),
     height: Math.max(1, size.height - 14),
   };
-  const [width, height] =
-    CANVASES[isTallMap(box) ? 'tall' : 'wide'][isProjector ? 'projector' : 'normal'];
-  const preferred = Math.max(1, Math.min(box.width / width, box.height / height));
+  const { normal, projector } = CANVASES[isTallMap(box) ? 'tall' : 'wide'];
+  const scaleTo = ([width, height]: readonly [number, number]) =>
+    Math.min(box.width / width, box.height / height);
+  const preferred = Math.max(
+    1,
+    scaleTo(normal),
+    isProjector ? Math.min(1.5, scaleTo(projector)) : 1,
+  );
   const scale = Math.min(preferred, getMaxMapScale(box));
   return { scale, canvas: { width: box.width / scale, height: box.height / scale } };
 }

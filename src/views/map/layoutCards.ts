@@ -28,7 +28,7 @@ const MINIATURES: Readonly<Record<MapComponent, Miniature>> = {
 const ICON_WIDTH = 22;
 const FOOTER_HEIGHT = 20;
 /** The least height of a card that has its job under its name. */
-const MIN_SUBTITLED_HEIGHT = { apiserver: 90, other: 126 };
+const MIN_SUBTITLED_HEIGHT = { apiserver: 90, other: 114 };
 
 /** What keeps a component from working, or else what it is doing. */
 function describeComponent(context: MapContext, component: MapComponent): CardStatus {
@@ -78,7 +78,7 @@ export function layoutCard(
   const minHeight = MIN_SUBTITLED_HEIGHT[component === 'apiserver' ? component : 'other'];
   const job = [texts.jobs[component], texts.shortJobs[component]].find(
     (text) =>
-      height >= minHeight + (layers ? 14 : 0) && measureText(text, 12) <= width + padding / 2,
+      height >= minHeight + (layers ? 26 : 0) && measureText(text, 12) <= width + padding / 2,
   );
   const headerHeight = job ? 44 : 30;
   const canOpen = context.canOpen === true && active !== null;
@@ -107,7 +107,7 @@ export function layoutCard(
     bounds,
   );
   const content = area(left, bounds.y + headerHeight + 4, width, height - headerHeight - 8);
-  const spare = instances.length > 0 ? null : header;
+  const spare = instances.length > 0 || step?.state === 'current' ? null : header;
   const inside =
     bounds.height >= MIN_COMPACT_HEIGHT
       ? layoutInside(context, component, status, content, spare)
@@ -129,19 +129,18 @@ function layoutInside(
   const { model, layers, freeFooterBelow } = context;
   const draw = (height: number) => MINIATURES[component].layout(context, { ...content, height });
   const say = (row: Area) => layoutStatus(status, `status ${component}`, row);
-  if (model[component].active === null) return say(content);
+  const isLow = content.height < 46;
+  if (model[component].active === null || (isLow && component === 'cloud-controller-manager'))
+    return say(content);
   const isUrgent = status.isFailure || status.isWaiting;
   const isUpper = component === 'scheduler' || component === 'controller-manager';
   const isIdle = isUpper && !freeFooterBelow && listSteps(context, component).length === 0;
-  if (!isUrgent && !isIdle && !layers) return draw(content.height);
+  if (!isUrgent && !isIdle && !layers && !(isLow && component === 'etcd'))
+    return draw(content.height);
   const rest = content.height - FOOTER_HEIGHT;
   if (rest >= (component === 'etcd' && layers ? 42 : 32))
     return [...draw(rest), ...say({ ...content, y: content.y + rest, height: FOOTER_HEIGHT })];
-  if (
-    header &&
-    measureText(status.candidates.at(-1) ?? '', 12) <= header.width &&
-    !context.steps?.length
-  )
+  if (header && measureText(status.candidates.at(-1) ?? '', 12) <= header.width)
     return [...draw(content.height), ...say(header)];
   return isUrgent ? say(content) : draw(content.height);
 }

@@ -7,6 +7,7 @@ import { createLabelMark } from '../../viz/kit/label';
 import { assignLayer, type Mark } from '../../viz/marks';
 import { measureText } from '../../viz/text';
 import { layoutProvider } from './cards/cloudManager';
+import { listHeldPods } from './cards/scheduler';
 import { layoutCard, layoutCardOutline } from './layoutCards';
 import { layoutNodes, type NodesLayout } from './layoutNodes';
 import { layoutServices, measureServicesHeight } from './layoutServices';
@@ -45,13 +46,13 @@ export function layoutMap(model: MapModel, size: Size, options: MapOptions): Map
       ? assignLayer('outline', layoutCardOutline(context, component, cards[component]))
       : assignLayer(getLayer(component), layoutCard(context, component, cards[component])),
   );
-  const isTraveling = ({ key }: Mark) => traveling.includes(key);
+  const elsewhere = [...traveling, ...listHeldPods(context).map(({ id }) => id)];
   const parts = [
     ...(frame ? [createFrameMark({ ...title, kind: 'group' }, frame)] : []),
     ...assignLayer('kubectl', layoutKubectl(context, geometry)),
     ...(provider ? assignLayer(getLayer('provider'), layoutProvider(context, provider)) : []),
     ...cardMarks,
-    ...nodes.marks.filter((mark) => !isTraveling(mark)),
+    ...nodes.marks.filter(({ key }) => !elsewhere.includes(key)),
     ...(servicesHeight > 0 ? assignLayer('nodes', layoutServices(context, servicesArea)) : []),
     ...layoutWires(context, geometry),
   ];
@@ -64,7 +65,7 @@ export function layoutMap(model: MapModel, size: Size, options: MapOptions): Map
     marks: layers ? marks.filter(({ layer }) => layer === '' || layers.has(layer)) : marks,
     context,
     stepMarks,
-    arrivals: nodes.marks.filter(isTraveling),
+    arrivals: nodes.marks.filter(({ key }) => traveling.includes(key)),
   };
 }
 

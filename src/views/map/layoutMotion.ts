@@ -14,6 +14,7 @@ import { createMessageMark, type MessageItem, measureMessage } from '../../viz/k
 import type { Mark, Tone } from '../../viz/marks';
 import type { MapLayout } from './layoutMap';
 import { layoutRequestPaths } from './layoutRequests';
+import { isUnfolding } from './layoutSteps';
 import { getLayer, type MapClock, type MapContext } from './mapContext';
 import type { MapMessage, MapModel } from './mapModel';
 
@@ -59,10 +60,10 @@ function getSenderTone({ wire, isInbound }: MapMessage): Tone {
  * beside the API server so that it covers no card.
  */
 function layoutMessages(context: MapContext, layout: MapLayout, clock: MapClock): Mark[] {
-  const { model, texts, layers, steps } = context;
+  const { model, texts, layers } = context;
   const { now, reducedMotion } = clock;
   // The current step has the only tag.
-  const hasTags = !steps?.some(({ state }) => state === 'current');
+  const hasTags = !isUnfolding(context);
   const pointers: Mark[] = [];
   const tags: Mark[] = [];
   const isFree = (place: Area) =>

@@ -13,6 +13,10 @@ import type { MapPlace, MapStep } from './mapModel';
 const DISC_PITCH = 28;
 const MAX_DISCS = 3;
 
+export function isUnfolding({ steps = [] }: Pick<MapContext, 'steps'>): boolean {
+  return steps.some(({ state }) => state === 'current');
+}
+
 export function listSteps({ steps = [] }: MapContext, place: MapPlace): MapStep[] {
   return steps.filter((step) => step.place === place);
 }
@@ -28,13 +32,13 @@ export function pickSteps(steps: readonly MapStep[], count: number): MapStep[] {
   return steps.slice(start, start + count);
 }
 
-/** While a step is current, its part stands out, and the parts without any step recede. */
+/** While a step is current, the parts without any step recede. */
 export function emphasize(
   { steps = [] }: MapContext,
   isInvolved: (step: MapStep) => boolean,
   marks: readonly Mark[],
 ): readonly Mark[] {
-  if (!steps.some(({ state }) => state === 'current') || steps.some(isInvolved)) return marks;
+  if (!isUnfolding({ steps }) || steps.some(isInvolved)) return marks;
   return marks.map((mark) => ({ ...mark, className: `${mark.className} receded` }));
 }
 
@@ -73,6 +77,8 @@ function layoutCardWire(
   // In a tall map, the disc of the nodes' wire is between the lower cards.
   const inset = isTall && direction.y < 0 ? 10 : 0;
   const [left, right] = [card.x + inset, card.x + card.width - inset];
+  // Under narrow cards, the scheduler's disc borrows room from its neighbor.
+  const isNarrow = cards.scheduler.width < 224;
   const reached = findReachedStep(context, place);
   const isCurrent = reached?.state === 'current';
   const discs = pickSteps(steps, isCurrent ? 1 : MAX_DISCS);
@@ -86,7 +92,7 @@ function layoutCardWire(
   const { caption, tone } = reached;
   const id = `caption ${place}`;
   if (isCurrent && reached.isWork) {
-    const start = left + discs.length * 36;
+    const start = left + (isNarrow && place === 'scheduler' ? 0 : discs.length * 36);
     const text = truncateEnd(caption, 12, right - start - 20, 'strong');
     const tag = { id, text, tone, kind: 'request' } as const;
     const half = measureMessage(tag).width / 2;
@@ -99,7 +105,7 @@ function layoutCardWire(
   const before = x - Math.max(8, discs.length * DISC_PITCH - 9);
   const after = x + (discs.length > 0 ? 19 : 8);
   const width = measureText(caption, 12, 'strong');
-  const start = after + width <= right + 10 ? after : before - width;
+  const start = after + width <= right + (isNarrow ? -26 : 10) ? after : before - width;
   const label = createLabelMark({ id, text: caption, tone, style: 'strong tone' }, { x: start, y });
   return [...lineUp(x), ...(start >= left - 4 ? [label] : [])];
 }
@@ -114,7 +120,10 @@ function layoutNodeSteps(
   const onWire = steps.filter((step, i) => {
     const node = drawn.find(({ key }) => key === `kubelet/${step.nodes[0]}`);
     if (i === 0 || node === undefined || node.height < 60) return true;
-    const corner = { x: node.x + node.width - 17, y: node.y + node.height - 17 };
+    const hasIcon = drawn.some(
+      ({ key, y }) => key === `open/node/${step.nodes[0]}` && y > node.y + 9,
+    );
+    const corner = { x: node.x + node.width - (hasIcon ? 40 : 17), y: node.y + node.height - 17 };
     const space = area(corner.x - 13, corner.y - 11, 26, 22);
     const isTaken = [...drawn, ...inNodes].some(
       (mark) => /kit-(pod|tag|step)/.test(mark.className) && areasOverlap(mark, space),

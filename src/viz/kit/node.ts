@@ -113,7 +113,7 @@ function layoutHeader(node: NodeItem, width: number, unit: number) {
     if (!isBelow) space -= textWidth;
   }
   const chipWidth = 52 * unit;
-  if (kubelet !== undefined && space >= chipWidth + 8 * unit) {
+  if (kubelet !== undefined && space >= chipWidth + (requests ? 8 : 4) * unit) {
     const x = left + measureText(name, nameSize, 'strong') + 8 * unit;
     const chip = buildRect(area(x, y - 9 * unit, chipWidth, 18 * unit));
     const strike = pathData`M${x + 4 * unit} ${y}h${chipWidth - 8 * unit}`;

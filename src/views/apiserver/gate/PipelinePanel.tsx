@@ -235,10 +235,11 @@ function StageTrack(props: {
   );
 }
 
-function createTrackStage(name: string, outcome: StageOutcome, fontSize: number) {
-  const bounds = area(2, 3, measureText(name, fontSize, 'strong') + 1.4 * fontSize, 2 * fontSize);
+function createTrackStage(id: string, outcome: StageOutcome, fontSize: number) {
+  const name = outcome === 'idle' ? `(${id})` : id;
+  const bounds = area(2, 3, measureText(id, fontSize, 'strong') + 1.4 * fontSize, 2 * fontSize);
   const state = STAGE_STATES[outcome];
-  return createStageMark({ id: name, name, tone: 'apiserver', state }, bounds, fontSize);
+  return createStageMark({ id, name, tone: 'apiserver', state }, bounds, fontSize);
 }
 
 function StageDetails(props: {

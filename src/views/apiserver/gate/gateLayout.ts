@@ -247,7 +247,7 @@ function layoutStage(
     createStageMark(
       {
         id,
-        name,
+        name: outcome === 'idle' ? `(${name})` : name,
         label,
         state,
         tone: stage === 'storage' ? 'etcd' : 'apiserver',

@@ -23,7 +23,7 @@ const FEATURED_TITLES: ReadonlyMap<string, string> = new Map([
 const MIN_COLUMN_WIDTH = 140;
 const COLUMN_GAP = 22;
 const ROW_HEIGHT = { min: 23, max: 34 };
-const STEP_HEIGHT = { min: 30, max: 48 };
+const STEP_HEIGHT = { min: 30, max: 52 };
 
 /**
  * The scenario's own controllers come first. A busy controller that has no row takes that of the
@@ -132,7 +132,7 @@ function layoutStepRows({ texts }: MapContext, all: readonly MapStep[], bounds: 
           [step.predicate, 'quiet'],
         ],
       },
-      area(x + 29, y - 15.5, width - 24, 32),
+      area(x + 29, y - 15.5, width - 24, Math.max(32, Math.min(pitch, bounds.y + height - y + 16))),
     );
     const route = [y - pitch + 16, y - 16].map((end) => ({ x: x + 11, y: end }));
     const arrow = createArrowMark({ id: `to ${step.id}`, route, tone: 'controller-manager' });

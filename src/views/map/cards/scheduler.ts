@@ -11,7 +11,7 @@ import { createQueueMark } from '../../../viz/kit/queue';
 import type { Mark } from '../../../viz/marks';
 import { measureText } from '../../../viz/text';
 import { formatPodName } from '../buildMessages';
-import { findReachedStep } from '../layoutSteps';
+import { findReachedStep, isUnfolding } from '../layoutSteps';
 import type { MapContext, Miniature } from '../mapContext';
 import type { MapPlacement } from '../mapModel';
 
@@ -101,6 +101,17 @@ function layoutPhases(context: MapContext, row: Area): Mark[] {
   });
 }
 
+/**
+ * The pods that are being bound and are drawn here, not on a node. While steps play, one stays
+ * until the scheduler has its response, so that it does not arrive before its turn.
+ */
+export function listHeldPods(context: MapContext): PodItem[] {
+  const placed = findReachedStep(context, 'scheduler')?.placement?.pod;
+  return context.model.scheduler.bindings
+    .filter(({ pod }) => pod.id !== placed && (pod.state === 'pending' || isUnfolding(context)))
+    .map(({ pod }) => ({ ...pod, state: 'pending' }));
+}
+
 /** The pod may be on a node at the same time, so its mark here has a key of its own. */
 function hold(pod: PodItem): PodItem {
   return { ...pod, id: `held ${pod.id}`, entity: pod.id };
@@ -180,9 +191,10 @@ function layoutPlacement({ model }: MapContext, placement: MapPlacement, bounds:
 }
 
 /** The pods that wait for a node, as capsules or cells. The next to leave is on the right. */
-function layoutQueue({ texts, model }: MapContext, row: Area, placed?: string): Mark[] {
-  const { queue, queueLength, cycle, bindings } = model.scheduler;
-  const started = [...bindings.map(({ pod }) => pod), ...(cycle ? [cycle.pod] : [])];
+function layoutQueue(context: MapContext, row: Area, placed?: string): Mark[] {
+  const { texts, model } = context;
+  const { queue, queueLength, cycle } = model.scheduler;
+  const started = [...listHeldPods(context), ...(cycle ? [cycle.pod] : [])];
   const pods = [...new Set([...started.filter(({ id }) => id !== placed), ...queue])];
   const count = queueLength + pods.length - queue.length;
   const { y } = getCenter(row);

@@ -35,7 +35,7 @@ export default function PlacementFigure(props: FigureProps) {
   }
   return (
     <div
-      className="sheets"
+      className="sheets placement"
       onPointerOver={onPointerOver}
       onPointerLeave={() => setHoveredFragment(null)}
     >

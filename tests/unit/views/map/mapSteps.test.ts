@@ -1,0 +1,119 @@
+import { expect, test } from 'vitest';
+import { collectPodNames } from '../../../../src/explain/activity/describeActivity';
+import type { Lang } from '../../../../src/i18n/text';
+import { History } from '../../../../src/player/history';
+import { listCommandSteps } from '../../../../src/player/steps/commandSteps';
+import { parseScenario } from '../../../../src/scenario/yaml';
+import { observeWorld } from '../../../../src/sim/observer';
+import { loadComponents } from '../../../../src/sim/registry';
+import { buildMatrixView } from '../../../../src/sim/scheduler/matrixView';
+import { reviewAttemptAtEvent } from '../../../../src/sim/scheduler/review';
+import { buildMapModel } from '../../../../src/views/map/buildMapModel';
+import { buildSteps, findDecision } from '../../../../src/views/map/buildSteps';
+import { layoutMap } from '../../../../src/views/map/layoutMap';
+import { findClashes, LANGS, readTexts } from './mapChecks';
+
+const COMMANDS = {
+  create: 'create deployment web --image=nginx --replicas=3',
+  read: 'get pods',
+  refuse: 'delete deployment web --as=bob',
+  roll: 'set image deployment/web nginx=nginx:1.28',
+  expose: 'expose deployment web --port=80 --type=LoadBalancer',
+  drain: 'drain node-a',
+  stall: `run picky --image=nginx --overrides='{"spec":{"nodeSelector":{"disk":"ssd"}}}'`,
+};
+const NAMES = Object.keys(COMMANDS);
+const STAGE = { width: 914, height: 598 };
+const SIZES = [
+  STAGE,
+  { width: 590, height: 550 },
+  { width: 680, height: 276 },
+  { width: 370, height: 430 },
+  { width: 370, height: 231 },
+];
+
+const parsed = parseScenario(
+  JSON.stringify({
+    apiVersion: 'orrery/v1',
+    kind: 'Scenario',
+    metadata: { name: 'steps', title: 'Steps' },
+    until: '150s',
+    cluster: { nodes: 3, cloud: {} },
+    timeline: Object.values(COMMANDS).map((command, i) => ({
+      at: `${15 + 20 * i}s`,
+      do: 'kubectl',
+      command: `kubectl ${command}`,
+    })),
+  }),
+);
+const scenario = 'scenario' in parsed ? parsed.scenario : expect.fail(JSON.stringify(parsed));
+const history = new History(
+  { scenario, seed: 1, actions: [] },
+  await loadComponents(scenario.cluster, scenario),
+);
+while (!history.isComplete) history.extend(2_000);
+const commands = listCommandSteps(history);
+
+/** The map at each step of a command. */
+function drawSteps(name: string, size = STAGE, lang: Lang = 'en') {
+  const command = commands[NAMES.indexOf(name)] ?? expect.fail('no command');
+  const podNames = collectPodNames(
+    command.steps.flatMap(({ rows }) => rows),
+    [],
+  );
+  return command.steps.map(({ step }, index) => {
+    const world = history.worldAt(step);
+    const objects = observeWorld(world, world.at, (id) => history.event(id), history.runContext);
+    const progress = { command, index, part: 0 };
+    const decision = findDecision(progress);
+    const review = decision === undefined ? null : reviewAttemptAtEvent(history, decision);
+    const steps = buildSteps(
+      progress,
+      { lang, lanes: [], podNames },
+      review && buildMatrixView(review),
+    );
+    return layoutMap(buildMapModel(objects), size, { lang, steps, canOpen: true });
+  });
+}
+
+test.each(NAMES)('%s: each step has its disc when it is current, and nothing overlaps', (name) => {
+  for (const size of SIZES)
+    for (const lang of LANGS)
+      for (const [i, map] of drawSteps(name, size, lang).entries()) {
+        const where = `${size.width}×${size.height} ${lang}`;
+        expect(
+          map.marks.filter(({ state }) => state === 'current').map(({ key }) => key),
+          where,
+        ).toEqual([`step/${i}`]);
+        expect(findClashes(map), where).toEqual([]);
+      }
+});
+
+test('no card or node moves from step to step', () => {
+  const places = NAMES.flatMap((name) => drawSteps(name)).map(({ marks }) =>
+    marks
+      .filter(({ className }) => /kit-(component|node)/.test(className))
+      .map(({ x, y, width, height }) => [x, y, width, height])
+      .join(),
+  );
+  expect(new Set(places).size).toBe(1);
+});
+
+test('a read skips admission, and a refusal ends at its stage', () => {
+  const listStages = (name: string, stroke: string) => {
+    const marks = drawSteps(name)
+      .at(-1)
+      ?.marks.filter(({ body }) => body?.stroke === stroke);
+    return readTexts({ marks: marks ?? [] }, 'api stage');
+  };
+  expect(listStages('read', 'tone')).toEqual(['Authentication', 'Authorization', 'Storage']);
+  expect(listStages('refuse', 'tone')).toEqual(['Authentication']);
+  expect(listStages('refuse', 'fail')).toEqual(['Authorization']);
+});
+
+test("the scheduler's card has each node's score, or the filter that rejected it", () => {
+  const read = (name: string, part: string) =>
+    readTexts(drawSteps(name).at(-1) ?? { marks: [] }, part);
+  expect(read('create', ' score')).toEqual(Array(3).fill(expect.stringMatching(/^\d{3}$/)));
+  expect(read('stall', ' filter')).toEqual(['NodeUnschedulable', 'NodeAffinity', 'NodeAffinity']);
+});
