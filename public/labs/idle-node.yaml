@@ -52,14 +52,14 @@ lab:
 
 
       Fix the cause instead of removing or tolerating taints, and keep the CPU requests. Besides
-      kubectl, you may use the "Other actions" menu.
+      kubectl, you may use the "Change" menu.
     ko: >-
       `<<app>>` 레플리카를 4개로 늘리려고 클라우드 머신 `<<node>>` 한 대를 추가했지만, 파드 2개가
       계속 Pending 상태예요. 새 노드를 쓸 수 있게 만드세요.
 
 
       테인트를 지우거나 톨러레이션을 추가하지 말고 원인을 고치세요. CPU 요청량(request)은 그대로
-      두세요. kubectl 외에 "다른 동작" 메뉴도 쓸 수 있어요.
+      두세요. kubectl 외에 "바꾸기" 메뉴도 쓸 수 있어요.
   goals:
     - id: ready
       text:

@@ -43,13 +43,13 @@ lab:
       the step that never happened, and repair it so that future pods start too.
 
 
-      Besides kubectl, you may use the "Other actions" menu. Do not assign pods to nodes yourself.
+      Besides kubectl, you may use the "Change" menu. Do not assign pods to nodes yourself.
     ko: >-
       `<<app>>` 디플로이먼트는 오류 없이 생성됐지만 파드 2개가 모두 실행되지 않아요. 어느 단계가
       빠졌는지 찾아, 앞으로 만들 파드도 시작되도록 고치세요.
 
 
-      kubectl 외에 "다른 동작" 메뉴도 쓸 수 있어요. 파드를 노드에 직접 할당하지는 마세요.
+      kubectl 외에 "바꾸기" 메뉴도 쓸 수 있어요. 파드를 노드에 직접 할당하지는 마세요.
   goals:
     - id: ready
       text:

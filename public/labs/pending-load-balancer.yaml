@@ -59,14 +59,14 @@ lab:
 
 
       The Service `api` is in use and must keep its load balancer. You may change or delete any
-      other object. Besides kubectl, you may use the "Other actions" menu.
+      other object. Besides kubectl, you may use the "Change" menu.
     ko: >-
       `<<app>>` 서비스의 EXTERNAL-IP가 계속 `<pending>` 상태예요. 클라우드 공급자가 이 서비스의
       로드밸런서를 만들도록 고치세요.
 
 
       `api` 서비스는 사용 중이라 로드밸런서를 유지해야 해요. 그 밖의 오브젝트는 바꾸거나 삭제해도
-      돼요. kubectl 외에 "다른 동작" 메뉴도 쓸 수 있어요.
+      돼요. kubectl 외에 "바꾸기" 메뉴도 쓸 수 있어요.
   goals:
     - id: address
       text:

@@ -39,16 +39,16 @@ lab:
 
 
       An application writes through `<<healthy>>`, and none of its writes may fail. Run `etcdctl` in
-      the console. The "Other actions" menu stops and starts members, and erases their data
-      directories.
+      the terminal. The "Break" menu stops members and erases their data directories, and the
+      "Change" menu starts them.
     ko: >-
       어젯밤 점검 이후 `<<down>>` 호스트의 etcd가 멈춰 있어서, 멤버가 하나만 더 멈추면 클러스터
       전체가 멈춰요. `e1`, `e2`, `e3`이 다시 정상적인 투표 멤버가 되게 하세요. 다른 호스트는 없어요.
 
 
       애플리케이션이 `<<healthy>>` 멤버로 쓰기 요청을 보내고 있어요. 쓰기가 하나라도 실패해서는 안
-      돼요. `etcdctl`은 콘솔에서 실행해요. "다른 동작" 메뉴에서 멤버를 정지하거나 시작하고 데이터
-      디렉터리를 삭제할 수 있어요.
+      돼요. `etcdctl`은 터미널에서 실행해요. "고장 내기" 메뉴에서 멤버를 정지하거나 데이터
+      디렉터리를 삭제하고, "바꾸기" 메뉴에서 멤버를 시작할 수 있어요.
   goals:
     - id: members
       text:

@@ -54,8 +54,8 @@ lab:
 
 
       Bring back one cluster of `e1`, `e2` and `e3` with as much of the data as still exists. Run
-      `etcdctl` and `etcdutl` in the console. The "Other actions" menu stops and starts members, and
-      can start one with the data directory `/var/lib/etcd-restored`.
+      `etcdctl` and `etcdutl` in the terminal. The "Break" menu stops members. The "Change" menu
+      starts them, also with the data directory `/var/lib/etcd-restored`.
     ko: >-
       etcd의 `<<first>>` 멤버와 `<<second>>` 멤버가 디스크를 잃어서 모든 쓰기가 타임아웃으로
       실패해요. 두 호스트는 빈 디스크로 다시 켜 두었어요. 백업 작업이 남긴 파일은
@@ -63,8 +63,8 @@ lab:
 
 
       남아 있는 데이터를 최대한 살려서 `e1`, `e2`, `e3`으로 이루어진 클러스터 하나를 복구하세요.
-      `etcdctl`과 `etcdutl`은 콘솔에서 실행해요. "다른 동작" 메뉴에서 멤버를 정지하거나 시작할 수
-      있고, 데이터 디렉터리를 `/var/lib/etcd-restored`로 바꿔 시작할 수도 있어요.
+      `etcdctl`과 `etcdutl`은 터미널에서 실행해요. 멤버는 "고장 내기" 메뉴에서 정지하고 "바꾸기"
+      메뉴에서 시작해요. 데이터 디렉터리를 `/var/lib/etcd-restored`로 바꿔 시작할 수도 있어요.
   goals:
     - id: cluster
       text:

@@ -109,7 +109,7 @@ lesson:
     stop: { moment: far }
     answers: true
     show: [nodes, waiting, pods, rules, zones, free, talk]
-    fly: [{ type: PodQuestion }, { type: PodAnswer }]
+    fly: [{ type: PodRequest }, { type: PodResponse }]
     lasts: 4500ms
     facts: { far: { field: millis, of: far } }
     clauses:
@@ -138,7 +138,7 @@ lesson:
         mark: ["podAffinity:", "app: cache", topologyKey]
   - id: same-zone
     stop: { moment: near }
-    fly: [{ type: PodQuestion, from: node-b1 }, { type: PodAnswer, to: node-b1 }]
+    fly: [{ type: PodRequest, from: node-b1 }, { type: PodResponse, to: node-b1 }]
     facts: { near: { field: millis, of: near } }
     clauses:
       - en: "Every node in zone b now scores higher. The node of `cache` is full, so `web-2` gets node-b1."

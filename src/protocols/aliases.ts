@@ -38,6 +38,16 @@ export function renameActions(rename: (name: string) => string) {
   };
 }
 
+const RENAMED_EVENT_TYPES: ReadonlyMap<string, string> = new Map([
+  ['PodQuestion', 'PodRequest'],
+  ['PodAnswer', 'PodResponse'],
+]);
+
+/** Conditions and scenes may name a message or note by its old type. */
+export function toCurrentEventType(type: string): string {
+  return RENAMED_EVENT_TYPES.get(type) ?? getCurrentActionName(type);
+}
+
 /** The old name of `find --actions`. */
 export const OLD_ACTIONS_FLAG = 'deeds';
 

@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import { ACTIONS } from '../actions/registry';
-import { getCurrentActionName, getOldActionName } from '../protocols/aliases';
+import { getOldActionName, toCurrentEventType } from '../protocols/aliases';
 import { getLaneIds, getStaticEntityKinds } from '../sim/entityNames';
 import { etcdVersionSchema } from '../sim/etcd/schema';
 import { clusterSchema, kubernetesFields } from '../sim/schema';
@@ -68,7 +68,7 @@ const event = v.strictObject({
   type: v.pipe(
     v.string('write a message type or a note type'),
     v.minLength(1),
-    v.transform(getCurrentActionName),
+    v.transform(toCurrentEventType),
   ),
   member: v.optional(v.nullable(name), null),
   from: v.optional(v.nullable(participantName), null),
@@ -293,7 +293,7 @@ const clause = v.union(
 );
 
 const flight = v.strictObject({
-  type: v.string(),
+  type: v.pipe(v.string(), v.transform(toCurrentEventType)),
   from: v.optional(v.nullable(v.string()), null),
   to: v.optional(v.nullable(v.string()), null),
   label: v.optional(v.nullable(v.string()), null),

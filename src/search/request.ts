@@ -1,5 +1,6 @@
 /** Resolves a search request: its scenario, what may vary, and whether it is valid. */
 
+import { toCurrentEventType } from '../protocols/aliases';
 import { renameOldKeys } from '../scenario/oldKeys';
 import { getByPath } from '../scenario/outcome';
 import { formatPath, readDocument } from '../scenario/read';
@@ -101,7 +102,7 @@ export function resolveSearch(request: SearchRequest): ResolvedSearch {
     ...timeline.map(({ name }) => name).filter(Boolean),
   ];
   for (const { event, moment } of goal.parts) {
-    if (event !== undefined && !listEventTypes().includes(event))
+    if (event !== undefined && !listEventTypes().includes(toCurrentEventType(event)))
       throw createSearchError(
         [`there is no event "${event}"`, `없는 이벤트예요: "${event}"`],
         suggestName(event, listEventTypes()),
@@ -199,7 +200,7 @@ function getDefaultFaultKinds({ parts, presets }: Goal, cluster: ClusterSpec): F
     const isAboutEtcd =
       preset?.domain.name === 'etcd' ||
       /^(etcd|raft)\./.test(path) ||
-      (event !== undefined && !needsKubernetes(event));
+      (event !== undefined && !needsKubernetes(toCurrentEventType(event)));
     // Node faults do not affect etcd.
     return cluster.kube !== null && isAboutEtcd
       ? ['control-plane']

@@ -131,7 +131,6 @@ function createAssumptionRule(code: ContainerAssumption, describe: GapText): Unm
   };
 }
 
-/** The console prints these texts during a run, so their wording is hashed into links. */
 const UNMODELED_RULES: readonly UnmodeledRule[] = [
   ...createInertKindRules(),
   ...RELEASE_FIELD_RULES,
@@ -205,7 +204,7 @@ const UNMODELED_RULES: readonly UnmodeledRule[] = [
     fieldPattern: /^Secret\.type$/,
     unless: (type) => type !== 'kubernetes.io/service-account-token',
     describe: () => [
-      'The token controller is not modelled yet, so this Secret gets no token',
+      'The token controller is not modeled, so this Secret gets no token',
       'use kubectl create token',
     ],
   },
@@ -215,7 +214,7 @@ const UNMODELED_RULES: readonly UnmodeledRule[] = [
       /^Service\.metadata\.annotations\.service\.kubernetes\.io\/topology-(mode|aware-hints)$/,
     unless: (mode) => !/^auto$/i.test(mode),
     describe: () => [
-      'Hints by the share of each zone are not modelled, so these endpoints get none',
+      'Hints by the share of each zone are not modeled, so these endpoints get none',
       'spec.trafficDistribution gives hints',
     ],
   },
@@ -225,7 +224,7 @@ const UNMODELED_RULES: readonly UnmodeledRule[] = [
     unless: isOrphanedService,
     describe: (name) => [
       `No program really runs, so "${name}" serves no resources`,
-      'only whether it is available is modelled',
+      'only whether it is available is modeled',
     ],
   },
   {
@@ -233,7 +232,7 @@ const UNMODELED_RULES: readonly UnmodeledRule[] = [
     fieldPattern:
       /^(PersistentVolumeClaim|StatefulSet\.spec\.volumeClaimTemplates\.\d+)\.spec\.dataSource(Ref)?\.name$/,
     describe: (name) => [
-      `Snapshots and clones are not modelled, so nothing is copied from "${name}" and the volume is empty`,
+      `Snapshots and clones are not modeled, so nothing is copied from "${name}" and the volume is empty`,
       'a real claim stays Pending while that source is missing',
     ],
   },
@@ -262,7 +261,7 @@ const UNMODELED_RULES: readonly UnmodeledRule[] = [
     fieldPattern: /^PersistentVolume\.spec\.persistentVolumeReclaimPolicy$/,
     unless: (policy) => policy !== 'Recycle',
     describe: () => [
-      'Recycle is not modelled, so the volume stays Released',
+      'Recycle is not modeled, so the volume stays Released',
       'a real one is emptied and becomes Available again',
     ],
   },

@@ -8,7 +8,7 @@
  */
 import { writeFileSync } from 'node:fs';
 import { API_DESCRIPTIONS } from '../../src/cli/apiDescriptions.ts';
-import type { ColumnFacts } from '../../src/cli/serve/wireTables.ts';
+import type { ColumnFacts } from '../../src/cli/serve/columnDescriptions.ts';
 import { KINDS } from '../../src/sim/apiserver/kinds/index.ts';
 import type { Table } from '../../src/sim/apiserver/server/table.ts';
 import { buildApiPath } from '../../src/sim/kube/api.ts';

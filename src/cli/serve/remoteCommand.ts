@@ -18,7 +18,6 @@ import {
   pickForwardedHeaders,
   sendErrorStatus,
 } from './requestHandler';
-import { getServedCluster } from './servedCluster';
 import type { ClientIdentity } from './tokens';
 
 /** v5 adds the message that closes standard input. The Python and JavaScript clients ask for v4. */
@@ -61,13 +60,7 @@ export function handleRemoteCommand(
     return;
   }
   const hasTty = parseBoolParam(parseRequestUrl(url).query.tty) === true;
-  const wireRequest = {
-    cluster: getServedCluster(live),
-    url,
-    accept: headers.accept,
-    userAgent: headers['user-agent'],
-  };
-  const plain = createResponder(wireRequest, response, onSent, (body) => body);
+  const plain = createResponder(request, response, onSent, (body) => body);
   let webSocket: WebSocket | undefined;
   let exchange: Exchange;
 
@@ -118,7 +111,7 @@ export function handleRemoteCommand(
         ...(token !== undefined && { by: { token } }),
         method,
         path: url,
-        headers: { ...pickForwardedHeaders(method, url, headers, false), upgrade },
+        headers: { ...pickForwardedHeaders(method, headers, false), upgrade },
       },
       responder,
     );

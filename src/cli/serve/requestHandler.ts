@@ -14,21 +14,18 @@ import {
   YAML_TYPE,
 } from '../../sim/apiserver/server/mediaTypes';
 import { getTypeMetaError } from '../../sim/apiserver/server/requestOptions';
-import { METHOD_NOT_ALLOWED_STATUS } from '../../sim/apiserver/server/status';
+import { createFailureStatus, METHOD_NOT_ALLOWED_STATUS } from '../../sim/apiserver/server/status';
 import { type ApiResponse, type ApiWatch, METHODS, type Method } from '../../sim/kube/api';
 import { CONTROL_PLANE_HEADER } from '../../sim/kube/podStreams';
 import { parseRequestUrl } from '../../sim/kube/requestUrl';
-import type { Status } from '../../sim/kube/types';
 import { loadApiDescriptions } from '../../sim/kubectl/cli/descriptions';
 import { addModelWarnings } from '../../sim/kubectl/cli/modelWarnings';
 import { withRemovedApiPaths } from '../../sim/kubectl/cli/removedApis';
 import type { Exchange, LiveRun, Responder } from './liveRun';
 import { decodeProtobuf, UnreadableBodyError } from './protobuf';
-import { getServedCluster } from './servedCluster';
 import { toSavableBody } from './sessionFile';
 import { type ClientIdentity, sealResponseToken, unsealRequestToken } from './tokens';
-import { serializeResponse, type WireRequest } from './wireFormat';
-import { toWireObject } from './wireObjects';
+import { serializeResponse, toWireBody, type WireRequest } from './wireFormat';
 
 /** --max-request-body-bytes of the real server (apiserver pkg/server/config.go, MaxRequestBodyBytes). */
 export const MAX_BODY_BYTES = 3 * 1024 * 1024;
@@ -75,18 +72,12 @@ export async function handleApiRequest(
   }
   const requestLine = { method, path: url };
   const { kube } = live.input.scenario.cluster;
-  const wireRequest = {
-    cluster: getServedCluster(live),
-    url,
-    accept: headers.accept,
-    userAgent: headers['user-agent'],
-  };
   // kubectl's own lookups have a timeout, and `get --raw` has none.
   const isKubectlLookup =
     !isVerbatim &&
     url.startsWith('/openapi/v3?timeout=') &&
-    /^kubectl\b/.test(wireRequest.userAgent ?? '');
-  const responder = createResponder(wireRequest, response, onSent, (responseBody) =>
+    /^kubectl\b/.test(headers['user-agent'] ?? '');
+  const responder = createResponder(request, response, onSent, (responseBody) =>
     isKubectlLookup
       ? withRemovedApiPaths(responseBody)
       : sealResponseToken(identity, url, responseBody),
@@ -99,7 +90,7 @@ export async function handleApiRequest(
       ...requestLine,
       ...(parsedBody !== undefined && { body: toSavableBody(parsedBody) }),
       headers: {
-        ...pickForwardedHeaders(method, url, headers, parsedBody !== undefined),
+        ...pickForwardedHeaders(method, headers, parsedBody !== undefined),
         ...(!isVerbatim && isLookupForLogs(request) && { [CONTROL_PLANE_HEADER]: 'true' }),
       },
     },
@@ -132,16 +123,12 @@ function isLookupForLogs({ method, url = '/', headers }: IncomingMessage): boole
  */
 export function pickForwardedHeaders(
   method: Method,
-  url: string,
   headers: IncomingMessage['headers'],
   hasBody: boolean,
 ) {
   const { accept = '', 'content-type': type = '' } = headers;
   // Protobuf bodies have already been converted to JSON.
   const isJsonBody = [JSON_TYPE, PROTOBUF_TYPE].includes(parseContentType(type));
-  // See `withAllKinds` and `isHttpRequest`.
-  const needsAgent =
-    hasBody || accept.includes('APIGroupDiscoveryList') || url.includes('/apiservices');
   const [agent = ''] = (headers['user-agent'] ?? '').split('/');
   return {
     ...Object.fromEntries(
@@ -150,7 +137,7 @@ export function pickForwardedHeaders(
       ),
     ),
     ...(!acceptsPlainJson(accept) && { accept }),
-    ...(needsAgent && { 'user-agent': agent }),
+    ...(hasBody && { 'user-agent': agent }),
     ...(hasBody && (method === 'PATCH' || !isJsonBody) && { 'content-type': type }),
   };
 }
@@ -196,6 +183,7 @@ export function createResponder(
   onSent: () => void,
   seal: (body: object) => object,
 ): Responder {
+  const { url = '/' } = request;
   // Drop the connection, as when the server has gone away.
   const onConnectionLost = () =>
     (response instanceof Http2ServerResponse ? response.stream.session : response)?.destroy();
@@ -204,7 +192,7 @@ export function createResponder(
       const { code, body } = apiResponse;
       if (body === null) {
         // Clients wait for a watch's headers before any event occurs.
-        const isLog = parseRequestUrl(request.url).target?.subresource === 'log';
+        const isLog = parseRequestUrl(url).target?.subresource === 'log';
         writeHead(response, apiResponse, isLog ? 'text/plain' : JSON_TYPE);
         response.flushHeaders();
         return;
@@ -216,10 +204,7 @@ export function createResponder(
     },
     onWatchEvents({ events, ends }: ApiWatch) {
       const lines = events
-        .map((event) => ({
-          ...event,
-          object: toWireObject(request.cluster, request.url, event.object),
-        }))
+        .map(({ type, object }) => ({ type, object: toWireBody(url, object) }))
         .map((event) => `${JSON.stringify(event)}\n`)
         .join('');
       if (ends === true) response.end(lines, onSent);
@@ -263,15 +248,7 @@ export function sendErrorStatus(
   reason: string,
   message: string,
 ): void {
-  const status: Status = {
-    kind: 'Status',
-    apiVersion: 'v1',
-    metadata: {},
-    status: 'Failure',
-    message,
-    reason,
-    code,
-  };
+  const status = createFailureStatus(code, reason, message);
   response.writeHead(code, { 'content-type': 'application/json' });
   response.end(`${JSON.stringify(status)}\n`);
 }

@@ -3,16 +3,15 @@ import type { ComponentModule, ComponentModules } from '../contract';
 import { toMemberId } from '../etcd/members';
 import { SortedMap } from '../kernel/sortedMap';
 import type { Component } from '../kernel/types';
-import type { KubeSpec } from '../spec';
+import { getApiServerIds, type KubeSpec } from '../spec';
 import { loadAdmissionCel } from './cel';
 import { mayReadComponentLogs, withComponentLogs } from './component-logs/componentLogs';
 import { getObjectOutcome } from './objectOutcome';
 import { buildObjectViews } from './objectViews';
 import { buildApiServerView } from './observer';
-import { EMPTY_FAIRNESS_STATE } from './server/fairness';
+import { withSharedCounts } from './server/objectIdentity';
 import { DEFAULT_SERVER_OPTIONS } from './server/options';
-import { apiServer } from './server/server';
-import { EMPTY_WATCH_CACHE } from './server/watchCache';
+import { apiServer, EMPTY_MEMORY } from './server/server';
 import type { ApiServerHost, ApiServerState } from './types';
 import { withWakeUps } from './wakeUps';
 
@@ -21,8 +20,11 @@ export const apiserver: ComponentModule = {
   kinds: ['apiserver'],
   // Every entity that this module creates has an ApiServerState.
   createResolver: ({ kube }) => {
-    const server = withWakeUps(apiServer, kube as KubeSpec) as unknown as Component;
-    return () => server;
+    const server = withSharedCounts(
+      withWakeUps(apiServer, kube as KubeSpec),
+      getApiServerIds(kube as KubeSpec),
+    );
+    return () => server as unknown as Component;
   },
   bootstrap: ({ kube, etcd }, seed, _, parts) =>
     (kube?.apiserver.names ?? []).map((name, i) => ({
@@ -100,18 +102,7 @@ function createInitialState(
     },
     nodes: kubelets.map((kubelet) => kubelet.name),
     ...(hasMetrics && { metrics: {} }),
-    cache: EMPTY_WATCH_CACHE,
-    inFlight: [],
-    occupancyByLevel: {},
-    watchers: SortedMap.of(),
-    randomCounter: 0,
-    eventLease: null,
-    compactor: { time: 0, revision: 0 },
-    bootstrapObjectsEnsured: 0,
-    defaultObjectsSync: 0,
-    masterLease: 0,
-    uncachedAllocations: [],
-    fairness: EMPTY_FAIRNESS_STATE,
-    isServing: false,
+    createCounts: SortedMap.of(),
+    ...EMPTY_MEMORY,
   };
 }

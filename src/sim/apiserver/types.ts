@@ -81,8 +81,8 @@ export interface ApiServerState extends ProcessState {
    * can match.
    */
   readonly watchers: SortedMap<readonly Watcher[]>;
-  /** Counter of the random numbers used for generated names, UIDs and addresses. */
-  readonly randomCounter: number;
+  /** Creates sent to etcd, by `ObjectIdentity.series`. It survives restarts. */
+  readonly createCounts: SortedMap<number>;
   /**
    * The etcd lease that Events are attached to; null = none yet (storage/etcd3/lease_manager.go).
    */
@@ -105,6 +105,14 @@ export interface ApiServerState extends ProcessState {
   readonly streams?: readonly ProxiedStream[] | undefined;
   /** Present only in a run that keeps the logs of the control plane. */
   readonly controlPlanePods?: readonly ControlPlanePod[] | undefined;
+}
+
+export interface ObjectIdentity {
+  /** The objects that share a resource, a namespace, and a name or prefix; '' = not counted. */
+  readonly series: string;
+  readonly ordinal: number;
+  readonly name: string;
+  readonly uid: string;
 }
 
 export interface ProxiedStream {
@@ -402,6 +410,10 @@ export interface InFlightRequest {
   readonly unconfirmedReply: Reply | null;
   /** The minimum revision that the response must reflect; null = not known yet. */
   readonly revision: number | null;
+  /** Set while the request creates an object. */
+  readonly newObject?: ObjectIdentity | undefined;
+  /** The decoded body has fields behind a feature gate. */
+  readonly hasGatedFields?: true | undefined;
   /** Number of writes that failed because of a concurrent update. */
   readonly writeConflictCount: number;
   readonly warnings: readonly string[];

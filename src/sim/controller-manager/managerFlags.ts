@@ -133,7 +133,7 @@ function validateCidrFlags(flags: ManagerFlags, release: Release): string {
     return '';
   const { 'cluster-cidr': cidr, 'node-cidr-mask-size': mask } = flags;
   const clusterRange = parseIpv4Cidr(cidr);
-  if (/[:,]/.test(cidr) || mask > 32) return 'Not modelled: any range for pods but one of IPv4';
+  if (/[:,]/.test(cidr) || mask > 32) return 'Not modeled: any range for pods but one of IPv4';
   if (clusterRange === null) return `invalid CIDR[0]: <nil> (invalid CIDR address: ${cidr})`;
   return clusterRange.size < 2 ** (32 - mask)
     ? 'Controller: Invalid --cluster-cidr, mask size of cluster CIDR must be less than or equal to --node-cidr-mask-size configured for CIDR family'

@@ -80,12 +80,23 @@ function sendLoadRequest({ loads }: TrafficState, timer: LoadTimer, entities: En
   const client = hosts[count % hosts.length];
   if (client === undefined) return effects;
   const host = service.split('/').reverse().join('.');
-  const request: ConnectionRequest = {
-    ...{ kind: 'http', method: 'GET', host, port, path, hostHeader: host, isTls: false },
-    ...{ userAgent: 'Go-http-client/1.1', timeout: LOAD_TIMEOUT_MICROS },
-  };
+  const request = createGetRequest(host, port, path);
   const source = { kind: 'load', service } as const;
   return [...effects, callProxy(client.spec.name, { type: 'SEND_REQUEST', source, request })];
+}
+
+export function createGetRequest(host: string, port: number, path: string): ConnectionRequest {
+  const client = { userAgent: 'Go-http-client/1.1', timeout: LOAD_TIMEOUT_MICROS };
+  return {
+    kind: 'http',
+    method: 'GET',
+    host,
+    port,
+    path,
+    hostHeader: host,
+    isTls: false,
+    ...client,
+  };
 }
 
 function callProxy(node: string, body: SendRequestBody): Effect {

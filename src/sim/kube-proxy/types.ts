@@ -69,15 +69,22 @@ export interface NetworkResult<Token extends Body = Body> {
 
 export type ConnectionRequest = Exclude<NetworkRequest, { readonly kind: 'resolve' }>;
 
+/** The two pods of a request that an image's `asks` makes, by key. The response repeats them. */
+export interface PeerCall {
+  readonly pod: string;
+  readonly peer: string;
+  readonly askedAt: Micros;
+}
+
 /** A request on its way to the host of its destination, after any Service address was replaced. */
-export interface PodRequest {
+export interface PodRequest extends Partial<PeerCall> {
   readonly type: 'PodRequest';
   readonly id: string;
   readonly clientAddress: string;
   readonly request: ConnectionRequest;
 }
 
-export interface PodResponse {
+export interface PodResponse extends Partial<PeerCall> {
   readonly type: 'PodResponse';
   readonly id: string;
   readonly reply: NetworkReply;

@@ -46,12 +46,6 @@ export interface ApiRequest {
    * is notified when one of them is needed, so a run that needs none pays for none.
    */
   readonly standsIn?: readonly (Resource & { readonly namespace?: string })[];
-  /**
-   * An Orrery-only extension, set on a user's request for `/api` or `/apis`. Without it, discovery
-   * omits the on-demand kinds that have no object, so that the namespace controller does not sweep
-   * them and the traces of runs without them stay valid.
-   */
-  readonly listsAllKinds?: true;
 }
 
 /** Extra data for a list or watch with `standsIn`. */

@@ -13,7 +13,6 @@ import {
   sendRequest,
   sendStreamInput,
   settleRequests,
-  withAllKinds,
 } from '../kube/client/apiClient';
 import type { ApiStream } from '../kube/podStreams';
 import {
@@ -97,7 +96,7 @@ function handleEvent(ctx: KubectlContext): void {
     case 'ASK': {
       const { ask } = body;
       // No retries: a manual request should show its 429.
-      const request = sendRequest(ctx, { ...withAllKinds(ask), retries: 0 }, { type: 'ASKED' });
+      const request = sendRequest(ctx, { ...ask, retries: 0 }, { type: 'ASKED' });
       addNote(ctx, 'asked', { request, method: ask.method, path: ask.path });
       return;
     }
@@ -303,7 +302,7 @@ function performEffect(
 ): void {
   const callback: CommandCallback = { type: 'FOR_COMMAND', number };
   if (effect.kind === 'pause') setProcessTimer(ctx, `command/${number}`, effect.after, callback);
-  else sendRequest(ctx, withIdentity(effect.ask, operation.by), callback);
+  else sendRequest(ctx, withIdentity(effect.request, operation.by), callback);
 }
 
 /** Errors are printed together, after all other output. */

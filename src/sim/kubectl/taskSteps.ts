@@ -16,11 +16,13 @@ import type { DrainProgress, RequestResult, SavedFile } from './types';
  */
 export type KubectlTask = Generator<TaskEffect, void, RequestResult>;
 
-export type TaskEffect =
-  | { readonly kind: 'answer'; readonly ask: RequestOptions }
-  /** Opens a watch and waits for the object's deletion. */
-  | { readonly kind: 'deletion'; readonly ask: RequestOptions }
-  | { readonly kind: 'pause'; readonly after: Micros };
+export type TaskEffect = RequestEffect | { readonly kind: 'pause'; readonly after: Micros };
+
+interface RequestEffect {
+  /** `open` starts a watch and closes the previous one. `deletion` watches until the object is gone. */
+  readonly kind: 'request' | 'open' | 'deletion';
+  readonly request: RequestOptions;
+}
 
 /** A task's access to files and output. */
 export interface TaskTerminal {
@@ -39,7 +41,7 @@ export interface TaskTerminal {
 export function* requestApi(
   request: RequestOptions,
 ): Generator<TaskEffect, RequestResult, RequestResult> {
-  return yield { kind: 'answer', ask: request };
+  return yield { kind: 'request', request };
 }
 
 export function buildWriteParams(manager: string): string {

@@ -116,7 +116,7 @@ function* waitUntilDeleted(
     const { resourceVersion } = (current.body as KubeObject).metadata;
     const query = `fieldSelector=metadata.name%3D${name}&resourceVersion=${resourceVersion}&watch=true`;
     const path = `${buildApiPath(kind, { namespace })}?${query}`;
-    yield { kind: 'deletion', ask: { method: 'GET', path } };
+    yield { kind: 'deletion', request: { method: 'GET', path } };
   }
 }
 

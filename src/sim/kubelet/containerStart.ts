@@ -26,7 +26,7 @@ import {
 } from './kubeletContext';
 import { startPostStartHook } from './lifecycleHooks';
 import { scheduleNodeStatusUpdate } from './nodeStatus';
-import { startPeerRequests } from './podTraffic';
+import { startPeerRequests } from './peers';
 import { checkEnvironment, takePodSnapshot } from './podVolumes';
 import { changePod, syncProcesses } from './runtime/commands';
 import { resolveImage } from './runtime/containerImage';

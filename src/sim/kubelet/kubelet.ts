@@ -41,10 +41,10 @@ import {
   scheduleNodeStatusUpdate,
   startNode,
 } from './nodeStatus';
+import { handlePeerEvent, startPeerRequests } from './peers';
 import { handleApiServerCall, handlePodRequest, sendNetworkRequest } from './podNetwork';
 import { receivePod, recoverAllocation } from './podResize';
 import { evaluateReadinessGates } from './podStatus';
-import { handlePodTraffic, startPeerRequests } from './podTraffic';
 import {
   refreshVolumes,
   refreshVolumesOnUpdate,
@@ -207,7 +207,7 @@ function handleEvent(ctx: KubeletContext): void {
   else if (
     !handleNodeTimer(ctx, body.type) &&
     !handleRuntimeEvent(ctx) &&
-    !handlePodTraffic(ctx) &&
+    !handlePeerEvent(ctx) &&
     !handleServerEvent(ctx)
   )
     handleApiMessage(ctx);

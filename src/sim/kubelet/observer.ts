@@ -2,7 +2,7 @@ import { describeApiEvent, describeApiMessage } from '../apiMessageLabels';
 import type { ComponentObserver, EventDescription, MessageDescription } from '../contract';
 import { getShortName } from '../explanation';
 import type { Body, SimEvent } from '../kernel/types';
-import type { PodMessage } from './types';
+import type { PeerCall } from '../kube-proxy/types';
 
 /** Describes node events for the timeline, using the kubelet's own Events verbatim. */
 export const kubeletObserver: ComponentObserver = {
@@ -11,23 +11,23 @@ export const kubeletObserver: ComponentObserver = {
   describeMessage: describeInFlightMessage,
 };
 
-function isPodMessage(body: Body): body is PodMessage {
-  return body.type === 'PodQuestion' || body.type === 'PodAnswer';
+function isPeerCall(body: Body): body is Body & PeerCall {
+  return (body.type === 'PodRequest' || body.type === 'PodResponse') && 'peer' in body;
 }
 
-function formatRoute({ type, pod, peer }: PodMessage): string {
-  return (type === 'PodQuestion' ? [pod, peer] : [peer, pod]).map(getShortName).join('→');
+function formatRoute({ type, pod, peer }: Body & PeerCall): string {
+  return (type === 'PodRequest' ? [pod, peer] : [peer, pod]).map(getShortName).join('→');
 }
 
 function describeInFlightMessage(body: Body): MessageDescription | null {
-  if (!isPodMessage(body)) return describeApiMessage(body);
+  if (!isPeerCall(body)) return describeApiMessage(body);
   return { type: body.type, term: 0, label: formatRoute(body), reject: false };
 }
 
 function describe(event: SimEvent): EventDescription {
   const { body, at } = event;
-  if (isPodMessage(body)) {
-    const isResponse = body.type === 'PodAnswer';
+  if (isPeerCall(body)) {
+    const isResponse = body.type === 'PodResponse';
     const label = `${formatRoute(body)}${isResponse ? ` after ${(at - body.askedAt) / 1_000} ms` : ''}`;
     return {
       lane: 'nodes',

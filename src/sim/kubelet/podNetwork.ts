@@ -53,7 +53,7 @@ export function isListening(pod: RuntimePod | null, now: Micros, port = 0): bool
   );
 }
 
-export function isHanging(pod: RuntimePod | null, now: Micros): boolean {
+function isHanging(pod: RuntimePod | null, now: Micros): boolean {
   return (pod?.containers ?? []).some(
     (container) =>
       isRunning(container, now) && isHung(container.program, now - container.startedAt),
@@ -89,11 +89,11 @@ export function handlePodRequest(
   state: KubeletState,
   { body, from, at }: CurrentEvent,
 ): readonly [KubeletState, Effect[]] {
-  const { id, request, clientAddress } = body as PodRequest;
+  const { request, clientAddress, ...call } = body as PodRequest;
   const receivers = listReceivers(state, request.host, request.port);
   const listener = receivers.find(({ pod, port }) => isListening(pod, at, port));
   const respond = (reply: NetworkReply): Effect[] => {
-    const response: PodResponse = { type: 'PodResponse', id, reply };
+    const response: PodResponse = { ...call, type: 'PodResponse', reply };
     return [{ kind: 'send', to: from, body: response }];
   };
   const hasAddress = receivers.length > 0 || request.host === state.address;

@@ -172,20 +172,6 @@ export interface Load {
   readonly milliCpu: number;
 }
 
-/**
- * A request or response between pods on two hosts. Pods are identified by key, such as
- * `default/web`.
- */
-export interface PodMessage {
-  readonly type: 'PodQuestion' | 'PodAnswer';
-  readonly pod: string;
-  readonly uid: string;
-  readonly peer: string;
-  readonly peerUid: string;
-  /** When the request was sent. */
-  readonly askedAt: Micros;
-}
-
 /** The latest response that a pod received. */
 export interface RoundTrip {
   /** Key of the responding pod, such as `default/cache`. */

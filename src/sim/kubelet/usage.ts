@@ -9,7 +9,7 @@ import { toMilliValue, toWholeUnits } from '../kube/quantity';
 import { formatTimestamp } from '../kube/time';
 import type { Container, Pod } from '../kube/types';
 import type { KubeletContext } from './kubeletContext';
-import { getReadyPeers, watchPeers } from './podTraffic';
+import { getReadyPeers, watchPeers } from './peers';
 import type {
   Cgroup,
   CpuUsage,

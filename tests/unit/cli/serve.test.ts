@@ -272,7 +272,7 @@ describe.skipIf('missing' in kubectl)('a real kubectl', () => {
       ],
       [
         'get --raw /api/v1/namespaces/default/pods/x/proxy',
-        /Orrery: the resource "pods.proxy" is not modelled yet/,
+        /Orrery: the resource "pods.proxy" is not modeled/,
       ],
       [
         'get --raw /api/v1/nodes/node-a/proxy/metrics',
@@ -280,7 +280,7 @@ describe.skipIf('missing' in kubectl)('a real kubectl', () => {
       ],
       ['create ingress i --rule a/=b:80', /Orrery: This Ingress is stored, without effect/],
       ['apply -f devices.json', /Orrery: This DeviceClass is stored, without effect/],
-      ['get cs', /Orrery: the resource "componentstatuses" is not modelled yet/],
+      ['get cs', /Orrery: the resource "componentstatuses" is not modeled/],
     ] as const)
       expect((await run(session, ...command.split(' '))).stderr).toMatch(words);
     for (const path of [`${PODS}/nobody`, '/api/v1/nonsense'])

@@ -1,7 +1,4 @@
-/** Orrery's side of the kubectl target: the console, in a cluster whose nodes a script plays. */
-
-import { createServedCluster } from '../../../src/cli/serve/servedCluster';
-import { toWireObject } from '../../../src/cli/serve/wireObjects';
+import { toGoJson } from '../../../src/sim/apiserver/server/encoding';
 import type { ApiServerState } from '../../../src/sim/apiserver/types';
 import type { Method } from '../../../src/sim/kube/api';
 import { formatTimestamp } from '../../../src/sim/kube/time';
@@ -22,10 +19,7 @@ const SECONDS = { tick: 0.1, quiet: 1.5, quietWhileTerminating: 7, maxCommand: 2
 /** Keys that change all the time. */
 const BUSY_KEY = /^\/registry\/(leases|events)\//;
 /** The real server has these objects from its start. The simulated one writes them when asked. */
-const ON_DEMAND_LISTS = [
-  '/apis/networking.k8s.io/v1/servicecidrs',
-  '/apis/apiregistration.k8s.io/v1/apiservices',
-];
+const ON_DEMAND_LISTS = ['/apis/networking.k8s.io/v1/servicecidrs'];
 
 let booted: Promise<KubeCluster> | undefined;
 
@@ -65,8 +59,7 @@ class OrrerySide {
   readonly send: Send = async ({ method, path, body, headers }) => {
     const agent = { 'user-agent': 'differential' };
     const response = this.cluster.request(method as Method, path, body, { ...agent, ...headers });
-    const served = createServedCluster(this.server.release, () => this.cluster.world);
-    return { code: response.code, body: toWireObject(served, path, response.body as object) };
+    return { code: response.code, body: toGoJson(response.body) };
   };
   readonly script = new NodeScript(this.send, () =>
     formatTimestamp(this.server.epoch, this.cluster.world.at),

@@ -11,7 +11,6 @@ import { repairLink } from '../../../src/protocols/link/repair';
 import { readDocument } from '../../../src/scenario/read';
 import { unpackBranches } from '../../../src/scenario/unpackBranches';
 import { parseGoDuration } from '../../../src/sim/apiserver/flags';
-import { evaluateJsonPath as evaluateColumnPath } from '../../../src/sim/apiserver/kinds/crdKind';
 import { parseCronJobSchedule } from '../../../src/sim/controller-manager/controllers/cronjob/schedule';
 import { validateCtlCommand } from '../../../src/sim/etcd/ctl/parseCtl';
 import {
@@ -20,13 +19,14 @@ import {
   parseQuantityNanos,
 } from '../../../src/sim/kube/quantity';
 import { parseGoTemplate } from '../../../src/sim/kubectl/cli/goTemplate';
+import { runLine } from '../../../src/sim/kubectl/cli/shell';
 import {
   evaluateJsonPath,
+  findByJsonPath,
   formatJsonPathResults,
   parseJsonPath,
-} from '../../../src/sim/kubectl/cli/jsonPath';
-import { runLine } from '../../../src/sim/kubectl/cli/shell';
-import { MAX_TEMPLATE_CHARS, TemplateError } from '../../../src/sim/kubectl/cli/templateRun';
+} from '../../../src/sim/text/jsonPath';
+import { MAX_TEMPLATE_CHARS, TemplateError } from '../../../src/sim/text/templateRun';
 import { parseDuration } from '../../../src/sim/valueSchemas';
 import { KubeCluster, webDeployment } from '../../../tests/support/kubeCluster';
 import { CLUSTER_OBJECTS, kubectlLine } from '../../../tests/support/kubectlLines';
@@ -177,7 +177,7 @@ export const PARSER_TARGETS: Readonly<Record<string, ParserTarget>> = {
   jsonpath: {
     inputs: fromGrammar(grammars.JSON_PATH, MAX_TEMPLATE_CHARS),
     run(template) {
-      evaluateColumnPath(LIST, template.slice(1, -1));
+      findByJsonPath(LIST, template.slice(1, -1));
       const path = parseJsonPath(template);
       const results = path instanceof TemplateError ? path : evaluateJsonPath(path, LIST);
       return checkOutput(

@@ -3,12 +3,12 @@
  * pkg/admission/chain.go).
  */
 
+import { randomFraction } from '../../kernel/random';
 import type { AllFields } from '../../kernel/update';
 import type { KubeObject } from '../../kube/types';
 import type { Kind } from '../kinds/kind';
 import type { ApiServerContext } from '../server/etcdClient';
 import { awaitDelay, awaitLoopback } from '../server/loopback';
-import { nextRandomInt } from '../server/randomValues';
 import { isDryRun } from '../server/requestOptions';
 import {
   internalErrorStatus,
@@ -53,7 +53,11 @@ export function runValidatingAdmission(
   const kind = inFlight.kind as Kind; // routing has set the kind
   if (kind.allocated === null || object === null || info.verb === 'delete')
     return { event: 'PASSED', flight: inFlight };
-  const allocation = allocate(ctx, inFlight, (bound) => nextRandomInt(ctx, bound));
+  const stream = `allocation/${object.metadata.uid}`;
+  let draws = 0;
+  const randomBelow = (bound: number) =>
+    Math.floor(randomFraction(ctx.state.seed, stream, draws++) * bound);
+  const allocation = allocate(ctx, inFlight, randomBelow);
   return !('metadata' in allocation)
     ? allocation
     : { event: 'PASSED', flight: updateRequest(inFlight, { object: allocation }) };

@@ -83,7 +83,7 @@ export const ADMISSION_PLUGINS: readonly AdmissionPlugin[] = [
 
 /** If enabled by name, the plugin warns on every write that it does nothing here. */
 function createUnmodeledPlugin(name: string): AdmissionPlugin {
-  const warnings = [`The admission plugin ${name} is not modelled, so it lets everything pass`];
+  const warnings = [`The admission plugin ${name} is not modeled, so it lets everything pass`];
   return { name, isOptional: true, validate: () => ({ warnings }) };
 }
 

@@ -3,10 +3,9 @@
 import { randomInteger } from '../../kernel/random';
 import { extend } from '../../kernel/update';
 import { buildApiPath } from '../../kube/api';
+import { generateSuffix } from '../../kube/generatedNames';
 import type { KubeObject, Pod, PodSpec, Status } from '../../kube/types';
 import { serviceAccountKind } from '../kinds/configKinds';
-import type { ApiServerContext } from '../server/etcdClient';
-import { generateRandomName } from '../server/randomValues';
 import { isMirrorPod, listApiObjectReferences } from './nodeRestriction';
 import {
   type AdmissionAttributes,
@@ -39,7 +38,7 @@ export const serviceAccount: AdmissionPlugin<Pod, number> = {
   handles: ['CREATE pods'],
   mutate: (attributes) =>
     withServiceAccount(attributes, (account) => {
-      const { ctx, object } = attributes;
+      const { object } = attributes;
       const { name } = account.metadata;
       const podFields = object.spec as SharedAccountFields;
       const { imagePullSecrets } = podFields.imagePullSecrets?.length ? podFields : account;
@@ -51,7 +50,7 @@ export const serviceAccount: AdmissionPlugin<Pod, number> = {
       const pod = withSpec(object, accountFields);
       const wantsToken =
         podFields.automountServiceAccountToken ?? account.automountServiceAccountToken ?? true;
-      return { object: wantsToken ? mountToken(ctx, pod) : pod };
+      return { object: wantsToken ? mountToken(attributes, pod) : pod };
     }),
   validate: (attributes) => withServiceAccount(attributes, () => ALLOWED),
 };
@@ -158,12 +157,14 @@ const TOKEN_MOUNT_PATH = '/var/run/secrets/kubernetes.io/serviceaccount';
 const TOKEN_VOLUME_PREFIX = 'kube-api-access-';
 
 /** A copy of a running pod already has the volume. */
-function mountToken(ctx: ApiServerContext, pod: Pod): Pod {
+function mountToken({ ctx, inFlight }: AdmissionAttributes<Pod, number>, pod: Pod): Pod {
   const { volumes = [] } = pod.spec;
   const existingName = volumes
     .map(({ name }) => String(name))
     .find((volumeName) => volumeName.startsWith(TOKEN_VOLUME_PREFIX));
-  const name = existingName ?? generateRandomName(ctx, TOKEN_VOLUME_PREFIX);
+  const name =
+    existingName ??
+    TOKEN_VOLUME_PREFIX + generateSuffix(ctx.state.seed, `volume/${inFlight.newObject?.uid}`, 0);
   const mount = { name, readOnly: true, mountPath: TOKEN_MOUNT_PATH };
   const mounted = mapContainers(pod, (container) => {
     const { volumeMounts = [] } = container;

@@ -3,6 +3,7 @@
  */
 
 import { isSameJson } from '../../kernel/json';
+import { randomUint32 } from '../../kernel/random';
 import type { KubeObject, Status } from '../../kube/types';
 import type { Kind } from '../kinds/kind';
 import { splitUrl, type Webhook, type WebhookConfiguration } from '../kinds/matchRules';
@@ -17,7 +18,6 @@ import {
   scheduleCallEnd,
 } from '../server/backends';
 import { listConfiguration } from '../server/configuration';
-import { nextRandomInt } from '../server/randomValues';
 import { createFailureStatus, forbiddenStatus } from '../server/status';
 import { evaluateMatchConditions, matchesRules, matchesSelectors } from './matching';
 import {
@@ -82,7 +82,8 @@ function callWebhook(
     : INVALID_CA_BUNDLE_ERROR;
   if (typeof addresses === 'string') scheduleCallEnd(ctx, 0, { ...over, error: addresses });
   else {
-    const at = nextRandomInt(ctx, addresses.length);
+    const stream = `webhook/${attributes.inFlight.request.id}`;
+    const at = randomUint32(ctx.state.seed, stream, index) % addresses.length;
     const until = ctx.now + hook.timeoutSeconds * 1_000_000;
     callPods(ctx, addresses.slice(at, at + 1), {
       name: hook.name,

@@ -3,6 +3,7 @@
  * (pkg/registry/auth*).
  */
 
+import { generateUid } from '../../kube/generatedNames';
 import { formatTimestamp } from '../../kube/time';
 import type { KubeObject, Pod, Requirement } from '../../kube/types';
 import { runValidatingAdmission } from '../admission/chain';
@@ -23,9 +24,7 @@ import { podKind } from '../kinds/podKind';
 import { TOKEN_REQUEST } from '../kinds/rbacKinds';
 import { updateManagedFields, withManagedFields } from '../managed-fields/fieldManager';
 import type { ApiServerContext } from '../server/etcdClient';
-import { generateUid } from '../server/randomValues';
 import { getRegistryKey } from '../server/reading';
-import { isHttpRequest } from '../server/requestInfo';
 import { PASSED } from '../server/stageResults';
 import {
   badRequestStatus,
@@ -115,8 +114,8 @@ function getReviewObject({ object }: InFlightRequest): KubeObject & { readonly s
 
 /** Like every create, a review loses the server's own metadata and gets a manager (create.go). */
 function prepareReview(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
-  const { object: sent, info, request } = inFlight;
-  if (sent === null || !isHttpRequest(request)) return PASSED;
+  const { object: sent, info } = inFlight;
+  if (sent === null) return PASSED;
   const kept = Object.entries(sent.metadata).filter(([name]) => !SERVER_METADATA.has(name));
   const metadata = {
     ...Object.fromEntries(kept),
@@ -378,14 +377,14 @@ function issueToken(ctx: ApiServerContext, inFlight: InFlightRequest): StageResu
     exp: iat + expirationSeconds,
     iat,
     iss: TOKEN_ISSUER,
-    jti: generateUid(ctx),
+    jti: generateUid(ctx.state.seed, `token/${inFlight.request.id}`, iat),
     'kubernetes.io': { ...boundClaims, namespace, serviceaccount: { name, uid } },
     nbf: iat,
     sub: createServiceAccountUser(namespace, name).name,
   };
   return respondWithReview(inFlight, {
     metadata: {
-      ...(isHttpRequest(inFlight.request) && metadata),
+      ...metadata,
       name,
       namespace,
       uid,

@@ -50,7 +50,7 @@ export function getSemanticsOverride(node: ASTNode): NodeOverride | null {
         return overrideOptionalMap(name, receiver, operands);
       // The library would use the host's time zone, which would make runs nondeterministic.
       if (name === 'getDayOfYear' || (/^get[DFHMS]/.test(name) && operands.length > 0))
-        throw createCelError('Orrery: time zones and getDayOfYear are not modelled', node);
+        throw createCelError('Orrery: time zones and getDayOfYear are not modeled', node);
       const fold = FOLDS.get(name);
       const maxOperands = name.startsWith('transform') ? 4 : 3;
       return fold && operands.length >= 3 && operands.length <= maxOperands

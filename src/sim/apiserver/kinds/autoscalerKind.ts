@@ -144,8 +144,6 @@ export const autoscalerV1Kind: Kind = {
   ...autoscalerKind,
   apiVersion: 'autoscaling/v1',
   type: 'V1HorizontalPodAutoscaler',
-  // `status` is served too (see `listLaterSubresources`).
-  subresources: [],
   applyStatusDefaults: (object) => {
     const { status: sent = {} } = object as { readonly status?: Readonly<Record<string, number>> };
     const { currentCPUUtilizationPercentage: averageUtilization, ...status } = sent;

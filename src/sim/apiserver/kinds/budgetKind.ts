@@ -19,7 +19,7 @@ export const budgetKind = defineKind({
   isUnconditional: false,
   applyDefaults: (object) => fillMissing(object, { spec: {} }),
   prepareForCreate: (object) => withField(object, 'status', INITIAL_BUDGET_STATUS),
-  renewed: hasSpecChanged,
+  bumpsGeneration: hasSpecChanged,
   validate: (object) => {
     const { spec } = object as Budget;
     const { minAvailable, maxUnavailable, selector, unhealthyPodEvictionPolicy: policy } = spec;

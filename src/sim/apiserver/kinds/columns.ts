@@ -16,6 +16,9 @@ export interface Column {
   readonly isUndeclared?: true;
   /** Absent = string. */
   readonly type?: 'integer' | 'number' | 'boolean' | 'date';
+  /** Only a custom resource's columns have these two. */
+  readonly format?: string;
+  readonly description?: string;
   readonly cell: (object: KubeObject, formatAge: AgeFormatter) => string | number | boolean | null;
 }
 

@@ -1,5 +1,6 @@
 import { isSameJson } from '../../kernel/json';
 import type { Condition, KubeObject } from '../../kube/types';
+import { findByJsonPath } from '../../text/jsonPath';
 import { AGE_COLUMN, type Column, CREATED_AT_COLUMN, NAME_COLUMN } from './columns';
 import {
   applyConversionDefaults,
@@ -101,7 +102,7 @@ export const crdKind = defineTypedKind<CustomResourceDefinition>({
   prepareForCreate: (definition) =>
     withStoredVersions(definition, { conditions: null, acceptedNames: EMPTY_CRD_NAMES }),
   prepareForUpdate: (definition, before) => withStoredVersions(definition, before.status),
-  renewed: hasSpecChanged,
+  bumpsGeneration: hasSpecChanged,
   validate: (definition, before) => {
     const { group, scope, names, versions, conversion, preserveUnknownFields } = definition.spec;
     const { name } = definition.metadata;
@@ -449,6 +450,7 @@ function createCustomKind(
   } = version;
   const schema = version.schema?.openAPIV3Schema ?? {};
   const apiVersion = `${group}/${version.name}`;
+  const storageVersion = `${group}/${versions.find(({ storage }) => storage)?.name}`;
   const validator = createCustomValidator(schema);
   // Without a conversion webhook, versions differ only in name.
   const convertTo = (targetVersion: string) => (object: KubeObject) => ({
@@ -473,6 +475,7 @@ function createCustomKind(
     custom: {
       schema,
       listKind,
+      storageVersion,
       scale: subresources.scale,
       isServed: version.served,
       isEnding: metadata.deletionTimestamp !== undefined,
@@ -481,7 +484,7 @@ function createCustomKind(
     deprecation: version.deprecated
       ? (version.deprecationWarning ?? `${apiVersion} ${name} is deprecated`)
       : '',
-    applyDefaults: convertTo(`${group}/${versions.find(({ storage }) => storage)?.name}`),
+    applyDefaults: convertTo(storageVersion),
     getWarnings: (object, before) => [
       ...getFinalizerWarnings(object, before),
       ...validator.getWarnings(object, before),
@@ -491,7 +494,7 @@ function createCustomKind(
       prepareForCreate: (object) => object,
       prepareForUpdate: (object) => object,
     }),
-    renewed: (object, before) => !isSameJson(getContent(object), getContent(before)),
+    bumpsGeneration: (object, before) => !isSameJson(getContent(object), getContent(before)),
     validate: (object, before) => [
       ...validator.validate(object, before),
       ...validateScaleReplicas(object, subresources.scale),
@@ -500,7 +503,7 @@ function createCustomKind(
       Object.fromEntries(
         selectableFields.map(({ jsonPath }) => [
           jsonPath.slice(1),
-          stringifyValue(evaluateJsonPath(object, jsonPath) ?? ''),
+          stringifyValue(findByJsonPath(object, jsonPath) ?? ''),
         ]),
       ),
     columns: [
@@ -512,7 +515,7 @@ function createCustomKind(
 
 function validateScaleReplicas(object: KubeObject, scale: ScalePaths | undefined): FieldErrors {
   return (scale ? [scale.specReplicasPath, scale.statusReplicasPath] : []).flatMap((path) => {
-    const count = Number(evaluateJsonPath(object, path));
+    const count = Number(findByJsonPath(object, path));
     return errorsIf(count < 0, invalidValue(path, count, 'should be a non-negative integer'));
   });
 }
@@ -521,13 +524,17 @@ function stringifyValue(value: unknown): string {
   return typeof value === 'string' ? value : JSON.stringify(value);
 }
 
-function toColumn({ name, type, jsonPath, priority = 0 }: PrinterColumn): Column {
+function toColumn(column: PrinterColumn): Column {
+  const { name, type, jsonPath, priority = 0, format = '', description } = column;
   return {
     name,
+    format,
+    description:
+      description || `Custom resource definition column (in JSONPath format): ${jsonPath}`,
     ...(type !== 'string' && { type }),
     ...(priority > 0 && { isWide: true }),
     cell: (object, formatAge) => {
-      const value = evaluateJsonPath(object, jsonPath);
+      const value = findByJsonPath(object, jsonPath);
       if (value == null) return null;
       if (type === 'string') return stringifyValue(value);
       if (type === 'date') return typeof value === 'string' ? formatAge(value) : null;
@@ -535,31 +542,4 @@ function toColumn({ name, type, jsonPath, priority = 0 }: PrinterColumn): Column
       return typeof value === 'number' ? value : null;
     },
   };
-}
-
-/** A filter's key has no `?` and its value is bounded, so that a failed match is short. */
-const JSON_PATH_SEGMENT =
-  /\.((?:\\.|[^.[])+)|\['([^']*)'\]|\[(-?\d+|\*)\]|\[\?\(@([^\s=!?]+) *([=!])= *["']?(.{0,256}?)["']?\)\]/g;
-
-/**
- * Returns the first match of a JSONPath made of fields, indexes, `[*]` and filters such as
- * `[?(@.type=="Ready")]`.
- */
-export function evaluateJsonPath(object: unknown, path: string): unknown {
-  let matches = [object];
-  for (const [, plain, quoted, position, key = '', sign, expected] of path.matchAll(
-    JSON_PATH_SEGMENT,
-  )) {
-    const name = (plain ?? quoted)?.replaceAll('\\', '');
-    matches = matches.flatMap((value) => {
-      if (name !== undefined)
-        return Object.hasOwn(Object(value), name) ? [Object(value)[name]] : [];
-      if (!Array.isArray(value)) return [];
-      if (position !== undefined) return position === '*' ? value : [value.at(Number(position))];
-      return value.filter(
-        (item) => (stringifyValue(evaluateJsonPath(item, key)) === expected) === (sign === '='),
-      );
-    });
-  }
-  return matches[0];
 }

@@ -40,7 +40,7 @@ export const deploymentKind = defineKind({
   prepareForCreate: (object) => ({ ...object, status: {} }) as Deployment,
   // Annotations are copied to the ReplicaSets, so the controller must see their changes too
   // (deployment/strategy.go).
-  renewed: (object, before) =>
+  bumpsGeneration: (object, before) =>
     hasSpecChanged(object, before) ||
     !isSameJson(object.metadata.annotations ?? {}, before.metadata.annotations ?? {}),
   getWarnings: getWorkloadWarnings,

@@ -37,7 +37,7 @@ export const deviceClassKind = defineTypedKind<KubeObject & { readonly spec: Dev
   isNamespaced: false,
   subresources: [],
   returnsDeleted: true,
-  renewed: hasSpecChanged,
+  bumpsGeneration: hasSpecChanged,
   validate: ({ spec }) => validateDeviceClass(spec),
 });
 
@@ -83,7 +83,7 @@ export const resourceSliceKind = defineTypedKind<ResourceSlice>({
   isNamespaced: false,
   subresources: [],
   returnsDeleted: true,
-  renewed: hasSpecChanged,
+  bumpsGeneration: hasSpecChanged,
   validate: ({ spec }, before) => validateResourceSlice(spec, before?.spec),
   fields: ({ spec }) => ({ 'spec.nodeName': spec.nodeName ?? '', 'spec.driver': spec.driver }),
   columns: [

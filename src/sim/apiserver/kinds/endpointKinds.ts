@@ -131,7 +131,7 @@ export const endpointSliceKind = defineTypedKind<EndpointSlice>({
       { ports: null },
     ),
   // Label changes count too, because labels identify the slice's Service.
-  renewed: (slice, before) =>
+  bumpsGeneration: (slice, before) =>
     !isSameJson(
       { ...slice, metadata: slice.metadata.labels },
       { ...before, metadata: before.metadata.labels },

@@ -28,7 +28,7 @@ import { checkDnsLabel, checkDnsSubdomain, validateOptional, validateWith } from
 const COMMON_KIND_FIELDS = {
   apiVersion: 'flowcontrol.apiserver.k8s.io/v1',
   isNamespaced: false,
-  renewed: hasSpecChanged,
+  bumpsGeneration: hasSpecChanged,
   prepareForCreate: withEmptyStatus,
 };
 

@@ -100,6 +100,10 @@ function createPriorityLevel(
   return createBootstrapObject('PriorityLevelConfiguration', name, { type: 'Limited', limited });
 }
 
+/** The field managers of the default objects and of a FlowSchema's status. */
+export const FLOW_PRODUCER = 'api-priority-and-fairness-config-producer-v1';
+export const FLOW_CONSUMER = 'api-priority-and-fairness-config-consumer-v1';
+
 /** Builds a FlowSchema's Dangling condition (util/flowcontrol/apf_controller.go). */
 export function createDanglingCondition(level: string, isMissing: boolean) {
   return {

@@ -62,7 +62,7 @@ import {
 } from './webhookKinds';
 
 /** Kinds that real components list at startup and that no simulated one reads until there is an object. */
-const STORED_ONLY_KINDS: readonly Kind[] = [
+export const STORED_ONLY_KINDS: readonly Kind[] = [
   podTemplateKind,
   certificateRequestKind,
   ipAddressKind,
@@ -158,16 +158,6 @@ export const KIND_VERSIONS: readonly Kind[] = [
   eventsApiKind,
   ...UNSERVED_KINDS,
 ];
-
-/**
- * Kinds that leave no mark on a run that does not use them. They get no APIService, and the lookups
- * of simulated components find them only while they have an object (see `ApiRequest.listsAllKinds`).
- */
-export const ON_DEMAND_KINDS: ReadonlySet<Kind> = new Set([
-  ...STORED_ONLY_KINDS,
-  eventsApiKind,
-  ...UNSERVED_KINDS,
-]);
 
 const kindsByPath = new Map(
   KIND_VERSIONS.filter((kind) => !UNSERVED_KINDS.includes(kind)).map((kind) => [

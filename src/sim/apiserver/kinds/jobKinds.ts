@@ -79,7 +79,7 @@ export const jobKind = defineTypedKind<Job>({
     ...(job.spec.manualSelector ? job : generateSelector(job)),
     status: {},
   }),
-  renewed: hasSpecChanged,
+  bumpsGeneration: hasSpecChanged,
   getWarnings: getWorkloadWarnings,
   validate: (job, before, release) => {
     const { selector, template, manualSelector, completionMode, completions = 0 } = job.spec;
@@ -161,7 +161,7 @@ export const cronJobKind = defineTypedKind<CronJob>({
       },
     }),
   prepareForCreate: withEmptyStatus,
-  renewed: hasSpecChanged,
+  bumpsGeneration: hasSpecChanged,
   getWarnings: (cronJob, before) =>
     cronJob.metadata.generation === before?.metadata.generation
       ? []

@@ -47,6 +47,8 @@ export interface Kind extends Resource {
     | 'finalize'
     | 'approval'
     | 'token'
+    | 'ephemeralcontainers'
+    | 'resize'
   )[];
   /** True for review kinds, which can only be created and are answered instead of stored. */
   readonly isQuestion?: true;
@@ -71,11 +73,8 @@ export interface Kind extends Resource {
   ) => FieldErrors;
   /** Returns the warnings for an accepted write. */
   readonly getWarnings: (object: KubeObject, before: KubeObject | null) => readonly string[];
-  /**
-   * Tests whether a change increments the generation; null = the kind has no generation. Watches
-   * and requests in flight hold their kind, so state fingerprints hash this field's name.
-   */
-  readonly renewed: ((object: KubeObject, before: KubeObject) => boolean) | null;
+  /** Tests whether a change increments the generation; null = the kind has no generation. */
+  readonly bumpsGeneration: ((object: KubeObject, before: KubeObject) => boolean) | null;
   /** Returns the selectable fields besides `metadata.name` and `metadata.namespace`. */
   readonly fields: (object: KubeObject) => Readonly<Record<string, string>>;
   /**
@@ -116,6 +115,8 @@ interface Creator {
 interface CustomKindInfo {
   readonly schema: CrdSchema;
   readonly listKind: string;
+  /** The `apiVersion` of the stored objects. */
+  readonly storageVersion: string;
   readonly scale: ScalePaths | undefined;
   readonly isServed: boolean;
   readonly isEnding: boolean;
@@ -163,7 +164,7 @@ export function defineKind(options: KindOptions): Kind {
     prepareForUpdate: preserveStatus,
     validate: () => NO_ERRORS,
     getWarnings: () => [],
-    renewed: null,
+    bumpsGeneration: null,
     fields: () => ({}),
     trigger: '',
     grace: null,
@@ -183,7 +184,7 @@ interface TypedStrategy<O> {
   readonly prepareForUpdate?: (object: O, before: O) => O;
   readonly validate?: (object: O, before: O | null, release?: Release) => FieldErrors;
   readonly getWarnings?: (object: O, before: O | null) => readonly string[];
-  readonly renewed?: (object: O, before: O) => boolean;
+  readonly bumpsGeneration?: (object: O, before: O) => boolean;
   readonly fields?: (object: O) => Readonly<Record<string, string>>;
 }
 

@@ -19,6 +19,7 @@ export const namespaceKind = defineKind({
   resource: 'namespaces',
   isNamespaced: false,
   shortNames: ['ns'],
+  returnsDeleted: true,
   subresources: ['finalize', 'status'],
   name: checkDnsLabel,
   applyDefaults: (object) => {

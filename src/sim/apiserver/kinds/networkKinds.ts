@@ -48,7 +48,7 @@ import {
 import { validateLabelSelector } from './placementRules';
 import { applyDeepDefaults, fillMissing } from './podDefaults';
 
-const COMMON_KIND_FIELDS = { apiVersion: 'networking.k8s.io/v1', renewed: hasSpecChanged };
+const COMMON_KIND_FIELDS = { apiVersion: 'networking.k8s.io/v1', bumpsGeneration: hasSpecChanged };
 
 export interface Ingress extends KubeObject, Pick<Service, 'status'> {
   readonly spec: {

@@ -37,7 +37,7 @@ export const podKind = defineKind({
   isNamespaced: true,
   shortNames: ['po'],
   categories: ['all'],
-  subresources: ['binding', 'eviction', 'status'],
+  subresources: ['binding', 'ephemeralcontainers', 'eviction', 'resize', 'status'],
   returnsDeleted: true,
   applyDefaults: (object) => {
     const spec = applyPodDefaults((object as Pod).spec);
@@ -64,7 +64,7 @@ export const podKind = defineKind({
     });
   },
   prepareForUpdate: preserveStatus,
-  renewed: hasSpecChanged,
+  bumpsGeneration: hasSpecChanged,
   validate: (object, before) => {
     const [pod, old] = [object as Pod, before as Pod | null];
     const { spec } = pod;

@@ -33,7 +33,7 @@ export const priorityClassKind = defineKind({
   shortNames: ['pc'],
   subresources: [],
   applyDefaults: (object) => fillMissing(object, { preemptionPolicy: 'PreemptLowerPriority' }),
-  renewed: () => false,
+  bumpsGeneration: () => false,
   validate: (object, before) =>
     before === null
       ? validatePriorityClass(object as PriorityClass)

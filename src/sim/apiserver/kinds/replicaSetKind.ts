@@ -26,7 +26,7 @@ export const replicaSetKind = defineKind({
     });
   },
   prepareForCreate: (object) => ({ ...object, status: { replicas: 0 } }) as ReplicaSet,
-  renewed: hasSpecChanged,
+  bumpsGeneration: hasSpecChanged,
   getWarnings: getWorkloadWarnings,
   validate: (object, before) => {
     const { spec } = object as ReplicaSet;

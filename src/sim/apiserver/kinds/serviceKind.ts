@@ -21,6 +21,7 @@ export const serviceKind = defineKind({
   apiVersion: 'v1',
   kind: 'Service',
   resource: 'services',
+  isCreatedByUpdate: true,
   isNamespaced: true,
   prefix: '/registry/services/specs/',
   shortNames: ['svc'],

@@ -76,7 +76,7 @@ interface UpdateStrategy {
 const COMMON_KIND_FIELDS = {
   isNamespaced: true,
   categories: ['all'],
-  renewed: hasSpecChanged,
+  bumpsGeneration: hasSpecChanged,
   getWarnings: getWorkloadWarnings,
 };
 const STRATEGY_PATH = 'spec.updateStrategy';

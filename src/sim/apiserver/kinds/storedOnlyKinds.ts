@@ -50,7 +50,7 @@ export const podTemplateKind = defineTypedKind<PodTemplateObject>({
     metadata.generation === before?.metadata.generation
       ? []
       : getPodWarnings(template, 'template.'),
-  renewed: (object, before) => !isSameJson(object.template, before.template),
+  bumpsGeneration: (object, before) => !isSameJson(object.template, before.template),
   columns: [
     NAME_COLUMN,
     column<PodTemplateObject>('Containers', ({ template }) =>

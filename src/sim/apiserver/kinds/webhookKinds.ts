@@ -103,7 +103,7 @@ function defineWebhookConfigurationKind(name: string, defaults: object): Kind {
           clientConfig: applyPortDefault(hook.clientConfig),
         })),
       ),
-    renewed: (object: WebhookConfiguration, before: WebhookConfiguration) =>
+    bumpsGeneration: (object: WebhookConfiguration, before: WebhookConfiguration) =>
       !isSameJson(object.webhooks, before.webhooks),
     validate: ({ webhooks }: WebhookConfiguration) =>
       validateEachWithEarlier('webhooks', webhooks, validateWebhook),
@@ -249,7 +249,7 @@ export const policyKind = defineKind({
   ...COMMON_KIND_FIELDS,
   kind: 'ValidatingAdmissionPolicy',
   resource: 'validatingadmissionpolicies',
-  renewed: hasSpecChanged,
+  bumpsGeneration: hasSpecChanged,
   prepareForCreate: withEmptyStatus,
   applyDefaults: (object) =>
     applyMatchDefaults(object, 'matchConstraints', { failurePolicy: 'Fail' }),
@@ -396,7 +396,7 @@ export const policyBindingKind = defineKind({
   kind: 'ValidatingAdmissionPolicyBinding',
   resource: 'validatingadmissionpolicybindings',
   subresources: [],
-  renewed: hasSpecChanged,
+  bumpsGeneration: hasSpecChanged,
   applyDefaults: (object) => applyMatchDefaults(object, 'matchResources', {}),
   validate: (object) => {
     const {

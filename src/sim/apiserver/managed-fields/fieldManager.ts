@@ -13,7 +13,6 @@ import type { Kind } from '../kinds/kind';
 import { TOKEN_REQUEST } from '../kinds/rbacKinds';
 import type { ApiServerContext } from '../server/etcdClient';
 import { isJsonObject } from '../server/patching';
-import { isHttpRequest } from '../server/requestInfo';
 import { getWriteOptions } from '../server/requestOptions';
 import { badRequestStatus, createFailureStatus, internalErrorStatus } from '../server/status';
 import { ignoresMetadataOnStatus } from '../server/subresources';
@@ -85,23 +84,15 @@ function describeWrite(
     shape:
       isScale || isToken
         ? getShape(isScale ? 'Scale' : 'TokenRequest')
-        : getKindShape(kind, inFlight),
+        : kind.custom
+          ? getCustomShape(kind.custom.schema)
+          : getShape(kind.type),
     ignored: getResetFields(kind, subresource),
     replicas: kind.custom?.scale
       ? fieldSetFromPaths(kind.custom.scale.specReplicasPath.slice(1))
       : REPLICAS_FIELD,
     time: formatTimestamp(ctx.state.epoch, ctx.now),
   };
-}
-
-function getKindShape({ custom, type }: Kind, { request }: InFlightRequest): Shape {
-  if (custom) return getCustomShape(custom.schema);
-  const shape = getShape(type);
-  const data = type === 'ControllerRevision' && isHttpRequest(request) && shape.fields.get('data');
-  if (!data) return shape;
-  // A RawExtension is owned as a whole.
-  const atomicData = { ...data, shape: { ...data.shape, isAtomic: true } };
-  return { ...shape, fields: new Map(shape.fields).set('data', atomicData) };
 }
 
 /**
@@ -136,9 +127,7 @@ function getResetFields(kind: Kind, subresource: string): FieldPaths {
       STATUS_RESET_FIELDS[kind.type] ??
       (ignoresMetadataOnStatus(kind) && !kind.custom ? METADATA_AND_SPEC_FIELDS : SPEC_FIELDS)
     );
-  const hasStatus =
-    kind.subresources.includes('status') || kind.type === 'V1HorizontalPodAutoscaler';
-  return hasStatus ? STATUS_FIELDS : undefined;
+  return kind.subresources.includes('status') ? STATUS_FIELDS : undefined;
 }
 
 /** Fields that are never owned (internal/stripmeta.go). */

@@ -52,6 +52,7 @@ function createShape(form: Shape['form'], overrides: Partial<Shape> = {}): Shape
 
 export const ANY_SHAPE = createShape('any');
 Object.assign(ANY_SHAPE, { item: ANY_SHAPE });
+const RAW_EXTENSION_SHAPE = { ...ANY_SHAPE, isAtomic: true };
 
 const SCALARS: Readonly<Record<string, readonly [Shape['form'], zero: unknown]>> = {
   string: ['string', ''],
@@ -108,7 +109,10 @@ function createStructShape(name: string): Shape {
     const zero = isPointer ? null : isStruct ? EMPTY_FIELDS : (getScalarInfo(type)?.[1] ?? null);
     fields.set(field, {
       step: `f:${field}`,
-      shape: getShape(type, atomic.includes(field), keys[field]),
+      shape:
+        name === 'ControllerRevision' && field === 'data'
+          ? RAW_EXTENSION_SHAPE
+          : getShape(type, atomic.includes(field), keys[field]),
       zero: written.includes(field) ? zero : undefined,
       omitsEmpty: !isPointer && !isStruct && type !== 'any',
     });

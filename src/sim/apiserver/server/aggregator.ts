@@ -11,7 +11,6 @@ import { SERVICE_NAME_LABEL } from '../../kube/endpoints';
 import { setProcessTimer } from '../../kube/processLifecycle';
 import { formatTimestamp } from '../../kube/time';
 import type { Condition, KubeObject } from '../../kube/types';
-import { KIND_VERSIONS, ON_DEMAND_KINDS } from '../kinds';
 import { crdKind } from '../kinds/crdKind';
 import type { ApiService, ServiceReference } from '../kinds/matchRules';
 import {
@@ -79,19 +78,10 @@ export function createBuiltInApiServices(epoch: Micros) {
   const status = {
     conditions: [{ ...LOCAL_AVAILABLE_CONDITION, lastTransitionTime: formatTimestamp(epoch, 0) }],
   };
-  return Object.keys(GROUP_PRIORITIES)
-    .filter((groupVersion) => !isOnDemandVersion(groupVersion))
-    .map((groupVersion) => ({ ...createLocalApiService(groupVersion, 'onstart'), status }));
-}
-
-export function createOnDemandApiServices() {
-  return Object.keys(GROUP_PRIORITIES)
-    .filter(isOnDemandVersion)
-    .map((groupVersion) => createLocalApiService(groupVersion, 'onstart'));
-}
-
-function isOnDemandVersion(apiVersion: string): boolean {
-  return KIND_VERSIONS.every((kind) => kind.apiVersion !== apiVersion || ON_DEMAND_KINDS.has(kind));
+  return Object.keys(GROUP_PRIORITIES).map((groupVersion) => ({
+    ...createLocalApiService(groupVersion, 'onstart'),
+    status,
+  }));
 }
 
 function listRemoteApiServices(ctx: ApiServerContext): ApiService[] {

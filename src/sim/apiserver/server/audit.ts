@@ -3,7 +3,7 @@
  * of the run, so they outlive the process like a file.
  */
 
-import { sha256Hex } from '../../kernel/sha256';
+import { generateUid } from '../../kube/generatedNames';
 import { addNote } from '../../kube/processLifecycle';
 import { formatMicroTime } from '../../kube/time';
 import type { Status } from '../../kube/types';
@@ -85,16 +85,8 @@ function getAuditAnnotations({
   };
 }
 
-/**
- * The ID is a hash, not a random number, so that enabling the log changes no generated name in the
- * run.
- */
 function getAuditId({ state }: ApiServerContext, { request, since }: InFlightRequest): string {
-  const hash = sha256Hex(`${state.seed} ${request.id} ${since}`);
-  return (
-    request.headers?.['audit-id'] ??
-    hash.replace(/^(.{8})(.{4})(.{3})(.{3})(.{12}).*/, '$1-$2-4$3-8$4-$5')
-  );
+  return request.headers?.['audit-id'] ?? generateUid(state.seed, `audit/${request.id}`, since);
 }
 
 function getAuditVerb({ info, request }: InFlightRequest): string {

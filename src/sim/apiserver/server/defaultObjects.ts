@@ -5,6 +5,7 @@
  */
 
 import type { TxnResponse } from '../../etcd/mvcc/types';
+import { memoizeByIdentity } from '../../kernel/memoize';
 import { extend } from '../../kernel/update';
 import { setProcessTimer, updateState } from '../../kube/processLifecycle';
 import { hasChange } from '../../kube/release';
@@ -12,21 +13,25 @@ import { formatTimestamp } from '../../kube/time';
 import type { KubeObject } from '../../kube/types';
 import { BOOTSTRAP_POLICY, createAddOnPolicy, reconcileRbacObject } from '../auth/bootstrapRoles';
 import { KINDS } from '../kinds';
-import { FLOW_OBJECTS, reconcileFlowObject } from '../kinds/flowObjects';
-import type { Kind } from '../kinds/kind';
+import { flowSchemaKind } from '../kinds/flowKinds';
+import {
+  FLOW_CONSUMER,
+  FLOW_OBJECTS,
+  FLOW_PRODUCER,
+  type FlowSchema,
+  reconcileFlowObject,
+} from '../kinds/flowObjects';
+import { type Kind, withField } from '../kinds/kind';
+import { getCreatedFields } from '../managed-fields/fieldManager';
+import { createManagedFieldsEntry, fieldSetFromPaths, LEAF } from '../managed-fields/fieldSets';
 import { createBuiltInApiServices } from './aggregator';
 import { type ApiServerContext, buildOptimisticTxn, callEtcd } from './etcdClient';
-import { generateUid } from './randomValues';
+import { pickIdentity, spendIdentity } from './objectIdentity';
 import { getRegistryKey } from './reading';
 
 interface DefaultObjectSet {
   /** Complete except for the UID, creation time and generation. */
   readonly objects: readonly DesiredObject[];
-  /**
-   * UIDs come from a separate random stream, so that the names in lessons and links do not depend
-   * on these objects.
-   */
-  readonly usesOwnRandomStream?: boolean;
   /** Reconciles an object that was modified. Returning the same object leaves it as is. */
   reconcile?(existing: KubeObject, desired: DesiredObject): KubeObject;
 }
@@ -44,17 +49,13 @@ function listDefaultObjectSets({
   const hasRoles = !isServing && options['authorization-mode'].includes('RBAC');
   return [
     { objects: hasRoles ? BOOTSTRAP_POLICY : [], reconcile: reconcileRbacObject },
-    {
-      objects: hasRoles ? Object.entries(addonAccountRules).flatMap(createAddOnPolicy) : [],
-      usesOwnRandomStream: true,
-    },
+    { objects: hasRoles ? Object.entries(addonAccountRules).flatMap(createAddOnPolicy) : [] },
     { objects: FLOW_OBJECTS, reconcile: reconcileFlowObject },
     { objects: isServing ? [] : createBuiltInApiServices(epoch) },
     {
       objects: hasChange(release, 'legacyTokenTracking')
         ? [createTokenTrackingConfigMap(formatTimestamp(epoch, now))]
         : [],
-      usesOwnRandomStream: true,
     },
   ];
 }
@@ -94,10 +95,7 @@ export function ensureDefaultObjects(ctx: ApiServerContext): void {
   }
 }
 
-function buildWrites(
-  ctx: ApiServerContext,
-  { objects, reconcile, usesOwnRandomStream }: DefaultObjectSet,
-) {
+function buildWrites(ctx: ApiServerContext, { objects, reconcile }: DefaultObjectSet) {
   const creationTimestamp = formatTimestamp(ctx.state.epoch, ctx.now);
   return objects.flatMap((desired) => {
     const kind = KINDS.find((candidate) => candidate.kind === desired.kind) as Kind; // every default object has a served kind
@@ -109,14 +107,50 @@ function buildWrites(
         ? []
         : buildOptimisticTxn(key, object, Number(existing.metadata.resourceVersion));
     }
+    const identity = pickIdentity(ctx, kind, desired.metadata);
+    spendIdentity(ctx, identity);
     const metadata = extend(desired.metadata, {
-      uid: generateUid(usesOwnRandomStream ? { ...ctx, self: key } : ctx),
+      uid: identity.uid,
+      managedFields: listManagers(kind, desired, creationTimestamp),
       creationTimestamp,
       resourceVersion: '',
-      ...(kind.renewed !== null && { generation: 1 }),
+      ...(kind.bumpsGeneration !== null && { generation: 1 }),
     });
-    return buildOptimisticTxn(key, { apiVersion: kind.apiVersion, ...desired, metadata }, 0);
+    const object = { apiVersion: kind.apiVersion, ...desired, metadata };
+    return buildOptimisticTxn(key, kind === flowSchemaKind ? stampConditions(object) : object, 0);
   });
+}
+
+function stampConditions(object: KubeObject): KubeObject {
+  const { status, metadata } = object as FlowSchema;
+  const time = { lastTransitionTime: metadata.creationTimestamp };
+  const conditions = status?.conditions?.map((condition) => ({ ...time, ...condition }));
+  return withField(object, 'status', { conditions });
+}
+
+const getOwnedFields = memoizeByIdentity(
+  (object: DesiredObject) => getCreatedFields(object.kind, object) ?? LEAF,
+);
+const CONDITION_FIELDS = fieldSetFromPaths(
+  'lastTransitionTime',
+  'message',
+  'reason',
+  'status',
+  'type',
+);
+const DANGLING_FIELDS = {
+  'f:status': { 'f:conditions': { 'k:{"type":"Dangling"}': { '.': LEAF, ...CONDITION_FIELDS } } },
+};
+
+/** Returns the managed fields that the real server's requests leave. */
+function listManagers(kind: Kind, object: DesiredObject, time: string) {
+  const { apiVersion } = kind;
+  const manager = apiVersion === flowSchemaKind.apiVersion ? FLOW_PRODUCER : 'kube-apiserver';
+  const creator = { manager, operation: 'Update', apiVersion } as const;
+  const created = createManagedFieldsEntry(creator, time, getOwnedFields(object));
+  if (kind !== flowSchemaKind) return [created];
+  const consumer = { manager: FLOW_CONSUMER, operation: 'Apply', subresource: 'status' } as const;
+  return [createManagedFieldsEntry({ ...consumer, apiVersion }, time, DANGLING_FIELDS), created];
 }
 
 /**

@@ -25,7 +25,6 @@ import type { InFlightRequest, Reply, StageResult } from '../types';
 import { markCrdTerminating } from './crdControllers';
 import type { ApiServerContext } from './etcdClient';
 import { setInFlight } from './fairness';
-import { isHttpRequest } from './requestInfo';
 import { type DeleteOptions, formatItemDeleteQuery, getDeleteOptions } from './requestOptions';
 import { conflictStatus, forbiddenStatus } from './status';
 import { updateRequest } from './updates';
@@ -57,9 +56,7 @@ export function prepareDeletion(
       return withFinalizers(markNamespaceTerminating(ctx, before as Namespace), finalizers);
     if (!isNamespaceFinalized(before as Namespace)) return before;
   }
-  const isEvicted =
-    inFlight.info.subresource === 'eviction' &&
-    (before.metadata.deletionTimestamp === undefined || isHttpRequest(inFlight.request));
+  const isEvicted = inFlight.info.subresource === 'eviction';
   const target = isEvicted ? addEvictionCondition(ctx, before as Pod) : before;
   const graceful = kind.grace === null ? null : applyGracePeriod(ctx, target, kind.grace, options);
   if (graceful === before) return before;

@@ -3,34 +3,16 @@
  * derived from the list of kinds, so every client finds a new kind.
  */
 
-import type { ApiRequest } from '../../kube/api';
 import type { Release } from '../../kube/release';
 import { formatReleaseVersion, hasChange } from '../../kube/release';
-import { KIND_VERSIONS, KINDS, ON_DEMAND_KINDS } from '../kinds';
 import type { Kind } from '../kinds/kind';
 import { TOKEN_REQUEST } from '../kinds/rbacKinds';
 import type { Reply } from '../types';
 import type { ApiServerContext } from './etcdClient';
 import { findAggregatedVersion } from './mediaTypes';
 import { getApiGroup } from './status';
-import { listCachedByPrefix } from './watchCache';
-
-/** The paths that list all groups or the core group, where the simulated components look. */
-const DISCOVERY_ROOT_PATTERN = /^\/apis?\/?$/;
-
-/** Returns the built-in kinds that a request to `path` may find. */
-export function listDiscoverableKinds(
-  ctx: ApiServerContext,
-  { listsAllKinds }: ApiRequest,
-  path: string,
-): Kinds {
-  if (listsAllKinds || !DISCOVERY_ROOT_PATTERN.test(path)) return KIND_VERSIONS;
-  return KIND_VERSIONS.filter(
-    (kind) =>
-      !ON_DEMAND_KINDS.has(kind) ||
-      (KINDS.includes(kind) && listCachedByPrefix(ctx, kind.prefix).length > 0),
-  );
-}
+import { getStorageVersionHash } from './storageVersion';
+import { listSubresources, SCALE_KIND } from './subresources';
 
 /** Responds to a non-resource path; null = nothing is served there. */
 export function serveDiscovery(
@@ -45,18 +27,18 @@ export function serveDiscovery(
   if (root === 'version' && rest.length === 0)
     return { code: 200, body: buildVersionInfo(release) };
   const aggregated = findAggregatedVersion(accept, getAggregatedVersions(release));
-  if (root === 'api' && rest.length === 0) return serveCoreVersions(kinds, aggregated);
-  if (root === 'apis' && rest.length === 0) return serveGroupList(kinds, aggregated);
-  if (root === 'api' && rest.length === 1) return serveResourceList(kinds, rest[0] ?? '');
+  if (root === 'api' && rest.length === 0) return serveCoreVersions(kinds, release, aggregated);
+  if (root === 'apis' && rest.length === 0) return serveGroupList(kinds, release, aggregated);
+  if (root === 'api' && rest.length === 1) return serveResourceList(kinds, release, rest[0] ?? '');
   if (root !== 'apis') return null;
-  if (rest.length === 2) return serveResourceList(kinds, rest.join('/'));
-  const group = listGroups(kinds, true).find(({ name }) => name === rest[0]);
+  if (rest.length === 2) return serveResourceList(kinds, release, rest.join('/'));
+  const group = listGroups(kinds).find(({ name }) => name === rest[0]);
   return group === undefined || rest.length > 1
     ? null
     : { code: 200, body: { kind: 'APIGroup', apiVersion: 'v1', ...group } };
 }
 
-/** component-base pkg/version. `serve` adds the fields that describe a build. */
+/** Generated clients require the fields of a build. These are an unstamped binary's (version/base.go). */
 function buildVersionInfo(release: Release) {
   const { minor } = release;
   return {
@@ -67,6 +49,11 @@ function buildVersionInfo(release: Release) {
     minCompatibilityMajor: '1',
     minCompatibilityMinor: String(minor - 1),
     gitVersion: formatReleaseVersion(release),
+    gitCommit: '',
+    gitTreeState: '',
+    buildDate: '1970-01-01T00:00:00Z',
+    goVersion: '',
+    compiler: '',
     platform: 'linux/amd64',
   };
 }
@@ -78,8 +65,8 @@ function getAggregatedVersions(release: Release): readonly string[] {
   return hasChange(release, 'noBetaAggregatedDiscovery') ? ['v2'] : ['v2', 'v2beta1'];
 }
 
-function serveCoreVersions(kinds: Kinds, version: string | undefined): Reply {
-  if (version !== undefined) return serveAggregatedDiscovery(kinds, version, ['']);
+function serveCoreVersions(kinds: Kinds, release: Release, version: string | undefined): Reply {
+  if (version !== undefined) return serveAggregatedDiscovery(kinds, release, version, ['']);
   const body = {
     kind: 'APIVersions',
     versions: ['v1'],
@@ -88,11 +75,12 @@ function serveCoreVersions(kinds: Kinds, version: string | undefined): Reply {
   return { code: 200, body };
 }
 
-function serveGroupList(kinds: Kinds, version: string | undefined): Reply {
-  const namedGroups = listGroups(kinds, true);
+function serveGroupList(kinds: Kinds, release: Release, version: string | undefined): Reply {
+  const namedGroups = listGroups(kinds);
   if (version !== undefined)
     return serveAggregatedDiscovery(
       kinds,
+      release,
       version,
       namedGroups.map(({ name }) => name),
     );
@@ -105,10 +93,10 @@ function listApiVersions(kinds: Kinds): string[] {
   return [...new Set(kinds.map(({ apiVersion }) => apiVersion))];
 }
 
-function listGroups(kinds: Kinds, isNamed: boolean) {
+function listGroups(kinds: Kinds) {
   const names = [...new Set(listApiVersions(kinds).map(getApiGroup))];
   return names
-    .filter((name) => (name !== '') === isNamed)
+    .filter((name) => name !== '')
     .map((name) => {
       const versions = listGroupVersions(kinds, name).map((groupVersion) => ({
         groupVersion,
@@ -126,7 +114,12 @@ function getVersionPart(apiVersion: string): string {
   return apiVersion.slice(apiVersion.indexOf('/') + 1);
 }
 
-function serveAggregatedDiscovery(kinds: Kinds, version: string, names: readonly string[]): Reply {
+function serveAggregatedDiscovery(
+  kinds: Kinds,
+  release: Release,
+  version: string,
+  names: readonly string[],
+): Reply {
   const body = {
     kind: 'APIGroupDiscoveryList',
     apiVersion: `apidiscovery.k8s.io/${version}`,
@@ -136,7 +129,9 @@ function serveAggregatedDiscovery(kinds: Kinds, version: string, names: readonly
       versions: listGroupVersions(kinds, name).map((apiVersion) => ({
         version: getVersionPart(apiVersion),
         freshness: 'Current',
-        resources: listKindsInVersion(kinds, apiVersion).map(toResourceDiscovery),
+        resources: listKindsInVersion(kinds, apiVersion).map((kind) =>
+          toResourceDiscovery(kind, release),
+        ),
       })),
     })),
   };
@@ -150,8 +145,13 @@ function listKindsInVersion(kinds: Kinds, apiVersion: string): readonly Kind[] {
   return versionKinds.sort((a, b) => (a.resource < b.resource ? -1 : 1));
 }
 
-function toResourceDiscovery(kind: Kind) {
-  const { shortNames, categories, subresources } = kind;
+function toResourceDiscovery(kind: Kind, release: Release) {
+  const { shortNames, categories } = kind;
+  const subresources = describeSubresources(kind, release).map(({ name, type, verbs }) => ({
+    subresource: name,
+    responseKind: type,
+    verbs,
+  }));
   return {
     resource: kind.resource,
     responseKind: toGroupVersionKind(kind.apiVersion, kind.kind),
@@ -160,16 +160,7 @@ function toResourceDiscovery(kind: Kind) {
     verbs: getSupportedVerbs(kind),
     ...(shortNames.length > 0 && { shortNames }),
     ...(categories.length > 0 && { categories }),
-    ...(subresources.length > 0 && {
-      subresources: subresources.map((name) => {
-        const { apiVersion, kind: responseKind, verbs } = describeSubresource(kind, name);
-        return {
-          subresource: name,
-          responseKind: toGroupVersionKind(apiVersion, responseKind),
-          verbs,
-        };
-      }),
-    }),
+    ...(subresources.length > 0 && { subresources }),
   };
 }
 
@@ -210,30 +201,46 @@ function getSupportedVerbs({ kind, isQuestion, verbs, custom }: Kind): readonly 
     : STANDARD_VERBS;
 }
 
-/** Returns a subresource's type and verbs. Most use the parent object's type. */
-function describeSubresource({ apiVersion, kind }: Kind, name: Kind['subresources'][number]) {
-  const verbs = ['get', 'patch', 'update'];
-  switch (name) {
-    case 'binding':
-      return { apiVersion: 'v1', kind: 'Binding', verbs: ['create'] };
-    case 'eviction':
-      return { apiVersion: 'policy/v1', kind: 'Eviction', verbs: ['create'] };
-    case 'token':
-      return { ...TOKEN_REQUEST, verbs: ['create'] };
-    case 'scale':
-      return { apiVersion: 'autoscaling/v1', kind: 'Scale', verbs };
-    case 'finalize':
-      return { apiVersion, kind, verbs: ['update'] };
-    case 'approval':
-    case 'status':
-      return { apiVersion, kind, verbs };
-  }
+const STREAM_VERBS = ['create', 'get'];
+
+/** The subresources that do not simply read and write their parent's type. */
+const SUBRESOURCES: Readonly<Record<string, Partial<Pick<Kind, 'apiVersion' | 'kind' | 'verbs'>>>> =
+  {
+    attach: { kind: 'PodAttachOptions', verbs: STREAM_VERBS },
+    binding: { kind: 'Binding', verbs: ['create'] },
+    eviction: { apiVersion: 'policy/v1', kind: 'Eviction', verbs: ['create'] },
+    exec: { kind: 'PodExecOptions', verbs: STREAM_VERBS },
+    finalize: { verbs: ['update'] },
+    log: { verbs: ['get'] },
+    portforward: { kind: 'PodPortForwardOptions', verbs: STREAM_VERBS },
+    proxy: { verbs: ['create', 'delete', 'get', 'patch', 'update'] },
+    scale: SCALE_KIND,
+    token: { ...TOKEN_REQUEST, verbs: ['create'] },
+  };
+
+/** The subresources that lead to a node instead of etcd, by type. */
+const CONNECTIONS: Readonly<Record<string, readonly string[]>> = {
+  Node: ['proxy'],
+  Pod: ['attach', 'exec', 'log', 'portforward', 'proxy'],
+  Service: ['proxy'],
+};
+
+function describeSubresources(parent: Kind, release: Release) {
+  const names = [...listSubresources(parent, release), ...(CONNECTIONS[parent.type] ?? [])];
+  return (parent.custom ? names : names.sort()).map((name) => {
+    const {
+      apiVersion = parent.apiVersion,
+      kind = name === 'proxy' ? `${parent.kind}ProxyOptions` : parent.kind,
+      verbs = ['get', 'patch', 'update'],
+    } = SUBRESOURCES[name] ?? {};
+    return { name, apiVersion, type: toGroupVersionKind(apiVersion, kind), verbs };
+  });
 }
 
 /**
  * Serves one group version in the legacy format, which lists subresources as separate resources.
  */
-function serveResourceList(kinds: Kinds, apiVersion: string): Reply | null {
+function serveResourceList(kinds: Kinds, release: Release, apiVersion: string): Reply | null {
   if (!listApiVersions(kinds).includes(apiVersion)) return null;
   const own = listKindsInVersion(kinds, apiVersion);
   const entries = own.flatMap((kind) => [
@@ -245,23 +252,24 @@ function serveResourceList(kinds: Kinds, apiVersion: string): Reply | null {
       verbs: getSupportedVerbs(kind),
       ...(kind.shortNames.length > 0 && { shortNames: kind.shortNames }),
       ...(kind.categories.length > 0 && { categories: kind.categories }),
+      ...(getSupportedVerbs(kind).includes('watch') && {
+        storageVersionHash: getStorageVersionHash(kind, release),
+      }),
     },
-    ...kind.subresources.map((name) => {
-      const subresource = describeSubresource(kind, name);
-      const own = toGroupVersionKind(subresource.apiVersion, subresource.kind);
-      return {
-        name: `${kind.resource}/${name}`,
-        singularName: '',
-        namespaced: kind.isNamespaced,
-        ...(subresource.apiVersion !== apiVersion && { group: own.group, version: own.version }),
-        kind: subresource.kind,
-        verbs: subresource.verbs,
-      };
-    }),
+    ...describeSubresources(kind, release).map((subresource) => ({
+      name: `${kind.resource}/${subresource.name}`,
+      singularName: '',
+      namespaced: kind.isNamespaced,
+      ...(subresource.apiVersion === apiVersion
+        ? { kind: subresource.type.kind }
+        : subresource.type),
+      verbs: subresource.verbs,
+    })),
   ]);
   const body = {
     kind: 'APIResourceList',
-    apiVersion: 'v1',
+    // The core group's list has none, for the sake of old clients (stripVersionEncoder).
+    ...(apiVersion !== 'v1' && { apiVersion: 'v1' }),
     groupVersion: apiVersion,
     resources: entries,
   };

@@ -12,6 +12,7 @@ import { formatTimestamp } from '../../kube/time';
 import { flowSchemaKind, priorityLevelKind } from '../kinds/flowKinds';
 import {
   createDanglingCondition,
+  FLOW_CONSUMER,
   type FlowRule,
   type FlowSchema,
   type FlowSubject,
@@ -33,6 +34,7 @@ import type {
 } from '../types';
 import type { ApiServerContext } from './etcdClient';
 import { createLoopbackRequest } from './loopback';
+import { APPLY_PATCH_TYPE } from './mediaTypes';
 import { getRequestTimeout } from './options';
 import { updateRequest } from './updates';
 import { listCachedByPrefix } from './watchCache';
@@ -134,9 +136,12 @@ function syncDanglingCondition(
   const { cache, epoch } = ctx.state;
   return createLoopbackRequest(ctx, `${ctx.self}#${metadata.name}@${cache.revision}`, {
     method: 'PATCH',
-    path: buildApiPath(flowSchemaKind, { name: metadata.name, sub: 'status' }),
-    headers: { 'content-type': 'application/merge-patch+json' },
+    path: `${buildApiPath(flowSchemaKind, { name: metadata.name, sub: 'status' })}?fieldManager=${FLOW_CONSUMER}&force=true`,
+    headers: { 'content-type': APPLY_PATCH_TYPE },
     body: {
+      apiVersion: flowSchemaKind.apiVersion,
+      kind: flowSchemaKind.kind,
+      metadata: { name: metadata.name },
       status: { conditions: [{ ...desired, lastTransitionTime: formatTimestamp(epoch, ctx.now) }] },
     },
   });

@@ -125,6 +125,7 @@ const BOOTSTRAP_OBJECTS = [
       },
       spec: {
         ports: [{ name: 'https', port: 443, protocol: 'TCP', targetPort: 6443 }],
+        ipFamilyPolicy: 'SingleStack',
       },
     },
   },

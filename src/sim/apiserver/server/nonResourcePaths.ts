@@ -1,10 +1,10 @@
 /** Routes the paths that name no resource: the version, discovery, OpenAPI and metrics. */
 
 import type { Status } from '../../kube/types';
-import { KIND_VERSIONS, KINDS, ON_DEMAND_KINDS } from '../kinds';
+import { KIND_VERSIONS, KINDS } from '../kinds';
 import type { InFlightRequest, Reply, RequestInfo } from '../types';
 import { listServedCustomKinds } from './crdControllers';
-import { listDiscoverableKinds, serveDiscovery } from './discovery';
+import { serveDiscovery } from './discovery';
 import type { ApiServerContext } from './etcdClient';
 import { JSON_TYPE, negotiateOutput, OBJECT_TYPES } from './mediaTypes';
 import { checkRouteAccept, notAcceptableStatus } from './negotiation';
@@ -25,7 +25,7 @@ export function serveNonResourcePath(ctx: ApiServerContext, inFlight: InFlightRe
   const { info, request } = inFlight;
   if (info.path === '/metrics') return { code: 200, body: formatMetrics(ctx.state) };
   const accept = request.headers?.accept;
-  const kinds = [...listDiscoverableKinds(ctx, request, info.path), ...listServedCustomKinds(ctx)];
+  const kinds = [...KIND_VERSIONS, ...listServedCustomKinds(ctx)];
   if (info.path === '/openapi/v2') return serveOpenApiV2(kinds, accept, ctx.state.release);
   const reply = serveDiscovery(ctx, kinds, info.path, accept);
   if (reply === null) return serveOpenApi(kinds, info.path, accept) ?? getNotServedReply(info);
@@ -68,7 +68,6 @@ function formatMetrics({ cache }: ApiServerContext['state']): string {
   const name = 'apiserver_storage_objects';
   const lines = KINDS.filter((kind) => !kind.isQuestion).map((kind) => {
     const { length } = cache.objects.range(kind.prefix, `${kind.prefix.slice(0, -1)}0`);
-    if (length === 0 && ON_DEMAND_KINDS.has(kind)) return '';
     return `${name}{resource="${formatGroupResource(kind)}"} ${length}\n`;
   });
   return `# TYPE ${name} gauge\n${lines.sort().join('')}`;

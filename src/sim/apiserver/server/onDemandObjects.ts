@@ -10,13 +10,11 @@ import { getField, type Kind } from '../kinds/kind';
 import { getAddressAtOffset } from '../kinds/serviceAllocation';
 import { serviceKind } from '../kinds/serviceKind';
 import { type IpAddress, ipAddressKind, serviceCidrKind } from '../kinds/storedOnlyKinds';
-import { apiServiceKind } from '../kinds/webhookKinds';
 import type { InFlightRequest, StageResult } from '../types';
-import { createOnDemandApiServices } from './aggregator';
 import type { ApiServerContext } from './etcdClient';
 import { awaitDelay, awaitLoopback, type LoopbackRequest } from './loopback';
 import { APPLY_PATCH_TYPE } from './mediaTypes';
-import { isHttpRequest, isUserRequest } from './requestInfo';
+import { isUserRequest } from './requestInfo';
 import { updateRequest } from './updates';
 import { listCachedByPrefix } from './watchCache';
 
@@ -42,14 +40,9 @@ export function ensureOnDemandObjects(
     : { event: 'PASSED', flight };
 }
 
-function findNextWrite(ctx: ApiServerContext, { kind, request }: InFlightRequest) {
+function findNextWrite(ctx: ApiServerContext, { kind }: InFlightRequest) {
   if (kind === serviceCidrKind) return syncDefaultServiceCidr(ctx);
-  if (kind === ipAddressKind) return syncServiceAddresses(ctx);
-  if (kind !== apiServiceKind || !isHttpRequest(request)) return null;
-  const missing = createOnDemandApiServices().find(
-    ({ metadata }) => !getCached(ctx, kind, metadata.name),
-  );
-  return missing ? buildCreate(kind, missing) : null;
+  return kind === ipAddressKind ? syncServiceAddresses(ctx) : null;
 }
 
 function getCached({ state }: ApiServerContext, { prefix }: Kind, name: string) {

@@ -33,6 +33,7 @@ import {
 import { runFairnessStage, setInFlight } from './fairness';
 import { HEALTH_PATH_PATTERN, serveHealth } from './health';
 import { getNotServedReply, serveNonResourcePath } from './nonResourcePaths';
+import { withThrowawayIdentity } from './objectIdentity';
 import { ensureOnDemandObjects } from './onDemandObjects';
 import { getRequestTimeout } from './options';
 import { validateRequest } from './optionValidation';
@@ -52,7 +53,7 @@ import {
   timeoutStatus,
   toErrorReply,
 } from './status';
-import { listLaterSubresources } from './subresources';
+import { listSubresources } from './subresources';
 import { convertReply } from './table';
 import { copyRequest, updateRequest } from './updates';
 import { getUncachedWrites } from './watchCache';
@@ -209,7 +210,7 @@ export function advanceRequest(ctx: ApiServerContext, start: InFlightRequest): v
       fetchStoredObject(ctx, inFlight);
       return;
     } else {
-      sendReply(ctx, inFlight, result.reply);
+      sendReply(ctx, inFlight, withThrowawayIdentity(ctx, inFlight, result.reply));
       return;
     }
   }
@@ -369,6 +370,7 @@ function onWriteResponse(
   const retry = updateRequest(inFlight, {
     existing,
     isCurrent: true,
+    newObject: undefined,
     writeConflictCount: inFlight.writeConflictCount + 1,
     stage: getNextStage(inFlight.stage, 'CONFLICTED'),
   });
@@ -437,8 +439,7 @@ function runRoutingStage(ctx: ApiServerContext, inFlight: InFlightRequest): Stag
   const isServed =
     isInScope &&
     (subresource === '' ||
-      kind.subresources.some((served) => served === subresource) ||
-      listLaterSubresources(kind, ctx.state.release).includes(subresource));
+      listSubresources(kind, ctx.state.release).some((served) => served === subresource));
   if (!isServed) {
     // The handler of custom resources blames the object for a subresource that is not served.
     if (isInScope && kind.custom) return rejectWith(notFoundStatus(kind, name));

@@ -8,7 +8,7 @@ import type { RangeResponse } from '../../etcd/mvcc/types';
 import { COMPACTED, FUTURE_REVISION } from '../../etcd/server/errors';
 import { randomInteger } from '../../kernel/random';
 import type { ApiResponse } from '../../kube/api';
-import { setProcessTimer, updateState } from '../../kube/processLifecycle';
+import { setProcessTimer } from '../../kube/processLifecycle';
 import type { KubeList, KubeObject } from '../../kube/types';
 import { isEventKind } from '../kinds/eventKind';
 import type { Kind } from '../kinds/kind';
@@ -317,7 +317,7 @@ function serveWatch(ctx: ApiServerContext, inFlight: InFlightRequest, kind: Kind
   ctx.effects.push({ kind: 'send', to: request.client, body: head });
   setInFlight(ctx, request, null);
   const seconds = Math.min(timeoutSeconds, MAX_WATCH_TIMEOUT_SECONDS);
-  openWatcher(ctx, watcher, seconds > 0 ? seconds * 1_000_000 : randomWatchTimeout(ctx));
+  openWatcher(ctx, watcher, seconds > 0 ? seconds * 1_000_000 : randomWatchTimeout(ctx, inFlight));
   notifyUnwatchedResources(ctx, watcher, ctx.state.cache.objects, (key) =>
     findAnyKindByEtcdKey(ctx, key),
   );
@@ -333,10 +333,11 @@ const MAX_WATCH_TIMEOUT_SECONDS = 315_360_000;
  */
 const MIN_WATCH_TIMEOUT_MICROS = 1_800_000_000;
 
-function randomWatchTimeout(ctx: ApiServerContext): number {
-  const { seed, randomCounter } = ctx.state;
-  updateState(ctx, { randomCounter: randomCounter + 1 });
-  return randomInteger(seed, ctx.self, randomCounter, {
+function randomWatchTimeout(
+  { state }: ApiServerContext,
+  { request, info }: InFlightRequest,
+): number {
+  return randomInteger(state.seed, `watch/${request.client}${info.path}`, 0, {
     min: MIN_WATCH_TIMEOUT_MICROS,
     max: 2 * MIN_WATCH_TIMEOUT_MICROS,
   });

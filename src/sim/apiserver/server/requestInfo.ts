@@ -52,12 +52,3 @@ export function parseRequestInfo(request: Pick<ApiRequest, 'method' | 'path'>): 
 export function isUserRequest({ client }: Pick<ApiRequest, 'client'>): boolean {
   return client.startsWith('kubectl/');
 }
-
-/**
- * True for a request that names its client, as `orrery serve` does where it matters. The console and
- * simulated components do not. Details that only a real client would notice depend on this, because
- * links hash every response and stored object of their runs.
- */
-export function isHttpRequest({ headers }: Pick<ApiRequest, 'headers'>): boolean {
-  return headers?.['user-agent'] !== undefined;
-}

@@ -113,23 +113,28 @@ type ConfigEdit =
   | { readonly type: 'TOKENS'; readonly file: string }
   | { readonly type: 'FLAGS'; readonly set: FlagChanges; readonly audit?: AuditPolicy };
 
+/** What a server forgets when it exits. */
+export const EMPTY_MEMORY = {
+  cache: EMPTY_WATCH_CACHE,
+  inFlight: [],
+  occupancyByLevel: {},
+  watchers: SortedMap.of<never>(),
+  eventLease: null,
+  compactor: { time: 0, revision: 0 },
+  bootstrapObjectsEnsured: 0,
+  defaultObjectsSync: 0,
+  masterLease: 0,
+  uncachedAllocations: [],
+  fairness: EMPTY_FAIRNESS_STATE,
+  isServing: false,
+};
+
 const apiServerProcess = createProcess<ApiServerState>({
   update: updateServer,
   resetState: (state) => ({
     ...state,
     etcd: { ...state.etcd, isOpen: false, failures: 0, calls: [] },
-    cache: EMPTY_WATCH_CACHE,
-    inFlight: [],
-    occupancyByLevel: {},
-    watchers: SortedMap.of(),
-    eventLease: null,
-    compactor: { time: 0, revision: 0 },
-    bootstrapObjectsEnsured: 0,
-    defaultObjectsSync: 0,
-    masterLease: 0,
-    uncachedAllocations: [],
-    fairness: EMPTY_FAIRNESS_STATE,
-    isServing: false,
+    ...EMPTY_MEMORY,
     ...(state.streams && { streams: [] }),
   }),
   start: (ctx) => {

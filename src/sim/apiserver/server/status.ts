@@ -77,13 +77,8 @@ export function alreadyExistsStatus(kind: KindNames, name: string): Status {
  * `resourceName` overrides the name in the message, since some conflicts name the kind or a
  * subresource.
  */
-export function conflictStatus(
-  kind: KindNames,
-  name: string,
-  detail: string,
-  resourceName = formatGroupResource(kind),
-): Status {
-  const message = `Operation cannot be fulfilled on ${resourceName} "${name}": ${detail}`;
+export function conflictStatus(kind: KindNames, name: string, detail: string): Status {
+  const message = `Operation cannot be fulfilled on ${formatGroupResource(kind)} "${name}": ${detail}`;
   return createFailureStatus(409, 'Conflict', message, buildDetails(kind, name));
 }
 

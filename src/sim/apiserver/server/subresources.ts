@@ -5,8 +5,8 @@ import { isFeatureEnabled, type Release } from '../../kube/release';
 import type { PersistentVolume } from '../../kube/storage';
 import { formatTimestamp } from '../../kube/time';
 import type { Condition, KubeObject, LabelSelector, Labels, Pod, Status } from '../../kube/types';
+import { findByJsonPath } from '../../text/jsonPath';
 import { formatLabelSelector, formatLabels } from '../kinds/columns';
-import { evaluateJsonPath } from '../kinds/crdKind';
 import { validateNonNegative } from '../kinds/fieldErrors';
 import type { Kind } from '../kinds/kind';
 import { getField, withField } from '../kinds/kind';
@@ -16,18 +16,13 @@ import type { InFlightRequest } from '../types';
 import { decodeAs } from './decoding';
 import type { ApiServerContext } from './etcdClient';
 import { applyMergePatch } from './patching';
-import { isHttpRequest } from './requestInfo';
 import { conflictStatus, internalErrorStatus, invalidStatus } from './status';
 
-/**
- * Returns the served subresources that are not in the kind's `subresources`, because links hash that
- * list as part of discovery and of every watch. Each one reads and writes the kind's own type.
- */
-export function listLaterSubresources({ type }: Kind, release: Release): readonly string[] {
-  if (type === 'V1HorizontalPodAutoscaler') return ['status'];
-  if (type !== 'Pod') return [];
-  const canResize = isFeatureEnabled(release, 'InPlacePodVerticalScaling');
-  return canResize ? ['ephemeralcontainers', 'resize'] : ['ephemeralcontainers'];
+/** Returns the kind's subresources without those whose feature gate is off. */
+export function listSubresources({ subresources }: Kind, release: Release): Kind['subresources'] {
+  return isFeatureEnabled(release, 'InPlacePodVerticalScaling')
+    ? subresources
+    : subresources.filter((name) => name !== 'resize');
 }
 
 /** An `autoscaling/v1` Scale: a workload's desired and current replicas. */
@@ -49,7 +44,7 @@ export function toScale(object: KubeObject, kind: Kind | null): Scale {
   const { metadata } = object;
   const { specReplicasPath, statusReplicasPath, labelSelectorPath } =
     kind?.custom?.scale ?? DEFAULT_SCALE_PATHS;
-  const selector = labelSelectorPath && evaluateJsonPath(object, labelSelectorPath);
+  const selector = labelSelectorPath && findByJsonPath(object, labelSelectorPath);
   const { name, namespace, uid, resourceVersion, creationTimestamp } = metadata;
   return {
     ...SCALE_KIND,
@@ -60,9 +55,9 @@ export function toScale(object: KubeObject, kind: Kind | null): Scale {
       resourceVersion,
       creationTimestamp,
     },
-    spec: { replicas: Number(evaluateJsonPath(object, specReplicasPath)) || 0 },
+    spec: { replicas: Number(findByJsonPath(object, specReplicasPath)) || 0 },
     status: {
-      replicas: Number(evaluateJsonPath(object, statusReplicasPath)) || 0,
+      replicas: Number(findByJsonPath(object, statusReplicasPath)) || 0,
       ...(Boolean(selector) && {
         selector: kind?.custom
           ? String(selector)
@@ -170,7 +165,7 @@ interface Binding {
 /** Handles POST pods/NAME/binding (registry/core/pod/storage, assignPod). */
 export function bindPod(
   ctx: ApiServerContext,
-  { request, sent, info, kind }: InFlightRequest,
+  { sent, info, kind }: InFlightRequest,
   pod: Pod,
   admitted: KubeObject,
 ): KubeObject | Status {
@@ -181,9 +176,8 @@ export function bindPod(
     return internalErrorStatus(node ? error : `[${error}, target.name: Required value]`);
   }
   if (!node) return internalErrorStatus('target.name: Required value');
-  const resource = isHttpRequest(request) ? 'pods/binding' : 'pods';
   const bindingConflict = (detail: string) =>
-    conflictStatus({ ...(kind as Kind), resource }, info.name, detail, 'pods/binding');
+    conflictStatus({ ...(kind as Kind), resource: 'pods/binding' }, info.name, detail);
   if (pod.metadata.deletionTimestamp !== undefined)
     return bindingConflict(`pod ${info.name} is being deleted, cannot be assigned to a host`);
   if ((pod.spec.nodeName ?? '') !== '')

@@ -7,12 +7,15 @@
 import type { Micros } from '../../kernel/types';
 import type { WatchedChange } from '../../kube/api';
 import { formatHumanDuration, toRunMicros } from '../../kube/time';
-import type { KubeList, KubeObject } from '../../kube/types';
+import type { KubeList, KubeObject, ObjectMeta } from '../../kube/types';
 import type { AgeFormatter } from '../kinds/columns';
 import { getField, type Kind } from '../kinds/kind';
+import { TEMPLATE_GENERATION_ANNOTATION } from '../kinds/setKinds';
 import type { InFlightRequest, Reply, RequestInfo, ResponseFormat, Watcher } from '../types';
+import { withZeroValues } from './encoding';
 import type { ApiServerContext } from './etcdClient';
 import { DEFAULT_OUTPUT, negotiateOutput, type OutputType } from './mediaTypes';
+import { isUserRequest } from './requestInfo';
 import { getTableOptions } from './requestOptions';
 import { badRequestStatus, createFailureStatus, getApiGroup, toErrorReply } from './status';
 
@@ -22,14 +25,16 @@ export function convertReply(
   { kind, info, request }: InFlightRequest,
   reply: Reply,
 ): Reply {
-  if (kind === null || reply.code >= 400) return reply;
-  const { shown, custom } = kind;
+  if (kind === null || reply.code >= 400 || reply.body === null) return reply;
+  const { custom } = kind;
+  const shown = getConverter(kind, request);
   const { format, metaVersion } = negotiateOutput(request.headers?.accept) ?? DEFAULT_OUTPUT;
   if (format === '' && shown === null) return reply;
-  // Any other response on a resource path is a Status.
   const body = reply.body as KubeObject & KubeList;
   const isList = body.kind === (custom?.listKind ?? `${kind.kind}List`);
-  if (body.kind !== kind.kind && !isList) return reply;
+  // Any other response is a Status, or has a subresource's own type.
+  if (body.kind !== kind.kind && !isList)
+    return isUserRequest(request) ? { ...reply, body: withZeroValues(body) } : reply;
   if (format === '' && shown !== null)
     return { ...reply, body: isList ? { ...body, items: body.items.map(shown) } : shown(body) };
   if (format !== 'Table') {
@@ -44,6 +49,11 @@ export function convertReply(
       `Unable to convert to Table as requested: includeObject: Invalid value: ${JSON.stringify(includeObject)}: must be 'Metadata', 'Object', 'None', or empty`,
     ),
   );
+}
+
+/** Returns what turns a stored object into the one that this client reads; null = they are equal. */
+function getConverter({ shown }: Kind, request: { readonly client: string }): Kind['shown'] {
+  return isUserRequest(request) ? (object) => withZeroValues(shown?.(object) ?? object) : shown;
 }
 
 type MetaVersion = OutputType['metaVersion'];
@@ -70,7 +80,15 @@ function toPartialMetadataReply(
   };
 }
 
-function toPartialMetadata({ metadata }: KubeObject, version: MetaVersion): KubeObject {
+/** This annotation comes from the conversion to `apps/v1`, which metadata alone does not pass. */
+function omitTemplateGeneration({ annotations = {}, ...metadata }: ObjectMeta): ObjectMeta {
+  const { [TEMPLATE_GENERATION_ANNOTATION]: _, ...others } = annotations;
+  return Object.keys(others).length > 0 ? { ...metadata, annotations: others } : metadata;
+}
+
+function toPartialMetadata(object: KubeObject, version: MetaVersion): KubeObject {
+  const metadata =
+    object.kind === 'DaemonSet' ? omitTemplateGeneration(object.metadata) : object.metadata;
   return { kind: 'PartialObjectMetadata', apiVersion: `meta.k8s.io/${version}`, metadata };
 }
 
@@ -81,8 +99,9 @@ export interface Table {
   readonly columnDefinitions: readonly {
     readonly name: string;
     readonly type: string;
-    readonly format: '' | 'name';
-    readonly description: '';
+    readonly format: string;
+    /** Empty for a built-in column, whose text is documentation that only `serve` loads. */
+    readonly description: string;
     /** 0 = always shown, 1 = only in wide output. */
     readonly priority: 0 | 1;
   }[];
@@ -110,11 +129,11 @@ export function toTable(
     metadata: isList ? body.metadata : { resourceVersion: body.metadata.resourceVersion },
     columnDefinitions: kind.columns
       .filter(({ isUndeclared }) => !isUndeclared)
-      .map(({ name, isWide, type }) => ({
+      .map(({ name, isWide, type, format, description = '' }) => ({
         name,
         type: type ?? 'string',
-        format: name === 'Name' ? 'name' : '',
-        description: '',
+        format: format ?? (name === 'Name' ? 'name' : ''),
+        description,
         priority: isWide === true ? 1 : 0,
       })),
     rows: items.map((object) => ({
@@ -134,24 +153,30 @@ function sortRows({ type }: Kind, items: readonly KubeObject[]): readonly KubeOb
 /** Returns the object data that accompanies a row's cells, for example for its labels. */
 function getRowObject(object: KubeObject, includeObject: string, version: MetaVersion) {
   if (includeObject === 'None') return {};
-  if (includeObject === 'Object') return { object };
+  if (includeObject === 'Object') return { object: withZeroValues(object) };
   return { object: toPartialMetadata(object, version) };
 }
 
-/** Converts a watch event to the watcher's format. As a table, each event has one row. */
-export function convertWatchEvent(
+/** Converts watch events to the watcher's version and format. As a table, each event has one row. */
+export function convertWatchEvents(
   ctx: Pick<ApiServerContext, 'now' | 'state'>,
-  { responseFormat, metaVersion, kind, info }: Watcher,
-  change: WatchedChange,
-): WatchedChange {
-  const version = metaVersion ?? 'v1';
-  if (change.type === 'ERROR') return change;
-  if (responseFormat !== 'Table')
-    return { ...change, object: toPartialMetadata(change.object, version) };
-  if (change.type === 'BOOKMARK') return change;
-  // A client that asked for tables expects one here.
-  const object = toTable(ctx, kind, info, change.object, version) as unknown as KubeObject;
-  return { ...change, object };
+  watcher: Watcher,
+  changes: readonly WatchedChange[],
+): readonly WatchedChange[] {
+  const { responseFormat, metaVersion = 'v1', kind, info } = watcher;
+  const convert =
+    responseFormat === 'Table'
+      ? (object: KubeObject) =>
+          toTable(ctx, kind, info, object, metaVersion) as unknown as KubeObject
+      : getConverter(kind, watcher);
+  if (responseFormat === '' && convert === null) return changes;
+  return changes.map((change) => {
+    const { type, object } = change;
+    if (type === 'ERROR') return change;
+    if (responseFormat.startsWith('Partial'))
+      return { type, object: toPartialMetadata(object, metaVersion) };
+    return type === 'BOOKMARK' || convert === null ? change : { type, object: convert(object) };
+  });
 }
 
 /** Returns a function that formats ages as of a given time in the run. */

@@ -22,7 +22,7 @@ export const updateServer = defineUpdate<ApiServerState>((state) => ({
   inFlight: state.inFlight,
   occupancyByLevel: state.occupancyByLevel,
   watchers: state.watchers,
-  randomCounter: state.randomCounter,
+  createCounts: state.createCounts,
   eventLease: state.eventLease,
   compactor: state.compactor,
   masterLease: state.masterLease,
@@ -66,6 +66,8 @@ export function copyRequest(inFlight: InFlightRequest): AllFields<InFlightReques
     lastResponse: inFlight.lastResponse,
     unconfirmedReply: inFlight.unconfirmedReply,
     revision: inFlight.revision,
+    newObject: inFlight.newObject,
+    hasGatedFields: inFlight.hasGatedFields,
     writeConflictCount: inFlight.writeConflictCount,
     warnings: inFlight.warnings,
   };

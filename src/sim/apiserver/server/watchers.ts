@@ -17,7 +17,7 @@ import { recordAuditEvent } from './audit';
 import { type ApiServerContext, REGISTRY_PREFIX, withResourceVersion } from './etcdClient';
 import { getListOptions } from './requestOptions';
 import { expiredStatus } from './status';
-import { convertWatchEvent } from './table';
+import { convertWatchEvents } from './table';
 import { listCachedByPrefix } from './watchCache';
 
 /** Tests an object against the namespace, name and selectors of a list or watch. */
@@ -302,28 +302,14 @@ function sendWatchEvents(
   changes: readonly WatchedChange[],
   ends = false,
 ): void {
-  const { id, client, responseFormat, kind } = watcher;
-  const events =
-    responseFormat === ''
-      ? convertEvents(kind, changes)
-      : changes.map((change) => convertWatchEvent(ctx, watcher, change));
+  const { id, client } = watcher;
+  const events = convertWatchEvents(ctx, watcher, changes);
   const body: ApiWatch = { type: 'ApiWatch', id, events };
   ctx.effects.push({
     kind: 'send',
     to: client,
     body: ends ? ({ ...body, ends } as ApiWatch) : body,
   });
-}
-
-function convertEvents(
-  { shown }: Kind,
-  changes: readonly WatchedChange[],
-): readonly WatchedChange[] {
-  if (shown === null) return changes;
-  return changes.map(({ type, object }) => ({
-    type,
-    object: type === 'ERROR' || type === 'BOOKMARK' ? object : shown(object),
-  }));
 }
 
 /** Sends the current revision to watchers that allow bookmarks, so that they can resume from it. */

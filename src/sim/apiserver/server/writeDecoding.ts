@@ -18,12 +18,12 @@ import type { ApiServerContext } from './etcdClient';
 import { restoreLaterFields } from './laterFields';
 import { getContentType, isApply } from './mediaTypes';
 import { applyMergePatch, isJsonObject } from './patching';
-import { isHttpRequest, isUserRequest } from './requestInfo';
+import { isUserRequest } from './requestInfo';
 import { getTypeMetaError, getWriteOptions } from './requestOptions';
 import { PASSED } from './stageResults';
 import { badRequestStatus, getApiGroup, rejectWith } from './status';
 import { SCALE_KIND } from './subresources';
-import { dropGatedFields, withGoZeroValues } from './typedWalk';
+import { withGoZeroValues } from './typedWalk';
 import { updateRequest } from './updates';
 
 export function isStatus(value: KubeObject | Status | null): value is Status {
@@ -72,6 +72,7 @@ export function runDecodingStage(ctx: ApiServerContext, incoming: InFlightReques
       warnings: decoded.warnings,
       object: decoded.object,
       sent: decoded.object,
+      hasGatedFields: decoded.hasGatedFields,
       info: effectiveInfo,
     }),
   };
@@ -165,6 +166,7 @@ export interface DecodedObject {
   readonly warnings: readonly string[];
   /** Set by server-side apply, which computes the managed fields itself. */
   readonly owners?: ManagedFields;
+  readonly hasGatedFields?: true | undefined;
 }
 
 /**
@@ -210,16 +212,13 @@ export function decodeTyped(
     return { object: toStatus(detail, detail), warnings };
   }
   const { type = kind }: Partial<Kind> = expected;
-  const enabled = (
-    hasGatedFields && !isHttpRequest(request)
-      ? dropGatedFields(type, value, ctx.state.release)
-      : value
-  ) as KubeObject; // decoded as the expected type
-  const decoded = isUserRequest(request) ? completeZeroValues(type, enabled, info) : enabled;
+  const typed = value as KubeObject; // decoded as the expected type
+  const decoded = isUserRequest(request) ? completeZeroValues(type, typed, info) : typed;
   const object =
     decoded.metadata === undefined ? { ...decoded, metadata: {} as ObjectMeta } : decoded;
   const isNamed = object.apiVersion === apiVersion && object.kind === kind;
   return {
+    hasGatedFields,
     object: isNamed ? object : { ...object, apiVersion, kind },
     warnings:
       fieldValidation === 'Ignore' || fieldErrors.length === 0

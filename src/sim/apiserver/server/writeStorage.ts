@@ -16,6 +16,7 @@ import {
   withResourceVersion,
 } from './etcdClient';
 import { acquireEventLease } from './housekeeping';
+import { spendIdentity } from './objectIdentity';
 import { getRegistryKey } from './reading';
 import { getDeleteOptions, isDryRun } from './requestOptions';
 import { WAITS } from './stageResults';
@@ -54,6 +55,7 @@ export function runStorageStage(ctx: ApiServerContext, inFlight: InFlightRequest
   const revision = Number(existing?.metadata.resourceVersion ?? 0);
   // A pod with no grace period is marked first and removed by the next write.
   const shouldRemove = object === null || (info.verb !== 'delete' && isReadyForRemoval(object));
+  if (inFlight.newObject) spendIdentity(ctx, inFlight.newObject);
   callEtcd(
     ctx,
     buildOptimisticTxn(key, shouldRemove ? null : object, revision, lease),
@@ -108,11 +110,9 @@ function buildWriteReply(inFlight: InFlightRequest, object: KubeObject | null): 
   const kind = inFlight.kind as Kind; // routing has set the kind
   const stored = object as KubeObject; // there is always an object to report
   const { name, uid } = stored.metadata;
-  // The Namespace kind cannot carry this flag, because its fields are hashed into older links.
-  const returnsDeleted = kind.returnsDeleted || kind.type === 'Namespace';
   if (info.subresource === 'binding' || info.subresource === 'eviction')
-    return { code: 201, body: SUCCESS_STATUS };
-  if (info.verb === 'delete' && inFlight.object === null && !returnsDeleted)
+    return { code: 201, body: { ...SUCCESS_STATUS, code: 201 } };
+  if (info.verb === 'delete' && inFlight.object === null && !kind.returnsDeleted)
     return { code: 200, body: deletedStatus(kind, name, uid) };
   // Only this legacy option gets 202 for an object that stays (endpoints/handlers/delete.go).
   if (

@@ -25,11 +25,10 @@ import type { InFlightRequest, StageResult } from '../types';
 import { deleteCollection, prepareDeletion } from './deletion';
 import { type ApiServerContext, callEtcd, REGISTRY_PREFIX } from './etcdClient';
 import { isApply } from './mediaTypes';
+import { pickIdentity } from './objectIdentity';
 import { validateEviction } from './optionValidation';
 import { applyRequestPatch } from './patchDecoding';
-import { generateRandomName, generateUid } from './randomValues';
 import { fetchPage, getRegistryKey } from './reading';
-import { isHttpRequest } from './requestInfo';
 import { getResourceVersionError, isDryRun } from './requestOptions';
 import { PASSED, WAITS } from './stageResults';
 import {
@@ -112,12 +111,9 @@ export function runMutationStage(ctx: ApiServerContext, inFlight: InFlightReques
     return WAITS;
   }
   if (isApply(inFlight) && info.subresource === '') return createByApply(ctx, inFlight, kind);
-  // The Service kind cannot carry this flag, because its fields are hashed into older links.
-  const isCreatedByUpdate = kind.isCreatedByUpdate || kind.type === 'Service';
   // The status of Services shares their storage, so it creates one too, without an address.
-  const isCreatingEndpoint =
-    info.subresource === '' || (kind.type === 'Service' && isHttpRequest(request));
-  if (info.verb !== 'update' || !isCreatingEndpoint || !isCreatedByUpdate)
+  const isCreatingEndpoint = info.subresource === '' || kind.type === 'Service';
+  if (info.verb !== 'update' || !isCreatingEndpoint || !kind.isCreatedByUpdate)
     return rejectWith(notFoundStatus(kind, info.name));
   // An update with a UID refers to a deleted object and must not create a new one.
   const desired = inFlight.sent as KubeObject; // set by the decoding stage
@@ -133,7 +129,7 @@ export function runMutationStage(ctx: ApiServerContext, inFlight: InFlightReques
 }
 
 function createByApply(ctx: ApiServerContext, inFlight: InFlightRequest, kind: Kind): StageResult {
-  const { object, warnings, owners } = decodeApplyPatch(ctx, inFlight, null, null);
+  const { object, warnings, owners, hasGatedFields } = decodeApplyPatch(ctx, inFlight, null, null);
   if (isStatus(object)) return rejectWith(object);
   const { name } = inFlight.info;
   const { uid } = object.metadata;
@@ -141,7 +137,12 @@ function createByApply(ctx: ApiServerContext, inFlight: InFlightRequest, kind: K
   if (uid) return rejectWith(conflictStatus(kind, name, uidMismatch));
   const errorMessage = checkNameMatchesPath(inFlight, object);
   if (errorMessage !== '') return rejectWith(badRequestStatus(errorMessage));
-  return prepareCreate(ctx, updateRequest(inFlight, { sent: object, warnings }), kind, owners);
+  return prepareCreate(
+    ctx,
+    updateRequest(inFlight, { sent: object, warnings, hasGatedFields }),
+    kind,
+    owners,
+  );
 }
 
 /**
@@ -178,13 +179,16 @@ function prepareCreate(
     });
   }
   const body = inFlight.sent as KubeObject; // set by the decoding stage
+  const newObject =
+    (inFlight.paused && inFlight.newObject) ||
+    pickIdentity(ctx, kind, { name, generateName, namespace: info.namespace }, inFlight.request.id);
   // Mutating plugins see neither a generated name nor a UID (endpoints/handlers/create.go).
   const serverFields = {
-    ...(isGeneratedName && { name: generateRandomName(ctx, generateName) }),
-    uid: generateUid(ctx),
+    ...(isGeneratedName && { name: newObject.name }),
+    uid: newObject.uid,
     creationTimestamp: formatTimestamp(ctx.state.epoch, ctx.now),
     resourceVersion: '',
-    ...(kind.renewed !== null && { generation: 1 }),
+    ...(kind.bumpsGeneration !== null && { generation: 1 }),
   };
   const {
     deletionTimestamp,
@@ -199,7 +203,7 @@ function prepareCreate(
   );
   const admission = applyDefaultsAndMutate(
     ctx,
-    updateRequest(inFlight, { existing: null }),
+    updateRequest(inFlight, { existing: null, newObject }),
     { ...body, metadata },
     null,
     owners,
@@ -230,7 +234,7 @@ function applyDefaultsAndMutate(
   before: KubeObject | null,
   fixedOwners?: ManagedFields,
 ) {
-  const { kind, info, paused, request } = incoming;
+  const { kind, info, paused } = incoming;
   const object = DEFAULTED_ENDPOINTS.has(info.subresource)
     ? (kind as Kind).applyDefaults(requested, ctx.state.release)
     : (info.subresource === 'status' && kind?.applyStatusDefaults?.(requested)) || requested;
@@ -248,14 +252,11 @@ function applyDefaultsAndMutate(
     updateManagedFields(ctx, incoming, {
       before: incoming.existing,
       live: before,
-      wanted:
-        kind?.type === 'DaemonSet' && isHttpRequest(request)
-          ? withConvertedGeneration(desired)
-          : desired,
+      wanted: kind?.type === 'DaemonSet' ? withConvertedGeneration(desired) : desired,
     });
   const admitted = result.object ?? object;
   // The strategy drops gated fields, so their writer owns them all the same.
-  const enabled = isHttpRequest(request)
+  const enabled = incoming.hasGatedFields
     ? (dropGatedFields((kind as Kind).type, admitted, ctx.state.release) as KubeObject)
     : admitted;
   return { flight: result.flight, object: enabled, owners };
@@ -302,7 +303,7 @@ function prepareUpdateOrDelete(
   const canBumpGeneration = info.subresource !== 'status' && info.subresource !== 'binding';
   const { generation = 0 } = before.metadata;
   const versioned =
-    canBumpGeneration && kind.renewed?.(object, before) === true
+    canBumpGeneration && kind.bumpsGeneration?.(object, before) === true
       ? { ...object, metadata: { ...object.metadata, generation: generation + 1 } }
       : object;
   if (info.subresource !== 'resize') return finishMutation(resolved, versioned);
@@ -434,7 +435,7 @@ function resolveDesiredObject(
   const isScale = info.subresource === 'scale';
   const isBinding = info.subresource === 'binding';
   const current = isScale ? toScale(before, kind) : (kind.shown?.(before) ?? before);
-  const { object, warnings, owners }: DecodedObject = isApply(inFlight)
+  const { object, warnings, owners, hasGatedFields }: DecodedObject = isApply(inFlight)
     ? decodeApplyPatch(ctx, inFlight, before, current)
     : info.verb === 'patch'
       ? applyRequestPatch(ctx, inFlight, isScale ? SCALE_KIND : kind, current)
@@ -450,7 +451,10 @@ function resolveDesiredObject(
   const fixedOwners = isBinding ? (before.metadata.managedFields ?? []) : owners;
   const admission = applyDefaultsAndMutate(
     ctx,
-    updateRequest(inFlight, { warnings }),
+    updateRequest(inFlight, {
+      warnings,
+      hasGatedFields: hasGatedFields ?? inFlight.hasGatedFields,
+    }),
     object,
     isBinding ? null : current,
     fixedOwners,

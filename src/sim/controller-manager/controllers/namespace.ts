@@ -1,5 +1,5 @@
 import { isSameJson } from '../../kernel/json';
-import { type ApiRequest, buildApiPath, getObjectKey, type Resource } from '../../kube/api';
+import { buildApiPath, getObjectKey, type Resource } from '../../kube/api';
 import type { InformerChange } from '../../kube/client/informer';
 import { hasChange } from '../../kube/release';
 import { formatTimestamp, toRunMicros } from '../../kube/time';
@@ -252,11 +252,10 @@ interface DiscoveryList {
 export function* discoverNamespacedResources(
   path: string,
   stale: string[] = [],
-  options: Pick<ApiRequest, 'listsAllKinds'> = {},
 ): SyncTask<ServedResource[]> {
   const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
   const { items } = yield* unwrapResponse<DiscoveryList>(
-    yield* callApi({ method: 'GET', path, headers: { accept }, ...options }),
+    yield* callApi({ method: 'GET', path, headers: { accept } }),
   );
   return items.flatMap(({ metadata: { name: group = '' }, versions }) => {
     for (const groupVersion of versions)

@@ -1,5 +1,3 @@
-import { ON_DEMAND_KINDS } from '../../apiserver/kinds';
-import { formatGroupResource } from '../../apiserver/server/status';
 import { isSameJson } from '../../kernel/json';
 import { buildApiPath, getObjectKey } from '../../kube/api';
 import type { InformerChange } from '../../kube/client/informer';
@@ -135,12 +133,7 @@ function* listObjects(
     : MONITOR_PREFIX + resource;
   if (ctx.caches.informers.get(cache)?.hasSynced)
     return listCachedInNamespace(ctx.caches, cache as CacheName, namespace);
-  const isOnDemand = [...ON_DEMAND_KINDS].some((kind) => formatGroupResource(kind) === resource);
-  const served = yield* discoverNamespacedResources(
-    resource.includes('.') ? '/apis' : '/api',
-    [],
-    isOnDemand ? { listsAllKinds: true } : {},
-  );
+  const served = yield* discoverNamespacedResources(resource.includes('.') ? '/apis' : '/api');
   const kind = served.find(
     (candidate) =>
       (candidate.group ? `${candidate.resource}.${candidate.group}` : candidate.resource) ===

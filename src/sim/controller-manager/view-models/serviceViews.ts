@@ -3,7 +3,7 @@
  * more current than any controller's cache.
  */
 
-import { KINDS, ON_DEMAND_KINDS } from '../../apiserver/kinds';
+import { KINDS, STORED_ONLY_KINDS } from '../../apiserver/kinds';
 import type { ApiService } from '../../apiserver/kinds/matchRules';
 import { formatPodStatus } from '../../apiserver/kinds/podColumns';
 import { getAvailableCondition } from '../../apiserver/kinds/webhookKinds';
@@ -419,7 +419,7 @@ export function buildNamespaceView(
     .map(decodeStoredObject)
     .filter(({ metadata }) => metadata.namespace === name);
   const countsByGroup = new Map(
-    KINDS.filter((kind) => kind.isNamespaced && !ON_DEMAND_KINDS.has(kind)).map(
+    KINDS.filter((kind) => kind.isNamespaced && !STORED_ONLY_KINDS.includes(kind)).map(
       ({ apiVersion }) => [getApiGroup(apiVersion), 0],
     ),
   );

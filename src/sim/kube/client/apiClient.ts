@@ -60,21 +60,8 @@ export interface PendingRequest {
   readonly retries: number;
 }
 
-/**
- * Makes a user's discovery request list every kind. The plain `/api` lists only versions, so it
- * needs no mark. Aggregated discovery needs a `user-agent` header: sessions saved by version 0.4.0
- * have none, and must keep their traces.
- */
-export function withAllKinds(options: RequestOptions): RequestOptions {
-  const { path, headers = {} } = options;
-  const isMarked = headers.accept?.includes('APIGroupDiscoveryList')
-    ? 'user-agent' in headers
-    : /^\/apis\/?(\?|$)/.test(path);
-  return isMarked ? { ...options, listsAllKinds: true } : options;
-}
-
 /** The parts of a request that the caller specifies. The connection adds the rest. */
-export interface RequestOptions extends Pick<ApiRequest, 'standsIn' | 'listsAllKinds'> {
+export interface RequestOptions extends Pick<ApiRequest, 'standsIn'> {
   readonly method: Method;
   readonly path: string;
   readonly body?: unknown;
@@ -186,7 +173,7 @@ export function sendRequest<S extends ConnectedState>(
   const { credentials, servers, at, sent, connectedServers, calls } = connection;
   const to = servers[at] as EntityId; // `createConnection` keeps the index in range
   const id = `${ctx.self}#${sent + 1}`;
-  const { timeout, retries = 10, headers, body, standsIn, listsAllKinds } = options;
+  const { timeout, retries = 10, headers, body, standsIn } = options;
   const request: Draft<ApiRequest> = {
     type: 'ApiRequest',
     id,
@@ -200,7 +187,6 @@ export function sendRequest<S extends ConnectedState>(
   if (headers !== undefined) request.headers = headers;
   if (body !== undefined) request.body = body;
   if (standsIn !== undefined) request.standsIn = standsIn;
-  if (listsAllKinds !== undefined) request.listsAllKinds = listsAllKinds;
   const isWaiting = !connectedServers.includes(to);
   const pending = { request, to, what: purpose, isWaiting, retries, because: ctx.event.id };
   setConnection(ctx, { sent: sent + 1, calls: [...calls, pending] });

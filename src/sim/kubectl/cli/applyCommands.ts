@@ -9,7 +9,6 @@ import { isSameJson } from '../../kernel/json';
 import type { RequestOptions } from '../../kube/client/apiClient';
 import { formatTimestamp } from '../../kube/time';
 import type { KubeObject } from '../../kube/types';
-import { withWireDefaults } from '../../kube/wireDefaults';
 import { formatYaml } from '../../text/yamlWriter';
 import { applyManifest, formatInfo, withLastApplied } from '../applyTask';
 import { createRequestError } from '../errors';
@@ -110,16 +109,7 @@ function* applyFiles(outer: Shell): Program {
   const list = { kind: 'List', apiVersion: 'v1', metadata: {}, items };
   // This list is a Go struct, so its JSON keeps the order of its fields.
   if (items.length > 1 && shell.getString('output') === 'json')
-    shell.out(
-      toJson(
-        new Map(
-          Object.entries({
-            ...list,
-            items: items.map((item) => withWireDefaults(item.kind, item)),
-          }),
-        ),
-      ),
-    );
+    shell.out(toJson(new Map(Object.entries(list))));
   else
     shell.out(
       formatObject(
@@ -172,22 +162,22 @@ function* applyObject(
   for (let step = task.next(); !step.done; ) {
     const effect = step.value;
     let response: RequestResult;
-    if (effect.kind !== 'answer' || effect.ask.method === 'GET') response = yield effect;
+    if (effect.kind !== 'request' || effect.request.method === 'GET') response = yield effect;
     else if (dryRun === 'client' || (dryRun === 'server' && hasWritten)) {
       // The requests after a server-side apply migrate field ownership, which a dry run skips.
       if (hasWritten) return { ...result, done: 'serverside-applied' };
-      const body = effect.ask.method === 'POST' ? effect.ask.body : result.object;
+      const body = effect.request.method === 'POST' ? effect.request.body : result.object;
       response = { code: 200, body, error: '', warnings: [] };
     } else {
       const query = `${dryRun === 'server' ? 'dryRun=All&' : ''}fieldValidation=${getFieldValidation(shell)}`;
-      const path = effect.ask.path.replace('fieldValidation=Strict', query);
-      const isPatch = effect.ask.method === 'PATCH' && !shell.getBool('server-side');
+      const path = effect.request.path.replace('fieldValidation=Strict', query);
+      const isPatch = effect.request.method === 'PATCH' && !shell.getBool('server-side');
       const overwrite =
         isPatch && !shell.getBool('overwrite', true)
-          ? findOverwrite(shell, info, result.object, effect.ask.body)
+          ? findOverwrite(shell, info, result.object, effect.request.body)
           : '';
       if (overwrite !== '') return failPatch('', `error when patching "${file}": ${overwrite}`);
-      response = yield { ...effect, ask: { ...effect.ask, path } };
+      response = yield { ...effect, request: { ...effect.request, path } };
       if (isPatch && response.code === 422 && shell.getBool('force')) {
         const created = yield* deleteAndCreate(shell, info, result.object);
         const modified = toLastAppliedJson(withLastApplied(object));

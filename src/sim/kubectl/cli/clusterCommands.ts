@@ -5,8 +5,8 @@
 
 import { parseTime } from '../../kube/time';
 import type { KubeEvent, KubeList, Status } from '../../kube/types';
+import { compareStrings, formatGoJson } from '../../text/goFormat';
 import { formatYaml } from '../../text/yamlWriter';
-import { compareStrings, formatGoJson } from './goFormat';
 import { createPrinter, createTableWriter, formatAgeSince } from './objectPrinters';
 import {
   CONTEXT_NAMESPACE_FILE,
@@ -143,7 +143,6 @@ export function* fetchServedVersions(shell: Shell) {
         method: 'GET',
         path,
         headers: { accept },
-        listsAllKinds: true,
       })).items,
     );
   return groups.flatMap(({ metadata: { name: group = '' }, versions }) =>

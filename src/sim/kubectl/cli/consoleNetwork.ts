@@ -3,6 +3,7 @@
  * `kubectl proxy` and `kubectl port-forward`. Nothing leaves the simulation.
  */
 
+import { toGoJson } from '../../apiserver/server/encoding';
 import { buildApiPath } from '../../kube/api';
 import { type EndpointSlice, SERVICE_NAME_LABEL } from '../../kube/endpoints';
 import type { KubeList, Pod, Service } from '../../kube/types';
@@ -62,7 +63,7 @@ function* sendPacket(
 }
 
 function* get(path: string): Program<RequestResult> {
-  return yield { kind: 'answer', ask: { method: 'GET', path } };
+  return yield { kind: 'request', request: { method: 'GET', path } };
 }
 
 /** A port forward is bound to one pod, and ends with its first failed connection. */
@@ -105,7 +106,7 @@ function* callApiProxy(request: HttpRequest): Program<NetworkReply> {
     return notSimulated(
       'streams through kubectl proxy are not simulated; try kubectl get --watch, logs or exec',
     );
-  return toReply(yield { kind: 'answer', ask: { method, path } });
+  return toReply(yield { kind: 'request', request: { method, path } });
 }
 
 /** The API server indents JSON for curl and wget. */
@@ -119,7 +120,7 @@ function toReply({
   return {
     kind: 'response',
     status: code,
-    body: isText ? body : JSON.stringify(body, null, 2),
+    body: isText ? body : JSON.stringify(toGoJson(body), null, 2),
     headers: { 'Content-Type': isText ? 'text/plain; charset=utf-8' : 'application/json' },
   };
 }

@@ -166,8 +166,8 @@ function* waitForDeletion(
 ): Program<boolean> {
   for (;;) {
     const response = yield {
-      kind: 'answer',
-      ask: { method: 'GET', path: buildTargetPath(shell, target) },
+      kind: 'request',
+      request: { method: 'GET', path: buildTargetPath(shell, target) },
     };
     if (response.code === 404 || response.code === 403) return true;
     if (response.error !== '') fatal(createRequestError(response));

@@ -1,9 +1,9 @@
 /** `kubectl explain` (kubectl pkg/explain/v2). */
 
 import { getApiGroup } from '../../apiserver/server/status';
+import { compareStrings } from '../../text/goFormat';
 import { fetchServedVersions } from './clusterCommands';
 import { getGoName, withDescriptions } from './descriptions';
-import { compareStrings } from './goFormat';
 import {
   failNotModeled,
   fatal,

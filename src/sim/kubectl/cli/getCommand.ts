@@ -5,16 +5,17 @@
 
 import { formatLabels } from '../../apiserver/kinds/columns';
 import type { Kind } from '../../apiserver/kinds/kind';
+import { toGoJson } from '../../apiserver/server/encoding';
 import type { Table } from '../../apiserver/server/table';
 import type { RequestOptions } from '../../kube/client/apiClient';
-import { withAllKinds } from '../../kube/client/apiClient';
 import { compareQuantities, parseQuantityNanos } from '../../kube/quantity';
 import { isWatch } from '../../kube/requestUrl';
 import type { KubeList, KubeObject, Status } from '../../kube/types';
+import { compareStrings, formatGoValue, getGoTypeName } from '../../text/goFormat';
+import { evaluateJsonPath, type JsonPath, parseRelaxedJsonPath } from '../../text/jsonPath';
+import { TemplateError } from '../../text/templateRun';
 import type { KubectlError } from '../errors';
 import { formatObjectName } from '../taskSteps';
-import { compareStrings, formatGoValue, getGoTypeName } from './goFormat';
-import { evaluateJsonPath, type JsonPath, parseRelaxedJsonPath } from './jsonPath';
 import {
   createPrinter,
   createTableWriter,
@@ -42,7 +43,6 @@ import {
   type ResourceTarget,
   resolveTargets,
 } from './resources';
-import { TemplateError } from './templateRun';
 
 export const GET_COMMAND: KubectlCommand = {
   name: 'get',
@@ -209,8 +209,8 @@ function* getRaw(shell: Shell): Program {
     fatal(`--raw must be a valid URL path: parse "${path}": invalid URI for request`);
   const toJsonLine = (value: unknown) => `${JSON.stringify(value)}\n`;
   if (!isWatch({ method: 'GET', path })) {
-    const body = yield* sendRequestOrFail<unknown>(shell, withAllKinds({ method: 'GET', path }));
-    return shell.out(typeof body === 'string' ? body : toJsonLine(body));
+    const body = yield* sendRequestOrFail<unknown>(shell, { method: 'GET', path });
+    return shell.out(typeof body === 'string' ? body : toJsonLine(toGoJson(body)));
   }
   yield* openWatch({ method: 'GET', path });
   for (
@@ -218,7 +218,9 @@ function* getRaw(shell: Shell): Program {
     typeof events !== 'string';
     events = yield* nextWatchEvents()
   )
-    shell.out(events.map(toJsonLine).join(''));
+    shell.out(
+      events.map(({ type, object }) => toJsonLine({ type, object: toGoJson(object) })).join(''),
+    );
 }
 
 function buildGetRequest(

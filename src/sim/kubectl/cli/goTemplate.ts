@@ -4,8 +4,13 @@
  */
 
 import { isJsonObject } from '../../apiserver/server/patching';
-import { formatGoValue, getGoTypeName, getSortedEntries, unquoteGoString } from './goFormat';
-import { compareValues } from './jsonPath';
+import {
+  formatGoValue,
+  getGoTypeName,
+  getSortedEntries,
+  unquoteGoString,
+} from '../../text/goFormat';
+import { compareValues } from '../../text/jsonPath';
 import {
   catchTemplateError,
   chargeSteps,
@@ -16,7 +21,7 @@ import {
   type TemplateRun,
   throwTemplateError,
   VISIT_STEPS,
-} from './templateRun';
+} from '../../text/templateRun';
 
 interface TemplateScope {
   readonly dot: unknown;

@@ -6,11 +6,11 @@
 import { isJsonObject } from '../../apiserver/server/patching';
 import { toBase64 } from '../../etcd/ctl/printData';
 import { sha256Hex } from '../../kernel/sha256';
+import { compareStrings, formatGoJson } from '../../text/goFormat';
 import { formatYaml } from '../../text/yamlWriter';
 import type { Fields } from '../threeWayPatch';
 import type { Manifest } from '../types';
 import { normalizePath } from './consoleFiles';
-import { compareStrings, formatGoJson } from './goFormat';
 import { parseYamlDocuments } from './manifestFiles';
 import { failNotModeled, fatal, type KubectlCommand, type Shell } from './program';
 

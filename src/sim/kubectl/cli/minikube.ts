@@ -57,7 +57,7 @@ function* list<O extends KubeObject>(
   query = '',
 ): Program<readonly O[]> {
   const path = `${buildApiPath({ apiVersion: 'v1', resource }, { namespace })}${query}`;
-  const { error, body } = yield { kind: 'answer', ask: { method: 'GET', path } };
+  const { error, body } = yield { kind: 'request', request: { method: 'GET', path } };
   if (error !== '') throw new MinikubeError(`minikube: ${error}`);
   return (body as KubeList<O>).items;
 }
@@ -97,7 +97,7 @@ function* printStatus(args: readonly string[], io: ConsoleIo): Program<number> {
   if (args.length > 0)
     throw new MinikubeError(`Orrery: ${args[0]} of minikube status is not simulated; leave it out`);
   const hosts = yield* listHosts();
-  const { code, error } = yield { kind: 'answer', ask: { method: 'GET', path: '/healthz' } };
+  const { code, error } = yield { kind: 'request', request: { method: 'GET', path: '/healthz' } };
   const format = (isRunning: boolean) => (isRunning ? 'Running' : 'Stopped');
   const apiserver = code >= 500 ? 'Error' : format(error === '');
   for (const [i, { name, isOn, hasKubelet }] of hosts.entries()) {

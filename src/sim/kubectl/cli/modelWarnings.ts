@@ -1,5 +1,6 @@
 import { listComponentHosts } from '../../apiserver/component-logs/componentHosts';
 import { parseRequestInfo } from '../../apiserver/server/requestInfo';
+import { createFailureStatus } from '../../apiserver/server/status';
 import type { RequestInfo } from '../../apiserver/types';
 import type { ApiRequest, ApiResponse } from '../../kube/api';
 import type { KubeObject, Status } from '../../kube/types';
@@ -10,8 +11,7 @@ import { describeRemovedApi, findRemovedApisAt } from './removedApis';
 
 /**
  * Adds Orrery's own warnings to a response for kubectl (the real one or the console's) where the
- * model's behavior could be mistaken for a real cluster's. The console stores and prints them
- * during the run, so their wording is hashed into links and must not change.
+ * model's behavior could be mistaken for a real cluster's.
  */
 export function addModelWarnings(
   request: Pick<ApiRequest, 'method' | 'path'>,
@@ -28,11 +28,7 @@ export function addModelWarnings(
   }
   if (code >= 300 || !['create', 'update', 'patch'].includes(info.verb)) return response;
   const unmodeledFields = findUnmodeledFields(body as KubeObject, kube); // The response to a write is the object.
-  // Up to 1.34 kubectl prints only the server's own warning about gitRepo, so that links replay.
-  const warnsOfGitRepo = kube !== null && kube.release.minor > 34;
-  const texts = unmodeledFields
-    .filter(({ path }) => warnsOfGitRepo || !path.includes('gitRepo'))
-    .map(({ message, remedy }) => `${message}; ${remedy}`);
+  const texts = unmodeledFields.map(({ message, remedy }) => `${message}; ${remedy}`);
   if (code === 201 && info.resource === 'horizontalpodautoscalers') texts.push(LOAD_HINT);
   if (info.subresource === 'ephemeralcontainers') texts.push(EPHEMERAL_CONTAINERS_HINT);
   return withWarnings(response, ...texts);
@@ -50,12 +46,9 @@ function formatNoSystemPodsWarning(kube: KubeSpec | null): string {
   return `${components.slice(0, -1).join(', ')} and ${components.at(-1)} are part of this cluster, but have no mirror pods here; DNS and kube-proxy also work without pods`;
 }
 
-export const CONTROL_PLANE_LOGS_HINT =
-  'kubectl logs -n kube-system NAME summarizes the decisions of';
-
 function formatLogsHint(kube: KubeSpec | null): string {
   const names = kube === null ? [] : listComponentHosts(kube, ['MEMBER']).map(({ pod }) => pod);
-  return `${CONTROL_PLANE_LOGS_HINT} ${names.join(', ')}`;
+  return `kubectl logs -n kube-system NAME summarizes the decisions of ${names.join(', ')}`;
 }
 
 const LOAD_HINT =
@@ -94,7 +87,7 @@ function explainNotFound(
     return withFailureStatus(
       response,
       501,
-      `Orrery: a real server answers at ${info.path}, which is not modelled yet`,
+      `Orrery: a real server answers at ${info.path}, which is not modeled`,
     );
   // If the status names an object, the resource is served and only that object is missing.
   if ((response.body as Status | null)?.details?.name !== undefined) return response;
@@ -114,19 +107,11 @@ function explainNotFound(
   const resourcePath = subresource === '' ? resource : `${resource}/${subresource}`;
   // `apply` reads an object first, and continues only if that returns 404.
   const isRead = subresource === '' && ['get', 'list', 'watch'].includes(verb);
-  const message = `Orrery: the resource "${resourcePath}" is not modelled yet; ${reason}`;
+  const message = `Orrery: the resource "${resourcePath}" is not modeled; ${reason}`;
   return withFailureStatus(response, isRead ? 404 : 501, message);
 }
 
 function withFailureStatus(response: ApiResponse, code: 404 | 501, message: string): ApiResponse {
-  const body: Status = {
-    kind: 'Status',
-    apiVersion: 'v1',
-    metadata: {},
-    status: 'Failure',
-    message,
-    reason: code === 404 ? 'NotFound' : 'NotImplemented',
-    code,
-  };
+  const body = createFailureStatus(code, code === 404 ? 'NotFound' : 'NotImplemented', message);
   return { ...response, code, body };
 }

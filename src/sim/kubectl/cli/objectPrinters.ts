@@ -5,13 +5,12 @@
 import { getApiGroup } from '../../apiserver/server/status';
 import { formatHumanDuration, parseTime } from '../../kube/time';
 import type { KubeObject } from '../../kube/types';
-import { withWireDefaults } from '../../kube/wireDefaults';
+import { formatGoJson, formatGoSyntax } from '../../text/goFormat';
+import { evaluateJsonPath, formatJsonPathResults, parseJsonPath } from '../../text/jsonPath';
+import { TemplateError } from '../../text/templateRun';
 import { formatYaml } from '../../text/yamlWriter';
-import { formatGoJson, formatGoSyntax } from './goFormat';
 import { parseGoTemplate } from './goTemplate';
-import { evaluateJsonPath, formatJsonPathResults, parseJsonPath } from './jsonPath';
 import { fatal, type Shell } from './program';
-import { TemplateError } from './templateRun';
 import { orderLikeGo } from './typedObjects';
 
 /** Formats an object or a `List`. */
@@ -40,17 +39,6 @@ export function parseOutputFlag(shell: Shell): [format: string, argument: string
 
 /** `extraFormats` are the command's own formats, listed in the error for an unknown format. */
 export function createPrinter(shell: Shell, extraFormats: readonly string[] = []): Printer {
-  const print = createFormatPrinter(shell, extraFormats);
-  return (value) => print(addWireDefaults(value));
-}
-
-function addWireDefaults(value: PrintableObject): object {
-  return value.kind === 'List' && value.items
-    ? { ...value, items: value.items.map(addWireDefaults) }
-    : withWireDefaults(value.kind, value);
-}
-
-function createFormatPrinter(shell: Shell, extraFormats: readonly string[]): Printer {
   const [format, template] = parseOutputFlag(shell);
   const filterManagedFields = (value: object) =>
     shell.getBool('show-managed-fields') ? value : omitManagedFields(value);

@@ -130,6 +130,8 @@ export function* interceptRequests<T>(
 ): Program<T> {
   let step = task.next();
   while (!step.done)
-    step = task.next(step.value.kind === 'answer' ? yield* send(step.value.ask) : yield step.value);
+    step = task.next(
+      step.value.kind === 'request' ? yield* send(step.value.request) : yield step.value,
+    );
   return step.value;
 }

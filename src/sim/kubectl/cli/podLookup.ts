@@ -106,10 +106,10 @@ function* withControlPlane<T>({ namespace }: Shell, program: Program<T>): Progra
   let step = program.next();
   while (!step.done) {
     const effect = step.value;
-    if (effect.kind !== 'answer') step = program.next(yield effect);
+    if (effect.kind !== 'request') step = program.next(yield effect);
     else {
-      const headers = { ...effect.ask.headers, [CONTROL_PLANE_HEADER]: 'true' };
-      step = program.next(yield { ...effect, ask: { ...effect.ask, headers } });
+      const headers = { ...effect.request.headers, [CONTROL_PLANE_HEADER]: 'true' };
+      step = program.next(yield { ...effect, request: { ...effect.request, headers } });
     }
   }
   return step.value;

@@ -26,10 +26,8 @@ export interface NetworkEffect extends Pick<SendRequestBody, 'source' | 'request
   readonly kind: 'network';
 }
 
-/** A command has one watch at a time: opening another closes it. */
-export type StreamEffect =
-  | { readonly kind: 'open'; readonly ask: RequestOptions }
-  | { readonly kind: 'changes'; readonly within: Micros | null };
+/** Waits for the events of the open watch. */
+export type StreamEffect = { readonly kind: 'changes'; readonly within: Micros | null };
 
 /** A request for logs, exec or attach opens a stream, and a command may have several. */
 export type PodStreamEffect =
@@ -131,7 +129,7 @@ export function failNotModeled(feature: string, hint = ''): never {
 
 /** Sends one request and prints its warnings. The caller handles any error. */
 export function* sendRequest(shell: Shell, request: RequestOptions): Program<RequestResult> {
-  const response = yield { kind: 'answer', ask: request };
+  const response = yield { kind: 'request', request };
   for (const warning of response.warnings) shell.err(`Warning: ${warning}\n`);
   return response;
 }
@@ -158,7 +156,7 @@ export function* sleep(after: Micros): Program {
 
 /** Opens a watch; the path has `watch=true`. */
 export function* openWatch(request: RequestOptions): Program {
-  const response = yield { kind: 'open', ask: request };
+  const response = yield { kind: 'open', request };
   if (response.error !== '') fatal(createRequestError(response));
 }
 

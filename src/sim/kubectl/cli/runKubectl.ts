@@ -98,8 +98,10 @@ function* runWithClient(program: Program, { hasFlag, getString, getStrings, err 
   const addIdentity = (request: RequestOptions) => withIdentity(request, identity);
   for (let step = program.next(); !step.done; ) {
     const effect = step.value;
-    const result = yield 'ask' in effect ? { ...effect, ask: addIdentity(effect.ask) } : effect;
-    if (effect.kind !== 'answer') {
+    const result = yield 'request' in effect && effect.kind !== 'network'
+      ? { ...effect, request: addIdentity(effect.request) }
+      : effect;
+    if (effect.kind !== 'request') {
       step = program.next(result);
       continue;
     }

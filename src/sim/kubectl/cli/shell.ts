@@ -69,7 +69,7 @@ export function* runLine(line: string, io: ConsoleIo): Program<number> {
     return code;
   } catch (error) {
     if (error instanceof UnsimulatedError)
-      io.err(`sh: ${error.message} is not modelled; there is | > >> 2> < && || ;\n`);
+      io.err(`sh: ${error.message} is not modeled; there is | > >> 2> < && || ;\n`);
     else if (error instanceof LimitError) io.err(`sh: Orrery does not allow ${error.message}\n`);
     else if (error instanceof ShellError)
       io.err(
@@ -123,7 +123,7 @@ function checkSupported(node: Node): void {
       redirect.fd !== Number(!isInput) &&
       !(redirect.fd === 2 && /^(>&1|>>?\/dev\/null)$/.test(target))
     )
-      throw new ShellError(`${redirect.fd}> is modelled as 2>/dev/null and 2>&1 only`);
+      throw new ShellError(`${redirect.fd}> is modeled as 2>/dev/null and 2>&1 only`);
     if (redirect.fd === 1 && redirect.operator === '>&' && target !== '>&2')
       throw new UnsimulatedError('>&');
   }
@@ -351,7 +351,7 @@ function* runCommand(node: SimpleCommand, shell: Shell, io: LineIo): Program<num
 
 function assign(variables: Map<string, string>, name: string, value: string): void {
   if (name === 'KUBECONFIG')
-    throw new ShellError('KUBECONFIG is not modelled; use kubectl config use-context');
+    throw new ShellError('KUBECONFIG is not modeled; use kubectl config use-context');
   if (!/^[a-z_]\w*$/i.test(name)) throw new ShellError(`export: '${name}' is not a valid name`);
   variables.set(name, value);
 }

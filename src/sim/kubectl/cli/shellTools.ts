@@ -13,7 +13,6 @@ export interface ShellIo extends ConsoleIo {
   readonly charge: Charge;
 }
 
-/** Links have hashed the message that lists these. */
 const MAIN_TOOLS =
   'kubectl, xargs kubectl, sleep, cat, echo, ls, grep, awk, head, tail, sort, wc, base64';
 
@@ -54,7 +53,7 @@ export function* runTool(name: string, args: readonly string[], io: ShellIo): Pr
     // A missing file, an invalid pattern, or invalid input.
     const { message } = error as Error;
     io.err(
-      `${name}: ${error instanceof UnsimulatedError ? `${message.replace(`${name} `, '')} is not modelled` : message}\n`,
+      `${name}: ${error instanceof UnsimulatedError ? `${message.replace(`${name} `, '')} is not modeled` : message}\n`,
     );
     return 2;
   }

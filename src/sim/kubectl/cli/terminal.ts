@@ -27,7 +27,7 @@ import type {
   ShellJob,
 } from '../types';
 import { normalizePath } from './consoleFiles';
-import { addModelWarnings, CONTROL_PLANE_LOGS_HINT } from './modelWarnings';
+import { addModelWarnings } from './modelWarnings';
 import { type NetworkEffect, nextWatchEvents, type PodStreamEffect, type Program } from './program';
 import type { ConsoleIo } from './runKubectl';
 import { runLine } from './shell';
@@ -306,7 +306,9 @@ function* withDeletionWatches(program: Program<number>): Program<number> {
   let step = program.next();
   while (!step.done) {
     const effect = step.value;
-    const result = yield effect.kind === 'deletion' ? { kind: 'open', ask: effect.ask } : effect;
+    const result = yield effect.kind === 'deletion'
+      ? { kind: 'open', request: effect.request }
+      : effect;
     for (let isDone = effect.kind !== 'deletion' || result.error !== ''; !isDone; ) {
       const events = yield* nextWatchEvents();
       isDone =
@@ -355,7 +357,7 @@ function resumeLine(
   if (before.job.isListening) ctx.effects.push({ kind: 'cancel', key });
   saveCommand(ctx, command);
   if (effect.kind === 'pause') setProcessTimer(ctx, key, effect.after, callback);
-  else if (effect.kind === 'answer') sendRequest(ctx, effect.ask, callback);
+  else if (effect.kind === 'request') sendRequest(ctx, effect.request, callback);
   else if (effect.kind === 'network') sendToNetwork(ctx, effect, callback);
   else if (effect.kind === 'receive' || effect.kind === 'send' || effect.kind === 'hangUp')
     performStreamEffect(ctx, command, effect);
@@ -365,7 +367,7 @@ function resumeLine(
       ...command,
       job: {
         ...job,
-        stream: sendRequest(ctx, effect.ask, callback),
+        stream: sendRequest(ctx, effect.request, callback),
         isOpen: false,
         unreadWatchEvents: [],
       },
@@ -400,9 +402,7 @@ function appendOutput(
       .replace(/\n$/, '')
       .split('\n');
   const isError = newChunks.some((chunk) => chunk.isError && !chunk.text.startsWith('Warning: '));
-  // The hint stays out of the trace, whose lines links have hashed.
-  const traced = newChunks.filter(({ text }) => !text.includes(CONTROL_PLANE_LOGS_HINT));
-  for (const line of traced.length === 0 ? [] : toLines(traced).slice(0, MAX_TRACED_LINES))
+  for (const line of toLines(newChunks).slice(0, MAX_TRACED_LINES))
     addNote(ctx, 'printed', { number: command.number, line, isError });
   const allChunks = [...(command.said ?? []), ...newChunks];
   return { ...command, said: allChunks, output: toLines(allChunks) };

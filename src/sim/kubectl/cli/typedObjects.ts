@@ -5,8 +5,8 @@
 
 import fields from '../../apiserver/fields.json' with { type: 'json' };
 import { isJsonObject } from '../../apiserver/server/patching';
+import { getSortedEntries } from '../../text/goFormat';
 import fieldOrder from './fieldOrder.json' with { type: 'json' };
-import { getSortedEntries } from './goFormat';
 
 const FIELD_TYPES = fields as unknown as Readonly<
   Record<string, Record<string, string> | undefined>

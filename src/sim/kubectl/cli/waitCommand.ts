@@ -2,8 +2,9 @@
 
 import { isJsonObject } from '../../apiserver/server/patching';
 import type { KubeObject } from '../../kube/types';
+import { evaluateJsonPath, formatJsonPathResults, parseRelaxedJsonPath } from '../../text/jsonPath';
+import { TemplateError } from '../../text/templateRun';
 import { createRequestError } from '../errors';
-import { evaluateJsonPath, formatJsonPathResults, parseRelaxedJsonPath } from './jsonPath';
 import { resolveExplicitTargets } from './patchHelpers';
 import { fatal, type Program, type Shell, sendRequest, sleep } from './program';
 import {
@@ -13,7 +14,6 @@ import {
   printResult,
   SELECTION_FLAGS,
 } from './resources';
-import { TemplateError } from './templateRun';
 import { watchUntil } from './watchUntil';
 import { getDurationFlag, withFlagValidation } from './writeHelpers';
 

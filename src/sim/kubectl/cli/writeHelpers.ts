@@ -14,9 +14,9 @@ import { getApiGroup } from '../../apiserver/server/status';
 import { buildApiPath } from '../../kube/api';
 import { matchesRequirements, parseSelectorOrError } from '../../kube/labelSelectors';
 import type { KubeObject } from '../../kube/types';
+import { formatGoJson } from '../../text/goFormat';
 import { formatInfo, withLastApplied } from '../applyTask';
 import type { RequestResult } from '../types';
-import { formatGoJson } from './goFormat';
 import { createPrinter } from './objectPrinters';
 import {
   type FlagSpecs,

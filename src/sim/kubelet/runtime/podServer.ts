@@ -66,7 +66,7 @@ function findListener(
       isRunning(container, at) &&
       respondsAfter !== null &&
       at >= container.startedAt + respondsAfter &&
-      (isAssumed || ports.includes(port))
+      (isAssumed || port === 0 || ports.includes(port))
     );
   });
   return listening.find(({ program }) => program.ports.length > 0) ?? listening[0];

@@ -30,7 +30,7 @@ const PHASE_DURATIONS_MICROS: Readonly<Record<string, number>> = {
 /** The states in which the scheduling cycle is over, so that the next pod can begin. */
 const END_PHASES: ReadonlySet<string> = new Set(['PreBind', 'Preempt', 'Requeue']);
 
-/** The names of transitions in `transition` notes, by guard or else by source. Links hash them. */
+/** The names of transitions in `transition` notes, by guard or else by source. Conditions match them. */
 const NOTED_EVENTS: Readonly<Record<string, string>> = {
   podRejected: 'REFUSED',
   noFeasibleNode: 'NONE_FITS',

@@ -244,7 +244,7 @@ function createAwk(io: FilterIo): Filter {
   const separator = options.get('F');
   if (references === undefined || references.includes(undefined) || (separator?.length ?? 1) !== 1)
     throw io.flavor === 'console'
-      ? new CommandError("only columns are modelled: 'NR>1 {print $1, $NF}'")
+      ? new CommandError("only columns are modeled: 'NR>1 {print $1, $NF}'")
       : new UnsimulatedError("awk beyond 'NR>1 {print $1, $NF}'");
   return mapLines(io, files, (line) => {
     const number = addCount(io.memory, 'line');

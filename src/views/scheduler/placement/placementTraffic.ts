@@ -24,7 +24,7 @@ export function layoutTraffic(
     const { name } = pod.metadata;
     const roundTrip = running.find((item) => item.id === id)?.answer;
     const message = messages.find(
-      ({ type, label }) => label.split('→')[type === 'PodAnswer' ? 1 : 0] === name,
+      ({ type, label }) => label.split('→')[type === 'PodResponse' ? 1 : 0] === name,
     );
     const peerName =
       message?.label.split('→').find((end) => end !== name) ?? getShortName(roundTrip?.peer ?? '');
@@ -60,7 +60,7 @@ export function layoutTraffic(
       });
     }
     if (message === undefined) return marks;
-    const kind = message.type === 'PodAnswer' ? 'response' : 'request';
+    const kind = message.type === 'PodResponse' ? 'response' : 'request';
     const share = (instant.at - message.sentAt) / (message.dueAt - message.sentAt || 1);
     const at = getRoutePosition(
       kind === 'response' ? route.toReversed() : route,

@@ -89,7 +89,7 @@ describe('optional admission plugins', () => {
   test('a pod in a new namespace is admitted, with a warning about a plugin that is not modeled', () => {
     expect(booted.fork().request('POST', `${NAMESPACES}/new/pods`, pod())).toMatchObject({
       code: 201,
-      warnings: ['The admission plugin EventRateLimit is not modelled, so it lets everything pass'],
+      warnings: ['The admission plugin EventRateLimit is not modeled, so it lets everything pass'],
     });
   });
 

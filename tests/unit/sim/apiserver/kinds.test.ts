@@ -6,12 +6,12 @@ import { KINDS } from '../../../../src/sim/apiserver/kinds';
 import {
   type CustomResourceDefinition,
   crdKind,
-  evaluateJsonPath,
 } from '../../../../src/sim/apiserver/kinds/crdKind';
 import { buildObjectViews, isInertKind } from '../../../../src/sim/apiserver/objectViews';
 import { type ApiWatch, buildApiPath } from '../../../../src/sim/kube/api';
 import { parseCronSchedule } from '../../../../src/sim/kube/cron';
 import type { KubeEvent, Pod, Status } from '../../../../src/sim/kube/types';
+import { findByJsonPath } from '../../../../src/sim/text/jsonPath';
 import { findUnmodeledFields } from '../../../../src/sim/unmodeled';
 import { INSPECTOR_CARDS } from '../../../../src/views/cardLoaders';
 import { KubeCluster } from '../../../support/kubeCluster';
@@ -104,7 +104,7 @@ test.each([
   const { body } = booted
     .fork()
     .request('POST', getCollectionPath(kind), getRichObject(kind), TABLE);
-  expect((evaluateJsonPath(body, '.rows[0].cells') as string[]).join('|')).toBe(row);
+  expect((findByJsonPath(body, '.rows[0].cells') as string[]).join('|')).toBe(row);
 });
 
 test('a cron schedule is parsed into its field values', () => {
@@ -156,9 +156,9 @@ test('manifests modeled on popular ones are accepted, and their pods run', () =>
   });
   const pods = cluster.listStored<Pod>('/registry/pods/');
   expect(
-    pods.map((pod) => evaluateJsonPath(pod, '.status.conditions[?(@.type=="Ready")].status')),
+    pods.map((pod) => findByJsonPath(pod, '.status.conditions[?(@.type=="Ready")].status')),
   ).toEqual(['True', 'True', 'True']);
-  expect(evaluateJsonPath(pods[0], '.spec.volumes[0].configMap.defaultMode')).toBe(0o755);
+  expect(findByJsonPath(pods[0], '.spec.volumes[0].configMap.defaultMode')).toBe(0o755);
   expect(pods[1]?.spec.serviceAccountName).toBe('edge');
 });
 
@@ -242,11 +242,11 @@ describe('a CustomResourceDefinition', () => {
       ...TAB,
       spec: { mode: 'a', other: 1 },
     });
-    expect([evaluateJsonPath(body, '.spec'), warnings]).toEqual([
+    expect([findByJsonPath(body, '.spec'), warnings]).toEqual([
       { mode: 'a', size: 1 },
       ['unknown field "spec.other"'],
     ]);
-    expect(evaluateJsonPath(patch('', { spec: { size: 10 } }), '.message')).toBe(
+    expect(findByJsonPath(patch('', { spec: { size: 10 } }), '.message')).toBe(
       'Tab.kinds.example.com "t" is invalid: spec.size: Invalid value: 10: spec.size in body should be less than or equal to 9',
     );
     expect(patch('', {}, 'strategic-merge')).toMatchObject({ code: 415 });

@@ -61,7 +61,7 @@ test('a negative grace period counts as one second, also for a pod that is termi
   });
 });
 
-test('a real client finds the APIServices of on-demand groups, and other runs have none', () => {
+test('every client finds the APIServices of all groups', () => {
   const cluster = booted.fork();
   const hasEvents = (headers: Record<string, string>) => {
     const { body } = cluster.request(
@@ -72,7 +72,7 @@ test('a real client finds the APIServices of on-demand groups, and other runs ha
     );
     return (body as KubeList).items.some(({ metadata }) => metadata.name === 'v1.events.k8s.io');
   };
-  expect([hasEvents({}), hasEvents(AGENT)]).toEqual([false, true]);
+  expect([hasEvents({}), hasEvents(AGENT)]).toEqual([true, true]);
 });
 
 test('an empty runtimeClassName fails in admission', () => {

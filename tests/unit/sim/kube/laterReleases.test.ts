@@ -96,7 +96,7 @@ describe.each([
     expect(getStatus()).toMatchObject({ active: 1, startTime: expect.any(String) });
   });
 
-  test('kubectl warns of mutating policies and gitRepo volumes only after 1.34', () => {
+  test('kubectl warns of gitRepo volumes, and after 1.34 of mutating policies', () => {
     const { kubectl } = boot(version);
     const policy = {
       apiVersion: 'admissionregistration.k8s.io/v1',
@@ -115,7 +115,7 @@ describe.each([
     const pod = createPod('g', { volumes: [{ name: 'v', gitRepo: { repository: 'r' } }] });
     expect(
       kubectl('apply -f a.json', pod).stderr.includes('gitRepo volumes are not simulated'),
-    ).toBe(isLater);
+    ).toBe(true);
     expect(findUnmodeledFields(pod, null)).toMatchObject([
       { path: ['spec', 'volumes', 0, 'gitRepo', 'repository'] },
     ]);

@@ -63,13 +63,13 @@ test('only what a real server has is said to be not modeled', () => {
   const run = (line: string) => runConsoleCommand(cluster, `kubectl ${line}`).stderr;
   run('run a --image nginx');
   expect(run('get --raw /api/v1/namespaces/default/pods/a/proxy')).toContain(
-    'Orrery: the resource "pods/proxy" is not modelled',
+    'Orrery: the resource "pods/proxy" is not modeled',
   );
   expect(run('patch pod a --subresource ephemeralcontainers -p {}')).toContain(
     'Orrery: ephemeral containers are stored, but no kubelet starts them',
   );
   expect(applyManifest('v1', 'Binding')).toContain(
-    'Orrery: the resource "bindings" is not modelled',
+    'Orrery: the resource "bindings" is not modeled',
   );
   for (const line of ['get pod a --subresource typo', 'get --raw /apis/storage.k8s.io/v1/typos'])
     expect(run(line)).toBe(

@@ -5,15 +5,15 @@
 
 import { beforeAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { formatGoJson } from '../../../../src/sim/kubectl/cli/goFormat';
 import { parseGoTemplate } from '../../../../src/sim/kubectl/cli/goTemplate';
+import { loadConsole } from '../../../../src/sim/kubectl/kubectl';
+import { formatGoJson } from '../../../../src/sim/text/goFormat';
 import {
   evaluateJsonPath,
   formatJsonPathResults,
   parseJsonPath,
-} from '../../../../src/sim/kubectl/cli/jsonPath';
-import { TemplateError } from '../../../../src/sim/kubectl/cli/templateRun';
-import { loadConsole } from '../../../../src/sim/kubectl/kubectl';
+} from '../../../../src/sim/text/jsonPath';
+import { TemplateError } from '../../../../src/sim/text/templateRun';
 import { formatYaml } from '../../../../src/sim/text/yamlWriter';
 import { runConsoleCommand } from '../../../support/console';
 import { KubeCluster, webDeployment } from '../../../support/kubeCluster';

@@ -37,11 +37,11 @@ test.each([
 test.each([
   ['while true; do echo; done', 'more than 500 turns'],
   ['x=a; while true; do x=$x$x; done', 'a text of more than'],
-  ['kubectl delete cm web-0 &', '& is not modelled'],
-  ['kubectl delete cm web-0 <<name>> -o name', '<< is not modelled'],
+  ['kubectl delete cm web-0 &', '& is not modeled'],
+  ['kubectl delete cm web-0 <<name>> -o name', '<< is not modeled'],
   ['kubectl delete cm <name>', "a file's name must follow >"],
   ['kubectl delete cm "web-0', 'without its closing "'],
-  ['KUBECONFIG=other kubectl delete cm web-0', 'KUBECONFIG is not modelled'],
+  ['KUBECONFIG=other kubectl delete cm web-0', 'KUBECONFIG is not modeled'],
 ])('%s is refused', (line, message) => {
   expect(run(line)).toMatchObject({ stderr: expect.stringContaining(message), exit: 2 });
   expect(run('kubectl get cm web-0').exit).toBe(0);

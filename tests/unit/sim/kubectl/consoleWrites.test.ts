@@ -154,7 +154,7 @@ it('recognizes every resource type that the recorded server has', () => {
     .filter((type) => run(`get ${type} none`).stderr.includes("doesn't have"));
   expect(denied).toEqual([]);
   for (const line of ['get cs', 'describe ComponentStatus'])
-    expect(run(line).stderr).toContain('Orrery: the resource "componentstatuses" is not modelled');
+    expect(run(line).stderr).toContain('Orrery: the resource "componentstatuses" is not modeled');
   expect(run('get cs.apps').stderr).toContain(`doesn't have a resource type "cs"`);
 });
 
@@ -169,9 +169,9 @@ describe('the shell', () => {
     expect(run('get cm no 2>&1 | grep -c NotFound')).toMatchObject({ stdout: '1\n', stderr: '' });
     expect(run('get cm no >/dev/null 2>&1')).toEqual({ stdout: '', stderr: '', exit: 1 });
     expect(run('get cm no 2>&1 >/dev/null').stderr).toContain('NotFound');
-    expect(run('delete cm one 2>log').stderr).toMatch(/^sh: 2> is modelled as/);
+    expect(run('delete cm one 2>log').stderr).toMatch(/^sh: 2> is modeled as/);
     expect(run("get cm one | awk 'NR>1 {print $2, $1}'").stdout).toMatch(/^\d one\n$/);
-    expect(run("get cm | awk '{sum += $2}'").stderr).toContain('only columns are modelled');
+    expect(run("get cm | awk '{sum += $2}'").stderr).toContain('only columns are modeled');
     expect(run('get cm -o name | grep one | xargs kubectl delete').stdout).toMatch(/"one" deleted/);
   });
 });

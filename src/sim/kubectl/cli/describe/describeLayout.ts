@@ -215,7 +215,7 @@ export function describeProbedConditions(
  * them.
  */
 export function* fetchRelated(path: string): Program<RequestResult> {
-  return yield { kind: 'answer', ask: { method: 'GET', path } };
+  return yield { kind: 'request', request: { method: 'GET', path } };
 }
 
 export function listRelated(

@@ -1,17 +1,17 @@
 /**
- * Requests between pods, sent as messages between their hosts. The client's host watches which
- * peers are ready, as kube-proxy watches endpoints, so it keeps calling a dead pod until the API
- * server reports the change.
+ * The client of an image's `asks`, which calls pods by label. Its host watches which peers are
+ * ready, so it keeps calling a dead pod until the API server reports the change.
  */
 
 import { getObjectKey } from '../kube/api';
 import { listCached, startInformer } from '../kube/client/informer';
 import { addNote, setProcessTimer } from '../kube/processLifecycle';
 import type { Pod } from '../kube/types';
+import { createGetRequest } from '../kube-proxy/traffic';
+import type { PeerCall, PodRequest, PodResponse } from '../kube-proxy/types';
 import { isRunning } from './containerd';
 import { getRuntimePod, type KubeletContext, setRuntimePod } from './kubeletContext';
-import { isHanging, isListening } from './podNetwork';
-import type { KubeletState, PeerRequestSpec, PodMessage, RuntimePod } from './types';
+import type { KubeletState, PeerRequestSpec, RuntimePod } from './types';
 
 /** Timer for a pod's next request. */
 interface PeerRequestTimer {
@@ -71,11 +71,10 @@ function schedulePeerRequest(
 }
 
 /** Returns whether the event belonged to this module. */
-export function handlePodTraffic(ctx: KubeletContext): boolean {
+export function handlePeerEvent(ctx: KubeletContext): boolean {
   const { body } = ctx.event;
   if (body.type === 'ASK_POD') sendPeerRequest(ctx, body as PeerRequestTimer);
-  else if (body.type === 'PodQuestion') respondToPeer(ctx, body as PodMessage);
-  else if (body.type === 'PodAnswer') recordRoundTrip(ctx, body as PodMessage);
+  else if (body.type === 'PodResponse') recordRoundTrip(ctx, body as PodResponse & PeerCall);
   else return false;
   return true;
 }
@@ -88,26 +87,23 @@ function sendPeerRequest(ctx: KubeletContext, { type, uid, count }: PeerRequestT
   const peers = getReadyPeers(ctx.state, pod.namespace, requestSpec.label);
   const peer = peers[count % peers.length];
   if (peer === undefined) return;
-  const body: PodMessage = {
-    type: 'PodQuestion',
+  // Port 0 is whichever port the peer listens on.
+  const request = createGetRequest(peer.status?.podIP ?? '', 0, '/');
+  const body: PodRequest = {
+    type: 'PodRequest',
+    id: uid,
+    clientAddress: pod.sandbox?.address ?? '',
+    request,
     pod: `${pod.namespace}/${pod.name}`,
-    uid,
     peer: getObjectKey(peer),
-    peerUid: peer.metadata.uid,
     askedAt: ctx.now,
   };
   ctx.effects.push({ kind: 'send', to: `kubelet/${peer.spec.nodeName}`, body });
 }
 
-function respondToPeer(ctx: KubeletContext, request: PodMessage): void {
-  const { now, event } = ctx;
-  const peer = getRuntimePod(ctx, request.peerUid);
-  if (isListening(peer, now) && !isHanging(peer, now))
-    ctx.effects.push({ kind: 'send', to: event.from, body: { ...request, type: 'PodAnswer' } });
-}
-
-function recordRoundTrip(ctx: KubeletContext, { pod, uid, peer, askedAt }: PodMessage): void {
-  const runtime = getRuntimePod(ctx, uid);
+function recordRoundTrip(ctx: KubeletContext, response: PodResponse & PeerCall): void {
+  const { id, pod, peer, askedAt, reply } = response;
+  const runtime = reply.kind === 'refused' ? null : getRuntimePod(ctx, id);
   if (runtime === null || getPeerRequestSpec(ctx, runtime) === null) return;
   const took = ctx.now - askedAt;
   const node = ctx.event.from.slice('kubelet/'.length);

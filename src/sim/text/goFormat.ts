@@ -1,6 +1,6 @@
 /** Formats JSON values as Go's libraries do: `fmt` and `encoding/json`. */
 
-import { isJsonObject } from '../../apiserver/server/patching';
+import { isJsonObject } from '../apiserver/server/patching';
 
 export const compareStrings = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 

@@ -1,23 +1,18 @@
 import { expect, test } from 'vitest';
-import { createServedCluster } from '../../../src/cli/serve/servedCluster';
-import { toWireObject } from '../../../src/cli/serve/wireObjects';
+import { toWireBody } from '../../../src/cli/serve/wireFormat';
 import { KINDS } from '../../../src/sim/apiserver/kinds';
 import type { Table } from '../../../src/sim/apiserver/server/table';
-import type { ApiServerState } from '../../../src/sim/apiserver/types';
 import { buildApiPath } from '../../../src/sim/kube/api';
 import { loadApiDescriptions } from '../../../src/sim/kubectl/cli/descriptions';
 import { KubeCluster } from '../../support/kubeCluster';
 
 const cluster = new KubeCluster({ cluster: { nodes: [], etcd: { members: 1 } }, ready: 4 });
-const [serverId = ''] = cluster.findEntityIds(/^apiserver\//);
-const { release } = cluster.getState<ApiServerState>(serverId);
-const served = createServedCluster(release, () => cluster.world);
 
 const TABLE = 'application/json;as=Table;v=v1;g=meta.k8s.io';
 
 function read(path: string, accept?: string) {
   const body = cluster.request('GET', path, undefined, accept ? { accept } : {}).body as object;
-  return { simulated: JSON.stringify(body), sent: toWireObject(served, path, body) };
+  return { simulated: body, sent: toWireBody(path, body) };
 }
 
 test('every column has a description, except the one that has none on a real server', async () => {
@@ -38,13 +33,13 @@ test('an empty table has no rows if its kind has no printer', () => {
   expect(rows).toEqual([null, []]);
 });
 
-test('discovery lists the real subresources of pods and the storage hash, but no trace holds them', () => {
+test('discovery lists the real subresources of pods and the storage hash', () => {
   const served =
     'attach binding ephemeralcontainers eviction exec log portforward proxy resize status'.split(
       ' ',
     );
   const { simulated, sent } = read('/api/v1');
-  expect(simulated).not.toMatch(/storageVersionHash|pods\/resize/);
+  expect(sent).toEqual(simulated);
   expect(JSON.stringify(sent).match(/(?<="pods\/)\w+/g)).toEqual(served);
   expect(Object(sent).resources).toContainEqual(
     expect.objectContaining({ name: 'pods', storageVersionHash: 'xPOwRZ+Yhw8=' }),

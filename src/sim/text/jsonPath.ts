@@ -1,10 +1,11 @@
 /**
- * kubectl's JSONPath (client-go util/jsonpath). It predates RFC 9535 and differs from it: templates
+ * Kubernetes' JSONPath (client-go util/jsonpath). It predates RFC 9535 and differs from it: templates
  * with `range`, `\.` in names, and an error for an out-of-bounds index. Errors are returned as a
  * `TemplateError` with kubectl's message.
  */
 
-import { isJsonObject } from '../../apiserver/server/patching';
+import { isJsonObject } from '../apiserver/server/patching';
+import { memoizeByText } from '../kernel/memoize';
 import {
   formatGoJson,
   formatGoValue,
@@ -66,6 +67,15 @@ export function evaluateJsonPath(
     checkOutputSize(results, value);
     return results;
   });
+}
+
+const parseFieldPath = memoizeByText((path) => parseJsonPath(`{${path}}`));
+
+/** Returns the first match of a path in a CRD, such as `.spec.size`. A faulty path matches nothing. */
+export function findByJsonPath(value: unknown, text: string): unknown {
+  const path = parseFieldPath(text);
+  const results = path instanceof TemplateError ? path : evaluateJsonPath(path, value);
+  return results instanceof TemplateError ? undefined : results[0]?.[0];
 }
 
 /** Formats one part's results as `-o jsonpath` prints them. */
