@@ -46,11 +46,13 @@ export async function runConformance(args: readonly string[], io: Io): Promise<n
     passed: countByStatus(results, 'passed'),
     failed: countByStatus(results, 'failed'),
     skipped: countByStatus(results, 'skipped'),
+    knownFailures: countByStatus(results, 'knownFailure'),
   };
+  const known = counts.knownFailures > 0 ? `${counts.knownFailures} known to fail\n` : '';
   io.out(
     options.json
       ? `${JSON.stringify({ ...counts, cases: results })}\n`
-      : `${counts.passed} passed, ${counts.failed} failed, ${counts.skipped} skipped\n`,
+      : `${known}${counts.passed} passed, ${counts.failed} failed, ${counts.skipped} skipped\n`,
   );
   return counts.failed > 0 ? 1 : 0;
 }
@@ -83,7 +85,7 @@ function formatFileReport(file: string, results: readonly CaseResult[]): string 
   const failed = results.filter(({ status }) => status === 'failed');
   const skipped = results.filter(({ status }) => status === 'skipped');
   const played = results.length - skipped.length;
-  const passed = `${played - failed.length} of ${played} passed`;
+  const passed = `${countByStatus(results, 'passed')} of ${played} passed`;
   const missing = `${skipped.length} skipped, without ${formatSkipReasons(skipped)}`;
   const summaryParts = [
     played > 0 || skipped.length === 0 ? passed : '',
@@ -97,7 +99,10 @@ function formatFileReport(file: string, results: readonly CaseResult[]): string 
       `    actual   ${JSON.stringify(actual)}`,
     ].join('\n'),
   );
-  return `${[head, ...lines].join('\n')}\n`;
+  const known = results
+    .filter(({ status }) => status === 'knownFailure')
+    .map(({ id }) => `  ${id}: known to fail`);
+  return `${[head, ...lines, ...known].join('\n')}\n`;
 }
 
 /** Lists the missing features that caused skips, with a count for each: `InterPodAffinity (3)`. */

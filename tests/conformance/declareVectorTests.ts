@@ -3,16 +3,6 @@ import { findDriver } from './drivers';
 import { loadVectorCases } from './vectorCases';
 
 /**
- * Cases that fail, and must keep failing until they are taken off this list. The commands of
- * jobs-requests.json ran a second apart, through a proxy, but the recording has no `wait` for that.
- */
-const KNOWN_FAILURES = [
-  'jobs-requests.json: 12 kubectl get pods',
-  'jobs-requests.json: 13 kubectl get pods -o yaml',
-  'jobs-requests.json: 29 kubectl events --for deployment/web',
-];
-
-/**
  * Declares one test for each case in these files. Cases without a driver are reported as skipped.
  */
 export function declareVectorTests(files: readonly string[], driver = findDriver): void {
@@ -20,10 +10,13 @@ export function declareVectorTests(files: readonly string[], driver = findDriver
     const { cases, close } = loadVectorCases(file, driver);
     afterAll(close);
     for (const { id, isSkipped, play } of cases)
-      test.skipIf(isSkipped)(id, { timeout: 60_000 }, async () => {
+      test.skipIf(isSkipped)(id, { timeout: 60_000 }, async ({ skip, task }) => {
         const result = await play();
-        const status = KNOWN_FAILURES.includes(`${result.file}: ${id}`) ? 'failed' : 'passed';
-        expect(result, JSON.stringify(result)).toMatchObject({ id, status });
+        const isKnownFailure = result.status === 'knownFailure';
+        // Vitest would count an expected failure as passed. `npm test` reads this mark.
+        Object.assign(task.meta, { isKnownFailure });
+        skip(isKnownFailure, 'known failure');
+        expect(result, JSON.stringify(result)).toMatchObject({ id, status: 'passed' });
       });
   });
 }

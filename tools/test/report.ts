@@ -5,6 +5,8 @@ export interface TestCounts {
   readonly failed: number;
   /** Tests that did not run, such as those of the full run. They never count as passed. */
   readonly skipped?: number;
+  /** Listed cases that ran and failed as before. They neither pass nor fail the run. */
+  readonly knownFailures?: number;
   /** The name and the start of the message of each failed test. */
   readonly failures?: readonly string[];
 }
@@ -59,16 +61,19 @@ export class Report {
     let passed = 0;
     let failed = 0;
     let skipped = 0;
+    let knownFailures = 0;
     process.stdout.write('\n');
     for (const { title, counts } of this.sections) {
       if (counts === null) throw new Error(`the section "${title}" has not finished`);
       passed += counts.passed;
       failed += counts.failed;
       skipped += counts.skipped ?? 0;
+      knownFailures += counts.knownFailures ?? 0;
       if (counts.failed > 0) process.stdout.write(`${title}: ${counts.failed} failed, see above\n`);
       for (const failure of counts.failures?.slice(0, MAX_LISTED_FAILURES) ?? [])
         process.stdout.write(`  ${failure}\n`);
     }
+    if (knownFailures > 0) process.stdout.write(`${knownFailures} known to fail\n`);
     if (skipped > 0) process.stdout.write(`${skipped} skipped\n`);
     process.stdout.write(`${passed} passed, ${failed} failed\n`);
     return { passed, failed };

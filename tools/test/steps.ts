@@ -49,7 +49,8 @@ export function runVitest(section: Section, env: Environment, ...filters: string
     (results) => ({
       passed: results.numPassedTests,
       failed: results.numFailedTests,
-      skipped: results.numPendingTests,
+      skipped: results.numPendingTests - countKnownFailures(results),
+      knownFailures: countKnownFailures(results),
       failures: listVitestFailures(results),
     }),
   );
@@ -77,6 +78,12 @@ export async function runPlaywright(section: Section, args: readonly string[]): 
     skipped: stats.skipped,
     failures: suites.flatMap(listPlaywrightFailures),
   }));
+}
+
+function countKnownFailures({ testResults }: JsonTestResults): number {
+  return testResults
+    .flatMap(({ assertionResults }) => assertionResults)
+    .filter(({ meta }) => Object(meta).isKnownFailure).length;
 }
 
 function listVitestFailures({ testResults }: JsonTestResults): string[] {
