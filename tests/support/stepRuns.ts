@@ -59,8 +59,8 @@ const helm = (method: string, path: string, body?: object) => ({
   do: 'request',
   method,
   path,
-  headers: { 'user-agent': 'Helm' },
-  ...(body && { body }),
+
+  ...(body && { body, headers: { 'user-agent': 'Helm' } }),
 });
 export const SMALL_CLUSTER = { nodes: 2, etcd: { members: 1 } };
 
@@ -110,7 +110,7 @@ export const STEP_RUNS = {
         ),
         20,
       ],
-      ['delete pod db', 5],
+      ['delete pod db', 15],
       ['delete pvc data', 2],
       ['create namespace team', 2],
       ['delete namespace team', 8],

@@ -123,7 +123,10 @@ export function describeActor(
 
   const [component = actor, tone = 'ink'] = COMPONENTS[kind] ?? [];
   const key = controller.replace(/[-_]controller$/, '');
-  const [ownName, controllerName] = [NAMES[key || kind], CONTROLLERS[key]];
+  const [ownName, controllerName] = [
+    NAMES[kind === 'storage' ? `csi-${instance}` : key || kind],
+    CONTROLLERS[key],
+  ];
   if (ownName !== undefined) return create(pick(ownName), tone);
   if (controllerName !== undefined) {
     const [en, ko] = controllerName;

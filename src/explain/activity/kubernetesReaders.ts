@@ -151,11 +151,12 @@ export const KUBERNETES_READERS: Readonly<Record<string, NoteReader>> = {
     values: { message: String(data.why) },
   })),
 
-  scheduled: ({ pod, feasible, nodes }, ctx) =>
+  scheduled: ({ pod, feasible, nodes, tied }, ctx) =>
     void ctx.set(`scheduled ${pod}`, {
       decision: ctx.event.id,
       feasible: Number(feasible),
       total: Number(nodes),
+      tied: Array.isArray(tied) ? tied.length : 1,
     }),
   bound(data, ctx) {
     const { decision = ctx.event.id, ...latest } = ctx.get(`scheduled ${data.pod}`) ?? {};

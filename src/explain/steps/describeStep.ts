@@ -38,6 +38,10 @@ const COMPONENT_NAME =
   /(kube-apiserver|kube-scheduler|(?:kube|cloud)-controller-manager|kubelet|etcd)/;
 const MAX_MESSAGE_CHARS = 140;
 const PODS_READY = { en: 'The [pod is|pods are] Ready', ko: '파드가 Ready 상태예요' };
+const TIE = {
+  en: 'chose {nodes} for {pods}: {feasible} of {total} nodes fit, and {tied} tied for the highest score.',
+  ko: '{pods:을/를} {nodes}에 배치했어요. 노드 {total}개 중 {feasible}개가 조건에 맞았고 {tied}개가 공동 1위였어요.',
+};
 const WAITING = { en: 'Waiting', ko: '대기' };
 
 const plain = (text: string): TextPart => ({ text, isCode: false });
@@ -72,7 +76,7 @@ export function describeStep(
     line: isResult ? fillTemplate(PODS_READY[lang], first, actor, context) : line,
     sentence,
     predicate,
-    label: label || (step.kind === 'work' ? actor.shortName : WAITING[lang]),
+    label: label.replaceAll('-…', ' ') || (step.kind === 'work' ? actor.shortName : WAITING[lang]),
   };
 }
 
@@ -86,12 +90,15 @@ function withShortTitles(context: WordingContext): WordingContext {
   return titles.size === lanes.length ? { ...context, lanes } : context;
 }
 
-function shortenMessage(part: TextPart): TextPart {
-  if (!part.isCode || part.text.length <= MAX_MESSAGE_CHARS) return part;
+/** Pods are named as in the picture, and a long message is cut. */
+function shortenPart(part: TextPart): TextPart {
+  if (!part.isCode) return { ...part, text: part.text.replaceAll('-…', ' ') };
+  if (part.text.length <= MAX_MESSAGE_CHARS) return part;
   return { ...part, text: `${part.text.slice(0, MAX_MESSAGE_CHARS).replace(/ \S*$/, '')} …` };
 }
 
-function getSentenceTemplate({ kind, values }: FeedRow, lang: Lang): string {
+function getSentenceTemplate({ kind, values, count }: FeedRow, lang: Lang): string {
+  if (count === 1 && Number(values.tied) > 1) return TIE[lang];
   // The scheduler does not score the only node that fits.
   return ((values.feasible !== 1 && SENTENCE_TEXTS[kind]) || ACTIVITY_TEXTS[kind])[lang];
 }
@@ -114,7 +121,7 @@ function describeRows(
       .split(COMPONENT_NAME)
       .flatMap((text, j) =>
         j % 2 === 0
-          ? fillTemplate(text, row, actor, context).map(shortenMessage)
+          ? fillTemplate(text, row, actor, context).map(shortenPart)
           : { ...plain(text), tone: text.replace('kube-', '') as ActorTone },
       );
     const name = isWholeSentence(row) ? '' : actor.name;

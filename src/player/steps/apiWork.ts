@@ -9,6 +9,7 @@ import type { Note, SimEvent } from '../../sim/kernel/types';
 import type { ApiResponse } from '../../sim/kube/api';
 import type { Node, Pod } from '../../sim/kube/types';
 import { type CommandScope, isReady } from './commandScope';
+import { getClientName } from './findCommand';
 import { type ApiCall, isUserCall, type ObjectWrite } from './storageLog';
 
 interface Exchange {
@@ -28,12 +29,9 @@ const isRejected = ({ reply }: Exchange) => Number(reply?.data.code) >= 400;
 /** The requests that a command's kubectl sends. */
 export class UserRequests {
   private readonly exchanges = new Map<string, Exchange>();
+  private client = 'kubectl';
 
-  /** `client` is the program's name. */
-  constructor(
-    private readonly scope: CommandScope,
-    private readonly client: string,
-  ) {}
+  constructor(private readonly scope: CommandScope) {}
 
   get isUnanswered(): boolean {
     return [...this.exchanges.values()].some(({ reply }) => reply === undefined);
@@ -58,8 +56,10 @@ export class UserRequests {
     const id = 'id' in body ? String(body.id) : '';
     const call = calls.get(id) ?? callsByEtcdRequest.get(id);
     const isDropped = notes.some(({ reason }) => reason === 'dropped');
-    if (body.type === 'ApiRequest' && call?.isOwn && isUserCall(call) && !isDropped)
+    if (body.type === 'ApiRequest' && call?.isOwn && isUserCall(call) && !isDropped) {
       this.exchanges.set(id, { call });
+      this.client = getClientName(body) ?? this.client;
+    }
     const update = (request: string, fields: Partial<Exchange>) =>
       Object.assign(this.exchanges.get(request) ?? {}, fields);
     if (body.type === 'ApiResponse') {

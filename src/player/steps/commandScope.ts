@@ -10,7 +10,7 @@ import { getEntityKind } from '../../sim/hosts';
 import { isSameJson } from '../../sim/kernel/json';
 import type { Micros, SimEvent } from '../../sim/kernel/types';
 import type { ApiResponse, ApiWatch } from '../../sim/kube/api';
-import type { KubeObject, Pod } from '../../sim/kube/types';
+import type { KubeObject, Node, Pod } from '../../sim/kube/types';
 import { type ApiCall, isUserCall, type ObjectWrite, StorageLog } from './storageLog';
 
 /** Events that would happen without the command, or that serve everyone on a connection. */
@@ -29,6 +29,8 @@ export class CommandScope {
   readonly backlogs = new Map<string, { readonly names: Set<string>; until: Micros }>();
   /** Until when a controller's periodic pass over `RESOURCE/NAME` acts on the command's change. */
   readonly polled = new Map<string, Micros>();
+  /** Nodes that will report with their next periodic status that a removed pod's volume is free. */
+  readonly unmountingNodes = new Set<string>();
   private readonly events = new Set<number>();
   private readonly requests = new Set<string>();
   private readonly revisions = new Set<number>();
@@ -172,11 +174,16 @@ export class CommandScope {
 
   private addWrite(write: ObjectWrite): void {
     const { call, revision, object, before, isRemoval } = write;
+    const isUnmounted = object.kind === 'Node' && countVolumes(object) < countVolumes(before);
+    if (isUnmounted && this.unmountingNodes.delete(object.metadata.name)) call.isOwn = true;
     if (call.isOwn) this.revisions.add(revision);
     if (call.isOwn && isUserCall(call)) this.addToBacklogs(object);
     if (object.kind !== 'Pod') return;
     const { metadata, spec } = object as Pod;
     const pod = `${metadata.namespace}/${metadata.name}`;
+    const hasClaim = spec.volumes?.some((volume) => 'persistentVolumeClaim' in volume);
+    if (call.isOwn && isRemoval && hasClaim && spec.nodeName)
+      this.unmountingNodes.add(spec.nodeName);
     const needsWork =
       before === null ||
       (isRemoval && !call.event.from.startsWith('kubelet/')) ||
@@ -211,6 +218,10 @@ export class CommandScope {
     const end = notes.find(({ reason }) => reason === 'synced');
     if (end !== undefined) reconcile.end ??= { event: id, at, key: String(end.data.key) };
   }
+}
+
+function countVolumes(node: KubeObject | null): number {
+  return (node as Node | null)?.status?.volumesInUse?.length ?? 0;
 }
 
 function listOwners({ metadata }: Partial<KubeObject>): string[] {

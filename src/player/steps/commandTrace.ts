@@ -14,7 +14,7 @@ import type { History } from '../history';
 import { readProcessChanges, readRoutedRequest, TrafficEffects } from './actionWork';
 import { getPhase, readWrite, UserRequests } from './apiWork';
 import { CommandScope } from './commandScope';
-import { continuesCommand, getClientName, REQUEST_GAP_MICROS } from './findCommand';
+import { continuesCommand, REQUEST_GAP_MICROS } from './findCommand';
 import { countMembers, findPolledObject, findUnfinishedWork, listStalls } from './stalls';
 import { isUserCall, type ObjectWrite } from './storageLog';
 import { getStore, StoreRequests } from './storeWork';
@@ -82,7 +82,7 @@ export class CommandTrace {
     const world = history.worldAt(start.id);
     this.scope = new CommandScope(world);
     this.scope.set(start.id, true);
-    this.userRequests = new UserRequests(this.scope, getClientName(this.action));
+    this.userRequests = new UserRequests(this.scope);
     const voters = history.input.scenario.cluster.lab?.nodes.length ?? countMembers(world).total;
     this.storeRequests = new StoreRequests(voters);
   }
@@ -310,6 +310,8 @@ export class CommandTrace {
       this.addWork(stall, readWrite(event, write));
     if (!call.isOwn) return;
     this.writes.set(call.id, write);
+    if (write.isRemoval && this.scope.unmountingNodes.size > 0)
+      this.expect(event.at + RETRY_MICROS);
     if (event.at - this.lastWriteAt <= TRAILING_MICROS) this.lastWriteAt = event.at;
     if (!isUserCall(call)) {
       const work = readWrite(event, write);

@@ -1,7 +1,6 @@
 /** Finds the actions that start commands. A real client's command is a series of requests. */
 
 import type { ActivityEntry } from '../../explain/activity/types';
-import type { AnyAction } from '../../sim/dispatch';
 import type { SimEvent } from '../../sim/kernel/types';
 import { getAction } from '../activityCauses';
 import type { History } from '../history';
@@ -11,8 +10,9 @@ export const REQUEST_GAP_MICROS = 500_000;
 /** These belong to a command that is already running. */
 const FOLLOW_UP = /^(hangup|input|interrupt)$/;
 
-export function getClientName(action: AnyAction): string {
-  return Object('headers' in action && action.headers)['user-agent']?.split('/')[0] || 'kubectl';
+/** `orrery serve` records the client's name only with some of its requests. */
+export function getClientName(request: object): string | undefined {
+  return Object('headers' in request && request.headers)['user-agent']?.split('/')[0] || undefined;
 }
 
 export function continuesCommand(earlier: SimEvent, later: SimEvent): boolean {
@@ -21,7 +21,7 @@ export function continuesCommand(earlier: SimEvent, later: SimEvent): boolean {
     first.do === 'request' &&
     second.do === 'request' &&
     later.at - earlier.at <= REQUEST_GAP_MICROS &&
-    getClientName(first) === getClientName(second)
+    new Set([first, second].flatMap((action) => getClientName(action) ?? [])).size <= 1
   );
 }
 

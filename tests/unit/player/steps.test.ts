@@ -126,7 +126,7 @@ describe('what the steps say', () => {
       );
     expect(joinParts(describeAt(1).sentence)).toContain('safe once a majority has it');
     expect(joinParts(describeAt(4).sentence)).toMatch(
-      /chose (\S+) for .* 3 of 3 nodes fit, and \1 scored/,
+      /chose \S+ for .* 3 of 3 nodes fit, and 3 tied/,
     );
     expect(joinParts(describeAt(5).line)).toBe('kubelet starts the containers');
   });
@@ -143,6 +143,7 @@ describe('what the steps say', () => {
     ['workloads: kubectl delete service', /load balancer.*finalizer/],
     ['workloads: kubectl delete deployment', /garbage collector.*removed 4 pods$/],
     ['workloads: kubectl create job', /until their command exits.*Complete$/],
+    ['workloads: kubectl delete pod db', /removed db.*detached a volume/],
     ['workloads: apply pod/db', /created a volume.*attached.*started/],
     [
       'stalls: kubectl create deployment web',
