@@ -121,7 +121,7 @@ function readMarkTables(page: Element): readonly MarkTable[] {
     // The map's open card has a panel of its own, which gets the table.
     if (container.querySelector('.panel-space') !== null) return [];
     const { panel } = container.dataset;
-    const ownTableSelector = `:is([data-panel="${panel}"], [data-foot="${panel}"]) :is(table, [role="grid"], [role="table"]):not(.mark-tables *)`;
+    const ownTableSelector = `[data-panel="${panel}"] :is(table, [role="grid"], [role="table"]):not(.mark-tables *)`;
     const names = [...getMarksByLabel(container).keys()];
     if (names.length === 0 || page.querySelector(ownTableSelector) !== null) return [];
     const caption = [...container.querySelectorAll('svg[aria-label]')].map(getLabel).join(' · ');

@@ -62,9 +62,7 @@ export function Menu({ label, title, className = '', isOpen, onOpen, children }:
       onKeyDown={onKeyDown}
       onBlur={onBlur}
     >
-      <summary data-tool title={title}>
-        {label}
-      </summary>
+      <summary title={title}>{label}</summary>
       {isOpen && (
         <div className="menu-sheet" tabIndex={-1}>
           {children}

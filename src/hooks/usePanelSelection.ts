@@ -14,9 +14,8 @@ interface PanelSelection {
 
 /**
  * Returns the current selection and a handler that selects by name and opens Inspect.
- * `showsLinkDetails` means that the panel shows a link's numbers itself.
  */
-export function usePanelSelection(side: BranchSide, showsLinkDetails = false): PanelSelection {
+export function usePanelSelection(side: BranchSide): PanelSelection {
   const { store } = useOrrery();
   const selection = useOrreryState((state) => formatSelection(state.selection));
   const onSelect = useCallback(
@@ -26,10 +25,9 @@ export function usePanelSelection(side: BranchSide, showsLinkDetails = false): P
       // name in both.
       if (side === 'other' && nextSelection?.kind === 'event') return;
       select(store, nextSelection);
-      const isShownInPanel = name === null || (showsLinkDetails && name.startsWith('link/'));
-      changeView(store, { hint: false, ...(!isShownInPanel && { dock: 'inspect' }) });
+      changeView(store, { hint: false, ...(name !== null && { dock: 'inspect' }) });
     },
-    [store, side, showsLinkDetails],
+    [store, side],
   );
   return { selection, onSelect };
 }

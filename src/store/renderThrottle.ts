@@ -1,15 +1,15 @@
 /**
  * Throttles rendering while a run plays with very many messages in flight. The run is then drawn
- * every second display frame: one frame computes and draws, the next lays out and paints. The logs,
- * the inspector and the rest of the page take turns. The ring is drawn every time. When playback
+ * every second display frame: one frame computes and draws, the next lays out and paints. The
+ * inspector and the rest of the page take turns. The ring is drawn every time. When playback
  * stops, everything is up to date.
  */
 import { isPlaying } from './playback';
 import type { State } from './store';
 
-export type RenderSlot = 'log' | 'page' | 'inspector';
+export type RenderSlot = 'page' | 'inspector';
 
-const SLOT_ORDER: readonly RenderSlot[] = ['log', 'page', 'inspector'];
+const SLOT_ORDER: readonly RenderSlot[] = ['page', 'inspector'];
 /** With more objects than this, mostly messages, single ones cannot be followed anyway. */
 const CROWDED_OBJECT_COUNT = 140;
 

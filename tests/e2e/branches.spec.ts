@@ -97,6 +97,7 @@ test.describe('a branch', () => {
     await chooseFromMenu(page, 'Branches');
     await page.getByRole('textbox', { name: 'Name of branch B' }).fill('without e1');
     await page.keyboard.press('Enter');
+    await chooseFromMenu(page, 'Branches');
     await expect(page.locator('.menu [data-branch="B"]')).toHaveText('B without e1');
     await advanceBy(page, 500_000);
     await settled(page);
@@ -253,6 +254,9 @@ test.describe('two branches side by side', () => {
     await clickAction(page, 'stop');
     await page.keyboard.press('Alt+d');
     await expect(page.locator('[data-split]')).toBeVisible();
+    // The action's steps are playing, which a seek ends.
+    await page.keyboard.press('Home');
+    await seek(page, 3_000_000);
     await page.keyboard.press('Space');
     await expect.poll(async () => (await getSnapshot(page)).at).toBeGreaterThan(3_300_000);
     await page.keyboard.press('Space');

@@ -124,19 +124,19 @@ test('the keyboard alone reaches a member and its fields', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=2.92s');
   const ring = page.locator('svg.raft-ring [data-entity][tabindex="0"]');
   await ring.focus();
-  // A client's terminal is to the right of e1, and e2 is below that.
-  await page.keyboard.press('ArrowRight');
-  await page.keyboard.press('ArrowDown');
-  const focused = await page.evaluate(() => document.activeElement?.getAttribute('data-entity'));
-  expect(focused).toBe('etcd/e2');
+  // Their link and a client's terminal lie between e1 and e2.
+  for (let presses = 0; (await ring.getAttribute('data-entity')) !== 'etcd/e2'; presses += 1) {
+    expect(presses).toBeLessThan(4);
+    await page.keyboard.press('ArrowDown');
+  }
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('complementary').getByText('etcd/e2')).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'etcd member e2' })).toBeVisible();
 });
 
 test('the table view shows the same as the drawing', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=2.92s');
   await page.keyboard.press('Alt+t');
-  const row = page.locator('.raft-table tr[data-entity="etcd/e1"]');
+  const row = page.locator('#stage tr[data-entity="etcd/e1"]');
   await expect(row).toContainText('leader');
   await expect(row).toHaveAttribute('data-state', 'leader');
 });
@@ -204,9 +204,9 @@ test.describe('the frame', () => {
     await expect(page.locator('[data-panel="raft"]')).toBeVisible();
     await chooseFromMenu(page, 'More');
     await expectAccessible(page);
-    await page.getByRole('textbox', { name: 'Seed' }).fill('7');
+    await page.getByRole('textbox', { name: 'Seed' }).fill('9');
     await page.keyboard.press('Enter');
-    await expect(page).toHaveURL(/seed=7/);
+    await expect(page).toHaveURL(/seed=9/);
   });
 
   test('on a phone, has its menus in More and a sheet that is pulled up', async ({ page }) => {

@@ -68,7 +68,7 @@ const figures = chunks.map(({ name }) => name).filter((name) => /Figure$/.test(n
 const figuresBySize = sortLargestFirst(figures, collectLessonFiles);
 for (const figure of [figuresBySize.at(-1), figuresBySize[0]])
   printSize(`a lesson with ${figure}, without its worker`, collectLessonFiles(figure));
-printSize('Explore, without its panels and worker', collectPageFiles(['ExplorePage']));
+printSize('a run, without its panels and worker', collectPageFiles(['RunPage']));
 
 const pageFiles = new Set(chunks.map(({ file }) => file));
 const scripts = assets.filter((file) => file.endsWith('.js'));

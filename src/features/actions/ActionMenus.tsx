@@ -19,7 +19,7 @@ import {
   menuTexts,
 } from './menuItems';
 import { SkipButtons } from './SkipButtons';
-import { actionBarTexts } from './texts';
+import { actionTexts } from './texts';
 
 /** A longer list of targets has a filter. */
 const MAX_UNFILTERED_TARGETS = 12;
@@ -121,7 +121,7 @@ function MenuSheet({ menu, onDone }: SheetProps) {
       onKeyDown={onKeyDown}
     >
       {obstacle !== 'none' && Form === null && (
-        <p className="hint-text">{actionBarTexts[lang].obstacle[obstacle]}</p>
+        <p className="hint-text">{actionTexts[lang].obstacle[obstacle]}</p>
       )}
       {openItem === null ? (
         <ItemList
@@ -139,7 +139,7 @@ function MenuSheet({ menu, onDone }: SheetProps) {
             title={menuTexts[lang].back}
             onClick={() => showItem(null)}
           >
-            {isForm(openItem) ? actionBarTexts[lang][openItem] : MENU_ITEMS[openItem][lang]}
+            {isForm(openItem) ? actionTexts[lang][openItem] : MENU_ITEMS[openItem][lang]}
           </button>
           {Form && <Form onDone={onDone} />}
           {!isForm(openItem) && (
@@ -207,7 +207,7 @@ function ItemList({
   const renderFormItem = (name: FormName) => (
     <li key={name}>
       <button type="button" data-item={name} aria-haspopup onClick={() => onShow(name)}>
-        {actionBarTexts[lang][name]}
+        {actionTexts[lang][name]}
       </button>
     </li>
   );

@@ -8,7 +8,7 @@ import { FollowButton } from '../follow/FollowButton';
 import { canFollow } from '../follow/followObject';
 import { listEntityChoices, resolveTargetIds } from './choices';
 import { listenForLongPress } from './longPress';
-import { actionBarTexts } from './texts';
+import { actionTexts } from './texts';
 
 interface MenuAnchor {
   readonly id: string;
@@ -81,7 +81,7 @@ export function ContextMenu() {
       // An automatic popover would close when the press that opened it ends.
       popover="manual"
       className="menu-list pointer-menu"
-      aria-label={actionBarTexts[lang].chooseTarget}
+      aria-label={actionTexts[lang].chooseTarget}
       data-menu={anchor.id}
       onToggle={({ newState }) => newState === 'closed' && setAnchor(null)}
     >

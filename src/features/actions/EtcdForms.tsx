@@ -12,7 +12,7 @@ import type { InvariantStatusView } from '../../sim/etcd/viewTypes';
 import { getActionObstacle } from '../../store/actionSelectors';
 import { getMajority, getMembers, getNextMemberName, getVoters } from '../../store/selectors';
 import type { State } from '../../store/store';
-import { actionBarTexts } from './texts';
+import { actionTexts } from './texts';
 import { useTargetMember } from './useTarget';
 import {
   MAX_KEY_CHARS,
@@ -38,7 +38,7 @@ function MembersMenu({ onDone }: { onDone: () => void }) {
   const isStrict = useOrreryState(
     ({ run }) => run?.input.scenario.cluster.etcd.strictReconfigCheck,
   );
-  const labels = actionBarTexts[useOrreryState(({ view }) => view.lang)];
+  const labels = actionTexts[useOrreryState(({ view }) => view.lang)];
   const { session } = useOrrery();
   const obstacle = useOrreryState(getActionObstacle);
   const objects = useOrreryState(({ instant }) => instant.objects);
@@ -117,7 +117,7 @@ const RULES: readonly RuleName[] = [
 
 /** Switches for five Raft safety and stability rules, each with an explanation. */
 function RulesMenu() {
-  const labels = actionBarTexts[useOrreryState(({ view }) => view.lang)];
+  const labels = actionTexts[useOrreryState(({ view }) => view.lang)];
   const { session } = useOrrery();
   const obstacle = useOrreryState(getActionObstacle);
   const invariantStatus = useOrreryState(selectInvariantStatus);
@@ -156,7 +156,7 @@ const CONSISTENCY_LEVELS: readonly Consistency[] = ['linearizable', 'serializabl
 
 /** A form for a read at one of the three consistency levels, explaining each guarantee. */
 function ReadForm({ onDone }: { onDone: () => void }) {
-  const labels = actionBarTexts[useOrreryState(({ view }) => view.lang)];
+  const labels = actionTexts[useOrreryState(({ view }) => view.lang)];
   const usesLeaseReads = useOrreryState(
     ({ run }) => run?.input.scenario.cluster.etcd.readOnly === 'lease',
   );

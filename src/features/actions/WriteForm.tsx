@@ -5,7 +5,7 @@ import type { Action } from '../../actions/registry';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { VIEWER_CLIENT } from '../../sim/client/types';
 import { getActionObstacle } from '../../store/actionSelectors';
-import { actionBarTexts } from './texts';
+import { actionTexts } from './texts';
 import { useMemberNames, useTargetMember } from './useTarget';
 
 export const MAX_KEY_CHARS = 256;
@@ -13,7 +13,7 @@ const MAX_VALUE_CHARS = 1024;
 
 /** A form that sends a write to one member, like `etcdctl put`. */
 export function WriteForm({ onDone }: { onDone: () => void }) {
-  const labels = actionBarTexts[useOrreryState(({ view }) => view.lang)];
+  const labels = actionTexts[useOrreryState(({ view }) => view.lang)];
   const { session } = useOrrery();
   const obstacle = useOrreryState(getActionObstacle);
   const member = useTargetMember();
@@ -69,7 +69,7 @@ export function validateKey(
 
 /** The submit button, with the reason it is blocked or else a note on the timeout. */
 export function SubmitButton({ label, isDisabled }: { label: string; isDisabled: boolean }) {
-  const labels = actionBarTexts[useOrreryState(({ view }) => view.lang)];
+  const labels = actionTexts[useOrreryState(({ view }) => view.lang)];
   const obstacle = useOrreryState(getActionObstacle);
   const isBlocked = obstacle !== 'none';
   return (
@@ -127,7 +127,7 @@ export function MemberSelect({
   onChange: (name: string) => void;
 }) {
   const id = useId();
-  const labels = actionBarTexts[useOrreryState(({ view }) => view.lang)];
+  const labels = actionTexts[useOrreryState(({ view }) => view.lang)];
   const names = useMemberNames();
   return (
     <div className="action-field">

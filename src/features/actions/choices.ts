@@ -20,7 +20,23 @@ type Objects = State['instant']['objects'];
 /** Returns every choice that is possible now. */
 export function listChoices(objects: Objects): readonly Choice[] {
   const scene = buildActionScene(objects);
-  return [...listActionChoices(scene), ...listWireChoices(scene), ...listNetworkChoices(objects)];
+  return [
+    ...listActionChoices(scene),
+    ...listWireChoices(scene),
+    ...listFollowChoices(objects),
+    ...listNetworkChoices(objects),
+  ];
+}
+
+/** A consistency lab's clients never rest, so the user follows their next operation. */
+function listFollowChoices(objects: Objects): Choice[] {
+  if (![...objects.values()].some(({ kind }) => kind === 'lane')) return [];
+  return (['followWrite', 'followRead'] as const).map((item) => {
+    const label = MENU_ITEMS[item];
+    const actions = [{ do: 'follow', op: item === 'followWrite' ? 'write' : 'read' }];
+    const labels = { label, fullLabel: label, tooltip: label };
+    return { id: item, item, name: item, entities: [], target: '', ...labels, actions };
+  });
 }
 
 export function keepAllowed(

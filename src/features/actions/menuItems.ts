@@ -6,13 +6,14 @@ export type ClusterMenuName = 'change' | 'break';
 
 export const MENU_SECTIONS = {
   workloads: { menu: 'change', en: 'Workloads', ko: '워크로드' },
+  clients: { menu: 'change', en: 'Clients', ko: '클라이언트' },
   etcd: { menu: 'change', en: 'etcd', ko: 'etcd' },
   more: { menu: 'change', en: 'More', ko: '그 밖에' },
   nodes: { menu: 'break', en: 'Nodes', ko: '노드' },
-  pods: { menu: 'break', en: 'Pods', ko: '파드' },
   components: { menu: 'break', en: 'Components', ko: '컴포넌트' },
   network: { menu: 'break', en: 'Network', ko: '네트워크' },
-  // Last, so that the other items keep their places when it appears.
+  // Last, so that the other items keep their places when these appear.
+  pods: { menu: 'break', en: 'Pods', ko: '파드' },
   repair: { menu: 'break', en: 'Repair', ko: '복구' },
 } as const satisfies Record<string, LocalizedText & { menu: ClusterMenuName }>;
 
@@ -37,6 +38,8 @@ export const MENU_ITEMS = {
   load: { section: 'workloads', en: 'Raise the load', ko: '부하 늘리기' },
   unload: { section: 'workloads', en: 'Lower the load', ko: '부하 줄이기' },
   delete: { section: 'workloads', en: 'Delete an object', ko: '오브젝트 삭제' },
+  followWrite: { section: 'clients', en: 'Follow a write', ko: '쓰기 따라가기' },
+  followRead: { section: 'clients', en: 'Follow a read', ko: '읽기 따라가기' },
   etcd: { section: 'etcd', en: 'Operate etcd', ko: 'etcd 조작', isMixed: true },
   distance: { section: 'more', en: 'Set the distances', ko: '거리 설정', isMixed: true },
   other: { section: 'more', en: 'Other actions', ko: '다른 동작', isMixed: true },

@@ -5,7 +5,7 @@ import type { Lang } from '../../i18n/text';
 import type { Consistency, RuleName } from '../../sim/etcd/types';
 import type { ActionObstacle } from '../../store/actionSelectors';
 
-interface ActionBarTexts {
+interface ActionTexts {
   readonly chooseTarget: string;
   readonly obstacle: Readonly<Record<Exclude<ActionObstacle, 'none'>, string>>;
   readonly write: string;
@@ -36,7 +36,7 @@ interface ActionBarTexts {
   readonly rule: Readonly<Record<RuleName, string>>;
 }
 
-const en: ActionBarTexts = {
+const en: ActionTexts = {
   chooseTarget: 'Target',
   obstacle: {
     end: 'The run ends here, so an action would have no effect. Go back, then act.',
@@ -78,7 +78,7 @@ const en: ActionBarTexts = {
   rule: RULE_TEXTS.en,
 };
 
-const ko: ActionBarTexts = {
+const ko: ActionTexts = {
   chooseTarget: '대상',
   obstacle: {
     end: '실행이 여기서 끝나서 동작의 결과를 볼 수 없어요. 뒤로 간 다음에 해 보세요.',
@@ -119,4 +119,4 @@ const ko: ActionBarTexts = {
   rule: RULE_TEXTS.ko,
 };
 
-export const actionBarTexts: Readonly<Record<Lang, ActionBarTexts>> = { en, ko };
+export const actionTexts: Readonly<Record<Lang, ActionTexts>> = { en, ko };

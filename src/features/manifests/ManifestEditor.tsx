@@ -11,7 +11,7 @@ import { getActionObstacle } from '../../store/actionSelectors';
 import { canExtendRun } from '../../store/runExtension';
 import { changeView } from '../../store/store';
 import type { IncomingInput } from '../../store/view';
-import { actionBarTexts } from '../actions/texts';
+import { actionTexts } from '../actions/texts';
 import {
   createApplyAction,
   MAX_MANIFEST_CHARS,
@@ -428,7 +428,7 @@ function ManifestEditor({
       </div>
       <footer>
         <p className="hint-text">
-          {obstacle === 'none' ? labels.shortcutsHint : actionBarTexts[lang].obstacle[obstacle]}
+          {obstacle === 'none' ? labels.shortcutsHint : actionTexts[lang].obstacle[obstacle]}
         </p>
         <button
           type="button"

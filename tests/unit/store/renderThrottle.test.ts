@@ -35,6 +35,6 @@ describe('staggered redrawing', () => {
     const turns = [0, 1, 2, 3].map((played) =>
       getRenderSlot({ instant: createInstant(played, 141), playback: playing }),
     );
-    expect(turns).toEqual(['log', 'page', 'inspector', 'log']);
+    expect(turns).toEqual(['page', 'inspector', 'page', 'inspector']);
   });
 });

@@ -14,7 +14,7 @@ const ALTERNATIVES: ReadonlyMap<string, string> = new Map([
   ['dashboard', 'the map shows the cluster'],
   ['tunnel', 'try minikube service NAME --url, or give the scenario a cluster.cloud'],
   ['addons', 'for metrics-server, give the scenario cluster.metrics: true'],
-  ['stop', 'use the menu "Break something" to stop a node'],
+  ['stop', 'use the menu "Break" to stop a node'],
   ['delete', 'rewind the run to its start'],
   ['logs', 'try kubectl get events, or kubectl logs'],
 ]);
