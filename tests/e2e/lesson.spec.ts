@@ -348,7 +348,7 @@ test('E opens Explore at the same instant and selection, and returns', SMOKE, as
   await page.evaluate(() => window.orrery?.settled());
   const there = (await snapshot(page)) as unknown as { at: number; selection: string };
   expect([there.at, there.selection]).toEqual([at, 'etcd/e3']);
-  await page.keyboard.press('e');
+  await page.keyboard.press('Alt+e');
   await expect(sentence(page)).toHaveAttribute('data-step', '4');
   await expect(next(page)).toHaveClass(/primary/);
   await expect(page.locator('.lines .to-card')).toHaveCount(1);
@@ -376,7 +376,7 @@ test(
   },
 );
 
-test('"In a real cluster" waits for the answer, and its command runs in the console', async ({
+test('"In a real cluster" waits for the answer, and its command runs in the terminal', async ({
   page,
 }) => {
   const panel = page.locator('.real-cluster');
@@ -390,8 +390,8 @@ test('"In a real cluster" waits for the answer, and its command runs in the cons
   await expect(panel).toBeVisible();
   await expect(panel).not.toContainText('Pending');
   await expect(panel).toContainText('Pending');
-  await panel.getByRole('button', { name: 'Run in the console' }).first().click();
-  await expect(page.locator('.dock')).toContainText(/--wait=false.*pod "web-\w+" deleted/);
+  await panel.getByRole('button', { name: 'Run in the terminal' }).first().click();
+  await expect(page.locator('[data-console]')).toContainText(/--wait=false.*pod "web-\w+" deleted/);
 });
 
 test('"In a real cluster" is folded on a phone', async ({ page }) => {
@@ -439,7 +439,7 @@ test('figure and board show that a kubelet has rejected the pod of a challenge',
   await chooseFromMenu(page, 'More', 'Cluster');
   await page.locator('[data-entity="open/scheduler"]').press('Enter');
   await expect(page.locator('.board')).toContainText('OutOfcpu');
-  await page.getByRole('button', { name: 'Lesson picture', exact: true }).click();
+  await chooseFromMenu(page, 'More', 'Lesson picture');
   await expect(page.locator('.panel-space')).toHaveAttribute('data-panel', 'placement');
 });
 

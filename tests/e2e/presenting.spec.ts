@@ -1,4 +1,5 @@
 import { expect, expectAccessible, open, test } from './support/test';
+import { chooseFromMenu } from './support/workspace';
 
 test('on a projector two branches fit side by side, and the screen can be blacked out', async ({
   page,
@@ -64,7 +65,9 @@ test('"What if it stops now?" plays in the figure, and leads back to the step or
   await expect(page.locator('.what-if-note')).toContainText('heal the network');
   await page.keyboard.press('e');
   await expect(page.getByText('You changed the run: stop e4.')).toBeVisible();
+  await chooseFromMenu(page, 'Branches');
   await expect(page.getByText('If e4 stops').first()).toBeVisible();
+  await page.keyboard.press('Escape');
   await page.keyboard.press('Alt+e');
   await expect(page.locator('.step-text p')).toHaveAttribute('data-step', '5');
 });

@@ -103,7 +103,9 @@ export function layoutSummaryAreas(
 /** Extends a figure over the space of the options. On a phone, a folded panel's title stays free. */
 export function extendToStage(bounds: LessonAreas['bounds'], stage: Size): LessonAreas['bounds'] {
   const edge = stage.width < PHONE.maxWidth ? PHONE.edge : 0;
-  return { ...bounds, width: stage.width - 2 * bounds.x, height: stage.height - bounds.y - edge };
+  // A figure that grows sideways stops short of the Numbers button.
+  const width = Math.max(bounds.width, stage.width - 2 * bounds.x - 1.5 * NUMBERS_BUTTON_WIDTH);
+  return { ...bounds, width, height: stage.height - bounds.y - edge };
 }
 
 /** The height of the folded title of "In a real cluster", less the margin that figures keep. */
