@@ -19,6 +19,7 @@ const ROUND_GAP_MICROS = 500_000;
 /** What a long pause before an activity is spent on. */
 const WAITS: Readonly<Partial<Record<ActivityKind, ActivityKind>>> = {
   nodeSilent: 'waitForHeartbeat',
+  evicted: 'waitForEviction',
   podsRemoved: 'waitForShutdown',
   podsSucceeded: 'waitForExit',
   podsFailed: 'waitForExit',
@@ -111,7 +112,7 @@ function addWaits(all: readonly Work[], { findOutage }: StepOptions): Work[] {
       return [{ ...base, event: previous.event, at: previous.at, activity: outage }, work];
     const isExplained =
       getStepKind(previous) !== 'work' && !/^(nodeSilent|leaseAcquired)$/.test(kind);
-    if (pause < MIN_WAIT_MICROS || isExplained || kind === 'evicted') return [work];
+    if (pause < MIN_WAIT_MICROS || isExplained) return [work];
     const values = { seconds: Math.round(pause / 1e6) };
     const activity = {
       kind: WAITS[kind] ?? (work.request ? 'waitForResponse' : 'waitForTimer'),
@@ -150,11 +151,17 @@ function getJoinCost(earlier: Work, later: Work, distance: number): number {
     later.start.at - earlier.at < MIN_WAIT_MICROS
   )
     return 0;
+  if (earlier.activity.kind === 'waitForEviction' && later.activity.kind === 'evicted') return 5;
   const isAlike = getStepKind(earlier) === getStepKind(later) && getStepKind(later) !== 'wait';
   const isMuchLater = later.start.at - earlier.start.at > MIN_WAIT_MICROS;
   const isSame =
     getWorker(earlier) === getWorker(later) || earlier.activity.kind === later.activity.kind;
-  return (isSame ? 2 + distance : 10 * distance) + (isAlike ? 0 : 40) + (isMuchLater ? 20 : 0);
+  return (
+    (isSame ? 2 + distance : 10 * distance) +
+    (isAlike ? 0 : 40) +
+    (isMuchLater ? 20 : 0) +
+    (later.activity.kind.endsWith('Created') && !isSame ? 25 : 0)
+  );
 }
 
 function toStep(draft: Draft, previous: Step | undefined, isLast: boolean): Step {

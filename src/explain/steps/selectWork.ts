@@ -42,10 +42,13 @@ export function selectWork(all: readonly Work[]): Work[] {
   const lastWorkers = new Map(all.map((work) => [getComponent(work), getWorker(work)]));
   const explained = collectNames(/^(unschedulable|podWarning)$/);
   const newReplicaSets = collectNames(/^replicaSetCreated$/);
-  const collected = collectNames(/^podsCollected$/);
+  const collected = collectNames(/^(podsCollected|evicted)$/);
   const preemptors = collect(
     ({ activity }) => activity.kind === 'preempted',
     ({ activity }) => String(activity.values?.pod),
+  );
+  const isNodeLost = all.some(({ activity }) =>
+    /^(nodeSilent|waitForHeartbeat)$/.test(activity.kind),
   );
   const ended = collectNames(/^pods(Succeeded|Failed)$/);
   return all.filter((work) => {
@@ -56,6 +59,7 @@ export function selectWork(all: readonly Work[]): Work[] {
       );
     if (isPlainWrite(work)) return !described.has(getWorker(work));
     if (kind === 'unschedulable') return !preemptors.has(names[0] ?? '');
+    if (kind === 'noKubelet') return !isNodeLost;
     if (kind === 'scaled') return !newReplicaSets.has(String(values?.replicaSet));
     if (/^eviction(Planned|Canceled)$/.test(kind)) return !collected.has(names[0] ?? '');
     if (kind === 'podsReady' || kind === 'podsNotReady') return !ended.has(names[0] ?? '');

@@ -125,6 +125,10 @@ export const WAIT_TEXTS = {
     en: 'The work continues. It is too much to follow further, so the numbers above are incomplete.',
     ko: '작업이 계속돼요. 양이 많아 더 따라가지 않으므로 위의 숫자는 일부예요.',
   },
+  waitForEviction: {
+    en: 'The pods’ toleration of the taint has to run out. Until then the node may come back.',
+    ko: '파드의 톨러레이션이 끝나기를 기다려요. 그사이 노드가 돌아올 수도 있어요.',
+  },
   waitForAvailability: {
     en: 'The pods have to stay Ready for minReadySeconds.',
     ko: '파드가 minReadySeconds 동안 Ready 상태를 유지해야 해요.',

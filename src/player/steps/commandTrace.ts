@@ -65,6 +65,7 @@ export class CommandTrace {
   private isClientRunning = false;
   private hasSucceeded = false;
   private hasLaterFault = false;
+  private nextCheckAt: Micros = 0;
   private expectedUntil: Micros = 0;
   private readonly traffic: TrafficEffects;
 
@@ -103,7 +104,8 @@ export class CommandTrace {
   private isOver(time: Micros): boolean {
     const { history, userRequests, client } = this;
     const quiet = time - this.lastWorkAt;
-    if (time <= this.waitsUntil || quiet <= REQUEST_GAP_MICROS) return false;
+    if (time <= Math.max(this.waitsUntil, this.nextCheckAt) || quiet <= REQUEST_GAP_MICROS)
+      return false;
     if (quiet > WAIT_MICROS) return true;
     if (this.unfinished.size > 0 || this.hasBacklog || this.storeRequests.isWaiting) {
       // Any later action may end the stall.
@@ -129,7 +131,7 @@ export class CommandTrace {
     const due = this.scope.findNextTimer(history.worldAt(this.next));
     const isExpected =
       due <= this.lastWorkAt + (this.unfinished.size > 0 ? NODE_LOSS_MICROS : STALL_MICROS);
-    if (isExpected) this.expect(due + TRAILING_MICROS);
+    if (isExpected) this.nextCheckAt = due + TRAILING_MICROS;
     return !isExpected;
   }
 

@@ -157,7 +157,7 @@ describe('what the steps say', () => {
     ['stalls: kubectl delete configmap', /finalizer example.com\/hold; kubectl removed/],
     ['stalls: kubectl get nodes', /No kube-apiserver is running$/],
     ['faults: send POST', /^Helm sent Pod chart.*Ready$/],
-    ['faults: stop node-a', /heartbeat.*NotReady.*waits 300 s.*evicted.*chose/],
+    ['faults: stop node-a', /heartbeat.*NotReady.*toleration.*evicted.*; The ReplicaSet.*chose/],
     ['raft: put x 1', /forwarded.*appended.*replicated.*2 of 3 members.*response$/],
     ['raft: put x 2', /waits for a majority.*deadline exceeded.*discarded/],
     ['raft: isolate', /won the election.*stepped down/],
