@@ -61,6 +61,10 @@ export function joinParts(parts: readonly TextPart[]): string {
 
 export function formatMilestone(row: FeedRow, context: WordingContext): string {
   const { lang, lanes } = context;
+  const request = /^send (\w+) \/(?:api|apis\/[^/]+)\/\w+\/(?:namespaces\/[^/]+\/)?(\w+)/.exec(
+    String(row.values.en),
+  );
+  if (request !== null) return `${request[1]} ${request[2]}`;
   const template = ACTIVITY_TEXTS[row.kind].milestone?.[lang] ?? '';
   const label = joinParts(fillTemplate(template, row, describeActor(row, lang, lanes), context));
   const isPhrase = row.kind === 'action' && lang === 'en';

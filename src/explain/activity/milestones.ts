@@ -103,6 +103,7 @@ function getRank({ kind, actor, at, values }: Candidate): number {
   // Actions at time 0 only set the scenario up.
   if (at === 0) return 0;
   if (kind === 'command' && READ_ONLY_COMMAND.test(String(values.command))) return 0;
+  if (kind === 'action' && /^(send GET|close request)/.test(String(values.en))) return 0;
   return (MILESTONE_RANKS[kind] ?? 0) + (actor === 'you' ? 2 : 0);
 }
 
