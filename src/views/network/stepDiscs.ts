@@ -22,9 +22,10 @@ export function layoutStepDiscs(
   for (const [i, step] of (command?.steps ?? []).entries())
     for (const anchor of marks.filter(({ key }) => step.entities.includes(key))) {
       const host = rows.flat().find(({ id }) => id === anchor.key);
-      // Clockwise around a host from its upper left, or along the top of anything else.
+      // Around the side of a host that faces out of the ring, or along the top of anything else.
+      const flip = rows.length === 1 && anchor.y > size.height / 2 ? -1 : 1;
       const places = host
-        ? range(-3, 21).map((n) => getRingPosition(host, { x: r + 8, y: r + 8 }, n, 24))
+        ? range(-3, 21).map((n) => getRingPosition(host, { x: r + 8, y: flip * (r + 8) }, n, 24))
         : range(8).map((n) => ({ x: anchor.x + n * pitch, y: anchor.y - 5 }));
       const place = least(places, (at) => {
         const box = centerArea(at, pitch);

@@ -1,6 +1,6 @@
 /** The ring as it fills the stage: a lesson's members, links and messages, with captions. */
 
-import { pairs } from 'd3-array';
+import { cross, pairs } from 'd3-array';
 import { type Area, area, areasOverlap, containsArea, getCenter } from '../../../viz/geometry';
 import { createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
@@ -86,8 +86,8 @@ export function layoutStage(input: StageInput) {
   const marks: Mark[] = [
     createPlateMark('plate', bounds),
     { ...floor, opacity: 0.55 },
-    ...layoutLinks(members, world.network, fontSize, texts.link),
     ...(input.collapsesHeartbeats ? layoutHeartbeatBars(context) : []),
+    ...layoutLinks(members, world.network, fontSize, texts.link),
     ...borderMarks.slice(0, 1),
     ...clients.links,
     ...messages.trails,
@@ -119,23 +119,35 @@ function arrangeStage(input: StageInput) {
   );
   const margin = Math.min(1.4 * fontSize, width / 50, height / 30);
   const gap = 0.3 * reach;
-  const captionWidth = Math.min(10.6 * fontSize, (isUpright ? 0.32 : 0.26) * width);
+  const captionWidth = Math.min(
+    (isUpright ? 9.4 : 10.6) * fontSize,
+    (isUpright ? 0.3 : 0.26) * width,
+  );
   const pitch = CAPTION_LINE_HEIGHT * fontSize;
   const inset = isUpright
     ? { x: captionWidth / 2, y: reach + gap + (height > 34 * fontSize ? 3 : 2) * pitch }
     : { x: reach + gap + captionWidth, y: Math.max(reach, count < 5 ? 0.14 * height : 0) };
+  // An odd ring has a member at mid-height, whose caption moves outward to clear its wires.
+  const outward =
+    isUpright && count > 1 ? ([0, 1, 0, -1][count % 4] ?? 0) * (captionWidth / 2 - reach) : 0;
   const { center, axes, hosts } = placeOnRing(
     input.world.members,
     centerArea(
-      getCenter(input.bounds),
-      width - 2 * (margin + inset.x),
+      { x: (width - outward) / 2, y: height / 2 },
+      width - 2 * (margin + inset.x) - Math.abs(outward),
       height - 2 * (margin + inset.y),
     ),
   );
   const getCaptionArea = ({ x, y }: PlacedMember, lines: number) => {
     const dx = (x < center.x ? -1 : 1) * (reach + gap + captionWidth / 2);
     const dy = (y < center.y - 1 ? -1 : 1) * (reach + gap / 2 + (lines * pitch) / 2);
-    return centerArea(isUpright ? { x, y: y + dy } : { x: x + dx, y }, captionWidth, lines * pitch);
+    return centerArea(
+      isUpright
+        ? { x: x + (Math.abs(y - center.y) < 1 ? outward : 0), y: y + dy }
+        : { x: x + dx, y },
+      captionWidth,
+      lines * pitch,
+    );
   };
   const discs = hosts.map((host) => centerArea(host, 1.7 * reach));
   const fits = (box: Area, i: number, boxes: readonly Area[]) =>
@@ -182,19 +194,17 @@ function listCountPlaces(
     icon: hasQuorum ? 'check' : 'cross',
     tone: hasQuorum ? 'etcd' : 'fail',
   } as const;
-  return [`${short}: ${hasQuorum ? texts.figure.quorum : texts.noQuorum}`, short].flatMap(
-    (text) => {
-      const mark = createLabelMark({ ...item, text }, bounds, size);
-      return [0, 1, 0.36, 0.64, 0.5]
-        .map((share) => margin + share * (bounds.height - 2 * margin - mark.height))
-        .flatMap((y) =>
-          [margin, bounds.width - margin - mark.width].map((x) => ({ ...mark, x, y })),
-        )
-        .filter((place) =>
-          side.some((member) => findBorderCrossing(getCenter(place), member, borders) === null),
-        );
-    },
+  const marks = [`${short}: ${hasQuorum ? texts.figure.quorum : texts.noQuorum}`, short].map(
+    (text) => createLabelMark({ ...item, text }, bounds, size),
   );
+  return cross([0, 1, 0.36, 0.64, 0.5], marks)
+    .flatMap(([share, mark]) => {
+      const y = margin + share * (bounds.height - 2 * margin - mark.height);
+      return [margin, bounds.width - margin - mark.width].map((x) => ({ ...mark, x, y }));
+    })
+    .filter((place) =>
+      side.some((member) => findBorderCrossing(getCenter(place), member, borders) === null),
+    );
 }
 
 function layoutLegend({ bounds, fontSize, isProjector, texts }: RingContext): Mark[] {

@@ -115,7 +115,7 @@ export function createRegionMark(
   });
 }
 
-/** Thick lines from each leader to the members that its heartbeats reach. */
+/** Pale bands from each leader to the members that its heartbeats reach. */
 export function layoutHeartbeatBars({ members, world, fontSize }: RingContext): Mark[] {
   const running = members.filter(
     ({ status, membership }) => status === 'running' && membership !== 'none',
@@ -134,7 +134,7 @@ export function layoutHeartbeatBars({ members, world, fontSize }: RingContext): 
           });
           const path = link.parts?.[0]?.path ?? '';
           const parts = [
-            { path, stroke: 'tone', strokeWidth: fontSize / 4, tone: 'etcd' } as const,
+            { path, stroke: 'tint', strokeWidth: fontSize / 2, tone: 'etcd' } as const,
           ];
           return { ...link, parts, className: `${link.className} beating` };
         }),

@@ -176,7 +176,13 @@ export function layoutFlight(
   const isResponse = flight.type.endsWith('Resp') || flight.type === 'Response';
   const kind = flight.reject ? 'rejected' : isResponse ? 'response' : 'request';
   // A tag with text stays between the two ends, so that it covers neither name.
-  const inset = text === '' ? 0 : Math.min(0.5, (1.8 * fontSize) / getDistance(...route));
+  const inset =
+    text === ''
+      ? 0
+      : Math.min(
+          0.5,
+          ((hasTrail && !context.reducedMotion ? 4 : 1.8) * fontSize) / getDistance(...route),
+        );
   const at = getRoutePosition(route, inset + progress * (1 - 2 * inset));
   const tag = createMessageMark(
     { ...item, text, kind, tone: getTone(flight) },
