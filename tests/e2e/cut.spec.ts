@@ -86,7 +86,8 @@ test('a line drawn beside the leader leaves it in a minority: its write times ou
   await expect.poll(sides).toEqual(expect.arrayContaining([minority, majority]));
 
   // The old leader takes the write and cannot commit it; the client gives up after etcdctl's five seconds.
-  const cutAt = (await getSnapshot(page)).at;
+  const cutAt = 4_001_000;
+  await seek(page, cutAt);
   await write(page, '1', at(0));
   await seek(page, cutAt + 4_000_000);
   const elected = getMembers(await getSnapshot(page)).find(

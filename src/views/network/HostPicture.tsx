@@ -33,6 +33,9 @@ interface HostPictureProps {
   readonly children?: ReactNode;
 }
 
+/** The picture shrinks by this much for the tools, so that they cover no host. */
+const TOOLS_HEIGHT = 52;
+
 export function HostPicture({
   className,
   caption,
@@ -65,7 +68,9 @@ export function HostPicture({
     if (actions !== null) void orrery.session.act(actions);
   }
 
+  const scale = draft === null ? 1 : Math.max(0.5, 1 - TOOLS_HEIGHT / size.height);
   const { stroke, handlers } = useStroke(
+    scale,
     // A finger scrolls the page, unless the tool is open.
     ({ pointerType }) => canCut && (draft !== null || pointerType !== 'touch'),
     (points, { altKey }) => cut(getSeparatedHosts(points, layout.rows), altKey),
@@ -111,19 +116,19 @@ export function HostPicture({
   const hint = draft?.missed ? texts.noSplit : texts.cutHint;
   return (
     <div ref={root} className="host-picture" data-cutting={isCutting}>
-      <div {...handlers} onKeyDownCapture={cutOnEnter}>
+      <div className="host-canvas" {...handlers} onKeyDownCapture={cutOnEnter}>
         <Drawing
           className={className}
           caption={caption}
           marks={{ ...size, marks: [...marks, ...layoutDraft(layout, groups, stroke)] }}
           draw={drawMarks}
-          scale={1}
+          scale={scale}
           onSelect={onPick}
         />
       </div>
       {children}
       {draft !== null && (
-        <div className="net-tools">
+        <div className="net-tools" style={{ height: TOOLS_HEIGHT }}>
           <p className="net-hint" role="status">
             {groups === null ? hint : draft.oneWay ? texts.oneWayHint(group) : texts.sides(groups)}
             <span className="sr-only"> {groups === null && texts.canvasKeys}</span>

@@ -2,7 +2,7 @@
 
 import { least, range } from 'd3-array';
 import type { Size } from '../../scenario/panel';
-import { getStepState, type Steps } from '../../store/steps';
+import { getStepState, getStepTone, type Steps } from '../../store/steps';
 import { areasOverlap, containsArea } from '../../viz/geometry';
 import { createStepMark, STEP_RING_RADIUS } from '../../viz/kit/step';
 import type { Mark } from '../../viz/marks';
@@ -39,7 +39,7 @@ export function layoutStepDiscs(
         entity: `step/${i}`,
         label: texts.step(i + 1, anchor.key),
         number: i + 1,
-        tone: step.component === 'client' ? 'ink' : 'etcd',
+        tone: getStepTone(step),
         state: getStepState(i, index),
       } as const;
       discs.push(createStepMark(disc, place ?? anchor));

@@ -1,19 +1,21 @@
 import { type PointerEvent, useEffect, useRef, useState } from 'react';
 import { getPointerPosition } from '../../hooks/useSize';
 import type { Point } from '../../viz/geometry';
-import { getDistance } from '../etcd/ringGeometry';
+import { getDistance, getPointBetween } from '../etcd/ringGeometry';
 
 /** A shorter movement is a click, or a tremor within a stroke. In pixels. */
 const MIN_SEGMENT_LENGTH = 12;
 
-/** Follows a drag across an element. Clicks pass through, and Escape cancels the stroke. */
+/** Follows a drag across a drawing. Clicks pass through, and Escape cancels the stroke. */
 export function useStroke(
+  scale: number,
   canStart: (event: PointerEvent) => boolean,
   onEnd: (stroke: readonly Point[], event: PointerEvent) => void,
 ) {
   const points = useRef<readonly Point[]>([]);
   const [stroke, setStroke] = useState<readonly Point[]>([]);
-  const locate = (event: PointerEvent) => getPointerPosition(event.currentTarget, event);
+  const locate = (event: PointerEvent) =>
+    getPointBetween({ x: 0, y: 0 }, getPointerPosition(event.currentTarget, event), 1 / scale);
 
   function clear(): void {
     points.current = [];
