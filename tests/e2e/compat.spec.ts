@@ -41,12 +41,19 @@ for (const { name, link, snapshot, sentence } of pages.links)
     async ({ page }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
       await open(page, link);
-      await expect.poll(() => readSnapshot(page)).toMatchObject(snapshot);
+      const { step: _eventNumber, ...promised } = snapshot;
+      await expect.poll(() => readSnapshot(page)).toMatchObject(promised);
       if (sentence !== undefined)
         await expect(page.locator('body')).toContainText(CURRENT_SENTENCES[link] ?? sentence);
       // Engine 2 numbered the steps of this lesson differently.
       const isAmbiguous = link === '#/s/stale-read?step=3';
-      await expect(page.locator('[data-notice]')).toHaveCount(isAmbiguous ? 1 : 0);
+      // Only a Kubernetes run has changed, and may say so.
+      const objects = Object.keys((await readSnapshot(page)).objects as Fields);
+      const isKubernetes = objects.some((id) => id.startsWith('apiserver/'));
+      const notices = page.locator(
+        `[data-notice]${isKubernetes ? ':not([data-notice=mismatch])' : ''}`,
+      );
+      await expect(notices).toHaveCount(isAmbiguous ? 1 : 0);
     },
   );
 

@@ -33,9 +33,18 @@ export default function LinkNotice({ notice }: { notice: LinkNoticeData }) {
   }
 }
 
+function DismissButton() {
+  const { address } = useOrrery();
+  const translate = useTranslate();
+  return (
+    <button type="button" className="btn" onClick={() => address.dismissNotice()}>
+      {translate('broken.dismiss')}
+    </button>
+  );
+}
+
 function BrokenLinkNotice({ notice }: { notice: Extract<LinkNoticeData, { kind: 'broken' }> }) {
   const translate = useTranslate();
-  const { address } = useOrrery();
   const isOpened = useOrreryState(({ place }) => place.page === 'stage' || place.page === 'lab');
   const [copyStatus, copy] = useCopy();
   return (
@@ -66,9 +75,7 @@ function BrokenLinkNotice({ notice }: { notice: Extract<LinkNoticeData, { kind: 
         <button type="button" className="btn" onClick={() => copy(notice.raw)}>
           {translate(copyStatus === 'copied' ? 'broken.copied' : 'broken.copy')}
         </button>
-        <button type="button" className="btn" onClick={() => address.dismissNotice()}>
-          {translate('broken.dismiss')}
-        </button>
+        <DismissButton />
       </p>
     </section>
   );
@@ -105,7 +112,7 @@ function MissingScenarioNotice({
  * local run is unaffected.
  */
 function MismatchNotice({ notice }: { notice: FingerprintMismatch }) {
-  const { session, address } = useOrrery();
+  const { session } = useOrrery();
   const labels = mismatchTexts[useOrreryState(({ view }) => view.lang)];
   const [isShown, setShown] = useState(false);
   const { divergence, at, engine, localEngine, isAtLinkedTime, adjustments } = notice;
@@ -130,9 +137,7 @@ function MismatchNotice({ notice }: { notice: FingerprintMismatch }) {
             {labels.show}
           </button>
         )}
-        <button type="button" className="btn" onClick={() => address.dismissNotice()}>
-          {labels.dismiss}
-        </button>
+        <DismissButton />
       </p>
     </section>
   );
@@ -184,69 +189,43 @@ function MismatchDetails({
     <p className="difference" data-difference="way">
       {labels.divergenceRange(from, to)}{' '}
       <button type="button" className="link" onClick={() => session.step({ at: divergence.from })}>
-        {labels.goBefore(from)}
+        {labels.goTo(from)}
       </button>{' '}
       <button type="button" className="link" onClick={() => session.step({ at: divergence.to })}>
-        {labels.goAfter(to)}
+        {labels.goTo(to)}
       </button>
     </p>
   );
 }
 
 /** Texts for a fingerprint mismatch. Times arrive formatted, with their unit. */
-interface MismatchTexts {
-  readonly title: string;
-  /** The title if another engine made the link. */
-  readonly otherVersion: string;
-  readonly sameTime: string;
-  /** Names the engine that made the link and the one that replayed it. */
-  readonly otherEngine: (engine: string, localEngine: string) => string;
-  readonly sameEngine: (localEngine: string) => string;
-  readonly unknownEngine: (localEngine: string) => string;
-  /** The replay diverges from the link's checkpoints at this time. */
-  readonly differsFrom: (time: string) => string;
-  /** All events match, but the fingerprint does not. */
-  readonly onlyFingerprint: (time: string) => string;
-  /** The link has no checkpoints. */
-  readonly noCheckpoints: (time: string) => string;
-  readonly show: string;
-  readonly dismiss: string;
-  readonly divergenceRange: (from: string, to: string) => string;
-  readonly goBefore: (time: string) => string;
-  readonly goAfter: (time: string) => string;
-  readonly fingerprint: string;
-  readonly inLink: string;
-  readonly here: string;
-  readonly fingerprintOnlyDetail: string;
-  readonly divergenceUnknown: string;
-}
-
-const en: MismatchTexts = {
+const en = {
   title: 'The replay differs from the link.',
   otherVersion: 'This link is from another version of Orrery.',
   sameTime: 'It opens at the link’s time, with all of its actions.',
-  otherEngine: (engine, localEngine) =>
+  otherEngine: (engine: string, localEngine: string) =>
     `This link was made with engine ${engine}. Replayed on ${localEngine},`,
-  sameEngine: (localEngine) =>
+  sameEngine: (localEngine: string) =>
     `This link was made with engine ${localEngine}, as it runs here. Replayed,`,
-  unknownEngine: (localEngine) =>
+  unknownEngine: (localEngine: string) =>
     `The link does not say which engine made it. Replayed on engine ${localEngine},`,
-  differsFrom: (time) => `the run differs from t = ${time}.`,
-  onlyFingerprint: (time) => `every event is the same, but the fingerprint at t = ${time} is not.`,
-  noCheckpoints: (time) => `the state at t = ${time} differs.`,
+  differsFrom: (time: string) => `the run differs from t = ${time}.`,
+  onlyFingerprint: (time: string) =>
+    `every event is the same, but the fingerprint at t = ${time} is not.`,
+  noCheckpoints: (time: string) => `the state at t = ${time} differs.`,
   show: 'Show difference',
-  dismiss: 'Hide this message',
-  divergenceRange: (from, to) =>
+  divergenceRange: (from: string, to: string) =>
     `Up to t = ${from} the events match the link; by t = ${to} they do not. The first difference is between those times.`,
-  goBefore: (time) => `Go to t = ${time}`,
-  goAfter: (time) => `Go to t = ${time}`,
+  goTo: (time: string) => `Go to t = ${time}`,
   fingerprint: 'Fingerprint',
   inLink: 'in the link',
   here: 'here',
   fingerprintOnlyDetail:
-    'The link has checkpoints, and this run matches all of them. Either the eight-digit fingerprint was changed, or the engine serializes its state differently.',
+    'The link has checkpoints, and this run matches all of them. Either the eight-digit fingerprint was changed, or an event has other content, such as a generated name.',
   divergenceUnknown: 'The link has no checkpoints, so the first difference cannot be located.',
 };
+
+type MismatchTexts = typeof en;
 
 const ko: MismatchTexts = {
   title: '다시 실행한 결과가 링크의 기록과 달라요.',
@@ -262,16 +241,14 @@ const ko: MismatchTexts = {
   onlyFingerprint: (time) => `이벤트는 모두 같은데 t = ${time}의 지문이 달라요.`,
   noCheckpoints: (time) => `t = ${time}의 상태가 달라요.`,
   show: '차이 보기',
-  dismiss: '이 메시지 숨기기',
   divergenceRange: (from, to) =>
     `t = ${from}까지는 링크의 이벤트와 같고, t = ${to}에는 달라져 있어요. 처음 다른 이벤트는 그 사이에 있어요.`,
-  goBefore: (time) => `t = ${time} 시점으로 이동`,
-  goAfter: (time) => `t = ${time} 시점으로 이동`,
+  goTo: (time) => `t = ${time} 시점으로 이동`,
   fingerprint: '지문',
   inLink: '링크',
   here: '여기',
   fingerprintOnlyDetail:
-    '링크에 기록된 체크포인트는 이 실행과 모두 일치해요. 8자리 지문이 바뀌었거나, 엔진이 상태를 다른 형식으로 기록한 거예요.',
+    '링크에 기록된 체크포인트는 이 실행과 모두 일치해요. 8자리 지문이 바뀌었거나, 자동으로 생성한 이름처럼 이벤트의 내용이 달라진 거예요.',
   divergenceUnknown: '링크에 체크포인트가 없어서 어디서 달라지는지는 알 수 없어요.',
 };
 
@@ -281,10 +258,7 @@ type ClampMessage = (requested: string, used: string) => string;
 
 /** Messages for link parameters that do not fit the run. */
 export const clampTexts: Readonly<
-  Record<
-    Lang,
-    Readonly<Record<LinkAdjustment['part'], ClampMessage>> & { readonly dismiss: string }
-  >
+  Record<Lang, Readonly<Record<LinkAdjustment['part'], ClampMessage>>>
 > = {
   en: {
     t: (requested, used) => `The link asks for t = ${requested}; this run ends at ${used}.`,
@@ -301,7 +275,6 @@ export const clampTexts: Readonly<
     f: (requested) => `The link points to ${requested}, which is not in this run.`,
     b: (requested, used) => `The link asks for branch ${requested}; here is branch ${used}.`,
     d: (requested) => `Branch ${requested}, which the link compares with, does not exist.`,
-    dismiss: 'Hide this message',
   },
   ko: {
     t: (requested, used) =>
@@ -319,21 +292,15 @@ export const clampTexts: Readonly<
     f: (requested) => `링크가 가리키는 대상(${requested})이 이 실행에는 없어요.`,
     b: (requested, used) => `링크가 가리키는 ${requested} 분기 대신 ${used} 분기를 열었어요.`,
     d: (requested) => `링크가 비교하려는 ${requested} 분기가 없어요.`,
-    dismiss: '이 메시지 숨기기',
   },
 };
 
 /** Says what the link requested and what is shown instead. */
 function AdjustedLinkNotice({ clamps }: { readonly clamps: readonly LinkAdjustment[] }) {
-  const { address } = useOrrery();
-  const labels = clampTexts[useOrreryState(({ view }) => view.lang)];
   return (
     <section className="notice" role="status" data-notice="adjusted">
       <p>
-        <ClampMessages clamps={clamps} />{' '}
-        <button type="button" className="btn" onClick={() => address.dismissNotice()}>
-          {labels.dismiss}
-        </button>
+        <ClampMessages clamps={clamps} /> <DismissButton />
       </p>
     </section>
   );

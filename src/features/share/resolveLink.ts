@@ -6,10 +6,10 @@
 import { lazyImport } from '../../hooks/lazyModule';
 import type { LinkProblem, LinkViewState, ParsedLink } from '../../protocols/link/link';
 import { findOlderPlayground, isArchivedEngine, isOlderEngine } from '../../protocols/link/link';
+import type { Finding } from '../../scenario/findings';
 import { isLabDocument } from '../../scenario/labs/seeds';
 import { findPanel, PANELS, type PanelName } from '../../scenario/panels';
 import type { Scenario } from '../../scenario/types';
-import type { UnpackedBranch } from '../../scenario/unpackBranches';
 import { findClosestMatch } from '../../sim/suggest';
 import type {
   AppLocation,
@@ -185,13 +185,7 @@ async function resolveCustom(
     const resolution = await resolveRun({ ...route, document }, scenario, view, problems, raw);
     return withVersionNote(resolution, { reason: 'olderLink' });
   }
-  const documentProblems = parsedDocument.findings.map(
-    ({ message, remedy }): LinkNoticeProblem => ({
-      kind: 'invalid',
-      part: 'scenario',
-      detail: `${message}; ${remedy}`,
-    }),
-  );
+  const documentProblems = toInvalidProblems('scenario', parsedDocument.findings);
   return resolveHome(createBrokenNotice([...problems, ...documentProblems], raw), view);
 }
 
@@ -279,13 +273,7 @@ async function resolveCurrentRun(
   );
   const { view, adjustments } = await clampLinkView(requestedView, scenario, initialForest);
   const forest = { ...initialForest, current: view.branch ?? initialForest.current };
-  const actionProblems = findings.map(
-    ({ message, remedy }): LinkNoticeProblem => ({
-      kind: 'invalid',
-      part: 'a',
-      detail: `${message}; ${remedy}`,
-    }),
-  );
+  const actionProblems = toInvalidProblems('a', findings);
   const { panels, unknownNames } = parsePanelNames(view.panels ?? []);
   const panelProblems = unknownNames.map(
     (name): LinkNoticeProblem => ({
@@ -344,19 +332,11 @@ async function resolveCurrentRun(
   };
 }
 
-type UnpackedBranches = {
-  readonly branches: readonly UnpackedBranch[];
-  readonly findings: readonly { readonly message: string; readonly remedy: string }[];
-};
-
 /**
  * The action parser includes every action definition, so it is loaded only for links that have
  * actions.
  */
-async function readBranches(
-  { actions: packed, until }: LinkViewState,
-  scenario: Scenario,
-): Promise<UnpackedBranches> {
+async function readBranches({ actions: packed, until }: LinkViewState, scenario: Scenario) {
   if (packed === undefined) return { branches: [], findings: [] };
   const { unpackBranches } = await loadBranchReader();
   return unpackBranches(packed, scenario, until);
@@ -445,6 +425,14 @@ function createBrokenNotice(
   raw: string,
 ): LinkNoticeData | null {
   return problems.length === 0 ? null : { kind: 'broken', problems, raw };
+}
+
+function toInvalidProblems(part: string, findings: readonly Finding[]): LinkNoticeProblem[] {
+  return findings.map(({ message, remedy }) => ({
+    kind: 'invalid',
+    part,
+    detail: `${message}; ${remedy}`,
+  }));
 }
 
 function toNoticeProblem({ kind, part, message }: LinkProblem): LinkNoticeProblem {

@@ -23,52 +23,18 @@ export function buildSharedLink(
   { route, view }: Link,
   { scope, includesChanges, lang, theme }: ShareOptions,
 ): Link {
-  const {
-    step,
-    stepId,
-    t,
-    k,
-    fingerprint,
-    engine,
-    checksums,
-    focus,
-    lang: _lang,
-    theme: _theme,
-    ...remaining
-  } = view;
-  const { request, option, ...rest } = remaining;
-  const { actions, branch, beside, bookmarks, ...base } = rest;
   // Without the actions it is a different run, with other event numbers and fingerprints.
-  const isSameRun = includesChanges || actions === undefined;
-  // The scenario's own branches exist without any actions by the user.
-  const withoutChanges = {
-    ...base,
-    ...(isSameRun && branch !== undefined && { branch }),
-    ...(isSameRun && beside !== undefined && { beside }),
-  };
-  const included = includesChanges ? rest : withoutChanges;
-  const moment = {
-    ...(step !== undefined && { step }),
-    ...(stepId !== undefined && { stepId }),
-    ...(t !== undefined && { t }),
-    ...(focus !== undefined && { focus }),
-    ...(option !== undefined && { option }),
-    ...(isSameRun && request !== undefined && { request }),
-    ...(isSameRun && k !== undefined && { k }),
-    ...(isSameRun && fingerprint !== undefined && { fingerprint }),
-    ...(isSameRun && engine !== undefined && { engine }),
-    ...(isSameRun && checksums !== undefined && { checksums }),
-  };
-  return {
-    route,
-    view: {
-      ...included,
-      ...(includesChanges && actions !== undefined && engine !== undefined && { engine }),
-      ...(scope === 'moment' && moment),
-      ...(lang !== null && { lang }),
-      ...(theme !== null && { theme }),
-    },
-  };
+  const isSameRun = includesChanges || view.actions === undefined;
+  const omitted: (keyof Link['view'])[] = ['lang', 'theme'];
+  if (!includesChanges) omitted.push('actions', 'bookmarks', 'bookmarkNames');
+  if (!isSameRun) omitted.push('branch', 'beside', 'engine');
+  if (!isSameRun || scope === 'run') omitted.push('request', 'k', 'fingerprint', 'checksums');
+  if (scope === 'run') omitted.push('step', 'stepId', 't', 'focus', 'option');
+  // Actions may name what only this engine generates.
+  if (scope === 'run' && view.actions === undefined) omitted.push('engine');
+  const kept = { ...view };
+  for (const name of omitted) delete kept[name];
+  return { route, view: { ...kept, ...(lang && { lang }), ...(theme && { theme }) } };
 }
 
 /**
