@@ -123,7 +123,9 @@ async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
     [...scenario.timeline, ...actions].map(({ action }) => action),
   );
   const member = consoleStore.getState().member ?? knownNames.members[0] ?? 'leader';
-  const transcript = await queryTranscript(orrery);
+  const shown = consoleStore.getState().transcript;
+  const isUpToDate = isCatchingUp(store.getState()) && shown?.every(({ isRunning }) => !isRunning);
+  const transcript = (isUpToDate && shown) || (await queryTranscript(orrery));
   const last = transcript.findLast(
     (entry) => tool === 'kubectl' && entry.source === '' && entry.member === '',
   );

@@ -142,7 +142,12 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
           onProgress: (grownRun) => {
             if (requestId !== latestRequestId) return;
             store.setState((state) => ({
-              ...toRunState(grownRun, input, state),
+              // The input of a live run has grown too.
+              ...toRunState(
+                grownRun,
+                (input.now !== undefined && state.run?.input) || input,
+                state,
+              ),
               instant: applyGrowth(state.instant, grownRun),
             }));
             seekQueue?.resume();

@@ -94,9 +94,10 @@ function StepItem({ command, step, index, current, context }: ItemProps) {
   const isOpened = useOrreryState(({ steps }) => steps.opened === step);
   const item = useRef<HTMLLIElement>(null);
   const isShown = part !== null;
+  const isInFocus = index === Math.min(current, command.steps.length - 1);
   useEffect(() => {
-    if (isShown && index > 0) revealInTerminal(item.current);
-  }, [isShown, index]);
+    if (isInFocus && item.current !== null) revealInList(item.current);
+  }, [isInFocus]);
   const tone = getStepTone(step);
   const offset = step.at - command.at;
   const [name] = step.parts[part ?? -1]?.row.names ?? [];
@@ -128,7 +129,8 @@ function StepItem({ command, step, index, current, context }: ItemProps) {
         </div>
       )}
       {isOpened && Boolean(step.opens.diff?.length) && (
-        <pre className="steps-diff" lang="en">
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it
+        <pre tabIndex={0} className="steps-diff" lang="en">
           {step.opens.diff?.map((line, i) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: the lines never move
             <span key={i} data-sign={line[0]}>{`${line}\n`}</span>
@@ -140,13 +142,9 @@ function StepItem({ command, step, index, current, context }: ItemProps) {
 }
 
 /** Unlike `scrollIntoView`, this never scrolls the page, or the host of an embedded one. */
-function revealInTerminal(item: Element | null): void {
-  const screen = item?.closest('.tty-screen');
-  if (!item || !screen) return;
-  const [inner, outer] = [item.getBoundingClientRect(), screen.getBoundingClientRect()];
-  // A user who has scrolled away from the card is reading something else.
-  if (inner.bottom > outer.bottom && inner.top < outer.bottom + inner.height)
-    screen.scrollBy(0, inner.bottom - outer.bottom + inner.height);
+function revealInList(item: HTMLElement): void {
+  const list = item.parentElement;
+  list?.scrollTo(0, item.offsetTop - Math.max(0, list.clientHeight - item.offsetHeight) / 2);
 }
 
 function Progress({ tones, current }: { tones: readonly Tone[]; current: number }) {
