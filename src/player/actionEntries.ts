@@ -75,11 +75,11 @@ function addRequest(
   entry: TranscriptEntry,
   request: Extract<Action, { do: 'request' }>,
 ): TranscriptEntry {
-  const { method, path, headers } = request;
+  const { method, path } = request;
   const chunk = { text: `${method} ${path.replace(/\?.*/, '')}\n`, isError: false };
   return {
     ...entry,
-    line: headers['kubectl-command'] ?? (entry.line || getClientName(request)),
+    line: getClientName(request) ?? (entry.line || 'kubectl'),
     chunks: DISCOVERY_PATH.test(path)
       ? entry.chunks
       : [...entry.chunks, chunk].slice(-MAX_REQUESTS),

@@ -47,7 +47,7 @@ export class ActiveRun {
   private computingHistory: History | null;
   private readonly lesson: LessonResolver;
   /** Events per slice. The wall clock only sets the slice size and never affects the events. */
-  private sliceSize = 200;
+  private sliceSize = 25;
   private resolveCompleted: () => void = () => {};
   /** Resolves when all branches are computed. */
   readonly completed = new Promise<void>((resolve) => {

@@ -55,7 +55,7 @@ const WHOLE_RUN_QUERIES: ReadonlySet<QueryName> = new Set<QueryName>([
  * for a few frames.
  */
 const COMPLETE_RUN_BUDGET_MS = 40;
-const MIN_BRANCH_BUDGET_MS = 10;
+const MIN_BRANCH_BUDGET_MS = 3;
 /** If reaching the target takes longer than this, the run opens at its start. */
 const MAX_OPEN_WAIT_MS = 250;
 /**

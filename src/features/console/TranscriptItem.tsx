@@ -68,7 +68,14 @@ export const TranscriptItem = memo(
             <pre lang="en">{stdin}</pre>
           </details>
         )}
-        <pre lang="en" data-output="">
+        <pre
+          // The keyboard must be able to scroll wide output.
+          tabIndex={
+            chunks.some(({ text, isError }) => !isError && /.{20}/.test(text)) ? 0 : undefined
+          }
+          lang="en"
+          data-output=""
+        >
           {chunks.map(({ text, isError }, i) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: output is only appended
             <span key={i} className={!isError ? undefined : getStderrClassName(text)}>

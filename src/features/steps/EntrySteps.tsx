@@ -7,6 +7,9 @@ import { isStalled } from '../../store/steps';
 import { StepsCard } from './StepsCard';
 import { stepsTexts } from './stepsTexts';
 
+/** The output and steps of the latest command come first. */
+const QUERY_DELAY_MS = 400;
+
 interface Props {
   readonly event: number;
   /** The command that the picture shows, if it belongs to this entry. */
@@ -27,15 +30,18 @@ export function EntrySteps({ event, shown }: Props) {
     mayChange || isOpen ? run?.input.actions.length : undefined,
   );
   useEffect(() => {
-    if (shown !== null || actions === undefined || box.current === null) return;
+    if (shown !== null || actions === undefined) return;
     // Only the entries that are scrolled into view are worth a query.
     const observer = new IntersectionObserver((changes) => {
       if (!changes.some(({ isIntersecting }) => isIntersecting)) return;
       observer.disconnect();
       session.query('steps', { event }).then(setKnown, () => undefined);
     });
-    observer.observe(box.current);
-    return () => observer.disconnect();
+    const timer = setTimeout(() => box.current && observer.observe(box.current), QUERY_DELAY_MS);
+    return () => {
+      clearTimeout(timer);
+      observer.disconnect();
+    };
   }, [session, event, shown, actions]);
   const count = known?.steps.length ?? 0;
   const isCard = shown !== null || isOpen;

@@ -17,7 +17,7 @@ import { Scrubber } from './Scrubber';
 
 const MAX_MILESTONES = 6;
 /** The least room for a milestone's label, in pixels. */
-const LABEL_WIDTHS = { light: 112, dark: 112, projector: 150 };
+const LABEL_WIDTHS = { light: 106, dark: 106, projector: 150 };
 /** A line too short for labels has this many dots. */
 const MIN_MILESTONES = 3;
 /** Time between queries while the run grows. */
@@ -52,14 +52,13 @@ export function RunScrubber() {
 
 function useMilestones(until: number, count: number) {
   const { labRules } = useOrrery();
-  const isLoading = useOrreryState(({ playback }) => playback.state === 'loading');
+  const lastActionAt = useOrreryState(({ run }) => run?.input.actions.at(-1)?.at);
   const isComplete = useOrreryState(({ run }) => run?.isComplete === true);
-  const key = `${useBranchKey()} ${isLoading} ${until} ${count}`;
+  const key = `${useBranchKey()} ${lastActionAt} ${isComplete} ${until} ${count}`;
   // In a lab, what the components did could give the cause away.
   const request = { until, count, ...(labRules && { actor: 'you' }) };
   const { rows, busyTimes } =
-    useLatestQuery('milestones', request, key, isComplete && !isLoading ? 0 : POLL_MS) ??
-    NO_MILESTONES;
+    useLatestQuery('milestones', request, key, isComplete ? 0 : POLL_MS) ?? NO_MILESTONES;
   const context = useWordingContext(rows);
   const milestones = useMemo(
     () =>

@@ -5,6 +5,7 @@ import type { ReactNode } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getRateSpeed, PLAYBACK_RATES } from '../../player/playbackRate';
+import { isPlayground } from '../../scenario/runEnd';
 import { isPlaying } from '../../store/playback';
 import { changeView, getQuestionHorizon } from '../../store/store';
 import { findBreakHitAt } from '../../store/timelineMarks';
@@ -84,6 +85,8 @@ function PaceControls() {
   const { store } = useOrrery();
   const { lang, pace, rate, compress } = useOrreryState(({ view }) => view);
   const texts = timelineTexts[lang];
+  // In a playground only commands happen, and their steps have no speed.
+  const isAllSteps = useOrreryState(({ run }) => run !== null && isPlayground(run.input.scenario));
   const rates = [...new Set([...PLAYBACK_RATES, rate])].sort(
     (a, b) => getRateSpeed(a) - getRateSpeed(b),
   );
@@ -92,18 +95,20 @@ function PaceControls() {
     else changeView(store, { rate: value === 'events' ? value : Number(value) });
   }
   return (
-    <fieldset className="tl-pace" aria-label={texts.pace}>
-      {(['steps', 'real'] as const).map((option) => (
-        <button
-          key={option}
-          type="button"
-          aria-pressed={pace === option}
-          onClick={() => changeView(store, { pace: option })}
-        >
-          {texts.paces[option]}
-        </button>
-      ))}
-      <span className="tl-rate">
+    <div className="tl-pace">
+      <fieldset aria-label={texts.pace}>
+        {(['steps', 'real'] as const).map((option) => (
+          <button
+            key={option}
+            type="button"
+            aria-pressed={pace === option}
+            onClick={() => changeView(store, { pace: option })}
+          >
+            {texts.paces[option]}
+          </button>
+        ))}
+      </fieldset>
+      <span className="tl-rate" hidden={pace === 'steps' && isAllSteps}>
         {rate === 'events' ? texts.byEvents : formatRate(rate)}
         <select
           aria-label={texts.rate}
@@ -118,7 +123,7 @@ function PaceControls() {
           <option value="compress">{compress ? texts.keepIdle : texts.compressIdle}</option>
         </select>
       </span>
-    </fieldset>
+    </div>
   );
 }
 
