@@ -25,6 +25,7 @@ export function useChangeOutlines(subscribe: (onFrame: () => void) => () => void
     let previousAppearances = new Set<string>();
     /** A newly opened panel has no previous frame to compare with. */
     let previousContainers = new Set<Element | null>();
+    let previousStates = new Map<Element, string | null>();
     let frame = 0;
     function outlineChanges(): void {
       frame = 0;
@@ -38,11 +39,16 @@ export function useChangeOutlines(subscribe: (onFrame: () => void) => () => void
           !previousLabels.has(getLabel(mark)) && !previousAppearances.has(getAppearanceKey(mark)),
       );
       const isTooMany = changed.length > Math.max(MAX_CHANGED_MARKS, comparable.length / 2);
-      if (
-        !isTooMany &&
-        (changed.length < comparable.length || comparable.length <= MAX_MARKS_IF_ALL_CHANGED)
-      )
-        for (const mark of changed) findBodyShape(mark).setAttribute('data-changed', '');
+      const isAll =
+        changed.length === comparable.length && changed.length > MAX_MARKS_IF_ALL_CHANGED;
+      // If most of the picture has changed, only a new state stands out, such as a new leader.
+      for (const mark of isTooMany || isAll ? changed.filter(hasNewState) : changed)
+        findBodyShape(mark).setAttribute('data-changed', '');
+    }
+    function hasNewState(mark: Element): boolean {
+      return (
+        previousStates.has(mark) && previousStates.get(mark) !== mark.getAttribute('data-state')
+      );
     }
     function scheduleOutline(): void {
       frame ||= requestAnimationFrame(outlineChanges);
@@ -54,6 +60,7 @@ export function useChangeOutlines(subscribe: (onFrame: () => void) => () => void
       const before = queryMarks();
       previousLabels = new Set(before.map(getLabel));
       previousAppearances = new Set(before.map(getAppearanceKey));
+      previousStates = new Map(before.map((mark) => [mark, mark.getAttribute('data-state')]));
       previousContainers = new Set(before.map(getContainer));
       observer.observe(getRoot(), { subtree: true, attributeFilter: ['aria-label'] });
       scheduleOutline();

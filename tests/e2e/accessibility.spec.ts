@@ -137,10 +137,10 @@ for (const hash of EXPLORED)
     page,
   }) => {
     await open(page, `${hash}&lang=en`);
-    // The map is not a `figure`, so the label of its drawing is its caption.
+    // The label of a drawing is its caption.
     if (hash === KUBERNETES)
       await expect(page.locator('#stage .map-drawing')).toHaveAccessibleName(/^Control plane with/);
-    else await expect(page.locator('#stage figure').first().locator('figcaption')).toBeAttached();
+    else await expect(page.locator('#stage svg').first()).toHaveAccessibleName(/\w+ \w+/);
     expect((await snapshot(page)).playback).toBe('paused');
     await expect(page.locator('[aria-live="polite"]')).toHaveCount(1);
     await expect(page.locator('[aria-live="assertive"], [role="alert"]')).toHaveCount(0);
@@ -239,7 +239,8 @@ function findUnmarkedKorean(): readonly string[] {
 function findClippedText(): readonly [string[], string[]] {
   const cut = () =>
     [...document.querySelectorAll('h1, h2, h3, p, button, a, summary, label')]
-      .filter((item) => item.closest('.sr-only') === null)
+      // WCAG allows an ellipsis if the whole text is available, as in a milestone's tooltip.
+      .filter((item) => item.closest('.sr-only, .tl-milestones [title]') === null)
       .filter((item) => getComputedStyle(item).overflowX === 'hidden')
       .filter(
         (item) =>
@@ -610,7 +611,7 @@ test.describe('in presentation mode', () => {
         await chooseFromMenu(page, 'Break', 'Partition the network', /n1 \| n2 n3 n4 n5/);
       } else {
         await page.keyboard.press('/');
-        await page.getByRole('combobox').last().fill('stop e1');
+        await page.getByRole('dialog').getByRole('combobox').fill('stop e1');
         await press(page, 'Enter');
       }
       await expect(page.getByTitle('Branches')).toBeVisible();

@@ -15,7 +15,7 @@ import { chooseFromMenu } from './support/workspace';
 const FULL = process.env.ORRERY_FULL === '1';
 
 const button = (page: Page, name: string) =>
-  page.locator('main, dialog').getByRole('button', { name, exact: true });
+  page.getByRole('button', { name, exact: true }).and(page.locator(':not(.header *)'));
 const searchStatus = (page: Page) => page.locator('.search-summary');
 
 async function openFound(page: Page): Promise<void> {

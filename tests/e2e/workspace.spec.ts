@@ -136,6 +136,8 @@ test('the keyboard alone reaches a member and its fields', async ({ page }) => {
 test('the table view shows the same as the drawing', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=2.92s');
   await page.keyboard.press('Alt+t');
+  await expect(page.getByRole('row', { name: /^etcd member e1/ })).toContainText(/leader/i);
+  await chooseFromMenu(page, 'More', 'Logs');
   const row = page.locator('#stage tr[data-entity="etcd/e1"]');
   await expect(row).toContainText('leader');
   await expect(row).toHaveAttribute('data-state', 'leader');

@@ -171,10 +171,11 @@ export async function waitUntilReady(page: Page): Promise<void> {
   await waitForHooks(page);
   await page.evaluate(async () => {
     await window.orrery?.settled();
-    // A lesson's page loads after its run, and then queries its scene.
+    // A page loads after its run. A lesson's then queries its scene.
     const isLoading = () =>
-      document.documentElement.dataset.page === 'lesson' &&
-      document.querySelector('.lesson-figure svg, [data-part="failed"]') === null;
+      document.querySelector('.skeleton') !== null ||
+      (document.documentElement.dataset.page === 'lesson' &&
+        document.querySelector('.lesson-figure svg, [data-part="failed"]') === null);
     while (isLoading()) await new Promise((resolve) => setTimeout(resolve, 10));
   });
 }
