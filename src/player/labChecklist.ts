@@ -18,7 +18,9 @@ export async function getLabChecklist(
   if (input.scenario.lab === undefined) return null;
   const checker = checkers.get(modules) ?? new LabChecker(input, modules, nextTask);
   checkers.set(modules, checker);
-  return judge
-    ? checker.judge({ actions: input.actions.filter((action) => action.at <= at), at })
-    : checker.preview(input.actions, at, at === cursor ? { world, cuts: history.cuts } : undefined);
+  if (judge)
+    return checker.judge({ actions: input.actions.filter((action) => action.at <= at), at });
+  if (at > Math.max(cursor, history.computedUntil)) return checker.preview(input.actions, at);
+  const known = at === cursor ? world : history.worldAt(history.stepAt(at));
+  return checker.preview(input.actions, at, { world: known, cuts: history.cuts });
 }

@@ -24,6 +24,8 @@ interface Props {
 
 export function ExplainedDrawing(props: Props) {
   const { marks, height, hint, selectedId, header, children, ...drawing } = props;
+  // A box has no width for a moment while the window changes its layout.
+  if (marks.width * drawing.scale <= 0) return null;
   const selected = marks.marks.find(({ target }) => target?.entity === selectedId);
   return (
     <div className="explained-drawing" style={{ height }}>

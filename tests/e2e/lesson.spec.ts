@@ -434,7 +434,7 @@ test('figure and board show that a kubelet has rejected the pod of a challenge',
   await open(page, '#/s/custom-scheduler?step=6&lang=en');
   await page.locator('.header').getByRole('button', { name: 'Explore' }).click();
   await page.getByRole('button', { name: 'Give each scheduler a pod' }).click();
-  await expect(page.locator('.placement')).toContainText('OutOfcpu');
+  await expect(page.locator('[data-panel="placement"]')).toContainText('OutOfcpu');
   await expect(page.locator('[data-own-run]')).toContainText('The kubelet rejects the second pod');
   await chooseFromMenu(page, 'More', 'Cluster');
   await page.locator('[data-entity="open/scheduler"]').press('Enter');

@@ -15,6 +15,7 @@ import {
   test,
   waitUntilReady,
 } from './support/test';
+import { chooseFromMenu, openTab } from './support/workspace';
 
 /**
  * Checks that the app reloads without a network and that the classroom file runs. Both fetch the
@@ -250,7 +251,7 @@ test('the classroom file runs from disk without any request and matches the site
   await stepInFullRun(
     'shared links point to the site, and a notice says that phones cannot follow',
     async () => {
-      await chooseMenuItem(file, 'Share');
+      await file.getByRole('button', { name: 'Share' }).click();
       await expect(file.locator('.share-url textarea')).toHaveValue(
         new RegExp(`^${baseURL}/s/node-selector/`),
       );
@@ -275,15 +276,15 @@ test('the classroom file runs from disk without any request and matches the site
   await stepInFullRun('Explore opens, and its console runs kubectl', async () => {
     await file.keyboard.press('e');
     await waitUntilReady(file);
-    await file.keyboard.press('`');
-    await file.locator('.dock textarea').fill('kubectl get nodes');
+    await openTab(file, 'Terminal');
+    await file.locator('[data-console] textarea').fill('kubectl get nodes');
     await file.keyboard.press('Enter');
     await expect(file.locator('[data-output]').last()).toContainText('Ready');
   });
 
   await stepInFullRun('a search runs in its own workers', async () => {
-    await file.getByRole('button', { name: 'Find a run' }).click();
-    await file.getByRole('button', { name: 'Search', exact: true }).click();
+    await chooseFromMenu(file, 'More', 'Find a run');
+    await file.getByRole('dialog').getByRole('button', { name: 'Search', exact: true }).click();
     await file.getByRole('link', { name: 'Open at that instant' }).click({ timeout: 60_000 });
     await expect(file.getByRole('heading', { level: 1 })).toContainText(
       'two members are leader at the same time',

@@ -30,7 +30,7 @@ export function useChecklist(lab: Lab): ChecklistState {
   const { store, session } = useOrrery();
   const actions = useActionsToPresent();
   // While a command's steps are shown, the goals are those of the cluster once it has settled.
-  const settledAt = useOrreryState((state) => (isCatchingUp(state) ? state.steps.present : null));
+  const settledAt = useSettledTime();
   const isPaused = useIsPaused() || settledAt !== null;
   const isReady = useOrreryState(
     ({ run, playback, instant }) =>
@@ -79,6 +79,21 @@ export function useChecklist(lab: Lab): ChecklistState {
     () => ({ checklist: judgment ?? preview, judgment, actions, isJudging, judge }),
     [judgment, preview, actions, isJudging, judge],
   );
+}
+
+/** Null if the cursor is the present. The present moves several times before it is final. */
+function useSettledTime(): number | null {
+  const { session } = useOrrery();
+  const present = useOrreryState((state) => (isCatchingUp(state) ? state.steps.present : null));
+  const [settledAt, setSettledAt] = useState(present);
+  useEffect(() => {
+    let isCurrent = true;
+    void session.waitUntilSettled().then(() => isCurrent && setSettledAt(present));
+    return () => {
+      isCurrent = false;
+    };
+  }, [session, present]);
+  return present === null ? null : settledAt;
 }
 
 function useActionsToPresent(): readonly UserAction[] {

@@ -108,25 +108,22 @@ function StepDots({ index, total }: { index: number; total: number }) {
       ? session.goToLessonStep(step)
       : void switchToLesson(store, session, step);
   return (
-    <div className="step-line">
-      <ol className="dots">
-        {buildTrack(scenario).map(({ step }, position) => {
-          const label = translate('narration.goto', { number: position + 1, total });
-          const state = position === index ? 'now' : position < index ? 'done' : 'ahead';
-          return (
-            <li key={step}>
-              <button
-                type="button"
-                className={state}
-                aria-label={label}
-                aria-current={state === 'now' ? 'step' : undefined}
-                onClick={() => goTo(step)}
-              />
-            </li>
-          );
-        })}
-      </ol>
-      <span>{translate('narration.step', { number: index + 1, total })}</span>
-    </div>
+    <ol className="dots" aria-label={translate('narration.step', { number: index + 1, total })}>
+      {buildTrack(scenario).map(({ step }, position) => {
+        const label = translate('narration.goto', { number: position + 1, total });
+        const state = position === index ? 'now' : position < index ? 'done' : 'ahead';
+        return (
+          <li key={step}>
+            <button
+              type="button"
+              className={state}
+              aria-label={label}
+              aria-current={state === 'now' ? 'step' : undefined}
+              onClick={() => goTo(step)}
+            />
+          </li>
+        );
+      })}
+    </ol>
   );
 }

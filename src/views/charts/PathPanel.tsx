@@ -13,7 +13,7 @@ import { drawMarks } from '../../viz/drawMarks';
 import { highlightMarks } from '../../viz/marks';
 import type { ChartDetail } from './buildPathChart';
 import { ExportButton } from './ExportButton';
-import { describePass, getChartName, layoutPath } from './layoutPath';
+import { describePass, getChartName, layoutPath, type PathOptions } from './layoutPath';
 import { getPassKind, pathTexts } from './pathTexts';
 
 const QUERIES = {
@@ -23,7 +23,8 @@ const QUERIES = {
 } as const;
 type Part = keyof typeof QUERIES;
 
-const LAYERS = new Set(['cache', 'queue', 'chart', 'path', 'values', 'notes', 'calls']);
+const CHART_LAYERS = new Set(['chart', 'path', 'values', 'notes', 'calls']);
+const LAYERS = new Set(['cache', 'queue', ...CHART_LAYERS]);
 const FONT_SIZES = {
   study: { min: 12, max: 16 },
   article: { min: 12, max: 14 },
@@ -51,14 +52,18 @@ function PathPanel({ part, size, variant, side }: PanelProps & { readonly part: 
   const drawing = useMemo(() => {
     if (view === undefined) return undefined;
     const details: ChartDetail[] = isPathOnly === false ? [] : ['path', 'brief'];
-    return layoutPath(view, {
+    const options: PathOptions = {
       ...(box ?? size),
       lang,
       tone: part,
       show: LAYERS,
       details: isPathOnly ? details : ['whole', ...details],
       fontSizes: FONT_SIZES[variant],
-    });
+    };
+    const full = layoutPath(view, options);
+    if (full.height <= options.height) return full;
+    const alone = layoutPath(view, { ...options, show: CHART_LAYERS });
+    return alone.height <= options.height ? alone : full;
   }, [view, box, size, lang, part, isPathOnly, variant]);
   const kind = getPassKind(view?.chart ?? '');
   const selected = drawing?.marks.find(({ target }) => target?.entity === selection);
